@@ -185,7 +185,7 @@ export const hi: CodeMessages = {
       disk: '`state` जैसा, पर क्रैश में बचता है।',
       list: 'लंबी सूची जो क्रैश में बचती है, जैसे Raft log।',
       random: '0 और 1 के बीच की संख्या, हर रीप्ले में वही।',
-      log: 'Inspect में इस replica की state के पास छापता है।',
+      log: '“जाँचिए” में इस replica की state के पास छापता है।',
     },
     request: {
       kind: "`'read'`, `'pay'`, `'add'` या `'write'`।",

@@ -141,7 +141,7 @@ export const hiLatn: MechanismMessages = {
     confirmed: 'Confirm hua',
     since: 'repair ke baad',
     held: (value) => `par darj ${value}`,
-    unapplied: (amount) => `${amount} yahan gine nahi gaye`,
+    unapplied: (amount) => `${amount} abhi yahan gine nahi gaye`,
     belowZero: 'zero se neeche',
     moreSides: (n) => `${count(n)} aur side yahan nahi dikhti`,
   },

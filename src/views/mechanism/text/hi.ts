@@ -141,7 +141,7 @@ export const hi: MechanismMessages = {
     confirmed: 'कन्फ़र्म हुआ',
     since: 'जुड़ने के बाद',
     held: (value) => `पर दर्ज ${value}`,
-    unapplied: (amount) => `${amount} यहाँ गिने नहीं गए`,
+    unapplied: (amount) => `${amount} अभी यहाँ गिने नहीं गए`,
     belowZero: 'शून्य से नीचे',
     moreSides: (n) => `${count(n)} और हिस्से यहाँ नहीं दिखते`,
   },

@@ -7,7 +7,7 @@ export const text = {
   question: 'Sabse paas ka server kat gaya. Ab woh kya bata sakta hai?',
   setting:
     'Asha aur Ravi ke ₹600 Mumbai mein hain. Edge yaani paas ka server, jis par copy hai. Asha ka edge Ahmedabad mein hai, Ravi ka Lucknow mein.',
-  answer: 'Kata edge purana data dikha sakta hai, payment pass nahi kar sakta.',
+  answer: 'Kata edge purana data dikha sakta hai, par usko payment pass nahi karna chahiye.',
   'chapter.reads': 'Balance dekhna',
   'chapter.payments': 'Payment',
   'chapter.payments.question': 'Wahi cut. Kya edge payment approve kar sakta hai?',
@@ -75,7 +75,7 @@ export const text = {
   'reading.refused': 'Mana hua',
   'reading.stale': 'Stale reads',
   'reading.pay-time': 'Ravi ka wait',
-  'reading.read-time': 'Pehla read',
+  'reading.read-time': 'Aam read',
   'reading.pay-now': 'Edge: payment',
   'reading.pay-now.gloss': 'Pichhle 2 s mein Ahmedabad mein payments ki availability.',
   'reading.exact-now': 'Exact balance',

@@ -7,7 +7,7 @@ export const text = {
   question: 'सबसे पास का सर्वर कट गया। अब वह क्या बता सकता है?',
   setting:
     'आशा और रवि के ₹600 मुंबई में हैं। Edge यानी पास का सर्वर, जिस पर कॉपी है। आशा का edge अहमदाबाद में है, रवि का लखनऊ में।',
-  answer: 'कटा edge पुराना डेटा दिखा सकता है, पेमेंट मंज़ूर नहीं कर सकता।',
+  answer: 'कटा edge पुराना डेटा दिखा सकता है, पर उसे पेमेंट मंज़ूर नहीं करना चाहिए।',
   'chapter.reads': 'बैलेंस देखना',
   'chapter.payments': 'पेमेंट',
   'chapter.payments.question': 'वही कटी केबल। क्या edge पेमेंट मंज़ूर कर सकता है?',
@@ -75,7 +75,7 @@ export const text = {
   'reading.refused': 'मना हुआ',
   'reading.stale': 'Stale read',
   'reading.pay-time': 'रवि का इंतज़ार',
-  'reading.read-time': 'पहला read',
+  'reading.read-time': 'आम read',
   'reading.pay-now': 'Edge: पेमेंट',
   'reading.pay-now.gloss': 'पिछले 2 s में अहमदाबाद में पेमेंट की availability।',
   'reading.exact-now': 'Exact बैलेंस',

@@ -10,7 +10,7 @@ export const text = {
   answer: 'Har berth ka ek owner ho: ek queue, ya har shehar ka apna hissa.',
   'chapter.rush': 'Das baje ka rush',
   'chapter.cut': 'Mumbai kata hai',
-  'chapter.cut.question': 'Wahi rush, par Mumbai kata hai. Wahan berth kaun beche?',
+  'chapter.cut.question': 'Wahi rush, par Mumbai kata hai. Kya wahan booking hogi?',
 
   'try.later': 'Haan keh do',
   'try.later.gloss': 'AP',

@@ -10,7 +10,7 @@ export const text = {
   answer: 'हर बर्थ का एक मालिक हो: एक क़तार, या हर शहर का अपना हिस्सा।',
   'chapter.rush': 'दस बजे का रश',
   'chapter.cut': 'मुंबई कटा है',
-  'chapter.cut.question': 'वही रश, पर मुंबई कटा है। वहाँ बर्थ कौन बेचे?',
+  'chapter.cut.question': 'वही रश, पर मुंबई कटा है। क्या वहाँ बुकिंग होगी?',
 
   'try.later': 'हाँ कह दो',
   'try.later.gloss': 'AP',
