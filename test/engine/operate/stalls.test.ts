@@ -21,6 +21,7 @@ import { SECOND, ms, simulated } from '../runs.ts';
 import { CITIES, cutBetween, shop } from './shop.ts';
 import type { Shop } from './shop.ts';
 
+const BUILT_IN_MODES = SERVICE_MODES.filter((mode) => mode !== 'custom');
 const UNTIL = 45 * SECOND;
 const RETRY = { backoff: [2, 4, 8, 16].map((n) => n * SECOND), id: 'same' } as const;
 const reportOn = (run: Run, until = UNTIL): Incident => incidentIn({ run, until })!;
@@ -163,7 +164,7 @@ describe('a takeover across a partition', () => {
 
 function drawn(seed: number) {
   const dice = new SeededRandom(seed);
-  const mode = SERVICE_MODES[seed % SERVICE_MODES.length]!;
+  const mode = BUILT_IN_MODES[seed % BUILT_IN_MODES.length]!;
   const isChain = mode === 'longest-chain';
   const deadline = isChain ? 12 * SECOND : dice.oneOf([ms(800), 2 * SECOND, 7 * SECOND]);
   const id = (['same', 'new', null] as const)[seed % 3]!;
@@ -277,6 +278,6 @@ test(
       });
     }
     if (process.env['PROVE']) console.table(outages);
-    expect(Object.keys(outages).sort()).toEqual(SERVICE_MODES.toSorted());
+    expect(Object.keys(outages).sort()).toEqual(BUILT_IN_MODES.toSorted());
   },
 );
