@@ -26,7 +26,7 @@ test('the `systems` command prints the expected range and the measured value for
 test('the `systems` command rejects an unknown system and lists the valid ones', async () => {
   const { code, stderr } = await command(['systems', 'trams']);
   const names = BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name).join(', ');
-  expect(stderr).toBe(`systems is one of ${names}, not "trams".\n`);
+  expect(stderr).toBe(`systems is one of ${names}, not "trams". Did you mean trains?\n`);
   expect(code).toBe(2);
 });
 

@@ -128,7 +128,7 @@ function NoticeAction({ notice }: { readonly notice: Notice }) {
     case 'run-code':
       return (
         <button type="button" className="toast-action" onClick={act(notice.heldCode!.run)}>
-          {words.notices.runCode}
+          {words.buttons.runCode}
         </button>
       );
     case 'cut-for-me':

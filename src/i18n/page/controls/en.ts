@@ -57,7 +57,6 @@ export const en = {
     stopped: 'Stopped: this is the run as it was.',
     newSeed: (p: { seed: number }) => `Seed ${p.seed} · a new run`,
     heldCode: 'That run has its own protocol, written in JavaScript. It runs in a sandbox.',
-    runCode: 'Run the code',
     runFailed: 'That run broke the engine and cannot be shown. The one before it is back, paused.',
     runFailedFresh: 'That run broke the engine and cannot be shown. Here is a fresh one, paused.',
     workerReplaced: 'The engine stopped answering. It was restarted and replayed to this moment.',

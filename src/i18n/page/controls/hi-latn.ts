@@ -57,7 +57,6 @@ export const hiLatn: ControlMessages = {
     newSeed: (p) => `Seed ${p.seed} · naya run`,
     heldCode:
       'Us run ka apna protocol hai, JavaScript mein likha hua. Woh sandbox mein chalta hai.',
-    runCode: 'Code chalaiye',
     runFailed:
       'Us run mein engine crash ho gaya, isliye woh dikh nahi sakta. Pichhla run wapas hai, paused.',
     runFailedFresh:

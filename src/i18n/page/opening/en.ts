@@ -63,6 +63,7 @@ export const en = {
       `You said: ${p.userGuess}. The run says: ${p.correctAnswer}.`,
   },
   buttons: {
+    runCode: 'Run the code',
     next: 'Next',
     skip: 'Skip',
     cutForMe: 'Cut it for me',

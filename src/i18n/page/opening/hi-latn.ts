@@ -53,6 +53,7 @@ export const hiLatn: OpeningMessages = {
     wrong: (p) => `Aapne kaha: ${p.userGuess}. Nateeja: ${p.correctAnswer}.`,
   },
   buttons: {
+    runCode: 'Code chalaiye',
     next: 'Aage',
     skip: 'Skip',
     cutForMe: 'Mere liye kaat dijiye',

@@ -53,6 +53,7 @@ export const hi: OpeningMessages = {
     wrong: (p) => `आपने कहा: ${p.userGuess}। नतीजा: ${p.correctAnswer}।`,
   },
   buttons: {
+    runCode: 'कोड चलाइए',
     next: 'आगे',
     skip: 'स्किप',
     cutForMe: 'मेरे लिए काट दीजिए',
