@@ -52,11 +52,7 @@ test('a student fails a challenge, solves it, and hands in a link that passes', 
   const teacher = await browser.newPage();
   await teacher.goto('/?homework');
   await button(teacher, 'Choose a ready one').click();
-  await teacher
-    .getByRole('button', {
-      name: /Always answer.*Write a protocol|Write a protocol.*Always answer/,
-    })
-    .click();
+  await teacher.getByRole('button', { name: /^Always answer Write a protocol/ }).click();
   await expect(teacher.getByRole('textbox', { name: /^Link/ })).toHaveValue(
     /\?code=always-answer$/,
   );
