@@ -21,9 +21,13 @@ const field = (page: Page, name: string) => page.getByRole('textbox', { name, ex
 const caption = (page: Page) => page.locator('.lesson-said');
 const stopped = (page: Page) => page.locator('.record-column[data-phase=done]').waitFor();
 
-/** What the replicas' boards say: their balances, who leads and who refuses. */
+/** What the replicas' boards say: their balances, who leads and who refuses. Playback leaves out the term. */
 const boardsOf = (page: Page) =>
-  Promise.all(HOSTS.map((host) => sign(page, host).getAttribute('aria-label')));
+  Promise.all(
+    HOSTS.map(async (host) =>
+      (await sign(page, host).getAttribute('aria-label'))!.replace(/, term \d+/, ''),
+    ),
+  );
 
 /** Plays the demo with `next`, and expects each caption over the boards that its author saw, and never earlier. */
 async function watch(
