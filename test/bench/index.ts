@@ -26,6 +26,7 @@ import { BENCH_GOALS, notMeasured } from './rows.ts';
 import { listsCost } from './lists.ts';
 import type { BenchRow, RowName } from './rows.ts';
 import { requestsTime } from './requests.ts';
+import { runawayCodeTime } from './runaway-code.ts';
 import { systemOpeningTime } from './systems.ts';
 import { seekTimes } from './seek.ts';
 import { modeSwitchTime } from './mode-switch.ts';
@@ -55,6 +56,7 @@ const MEASURES: Partial<Record<RowName, (root: string) => BenchRow | Promise<Ben
   P22: systemOpeningTime,
   P23: ownProtocolRate,
   P24: gradingTime,
+  P25: runawayCodeTime,
 };
 const NAMES = Object.keys(BENCH_GOALS) as RowName[];
 

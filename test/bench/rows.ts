@@ -60,6 +60,7 @@ export const BENCH_GOALS = {
   P22: goal('opening a system from the gallery, the slowest', 'ms', 1000, 300, 'less'),
   P23: goal('gossip.js with light traffic', 'simulated seconds a second', 20, 100, 'more'),
   P24: goal('grading 200 solution links', 's', 60, 10, 'less'),
+  P25: goal('stopping runaway code, the slowest kind', 'ms', 3000, 1000, 'less'),
 } as const;
 
 export type RowName = keyof typeof BENCH_GOALS;

@@ -5,6 +5,7 @@ import { example } from '../engine/custom/protocols.ts';
 import { fragmentOf, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { presetLanguage } from './steps/languages.ts';
+import { RUNAWAY, runawaySource } from './steps/runaway-code.ts';
 import { expect, test } from './steps/test.ts';
 
 const button = (page: Page, name: string | RegExp) =>
@@ -90,22 +91,15 @@ for (const [name, tag] of [
   });
 }
 
-const RUNAWAY = [
-  ['for (;;);', 'Endless loop'],
-  ['if (1 1);', 'Syntax error'],
-  ['Array(2 ** 32 - 1).includes(1);', 'Endless loop'],
-  ['onRequest();', 'The recursion is too deep'],
-  ['const all = []; for (;;) all.push(Array(1e5).fill(1));', 'Out of memory'],
-  ['node.broadcast(1); } function onMessage(node) { node.broadcast(1);', 'Message storm'],
-  ["throw new Error('<b>bold</b>');", 'The code threw Error: <b>bold</b>'],
-] as const;
-
 test('runaway code is named at its line, the page lives, and a reload keeps the code', async ({
   page,
 }) => {
   await page.goto('/?code=converge');
-  for (const [code, message] of RUNAWAY.slice(0, process.env['PROVE'] ? undefined : 2)) {
-    await write(page, `// Runaway\nfunction onRequest(node) { ${code} }`);
+  for (const [code, message] of Object.values(RUNAWAY).slice(
+    0,
+    process.env['PROVE'] ? undefined : 2,
+  )) {
+    await write(page, runawaySource(code));
     await expect(page.getByRole('alert').filter({ hasText: 'Line' })).toBeHidden();
     await page.keyboard.press('ControlOrMeta+Enter');
     await expect(page.getByRole('alert').filter({ hasText: `Line 2: ${message}` })).toBeVisible();

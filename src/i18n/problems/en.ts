@@ -25,7 +25,7 @@ export const en = {
     recursion: 'The recursion is too deep: the stack overflowed.',
     memory: (p: { limit: string }) => `Out of memory: the sandbox has ${p.limit} MB.`,
     'too-much-work': (p: { limit: string }) =>
-      `One replica took more than ${p.limit} steps in a simulated second. Does a long loop run on every timer or message?`,
+      `Too much work: one replica took more than ${p.limit} steps in 100 simulated ms. Does a long loop run on every timer or message?`,
     'message-storm': (p: { limit: string; megabytes: string }) =>
       `Message storm: one replica exceeded ${p.limit} messages and timers, or ${p.megabytes} MB, in a second. Does every message cause more?`,
     'too-many-timers': (p: { limit: string }) =>

@@ -24,7 +24,7 @@ export const hiLatn: ProblemMessages = {
     recursion: 'Recursion bahut gehra ho gaya: stack overflow hua.',
     memory: (p) => `Memory khatam ho gayi: sandbox mein ${p.limit} MB hain.`,
     'too-much-work': (p) =>
-      `Ek replica ne simulation ke ek second mein ${p.limit} se zyada steps chalaye. Kahin har timer ya message par lamba loop toh nahi chal raha?`,
+      `Bahut zyada kaam: ek replica ne simulation ke 100 ms mein ${p.limit} se zyada steps chalaye. Kahin har timer ya message par lamba loop toh nahi chal raha?`,
     'message-storm': (p) =>
       `Message storm: ek replica ne ek second mein ${p.limit} messages aur timers, ya ${p.megabytes} MB, ki limit paar kar di. Kahin har message se aur messages toh nahi ban rahe?`,
     'too-many-timers': (p) => `Ek replica par ${p.limit} se zyada timers chal rahe hain.`,

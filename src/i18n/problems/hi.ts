@@ -24,7 +24,7 @@ export const hi: ProblemMessages = {
     recursion: 'Recursion बहुत गहरा हो गया: stack overflow हुआ।',
     memory: (p) => `मेमोरी भर गई: sandbox में ${p.limit} MB हैं।`,
     'too-much-work': (p) =>
-      `एक replica ने सिमुलेशन के एक सेकंड में ${p.limit} से ज़्यादा स्टेप चलाए। कहीं हर टाइमर या मैसेज पर लंबा लूप तो नहीं चल रहा?`,
+      `बहुत ज़्यादा काम: एक replica ने सिमुलेशन के 100 ms में ${p.limit} से ज़्यादा स्टेप चलाए। कहीं हर टाइमर या मैसेज पर लंबा लूप तो नहीं चल रहा?`,
     'message-storm': (p) =>
       `Message storm: एक replica ने एक सेकंड में ${p.limit} मैसेज और टाइमर, या ${p.megabytes} MB, की सीमा पार कर दी। कहीं हर मैसेज से और मैसेज तो नहीं बन रहे?`,
     'too-many-timers': (p) => `एक replica पर ${p.limit} से ज़्यादा टाइमर चल रहे हैं।`,

@@ -35,7 +35,8 @@ function boot(
     printed: [],
     recordsSinceSnapshot: journal.length,
     randomDraws: 0,
-    usage: { second: 0, effects: 0, sent: 0, steps: 0 },
+    usage: { second: 0, effects: 0, sent: 0 },
+    work: { windowIndex: 0, steps: 0 },
     changed: [],
     created: [],
   };

@@ -1,10 +1,10 @@
 /** Limits on a user's protocol. Sizes are in characters, of JSON where they concern data. */
 export const PROTOCOL_LIMITS = {
   source: 30_000,
-  /** Loop iterations and function calls in one event. */
+  /** Loop iterations and function calls in one event, and in all events of one replica within `stepWindow`. */
   steps: 2_000_000,
-  /** The same, in all events of one replica in one simulated second. */
-  stepsPerSecond: 10_000_000,
+  /** In simulated µs. Short, because every replica may use up its steps before the first one is stopped. */
+  stepWindow: 100_000,
   memoryMegabytes: 32,
   /** Each of `node.state` and `node.disk`. */
   state: 64_000,

@@ -209,22 +209,20 @@ export class NodeMethods {
     this.state.timers.delete(name);
   }
 
-  private currentUsage(): CustomState['usage'] {
-    const { state } = this;
-    const second = Math.floor(this.steady / SECOND);
-    if (state.usage.second !== second) state.usage = { second, effects: 0, sent: 0, steps: 0 };
-    return state.usage;
-  }
-
-  countSteps(steps: number): void {
-    const usage = this.currentUsage();
-    usage.steps += steps;
-    const limit = PROTOCOL_LIMITS.stepsPerSecond;
-    if (usage.steps > limit) throw new ProtocolError({ cause: 'too-much-work', detail: '', limit });
+  countSteps(taken: number): void {
+    const { work } = this.state;
+    const { steps: limit, stepWindow } = PROTOCOL_LIMITS;
+    const windowIndex = Math.floor(this.steady / stepWindow);
+    const steps = taken + (work.windowIndex === windowIndex ? work.steps : 0);
+    this.state.work = { windowIndex, steps };
+    if (steps > limit) throw new ProtocolError({ cause: 'too-much-work', detail: '', limit });
   }
 
   private countUsage(effects: number, size: number): void {
-    const usage = this.currentUsage();
+    const { state } = this;
+    const second = Math.floor(this.steady / SECOND);
+    if (state.usage.second !== second) state.usage = { second, effects: 0, sent: 0 };
+    const { usage } = state;
     usage.effects += effects;
     usage.sent += size;
     const { effectsPerSecond, sentPerSecond } = PROTOCOL_LIMITS;

@@ -59,7 +59,9 @@ export interface CustomState {
   recordsSinceSnapshot: number;
   randomDraws: number;
   /** What counts against the limits in the current simulated second. */
-  usage: { readonly second: number; effects: number; sent: number; steps: number };
+  usage: { readonly second: number; effects: number; sent: number };
+  /** The steps taken in the current `stepWindow`. */
+  work: { readonly windowIndex: number; readonly steps: number };
   /** The keys and new versions of the last event. */
   changed: readonly Key[];
   created: readonly HeldVersion[];

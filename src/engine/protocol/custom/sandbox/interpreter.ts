@@ -20,7 +20,7 @@ const PAGES_PER_MEGABYTE = 16;
 /** Small enough that QuickJS reports deep recursion, with its line, before the host's own stack overflows. */
 const STACK_BYTES = 96 * 1024;
 /** Iterations of the interpreter's own loops in one event: well above what `PROTOCOL_LIMITS.steps` needs. */
-const FUEL = 100_000_000;
+const FUEL = 50_000_000;
 
 /** The binary comes as a script, because a worker's content policy forbids it to fetch anything. */
 async function loadBinary(): Promise<Uint8Array> {

@@ -1,0 +1,32 @@
+/** Benchmark P25: from a press on Run until runaway code is marked in the editor. */
+import { RUNAWAY, runawaySource } from '../e2e/steps/runaway-code.ts';
+import { NO_CHROMIUM, withBuiltPage } from './page.ts';
+import type { BuiltPage } from './page.ts';
+import { timeNextClick } from './playground.ts';
+import { measuredRow, notMeasured } from './rows.ts';
+import type { BenchRow } from './rows.ts';
+
+/** Each case gets a new page, so that none finds the interpreter already optimized. */
+async function timeStop({ browser, url }: BuiltPage, body: string, message: string) {
+  const page = await browser.newPage({ serviceWorkers: 'block' });
+  await page.goto(new URL('?code=converge', url).href, { waitUntil: 'networkidle' });
+  await page.getByRole('textbox').press('ControlOrMeta+a');
+  await page.keyboard.insertText(runawaySource(body));
+  await page.evaluate(timeNextClick('.cm-lintRange-error'));
+  await page.getByRole('button', { name: 'Run', exact: true }).click();
+  const ms = await page.evaluate<number>('window.opened');
+  await page.getByRole('alert').filter({ hasText: message }).waitFor();
+  await page.close();
+  return Math.round(ms);
+}
+
+async function measure(built: BuiltPage): Promise<BenchRow> {
+  const times: Record<string, number> = {};
+  for (const [name, [body, message]] of Object.entries(RUNAWAY))
+    times[name] = await timeStop(built, body, message);
+  return measuredRow('P25', Math.max(...Object.values(times)), times);
+}
+
+export async function runawayCodeTime(root: string): Promise<BenchRow> {
+  return (await withBuiltPage(root, measure)) ?? notMeasured('P25', NO_CHROMIUM);
+}
