@@ -1,6 +1,5 @@
 import { createReadStream, existsSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
-import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join, normalize } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -16,13 +15,18 @@ const TYPES: Readonly<Record<string, string>> = {
   '.woff2': 'font/woff2',
 };
 
-/** Serves only the built files, under a sub-path, with no header but Content-Type. */
-export async function serveUnderSubPath(folder = DIST): Promise<{ server: Server; url: string }> {
+/** Serves only the built files, under a sub-path, with no header but Content-Type. `missing` lists the 404s. */
+export async function serveUnderSubPath(folder = DIST) {
+  const missing: string[] = [];
   const server = createServer((request, response) => {
-    const path = new URL(request.url ?? '/', 'http://localhost').pathname;
-    const name = path.startsWith(SUB_PATH) ? path.slice(SUB_PATH.length) || 'index.html' : null;
+    const path = new URL(request.url ?? '/', 'http://localhost').pathname.replace(
+      /\/$/,
+      '/index.html',
+    );
+    const name = path.startsWith(SUB_PATH) ? path.slice(SUB_PATH.length) : null;
     const file = name === null ? null : join(folder, normalize(`/${name}`));
     if (file === null || !existsSync(file) || !statSync(file).isFile()) {
+      missing.push(path);
       response.writeHead(404).end();
       return;
     }
@@ -33,5 +37,5 @@ export async function serveUnderSubPath(folder = DIST): Promise<{ server: Server
   });
   await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
   const { port } = server.address() as AddressInfo;
-  return { server, url: `http://127.0.0.1:${port}${SUB_PATH}` };
+  return { server, missing, url: `http://127.0.0.1:${port}${SUB_PATH}` };
 }
