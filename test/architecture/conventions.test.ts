@@ -1,5 +1,5 @@
 import { readFileSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 
@@ -34,4 +34,13 @@ describe('source and test files', () => {
     const odd = sources.map(named).filter((file) => !pattern.test(file.split('/').at(-1)!));
     expect(odd).toEqual([]);
   });
+});
+
+// Stylesheets load on demand and stay, so such a clash shows only after both screens were visited.
+test('no two folders define the same CSS class', () => {
+  const folders = new Map<string, Set<string>>();
+  for (const file of sources.filter((one) => one.endsWith('.css')))
+    for (const [name] of readFileSync(file, 'utf8').matchAll(/^\.[\w-]+(?= \{)/gm))
+      folders.set(name, (folders.get(name) ?? new Set()).add(dirname(named(file))));
+  expect([...folders].filter(([, { size }]) => size > 1)).toEqual([]);
 });

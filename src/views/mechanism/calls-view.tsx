@@ -117,7 +117,7 @@ function PhoneLane(props: {
         detail={paymentText(flowText, trail)}
         isPlain
       />
-      <span className="lanes-track">
+      <span className="mechanism-track">
         <Bar
           {...timing.phone}
           {...(trail.operation.outcome === 'unknown' && { note: text.queue.places.pending })}
@@ -172,7 +172,7 @@ export function CallsView({
           return (
             <li key={column}>
               <RowName name={own[0]!.serviceId} />
-              <span className="lanes-track">
+              <span className="mechanism-track">
                 {own.map(({ id, mark }) => {
                   const call = trail?.calls.find(({ name }) => name === id);
                   return (

@@ -129,7 +129,7 @@ function Request({ labels, lane, span, isMedian }: LaneProps & { readonly isMedi
         detail={name === null ? placeName(words, request!.host) : isCutOff ? text.cutOff : ''}
         isPlain={name === null}
       />
-      <span className="lanes-track">
+      <span className="mechanism-track">
         {request && <Bar from={0} to={request.latency / span} tone={tone} />}
       </span>
       <span className="mechanism-status">
@@ -158,7 +158,7 @@ function Trips({
 }) {
   const decisive = trips.findLastIndex((trip) => trip.state === state);
   return (
-    <span className="lanes-track">
+    <span className="mechanism-track">
       {trips.length === 0 && state === 'unreachable' && <Bar from={0} to={0} tone="bad" />}
       {trips.slice(0, decisive + 1).map((trip, at) => (
         <Bar

@@ -25,7 +25,7 @@ export const hiLatn: MechanismMessages = {
       timedOut: 'timeout',
     },
   },
-  unanswered: (n) => `${count(n)} ka jawab nahi`,
+  unanswered: (n) => `${count(n)} ko jawab nahi`,
   stale: (n) => plural(n, 'stale read'),
   lost: (n) => plural(n, 'kho gaya', 'kho gaye'),
   anomalies: (n) => plural(n, 'anomaly', 'anomalies'),

@@ -25,7 +25,7 @@ export const hi: MechanismMessages = {
       timedOut: 'टाइमआउट',
     },
   },
-  unanswered: (n) => `${count(n)} का जवाब नहीं`,
+  unanswered: (n) => `${count(n)} को जवाब नहीं`,
   stale: (n) => plural(n, 'stale read'),
   lost: (n) => plural(n, 'खो गया', 'खो गए'),
   anomalies: (n) => plural(n, 'anomaly', 'anomalies'),
