@@ -18,6 +18,7 @@ import type { Grade } from '../../wording/figures.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import type { ComparedSystem } from './comparison.ts';
 import { Scales } from './scales.tsx';
+import { useAlignedSides } from './aligned-sides.ts';
 import { useSeeWhy } from '../../screen/dashboard/use-see-why.ts';
 import './rows.css';
 
@@ -104,7 +105,7 @@ function AvailabilityRows({ text, metrics, outcomes }: Part) {
   const scenario = useApp((state) => state.scenario);
   const isWholeRun = useApp((state) => state.showWholeRun);
   const { openRequests } = useActions();
-  const { sides } = outcomes;
+  const sides = useAlignedSides(outcomes);
   const bar = (label: string, figure: Availability, colour?: string) => {
     const grade = outcomeGrade(outcomes, figure);
     const filledFraction = figure.answered / Math.max(1, figure.closed);
