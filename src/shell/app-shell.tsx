@@ -35,6 +35,7 @@ import {
   layoutStepOf,
   isRevealed,
 } from '../app/player/guided.ts';
+import { DetourBanner } from '../kit/detour.tsx';
 import { Slot } from '../kit/slot.tsx';
 import { provided } from '../kit/registry.ts';
 
@@ -49,6 +50,7 @@ export function AppShell(props: { readonly shell: ShellContext; readonly map: Re
       <Header />
       <AppAlerts />
       {showsRun && <Slot name="belowHeader" />}
+      {showsRun && <DetourBanner />}
       <MainArea map={map} hidden={!showsRun} />
       <PageHost />
       <PanelHost />

@@ -54,6 +54,31 @@ test('a teacher sets a task, a student solves it, and the teacher grades the lin
   await expect((await opened).getByText('Solved.').first()).toBeVisible();
 });
 
+test('Share gives the link for the students', async ({ page }) => {
+  await page.goto('/?homework');
+  await button(page, 'Choose a ready one').click();
+  await button(page, /AP: always answer · goal: /).click();
+  const link = await page.getByRole('textbox', { name: /^Link/ }).inputValue();
+  await button(page, 'Share').click();
+  await expect(page.getByRole('dialog').getByRole('textbox')).toHaveValue(link);
+});
+
+function droppedFile(csv: string): DataTransfer {
+  const dropped = new DataTransfer();
+  dropped.items.add(new File([csv], 'class.csv'));
+  return dropped;
+}
+
+test('a list dropped before a task is chosen waits in the form', async ({ page }) => {
+  await page.goto('/?homework');
+  const dataTransfer = await page.evaluateHandle(droppedFile, 'Meera,link');
+  await button(page, 'One you set before').dispatchEvent('drop', { dataTransfer });
+  await button(page, 'One you set before').click();
+  await page.getByLabel('The link that you sent').fill(TASK_LINK);
+  await page.keyboard.press('Enter');
+  await expect(page.getByLabel('Paste names and links')).toHaveValue('Meera,link');
+});
+
 test('a dropped CSV is graded, filtered and saved, and its names stay text', async ({ page }) => {
   const students = classOf(14);
   await page.goto('/?homework');
@@ -64,11 +89,7 @@ test('a dropped CSV is graded, filtered and saved, and its names stay text', asy
   await button(page, 'One you set before').click();
   await page.getByLabel('The link that you sent').fill(TASK_LINK);
   await page.keyboard.press('Enter');
-  const dataTransfer = await page.evaluateHandle((csv) => {
-    const dropped = new DataTransfer();
-    dropped.items.add(new File([csv], 'class.csv'));
-    return dropped;
-  }, formCsv(students));
+  const dataTransfer = await page.evaluateHandle(droppedFile, formCsv(students));
   await page.getByLabel('Paste names and links').dispatchEvent('drop', { dataTransfer });
   await expect(page.getByRole('rowheader')).toHaveText(students.map(({ name }) => name));
   const verdicts = page.locator('td[data-verdict]');

@@ -112,3 +112,14 @@ test('the automatic search for violations finds a race between two payments unde
   await on.goTo({ page }, 'operate');
   await expect(panel).toContainText(says.checklist.title);
 });
+
+test('after choosing another system, a banner leads back to test it', async ({ page }) => {
+  await page.goto('./?operate');
+  await on.button({ page }, 'Choose another').click();
+  await page.getByText('Station boards').click();
+  await expect(on.button({ page }, 'Cut the cable')).toBeVisible();
+  await on.button({ page }, 'Test this one').click();
+  await expect(page.getByText('System under test:')).toContainText('Station boards');
+  await on.button({ page }, 'Back to its run').click();
+  await expect(on.button({ page }, 'Test this one')).toBeHidden();
+});

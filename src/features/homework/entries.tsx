@@ -3,10 +3,10 @@ import { loadHomework } from '../../i18n/homework/load.ts';
 import { Banner } from '../../kit/banner.tsx';
 import { QuietButton } from '../../kit/buttons.tsx';
 import { useShell } from '../../kit/context.ts';
+import { endDetour } from '../../kit/detour.tsx';
 import { useLazy } from '../../kit/lazy.ts';
 import { PageSection } from '../../kit/page.tsx';
 import { panelTitle } from '../../kit/registry.ts';
-import { isSolvingStore } from './is-solving.ts';
 
 export function TeachSection() {
   const { app, language } = useShell();
@@ -29,7 +29,7 @@ export function ReturnBanner() {
       <Banner
         message={text.form.onMap}
         action={{ label: text.form.back, run: () => app.actions.openPanel('homework') }}
-        onClose={() => isSolvingStore(app).setState(false)}
+        onClose={() => endDetour(app)}
       />
     )
   );

@@ -1,6 +1,5 @@
 import type { Feature } from '../../kit/feature.ts';
 import { lazyComponent } from '../../kit/slot.tsx';
-import { ReturnPlace } from './return-place.tsx';
 
 export const feature: Feature = {
   pages: [
@@ -10,11 +9,11 @@ export const feature: Feature = {
       parent: 'teach',
       title: { en: 'Homework', 'hi-Latn': 'Homework', hi: 'होमवर्क' },
       load: async () => (await import('./page.tsx')).HomeworkPage,
+      loadShareContent: async () => (await import('./share-content.ts')).shareContent,
     },
   ],
   slots: {
     teachSection: lazyComponent(async () => (await import('./entries.tsx')).TeachSection),
-    belowHeader: ReturnPlace,
   },
   loadWorkForm: async () => (await import('./work-form.ts')).workForm,
 };

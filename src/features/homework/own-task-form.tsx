@@ -4,13 +4,14 @@ import { LESSON_LIMITS, LIMITS } from '../../engine/index.ts';
 import type { LessonReadings } from '../../engine/index.ts';
 import { Button, LinkButton } from '../../kit/buttons.tsx';
 import { useApp, useShell } from '../../kit/context.ts';
+import { startDetour } from '../../kit/detour.tsx';
 import { Checkbox } from '../../kit/inputs.tsx';
 import { NumberField } from '../../kit/number-field.tsx';
 import { panelTitle } from '../../kit/registry.ts';
 import { useLessons } from '../../views/lessons/kit.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import { GoalFields } from './goal-fields.tsx';
-import { isSolvingStore } from './is-solving.ts';
+import { ReturnBanner } from './entries.tsx';
 import { PERMISSIONS, goalReadings, makeOwnTask, shownIn, suggestedGoal } from './own-task.ts';
 import type { OwnTaskProblem, TaskDraft, TeacherRun } from './own-task.ts';
 import type { TextProps } from './props.ts';
@@ -27,7 +28,7 @@ export function OwnTask(props: TextProps) {
   const teacher = useMemo(() => ({ run, scenario, playhead }), [run, scenario, playhead]);
   const count = new Set(run.interventions.map(({ at }) => at)).size;
   const goToMap = (): void => {
-    isSolvingStore(app).setState(true);
+    startDetour(app, ReturnBanner);
     if (isGuided) app.actions.openPlayground('mumbai');
     else app.actions.openPanel(null);
   };

@@ -2,11 +2,11 @@ import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { loadHomework } from '../../i18n/homework/load.ts';
 import { useShell } from '../../kit/context.ts';
+import { endDetour } from '../../kit/detour.tsx';
 import { usePanelChunk } from '../../kit/lazy.ts';
 import { Page, PageSection } from '../../kit/page.tsx';
 import { panelTitle } from '../../kit/registry.ts';
 import { useLessonTextContext } from '../../views/lessons/kit.ts';
-import { isSolvingStore } from './is-solving.ts';
 import { LinksForm } from './links-form.tsx';
 import { Results } from './results.tsx';
 import { homeworkOf } from './state.ts';
@@ -22,7 +22,7 @@ export function HomeworkPage() {
   const text = usePanelChunk(loadHomework);
   const lessonText = useLessonTextContext();
   const { task, grading } = useStore(homeworkOf(app).store);
-  useEffect(() => isSolvingStore(app).setState(false), [app]);
+  useEffect(() => endDetour(app), [app]);
   // The button that changed the task is gone, and with it the focus.
   const previousTask = useRef(task);
   useEffect(() => {

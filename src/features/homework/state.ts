@@ -81,7 +81,8 @@ class Homework {
 
   grade(list: string, column?: string): void {
     const { task } = this.store.getState();
-    if (!task) return;
+    // A file dropped too early waits in the form.
+    if (!task) return this.store.setState({ pasted: list });
     const read = readSubmissions(list, column);
     if (!read.ok) return this.stop({ status: 'refused', problem: read.problem, list });
     const submissions = read.value;

@@ -2,11 +2,14 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { loadOperate } from '../../i18n/operate/load.ts';
 import type { OperateMessages } from '../../i18n/operate/en.ts';
+import { loadPanels } from '../../i18n/panels/load.ts';
 import { Page } from '../../kit/page.tsx';
 import { useRunTitle } from '../../kit/use-run-title.ts';
 import { operateOf, resultsFor } from './state.ts';
+import { Banner } from '../../kit/banner.tsx';
 import { LinkButton } from '../../kit/buttons.tsx';
 import { useApp, useShell } from '../../kit/context.ts';
+import { endDetour, startDetour } from '../../kit/detour.tsx';
 import { usePanelChunk } from '../../kit/lazy.ts';
 import { BatteryView } from './battery-view.tsx';
 import { BreakView } from './break-view.tsx';
@@ -37,6 +40,11 @@ function Operate({ text }: { readonly text: OperateMessages }) {
     state: { ...stored, ...resultsFor(run, stored) },
   };
   useEffect(() => operate.stop, [operate]);
+  useEffect(() => endDetour(app), [app]);
+  const chooseAnother = (): void => {
+    startDetour(app, ReturnBanner);
+    app.actions.openPanel('systems');
+  };
   return (
     <Page title={text.title}>
       <div className="operate-subject">
@@ -44,7 +52,7 @@ function Operate({ text }: { readonly text: OperateMessages }) {
           {tested.label} <bdi>{runTitle}</bdi>
         </p>
         <LinkButton onClick={() => app.actions.openPanel(null)}>{tested.show}</LinkButton>
-        <LinkButton onClick={() => app.actions.openPanel('systems')}>{tested.other}</LinkButton>
+        <LinkButton onClick={chooseAnother}>{tested.other}</LinkButton>
       </div>
       {stored.failed && <p role="alert">{text.failed}</p>}
       <div className="operate-tests">
@@ -58,5 +66,19 @@ function Operate({ text }: { readonly text: OperateMessages }) {
         </section>
       </div>
     </Page>
+  );
+}
+
+function ReturnBanner() {
+  const { app } = useShell();
+  const text = usePanelChunk(loadPanels)?.tested;
+  return (
+    text && (
+      <Banner
+        message={text.onMap}
+        action={{ label: text.back, run: () => app.actions.openPanel('operate') }}
+        onClose={() => endDetour(app)}
+      />
+    )
   );
 }

@@ -30,6 +30,8 @@ const panelMessages = (nouns: ValueNounsEn) => ({
     label: 'System under test:',
     show: 'Back to its run',
     other: 'Choose another',
+    onMap: 'Operate tests the run on screen.',
+    back: 'Test this one',
   },
   choices: {
     theme: 'Colours',

@@ -31,6 +31,8 @@ const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
     label: 'Is system ka test hoga:',
     show: 'Iske run par lautiye',
     other: 'Doosra chuniye',
+    onMap: 'Operate screen par khule run ko test karta hai.',
+    back: 'Isko test kijiye',
   },
   choices: {
     theme: 'Theme',

@@ -31,6 +31,8 @@ const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
     label: 'इस सिस्टम का टेस्ट होगा:',
     show: 'इसके रन पर लौटिए',
     other: 'दूसरा चुनिए',
+    onMap: 'संचालन में वही रन टेस्ट होता है जो स्क्रीन पर खुला है।',
+    back: 'इसे टेस्ट कीजिए',
   },
   choices: {
     theme: 'थीम',

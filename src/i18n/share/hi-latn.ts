@@ -11,6 +11,7 @@ const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
     plain: 'Link se yeh page khulega. Aapki files aur results usmein nahi hain.',
     decision: 'Link mein aapke jawab hain. Kholne par sab dobara naapa jayega.',
     topology: 'Link se wahi topology chalegi jo aap bana rahe hain.',
+    task: 'Is link se student ke paas aapka task khulega. Naam aur results ismein nahi hain.',
     tested: 'Link mein test hone wala system hai; aapke targets aur results nahi.',
     invalid: 'Is topology mein errors hain, isliye abhi link nahi ban sakta.',
     save: 'File save kijiye',

@@ -16,6 +16,7 @@ import {
 } from '../../../src/i18n/names.ts';
 import { dialog } from './elements.ts';
 import { CATALOGUES } from './languages.ts';
+import { loadHomework } from '../../../src/i18n/homework/load.ts';
 import { PAGE_RECORDS, pageTitles } from './features.ts';
 import type { PanelId } from '../../../src/app/state/panels.ts';
 
@@ -170,7 +171,8 @@ export async function goTo(on: On, target: PanelId): Promise<Locator> {
   const parent = PAGE_RECORDS.find(({ id }) => id === target)?.parent;
   if (parent === 'tools' && !isFolded) await button(on, titles[parent]!).click();
   else if (parent) await follow(titles[parent]!);
-  await follow(titles[target] ?? CATALOGUES[language].navigation.playground);
+  if (target === 'homework') await button(on, (await loadHomework(language)).open).click();
+  else await follow(titles[target] ?? CATALOGUES[language].navigation.playground);
   if (target !== 'playground') await expect(fullPage(on)).toHaveAttribute('data-page', target);
   return fullPage(on);
 }
