@@ -147,7 +147,7 @@ test('a challenge can be failed and then solved from its hints on a phone, in Hi
   await page.goto('/?code=never-wrong');
   await button(page, 'टेस्ट').click();
   await expect(heading(page, 'Linearizable नहीं')).toBeInViewport();
-  await button(page, 'इशारे').click();
+  await button(page, 'हिंट').click();
   await page.getByText('एक हल देखिए').click();
   await heading(page, 'ग़लत जवाब कभी नहीं').scrollIntoViewIfNeeded();
   await expectAccessible(page);

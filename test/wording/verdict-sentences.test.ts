@@ -305,7 +305,7 @@ describe('the explanation of a violation in a hand-built history', () => {
     stage.pay(0);
     stage.check(1);
     expect(said(stage)[1]).toBe(
-      'A race, not a partition: the replicas answered Ravi before they had heard of Asha’s ₹1.',
+      'Not a partition: the replicas that answered Ravi had not heard of Asha’s ₹1.',
     );
   });
 

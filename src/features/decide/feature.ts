@@ -8,9 +8,9 @@ export const feature: Feature = {
       parent: 'tools',
       title: { en: 'Decide', 'hi-Latn': 'Faisla', hi: 'फ़ैसला' },
       hint: {
-        en: 'Choose a consistency level for your own regions',
-        'hi-Latn': 'Apne regions ke liye consistency level chuniye',
-        hi: 'अपने region के लिए consistency level चुनिए',
+        en: 'Choose a consistency level for your data centres',
+        'hi-Latn': 'Apne data centres ke liye consistency level chuniye',
+        hi: 'अपने डेटा सेंटर के लिए consistency level चुनिए',
       },
       load: async () => (await import('./decide-panel.tsx')).DecidePanel,
       loadShareContent: async () => (await import('./share-content.ts')).shareContent,

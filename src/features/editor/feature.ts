@@ -8,9 +8,9 @@ export const feature: Feature = {
       parent: 'tools',
       title: { en: 'Build a topology', 'hi-Latn': 'Topology banaiye', hi: 'Topology बनाइए' },
       hint: {
-        en: 'Your own sites, links and replicas',
-        'hi-Latn': 'Aapki apni sites, links aur replicas',
-        hi: 'आपकी अपनी साइट, लिंक और replica',
+        en: 'Your own places, cables and machines',
+        'hi-Latn': 'Aapki apni jagahein, cables aur machines',
+        hi: 'आपकी अपनी जगहें, केबल और मशीनें',
       },
       load: async () => (await import('./editor-panel.tsx')).EditorPanel,
       loadShareContent: async () => (await import('./share-content.ts')).shareContent,

@@ -15,14 +15,15 @@ export function Headline() {
   );
   // The opening has no figures yet, and side by side each run keeps its own in view.
   const hasFigures = useApp((state) => !inOpening(state) && state.comparedRuns.length === 0);
-  const isLesson = useApp(inLesson);
+  // In a lesson and beside the code editor, the protocol is given.
+  const hasModes = useApp((state) => !inLesson(state) && !state.codeEditor);
   return (
     <div className="inspect-head">
       <h2>
         {title}
         <SystemLabel />
       </h2>
-      {hasFigures && !isLesson && <ModeRow />}
+      {hasFigures && hasModes && <ModeRow />}
       {hasFigures && <HeadlineFigures />}
       <Replaying />
     </div>

@@ -42,7 +42,9 @@ export function ShareForm({ text, options, onChoose }: Form) {
       </label>
       <Radios
         legend={text.starts}
-        options={STARTS}
+        options={STARTS.filter(
+          (start) => start !== 'earlier' || time > EARLIER || start === options.start,
+        )}
         names={starts}
         value={options.start}
         // Turn on autoplay if the link starts at an earlier point in the run than the current time.

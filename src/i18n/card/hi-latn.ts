@@ -152,7 +152,7 @@ export const hiLatn: CardMessages = {
       current: ['Jo abhi khula hai'],
       playground: ['Playground', 'Clicker agla action batata hai'],
       opening: ['Intro', 'Ek wallet, ek partition'],
-      talk: ['Ek talk', '10, 20 ya 45 minute, sawaalon ke saath'],
+      talk: ['Ek lecture', '10, 20 ya 45 minute, sawaalon ke saath'],
       lesson: ['Ek lesson', 'Ek idea, ek sawaal, ek task'],
       system: ['Ek system', 'Ek sawaal, kai strategies'],
     },

@@ -111,7 +111,7 @@ export const hi: CliMessages = {
     noLink: 'यह रन लिंक के लिए बहुत बड़ा है।',
   },
   systems: {
-    missedStep: (p) => `चरण ${p.step} की शर्त कभी पूरी नहीं हुई:`,
+    missedStep: (p) => `स्टेप ${p.step} की शर्त कभी पूरी नहीं हुई:`,
     oneJob:
       '--starter, --demos और --print में से एक ही दीजिए। --starter के साथ नाम नहीं चलता, और --starter या --demos के साथ --json नहीं।',
     holds: 'ठीक',

@@ -28,7 +28,7 @@ export const hi: HomeworkMessages = {
     onMap: 'अपना काम एक बार हल कीजिए, फिर लक्ष्य चुनिए।',
     back: 'काम पर लौटिए',
     instruction: 'काम, आपके शब्दों में',
-    hint: 'इशारा (ज़रूरी नहीं)',
+    hint: 'हिंट (ज़रूरी नहीं)',
     goal: (p) => `लक्ष्य ${p.goalNumber}`,
     addGoal: 'लक्ष्य जोड़िए',
     removeGoal: 'हटाइए',

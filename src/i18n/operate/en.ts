@@ -60,7 +60,7 @@ export const en = {
       consistentAnswers: 'Consistent answers',
       timeToDetect: 'Time to detect',
       longestOutage: 'Longest outage (RTO)',
-      lostWrites: 'Confirmed writes lost (RPO)',
+      lostWrites: 'Confirmed writes lost',
       timeToConverge: 'Time to converge',
       leaderChanges: 'Leader changes',
       falseAlarms: 'False alarms',

@@ -58,7 +58,7 @@ export const hiLatn: OperateMessages = {
       consistentAnswers: 'Consistent jawab',
       timeToDetect: 'Pata chalne ka time',
       longestOutage: 'Sabse lamba outage (RTO)',
-      lostWrites: 'Confirm hokar khoye writes (RPO)',
+      lostWrites: 'Confirm hokar khoye writes',
       timeToConverge: 'Converge hone ka time',
       leaderChanges: 'Leader kitni baar badla',
       falseAlarms: 'False alarms',

@@ -58,7 +58,7 @@ export const hi: OperateMessages = {
       consistentAnswers: 'Consistent जवाब',
       timeToDetect: 'पता चलने का समय',
       longestOutage: 'सबसे लंबा outage (RTO)',
-      lostWrites: 'पक्के होकर खोए write (RPO)',
+      lostWrites: 'पक्के होकर खोए write',
       timeToConverge: 'Converge होने का समय',
       leaderChanges: 'Leader कितनी बार बदला',
       falseAlarms: 'झूठे अलार्म',

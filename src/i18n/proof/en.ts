@@ -189,7 +189,7 @@ const proofMessages = (nouns: ValueNounsEn) => ({
     concurrent: (p: MissedWriteParams) =>
       `A race, not a partition: ${p.clientName} and ${p.reader} read the same value at the same time, and each wrote a result based on it. A quorum is not a lock: preventing this takes a conditional write or consensus.`,
     raced: (p: MissedWriteParams) =>
-      `A race, not a partition: the replicas answered ${p.reader} before they had heard of ${nouns.changeByAuthor(p)}.`,
+      `Not a partition: the replicas that answered ${p.reader} had not heard of ${nouns.changeByAuthor(p)}.`,
     /** Fallback when the missed write cannot be identified. */
     late: 'Replication lag, not a partition: a replica answered before the write had reached it.',
     held: (p: MissedWriteParams & { place: string }) =>

@@ -148,7 +148,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
       concurrent: (p) =>
         `Wajah partition nahi, race condition hai: ${p.clientName} aur ${p.reader} ne ek saath ek hi value padhi, aur dono ne usi ke hisaab se nayi value likh di. Quorum lock nahi hota: isko rokne ke liye conditional write ya consensus chahiye.`,
       raced: (p) =>
-        `Wajah partition nahi, race condition hai: replicas ne ${p.reader} ko jawab pehle de diya, ${nouns.changeByAuthor(p)} ki khabar unko baad mein mili.`,
+        `Wajah partition nahi hai: ${p.reader} ko jawab dene wale replicas tak ${nouns.changeByAuthor(p)} ki khabar pahunchi hi nahi thi.`,
       late: 'Wajah partition nahi, replication lag hai: ek replica ne write milne se pehle jawab de diya.',
       held: (p) =>
         `${nouns.changeByAuthor(p)} ka message ${p.place} ke bahar roka gaya tha, isliye wahan ke replica ne ${p.reader} ko uske bina jawab diya.`,

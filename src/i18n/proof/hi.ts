@@ -143,7 +143,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
       concurrent: (p) =>
         `वजह partition नहीं, race condition है: ${p.clientName} और ${p.reader} ने एक साथ एक ही वैल्यू पढ़ी, और दोनों ने उसी के हिसाब से नई वैल्यू लिख दी। Quorum कोई lock नहीं है: इसे रोकने के लिए conditional write या consensus चाहिए।`,
       raced: (p) =>
-        `वजह partition नहीं, race condition है: replica ने ${p.reader} को जवाब पहले दे दिया, ${nouns.changeByAuthor(p)} की ख़बर उन्हें बाद में मिली।`,
+        `वजह partition नहीं है: ${p.reader} को जवाब देने वाले replica तक ${nouns.changeByAuthor(p)} की ख़बर पहुँची ही नहीं थी।`,
       late: 'वजह partition नहीं, replication lag है: एक replica ने write मिलने से पहले जवाब दे दिया।',
       held: (p) =>
         `${nouns.changeByAuthor(p)} का मैसेज ${p.place} के बाहर रोका गया था, इसलिए वहाँ के replica ने ${p.reader} को उसके बिना जवाब दिया।`,

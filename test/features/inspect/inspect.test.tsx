@@ -87,7 +87,7 @@ test('each count lists as many requests as the dashboard has, also after a seek 
   expect(total()).toBe(house.state().summary.outcomes.requests);
   expect(document.querySelectorAll('.request-lane .request-bar')).toHaveLength(total());
   expect(within(get.dialog('Inspect')).getByRole('figure')).toHaveTextContent(
-    /cut, 2 s.*now, 10 s/,
+    /cut, 2\.0 s.*now, 10\.0 s/,
   );
   fireEvent.click(get.radio(/^CP/, get.dialog('Inspect')));
   await house.eventually(() => expect(grid()).toHaveTextContent('Unavailable'));

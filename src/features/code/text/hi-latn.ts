@@ -118,10 +118,10 @@ export const hiLatn: CodeMessages = {
     share: 'Mere solution ka link',
   },
   events: {
-    read: 'balance poochha',
+    read: 'balance ka read',
     pay: (p) => `${p.amount} ka payment`,
-    write: (p) => `${p.amount} likha`,
-    refused: 'mana kar diya',
+    write: (p) => `${p.amount} ka write`,
+    refused: 'replica ne mana kiya',
     timedOut: 'time par jawab nahi',
     confirmed: 'confirm hua',
     declined: (p) => `${p.balance} par “paise kam hain”`,

@@ -4,7 +4,7 @@ import type { CodeMessages } from './en.ts';
 export const hi: CodeMessages = {
   challenges,
   page: {
-    lead: 'JavaScript की क़रीब बीस लाइनों में लिखिए कि एक replica क्या करे। नक़्शे पर ऐसे पाँच चलेंगे, और आप उनके बीच के केबल काट सकेंगे।',
+    lead: 'JavaScript की क़रीब बीस लाइनों में लिखिए कि एक replica क्या करे। नक़्शे पर ऐसे पाँच चलेंगे, और आप उनके बीच की केबल काट सकेंगे।',
     challenges: 'चुनौतियाँ',
     challengesHint: 'पहली से शुरू कीजिए',
     finished: 'पूरी हुई',
@@ -114,10 +114,10 @@ export const hi: CodeMessages = {
     share: 'मेरे हल का लिंक',
   },
   events: {
-    read: 'बैलेंस पूछा',
+    read: 'बैलेंस का read',
     pay: (p) => `${p.amount} का पेमेंट`,
-    write: (p) => `${p.amount} लिखा`,
-    refused: 'मना कर दिया',
+    write: (p) => `${p.amount} का write`,
+    refused: 'replica ने मना किया',
     timedOut: 'समय पर जवाब नहीं',
     confirmed: 'कन्फ़र्म हुआ',
     declined: (p) => `${p.balance} पर “पैसे कम हैं”`,
@@ -131,8 +131,8 @@ export const hi: CodeMessages = {
   },
   help: {
     reference: 'रेफ़रेंस',
-    hints: 'इशारे',
-    nextHint: 'एक और इशारा',
+    hints: 'हिंट',
+    nextHint: 'एक और हिंट',
     solution: 'एक हल देखिए',
     useSolution: 'एडिटर में डालिए',
     startOver: 'शुरू वाले कोड पर लौटिए',

@@ -1,7 +1,7 @@
 import type { ScaleLinear } from 'd3';
 import type { OutcomeWindow } from '../../../engine/internal.ts';
 import { loadDashboard } from '../../../i18n/dashboard/load.ts';
-import { exactSeconds, wholeSeconds } from '../../../i18n/format.ts';
+import { exactSeconds, moment } from '../../../i18n/format.ts';
 import { usePanelChunk } from '../../../kit/lazy.ts';
 import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
 
@@ -27,7 +27,7 @@ export function RequestAxis(props: {
       {text && hasFault && (
         <b>
           {since < start && '← '}
-          {text[isCut ? 'cut' : 'fault']}, {wholeSeconds(since)}
+          {text[isCut ? 'cut' : 'fault']}, {moment(since)}
         </b>
       )}
       {x
@@ -38,7 +38,7 @@ export function RequestAxis(props: {
         ))}
       {text && now !== null && (
         <span data-now>
-          {text.now}, {wholeSeconds(now)}
+          {text.now}, {moment(now)}
         </span>
       )}
     </div>

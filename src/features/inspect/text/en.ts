@@ -23,7 +23,7 @@ export const en = {
       answer: 'Answer',
       outcome: 'Outcome',
     },
-    hint: 'Tall bars are writes. Select a request to see what happened to it.',
+    hint: 'The larger marks are writes. Select a request to see what happened to it.',
     selected: 'Selected request',
     took: (p: { latency: string }) => `took ${p.latency}`,
     staleness: (p: { age: string; writesBehind: number }) =>

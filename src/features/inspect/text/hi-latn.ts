@@ -24,7 +24,7 @@ export const hiLatn: InspectMessages = {
       answer: 'Jawab',
       outcome: 'Nateeja',
     },
-    hint: 'Oonche bars writes hain. Koi request chuniye aur dekhiye uska kya hua.',
+    hint: 'Bade nishaan writes hain. Koi request chuniye aur dekhiye uska kya hua.',
     selected: 'Chuni hui request',
     took: (p) => `${p.latency} lage`,
     staleness: (p) => `Value ${p.age} purani thi, aur ${plural(p.writesBehind, 'write')} peeche.`,

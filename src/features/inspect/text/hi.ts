@@ -18,7 +18,7 @@ export const hi: InspectMessages = {
       `चार्ट: ${p.startTime} से ${p.endTime} तक हर रिक्वेस्ट की एक पट्टी, क्लाइंट के हिसाब से। लिस्ट में भी यही रिक्वेस्ट हैं।`,
     clients: (p) => `${count(p.clientCount)} क्लाइंट`,
     columns: { time: 'समय', client: 'क्लाइंट', request: 'रिक्वेस्ट', answer: 'जवाब', outcome: 'नतीजा' },
-    hint: 'ऊँची पट्टियाँ write हैं। कोई रिक्वेस्ट चुनिए और देखिए कि उसका क्या हुआ।',
+    hint: 'बड़े निशान write हैं। कोई रिक्वेस्ट चुनिए और देखिए कि उसका क्या हुआ।',
     selected: 'चुनी हुई रिक्वेस्ट',
     took: (p) => `${p.latency} लगे`,
     staleness: (p) => `वैल्यू ${p.age} पुरानी थी, और ${count(p.writesBehind)} write पीछे।`,

@@ -59,7 +59,7 @@ export const en = {
   linkNote:
     'The link holds the whole demo, so copy it again after a change. Your own copy stays in My work.',
   present: 'Present',
-  print: 'Print or PDF',
+  print: 'Print all steps',
   save: 'Save as a file',
 };
 

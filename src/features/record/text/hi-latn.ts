@@ -63,6 +63,6 @@ export const hiLatn: RecordMessages = {
   linkNote:
     'Poora demo link ke andar hai, isliye badlav ke baad link phir se copy kijiye. Aapki copy “Mera kaam” mein rahegi.',
   present: 'Projector par dikhaiye',
-  print: 'Print ya PDF',
+  print: 'Saare steps print kijiye',
   save: 'File save kijiye',
 };

@@ -125,7 +125,7 @@ export const hi: LessonUiMessages = {
     solution: 'एक हल',
     at: (p) => `${p.time} पर`,
     reachesGoal: 'इस हल से काम पूरा हुआ।',
-    hint: 'इशारा',
+    hint: 'हिंट',
     again: 'फिर से',
     means: 'इन नंबरों का मतलब',
     actionCount: (p) => `ऐक्शन: ${p.usedActions}, सीमा ${p.maxActions}`,

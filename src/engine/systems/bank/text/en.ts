@@ -30,7 +30,7 @@ export const text = {
   'try.sync.1': 'Asha pays ₹500, and waits until both sites have it.',
   'try.sync.3': 'Hyderabad has every payment, and goes on alone.',
   'try.sync.rule': 'What is copied first survives the crash.',
-  'end.sync': 'The price: a payment waits {median} for its copy.',
+  'end.sync': 'The price: with its copy, a payment takes {median}.',
   'try.split-brain.next': 'Cut Mumbai off',
   'try.split-brain.2': 'Hyderabad takes over. Two primaries: a split brain.',
   'try.split-brain.3': 'Asha and Ravi each pay ₹500 of the same ₹600.',

@@ -30,7 +30,7 @@ export const text = {
   'try.sync.1': 'Asha ke ₹500 dono sites par likhkar confirm hue.',
   'try.sync.3': 'Hyderabad ke paas har payment hai; ab akela chalta hai.',
   'try.sync.rule': 'Jo pehle copy hua, woh crash mein bachta hai.',
-  'end.sync': 'Keemat: payment copy ke liye {median} rukta hai.',
+  'end.sync': 'Keemat: copy samet payment mein {median} lagte hain.',
   'try.split-brain.next': 'Mumbai ko kaatiye',
   'try.split-brain.2': 'Hyderabad bhi primary bana. Yahi split brain hai.',
   'try.split-brain.3': 'Asha aur Ravi usi ₹600 mein se ₹500-₹500 dete hain.',

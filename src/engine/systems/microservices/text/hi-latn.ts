@@ -29,7 +29,7 @@ export const text = {
   'try.outbox.rule': 'Outbox usko rakhkar phir bhejta hai: der, par khota nahi.',
   'end.outbox': 'Keemat: Meera 5 s ki jagah {meera-wait} ruki.',
   'try.read-model': 'Copy padhna',
-  'try.read-model.gloss': 'CQRS: reads alag',
+  'try.read-model.gloss': 'read model se',
   'try.read-model.next': '“Mere orders” kholiye',
   'try.read-model.1': 'CQRS: likho Orders mein, padho app ki copy se.',
   'try.read-model.2': 'Yeh copy, yaani read model, har second update hoti hai.',

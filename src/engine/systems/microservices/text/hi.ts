@@ -29,7 +29,7 @@ export const text = {
   'try.outbox.rule': 'Outbox उसे रखकर फिर भेजता है: देर, पर खोता नहीं।',
   'end.outbox': 'क़ीमत: मीरा 5 s की जगह {meera-wait} रुकी।',
   'try.read-model': 'कॉपी पढ़ना',
-  'try.read-model.gloss': 'CQRS: reads अलग',
+  'try.read-model.gloss': 'read model से',
   'try.read-model.next': '“मेरे ऑर्डर” खोलिए',
   'try.read-model.1': 'CQRS: लिखना ऑर्डर सर्विस में, पढ़ना ऐप की कॉपी से।',
   'try.read-model.2': 'यह कॉपी, यानी read model, हर सेकंड अपडेट होती है।',

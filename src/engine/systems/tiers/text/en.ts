@@ -7,7 +7,7 @@ export const text = {
   why: 'With QUORUM for reads and writes, every read meets the latest confirmed price.',
   question: 'Metro, town and village share a price. Who waits for it?',
   setting:
-    'Each changes its replica, a copy of the price of onions. A request can ask a QUORUM (most replicas) or just ONE. The village’s cable is the slowest.',
+    'Each has a replica: its own copy of the price of onions. A request can ask a QUORUM (most replicas) or just ONE. The village’s cable is the slowest.',
   answer: 'Far from the majority, you wait or go without. Ask only ONE, and prices may be old.',
   'chapter.dry': 'Dry season',
   'chapter.monsoon': 'Monsoon',

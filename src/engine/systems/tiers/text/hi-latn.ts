@@ -7,7 +7,7 @@ export const text = {
   why: 'Read aur write dono QUORUM par hon, toh har read ko aakhri confirm bhaav milta hai.',
   question: 'Metro, shehar, gaon: bhaav ek. Intezaar kaun karega?',
   setting:
-    'Teeno apna replica, pyaaz ke bhaav ki copy, badalte hain. Request QUORUM (zyadatar replicas) se poochhe, ya ONE (ek) se. Gaon ki cable sabse slow hai.',
+    'Teeno ka apna replica hai: pyaaz ke bhaav ki copy. Request QUORUM (zyadatar replicas) se poochhe, ya ONE (ek) se. Gaon ki cable sabse slow hai.',
   answer:
     'Majority se door hain, toh intezaar ya inkaar. Sirf ONE se poochhne par bhaav purana ho sakta hai.',
   'chapter.dry': 'Sookha mausam',
@@ -21,7 +21,7 @@ export const text = {
   'try.quorum.2': 'Metro aur shehar achchhi cable par ek doosre se poochte hain.',
   'try.quorum.3': 'Gaon dheemi cable par shehar se poochta hai.',
   'try.quorum.rule': 'Gaon apni slow cable ka intezaar karta hai.',
-  'end.quorum': 'Aam read wahan {village-wait} leta hai, metro mein {metro-wait}.',
+  'end.quorum': 'Wahan read mein aksar {village-wait} lagte hain, metro mein {metro-wait}.',
   'try.one': 'Sabko ONE',
   'try.one.next': 'Sirf ek replica se poochiye',
   'try.one.1': 'ONE: sab sirf apne replica se poochte hain.',
@@ -42,7 +42,7 @@ export const text = {
   'try.monsoon-quorum.2': 'Gaon kat gaya. Akele uska quorum nahi banta.',
   'try.monsoon-five.2': 'Gaon kat gaya. Akele uska quorum nahi banta.',
   'try.monsoon-quorum.3': 'Gaon jud gaya. Ab metro kata hai.',
-  'try.monsoon-quorum.rule': 'Quorum replica ginta hai, aabaadi nahi.',
+  'try.monsoon-quorum.rule': 'Quorum mein replicas gine jaate hain, log nahi.',
   'end.monsoon-quorum': 'Metro mein bhi {metro-unanswered} requests ko jawab nahi mila.',
   'try.monsoon-by-tier.2': 'Gaon kat gaya, par apne bhaav se chalta raha.',
   'try.monsoon-by-tier.3': 'Phir metro kata, aur uska quorum nahi bana.',
