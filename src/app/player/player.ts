@@ -184,7 +184,8 @@ export class Player {
     this.leaveStep();
     const stepGeneration = this.stepGeneration;
     if (step.caption !== undefined) this.queuedCaptions.push(step);
-    if (step.prompt) this.hasPendingPress = false;
+    // A press made before a step that waits for one must not skip it unseen.
+    if (step.prompt || (step.pauseMs === Infinity && !step.until)) this.hasPendingPress = false;
     const caption = this.dueCaption(start ? null : entered.caption);
     const stopAt = keptRun ? this.session.playhead : (start?.at ?? entered.stopAt);
     const phase = step.prompt && !keptRun ? 'waiting' : 'playing';
