@@ -4,7 +4,7 @@ import type { ConsistencyModel, Run } from '../../src/engine/index.ts';
 import { writeHistories } from '../../src/formats/history/write.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import { PINNED_HISTORIES, PINNED_RUNS } from '../pinned/ladder.ts';
-import { fragmentOf, openFreePlay, openRun, runOf } from './run-by-link.ts';
+import { openRun, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
 import {
   CHECKER_CATALOGUES,
@@ -24,7 +24,7 @@ const ordered = (models: readonly ConsistencyModel[]): ConsistencyModel[] =>
 async function openModelsAtEnd(page: Page, run: Run, language: Language = 'en'): Promise<Locator> {
   const { duration } = createSimulation(run).scenario;
   await presetLanguage(page, language, true);
-  await openFreePlay(page, `./#${fragmentOf(run, duration)}`);
+  await openRun(page, run, duration);
   return openModels(page, language);
 }
 

@@ -5,6 +5,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { launch } from 'puppeteer-core';
 import { en } from '../../src/i18n/en.ts';
 import { findFirefox } from '../find-browsers.mjs';
+import { fastForwardTo } from './steps/fast-forward.ts';
 import { CHECKER_CATALOGUES, check, openHistories } from './steps/histories.ts';
 import { openSlides } from './steps/slides.ts';
 import * as on from './steps/page.ts';
@@ -77,12 +78,12 @@ async function throughFirefox(): Promise<void> {
       await shown(asked);
       await page.keyboard.press('Enter');
     }
+    // Puppeteer's `evaluate` works like Playwright's.
+    await fastForwardTo(page as never, 'rule');
     await shown(en.opening.rule);
-    await page.keyboard.press('Enter');
+    await fastForwardTo(page as never, 'repair');
     await shown(en.buttons.repairCables);
-    await page.keyboard.press('Enter');
-    await shown(en.buttons.next);
-    await page.keyboard.press('Enter');
+    await fastForwardTo(page as never, 'end');
     await shown(en.opening.endNot);
   } finally {
     await browser.close();

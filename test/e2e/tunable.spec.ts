@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
+import { ENGINE_REVISION } from '../../src/engine/index.ts';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import { HALF_DONE_WRITE } from '../../src/features/protocol-settings/quorums/pinned.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
@@ -141,7 +142,9 @@ test('the quorum panel’s example run shows a consistency violation even though
     'Vashi’s till saw ₹500, later BKC’s till saw the older ₹600.',
   );
   const pinned = decodeLink(HALF_DONE_WRITE);
-  expect((await readShareLink(page)).link.run).toEqual(pinned.ok && pinned.value.run);
+  expect((await readShareLink(page)).link.run).toEqual(
+    pinned.ok && { ...pinned.value.run, engineRevision: ENGINE_REVISION },
+  );
   await test.step('the counterexample uses overlapping quorums', async () => {
     await openQuorums(page);
     await expect(panel(page)).toContainText(shares(2, 2, 1));
