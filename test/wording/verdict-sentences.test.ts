@@ -300,7 +300,7 @@ describe('the explanation of a violation in a hand-built history', () => {
     ]);
   });
 
-  test('blames a race, not a partition, if a stale read came before the write was sent to other replicas', () => {
+  test('blames no partition if a stale read came before the write was sent to other replicas', () => {
     const stage = new MeasureHarness();
     stage.pay(0);
     stage.check(1);

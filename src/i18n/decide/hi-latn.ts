@@ -137,7 +137,7 @@ export const hiLatn: DecideMessages = {
     availability: 'sabse bure shehar ki availability',
     p99: 'write ka p99, ya band shehar',
     worstCity:
-      'Har percentage sirf sabse bure shehar ka hai; baaki shehar chalte reh sakte hain. Kisi shehar mein aadhe se kam writes (ya reads) ko jawab mile, toh woh band maana jaata hai, aur percentage mein sirf wahi gine jaate hain.',
+      'Har percentage sirf sabse bure shehar ka hai; baaki shehar chalte reh sakte hain. Kisi shehar mein aadhe se kam writes (ya reads) ko jawab mile, toh woh band maana jaata hai, aur uska percentage sirf writes (ya reads) ka hota hai.',
     down: (p) => `${p.cityCount} city band`,
     allDown: 'sab band',
     whyLost: (p) =>

@@ -31,7 +31,7 @@ const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
     label: 'Is system ka test hoga:',
     show: 'Iske run par lautiye',
     other: 'Doosra chuniye',
-    onMap: 'Operate screen par khule run ko test karta hai.',
+    onMap: 'Operate mein wahi run test hota hai jo screen par khula hai.',
     back: 'Isko test kijiye',
   },
   choices: {

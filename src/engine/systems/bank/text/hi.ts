@@ -13,7 +13,7 @@ export const text = {
   'chapter.cut.question': 'मुंबई कटा है, पर चालू है। बैंक कौन सी साइट है?',
 
   'say.crash': 'मुंबई क्रैश हुआ। उसके अपने ग्राहक अटके रहेंगे।',
-  'say.cut': 'केबल कट गईं। बाहर से यह crash जैसा दिखता है।',
+  'say.cut': 'केबल कट गईं। बाहर से यह क्रैश जैसा दिखता है।',
   'try.async': 'कॉपी बाद में',
   'try.split-brain': 'कॉपी बाद में',
   'try.async.gloss': 'async',
@@ -83,7 +83,7 @@ export const text = {
   'reading.last-availability': 'पिछले 8 s की availability',
   'variant.site-lost': 'मुंबई क्रैश हुआ',
   'variant.partition': 'मुंबई कट गया',
-  'variant.two-faults': 'पहले कटा, फिर crash',
+  'variant.two-faults': 'पहले कटा, फिर क्रैश',
   'reading.median': 'आम इंतज़ार',
   'reading.median.gloss': 'Crash से पहले मुंबई की median latency।',
 

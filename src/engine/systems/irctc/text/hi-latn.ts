@@ -130,8 +130,8 @@ export const text = {
   'cut.delhi-off': 'Delhi',
   'cut.one-line': 'Mumbai–Delhi',
 
-  'mechanism.sold': 'biki, # berth mein se',
-  'mechanism.cut.sold': 'biki, # berth mein se',
+  'mechanism.sold': 'berth biki (# mein se)',
+  'mechanism.cut.sold': 'berth biki (# mein se)',
   'mechanism.oversold': 'zyada biki',
   'mechanism.cut.oversold': 'zyada biki',
   'mechanism.cut.timedOut': 'ko jawab nahi mila',

@@ -128,8 +128,8 @@ export const text = {
   'cut.delhi-off': 'दिल्ली',
   'cut.one-line': 'मुंबई–दिल्ली',
 
-  'mechanism.sold': 'बिकीं, # बर्थ में से',
-  'mechanism.cut.sold': 'बिकीं, # बर्थ में से',
+  'mechanism.sold': 'बर्थ बिकीं (# में से)',
+  'mechanism.cut.sold': 'बर्थ बिकीं (# में से)',
   'mechanism.oversold': 'ज़्यादा बिकीं',
   'mechanism.cut.oversold': 'ज़्यादा बिकीं',
   'mechanism.cut.timedOut': 'को जवाब नहीं मिला',
