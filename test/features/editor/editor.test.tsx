@@ -50,7 +50,7 @@ it('the scenario editor suggests a partition as the next timeline event, or a re
 it('an event in the scenario editor’s timeline can be changed to any kind', async () => {
   const { panel, draft } = await renderEditor();
   unfold(panel, en.sections.timeline);
-  click(en.add.act, panel);
+  fireEvent.click(await within(panel).findByRole('button', { name: en.add.act }));
   const line = get.group(en.things.timeline({ name: '1' }), panel);
   for (const kind of EDITOR_INTERVENTION_KINDS.slice(1)) {
     change(within(line).getByLabelText(en.fields.act), kind);
