@@ -15,12 +15,11 @@ export function alignedSides(
   const partition = periods.findLast((period) => period.sides.length > 1);
   if (!partition || window.kind === 'run' || (partition.until ?? Infinity) <= window.since)
     return sides;
-  const rows = partition.sides
+  return partition.sides
     .filter(({ name }) => listedNames.includes(name))
     .map(
       (side) => sides.find(({ name }) => name === side.name) ?? { ...side, answered: 0, closed: 0 },
     );
-  return sides.every((side) => rows.includes(side)) ? rows : sides;
 }
 
 export function useAlignedSides(own: ShownOutcomes): Sides {
