@@ -15,11 +15,13 @@ export function alignedSides(
   const partition = periods.findLast((period) => period.sides.length > 1);
   if (!partition || window.kind === 'run' || (partition.until ?? Infinity) <= window.since)
     return sides;
-  return partition.sides
+  const rows = partition.sides
     .filter(({ name }) => listedNames.includes(name))
     .map(
       (side) => sides.find(({ name }) => name === side.name) ?? { ...side, answered: 0, closed: 0 },
     );
+  // The window may belong to an earlier partition.
+  return sides.every((side) => rows.includes(side)) ? rows : sides;
 }
 
 export function useAlignedSides(own: ShownOutcomes): Sides {
