@@ -1,4 +1,4 @@
-/** Benchmark P25: from a press on Run until runaway code is marked in the editor. */
+/** Benchmark P25: from a press on Run until the message about runaway code is painted. */
 import { RUNAWAY, runawaySource } from '../e2e/steps/runaway-code.ts';
 import { NO_CHROMIUM, withBuiltPage } from './page.ts';
 import type { BuiltPage } from './page.ts';
@@ -12,7 +12,7 @@ async function timeStop({ browser, url }: BuiltPage, body: string, message: stri
   await page.goto(new URL('?code=converge', url).href, { waitUntil: 'networkidle' });
   await page.getByRole('textbox').press('ControlOrMeta+a');
   await page.keyboard.insertText(runawaySource(body));
-  await page.evaluate(timeNextClick('.cm-lintRange-error'));
+  await page.evaluate(timeNextClick('.code-column [role=alert]'));
   await page.getByRole('button', { name: 'Run', exact: true }).click();
   const ms = await page.evaluate<number>('window.opened');
   await page.getByRole('alert').filter({ hasText: message }).waitFor();
