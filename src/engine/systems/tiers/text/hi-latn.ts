@@ -42,7 +42,7 @@ export const text = {
   'try.monsoon-quorum.2': 'Gaon kat gaya. Akele uska quorum nahi banta.',
   'try.monsoon-five.2': 'Gaon kat gaya. Akele uska quorum nahi banta.',
   'try.monsoon-quorum.3': 'Gaon jud gaya. Ab metro kata hai.',
-  'try.monsoon-quorum.rule': 'Quorum mein replicas gine jaate hain, log nahi.',
+  'try.monsoon-quorum.rule': 'Quorum mein replicas gine jaate hain, users nahi.',
   'end.monsoon-quorum': 'Metro mein bhi {metro-unanswered} requests ko jawab nahi mila.',
   'try.monsoon-by-tier.2': 'Gaon kat gaya, par apne bhaav se chalta raha.',
   'try.monsoon-by-tier.3': 'Phir metro kata, aur uska quorum nahi bana.',
