@@ -3,11 +3,12 @@ import { focusOf } from '../../app/run/focus.ts';
 import type { ChallengeId } from '../../engine/internal.ts';
 import { placeName } from '../../i18n/names.ts';
 import { LinkButton, QuietButton, ToolButton } from '../../kit/buttons.tsx';
-import { useApp, useMessages } from '../../kit/context.ts';
+import { useApp, useMessages, useShell } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { challengeOf } from './draft.ts';
 import { INTERFACE, membersOf } from './interface.ts';
 import type { Owner } from './interface.ts';
+import { starterOf } from './starter.ts';
 import type { TextProps } from './text/load.ts';
 import { useWorkbench } from './use-workbench.ts';
 
@@ -100,7 +101,8 @@ function Hints(
 ) {
   const { text, challenge, shownCount, onMore } = props;
   const { workbench } = useWorkbench();
-  const { starter, solution } = challengeOf(challenge)!;
+  const { solution } = challengeOf(challenge)!;
+  const starter = starterOf(challenge, useShell().language);
   const hints = text.hints[challenge];
   return (
     <>

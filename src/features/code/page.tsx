@@ -13,6 +13,7 @@ import { CardButton, Page, PageSection } from '../../kit/page.tsx';
 import { panelTitle } from '../../kit/registry.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import { challengeOf, readDraft, savedDrafts } from './draft.ts';
+import { starterOf } from './starter.ts';
 import { loadCode } from './text/load.ts';
 import { workbenchOf } from './workbench.ts';
 import './code.css';
@@ -84,7 +85,10 @@ export function CodePage() {
             title={text.page.blank}
             hint={text.page.blankHint}
             onPress={() =>
-              workbench.openBuiltIn({ source: CHALLENGES[0].starter, challenge: null })
+              workbench.openBuiltIn({
+                source: starterOf('always-answer', language),
+                challenge: null,
+              })
             }
           />
           {saved

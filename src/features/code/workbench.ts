@@ -22,6 +22,7 @@ import type {
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import { challengeOf, contentOf, readDraft, savedDrafts, withPlainNewlines } from './draft.ts';
 import type { Draft } from './draft.ts';
+import { isStarter, starterOf } from './starter.ts';
 
 type HeldCode = NonNullable<Notice['heldCode']>;
 
@@ -108,8 +109,9 @@ class Workbench {
 
   openChallenge(challenge: ChallengeId): void {
     const saved = savedDrafts(this.app.work).find(({ draft }) => draft.challenge === challenge);
+    const { language } = this.app.store.getState();
     if (saved) this.open(saved.draft, saved.item);
-    else this.openBuiltIn({ challenge, source: challengeOf(challenge)!.starter });
+    else this.openBuiltIn({ challenge, source: starterOf(challenge, language) });
   }
 
   /** Shows the code of a link, a file or the last visit. */
@@ -287,7 +289,7 @@ class Workbench {
   /** True for unedited code from a link or a file. */
   private hasUnsavedCode(): boolean {
     const { source, challenge } = this.state;
-    return this.document.id() === null && source !== challengeOf(challenge)?.starter;
+    return this.document.id() === null && !(challenge && isStarter(challenge, source));
   }
 
   private save(): void {

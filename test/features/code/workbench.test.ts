@@ -2,6 +2,7 @@ import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { CHALLENGES, withProtocol } from '../../../src/engine/internal.ts';
 import { loadSandbox } from '../../../src/engine/protocol/custom/load.ts';
 import { savedDrafts } from '../../../src/features/code/draft.ts';
+import { STARTER_COMMENTS, starterOf } from '../../../src/features/code/starter.ts';
 import { workbenchOf } from '../../../src/features/code/workbench.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
 import { runOf } from '../../shell/runs.ts';
@@ -17,6 +18,7 @@ function open() {
   const workbench = workbenchOf(app);
   const link = { run: withProtocol(runOf({}), A), challenge };
   return {
+    app,
     workbench,
     openLinkOfA: () => workbench.openHeld({ sources: [A], link, run: () => undefined }),
     saved: () => savedDrafts(app.work).map(({ draft }) => draft),
@@ -50,4 +52,23 @@ it('a pass saves the code of a link only once the user has edited it', () => {
   workbench.edit(B);
   pass();
   expect(saved()).toEqual([{ source: B, challenge, isFinished: true }]);
+});
+
+it.each(CHALLENGES)('the starter of $id has every comment translated, and the same code', (one) => {
+  const comment = /(?<=\/\/ ).*/g;
+  for (const language of ['hi', 'hi-Latn'] as const) {
+    const translated = starterOf(one.id, language);
+    expect(translated.match(comment)).toEqual(STARTER_COMMENTS[one.id][language]);
+    expect(translated.replace(comment, '')).toBe(one.starter.replace(comment, ''));
+  }
+});
+
+it('a starter opens in the user’s language, and is not kept as their own code', () => {
+  const { app, workbench, saved } = open();
+  app.actions.setLanguage('hi');
+  workbench.openChallenge(challenge);
+  expect(workbench.store.getState().source).toContain('// आपका काम');
+  app.actions.setLanguage('en');
+  workbench.replace(solution);
+  expect(saved().map(({ source }) => source)).toEqual([solution]);
 });
