@@ -73,6 +73,8 @@ test('a list dropped before a task is chosen waits in the form', async ({ page }
   await page.goto('/?homework');
   const dataTransfer = await page.evaluateHandle(droppedFile, 'Meera,link');
   await button(page, 'One you set before').dispatchEvent('drop', { dataTransfer });
+  await expect(page.getByLabel('Paste names and links')).toHaveValue('Meera,link');
+  await expect(button(page, /^Grade/)).toBeDisabled();
   await button(page, 'One you set before').click();
   await page.getByLabel('The link that you sent').fill(TASK_LINK);
   await page.keyboard.press('Enter');

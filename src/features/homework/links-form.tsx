@@ -8,7 +8,7 @@ import { homeworkOf } from './state.ts';
 
 export function LinksForm({ text }: Pick<TextProps, 'text'>) {
   const homework = homeworkOf(useShell().app);
-  const { pasted, grading } = useStore(homework.store);
+  const { task, pasted, grading } = useStore(homework.store);
   const isRunning = grading.status === 'running';
   return (
     <div className="homework-links">
@@ -23,7 +23,10 @@ export function LinksForm({ text }: Pick<TextProps, 'text'>) {
         />
       </label>
       <div className="panel-buttons">
-        <Button onClick={() => (isRunning ? homework.stop() : homework.grade(pasted))}>
+        <Button
+          disabled={!task}
+          onClick={() => (isRunning ? homework.stop() : homework.grade(pasted))}
+        >
           {isRunning ? text.links.stop : text.links.grade}
         </Button>
         <FileButton accept=".csv,.tsv,.txt,text/csv" onFile={(file) => homework.gradeFile(file)}>
