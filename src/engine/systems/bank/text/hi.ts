@@ -85,7 +85,7 @@ export const text = {
   'variant.partition': 'मुंबई कट गया',
   'variant.two-faults': 'पहले कटा, फिर क्रैश',
   'reading.median': 'आम इंतज़ार',
-  'reading.median.gloss': 'Crash से पहले मुंबई की median latency।',
+  'reading.median.gloss': 'क्रैश से पहले मुंबई की median latency।',
 
   'policy.failover': 'takeover',
   'policy.alone': 'अकेला चालू',
