@@ -77,6 +77,17 @@ test('pressing twice to skip a wait does not skip its result', () => {
   });
 });
 
+test('a press kept from the step before does not skip a result that waits for one', () => {
+  const result: Step = { id: 'result', pauseMs: Infinity };
+  const { until, frames, state, player } = playing([LOAD, result, END], { inputMode: 'prompted' });
+  until(({ guided }) => {
+    if (guided?.index === 0) player.next();
+    return guided?.index !== 0;
+  });
+  frames(5);
+  expect(state().guided?.step.id).toBe('result');
+});
+
 test('a step with a start can be reached in either direction', () => {
   const { state, player } = playing([scene(1), scene(2), scene(3)]);
   for (const second of [3, 1, 2]) {

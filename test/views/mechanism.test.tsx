@@ -80,6 +80,11 @@ it('the lanes view says how many replicas each request had, and takes a systemâ€
   );
 });
 
+it('a lane without requests says so', async () => {
+  const app = await open('ap', { view: 'lanes', by: 'time', lanes: [{ id: 'all' }] }, {}, []);
+  await app.eventually(() => expect(rows()[0]).toHaveTextContent('No request yet'));
+});
+
 it('a lane names a lost write beside its stale reads', async () => {
   const timeline = TIMELINE.toSpliced(3, 0, check(5 * SECOND, 'asha'));
   const app = await open('ap', { view: 'lanes', lanes: [{ id: 'all' }] }, {}, timeline);

@@ -75,7 +75,7 @@ export function LanesView(props: {
               <Intervals labels={labels} lane={lane} />
               <span className="mechanism-status">
                 <Totals labels={labels} lane={lane} />
-                {!lane.request && lane.settled === 0 && text.none}
+                {!lane.request && text.none}
                 {lane.settled > 0 && lane.unanswered + lane.anomalies === 0 && (
                   <b data-tone="ok">{text.allAnswered}</b>
                 )}

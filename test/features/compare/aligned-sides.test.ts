@@ -22,3 +22,8 @@ test('a branch does not list the sides of another branch’s partition', () => {
 test('a later fault without a partition has no sides', () => {
   expect(alignedSides(outcomes(9), PERIODS, ['metro'])).toEqual([]);
 });
+
+test('a window of an earlier partition keeps its own sides', () => {
+  const own = [side('north', 2), side('south', 4)];
+  expect(alignedSides(outcomes(1, ...own), PERIODS, ['north', 'south', 'metro'])).toEqual(own);
+});
