@@ -221,6 +221,15 @@ describe('whether a side of a partition has a majority depends only on its votin
     ]);
   });
 
+  test('a primary, which decides alone, is not said to have a quorum', () => {
+    const { state } = pageOf(voters(['delhix']), ['mumbai-delhi', 'delhi-kolkata']);
+    const { sideLabels } = mapModel(en, state, [], false);
+    expect(sideLabels.map(({ statement }) => statement?.full)).toEqual([
+      'is serving',
+      'must refuse',
+    ]);
+  });
+
   test('after crashes, the map’s caption says how many of the voters are still working', () => {
     const scenario = voters(['delhix', 'delhiy', 'mumbaix']);
     expect(pageOf(scenario, [], ['chennaix', 'chennaiy']).text).toMatch(

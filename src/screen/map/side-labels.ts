@@ -73,14 +73,17 @@ function widestStatementOf({ map }: Messages, wallet: boolean): LabelVariants {
 
 function statementOf(
   { map }: Messages,
-  { ability }: Group,
+  { ability, voterSets, hosts }: Group,
   wallets: readonly SignModel[],
   startBalance: number | undefined,
   waits: boolean,
 ): LabelVariants | null {
   if (ability === 'none') return null;
   if (ability === 'cannot-decide' && waits) return map.mustWait;
-  const text = { full: map.statements[ability], brief: map.statementsBrief[ability] };
+  const brief = map.statementsBrief[ability];
+  // A primary serves without a quorum, which is why both sides of a split brain can.
+  const isPrimary = ability === 'can-decide' && votesOf(voterSets, hosts).total === 1;
+  const text = { full: isPrimary ? brief : map.statements[ability], brief };
   const [first] = wallets;
   if (first?.refusalText) return first.stale ? { ...text, detail: map.hides(first) } : text;
   if (startBalance === undefined) return text;
