@@ -113,13 +113,24 @@ test('the automatic search for violations finds a race between two payments unde
   await expect(panel).toContainText(says.checklist.title);
 });
 
+test('a result opened while the battery runs leads back to it, marked as stopped', async ({
+  page,
+}) => {
+  await openRun(page, runOf('cp', { scenario: 'india', interventions: [] }), 2_000_000);
+  await on.goTo({ page }, 'operate');
+  await press(page, says.battery.start);
+  await page.getByRole('button', { name: says.open }).first().dispatchEvent('click');
+  await on.button({ page }, 'Back to Operate').click();
+  await expect(on.panel({ page })).toContainText(/Stopped · \d+ of \d+ runs/);
+});
+
 test('after choosing another system, a banner leads back to test it', async ({ page }) => {
   await page.goto('./?operate');
   await on.button({ page }, 'Choose another').click();
   await page.getByText('Station boards').click();
   await expect(on.button({ page }, 'Cut the cable')).toBeVisible();
-  await on.button({ page }, 'Test this one').click();
+  await on.button({ page }, 'Back to Operate').click();
   await expect(page.getByText('System under test:')).toContainText('Station boards');
   await on.button({ page }, 'Back to its run').click();
-  await expect(on.button({ page }, 'Test this one')).toBeHidden();
+  await expect(on.button({ page }, 'Back to Operate')).toBeHidden();
 });

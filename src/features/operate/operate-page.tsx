@@ -2,17 +2,16 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { loadOperate } from '../../i18n/operate/load.ts';
 import type { OperateMessages } from '../../i18n/operate/en.ts';
-import { loadPanels } from '../../i18n/panels/load.ts';
 import { Page } from '../../kit/page.tsx';
 import { useRunTitle } from '../../kit/use-run-title.ts';
 import { operateOf, resultsFor } from './state.ts';
-import { Banner } from '../../kit/banner.tsx';
 import { LinkButton } from '../../kit/buttons.tsx';
 import { useApp, useShell } from '../../kit/context.ts';
 import { endDetour, startDetour } from '../../kit/detour.tsx';
 import { usePanelChunk } from '../../kit/lazy.ts';
 import { BatteryView } from './battery-view.tsx';
 import { BreakView } from './break-view.tsx';
+import { ReturnBanner } from './return-banner.tsx';
 import { useWording } from './use-wording.ts';
 import { usePanelWords, withPanelWords } from '../../views/panel-words.tsx';
 import '../../kit/panel/inside.css';
@@ -66,19 +65,5 @@ function Operate({ text }: { readonly text: OperateMessages }) {
         </section>
       </div>
     </Page>
-  );
-}
-
-function ReturnBanner() {
-  const { app } = useShell();
-  const text = usePanelChunk(loadPanels)?.tested;
-  return (
-    text && (
-      <Banner
-        message={text.onMap}
-        action={{ label: text.back, run: () => app.actions.openPanel('operate') }}
-        onClose={() => endDetour(app)}
-      />
-    )
   );
 }

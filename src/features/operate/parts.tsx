@@ -1,9 +1,11 @@
 import type { Micros, Run } from '../../engine/index.ts';
 import type { Wording } from '../../formats/report/operate/wording.ts';
 import type { Operate, OperateState } from './state.ts';
-import { useActions } from '../../kit/context.ts';
+import { useShell } from '../../kit/context.ts';
+import { startDetour } from '../../kit/detour.tsx';
 import { NumberField } from '../../kit/number-field.tsx';
 import { parseNumber } from '../../kit/parse-number.ts';
+import { ReturnBanner } from './return-banner.tsx';
 
 export interface ViewProps {
   readonly wording: Wording;
@@ -18,8 +20,10 @@ export function OpenButton(props: {
   readonly at: Micros;
   readonly onOpen?: () => void;
 }) {
-  const { openRun, play } = useActions();
+  const { app } = useShell();
+  const { openRun, play } = app.actions;
   const open = (): void => {
+    if (app.store.getState().page === 'operate') startDetour(app, ReturnBanner);
     openRun(props.run, props.at);
     play(false);
     props.onOpen?.();
@@ -57,6 +61,7 @@ export function JobButton(
         <label>
           <progress value={doneCount} max={totalCount || 1} />
           <span className="second">
+            {!isRunning && `${wording.messages.stopped} · `}
             {totalCount > 0 &&
               wording.messages.battery.progress({ finishedRuns: doneCount, totalRuns: totalCount })}
           </span>

@@ -12,6 +12,7 @@ export const hiLatn: OperateMessages = {
   more: (p) => `aur ${count(p.moreCount)} baaki`,
   open: 'Map par kholiye',
   stop: 'Rokiye',
+  stopped: 'Beech mein ruka',
   numberUpTo: (p) => `0 se ${count(p.max)} tak ka number likhiye`,
   monitor: {
     lead: 'Operator ko yahi dikhta hai. Shak replicas khud batate hain; baaki alerts unki state aur clients ki history se bante hain.',

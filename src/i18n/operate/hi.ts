@@ -12,6 +12,7 @@ export const hi: OperateMessages = {
   more: (p) => `और ${count(p.moreCount)} बाकी`,
   open: 'मैप पर खोलिए',
   stop: 'रोकिए',
+  stopped: 'बीच में रुका',
   numberUpTo: (p) => `0 से ${count(p.max)} तक की संख्या लिखिए`,
   monitor: {
     lead: 'ऑपरेटर को यही दिखता है। शक replica खुद बताते हैं; बाकी अलर्ट उनकी state और क्लाइंट की history से बनते हैं।',

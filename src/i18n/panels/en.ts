@@ -31,7 +31,7 @@ const panelMessages = (nouns: ValueNounsEn) => ({
     show: 'Back to its run',
     other: 'Choose another',
     onMap: 'Operate tests the run on screen.',
-    back: 'Test this one',
+    back: 'Back to Operate',
   },
   choices: {
     theme: 'Colours',

@@ -32,7 +32,7 @@ const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
     show: 'Iske run par lautiye',
     other: 'Doosra chuniye',
     onMap: 'Operate mein wahi run test hota hai jo screen par khula hai.',
-    back: 'Isko test kijiye',
+    back: 'Operate par lautiye',
   },
   choices: {
     theme: 'Theme',

@@ -32,7 +32,7 @@ const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
     show: 'इसके रन पर लौटिए',
     other: 'दूसरा चुनिए',
     onMap: 'संचालन में वही रन टेस्ट होता है जो स्क्रीन पर खुला है।',
-    back: 'इसे टेस्ट कीजिए',
+    back: 'संचालन पर लौटिए',
   },
   choices: {
     theme: 'थीम',
