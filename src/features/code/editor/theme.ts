@@ -34,7 +34,7 @@ export const THEME = [
       { tag: tags.keyword, color: 'var(--group-1)' },
       { tag: [tags.string, tags.regexp], color: 'var(--ok)' },
       { tag: [tags.number, tags.bool, tags.null], color: 'var(--wait)' },
-      { tag: tags.comment, color: 'var(--ink2)', fontStyle: 'italic' },
+      { tag: tags.comment, color: 'var(--ink2)' },
       {
         tag: [tags.function(tags.variableName), tags.function(tags.propertyName)],
         color: 'var(--act)',

@@ -40,7 +40,7 @@ export const en = {
     current: 'On the map: this code',
     outdated: 'On the map: earlier code. Press Run',
     builtIn: (p: { mode: string }) => `On the map: ${p.mode}, not your code`,
-    othersPay: 'Other customers are paying too, so the balance keeps changing.',
+    othersPay: 'Other customers are trying to pay from this wallet too.',
     staleAllowed:
       '“Not linearizable” under the map is expected: this challenge allows stale answers.',
     fresh: 'New run',
@@ -113,7 +113,7 @@ export const en = {
     failedIn: (p: { runNumber: number; total: number }) => `run ${p.runNumber} of ${p.total}`,
     outdated: 'before your changes',
     crashed: 'The test could not be run. Check your connection, and try again.',
-    replay: 'Play it again',
+    replay: 'Play it on the map',
     next: 'Next challenge',
     share: 'Link to my solution',
   },

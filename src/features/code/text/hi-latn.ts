@@ -41,7 +41,7 @@ export const hiLatn: CodeMessages = {
     current: 'Map par: yahi code',
     outdated: 'Map par: purana code. Chalaiye dabaiye',
     builtIn: (p) => `Map par: ${p.mode}, aapka code nahi`,
-    othersPay: 'Doosre customers bhi payment kar rahe hain, isliye balance badalta rehta hai.',
+    othersPay: 'Doosre customers bhi isi wallet se payment try kar rahe hain.',
     staleAllowed:
       'Map ke neeche “Linearizable nahi” dikhe toh theek hai: is challenge mein purane jawab chalte hain.',
     fresh: 'Naya run',
@@ -113,7 +113,7 @@ export const hiLatn: CodeMessages = {
     failedIn: (p) => `run ${p.runNumber}/${p.total}`,
     outdated: 'aapke badlav se pehle',
     crashed: 'Test nahi chal saka. Connection dekhiye, aur phir se koshish kijiye.',
-    replay: 'Phir se dekhiye',
+    replay: 'Map par dekhiye',
     next: 'Agla challenge',
     share: 'Mere solution ka link',
   },
