@@ -144,6 +144,32 @@ test.each([
   },
 );
 
+test('strong snapshot isolation holds if one order of two blind writes allows it, though the other does not', () => {
+  const transactions = [
+    [['w', 'x', 1]],
+    [['w', 'x', 2]],
+    [
+      ['r', 'x', 1],
+      ['w', 'y', 3],
+    ],
+    [
+      ['r', 'x', 2],
+      ['r', 'y', null],
+    ],
+  ];
+  // Each process appears twice: at its call and at its reply.
+  const events = [2, 0, 1, 1, 0, 3, 3, 2].map((process, at, all): RecordedEvent => {
+    const type = all.indexOf(process) === at ? 'invoke' : 'ok';
+    return { process, type, f: 'txn', key: null, value: transactions[process]! };
+  });
+  const history = { model: 'rw-register', init: null, events } as const;
+  expect(judgePromised(history, ['strong-serializable']).verdict).toBe('violated');
+  expect(judgePromised(history, ['strong-snapshot-isolation'])).toMatchObject({
+    verdict: 'ok',
+    anomalies: [],
+  });
+});
+
 test('the fast read/write-register check gives the same verdict as the general search on highly concurrent histories', () => {
   const verdicts = new Set<string>();
   const runs = process.env['PROVE'] ? 5000 : 300;

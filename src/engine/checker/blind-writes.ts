@@ -1,6 +1,6 @@
 /**
  * Names a violation that the dependency graph misses because the history does not reveal the order of blind writes.
- * Every such order then has a cycle. The name comes from the most favourable one, so it never overstates the anomaly.
+ * Every such order then has a cycle. The name comes from the one that satisfies the strongest level in `ISOLATION`.
  */
 import { firstUnder } from '../history/recorded.ts';
 import { readsApartFromWrites, unitsOf } from './search/reads-from.ts';

@@ -61,7 +61,9 @@ function verdictUnder(
   }
   const { verdict, holds = null, isUnproven, anomalies } = found;
   if (verdict !== 'violated') return verdict;
-  if (weaker(holds, level) !== level || anomalies.some(({ name }) => forbids(model, name)))
+  // A cycle without edges is named after one possible order of blind writes. Another order may satisfy `model`.
+  const cycles = anomalies.filter(({ edges }) => edges.length > 0);
+  if (weaker(holds, level) !== level || cycles.some(({ name }) => forbids(model, name)))
     return 'violated';
   if (isUnproven) return 'unknown';
   return order === '' ? 'ok' : orderedSnapshots(history, order);
@@ -87,7 +89,7 @@ export function judgePromised(
   );
   if (isStrict && verdict === found.verdict) return { ...found, requestedModels };
   const anomalies = found.anomalies.filter(({ name }) =>
-    models.some((model) => forbids(model, name)),
+    models.some((model, at) => verdicts[at] === 'violated' && forbids(model, name)),
   );
   const isAmbiguous =
     found.isUnproven &&
