@@ -4,6 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { BUILT_IN, LIMITS, resolveScenario } from '../../src/engine/index.ts';
 import { parseScenario, scenarioProblems } from '../../src/engine/scenario/schema.ts';
 import { openText } from '../../src/app/persistence/documents.ts';
+import { SCENARIO_ALIASES } from '../../src/formats/scenario/alias-tables.ts';
+import { resolvePath } from '../../src/formats/scenario/aliases.ts';
 import { refusalText } from '../../src/wording/problem-text.ts';
 import { en as says } from '../../src/i18n/editor/en.ts';
 import { en } from '../../src/i18n/en.ts';
@@ -141,7 +143,9 @@ test(`among ${FILES.toLocaleString('en')} corrupted scenario files, the error fo
       const { kind, field, why, line } = opened.notice.parameters;
       if (kind !== 'too-large') expect(line).toBeGreaterThan(0);
       if (at !== null && SHAPE.has(String(kind))) {
-        expect(related(String(field), at), `${kind} ${field}, damaged at ${at}`).toBe(true);
+        // A missing field is named by its alias, as in the manual.
+const named = resolvePath(SCENARIO_ALIASES, String(field));
+        expect(related(named, at), `${kind} ${field}, damaged at ${at}`).toBe(true);
       }
       harness.app.actions.openFile(text);
       const { notice, run, scenario, fatalError, summary } = harness.state();
