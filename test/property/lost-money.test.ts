@@ -3,6 +3,8 @@ import { expect, test } from 'vitest';
 import { outage, pay, SECOND } from '../engine/runs.ts';
 import { amountOf, createSimulation, mumbai } from '../../src/engine/index.ts';
 import type { Intervention, Run } from '../../src/engine/index.ts';
+import { revisionWarnings } from '../../src/cli/revision-warnings.ts';
+import { CLI_WORDS } from '../../src/i18n/cli/index.ts';
 
 const WALLET = 'wallet';
 const FIBRES = mumbai.fibres.map(({ id }) => id);
@@ -107,4 +109,31 @@ test('a lost write is not blamed on a crash unless the crash erased that write',
     heal(10 * SECOND),
   ];
   expect(played(planned)).toEqual({ balance: 350, causes: ['concurrent-lww'] });
+});
+
+test('a payment is reported as lost if its last copy gives way to a hint of a lost payment', () => {
+  const planned = [
+    pay(1 * SECOND, 'asha', 1),
+    pay(4 * SECOND, 'ravi', 1),
+    ...crashBriefly(4 * SECOND, 'nariman-point'),
+    cut(6 * SECOND, ['harbour', 'sion-panvel-bridge', 'airoli']),
+    pay(6 * SECOND, 'ravi', 1),
+    pay(6 * SECOND, 'asha', 1),
+    heal(10 * SECOND),
+  ];
+  expect(played(planned, [], 225_472)?.causes).toHaveLength(2);
+  const run = {
+    scenario: 'mumbai',
+    mode: 'ap',
+    settings: [],
+    seed: 225_472,
+    interventions: planned,
+  } as const;
+  const changesSince = (engineRevision: number) =>
+    revisionWarnings(
+      { run: { ...run, engineRevision }, playhead: 30 * SECOND },
+      CLI_WORDS.en,
+    ).join();
+  expect(changesSince(5)).toContain('after a late hint counts as lost');
+  expect(changesSince(6)).toBe('');
 });

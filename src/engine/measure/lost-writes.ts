@@ -46,6 +46,7 @@ export class LostWrites {
   private toRecheck = new Set<VersionId>();
   private confirmedLosses = new ChunkedList<LostWrite>();
   private lost = new ByOperation<true>();
+  private afterLateHint = new ByOperation<true>();
 
   constructor(world: World) {
     this.world = world;
@@ -74,6 +75,7 @@ export class LostWrites {
     copy.toRecheck = new Set(this.toRecheck);
     copy.confirmedLosses = this.confirmedLosses.clone();
     copy.lost = this.lost.clone();
+    copy.afterLateHint = this.afterLateHint.clone();
     return copy;
   }
 
@@ -295,12 +297,18 @@ export class LostWrites {
   private markPossiblyLost(version: VersionId, history: History): void {
     const seen = new Set<VersionId>();
     const ahead = [version];
+    // A late hint can put a lost write back on a replica, where it may be all that keeps its ancestors.
+    const wasRestored = this.lost.get(version);
     for (let v = ahead.pop(); v !== undefined; v = ahead.pop()) {
       const write = history.operation(v);
-      // Do not go past a write already known to be lost: its ancestors were visited earlier.
-      if (seen.has(v) || !write || this.lost.get(v) || this.survives(write)) continue;
+      const isLost = this.lost.get(v);
+      // Otherwise the ancestors of a lost write were visited earlier.
+      if (seen.has(v) || !write || (isLost && !wasRestored) || this.survives(write)) continue;
       seen.add(v);
-      if (write.outcome === 'ok' && !this.cannotBeLost(write)) this.suspect(v, write.op.key);
+      if (wasRestored && !this.possiblyLost.get(write.op.key)?.has(v))
+        this.afterLateHint.set(v, true);
+      if (!isLost && write.outcome === 'ok' && !this.cannotBeLost(write))
+        this.suspect(v, write.op.key);
       ahead.push(...this.ancestry.parentsOf(v));
     }
   }
@@ -401,6 +409,7 @@ export class LostWrites {
       replacedBy,
       at: now,
       cause: this.causeOf(write, replacedBy, replaced.length > 0, watched.history, causes),
+      ...(this.afterLateHint.get(write.id) && { afterLateHint: true }),
     };
   }
 

@@ -61,6 +61,8 @@ export interface LostWrite {
   readonly replacedBy: VersionId;
   readonly at: Micros;
   readonly cause: 'concurrent-lww' | 'skew' | 'mode-switch' | 'crash' | 'rollback';
+  /** Set if its last copy was a lost write that a late hint had restored. Engine revisions before 6 missed these. */
+  readonly afterLateHint?: true;
 }
 
 export interface Availability {

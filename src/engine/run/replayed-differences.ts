@@ -1,4 +1,5 @@
 /** Narrows the engine changes that may affect an old run to those that do, where settings can undo a change. */
+import type { LostWrite } from '../measure/measures.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { composeSimulation } from '../simulation/compose.ts';
@@ -45,15 +46,34 @@ function differs(run: Run, scenario: Scenario, until: Micros, undo: Undo): boole
   return false;
 }
 
-/** The changes since the run's revision that affect it, up to its end or `playhead`, whichever is later. */
+function replayedLosses(run: Run, scenario: Scenario, until: Micros): readonly LostWrite[] {
+  // A user's protocol needs the sandbox, and no earlier revision ran one.
+  if (Object.values(scenario.services).some(({ custom }) => custom)) return [];
+  const simulation = composeSimulation(run, scenario, fullEngineParts, { measured: true });
+  while (simulation.now < until && simulation.events <= MAX_EVENTS)
+    simulation.runUntil(Math.min(until, simulation.now + STEP));
+  return simulation.measures().lostWrites;
+}
+
+/**
+ * The changes since the run's revision that affect it, up to its end or `playhead`, whichever is later. A caller that
+ * has measured the run passes its `lostWrites`, which saves a replay.
+ */
 export function replayedDifferences(
   run: Run,
   scenario: Scenario,
   playhead: Micros,
+  lostWrites?: readonly LostWrite[],
 ): readonly EngineDifference[] {
   const until = Math.max(scenario.duration, playhead, ...run.interventions.map(({ at }) => at));
-  return differencesSince(run.engineRevision, scenario, run.interventions).filter((name) => {
-    const undo = UNDO[name];
-    return !undo || differs(run, scenario, until, undo);
-  });
+  const differences = differencesSince(run.engineRevision, scenario, run.interventions).filter(
+    (name) => {
+      const undo = UNDO[name];
+      return !undo || differs(run, scenario, until, undo);
+    },
+  );
+  const losses = run.engineRevision < 6 ? (lostWrites ?? replayedLosses(run, scenario, until)) : [];
+  return losses.some(({ afterLateHint }) => afterLateHint)
+    ? [...differences, 'late-hint-loss']
+    : differences;
 }

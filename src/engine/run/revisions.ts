@@ -223,6 +223,8 @@ const DIFFERENCES = {
         ),
       }),
   },
+  /** Since revision 6, losses marked `afterLateHint` are found. Only a replay shows them: see `replayedDifferences`. */
+  'late-hint-loss': { sinceRevision: 6, affects: () => false },
 } as const satisfies Record<
   string,
   { readonly sinceRevision: number; readonly affects: (played: ReplayedRun) => boolean }
