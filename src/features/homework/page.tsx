@@ -21,7 +21,7 @@ export function HomeworkPage() {
   const { app, language } = useShell();
   const text = usePanelChunk(loadHomework);
   const lessonText = useLessonTextContext();
-  const { task, grading, pasted } = useStore(homeworkOf(app).store);
+  const { task, grading } = useStore(homeworkOf(app).store);
   useEffect(() => endDetour(app), [app]);
   // The button that changed the task is gone, and with it the focus.
   const previousTask = useRef(task);
@@ -39,7 +39,7 @@ export function HomeworkPage() {
       </PageSection>
       <PageSection id="homework-links" title={text.links.title}>
         {!task && <p className="second">{text.links.needsTask}</p>}
-        {(task || pasted !== '' || grading.status !== 'idle') && <LinksForm text={text} />}
+        {(task || grading.status !== 'idle') && <LinksForm text={text} />}
       </PageSection>
       {grading.status === 'done' && <Results {...props} {...grading} />}
     </Page>

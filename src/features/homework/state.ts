@@ -18,7 +18,7 @@ import { EMPTY_DRAFT } from './own-task.ts';
 import type { TaskDraft } from './own-task.ts';
 
 export type Grading =
-  | { readonly status: 'idle' | 'unreadable' | 'failed' }
+  | { readonly status: 'idle' | 'waiting' | 'unreadable' | 'failed' }
   | { readonly status: 'refused'; readonly problem: SubmissionsProblem; readonly list: string }
   | { readonly status: 'running'; readonly done: number; readonly total: number }
   | {
@@ -82,7 +82,7 @@ class Homework {
   grade(list: string, column?: string): void {
     const { task } = this.store.getState();
     // A file dropped too early waits in the form.
-    if (!task) return this.store.setState({ pasted: list });
+    if (!task) return this.store.setState({ pasted: list, grading: { status: 'waiting' } });
     const read = readSubmissions(list, column);
     if (!read.ok) return this.stop({ status: 'refused', problem: read.problem, list });
     const submissions = read.value;
