@@ -144,7 +144,7 @@ test(`among ${FILES.toLocaleString('en')} corrupted scenario files, the error fo
       if (kind !== 'too-large') expect(line).toBeGreaterThan(0);
       if (at !== null && SHAPE.has(String(kind))) {
         // A missing field is named by its alias, as in the manual.
-const named = resolvePath(SCENARIO_ALIASES, String(field));
+        const named = resolvePath(SCENARIO_ALIASES, String(field));
         expect(related(named, at), `${kind} ${field}, damaged at ${at}`).toBe(true);
       }
       harness.app.actions.openFile(text);

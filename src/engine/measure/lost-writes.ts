@@ -46,6 +46,8 @@ export class LostWrites {
   private toRecheck = new Set<VersionId>();
   private confirmedLosses = new ChunkedList<LostWrite>();
   private lost = new ByOperation<true>();
+  /** Lost writes that a late hint put back on a replica, where they may be all that keeps their ancestors. */
+  private restored = new ByOperation<true>();
   private afterLateHint = new ByOperation<true>();
 
   constructor(world: World) {
@@ -75,6 +77,7 @@ export class LostWrites {
     copy.toRecheck = new Set(this.toRecheck);
     copy.confirmedLosses = this.confirmedLosses.clone();
     copy.lost = this.lost.clone();
+    copy.restored = this.restored.clone();
     copy.afterLateHint = this.afterLateHint.clone();
     return copy;
   }
@@ -213,6 +216,7 @@ export class LostWrites {
       )
         continue;
       known.set(key, version);
+      if (this.lost.get(version)) this.restored.set(version, true);
       if (this.ancestry.recordAppearance(version)) {
         newborn = appended(newborn, version);
         this.recordNewVersion(versionsOn(view)(key), version);
@@ -297,12 +301,12 @@ export class LostWrites {
   private markPossiblyLost(version: VersionId, history: History): void {
     const seen = new Set<VersionId>();
     const ahead = [version];
-    // A late hint can put a lost write back on a replica, where it may be all that keeps its ancestors.
-    const wasRestored = this.lost.get(version);
+    let wasRestored = false;
     for (let v = ahead.pop(); v !== undefined; v = ahead.pop()) {
       const write = history.operation(v);
       const isLost = this.lost.get(v);
-      // Otherwise the ancestors of a lost write were visited earlier.
+      if (this.restored.get(v)) wasRestored = true;
+      // The ancestors of a lost write were visited earlier, which suffices unless it was restored since.
       if (seen.has(v) || !write || (isLost && !wasRestored) || this.survives(write)) continue;
       seen.add(v);
       if (wasRestored && !this.possiblyLost.get(write.op.key)?.has(v))
