@@ -288,8 +288,8 @@ test.describe('layout at every screen and font size', () => {
       await page.goto('about:blank');
       await openRun(page, BROKEN, 6_000_000);
       for (const panel of [...panelIds(), 'speed']) {
-        // These open only in a lesson.
-        if (['parts', 'cells', 'solution'].includes(panel)) continue;
+        // These open only in a lesson or a recording.
+        if (['parts', 'cells', 'solution', 'share-demo'].includes(panel)) continue;
         await openPanel(page, panel);
         found.push(...(await atEverySize(page, panel)));
         await openPanel(page, null);

@@ -331,7 +331,10 @@ function findDefects(): string[] {
   const checkControls = (): void => {
     const all = [...document.querySelectorAll(CONTROLS)].filter(
       // Skip the map's network links: they are clicked along their paths, so their bounding boxes are irrelevant.
-      (one) => isShown(one.closest('label') ?? one) && !one.closest('.map-cable, [inert]'),
+      (one) =>
+        styleOf(one).display !== 'none' &&
+        isShown(one.closest('label') ?? one) &&
+        !one.closest('.map-cable, [inert]'),
     );
     const dialog = document.querySelector('dialog:modal');
     const inReach = all.filter((one) => !dialog || dialog.contains(one));

@@ -27,7 +27,7 @@ function call([action, argument]: readonly [string, unknown]): boolean {
 export async function openPanel(page: Page, panel: PanelId | null): Promise<void> {
   expect(await page.evaluate(call, ['openPanel', panel] as const)).toBe(true);
   if (panel === null) await expect(dialog(page)).toHaveCount(0);
-  else await expect(dialog(page)).toBeVisible();
+  else await expect(dialog(page), `the panel ${panel}`).toBeVisible();
 }
 
 /** Dismisses the banner of a shared run, which hides controls. Works even before the banner has rendered. */
