@@ -16,6 +16,7 @@ import {
   decisionNoteText,
   gridKey,
   gridNotes,
+  toneOf,
 } from '../../../src/formats/report/decision/text.ts';
 import type { MeasuredGrid } from '../../../src/formats/report/decision/text.ts';
 import { recommendationText, stepRows } from '../../../src/formats/report/decision/verdict.ts';
@@ -236,6 +237,12 @@ describe('the report', () => {
       ['0%', '1 city down'],
       ['0%', 'all down'],
     ]);
+  });
+
+  test('does not colour a cell as good if it answers everything but loses writes', () => {
+    const cell = measured(plan(THREE, 90, { levels: ['ONE'] }), ['off']).cells[0]![1]!;
+    expect(cell.availability).toBe(1);
+    expect([cell, { ...cell, lostWrites: 0 }].map(toneOf)).toEqual(['fair', 'good']);
   });
 
   test('does not credit a level that answers nothing with having no conflict', () => {

@@ -90,10 +90,14 @@ export const hoursText = (text: DecideMessages, hours: number): string =>
 export const recoveryTime = (text: DecideMessages, ms: number): string =>
   ms === 0 ? '0' : ms === Infinity ? text.siteLoss.never : shortTime(ms * 1000);
 
-export function toneOf({ availability, recovery }: CellSummary): 'good' | 'fair' | 'bad' {
+export function toneOf({
+  availability,
+  recovery,
+  lostWrites,
+}: CellSummary): 'good' | 'fair' | 'bad' {
   if (recovery) return recovery.rpoMs > 0 || recovery.rtoMs === Infinity ? 'bad' : 'good';
   if (availability < SERVED) return 'bad';
-  return availability < 0.99 ? 'fair' : 'good';
+  return availability < 0.99 || lostWrites > 0 ? 'fair' : 'good';
 }
 
 /** Formats the p99 write latency. Infinity means no reply, and is shown as "> deadline". */
