@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { LATE_HINT_LOSS } from '../engine/late-hint-loss.ts';
 import { outage, pay, SECOND } from '../engine/runs.ts';
 import { amountOf, createSimulation, mumbai } from '../../src/engine/index.ts';
 import type { Intervention, Run } from '../../src/engine/index.ts';
@@ -112,23 +113,8 @@ test('a lost write is not blamed on a crash unless the crash erased that write',
 });
 
 test('a payment is reported as lost if its last copy gives way to a hint of a lost payment', () => {
-  const planned = [
-    pay(1 * SECOND, 'asha', 1),
-    pay(4 * SECOND, 'ravi', 1),
-    ...crashBriefly(4 * SECOND, 'nariman-point'),
-    cut(6 * SECOND, ['harbour', 'sion-panvel-bridge', 'airoli']),
-    pay(6 * SECOND, 'ravi', 1),
-    pay(6 * SECOND, 'asha', 1),
-    heal(10 * SECOND),
-  ];
-  expect(played(planned, [], 225_472)?.causes).toHaveLength(2);
-  const run = {
-    scenario: 'mumbai',
-    mode: 'ap',
-    settings: [],
-    seed: 225_472,
-    interventions: planned,
-  } as const;
+  const run = LATE_HINT_LOSS;
+  expect(played(run.interventions, [], run.seed)?.causes).toHaveLength(2);
   const changesSince = (engineRevision: number) =>
     revisionWarnings(
       { run: { ...run, engineRevision }, playhead: 30 * SECOND },
