@@ -113,7 +113,7 @@ test('the automatic search for violations finds a race between two payments unde
   await expect(panel).toContainText(says.checklist.title);
 });
 
-test('a result opened while the battery runs leads back to it, marked as stopped', async ({
+test('a result opened while the battery runs leads back to it, stopped and ready to continue', async ({
   page,
 }) => {
   await openRun(page, runOf('cp', { scenario: 'india', interventions: [] }), 2_000_000);
@@ -122,6 +122,12 @@ test('a result opened while the battery runs leads back to it, marked as stopped
   await page.getByRole('button', { name: says.open }).first().dispatchEvent('click');
   await on.button({ page }, 'Back to Operate').click();
   await expect(on.panel({ page })).toContainText(/Stopped · \d+ of \d+ runs/);
+  const rows = on.panel({ page }).getByRole('listitem');
+  const before = await rows.allTextContents();
+  await press(page, says.resume);
+  expect(await rows.allTextContents()).toEqual(expect.arrayContaining(before));
+  await expect(on.panel({ page })).toContainText(says.checklist.title, SLOW);
+  expect(await rows.allTextContents()).toEqual(expect.arrayContaining(before));
 });
 
 test('after choosing another system, a banner leads back to test it', async ({ page }) => {

@@ -93,14 +93,15 @@ export function BatteryView(props: ViewProps) {
   const plan = battery?.plan;
   const all = plan ? batteryRunsOf(plan, battery.incidents) : [];
   const isDone = plan?.cases.length === all.length;
+  const waiting = plan?.cases.filter((_, at) => battery?.incidents[at] === undefined) ?? [];
   return (
     <>
       <p className="second">{strings.lead}</p>
       <JobButton
         {...props}
         job="battery"
-        label={strings.start}
-        onStart={operate.runBattery}
+        label={waiting.length > 0 ? wording.messages.resume : strings.start}
+        onStart={waiting.length > 0 ? operate.resumeBattery : operate.runBattery}
         doneCount={all.length}
         totalCount={plan?.cases.length ?? 0}
       />
@@ -115,7 +116,10 @@ export function BatteryView(props: ViewProps) {
           runs.length === 0 && !isDone ? null : (
             <section key={name}>
               <h3 className="operate-head">
-                {strings.tests[name]} <Verdicts wording={wording} {...verdicts} />
+                {strings.tests[name]}{' '}
+                {waiting.every(({ test }) => test !== name) && (
+                  <Verdicts wording={wording} {...verdicts} />
+                )}
               </h3>
               {runs.length === 0 && <p className="second">{strings.untested}</p>}
               <ul className="plain-list operate-results">

@@ -130,18 +130,20 @@ function followRun(app: App, store: StoreApi<OperateState>, stop: () => void): (
   };
 }
 
+const INITIAL: OperateState = {
+  thresholds: THRESHOLDS,
+  targets: TARGETS.fintech,
+  showsInjectedFaults: false,
+  liveIncident: null,
+  runningJob: null,
+  failed: false,
+  advice: null,
+  battery: null,
+  breakSearch: null,
+};
+
 function createOperate(app: App) {
-  const store = createStore<OperateState>(() => ({
-    thresholds: THRESHOLDS,
-    targets: TARGETS.fintech,
-    showsInjectedFaults: false,
-    liveIncident: null,
-    runningJob: null,
-    failed: false,
-    advice: null,
-    battery: null,
-    breakSearch: null,
-  }));
+  const store = createStore(() => INITIAL);
   const runner = createTaskRunner();
 
   const stop = (): void => {
@@ -150,11 +152,17 @@ function createOperate(app: App) {
   };
   const onError = (): void => store.setState({ runningJob: null, failed: true });
 
-  function measureIncidents(runs: readonly TimedRun[], show: (incidents: Incidents) => void): void {
-    let incidents: Incidents = runs.map(() => undefined);
-    runner.start('incident', runs, {
+  function measureIncidents(
+    runs: readonly TimedRun[],
+    show: (incidents: Incidents) => void,
+    known: Incidents = [],
+  ): void {
+    let incidents: Incidents = runs.map((_, at) => known[at]);
+    const missing = [...runs.keys()].filter((at) => known[at] === undefined);
+    const questions = missing.map((at) => runs[at]!);
+    runner.start('incident', questions, {
       onResult: (incident, at) => {
-        incidents = incidents.with(at, incident);
+        incidents = incidents.with(missing[at]!, incident);
         show(incidents);
       },
       onDone: stop,
@@ -189,6 +197,14 @@ function createOperate(app: App) {
     });
   }
 
+  function resumeBattery(): void {
+    const { battery } = store.getState();
+    if (!battery?.plan) return;
+    const show = (incidents: Incidents) => store.setState({ battery: { ...battery, incidents } });
+    store.setState({ runningJob: 'battery', failed: false });
+    measureIncidents(battery.plan.cases, show, battery.incidents);
+  }
+
   function searchForBreaks(): void {
     const { run } = app.store.getState();
     const goals = GOALS.map((): BreakProgress => ({
@@ -212,7 +228,7 @@ function createOperate(app: App) {
 
   const follow = (): (() => void) => followRun(app, store, stop);
   const openTargets = autosaveTargets(app, store);
-  return { store, openTargets, follow, advise, runBattery, searchForBreaks, stop };
+  return { store, openTargets, follow, advise, runBattery, resumeBattery, searchForBreaks, stop };
 }
 
 export type Operate = ReturnType<typeof createOperate>;

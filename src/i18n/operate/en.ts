@@ -10,6 +10,7 @@ export const en = {
   more: (p: { moreCount: number }) => `and ${count(p.moreCount)} more`,
   open: 'Open on the map',
   stop: 'Stop',
+  resume: 'Continue',
   stopped: 'Stopped',
   numberUpTo: (p: { max: number }) => `A number from 0 to ${count(p.max)}`,
   monitor: {

@@ -12,6 +12,7 @@ export const hiLatn: OperateMessages = {
   more: (p) => `aur ${count(p.moreCount)} baaki`,
   open: 'Map par kholiye',
   stop: 'Rokiye',
+  resume: 'Aage chalaiye',
   stopped: 'Beech mein ruka',
   numberUpTo: (p) => `0 se ${count(p.max)} tak ka number likhiye`,
   monitor: {

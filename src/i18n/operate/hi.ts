@@ -12,6 +12,7 @@ export const hi: OperateMessages = {
   more: (p) => `और ${count(p.moreCount)} बाकी`,
   open: 'मैप पर खोलिए',
   stop: 'रोकिए',
+  resume: 'आगे चलाइए',
   stopped: 'बीच में रुका',
   numberUpTo: (p) => `0 से ${count(p.max)} तक की संख्या लिखिए`,
   monitor: {
