@@ -84,15 +84,16 @@ test.each([
     const down = house.words.outcomes.count.down({ count: json.down });
     const expectSame = (text: string, ...more: string[]): void => {
       expect(countsIn(text)).toEqual({ staleRead, lostWrite, otherAnomaly });
-      for (const part of [name, down, ...more]) expect(text).toContain(part);
+      for (const part of [down, ...more]) expect(text).toContain(part);
     };
     const ratios = shares.map(({ answered, closed }) => `${answered} of ${closed}`);
 
-    expectSame(get.region('Live metrics').textContent, `${anomalies} anomalies`, ...ratios);
+    expectSame(get.region('Live metrics').textContent, name, `${anomalies} anomalies`, ...ratios);
 
     const incident = incidentIn({ run: house.state().run, until: UNTIL })!;
     const { container } = render(rendered(summaryOf(wordingIn('en'), incident)));
-    const line = within(container).getByText(new RegExp(`^${name}`)).parentElement!.textContent;
+    const line = within(container).getByText(isWholeRun ? 'So far' : new RegExp(`^${name}`))
+      .parentElement!.textContent;
     expectSame(
       line,
       `${json.requests} requests`,

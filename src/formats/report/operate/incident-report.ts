@@ -62,14 +62,15 @@ function windowLines(
   { messages }: Wording,
   { outcomes: { wholeRun, latestFault, namedWindow }, at }: Incident,
 ) {
-  return [wholeRun, namedWindow ?? latestFault].map((one) => {
+  const isRepeated = namedWindow?.window.since === 0 && namedWindow.window.until === null;
+  return [wholeRun, isRepeated ? null : (namedWindow ?? latestFault)].map((one) => {
     if (!one || one.requests + one.overdue === 0) return null;
     const parts = [
       outcomeSum(messages, one),
       messages.outcomes.answered(one.availability),
       ...availabilityNotes(messages, one),
     ];
-    return el('p', el('b', windowName(messages, one.window, at, true)), ` · ${parts.join(' · ')}`);
+    return el('p', el('b', windowName(messages, one.window, at)), ` · ${parts.join(' · ')}`);
   });
 }
 
