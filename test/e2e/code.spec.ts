@@ -119,6 +119,9 @@ test('the last challenge ends with the proof, beside Raft too, and the editor ca
   await page.goto('/?code=beat-cap');
   await button(page, 'Test').click();
   await expect(page.getByText('Your code gave up availability.')).toBeVisible();
+  await expect(page.getByText('On the map: this code')).toBeVisible();
+  await button(page, 'Play the second run').click();
+  await expect(page.getByText('On the map: the second run')).toBeVisible();
   await write(page, CHALLENGES[1].solution);
   await button(page, 'Test').click();
   await expect(page.getByText('without Asha’s payment, Ravi got: ₹600.')).toBeVisible();

@@ -37,7 +37,8 @@ function requestText(
   );
   const request =
     op.f === 'read' ? events.read : events[op.f === 'update' ? 'pay' : 'write']({ amount });
-  return `${personName(words, id)} (${placeName(words, host)}), ${request}: ${answerText(text, record)}`;
+  const via = events.via({ place: placeName(words, host) });
+  return `${personName(words, id)} (${via}), ${request}: ${answerText(text, record)}`;
 }
 
 function faultText({ events }: CodeMessages, words: Messages, fault: Intervention): string | null {

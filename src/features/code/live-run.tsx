@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import { currentMode } from '../../app/run/main-service.ts';
 import { hasOtherPayers } from '../../app/run/other-payers.ts';
+import { isSameRunPart } from '../../engine/index.ts';
 import { protocolSourcesIn, runsUserCode } from '../../engine/internal.ts';
 import { LinkButton } from '../../kit/buttons.tsx';
 import { useApp, useShell } from '../../kit/context.ts';
@@ -16,7 +17,7 @@ export function LiveRun({ text }: TextProps) {
     app: { actions },
     words,
   } = useShell();
-  const { workbench, source, isWaiting } = useWorkbench();
+  const { workbench, source, isWaiting, test } = useWorkbench();
   const run = useApp((state) => state.run);
   const mode = useApp(currentMode);
   const othersPay = useApp(hasOtherPayers);
@@ -25,6 +26,8 @@ export function LiveRun({ text }: TextProps) {
   if (isWaiting || running.length === 0) return <p className="code-idle">{text.live.idle}</p>;
   const isCustom = runsUserCode(mode);
   const isCurrent = isCustom && running.includes(source);
+  const twin = test?.kind === 'failed' && test.counterexample.twin;
+  const isTwin = twin && isSameRunPart(twin.run.interventions, run.interventions);
   const otherwise = isCustom
     ? text.live.outdated
     : text.live.builtIn({ mode: words.rules[mode].technicalName });
@@ -36,7 +39,7 @@ export function LiveRun({ text }: TextProps) {
     <section className="code-live" aria-label={text.live.label}>
       <div className="code-status">
         <b data-grade={isCurrent ? 'none' : 'partial'}>
-          {isCurrent ? text.live.current : otherwise}
+          {isCurrent ? text.live[isTwin ? 'twin' : 'current'] : otherwise}
         </b>
         <LinkButton data-slide="omit" onClick={() => void workbench.run({ isFresh: true })}>
           {text.live.fresh}

@@ -38,6 +38,7 @@ export const en = {
     label: 'The run on the map',
     idle: 'Press Run to see this code on the map.',
     current: 'On the map: this code',
+    twin: 'On the map: the second run',
     outdated: 'On the map: earlier code. Press Run',
     builtIn: (p: { mode: string }) => `On the map: ${p.mode}, not your code`,
     othersPay: 'Other customers are trying to pay from this wallet too.',
@@ -118,6 +119,7 @@ export const en = {
     share: 'Link to my solution',
   },
   events: {
+    via: (p: { place: string }) => `via ${p.place}`,
     read: 'reading',
     pay: (p: { amount: string }) => `paying ${p.amount}`,
     write: (p: { amount: string }) => `writing ${p.amount}`,

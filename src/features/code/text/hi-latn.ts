@@ -39,6 +39,7 @@ export const hiLatn: CodeMessages = {
     label: 'Map ka run',
     idle: 'Yeh code map par dekhne ke liye Chalaiye dabaiye.',
     current: 'Map par: yahi code',
+    twin: 'Map par: doosra run',
     outdated: 'Map par: purana code. Chalaiye dabaiye',
     builtIn: (p) => `Map par: ${p.mode}, aapka code nahi`,
     othersPay: 'Doosre customers bhi isi wallet se payment try kar rahe hain.',
@@ -118,6 +119,7 @@ export const hiLatn: CodeMessages = {
     share: 'Mere solution ka link',
   },
   events: {
+    via: (p) => `${p.place} ke zariye`,
     read: 'balance ka read',
     pay: (p) => `${p.amount} ka payment`,
     write: (p) => `${p.amount} ka write`,

@@ -39,6 +39,7 @@ export const hi: CodeMessages = {
     label: 'नक़्शे का रन',
     idle: 'यह कोड नक़्शे पर देखने के लिए “चलाइए” दबाइए।',
     current: 'नक़्शे पर: यही कोड',
+    twin: 'नक़्शे पर: दूसरा रन',
     outdated: 'नक़्शे पर: पुराना कोड। “चलाइए” दबाइए',
     builtIn: (p) => `नक़्शे पर: ${p.mode}, आपका कोड नहीं`,
     othersPay: 'दूसरे ग्राहक भी इसी वॉलेट से पेमेंट की कोशिश कर रहे हैं।',
@@ -114,6 +115,7 @@ export const hi: CodeMessages = {
     share: 'मेरे हल का लिंक',
   },
   events: {
+    via: (p) => `${p.place} के ज़रिए`,
     read: 'बैलेंस का read',
     pay: (p) => `${p.amount} का पेमेंट`,
     write: (p) => `${p.amount} का write`,
