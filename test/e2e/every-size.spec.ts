@@ -6,6 +6,7 @@ import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import { pays, paytm } from '../../src/engine/systems/paytm/scenario.ts';
 import { panelIds } from '../../src/app/state/panels.ts';
 import type { LinkContent } from '../../src/formats/link/link.ts';
+import { released } from '../released/fixture.ts';
 import { fragmentOf, openFreePlay, openRun, partitionTimeline, runOf } from './run-by-link.ts';
 import { dashboard } from './steps/dashboard.ts';
 import { BEATS, fastForwardTo } from './steps/fast-forward.ts';
@@ -23,6 +24,7 @@ interface Size {
   readonly letters?: number;
 }
 
+const PROJECTOR: Size = { name: 'projector', width: 1280, height: 720 };
 const SIZES: readonly Size[] = [
   { name: '320 px wide', width: 320, height: 640 },
   { name: 'small phone', width: 360, height: 640 },
@@ -31,7 +33,7 @@ const SIZES: readonly Size[] = [
   { name: 'phone in landscape', width: 640, height: 360 },
   { name: 'projector at 150 % zoom', width: 853, height: 480 },
   { name: 'projector at 130 % zoom', width: 985, height: 554 },
-  { name: 'projector', width: 1280, height: 720 },
+  PROJECTOR,
   { name: 'desktop', width: 1440, height: 900 },
   { name: '24 px font', width: 1280, height: 720, letters: 24 },
   { name: '32 px font', width: 1280, height: 720, letters: 32 },
@@ -248,6 +250,8 @@ test.describe('layout at every screen and font size', () => {
       await expect(page.locator(':is(.lane-end, .lane-rows):visible')).toHaveCount(2);
       found.push(...(await atEverySize(page, 'side by side')));
       await page.keyboard.press('s');
+      // With the largest font the stage scrolls, and PageDown scrolls it.
+      await setSize(page, PROJECTOR);
       await page.keyboard.press('PageDown');
       await expect(page.locator('.room-leave')).toBeVisible();
       found.push(...(await atEverySize(page, 'presenter view')));
@@ -269,6 +273,21 @@ test.describe('layout at every screen and font size', () => {
         found.push(...(await atEverySize(page, `${client}, bill panel`)));
         await openPanel(page, null);
       }
+      expect(found).toEqual([]);
+    });
+
+    test(`the recorder and its sheet for sharing fit on the screen, in ${language} @prove`, async ({
+      page,
+    }) => {
+      const entries: Record<string, string> = JSON.parse(released('storage.json'));
+      entries['cap-local'] = JSON.stringify({ ...JSON.parse(entries['cap-local']!), language });
+      await page.addInitScript((all) => void Object.assign(localStorage, all), entries);
+      await page.goto('./?teach');
+      await page.getByRole('button', { name: 'Who can pay?' }).first().click();
+      await expect(page.locator('.record-column[data-phase=done]')).toBeVisible();
+      const found = await atEverySize(page, 'recorder');
+      await openPanel(page, 'share-demo');
+      found.push(...(await atEverySize(page, 'its sheet')));
       expect(found).toEqual([]);
     });
 

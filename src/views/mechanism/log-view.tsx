@@ -128,12 +128,15 @@ function Status({
         {total}
       </span>
     );
+  // There is no room for three facts, and the bar already shows how many entries are missing.
+  const headline =
+    total && isNoted && last?.state === 'missing' ? text.unanswered(unanswered) : refusals;
   return (
     <>
-      <strong data-tone={refusals ? 'bad' : tone}>{refusals || words}</strong>{' '}
+      <strong data-tone={headline ? 'bad' : tone}>{headline || words}</strong>{' '}
       <small>
         {isNoted ? <RequestNote labels={labels} request={request} /> : refusals && words}
-        {total}
+        {!headline && total}
       </small>
     </>
   );

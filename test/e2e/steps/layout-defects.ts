@@ -378,6 +378,8 @@ function findDefects(): string[] {
   document.adoptedStyleSheets = [...sheets, solid];
   check();
   for (const one of [scope, ...scope.querySelectorAll('*')]) {
+    // The content of a closed `details` keeps outdated sizes.
+    if (!one.checkVisibility()) continue;
     const { overflowX, overflowY } = styleOf(one);
     const isPicture = one.querySelector('table, svg, pre') !== null;
     if (/auto|scroll/u.test(overflowX) && one.scrollWidth > one.clientWidth + 1 && !isPicture) {
