@@ -19,7 +19,7 @@ import {
   worstAnswerOf,
 } from '../../formats/report/operate/wording.ts';
 import { TargetPresets } from './monitor-view.tsx';
-import { useActions } from '../../kit/context.ts';
+import { useActions, useApp } from '../../kit/context.ts';
 import { JobButton, OpenButton } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
 
@@ -94,14 +94,16 @@ export function BatteryView(props: ViewProps) {
   const all = plan ? batteryRunsOf(plan, battery.incidents) : [];
   const isDone = plan?.cases.length === all.length;
   const waiting = plan?.cases.filter((_, at) => battery?.incidents[at] === undefined) ?? [];
+  const seed = useApp(({ run }) => run.seed);
+  const canResume = waiting.length > 0 && battery?.run.seed === seed && !state.failed;
   return (
     <>
       <p className="second">{strings.lead}</p>
       <JobButton
         {...props}
         job="battery"
-        label={waiting.length > 0 ? wording.messages.resume : strings.start}
-        onStart={waiting.length > 0 ? operate.resumeBattery : operate.runBattery}
+        label={canResume ? wording.messages.resume : strings.start}
+        onStart={canResume ? operate.resumeBattery : operate.runBattery}
         doneCount={all.length}
         totalCount={plan?.cases.length ?? 0}
       />

@@ -134,6 +134,7 @@ function Status({
   return (
     <>
       <strong data-tone={headline ? 'bad' : tone}>{headline || words}</strong>{' '}
+      {headline && isNoted && <span className="sr-only">{words} </span>}
       <small>
         {isNoted ? <RequestNote labels={labels} request={request} /> : refusals && words}
         {!headline && total}

@@ -35,7 +35,7 @@ export const text = {
   'try.split-brain.2': 'Hyderabad takes over. Two primaries: a split brain.',
   'try.split-brain.3': 'Asha and Ravi each pay ₹500 of the same ₹600.',
   'try.split-brain.rule': 'Split brain: two primaries spend one balance.',
-  'end.split-brain': 'The newer one wins, so Mumbai’s {lost} payments are lost.',
+  'end.split-brain': 'The newer one will win, so Mumbai’s {lost} payments are lost.',
   'try.majority': 'Two of three',
   'try.majority.next': 'Let a third site vote',
   'try.majority.2': 'Hyderabad and Bengaluru, a majority, elect a primary.',
