@@ -113,8 +113,12 @@ export const clearSigns = (
   const { unitPx, minLabelGap } = around;
   const conflicts = clashesOf(around);
   const signs = all.map(({ defaultSpot, placeAt }) => placeAt(defaultSpot));
-  const costOf = ({ host, rect }: Placed): number => {
-    const others = signs.filter((sign) => sign.host !== host);
+  // A label that is nearer to another label's node than to its own would be read as that node's.
+  const isNearer = ({ host, rect }: Placed, other: Placed): boolean =>
+    distanceToRect(around.nodes[other.host]!, rect) < distanceToRect(around.nodes[host]!, rect);
+  const costOf = (placed: Placed, ignored?: string): number => {
+    const { host, rect } = placed;
+    const others = signs.filter((sign) => sign.host !== host && sign.host !== ignored);
     const { hidden, crossed } = conflicts(
       rect,
       others.map((sign) => grown(sign.rect, minLabelGap / 2)),
@@ -125,9 +129,7 @@ export const clearSigns = (
       others.map((sign) => sign.rect),
     );
     const unreadable = buried > 0 ? COSTS.unreadable * (1 + 10 * buried) : 0;
-    const reach = (node: string): number => distanceToRect(around.nodes[node]!, rect);
-    // A label that is nearer to another label's node than to its own would be read as that node's.
-    const astray = others.some((sign) => reach(sign.host) < reach(host)) ? COSTS.astray : 0;
+    const astray = signs.some((sign) => isNearer(placed, sign)) ? COSTS.astray : 0;
     return (
       unreadable +
       astray +
@@ -135,24 +137,34 @@ export const clearSigns = (
       COSTS.crossed * crossed
     );
   };
-  for (let round = 0; round < ROUNDS; round++) {
-    let moved = false;
-    for (const [i, { placeAt }] of all.entries()) {
-      const now = signs[i]!;
-      let least = costOf(now);
-      if (least < COSTS.astray) continue;
-      const spots = spotsAround(now.rect.width / unitPx);
-      for (const [steps, spot] of (least < COSTS.unreadable
-        ? spots
-        : [...spots, ...FAR_SPOTS]
-      ).entries()) {
-        const sign = placeAt(spot);
-        const cost = costOf(sign) + steps;
-        if (cost >= least) continue;
-        [signs[i], least, moved] = [sign, cost, true];
-      }
+  /** Moves a badly placed label to its best position, as if the label of `ignored` were not there. */
+  const improve = (i: number, ignored?: string): boolean => {
+    const now = signs[i]!;
+    let least = costOf(now, ignored);
+    if (least < COSTS.astray) return false;
+    const spots = spotsAround(now.rect.width / unitPx);
+    for (const [steps, spot] of (least < COSTS.unreadable
+      ? spots
+      : [...spots, ...FAR_SPOTS]
+    ).entries()) {
+      const sign = all[i]!.placeAt(spot);
+      const cost = costOf(sign, ignored) + steps;
+      if (cost < least) [signs[i], least] = [sign, cost];
     }
-    if (!moved) break;
+    return signs[i] !== now;
+  };
+  for (let round = 0; round < ROUNDS; round++) {
+    if (!all.map((_, i) => improve(i)).includes(true)) break;
+  }
+  // Two labels that stand at each other's nodes block each other, so they must move together.
+  for (const [i, one] of signs.entries()) {
+    const j = signs.findIndex((sign) => isNearer(one, sign) && isNearer(sign, one));
+    const other = signs[j];
+    if (!other) continue;
+    const before = costOf(one) + costOf(other);
+    improve(i, other.host);
+    improve(j);
+    if (costOf(signs[i]!) + costOf(signs[j]!) >= before) [signs[i], signs[j]] = [one, other];
   }
   return signs;
 };
