@@ -10,7 +10,7 @@ const MODE_COMPARISON = /[!=]== '(cp|ap|tunable|longest-chain|bft)'/;
 
 /** Matches references to internal design notes and their numbered rules, which readers cannot see. */
 const NUMBERED =
-  /\b(engine |design |opening )?rules? \d|\bdesign \d|\b(opening|look|truth|house)\.md|\b(checking|truth)[:,]? \d|\((checking|truth):/;
+  /\b(engine |design |opening )?rules? \d|\bdesign \d|\b(opening|look|truth|ui)\.md|\b(checking|truth)[:,]? \d|\((checking|truth):/;
 
 const breaches = (file: string, text: string): string[] =>
   OWN.test(file)

@@ -93,26 +93,26 @@ it('the blockchain view has a separate row for each isolated group of replicas, 
 
 it('the blockchain view and the replica inspector show a run’s blocks and votes', async () => {
   const device = { hardwareConcurrency: 2 };
-  const house = await renderApp({ free: true, map: <LiveMap />, device });
-  const { actions } = house;
+  const ui = await renderApp({ free: true, map: <LiveMap />, device });
+  const { actions } = ui;
   const playTo = (seconds: number): void => {
     act(() => actions.play(true));
-    house.until(({ summary }) => summary.time >= seconds * SECOND);
+    ui.until(({ summary }) => summary.time >= seconds * SECOND);
     act(() => actions.play(false));
   };
   actions.openScenario('ledgers');
-  house.untilScenario('ledgers');
+  ui.untilScenario('ledgers');
   actions.setSpeed(20);
   playTo(40);
   await expectChains(/Delhi 3 replicas.* blocks.*Mumbai, Bengaluru 4 replicas.* blocks/);
   expect(chains()).toHaveTextContent('5 blocks on top');
   await screen.findByText('Same run under Raft', { selector: 'p' });
   act(() => actions.inspect('delhi-2'));
-  house.until(({ inspection }) => inspection !== null);
+  ui.until(({ inspection }) => inspection !== null);
   await screen.findByRole('table', { name: 'Newest blocks' });
 
   act(() => actions.changeSettings([VOTES]));
-  house.until(
+  ui.until(
     ({ summary, inspection }) =>
       summary.blockTree?.replicas[0]?.tally !== undefined &&
       inspection?.replicas[0]?.inspection?.protocol === 'tendermint',
@@ -127,7 +127,7 @@ it('the blockchain view and the replica inspector show a run’s blocks and vote
   expect(votes.textContent.match(/nil/g)).toHaveLength(3);
 
   act(() => actions.changeSettings([{ ...VOTES, value: 'bank' }]));
-  house.until(({ mode, otherMode }) => mode === 'cp' && (otherMode?.mode ?? 'cp') !== 'cp');
+  ui.until(({ mode, otherMode }) => mode === 'cp' && (otherMode?.mode ?? 'cp') !== 'cp');
   await screen.findByText('Same run under Longest chain', { selector: 'p' });
 
   act(() => actions.changeSettings([{ ...VOTES, value: 'chain' }]));
@@ -136,17 +136,15 @@ it('the blockchain view and the replica inspector show a run’s blocks and vote
 });
 
 it('a payment on a discarded blockchain fork is shown as undone, but not when the run is replayed under BFT consensus', async () => {
-  const house = await renderApp({ free: true, map: <LiveMap /> });
-  const { actions } = house.theatre.app;
+  const ui = await renderApp({ free: true, map: <LiveMap /> });
+  const { actions } = ui.harness.app;
   const isAt = (seconds: number): void =>
-    house.until(
-      ({ summary, seekStatus }) => summary.time >= seconds * SECOND && seekStatus === null,
-    );
+    ui.until(({ summary, seekStatus }) => summary.time >= seconds * SECOND && seekStatus === null);
   const board = () => screen.getByRole('region', { name: 'Live metrics' });
   const kabir = () => document.querySelector('.phone-row[data-client=kabir]');
   actions.openScenario('ledgers');
-  house.until(({ scenario, seekStatus }) => scenario.name === 'ledgers' && seekStatus === null);
-  house.settle();
+  ui.until(({ scenario, seekStatus }) => scenario.name === 'ledgers' && seekStatus === null);
+  ui.settle();
   expect(board()).not.toHaveTextContent('Switch traffic on');
   expect(kabir()).toHaveTextContent('Pay ₹400');
   actions.setSpeed(20);
@@ -160,13 +158,13 @@ it('a payment on a discarded blockchain fork is shown as undone, but not when th
   await expectChains(/Delhi.*Kabir.*Bengaluru.*Divya/);
   isAt(72);
   act(() => actions.play(false));
-  house.settle();
+  ui.settle();
   expect(kabir()).toHaveTextContent('Undone');
   expect(board()).toHaveTextContent(/[1-9]\d* lost writes/);
 
   act(() => actions.changeSettings([VOTES]));
-  house.until(({ summary, seekStatus }) => summary.violations.length === 0 && seekStatus === null);
-  house.settle();
+  ui.until(({ summary, seekStatus }) => summary.violations.length === 0 && seekStatus === null);
+  ui.settle();
   expect(kabir()).not.toHaveTextContent('Undone');
   expect(board()).not.toHaveTextContent(/[1-9]\d* (anomal|lost write)/);
 });

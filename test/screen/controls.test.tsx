@@ -10,16 +10,16 @@ import type { RenderedApp } from '../shell/render-app.tsx';
 import { change, get, press, textsOf } from '../shell/user.ts';
 
 async function openSystem(stage: Run['scenario']): Promise<RenderedApp> {
-  const house = await renderStage(stage);
+  const ui = await renderStage(stage);
   await screen.findByRole('region', { name: 'Live metrics' });
-  house.settle();
-  return house;
+  ui.settle();
+  return ui;
 }
 
-function advance(house: RenderedApp, seconds: number): void {
-  const end = house.state().playhead + seconds * SECOND;
-  house.actions.setSpeed(seconds > 5 ? 10 : 1);
-  house.playUntil(({ playhead }) => playhead > end);
+function advance(ui: RenderedApp, seconds: number): void {
+  const end = ui.state().playhead + seconds * SECOND;
+  ui.actions.setSpeed(seconds > 5 ? 10 : 1);
+  ui.playUntil(({ playhead }) => playhead > end);
 }
 
 const plain = (text: string): string => text.replaceAll('\u00a0', ' ');
@@ -37,21 +37,21 @@ const rowsOf = (name: string): string[] =>
   textsOf(within(get.table(name)).getAllByRole('row').slice(1));
 
 /** Partitions the northern sites, then pays ₹200 on one side and ₹150 on the other from a wallet of ₹300. */
-function payOnBothSides(house: RenderedApp): void {
-  advance(house, 1);
+function payOnBothSides(ui: RenderedApp): void {
+  advance(ui, 1);
   press('1');
-  advance(house, 2);
+  advance(ui, 2);
   press('q');
-  advance(house, 0.5);
+  advance(ui, 0.5);
   press('w');
-  advance(house, 1);
+  advance(ui, 1);
 }
 
 it('in the wallet system, clicking the overdrawn amount opens a list of the payments that caused it', async () => {
   const user = userEvent.setup();
-  const house = await openSystem('paytm');
-  payOnBothSides(house);
-  await house.eventually(() =>
+  const ui = await openSystem('paytm');
+  payOnBothSides(ui);
+  await ui.eventually(() =>
     expect(scores()).toEqual([
       'Approved, all wallets 100 %',
       'Below zero ₹50, invariant broken',
@@ -60,7 +60,7 @@ it('in the wallet system, clicking the overdrawn amount opens a list of the paym
     ]),
   );
   await user.click(score(/^Reconciliation/));
-  await house.eventually(() =>
+  await ui.eventually(() =>
     expect(rowsOf('Reconciliation')).toEqual([
       'Below zero: owed to the wallet (1)',
       expect.stringMatching(
@@ -72,58 +72,58 @@ it('in the wallet system, clicking the overdrawn amount opens a list of the paym
   expect(get.group('Related readings')).toHaveTextContent(
     'Rupees approved ₹350Rupees that accounts covered ₹300',
   );
-  const [first] = house.state().summary.operations;
+  const [first] = ui.state().summary.operations;
   await user.click(screen.getAllByTitle('Go to this moment')[0]!);
-  await house.eventually(() => expect(house.state().playhead).toBe(first!.invokedAt));
+  await ui.eventually(() => expect(ui.state().playhead).toBe(first!.invokedAt));
 });
 
 it('after payments on both sides of a partition, the dashboard reports an overdraft in AP mode but not in CP mode', async () => {
   const user = userEvent.setup();
-  const house = await openSystem('paytm');
-  payOnBothSides(house);
+  const ui = await openSystem('paytm');
+  payOnBothSides(ui);
   press('0');
-  advance(house, 3);
+  advance(ui, 3);
   const row = () => get.region('Consistency');
   expect(within(row()).getByText('Overdrawn')).toHaveAttribute('data-grade', 'bad');
   await user.click(get.button('See why'));
-  await house.eventually(() =>
+  await ui.eventually(() =>
     expect(rowsOf('Reconciliation')[0]).toBe('Below zero: owed to the wallet (1)'),
   );
   await user.selectOptions(within(get.dialog('Inspect')).getAllByRole('combobox')[1]!, 'majority');
-  await house.eventually(() => expect(row()).toHaveTextContent('writes in one order'));
-  await house.eventually(() => expect(row()).not.toHaveTextContent('Overdrawn'));
+  await ui.eventually(() => expect(row()).toHaveTextContent('writes in one order'));
+  await ui.eventually(() => expect(row()).not.toHaveTextContent('Overdrawn'));
 });
 
 it('in the wallet system, the M key selects the next way of handling conflicts', async () => {
   const user = userEvent.setup();
-  const house = await openSystem('paytm');
-  payOnBothSides(house);
+  const ui = await openSystem('paytm');
+  payOnBothSides(ui);
   press('0');
-  advance(house, 2);
+  advance(ui, 2);
   press('m');
-  await house.eventually(() => expect(get.radio(/^LWW/)).toBeChecked());
-  await house.eventually(() => expect(scores()).toContain('Never debited ₹200, invariant broken'));
+  await ui.eventually(() => expect(get.radio(/^LWW/)).toBeChecked());
+  await ui.eventually(() => expect(scores()).toContain('Never debited ₹200, invariant broken'));
   await user.click(get.radio(/^Escrow/));
-  await house.eventually(() => expect(scores()[0]).toBe('Approved, all wallets 0 %'));
-  expect(house.state().run.settings).toEqual([{ path: 'strategy', value: 'shared-out' }]);
+  await ui.eventually(() => expect(scores()[0]).toBe('Approved, all wallets 0 %'));
+  expect(ui.state().run.settings).toEqual([{ path: 'strategy', value: 'shared-out' }]);
 
   await user.selectOptions(viewList(), 'Card');
-  await house.eventually(() => expect(scores()).toContain('Declined later ₹0'));
+  await ui.eventually(() => expect(scores()).toContain('Declined later ₹0'));
   expect(screen.queryByRole('radio', { name: /^Escrow/ })).toBeNull();
   expect(get.region('Consistency')).toHaveTextContent('Not checked');
 });
 
 it('the amounts in the Reconciliation panel add up to the total in its last row', async () => {
   const user = userEvent.setup();
-  const house = await openSystem('paytm');
+  const ui = await openSystem('paytm');
   await user.click(get.radio(/^LWW/));
-  await house.eventually(() => expect(get.radio(/^LWW/)).toBeChecked());
+  await ui.eventually(() => expect(get.radio(/^LWW/)).toBeChecked());
   press('1');
-  advance(house, 24);
+  advance(ui, 24);
   press('0');
-  advance(house, 2);
-  house.actions.openPanel('bill');
-  await house.eventually(() => expect(rowsOf('Reconciliation').length).toBeGreaterThan(5));
+  advance(ui, 2);
+  ui.actions.openPanel('bill');
+  await ui.eventually(() => expect(rowsOf('Reconciliation').length).toBeGreaterThan(5));
   // The reconciliation table's amounts must add up to its last row's total, whether it is collapsed or expanded.
   const addsUp = (): void => {
     const column = within(get.table('Reconciliation'))
@@ -137,21 +137,21 @@ it('the amounts in the Reconciliation panel add up to the total in its last row'
   addsUp();
   const [key] = screen.getAllByRole('button', { name: /^Show wallet-\d+ on the map/ });
   await user.click(key!);
-  await house.eventually(() => expect(house.state().scenario.shown?.key).toBe(key!.textContent));
+  await ui.eventually(() => expect(ui.state().scenario.shown?.key).toBe(key!.textContent));
   await user.selectOptions(viewList(get.dialog('Inspect')), 'Wallet');
-  await house.eventually(() => expect(house.state().scenario.shown?.key).toBe('wallet'));
+  await ui.eventually(() => expect(ui.state().scenario.shown?.key).toBe('wallet'));
 });
 
 it('in the UPI payments system, the injected bug “Refund on timeout” creates ₹300 out of nothing', async () => {
   const user = userEvent.setup();
-  const house = await openSystem('upi');
-  advance(house, 2);
+  const ui = await openSystem('upi');
+  advance(ui, 2);
   press('2');
-  advance(house, 0.5);
+  advance(ui, 0.5);
   press('q');
-  advance(house, 17);
+  advance(ui, 17);
   expect(get.region('Consistency')).toHaveTextContent('Not checked');
-  await house.eventually(() => expect(scores()).toContain('Phones on Pending 1'));
+  await ui.eventually(() => expect(scores()).toContain('Phones on Pending 1'));
   expect(scores()[0]).toBe('Money from nowhere ₹0');
 
   await user.click(score(/^Were Pending/));
@@ -159,16 +159,14 @@ it('in the UPI payments system, the injected bug “Refund on timeout” creates
   await user.clear(rate);
   expect(rate).toBeInvalid();
   await user.type(rate, '35');
-  await house.eventually(() => expect(screen.getByText('1 × ₹35 = ₹35')).toBeVisible());
+  await ui.eventually(() => expect(screen.getByText('1 × ₹35 = ₹35')).toBeVisible());
   await user.keyboard('{Escape}');
 
   await user.click(get.button('Protocol settings'));
   await user.click(await screen.findByRole('radio', { name: /^Refund on timeout/ }));
-  await house.eventually(() =>
-    expect(scores()[0]).toBe('Money from nowhere ₹300, invariant broken'),
-  );
+  await ui.eventually(() => expect(scores()[0]).toBe('Money from nowhere ₹300, invariant broken'));
   await user.click(get.button('Compare side by side: Injected bug'));
-  await house.eventually(() => {
+  await ui.eventually(() => {
     expect(resultsOf('Refund on timeout')[0]).toBe('Money from nowhere ₹300, invariant broken');
     expect(resultsOf('No bug')[0]).toBe('Money from nowhere ₹0');
   });
@@ -176,16 +174,16 @@ it('in the UPI payments system, the injected bug “Refund on timeout” creates
 
 it('the user can change a system’s setting and compare its options side by side', async () => {
   const user = userEvent.setup();
-  const house = await openSystem('upi');
+  const ui = await openSystem('upi');
   await user.click(get.button('Protocol settings'));
   await user.click(await screen.findByRole('radio', { name: /^Retry storm/ }));
-  await house.eventually(() => expect(get.radio(/^Retry storm/)).toBeChecked());
+  await ui.eventually(() => expect(get.radio(/^Retry storm/)).toBeChecked());
   await user.click(get.button('Compare side by side: Circuit breaker'));
-  await house.eventually(() => {
+  await ui.eventually(() => {
     expect(resultsOf('No circuit breaker')).toContain('Phones on Pending 0');
     expect(resultsOf('With circuit breaker')).toContain('Phones on Pending 0');
   });
-  const { checks, raft } = house.theatre.app.comparedApps()[0]!.store.getState().scenario.services[
+  const { checks, raft } = ui.harness.app.comparedApps()[0]!.store.getState().scenario.services[
     'switch'
   ]!;
   expect([checks?.pause, raft?.breaker?.after]).toEqual([SECOND / 2, 5]);
@@ -193,10 +191,10 @@ it('the user can change a system’s setting and compare its options side by sid
 
 it('the trains system shows N, R and W only in Tunable mode', async () => {
   const user = userEvent.setup();
-  const house = await openSystem('trains');
+  const ui = await openSystem('trains');
   for (const name of [/^Tunable/, /^Bounded/, /^AP/, /^CP/]) {
     await user.click(get.radio(name));
-    await house.eventually(() => {
+    await ui.eventually(() => {
       expect(get.radio(name)).toBeChecked();
       expect(screen.queryAllByRole('button', { name: /^N\s\d, R/ })).toHaveLength(
         name.test('Tunable') ? 1 : 0,
@@ -222,41 +220,39 @@ it('the page for a custom wallet scenario shows a mode selector and the amount o
       .filter(({ service }) => service === 'wallet')
       .map((one) => ({ ...one, service: 'purse' })),
   };
-  const house = await openSystem(scenario);
-  payOnBothSides(house);
-  await house.eventually(() => expect(get.button('Reconciliation ₹50')).toBeVisible());
+  const ui = await openSystem(scenario);
+  payOnBothSides(ui);
+  await ui.eventually(() => expect(get.button('Reconciliation ₹50')).toBeVisible());
   expect(get.radio(/^AP/)).toBeChecked();
 });
 
 it('a renamed copy of a system’s scenario keeps the system’s controls', async () => {
-  const house = await openSystem({ ...builtInSystem('upi')!.scenario, name: 'mine' });
+  const ui = await openSystem({ ...builtInSystem('upi')!.scenario, name: 'mine' });
   await userEvent.click(await screen.findByRole('radio', { name: /^2PC/ }));
-  await house.eventually(() => expect(get.radio(/^2PC/)).toBeChecked());
-  await house.eventually(() =>
-    expect(document.body).toHaveTextContent('The switch logs each step.'),
-  );
+  await ui.eventually(() => expect(get.radio(/^2PC/)).toBeChecked());
+  await ui.eventually(() => expect(document.body).toHaveTextContent('The switch logs each step.'));
   expect(screen.queryByText('Watch the demo')).toBeNull();
 });
 
 it('the network delay slider can be set to “No delay”', async () => {
-  const house = await openSystem('whatif');
+  const ui = await openSystem('whatif');
   const delay = screen.getByRole('slider', { name: /^Delay/ });
   expect(delay).toHaveAttribute('aria-valuetext', '4G');
   change(delay, 0);
-  await house.eventually(() => expect(house.state().run.settings[0]?.value).toBe('nothing'));
+  await ui.eventually(() => expect(ui.state().run.settings[0]?.value).toBe('nothing'));
   expect(delay).toHaveAttribute('aria-valuetext', 'No delay');
 });
 
 it('a system’s total cost is the number of refused requests times a unit cost that the user enters', async () => {
-  const house = await openSystem('monsoon-2023');
+  const ui = await openSystem('monsoon-2023');
   const [amounts] = await screen.findAllByRole('combobox', { name: /^Asha: / });
   expect([...(amounts as HTMLSelectElement).options].map(({ value }) => value).join()).toBe(
     '0,1,2,3',
   );
-  advance(house, 48);
+  advance(ui, 48);
   await userEvent.click(score(/^Refused/));
   change(await screen.findByRole('spinbutton'), 7);
-  await house.eventually(() => {
+  await ui.eventually(() => {
     const [, refused, , cost] = scores().map((row) => Number(row.replaceAll(/[^0-9]/g, '')));
     expect(refused).toBeGreaterThan(0);
     expect(cost).toBe(7 * refused!);

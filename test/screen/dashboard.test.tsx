@@ -36,30 +36,30 @@ const cut = (fibres: readonly string[]): Intervention => ({
   fibres: [...fibres],
 });
 
-function waitForPlayhead(house: RenderedApp): void {
-  house.until(
+function waitForPlayhead(ui: RenderedApp): void {
+  ui.until(
     ({ seekStatus, rewinding, summary, playhead, otherMode }) =>
       seekStatus === null &&
       !rewinding &&
       summary.time === playhead &&
       otherMode?.metrics.time === playhead,
   );
-  house.settle();
+  ui.settle();
 }
 
 async function pausedAt(until: number, run: Partial<Run>): Promise<RenderedApp> {
-  const house = await renderApp({ free: true, device: { hardwareConcurrency: 2 } });
+  const ui = await renderApp({ free: true, device: { hardwareConcurrency: 2 } });
   act(() => {
-    house.actions.showRun(runOf({ settings: TRAFFIC, ...run }), ms(until));
-    house.actions.play(false);
+    ui.actions.showRun(runOf({ settings: TRAFFIC, ...run }), ms(until));
+    ui.actions.play(false);
   });
-  waitForPlayhead(house);
-  return house;
+  waitForPlayhead(ui);
+  return ui;
 }
 
-async function simulated(house: RenderedApp, ...options: string[]): Promise<RunReport> {
-  const { fragment } = house.actions.link({});
-  const until = `${exactSeconds(house.state().playhead)}s`;
+async function simulated(ui: RenderedApp, ...options: string[]): Promise<RunReport> {
+  const { fragment } = ui.actions.link({});
+  const until = `${exactSeconds(ui.state().playhead)}s`;
   const printed = await simulate([`#${fragment}`, '--json', '--until', until, ...options]);
   return JSON.parse(typeof printed === 'string' ? printed : printed.text) as RunReport;
 }
@@ -90,8 +90,8 @@ const sidesIn = ({ bySide }: Counts) =>
     .toReversed();
 const sideFigures = (counts: Counts): string[] =>
   sidesIn(counts).map((side) => `${percent(side)} ${side.name} ${outOf(side)}`);
-const inFault = async (house: RenderedApp, ...options: string[]): Promise<Counts> =>
-  (await simulated(house, ...options)).outcomes.latestFault!;
+const inFault = async (ui: RenderedApp, ...options: string[]): Promise<Counts> =>
+  (await simulated(ui, ...options)).outcomes.latestFault!;
 
 describe.each([
   ['mumbai', ISLAND],
@@ -104,21 +104,19 @@ describe.each([
   ] as [Mode, Mode][])(
     'its figures in mode %s match the CLI’s, and its dashed lines show mode %s for comparison',
     async (mode, other) => {
-      const house = await pausedAt(7321, { scenario, mode, interventions: [cut(fibres)] });
-      const ours = await inFault(house);
+      const ui = await pausedAt(7321, { scenario, mode, interventions: [cut(fibres)] });
+      const ours = await inFault(ui);
       expect(get.button(/^During the partition · 4\ss$/)).toBeVisible();
       expect(sidesIn(ours)).toHaveLength(2);
       expect(figures('Availability').map((text) => text.split(/ [AC]P /)[0])).toEqual(
         sideFigures(ours),
       );
       expect(figures('Consistency')[0]).toMatch(new RegExp(`^${ours.anomalies} anomal`));
-      expect(texts('Consistency', '.live-main')).toEqual([
-        house.words.outcomes.verdict[ours.verdict],
-      ]);
+      expect(texts('Consistency', '.live-main')).toEqual([ui.words.outcomes.verdict[ours.verdict]]);
       expect(figures('Latency')[0]!.split(' p99')[0]).toBe(millis(ours.latencyMs.p50));
       expect(plain(row('Latency')).includes('delays are stretched')).toBe(scenario === 'mumbai');
 
-      const theirs = await inFault(house, '--mode', other);
+      const theirs = await inFault(ui, '--mode', other);
       const name = other.toUpperCase();
       expect(otherFigures('Availability')).toEqual(
         sidesIn(theirs).map((side) => `${name} ${percent(side)}`),
@@ -129,7 +127,7 @@ describe.each([
       expect(otherFigures('Consistency')).toEqual([`${name} ${theirs.anomalies}`]);
       expect(otherFigures('Latency')).toEqual([`${name} ${millis(theirs.latencyMs.p50)}`]);
 
-      const { run, playhead, otherMode } = house.state();
+      const { run, playhead, otherMode } = ui.state();
       const alone = createSimulation({ ...run, mode: other });
       alone.runUntil(playhead);
       expect(otherMode).toEqual({ mode: other, metrics: measureMetrics(alone) });
@@ -140,8 +138,8 @@ describe.each([
       expect(dashed[0]).toHaveLength(2);
       expect(dashed).not.toEqual(charts.map((chart) => lines(chart, SOLID)));
       fireEvent.click(get.radio(new RegExp(`^${name}`)));
-      house.until((state) => state.mode === other);
-      waitForPlayhead(house);
+      ui.until((state) => state.mode === other);
+      waitForPlayhead(ui);
       expect(charts.map((chart) => lines(chart, SOLID))).toEqual(dashed);
     },
   );
@@ -158,8 +156,8 @@ test('after a repair the window stays, the charts say how things are now, and th
     cut(ISLAND),
     { kind: 'heal', at: ms(6500), fibres: ISLAND },
   ];
-  const house = await pausedAt(11_000, { mode: 'cp', interventions });
-  const { outcomes } = await simulated(house);
+  const ui = await pausedAt(11_000, { mode: 'cp', interventions });
+  const { outcomes } = await simulated(ui);
   expect(get.button(/^During the partition · 4\ss, ended$/)).toBeVisible();
   expect(figures('Availability')).toEqual(
     sideFigures(outcomes.latestFault!).map((own) => `${own} AP 100 %`),
@@ -171,7 +169,7 @@ test('after a repair the window stays, the charts say how things are now, and th
   expect(figures('Availability')[0]).toBe(
     `${percent(outcomes.availability)} ${outOf(outcomes.availability)} AP 100 %`,
   );
-  const theirs = await simulated(house, '--mode', 'ap');
+  const theirs = await simulated(ui, '--mode', 'ap');
   expect(otherFigures('Consistency')).toEqual([`AP ${theirs.outcomes.anomalies}`]);
   fireEvent.keyDown(document.body, { key: 'Escape' });
   expect(get.button('Whole run')).toHaveFocus();
@@ -185,9 +183,9 @@ test('the chart of anomalies says how many of them were found after the repair',
     cut(ISLAND),
     { kind: 'heal', at: ms(6200), fibres: ISLAND },
   ];
-  const house = await pausedAt(8000, { mode: 'ap', settings: LIGHT, interventions });
-  const { anomalies } = await inFault(house);
-  const atRepair = createSimulation(house.state().run);
+  const ui = await pausedAt(8000, { mode: 'ap', settings: LIGHT, interventions });
+  const { anomalies } = await inFault(ui);
+  const atRepair = createSimulation(ui.state().run);
   atRepair.runUntil(ms(6200));
   const later = anomalies - measureMetrics(atRepair).outcomes.anomalies;
   expect(texts('Consistency', '.live-end')).toEqual([
@@ -207,11 +205,11 @@ test('a request that a crash interrupts is not drawn as an outage, and the laten
 });
 
 test('requests to a crashed replica are listed apart from availability', async () => {
-  const house = await pausedAt(6000, {
+  const ui = await pausedAt(6000, {
     mode: 'ap',
     interventions: [{ kind: 'crash', at: ms(2000), host: 'vashi' }],
   });
-  const { availability, down } = await inFault(house);
+  const { availability, down } = await inFault(ui);
   expect(figures('Availability')).toEqual([
     `100 % ${outOf(availability)}`,
     `Not counted: ${down} to a replica that was down`,
@@ -228,7 +226,7 @@ test('when a later fault stops the answers, the chart’s end says so beside a h
 });
 
 test('when Raft serves reads locally, the dashboard says “Local reads may be stale”', async () => {
-  const house = await renderApp({ free: true, device: { hardwareConcurrency: 2 } });
+  const ui = await renderApp({ free: true, device: { hardwareConcurrency: 2 } });
   const run = runOf({ scenario: 'whatsapp' });
   expect(
     new Alternatives({
@@ -238,18 +236,18 @@ test('when Raft serves reads locally, the dashboard says “Local reads may be s
       switchedMode: null,
     }).runForModeAt(0),
   ).toBeNull();
-  act(() => house.theatre.app.actions.showRun(run, ms(2000)));
-  house.until(({ scenario }) => scenario.name === 'whatsapp');
+  act(() => ui.harness.app.actions.showRun(run, ms(2000)));
+  ui.until(({ scenario }) => scenario.name === 'whatsapp');
   expect(await screen.findByText('Only Mumbai’s posts', {}, { timeout: 20_000 })).toBeVisible();
   expect(row('Consistency')).toHaveTextContent('Local reads may be stale');
 });
 
 test('while a newly opened run is still being simulated, the dashboard already shows its site names', async () => {
-  const house = await renderFreePlay({ lookMs: 2, mailsPerFrame: 4 });
+  const ui = await renderFreePlay({ lookMs: 2, mailsPerFrame: 4 });
   const run = runOf({ scenario: 'india', settings: TRAFFIC, interventions: [cut(DELHI)] });
-  act(() => house.actions.showRun(run, ms(30_000)));
-  house.until(({ replayProgress }) => (replayProgress?.metrics.time ?? 0) > ms(3000));
-  const { scenario, replayProgress: replayed } = house.state();
+  act(() => ui.actions.showRun(run, ms(30_000)));
+  ui.until(({ replayProgress }) => (replayProgress?.metrics.time ?? 0) > ms(3000));
+  const { scenario, replayProgress: replayed } = ui.state();
   expect([scenario.name, replayed?.scenario.name]).toEqual(['mumbai', 'india']);
   expect(document.querySelector('.live-lanes')).toHaveTextContent(/Bengaluru.*Delhi/);
 });
@@ -258,11 +256,9 @@ test('after a switch to CP, the caption stops explaining earlier AP violations',
   const interventions: Intervention[] = [
     { kind: 'switch', at: ms(6000), service: 'main', mode: 'cp' },
   ];
-  const house = await renderApp({ free: true });
-  act(() =>
-    house.actions.showRun(runOf({ mode: 'ap', settings: TRAFFIC, interventions }), ms(8000)),
-  );
-  house.until(({ summary }) => summary.switchedMode === 'cp' && summary.violations.length > 0);
+  const ui = await renderApp({ free: true });
+  act(() => ui.actions.showRun(runOf({ mode: 'ap', settings: TRAFFIC, interventions }), ms(8000)));
+  ui.until(({ summary }) => summary.switchedMode === 'cp' && summary.violations.length > 0);
   expect(document.querySelector('.caption')).toHaveTextContent(/Drag across cables to partition/);
 });
 
@@ -277,8 +273,8 @@ test.each([
 });
 
 test('anomalies are the sum of their parts, and each number opens the requests that it counts', async () => {
-  const house = await pausedAt(6000, { mode: 'ap', interventions: [cut(ISLAND)] });
-  const { anomalies, staleRead, bySide } = await inFault(house);
+  const ui = await pausedAt(6000, { mode: 'ap', interventions: [cut(ISLAND)] });
+  const { anomalies, staleRead, bySide } = await inFault(ui);
   const parts = texts('Consistency', '.live-finding button').map((text) => Number.parseInt(text));
   expect(parts.length).toBeGreaterThan(1);
   expect(parts.reduce((sum, part) => sum + part)).toBe(anomalies);
@@ -288,18 +284,18 @@ test('anomalies are the sum of their parts, and each number opens the requests t
     [/^\d+ stale reads$/, `${staleRead} stale reads`],
   ] as const) {
     click(name);
-    await house.eventually(() => expect(screen.getByRole('dialog')).toHaveTextContent(total));
-    act(() => house.actions.openPanel(null));
+    await ui.eventually(() => expect(screen.getByRole('dialog')).toHaveTextContent(total));
+    act(() => ui.actions.openPanel(null));
   }
 });
 
 test('latency matches the CLI’s p50 and p99, and opens exactly the answers that it is measured from', async () => {
-  const house = await pausedAt(14_000, { mode: 'cp', interventions: [cut(ISLAND)] });
-  const { latencyMs, availability } = await inFault(house);
+  const ui = await pausedAt(14_000, { mode: 'cp', interventions: [cut(ISLAND)] });
+  const { latencyMs, availability } = await inFault(ui);
   expect(availability.answered).toBeLessThan(availability.closed);
   expect(figures('Latency')).toEqual([`${millis(latencyMs.p50)} p99 ${millis(latencyMs.p99)}`]);
   fireEvent.click(get.button(/p99/, row('Latency')));
-  await listedRequests(house);
+  await listedRequests(ui);
   const [list, details] = [screen.getByRole('grid'), get.region('Selected request')];
   expect(list).toHaveAttribute('aria-rowcount', String(availability.answered + 1));
   const times = Array.from({ length: availability.answered }, (_, index) => {
@@ -321,12 +317,12 @@ test('without a partition, every place with the worst grade is named', async () 
 test('after the repair, “See why” begins with the user’s own lost payment', async () => {
   const heal = { kind: 'heal', at: ms(8000), fibres: ISLAND } as const;
   const interventions = [cut(ISLAND), pay(ms(6930), 'asha', 400), pay(ms(7270), 'ravi', 300), heal];
-  const house = await pausedAt(11_000, {
+  const ui = await pausedAt(11_000, {
     mode: 'ap',
     settings: [{ path: 'traffic', value: 'light' }],
     interventions,
   });
-  expect(house.state().summary.outcomes.example).toMatchObject({
+  expect(ui.state().summary.outcomes.example).toMatchObject({
     outcome: 'lostWrite',
     record: { byHand: true },
   });
@@ -337,8 +333,8 @@ test('after the repair, “See why” begins with the user’s own lost payment'
 
 test('“See why” explains the violation that the user caused, even if background traffic caused an earlier one', async () => {
   const interventions = [cut(ISLAND), pay(ms(4000), 'asha', 400), pay(ms(4100), 'ravi', 300)];
-  const house = await pausedAt(6000, { mode: 'ap', interventions });
-  expect(house.state().summary.violations[0]!.time).toBeLessThan(ms(4000));
+  const ui = await pausedAt(6000, { mode: 'ap', interventions });
+  expect(ui.state().summary.violations[0]!.time).toBeLessThan(ms(4000));
   click('See why');
   const why = await findInspect();
   expect(why.querySelector('.panel-lead')).toHaveTextContent('₹700 was paid from ₹600.');
@@ -357,7 +353,7 @@ test.each([
 );
 
 test('clicking a chart seeks to that time without rescaling the time axis', async () => {
-  const house = await pausedAt(12_000, { interventions: [cut(ISLAND)] });
+  const ui = await pausedAt(12_000, { interventions: [cut(ISLAND)] });
   const chart = within(row('Latency')).getByRole('img');
   vi.spyOn(chart, 'getBoundingClientRect').mockReturnValue(new DOMRect(100, 0, 200, 50));
   for (const [clientX, at] of [
@@ -365,18 +361,18 @@ test('clicking a chart seeks to that time without rescaling the time axis', asyn
     [250, 9250],
   ] as const) {
     fireEvent.click(chart, { clientX });
-    waitForPlayhead(house);
-    expect(house.state().playhead).toBe(ms(at));
+    waitForPlayhead(ui);
+    expect(ui.state().playhead).toBe(ms(at));
   }
 });
 
 test('in CP mode, unticking “Same run under AP” hides the dashboard’s comparison with AP mode', async () => {
-  const house = await pausedAt(4500, { interventions: [cut(ISLAND)] });
+  const ui = await pausedAt(4500, { interventions: [cut(ISLAND)] });
   openOptions();
   click('The charts as a table');
   const panel = await findInspect();
   const third = (): string[] => [...get.row(/^3\ss/, panel).children].map(plain);
-  const { series, outcomes } = house.state().summary;
+  const { series, outcomes } = ui.state().summary;
   const [south, north] = outcomes.sides.map(
     ({ id }) => series.find(({ at }) => at === ms(3000))!.sides[id],
   );
@@ -389,15 +385,15 @@ test('in CP mode, unticking “Same run under AP” hides the dashboard’s comp
 });
 
 test('in Tunable mode, the user can set N, R and W, and the page shows whether the quorums overlap', async () => {
-  const house = await pausedAt(5000, { mode: 'tunable', interventions: [cut(ISLAND)] });
+  const ui = await pausedAt(5000, { mode: 'tunable', interventions: [cut(ISLAND)] });
   const choose = (letter: string, value: number): void => {
     const field =
       letter === 'N'
         ? screen.getByRole('combobox', { name: 'Replicas (N)' })
         : screen.getByRole('spinbutton', { name: `${letter} as a number of replicas` });
     change(field, String(value));
-    house.settle();
-    waitForPlayhead(house);
+    ui.settle();
+    waitForPlayhead(ui);
   };
   await screen.findByText('R + W > N: quorums overlap');
   expect(figures('Availability')[1]).toMatch(/^0 % South/);
@@ -433,11 +429,11 @@ test('the lagging-replicas chart counts only the replicas of the service being v
 });
 
 test('one press on “Both pay at once” makes overlapping quorums lose an update', async () => {
-  const house = await renderFreePlay();
+  const ui = await renderFreePlay();
   fireEvent.click(get.radio(/^Tunable/));
-  house.settleAfter(({ mode, seekStatus }) => mode === 'tunable' && seekStatus === null);
+  ui.settleAfter(({ mode, seekStatus }) => mode === 'tunable' && seekStatus === null);
   click('Both pay at once');
-  house.settleAfter(({ summary }) => summary.outcomes.lostWrite > 0);
+  ui.settleAfter(({ summary }) => summary.outcomes.lostWrite > 0);
   expect(get.button('1 lost write')).toBeVisible();
   expect(row('Consistency').querySelector('.live-main')).toHaveAttribute('data-grade', 'bad');
 });
@@ -450,16 +446,16 @@ test('where traffic shares the wallet, a phone shows a balance only once it has 
 });
 
 test('overdue requests and the first try stand beside availability, which is then not green', async () => {
-  const house = await pausedAt(3000, { mode: 'ap' });
+  const ui = await pausedAt(3000, { mode: 'ap' });
   expect(get.button(/^100\s%/)).toHaveAttribute('data-grade', 'good');
-  const { summary } = house.state();
+  const { summary } = ui.state();
   const outcomes = {
     ...summary.outcomes,
     waiting: 9,
     overdue: 7,
     firstTry: { answered: 20, closed: 40 },
   };
-  act(() => house.theatre.app.store.setState({ summary: { ...summary, outcomes } }));
+  act(() => ui.harness.app.store.setState({ summary: { ...summary, outcomes } }));
   expect(figures('Availability').slice(1)).toEqual([
     '7 waiting past the deadline',
     '50 % at the first try',

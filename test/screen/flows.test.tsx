@@ -13,21 +13,21 @@ import { find, get, press } from '../shell/user.ts';
 import { findInspect } from '../features/inspect/inspect.ts';
 
 async function open(stage: string | Scenario, language: Language = 'en'): Promise<RenderedApp> {
-  const house = await renderStage(stage, { language, map: <LiveMap /> });
-  const { actions } = house;
+  const ui = await renderStage(stage, { language, map: <LiveMap /> });
+  const { actions } = ui;
   actions.setSpeed(10);
   actions.play(true);
-  house.until(({ playhead }) => playhead > 2 * SECOND);
-  return house;
+  ui.until(({ playhead }) => playhead > 2 * SECOND);
+  return ui;
 }
 
 async function openUpi(): Promise<RenderedApp> {
-  const house = await open('upi');
+  const ui = await open('upi');
   await find.button('Meera: Pay Divya ₹300');
   await waitFor(() => expect(caption()).toMatch(/^One bank debits, another credits/));
   await find.button(/^Delhi bank.*Kabir’s account/);
   await waitFor(() => expect(trail()).toBeInTheDocument());
-  return house;
+  return ui;
 }
 
 const phone = (name = 'Meera') => get.region(new RegExp(`^${name}’s phone`));
@@ -45,14 +45,14 @@ const trailOf = ({ summary }: ReturnType<RenderedApp['state']>, client = 'meera'
   summary.flows?.trails[client];
 
 it('a payment made during a partition shows as Pending and ends as paid', async () => {
-  const house = await openUpi();
+  const ui = await openUpi();
   press('1');
-  house.until(({ summary }) => summary.groups.length > 1);
+  ui.until(({ summary }) => summary.groups.length > 1);
   expect(caption()).toBe('Network partition: Bengaluru bank is cut off. The others go on.');
   await tag('Bengaluru bank: cut off');
   expect(screen.getAllByRole('img', { name: /: cut off$/ })).toHaveLength(1);
   press('q');
-  house.until((state) => trailOf(state)?.heard != null);
+  ui.until((state) => trailOf(state)?.heard != null);
   expect(phone()).toHaveTextContent(
     /Pending · ₹300 to Divya Don’t pay again\. Debited\. The credit to Divya is not confirmed\. Next check in \d+\ss\./,
   );
@@ -65,35 +65,35 @@ it('a payment made during a partition shows as Pending and ends as paid', async 
   await tag('Bengaluru bank: 1 call unanswered');
   get.button(/^Mumbai bank.*₹4,700, Meera’s account/);
   get.button(/^Switch, Chennai.*1, unfinished/);
-  house.until((state) => trailOf(state)!.calls[1]!.attempts === 3);
+  ui.until((state) => trailOf(state)!.calls[1]!.attempts === 3);
   press('0');
-  house.until(({ summary }) => summary.groups.length === 1);
+  ui.until(({ summary }) => summary.groups.length === 1);
   expect(caption()).toBe('All is repaired. The next retry will get through.');
-  house.until((state) => trailOf(state)?.stage === 'paid');
+  ui.until((state) => trailOf(state)?.stage === 'paid');
   expect(calls()[1]).toBe('Bengaluru bank credit ₹300: done, 4 attempts');
   expect(phone()).toHaveTextContent('Pending');
   expect(caption()).toBe('The outcome is known, but the phone has yet to ask for it.');
-  house.until((state) => trailOf(state)?.lateReply === 'ok');
+  ui.until((state) => trailOf(state)?.lateReply === 'ok');
   expect(phone()).toHaveTextContent(/Paid after 46\.\d\ss/);
 });
 
 it('the payment view shows that money was created if the payer is refunded although the payee was credited', async () => {
   const user = userEvent.setup();
-  const house = await openUpi();
-  house.actions.changeSettings([{ path: 'strategy', value: 'hasty' }]);
-  await waitFor(() => expect(house.state().run.settings).toHaveLength(1));
-  house.until(({ seekStatus }) => seekStatus === null);
+  const ui = await openUpi();
+  ui.actions.changeSettings([{ path: 'strategy', value: 'hasty' }]);
+  await waitFor(() => expect(ui.state().run.settings).toHaveLength(1));
+  ui.until(({ seekStatus }) => seekStatus === null);
   press('2');
-  house.until(({ summary }) => summary.faults.blocked.length > 0);
+  ui.until(({ summary }) => summary.faults.blocked.length > 0);
   expect(caption()).toBe('One-way partition: Bengaluru bank gets calls, but its replies are lost.');
   await user.click(get.button('Meera: Pay Divya ₹300'));
-  house.until((state) => trailOf(state)?.operation.outcome === 'declined');
+  ui.until((state) => trailOf(state)?.operation.outcome === 'declined');
   expect(calls()).toEqual([
     'Mumbai bank debit ₹300: rolled back refund: done',
     'Bengaluru bank no reply credit ₹300: done',
   ]);
   await tag(/: ₹300 from nowhere$/);
-  act(() => house.actions.openPanel('payments'));
+  act(() => ui.actions.openPanel('payments'));
   const panel = await findInspect();
   const row = await within(panel).findByRole('row', { name: /Bengaluru bank: credit ₹300/ });
   expect(row).toHaveTextContent('none yet');
@@ -102,40 +102,40 @@ it('the payment view shows that money was created if the payer is refunded altho
 
 it('a client’s Pay button sends the chosen amount to the chosen payee', async () => {
   const user = userEvent.setup();
-  const house = await openUpi();
+  const ui = await openUpi();
   await user.selectOptions(
     screen.getByRole('combobox', { name: 'Meera: Whom to pay, and how much' }),
     'Pay Kabir ₹9,000',
   );
   press('q');
-  house.until((state) => trailOf(state)?.operation.outcome === 'declined');
+  ui.until((state) => trailOf(state)?.operation.outcome === 'declined');
   expect(phone()).toHaveTextContent('Not paid · ₹9,000 to Kabir There is not enough');
   press('w');
-  house.until((state) => trailOf(state, 'kabir')?.operation.outcome === 'ok');
+  ui.until((state) => trailOf(state, 'kabir')?.operation.outcome === 'ok');
   expect(trail()).toHaveTextContent('Kabir ₹300 to Divya');
   await user.selectOptions(within(phone('Kabir')).getAllByRole('combobox')[0]!, 'Meera');
   expect(calls()).toEqual(['Mumbai bank debit ₹9,000: declined']);
 });
 
 it('an open circuit breaker is marked on the map and reported to the payer', async () => {
-  const house = await openUpi();
+  const ui = await openUpi();
   const path = 'services.switch.raft.breaker';
-  house.actions.changeSettings([
+  ui.actions.changeSettings([
     { path: `${path}.after`, value: 1 },
     { path: `${path}.pause`, value: 30 * SECOND },
   ]);
-  await waitFor(() => expect(house.state().run.settings).toHaveLength(2));
+  await waitFor(() => expect(ui.state().run.settings).toHaveLength(2));
   const becomes = (state: string) =>
-    house.until(({ summary }) => summary.flows?.links.at(-1)?.breaker === state);
+    ui.until(({ summary }) => summary.flows?.links.at(-1)?.breaker === state);
   becomes('closed');
   press('1');
-  house.until(({ summary }) => summary.groups.length > 1);
+  ui.until(({ summary }) => summary.groups.length > 1);
   press('q');
   becomes('open');
   await tag('Bengaluru bank: circuit breaker open');
-  house.until((state) => trailOf(state)?.operation.outcome === 'unknown');
+  ui.until((state) => trailOf(state)?.operation.outcome === 'unknown');
   press('q');
-  house.until((state) => trailOf(state)?.operation.outcome === 'failed');
+  ui.until((state) => trailOf(state)?.operation.outcome === 'failed');
   expect(phone()).toHaveTextContent(/Unavailable.*a circuit breaker is open.*Pending: 1\./);
   becomes('half-open');
   await tag('Bengaluru bank: circuit breaker half-open');
@@ -147,9 +147,9 @@ it('an open circuit breaker is marked on the map and reported to the payer', asy
 it.each(['hi-Latn', 'hi'] as const)(
   'the payment view shows translated names for a payment’s service calls (language %s)',
   async (language) => {
-    const house = await open('upi', language);
+    const ui = await open('upi', language);
     press('q');
-    house.until((state) => trailOf(state)?.operation.outcome === 'ok');
+    ui.until((state) => trailOf(state)?.operation.outcome === 'ok');
     const { trail: text } = await loadFlowWords(language);
     await waitFor(() => {
       expect(trail()).toHaveTextContent(`${text.acts.give} ₹300`);
@@ -175,7 +175,7 @@ it('the payment view can show a multi-step transaction whose stages and services
     initial: { wallet: first },
     keys: { wallet: keys },
   });
-  const house = await open({
+  const ui = await open({
     ...mumbai,
     name: 'outbox',
     services: {
@@ -186,53 +186,53 @@ it('the payment view can show a multi-step transaction whose stages and services
     invariants: [],
     strategies: {},
   } as Scenario);
-  house.actions.cut(mumbai.fibres.map(({ id }) => id));
-  house.until(({ summary }) => summary.groups.length > 1);
-  house.actions.pay('asha', 200);
-  house.until((state) => (trailOf(state, 'asha')?.calls[0]?.attempts ?? 0) > 1);
+  ui.actions.cut(mumbai.fibres.map(({ id }) => id));
+  ui.until(({ summary }) => summary.groups.length > 1);
+  ui.actions.pay('asha', 200);
+  ui.until((state) => (trailOf(state, 'asha')?.calls[0]?.attempts ?? 0) > 1);
   await waitFor(() => {
     expect(caption()).toBe('Stage “sending”: debit ₹200 → till.');
     expect(phone('Asha')).toHaveTextContent('Accepted · ₹200 Not debited yet.');
     expect(calls()[0]).toMatch(/^till debit: has not arrived/);
   });
   press('0');
-  house.until((state) => trailOf(state, 'asha')?.stage === 'paid');
+  ui.until((state) => trailOf(state, 'asha')?.stage === 'paid');
   await find.button(/₹400, till/);
   // React must log no errors, such as a warning about duplicate keys.
   expect(errors).not.toHaveBeenCalled();
 });
 
 it('for a CRDT wallet, the UI shows how much each city’s payments have changed the balance', async () => {
-  const house = await open('paytm');
+  const ui = await open('paytm');
   press('1');
-  house.until(({ summary }) => summary.groups.length > 1);
-  house.actions.pay('divya', 200);
-  house.actions.pay('kabir', 150);
-  house.until(({ summary }) => Object.keys(summary.missingAmountByHost ?? {}).length === 5);
-  expect(house.state().summary).toMatchObject({
+  ui.until(({ summary }) => summary.groups.length > 1);
+  ui.actions.pay('divya', 200);
+  ui.actions.pay('kabir', 150);
+  ui.until(({ summary }) => Object.keys(summary.missingAmountByHost ?? {}).length === 5);
+  expect(ui.state().summary).toMatchObject({
     contributions: { bengaluru: -200, delhi: -150 },
     missingAmountByHost: { mumbai: 200, delhi: 200, bengaluru: 150, chennai: 150, hyderabad: 150 },
   });
   await tag('Delhi: −₹150 here');
-  house.actions.play(false);
-  await house.eventually(() => expect(trail()).toHaveTextContent('₹300 − ₹150 − ₹200 = -₹50'));
-  house.actions.play(true);
+  ui.actions.play(false);
+  await ui.eventually(() => expect(trail()).toHaveTextContent('₹300 − ₹150 − ₹200 = -₹50'));
+  ui.actions.play(true);
   press('0');
-  house.until(({ summary }) => summary.belowZero?.['mumbai']?.includes('wallet') === true);
+  ui.until(({ summary }) => summary.belowZero?.['mumbai']?.includes('wallet') === true);
   await tag(/^Mumbai: .*below zero$/);
   await find.button(/^Mumbai.*-₹50, Divya \+ Kabir/);
 });
 
 it('the saga view shows a lost refund in the same lane as the charge that it should have undone', async () => {
-  const house = await open('microservices');
-  house.actions.changeSettings([{ path: 'strategy', value: 'refund-once' }]);
-  await waitFor(() => expect(house.state().run.settings).toHaveLength(1));
-  house.until(({ seekStatus }) => seekStatus === null);
+  const ui = await open('microservices');
+  ui.actions.changeSettings([{ path: 'strategy', value: 'refund-once' }]);
+  await waitFor(() => expect(ui.state().run.settings).toHaveLength(1));
+  ui.until(({ seekStatus }) => seekStatus === null);
   await waitFor(() => expect(calls()[3]).toBe('Points reward: not yet'));
-  house.actions.pay('kabir', 200);
-  house.until((state) => trailOf(state, 'kabir')?.stage === 'cooking');
-  house.actions.cut(['pay-line']);
-  house.until((state) => trailOf(state, 'kabir')?.stage === 'cancelled');
+  ui.actions.pay('kabir', 200);
+  ui.until((state) => trailOf(state, 'kabir')?.stage === 'cooking');
+  ui.actions.cut(['pay-line']);
+  ui.until((state) => trailOf(state, 'kabir')?.stage === 'cancelled');
   expect(calls()).toEqual([
     'Orders save: rolled back cancel: done',
     'Payment charge: done refund: lost, no retry',

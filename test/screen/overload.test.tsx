@@ -14,16 +14,16 @@ vi.mock('../../src/worker/tasks/open-worker.ts', () => ({
 const textOf = (element: Element): string => element.textContent.replaceAll(/\s/g, ' ');
 
 async function open(system: string, seconds: number) {
-  const house = await renderStage(system);
-  const { actions } = house;
+  const ui = await renderStage(system);
+  const { actions } = ui;
   actions.play(false);
   actions.seekAndPause(seconds * SECOND);
-  return { house, eventually: house.eventually };
+  return { ui, eventually: ui.eventually };
 }
 
 it('the train booking system lets the user pick three of its four overload strategies to compare @ci', async () => {
   const user = userEvent.setup();
-  const { house, eventually } = await open('irctc', 9);
+  const { ui, eventually } = await open('irctc', 9);
   await user.click(await find.button('Side by side'));
   // Use `querySelector`: Testing Library's role and label queries are too slow to poll with three runs on screen.
   const labelled = (label: string) =>
@@ -37,11 +37,9 @@ it('the train booking system lets the user pick three of its four overload strat
   };
   const shown = ['One queue', 'Say yes', 'Divide the berths'];
   const expectShown = () => {
-    const { app } = house.theatre;
-    house.settle();
-    house.until(() =>
-      [app, ...app.comparedApps()].every(({ store }) => !store.getState().seekStatus),
-    );
+    const { app } = ui.harness;
+    ui.settle();
+    ui.until(() => [app, ...app.comparedApps()].every(({ store }) => !store.getState().seekStatus));
     return eventually(() =>
       shown.forEach((name) => expect(board(name), name).toMatch(SCORES[name]!)),
     );
@@ -60,7 +58,7 @@ it('the train booking system lets the user pick three of its four overload strat
 });
 
 it('in the online sale system, rescheduling or removing the waiting room (admission control) updates the payment counts', async () => {
-  const { house, eventually } = await open('big-billion-days', 38);
+  const { ui, eventually } = await open('big-billion-days', 38);
   fireEvent.click(await find.button('Decisions'));
   const panel = await find.dialog('Decisions');
   expect(within(panel).getAllByRole('listitem')).toHaveLength(4);
@@ -74,7 +72,7 @@ it('in the online sale system, rescheduling or removing the waiting room (admiss
   await eventually(() =>
     expect(textOf(panel)).toMatch(/, \d charged and never told\. [\d,]+ still wait/),
   );
-  expect(house.state().playhead).toBe(38 * SECOND);
+  expect(ui.state().playhead).toBe(38 * SECOND);
 
   fireEvent.click(await find.button('Take back: Open a waiting room'));
   await eventually(() => expect(textOf(panel)).toContain(before));

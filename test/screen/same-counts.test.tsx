@@ -32,14 +32,14 @@ const [CUT, HEAL] = partition(ISLAND, ms(2200), ms(8000));
 const UNTIL = 12 * SECOND;
 
 async function paused(run: Parameters<typeof runOf>[0]): Promise<RenderedApp> {
-  const house = await renderApp({ free: true });
+  const ui = await renderApp({ free: true });
   act(() => {
-    house.actions.showRun(runOf(run), UNTIL);
-    house.actions.play(false);
+    ui.actions.showRun(runOf(run), UNTIL);
+    ui.actions.play(false);
   });
-  house.until(({ summary, seekStatus }) => seekStatus === null && summary.time === UNTIL);
-  house.settle();
-  return house;
+  ui.until(({ summary, seekStatus }) => seekStatus === null && summary.time === UNTIL);
+  ui.settle();
+  return ui;
 }
 
 /** Each count that `text` gives with its name, such as "12 stale reads". */
@@ -61,14 +61,14 @@ test.each([
   'under %s (whole run: %s), dashboard, side by side and incident report give the counts of simulate --json',
   async (mode, isWholeRun) => {
     const interventions = [CUT!, ...outage('vashi', ms(6000), ms(7000)), HEAL!];
-    const house = await paused({
+    const ui = await paused({
       mode,
       interventions,
       settings: [{ path: 'traffic', value: 'light' }],
     });
-    act(() => house.actions.setShowWholeRun(isWholeRun));
+    act(() => ui.actions.setShowWholeRun(isWholeRun));
     const printed = await simulate([
-      `#${house.actions.link({}).fragment}`,
+      `#${ui.actions.link({}).fragment}`,
       '--json',
       '--until',
       '12s',
@@ -81,7 +81,7 @@ test.each([
     const shares = isWholeRun ? [availability] : Object.values(json.bySide);
     const name = isWholeRun ? 'Whole run' : 'During the faults';
     expect(json.down * (mode === 'ap' ? staleRead * lostWrite : json.refused)).toBeGreaterThan(0);
-    const down = house.words.outcomes.count.down({ count: json.down });
+    const down = ui.words.outcomes.count.down({ count: json.down });
     const expectSame = (text: string, ...more: string[]): void => {
       expect(countsIn(text)).toEqual({ staleRead, lostWrite, otherAnomaly });
       for (const part of [down, ...more]) expect(text).toContain(part);
@@ -90,7 +90,7 @@ test.each([
 
     expectSame(get.region('Live metrics').textContent, name, `${anomalies} anomalies`, ...ratios);
 
-    const incident = incidentIn({ run: house.state().run, until: UNTIL })!;
+    const incident = incidentIn({ run: ui.state().run, until: UNTIL })!;
     const { container } = render(rendered(summaryOf(wordingIn('en'), incident)));
     const line = within(container).getByText(isWholeRun ? 'So far' : new RegExp(`^${name}`))
       .parentElement!.textContent;
@@ -104,9 +104,9 @@ test.each([
       unansweredOrInconsistent: outcomes.requests - outcomes.correct,
     });
 
-    click(house.words.bar.beside);
+    click(ui.words.bar.beside);
     const lane = await screen.findByRole('region', { name: 'System 1 of 3' });
-    house.settle();
+    ui.settle();
     const sum = `anomalies${anomalies}= stale reads${staleRead}+ lost writes${lostWrite}+ others${otherAnomaly}Latency`;
     for (const part of [name, down, sum, ...shares.map(availabilityText)])
       expect(lane.textContent).toContain(part);
@@ -115,10 +115,10 @@ test.each([
 
 test('a number opens its requests, each with what was wrong and what was expected', async () => {
   const acts = [pay(ms(3000), 'asha', 400), check(ms(3500), 'ravi'), pay(ms(4000), 'ravi', 300)];
-  const house = await paused({ mode: 'ap', interventions: [CUT!, ...acts, HEAL!] });
+  const ui = await paused({ mode: 'ap', interventions: [CUT!, ...acts, HEAL!] });
   click(/^\d anomalies/);
-  const rows = await listedRequests(house);
-  expect(rows).toHaveLength(house.state().summary.outcomes.anomalies);
+  const rows = await listedRequests(ui);
+  expect(rows).toHaveLength(ui.state().summary.outcomes.anomalies);
   expect(rows[1]).toMatch(/Ravicheck₹600Stale read Missed Asha’s write in Nariman Pt$/);
   expect(rows[0]).toMatch(/Ashapay ₹400.*Lost write Ravi’s write replaced it$/);
   const details = screen.getByRole('region', { name: 'Selected request' });
@@ -129,17 +129,17 @@ test('a number opens its requests, each with what was wrong and what was expecte
 });
 
 test('a lesson’s own window counts the payment made just before the cut, and ends with the lesson', async () => {
-  const { house, lessons, start, skip, settle } = await renderLessonApp();
+  const { ui, lessons, start, skip, settle } = await renderLessonApp();
   await start(
     LESSONS.find(({ id }) => id === 'pending')!,
     1,
   );
   skip();
-  house.until(({ summary }) => summary.wholeRun.timedOut > 0);
-  expect(house.state().summary.outcomes).toMatchObject({ window: { kind: 'named' }, timedOut: 1 });
+  ui.until(({ summary }) => summary.wholeRun.timedOut > 0);
+  expect(ui.state().summary.outcomes).toMatchObject({ window: { kind: 'named' }, timedOut: 1 });
   act(() => lessons.leave());
   await settle();
-  expect(house.state().summary.outcomes).toMatchObject({ window: { kind: 'fault' }, timedOut: 0 });
+  expect(ui.state().summary.outcomes).toMatchObject({ window: { kind: 'fault' }, timedOut: 0 });
 });
 
 test.each([3000, 3400, 3990])(

@@ -11,62 +11,62 @@ const button = (name: string | RegExp): HTMLElement => screen.getAllByRole('butt
 
 describe('keyboard shortcuts', () => {
   it('after a mouse click on Pay, Space toggles playback instead of paying again', async () => {
-    const house = await renderFreePlay();
+    const ui = await renderFreePlay();
     const user = userEvent.setup();
     await user.click(button('Ravi: pay ₹300'));
-    house.until(({ summary }) => summary.phones[1]?.lastOperation?.outcome === 'ok');
+    ui.until(({ summary }) => summary.phones[1]?.lastOperation?.outcome === 'ok');
     await user.keyboard(' ');
-    house.settle();
-    expect(house.state().playing).toBe(false);
-    expect(house.state().summary.operations).toHaveLength(1);
+    ui.settle();
+    expect(ui.state().playing).toBe(false);
+    expect(ui.state().summary.operations).toHaveLength(1);
   });
 
   it('Space does not reopen a panel that was just closed with the mouse', async () => {
-    const house = await renderFreePlay();
+    const ui = await renderFreePlay();
     const user = userEvent.setup();
     await user.click(button('Share'));
     expect(get.dialog('Share this moment')).toBeVisible();
     await user.click(button('Close'));
-    house.settle();
+    ui.settle();
     // Focus returns to the opener so that screen readers keep their place.
     expect(document.activeElement).toBe(button('Share'));
     await user.keyboard(' ');
     expect(screen.queryByRole('dialog')).toBeNull();
-    expect(house.state().playing).toBe(false);
+    expect(ui.state().playing).toBe(false);
   });
 
   it('Enter advances the opening regardless of which button was last clicked', async () => {
-    const house = await renderApp();
-    house.until((state) => promptOf(state) === 'cut');
+    const ui = await renderApp();
+    ui.until((state) => promptOf(state) === 'cut');
     const user = userEvent.setup();
     await user.click(button('Cut it for me'));
-    house.until((state) => promptOf(state) === 'pay');
+    ui.until((state) => promptOf(state) === 'pay');
     await user.click(button('Undo'));
-    house.settleAfter((state) => promptOf(state) === 'cut');
+    ui.settleAfter((state) => promptOf(state) === 'cut');
     await user.keyboard('{Enter}');
-    house.until((state) => stepIdOf(state) === 'parted');
+    ui.until((state) => stepIdOf(state) === 'parted');
     await user.click(button('English'));
-    house.until((state) => promptOf(state) === 'pay');
+    ui.until((state) => promptOf(state) === 'pay');
     await user.keyboard('{Enter}');
-    house.until((state) => stepIdOf(state) === 'refused');
+    ui.until((state) => stepIdOf(state) === 'refused');
   });
 
   it('an auto-repeated Enter does not advance the opening', async () => {
-    const house = await renderApp();
-    house.until((state) => promptOf(state) === 'cut');
+    const ui = await renderApp();
+    ui.until((state) => promptOf(state) === 'cut');
     fireEvent.keyDown(document.body, { key: 'Enter', repeat: true });
-    expect(promptOf(house.state())).toBe('cut');
+    expect(promptOf(ui.state())).toBe('cut');
   });
 });
 
 it('Space activates a control focused by keyboard instead of toggling playback', async () => {
-  const house = await renderFreePlay();
+  const ui = await renderFreePlay();
   const user = userEvent.setup();
   await user.click(button('Ravi: check the balance'));
-  house.until(({ summary }) => summary.phones[1]?.lastOperation?.outcome === 'ok');
+  ui.until(({ summary }) => summary.phones[1]?.lastOperation?.outcome === 'ok');
   await user.keyboard('{Tab}');
   expect(document.activeElement).toBe(button('Ravi: pay ₹300'));
   await user.keyboard(' ');
-  house.until(({ summary }) => summary.operations.length === 2);
-  expect(house.state().playing).toBe(true);
+  ui.until(({ summary }) => summary.operations.length === 2);
+  expect(ui.state().playing).toBe(true);
 });

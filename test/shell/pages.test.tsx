@@ -17,7 +17,7 @@ const sharedLink = async (): Promise<URL> =>
 
 async function buildTopology(app: RenderedApp, name: string): Promise<void> {
   await app.openPanel('editor');
-  act(() => editorOf(app.theatre.app).edit(null, (draft) => ({ ...draft, name })));
+  act(() => editorOf(app.harness.app).edit(null, (draft) => ({ ...draft, name })));
 }
 
 it('no menu of the header has more than eight entries, and the keyboard reaches them', async () => {
@@ -88,9 +88,9 @@ it('the key ? closes its sheet and stays on the page', async () => {
 });
 
 it('a lesson’s list of steps leads to Inspect', async () => {
-  const { house, start } = await renderLessonApp();
+  const { ui, start } = await renderLessonApp();
   await start(BEGINNER_PATH[0]!, 0);
-  click('Inspect', await house.openPanel('parts'));
+  click('Inspect', await ui.openPanel('parts'));
   expect(await screen.findByRole('tab', { name: 'Replicas' })).toBeVisible();
 });
 

@@ -17,10 +17,10 @@ describe('the panel registry', () => {
 });
 
 it('the page’s side column gets the `inert` attribute as soon as a non-modal panel covers it', async () => {
-  const house = await renderApp({ free: true });
-  const { openPanel } = house.actions;
+  const ui = await renderApp({ free: true });
+  const { openPanel } = ui.actions;
   const column = (): HTMLElement =>
-    screen.getByRole('region', { name: house.words.app.column, hidden: true });
+    screen.getByRole('region', { name: ui.words.app.column, hidden: true });
   expect(column()).not.toHaveAttribute('inert');
   act(() => openPanel('time'));
   expect(column()).toHaveAttribute('inert');

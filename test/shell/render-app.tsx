@@ -28,12 +28,12 @@ type Options = AppHarnessOptions & {
   free?: boolean;
   map?: ReactNode;
   onCommit?: () => void;
-  prepare?: (theatre: AppHarness) => void;
+  prepare?: (harness: AppHarness) => void;
 };
 
-export function playThrough(house: RenderedApp): void {
-  house.until((state) => {
-    if (promptOf(state) !== null && promptOf(state) !== 'exit') house.theatre.app.actions.proceed();
+export function playThrough(ui: RenderedApp): void {
+  ui.until((state) => {
+    if (promptOf(state) !== null && promptOf(state) !== 'exit') ui.harness.app.actions.proceed();
     return promptOf(state) === 'exit';
   });
 }
@@ -44,9 +44,9 @@ export function openMenu({ words }: RenderedApp): void {
 
 /** Renders the app in free play (without the opening) and waits for the worker's first messages. */
 export async function renderFreePlay(options: Options = {}): Promise<RenderedApp> {
-  const house = await renderApp({ free: true, ...options });
-  house.settle();
-  return house;
+  const ui = await renderApp({ free: true, ...options });
+  ui.settle();
+  return ui;
 }
 
 /** Opens a scenario in free play. For a system that is its "Try it yourself". */
@@ -54,9 +54,9 @@ export async function renderStage(
   stage: Run['scenario'],
   options: Options = {},
 ): Promise<RenderedApp> {
-  const house = await renderOpened(stage, options);
-  act(() => storyOf(house.shell).tryYourself());
-  return house;
+  const ui = await renderOpened(stage, options);
+  act(() => storyOf(ui.shell).tryYourself());
+  return ui;
 }
 
 /** Opens a scenario, and waits for its system's page if it has one. */
@@ -64,64 +64,64 @@ export async function renderOpened(
   stage: Run['scenario'],
   options: Options = {},
 ): Promise<RenderedApp> {
-  const house = await renderApp({ free: true, ...options });
-  house.actions.openScenario(stage);
-  house.untilScenario(typeof stage === 'string' ? stage : stage.name);
-  if ((await loadSystem(stage, house.language)).system) {
+  const ui = await renderApp({ free: true, ...options });
+  ui.actions.openScenario(stage);
+  ui.untilScenario(typeof stage === 'string' ? stage : stage.name);
+  if ((await loadSystem(stage, ui.language)).system) {
     await waitFor(() => expect(document.querySelector('.story-column')).not.toBeNull());
-    house.settle();
+    ui.settle();
   }
-  return house;
+  return ui;
 }
 
 /** Opens the run from a file, plays it past `time` and pauses. */
 export async function renderPlayed(run: Run, time: Micros): Promise<RenderedApp> {
-  const house = await renderApp({ free: true });
-  house.actions.openFile(JSON.stringify(run));
-  house.until((state) => state.run.interventions.length === run.interventions.length);
-  house.actions.setSpeed(1);
-  house.playUntil(({ summary }) => summary.time > time);
-  return house;
+  const ui = await renderApp({ free: true });
+  ui.actions.openFile(JSON.stringify(run));
+  ui.until((state) => state.run.interventions.length === run.interventions.length);
+  ui.actions.setSpeed(1);
+  ui.playUntil(({ summary }) => summary.time > time);
+  return ui;
 }
 
 export async function renderApp(options: Options = {}) {
-  const theatre = openAppHarness(options);
-  options.prepare?.(theatre);
+  const harness = openAppHarness(options);
+  options.prepare?.(harness);
   const language = options.language ?? 'en';
   const words = await loadWords(language);
   await fetchPanels(language);
-  if (options.free === true) theatre.app.actions.skipOpening();
-  theatre.frame();
+  if (options.free === true) harness.app.actions.skipOpening();
+  harness.frame();
   const shown = createScreen();
   const detach = [
-    attachKeys(theatre.app, shown),
-    enterPresenterOnPageDown({ app: theatre.app, screen: shown }),
+    attachKeys(harness.app, shown),
+    enterPresenterOnPageDown({ app: harness.app, screen: shown }),
   ];
   onTestFinished(() => {
     // Leaves presenter view so that it does not leak into the next test.
     shown.setState({ isPresenterView: false });
     for (const undo of detach) undo();
-    theatre.app.stop();
+    harness.app.stop();
   });
-  const shell = { app: theatre.app, words, language, screen: shown };
+  const shell = { app: harness.app, words, language, screen: shown };
   render(
     <Profiler id="page" onRender={() => options.onCommit?.()}>
       <AppShell shell={shell} map={options.map} />
     </Profiler>,
   );
-  const { actions } = theatre.app;
-  const until = (done: Done): void => act(() => void theatre.until(done, 120_000));
+  const { actions } = harness.app;
+  const until = (done: Done): void => act(() => void harness.until(done, 120_000));
   const settle = (): void =>
     act(() => {
-      for (let i = 0; i < 20; i++) theatre.frame();
+      for (let i = 0; i < 20; i++) harness.frame();
     });
   return {
     shell,
-    theatre,
+    harness,
     actions,
     words,
     language,
-    state: theatre.state,
+    state: harness.state,
     until,
     settle,
     settleAfter: (done: Done): void => {

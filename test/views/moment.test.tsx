@@ -10,18 +10,18 @@ import { findInspect } from '../features/inspect/inspect.ts';
 
 /** Plays a double spend, then jumps back to the moment that caused it. `left` is the playback time before the jump. */
 async function shown(): Promise<RenderedApp & { readonly left: number }> {
-  const house = await renderApp({ free: true });
-  house.actions.openFile(JSON.stringify(runOf({ mode: 'ap', interventions: DOUBLE_SPEND })));
-  house.until(({ mode }) => mode === 'ap');
-  house.actions.play(true);
-  house.settleAfter(({ summary }) => summary.violations.length === 1);
+  const ui = await renderApp({ free: true });
+  ui.actions.openFile(JSON.stringify(runOf({ mode: 'ap', interventions: DOUBLE_SPEND })));
+  ui.until(({ mode }) => mode === 'ap');
+  ui.actions.play(true);
+  ui.settleAfter(({ summary }) => summary.violations.length === 1);
   click(/^See why/);
   await findInspect();
-  const left = house.state().playhead;
+  const left = ui.state().playhead;
   click('Show the moment');
   await act(async () => void (await preload(loadMoment, 'en')));
-  house.settle();
-  return { ...house, left };
+  ui.settle();
+  return { ...ui, left };
 }
 
 describe('jumping back to the moment that caused a violation', () => {

@@ -8,16 +8,16 @@ import type { RenderedApp } from '../shell/render-app.tsx';
 import { change, click, find, get } from '../shell/user.ts';
 
 async function lookAt(key: 'list' | 'page', language: Language = 'en'): Promise<RenderedApp> {
-  const house = await renderStage('merging', { language });
-  house.until(({ summary, scenario }) => scenario.name === 'merging' && summary.traceHash !== '');
-  act(() => house.actions.setFocus({ service: 'shared', key }));
-  house.until(({ summary }) => summary.phones.some(({ client }) => client === 'meera'));
-  return house;
+  const ui = await renderStage('merging', { language });
+  ui.until(({ summary, scenario }) => scenario.name === 'merging' && summary.traceHash !== '');
+  act(() => ui.actions.setFocus({ service: 'shared', key }));
+  ui.until(({ summary }) => summary.phones.some(({ client }) => client === 'meera'));
+  return ui;
 }
 
 const sheetOf = (name: string) => screen.findByRole('region', { name: `What ${name} saw last` });
-const answered = (house: RenderedApp, client: string): void =>
-  house.until(
+const answered = (ui: RenderedApp, client: string): void =>
+  ui.until(
     ({ summary }) =>
       summary.phones.find((one) => one.client === client)?.lastOperation?.outcome === 'ok',
   );
@@ -31,82 +31,80 @@ function send(sheet: HTMLElement, label: string, text: string): void {
 }
 
 test('a list item removed during a partition is removed on all replicas after the partition heals', async () => {
-  const house = await lookAt('list');
+  const ui = await lookAt('list');
   const steady = stableMapSummary();
-  const empty = steady(house.state().summary);
+  const empty = steady(ui.state().summary);
   const [meera, kabir] = [await sheetOf('Meera'), await sheetOf('Kabir')];
   send(meera, 'What to add', '  ');
-  expect(house.state().run.interventions).toEqual([]);
+  expect(ui.state().run.interventions).toEqual([]);
   send(meera, 'What to add', 'marigolds, 2 kg');
-  answered(house, 'meera');
+  answered(ui, 'meera');
   expect(within(meera).getByLabelText('What to add')).toHaveValue('');
   const off = { name: 'Take off: marigolds, 2 kg' };
   expect(within(meera).getByRole('button', off)).toBeVisible();
   // Client Kabir has not read the list yet, so he has no item to remove.
   expect(within(kabir).queryByRole('button', off)).toBeNull();
-  house.until(
+  ui.until(
     ({ summary }) =>
       summary.displayValues?.every((sign) => !sign || sign.items.length > 0) === true,
   );
-  expect(steady(house.state().summary)).not.toBe(empty);
-  const drawn = mapModel(house.words, house.state(), [], false).signs;
+  expect(steady(ui.state().summary)).not.toBe(empty);
+  const drawn = mapModel(ui.words, ui.state(), [], false).signs;
   expect(drawn.map(({ value }) => value)).toContain('marigolds, 2 kg');
   expect(drawn[0]!.ariaLabel).toContain('marigolds, 2 kg');
   fireEvent.click(await find.button('Kabir: Look up'));
-  answered(house, 'kabir');
-  const fibres = house.state().scenario.cuts[0]!.fibres;
-  act(() => house.actions.cut(fibres));
+  answered(ui, 'kabir');
+  const fibres = ui.state().scenario.cuts[0]!.fibres;
+  act(() => ui.actions.cut(fibres));
   fireEvent.click(within(kabir).getByRole('button', off));
-  house.until(() => new Set(signs(house)).size === 2);
+  ui.until(() => new Set(signs(ui)).size === 2);
   expect(within(kabir).queryByRole('button', off)).toBeNull();
   expect(within(meera).getByRole('button', off)).toBeVisible();
-  act(() => house.actions.heal(fibres));
-  house.until(() => new Set(signs(house)).size === 1);
-  expect(signs(house)!.join()).not.toContain('marigolds');
-  const acts = house.state().run.interventions.filter(({ kind }) => kind === 'invoke');
+  act(() => ui.actions.heal(fibres));
+  ui.until(() => new Set(signs(ui)).size === 1);
+  expect(signs(ui)!.join()).not.toContain('marigolds');
+  const acts = ui.state().run.interventions.filter(({ kind }) => kind === 'invoke');
   expect(acts).toHaveLength(3);
-  click(house.words.bar.undo);
-  house.settle();
-  expect(house.state().run.interventions.some(({ kind }) => kind === 'heal')).toBe(false);
+  click(ui.words.bar.undo);
+  ui.settle();
+  expect(ui.state().run.interventions.some(({ kind }) => kind === 'heal')).toBe(false);
 });
 
 test('in a shared document, successive insertions by one client appear in the order in which they were typed', async () => {
-  const house = await lookAt('page');
+  const ui = await lookAt('page');
   const meera = await sheetOf('Meera');
   for (const text of ['दीये', 'and sweets']) {
     send(meera, 'What to write next', text);
-    house.settle();
-    answered(house, 'meera');
+    ui.settle();
+    answered(ui, 'meera');
   }
   await waitFor(() => expect(meera).toHaveTextContent('दीये and sweets'));
   send(meera, 'What to write next', 'x'.repeat(2000));
-  house.until(({ summary }) =>
+  ui.until(({ summary }) =>
     summary.phones.some(({ lastOperation }) => lastOperation?.why === 'size-limit'),
   );
   await waitFor(() => expect(meera).toHaveTextContent('Unavailable · size limit reached'));
 });
 
 test('removing an item from conflicting versions of a list merges them into one list without that item', async () => {
-  const house = await lookAt('list');
-  const { actions } = house;
+  const ui = await lookAt('list');
+  const { actions } = ui;
   act(() => actions.changeSettings([{ path: 'strategy', value: 'decided-by-hand' }]));
-  house.settle();
-  const fibres = house.state().scenario.cuts[0]!.fibres;
+  ui.settle();
+  const fibres = ui.state().scenario.cuts[0]!.fibres;
   act(() => actions.cut(fibres));
   for (const [client, item] of [
     ['meera', 'lamps'],
     ['kabir', 'sweets, 1 kg'],
   ] as const) {
     act(() => actions.change(client, { kind: 'act', name: 'add', fields: { item } }));
-    answered(house, client);
+    answered(ui, client);
   }
   act(() => actions.heal(fibres));
-  house.until(
-    ({ summary }) => summary.displayValues?.every((sign) => sign?.as !== 'list') === true,
-  );
+  ui.until(({ summary }) => summary.displayValues?.every((sign) => sign?.as !== 'list') === true);
   act(() => actions.read('meera'));
   const waitUntilShownAs = (as: string): void =>
-    house.until(
+    ui.until(
       ({ summary }) =>
         summary.phones.find(({ client }) => client === 'meera')?.displayValue?.as === as,
     );

@@ -48,13 +48,13 @@ describe('the sides of a partition, as labelled in the UI', () => {
 });
 
 it('in the India scenario, the availability table keeps its per-city rows during a partition', async () => {
-  const house = await renderApp({ free: true });
-  house.actions.openScenario('india');
-  house.until(({ scenario }) => scenario.name === 'india');
-  const names = (): string[] => answeredRows(en, house.state()).map(({ name }) => name);
+  const ui = await renderApp({ free: true });
+  ui.actions.openScenario('india');
+  ui.until(({ scenario }) => scenario.name === 'india');
+  const names = (): string[] => answeredRows(en, ui.state()).map(({ name }) => name);
   const before = names();
   expect(before.length).toBeGreaterThan(1);
-  house.actions.cut(india.cuts[0]!.fibres);
-  house.until(({ summary }) => summary.groups.length > 1);
+  ui.actions.cut(india.cuts[0]!.fibres);
+  ui.until(({ summary }) => summary.groups.length > 1);
   expect(names()).toEqual(before);
 });

@@ -13,17 +13,17 @@ import { runOf, simulated } from '../../shell/runs.ts';
 import { change, click, find, get, press } from '../../shell/user.ts';
 
 async function compared(options: Parameters<typeof renderApp>[0] = {}): Promise<RenderedApp> {
-  const house = await renderApp({ free: true, ...options });
-  house.until(({ playhead }) => playhead > 2_500_000);
-  await openComparison(house);
-  return house;
+  const ui = await renderApp({ free: true, ...options });
+  ui.until(({ playhead }) => playhead > 2_500_000);
+  await openComparison(ui);
+  return ui;
 }
 
-async function openComparison(house: RenderedApp): Promise<void> {
-  house.settle();
-  click(house.words.bar.beside);
+async function openComparison(ui: RenderedApp): Promise<void> {
+  ui.settle();
+  click(ui.words.bar.beside);
   await screen.findByRole('region', { name: says.title });
-  house.settle();
+  ui.settle();
   // No bug was injected, so the "bug removed" banner must not appear.
   expect(screen.queryByText(mistakes.isRight)).toBeNull();
 }
@@ -45,22 +45,22 @@ const barWidth = (n: number, label: string): number =>
   );
 
 test('a comparison during a partition shows which mode is available, which is linearizable and which is fastest', async () => {
-  const house = await renderApp({ free: true, traffic: true });
-  house.until(({ playhead }) => playhead > 2_500_000);
+  const ui = await renderApp({ free: true, traffic: true });
+  ui.until(({ playhead }) => playhead > 2_500_000);
   press('1');
-  house.until(({ playhead }) => playhead > 9_000_000);
-  act(() => house.actions.play(false));
-  await openComparison(house);
+  ui.until(({ playhead }) => playhead > 9_000_000);
+  act(() => ui.actions.play(false));
+  await openComparison(ui);
   screen.getByText(
     'Available on both sides: AP (100 %) · Linearizable: CP, Tunable · Fastest: AP (3 ms)',
   );
   system(1).getByText('Raft');
   system(2).getByText('N 5, R 1, W 1');
   system(3).getByText('N 5, R 3, W 3');
-  const { app } = house.theatre;
+  const { app } = ui.harness;
   // Simulates each compared run independently, as the CLI would.
   const alone = [app, ...app.comparedApps()].map(({ store }) => {
-    const simulation = simulated(store.getState().run, house.state().playhead);
+    const simulation = simulated(store.getState().run, ui.state().playhead);
     return countOutcomes(simulation).outcomes;
   });
   const most = Math.max(...alone.map(({ anomalies }) => anomalies));
@@ -86,32 +86,32 @@ test('a comparison during a partition shows which mode is available, which is li
 });
 
 test('the comparison view calls blind writes that lost a race overwritten, and their run linearizable', async () => {
-  const house = await renderApp({ free: true });
-  act(() => house.actions.showRun(runOf({ scenario: 'adaptive' }), 8_000_000));
-  house.until(({ scenario, summary }) => scenario.name === 'adaptive' && summary.time >= 8_000_000);
-  act(() => house.actions.play(false));
-  await openComparison(house);
-  expect(house.state().summary.lostWrites).not.toEqual([]);
+  const ui = await renderApp({ free: true });
+  act(() => ui.actions.showRun(runOf({ scenario: 'adaptive' }), 8_000_000));
+  ui.until(({ scenario, summary }) => scenario.name === 'adaptive' && summary.time >= 8_000_000);
+  act(() => ui.actions.play(false));
+  await openComparison(ui);
+  expect(ui.state().summary.lostWrites).not.toEqual([]);
   const [verdict] = screen.getAllByRole('button', { name: /^Linearizable/ });
   expect(verdict!.closest('.lane-group')).toHaveTextContent(/others0\d+ overwritten/);
 });
 
 test('a partition or payment that the user triggers applies to all compared runs', async () => {
-  const house = await compared();
+  const ui = await compared();
   press('1');
-  house.until(({ playhead }) => playhead > 4_000_000);
+  ui.until(({ playhead }) => playhead > 4_000_000);
   click('Asha: pay ₹400');
-  house.until(({ summary }) => summary.operations.length > 0);
+  ui.until(({ summary }) => summary.operations.length > 0);
   click('Asha: pay ₹400');
   await screen.findByText(/^One payment at a time: Asha still waits in system 1/);
-  house.until(({ summary }) => (summary.operations[0]?.outcome ?? null) !== null);
+  ui.until(({ summary }) => (summary.operations[0]?.outcome ?? null) !== null);
   click('Ravi: pay ₹300');
-  house.settleAfter(({ summary }) => (summary.operations[1]?.outcome ?? null) !== null);
+  ui.settleAfter(({ summary }) => (summary.operations[1]?.outcome ?? null) !== null);
   press('0');
-  act(() => house.actions.setSpeed(1));
-  house.until(({ playhead }) => playhead > 12_000_000);
+  act(() => ui.actions.setSpeed(1));
+  ui.until(({ playhead }) => playhead > 12_000_000);
   click('Pause');
-  house.settle();
+  ui.settle();
   const refusing = { South: '0/1, unavailable', North: '1/1, available', anomalies: '0' };
   expect(bars(1)).toMatchObject(refusing);
   expect(bars(2)).toMatchObject({ South: '1/1, available', anomalies: '2' });
@@ -123,40 +123,37 @@ test('a partition or payment that the user triggers applies to all compared runs
 
 test('each compared run shows a progress bar while it catches up with the main run', async () => {
   // Only the main run gets its worker's messages; those for the other runs are delayed past the test's end.
-  const house = await compared({ besideFrames: 100_000 });
+  const ui = await compared({ besideFrames: 100_000 });
   const modes = [1, 2, 3].map((n) => system(n).getByRole<HTMLSelectElement>('combobox').value);
   expect(modes).toEqual(['cp', 'ap', 'tunable']);
   system(1).getByRole('button', { name: /No answers yet/ });
   for (const n of [2, 3]) {
-    expect(system(n).getByRole('progressbar')).toHaveAttribute(
-      'max',
-      String(house.state().playhead),
-    );
+    expect(system(n).getByRole('progressbar')).toHaveAttribute('max', String(ui.state().playhead));
     expect(system(n).queryByText(/No answers yet/)).toBeNull();
   }
 });
 
 test('with background traffic, a comparison of three runs re-renders at most five times a second', async () => {
   let commits = 0;
-  const house = await compared({ onCommit: () => void commits++ });
-  act(() => house.actions.setScenarioField('crowd.size', 12));
-  house.until(({ summary }) => summary.operations.length > 20);
+  const ui = await compared({ onCommit: () => void commits++ });
+  act(() => ui.actions.setScenarioField('crowd.size', 12));
+  ui.until(({ summary }) => summary.operations.length > 20);
   commits = 0;
   const seconds = 8;
-  for (let ms = 0; ms < seconds * 1000; ms += 20) act(() => house.theatre.frame(20));
+  for (let ms = 0; ms < seconds * 1000; ms += 20) act(() => ui.harness.frame(20));
   expect(commits).toBeGreaterThan(seconds);
   expect(commits).toBeLessThanOrEqual(5 * seconds);
   screen.getByText(/^Available: CP, AP, Tunable \(100 %\) · .* Fastest: AP \(3 ms\)$/);
 });
 
 test('each run in a side-by-side comparison has its own mode selector and dialogs', async () => {
-  const house = await compared();
-  const [first, second] = house.theatre.app.comparedApps();
-  const { buttons } = house.words;
+  const ui = await compared();
+  const [first, second] = ui.harness.app.comparedApps();
+  const { buttons } = ui.words;
   change(system(2).getByRole('combobox', { name: says.mode({ systemNumber: 2 }) }), 'tunable');
-  house.settle();
+  ui.settle();
   expect(first?.store.getState().mode).toBe('tunable');
-  expect(house.state().mode).not.toBe('tunable');
+  expect(ui.state().mode).not.toBe('tunable');
   fireEvent.click(system(2).getByRole('button', { name: /^Settings, system 2: N.5, R.3, W.3/ }));
   const numbers = await find.dialog(/^Protocol settings.*System 2 of 3/);
   click(buttons.close, numbers);
@@ -166,32 +163,32 @@ test('each run in a side-by-side comparison has its own mode selector and dialog
   expect(second?.store.getState().panel).toBe('why');
   click(buttons.close, why);
   expect(screen.queryByRole('dialog')).toBeNull();
-  const { run, playhead } = house.state();
+  const { run, playhead } = ui.state();
   fireEvent.click(system(2).getByRole('button', { name: /^Remove system 2: Tunable/ }));
-  house.settle();
-  expect(house.state().comparedRuns).toHaveLength(1);
+  ui.settle();
+  expect(ui.state().comparedRuns).toHaveLength(1);
   click(says.close);
   expect(screen.queryByRole('region', { name: says.title })).toBeNull();
-  expect(house.state().run).toBe(run);
-  expect(house.state().playhead).toBeGreaterThanOrEqual(playhead);
+  expect(ui.state().run).toBe(run);
+  expect(ui.state().playhead).toBeGreaterThanOrEqual(playhead);
 });
 
 async function tunedComparison() {
-  const house = await renderApp({ free: true });
+  const ui = await renderApp({ free: true });
   const changes = [
     { path: 'services.main.write', value: 1 },
     { path: 'services.main.read', value: 2 },
   ];
-  act(() => house.actions.changeSettings(changes, 'tunable'));
-  await openComparison(house);
-  return house;
+  act(() => ui.actions.changeSettings(changes, 'tunable'));
+  await openComparison(ui);
+  return ui;
 }
 
 test('in a side-by-side comparison, custom R and W apply to the run in Tunable mode, but not to the run in AP mode', async () => {
-  const house = await tunedComparison();
+  const ui = await tunedComparison();
   system(1).getByRole('button', { name: /^Settings, system 1: N.5, R.2, W.1/ });
   expect(system(3).getByRole('combobox')).toHaveValue('ap');
-  const [, swift] = house.theatre.app.comparedApps();
+  const [, swift] = ui.harness.app.comparedApps();
   expect(levelsInForce(swift!.store.getState().scenario, 'ap')).toMatchObject({
     writes: { need: 1 },
     reads: { need: 1 },
@@ -199,78 +196,78 @@ test('in a side-by-side comparison, custom R and W apply to the run in Tunable m
 });
 
 test('in the side-by-side comparison, a run that is switched to Tunable mode uses the R and W that the user chose', async () => {
-  const house = await tunedComparison();
+  const ui = await tunedComparison();
   const expectNumbersBack = (systemNumber: number, of: number): void => {
     const modeSelect = system(systemNumber, of).getByRole('combobox', {
       name: says.mode({ systemNumber }),
     });
     expect(modeSelect).not.toHaveValue('tunable');
     change(modeSelect, 'tunable');
-    house.settle();
+    ui.settle();
     system(systemNumber, of).getByRole('button', { name: /^Settings, .* N.5, R.2, W.1/ });
   };
   expectNumbersBack(2, 3);
   fireEvent.click(system(2).getByRole('button', { name: /^Remove system 2/ }));
-  house.settle();
+  ui.settle();
   expectNumbersBack(2, 2);
   click(says.add);
-  house.settle();
+  ui.settle();
   expectNumbersBack(3, 3);
 });
 
 test('the side-by-side comparison warns when a scenario’s explicit R and W override the defaults of a run’s mode', async () => {
-  const house = await renderApp({ free: true });
+  const ui = await renderApp({ free: true });
   const scenario = structuredClone(builtIn('mumbai')!);
   Object.assign(scenario.services['main']!, { write: 1, read: 2 });
-  act(() => house.actions.openFile(JSON.stringify(runOf({ scenario }))));
-  await openComparison(house);
-  system(2).getByText(house.words.tunable.overrides);
+  act(() => ui.actions.openFile(JSON.stringify(runOf({ scenario }))));
+  await openComparison(ui);
+  system(2).getByText(ui.words.tunable.overrides);
   system(2).getByRole('button', { name: /^Settings, system 2: N.5, R.2, W.1/ });
   // Raft has no R or W to override.
-  expect(system(1).queryByText(house.words.tunable.overrides)).toBeNull();
+  expect(system(1).queryByText(ui.words.tunable.overrides)).toBeNull();
 });
 
 test('in a side-by-side comparison, “Repair all” also heals a fault that only the second run has', async () => {
-  const house = await renderApp({ free: true });
-  house.until(({ playhead }) => playhead > 2_500_000);
-  const { run } = house.state();
-  const { fibres } = house.state().scenario.cuts[0]!;
+  const ui = await renderApp({ free: true });
+  ui.until(({ playhead }) => playhead > 2_500_000);
+  const { run } = ui.state();
+  const { fibres } = ui.state().scenario.cuts[0]!;
   const interventions = [{ kind: 'cut', at: 2_000_000, fibres } as const];
-  act(() => house.actions.compare([{ run: { ...run, interventions }, savedTunableSettings: [] }]));
+  act(() => ui.actions.compare([{ run: { ...run, interventions }, savedTunableSettings: [] }]));
   await screen.findByRole('region', { name: says.title });
-  house.settle();
-  expect(house.state().summary.cutPositions).toEqual({});
-  const repair = get.button(house.words.bar.repairAll);
+  ui.settle();
+  expect(ui.state().summary.cutPositions).toEqual({});
+  const repair = get.button(ui.words.bar.repairAll);
   expect(repair).toBeEnabled();
   fireEvent.click(repair);
-  house.settle();
-  expect(house.theatre.app.comparedApps()[0]?.store.getState().summary.cutPositions).toEqual({});
+  ui.settle();
+  expect(ui.harness.app.comparedApps()[0]?.store.getState().summary.cutPositions).toEqual({});
   expect(repair).toBeDisabled();
 });
 
 test('when a run is compared with a copy that lacks its partition, the page says “Only the interventions differ”', async () => {
-  const house = await renderApp({ free: true });
-  house.until(({ playhead }) => playhead > 2_500_000);
+  const ui = await renderApp({ free: true });
+  ui.until(({ playhead }) => playhead > 2_500_000);
   press('1');
-  house.settle();
-  const { run } = house.state();
+  ui.settle();
+  const { run } = ui.state();
   expect(run.interventions).not.toHaveLength(0);
   const uncut = { ...run, interventions: [] };
-  act(() => house.actions.compare([{ run: uncut, savedTunableSettings: [] }]));
+  act(() => ui.actions.compare([{ run: uncut, savedTunableSettings: [] }]));
   await screen.findByText(/Only the interventions differ\.$/);
   system(1, 2).getByText('as it went');
   await system(2, 2).findByText(/^Without the cut/);
 });
 
 test('in presenter view, each caption names the compared run that it describes', async () => {
-  const house = await compared();
+  const ui = await compared();
   const step = (key: string): void => {
     press(key);
-    house.settle();
+    ui.settle();
   };
   step('1');
   step('q');
-  house.until(({ summary }) => (summary.operations[0]?.outcome ?? null) !== null);
+  ui.until(({ summary }) => (summary.operations[0]?.outcome ?? null) !== null);
   fireEvent.click(get.link('Teach'));
   fireEvent.click(await find.button('Start on the projector'));
   const leave = await find.button(room.leave);
@@ -279,11 +276,9 @@ test('in presenter view, each caption names the compared run that it describes',
   step('PageDown');
   // At the end of the run, the caption previews what the next key press will do.
   await screen.findByText(/: Next: /);
-  const { run } = house.state();
-  act(() =>
-    house.actions.compare([{ run: { ...run, interventions: [] }, savedTunableSettings: [] }]),
-  );
-  house.settle();
+  const { run } = ui.state();
+  act(() => ui.actions.compare([{ run: { ...run, interventions: [] }, savedTunableSettings: [] }]));
+  ui.settle();
   step('PageUp');
   screen.getByText(/^CP #1: Asha asks/);
   fireEvent.click(leave);

@@ -14,18 +14,18 @@ import { NO_STORAGE } from '../../../src/app/persistence/saved.ts';
 import { createWorkLibrary } from '../../../src/app/my-work/library.ts';
 
 it('reopening the scenario editor shows the settings and faults that the user added while the scenario ran', async () => {
-  const { house, panel, field, draft } = await renderEditor();
+  const { ui, panel, field, draft } = await renderEditor();
   change(field(en.begin.label), 'cities');
   click(en.begin.open, panel);
   const built = draft();
   click(en.run, panel);
-  expect(house.theatre.app.work.list()).toMatchObject([{ text: JSON.stringify(built) }]);
-  house.until(({ scenario }) => scenario.name === 'three-cities');
-  act(() => house.actions.changeSettings([{ path: 'services.main.write', value: 2 }], 'tunable'));
-  house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
-  act(() => house.actions.cut(['mumbai-delhi']));
-  house.until(({ run }) => run.interventions.length === 1);
-  const again = await openEditorPanel(house);
+  expect(ui.harness.app.work.list()).toMatchObject([{ text: JSON.stringify(built) }]);
+  ui.until(({ scenario }) => scenario.name === 'three-cities');
+  act(() => ui.actions.changeSettings([{ path: 'services.main.write', value: 2 }], 'tunable'));
+  ui.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
+  act(() => ui.actions.cut(['mumbai-delhi']));
+  ui.until(({ run }) => run.interventions.length === 1);
+  const again = await openEditorPanel(ui);
   expect(draft().services['main']).toMatchObject({ mode: 'tunable', write: 2 });
   expect(draft().timeline).toMatchObject([{ kind: 'cut', fibres: ['mumbai-delhi'] }]);
   click(en.undo, again);
@@ -33,20 +33,20 @@ it('reopening the scenario editor shows the settings and faults that the user ad
 });
 
 it('an unsaved draft in the scenario editor survives a page reload', async () => {
-  const { house, panel, field, draft } = await renderEditor();
+  const { ui, panel, field, draft } = await renderEditor();
   unfold(panel, en.sections.whole);
   change(field(en.fields.name), 'half-made');
   change(field(en.fields.detectionDelay), '');
   const left = draft();
-  house.theatre.app.save();
-  const again = openAppHarness({ saved: house.theatre.saved });
+  ui.harness.app.save();
+  const again = openAppHarness({ saved: ui.harness.saved });
   again.until(({ seekStatus }) => seekStatus === null);
   const editor = editorOf(again.app);
   expect(editor.store.getState().draft).toEqual(left);
   editor.undo();
   expect(editor.store.getState().draft.name).toBe('mumbai');
   again.app.stop();
-  expect(openAppHarness({ saved: house.theatre.saved }).app.work.list()).toMatchObject([
+  expect(openAppHarness({ saved: ui.harness.saved }).app.work.list()).toMatchObject([
     { title: 'half-made' },
   ]);
 });
@@ -106,14 +106,14 @@ const withInvalidFields = (scenario: Scenario, what: 'number' | 'string'): strin
 it.each(['number', 'string'] as const)(
   'the scenario editor still renders, and marks the invalid fields, when every %s in the draft is invalid',
   async (what) => {
-    const house = await renderApp({ free: true });
+    const ui = await renderApp({ free: true });
     const plain: Scenario = { ...RICH, invariants: [] };
     const draft = unfinishedDraft(withInvalidFields(plain, what))!;
     expect(draft).not.toBeNull();
-    act(() => editorOf(house.theatre.app).replace(draft));
-    const panel = await openEditorPanel(house);
+    act(() => editorOf(ui.harness.app).replace(draft));
+    const panel = await openEditorPanel(ui);
     expect(get.button(en.run, panel)).toBeDisabled();
-    const { setExpanded: open } = editorOf(house.theatre.app);
+    const { setExpanded: open } = editorOf(ui.harness.app);
     act(() => {
       for (const [list, items] of Object.entries(draft)) {
         open(list, true);
@@ -128,20 +128,20 @@ it.each(['number', 'string'] as const)(
 );
 
 it('a link cut that the user made during a run appears in the scenario editor’s timeline', async () => {
-  const house = await renderApp({ free: true });
-  act(() => house.actions.cut(['harbour']));
-  house.until(({ run }) => run.interventions.length === 1);
-  const panel = await openEditorPanel(house);
-  expect(draftIn(house).timeline).toHaveLength(1);
+  const ui = await renderApp({ free: true });
+  act(() => ui.actions.cut(['harbour']));
+  ui.until(({ run }) => run.interventions.length === 1);
+  const panel = await openEditorPanel(ui);
+  expect(draftIn(ui).timeline).toHaveLength(1);
   click(en.run, panel);
-  house.until(({ run }) => typeof run.scenario !== 'string');
-  expect(house.state().run.scenario).toEqual(draftIn(house));
-  expect(house.state().panel).toBeNull();
+  ui.until(({ run }) => typeof run.scenario !== 'string');
+  expect(ui.state().run.scenario).toEqual(draftIn(ui));
+  expect(ui.state().panel).toBeNull();
 });
 
 it('a service without code is not offered the custom mode', async () => {
-  const { house, field } = await renderEditor();
-  act(() => editorOf(house.theatre.app).revealNewItem('services.main'));
+  const { ui, field } = await renderEditor();
+  act(() => editorOf(ui.harness.app).revealNewItem('services.main'));
   const modes = [...field(en.fields.mode).querySelectorAll('option')].map(({ value }) => value);
   expect(modes).toContain('cp');
   expect(modes).not.toContain('custom');

@@ -5,18 +5,18 @@ import { en } from '../../../src/i18n/editor/en.ts';
 import type { RenderedApp } from '../../shell/render-app.tsx';
 import { renderApp } from '../../shell/render-app.tsx';
 
-export const openEditorPanel = (house: RenderedApp) => house.openPanel('editor', en.title);
+export const openEditorPanel = (ui: RenderedApp) => ui.openPanel('editor', en.title);
 
 export async function renderEditor() {
-  const house = await renderApp({ free: true });
-  const panel = await openEditorPanel(house);
-  const editor = editorOf(house.theatre.app);
+  const ui = await renderApp({ free: true });
+  const panel = await openEditorPanel(ui);
+  const editor = editorOf(ui.harness.app);
   const field = (label: string) => within(panel).getByLabelText<HTMLSelectElement>(label);
-  return { house, panel, editor, field, draft: () => draftIn(house) };
+  return { ui, panel, editor, field, draft: () => draftIn(ui) };
 }
 
-export const draftIn = (house: RenderedApp): Scenario =>
-  editorOf(house.theatre.app).store.getState().draft;
+export const draftIn = (ui: RenderedApp): Scenario =>
+  editorOf(ui.harness.app).store.getState().draft;
 
 export function unfold(panel: HTMLElement, section: string): void {
   // A site and its host can share a name, so take the last match, which is the host.

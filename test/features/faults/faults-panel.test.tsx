@@ -12,16 +12,16 @@ import { simulated } from '../../shell/runs.ts';
 
 const NO_FAULTS: Faults = { blocked: [], held: [], fibres: {}, hosts: {}, moved: {} };
 
-async function opened(): Promise<{ house: RenderedApp; panel: HTMLElement }> {
-  const house = await renderFreePlay();
-  const panel = await house.openPanel('break', 'Faults');
-  house.settle();
-  return { house, panel };
+async function opened(): Promise<{ ui: RenderedApp; panel: HTMLElement }> {
+  const ui = await renderFreePlay();
+  const panel = await ui.openPanel('break', 'Faults');
+  ui.settle();
+  return { ui, panel };
 }
 
-const faults = (house: RenderedApp): Faults => {
-  house.settleAfter(({ summary, run }) => summary.time > (run.interventions.at(-1)?.at ?? 0));
-  return house.state().summary.faults;
+const faults = (ui: RenderedApp): Faults => {
+  ui.settleAfter(({ summary, run }) => summary.time > (run.interventions.at(-1)?.at ?? 0));
+  return ui.state().summary.faults;
 };
 
 interface Case {
@@ -113,47 +113,47 @@ describe('injecting a fault', () => {
   it.each(CASES)(
     'the fault is announced, and can be undone and redone: $done',
     async ({ part, perform: inject, done, nothing, undone }) => {
-      const { house, panel } = await opened();
-      expect(faults(house)).toEqual(NO_FAULTS);
+      const { ui, panel } = await opened();
+      expect(faults(ui)).toEqual(NO_FAULTS);
       click(part, panel);
       inject(panel);
-      await house.expectAnnounced(done);
-      expect(faults(house)).not.toEqual(NO_FAULTS);
-      const acts = house.state().run.interventions.length;
+      await ui.expectAnnounced(done);
+      expect(faults(ui)).not.toEqual(NO_FAULTS);
+      const acts = ui.state().run.interventions.length;
       inject(panel);
-      await house.expectAnnounced(nothing);
-      expect(house.state().run.interventions).toHaveLength(acts);
+      await ui.expectAnnounced(nothing);
+      expect(ui.state().run.interventions).toHaveLength(acts);
       click('Undo');
-      await house.expectAnnounced(undone);
-      expect(faults(house)).toEqual(NO_FAULTS);
+      await ui.expectAnnounced(undone);
+      expect(faults(ui)).toEqual(NO_FAULTS);
       click('Redo');
-      expect(faults(house)).not.toEqual(NO_FAULTS);
-      expect(house.state().run.interventions).toHaveLength(acts);
+      expect(faults(ui)).not.toEqual(NO_FAULTS);
+      expect(ui.state().run.interventions).toHaveLength(acts);
     },
   );
 
   it('a crashed leader stays selected in the panel so that it can be restarted', async () => {
-    const { house, panel } = await opened();
+    const { ui, panel } = await opened();
     click('Restart', panel);
-    await house.expectAnnounced('BKC has not crashed: nothing to restart.');
+    await ui.expectAnnounced('BKC has not crashed: nothing to restart.');
     click('Crash', panel);
-    await house.expectAnnounced('BKC crashed: what was not on its disk is gone.');
+    await ui.expectAnnounced('BKC crashed: what was not on its disk is gone.');
     expect(get.radio('BKC', panel)).toBeChecked();
     click('Crash', panel);
-    await house.expectAnnounced('BKC is down already.');
+    await ui.expectAnnounced('BKC is down already.');
     fireEvent.click(await within(panel).findByRole('button', { name: 'BKC is down: Restart' }));
-    await house.expectAnnounced('BKC restarted and recovered from its disk.');
+    await ui.expectAnnounced('BKC restarted and recovered from its disk.');
     await waitFor(() =>
       expect(within(panel).queryByRole('button', { name: /BKC is down/ })).toBeNull(),
     );
   });
 
   it('accepts a typed clock skew only if it is within range', async () => {
-    const { house, panel } = await opened();
+    const { ui, panel } = await opened();
     const clock = get.group('Clock skew', panel);
     pick('Other, in ms', '-750', clock);
     fireEvent.submit(within(clock).getByLabelText('Other, in ms'));
-    await house.expectAnnounced('BKC’s clock is 750 ms behind now.');
+    await ui.expectAnnounced('BKC’s clock is 750 ms behind now.');
     pick('Other, in ms', '99999999', clock);
     expect(get.button('Set', clock)).toBeDisabled();
   });
@@ -161,7 +161,7 @@ describe('injecting a fault', () => {
 
 describe('the faults panel’s table of which host can reach which', () => {
   it('the user can block or unblock traffic by cell, row or column, and can navigate with the arrow keys', async () => {
-    const { house, panel } = await opened();
+    const { ui, panel } = await opened();
     click('Reachability', panel);
     const grid = get.table('Who can reach whom', panel);
     get.button('Nariman Point to Worli: reachable', grid).focus();
@@ -174,30 +174,30 @@ describe('the faults panel’s table of which host can reach which', () => {
     step('ArrowLeft');
     expect(document.activeElement).toHaveAccessibleName('All that Worli sends');
     fireEvent.click(document.activeElement!);
-    await house.expectAnnounced('Messages from Worli are blocked now.');
-    expect(faults(house).blocked).toHaveLength(4);
+    await ui.expectAnnounced('Messages from Worli are blocked now.');
+    expect(faults(ui).blocked).toHaveLength(4);
     click('Worli to BKC: blocked', panel);
-    await house.expectAnnounced('Messages from Worli to BKC are no longer blocked.');
-    expect(faults(house).blocked).toHaveLength(3);
+    await ui.expectAnnounced('Messages from Worli to BKC are no longer blocked.');
+    expect(faults(ui).blocked).toHaveLength(3);
     click('All that Vashi receives', panel);
-    await house.expectAnnounced('Messages to Vashi are blocked now.');
+    await ui.expectAnnounced('Messages to Vashi are blocked now.');
   });
 
   it('labels the host pairs that have no route or that include a paused replica', async () => {
-    const { house, panel } = await opened();
+    const { ui, panel } = await opened();
     click('Reachability', panel);
-    house.actions.cut(['mahim-causeway', 'dadar-sion-rail', 'harbour']);
-    house.actions.intervene({ kind: 'pause', host: 'vashi' });
-    house.settle();
-    house.actions.intervene({ kind: 'pause', host: 'vashi' });
-    faults(house);
+    ui.actions.cut(['mahim-causeway', 'dadar-sion-rail', 'harbour']);
+    ui.actions.intervene({ kind: 'pause', host: 'vashi' });
+    ui.settle();
+    ui.actions.intervene({ kind: 'pause', host: 'vashi' });
+    faults(ui);
     expect(get.button('Worli to BKC: no route', panel)).toBeVisible();
     expect(get.button(/^BKC to Vashi: one of them is down or paused$/, panel)).toBeVisible();
   });
 });
 
 it('the table of network links shows a link’s own loss rate combined with temporary packet loss from a storm fault', async () => {
-  const { house, panel } = await opened();
+  const { ui, panel } = await opened();
   click('A cable', panel);
   const cells = (): (string | null)[] => {
     const row = get.row(/^Coast road/, panel);
@@ -205,12 +205,12 @@ it('the table of network links shows a link’s own loss rate combined with temp
   };
   const loss = (): string | null | undefined => cells()[2];
   expect(loss()).toBe(share(0));
-  const { intervene } = house.actions;
+  const { intervene } = ui.actions;
   intervene({ kind: 'set', path: 'fibres.coast-road.loss', value: 0.2 });
-  house.until(({ run }) => run.interventions.length === 1);
+  ui.until(({ run }) => run.interventions.length === 1);
   intervene({ kind: 'storm', fibres: ['coast-road'], duration: 60_000_000 });
-  house.until(({ run }) => run.interventions.length === 2);
-  expect(faults(house).fibres['coast-road']?.loss).toBe(0.2);
+  ui.until(({ run }) => run.interventions.length === 2);
+  expect(faults(ui).fibres['coast-road']?.loss).toBe(0.2);
   expect(cells()[0]).toContain('in a storm');
   expect(loss()).toBe(share(0.25));
   const now = get.region('Active faults', panel);
@@ -218,8 +218,8 @@ it('the table of network links shows a link’s own loss rate combined with temp
 });
 
 it('a share link encodes a run with many kinds of injected fault and replays to the same trace hash', async () => {
-  const { house } = await opened();
-  const { actions } = house;
+  const { ui } = await opened();
+  const { actions } = ui;
   const interventions = [
     { kind: 'crash', host: 'andheri' },
     { kind: 'pause', host: 'vashi' },
@@ -237,13 +237,13 @@ it('a share link encodes a run with many kinds of injected fault and replays to 
     { kind: 'release', pairs: [['bkc', 'nariman-point']] },
   ] as const;
   for (const hand of interventions) {
-    const made = house.state().run.interventions.length;
+    const made = ui.state().run.interventions.length;
     actions.intervene(structuredClone(hand) as Parameters<typeof actions.intervene>[0]);
-    house.until(({ run }) => run.interventions.length > made);
+    ui.until(({ run }) => run.interventions.length > made);
   }
   actions.play(false);
-  house.settle();
-  const { summary, playhead } = house.state();
+  ui.settle();
+  const { summary, playhead } = ui.state();
   const decoded = decodeLink(actions.link({}).fragment);
   if (!decoded.ok) throw new Error(decoded.problem.kind);
   const { run } = decoded.value;
@@ -253,21 +253,21 @@ it('a share link encodes a run with many kinds of injected fault and replays to 
 });
 
 it('the faults panel can transfer leadership and force a failover, and the map’s labels show the result', async () => {
-  const { house, panel } = await opened();
-  const leader = () => house.state().summary.leader;
-  house.until(() => leader() !== null);
+  const { ui, panel } = await opened();
+  const leader = () => ui.state().summary.leader;
+  ui.until(() => leader() !== null);
   const choose = (name: string) => fireEvent.click(get.radio(name, panel));
   const [name, host] = leader() === 'worli' ? ['Andheri', 'andheri'] : ['Worli', 'worli'];
   click('A replica', panel);
   choose(name);
   click('Transfer here', panel);
-  await house.eventually(() => expect(leader()).toBe(host));
+  await ui.eventually(() => expect(leader()).toBe(host));
   choose('Vashi');
   click('Force takeover', panel);
-  await house.expectAnnounced('Takeover: Vashi becomes primary with the log that it has.');
-  house.settleAfter(({ summary }) => summary.replication?.[host]?.role === 'follower');
+  await ui.expectAnnounced('Takeover: Vashi becomes primary with the log that it has.');
+  ui.settleAfter(({ summary }) => summary.replication?.[host]?.role === 'follower');
   expect(leader()).toBe('vashi');
-  const { signs } = mapModel(await loadWords('en'), house.state(), [], false);
+  const { signs } = mapModel(await loadWords('en'), ui.state(), [], false);
   const labelOf = (id: string) => signs.find((sign) => sign.host === id)!.ariaLabel;
   // With five labels on the map, each replica's status is abbreviated.
   expect(labelOf('vashi')).toMatch(/, primary$/);

@@ -16,74 +16,74 @@ type FlightFilter = (flight: FlightFrame) => boolean;
 const request: FlightFilter = ({ messageClass, relayed }) => messageClass === 'request' && !relayed;
 const passedOn: FlightFilter = ({ messageClass, relayed }) => messageClass === 'request' && relayed;
 
-const flying = (theatre: AppHarness, which: FlightFilter): FlightFrame | undefined =>
-  theatre.app.frame()?.flights.find((one) => one.serves !== 0 && !one.isDropped && which(one));
+const flying = (harness: AppHarness, which: FlightFilter): FlightFrame | undefined =>
+  harness.app.frame()?.flights.find((one) => one.serves !== 0 && !one.isDropped && which(one));
 
 async function opened(which: FlightFilter): Promise<[RenderedApp, HTMLElement]> {
-  const house = await renderApp({ free: true });
-  house.settle();
-  const panel = await house.openPanel('break', 'Faults');
-  act(() => house.actions.pay('asha', 400));
-  house.until(() => flying(house.theatre, which) !== undefined);
+  const ui = await renderApp({ free: true });
+  ui.settle();
+  const panel = await ui.openPanel('break', 'Faults');
+  act(() => ui.actions.pay('asha', 400));
+  ui.until(() => flying(ui.harness, which) !== undefined);
   click('A message', panel);
   click('Pause', panel);
-  house.settle();
-  return [house, panel];
+  ui.settle();
+  return [ui, panel];
 }
 
-const goOn = (house: RenderedApp): void => {
-  act(() => house.actions.play(true));
-  house.until(({ summary }) => summary.phones[0]!.lastOperation?.outcome != null);
+const goOn = (ui: RenderedApp): void => {
+  act(() => ui.actions.play(true));
+  ui.until(({ summary }) => summary.phones[0]!.lastOperation?.outcome != null);
 };
 
 test('when the user drops a client’s request in the message list, the request’s outcome is unknown', async () => {
-  const [house, panel] = await opened(request);
+  const [ui, panel] = await opened(request);
   const list = get.group('In flight now', panel);
   const first = get.radio(/^Asha’s request.* · pay ₹400$/, list);
   expect(first).toBeChecked();
   click('Drop it', panel);
-  house.settle();
-  expect(house.state().run.interventions.map(({ kind }) => kind)).toEqual(['invoke', 'message']);
+  ui.settle();
+  expect(ui.state().run.interventions.map(({ kind }) => kind)).toEqual(['invoke', 'message']);
   click('Drop it', panel);
-  house.settle();
-  expect(house.state().run.interventions).toHaveLength(2);
+  ui.settle();
+  expect(ui.state().run.interventions).toHaveLength(2);
   click('Undo');
-  house.settle();
-  expect(house.state().run.interventions).toHaveLength(1);
+  ui.settle();
+  expect(ui.state().run.interventions).toHaveLength(1);
   fireEvent.click(await find.button('Redo'));
-  house.settle();
-  goOn(house);
-  expect(house.state().summary.phones[0]!.lastOperation).toMatchObject({ outcome: 'unknown' });
-  const { run, summary } = house.state();
+  ui.settle();
+  goOn(ui);
+  expect(ui.state().summary.phones[0]!.lastOperation).toMatchObject({ outcome: 'unknown' });
+  const { run, summary } = ui.state();
   const again = simulated(run, summary.time);
   expect(again.traceHash()).toBe(summary.traceHash);
 });
 
 test('a message that the user holds back is listed under “Active faults” and can be released there', async () => {
-  const [house, panel] = await opened(request);
+  const [ui, panel] = await opened(request);
   click('Hold it back', panel);
-  await house.expectAnnounced('Held back: Asha’s request. It waits where it arrives.');
+  await ui.expectAnnounced('Held back: Asha’s request. It waits where it arrives.');
   const now = get.region('Active faults', panel);
   click('Held back: Asha’s request: Release it', now);
-  await house.expectAnnounced('Released: Asha’s request.');
-  goOn(house);
-  expect(house.state().summary.phones[0]!.lastOperation).toMatchObject({ outcome: 'ok' });
+  await ui.expectAnnounced('Released: Asha’s request.');
+  goOn(ui);
+  expect(ui.state().summary.phones[0]!.lastOperation).toMatchObject({ outcome: 'ok' });
 });
 
 test('a duplicated payment request is applied only once', async () => {
-  const [house, panel] = await opened(passedOn);
+  const [ui, panel] = await opened(passedOn);
   click('Duplicate it', panel);
-  await house.expectAnnounced('Duplicated: Asha’s request, forwarded from Nariman Point to BKC.');
-  goOn(house);
-  expect(house.state().summary.phones[0]).toMatchObject({ balance: 200 });
+  await ui.expectAnnounced('Duplicated: Asha’s request, forwarded from Nariman Point to BKC.');
+  goOn(ui);
+  expect(ui.state().summary.phones[0]).toMatchObject({ balance: 200 });
 });
 
 async function onMap(
   which: FlightFilter,
   mode: 'cp' | 'ap',
 ): Promise<AppHarness & { settle: () => void }> {
-  const theatre = openAppHarness();
-  const { app } = theatre;
+  const harness = openAppHarness();
+  const { app } = harness;
   const words = await loadWords('en');
   app.actions.skipOpening();
   onTestFinished(() => app.stop());
@@ -91,19 +91,19 @@ async function onMap(
   render(<AppShell shell={shell} map={<LiveMap />} />);
   const settle = (): void => {
     act(() => {
-      for (let i = 0; i < 20; i++) theatre.frame();
+      for (let i = 0; i < 20; i++) harness.frame();
     });
   };
   settle();
   act(() => {
     if (mode === 'ap') app.actions.setMode(mode);
-    for (let i = 0; i < 200; i++) theatre.frame();
+    for (let i = 0; i < 200; i++) harness.frame();
     app.actions.pay('asha', 400);
-    theatre.until(() => flying(theatre, which) !== undefined, 120_000);
+    harness.until(() => flying(harness, which) !== undefined, 120_000);
     app.actions.play(false);
   });
   settle();
-  return { ...theatre, settle };
+  return { ...harness, settle };
 }
 
 async function tap(id: number): Promise<void> {
@@ -120,8 +120,8 @@ async function tap(id: number): Promise<void> {
 
 test('clicking overlapping messages on the map asks which message is meant', async () => {
   const copied: FlightFilter = ({ messageClass }) => messageClass === 'copy';
-  const theatre = await onMap(copied, 'ap');
-  await tap(flying(theatre, copied)!.id);
+  const harness = await onMap(copied, 'ap');
+  await tap(flying(harness, copied)!.id);
   const which = get.group('Which message?');
   const copies = within(which).getAllByRole('button');
   expect(copies.length).toBeGreaterThan(1);
@@ -129,24 +129,24 @@ test('clicking overlapping messages on the map asks which message is meant', asy
   expect(name).toMatch(/^A replication message from Nariman Point to .*, for Asha · pay ₹400$/);
   fireEvent.click(copies[1]!);
   click('Drop it', get.group(name));
-  theatre.settle();
-  expect(theatre.state().run.interventions.at(-1)).toMatchObject({ kind: 'message', deed: 'drop' });
+  harness.settle();
+  expect(harness.state().run.interventions.at(-1)).toMatchObject({ kind: 'message', deed: 'drop' });
 });
 
 test('clicking a message on the map offers to drop, hold or duplicate it', async () => {
-  const theatre = await onMap(passedOn, 'cp');
-  const { app, settle } = theatre;
-  await tap(flying(theatre, passedOn)!.id);
+  const harness = await onMap(passedOn, 'cp');
+  const { app, settle } = harness;
+  await tap(flying(harness, passedOn)!.id);
   const menu = get.group(/^Asha’s request, forwarded/);
   const buttons = within(menu).getAllByRole('button');
   expect(textsOf(buttons)).toEqual(['Drop it', 'Hold it back', 'Duplicate it']);
   fireEvent.click(buttons[0]!);
   settle();
-  expect(theatre.state().run.interventions.at(-1)).toMatchObject({ kind: 'message', deed: 'drop' });
+  expect(harness.state().run.interventions.at(-1)).toMatchObject({ kind: 'message', deed: 'drop' });
   act(() => {
     app.actions.setMode('ap');
     app.actions.play(true);
-    theatre.until(({ summary }) => summary.faults.messages?.inVain.length === 1, 120_000);
+    harness.until(({ summary }) => summary.faults.messages?.inVain.length === 1, 120_000);
   });
   expect(
     await screen.findByText(/^No effect in this mode: .*Asha’s request, forwarded/),

@@ -21,21 +21,19 @@ const [CUT, HEAL] = partition(ISLAND, 2 * SECOND, 24 * SECOND);
 
 /** Over 200 requests in the window, which is more than the page holds at once. */
 async function afterPartition(): Promise<RenderedApp> {
-  const house = await renderFreePlay();
+  const ui = await renderFreePlay();
   const interventions = [CUT!, pay(3 * SECOND, 'asha', 100), HEAL!];
   act(() => {
-    house.actions.showRun(
+    ui.actions.showRun(
       runOf({ mode: 'ap', settings: [{ path: 'traffic', value: 'light' }], interventions }),
       26 * SECOND,
     );
-    house.actions.play(false);
+    ui.actions.play(false);
   });
-  house.settleAfter(
-    ({ summary, seekStatus }) => seekStatus === null && summary.time === 26 * SECOND,
-  );
-  await inspect(house, 'Requests');
-  await listedRequests(house);
-  return house;
+  ui.settleAfter(({ summary, seekStatus }) => seekStatus === null && summary.time === 26 * SECOND);
+  await inspect(ui, 'Requests');
+  await listedRequests(ui);
+  return ui;
 }
 
 const grid = () => screen.getByRole('grid');
@@ -44,7 +42,7 @@ const selectedRow = () => screen.getByRole('row', { selected: true });
 const selectedTab = () => screen.getByRole('tab', { selected: true });
 
 test('each released panel id opens its tab', async () => {
-  const house = await renderFreePlay();
+  const ui = await renderFreePlay();
   for (const [tab, ...ids] of [
     ['Why', 'why', 'ladder', 'cases', 'bill'],
     ['Requests', 'operations', 'payments'],
@@ -54,7 +52,7 @@ test('each released panel id opens its tab', async () => {
     ['Incident', 'incident'],
   ] as const) {
     for (const id of ids) {
-      await house.openPanel(id, 'Inspect');
+      await ui.openPanel(id, 'Inspect');
       await act(() => vi.dynamicImportSettled());
       expect(selectedTab(), id).toHaveTextContent(tab);
     }
@@ -62,65 +60,65 @@ test('each released panel id opens its tab', async () => {
 });
 
 test('arrow keys move between the tabs, and the drawer opens again where it was closed', async () => {
-  const house = await renderFreePlay();
-  await inspect(house, 'Requests');
+  const ui = await renderFreePlay();
+  await inspect(ui, 'Requests');
   press('ArrowRight', selectedTab());
   expect(screen.getByRole('tab', { name: 'Replicas' })).toHaveFocus();
   press('Escape', selectedTab());
   expect(screen.queryByRole('dialog')).toBeNull();
   click('Inspect');
   await findInspect();
-  await house.eventually(() => expect(get.table(/^All logs/)).toBeVisible());
+  await ui.eventually(() => expect(get.table(/^All logs/)).toBeVisible());
 });
 
 test('each count lists as many requests as the dashboard has, also after a seek and in another mode', async () => {
-  const house = await afterPartition();
+  const ui = await afterPartition();
   for (const figure of ['anomalies', 'staleRead', 'lostWrite', 'correct', 'requests'] as const) {
-    const count = house.state().summary.outcomes[figure];
-    click(house.words.outcomes.count[figure]({ count }), get.group('Show only'));
-    await listedRequests(house);
+    const count = ui.state().summary.outcomes[figure];
+    click(ui.words.outcomes.count[figure]({ count }), get.group('Show only'));
+    await listedRequests(ui);
     expect(total(), figure).toBe(count);
   }
   const all = total();
-  act(() => house.actions.seekAndPause(10 * SECOND));
-  await house.eventually(() => expect(total()).toBeLessThan(all));
-  expect(total()).toBe(house.state().summary.outcomes.requests);
+  act(() => ui.actions.seekAndPause(10 * SECOND));
+  await ui.eventually(() => expect(total()).toBeLessThan(all));
+  expect(total()).toBe(ui.state().summary.outcomes.requests);
   expect(document.querySelectorAll('.request-lane .request-bar')).toHaveLength(total());
   expect(within(get.dialog('Inspect')).getByRole('figure')).toHaveTextContent(
     /cut, 2\.0 s.*now, 10\.0 s/,
   );
   fireEvent.click(get.radio(/^CP/, get.dialog('Inspect')));
-  await house.eventually(() => expect(grid()).toHaveTextContent('Unavailable'));
-  expect(total()).toBe(house.state().summary.outcomes.requests);
+  await ui.eventually(() => expect(grid()).toHaveTextContent('Unavailable'));
+  expect(total()).toBe(ui.state().summary.outcomes.requests);
   expect(get.region('Headline figures')).toHaveTextContent('Linearizable');
 });
 
 test('the keyboard reaches both ends of a long list, of which few rows are drawn', async () => {
-  const house = await afterPartition();
-  const { operations } = house.state().summary;
+  const ui = await afterPartition();
+  const { operations } = ui.state().summary;
   for (const ids of [[], operations.map(({ id }) => id)]) {
-    act(() => house.actions.openPanel('operations', ids));
-    expect((await listedRequests(house)).length).toBeLessThan(30);
+    act(() => ui.actions.openPanel('operations', ids));
+    expect((await listedRequests(ui)).length).toBeLessThan(30);
     expect(total()).toBeGreaterThan(200);
     const second = operations.filter(({ invokedAt }) => ids.length > 0 || invokedAt >= CUT!.at)[1]!;
     press('Home', grid());
     press('ArrowDown', grid());
-    house.settle();
+    ui.settle();
     expect(selectedRow().firstChild?.textContent).toBe(exactMoment(second.invokedAt));
     expect(grid()).toHaveAttribute('aria-activedescendant', selectedRow().id);
     press('End', grid());
-    house.settle();
+    ui.settle();
     expect(selectedRow()).toHaveAttribute('aria-rowindex', String(total() + 1));
   }
 });
 
 test('a figure selects the user’s own request, and a lane’s name lists only that client', async () => {
-  const house = await afterPartition();
+  const ui = await afterPartition();
   click(/^Availability/, get.region('Headline figures'));
-  await listedRequests(house);
+  await listedRequests(ui);
   expect(get.region('Selected request')).toHaveTextContent('Asha: pay ₹100');
   click(/^Asha/, within(get.dialog('Inspect')).getByRole('figure'));
-  expect(await listedRequests(house)).toEqual([expect.stringContaining('Ashapay ₹100')]);
+  expect(await listedRequests(ui)).toEqual([expect.stringContaining('Ashapay ₹100')]);
 });
 
 test('bars that would overlap take different lines, and a write keeps the middle one', () => {

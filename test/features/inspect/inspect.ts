@@ -12,18 +12,18 @@ export async function findInspect(): Promise<HTMLElement> {
 }
 
 /** Opens a tab by its name, and returns its panel. */
-export async function inspect(house: RenderedApp, tab: string): Promise<HTMLElement> {
-  if (house.state().panel === null) click(house.words.bar.inspect);
+export async function inspect(ui: RenderedApp, tab: string): Promise<HTMLElement> {
+  if (ui.state().panel === null) click(ui.words.bar.inspect);
   fireEvent.click(await screen.findByRole('tab', { name: tab }));
   const view = await findInspect();
-  house.settle();
+  ui.settle();
   return view;
 }
 
 /** The text of the rows that Requests has drawn. */
-export async function listedRequests(house: RenderedApp): Promise<string[]> {
+export async function listedRequests(ui: RenderedApp): Promise<string[]> {
   const view = await findInspect();
-  await house.eventually(() => within(view).getByRole('grid'));
-  house.settle();
+  await ui.eventually(() => within(view).getByRole('grid'));
+  ui.settle();
   return textsByRole('row', within(view).getByRole('grid')).slice(1);
 }

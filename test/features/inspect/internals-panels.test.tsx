@@ -11,26 +11,26 @@ import { messages as messagesTab } from '../../../src/features/inspect/messages/
 const lines = (panel: HTMLElement): string[] => textsOf(within(panel).queryAllByRole('listitem'));
 
 /** Partitions South Mumbai, has clients Asha and Ravi request payments of ₹400 and ₹300, then pauses. */
-function crisis(house: RenderedApp): void {
-  house.settle();
+function crisis(ui: RenderedApp): void {
+  ui.settle();
   press('1');
-  house.until(({ summary }) => summary.time > (summary.cutSince ?? Infinity) + 1_500_000);
+  ui.until(({ summary }) => summary.time > (summary.cutSince ?? Infinity) + 1_500_000);
   press('q');
-  house.untilAnswered(1);
+  ui.untilAnswered(1);
   press('w');
-  house.untilAnswered(2);
+  ui.untilAnswered(2);
   // Waits until the last write has had time to replicate.
-  const [{ finishedAt } = { finishedAt: 0 }] = house.state().summary.operations.slice(-1);
-  house.until(({ summary }) => summary.time > finishedAt + 300_000);
+  const [{ finishedAt } = { finishedAt: 0 }] = ui.state().summary.operations.slice(-1);
+  ui.until(({ summary }) => summary.time > finishedAt + 300_000);
   press(' ');
-  house.settle();
+  ui.settle();
 }
 
 describe('the event log panel', () => {
   it('lists events newest first, each with a timestamp', async () => {
-    const house = await renderApp({ free: true });
-    crisis(house);
-    const panel = await inspect(house, 'Messages');
+    const ui = await renderApp({ free: true });
+    crisis(ui);
+    const panel = await inspect(ui, 'Messages');
     const events = lines(panel);
     const at = (part: string): number => events.findIndex((line) => line.includes(part));
     expect(at('Ravi is told: Paid, ₹300 left.')).toBeGreaterThanOrEqual(0);
@@ -41,32 +41,32 @@ describe('the event log panel', () => {
   });
 
   it('seeks to a clicked event and back without changing the run', async () => {
-    const house = await renderApp({ free: true });
-    crisis(house);
-    const { run, branches, playhead } = house.state();
-    const panel = await inspect(house, 'Messages');
+    const ui = await renderApp({ free: true });
+    crisis(ui);
+    const { run, branches, playhead } = ui.state();
+    const panel = await inspect(ui, 'Messages');
     const before = lines(panel);
     click(/Cut: the Mahim causeway cable/, panel);
-    house.settle();
+    ui.settle();
     const cut = run.interventions[0];
-    expect(house.state().playhead).toBe(cut?.at);
+    expect(ui.state().playhead).toBe(cut?.at);
     // The log line for the cut may not be first, because messages lost to the cut are logged at the same instant.
     expect(lines(panel).findIndex((line) => line.includes('Cut: '))).toBeLessThan(3);
     expect(lines(panel).some((line) => line.includes('Ravi is told'))).toBe(false);
     expect(lines(panel).length).toBeLessThan(before.length);
     click(/^Back to/, panel);
-    house.settle();
-    expect(house.state().playhead).toBe(playhead);
+    ui.settle();
+    expect(ui.state().playhead).toBe(playhead);
     expect(lines(panel)).toEqual(before);
-    expect(house.state().run).toEqual(run);
-    expect(house.state().branches).toEqual(branches);
+    expect(ui.state().run).toEqual(run);
+    expect(ui.state().branches).toEqual(branches);
     expect(within(panel).queryByRole('button', { name: /^Back to/ })).toBeNull();
   });
 
   it('filters by event kind and by site', async () => {
-    const house = await renderApp({ free: true });
-    crisis(house);
-    const panel = await inspect(house, 'Messages');
+    const ui = await renderApp({ free: true });
+    crisis(ui);
+    const panel = await inspect(ui, 'Messages');
     const all = lines(panel).length;
     const votes = get.button('Elections', panel);
     fireEvent.click(votes);
@@ -85,36 +85,36 @@ describe('the event log panel', () => {
   });
 
   it('updates live while the run continues', async () => {
-    const house = await renderFreePlay();
-    const panel = await inspect(house, 'Messages');
+    const ui = await renderFreePlay();
+    const panel = await inspect(ui, 'Messages');
     expect(get.dialog('Inspect').matches('[data-modeless]')).toBe(true);
     press('1');
-    house.settleAfter(({ summary }) => summary.groups.length === 2);
+    ui.settleAfter(({ summary }) => summary.groups.length === 2);
     expect(lines(panel).some((line) => line.includes('Cut: '))).toBe(true);
     expect(document.querySelector('.side')).toHaveAttribute('inert');
     press('Escape', panel);
-    house.settle();
+    ui.settle();
     expect(screen.queryByRole('dialog')).toBeNull();
-    expect(house.state().eventLog).toBeNull();
+    expect(ui.state().eventLog).toBeNull();
     expect(document.querySelector('.side')).not.toHaveAttribute('inert');
   });
 
   it('freezes while hovered during playback and offers to show the newer events', async () => {
-    const house = await renderFreePlay();
-    const panel = await inspect(house, 'Messages');
+    const ui = await renderFreePlay();
+    const panel = await inspect(ui, 'Messages');
     fireEvent.pointerMove(within(panel).getByRole('list'), { pointerType: 'mouse' });
     const before = lines(panel);
     press('1');
-    house.settleAfter(({ summary }) => summary.groups.length === 2);
+    ui.settleAfter(({ summary }) => summary.groups.length === 2);
     expect(lines(panel)).toEqual(before);
     click(/newer: show/, panel);
     expect(lines(panel).length).toBeGreaterThan(before.length);
   });
 
   it.each(['hi-Latn', 'hi'] as const)('is translated into %s', async (language) => {
-    const house = await renderApp({ free: true, language });
-    crisis(house);
-    const panel = await inspect(house, messagesTab.name[language]);
+    const ui = await renderApp({ free: true, language });
+    crisis(ui);
+    const panel = await inspect(ui, messagesTab.name[language]);
     expect(lines(panel).length).toBeGreaterThan(10);
     for (const line of lines(panel)) expect(line).not.toMatch(/undefined| was lost | votes for /);
   });
@@ -122,11 +122,11 @@ describe('the event log panel', () => {
 
 describe('the replica inspector', () => {
   it('shows Raft logs side by side, with the minority missing the majority’s committed entry', async () => {
-    const house = await renderApp({ free: true });
-    crisis(house);
-    const panel = await inspect(house, 'Replicas');
+    const ui = await renderApp({ free: true });
+    crisis(ui);
+    const panel = await inspect(ui, 'Replicas');
     click('Nariman Point', panel);
-    house.settle();
+    ui.settle();
     expect(within(panel).getAllByRole('table')[0]).toHaveAccessibleName('Log entries');
     const logs = get.table('All logs, side by side', panel);
     const last = (place: string): string =>
@@ -140,11 +140,11 @@ describe('the replica inspector', () => {
   });
 
   it('shows a Dynamo replica’s versions, hints, peer liveness and sync status', async () => {
-    const house = await renderFreePlay();
+    const ui = await renderFreePlay();
     fireEvent.click(get.radio(/^AP/));
-    house.until(({ mode, rewinding }) => mode === 'ap' && !rewinding);
-    crisis(house);
-    const panel = await inspect(house, 'Replicas');
+    ui.until(({ mode, rewinding }) => mode === 'ap' && !rewinding);
+    crisis(ui);
+    const panel = await inspect(ui, 'Replicas');
     const versions = get.table('Stored versions', panel);
     expect(versions).toHaveTextContent('wallet₹200Asha’s payment of ₹400');
     const notes = get.table('Hints for unreachable replicas', panel);
@@ -155,11 +155,11 @@ describe('the replica inspector', () => {
   });
 
   it('replaces the Raft tables with Dynamo tables after a mode change', async () => {
-    const house = await renderFreePlay();
-    const panel = await inspect(house, 'Replicas');
+    const ui = await renderFreePlay();
+    const panel = await inspect(ui, 'Replicas');
     expect(get.table(/All logs/, panel)).toBeVisible();
-    act(() => house.actions.setMode('ap'));
-    house.settleAfter(({ mode, rewinding }) => mode === 'ap' && !rewinding);
+    act(() => ui.actions.setMode('ap'));
+    ui.settleAfter(({ mode, rewinding }) => mode === 'ap' && !rewinding);
     expect(within(panel).queryByRole('table', { name: /All logs/ })).toBeNull();
     expect(get.table('Stored versions', panel)).toBeVisible();
   });
@@ -179,31 +179,29 @@ describe('the “Model and limits” panel', () => {
   });
 
   it('reflects the run’s mode and settings', async () => {
-    const house = await renderFreePlay();
-    act(() => house.actions.setMode('tunable'));
-    house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
+    const ui = await renderFreePlay();
+    act(() => ui.actions.setMode('tunable'));
+    ui.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
     const card = await openSettings('Model and limits');
     expect(card).toHaveTextContent('Strict quorums');
     expect(card).not.toHaveTextContent('Sloppy quorums');
     const settings = get.table(/Timeouts/, card);
     expect(get.row(/^W, the write quorum/, settings)).toHaveTextContent('QUORUM');
     expect(card).toHaveTextContent('The coordinator timestamps a write by its clock');
-    act(() =>
-      house.actions.changeSettings([{ path: 'services.main.dynamo.stamp', value: 'client' }]),
-    );
-    house.until(({ scenario }) => scenario.services['main']?.dynamo?.stamp === 'client');
+    act(() => ui.actions.changeSettings([{ path: 'services.main.dynamo.stamp', value: 'client' }]));
+    ui.until(({ scenario }) => scenario.services['main']?.dynamo?.stamp === 'client');
     expect(card).toHaveTextContent('The client timestamps a write by its wall clock alone');
     expect(card).toHaveTextContent('A client has no clock of its own here');
     expect(card).not.toHaveTextContent('The coordinator timestamps a write by its clock');
     click('Close', card);
-    expect(house.state().panel).toBeNull();
+    expect(ui.state().panel).toBeNull();
   });
 
   it('applies the default settings of the real databases (etcd, Dynamo) as one undoable step', async () => {
-    const house = await renderFreePlay();
+    const ui = await renderFreePlay();
     press('q');
-    house.untilAnswered(1);
-    const { interventions } = house.state().run;
+    ui.untilAnswered(1);
+    const { interventions } = ui.state().run;
     const card = await openSettings('Model and limits');
     const table = (): HTMLElement => get.table(/^Compared with the original systems/, card);
     const heads = (): string[] => textsByRole('columnheader', table());
@@ -216,42 +214,42 @@ describe('the “Model and limits” panel', () => {
     fireEvent.click(button);
     const running = ({ run, scenario }: State): boolean =>
       run.settings.length === 1 && scenario.services['main']?.raft?.heartbeat === 100_000;
-    house.until(running);
-    expect(house.state().run.interventions).toEqual(interventions);
+    ui.until(running);
+    expect(ui.state().run.interventions).toEqual(interventions);
     expect(heads()).toEqual(['What', 'Ours', 'etcd, now']);
     expect(within(card).getByRole('status')).toHaveTextContent('As shipped is on');
     expect(get.button('Ours again', card)).toHaveFocus();
-    act(() => house.actions.setMode('ap'));
-    house.settleAfter(({ mode, rewinding }) => mode === 'ap' && !rewinding);
+    act(() => ui.actions.setMode('ap'));
+    ui.settleAfter(({ mode, rewinding }) => mode === 'ap' && !rewinding);
     expect(row(/^N; R; W/)).toHaveTextContent(/5; 1; 13; 2; 2 Dynamo/);
     click('Close', card);
     const said = await find.button(/^As shipped/);
     press('u');
-    house.until(({ mode, rewinding }) => mode === 'cp' && !rewinding);
+    ui.until(({ mode, rewinding }) => mode === 'cp' && !rewinding);
     expect(said).toBeVisible();
     press('u');
-    house.until(({ run }) => run.settings.length === 0);
+    ui.until(({ run }) => run.settings.length === 0);
     expect(screen.queryByRole('button', { name: /^As shipped/ })).toBeNull();
   });
 
   it('keeps the user’s own settings when the option to use real databases’ defaults is toggled', async () => {
-    const house = await renderFreePlay();
+    const ui = await renderFreePlay();
     const set = [
       { path: 'services.main.raft.heartbeat', value: 60_000 },
       { path: 'asShipped', value: true },
     ];
-    act(() => house.actions.changeSettings(set));
-    house.until(({ scenario }) => scenario.services['main']?.raft?.reads === 'follower');
+    act(() => ui.actions.changeSettings(set));
+    ui.until(({ scenario }) => scenario.services['main']?.raft?.reads === 'follower');
     const card = await openSettings('Model and limits');
     expect(card).toHaveTextContent('keeps them: “Election timeout; heartbeat”.');
     click('Ours again', card);
-    house.until(({ scenario }) => scenario.services['main']?.raft?.reads === undefined);
-    expect(house.state().run.settings).toEqual([set[0]]);
+    ui.until(({ scenario }) => scenario.services['main']?.raft?.reads === undefined);
+    expect(ui.state().run.settings).toEqual([set[0]]);
   });
 
   it('during the opening, hides the button that applies real databases’ default settings', async () => {
-    const house = await renderApp();
-    const card = await house.openPanel('model', 'Protocol settings');
+    const ui = await renderApp();
+    const card = await ui.openPanel('model', 'Protocol settings');
     expect(
       await within(card).findByRole('table', { name: /^Compared with the original systems/ }),
     ).toBeVisible();

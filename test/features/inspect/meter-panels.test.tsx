@@ -9,9 +9,9 @@ import { CUT, DOUBLE_SPEND, ISLAND, check, ms, pay, runOf, simulated } from '../
 import { change, click, get, textsByRole, textsOf } from '../../shell/user.ts';
 import { findInspect, inspect, listedRequests } from './inspect.ts';
 
-const expectMatchesEngine = (house: RenderedApp): void => {
-  house.settle();
-  const { summary, run } = house.state();
+const expectMatchesEngine = (ui: RenderedApp): void => {
+  ui.settle();
+  const { summary, run } = ui.state();
   const simulation = simulated(run, summary.time);
   const { formal, freshness, epoch } = simulation.measures();
   expect({
@@ -25,13 +25,13 @@ const expectMatchesEngine = (house: RenderedApp): void => {
   });
 };
 
-const openNumbers = (house: RenderedApp) => inspect(house, 'Metrics');
+const openNumbers = (ui: RenderedApp) => inspect(ui, 'Metrics');
 
 describe('total, sticky and majority availability in the Metrics panel', () => {
   it('a refusal on the minority side violates total and sticky availability, but not majority availability', async () => {
-    const house = await renderPlayed(runOf({ mode: 'cp', interventions: DOUBLE_SPEND }), ms(3500));
-    expectMatchesEngine(house);
-    const dialog = await openNumbers(house);
+    const ui = await renderPlayed(runOf({ mode: 'cp', interventions: DOUBLE_SPEND }), ms(3500));
+    expectMatchesEngine(ui);
+    const dialog = await openNumbers(ui);
     const terms = textsOf(dialog.querySelectorAll('dt'));
     const counts = textsOf(dialog.querySelectorAll('dd'));
     expect(terms).toEqual([
@@ -47,8 +47,8 @@ describe('total, sticky and majority availability in the Metrics panel', () => {
   });
 
   it('the panel shows “not tried yet” for all three until a request has been made', async () => {
-    const house = await renderApp({ free: true });
-    const dialog = await openNumbers(house);
+    const ui = await renderApp({ free: true });
+    const dialog = await openNumbers(ui);
     expect(textsOf(dialog.querySelectorAll('dd'))).toEqual([
       'not tried yet',
       'not tried yet',
@@ -68,17 +68,17 @@ describe('the counts of fresh reads and of violations in the Metrics panel', () 
       check(ms(6500), 'asha'),
       check(ms(6500), 'ravi'),
     ];
-    const house = await renderPlayed(runOf({ mode: 'ap', interventions }), ms(7500));
-    expectMatchesEngine(house);
-    const dialog = await openNumbers(house);
+    const ui = await renderPlayed(runOf({ mode: 'ap', interventions }), ms(7500));
+    expectMatchesEngine(ui);
+    const dialog = await openNumbers(ui);
     expect(dialog).toHaveTextContent('2 of 3 reads of the last 10 seconds were fresh, not stale.');
     // The only violation is client Asha's read after the partition heals, which reveals that her payment was lost.
     expect(dialog).toHaveTextContent(/Since the replicas converged at 3\.6 s: 1 violation\./);
     click(/^2 of 3 reads/, dialog);
-    expect(await listedRequests(house)).toHaveLength(3);
-    const again = await openNumbers(house);
+    expect(await listedRequests(ui)).toHaveLength(3);
+    const again = await openNumbers(ui);
     click(/^Since the replicas converged/, again);
-    expect(await listedRequests(house)).toEqual([expect.stringContaining('Ashacheck')]);
+    expect(await listedRequests(ui)).toEqual([expect.stringContaining('Ashacheck')]);
   });
 });
 
@@ -94,15 +94,15 @@ const crisis = [
 
 describe('the list of operations behind a count in the Metrics panel', () => {
   it('clicking an availability count opens the list', async () => {
-    const house = await renderPlayed(runOf({ mode: 'cp', interventions: DOUBLE_SPEND }), ms(3500));
-    const drawer = await openNumbers(house);
+    const ui = await renderPlayed(runOf({ mode: 'cp', interventions: DOUBLE_SPEND }), ms(3500));
+    const drawer = await openNumbers(ui);
     click('1 of 1 answered: yes, so far', drawer);
-    expect(await listedRequests(house)).toEqual([expect.stringContaining('Ravipay ₹300')]);
-    const again = await openNumbers(house);
+    expect(await listedRequests(ui)).toEqual([expect.stringContaining('Ravipay ₹300')]);
+    const again = await openNumbers(ui);
     fireEvent.click(
       within(again).getAllByRole('button', { name: '1 of 2 answered: not each time' })[0]!,
     );
-    expect(await listedRequests(house)).toEqual([
+    expect(await listedRequests(ui)).toEqual([
       expect.stringContaining('Ashapay ₹400'),
       expect.stringContaining('Ravipay ₹300'),
     ]);
@@ -111,9 +111,9 @@ describe('the list of operations behind a count in the Metrics panel', () => {
 
 describe('the Metrics panel', () => {
   it('shows the run’s latencies, and clicking one lists the operations at least that slow', async () => {
-    const house = await renderPlayed(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
-    const drawer = await openNumbers(house);
-    const { latency } = house.state().summary.meters;
+    const ui = await renderPlayed(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
+    const drawer = await openNumbers(ui);
+    const { latency } = ui.state().summary.meters;
     const table = get.table('Latency', drawer);
     const payments = get.row(/^Write/, table);
     expect(payments).toHaveTextContent(`Write3${Math.round((latency.write.p50 ?? 0) / 1000)}`);
@@ -121,28 +121,28 @@ describe('the Metrics panel', () => {
     const links = within(payments).getAllByRole('button');
     expect(links).toHaveLength(3);
     fireEvent.click(links[2]!);
-    const max = house
+    const max = ui
       .state()
       .summary.operations.filter(({ op, outcome }) => op.f !== 'read' && outcome === 'ok')
       .filter((one) => one.finishedAt - one.invokedAt >= (latency.write.max ?? 0));
-    expect(await listedRequests(house)).toHaveLength(max.length);
+    expect(await listedRequests(ui)).toHaveLength(max.length);
   });
 
   it('counts a payment declined for insufficient funds as answered, but excludes it from write latency', async () => {
-    const house = await renderPlayed(
+    const ui = await renderPlayed(
       runOf({ mode: 'ap', interventions: [pay(500, 'asha', 900)] }),
       ms(1500),
     );
-    const drawer = await openNumbers(house);
+    const drawer = await openNumbers(ui);
     const table = get.table('Latency', drawer);
     expect(get.row(/^Write/, table)).toHaveTextContent(/^Write0/);
     expect(drawer).toHaveTextContent('1 payment was told no: an answer as well');
   });
 
   it('reports message cost and convergence after a partition in AP mode', async () => {
-    const house = await renderPlayed(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
-    const drawer = await openNumbers(house);
-    const { traffic } = house.state().summary.meters;
+    const ui = await renderPlayed(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
+    const drawer = await openNumbers(ui);
+    const { traffic } = ui.state().summary.meters;
     expect(drawer).toHaveTextContent(
       `${(traffic.sent / traffic.answered).toFixed(1)} of every kind`,
     );
@@ -154,12 +154,12 @@ describe('the Metrics panel', () => {
   });
 
   it('reports lagging replicas and pending hinted handoffs during a partition', async () => {
-    const house = await renderPlayed(
+    const ui = await renderPlayed(
       runOf({ mode: 'ap', interventions: crisis.slice(0, -1) }),
       ms(4200),
     );
-    const drawer = await openNumbers(house);
-    const { divergence, hints } = house.state().summary.meters;
+    const drawer = await openNumbers(ui);
+    const { divergence, hints } = ui.state().summary.meters;
     expect(drawer).toHaveTextContent(`${divergence.replicas} of 5 replicas are behind, on 1 key.`);
     expect(within(drawer).getAllByRole('button', { name: /^Inspect/ })).toHaveLength(hints.length);
     expect(drawer).toHaveTextContent(
@@ -178,7 +178,7 @@ describe('the Metrics panel', () => {
       { kind: 'move', at: ms(4000), client: 'asha', host: 'bkc' } as const,
       check(ms(4500), 'asha'),
     ].map((act) => JSON.parse(JSON.stringify(act)));
-    const house = await renderPlayed(runOf({ mode: 'ap', interventions }), ms(5500));
+    const ui = await renderPlayed(runOf({ mode: 'ap', interventions }), ms(5500));
     const phone = get.region(/^Asha’s phone/);
     click('A session guarantee was violated', phone);
     const drawer = await findInspect();
@@ -195,7 +195,7 @@ describe('the Metrics panel', () => {
       'Not put to the test yet, so this says nothing',
     );
     click('Show these 2 operations', own);
-    expect(await listedRequests(house)).toEqual([
+    expect(await listedRequests(ui)).toEqual([
       expect.stringContaining('Ashapay ₹100'),
       expect.stringContaining('Ashacheck'),
     ]);
@@ -219,15 +219,15 @@ describe('the Metrics panel', () => {
   });
 
   it('shows up-to-date request counts when playback is paused, even after thousands of requests', async () => {
-    const house = await renderApp({ free: true });
-    const { actions } = house;
+    const ui = await renderApp({ free: true });
+    const { actions } = ui;
     const settings = [{ path: 'crowd.size', value: 200 }];
     actions.openFile(JSON.stringify(runOf({ mode: 'ap', settings })));
-    house.until(({ run }) => run.settings.length === 1);
-    const drawer = await openNumbers(house);
+    ui.until(({ run }) => run.settings.length === 1);
+    const drawer = await openNumbers(ui);
     actions.setSpeed(1);
     actions.play(true);
-    house.until(({ summary }) => summary.operations.length > 2500);
+    ui.until(({ summary }) => summary.operations.length > 2500);
     const counted = (): number[] => {
       const table = get.table('Latency', drawer);
       return within(table)
@@ -237,14 +237,14 @@ describe('the Metrics panel', () => {
     };
     expect(counted()[0]).toBeGreaterThan(500);
     act(() => actions.play(false));
-    house.settle();
-    const { read, write } = house.state().summary.meters.latency;
+    ui.settle();
+    const { read, write } = ui.state().summary.meters.latency;
     expect(counted()).toEqual([read.count, write.count]);
   });
 
   it('gives the same chart values through the keyboard slider and the table view', async () => {
-    const house = await renderPlayed(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
-    const drawer = await openNumbers(house);
+    const ui = await renderPlayed(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
+    const drawer = await openNumbers(ui);
     const title = 'Divergence over time';
     const chart = within(drawer).getByRole('figure', { name: title });
     const moment = within(chart).getByRole('slider', { name: title });
@@ -271,9 +271,9 @@ describe('the Metrics panel', () => {
   });
 
   it.each(['hi-Latn', 'hi'] as const)('is translated into %s', async (language) => {
-    const house = await renderApp({ free: true, language });
-    const drawer = await openNumbers(house);
-    house.settle();
+    const ui = await renderApp({ free: true, language });
+    const drawer = await openNumbers(ui);
+    ui.settle();
     expect(within(drawer).getAllByRole('figure')).toHaveLength(2);
     expect(drawer.textContent).not.toMatch(/undefined|\bheld\b|answered|per second/);
   });

@@ -19,24 +19,24 @@ const press = async (panel: HTMLElement, name: string | RegExp): Promise<void> =
 };
 
 interface Opened {
-  readonly house: RenderedApp;
-  readonly loom: DiagramHarness;
+  readonly ui: RenderedApp;
+  readonly diagram: DiagramHarness;
   readonly panel: HTMLElement;
 }
 
 async function opened(): Promise<Opened> {
-  const house = await renderFreePlay();
+  const ui = await renderFreePlay();
   fireEvent.keyDown(document.body, { key: 'q' });
-  house.until(({ summary }) => summary.operations.some(({ outcome }) => outcome !== null));
+  ui.until(({ summary }) => summary.operations.some(({ outcome }) => outcome !== null));
   fireEvent.keyDown(document.body, { key: ' ' });
-  house.settle();
-  const harness = openDiagramHarness();
-  diagramStoreOf(house.theatre.app, harness.open, () => 0);
-  const panel = await inspect(house, 'Messages');
+  ui.settle();
+  const diagram = openDiagramHarness();
+  diagramStoreOf(ui.harness.app, diagram.open, () => 0);
+  const panel = await inspect(ui, 'Messages');
   click('Space-time diagram', panel);
   await within(panel).findByRole('slider');
   await flushDiagram();
-  return { house, loom: harness, panel };
+  return { ui, diagram, panel };
 }
 
 const rows = (panel: HTMLElement): string[] => textsOf(within(panel).getAllByRole('row').slice(1));
@@ -65,29 +65,29 @@ describe('the space-time diagram', () => {
   });
 
   it('the user can select an event with the slider and jump to its time without changing the run', async () => {
-    const { house, panel } = await opened();
+    const { ui, panel } = await opened();
     const steps = within(panel).getByRole('slider', { name: 'Space-time diagram' });
     change(steps, '3');
     await flushDiagram();
     const [, at] = /^(\d+\.\d{3})\ss: /.exec(steps.getAttribute('aria-valuetext') ?? '') ?? [];
-    const { run, branches, playhead } = house.state();
+    const { run, branches, playhead } = ui.state();
     await press(panel, 'Go to this moment');
-    house.settle();
+    ui.settle();
     await flushDiagram();
-    expect(house.state().playhead).toBeLessThan(playhead);
-    expect((house.state().playhead / 1e6).toFixed(3)).toBe(at);
-    expect(house.state().run).toEqual(run);
-    expect(house.state().branches).toEqual(branches);
+    expect(ui.state().playhead).toBeLessThan(playhead);
+    expect((ui.state().playhead / 1e6).toFixed(3)).toBe(at);
+    expect(ui.state().run).toEqual(run);
+    expect(ui.state().branches).toEqual(branches);
     expect(steps).toHaveAttribute('max', expect.stringMatching(/^\d{2,}$/));
     expect(panel.querySelector('.st-later')).not.toBeNull();
   });
 
   it('keeps the last activity in view through a long idle period', async () => {
-    const { house, panel } = await opened();
-    act(() => house.actions.setSpeed(10));
+    const { ui, panel } = await opened();
+    act(() => ui.actions.setSpeed(10));
     fireEvent.keyDown(document.body, { key: ' ' });
     for (const quiet of [40_000_000, 100_000_000]) {
-      house.until(({ playhead }) => playhead > quiet);
+      ui.until(({ playhead }) => playhead > quiet);
       await flushDiagram();
       const picture = within(panel).getByRole('slider', { name: 'Space-time diagram' });
       expect(picture).toHaveAttribute('max', expect.stringMatching(/^\d{2,}$/));
@@ -95,30 +95,30 @@ describe('the space-time diagram', () => {
       expect(panel).toHaveTextContent('Nothing was done since');
     }
     fireEvent.keyDown(document.body, { key: 'q' });
-    house.settleAfter(({ summary }) => summary.operations.at(-1)?.outcome !== null);
+    ui.settleAfter(({ summary }) => summary.operations.at(-1)?.outcome !== null);
     await flushDiagram();
     expect(panel).not.toHaveTextContent('Nothing was done since');
   });
 
   it('keeps showing the same payment when the user seeks back to an idle moment shortly before it', async () => {
-    const { house } = await opened();
-    const { store } = diagramStoreOf(house.theatre.app);
-    act(() => house.actions.setSpeed(10));
+    const { ui } = await opened();
+    const { store } = diagramStoreOf(ui.harness.app);
+    act(() => ui.actions.setSpeed(10));
     fireEvent.keyDown(document.body, { key: ' ' });
-    house.until(({ playhead }) => playhead > 45_000_000);
+    ui.until(({ playhead }) => playhead > 45_000_000);
     fireEvent.keyDown(document.body, { key: 'w' });
-    house.until(
+    ui.until(
       ({ summary }) => summary.operations.length === 2 && summary.operations[1]!.outcome !== null,
     );
     fireEvent.keyDown(document.body, { key: ' ' });
-    house.settle();
+    ui.settle();
     await flushDiagram();
     const { filter, operations } = store.getState().diagram!;
     expect(operations).toHaveLength(2);
-    act(() => house.actions.seekAndPause(40_000_000));
-    house.settle();
+    act(() => ui.actions.seekAndPause(40_000_000));
+    ui.settle();
     await flushDiagram();
-    expect(house.state().playhead).toBe(40_000_000);
+    expect(ui.state().playhead).toBe(40_000_000);
     expect(store.getState().diagram).toMatchObject({ filter, operations });
   });
 
@@ -161,22 +161,22 @@ describe('the space-time diagram', () => {
   it('highlights the two conflicting payments when opened from the explanation of a violation', async () => {
     const scrolled = vi.spyOn(Element.prototype, 'scrollIntoView');
     onTestFinished(() => scrolled.mockRestore());
-    const house = await renderFreePlay();
-    act(() => house.actions.setMode('ap'));
-    house.until(({ mode, rewinding }) => mode === 'ap' && !rewinding);
+    const ui = await renderFreePlay();
+    act(() => ui.actions.setMode('ap'));
+    ui.until(({ mode, rewinding }) => mode === 'ap' && !rewinding);
     fireEvent.keyDown(document.body, { key: '1' });
-    house.until(({ summary }) => summary.groups.length === 2);
+    ui.until(({ summary }) => summary.groups.length === 2);
     // Space the two payments 100 ms apart, so that the violation's cause is the partition, not replication lag.
     fireEvent.keyDown(document.body, { key: 'q' });
-    house.until(({ playhead, summary }) =>
+    ui.until(({ playhead, summary }) =>
       summary.operations.some(({ outcome, finishedAt }) =>
         outcome === 'ok' ? playhead > finishedAt + 100_000 : false,
       ),
     );
     fireEvent.keyDown(document.body, { key: 'w' });
-    house.settleAfter(({ summary }) => summary.violations.length > 0);
-    diagramStoreOf(house.theatre.app, openDiagramHarness().open, () => 0);
-    act(() => house.actions.openPanel('why'));
+    ui.settleAfter(({ summary }) => summary.violations.length > 0);
+    diagramStoreOf(ui.harness.app, openDiagramHarness().open, () => 0);
+    act(() => ui.actions.openPanel('why'));
     fireEvent.click(await find.button('Show its messages'));
     const panel = await findInspect();
     await within(panel).findByRole('slider');
@@ -195,25 +195,25 @@ describe('the space-time diagram', () => {
   });
 
   it('restarts its worker after a crash and gives up after the fourth crash', async () => {
-    const { house, loom: harness } = await opened();
-    const { store } = diagramStoreOf(house.theatre.app);
+    const { ui, diagram } = await opened();
+    const { store } = diagramStoreOf(ui.harness.app);
     const { diagram: before } = store.getState();
-    act(harness.kill);
+    act(diagram.kill);
     await waitFor(() => expect(store.getState().diagram).not.toBe(before));
     expect(store.getState()).toMatchObject({ failed: false, diagram: { filter: before?.filter } });
-    expect([harness.opened(), harness.closed()]).toEqual([2, 1]);
-    for (let i = 0; i < 3; i++) act(harness.kill);
+    expect([diagram.opened(), diagram.closed()]).toEqual([2, 1]);
+    for (let i = 0; i < 3; i++) act(diagram.kill);
     expect(store.getState().failed).toBe(true);
-    expect([harness.opened(), harness.closed()]).toEqual([4, 4]);
+    expect([diagram.opened(), diagram.closed()]).toEqual([4, 4]);
   });
 
   it('closes its worker and discards its data when the panel closes', async () => {
-    const { house, loom: harness, panel } = await opened();
-    expect([harness.opened(), harness.closed()]).toEqual([1, 0]);
+    const { ui, diagram, panel } = await opened();
+    expect([diagram.opened(), diagram.closed()]).toEqual([1, 0]);
     fireEvent.keyDown(panel, { key: 'Escape' });
     // Late messages from the closed worker must not start a new one.
     await act(() => Promise.resolve());
-    expect([harness.opened(), harness.closed()]).toEqual([1, 1]);
-    expect(diagramStoreOf(house.theatre.app).store.getState().diagram).toBeNull();
+    expect([diagram.opened(), diagram.closed()]).toEqual([1, 1]);
+    expect(diagramStoreOf(ui.harness.app).store.getState().diagram).toBeNull();
   });
 });

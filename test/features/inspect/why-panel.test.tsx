@@ -10,13 +10,13 @@ import { findInspect, listedRequests } from './inspect.ts';
 
 /** Plays background traffic under AP, without a partition, until there are `violationCount` violations. */
 async function crowd(violationCount: number): Promise<RenderedApp> {
-  const house = await renderApp({ free: true });
+  const ui = await renderApp({ free: true });
   const run = runOf({ scenario: 'mumbai-island-cut', mode: 'ap', seed: 2 });
-  house.actions.openFile(JSON.stringify(run));
-  house.until(({ scenario }) => scenario.name === 'mumbai-island-cut');
-  house.actions.setSpeed(10);
-  house.playUntil(({ summary }) => summary.violations.length >= violationCount);
-  return house;
+  ui.actions.openFile(JSON.stringify(run));
+  ui.until(({ scenario }) => scenario.name === 'mumbai-island-cut');
+  ui.actions.setSpeed(10);
+  ui.playUntil(({ summary }) => summary.violations.length >= violationCount);
+  return ui;
 }
 
 /** Plays a run with these interventions until `done` returns true, then opens the "See why" panel. */
@@ -25,11 +25,11 @@ async function seeWhy(
   interventions: Intervention[],
   done: (summary: RunSummary) => boolean,
 ) {
-  const house = await renderApp({ free: true });
-  house.actions.openFile(JSON.stringify(runOf({ mode, interventions })));
-  house.until(({ run }) => run.mode === mode && run.interventions.length === interventions.length);
-  house.actions.play(true);
-  house.settleAfter(({ summary }) => done(summary));
+  const ui = await renderApp({ free: true });
+  ui.actions.openFile(JSON.stringify(runOf({ mode, interventions })));
+  ui.until(({ run }) => run.mode === mode && run.interventions.length === interventions.length);
+  ui.actions.play(true);
+  ui.settleAfter(({ summary }) => done(summary));
   click(/^See why/);
   return findInspect();
 }
@@ -39,12 +39,12 @@ const EARLIER = pay(ms(1200), 'asha', 100);
 
 describe('the “See why” panel, which explains a run’s linearizability verdict', () => {
   it('shows the proof and the cause of each anomaly that is chosen in Requests', async () => {
-    const house = await crowd(3);
+    const ui = await crowd(3);
     const headlines = new Set<string>();
-    const { anomalies } = house.state().summary.outcomes;
+    const { anomalies } = ui.state().summary.outcomes;
     for (let row = 1; row <= anomalies; row++) {
-      act(() => house.actions.openRequests({ figure: 'anomalies' }));
-      await listedRequests(house);
+      act(() => ui.actions.openRequests({ figure: 'anomalies' }));
+      await listedRequests(ui);
       const chosen = screen.getAllByRole('row')[row]!;
       fireEvent.click(chosen);
       press('Enter', chosen);

@@ -12,9 +12,9 @@ import { change, get, textsByRole } from '../../shell/user.ts';
 import { createTaskRunner } from '../../../src/worker/tasks/client.ts';
 import { fakeTaskWorkers } from '../../worker/task-workers.ts';
 
-function openBench(house: RenderedApp) {
+function openBench(ui: RenderedApp) {
   const workers = fakeTaskWorkers();
-  laboratoryOf(house.theatre.app, createTaskRunner({ openWorker: workers.open }));
+  laboratoryOf(ui.harness.app, createTaskRunner({ openWorker: workers.open }));
   return workers;
 }
 
@@ -48,9 +48,9 @@ it('the experiments panel formats published figures as the papers print them', (
 });
 
 it('the experiments panel runs an experiment to completion and shows its results next to the published ones', async () => {
-  const house = await renderApp({ free: true });
-  const bench = openBench(house);
-  await house.openPanel('laboratory', says.title);
+  const ui = await renderApp({ free: true });
+  const bench = openBench(ui);
+  await ui.openPanel('laboratory', says.title);
   expect(bench.requests).toEqual([]);
   const { title } = says.experiments['levels']!;
   open(title);
@@ -70,9 +70,9 @@ it('the experiments panel runs an experiment to completion and shows its results
 });
 
 it('the experiments panel measures a quorum system with the user’s chosen N and W', async () => {
-  const house = await renderApp({ free: true });
-  const bench = openBench(house);
-  await house.openPanel('laboratory', says.title);
+  const ui = await renderApp({ free: true });
+  const bench = openBench(ui);
+  await ui.openPanel('laboratory', says.title);
   open(says.own.title);
   const choose = (label: string, value: string): void => {
     change(screen.getByLabelText(label), value);
@@ -82,9 +82,9 @@ it('the experiments panel measures a quorum system with the user’s chosen N an
   const system = { copies: 2, read: 1, write: 2, disks: 'disk' } as const;
   expect(bench.requests.at(-1)).toEqual({ name: 'experiment', input: system });
   expect(bench.closed()).toBe(2);
-  act(() => house.actions.openPanel(null));
+  act(() => ui.actions.openPanel(null));
   expect(bench.closed()).toBe(3);
-  expect(laboratoryOf(house.theatre.app).store.getState().runningId).toBeNull();
+  expect(laboratoryOf(ui.harness.app).store.getState().runningId).toBeNull();
 });
 
 it('in a custom quorum experiment, reads are always fresh when R + W > N and often stale when R = W = 1', () => {

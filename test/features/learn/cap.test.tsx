@@ -23,21 +23,21 @@ describe('the UI’s explanation of CAP and the modes', () => {
 
 describe('the “See why” button that explains a client’s result', () => {
   it('explains that a payment’s outcome is unknown because it was forwarded before the leader was found unreachable', async () => {
-    const house = await played('cp', [CUT, pay(ms(1605), 'asha', 400)]);
-    expect(house.state().summary.operations.at(-1)).toMatchObject({ outcome: 'unknown' });
+    const ui = await played('cp', [CUT, pay(ms(1605), 'asha', 400)]);
+    expect(ui.state().summary.operations.at(-1)).toMatchObject({ outcome: 'unknown' });
     const phone = get.region(/^Asha’s phone/);
     click('Pending: See why', phone);
-    await listedRequests(house);
+    await listedRequests(ui);
     expect(get.region('Selected request').textContent).toContain(
       'It had gone out to other replicas before Nariman Point noticed that the leader was lost, so Nariman Point cannot say how it ended.',
     );
   });
 
   it('explains a failed payment by saying how many replicas were reachable', async () => {
-    const house = await played('cp');
+    const ui = await played('cp');
     const phone = get.region(/^Asha’s phone/);
     click('Unavailable: See why', phone);
-    await listedRequests(house);
+    await listedRequests(ui);
     expect(get.region('Selected request').textContent).toMatch(
       /Nariman Point reaches 2 of 5 replicas/,
     );

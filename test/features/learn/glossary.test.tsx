@@ -17,21 +17,21 @@ import { change, find, get, textsOf } from '../../shell/user.ts';
 import { fakeLessonWorkers } from '../../worker/task-workers.ts';
 
 async function openPage(language: Language = 'en') {
-  const house = await renderApp({
+  const ui = await renderApp({
     free: true,
     language,
     prepare: ({ app }) => void lessonsOf(app, fakeLessonWorkers().open),
   });
-  const { app } = house.theatre;
+  const { app } = ui.harness;
   /** Runs `action`, then waits for the lazy imports and worker messages that it triggers. */
   const run = async (action: () => void) => {
     act(action);
     for (let round = 0; round < 3; round++) await act(() => vi.dynamicImportSettled());
-    house.settle();
+    ui.settle();
     await act(() => vi.dynamicImportSettled());
   };
   await run(() => undefined);
-  return { house, app, run, lessons: lessonsOf(app) };
+  return { ui, app, run, lessons: lessonsOf(app) };
 }
 
 const linksIn = (root: ParentNode): string[] =>
@@ -61,15 +61,15 @@ describe('the glossary', () => {
   });
 
   it('opens each entry’s example run @ci', async () => {
-    const { house, app, run } = await openPage();
+    const { ui, app, run } = await openPage();
     for (const [term, [name, , example]] of Object.entries(ENTRIES)) {
       await run(() => app.actions.openPanel('glossary'));
       const button = screen.queryByLabelText(`${says.show}: ${name}`);
       expect(button !== null, term).toBe(example !== undefined);
       if (!button || !example) continue;
       await run(() => button.click());
-      const { panel, scenario, run: shown, notice } = house.state();
-      const lesson = currentLessonPlace(house.state());
+      const { panel, scenario, run: shown, notice } = ui.state();
+      const lesson = currentLessonPlace(ui.state());
       expect(panel, term).toBe(('run' in example && example.panel) || null);
       if ('lesson' in example)
         expect(lesson).toMatchObject({ source: example.lesson, step: example.step });
@@ -116,7 +116,7 @@ describe('a glossary term in the UI', () => {
   );
 
   it('activating the term’s link opens its entry above the current panel, and Escape returns focus to the link', async () => {
-    const { house, app, run } = await openPage();
+    const { ui, app, run } = await openPage();
     const { interview } = await loadLearn('en');
     await run(() => app.actions.openPanel('interview'));
     const panel = screen.getByRole('main');
@@ -133,25 +133,25 @@ describe('a glossary term in the UI', () => {
     expect(dialog).toContainElement(document.activeElement as HTMLElement);
     await userEvent.keyboard('{Escape}');
     expect(dialog).not.toBeInTheDocument();
-    expect(house.state().panel).toBe('interview');
+    expect(ui.state().panel).toBe('interview');
     expect(panel.textContent).toBe(text);
     expect(link).toHaveFocus();
   });
 
   it('pauses playback and disables keyboard shortcuts while its glossary entry is open', async () => {
-    const { house } = await openPage();
+    const { ui } = await openPage();
     await userEvent.click(screen.getByRole('link', { name: 'Availability' }));
     const dialog = await entry(/^Availability/);
-    house.settle();
-    const { playhead, run } = house.state();
+    ui.settle();
+    const { playhead, run } = ui.state();
     await userEvent.keyboard('1');
-    house.settle();
-    expect(house.state()).toMatchObject({ playhead, run });
+    ui.settle();
+    expect(ui.state()).toMatchObject({ playhead, run });
     expect(linksIn(dialog)).toEqual(['replica', 'cap']);
     await userEvent.click(within(dialog).getByRole('link', { name: 'CAP' }));
     await entry(/^CAP theorem/);
-    await userEvent.click(get.button(house.words.buttons.close, dialog));
-    house.until((state) => state.playhead > playhead);
+    await userEvent.click(get.button(ui.words.buttons.close, dialog));
+    ui.until((state) => state.playhead > playhead);
   });
 
   it('does not advance a lesson when clicked', async () => {

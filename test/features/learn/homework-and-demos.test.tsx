@@ -55,7 +55,7 @@ it('a demo shows its title once, and the lost payment on the map after a repair'
   await page.start(demo, 1);
   page.skip();
   await page.settle();
-  const state = { ...page.house.state(), storyMap: { clients: [], leaderName: '' } };
-  const { sideLabels } = mapModel(page.house.words, state, [], true);
+  const state = { ...page.ui.state(), storyMap: { clients: [], leaderName: '' } };
+  const { sideLabels } = mapModel(page.ui.words, state, [], true);
   expect(sideLabels.map(({ statement }) => statement?.full)).toContain('1 payment lost');
 });

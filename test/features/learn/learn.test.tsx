@@ -50,13 +50,13 @@ describe('the beginner’s sequence of lessons', () => {
   ])(
     'ends with a recap whose buttons lead on to the next lesson or to interview practice: %s',
     async (name, then) => {
-      const { house, settle, start } = await renderLessonApp();
+      const { ui, settle, start } = await renderLessonApp();
       await start(third, lastStepOf(third));
       click('Recap');
       const recap = within(await find.dialog('Recap'));
       fireEvent.click(recap.getByRole('button', { name }));
       await settle();
-      expect(house.state()).toMatchObject(then);
+      expect(ui.state()).toMatchObject(then);
     },
   );
 });
@@ -65,23 +65,23 @@ describe('a short URL of the form #<lesson id>-<step number>', () => {
   it.each(['pending-4', 'Pending-4'])(
     '#%s opens that step’s exercise, still unsolved',
     async (fragment) => {
-      const { house, now } = await renderLessonApp({ fragment });
+      const { ui, now } = await renderLessonApp({ fragment });
       expect(now()).toMatchObject({
         lesson: builtInLesson('pending'),
         stepIndex: 3,
         solution: null,
       });
       expect(now().latestJudgement?.conduct.foul).toBeNull();
-      expect(house.state().notice).toBeNull();
+      expect(ui.state().notice).toBeNull();
     },
   );
 
   it.each(['pending-0', 'pending-99', 'later-1'])(
     '#%s is rejected because no such lesson step exists',
     async (fragment) => {
-      const { house } = await renderLessonApp({ fragment });
-      expect(inLesson(house.state())).toBe(false);
-      expect(house.state().notice?.key).toBe('link');
+      const { ui } = await renderLessonApp({ fragment });
+      expect(inLesson(ui.state())).toBe(false);
+      expect(ui.state().notice?.key).toBe('link');
     },
   );
 });

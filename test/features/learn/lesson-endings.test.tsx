@@ -10,10 +10,10 @@ import { lessonMainButton, renderLessonApp } from './render-lesson.ts';
 type LessonApp = Awaited<ReturnType<typeof renderLessonApp>>;
 
 /** Judges the caption by the run and the moment that are on screen, whatever the lesson meant to show. */
-function expectEvidence({ house, now }: LessonApp): void {
+function expectEvidence({ ui, now }: LessonApp): void {
   const { lesson, stepIndex, scenes } = now();
   const { holds = [] } = lesson!.steps[stepIndex]!;
-  const { run, summary } = house.state();
+  const { run, summary } = ui.state();
   const { shown, before } = scenes[stepIndex]!;
   const readings = new LessonEvaluator().read(
     readingsIn(holds),
@@ -94,13 +94,13 @@ it('a solution plays to its end by itself, and starting again gives the task bac
   const page = await renderLessonApp();
   await page.start(builtInLesson('always')!, 5);
   click('Show a solution');
-  page.house.until(({ playhead, guided }) => playhead === guided?.stopAt);
+  page.ui.until(({ playhead, guided }) => playhead === guided?.stopAt);
   await page.settle();
   expect(screen.getByText('This solution reaches the goal.')).toBeVisible();
   expect(get.region(/^Asha/)).toHaveTextContent(/Paid ₹100 left asked 0\.\d\ss ago/);
   click('Start again');
   await page.settle();
-  expect(page.house.state().run.interventions).toEqual([]);
+  expect(page.ui.state().run.interventions).toEqual([]);
   expect(lessonMainButton()).toHaveTextContent('Skip');
   expect(get.region(/^Asha/)).toHaveTextContent('not asked yet');
 });

@@ -31,7 +31,7 @@ describe('stepping through a lesson and choosing every answer option', () => {
   it.each(cases)(
     'every step shows its text with all placeholders filled in (lesson $id, language $language)',
     async ({ lesson, language }) => {
-      const { house, now, settle, skip, start, text } = await renderLessonApp({ language });
+      const { ui, now, settle, skip, start, text } = await renderLessonApp({ language });
       const words = (text.lessons as Record<string, Record<string, string>>)[lesson.id]!;
       await start(lesson);
       const heard = new Set<string>();
@@ -40,7 +40,7 @@ describe('stepping through a lesson and choosing every answer option', () => {
         expect(said()).not.toMatch(/[{}…]/);
         expect(said()).not.toContain(text.lesson.otherwise);
       };
-      while (now().lesson === lesson && house.state().panel === null) {
+      while (now().lesson === lesson && ui.state().panel === null) {
         const { stepIndex, phase } = now();
         const { bet, say } = lesson.steps[stepIndex]!;
         expect(said()).toContain(words[say!]!.split('{')[0]);
@@ -70,35 +70,35 @@ describe('stepping through a lesson and choosing every answer option', () => {
 
 describe('a lesson’s prediction question', () => {
   it('can be answered by keyboard, then shows the actual outcome and how many random seeds give that outcome', async () => {
-    const { house, now, settle, start } = await renderLessonApp({ seeds: true });
+    const { ui, now, settle, start } = await renderLessonApp({ seeds: true });
     await start(pending, 2);
     press(' ');
-    house.settle();
-    expect(house.state().playhead).toBe(ms(1000));
+    ui.settle();
+    expect(ui.state().playhead).toBe(ms(1000));
     expect(lessonMainButton()).toHaveTextContent('Just show me');
     press('1');
     expect(get.button('1 ₹600, as before')).toHaveAttribute('aria-pressed', 'true');
-    expect(house.state().run.interventions).toHaveLength(3);
+    expect(ui.state().run.interventions).toHaveLength(3);
     press('Enter');
-    house.until(() => now().phase === 'done');
+    ui.until(() => now().phase === 'done');
     await settle();
-    expect(house.state()).toMatchObject({ playhead: ms(2500), playing: false });
+    expect(ui.state()).toMatchObject({ playhead: ms(2500), playing: false });
     expect(said()).toMatch(
       /You said: ₹600, as before.*The run says: ₹400.*polite No.*Ravi sees: ₹400.*same in 20 of 20/,
     );
   });
 
   it('the user cannot cut network links during a scripted step of the lesson', async () => {
-    const { house, app, start, text } = await renderLessonApp();
+    const { ui, app, start, text } = await renderLessonApp();
     await start(pending);
     act(() => app.actions.cut(['airoli']));
-    expect(house.state().notice).toEqual({ key: 'told', parameters: { story: text.lesson.led } });
+    expect(ui.state().notice).toEqual({ key: 'told', parameters: { story: text.lesson.led } });
     act(() => app.actions.restart());
-    house.settle();
-    expect(house.state().run.interventions).toHaveLength(3);
+    ui.settle();
+    expect(ui.state().run.interventions).toHaveLength(3);
     click('Leave lesson');
     await find.button('Side by side');
-    expect(house.state()).toMatchObject({ guided: null });
+    expect(ui.state()).toMatchObject({ guided: null });
   });
 });
 
@@ -173,7 +173,7 @@ describe('a lesson exercise', () => {
   });
 
   it('if no choice of R and W meets the goal, the learner completes the exercise by trying them all', async () => {
-    const { house, settle, start } = await renderLessonApp();
+    const { ui, settle, start } = await renderLessonApp();
     await start(builtInLesson('quorum')!, 5);
     expect(lessonMainButton()).toHaveTextContent('Skip');
     click('Try all 25');
@@ -182,7 +182,7 @@ describe('a lesson exercise', () => {
     expect(panel).toHaveTextContent('25 settings tried, none reaches the goal.');
     click(/^W\s4 R\s1/, panel);
     await settle();
-    expect(house.state().run.settings.map(({ value }) => value)).toEqual([4, 1]);
+    expect(ui.state().run.settings.map(({ value }) => value)).toEqual([4, 1]);
     expect(lessonMainButton()).toHaveTextContent('Next');
   });
 
@@ -208,13 +208,13 @@ describe('a lesson exercise', () => {
   });
 
   it('in the “beat CAP” exercise, a read that reflects a payment is a violation only if nobody made the payment', async () => {
-    const { house, app, start } = await renderLessonApp();
+    const { ui, app, start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
     click('Paid');
     click('₹100');
     const outcome = () => {
-      house.settleAfter(({ playhead, guided }) => playhead === guided?.stopAt);
-      const { operations, verdict } = house.state().summary;
+      ui.settleAfter(({ playhead, guided }) => playhead === guided?.stopAt);
+      const { operations, verdict } = ui.state().summary;
       return [verdict, ...operations.map(({ data, seen }) => data ?? seen?.data)];
     };
     expect(get.button(/If Asha does not/)).toHaveAttribute('aria-pressed', 'true');
@@ -222,7 +222,7 @@ describe('a lesson exercise', () => {
     click(/If Asha pays/);
     expect(outcome()).toEqual(['ok', 100, 100]);
     act(() => app.save());
-    const { fragment } = house.theatre.address;
+    const { fragment } = ui.harness.address;
     cleanup();
     await renderLessonApp({ fragment });
     for (const name of ['Paid', '₹100', /If Asha pays/])
@@ -235,7 +235,7 @@ describe('a share link to a lesson step', () => {
     const first = await renderLessonApp();
     await first.start(pending, 2, 20);
     act(() => first.app.save());
-    const { fragment } = first.house.theatre.address;
+    const { fragment } = first.ui.harness.address;
     cleanup();
     const { now } = await renderLessonApp({ fragment });
     expect(now()).toMatchObject({
@@ -269,10 +269,10 @@ describe('a share link to a lesson step', () => {
       playhead: 0,
       lesson: { source: 'later', step: 0, talkMinutes: 0 },
     });
-    const { house } = await renderLessonApp({ fragment: link.ok ? link.value : '' });
+    const { ui } = await renderLessonApp({ fragment: link.ok ? link.value : '' });
     await screen.findByText(/no lesson called “later”/);
     fireEvent.click(lessonMainButton());
-    expect(house.state().guided).toBeNull();
+    expect(ui.state().guided).toBeNull();
   });
 
   it('shows a warning with the measured values if the lesson’s caption contradicts the result of its run', async () => {
@@ -285,8 +285,8 @@ describe('a share link to a lesson step', () => {
 });
 
 it('PageDown visits every lesson step of the 10-minute classroom talk in order', async () => {
-  const { house, now, settle } = await renderLessonApp();
-  act(() => house.actions.openPanel('teach'));
+  const { ui, now, settle } = await renderLessonApp();
+  act(() => ui.actions.openPanel('teach'));
   fireEvent.click(await screen.findByLabelText(/^A talk/));
   fireEvent.change(screen.getByLabelText('Length'), { target: { value: '10' } });
   click('Start on the projector');
@@ -298,7 +298,7 @@ it('PageDown visits every lesson step of the 10-minute classroom talk in order',
   press('PageDown');
   await settle();
   const seen = new Set<string>();
-  for (let presses = 0; presses < 40 && house.state().panel === null; presses++) {
+  for (let presses = 0; presses < 40 && ui.state().panel === null; presses++) {
     seen.add(`${now().lesson!.id} ${now().stepIndex}`);
     press('PageDown');
     await settle();
@@ -313,9 +313,9 @@ it('PageDown visits every lesson step of the 10-minute classroom talk in order',
 });
 
 it('an open lesson is presented from its current step', async () => {
-  const { house, now, settle, start } = await renderLessonApp();
+  const { ui, now, settle, start } = await renderLessonApp();
   await start(pending, 2);
-  act(() => house.actions.openPanel('teach'));
+  act(() => ui.actions.openPanel('teach'));
   fireEvent.click(await find.button('Start on the projector'));
   await settle();
   await settle();
@@ -341,8 +341,8 @@ it('a lesson is presented from its menu, and a clicker shows a task’s solution
 });
 
 it('an interview answer in Hindi has the English one a tap away', async () => {
-  const { house, text } = await renderLessonApp({ language: 'hi' });
-  act(() => house.actions.openPanel('interview'));
+  const { ui, text } = await renderLessonApp({ language: 'hi' });
+  act(() => ui.actions.openPanel('interview'));
   const part = within(
     (await screen.findByText(text.interview.questions.timeout[0]!)).closest('details')!,
   );
@@ -352,22 +352,22 @@ it('an interview answer in Hindi has the English one a tap away', async () => {
 });
 
 it('a practice interview question opens a system that illustrates its answer', async () => {
-  const { house, text } = await renderLessonApp();
-  act(() => house.actions.openPanel('interview'));
+  const { ui, text } = await renderLessonApp();
+  act(() => ui.actions.openPanel('interview'));
   const [question] = text.interview.questions.eventual;
   const part = within((await screen.findByText(question!)).closest('details')!);
   fireEvent.click(await part.findByText('Likes and seats'));
-  house.until(({ scenario }) => scenario.name === 'merging');
-  expect(house.state().panel).toBeNull();
+  ui.until(({ scenario }) => scenario.name === 'merging');
+  expect(ui.state().panel).toBeNull();
 });
 
 it('a practice interview question hides its answer until requested', async () => {
-  const { house, now, text } = await renderLessonApp();
+  const { ui, now, text } = await renderLessonApp();
   for (const [id, say] of Object.values(INTERVIEW_DEMOS).flatMap((demo) =>
     'system' in demo ? [] : [demo],
   ))
     expect(builtInLesson(id)!.steps.map((step) => step.say)).toContain(say);
-  act(() => house.actions.openPanel('interview'));
+  act(() => ui.actions.openPanel('interview'));
   const [question, answer] = text.interview.questions.timeout;
   const part = within((await screen.findByText(question!)).closest('details')!);
   fireEvent.click(part.getByText('Say it yourself'));

@@ -15,17 +15,17 @@ export async function renderLessonApp(
 ) {
   const { seeds, ...rest } = options;
   const { open, work } = fakeLessonWorkers(seeds);
-  const house = await renderApp({
+  const ui = await renderApp({
     ...rest,
     free: options.fragment === undefined,
     prepare: ({ app }) => void lessonsOf(app, open),
   });
-  const { app } = house.theatre;
+  const { app } = ui.harness;
   const lessons = lessonsOf(app);
   const now = () => progressOf(lessons.grader.store.getState(), app.store.getState().guided);
   const settle = async () => {
     await act(() => vi.dynamicImportSettled());
-    house.settle();
+    ui.settle();
     act(work);
     await act(() => vi.dynamicImportSettled());
   };
@@ -33,7 +33,7 @@ export async function renderLessonApp(
     if (now().phase !== 'playing') return;
     fireEvent.click(lessonMainButton());
     const { stepGeneration } = now();
-    house.until(() => now().phase !== 'playing' || now().stepGeneration !== stepGeneration);
+    ui.until(() => now().phase !== 'playing' || now().stepGeneration !== stepGeneration);
     act(work);
   };
   const start = async (lesson: Lesson, stepIndex = 0, talk = 0) => {
@@ -42,5 +42,5 @@ export async function renderLessonApp(
   };
   await settle();
   await settle();
-  return { house, app, lessons, now, settle, skip, start, text: await loadLearn(house.language) };
+  return { ui, app, lessons, now, settle, skip, start, text: await loadLearn(ui.language) };
 }

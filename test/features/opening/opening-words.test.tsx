@@ -17,24 +17,24 @@ const board = () => document.querySelector('.board')?.textContent ?? '';
  * Returns the last caption of each opening step. The extra key 'decided' holds the caption shown once client Ravi's
  * payment succeeds.
  */
-function captions(house: RenderedApp): Map<string, string> {
+function captions(ui: RenderedApp): Map<string, string> {
   const said = new Map<string, string>();
   const note = (state: State): void => {
     if (!stepIdOf(state)) return;
-    const { main, aside } = captionText(house.words, state);
+    const { main, aside } = captionText(ui.words, state);
     const decided = stepIdOf(state) === 'refused' && state.guided?.readings['ravi.says'] === 'ok';
     said.set(decided ? 'decided' : stepIdOf(state)!, aside === null ? main : `${main} ${aside}`);
   };
   for (;;) {
-    house.until((state) => {
+    ui.until((state) => {
       note(state);
       return promptOf(state) !== null;
     });
     expect(caption()).toContain([...said.values()].at(-1));
-    const prompt = promptOf(house.state());
+    const prompt = promptOf(ui.state());
     if (prompt === 'exit') return said;
-    act(() => house.actions.proceed());
-    house.until((state) => {
+    act(() => ui.actions.proceed());
+    ui.until((state) => {
       note(state);
       return promptOf(state) !== prompt;
     });
@@ -43,8 +43,8 @@ function captions(house: RenderedApp): Map<string, string> {
 
 describe('the opening', () => {
   it('shows each step’s caption in English', async () => {
-    const house = await renderApp();
-    const said = captions(house);
+    const ui = await renderApp();
+    const said = captions(ui);
     expect(said.get('hello')).toBe(
       'One wallet, two phones, five replicas. Each replica is a copy of the data.',
     );
@@ -77,9 +77,9 @@ describe('the opening', () => {
   it.each<Language>(['hi-Latn', 'hi'])(
     'shows every caption in %s, with the technical terms in English',
     async (language) => {
-      const house = await renderApp({ language });
-      const said = captions(house);
-      const { opening, verdict } = house.words;
+      const ui = await renderApp({ language });
+      const said = captions(ui);
+      const { opening, verdict } = ui.words;
       expect(said.get('hello')).toBe(opening.hello);
       expect(said.get('agree')).toContain('₹100');
       expect(said.get('agree')).toContain('₹500');
@@ -103,26 +103,26 @@ describe('the opening', () => {
   );
 
   it('in CP mode, shows a refused payment as failed and leaves it out of the list of operations', async () => {
-    const house = await renderApp();
-    house.until((state) => {
-      if (promptOf(state) !== null && stepIdOf(state) !== 'rule') house.actions.proceed();
+    const ui = await renderApp();
+    ui.until((state) => {
+      if (promptOf(state) !== null && stepIdOf(state) !== 'rule') ui.actions.proceed();
       return stepIdOf(state) === 'rule';
     });
-    house.settle();
+    ui.settle();
     const asha = get.region(/Asha’s phone/);
     expect(asha).toHaveTextContent('Unavailable');
     expect(asha).toHaveTextContent('nothing was paid refused by Nariman Point');
-    const order = screen.getByRole('list', { name: house.words.verdict.story });
+    const order = screen.getByRole('list', { name: ui.words.verdict.story });
     expect(textsOf(order.children)).toEqual(['Asha paid ₹100', 'Ravi saw ₹500', 'Ravi paid ₹300']);
   });
 
   it('waits for the user at each action and each key sentence', async () => {
-    const house = await renderApp();
+    const ui = await renderApp();
     const labels: Partial<Record<string, string>> = {};
-    house.until((state) => {
+    ui.until((state) => {
       if (stepIdOf(state) && promptOf(state) !== null && promptOf(state) !== 'exit') {
         labels[stepIdOf(state)!] ??= 'seen';
-        house.actions.proceed();
+        ui.actions.proceed();
       }
       return promptOf(state) === 'exit';
     });
@@ -140,11 +140,11 @@ describe('the opening', () => {
 
 describe('the opening’s questions that ask the user to predict an outcome', () => {
   it('the user can answer each question during playback, and is then shown the actual outcome', async () => {
-    const house = await renderApp({});
+    const ui = await renderApp({});
     const goOn = (to: string): void => {
-      while (stepIdOf(house.state()) !== to) {
-        house.until((state) => promptOf(state) !== null || stepIdOf(state) === to);
-        if (stepIdOf(house.state()) !== to) act(() => house.actions.proceed());
+      while (stepIdOf(ui.state()) !== to) {
+        ui.until((state) => promptOf(state) !== null || stepIdOf(state) === to);
+        if (stepIdOf(ui.state()) !== to) act(() => ui.actions.proceed());
       }
     };
     const bet = async (question: string, name: string) => {
@@ -153,12 +153,12 @@ describe('the opening’s questions that ask the user to predict an outcome', ()
     };
     goOn('refused');
     await bet('Will it be paid?', 'Yes');
-    house.until(({ guided }) => guided?.readings['asha.says'] === 'failed');
+    ui.until(({ guided }) => guided?.readings['asha.says'] === 'failed');
     await screen.findByText('You said: Yes. The run says: No.');
     expect(screen.queryByRole('group', { name: 'Will it be paid?' })).toBeNull();
-    const guided = house.state().guided!;
+    const guided = ui.state().guided!;
     const readings = { ...guided.readings, 'asha.says': 'unknown' };
-    act(() => house.theatre.app.store.setState({ guided: { ...guided, readings } }));
+    act(() => ui.harness.app.store.setState({ guided: { ...guided, readings } }));
     expect(screen.queryByText(/The run says/)).toBeNull();
     goOn('verdict');
     await bet('Left in the end?', '₹200');

@@ -7,17 +7,17 @@ import { change, click, find } from '../../shell/user.ts';
 import { openSettings } from './protocol-settings.ts';
 
 it('the overload panel counts the requests refused for overload and lists them on click', async () => {
-  const house = await renderApp({ free: true });
+  const ui = await renderApp({ free: true });
   const settings = [
     { path: 'crowd.size', value: 200 },
     { path: 'services.main.serviceMicros', value: 1000 },
   ];
-  house.actions.openFile(JSON.stringify(runOf({ mode: 'cp', settings })));
-  house.until(({ run }) => run.settings.length === 2);
-  house.playUntil(
+  ui.actions.openFile(JSON.stringify(runOf({ mode: 'cp', settings })));
+  ui.until(({ run }) => run.settings.length === 2);
+  ui.playUntil(
     ({ summary }) => summary.operations.filter(({ why }) => why === 'overload').length > 60,
   );
-  const { operations } = house.state().summary;
+  const { operations } = ui.state().summary;
   const load = operations.filter(({ why }) => why === 'overload').length;
   const panel = await openSettings('Service time');
   expect(panel).toHaveTextContent(
@@ -25,11 +25,11 @@ it('the overload panel counts the requests refused for overload and lists them o
   );
   click('Show the refused ones', panel);
   await find.dialog('Inspect');
-  expect(house.state().listedOperationIds).toHaveLength(load);
+  expect(ui.state().listedOperationIds).toHaveLength(load);
 });
 
 it('the background traffic control shows the chosen level at once, before the run has been replayed with it', async () => {
-  const house = await renderApp({ free: true, traffic: true });
+  const ui = await renderApp({ free: true, traffic: true });
   const levels = screen.getByRole('combobox', { name: 'Traffic' });
   expect(levels).toHaveDisplayValue('Light');
   for (const [name, size] of [
@@ -38,9 +38,9 @@ it('the background traffic control shows the chosen level at once, before the ru
   ] as const) {
     change(levels, name.toLowerCase());
     expect(levels).toHaveDisplayValue(name);
-    house.until(({ scenario }) => scenario.crowd?.size === size);
+    ui.until(({ scenario }) => scenario.crowd?.size === size);
   }
-  act(() => house.actions.openScenario('mumbai-island-cut'));
-  house.until(({ scenario }) => scenario.name === 'mumbai-island-cut');
+  act(() => ui.actions.openScenario('mumbai-island-cut'));
+  ui.until(({ scenario }) => scenario.name === 'mumbai-island-cut');
   expect(levels).toHaveDisplayValue('Scripted');
 });

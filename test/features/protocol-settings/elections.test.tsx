@@ -6,7 +6,7 @@ import { renderApp } from '../../shell/render-app.tsx';
 import { openSettings } from './protocol-settings.ts';
 
 test('Raft’s election timeout and heartbeat can be set, and a link carries them', async () => {
-  const house = await renderApp({ free: true });
+  const ui = await renderApp({ free: true });
   const panel = within(await openSettings('Timeouts'));
   for (const [name, option] of [
     [/^Election timeout/, /^400\sms to/],
@@ -14,18 +14,18 @@ test('Raft’s election timeout and heartbeat can be set, and a link carries the
   ] as const) {
     const { value } = panel.getByRole<HTMLOptionElement>('option', { name: option });
     fireEvent.change(panel.getByRole('combobox', { name }), { target: { value } });
-    house.settle();
+    ui.settle();
   }
-  const { run } = valueOf(decodeLink(house.actions.link({}).fragment));
+  const { run } = valueOf(decodeLink(ui.actions.link({}).fragment));
   expect(resolved(run).services['main']!.raft).toEqual({
     electionTimeoutMin: ms(400),
     electionTimeoutMax: ms(800),
     heartbeat: ms(100),
   });
-  house.until(({ summary }) => summary.leader !== null);
-  const { leader } = house.state().summary;
-  await house.openPanel('break', 'Faults');
+  ui.until(({ summary }) => summary.leader !== null);
+  const { leader } = ui.state().summary;
+  await ui.openPanel('break', 'Faults');
   fireEvent.click(screen.getByRole('button', { name: 'Crash the leader' }));
-  house.settle();
-  expect(house.state().run.interventions).toMatchObject([{ kind: 'crash', host: leader }]);
+  ui.settle();
+  expect(ui.state().run.interventions).toMatchObject([{ kind: 'crash', host: leader }]);
 });

@@ -15,14 +15,14 @@ const CHARGED_TWICE = says.list['no-dedupe'].name;
 const OLDER_WINS = says.list['lww-keeps-older'].name;
 
 async function renderBugsPanel() {
-  const house = await renderFreePlay();
-  return { house, panel: await openSettings('Injected bugs') };
+  const ui = await renderFreePlay();
+  return { ui, panel: await openSettings('Injected bugs') };
 }
 const bugRadio = (panel: HTMLElement, name: string): HTMLElement =>
   within(panel).getByRole('radio', { name: new RegExp(`^${name}`), hidden: true });
 const findBanner = (): HTMLElement | null =>
   screen.queryByRole('complementary', { name: says.frame });
-const settings = (house: RenderedApp) => house.state().run.settings;
+const settings = (ui: RenderedApp) => ui.state().run.settings;
 
 it('the bug injection panel describes every applicable bug, listing the current protocol’s bugs first', async () => {
   const { panel } = await renderBugsPanel();
@@ -43,114 +43,114 @@ it('the bug injection panel describes every applicable bug, listing the current 
 });
 
 it('while a bug is injected, a banner is shown from which the user can remove the bug', async () => {
-  const { house, panel } = await renderBugsPanel();
+  const { ui, panel } = await renderBugsPanel();
   expect(findBanner()).toBeNull();
   fireEvent.click(bugRadio(panel, CHARGED_TWICE));
-  house.until(({ scenario }) => scenario.services['main']?.raft?.bug === 'no-dedupe');
+  ui.until(({ scenario }) => scenario.services['main']?.raft?.bug === 'no-dedupe');
   const banner = await screen.findByRole('complementary', { name: says.frame });
   expect(banner).toHaveTextContent(says.on({ bugs: [CHARGED_TWICE] }));
   expect(bugRadio(panel, CHARGED_TWICE)).toBeChecked();
-  house.settle();
-  house.theatre.app.save();
-  const link = decodeLink(house.theatre.address.fragment);
+  ui.settle();
+  ui.harness.app.save();
+  const link = decodeLink(ui.harness.address.fragment);
   const path = 'services.main.raft.bug';
   expect(link.ok && link.value.run.settings).toEqual([{ path, value: 'no-dedupe' }]);
   click(says.putRight, banner);
-  house.until(({ scenario }) => scenario.services['main']?.raft?.bug === undefined);
+  ui.until(({ scenario }) => scenario.services['main']?.raft?.bug === undefined);
   expect(findBanner()).toBeNull();
   expect(screen.getByText(says.isRight)).toBeInTheDocument();
-  expect(settings(house)).toEqual([]);
-  house.settle();
-  act(() => house.actions.undo());
-  house.until(({ scenario }) => scenario.services['main']?.raft?.bug === 'no-dedupe');
+  expect(settings(ui)).toEqual([]);
+  ui.settle();
+  act(() => ui.actions.undo());
+  ui.until(({ scenario }) => scenario.services['main']?.raft?.bug === 'no-dedupe');
   expect(screen.getByText(/Undone: the bug’s removal/)).toBeVisible();
-  house.settle();
-  act(() => house.actions.undo());
-  house.until(({ scenario }) => scenario.services['main']?.raft?.bug === undefined);
+  ui.settle();
+  act(() => ui.actions.undo());
+  ui.until(({ scenario }) => scenario.services['main']?.raft?.bug === undefined);
   expect(screen.getByText(/Undone: the injected bug/)).toBeVisible();
   expect(findBanner()).toBeNull();
 });
 
 it('injecting a bug that belongs to another protocol switches the run to that protocol’s mode', async () => {
-  const { house, panel } = await renderBugsPanel();
+  const { ui, panel } = await renderBugsPanel();
   fireEvent.click(bugRadio(panel, OLDER_WINS));
-  house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
+  ui.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
   await screen.findByRole('complementary', { name: says.frame });
   // The injected bug is in Dynamo, so switching to CP (Raft) makes its warning banner disappear.
-  act(() => house.actions.setMode('cp'));
-  house.settleAfter(({ mode, rewinding }) => mode === 'cp' && !rewinding);
+  act(() => ui.actions.setMode('cp'));
+  ui.settleAfter(({ mode, rewinding }) => mode === 'cp' && !rewinding);
   expect(findBanner()).toBeNull();
 });
 
 it('injecting a Paxos bug switches to the SERIAL level, and the UI stops claiming linearizability', async () => {
-  const { house, panel } = await renderBugsPanel();
+  const { ui, panel } = await renderBugsPanel();
   fireEvent.click(bugRadio(panel, says.list['ballot-used-twice'].name));
-  house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
-  expect(house.state().scenario.services['main']).toMatchObject({
+  ui.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
+  expect(ui.state().scenario.services['main']).toMatchObject({
     read: 'SERIAL',
     write: 'SERIAL',
     dynamo: { bug: 'ballot-used-twice' },
   });
-  act(() => house.actions.openPanel(null));
+  act(() => ui.actions.openPanel(null));
   await screen.findByText(/quorums overlap/);
   expect(screen.queryByText('Paxos: linearizable')).toBeNull();
   fireEvent.click(await find.button(says.putRight));
-  house.until(({ scenario }) => scenario.services['main']?.dynamo?.bug === undefined);
+  ui.until(({ scenario }) => scenario.services['main']?.dynamo?.bug === undefined);
   await screen.findByText('Paxos: linearizable');
 });
 
 it('a bug injected into one run of a side-by-side comparison can be removed from the banner that reports it', async () => {
-  const house = await renderApp({ free: true });
-  const { actions, store } = house.theatre.app;
-  house.settle();
-  const { run } = house.state();
+  const ui = await renderApp({ free: true });
+  const { actions, store } = ui.harness.app;
+  ui.settle();
+  const { run } = ui.state();
   const bug = { path: 'services.main.dynamo.bug', value: 'lww-keeps-older' };
   const broken: Run = { ...run, mode: 'ap', settings: [bug] };
   act(() => actions.compare([{ run: broken, savedTunableSettings: [] }]));
-  house.settleAfter(({ comparedRuns }) => comparedRuns.length === 1);
+  ui.settleAfter(({ comparedRuns }) => comparedRuns.length === 1);
   const banner = await screen.findByRole('complementary', { name: says.frame });
   expect(banner).toHaveTextContent(OLDER_WINS);
   click(says.putRight, banner);
-  house.settleAfter(({ comparedRuns }) => comparedRuns[0]?.settings.length === 0);
+  ui.settleAfter(({ comparedRuns }) => comparedRuns[0]?.settings.length === 0);
   expect(findBanner()).toBeNull();
   expect(store.getState().run.settings).toEqual([]);
 });
 
 it('the button on the injected-bug banner removes the bug even if it came from a scenario file', async () => {
-  const house = await renderApp({ free: true });
+  const ui = await renderApp({ free: true });
   const mumbai = structuredClone(builtIn('mumbai')!);
   mumbai.services['main']!.raft = { bug: 'truncate-always', preVote: false };
-  act(() => house.actions.openFile(JSON.stringify(mumbai)));
-  house.until(({ scenario }) => scenario.services['main']?.raft?.bug !== undefined);
+  act(() => ui.actions.openFile(JSON.stringify(mumbai)));
+  ui.until(({ scenario }) => scenario.services['main']?.raft?.bug !== undefined);
   const banner = await screen.findByRole('complementary', { name: says.frame });
-  house.settle();
+  ui.settle();
   click(says.putRight, banner);
-  house.until(({ scenario }) => scenario.services['main']?.raft?.bug === undefined);
-  expect(house.state().scenario.services['main']?.raft).toEqual({ preVote: false });
+  ui.until(({ scenario }) => scenario.services['main']?.raft?.bug === undefined);
+  expect(ui.state().scenario.services['main']?.raft).toEqual({ preVote: false });
 });
 
 it('starting the opening clears injected bugs', async () => {
-  const { house, panel } = await renderBugsPanel();
+  const { ui, panel } = await renderBugsPanel();
   fireEvent.click(bugRadio(panel, CHARGED_TWICE));
-  house.settleAfter(({ scenario }) => scenario.services['main']?.raft?.bug === 'no-dedupe');
+  ui.settleAfter(({ scenario }) => scenario.services['main']?.raft?.bug === 'no-dedupe');
   for (const begin of ['startOpening', 'startOpeningHopByHop'] as const) {
-    act(() => house.actions[begin]());
-    house.until(({ guided, scenario }) => guided !== null && !scenario.services['main']?.raft?.bug);
-    expect(settings(house)).toEqual([]);
+    act(() => ui.actions[begin]());
+    ui.until(({ guided, scenario }) => guided !== null && !scenario.services['main']?.raft?.bug);
+    expect(settings(ui)).toEqual([]);
     expect(findBanner()).toBeNull();
   }
 });
 
 it('when a search of random runs exposes an injected bug, the app plays the failing run and pauses at the violation', async () => {
-  const house = await renderApp({ free: true });
-  const { app } = house.theatre;
+  const ui = await renderApp({ free: true });
+  const { app } = ui.harness;
   const workers = fakeTaskWorkers();
   bugSearchOf(app, createTaskRunner({ openWorker: workers.open }));
-  house.settle();
+  ui.settle();
   const panel = await openSettings('Injected bugs');
   const name = says.list['truncate-always'].name;
   fireEvent.click(bugRadio(panel, name));
-  house.settleAfter(({ scenario }) => scenario.services['main']?.raft?.bug === 'truncate-always');
+  ui.settleAfter(({ scenario }) => scenario.services['main']?.raft?.bug === 'truncate-always');
   click(says.hunt.show, panel);
   await act(async () => {
     workers.work();
@@ -164,11 +164,11 @@ it('when a search of random runs exposes an injected bug, the app plays the fail
     result: { kind: 'shrinking', runCount: runNumber },
   });
   expect(screen.getByText(says.hunt.coming({ runNumber, invariantName: promise }))).toBeVisible();
-  house.until(({ playing, seekStatus }) => playing && seekStatus === null);
-  const begun = house.state().playhead;
+  ui.until(({ playing, seekStatus }) => playing && seekStatus === null);
+  const begun = ui.state().playhead;
   expect(findBanner()).toHaveTextContent(name);
-  house.until(({ playing }) => !playing);
-  const { playhead, run } = house.state();
+  ui.until(({ playing }) => !playing);
+  const { playhead, run } = ui.state();
   expect(playhead - begun).toBeGreaterThan(1_500_000);
   expect(playhead - begun).toBeLessThan(2_500_000);
   // No client saw this violation of a Raft invariant, so the app opens the faulty replica's inspector.
@@ -176,13 +176,13 @@ it('when a search of random runs exposes an injected bug, the app plays the fail
   const [, host, entry] = / (place-\d) is leader, but does not have log entry (\d+) /.exec(
     announcement,
   )!;
-  expect(house.state()).toMatchObject({ panel: 'inspector', inspectedHost: host });
+  expect(ui.state()).toMatchObject({ panel: 'inspector', inspectedHost: host });
   expect(Number(entry)).toBeGreaterThan(0);
-  const whole = { ...run, scenario: house.state().scenario };
+  const whole = { ...run, scenario: ui.state().scenario };
   expect(firstViolatedProperty(whole, 'leader-completeness', playhead)).not.toBeNull();
   click(says.putRight);
-  house.until(({ scenario }) => scenario.services['main']?.raft?.bug === undefined);
-  const sound = { ...house.state().run, scenario: house.state().scenario };
+  ui.until(({ scenario }) => scenario.services['main']?.raft?.bug === undefined);
+  const sound = { ...ui.state().run, scenario: ui.state().scenario };
   expect(firstViolatedProperty(sound)).toBeNull();
   expect(findBanner()).toBeNull();
 });

@@ -11,13 +11,13 @@ import { openSettings } from './protocol-settings.ts';
 
 const NOW = 'Switch mid-run';
 
-const switches = (house: RenderedApp): Intervention[] =>
-  house.state().run.interventions.filter(({ kind }) => kind === 'switch');
+const switches = (ui: RenderedApp): Intervention[] =>
+  ui.state().run.interventions.filter(({ kind }) => kind === 'switch');
 
-async function switchTo(house: RenderedApp, rule: string): Promise<void> {
+async function switchTo(ui: RenderedApp, rule: string): Promise<void> {
   await openSettings(NOW);
   click(new RegExp(`^From now on: ${rule}`));
-  house.settleAfter(({ summary }) => summary.switchedMode !== null);
+  ui.settleAfter(({ summary }) => summary.switchedMode !== null);
 }
 
 const selectedMode = (): string | undefined =>
@@ -28,12 +28,12 @@ const selectedMode = (): string | undefined =>
     ?.textContent?.trim();
 
 it('the user can switch from CP to AP in the middle of a run, and undo the switch', async () => {
-  const house = await renderApp({ free: true });
-  house.until(({ summary }) => summary.time > 500_000);
+  const ui = await renderApp({ free: true });
+  ui.until(({ summary }) => summary.time > 500_000);
   expect(selectedMode()).toMatch(/^CP/);
-  await switchTo(house, 'AP');
-  expect(switches(house)).toMatchObject([{ service: 'main', mode: 'ap' }]);
-  expect(house.state().mode).toBe('cp');
+  await switchTo(ui, 'AP');
+  expect(switches(ui)).toMatchObject([{ service: 'main', mode: 'ap' }]);
+  expect(ui.state().mode).toBe('cp');
   expect(selectedMode()).toMatch(/^AP/);
   const notice = await screen.findByText('The mode from now on: AP.');
   expect(notice.closest('[role="status"], [aria-live]')).not.toBeNull();
@@ -41,38 +41,38 @@ it('the user can switch from CP to AP in the middle of a run, and undo the switc
   fireEvent.click(
     screen.getAllByRole('button', { name: 'Undo' }).find((one) => !one.closest('.toast'))!,
   );
-  house.settle();
+  ui.settle();
   const undone = 'Undone: the mode switch. As if it never happened.';
   expect(await screen.findByText(undone)).toBeInTheDocument();
-  house.settleAfter(({ summary }) => summary.switchedMode === null);
-  expect(switches(house)).toEqual([]);
+  ui.settleAfter(({ summary }) => summary.switchedMode === null);
+  expect(switches(ui)).toEqual([]);
   expect(selectedMode()).toMatch(/^CP/);
 });
 
 it('after a mid-run switch from CP to AP, “About this run” and the exports name the new mode', async () => {
-  const house = await renderApp({ free: true });
-  house.until(({ summary }) => summary.time > 500_000);
-  const { openPanel } = house.actions;
+  const ui = await renderApp({ free: true });
+  ui.until(({ summary }) => summary.time > 500_000);
+  const { openPanel } = ui.actions;
   act(() => openPanel('about'));
   await screen.findByText(/a Raft cluster runs in this page/);
   act(() => openPanel(null));
-  await switchTo(house, 'AP');
+  await switchTo(ui, 'AP');
   act(() => openPanel('about'));
   await screen.findByText(/a Dynamo-style cluster runs in this page/);
-  const { words } = house;
-  const rule = totals({ words, metricsText: meters, state: house.state() }).find(
+  const { words } = ui;
+  const rule = totals({ words, metricsText: meters, state: ui.state() }).find(
     ([name]) => name === 'rule',
   );
   expect(rule).toContain('ap');
 });
 
 it('the side-by-side view compares three different modes even if the run switched mode partway through', async () => {
-  const house = await renderApp({ free: true });
-  house.until(({ summary }) => summary.time > 500_000);
-  await switchTo(house, 'AP');
-  click(house.words.bar.beside);
+  const ui = await renderApp({ free: true });
+  ui.until(({ summary }) => summary.time > 500_000);
+  await switchTo(ui, 'AP');
+  click(ui.words.bar.beside);
   await screen.findByRole('region', { name: lanes.title });
-  house.settle();
+  ui.settle();
   const modeSelects = screen.getAllByRole<HTMLSelectElement>('combobox', {
     name: /^Mode of system/,
   });
@@ -81,12 +81,10 @@ it('the side-by-side view compares three different modes even if the run switche
 });
 
 it('choosing a consistency mode for the whole run removes mid-run mode switches', async () => {
-  const house = await renderApp({ free: true });
-  house.until(({ summary }) => summary.time > 500_000);
-  await switchTo(house, 'AP');
+  const ui = await renderApp({ free: true });
+  ui.until(({ summary }) => summary.time > 500_000);
+  await switchTo(ui, 'AP');
   fireEvent.click(get.radio(/^CP/));
-  house.until(
-    ({ run, summary }) => run.interventions.length === 0 && summary.switchedMode === null,
-  );
-  expect(house.state().mode).toBe('cp');
+  ui.until(({ run, summary }) => run.interventions.length === 0 && summary.switchedMode === null);
+  expect(ui.state().mode).toBe('cp');
 });

@@ -13,23 +13,23 @@ const numberOf = (name: string) => screen.getByRole('combobox', { name });
 const countOf = (letter: 'R' | 'W') =>
   screen.getByRole('spinbutton', { name: `${letter} as a number of replicas` });
 
-async function openTunable(house: RenderedApp): Promise<HTMLElement> {
-  house.settle();
+async function openTunable(ui: RenderedApp): Promise<HTMLElement> {
+  ui.settle();
   fireEvent.click(get.radio(/^Tunable/));
-  house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
+  ui.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
   fireEvent.click(await find.button(/Change$/));
   await screen.findByRole('list', { name: 'The replicas' });
   return find.dialog('Protocol settings');
 }
 
-const settingsOf = (house: RenderedApp) =>
-  Object.fromEntries(house.state().run.settings.map(({ path, value }) => [path, value]));
+const settingsOf = (ui: RenderedApp) =>
+  Object.fromEntries(ui.state().run.settings.map(({ path, value }) => [path, value]));
 
 describe('the quorum settings panel', () => {
   it('opens from a button that appears only in Tunable mode, and explains the quorum overlap', async () => {
-    const house = await renderFreePlay();
+    const ui = await renderFreePlay();
     expect(screen.queryByRole('button', { name: /Change$/ })).toBeNull();
-    const dialog = await openTunable(house);
+    const dialog = await openTunable(ui);
     expect(dialog).toHaveTextContent(SHARES);
     const copies = within(within(dialog).getByRole('list', { name: 'The replicas' }));
     expect(textsOf(copies.getAllByRole('listitem'))).toEqual([
@@ -45,25 +45,25 @@ describe('the quorum settings panel', () => {
   });
 
   it('opens in CP mode, and switches to Tunable mode when a setting is changed', async () => {
-    const house = await renderFreePlay();
+    const ui = await renderFreePlay();
     const dialog = await openSettings('Quorums');
     expect(dialog).toHaveTextContent('The mode now is CP.');
     change(countOf('W'), '4');
-    house.settle();
-    expect(house.state()).toMatchObject({ mode: 'tunable' });
+    ui.settle();
+    expect(ui.state()).toMatchObject({ mode: 'tunable' });
     expect(dialog).not.toHaveTextContent('The mode now is');
     expect(numberOf('Write quorum (W)')).toHaveValue('4');
   });
 
   it('a quorum can be set either as a number of replicas or as a consistency level, such as ONE', async () => {
-    const house = await renderApp({ free: true });
-    const dialog = await openTunable(house);
+    const ui = await renderApp({ free: true });
+    const dialog = await openTunable(ui);
     expect(numberOf('Write quorum (W)')).toHaveValue('QUORUM');
     change(countOf('W'), '1');
     change(numberOf('Read quorum (R)'), 'ONE');
     expect(numberOf('Write quorum (W)')).toHaveValue('1');
     expect(numberOf('Read quorum (R)')).toHaveValue('ONE');
-    expect(settingsOf(house)).toEqual({
+    expect(settingsOf(ui)).toEqual({
       'services.main.write': 1,
       'services.main.read': 'ONE',
     });
@@ -75,49 +75,49 @@ describe('the quorum settings panel', () => {
     expect(dialog).toHaveTextContent('Set by you. The mode’s default: QUORUM.');
     change(countOf('W'), '9');
     expect(countOf('W')).toHaveAccessibleDescription('Type a whole number from 1 to 5.');
-    expect(settingsOf(house)['services.main.write']).toBe(1);
+    expect(settingsOf(ui)['services.main.write']).toBe(1);
     // Changing a setting reruns the simulation, and the store's `scenario` changes only when that has finished.
-    house.until(({ scenario }) => scenario.services['main']?.read === 'ONE');
-    expect(house.state().scenario.services['main']).toMatchObject({ write: 1, read: 'ONE' });
+    ui.until(({ scenario }) => scenario.services['main']?.read === 'ONE');
+    expect(ui.state().scenario.services['main']).toMatchObject({ write: 1, read: 'ONE' });
   });
 
   it('choosing SERIAL for writes makes the quorum strict; reads use SERIAL only while writes do', async () => {
-    const house = await renderApp({ free: true });
+    const ui = await renderApp({ free: true });
     act(() =>
-      house.actions.changeSettings([{ path: 'services.main.quorum', value: 'sloppy' }], 'tunable'),
+      ui.actions.changeSettings([{ path: 'services.main.quorum', value: 'sloppy' }], 'tunable'),
     );
-    house.settle();
-    act(() => house.actions.openPanel('tunable'));
+    ui.settle();
+    act(() => ui.actions.openPanel('tunable'));
     const writes = await screen.findByRole('combobox', { name: 'Write quorum (W)' });
     const levels = () =>
       Object.fromEntries(
-        house.state().run.settings.map(({ path, value }) => [path.split('.').at(-1), value]),
+        ui.state().run.settings.map(({ path, value }) => [path.split('.').at(-1), value]),
       );
     change(writes, 'SERIAL');
-    house.settle();
+    ui.settle();
     expect(levels()).toEqual({ write: 'SERIAL', quorum: 'strict' });
     expect(screen.getByRole('dialog').textContent).toContain('Writes go through Paxos');
     expect(screen.getByRole('dialog').textContent).not.toContain('SERIAL is linearizable');
     const reads = screen.getByRole('combobox', { name: 'Read quorum (R)' });
     change(reads, 'SERIAL');
-    house.settle();
+    ui.settle();
     expect(levels()).toEqual({ read: 'SERIAL', write: 'SERIAL', quorum: 'strict' });
     expect(screen.getByRole('dialog').textContent).toContain('SERIAL is linearizable');
     expect(screen.queryByRole('radio', { name: /Sloppy quorum/ })).toBeNull();
     change(writes, 'ONE');
-    house.settle();
+    ui.settle();
     expect(levels()).toEqual({ read: 'QUORUM', write: 'ONE', quorum: 'strict' });
   });
 
   it('lowering N clamps R and W', async () => {
-    const house = await renderApp({ free: true });
-    const dialog = await openTunable(house);
+    const ui = await renderApp({ free: true });
+    const dialog = await openTunable(ui);
     const copies = (): HTMLElement[] =>
       within(within(dialog).getByRole('list', { name: 'The replicas' })).getAllByRole('listitem');
     change(countOf('W'), '4');
     const n = screen.getByRole('combobox', { name: 'Replicas (N)' });
     change(n, '3');
-    expect(settingsOf(house)).toEqual({
+    expect(settingsOf(ui)).toEqual({
       'services.main.dynamo.n': 3,
       'services.main.write': 3,
     });
@@ -127,49 +127,49 @@ describe('the quorum settings panel', () => {
     );
     expect(dialog).toHaveTextContent('Each key has its own N replicas. Shown: those of “wallet”.');
     expect(dialog).toHaveTextContent(/\(\d of 3\)/);
-    house.until(({ scenario }) => scenario.services['main']?.dynamo?.n === 3);
+    ui.until(({ scenario }) => scenario.services['main']?.dynamo?.n === 3);
     // Switching to AP keeps N but restores AP's default R and W.
-    house.settleAfter(({ rewinding }) => !rewinding);
-    act(() => house.actions.setMode('ap'));
-    expect(settingsOf(house)).toEqual({ 'services.main.dynamo.n': 3 });
+    ui.settleAfter(({ rewinding }) => !rewinding);
+    act(() => ui.actions.setMode('ap'));
+    expect(settingsOf(ui)).toEqual({ 'services.main.dynamo.n': 3 });
     click('Reset to the mode’s defaults');
-    expect(settingsOf(house)).toEqual({});
+    expect(settingsOf(ui)).toEqual({});
     expect(copies()).toHaveLength(5);
   });
 
   it('with the “As shipped” option on, marks the settings that use the real database’s defaults', async () => {
-    const house = await renderApp({ free: true });
-    const dialog = await openTunable(house);
+    const ui = await renderApp({ free: true });
+    const dialog = await openTunable(ui);
     expect(dialog).not.toHaveTextContent('The real system’s default.');
-    act(() => house.actions.changeSettings([{ path: 'asShipped', value: true }]));
+    act(() => ui.actions.changeSettings([{ path: 'asShipped', value: true }]));
     expect(dialog).toHaveTextContent('The real system’s default. Ours: Every 2.0 s.');
     expect(numberOf('Write quorum (W)')).toHaveValue('QUORUM');
     fireEvent.click(get.radio(/^Every 2/, dialog));
     expect(dialog).not.toHaveTextContent('Ours: Every 2.0 s.');
-    expect(settingsOf(house)).toMatchObject({ 'services.main.dynamo.antiEntropyInterval': 2e6 });
+    expect(settingsOf(ui)).toMatchObject({ 'services.main.dynamo.antiEntropyInterval': 2e6 });
   });
 
   it('sets the replica count per region in a multi-region scenario', async () => {
-    const house = await renderApp({ free: true });
-    act(() => house.actions.openScenario('india'));
-    house.until(({ scenario }) => scenario.name === 'india');
-    await openTunable(house);
+    const ui = await renderApp({ free: true });
+    act(() => ui.actions.openScenario('india'));
+    ui.until(({ scenario }) => scenario.name === 'india');
+    await openTunable(ui);
     const n = screen.getByRole('combobox', { name: 'Replicas per region' });
     expect(n).toHaveValue('3');
     change(n, '2');
-    expect(settingsOf(house)).toEqual({ 'services.main.dynamo.perRegion': 2 });
+    expect(settingsOf(ui)).toEqual({ 'services.main.dynamo.perRegion': 2 });
     expect(
       within(screen.getByRole('list', { name: 'The replicas' })).getAllByRole('listitem'),
     ).toHaveLength(6);
   });
 
   it('has no menu of over eight entries on a map with regions, and still takes every count', async () => {
-    const house = await renderApp({ free: true });
-    act(() => house.actions.openScenario('india'));
-    house.until(({ scenario }) => scenario.name === 'india');
-    await openTunable(house);
+    const ui = await renderApp({ free: true });
+    act(() => ui.actions.openScenario('india'));
+    ui.until(({ scenario }) => scenario.name === 'india');
+    await openTunable(ui);
     change(countOf('W'), '9');
-    expect(settingsOf(house)).toEqual({ 'services.main.write': 9 });
+    expect(settingsOf(ui)).toEqual({ 'services.main.write': 9 });
     for (const tab of ['Quorums', 'Timeouts']) {
       for (const menu of within(await openSettings(tab)).getAllByRole('combobox'))
         expect(within(menu).getAllByRole('option').length).toBeLessThanOrEqual(8);
@@ -177,30 +177,30 @@ describe('the quorum settings panel', () => {
   });
 
   it('takes N as a typed number among many replicas, without lowering W on the way', async () => {
-    const house = await renderFreePlay();
+    const ui = await renderFreePlay();
     const hosts = Array.from({ length: 7 }, (_, i) => ({ ...mumbai.hosts[0]!, id: `extra-${i}` }));
     const service = mumbai.services['main']!;
     const main = { ...service, hosts: [...service.hosts, ...hosts.map(({ id }) => id)] };
     act(() => {
-      house.actions.openFile(
+      ui.actions.openFile(
         JSON.stringify({ ...mumbai, hosts: [...mumbai.hosts, ...hosts], services: { main } }),
       );
     });
-    house.settle();
+    ui.settle();
     await openSettings('Quorums');
     change(countOf('W'), '3');
     const n = screen.getByRole('spinbutton', { name: 'Replicas (N)' });
     for (const typed of ['1', '10']) change(n, typed);
     fireEvent.blur(n);
-    expect(settingsOf(house)).toMatchObject({
+    expect(settingsOf(ui)).toMatchObject({
       'services.main.dynamo.n': 10,
       'services.main.write': 3,
     });
   });
 
   it('can change each advanced setting and reset them all', async () => {
-    const house = await renderApp({ free: true });
-    await openTunable(house);
+    const ui = await renderApp({ free: true });
+    await openTunable(ui);
     expect(get.button('Reset to the mode’s defaults')).toBeDisabled();
     fireEvent.click(screen.getByText('Sloppy quorum, repair and clocks'));
     fireEvent.click(get.radio(/^Sloppy quorum/));
@@ -225,60 +225,60 @@ describe('the quorum settings panel', () => {
       'clients.asha.retries': 1,
       'clients.ravi.retries': 1,
     };
-    expect(settingsOf(house)).toEqual(set);
-    house.until(({ scenario }) => scenario.clients[0]?.retries === 1);
-    expect(house.state().scenario.clients[0]).toMatchObject({ deadline: 250_000, retries: 1 });
+    expect(settingsOf(ui)).toEqual(set);
+    ui.until(({ scenario }) => scenario.clients[0]?.retries === 1);
+    expect(ui.state().scenario.clients[0]).toMatchObject({ deadline: 250_000, retries: 1 });
     click('Reset to the mode’s defaults');
-    expect(settingsOf(house)).toEqual({});
-    expect(house.state().run.mode).toBe('tunable');
+    expect(settingsOf(ui)).toEqual({});
+    expect(ui.state().run.mode).toBe('tunable');
   });
 });
 
 describe('custom read and write quorums', () => {
   it('changing a quorum replays the user’s actions with the new value, and updates the share link', async () => {
-    const house = await renderApp({ free: true });
-    await openTunable(house);
-    house.actions.cut(mumbai.cuts[0]!.fibres);
-    house.until(({ summary }) => summary.time > (summary.cutSince ?? Infinity) + 1_500_000);
-    house.actions.pay('asha', 400);
-    house.until(({ summary }) => summary.operations.some(({ outcome }) => outcome === 'failed'));
-    const { interventions } = house.state().run;
+    const ui = await renderApp({ free: true });
+    await openTunable(ui);
+    ui.actions.cut(mumbai.cuts[0]!.fibres);
+    ui.until(({ summary }) => summary.time > (summary.cutSince ?? Infinity) + 1_500_000);
+    ui.actions.pay('asha', 400);
+    ui.until(({ summary }) => summary.operations.some(({ outcome }) => outcome === 'failed'));
+    const { interventions } = ui.state().run;
     change(countOf('W'), '2');
     change(countOf('R'), '2');
-    house.until(({ summary, rewinding }) => !rewinding && summary.operations[0]?.outcome === 'ok');
-    expect(house.state().run.interventions).toEqual(interventions);
-    house.theatre.app.save();
-    const link = decodeLink(house.theatre.address.fragment);
-    expect(link.ok && link.value.run.settings).toEqual(house.state().run.settings);
+    ui.until(({ summary, rewinding }) => !rewinding && summary.operations[0]?.outcome === 'ok');
+    expect(ui.state().run.interventions).toEqual(interventions);
+    ui.harness.app.save();
+    const link = decodeLink(ui.harness.address.fragment);
+    expect(link.ok && link.value.run.settings).toEqual(ui.state().run.settings);
   });
 
   it('are dropped on a switch to AP and restored on a switch back to Tunable mode', async () => {
-    const house = await renderApp({ free: true });
-    await openTunable(house);
+    const ui = await renderApp({ free: true });
+    await openTunable(ui);
     change(countOf('W'), '4');
-    house.settleAfter(({ rewinding }) => !rewinding);
-    act(() => house.actions.setMode('ap'));
-    house.settleAfter(({ mode, rewinding }) => mode === 'ap' && !rewinding);
-    expect(settingsOf(house)).toEqual({});
-    act(() => house.actions.setMode('tunable'));
-    house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
-    expect(settingsOf(house)).toEqual({ 'services.main.write': 4 });
+    ui.settleAfter(({ rewinding }) => !rewinding);
+    act(() => ui.actions.setMode('ap'));
+    ui.settleAfter(({ mode, rewinding }) => mode === 'ap' && !rewinding);
+    expect(settingsOf(ui)).toEqual({});
+    act(() => ui.actions.setMode('tunable'));
+    ui.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
+    expect(settingsOf(ui)).toEqual({ 'services.main.write': 4 });
   });
 
   it('trigger a warning when a scenario file sets them in AP mode', async () => {
-    const house = await renderFreePlay();
+    const ui = await renderFreePlay();
     const main = { ...mumbai.services['main']!, mode: 'ap', write: 'ALL' };
     act(() => {
-      house.actions.openFile(JSON.stringify({ ...mumbai, services: { main } }));
+      ui.actions.openFile(JSON.stringify({ ...mumbai, services: { main } }));
     });
-    house.settle();
+    ui.settle();
     expect(
       screen.getByText(/own numbers override this mode\. write 5 of 5, read 1 of 5/i),
     ).toBeVisible();
-    act(() => house.actions.cut(mumbai.cuts[0]!.fibres));
-    house.settleAfter(({ summary }) => summary.groups.length === 2);
+    act(() => ui.actions.cut(mumbai.cuts[0]!.fibres));
+    ui.settleAfter(({ summary }) => summary.groups.length === 2);
     expect(screen.queryByText(/Every side answers alone/)).toBeNull();
-    expect(house.state().summary.groups.map(({ ability }) => ability)).toEqual([
+    expect(ui.state().summary.groups.map(({ ability }) => ability)).toEqual([
       'only-checks',
       'only-checks',
     ]);
@@ -287,18 +287,18 @@ describe('custom read and write quorums', () => {
   });
 
   it('the quorum settings panel links to a run that violates linearizability despite overlapping quorums', async () => {
-    const house = await renderApp({ free: true });
-    const dialog = await openTunable(house);
+    const ui = await renderApp({ free: true });
+    const dialog = await openTunable(ui);
     expect(dialog).toHaveTextContent('Overlap alone does not give linearizability:');
     const link = within(dialog).getByRole('link', { name: 'see a run that violates it.' });
     expect(link).toHaveAttribute('href', `#${HALF_DONE_WRITE}`);
     fireEvent.click(link);
-    house.until(({ playing, scenario }) => scenario.name === 'half-done-write' && playing);
-    expect(house.state().panel).toBeNull();
-    expect(house.state().summary.operations).toEqual([]);
+    ui.until(({ playing, scenario }) => scenario.name === 'half-done-write' && playing);
+    expect(ui.state().panel).toBeNull();
+    expect(ui.state().summary.operations).toEqual([]);
     expect(screen.getByText(/^No partition, and read repair is asynchronous/)).toBeVisible();
-    house.until(({ summary }) => summary.violations.length > 0);
-    expect(house.state().summary.violations.map(({ kind }) => kind)).toEqual(['backwards']);
+    ui.until(({ summary }) => summary.violations.length > 0);
+    expect(ui.state().summary.violations.map(({ kind }) => kind)).toEqual(['backwards']);
     expect(get.region('Live metrics')).toHaveTextContent(
       'Vashi’s till saw ₹500, later BKC’s till saw the older ₹600.',
     );
@@ -306,14 +306,14 @@ describe('custom read and write quorums', () => {
 });
 
 it('a quorum preset sets the consistency levels and the client timeout, and describes its guarantees', async () => {
-  const house = await renderApp({ free: true });
-  const dialog = within(await openTunable(house));
+  const ui = await renderApp({ free: true });
+  const dialog = within(await openTunable(ui));
   const feeds = dialog.getByRole('button', { name: 'Feeds', pressed: false });
   expect(feeds).toHaveAccessibleDescription(/^R 1, W 2, .*The quorums do not overlap/);
   fireEvent.click(feeds);
-  house.settle();
+  ui.settle();
   expect(feeds).toHaveAttribute('aria-pressed', 'true');
-  expect(settingsOf(house)).toMatchObject({
+  expect(settingsOf(ui)).toMatchObject({
     'services.main.read': 1,
     'services.main.write': 2,
     'clients.asha.deadline': 500_000,

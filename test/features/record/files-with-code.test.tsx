@@ -22,22 +22,22 @@ it.each(['lesson', 'recording'])(
   'the file of a %s shows its protocol code, and opens only on Run',
   async (kind) => {
     await loadSandboxFor(run);
-    const { house, app } = await renderLessonApp();
+    const { ui, app } = await renderLessonApp();
     const workbench = workbenchOf(app);
-    await house.openPanel('learn');
+    await ui.openPanel('learn');
     if (kind === 'lesson') {
       const file = new File([JSON.stringify(lessonOfDemo(demo, 'en', () => 'Pay'))], 'lesson.json');
       fireEvent.change(await screen.findByLabelText('Open a lesson file'), {
         target: { files: [file] },
       });
     } else act(() => void workForm.open(app, app.work.add(contentOf(demo))));
-    await waitFor(() => expect(house.state().notice?.heldCode?.sources).toEqual([source]));
-    act(() => workbench.openHeld(house.state().notice!.heldCode!));
-    expect(house.state()).toMatchObject({ guided: null, page: null });
-    expect(protocolSourceOf(house.state().run)).toBeUndefined();
+    await waitFor(() => expect(ui.state().notice?.heldCode?.sources).toEqual([source]));
+    act(() => workbench.openHeld(ui.state().notice!.heldCode!));
+    expect(ui.state()).toMatchObject({ guided: null, page: null });
+    expect(protocolSourceOf(ui.state().run)).toBeUndefined();
     await act(() => workbench.run());
-    house.settle();
-    expect(house.state()).toMatchObject({ guided: { script: { kind } }, codeEditor: null });
-    expect(protocolSourceOf(house.state().run)).toBe(source);
+    ui.settle();
+    expect(ui.state()).toMatchObject({ guided: { script: { kind } }, codeEditor: null });
+    expect(protocolSourceOf(ui.state().run)).toBe(source);
   },
 );

@@ -21,19 +21,19 @@ const names = () =>
 
 async function startRecording() {
   const rendered = await renderLessonApp();
-  const { house, app, settle } = rendered;
-  await house.openPanel('teach');
+  const { ui, app, settle } = rendered;
+  await ui.openPanel('teach');
   fireEvent.click(await find.button('Start recording'));
   await settle();
   await find.button(CUT);
   const perform = (action: () => void): void => {
     act(action);
-    house.settle();
+    ui.settle();
     act(() => app.player.finish());
-    house.until(({ guided }) => guided?.phase === 'done');
+    ui.until(({ guided }) => guided?.phase === 'done');
   };
   const press = (name: string | RegExp) => perform(() => click(name));
-  const kinds = () => house.state().run.interventions.map(({ kind }) => kind);
+  const kinds = () => ui.state().run.interventions.map(({ kind }) => kind);
   return { ...rendered, perform, press, kinds, recorder: recorderOf(app) };
 }
 
@@ -47,8 +47,8 @@ async function sharedLesson(): Promise<Lesson> {
 }
 
 it('each step of the link ends in the very run that its author saw', async () => {
-  const { house, perform } = await startRecording();
-  const { actions } = house;
+  const { ui, perform } = await startRecording();
+  const { actions } = ui;
   const hashes = [
     () => click(CUT),
     () => click(/^Both pay/),
@@ -57,8 +57,8 @@ it('each step of the link ends in the very run that its author saw', async () =>
     actions.repairAll,
   ].map((action) => {
     perform(action);
-    house.settle();
-    return house.state().summary.traceHash;
+    ui.settle();
+    return ui.state().summary.traceHash;
   });
   expect(names().slice(2, 4)).toEqual(['Replay under AP', 'BKC’s pause']);
   const results = [...walkLesson(await sharedLesson())];
@@ -66,57 +66,57 @@ it('each step of the link ends in the very run that its author saw', async () =>
 });
 
 it('steps are reordered, inserted, joined and deleted with their captions, and Undo takes each back', async () => {
-  const { house, app, perform, press, kinds } = await startRecording();
+  const { ui, app, perform, press, kinds } = await startRecording();
   press(CUT);
-  perform(() => house.actions.pay('asha', 100));
+  perform(() => ui.actions.pay('asha', 100));
   write('Caption of step 3', 'Refused.');
   press('Move earlier');
   expect(kinds()).toEqual(['invoke']);
   expect(screen.getByLabelText('Caption of step 2')).toHaveValue('Refused.');
   expect(screen.getByText(/Check their captions/)).toBeVisible();
-  perform(() => house.actions.read('ravi'));
-  const { run } = house.state();
+  perform(() => ui.actions.read('ravi'));
+  const { run } = ui.state();
   press('Join with step 2');
-  expect(house.state().run).toEqual(run);
+  expect(ui.state().run).toEqual(run);
   press('Delete the step');
   expect(names()).toEqual([CUT]);
   press('Undo');
-  perform(house.actions.undo);
+  perform(ui.actions.undo);
   expect(names()).toEqual(['Asha: pay ₹100', 'Ravi: check', CUT]);
-  perform(house.actions.redo);
+  perform(ui.actions.redo);
   expect(names()).toEqual(['Asha: pay ₹100 · Ravi: check', CUT]);
   expect(app.work.list().map(({ text }) => readDemo(text)?.steps.length)).toEqual([3]);
 });
 
 it('an early action waits for the result of the step before it, unless the author paused', async () => {
-  const { house, recorder, perform } = await startRecording();
+  const { ui, recorder, perform } = await startRecording();
   click(CUT);
-  house.settle();
-  act(() => house.actions.pay('asha', 100));
-  house.settle();
-  act(() => house.actions.play(false));
-  house.settle();
-  const { playhead } = house.state();
-  perform(house.actions.repairAll);
+  ui.settle();
+  act(() => ui.actions.pay('asha', 100));
+  ui.settle();
+  act(() => ui.actions.play(false));
+  ui.settle();
+  const { playhead } = ui.state();
+  perform(ui.actions.repairAll);
   const [, cut, payment] = recorder.store.getState()!.demo.steps;
   expect(cut!.duration).toBe(4_000_000);
   expect(payment!.duration).toBeLessThan(1_200_000);
-  expect(house.state().run.interventions.at(-1)).toMatchObject({ kind: 'heal', at: playhead + 1 });
+  expect(ui.state().run.interventions.at(-1)).toMatchObject({ kind: 'heal', at: playhead + 1 });
 });
 
 it('cables tapped in quick succession are one step', async () => {
-  const { house } = await startRecording();
+  const { ui } = await startRecording();
   for (const fibre of ISLAND) {
-    act(() => house.actions.cut([fibre]));
-    house.settle();
+    act(() => ui.actions.cut([fibre]));
+    ui.settle();
   }
   expect(names()).toEqual([CUT]);
 });
 
 it('there is no link until the question is whole, and then it holds the last keystroke', async () => {
-  const { house, press } = await startRecording();
+  const { ui, press } = await startRecording();
   const expectRefusal = async (problem: string) => {
-    act(() => house.actions.openPanel('share'));
+    act(() => ui.actions.openPanel('share'));
     expect(await screen.findByRole('alert')).toHaveTextContent(problem);
     expect(screen.queryByDisplayValue(/#/)).toBeNull();
     click('Back to the steps');
@@ -143,13 +143,13 @@ it('there is no link until the question is whole, and then it holds the last key
 });
 
 it('a preview returns to the recorder, and a second recording leaves the first as it was', async () => {
-  const { house, app, lessons, settle, perform, press, kinds } = await startRecording();
-  perform(() => house.actions.setMode('ap'));
+  const { ui, app, lessons, settle, perform, press, kinds } = await startRecording();
+  perform(() => ui.actions.setMode('ap'));
   press(CUT);
   expect(names()).toEqual([CUT]);
   click('Preview');
   await settle();
-  expect(house.state()).toMatchObject({ mode: 'ap', run: { interventions: [] } });
+  expect(ui.state()).toMatchObject({ mode: 'ap', run: { interventions: [] } });
   perform(() => lessons.leave());
   expect(kinds()).toEqual(['cut']);
   fireEvent.click(await find.button('Save and close'));
@@ -169,7 +169,7 @@ it('a step beyond the limit is kept, and the author is told to shorten the demo'
 });
 
 it('a released draft opens with its texts, question, reply and task, and makes the runs of the released lesson', async () => {
-  const { house, app, settle } = await renderLessonApp();
+  const { ui, app, settle } = await renderLessonApp();
   const { of, draft } = JSON.parse(storage['cap-local-lesson']);
   draft.acts['6500002'].bet.replies['ravi.says,is,failed'] = 'He has three of five.';
   const { fragment } = JSON.parse(storage['cap-local']);
@@ -179,7 +179,7 @@ it('a released draft opens with its texts, question, reply and task, and makes t
   expect(open({ of, draft, fragment })).toBeNull();
   await waitFor(async () => {
     await settle();
-    expect(isRecording(house.state())).toBe(true);
+    expect(isRecording(ui.state())).toBe(true);
     get.button('Share demo');
   });
   const lesson = await sharedLesson();

@@ -37,7 +37,7 @@ async function saved(name: string): Promise<string> {
 }
 
 it('the totals exported as CSV match the numbers on the page', async () => {
-  const house = await playConflictingRun();
+  const ui = await playConflictingRun();
   const rows = new Map(readCsv(await saved('Save the totals')).map((row) => [row[0], row]));
   const value = (name: string): number => Number(rows.get(name)?.[1]);
   const ratio = (name: string): string => `${rows.get(name)?.[1]}/${rows.get(name)?.[2]}`;
@@ -49,10 +49,10 @@ it('the totals exported as CSV match the numbers on the page', async () => {
   expect(value('contradicting')).toBe(3);
   expect([ratio('rule.write'), ratio('rule.read')]).toEqual(['1/5', '1/5']);
 
-  house.actions.openPanel('measures');
+  ui.actions.openPanel('measures');
   const drawer = await findInspect();
-  for (const [place, { id }] of house.state().scenario.sites.entries()) {
-    const { answered, closed } = house.state().summary.meters.byPlace[place]!;
+  for (const [place, { id }] of ui.state().scenario.sites.entries()) {
+    const { answered, closed } = ui.state().summary.meters.byPlace[place]!;
     if (closed > 0) expect(ratio(`answered.${id}`)).toBe(`${answered}/${closed}`);
   }
   const latency = get.table('Latency', drawer);
@@ -73,46 +73,44 @@ it('the totals exported as CSV match the numbers on the page', async () => {
   expect(value('latencyMs.read.count') + value('latencyMs.write.count') + value('declined')).toBe(
     value('messages.answers'),
   );
-  const { traffic, stale } = house.state().summary.meters;
+  const { traffic, stale } = ui.state().summary.meters;
   expect(drawer).toHaveTextContent(`${value('messages.serving')} messages`);
   expect(value('messages')).toBe(traffic.sent);
   expect(value('stale')).toBe(stale.reads);
   expect(value('lost')).toBe(1);
-  house.actions.openRequests({ figure: 'lostWrite' });
+  ui.actions.openRequests({ figure: 'lostWrite' });
   await screen.findByRole('tabpanel', { name: 'Requests' });
-  expect(await listedRequests(house)).toEqual([
+  expect(await listedRequests(ui)).toEqual([
     expect.stringContaining(`pay ₹${value('lost.amount')}`),
   ]);
   expect(value('convergedAfterMs')).toBeGreaterThan(0);
 });
 
 it('the per-second CSV export matches the charts’ data', async () => {
-  const house = await playConflictingRun();
+  const ui = await playConflictingRun();
   const [heads, ...rows] = readCsv(await saved('Save second by second'));
   const sum = (row: readonly (string | undefined)[], ending: string): number =>
     row.reduce((all, cell, at) => all + (heads![at]!.endsWith(ending) ? Number(cell) : 0), 0);
   const saves = rows.map((row) => [Number(row[0]), sum(row, ': answered'), sum(row, ': asked')]);
   expect(saves.filter(([, , asked]) => asked! > 0)).toEqual(
-    house
-      .state()
-      .summary.series.map(({ at, answered, closed }) => [at / 1_000_000, answered, closed]),
+    ui.state().summary.series.map(({ at, answered, closed }) => [at / 1_000_000, answered, closed]),
   );
 });
 
 it('in a side-by-side comparison, the CSV export includes every compared run', async () => {
-  const house = await playConflictingRun();
-  const { run } = house.state();
-  house.actions.compare([{ run: { ...run, mode: 'cp' }, savedTunableSettings: [] }]);
+  const ui = await playConflictingRun();
+  const { run } = ui.state();
+  ui.actions.compare([{ run: { ...run, mode: 'cp' }, savedTunableSettings: [] }]);
   await screen.findByRole('region', { name: 'Side by side' });
-  house.settle();
+  ui.settle();
   const [heads, ...rows] = readCsv(await saved('Save the totals'));
   expect(heads!.slice(0, 3)).toEqual(['system', 'name', 'value']);
   const contradictions = rows.filter(([, name]) => name === 'contradictions');
   expect(contradictions.map(([system, , value]) => [system, value])).toEqual([
-    ['1. AP', String(house.state().summary.violations.length)],
+    ['1. AP', String(ui.state().summary.violations.length)],
     ['2. CP', '0'],
   ]);
-  expect(house.state().summary.violations.length).toBeGreaterThan(0);
+  expect(ui.state().summary.violations.length).toBeGreaterThan(0);
   // Unlike the totals export, the per-second export has translated headers.
   const [names] = readCsv(await saved('Save second by second'));
   expect(names!.slice(0, 2)).toEqual(['System', 'When (s)']);

@@ -12,25 +12,25 @@ const heal = { kind: 'heal', at: 1, fibres: ISLAND } as const;
 const timeline = Array.from({ length: 4000 }, () => ({ ...heal, fibres: [...ISLAND] }));
 
 it('a run too large for a share link can be saved as a file and reopened unchanged', async () => {
-  const house = await renderApp({ free: true });
-  const { actions } = house;
+  const ui = await renderApp({ free: true });
+  const { actions } = ui;
   actions.openFile(JSON.stringify({ ...mumbai, name: 'long', timeline }));
-  house.until(({ scenario }) => scenario.name === 'long');
+  ui.until(({ scenario }) => scenario.name === 'long');
   actions.cut(ISLAND);
-  house.until(({ run }) => run.interventions.length === 1);
-  const { run } = house.state();
+  ui.until(({ run }) => run.interventions.length === 1);
+  const { run } = ui.state();
 
   click('Share');
   const dialog = get.dialog('Share this moment');
   expect(dialog).toHaveTextContent('This run is too large for a link. Send it as a file');
-  expect(house.state().notice).toBeNull();
+  expect(ui.state().notice).toBeNull();
   const file = await download(get.button('Save the run as a file', dialog));
 
   actions.restart();
-  house.until((state) => state.run.interventions.length === 0);
+  ui.until((state) => state.run.interventions.length === 0);
   await actions.openTextFile(file);
-  house.until((state) => state.run.interventions.length === 1);
-  expect(house.state().run).toEqual(run);
+  ui.until((state) => state.run.interventions.length === 1);
+  expect(ui.state().run).toEqual(run);
 });
 
 const shareButton = () => get.button('Share');
@@ -43,19 +43,19 @@ function currentLink(): LinkContent {
 }
 
 async function playing(): Promise<RenderedApp> {
-  const house = await renderApp({ free: true });
-  house.actions.setSpeed(1);
-  house.until(({ summary }) => summary.time > 5_000_000);
-  return house;
+  const ui = await renderApp({ free: true });
+  ui.actions.setSpeed(1);
+  ui.until(({ summary }) => summary.time > 5_000_000);
+  return ui;
 }
 
 it('the Share panel encodes the chosen title, read-only lock, start time and language in the share link', async () => {
-  const house = await playing();
+  const ui = await playing();
   fireEvent.click(shareButton());
-  const { playhead } = house.state();
-  house.settle();
-  expect(house.state()).toMatchObject({ playhead, playing: true });
-  const { summary } = house.state();
+  const { playhead } = ui.state();
+  ui.settle();
+  expect(ui.state()).toMatchObject({ playhead, playing: true });
+  const { summary } = ui.state();
   expect(currentLink()).toMatchObject({ playhead, prefixHash: summary.prefixHash, title: null });
 
   fireEvent.change(screen.getByRole('textbox', { name: 'Title, if you like' }), {
@@ -79,36 +79,36 @@ it('the Share panel encodes the chosen title, read-only lock, start time and lan
   );
 
   click('Close');
-  house.until((state) => state.playhead > playhead);
+  ui.until((state) => state.playhead > playhead);
 });
 
 it('a read-only share link shows its title and blocks changes to the run until “Make my own copy” is clicked', async () => {
-  const house = await playing();
-  const { fragment } = house.actions.link({ title: 'Only <b>look</b>', lock: 'play' });
-  house.actions.openLink(fragment);
-  house.settle();
+  const ui = await playing();
+  const { fragment } = ui.actions.link({ title: 'Only <b>look</b>', lock: 'play' });
+  ui.actions.openLink(fragment);
+  ui.settle();
   const banner = await screen.findByRole('complementary', { name: 'This link' });
   expect(banner).toHaveTextContent('Only <b>look</b>');
   click(/^Asha.*pay/i);
   expect(await screen.findByText(/Press “Make my own copy” to change it/)).toBeVisible();
-  expect(house.state().run.interventions).toEqual([]);
+  expect(ui.state().run.interventions).toEqual([]);
   expect(document.querySelector('.caption')).toHaveTextContent(
     /^One wallet, 5 replicas\.\s?Every replica can reach every other\.$/,
   );
   click('Compare the modes', banner);
-  house.until(({ comparedRuns }) => comparedRuns.length > 0);
-  house.actions.compare([]);
-  house.until(({ comparedRuns }) => comparedRuns.length === 0);
+  ui.until(({ comparedRuns }) => comparedRuns.length > 0);
+  ui.actions.compare([]);
+  ui.until(({ comparedRuns }) => comparedRuns.length === 0);
   click('Make my own copy', banner);
   click(/^Asha.*pay/i);
-  house.until(({ run }) => run.interventions.length === 1);
+  ui.until(({ run }) => run.interventions.length === 1);
   expect(banner).toHaveTextContent('Only <b>look</b>');
 });
 
 it('the share panel shows a QR code, and warns when the link may be too long to scan', async () => {
   const address = vi.spyOn(location, 'href', 'get').mockReturnValue('https://school.example/');
   onTestFinished(() => address.mockRestore());
-  const house = await playing();
+  const ui = await playing();
   fireEvent.click(shareButton());
   click('QR code');
   const code = await find.dialog('QR code of this link');
@@ -122,8 +122,8 @@ it('the share panel shows a QR code, and warns when the link may be too long to 
   click('Close');
 
   // A custom scenario is embedded in full, which makes the link long.
-  house.actions.openFile(JSON.stringify({ ...mumbai, name: 'own', duration: 7 }));
-  house.settleAfter(({ scenario }) => scenario.name === 'own');
+  ui.actions.openFile(JSON.stringify({ ...mumbai, name: 'own', duration: 7 }));
+  ui.settleAfter(({ scenario }) => scenario.name === 'own');
   fireEvent.click(shareButton());
   click('QR code');
   const dense = await find.dialog('QR code of this link');
@@ -131,17 +131,17 @@ it('the share panel shows a QR code, and warns when the link may be too long to 
 });
 
 it('a share link omits other timeline branches by default, unless the user is comparing the run with one of them', async () => {
-  const house = await playing();
-  const { actions } = house;
+  const ui = await playing();
+  const { actions } = ui;
   actions.cut(ISLAND);
-  house.settle();
+  ui.settle();
   actions.seekAndPause(3_000_000);
-  house.settle();
+  ui.settle();
   actions.cut(['airoli']);
-  house.settle();
-  const [left] = house.state().branches;
+  ui.settle();
+  const [left] = ui.state().branches;
   actions.requestTimeline({ kind: 'name', branch: left!.id, name: 'Tried' });
-  house.settle();
+  ui.settle();
   const tick = () => screen.getByRole('checkbox', { name: 'With the other branch' });
 
   fireEvent.click(shareButton());
@@ -155,7 +155,7 @@ it('a share link omits other timeline branches by default, unless the user is co
   expect(currentLink().branches).toHaveLength(1);
 
   act(() => actions.openPanel(null));
-  expect(house.state().timelineResults?.comparedBranchId).toBeNull();
+  expect(ui.state().timelineResults?.comparedBranchId).toBeNull();
 });
 
 function stubBrowserApis(

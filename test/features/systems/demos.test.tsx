@@ -36,7 +36,7 @@ const ENDINGS = import.meta.glob<Readonly<Record<string, RegExp>>>('./endings/*.
 const fileOf = ({ scenario }: SystemRecord): string => `./endings/${scenario.name}.ts`;
 
 async function measureOnScreen(
-  house: RenderedApp,
+  ui: RenderedApp,
   { readings }: SystemRecord,
   names: readonly string[],
 ) {
@@ -45,30 +45,30 @@ async function measureOnScreen(
     readings: names.map((name) => JSON.stringify(readings[name])),
   } as const;
   const measured = () =>
-    request.readings.map((json) => house.state().timelineResults?.readings?.[json]);
-  house.actions.requestTimeline({ ...request, isSubscribed: true });
-  await house.eventually(() => expect(measured()).not.toContain(undefined));
+    request.readings.map((json) => ui.state().timelineResults?.readings?.[json]);
+  ui.actions.requestTimeline({ ...request, isSubscribed: true });
+  await ui.eventually(() => expect(measured()).not.toContain(undefined));
   const values = Object.fromEntries(
     measured().map((value, index) => [names[index]!, value ?? null]),
   );
-  house.actions.requestTimeline({ ...request, isSubscribed: false });
+  ui.actions.requestTimeline({ ...request, isSubscribed: false });
   return values;
 }
 
 /** Checks the table and the live line, and returns the moment's sentences as the run on screen would fill them. */
 async function checkMoment(
-  house: RenderedApp,
+  ui: RenderedApp,
   { system, text, demo }: { system: SystemRecord; text: SystemText; demo: Demo },
   moment: DemoMoment,
 ): Promise<string> {
   const { columns } = chapterOf(system, demo.id)!;
   const invariants = invariantsOf(system);
   const template = moment.textKeys.map((key) => text[key]).join(' ');
-  const values = await measureOnScreen(house, system, [
+  const values = await measureOnScreen(ui, system, [
     ...readingsInTemplate(template),
     ...readingsOfColumns([...columns, ...invariants]),
   ]);
-  await house.eventually(() => {
+  await ui.eventually(() => {
     expect(textAt('.strategy-table [aria-current] td b')).toEqual(
       columns.map(({ reading }) =>
         formatReading(system.readings[reading]!, moment.values[reading] ?? null),
@@ -77,7 +77,7 @@ async function checkMoment(
     expect(textAt('.story-live').join()).toContain('Availability');
   });
   const isBroken =
-    house.state().summary.breaksInvariant ||
+    ui.state().summary.breaksInvariant ||
     invariants.some(({ reading, must }) => values[reading] !== null && !isMet(must!, values));
   const green = textAt(
     '.story-figures [data-grade=good], [data-row=consistency] [data-grade=good]',
@@ -105,21 +105,20 @@ for (const system of BUILT_IN_SYSTEMS)
         `every step of ${demo.id} fires, and agrees with the screen (seed %i)${demo === demos[0] && EVERYDAY.has(scenario.name) ? '' : ' @ci'}`,
         async (seed) => {
           const context = { system, demo, text: await loadText(scenario.name, 'en') };
-          const house = await renderOpened(scenario.name);
-          if (seed !== OPENING_SEED)
-            act(() => house.actions.openRun({ ...house.state().run, seed }, 0));
-          const { steps, end, missedStep } = await startDemo(house, demo.id);
-          expect({ missedStep, seed: house.state().run.seed }).toEqual({ missedStep: null, seed });
+          const ui = await renderOpened(scenario.name);
+          if (seed !== OPENING_SEED) act(() => ui.actions.openRun({ ...ui.state().run, seed }, 0));
+          const { steps, end, missedStep } = await startDemo(ui, demo.id);
+          expect({ missedStep, seed: ui.state().run.seed }).toEqual({ missedStep: null, seed });
           expect(
             steps.flatMap(({ textKeys }) => textKeys).filter((key) => key !== `try.${demo.id}.see`),
           ).toEqual(demo.steps.flatMap(({ say }) => say ?? []));
           for (const [index, step] of steps.entries()) {
-            clickStep(house, index);
-            const caption = await checkMoment(house, context, step);
+            clickStep(ui, index);
+            const caption = await checkMoment(ui, context, step);
             expect(textAt('[aria-current=step] .story-caption')).toEqual([caption]);
           }
-          skipToEnd(house);
-          const ending = await checkMoment(house, context, end);
+          skipToEnd(ui);
+          const ending = await checkMoment(ui, context, end);
           expect(textAt('.story-conclusion')[0]).toContain(ending);
           expect(ending).toMatch(seed === OPENING_SEED ? expected[demo.id]! : /./);
         },

@@ -21,27 +21,27 @@ export const currentPlan = ({ shell }: RenderedApp): DemoPlan | undefined =>
   storyOf(shell).store.getState().current?.plan;
 
 /** Needs task workers that answer. */
-export async function startDemo(house: RenderedApp, id: string): Promise<DemoPlan> {
-  const story = storyOf(house.shell);
+export async function startDemo(ui: RenderedApp, id: string): Promise<DemoPlan> {
+  const story = storyOf(ui.shell);
   const { system } = story.store.getState().source!;
   await act(async () => story.play(system.tries!.find((demo) => demo.id === id)!));
-  await waitFor(() => expect(house.state().guided?.script.id).toBe(id));
-  act(() => house.actions.play(false));
-  house.until(isShown);
-  return currentPlan(house)!;
+  await waitFor(() => expect(ui.state().guided?.script.id).toBe(id));
+  act(() => ui.actions.play(false));
+  ui.until(isShown);
+  return currentPlan(ui)!;
 }
 
-const arriveAt = (house: RenderedApp, time: Micros): void =>
-  house.settleAfter((state) => isShown(state) && state.playhead === time);
+const arriveAt = (ui: RenderedApp, time: Micros): void =>
+  ui.settleAfter((state) => isShown(state) && state.playhead === time);
 
-export function clickStep(house: RenderedApp, index: number): void {
+export function clickStep(ui: RenderedApp, index: number): void {
   fireEvent.click(document.querySelectorAll('.story-steps button')[index]!);
-  arriveAt(house, currentPlan(house)!.steps[index]!.at);
+  arriveAt(ui, currentPlan(ui)!.steps[index]!.at);
 }
 
-export function skipToEnd(house: RenderedApp): void {
-  const { steps, end } = currentPlan(house)!;
-  if (steps.length > 0) clickStep(house, steps.length - 1);
+export function skipToEnd(ui: RenderedApp): void {
+  const { steps, end } = currentPlan(ui)!;
+  if (steps.length > 0) clickStep(ui, steps.length - 1);
   if (steps.at(-1)?.at !== end.at) fireEvent.click(document.querySelector('.story-next')!);
-  arriveAt(house, end.at);
+  arriveAt(ui, end.at);
 }

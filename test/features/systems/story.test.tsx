@@ -15,25 +15,22 @@ vi.mock('../../../src/worker/tasks/open-worker.ts', async () => ({
 }));
 
 async function openFile(text = STARTER) {
-  const house = await renderApp({ free: true });
-  act(() => house.actions.openFile(text));
+  const ui = await renderApp({ free: true });
+  act(() => ui.actions.openFile(text));
   await find.button('Show me');
-  house.settle();
-  return house;
+  ui.settle();
+  return ui;
 }
 
 const caption = () => textAt('[aria-current=step] .story-caption')[0];
 
 it('a system waits at its question, and one press plays to the first rule within 15 s of frames', async () => {
-  const house = await renderOpened('irctc');
+  const ui = await renderOpened('irctc');
   expect(screen.getByRole('heading', { name: /^240 people want 60 berths\./ })).toBeVisible();
-  expect(house.state().playing).toBe(false);
+  expect(ui.state().playing).toBe(false);
   await userEvent.click(get.button('Open the booking'));
-  act(
-    () =>
-      void house.theatre.until(() => house.state().playhead === currentPlan(house)!.end.at, 15_000),
-  );
-  await house.eventually(() =>
+  act(() => void ui.harness.until(() => ui.state().playhead === currentPlan(ui)!.end.at, 15_000));
+  await ui.eventually(() =>
     expect(tableRows()[0]).toMatch(/^Say yes AP: availability first \| 17, invariant broken/),
   );
   expect(textAt('.story-conclusion')[0]).toMatch(/oversells\. The price: 17 tickets/);
@@ -41,116 +38,114 @@ it('a system waits at its question, and one press plays to the first rule within
 });
 
 it('a watched row keeps its figures while the next is measured live, and the last demo leads on', async () => {
-  const house = await openFile();
+  const ui = await openFile();
   await userEvent.click(get.button('Show me'));
-  house.settleAfter(isScriptOver);
-  await house.eventually(() =>
+  ui.settleAfter(isScriptOver);
+  await ui.eventually(() =>
     expect(tableRows()).toEqual([
       'Show none (CP) | 6, the price | 0',
       'Show the old price (AP) | Not run yet',
     ]),
   );
   await userEvent.keyboard('{Enter}');
-  clickStep(house, 1);
+  clickStep(ui, 1);
   expect(caption()).toBe('Delhi has quoted an old price 2 times.');
-  await house.eventually(() =>
+  await ui.eventually(() =>
     expect(tableRows()).toEqual([
       'Show none (CP) | 6, the price | 0',
       'Show the old price (AP) | 0 so far | 2 so far',
     ]),
   );
-  skipToEnd(house);
+  skipToEnd(ui);
   click('Choose another system');
-  expect(house.state().panel).toBe('systems');
+  expect(ui.state().panel).toBe('systems');
 });
 
 it('the steps follow a seek in either direction, and a step that is ahead keeps its caption back', async () => {
-  const house = await openFile();
-  const { steps } = await startDemo(house, 'refuse');
+  const ui = await openFile();
+  const { steps } = await startDemo(ui, 'refuse');
   change(screen.getByRole('slider', { name: 'Time in the demo' }), 100);
-  house.settle();
+  ui.settle();
   expect(caption()).toMatch(/is repaired/);
-  act(() => house.actions.seekAndPause(steps[1]!.at - 1));
-  house.settle();
+  act(() => ui.actions.seekAndPause(steps[1]!.at - 1));
+  ui.settle();
   expect(caption()).toBe('The cable to Delhi breaks.');
   expect(textAt('.story-conclusion')).toEqual([]);
   click('Step 2');
-  house.settle();
-  expect(house.state().playhead).toBe(steps[1]!.at);
+  ui.settle();
+  expect(ui.state().playhead).toBe(steps[1]!.at);
 });
 
 it('a link made at the question opens at the question, without the banner of a shared run', async () => {
-  const house = await openFile();
-  const { fragment } = house.actions.link({});
-  act(() => house.actions.openScenario('mumbai'));
-  house.settle();
-  act(() => house.actions.openLink(fragment));
-  await house.eventually(() => expect(get.button('Show me')).toBeVisible());
-  house.settle();
-  expect(house.state().sharedRun).toBeNull();
+  const ui = await openFile();
+  const { fragment } = ui.actions.link({});
+  act(() => ui.actions.openScenario('mumbai'));
+  ui.settle();
+  act(() => ui.actions.openLink(fragment));
+  await ui.eventually(() => expect(get.button('Show me')).toBeVisible());
+  ui.settle();
+  expect(ui.state().sharedRun).toBeNull();
 });
 
 it('a link made during a demo opens that demo at the same step', async () => {
-  const house = await openFile();
-  await startDemo(house, 'answer');
-  clickStep(house, 1);
-  const { fragment } = house.actions.link({});
-  act(() => house.actions.openScenario('mumbai'));
-  house.settle();
-  act(() => house.actions.openLink(fragment));
-  await house.eventually(() => expect(caption()).toMatch(/an old price 2 times/));
+  const ui = await openFile();
+  await startDemo(ui, 'answer');
+  clickStep(ui, 1);
+  const { fragment } = ui.actions.link({});
+  act(() => ui.actions.openScenario('mumbai'));
+  ui.settle();
+  act(() => ui.actions.openLink(fragment));
+  await ui.eventually(() => expect(caption()).toMatch(/an old price 2 times/));
 });
 
 it('a cut during a demo hands the run over, every row is measured under it, and Undo brings it back after another demo', async () => {
-  const house = await openFile();
-  await startDemo(house, 'refuse');
-  act(() => house.actions.cut(['mumbai-delhi']));
-  house.settle();
-  expect(house.state().guided).toBeNull();
-  act(() => house.actions.seekAndPause(9 * SECOND));
-  await house.eventually(() =>
+  const ui = await openFile();
+  await startDemo(ui, 'refuse');
+  act(() => ui.actions.cut(['mumbai-delhi']));
+  ui.settle();
+  expect(ui.state().guided).toBeNull();
+  act(() => ui.actions.seekAndPause(9 * SECOND));
+  await ui.eventually(() =>
     expect(tableRows().join()).toMatch(/CP\) \| 7, the price \| 0,.*AP\) \| 0 \| [67], the price$/),
   );
-  const [rows, { run }] = [tableRows(), house.state()];
+  const [rows, { run }] = [tableRows(), ui.state()];
   await userEvent.click(get.radio(/AP/));
-  await house.eventually(() =>
-    expect([house.state().mode, ...tableRows()]).toEqual(['ap', ...rows]),
-  );
+  await ui.eventually(() => expect([ui.state().mode, ...tableRows()]).toEqual(['ap', ...rows]));
   await userEvent.click(get.button('Watch the demo'));
-  house.settle();
-  expect(house.state().run.interventions).toEqual([]);
-  act(() => house.actions.undo());
-  await house.eventually(() => expect(house.state().run.interventions).toEqual(run.interventions));
+  ui.settle();
+  expect(ui.state().run.interventions).toEqual([]);
+  act(() => ui.actions.undo());
+  await ui.eventually(() => expect(ui.state().run.interventions).toEqual(run.interventions));
 });
 
 it('a linearizable run loses its green, in the line and the dashboard, once an invariant of the system breaks', async () => {
-  const house = await openFile(STARTER.replace('"goal"', '"must"'));
-  await startDemo(house, 'refuse');
-  act(() => house.actions.seekAndPause(3 * SECOND));
+  const ui = await openFile(STARTER.replace('"goal"', '"must"'));
+  await startDemo(ui, 'refuse');
+  act(() => ui.actions.seekAndPause(3 * SECOND));
   const verdict = () => screen.getByText('Linearizable');
-  await house.eventually(() => expect(verdict()).toHaveAttribute('data-grade', 'good'));
-  skipToEnd(house);
-  await house.eventually(() =>
+  await ui.eventually(() => expect(verdict()).toHaveAttribute('data-grade', 'good'));
+  skipToEnd(ui);
+  await ui.eventually(() =>
     expect(textAt('.story-figures [data-grade=bad]')).toContain('but Reads unanswered'),
   );
   expect(verdict()).toHaveAttribute('data-grade', 'none');
   click(/^Dashboard/);
   await screen.findByRole('region', { name: 'Live metrics' });
-  house.settle();
+  ui.settle();
   expect(verdict()).toHaveAttribute('data-grade', 'none');
 });
 
 it('a demo whose event never comes says so, and states no rule', async () => {
-  const house = await openFile(STARTER.replace('["refused", ">=", 1]', '["old", ">=", 1]'));
-  await startDemo(house, 'refuse');
-  skipToEnd(house);
+  const ui = await openFile(STARTER.replace('["refused", ">=", 1]', '["old", ">=", 1]'));
+  await startDemo(ui, 'refuse');
+  skipToEnd(ui);
   expect(textAt('.story-conclusion')).toEqual([
     expect.stringMatching(/^In this run, .* never happened\.$/),
   ]);
 });
 
 it('a demo can play a variant with a timeline of its own, and compare it with another strategy', async () => {
-  const house = await openFile(
+  const ui = await openFile(
     STARTER.replace(
       '"choices"',
       '"variants": { "early": { "timeline": [{ "kind": "cut", "at": "2 s", "fibres": ["mumbai-delhi"] }] } }, "choices"',
@@ -159,34 +154,34 @@ it('a demo can play a variant with a timeline of its own, and compare it with an
       '"refuse", "variant": "early", "steps": [{ "action": { "kind": "compare", "strategy": "answer" } },',
     ),
   );
-  await startDemo(house, 'refuse');
-  skipToEnd(house);
-  await house.eventually(() =>
+  await startDemo(ui, 'refuse');
+  skipToEnd(ui);
+  await ui.eventually(() =>
     expect(tableRows().join()).toMatch(/CP\) \| 10, the price \| 0,answer \| 0 \| \d+, the price/),
   );
-  await startDemo(house, 'answer');
-  await house.eventually(() => expect(tableRows()[0]).toBe('Show none (CP) | 10, the price | 0'));
+  await startDemo(ui, 'answer');
+  await ui.eventually(() => expect(tableRows()[0]).toBe('Show none (CP) | 10, the price | 0'));
 });
 
 it('a released system file tells its story, and a request’s caption waits for the reply', async () => {
-  const house = await openFile(readFileSync('test/released/edbeb77c/system.json', 'utf8'));
+  const ui = await openFile(readFileSync('test/released/edbeb77c/system.json', 'utf8'));
   expect(screen.getByRole('heading', { name: /^The primary fails\./ })).toBeVisible();
-  const { end } = await startDemo(house, 'async');
+  const { end } = await startDemo(ui, 'async');
   expect(end.run.interventions.map(({ at }) => at)).toEqual([5_100_001, 5_500_001, 14_000_001]);
-  clickStep(house, 1);
+  clickStep(ui, 1);
   expect(caption()).toMatch(/^Asha’s ₹500 is confirmed/);
-  expect(house.state().summary.operations.filter(({ byHand }) => byHand)).toMatchObject([
+  expect(ui.state().summary.operations.filter(({ byHand }) => byHand)).toMatchObject([
     { outcome: 'ok' },
   ]);
-  skipToEnd(house);
+  skipToEnd(ui);
   const [, lost] = /: (\d+) confirmed payments are gone/.exec(textAt('.story-conclusion')[0]!)!;
-  await house.eventually(() => expect(tableRows()[0]).toContain(`| ${lost}, invariant broken`));
+  await ui.eventually(() => expect(tableRows()[0]).toContain(`| ${lost}, invariant broken`));
 
   click('Try it yourself');
   const variants = await screen.findByRole<HTMLSelectElement>('combobox', { name: 'Situation' });
   const { value } = [...variants.options].at(-1)!;
   await userEvent.selectOptions(variants, value);
-  await house.eventually(() =>
+  await ui.eventually(() =>
     expect(screen.getByRole('combobox', { name: 'Situation' })).toHaveValue(value),
   );
 });
@@ -202,36 +197,34 @@ it('a step with `pause` and no caption stops the demo under the caption before i
 });
 
 it('free play counts down to the opening of the booking, and speaks only of berths', async () => {
-  const house = await renderStage('irctc');
-  act(() => house.actions.seekAndPause(3 * SECOND));
-  await house.eventually(() =>
-    expect(textAt('.story-countdown')).toEqual(['Booking opens in 2 s']),
-  );
+  const ui = await renderStage('irctc');
+  act(() => ui.actions.seekAndPause(3 * SECOND));
+  await ui.eventually(() => expect(textAt('.story-countdown')).toEqual(['Booking opens in 2 s']));
   expect(textAt('.stage').join()).not.toMatch(/seat/);
-  act(() => house.actions.seekAndPause(5 * SECOND));
-  await house.eventually(() => expect(textAt('.story-countdown')).toEqual([]));
+  act(() => ui.actions.seekAndPause(5 * SECOND));
+  await ui.eventually(() => expect(textAt('.story-countdown')).toEqual([]));
 });
 
 it('a demo can be asked for before its system has loaded', async () => {
-  const house = await renderApp({ free: true });
-  act(() => storyOf(house.shell).openDemo('irctc', 'room'));
-  await house.eventually(() => expect(caption()).toMatch(/^A waiting room lets/));
+  const ui = await renderApp({ free: true });
+  act(() => storyOf(ui.shell).openDemo('irctc', 'room'));
+  await ui.eventually(() => expect(caption()).toMatch(/^A waiting room lets/));
 });
 
 it('the gallery marks a system whose demo plays a variant, and its card returns to that demo', async () => {
-  const house = await renderOpened('microservices');
-  await startDemo(house, 'no-key');
-  expect(house.state().run.scenario).not.toBe('microservices');
-  act(() => house.actions.openPanel('systems'));
+  const ui = await renderOpened('microservices');
+  await startDemo(ui, 'no-key');
+  expect(ui.state().run.scenario).not.toBe('microservices');
+  act(() => ui.actions.openPanel('systems'));
   await userEvent.click(await screen.findByRole('button', { current: true, name: /lunch/i }));
-  house.settle();
-  expect(house.state()).toMatchObject({ panel: null, guided: { script: { id: 'no-key' } } });
+  ui.settle();
+  expect(ui.state()).toMatchObject({ panel: null, guided: { script: { id: 'no-key' } } });
 });
 
 it('of the four ways to sell berths, only AP sells one twice', async () => {
-  const house = await renderStage('irctc');
-  act(() => house.actions.seekAndPause(8 * SECOND));
-  await house.eventually(() =>
+  const ui = await renderStage('irctc');
+  act(() => ui.actions.seekAndPause(8 * SECOND));
+  await ui.eventually(() =>
     expect(tableRows().map((row) => row.split(' | ')[1])).toEqual([
       '17, invariant broken',
       '0',
@@ -242,10 +235,10 @@ it('of the four ways to sell berths, only AP sells one twice', async () => {
 });
 
 it('the delivery system’s close-up shows a distance that matches the position’s age @ci', async () => {
-  const house = await renderOpened('delivery');
-  await startDemo(house, 'clock');
-  skipToEnd(house);
-  await house.eventually(() => {
+  const ui = await renderOpened('delivery');
+  await startDemo(ui, 'clock');
+  skipToEnd(ui);
+  await ui.eventually(() => {
     const [, behind, age] = /(\d+)\sm behind.*: ([\d.]+)\ss old/
       .exec(get.region('Close-up of the route').textContent)!
       .map(Number);

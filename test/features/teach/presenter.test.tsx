@@ -13,28 +13,28 @@ vi.mock('../../../src/worker/tasks/open-worker.ts', async () => ({
 vi.setConfig({ testTimeout: 240_000 });
 
 /** Enters presenter view by pressing PageDown, as a presentation remote does. */
-async function enter(house: RenderedApp): Promise<void> {
+async function enter(ui: RenderedApp): Promise<void> {
   press('PageDown');
   await find.button('Stop presenting');
-  house.settle();
+  ui.settle();
 }
 
 const caption = (): string => document.querySelector('p.caption')?.textContent ?? '';
 
 /** Presses PageDown until the opening ends. Returns the captions shown, omitting consecutive duplicates. */
-function walk(house: RenderedApp): readonly string[] {
+function walk(ui: RenderedApp): readonly string[] {
   const said: string[] = [];
-  for (let presses = 0; stepIdOf(house.state()) !== 'end'; presses++) {
+  for (let presses = 0; stepIdOf(ui.state()) !== 'end'; presses++) {
     expect(presses, said.join('\n')).toBeLessThan(150);
-    const before = house.state();
+    const before = ui.state();
     press('PageDown');
-    house.settle();
+    ui.settle();
     // If the key press started a payment, let it finish, because the next press would skip it.
-    if (stepIdOf(before) === null && house.state().playing)
-      house.until(({ summary }) =>
+    if (stepIdOf(before) === null && ui.state().playing)
+      ui.until(({ summary }) =>
         summary.phones.every(({ lastOperation }) => lastOperation?.outcome !== null),
       );
-    house.settle();
+    ui.settle();
     if (said.at(-1) !== caption()) said.push(caption());
     const large = document.querySelector('.room-price')?.textContent ?? null;
     expect(large).toBe(caption().startsWith('No partition. CP') ? caption() : null);
@@ -44,12 +44,12 @@ function walk(house: RenderedApp): readonly string[] {
 
 describe('presenter view, operated with a presentation remote’s keys', () => {
   it('PageDown advances through the scripted events in order, and a caption announces each one', async () => {
-    const house = await renderApp({ free: true });
-    await enter(house);
+    const ui = await renderApp({ free: true });
+    await enter(ui);
     press('PageDown');
-    house.settle();
+    ui.settle();
     await screen.findByText(/^Next: Asha pays/);
-    const said = walk(house);
+    const said = walk(ui);
     const wanted = [
       /^Next: the same taps, under “AP”/,
       // The caption's two latencies are measured, so match any number.
@@ -71,123 +71,123 @@ describe('presenter view, operated with a presentation remote’s keys', () => {
   });
 
   it('stepping forwards and backwards skips the events of background traffic', async () => {
-    const house = await renderApp({ free: true, traffic: true });
-    house.until(({ playhead }) => playhead > 2_500_000);
+    const ui = await renderApp({ free: true, traffic: true });
+    ui.until(({ playhead }) => playhead > 2_500_000);
     press('1');
-    house.until(({ playhead }) => playhead > 4_000_000);
-    await enter(house);
+    ui.until(({ playhead }) => playhead > 4_000_000);
+    await enter(ui);
     press('PageDown');
     await screen.findByText(/^Next: Asha pays/);
     press('PageUp');
-    house.settle();
-    expect(house.state().playhead).toBe(house.state().run.interventions[0]?.at);
+    ui.settle();
+    expect(ui.state().playhead).toBe(ui.state().run.interventions[0]?.at);
   });
 
   it('starts the opening from the beginning when entered, even if the opening has already finished', async () => {
-    const house = await renderApp();
-    await enter(house);
-    expect(house.state()).toMatchObject({
+    const ui = await renderApp();
+    await enter(ui);
+    expect(ui.state()).toMatchObject({
       guided: { step: { id: 'hello' } },
       isPresenterPaced: true,
     });
-    walk(house);
+    walk(ui);
     click('Stop presenting');
-    expect(house.state()).toMatchObject({
+    expect(ui.state()).toMatchObject({
       guided: { step: { id: 'end' } },
       isPresenterPaced: false,
     });
-    await enter(house);
-    expect(house.state()).toMatchObject({
+    await enter(ui);
+    expect(ui.state()).toMatchObject({
       guided: { step: { id: 'hello' } },
       isPresenterPaced: true,
     });
   });
 
   it('treats the arrow keys as Next and Back, unless the user has focused a control by keyboard', async () => {
-    const house = await renderApp({ free: true });
-    await enter(house);
+    const ui = await renderApp({ free: true });
+    await enter(ui);
     press('ArrowRight');
-    house.settle();
+    ui.settle();
     expect(caption()).toMatch(/^Next: Asha pays/);
     press('ArrowLeft');
-    house.settle();
+    ui.settle();
     expect(caption()).toBe('It begins here.');
     const rule = get.radio(/^CP/);
     press('ArrowRight', rule);
-    house.settle();
+    ui.settle();
     expect(caption()).toBe('It begins here.');
     fireEvent.pointerDown(rule);
     press('PageDown', rule);
-    house.settle();
+    ui.settle();
     expect(caption()).toMatch(/^Next: Asha pays/);
   });
 
   it('PageDown closes an open panel that cannot scroll any further', async () => {
-    const house = await renderApp({ free: true });
-    await enter(house);
+    const ui = await renderApp({ free: true });
+    await enter(ui);
     click('Settings');
     await screen.findByRole('dialog');
     press('PageDown');
-    expect(house.state().panel).toBeNull();
+    expect(ui.state().panel).toBeNull();
     press('PageDown');
-    house.settle();
+    ui.settle();
     expect(caption()).toMatch(/^Next: Asha pays/);
   });
 });
 
 it('in presenter view, PageDown steps through the opening and then through the systems’ demos', async () => {
-  const house = await renderApp();
-  await enter(house);
-  walk(house);
+  const ui = await renderApp();
+  await enter(ui);
+  walk(ui);
   press('PageDown');
   await screen.findByText(/^Next: Station boards\./);
   // After the opening, the first PageDown only names the next system; the second one opens it.
-  expect(stepIdOf(house.state())).toBe('end');
+  expect(stepIdOf(ui.state())).toBe('end');
   press('PageDown');
-  house.untilScenario('trains');
+  ui.untilScenario('trains');
   const text = await loadText('trains', 'en');
   await screen.findByRole('heading', { name: text['question']! });
   for (const { id } of builtInSystem('trains')!.tries!) {
     press('PageDown');
-    await waitFor(() => expect(house.state().guided?.script.id).toBe(id));
-    for (const [index, { at }] of currentPlan(house)!.steps.entries()) {
+    await waitFor(() => expect(ui.state().guided?.script.id).toBe(id));
+    for (const [index, { at }] of currentPlan(ui)!.steps.entries()) {
       if (index > 0) press('PageDown');
-      house.settleAfter(({ guided }) => guided?.prompt === 'next');
-      expect(house.state().playhead).toBe(at);
+      ui.settleAfter(({ guided }) => guided?.prompt === 'next');
+      expect(ui.state().playhead).toBe(at);
     }
     expect(textAt('.story-conclusion strong')).toEqual([text[`try.${id}.rule`]]);
   }
   press('PageDown');
-  house.until(({ scenario }) => scenario.name === 'merging');
+  ui.until(({ scenario }) => scenario.name === 'merging');
 });
 
 it('presenter view goes on from a demo that the user has started, and PageUp goes back a step', async () => {
-  const house = await renderOpened('irctc');
-  await enter(house);
-  const { steps } = await startDemo(house, 'quota');
-  skipToEnd(house);
+  const ui = await renderOpened('irctc');
+  await enter(ui);
+  const { steps } = await startDemo(ui, 'quota');
+  skipToEnd(ui);
   press('PageUp');
-  house.settle();
-  expect(house.state().playhead).toBe(steps[1]!.at);
+  ui.settle();
+  expect(ui.state().playhead).toBe(steps[1]!.at);
   press('PageDown');
-  house.settleAfter(({ playhead }) => playhead === steps[2]!.at);
+  ui.settleAfter(({ playhead }) => playhead === steps[2]!.at);
   press('PageDown');
-  await waitFor(() => expect(house.state().guided?.script.id).toBe('plain'));
+  await waitFor(() => expect(ui.state().guided?.script.id).toBe('plain'));
 });
 
 it('PageDown does not enter presenter view if the timeline has focus, Ctrl is held or the app is embedded', async () => {
   const full = vi.fn<() => Promise<void>>().mockResolvedValue();
   Object.assign(document.documentElement, { requestFullscreen: full });
-  const house = await renderApp({ free: true });
+  const ui = await renderApp({ free: true });
   const line = await screen.findByRole('slider');
-  const from = house.state().playhead;
+  const from = ui.state().playhead;
   press('PageDown', line);
-  expect(house.state().playhead).toBeLessThan(from);
+  expect(ui.state().playhead).toBeLessThan(from);
   fireEvent.keyDown(document.body, { key: 'PageDown', ctrlKey: true });
-  house.theatre.app.store.setState({ embedded: true });
+  ui.harness.app.store.setState({ embedded: true });
   press('PageDown');
   expect(full).not.toHaveBeenCalled();
-  house.theatre.app.store.setState({ embedded: false });
+  ui.harness.app.store.setState({ embedded: false });
   press('PageDown');
   expect(full).toHaveBeenCalledOnce();
   Reflect.deleteProperty(document.documentElement, 'requestFullscreen');
@@ -195,14 +195,14 @@ it('PageDown does not enter presenter view if the timeline has focus, Ctrl is he
 });
 
 it('presenter view advances with the Next button and exits on browser Back', async () => {
-  const house = await renderApp({ free: true });
-  await enter(house);
+  const ui = await renderApp({ free: true });
+  await enter(ui);
   const next = get.button('Next');
   fireEvent.click(next);
-  house.settle();
+  ui.settle();
   expect(caption()).toMatch(/^Next: Asha pays/);
   fireEvent.click(next);
-  house.until(({ summary }) => summary.operations.some(({ outcome }) => outcome === 'ok'));
+  ui.until(({ summary }) => summary.operations.some(({ outcome }) => outcome === 'ok'));
   const back = (): void => {
     history.replaceState({}, '');
     fireEvent(window, new PopStateEvent('popstate'));
@@ -211,26 +211,26 @@ it('presenter view advances with the Next button and exits on browser Back', asy
   back();
   back();
   expect(screen.queryByRole('button', { name: 'Stop presenting' })).toBeNull();
-  expect(house.state().isPresenterPaced).toBe(false);
+  expect(ui.state().isPresenterPaced).toBe(false);
 });
 
 it('with a read-only run open, presenter view’s PageDown announces the opening, and a second press starts it', async () => {
-  const house = await renderApp({ free: true });
-  house.theatre.app.store.setState({ lock: 'play' });
-  await enter(house);
+  const ui = await renderApp({ free: true });
+  ui.harness.app.store.setState({ lock: 'play' });
+  await enter(ui);
   press('PageDown');
-  house.settle();
+  ui.settle();
   expect(caption()).toMatch(/^Next: the whole story/);
   press('PageDown');
-  house.settle();
-  expect(house.state()).toMatchObject({ guided: { step: { id: 'hello' } }, lock: 'none' });
+  ui.settle();
+  expect(ui.state()).toMatchObject({ guided: { step: { id: 'hello' } }, lock: 'none' });
 });
 
 it('starting the opening from presenter view closes a comparison', async () => {
-  const house = await renderApp({ free: true });
-  house.actions.compare([{ run: { ...house.state().run, mode: 'ap' }, savedTunableSettings: [] }]);
-  house.settle();
-  await enter(house);
-  walk(house);
-  expect(house.state()).toMatchObject({ guided: { step: { id: 'end' } }, comparedRuns: [] });
+  const ui = await renderApp({ free: true });
+  ui.actions.compare([{ run: { ...ui.state().run, mode: 'ap' }, savedTunableSettings: [] }]);
+  ui.settle();
+  await enter(ui);
+  walk(ui);
+  expect(ui.state()).toMatchObject({ guided: { step: { id: 'end' } }, comparedRuns: [] });
 });

@@ -14,68 +14,68 @@ import { find } from '../../shell/user.ts';
 await import('../../../src/features/timeline/time-panel.tsx');
 
 async function partitionedRun(language: 'en' | 'hi-Latn' | 'hi' = 'en'): Promise<RenderedApp> {
-  const house = await renderApp({ free: true, language });
+  const ui = await renderApp({ free: true, language });
   await preload(loadCatalogues, language);
-  house.until((state) => state.playhead > 1_500_000);
-  house.actions.cut(ISLAND);
-  house.until((state) => state.summary.groups.length === 2);
-  house.actions.pay('ravi', 300);
-  house.until((state) => state.summary.phones[1]?.lastOperation?.outcome === 'ok');
-  house.actions.play(false);
-  house.settle();
-  return house;
+  ui.until((state) => state.playhead > 1_500_000);
+  ui.actions.cut(ISLAND);
+  ui.until((state) => state.summary.groups.length === 2);
+  ui.actions.pay('ravi', 300);
+  ui.until((state) => state.summary.phones[1]?.lastOperation?.outcome === 'ok');
+  ui.actions.play(false);
+  ui.settle();
+  return ui;
 }
 
 test('arrow, Home and End keys move the playhead without changing the run', async () => {
-  const house = await partitionedRun();
+  const ui = await partitionedRun();
   const text = await loadTime('en');
   const user = userEvent.setup();
-  const { run, playhead } = house.state();
+  const { run, playhead } = ui.state();
   const slider = await screen.findByRole('slider', { name: text.slider });
   slider.focus();
   await user.keyboard('{ArrowLeft}');
-  house.settle();
-  expect(house.state().playhead).toBe(playhead - 100_000);
+  ui.settle();
+  expect(ui.state().playhead).toBe(playhead - 100_000);
   await user.keyboard('{Home}');
-  house.settle();
-  expect(house.state().playhead).toBe(0);
+  ui.settle();
+  expect(ui.state().playhead).toBe(0);
   await user.keyboard('{End}');
-  house.settle();
-  expect(house.state().playhead).toBe(playhead);
+  ui.settle();
+  expect(ui.state().playhead).toBe(playhead);
   expect(slider).toHaveAttribute(
     'aria-valuetext',
     text.value({ time: playhead, runDuration: playhead }),
   );
-  expect(house.state().run).toBe(run);
+  expect(ui.state().run).toBe(run);
 });
 
 test.each(['en', 'hi-Latn', 'hi'] as const)(
   'in the language %s, the timeline panel can compare, rename and reopen an alternative branch of the run',
   async (language) => {
-    const house = await partitionedRun(language);
+    const ui = await partitionedRun(language);
     const text = await loadTime(language);
     const user = userEvent.setup();
     await user.keyboard('t');
     const panel = await find.dialog(text.title);
     const press = async (name: string): Promise<void> => {
       await user.click(await within(panel).findByRole('button', { name }));
-      house.settle();
+      ui.settle();
     };
     await press(text.before.fault);
-    expect(house.state().playhead).toBe(house.state().run.interventions[0]!.at);
+    expect(ui.state().playhead).toBe(ui.state().run.interventions[0]!.at);
     expect(within(panel).getByRole('status').textContent).toContain(
-      exactMoment(house.state().playhead),
+      exactMoment(ui.state().playhead),
     );
-    house.actions.repairAll();
-    house.settle();
-    house.playUntil((state) => state.playhead > state.run.interventions[1]!.at + 300_000);
+    ui.actions.repairAll();
+    ui.settle();
+    ui.playUntil((state) => state.playhead > state.run.interventions[1]!.at + 300_000);
     const lines = within(panel).getAllByRole('listitem', { current: false });
     expect(lines.length).toBeGreaterThan(0);
     const compare = within(panel)
       .getAllByRole('button')
       .find((button) => button.textContent === text.compare)!;
     await user.click(compare);
-    house.settle();
+    ui.settle();
     expect(compare).toHaveTextContent(text.comparison.endShort);
     expect(await within(panel).findByText(text.comparison.end)).toBeVisible();
     await press(text.comparison.end);
@@ -84,31 +84,31 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
       .findLast((button) => button.textContent === text.rename)!;
     await user.click(rename);
     await user.type(within(panel).getByRole('textbox', { name: text.nameOf }), 'Plan A{Enter}');
-    house.settle();
+    ui.settle();
     await press(text.showNamed({ branchName: 'Plan A' }));
-    expect(house.state().run.interventions.length).toBe(2);
+    expect(ui.state().run.interventions.length).toBe(2);
     expect(within(panel).getByText('Plan A')).toBeVisible();
   },
 );
 
 test('cutting a link after rewinding shows a notice that a new timeline branch begins', async () => {
-  const house = await partitionedRun();
+  const ui = await partitionedRun();
   const text = await loadTime('en');
-  const { actions } = house;
+  const { actions } = ui;
   await screen.findByRole('slider', { name: text.slider });
-  const before = house.state().run.interventions[0]!.at - 100_000;
+  const before = ui.state().run.interventions[0]!.at - 100_000;
   actions.seekAndPause(before);
-  house.settle();
+  ui.settle();
   actions.cut(['airoli']);
-  house.settle();
+  ui.settle();
   expect(await screen.findByText(/^A new branch begins at/)).toBeVisible();
   const said = text.forked({
-    forkTime: house.state().playhead - 1,
+    forkTime: ui.state().playhead - 1,
     omittedActions: ['the cut of South Mumbai', 'Ravi’s ₹300'],
   });
-  expect(house.state().notice?.parameters['story']).toBe(said);
+  expect(ui.state().notice?.parameters['story']).toBe(said);
   actions.dismissNotice();
   actions.cut(['harbour']);
-  house.settle();
+  ui.settle();
   expect(screen.queryByText(/A new branch begins/)).toBeNull();
 });
