@@ -44,6 +44,8 @@ export type SlotName =
   | 'teachSection'
   /** Below the lessons. */
   | 'learnSection'
+  /** After a panel's title. */
+  | 'panelTitle'
   | 'shareSlides'
   | 'dialog';
 

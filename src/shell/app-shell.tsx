@@ -14,7 +14,7 @@ import { Toast } from '../screen/toast/toast.tsx';
 import { LanguageCorner, Top } from '../screen/top/top.tsx';
 import { Trouble } from '../screen/trouble/trouble.tsx';
 import { VerdictPlace } from '../screen/verdict/verdict-place.tsx';
-import { useFocusedShell } from '../kit/about.ts';
+import { useFocusedShell } from '../views/systems/about.ts';
 import {
   Shell,
   useActions,
@@ -23,9 +23,9 @@ import {
   useMessages,
   type ShellContext,
 } from '../kit/context.ts';
-import { useWithSystem } from '../kit/with-system.ts';
+import { useWithSystem } from '../views/systems/with-system.ts';
 import { useLazy } from '../kit/lazy.ts';
-import { useNames } from '../kit/names.ts';
+import { useNames } from '../views/systems/names.ts';
 import { isModeless } from '../app/state/panels.ts';
 import { AppAlerts } from './alerts.tsx';
 import {

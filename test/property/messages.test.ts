@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { loadTexts } from '../../src/kit/load-system.ts';
+import { loadTexts } from '../../src/views/systems/load-system.ts';
 import { count, duration, factor, list, moment, rupees } from '../../src/i18n/format.ts';
 import { loadBugMessages } from '../../src/i18n/bugs/load.ts';
 import { loadPanels } from '../../src/i18n/panels/load.ts';

@@ -7,7 +7,7 @@ import { attachKeys } from '../../src/shell/keys/attach-keys.ts';
 import { enterPresenterOnPageDown } from '../../src/features/teach/presenter/presenter.ts';
 import { fetchPanels } from '../../src/shell/preload.ts';
 import { AppShell } from '../../src/shell/app-shell.tsx';
-import { loadSystem } from '../../src/kit/load-system.ts';
+import { loadSystem } from '../../src/views/systems/load-system.ts';
 import { storyOf } from '../../src/views/systems/story.ts';
 import { createScreen } from '../../src/kit/screen.ts';
 import type { Language } from '../../src/engine/internal.ts';

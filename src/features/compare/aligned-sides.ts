@@ -1,6 +1,6 @@
 /** On a phone the compared runs share their row labels, so runs in the same partition must list the same sides. */
 import { useApp } from '../../kit/context.ts';
-import { useEverySystem } from '../../kit/systems.ts';
+import { useAcrossRuns } from '../../views/compare/compared-apps.ts';
 import { outcomesIn } from '../../worker/shared/metrics.ts';
 import type { ShownOutcomes, ShownPeriod } from '../../worker/shared/metrics.ts';
 
@@ -27,7 +27,7 @@ export function alignedSides(
 export function useAlignedSides(own: ShownOutcomes): Sides {
   const periods = useApp(({ summary }) => summary.periods);
   // As text, because the selected value must be stable.
-  const names = useEverySystem((apps) =>
+  const names = useAcrossRuns((apps) =>
     apps
       .map(({ store }) => store.getState())
       .flatMap(({ summary, showWholeRun }) => outcomesIn(summary, showWholeRun).sides)

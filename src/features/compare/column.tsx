@@ -10,7 +10,7 @@ import { useTicket, useDisplayedPhone } from '../../screen/phones/phone-parts.ts
 import { useMoment } from '../../views/proof/use-moment.ts';
 import { Replaying } from '../../kit/replaying.tsx';
 import { useActions, useApp, useScreen, useMessages } from '../../kit/context.ts';
-import { useRunName } from '../../kit/controls.ts';
+import { useRunName } from '../../views/choices/controls.ts';
 import { shownPhones } from '../../kit/screen.ts';
 import { displayValueText } from '../../kit/value-text.ts';
 import { useLazy } from '../../kit/lazy.ts';

@@ -5,7 +5,7 @@ import type { App } from '../../app/state/app.ts';
 import type { CompareMessages } from '../../i18n/compare/en.ts';
 import { PanelHost } from '../../screen/panels.tsx';
 import { Shell, useApp, useShell } from '../../kit/context.ts';
-import { useChoiceKey, useComparedChoices } from '../../kit/controls.ts';
+import { useChoiceKey, useComparedChoices } from '../../views/choices/controls.ts';
 import { ComparisonResult } from './result.tsx';
 import { ComparisonHeader } from './head.tsx';
 import { SharedPhoneControls } from './shared-controls.tsx';

@@ -1,6 +1,7 @@
 import type { Feature } from '../../kit/feature.ts';
-import { toggleSideBySide } from '../../kit/side-by-side.ts';
+import { toggleSideBySide } from '../../views/compare/side-by-side.ts';
 import { loadComparisonView } from './load-comparison.ts';
+import { RunLabel } from './run-label.tsx';
 
 export const feature: Feature = {
   shortcuts: [
@@ -14,5 +15,6 @@ export const feature: Feature = {
       },
     },
   ],
+  slots: { panelTitle: RunLabel },
   provides: { loadComparisonStage: loadComparisonView },
 };

@@ -3,10 +3,10 @@ import { optionInForce } from '../../app/run/choices.ts';
 import type { App } from '../../app/state/app.ts';
 import type { ComparedDifferences, CompareMessages } from '../../i18n/compare/en.ts';
 import { useActions, useApp, useScreen, useShell } from '../../kit/context.ts';
-import { runUnder } from '../../kit/compare-modes.ts';
-import { useComparedChoices } from '../../kit/controls.ts';
+import { runUnder } from '../../views/compare/compare-modes.ts';
+import { useComparedChoices } from '../../views/choices/controls.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
-import { useEverySystem } from '../../kit/systems.ts';
+import { useAcrossRuns } from '../../views/compare/compared-apps.ts';
 import { headlineOf, systemNames } from './headline.ts';
 
 /** Maximum number of side-by-side runs, including the main one. */
@@ -27,10 +27,10 @@ export function ComparisonHeader(props: {
   const comparedRuns = useApp((state) => state.comparedRuns);
   const stepCaption = useScreen((state) => state.captionOverride);
   // Captions describe the first compared run only, so they are prefixed with its name.
-  const first = useEverySystem((apps) => systemNames(shell, statesOf(apps))[0]);
+  const first = useAcrossRuns((apps) => systemNames(shell, statesOf(apps))[0]);
   // Name a winner only if the runs differ in configuration but have the same interventions (`interventions`) and seed.
   const comparable = differences.systems && !differences.interventions && !differences.seeds;
-  const headline = useEverySystem((apps) =>
+  const headline = useAcrossRuns((apps) =>
     comparable ? headlineOf(shell, text, statesOf(apps)) : null,
   );
   const add = () => {

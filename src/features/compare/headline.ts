@@ -2,7 +2,7 @@ import type { State } from '../../app/state/state.ts';
 import { shortTime } from '../../i18n/format.ts';
 import type { CompareMessages } from '../../i18n/compare/en.ts';
 import type { ShellContext } from '../../kit/context.ts';
-import { comparedRunName } from '../../kit/controls.ts';
+import { comparedRunName } from '../../views/choices/controls.ts';
 import { availabilityText } from '../../wording/figures.ts';
 import { winnersOf } from './comparison.ts';
 import type { ComparedSystem } from './comparison.ts';

@@ -4,7 +4,7 @@ import { levelsOf } from '../../worker/shared/groups.ts';
 import { isVoted, currentMode } from '../../app/run/main-service.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { useApp, useShell } from '../../kit/context.ts';
-import { useRunName } from '../../kit/controls.ts';
+import { useRunName } from '../../views/choices/controls.ts';
 
 /** Returns the text shown beside a mode's name: its protocol ("Raft"), quorum sizes or consistency levels. */
 export function modeDetail(words: Messages, scenario: Scenario, mode: Mode): string {

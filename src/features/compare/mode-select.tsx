@@ -1,6 +1,6 @@
 import type { CompareMessages } from '../../i18n/compare/en.ts';
-import { useComparedChoices } from '../../kit/controls.ts';
-import { OptionSelect } from '../../kit/option-select.tsx';
+import { useComparedChoices } from '../../views/choices/controls.ts';
+import { OptionSelect } from '../../views/choices/option-select.tsx';
 
 export function ComparisonModeSelect({
   text,

@@ -3,8 +3,8 @@ import { readingsOfColumns } from '../../engine/internal.ts';
 import { loadControls } from '../../i18n/controls/load.ts';
 import { useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
-import { useScoreboard } from '../../kit/scoreboard.ts';
-import { useReadings } from '../../kit/system.ts';
+import { useScoreboard } from '../../views/systems/scoreboard.ts';
+import { useReadings } from '../../views/systems/system.ts';
 import { ColumnValue, useColumns } from '../../views/systems/columns.tsx';
 import './readings.css';
 

@@ -1,6 +1,6 @@
 import type { CompareMessages } from '../../i18n/compare/en.ts';
 import { useApp } from '../../kit/context.ts';
-import { useRunName } from '../../kit/controls.ts';
+import { useRunName } from '../../views/choices/controls.ts';
 import { RunReadings } from './readings.tsx';
 import { ComparisonRows } from './rows.tsx';
 import { ComparisonProgress } from './progress.tsx';

@@ -9,7 +9,7 @@ import { availabilityNotes } from '../../formats/report/outcomes.ts';
 import { count, shortTime } from '../../i18n/format.ts';
 import type { CompareMessages } from '../../i18n/compare/en.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
-import { useEverySystem } from '../../kit/systems.ts';
+import { useAcrossRuns } from '../../views/compare/compared-apps.ts';
 import { LEAST_FOR_P99, availabilityText, sideColour } from '../../wording/figures.ts';
 import { outcomeGrade, gradedVerdict, windowName } from '../../wording/outcomes.ts';
 import { hasStretchedDelays } from '../../wording/map-choice.ts';
@@ -156,7 +156,7 @@ function ConsistencyRows({
   // Where no checker applies, a zero would suggest that the run had passed.
   const isCounted = useApp(countsAnomalies);
   // The compared runs share one table, so a row that any run needs is shown for all of them.
-  const hasRows = useEverySystem((apps) =>
+  const hasRows = useAcrossRuns((apps) =>
     apps.some(({ store }) => countsAnomalies(store.getState())),
   );
   const verdict = (

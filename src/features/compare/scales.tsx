@@ -4,14 +4,14 @@
  */
 import { createContext, useMemo } from 'react';
 import type { ReactNode } from 'react';
-import { useEverySystem } from '../../kit/systems.ts';
+import { useAcrossRuns } from '../../views/compare/compared-apps.ts';
 import { countScale, latencyScale } from './comparison.ts';
 
 export const Scales = createContext({ count: 1, latency: 1 });
 
 export function CommonScales({ children }: { readonly children: ReactNode }) {
-  const count = useEverySystem((apps) => countScale(apps.map(({ store }) => store.getState())));
-  const latency = useEverySystem((apps) => latencyScale(apps.map(({ store }) => store.getState())));
+  const count = useAcrossRuns((apps) => countScale(apps.map(({ store }) => store.getState())));
+  const latency = useAcrossRuns((apps) => latencyScale(apps.map(({ store }) => store.getState())));
   const scales = useMemo(() => ({ count, latency }), [count, latency]);
   return <Scales value={scales}>{children}</Scales>;
 }

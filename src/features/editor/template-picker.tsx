@@ -4,7 +4,7 @@ import { builtInDraft, citiesDraft, draftFromRun, smallDraft } from '../../app/e
 import { BUILT_IN_NAMES } from '../../app/run/systems.ts';
 import { useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
-import { loadTexts } from '../../kit/load-system.ts';
+import { loadTexts } from '../../views/systems/load-system.ts';
 import { QuietButton } from '../../kit/buttons.tsx';
 import { Select } from '../../kit/inputs.tsx';
 import type { Option } from '../../kit/inputs.tsx';

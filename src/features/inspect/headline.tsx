@@ -1,6 +1,6 @@
 /** The mode and the dashboard's figures, which the drawer would otherwise cover. */
 import { useApp, useMessages } from '../../kit/context.ts';
-import { SystemLabel } from '../../kit/panel/panel.tsx';
+import { Slot } from '../../kit/slot.tsx';
 import { Replaying } from '../../kit/replaying.tsx';
 import { ModeRow } from '../../screen/mode/mode.tsx';
 import { windowName } from '../../wording/outcomes.ts';
@@ -21,7 +21,7 @@ export function Headline() {
     <div className="inspect-head">
       <h2>
         {title}
-        <SystemLabel />
+        <Slot name="panelTitle" />
       </h2>
       {hasFigures && hasModes && <ModeRow />}
       {hasFigures && <HeadlineFigures />}

@@ -1,12 +1,12 @@
 import { useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import type { Load } from '../../kit/lazy.ts';
-import type { Texts } from '../../kit/load-system.ts';
+import type { Texts } from '../../views/systems/load-system.ts';
 import { LinkButton } from '../../kit/buttons.tsx';
 import { openSystem } from '../../views/systems/open-system.ts';
 
 const loadTexts: Load<Texts> = async (language) =>
-  (await import('../../kit/load-system.ts')).loadTexts(language);
+  (await import('../../views/systems/load-system.ts')).loadTexts(language);
 
 /** Links to systems, labelled with their names. Ids that are not built in are skipped. */
 export function SystemLinks(props: { readonly label: string; readonly ids: readonly string[] }) {

@@ -13,7 +13,7 @@ import {
 import { adviceText, hasImpact, noAdviceText } from '../../formats/report/operate/wording.ts';
 import { linkTo } from './state.ts';
 import { useApp, useShell } from '../../kit/context.ts';
-import { systemMessage, useRunName } from '../../kit/controls.ts';
+import { systemMessage, useRunName } from '../../views/choices/controls.ts';
 import { PrintedReport, rendered } from '../../kit/report.tsx';
 import { OperationsLink } from '../../views/meters/operations-link.tsx';
 import { usePageAddress } from '../../views/share/page-address.ts';

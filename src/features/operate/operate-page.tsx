@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { loadOperate } from '../../i18n/operate/load.ts';
 import type { OperateMessages } from '../../i18n/operate/en.ts';
 import { Page } from '../../kit/page.tsx';
-import { useRunTitle } from '../../kit/use-run-title.ts';
+import { useRunTitle } from '../../views/choices/use-run-title.ts';
 import { operateOf, resultsFor } from './state.ts';
 import { LinkButton } from '../../kit/buttons.tsx';
 import { useApp, useShell } from '../../kit/context.ts';

@@ -4,7 +4,7 @@ import { fibreName, personName } from '../../i18n/names.ts';
 import type { OperateMessages } from '../../i18n/operate/en.ts';
 import type { Wording } from '../../formats/report/operate/wording.ts';
 import { useApp, useShell } from '../../kit/context.ts';
-import { systemMessage } from '../../kit/controls.ts';
+import { systemMessage } from '../../views/choices/controls.ts';
 import { placesOf } from '../../wording/places.ts';
 
 export function useWording(messages: OperateMessages): Wording {

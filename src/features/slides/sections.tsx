@@ -9,7 +9,7 @@ import { QuietButton } from '../../kit/buttons.tsx';
 import { useApp, useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { PageSection } from '../../kit/page.tsx';
-import { useRunTitle } from '../../kit/use-run-title.ts';
+import { useRunTitle } from '../../views/choices/use-run-title.ts';
 import { useLessonTextContext, useLessons, useProgress } from '../../views/lessons/kit.ts';
 import { titleOf } from '../../views/lessons/lesson-text.ts';
 import { storyOf } from '../../views/systems/story.ts';

@@ -1,7 +1,7 @@
 import { endingOf, readingsForEndings } from '../../engine/internal.ts';
 import { filled } from '../../i18n/readings.ts';
 import { useShell } from '../../kit/context.ts';
-import { useReadings } from '../../kit/system.ts';
+import { useReadings } from '../../views/systems/system.ts';
 
 /** The system's summary of the run so far. Null until the readings that it quotes are measured. */
 export function useEnding(): string | null {

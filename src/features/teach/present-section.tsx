@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { Lesson } from '../../engine/index.ts';
 import { PageSection } from '../../kit/page.tsx';
-import { useRunTitle } from '../../kit/use-run-title.ts';
+import { useRunTitle } from '../../views/choices/use-run-title.ts';
 import { lessonsOf } from '../../app/lesson/lessons.ts';
 import type { ShellContext } from '../../kit/context.ts';
 import { NUMBERED, TALKS, stopsOf } from '../../app/lesson/talks.ts';
@@ -29,7 +29,7 @@ type Subject = keyof LessonTextContext['text']['hall']['subjects'];
 const USUAL_TALK = 20;
 
 const loadSystemNames: Load<readonly (readonly [id: string, name: string])[]> = async (language) =>
-  Object.entries(await (await import('../../kit/load-system.ts')).loadTexts(language))
+  Object.entries(await (await import('../../views/systems/load-system.ts')).loadTexts(language))
     .filter(([id]) => !Object.hasOwn(PLAYGROUNDS, id))
     .map(([id, { name = id }]) => [id, name]);
 

@@ -1,12 +1,10 @@
 import { createContext, createElement, use, useEffect, useRef, useState } from 'react';
 import type { ComponentType, ReactNode } from 'react';
-import { isModeless, isOfOneRun, panelOf } from '../../app/state/panels.ts';
-import { loadCompareMessages } from '../../i18n/compare/load.ts';
+import { isModeless, panelOf } from '../../app/state/panels.ts';
 import { ToolIcon } from '../icons/icons.tsx';
 import { Replaying } from '../replaying.tsx';
 import { useActions, useApp, useShell, useMessages } from '../context.ts';
-import { useRunName } from '../controls.ts';
-import { useLazy } from '../lazy.ts';
+import { Slot } from '../slot.tsx';
 import { linkTerms } from '../terms.tsx';
 import { LinkButton, ToolButton } from '../buttons.tsx';
 import { PanelStackContext } from './panel-stack.ts';
@@ -76,7 +74,7 @@ function Sheet(props: PanelProps) {
         <header role="none">
           <h2 id="panel-title">
             {props.title}
-            <SystemLabel />
+            <Slot name="panelTitle" />
           </h2>
           {back && (
             <LinkButton onClick={() => actions.openPanel(back)}>{words.buttons.back}</LinkButton>
@@ -96,26 +94,4 @@ function Sheet(props: PanelProps) {
       {shown}
     </>
   );
-}
-
-/** In the side-by-side view, shows which run the panel belongs to, by number and name. */
-export function SystemLabel() {
-  const isComparing = useApp(
-    ({ comparedRuns, panel }) => comparedRuns.length > 0 && isOfOneRun(panel),
-  );
-  const { runIndex = 1 } = useShell();
-  const systemCount = useApp(({ comparedRuns }) => comparedRuns.length + 1);
-  const text = useLazy(isComparing ? loadCompareMessages : null);
-  return (
-    isComparing && (
-      <small>
-        {text && `${text.system({ systemNumber: runIndex, systemCount })}: `}
-        <RunName />
-      </small>
-    )
-  );
-}
-
-function RunName() {
-  return useRunName().name;
 }

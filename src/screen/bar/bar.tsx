@@ -9,8 +9,8 @@ import { useActions, useApp, useScreen, useShell, useMessages } from '../../kit/
 import { Dropdown } from '../../kit/popup/dropdown.tsx';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 import { useLazy, type Load } from '../../kit/lazy.ts';
-import { toggleSideBySide } from '../../kit/side-by-side.ts';
-import { useEverySystem } from '../../kit/systems.ts';
+import { toggleSideBySide } from '../../views/compare/side-by-side.ts';
+import { useAcrossRuns } from '../../views/compare/compared-apps.ts';
 import { PageTools } from '../navigation/page-tools.tsx';
 import { BothPay } from '../phones/both-pay.tsx';
 import { AmountFields } from '../phones/phone-buttons.tsx';
@@ -76,7 +76,7 @@ const isBroken = (apps: readonly App[]): boolean =>
 export function RepairTool() {
   const { bar } = useMessages();
   const { repairAll } = useActions();
-  const broken = useEverySystem(isBroken);
+  const broken = useAcrossRuns(isBroken);
   return <Tool icon="repair" label={bar.repairAll} disabled={!broken} onClick={repairAll} />;
 }
 

@@ -4,7 +4,7 @@ import { focusOf, focusOptions } from '../../app/run/focus.ts';
 import type { ShownOutcomes } from '../../worker/shared/metrics.ts';
 import { placeName } from '../../i18n/names.ts';
 import { useMessages, useShell } from '../../kit/context.ts';
-import { systemMessage } from '../../kit/controls.ts';
+import { systemMessage } from '../../views/choices/controls.ts';
 import { availabilitySteps, recentRequests } from '../../wording/chart-series.ts';
 import {
   COUNTS_BELOW,

@@ -1,7 +1,7 @@
 import { isOverdrawn } from '../../wording/figures.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
 import { useApp, useShell } from '../../kit/context.ts';
-import { useScoreboard } from '../../kit/scoreboard.ts';
+import { useScoreboard } from '../../views/systems/scoreboard.ts';
 
 /** Returns a click handler that opens the list of overdrawn accounts, or the "See why" panel if there are none. */
 export function useSeeWhy(metrics: Metrics): () => void {

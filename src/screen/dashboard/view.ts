@@ -9,7 +9,7 @@ import { currentMode, isVoted } from '../../app/run/main-service.ts';
 import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
 import type { Metrics, ShownOutcomes } from '../../worker/shared/metrics.ts';
 import { useApp } from '../../kit/context.ts';
-import { useModeName } from '../../kit/controls.ts';
+import { useModeName } from '../../views/choices/controls.ts';
 
 /** Minimum span of the time axis, so that a new run fills the charts from the left. */
 const LEAST_SPAN: Micros = 10 * SECOND;

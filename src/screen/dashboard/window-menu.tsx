@@ -1,7 +1,7 @@
 import { useApp, useShell } from '../../kit/context.ts';
 import { Dropdown } from '../../kit/popup/dropdown.tsx';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
-import { OtherModeSwitch } from '../../kit/other-mode-switch.tsx';
+import { OtherModeSwitch } from '../../views/compare/other-mode-switch.tsx';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 import { windowName } from '../../wording/outcomes.ts';
 import { LatencyRow } from './latency-row.tsx';

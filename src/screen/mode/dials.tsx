@@ -12,9 +12,9 @@ import {
   systemMessage,
   useChoiceKey,
   useOptionInForce,
-} from '../../kit/controls.ts';
+} from '../../views/choices/controls.ts';
 import { useLazy } from '../../kit/lazy.ts';
-import { OptionSelect } from '../../kit/option-select.tsx';
+import { OptionSelect } from '../../views/choices/option-select.tsx';
 import { fillInSettings } from '../../wording/setting-text.ts';
 import { ModeNumbers, SettingsButton } from './mode.tsx';
 import './dials.css';

@@ -2,9 +2,9 @@
 import { useState } from 'react';
 import { loadDashboard } from '../../i18n/dashboard/load.ts';
 import { useApp, useMessages, useShell } from '../../kit/context.ts';
-import { systemMessage } from '../../kit/controls.ts';
+import { systemMessage } from '../../views/choices/controls.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
-import { useBrokenInvariants } from '../../kit/invariants.ts';
+import { useBrokenInvariants } from '../../views/systems/invariants.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 import { DashboardPlace } from '../dashboard/dashboard-place.tsx';

@@ -4,7 +4,7 @@ import { mechanismTextPrefix, readingsInTemplate } from '../../engine/internal.t
 import type { Mechanism, MechanismSnapshot } from '../../engine/internal.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 import { filled } from '../../i18n/readings.ts';
-import { useReadings, useWanted } from '../../kit/system.ts';
+import { useReadings, useWanted } from '../systems/system.ts';
 import { focusOf } from '../../worker/shared/focus.ts';
 import './mechanism.css';
 import { CallsView } from './calls-view.tsx';

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import type { Micros, OperationRecord } from '../../engine/index.ts';
 import type { TrackSettings } from '../../engine/internal.ts';
 import { useApp, useShell } from '../../kit/context.ts';
-import { trackLength, trackPosition } from '../../kit/track-position.ts';
+import { trackLength, trackPosition } from '../systems/track-position.ts';
 
 /** A position that is older than this is marked as stale. */
 export const STALE_AFTER: Micros = 10_000_000;

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../engine/index.ts';
 import { useMessages } from '../../kit/context.ts';
-import { useBrokenInvariants } from '../../kit/invariants.ts';
+import { useBrokenInvariants } from '../systems/invariants.ts';
 import { gradedVerdict } from '../../wording/outcomes.ts';
 import type { GradedText } from '../../wording/outcomes.ts';
 import type { Metrics, ShownOutcomes } from '../../worker/shared/metrics.ts';

@@ -6,7 +6,7 @@ import { isSameRun } from '../../engine/index.ts';
 import { chaptersOf, isSameRunPart, playableRun, withoutVariant } from '../../engine/internal.ts';
 import type { DemoInput, DemoPlan, SystemRecord, Demo } from '../../engine/internal.ts';
 import type { ShellContext } from '../../kit/context.ts';
-import { withPrices } from '../../kit/prices.ts';
+import { withPrices } from './prices.ts';
 import { DemoPlans } from '../../app/jobs/demo-plans.ts';
 import { SCENARIO_OPENS_AT } from '../../app/run/first-run.ts';
 import { demoScript, momentsOf, seekStep, seekTime } from './demo-script.ts';

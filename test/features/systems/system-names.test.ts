@@ -9,7 +9,7 @@ import {
   placeName,
   shortPlaceName,
 } from '../../../src/i18n/names.ts';
-import { withNames } from '../../../src/kit/system-names.ts';
+import { withNames } from '../../../src/views/systems/system-names.ts';
 
 it('a system’s text can rename its places, links and clients', async () => {
   const text = {

@@ -3,7 +3,7 @@ import { isServed } from '../../../engine/internal.ts';
 import { count } from '../../../i18n/format.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { useApp } from '../../../kit/context.ts';
-import { usePending } from '../../../kit/use-pending.ts';
+import { usePending } from '../../../views/systems/use-pending.ts';
 import { FactTable, RowTable } from '../../../kit/facts.tsx';
 import type { FlowWords } from '../../../wording/flow-text.ts';
 import { useFlowWords } from '../../../wording/use-flows.ts';

@@ -10,10 +10,10 @@ import { count, exactMoment, shortTime, wholeSeconds } from '../../../i18n/forma
 import { loadDashboard } from '../../../i18n/dashboard/load.ts';
 import type { DashboardMessages } from '../../../i18n/dashboard/en.ts';
 import { useActions, useApp, useMessages } from '../../../kit/context.ts';
-import { useModeName } from '../../../kit/controls.ts';
+import { useModeName } from '../../../views/choices/controls.ts';
 import { RowTable } from '../../../kit/facts.tsx';
 import { usePanelChunk } from '../../../kit/lazy.ts';
-import { OtherModeSwitch } from '../../../kit/other-mode-switch.tsx';
+import { OtherModeSwitch } from '../../../views/compare/other-mode-switch.tsx';
 import { SECOND } from '../../../engine/internal.ts';
 import { behindLabel } from '../../../wording/figures.ts';
 import { sideName } from '../../../wording/sides.ts';

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { RequestFilter, RequestList, RequestQuery } from '../../../engine/internal.ts';
 import { useApp } from '../../../kit/context.ts';
-import { useWanted } from '../../../kit/system.ts';
+import { useWanted } from '../../../views/systems/system.ts';
 
 /** The page holds three blocks of requests: the one in view, and one on either side. */
 const BLOCK = 60;

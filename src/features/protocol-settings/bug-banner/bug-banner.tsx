@@ -6,7 +6,7 @@ import { disableBugsChanges } from '../../../app/run/bugs.ts';
 import { loadBugMessages } from '../../../i18n/bugs/load.ts';
 import { useApp } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';
-import { useEverySystem, useSystems } from '../../../kit/systems.ts';
+import { useAcrossRuns, useComparedApps } from '../../../views/compare/compared-apps.ts';
 import { enabledBugsSentence } from '../../../wording/bug-text.ts';
 import './bug-banner.css';
 
@@ -15,8 +15,8 @@ const namesIn = (apps: readonly App[]): string =>
 
 export function BugBanner() {
   const text = useLazy(loadBugMessages);
-  const apps = useSystems();
-  const names = useEverySystem(namesIn);
+  const apps = useComparedApps();
+  const names = useAcrossRuns(namesIn);
   const bugs = names === '' ? [] : names.split(' ');
   // Remember that an injected bug was enabled, so that screen readers are told when it is removed.
   const [wasBroken, setWasBroken] = useState(false);

@@ -8,7 +8,7 @@ import { isAsShipped } from '../../../engine/index.ts';
 import { useApp, useShell } from '../../../kit/context.ts';
 import { preload, useLazy } from '../../../kit/lazy.ts';
 import { loadShare } from '../../../i18n/share/load.ts';
-import { compareModes } from '../../../kit/compare-modes.ts';
+import { compareModes } from '../../../views/compare/compare-modes.ts';
 import { PageTools } from '../../../screen/navigation/page-tools.tsx';
 import { SharedRunIntro } from './shared-run-intro.tsx';
 import './shared-link-banner.css';

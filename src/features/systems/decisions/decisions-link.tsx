@@ -1,6 +1,6 @@
 import { panelTitle } from '../../../kit/registry.ts';
 import { useActions, useApp, useShell } from '../../../kit/context.ts';
-import { storyTime } from '../../../kit/story-clock.ts';
+import { storyTime } from '../../../views/systems/story-clock.ts';
 
 /**
  * True if the scenario has scripted events that the user can turn off. Also checks the original scenario, because the

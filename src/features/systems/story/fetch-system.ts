@@ -18,7 +18,7 @@ export async function fetchSystem({
     import('../../../views/mechanism/mechanism-view.tsx'),
     import('../../../screen/phones/flow-phone.tsx'),
     import('../../../screen/map/service-signs.ts'),
-    import('../../../kit/system-names.ts'),
+    import('../../../views/systems/system-names.ts'),
     preload(loadFlows, language),
     import('../../../i18n/datatypes/page/index.ts').then(({ wordsAbout }) =>
       Promise.all(

@@ -6,7 +6,12 @@ import { tuned } from '../../../app/run/tuning.ts';
 import { resolveScenario } from '../../../engine/index.ts';
 import { pickReadings, readingsOfColumns } from '../../../engine/internal.ts';
 import { useApp, useShell } from '../../../kit/context.ts';
-import { choose, labelOf, useChoiceKey, useOptionInForce } from '../../../kit/controls.ts';
+import {
+  choose,
+  labelOf,
+  useChoiceKey,
+  useOptionInForce,
+} from '../../../views/choices/controls.ts';
 import { Caption } from '../../../screen/caption/caption.tsx';
 import { Dials } from '../../../screen/mode/dials.tsx';
 import { ModeNumbers } from '../../../screen/mode/mode.tsx';

@@ -4,7 +4,7 @@ import type { ScoreboardRow } from '../../../engine/internal.ts';
 import type { SystemReadingValues } from '../../../i18n/readings.ts';
 import { useShell } from '../../../kit/context.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
-import { useReadings } from '../../../kit/system.ts';
+import { useReadings } from '../../../views/systems/system.ts';
 import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
 import { ColumnValue } from '../../../views/systems/columns.tsx';
 import { useStory } from './use-story.ts';

@@ -4,8 +4,8 @@ import type { Micros } from '../../../engine/index.ts';
 import { SECOND, chapterOf } from '../../../engine/internal.ts';
 import { moment, shortTime } from '../../../i18n/format.ts';
 import { useApp, useShell } from '../../../kit/context.ts';
-import { systemMessage } from '../../../kit/controls.ts';
-import { storyTime } from '../../../kit/story-clock.ts';
+import { systemMessage } from '../../../views/choices/controls.ts';
+import { storyTime } from '../../../views/systems/story-clock.ts';
 import { demoAfter, storyOf } from '../../../views/systems/story.ts';
 import type { StoryMessages } from './text/en.ts';
 

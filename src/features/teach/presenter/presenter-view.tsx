@@ -6,7 +6,7 @@ import type { PresenterMessages } from './text/en.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { useApp, useScreen, useShell, useMessages } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';
-import { loadTexts } from '../../../kit/load-system.ts';
+import { loadTexts } from '../../../views/systems/load-system.ts';
 import { loadCatalogues, useCreateTimelineText } from '../../../wording/time-kit.ts';
 import type { TimelineCatalogues } from '../../../wording/time-kit.ts';
 import {

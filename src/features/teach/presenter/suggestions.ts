@@ -11,7 +11,7 @@ import { focusOf } from '../../../app/run/focus.ts';
 import type { State } from '../../../app/state/state.ts';
 import type { PresenterMessages } from './text/en.ts';
 import { cutName, personName } from '../../../i18n/names.ts';
-import type { Texts } from '../../../kit/load-system.ts';
+import type { Texts } from '../../../views/systems/load-system.ts';
 import { offeredAmount, isReadOnlyClient } from '../../../kit/offered.ts';
 import { shownPhones, type Screen } from '../../../kit/screen.ts';
 import type { ShellContext } from '../../../kit/context.ts';

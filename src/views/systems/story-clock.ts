@@ -1,6 +1,6 @@
-import type { Micros } from '../engine/index.ts';
-import type { SystemRecord } from '../engine/internal.ts';
-import { moment } from '../i18n/format.ts';
+import type { Micros } from '../../engine/index.ts';
+import type { SystemRecord } from '../../engine/internal.ts';
+import { moment } from '../../i18n/format.ts';
 
 const twoDigits = (value: number): string => String(value).padStart(2, '0');
 

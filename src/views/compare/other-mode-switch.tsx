@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { useActions, useApp } from './context.ts';
-import { useModeName } from './controls.ts';
+import { useActions, useApp } from '../../kit/context.ts';
+import { useModeName } from '../choices/controls.ts';
 
 export function OtherModeSwitch(props: { readonly label: (p: { mode?: string }) => string }) {
   const { setShowOtherMode } = useActions();

@@ -1,5 +1,5 @@
 import { useShallow } from 'zustand/shallow';
-import { useApp } from './context.ts';
+import { useApp } from '../../kit/context.ts';
 import { useReadings } from './system.ts';
 
 /**

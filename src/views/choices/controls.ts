@@ -1,20 +1,20 @@
 import { useEffect, useMemo } from 'react';
-import type { Mode } from '../engine/index.ts';
+import type { Mode } from '../../engine/index.ts';
 import {
   changesTo,
   comparedChoices,
   optionForMode,
   optionInForce,
   slidersOf,
-} from '../app/run/choices.ts';
-import type { Chosen, Control, ControlOption } from '../app/run/choices.ts';
-import { currentMode } from '../app/run/main-service.ts';
-import type { App } from '../app/state/app.ts';
-import { useApp, useShell } from './context.ts';
-import type { ShellContext } from './context.ts';
-import { takeKeys } from './keys.ts';
-import { toggleSideBySide } from './side-by-side.ts';
-import { useSystems } from './systems.ts';
+} from '../../app/run/choices.ts';
+import type { Chosen, Control, ControlOption } from '../../app/run/choices.ts';
+import { currentMode } from '../../app/run/main-service.ts';
+import type { App } from '../../app/state/app.ts';
+import { useApp, useShell } from '../../kit/context.ts';
+import type { ShellContext } from '../../kit/context.ts';
+import { takeKeys } from '../../kit/keys.ts';
+import { toggleSideBySide } from '../compare/side-by-side.ts';
+import { useComparedApps } from '../compare/compared-apps.ts';
 
 type Naming = Pick<ShellContext, 'system' | 'words'>;
 
@@ -106,7 +106,7 @@ export function comparedRunName(shell: Naming, run: Chosen, all: readonly Chosen
 
 export function useRunName(): RunName {
   const shell = useShell();
-  const all = useSystems();
+  const all = useComparedApps();
   // No need to subscribe to the compared runs' stores: they change together with the main store.
   const nameOf = (run: Chosen): RunName =>
     comparedRunName(

@@ -2,11 +2,11 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
-import { CHANGES, focusOf } from '../app/run/focus.ts';
-import type { StoredValueKind } from '../app/run/focus.ts';
-import type { Messages } from '../i18n/en.ts';
-import { count } from '../i18n/format.ts';
-import type { ShellContext } from './context.ts';
+import { CHANGES, focusOf } from '../../app/run/focus.ts';
+import type { StoredValueKind } from '../../app/run/focus.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { count } from '../../i18n/format.ts';
+import type { ShellContext } from '../../kit/context.ts';
 import { storyTime } from './story-clock.ts';
 import { kilometresAt } from './track-position.ts';
 
@@ -63,7 +63,7 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
     // If the system's values are timestamps in milliseconds, show them as times of day.
     const asTime = clock && ((n: number) => (n < 1000 ? count(n) : storyTime(clock, n * 1000)));
     const format = tracked ? (n: number) => kilometresAt(tracked, n) : asTime;
-    void import('../i18n/datatypes/page/index.ts')
+    void import('../../i18n/datatypes/page/index.ts')
       .then(({ wordsAbout }) =>
         wordsAbout(from, language, storedKind, darkens, { value, write, read, noun, format }),
       )

@@ -1,14 +1,14 @@
 /** Opens a side-by-side comparison of the current run with itself under other modes or settings. */
-import { isSameRunPart } from '../engine/internal.ts';
-import type { SystemRecord } from '../engine/internal.ts';
-import { changesTo, comparedChoices, optionInForce } from '../app/run/choices.ts';
-import type { Control, ControlOption } from '../app/run/choices.ts';
-import { tuned } from '../app/run/tuning.ts';
-import type { App } from '../app/state/app.ts';
-import type { State, Switched } from '../app/state/state.ts';
-import { BREAKPOINTS } from './breakpoints.ts';
-import { whenLoaded } from './when-loaded.ts';
-import { mayHaveSystem } from './with-system.ts';
+import { isSameRunPart } from '../../engine/internal.ts';
+import type { SystemRecord } from '../../engine/internal.ts';
+import { changesTo, comparedChoices, optionInForce } from '../../app/run/choices.ts';
+import type { Control, ControlOption } from '../../app/run/choices.ts';
+import { tuned } from '../../app/run/tuning.ts';
+import type { App } from '../../app/state/app.ts';
+import type { State, Switched } from '../../app/state/state.ts';
+import { BREAKPOINTS } from '../../kit/breakpoints.ts';
+import { whenLoaded } from '../../kit/when-loaded.ts';
+import { mayHaveSystem } from '../systems/with-system.ts';
 
 export const runUnder = (state: State, control: Control, option: ControlOption): Switched =>
   tuned(state, ...changesTo(control, option, state), state.scenario.shown);
@@ -21,7 +21,7 @@ export function compareOptions({ store, actions }: App, control: Control): void 
 }
 
 async function recordOf({ run, language }: State): Promise<SystemRecord | undefined> {
-  const { loadSystem } = await import('./load-system.ts');
+  const { loadSystem } = await import('../systems/load-system.ts');
   return (await loadSystem(run.scenario, language)).system?.record;
 }
 

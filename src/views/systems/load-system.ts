@@ -1,5 +1,5 @@
 /** Finds the system that a scenario belongs to. Loaded on demand, because it imports every built-in system. */
-import type { Run } from '../engine/index.ts';
+import type { Run } from '../../engine/index.ts';
 import {
   BUILT_IN_SYSTEMS,
   borrowedSystem,
@@ -8,11 +8,11 @@ import {
   readCarriedSystem,
   textIn,
   withoutVariant,
-} from '../engine/internal.ts';
-import type { SystemText } from '../engine/internal.ts';
-import { loadGallery } from '../i18n/gallery/load.ts';
-import type { Notice } from '../app/state/state.ts';
-import type { ShellContext } from './context.ts';
+} from '../../engine/internal.ts';
+import type { SystemText } from '../../engine/internal.ts';
+import { loadGallery } from '../../i18n/gallery/load.ts';
+import type { Notice } from '../../app/state/state.ts';
+import type { ShellContext } from '../../kit/context.ts';
 
 /** When invalid parts of a system are left out, the warning names at most this many of them. */
 const MOST_LISTED = 5;

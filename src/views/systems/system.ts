@@ -4,9 +4,9 @@ import {
   type CaseGroup,
   type NamedReading,
   type Readings,
-} from '../engine/internal.ts';
-import { filled, type SystemReadingValues } from '../i18n/readings.ts';
-import { useActions, useApp, useShell } from './context.ts';
+} from '../../engine/internal.ts';
+import { filled, type SystemReadingValues } from '../../i18n/readings.ts';
+import { useActions, useApp, useShell } from '../../kit/context.ts';
 
 export function useWanted(requests: readonly string[]): void {
   const { requestTimeline } = useActions();

@@ -1,6 +1,6 @@
-import { isPlayground } from '../app/state/destinations.ts';
-import type { Playground } from '../app/state/destinations.ts';
-import { useApp, useShell } from './context.ts';
+import { isPlayground } from '../../app/state/destinations.ts';
+import type { Playground } from '../../app/state/destinations.ts';
+import { useApp, useShell } from '../../kit/context.ts';
 import { useRunName } from './controls.ts';
 
 /** Names the run behind a page by its system or map, and its mode. */

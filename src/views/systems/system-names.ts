@@ -1,6 +1,6 @@
-import type { Scenario } from '../engine/index.ts';
-import type { Messages } from '../i18n/en.ts';
-import { placeName } from '../i18n/names.ts';
+import type { Scenario } from '../../engine/index.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { placeName } from '../../i18n/names.ts';
 
 type Table = Readonly<Record<string, string>>;
 

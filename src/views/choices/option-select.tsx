@@ -1,5 +1,5 @@
-import type { Control } from '../app/run/choices.ts';
-import { useShell } from './context.ts';
+import type { Control } from '../../app/run/choices.ts';
+import { useShell } from '../../kit/context.ts';
 import { choose, labelOf, useOptionInForce } from './controls.ts';
 
 export function OptionSelect(props: {

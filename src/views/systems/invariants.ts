@@ -1,5 +1,5 @@
-import { invariantsOf, readingsOfColumns, unmetCondition } from '../engine/internal.ts';
-import { useShell } from './context.ts';
+import { invariantsOf, readingsOfColumns, unmetCondition } from '../../engine/internal.ts';
+import { useShell } from '../../kit/context.ts';
 import { useReadings } from './system.ts';
 
 /** The readings that break one of the open system's invariants at the playhead. Null while they are being measured. */

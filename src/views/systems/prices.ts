@@ -1,4 +1,4 @@
-import type { Reading, Readings } from '../engine/internal.ts';
+import type { Reading, Readings } from '../../engine/internal.ts';
 
 type Prices = Readonly<Record<string, number>>;
 

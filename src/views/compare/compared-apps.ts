@@ -1,8 +1,8 @@
 import { useCallback, useMemo, useSyncExternalStore } from 'react';
-import type { App } from '../app/state/app.ts';
-import { useApp, useShell } from './context.ts';
+import type { App } from '../../app/state/app.ts';
+import { useApp, useShell } from '../../kit/context.ts';
 
-export function useSystems(): readonly App[] {
+export function useComparedApps(): readonly App[] {
   const shell = useShell();
   const app = shell.mainApp ?? shell.app;
   const comparedRuns = useApp((state) => state.comparedRuns);
@@ -14,8 +14,8 @@ export function useSystems(): readonly App[] {
 }
 
 /** Selects a value across the stores of all side-by-side runs. `select` must return a stable value. */
-export function useEverySystem<T>(select: (apps: readonly App[]) => T): T {
-  const apps = useSystems();
+export function useAcrossRuns<T>(select: (apps: readonly App[]) => T): T {
+  const apps = useComparedApps();
   const subscribe = useCallback(
     (listener: () => void) => {
       const unsubscribers = apps.map(({ store }) => store.subscribe(listener));

@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { OPENING_SCENARIO } from '../app/run/first-run.ts';
+import { OPENING_SCENARIO } from '../../app/run/first-run.ts';
 import type * as Names from './system-names.ts';
-import type { ShellContext } from './context.ts';
+import type { ShellContext } from '../../kit/context.ts';
 
 export function useNames(shell: ShellContext): ShellContext {
   const { app, system, words } = shell;

@@ -1,5 +1,5 @@
-import type { App } from '../app/state/app.ts';
-import type { ShellContext } from './context.ts';
+import type { App } from '../../app/state/app.ts';
+import type { ShellContext } from '../../kit/context.ts';
 
 export function toggleSideBySide(app: App, system?: ShellContext['system']): void {
   const { compare, reportPanelLoadFailure } = app.actions;

@@ -1,5 +1,5 @@
-import type { Scenario } from '../engine/index.ts';
-import type { SystemRecord, TrackSettings } from '../engine/internal.ts';
+import type { Scenario } from '../../engine/index.ts';
+import type { SystemRecord, TrackSettings } from '../../engine/internal.ts';
 
 const METRES_PER_DEGREE = 111_200;
 

@@ -1,12 +1,12 @@
 /** Default scoreboard metrics for the displayed data type, used if the system defines none. */
-import { allColumns, defaultColumns } from '../engine/internal.ts';
-import type { Readings, ScoreboardRow } from '../engine/internal.ts';
-import { viewIn } from '../app/run/choices.ts';
-import { focusOf } from '../app/run/focus.ts';
-import type { Focus } from '../app/run/focus.ts';
-import type { ControlMessages } from '../i18n/controls/en.ts';
-import { useApp, useShell } from './context.ts';
-import { systemMessage } from './controls.ts';
+import { allColumns, defaultColumns } from '../../engine/internal.ts';
+import type { Readings, ScoreboardRow } from '../../engine/internal.ts';
+import { viewIn } from '../../app/run/choices.ts';
+import { focusOf } from '../../app/run/focus.ts';
+import type { Focus } from '../../app/run/focus.ts';
+import type { ControlMessages } from '../../i18n/controls/en.ts';
+import { useApp, useShell } from '../../kit/context.ts';
+import { systemMessage } from '../choices/controls.ts';
 
 const usualReadings = ({ service }: Focus) =>
   ({
