@@ -1,9 +1,10 @@
 import type { Page } from '@playwright/test';
 import { fragmentOf, openFreePlay, openRun, runOf } from './run-by-link.ts';
 import { axeViolations } from './steps/axe.ts';
+import { activate } from './steps/controls.ts';
 import { row } from './steps/dashboard.ts';
 import { BEATS, fastForwardTo } from './steps/fast-forward.ts';
-import { goTo, openFromMenu, openMenu, unfoldBar } from './steps/page.ts';
+import { goTo, openFromMenu, openMenu } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 import { openSettings } from './steps/protocol-settings.ts';
 
@@ -55,8 +56,7 @@ const PANELS: readonly (readonly [name: string, open: (page: Page) => Promise<un
   [
     'the playback speed panel',
     async (page) => {
-      await unfoldBar({ page });
-      await page.getByRole('button', { name: /^Speed/ }).click();
+      await activate({ page }, 'speed');
     },
   ],
   ['the “See why” panel', (page) => page.getByRole('button', { name: 'See why' }).click()],

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { reach } from './steps/controls.ts';
 import { CATALOGUES } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
@@ -28,14 +29,15 @@ for (const [width, height, tallest] of [
       await page.setViewportSize({ width, height });
       const visit = await on.visit(page, language);
       await on.skip(visit, { traffic: true });
-      await on.unfoldBar(visit);
-      await expect(on.traffic(visit)).toHaveValue('light');
+      await expect(await reach(visit, 'traffic')).toHaveValue('light');
       await expect(page.locator('footer.bar').getByRole('slider')).toBeVisible();
       expect(await misplaced(page)).toEqual([]);
-      await on.traffic(visit).selectOption('off');
-      await expect(on.traffic(visit)).toHaveValue('off');
+      await (await reach(visit, 'traffic')).selectOption('off');
+      await expect(await reach(visit, 'traffic')).toHaveValue('off');
       await page.keyboard.press('q');
-      await expect(page.locator('.speed')).toContainText(CATALOGUES[language].speed.slowMotion);
+      await expect(await reach(visit, 'speed')).toContainText(
+        CATALOGUES[language].speed.slowMotion,
+      );
       expect((await page.locator('footer.bar').boundingBox())?.height).toBeLessThanOrEqual(tallest);
       await on.openMenu(visit, language);
       await expect(on.panel(visit)).toBeVisible();

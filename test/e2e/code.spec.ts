@@ -4,6 +4,7 @@ import { commandJson } from '../cli/command.ts';
 import { example } from '../engine/custom/protocols.ts';
 import { fragmentOf, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
+import { activate, control } from './steps/controls.ts';
 import { presetLanguage } from './steps/languages.ts';
 import { RUNAWAY, runawaySource } from './steps/runaway-code.ts';
 import { expect, test } from './steps/test.ts';
@@ -31,7 +32,7 @@ test('a student fails a challenge, solves it, and hands in a link that passes', 
   await button(page, /^1\. Always answer/).click();
   await button(page, 'Test').click();
   await expect(heading(page, 'A request was not answered')).toBeVisible();
-  await expect(button(page, 'Play')).toBeVisible();
+  await expect(control({ page }, 'play')).toBeVisible();
   await expectAccessible(page);
   await button(page, 'Reference').click();
   await write(
@@ -130,7 +131,7 @@ test('the last challenge ends with the proof, beside Raft too, and the editor ca
   );
   await button(page, 'Beside Raft').click();
   await expect(editor(page)).toBeHidden();
-  await button(page, 'Side by side').click();
+  await activate({ page }, 'compare');
   await expect(editor(page)).toContainText('Last write wins');
   await button(page, 'Write a protocol').click();
   await expect(button(page, /^5\. Beat CAP/)).toContainText('Done');

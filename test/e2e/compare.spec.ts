@@ -3,6 +3,7 @@ import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import { en as says } from '../../src/i18n/compare/en.ts';
 import { personName } from '../../src/i18n/names.ts';
 import { expectAccessible } from './steps/axe.ts';
+import { activate, reach } from './steps/controls.ts';
 import { CATALOGUES, presetLanguage } from './steps/languages.ts';
 import { fragmentOf, openRun, runOf } from './run-by-link.ts';
 import { layoutDefects } from './steps/layout-defects.ts';
@@ -18,8 +19,7 @@ const compared = async (page: Page): Promise<Visit> => beside(await on.freePlay(
 
 async function beside(visit: Visit): Promise<Visit> {
   const { page } = visit;
-  await on.unfoldBar(visit);
-  await on.button(visit, visit.words.bar.beside).click();
+  await activate(visit, 'compare');
   await expect(page.getByRole('region', { name: says.title })).toBeVisible();
   return visit;
 }
@@ -42,8 +42,7 @@ test('one button press shows the CP, AP and tunable modes side by side, without 
   page,
 }) => {
   const visit = await on.freePlay(page, { traffic: true });
-  await on.unfoldBar(visit);
-  await expect(on.traffic(visit)).toHaveValue('light');
+  await expect(await reach(visit, 'traffic')).toHaveValue('light');
   await page.keyboard.press('1');
   await beside(visit);
   await expect(
@@ -76,7 +75,7 @@ test('in the side-by-side view, a partition and a payment apply to all compared 
   const visit = await compared(page);
   const { words } = visit;
   // Select a fixed speed to turn off slow motion: only the outcomes matter here.
-  await page.getByRole('button', { name: new RegExp(`^${words.speed.label}`) }).click();
+  await activate(visit, 'speed');
   await page.getByRole('radio', { name: '1x' }).check();
   await page.keyboard.press('Escape');
   await draw(mouse(page), await lineAcross(page, ISLAND, '.lane:nth-child(2) .map-stage'));

@@ -16,6 +16,7 @@ import {
   waitForFreePlay,
 } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
+import { control } from './steps/controls.ts';
 import { finger, mouse } from './steps/strokes.ts';
 import { EDITOR_WORDS, begin, openEditor, press, saved, unfold } from './steps/editor.ts';
 import { presetLanguage } from './steps/languages.ts';
@@ -92,7 +93,7 @@ async function stopAfterItsFaults(page: Page): Promise<void> {
   await expect(async () => {
     expect((await readShareLink(page)).link.playhead).toBeGreaterThan(4_000_000);
   }).toPass({ timeout: 90_000 });
-  await press(page, page.getByRole('button', { name: words.bar.pause, exact: true }));
+  await press(page, control({ page }, 'pause'));
 }
 
 const scenarioOf = (text: string): Scenario => {

@@ -3,8 +3,8 @@ import { en as hands } from '../../src/i18n/faults/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { expectHash, openRun, readShareLink, replayed, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
+import { activate } from './steps/controls.ts';
 import { draw, finger, loopAround, mouse, rendered } from './steps/strokes.ts';
-import { unfoldBar } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 import { dialog, sign } from './steps/elements.ts';
 
@@ -12,8 +12,6 @@ const START = 1_000_000;
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-const bar = (page: Page, name: string): Locator =>
-  page.locator('footer.bar').getByRole('button', { name });
 const cable = (page: Page, fibre: string): Locator =>
   page.locator(`.map-cable[data-fibre=${fibre}]`);
 const menu = (page: Page, targetName: string): Locator =>
@@ -29,7 +27,7 @@ async function expectToast(page: Page, sentence: string): Promise<void> {
 }
 
 async function openFaultPanel(page: Page, part: keyof typeof hands.parts): Promise<Locator> {
-  await page.getByRole('button', { name: hands.title, exact: true }).click();
+  await activate({ page }, 'faults');
   await dialog(page).getByRole('button', { name: hands.parts[part], exact: true }).click();
   return dialog(page);
 }
@@ -53,8 +51,7 @@ test('the fault panel applies each fault, and tells the user when repeating a fa
   const worli = { place: 'Worli' };
   await press(pause, hands.done.pause(worli), hands.nothing.pause(worli));
   await expect(sign(page, 'worli')).toHaveAccessibleName(/paused/);
-  await unfoldBar({ page });
-  await bar(page, words.bar.undo).click();
+  await activate({ page }, 'undo');
   await expectToast(page, words.notices.undone({ actionName: hands.undone.pause(worli) }));
   await expect(sign(page, 'worli')).not.toHaveAccessibleName(/paused/);
   await page.locator('.toast').getByRole('button', { name: words.bar.redo }).click();
@@ -183,8 +180,7 @@ test('tapping a replica or link on the map opens its fault menu @touch @prove', 
   await expectToast(page, 'A storm over');
   await expect(cable(page, 'harbour')).toHaveAttribute('data-strain', 'slow stormy');
   await expect(page.locator('.storm-disc')).toHaveCount(0);
-  await unfoldBar({ page });
-  await bar(page, words.bar.undo).click();
+  await activate({ page }, 'undo');
   await expect(cable(page, 'harbour')).toHaveAttribute('data-strain', 'slow');
 });
 

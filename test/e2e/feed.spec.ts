@@ -3,6 +3,7 @@ import { en as inside } from '../../src/i18n/inspector/en/index.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { openRun, runOf, readShareLink } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
+import { activate, control } from './steps/controls.ts';
 import { openMenu } from './steps/page.ts';
 import { inspect } from './steps/inspect.ts';
 import { openPanel } from './steps/open-panel.ts';
@@ -19,7 +20,7 @@ const lines = (page: Page): Locator => dialog(page).getByRole('listitem');
 type Kind = 'feed' | 'inspector' | 'model';
 
 async function pause(page: Page): Promise<void> {
-  const tool = page.locator('footer.bar').getByRole('button', { name: words.bar.pause });
+  const tool = control({ page }, 'pause');
   if ((await tool.count()) > 0) await tool.click();
 }
 
@@ -49,7 +50,7 @@ test('the event log filters by kind and site while it updates live @prove', asyn
   await openRun(page, runOf('cp', { interventions: [] }), 1_000_000);
   await inspect(page, 'Messages');
   // A run opened from a share link stays paused until Play is pressed.
-  await page.locator('footer.bar').getByRole('button', { name: words.bar.play }).click();
+  await activate({ page }, 'play');
   await page.keyboard.press('1');
   await expect(lines(page).filter({ hasText: /^[\d.]+\s*s.*Cut: the Mahim causeway/ })).toHaveCount(
     1,
@@ -59,7 +60,7 @@ test('the event log filters by kind and site while it updates live @prove', asyn
   await expect(lines(page).filter({ hasText: 'Cut: ' })).toHaveCount(0);
   await dialog(page).getByRole('combobox').selectOption('worli');
   for (const text of await lines(page).allInnerTexts()) expect(text).toContain('Worli');
-  await page.locator('footer.bar').getByRole('button', { name: words.bar.repairAll }).click();
+  await activate({ page }, 'repair');
   await dialog(page).getByRole('button', { name: inside.feed.kinds.votes, exact: true }).click();
   await dialog(page).getByRole('combobox').selectOption('');
   await expect(lines(page).filter({ hasText: 'Repaired: ' })).toHaveCount(1);

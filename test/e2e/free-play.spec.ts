@@ -6,6 +6,7 @@ import { fibreName, placeName, shortPlaceName } from '../../src/i18n/names.ts';
 import { replayed, readShareLink } from './run-by-link.ts';
 import { en as panels } from '../../src/i18n/panels/en.ts';
 import { en as proof } from '../../src/i18n/proof/en.ts';
+import { activate, control, reach } from './steps/controls.ts';
 import { consistency, finding, row, ROWS } from './steps/dashboard.ts';
 import * as on from './steps/page.ts';
 import type { Visit } from './steps/page.ts';
@@ -39,7 +40,7 @@ async function close(visit: Visit): Promise<void> {
 
 /** Sets a fixed speed of `times` simulated seconds per second, which turns off slow motion. */
 async function atSpeed(visit: Visit, times: number): Promise<void> {
-  await named(visit, words.speed.label).click();
+  await activate(visit, 'speed');
   await visit.page.getByRole('radio', { name: factor(times), exact: true }).check();
   await close(visit);
 }
@@ -81,9 +82,8 @@ const RAVI_CHECKS = [ravi, words.operations.check, words.outcome.sees({ valueSee
 
 /** Client Asha pays ₹50, and the network is partitioned. Asha then tries to pay ₹400; Ravi pays ₹300 and reads. */
 async function crisis(visit: Visit): Promise<void> {
-  const { page } = visit;
   await atSpeed(visit, 1);
-  const amount = page.getByRole('combobox', { name: `${asha}: ${words.phone.amount}` });
+  const amount = await reach(visit, 'amount');
   await amount.selectOption('50');
   await on.payButton(visit, 'asha', 50).click();
   await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ balanceLeft: 550 }));
@@ -99,7 +99,7 @@ async function crisis(visit: Visit): Promise<void> {
   );
   await press(visit, 'w');
   await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.left({ balanceLeft: 250 }));
-  await on.checkButton(visit, 'ravi').click();
+  await activate({ ...visit, person: 'ravi' }, 'check');
   await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.checked);
 }
 
@@ -161,7 +161,7 @@ test('clicking a number on the dashboard lists exactly the operations that it co
 test('switching the consistency mode replays the same faults and payments', async ({ page }) => {
   const visit = await on.freePlay(page);
   await crisis(visit);
-  await on.button(visit, words.bar.pause).click();
+  await activate(visit, 'pause');
   const before = await about(visit);
   await press(visit, 'm');
   await expect(on.modeRadio(visit, 'ap')).toBeChecked();
@@ -200,7 +200,7 @@ test('Undo, Redo, Repair all and Start again update the run’s list of user act
   await press(visit, '1');
   await expectCut(visit, ISLAND);
   await test.step('undo and redo by button', async () => {
-    await on.button(visit, words.bar.undo).click();
+    await activate(visit, 'undo');
     await expectCut(visit, []);
     await expect(page.locator('.toast')).toContainText(UNDONE);
     await redo.click();
@@ -223,17 +223,17 @@ test('Undo, Redo, Repair all and Start again update the run’s list of user act
     await expect(redo).toHaveCount(0);
   });
   await test.step('Repair all heals every cut link', async () => {
-    await on.button(visit, words.bar.repairAll).click();
+    await activate(visit, 'repair');
     await expectCut(visit, []);
-    await expect(on.button(visit, words.bar.repairAll)).toBeDisabled();
+    await expect(control(visit, 'repair')).toBeDisabled();
     expect((await about(visit)).acts).toHaveLength(2);
   });
   await test.step('Start again clears all actions and can be undone', async () => {
-    await page.getByRole('button', { name: /Timeline$/ }).click();
+    await activate({ page }, 'timeline');
     await on.button(visit, words.bar.again).click();
-    await expect(on.button(visit, words.bar.repairAll)).toBeDisabled();
+    await expect(control(visit, 'repair')).toBeDisabled();
     expect((await about(visit)).acts).toEqual([]);
-    await on.button(visit, words.bar.undo).click();
+    await activate(visit, 'undo');
     expect((await about(visit)).acts).toHaveLength(2);
   });
 });
@@ -265,15 +265,15 @@ test('switching the consistency mode updates the URL and can be undone like any 
     links.push(await hash());
     expect(await pay.boundingBox()).toEqual(at);
   }
-  await on.button(visit, words.bar.undo).click();
+  await activate(visit, 'undo');
   await chosen('ap');
   await expect(page.locator('.toast')).toContainText(
     words.undone.mode({ mode: words.rules.tunable.technicalName }),
   );
-  await on.button(visit, words.bar.undo).click();
+  await activate(visit, 'undo');
   await chosen('cp');
   await expect(on.ticket(visit, 'asha')).toBeVisible();
-  await on.button(visit, words.bar.undo).click();
+  await activate(visit, 'undo');
   await expect(page.locator('.toast')).toContainText(
     words.undone.amount({ clientName: asha, amount: 400 }),
   );
@@ -289,12 +289,12 @@ test('the Space, A and ? shortcuts work until single-key shortcuts are disabled 
   const visit = await on.freePlay(page);
   await leaveFocus(visit);
   await press(visit, 'Space');
-  await expect(on.button(visit, words.bar.play)).toBeVisible();
+  await expect(control(visit, 'play')).toBeVisible();
   await press(visit, 'Space');
-  await expect(on.button(visit, words.bar.pause)).toBeVisible();
+  await expect(control(visit, 'pause')).toBeVisible();
   await test.step('the A key resets the playback speed', async () => {
     await atSpeed(visit, 10);
-    const chip = named(visit, words.speed.label);
+    const chip = await reach(visit, 'speed');
     await expect(chip).toContainText('10x');
     await press(visit, 'a');
     await expect(chip).toContainText(/\b1x/);
@@ -308,7 +308,7 @@ test('the Space, A and ? shortcuts work until single-key shortcuts are disabled 
   await test.step('disabled shortcuts do nothing', async () => {
     await leaveFocus(visit);
     for (const key of ['1', 'q', 'm', 'Space', '?']) await press(visit, key);
-    await on.checkButton(visit, 'ravi').click();
+    await activate({ ...visit, person: 'ravi' }, 'check');
     await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.checked);
     await expect(on.modeRadio(visit, 'cp')).toBeChecked();
     const { acts } = await about(visit);
@@ -326,7 +326,7 @@ test('the About panel shows the seed, trace hash and user actions, and can rerun
   await expectCut(visit, ISLAND);
   await press(visit, 'w');
   await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.left({ balanceLeft: 300 }));
-  await on.button(visit, words.bar.pause).click();
+  await activate(visit, 'pause');
   const { link } = await readShareLink(page);
   const seven = await about(visit);
   expect(seven).toMatchObject({ seed: '7', hash: replayed(link.run, link.playhead).traceHash() });

@@ -5,6 +5,7 @@ import { en as city } from '../../src/features/protocol-settings/text/en.ts';
 import { en as hands } from '../../src/i18n/faults/en.ts';
 import { rupees } from '../../src/i18n/format.ts';
 import { openRun, pay, replayed, runOf } from './run-by-link.ts';
+import { activate, reach } from './steps/controls.ts';
 import { finding, overlap } from './steps/dashboard.ts';
 import { CATALOGUES } from './steps/languages.ts';
 import * as on from './steps/page.ts';
@@ -41,8 +42,7 @@ test('@touch on the India map, dragging across network links partitions Delhi', 
     info.project.name === 'touch' ? '3/9' : '3 of 9 replicas',
   );
 
-  await on.unfoldBar({ page });
-  await on.button({ page }, words.bar.undo).click();
+  await activate({ page }, 'undo');
   await expect(on.caption({ page })).toContainText(words.free.act);
   await page.keyboard.press('2');
   await expect(page.getByText(/Rerouted via Bengaluru, \+28\s*ms/)).toBeVisible();
@@ -129,12 +129,12 @@ test('choosing heavy traffic with the keyboard overloads slow replicas @prove', 
   page,
 }) => {
   await openRun(page, runOf('cp', { interventions: [] }), 2_000_000);
-  await on.button({ page }, words.bar.play).click();
+  await activate({ page }, 'play');
   const visit = { page, words, language: 'en' } as const;
-  await on.traffic(visit).press('ArrowDown');
-  await expect(on.traffic(visit)).toHaveValue('light');
+  await (await reach(visit, 'traffic')).press('ArrowDown');
+  await expect(await reach(visit, 'traffic')).toHaveValue('light');
   await page.keyboard.press('ArrowDown');
-  await expect(on.traffic(visit)).toHaveValue('heavy');
+  await expect(await reach(visit, 'traffic')).toHaveValue('heavy');
   const panel = await openSettings(page, 'crowd');
   await panel.getByRole('radio', { name: '1 ms' }).check();
   await on.button({ page }, city.crowd.show).click();

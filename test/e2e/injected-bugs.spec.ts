@@ -4,6 +4,7 @@ import { en as lab } from '../../src/features/laboratory/text/en.ts';
 import { en as says } from '../../src/i18n/bugs/en.ts';
 import { openRun, readShareLink, reloadFreePlay, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
+import { control, reach } from './steps/controls.ts';
 import { consistency } from './steps/dashboard.ts';
 import { openSlides } from './steps/slides.ts';
 import * as on from './steps/page.ts';
@@ -43,7 +44,7 @@ test('an injected bug can be enabled, shown to cause a violation, and removed @p
     await on.button({ page }, says.hunt.show).click();
     const broken = says.hunt.now({ invariantName: says.promises.linearizable });
     await expect(page.locator('.toast')).toContainText(broken, { timeout: 90_000 });
-    await expect(on.button({ page }, words.bar.play)).toBeVisible();
+    await expect(control({ page }, 'play')).toBeVisible();
     await expect(consistency({ page })).toHaveAttribute('data-grade', 'bad');
     await expect(frame(page)).toContainText(name);
   });
@@ -85,8 +86,8 @@ test('the browser’s Back button closes the open panel without pausing the run 
 }) => {
   await openRun(page, runOf('ap'), 4_000_000);
   await test.step('playback continues after closing a panel with Back or its close button', async () => {
-    const play = on.button({ page }, words.bar.play);
-    const pause = on.button({ page }, words.bar.pause);
+    const play = control({ page }, 'play');
+    const pause = control({ page }, 'pause');
     await play.tap();
     const began = page.url();
     for (const close of [
@@ -105,8 +106,7 @@ test('the browser’s Back button closes the open panel without pausing the run 
     await pause.tap();
   });
   const { link: before } = await readShareLink(page);
-  await on.unfoldBar({ page });
-  await page.locator('.bar .speed').tap();
+  await (await reach({ page }, 'speed')).tap();
   await dialog(page).getByRole('radio', { name: '10x' }).check();
   await on.button({ page }, words.buttons.close).tap();
   await expect(dialog(page)).toHaveCount(0);

@@ -1,5 +1,6 @@
 import { ISLAND_CITY, openRun, runOf } from './run-by-link.ts';
 import { axeViolations } from './steps/axe.ts';
+import { activate, control } from './steps/controls.ts';
 import { inspect } from './steps/inspect.ts';
 import { presetLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
@@ -15,7 +16,7 @@ test('three presses explain a stale read, with the map, the mode and the figures
   page,
 }) => {
   await openRun(page, RUN, MOMENT);
-  await page.getByRole('button', { name: 'Inspect' }).click();
+  await activate({ page }, 'inspect');
   const drawer = page.getByRole('dialog', { name: 'Inspect' });
   await drawer.getByRole('button', { name: /^\d+ stale reads$/ }).click();
   await expect(drawer.getByText(/out of date, and \d+ writes? behind/)).toBeInViewport();
@@ -49,7 +50,7 @@ test('the list of requests follows the keyboard, the scrollbar and the chart', a
   await expect(selected).toContainText(/pay|add/);
   await expect(selected).toBeInViewport({ ratio: 0.9 });
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('button', { name: 'Inspect' })).toBeFocused();
+  await expect(control({ page }, 'inspect')).toBeFocused();
 });
 
 test('the list of requests follows a change of mode while the run is paused', async ({ page }) => {

@@ -18,6 +18,7 @@ import {
   replayed,
   runOf,
 } from './run-by-link.ts';
+import { activate, control } from './steps/controls.ts';
 import { fullPage, goTo } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
@@ -26,8 +27,8 @@ const balances = (page: Page): Promise<string[]> => page.locator('.row-balance')
 const toast = (page: Page) => page.locator('.toast');
 
 async function pause(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Pause' }).click();
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  await activate({ page }, 'pause');
+  await expect(control({ page }, 'play')).toBeVisible();
 }
 
 test('a link shared from one browser opens in another with the same playback position, trace hash and balances', async ({
@@ -89,7 +90,7 @@ test('a share link’s fragment is at most 240 characters for five user actions,
 test('a reload restores the same run and playback position @prove', async ({ page }) => {
   const run = runOf('ap');
   await openRun(page, run, 1_000_000);
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await activate({ page }, 'play');
   await expect(page.locator('.phone-row[data-client=asha] output')).toContainText('Paid');
   await pause(page);
   const before = await readShareLink(page);

@@ -3,6 +3,7 @@ import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { axeViolations } from './steps/axe.ts';
+import { activate, reach } from './steps/controls.ts';
 import { availability, consistency, overlap, quorum, row, ROWS } from './steps/dashboard.ts';
 import { UserDriver, INPUT_METHODS } from './steps/faults.ts';
 import { layoutDefects } from './steps/layout-defects.ts';
@@ -107,7 +108,7 @@ async function tradeOff(user: UserDriver, map: keyof typeof MAPS): Promise<void>
   const { minority, majority, replicas, line } = MAPS[map];
   const visit = await on.freePlay(page, { traffic: true });
   if (map === 'india') {
-    await user.press(on.destination(visit, words.navigation.india));
+    await user.press(await reach(visit, 'india'));
     await expect(user.sign('delhi')).toBeVisible();
   }
   await expect(consistency(visit)).toHaveText(words.outcomes.verdict.linearizable);
@@ -168,7 +169,7 @@ async function partitioned(visit: Visit): Promise<void> {
   await expect(consistency(visit)).toHaveAttribute('data-grade', 'good');
   await page.keyboard.press('1');
   await expect(availability(visit, visit.words.groups.south)).toContainText('%');
-  await on.button(visit, visit.words.bar.pause).click();
+  await activate(visit, 'pause');
 }
 
 async function inEachMode(visit: Visit, look: () => Promise<string[]>): Promise<string[]> {

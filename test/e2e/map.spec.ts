@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { ISLAND_CITY, fragmentOf, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
+import { activate, reach } from './steps/controls.ts';
 import * as on from './steps/page.ts';
 import { draw, finger, lineAcross, loopAround, mouse } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
@@ -58,7 +59,7 @@ for (const viewport of [
         await expect(page.locator('.map-chip')).toHaveCount(2);
         await expect.poll(() => overlapping(page)).toEqual([]);
 
-        await page.locator('.map-switch').getByRole('link', { name: 'India' }).click();
+        await activate({ page }, 'india');
         await expect(page.locator('.map-clients')).toHaveCount(3);
         await draw(pen, await loopAround(page, 'delhi', 26));
         await expectCut(page, ['mumbai-delhi', 'delhi-bengaluru']);
@@ -117,7 +118,7 @@ test('the map legend opens by keyboard, and both it and the partitioned map pass
   const visit = await on.freePlay(page, { traffic: true });
   await draw(mouse(page), await lineAcross(page, ISLAND_CITY));
   await expect.poll(() => refusing(page)).toHaveLength(2);
-  await on.button(visit, visit.words.map.legend).press('Enter');
+  await (await reach(visit, 'legend')).press('Enter');
   await expect(page.getByRole('dialog', { name: visit.words.map.legend })).toBeFocused();
   await expectAccessible(page);
 });

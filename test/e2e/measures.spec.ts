@@ -4,8 +4,8 @@ import { en as meters } from '../../src/i18n/meters/en.ts';
 import type { Intervention, Run } from '../../src/engine/index.ts';
 import { openRun, pay, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
+import { activate, control } from './steps/controls.ts';
 import { consistency } from './steps/dashboard.ts';
-import { button } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 import { dialog } from './steps/elements.ts';
 import { inspect } from './steps/inspect.ts';
@@ -45,7 +45,7 @@ test('clicking an availability count lists its operations @touch @prove', async 
 
 test('the metrics panel and its charts work by keyboard @prove', async ({ page }) => {
   await atMoment(page, runOf('ap'));
-  const opener = button({ page }, words.bar.inspect);
+  const opener = control({ page }, 'inspect');
   await opener.press('Enter');
   await expect(page.getByRole('tab', { name: 'Why' })).toBeFocused();
   await page.keyboard.press('End');
@@ -75,7 +75,7 @@ test('clicking a point on a metrics chart selects that second of the run @touch 
   await moment.click({ position: { x: box.width * 0.4, y: box.height / 2 } });
   await expect(moment).toHaveAttribute('aria-valuetext', /^2–3 s, /);
   await expect(dialog(page)).toContainText(meters.charts.newest);
-  await page.locator('footer.bar').getByRole('button', { name: words.bar.play }).click();
+  await activate({ page }, 'play');
   await dialog(page).getByRole('button', { name: meters.charts.newest }).first().click();
   // The latest second is now selected. Playback timing varies, so accept any second from 6 on.
   await expect(moment).toHaveAttribute('aria-valuetext', /^([6-9]|\d\d)–/);

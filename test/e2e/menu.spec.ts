@@ -3,7 +3,8 @@ import { en as editor } from '../../src/i18n/editor/en.ts';
 import { en as lanes } from '../../src/i18n/compare/en.ts';
 import { en as inspect } from '../../src/features/inspect/text/en.ts';
 import { openFreePlay, openRun, runOf, waitForFreePlay } from './run-by-link.ts';
-import { goTo, openMenu, unfoldBar } from './steps/page.ts';
+import { reach } from './steps/controls.ts';
+import { goTo, openMenu } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -17,8 +18,7 @@ test('the side-by-side view opens from the bar and the editor from Tools @touch 
   await page.goto('./');
   await page.getByRole('button', { name: 'Skip' }).first().click();
   await waitForFreePlay(page);
-  await unfoldBar({ page });
-  await page.getByRole('button', { name: 'Side by side', exact: true }).click({ timeout: 5000 });
+  await (await reach({ page }, 'compare')).click({ timeout: 5000 });
   await expect(beside(page)).toBeVisible();
   await page.goBack();
   await expect(beside(page)).toHaveCount(0);

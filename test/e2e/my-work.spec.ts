@@ -3,6 +3,7 @@ import { en as editorText } from '../../src/i18n/editor/en.ts';
 import { en as text } from '../../src/features/my-work/text/en.ts';
 import { released } from '../released/fixture.ts';
 import { expectAccessible } from './steps/axe.ts';
+import { activate } from './steps/controls.ts';
 import { saved, unfold } from './steps/editor.ts';
 import { goTo } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
@@ -54,7 +55,7 @@ test('each kind of work survives navigation, a reload, a second tab and full sto
     await button(page, text.create.topology).click();
     await (await nameField(page)).fill('pune');
     await button(page, editorText.run).click();
-    await button(page, 'Pause').click();
+    await activate({ page }, 'pause');
     await goTo({ page }, 'teach');
     await button(page, 'Use the open run').click();
     await demoTitle(page).fill('Monday');

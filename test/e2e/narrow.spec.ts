@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { en as hands } from '../../src/i18n/faults/en.ts';
 import { placeName, shortPlaceName } from '../../src/i18n/names.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
+import { activate, reach } from './steps/controls.ts';
 import { availability, consistency } from './steps/dashboard.ts';
 import { fastForwardTo } from './steps/fast-forward.ts';
 import { CATALOGUES } from './steps/languages.ts';
@@ -80,7 +81,7 @@ test.describe('on a 360x640 touch screen', () => {
       await expect(on.ticket(visit, 'asha')).toContainText(REFUSED, { timeout: 4000 });
     }).toPass();
     await expect(availability(visit, words.groups.north)).toHaveCount(0);
-    await on.checkButton(visit, 'ravi').click();
+    await activate({ ...visit, person: 'ravi' }, 'check');
     for (const side of [words.groups.south, words.groups.north]) {
       const name = availability(visit, side).getByText(side);
       await expect(name).toBeVisible();
@@ -137,9 +138,8 @@ test.describe('on a 360x640 touch screen', () => {
     for (const name of [bar.pause, bar.share, bar.settings]) {
       await expect(on.button(visit, name)).toBeInViewport({ ratio: 1 });
     }
-    await on.unfoldBar(visit);
-    for (const name of [bar.undo, bar.repairAll, bar.beside]) {
-      const word = await boxOf(page.locator('.bar').getByText(name, { exact: true }));
+    for (const name of ['undo', 'repair', 'compare'] as const) {
+      const word = await boxOf((await reach(visit, name)).locator('.tool-label'));
       expect(word.right - word.left).toBeGreaterThan(20);
       expect(word.right).toBeLessThanOrEqual(360);
     }
@@ -173,11 +173,7 @@ test.describe('on a 360x640 touch screen', () => {
         const { right } = await boxOf(card);
         expect((await boxOf(card.locator('.pay'))).right).toBeLessThan(right);
       }
-      await on.unfoldBar(visit);
-      await page
-        .getByRole('combobox', { name: visit.words.phone.amount })
-        .first()
-        .selectOption('50');
+      await (await reach(visit, 'amount')).selectOption('50');
       await expect(on.payButton(visit, 'asha', 50)).toBeVisible();
     });
   }
@@ -186,7 +182,7 @@ test.describe('on a 360x640 touch screen', () => {
     page,
   }) => {
     const visit = await on.freePlay(page);
-    await on.destination(visit, words.navigation.india).click();
+    await activate(visit, 'india');
     const choice = page.getByRole('combobox', { name: words.phone.whose });
     await expect(choice).toHaveCount(2);
     for (const card of await page.locator('.phone-row').all()) {
@@ -202,8 +198,7 @@ test.describe('on a 360x640 touch screen', () => {
   test('a toast covers no control, and does not move the map @prove', async ({ page }) => {
     const visit = await cutFree(page);
     const map = await boxOf(page.locator('.map-stage'));
-    await on.unfoldBar(visit);
-    await on.button(visit, words.bar.undo).click();
+    await activate(visit, 'undo');
     const toast = page.locator('.toast').filter({ hasText: UNDONE });
     await expect(toast).toBeVisible();
     const { top, bottom } = await boxOf(toast);

@@ -14,6 +14,7 @@ import {
   runOf,
   waitForFreePlay,
 } from './run-by-link.ts';
+import { activate } from './steps/controls.ts';
 import { CATALOGUES, presetLanguage } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import { serveUnderSubPath } from './steps/plain-host.ts';
@@ -43,7 +44,7 @@ for (const [language, width, height] of [
   ['hi', 360, 640],
   ['hi-Latn', 360, 640],
 ] as const) {
-  const { navigation, bar, buttons } = CATALOGUES[language];
+  const { navigation, buttons } = CATALOGUES[language];
   const names = Object.assign(pageTitles(language), navigation);
   /** How to reach each screen. All but the opening start from the playground. */
   const places: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
@@ -62,8 +63,7 @@ for (const [language, width, height] of [
       await titled(page, TRAINS[language].name, names.systems);
     },
     'the side-by-side view': async (page) => {
-      await on.unfoldBar({ page });
-      await on.button({ page }, bar.beside).click();
+      await activate({ page }, 'compare');
       await expect(page.locator('.lanes')).toBeVisible();
     },
     Settings: (page) => on.openMenu({ page }, language),

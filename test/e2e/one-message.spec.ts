@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { en as hands } from '../../src/i18n/faults/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { expectSameReplay, openRun, pay, readShareLink, runOf } from './run-by-link.ts';
-import { unfoldBar } from './steps/page.ts';
+import { activate, reach } from './steps/controls.ts';
 import { expect, test } from './steps/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -61,8 +61,7 @@ for (const way of ['mouse', 'finger'] as const) {
     };
     await press(message.drop);
     await expect(page.locator('.toast')).toContainText('Dropped: Asha’s request');
-    await unfoldBar({ page });
-    await page.locator('footer.bar').getByRole('button', { name: words.bar.undo }).click();
+    await activate({ page }, 'undo');
     await expect(page.locator('.toast')).toContainText('As if it never happened');
     await press(message.double);
     await expect(page.locator('.toast')).toContainText('Duplicated: Asha’s request');
@@ -79,7 +78,7 @@ test('messages can be dropped, duplicated and held by keyboard from the in-fligh
   await paying(page);
   const enter = (target: Locator) => target.press('Enter');
   const dialog = page.getByRole('dialog');
-  await enter(page.getByRole('button', { name: hands.title, exact: true }));
+  await enter(await reach({ page }, 'faults'));
   await enter(dialog.getByRole('button', { name: hands.parts.message, exact: true }));
   const list = dialog.getByRole('group', { name: message.list });
   await expect(list.getByRole('radio').first()).toBeChecked();
@@ -100,7 +99,7 @@ test('in the side-by-side view, dropping a message shows a notice on a run that 
   page,
 }) => {
   await paying(page);
-  await page.getByRole('button', { name: words.bar.beside, exact: true }).click();
+  await activate({ page }, 'compare');
   await expect(page.locator('.map-stage')).toHaveCount(3);
   const spots = page.locator('.map-stage').first().locator('[data-message][data-weight=hero]');
   await spots.first().click();

@@ -5,6 +5,7 @@ import { en as words } from '../../src/i18n/en.ts';
 import { en as says } from '../../src/i18n/operate/en.ts';
 import { ISLAND_CITY, openRun, readShareLink, replayed, runOf } from './run-by-link.ts';
 import { axeViolations, injectAxe } from './steps/axe.ts';
+import { activate, control } from './steps/controls.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 import { outcomeSum } from '../../src/formats/report/outcomes.ts';
@@ -58,7 +59,7 @@ test('the report opened from the dashboard shows the run’s anomaly counts, and
   const simulation = replayed(run, 15_000_000);
   const { outcomes, wholeRun } = countOutcomes(simulation);
   await openRun(page, run, 15_000_000);
-  await page.getByRole('button', { name: /^During the/ }).click();
+  await activate({ page }, 'window');
   await on.button({ page }, says.report.title).click();
   const panel = on.panel({ page });
   await expect(panel).toContainText(outcomeSum(says, outcomes));
@@ -105,7 +106,7 @@ test('the automatic search for violations finds a race between two payments unde
   await expect(panel).toContainText(says.break.race({ clientNames: 'Asha and Ravi' }), SLOW);
   await panel.getByRole('button', { name: says.break.goals.violation }).click();
   await expect(panel).toBeHidden();
-  await expect(on.button({ page }, words.bar.play)).toBeVisible();
+  await expect(control({ page }, 'play')).toBeVisible();
   const { run, playhead } = (await readShareLink(page)).link;
   expect(run.interventions.map(({ kind }) => kind)).toEqual(['invoke', 'invoke']);
   expect(replayed(run, playhead).measures().violations).toMatchObject([{ kind: 'fork' }]);

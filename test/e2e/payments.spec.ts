@@ -1,5 +1,6 @@
 import { expectHash, openRun, replayed, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
+import { activate } from './steps/controls.ts';
 import { expect, test } from './steps/test.ts';
 
 test('a payment is shown passing through both banks, and the page passes the axe accessibility check @touch', async ({
@@ -16,7 +17,7 @@ test('a payment is shown passing through both banks, and the page passes the axe
     /₹5,300, Divya’s account/,
   );
   await expectAccessible(page);
-  await page.getByRole('button', { name: 'Inspect', exact: true }).click();
+  await activate({ page }, 'inspect');
   await page.getByRole('tab', { name: 'Requests' }).click();
   await page.getByText('Where the money is').click();
   await expect(page.getByRole('row', { name: /^Mumbai bank: debit ₹300/ })).toContainText('yes');

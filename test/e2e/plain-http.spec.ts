@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { preview } from 'vite';
 import { TITLE_MAX } from '../../src/app/persistence/sharing.ts';
 import { readShareLink } from './run-by-link.ts';
+import { activate } from './steps/controls.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
@@ -34,7 +35,7 @@ test('over plain HTTP, a run plays and its share link can be copied to the clipb
     await on.skip(visit);
     await page.keyboard.press('1');
     await expect(on.chip(visit, 'south')).toBeVisible();
-    await on.button(visit, words.bar.pause).click();
+    await activate(visit, 'pause');
     const { fragment } = await readShareLink(page);
     await on.button(visit, words.bar.share).click();
     await on.button(visit, 'Copy the link').click();

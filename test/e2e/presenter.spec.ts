@@ -3,6 +3,7 @@ import { stopsOf } from '../../src/app/lesson/talks.ts';
 import { loadLearn } from '../../src/views/lessons/text/load.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { fragmentOf, runOf } from './run-by-link.ts';
+import { activate, control } from './steps/controls.ts';
 import { fastForwardTo } from './steps/fast-forward.ts';
 import { CATALOGUES } from './steps/languages.ts';
 import * as on from './steps/page.ts';
@@ -64,7 +65,7 @@ test('outside the opening, a presentation remote steps forward and back through 
   // No later event exists yet, so PageDown only shows a caption that says what the demo will do next.
   await page.keyboard.press('PageDown');
   await expect(on.caption({ page })).toHaveText('Next: Asha pays ₹100.');
-  const play = page.getByRole('button', { name: words.bar.play, exact: true });
+  const play = control({ page }, 'play');
   await page.keyboard.press('w');
   await expect(page.locator('.phone-row .mark-paid')).toBeVisible();
   const caption = on.caption({ page });
@@ -179,7 +180,7 @@ const BEGINNINGS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   'the free-play view': async (page) => on.skip(await on.visit(page)),
   'the side-by-side comparison': async (page) => {
     await on.freePlay(page);
-    await page.getByRole('button', { name: /^Side by side/ }).click();
+    await activate({ page }, 'compare');
     await expect(page.locator('.lane .map-stage')).toHaveCount(3);
   },
   'a share link': (page) => page.goto(`./#${fragmentOf(runOf('ap'), 3_600_000)}`),

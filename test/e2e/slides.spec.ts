@@ -8,6 +8,7 @@ import { loadRecord } from '../../src/features/record/text/load.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import { ISLAND_CITY, fragmentOf, openFreePlay, pay, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
+import { activate } from './steps/controls.ts';
 import { download } from './steps/elements.ts';
 import { closeBanner } from './steps/open-panel.ts';
 import { button, chooseLanguage, goTo } from './steps/page.ts';
@@ -172,7 +173,7 @@ test("a system's demo prints as one step a page @prove", async ({ page }) => {
   expect(steps.length).toBeGreaterThan(1);
   for (const [index, caption] of steps.entries())
     expect(pages.findIndex((svg) => textIn(svg).includes(squeezed(caption)))).toBe(index);
-  await button({ page }, 'Play').click();
+  await activate({ page }, 'play');
   await expect(page.locator('.story-steps [aria-current]')).toContainText(steps[1]!);
 });
 

@@ -1,5 +1,6 @@
 import { MUMBAI_CUTS, MUMBAI_FIBRES } from '../../src/engine/scenario/library/mumbai.ts';
 import { fibreName, groupName, inGroupName, placeName } from '../../src/i18n/names.ts';
+import { activate } from './steps/controls.ts';
 import * as on from './steps/page.ts';
 import type { Visit } from './steps/page.ts';
 import { draw, expectInsideMap, finger, lineAcross, loopAround, mouse } from './steps/strokes.ts';
@@ -13,7 +14,7 @@ async function expectCut(visit: Visit, fibres: readonly string[]): Promise<void>
 }
 
 async function repairAll(visit: Visit): Promise<void> {
-  await on.button(visit, visit.words.bar.repairAll).click();
+  await activate(visit, 'repair');
   await expectCut(visit, []);
 }
 

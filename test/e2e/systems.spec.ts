@@ -4,6 +4,7 @@ import { BUILT_IN_SYSTEMS, chaptersOf } from '../../src/engine/internal.ts';
 import type { SystemText } from '../../src/engine/internal.ts';
 import { en as story } from '../../src/features/systems/story/text/en.ts';
 import { expectAccessible } from './steps/axe.ts';
+import { activate, control } from './steps/controls.ts';
 import { dashboard } from './steps/dashboard.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
@@ -87,12 +88,12 @@ for (const system of BUILT_IN_SYSTEMS) {
       await next.click();
       await expect(page.getByRole('radio', { checked: true })).toHaveValue(id, { timeout: 60_000 });
       await page.getByRole('list', { name: story.steps }).getByRole('button').last().click();
-      await on.button({ page }, 'Play').click();
+      await activate({ page }, 'play');
       const possible = [...endings, ...(system.endings ?? [])].map(({ say }) =>
         pattern(text[say]!),
       );
       await expect(ending).toHaveText(new RegExp(possible.join('|')), { timeout: 60_000 });
-      await expect(on.button({ page }, 'Play')).toBeVisible();
+      await expect(control({ page }, 'play')).toBeVisible();
       await expectWholePage(page, `after ${id}`);
     }
     await expectAccessible(page);

@@ -1,6 +1,6 @@
-import { en as words } from '../../src/i18n/en.ts';
 import { en as time } from '../../src/i18n/timeline/en.ts';
 import { openRun, runOf, readShareLink } from './run-by-link.ts';
+import { activate } from './steps/controls.ts';
 import { expect, test } from './steps/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -18,7 +18,7 @@ test('scrubbing back and healing the partition earlier creates a branch that can
   await page.mouse.move(...at(4));
   await page.mouse.up();
   await expect(line).toHaveAttribute('aria-valuetext', /^(3\.9\d|4\.0\d)\ss of 6\.0\ss$/);
-  await page.locator('footer.bar').getByRole('button', { name: words.bar.repairAll }).click();
+  await activate({ page }, 'repair');
   await expect(page.getByText(/^A new branch begins at/)).toBeVisible();
   await page.keyboard.press('t');
   const panel = page.getByRole('dialog', { name: time.title });

@@ -1,10 +1,11 @@
 import { en as hands } from '../../src/i18n/faults/en.ts';
+import { activate } from './steps/controls.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
 test('a toast covers no text or button on the map @prove', async ({ page }) => {
   await on.freePlay(page);
-  await page.getByRole('button', { name: hands.title, exact: true }).click();
+  await activate({ page }, 'faults');
   const panel = on.panel({ page });
   await panel.getByRole('button', { name: hands.parts.pair, exact: true }).click();
   for (const place of ['Nariman Point', 'Worli']) {
@@ -40,7 +41,7 @@ for (const [width, height] of [
   }) => {
     await page.setViewportSize({ width, height });
     await on.freePlay(page);
-    await page.getByRole('button', { name: hands.title, exact: true }).click();
+    await activate({ page }, 'faults');
     const panel = on.panel({ page });
     await panel.getByRole('button', { name: hands.parts.pair, exact: true }).click();
     await panel.getByRole('button', { name: hands.pair.allSentBy({ place: 'Worli' }) }).click();

@@ -4,6 +4,7 @@ import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import { HALF_DONE_WRITE } from '../../src/features/protocol-settings/quorums/pinned.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { en as panelWords } from '../../src/features/protocol-settings/quorums/text/en.ts';
+import { activate } from './steps/controls.ts';
 import { consistency, finding, overlap } from './steps/dashboard.ts';
 import { axeViolations } from './steps/axe.ts';
 import { openPanel } from './steps/open-panel.ts';
@@ -169,7 +170,7 @@ test('the election timeout, the leader’s crash and the timeline are each two p
   await expect(on.button({ page }, words.mode.settings)).toBeFocused();
   await on.button({ page }, words.map.faults).click();
   await on.button({ page }, 'Crash the leader').click();
-  await page.getByRole('button', { name: /Timeline$/ }).click();
+  await activate({ page }, 'timeline');
   await expect(page.getByRole('dialog', { name: 'Timeline' })).toContainText(/crash/i);
 });
 

@@ -8,6 +8,7 @@ import { hiLatn as proofHiLatn } from '../../src/i18n/proof/hi-latn.ts';
 import { hi as proofHi } from '../../src/i18n/proof/hi.ts';
 import { ISLAND_CITY, expectHash, openRun, pay, replayed, runOf } from './run-by-link.ts';
 import { axeViolations } from './steps/axe.ts';
+import { control } from './steps/controls.ts';
 import { consistency, dashboard, finding } from './steps/dashboard.ts';
 import { fastForwardTo } from './steps/fast-forward.ts';
 import { CATALOGUES, presetLanguage } from './steps/languages.ts';
@@ -82,7 +83,7 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
       await expect(page.locator('.moment-message[data-died]')).toBeVisible();
       await expect(page.locator('.moment-plate')).toContainText(rupees(100));
       await expect(finding(visit)).not.toContainText(violation);
-      await expect(on.button(visit, words.bar.play)).toBeVisible();
+      await expect(control(visit, 'play')).toBeVisible();
 
       await press(page.getByRole('button', { name: text.backTo({ time: MOMENT }) }));
       await expect(finding(visit)).toContainText(violation);

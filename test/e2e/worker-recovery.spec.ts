@@ -1,9 +1,9 @@
 /** Kills workers at random times and checks recovery. Recovery time varies by machine, so it is only reported. */
 import type { Page } from '@playwright/test';
 import type { LinkBranch } from '../../src/formats/link/others.ts';
-import { en } from '../../src/i18n/en.ts';
 import { AHEAD } from '../../src/worker/shared/messages.ts';
 import { fragmentOf, openFreePlay, readShareLink, replayed, runOf } from './run-by-link.ts';
+import { activate } from './steps/controls.ts';
 import { expect, test } from './steps/test.ts';
 
 const KILLS = process.env['PROVE'] ? 20 : 3;
@@ -92,14 +92,14 @@ test('the run, its playback position and its timeline branches survive when the 
     state = (state * 48_271) % 0x7fffffff;
     const frames = state % 60;
     const playing = i % 2 === 1;
-    await page.getByRole('button', { name: en.bar.play, exact: true }).click();
+    await activate({ page }, 'play');
     if (!playing) {
       await untilRecovered(page);
-      await page.getByRole('button', { name: en.bar.pause }).click();
+      await activate({ page }, 'pause');
     }
     const before = playing ? null : await readShareLink(page);
     took.push(await kill(page, frames));
-    if (playing) await page.getByRole('button', { name: en.bar.pause }).click();
+    if (playing) await activate({ page }, 'pause');
     const { link } = await readShareLink(page);
     if (before) expect(link).toEqual(before.link);
     expect(link.run).toEqual(RUN);

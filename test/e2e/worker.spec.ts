@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import type { Mode } from '../../src/engine/index.ts';
 import { expectHash, openRun, replayed, runOf, readShareLink } from './run-by-link.ts';
+import { activate } from './steps/controls.ts';
 import { dashboard } from './steps/dashboard.ts';
 import { expect, test } from './steps/test.ts';
 
@@ -41,16 +42,16 @@ test('the browser’s trace hash matches Node’s at 30, 60 and 144 Hz, and with
         const session = await context.newCDPSession(page);
         await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });
       }
-      await page.getByRole('button', { name: /^Speed/ }).click();
+      await activate({ page }, 'speed');
       await page.getByRole('radio', { name: '1x', exact: true }).check();
       await page.keyboard.press('Escape');
-      await page.getByRole('button', { name: 'Play', exact: true }).click();
+      await activate({ page }, 'play');
       // Disable this assertion's timeout, leaving only the test's. It is slow because four pages share the CPU and one
       // of them is throttled.
       await expect(dashboard({ page })).toContainText(/, ended/, {
         timeout: 0,
       });
-      await page.getByRole('button', { name: 'Pause' }).click();
+      await activate({ page }, 'pause');
       const { link } = await readShareLink(page);
       await expectHash(page, replayed(run, link.playhead).traceHash());
       await context.close();

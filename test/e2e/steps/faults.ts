@@ -5,7 +5,7 @@ import { en as words } from '../../../src/i18n/en.ts';
 import { en as hands } from '../../../src/i18n/faults/en.ts';
 import { draw, finger, loopAround, mouse, rendered } from './strokes.ts';
 import type { Pen } from './strokes.ts';
-import { unfoldBar } from './page.ts';
+import { reach } from './controls.ts';
 
 export type InputMethod = 'mouse' | 'touch' | 'keyboard';
 export const INPUT_METHODS: readonly InputMethod[] = ['mouse', 'touch', 'keyboard'];
@@ -62,10 +62,6 @@ export class UserDriver {
     return this.panel.getByRole('button', { name, exact: true });
   }
 
-  bar(name: string): Locator {
-    return this.page.locator('footer.bar').getByRole('button', { name });
-  }
-
   sign(host: string): Locator {
     return this.page.locator(`.map-sign[data-host=${host}]`);
   }
@@ -84,7 +80,7 @@ export class UserDriver {
 
   async part(part: keyof typeof hands.parts): Promise<void> {
     if ((await this.panel.count()) === 0) {
-      await this.press(this.page.getByRole('button', { name: hands.title, exact: true }));
+      await this.press(await reach(this, 'faults'));
     }
     await this.press(this.button(hands.parts[part]));
   }
@@ -99,7 +95,7 @@ export class UserDriver {
   undo(): Promise<void> {
     return this.way === 'keyboard'
       ? this.page.keyboard.press('u')
-      : unfoldBar(this).then(() => this.press(this.bar(words.bar.undo)));
+      : reach(this, 'undo').then((undo) => this.press(undo));
   }
 
   redo(): Promise<void> {

@@ -118,12 +118,6 @@ export const payButton = (on: Visit, person: Person, amount: number): Locator =>
     exact: true,
   });
 
-export const checkButton = (on: Visit, person: Person): Locator =>
-  phone(on, person).getByRole('button', {
-    name: on.words.phone.checkLabel({ clientName: personName(on.words, person) }),
-    exact: true,
-  });
-
 /** Locates the consistency verdict shown during the opening. Afterwards the dashboard replaces it. */
 export const verdict = ({ page, words }: Visit): Locator =>
   page.getByRole('region', { name: words.verdict.label, exact: true });
@@ -201,16 +195,6 @@ export const operationRows = (on: On): Locator => panel(on).locator('tbody tr');
 /** Turns off the background traffic that would start in this tab once the opening ends. */
 const withoutTraffic = ({ page }: On): Promise<void> =>
   page.evaluate((key) => sessionStorage.setItem(key, 'off'), TRAFFIC_KEY);
-
-export const traffic = ({ page, words }: Visit): Locator =>
-  page.getByRole('combobox', { name: words.traffic.label, exact: true });
-
-/** Opens the menu into which a small screen folds most of the bar. Does nothing on a wide screen. */
-export async function unfoldBar({ page }: On): Promise<void> {
-  await page.locator('.bar-time').waitFor({ state: 'attached' });
-  const folded = page.locator('.bar-menu > [aria-expanded=false]');
-  if (await folded.isVisible()) await folded.click();
-}
 
 /** Skips the opening and waits for the playground. Background traffic is off unless `traffic` is set. */
 export async function skip(on: Visit, options: { readonly traffic?: boolean } = {}): Promise<void> {
