@@ -5,14 +5,15 @@ const PORT = Number(process.env['E2E_PORT'] ?? 4273);
 const executablePath = findChromium();
 if (executablePath === null) throw new Error('No Chromium found: set CHROMIUM_PATH.');
 
-/** Runs the built app in a real browser. `npm test` builds it first. */
+/** Runs the built app in a real browser. test/run.mjs builds it first, and chooses the tests of a tier. */
 export default defineConfig({
   testDir: './e2e',
   outputDir: '../node_modules/.cache/cap-local/e2e',
   fullyParallel: true,
   workers: Number(process.env['PLAYWRIGHT_WORKERS'] ?? 2),
   forbidOnly: true,
-  retries: 2,
+  // Shared machines can stall. The runner reports a pass on the retry as flaky.
+  retries: 1,
   timeout: 120_000,
   expect: { timeout: 20_000 },
   use: {
@@ -31,7 +32,6 @@ export default defineConfig({
       name: 'touch',
       // Run only the touch-only tests by default. `npm run prove` also repeats some desktop tests with touch input.
       grep: process.env['PROVE'] ? /@touch/ : /@touch-only/,
-      ...(process.env['PROVE'] ? {} : { grepInvert: /@prove/ }),
       use: {
         ...devices['Pixel 7'],
         browserName: 'chromium',
@@ -41,8 +41,7 @@ export default defineConfig({
     },
     {
       name: 'desktop',
-      // The browser matrix (@prove) runs only under `npm run prove`.
-      grepInvert: process.env['PROVE'] ? /@touch-only/ : /@touch-only|@prove/,
+      grepInvert: /@touch-only/,
       use: { browserName: 'chromium', viewport: { width: 1280, height: 720 } },
     },
   ],

@@ -14,11 +14,11 @@ const LANGUAGES = process.env['PROVE']
       ['Hinglish', '@touch'],
       ['हिन्दी', '@touch'],
     ] as const)
-  : ([['English', '@desktop']] as const);
+  : ([['English', '@ci']] as const);
 
 for (const [language, tag] of LANGUAGES) {
   test(
-    `the axe accessibility check finds no violation in any step of the opening: ${language} @prove`,
+    `the axe accessibility check finds no violation in any step of the opening: ${language}`,
     { tag },
     async ({ page }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -67,7 +67,7 @@ const PANELS: readonly (readonly [name: string, open: (page: Page) => Promise<un
   ['operations behind a balance', (page) => page.locator('.row-balance button').first().click()],
 ];
 
-test('the main page and every panel pass axe, and panels never hide the focus and restore it @touch @prove', async ({
+test('the main page and every panel pass axe, and panels never hide the focus and restore it @touch', async ({
   page,
   isMobile,
 }) => {
@@ -110,7 +110,7 @@ test('the main page and every panel pass axe, and panels never hide the focus an
   expect(found).toEqual([]);
 });
 
-test('Shift+Tab in a long panel never leaves the focused control under the panel’s header @prove', async ({
+test('Shift+Tab in a long panel never leaves the focused control under the panel’s header', async ({
   page,
 }) => {
   await openRun(page, runOf('tunable'), 1_000_000);
@@ -131,8 +131,8 @@ test('Shift+Tab in a long panel never leaves the focused control under the panel
 });
 
 for (const [language, tag] of [
-  ['Hinglish', '@prove'],
-  ['हिन्दी', '@desktop'],
+  ['Hinglish', []],
+  ['हिन्दी', '@ci'],
 ] as const) {
   test(
     `the playground and its panels pass the axe accessibility checks in the language ${language}`,
@@ -188,7 +188,7 @@ test('touch targets measure at least 24 px @touch', async ({ page }) => {
   expect(await smallTargets(page, all, 24)).toEqual([]);
 });
 
-test('every Tab stop shows a focus indicator, and the Tab order follows the layout @prove', async ({
+test('every Tab stop shows a focus indicator, and the Tab order follows the layout', async ({
   page,
 }) => {
   await openFreePlay(page, `./#${fragmentOf(runOf('ap'), 6_000_000)}`);

@@ -23,7 +23,7 @@ for (const [width, height, tallest] of [
 ] as const) {
   for (const language of ['en', 'hi-Latn', 'hi'] as const) {
     const size = `${width}x${height}, ${language}`;
-    test(`the bottom bar’s controls fit on screen, clear of the timeline slider: ${size} @prove`, async ({
+    test(`the bottom bar’s controls fit on screen, clear of the timeline slider: ${size}`, async ({
       page,
     }) => {
       await page.setViewportSize({ width, height });

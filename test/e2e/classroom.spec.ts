@@ -40,7 +40,7 @@ const showCode = (page: Page) => page.getByRole('button', { name: 'QR code' }).c
 const codeOf = (page: Page) => page.getByRole('dialog', { name: 'QR code of this link' });
 
 if (HAS_SECOND_LOOPBACK) {
-  test('a share link made on 127.0.0.1 uses the machine’s network address, so its QR code works on another device @prove', ({
+  test('a share link made on 127.0.0.1 uses the machine’s network address, so its QR code works on another device', ({
     page,
     browser,
   }) =>
@@ -63,7 +63,7 @@ if (HAS_SECOND_LOOPBACK) {
       await phone.close();
     }));
 
-  test('the QR codes on a printed handout use the server’s LAN address instead of localhost @prove', ({
+  test('the QR codes on a printed handout use the server’s LAN address instead of localhost', ({
     page,
   }) =>
     inClassroom(async (own, network) => {
@@ -83,7 +83,7 @@ if (HAS_SECOND_LOOPBACK) {
     }));
 }
 
-test('the share panel warns when a link or QR code works only on this computer @prove', async ({
+test('the share panel warns when a link or QR code works only on this computer', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), 3_600_000);
@@ -100,7 +100,7 @@ const MISSING_FEATURES = {
     Reflect.set(CSS, 'supports', (feature: string) => !feature.includes(':has(')),
 };
 for (const [what, remove] of Object.entries(MISSING_FEATURES)) {
-  test(`shows the outdated-browser notice in a browser without ${what}`, async ({ page }) => {
+  test(`shows the outdated-browser notice in a browser without ${what} @ci`, async ({ page }) => {
     await page.addInitScript(remove);
     await page.goto('/');
     const notice = page.getByRole('alert').filter({ hasText: 'Chrome 111' });

@@ -23,7 +23,7 @@ const hashInNode = async (fragment: string, until: string): Promise<string> =>
   (await commandJson<{ traceHash: string }>('simulate', `#${fragment}`, '--until', until))
     .traceHash;
 
-test('a student fails a challenge, solves it, and hands in a link that passes', async ({
+test('a student fails a challenge, solves it, and hands in a link that passes @walk', async ({
   page,
   browser,
 }) => {
@@ -66,12 +66,8 @@ test('a student fails a challenge, solves it, and hands in a link that passes', 
   await teacher.close();
 });
 
-for (const [name, tag] of [
-  ['gossip', ''],
-  ['primary-backup', ' @prove'],
-  ['abd', ' @prove'],
-] as const) {
-  test(`${name}.js in a link is shown first, and then has Node’s hash, also after a seek${tag}`, async ({
+for (const name of ['gossip', 'primary-backup', 'abd'] as const) {
+  test(`${name}.js in a link is shown first, and then has Node’s hash, also after a seek`, async ({
     page,
   }) => {
     const fragment = fragmentOf(withProtocol(runOf('cp'), example(name)), 4_000_000);
@@ -114,7 +110,7 @@ test('runaway code is named at its line, the page lives, and a reload keeps the 
   await expect(page.getByRole('region', { name: /Asha/ })).toContainText('Paid');
 });
 
-test('the last challenge ends with the proof, beside Raft too, and the editor can be left @prove', async ({
+test('the last challenge ends with the proof, beside Raft too, and the editor can be left', async ({
   page,
 }) => {
   await page.goto('/?code=beat-cap');
@@ -142,7 +138,7 @@ test('the last challenge ends with the proof, beside Raft too, and the editor ca
   await expect(editor(page)).toBeHidden();
 });
 
-test('a challenge can be failed and then solved from its hints on a phone, in Hindi @prove', async ({
+test('a challenge can be failed and then solved from its hints on a phone, in Hindi', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });

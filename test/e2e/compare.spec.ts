@@ -38,7 +38,7 @@ const figure = (within: Locator, label: string): Locator =>
     .locator('.lane-bar', { has: within.page().getByText(label, { exact: true }) })
     .locator('b');
 
-test('one button press shows the CP, AP and tunable modes side by side, without scrolling @prove', async ({
+test('one button press shows the CP, AP and tunable modes side by side, without scrolling', async ({
   page,
 }) => {
   const visit = await on.freePlay(page, { traffic: true });
@@ -69,7 +69,7 @@ test('one button press shows the CP, AP and tunable modes side by side, without 
   await expectAccessible(page);
 });
 
-test('in the side-by-side view, a partition and a payment apply to all compared runs', async ({
+test('in the side-by-side view, a partition and a payment apply to all compared runs @walk', async ({
   page,
 }) => {
   const visit = await compared(page);
@@ -109,7 +109,7 @@ test('in the side-by-side view, a partition and a payment apply to all compared 
   await expect(on.phone(visit, 'asha')).toBeVisible();
 });
 
-test('the side-by-side view shows each run’s consistency mode while that run is still being simulated @prove', async ({
+test('the side-by-side view shows each run’s consistency mode while that run is still being simulated', async ({
   page,
 }) => {
   const settings = [{ path: 'crowd.size', value: 12 }];
@@ -124,7 +124,7 @@ test('the side-by-side view shows each run’s consistency mode while that run i
   await expect(second.getByRole('progressbar')).toBeVisible();
 });
 
-test('in presenter view, the side-by-side comparison has no small text and nothing overflows its column @prove', async ({
+test('in presenter view, the side-by-side comparison has no small text and nothing overflows its column', async ({
   page,
 }) => {
   const visit = await compared(page);
@@ -152,7 +152,7 @@ test('in presenter view, the side-by-side comparison has no small text and nothi
   expect(await faults()).toEqual([]);
 });
 
-test('presenter view uses large type for the site names and for the headline that names the fastest mode @prove', async ({
+test('presenter view uses large type for the site names and for the headline that names the fastest mode', async ({
   page,
 }) => {
   const visit = await compared(page);
@@ -174,7 +174,7 @@ test('presenter view uses large type for the site names and for the headline tha
   }
 });
 
-test('the side-by-side comparison fits at 640 x 360 (a landscape phone, or 200% zoom) @prove', async ({
+test('the side-by-side comparison fits at 640 x 360 (a landscape phone, or 200% zoom)', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 640, height: 360 });
@@ -197,7 +197,7 @@ test('the side-by-side comparison fits at 640 x 360 (a landscape phone, or 200% 
   expect(await layoutDefects(page)).toEqual([]);
 });
 
-test('on a phone, the metrics of three compared runs stay aligned even if one run’s verdict wraps onto a second line @prove', async ({
+test('on a phone, the metrics of three compared runs stay aligned even if one run’s verdict wraps onto a second line', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });
@@ -216,7 +216,7 @@ test('on a phone, the metrics of three compared runs stay aligned even if one ru
   expect(tops).toEqual([tops[0], tops[0], tops[0]]);
 });
 
-test('on a small screen, a swipe or a button switches between two compared runs @touch-only @prove', async ({
+test('on a small screen, a swipe or a button switches between two compared runs @touch-only', async ({
   page,
 }) => {
   const visit = await compared(page);

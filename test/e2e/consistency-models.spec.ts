@@ -38,7 +38,7 @@ const LANGUAGES = ['en', 'hi-Latn', 'hi'] as const;
 
 PINNED_RUNS.forEach(({ what, run, broken }, at) => {
   const language = LANGUAGES[at % LANGUAGES.length]!;
-  test(`the consistency models panel marks exactly the models that a run violates: ${what} (${language}) @touch @prove`, async ({
+  test(`the consistency models panel marks exactly the models that a run violates: ${what} (${language}) @touch`, async ({
     page,
   }) => {
     const panel = await openModelsAtEnd(page, run, language);
@@ -55,7 +55,7 @@ PINNED_RUNS.forEach(({ what, run, broken }, at) => {
   });
 });
 
-test('imported histories show their violated consistency models, each with a proof @prove', async ({
+test('imported histories show their violated consistency models, each with a proof', async ({
   page,
 }) => {
   const { text } = CHECKER_CATALOGUES.en;
@@ -75,7 +75,7 @@ test('imported histories show their violated consistency models, each with a pro
   }
 });
 
-test('a consistency model is shown as untested until the run has operations that could violate it @prove', async ({
+test('a consistency model is shown as untested until the run has operations that could violate it', async ({
   page,
 }) => {
   const { ladder } = CHECKER_CATALOGUES.en.text;

@@ -23,7 +23,7 @@ async function paste(page: Page, table: string): Promise<void> {
   await page.keyboard.insertText(table);
 }
 
-test('the consistency-level advisor prints a two-page report, and the CLI reproduces its figures @prove', async ({
+test('the consistency-level advisor prints a two-page report, and the CLI reproduces its figures', async ({
   page,
 }) => {
   await page.addInitScript(
@@ -92,7 +92,7 @@ test('a long table’s places are sorted, and can be searched by city', async ({
   await expect(page.getByText('One-way times are doubled').first()).toBeVisible();
 });
 
-test('on a phone, a result in the consistency-level advisor’s table opens its run, and Back returns to the table', async ({
+test('on a phone, a result in the consistency-level advisor’s table opens its run, and Back returns to the table @walk', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });

@@ -3,7 +3,7 @@ import { expect, test } from './steps/test.ts';
 
 test.use({ viewport: { width: 360, height: 640 }, contextOptions: { reducedMotion: 'reduce' } });
 
-test('a timeline event moved with its slider keeps its new time after a reload @prove', async ({
+test('a timeline event moved with its slider keeps its new time after a reload', async ({
   page,
 }) => {
   await page.goto('./?systems');

@@ -102,7 +102,7 @@ const scenarioOf = (text: string): Scenario => {
   return parsed.value;
 };
 
-test('a scenario built in the editor has the same trace hash in the page and on the CLI @touch @prove', async ({
+test('a scenario built in the editor has the same trace hash in the page and on the CLI @touch', async ({
   page,
 }) => {
   await page.setViewportSize(
@@ -164,7 +164,7 @@ test('a scenario built in the editor has the same trace hash in the page and on 
   expect(byLink.link.prefixHash).toBe(hashesInNode(run, byLink.link.playhead).prefix);
 });
 
-test('in the editor, an invalid value is reported at its field, disables Run, and can be undone @touch @prove', async ({
+test('in the editor, an invalid value is reported at its field, disables Run, and can be undone @touch', async ({
   page,
 }) => {
   await openFreePlay(page);
@@ -206,7 +206,7 @@ test('in the editor, an invalid value is reported at its field, disables Run, an
   expect(scenarioOf(file.text).cuts[0]!.fibres).toContain('sea-cable');
 });
 
-test('by keyboard alone, the user can move a site, remove a host and run the scenario in the editor @prove', async ({
+test('by keyboard alone, the user can move a site, remove a host and run the scenario in the editor', async ({
   page,
 }) => {
   await openFreePlay(page);
@@ -246,7 +246,7 @@ test('by keyboard alone, the user can move a site, remove a host and run the sce
   }).toPass();
 });
 
-test('in the editor, a half-typed name is kept when the browser’s Back leaves the page, and the draft survives a reload', async ({
+test('in the editor, a half-typed name is kept when the browser’s Back leaves the page, and the draft survives a reload @walk', async ({
   page,
 }) => {
   await openFreePlay(page, './?playground');
@@ -268,7 +268,7 @@ test('in the editor, a half-typed name is kept when the browser’s Back leaves 
   await expect(await unfold(page, await openEditor(page), 'cuts')).toContainText('the-tip');
 });
 
-test('a site can be dragged on the editor’s map @touch @prove', async ({ page }) => {
+test('a site can be dragged on the editor’s map @touch', async ({ page }) => {
   await openFreePlay(page);
   const editor = await openEditor(page);
   const handle = editor.getByRole('button', { name: en.map.place({ place: 'Worli' }) });
@@ -297,7 +297,7 @@ test('a site can be dragged on the editor’s map @touch @prove', async ({ page 
 for (const { id: language } of LANGUAGE_CHOICES.filter(
   ({ id }) => process.env['PROVE'] || id === 'hi',
 )) {
-  test(`the scenario editor passes the axe accessibility checks in both themes, with valid and invalid input: ${language} @touch @prove`, async ({
+  test(`the scenario editor passes the axe accessibility checks in both themes, with valid and invalid input: ${language} @touch`, async ({
     page,
   }) => {
     await presetLanguage(page, language, true);

@@ -28,8 +28,7 @@ async function applyUndoRedo(user: UserDriver, fault: FaultCase): Promise<void> 
 }
 
 INPUT_METHODS.forEach((way, turn) => {
-  // Tagged @prove to keep it out of `npm test`, where the component tests already cover every fault.
-  const tag = way === 'touch' ? ' @touch-only @prove' : ' @prove';
+  const tag = way === 'touch' ? ' @touch-only @ci' : ' @ci';
   const faults = FAULT_CASES.filter((_, i) => EVERY || i % INPUT_METHODS.length === turn);
 
   test(`faults can be applied, undone, redone and replayed by ${way}: ${faults.map(({ name }) => name).join(', ')}${tag}`, async ({

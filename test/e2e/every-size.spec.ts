@@ -158,7 +158,7 @@ const FAULTY = `
   <div style="left: 200px; top: 10px; border: 1px solid">all of it</div>
   <div style="left: 200px; top: 50px"><button style="width: 90px; height: 30px">well done</button></div>`;
 
-test('the layout checker reports each kind of defect, with no false positives @prove', async ({
+test('the layout checker reports each kind of defect, with no false positives', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 330, height: 330 });
@@ -178,7 +178,7 @@ test('the layout checker reports each kind of defect, with no false positives @p
   ]);
 });
 
-test('text scales with the browser’s font size setting @prove', async ({ page }) => {
+test('text scales with the browser’s font size setting', async ({ page }) => {
   await openRun(page, runOf('ap'), 3_900_000);
   const read = page.locator('.caption');
   const letters = () => read.evaluate((each) => parseFloat(getComputedStyle(each).fontSize));
@@ -194,7 +194,7 @@ test.describe('layout at every screen and font size', () => {
   test.setTimeout(900_000);
 
   for (const language of ['en', 'hi-Latn', 'hi'] as const) {
-    test(`every step of the opening fits: ${language} @prove`, async ({ page }) => {
+    test(`every step of the opening fits: ${language}`, async ({ page }) => {
       await presetLanguage(page, language, false);
       await page.goto('./');
       const found: string[] = [];
@@ -206,7 +206,7 @@ test.describe('layout at every screen and font size', () => {
     });
 
     for (const { scenario } of BUILT_IN_SYSTEMS) {
-      test(`the system ${scenario.name} and its panel fit on the screen, in ${language} @prove`, async ({
+      test(`the system ${scenario.name} and its panel fit on the screen, in ${language}`, async ({
         page,
       }) => {
         await presetLanguage(page, language, false);
@@ -223,9 +223,7 @@ test.describe('layout at every screen and font size', () => {
       });
     }
 
-    test(`a long replicated list value fits on the screen: ${language} @prove`, async ({
-      page,
-    }) => {
+    test(`a long replicated list value fits on the screen: ${language}`, async ({ page }) => {
       await presetLanguage(page, language, false);
       await openRun(page, LISTED, 3_000_000);
       await page.locator('.side select').first().selectOption('2');
@@ -235,7 +233,7 @@ test.describe('layout at every screen and font size', () => {
       expect(await atEverySize(page, 'a long list')).toEqual([]);
     });
 
-    test(`the layout fits with a pending payment in the normal, side-by-side and presenter views: ${language} @prove`, async ({
+    test(`the layout fits with a pending payment in the normal, side-by-side and presenter views: ${language}`, async ({
       page,
     }) => {
       await presetLanguage(page, language, false);
@@ -258,7 +256,7 @@ test.describe('layout at every screen and font size', () => {
       expect(found).toEqual([]);
     });
 
-    test(`each payment method of the Paytm system fits, with and without the Reconciliation panel: ${language} @prove`, async ({
+    test(`each payment method of the Paytm system fits, with and without the Reconciliation panel: ${language}`, async ({
       page,
     }) => {
       await presetLanguage(page, language, false);
@@ -276,7 +274,7 @@ test.describe('layout at every screen and font size', () => {
       expect(found).toEqual([]);
     });
 
-    test(`the recorder and its sheet for sharing fit on the screen, in ${language} @prove`, async ({
+    test(`the recorder and its sheet for sharing fit on the screen, in ${language}`, async ({
       page,
     }) => {
       const entries: Record<string, string> = JSON.parse(released('storage.json'));
@@ -291,7 +289,7 @@ test.describe('layout at every screen and font size', () => {
       expect(found).toEqual([]);
     });
 
-    test(`the playground, the side-by-side view and every panel fit on the screen, in ${language} @prove`, async ({
+    test(`the playground, the side-by-side view and every panel fit on the screen, in ${language}`, async ({
       page,
     }) => {
       await presetLanguage(page, language, false);

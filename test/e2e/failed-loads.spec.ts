@@ -20,9 +20,7 @@ test('stylesheets that failed to load are fetched again', async ({ page }) => {
   expect(failed.size).toBeGreaterThan(0);
 });
 
-test('India is drawn without its outline until the outline can be fetched @prove', async ({
-  page,
-}) => {
+test('India is drawn without its outline until the outline can be fetched', async ({ page }) => {
   const outline = /country-atlas-.*\.js$/;
   await page.route(outline, (route) => route.abort());
   await page.goto('./?india');

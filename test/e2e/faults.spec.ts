@@ -34,7 +34,7 @@ async function openFaultPanel(page: Page, part: keyof typeof hands.parts): Promi
 
 const group = (panel: Locator, name: string): Locator => panel.getByRole('group', { name });
 
-test('the fault panel applies each fault, and tells the user when repeating a fault has no effect @touch @prove', async ({
+test('the fault panel applies each fault, and tells the user when repeating a fault has no effect @touch', async ({
   page,
 }) => {
   await openFaultFreeRun(page);
@@ -113,7 +113,7 @@ test('the fault panel applies each fault, and tells the user when repeating a fa
   expect(kinds).toBe('pause resume crash restart skew set set set cut heal move');
 });
 
-test('messages between hosts can be blocked (one way, both ways or from one host), held and released @touch @prove', async ({
+test('messages between hosts can be blocked (one way, both ways or from one host), held and released @touch', async ({
   page,
 }) => {
   await openFaultFreeRun(page);
@@ -146,7 +146,7 @@ test('messages between hosts can be blocked (one way, both ways or from one host
   await expect(cell('Worli', 'Nariman Point', 'held')).toBeVisible();
 });
 
-test('tapping a replica or link on the map opens its fault menu @touch @prove', async ({
+test('tapping a replica or link on the map opens its fault menu @touch', async ({
   page,
   isMobile,
 }) => {
@@ -184,7 +184,7 @@ test('tapping a replica or link on the map opens its fault menu @touch @prove', 
   await expect(cable(page, 'harbour')).toHaveAttribute('data-strain', 'slow');
 });
 
-test('drawing a closed loop around a site cuts all its links @touch @prove', async ({
+test('drawing a closed loop around a site cuts all its links @touch', async ({
   page,
   isMobile,
 }) => {
@@ -194,7 +194,7 @@ test('drawing a closed loop around a site cuts all its links @touch @prove', asy
   await expect(cable(page, 'mahim-causeway')).toHaveAccessibleName(/cut/);
 });
 
-test('faults can be injected and undone by keyboard alone @prove', async ({ page }) => {
+test('faults can be injected and undone by keyboard alone', async ({ page }) => {
   await openFaultFreeRun(page);
   await sign(page, 'andheri').press('Enter');
   const pauseButton = menu(page, 'Andheri').getByRole('button', { name: hands.copy.pause });
@@ -255,7 +255,7 @@ test('faults can be injected and undone by keyboard alone @prove', async ({ page
   await expect(cable(page, 'airoli')).toHaveAttribute('data-strain', /lossy/);
 });
 
-test('every tab of the fault panel passes axe and fits its width, in light and dark @touch @prove', async ({
+test('every tab of the fault panel passes axe and fits its width, in light and dark @touch', async ({
   page,
 }) => {
   await openFaultFreeRun(page);
@@ -268,7 +268,7 @@ test('every tab of the fault panel passes axe and fits its width, in light and d
   }
 });
 
-test('the app shows a notice if the fault menu fails to load, and retries on the next tap @prove', async ({
+test('the app shows a notice if the fault menu fails to load, and retries on the next tap', async ({
   page,
 }) => {
   await openFaultFreeRun(page);

@@ -63,7 +63,7 @@ const ENTRIES = {
 };
 
 for (const [name, entry] of Object.entries(ENTRIES)) {
-  test(`without the folder and line of ${name}, the page runs and nothing leads there @prove`, async ({
+  test(`without the folder and line of ${name}, the page runs and nothing leads there`, async ({
     page,
   }) => {
     const { pages: removed = [] }: Feature = (await import(`../../src/features/${name}/feature.ts`))
@@ -101,7 +101,7 @@ for (const [name, entry] of Object.entries(ENTRIES)) {
   });
 }
 
-test('the source layout’s example adds a tab to Inspect with one folder and one line @prove', async ({
+test('the source layout’s example adds a tab to Inspect with one folder and one line', async ({
   page,
 }) => {
   const { text } = pageAt('src/README.md');

@@ -24,7 +24,7 @@ async function pause(page: Page): Promise<void> {
   if ((await tool.count()) > 0) await tool.click();
 }
 
-test('clicking an event log entry seeks to its time without changing the run @touch @prove', async ({
+test('clicking an event log entry seeks to its time without changing the run @touch', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), SETTLED);
@@ -46,7 +46,7 @@ test('clicking an event log entry seeks to its time without changing the run @to
   expect(after.link.run.interventions).toEqual(before.link.run.interventions);
 });
 
-test('the event log filters by kind and site while it updates live @prove', async ({ page }) => {
+test('the event log filters by kind and site while it updates live', async ({ page }) => {
   await openRun(page, runOf('cp', { interventions: [] }), 1_000_000);
   await inspect(page, 'Messages');
   // A run opened from a share link stays paused until Play is pressed.
@@ -67,7 +67,7 @@ test('the event log filters by kind and site while it updates live @prove', asyn
   await page.keyboard.press('Escape');
 });
 
-test('a replica’s value label on the map opens that replica in the inspector @touch @prove', async ({
+test('a replica’s value label on the map opens that replica in the inspector @touch', async ({
   page,
   isMobile,
 }) => {
@@ -95,7 +95,7 @@ test('a replica’s value label on the map opens that replica in the inspector @
   await expect(sign('worli')).toBeFocused();
 });
 
-test('the panel on modelling assumptions opens from About and describes the current mode @prove', async ({
+test('the panel on modelling assumptions opens from About and describes the current mode', async ({
   page,
 }) => {
   await openRun(page, runOf('tunable'), SETTLED);
@@ -118,7 +118,7 @@ const PANELS: readonly (readonly [Kind, 'cp' | 'ap'])[] = [
 ];
 
 for (const [kind, mode] of PANELS) {
-  test(`the ${kind} panel in ${mode} mode passes the axe accessibility checks in the light and dark themes @touch @prove`, async ({
+  test(`the ${kind} panel in ${mode} mode passes the axe accessibility checks in the light and dark themes @touch`, async ({
     page,
   }) => {
     await openRun(page, runOf(mode), CUT);

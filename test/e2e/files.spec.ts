@@ -79,7 +79,7 @@ test('the built app works from a sub-path, including its web worker and Hindi te
   }
 });
 
-test('a translation is downloaded only when selected, and html[lang] is updated @prove', async ({
+test('a translation is downloaded only when selected, and html[lang] is updated', async ({
   page,
 }) => {
   const { requests, troubles: errors } = listen(page);
@@ -100,7 +100,7 @@ test('a translation is downloaded only when selected, and html[lang] is updated 
   expect(errors).toEqual([]);
 });
 
-test('language and theme persist across a reload @prove', async ({ page }) => {
+test('language and theme persist across a reload', async ({ page }) => {
   await openFreePlay(page);
   await openMenu({ page });
   await page.getByRole('radio', { name: 'Dark' }).check();
@@ -113,7 +113,7 @@ test('language and theme persist across a reload @prove', async ({ page }) => {
   expect(await page.evaluate(() => getComputedStyle(document.body).backgroundColor)).toBe(dark);
 });
 
-test('the app works without errors when storage access is denied @prove', async ({ page }) => {
+test('the app works without errors when storage access is denied', async ({ page }) => {
   const { troubles: errors } = listen(page);
   await page.addInitScript(() => {
     for (const name of ['localStorage', 'sessionStorage', 'caches']) {
@@ -136,7 +136,7 @@ test('the app works without errors when storage access is denied @prove', async 
   expect(errors).toEqual([]);
 });
 
-test('licences and credits are served, and linked from About @prove', async ({ page }) => {
+test('licences and credits are served, and linked from About', async ({ page }) => {
   await openFreePlay(page);
   await openMenu({ page });
   await page.getByRole('button', { name: 'About this run' }).click();

@@ -7,7 +7,7 @@ import { expect, test } from './steps/test.ts';
 const bytesOf = (path: string): number =>
   gzipSync(readFileSync(new URL(`../../dist${path}`, import.meta.url)), { level: 9 }).length;
 
-test('the first page load, including the worker script, is within its download size budget', async ({
+test('the first page load, including the worker script, is within its download size budget @walk', async ({
   page,
   context,
 }) => {
@@ -25,7 +25,7 @@ test('the first page load, including the worker script, is within its download s
   expect(total, sizes.join('\n')).toBeLessThanOrEqual(BENCH_GOALS.P9.budget * 1000);
 });
 
-test('the app shows a notice when the network fails right after the first load @prove', async ({
+test('the app shows a notice when the network fails right after the first load', async ({
   page,
 }) => {
   await page.route(/assets\/(?!index-|engine\.worker-|compose-)/, (route) => route.abort());

@@ -103,7 +103,7 @@ async function crisis(visit: Visit): Promise<void> {
   await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.checked);
 }
 
-test('after the opening is skipped, the page shows only the main playground controls @touch @prove', async ({
+test('after the opening is skipped, the page shows only the main playground controls @touch', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);
@@ -158,7 +158,9 @@ test('clicking a number on the dashboard lists exactly the operations that it co
   });
 });
 
-test('switching the consistency mode replays the same faults and payments', async ({ page }) => {
+test('switching the consistency mode replays the same faults and payments @walk', async ({
+  page,
+}) => {
   const visit = await on.freePlay(page);
   await crisis(visit);
   await activate(visit, 'pause');
@@ -192,7 +194,7 @@ test('switching the consistency mode replays the same faults and payments', asyn
   expect(after.hash).not.toBe(before.hash);
 });
 
-test('Undo, Redo, Repair all and Start again update the run’s list of user actions @prove', async ({
+test('Undo, Redo, Repair all and Start again update the run’s list of user actions', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);
@@ -238,7 +240,7 @@ test('Undo, Redo, Repair all and Start again update the run’s list of user act
   });
 });
 
-test('switching the consistency mode updates the URL and can be undone like any other action @prove', async ({
+test('switching the consistency mode updates the URL and can be undone like any other action', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);
@@ -283,7 +285,7 @@ test('switching the consistency mode updates the URL and can be undone like any 
   await chosen('ap');
 });
 
-test('the Space, A and ? shortcuts work until single-key shortcuts are disabled @prove', async ({
+test('the Space, A and ? shortcuts work until single-key shortcuts are disabled', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);
@@ -317,7 +319,7 @@ test('the Space, A and ? shortcuts work until single-key shortcuts are disabled 
   });
 });
 
-test('the About panel shows the seed, trace hash and user actions, and can rerun with another seed @prove', async ({
+test('the About panel shows the seed, trace hash and user actions, and can rerun with another seed', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);
@@ -344,7 +346,7 @@ test('the About panel shows the seed, trace hash and user actions, and can rerun
   expect(eight.acts).toEqual(seven.acts);
 });
 
-test('rapid clicks on Next in the opening do not also press the button that appears in its place @prove', async ({
+test('rapid clicks on Next in the opening do not also press the button that appears in its place', async ({
   page,
 }) => {
   const visit = await on.visit(page);

@@ -2,7 +2,7 @@ import { en as says } from '../../src/features/learn/glossary/text/en.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { expect, test } from './steps/test.ts';
 
-test('a glossary term opens its entry, from which an example run can be opened @prove', async ({
+test('a glossary term opens its entry, from which an example run can be opened', async ({
   page,
 }) => {
   await page.goto('/?glossary=quorum');

@@ -40,7 +40,7 @@ async function drop(page: Page, name: string, text: string): Promise<void> {
   await page.dispatchEvent('.map', 'drop', { dataTransfer: data });
 }
 
-test('a history file dropped on the page gets a result per history, with a proof of each violation', async ({
+test('a history file dropped on the page gets a result per history, with a proof of each violation @walk', async ({
   page,
 }) => {
   const run = runOf('ap');
@@ -83,7 +83,7 @@ const DAMAGED: readonly (readonly [name: string, text: string, reason: RegExp])[
   ['empty.jsonl', '', /Line 1: There is no operation/],
 ];
 
-test('a malformed history file is rejected with a line number and reason, and a valid file can be checked next @prove', async ({
+test('a malformed history file is rejected with a line number and reason, and a valid file can be checked next', async ({
   page,
 }) => {
   await openRun(page, runOf('cp'), MOMENT);
@@ -98,7 +98,7 @@ test('a malformed history file is rejected with a line number and reason, and a 
   await expect(panel.getByText(strings.verdicts.ok)).toBeVisible();
 });
 
-test('the user can stop the check of a very large history file and still see the verdicts so far @prove', async ({
+test('the user can stop the check of a very large history file and still see the verdicts so far', async ({
   page,
 }, info) => {
   const path = info.outputPath('endless.jsonl');
@@ -114,9 +114,7 @@ test('the user can stop the check of a very large history file and still see the
   expect(Number(/[\d,]+$/.exec(summaryText ?? '')?.[0].replaceAll(',', ''))).toBeLessThan(400_000);
 });
 
-test('the user can override the data model that the history checker inferred @prove', async ({
-  page,
-}) => {
+test('the user can override the data model that the history checker inferred', async ({ page }) => {
   await openRun(page, runOf('cp'), MOMENT);
   const panel = await openHistories(page);
   await check(
@@ -129,7 +127,7 @@ test('the user can override the data model that the history checker inferred @pr
   await expect(panel.getByText(strings.verdicts.violated)).toBeVisible();
 });
 
-test('a scenario file dropped on the page is opened as a run, not checked as a history @prove', async ({
+test('a scenario file dropped on the page is opened as a run, not checked as a history', async ({
   page,
 }) => {
   await openRun(page, runOf('cp'), MOMENT);
@@ -144,7 +142,7 @@ for (const [mode, format] of [
   ['ap', 'jsonl'],
   ['cp', 'edn'],
 ] as const satisfies readonly (readonly [Mode, WrittenFormat])[]) {
-  test(`the current run exports as ${format} and gets the same verdict from the CLI and the page @prove`, async ({
+  test(`the current run exports as ${format} and gets the same verdict from the CLI and the page @ci`, async ({
     page,
   }, info) => {
     const run = runOf(mode);
@@ -174,7 +172,7 @@ for (const [mode, format] of [
 }
 
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
-  test(`the history checker panel passes the axe accessibility checks in the language ${language} @touch @prove`, async ({
+  test(`the history checker panel passes the axe accessibility checks in the language ${language} @touch`, async ({
     page,
   }) => {
     await presetLanguage(page, language, true);

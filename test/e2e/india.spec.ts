@@ -52,7 +52,7 @@ test('@touch on the India map, dragging across network links partitions Delhi', 
   await expect(page.locator('.map-sign')).toHaveCount(5);
 });
 
-test('a keyboard user can expand a city on the map into its replicas and open one in the inspector @prove', async ({
+test('a keyboard user can expand a city on the map into its replicas and open one in the inspector', async ({
   page,
 }) => {
   await openRun(page, india({ interventions: [] }), 2_000_000);
@@ -78,7 +78,7 @@ test('a keyboard user can expand a city on the map into its replicas and open on
   await expect(page.getByRole('dialog')).toContainText('Delhi 2');
 });
 
-test('@touch on the India map, one replica in a city can be paused from that replica’s menu @prove', async ({
+test('@touch on the India map, one replica in a city can be paused from that replica’s menu', async ({
   page,
 }, info) => {
   await openRun(page, india({ interventions: [] }), 2_000_000);
@@ -93,7 +93,7 @@ test('@touch on the India map, one replica in a city can be paused from that rep
   await expect(sign(page, 'delhi')).toHaveAccessibleName(/Delhi 3[^.]*paused/);
 });
 
-test('with Delhi partitioned, LOCAL_QUORUM accepts writes in both cities and their values diverge @prove', async ({
+test('with Delhi partitioned, LOCAL_QUORUM accepts writes in both cities and their values diverge', async ({
   page,
 }) => {
   const run = india({
@@ -125,9 +125,7 @@ test('with Delhi partitioned, LOCAL_QUORUM accepts writes in both cities and the
   await expect(finding({ page })).toContainText('₹700');
 });
 
-test('choosing heavy traffic with the keyboard overloads slow replicas @prove', async ({
-  page,
-}) => {
+test('choosing heavy traffic with the keyboard overloads slow replicas', async ({ page }) => {
   await openRun(page, runOf('cp', { interventions: [] }), 2_000_000);
   await activate({ page }, 'play');
   const visit = { page, words, language: 'en' } as const;

@@ -17,7 +17,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 const frame = (page: Page): Locator => page.getByRole('complementary', { name: says.frame });
 const settings = (page: Page): Locator => on.button({ page }, words.bar.settings);
 
-test('an injected bug can be enabled, shown to cause a violation, and removed @prove', async ({
+test('an injected bug can be enabled, shown to cause a violation, and removed', async ({
   page,
 }) => {
   await openRun(page, runOf('cp'), 4_000_000);
@@ -60,7 +60,7 @@ test('an injected bug can be enabled, shown to cause a violation, and removed @p
   });
 });
 
-test('the Laboratory panel runs its experiments as simulations in the browser and shows the results @prove', async ({
+test('the Laboratory panel runs its experiments as simulations in the browser and shows the results', async ({
   page,
 }) => {
   await page.goto('./?lab');
@@ -81,7 +81,7 @@ test('the Laboratory panel runs its experiments as simulations in the browser an
   await expect(page.locator('main.stage')).toHaveAttribute('data-step', 'free');
 });
 
-test('the browser’s Back button closes the open panel without pausing the run @touch-only @prove', async ({
+test('the browser’s Back button closes the open panel without pausing the run @touch-only', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), 4_000_000);

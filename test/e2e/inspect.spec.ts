@@ -12,7 +12,7 @@ const RUN = runOf('ap', {
 });
 const MOMENT = 40_000_000;
 
-test('three presses explain a stale read, with the map, the mode and the figures in view @touch', async ({
+test('three presses explain a stale read, with the map, the mode and the figures in view @touch @walk', async ({
   page,
 }) => {
   await openRun(page, RUN, MOMENT);
@@ -68,7 +68,7 @@ test('the list of requests follows a change of mode while the run is paused', as
 });
 
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
-  test(`every view of Inspect fits its width and passes axe, in ${language} @touch @prove`, async ({
+  test(`every view of Inspect fits its width and passes axe, in ${language} @touch`, async ({
     page,
     isMobile,
   }) => {

@@ -32,7 +32,7 @@ for (const [width, height] of [
     test.use({ viewport: { width, height }, contextOptions: { reducedMotion: 'reduce' } });
 
     for (const { id } of LANGUAGE_CHOICES) {
-      test(`the status text of each side of a partition is neither clipped nor covered in the language ${id} @prove`, async ({
+      test(`the status text of each side of a partition is neither clipped nor covered in the language ${id}`, async ({
         page,
       }) => {
         const visit = await on.visit(page, id);
@@ -47,7 +47,7 @@ for (const [width, height] of [
         expect(await layoutDefects(page)).toEqual([]);
       });
 
-      test(`the receipt shown for an in-flight payment has no overflowing text (language: ${id}) @prove`, async ({
+      test(`the receipt shown for an in-flight payment has no overflowing text (language: ${id})`, async ({
         page,
       }) => {
         const visit = await on.visit(page, id);

@@ -32,7 +32,7 @@ test('opening a share link to an exercise’s solution marks the exercise as sol
   );
 });
 
-test('the playground controls are hidden while a lesson loads, and reappear if loading fails @prove', async ({
+test('the playground controls are hidden while a lesson loads, and reappear if loading fails', async ({
   page,
 }) => {
   await presetLanguage(page, 'en', true);
@@ -47,7 +47,7 @@ test('the playground controls are hidden while a lesson loads, and reappear if l
   await expect(button(page, 'Asha: pay ₹400')).toBeVisible();
 });
 
-test('the first lesson can be completed by keyboard alone', async ({ page }) => {
+test('the first lesson can be completed by keyboard alone @walk', async ({ page }) => {
   const enter = async (name: string): Promise<void> => {
     await expect(button(page, name)).toBeVisible();
     await page.keyboard.press('Enter');
@@ -76,7 +76,7 @@ test('the first lesson can be completed by keyboard alone', async ({ page }) => 
   await expect(text(page, /CP refuses whoever cannot reach/)).toBeVisible();
 });
 
-test('the lesson on pending payments can be completed using the ARIA roles and names of its controls @prove @touch', async ({
+test('the lesson on pending payments can be completed using the ARIA roles and names of its controls @touch', async ({
   page,
 }) => {
   const found: string[] = [];
@@ -115,7 +115,7 @@ test('the lesson on pending payments can be completed using the ARIA roles and n
 });
 
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
-  test(`the class handout prints on two A4 pages, and the teacher’s copy on three, in ${language} @prove`, async ({
+  test(`the class handout prints on two A4 pages, and the teacher’s copy on three, in ${language}`, async ({
     page,
   }) => {
     test.slow();
@@ -158,7 +158,7 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
 
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
   for (const lesson of LESSONS) {
-    test(`the questions, exercises and figures of the lesson ${lesson.id} fit a small phone and a projector, in ${language} @prove`, async ({
+    test(`the questions, exercises and figures of the lesson ${lesson.id} fit a small phone and a projector, in ${language}`, async ({
       page,
     }) => {
       const found: string[] = [];

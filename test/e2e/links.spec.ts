@@ -31,7 +31,7 @@ async function pause(page: Page): Promise<void> {
   await expect(control({ page }, 'play')).toBeVisible();
 }
 
-test('a link shared from one browser opens in another with the same playback position, trace hash and balances', async ({
+test('a link shared from one browser opens in another with the same playback position, trace hash and balances @walk', async ({
   browser,
 }) => {
   const sender = await (await browser.newContext()).newPage();
@@ -70,7 +70,7 @@ test('a link shared from one browser opens in another with the same playback pos
   expect(again.fragment).toBe(fragment);
 });
 
-test('a share link’s fragment is at most 240 characters for five user actions, and 2,000 characters for twenty @prove', async ({
+test('a share link’s fragment is at most 240 characters for five user actions, and 2,000 characters for twenty', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), 6_000_000);
@@ -87,7 +87,7 @@ test('a share link’s fragment is at most 240 characters for five user actions,
   expect(fragment.length).toBeLessThanOrEqual(2_000);
 });
 
-test('a reload restores the same run and playback position @prove', async ({ page }) => {
+test('a reload restores the same run and playback position', async ({ page }) => {
   const run = runOf('ap');
   await openRun(page, run, 1_000_000);
   await activate({ page }, 'play');
@@ -110,7 +110,7 @@ test('a share link from a newer engine revision is replayed with a notice', asyn
   await expectHash(page, replayed(run, 6_000_000).traceHash());
 });
 
-test('warns when a share link from the same engine revision replays to a different hash @prove', async ({
+test('warns when a share link from the same engine revision replays to a different hash', async ({
   page,
 }) => {
   await page.goto(`./#${fragmentOf(runOf('ap'), 6_000_000, { prefixHash: 1 })}`);
@@ -163,7 +163,7 @@ const BAD_LINKS: readonly (readonly [name: string, fragment: string, says: RegEx
   ],
 ];
 
-test('an invalid share link shows a specific error and leaves the current run unchanged @prove', async ({
+test('an invalid share link shows a specific error and leaves the current run unchanged', async ({
   page,
 }) => {
   const errors: string[] = [];
@@ -196,7 +196,7 @@ test('an invalid share link on a first visit shows an error and starts the openi
   await expect(page.locator('main.stage')).toHaveAttribute('data-step', /hello|agree|cut/);
 });
 
-test('a share link pasted into My work loads its run @prove', async ({ page }) => {
+test('a share link pasted into My work loads its run', async ({ page }) => {
   await openFreePlay(page);
   const run = runOf('cp', { interventions: [pay(1_200_001, 'asha', 50)] });
   await goTo({ page }, 'work');
@@ -247,7 +247,7 @@ const DRAFT_FILES: typeof BAD_FILES = [
   ['a duplicate site id', file({ sites: [...mumbai.sites, mumbai.sites[0]] }), /used twice/],
 ];
 
-test('opening a scenario file loads it if valid, and otherwise names the bad field @prove', async ({
+test('opening a scenario file loads it if valid, and otherwise names the bad field', async ({
   page,
 }) => {
   const errors: string[] = [];
@@ -293,7 +293,7 @@ test('opening a scenario file loads it if valid, and otherwise names the bad fie
 test.describe('opening a shared link in a browser that is set to another language', () => {
   test.use({ locale: 'hi-IN' });
 
-  test('the visitor sees a summary of the run in their own language and can play it from the start @touch @prove', async ({
+  test('the visitor sees a summary of the run in their own language and can play it from the start @touch', async ({
     page,
   }) => {
     await page.goto(`./#${fragmentOf(runOf('ap'), 6_000_000, { language: 'en' })}`);

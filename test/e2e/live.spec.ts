@@ -38,7 +38,7 @@ const MAPS = {
   },
 } as const;
 
-const EVERY_DAY = ['mumbai mouse 1280', 'india touch 360'];
+const IN_CI = ['mumbai mouse 1280', 'india touch 360'];
 
 const now = async (page: Page): Promise<number> =>
   Number(await page.locator('footer').getByRole('slider').getAttribute('aria-valuenow'));
@@ -195,7 +195,7 @@ for (const viewport of SIZES) {
       for (const way of INPUT_METHODS) {
         const tag = [
           ...(way === 'touch' ? ['@touch-only'] : []),
-          ...(EVERY_DAY.includes(`${map} ${way} ${viewport.width}`) ? [] : ['@prove']),
+          ...(IN_CI.includes(`${map} ${way} ${viewport.width}`) ? ['@ci'] : []),
         ];
         test(
           `the dashboard shows what each mode gives up during a partition (map: ${map}, input: ${way})`,
@@ -206,7 +206,7 @@ for (const viewport of SIZES) {
     }
 
     for (const { id } of LANGUAGE_CHOICES) {
-      test(`a partitioned run fits the screen and passes accessibility checks in both themes: ${id} @prove`, async ({
+      test(`a partitioned run fits the screen and passes accessibility checks in both themes: ${id}`, async ({
         page,
       }) => {
         const visit = await on.visit(page, id);
@@ -219,7 +219,7 @@ for (const viewport of SIZES) {
 }
 
 for (const { id } of LANGUAGE_CHOICES) {
-  test(`in presenter view, a run with a partition is legible and passes the axe accessibility check (language: ${id}) @prove`, async ({
+  test(`in presenter view, a run with a partition is legible and passes the axe accessibility check (language: ${id})`, async ({
     page,
   }) => {
     const visit = await on.visit(page, id);

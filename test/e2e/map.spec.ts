@@ -47,7 +47,7 @@ for (const viewport of [
     test.use({ viewport, hasTouch: true });
 
     for (const pointer of ['mouse', 'finger'] as const) {
-      test(`with traffic running, dragging across links partitions the network: ${pointer} @prove`, async ({
+      test(`with traffic running, dragging across links partitions the network: ${pointer}`, async ({
         page,
       }) => {
         await on.freePlay(page, { traffic: true });
@@ -69,7 +69,7 @@ for (const viewport of [
       });
     }
 
-    test('the static placeholder map lines up with the live map that replaces it @prove', async ({
+    test('the static placeholder map lines up with the live map that replaces it', async ({
       page,
     }) => {
       let release = (): void => undefined;
@@ -89,9 +89,7 @@ for (const viewport of [
   });
 }
 
-test('a URL for the India scenario never shows the Mumbai map while loading @prove', async ({
-  page,
-}) => {
+test('a URL for the India scenario never shows the Mumbai map while loading', async ({ page }) => {
   await page.addInitScript(() => {
     const look = (): void => {
       const cables = [...document.querySelectorAll('[data-fibre="harbour"]')];
@@ -112,7 +110,7 @@ test('a URL for the India scenario never shows the Mumbai map while loading @pro
   await expect(page.locator('html')).not.toHaveAttribute('data-saw-mumbai');
 });
 
-test('the map legend opens by keyboard, and both it and the partitioned map pass the axe accessibility checks @prove', async ({
+test('the map legend opens by keyboard, and both it and the partitioned map pass the axe accessibility checks', async ({
   page,
 }) => {
   const visit = await on.freePlay(page, { traffic: true });

@@ -27,7 +27,7 @@ async function openNumbers(page: Page, mode: 'ap' | 'cp'): Promise<void> {
   await expect(dialog(page).getByRole('figure')).toHaveCount(2);
 }
 
-test('clicking an availability count lists its operations @touch @prove', async ({ page }) => {
+test('clicking an availability count lists its operations @touch', async ({ page }) => {
   await openNumbers(page, 'cp');
   await dialog(page)
     .getByRole('button', { name: meters.holds({ answered: 2, requestCount: 2 }) })
@@ -43,7 +43,7 @@ test('clicking an availability count lists its operations @touch @prove', async 
   await expect(dialog(page)).toHaveCount(0);
 });
 
-test('the metrics panel and its charts work by keyboard @prove', async ({ page }) => {
+test('the metrics panel and its charts work by keyboard', async ({ page }) => {
   await atMoment(page, runOf('ap'));
   const opener = control({ page }, 'inspect');
   await opener.press('Enter');
@@ -66,7 +66,7 @@ test('the metrics panel and its charts work by keyboard @prove', async ({ page }
   await expect(opener).toBeFocused();
 });
 
-test('clicking a point on a metrics chart selects that second of the run @touch @prove', async ({
+test('clicking a point on a metrics chart selects that second of the run @touch', async ({
   page,
 }) => {
   await openNumbers(page, 'ap');
@@ -91,7 +91,7 @@ const ROAMING: Intervention[] = [
   { kind: 'invoke', at: 4_500_001, client: 'asha', act: { kind: 'check', key: 'wallet' } },
 ];
 
-test('a client whose read-your-writes guarantee is violated shows a button that opens the evidence @prove', async ({
+test('a client whose read-your-writes guarantee is violated shows a button that opens the evidence', async ({
   page,
 }) => {
   await atMoment(page, runOf('ap', { interventions: ROAMING }));
@@ -110,7 +110,7 @@ test('a client whose read-your-writes guarantee is violated shows a button that 
 });
 
 for (const mode of ['ap', 'cp'] as const) {
-  test(`in ${mode} mode, the metrics panel passes the axe accessibility check as charts and as tables, in both themes @touch @prove`, async ({
+  test(`in ${mode} mode, the metrics panel passes the axe accessibility check as charts and as tables, in both themes @touch`, async ({
     page,
   }) => {
     await openNumbers(page, mode);

@@ -12,7 +12,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 const beside = (page: Page) => page.getByRole('region', { name: lanes.title });
 const own = (page: Page) => page.getByRole('main', { name: editor.title });
 
-test('the side-by-side view opens from the bar and the editor from Tools @touch @prove', async ({
+test('the side-by-side view opens from the bar and the editor from Tools @touch', async ({
   page,
 }) => {
   await page.goto('./');
@@ -30,7 +30,7 @@ test('the side-by-side view opens from the bar and the editor from Tools @touch 
   await expect(own(page)).toBeVisible();
 });
 
-test('Settings has no horizontal scroll on a small phone, and its last row is reachable @prove', async ({
+test('Settings has no horizontal scroll on a small phone, and its last row is reachable', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });
@@ -42,7 +42,7 @@ test('Settings has no horizontal scroll on a small phone, and its last row is re
   await expect(menu.getByRole('button').last()).toBeInViewport({ ratio: 1 });
 });
 
-test('the space-time diagram opens from the panel that explains a violation, and the Why tab returns to the proof @touch @prove', async ({
+test('the space-time diagram opens from the panel that explains a violation, and the Why tab returns to the proof @touch', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), 6_000_000);
@@ -57,9 +57,7 @@ test('the space-time diagram opens from the panel that explains a violation, and
   await expect(panel.getByRole('figure')).toHaveText(proof);
 });
 
-test('the editor’s error for a rejected file is visible without scrolling @prove', async ({
-  page,
-}) => {
+test('the editor’s error for a rejected file is visible without scrolling', async ({ page }) => {
   await openFreePlay(page);
   await goTo({ page }, 'editor');
   const file = { name: 'absurd.json', mimeType: 'application/json', buffer: Buffer.from('{"x":1') };

@@ -45,7 +45,7 @@ function fillStorage(): void {
   }
 }
 
-test('each kind of work survives navigation, a reload, a second tab and full storage', async ({
+test('each kind of work survives navigation, a reload, a second tab and full storage @walk', async ({
   page,
   context,
 }) => {
@@ -118,7 +118,7 @@ test('each kind of work survives navigation, a reload, a second tab and full sto
   });
 });
 
-test('released drafts are listed, and can be renamed, exported, deleted and opened again @touch @prove', async ({
+test('released drafts are listed, and can be renamed, exported, deleted and opened again @touch', async ({
   page,
 }) => {
   await page.addInitScript((entries) => {

@@ -37,7 +37,7 @@ test.describe('on a 360x640 touch screen', () => {
     contextOptions: { reducedMotion: 'reduce' },
   });
 
-  test('the menu for injecting a fault fits within the map, and Escape or a tap outside closes it @prove', async ({
+  test('the menu for injecting a fault fits within the map, and Escape or a tap outside closes it', async ({
     page,
   }) => {
     await cutFree(page);
@@ -61,7 +61,7 @@ test.describe('on a 360x640 touch screen', () => {
     await expect(menu).toHaveCount(0);
   });
 
-  test('the opening shows the consistency check’s result once the user has paid @prove', async ({
+  test('the opening shows the consistency check’s result once the user has paid', async ({
     page,
   }) => {
     const visit = await on.visit(page);
@@ -72,9 +72,7 @@ test.describe('on a 360x640 touch screen', () => {
     await expect(on.verdict(visit)).toContainText(words.verdict.checked({ answerCount: 2 }));
   });
 
-  test('the result of a rejected payment names the replica that refused it @prove', async ({
-    page,
-  }) => {
+  test('the result of a rejected payment names the replica that refused it', async ({ page }) => {
     const visit = await cutFree(page);
     await expect(async () => {
       await on.payButton(visit, 'asha', 400).click();
@@ -96,7 +94,7 @@ test.describe('on a 360x640 touch screen', () => {
     expect((await boxOf(page.locator('.bar'))).bottom).toBeLessThanOrEqual(640);
   });
 
-  test('the map has 45 % of the height and does not move when the text below it changes @prove', async ({
+  test('the map has 45 % of the height and does not move when the text below it changes', async ({
     page,
   }) => {
     const visit = await on.freePlay(page);
@@ -130,7 +128,7 @@ test.describe('on a 360x640 touch screen', () => {
     }
   });
 
-  test('the toolbar’s main buttons show text labels, and its icon buttons have accessible names @prove', async ({
+  test('the toolbar’s main buttons show text labels, and its icon buttons have accessible names', async ({
     page,
   }) => {
     const visit = await on.freePlay(page);
@@ -146,7 +144,7 @@ test.describe('on a 360x640 touch screen', () => {
   });
 
   for (const { id, name } of LANGUAGE_CHOICES) {
-    test(`${name}: touch targets are at least 44 px on the opening screen and 24 px in the client list @prove`, async ({
+    test(`${name}: touch targets are at least 44 px on the opening screen and 24 px in the client list`, async ({
       page,
     }) => {
       const visit = await on.visit(page, id);
@@ -178,7 +176,7 @@ test.describe('on a 360x640 touch screen', () => {
     });
   }
 
-  test('the client dropdown is large enough to tap and does not overlap the balance @prove', async ({
+  test('the client dropdown is large enough to tap and does not overlap the balance', async ({
     page,
   }) => {
     const visit = await on.freePlay(page);
@@ -195,7 +193,7 @@ test.describe('on a 360x640 touch screen', () => {
     await expect(page.getByRole('region', { name: /^Divya/ })).toBeVisible();
   });
 
-  test('a toast covers no control, and does not move the map @prove', async ({ page }) => {
+  test('a toast covers no control, and does not move the map', async ({ page }) => {
     const visit = await cutFree(page);
     const map = await boxOf(page.locator('.map-stage'));
     await activate(visit, 'undo');
@@ -219,7 +217,7 @@ test.describe('on a 360x640 touch screen', () => {
   });
 });
 
-test('presenter view enlarges the text without causing overflow @prove', async ({ page }) => {
+test('presenter view enlarges the text without causing overflow', async ({ page }) => {
   await stayWindowed(page);
   const visit = await on.visit(page);
   await fastForwardTo(page, 'end');

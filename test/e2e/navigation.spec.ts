@@ -70,7 +70,7 @@ for (const [language, width, height] of [
   };
 
   for (const [place, reach] of Object.entries(places)) {
-    test(`the header leads to the playground, systems or lessons (from ${place}, ${language}, ${width} px) @prove`, async ({
+    test(`the header leads to the playground, systems or lessons (from ${place}, ${language}, ${width} px)`, async ({
       page,
     }) => {
       await page.setViewportSize({ width, height });
@@ -136,7 +136,7 @@ test('reload, Back and Forward work for every page when hosted under a sub-path'
   }
 });
 
-test('the browser’s Back button returns from a system to the gallery @prove', async ({ page }) => {
+test('the browser’s Back button returns from a system to the gallery', async ({ page }) => {
   await page.goto('./');
   await expect(on.button({ page }, words.buttons.skip)).toBeVisible();
   await go(page, nav.playground);
@@ -155,7 +155,7 @@ test('the browser’s Back button returns from a system to the gallery @prove', 
   await expect(on.button({ page }, words.buttons.skip)).toBeVisible();
 });
 
-test('Back in a lesson goes to the previous step, even after a reload @prove', async ({ page }) => {
+test('Back in a lesson goes to the previous step, even after a reload', async ({ page }) => {
   await page.goto('./?learn');
   await startLesson(page);
   const step = (n: number) => expect(page).toHaveTitle(new RegExp(`\\(${n}\\) · Learn`));
@@ -176,7 +176,7 @@ test('Back in a lesson goes to the previous step, even after a reload @prove', a
   await expect(page.locator('.lesson')).toHaveCount(0);
 });
 
-test('switching maps keeps the consistency mode and traffic level @prove', async ({ page }) => {
+test('switching maps keeps the consistency mode and traffic level', async ({ page }) => {
   const settings = [{ path: 'crowd.size', value: 200 }];
   await openFreePlay(page, `./#${fragmentOf(runOf('ap', { settings }), 3_000_000)}`);
   await on.destination({ page }, nav.india).press('Enter');
@@ -190,7 +190,7 @@ test('switching maps keeps the consistency mode and traffic level @prove', async
   expect((await readShareLink(page)).link.run).toEqual(runOf('ap', { settings }));
 });
 
-test('the gallery jumps to a topic, and opens the scripted partitions @prove', async ({ page }) => {
+test('the gallery jumps to a topic, and opens the scripted partitions', async ({ page }) => {
   await openFreePlay(page, './?playground');
   await go(page, nav.systems);
   const { name: topic } = gallery.topics.operations;
@@ -204,7 +204,7 @@ test('the gallery jumps to a topic, and opens the scripted partitions @prove', a
   }
 });
 
-test('opening Settings does not move the timeline @prove', async ({ page }) => {
+test('opening Settings does not move the timeline', async ({ page }) => {
   await page.goto('./?playground');
   const line = page.locator('.time-edge');
   await expect(line).toBeVisible();
@@ -218,7 +218,7 @@ for (const [width, height] of [
   [1280, 720],
   [360, 640],
 ] as const) {
-  test(`the shared-link banner neither moves nor covers the map and caption at ${width} px @prove`, async ({
+  test(`the shared-link banner neither moves nor covers the map and caption at ${width} px`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
@@ -240,9 +240,7 @@ for (const [width, height] of [
 test.describe('the app in a browser whose language is Hindi', () => {
   test.use({ locale: 'hi-IN' });
 
-  test('shows no English text before the script loads, then shows Hindi @prove', async ({
-    page,
-  }) => {
+  test('shows no English text before the script loads, then shows Hindi', async ({ page }) => {
     const held = gate();
     await page.route(/assets\/.*\.js$/, (route) => held.promise.then(() => route.continue()));
     await page.goto('./', { waitUntil: 'commit' });
@@ -260,7 +258,7 @@ test.describe('the app in a browser whose language is Hindi', () => {
     await expect(on.button({ page }, CATALOGUES.hi.buttons.skip)).toBeVisible();
   });
 
-  test('keeps an explicitly chosen language after a reload @prove', async ({ page }) => {
+  test('keeps an explicitly chosen language after a reload', async ({ page }) => {
     await page.goto('./?playground');
     await on.chooseLanguage({ page }, 'en');
     await titled(page, nav.mumbai, nav.playground);
@@ -271,7 +269,7 @@ test.describe('the app in a browser whose language is Hindi', () => {
 });
 
 for (const late of ['attach-keys', 'lazy-code']) {
-  test(`in an embedded page, a key press takes effect even if it comes before a lazy-loaded chunk arrives: ${late} @prove`, async ({
+  test(`in an embedded page, a key press takes effect even if it comes before a lazy-loaded chunk arrives: ${late}`, async ({
     page,
   }) => {
     const held = gate();

@@ -44,7 +44,7 @@ test('a second visit works offline, including lazy-loaded modes and languages', 
   await expect(on.button(visit, hi.bar.share)).toBeAttached();
 });
 
-test('a second visit works offline even if the user did nothing during the first @prove', async ({
+test('a second visit works offline even if the user did nothing during the first', async ({
   page,
 }) => {
   const { address, close } = await served();
@@ -58,7 +58,7 @@ test('a second visit works offline even if the user did nothing during the first
   await expect(page.getByRole('textbox', { name: 'Link' })).toBeVisible();
 });
 
-test('a newer build is offered, and takes over when the user reloads @prove', async ({ page }) => {
+test('a newer build is offered, and takes over when the user reloads', async ({ page }) => {
   let worker = readFileSync(`${root}dist/sw.js`, 'utf8');
   const { address, close } = await served([
     {

@@ -35,7 +35,7 @@ async function spot(page: Page): Promise<Locator> {
 }
 
 for (const way of ['mouse', 'finger'] as const) {
-  const tag = way === 'mouse' ? ' @prove' : ' @touch-only @prove';
+  const tag = way === 'mouse' ? '' : ' @touch-only';
   test(`using a ${way}, the user can drop a message on the map, undo the drop, and duplicate or hold a message${tag}`, async ({
     page,
   }) => {
@@ -72,7 +72,7 @@ for (const way of ['mouse', 'finger'] as const) {
   });
 }
 
-test('messages can be dropped, duplicated and held by keyboard from the in-flight list @prove', async ({
+test('messages can be dropped, duplicated and held by keyboard from the in-flight list', async ({
   page,
 }) => {
   await paying(page);
@@ -95,7 +95,7 @@ test('messages can be dropped, duplicated and held by keyboard from the in-fligh
   await expectReplay(page, ['drop', 'double', 'hold']);
 });
 
-test('in the side-by-side view, dropping a message shows a notice on a run that does not have that message @prove', async ({
+test('in the side-by-side view, dropping a message shows a notice on a run that does not have that message', async ({
   page,
 }) => {
   await paying(page);
@@ -115,7 +115,7 @@ for (const [width, height] of [
   [390, 844],
   [360, 640],
 ] as const) {
-  test(`at ${width}x${height} a replica’s menu does not cover that replica’s value label @prove`, async ({
+  test(`at ${width}x${height} a replica’s menu does not cover that replica’s value label`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });

@@ -81,12 +81,12 @@ const hopByHop = (visit: Visit, actions: OpeningActions): OpeningActions => ({
 });
 
 test.describe('the opening with animations on', () => {
-  test('plays to the closing screen by mouse', async ({ page }) => {
+  test('plays to the closing screen by mouse @walk', async ({ page }) => {
     const visit = await on.visit(page);
     await playOpening(visit, byMouse(visit));
   });
 
-  test('plays to the closing screen by touch, in Hinglish @touch-only @prove', async ({ page }) => {
+  test('plays to the closing screen by touch, in Hinglish @touch-only', async ({ page }) => {
     const visit = await on.visit(page, 'hi-Latn');
     await playOpening(visit, byTouch(visit));
   });
@@ -112,7 +112,7 @@ for (const { id, name } of LANGUAGE_CHOICES) {
     });
 
   if (EVERY || id === 'hi-Latn')
-    test(`with reduced motion, the opening plays to its end by keyboard: ${name} @prove`, async ({
+    test(`with reduced motion, the opening plays to its end by keyboard: ${name}`, async ({
       page,
     }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -139,7 +139,7 @@ for (const { id, name } of LANGUAGE_CHOICES) {
     });
 
   if (EVERY || id === 'hi')
-    test(`with reduced motion, the opening plays to its end by touch: ${name} @touch-only @prove`, async ({
+    test(`with reduced motion, the opening plays to its end by touch: ${name} @touch-only`, async ({
       page,
     }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -148,7 +148,7 @@ for (const { id, name } of LANGUAGE_CHOICES) {
     });
 }
 
-test('with reduced motion, every press of Next in the opening shows a new caption @prove', async ({
+test('with reduced motion, every press of Next in the opening shows a new caption', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -173,7 +173,7 @@ for (const viewport of [
   test.describe(`the page without JavaScript at ${viewport.width} x ${viewport.height}`, () => {
     test.use({ viewport, javaScriptEnabled: false });
 
-    test('the pre-rendered HTML shows the map, balances, language choices and Skip button @prove', async ({
+    test('the pre-rendered HTML shows the map, balances, language choices and Skip button', async ({
       page,
     }) => {
       const visit: Visit = { page, words: en, language: 'en' };
@@ -220,7 +220,7 @@ test.describe('the prerendered page, before the app’s script has loaded', () =
     await expect(on.button(visit, 'Hinglish')).toHaveAttribute('aria-pressed', 'true');
   });
 
-  test('the English caption stays hidden for a user whose saved language is Hindi @prove', async ({
+  test('the English caption stays hidden for a user whose saved language is Hindi', async ({
     page,
   }) => {
     await page.addInitScript(() =>
@@ -233,7 +233,7 @@ test.describe('the prerendered page, before the app’s script has loaded', () =
     await expect(on.caption(visit)).toHaveText(CATALOGUES.hi.opening.hello);
   });
 
-  test('pressing Skip before the script loads opens the playground once it has loaded @touch @prove', async ({
+  test('pressing Skip before the script loads opens the playground once it has loaded @touch', async ({
     page,
   }) => {
     const { visit, letScriptCome } = await beforeScript(page);
@@ -246,7 +246,7 @@ test.describe('the prerendered page, before the app’s script has loaded', () =
 test.describe('the language menu on a phone', () => {
   const open = (page: Page) => page.locator('details[open]');
 
-  test('closes on a selection, on Escape and on a drag across the map @touch-only @prove', async ({
+  test('closes on a selection, on Escape and on a drag across the map @touch-only', async ({
     page,
   }) => {
     const visit = await on.visit(page);

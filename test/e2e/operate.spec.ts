@@ -17,7 +17,7 @@ const SLOW = { timeout: 90_000 };
 const press = (page: Page, name: string): Promise<void> =>
   on.panel({ page }).getByRole('button', { name, exact: true }).click();
 
-test('the monitoring panel shows the alerts raised by a partition, and prints an incident report with advice', async ({
+test('the monitoring panel shows the alerts raised by a partition, and prints an incident report with advice @walk', async ({
   page,
 }) => {
   const cut: Intervention = { kind: 'cut', at: 3_000_000, fibres: ISLAND_CITY };
@@ -52,7 +52,7 @@ test('the monitoring panel shows the alerts raised by a partition, and prints an
   await expect(panel).toBeHidden();
 });
 
-test('the report opened from the dashboard shows the run’s anomaly counts, and a count opens its operations @prove', async ({
+test('the report opened from the dashboard shows the run’s anomaly counts, and a count opens its operations', async ({
   page,
 }) => {
   const run = runOf('ap', { scenario: 'mumbai-island-cut', interventions: [] });
@@ -71,7 +71,7 @@ test('the report opened from the dashboard shows the run’s anomaly counts, and
   await expect(panel).toContainText(words.outcomes.count.requests({ count: n }));
 });
 
-test('clicking a failed test in the list of fault injection tests opens that test’s run @prove', async ({
+test('clicking a failed test in the list of fault injection tests opens that test’s run', async ({
   page,
 }) => {
   const settings = [{ path: 'strategy', value: 'hasty' }];
@@ -93,7 +93,7 @@ test('clicking a failed test in the list of fault injection tests opens that tes
   await expect(panel).toContainText(says.checklist.worst.no);
 });
 
-test('the automatic search for violations finds a race between two payments under QUORUM @prove', async ({
+test('the automatic search for violations finds a race between two payments under QUORUM', async ({
   page,
 }) => {
   const settings = [{ path: 'crowd.size', value: 10 }];

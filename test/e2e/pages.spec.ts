@@ -20,9 +20,7 @@ async function expectPage(page: Page, id: PanelId): Promise<void> {
   await expect(page.locator('.stage')).toBeHidden();
 }
 
-test('every page has its address and title, and survives a reload and Back @prove', async ({
-  page,
-}) => {
+test('every page has its address and title, and survives a reload and Back', async ({ page }) => {
   test.slow();
   await page.goto('./?tools');
   await expectPage(page, 'tools');
@@ -67,7 +65,7 @@ for (const [language, width, height] of [
   ['hi', 360, 640],
   ['hi-Latn', 320, 568],
 ] as const) {
-  test(`every page passes axe and fits the width in ${language} at ${width} px @prove`, async ({
+  test(`every page passes axe and fits the width in ${language} at ${width} px`, async ({
     page,
   }) => {
     test.slow();

@@ -59,7 +59,7 @@ const INJECTIONS: readonly (readonly [
   ],
 ];
 
-test('the Content Security Policy blocks injected scripts, styles and requests to other sites @prove', async ({
+test('the Content Security Policy blocks injected scripts, styles and requests to other sites', async ({
   context,
   page,
 }) => {
@@ -120,7 +120,7 @@ test('the worker’s CSP blocks eval and fetch', async ({ page }) => {
 test.describe('on a web server that sends no CSP header', () => {
   test.use({ serviceWorkers: 'allow' });
 
-  test('from the second visit on, the service worker adds the Content Security Policy to web worker scripts @prove', async ({
+  test('from the second visit on, the service worker adds the Content Security Policy to web worker scripts', async ({
     page,
   }) => {
     const { server, url } = await serveUnderSubPath();

@@ -13,7 +13,7 @@ import { boxOf } from './steps/elements.ts';
 const words = CATALOGUES.en;
 const presenterView = (page: Page): Locator => page.locator('html[data-room]');
 
-test('in presenter view, the opening’s last steps never advance without a key press @prove', async ({
+test('in presenter view, the opening’s last steps never advance without a key press', async ({
   page,
 }) => {
   await page.clock.install();
@@ -30,7 +30,7 @@ test('in presenter view, the opening’s last steps never advance without a key 
   await expect(on.panel({ page })).toContainText(words.opening.end);
 });
 
-test('a presentation remote steps forward and back through the opening', async ({ page }) => {
+test('a presentation remote steps forward and back through the opening @walk', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await on.visit(page);
   await fastForwardTo(page, 'end');
@@ -56,7 +56,7 @@ test('a presentation remote steps forward and back through the opening', async (
   await expect(page.locator('.phone-row .mark-paid')).toHaveCount(0);
 });
 
-test('outside the opening, a presentation remote steps forward and back through the run’s events @prove', async ({
+test('outside the opening, a presentation remote steps forward and back through the run’s events', async ({
   page,
 }) => {
   await on.freePlay(page);
@@ -99,7 +99,7 @@ test('outside the opening, a presentation remote steps forward and back through 
   await expect(page.locator('html[data-room]')).toHaveCount(0);
 });
 
-test('the 20-minute presentation can be run from start to end with a presentation remote alone @prove', async ({
+test('the 20-minute presentation can be run from start to end with a presentation remote alone', async ({
   page,
 }) => {
   test.setTimeout(480_000);
@@ -187,7 +187,7 @@ const BEGINNINGS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
 };
 
 for (const [name, begin] of Object.entries(BEGINNINGS)) {
-  test(`starting from ${name}, pressing only PageDown reaches the end of the opening @prove`, async ({
+  test(`starting from ${name}, pressing only PageDown reaches the end of the opening`, async ({
     page,
   }) => {
     test.setTimeout(240_000);
@@ -202,7 +202,7 @@ for (const [name, begin] of Object.entries(BEGINNINGS)) {
   });
 }
 
-test('the browser’s Back button exits presenter view without leaving the page @prove', async ({
+test('the browser’s Back button exits presenter view without leaving the page', async ({
   page,
 }) => {
   await on.freePlay(page);
@@ -223,7 +223,7 @@ for (const viewport of [
   test.describe(`presenter view on a phone of ${viewport.width} x ${viewport.height}`, () => {
     test.use({ viewport });
 
-    test('the navigation and exit buttons fit on screen in every language @touch-only @prove', async ({
+    test('the navigation and exit buttons fit on screen in every language @touch-only', async ({
       page,
     }) => {
       await on.freePlay(page);

@@ -25,9 +25,7 @@ test.beforeAll(() => {
 });
 test.afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-test('in Chromium, the single-file build works without network requests @prove', async ({
-  page,
-}) => {
+test('in Chromium, the single-file build works without network requests', async ({ page }) => {
   const asked: string[] = [];
   page.on('request', (request) => asked.push(request.url()));
   const visit = await on.visit(page, 'en', address);

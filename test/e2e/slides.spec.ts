@@ -101,8 +101,7 @@ const pageCountOf = (pdf: Buffer) =>
 
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
   for (const [name, open] of Object.entries(SCREENS)) {
-    const tier = language === 'en' && name === 'playground' ? '' : ' @prove';
-    test(`the ${name} slide has the screen's figures, sentences and look (${language})${tier}`, async ({
+    test(`the ${name} slide has the screen's figures, sentences and look (${language})`, async ({
       page,
     }) => {
       await open(page);
@@ -132,7 +131,7 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
   }
 }
 
-test('a phone makes the same slide as a laptop, and gets its own layout back @touch-only @prove', async ({
+test('a phone makes the same slide as a laptop, and gets its own layout back @touch-only', async ({
   page,
   browser,
 }) => {
@@ -153,7 +152,7 @@ test('a phone makes the same slide as a laptop, and gets its own layout back @to
   await laptop.close();
 });
 
-test('a title stays text, even with characters that XML forbids @prove', async ({ page }) => {
+test('a title stays text, even with characters that XML forbids', async ({ page }) => {
   const title = 'Bell\u0007tab\u000b<रात> & 🌧\uffff';
   await openFreePlay(page, `./#${fragmentOf(runOf('ap'), 3_600_000, { title })}`);
   const slides = await openSlides(page);
@@ -161,7 +160,7 @@ test('a title stays text, even with characters that XML forbids @prove', async (
   expect((await slides.png()).length).toBeGreaterThan(10_000);
 });
 
-test("a system's demo prints as one step a page @prove", async ({ page }) => {
+test("a system's demo prints as one step a page", async ({ page }) => {
   await openSystem(page);
   const pages = await (await openSlides(page)).print();
   const pdf = await page.pdf({ preferCSSPageSize: true });
@@ -177,7 +176,7 @@ test("a system's demo prints as one step a page @prove", async ({ page }) => {
   await expect(page.locator('.story-steps [aria-current]')).toContainText(steps[1]!);
 });
 
-test('printing a lesson from Teach neither finishes it nor loses the place in it @prove', async ({
+test('printing a lesson from Teach neither finishes it nor loses the place in it', async ({
   page,
 }) => {
   await openLesson(page, LESSON, QUESTION);
@@ -253,7 +252,7 @@ async function recordDemo(page: Page, { captions, question }: (typeof DEMOS)[Lan
 }
 
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
-  test(`a recorded demo prints each step as it plays (${language}) @prove`, async ({ page }) => {
+  test(`a recorded demo prints each step as it plays (${language})`, async ({ page }) => {
     test.slow();
     const { captions, question } = DEMOS[language];
     const text = await loadRecord(language);

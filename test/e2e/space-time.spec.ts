@@ -13,9 +13,7 @@ const dialog = (page: Page): Locator => page.getByRole('dialog', { name: 'Inspec
 const press = (page: Page, name: string): Promise<void> =>
   dialog(page).getByRole('button', { name, exact: true }).click();
 
-test('the space-time diagram explains why a selected message was sent @touch @prove', async ({
-  page,
-}) => {
+test('the space-time diagram explains why a selected message was sent @touch', async ({ page }) => {
   await openRun(page, runOf('ap'), 6_000_000);
   await inspect(page, 'Messages', 'Space-time diagram');
   const steps = dialog(page).getByRole('slider', { name: says.label });

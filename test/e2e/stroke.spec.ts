@@ -62,7 +62,7 @@ for (const viewport of [
 ]) {
   test.describe(`cutting network links on a ${viewport.width} x ${viewport.height} phone`, () => {
     test.use({ viewport });
-    test('each predefined partition can be made with one straight swipe across its links @touch-only @prove', async ({
+    test('each predefined partition can be made with one straight swipe across its links @touch-only', async ({
       page,
     }) => {
       await strokeEachNamedCut(await on.freePlay(page), await finger(page));
@@ -70,7 +70,7 @@ for (const viewport of [
   });
 }
 
-test('while the user drags across links to cut them, the map names the remaining link that prevents a partition @prove', async ({
+test('while the user drags across links to cut them, the map names the remaining link that prevents a partition', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);
@@ -85,7 +85,7 @@ test('while the user drags across links to cut them, the map names the remaining
   await expectCut(visit, two);
 });
 
-test('a drag that would cut links is cancelled by pressing Escape or by retracing the line @prove', async ({
+test('a drag that would cut links is cancelled by pressing Escape or by retracing the line', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);
@@ -117,9 +117,7 @@ test('touching with a second finger cancels a drag that would cut links @touch-o
   await expectCut(visit, []);
 });
 
-test('drawing a loop around a site on the map cuts all its network links @prove', async ({
-  page,
-}) => {
+test('drawing a loop around a site on the map cuts all its network links', async ({ page }) => {
   const visit = await on.freePlay(page);
   const around = MUMBAI_FIBRES.filter(({ a, b }) => a === 'bkc' || b === 'bkc');
   await draw(mouse(page), await loopAround(page, 'bkc', 34), async () => {
@@ -133,7 +131,7 @@ test('drawing a loop around a site on the map cuts all its network links @prove'
   );
 });
 
-test('cutting a link that has a detour reroutes messages, and a toast shows the extra latency @prove', async ({
+test('cutting a link that has a detour reroutes messages, and a toast shows the extra latency', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);

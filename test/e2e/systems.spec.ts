@@ -70,8 +70,8 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 for (const system of BUILT_IN_SYSTEMS) {
   const { name } = system.scenario;
-  // All systems share one page, so `npm test` checks just one.
-  test(`system ${name}: one button leads through every demo, and each ending fits the screen${name === 'trains' ? '' : ' @prove'}`, async ({
+  // All systems share one page, so only `npm run prove` checks more than one.
+  test(`system ${name}: one button leads through every demo, and each ending fits the screen${name === 'trains' ? ' @walk' : ''}`, async ({
     page,
   }) => {
     test.slow();
@@ -103,7 +103,7 @@ for (const system of BUILT_IN_SYSTEMS) {
   });
 }
 
-test('on a phone, a story goes step by step, its table unfolds, and a reload resumes it @touch @prove', async ({
+test('on a phone, a story goes step by step, its table unfolds, and a reload resumes it @touch', async ({
   page,
 }) => {
   const { text } = await import('../../src/engine/systems/irctc/text/en.ts');

@@ -5,7 +5,7 @@ import { expect, test } from './steps/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-test('scrubbing back and healing the partition earlier creates a branch that can be compared with the original @touch @prove', async ({
+test('scrubbing back and healing the partition earlier creates a branch that can be compared with the original @touch', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), 6_000_000);

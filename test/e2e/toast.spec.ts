@@ -3,7 +3,7 @@ import { activate } from './steps/controls.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
-test('a toast covers no text or button on the map @prove', async ({ page }) => {
+test('a toast covers no text or button on the map', async ({ page }) => {
   await on.freePlay(page);
   await activate({ page }, 'faults');
   const panel = on.panel({ page });
@@ -36,9 +36,7 @@ for (const [width, height] of [
   [360, 640],
   [1280, 720],
 ] as const)
-  test(`beside an open panel a toast covers no control, at ${width} px @prove`, async ({
-    page,
-  }) => {
+  test(`beside an open panel a toast covers no control, at ${width} px`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await on.freePlay(page);
     await activate({ page }, 'faults');

@@ -42,7 +42,7 @@ async function inCrisis(page: Page): Promise<Visit> {
   return visit;
 }
 
-test('selecting tunable mode and setting W and R by keyboard changes the outcome of the same run @prove', async ({
+test('selecting tunable mode and setting W and R by keyboard changes the outcome of the same run', async ({
   page,
 }) => {
   const visit = await inCrisis(page);
@@ -80,9 +80,7 @@ test('selecting tunable mode and setting W and R by keyboard changes the outcome
   });
 });
 
-test('a share link carries the quorum settings to another visitor @touch @prove', async ({
-  page,
-}) => {
+test('a share link carries the quorum settings to another visitor @touch', async ({ page }) => {
   await openRun(page, runOf('tunable'), 4_000_000);
   const { link: before } = await readShareLink(page);
   await openQuorums(page);
@@ -106,7 +104,7 @@ async function openQuorums(page: Page): Promise<void> {
   await expect(panel(page)).toBeVisible();
 }
 
-test('the quorum panel works by touch on a small phone without horizontal scrolling @touch-only @prove', async ({
+test('the quorum panel works by touch on a small phone without horizontal scrolling @touch-only', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });
@@ -130,7 +128,7 @@ test('the quorum panel works by touch on a small phone without horizontal scroll
   await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ balanceLeft: 100 }));
 });
 
-test('the quorum panel’s example run shows a consistency violation even though its quorums overlap @prove', async ({
+test('the quorum panel’s example run shows a consistency violation even though its quorums overlap', async ({
   page,
 }) => {
   await openRun(page, runOf('tunable'), 4_000_000);
@@ -174,7 +172,7 @@ test('the election timeout, the leader’s crash and the timeline are each two p
   await expect(page.getByRole('dialog', { name: 'Timeline' })).toContainText(/crash/i);
 });
 
-test('every tab of the protocol’s settings passes axe on a small phone, in Hindi @touch-only @prove', async ({
+test('every tab of the protocol’s settings passes axe on a small phone, in Hindi @touch-only', async ({
   page,
 }) => {
   test.slow();

@@ -55,7 +55,7 @@ async function expectLit(page: Page, cables: number): Promise<void> {
 }
 
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
-  const tag = language === 'hi' ? ['@touch'] : ['@prove'];
+  const tag = language === 'hi' ? ['@touch', '@ci'] : [];
   test(
     `the “See why” panel explains a violation caused by a lost message, in language ${language}`,
     { tag },
@@ -93,7 +93,7 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
   );
 }
 
-test('jumping to a violation’s cause and back works by keyboard @prove', async ({ page }) => {
+test('jumping to a violation’s cause and back works by keyboard', async ({ page }) => {
   const visit = await opened(page, runOf('ap'), 'en');
   await whyButton(visit).press('Enter');
   const show = on.panel(visit).getByRole('button', { name: proofEn.show });
@@ -111,7 +111,7 @@ test('jumping to a violation’s cause and back works by keyboard @prove', async
   await expect(whyButton(visit)).toBeVisible();
 });
 
-test('pressing Next after jumping to a violation’s cause resumes the opening @touch @prove', async ({
+test('pressing Next after jumping to a violation’s cause resumes the opening @touch', async ({
   page,
 }) => {
   const visit = await on.visit(page);
@@ -128,7 +128,7 @@ test('pressing Next after jumping to a violation’s cause resumes the opening @
   await expect(page.getByRole('dialog')).toContainText(visit.words.opening.end);
 });
 
-test('the panel that explains a violation, and the map that highlights its cause, pass the axe accessibility check @touch @prove', async ({
+test('the panel that explains a violation, and the map that highlights its cause, pass the axe accessibility check @touch', async ({
   page,
 }) => {
   const found: string[] = [];

@@ -79,7 +79,7 @@ const LEFT: LinkBranch = {
   shownUntil: 4_000_000,
 };
 
-test('the run, its playback position and its timeline branches survive when the web worker is killed at random times @prove', async ({
+test('the run, its playback position and its timeline branches survive when the web worker is killed at random times', async ({
   page,
 }, info) => {
   // Twenty kills take about two minutes on a busy machine.
@@ -110,7 +110,7 @@ test('the run, its playback position and its timeline branches survive when the 
   info.annotations.push({ type: 'back after', description });
 });
 
-test('the playback position is restored if the worker is killed soon after opening a run of 200,000 events @prove', async ({
+test('the playback position is restored if the worker is killed soon after opening a run of 200,000 events', async ({
   page,
 }, info) => {
   await trackWorkers(page);

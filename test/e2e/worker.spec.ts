@@ -8,7 +8,7 @@ import { expect, test } from './steps/test.ts';
 const MODES: readonly Mode[] = ['cp', 'ap', 'tunable'];
 
 for (const mode of MODES) {
-  test(`the web worker computes the same trace hash as Node in mode ${mode}${mode === 'ap' ? '' : ' @prove'}`, async ({
+  test(`the web worker computes the same trace hash as Node in mode ${mode} @ci`, async ({
     page,
   }) => {
     const run = runOf(mode);
@@ -27,7 +27,7 @@ async function paceFrames(page: Page, gaps: readonly number[]): Promise<void> {
   }, gaps);
 }
 
-test('the browser’s trace hash matches Node’s at 30, 60 and 144 Hz, and with frame jitter on a throttled CPU @prove', async ({
+test('the browser’s trace hash matches Node’s at 30, 60 and 144 Hz, and with frame jitter on a throttled CPU', async ({
   browser,
 }) => {
   const run = runOf('ap');
@@ -59,7 +59,7 @@ test('the browser’s trace hash matches Node’s at 30, 60 and 144 Hz, and with
   );
 });
 
-test('an unresponsive worker is replaced, and the run continues from the same playback position @prove', async ({
+test('an unresponsive worker is replaced, and the run continues from the same playback position', async ({
   page,
 }) => {
   await page.addInitScript(() => {

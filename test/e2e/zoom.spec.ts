@@ -39,7 +39,7 @@ async function scale(page: Page, before: { readonly nodes: Readonly<Record<strin
 
 const whole = (visit: Visit) => on.button(visit, visit.words.map.wholeMap);
 
-test('after the mouse wheel zooms the map, dragging still cuts the network links under the pointer @prove', async ({
+test('after the mouse wheel zooms the map, dragging still cuts the network links under the pointer', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);
@@ -76,7 +76,7 @@ test('after the mouse wheel zooms the map, dragging still cuts the network links
   await expectCut(visit, WEST);
 });
 
-test('a straight drag on a zoomed map cuts only the links it crosses @prove', async ({ page }) => {
+test('a straight drag on a zoomed map cuts only the links it crosses', async ({ page }) => {
   const visit = await on.freePlay(page);
   const before = await rendered(page);
   const middle = lerpPoint(before.nodes['worli']!, before.nodes['bkc']!, 0.6);
@@ -98,7 +98,7 @@ test('a straight drag on a zoomed map cuts only the links it crosses @prove', as
   await expectCut(visit, ['mahim-causeway', 'dadar-sion-rail']);
 });
 
-test('a two-finger gesture zooms and pans the map without cutting links @touch-only @prove', async ({
+test('a two-finger gesture zooms and pans the map without cutting links @touch-only', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);
@@ -140,7 +140,7 @@ test('a two-finger gesture zooms and pans the map without cutting links @touch-o
   expect(await scale(page, before)).toBeCloseTo(1, 2);
 });
 
-test('keyboard shortcuts zoom and pan the map, and can be disabled @prove', async ({ page }) => {
+test('keyboard shortcuts zoom and pan the map, and can be disabled', async ({ page }) => {
   const visit = await on.freePlay(page);
   const before = await rendered(page);
   const { words } = visit;
@@ -193,7 +193,7 @@ test('keyboard shortcuts zoom and pan the map, and can be disabled @prove', asyn
   await expect(whole(visit)).toHaveCount(0);
 });
 
-test('the opening resets the map’s zoom when it prompts the user to cut the links @prove', async ({
+test('the opening resets the map’s zoom when it prompts the user to cut the links', async ({
   page,
 }) => {
   const visit = await on.visit(page);
