@@ -83,7 +83,7 @@ export type { TrackSettings } from './systems/track.ts';
 export { SECOND, parentOperation } from './model.ts';
 export { isSameRunPart } from './scenario/same.ts';
 export { KINDS } from './datatypes/index.ts';
-export { TRAFFIC, TRAFFIC_CROWDS, trafficOf } from './scenario/traffic.ts';
+export { TRAFFIC, TRAFFIC_CROWDS, isTrafficName, trafficOf } from './scenario/traffic.ts';
 export { raftTiming } from './protocol/raft/timing.ts';
 export { isSerial } from './validation/level.ts';
 export { modeAt } from './scenario/presets.ts';

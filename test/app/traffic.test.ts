@@ -7,12 +7,12 @@ import { openFragment } from '../../src/app/lazy-code.ts';
 import { blankRun } from '../../src/app/run/initial.ts';
 import { trafficChanges } from '../../src/app/run/traffic.ts';
 import { tuned } from '../../src/app/run/tuning.ts';
-import { openAppHarness } from './app-harness.ts';
+import { fragmentOf, openAppHarness } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
 import { simulated } from '../engine/runs.ts';
 import { stepIdOf } from './guided.ts';
 
-const LIGHT = [{ path: 'traffic', value: 'light' }];
+const LIGHT = [{ path: 'traffic', value: 'round' }];
 
 function playground(
   scenarioName = 'mumbai',
@@ -59,6 +59,17 @@ describe('the default background traffic of a newly opened scenario', () => {
     watch(harness, 300);
     expect(state().playhead).toBeLessThan(2_000_000);
     expect(state().scenario.crowd?.size).toBe(200);
+  });
+
+  it('a run with the older light traffic keeps it, and the next map gets the present one', () => {
+    const settings = [{ path: 'traffic', value: 'light' }];
+    const fragment = fragmentOf({ run: { ...blankRun('mumbai', 7), settings }, playhead: 0 });
+    const { app, state, until } = openAppHarness({ traffic: true, fragment });
+    until(({ scenario }) => scenario.crowd?.size === 15);
+    expect(state().run.settings).toEqual(settings);
+    app.actions.openPlayground('india');
+    until(({ scenario }) => scenario.name === 'india');
+    expect(state().run.settings).toEqual(LIGHT);
   });
 
   it('when the user turns traffic off, it stays off in other scenarios, but only in the same tab', () => {
@@ -193,9 +204,10 @@ describe.each(['mumbai', 'india'])(
       const { app, state, until } = harness;
       app.actions.setSpeed(1);
       app.actions.setMode(mode);
-      until((now) => now.mode === mode && now.playhead > 2_800_000);
+      // Between two background payments, which would be lost as well.
+      until((now) => now.mode === mode && now.playhead > 3_200_000);
       const phones = state().summary.phones.slice(0, 2);
-      app.actions.payTogether(phones.map(({ client }) => ({ client, amount: 5000 })));
+      app.actions.payTogether(phones.map(({ client }) => ({ client, amount: 50_000 })));
       watch(harness, 1500);
       const { operations, outcomes } = state().summary;
       const own = operations.filter(({ byHand }) => byHand).map(({ outcome }) => outcome!);

@@ -5,6 +5,7 @@ import { focusOf } from '../../src/worker/shared/focus.ts';
 import { SECOND, ms, runOf, simulated } from './runs.ts';
 
 const LIGHT = [{ path: 'traffic', value: 'light' }];
+const ROUND = [{ path: 'traffic', value: 'round' }];
 
 describe.each(['mumbai', 'india'])('the playground’s traffic on %s', (scenario) => {
   const { cuts, hosts } = builtIn(scenario)!;
@@ -19,6 +20,25 @@ describe.each(['mumbai', 'india'])('the playground’s traffic on %s', (scenario
     const sites = new Set(history.map(({ place }) => place)).size;
     expect(payments.map(({ place }) => place)).toEqual(payments.map((_, turn) => turn % sites));
     expect(payments.length / history.length).toBeLessThan(0.1);
+  });
+
+  it('if round, leaves only multiples of ₹50 in the wallet', () => {
+    const { history } = simulated({ scenario, settings: ROUND }, 16 * SECOND);
+    const balances = new Set(history.flatMap(({ seen }) => seen?.data ?? []));
+    expect(balances.size).toBeGreaterThan(10);
+    expect([...balances].filter((balance) => balance % 50 !== 0)).toEqual([]);
+  });
+
+  it('if round, loses several writes to a partition of 10 s under AP, whenever it is made', () => {
+    const { fibres } = cuts[0]!;
+    for (const at of [2000, 3300, 4500, 5800, 7000].map(ms)) {
+      const interventions = [
+        { kind: 'cut' as const, at, fibres },
+        { kind: 'heal' as const, at: at + 10 * SECOND, fibres },
+      ];
+      const run = { scenario, mode: 'ap' as const, settings: ROUND, interventions };
+      expect(simulated(run, at + 14 * SECOND).measures().lostWrites.length).toBeGreaterThan(1);
+    }
   });
 
   it('if heavy, uses many wallets, and the boards show the busiest', () => {
@@ -41,12 +61,13 @@ describe.each(['mumbai', 'india'])('the playground’s traffic on %s', (scenario
     },
   );
 
-  it.each(cuts.filter(({ groups }) => groups.length > 1))(
-    'under AP the sides of $id hold different balances from 2 s after the cut, whenever it is made',
-    ({ fibres, groups }) => {
+  const partitions = cuts.filter(({ groups }) => groups.length > 1);
+  it.each([LIGHT, ROUND].flatMap((settings) => partitions.map((cut) => ({ ...cut, settings }))))(
+    'under AP the sides of $id hold different balances from 2 s after the cut, whenever it is made ($settings.0.value)',
+    ({ fibres, groups, settings }) => {
       for (const at of [1000, 2490, 3510, 4200, 5000, 5900, 7777].map(ms)) {
         const interventions = [{ kind: 'cut' as const, at, fibres }];
-        const simulation = simulated({ scenario, mode: 'ap', settings: LIGHT, interventions }, at);
+        const simulation = simulated({ scenario, mode: 'ap', settings, interventions }, at);
         const balanceAt = (host: string) =>
           simulation.held(
             hosts.findIndex(({ id }) => id === host),

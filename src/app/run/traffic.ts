@@ -1,6 +1,6 @@
 /** Background traffic levels. The level is a run setting, so that share links and saved runs keep it. */
 import type { Run, Scenario } from '../../engine/index.ts';
-import { TRAFFIC, TRAFFIC_CROWDS, trafficOf } from '../../engine/internal.ts';
+import { TRAFFIC, TRAFFIC_CROWDS, isTrafficName, trafficOf } from '../../engine/internal.ts';
 import { isPlayground } from '../state/destinations.ts';
 import type { SettingChange, TrafficLevel } from '../state/state.ts';
 
@@ -8,6 +8,9 @@ export const TRAFFIC_LEVELS: readonly TrafficLevel[] = ['off', 'light', 'heavy']
 
 /** The number of background clients at each level, in a run that has no `traffic` setting. */
 const CLIENTS: Readonly<Record<TrafficLevel, number>> = { off: 0, light: 12, heavy: 200 };
+
+/** What a new run gets for each level. Older links name `light`, which pays odd sums. */
+const NAMES = { light: 'round', heavy: 'heavy' } as const;
 
 const SIZE = 'crowd.size';
 const BALANCE = 'crowd.balance';
@@ -17,7 +20,7 @@ const HEAVY_BALANCE = 500_000;
 
 export function withLightTraffic(run: Run): Run {
   if (!isPlayground(run)) return run;
-  return { ...run, settings: [{ path: TRAFFIC, value: 'light' }] };
+  return { ...run, settings: [{ path: TRAFFIC, value: NAMES.light }] };
 }
 
 /**
@@ -27,7 +30,7 @@ export function withLightTraffic(run: Run): Run {
 export function trafficChanges(run: Run, level: TrafficLevel): SettingChange[] {
   const isShared = isPlayground(run) && level !== 'off';
   const changes = [
-    { path: TRAFFIC, value: isShared ? level : null },
+    { path: TRAFFIC, value: isShared ? NAMES[level] : null },
     { path: SIZE, value: isShared ? null : CLIENTS[level] },
   ];
   if (typeof run.scenario !== 'string') return changes;
@@ -40,7 +43,7 @@ export function crowdSize(run: Run): number | undefined {
   const value = run.settings.findLast(({ path }) => path === SIZE)?.value;
   if (typeof value === 'number') return value;
   const level = trafficOf(run);
-  return level === 'light' || level === 'heavy' ? TRAFFIC_CROWDS[level].size : undefined;
+  return isTrafficName(level) ? TRAFFIC_CROWDS[level].size : undefined;
 }
 
 /** The level that has `size` background clients, if any. */
@@ -57,6 +60,6 @@ export const hasScriptedClients = ({ clients, crowd }: Scenario): boolean =>
 export function sameTraffic(run: Run): Run['settings'] {
   const level = levelOfSize(crowdSize(run) ?? 0);
   return level && level !== 'off'
-    ? [{ path: TRAFFIC, value: level }]
+    ? [{ path: TRAFFIC, value: NAMES[level] }]
     : run.settings.filter(({ path }) => [TRAFFIC, SIZE, BALANCE].includes(path));
 }

@@ -15,7 +15,7 @@ import { AS_SHIPPED, isAsShipped } from '../scenario/presets.ts';
 import { checkRunReferences } from '../scenario/references/check.ts';
 import { parseChosen } from '../scenario/schema.ts';
 import { STRATEGY, dropStrandedMoves, settingsOfStrategy } from '../scenario/strategies.ts';
-import { TRAFFIC, TRAFFIC_CROWDS, trafficOf } from '../scenario/traffic.ts';
+import { TRAFFIC, TRAFFIC_CROWDS, isTrafficName, trafficOf } from '../scenario/traffic.ts';
 import type { Crowd, Run, Scenario, Setting } from '../scenario/types.ts';
 import { PROTOCOL, applyProtocol, protocolSourceOf } from '../scenario/custom-protocol.ts';
 
@@ -84,9 +84,9 @@ function scenarioWithSettings(run: Run, bare: boolean): Parsed<Scenario> {
 function applyTraffic(draft: Scenario, run: Run): ReturnType<typeof refused> | null {
   const level = trafficOf(run);
   if (level === undefined) return null;
-  if (level !== 'light' && level !== 'heavy') {
+  if (!isTrafficName(level)) {
     const received = JSON.stringify(level);
-    return refused('wrong-type', TRAFFIC, { expected: '("light" | "heavy")', received });
+    return refused('wrong-type', TRAFFIC, { expected: '("light" | "round" | "heavy")', received });
   }
   if (!draft.crowd) return refused('missing', 'crowd');
   const crowd: Crowd = { ...draft.crowd, ...(deepCopy(TRAFFIC_CROWDS[level]) as Partial<Crowd>) };

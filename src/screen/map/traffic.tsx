@@ -161,7 +161,7 @@ export function MapTraffic(props: TrafficProps) {
   const isMoney = focusOf(scenario).valueKind === 'rupees';
   const isSmall = layout.kind === 'phone';
   // Under light traffic the replicas' labels already say who is answered.
-  const hasMarks = useApp(({ run }) => trafficOf(run) !== 'light') || layout.zoom > 1;
+  const hasMarks = useApp(({ run }) => (trafficOf(run) ?? 'heavy') === 'heavy') || layout.zoom > 1;
   // In a story the counts are in the mechanism view and the table.
   const isStory = useScreen(({ storyMap }) => storyMap !== null);
   const queues = useQueues(signs);
