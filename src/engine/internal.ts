@@ -78,6 +78,13 @@ export type { QueuePlace, QueueSnapshot } from './mechanism/queue.ts';
 export type { ReplicaLane } from './mechanism/round-trips.ts';
 export type { ShownRequest, ShownValue } from './mechanism/source.ts';
 export type { LanesMechanism, Mechanism } from './mechanism/types.ts';
+export type {
+  CellState,
+  WriteCell,
+  WriteColumn,
+  WriteRow,
+  WritesSnapshot,
+} from './mechanism/writes/types.ts';
 export type { ValueSide, ValuesSnapshot } from './mechanism/values.ts';
 export type { TrackSettings } from './systems/track.ts';
 export { SECOND, parentOperation } from './model.ts';

@@ -361,6 +361,20 @@ export interface Branches<T extends ProtocolTypes> {
   operations(replica: ReplicaStorage<T>, from: number): readonly OperationId[];
 }
 
+export interface LogEntry {
+  readonly term: number;
+  /** Absent from the entries that the protocol writes for itself. */
+  readonly request?: Request;
+}
+
+/** `entries` starts at index `first`. It is only ever appended to, so a shallow copy of a log stays as it was. */
+export interface ReplicaLog {
+  readonly entries: readonly LogEntry[];
+  readonly first: number;
+  /** The last index plus one. */
+  readonly length: number;
+}
+
 export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   /** Rebuilds a replica from its journal (empty on first start). A `started` input follows. */
   boot(self: ReplicaId, config: T['Config'], journal: readonly T['Record'][]): T['State'];
@@ -390,6 +404,8 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
    */
   numbers?(message: T['Message']): readonly number[] | null;
   facts(state: T['State']): ReplicaFacts;
+  /** Absent if the protocol keeps no log. */
+  log?(state: T['State']): ReplicaLog;
   /** True if this replica owns the key, as opposed to merely storing hints for it. */
   responsible(state: T['State'], key: Key): boolean;
   /** The replicas that, in this replica's view, count towards a majority: Raft's voters or Dynamo's key owners. */

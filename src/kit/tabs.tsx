@@ -9,13 +9,17 @@ export function Tabs(props: {
   readonly names: readonly string[];
   readonly selectedIndex: number;
   readonly onSelect: (index: number) => void;
+  /** False for a strip that is part of the screen, and not of a panel that has just opened. */
+  readonly takesFocus?: boolean;
 }) {
-  const { names, selectedIndex, onSelect } = props;
+  const { names, selectedIndex, onSelect, takesFocus = true } = props;
   const selectedTab = useRef<HTMLButtonElement>(null);
   // Also after a link in one tab has led to another, and has gone with its view.
   useEffect(() => {
-    if (selectedIndex >= 0) selectedTab.current?.focus({ preventScroll: true });
-  }, [selectedIndex]);
+    const tab = selectedTab.current;
+    if (selectedIndex >= 0 && (takesFocus || tab?.parentElement!.contains(document.activeElement)))
+      tab?.focus({ preventScroll: true });
+  }, [selectedIndex, takesFocus]);
   const onKeyDown = (event: KeyboardEvent): void => {
     const next = { ArrowLeft: selectedIndex - 1, ArrowRight: selectedIndex + 1, Home: 0, End: -1 }[
       event.key

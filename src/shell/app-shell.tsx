@@ -14,6 +14,7 @@ import { Toast } from '../screen/toast/toast.tsx';
 import { LanguageCorner, Top } from '../screen/top/top.tsx';
 import { Trouble } from '../screen/trouble/trouble.tsx';
 import { VerdictPlace } from '../screen/verdict/verdict-place.tsx';
+import { ChartsOrWrites } from '../screen/writes/charts-or-writes.tsx';
 import { useFocusedShell } from '../views/systems/about.ts';
 import {
   Shell,
@@ -145,7 +146,11 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
                 <ModeRow />
                 {isLive && !system && <Slot name="belowMode" />}
               </div>
-              {isLive && <DashboardPlace />}
+              {isLive && (
+                <ChartsOrWrites>
+                  <DashboardPlace />
+                </ChartsOrWrites>
+              )}
               <Phones />
               {!isLive && (
                 <div className={showsVerdict ? 'part-verdict' : 'part-verdict later'}>

@@ -12,11 +12,14 @@ import type { Replay, MechanismSource } from './source.ts';
 import type { Mechanism } from './types.ts';
 import { valuesOf } from './values.ts';
 import type { ValuesSnapshot } from './values.ts';
+import type { WritesSnapshot } from './writes/types.ts';
+import { writesOf } from './writes/writes.ts';
 
 /** What a view draws at one moment. Its size does not grow with the run. */
 export type MechanismSnapshot =
   | QueueSnapshot
   | LogSnapshot
+  | WritesSnapshot
   | LanesSnapshot
   | CallsSnapshot
   | ValuesSnapshot;
@@ -25,6 +28,8 @@ export interface MechanismQuery {
   readonly mechanism: Mechanism;
   readonly service: string;
   readonly key: Key;
+  /** How many writes fit side by side. */
+  readonly columns?: number;
 }
 
 /** Takes snapshots of one run. A run with other interventions needs a new reader. */
@@ -36,7 +41,10 @@ export class MechanismReader {
     this.replay = replay;
   }
 
-  read(simulation: Simulation, { mechanism, service, key }: MechanismQuery): MechanismSnapshot {
+  read(
+    simulation: Simulation,
+    { mechanism, service, key, columns }: MechanismQuery,
+  ): MechanismSnapshot {
     const previous = this.cache;
     this.cache = new Map();
     const cached = <T>(name: string, compute: () => T): T => {
@@ -46,7 +54,11 @@ export class MechanismReader {
     };
     const source: MechanismSource = { simulation, service, key, replay: this.replay, cached };
     if (mechanism.view === 'queue') return queueOf(source, mechanism);
-    if (mechanism.view === 'log') return logOf(source, mechanism);
+    if (mechanism.view === 'log')
+      return (
+        (mechanism.by === 'write' && writesOf(source, mechanism, columns)) ||
+        logOf(source, mechanism)
+      );
     if (mechanism.view === 'values') return valuesOf(source, mechanism);
     const isByCall = mechanism.by === 'call' && !mechanism.lanes && simulation.flows;
     return isByCall ? callsOf(source) : lanesOf(source, mechanism);

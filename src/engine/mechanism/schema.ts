@@ -15,7 +15,13 @@ const hosts = optional(listSchema(id, MAX_ROWS, 1));
 
 export const mechanismSchema: v.GenericSchema<unknown, Mechanism> = v.variant('view', [
   v.strictObject({ view: v.literal('queue'), ...named, ...requests }),
-  v.strictObject({ view: v.literal('log'), ...named, ...requests, hosts }),
+  v.strictObject({
+    view: v.literal('log'),
+    ...named,
+    ...requests,
+    hosts,
+    by: optional(v.picklist(['count', 'write'])),
+  }),
   v.strictObject({
     view: v.literal('lanes'),
     ...named,

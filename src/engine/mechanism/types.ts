@@ -19,6 +19,8 @@ export interface QueueMechanism extends Named, MechanismFilter {
 
 export interface LogMechanism extends Named, MechanismFilter {
   readonly view: 'log';
+  /** `count`, the default, sums up the whole run. `write` gives each recent write a column, and takes no filter. */
+  readonly by?: 'count' | 'write';
   /** The replicas that get a row. */
   readonly hosts?: readonly string[];
 }

@@ -4,6 +4,7 @@ import type { SessionStatus } from '../checker/verdict.ts';
 import { EventLog } from '../event-log/event-log.ts';
 import type { LogEvent } from '../event-log/happenings.ts';
 import { Moments } from '../event-log/moments.ts';
+import { WriteRecorder } from '../event-log/write-recorder.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
 import { Kernel } from '../kernel/kernel.ts';
@@ -63,6 +64,7 @@ class ComposedSimulation implements Simulation {
     const { history } = this.clients;
     this.measurer?.attach({ replicas: this.replicas, history, calls: parts.flows?.calls(kernel) });
     this.observer(EventLog)?.attach(history, this.measurer);
+    this.observer(WriteRecorder)?.attach(this.replicas);
     if (parts.Monitor) this.observer(parts.Monitor)?.attach(kernel);
   }
 
@@ -92,6 +94,11 @@ class ComposedSimulation implements Simulation {
   }
   get moments(): Moments {
     return this.observer(Moments) ?? new Moments();
+  }
+  get writes(): WriteRecorder {
+    const recorder = this.observer(WriteRecorder);
+    if (!recorder) throw new Error('this simulation was composed without an event log');
+    return recorder;
   }
   get policyChanges(): Simulation['policyChanges'] {
     const { policies } = this.parts;
@@ -382,7 +389,9 @@ export function composeSimulation(
       ...(measured
         ? [new Measurer(world, parts.missed?.(world) ?? null, parts.knowledge?.(world) ?? null)]
         : []),
-      ...(measured && options.chronicle !== false ? [new EventLog(world), new Moments()] : []),
+      ...(measured && options.chronicle !== false
+        ? [new EventLog(world), new Moments(), new WriteRecorder(world)]
+        : []),
       ...(flowing?.observers ?? []),
       ...(parts.policies?.observers(scenario) ?? []),
       ...(parts.Monitor ? [new parts.Monitor({ scenario, world, timeline })] : []),

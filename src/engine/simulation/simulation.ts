@@ -3,6 +3,7 @@ import type { SessionStatus } from '../checker/verdict.ts';
 import type { LogEvent } from '../event-log/happenings.ts';
 import type { Moments } from '../event-log/moments.ts';
 import type { PolicyChange } from '../event-log/policy-log.ts';
+import type { WriteMark, WriteRecorder } from '../event-log/write-recorder.ts';
 import type { DisplayValue } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
@@ -20,7 +21,7 @@ import type { ReplicaReadStatus } from './read-availability.ts';
 import type { Intervention, MessageName, Mode, Run, Scenario } from '../scenario/types.ts';
 
 export type * from '../measure/measures.ts';
-export type { PolicyChange };
+export type { PolicyChange, WriteMark };
 export type { ReplicaReadStatus } from './read-availability.ts';
 
 /** Why an intervention was rejected instead of recorded. */
@@ -123,6 +124,8 @@ export interface Simulation {
   readonly notes: readonly NoteRecord[];
   /** Times of protocol events and of leader changes. Empty if the event log is off. */
   readonly moments: Pick<Moments, 'times' | 'led' | 'reelectedAt' | 'contendedAt'>;
+  /** Which replica has, or once had, each write. Throws if the event log is off. */
+  readonly writes: Pick<WriteRecorder, 'ofService' | 'ofReplica' | 'version'>;
   /** Every change that an adaptive consistency policy has made so far, oldest first. */
   readonly policyChanges: readonly PolicyChange[];
   /** The interventions so far that had no effect, or that cost a service its quorum. */

@@ -1,8 +1,9 @@
 /** Asks the worker for a mechanism's snapshot at the playhead, and draws it with the view that it names. */
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import { mechanismTextPrefix, readingsInTemplate } from '../../engine/internal.ts';
 import type { Mechanism, MechanismSnapshot } from '../../engine/internal.ts';
 import { useApp, useShell } from '../../kit/context.ts';
+import { useMeasured, widthAndFontSize } from '../../kit/use-measured.ts';
 import { filled } from '../../i18n/readings.ts';
 import { useReadings, useWanted } from '../systems/system.ts';
 import { focusOf } from '../../worker/shared/focus.ts';
@@ -17,6 +18,7 @@ import { LogView } from './log-view.tsx';
 import { QueueView } from './queue-view.tsx';
 import type { MechanismMessages } from './text/en.ts';
 import { ValuesView } from './values-view.tsx';
+import { WritesView } from './writes/writes-view.tsx';
 
 function useCustomText(mechanism: Mechanism): Labels['custom'] {
   const { system } = useShell();
@@ -32,9 +34,9 @@ function useCustomText(mechanism: Mechanism): Labels['custom'] {
   };
 }
 
-function useSnapshot({ scenario }: Labels, mechanism: Mechanism) {
+function useSnapshot({ scenario }: Labels, mechanism: Mechanism, columns?: number) {
   const { service, key } = focusOf(scenario);
-  const request = JSON.stringify({ mechanism, service, key });
+  const request = JSON.stringify({ mechanism, service, key, columns });
   useWanted([request]);
   const current = useApp(
     ({ timelineResults }) => timelineResults?.readings && timelineResults.mechanisms?.[request],
@@ -52,14 +54,30 @@ function Calls({ labels }: { readonly labels: Labels }) {
   );
 }
 
-function Measured({
-  labels,
-  mechanism,
-}: {
+interface MeasuredProps {
   readonly labels: Labels;
   readonly mechanism: Mechanism;
-}) {
-  const { request, current } = useSnapshot(labels, mechanism);
+  /** How many writes fit side by side. */
+  readonly columns?: number;
+}
+
+/** The room that the names take, and that a write takes, in em. */
+const NAMES = 9;
+const WRITE = 2.2;
+
+function ByWrite(props: MeasuredProps) {
+  const ref = useRef<HTMLDivElement>(null);
+  const { width, fontSizePx } = useMeasured(ref, widthAndFontSize, { width: 760, fontSizePx: 16 });
+  const columns = Math.min(24, Math.max(9, Math.floor((width / fontSizePx - NAMES) / WRITE)));
+  return (
+    <div className="mechanism-measured" ref={ref}>
+      <Measured {...props} columns={columns} />
+    </div>
+  );
+}
+
+function Measured(props: MeasuredProps) {
+  const { request, current } = useSnapshot(props.labels, props.mechanism, props.columns);
   // During a seek the last picture stays, dimmed, so that scrubbing does not flicker.
   const [last, setLast] = useState({ request, snapshot: current });
   if (current && current !== last.snapshot) setLast({ request, snapshot: current });
@@ -67,21 +85,19 @@ function Measured({
   return (
     snapshot && (
       <div className="mechanism-measured" aria-busy={!current}>
-        <Drawing labels={labels} mechanism={mechanism} snapshot={snapshot} />
+        <Drawing {...props} snapshot={snapshot} />
       </div>
     )
   );
 }
 
-function Drawing(props: {
-  readonly labels: Labels;
-  readonly mechanism: Mechanism;
-  readonly snapshot: MechanismSnapshot;
-}) {
-  const { labels, mechanism, snapshot } = props;
+function Drawing(props: MeasuredProps & { readonly snapshot: MechanismSnapshot }) {
+  const { labels, mechanism, snapshot, columns = 0 } = props;
   const track = useShell().system?.record.track;
   if (snapshot.view === 'queue') return <QueueView labels={labels} snapshot={snapshot} />;
   if (snapshot.view === 'log') return <LogView labels={labels} snapshot={snapshot} />;
+  if (snapshot.view === 'writes')
+    return <WritesView labels={labels} snapshot={snapshot} capacity={columns} />;
   if (snapshot.view === 'calls')
     return <CallsView labels={labels} unacknowledged={snapshot.unacknowledged} />;
   if (snapshot.view === 'lanes')
@@ -111,6 +127,8 @@ export function MechanismView(props: {
   const labels = { words, noun, text: props.text, scenario, custom: useCustomText(mechanism) };
   // Blocks and calls are in the run's summary already, because the map shows them too.
   if (mechanism.view === 'log' && hasBlocks) return <ChainView labels={labels} />;
+  if (mechanism.view === 'log' && mechanism.by === 'write')
+    return <ByWrite labels={labels} mechanism={mechanism} />;
   if (
     mechanism.view === 'lanes' &&
     hasFlows &&

@@ -8,7 +8,7 @@ import type { Labels, Tone } from './labels.ts';
 export function Frame(props: {
   readonly labels: Labels;
   readonly title: string;
-  readonly legend?: string;
+  readonly legend?: ReactNode;
   readonly summary?: ReactNode;
   readonly children: ReactNode;
 }) {

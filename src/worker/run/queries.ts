@@ -37,6 +37,10 @@ interface Job {
 type Wanted = Reading | { casesOf: Reading } | { requestsOf: RequestQuery } | MechanismQuery;
 type Of<Kind extends RunQuery['kind']> = Extract<RunQuery, { readonly kind: Kind }>;
 
+/** Lists and writes are of the frame on screen. They are asked for often, which must not cost a replay each time. */
+const isOfFrame = (one: Wanted): boolean =>
+  'requestsOf' in one || ('mechanism' in one && one.columns !== undefined);
+
 /** Returns a string of all replicas' current versions of the displayed key, for comparison. */
 function versionsIn(simulation: Simulation): string {
   const key = shownKey(simulation.scenario);
@@ -136,8 +140,7 @@ export class QueryRunner {
     const ofValues = requests.filter(
       (one): one is Reading => !('casesOf' in one || 'requestsOf' in one || 'mechanism' in one),
     );
-    // Lists are of the frame on screen. Scrolling asks for many, which must not cost a replay each.
-    const needsReplay = requests.some((one) => !('requestsOf' in one));
+    const needsReplay = !requests.every(isOfFrame);
     const under = needsReplay
       ? yield* this.otherRuns.catchUp(ofValues, host.simulationAt(at))
       : undefined;

@@ -214,6 +214,7 @@ export function createRaft<S extends object>(
     serves,
     numbers,
     facts,
+    log: ({ log }) => log,
     responsible: () => true,
     deciders: ({ configuration }) => ({
       groups: configuration.groups,

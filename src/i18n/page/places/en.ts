@@ -20,6 +20,7 @@ export const en = {
     mapOf: 'Map of Mumbai with five data centres and the cables between them',
     mapOfIndia: 'Map of India with its data centres and the cables between them',
     column: 'What happened',
+    tabs: { label: 'Charts or writes', charts: 'Charts', writes: 'Writes' },
   },
   language: { label: 'Language', short: 'A / अ' },
   and: 'and',

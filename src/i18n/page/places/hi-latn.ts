@@ -22,6 +22,7 @@ export const hiLatn: PlaceMessages = {
     mapOf: 'Mumbai ka map: paanch data centres aur unke beech ki cables',
     mapOfIndia: 'India ka map: data centres aur unke beech ki cables',
     column: 'Kya hua',
+    tabs: { label: 'Charts ya writes', charts: 'Charts', writes: 'Writes' },
   },
   language: { label: 'Bhasha', short: 'A / अ' },
   and: 'aur',

@@ -1,0 +1,250 @@
+/**
+ * Remembers what the replicas forget about their writes: the log entries that were replaced, the versions that were
+ * overwritten, and whose acknowledgements confirmed a write.
+ */
+import { ByOperation } from '../history/by-operation.ts';
+import { ChunkedList } from '../history/chunked-list.ts';
+import type { Observer, ReplicaView, Slot } from '../kernel/ports.ts';
+import { branchOf } from '../measure/branches.ts';
+import { versionsOn } from '../measure/world.ts';
+import type { World } from '../measure/world.ts';
+import { CALLERS, INITIAL, clientOf } from '../model.ts';
+import type {
+  Input,
+  Key,
+  LogEntry,
+  Micros,
+  ProtocolInfo,
+  ProtocolTypes,
+  ReplicaId,
+  ReplicaLog,
+  VersionId,
+} from '../model.ts';
+import type { DynamoNote } from '../protocol/dynamo/notes.ts';
+import type { RaftNote } from '../protocol/raft/messages.ts';
+
+/** A fault, a repair or a change of protocol. */
+export interface WriteMark {
+  readonly kind: 'cut' | 'repair' | 'crash' | 'restart' | 'switch';
+  readonly at: Micros;
+  /** The first log index that was not committed then or, without a log, the position of the next version. */
+  readonly position: number;
+}
+
+/** Log entries that one replica removed in one step. */
+export interface Truncation {
+  readonly at: Micros;
+  readonly slot: Slot;
+  readonly from: number;
+  readonly entries: readonly LogEntry[];
+}
+
+export interface RecordedVersion {
+  readonly id: VersionId;
+  readonly at: Micros;
+  readonly position: number;
+  /** The version that it was built on. Undefined until a replica stores it. */
+  readonly parent: VersionId | undefined;
+  readonly acknowledgedBy: readonly ReplicaId[];
+}
+
+/** What happened to one service since it last changed its protocol. */
+interface ServiceWrites {
+  readonly marks: ChunkedList<WriteMark>;
+  readonly truncations: ChunkedList<Truncation>;
+  /** In the order in which they were made. */
+  readonly versions: ChunkedList<VersionId>;
+}
+
+interface ReplicaWrites {
+  /** Kept while the replica is down. */
+  log: ReplicaLog;
+  branch: number;
+  /** The highest index that it committed as a leader. */
+  committed: number;
+  readonly latest: Map<Key, VersionId>;
+  /** True for the versions that its data is built on, and false for those that it once was. */
+  readonly has: ByOperation<boolean>;
+}
+
+const NO_LOG: ReplicaLog = { entries: [], first: 0, length: 0 };
+const NOBODY: readonly ReplicaId[] = [];
+
+const newService = (): ServiceWrites => ({
+  marks: new ChunkedList(),
+  truncations: new ChunkedList(),
+  versions: new ChunkedList(),
+});
+
+const newReplica = (): ReplicaWrites => ({
+  log: NO_LOG,
+  branch: 0,
+  committed: 0,
+  latest: new Map(),
+  has: new ByOperation(),
+});
+
+export class WriteRecorder implements Observer {
+  private readonly world: World;
+  private views: readonly ReplicaView[] = [];
+  private readonly services: ServiceWrites[];
+  private readonly replicas: ReplicaWrites[];
+  private readonly byId: ByOperation<RecordedVersion>;
+
+  constructor(world: World, from?: WriteRecorder) {
+    this.world = world;
+    this.byId = from?.byId.clone() ?? new ByOperation();
+    this.services =
+      from?.services.map(({ marks, truncations, versions }) => ({
+        marks: marks.clone(),
+        truncations: truncations.clone(),
+        versions: versions.clone(),
+      })) ?? world.services.map(newService);
+    this.replicas =
+      from?.replicas.map((one) => ({
+        ...one,
+        latest: new Map(one.latest),
+        has: one.has.clone(),
+      })) ?? world.slots.map(newReplica);
+  }
+
+  clone(): WriteRecorder {
+    return new WriteRecorder(this.world, this);
+  }
+
+  /** Call at the start and on every clone. */
+  attach(views: readonly ReplicaView[]): void {
+    this.views = views;
+  }
+
+  ofService(service: number): ServiceWrites {
+    return this.services[service]!;
+  }
+
+  ofReplica(slot: Slot): Readonly<ReplicaWrites> {
+    return this.replicas[slot]!;
+  }
+
+  /** Undefined for a version from before the service's latest change of protocol. */
+  version(service: number, id: VersionId): RecordedVersion | undefined {
+    const version = this.byId.get(id);
+    return version && this.services[service]!.versions.at(version.position) === id
+      ? version
+      : undefined;
+  }
+
+  stepped(now: Micros, slot: Slot, input: Input<ProtocolTypes>): void {
+    const view = this.views[slot];
+    if (!view?.state) return;
+    const { protocol, state } = view;
+    if (protocol.log) return this.compareLog(now, view, protocol.log(state));
+    if (protocol.agreesBy !== 'versions') return;
+    const changed = input.kind === 'started' ? undefined : protocol.changed?.(state);
+    const keys = changed ?? this.world.services[view.service]!.keys;
+    for (let i = 0; i < keys.length; i++) this.compareVersion(now, view, keys[i]!);
+  }
+
+  noted(now: Micros, slot: Slot, any: { readonly kind: string }): void {
+    const note = any as RaftNote | DynamoNote;
+    const { service } = this.world.slots[slot]!;
+    if (note.kind === 'committed') this.replicas[slot]!.committed = note.index;
+    else if (note.kind === 'coordinated' && note.phase === 'write')
+      this.record(now, service, note.operation);
+    else if (note.kind === 'acknowledged' || note.kind === 'paxos-chosen') {
+      const version = this.version(service, note.operation);
+      if (version?.acknowledgedBy === NOBODY)
+        this.byId.set(version.id, { ...version, acknowledgedBy: note.by });
+    }
+  }
+
+  cutChanged(now: Micros, _fibre: number, isCut: boolean): void {
+    for (const service of this.services.keys()) this.mark(now, service, isCut ? 'cut' : 'repair');
+  }
+
+  pairChanged(now: Micros, _fault: unknown, _pair: unknown, isOn: boolean): void {
+    this.cutChanged(now, -1, isOn);
+  }
+
+  crashed(now: Micros, slot: Slot): void {
+    this.mark(now, this.world.slots[slot]!.service, 'crash');
+  }
+
+  restarted(now: Micros, slot: Slot): void {
+    this.mark(now, this.world.slots[slot]!.service, 'restart');
+  }
+
+  switching(service: number): void {
+    this.services[service] = newService();
+    for (const slot of this.world.services[service]!.slots) this.replicas[slot] = newReplica();
+  }
+
+  switched(now: Micros, service: number, protocol: ProtocolInfo | null): void {
+    if (protocol) this.services[service]!.marks.push({ kind: 'switch', at: now, position: 0 });
+  }
+
+  private mark(at: Micros, service: number, kind: WriteMark['kind']): void {
+    const { marks, versions } = this.services[service]!;
+    const own = this.world.services[service]!.slots.map((slot) => this.replicas[slot]!);
+    const position = own.some(({ log }) => log !== NO_LOG)
+      ? 1 + Math.max(...own.map(({ committed }) => committed))
+      : versions.length;
+    const last = marks.at(marks.length - 1);
+    if (last?.kind !== kind || last.position !== position) marks.push({ kind, at, position });
+  }
+
+  private compareLog(at: Micros, view: ReplicaView, log: ReplicaLog): void {
+    const replica = this.replicas[view.slot]!;
+    const old = replica.log;
+    if (old.length === log.length && old.entries === log.entries) return;
+    const { entries, first, length } = log;
+    replica.log = { entries, first, length };
+    if (old.entries === entries && old.length < length) return;
+    // A forced failover replaces the log by a snapshot, which only lists its operations.
+    const branch = branchOf(view);
+    const kept = branch !== replica.branch && new Set(view.protocol.branches!.operations(view, 0));
+    replica.branch = branch;
+    const isGone = (index: number): boolean => {
+      const { term, request } = old.entries[index - old.first]!;
+      if (kept) return request ? !kept.has(request.id) : index >= first;
+      return index >= length || (index >= first && entries[index - first]!.term !== term);
+    };
+    let from = old.length;
+    while (from > old.first && isGone(from - 1)) from--;
+    if (from === old.length) return;
+    replica.committed = Math.min(replica.committed, from - 1);
+    this.services[view.service]!.truncations.push({
+      at,
+      slot: view.slot,
+      from,
+      entries: old.entries.slice(from - old.first, old.length - old.first),
+    });
+  }
+
+  /** Takes time in proportion to the versions that the replica gained or dropped. */
+  private compareVersion(now: Micros, view: ReplicaView, key: Key): void {
+    const { latest, has } = this.replicas[view.slot]!;
+    const held = versionsOn(view)(key);
+    const [before, id] = [latest.get(key) ?? INITIAL, held?.value.id ?? INITIAL];
+    if (id === before || clientOf(id) >= CALLERS) return;
+    latest.set(key, id);
+    const version = id === INITIAL ? undefined : this.record(now, view.service, id);
+    // A blind write replaces whatever its first replica held.
+    if (version && version.parent === undefined)
+      this.byId.set(id, { ...version, parent: held!.seen?.id ?? before });
+    const parentOf = (child: VersionId) => this.version(view.service, child)?.parent ?? INITIAL;
+    let common = id;
+    for (; common !== INITIAL && !has.get(common); common = parentOf(common)) has.set(common, true);
+    for (let old = before; old !== common && has.get(old); old = parentOf(old)) has.set(old, false);
+  }
+
+  private record(at: Micros, service: number, id: VersionId): RecordedVersion | undefined {
+    const known = this.version(service, id);
+    if (known || clientOf(id) >= CALLERS) return known;
+    const { versions } = this.services[service]!;
+    const position = versions.length;
+    const version = { id, at, position, parent: undefined, acknowledgedBy: NOBODY };
+    versions.push(id);
+    this.byId.set(id, version);
+    return version;
+  }
+}

@@ -1,0 +1,107 @@
+/** The writes of a service that keeps a log: a column for each index, and one for each entry that was removed. */
+import type { ReplicaView } from '../../kernel/ports.ts';
+import type { LogEntry, Micros, OperationId, ReplicaLog } from '../../model.ts';
+import type { Simulation } from '../../simulation/simulation.ts';
+import { firstWhere, latestOf } from './search.ts';
+import type { CellState, Holding, Inserted, WriteSequence } from './types.ts';
+
+/** How far from its estimated index a request's entry is looked for. */
+const NEARBY = 64;
+
+const entryAt = ({ entries, first, length }: ReplicaLog, index: number): LogEntry | undefined =>
+  index < length ? entries[index - first] : undefined;
+
+const isSame = (a: LogEntry, b: LogEntry | undefined): boolean =>
+  a.term === b?.term && a.request?.id === b.request?.id;
+
+const COMMITTED = {
+  ok: 'confirmed',
+  declined: 'declined',
+  failed: 'declined',
+  unknown: 'applied',
+} as const;
+
+export function entriesOf(
+  simulation: Simulation,
+  replicas: readonly ReplicaView[],
+  isLost: (id: OperationId) => boolean,
+  removed: { readonly since: Micros; readonly most: number },
+): WriteSequence {
+  const { writes } = simulation;
+  const all = replicas.map(({ slot }) => writes.ofReplica(slot));
+  const longest = all.toSorted(
+    (a, b) => b.branch - a.branch || b.committed - a.committed || b.log.length - a.log.length,
+  );
+  const requestOf = (entry?: LogEntry) => entry?.request && simulation.operation(entry.request.id);
+  const holding = (entry: LogEntry, state: CellState): Holding => {
+    const request = requestOf(entry)?.id ?? null;
+    return { request, state: request !== null && isLost(request) ? 'lost' : state };
+  };
+  const stateOf = (entry: LogEntry, index: number): CellState => {
+    const isCommitted = all.some(
+      ({ log, committed }) =>
+        index <= committed && (index < log.first || isSame(entry, entryAt(log, index))),
+    );
+    if (!isCommitted) return 'waiting';
+    const request = requestOf(entry);
+    if (!request) return surviving(index - 1)?.term === entry.term ? 'no-op' : 'elected';
+    return request.outcome ? COMMITTED[request.outcome] : 'waiting';
+  };
+  const surviving = (index: number) => longest.map(({ log }) => entryAt(log, index)).find(Boolean);
+
+  const gone = new Map<string, Inserted & { cells: (Holding | null)[] }>();
+  const { truncations } = writes.ofService(replicas[0]!.service);
+  for (const { at, slot, from, entries } of latestOf(truncations, 2 * replicas.length)) {
+    if (at < removed.since) continue;
+    for (const [offset, entry] of entries.slice(0, removed.most).entries()) {
+      const index = from + offset;
+      // A crash may take an entry from one replica while the others keep it.
+      if (isSame(entry, entryAt(longest[0]!.log, index))) continue;
+      const { term } = entry;
+      const id = `${index} ${term}`;
+      const cells = replicas.map(() => null);
+      if (!gone.has(id))
+        gone.set(id, { id, position: from, at: removed.since, index, term, cells });
+      gone.get(id)!.cells[replicas.findIndex((one) => one.slot === slot)] = holding(
+        entry,
+        'discarded',
+      );
+    }
+  }
+
+  // Index 0 holds the first configuration.
+  const first = Math.max(
+    1,
+    Math.min(...all.map(({ log }) => (log.length > 0 ? log.first : Infinity))),
+  );
+  const end = Math.max(...all.map(({ log }) => log.length));
+  return {
+    hasLog: true,
+    first: Math.min(first, end),
+    end,
+    inserted: [...gone.values()].toSorted((a, b) => a.index! - b.index!).slice(0, removed.most),
+    at(index) {
+      // A snapshot stands for the entries that it replaced.
+      const held = all.map(({ log }) =>
+        index < log.first ? surviving(index) : entryAt(log, index),
+      );
+      return {
+        term: Math.max(0, ...held.map((entry) => entry?.term ?? 0)),
+        cells: held.map((entry) => (entry ? holding(entry, stateOf(entry, index)) : null)),
+      };
+    },
+    positionOf(id) {
+      const { invokedAt } = simulation.operation(id)!;
+      for (const { log } of longest) {
+        const sentAt = (index: number) =>
+          (requestOf(entryAt(log, index)) ?? requestOf(entryAt(log, index - 1)))?.invokedAt ?? -1;
+        // A log is nearly in the order in which its requests were sent.
+        const near = firstWhere(log.first, log.length, (index) => sentAt(index) >= invokedAt);
+        const last = Math.min(log.length - 1, near + NEARBY);
+        for (let index = Math.max(log.first, near - NEARBY); index <= last; index++)
+          if (entryAt(log, index)!.request?.id === id) return index;
+      }
+      return undefined;
+    },
+  };
+}

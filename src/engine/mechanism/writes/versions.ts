@@ -1,0 +1,69 @@
+/** The writes of a service without a log. A replica has a write if its data is that version, or was built on it. */
+import type { ReplicaView } from '../../kernel/ports.ts';
+import type { OperationId } from '../../model.ts';
+import type { Simulation } from '../../simulation/simulation.ts';
+import { firstWhere } from './search.ts';
+import type { CellState, Inserted, WriteSequence } from './types.ts';
+
+export function versionsOf(
+  simulation: Simulation,
+  replicas: readonly ReplicaView[],
+  isLost: (id: OperationId) => boolean,
+  showsQuorums: boolean,
+): WriteSequence {
+  const { writes } = simulation;
+  const { service } = replicas[0]!;
+  const { versions, marks } = writes.ofService(service);
+  const versionAt = (position: number) => writes.version(service, versions.at(position)!)!;
+
+  /** A payment reads before it writes, so it counts too. */
+  function latestRead(): Inserted[] {
+    const name = Object.keys(simulation.scenario.services)[service];
+    const read = simulation.hands.findLast((one) => one.service === name && one.seen);
+    const start = marks.at(0);
+    if (!read || (start?.kind === 'switch' && read.invokedAt < start.at)) return [];
+    const { id, invokedAt, reply } = read;
+    const state = simulation.requests.measurer.staleness(id) ? 'stale' : 'read';
+    return [
+      {
+        id: `read ${id}`,
+        position: firstWhere(0, versions.length, (position) => versionAt(position).at >= invokedAt),
+        at: invokedAt,
+        index: null,
+        term: null,
+        cells: replicas.map((one) =>
+          reply!.answeredBy.includes(one.id) ? { state, request: id } : null,
+        ),
+      },
+    ];
+  }
+
+  return {
+    hasLog: false,
+    first: 0,
+    end: versions.length,
+    inserted: showsQuorums ? latestRead() : [],
+    positionOf: (id) => writes.version(service, id)?.position,
+    at(position) {
+      const { id, acknowledgedBy } = versionAt(position);
+      const outcome = simulation.operation(id)?.outcome;
+      const held = replicas.map(({ slot }) => writes.ofReplica(slot).has.get(id));
+      const stateAt = (has: boolean | undefined, isAcknowledger: boolean): CellState | null => {
+        if (has === undefined && !isAcknowledger) return null;
+        if (isLost(id)) return 'lost';
+        // A confirmed write that is nowhere and not lost was overwritten on purpose.
+        if (outcome === 'ok') return has || !held.includes(true) ? 'confirmed' : null;
+        if (!outcome) return has ? 'waiting' : null;
+        return has ? 'applied' : 'discarded';
+      };
+      return {
+        term: null,
+        cells: replicas.map((replica, row) => {
+          const isAcknowledger = outcome === 'ok' && acknowledgedBy.includes(replica.id);
+          const state = stateAt(held[row], isAcknowledger);
+          return state && { state, request: id, isAcknowledger: showsQuorums && isAcknowledger };
+        }),
+      };
+    },
+  };
+}

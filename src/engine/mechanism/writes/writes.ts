@@ -1,0 +1,136 @@
+/** The log view, write by write. Its work depends on the number of columns, not on the length of the run. */
+import type { OperationId } from '../../model.ts';
+import { modePreset } from '../../scenario/presets.ts';
+import type { WriteMark } from '../../simulation/simulation.ts';
+import { hostOf, latestPartitionOf, regionOf, replicasOf } from '../source.ts';
+import type { MechanismSource } from '../source.ts';
+import type { LogMechanism } from '../types.ts';
+import { choosePositions } from './choose.ts';
+import { entriesOf } from './entries.ts';
+import { latestOf } from './search.ts';
+import type { Drawn, Holding, WriteCell, WriteColumn, WritesSnapshot } from './types.ts';
+import { versionsOf } from './versions.ts';
+
+const MAX_REPLICAS = 9;
+const MAX_MARKS = 8;
+/** How many of the latest losses, and of the phones' latest writes, compete for a column. */
+const LOSSES = 256;
+const PHONE_WRITES = 4;
+
+/** Tests for a lost write. Each call reads only the losses that are new. */
+function lossesOf({ simulation, cached }: MechanismSource): (id: OperationId) => boolean {
+  const { lostWrites } = simulation.requests;
+  const ordinals = cached('losses', () => new Map<OperationId, number>());
+  // The list is only appended to, unless a forked log has rolled writes back: those come last, and may return.
+  const last = Math.min(ordinals.size, lostWrites.length) - 1;
+  if (last >= 0 && ordinals.get(lostWrites[last]!.version) !== last) ordinals.clear();
+  for (let at = ordinals.size; at < lostWrites.length; at++)
+    ordinals.set(lostWrites[at]!.version, at);
+  return (id) => (ordinals.get(id) ?? Infinity) < lostWrites.length;
+}
+
+/** Null for blocks, flows and data that merges, where a replica's state does not name its writes. */
+export function writesOf(
+  source: MechanismSource,
+  { hosts }: LogMechanism,
+  capacity = 16,
+): WritesSnapshot | null {
+  const { simulation, service, key } = source;
+  const { scenario, requests } = simulation;
+  const { agreesBy, numbers } = modePreset(simulation.mode(service));
+  const merges = agreesBy === 'versions' && requests.measurer.world.merges?.(service, key);
+  if (agreesBy === 'blocks' || merges || simulation.flows) return null;
+  const byHost = [...replicasOf(simulation, service)];
+  const replicas = byHost.map(([, replica]) => replica);
+  const marks = latestOf(simulation.writes.ofService(replicas[0]!.service).marks, MAX_MARKS);
+  const faultAt = marks.findLastIndex(({ kind }) => kind === 'cut' || kind === 'crash');
+  const since = marks[faultAt]?.at ?? 0;
+  const isLost = lossesOf(source);
+  const sequence =
+    agreesBy === 'log'
+      ? entriesOf(simulation, replicas, isLost, { since, most: Math.ceil(capacity / 4) })
+      : versionsOf(simulation, replicas, isLost, numbers === 'chosen');
+  const positionsOf = (ids: readonly OperationId[]) =>
+    ids.flatMap((id) =>
+      simulation.operation(id)?.service === service ? (sequence.positionOf(id) ?? []) : [],
+    );
+  const phones = simulation.hands.filter(({ op }) => op.f !== 'read').slice(-PHONE_WRITES);
+  const losses = requests.lostWrites.slice(-LOSSES).filter(({ at }) => at >= since);
+  const positions = choosePositions(sequence, capacity - sequence.inserted.length, {
+    marks: faultAt < 0 ? [] : marks.slice(faultAt).map(({ position }) => position),
+    phones: positionsOf(phones.map(({ id }) => id)).toReversed(),
+    lost: positionsOf(losses.map(({ version }) => version)),
+  });
+
+  const partition = latestPartitionOf(simulation);
+  const sides = partition?.sides.map(({ name, hosts: own }) => ({ name, hosts: own })) ?? [];
+  const cellOf = ({ state, request, isAcknowledger = false }: Holding): WriteCell => {
+    const record = request === null ? undefined : simulation.operation(request);
+    const client = record?.byHand ? scenario.clients[record.client]! : undefined;
+    const isApart =
+      record &&
+      partition &&
+      partition.since <= record.invokedAt &&
+      record.invokedAt < (partition.until ?? Infinity);
+    return {
+      state,
+      request,
+      isAcknowledger,
+      client: client && !client.workload ? client.id : null,
+      side: isApart
+        ? sides.findIndex((side) => side.hosts.includes(hostOf(simulation, record)))
+        : null,
+    };
+  };
+  const shown = byHost
+    .flatMap(([host], row) => (hosts?.includes(host) === false ? [] : row))
+    .slice(0, MAX_REPLICAS);
+
+  const columns: WriteColumn[] = [];
+  let [pending, next] = [marks, positions[0] ?? 0];
+  const takeMarks = (isBefore: (mark: WriteMark) => boolean) => {
+    const count = 1 + pending.findLastIndex(isBefore);
+    const taken = pending.slice(0, count).map(({ kind }) => kind);
+    pending = pending.slice(count);
+    return [...new Set(taken)];
+  };
+  const add = (id: string, position: number, index: number | null, drawn: Drawn, at = Infinity) => {
+    // Marks from before the first column are out of view.
+    if (columns.length === 0) takeMarks((mark) => mark.position < position);
+    columns.push({
+      id,
+      index,
+      term: drawn.term,
+      skipped: Math.max(0, position - next),
+      marks: takeMarks(
+        (mark) => mark.position < position || (mark.position === position && mark.at <= at),
+      ),
+      cells: shown.map((row) => (drawn.cells[row] ? cellOf(drawn.cells[row]) : null)),
+    });
+    next = Math.max(next, position);
+  };
+  const { inserted } = sequence;
+  const places = new Set([...positions, ...inserted.map(({ position }) => position)]);
+  for (const position of [...places].toSorted((a, b) => a - b)) {
+    for (const one of inserted)
+      if (one.position === position) add(one.id, position, one.index, one, one.at);
+    if (!positions.includes(position)) continue;
+    add(`${position}`, position, sequence.hasLog ? position : null, sequence.at(position));
+    next = position + 1;
+  }
+  return {
+    view: 'writes',
+    sides,
+    columns,
+    marks: takeMarks(() => true),
+    rows: shown.map((row) => {
+      const [host, { slot }] = byHost[row]!;
+      const role = simulation.facts(slot)?.role ?? 'down';
+      return {
+        host,
+        region: regionOf(simulation, host),
+        role: role === 'leader' || role === 'down' ? role : 'replica',
+      };
+    }),
+  };
+}

@@ -1,0 +1,18 @@
+import { inLesson, inOpening, isRecording } from '../../app/player/guided.ts';
+import { focusOf } from '../../app/run/focus.ts';
+import { isPlayground } from '../../app/state/destinations.ts';
+import type { State } from '../../app/state/state.ts';
+
+/** True if the run has blocks, calls, a waiting room or a sum, which the map does not show. */
+export const hasOwnMechanism = ({ scenario, summary }: State): boolean =>
+  (summary.blockTree ?? summary.flows ?? scenario.waitingRoom) !== undefined ||
+  focusOf(scenario).isSumOfWrites;
+
+/** True for a user's scenario that belongs to no system. It asks the run, because the system loads later. */
+export const isPlainScenario = ({ run: { scenario } }: State): boolean =>
+  typeof scenario !== 'string' && scenario.system === undefined;
+
+export const showsWrites = (state: State): boolean =>
+  (isPlayground(state.run) || isPlainScenario(state)) &&
+  !(inOpening(state) || inLesson(state) || isRecording(state) || state.codeEditor) &&
+  !hasOwnMechanism(state);

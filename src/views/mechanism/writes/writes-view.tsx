@@ -1,0 +1,238 @@
+/** The log view, write by write: a row for each replica and a column for each write. */
+import { useId, useState } from 'react';
+import type { CSSProperties, KeyboardEvent } from 'react';
+import type { CellState, WriteCell, WritesSnapshot } from '../../../engine/internal.ts';
+import { count } from '../../../i18n/format.ts';
+import { personInitial, personName, placeName, shortPlaceName } from '../../../i18n/names.ts';
+import { useActions } from '../../../kit/context.ts';
+import { patternsOf } from '../../../worker/shared/groups.ts';
+import type { Labels } from '../labels.ts';
+import { Frame } from '../parts.tsx';
+import { placeColumns, placeRows } from './layout.ts';
+import type { Slot } from './layout.ts';
+import './writes.css';
+
+/** Under quorums, a confirmed write is drawn by whether this replica was one of the W. */
+type Shape = CellState | 'acknowledged' | 'copied';
+
+const LEGEND: readonly Shape[] = [
+  'confirmed',
+  'acknowledged',
+  'copied',
+  'elected',
+  'no-op',
+  'declined',
+  'waiting',
+  'applied',
+  'discarded',
+  'lost',
+  'read',
+  'stale',
+];
+
+const shapeOf = ({ state, isAcknowledger }: WriteCell, { column }: Slot): Shape => {
+  if (state !== 'confirmed' || !column!.cells.some((cell) => cell?.isAcknowledger)) return state;
+  return isAcknowledger ? 'acknowledged' : 'copied';
+};
+
+const FLAG = (
+  <svg viewBox="0 0 12 12" aria-hidden="true">
+    <path d="M2.5 12V1h8l-2 2.5 2 2.5h-8" />
+  </svg>
+);
+
+function Mark({ shape, letter }: { readonly shape: Shape; readonly letter?: string | null }) {
+  return (
+    <i className="write" data-shape={shape} aria-hidden="true">
+      {shape === 'elected' ? FLAG : letter && shape !== 'copied' && <b>{letter}</b>}
+    </i>
+  );
+}
+
+/** Each label reaches to the next, so that they push each other aside and never overlap. */
+function Events({ labels, slots }: { readonly labels: Labels; readonly slots: readonly Slot[] }) {
+  const text = labels.text.writes;
+  const widthOf = (some: readonly Slot[]) => some.reduce((sum, { width }) => sum + width, 0);
+  const starts = slots.flatMap(({ marks, term }, at) =>
+    at === 0 || marks.length > 0 || term !== null ? at : [],
+  );
+  return (
+    <p className="writes-events" aria-hidden="true">
+      {starts.map((start, at) => {
+        const { id, marks, term } = slots[start]!;
+        const share = widthOf(slots.slice(start, starts[at + 1])) / widthOf(slots);
+        return (
+          <span key={id} style={{ flexBasis: `${100 * share}%` }}>
+            {marks.map((mark) => (
+              <b key={mark} data-mark={mark}>
+                {text.marks[mark]}{' '}
+              </b>
+            ))}
+            {term !== null && `${text.term(term)} `}
+          </span>
+        );
+      })}
+    </p>
+  );
+}
+
+function headingOf({ text: { writes: text } }: Labels, slot: Slot): string {
+  const { column, skipped, marks } = slot;
+  const isRead = column?.cells.some((cell) => cell?.state === 'read' || cell?.state === 'stale');
+  const own = !column
+    ? skipped > 0
+      ? text.skipped(skipped)
+      : text.next
+    : column.index === null
+      ? isRead
+        ? text.read
+        : text.write
+      : `${text.index(column.index)}, ${text.term(column.term!)}`;
+  return marks.length > 0 ? text.after(own, marks.map((mark) => text.marks[mark]).join(', ')) : own;
+}
+
+export function WritesView(props: {
+  readonly labels: Labels;
+  readonly snapshot: WritesSnapshot;
+  readonly capacity: number;
+}) {
+  const { labels, snapshot, capacity } = props;
+  const { words, scenario, custom } = labels;
+  const text = labels.text.writes;
+  const { openPanel } = useActions();
+  const rows = placeRows(scenario, snapshot);
+  const slots = placeColumns(snapshot, capacity);
+  const colours = patternsOf(scenario, snapshot.sides);
+  const colourOf = (side: number | null) => colours.get(snapshot.sides[side ?? -1]!);
+  const shapes = new Set(
+    slots.flatMap((slot) => slot.column?.cells.map((cell) => cell && shapeOf(cell, slot)) ?? []),
+  );
+
+  // The cursor stays with its write while the columns move.
+  const prefix = useId();
+  const [cursor, setCursor] = useState({ row: 0, id: '' });
+  const { columns } = snapshot;
+  const known = columns.findIndex(({ id }) => id === cursor.id);
+  const [x, y] = [known < 0 ? columns.length - 1 : known, Math.min(cursor.row, rows.length - 1)];
+  const open = (cell: WriteCell | null | undefined) => {
+    if (cell && cell.request !== null) openPanel('operations', [cell.request]);
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    const moves: Record<string, readonly [number, number]> = {
+      ArrowLeft: [x - 1, y],
+      ArrowRight: [x + 1, y],
+      ArrowUp: [x, y - 1],
+      ArrowDown: [x, y + 1],
+      Home: [0, y],
+      End: [columns.length - 1, y],
+    };
+    const move = moves[event.key];
+    if (event.altKey || x < 0 || (!move && event.key !== 'Enter')) return;
+    event.preventDefault();
+    if (!move) open(columns[x]!.cells[rows[y]!.at]);
+    else if (columns[move[0]] && rows[move[1]])
+      setCursor({ row: move[1], id: columns[move[0]]!.id });
+  };
+
+  const style = {
+    '--columns': slots.map(({ width }) => `minmax(0, ${width}fr)`).join(' '),
+    '--rows': rows.map(({ startsGroup }) => (startsGroup ? '1.25fr' : '1fr')).join(' '),
+  } as CSSProperties;
+  // A screen reader is spared the free slots, unless one carries a mark.
+  const isBlank = ({ column, skipped, marks }: Slot) => !column && skipped + marks.length === 0;
+  return (
+    <Frame
+      labels={labels}
+      title={text.title}
+      legend={LEGEND.filter((shape) => shapes.has(shape)).map((shape) => (
+        <span key={shape} className="writes-key">
+          <Mark shape={shape} />
+          {text.shapes[shape]}{' '}
+        </span>
+      ))}
+    >
+      <div className="writes" style={style} data-many={rows.length > 5 || undefined}>
+        <table
+          role="grid"
+          aria-label={custom('title') ?? text.title}
+          aria-readonly="true"
+          aria-activedescendant={x < 0 ? undefined : `${prefix}${y}-${x}`}
+          tabIndex={0}
+          onKeyDown={onKeyDown}
+        >
+          <thead>
+            <tr>
+              <th scope="col">
+                <span className="sr-only">{labels.text.log.roles.replica}</span>
+              </th>
+              {slots.map((slot) => (
+                <th key={slot.id} scope="col" aria-hidden={isBlank(slot) || undefined}>
+                  <small aria-hidden="true">
+                    {slot.skipped > 0 ? `+${count(slot.skipped)}` : slot.column?.index}
+                  </small>
+                  <span className="sr-only">{headingOf(labels, slot)}</span>
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map(({ host, at, side, role, label, startsGroup }, row) => (
+              <tr
+                key={host}
+                data-side={colourOf(side)}
+                data-role={role}
+                data-apart={startsGroup || undefined}
+              >
+                <th
+                  scope="row"
+                  aria-label={
+                    placeName(words, host) +
+                    (role === 'replica' ? '' : `, ${labels.text.log.roles[role]}`)
+                  }
+                >
+                  <span>{label && (custom(`row.${label}`) ?? shortPlaceName(words, label))}</span>
+                  {role === 'leader' && FLAG}
+                  {role === 'down' && <small>{labels.text.log.roles.down}</small>}
+                </th>
+                {slots.map((slot) => {
+                  const { id, column, skipped, marks } = slot;
+                  const cell = column?.cells[at];
+                  const shape = cell && shapeOf(cell, slot);
+                  const name = cell?.client ? `, ${personName(words, cell.client)}` : '';
+                  const place = column ? columns.indexOf(column) : -1;
+                  return (
+                    <td
+                      key={id}
+                      id={column ? `${prefix}${row}-${place}` : undefined}
+                      aria-label={
+                        column ? (shape ? text.shapes[shape] + name : text.missing) : undefined
+                      }
+                      aria-hidden={isBlank(slot) || undefined}
+                      data-cursor={(column && row === y && place === x) || undefined}
+                      data-opens={(cell && cell.request !== null) || undefined}
+                      data-gap={skipped > 0 || undefined}
+                      data-mark={marks.at(-1)}
+                      data-side={cell ? colourOf(cell.side) : undefined}
+                      onClick={() => {
+                        if (column) setCursor({ row, id });
+                        open(cell);
+                      }}
+                    >
+                      {shape && (
+                        <Mark
+                          shape={shape}
+                          letter={cell.client && personInitial(words, cell.client)}
+                        />
+                      )}
+                    </td>
+                  );
+                })}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+        <Events labels={labels} slots={slots} />
+      </div>
+    </Frame>
+  );
+}
