@@ -9,7 +9,7 @@ export {
   replayNotice,
   runFileText,
 } from './persistence/documents.ts';
-export { openAndSave } from './editor/draft-storage.ts';
+export { openAndSave } from './my-work/draft.ts';
 export { stepBack, stepBackTo, stepForth } from './state/changes.ts';
 export { createPrefetcher } from './compare/prefetch.ts';
 export { ComparisonRuns } from './compare/comparison-runs.ts';

@@ -145,9 +145,9 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'worker/client/': [...ENGINE, 'worker/base/', 'worker/shared/'],
   ...ordered(
     'app',
-    ['state', 'run', 'player', 'compare', 'persistence', 'my-work', 'jobs', 'lesson', 'editor'],
+    ['state', 'run', 'player', 'compare', 'persistence', 'my-work', 'jobs', 'lesson'],
     // The state holds a script, and the app its player.
-    [...APP, 'app/player/script.ts', 'app/player/guided.ts', 'i18n/page/places/en.ts'],
+    [...APP, 'app/player/script.ts', 'app/player/guided.ts'],
   ),
   'app/state/app.ts': [...APP, 'app/state/', 'app/player/player.ts'],
   'app/player/script.ts': [...APP, 'app/state/', 'i18n/en.ts'],

@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import type { Micros, Run, Scenario } from '../../src/engine/index.ts';
 import { parseScenario } from '../../src/engine/scenario/schema.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
-import { runOfDraft } from '../../src/app/editor/draft.ts';
+import { runOfDraft } from '../../src/features/editor/draft/draft.ts';
 import { en } from '../../src/i18n/editor/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';

@@ -2,9 +2,10 @@ import { expect, test } from 'vitest';
 import { builtIn, writtenScenario } from '../../src/engine/index.ts';
 import type { Scenario, Setting } from '../../src/engine/index.ts';
 import { merging as played } from '../../src/engine/systems/merging/scenario.ts';
-import { builtInDraft, runOfDraft, problemsOf } from '../../src/app/editor/draft.ts';
-import { LISTS, renameEntity, removeEntity } from '../../src/app/editor/edits.ts';
-import { syncStrategyPaths } from '../../src/app/editor/strategies.ts';
+import { problemsOf } from '../../src/app/my-work/draft.ts';
+import { builtInDraft, runOfDraft } from '../../src/features/editor/draft/draft.ts';
+import { LISTS, renameEntity, removeEntity } from '../../src/features/editor/draft/edits.ts';
+import { syncStrategyPaths } from '../../src/features/editor/draft/strategies.ts';
 import {
   withHosts,
   withServiceName,

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { builtIn, nameProblem, parseScenario } from '../../src/engine/index.ts';
 import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
-import { problemsOf, runOfDraft } from '../../src/app/editor/draft.ts';
+import { problemsOf } from '../../src/app/my-work/draft.ts';
+import { runOfDraft } from '../../src/features/editor/draft/draft.ts';
 import { withName } from '../../src/features/editor/state/names.ts';
 import { simulated } from './runs.ts';
 

@@ -4,7 +4,7 @@ import { BUILT_IN, builtIn, writtenScenario } from '../../src/engine/index.ts';
 import type { Scenario } from '../../src/engine/index.ts';
 import { scenarioWarnings } from '../../src/formats/scenario/warnings.ts';
 import { readRunFile } from '../../src/formats/scenario/run-file.ts';
-import { citiesDraft, smallDraft } from '../../src/app/editor/draft.ts';
+import { citiesDraft, smallDraft } from '../../src/features/editor/draft/draft.ts';
 import { loadProblems } from '../../src/i18n/problems/load.ts';
 import { fileWarningText } from '../../src/i18n/problems.ts';
 import { RICH } from '../links/rich.ts';

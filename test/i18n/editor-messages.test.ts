@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Problem } from '../../src/engine/index.ts';
 import { openText } from '../../src/app/persistence/documents.ts';
-import { runOfDraft } from '../../src/app/editor/draft.ts';
+import { runOfDraft } from '../../src/features/editor/draft/draft.ts';
 import { draftProblemText, refusalText } from '../../src/wording/problem-text.ts';
 import { loadEditor } from '../../src/i18n/editor/load.ts';
 import { loadProblems } from '../../src/i18n/problems/load.ts';

@@ -3,22 +3,30 @@ import { expect, test } from 'vitest';
 import { BUILT_IN, typicalOf } from '../../src/engine/index.ts';
 import type { Run, Scenario } from '../../src/engine/index.ts';
 import { hi as placeNames } from '../../src/i18n/page/places/hi.ts';
+import { draftFromRun, draftText, problemsOf } from '../../src/app/my-work/draft.ts';
 import {
   builtInDraft,
   citiesDraft,
   draftLink,
-  draftFromRun,
-  draftText,
   knownPlaces,
-  problemsOf,
   readDraft,
   runOfDraft,
   smallDraft,
   defaultLink,
-} from '../../src/app/editor/draft.ts';
-import { cutSides, newCut, syncCutSides, withSideName } from '../../src/app/editor/cuts.ts';
-import { LISTS, renameEntity, withValue, removeEntity } from '../../src/app/editor/edits.ts';
-import type { EntityKind } from '../../src/app/editor/edits.ts';
+} from '../../src/features/editor/draft/draft.ts';
+import {
+  cutSides,
+  newCut,
+  syncCutSides,
+  withSideName,
+} from '../../src/features/editor/draft/cuts.ts';
+import {
+  LISTS,
+  renameEntity,
+  withValue,
+  removeEntity,
+} from '../../src/features/editor/draft/edits.ts';
+import type { EntityKind } from '../../src/features/editor/draft/edits.ts';
 import { withName } from '../../src/features/editor/state/names.ts';
 import { LATENCY_KINDS, latencyAs } from '../../src/features/editor/state/latency.ts';
 import {
@@ -29,7 +37,7 @@ import {
   withoutService,
   withoutWallet,
 } from '../../src/features/editor/state/services.ts';
-import { syncStrategyPaths } from '../../src/app/editor/strategies.ts';
+import { syncStrategyPaths } from '../../src/features/editor/draft/strategies.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { ISLAND, ms, pay, runOf, simulated } from '../engine/runs.ts';
 import { RICH } from '../links/rich.ts';

@@ -13,8 +13,9 @@ import { firstRun } from '../../src/formats/scenario/run-file.ts';
 import { systemText } from '../../src/formats/scenario/system-file.ts';
 import { playableRun } from '../../src/engine/systems/playable-run.ts';
 import { encodeLink } from '../../src/formats/link/link.ts';
-import { draftLink, draftFromRun, draftText, reducedIn } from '../../src/app/editor/draft.ts';
-import { removeEntity } from '../../src/app/editor/edits.ts';
+import { draftFromRun, draftText } from '../../src/app/my-work/draft.ts';
+import { draftLink, reducedIn } from '../../src/features/editor/draft/draft.ts';
+import { removeEntity } from '../../src/features/editor/draft/edits.ts';
 import { withName } from '../../src/features/editor/state/names.ts';
 import {
   openFragment,

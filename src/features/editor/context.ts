@@ -1,7 +1,7 @@
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import type { Scenario, Problem } from '../../engine/index.ts';
-import type { ScenarioWarning } from '../../app/editor/draft.ts';
+import type { ScenarioWarning } from '../../formats/scenario/warnings.ts';
 import type { Editing, Editor } from './state/editing.ts';
 import type { EditorMessages } from '../../i18n/editor/en.ts';
 import { wordsAt } from '../../wording/words-at.ts';

@@ -1,7 +1,7 @@
 import type { NamedCut } from '../../engine/index.ts';
-import { cutSides, newCut, withSideName } from '../../app/editor/cuts.ts';
-import type { CutSide } from '../../app/editor/cuts.ts';
-import { withValue, removeEntity } from '../../app/editor/edits.ts';
+import { cutSides, newCut, withSideName } from './draft/cuts.ts';
+import type { CutSide } from './draft/cuts.ts';
+import { withValue, removeEntity } from './draft/edits.ts';
 import { list } from '../../i18n/format.ts';
 import { cutName, fibreName, placeName } from '../../i18n/names.ts';
 import { useMessages } from '../../kit/context.ts';

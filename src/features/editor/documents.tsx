@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
-import { draftText, readDraft, reducedIn } from '../../app/editor/draft.ts';
+import { draftText } from '../../app/my-work/draft.ts';
+import { readDraft, reducedIn } from './draft/draft.ts';
 import { saveFile } from '../../kit/save-file.ts';
 import { useEditor } from './context.ts';
 import { refusalText } from '../../wording/problem-text.ts';

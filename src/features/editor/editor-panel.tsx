@@ -1,7 +1,8 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
-import { draftWarnings, draftText } from '../../app/editor/draft.ts';
+import { draftText } from '../../app/my-work/draft.ts';
+import { draftWarnings } from './draft/draft.ts';
 import { sectionOf } from './state/unfolded.ts';
 import { editorOf, editorProblems } from './state/editing.ts';
 import type { Editor } from './state/editing.ts';

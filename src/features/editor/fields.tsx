@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { ComponentProps, ReactNode } from 'react';
-import { withValue } from '../../app/editor/edits.ts';
+import { withValue } from './draft/edits.ts';
 import { namePath, isSameEntity } from './state/names.ts';
 import type { DraftEntity } from './state/names.ts';
 import { placeName } from '../../i18n/names.ts';

@@ -1,5 +1,5 @@
 import type { ClientSettings, Workload } from '../../engine/index.ts';
-import { freshId, removeEntity } from '../../app/editor/edits.ts';
+import { freshId, removeEntity } from './draft/edits.ts';
 import { withServiceOf } from './state/services.ts';
 import { personName, placeName } from '../../i18n/names.ts';
 import { useMessages } from '../../kit/context.ts';

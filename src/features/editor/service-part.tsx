@@ -1,5 +1,5 @@
 import type { ServiceSettings } from '../../engine/index.ts';
-import { freshId, withValue } from '../../app/editor/edits.ts';
+import { freshId, withValue } from './draft/edits.ts';
 import { withHosts, withoutService, withoutWallet } from './state/services.ts';
 import { CONSISTENCY_LEVEL_NAMES } from '../../engine/index.ts';
 import { SERVICE_MODES } from '../../engine/internal.ts';

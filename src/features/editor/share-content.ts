@@ -1,4 +1,5 @@
-import { draftLink, draftText } from '../../app/editor/draft.ts';
+import { draftText } from '../../app/my-work/draft.ts';
+import { draftLink } from './draft/draft.ts';
 import type { App } from '../../app/state/app.ts';
 import type { PageContent } from '../../kit/feature.ts';
 import { editorOf, editorProblems } from './state/editing.ts';

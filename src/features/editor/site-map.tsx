@@ -3,7 +3,7 @@ import type { PointerEvent } from 'react';
 import { MUMBAI } from '../../map/atlas/mumbai.ts';
 import type { LonLat } from '../../map/atlas/mumbai.ts';
 import type { Scenario } from '../../engine/index.ts';
-import { withValue } from '../../app/editor/edits.ts';
+import { withValue } from './draft/edits.ts';
 import { placeName } from '../../i18n/names.ts';
 import { isAcrossIndia } from '../../wording/map-choice.ts';
 import { AS_BUTTON } from '../../map/components/roles.ts';

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import type { Scenario } from '../../engine/index.ts';
-import { builtInDraft, citiesDraft, draftFromRun, smallDraft } from '../../app/editor/draft.ts';
+import { draftFromRun } from '../../app/my-work/draft.ts';
+import { builtInDraft, citiesDraft, smallDraft } from './draft/draft.ts';
 import { BUILT_IN_NAMES } from '../../app/run/systems.ts';
 import { useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';

@@ -1,5 +1,5 @@
 import type { Intervention, ServiceSettings } from '../../engine/index.ts';
-import { withValue } from '../../app/editor/edits.ts';
+import { withValue } from './draft/edits.ts';
 import {
   retargetRequest,
   supportedRequests,

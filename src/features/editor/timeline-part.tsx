@@ -1,6 +1,6 @@
 import { SECOND } from '../../engine/internal.ts';
 import type { Intervention, SetWhat } from '../../engine/index.ts';
-import { withValue } from '../../app/editor/edits.ts';
+import { withValue } from './draft/edits.ts';
 import { parseSetPath, setPath, MODES } from '../../engine/index.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { moment } from '../../i18n/format.ts';

@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'react';
 import type { Fibre, LatencySpec, Scenario } from '../../engine/index.ts';
-import { freshId, withValue, removeEntity } from '../../app/editor/edits.ts';
+import { freshId, withValue, removeEntity } from './draft/edits.ts';
 import { typicalOf } from '../../engine/index.ts';
-import { knownPlaces, defaultLink } from '../../app/editor/draft.ts';
+import { knownPlaces, defaultLink } from './draft/draft.ts';
 import { shortTime, span } from '../../i18n/format.ts';
 import type { EditorMessages } from '../../i18n/editor/en.ts';
 import { fibreName, placeName } from '../../i18n/names.ts';

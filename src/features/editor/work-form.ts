@@ -1,4 +1,5 @@
-import { smallDraft, unfinishedDraft } from '../../app/editor/draft.ts';
+import { unfinishedDraft } from '../../app/my-work/draft.ts';
+import { smallDraft } from './draft/draft.ts';
 import { scenarioContent } from '../../app/my-work/scenario-content.ts';
 import type { WorkItemOpener } from '../../kit/feature.ts';
 import { editItem, editorOf } from './state/editing.ts';

@@ -1,5 +1,5 @@
 import type { WorkMessages } from './text/en.ts';
-import { draftText, problemsOf, unfinishedDraft } from '../../app/editor/draft.ts';
+import { draftText, problemsOf, unfinishedDraft } from '../../app/my-work/draft.ts';
 import type { WorkItem } from '../../app/state/work.ts';
 import { saveFile } from '../../kit/save-file.ts';
 

@@ -1,7 +1,7 @@
 import { act } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import type { Scenario } from '../../../src/engine/index.ts';
-import { unfinishedDraft } from '../../../src/app/editor/draft.ts';
+import { unfinishedDraft } from '../../../src/app/my-work/draft.ts';
 import { editorOf } from '../../../src/features/editor/state/editing.ts';
 import type { Storage } from '../../../src/app/state/storage.ts';
 import { en } from '../../../src/i18n/editor/en.ts';

@@ -1,8 +1,8 @@
 import { act, fireEvent, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { BUILT_IN, needsLog } from '../../../src/engine/index.ts';
-import { removeEntity } from '../../../src/app/editor/edits.ts';
-import { problemsOf } from '../../../src/app/editor/draft.ts';
+import { removeEntity } from '../../../src/features/editor/draft/edits.ts';
+import { problemsOf } from '../../../src/app/my-work/draft.ts';
 import {
   EDITOR_INTERVENTION_KINDS,
   defaultIntervention,

@@ -1,6 +1,6 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { citiesDraft } from '../../../src/app/editor/draft.ts';
+import { citiesDraft } from '../../../src/features/editor/draft/draft.ts';
 import { en } from '../../../src/i18n/editor/en.ts';
 import { openEditorPanel } from './editor-harness.tsx';
 import { renderFreePlay } from '../../shell/render-app.tsx';

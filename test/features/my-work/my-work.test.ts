@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { TARGETS } from '../../../src/engine/internal.ts';
-import { citiesDraft, draftText } from '../../../src/app/editor/draft.ts';
+import { draftText } from '../../../src/app/my-work/draft.ts';
+import { citiesDraft } from '../../../src/features/editor/draft/draft.ts';
 import { editorOf } from '../../../src/features/editor/state/editing.ts';
 import { createDraft, decisionText } from '../../../src/features/decide/state/decision-draft.ts';
 import { decisionStorageOf } from '../../../src/features/decide/state/decision-storage.ts';

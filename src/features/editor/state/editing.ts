@@ -3,19 +3,15 @@ import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { Scenario, Problem } from '../../../engine/index.ts';
 import type { App } from '../../../app/state/app.ts';
-import { syncCutSides } from '../../../app/editor/cuts.ts';
-import { isRunOf, itemForRun } from '../../../app/editor/draft-storage.ts';
+import { syncCutSides } from '../draft/cuts.ts';
+import { isRunOf, itemForRun } from '../draft/draft-storage.ts';
 import { isSameEntity, applyValidNames, invalidNameProblem } from './names.ts';
 import type { DraftRevision, DraftEntity } from './names.ts';
-import { syncStrategyPaths } from '../../../app/editor/strategies.ts';
+import { syncStrategyPaths } from '../draft/strategies.ts';
 import { LISTED, stillUnfolded, unfolding } from './unfolded.ts';
 import type { Listed, Unfolded, SectionExpansion } from './unfolded.ts';
-import {
-  draftFromRun,
-  problemsOf,
-  smallDraft,
-  unfinishedDraft,
-} from '../../../app/editor/draft.ts';
+import { draftFromRun, problemsOf, unfinishedDraft } from '../../../app/my-work/draft.ts';
+import { smallDraft } from '../draft/draft.ts';
 import { isPlayground } from '../../../app/state/destinations.ts';
 import type { WorkDocument, WorkItem } from '../../../app/state/work.ts';
 import { scenarioContent } from '../../../app/my-work/scenario-content.ts';

@@ -1,8 +1,8 @@
 import { nameProblem } from '../../../engine/index.ts';
 import type { Problem, Scenario } from '../../../engine/index.ts';
 import { withRenamedInSystem } from '../../../engine/internal.ts';
-import { LISTS, renameEntity } from '../../../app/editor/edits.ts';
-import type { EntityKind } from '../../../app/editor/edits.ts';
+import { LISTS, renameEntity } from '../draft/edits.ts';
+import type { EntityKind } from '../draft/edits.ts';
 import { withServiceName, withWalletName } from './services.ts';
 
 /** A named item that others can refer to. Wallet names are scoped to their service. */

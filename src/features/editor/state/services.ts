@@ -8,15 +8,11 @@ import type {
   ServiceSettings,
   Workload,
 } from '../../../engine/index.ts';
-import { follower } from '../../../app/editor/edits.ts';
+import { follower } from '../draft/edits.ts';
 import { keepersOf, limitsNaming, withCalls, withPayees } from './addresses.ts';
-import { renameHostsInService } from '../../../app/editor/service-hosts.ts';
-import { fitStrategiesToHosts } from '../../../app/editor/strategy-hosts.ts';
-import {
-  longestPrefix,
-  renameInStrategies,
-  renameKeyInStrategies,
-} from '../../../app/editor/strategies.ts';
+import { renameHostsInService } from '../draft/service-hosts.ts';
+import { fitStrategiesToHosts } from '../draft/strategy-hosts.ts';
+import { longestPrefix, renameInStrategies, renameKeyInStrategies } from '../draft/strategies.ts';
 
 export type DraftActionForm = ReturnType<typeof keyActForms>[number];
 type DatatypeAction = Extract<

@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Scenario } from '../../../engine/index.ts';
-import { LISTS } from '../../../app/editor/edits.ts';
+import { LISTS } from '../draft/edits.ts';
 
 export interface Unfolded {
   readonly expandedPaths: ReadonlySet<string>;

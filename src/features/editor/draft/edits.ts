@@ -1,7 +1,7 @@
 /** Edits to a draft scenario, each returning a copy. Renaming or removing an item also updates what names it. */
-import { withRenamedInSystem } from '../../engine/internal.ts';
-import { parseSetPath, setPath } from '../../engine/index.ts';
-import type { ClientSettings, Intervention, NamedCut, Scenario } from '../../engine/index.ts';
+import { withRenamedInSystem } from '../../../engine/internal.ts';
+import { parseSetPath, setPath } from '../../../engine/index.ts';
+import type { ClientSettings, Intervention, NamedCut, Scenario } from '../../../engine/index.ts';
 import { renameHostsInService } from './service-hosts.ts';
 import { fitStrategiesToHosts } from './strategy-hosts.ts';
 import { keepPrefixTargets, renameInStrategies } from './strategies.ts';

@@ -1,50 +1,21 @@
 import {
-  BUILT_IN,
-  LIMITS,
-  builtIn,
-  scenarioProblems,
-  unfinishedScenario,
-  writtenScenario,
-} from '../../engine/index.ts';
-import type { Fibre, Problem, Run, Scenario, Site } from '../../engine/index.ts';
-import {
-  builtInSystem,
-  CITY_NAMES,
-  cityNamed,
-  systemFieldOf,
-  systemOf,
-} from '../../engine/internal.ts';
-import { en as placeText } from '../../i18n/page/places/en.ts';
-import { scenarioWarnings } from '../../formats/scenario/warnings.ts';
-import type { ScenarioWarning } from '../../formats/scenario/warnings.ts';
-import { SCENARIO_ALIASES } from '../../formats/scenario/alias-tables.ts';
-import { readWithAliases } from '../../formats/scenario/aliases.ts';
-import { firstRun } from '../../formats/scenario/run-file.ts';
-import { systemText } from '../../formats/scenario/system-file.ts';
-import { encodeLink } from '../../formats/link/link.ts';
-import { openText, textOfFile } from '../persistence/documents.ts';
+  draftFromRun,
+  draftText,
+  systemField,
+  unfinishedDraft,
+} from '../../../app/my-work/draft.ts';
+import { openText, textOfFile } from '../../../app/persistence/documents.ts';
+import type { Notice, TextFile } from '../../../app/state/state.ts';
+import { BUILT_IN, builtIn } from '../../../engine/index.ts';
+import type { Fibre, Problem, Run, Scenario, Site } from '../../../engine/index.ts';
+import { CITY_NAMES, cityNamed, systemOf } from '../../../engine/internal.ts';
+import { encodeLink } from '../../../formats/link/link.ts';
+import { firstRun } from '../../../formats/scenario/run-file.ts';
+import { scenarioWarnings } from '../../../formats/scenario/warnings.ts';
+import type { ScenarioWarning } from '../../../formats/scenario/warnings.ts';
+import { en as placeText } from '../../../i18n/page/places/en.ts';
 import { newCut } from './cuts.ts';
 import { freshId } from './edits.ts';
-import type { Notice, TextFile } from '../state/state.ts';
-
-/** Re-exported for the UI, which may import only types from the engine. */
-export type { ScenarioWarning } from '../../formats/scenario/warnings.ts';
-
-/** The run as a scenario, with its mode and settings applied and its interventions in the timeline. */
-export function draftFromRun(run: Run): Scenario | null {
-  const written = writtenScenario(run);
-  if (!written.ok) return null;
-  const { timeline } = written.value;
-  // The sort is stable, so the scenario's own entries come first at equal times.
-  const all = [...timeline, ...run.interventions].toSorted((a, b) => a.at - b.at);
-  return { ...written.value, timeline: structuredClone(all), ...systemField(run.scenario) };
-}
-
-function systemField(scenario: Run['scenario']): Pick<Scenario, 'system'> {
-  const system = systemFieldOf(scenario);
-  const isSystem = typeof system === 'string' ? builtInSystem(system) : system;
-  return isSystem && system ? { system } : {};
-}
 
 /** The system's fields that lost entries when the user deleted something that those entries referred to. */
 export const reducedIn = (draft: Scenario): readonly string[] => systemOf(draft)?.reduced ?? [];
@@ -54,21 +25,11 @@ export function builtInDraft(name: string): Scenario | null {
   return scenario ? { ...structuredClone(scenario), ...systemField(name) } : null;
 }
 
-export const problemsOf = (draft: Scenario): readonly Problem[] => scenarioProblems(draft);
-
 /** Warnings about implausible values. Empty while the draft has errors. */
 export const draftWarnings = (
   draft: Scenario,
   problems: readonly Problem[],
 ): readonly ScenarioWarning[] => (problems.length === 0 ? scenarioWarnings(draft) : []);
-
-/** The draft as file content. It is indented, unless that would make the file too large to load again. */
-export function draftText(draft: Scenario): string {
-  const own = typeof draft.system === 'object' && systemOf(draft);
-  if (own) return systemText(own.record);
-  const readable = `${JSON.stringify(draft, null, 2)}\n`;
-  return readable.length <= LIMITS.text ? readable : JSON.stringify(draft);
-}
 
 /** A share link fragment that opens the draft at time 0; '' if the draft is too large or invalid. */
 export function draftLink(draft: Scenario): string {
@@ -80,16 +41,6 @@ export function draftLink(draft: Scenario): string {
 export type ReadDraft =
   | { readonly ok: true; readonly draft: Scenario }
   | { readonly ok: false; readonly notice: Notice };
-
-/** Parses a saved draft, allowing validation errors. Returns null if the text is not a draft. */
-export function unfinishedDraft(text: string): Scenario | null {
-  if (text.length > LIMITS.text) return null;
-  const read = readWithAliases(text, SCENARIO_ALIASES, (value) => ({ ok: true, value }));
-  if (!read.ok) return null;
-  // An emptied number field (NaN) is saved as null, which a scenario never contains otherwise.
-  const filled = (_: string, value: unknown): unknown => value ?? Number.NaN;
-  return unfinishedScenario(JSON.parse(JSON.stringify(read.value), filled));
-}
 
 /** Reads a file as a draft: a valid or unfinished scenario, or a saved run with its interventions. */
 export async function readDraft(file: TextFile): Promise<ReadDraft> {

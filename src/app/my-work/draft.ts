@@ -1,0 +1,62 @@
+/** Reads and writes a draft: a topology or system as My work keeps it, which may have errors. */
+import {
+  LIMITS,
+  scenarioProblems,
+  unfinishedScenario,
+  writtenScenario,
+} from '../../engine/index.ts';
+import type { Problem, Run, Scenario } from '../../engine/index.ts';
+import { builtInSystem, systemFieldOf, systemOf } from '../../engine/internal.ts';
+import { SCENARIO_ALIASES } from '../../formats/scenario/alias-tables.ts';
+import { readWithAliases } from '../../formats/scenario/aliases.ts';
+import { systemText } from '../../formats/scenario/system-file.ts';
+import { openTextFile } from '../persistence/documents.ts';
+import type { OpenResult } from '../persistence/documents.ts';
+import type { TextFile } from '../state/state.ts';
+import type { WorkLibrary } from '../state/work.ts';
+import { scenarioContent } from './scenario-content.ts';
+
+/** The run as a scenario, with its mode and settings applied and its interventions in the timeline. */
+export function draftFromRun(run: Run): Scenario | null {
+  const written = writtenScenario(run);
+  if (!written.ok) return null;
+  const { timeline } = written.value;
+  // The sort is stable, so the scenario's own entries come first at equal times.
+  const all = [...timeline, ...run.interventions].toSorted((a, b) => a.at - b.at);
+  return { ...written.value, timeline: structuredClone(all), ...systemField(run.scenario) };
+}
+
+export function systemField(scenario: Run['scenario']): Pick<Scenario, 'system'> {
+  const system = systemFieldOf(scenario);
+  const isSystem = typeof system === 'string' ? builtInSystem(system) : system;
+  return isSystem && system ? { system } : {};
+}
+
+export const problemsOf = (draft: Scenario): readonly Problem[] => scenarioProblems(draft);
+
+/** The draft as file content. It is indented, unless that would make the file too large to load again. */
+export function draftText(draft: Scenario): string {
+  const own = typeof draft.system === 'object' && systemOf(draft);
+  if (own) return systemText(own.record);
+  const readable = `${JSON.stringify(draft, null, 2)}\n`;
+  return readable.length <= LIMITS.text ? readable : JSON.stringify(draft);
+}
+
+/** Parses a saved draft, allowing validation errors. Returns null if the text is not a draft. */
+export function unfinishedDraft(text: string): Scenario | null {
+  if (text.length > LIMITS.text) return null;
+  const read = readWithAliases(text, SCENARIO_ALIASES, (value) => ({ ok: true, value }));
+  if (!read.ok) return null;
+  // An emptied number field (NaN) is saved as null, which a scenario never contains otherwise.
+  const filled = (_: string, value: unknown): unknown => value ?? Number.NaN;
+  return unfinishedScenario(JSON.parse(JSON.stringify(read.value), filled));
+}
+
+/** Opens a file, and keeps it if it brings its own topology. */
+export async function openAndSave(file: TextFile, work: WorkLibrary): Promise<OpenResult> {
+  const opened = await openTextFile(file);
+  const draft =
+    opened.ok && typeof opened.link.run.scenario !== 'string' && draftFromRun(opened.link.run);
+  if (draft) work.add(scenarioContent(draft));
+  return opened;
+}
