@@ -44,11 +44,9 @@ async function dispatch(
   throw new UsageError(withSuggestion(message, first ?? '', [...names, '--version'], words));
 }
 
-function exitOnClosedPipe(): void {
-  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-    if (error.code !== 'EPIPE') throw error;
-    process.exit(0);
-  });
+function exitOnClosedPipe(error: NodeJS.ErrnoException): void {
+  if (error.code !== 'EPIPE') throw error;
+  process.exit(0);
 }
 
 /**
@@ -56,7 +54,8 @@ function exitOnClosedPipe(): void {
  * for bad input, or the command's own code. Any exception is a bug.
  */
 export async function runProgram(program: Program, argv: readonly string[]): Promise<number> {
-  exitOnClosedPipe();
+  // One process may run several commands, and needs the listener once.
+  process.stdout.off('error', exitOnClosedPipe).on('error', exitOnClosedPipe);
   try {
     const result = await dispatch(program, argv);
     if (typeof result === 'string') {

@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { loadBundle } from '../../src/cli/cached-bundle.mjs';
 
 export const root = fileURLToPath(new URL('../../', import.meta.url));
 
@@ -10,8 +11,8 @@ export interface Finished {
   readonly stderr: string;
 }
 
-/** Runs the CLI from the sources in `folder`: this repository, or a copy of it. */
-export function command(options: readonly string[], folder = root): Promise<Finished> {
+/** Starts the CLI as a process, from the sources in `folder`: this repository, or a copy of it. */
+export function commandProcess(options: readonly string[], folder = root): Promise<Finished> {
   return new Promise((resolve, reject) => {
     const child = spawn(process.execPath, [join(folder, 'src/cli/launch.mjs'), ...options], {
       cwd: folder,
@@ -23,6 +24,37 @@ export function command(options: readonly string[], folder = root): Promise<Fini
     child.on('error', reject);
     child.on('close', (code) => resolve({ code, ...output }));
   });
+}
+
+let bundle: ReturnType<typeof loadBundle> | undefined;
+let previous: Promise<unknown> = Promise.resolve();
+
+async function captured(options: readonly string[]): Promise<Finished> {
+  const { main } = await (bundle ??= loadBundle());
+  const output = { stdout: '', stderr: '' };
+  const restore = (['stdout', 'stderr'] as const).map((name) => {
+    const stream = process[name];
+    // oxlint-disable-next-line typescript/unbound-method -- It is put back on the same stream.
+    const { write, isTTY, columns } = stream;
+    const capture = (text: string): boolean => {
+      output[name] += text;
+      return true;
+    };
+    Object.assign(stream, { write: capture, isTTY: undefined, columns: undefined });
+    return () => Object.assign(stream, { write, isTTY, columns });
+  });
+  try {
+    return { code: await main(options, root), ...output };
+  } finally {
+    for (const undo of restore) undo();
+  }
+}
+
+/** Runs the CLI in this process, which saves starting one. Calls take turns, since they share stdout. */
+export function command(options: readonly string[]): Promise<Finished> {
+  const finished = previous.then(() => captured(options));
+  previous = finished.catch(() => {});
+  return finished;
 }
 
 export async function commandJson<T>(...options: string[]): Promise<T> {

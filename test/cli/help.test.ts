@@ -4,7 +4,7 @@ import manifest from '../../package.json';
 import { commandsFor } from '../../src/cli/commands.ts';
 import { systems } from '../../src/cli/systems.ts';
 import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
-import { command, root } from './command.ts';
+import { command, commandProcess, root } from './command.ts';
 import { scratchFolder } from './scratch.ts';
 import { shell, shellOrThrow } from './shell.ts';
 
@@ -109,3 +109,24 @@ test.each(EXAMPLES.filter(isRun))(
   },
   300_000,
 );
+
+// Other tests call the commands in process. These also check the launcher, its output and its exit code.
+test.each([
+  ['simulate mumbai --until 1s', 0, /mumbai/],
+  ['check no-such-file.jsonl', 2, /no-such-file/],
+  ['swarm --runs 2', 0, /\b2\b/],
+  ['battery no-such-scenario', 2, /no-such-scenario/],
+  ['systems --list', 0, /trains/],
+  ['decide no-such-file.json', 2, /no-such-file/],
+  ['grade pending-4 no-such-file.csv', 2, /no-such-file/],
+  ['schema', 0, /"\$schema"/],
+])('`%s` gives the same as a process and in process', async (line, code, output) => {
+  const untimed = (text: string): string => text.replaceAll(/[\d.,]+/g, '#');
+  const own = await commandProcess(line.split(' '));
+  const shared = await command(line.split(' '));
+  expect([own.code, shared.code]).toEqual([code, code]);
+  expect(own.stdout + own.stderr).toMatch(output);
+  expect([shared.stdout, shared.stderr].map(untimed)).toEqual(
+    [own.stdout, own.stderr].map(untimed),
+  );
+});

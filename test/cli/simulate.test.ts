@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import type { BatchReport } from '../../src/cli/batch.ts';
 import type { RunReport } from '../../src/cli/report.ts';
 import { BUILT_IN } from '../../src/engine/index.ts';
-import { command, commandJson, root } from './command.ts';
+import { command, commandProcess, commandJson, root } from './command.ts';
 import { scratchFolder } from './scratch.ts';
 import { runs } from './many-runs.ts';
 
@@ -304,7 +304,7 @@ test('two CLI commands started concurrently in a fresh clone both succeed and sh
   for (const name of ['src', 'test', 'package.json', 'package-lock.json', 'tsconfig.json']) {
     cpSync(join(root, name), join(clone, name), { recursive: true });
   }
-  const both = await Promise.all([1, 2].map(() => command(['simulate', '--list'], clone)));
+  const both = await Promise.all([1, 2].map(() => commandProcess(['simulate', '--list'], clone)));
   const [first, second] = both;
   expect(first).toMatchObject({ code: 0, stderr: '' });
   expect(second).toEqual(first);

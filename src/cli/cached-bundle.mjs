@@ -1,0 +1,62 @@
+/**
+ * Builds the CLI into node_modules/.cache if its sources changed. The bundle is named by a hash of the sources, so
+ * concurrent launches build the same file and the last rename wins. Prints nothing itself.
+ */
+import { createHash } from 'node:crypto';
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+
+export const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
+const cache = join(root, 'node_modules', '.cache', 'cap-local');
+/** The folders that the CLI imports from. Changes elsewhere do not trigger a rebuild. */
+export const FOLDERS = [
+  'src/engine',
+  'src/formats',
+  'src/i18n',
+  'src/worker',
+  'src/cli',
+  'test/bench',
+];
+const OTHERS = [
+  'package-lock.json',
+  'test/find-browsers.mjs',
+  'test/property/plain-search.ts',
+  'test/property/random-histories.ts',
+];
+
+function sources() {
+  const files = FOLDERS.flatMap((folder) =>
+    readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isFile())
+      .map((entry) => join(entry.parentPath ?? entry.path, entry.name)),
+  );
+  return [...files, ...OTHERS.map((file) => join(root, file))].sort();
+}
+
+function contentHash() {
+  const hash = createHash('sha256');
+  for (const file of sources())
+    hash.update(relative(root, file)).update('\0').update(readFileSync(file));
+  return hash.digest('hex').slice(0, 20);
+}
+
+async function build(target) {
+  const { bundle } = await import('./bundle.mjs');
+  mkdirSync(cache, { recursive: true });
+  const folder = mkdtempSync(join(cache, 'build-'));
+  try {
+    await bundle(root, 'main', folder);
+    renameSync(join(folder, 'main.mjs'), target);
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/** Resolves to the exports of `main.ts`. */
+export async function loadBundle() {
+  const target = join(cache, `${contentHash()}.mjs`);
+  if (!existsSync(target)) await build(target);
+  return import(pathToFileURL(target).href);
+}
