@@ -98,7 +98,7 @@ const config: ViteUserConfig = {
           isolate: false,
           include: ['test/**/*.test.tsx'],
           exclude: DOM_APART,
-          setupFiles: ['test/shell/setup.ts'],
+          setupFiles: ['test/seeded.ts', 'test/shell/setup.ts'],
         },
       },
       {
@@ -107,7 +107,7 @@ const config: ViteUserConfig = {
           name: 'dom-apart',
           environment: 'happy-dom',
           include: DOM_APART,
-          setupFiles: ['test/shell/setup.ts'],
+          setupFiles: ['test/seeded.ts', 'test/shell/setup.ts'],
         },
       },
     ],

@@ -1,227 +1,153 @@
-/**
- * Runs `npm test`. `--remaining` runs the Vitest tests that it leaves out. `--prove` runs everything at full size,
- * or with `--part NAME` one part of it.
- */
-import { execFile, spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, readdirSync, rmSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { parseArgs, promisify } from 'node:util';
+/** Runs `npm test` and `npm run prove`. test/README.md explains the options. */
+import { randomInt } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { changedFiles, planOfChanges } from './runner/changed.mjs';
 import {
-  findOrInstallChromium,
-  findOrInstallFirefox,
-  findOrInstallWebKit,
-} from './find-browsers.mjs';
-import { PARTS, REMAINING, everything, filesOf, summaryOf } from './parts.mjs';
+  planOfFailures,
+  readFailures,
+  treeHash,
+  updatedFailures,
+  withFlaky,
+  writeFailures,
+} from './runner/failures.mjs';
+import { PARTS, WHOLE, planOfPart, summaryOf } from './runner/parts.mjs';
+import { browserFiles, git, heading, log, root, scratch, vitestFiles } from './runner/process.mjs';
+import { nameOf } from './runner/reports.mjs';
+import * as steps from './runner/steps.mjs';
 
-const root = dirname(dirname(fileURLToPath(import.meta.url)));
-const scratch = join(root, 'node_modules', '.cache', 'cap-local', 'test');
-const bin = (name) => join(root, 'node_modules', '.bin', name);
+const USAGE = `Usage: npm test -- [--remaining] [--part NAME | --list]
+       npm test -- --changed [COMMIT] | --failed
+       npm run prove -- [--part NAME | --list]`;
 
-const LISTING = Object.entries(PARTS)
-  .map(([name, part]) => `${name.padEnd(18)} ${summaryOf(part)}\n`)
-  .join('');
-
-function refuse(reason) {
-  process.stderr.write(`${reason}\nUsage: npm run prove -- [--part NAME | --list]\n\n${LISTING}`);
+function refuse(reason, more = '') {
+  process.stderr.write(`${reason}\n${USAGE}\n${more && `\n${more}`}`);
   process.exit(2);
 }
 
-function parsedOptions() {
-  const [flag, text] = [{ type: 'boolean' }, { type: 'string', multiple: true }];
+function parsedArguments() {
+  const flag = { type: 'boolean' };
+  const flags = { prove: flag, remaining: flag, list: flag, changed: flag, failed: flag };
   try {
-    return parseArgs({ options: { prove: flag, remaining: flag, list: flag, part: text } }).values;
+    const options = { ...flags, part: { type: 'string', multiple: true } };
+    return parseArgs({ options, allowPositionals: true });
   } catch (error) {
     return refuse(error.message);
   }
 }
 
+const { values, positionals } = parsedArguments();
 const {
   prove = false,
-  remaining = false,
-  list = false,
+  remaining,
+  list,
+  changed,
+  failed,
   part: [partName, ...otherParts] = [],
-} = parsedOptions();
+} = values;
+const tier = prove ? 'prove' : remaining ? 'remaining' : 'everyday';
+const listing = Object.entries(PARTS[tier])
+  .map(([name, part]) => `${name.padEnd(20)} ${summaryOf(part)}\n`)
+  .join('');
+
+if (positionals.length > (changed ? 1 : 0)) refuse(`Unexpected "${positionals.at(-1)}".`);
+if ((changed || failed) && Object.keys(values).length > 1)
+  refuse('--changed and --failed each stand alone, after `npm test`.');
+if (remaining && prove) refuse('`npm run prove` leaves no test remaining.');
+if (otherParts.length > 0) refuse('One part at a time.');
+if (partName !== undefined && !Object.hasOwn(PARTS[tier], partName))
+  refuse(`No part "${partName}".`, listing);
 if (list) {
-  process.stdout.write(LISTING);
+  process.stdout.write(listing);
   process.exit(0);
 }
-if (otherParts.length > 0) refuse('One part at a time.');
-if (partName !== undefined && !Object.hasOwn(PARTS, partName)) refuse(`No part "${partName}".`);
-if (partName !== undefined && !prove) refuse('Only `npm run prove` has parts.');
-if (remaining && prove) refuse('`npm run prove` leaves no test remaining.');
-const whole = remaining ? REMAINING : everything(prove);
-const part = partName === undefined ? whole : PARTS[partName];
 
-let passed = 0;
-let failed = 0;
+const exists = (file) => existsSync(join(root, file));
+const suite = {
+  tests: vitestFiles(),
+  specs: browserFiles(),
+  read: (file) => readFileSync(join(root, file), 'utf8'),
+  // New seeds for each commit, yet reproducible.
+  firstSeed: Number.parseInt(git('rev-parse', '--short=8', 'HEAD') ?? '', 16) || 1,
+};
 
-function heading(text) {
-  process.stdout.write(`\n== ${text}\n`);
-}
-
-function run(command, options, environment = {}) {
-  const env = { ...process.env, ...(prove ? { PROVE: '1' } : {}), ...environment };
-  const { status, error } = spawnSync(command, options, { cwd: root, env, stdio: 'inherit' });
-  if (error) process.stdout.write(`${error.message}\n`);
-  return status === 0;
-}
-
-function count(ok) {
-  if (ok) passed++;
-  else failed++;
-}
-
-function check(name, command, ...options) {
-  heading(name);
-  count(run(command, options));
-}
-
-/** Runs checks in parallel, one per core, printing each one's output in a single block. */
-async function checkAll(checks) {
-  const ahead = [...checks];
-  const work = async () => {
-    for (let next = ahead.shift(); next !== undefined; next = ahead.shift()) {
-      const [name, command, ...options] = next;
-      const { message, stdout, stderr } = await promisify(execFile)(command, options, {
-        cwd: root,
-        maxBuffer: Infinity,
-      }).catch((error) => error);
-      heading(name);
-      process.stdout.write(stdout + stderr || (message ?? ''));
-      count(message === undefined);
-    }
-  };
-  await Promise.all(Array.from({ length: availableParallelism() }, work));
-}
-
-/** Runs a test runner and tallies its results. A missing or empty report, or a bad exit code, is a failure. */
-function counted(name, command, options, report, environment, read) {
-  heading(name);
-  const file = join(scratch, report);
-  rmSync(file, { force: true });
-  const ok = run(command, options(file), environment(file));
-  let counts = { passed: 0, failed: 0 };
-  try {
-    counts = read(JSON.parse(readFileSync(file, 'utf8')));
-  } catch (error) {
-    process.stdout.write(`${name}: no report (${error.message})\n`);
-  }
-  passed += counts.passed;
-  failed += counts.failed;
-  if (counts.failed === 0 && (!ok || counts.passed === 0)) failed++;
-}
-
-function staticChecks() {
-  const sources = ['src', 'test', 'vite.config.ts'];
-  return checkAll([
-    ['lint', bin('oxlint'), '--type-aware', '--deny-warnings', ...sources],
-    ['lint: dead code', bin('knip'), '--no-progress'],
-    ['format', bin('oxfmt'), '--check', ...sources],
-    ...['.', 'src/engine', 'src/worker', 'src/cli', 'src/build'].map((project) => [
-      `types: ${project}`,
-      bin('tsc'),
-      '-p',
-      project,
-    ]),
-  ]);
-}
-
-function randomRuns({ skip, runs }) {
-  // Derive the seeds from the commit hash: new for each commit, yet reproducible.
-  const commit = spawnSync('git', ['rev-parse', '--short=8', 'HEAD'], {
-    cwd: root,
-    encoding: 'utf8',
-  });
-  const from = (Number.parseInt(commit.stdout ?? '', 16) || 1) + skip;
-  check(
-    `swarm: ${runs} random runs from seed ${from}`,
-    process.execPath,
-    'src/cli/launch.mjs',
-    'swarm',
-    '--runs',
-    String(runs),
-    '--from',
-    String(from),
-  );
-}
-
-/** Lists the test files under `paths` whose names match `ending`. Returns [] (run everything) if no paths are given. */
-function filesAt(paths, ending) {
-  if (!paths) return [];
-  const files = readdirSync(join(root, 'test'), { recursive: true })
-    .map((file) => `test/${file.replaceAll('\\', '/')}`)
-    .filter((file) => ending.test(file));
-  return filesOf(paths, files);
-}
-
-function unitTests({ paths, titles }) {
-  const chosen = [...filesAt(paths, /\.test\.tsx?$/), ...(titles ? ['-t', titles] : [])];
-  counted(
-    'unit, property, paper and component tests',
-    bin('vitest'),
-    (file) => [
-      'run',
-      ...chosen,
-      '--reporter=default',
-      '--reporter=json',
-      `--outputFile.json=${file}`,
-    ],
-    'vitest.json',
-    () => ({}),
-    (report) => ({ passed: report.numPassedTests, failed: report.numFailedTests }),
-  );
-}
-
-function coverage() {
-  heading('branch coverage of the engine');
-  // Run the random tests at their normal size (no PROVE), so code that only long runs reach counts as uncovered.
-  count(run('npm', ['run', '--silent', 'coverage'], { PROVE: '' }));
-}
-
-function browserTests({ paths, shard }) {
-  const log = (line) => process.stdout.write(`${line}\n`);
-  const chromium = findOrInstallChromium(log);
-  if (chromium === null) {
-    heading('browser tests');
-    log(
-      'No Chromium found. Install one (on Debian: apt-get install chromium), or set CHROMIUM_PATH.',
-    );
-    failed++;
-    return;
-  }
-  // A failure to install Firefox or WebKit is not fatal here. The tests that need the browser will report it.
-  if (prove) {
-    findOrInstallFirefox(log);
-    findOrInstallWebKit(log);
-  }
-  const chosen = [...filesAt(paths, /\.spec\.ts$/), ...(shard ? [`--shard=${shard}`] : [])];
-  counted(
-    'browser tests',
-    bin('playwright'),
-    () => ['test', '-c', 'test/playwright.config.ts', '--reporter=line,json', ...chosen],
-    'playwright.json',
-    (file) => ({
-      CHROMIUM_PATH: chromium,
-      PLAYWRIGHT_JSON_OUTPUT_NAME: file,
-      PLAYWRIGHT_WORKERS: String(Math.min(2, availableParallelism())),
-    }),
-    ({ stats }) => {
-      // Failed tests are retried because shared machines can stall. Always report those that passed only on a retry.
-      if (stats.flaky > 0) log(`${stats.flaky} passed only when tried again`);
-      return { passed: stats.expected + stats.flaky, failed: stats.unexpected };
-    },
-  );
+/** A plan's steps in order. One that stops at a failure runs the tests first, since they say most about a change. */
+function stepsOf(plan) {
+  const checks = [() => steps.staticChecks(plan.checks ?? [])];
+  const tests = (plan.vitest ?? []).map((selection) => () => steps.vitest(selection));
+  return [
+    ...(plan.stopsAtFailure ? [...tests, ...checks] : checks),
+    ...(plan.build ? [steps.build] : []),
+    ...(plan.swarm ?? []).map((seeds) => () => steps.swarm(seeds)),
+    ...(plan.stopsAtFailure ? [] : tests),
+    ...(plan.coverage ? [steps.coverage] : []),
+    ...(plan.browsers ?? []).map((selection) => () => steps.browsers(selection)),
+  ];
 }
 
 mkdirSync(scratch, { recursive: true });
-if (part.checks) await staticChecks();
-if (part.build) check('build', bin('vite'), 'build', '--logLevel', 'warn');
-if (part.swarm) randomRuns(part.swarm);
-if (part.vitest) unitTests(part.vitest);
-if (part.coverage) coverage();
-if (part.browsers) browserTests(part.browsers);
+const tree = treeHash();
+const results = [];
 
-process.stdout.write(`\n${passed} passed, ${failed} failed\n`);
-process.exitCode = failed === 0 ? 0 : 1;
+/** `repeated` are the recorded failures that this plan runs again. Only those that fail again stay recorded. */
+async function execute(plan, { isProve, seed }, repeated = []) {
+  Object.assign(process.env, { PROVE: isProve ? '1' : '', TEST_SEED: String(seed) });
+  const conditions = { isProve, seed, tree };
+  const own = [];
+  for (const step of stepsOf(plan)) {
+    const found = withFlaky(await step(), readFailures(), conditions);
+    own.push(...found);
+    // Written after each step, so that an interrupted run keeps what it found.
+    writeFailures(updatedFailures(readFailures(), found, conditions));
+    if (plan.stopsAtFailure && found.some(({ status }) => status === 'failed')) {
+      log(
+        '\nStopped at the first failures. After the mend, run --failed, and then --changed again.',
+      );
+      break;
+    }
+  }
+  const gone = repeated.filter((one) => !own.some((result) => nameOf(result) === nameOf(one)));
+  for (const one of gone.filter(({ file, title }) => file && title))
+    log(`No longer there under this name: ${nameOf(one)}`);
+  writeFailures(
+    updatedFailures(
+      readFailures(),
+      gone.map((one) => ({ ...one, status: 'passed' })),
+      conditions,
+    ),
+  );
+  results.push(...own);
+}
+
+const EVERYDAY = { isProve: false, seed: 1 };
+
+if (failed) {
+  const failures = readFailures().filter(({ file }) => !file || exists(file));
+  writeFailures(failures);
+  if (failures.length === 0) log('No failure is recorded.');
+  const [everyWalk] = planOfPart(WHOLE.everyday, 'everyday', suite).browsers;
+  const keyOf = ({ isProve, seed }) => `${isProve} ${seed}`;
+  for (const key of new Set(failures.map(keyOf))) {
+    const alike = failures.filter((one) => keyOf(one) === key);
+    await execute(planOfFailures(alike, everyWalk), alike[0], alike);
+  }
+} else if (changed) {
+  const [base = 'HEAD'] = positionals;
+  const files = changedFiles(base) ?? refuse(`Git does not know "${base}".`);
+  if (files.length === 0) log(`Nothing differs from ${base}.`);
+  else await execute(planOfChanges(files, suite.tests, suite.specs), EVERYDAY);
+} else {
+  const seed = Number(process.env.TEST_SEED) || (prove ? randomInt(2 ** 31) : EVERYDAY.seed);
+  if (seed !== EVERYDAY.seed) log(`TEST_SEED=${seed}`);
+  const part = partName === undefined ? WHOLE[tier] : PARTS[tier][partName];
+  await execute(planOfPart(part, tier, suite), { isProve: prove, seed });
+}
+
+const withStatus = (wanted) => results.filter(({ status }) => status === wanted).map(nameOf);
+const [flaky, failures] = [withStatus('flaky'), withStatus('failed')];
+if (flaky.length > 0) heading(`flaky: passed only when tried again\n${flaky.join('\n')}`);
+if (failures.length > 0)
+  heading(`failed: \`npm test -- --failed\` runs these again\n${failures.join('\n')}`);
+log(`\n${results.length - failures.length} passed, ${failures.length} failed`);
+process.exitCode = failures.length === 0 ? 0 : 1;

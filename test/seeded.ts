@@ -1,4 +1,4 @@
-/** Use a fixed seed so that failures reproduce. `npm run prove` uses fresh seeds. */
+/** Seeds the property tests, so that failures reproduce. `npm run prove` draws a fresh seed, and prints it. */
 import * as fc from 'fast-check';
 
-if (!process.env['PROVE']) fc.configureGlobal({ seed: 1 });
+fc.configureGlobal({ seed: Number(process.env['TEST_SEED'] ?? 1) });

@@ -20,8 +20,8 @@ jobs:
       - id: list
         run: |
           node --input-type=module >> "$GITHUB_OUTPUT" <<'SCRIPT'
-          import { PARTS } from './test/parts.mjs';
-          console.log('names=' + JSON.stringify(Object.keys(PARTS)));
+          import { PARTS } from './test/runner/parts.mjs';
+          console.log('names=' + JSON.stringify(Object.keys(PARTS.prove)));
           SCRIPT
 
   prove:

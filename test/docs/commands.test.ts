@@ -23,7 +23,7 @@ const KINDS = {
   input: /^(printf|echo) .* >>? [\w.]+$/,
   server: /^npm (start|run dev)\b/,
   /** Never run here: these commands start the suite that contains this test. */
-  suite: /^npm (test|run prove( -- --part \S+)?)$/,
+  suite: /^npm (test|run prove)( -- --(part \S+|changed( \S+)?|failed|remaining))?$/,
   /** `npm ci` runs once in `beforeAll`, before the other commands. */
   setup: /^npm ci$/,
   /** These commands are tested in test/cli/package.test.ts instead. */

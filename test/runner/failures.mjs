@@ -1,0 +1,80 @@
+/** Remembers failures until they pass, and plans their rerun. */
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { changedFiles } from './changed.mjs';
+import { git, root, scratch } from './process.mjs';
+import { nameOf } from './reports.mjs';
+
+const RECORD = join(scratch, 'failures.json');
+
+export const readFailures = () =>
+  existsSync(RECORD) ? JSON.parse(readFileSync(RECORD, 'utf8')) : [];
+
+export const writeFailures = (failures) => writeFileSync(RECORD, JSON.stringify(failures, null, 1));
+
+/** A hash of the working tree, which tells a mend from a retry. Null outside a clone. */
+export function treeHash() {
+  const commit = git('rev-parse', 'HEAD^{tree}');
+  if (commit === null) return null;
+  const hash = createHash('sha256').update(commit);
+  for (const file of changedFiles('HEAD')) {
+    hash.update(`\0${file}\0`);
+    if (existsSync(join(root, file))) hash.update(readFileSync(join(root, file)));
+  }
+  return hash.digest('hex');
+}
+
+/** `conditions` are a run's size (`isProve`), `seed` and `tree`. A pass at another size or seed mends nothing. */
+const isSameTest = (failure, result, conditions) =>
+  nameOf(failure) === nameOf(result) &&
+  failure.isProve === conditions.isProve &&
+  failure.seed === conditions.seed;
+
+/** Marks as flaky the tests that pass although nothing has changed since they failed. */
+export const withFlaky = (results, failures, conditions) =>
+  results.map((result) =>
+    result.status === 'passed' &&
+    conditions.tree !== null &&
+    failures.some((one) => one.tree === conditions.tree && isSameTest(one, result, conditions))
+      ? { ...result, status: 'flaky' }
+      : result,
+  );
+
+export const updatedFailures = (failures, results, conditions) => [
+  ...failures.filter((one) => !results.some((result) => isSameTest(one, result, conditions))),
+  ...results.filter(({ status }) => status === 'failed').map((one) => ({ ...one, ...conditions })),
+];
+
+const escaped = (text) => text.replaceAll(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
+
+const filesOf = (failures) => [...new Set(failures.map(({ file }) => file))];
+
+/** The plan that repeats these failures. `everyWalk` stands in if the browser tests failed before any of them ran. */
+export function planOfFailures(failures, everyWalk) {
+  const of = (step) => failures.filter((one) => one.step === step);
+  const tests = of('vitest').filter(({ file, title }) => file && title);
+  const pages = of('browsers').filter(({ file }) => file);
+  const names = new Set(pages.map(nameOf));
+  const browsers = pages.length < of('browsers').length ? [everyWalk] : [];
+  if (pages.length > 0)
+    browsers.push({
+      files: filesOf(pages),
+      choose: (all) => all.filter((one) => names.has(nameOf(one))),
+    });
+  return {
+    checks: of('checks').map(({ title }) => title),
+    build: of('build').length + browsers.length > 0,
+    swarm: of('swarm').map(({ seeds }) => seeds),
+    vitest: [
+      ...of('vitest').flatMap(({ selection }) => selection ?? []),
+      { files: filesOf(of('vitest').filter(({ title }) => !title)) },
+      {
+        files: filesOf(tests),
+        titles: `^(${tests.map(({ title }) => escaped(title)).join('|')})$`,
+      },
+    ],
+    coverage: of('coverage').length > 0,
+    browsers,
+  };
+}

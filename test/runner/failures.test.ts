@@ -1,0 +1,73 @@
+import { expect, test } from 'vitest';
+import { planOfFailures, updatedFailures, withFlaky } from './failures.mjs';
+import { playwrightResults, vitestResults } from './reports.mjs';
+
+const EVERYDAY = { isProve: false, seed: 1, tree: 'before' };
+const unit = (title: string | undefined, status: string, file = 'test/a.test.ts') => ({
+  step: 'vitest',
+  file,
+  title,
+  status,
+});
+
+test('a failure stays recorded until that test passes, at the same size and seed', () => {
+  const drawn = { isProve: true, seed: 77, tree: 'before' };
+  const recorded = updatedFailures([], [unit('a', 'failed'), unit('b', 'passed')], drawn);
+  expect(recorded).toEqual([{ ...unit('a', 'failed'), ...drawn }]);
+  expect(updatedFailures(recorded, [unit('b', 'passed')], drawn)).toEqual(recorded);
+  expect(updatedFailures(recorded, [unit('a', 'passed')], EVERYDAY)).toEqual(recorded);
+  expect(updatedFailures(recorded, [unit('a', 'passed')], { ...drawn, seed: 78 })).toEqual(
+    recorded,
+  );
+  expect(updatedFailures(recorded, [unit('a', 'passed')], drawn)).toEqual([]);
+});
+
+test('a pass without a change since the failure is flaky, and a pass after a change is not', () => {
+  const recorded = updatedFailures([], [unit('a', 'failed')], EVERYDAY);
+  const statuses = (tree: string) =>
+    withFlaky([unit('a', 'passed'), unit('b', 'passed')], recorded, { ...EVERYDAY, tree }).map(
+      ({ status }) => status,
+    );
+  expect(statuses('before')).toEqual(['flaky', 'passed']);
+  expect(statuses('after')).toEqual(['passed', 'passed']);
+});
+
+test('the rerun has only the failed tests, checks and seeds', () => {
+  const page = { step: 'browsers', project: 'touch', file: 'test/e2e/a.spec.ts', title: 'cuts' };
+  const plan = planOfFailures([
+    unit('R + W > N (strict)', 'failed'),
+    unit(undefined, 'failed', 'test/unloadable.test.ts'),
+    { step: 'checks', title: 'format' },
+    { step: 'swarm', seeds: { from: 4711, runs: 1 } },
+    page,
+  ]);
+  expect(plan).toMatchObject({ checks: ['format'], build: true, swarm: [{ from: 4711, runs: 1 }] });
+  const [unloadable, { files, titles }] = plan.vitest;
+  expect(unloadable).toEqual({ files: ['test/unloadable.test.ts'] });
+  expect(files).toEqual(['test/a.test.ts']);
+  expect('R + W > N (strict)').toMatch(new RegExp(titles));
+  expect('R + W > N (strict) on India').not.toMatch(new RegExp(titles));
+  const others = [
+    { ...page, project: 'desktop' },
+    { ...page, title: 'repairs' },
+  ];
+  expect(plan.browsers[0].choose([page, ...others])).toEqual([page]);
+});
+
+test('a file that fails without a failed test counts as a failure, and a skipped test as nothing', () => {
+  const assertionResults = [{ fullName: 'a', status: 'skipped' }];
+  const testResults = [{ name: '/root/test/a.test.ts', status: 'failed', assertionResults }];
+  expect(vitestResults({ testResults }, '/root')).toEqual([unit(undefined, 'failed')]);
+});
+
+test('a browser test that passes on its retry is flaky', () => {
+  const spec = {
+    file: 'a.spec.ts',
+    title: 'cuts',
+    tests: [{ projectName: 'touch', status: 'flaky' }],
+  };
+  const suites = [{ title: 'a.spec.ts', specs: [], suites: [{ title: 'a phone', specs: [spec] }] }];
+  expect(playwrightResults({ suites })).toMatchObject([
+    { file: 'test/e2e/a.spec.ts', title: 'a phone › cuts', status: 'flaky' },
+  ]);
+});

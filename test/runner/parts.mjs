@@ -1,0 +1,157 @@
+/**
+ * Splits each tier into parts that can run alone and side by side. Most parts of `npm run prove` take under 15 minutes
+ * on two slow cores. test/runner/parts.test.ts checks that a tier's parts together run each of its tests exactly once.
+ */
+import { browserTestsOf, longestPrefix, vitestRuns } from './tiers.mjs';
+
+/** Splits a slow test file into two parallel jobs: the tests whose titles match `titles`, and the rest. */
+const byTitle = (paths, titles, matching, others) => ({
+  [matching]: { paths, titles },
+  [others]: { paths, titles: `^(?!.*${titles})` },
+});
+
+/** The groups of Vitest tests in `npm run prove`. Files are assigned by the longest matching prefix in `paths`. */
+const PROVE_VITEST = {
+  ...byTitle(['test/swarm/swarm.test.ts'], 'is found', 'swarm-bugs', 'swarm-promises'),
+  'swarm-changes': {
+    paths: ['test/swarm/touches.', 'test/swarm/switches.', 'test/swarm/members.'],
+  },
+  'swarm-shipping': { paths: ['test/swarm/shipping.'] },
+  'swarm-protocols': { paths: ['test/swarm/'] },
+  engine: { paths: ['test/engine/'] },
+  'operate-and-lessons': { paths: ['test/engine/operate/', 'test/engine/lesson/'] },
+  payments: { paths: ['test/engine/paytm/', 'test/engine/systems.'] },
+  ...byTitle(['test/paper/'], 'pbs-', 'papers-staleness', 'papers'),
+  properties: { paths: ['test/property/', 'test/formats/history/', 'test/links/'] },
+  fuzz: { paths: ['test/fuzz/'] },
+  cli: { paths: ['test/cli/'] },
+  manual: { paths: ['test/docs/'] },
+  // Catch-all part for all other tests, including folders added later.
+  rest: { paths: ['test/'] },
+};
+
+/** Slow specs get their own shards, because Playwright balances shards by test count rather than duration. */
+const PROVE_BROWSERS = {
+  'browsers-sizes': { paths: ['test/e2e/every-size.'], shards: 3 },
+  'browsers-lessons': { paths: ['test/e2e/lessons.'], shards: 2 },
+  'browsers-engines': {
+    paths: ['test/e2e/engines.', 'test/e2e/single-file.', 'test/e2e/worker-recovery.'],
+    shards: 1,
+  },
+  'feature-list': { paths: ['test/e2e/feature-list.'], shards: 1 },
+  browsers: { paths: ['test/e2e/'], shards: 8 },
+};
+
+/** The parts of `npm test`, with or without `--remaining`. */
+const VITEST = {
+  engine: { paths: ['test/engine/'] },
+  papers: { paths: ['test/paper/', 'test/trace/', 'test/pinned/'] },
+  properties: { paths: ['test/property/', 'test/swarm/', 'test/fuzz/'] },
+  formats: { paths: ['test/formats/', 'test/links/', 'test/released/'] },
+  cli: { paths: ['test/cli/', 'test/docs/'] },
+  features: { paths: ['test/features/'] },
+  rest: { paths: ['test/'] },
+};
+
+const BROWSERS = { browsers: { paths: ['test/e2e/'], shards: 3 } };
+
+const numbered = (name, count, part) =>
+  Array.from({ length: count }, (_, i) => [count > 1 ? `${name}-${i + 1}` : name, part(i)]);
+
+/** Lets a part tell its own files: those for which it has the longest matching prefix in `groups`. */
+function owning(groups, group) {
+  const prefixes = Object.values(groups).flatMap(({ paths }) => paths);
+  return { ...group, owns: (file) => group.paths.includes(longestPrefix(prefixes, file)) };
+}
+
+const vitestParts = (groups) =>
+  Object.entries(groups).map(([name, group]) => [name, { vitest: owning(groups, group) }]);
+
+const browserParts = (groups) =>
+  Object.entries(groups).flatMap(([name, group]) =>
+    numbered(name, group.shards, (i) => ({
+      build: true,
+      browsers: { ...owning(groups, group), shard: `${i + 1}/${group.shards}` },
+    })),
+  );
+
+export const CHECKS = [
+  'lint',
+  'lint: dead code',
+  'format',
+  ...['.', 'src/engine', 'src/worker', 'src/cli', 'src/build'].map((name) => `types: ${name}`),
+];
+
+const TESTS = { build: true, vitest: {}, browsers: {} };
+
+/** What each tier runs. `skip` seeds are left out after the commit's first. */
+export const WHOLE = {
+  everyday: { ...TESTS, checks: CHECKS },
+  remaining: { ...TESTS, swarm: { skip: 0, runs: 100 } },
+  prove: { ...TESTS, checks: CHECKS, swarm: { skip: 0, runs: 10_000 }, coverage: true },
+};
+
+const DAILY_PARTS = Object.fromEntries([
+  ['checks', { checks: CHECKS, build: true }],
+  ['random-runs', { swarm: WHOLE.remaining.swarm }],
+  ...vitestParts(VITEST),
+  ...browserParts(BROWSERS),
+]);
+
+/** Both steps of `.ci/run` know the same names, and each does its own share of a part. */
+const shareOf = (tier) =>
+  Object.fromEntries(
+    Object.entries(DAILY_PARTS).map(([name, part]) => [
+      name,
+      Object.keys(part).every((step) => step in WHOLE[tier]) ? part : {},
+    ]),
+  );
+
+const HALF = WHOLE.prove.swarm.runs / 2;
+
+export const PARTS = {
+  everyday: shareOf('everyday'),
+  remaining: shareOf('remaining'),
+  prove: Object.fromEntries([
+    ['checks', { checks: CHECKS, build: true }],
+    ...numbered('random-runs', 2, (i) => ({ swarm: { skip: i * HALF, runs: HALF } })),
+    ...vitestParts(PROVE_VITEST),
+    ['coverage', { coverage: true }],
+    ...browserParts(PROVE_BROWSERS),
+  ]),
+};
+
+export function summaryOf({ checks, swarm, vitest, coverage, browsers }) {
+  if (checks) return 'lint, format, types and the build';
+  if (swarm) return `swarm, runs ${swarm.skip + 1} to ${swarm.skip + swarm.runs}`;
+  if (coverage) return 'branch coverage of the engine';
+  if (!vitest && !browsers) return 'nothing in this tier';
+  const { paths, titles, shard } = vitest ?? browsers;
+  const files = paths.map((path) => (/[./]$/.test(path) ? `${path}*` : path)).join(' ');
+  if (browsers) return `Playwright: ${files}, shard ${shard}`;
+  return `Vitest: ${files}${titles ? `, titles matching /${titles}/` : ''}`;
+}
+
+/** Turns a part into the plan that run.mjs follows. `suite` has the test files, their text and the first seed. */
+export function planOfPart({ swarm, vitest, browsers, ...others }, tier, suite) {
+  const owned = (files, { owns = () => true }) => files.filter(owns);
+  return {
+    ...others,
+    swarm: swarm ? [{ from: suite.firstSeed + swarm.skip, runs: swarm.runs }] : [],
+    vitest: vitest
+      ? vitestRuns(tier, owned(suite.tests, vitest), suite.read).map((run) => ({
+          titles: vitest.titles,
+          ...run,
+        }))
+      : [],
+    browsers: browsers
+      ? [
+          {
+            files: owned(suite.specs, browsers),
+            shard: browsers.shard,
+            choose: (all) => browserTestsOf(tier, all),
+          },
+        ]
+      : [],
+  };
+}

@@ -1,0 +1,41 @@
+/**
+ * Reads the test runners' reports as results. A result has its `step`, what is needed to run it again, and a `status`:
+ * passed, flaky or failed.
+ */
+import { relative } from 'node:path';
+
+export function vitestResults({ testResults }, root) {
+  return testResults.flatMap(({ name, status, assertionResults }) => {
+    const file = relative(root, name).replaceAll('\\', '/');
+    const tests = assertionResults
+      .filter((test) => ['passed', 'failed'].includes(test.status))
+      .map((test) => ({ step: 'vitest', file, title: test.fullName, status: test.status }));
+    // A file that does not load, or whose hook throws, fails without a failed test.
+    const isBroken = status === 'failed' && tests.every((test) => test.status === 'passed');
+    return isBroken ? [...tests, { step: 'vitest', file, status }] : tests;
+  });
+}
+
+const STATUSES = { expected: 'passed', flaky: 'flaky', unexpected: 'failed' };
+
+/** Also reads the report of `--list`, whose tests have no status. */
+export function playwrightResults({ suites }) {
+  const within = (suite, titles) => [
+    ...suite.specs.flatMap(({ file, line, tags, title, tests }) =>
+      tests.map(({ projectName, status }) => ({
+        step: 'browsers',
+        project: projectName,
+        file: `test/e2e/${file}`,
+        line,
+        tags,
+        title: [...titles, title].join(' › '),
+        status: STATUSES[status],
+      })),
+    ),
+    ...(suite.suites ?? []).flatMap((inner) => within(inner, [...titles, inner.title])),
+  ];
+  return suites.flatMap((file) => within(file, []));
+}
+
+export const nameOf = ({ step, project, file, title }) =>
+  [file ?? step, title, project && `(${project})`].filter(Boolean).join(' ');

@@ -1,0 +1,157 @@
+/** The steps of a test run. Each returns its results, as described in reports.mjs. */
+import { execFile, spawnSync } from 'node:child_process';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import {
+  findOrInstallChromium,
+  findOrInstallFirefox,
+  findOrInstallWebKit,
+} from '../find-browsers.mjs';
+import { bin, heading, log, root, run, scratch, vitestFiles } from './process.mjs';
+import { playwrightResults, vitestResults } from './reports.mjs';
+
+const statusOf = (ok) => (ok ? 'passed' : 'failed');
+
+function commandOf(check) {
+  const sources = ['src', 'test', 'vite.config.ts'];
+  if (check === 'lint') return ['oxlint', '--type-aware', '--deny-warnings', ...sources];
+  if (check === 'format') return ['oxfmt', '--check', ...sources];
+  if (check === 'lint: dead code') return ['knip', '--no-progress'];
+  return ['tsc', '-p', check.replace('types: ', '')];
+}
+
+/** Runs checks in parallel, one per core, printing each one's output in a single block. */
+export async function staticChecks(checks) {
+  const ahead = [...checks];
+  const results = [];
+  const work = async () => {
+    for (let title = ahead.shift(); title !== undefined; title = ahead.shift()) {
+      const [name, ...options] = commandOf(title);
+      const { message, stdout, stderr } = await promisify(execFile)(bin(name), options, {
+        cwd: root,
+        maxBuffer: Infinity,
+      }).catch((error) => error);
+      heading(title);
+      process.stdout.write(stdout + stderr || (message ?? ''));
+      results.push({ step: 'checks', title, status: statusOf(message === undefined) });
+    }
+  };
+  await Promise.all(Array.from({ length: availableParallelism() }, work));
+  return results;
+}
+
+export function build() {
+  heading('build');
+  return [{ step: 'build', status: statusOf(run(bin('vite'), ['build', '--logLevel', 'warn'])) }];
+}
+
+export function swarm({ from, runs }) {
+  heading(`swarm: ${runs} random runs from seed ${from}`);
+  const { status, stdout } = spawnSync(
+    process.execPath,
+    ['src/cli/launch.mjs', 'swarm', '--runs', String(runs), '--from', String(from)],
+    { cwd: root, encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] },
+  );
+  process.stdout.write(stdout);
+  const seed = /^Seed (\d+) breaks/m.exec(stdout)?.[1];
+  const seeds = seed === undefined ? { from, runs } : { from: Number(seed), runs: 1 };
+  const title = `from seed ${seeds.from}`;
+  return [{ step: 'swarm', title, seeds, status: statusOf(status === 0) }];
+}
+
+export function coverage() {
+  heading('branch coverage of the engine');
+  // Run the random tests at their normal size (no PROVE), so code that only long runs reach counts as uncovered.
+  const ok = run('npm', ['run', '--silent', 'coverage'], { PROVE: '' });
+  return [{ step: 'coverage', status: statusOf(ok) }];
+}
+
+/**
+ * Reads the report that `start` writes. No report, or a bad exit code without a failed test, fails the whole
+ * `attempted` step, since the cause is unknown.
+ */
+function reported(start, read, attempted) {
+  const file = join(scratch, `${attempted.step}.json`);
+  rmSync(file, { force: true });
+  const ok = start(file);
+  let results;
+  try {
+    results = read(JSON.parse(readFileSync(file, 'utf8'))).filter(({ status }) => status);
+  } catch (error) {
+    log(`No report: ${error.message}`);
+  }
+  const isExplained = results && (ok || results.some(({ status }) => status === 'failed'));
+  return isExplained ? results : [...(results ?? []), { ...attempted, status: 'failed' }];
+}
+
+const others = (files) => vitestFiles().filter((file) => !files.includes(file));
+
+/** With `related`, runs only those of `files` that import one of these sources. `bail` is a count of failures. */
+export function vitest(selection) {
+  const { files, titles, related, bail } = selection;
+  if (files.length === 0) return [];
+  heading(`Vitest: ${related ? 'the files that import a change' : `${files.length} files`}`);
+  const options = [
+    // `related` takes no list of test files, so the others are excluded.
+    ...(related
+      ? ['related', '--run', ...related, ...others(files).map((file) => `--exclude=${file}`)]
+      : ['run', ...files]),
+    ...(titles ? ['-t', titles] : []),
+    ...(bail ? [`--bail=${bail}`] : []),
+    '--reporter=default',
+    '--reporter=json',
+  ];
+  return reported(
+    (report) => run(bin('vitest'), [...options, `--outputFile.json=${report}`]),
+    (report) => vitestResults(report, root),
+    { step: 'vitest', title: 'as a whole', selection },
+  );
+}
+
+const PLAYWRIGHT = ['test', '-c', 'test/playwright.config.ts'];
+
+/** `choose` picks from the list of all tests in `files`. */
+export function browsers({ files, choose, shard, bail }) {
+  heading('browser tests');
+  const chromium = findOrInstallChromium(log);
+  const whole = { step: 'browsers', title: 'as a whole' };
+  if (chromium === null) {
+    log(
+      'No Chromium found. Install one (on Debian: apt-get install chromium), or set CHROMIUM_PATH.',
+    );
+    return [{ ...whole, status: 'failed' }];
+  }
+  // A failure to install Firefox or WebKit is not fatal here. The tests that need the browser will report it.
+  if (process.env.PROVE) {
+    findOrInstallFirefox(log);
+    findOrInstallWebKit(log);
+  }
+  const playwright = (report, ...options) =>
+    run(bin('playwright'), [...PLAYWRIGHT, ...options], {
+      CHROMIUM_PATH: chromium,
+      PLAYWRIGHT_JSON_OUTPUT_NAME: report,
+      PLAYWRIGHT_WORKERS: String(Math.min(2, availableParallelism())),
+    });
+  const start = (report) => {
+    if (!playwright(report, '--list', '--reporter=json', ...files)) {
+      for (const { message } of JSON.parse(readFileSync(report, 'utf8')).errors) log(message);
+      return false;
+    }
+    const tests = choose(playwrightResults(JSON.parse(readFileSync(report, 'utf8'))));
+    if (tests.length === 0) return true;
+    const list = join(scratch, 'browsers.txt');
+    const line = ({ project, file, title }) =>
+      `[${project}] › ${file.replace('test/e2e/', '')} › ${title}\n`;
+    writeFileSync(list, tests.map(line).join(''));
+    return playwright(
+      report,
+      '--reporter=line,json',
+      `--test-list=${list}`,
+      ...(shard ? [`--shard=${shard}`] : []),
+      ...(bail ? [`--max-failures=${bail}`] : []),
+    );
+  };
+  return reported(start, playwrightResults, whole);
+}

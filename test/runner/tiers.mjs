@@ -1,0 +1,50 @@
+/** Says which tests belong to `npm test` ("everyday"), which `.ci/run` adds ("remaining"), and which need `prove`. */
+
+/** Vitest files that `npm test` leaves to `.ci/run`, by the start of their path. The longest match decides. */
+const IS_EVERYDAY = {
+  'test/': true,
+};
+
+/** The key of `table` that is the longest start of `file`. */
+export const longestPrefix = (prefixes, file) =>
+  prefixes.filter((prefix) => file.startsWith(prefix)).toSorted((a, b) => b.length - a.length)[0];
+
+export const isEverydayFile = (file) => IS_EVERYDAY[longestPrefix(Object.keys(IS_EVERYDAY), file)];
+
+export const TIER_PATHS = Object.keys(IS_EVERYDAY);
+
+export const UNTAGGED = '^(?!.*@ci)';
+
+/**
+ * The runs of Vitest that make up a tier, each with its files and a pattern for the titles. `read` gives a file's
+ * text, so that no file is loaded only to have all its tests skipped.
+ */
+export function vitestRuns(tier, files, read) {
+  if (tier === 'prove') return [{ files }];
+  const everyday = files.filter(isEverydayFile);
+  if (tier === 'everyday') return [{ files: everyday, titles: UNTAGGED }];
+  return [
+    { files: files.filter((file) => !isEverydayFile(file)) },
+    { files: everyday.filter((file) => /@ci|byTier/.test(read(file))), titles: '@ci' },
+  ];
+}
+
+const isWalk = ({ tags }) => tags.includes('walk');
+
+/**
+ * Chooses from Playwright's tests. A `test(...)` in a loop is one behaviour at several sizes or languages: CI runs
+ * those of its cases that are tagged `@walk` or `@ci`, or else the first, by mouse and by touch.
+ */
+export function browserTestsOf(tier, tests) {
+  if (tier === 'prove') return tests;
+  if (tier === 'everyday') return tests.filter(isWalk);
+  const behaviours = new Map();
+  for (const test of tests) {
+    const key = `${test.project} ${test.file}:${test.line}`;
+    behaviours.set(key, [...(behaviours.get(key) ?? []), test]);
+  }
+  return [...behaviours.values()].flatMap((cases) => {
+    const tagged = cases.filter((test) => isWalk(test) || test.tags.includes('ci'));
+    return tagged.length > 0 ? tagged.filter((test) => !isWalk(test)) : [cases[0]];
+  });
+}
