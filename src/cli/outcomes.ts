@@ -12,7 +12,6 @@ function windowJson({ scenario }: Simulation, outcomes: ReportedOutcomes['wholeR
     latency,
     anomalySeries: _,
     foundAfterRepair: _found,
-    latencySeries: _latencySeries,
     example: _example,
     ...counts
   } = outcomes;

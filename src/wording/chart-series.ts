@@ -1,5 +1,5 @@
 import { SECOND } from '../engine/internal.ts';
-import type { OutcomeSecond, Outcomes } from '../engine/internal.ts';
+import type { OutcomeSecond } from '../engine/internal.ts';
 import type { Availability, Micros } from '../engine/index.ts';
 import type { Metrics } from '../app/state/state.ts';
 import { availabilityGrade, sumAvailability } from './figures.ts';
@@ -34,20 +34,8 @@ function chartedSeconds({ series, time, outcomes: { window } }: Metrics): readon
   return unsettled < 0 ? series : series.slice(0, unsettled);
 }
 
-/** The last few seconds, but none from before the latest fault or repair. */
-export function recentSeconds(metrics: Metrics): OutcomeSecond[] {
-  const { since, until } = metrics.outcomes.window;
-  const from = Math.max(until ?? since, metrics.time - (RECENT + 1) * SECOND);
-  return chartedSeconds(metrics)
-    .slice(-RECENT)
-    .filter(({ at }) => at >= from);
-}
-
 const requestsOf = (second: OutcomeSecond, side: number | undefined): Availability =>
   side === undefined ? second : (second.sides[side] ?? { answered: 0, closed: 0 });
-
-export const recentRequests = (metrics: Metrics, side: number | undefined): Availability =>
-  sumAvailability(recentSeconds(metrics).map((second) => requestsOf(second, side)));
 
 /**
  * The share answered in each second, as steps, on one side of the window's partition or everywhere. During a fault it is
@@ -85,23 +73,15 @@ export function availabilitySteps(metrics: Metrics, side: number | undefined): C
   return heldUntil(metrics.time, points);
 }
 
-/** The running total of a window's anomalies. It starts with the window, since earlier ones are not counted. */
-export const anomalyPoints = (
-  { anomalies, anomalySeries, foundAfterRepair, window: { kind, since, until } }: Outcomes,
-  time: Micros,
-): ChartPoint[] =>
-  heldUntil(
-    time,
-    [
-      { at: Math.min(since, time), value: 0 },
-      ...anomalySeries
-        .map((value, second) => ({ at: Math.min((second + 1) * SECOND, time), value }))
-        .filter(({ at }) => at > since),
-      ...(kind === 'fault' && until !== null
-        ? [{ at: until, value: anomalies - foundAfterRepair }]
-        : []),
-    ].toSorted((a, b) => a.at - b.at),
-  );
+/** The running total of the run's anomalies, so that a new window takes nothing off the chart. */
+export const anomalyPoints = ({ wholeRun, time }: Metrics): ChartPoint[] =>
+  heldUntil(time, [
+    { at: 0, value: 0 },
+    ...wholeRun.anomalySeries.map((value, second) => ({
+      at: Math.min((second + 1) * SECOND, time),
+      value,
+    })),
+  ]);
 
 export function divergenceSteps({ samples, time }: Metrics, service: string): ChartPoint[] {
   const points = samples.list.map(({ at, behind, behindByService }) => ({
@@ -109,24 +89,4 @@ export function divergenceSteps({ samples, time }: Metrics, service: string): Ch
     value: behindByService?.[service] ?? behind,
   }));
   return heldUntil(time, [{ at: 0, value: 0 }, ...points]);
-}
-
-/** The median latency of each second, but during a fault the window's running median. The line stops where the answers do. */
-export function latencyPoints(metrics: Metrics, { window, latencySeries }: Outcomes): ChartPoint[] {
-  const seconds = chartedSeconds(metrics).flatMap(({ at, p50 }) =>
-    p50 === null ? [] : { at, value: p50 },
-  );
-  const end = window.until ?? metrics.time;
-  const points =
-    window.kind === 'fault'
-      ? [
-          ...seconds.filter(({ at }) => at < window.since),
-          ...latencySeries.map(({ second, p50 }) => ({
-            at: Math.min(end, Math.max(window.since, second * SECOND)),
-            value: p50,
-          })),
-          ...seconds.filter(({ at }) => at >= end),
-        ]
-      : seconds;
-  return heldUntil(Math.min(metrics.time, (points.at(-1)?.at ?? 0) + 2 * SECOND), points);
 }

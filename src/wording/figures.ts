@@ -1,18 +1,13 @@
 import type { Availability, Scenario } from '../engine/index.ts';
 import { focusOf, focusOptions } from '../app/run/focus.ts';
 import type { Metrics, ShownSide } from '../app/state/state.ts';
-import { count } from '../i18n/format.ts';
 import type { DashboardMessages } from '../i18n/dashboard/en.ts';
 
 /** A metric's rating, shown as a colour (`data-grade`), an icon and a word. `none` means no data yet. */
 export type Grade = 'good' | 'partial' | 'bad' | 'none';
 
-/** Below this many requests, show counts: a percentage would imply too much precision. */
-export const COUNTS_BELOW = 20;
 /** Of fewer answers than this, the 99th percentile is just the slowest. */
 export const LEAST_FOR_P99 = 100;
-/** The lowest availability rated good: the smallest value that rounds to 95%. */
-const GOOD_FROM = 0.945;
 /** Availability below this is rated `bad`. It is set low so that a service that answers only reads rates `partial`. */
 const BAD_BELOW = 0.25;
 
@@ -24,17 +19,13 @@ export function sharePercentText(share: number): string {
   return `${whole}\u00a0%`;
 }
 
-export function availabilityText({ answered, closed }: Availability): string {
-  if (closed === 0) return '–';
-  return closed < COUNTS_BELOW
-    ? `${count(answered)}/${count(closed)}`
-    : sharePercentText(answered / closed);
-}
+export const availabilityText = ({ answered, closed }: Availability): string =>
+  closed === 0 ? '–' : sharePercentText(answered / closed);
 
+/** `good` means every request, as in the theorem. */
 export function availabilityGrade({ answered, closed }: Availability): Grade {
   if (closed === 0) return 'none';
-  const share = answered / closed;
-  return share >= GOOD_FROM ? 'good' : share < BAD_BELOW ? 'bad' : 'partial';
+  return answered === closed ? 'good' : answered / closed < BAD_BELOW ? 'bad' : 'partial';
 }
 
 export const sumAvailability = (counts: readonly Availability[]): Availability => ({

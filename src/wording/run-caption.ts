@@ -7,7 +7,13 @@ import { placeName } from '../i18n/names.ts';
 import { shardsOf } from '../app/run/focus.ts';
 import { currentMode, hasLevels, isVoted } from '../app/run/main-service.ts';
 import { isPlayground } from '../app/state/destinations.ts';
-import { enabledBugs, isPredictable, mainService, votesOf } from '../worker/shared/groups.ts';
+import {
+  enabledBugs,
+  isPredictable,
+  levelsOf,
+  mainService,
+  votesOf,
+} from '../worker/shared/groups.ts';
 import {
   cutOffName,
   decidingSide,
@@ -110,10 +116,26 @@ function partitionCaption(words: Messages, state: CaptionedRun): Headlined | nul
   const decides = decidingSide(state);
   if (!decides) return [headline.nobody, free.cpNobody];
   const others = summary.groups.filter((group) => group !== decides).map(({ name }) => name);
-  const minority = upperFirst(sideName(words, scenario, others, 'sentence'));
+  const minoritySide = sideName(words, scenario, others, 'sentence');
+  if (isPlayground(state.run)) return [headline.majority, free.cpBrief({ minoritySide })];
+  const minority = upperFirst(minoritySide);
   if (others.length === 1 && minority === cutName)
     return [headline.majority, free.cpCutOff({ cutName })];
   return [headline.majority, free.cpOneSide({ cutName, minoritySide: minority })];
+}
+
+/** Counts the sides that have a write quorum, and refuse everything for want of a read quorum. */
+function sidesThatCanOnlyWrite(state: CaptionedRun): number {
+  const mode = currentMode(state);
+  if (!hasLevels(mode)) return 0;
+  const { groups, replicaHosts, refusedByHost } = state.summary;
+  const { write, read } = levelsOf(state.scenario, mode);
+  if (write.where !== 'anywhere') return 0;
+  return groups.filter(({ hosts }) => {
+    const working = without(hosts, outOfAction(state)).filter((id) => replicaHosts.includes(id));
+    const isRefusing = working.every((host) => refusedByHost?.[host] === 'all');
+    return isRefusing && working.length >= write.need && working.length < read.need;
+  }).length;
 }
 
 /** A partition without a leader. A read needs only a read quorum, while a payment also needs a write quorum. */
@@ -132,18 +154,28 @@ function quorumCaption(
     // Without the setting `traffic`, as in older links, the anomalies are in wallets that no board shows.
     if (distinctValueCount < 2 && isPlayground(state.run) && crowd?.size && crowd.key === undefined)
       return [headline.partition, caption.otherWallets];
+    const twoSides = isPlayground(state.run) ? free.apBrief : free.apAll({ cutName });
     return [
       distinctValueCount > 1
         ? headline.balances({ balanceCount: distinctValueCount })
         : headline.partition,
-      sideCount > 2 ? free.apParts({ sideCount }) : free.apAll({ cutName }),
+      sideCount > 2 ? free.apParts({ sideCount }) : twoSides,
     ];
   }
   if (dynamo?.darkAfter !== undefined) return [headline.partition, free.tooStale];
-  if (refusals.every((refused) => refused === 'all'))
-    return [headline.nobody, agreesOnBlocks(mode) ? free.everySideWaits : free.tunableNobody];
-  if (refusals.every(Boolean)) return [headline.onlyReads, free.tunableChecks];
+  const writeOnly = sidesThatCanOnlyWrite(state);
+  if (refusals.every((refused) => refused === 'all')) {
+    if (agreesOnBlocks(mode)) return [headline.nobody, free.everySideWaits];
+    if (writeOnly === 0) return [headline.nobody, free.tunableNobody];
+    return [headline.nobody, writeOnly === sideCount ? free.allWriteNoneRead : free.noneRead];
+  }
+  if (refusals.every(Boolean))
+    return [
+      headline.onlyReads,
+      refusals.includes('all') ? free.someReadNoneWrite : free.tunableChecks,
+    ];
   if (refusals.includes('writes')) return [headline.someOnlyRead, caption.someOnlyRead];
+  if (writeOnly > 0) return [headline.quorum, free.someRead];
   const isRace = causeWithoutFault(state) === 'race';
   return [headline.quorum, isRace ? free.tunableRace({ cutName }) : free.tunable({ cutName })];
 }

@@ -53,7 +53,6 @@ const NO_OUTCOMES: RunSummary['outcomes'] = {
   latency: NO_TIMES,
   anomalySeries: [0],
   foundAfterRepair: 0,
-  latencySeries: [],
   example: null,
 };
 

@@ -27,6 +27,9 @@ interface FaultPeriod {
   readonly until: Micros;
   readonly faultKinds: readonly WindowFault[];
   readonly partition: Partition | undefined;
+  /** Identifies the sides and the hosts that are down. Empty if all hosts work, on one side. */
+  readonly sidesKey: string;
+  readonly beginsFault: boolean;
 }
 
 /** Actions on a paused run are 1 µs apart. The states between them, shorter than this, do not name a window. */
@@ -41,6 +44,8 @@ const REPAIRS = {
 } as const;
 
 type FaultChange = readonly [kind: WindowFault, targets: readonly string[], isOn: boolean];
+
+const isDowntime = ({ kind }: FaultSpan): boolean => kind === 'crash' || kind === 'pause';
 
 function targetsOf(one: Intervention): readonly string[] {
   if ('fibres' in one) return one.fibres;
@@ -124,10 +129,18 @@ export class FaultTimeline {
       const faultKinds = active.map(({ kind }) =>
         kind === 'cut' && partition ? 'partition' : kind,
       );
-      return { since, until: edges[at + 1] ?? Infinity, faultKinds, partition };
+      const sidesKey = [
+        ...(partition?.sides ?? []).map(({ id, name }) => `${id}:${name}`),
+        ...active.filter(isDowntime).map(({ target }) => target),
+      ]
+        .sort()
+        .join();
+      const beginsFault = active.some((span) => span.since === since);
+      const until = edges[at + 1] ?? Infinity;
+      return { since, until, faultKinds, partition, sidesKey, beginsFault };
     });
     this.downtimesByHost = scenario.hosts.map(({ id }) =>
-      spans.filter(({ kind, target }) => target === id && (kind === 'crash' || kind === 'pause')),
+      spans.filter((span) => span.target === id && isDowntime(span)),
     );
   }
 
@@ -140,19 +153,36 @@ export class FaultTimeline {
 
   /** From the latest fault that hit a healthy system until all faults were repaired. Null before the first fault. */
   latestFaultWindow(now: Micros): OutcomeWindow | null {
+    return windowOf(this.latestFaultPeriods(now), now);
+  }
+
+  /**
+   * The part of the latest fault since the sides last changed. A host that goes down leaves its side. Once the sides
+   * have joined, their window stays until another fault begins, even if some cable is still cut.
+   */
+  latestSidesWindow(now: Micros): OutcomeWindow | null {
+    const own = this.latestFaultPeriods(now);
+    const last = lasting(own, now).findLast(
+      ({ sidesKey, beginsFault }) => sidesKey !== '' || beginsFault,
+    );
+    if (!last) return windowOf(own, now);
+    const differs = ({ sidesKey }: FaultPeriod): boolean => sidesKey !== last.sidesKey;
+    const at = own.indexOf(last);
+    const start = 1 + own.findLastIndex((one, index) => index < at && differs(one));
+    const end = own.findIndex((one, index) => index > at && differs(one));
+    return windowOf(own.slice(start, end < 0 ? undefined : end), now);
+  }
+
+  private latestFaultPeriods(now: Micros): readonly FaultPeriod[] {
     const end =
       1 +
       this.faultPeriods.findLastIndex(
         ({ since, faultKinds }) => since <= now && faultKinds.length > 0,
       );
-    if (end === 0) return null;
     const start =
       1 +
       this.faultPeriods.findLastIndex(({ faultKinds }, at) => at < end && faultKinds.length === 0);
-    const own = this.faultPeriods.slice(start, end);
-    const { until } = own.at(-1)!;
-    const faults = [...new Set(lasting(own, now).flatMap((stretch) => stretch.faultKinds))];
-    return { kind: 'fault', since: own[0]!.since, until: until <= now ? until : null, faults };
+    return this.faultPeriods.slice(start, end);
   }
 
   /** The latest partition's last sides, and since when the network was split. `until` is null while it still is. */
@@ -175,6 +205,13 @@ export class FaultTimeline {
     );
     return lasting(own, now).findLast(({ partition }) => partition)?.partition;
   }
+}
+
+function windowOf(periods: readonly FaultPeriod[], now: Micros): OutcomeWindow | null {
+  if (periods.length === 0) return null;
+  const { until } = periods.at(-1)!;
+  const faults = [...new Set(lasting(periods, now).flatMap(({ faultKinds }) => faultKinds))];
+  return { kind: 'fault', since: periods[0]!.since, until: until <= now ? until : null, faults };
 }
 
 function lasting(stretches: readonly FaultPeriod[], now: Micros): readonly FaultPeriod[] {

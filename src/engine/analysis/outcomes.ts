@@ -6,7 +6,12 @@ import type { AnyRequest, JudgeSource } from '../measure/outcomes/judge.ts';
 import { SecondsTally } from '../measure/outcomes/seconds.ts';
 import { WindowTally } from '../measure/outcomes/tally.ts';
 import { WHOLE_RUN } from '../measure/outcomes/types.ts';
-import type { OutcomeSecond, OutcomeWindow, Outcomes } from '../measure/outcomes/types.ts';
+import type {
+  OutcomeCounts,
+  OutcomeSecond,
+  OutcomeWindow,
+  Outcomes,
+} from '../measure/outcomes/types.ts';
 import type { World } from '../measure/world.ts';
 import { FaultTimeline } from './fault-timeline.ts';
 import { sameUntil } from '../scenario/same.ts';
@@ -19,12 +24,16 @@ export interface OutcomeScope {
   readonly keySubset?: KeySubset | undefined;
   /** Replaces the latest fault's window, once it has begun. */
   readonly namedWindow?: NamedWindow | undefined;
+  /** Starts a fault's window again whenever the sides change. */
+  readonly followsSides?: boolean;
 }
 
 export interface RunOutcomes<S = Side> {
   /** Of the named window, else of the latest fault, else of the run so far. */
   readonly outcomes: Outcomes<S>;
   readonly wholeRun: Outcomes<S>;
+  /** The counts of all of the latest fault, if `outcomes` follows the sides and so covers only a part of it. */
+  readonly wholeFault?: OutcomeCounts & { readonly window: OutcomeWindow };
   readonly series: readonly OutcomeSecond[];
 }
 
@@ -36,7 +45,8 @@ export class OutcomeCounter {
   private readonly keySubset: KeySubset | undefined;
   private readonly wholeRun: WindowTally;
   private seconds = { name: '', tally: new SecondsTally() };
-  private windowTally: { readonly name: string; readonly tally: WindowTally } | null = null;
+  /** The latest tally of each kind of scope, so that readers with different scopes do not undo each other's counting. */
+  private readonly windowTallies = new Map<boolean, { name: string; tally: WindowTally }>();
   private run: Run;
   private eventsCounted: number;
 
@@ -71,17 +81,21 @@ export class OutcomeCounter {
     return true;
   }
 
-  window(named?: NamedWindow): OutcomeWindow {
+  window({ namedWindow: named, followsSides }: OutcomeScope): OutcomeWindow {
     const { now } = this.judge.source;
-    if (!named || now < named.since) return this.faults.latestFaultWindow(now) ?? WHOLE_RUN;
+    if (!named || now < named.since)
+      return (
+        this.faults[followsSides ? 'latestSidesWindow' : 'latestFaultWindow'](now) ?? WHOLE_RUN
+      );
     const { since, until = Infinity } = named;
     return { kind: 'named', since, until: until <= now ? until : null, faults: [] };
   }
 
-  read(named?: NamedWindow): RunOutcomes {
+  read(scope: OutcomeScope): RunOutcomes {
+    const named = scope.namedWindow;
     const { judge, includesRequest } = this;
-    const window = this.window(named);
-    const { sides = [], sideOf } = this.faults.latestPartition(window, judge.source.now) ?? {};
+    const window = this.window(scope);
+    const sideOf = this.faults.latestPartition(window, judge.source.now)?.sideOf;
     const wholeRun = { ...this.wholeRun.read(WHOLE_RUN), sides: [] };
     const own = named ? [named.since, named.until ?? Infinity] : [];
     if (this.seconds.name !== own.join())
@@ -89,15 +103,30 @@ export class OutcomeCounter {
     const edges = [...this.faults.faultChangeTimes, ...own].sort((a, b) => a - b);
     const series = this.seconds.tally.read(judge, includesRequest, sideOf, edges);
     if (window.kind === 'run') return { outcomes: wholeRun, wholeRun, series };
-    const name = [window.kind, window.since, named?.until].join();
-    if (this.windowTally?.name !== name)
-      this.windowTally = { name, tally: new WindowTally(judge, includesRequest, window.since) };
-    const counted = this.windowTally.tally.read(window, wholeRun.anomalies);
-    const bySide = this.windowTally.tally.routes.bySide(sideOf);
+    const outcomes = this.count(scope, wholeRun.anomalies);
+    const whole = { ...scope, followsSides: false };
+    const { since, until } = this.window(whole);
+    if (since === window.since && until === window.until) return { outcomes, wholeRun, series };
+    return { outcomes, wholeRun, series, wholeFault: this.count(whole, wholeRun.anomalies) };
+  }
+
+  private count(scope: OutcomeScope, anomaliesOfRun: number): Outcomes<Side> {
+    const { judge, includesRequest, windowTallies } = this;
+    const { namedWindow, followsSides = false } = scope;
+    const window = this.window(scope);
+    const { sides = [], sideOf } = this.faults.latestPartition(window, judge.source.now) ?? {};
+    const name = [window.kind, window.since, namedWindow?.until].join();
+    if (windowTallies.get(followsSides)?.name !== name) {
+      const tally = new WindowTally(judge, includesRequest, window.since);
+      windowTallies.set(followsSides, { name, tally });
+    }
+    const { tally } = windowTallies.get(followsSides)!;
+    const counted = tally.read(window, anomaliesOfRun);
+    const bySide = tally.routes.bySide(sideOf);
     const asked = sides
       .filter(({ id }) => id in bySide)
       .map((side) => ({ ...side, ...bySide[side.id]! }));
-    return { outcomes: { ...counted, sides: asked }, wholeRun, series };
+    return { ...counted, sides: asked };
   }
 }
 
@@ -112,10 +141,8 @@ export function counterAt(simulation: Simulation, part?: KeySubset): OutcomeCoun
   return counters.get(world)!;
 }
 
-export const countOutcomes = (
-  simulation: Simulation,
-  { keySubset, namedWindow }: OutcomeScope = {},
-): RunOutcomes => counterAt(simulation, keySubset).read(namedWindow);
+export const countOutcomes = (simulation: Simulation, scope: OutcomeScope = {}): RunOutcomes =>
+  counterAt(simulation, scope.keySubset).read(scope);
 
 export interface ReportedOutcomes {
   readonly wholeRun: Outcomes<Side>;

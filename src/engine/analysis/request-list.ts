@@ -41,12 +41,12 @@ const selections = new WeakMap<OutcomeCounter, { name: string; selection: Reques
 export function listRequests(
   simulation: Simulation,
   { figure, side, place, client, wholeRun, ids, from = Infinity, limit = Infinity }: RequestQuery,
-  { keySubset, namedWindow }: OutcomeScope = {},
+  scope: OutcomeScope = {},
 ): RequestList {
-  const counter = counterAt(simulation, keySubset);
+  const counter = counterAt(simulation, scope.keySubset);
   const { judge, includesRequest, faults } = counter;
   const { history, measurer } = judge.source;
-  const window = wholeRun ? WHOLE_RUN : counter.window(namedWindow);
+  const window = wholeRun ? WHOLE_RUN : counter.window(scope);
   const partition = faults.latestPartition(window, simulation.now);
   const sideOf = (one: AnyRequest) => partition?.sideOf(one.place, judge.replicaOf(one).site);
   const matches = (one: AnyRequest): boolean =>

@@ -3,7 +3,7 @@ import { useApp, useMessages } from '../../kit/context.ts';
 import { Slot } from '../../kit/slot.tsx';
 import { Replaying } from '../../kit/replaying.tsx';
 import { ModeRow } from '../../screen/mode/mode.tsx';
-import { windowName } from '../../wording/outcomes.ts';
+import { windowLabel } from '../../wording/outcomes.ts';
 import { outcomesIn } from '../../worker/shared/metrics.ts';
 import { HeadlineFigures } from '../../views/meters/headline-figures.tsx';
 import { inOpening, inLesson } from '../../app/player/guided.ts';
@@ -11,7 +11,7 @@ import { inOpening, inLesson } from '../../app/player/guided.ts';
 export function Headline() {
   const words = useMessages();
   const title = useApp(({ summary, showWholeRun }) =>
-    windowName(words, outcomesIn(summary, showWholeRun).window, summary.time, showWholeRun),
+    windowLabel(words, outcomesIn(summary, showWholeRun).window, showWholeRun),
   );
   // The opening has no figures yet, and side by side each run keeps its own in view.
   const hasFigures = useApp((state) => !inOpening(state) && state.comparedRuns.length === 0);

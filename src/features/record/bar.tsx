@@ -6,7 +6,6 @@ import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 import { PlayTool, RepairTool, RunHash, SpeedChip, Tool } from '../../screen/bar/bar.tsx';
 import { TrafficChoice } from '../../screen/bar/traffic.tsx';
 import { BothPay } from '../../screen/phones/both-pay.tsx';
-import { AmountFields } from '../../screen/phones/phone-buttons.tsx';
 import { preview } from './publish.ts';
 import { commonActionName } from './step-name.ts';
 import { EMPTY_STEP } from './steps.ts';
@@ -63,7 +62,7 @@ export function BarControls() {
         {isCompact && history}
         <Tool icon="onward" label={text.addRemark} onClick={() => recorder.insert(EMPTY_STEP)} />
         <TrafficChoice />
-        {isCompact ? <AmountFields /> : <SpeedChip />}
+        {!isCompact && <SpeedChip />}
         <Tool icon="inspect" label={bar.inspect} onClick={() => app.actions.openPanel('inspect')} />
       </Dropdown>
       {!isCompact && history}

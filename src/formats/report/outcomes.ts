@@ -5,10 +5,10 @@ import type { OutcomeCounts, OutcomeWindow, Outcomes } from '../../engine/intern
 import { wholeSeconds } from '../../i18n/format.ts';
 import type { OutcomeMessages } from '../../i18n/page/outcomes/en.ts';
 
-export function windowName(
+/** A window's name on screen, where the bar's clock is the only one. */
+export function windowLabel(
   { outcomes: { window: text } }: OutcomeMessages,
   { kind, since: startTime, until: endTime, faults }: OutcomeWindow,
-  now: Micros,
   isWholeRun = false,
 ): string {
   if (kind === 'run') return isWholeRun ? text.wholeRun : text.soFar;
@@ -18,8 +18,21 @@ export function windowName(
   // Links that are cut one by one are a single fault, but a partition for only a part of the window.
   const kinds = faults.includes('cut') ? faults.filter((fault) => fault !== 'partition') : faults;
   const names: Partial<Record<string, string>> = text.during;
-  const name = kinds.length > 1 ? text.during.several : (names[kinds[0]!] ?? text.during.one);
-  return `${name} · ${endTime === null ? wholeSeconds(now - startTime) : text.ended({ duration: endTime - startTime })}`;
+  return kinds.length > 1 ? text.during.several : (names[kinds[0]!] ?? text.during.one);
+}
+
+/** A window's name in a report, with the duration of a fault. */
+export function windowName(
+  words: OutcomeMessages,
+  window: OutcomeWindow,
+  now: Micros,
+  isWholeRun = false,
+): string {
+  const { kind, since, until } = window;
+  const label = windowLabel(words, window, isWholeRun);
+  if (kind !== 'fault') return label;
+  const { ended } = words.outcomes.window;
+  return `${label} · ${until === null ? wholeSeconds(now - since) : ended({ duration: until - since })}`;
 }
 
 /** The kinds of anomaly that occurred. Their counts add up to `anomalies`. */

@@ -1,5 +1,10 @@
 import { count } from '../format.ts';
 
+interface OtherMode {
+  mode: string;
+  answers: string;
+}
+
 export const en = {
   label: 'Live metrics',
   headline: 'Headline figures',
@@ -24,12 +29,7 @@ export const en = {
     mergingGloss: 'data that merges',
     orderedGloss: 'writes in one order',
     unchecked: 'The money is checked instead: does it add up?',
-    explained: (p: { answerCount: number }) =>
-      p.answerCount === 1
-        ? 'The one answer is consistent.'
-        : `One order explains all ${count(p.answerCount)} answers.`,
-    including: (p: { violationsAfterRepair: number }) =>
-      `including ${count(p.violationsAfterRepair)} found after the repair`,
+    none: 'No anomalies',
     outside: 'The run has anomalies outside this window.',
     localReads: 'Local reads may be stale',
     idle: 'Switch traffic on, or use a phone.',
@@ -60,7 +60,17 @@ export const en = {
     p99: 'p99',
     noAnswers: 'no answers',
     stretched: 'Mumbai’s delays are stretched',
-    chart: 'Chart: median latency over time',
+  },
+  /** What the same run gives under the other mode: one of the first four clauses, in one of the last three sentences. */
+  other: {
+    all: 'every request would be answered',
+    none: 'nobody would get an answer',
+    sides: (p: { sideNames: string }) => `${p.sideNames} would get no answer`,
+    share: (p: { percent: string }) => `${p.percent} of requests would be answered`,
+    plain: (p: OtherMode) => `Under ${p.mode} ${p.answers}.`,
+    right: (p: OtherMode) => `Under ${p.mode} ${p.answers}, and nothing would be wrong.`,
+    wrong: (p: OtherMode & { anomalies: string }) =>
+      `Under ${p.mode} ${p.answers}, with ${p.anomalies}.`,
   },
   axis: { cut: 'cut', fault: 'fault', now: 'now' },
   showRequests: 'Show these requests',

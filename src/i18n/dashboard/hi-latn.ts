@@ -25,11 +25,7 @@ export const hiLatn: DashboardMessages = {
     mergingGloss: 'merge hone wala data',
     orderedGloss: 'writes ek order mein',
     unchecked: 'Iski jagah paison ka hisaab check hota hai.',
-    explained: (p) =>
-      p.answerCount === 1
-        ? 'Ek hi jawab aaya hai, aur woh sahi hai.'
-        : `Saare ${count(p.answerCount)} jawab ek order mein sahi baithte hain.`,
-    including: (p) => `inmein ${count(p.violationsAfterRepair)} repair ke baad mili`,
+    none: 'Koi anomaly nahi',
     outside: 'Is window ke bahar run mein anomalies hain.',
     localReads: 'Local read: stale mumkin',
     idle: 'Traffic chalu kijiye, ya phone se kuch kijiye.',
@@ -61,7 +57,15 @@ export const hiLatn: DashboardMessages = {
     p99: 'p99',
     noAnswers: 'koi jawab nahi',
     stretched: 'Mumbai ke delay badhaye hain',
-    chart: 'Chart: time ke saath median latency',
+  },
+  other: {
+    all: 'har request ko jawab milta',
+    none: 'kisi ko jawab nahi milta',
+    sides: (p) => `${p.sideNames} ko jawab nahi milta`,
+    share: (p) => `${p.percent} requests ko jawab milta`,
+    plain: (p) => `${p.mode} hota toh ${p.answers}.`,
+    right: (p) => `${p.mode} hota toh ${p.answers}, aur kuch galat na hota.`,
+    wrong: (p) => `${p.mode} hota toh ${p.answers}, ${p.anomalies} ke saath.`,
   },
   axis: { cut: 'cut', fault: 'fault', now: 'abhi' },
   showRequests: 'Yeh requests dikhaiye',

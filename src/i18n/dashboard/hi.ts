@@ -25,11 +25,7 @@ export const hi: DashboardMessages = {
     mergingGloss: 'मर्ज होने वाला डेटा',
     orderedGloss: 'write एक क्रम में',
     unchecked: 'इसकी जगह पैसों का हिसाब जाँचा जाता है।',
-    explained: (p) =>
-      p.answerCount === 1
-        ? 'एक ही जवाब आया है, और वह सही है।'
-        : `सारे ${count(p.answerCount)} जवाब एक क्रम में सही बैठते हैं।`,
-    including: (p) => `इनमें ${count(p.violationsAfterRepair)} रिपेयर के बाद मिलीं`,
+    none: 'कोई anomaly नहीं',
     outside: 'इस अवधि के बाहर रन में anomalies हैं।',
     localReads: 'Local read: stale संभव',
     idle: 'ट्रैफ़िक चालू कीजिए, या फ़ोन से कुछ कीजिए।',
@@ -60,7 +56,15 @@ export const hi: DashboardMessages = {
     p99: 'p99',
     noAnswers: 'कोई जवाब नहीं',
     stretched: 'मुंबई के delay बढ़ाए गए हैं',
-    chart: 'चार्ट: समय के साथ median latency',
+  },
+  other: {
+    all: 'हर रिक्वेस्ट को जवाब मिलता',
+    none: 'किसी को जवाब नहीं मिलता',
+    sides: (p) => `${p.sideNames} को जवाब नहीं मिलता`,
+    share: (p) => `${p.percent} रिक्वेस्ट को जवाब मिलता`,
+    plain: (p) => `${p.mode} होता तो ${p.answers}।`,
+    right: (p) => `${p.mode} होता तो ${p.answers}, और कुछ ग़लत न होता।`,
+    wrong: (p) => `${p.mode} होता तो ${p.answers}, ${p.anomalies} के साथ।`,
   },
   axis: { cut: 'कट', fault: 'ख़राबी', now: 'अभी' },
   showRequests: 'ये रिक्वेस्ट दिखाइए',

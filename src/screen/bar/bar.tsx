@@ -1,6 +1,7 @@
 import { createElement } from 'react';
 import type { ComponentType, ReactNode } from 'react';
 import { anyBroken, hostsDown } from '../../app/run/fault-status.ts';
+import { currentMode } from '../../app/run/main-service.ts';
 import type { App } from '../../app/state/app.ts';
 import { panelOf } from '../../app/state/panels.ts';
 import { factor } from '../../i18n/format.ts';
@@ -13,13 +14,15 @@ import { toggleSideBySide } from '../../views/compare/side-by-side.ts';
 import { useAcrossRuns } from '../../views/compare/compared-apps.ts';
 import { PageTools } from '../navigation/page-tools.tsx';
 import { BothPay } from '../phones/both-pay.tsx';
-import { AmountFields } from '../phones/phone-buttons.tsx';
+import { settingsTabFor } from '../mode/mode.tsx';
 import { TrafficChoice } from './traffic.tsx';
 import { inOpening, promptOf } from '../../app/player/guided.ts';
 import './bar.css';
 
 /** The timeline scrubber is lazy-loaded because the opening does not show it. */
 const loadScrubber: Load<ComponentType> = async () => (await import('./scrubber.tsx')).Scrubber;
+const loadTimelineTool: Load<ComponentType> = async () =>
+  (await import('./scrubber.tsx')).TimelineTool;
 
 export function Bar({ children }: { readonly children: ReactNode }) {
   const words = useMessages();
@@ -77,61 +80,74 @@ export function RepairTool() {
   const { bar } = useMessages();
   const { repairAll } = useActions();
   const broken = useAcrossRuns(isBroken);
-  return <Tool icon="repair" label={bar.repairAll} disabled={!broken} onClick={repairAll} />;
+  return (
+    <Tool
+      icon="repair"
+      className="repair-tool"
+      label={bar.repairAll}
+      disabled={!broken}
+      onClick={repairAll}
+    />
+  );
 }
 
 export function FreeBar() {
   const words = useMessages();
   const actions = useActions();
   const scrubber = useLazy(loadScrubber);
+  const timelineTool = useLazy(loadTimelineTool);
   const isPresenterView = useScreen((state) => state.isPresenterView);
   const isCompact = useBreakpoint('compact');
   const canUndo = useApp((state) => state.canUndo);
+  const mode = useApp(currentMode);
   const { app, system } = useShell();
   const beside = useApp((state) => state.comparedRuns.length > 0);
   const isFolded = isCompact || isPresenterView;
   const undo = (
     <Tool icon="undo" label={words.bar.undo} disabled={!canUndo} onClick={actions.undo} />
   );
-  const others = (
-    <>
-      <Tool
-        icon="beside"
-        label={words.bar.beside}
-        pressed={beside}
-        onClick={() => toggleSideBySide(app, system)}
-      />
-      <TrafficChoice />
-      <BothPay />
-    </>
+  const compare = (
+    <Tool
+      icon="beside"
+      className="compare-tool"
+      label={words.bar.beside}
+      pressed={beside}
+      onClick={() => toggleSideBySide(app, system)}
+    />
   );
   return (
     <>
       <PlayTool className="solid" />
-      {!isFolded && <SpeedChip />}
       <div className="bar-time">{scrubber && createElement(scrubber)}</div>
       {!isFolded && undo}
       <RepairTool />
-      {isFolded ? (
-        <Dropdown
-          className="bar-menu"
-          placement={{ preferredSides: ['top-end'], gap: isCompact ? 0 : 8 }}
-          label={
-            <>
-              <ToolIcon kind="more" />
-              <span className="sr-only">{words.bar.others}</span>
-            </>
-          }
-        >
-          {undo}
-          {others}
-          <SpeedChip />
-          {isCompact && !beside && <AmountFields />}
-        </Dropdown>
-      ) : (
-        others
-      )}
-      <InspectTool />
+      {!isFolded && compare}
+      {!isCompact && <InspectTool />}
+      <Dropdown
+        className="bar-menu"
+        placement={{ preferredSides: ['top-end'], gap: isCompact ? 0 : 8 }}
+        label={
+          <>
+            <ToolIcon kind="more" />
+            <span className="sr-only">{words.bar.others}</span>
+          </>
+        }
+      >
+        {isFolded && canUndo && undo}
+        {isFolded && compare}
+        {isCompact && <InspectTool />}
+        {isCompact && !beside && (
+          <Tool
+            icon="sliders"
+            label={words.mode.settings}
+            onClick={() => actions.openPanel(settingsTabFor(mode))}
+          />
+        )}
+        <BothPay />
+        <TrafficChoice />
+        <SpeedChip />
+        {timelineTool && createElement(timelineTool)}
+      </Dropdown>
       {/* Presenter view has no header, so the header's tool buttons go here. */}
       {isPresenterView && <PageTools />}
       <RunHash />

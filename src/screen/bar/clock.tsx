@@ -4,14 +4,16 @@ import type { TimeMessages } from '../../i18n/timeline/en.ts';
 import { useActions, useApp, useShell } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 
-/** The moment on screen, which opens the timeline, and, if it is in the past, the way back to the present. */
+/** Elsewhere a moment is rounded to tenths of a second, and "20.0 s" must not stand beside "19 s". */
+const HALF_A_TENTH = 50_000;
+
+/** The moment on screen and, if it is in the past, the way back to the present. */
 export function Clock({ text }: { readonly text: TimeMessages }) {
   const { store } = useShell().app;
-  const { seekAndPause, openPanel } = useActions();
-  const isOpen = useApp(({ panel }) => panel === 'time');
+  const { seekAndPause } = useActions();
   const [time, isPast, speed] = useApp(
     useShallow((state) => [
-      wholeSeconds(state.summary.time),
+      wholeSeconds(state.playhead + HALF_A_TENTH),
       state.playhead < state.playedUntil &&
         state.seekStatus === null &&
         state.violationMoment === null,
@@ -20,17 +22,9 @@ export function Clock({ text }: { readonly text: TimeMessages }) {
   );
   return (
     <div className="time-clock">
-      <button
-        type="button"
-        className="time-open"
-        aria-expanded={isOpen}
-        onClick={() => openPanel(isOpen ? null : 'time')}
-      >
-        <span>
-          {time} {speed !== 1 && <small className="only-phone">{factor(speed)}</small>}
-        </span>{' '}
-        <u>{text.title}</u>
-      </button>
+      <span>
+        {time} {speed !== 1 && <small>{factor(speed)}</small>}
+      </span>
       {isPast && (
         <button
           type="button"

@@ -1,6 +1,8 @@
 import { useMemo } from 'react';
 import type { TimeMessages } from '../../i18n/timeline/en.ts';
 import { useActions, useApp } from '../../kit/context.ts';
+import { ToolButton } from '../../kit/buttons.tsx';
+import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { useLazy } from '../../kit/lazy.ts';
 import { Bands, useBands } from '../../views/timeline/bands.tsx';
 import { loadCatalogues, useCreateTimelineText } from '../../wording/time-kit.ts';
@@ -20,6 +22,24 @@ const BOLT = 'M12 4.5L7.5 11.5h7L10 17.5';
 export function Scrubber() {
   const catalogues = useLazy(loadCatalogues);
   return catalogues && <LoadedScrubber catalogues={catalogues} />;
+}
+
+export function TimelineTool() {
+  const catalogues = useLazy(loadCatalogues);
+  const { openPanel } = useActions();
+  const isOpen = useApp(({ panel }) => panel === 'time');
+  return (
+    catalogues && (
+      <ToolButton
+        className="time-open"
+        aria-expanded={isOpen}
+        onClick={() => openPanel(isOpen ? null : 'time')}
+      >
+        <ToolIcon kind="again" />
+        {catalogues.text.title}
+      </ToolButton>
+    )
+  );
 }
 
 function LoadedScrubber({ catalogues }: { readonly catalogues: TimelineCatalogues }) {

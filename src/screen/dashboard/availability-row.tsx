@@ -1,25 +1,19 @@
 import type { CSSProperties } from 'react';
-import type { Availability, Scenario } from '../../engine/index.ts';
+import type { Scenario } from '../../engine/index.ts';
 import { focusOf, focusOptions } from '../../app/run/focus.ts';
 import type { ShownOutcomes } from '../../worker/shared/metrics.ts';
 import { placeName } from '../../i18n/names.ts';
 import { useMessages, useShell } from '../../kit/context.ts';
 import { systemMessage } from '../../views/choices/controls.ts';
-import { availabilitySteps, recentRequests } from '../../wording/chart-series.ts';
-import {
-  COUNTS_BELOW,
-  availabilityGrade,
-  availabilityText,
-  sharePercentText,
-  sumAvailability,
-} from '../../wording/figures.ts';
+import { availabilitySteps } from '../../wording/chart-series.ts';
+import { availabilityGrade, availabilityText, sumAvailability } from '../../wording/figures.ts';
 import type { Grade } from '../../wording/figures.ts';
 import { outcomeGrade } from '../../wording/outcomes.ts';
 import { sideName } from '../../wording/sides.ts';
-import { RowChart, OtherFigure } from './chart.tsx';
+import { RowChart } from './chart.tsx';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import { Figure, RowHeading } from './parts.tsx';
-import type { WindowOutcomes, ViewProps } from './view.ts';
+import type { ViewProps } from './view.ts';
 
 /** The name of the service whose requests the dashboard counts, or undefined if the page already makes that clear. */
 function useCountedService(scenario: Scenario): string | undefined {
@@ -35,9 +29,6 @@ function useCountedService(scenario: Scenario): string | undefined {
 
 /** More places than this share one figure, which opens all requests. */
 const MOST_PLACES = 3;
-
-const percentOf = ({ answered, closed }: Availability): string =>
-  sharePercentText(answered / closed);
 
 export function AvailabilityRow({ view }: ViewProps) {
   const { availability: text } = view.text;
@@ -63,18 +54,12 @@ export function AvailabilityRow({ view }: ViewProps) {
 /** The figure and the chart of one side of the window's partition, or of all clients. */
 function Lane({ view, side }: ViewProps & { readonly side?: ShownOutcomes['sides'][number] }) {
   const words = useMessages();
-  const { text, scenario, metrics, outcomes } = view;
+  const { text, scenario, outcomes } = view;
   const share = side ?? outcomes.availability;
   const grade = outcomeGrade(outcomes, share);
   const colour = side ? `var(--group-${side.sideColour})` : 'var(--act)';
-  const recent = recentRequests(metrics, side?.id);
-  const isNews =
-    recent.closed > 0 &&
-    (view.isPastWindow || availabilityGrade(recent) !== availabilityGrade(share));
-  const figureOf = ({ outcomes: { sides, availability } }: WindowOutcomes) => {
-    const theirs = side ? sides.find(({ id }) => id === side.id) : availability;
-    return theirs?.closed ? availabilityText(theirs) : null;
-  };
+  // Without traffic a share stands for a handful of requests, so their number is shown too.
+  const isFew = !scenario.crowd?.size;
   return (
     <div className="live-lane" style={{ '--side': colour } as CSSProperties}>
       {share.closed === 0 ? (
@@ -86,24 +71,16 @@ function Lane({ view, side }: ViewProps & { readonly side?: ShownOutcomes['sides
           }
         </p>
       ) : (
-        <Figure
-          view={view}
-          className="live-share"
-          grade={grade}
-          requestFilter={{ figure: 'availability', ...(side && { side: side.id }) }}
-        >
+        <p className="live-share" data-grade={grade} title={text.availability.of(share)}>
           <b>
             <GradeMark grade={grade} />
             {availabilityText(share)}
           </b>{' '}
           <span>
             {side && <span className="live-side">{sideName(words, scenario, [side.name])} </span>}
-            {share.closed >= COUNTS_BELOW && (
-              <span className="live-of">{text.availability.of(share)}</span>
-            )}
-            {isNews && <OtherFigure view={view} figureOf={figureOf} />}
+            <span className={isFew ? 'live-of' : 'sr-only'}>{text.availability.of(share)}</span>
           </span>
-        </Figure>
+        </p>
       )}
       <RowChart
         view={view}
@@ -112,8 +89,6 @@ function Lane({ view, side }: ViewProps & { readonly side?: ShownOutcomes['sides
         minScaleTop={1}
         isStepped
         pointsOf={(run) => availabilitySteps(run.metrics, side?.id)}
-        currentLabel={isNews ? percentOf(recent) : null}
-        figureOf={figureOf}
       />
     </div>
   );

@@ -1,18 +1,14 @@
-import { Fragment } from 'react';
-import type { ReactNode } from 'react';
 import { focusOf } from '../../app/run/focus.ts';
 import { hasScriptedClients } from '../../app/run/traffic.ts';
 import type { Messages } from '../../i18n/en.ts';
-import { count } from '../../i18n/format.ts';
 import { useApp, useMessages } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { anomalyPoints, divergenceSteps } from '../../wording/chart-series.ts';
 import { behindLabel, isOverdrawn } from '../../wording/figures.ts';
-import { anomalyParts, anomalyText } from '../../wording/outcomes.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import { RowChart } from './chart.tsx';
 import { useVerdict } from '../../views/meters/use-verdict.ts';
-import { Figure, RowHeading } from './parts.tsx';
+import { RowHeading } from './parts.tsx';
 import { useSeeWhy } from './use-see-why.ts';
 import type { WindowOutcomes, DashboardView, ViewProps } from './view.ts';
 import { inLesson } from '../../app/player/guided.ts';
@@ -28,7 +24,7 @@ const COLOURS = {
 } as const;
 
 /** The sentence under a verdict that has no anomalies to list. */
-function explanationOf(words: Messages, view: DashboardView, isLesson: boolean): ReactNode {
+function explanationOf(words: Messages, view: DashboardView, isLesson: boolean): string {
   const { scenario, metrics, outcomes, isTotallyOrdered } = view;
   const { consistency: text } = view.text;
   const { merges, isRegister } = focusOf(scenario);
@@ -36,12 +32,7 @@ function explanationOf(words: Messages, view: DashboardView, isLesson: boolean):
   if (isOverdrawn(scenario, metrics)) return text.belowZero;
   if (merges) return isTotallyOrdered ? text.ordered : text.merging;
   if (!isRegister) return text.unchecked;
-  if (outcomes.verdict === 'linearizable')
-    return (
-      <Figure view={view} requestFilter={{ figure: 'correct' }}>
-        {text.explained({ answerCount: outcomes.correct })}
-      </Figure>
-    );
+  if (outcomes.verdict === 'linearizable') return text.none;
   if (outcomes.verdict === 'noAnomaly') return text.outside;
   if (outcomes.verdict !== 'noAnswers') return words.verdict.notKnown;
   if (outcomes.requests > 0) return words.verdict.nobodyAnswered;
@@ -49,57 +40,45 @@ function explanationOf(words: Messages, view: DashboardView, isLesson: boolean):
   return isTrafficOff && !isLesson && outcomes.waiting === 0 ? text.idle : '';
 }
 
-function Total({ view: { text, outcomes } }: ViewProps) {
-  const violationsAfterRepair = outcomes.foundAfterRepair;
-  return (
-    <>
-      {count(outcomes.anomalies)}
-      {violationsAfterRepair > 0 && (
-        <small> {text.consistency.including({ violationsAfterRepair })}</small>
-      )}
-    </>
-  );
-}
-
 export function ConsistencyRow({ view }: ViewProps) {
   const words = useMessages();
   const { scenario, metrics, outcomes, isTotallyOrdered } = view;
   const { consistency: strings } = view.text;
-  const { anomalies, foundAfterRepair, overwritten } = outcomes;
+  const { anomalies } = outcomes;
   const { merges, isRegister, service, settings } = focusOf(scenario);
   const { grade, text } = useVerdict(scenario, metrics, outcomes);
-  const example = anomalies === 1 && outcomes.example;
   const seeWhy = useSeeWhy(metrics);
   const isLesson = useApp(inLesson);
   // Where no checker applies, a zero would suggest that the run had passed.
   const isCounted = isRegister || anomalies > 0;
   const pointsOf = (run: WindowOutcomes) =>
-    isCounted
-      ? anomalyPoints(run.outcomes, run.metrics.time)
-      : divergenceSteps(run.metrics, service);
-  const figureOf = (run: WindowOutcomes): string =>
-    count(isCounted ? run.outcomes.anomalies : pointsOf(run).at(-1)!.value);
+    isCounted ? anomalyPoints(run.metrics) : divergenceSteps(run.metrics, service);
   const registerGloss =
     isTotallyOrdered && settings.raft?.reads === 'local' ? strings.localReads : strings.gloss;
+  const gloss = merges
+    ? strings[isTotallyOrdered ? 'orderedGloss' : 'mergingGloss']
+    : registerGloss;
+  const hasMoreToSay = !isRegister || grade === 'bad' || outcomes.verdict === 'noAnomaly';
   return (
     <section className="live-row" data-row="consistency" aria-label={strings.term}>
       <div className="live-figures">
-        <RowHeading
-          glossaryTerm={strings.term}
-          gloss={
-            merges ? strings[isTotallyOrdered ? 'orderedGloss' : 'mergingGloss'] : registerGloss
-          }
-        />
+        <RowHeading glossaryTerm={strings.term} gloss={gloss} isNews={gloss !== strings.gloss} />
         {/* Divergence changes too often to be announced. */}
         <p className="live-main" data-grade={grade} aria-live={merges ? 'off' : 'polite'}>
           <GradeMark grade={grade} />
           {text}
         </p>
         <div className="live-sum">
-          {isCounted && outcomes.verdict !== 'noAnswers' && (
-            <Figure view={view} requestFilter={{ figure: 'anomalies' }}>
-              {words.outcomes.count.anomalies({ count: anomalies })}
-            </Figure>
+          <p className="live-finding">
+            {anomalies > 0
+              ? words.outcomes.count.anomalies({ count: anomalies })
+              : explanationOf(words, view, isLesson)}
+          </p>
+          {hasMoreToSay && metrics.wholeRun.availability.answered > 0 && (
+            <button type="button" className="live-why" onClick={seeWhy}>
+              {words.verdict.seeWhy}
+              <ToolIcon kind="onward" />
+            </button>
           )}
         </div>
       </div>
@@ -112,43 +91,10 @@ export function ConsistencyRow({ view }: ViewProps) {
               : `${strings.mergingChart} (${behindLabel(view.text, scenario)})`
           }
           colour={COLOURS[isCounted ? grade : 'none']}
-          // The note on later anomalies needs the room below the line's end.
-          minScaleTop={foundAfterRepair > 0 ? 1 : LEAST_MAX}
-          endLabel={anomalies > 0 && <Total view={view} />}
+          minScaleTop={LEAST_MAX}
           isStepped={!isCounted}
           pointsOf={pointsOf}
-          figureOf={figureOf}
         />
-      )}
-      <p className="live-finding">
-        {anomalies === 0 && explanationOf(words, view, isLesson)}
-        {anomalyParts(words, outcomes).map(({ figure, text: part }, index) => (
-          <Fragment key={figure}>
-            {index > 0 && ' '}
-            <span className="live-part">
-              {index === 0 ? '= ' : '+ '}
-              <Figure view={view} requestFilter={{ figure }}>
-                {part}
-              </Figure>
-              {example && ':'}
-            </span>
-          </Fragment>
-        ))}
-        {example && ` ${anomalyText(words, scenario, example)}`}
-        {overwritten > 0 && (
-          <>
-            {' · '}
-            <Figure view={view} requestFilter={{ figure: 'overwritten' }}>
-              {words.outcomes.count.overwritten({ count: overwritten })}
-            </Figure>
-          </>
-        )}
-      </p>
-      {metrics.wholeRun.availability.answered > 0 && (
-        <button type="button" className="live-why" onClick={seeWhy}>
-          {words.verdict.seeWhy}
-          <ToolIcon kind="onward" />
-        </button>
       )}
     </section>
   );

@@ -2,7 +2,7 @@ import { scaleLinear } from 'd3';
 import type { ScaleLinear } from 'd3';
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { Micros, Scenario } from '../../engine/index.ts';
+import type { Micros, Mode, Scenario } from '../../engine/index.ts';
 import { SECOND } from '../../engine/internal.ts';
 import type { DashboardMessages } from '../../i18n/dashboard/en.ts';
 import { currentMode, isVoted } from '../../app/run/main-service.ts';
@@ -27,11 +27,9 @@ export interface DashboardView extends WindowOutcomes {
   readonly scenario: Scenario;
   /** True under a consensus mode, where even a CRDT's writes are applied in one order. */
   readonly isTotallyOrdered: boolean;
-  /** True if the window has ended or began before the latest fault, so that its figures are not those of now. */
-  readonly isPastWindow: boolean;
   /** The same run under the other mode. While it lags behind playback, its figures are out of date. */
   readonly otherMode:
-    | (WindowOutcomes & { readonly name: string; readonly isBehind: boolean })
+    | (WindowOutcomes & { readonly mode: Mode; readonly name: string; readonly isBehind: boolean })
     | null;
   /** Maps simulated time to percent of a chart's width. Shared by all charts. */
   readonly x: ScaleLinear<number, number>;
@@ -41,12 +39,15 @@ export interface ViewProps {
   readonly view: DashboardView;
 }
 
-export function useView(text: DashboardMessages): DashboardView {
+export function useView(text: DashboardMessages, hasOtherMode: boolean): DashboardView {
   const [scenario, metrics, other, playedUntil, speed, isTotallyOrdered, isWholeRun] = useApp(
     useShallow((state) => [
       (state.replayProgress ?? state).scenario,
       state.replayProgress?.metrics ?? metricsOf(state.summary),
-      state.showOtherMode && !state.replayProgress && state.summary.outcomes.window.kind !== 'run'
+      hasOtherMode &&
+      state.showOtherMode &&
+      !state.replayProgress &&
+      state.summary.outcomes.window.kind !== 'run'
         ? state.otherMode
         : null,
       state.playedUntil,
@@ -61,7 +62,7 @@ export function useView(text: DashboardMessages): DashboardView {
       metrics: of,
       outcomes: outcomesIn(of, isWholeRun),
     });
-    const { kind, since, until } = metrics.outcomes.window;
+    const { kind, since } = metrics.outcomes.window;
     const lead = other ? (other.metrics.time - metrics.time) / Math.max(1, speed) : 0;
     const isBehind = lead < -LAG_ALLOWED || other?.metrics.outcomes.window.since !== since;
     // Traffic begins after a second, which would be a gap at the left of every chart.
@@ -72,9 +73,10 @@ export function useView(text: DashboardMessages): DashboardView {
       scenario,
       ...counted(metrics),
       isTotallyOrdered,
-      isPastWindow: kind !== 'run' && (isWholeRun || until !== null),
       otherMode:
-        other && lead <= LAG_ALLOWED ? { name, ...counted(other.metrics), isBehind } : null,
+        other && lead <= LAG_ALLOWED
+          ? { mode: other.mode, name, ...counted(other.metrics), isBehind }
+          : null,
       x: scaleLinear([start, Math.max(LEAST_SPAN, playedUntil, metrics.time)], [0, 100]).clamp(
         true,
       ),

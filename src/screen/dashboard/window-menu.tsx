@@ -3,12 +3,12 @@ import { Dropdown } from '../../kit/popup/dropdown.tsx';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { OtherModeSwitch } from '../../views/compare/other-mode-switch.tsx';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
-import { windowName } from '../../wording/outcomes.ts';
-import { LatencyRow } from './latency-row.tsx';
+import { windowLabel } from '../../wording/outcomes.ts';
+import { WindowCounts } from './window-counts.tsx';
 import type { ViewProps } from './view.ts';
 import { inLesson } from '../../app/player/guided.ts';
 
-/** Names the window that all rows count, and opens the dashboard's options. */
+/** Names the window that all rows count, and opens its counts and the dashboard's options. */
 export function WindowMenu({ view }: ViewProps) {
   const { text, metrics, outcomes } = view;
   const {
@@ -24,13 +24,12 @@ export function WindowMenu({ view }: ViewProps) {
       placement={isCompact ? { preferredSides: ['top-start', 'bottom-start'] } : {}}
       label={
         <>
-          {windowName(words, outcomes.window, metrics.time, isWholeRun)}
+          {windowLabel(words, outcomes.window, isWholeRun)}
           <ToolIcon kind="down" />
         </>
       }
     >
-      {/* A small phone has room for only two of the three rows. */}
-      {isCompact && <LatencyRow view={view} />}
+      <WindowCounts view={view} />
       {(isWholeRun || metrics.outcomes.window.kind !== 'run') && (
         <>
           <label>

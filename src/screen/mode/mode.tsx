@@ -38,7 +38,7 @@ export function ModeRow() {
       {!opening && <ModeHeader />}
       <div className="mode-choice">
         <Toggle modes={opening ? MODES.slice(0, 2) : MODES} />
-        {!opening && <SettingsButton />}
+        {!opening && <SettingsButton iconOnly />}
       </div>
       <ModeNumbers />
     </div>

@@ -6,9 +6,6 @@ import { useActions, useApp, useScreen, useShell, useMessages } from '../../kit/
 import { useLazy } from '../../kit/lazy.ts';
 import type { Load } from '../../kit/lazy.ts';
 import { amountsFor, offeredAmount, isReadOnlyClient } from '../../kit/offered.ts';
-import { shownPhones } from '../../kit/screen.ts';
-import { personName } from '../../i18n/names.ts';
-import { useCards } from './phone-parts.tsx';
 
 interface PhoneOwnerProps {
   readonly client: string;
@@ -60,12 +57,13 @@ function useAmounts({ client, index }: PayerProps) {
   return { amount, amounts };
 }
 
-function Pay(props: PayerProps) {
+export function Pay({ hasOneAmount, ...props }: PayerProps & { readonly hasOneAmount?: boolean }) {
   const words = useMessages();
   const actions = useActions();
   const { amount, amounts } = useAmounts(props);
+  const hasChoice = amounts.length > 1 && !hasOneAmount;
   return (
-    <span className={amounts.length > 1 ? 'pay' : 'pay pay-one'}>
+    <span className={hasChoice ? 'pay' : 'pay pay-one'}>
       <button
         type="button"
         className="button"
@@ -74,12 +72,12 @@ function Pay(props: PayerProps) {
       >
         {words.buttons.payAmount({ amount })}
       </button>
-      {amounts.length > 1 && <AmountSelect {...props} />}
+      {hasChoice && <AmountSelect {...props} />}
     </span>
   );
 }
 
-function AmountSelect(props: PayerProps) {
+export function AmountSelect(props: PayerProps) {
   const { words, screen } = useShell();
   const { amount, amounts } = useAmounts(props);
   const choose = (next: number) =>
@@ -96,26 +94,5 @@ function AmountSelect(props: PayerProps) {
         </option>
       ))}
     </select>
-  );
-}
-
-/** The amounts that the phones pay, for a small screen, where their cards have no room for the choice. */
-export function AmountFields() {
-  const words = useMessages();
-  const screen = useScreen((state) => state);
-  const clients = useApp(
-    useShallow(({ summary }) => shownPhones(screen, summary.phones).map(({ client }) => client)),
-  );
-  return (
-    useCards() &&
-    clients.map((client, index) => {
-      const name = personName(words, client);
-      return (
-        <label key={client} className="amount-field">
-          {name}: {words.phone.amount}
-          <AmountSelect client={client} index={index} name={name} />
-        </label>
-      );
-    })
   );
 }

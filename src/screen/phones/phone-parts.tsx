@@ -3,7 +3,6 @@ import { useShallow } from 'zustand/shallow';
 import type { Phone as PhoneState, State } from '../../app/state/state.ts';
 import { personInitial, personName } from '../../i18n/names.ts';
 import { useApp, useShell, useMessages } from '../../kit/context.ts';
-import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 import { hasFlows } from '../../wording/has-flows.ts';
 import { displayValueText, signText } from '../../kit/value-text.ts';
 import { ticketText, type PhoneResultText } from '../../wording/phone-text.ts';
@@ -41,9 +40,8 @@ export function useDisplayedPhone(phone: PhoneState): PhoneState {
 /** True if the phones are cards side by side. Other data than a wallet needs the width of a row. */
 export function useCards(): boolean {
   const { system, valueKind = 'rupees' } = useShell();
-  const isCompact = useBreakpoint('compact');
-  // A lesson's bar has no menu in which to choose the amounts.
-  const needsRows = useApp((state) => hasFlows(state) || (isCompact && inLesson(state)));
+  // A lesson asks for a check as often as for a payment.
+  const needsRows = useApp((state) => hasFlows(state) || inLesson(state));
   return !system && valueKind === 'rupees' && !needsRows;
 }
 
@@ -91,15 +89,18 @@ export function ClientBadge({ client }: { readonly client: string }) {
   );
 }
 
-/** Shows the age of a client's value. `repliedAt` is when it was received; null for the initial balance. */
+/** Shows the age of a client's value. A client whose requests got no answer has none. */
 export function ValueAge(props: {
-  readonly repliedAt: number | null;
+  readonly phone: PhoneState;
   readonly seconds: number;
   readonly isCompact?: boolean;
 }) {
-  const { repliedAt, seconds } = props;
+  const {
+    phone: { repliedAt, lastOperation },
+    seconds,
+  } = props;
   const { phone: text } = useMessages();
-  if (repliedAt === null) return <span>{text.notAsked}</span>;
+  if (repliedAt === null) return !lastOperation && <span>{text.notAsked}</span>;
   if (repliedAt > 0 && seconds < 1) return <span>{text.now}</span>;
   const age = { age: seconds * 1_000_000 };
   const short = repliedAt === 0 ? text.fromStartShort : text.agoShort(age);

@@ -71,7 +71,7 @@ export function PhoneRow({ phone: known, index }: PhoneProps) {
       >
         <Balance phone={phone} name={name} />
         <small>
-          <ValueAge repliedAt={phone.repliedAt} seconds={seconds} isCompact />
+          <ValueAge phone={phone} seconds={seconds} isCompact />
         </small>
       </div>
       <div className="row-result">
@@ -102,7 +102,7 @@ export function PhoneRow({ phone: known, index }: PhoneProps) {
   );
 }
 
-function BrokenGuarantee({ phone }: { readonly phone: Phone }) {
+export function BrokenGuarantee({ phone }: { readonly phone: Phone }) {
   const { words, screen, app } = useShell();
   if (!Object.values(phone.session).some(({ verdict }) => verdict === 'violated')) return null;
   return (

@@ -8,11 +8,12 @@ import { hasFlows } from '../../wording/has-flows.ts';
 import { ValueAge, ClientBadge, Balance, useCards, usePhone } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
 import { FlowRow, PhoneRow } from './phone-row.tsx';
+import { WalletPhone } from './wallet-phone.tsx';
 import { inOpening, promptedAmount } from '../../app/player/guided.ts';
 import './phones.css';
 import './phones-narrow.css';
 import './phone-row.css';
-import './phone-cards.css';
+import './wallet-phone.css';
 
 export function Phones() {
   const phones = useApp((state) => state.summary.phones);
@@ -21,9 +22,9 @@ export function Phones() {
   const isFlow = useApp(hasFlows);
   const cards = useCards();
   if (isFlow) return <FlowPhones />;
-  const Phone = opening ? PhoneCard : PhoneRow;
+  const Phone = opening ? PhoneCard : cards ? WalletPhone : PhoneRow;
   return (
-    <div className={opening ? 'phones' : cards ? 'phone-rows phone-cards' : 'phone-rows'}>
+    <div className={opening ? 'phones' : cards ? 'phone-rows wallet-phones' : 'phone-rows'}>
       {shownPhones(screen, phones).map((phone, index) => (
         <Phone key={index} phone={phone} index={index} />
       ))}
@@ -71,7 +72,7 @@ function PhoneCard({ phone }: PhoneProps) {
       </div>
       <div className="phone-balance">
         <Balance phone={phone} name={clientName} />
-        <ValueAge repliedAt={phone.repliedAt} seconds={seconds} />
+        <ValueAge phone={phone} seconds={seconds} />
       </div>
       <div className="phone-result">
         {isPrompted && (

@@ -13,6 +13,9 @@ const parts = new WeakMap<
   { name: string; part: OutcomeScope['keySubset'] }
 >();
 
+/** Elsewhere several faults in a row are one incident, whose story quotes its totals. */
+const FREE_PLAY = new Set(['mumbai', 'india']);
+
 export function scopeOf(simulation: Simulation, scenario: Scenario): OutcomeScope {
   const { services, shown } = scenario;
   const { service, key } = focusOf(scenario);
@@ -22,6 +25,7 @@ export function scopeOf(simulation: Simulation, scenario: Scenario): OutcomeScop
   return {
     keySubset: parts.get(services)!.part,
     namedWindow: shown?.window ?? simulation.scenario.shown?.window,
+    followsSides: FREE_PLAY.has(scenario.name),
   };
 }
 
@@ -33,7 +37,10 @@ function breaksInvariant(simulation: Simulation, measures: Measures): boolean {
 }
 
 export function figuresOf(simulation: Simulation, scenario: Scenario, measures: Measures): Figures {
-  const { outcomes, wholeRun, series } = countOutcomes(simulation, scopeOf(simulation, scenario));
+  const { outcomes, wholeRun, wholeFault, series } = countOutcomes(
+    simulation,
+    scopeOf(simulation, scenario),
+  );
   const periods = shownPeriods(scenario, measures.periods);
   // Give each side the order and the pattern that it had on the map.
   const partition = periods.findLast(
@@ -52,6 +59,7 @@ export function figuresOf(simulation: Simulation, scenario: Scenario, measures: 
     periods,
     outcomes: { ...outcomes, sides },
     wholeRun: { ...wholeRun, sides: [] },
+    ...(wholeFault && { wholeFault }),
     series,
     breaksInvariant: breaksInvariant(simulation, measures),
   };

@@ -187,7 +187,6 @@ const VOLATILE_FIELDS = [
   'traffic',
   'samples',
   'anomalySeries',
-  'latencySeries',
   'marks',
   'compared',
   'staleFor',

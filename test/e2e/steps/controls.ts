@@ -17,6 +17,8 @@ type Find = (on: Required<On>) => Locator;
 const OPENERS = {
   screen: null,
   barMenu: ({ page }) => page.locator('.bar-menu > [aria-expanded=false]'),
+  phone: ({ page, person }) =>
+    page.locator(`[data-client=${person}] .wallet-menu > [aria-expanded=false]`),
 } satisfies Record<string, Find | null>;
 
 const button =
@@ -43,16 +45,17 @@ const amount: Find = ({ page, words, person }) =>
 const CONTROLS = {
   play: ['screen', button(({ bar }) => bar.play)],
   pause: ['screen', button(({ bar }) => bar.pause)],
-  timeline: ['screen', ({ page }) => page.locator('.time-open')],
+  timeline: ['barMenu', ({ page }) => page.locator('.time-open')],
   repair: ['screen', inBar(({ bar }) => bar.repairAll)],
-  inspect: ['screen', inBar(({ bar }) => bar.inspect)],
+  inspect: ['barMenu', ({ page }) => page.locator('.inspect-tool')],
   undo: ['barMenu', inBar(({ bar }) => bar.undo)],
   compare: ['barMenu', inBar(({ bar }) => bar.beside)],
   speed: ['barMenu', inBar(({ speed }) => new RegExp(`^${speed.label}`))],
+  settings: ['barMenu', button(({ mode }) => mode.settings)],
   bothPay: ['barMenu', inBar(({ bar }) => bar.bothPay)],
   traffic: ['barMenu', traffic],
-  check: ['screen', button(({ phone }, clientName) => phone.checkLabel({ clientName }))],
-  amount: ['barMenu', amount],
+  check: ['phone', button(({ phone }, clientName) => phone.checkLabel({ clientName }))],
+  amount: ['phone', amount],
   mumbai: ['screen', mapLink('mumbai')],
   india: ['screen', mapLink('india')],
   faults: ['screen', button(() => faults.title)],

@@ -20,7 +20,7 @@ export const row = (on: On, name: (typeof ROWS)[number]): Locator =>
   });
 
 export const availability = (on: On, side: string): Locator =>
-  row(on, 'availability').getByRole('button').filter({ hasText: side });
+  row(on, 'availability').locator('.live-share').filter({ hasText: side });
 
 /** Locates the verdict, such as "Linearizable". */
 export const consistency = (on: On): Locator => row(on, 'consistency').locator('.live-main');

@@ -19,9 +19,6 @@ export class WindowTally {
   private readonly cursor: RequestCursor;
   private readonly counts = { ...NO_COUNTS };
   private readonly latencies = new ExactQuantiles();
-  /** By the second of their answer, the latencies that are not yet in `latencies`. */
-  private readonly unmergedLatencies = new Map<number, Micros[]>();
-  private readonly medianBySecond = new Map<number, Micros>();
   private readonly anomaliesBySecond: number[] = [];
   private anomaliesAfterRepair = 0;
   private lostWritesProcessed = 0;
@@ -75,7 +72,6 @@ export class WindowTally {
         (_, second) => (known += this.anomaliesBySecond[second] ?? 0),
       ),
       foundAfterRepair: this.anomaliesAfterRepair,
-      latencySeries: Array.from(this.medianBySecond, ([second, p50]) => ({ second, p50 })),
       example: exampleAnomaly && judge.describe(exampleAnomaly.record),
     };
   }
@@ -85,11 +81,6 @@ export class WindowTally {
     this.cursor.advance(source, (request) => this.countSettled(window, request));
     while (this.lostWritesProcessed < source.lostWrites.length)
       this.countLost(window, source.lostWrites[this.lostWritesProcessed++]!);
-    for (const [second, added] of [...this.unmergedLatencies].sort(([a], [b]) => a - b)) {
-      for (const latency of added) this.latencies.add(latency);
-      if (window.kind === 'fault') this.medianBySecond.set(second, this.latencies.quantile(0.5)!);
-    }
-    this.unmergedLatencies.clear();
     return this;
   }
 
@@ -118,10 +109,7 @@ export class WindowTally {
     );
     if (judge.isRetried(request)) this.retriedCount++;
     else if (isAnswered) this.answeredAtOnce++;
-    if (!isAnswered) return;
-    const second = Math.floor(settledAt(request) / SECOND);
-    if (!this.unmergedLatencies.has(second)) this.unmergedLatencies.set(second, []);
-    this.unmergedLatencies.get(second)!.push(settledAt(request) - dueAt);
+    if (isAnswered) this.latencies.add(settledAt(request) - dueAt);
   }
 
   private countLost(window: OutcomeWindow, { version, at }: LostWrite): void {

@@ -105,8 +105,6 @@ export interface Outcomes<Side = unknown> extends OutcomeCounts {
   readonly anomalySeries: readonly number[];
   /** Of a fault's window: the anomalies that became known only after its end, whenever their requests were due. */
   readonly foundAfterRepair: number;
-  /** Of a fault's window: `latency.p50` as it stood after each second of the run that brought an answer. */
-  readonly latencySeries: readonly { readonly second: number; readonly p50: Micros }[];
   /** The anomaly to quote: the user's own payment, else the user's own read, else the first that a fault caused. */
   readonly example: JudgedRequest | null;
 }

@@ -4,7 +4,7 @@ import { markedIds } from '../marked.ts';
 import type { RunSummary } from '../../../app/state/state.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { outcomesIn } from '../../../worker/shared/metrics.ts';
-import { windowName } from '../../../wording/outcomes.ts';
+import { windowLabel } from '../../../wording/outcomes.ts';
 import { useActions, useApp, useMessages } from '../../../kit/context.ts';
 import { RowButton } from '../../../kit/buttons.tsx';
 import { OperationsLink } from '../../../views/meters/operations-link.tsx';
@@ -27,7 +27,7 @@ export function Availabilities({ metricsText, summary }: MetricsSectionProps) {
   return (
     <>
       <Heading glossaryTerm={metricsText.answeredTerm}>
-        {windowName(words, window, summary.time, isWholeRun)}
+        {windowLabel(words, window, isWholeRun)}
       </Heading>
       <p>{metricsText.answeredMeans}</p>
       {byPlace.map(

@@ -5,7 +5,7 @@ import { loadProof } from '../../../i18n/proof/load.ts';
 import { personName, placeName } from '../../../i18n/names.ts';
 import { useActions, useApp, useMessages } from '../../../kit/context.ts';
 import { usePanelChunk } from '../../../kit/lazy.ts';
-import { windowName } from '../../../wording/outcomes.ts';
+import { windowLabel } from '../../../wording/outcomes.ts';
 import { sideName } from '../../../wording/sides.ts';
 import { outcomesIn } from '../../../worker/shared/metrics.ts';
 import type { ViewProps } from '../view-props.ts';
@@ -140,7 +140,7 @@ function FilterName({ text, filter, ids, list }: FilterProps & { readonly list: 
     side && sideName(words, scenario, [side.name]),
     site && placeName(words, site.id),
     client && personName(words, client.id),
-    ids.length === 0 && windowName(words, list.window, summary.time, wholeRun),
+    ids.length === 0 && windowLabel(words, list.window, wholeRun),
   ];
   return (
     <p className="request-filter">

@@ -68,7 +68,7 @@ function outcomeRows({ words, state: { summary } }: MetricsExportSource): readon
   const paths = { run: 'outcomes', fault: 'outcomes.latestFault', named: 'outcomes.named' };
   const windows = [
     summary.wholeRun,
-    ...(summary.outcomes.window.kind === 'run' ? [] : [summary.outcomes]),
+    ...(summary.outcomes.window.kind === 'run' ? [] : [summary.wholeFault ?? summary.outcomes]),
   ];
   return windows.flatMap(({ window, requests, ...counts }) =>
     REQUEST_OUTCOMES.map((outcome): Row => [

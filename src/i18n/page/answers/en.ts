@@ -53,6 +53,7 @@ export const en = {
      */
     onlyLeft: (p: { balanceLeft: number; requestedAmount: number }) =>
       `only ${rupees(p.balanceLeft)} left`,
+    lost: (p: { amount: number }) => `${rupees(p.amount)} lost`,
     undone: 'Undone',
     wasConfirmed: 'had been confirmed',
     pending: 'Pending',

@@ -42,6 +42,7 @@ export const hiLatn: AnswerMessages = {
     refusedBy: (p) => `${p.place} ne mana kiya`,
     declined: 'Paise kam hain',
     onlyLeft: (p) => `sirf ${rupees(p.balanceLeft)} bache hain`,
+    lost: (p) => `${rupees(p.amount)} gayab`,
     undone: 'Palat gaya',
     wasConfirmed: 'pehle confirm hua tha',
     pending: 'Pending',

@@ -40,6 +40,7 @@ export const hi: AnswerMessages = {
     refusedBy: (p) => `${p.place} ने मना किया`,
     declined: 'पैसे कम हैं',
     onlyLeft: (p) => `सिर्फ़ ${rupees(p.balanceLeft)} बचे हैं`,
+    lost: (p) => `${rupees(p.amount)} ग़ायब`,
     undone: 'पलट गया',
     wasConfirmed: 'पहले कन्फ़र्म हुआ था',
     pending: 'पेंडिंग',

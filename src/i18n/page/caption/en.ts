@@ -94,8 +94,7 @@ export const en = {
     elected: (p: Candidate) =>
       `It won term ${p.term} with ${p.need} votes. The replicas that follow it can answer again.`,
     catchingUp: 'The replicas can talk again, and have yet to converge.',
-    lastWriteWins:
-      'Last write wins: the replicas kept the newest balance, and dropped whatever it did not include.',
+    lastWriteWins: 'Last write wins: the newest balance replaced the others.',
     toDownReplica: (p: { requestCount: number; isAdditional: boolean }) =>
       `${plural(p.requestCount, p.isAdditional ? 'more request' : 'request')} went to a replica that was down.`,
     price: (p: { requestCount: number }) =>

@@ -82,8 +82,7 @@ export const hiLatn: CaptionMessages = {
     elected: (p) =>
       `Isne ${p.need} votes se term ${p.term} jeeta. Iske followers phir jawab de sakte hain.`,
     catchingUp: 'Replicas phir jud gaye hain, par abhi sabki value ek nahi hui.',
-    lastWriteWins:
-      'Last write wins: replicas ne sabse naya balance rakha; jo payment usmein nahi tha, woh mit gaya.',
+    lastWriteWins: 'Last write wins: sabse naye balance ne baaki balances ko mita diya.',
     toDownReplica: (p) =>
       `${p.isAdditional ? 'Iske alawa ' : ''}${plural(p.requestCount, 'request')} ko replica band mila.`,
     price: (p) =>

@@ -76,7 +76,7 @@ export const hi: CaptionMessages = {
     vote: (p) => `Term ${p.term} का चुनाव: majority के लिए ${p.need} वोट चाहिए, अब तक ${p.votes}।`,
     elected: (p) => `इसने ${p.need} वोट से term ${p.term} जीता। इसके follower फिर जवाब दे सकते हैं।`,
     catchingUp: 'Replica फिर जुड़ गए हैं, पर अभी सबकी वैल्यू एक नहीं हुई।',
-    lastWriteWins: 'Last write wins: सबसे नया बैलेंस रखा गया; जो पेमेंट उसमें नहीं था, वह मिट गया।',
+    lastWriteWins: 'Last write wins: सबसे नए बैलेंस ने बाक़ी बैलेंस मिटा दिए।',
     toDownReplica: (p) =>
       `${p.isAdditional ? 'इसके अलावा ' : ''}${count(p.requestCount)} रिक्वेस्ट को replica बंद मिला।`,
     price: (p) => `क़ीमत availability ने चुकाई: ${count(p.requestCount)} रिक्वेस्ट को जवाब नहीं मिला।`,

@@ -38,6 +38,10 @@ export const en = {
       `${partition(p.cutName)} Each side serves the shards that it holds.`,
     cpNobody: 'Network partition. No side has a majority, so every side must refuse.',
     apAll: (p: { cutName: string }) => `${partition(p.cutName)} Every side answers alone.`,
+    /** Under a headline, beside a map that shows what is cut off. */
+    cpBrief: (p: { minoritySide: string }) =>
+      `Network partition: ${noMajority(p.minoritySide)} and must refuse.`,
+    apBrief: 'Network partition: every side answers alone.',
     apParts: (p: { sideCount: number }) =>
       `The network is partitioned into ${inWords(p.sideCount).toLowerCase()} sides. Each answers alone.`,
     splitBrain: (p: { primaryNames: string }) =>
@@ -52,6 +56,11 @@ export const en = {
     tunableRace: (p: { cutName: string }) =>
       `${partition(p.cutName)} Only a quorum answers, and a quorum is not a lock.`,
     tunableChecks: 'No side has a write quorum, so payments are refused. Reads are still answered.',
+    allWriteNoneRead:
+      'Each side has a write quorum, but none has a read quorum, and a payment reads first.',
+    noneRead: 'No side has a read quorum, and a payment reads first.',
+    someRead: 'Only a side with a read quorum answers, because a payment reads first.',
+    someReadNoneWrite: 'No side has a write quorum. Only a side with a read quorum answers reads.',
     tooStale: 'Network partition. A replica refuses once its data may be too stale.',
     everySideWaits: 'Network partition. No side has a quorum, so every side must wait.',
     tunableNobody: 'Network partition. No side has a quorum, so every side must refuse.',

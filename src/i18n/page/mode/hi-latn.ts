@@ -32,6 +32,9 @@ export const hiLatn: ModeMessages = {
     sharded: (p) => `${partition(p.cutName)} Har taraf apne hisse ke data se jawab milta hai.`,
     cpNobody: 'Network partition. Majority kisi taraf nahi, isliye har taraf mana.',
     apAll: (p) => `${partition(p.cutName)} Har taraf apna-apna jawab milta hai.`,
+    cpBrief: (p) =>
+      `Network partition: ${p.minoritySide} ke paas majority nahi, isliye mana karna padta hai.`,
+    apBrief: 'Network partition: har taraf apna-apna jawab milta hai.',
     apParts: (p) => `Network partition: ${p.sideCount} hisse. Har hissa akele jawab deta hai.`,
     splitBrain: (p) =>
       `Split brain: ${p.primaryNames} ek saath primary hain. Writes sirf ek ke bachenge.`,
@@ -43,6 +46,12 @@ export const hiLatn: ModeMessages = {
     tunableRace: (p) => `${partition(p.cutName)} Jawab quorum deta hai, par quorum koi lock nahi.`,
     tunableChecks:
       'Write quorum kisi taraf nahi, isliye payment mana. Balance phir bhi dikhta hai.',
+    allWriteNoneRead:
+      'Write quorum har taraf hai, par read quorum kahin nahi, aur payment pehle read karta hai.',
+    noneRead: 'Read quorum kisi taraf nahi hai, aur payment pehle read karta hai.',
+    someRead: 'Jawab wahin milta hai jahan read quorum hai, kyunki payment pehle read karta hai.',
+    someReadNoneWrite:
+      'Write quorum kisi taraf nahi hai. Reads wahin chalte hain jahan read quorum hai.',
     tooStale: 'Network partition. Data zyada stale ho sakta ho, toh replica mana karta hai.',
     everySideWaits: 'Network partition. Quorum kisi taraf nahi, isliye sab wait karenge.',
     tunableNobody: 'Network partition. Quorum kisi taraf nahi, isliye har taraf mana.',

@@ -30,6 +30,9 @@ export const hi: ModeMessages = {
     sharded: (p) => `${partition(p.cutName)} हर तरफ़ अपने हिस्से के डेटा से जवाब मिलता है।`,
     cpNobody: 'Network partition: majority किसी तरफ़ नहीं, इसलिए हर तरफ़ मना।',
     apAll: (p) => `${partition(p.cutName)} हर तरफ़ अपना-अपना जवाब मिलता है।`,
+    cpBrief: (p) =>
+      `Network partition: ${p.minoritySide} के पास majority नहीं, इसलिए मना करना पड़ता है।`,
+    apBrief: 'Network partition: हर तरफ़ अपना-अपना जवाब मिलता है।',
     apParts: (p) => `Network partition: ${p.sideCount} हिस्से। हर हिस्सा अकेले जवाब देता है।`,
     splitBrain: (p) => `Split brain: ${p.primaryNames} एक साथ primary हैं। Write सिर्फ़ एक के बचेंगे।`,
     localReads: (p) =>
@@ -39,6 +42,10 @@ export const hi: ModeMessages = {
     tunable: (p) => `${partition(p.cutName)} जवाब वहीं मिलेगा जहाँ quorum है।`,
     tunableRace: (p) => `${partition(p.cutName)} जवाब quorum देता है, पर quorum कोई lock नहीं।`,
     tunableChecks: 'Write quorum किसी तरफ़ नहीं, इसलिए पेमेंट मना। बैलेंस फिर भी दिखता है।',
+    allWriteNoneRead: 'Write quorum हर तरफ़ है, पर read quorum कहीं नहीं, और पेमेंट पहले read करता है।',
+    noneRead: 'Read quorum किसी तरफ़ नहीं है, और पेमेंट पहले read करता है।',
+    someRead: 'जवाब वहीं मिलता है जहाँ read quorum है, क्योंकि पेमेंट पहले read करता है।',
+    someReadNoneWrite: 'Write quorum किसी तरफ़ नहीं है। Read वहीं चलते हैं जहाँ read quorum है।',
     tooStale: 'Network partition: डेटा ज़्यादा stale हो सकता हो, तो replica मना करता है।',
     everySideWaits: 'Network partition: quorum किसी तरफ़ नहीं, इसलिए सब इंतज़ार में हैं।',
     tunableNobody: 'Network partition: quorum किसी तरफ़ नहीं, इसलिए हर तरफ़ मना।',

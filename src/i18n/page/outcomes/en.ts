@@ -43,8 +43,7 @@ export const en = {
       anomalies: (p: Count) => plural(p.count, 'anomaly', 'anomalies'),
       staleRead: (p: Count) => plural(p.count, 'stale read'),
       lostWrite: (p: Count) => plural(p.count, 'lost write'),
-      otherAnomaly: (p: Count) =>
-        `${plural(p.count, 'answer that fits', 'answers that fit')} no single order`,
+      otherAnomaly: (p: Count) => plural(p.count, 'other anomaly', 'other anomalies'),
       unchecked: (p: Count) => `${count(p.count)} not checked`,
       refused: (p: Count) => `${count(p.count)} refused`,
       timedOut: (p: Count) => `${count(p.count)} timed out`,

@@ -40,7 +40,7 @@ export const hiLatn: OutcomeMessages = {
       anomalies: (p) => plural(p.count, 'anomaly', 'anomalies'),
       staleRead: (p) => plural(p.count, 'stale read'),
       lostWrite: (p) => plural(p.count, 'lost write'),
-      otherAnomaly: (p) => `${count(p.count)} jawab kisi order mein fit nahi`,
+      otherAnomaly: (p) => `${count(p.count)} aur ${p.count === 1 ? 'anomaly' : 'anomalies'}`,
       unchecked: (p) => `${count(p.count)} bina check ke`,
       refused: (p) => `${count(p.count)} par mana`,
       timedOut: (p) => `${count(p.count)} time out`,

@@ -40,7 +40,7 @@ export const hi: OutcomeMessages = {
       anomalies: (p) => plural(p.count, 'anomaly', 'anomalies'),
       staleRead: (p) => plural(p.count, 'stale read'),
       lostWrite: (p) => plural(p.count, 'lost write'),
-      otherAnomaly: (p) => `${count(p.count)} जवाब किसी क्रम में फ़िट नहीं`,
+      otherAnomaly: (p) => `${count(p.count)} अन्य ${p.count === 1 ? 'anomaly' : 'anomalies'}`,
       unchecked: (p) => `${count(p.count)} बिना जाँच के`,
       refused: (p) => `${count(p.count)} पर मना`,
       timedOut: (p) => `${count(p.count)} timeout`,

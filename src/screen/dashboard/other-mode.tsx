@@ -1,0 +1,34 @@
+import type { MouseEvent } from 'react';
+import { playgroundOf } from '../../app/state/destinations.ts';
+import { useActions, useApp, useMessages } from '../../kit/context.ts';
+import { otherModeText } from '../../wording/other-mode-text.ts';
+import type { ViewProps } from './view.ts';
+
+/** Says what the dashed lines show. Where the user chooses the mode, it switches to that mode. */
+export function OtherMode({ view: { text, scenario, otherMode } }: ViewProps) {
+  const words = useMessages();
+  const { setMode } = useActions();
+  const canSwitch = useApp((state) => playgroundOf(state) !== null && state.lock === 'none');
+  const sentence =
+    otherMode && !otherMode.isBehind && otherModeText(words, text, scenario, otherMode);
+  if (!sentence) return <p className="live-other" />;
+  const switchMode = ({ currentTarget }: MouseEvent): void => {
+    // The switch removes this button until the other run has been measured.
+    currentTarget
+      .closest('main')
+      ?.querySelector<HTMLElement>(`.mode-toggle [value="${otherMode.mode}"]`)
+      ?.focus();
+    setMode(otherMode.mode);
+  };
+  return (
+    <p className="live-other">
+      {canSwitch ? (
+        <button type="button" onClick={switchMode}>
+          {sentence}
+        </button>
+      ) : (
+        <span>{sentence}</span>
+      )}
+    </p>
+  );
+}

@@ -1,0 +1,101 @@
+/** A wallet's phone: its owner, its latest result and Pay. Everything else opens from the owner's name. */
+import type { Phone } from '../../app/state/state.ts';
+import { useActions, useApp, useMessages, useShell } from '../../kit/context.ts';
+import { OutcomeMark, ToolIcon } from '../../kit/icons/icons.tsx';
+import { isReadOnlyClient } from '../../kit/offered.ts';
+import { Dropdown } from '../../kit/popup/dropdown.tsx';
+import { amountAsked } from '../../wording/phone-text.ts';
+import type { PhoneResultText } from '../../wording/phone-text.ts';
+import { AmountSelect, Pay } from './phone-buttons.tsx';
+import { Balance, ClientBadge, ValueAge, useDisplayedPhone, usePhone } from './phone-parts.tsx';
+import type { PhoneProps } from './phone-parts.tsx';
+import { BrokenGuarantee, Owner } from './phone-row.tsx';
+
+export function WalletPhone({ phone: known, index }: PhoneProps) {
+  const phone = useDisplayedPhone(known);
+  const { app, words } = useShell();
+  const { openPanel, read } = useActions();
+  const { name, place, style, seconds, ticket, label } = usePhone(phone);
+  const { client, lastOperation } = phone;
+  const canPay = useApp(() => !isReadOnlyClient(app, client));
+  const hasOthers = useApp(({ summary }) => summary.phones.length > 2);
+  const payer = { client, index, name };
+  return (
+    <section className="wallet-phone" style={style} data-client={client} aria-label={label}>
+      <ClientBadge client={client} />
+      <Dropdown
+        className="wallet-menu"
+        placement={{ preferredSides: ['top-start', 'top-end'], gap: 12 }}
+        label={
+          <>
+            <b>{name}</b>
+            <ToolIcon kind="down" />
+          </>
+        }
+      >
+        <div className="wallet-balance">
+          <Balance phone={phone} name={name} />
+          <small>
+            {place} <ValueAge phone={phone} seconds={seconds} />
+          </small>
+          <BrokenGuarantee phone={phone} />
+        </div>
+        {ticket && lastOperation?.why !== undefined && (
+          <button type="button" onClick={() => openPanel('operations', [lastOperation.id])}>
+            {ticket.headline}: {[ticket.detail, ticket.refusedBy?.full].filter(Boolean).join(', ')}
+          </button>
+        )}
+        <button
+          type="button"
+          className="wallet-check"
+          aria-label={words.phone.checkLabel({ clientName: name })}
+          onClick={() => read(client)}
+        >
+          {words.phone.check}
+        </button>
+        {canPay && (
+          <label>
+            {words.phone.amount}
+            <AmountSelect {...payer} />
+          </label>
+        )}
+        {hasOthers && (
+          <div className="wallet-owner">
+            {words.phone.whose}
+            <Owner {...payer} />
+          </div>
+        )}
+      </Dropdown>
+      {ticket && <Result phone={phone} ticket={ticket} />}
+      {canPay && <Pay {...payer} hasOneAmount />}
+    </section>
+  );
+}
+
+function Result(props: { readonly phone: Phone; readonly ticket: PhoneResultText }) {
+  const { outcome: text } = useMessages();
+  const { lastOperation } = props.phone;
+  const isLost = useApp(({ summary }) =>
+    summary.lostWrites.some(({ version }) => version === lastOperation?.id),
+  );
+  const { mark, headline, detail, refusedBy }: PhoneResultText =
+    isLost && lastOperation
+      ? {
+          mark: 'failed',
+          headline: text.lost({ amount: amountAsked(lastOperation) }),
+          detail: text.wasConfirmed,
+          refusedBy: null,
+        }
+      : props.ticket;
+  // The point of a check is the balance that it got.
+  const isCheck = mark === 'checked';
+  return (
+    <output data-result={mark}>
+      <OutcomeMark kind={mark} />
+      <span className={isCheck ? 'sr-only' : undefined}>{headline}</span>{' '}
+      <span className={isCheck ? undefined : 'sr-only'}>
+        {detail} {refusedBy?.short}
+      </span>
+    </output>
+  );
+}

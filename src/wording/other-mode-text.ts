@@ -1,0 +1,54 @@
+/** One sentence on what the same run gives under the other mode. */
+import type { Scenario } from '../engine/index.ts';
+import type { DashboardMessages } from '../i18n/dashboard/en.ts';
+import type { Messages } from '../i18n/en.ts';
+import type { Metrics, ShownOutcomes } from '../worker/shared/metrics.ts';
+import { availabilityText } from './figures.ts';
+import { gradedVerdict } from './outcomes.ts';
+import { sideName } from './sides.ts';
+
+interface MeasuredMode {
+  readonly name: string;
+  readonly metrics: Metrics;
+  readonly outcomes: ShownOutcomes;
+}
+
+function answersText(
+  words: Messages,
+  { other: text }: DashboardMessages,
+  scenario: Scenario,
+  { availability, sides }: ShownOutcomes,
+): string {
+  if (availability.answered === availability.closed) return text.all;
+  if (availability.answered === 0) return text.none;
+  const silent = sides
+    .filter(({ answered, closed }) => answered === 0 && closed > 0)
+    .map(({ name }) => name);
+  return silent.length > 0
+    ? text.sides({ sideNames: sideName(words, scenario, silent, 'sentence') })
+    : text.share({ percent: availabilityText(availability) });
+}
+
+/** Null until one of the window's requests has ended. */
+export function otherModeText(
+  words: Messages,
+  text: DashboardMessages,
+  scenario: Scenario,
+  { name: mode, metrics, outcomes }: MeasuredMode,
+): string | null {
+  const { availability, anomalies: count, verdict, overdue } = outcomes;
+  // "Every request" would be false while some wait past their deadline.
+  if (availability.closed === 0 || (overdue > 0 && availability.answered === availability.closed))
+    return null;
+  const answers = answersText(words, text, scenario, outcomes);
+  if (count > 0)
+    return text.other.wrong({
+      mode,
+      answers,
+      anomalies: words.outcomes.count.anomalies({ count }),
+    });
+  const isRight =
+    verdict === 'linearizable' &&
+    gradedVerdict(words, scenario, metrics, outcomes).grade === 'good';
+  return text.other[isRight ? 'right' : 'plain']({ mode, answers });
+}
