@@ -172,7 +172,7 @@ export class InterventionController {
 
   /**
    * Returns `storm: 1` if links have temporary extra delay and loss (a storm), otherwise `storm: 0`. Notices use this
-   * to tell the user that "Repair all" does not end a storm.
+   * to tell the user that "Repair" does not end a storm.
    */
   private stormParameters(): { readonly storm: number } {
     return { storm: stormy(this.state.summary) ? 1 : 0 };

@@ -11,7 +11,6 @@ function windowJson({ scenario }: Simulation, outcomes: ReportedOutcomes['wholeR
     byPlace,
     latency,
     anomalySeries: _,
-    foundAfterRepair: _found,
     example: _example,
     ...counts
   } = outcomes;

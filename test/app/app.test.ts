@@ -67,7 +67,7 @@ describe('user actions outside the opening', () => {
     expect(hash()).toBe(harness.state().summary.prefixHash);
   });
 
-  test('interventions can be undone and redone, and “Repair all” heals a cut', () => {
+  test('interventions can be undone and redone, and “Repair” heals a cut', () => {
     const harness = afterCrisis();
     const { actions } = harness.app;
     actions.undo();

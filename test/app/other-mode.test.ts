@@ -119,7 +119,7 @@ describe('the chart line that shows the same run under another consistency mode'
   test.each<[string, (harness: AppHarness) => void, Mode]>([
     ['a seek back', ({ app }) => app.actions.seekAndPause(ms(2000)), 'ap'],
     ['a seek ahead', ({ app }) => app.actions.seekAndPause(ms(9000)), 'ap'],
-    ['“Repair all”', ({ app }) => app.actions.repairAll(), 'ap'],
+    ['“Repair”', ({ app }) => app.actions.repairAll(), 'ap'],
     ['undo', ({ app }) => app.actions.undo(), 'ap'],
     ['a seed change', ({ app }) => app.actions.reseed(), 'ap'],
     ['a traffic reduction', ({ app }) => app.actions.setScenarioField('crowd.size', 4), 'ap'],

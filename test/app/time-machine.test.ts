@@ -50,7 +50,7 @@ test('stepping back along the timeline jumps to the previous violation or fault'
   expect(harness.state().run).toEqual(run);
 });
 
-test('after seeking back into a partition, “Repair all” resumes playback and the replicas converge', () => {
+test('after seeking back into a partition, “Repair” resumes playback and the replicas converge', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
   const [cut, , last] = harness.state().run.interventions;

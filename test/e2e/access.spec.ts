@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { fragmentOf, openFreePlay, openRun, runOf } from './run-by-link.ts';
 import { axeViolations } from './steps/axe.ts';
 import { activate } from './steps/controls.ts';
-import { row } from './steps/dashboard.ts';
+import { openCount } from './steps/dashboard.ts';
 import { BEATS, fastForwardTo } from './steps/fast-forward.ts';
 import { goTo, openFromMenu, openMenu } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
@@ -60,11 +60,8 @@ const PANELS: readonly (readonly [name: string, open: (page: Page) => Promise<un
     },
   ],
   ['the “See why” panel', (page) => page.getByRole('button', { name: 'See why' }).click()],
-  [
-    'the requests behind the anomalies',
-    (page) => row({ page }, 'consistency').getByRole('button').first().click(),
-  ],
-  ['operations behind a balance', (page) => page.locator('.row-balance button').first().click()],
+  ['the requests behind the anomalies', (page) => openCount({ page }, /^\d+ anomal/)],
+  ['operations behind a balance', (page) => activate({ page }, 'balance')],
 ];
 
 test('the main page and every panel pass axe, and panels never hide the focus and restore it @touch', async ({

@@ -8,7 +8,7 @@ import { expect, test } from './steps/test.ts';
 const misplaced = (page: Page): Promise<string[]> =>
   page.locator('footer.bar').evaluate((bar) => {
     const edge = bar.querySelector('[role=slider]')!.getBoundingClientRect();
-    return [...bar.querySelectorAll('button, select')]
+    return [...bar.querySelectorAll(':is(button, select):not(.dropdown-list *)')]
       .filter((control) => {
         const box = control.getBoundingClientRect();
         const overlaps = box.left < edge.right && box.right > edge.left && box.bottom > edge.top;

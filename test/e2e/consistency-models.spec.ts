@@ -6,6 +6,7 @@ import type { Language } from '../../src/i18n/load.ts';
 import { PINNED_HISTORIES, PINNED_RUNS } from '../pinned/ladder.ts';
 import { openRun, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
+import { activate } from './steps/controls.ts';
 import {
   CHECKER_CATALOGUES,
   violatedModelsIn,
@@ -81,7 +82,7 @@ test('a consistency model is shown as untested until the run has operations that
   const { ladder } = CHECKER_CATALOGUES.en.text;
   await openRun(page, runOf('cp', { interventions: [] }), 2_000_000);
   await page.keyboard.press('q');
-  await expect(page.locator('.phone-row[data-client=asha] output')).toContainText('Paid');
+  await expect(page.locator('.wallet-phone[data-client=asha] output')).toContainText('Paid');
   const panel = await openModels(page);
   const backwards = panel
     .getByRole('listitem')
@@ -90,8 +91,8 @@ test('a consistency model is shown as untested until the run has operations that
   await page.keyboard.press('Escape');
   await page.keyboard.press('Space');
   for (const _ of [1, 2]) {
-    await page.getByRole('button', { name: /Asha.*check|Check.*Asha/i }).click();
-    await expect(page.locator('.phone-row[data-client=asha] output')).toContainText('Checked');
+    await activate({ page }, 'check');
+    await expect(page.locator('.wallet-phone[data-client=asha] output')).toContainText('Checked');
   }
   await openModels(page);
   await expect(backwards).toContainText(ladder.standings.held({ answerCount: 2 }));

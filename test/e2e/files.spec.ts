@@ -36,7 +36,7 @@ function listen(page: Page): PageLog {
 
 async function payOnce(page: Page): Promise<void> {
   await page.keyboard.press('q');
-  await expect(page.locator('.phone-row[data-client=asha] output')).toContainText('₹');
+  await expect(page.locator('.wallet-phone[data-client=asha] output')).toContainText('₹');
 }
 
 test('the opening and the playground request only the app’s own files', async ({

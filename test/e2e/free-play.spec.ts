@@ -7,7 +7,7 @@ import { replayed, readShareLink } from './run-by-link.ts';
 import { en as panels } from '../../src/i18n/panels/en.ts';
 import { en as proof } from '../../src/i18n/proof/en.ts';
 import { activate, control, reach } from './steps/controls.ts';
-import { consistency, finding, row, ROWS } from './steps/dashboard.ts';
+import { consistency, finding, openCount, row, ROWS } from './steps/dashboard.ts';
 import * as on from './steps/page.ts';
 import type { Visit } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
@@ -29,9 +29,6 @@ const escaped = (text: string): string => text.replace(/[?.*+|()[\]{}^$\\]/g, St
 /** Blurs the focused control, which would otherwise consume the Space key. */
 const leaveFocus = ({ page }: Visit): Promise<void> =>
   page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
-
-const named = ({ page }: Visit, ...parts: readonly string[]) =>
-  page.getByRole('button', { name: new RegExp(`^${parts.map(escaped).join('.*')}`) });
 
 async function close(visit: Visit): Promise<void> {
   await press(visit, 'Escape');
@@ -83,13 +80,11 @@ const RAVI_CHECKS = [ravi, words.operations.check, words.outcome.sees({ valueSee
 /** Client Asha pays ₹50, and the network is partitioned. Asha then tries to pay ₹400; Ravi pays ₹300 and reads. */
 async function crisis(visit: Visit): Promise<void> {
   await atSpeed(visit, 1);
-  const amount = await reach(visit, 'amount');
-  await amount.selectOption('50');
+  await (await reach(visit, 'amount')).selectOption('50');
   await on.payButton(visit, 'asha', 50).click();
   await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ balanceLeft: 550 }));
-  await amount.selectOption('400');
-  // Blur the field so that keyboard shortcuts work again.
-  await amount.blur();
+  await (await reach(visit, 'amount')).selectOption('400');
+  await press(visit, 'Escape');
   await press(visit, '1');
   await expectCut(visit, ISLAND);
   await press(visit, 'q');
@@ -110,7 +105,8 @@ test('after the opening is skipped, the page shows only the main playground cont
   await expect(page.locator('.map-stage')).toBeVisible();
   for (const person of ['asha', 'ravi'] as const) {
     await expect(on.phone(visit, person)).toBeVisible();
-    await expect(on.balance(visit, person, 600)).toBeVisible();
+    await expect(await reach({ ...visit, person }, 'balance')).toHaveText('₹600');
+    await press(visit, 'Escape');
   }
   await expect(consistency(visit)).toHaveText(words.outcomes.verdict.noAnswers);
   for (const name of ROWS) await expect(row(visit, name)).toBeVisible();
@@ -141,19 +137,19 @@ test('clicking a number on the dashboard lists exactly the operations that it co
     await expect(page.getByRole('status').filter({ hasText: aloud })).toHaveCount(1);
   });
   await test.step('each side’s availability counts operations since the partition', async () => {
-    await named(visit, '0/1', south).click();
+    await openCount(visit, `${south}: 0 of 1`);
     await expectRows(visit, [[asha, pays({ amount: 400 })]]);
-    await named(visit, '2/2', north).click();
+    await openCount(visit, `${north}: 2 of 2`);
     await expectRows(visit, [RAVI_300, RAVI_CHECKS]);
   });
   await test.step('clicking the number of answers or a balance lists the operations behind it', async () => {
     await expect(consistency(visit)).toHaveText(words.outcomes.verdict.linearizable);
-    await expect(finding(visit)).toHaveText(live.consistency.explained({ answerCount: 2 }));
-    await finding(visit).getByRole('button').click();
+    await expect(finding(visit)).toHaveText(live.consistency.none);
+    await openCount(visit, '2 correct');
     await expectRows(visit, [RAVI_300, RAVI_CHECKS]);
-    await on.balance(visit, 'asha', 550).click();
+    await activate(visit, 'balance');
     await expectRows(visit, [ASHA_50]);
-    await on.balance(visit, 'ravi', 250).click();
+    await activate({ ...visit, person: 'ravi' }, 'balance');
     await expectRows(visit, [RAVI_CHECKS]);
   });
 });
@@ -168,9 +164,11 @@ test('switching the consistency mode replays the same faults and payments @walk'
   await press(visit, 'm');
   await expect(on.modeRadio(visit, 'ap')).toBeChecked();
   await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ balanceLeft: 150 }));
-  await expect(on.balance(visit, 'ravi', 250)).toBeVisible();
-  await expect(finding(visit)).toContainText(words.verdict.paidFrom({ sold: 700, available: 550 }));
-  await named(visit, '1/1', words.groups.south).click();
+  await expect(on.ticket(visit, 'ravi')).toContainText('₹250');
+  await expect(on.caption(visit)).toContainText(
+    words.verdict.paidFrom({ sold: 700, available: 550 }),
+  );
+  await openCount(visit, `${words.groups.south}: 1 of 1`);
   await expectRows(visit, [[asha, pays({ amount: 400 }), words.outcome.paid]]);
   await test.step('See why shows the evidence for the violation', async () => {
     await on.button(visit, words.verdict.seeWhy).click();
@@ -194,7 +192,7 @@ test('switching the consistency mode replays the same faults and payments @walk'
   expect(after.hash).not.toBe(before.hash);
 });
 
-test('Undo, Redo, Repair all and Start again update the run’s list of user actions', async ({
+test('Undo, Redo, Repair and Start again update the run’s list of user actions', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);
@@ -224,16 +222,16 @@ test('Undo, Redo, Repair all and Start again update the run’s list of user act
     await expectCut(visit, MUMBAI_CUTS[2]!.fibres);
     await expect(redo).toHaveCount(0);
   });
-  await test.step('Repair all heals every cut link', async () => {
+  await test.step('Repair heals every cut link', async () => {
     await activate(visit, 'repair');
     await expectCut(visit, []);
-    await expect(control(visit, 'repair')).toBeDisabled();
+    await expect(control(visit, 'repair')).toBeHidden();
     expect((await about(visit)).acts).toHaveLength(2);
   });
   await test.step('Start again clears all actions and can be undone', async () => {
     await activate({ page }, 'timeline');
     await on.button(visit, words.bar.again).click();
-    await expect(control(visit, 'repair')).toBeDisabled();
+    await expect(control(visit, 'repair')).toBeHidden();
     expect((await about(visit)).acts).toEqual([]);
     await activate(visit, 'undo');
     expect((await about(visit)).acts).toHaveLength(2);
@@ -300,6 +298,7 @@ test('the Space, A and ? shortcuts work until single-key shortcuts are disabled'
     await expect(chip).toContainText('10x');
     await press(visit, 'a');
     await expect(chip).toContainText(/\b1x/);
+    await press(visit, 'Escape');
   });
   await test.step('the ? key opens the shortcuts panel', async () => {
     await press(visit, '?');

@@ -6,7 +6,7 @@ import { en as hands } from '../../src/i18n/faults/en.ts';
 import { rupees } from '../../src/i18n/format.ts';
 import { openRun, pay, replayed, runOf } from './run-by-link.ts';
 import { activate, reach } from './steps/controls.ts';
-import { finding, overlap } from './steps/dashboard.ts';
+import { overlap } from './steps/dashboard.ts';
 import { CATALOGUES } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import { draw, finger, lineAcross, mouse } from './steps/strokes.ts';
@@ -37,7 +37,7 @@ test('@touch on the India map, dragging across network links partitions Delhi', 
 
   const pen = info.project.name === 'touch' ? await finger(page) : mouse(page);
   await draw(pen, await lineAcross(page, DELHI_OFF));
-  await expect(on.caption({ page })).toContainText('Delhi is cut off. That side must refuse');
+  await expect(on.caption({ page })).toContainText('Delhi has no majority and must refuse');
   await expect(on.chip({ page }, 'delhi')).toContainText(
     info.project.name === 'touch' ? '3/9' : '3 of 9 replicas',
   );
@@ -122,7 +122,7 @@ test('with Delhi partitioned, LOCAL_QUORUM accepts writes in both cities and the
   for (const place of ['mumbai', 'delhi']) {
     await expect(sign(page, place)).toHaveAccessibleName(new RegExp(held(`${place}-1`)));
   }
-  await expect(finding({ page })).toContainText('₹700');
+  await expect(on.caption({ page })).toContainText('₹700');
 });
 
 test('choosing heavy traffic with the keyboard overloads slow replicas', async ({ page }) => {

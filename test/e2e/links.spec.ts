@@ -22,7 +22,8 @@ import { activate, control } from './steps/controls.ts';
 import { fullPage, goTo } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
-const balances = (page: Page): Promise<string[]> => page.locator('.row-balance').allInnerTexts();
+const balances = (page: Page): Promise<string[]> =>
+  page.locator('.wallet-phone output').allTextContents();
 
 const toast = (page: Page) => page.locator('.toast');
 
@@ -45,12 +46,12 @@ test('a link shared from one browser opens in another with the same playback pos
     .getByRole('button', { name: /^Asha.*pay ₹400|^Pay ₹400/i })
     .first()
     .click();
-  await expect(sender.locator('.phone-row[data-client=asha] output')).toContainText('Paid');
+  await expect(sender.locator('.wallet-phone[data-client=asha] output')).toContainText('Paid');
   await sender
     .getByRole('button', { name: /^Ravi.*pay ₹300|^Pay ₹300/i })
     .first()
     .click();
-  await expect(sender.locator('.phone-row[data-client=ravi] output')).toContainText('Paid');
+  await expect(sender.locator('.wallet-phone[data-client=ravi] output')).toContainText('Paid');
   await pause(sender);
   const { fragment, link } = await readShareLink(sender);
   expect(link.run.mode).toBe('ap');
@@ -91,7 +92,7 @@ test('a reload restores the same run and playback position', async ({ page }) =>
   const run = runOf('ap');
   await openRun(page, run, 1_000_000);
   await activate({ page }, 'play');
-  await expect(page.locator('.phone-row[data-client=asha] output')).toContainText('Paid');
+  await expect(page.locator('.wallet-phone[data-client=asha] output')).toContainText('Paid');
   await pause(page);
   const before = await readShareLink(page);
   await reloadFreePlay(page);
@@ -310,6 +311,6 @@ test.describe('opening a shared link in a browser that is set to another languag
     await sent.getByRole('button', { name: share.lent.play }).click();
     await expect(sent).toHaveCount(0);
     await expect.poll(now).toBeLessThan(end / 2);
-    await expect(page.locator('.phone-row[data-client=asha] output')).toContainText('₹');
+    await expect(page.locator('.wallet-phone[data-client=asha] output')).toContainText('₹');
   });
 });

@@ -43,19 +43,15 @@ const IN_CI = ['mumbai mouse 1280', 'india touch 360'];
 const now = async (page: Page): Promise<number> =>
   Number(await page.locator('footer').getByRole('slider').getAttribute('aria-valuenow'));
 
-/** Parses a displayed availability ("97 %", or "3/4" for few requests) into a fraction. */
-async function shareOf(figure: Locator): Promise<number> {
-  const [, answered, of = 100] = /^([\d.]+)(?:\/(\d+)|\s%)/.exec(await figure.innerText()) ?? [];
-  return Number(answered) / Number(of);
-}
+const shareOf = async (figure: Locator): Promise<number> =>
+  Number.parseFloat(await figure.innerText()) / 100;
 
 const isPhone = ({ page }: Visit): boolean => page.viewportSize()!.width < 900;
-/** A small phone has latency in the window's menu. */
-const rowsOn = (visit: Visit) => (isPhone(visit) ? ROWS.slice(0, 2) : ROWS);
+const CHARTED = ROWS.slice(0, 2);
 
 const curves = (visit: Visit): Promise<string[]> =>
   Promise.all(
-    rowsOn(visit).map((name) =>
+    CHARTED.map((name) =>
       row(visit, name)
         .locator('.chart-line:not([data-style=other])')
         .evaluateAll((all) => all.map((path) => path.getAttribute('d')).join(' ')),
@@ -70,9 +66,10 @@ async function expectAllInView(visit: Visit): Promise<void> {
   const parts = [
     page.locator('.map-stage'),
     page.getByRole('group', { name: visit.words.mode.ask }),
-    ...rowsOn(visit).flatMap((name) => [
+    row(visit, 'latency'),
+    ...CHARTED.flatMap((name) => [
       row(visit, name).getByRole('heading'),
-      row(visit, name).getByRole('button').first(),
+      row(visit, name).locator('[data-grade]').first(),
       ...(hasCharts ? [row(visit, name).getByRole('img').first()] : []),
     ]),
   ];
@@ -133,7 +130,7 @@ async function tradeOff(user: UserDriver, map: keyof typeof MAPS): Promise<void>
     expect(answered).toBeGreaterThanOrEqual(1 - NEAR);
     await expect(consistency(visit)).toHaveText(words.outcomes.verdict.linearizable);
     const after = await curves(visit);
-    rowsOn(visit).forEach((name, index) => expect(after[index], name).not.toBe(before[index]));
+    CHARTED.forEach((name, index) => expect(after[index], name).not.toBe(before[index]));
     await expectAllInView(visit);
   });
 

@@ -85,8 +85,11 @@ test.describe('on a 360x640 touch screen', () => {
       await expect(name).toBeVisible();
       expect((await boxOf(name)).right).toBeLessThan(360);
     }
-    // The result row is too narrow for the site's full name, so tap it to open a panel that shows the name.
-    await on.ticket(visit, 'asha').getByRole('button').tap();
+    await on.button(visit, 'Asha').tap();
+    await on
+      .phone(visit, 'asha')
+      .getByRole('button', { name: /refused by/ })
+      .tap();
     await expect(
       on.panel(visit).getByText(placeName(words, 'nariman-point')).first(),
     ).toBeVisible();
@@ -136,7 +139,9 @@ test.describe('on a 360x640 touch screen', () => {
     for (const name of [bar.pause, bar.share, bar.settings]) {
       await expect(on.button(visit, name)).toBeInViewport({ ratio: 1 });
     }
-    for (const name of ['undo', 'repair', 'compare'] as const) {
+    await page.keyboard.press('1');
+    await expect(on.chip(visit, 'south')).toBeVisible();
+    for (const name of ['repair', 'undo', 'compare'] as const) {
       const word = await boxOf((await reach(visit, name)).locator('.tool-label'));
       expect(word.right - word.left).toBeGreaterThan(20);
       expect(word.right).toBeLessThanOrEqual(360);
@@ -166,8 +171,8 @@ test.describe('on a 360x640 touch screen', () => {
       await expectRoom(page.locator('.corner .chip'), 44);
       await on.skip(visit);
       await expect(page.locator('.pay')).toHaveCount(2);
-      await expectRoom(page.locator('.phone-row :is(button, select):visible'), 24);
-      for (const card of await page.locator('.phone-row').all()) {
+      await expectRoom(page.locator('.wallet-phone :is(button, select):visible'), 24);
+      for (const card of await page.locator('.wallet-phone').all()) {
         const { right } = await boxOf(card);
         expect((await boxOf(card.locator('.pay'))).right).toBeLessThan(right);
       }
@@ -181,15 +186,14 @@ test.describe('on a 360x640 touch screen', () => {
   }) => {
     const visit = await on.freePlay(page);
     await activate(visit, 'india');
+    await expect(page.locator('.map-sign[data-host=delhi]')).toBeVisible();
+    await page.locator('.wallet-menu > button').first().tap();
     const choice = page.getByRole('combobox', { name: words.phone.whose });
-    await expect(choice).toHaveCount(2);
-    for (const card of await page.locator('.phone-row').all()) {
-      const chosen = await boxOf(card.getByRole('combobox', { name: words.phone.whose }));
-      const balance = await boxOf(card.locator('.number'));
-      expect(chosen.bottom - chosen.top).toBeGreaterThanOrEqual(24);
-      expect(chosen.bottom).toBeLessThanOrEqual(balance.top);
-    }
-    await choice.first().selectOption('divya');
+    const chosen = await boxOf(choice);
+    const balance = await boxOf(page.locator('.wallet-balance'));
+    expect(chosen.bottom - chosen.top).toBeGreaterThanOrEqual(24);
+    expect(chosen.top).toBeGreaterThanOrEqual(balance.bottom);
+    await choice.selectOption('divya');
     await expect(page.getByRole('region', { name: /^Divya/ })).toBeVisible();
   });
 

@@ -53,7 +53,7 @@ test('a presentation remote steps forward and back through the opening @walk', a
   await fastForwardTo(page, 'end');
   await page.getByRole('button', { name: words.doors.free, exact: true }).click();
   await expect(stage).toHaveAttribute('data-step', 'free');
-  await expect(page.locator('.phone-row .mark-paid')).toHaveCount(0);
+  await expect(page.locator('.wallet-phone .mark-paid')).toHaveCount(0);
 });
 
 test('outside the opening, a presentation remote steps forward and back through the run’s events', async ({
@@ -67,7 +67,7 @@ test('outside the opening, a presentation remote steps forward and back through 
   await expect(on.caption({ page })).toHaveText('Next: Asha pays ₹100.');
   const play = control({ page }, 'play');
   await page.keyboard.press('w');
-  await expect(page.locator('.phone-row .mark-paid')).toBeVisible();
+  await expect(page.locator('.wallet-phone .mark-paid')).toBeVisible();
   const caption = on.caption({ page });
   await page.keyboard.press('PageUp');
   await expect(caption).toHaveText(/^Ravi is told/);

@@ -37,13 +37,13 @@ const PARTITION = runOf('ap', {
 
 /** The parts of the screen that hold sentences and figures. */
 const CONTENT =
-  '.caption, .dashboard, .row-balance, .map-sign, .story-heading h2, .story-steps [aria-current], .story-conclusion, ' +
+  '.caption, .dashboard, .wallet-phone, .map-sign, .story-heading h2, .story-steps [aria-current], .story-conclusion, ' +
   '.strategy-table, .system-mechanism, .lesson-said, .lanes-lead, .lane-said, .lane-result';
 
 async function openPlayground(page: Page): Promise<void> {
   await openFreePlay(page, `./#${fragmentOf(PARTITION, 12_000_000)}`);
   await closeBanner(page);
-  await page.locator('.live-dashed').waitFor({ state: 'attached' });
+  await page.locator('.live-other > *').waitFor({ state: 'attached' });
 }
 
 async function openSystem(page: Page): Promise<void> {

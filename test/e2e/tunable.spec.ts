@@ -74,7 +74,7 @@ test('selecting tunable mode and setting W and R by keyboard changes the outcome
     await page.keyboard.press('Escape');
     await expect(panel(page)).toHaveCount(0);
     await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ balanceLeft: 100 }));
-    await expect(finding(visit)).toContainText(
+    await expect(on.caption(visit)).toContainText(
       words.verdict.paidFrom({ sold: 700, available: 500 }),
     );
   });
@@ -158,14 +158,14 @@ test('the quorum panel’s example run shows a consistency violation even though
   });
 });
 
-test('the election timeout, the leader’s crash and the timeline are each two presses away @touch', async ({
+test('the election timeout, the leader’s crash and the timeline are each at most three presses away @touch', async ({
   page,
 }) => {
   await openRun(page, runOf('cp', { interventions: [] }), 4_000_000);
-  await on.button({ page }, words.mode.settings).click();
+  await activate({ page }, 'settings');
   await page.getByLabel(text.elections.timeout).selectOption('400000');
   await page.keyboard.press('Escape');
-  await expect(on.button({ page }, words.mode.settings)).toBeFocused();
+  await expect(page.locator(':is(.mode-settings, .bar-menu > button):focus')).toHaveCount(1);
   await on.button({ page }, words.map.faults).click();
   await on.button({ page }, 'Crash the leader').click();
   await activate({ page }, 'timeline');

@@ -6,18 +6,14 @@ import { simulate } from '../../src/cli/simulate.ts';
 import { builtIn, createSimulation } from '../../src/engine/index.ts';
 import type { Availability, Intervention, Mode, Run } from '../../src/engine/index.ts';
 import { Alternatives } from '../../src/app/compare/alternatives.ts';
-import {
-  availabilitySteps,
-  divergenceSteps,
-  latencyPoints,
-} from '../../src/wording/chart-series.ts';
-import { availabilityText } from '../../src/wording/figures.ts';
+import { availabilitySteps, divergenceSteps } from '../../src/wording/chart-series.ts';
+import { availabilityGrade, availabilityText } from '../../src/wording/figures.ts';
 import { exactSeconds } from '../../src/i18n/format.ts';
 import { measureMetrics } from '../../src/worker/run/figures.ts';
 import { renderApp, renderFreePlay } from '../shell/render-app.tsx';
 import type { RenderedApp } from '../shell/render-app.tsx';
 import { ISLAND, ms, pay, runOf } from '../shell/runs.ts';
-import { change, click, get } from '../shell/user.ts';
+import { change, click, get, openBarMenu, openPhone } from '../shell/user.ts';
 import { openSettings } from '../features/protocol-settings/protocol-settings.ts';
 import { findInspect, listedRequests } from '../features/inspect/inspect.ts';
 
@@ -69,7 +65,8 @@ const plain = (element: Element): string => element.textContent.replaceAll('\u00
 const figures = (name: string): string[] => within(row(name)).getAllByRole('button').map(plain);
 const texts = (name: string, selector: string): string[] =>
   [...row(name).querySelectorAll(selector)].map(plain);
-const otherFigures = (name: string): string[] => texts(name, '.live-other');
+const shares = (): string[] => texts('Availability', '.live-share');
+const otherSentence = (): string => plain(get.button(/^Under /));
 const openOptions = (): void => click(/^(During|Whole run|So far)/);
 const lines = (name: string, style: string): string[] =>
   [...row(name).querySelectorAll(`.chart-line${style}`)]
@@ -106,38 +103,41 @@ describe.each([
     async (mode, other) => {
       const ui = await pausedAt(7321, { scenario, mode, interventions: [cut(fibres)] });
       const ours = await inFault(ui);
-      expect(get.button(/^During the partition · 4\ss$/)).toBeVisible();
+      expect(get.button(/^During the partition$/)).toBeVisible();
       expect(sidesIn(ours)).toHaveLength(2);
-      expect(figures('Availability').map((text) => text.split(/ [AC]P /)[0])).toEqual(
-        sideFigures(ours),
-      );
-      expect(figures('Consistency')[0]).toMatch(new RegExp(`^${ours.anomalies} anomal`));
+      expect(shares()).toEqual(sideFigures(ours));
+      expect(texts('Consistency', '.live-finding')).toEqual([
+        ours.anomalies > 0 ? `${ours.anomalies} anomalies` : 'No anomalies',
+      ]);
       expect(texts('Consistency', '.live-main')).toEqual([ui.words.outcomes.verdict[ours.verdict]]);
-      expect(figures('Latency')[0]!.split(' p99')[0]).toBe(millis(ours.latencyMs.p50));
-      expect(plain(row('Latency')).includes('delays are stretched')).toBe(scenario === 'mumbai');
+      expect(texts('Latency', 'p')).toEqual([millis(ours.latencyMs.p50)]);
+      openOptions();
+      expect(plain(row('Live metrics')).includes('delays are stretched')).toBe(
+        scenario === 'mumbai',
+      );
 
       const theirs = await inFault(ui, '--mode', other);
-      const name = other.toUpperCase();
-      expect(otherFigures('Availability')).toEqual(
-        sidesIn(theirs).map((side) => `${name} ${percent(side)}`),
+      const silent = sidesIn(theirs).filter(({ answered }) => answered === 0);
+      expect([silent.length, theirs.anomalies > 0]).toEqual(
+        other === 'cp' ? [1, false] : [0, true],
       );
-      expect(texts('Consistency', '.live-end')).toEqual(
-        ours.anomalies > 0 ? [`${ours.anomalies}`] : [],
+      expect(otherSentence()).toBe(
+        other === 'cp'
+          ? `Under CP ${scenario === 'mumbai' ? 'the south' : 'Delhi'} would get no answer, and nothing would be wrong.`
+          : `Under AP every request would be answered, with ${theirs.anomalies} anomalies.`,
       );
-      expect(otherFigures('Consistency')).toEqual([`${name} ${theirs.anomalies}`]);
-      expect(otherFigures('Latency')).toEqual([`${name} ${millis(theirs.latencyMs.p50)}`]);
 
       const { run, playhead, otherMode } = ui.state();
       const alone = createSimulation({ ...run, mode: other });
       alone.runUntil(playhead);
       expect(otherMode).toEqual({ mode: other, metrics: measureMetrics(alone) });
       // The charts' dashed lines show the same run simulated in the comparison mode, `other`.
-      const charts =
-        mode === 'tunable' ? ['Availability'] : ['Availability', 'Consistency', 'Latency'];
+      const charts = mode === 'tunable' ? ['Availability'] : ['Availability', 'Consistency'];
       const dashed = charts.map((chart) => lines(chart, DASHED));
       expect(dashed[0]).toHaveLength(2);
       expect(dashed).not.toEqual(charts.map((chart) => lines(chart, SOLID)));
-      fireEvent.click(get.radio(new RegExp(`^${name}`)));
+      click(/^Under /);
+      expect(get.radio(new RegExp(`^${other}`, 'i'))).toHaveFocus();
       ui.until((state) => state.mode === other);
       waitForPlayhead(ui);
       expect(charts.map((chart) => lines(chart, SOLID))).toEqual(dashed);
@@ -151,26 +151,21 @@ test('before the first fault, the dashboard counts “So far” and draws no oth
   expect(document.querySelector(DASHED)).toBeNull();
 });
 
-test('after a repair the window stays, the charts say how things are now, and the whole run can be chosen', async () => {
+test('after a repair the window stays, and the whole run can be chosen', async () => {
   const interventions: Intervention[] = [
     cut(ISLAND),
     { kind: 'heal', at: ms(6500), fibres: ISLAND },
   ];
   const ui = await pausedAt(11_000, { mode: 'cp', interventions });
   const { outcomes } = await simulated(ui);
-  expect(get.button(/^During the partition · 4\ss, ended$/)).toBeVisible();
-  expect(figures('Availability')).toEqual(
-    sideFigures(outcomes.latestFault!).map((own) => `${own} AP 100 %`),
-  );
-  expect(get.button(/South/, row('Availability'))).toHaveAttribute('data-grade', 'bad');
-  expect(texts('Availability', '.live-end')).toEqual(['now 100 %', 'now 100 %']);
+  expect(get.button('During the partition')).toBeVisible();
+  expect(shares()).toEqual(sideFigures(outcomes.latestFault!));
+  expect(texts('Availability', '[data-grade=bad]')).toEqual([expect.stringContaining('South')]);
   openOptions();
   fireEvent.click(screen.getByRole('checkbox', { name: 'Count the whole run' }));
-  expect(figures('Availability')[0]).toBe(
-    `${percent(outcomes.availability)} ${outOf(outcomes.availability)} AP 100 %`,
-  );
+  expect(shares()).toEqual([`${percent(outcomes.availability)} ${outOf(outcomes.availability)}`]);
   const theirs = await simulated(ui, '--mode', 'ap');
-  expect(otherFigures('Consistency')).toEqual([`AP ${theirs.outcomes.anomalies}`]);
+  expect(otherSentence()).toContain(`with ${theirs.outcomes.anomalies} anomalies`);
   fireEvent.keyDown(document.body, { key: 'Escape' });
   expect(get.button('Whole run')).toHaveFocus();
   expect(get.button('Whole run')).toHaveAttribute('aria-expanded', 'false');
@@ -178,22 +173,7 @@ test('after a repair the window stays, the charts say how things are now, and th
 
 const LIGHT = [{ path: 'traffic', value: 'light' }];
 
-test('the chart of anomalies says how many of them were found after the repair', async () => {
-  const interventions: Intervention[] = [
-    cut(ISLAND),
-    { kind: 'heal', at: ms(6200), fibres: ISLAND },
-  ];
-  const ui = await pausedAt(8000, { mode: 'ap', settings: LIGHT, interventions });
-  const { anomalies } = await inFault(ui);
-  const atRepair = createSimulation(ui.state().run);
-  atRepair.runUntil(ms(6200));
-  const later = anomalies - measureMetrics(atRepair).outcomes.anomalies;
-  expect(texts('Consistency', '.live-end')).toEqual([
-    `${anomalies} including ${later} found after the repair`,
-  ]);
-});
-
-test('a request that a crash interrupts is not drawn as an outage, and the latency line ends at its figure', () => {
+test('a request that a crash interrupts is not drawn as an outage', () => {
   const interventions: Intervention[] = [{ kind: 'crash', at: ms(6200), host: 'bkc' }];
   const simulation = createSimulation(runOf({ mode: 'cp', settings: LIGHT, interventions }));
   simulation.runUntil(ms(12_000));
@@ -201,7 +181,6 @@ test('a request that a crash interrupts is not drawn as an outage, and the laten
   const lowest = Math.min(...availabilitySteps(metrics, undefined).map(({ value }) => value));
   expect(lowest).toBeGreaterThan(0.9);
   expect(lowest).toBeLessThan(1);
-  expect(latencyPoints(metrics, metrics.outcomes).at(-1)!.value).toBe(metrics.outcomes.latency.p50);
 });
 
 test('requests to a crashed replica are listed apart from availability', async () => {
@@ -210,19 +189,16 @@ test('requests to a crashed replica are listed apart from availability', async (
     interventions: [{ kind: 'crash', at: ms(2000), host: 'vashi' }],
   });
   const { availability, down } = await inFault(ui);
-  expect(figures('Availability')).toEqual([
-    `100 % ${outOf(availability)}`,
-    `Not counted: ${down} to a replica that was down`,
-  ]);
+  expect(shares()).toEqual([`100 % ${outOf(availability)}`]);
+  expect(figures('Availability')).toEqual([`Not counted: ${down} to a replica that was down`]);
 });
 
-test('when a later fault stops the answers, the chart’s end says so beside a high share', async () => {
+test('when a later fault stops the answers, the window starts again with it', async () => {
   const interventions = Object.entries({ vashi: 2000, bkc: 9000, andheri: 9000 }).map(
     ([host, at]): Intervention => ({ kind: 'crash', at: ms(at), host }),
   );
   await pausedAt(12_500, { interventions });
-  expect(figures('Availability')[0]).toMatch(/^[6-8]\d %/);
-  expect(texts('Availability', '.live-end')).toEqual(['now 0 %']);
+  expect(shares()).toEqual([expect.stringMatching(/^0 % 0 of/)]);
 });
 
 test('when Raft serves reads locally, the dashboard says “Local reads may be stale”', async () => {
@@ -264,7 +240,7 @@ test('after a switch to CP, the caption stops explaining earlier AP violations',
 
 test.each([
   [0, 0, '–'],
-  [3, 19, '3/19'],
+  [3, 19, '16 %'],
   [3, 20, '15 %'],
   [999, 1000, '99.9 %'],
   [1, 1000, '0.1 %'],
@@ -272,29 +248,38 @@ test.each([
   expect(availabilityText({ answered, closed }).replace('\u00a0', ' ')).toBe(text);
 });
 
-test('anomalies are the sum of their parts, and each number opens the requests that it counts', async () => {
+test('availability is green only if every request was answered', () => {
+  const grades = [1000, 999, 0].map((answered) => availabilityGrade({ answered, closed: 1000 }));
+  expect(grades).toEqual(['good', 'partial', 'bad']);
+});
+
+test('each count opens its requests, and “See why” gives the parts that the anomalies add up from', async () => {
   const ui = await pausedAt(6000, { mode: 'ap', interventions: [cut(ISLAND)] });
-  const { anomalies, staleRead, bySide } = await inFault(ui);
-  const parts = texts('Consistency', '.live-finding button').map((text) => Number.parseInt(text));
-  expect(parts.length).toBeGreaterThan(1);
-  expect(parts.reduce((sum, part) => sum + part)).toBe(anomalies);
+  const { anomalies, bySide } = await inFault(ui);
   for (const [name, total] of [
-    [/South \d+ of/, `${bySide['south']!.closed} requests · South`],
+    [/^South: \d+ of/, `${bySide['south']!.closed} requests · South`],
     [/^\d+ anomalies$/, `${anomalies} anomalies`],
-    [/^\d+ stale reads$/, `${staleRead} stale reads`],
   ] as const) {
+    openOptions();
     click(name);
     await ui.eventually(() => expect(screen.getByRole('dialog')).toHaveTextContent(total));
     act(() => ui.actions.openPanel(null));
   }
+  click('See why');
+  const why = await findInspect();
+  const parts = [...why.querySelectorAll('.proof-others button')].map(plain);
+  expect(parts.at(-1)).toMatch(/^\d+ other anomal/);
+  expect(parts.reduce((sum, part) => sum + Number.parseInt(part), 0)).toBe(anomalies);
 });
 
 test('latency matches the CLI’s p50 and p99, and opens exactly the answers that it is measured from', async () => {
   const ui = await pausedAt(14_000, { mode: 'cp', interventions: [cut(ISLAND)] });
   const { latencyMs, availability } = await inFault(ui);
   expect(availability.answered).toBeLessThan(availability.closed);
-  expect(figures('Latency')).toEqual([`${millis(latencyMs.p50)} p99 ${millis(latencyMs.p99)}`]);
-  fireEvent.click(get.button(/p99/, row('Latency')));
+  openOptions();
+  const figure = get.button(/^Latency: /);
+  expect(plain(figure)).toBe(`Latency: p50 ${millis(latencyMs.p50)}, p99 ${millis(latencyMs.p99)}`);
+  fireEvent.click(figure);
   await listedRequests(ui);
   const [list, details] = [screen.getByRole('grid'), get.region('Selected request')];
   expect(list).toHaveAttribute('aria-rowcount', String(availability.answered + 1));
@@ -354,7 +339,7 @@ test.each([
 
 test('clicking a chart seeks to that time without rescaling the time axis', async () => {
   const ui = await pausedAt(12_000, { interventions: [cut(ISLAND)] });
-  const chart = within(row('Latency')).getByRole('img');
+  const chart = within(row('Consistency')).getByRole('img');
   vi.spyOn(chart, 'getBoundingClientRect').mockReturnValue(new DOMRect(100, 0, 200, 50));
   for (const [clientX, at] of [
     [150, 3750],
@@ -396,12 +381,12 @@ test('in Tunable mode, the user can set N, R and W, and the page shows whether t
     waitForPlayhead(ui);
   };
   await screen.findByText('R + W > N: quorums overlap');
-  expect(figures('Availability')[1]).toMatch(/^0 % South/);
+  expect(shares()[1]).toMatch(/^0 % South/);
   await openSettings('Quorums');
   choose('R', 2);
   choose('W', 2);
   expect(screen.getByText('R + W ≤ N: quorums may miss')).toBeVisible();
-  expect(figures('Availability')[1]).toMatch(/^(9\d|100) % South/);
+  expect(shares()[1]).toMatch(/^(9\d|100) % South/);
   choose('N', 3);
   expect(screen.getByText('R + W > N: quorums overlap')).toBeVisible();
   expect(screen.getByText('N 3, R 2, W 2')).toBeVisible();
@@ -432,22 +417,35 @@ test('one press on “Both pay at once” makes overlapping quorums lose an upda
   const ui = await renderFreePlay();
   fireEvent.click(get.radio(/^Tunable/));
   ui.settleAfter(({ mode, seekStatus }) => mode === 'tunable' && seekStatus === null);
+  openBarMenu();
   click('Both pay at once');
   ui.settleAfter(({ summary }) => summary.outcomes.lostWrite > 0);
-  expect(get.button('1 lost write')).toBeVisible();
+  expect(row('Consistency')).toHaveTextContent('1 anomaly');
+  expect(screen.getByText(/^₹[34]00 lost$/)).toBeVisible();
   expect(row('Consistency').querySelector('.live-main')).toHaveAttribute('data-grade', 'bad');
 });
 
 test('where traffic shares the wallet, a phone shows a balance only once it has asked', async () => {
   const settings = [{ path: 'traffic', value: 'light' }];
   await pausedAt(3000, { settings, interventions: [pay(ms(2100), 'asha', 400)] });
+  openPhone('Asha');
   expect(get.button(/^Asha was told ₹8,5/)).toBeVisible();
-  expect(get.region(/^Ravi/)).toHaveTextContent('—not asked yet');
+  expect(openPhone('Ravi')).toHaveTextContent('—not asked yet');
+});
+
+test('a phone whose only request was refused does not say that it has not asked', async () => {
+  await pausedAt(7000, {
+    settings: LIGHT,
+    interventions: [cut(ISLAND), pay(ms(6000), 'asha', 400)],
+  });
+  const phone = openPhone('Asha');
+  expect(phone).toHaveTextContent('Unavailable');
+  expect(phone).not.toHaveTextContent('not asked yet');
 });
 
 test('overdue requests and the first try stand beside availability, which is then not green', async () => {
   const ui = await pausedAt(3000, { mode: 'ap' });
-  expect(get.button(/^100\s%/)).toHaveAttribute('data-grade', 'good');
+  expect(texts('Availability', '.live-share[data-grade=good]')).toHaveLength(1);
   const { summary } = ui.state();
   const outcomes = {
     ...summary.outcomes,
@@ -456,9 +454,6 @@ test('overdue requests and the first try stand beside availability, which is the
     firstTry: { answered: 20, closed: 40 },
   };
   act(() => ui.harness.app.store.setState({ summary: { ...summary, outcomes } }));
-  expect(figures('Availability').slice(1)).toEqual([
-    '7 waiting past the deadline',
-    '50 % at the first try',
-  ]);
-  expect(get.button(/^100\s%/)).toHaveAttribute('data-grade', 'partial');
+  expect(figures('Availability')).toEqual(['7 waiting past the deadline', '50 % at the first try']);
+  expect(texts('Availability', '.live-share[data-grade=partial]')).toHaveLength(1);
 });

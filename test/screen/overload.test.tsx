@@ -24,7 +24,7 @@ async function open(system: string, seconds: number) {
 it('the train booking system lets the user pick three of its four overload strategies to compare @ci', async () => {
   const user = userEvent.setup();
   const { ui, eventually } = await open('irctc', 9);
-  await user.click(await find.button('Side by side'));
+  await user.click(await find.button('Compare'));
   // Use `querySelector`: Testing Library's role and label queries are too slow to poll with three runs on screen.
   const labelled = (label: string) =>
     document.querySelector<HTMLElement>(`.lane [aria-label="${label}"]`)!;

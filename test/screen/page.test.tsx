@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { microsOf } from '../../src/engine/index.ts';
 import { openMenu, playThrough, renderApp, renderFreePlay } from '../shell/render-app.tsx';
 import type { RenderedApp } from '../shell/render-app.tsx';
-import { change, click, find, get, press, textsOf } from '../shell/user.ts';
+import { change, click, find, get, openPhone, press, textsOf } from '../shell/user.ts';
 import { simulated } from '../shell/runs.ts';
 import { findInspect, listedRequests } from '../features/inspect/inspect.ts';
 import { stepIdOf } from '../app/guided.ts';
@@ -78,8 +78,9 @@ describe('the app outside the opening', () => {
     ui.settle();
     fireEvent.click(get.radio(/^AP/));
     ui.settleAfter(({ summary, rewinding }) => !rewinding && summary.violations.length > 0);
-    expect(get.region('Live metrics')).toHaveTextContent('₹700 was paid from ₹600.');
+    expect(document.querySelector('.caption')).toHaveTextContent('₹700 was paid from ₹600.');
     expect(get.radio(/^AP/)).toBeChecked();
+    click('During the partition');
     click('1 anomaly');
     await ui.eventually(() =>
       expect(within(screen.getByRole('dialog')).getAllByRole('row')).toHaveLength(2),
@@ -124,6 +125,7 @@ describe('the app outside the opening', () => {
 
   it('pays the amount selected in the client’s controls', async () => {
     const ui = await renderFreePlay();
+    openPhone('Asha');
     change(screen.getByRole('combobox', { name: 'Asha: Amount to pay' }), '50');
     click('Asha: pay ₹50');
     ui.untilAnswered(1);
@@ -136,10 +138,10 @@ describe('the app outside the opening', () => {
 
   it('shows when a client last learned its balance: “at start”, “just now” or some seconds ago', async () => {
     const ui = await renderFreePlay();
-    expect(get.region(/Ravi/)).toHaveTextContent('₹600at start');
+    expect(openPhone('Ravi')).toHaveTextContent('₹600at start');
     click('Asha: pay ₹400');
     ui.untilAnswered(1);
-    const asha = get.region(/Asha/);
+    const asha = openPhone('Asha');
     const ravi = get.region(/Ravi/);
     expect(asha).toHaveTextContent('just now');
     ui.settleAfter(({ summary }) => summary.time > (summary.phones[0]?.repliedAt ?? 0) + 2_100_000);

@@ -49,7 +49,7 @@ function countsIn(text: string) {
   return {
     staleRead: before('stale read'),
     lostWrite: before('lost write'),
-    otherAnomaly: before('answers? that fit'),
+    otherAnomaly: before('other anomal'),
   };
 }
 
@@ -60,7 +60,9 @@ test.each([
 ] as [Mode, boolean][])(
   'under %s (whole run: %s), dashboard, side by side and incident report give the counts of simulate --json',
   async (mode, isWholeRun) => {
-    const interventions = [CUT!, ...outage('vashi', ms(6000), ms(7000)), HEAL!];
+    // The crash lasts as long as the partition, so the sides change only once.
+    const [crash, restart] = outage('vashi', CUT!.at, HEAL!.at);
+    const interventions = [CUT!, crash!, HEAL!, restart!];
     const ui = await paused({
       mode,
       interventions,
@@ -88,7 +90,9 @@ test.each([
     };
     const ratios = shares.map(({ answered, closed }) => `${answered} of ${closed}`);
 
-    expectSame(get.region('Live metrics').textContent, name, `${anomalies} anomalies`, ...ratios);
+    const total = anomalies > 0 ? `${anomalies} anomalies` : 'No anomalies';
+    for (const part of [name, total, down, ...ratios])
+      expect(get.region('Live metrics').textContent).toContain(part);
 
     const incident = incidentIn({ run: ui.state().run, until: UNTIL })!;
     const { container } = render(rendered(summaryOf(wordingIn('en'), incident)));
@@ -116,6 +120,7 @@ test.each([
 test('a number opens its requests, each with what was wrong and what was expected', async () => {
   const acts = [pay(ms(3000), 'asha', 400), check(ms(3500), 'ravi'), pay(ms(4000), 'ravi', 300)];
   const ui = await paused({ mode: 'ap', interventions: [CUT!, ...acts, HEAL!] });
+  click(/^During the/);
   click(/^\d anomalies/);
   const rows = await listedRequests(ui);
   expect(rows).toHaveLength(ui.state().summary.outcomes.anomalies);

@@ -62,6 +62,7 @@ describe('keyboard shortcuts', () => {
 it('Space activates a control focused by keyboard instead of toggling playback', async () => {
   const ui = await renderFreePlay();
   const user = userEvent.setup();
+  await user.click(button('Ravi'));
   await user.click(button('Ravi: check the balance'));
   ui.until(({ summary }) => summary.phones[1]?.lastOperation?.outcome === 'ok');
   await user.keyboard('{Tab}');

@@ -31,6 +31,15 @@ export function click(name: Name, scope?: HTMLElement): void {
   fireEvent.click(get.button(name, scope));
 }
 
+/** Opens the bar's menu, which holds traffic, speed, the timeline and "Both pay at once". */
+export const openBarMenu = (): void => click('Other controls');
+
+/** Opens the rest of a wallet's phone: its balance, the check and the amount. */
+export function openPhone(owner: string): HTMLElement {
+  click(owner);
+  return get.region(new RegExp(`^${owner}`));
+}
+
 export function press(key: string, target: Element = document.body): void {
   fireEvent.keyDown(target, { key });
 }

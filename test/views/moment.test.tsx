@@ -5,7 +5,7 @@ import { preload } from '../../src/kit/lazy.ts';
 import { renderApp } from '../shell/render-app.tsx';
 import type { RenderedApp } from '../shell/render-app.tsx';
 import { DOUBLE_SPEND, runOf } from '../shell/runs.ts';
-import { click, get } from '../shell/user.ts';
+import { click, get, openPhone } from '../shell/user.ts';
 import { findInspect } from '../features/inspect/inspect.ts';
 
 /** Plays a double spend, then jumps back to the moment that caused it. `left` is the playback time before the jump. */
@@ -65,8 +65,7 @@ describe('jumping back to the moment that caused a violation', () => {
 
   it('the highlight on the violation’s cause is cleared when the user sends a new request', async () => {
     const { state, until } = await shown();
-    const phone = get.region(/^Asha/);
-    click(/check the balance/, phone);
+    click(/check the balance/, openPhone('Asha'));
     until(({ violationMoment }) => violationMoment === null);
     expect(state().playheadBeforeRewind).toBeNull();
   });

@@ -211,3 +211,14 @@ test('data that is not money gets one sentence, which does not speak of money', 
     expect(main).not.toMatch(/₹|wallet|balance|pa(y|id)/i);
   }
 });
+
+test.each([
+  [4, 2, 'Each side has a write quorum, but none has a read quorum, and a payment reads first.'],
+  [4, 3, 'No side has a read quorum, and a payment reads first.'],
+  [4, 4, 'Network partition. No side has a quorum, so every side must refuse.'],
+  [3, 2, 'Only a side with a read quorum answers, because a payment reads first.'],
+  [3, 4, 'No side has a write quorum. Only a side with a read quorum answers reads.'],
+  [2, 4, 'No side has a write quorum, so payments are refused. Reads are still answered.'],
+])('with R %i and W %i, on sides of two and three, the caption is “%s”', (read, write, line) => {
+  expect(play('tunable', PARTITION, { read, write })(7000).line).toBe(line);
+});

@@ -39,7 +39,7 @@ function pendingRepairs(harness: AppHarness): UntimedIntervention[] {
   return repairInterventions(simulation);
 }
 
-test('“Repair all” fixes all faults as a single undoable step', () => {
+test('“Repair” fixes all faults as a single undoable step', () => {
   fc.assert(
     fc.property(fc.shuffledSubarray([...BROKEN], { minLength: 2 }), (faults) => {
       const harness = freePlay();
@@ -72,7 +72,7 @@ test('“Repair all” fixes all faults as a single undoable step', () => {
   );
 });
 
-test('“Repair all” also repairs a fault that was injected immediately beforehand', () => {
+test('“Repair” also repairs a fault that was injected immediately beforehand', () => {
   const harness = freePlay();
   const { actions } = harness.app;
   actions.intervene({ kind: 'cut', fibres: ['harbour', 'airoli'] });
@@ -88,7 +88,7 @@ test('“Repair all” also repairs a fault that was injected immediately before
   expect(harness.state().notice).toMatchObject({ key: 'nothingBroken' });
 });
 
-test('when the only fault is a storm (temporary packet loss), “Repair all” reports nothing to repair', () => {
+test('when the only fault is a storm (temporary packet loss), “Repair” reports nothing to repair', () => {
   const harness = freePlay();
   const { actions } = harness.app;
   actions.repairAll();
@@ -102,7 +102,7 @@ test('when the only fault is a storm (temporary packet loss), “Repair all” r
   expect(harness.state().run.interventions).toHaveLength(1);
 });
 
-test('when the only fault is a crashed host, “Repair all” shows the notice for restarting that host', () => {
+test('when the only fault is a crashed host, “Repair” shows the notice for restarting that host', () => {
   const harness = freePlay();
   const { actions } = harness.app;
   actions.intervene({ kind: 'crash', host: 'worli' });

@@ -52,7 +52,6 @@ const NO_OUTCOMES: RunSummary['outcomes'] = {
   byPlace: [],
   latency: NO_TIMES,
   anomalySeries: [0],
-  foundAfterRepair: 0,
   example: null,
 };
 

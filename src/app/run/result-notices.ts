@@ -22,7 +22,7 @@ export function interventionNotice(
   storm: { readonly storm: number },
 ): Notice | null {
   const made = lastUndoGroup(interventions);
-  // `intervention` is absent for "Repair all". If only one fault was repaired, show that repair's own notice.
+  // `intervention` is absent for "Repair". If only one fault was repaired, show that repair's own notice.
   const one = intervention ?? (made.length === 1 ? made[0]! : null);
   if (one === null) return { key: 'mended', parameters: storm, action: 'undo' };
   if (one.kind === 'cut') return rerouteNotice(scenario, cuts, one.fibres);

@@ -3,8 +3,10 @@ import { hasScriptedClients } from '../../app/run/traffic.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { useApp, useMessages } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
+import { hasPlainWallets } from '../../wording/caption-facts.ts';
 import { anomalyPoints, divergenceSteps } from '../../wording/chart-series.ts';
 import { behindLabel, isOverdrawn } from '../../wording/figures.ts';
+import { anomalyText } from '../../wording/outcomes.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import { RowChart } from './chart.tsx';
 import { useVerdict } from '../../views/meters/use-verdict.ts';
@@ -40,6 +42,16 @@ function explanationOf(words: Messages, view: DashboardView, isLesson: boolean):
   return isTrafficOff && !isLesson && outcomes.waiting === 0 ? text.idle : '';
 }
 
+/** Counts the anomalies. The only one of a scripted run is its point, and no caption tells it. */
+function anomaliesText(words: Messages, { scenario, outcomes }: DashboardView): string {
+  const { anomalies, example } = outcomes;
+  const total = words.outcomes.count.anomalies({ count: anomalies });
+  const isTold = example?.record?.byHand === true && hasPlainWallets(scenario);
+  return anomalies === 1 && example && !isTold && !scenario.crowd?.size
+    ? `${total}: ${anomalyText(words, scenario, example)}`
+    : total;
+}
+
 export function ConsistencyRow({ view }: ViewProps) {
   const words = useMessages();
   const { scenario, metrics, outcomes, isTotallyOrdered } = view;
@@ -70,9 +82,7 @@ export function ConsistencyRow({ view }: ViewProps) {
         </p>
         <div className="live-sum">
           <p className="live-finding">
-            {anomalies > 0
-              ? words.outcomes.count.anomalies({ count: anomalies })
-              : explanationOf(words, view, isLesson)}
+            {anomalies > 0 ? anomaliesText(words, view) : explanationOf(words, view, isLesson)}
           </p>
           {hasMoreToSay && metrics.wholeRun.availability.answered > 0 && (
             <button type="button" className="live-why" onClick={seeWhy}>

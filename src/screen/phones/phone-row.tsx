@@ -1,4 +1,5 @@
 import type { Phone } from '../../app/state/state.ts';
+import type { Messages } from '../../i18n/en.ts';
 import { personName } from '../../i18n/names.ts';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../kit/context.ts';
 import { OutcomeMark } from '../../kit/icons/icons.tsx';
@@ -15,6 +16,11 @@ import type { PhoneProps } from './phone-parts.tsx';
  * threshold the warning would flicker.
  */
 const MIN_STALENESS_SHOWN = 1_000_000;
+
+export const stalenessText = ({ phone: text }: Messages, { staleFor }: Phone): string | undefined =>
+  staleFor !== null && staleFor >= MIN_STALENESS_SHOWN
+    ? text.outOfDate({ staleness: staleFor })
+    : undefined;
 
 /** The row of a client that makes multi-step payments. A narrow screen shows only the `followed` client. */
 export function FlowRow({
@@ -49,8 +55,8 @@ export function PhoneRow({ phone: known, index }: PhoneProps) {
   const words = useMessages();
   const { openPanel } = useActions();
   const { name, place, style, seconds, ticket, label } = usePhone(phone);
-  const { client, lastOperation, staleFor } = phone;
-  const isOld = staleFor !== null && staleFor >= MIN_STALENESS_SHOWN;
+  const { client, lastOperation } = phone;
+  const staleness = stalenessText(words, phone);
   return (
     <section
       className="phone-row"
@@ -66,8 +72,8 @@ export function PhoneRow({ phone: known, index }: PhoneProps) {
       </div>
       <div
         className="row-balance"
-        data-old={isOld || undefined}
-        title={isOld ? words.phone.outOfDate({ staleness: staleFor }) : undefined}
+        data-old={staleness !== undefined || undefined}
+        title={staleness}
       >
         <Balance phone={phone} name={name} />
         <small>

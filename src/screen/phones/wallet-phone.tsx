@@ -9,7 +9,7 @@ import type { PhoneResultText } from '../../wording/phone-text.ts';
 import { AmountSelect, Pay } from './phone-buttons.tsx';
 import { Balance, ClientBadge, ValueAge, useDisplayedPhone, usePhone } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
-import { BrokenGuarantee, Owner } from './phone-row.tsx';
+import { BrokenGuarantee, Owner, stalenessText } from './phone-row.tsx';
 
 export function WalletPhone({ phone: known, index }: PhoneProps) {
   const phone = useDisplayedPhone(known);
@@ -33,10 +33,10 @@ export function WalletPhone({ phone: known, index }: PhoneProps) {
           </>
         }
       >
-        <div className="wallet-balance">
+        <div className="wallet-balance" title={stalenessText(words, phone)}>
           <Balance phone={phone} name={name} />
           <small>
-            {place} <ValueAge phone={phone} seconds={seconds} />
+            <ValueAge phone={phone} seconds={seconds} isCompact /> <span>{place}</span>
           </small>
           <BrokenGuarantee phone={phone} />
         </div>

@@ -55,6 +55,7 @@ const CONTROLS = {
   bothPay: ['barMenu', inBar(({ bar }) => bar.bothPay)],
   traffic: ['barMenu', traffic],
   check: ['phone', button(({ phone }, clientName) => phone.checkLabel({ clientName }))],
+  balance: ['phone', ({ page, person }) => page.locator(`[data-client=${person}] .number`)],
   amount: ['phone', amount],
   mumbai: ['screen', mapLink('mumbai')],
   india: ['screen', mapLink('india')],

@@ -2,6 +2,7 @@ import type { Locator } from '@playwright/test';
 import { en } from '../../../src/i18n/dashboard/en.ts';
 import { hiLatn } from '../../../src/i18n/dashboard/hi-latn.ts';
 import { hi } from '../../../src/i18n/dashboard/hi.ts';
+import { activate } from './controls.ts';
 import type { Visit } from './page.ts';
 
 const DASHBOARDS = { en, 'hi-Latn': hiLatn, hi } as const;
@@ -24,6 +25,12 @@ export const availability = (on: On, side: string): Locator =>
 
 /** Locates the verdict, such as "Linearizable". */
 export const consistency = (on: On): Locator => row(on, 'consistency').locator('.live-main');
+
+/** Opens the window's menu, and the requests behind one of its counts. */
+export async function openCount(on: On, name: string | RegExp): Promise<void> {
+  await activate(on, 'window');
+  await dashboard(on).getByRole('button', { name }).click();
+}
 
 export const finding = (on: On): Locator => dashboard(on).locator('.live-finding');
 

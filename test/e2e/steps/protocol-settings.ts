@@ -1,9 +1,10 @@
 import type { Locator, Page } from '@playwright/test';
 import { en as words } from '../../../src/i18n/en.ts';
 import { en as text } from '../../../src/features/protocol-settings/quorums/text/en.ts';
+import { activate } from './controls.ts';
 
 export async function openSettings(page: Page, tab: keyof typeof text.tabs): Promise<Locator> {
-  await page.getByRole('button', { name: words.mode.settings }).click();
+  await activate({ page }, 'settings');
   await page.getByRole('tab', { name: text.tabs[tab] }).click();
   return page.getByRole('dialog', { name: words.mode.settings });
 }

@@ -97,7 +97,7 @@ describe('a lesson’s prediction question', () => {
     ui.settle();
     expect(ui.state().run.interventions).toHaveLength(3);
     click('Leave lesson');
-    await find.button('Side by side');
+    await find.button('Compare');
     expect(ui.state()).toMatchObject({ guided: null });
   });
 });

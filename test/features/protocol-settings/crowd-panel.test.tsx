@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { count } from '../../../src/i18n/format.ts';
 import { renderApp } from '../../shell/render-app.tsx';
 import { runOf } from '../../shell/runs.ts';
-import { change, click, find } from '../../shell/user.ts';
+import { change, click, find, openBarMenu } from '../../shell/user.ts';
 import { openSettings } from './protocol-settings.ts';
 
 it('the overload panel counts the requests refused for overload and lists them on click', async () => {
@@ -30,6 +30,7 @@ it('the overload panel counts the requests refused for overload and lists them o
 
 it('the background traffic control shows the chosen level at once, before the run has been replayed with it', async () => {
   const ui = await renderApp({ free: true, traffic: true });
+  openBarMenu();
   const levels = screen.getByRole('combobox', { name: 'Traffic' });
   expect(levels).toHaveDisplayValue('Light');
   for (const [name, size] of [

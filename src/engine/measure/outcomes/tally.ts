@@ -20,7 +20,6 @@ export class WindowTally {
   private readonly counts = { ...NO_COUNTS };
   private readonly latencies = new ExactQuantiles();
   private readonly anomaliesBySecond: number[] = [];
-  private anomaliesAfterRepair = 0;
   private lostWritesProcessed = 0;
   private retriedCount = 0;
   private answeredAtOnce = 0;
@@ -71,7 +70,6 @@ export class WindowTally {
         { length: Math.floor(now / SECOND) + 1 },
         (_, second) => (known += this.anomaliesBySecond[second] ?? 0),
       ),
-      foundAfterRepair: this.anomaliesAfterRepair,
       example: exampleAnomaly && judge.describe(exampleAnomaly.record),
     };
   }
@@ -95,7 +93,7 @@ export class WindowTally {
       if (window.kind === 'named' && dueAt >= window.since) this.isNonLinearizable = true;
       if (!isDue && !isLaterAnswer(judge, window, request)) return;
       this.isNonLinearizable = true;
-      this.countAnomaly(window, request.finishedAt, isDue);
+      this.countAnomaly(request.finishedAt, isDue);
       this.considerExampleAnomaly(request, false);
     } else if (!isDue) return;
     counts[outcome]++;
@@ -124,15 +122,14 @@ export class WindowTally {
     if (before) counts[before]--;
     else if (!isLaterLoss(judge, window, write)) return;
     counts.lostWrite++;
-    if (!before || !isAnomaly(before)) this.countAnomaly(window, at, isDue);
+    if (!before || !isAnomaly(before)) this.countAnomaly(at, isDue);
     this.considerExampleAnomaly(write, true);
   }
 
-  private countAnomaly({ kind, until }: OutcomeWindow, foundAt: Micros, isDue: boolean): void {
+  private countAnomaly(foundAt: Micros, isDue: boolean): void {
     const second = Math.floor(foundAt / SECOND);
     this.anomaliesBySecond[second] = (this.anomaliesBySecond[second] ?? 0) + 1;
     this.counts.anomalies++;
-    if (kind === 'fault' && foundAt > (until ?? Infinity)) this.anomaliesAfterRepair++;
     if (!isDue) this.counts.later++;
   }
 

@@ -103,8 +103,6 @@ export interface Outcomes<Side = unknown> extends OutcomeCounts {
   };
   /** For each second of the run, the window's anomalies that were known by its end. The last equals `anomalies`. */
   readonly anomalySeries: readonly number[];
-  /** Of a fault's window: the anomalies that became known only after its end, whenever their requests were due. */
-  readonly foundAfterRepair: number;
   /** The anomaly to quote: the user's own payment, else the user's own read, else the first that a fault caused. */
   readonly example: JudgedRequest | null;
 }
