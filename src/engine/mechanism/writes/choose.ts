@@ -12,7 +12,7 @@ interface Decisive {
 const run = (from: number, length: number, step = 1): number[] =>
   Array.from({ length }, (_, offset) => from + offset * step);
 
-/** Chooses at most `capacity` writes, in order. What the latest fault did stays in view until the next fault. */
+/** Chooses about `capacity` writes, in order. What the latest fault did stays in view until the next fault. */
 export function choosePositions(
   { first, end, inserted }: WriteSequence,
   capacity: number,
@@ -26,7 +26,7 @@ export function choosePositions(
     // What a read should have seen, and what replaced a removed entry.
     ...inserted.map(({ position, index }) => index ?? position - 1),
     ...phones.slice(0, 2),
-    ...lost.toSorted((a, b) => Math.abs(a - near) - Math.abs(b - near)).slice(0, share(1 / 4)),
+    ...lost.toSorted((a, b) => Math.abs(a - near) - Math.abs(b - near)).slice(0, share(1 / 6)),
     ...phones,
     ...run(end - 1, share(1 / 5), -1),
     ...repairs,
@@ -34,5 +34,7 @@ export function choosePositions(
     ...run(end - 1, capacity, -1),
   ];
   const existing = byImportance.filter((position) => first <= position && position < end);
-  return [...new Set(existing)].slice(0, capacity).toSorted((a, b) => a - b);
+  const chosen = [...new Set(existing)].slice(0, capacity).toSorted((a, b) => a - b);
+  // One write takes hardly more room than the sign that it is left out.
+  return chosen.flatMap((one, at) => (chosen[at + 1] === one + 2 ? [one, one + 1] : one));
 }

@@ -98,7 +98,7 @@ export const hiLatn: MechanismMessages = {
       confirmed: 'confirm',
       acknowledged: 'acknowledge kiya (W)',
       copied: 'copy mili',
-      elected: 'naya leader',
+      elected: 'election',
       'no-op': 'no-op',
       declined: 'decline',
       waiting: 'intezaar mein',

@@ -98,7 +98,7 @@ export const hi: MechanismMessages = {
       confirmed: 'कन्फ़र्म',
       acknowledged: 'acknowledge किया (W)',
       copied: 'कॉपी मिली',
-      elected: 'नया leader',
+      elected: 'चुनाव',
       'no-op': 'no-op',
       declined: 'नामंज़ूर',
       waiting: 'इंतज़ार में',
