@@ -72,6 +72,8 @@ export class ComparisonRun implements App {
   private readonly ports: ComparisonRunPorts;
   private readonly view: RunView;
   readonly wantedReadings = new WantedReadings();
+  private latestMeasured = NOTHING_MEASURED;
+  /** What is on screen. */
   private measured = NOTHING_MEASURED;
   /** Time of the last frame shown for the current run; -1 if none yet. */
   private lastFrameTime: Micros = -1;
@@ -110,20 +112,21 @@ export class ComparisonRun implements App {
         this.seekMs = 0;
         this.view.frames.latest = frame;
         // A new run has finished loading: publish the state updates buffered meanwhile, together with its first frame.
-        if (ended) this.publish(ended.deferredState);
+        if (ended) this.showResults(ended.deferredState);
         this.view.frames.notify(frame);
         this.requestReadings();
       },
       // A side-by-side run is only ever queried for metrics, so ignore other kinds of result.
       onQueryResult: (found) => {
         if (found.kind !== 'readings') return;
-        this.measured = {
+        this.latestMeasured = {
           readings: found.values,
           cases: found.cases,
           requests: found.requests,
           mechanisms: found.mechanisms,
         };
-        this.publish();
+        // During playback they come with this run's next turn.
+        if (!mainApp.store.getState().playing) this.showResults();
       },
       onIntervened: (result) => this.handleIntervened(result),
       onWorkerReplaced: () => this.onWorkerReplaced(),
@@ -179,7 +182,7 @@ export class ComparisonRun implements App {
       this.view.client.adopt(playhead, run.interventions);
       this.store.setState({ run, savedTunableSettings, fatalError: null });
     } else {
-      this.measured = NOTHING_MEASURED;
+      this.measured = this.latestMeasured = NOTHING_MEASURED;
       this.view.startSeek(null, true);
       this.failed = false;
       this.view.client.load(checkpointOf(run, this.ports.playhead()));
@@ -243,11 +246,14 @@ export class ComparisonRun implements App {
     if (query) this.view.client.query(query);
   }
 
-  /**
-   * Copies the main store's state and this run's latest results into this run's store. A newly loaded run shows no
-   * results until its first frame arrives.
-   */
-  publish(held: Partial<State> = {}): void {
+  /** Shows this run's latest results. A newly loaded run has none until its first frame arrives. */
+  showResults(held: Partial<State> = {}): void {
+    this.measured = this.latestMeasured;
+    this.publish({ ...held, ...this.view.takeUpdates() });
+  }
+
+  /** Copies the main store's state, and `results`, into this run's store. */
+  publish(results: Partial<State> = {}): void {
     const { seekMs, store, view } = this;
     const page = this.ports.mainApp.store.getState();
     const before = ownOf(store.getState());
@@ -258,8 +264,7 @@ export class ComparisonRun implements App {
     store.setState({
       ...page,
       ...before,
-      ...held,
-      ...view.takeUpdates(),
+      ...results,
       timelineResults: page.timelineResults && { ...page.timelineResults, ...this.measured },
       violationMoment: back ? null : before.violationMoment,
       simulatedUntil: view.simulatedUntil,

@@ -38,6 +38,11 @@ const combineOutlooks = (a: Lookahead, b: Lookahead): Lookahead => ({
 export class ComparisonRuns {
   private readonly ports: ComparisonRunsPorts;
   private compared: readonly ComparisonRun[] = [];
+  /**
+   * The runs that show their results in the next animation frames, one in each; null is the main run's frame. Drawing
+   * them all in one frame would make a long task.
+   */
+  private turns: (ComparisonRun | null)[] = [];
 
   constructor(ports: ComparisonRunsPorts) {
     this.ports = ports;
@@ -64,6 +69,7 @@ export class ComparisonRuns {
       }));
     const before = this.compared;
     for (const compared of before.slice(wanted.length)) compared.stop();
+    this.turns = [];
     this.compared = wanted.map((system, i) => {
       const known = before[i];
       if (known && !isSameRun(known.run, system.run)) known.show(system);
@@ -86,6 +92,7 @@ export class ComparisonRuns {
   /** Call once per animation frame, after the main run has moved the playhead. */
   tick(elapsedMs: number): void {
     for (const compared of this.compared) compared.tick(elapsedMs);
+    this.turns.shift()?.showResults();
   }
 
   /** Lists the side-by-side runs in which this client awaits a reply, by 1-based position, e.g. "1 3". */
@@ -117,6 +124,7 @@ export class ComparisonRuns {
   close(): void {
     for (const compared of this.compared) compared.stop();
     this.compared = [];
+    this.turns = [];
   }
 
   private interveneInRun(
@@ -166,8 +174,10 @@ export class ComparisonRuns {
       // Only one panel is open at a time across all runs.
       if (now.panel !== null && now.panel !== before.panel)
         compared.store.setState({ panel: null });
-      compared.publish();
+      if (now.playing) compared.publish();
+      else compared.showResults();
     }
+    if (now.playing && this.turns.length === 0) this.turns = [null, ...this.compared];
   }
 
   private follow(before: Run, now: Run): void {

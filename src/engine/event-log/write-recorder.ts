@@ -2,7 +2,6 @@
  * Remembers what the replicas forget about their writes: the log entries that were replaced, the versions that were
  * overwritten, and whose acknowledgements confirmed a write.
  */
-import { ByOperation } from '../history/by-operation.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
 import type { Observer, ReplicaView, Slot } from '../kernel/ports.ts';
 import { branchOf } from '../measure/branches.ts';
@@ -16,12 +15,12 @@ import type {
   Micros,
   ProtocolInfo,
   ProtocolTypes,
-  ReplicaId,
   ReplicaLog,
   VersionId,
 } from '../model.ts';
 import type { DynamoNote } from '../protocol/dynamo/notes.ts';
 import type { RaftNote } from '../protocol/raft/messages.ts';
+import { VersionTable } from './version-table.ts';
 
 /** A fault, a repair or a change of protocol. */
 export interface WriteMark {
@@ -39,21 +38,11 @@ export interface Truncation {
   readonly entries: readonly LogEntry[];
 }
 
-export interface RecordedVersion {
-  readonly id: VersionId;
-  readonly at: Micros;
-  readonly position: number;
-  /** The version that it was built on. Undefined until a replica stores it. */
-  readonly parent: VersionId | undefined;
-  readonly acknowledgedBy: readonly ReplicaId[];
-}
-
 /** What happened to one service since it last changed its protocol. */
 interface ServiceWrites {
   readonly marks: ChunkedList<WriteMark>;
   readonly truncations: ChunkedList<Truncation>;
-  /** In the order in which they were made. */
-  readonly versions: ChunkedList<VersionId>;
+  readonly versions: VersionTable;
 }
 
 interface ReplicaWrites {
@@ -63,17 +52,16 @@ interface ReplicaWrites {
   /** The highest index that it committed as a leader. */
   committed: number;
   readonly latest: Map<Key, VersionId>;
-  /** True for the versions that its data is built on, and false for those that it once was. */
-  readonly has: ByOperation<boolean>;
 }
 
 const NO_LOG: ReplicaLog = { entries: [], first: 0, length: 0 };
-const NOBODY: readonly ReplicaId[] = [];
+
+const isOfClient = (id: VersionId): boolean => clientOf(id) < CALLERS;
 
 const newService = (): ServiceWrites => ({
   marks: new ChunkedList(),
   truncations: new ChunkedList(),
-  versions: new ChunkedList(),
+  versions: new VersionTable(),
 });
 
 const newReplica = (): ReplicaWrites => ({
@@ -81,7 +69,6 @@ const newReplica = (): ReplicaWrites => ({
   branch: 0,
   committed: 0,
   latest: new Map(),
-  has: new ByOperation(),
 });
 
 export class WriteRecorder implements Observer {
@@ -89,11 +76,9 @@ export class WriteRecorder implements Observer {
   private views: readonly ReplicaView[] = [];
   private readonly services: ServiceWrites[];
   private readonly replicas: ReplicaWrites[];
-  private readonly byId: ByOperation<RecordedVersion>;
 
   constructor(world: World, from?: WriteRecorder) {
     this.world = world;
-    this.byId = from?.byId.clone() ?? new ByOperation();
     this.services =
       from?.services.map(({ marks, truncations, versions }) => ({
         marks: marks.clone(),
@@ -104,12 +89,16 @@ export class WriteRecorder implements Observer {
       from?.replicas.map((one) => ({
         ...one,
         latest: new Map(one.latest),
-        has: one.has.clone(),
       })) ?? world.slots.map(newReplica);
   }
 
   clone(): WriteRecorder {
     return new WriteRecorder(this.world, this);
+  }
+
+  /** False for a service with more replicas than are recorded. */
+  covers(service: number): boolean {
+    return this.world.services[service]!.slots.length <= VersionTable.MAX_REPLICAS;
   }
 
   /** Call at the start and on every clone. */
@@ -125,20 +114,12 @@ export class WriteRecorder implements Observer {
     return this.replicas[slot]!;
   }
 
-  /** Undefined for a version from before the service's latest change of protocol. */
-  version(service: number, id: VersionId): RecordedVersion | undefined {
-    const version = this.byId.get(id);
-    return version && this.services[service]!.versions.at(version.position) === id
-      ? version
-      : undefined;
-  }
-
   stepped(now: Micros, slot: Slot, input: Input<ProtocolTypes>): void {
     const view = this.views[slot];
     if (!view?.state) return;
     const { protocol, state } = view;
     if (protocol.log) return this.compareLog(now, view, protocol.log(state));
-    if (protocol.agreesBy !== 'versions') return;
+    if (protocol.agreesBy !== 'versions' || view.id >= VersionTable.MAX_REPLICAS) return;
     const changed = input.kind === 'started' ? undefined : protocol.changed?.(state);
     const keys = changed ?? this.world.services[view.service]!.keys;
     for (let i = 0; i < keys.length; i++) this.compareVersion(now, view, keys[i]!);
@@ -146,15 +127,13 @@ export class WriteRecorder implements Observer {
 
   noted(now: Micros, slot: Slot, any: { readonly kind: string }): void {
     const note = any as RaftNote | DynamoNote;
-    const { service } = this.world.slots[slot]!;
+    const { versions } = this.services[this.world.slots[slot]!.service]!;
     if (note.kind === 'committed') this.replicas[slot]!.committed = note.index;
-    else if (note.kind === 'coordinated' && note.phase === 'write')
-      this.record(now, service, note.operation);
-    else if (note.kind === 'acknowledged' || note.kind === 'paxos-chosen') {
-      const version = this.version(service, note.operation);
-      if (version?.acknowledgedBy === NOBODY)
-        this.byId.set(version.id, { ...version, acknowledgedBy: note.by });
-    }
+    else if (note.kind === 'acknowledged' || note.kind === 'paxos-chosen')
+      versions.acknowledge(note.operation, note.by);
+    // A write can be acknowledged by replicas that hold a newer version, and never be stored.
+    else if (note.kind === 'coordinated' && note.phase === 'write' && isOfClient(note.operation))
+      versions.add(note.operation, now);
   }
 
   cutChanged(now: Micros, _fibre: number, isCut: boolean): void {
@@ -220,31 +199,15 @@ export class WriteRecorder implements Observer {
     });
   }
 
-  /** Takes time in proportion to the versions that the replica gained or dropped. */
   private compareVersion(now: Micros, view: ReplicaView, key: Key): void {
-    const { latest, has } = this.replicas[view.slot]!;
+    const { latest } = this.replicas[view.slot]!;
+    const { versions } = this.services[view.service]!;
     const held = versionsOn(view)(key);
-    const [before, id] = [latest.get(key) ?? INITIAL, held?.value.id ?? INITIAL];
-    if (id === before || clientOf(id) >= CALLERS) return;
+    const before = latest.get(key) ?? INITIAL;
+    const id = held?.value.id ?? INITIAL;
+    if (id === before || !isOfClient(id)) return;
     latest.set(key, id);
-    const version = id === INITIAL ? undefined : this.record(now, view.service, id);
-    // A blind write replaces whatever its first replica held.
-    if (version && version.parent === undefined)
-      this.byId.set(id, { ...version, parent: held!.seen?.id ?? before });
-    const parentOf = (child: VersionId) => this.version(view.service, child)?.parent ?? INITIAL;
-    let common = id;
-    for (; common !== INITIAL && !has.get(common); common = parentOf(common)) has.set(common, true);
-    for (let old = before; old !== common && has.get(old); old = parentOf(old)) has.set(old, false);
-  }
-
-  private record(at: Micros, service: number, id: VersionId): RecordedVersion | undefined {
-    const known = this.version(service, id);
-    if (known || clientOf(id) >= CALLERS) return known;
-    const { versions } = this.services[service]!;
-    const position = versions.length;
-    const version = { id, at, position, parent: undefined, acknowledgedBy: NOBODY };
-    versions.push(id);
-    this.byId.set(id, version);
-    return version;
+    // A blind write is built on whatever its first replica held.
+    versions.store(view.id, versions.add(id, now), held?.seen?.id ?? before, before);
   }
 }

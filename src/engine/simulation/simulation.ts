@@ -125,7 +125,7 @@ export interface Simulation {
   /** Times of protocol events and of leader changes. Empty if the event log is off. */
   readonly moments: Pick<Moments, 'times' | 'led' | 'reelectedAt' | 'contendedAt'>;
   /** Which replica has, or once had, each write. Throws if the event log is off. */
-  readonly writes: Pick<WriteRecorder, 'ofService' | 'ofReplica' | 'version'>;
+  readonly writes: Pick<WriteRecorder, 'covers' | 'ofService' | 'ofReplica'>;
   /** Every change that an adaptive consistency policy has made so far, oldest first. */
   readonly policyChanges: readonly PolicyChange[];
   /** The interventions so far that had no effect, or that cost a service its quorum. */

@@ -13,6 +13,7 @@ import { useActions, useApp, useScreen, useMessages } from '../../kit/context.ts
 import { useRunName } from '../../views/choices/controls.ts';
 import { shownPhones } from '../../kit/screen.ts';
 import { displayValueText } from '../../kit/value-text.ts';
+import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { loadFlowPhone } from '../../screen/phones/phone-buttons.tsx';
 import { hasFlows } from '../../wording/has-flows.ts';
@@ -30,9 +31,12 @@ interface ColumnProps {
   readonly branchName: ReactNode;
 }
 
-export function ComparisonColumn(place: ColumnProps) {
-  const { text, index, columnCount } = place;
+export function ComparisonColumn(
+  place: ColumnProps & { readonly showsResult: boolean; readonly showsMap: boolean },
+) {
+  const { text, index, columnCount, showsResult, showsMap } = place;
   const blank = useApp(({ seekStatus }) => seekStatus === 'blank');
+  const isCompact = useBreakpoint('compact');
   const shown = useMoment();
   const broke = useApp(({ fatalError }) => index > 0 && fatalError !== null);
   return (
@@ -42,8 +46,16 @@ export function ComparisonColumn(place: ColumnProps) {
       data-blank={blank ? '' : undefined}
     >
       <Head {...place} />
+      {!isCompact &&
+        (showsResult ? (
+          <ComparisonResult text={text} index={index} />
+        ) : (
+          <div className="lane-result" />
+        ))}
       <div className="map">
-        <LiveMap runName={text.system({ systemNumber: index + 1, systemCount: columnCount })} />
+        {showsMap && (
+          <LiveMap runName={text.system({ systemNumber: index + 1, systemCount: columnCount })} />
+        )}
         {index === 0 && <Trouble />}
         <div className="lane-said">
           {!blank && <Replaying />}
@@ -53,9 +65,6 @@ export function ComparisonColumn(place: ColumnProps) {
         </div>
       </div>
       <Phones />
-      <div className="lane-result only-wide">
-        <ComparisonResult text={text} />
-      </div>
     </section>
   );
 }

@@ -5,15 +5,16 @@ import type { App } from '../../app/state/app.ts';
 import type { CompareMessages } from '../../i18n/compare/en.ts';
 import { PanelHost } from '../../screen/panels.tsx';
 import { Shell, useApp, useShell } from '../../kit/context.ts';
+import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 import { useChoiceKey, useComparedChoices } from '../../views/choices/controls.ts';
 import { ComparisonResult } from './result.tsx';
 import { ComparisonHeader } from './head.tsx';
 import { SharedPhoneControls } from './shared-controls.tsx';
 import { BranchName, runDifferences } from './branches.tsx';
 import { ComparisonColumn } from './column.tsx';
-import { CommonScales } from './scales.tsx';
 import { SystemTabs } from './system-tabs.tsx';
 import { useComparisonBack } from './use-comparison-back.ts';
+import { useMountTurn } from './use-mount-turn.ts';
 import './comparison-view.css';
 import './result.css';
 import './comparison-view-narrow.css';
@@ -26,6 +27,7 @@ export function ComparisonView({ text }: { readonly text: CompareMessages }) {
   const outer = useShell();
   const { app } = outer;
   const shell = { ...outer, mainApp: app };
+  const isCompact = useBreakpoint('compact');
   const track = useRef<HTMLDivElement>(null);
   const [visibleIndex, setVisibleIndex] = useState(0);
   const [run, comparedRuns, branches] = useApp(
@@ -34,54 +36,57 @@ export function ComparisonView({ text }: { readonly text: CompareMessages }) {
   const runs = [run, ...comparedRuns];
   const differ = runDifferences(runs);
   const apps: readonly App[] = [app, ...app.comparedApps()];
+  const turn = useMountTurn(2 * apps.length);
   const onSelect = (index: number) => {
     const column = track.current?.children[index];
     column?.scrollIntoView({ inline: 'start', block: 'nearest' });
   };
   return (
-    <CommonScales>
-      <section className="lanes" aria-labelledby="lanes-title" data-lanes={apps.length}>
-        <ComparisonHeader text={text} differences={differ}>
-          <SystemTabs {...{ text, apps, visibleIndex, onSelect }} />
-        </ComparisonHeader>
-        <div
-          className="lanes-track"
-          ref={track}
-          onScroll={({ currentTarget: { scrollLeft, clientWidth } }) =>
-            setVisibleIndex(Math.round(scrollLeft / clientWidth))
-          }
-        >
-          {apps.map((each, i) => (
-            <Shell key={i} value={{ ...shell, app: each }}>
-              <ComparisonColumn
-                text={text}
-                index={i}
-                columnCount={apps.length}
-                branchName={
-                  differ.interventions && runs[i] ? (
-                    <BranchName {...{ text, branches }} run={runs[i]} onScreen={run} />
-                  ) : null
-                }
-              />
-            </Shell>
-          ))}
-        </div>
-        <ul className="lanes-ends only-phone" aria-label={text.ends} data-rows="">
+    <section className="lanes" aria-labelledby="lanes-title" data-lanes={apps.length}>
+      <ComparisonHeader text={text} differences={differ}>
+        <SystemTabs {...{ text, apps, visibleIndex, onSelect }} />
+      </ComparisonHeader>
+      <div
+        className="lanes-track"
+        ref={track}
+        onScroll={({ currentTarget: { scrollLeft, clientWidth } }) =>
+          setVisibleIndex(Math.round(scrollLeft / clientWidth))
+        }
+      >
+        {apps.map((each, i) => (
+          <Shell key={i} value={{ ...shell, app: each }}>
+            <ComparisonColumn
+              text={text}
+              index={i}
+              columnCount={apps.length}
+              showsResult={turn > 2 * i}
+              showsMap={turn > 2 * i + 1}
+              branchName={
+                differ.interventions && runs[i] ? (
+                  <BranchName {...{ text, branches }} run={runs[i]} onScreen={run} />
+                ) : null
+              }
+            />
+          </Shell>
+        ))}
+      </div>
+      {isCompact && (
+        <ul className="lanes-ends" aria-label={text.ends}>
           {apps.map((each, i) => (
             <Shell key={i} value={{ ...shell, app: each }}>
               <li>
-                <ComparisonResult text={text} showsRunName />
+                <ComparisonResult text={text} index={i} showsRunName />
               </li>
             </Shell>
           ))}
         </ul>
-        <SharedPhoneControls text={text} />
-        {apps.slice(1).map((each, i) => (
-          <Shell key={i} value={{ ...shell, app: each, runIndex: i + 2 }}>
-            <PanelHost />
-          </Shell>
-        ))}
-      </section>
-    </CommonScales>
+      )}
+      <SharedPhoneControls text={text} />
+      {apps.slice(1).map((each, i) => (
+        <Shell key={i} value={{ ...shell, app: each, runIndex: i + 2 }}>
+          <PanelHost />
+        </Shell>
+      ))}
+    </section>
   );
 }

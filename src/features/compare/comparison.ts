@@ -20,18 +20,6 @@ const shownBy = ({ summary, showWholeRun }: ComparedSystem): ShownOutcomes =>
 const hasRun = ({ seekStatus, fatalError }: ComparedSystem): boolean =>
   seekStatus !== 'blank' && fatalError === null;
 
-const largest = (
-  systems: readonly ComparedSystem[],
-  of: (outcomes: ShownOutcomes) => number,
-): number => Math.max(1, ...systems.filter(hasRun).map(shownBy).map(of));
-
-/** The scale of the anomaly bars: the largest anomaly count in any of the compared runs. */
-export const countScale = (systems: readonly ComparedSystem[]): number =>
-  largest(systems, ({ anomalies }) => anomalies);
-
-export const latencyScale = (systems: readonly ComparedSystem[]): Micros =>
-  largest(systems, ({ latency }) => latency.p99 ?? 0);
-
 /** The best runs by each criterion, as indices into the list of compared runs. */
 export interface ComparisonWinners {
   /** Number of sides in the latest partition. 0 if there was no partition, or until every side has had a request. */

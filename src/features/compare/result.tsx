@@ -1,23 +1,51 @@
 import type { CompareMessages } from '../../i18n/compare/en.ts';
-import { useApp } from '../../kit/context.ts';
+import { useActions, useApp, useMessages } from '../../kit/context.ts';
+import { ToolIcon } from '../../kit/icons/icons.tsx';
+import { RunRows } from '../../screen/dashboard/dashboard.tsx';
 import { useRunName } from '../../views/choices/controls.ts';
+import { windowLabel } from '../../wording/outcomes.ts';
+import { outcomesIn } from '../../worker/shared/metrics.ts';
 import { RunReadings } from './readings.tsx';
-import { ComparisonRows } from './rows.tsx';
 import { ComparisonProgress } from './progress.tsx';
 
 interface ComparisonResultProps {
   readonly text: CompareMessages;
+  readonly index: number;
   /** True if the result is shown apart from its run's map, and so must include the run's name. */
   readonly showsRunName?: boolean;
 }
 
-export function ComparisonResult({ text, showsRunName = false }: ComparisonResultProps) {
+/** The three rows of the playground's column, for one of the compared runs. */
+export function ComparisonResult({ text, index, showsRunName = false }: ComparisonResultProps) {
+  const words = useMessages();
+  const { openRequests } = useActions();
   const { name } = useRunName();
   const isLoading = useApp(({ seekStatus }) => seekStatus === 'blank');
-  if (isLoading) return <ComparisonProgress name={showsRunName ? name : undefined} />;
+  const window = useApp(({ summary, showWholeRun }) =>
+    windowLabel(words, outcomesIn(summary, showWholeRun).window, showWholeRun),
+  );
   return (
-    <ComparisonRows text={text} name={showsRunName && <h2>{name}</h2>}>
-      <RunReadings runName={name} />
-    </ComparisonRows>
+    <div className="lane-result">
+      {isLoading ? (
+        <ComparisonProgress name={showsRunName ? name : undefined} />
+      ) : (
+        <>
+          <div className="lane-rows">
+            <button
+              type="button"
+              className="lane-window"
+              title={text.requestsOf({ systemNumber: index + 1 })}
+              onClick={() => openRequests({ figure: 'availability' })}
+            >
+              {showsRunName && <b>{name} </b>}
+              <span>{window}</span>
+              <ToolIcon kind="onward" />
+            </button>
+            <RunRows text={text.rows} />
+          </div>
+          <RunReadings runName={name} />
+        </>
+      )}
+    </div>
   );
 }

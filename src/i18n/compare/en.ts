@@ -57,12 +57,7 @@ const compareMessages = (nouns: ValueNounsEn) => ({
     fastest: 'Fastest',
     none: 'none',
   },
-  anomalies: {
-    anomalies: 'anomalies',
-    staleRead: '= stale reads',
-    lostWrite: '+ lost writes',
-    otherAnomaly: '+ others',
-  },
+  requestsOf: (p: { systemNumber: number }) => `The requests of system ${p.systemNumber}`,
   sharedControls: 'Each press acts on all',
   ends: 'Results',
   broke: 'This system broke the engine and cannot be shown. Choose another mode.',

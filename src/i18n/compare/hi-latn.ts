@@ -35,12 +35,7 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
     fastest: 'Sabse tez',
     none: 'koi nahi',
   },
-  anomalies: {
-    anomalies: 'anomalies',
-    staleRead: '= stale reads',
-    lostWrite: '+ lost writes',
-    otherAnomaly: '+ baaki',
-  },
+  requestsOf: (p) => `System ${p.systemNumber} ki requests`,
   sharedControls: 'Ek tap, sab mein',
   ends: 'Nateeja kya raha',
   broke: 'Is system se engine ruk gaya, isko dikhaya nahi ja sakta. Doosra mode chuniye.',

@@ -34,12 +34,7 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
     fastest: 'सबसे तेज़',
     none: 'कोई नहीं',
   },
-  anomalies: {
-    anomalies: 'anomalies',
-    staleRead: '= stale reads',
-    lostWrite: '+ lost writes',
-    otherAnomaly: '+ बाकी',
-  },
+  requestsOf: (p) => `सिस्टम ${p.systemNumber} की requests`,
   sharedControls: 'एक टैप, सब में',
   ends: 'नतीजा क्या रहा',
   broke: 'इस सिस्टम से इंजन रुक गया, इसे दिखाया नहीं जा सकता। दूसरा mode चुनिए।',

@@ -1,6 +1,6 @@
 import { inLesson } from '../../app/player/guided.ts';
 import { LazyMechanism } from '../../views/mechanism/lazy-mechanism.tsx';
-import { useApp, useShell } from '../../kit/context.ts';
+import { useApp, useScreen, useShell } from '../../kit/context.ts';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 import { hasOwnMechanism, isPlainScenario, showsWrites } from '../writes/shows-writes.ts';
 import { Writes } from '../writes/writes.tsx';
@@ -10,16 +10,21 @@ import './mechanism-place.css';
 export function MechanismPlace() {
   const { system } = useShell();
   const isWide = useBreakpoint('wide');
+  // On a projector, the large type of several runs leaves their maps no height to spare.
+  const isPresenterView = useScreen((screen) => screen.isPresenterView);
   const isMany = useApp(({ scenario }) => scenario.hosts.length > 5);
   const view = useApp((state) => {
     const isCompared = state.comparedRuns.length > 0;
-    if (isCompared) return state.summary.blockTree && 'own';
-    if (showsWrites(state)) return isWide && 'writes';
+    if (isCompared && !showsWrites(state)) return state.summary.blockTree && 'own';
+    if (showsWrites(state)) return isWide && !(isCompared && isPresenterView) && 'writes';
     return isPlainScenario(state) && !system && !inLesson(state) && hasOwnMechanism(state) && 'own';
   });
   return (
     view && (
-      <div className="mechanism-place" data-short={(view === 'writes' && !isMany) || undefined}>
+      <div
+        className="mechanism-place"
+        data-writes={view === 'writes' ? (isMany ? 'many' : 'few') : undefined}
+      >
         {view === 'writes' ? <Writes /> : <LazyMechanism />}
       </div>
     )

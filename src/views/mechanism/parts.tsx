@@ -8,6 +8,7 @@ import type { Labels, Tone } from './labels.ts';
 export function Frame(props: {
   readonly labels: Labels;
   readonly title: string;
+  readonly className?: string;
   readonly legend?: ReactNode;
   readonly summary?: ReactNode;
   readonly children: ReactNode;
@@ -16,7 +17,7 @@ export function Frame(props: {
   const title = custom('title') ?? props.title;
   const summary = custom('summary') ?? props.summary;
   return (
-    <figure className="mechanism-frame" aria-label={title}>
+    <figure className={`mechanism-frame ${props.className ?? ''}`} aria-label={title}>
       <figcaption>
         <b>{title}</b> <span>{custom('legend') ?? props.legend}</span>
       </figcaption>

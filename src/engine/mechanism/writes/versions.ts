@@ -14,7 +14,6 @@ export function versionsOf(
   const { writes } = simulation;
   const { service } = replicas[0]!;
   const { versions, marks } = writes.ofService(service);
-  const versionAt = (position: number) => writes.version(service, versions.at(position)!)!;
 
   /** A payment reads before it writes, so it counts too. */
   function latestRead(): Inserted[] {
@@ -27,7 +26,11 @@ export function versionsOf(
     return [
       {
         id: `read ${id}`,
-        position: firstWhere(0, versions.length, (position) => versionAt(position).at >= invokedAt),
+        position: firstWhere(
+          0,
+          versions.length,
+          (position) => versions.at(position).madeAt >= invokedAt,
+        ),
         at: invokedAt,
         index: null,
         term: null,
@@ -43,24 +46,24 @@ export function versionsOf(
     first: 0,
     end: versions.length,
     inserted: showsQuorums ? latestRead() : [],
-    positionOf: (id) => writes.version(service, id)?.position,
+    positionOf: (id) => versions.positionOf(id),
     at(position) {
-      const { id, acknowledgedBy } = versionAt(position);
+      const { id } = versions.at(position);
       const outcome = simulation.operation(id)?.outcome;
-      const held = replicas.map(({ slot }) => writes.ofReplica(slot).has.get(id));
-      const stateAt = (has: boolean | undefined, isAcknowledger: boolean): CellState | null => {
-        if (has === undefined && !isAcknowledger) return null;
+      const isAnywhere = replicas.some((replica) => versions.is('has', position, replica.id));
+      const stateAt = (has: boolean): CellState | null => {
         if (isLost(id)) return 'lost';
         // A confirmed write that is nowhere and not lost was overwritten on purpose.
-        if (outcome === 'ok') return has || !held.includes(true) ? 'confirmed' : null;
+        if (outcome === 'ok') return has || !isAnywhere ? 'confirmed' : null;
         if (!outcome) return has ? 'waiting' : null;
         return has ? 'applied' : 'discarded';
       };
       return {
         term: null,
-        cells: replicas.map((replica, row) => {
-          const isAcknowledger = outcome === 'ok' && acknowledgedBy.includes(replica.id);
-          const state = stateAt(held[row], isAcknowledger);
+        cells: replicas.map(({ id: replica }) => {
+          const isAcknowledger = outcome === 'ok' && versions.is('acknowledged', position, replica);
+          if (!isAcknowledger && !versions.is('had', position, replica)) return null;
+          const state = stateAt(versions.is('has', position, replica));
           return state && { state, request: id, isAcknowledger: showsQuorums && isAcknowledger };
         }),
       };

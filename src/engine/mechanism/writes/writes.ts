@@ -42,6 +42,7 @@ export function writesOf(
   if (agreesBy === 'blocks' || merges || simulation.flows) return null;
   const byHost = [...replicasOf(simulation, service)];
   const replicas = byHost.map(([, replica]) => replica);
+  if (!simulation.writes.covers(replicas[0]!.service)) return null;
   const marks = latestOf(simulation.writes.ofService(replicas[0]!.service).marks, MAX_MARKS);
   const faultAt = marks.findLastIndex(({ kind }) => kind === 'cut' || kind === 'crash');
   const since = marks[faultAt]?.at ?? 0;

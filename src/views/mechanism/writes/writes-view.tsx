@@ -136,7 +136,7 @@ export function WritesView(props: {
 
   const style = {
     '--columns': slots.map(({ width }) => `minmax(0, ${width}fr)`).join(' '),
-    '--rows': rows.map(({ startsGroup }) => (startsGroup ? '1.25fr' : '1fr')).join(' '),
+    '--rows': rows.map(({ startsGroup }) => `minmax(0, ${startsGroup ? 1.25 : 1}fr)`).join(' '),
   } as CSSProperties;
   // A screen reader is spared the free slots, unless one carries a mark.
   const isBlank = ({ column, skipped, marks }: Slot) => !column && skipped + marks.length === 0;
@@ -144,6 +144,7 @@ export function WritesView(props: {
     <Frame
       labels={labels}
       title={text.title}
+      className="writes-frame"
       legend={LEGEND.filter((shape) => shapes.has(shape)).map((shape) => (
         <span key={shape} className="writes-key">
           <Mark shape={shape} />
@@ -181,6 +182,7 @@ export function WritesView(props: {
                 key={host}
                 data-side={colourOf(side)}
                 data-role={role}
+                data-named={label !== null || undefined}
                 data-apart={startsGroup || undefined}
               >
                 <th
@@ -210,6 +212,7 @@ export function WritesView(props: {
                       aria-hidden={isBlank(slot) || undefined}
                       data-cursor={(column && row === y && place === x) || undefined}
                       data-opens={(cell && cell.request !== null) || undefined}
+                      data-filled={cell ? '' : undefined}
                       data-gap={skipped > 0 || undefined}
                       data-mark={marks.at(-1)}
                       data-side={cell ? colourOf(cell.side) : undefined}
