@@ -32,7 +32,7 @@ export function useReplicas(app: App): readonly ReplicaFrame[] {
       if (same(frame.replicas, latest)) return;
       const first = latest === NONE;
       latest = frame.replicas;
-      // Render the first frame synchronously, or the value labels would appear late and play their flip animation.
+      // Render the first frame synchronously, or the value labels would appear late.
       if (first) flushSync(() => setShown(latest));
     });
     return () => {

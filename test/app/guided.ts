@@ -13,3 +13,9 @@ export function openingAt(id: string): Guided {
     script.steps.findIndex((step) => step.id === id),
   );
 }
+
+/** A lesson that hides nothing. */
+export const ANY_LESSON = guidedAt(
+  { kind: 'lesson', id: 'any', inputMode: 'free', steps: [{ id: 'any' }] },
+  0,
+);

@@ -19,16 +19,13 @@ const DELHI_OFF = INDIA_CUTS[0]!.fibres;
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-const openMap = (page: Page, map: 'india' | 'mumbai'): Promise<void> =>
-  on.destination({ page }, words.navigation[map]).click();
-
 const india = (more: Partial<Run>): Run => ({ ...runOf('cp', more), scenario: 'india' });
 
 test('@touch on the India map, dragging across network links partitions Delhi', async ({
   page,
 }, info) => {
   await on.freePlay(page);
-  await openMap(page, 'india');
+  await activate({ page }, 'india');
   await expect(sign(page, 'mumbai')).toHaveAccessibleName(
     /^Mumbai: ₹600, 3 replicas\. Mumbai 1: ₹600/,
   );
@@ -38,9 +35,7 @@ test('@touch on the India map, dragging across network links partitions Delhi', 
   const pen = info.project.name === 'touch' ? await finger(page) : mouse(page);
   await draw(pen, await lineAcross(page, DELHI_OFF));
   await expect(on.caption({ page })).toContainText('Delhi has no majority and must refuse');
-  await expect(on.chip({ page }, 'delhi')).toContainText(
-    info.project.name === 'touch' ? '3/9' : '3 of 9 replicas',
-  );
+  await expect(on.chip({ page }, 'delhi')).toContainText('3 of 9');
 
   await activate({ page }, 'undo');
   await expect(on.caption({ page })).toContainText(words.free.act);
@@ -48,7 +43,7 @@ test('@touch on the India map, dragging across network links partitions Delhi', 
   await expect(page.getByText(/Rerouted via Bengaluru, \+28\s*ms/)).toBeVisible();
   await expect(on.caption({ page })).toContainText('messages go the long way round');
 
-  await openMap(page, 'mumbai');
+  await activate({ page }, 'mumbai');
   await expect(page.locator('.map-sign')).toHaveCount(5);
 });
 
@@ -114,8 +109,8 @@ test('with Delhi partitioned, LOCAL_QUORUM accepts writes in both cities and the
   await expect(on.caption({ page })).toContainText('One wallet, two balances.');
   await expect(overlap({ page })).toContainText('R LOCAL_QUORUM, W LOCAL_QUORUM');
   await expect(page.locator('.map-chip')).toHaveCount(2);
-  await expect(on.chip({ page }, 'delhi')).toContainText('₹600 − ₹300 paid here');
-  await expect(on.chip({ page }, 'mumbai-and-bengaluru')).toContainText('₹600 − ₹400 paid here');
+  await expect(on.chip({ page }, 'delhi')).toHaveText('Delhi 3 of 9');
+  await expect(on.chip({ page }, 'mumbai-and-bengaluru')).toContainText('6 of 9');
   const held = (host: string): string =>
     rupees(node.held(INDIA_HOSTS.indexOf(host), 'wallet')?.data ?? 0);
   expect(held('mumbai-1')).not.toBe(held('delhi-1'));

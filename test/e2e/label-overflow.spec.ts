@@ -32,7 +32,7 @@ for (const [width, height] of [
     test.use({ viewport: { width, height }, contextOptions: { reducedMotion: 'reduce' } });
 
     for (const { id } of LANGUAGE_CHOICES) {
-      test(`the status text of each side of a partition is neither clipped nor covered in the language ${id}`, async ({
+      test(`the label of each side of a partition is neither clipped nor covered in the language ${id}`, async ({
         page,
       }) => {
         const visit = await on.visit(page, id);
@@ -41,9 +41,10 @@ for (const [width, height] of [
         await expect(on.chip(visit, 'south')).toBeVisible();
         expect(await layoutDefects(page)).toEqual([]);
         await page.keyboard.press('m');
-        const { statements, statementsBrief: briefs } = visit.words.map;
-        const alone = `${statements['answers-alone']}|${briefs['answers-alone']}`;
-        await expect(on.chip(visit, 'south')).toContainText(new RegExp(alone));
+        await expect(on.modeRadio(visit, 'ap')).toBeChecked();
+        await expect(on.chip(visit, 'south')).toContainText(
+          visit.words.map.gathered({ replyCount: 2, totalReplicas: 5 }),
+        );
         expect(await layoutDefects(page)).toEqual([]);
       });
 

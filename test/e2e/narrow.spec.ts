@@ -113,8 +113,7 @@ test.describe('on a 360x640 touch screen', () => {
     expect(await boxOf(map)).toEqual(atRest);
     await page.keyboard.press('m');
     await expect(consistency(visit)).toHaveAttribute('data-grade', 'good');
-    // Both sides of the partition are labelled, but on this short map only the southern label has room for a status.
-    await expect(on.chip(visit, 'south')).toContainText(words.map.statementsBrief['answers-alone']);
+    await expect(on.chip(visit, 'south')).toHaveText('South 2 of 5');
     await expect(on.chip(visit, 'north')).toBeVisible();
     expect(await boxOf(map)).toEqual(atRest);
     for (const pin of await page.locator('.map-person circle, .map-person rect').all()) {

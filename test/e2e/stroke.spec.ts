@@ -39,11 +39,8 @@ async function strokeEachNamedCut(visit: Visit, pen: Pen): Promise<void> {
       });
       await expectCut(visit, fibres);
       for (const { name, hosts } of groups) {
-        // A phone shortens the replica count to "n/5".
-        const copies = words.map.ofReplicas({ replicaCount: hosts.length, totalReplicas: 5 });
-        const chip = on.chip(visit, name);
-        const isPhone = page.viewportSize()!.width < 560;
-        await expect(chip).toContainText(isPhone ? `${hosts.length}/5` : copies);
+        const size = words.map.gathered({ replyCount: hosts.length, totalReplicas: 5 });
+        await expect(on.chip(visit, name)).toContainText(size);
       }
       await repairAll(visit);
     });

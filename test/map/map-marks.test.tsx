@@ -1,31 +1,22 @@
-import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { describe, expect, test, vi } from 'vitest';
+import type { Intervention, Mode } from '../../src/engine/index.ts';
 import type { SignModel } from '../../src/map/render/map-model.ts';
-import { NOTHING_SAVED } from '../../src/app/persistence/saved.ts';
 import { builtInLesson } from '../../src/app/lesson/talks.ts';
-import { initialState } from '../../src/app/run/initial.ts';
-import type { App } from '../../src/app/state/app.ts';
-import type { State } from '../../src/app/state/state.ts';
-import { Shell } from '../../src/kit/context.ts';
-import { createScreen } from '../../src/kit/screen.ts';
-import { MapStage } from '../../src/map/components/map-stage.tsx';
 import { createFrameSource } from '../../src/screen/map/frame-source.ts';
 import { mapModel } from '../../src/screen/map/map-model.ts';
-import { LiveMap } from '../../src/screen/map/map-wiring.tsx';
 import { en } from '../../src/i18n/en.ts';
 import { rupees } from '../../src/i18n/format.ts';
 import { loadLegendWords } from '../../src/screen/map/text/load.ts';
-import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
+import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { takePicture } from '../../src/worker/run/picture.ts';
 import { takeSummary } from '../../src/worker/run/summary.ts';
-import { createStore } from 'zustand/vanilla';
 import { find, get, press } from '../shell/user.ts';
-import { simulated } from '../shell/runs.ts';
 import { scenesOf } from '../../src/engine/index.ts';
 import { compileLessonStep } from '../../src/app/lesson/lesson-steps.ts';
 import type { Guided } from '../../src/app/player/script.ts';
-import { openingAt } from '../app/guided.ts';
+import { appAt, modelOf, show } from './paused-map.tsx';
+import { ANY_LESSON, openingAt } from '../app/guided.ts';
 import { guidedAt } from '../../src/app/player/guided.ts';
 
 const CUT: Intervention = {
@@ -35,53 +26,10 @@ const CUT: Intervention = {
 };
 const crowd = (size: number) => ({ path: 'crowd.size', value: size });
 
-/** Returns a stub app that shows a run paused at the simulated time `until`. */
-function appAt(mode: Mode, more: Partial<Run>, until = 5e6, shown: Partial<State> = {}) {
-  const initial = initialState(NOTHING_SAVED, false);
-  const run: Run = {
-    ...initial.run,
-    scenario: 'mumbai',
-    mode,
-    seed: 7,
-    settings: [],
-    interventions: [],
-    ...more,
-  };
-  const simulation = simulated(run, until);
-  const summary = takeSummary(simulation, run);
-  const state: State = {
-    ...initial,
-    guided: null,
-    run,
-    scenario: simulation.scenario,
-    summary,
-    ...shown,
-  };
-  const frame = takePicture(simulation);
-  const app = {
-    store: createStore(() => state),
-    actions: { reportPanelLoadFailure: () => undefined },
-    frame: () => frame,
-    onFrame: () => () => undefined,
-  } as unknown as App;
-  return { app, state, frame, simulation };
-}
-
-const modelOf = ({ state, frame }: ReturnType<typeof appAt>, more = {}) =>
-  mapModel(en, { ...state, ...more }, frame.replicas, false);
+const GUIDED = { guided: ANY_LESSON };
 const lamps = (at: ReturnType<typeof appAt>, more = {}) =>
   modelOf(at, more).signs.map(({ statusLight }) => statusLight);
 const ALL_RUNNING = Array.from({ length: 5 }, () => 'running');
-
-async function show({ app }: ReturnType<typeof appAt>, language: State['language'] = 'en') {
-  const shell = { app, words: await loadWords(language), language, screen: createScreen() };
-  render(
-    <Shell value={shell}>
-      <LiveMap />
-    </Shell>,
-  );
-  return shell;
-}
 
 describe('on the map, a replica', () => {
   test('on the minority side of a partition is marked as refusing requests under CP, but not under AP', () => {
@@ -89,8 +37,8 @@ describe('on the map, a replica', () => {
     expect(lamps(cp)).toEqual(['refusing', 'refusing', 'running', 'running', 'running']);
     expect(modelOf(cp).signs[1]?.ariaLabel).toBe('Worli: Refuses, ₹600');
     expect(modelOf(cp).sideLabels.map(({ replicaCountText }) => replicaCountText)).toEqual([
-      '2 of 5 replicas',
-      '3 of 5 replicas',
+      '2 of 5',
+      '3 of 5',
     ]);
     expect(lamps(appAt('ap', { interventions: [CUT] }))).toEqual(ALL_RUNNING);
   });
@@ -287,20 +235,32 @@ describe('under light traffic', () => {
   test.each(['crash', 'pause'] as const)(
     'a side does not claim to answer after a %s of all its replicas',
     (kind) => {
-      const [south] = modelOf(appAt('ap', { interventions: [CUT] })).sideLabels;
+      const [south] = modelOf(appAt('ap', { interventions: [CUT] }), GUIDED).sideLabels;
       const stops = south!.hosts.map((host) => ({ kind, at: 3e6, host }));
-      const { sideLabels } = modelOf(appAt('ap', { interventions: [CUT, ...stops] }));
+      const { sideLabels } = modelOf(appAt('ap', { interventions: [CUT, ...stops] }), GUIDED);
       expect(south!.statement).not.toBeNull();
       expect(sideLabels.map(({ statement }) => statement !== null)).toEqual([false, true]);
     },
   );
 
-  test('the sides’ labels tell CP from AP', () => {
+  test.each(['cp', 'ap'] as const)(
+    'in free play under %s a side’s label is its name and its size, and goes at the repair',
+    async (mode) => {
+      await show(appAt(mode, { settings, interventions: [CUT] }, 8e6));
+      const labels = () =>
+        [...document.querySelectorAll('.map-chip')].map((one) => one.textContent);
+      await waitFor(() => expect(labels()).toEqual(['South 2 of 5', 'North 3 of 5']));
+      const repaired = appAt(mode, { settings, interventions: [CUT, HEAL] }, 14e6);
+      expect(modelOf(repaired).sideLabels).toEqual([]);
+    },
+  );
+
+  test('in a lesson the sides’ labels tell CP from AP', () => {
     const [cp, ap] = (['cp', 'ap'] as const).map((mode) =>
       appAt(mode, { settings, interventions: [CUT] }, 8e6),
     );
     const said = (at: typeof cp) =>
-      modelOf(at!).sideLabels.map(({ statement }) => statement?.detail);
+      modelOf(at!, GUIDED).sideLabels.map(({ statement }) => statement?.detail);
     const before = appAt('ap', { settings }, CUT.at).frame.replicas[0]!.value!;
     const sum = (at: typeof cp, replica: number) =>
       `${rupees(before)} − ${rupees(before - at!.frame.replicas[replica]!.value!)} paid here`;
@@ -354,16 +314,16 @@ describe('under light traffic', () => {
     expect(origins).toEqual(new Set(['andheri', 'nariman-point', 'vashi', 'worli']));
   });
 
-  test('after a repair the replicas converge, and the losing side’s label counts the dashboard’s lost writes', () => {
+  test('after a repair the replicas converge, and in a lesson the losing side’s label counts the dashboard’s lost writes', () => {
     const run = { settings, interventions: [CUT, HEAL] };
     const at = appAt('ap', run, 14e6);
-    const { signs, sideLabels } = modelOf(at);
+    const { signs, sideLabels } = modelOf(at, GUIDED);
     expect(signs.filter(({ side, value }) => side ?? value !== signs[0]!.value)).toEqual([]);
     expect(sideLabels.map(({ statement }) => statement!.full).toSorted()).toEqual([
       `${at.state.summary.outcomes.lostWrite} payments lost`,
       'nothing lost',
     ]);
-    expect(modelOf(appAt('cp', run, 14e6)).sideLabels).toEqual([]);
+    expect(modelOf(appAt('cp', run, 14e6), GUIDED).sideLabels).toEqual([]);
   });
 
   test('at full speed, real messages stay on the map for a second, and none passes a cut', () => {
@@ -445,31 +405,6 @@ test('messages on the map are labelled with their type, such as RequestVote, in 
   expect(names('cp', 0.04)).toEqual(expect.arrayContaining(['RequestVote', 'AppendEntries']));
   expect(names('tunable', 0.04)).toEqual(expect.arrayContaining(['read', 'write', 'ack']));
   expect(names('cp', 1)).toEqual([]);
-});
-
-test('a replica’s map label animates occasional changes of its value but not rapid ones', () => {
-  vi.useFakeTimers();
-  onTestFinished(() => void vi.useRealTimers());
-  const model = modelOf(appAt('cp', {}, 0));
-  const stage = (value: string) => (
-    <MapStage
-      model={{ ...model, signs: [{ ...model.signs[0]!, value }] }}
-      label="Map"
-      initialSize={{ width: 704, height: 615 }}
-    />
-  );
-  const { container, rerender } = render(stage('1'));
-  const flipsTo = (value: string, afterMs: number): boolean => {
-    act(() => void vi.advanceTimersByTime(afterMs));
-    rerender(stage(value));
-    return container.querySelector('.map-flip') !== null;
-  };
-  expect([flipsTo('2', 0), flipsTo('3', 200), flipsTo('4', 1000), flipsTo('5', 2000)]).toEqual([
-    true,
-    false,
-    false,
-    true,
-  ]);
 });
 
 test.each(LANGUAGE_CHOICES)(

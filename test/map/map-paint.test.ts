@@ -24,6 +24,7 @@ const palette: Palette = {
   casing: 'casing',
   outline: 'edge',
   glow: 'glow',
+  warning: 'warning',
   font: 'sans',
 };
 const dot = (more: Partial<DotModel>): DotModel => ({

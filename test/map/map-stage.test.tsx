@@ -259,14 +259,13 @@ test('the map renders each partition side’s name, replica count and status, an
     expect(screen.getByText(text)).toBeInTheDocument();
 });
 
-test('when a replica’s value changes, its map label animates only the digits that differ', () => {
+test('when a replica’s value changes, its map label shows the new one at once, and nothing of the old', () => {
   const { rerender, container } = show();
-  expect(container.querySelectorAll('.map-flip')).toHaveLength(0);
-
   const model = modelWith();
   const paid = model.signs.map((sign) => (sign.host === 'bkc' ? { ...sign, value: '₹500' } : sign));
   rerender(<MapStage model={{ ...model, signs: paid }} label="Map of Mumbai" initialSize={SIZE} />);
 
-  const flips = [...container.querySelectorAll('.map-flip')];
-  expect(textsOf(flips)).toEqual(['65']);
+  expect(textsOf([...container.querySelectorAll('[data-host=bkc] .map-flap-digits')])).toEqual([
+    '₹500',
+  ]);
 });

@@ -307,7 +307,7 @@ test('postponing a timer adds no event to the queue', () => {
   const queued: number[] = [];
   const queue = (at: number): void => void queued.push(at);
   for (let now = 0; now < 1000; now++)
-    timers.set(timers.indexOf(replica, 'election'), now + 150, queue);
+    timers.set(timers.indexOf(replica, 'election'), now, now + 150, queue);
   expect(queued).toEqual([150]);
   expect(timers.onQueuedEvent(150, 0, [replica], queue)).toBeNull();
   expect(queued).toEqual([150, 1149]);

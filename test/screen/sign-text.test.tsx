@@ -61,6 +61,6 @@ test('when a value on the map changes from “1 min” to “12 min”, only the
   );
   rerender(<MapStage model={model('12\u00a0min')} label="Map" initialSize={size} />);
   const sign = container.querySelector('.map-flap-digits')!;
-  expect(sign.querySelectorAll('.map-flip')).toHaveLength(1);
+  expect(sign.querySelectorAll('.map-flap-unit')).toHaveLength(1);
   expect(sign.textContent.replaceAll('\u00a0', ' ')).toBe('12 min');
 });

@@ -21,7 +21,7 @@ import { hiLatn } from '../../src/i18n/hi-latn.ts';
 import { hi } from '../../src/i18n/hi.ts';
 import { takeSummary } from '../../src/worker/run/summary.ts';
 import { runOf, simulated } from '../engine/runs.ts';
-import { openingAt } from '../app/guided.ts';
+import { ANY_LESSON, openingAt } from '../app/guided.ts';
 
 type Place = readonly [id: string, lon: number, lat: number, region?: string];
 
@@ -119,7 +119,7 @@ test.each([en, hiLatn, hi])(
       false,
     ).sideLabels) {
       for (const text of Object.values(words.map.statements)) {
-        expect(textWidth(text, 10)).toBeLessThanOrEqual(textWidth(widestStatement.full, 10));
+        expect(textWidth(text, 10)).toBeLessThanOrEqual(textWidth(widestStatement!.full, 10));
       }
     }
   },
@@ -212,7 +212,7 @@ describe('whether a side of a partition has a majority depends only on its votin
       /^Network partition: Mumbai, Kolkata, Chennai and Bengaluru are cut off\. That side must refuse/,
     );
     expect(liveText(en, state)).toMatch(/^Mumbai, Kolkata, Chennai and Bengaluru cut off\./);
-    const { sideLabels } = mapModel(en, state, [], false);
+    const { sideLabels } = mapModel(en, { ...state, guided: ANY_LESSON }, [], false);
     expect(
       sideLabels.map(({ replicaCountText, statement }) => [replicaCountText, statement?.full]),
     ).toEqual([
@@ -223,7 +223,7 @@ describe('whether a side of a partition has a majority depends only on its votin
 
   test('a primary, which decides alone, is not said to have a quorum', () => {
     const { state } = pageOf(voters(['delhix']), ['mumbai-delhi', 'delhi-kolkata']);
-    const { sideLabels } = mapModel(en, state, [], false);
+    const { sideLabels } = mapModel(en, { ...state, guided: ANY_LESSON }, [], false);
     expect(sideLabels.map(({ statement }) => statement?.full)).toEqual([
       'is serving',
       'must refuse',

@@ -12,6 +12,8 @@ const replica: fc.Arbitrary<ReplicaFrame> = fc.record({
   stale: fc.boolean(),
   role: fc.constantFrom('leader', 'follower', 'candidate', 'member'),
   value: fc.option(fc.integer(), { nil: null }),
+  timeoutLeft: fc.option(fc.nat(1000), { nil: null }),
+  isOverdue: fc.boolean(),
 });
 
 const flight: fc.Arbitrary<FlightFrame> = fc.record({

@@ -17,6 +17,7 @@ import { Replicas } from './replicas.ts';
 import { requestTo } from './envelopes.ts';
 import type { ReplyMessage } from './envelopes.ts';
 import type { FibreCondition, KernelSpec, ResolvedIntervention } from './spec.ts';
+import type { RunningTimer } from './timers.ts';
 import { Trace, TRACED } from './trace.ts';
 import type { Transit } from './transit.ts';
 
@@ -102,6 +103,10 @@ export class Kernel implements ClientOut {
   /** The replicas of all services, indexed by `Slot`. Clones of the kernel do not share these objects. */
   get replicas(): readonly ReplicaView[] {
     return this.replicaSet.all;
+  }
+
+  timer(slot: Slot, name: string): RunningTimer | undefined {
+    return this.replicaSet.timer(slot, name);
   }
 
   steady(slot: Slot): Micros {

@@ -20,7 +20,7 @@ import type { Replica } from './replica.ts';
 import { isRequest, serviceTimeOf } from './service-time.ts';
 import type { HostSpec, KernelSpec, ResolvedIntervention } from './spec.ts';
 import { Timers, timerDelay } from './timers.ts';
-import type { FiredTimer } from './timers.ts';
+import type { FiredTimer, RunningTimer } from './timers.ts';
 import { TRACED } from './trace.ts';
 import { Transit } from './transit.ts';
 import type { Reason } from './transit.ts';
@@ -155,6 +155,10 @@ export class Replicas implements HostPort {
   private hostQueueOf(replicas: readonly Replica[], host: HostSpec): HostQueue | null {
     const takesTime = replicas.some(({ slot }) => this.serviceTimes[slot]! > 0);
     return takesTime ? new HostQueue(host.queue ?? QUEUE, host.queueCounts === 'requests') : null;
+  }
+
+  timer(slot: number, name: string): RunningTimer | undefined {
+    return this.timers.running(this.all[slot]!, name);
   }
 
   onTimerEvent(named: number): void {
@@ -351,7 +355,12 @@ export class Replicas implements HostPort {
       );
       wait = timerDelay(min, max, mean, u);
     }
-    timers.set(timer, core.now + this.clocks.toSimulatedDuration(replica, wait), this.queueTimer);
+    timers.set(
+      timer,
+      core.now,
+      core.now + this.clocks.toSimulatedDuration(replica, wait),
+      this.queueTimer,
+    );
   }
 
   cancelTimer(replica: Replica, name: string): void {

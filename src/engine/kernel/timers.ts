@@ -16,6 +16,8 @@ interface Timer {
   /** Hash of the name, computed lazily, since most per-operation timers never need it. */
   nameHash: number | null;
   readonly isTemporary: boolean;
+  /** When the deadline was last set. */
+  setAt: Micros;
   /** When the timer fires; Infinity if it is not set. */
   deadline: Micros;
   /** Time of the timer's current queued event; Infinity if none. */
@@ -26,6 +28,7 @@ interface Timer {
 }
 
 export type FiredTimer = Readonly<Pick<Timer, 'replica' | 'name' | 'firingCount'>>;
+export type RunningTimer = Readonly<Pick<Timer, 'setAt' | 'deadline'>>;
 export type QueueTimer = (at: Micros, timer: number) => void;
 
 /**
@@ -52,10 +55,17 @@ export class Timers {
   }
 
   /** Sets a timer's deadline. Queues no new event if one already queued will fire by then. */
-  set(index: number, deadline: Micros, queue: QueueTimer): void {
+  set(index: number, now: Micros, deadline: Micros, queue: QueueTimer): void {
     const timer = this.timers[index]!;
+    timer.setAt = now;
     timer.deadline = deadline;
     if (timer.queuedAt > deadline) this.queue(timer, index, queue);
+  }
+
+  running(replica: Replica, name: string): RunningTimer | undefined {
+    const timer = this.timers[replica.timers.get(name) ?? -1];
+    if (!timer || timer.deadline === Infinity) return undefined;
+    return { setAt: timer.setAt, deadline: timer.deadline };
   }
 
   cancel(replica: Replica, name: string): void {
@@ -128,6 +138,7 @@ export class Timers {
       name,
       nameHash: null,
       isTemporary: name.includes('/'),
+      setAt: 0,
       deadline: Infinity,
       queuedAt: Infinity,
       queuedEventCount: 0,

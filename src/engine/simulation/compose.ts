@@ -188,6 +188,10 @@ class ComposedSimulation implements Simulation {
     return replica?.state && replica.protocol.facts(replica.state);
   }
 
+  timer(slot: number, name: string): ReturnType<Simulation['timer']> {
+    return this.kernel.timer(slot, name);
+  }
+
   held(slot: number, key: Key): Value | undefined {
     const replica = this.replicas[slot];
     return replica?.state && replica.protocol.held(replica.state, key);

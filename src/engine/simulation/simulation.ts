@@ -165,6 +165,11 @@ export interface Simulation {
   deciders(service: string, key: Key, among: readonly string[]): readonly (readonly string[])[];
   /** Whether each host in `joined` could read and write if that group were cut off from the rest. Null for Raft. */
   powers(service: string, key: Key, joined: readonly string[]): readonly ReadWriteAbility[] | null;
+  /** When the replica's timer was set and when it fires, in simulated time. Undefined unless it is running. */
+  timer(
+    slot: number,
+    name: string,
+  ): { readonly setAt: Micros; readonly deadline: Micros } | undefined;
   /** The replica's internal state for display, or undefined while it is down. */
   inside(slot: number): ReplicaInspection | undefined;
   /** The blocks of a service's running replicas, by host. Empty unless it runs a blockchain protocol. */

@@ -1,26 +1,52 @@
+import { useRef } from 'react';
 import { PLAYGROUNDS, playgroundOf } from '../../app/state/destinations.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
+import { ToolIcon } from '../../kit/icons/icons.tsx';
+import { Dropdown } from '../../kit/popup/dropdown.tsx';
+import { useLegend } from '../../screen/map/map-notes.tsx';
 import { NavigationLink } from '../../screen/navigation/link.tsx';
 import './map-switch.css';
 
+/** One button that names the map. It opens the choice of map, and the legend. */
 export function MapSwitch() {
-  const { navigation: text } = useMessages();
+  const words = useMessages();
+  const text = words.navigation;
   const { openPlayground } = useActions();
   const shown = useApp(playgroundOf);
   const locked = useApp(({ lock }) => lock !== 'none');
+  const button = useRef<HTMLButtonElement>(null);
+  const { legend, toggle } = useLegend(button);
   if (shown === null || locked) return null;
   return (
-    <nav className="map-switch" aria-label={text.map} data-map-overlay="">
-      {(['mumbai', 'india'] as const).map((map) => (
-        <NavigationLink
-          key={map}
-          to={PLAYGROUNDS[map]}
-          current={map === shown && 'true'}
-          onNavigate={() => openPlayground(map)}
+    <>
+      <nav className="map-switch" aria-label={text.map} data-map-overlay="">
+        <Dropdown
+          className="map-choice"
+          buttonRef={button}
+          placement={{ preferredSides: ['bottom-end', 'top-end'] }}
+          label={
+            <>
+              <span className="sr-only">{text.map}:</span> {text[shown]}
+              <ToolIcon kind="down" />
+            </>
+          }
         >
-          {text[map]}
-        </NavigationLink>
-      ))}
-    </nav>
+          {(['mumbai', 'india'] as const).map((map) => (
+            <NavigationLink
+              key={map}
+              to={PLAYGROUNDS[map]}
+              current={map === shown && 'true'}
+              onNavigate={() => openPlayground(map)}
+            >
+              {text[map]}
+            </NavigationLink>
+          ))}
+          <button type="button" onClick={toggle}>
+            {words.map.legend}
+          </button>
+        </Dropdown>
+      </nav>
+      {legend}
+    </>
   );
 }

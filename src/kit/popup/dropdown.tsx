@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react';
-import type { ReactNode } from 'react';
+import type { ReactNode, RefObject } from 'react';
 import type { PlacementOptions } from './placement.ts';
 import { usePlacement } from './use-placement.ts';
 import { usePopup } from './use-popup.ts';
@@ -13,11 +13,13 @@ export function Dropdown(props: {
   readonly className: string;
   readonly label: ReactNode;
   readonly placement?: Partial<PlacementOptions>;
+  readonly buttonRef?: RefObject<HTMLButtonElement | null>;
   readonly children: ReactNode;
 }) {
   const [open, setOpen] = useState(false);
   const list = useRef<HTMLDivElement>(null);
-  const button = useRef<HTMLButtonElement>(null);
+  const ownRef = useRef<HTMLButtonElement>(null);
+  const button = props.buttonRef ?? ownRef;
   usePopup(list, { isOpen: open, trigger: () => button.current, onClose: () => setOpen(false) });
   usePlacement(list, open ? button : null, {
     preferredSides: ['bottom-start', 'top-start'],

@@ -39,7 +39,10 @@ function valueOf(
   { map }: Messages,
   replicas: readonly SignModel[],
 ): Pick<SignModel, 'value' | 'widestValue'> {
-  const holding = replicas.filter(({ value, refusalText }) => value !== map.noCopy && !refusalText);
+  const holding = replicas.filter(
+    ({ value, refusalText, statusLight }) =>
+      value !== map.noCopy && !refusalText && statusLight !== 'crashed',
+  );
   const [first = replicas[0]!, ...others] = holding;
   const widest = first.widestValue === undefined ? {} : { widestValue: first.widestValue };
   // Replicas on one side that are equally stale or fresh hold different numbers only while a write is on its way.

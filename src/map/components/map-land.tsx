@@ -1,13 +1,43 @@
-import { memo } from 'react';
+import { memo, useId } from 'react';
 import { pathOf } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
 
+/** The outer share of the neighbouring land's width that is hidden, and the share up to which it fades in. */
+const FADE = [0.07, 0.2] as const;
+
+/** Where the neighbouring land ends to the west and east, if a wide map shows an end. */
+function endsInView({ lands, width }: MapLayout) {
+  const xs = lands.flatMap(({ kind, polygon }) =>
+    kind === 'abroad' ? polygon.map(({ x }) => x) : [],
+  );
+  const [x1, x2] = [
+    xs.reduce((a, b) => Math.min(a, b), Infinity),
+    xs.reduce((a, b) => Math.max(a, b), -Infinity),
+  ];
+  return xs.length > 0 && (x1 > 0 || x2 < width) ? { x1, x2 } : null;
+}
+
 export const MapLand = memo(function MapLand({ layout }: { layout: MapLayout }) {
+  const id = useId();
+  const ends = endsInView(layout);
   return (
     <>
       <rect className="map-sea" width="100%" height="100%" />
-      {layout.lands.map(({ id, kind, polygon }) => (
-        <path key={id} className={`map-land map-land-${kind}`} d={pathOf(polygon, true)} />
+      {ends && (
+        // The atlas is cut off there, which would look like a coast.
+        <linearGradient id={id} className="map-fade" gradientUnits="userSpaceOnUse" {...ends}>
+          {[FADE[0], FADE[1], 1 - FADE[1], 1 - FADE[0]].map((offset, i) => (
+            <stop key={offset} offset={offset} stopOpacity={i % 3 === 0 ? 0 : 1} />
+          ))}
+        </linearGradient>
+      )}
+      {layout.lands.map(({ id: land, kind, polygon }) => (
+        <path
+          key={land}
+          className={`map-land map-land-${kind}`}
+          style={ends && kind === 'abroad' ? { fill: `url(#${id})` } : undefined}
+          d={pathOf(polygon, true)}
+        />
       ))}
       {layout.lakes.map(({ polygon }, i) => (
         <path key={i} className="map-lake" d={pathOf(polygon, true)} />

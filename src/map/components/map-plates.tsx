@@ -1,10 +1,19 @@
-import type { ChipModel, MapModel, SideColour } from '../render/map-model.ts';
+import { useMemo } from 'react';
+import type { BallotModel, ChipModel, CounterModel, SideColour } from '../render/map-model.ts';
+import { centreOf } from '../render/geometry.ts';
 import type { Rect } from '../render/geometry.ts';
 import { plateType } from '../render/layout.ts';
 import type { MapLayout, ViewportSize } from '../render/layout.ts';
-import { CHIP_LEADING, chipType, counterType, nameLinesOf } from '../render/plates.ts';
+import {
+  CHIP_LEADING,
+  chipType,
+  counterType,
+  nameLinesOf,
+  placeCounter,
+} from '../render/plates.ts';
 import type { PlacedChip } from '../render/plates.ts';
 import { textWidth } from '../render/text-width.ts';
+import { AS_IMAGE } from './roles.ts';
 
 /**
  * A piece of the tooltip shown while the user drags to cut links. `sideColour` adds a dot of the colour that marks one
@@ -68,19 +77,40 @@ export function MapChips(props: {
   });
 }
 
+/** A wedge from a counter towards its host, so that it cannot be taken for another's. */
+function Pointer({ layout, host, rect }: { layout: MapLayout; host: string; rect: Rect }) {
+  const node = layout.nodes[host];
+  if (!node) return null;
+  const half = rect.height / 2;
+  const x = Math.max(rect.x + half, Math.min(rect.x + rect.width - half, node.x));
+  const { y } = centreOf(rect);
+  const angle = Math.atan2(node.y - y, node.x - x);
+  const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
+  const [wide, short] = [0.6 * half, 0.6 * layout.unitPx];
+  return (
+    <path
+      className="map-pointer"
+      d={`M${x - wide * sin} ${y + wide * cos}L${node.x - short * cos} ${node.y - short * sin}L${x + wide * sin} ${y - wide * cos}Z`}
+    />
+  );
+}
+
 export function MapCounter({
   layout,
   counter,
   rect,
+  className = 'map-counter',
 }: {
   layout: MapLayout;
-  counter: NonNullable<MapModel['quorumCounter']>;
+  counter: CounterModel;
   rect: Rect;
+  className?: string;
 }) {
   const { unitPx } = layout;
   const middle = rect.y + rect.height / 2;
   return (
-    <g className="map-counter">
+    <g className={className} data-host={counter.host}>
+      <Pointer layout={layout} host={counter.host} rect={rect} />
       <rect className="map-plate" {...rect} rx={4} />
       {Array.from({ length: counter.of }, (_, i) => (
         <circle
@@ -101,6 +131,37 @@ export function MapCounter({
       </text>
     </g>
   );
+}
+
+/** Draws each candidate's votes at a free place beside it. */
+export function MapBallots(props: {
+  layout: MapLayout;
+  ballots: readonly BallotModel[];
+  taken: readonly Rect[];
+}) {
+  const { layout, ballots } = props;
+  const key = JSON.stringify([
+    ballots.map(({ host, of, text }) => ({ host, of, text })),
+    props.taken,
+  ]);
+  const rects = useMemo(() => {
+    const [shapes, taken] = JSON.parse(key) as [Omit<CounterModel, 'have'>[], Rect[]];
+    return shapes.map((shape) => {
+      const rect = placeCounter(layout, shape, taken, true);
+      if (rect) taken.push(rect);
+      return rect;
+    });
+  }, [layout, key]);
+  return ballots.map((ballot, i) => {
+    const rect = rects[i];
+    return (
+      rect && (
+        <g key={ballot.host} {...AS_IMAGE} aria-label={ballot.ariaLabel}>
+          <MapCounter className="map-ballot" {...{ layout, rect }} counter={ballot} />
+        </g>
+      )
+    );
+  });
 }
 
 const bubbleType = (layout: MapLayout): number => plateType(layout, 0.98, 14);

@@ -8,6 +8,7 @@ import { MapLand } from './map-land.tsx';
 import { MapPeople } from './map-people.tsx';
 import type { BubblePart } from './map-plates.tsx';
 import { LagRing } from './map-lag.tsx';
+import { occupiedAreas } from './map-selectors.ts';
 import { MapNodes, MapPlaceNames } from './map-nodes.tsx';
 import { MapLeaders, MapSigns } from './map-signs.tsx';
 import type { MapViewport } from './use-viewport.ts';
@@ -44,12 +45,14 @@ export function MapScene(props: MapSceneProps) {
   const { viewport, model, dimmed, isDrawingCut, cutTooltip, plates, tagLayerRef } = props;
   const { layout } = viewport;
   const { messagesRef, trailRef, bubbleRef } = props.targets;
+  const { ballots = [] } = model;
   const drawn = useLazyMapPart(
     drawnPlates,
     isDrawingCut ||
       props.sides.length > 1 ||
       plates.sideLabels.length > 0 ||
-      plates.quorumCounter !== null,
+      plates.quorumCounter !== null ||
+      ballots.length > 0,
   );
   const frame = {
     viewBox: `0 0 ${layout.width} ${layout.height}`,
@@ -102,6 +105,16 @@ export function MapScene(props: MapSceneProps) {
             layout={layout}
             counter={model.quorumCounter}
             rect={plates.quorumCounter}
+          />
+        )}
+        {drawn && ballots.length > 0 && (
+          <drawn.MapBallots
+            layout={layout}
+            ballots={ballots}
+            taken={[
+              ...occupiedAreas(layout, model, plates),
+              ...(plates.quorumCounter ? [plates.quorumCounter] : []),
+            ]}
           />
         )}
         {props.showsCutHint && asked.length > 0 && !isDrawingCut && (

@@ -174,7 +174,9 @@ export const replicasOfSign = (model: MapModel, host: string): readonly SignMode
 
 export const leaderFlags = (layout: MapLayout, signs: readonly SignModel[]): Rect[] =>
   layout.signs
-    .filter(({ host }) => signs.some((sign) => sign.host === host && sign.isLeader))
+    .filter(({ host }) =>
+      signs.some((sign) => sign.host === host && (sign.isLeader || sign.isCandidate)),
+    )
     .map(({ leaderBadge }) => leaderBadge);
 
 export const occupiedAreas = (layout: MapLayout, model: MapModel, plates: Plates): Rect[] => [

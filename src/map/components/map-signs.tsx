@@ -1,4 +1,3 @@
-import { useEffect, useState } from 'react';
 import type { SignModel } from '../render/map-model.ts';
 import { grown, overlaps } from '../render/geometry.ts';
 import type { Rect } from '../render/geometry.ts';
@@ -10,12 +9,8 @@ import { CELL, flapCellCount, piecesOf } from '../render/flap.ts';
 import { flagInBand, focusRingOf } from '../render/tags.ts';
 import { textWidth } from '../render/text-width.ts';
 import { LagBar, StatusLines } from './map-lag.tsx';
-import { motion } from './motion.ts';
 import { AS_BUTTON } from './roles.ts';
 import { Lamps, StatusLamp, lampsOf } from './status-lamps.tsx';
-
-/** A value that changes again within this time skips the flip animation, to stay readable. */
-const CALM_MS = 1200;
 
 interface ValueProps {
   readonly box: SignBox;
@@ -31,20 +26,10 @@ function Flap({
   centreY,
   faded,
 }: ValueProps & { readonly faded: boolean }) {
-  // `before` starts equal to `value`, so the first render does not animate.
-  const [shown, setShown] = useState({ value, before: value, isCalm: true });
-  if (shown.value !== value)
-    setShown({ value, before: shown.isCalm ? shown.value : value, isCalm: false });
-  useEffect(() => {
-    if (shown.isCalm) return undefined;
-    const timer = setTimeout(() => setShown((now) => ({ ...now, isCalm: true })), CALM_MS);
-    return () => clearTimeout(timer);
-  }, [shown]);
   const valueSize = Math.min(box.valueSize, availableWidth / (CELL * flapCellCount(value)));
   const cell = CELL * valueSize;
   const left = box.rect.x + box.paddingLeft;
-  const before = piecesOf(shown.before);
-  const flipping = shown.value !== shown.before;
+  const baseline = centreY + 0.33 * valueSize;
   return (
     <g
       className="map-flap-digits"
@@ -52,36 +37,16 @@ function Flap({
       opacity={faded ? 0.55 : undefined}
       aria-hidden="true"
     >
-      {piecesOf(value).map(({ text: character, firstCell: i, cellCount, isWord }) => {
-        const x = left + (i + cellCount / 2) * cell;
-        const baseline = centreY + 0.33 * valueSize;
-        if (isWord)
-          return (
-            <text key={i} className="map-flap-unit" x={left + i * cell} y={baseline}>
-              {character}
-            </text>
-          );
-        // The flip animation starts from the digit previously at this position, or from blank if there was none.
-        const was =
-          before.find(({ firstCell, isWord: none }) => firstCell === i && !none)?.text ?? '';
-        const flips = flipping && was !== character;
-        return (
-          <g
-            key={`${i}${flips ? `${shown.before}>${value}` : ''}`}
-            className={flips ? 'map-flip' : undefined}
-            style={flips ? motion({ '--turn': i }) : undefined}
-          >
-            {flips && (
-              <text className="map-flip-out" x={x} y={baseline}>
-                {was}
-              </text>
-            )}
-            <text className={flips ? 'map-flip-in' : undefined} x={x} y={baseline}>
-              {character}
-            </text>
-          </g>
-        );
-      })}
+      {piecesOf(value).map(({ text, firstCell, cellCount, isWord }) => (
+        <text
+          key={firstCell}
+          className={isWord ? 'map-flap-unit' : undefined}
+          x={left + (firstCell + (isWord ? 0 : cellCount / 2)) * cell}
+          y={baseline}
+        >
+          {text}
+        </text>
+      ))}
     </g>
   );
 }

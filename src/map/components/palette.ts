@@ -13,6 +13,7 @@ export const readPalette = (probe: HTMLElement): Palette => {
     casing: colour('--casing'),
     outline: colour('--edge'),
     glow: colour('--glow'),
+    warning: colour('--cut'),
     font: getComputedStyle(probe).fontFamily,
   };
 };

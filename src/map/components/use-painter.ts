@@ -8,9 +8,10 @@ import { crossesAt } from '../render/dropped-messages.ts';
 import type { DroppedMessageMarks } from '../render/dropped-messages.ts';
 import type { Point, Rect } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
-import type { CableModel, DotModel } from '../render/map-model.ts';
+import type { CableModel, DotModel, RingModel } from '../render/map-model.ts';
 import { namedAt } from '../render/message-names.ts';
 import type { NamesShown } from '../render/message-names.ts';
+import { paintRings } from '../render/paint-rings.ts';
 import { paintTrail } from '../render/paint-trail.ts';
 import { paintMessages, routesOf } from '../render/paint.ts';
 import type { Palette, Routes } from '../render/paint.ts';
@@ -21,6 +22,7 @@ import type { Stroke } from './use-stroke.ts';
 /** One frame to paint. When `epoch` changes, e.g. after a rewind, the marks for lost messages are cleared. */
 interface PainterFrame {
   readonly dots: readonly DotModel[];
+  readonly rings?: readonly RingModel[];
   readonly epoch?: number;
   readonly isPaused?: boolean;
 }
@@ -144,31 +146,26 @@ const createPainter = (
       names.clear();
     }
     epoch = frame?.epoch;
-    const dots = frame?.dots ?? [];
+    const { dots = [], rings = [] } = frame ?? {};
     const dropMarks = crossesAt(lostMessages, dots, now, frame?.isPaused);
     const labelledDots = namedAt(names, dots, now, MOST_NAMES[layout.kind]);
-    const nothing = dots.length + dropMarks.length + labelledDots.length === 0;
+    const nothing = dots.length + rings.length + dropMarks.length + labelledDots.length === 0;
     const canvas = targets.messagesRef.current;
     const palette = colours.current();
     const content =
       nothing ||
       (frame?.isPaused
-        ? JSON.stringify([dots, dropMarks, labelledDots, occupiedAreas, cuts])
+        ? JSON.stringify([dots, rings, dropMarks, labelledDots, occupiedAreas, cuts])
         : now);
     // An export swaps the context to capture the picture.
     const next = [content, layout, palette, reducedMotion, canvas?.getContext('2d')];
     if (next.every((input, i) => input === inputs[i])) return;
     inputs = next;
     const ctx = cleared(canvas, layout);
-    if (ctx && palette)
-      paintMessages(
-        ctx,
-        layout,
-        routesNow(layout),
-        { dots, dropMarks, labelledDots, occupiedAreas, cuts },
-        palette,
-        reducedMotion,
-      );
+    if (!ctx || !palette) return;
+    paintRings(ctx, layout, rings, palette);
+    const messages = { dots, dropMarks, labelledDots, occupiedAreas, cuts };
+    paintMessages(ctx, layout, routesNow(layout), messages, palette, reducedMotion);
   };
   const paintLine = (): void => {
     const { stroke, layout } = latest.current;

@@ -122,7 +122,7 @@ export const plateType = (
 const REFERENCE = { width: 760, height: 616, unit: 16 };
 
 /** A viewport narrower or shorter than this gets the phone layout. */
-const PHONE_UNDER: ViewportSize = { width: 560, height: 400 };
+const PHONE_UNDER: ViewportSize = { width: 560, height: 360 };
 
 export const kindFor = ({ width, height, fontScale = 1 }: ViewportSize): LayoutKind =>
   width < PHONE_UNDER.width * fontScale || height < PHONE_UNDER.height * fontScale
@@ -139,11 +139,21 @@ const unitFor = (kind: LayoutKind, size: ViewportSize, presenter: PresenterScale
   if (kind === 'phone') return PHONE_UNIT * (presenter ? Math.max(1, onPhones(size)) : 1);
   const scale = Math.min(size.width / REFERENCE.width, size.height / REFERENCE.height);
   if (presenter) return Math.max(PRESENTER_UNIT, PRESENTER_SCALE * REFERENCE.unit * scale);
-  return Math.min(24, Math.max(12, REFERENCE.unit * scale));
+  // A low map has width to spare, so its labels shrink less than its height.
+  const labelScale = Math.min(size.width / REFERENCE.width, Math.max(scale, Math.cbrt(scale)));
+  return Math.min(24, Math.max(12, REFERENCE.unit * labelScale));
 };
 
 /** Margins between the outermost nodes or labels and the viewport's edges, in drawing units. */
-const MARGINS = { wide: { x: 1.9, y: 1.9 }, phone: { x: 0.4, y: 0.35 }, bare: { x: 3, y: 3 } };
+const MARGINS = {
+  wide: { x: 1.9, y: 1.9 },
+  low: { x: 1.9, y: 0.9 },
+  phone: { x: 0.4, y: 0.35 },
+  bare: { x: 3, y: 3 },
+};
+
+/** A wide map that is lower than this many drawing units gets the `low` margins. */
+const LOW_UNITS = 35;
 
 type Spotted = readonly { readonly sign: SignSize; readonly defaultSpot: SignSpot }[];
 
@@ -196,8 +206,9 @@ const fitProjection = (
     ...(atlas.pointsInView ?? []).map(plane).map(passing),
   ];
   if (markers.length === 0) return plane;
-  const margin =
-    MARGINS[signs.length === 0 ? 'bare' : viewport.isPresenterView ? 'phone' : viewport.kind];
+  const isLow = viewport.kind === 'wide' && viewport.height < LOW_UNITS * unitPx;
+  const usual = isLow ? 'low' : viewport.kind;
+  const margin = MARGINS[signs.length === 0 ? 'bare' : viewport.isPresenterView ? 'phone' : usual];
   const [x, y] = [margin.x * unitPx, margin.y * unitPx];
   const area = { x, y, width: viewport.width - 2 * x, height: viewport.height - 2 * y };
   const overlays = viewport.overlays.map((overlay) => grown(overlay, viewport.minLabelGap / 2));

@@ -109,8 +109,9 @@ export interface ChipModel {
   readonly statement: LabelVariants | null;
   /**
    * The longest possible `statement`. Space is reserved for it, so that the label does not move when the text changes.
+   * Null if the label is only a name and a size.
    */
-  readonly widestStatement: LabelVariants;
+  readonly widestStatement: LabelVariants | null;
   /** Set if the partition is repaired: whether this side's writes were lost or kept. */
   readonly writesOutcome?: 'lost' | 'kept';
   readonly hosts: readonly string[];
@@ -134,6 +135,27 @@ export interface DotModel {
   readonly name?: string;
 }
 
+/** What is left of a Raft replica's election timeout. */
+export interface RingModel {
+  readonly host: string;
+  /** From 1, just after a heartbeat, down to 0. */
+  readonly left: number;
+  readonly isOverdue: boolean;
+}
+
+/** A row of dots beside a host, of which `have` are filled. */
+export interface CounterModel {
+  readonly host: string;
+  readonly have: number;
+  readonly of: number;
+  readonly text: string;
+}
+
+/** A candidate's votes. `of` is the majority. */
+export interface BallotModel extends CounterModel {
+  readonly ariaLabel: string;
+}
+
 export interface MapModel {
   readonly signs: readonly SignModel[];
   /**
@@ -149,12 +171,8 @@ export interface MapModel {
   /** Set if `sideLabels` are the sides of a repaired partition: the links that were cut. */
   readonly repairedLinks?: readonly string[];
   /** The quorum counter beside a host, such as "2 of 5" replicas reached. */
-  readonly quorumCounter: {
-    readonly host: string;
-    readonly have: number;
-    readonly of: number;
-    readonly text: string;
-  } | null;
+  readonly quorumCounter: CounterModel | null;
+  readonly ballots?: readonly BallotModel[];
 }
 
 export interface StrokePreview {

@@ -16,6 +16,7 @@ export interface Palette {
   readonly casing: string;
   readonly outline: string;
   readonly glow: string;
+  readonly warning: string;
   readonly font: string;
 }
 

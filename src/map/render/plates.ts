@@ -2,11 +2,19 @@
 import { polygonContains, polygonHull } from 'd3';
 import type { Point, Rect } from './geometry.ts';
 import { thinned } from './coast.ts';
-import { distanceToRect, gapBetween, grown, holds, overlaps, squareAround } from './geometry.ts';
+import {
+  distance,
+  distanceToRect,
+  gapBetween,
+  grown,
+  holds,
+  overlaps,
+  squareAround,
+} from './geometry.ts';
 import { HULL_RADIUS } from './hulls.ts';
 import { plateType } from './layout.ts';
 import type { MapLayout, ViewportSize } from './layout.ts';
-import type { ChipModel, MapModel, LabelVariants } from './map-model.ts';
+import type { ChipModel, CounterModel, LabelVariants } from './map-model.ts';
 import { freeSpot, obstaclesOf, pointRect } from './spots.ts';
 import { textWidth } from './text-width.ts';
 
@@ -53,6 +61,7 @@ const FORMS: readonly ChipForm[] = [
       { count: 'replicaCountText', line: 'full' },
       { count: 'shortCountText', line: 'full' },
       { count: 'shortCountText', line: 'brief' },
+      { count: 'replicaCountText', line: null },
       { count: 'shortCountText', line: null },
     ] as const
   ).flatMap((form) => ([1, 2] as const).map((nameLineCount) => ({ ...form, nameLineCount }))),
@@ -70,7 +79,8 @@ export function nameLinesOf(name: string, { nameLineCount }: ChipForm): readonly
 
 function chipSize(layout: MapLayout, chip: ChipShape, form: ChipForm): ViewportSize {
   const { title, line } = chipType(layout);
-  const lines = form.line ? [chip.widestStatement[form.line] ?? chip.widestStatement.full] : [];
+  const widest = chip.widestStatement;
+  const lines = form.line && widest ? [widest[form.line] ?? widest.full] : [];
   const names = nameLinesOf(chip.name, form).map((text) => textWidth(text, title));
   return {
     width: Math.max(
@@ -141,6 +151,7 @@ function placeChip(layout: MapLayout, chip: ChipShape, taken: readonly Rect[]): 
   const forms = FORMS.filter(
     ({ line, count, nameLineCount }) =>
       !(isSmall && (line === 'detail' || count === 'replicaCountText')) &&
+      (line === null || chip.widestStatement !== null) &&
       (nameLineCount < 2 || chip.name.includes(' ')),
   );
   // Background clients stand around the nodes.
@@ -205,25 +216,44 @@ export function placeChips(
 
 /** Maximum distance in drawing units from the quorum counter to its host, so that it clearly belongs to that host. */
 const COUNTER_REACH = 6;
+/** A counter keeps off its host's election timeout. */
+const RING_REACH = { node: 0.9, city: 1.6 };
 
-/** Positions the quorum counter outside the `taken` areas. Null if there is no room near its host. */
+/** Positions a counter outside the `taken` areas, nearer to its host than to another site if it can. Null if there is no room. */
 export function placeCounter(
   layout: MapLayout,
-  counter: MapModel['quorumCounter'],
+  counter: Omit<CounterModel, 'have'> | null,
   taken: readonly Rect[],
+  mayCrossCables = false,
 ): Rect | null {
   const node = counter && layout.nodes[counter.host];
   if (!node) return null;
   const [{ unitPx }, type] = [layout, counterType(layout)];
   const width = Math.ceil((counter.of * 1.05 + 1.7) * unitPx + textWidth(counter.text, type));
-  return freeSpot(layout, {
+  const ring = RING_REACH[layout.collapsedInto?.[counter.host] ? 'city' : 'node'] * unitPx;
+  // The wedge that points to the host must not hide a client.
+  const isAllowed = (rect: Rect): boolean =>
+    layout.clients.every(({ pin }) => {
+      const [from, to] = [distance(pin, node), distanceToRect(pin, rect)];
+      return from + to > distanceToRect(node, rect) + 0.8 * unitPx;
+    });
+  const obstacles = [...obstaclesOf(layout), ...taken];
+  const request = {
     size: { width, height: Math.ceil(Math.max(1.8 * unitPx, 1.5 * type)) },
-    near: { x: node.x + width / 2 + unitPx, y: node.y + 1.75 * unitPx },
+    near: { x: node.x, y: node.y + 0.5 * unitPx },
     subjectRects: [pointRect(node)],
-    unrelatedRects: [],
+    unrelatedRects: Object.values(layout.nodes)
+      .filter((other) => distance(other, node) > CITY * unitPx)
+      .map(pointRect),
     maxDistance: COUNTER_REACH * unitPx,
-    obstacles: [...obstaclesOf(layout), ...taken],
-  });
+    obstacles: [...obstacles, squareAround(node, ring)],
+  };
+  const anywhere = { ...request, unrelatedRects: [], obstacles };
+  return (
+    freeSpot(layout, { ...request, isAllowed }) ??
+    (mayCrossCables ? freeSpot(layout, { ...request, isAllowed, mayCrossCables }) : null) ??
+    freeSpot(layout, { ...anywhere, mayCrossCables })
+  );
 }
 
 /** Pixels between the pointer and the bubble above it that previews a cut. */

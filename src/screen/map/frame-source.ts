@@ -7,6 +7,9 @@ import type { FrameSource } from '../../map/components/use-painter.ts';
 import type { useFlowWords } from '../../wording/use-flows.ts';
 import { SAMPLED_FROM, dotsOf } from './dots.ts';
 import { MessageSample } from './message-sample.ts';
+import { ringsOf } from './rings.ts';
+import { isVoted } from '../../app/run/main-service.ts';
+import { panelOf } from '../../app/state/panels.ts';
 import { demoIdOf, inLesson, inOpening } from '../../app/player/guided.ts';
 
 /** Indexes the user's operations by id. Background operations get no label on the map, so they are skipped. */
@@ -33,7 +36,8 @@ export function createFrameSource(
   return () => {
     const frame = app.frame();
     if (!frame) return null;
-    const { scenario, summary, speed, guided, playing } = app.store.getState();
+    const state = app.store.getState();
+    const { scenario, summary, speed, guided, playing, panel } = state;
     const { multiplier: playbackSpeed } = speed;
     const isSampled = playbackSpeed >= SAMPLED_FROM;
     // Playing time, not wall time, so that the sample stands still with the run.
@@ -55,12 +59,14 @@ export function createFrameSource(
       operations = userOperationsById(known);
     }
     const customLabel = (flight: FlightFrame) => flows?.format.flightLabel(flows, flight, summary);
-    // Whether to label messages with their type. True when paused, or in slow motion if the map is not busy with
-    // multi-step payments or per-host sums. Always false in the opening and in a demo.
+    // The opening and the systems' stories have not explained the protocol.
+    const showsProtocol = !inOpening({ guided }) && demoIdOf({ guided }) === null;
+    const isBusy = summary.flows !== undefined || summary.contributions !== undefined;
+    const isStudied =
+      (panel !== null && panelOf(panel) === 'inspect') ||
+      (inLesson({ guided }) && isVoted(state.mode));
     const showsMessageNames =
-      !inOpening({ guided }) &&
-      demoIdOf({ guided }) === null &&
-      (!playing || (!isSampled && !summary.flows && !summary.contributions));
+      showsProtocol && (playing ? !isSampled && !isBusy : !isSampled || isStudied);
     if (!isSampled) sample.clear();
     const sampled = isSampled
       ? sample.advance(playedMs, { ...frame, flights }, scenario, summary, !playing)
@@ -71,8 +77,7 @@ export function createFrameSource(
     const isAtRest = inLesson({ guided })
       ? frame.time === guided?.stopAt
       : !playing && demoIdOf({ guided }) !== null;
-    if (isAtRest && app.store.getState().panel === null)
-      return { dots: [], epoch: -1, isPaused: true };
+    if (isAtRest && panel === null) return { dots: [], epoch: -1, isPaused: true };
     return {
       dots: dotsOf({
         frame: { ...frame, flights: exact },
@@ -83,6 +88,7 @@ export function createFrameSource(
         showsMessageNames,
         labelOf: customLabel,
       }).concat(sampled),
+      rings: showsProtocol ? ringsOf(frame, state) : [],
       epoch,
       isPaused: !playing,
     };

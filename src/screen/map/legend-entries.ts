@@ -16,6 +16,9 @@ const SELECTORS: Readonly<Record<Group, Partial<Record<Mark, string>>>> = {
     stale: '.map-dog-ear',
     lag: '.map-lag',
     leader: '[data-leader]',
+    // The rings are on a canvas, so Raft's badges stand for them.
+    timeout: '.map-flag, .map-ballot',
+    ballot: '.map-ballot',
     running: '.map-lamp-lit',
     refusing: '.map-lamp-refusing',
     'read-only': '.map-lamp-read-only',

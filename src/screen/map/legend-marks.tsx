@@ -10,6 +10,7 @@ import type {
   SignModel,
 } from '../../map/render/map-model.ts';
 import { paintMessages, routesOf } from '../../map/render/paint.ts';
+import { paintRings } from '../../map/render/paint-rings.ts';
 import { signMeasures, placeSign, signSize } from '../../map/render/sign-box.ts';
 import { chevron, straightCurve, wavePath } from '../../map/render/fault-marks.ts';
 import type { Messages } from '../../i18n/en.ts';
@@ -60,6 +61,7 @@ const SAMPLE_LAYOUT: MapLayout = {
   nodes: { a: FROM, b: TO },
   cables: [SAMPLE_CABLE],
 };
+const RING_LAYOUT: MapLayout = { ...SAMPLE_LAYOUT, nodes: { a: MIDDLE } };
 const NONE = new Set<string>();
 
 function sign(words: Messages, stale: boolean, amount = 600): ReactNode {
@@ -215,11 +217,15 @@ function sample(mark: Mark, words: Messages): ReactNode {
           text="5"
         />
       );
+    case 'timeout':
+      return <MapNodes layout={RING_LAYOUT} dimmed={NONE} />;
+    case 'ballot':
     case 'counter': {
       const counter = { host: '', have: 2, of: 3, text: '' };
       return (
         <MapCounter
           layout={SAMPLE_LAYOUT}
+          className={`map-${mark}`}
           counter={counter}
           rect={centred({ width: 64, height: 24 })}
         />
@@ -345,6 +351,22 @@ function Message({ shape, isDropped }: Pick<DotModel, 'shape' | 'isDropped'>) {
   return <canvas ref={canvas} className="map-layer" width={2 * WIDTH} height={2 * HEIGHT} />;
 }
 
+function Ring() {
+  const canvas = useRef<HTMLCanvasElement>(null);
+  useEffect(() => {
+    const ctx = canvas.current?.getContext('2d');
+    if (!canvas.current || !ctx) return;
+    ctx.setTransform(2, 0, 0, 2, 0, 0);
+    paintRings(
+      ctx,
+      RING_LAYOUT,
+      [{ host: 'a', left: 0.65, isOverdue: true }],
+      readPalette(canvas.current),
+    );
+  }, []);
+  return <canvas ref={canvas} className="map-layer" width={2 * WIDTH} height={2 * HEIGHT} />;
+}
+
 export function LegendMark({ mark }: { readonly mark: Mark }) {
   const words = useMessages();
   const shape = SHAPES[mark];
@@ -354,6 +376,7 @@ export function LegendMark({ mark }: { readonly mark: Mark }) {
         {sample(mark, words)}
       </svg>
       {shape && <Message shape={shape} isDropped={mark === 'lost'} />}
+      {mark === 'timeout' && <Ring />}
     </span>
   );
 }

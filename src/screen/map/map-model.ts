@@ -7,6 +7,7 @@ import { OPENING_LEADER } from '../../app/run/first-run.ts';
 import type { State } from '../../app/state/state.ts';
 import type { PreviewGroup } from '../../map/render/groups.ts';
 import type {
+  BallotModel,
   CableModel,
   PlaceModel,
   ReplicaLampState,
@@ -28,7 +29,7 @@ import type { SignedAtlas } from '../../map/components/use-atlas.ts';
 import { slotsOf } from '../../wording/slots.ts';
 import { whereIs } from '../../wording/client-location.ts';
 import { lagsOf, withBriefStatus, withOneAge, withReplication } from './replication-signs.ts';
-import { isWallet, sideLabels, withSideColours } from './side-labels.ts';
+import { isWallet, plainSideLabels, sideLabels, withSideColours } from './side-labels.ts';
 import { MAX_STORY_DETAILS, storySigns, storyWords, withLeaderName } from './story-labels.ts';
 import {
   inLesson,
@@ -64,7 +65,7 @@ export function mapModel(
   // Lessons teach the terms that a system's story avoids.
   const words =
     storyMap && !inLesson(state) ? storyWords(messages, waitsForQuorum(state)) : messages;
-  // Show no value labels until the run has loaded, or their first values would trigger the flip animation.
+  // Show no value labels until the run has loaded: their values would be wrong.
   const visibleSigns =
     state.seekStatus === 'blank'
       ? []
@@ -114,12 +115,17 @@ export function mapModel(
         storyMap.isCompact ||
         mergeSigns)
         ? []
-        : sideLabels(words, state, coloured, {
-            isSilent: !isRevealed(state, 'refusals'),
-            waits: waitsForQuorum(state),
-          }).map((chip) => (storyMap && !inLesson(state) ? { ...chip, shortCountText: '' } : chip)),
-    ...(recentRepair && { repairedLinks: recentRepair.cut }),
+        : !storyMap && !state.guided
+          ? plainSideLabels(words, state)
+          : sideLabels(words, state, coloured, {
+              isSilent: !isRevealed(state, 'refusals'),
+              waits: waitsForQuorum(state),
+            }).map((chip) =>
+              storyMap && !inLesson(state) ? { ...chip, shortCountText: '' } : chip,
+            ),
+    ...(recentRepair && (storyMap ?? state.guided) && { repairedLinks: recentRepair.cut }),
     quorumCounter: counter(words, state),
+    ballots: storyMap || inOpening(state) ? [] : ballots(words, state),
   };
 }
 
@@ -246,7 +252,7 @@ function signs(
       !inOpening(state) &&
       !isLeader &&
       statusLight === 'running' &&
-      summary.election?.host === host.id &&
+      summary.ballots?.some((ballot) => ballot.host === host.id) === true &&
       replica?.role === 'candidate';
     const leaderBadgeText = isLeader
       ? leadsIn(replica?.term ?? 0)
@@ -395,6 +401,13 @@ function counter(words: Messages, state: MapState): MapModel['quorumCounter'] {
     text: words.map.gathered({ replyCount, totalReplicas }),
   };
 }
+
+const ballots = (words: Messages, { summary }: MapState): BallotModel[] =>
+  (summary.ballots ?? []).map(({ host, votes: have, need, isPreVote }) => {
+    const text = isPreVote ? words.map.preVotes : words.map.votes;
+    const ariaLabel = words.map.ballot({ place: placeName(words, host), kind: text, have, need });
+    return { host, have, of: need, text, ariaLabel };
+  });
 
 /** The sides of the partition that would result if the links in `cut` were cut. */
 export function previewGroups(scenario: Scenario, cut: readonly string[]): PreviewGroup[] {

@@ -1,4 +1,5 @@
 import { useCallback, useRef, useState } from 'react';
+import type { RefObject } from 'react';
 import { loadLegendWords } from './text/load.ts';
 import type { Language } from '../../i18n/load.ts';
 import { useActions, useApp, useMessages, useScreen, useShell } from '../../kit/context.ts';
@@ -31,17 +32,26 @@ function FaultsButton() {
   );
 }
 
-export function MapTools() {
-  const words = useMessages();
+/** The legend, if it is open, and a function that opens or closes it. Closing it returns the focus to `opener`. */
+export function useLegend(opener: RefObject<HTMLElement | null>) {
   const { reportPanelLoadFailure } = useActions();
-  const isStory = useScreen(({ storyMap }) => storyMap !== null);
-  const button = useRef<HTMLButtonElement>(null);
   const [isOpen, setOpen] = useState(false);
   const onMissing = useCallback(() => {
     setOpen(false);
     reportPanelLoadFailure();
   }, [reportPanelLoadFailure]);
   const part = useLazy(isOpen ? loadLegend : null, onMissing);
+  const legend = isOpen && part && (
+    <part.Legend text={part.text} opener={opener} onClose={() => setOpen(false)} />
+  );
+  return { legend, isOpen, toggle: () => setOpen(!isOpen) };
+}
+
+export function MapTools() {
+  const words = useMessages();
+  const isStory = useScreen(({ storyMap }) => storyMap !== null);
+  const button = useRef<HTMLButtonElement>(null);
+  const { legend, isOpen, toggle } = useLegend(button);
   return (
     <>
       <div className="map-tools" data-map-overlay="">
@@ -53,14 +63,12 @@ export function MapTools() {
           aria-label={words.map.legend}
           title={words.map.legend}
           aria-expanded={isOpen}
-          onClick={() => setOpen(!isOpen)}
+          onClick={toggle}
         >
           <span aria-hidden="true">?</span>
         </button>
       </div>
-      {isOpen && part && (
-        <part.Legend text={part.text} opener={button} onClose={() => setOpen(false)} />
-      )}
+      {legend}
     </>
   );
 }

@@ -112,8 +112,37 @@ function lossOf(
   };
 }
 
+function nameAndSize(words: Messages, scenario: Scenario, group: Group) {
+  return {
+    group: group.name,
+    sideColour: group.sideColour,
+    name: sideName(words, scenario, [group.name]),
+    ...countsOf(words, group),
+    hosts: group.hosts,
+  };
+}
+
+/** In free play a side's label is its name and its size: the column and the writes tell what happens there. */
+export function plainSideLabels(
+  words: Messages,
+  { scenario, summary: { groups } }: Pick<State, 'scenario' | 'summary'>,
+): ChipModel[] {
+  if (groups.length < 2) return [];
+  return groups.map((group) => {
+    const { replicaCount: replyCount, totalReplicas, voterSets, hosts } = group;
+    const size = words.map.gathered({ replyCount, totalReplicas });
+    const allVote = votesOf(voterSets, hosts).total === totalReplicas;
+    return {
+      ...nameAndSize(words, scenario, group),
+      ...(allVote && { replicaCountText: size, shortCountText: size }),
+      statement: null,
+      widestStatement: null,
+    };
+  });
+}
+
 /**
- * The labels of the partition's sides. After a repair that lost writes, they say which. `isSilent` hides what would give
+ * The labels of the partition's sides in guided play, which also say what each can do. After a repair that lost writes, they say which. `isSilent` hides what would give
  * away a prediction; `waits` is true if replicas without a quorum wait instead of refusing.
  */
 export function sideLabels(
@@ -129,14 +158,7 @@ export function sideLabels(
   if (!repaired && summary.groups.length < 2) return [];
   const wallet = isWallet(scenario);
   const widestStatement = widestStatementOf(words, wallet);
-  const labelOf = (group: Group) => ({
-    group: group.name,
-    sideColour: group.sideColour,
-    name: sideName(words, scenario, [group.name]),
-    ...countsOf(words, group),
-    widestStatement,
-    hosts: group.hosts,
-  });
+  const labelOf = (group: Group) => ({ ...nameAndSize(words, scenario, group), widestStatement });
   if (repaired)
     return repaired.map((side) => ({
       ...labelOf(side),

@@ -1,5 +1,4 @@
 import { useApp, useScreen, useMessages } from '../../kit/context.ts';
-import { DrawnText } from '../../kit/icons/drawn.tsx';
 import { LanguageChips } from '../../kit/language-chips.tsx';
 import { LanguageMenu, SkipButton } from '../../screen/top/top.tsx';
 import { Destinations } from '../../screen/navigation/destinations.tsx';
@@ -41,17 +40,11 @@ export function Header() {
 }
 
 function NamePlate() {
-  const { name, otherName } = useMessages().app;
-  const [first, ...rest] = name.split(' ');
+  const [first, ...rest] = useMessages().app.name.split(' ');
   return (
     <h1 className="name-plate">
-      <span>
-        {first}
-        <span className="name-rest"> {rest.join(' ')}</span>
-      </span>
-      <span lang="hi" className="only-wide">
-        <DrawnText text={otherName} />
-      </span>
+      {first}
+      <span className="name-rest"> {rest.join(' ')}</span>
     </h1>
   );
 }

@@ -5,7 +5,7 @@ import { raftTiming } from '../../engine/internal.ts';
 import { focusOf } from '../shared/focus.ts';
 import { hasVoterMajority, votesOf } from '../shared/groups.ts';
 import type { Lookahead } from '../shared/messages.ts';
-import type { Election } from '../shared/situation.ts';
+import type { Ballot, Election } from '../shared/situation.ts';
 
 /** How long a leader counts as newly elected. */
 const NEW_FOR: Micros = 3_000_000;
@@ -23,16 +23,9 @@ function peersAmong({ scenario, cuts, faults }: Simulation, live: readonly strin
     );
 }
 
-/** Null under a settled leader, and for campaigns that never end, such as a minority's. */
-export function electionOf(simulation: Simulation): Election | null {
-  const { scenario, replicas, moments, now } = simulation;
-  if (Object.keys(scenario.services).length > 1) return null;
-  const { service, key, settings } = focusOf(scenario);
-  const { heartbeat, electionTimeoutMin } = raftTiming(settings.raft);
-  const isRaft = modePreset(simulation.mode(service)).agreesBy === 'log';
-  if (!isRaft || heartbeat >= electionTimeoutMin) return null;
-
-  const live = replicas
+function electorateOf(simulation: Simulation) {
+  const { service, key, settings } = focusOf(simulation.scenario);
+  const live = simulation.replicas
     .filter(({ state, up, paused }) => state && up && !paused)
     .map(({ slot, id }) => ({ slot, host: settings.hosts[id]! }));
   const hosts = live.map(({ host }) => host);
@@ -40,7 +33,19 @@ export function electionOf(simulation: Simulation): Election | null {
   const voters = simulation.deciders(service, key, hosts);
   const canWin = ({ host }: { host: string }): boolean => hasVoterMajority(voters, peersOf(host));
   const need = Math.floor(votesOf(voters, hosts).total / 2) + 1;
+  return { live, canWin, need };
+}
 
+/** Null under a settled leader, and for campaigns that never end, such as a minority's. */
+export function electionOf(simulation: Simulation): Election | null {
+  const { scenario, moments, now } = simulation;
+  if (Object.keys(scenario.services).length > 1) return null;
+  const { service, settings } = focusOf(scenario);
+  const { heartbeat, electionTimeoutMin } = raftTiming(settings.raft);
+  const isRaft = modePreset(simulation.mode(service)).agreesBy === 'log';
+  if (!isRaft || heartbeat >= electionTimeoutMin) return null;
+
+  const { live, canWin, need } = electorateOf(simulation);
   const [leader] = live
     .map((one) => ({ ...one, ...simulation.facts(one.slot)! }))
     .filter((one) => one.role === 'leader' && canWin(one))
@@ -70,6 +75,20 @@ export function electionOf(simulation: Simulation): Election | null {
   );
   const voting = hasRival ? 'rivals' : 'vote';
   return { phase: isCandidate(first) ? voting : 'pre-vote', host, term, votes: votes.length, need };
+}
+
+/** Candidates that cannot reach a majority are left out: they campaign in vain several times a second. */
+export function ballotsOf(simulation: Simulation, election: Election): Ballot[] {
+  if (election.phase === 'waiting') return [];
+  const { need } = election;
+  if (election.phase === 'elected')
+    return [{ host: election.host, votes: need, need, isPreVote: false }];
+  const { live, canWin } = electorateOf(simulation);
+  return live.filter(canWin).flatMap(({ host, slot }) => {
+    const { role, votes } = simulation.inside(slot) as RaftInspection;
+    const isPreVote = role === 'pre-candidate';
+    return votes.length > 0 ? [{ host, votes: votes.length, need, isPreVote }] : [];
+  });
 }
 
 export function electionOutlook(simulation: Simulation): Pick<Lookahead, 'election'> {

@@ -10,6 +10,7 @@ import type {
   Simulation,
   Value,
 } from '../../engine/index.ts';
+import { raftTiming } from '../../engine/internal.ts';
 import { messageKind } from '../shared/frame.ts';
 import type { FlightFrame, Frame, ReplicaFrame, Weight } from '../shared/frame.ts';
 import { focusOf } from '../shared/focus.ts';
@@ -160,24 +161,50 @@ function missingMerged(simulation: Simulation, scenario: Scenario): Misses {
     );
 }
 
+/** A heartbeat is overdue after this many intervals. One alone is often exceeded by jitter. */
+const OVERDUE_AFTER = 2;
+
+const NO_TIMEOUT = { timeoutLeft: null, isOverdue: false };
+
+function electionTimeoutOf(
+  simulation: Simulation,
+  slot: number,
+  role: ReplicaFrame['role'],
+  heartbeat: Micros,
+): Pick<ReplicaFrame, 'timeoutLeft' | 'isOverdue'> {
+  const timer = (role === 'follower' || role === 'candidate') && simulation.timer(slot, 'election');
+  if (!timer) return NO_TIMEOUT;
+  const waited = simulation.now - timer.setAt;
+  return {
+    timeoutLeft: Math.round(1000 * (1 - waited / (timer.deadline - timer.setAt))),
+    isOverdue: role === 'candidate' || waited > OVERDUE_AFTER * heartbeat,
+  };
+}
+
 function replicaFrames(simulation: Simulation, scenario: Scenario): ReplicaFrame[] {
   const { hosts } = scenario;
-  const { service, key, merges } = focusOf(scenario);
+  const { service, key, merges, settings } = focusOf(scenario);
+  const { heartbeat } = raftTiming(settings.raft);
+  const shown = Object.keys(scenario.services).indexOf(service);
   const misses = merges ? missingMerged(simulation, scenario) : missingVersions(simulation, key);
   const replicaHosts = new Set(simulation.keepers(service, key));
-  return simulation.replicas.map(({ slot, host, up, paused }) => {
+  return simulation.replicas.map(({ slot, host, up, paused, service: own }) => {
     const isKeeper = replicaHosts.has(hosts[host]!.id);
     const value = isKeeper ? simulation.held(slot, key) : simulation.hinted(slot, key);
     const facts = simulation.facts(slot);
+    const role = facts?.role ?? 'member';
     return {
       up,
       paused,
-      role: facts?.role ?? 'member',
+      role,
       // Report only a leader's term. A candidate's term rises with every election, which would keep re-rendering the
       // map's labels.
       term: facts?.role === 'leader' ? facts.term : 0,
       value: value?.data ?? null,
       stale: value !== undefined && misses(value, host),
+      ...(own === shown && !paused
+        ? electionTimeoutOf(simulation, slot, role, heartbeat)
+        : NO_TIMEOUT),
     };
   });
 }

@@ -4,7 +4,7 @@ import { isSerial } from '../../engine/internal.ts';
 import type { Focus } from '../shared/focus.ts';
 import type { Situation } from '../shared/situation.ts';
 import type { Group } from '../shared/summary-types.ts';
-import { electionOf } from './election.ts';
+import { ballotsOf, electionOf } from './election.ts';
 
 /** Sides that share a value count as one, so that a write on its way within a side does not count as divergence. */
 function sideValuesOf(simulation: Simulation, { key }: Focus, groups: readonly Group[]): number {
@@ -67,7 +67,7 @@ export function situationOf(
 ): Situation {
   const [election, overspent] = [electionOf(simulation), overspentIn(simulation, focus)];
   return {
-    ...(election && { election }),
+    ...(election && { election, ballots: ballotsOf(simulation, election) }),
     ...(groups.length > 1 && { distinctValueCount: sideValuesOf(simulation, focus, groups) }),
     ...(isContended(simulation, focus) && { isContended: true }),
     ...(overspent && { overspent }),

@@ -4,6 +4,7 @@ import type {
   ClientSettings,
   Micros,
   OperationRecord,
+  RaftInspection,
   Run,
   Scenario,
   Simulation,
@@ -137,20 +138,19 @@ function cutSinceOf(run: Run, simulation: Simulation): Micros | null {
   return since;
 }
 
-/** While a user's operation awaits a quorum, returns how many replies the coordinator has and needs. */
+/** While a user's request awaits a quorum, returns how many replies its coordinator has and needs. */
 function gatheringOf(simulation: Simulation): RunSummary['quorumProgress'] {
-  const open = simulation.hands.filter((record) => record.outcome === null);
-  if (open.length === 0) return null;
-  let newest: { last: Micros; slot: number; have: number; total: number; need: number } | null =
-    null;
-  for (const { last, slot, happening: note } of simulation.chronicle) {
-    if (note.kind !== 'gathering' || last < (newest?.last ?? 0)) continue;
-    newest = { last, slot, have: note.have, total: note.of, need: note.need };
+  const { hands, replicas, scenario } = simulation;
+  for (const { id } of hands.filter(({ outcome }) => outcome === null).toReversed()) {
+    for (const { slot, host, protocol } of replicas) {
+      if (protocol.agreesBy !== 'log') continue;
+      const gathering = (simulation.inside(slot) as RaftInspection | undefined)?.gathering;
+      if (!gathering?.requests.includes(id)) continue;
+      const { have, of, need } = gathering;
+      if (have < need) return { host: scenario.hosts[host]!.id, have, of, need };
+    }
   }
-  if (!newest || open.every(({ invokedAt }) => newest.last < invokedAt)) return null;
-  const { slot, have, total, need } = newest;
-  const host = simulation.scenario.hosts[simulation.replicas[slot]?.host ?? -1];
-  return host && have < need ? { host: host.id, have, of: total, need } : null;
+  return null;
 }
 
 function interventionWarningsOf({

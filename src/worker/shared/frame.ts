@@ -73,6 +73,10 @@ export interface ReplicaFrame {
   readonly value: number | null;
   /** True if the replica is missing an acknowledged write that another replica has. */
   readonly stale: boolean;
+  /** The part of a Raft follower's or candidate's election timeout that is left, in thousandths. Otherwise null. */
+  readonly timeoutLeft: number | null;
+  /** True if it has an election timeout, and has missed a heartbeat. */
+  readonly isOverdue: boolean;
 }
 
 export interface FlightFrame {
@@ -110,7 +114,7 @@ export interface Frame {
 }
 
 const HEADER = 4;
-const REPLICA_FIELDS = 3;
+const REPLICA_FIELDS = 4;
 const FLIGHT_FIELDS = 9;
 const VOID = -(2 ** 53) + 1;
 
@@ -133,9 +137,14 @@ export function encodeFrame(frame: Frame, spare?: Float64Array): Float64Array {
   block[3] = frame.flights.length;
   let i = HEADER;
   for (const replica of frame.replicas) {
-    block[i++] = (replica.up ? 1 : 0) + (replica.stale ? 2 : 0) + (replica.paused ? 4 : 0);
+    block[i++] =
+      (replica.up ? 1 : 0) +
+      (replica.stale ? 2 : 0) +
+      (replica.paused ? 4 : 0) +
+      (replica.isOverdue ? 8 : 0);
     block[i++] = ROLES.indexOf(replica.role) + ROLES.length * replica.term;
     block[i++] = replica.value ?? VOID;
+    block[i++] = replica.timeoutLeft ?? VOID;
   }
   for (const flight of frame.flights) {
     block[i++] = flight.id;
@@ -168,7 +177,7 @@ export function decodeFrame(block: Float64Array): Frame {
   let i = HEADER;
   for (let n = at(2); n > 0; n--, i += REPLICA_FIELDS) {
     const flags = at(i);
-    const value = at(i + 2);
+    const [value, timeoutLeft] = [at(i + 2), at(i + 3)];
     replicas.push({
       up: flags % 2 === 1,
       stale: (flags & 2) === 2,
@@ -176,6 +185,8 @@ export function decodeFrame(block: Float64Array): Frame {
       role: ROLES[at(i + 1) % ROLES.length] ?? 'member',
       term: Math.floor(at(i + 1) / ROLES.length),
       value: value === VOID ? null : value,
+      timeoutLeft: timeoutLeft === VOID ? null : timeoutLeft,
+      isOverdue: (flags & 8) === 8,
     });
   }
   for (let n = at(3); n > 0; n--, i += FLIGHT_FIELDS) {

@@ -1,5 +1,13 @@
 import type { Micros } from '../../engine/index.ts';
 
+/** The votes that a candidate has, and the majority that it needs. */
+export interface Ballot {
+  readonly host: string;
+  readonly votes: number;
+  readonly need: number;
+  readonly isPreVote: boolean;
+}
+
 /** The stage of a Raft election that a majority can win. */
 export type Election =
   /** No election timeout has fired yet. `host` is the leader that the followers last knew. */
@@ -17,6 +25,8 @@ export type Election =
 /** What the caption needs to know beyond faults and outcomes. */
 export interface Situation {
   readonly election?: Election;
+  /** Of every candidate in `election`, or of its winner. */
+  readonly ballots?: readonly Ballot[];
   /** In a partition: how many different values of the displayed key its sides hold. */
   readonly distinctValueCount?: number;
   /** Set while most Paxos requests time out, and proposers are losing rounds to each other. */

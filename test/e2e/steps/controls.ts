@@ -19,6 +19,7 @@ const OPENERS = {
   barMenu: ({ page }) => page.locator('.bar-menu > [aria-expanded=false]'),
   phone: ({ page, person }) =>
     page.locator(`[data-client=${person}] .wallet-menu > [aria-expanded=false]`),
+  mapMenu: ({ page }) => page.locator('.map-choice > [aria-expanded=false]'),
 } satisfies Record<string, Find | null>;
 
 const button =
@@ -57,10 +58,10 @@ const CONTROLS = {
   check: ['phone', button(({ phone }, clientName) => phone.checkLabel({ clientName }))],
   balance: ['phone', ({ page, person }) => page.locator(`[data-client=${person}] .number`)],
   amount: ['phone', amount],
-  mumbai: ['screen', mapLink('mumbai')],
-  india: ['screen', mapLink('india')],
+  mumbai: ['mapMenu', mapLink('mumbai')],
+  india: ['mapMenu', mapLink('india')],
   faults: ['screen', button(() => faults.title)],
-  legend: ['screen', button(({ map }) => map.legend)],
+  legend: ['mapMenu', button(({ map }) => map.legend)],
   window: ['screen', ({ page }) => page.locator('.live-menu > button')],
 } satisfies Record<string, readonly [keyof typeof OPENERS, Find]>;
 

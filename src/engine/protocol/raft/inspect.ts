@@ -1,7 +1,8 @@
 /** A Raft replica's state as plain data for the UI, with the names of the Raft paper's Figure 2. */
-import type { OperationId, ReplicaId } from '../../model.ts';
+import type { OperationId, ReplicaId, Reply } from '../../model.ts';
 import type { ReplicaInspection } from '../record.ts';
 import { entryAt, lastIndex } from './log.ts';
+import { probeResult } from './requests.ts';
 import type { RaftState } from './state.ts';
 
 const ENTRIES_SHOWN = 48;
@@ -27,6 +28,10 @@ export interface RaftInspection extends ReplicaInspection {
   readonly entries: readonly InspectedEntry[];
   /** On a candidate: the replicas that have voted for it. */
   readonly votes: readonly ReplicaId[];
+  /** While requests wait here for a leader: which, and how many voters have answered the probe for them. */
+  readonly gathering?: NonNullable<Reply['gathered']> & {
+    readonly requests: readonly OperationId[];
+  };
   /** On the leader: each follower's matchIndex. */
   readonly match: readonly { readonly replica: ReplicaId; readonly index: number }[];
 }
@@ -56,6 +61,9 @@ export function inspectRaft(state: RaftState): RaftInspection {
     entries,
     operations: entries.map(({ id }) => id),
     votes: 'votes' in role ? [...role.votes] : [],
+    ...(state.held.size > 0 && {
+      gathering: { ...probeResult(state), requests: [...state.held.keys()] },
+    }),
     match:
       role.kind === 'leader'
         ? state.members.flatMap((replica) =>

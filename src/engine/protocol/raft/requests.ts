@@ -86,7 +86,7 @@ function probePeers(state: RaftState, context: RaftContext, serves: OperationId)
   }
 }
 
-const probeResult = (state: RaftState): NonNullable<Reply['gathered']> =>
+export const probeResult = (state: RaftState): NonNullable<Reply['gathered']> =>
   gathered(state, (id) => state.asking.answers.has(id));
 
 function noteGathering(state: RaftState, { out }: RaftContext): void {

@@ -155,6 +155,10 @@ export const en = {
     wholeMap: 'Whole map',
     leader: 'leader',
     candidate: 'candidate',
+    votes: 'votes',
+    preVotes: 'pre-votes',
+    ballot: (p: { place: string; kind: string; have: number; need: number }) =>
+      `${p.place} has ${p.have} of the ${p.need} ${p.kind} that it needs`,
     leaderIn: (p: { term: number }) => `leader, term ${p.term}`,
     /** Text for the two status lines (role and lag) on a replica's map label, in a service with Raft learners. */
     replication: {

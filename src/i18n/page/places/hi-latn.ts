@@ -88,6 +88,9 @@ export const hiLatn: PlaceMessages = {
     wholeMap: 'Poora map',
     leader: 'leader',
     candidate: 'candidate',
+    votes: 'votes',
+    preVotes: 'pre-votes',
+    ballot: (p) => `${p.place} ko ${p.need} ${p.kind} chahiye, ${p.have} mil chuke hain`,
     leaderIn: (p) => `leader, term ${p.term}`,
     replication: {
       primary: 'primary',

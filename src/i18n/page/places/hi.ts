@@ -156,6 +156,9 @@ export const hi: PlaceMessages = {
     wholeMap: 'पूरा मैप',
     leader: 'leader',
     candidate: 'candidate है',
+    votes: 'वोट',
+    preVotes: 'pre-vote',
+    ballot: (p) => `${p.place} को ${p.need} ${p.kind} चाहिए, ${p.have} मिल चुके हैं`,
     leaderIn: (p) => `leader, term ${p.term}`,
     replication: {
       primary: 'primary',

@@ -12,6 +12,8 @@ export const en = {
     stale: 'Stale: it misses an acknowledged write',
     lag: 'Replication lag: the ring closes at 20 s',
     leader: 'Leader: it puts the writes in order',
+    timeout: 'Election timeout: it runs down, and a heartbeat refills it',
+    ballot: 'A candidate’s votes, up to the majority that it needs',
     running: 'Running; one lamp for each replica',
     refusing: 'Must refuse or wait: it reaches no quorum',
     'read-only': 'Reads only: no quorum for writes',
