@@ -5,7 +5,7 @@ import type { Messages } from '../i18n/en.ts';
 import { placeName } from '../i18n/names.ts';
 import type { MarkKind } from '../kit/icons/icons.tsx';
 import { rivalsAmong } from './evidence.ts';
-import { cityIn, hasTornCities, sideName } from './sides.ts';
+import { cityIn, hasTornCities, sideTitle } from './sides.ts';
 import { askedHost, homeOf } from './client-location.ts';
 
 export interface AnsweredRow {
@@ -54,7 +54,7 @@ export function answeredRows(words: Messages, state: MeterState): readonly Answe
   if (groups.length > 1 && !hasTornCities(scenario)) {
     const sideOf = new Map(groups.flatMap(({ name, hosts }) => hosts.map((host) => [host, name])));
     const side: RowFor = (one) => sideOf.get(askedHost(scenario, one));
-    return groups.map(({ name }) => rowOf(name, sideName(words, scenario, [name]), side));
+    return groups.map((group) => rowOf(group.name, sideTitle(words, scenario, group), side));
   }
   // One row per city: count each request under the city that its client was in when it was sent.
   const cityOf = cityIn(scenario);

@@ -1,5 +1,5 @@
 import { sidesOf } from '../engine/index.ts';
-import type { Scenario } from '../engine/index.ts';
+import type { Scenario, Side } from '../engine/index.ts';
 import type { Messages } from '../i18n/en.ts';
 import { list } from '../i18n/format.ts';
 import { groupName, inGroupName, placeName } from '../i18n/names.ts';
@@ -67,4 +67,30 @@ export function sideName(
   });
   if (within === 'title' && names.length > MOST_NAMES) return `${names[0]} +${names.length - 1}`;
   return list(names, words.and);
+}
+
+/** True if a side is called north or south, yet has a site in the other half of the map. */
+function crossesMiddle({ sites, hosts }: Scenario, side: Pick<Side, 'name' | 'hosts'>): boolean {
+  const northwards = { north: 1, south: -1 }[side.name];
+  if (northwards === undefined) return false;
+  const latitudeOf = ({ site }: { site: string }) => sites.find(({ id }) => id === site)!.lat;
+  const all = hosts.map(latitudeOf);
+  const middle = (Math.min(...all) + Math.max(...all)) / 2;
+  return hosts.some(
+    (host) => side.hosts.includes(host.id) && northwards * (latitudeOf(host) - middle) < 0,
+  );
+}
+
+/** A side's name as a label. Within one city, a majority that no short name fits is "The rest". */
+export function sideTitle(
+  words: Messages,
+  scenario: Scenario,
+  side: Pick<Side, 'name' | 'hosts'>,
+): string {
+  const isRest =
+    !hasCities(scenario) &&
+    !isAcrossIndia(scenario) &&
+    2 * side.hosts.length > scenario.hosts.length &&
+    (side.name.split('+').length > 2 || crossesMiddle(scenario, side));
+  return isRest ? words.map.rest : sideName(words, scenario, [side.name]);
 }

@@ -1,5 +1,6 @@
-import { MUMBAI_CUTS, MUMBAI_FIBRES } from '../../src/engine/scenario/library/mumbai.ts';
-import { fibreName, groupName, inGroupName, placeName } from '../../src/i18n/names.ts';
+import { sideTitle } from '../../src/wording/sides.ts';
+import { mumbai, MUMBAI_CUTS, MUMBAI_FIBRES } from '../../src/engine/scenario/library/mumbai.ts';
+import { fibreName, inGroupName, placeName } from '../../src/i18n/names.ts';
 import { activate } from './steps/controls.ts';
 import * as on from './steps/page.ts';
 import type { Visit } from './steps/page.ts';
@@ -29,7 +30,7 @@ async function strokeEachNamedCut(visit: Visit, pen: Pen): Promise<void> {
       await draw(pen, line, async () => {
         for (const { name, hosts } of groups) {
           const side = words.map.groupCount({
-            name: groupName(words, name),
+            name: sideTitle(words, mumbai, { name, hosts }),
             replicaCount: hosts.length,
           });
           await expect(bubble(visit)).toContainText(side);

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { builtIn, sidesOf } from '../../src/engine/index.ts';
 import { answeredRows } from '../../src/wording/counts.ts';
-import { sideName } from '../../src/wording/sides.ts';
+import { sideTitle } from '../../src/wording/sides.ts';
 import { en } from '../../src/i18n/en.ts';
 import { renderApp } from '../shell/render-app.tsx';
 
 const india = builtIn('india')!;
 const mumbai = builtIn('mumbai')!;
 const called = (scenario: typeof india, cut: readonly string[]): string[] =>
-  sidesOf(scenario, cut).map(({ name }) => sideName(en, scenario, [name]));
+  sidesOf(scenario, cut).map((side) => sideTitle(en, scenario, side));
 
 describe('the sides of a partition, as labelled in the UI', () => {
   it('each side is named by its cities, with a host count for a city that is split', () => {
@@ -19,11 +19,15 @@ describe('the sides of a partition, as labelled in the UI', () => {
     ]);
   });
 
+  it('a majority of three or more places that has no name is the rest', () => {
+    const cut = mumbai.cuts.slice(1).flatMap(({ fibres }) => fibres);
+    expect(called(mumbai, cut).toSorted()).toEqual(['Navi Mumbai', 'North', 'The rest']);
+  });
+
   it('each side is named by its actual compass direction, regardless of the names in the scenario', () => {
-    // This predefined cut is called "western-suburbs", but it isolates the northernmost site, so the sides are North
-    // and South.
+    // This predefined cut isolates the northernmost site. The other side has BKC, which is not in the south.
     const cut = mumbai.cuts.find(({ id }) => id === 'western-suburbs')!;
-    expect(called(mumbai, cut.fibres).toSorted()).toEqual(['North', 'South']);
+    expect(called(mumbai, cut.fibres).toSorted()).toEqual(['North', 'The rest']);
     expect(called(mumbai, mumbai.cuts[0]!.fibres).toSorted()).toEqual(['North', 'South']);
     // A side with no clear compass direction is named after its sites instead. Here that is the central site, BKC.
     const odd = { ...cut, groups: [{ name: 'west', hosts: ['bkc'] }] };

@@ -9,7 +9,7 @@ import { availabilitySteps } from '../../wording/chart-series.ts';
 import { availabilityGrade, availabilityText, sumAvailability } from '../../wording/figures.ts';
 import type { Grade } from '../../wording/figures.ts';
 import { outcomeGrade } from '../../wording/outcomes.ts';
-import { sideName } from '../../wording/sides.ts';
+import { sideTitle } from '../../wording/sides.ts';
 import { RowChart } from './chart.tsx';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import { Figure, RowHeading } from './parts.tsx';
@@ -77,7 +77,7 @@ function Lane({ view, side }: ViewProps & { readonly side?: ShownOutcomes['sides
             {availabilityText(share)}
           </b>{' '}
           <span>
-            {side && <span className="live-side">{sideName(words, scenario, [side.name])} </span>}
+            {side && <span className="live-side">{sideTitle(words, scenario, side)} </span>}
             <span className={isFew ? 'live-of' : 'sr-only'}>{text.availability.of(share)}</span>
           </span>
         </p>

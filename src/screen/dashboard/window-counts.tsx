@@ -2,7 +2,7 @@ import { shortTime } from '../../i18n/format.ts';
 import { useMessages } from '../../kit/context.ts';
 import { LEAST_FOR_P99 } from '../../wording/figures.ts';
 import { hasStretchedDelays } from '../../wording/map-choice.ts';
-import { sideName } from '../../wording/sides.ts';
+import { sideTitle } from '../../wording/sides.ts';
 import { Figure } from './parts.tsx';
 import type { ViewProps } from './view.ts';
 
@@ -22,7 +22,7 @@ export function WindowCounts({ view }: ViewProps) {
       )}
       {sides.toReversed().map((side) => (
         <Figure key={side.id} view={view} requestFilter={{ figure: 'availability', side: side.id }}>
-          {sideName(words, scenario, [side.name])}: {answered(side)}
+          {sideTitle(words, scenario, side)}: {answered(side)}
         </Figure>
       ))}
       {(['correct', 'anomalies', 'overwritten'] as const).map(

@@ -23,7 +23,7 @@ import { tapsOn } from './taps.ts';
 import { useAtlas } from '../../map/components/use-atlas.ts';
 import { useFaultLayers } from './use-fault-layers.ts';
 import type { LoadedFaultLayers } from './use-fault-layers.ts';
-import { sideName } from '../../wording/sides.ts';
+import { sideTitle } from '../../wording/sides.ts';
 import { useFlowWords } from '../../wording/use-flows.ts';
 import { useReplicas } from '../../wording/use-replicas.ts';
 import { inOpening, promptOf, layoutStepOf } from '../../app/player/guided.ts';
@@ -220,7 +220,7 @@ function bubbleText(
   if (groups.length > 1) {
     return groups.map(({ name, hosts, sideColour }) => ({
       text: words.map.groupCount({
-        name: sideName(words, scenario, [name]),
+        name: sideTitle(words, scenario, { name, hosts }),
         replicaCount: hosts.length,
       }),
       sideColour,

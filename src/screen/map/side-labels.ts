@@ -9,7 +9,7 @@ import type { Group, RunSummary, State } from '../../app/state/state.ts';
 import { votesOf } from '../../worker/shared/groups.ts';
 import type { RepairedSide } from '../../worker/shared/summary-types.ts';
 import { amountAsked } from '../../wording/phone-text.ts';
-import { sideName } from '../../wording/sides.ts';
+import { sideTitle } from '../../wording/sides.ts';
 import { inOpening } from '../../app/player/guided.ts';
 
 /** True if the map shows a balance that clients read and pay from directly. */
@@ -116,7 +116,7 @@ function nameAndSize(words: Messages, scenario: Scenario, group: Group) {
   return {
     group: group.name,
     sideColour: group.sideColour,
-    name: sideName(words, scenario, [group.name]),
+    name: sideTitle(words, scenario, group),
     ...countsOf(words, group),
     hosts: group.hosts,
   };

@@ -4,7 +4,7 @@ import { isRevealed } from '../../app/player/guided.ts';
 import { count, plural, rupees, shortTime } from '../../i18n/format.ts';
 import { placeName } from '../../i18n/names.ts';
 import { useApp } from '../../kit/context.ts';
-import { sideName } from '../../wording/sides.ts';
+import { sideTitle } from '../../wording/sides.ts';
 import { focusOf } from '../../worker/shared/focus.ts';
 import { latitudeOf, valueText } from './labels.ts';
 import type { Labels } from './labels.ts';
@@ -107,7 +107,7 @@ function Side(props: {
       style={{ '--side': colour } as CSSProperties}
     >
       <p>
-        <b>{labels.custom(`row.${side.name}`) ?? sideName(words, scenario, [side.name])}</b>{' '}
+        <b>{labels.custom(`row.${side.name}`) ?? sideTitle(words, scenario, side)}</b>{' '}
         {!isNamed && writes > 0 && <span>{isSum ? signed(labels, change) : written} </span>}
       </p>
       <small>

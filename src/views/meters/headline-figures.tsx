@@ -10,7 +10,7 @@ import { availabilityText } from '../../wording/figures.ts';
 import type { Grade } from '../../wording/figures.ts';
 import { hasStretchedDelays } from '../../wording/map-choice.ts';
 import { outcomeGrade } from '../../wording/outcomes.ts';
-import { sideName } from '../../wording/sides.ts';
+import { sideTitle } from '../../wording/sides.ts';
 import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
 import './headline-figures.css';
 
@@ -38,7 +38,7 @@ export function HeadlineFigures() {
           <span key={side.id}>
             {index > 0 && ' · '}
             <b style={{ color: `var(--group-${side.sideColour})` }}>
-              {sideName(words, scenario, [side.name])}
+              {sideTitle(words, scenario, side)}
             </b>{' '}
             {labels.availability.of(side)}
           </span>

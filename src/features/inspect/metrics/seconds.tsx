@@ -16,7 +16,7 @@ import { usePanelChunk } from '../../../kit/lazy.ts';
 import { OtherModeSwitch } from '../../../views/compare/other-mode-switch.tsx';
 import { SECOND } from '../../../engine/internal.ts';
 import { behindLabel } from '../../../wording/figures.ts';
-import { sideName } from '../../../wording/sides.ts';
+import { sideTitle } from '../../../wording/sides.ts';
 import { NumberButton, QuietButton } from '../../../kit/buttons.tsx';
 
 const ROWS = 30;
@@ -35,7 +35,7 @@ function cellsOf(
     `${count(answered)}/${count(closed)}`;
   const availability = sides
     .filter(({ id }) => id in second.sides)
-    .map(({ id, name }) => `${sideName(words, scenario, [name])} ${ratio(second.sides[id]!)}`);
+    .map((side) => `${sideTitle(words, scenario, side)} ${ratio(second.sides[side.id]!)}`);
   const sample = metrics.samples.list.findLast(({ at }) => at <= endOf(second));
   const behind = sample?.behindByService?.[focusOf(scenario).service] ?? sample?.behind;
   return [

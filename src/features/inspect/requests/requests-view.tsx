@@ -6,7 +6,7 @@ import { personName, placeName } from '../../../i18n/names.ts';
 import { useActions, useApp, useMessages } from '../../../kit/context.ts';
 import { usePanelChunk } from '../../../kit/lazy.ts';
 import { windowLabel } from '../../../wording/outcomes.ts';
-import { sideName } from '../../../wording/sides.ts';
+import { sideTitle } from '../../../wording/sides.ts';
 import { outcomesIn } from '../../../worker/shared/metrics.ts';
 import type { ViewProps } from '../view-props.ts';
 import { PaymentCalls } from './payment-calls.tsx';
@@ -137,7 +137,7 @@ function FilterName({ text, filter, ids, list }: FilterProps & { readonly list: 
   const counted = figure === 'availability' || figure === 'latency' ? 'requests' : figure;
   const parts = [
     words.outcomes.count[counted]({ count: list.total }),
-    side && sideName(words, scenario, [side.name]),
+    side && sideTitle(words, scenario, side),
     site && placeName(words, site.id),
     client && personName(words, client.id),
     ids.length === 0 && windowLabel(words, list.window, wholeRun),

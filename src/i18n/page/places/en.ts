@@ -159,6 +159,7 @@ export const en = {
     preVotes: 'pre-votes',
     ballot: (p: { place: string; kind: string; have: number; need: number }) =>
       `${p.place} has ${p.have} of the ${p.need} ${p.kind} that it needs`,
+    rest: 'The rest',
     leaderIn: (p: { term: number }) => `leader, term ${p.term}`,
     /** Text for the two status lines (role and lag) on a replica's map label, in a service with Raft learners. */
     replication: {

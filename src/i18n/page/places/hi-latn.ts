@@ -91,6 +91,7 @@ export const hiLatn: PlaceMessages = {
     votes: 'votes',
     preVotes: 'pre-votes',
     ballot: (p) => `${p.place} ko ${p.need} ${p.kind} chahiye, ${p.have} mil chuke hain`,
+    rest: 'Baaki sab',
     leaderIn: (p) => `leader, term ${p.term}`,
     replication: {
       primary: 'primary',

@@ -159,6 +159,7 @@ export const hi: PlaceMessages = {
     votes: 'वोट',
     preVotes: 'pre-vote',
     ballot: (p) => `${p.place} को ${p.need} ${p.kind} चाहिए, ${p.have} मिल चुके हैं`,
+    rest: 'बाक़ी सब',
     leaderIn: (p) => `leader, term ${p.term}`,
     replication: {
       primary: 'primary',
