@@ -5,7 +5,7 @@ import { measureImport } from './import.ts';
 import type { ImportTimings } from './import.ts';
 import { NO_CHROMIUM, withBuiltPage } from './page.ts';
 import type { BuiltPage } from './page.ts';
-import { CHARTS, HASH, openLink, partitioned, playground, waitFor } from './playground.ts';
+import { DRAWN, HASH, openLink, partitioned, playground, waitFor } from './playground.ts';
 import { measuredRow, notMeasured, tenths } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 import { COUNT_COMMITS, gapAt, watch } from './watch.ts';
@@ -19,7 +19,7 @@ const TASK_MAX_MS = 50;
 const WHOLE = playground('mumbai', 'heavy', 'cp');
 /** The run to benchmark. Its partition starts and heals within the measured interval. */
 const RUN = partitioned(WHOLE, FROM + 5_000_000, FROM + 10_000_000);
-const LIGHT = { ...playground('mumbai', 'light', 'cp'), interventions: RUN.interventions };
+const LIGHT = { ...playground('mumbai', 'round', 'cp'), interventions: RUN.interventions };
 
 const DASHED = `document.querySelector('.dashboard .chart-line[data-style=other]') !== null`;
 const THREE = `document.querySelectorAll('.lane').length === 3 && !document.querySelector('.replay')`;
@@ -55,9 +55,9 @@ export async function frameTimes(root: string): Promise<BenchRow> {
   };
   return measuredRow('P7', gapAt(lightTraffic, 0.95), details, {
     met:
-      Math.max(longest(singleRun), ...imported.longTasksMs) <= TASK_MAX_MS &&
+      Math.max(longest(singleRun), longest(threeRuns), ...imported.longTasksMs) <= TASK_MAX_MS &&
       details.heavyP95Ms <= HEAVY_P95_MAX_MS,
-    reason: `also, with heavy traffic: p95 within ${HEAVY_P95_MAX_MS} ms and no task over ${TASK_MAX_MS} ms, nor while a file of 20,000 lines is checked`,
+    reason: `also, with heavy traffic: p95 within ${HEAVY_P95_MAX_MS} ms and no task over ${TASK_MAX_MS} ms, nor side by side, nor while a file of 20,000 lines is checked`,
   });
 }
 
@@ -89,8 +89,8 @@ async function measureFrames(built: BuiltPage): Promise<Frames> {
   const others = (['ap', 'tunable'] as const).map((mode) => ({ ...RUN, mode }));
   return {
     // The dashed line comes with the cut, whose frame must be measured too.
-    lightTraffic: await measurePlayback(built, [LIGHT], CHARTS, DASHED),
-    singleRun: await measurePlayback(built, [RUN], CHARTS, DASHED),
+    lightTraffic: await measurePlayback(built, [LIGHT], DRAWN, DASHED),
+    singleRun: await measurePlayback(built, [RUN], DRAWN, DASHED),
     threeRuns: await measurePlayback(built, [RUN, ...others], THREE),
     imported: await measureImport(built, WHOLE),
   };

@@ -117,7 +117,7 @@ const medianOf = (waits: readonly SwitchTiming[], of: keyof SwitchTiming = 'ms')
   Math.round(median(waits.map((one) => one[of])));
 
 async function measureSwitches(built: BuiltPage): Promise<BenchRow> {
-  const mumbai = new SwitchCase(playground('mumbai', 'light', 'cp'), 300);
+  const mumbai = new SwitchCase(playground('mumbai', 'round', 'cp'), 300);
   const cold: SwitchTiming[] = [];
   for (const mode of ['ap', 'tunable', 'ap'] as const)
     cold.push(...(await visit(built, mumbai, [mode], SAVE_DATA)));
@@ -127,7 +127,7 @@ async function measureSwitches(built: BuiltPage): Promise<BenchRow> {
   const toggles = [cold, prefetched];
   const reported: Record<string, number> = {};
   for (const [name, one] of [
-    ['india', new SwitchCase(playground('india', 'light', 'cp'), 300)],
+    ['india', new SwitchCase(playground('india', 'round', 'cp'), 300)],
     ['heavy', new SwitchCase(playground('india', 'heavy', 'cp'), 60)],
   ] as const) {
     const [waited, ready] = [

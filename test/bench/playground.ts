@@ -14,7 +14,7 @@ const QUIET_MS = 1000;
 
 export type MapName = 'mumbai' | 'india';
 
-export const playground = (scenario: MapName, traffic: 'light' | 'heavy', mode: Mode): Run => ({
+export const playground = (scenario: MapName, traffic: 'round' | 'heavy', mode: Mode): Run => ({
   ...freshRun(scenario, mode),
   settings: [{ path: TRAFFIC, value: traffic }],
 });
@@ -53,8 +53,9 @@ const TRACK_WORKERS = `window.heardMs = Infinity;
 
 /** Page expression for the run's trace hash, which is empty until the run is ready. */
 export const HASH = `(document.querySelector('footer .run-hash')?.value ?? '')`;
-export const CHARTS = `document.querySelector('.dashboard .chart-line') !== null`;
-const IS_IDLE = `${HASH} !== '' && ${CHARTS} && awaited.size === 0 && performance.now() - window.heardMs > ${QUIET_MS}`;
+/** Page expression that is true once the charts and the writes are drawn. */
+export const DRAWN = `['.dashboard .chart-line', '.writes td'].every((part) => document.querySelector(part))`;
+const IS_IDLE = `${HASH} !== '' && ${DRAWN} && awaited.size === 0 && performance.now() - window.heardMs > ${QUIET_MS}`;
 
 export async function waitFor(page: Page, expression: string, what: string): Promise<void> {
   if (!(await pollPage(page, expression, PAGE_TIMEOUT_MS))) throw new Error(`${what} did not come`);
