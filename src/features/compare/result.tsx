@@ -24,8 +24,12 @@ export function ComparisonResult({ text, index, showsRunName = false }: Comparis
   const window = useApp(({ summary, showWholeRun }) =>
     windowLabel(words, outcomesIn(summary, showWholeRun).window, showWholeRun),
   );
+  const hasMoreLines = useApp(({ summary, showWholeRun }) => {
+    const { sides, overdue, down, firstTry } = outcomesIn(summary, showWholeRun);
+    return sides.length > 2 || overdue + down > 0 || Boolean(firstTry);
+  });
   return (
-    <div className="lane-result">
+    <div className="lane-result" data-tall={hasMoreLines || undefined}>
       {isLoading ? (
         <ComparisonProgress name={showsRunName ? name : undefined} />
       ) : (
