@@ -208,6 +208,9 @@ export class WriteRecorder implements Observer {
     if (id === before || !isOfClient(id)) return;
     latest.set(key, id);
     // A blind write is built on whatever its first replica held.
-    versions.store(view.id, versions.add(id, now), held?.seen?.id ?? before, before);
+    const base = held?.seen?.id ?? before;
+    // After a change of protocol, a replica may start from a version whose base another replica has yet to report.
+    if (isOfClient(base)) versions.add(base, now);
+    versions.store(view.id, versions.add(id, now), base, before);
   }
 }
