@@ -1,13 +1,15 @@
 /** Takes the manual's pictures and the README's animation. Each waits for what its caption claims. */
 import { fileURLToPath } from 'node:url';
 import { expect, test } from '@playwright/test';
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import sharp from 'sharp';
 import { STARTER } from '../../../src/cli/system-starter.ts';
 import { MUMBAI_CUTS } from '../../../src/engine/scenario/library/mumbai.ts';
 import { en as decide } from '../../../src/i18n/decide/en.ts';
+import { en as faults } from '../../../src/i18n/faults/en.ts';
 import { en as words } from '../../../src/i18n/en.ts';
 import { openFreePlay } from '../../e2e/run-by-link.ts';
+import { activate, control } from '../../e2e/steps/controls.ts';
 import { consistency } from '../../e2e/steps/dashboard.ts';
 import { button, modeRadioLabel } from '../../e2e/steps/page.ts';
 import { lineAcross } from '../../e2e/steps/strokes.ts';
@@ -64,6 +66,13 @@ class Recording {
     }
   }
 
+  async press(target: Locator): Promise<void> {
+    const { x, y, width, height } = (await target.boundingBox())!;
+    await this.moveTo({ x: x + width * 0.8, y: y + height / 2 }, 5);
+    await this.page.mouse.down();
+    await this.page.mouse.up();
+  }
+
   async save(name: string): Promise<void> {
     const delay = [...this.frames.slice(1).map(() => FRAME_MS), 2000];
     await sharp(this.frames, { join: { animated: true } })
@@ -87,13 +96,15 @@ test('drag, toggle and watch', async ({ page }) => {
   await expect(page.locator('.map-stage')).toContainText(/refuses/i);
   await save(page, 'partition-cp');
 
-  const toggle = (await modeRadioLabel({ page, words, language: 'en' }, 'ap').boundingBox())!;
-  await recording.moveTo({ x: toggle.x + toggle.width * 0.8, y: toggle.y + toggle.height / 2 }, 5);
-  await page.mouse.down();
-  await page.mouse.up();
+  await recording.press(modeRadioLabel({ page, words, language: 'en' }, 'ap'));
   await recording.play(26);
   await expect(consistency({ page })).toContainText(/not linearizable/i);
   await save(page, 'partition-ap');
+
+  await recording.press(control({ page }, 'repair'));
+  await recording.play(14);
+  await expect(page.locator('.writes [data-shape=lost]').first()).toBeVisible();
+  await save(page, 'repair-ap');
 
   await page.clock.resume();
   await page
@@ -104,6 +115,23 @@ test('drag, toggle and watch', async ({ page }) => {
   await save(page, 'proof');
   await page.close();
   await recording.save('drag-toggle-watch.gif');
+});
+
+test('an election', async ({ page }) => {
+  await page.clock.install();
+  await openFreePlay(page, './?playground');
+  await expect(
+    page.locator('.writes tbody tr').first().locator('[data-shape=confirmed]').nth(4),
+  ).toBeVisible(SLOW);
+  await activate({ page }, 'faults');
+  await button({ page }, faults.crashLeader).click();
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 500);
+  const voted = page.getByRole('img', { name: /has 2 of the 3 votes/ });
+  await expect(async () => {
+    await page.clock.runFor(100);
+    expect(await voted.count()).toBeGreaterThan(0);
+  }).toPass({ ...SLOW, intervals: [20] });
+  await save(page, 'election');
 });
 
 test('a lesson’s bet', async ({ page }) => {
