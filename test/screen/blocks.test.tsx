@@ -106,7 +106,7 @@ it('the blockchain view and the replica inspector show a run’s blocks and vote
   playTo(40);
   await expectChains(/Delhi 3 replicas.* blocks.*Mumbai, Bengaluru 4 replicas.* blocks/);
   expect(chains()).toHaveTextContent('5 blocks on top');
-  await screen.findByText('Same run under Raft', { selector: 'p' });
+  await screen.findByText(/^Under Raft /);
   act(() => actions.inspect('delhi-2'));
   ui.until(({ inspection }) => inspection !== null);
   await screen.findByRole('table', { name: 'Newest blocks' });
@@ -128,7 +128,7 @@ it('the blockchain view and the replica inspector show a run’s blocks and vote
 
   act(() => actions.changeSettings([{ ...VOTES, value: 'bank' }]));
   ui.until(({ mode, otherMode }) => mode === 'cp' && (otherMode?.mode ?? 'cp') !== 'cp');
-  await screen.findByText('Same run under Longest chain', { selector: 'p' });
+  await screen.findByText(/^Under Longest chain /);
 
   act(() => actions.changeSettings([{ ...VOTES, value: 'chain' }]));
   playTo(73);
@@ -160,7 +160,9 @@ it('a payment on a discarded blockchain fork is shown as undone, but not when th
   act(() => actions.play(false));
   ui.settle();
   expect(kabir()).toHaveTextContent('Undone');
-  expect(board()).toHaveTextContent(/[1-9]\d* lost writes/);
+  const { lostWrite, anomalies } = ui.state().summary.outcomes;
+  expect(lostWrite).toBeGreaterThan(0);
+  expect(board()).toHaveTextContent(`${anomalies} anomalies`);
 
   act(() => actions.changeSettings([VOTES]));
   ui.until(({ summary, seekStatus }) => summary.violations.length === 0 && seekStatus === null);

@@ -420,7 +420,7 @@ test('one press on “Both pay at once” makes overlapping quorums lose an upda
   openBarMenu();
   click('Both pay at once');
   ui.settleAfter(({ summary }) => summary.outcomes.lostWrite > 0);
-  expect(row('Consistency')).toHaveTextContent('1 anomaly');
+  expect(row('Consistency')).toHaveTextContent('2 anomalies');
   expect(screen.getByText(/^₹[34]00 lost$/)).toBeVisible();
   expect(row('Consistency').querySelector('.live-main')).toHaveAttribute('data-grade', 'bad');
 });

@@ -29,8 +29,9 @@ describe('the app outside the opening', () => {
     ui.settle();
     expect(get.region(/Asha/)).toHaveTextContent('Unavailable');
     expect(get.region(/Ravi/)).toHaveTextContent('Paid');
-    expect(get.button('0/1 South')).toBeVisible();
-    click('1/1 North');
+    expect(get.region('Availability')).toHaveTextContent('100 % North 1 of 10 % South 0 of 1');
+    click('During the partition');
+    click('North: 1 of 1 answered');
     const dialog = await screen.findByRole('dialog');
     await ui.eventually(() => expect(within(dialog).getAllByRole('row')).toHaveLength(2));
     expect(dialog).toHaveTextContent('Ravi');
