@@ -60,7 +60,7 @@ test('after the mouse wheel zooms the map, dragging still cuts the network links
   expect(at.x - size!.x).toBeGreaterThan(0);
   expect(at.x - size!.x).toBeLessThan(size!.width + 40);
 
-  const line = await loopAround(page, 'andheri', 60);
+  const line = await loopAround(page, 'andheri', 45);
   await expectInsideMap(page, line);
   await draw(mouse(page), line);
   await expectCut(visit, WEST);

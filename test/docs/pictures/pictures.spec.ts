@@ -4,12 +4,12 @@ import { expect, test } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import sharp from 'sharp';
 import { STARTER } from '../../../src/cli/system-starter.ts';
+import type { RaftInspection } from '../../../src/engine/index.ts';
 import { MUMBAI_CUTS } from '../../../src/engine/scenario/library/mumbai.ts';
 import { en as decide } from '../../../src/i18n/decide/en.ts';
-import { en as faults } from '../../../src/i18n/faults/en.ts';
 import { en as words } from '../../../src/i18n/en.ts';
-import { openFreePlay } from '../../e2e/run-by-link.ts';
-import { activate, control } from '../../e2e/steps/controls.ts';
+import { openFreePlay, openRun, replayed, runOf } from '../../e2e/run-by-link.ts';
+import { control } from '../../e2e/steps/controls.ts';
 import { consistency } from '../../e2e/steps/dashboard.ts';
 import { button, modeRadioLabel } from '../../e2e/steps/page.ts';
 import { lineAcross } from '../../e2e/steps/strokes.ts';
@@ -118,19 +118,19 @@ test('drag, toggle and watch', async ({ page }) => {
 });
 
 test('an election', async ({ page }) => {
-  await page.clock.install();
-  await openFreePlay(page, './?playground');
-  await expect(
-    page.locator('.writes tbody tr').first().locator('[data-shape=confirmed]').nth(4),
-  ).toBeVisible(SLOW);
-  await activate({ page }, 'faults');
-  await button({ page }, faults.crashLeader).click();
-  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 500);
-  const voted = page.getByRole('img', { name: /has 2 of the 3 votes/ });
-  await expect(async () => {
-    await page.clock.runFor(100);
-    expect(await voted.count()).toBeGreaterThan(0);
-  }).toPass({ ...SLOW, intervals: [20] });
+  const at = 14_000_000;
+  const settings = [{ path: 'traffic', value: 'round' }];
+  const run = runOf('cp', { settings, interventions: [{ kind: 'crash', at, host: 'bkc' }] });
+  const simulation = replayed(run, at);
+  const hasTwoVotes = ({ slot }: { slot: number }): boolean => {
+    const state = simulation.inside(slot) as RaftInspection | undefined;
+    return state?.role === 'candidate' && state.votes.length === 2;
+  };
+  while (simulation.now < 2 * at && !simulation.replicas.some(hasTwoVotes))
+    simulation.runUntil(simulation.now + 100);
+  await openRun(page, run, simulation.now);
+  await expect(page.getByRole('img', { name: /has 2 of the 3 votes/ })).toBeVisible();
+  await expect(page.locator('.writes [data-shape=confirmed]').first()).toBeVisible();
   await save(page, 'election');
 });
 
