@@ -4,6 +4,7 @@ import { en as says } from '../../src/i18n/compare/en.ts';
 import { personName } from '../../src/i18n/names.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { activate, reach } from './steps/controls.ts';
+import { ROWS } from './steps/dashboard.ts';
 import { CATALOGUES, presetLanguage } from './steps/languages.ts';
 import { fragmentOf, openRun, runOf } from './run-by-link.ts';
 import { layoutDefects } from './steps/layout-defects.ts';
@@ -33,10 +34,8 @@ const pay = (visit: Visit, person: on.Person, amount: number): Locator =>
     visit.words.phone.payLabel({ clientName: personName(visit.words, person), amount }),
   );
 
-const figure = (within: Locator, label: string): Locator =>
-  within
-    .locator('.lane-bar', { has: within.page().getByText(label, { exact: true }) })
-    .locator('b');
+const row = (within: Locator, name: 'availability' | 'consistency' | 'latency'): Locator =>
+  within.getByRole('region', { name: says.rows[name].term });
 
 test('one button press shows the CP, AP and tunable modes side by side, without scrolling', async ({
   page,
@@ -51,8 +50,12 @@ test('one button press shows the CP, AP and tunable modes side by side, without 
     ),
   ).toBeVisible();
   await page.keyboard.press(' ');
-  for (const label of ['South', 'North', 'anomalies', '+ lost writes', 'p50', 'p99']) {
-    const figures = [1, 2, 3].map((n) => figure(system(page, n, 3), label));
+  const parts = [
+    ...ROWS.map((name) => (run: Locator) => row(run, name)),
+    (run: Locator) => run.getByRole('grid'),
+  ];
+  for (const partOf of parts) {
+    const figures = [1, 2, 3].map((n) => partOf(system(page, n, 3)));
     for (const each of figures) await expect(each).toBeInViewport({ ratio: 1 });
     const tops = await Promise.all(figures.map(async (each) => (await each.boundingBox())?.y));
     expect(new Set(tops).size).toBe(1);
@@ -63,7 +66,7 @@ test('one button press shows the CP, AP and tunable modes side by side, without 
   await page.getByRole('button', { name: says.close }).click();
   await beside(visit);
   const results = page.getByRole('list', { name: says.ends });
-  await expect(figure(results, 'p99')).toHaveCount(2);
+  await expect(row(results, 'latency')).toHaveCount(2);
   await expect(results).toBeInViewport({ ratio: 1 });
   expect(await layoutDefects(page)).toEqual([]);
   await expectAccessible(page);
@@ -93,10 +96,11 @@ test('in the side-by-side view, a partition and a payment apply to all compared 
   await expect(system(page, 1, 3).getByText(words.outcome.paid)).toBeVisible();
   await page.keyboard.press('0');
   const expectFigures = async (): Promise<void> => {
-    await expect(figure(system(page, 2, 3), '+ lost writes')).toHaveText('1');
-    await expect(figure(system(page, 2, 3), 'anomalies')).toHaveText('2');
-    await expect(figure(system(page, 1, 3), 'South')).toContainText('0/1');
-    await expect(figure(system(page, 1, 3), 'anomalies')).toHaveText('0');
+    const [cp, ap] = [system(page, 1, 3), system(page, 2, 3)];
+    await expect(ap.getByRole('figure')).toContainText('Asha pays ₹400: confirmed, then lost');
+    await expect(row(ap, 'consistency')).toContainText('2 anomalies');
+    await expect(row(cp, 'availability')).toContainText('South 0 of 1');
+    await expect(row(cp, 'consistency')).toContainText('No anomalies');
   };
   await expectFigures();
   await page.keyboard.press(' ');
@@ -161,7 +165,7 @@ test('presenter view uses large type for the site names and for the headline tha
   await pay(visit, 'asha', 400).click();
   const headline = page.getByText(/Fastest: AP \([\d.]+\sms\)$/);
   await expect(headline).toBeVisible();
-  const p50 = figure(system(page, 2, 3), 'p50');
+  const p50 = row(system(page, 2, 3), 'latency').getByRole('paragraph');
   await expect(headline).toContainText((await p50.textContent()) ?? 'no figure');
   const sizeOf = (one: Locator) =>
     one.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
@@ -181,7 +185,7 @@ test('the side-by-side comparison fits at 640 x 360 (a landscape phone, or 200% 
   const visit = await compared(page);
   await pay(visit, 'asha', 400).click();
   const ends = page.getByRole('list', { name: says.ends }).getByRole('listitem');
-  await expect(ends.filter({ hasText: '1/1' })).toHaveCount(2);
+  await expect(ends.filter({ hasText: '1 of 1' })).toHaveCount(2);
   const parts = [
     system(page, 1, 2).locator('.map-stage'),
     system(page, 1, 2).getByRole('list'),
@@ -197,23 +201,26 @@ test('the side-by-side comparison fits at 640 x 360 (a landscape phone, or 200% 
   expect(await layoutDefects(page)).toEqual([]);
 });
 
-test('on a phone, the metrics of three compared runs stay aligned even if one run’s verdict wraps onto a second line', async ({
+test('on a phone, the metrics of three compared runs stay aligned although their verdicts differ in length', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   await presetLanguage(page, 'hi', true);
   const comparedRuns = [runOf('ap'), runOf('tunable')];
   await page.goto(`./#${fragmentOf(runOf('cp'), 3_900_000, { comparedRuns })}`);
-  await expect(page.locator('.lanes-ends .lane-verdict[data-grade=good]')).toHaveCount(2);
-  await expect(page.locator('.lanes-ends .lane-verdict[data-grade=bad]')).toHaveCount(1);
-  const tops = await page
+  await expect(page.locator('.lanes-ends .live-main[data-grade=good]')).toHaveCount(2);
+  await expect(page.locator('.lanes-ends .live-main[data-grade=bad]')).toHaveCount(1);
+  const lefts = await page
     .locator('.lanes-ends > li')
     .evaluateAll((runs) =>
       runs.map((run) =>
-        [...run.querySelectorAll('dd')].map((dd) => dd.getBoundingClientRect().top),
+        [...run.querySelectorAll('.live-main, .live-share')].map(
+          (one) => one.getBoundingClientRect().left,
+        ),
       ),
     );
-  expect(tops).toEqual([tops[0], tops[0], tops[0]]);
+  expect(lefts).toEqual([lefts[0], lefts[0], lefts[0]]);
+  expect(await layoutDefects(page)).toEqual([]);
 });
 
 test('on a small screen, a swipe or a button switches between two compared runs @touch-only', async ({
@@ -233,7 +240,7 @@ test('on a small screen, a swipe or a button switches between two compared runs 
   await page.getByRole('button', { name: /^CP Raft\s*, System 1 of 2$/ }).click();
   await expect(first.locator('.map-stage')).toBeInViewport({ ratio: 0.9 });
   await pay(visit, 'asha', 400).click();
-  await expect(page.getByRole('list', { name: says.ends }).getByText(/^1\/1/)).toHaveCount(2);
+  await expect(page.getByRole('list', { name: says.ends }).getByText(/^1 of 1/)).toHaveCount(2);
   await page.getByRole('button', { name: 'Protocol settings' }).click();
   await expect(page.getByLabel('Election timeout')).toBeVisible();
 });

@@ -21,13 +21,10 @@ export function ComparisonResult({ text, index, showsRunName = false }: Comparis
   const { openRequests } = useActions();
   const { name } = useRunName();
   const isLoading = useApp(({ seekStatus }) => seekStatus === 'blank');
-  const window = useApp(({ summary, showWholeRun }) =>
-    windowLabel(words, outcomesIn(summary, showWholeRun).window, showWholeRun),
-  );
-  const hasMoreLines = useApp(({ summary, showWholeRun }) => {
-    const { sides, overdue, down, firstTry } = outcomesIn(summary, showWholeRun);
-    return sides.length > 2 || overdue + down > 0 || Boolean(firstTry);
-  });
+  const isWholeRun = useApp((state) => state.showWholeRun);
+  const outcomes = useApp(({ summary }) => outcomesIn(summary, isWholeRun));
+  const { sides, overdue, down, firstTry, overwritten } = outcomes;
+  const hasMoreLines = sides.length > 2 || overdue + down > 0 || Boolean(firstTry);
   return (
     <div className="lane-result" data-tall={hasMoreLines || undefined}>
       {isLoading ? (
@@ -42,11 +39,14 @@ export function ComparisonResult({ text, index, showsRunName = false }: Comparis
               onClick={() => openRequests({ figure: 'availability' })}
             >
               {showsRunName && <b>{name} </b>}
-              <span>{window}</span>
+              <span>{windowLabel(words, outcomes.window, isWholeRun)}</span>
               <ToolIcon kind="onward" />
             </button>
             <RunRows text={text.rows} />
           </div>
+          {overwritten > 0 && (
+            <p className="lane-note">{words.outcomes.count.overwritten({ count: overwritten })}</p>
+          )}
           <RunReadings runName={name} />
         </>
       )}

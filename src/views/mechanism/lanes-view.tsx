@@ -68,7 +68,7 @@ export function LanesView(props: {
         </div>
       )}
       {lanes.length > 0 && by === 'time' && (
-        <ul className="mechanism-rows lanes-time">
+        <ul className="mechanism-rows lanes-time" data-few={lanes.length < 3 || undefined}>
           {lanes.map((lane, at) => (
             <li key={at}>
               <RowName name={nameOf(labels, lane)} />

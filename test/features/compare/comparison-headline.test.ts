@@ -60,7 +60,7 @@ test('if no run in a side-by-side comparison is fully available, the headline gi
 
 test('the comparison headline does not say “available on both sides” if only one side of a partition has had requests', async () => {
   const systems = played(['cp', 'ap'], 7, { interventions: [CUT, pay(5 * SECOND, 'ravi', 300)] });
-  expect(await headline(systems)).toMatch(/^Available: CP, AP \(1\/1\) · /);
+  expect(await headline(systems)).toMatch(/^Available: CP, AP \(100\s%\) · /);
 });
 
 test('the comparison headline reports convergence instead of linearizability for CRDT data', async () => {

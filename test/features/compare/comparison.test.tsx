@@ -31,18 +31,8 @@ async function openComparison(ui: RenderedApp): Promise<void> {
 const system = (systemNumber: number, systemCount = 3) =>
   within(get.region(says.system({ systemNumber, systemCount })));
 
-const bars = (n: number): Record<string, string> =>
-  Object.fromEntries(
-    system(n)
-      .getAllByRole('term')
-      .map((term) => [term.textContent, term.nextElementSibling!.textContent]),
-  );
-
-const barWidth = (n: number, label: string): number =>
-  Number.parseFloat(
-    system(n).getByText(label).nextElementSibling!.querySelector<HTMLElement>('[style]')!.style
-      .width,
-  );
+const row = (n: number, name: 'availability' | 'consistency' | 'latency') =>
+  system(n).getByRole('region', { name: new RegExp(`^${says.rows[name].term}`) });
 
 test('a comparison during a partition shows which mode is available, which is linearizable and which is fastest', async () => {
   const ui = await renderApp({ free: true, traffic: true });
@@ -63,25 +53,16 @@ test('a comparison during a partition shows which mode is available, which is li
     const simulation = simulated(store.getState().run, ui.state().playhead);
     return countOutcomes(simulation).outcomes;
   });
-  const most = Math.max(...alone.map(({ anomalies }) => anomalies));
-  const slowest = Math.max(...alone.map(({ latency }) => latency.p99!));
-  for (const [
-    index,
-    { anomalies, staleRead, lostWrite, otherAnomaly, latency },
-  ] of alone.entries()) {
+  for (const [index, { anomalies, latency, sides }] of alone.entries()) {
     const n = index + 1;
-    expect(bars(n)).toEqual({
-      South: n === 2 ? '100\u00a0%, available' : '0\u00a0%, unavailable',
-      North: expect.stringMatching(/^(100|9\d)\s%, available$/) as string,
-      anomalies: String(anomalies),
-      '= stale reads': String(staleRead),
-      '+ lost writes': String(lostWrite),
-      '+ others': String(otherAnomaly),
-      p50: shortTime(latency.p50!),
-      p99: latency.count < 100 ? '–' : shortTime(latency.p99!),
-    });
-    expect(barWidth(n, 'anomalies')).toBeCloseTo((100 * anomalies) / most);
-    expect(barWidth(n, 'p50')).toBeCloseTo((100 * latency.p50!) / slowest);
+    expect(sides).toHaveLength(2);
+    expect(row(n, 'availability')).toHaveTextContent(n === 2 ? /100 % South/ : /(?<!10)0 % South/);
+    for (const side of sides)
+      expect(row(n, 'availability')).toHaveTextContent(`${side.answered} of ${side.closed}`);
+    expect(row(n, 'consistency')).toHaveTextContent(
+      n === 2 ? `Not linearizable${anomalies} anomalies` : 'LinearizableNo anomalies',
+    );
+    expect(row(n, 'latency').textContent).toBe(`Latency${shortTime(latency.p50!)}`);
   }
 });
 
@@ -92,8 +73,9 @@ test('the comparison view calls blind writes that lost a race overwritten, and t
   act(() => ui.actions.play(false));
   await openComparison(ui);
   expect(ui.state().summary.lostWrites).not.toEqual([]);
-  const [verdict] = screen.getAllByRole('button', { name: /^Linearizable/ });
-  expect(verdict!.closest('.lane-group')).toHaveTextContent(/others0\d+ overwritten/);
+  const first = within(screen.getAllByRole('region', { name: /^System 1/ })[0]!);
+  first.getByText('Linearizable');
+  first.getByText(/^\d+ overwritten/);
 });
 
 test('a partition or payment that the user triggers applies to all compared runs', async () => {
@@ -112,13 +94,14 @@ test('a partition or payment that the user triggers applies to all compared runs
   ui.until(({ playhead }) => playhead > 12_000_000);
   click('Pause');
   ui.settle();
-  const refusing = { South: '0/1, unavailable', North: '1/1, available', anomalies: '0' };
-  expect(bars(1)).toMatchObject(refusing);
-  expect(bars(2)).toMatchObject({ South: '1/1, available', anomalies: '2' });
-  expect(bars(2)).toMatchObject({ '+ lost writes': '1', '+ others': '1' });
-  expect(bars(3)).toMatchObject(refusing);
-  system(1).getByRole('button', { name: /^Linearizable/ });
-  system(2).getByRole('button', { name: /^Not linearizable/ });
+  for (const n of [1, 3]) {
+    expect(row(n, 'availability')).toHaveTextContent(/North 1 of 1.*South 0 of 1/);
+    expect(row(n, 'consistency')).toHaveTextContent('LinearizableNo anomalies');
+  }
+  expect(row(2, 'availability')).toHaveTextContent('South 1 of 1');
+  expect(row(2, 'consistency')).toHaveTextContent('Not linearizable2 anomalies');
+  click(/^See why/, row(2, 'consistency'));
+  expect(ui.harness.app.comparedApps()[0]!.store.getState().panel).toBe('why');
 });
 
 test('each compared run shows a progress bar while it catches up with the main run', async () => {
@@ -126,23 +109,33 @@ test('each compared run shows a progress bar while it catches up with the main r
   const ui = await compared({ besideFrames: 100_000 });
   const modes = [1, 2, 3].map((n) => system(n).getByRole<HTMLSelectElement>('combobox').value);
   expect(modes).toEqual(['cp', 'ap', 'tunable']);
-  system(1).getByRole('button', { name: /No answers yet/ });
+  expect(row(1, 'consistency')).toHaveTextContent('No answers yet');
   for (const n of [2, 3]) {
     expect(system(n).getByRole('progressbar')).toHaveAttribute('max', String(ui.state().playhead));
     expect(system(n).queryByText(/No answers yet/)).toBeNull();
   }
 });
 
-test('with background traffic, a comparison of three runs re-renders at most five times a second', async () => {
+test('with background traffic, each of three runs is redrawn at most five times a second, in a frame of its own', async () => {
   let commits = 0;
   const ui = await compared({ onCommit: () => void commits++ });
   act(() => ui.actions.setScenarioField('crowd.size', 12));
   ui.until(({ summary }) => summary.operations.length > 20);
+  const apps = [ui.harness.app, ...ui.harness.app.comparedApps()];
+  const summaries = () => apps.map(({ store }) => store.getState().summary);
+  const redraws = [0, 0, 0];
   commits = 0;
   const seconds = 8;
-  for (let ms = 0; ms < seconds * 1000; ms += 20) act(() => ui.harness.frame(20));
-  expect(commits).toBeGreaterThan(seconds);
-  expect(commits).toBeLessThanOrEqual(5 * seconds);
+  for (let ms = 0; ms < seconds * 1000; ms += 20) {
+    const before = summaries();
+    act(() => ui.harness.frame(20));
+    const changed = summaries().flatMap((summary, run) => (summary === before[run] ? [] : run));
+    expect(changed.length).toBeLessThanOrEqual(1);
+    for (const run of changed) redraws[run]!++;
+  }
+  expect(Math.min(...redraws)).toBeGreaterThan(seconds);
+  expect(Math.max(...redraws)).toBeLessThanOrEqual(5 * seconds);
+  expect(commits).toBeLessThanOrEqual(apps.length * 5 * seconds);
   screen.getByText(/^Available: CP, AP, Tunable \(100 %\) · .* Fastest: AP \(3 ms\)$/);
 });
 
@@ -157,10 +150,12 @@ test('each run in a side-by-side comparison has its own mode selector and dialog
   fireEvent.click(system(2).getByRole('button', { name: /^Settings, system 2: N.5, R.3, W.3/ }));
   const numbers = await find.dialog(/^Protocol settings.*System 2 of 3/);
   click(buttons.close, numbers);
-  fireEvent.click(system(3).getByRole('button', { name: /No answers yet/ }));
+  fireEvent.click(
+    system(3).getByRole('button', { description: says.requestsOf({ systemNumber: 3 }) }),
+  );
   const why = await find.dialog('Inspect');
   await within(why).findByRole('heading', { name: /System 3 of 3/ });
-  expect(second?.store.getState().panel).toBe('why');
+  expect(second?.store.getState().panel).toBe('operations');
   click(buttons.close, why);
   expect(screen.queryByRole('dialog')).toBeNull();
   const { run, playhead } = ui.state();

@@ -119,9 +119,7 @@ test('under AP with W = ALL, the caption says that payments are refused during a
       summary: takeSummary(simulation, run),
     });
   };
-  expect(said([]).secondLine).toBe(
-    'Network partition: every side answers alone.',
-  );
+  expect(said([]).secondLine).toBe('Network partition: every side answers alone.');
   expect(said([{ path: 'services.main.write', value: 'ALL' }])).toMatchObject({
     secondLine: 'No side has a write quorum, so payments are refused. Reads are still answered.',
   });
