@@ -203,10 +203,13 @@ test.describe('on a 360x640 touch screen', () => {
     const toast = page.locator('.toast').filter({ hasText: UNDONE });
     await expect(toast).toBeVisible();
     const { top, bottom } = await boxOf(toast);
-    for (const control of await page.locator(':is(a, button, input):not(.toast *):visible').all()) {
-      const box = await boxOf(control);
-      expect(box.bottom <= top || box.top >= bottom, await control.innerText()).toBe(true);
-    }
+    const boxes = await page
+      .locator(':is(a, button, input):not(.toast *):visible')
+      .evaluateAll((all) =>
+        all.map((one) => ({ name: one.textContent, box: one.getBoundingClientRect() })),
+      );
+    expect(boxes.length).toBeGreaterThan(10);
+    expect(boxes.filter(({ box }) => box.bottom > top && box.top < bottom)).toEqual([]);
     expect(await boxOf(page.locator('.map-stage'))).toEqual(map);
     await on.button(visit, words.buttons.dismiss).click();
     await expect(toast).toHaveCount(0);

@@ -119,8 +119,8 @@ export function FreeBar() {
     <>
       <PlayTool className="solid" />
       <div className="bar-time">{scrubber && createElement(scrubber)}</div>
-      {!isFolded && undo}
       <RepairTool />
+      {!isFolded && undo}
       {!isFolded && compare}
       {!isCompact && <InspectTool />}
       <Dropdown
