@@ -121,7 +121,7 @@ it('the blockchain view and the replica inspector show a run’s blocks and vote
   expect(chains()).not.toHaveTextContent('on top');
   // No request has settled on either side, so the dashboard has no side to list.
   expect(screen.getByText('requests are waiting')).toBeVisible();
-  expect(screen.getAllByText('must wait')).toHaveLength(2);
+  expect(document.querySelector('.caption')).toHaveTextContent('every side must wait');
   expect(screen.queryAllByLabelText(/must refuse/)).toEqual([]);
   const votes = await screen.findByRole('table', { name: 'Votes of this round' });
   expect(votes.textContent.match(/nil/g)).toHaveLength(3);
@@ -141,7 +141,7 @@ it('a payment on a discarded blockchain fork is shown as undone, but not when th
   const isAt = (seconds: number): void =>
     ui.until(({ summary, seekStatus }) => summary.time >= seconds * SECOND && seekStatus === null);
   const board = () => screen.getByRole('region', { name: 'Live metrics' });
-  const kabir = () => document.querySelector('.phone-row[data-client=kabir]');
+  const kabir = () => document.querySelector('section[data-client=kabir]');
   actions.openScenario('ledgers');
   ui.until(({ scenario, seekStatus }) => scenario.name === 'ledgers' && seekStatus === null);
   ui.settle();

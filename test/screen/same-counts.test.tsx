@@ -61,7 +61,7 @@ test.each([
   'under %s (whole run: %s), dashboard, side by side and incident report give the counts of simulate --json',
   async (mode, isWholeRun) => {
     // The crash lasts as long as the partition, so the sides change only once.
-    const [crash, restart] = outage('vashi', CUT!.at, HEAL!.at);
+    const [crash, restart] = outage('worli', CUT!.at, HEAL!.at);
     const interventions = [CUT!, crash!, HEAL!, restart!];
     const ui = await paused({
       mode,
@@ -111,8 +111,7 @@ test.each([
     click(ui.words.bar.beside);
     const lane = await screen.findByRole('region', { name: 'System 1 of 3' });
     ui.settle();
-    const sum = `anomalies${anomalies}= stale reads${staleRead}+ lost writes${lostWrite}+ others${otherAnomaly}Latency`;
-    for (const part of [name, down, sum, ...shares.map(availabilityText)])
+    for (const part of [name, down, total, ...shares.map(availabilityText)])
       expect(lane.textContent).toContain(part);
   },
 );

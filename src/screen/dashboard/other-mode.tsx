@@ -1,6 +1,7 @@
 import type { MouseEvent } from 'react';
 import { playgroundOf } from '../../app/state/destinations.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
+import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 import { otherModeText } from '../../wording/other-mode-text.ts';
 import type { ViewProps } from './view.ts';
 
@@ -9,6 +10,8 @@ export function OtherMode({ view: { text, scenario, otherMode } }: ViewProps) {
   const words = useMessages();
   const { setMode } = useActions();
   const canSwitch = useApp((state) => playgroundOf(state) !== null && state.lock === 'none');
+  // On a phone the modes are within a thumb's reach, and this line is too close to Pay to be a target.
+  const isCompact = useBreakpoint('compact');
   const sentence =
     otherMode && !otherMode.isBehind && otherModeText(words, text, scenario, otherMode);
   if (!sentence) return <p className="live-other" />;
@@ -22,7 +25,7 @@ export function OtherMode({ view: { text, scenario, otherMode } }: ViewProps) {
   };
   return (
     <p className="live-other">
-      {canSwitch ? (
+      {canSwitch && !isCompact ? (
         <button type="button" onClick={switchMode}>
           {sentence}
         </button>

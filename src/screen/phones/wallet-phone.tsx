@@ -79,7 +79,7 @@ function Result(props: { readonly phone: Phone; readonly ticket: PhoneResultText
     summary.lostWrites.some(({ version }) => version === lastOperation?.id),
   );
   const { mark, headline, detail, refusedBy }: PhoneResultText =
-    isLost && lastOperation
+    isLost && lastOperation && props.ticket.mark === 'paid'
       ? {
           mark: 'failed',
           headline: text.lost({ amount: amountAsked(lastOperation) }),

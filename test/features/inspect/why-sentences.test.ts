@@ -185,7 +185,7 @@ test('after the opening, the caption reports each kind of fault and whether a ma
   expect(said('cp', [storm], ms(8000))).toBe(en.free.act);
   // With two of its three replicas down, the larger side has no majority either.
   const cut = { kind: 'cut', at: ms(1500), fibres: ISLAND } as const;
-  expect(said('cp', [cut])).toContain('The south has no majority');
+  expect(said('cp', [cut])).toContain('the south has no majority');
   expect(said('cp', [cut, ...three.slice(0, 2)])).toBe(en.free.cpNobody);
 });
 
