@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
 
-/** Reads a file that release `edbeb77c` wrote. These files stand for users' data, so they are never updated. */
-export const released = (name: string): string =>
-  readFileSync(new URL(`edbeb77c/${name}`, import.meta.url), 'utf8').trim();
+/** Reads a file that a release wrote. These files stand for users' data, so they are never updated. */
+export const released = (name: string, release: 'edbeb77c' | '1b45c7b0a' = 'edbeb77c'): string =>
+  readFileSync(new URL(`${release}/${name}`, import.meta.url), 'utf8').trim();

@@ -1,0 +1,89 @@
+/** What release `1b45c7b0a` gave its users to pass on: links, embeds, demos, homework and the package. */
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { expect, onTestFinished, test } from 'vitest';
+import { createSimulation, parseLesson, scenesOf, walkLesson } from '../../src/engine/index.ts';
+import type { Micros, Run } from '../../src/engine/index.ts';
+import { challengeOf } from '../../src/features/code/draft.ts';
+import { readTask } from '../../src/formats/homework/task.ts';
+import { decodeLink } from '../../src/formats/link/link.ts';
+import { isShown, openAppHarness } from '../app/app-harness.ts';
+import { commandJson } from '../cli/command.ts';
+import { released } from './fixture.ts';
+
+const file = (name: string): string => released(name, '1b45c7b0a');
+
+const LINKS: { name: string; link: string; traceHash: string }[] = JSON.parse(file('links.json'));
+
+function contentOf(link: string) {
+  const decoded = decodeLink(link);
+  if (!decoded.ok) throw new Error(decoded.problem.kind);
+  return decoded.value;
+}
+
+function hashOf(run: Run, until: Micros): string {
+  const simulation = createSimulation(run, { measured: false });
+  simulation.runUntil(until);
+  return simulation.traceHash();
+}
+
+test.each(LINKS)('a released link with $name keeps its trace hash', async ({ link, traceHash }) => {
+  const until = `${contentOf(link).playhead / 1000}ms`;
+  expect(await commandJson('simulate', new URL(link).hash, '--until', until)).toMatchObject({
+    traceHash,
+  });
+});
+
+test('a released link to a challenge still names one', () => {
+  const ids = ['always-answer', 'converge', 'never-wrong', 'survive-a-crash', 'beat-cap'];
+  expect(ids.map((id) => challengeOf(id)?.id)).toEqual(ids);
+  expect(readTask(file('code.link'))).toMatchObject({ task: { challenge: 'always-answer' } });
+});
+
+test('a released embed opens at its moment, with its title, its lock and its hash', () => {
+  const { search, hash } = new URL(/src="([^"]+)"/.exec(file('embed.html'))![1]!);
+  const { playhead, prefixHash, title } = contentOf(hash);
+  expect([search, title]).toEqual(['?embed', 'Two "truths" & one wallet']);
+  const harness = openAppHarness({ fragment: hash.slice(1), embedded: true, traffic: true });
+  onTestFinished(harness.app.stop);
+  harness.until((state) => isShown(state) && state.playhead === playhead);
+  expect(harness.state()).toMatchObject({ lock: 'play', summary: { prefixHash } });
+});
+
+test('a released demo keeps its captions, the answer to its question and the hash of every step', () => {
+  const lesson = parseLesson(contentOf(file('demo.link')).lesson?.source);
+  if (!lesson.ok) throw new Error(JSON.stringify(lesson.problem));
+  expect(Object.values(lesson.value.words!.en!)).toEqual([
+    'Who can pay? कौन?',
+    'The south is cut off.',
+    'Both pay.',
+    'Under AP both pay.',
+    'Who can pay under AP?',
+    'Only Ravi',
+    'Both of them',
+    'Repaired.',
+  ]);
+  expect([...walkLesson(lesson.value)].map(({ right }) => right)).toEqual([[], [], [], [1], []]);
+  expect(scenesOf(lesson.value).map(({ run, until }) => hashOf(run, until))).toEqual([
+    '69b012d4eace6a05',
+    'd47f046a65fb3d7b',
+    '617179958786218f',
+    '427b04fbeef8dfbb',
+    '8fc2b9a50b44bd4e',
+  ]);
+});
+
+test.each(['task', 'code'])(
+  '`grade --json` gives the released solutions (%s) the grades and fields that they had',
+  async (kind) => {
+    const table = fileURLToPath(new URL(`1b45c7b0a/${kind}-class.csv`, import.meta.url));
+    expect(await commandJson('grade', file(`${kind}.link`), table)).toMatchObject(
+      JSON.parse(file(`${kind}-grades.json`)),
+    );
+  },
+);
+
+test('the package keeps its released command and entry points', () => {
+  const now = readFileSync(new URL('../../package.json', import.meta.url), 'utf8');
+  expect(JSON.parse(now)).toMatchObject(JSON.parse(file('package-entries.json')));
+});
