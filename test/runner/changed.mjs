@@ -30,11 +30,19 @@ const isConfiguration = (file) => /^(package|tsconfig|vite\.config)/.test(file);
 const isOfPage = (file) => /^(index\.html|public\/|src\/(?!cli\/|.*\.md$)|test\/e2e\/)/.test(file);
 const isCode = (file) => /\.(tsx?|m?js)$/.test(file);
 
-/** The tests named like a changed file's folder: `test/screen/` for `src/screen/bar/bar.tsx`. */
+/** True for a test in the folder named like a changed file's: `test/screen/` for `src/screen/bar/bar.tsx`. */
 function isBeside(test, changed) {
   const folder = /^test\/((?:features\/)?[^/]+\/)/.exec(test)?.[1];
-  // The engine's folder has too many tests to be a guide.
-  return folder !== 'engine/' && changed.some((file) => file.startsWith(`src/${folder}`));
+  const sources = changed.filter(under(`src/${folder}`));
+  if (folder !== 'engine/') return sources.length > 0;
+  // The engine has too many tests, so there a test must also be named like the file or one of its folders.
+  const names = sources.flatMap((file) =>
+    file
+      .replace(/\.\w+$/, '')
+      .split('/')
+      .slice(2),
+  );
+  return names.some((name) => test.includes(name.replace(/s$/, '')));
 }
 
 /**

@@ -18,6 +18,18 @@ test.each([
   expect(certain(planOf(changed))).toContain(file);
 });
 
+test.each([
+  ['src/screen/bar/bar.tsx', 'test/screen/controls.test.tsx', 'test/app/back.test.ts'],
+  ['src/engine/measure/outages.ts', 'test/engine/outages.test.ts', 'test/engine/chains.test.ts'],
+])(
+  'a change to %s reaches %s beside it, although `npm test` does not run it',
+  (changed, near, far) => {
+    const files = planOf(changed).vitest.flatMap((run) => run.files);
+    expect(files).toContain(near);
+    expect(files).not.toContain(far);
+  },
+);
+
 test('a changed test file runs first and whole', () => {
   const [first] = planOf('test/docs/commands.test.ts').vitest;
   expect(first.files).toEqual(['test/docs/commands.test.ts']);

@@ -2,7 +2,7 @@
  * Splits each tier into parts that can run alone and side by side. Most parts of `npm run prove` take under 15 minutes
  * on two slow cores. test/runner/parts.test.ts checks that a tier's parts together run each of its tests exactly once.
  */
-import { browserTestsOf, longestPrefix, vitestRuns } from './tiers.mjs';
+import { browserTestsOf, vitestRuns } from './tiers.mjs';
 
 /** Splits a slow test file into two parallel jobs: the tests whose titles match `titles`, and the rest. */
 const byTitle = (paths, titles, matching, others) => ({
@@ -57,6 +57,9 @@ const BROWSERS = { browsers: { paths: ['test/e2e/'], shards: 3 } };
 
 const numbered = (name, count, part) =>
   Array.from({ length: count }, (_, i) => [count > 1 ? `${name}-${i + 1}` : name, part(i)]);
+
+const longestPrefix = (prefixes, file) =>
+  prefixes.filter((prefix) => file.startsWith(prefix)).toSorted((a, b) => b.length - a.length)[0];
 
 /** Lets a part tell its own files: those for which it has the longest matching prefix in `groups`. */
 function owning(groups, group) {

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { shell, shellOrThrow } from '../cli/shell.ts';
 import { PARTS, WHOLE, planOfPart } from './parts.mjs';
 import { browserFiles, root, vitestFiles } from './process.mjs';
-import { TIER_PATHS, browserTestsOf, isEverydayFile } from './tiers.mjs';
+import { EVERYDAY_PATHS, browserTestsOf, isEverydayFile } from './tiers.mjs';
 
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
 const suite = { tests: vitestFiles(), specs: browserFiles(), read, firstSeed: 0 };
@@ -64,9 +64,9 @@ test('only test files tag tests, since `--remaining` looks for the tag there', (
 });
 
 test('each path in the table of tiers names a test file', () => {
-  expect(TIER_PATHS.filter((path) => !suite.tests.some((file) => file.startsWith(path)))).toEqual(
-    [],
-  );
+  expect(
+    EVERYDAY_PATHS.filter((path) => !suite.tests.some((file) => file.startsWith(path))),
+  ).toEqual([]);
 });
 
 describe.each(TIERS)('the parts of the tier "%s"', (tier) => {

@@ -1,17 +1,31 @@
 /** Says which tests belong to `npm test` ("everyday"), which `.ci/run` adds ("remaining"), and which need `prove`. */
 
-/** Vitest files that `npm test` leaves to `.ci/run`, by the start of their path. The longest match decides. */
-const IS_EVERYDAY = {
-  'test/': true,
-};
+/** The Vitest files of `npm test`, by the start of their path. */
+export const EVERYDAY_PATHS = [
+  // The protocols and checkers.
+  'test/trace/',
+  'test/paper/',
+  'test/property/',
+  // Released data.
+  'test/released/',
+  'test/pinned/',
+  'test/links/',
+  // A claim of each system, and each lesson's bets.
+  'test/engine/systems.',
+  'test/engine/lesson/',
+  // The rules of the sources and the documents.
+  'test/architecture/',
+  'test/docs/pages.',
+  'test/runner/',
+  // The quick tests of the page and the command line.
+  'test/i18n/',
+  'test/kit/',
+  'test/wording/',
+  'test/screen/dashboard.',
+  'test/cli/help.',
+];
 
-/** The key of `table` that is the longest start of `file`. */
-export const longestPrefix = (prefixes, file) =>
-  prefixes.filter((prefix) => file.startsWith(prefix)).toSorted((a, b) => b.length - a.length)[0];
-
-export const isEverydayFile = (file) => IS_EVERYDAY[longestPrefix(Object.keys(IS_EVERYDAY), file)];
-
-export const TIER_PATHS = Object.keys(IS_EVERYDAY);
+export const isEverydayFile = (file) => EVERYDAY_PATHS.some((path) => file.startsWith(path));
 
 export const UNTAGGED = '^(?!.*@ci)';
 
