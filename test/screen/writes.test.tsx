@@ -41,10 +41,11 @@ const cellsOf = (person: string) =>
 test('under CP the cut-off leader’s entry waits, and is discarded at the repair, unless that is undone', async () => {
   const ui = await open({ mode: 'cp' }, 7 * SECOND);
   await ui.eventually(() => expect(cellsOf('Asha')).toEqual(['waiting', 'waiting']));
+  expect(ui.state().summary.leader).toBe('vashi');
   expect(namesOf('rowheader')).toEqual([
     'Andheri',
-    'BKC, leader',
-    'Vashi',
+    'BKC',
+    'Vashi, leader',
     'Worli',
     'Nariman Point',
   ]);
