@@ -28,6 +28,7 @@ const MAPS = [
 ];
 const SIZES: [number, number, PresenterScale][] = [
   [760, 616, false],
+  [760, 428, false],
   [640, 600, true],
   [360, 256, false],
   [360, 280, false],

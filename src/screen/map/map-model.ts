@@ -405,7 +405,7 @@ function counter(words: Messages, state: MapState): MapModel['quorumCounter'] {
 const ballots = (words: Messages, { summary }: MapState): BallotModel[] =>
   (summary.ballots ?? []).map(({ host, votes: have, need, isPreVote }) => {
     const text = isPreVote ? words.map.preVotes : words.map.votes;
-    const ariaLabel = words.map.ballot({ place: placeName(words, host), kind: text, have, need });
+    const ariaLabel = words.map.ballot({ place: placeName(words, host), text, have, need });
     return { host, have, of: need, text, ariaLabel };
   });
 

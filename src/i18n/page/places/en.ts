@@ -157,8 +157,8 @@ export const en = {
     candidate: 'candidate',
     votes: 'votes',
     preVotes: 'pre-votes',
-    ballot: (p: { place: string; kind: string; have: number; need: number }) =>
-      `${p.place} has ${p.have} of the ${p.need} ${p.kind} that it needs`,
+    ballot: (p: { place: string; text: string; have: number; need: number }) =>
+      `${p.place} has ${p.have} of the ${p.need} ${p.text} that it needs`,
     rest: 'The rest',
     leaderIn: (p: { term: number }) => `leader, term ${p.term}`,
     /** Text for the two status lines (role and lag) on a replica's map label, in a service with Raft learners. */

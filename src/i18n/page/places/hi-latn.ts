@@ -90,7 +90,7 @@ export const hiLatn: PlaceMessages = {
     candidate: 'candidate',
     votes: 'votes',
     preVotes: 'pre-votes',
-    ballot: (p) => `${p.place} ko ${p.need} ${p.kind} chahiye, ${p.have} mil chuke hain`,
+    ballot: (p) => `${p.place} ko ${p.need} ${p.text} chahiye, ${p.have} mil chuke hain`,
     rest: 'Baaki sab',
     leaderIn: (p) => `leader, term ${p.term}`,
     replication: {

@@ -157,8 +157,8 @@ export const hi: PlaceMessages = {
     leader: 'leader',
     candidate: 'candidate है',
     votes: 'वोट',
-    preVotes: 'pre-vote',
-    ballot: (p) => `${p.place} को ${p.need} ${p.kind} चाहिए, ${p.have} मिल चुके हैं`,
+    preVotes: 'प्री-वोट',
+    ballot: (p) => `${p.place} को ${p.need} ${p.text} चाहिए, ${p.have} मिल चुके हैं`,
     rest: 'बाक़ी सब',
     leaderIn: (p) => `leader, term ${p.term}`,
     replication: {
