@@ -1,4 +1,4 @@
-import type { Locator, Page } from '@playwright/test';
+import type { Locator } from '@playwright/test';
 import { INDIA_CUTS, INDIA_HOSTS } from '../../src/engine/scenario/library/india.ts';
 import type { Run } from '../../src/engine/index.ts';
 import { en as city } from '../../src/features/protocol-settings/text/en.ts';

@@ -106,7 +106,7 @@ export class Kernel implements ClientOut {
   }
 
   timer(slot: Slot, name: string): RunningTimer | undefined {
-    return this.replicaSet.timer(slot, name);
+    return this.replicaSet.timers.running(this.replicaSet.all[slot]!, name);
   }
 
   steady(slot: Slot): Micros {

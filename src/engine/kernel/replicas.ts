@@ -20,7 +20,7 @@ import type { Replica } from './replica.ts';
 import { isRequest, serviceTimeOf } from './service-time.ts';
 import type { HostSpec, KernelSpec, ResolvedIntervention } from './spec.ts';
 import { Timers, timerDelay } from './timers.ts';
-import type { FiredTimer, RunningTimer } from './timers.ts';
+import type { FiredTimer } from './timers.ts';
 import { TRACED } from './trace.ts';
 import { Transit } from './transit.ts';
 import type { Reason } from './transit.ts';
@@ -43,7 +43,7 @@ export class Replicas implements HostPort {
   /** Each host's input queue; null if none of its replicas has a service time. */
   private readonly hostQueues: readonly (HostQueue | null)[];
   private readonly serviceTimes: readonly Micros[];
-  private readonly timers: Timers;
+  readonly timers: Timers;
   /** The name of each service's current protocol. Replicas that are down or paused may not have switched yet. */
   private readonly protocolNames: string[];
   private readonly deliveryFilter: DeliveryFilter;
@@ -155,10 +155,6 @@ export class Replicas implements HostPort {
   private hostQueueOf(replicas: readonly Replica[], host: HostSpec): HostQueue | null {
     const takesTime = replicas.some(({ slot }) => this.serviceTimes[slot]! > 0);
     return takesTime ? new HostQueue(host.queue ?? QUEUE, host.queueCounts === 'requests') : null;
-  }
-
-  timer(slot: number, name: string): RunningTimer | undefined {
-    return this.timers.running(this.all[slot]!, name);
   }
 
   onTimerEvent(named: number): void {
@@ -355,12 +351,8 @@ export class Replicas implements HostPort {
       );
       wait = timerDelay(min, max, mean, u);
     }
-    timers.set(
-      timer,
-      core.now,
-      core.now + this.clocks.toSimulatedDuration(replica, wait),
-      this.queueTimer,
-    );
+    const deadline = core.now + this.clocks.toSimulatedDuration(replica, wait);
+    timers.set(timer, core.now, deadline, this.queueTimer);
   }
 
   cancelTimer(replica: Replica, name: string): void {

@@ -47,7 +47,8 @@ import { resolveIntervention } from './resolve-intervention.ts';
 import type { Switching } from './resolve-intervention.ts';
 import type { Faults, NoteRecord, InterventionRefusal, Simulation } from './simulation.ts';
 import type { SimulationOptions } from './options.ts';
-import { drawsOf, buildTopology } from './topology.ts';
+import { switchingOf } from './switching.ts';
+import { buildTopology } from './topology.ts';
 import type { Intervention, Mode, Run, Scenario } from '../scenario/types.ts';
 
 class ComposedSimulation implements Simulation {
@@ -340,18 +341,6 @@ class ComposedSimulation implements Simulation {
 
 const hostIdsOf = ({ hosts }: ProtocolSetup, replicas: readonly ReplicaId[]): readonly string[] =>
   replicas.map((replica) => hosts[replica]!);
-
-function switchingOf(scenario: Scenario, seed: number, parts: EngineParts): Switching {
-  return (id, mode, at) => {
-    if (!hasFullEngine(parts)) throw new Error('modes are switched with the whole engine only');
-    const service = resolveServiceInMode(id, scenario.services[id]!, mode, parts.rules);
-    const draw = drawsOf(seed, Object.keys(scenario.services).indexOf(id));
-    return {
-      protocol: protocolNamed(parts, service.protocol),
-      succeed: parts.succession(parts, service, scenario, draw, at),
-    };
-  };
-}
 
 function resolveOrThrow(
   scenario: Scenario,

@@ -14,7 +14,7 @@ export const hiLatn: LegendMessages = {
     stale: 'Stale: ek confirmed write yahan nahi pahuncha',
     lag: 'Replication lag: 20 s par ghera poora',
     leader: 'Leader: writes ka order yahi tay karta hai',
-    timeout: 'Election timeout: yeh ghatta hai, aur heartbeat ise phir bhar deta hai',
+    timeout: 'Election timeout: yeh ghatta hai, aur heartbeat isko phir bhar deta hai',
     ballot: 'Candidate ko mile votes; majority ke liye saare dots bharne chahiye',
     running: 'Chal raha hai; har replica ki ek batti',
     refusing: 'Mana ya wait karega: quorum tak pahunch nahi hai',

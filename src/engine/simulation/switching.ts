@@ -1,0 +1,19 @@
+import { resolveServiceInMode } from '../scenario/presets.ts';
+import type { Scenario } from '../scenario/types.ts';
+import { hasFullEngine, protocolNamed } from './plain-parts.ts';
+import type { EngineParts } from './plain-parts.ts';
+import type { Switching } from './resolve-intervention.ts';
+import { drawsOf } from './topology.ts';
+
+/** For a switch of mode in mid-run: finds the new protocol, and how its replicas take over from the old ones. */
+export function switchingOf(scenario: Scenario, seed: number, parts: EngineParts): Switching {
+  return (id, mode, at) => {
+    if (!hasFullEngine(parts)) throw new Error('modes are switched with the whole engine only');
+    const service = resolveServiceInMode(id, scenario.services[id]!, mode, parts.rules);
+    const draw = drawsOf(seed, Object.keys(scenario.services).indexOf(id));
+    return {
+      protocol: protocolNamed(parts, service.protocol),
+      succeed: parts.succession(parts, service, scenario, draw, at),
+    };
+  };
+}
