@@ -70,7 +70,7 @@ export const systemDescriptions: Readonly<Record<string, string>> = {
   'mechanism.hosts':
     'Ids of the machines whose replicas are drawn. Default: all, or one of each region if there are more than five.',
   'mechanism.by':
-    'What a lane stands for: a request, a median, outcomes over time, a replica, or a call of a flow.',
+    'What a lane stands for: a request, a median, outcomes over time, a replica, or a call of a flow. For log: counts of the whole run, or a column for each recent write.',
   'mechanism.lanes': 'One filter for each lane, which shows the latest request that matches.',
   'mechanism.span': 'The least length of the time axis. Give demos the same one to compare them.',
   'lanes[].id': 'The lane’s name. Its label is the text mechanism.lane.ID.',

@@ -223,7 +223,8 @@ function findDefects(): string[] {
       }
       const y = (rest.box.top + rest.box.bottom) / 2;
       const covers = [0.08, 0.3, 0.5, 0.7, 0.92].map((part) =>
-        coverAt(of, rest.box.left + part * wide(rest.box), y),
+        // Hit tests are exact only to a pixel, which is a third of a comma's width.
+        coverAt(of, rest.box.left + 1 + part * (wide(rest.box) - 2), y),
       );
       const cover = covers.find((one) => one);
       if (cover) {
