@@ -1,6 +1,6 @@
 import type { Availability, Scenario } from '../engine/index.ts';
 import { focusOf, focusOptions } from '../app/run/focus.ts';
-import type { Metrics, ShownSide } from '../app/state/state.ts';
+import type { Metrics } from '../app/state/state.ts';
 import type { DashboardMessages } from '../i18n/dashboard/en.ts';
 
 /** A metric's rating, shown as a colour (`data-grade`), an icon and a word. `none` means no data yet. */
@@ -12,7 +12,7 @@ export const LEAST_FOR_P99 = 100;
 const BAD_BELOW = 0.25;
 
 /** Formats a share as a whole percentage, or with one decimal if rounding would wrongly give 0 or 100. */
-export function sharePercentText(share: number): string {
+function sharePercentText(share: number): string {
   const whole = Math.round(share * 100);
   if (whole === 100 && share < 1) return `${Math.floor(share * 1000) / 10}\u00a0%`;
   if (whole === 0 && share > 0) return `${Math.ceil(share * 1000) / 10}\u00a0%`;
@@ -32,10 +32,6 @@ export const sumAvailability = (counts: readonly Availability[]): Availability =
   answered: counts.reduce((sum, { answered }) => sum + answered, 0),
   closed: counts.reduce((sum, { closed }) => sum + closed, 0),
 });
-
-/** Returns a partition side's colour on the dark dashboard, in the same hue as on the map. */
-export const sideColour = ({ sideColour }: Pick<ShownSide, 'sideColour'>): string =>
-  `var(--led-side-${sideColour})`;
 
 /** Returns the title of the chart of lagging replicas, using a broader wording if the service has several data types. */
 export function behindLabel({ consistency }: DashboardMessages, scenario: Scenario): string {

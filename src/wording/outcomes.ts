@@ -10,7 +10,7 @@ import { availabilityGrade, isOverdrawn } from './figures.ts';
 import type { Grade } from './figures.ts';
 import { amountAsked } from './phone-text.ts';
 
-export { anomalyParts, windowLabel, windowName } from '../formats/report/outcomes.ts';
+export { anomalyParts, windowLabel } from '../formats/report/outcomes.ts';
 
 /** Grades the window's availability, or one side's `share` of it. Requests that wait too long rule out `good`. */
 export function outcomeGrade(

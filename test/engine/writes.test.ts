@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import type { Intervention, Mode, Run, Simulation } from '../../src/engine/index.ts';
 import { MechanismReader, lostWritesIn } from '../../src/engine/internal.ts';

@@ -31,7 +31,7 @@ export interface WriteMark {
 }
 
 /** Log entries that one replica removed in one step. */
-export interface Truncation {
+interface Truncation {
   readonly at: Micros;
   readonly slot: Slot;
   readonly from: number;
@@ -180,11 +180,12 @@ export class WriteRecorder implements Observer {
     if (old.entries === entries && old.length < length) return;
     // A forced failover replaces the log by a snapshot, which only lists its operations.
     const branch = branchOf(view);
-    const kept = branch !== replica.branch && new Set(view.protocol.branches!.operations(view, 0));
+    const retained =
+      branch !== replica.branch && new Set(view.protocol.branches!.operations(view, 0));
     replica.branch = branch;
     const isGone = (index: number): boolean => {
       const { term, request } = old.entries[index - old.first]!;
-      if (kept) return request ? !kept.has(request.id) : index >= first;
+      if (retained) return request ? !retained.has(request.id) : index >= first;
       return index >= length || (index >= first && entries[index - first]!.term !== term);
     };
     let from = old.length;

@@ -1,14 +1,14 @@
 /** The log view, write by write. Its work depends on the number of columns, not on the length of the run. */
 import type { OperationId } from '../../model.ts';
 import { modePreset } from '../../scenario/presets.ts';
-import type { WriteMark } from '../../simulation/simulation.ts';
 import { hostOf, latestPartitionOf, regionOf, replicasOf } from '../source.ts';
 import type { MechanismSource } from '../source.ts';
 import type { LogMechanism } from '../types.ts';
+import { arrange } from './arrange.ts';
 import { choosePositions } from './choose.ts';
 import { entriesOf } from './entries.ts';
 import { latestOf } from './search.ts';
-import type { Drawn, Holding, WriteCell, WriteColumn, WritesSnapshot } from './types.ts';
+import type { Drawn, Holding, WriteCell, WritesSnapshot } from './types.ts';
 import { versionsOf } from './versions.ts';
 
 const MAX_REPLICAS = 9;
@@ -87,43 +87,12 @@ export function writesOf(
     .flatMap(([host], row) => (hosts?.includes(host) === false ? [] : row))
     .slice(0, MAX_REPLICAS);
 
-  const columns: WriteColumn[] = [];
-  let [pending, next] = [marks, positions[0] ?? 0];
-  const takeMarks = (isBefore: (mark: WriteMark) => boolean) => {
-    const count = 1 + pending.findLastIndex(isBefore);
-    const taken = pending.slice(0, count).map(({ kind }) => kind);
-    pending = pending.slice(count);
-    return [...new Set(taken)];
-  };
-  const add = (id: string, position: number, index: number | null, drawn: Drawn, at = Infinity) => {
-    // Marks from before the first column are out of view.
-    if (columns.length === 0) takeMarks((mark) => mark.position < position);
-    columns.push({
-      id,
-      index,
-      term: drawn.term,
-      skipped: Math.max(0, position - next),
-      marks: takeMarks(
-        (mark) => mark.position < position || (mark.position === position && mark.at <= at),
-      ),
-      cells: shown.map((row) => (drawn.cells[row] ? cellOf(drawn.cells[row]) : null)),
-    });
-    next = Math.max(next, position);
-  };
-  const { inserted } = sequence;
-  const places = new Set([...positions, ...inserted.map(({ position }) => position)]);
-  for (const position of [...places].toSorted((a, b) => a - b)) {
-    for (const one of inserted)
-      if (one.position === position) add(one.id, position, one.index, one, one.at);
-    if (!positions.includes(position)) continue;
-    add(`${position}`, position, sequence.hasLog ? position : null, sequence.at(position));
-    next = position + 1;
-  }
+  const cellsOf = ({ cells }: Drawn) =>
+    shown.map((row) => (cells[row] ? cellOf(cells[row]) : null));
   return {
     view: 'writes',
     sides,
-    columns,
-    marks: takeMarks(() => true),
+    ...arrange(sequence, positions, marks, cellsOf),
     rows: shown.map((row) => {
       const [host, { slot }] = byHost[row]!;
       const role = simulation.facts(slot)?.role ?? 'down';

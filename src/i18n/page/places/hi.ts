@@ -21,7 +21,7 @@ export const hi: PlaceMessages = {
     mapOf: 'मुंबई का मैप: पाँच डेटा सेंटर और उनके बीच की केबल',
     mapOfIndia: 'भारत का मैप: डेटा सेंटर और उनके बीच की केबल',
     column: 'क्या हुआ',
-    tabs: { label: 'चार्ट या writes', charts: 'चार्ट', writes: 'Writes' },
+    tabs: { label: 'चार्ट या writes', charts: 'चार्ट', writes: 'हाल के writes' },
   },
   language: { label: 'भाषा', short: 'A / अ' },
   and: 'और',

@@ -1,15 +1,15 @@
 /** The log view, write by write: a row for each replica and a column for each write. */
-import { useId, useState } from 'react';
-import type { CSSProperties, KeyboardEvent } from 'react';
+import { useId } from 'react';
+import type { CSSProperties } from 'react';
 import type { CellState, WriteCell, WritesSnapshot } from '../../../engine/internal.ts';
 import { count } from '../../../i18n/format.ts';
 import { personInitial, personName, placeName, shortPlaceName } from '../../../i18n/names.ts';
-import { useActions } from '../../../kit/context.ts';
 import { patternsOf } from '../../../worker/shared/groups.ts';
 import type { Labels } from '../labels.ts';
 import { Frame } from '../parts.tsx';
 import { placeColumns, placeRows } from './layout.ts';
-import type { Slot } from './layout.ts';
+import type { PlacedRow, Slot } from './layout.ts';
+import { useCursor } from './use-cursor.ts';
 import './writes.css';
 
 /** Under quorums, a confirmed write is drawn by whether this replica was one of the W. */
@@ -50,7 +50,7 @@ function Mark({ shape, letter }: { readonly shape: Shape; readonly letter?: stri
 }
 
 /** Each label reaches to the next, so that they push each other aside and never overlap. */
-function Events({ labels, slots }: { readonly labels: Labels; readonly slots: readonly Slot[] }) {
+function Events({ labels, slots }: SlotsProps) {
   const text = labels.text.writes;
   const widthOf = (some: readonly Slot[]) => some.reduce((sum, { width }) => sum + width, 0);
   const starts = slots.flatMap(({ marks, term }, at) =>
@@ -91,6 +91,69 @@ function headingOf({ text: { writes: text } }: Labels, slot: Slot): string {
   return marks.length > 0 ? text.after(own, marks.map((mark) => text.marks[mark]).join(', ')) : own;
 }
 
+/** A screen reader is spared the free slots, unless one carries a mark. */
+const isBlank = ({ column, skipped, marks }: Slot) => !column && skipped + marks.length === 0;
+
+interface SlotsProps {
+  readonly labels: Labels;
+  readonly slots: readonly Slot[];
+}
+
+function Legend({
+  labels: {
+    text: { writes: text },
+  },
+  slots,
+}: SlotsProps) {
+  const shapes = new Set(
+    slots.flatMap((slot) => slot.column?.cells.map((cell) => cell && shapeOf(cell, slot)) ?? []),
+  );
+
+  return LEGEND.filter((shape) => shapes.has(shape)).map((shape) => (
+    <span key={shape} className="writes-key">
+      <Mark shape={shape} />
+      {text.shapes[shape]}{' '}
+    </span>
+  ));
+}
+
+function ColumnHeads({ labels, slots }: SlotsProps) {
+  return (
+    <thead>
+      <tr>
+        <th scope="col">
+          <span className="sr-only">{labels.text.log.roles.replica}</span>
+        </th>
+        {slots.map((slot) => (
+          <th key={slot.id} scope="col" aria-hidden={isBlank(slot) || undefined}>
+            <small aria-hidden="true">
+              {slot.skipped > 0 ? `+${count(slot.skipped)}` : slot.column?.index}
+            </small>
+            <span className="sr-only">{headingOf(labels, slot)}</span>
+          </th>
+        ))}
+      </tr>
+    </thead>
+  );
+}
+
+function RowHead({ labels, row }: { readonly labels: Labels; readonly row: PlacedRow }) {
+  const { words, custom } = labels;
+  const { host, role, label } = row;
+  return (
+    <th
+      scope="row"
+      aria-label={
+        placeName(words, host) + (role === 'replica' ? '' : `, ${labels.text.log.roles[role]}`)
+      }
+    >
+      <span>{label && (custom(`row.${label}`) ?? shortPlaceName(words, label))}</span>
+      {role === 'leader' && FLAG}
+      {role === 'down' && <small>{labels.text.log.roles.down}</small>}
+    </th>
+  );
+}
+
 export function WritesView(props: {
   readonly labels: Labels;
   readonly snapshot: WritesSnapshot;
@@ -99,61 +162,28 @@ export function WritesView(props: {
   const { labels, snapshot, capacity } = props;
   const { words, scenario, custom } = labels;
   const text = labels.text.writes;
-  const { openPanel } = useActions();
   const rows = placeRows(scenario, snapshot);
   const slots = placeColumns(snapshot, capacity);
   const colours = patternsOf(scenario, snapshot.sides);
   const colourOf = (side: number | null) => colours.get(snapshot.sides[side ?? -1]!);
-  const shapes = new Set(
-    slots.flatMap((slot) => slot.column?.cells.map((cell) => cell && shapeOf(cell, slot)) ?? []),
-  );
-
-  // The cursor stays with its write while the columns move.
   const prefix = useId();
-  const [cursor, setCursor] = useState({ row: 0, id: '' });
   const { columns } = snapshot;
-  const known = columns.findIndex(({ id }) => id === cursor.id);
-  const [x, y] = [known < 0 ? columns.length - 1 : known, Math.min(cursor.row, rows.length - 1)];
-  const open = (cell: WriteCell | null | undefined) => {
-    if (cell && cell.request !== null) openPanel('operations', [cell.request]);
-  };
-  const onKeyDown = (event: KeyboardEvent) => {
-    const moves: Record<string, readonly [number, number]> = {
-      ArrowLeft: [x - 1, y],
-      ArrowRight: [x + 1, y],
-      ArrowUp: [x, y - 1],
-      ArrowDown: [x, y + 1],
-      Home: [0, y],
-      End: [columns.length - 1, y],
-    };
-    const move = moves[event.key];
-    if (event.altKey || x < 0 || (!move && event.key !== 'Enter')) return;
-    event.preventDefault();
-    if (!move) open(columns[x]!.cells[rows[y]!.at]);
-    else if (columns[move[0]] && rows[move[1]])
-      setCursor({ row: move[1], id: columns[move[0]]!.id });
-  };
+  const { x, y, onKeyDown, choose } = useCursor(columns, rows);
 
   const style = {
     '--columns': slots.map(({ width }) => `minmax(0, ${width}fr)`).join(' '),
     '--rows': rows.map(({ startsGroup }) => `minmax(0, ${startsGroup ? 1.25 : 1}fr)`).join(' '),
   } as CSSProperties;
-  // A screen reader is spared the free slots, unless one carries a mark.
-  const isBlank = ({ column, skipped, marks }: Slot) => !column && skipped + marks.length === 0;
   return (
     <Frame
       labels={labels}
       title={text.title}
       className="writes-frame"
-      legend={LEGEND.filter((shape) => shapes.has(shape)).map((shape) => (
-        <span key={shape} className="writes-key">
-          <Mark shape={shape} />
-          {text.shapes[shape]}{' '}
-        </span>
-      ))}
+      legend={<Legend labels={labels} slots={slots} />}
     >
       <div className="writes" style={style} data-many={rows.length > 5 || undefined}>
         <table
+          // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-to-interactive-role -- ARIA allows it on a table.
           role="grid"
           aria-label={custom('title') ?? text.title}
           aria-readonly="true"
@@ -161,21 +191,7 @@ export function WritesView(props: {
           tabIndex={0}
           onKeyDown={onKeyDown}
         >
-          <thead>
-            <tr>
-              <th scope="col">
-                <span className="sr-only">{labels.text.log.roles.replica}</span>
-              </th>
-              {slots.map((slot) => (
-                <th key={slot.id} scope="col" aria-hidden={isBlank(slot) || undefined}>
-                  <small aria-hidden="true">
-                    {slot.skipped > 0 ? `+${count(slot.skipped)}` : slot.column?.index}
-                  </small>
-                  <span className="sr-only">{headingOf(labels, slot)}</span>
-                </th>
-              ))}
-            </tr>
-          </thead>
+          <ColumnHeads labels={labels} slots={slots} />
           <tbody>
             {rows.map(({ host, at, side, role, label, startsGroup }, row) => (
               <tr
@@ -185,17 +201,7 @@ export function WritesView(props: {
                 data-named={label !== null || undefined}
                 data-apart={startsGroup || undefined}
               >
-                <th
-                  scope="row"
-                  aria-label={
-                    placeName(words, host) +
-                    (role === 'replica' ? '' : `, ${labels.text.log.roles[role]}`)
-                  }
-                >
-                  <span>{label && (custom(`row.${label}`) ?? shortPlaceName(words, label))}</span>
-                  {role === 'leader' && FLAG}
-                  {role === 'down' && <small>{labels.text.log.roles.down}</small>}
-                </th>
+                <RowHead labels={labels} row={rows[row]!} />
                 {slots.map((slot) => {
                   const { id, column, skipped, marks } = slot;
                   const cell = column?.cells[at];
@@ -216,10 +222,7 @@ export function WritesView(props: {
                       data-gap={skipped > 0 || undefined}
                       data-mark={marks.at(-1)}
                       data-side={cell ? colourOf(cell.side) : undefined}
-                      onClick={() => {
-                        if (column) setCursor({ row, id });
-                        open(cell);
-                      }}
+                      onClick={() => column && choose(row, column)}
                     >
                       {shape && (
                         <Mark
