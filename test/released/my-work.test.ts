@@ -1,6 +1,6 @@
 /** The local storage of a browser in which release `1b45c7b0a` saved one item of each kind. */
 import { expect, onTestFinished, test } from 'vitest';
-import { unfinishedDraft } from '../../src/app/editor/draft.ts';
+import { unfinishedDraft } from '../../src/app/my-work/draft.ts';
 import type { WorkItem, WorkKind } from '../../src/app/state/work.ts';
 import { readDraft } from '../../src/features/code/draft.ts';
 import { formOf, loadForms } from '../../src/features/my-work/open.ts';
