@@ -14,7 +14,7 @@ import {
   runOf,
   waitForFreePlay,
 } from './run-by-link.ts';
-import { activate } from './steps/controls.ts';
+import { activate, reach as reachControl } from './steps/controls.ts';
 import { CATALOGUES, presetLanguage } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import { serveUnderSubPath } from './steps/plain-host.ts';
@@ -91,7 +91,7 @@ for (const [language, width, height] of [
         await expect(page).toHaveTitle(before);
       }
       await on.goTo({ page }, 'playground');
-      const india = on.destination({ page }, names.india).first();
+      const india = await reachControl({ page, words }, 'india');
       await expect(india).toBeInViewport({ ratio: 1 });
       await india.click();
       await titled(page, names.india, names.playground);
