@@ -91,7 +91,7 @@ for (const [language, width, height] of [
         await expect(page).toHaveTitle(before);
       }
       await on.goTo({ page }, 'playground');
-      const india = await reachControl({ page, words }, 'india');
+      const india = await reachControl({ page, words: CATALOGUES[language] }, 'india');
       await expect(india).toBeInViewport({ ratio: 1 });
       await india.click();
       await titled(page, names.india, names.playground);
