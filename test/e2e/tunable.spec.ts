@@ -5,7 +5,7 @@ import { HALF_DONE_WRITE } from '../../src/features/protocol-settings/quorums/pi
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { en as panelWords } from '../../src/features/protocol-settings/quorums/text/en.ts';
 import { activate } from './steps/controls.ts';
-import { consistency, finding, overlap } from './steps/dashboard.ts';
+import { consistency, overlap } from './steps/dashboard.ts';
 import { axeViolations } from './steps/axe.ts';
 import { openPanel } from './steps/open-panel.ts';
 import { CATALOGUES, presetLanguage } from './steps/languages.ts';
@@ -137,7 +137,7 @@ test('the quorum panel’s example run shows a consistency violation even though
   const visit = visiting(page);
   await expect(page.locator('.toast')).toContainText(text.watch);
   await expect(consistency(visit)).toHaveText(words.outcomes.verdict.noAnswers);
-  await expect(finding(visit)).toContainText(
+  await expect(on.caption(visit)).toContainText(
     'Vashi’s till saw ₹500, later BKC’s till saw the older ₹600.',
   );
   const pinned = decodeLink(HALF_DONE_WRITE);

@@ -23,9 +23,9 @@ const MONEY =
 const OF_MONEY =
   /^page\.(?:opening|bets|doors|bar\.bothPay)\b|^proof\.why\.returned$|^feed\.events\.calls\.acts\./;
 
-/** The parts of the map and caption that only runs of plain wallets show; ui/run-caption.test.ts holds the caption to that. */
+/** The parts of the map, caption and phones that only runs of plain wallets show; ui/run-caption.test.ts holds the caption to that. */
 const OF_WALLETS =
-  /^page\.(?:map\.paidHere|headline\.|caption\.(?:contended|otherWallets|paidFromStale|allConfirmed|lastWriteWins))/;
+  /^page\.(?:map\.paidHere|outcome\.lost|headline\.|caption\.(?:contended|otherWallets|paidFromStale|allConfirmed|lastWriteWins))/;
 
 const ACTOR = {
   clientName: 'Asha',

@@ -91,7 +91,7 @@ export class OutcomeCounter {
     return { kind: 'named', since, until: until <= now ? until : null, faults: [] };
   }
 
-  read(scope: OutcomeScope): RunOutcomes {
+  read(scope: OutcomeScope = {}): RunOutcomes {
     const named = scope.namedWindow;
     const { judge, includesRequest } = this;
     const window = this.window(scope);

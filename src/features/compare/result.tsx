@@ -42,7 +42,7 @@ export function ComparisonResult({ text, index, showsRunName = false }: Comparis
               <span>{windowLabel(words, outcomes.window, isWholeRun)}</span>
               <ToolIcon kind="onward" />
             </button>
-            <RunRows text={text.rows} />
+            <RunRows text={text.rows} runName={`${index + 1}, ${name}`} />
           </div>
           {overwritten > 0 && (
             <p className="lane-note">{words.outcomes.count.overwritten({ count: overwritten })}</p>

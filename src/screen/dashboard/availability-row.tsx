@@ -13,6 +13,7 @@ import { sideTitle } from '../../wording/sides.ts';
 import { RowChart } from './chart.tsx';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import { Figure, RowHeading } from './parts.tsx';
+import { rowName } from './view.ts';
 import type { ViewProps } from './view.ts';
 
 /** The name of the service whose requests the dashboard counts, or undefined if the page already makes that clear. */
@@ -35,7 +36,7 @@ export function AvailabilityRow({ view }: ViewProps) {
   const { sides } = view.outcomes;
   const service = useCountedService(view.scenario);
   return (
-    <section className="live-row" data-row="availability" aria-label={text.term}>
+    <section className="live-row" data-row="availability" aria-label={rowName(view, text.term)}>
       <RowHeading glossaryTerm={text.term} gloss={text.gloss} />
       <div className="live-lanes" data-sides={sides.length > 2 ? 'many' : sides.length}>
         {sides.length === 0 && <Lane view={view} />}

@@ -12,6 +12,7 @@ import { RowChart } from './chart.tsx';
 import { useVerdict } from '../../views/meters/use-verdict.ts';
 import { RowHeading } from './parts.tsx';
 import { useSeeWhy } from './use-see-why.ts';
+import { rowName } from './view.ts';
 import type { WindowOutcomes, DashboardView, ViewProps } from './view.ts';
 import { inLesson } from '../../app/player/guided.ts';
 
@@ -46,8 +47,8 @@ function explanationOf(words: Messages, view: DashboardView, isLesson: boolean):
 function anomaliesText(words: Messages, { scenario, outcomes }: DashboardView): string {
   const { anomalies, example } = outcomes;
   const total = words.outcomes.count.anomalies({ count: anomalies });
-  const isTold = example?.record?.byHand === true && hasPlainWallets(scenario);
-  return anomalies === 1 && example && !isTold && !scenario.crowd?.size
+  const isInCaption = example?.record?.byHand === true && hasPlainWallets(scenario);
+  return anomalies === 1 && example && !isInCaption && !scenario.crowd?.size
     ? `${total}: ${anomalyText(words, scenario, example)}`
     : total;
 }
@@ -72,7 +73,7 @@ export function ConsistencyRow({ view }: ViewProps) {
     : registerGloss;
   const hasMoreToSay = !isRegister || grade === 'bad' || outcomes.verdict === 'noAnomaly';
   return (
-    <section className="live-row" data-row="consistency" aria-label={strings.term}>
+    <section className="live-row" data-row="consistency" aria-label={rowName(view, strings.term)}>
       <div className="live-figures">
         <RowHeading glossaryTerm={strings.term} gloss={gloss} isNews={gloss !== strings.gloss} />
         {/* Divergence changes too often to be announced. */}

@@ -33,10 +33,10 @@ export function Dashboard({ text }: TextProps) {
 }
 
 /** The three rows alone, for one of several runs. They fill the nearest container named `dashboard`. */
-export function RunRows({ text }: TextProps) {
+export function RunRows({ text, runName }: TextProps & { readonly runName: string }) {
   return (
     <div className="dashboard">
-      <Rows view={useView(text, false)} />
+      <Rows view={{ ...useView(text, false), runName }} />
     </div>
   );
 }

@@ -25,6 +25,8 @@ export interface WindowOutcomes {
 export interface DashboardView extends WindowOutcomes {
   readonly text: DashboardMessages;
   readonly scenario: Scenario;
+  /** Set if other runs have the same rows on screen. */
+  readonly runName?: string;
   /** True under a consensus mode, where even a CRDT's writes are applied in one order. */
   readonly isTotallyOrdered: boolean;
   /** The same run under the other mode. While it lags behind playback, its figures are out of date. */
@@ -38,6 +40,9 @@ export interface DashboardView extends WindowOutcomes {
 export interface ViewProps {
   readonly view: DashboardView;
 }
+
+export const rowName = ({ runName }: DashboardView, term: string): string =>
+  runName === undefined ? term : `${term}: ${runName}`;
 
 export function useView(text: DashboardMessages, hasOtherMode: boolean): DashboardView {
   const [scenario, metrics, other, playedUntil, speed, isTotallyOrdered, isWholeRun] = useApp(

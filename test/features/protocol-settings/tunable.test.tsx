@@ -299,7 +299,7 @@ describe('custom read and write quorums', () => {
     expect(screen.getByText(/^No partition, and read repair is asynchronous/)).toBeVisible();
     ui.until(({ summary }) => summary.violations.length > 0);
     expect(ui.state().summary.violations.map(({ kind }) => kind)).toEqual(['backwards']);
-    expect(get.region('Live metrics')).toHaveTextContent(
+    expect(document.querySelector('.caption')).toHaveTextContent(
       'Vashi’s till saw ₹500, later BKC’s till saw the older ₹600.',
     );
   });
