@@ -23,7 +23,7 @@ export type {
   ComparedOutcome,
   StepKind,
 } from '../../worker/shared/messages.ts';
-export type { Metrics, ShownSide } from '../../worker/shared/metrics.ts';
+export type { Metrics } from '../../worker/shared/metrics.ts';
 
 export interface State
   extends Preferences, RunState, TimeState, PlayerState, PageState, DocumentState {}

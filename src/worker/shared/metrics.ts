@@ -5,7 +5,7 @@ import { patternsOf } from './groups.ts';
 import type { Group, RunSummary } from './summary-types.ts';
 import type { StockSales } from './sold.ts';
 
-export interface ShownSide extends NamedSide {
+interface ShownSide extends NamedSide {
   readonly sideColour: Group['sideColour'];
 }
 
