@@ -22,6 +22,8 @@ async function beside(visit: Visit): Promise<Visit> {
   const { page } = visit;
   await activate(visit, 'compare');
   await expect(page.getByRole('region', { name: says.title })).toBeVisible();
+  // The maps are mounted one after another.
+  await expect(page.locator('.lane:last-child .map-stage')).toBeAttached();
   return visit;
 }
 
