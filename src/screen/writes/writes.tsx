@@ -1,6 +1,6 @@
 import { currentMode, isTuned, isVoted } from '../../app/run/main-service.ts';
 import type { Mechanism } from '../../engine/internal.ts';
-import { useApp } from '../../kit/context.ts';
+import { useApp, useScreen } from '../../kit/context.ts';
 import { LazyMechanism } from '../../views/mechanism/lazy-mechanism.tsx';
 
 const BY_WRITE: Mechanism = { view: 'log', by: 'write' };
@@ -14,5 +14,7 @@ export function Writes() {
       !isVoted(mode) && !isTuned(mode) && !state.scenario.clients.some(({ workload }) => workload)
     );
   });
-  return <LazyMechanism mechanism={isFork ? FORK : BY_WRITE} />;
+  // The fork's sentences do not fit in a projector's type.
+  const isPresenterView = useScreen((screen) => screen.isPresenterView);
+  return <LazyMechanism mechanism={isFork && !isPresenterView ? FORK : BY_WRITE} />;
 }

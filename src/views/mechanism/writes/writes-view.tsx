@@ -41,9 +41,22 @@ const FLAG = (
   </svg>
 );
 
+/** Drawn as paths, and not as gradients, so that slides have them too. */
+const STROKES: Partial<Record<Shape, string>> = {
+  lost: 'M0 0l12 8M0 8l12-8',
+  discarded: 'M0 8l12-8',
+  declined: 'M2 4h8',
+  applied: 'M0 0h6v8h-6z',
+};
+
 function Mark({ shape, letter }: { readonly shape: Shape; readonly letter?: string | null }) {
   return (
     <i className="write" data-shape={shape} aria-hidden="true">
+      {STROKES[shape] && (
+        <svg className="write-strokes" viewBox="0 0 12 8" preserveAspectRatio="none">
+          <path d={STROKES[shape]} />
+        </svg>
+      )}
       {shape === 'elected' ? FLAG : letter && shape !== 'copied' && <b>{letter}</b>}
     </i>
   );
@@ -224,6 +237,7 @@ export function WritesView(props: {
                       data-side={cell ? colourOf(cell.side) : undefined}
                       onClick={() => column && choose(row, column)}
                     >
+                      {skipped > 0 && <span aria-hidden="true">···</span>}
                       {shape && (
                         <Mark
                           shape={shape}
