@@ -37,7 +37,7 @@ const PARTITION = runOf('ap', {
 
 /** The parts of the screen that hold sentences and figures. */
 const CONTENT =
-  '.caption, .dashboard, .wallet-phone, .map-sign, .story-heading h2, .story-steps [aria-current], .story-conclusion, ' +
+  '.caption, .dashboard, .wallet-phone > output, .row-balance, .map-sign, .story-heading h2, .story-steps [aria-current], .story-conclusion, ' +
   '.strategy-table, .system-mechanism, .lesson-said, .lanes-lead, .lane-said, .lane-result';
 
 async function openPlayground(page: Page): Promise<void> {
