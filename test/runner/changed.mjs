@@ -5,7 +5,7 @@ import { git } from './process.mjs';
 import { UNTAGGED, browserTestsOf, isEverydayFile } from './tiers.mjs';
 
 /** A fault in shared code fails hundreds of tests. The first few say as much, and are quick to run again. */
-export const FAILURES_MAX = 5;
+const FAILURES_MAX = 5;
 
 /** The files that differ from the commit `base`, with those not yet added. Null if Git does not know `base`. */
 export function changedFiles(base) {
