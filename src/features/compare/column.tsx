@@ -6,7 +6,7 @@ import type { CompareMessages } from '../../i18n/compare/en.ts';
 import { personInitial, personName } from '../../i18n/names.ts';
 import { OutcomeMark, ToolIcon } from '../../kit/icons/icons.tsx';
 import { LiveMap } from '../../screen/map/map-wiring.tsx';
-import { useTicket, useDisplayedPhone } from '../../screen/phones/phone-parts.tsx';
+import { useDisplayedPhone, useLoss, useTicket } from '../../screen/phones/phone-parts.tsx';
 import { useMoment } from '../../views/proof/use-moment.ts';
 import { Replaying } from '../../kit/replaying.tsx';
 import { useActions, useApp, useScreen, useMessages } from '../../kit/context.ts';
@@ -130,8 +130,9 @@ function Phones() {
 function PhoneLine({ phone, square }: { readonly phone: Phone; readonly square: boolean }) {
   const words = useMessages();
   const run = useRunName().name;
-  const ticket = useTicket(phone);
   const { client, balance, displayValue } = useDisplayedPhone(phone);
+  const [answer, loss] = [useTicket(phone), useLoss(phone)];
+  const ticket = loss ?? answer;
   const name = personName(words, client);
   const isFlow = useApp(hasFlows);
   const flow = useLazy(isFlow ? loadFlowPhone : null);

@@ -56,6 +56,7 @@ export const en = {
   latency: {
     term: 'Latency',
     gloss: 'median answer',
+    median: 'median',
     p50: 'p50',
     p99: 'p99',
     noAnswers: 'no answers',

@@ -53,6 +53,7 @@ export const hiLatn: DashboardMessages = {
   latency: {
     term: 'Latency',
     gloss: 'jawab ka median time',
+    median: 'median',
     p50: 'p50',
     p99: 'p99',
     noAnswers: 'koi jawab nahi',

@@ -52,6 +52,7 @@ export const hi: DashboardMessages = {
   latency: {
     term: 'Latency',
     gloss: 'जवाब का median समय',
+    median: 'median',
     p50: 'p50',
     p99: 'p99',
     noAnswers: 'कोई जवाब नहीं',

@@ -14,6 +14,7 @@ export function LatencyRow({ view }: ViewProps) {
     >
       <h2>{text.term}</h2>
       <p className="live-latency">{p50 === null ? text.noAnswers : shortTime(p50)}</p>
+      {p50 !== null && !view.runName && <small className="live-median">{text.median}</small>}
     </section>
   );
 }

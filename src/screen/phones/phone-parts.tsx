@@ -5,7 +5,7 @@ import { personInitial, personName } from '../../i18n/names.ts';
 import { useApp, useShell, useMessages } from '../../kit/context.ts';
 import { hasFlows } from '../../wording/has-flows.ts';
 import { displayValueText, signText } from '../../kit/value-text.ts';
-import { ticketText, type PhoneResultText } from '../../wording/phone-text.ts';
+import { amountAsked, ticketText, type PhoneResultText } from '../../wording/phone-text.ts';
 import { askedHost, whereIs } from '../../wording/client-location.ts';
 import { inLesson } from '../../app/player/guided.ts';
 
@@ -26,6 +26,19 @@ export function useTicket({ lastOperation, displayValue }: PhoneState): PhoneRes
   const { undone, wasConfirmed } = words.outcome;
   if (isUndone) return { mark: 'failed', headline: undone, detail: wasConfirmed, refusedBy: null };
   return lastOperation && ticketText(words, lastOperation, host, displayValue);
+}
+
+/** What replaces "Paid" once that payment is lost. Null for any other result. */
+export function useLoss(phone: PhoneState): PhoneResultText | null {
+  const { outcome: text } = useMessages();
+  const { lastOperation } = phone;
+  const ticket = useTicket(phone);
+  const isLost = useApp(({ summary }) =>
+    summary.lostWrites.some(({ version }) => version === lastOperation?.id),
+  );
+  if (!isLost || !lastOperation || ticket?.mark !== 'paid') return null;
+  const headline = text.lost({ amount: amountAsked(lastOperation) });
+  return { mark: 'failed', headline, detail: text.wasConfirmed, refusedBy: null };
 }
 
 /** Drops a phone's opening balance where it would contradict the map: under traffic on its wallet, and in a lesson. */

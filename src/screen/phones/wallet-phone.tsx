@@ -1,13 +1,19 @@
 /** A wallet's phone: its owner, its latest result and Pay. Everything else opens from the owner's name. */
 import type { Phone } from '../../app/state/state.ts';
-import { useActions, useApp, useMessages, useShell } from '../../kit/context.ts';
+import { useActions, useApp, useShell } from '../../kit/context.ts';
 import { OutcomeMark, ToolIcon } from '../../kit/icons/icons.tsx';
 import { isReadOnlyClient } from '../../kit/offered.ts';
 import { Dropdown } from '../../kit/popup/dropdown.tsx';
-import { amountAsked } from '../../wording/phone-text.ts';
 import type { PhoneResultText } from '../../wording/phone-text.ts';
 import { AmountSelect, Pay } from './phone-buttons.tsx';
-import { Balance, ClientBadge, ValueAge, useDisplayedPhone, usePhone } from './phone-parts.tsx';
+import {
+  Balance,
+  ClientBadge,
+  ValueAge,
+  useDisplayedPhone,
+  useLoss,
+  usePhone,
+} from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
 import { BrokenGuarantee, Owner, stalenessText } from './phone-row.tsx';
 
@@ -73,20 +79,7 @@ export function WalletPhone({ phone: known, index }: PhoneProps) {
 }
 
 function Result(props: { readonly phone: Phone; readonly ticket: PhoneResultText }) {
-  const { outcome: text } = useMessages();
-  const { lastOperation } = props.phone;
-  const isLost = useApp(({ summary }) =>
-    summary.lostWrites.some(({ version }) => version === lastOperation?.id),
-  );
-  const { mark, headline, detail, refusedBy }: PhoneResultText =
-    isLost && lastOperation && props.ticket.mark === 'paid'
-      ? {
-          mark: 'failed',
-          headline: text.lost({ amount: amountAsked(lastOperation) }),
-          detail: text.wasConfirmed,
-          refusedBy: null,
-        }
-      : props.ticket;
+  const { mark, headline, detail, refusedBy } = useLoss(props.phone) ?? props.ticket;
   // The point of a check is the balance that it got.
   const isCheck = mark === 'checked';
   return (

@@ -26,7 +26,7 @@ export function choosePositions(
     // What a read should have seen, and what replaced a removed entry.
     ...inserted.map(({ position, index }) => index ?? position - 1),
     ...phones.slice(0, 2),
-    ...lost.toSorted((a, b) => Math.abs(a - near) - Math.abs(b - near)).slice(0, share(1 / 6)),
+    ...lost.toSorted((a, b) => Math.abs(a - near) - Math.abs(b - near)).slice(0, share(1 / 2)),
     ...phones,
     ...run(end - 1, share(1 / 5), -1),
     ...repairs,

@@ -81,7 +81,7 @@ function Events({ labels, slots }: SlotsProps) {
                 {text.marks[mark]}{' '}
               </b>
             ))}
-            {term !== null && `${text.term(term)} `}
+            {term !== null && `${marks.length > 0 ? '· ' : ''}${text.term(term)} `}
           </span>
         );
       })}
