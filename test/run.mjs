@@ -108,7 +108,9 @@ async function execute(plan, { isProve, seed }, repeated = []) {
     }
   }
   const gone = repeated.filter((one) => !own.some((result) => nameOf(result) === nameOf(one)));
-  for (const one of gone.filter(({ file, title }) => file && title))
+  // A step that failed as a whole is recorded with all that it was to run.
+  const isCovered = (one) => own.some(({ step, selection }) => selection && step === one.step);
+  for (const one of gone.filter((each) => each.file && each.title && !isCovered(each)))
     log(`No longer there under this name: ${nameOf(one)}`);
   writeFailures(
     updatedFailures(
@@ -126,11 +128,11 @@ if (failed) {
   const failures = readFailures().filter(({ file }) => !file || exists(file));
   writeFailures(failures);
   if (failures.length === 0) log('No failure is recorded.');
-  const [everyWalk] = planOfPart(WHOLE.everyday, 'everyday', suite).browsers;
+
   const keyOf = ({ isProve, seed }) => `${isProve} ${seed}`;
   for (const key of new Set(failures.map(keyOf))) {
     const alike = failures.filter((one) => keyOf(one) === key);
-    await execute(planOfFailures(alike, everyWalk), alike[0], alike);
+    await execute(planOfFailures(alike), alike[0], alike);
   }
 } else if (changed) {
   const [base = 'HEAD'] = positionals;

@@ -67,7 +67,7 @@ test('a student fails a challenge, solves it, and hands in a link that passes @w
 });
 
 for (const name of ['gossip', 'primary-backup', 'abd'] as const) {
-  test(`${name}.js in a link is shown first, and then has Node’s hash, also after a seek`, async ({
+  test(`${name}.js in a link is shown first, and then has Node’s hash, also after a seek @ci`, async ({
     page,
   }) => {
     const fragment = fragmentOf(withProtocol(runOf('cp'), example(name)), 4_000_000);

@@ -47,7 +47,7 @@ for (const viewport of [
     test.use({ viewport, hasTouch: true });
 
     for (const pointer of ['mouse', 'finger'] as const) {
-      test(`with traffic running, dragging across links partitions the network: ${pointer}`, async ({
+      test(`with traffic running, dragging across links partitions the network: ${pointer} @ci`, async ({
         page,
       }) => {
         await on.freePlay(page, { traffic: true });

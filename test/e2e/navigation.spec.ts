@@ -269,7 +269,7 @@ test.describe('the app in a browser whose language is Hindi', () => {
 });
 
 for (const late of ['attach-keys', 'lazy-code']) {
-  test(`in an embedded page, a key press takes effect even if it comes before a lazy-loaded chunk arrives: ${late}`, async ({
+  test(`in an embedded page, a key press takes effect even if it comes before a lazy-loaded chunk arrives: ${late} @ci`, async ({
     page,
   }) => {
     const held = gate();

@@ -187,7 +187,7 @@ const BEGINNINGS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
 };
 
 for (const [name, begin] of Object.entries(BEGINNINGS)) {
-  test(`starting from ${name}, pressing only PageDown reaches the end of the opening`, async ({
+  test(`starting from ${name}, pressing only PageDown reaches the end of the opening @ci`, async ({
     page,
   }) => {
     test.setTimeout(240_000);

@@ -101,7 +101,7 @@ const pageCountOf = (pdf: Buffer) =>
 
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
   for (const [name, open] of Object.entries(SCREENS)) {
-    test(`the ${name} slide has the screen's figures, sentences and look (${language})`, async ({
+    test(`the ${name} slide has the screen's figures, sentences and look (${language})${language === 'en' ? ' @ci' : ''}`, async ({
       page,
     }) => {
       await open(page);

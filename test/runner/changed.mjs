@@ -2,7 +2,7 @@
 import { FOLDERS as CLI_SOURCES } from '../../src/cli/cached-bundle.mjs';
 import { CHECKS } from './parts.mjs';
 import { git } from './process.mjs';
-import { UNTAGGED, browserTestsOf, isEverydayFile } from './tiers.mjs';
+import { UNTAGGED, isEverydayFile } from './tiers.mjs';
 
 /** A fault in shared code fails hundreds of tests. The first few say as much, and are quick to run again. */
 const FAILURES_MAX = 5;
@@ -59,16 +59,14 @@ export function planOfChanges(changed, tests, specs) {
   const hasData = (test) =>
     changed.some((file) => !isCode(file) && file.startsWith(test.replace(/[^/]+$/, '')));
   const others = tests.filter((test) => !own.includes(test));
-  const reading = others.filter((test) => isEverydayFile(test) && (isRead(test) || hasData(test)));
+  const reading = others.filter(
+    (test) => (isEverydayFile(test) || isBeside(test, changed)) && (isRead(test) || hasData(test)),
+  );
   const importing = others.filter((test) => !reading.includes(test));
   const beside = importing.filter((test) => isBeside(test, changed));
   const further = importing.filter((test) => isEverydayFile(test) && !beside.includes(test));
   const ownSpecs = specs.filter((file) => changed.includes(file));
   const hasWalks = changed.some((file) => isOfPage(file) || isConfiguration(file));
-  const choose = (all) => [
-    ...browserTestsOf('everyday', all),
-    ...browserTestsOf('remaining', all).filter(({ file }) => ownSpecs.includes(file)),
-  ];
   return {
     stopsAtFailure: true,
     checks: CHECKS,
@@ -84,6 +82,6 @@ export function planOfChanges(changed, tests, specs) {
       },
       { files: reading, titles: UNTAGGED, bail },
     ],
-    browsers: hasWalks ? [{ files: specs, choose, bail }] : [],
+    browsers: hasWalks ? [{ files: specs, tier: 'everyday', wholeFiles: ownSpecs, bail }] : [],
   };
 }

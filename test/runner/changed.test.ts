@@ -10,6 +10,7 @@ const certain = (plan): string[] =>
 
 test.each([
   ['src/engine/protocol/raft/log.ts', 'test/cli/help.test.ts'],
+  ['src/cli/grade.ts', 'test/cli/grade.test.ts'],
   ['src/docs/operate.md', 'test/docs/pages.test.ts'],
   ['src/i18n/dashboard/hi.ts', 'test/architecture/hindi.test.ts'],
   ['test/trace/raft/election.txt', 'test/trace/raft.test.ts'],

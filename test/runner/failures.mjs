@@ -50,18 +50,15 @@ const escaped = (text) => text.replaceAll(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
 
 const filesOf = (failures) => [...new Set(failures.map(({ file }) => file))];
 
-/** The plan that repeats these failures. `everyWalk` stands in if the browser tests failed before any of them ran. */
-export function planOfFailures(failures, everyWalk) {
+/** The plan that repeats these failures. One with a `selection` is a step that failed as a whole. */
+export function planOfFailures(failures) {
   const of = (step) => failures.filter((one) => one.step === step);
   const tests = of('vitest').filter(({ file, title }) => file && title);
   const pages = of('browsers').filter(({ file }) => file);
-  const names = new Set(pages.map(nameOf));
-  const browsers = pages.length < of('browsers').length ? [everyWalk] : [];
-  if (pages.length > 0)
-    browsers.push({
-      files: filesOf(pages),
-      choose: (all) => all.filter((one) => names.has(nameOf(one))),
-    });
+  const browsers = [
+    ...of('browsers').flatMap(({ selection }) => selection ?? []),
+    ...(pages.length > 0 ? [{ files: filesOf(pages), names: pages.map(nameOf) }] : []),
+  ];
   return {
     checks: of('checks').map(({ title }) => title),
     build: of('build').length + browsers.length > 0,

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { planOfFailures, updatedFailures, withFlaky } from './failures.mjs';
 import { playwrightResults, vitestResults } from './reports.mjs';
+import { selectedTests } from './tiers.mjs';
 
 const EVERYDAY = { isProve: false, seed: 1, tree: 'before' };
 const unit = (title: string | undefined, status: string, file = 'test/a.test.ts') => ({
@@ -33,7 +34,13 @@ test('a pass without a change since the failure is flaky, and a pass after a cha
 });
 
 test('the rerun has only the failed tests, checks and seeds', () => {
-  const page = { step: 'browsers', project: 'touch', file: 'test/e2e/a.spec.ts', title: 'cuts' };
+  const page = {
+    step: 'browsers',
+    project: 'touch',
+    file: 'test/e2e/a.spec.ts',
+    title: 'cuts',
+    tags: [],
+  };
   const plan = planOfFailures([
     unit('R + W > N (strict)', 'failed'),
     unit(undefined, 'failed', 'test/unloadable.test.ts'),
@@ -51,7 +58,13 @@ test('the rerun has only the failed tests, checks and seeds', () => {
     { ...page, project: 'desktop' },
     { ...page, title: 'repairs' },
   ];
-  expect(plan.browsers[0].choose([page, ...others])).toEqual([page]);
+  expect(selectedTests(plan.browsers[0], [page, ...others])).toEqual([page]);
+});
+
+test('a step that failed as a whole is repeated with the same selection', () => {
+  const selection = { files: ['test/e2e/a.spec.ts'], tier: 'remaining', shard: '2/3' };
+  const plan = planOfFailures([{ step: 'browsers', title: 'as a whole', selection }]);
+  expect(plan).toMatchObject({ build: true, browsers: [selection] });
 });
 
 test('a file that fails without a failed test counts as a failure, and a skipped test as nothing', () => {

@@ -1,5 +1,6 @@
 /** The steps of a test run. Each returns its results, as described in reports.mjs. */
 import { execFile, spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
@@ -11,6 +12,7 @@ import {
 } from '../find-browsers.mjs';
 import { bin, heading, log, root, run, scratch, vitestFiles } from './process.mjs';
 import { playwrightResults, vitestResults } from './reports.mjs';
+import { selectedTests } from './tiers.mjs';
 
 const statusOf = (ok) => (ok ? 'passed' : 'failed');
 
@@ -86,6 +88,12 @@ function reported(start, read, attempted) {
   return isExplained ? results : [...(results ?? []), { ...attempted, status: 'failed' }];
 }
 
+/** Stands for a step that failed without naming a test. The digest tells its selection from others. */
+function asWhole(step, selection) {
+  const digest = createHash('sha256').update(JSON.stringify(selection)).digest('hex');
+  return { step, title: `as a whole (${digest.slice(0, 6)})`, selection };
+}
+
 const others = (files) => vitestFiles().filter((file) => !files.includes(file));
 
 /** With `related`, runs only those of `files` that import one of these sources. `bail` is a count of failures. */
@@ -106,17 +114,17 @@ export function vitest(selection) {
   return reported(
     (report) => run(bin('vitest'), [...options, `--outputFile.json=${report}`]),
     (report) => vitestResults(report, root),
-    { step: 'vitest', title: 'as a whole', selection },
+    asWhole('vitest', selection),
   );
 }
 
 const PLAYWRIGHT = ['test', '-c', 'test/playwright.config.ts'];
 
-/** `choose` picks from the list of all tests in `files`. */
-export function browsers({ files, choose, shard, bail }) {
+export function browsers(selection) {
+  const { files, shard, bail } = selection;
   heading('browser tests');
   const chromium = findOrInstallChromium(log);
-  const whole = { step: 'browsers', title: 'as a whole' };
+  const whole = asWhole('browsers', selection);
   if (chromium === null) {
     log(
       'No Chromium found. Install one (on Debian: apt-get install chromium), or set CHROMIUM_PATH.',
@@ -139,7 +147,10 @@ export function browsers({ files, choose, shard, bail }) {
       for (const { message } of JSON.parse(readFileSync(report, 'utf8')).errors) log(message);
       return false;
     }
-    const tests = choose(playwrightResults(JSON.parse(readFileSync(report, 'utf8'))));
+    const tests = selectedTests(
+      selection,
+      playwrightResults(JSON.parse(readFileSync(report, 'utf8'))),
+    );
     if (tests.length === 0) return true;
     const list = join(scratch, 'browsers.txt');
     const line = ({ project, file, title }) =>

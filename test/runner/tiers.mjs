@@ -1,5 +1,7 @@
 /** Says which tests belong to `npm test` ("everyday"), which `.ci/run` adds ("remaining"), and which need `prove`. */
 
+import { nameOf } from './reports.mjs';
+
 /** The Vitest files of `npm test`, by the start of their path. */
 export const EVERYDAY_PATHS = [
   // The protocols and checkers.
@@ -62,3 +64,13 @@ export function browserTestsOf(tier, tests) {
     return tagged.length > 0 ? tagged.filter((test) => !isWalk(test)) : [cases[0]];
   });
 }
+
+/**
+ * Applies a selection of browser tests: those of its `tier`, all that CI runs of its `wholeFiles`, and those in its
+ * `names`. A selection is plain data, so that a step that fails as a whole can be recorded and repeated.
+ */
+export const selectedTests = ({ tier, wholeFiles = [], names = [] }, tests) => [
+  ...(tier ? browserTestsOf(tier, tests) : []),
+  ...browserTestsOf('remaining', tests).filter(({ file }) => wholeFiles.includes(file)),
+  ...tests.filter((test) => names.includes(nameOf(test))),
+];
