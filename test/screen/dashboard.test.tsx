@@ -316,6 +316,25 @@ test('after the repair, “See why” begins with the user’s own lost payment'
   expect(why.querySelector('p:not(.proof-others)')).toHaveTextContent(/Asha|Ravi/);
 });
 
+test('a payment lost from before the sides changed is still pointed to, and explained', async () => {
+  const interventions: Intervention[] = [
+    cut(ISLAND),
+    pay(ms(4000), 'asha', 400),
+    pay(ms(4500), 'ravi', 100),
+    { kind: 'crash', at: ms(6000), host: 'vashi' },
+    { kind: 'heal', at: ms(8000), fibres: ISLAND },
+    { kind: 'restart', at: ms(8000), host: 'vashi' },
+  ];
+  const ui = await pausedAt(11_000, { mode: 'ap', settings: [], interventions });
+  expect(ui.state().summary).toMatchObject({
+    outcomes: { verdict: 'noAnswers' },
+    wholeRun: { lostWrite: 1 },
+  });
+  expect(row('Consistency')).toHaveTextContent('The run has anomalies outside this window.');
+  click('See why');
+  expect(await findInspect()).toHaveTextContent(/Asha.*₹400/);
+});
+
 test('“See why” explains the violation that the user caused, even if background traffic caused an earlier one', async () => {
   const interventions = [cut(ISLAND), pay(ms(4000), 'asha', 400), pay(ms(4100), 'ravi', 300)];
   const ui = await pausedAt(6000, { mode: 'ap', interventions });

@@ -26,6 +26,10 @@ const COLOURS = {
   none: 'var(--ink2)',
 } as const;
 
+/** The window may have no answers at all, as when its repair loses a write from before the sides changed. */
+const hasAnomaliesOutside = ({ metrics, outcomes }: DashboardView): boolean =>
+  outcomes.anomalies === 0 && metrics.wholeRun.anomalies > 0;
+
 /** The sentence under a verdict that has no anomalies to list. */
 function explanationOf(words: Messages, view: DashboardView, isLesson: boolean): string {
   const { scenario, metrics, outcomes, isTotallyOrdered } = view;
@@ -36,7 +40,7 @@ function explanationOf(words: Messages, view: DashboardView, isLesson: boolean):
   if (merges) return isTotallyOrdered ? text.ordered : text.merging;
   if (!isRegister) return text.unchecked;
   if (outcomes.verdict === 'linearizable') return text.none;
-  if (outcomes.verdict === 'noAnomaly') return text.outside;
+  if (hasAnomaliesOutside(view)) return text.outside;
   if (outcomes.verdict !== 'noAnswers') return words.verdict.notKnown;
   if (outcomes.requests > 0) return words.verdict.nobodyAnswered;
   const isTrafficOff = scenario.crowd?.size === 0 && !hasScriptedClients(scenario);
@@ -71,7 +75,7 @@ export function ConsistencyRow({ view }: ViewProps) {
   const gloss = merges
     ? strings[isTotallyOrdered ? 'orderedGloss' : 'mergingGloss']
     : registerGloss;
-  const hasMoreToSay = !isRegister || grade === 'bad' || outcomes.verdict === 'noAnomaly';
+  const hasMoreToSay = !isRegister || grade === 'bad' || hasAnomaliesOutside(view);
   return (
     <section className="live-row" data-row="consistency" aria-label={rowName(view, strings.term)}>
       <div className="live-figures">

@@ -30,10 +30,11 @@ export function useExplained() {
   const run = useApp((state) => state.run);
   const scenario = useApp((state) => state.scenario);
   const summary = useApp((state) => state.summary);
-  const outcomes = outcomesIn(
-    summary,
-    useApp((state) => state.showWholeRun),
-  );
+  const showWholeRun = useApp((state) => state.showWholeRun);
+  const { window, anomalies } = summary.outcomes;
+  // The dashboard points to the run's anomalies when the fault's window has none.
+  const isOutside = window.kind === 'fault' && anomalies === 0 && summary.wholeRun.anomalies > 0;
+  const outcomes = outcomesIn(summary, showWholeRun || isOutside);
   const hasHappened = ({ lostWrite, record }: JudgedRequest) =>
     (lostWrite?.at ?? record?.finishedAt ?? 0) <= summary.time;
   const request = chosen?.run === run && hasHappened(chosen.request) ? chosen.request : undefined;
