@@ -36,9 +36,10 @@ export function otherModeText(
   scenario: Scenario,
   { name: mode, metrics, outcomes }: MeasuredMode,
 ): string | null {
-  const { availability, anomalies: count, verdict, overdue } = outcomes;
-  // "Every request" would be false while some wait past their deadline.
-  if (availability.closed === 0 || (overdue > 0 && availability.answered === availability.closed))
+  const { availability, anomalies: count, verdict, overdue, hasWaitingSide } = outcomes;
+  // "Every request" is unfounded while some wait past their deadline, or a side has only waited.
+  const isTooEarly = overdue > 0 || hasWaitingSide;
+  if (availability.closed === 0 || (isTooEarly && availability.answered === availability.closed))
     return null;
   const answers = answersText(words, text, scenario, outcomes);
   if (count > 0)

@@ -335,6 +335,21 @@ test('a payment lost from before the sides changed is still pointed to, and expl
   expect(await findInspect()).toHaveTextContent(/Asha.*₹400/);
 });
 
+test('the other mode is not said to answer every request while one side has only waited', async () => {
+  const interventions = [cut(ISLAND), pay(ms(2510), 'asha', 400), pay(ms(2510), 'ravi', 300)];
+  const run = { mode: 'ap', seed: 3, settings: [], interventions } as const;
+  const ui = await pausedAt(2750, run);
+  expect(ui.state().otherMode!.metrics.outcomes).toMatchObject({
+    availability: { answered: 1, closed: 1 },
+    waiting: 1,
+    overdue: 0,
+  });
+  expect(row('Live metrics')).not.toHaveTextContent('Under CP');
+  act(() => ui.actions.seekAndPause(ms(6000)));
+  waitForPlayhead(ui);
+  expect(otherSentence()).toMatch(/^Under CP the south would get no answer/);
+});
+
 test('“See why” explains the violation that the user caused, even if background traffic caused an earlier one', async () => {
   const interventions = [cut(ISLAND), pay(ms(4000), 'asha', 400), pay(ms(4100), 'ravi', 300)];
   const ui = await pausedAt(6000, { mode: 'ap', interventions });

@@ -121,7 +121,7 @@ export class OutcomeCounter {
       windowTallies.set(followsSides, { name, tally });
     }
     const { tally } = windowTallies.get(followsSides)!;
-    const counted = tally.read(window, anomaliesOfRun);
+    const counted = tally.read(window, anomaliesOfRun, sideOf);
     const bySide = tally.routes.bySide(sideOf);
     const asked = sides
       .filter(({ id }) => id in bySide)

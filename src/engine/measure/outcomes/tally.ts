@@ -9,6 +9,7 @@ import { isAnomaly, isAnswer, isSent, settledAt } from './judge.ts';
 import type { AnyRequest, RequestJudge } from './judge.ts';
 import { isDueIn, isLaterAnswer, isLaterLoss } from './membership.ts';
 import { RouteCounts } from './routes.ts';
+import type { SideOf } from './routes.ts';
 import { NO_COUNTS, REQUEST_OUTCOMES } from './types.ts';
 import type { OutcomeVerdict, OutcomeWindow, Outcomes } from './types.ts';
 
@@ -40,12 +41,16 @@ export class WindowTally {
   }
 
   /** `window` must be that of the previous call, except that it may have ended since. */
-  read(window: OutcomeWindow, anomaliesOfRun = 0): Omit<Outcomes, 'sides'> {
+  read(window: OutcomeWindow, anomaliesOfRun = 0, sideOf?: SideOf): Omit<Outcomes, 'sides'> {
     const { judge, counts, routes, latencies, exampleAnomaly } = this.advance(window);
     const { now, measurer, queued } = judge.source;
     const { answered, closed, down } = routes.sum();
     const waiting = [...this.cursor.pendingOperations, ...queued].filter(
       (request) => this.includesRequest(request) && isDueIn(window, judge.dueAt(request)),
+    );
+    const bySide = routes.bySide(sideOf);
+    const hasWaitingSide = waiting.some(
+      (request) => sideOf && !(sideOf(request.place, judge.replicaOf(request).site) in bySide),
     );
     let known = 0;
     return {
@@ -54,6 +59,7 @@ export class WindowTally {
       down,
       waiting: waiting.length,
       overdue: waiting.filter((request) => judge.isOverdue(request)).length,
+      ...(hasWaitingSide && { hasWaitingSide }),
       window,
       verdict: this.verdict(anomaliesOfRun),
       availability: { answered, closed },

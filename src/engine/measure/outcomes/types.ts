@@ -93,6 +93,8 @@ export interface Outcomes<Side = unknown> extends OutcomeCounts {
   readonly firstTry: Availability | null;
   /** `availability` by the sides of the window's latest partition, if it has one. Omits sides without requests. */
   readonly sides: readonly (Side & Availability & { readonly id: number })[];
+  /** Set while a side that `sides` omits has requests waiting. */
+  readonly hasWaitingSide?: true;
   /** `availability` and `down` by the index of the client's site. */
   readonly byPlace: readonly (Availability & { readonly down: number })[];
   /** Of the answers, from when the request was due. */
