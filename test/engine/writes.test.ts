@@ -240,6 +240,16 @@ describe('the writes of every replica', () => {
     expect(later.columns.flatMap(({ marks }) => marks)).toEqual(['cut', 'repair']);
   });
 
+  it('keep a cut-off leader’s tail waiting, and its own, once the majority has compacted past it', () => {
+    const settings = [...TRAFFIC, { path: 'services.main.raft.snapshotAfter', value: 8 }];
+    const simulation = simulated({ ...story('cp'), settings }, 24 * SECOND);
+    const snapshot = readerOf(9)(simulation);
+    expect(ofPhone(snapshot, 'asha')).toEqual(['waiting waiting - - -']);
+    // What the leader had committed before the cut is in the majority's snapshots.
+    const before = snapshot.columns.find(({ cells }) => cells[0]?.state === 'confirmed')!;
+    expect(before.cells.map((cell) => cell?.state)).toEqual(Array(5).fill('confirmed'));
+  });
+
   it('strike out one side’s writes at the repair, and bring them back at a seek', () => {
     const read = readerOf(9);
     const later = read(simulated(story('ap'), 90 * SECOND));

@@ -37,12 +37,15 @@ export function entriesOf(
     const request = requestOf(entry)?.id ?? null;
     return { request, state: request !== null && isLost(request) ? 'lost' : state };
   };
-  const stateOf = (entry: LogEntry, index: number): CellState => {
-    const isCommitted = all.some(
-      ({ log, committed }) =>
-        index <= committed && (index < log.first || isSame(entry, entryAt(log, index))),
+  const isCommitted = (entry: LogEntry, index: number): boolean =>
+    all.some(({ log, committed }) =>
+      // A snapshot does not say which entry it replaced, so there only the client's acknowledgement tells.
+      index < log.first
+        ? requestOf(entry)?.outcome === 'ok'
+        : index <= committed && isSame(entry, entryAt(log, index)),
     );
-    if (!isCommitted) return 'waiting';
+  const stateOf = (entry: LogEntry, index: number): CellState => {
+    if (!isCommitted(entry, index)) return 'waiting';
     const request = requestOf(entry);
     if (!request) return surviving(index - 1)?.term === entry.term ? 'no-op' : 'elected';
     return request.outcome ? COMMITTED[request.outcome] : 'waiting';
@@ -81,10 +84,11 @@ export function entriesOf(
     end,
     inserted: [...gone.values()].toSorted((a, b) => a.index! - b.index!).slice(0, removed.most),
     at(index) {
-      // A snapshot stands for the entries that it replaced.
-      const held = all.map(({ log }) =>
-        index < log.first ? surviving(index) : entryAt(log, index),
-      );
+      // A snapshot stands for the committed entries that it replaced, never for a cut-off leader's tail.
+      const compacted = longest
+        .map(({ log }) => entryAt(log, index))
+        .find((entry) => entry && isCommitted(entry, index));
+      const held = all.map(({ log }) => (index < log.first ? compacted : entryAt(log, index)));
       return {
         term: Math.max(0, ...held.map((entry) => entry?.term ?? 0)),
         cells: held.map((entry) => (entry ? holding(entry, stateOf(entry, index)) : null)),
