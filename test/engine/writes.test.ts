@@ -199,22 +199,22 @@ const story = (mode: Mode): Partial<Run> => ({
 describe('the writes of every replica', () => {
   it('agree with the logs, the stores, the outcomes and the lost writes, whatever the faults', () => {
     const met = new Set<string | undefined>();
-    fc.assert(
-      fc.property(drawnRun, (run) => {
-        const { simulation, witness } = witnessed(run);
-        const read = readerOf();
-        for (let time = ms(10); time < 14 * SECOND; time += ms(250)) {
-          simulation.runUntil(time);
-          const snapshot = read(simulation);
-          expect(contradictions(snapshot, simulation, witness), `at ${time}`).toEqual([]);
-          for (const { cells } of snapshot.columns) for (const cell of cells) met.add(cell?.state);
-        }
-      }),
-      { seed: 1, numRuns: 20 },
-    );
+    const agree = fc.property(drawnRun, (run) => {
+      const { simulation, witness } = witnessed(run);
+      const read = readerOf();
+      for (let time = ms(10); time < 14 * SECOND; time += ms(250)) {
+        simulation.runUntil(time);
+        const snapshot = read(simulation);
+        expect(contradictions(snapshot, simulation, witness), `at ${time}`).toEqual([]);
+        for (const { cells } of snapshot.columns) for (const cell of cells) met.add(cell?.state);
+      }
+    });
+    // This seed is known to meet every state, which a fresh one need not.
+    fc.assert(agree, { seed: 1, numRuns: 20 });
     expect([...met]).toEqual(
       expect.arrayContaining(['confirmed', 'waiting', 'discarded', 'applied', 'lost', 'elected']),
     );
+    if (process.env['PROVE']) fc.assert(agree, { numRuns: 100 });
   });
 
   it.each(['cp', 'ap'] as const)('are contradicted if they are of another moment (%s)', (mode) => {

@@ -61,7 +61,7 @@ const quorum = fc.integer({ min: 1, max: 5 });
 test('a replica that is said to refuse has no answer in the window shown, whatever faults came before', () => {
   let refusals = 0;
   forAll(
-    30,
+    process.env['PROVE'] ? 150 : 30,
     fc.constantFrom<Mode>('cp', 'cp', 'tunable', 'tunable', 'ap'),
     fc.tuple(quorum, quorum),
     fc.array(fault, { minLength: 3, maxLength: 5 }),
