@@ -122,7 +122,8 @@ test('the side-by-side view shows each run’s consistency mode while that run i
   const settings = [{ path: 'crowd.size', value: 12 }];
   const long = runOf('cp', { interventions: [], settings });
   await openRun(page, long, 120_000_000);
-  await beside({ page, words: CATALOGUES.en, language: 'en' });
+  // The runs may catch up before the last map is mounted, so this does not wait for the maps.
+  await activate({ page, words: CATALOGUES.en, language: 'en' }, 'compare');
   const [second, third] = [system(page, 2, 3), system(page, 3, 3)];
   await expect(second.getByRole('progressbar')).toBeVisible();
   const modes = [second, third].map((one) => one.getByRole('combobox').inputValue());

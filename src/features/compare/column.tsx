@@ -47,7 +47,7 @@ export function ComparisonColumn(
     >
       <Head {...place} />
       {!isCompact &&
-        (showsResult ? (
+        (showsResult || blank ? (
           <ComparisonResult text={text} index={index} />
         ) : (
           <div className="lane-result" />
