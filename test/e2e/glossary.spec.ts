@@ -25,10 +25,9 @@ test('a glossary term opens its entry, from which an example run can be opened',
   await entry.getByRole('button', { name: says.show }).click();
   await expect(page.getByText(says.entries.partition[2]!)).toBeVisible();
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  await expect(page.getByRole('link', { name: 'Latency' })).toHaveCSS(
-    'text-decoration-style',
-    'dotted',
-  );
+  await expect(
+    page.getByRole('link', { name: /^(partition|replicas?|majority)$/i }).first(),
+  ).toHaveCSS('text-decoration-style', 'dotted');
   await page.goBack();
   await expect(panel).toBeVisible();
   await expect(page).toHaveURL(/\?glossary=quorum#/);
