@@ -82,7 +82,9 @@ function findDefects(): string[] {
     const opened = cover.closest('dialog, .end-card, .veil, [data-many]');
     if (opened && !opened.contains(one)) return true;
     // The share link banner may cover content that the user can scroll into view.
-    if (cover.closest('.lent-sent') && stage.scrollHeight > stage.clientHeight + 1) return true;
+    const scroller = one.closest('.lanes') ?? stage;
+    const canScroll = scroller.scrollHeight > scroller.clientHeight + 1;
+    if (cover.closest('.lent-sent') && canScroll) return true;
     for (let at: Element | null = cover; at; at = parentOf(at)) {
       if (styleOf(at).position === 'sticky') return true;
     }
