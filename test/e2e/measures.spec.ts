@@ -4,7 +4,7 @@ import { en as meters } from '../../src/i18n/meters/en.ts';
 import type { Intervention, Run } from '../../src/engine/index.ts';
 import { openRun, pay, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
-import { activate, control } from './steps/controls.ts';
+import { activate, control, reach } from './steps/controls.ts';
 import { consistency } from './steps/dashboard.ts';
 import { expect, test } from './steps/test.ts';
 import { dialog } from './steps/elements.ts';
@@ -96,6 +96,11 @@ test('a client whose read-your-writes guarantee is violated shows a button that 
 }) => {
   await atMoment(page, runOf('ap', { interventions: ROAMING }));
   const mark = page.getByRole('button', { name: words.phone.broken });
+  // The button is in a phone's menu, with Check.
+  await reach({ page, person: 'ravi' }, 'check');
+  await expect(mark).toHaveCount(0);
+  await page.keyboard.press('Escape');
+  await reach({ page, person: 'asha' }, 'check');
   await expect(mark).toHaveCount(1);
   await expectAccessible(page);
   await mark.click();
