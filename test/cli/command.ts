@@ -26,7 +26,7 @@ export function commandProcess(options: readonly string[], folder = root): Promi
   });
 }
 
-let bundle: ReturnType<typeof loadBundle> | undefined;
+let bundle: Promise<typeof import('../../src/cli/main.ts')> | undefined;
 let previous: Promise<unknown> = Promise.resolve();
 
 async function captured(options: readonly string[]): Promise<Finished> {
