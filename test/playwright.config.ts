@@ -18,6 +18,8 @@ export default defineConfig({
   expect: { timeout: 20_000 },
   use: {
     baseURL: `http://127.0.0.1:${PORT}/`,
+    // A control that is not there fails its test well before the test's own limit.
+    actionTimeout: 45_000,
     locale: 'en-IN',
     timezoneId: 'Asia/Kolkata',
     // The service worker would mask network throttling and offline tests. Its own test enables it.
