@@ -107,7 +107,7 @@ test('reload, Back and Forward work for every page when hosted under a sub-path'
   const { server, url } = await serveUnderSubPath();
   const stops: readonly (readonly [() => Promise<unknown>, ...title: string[]])[] = [
     [() => page.goto(`${url}?playground`), nav.mumbai, nav.playground],
-    [() => go(page, nav.india), nav.india, nav.playground],
+    [() => activate({ page }, 'india'), nav.india, nav.playground],
     [() => go(page, nav.learn), nav.learn],
     [() => go(page, nav.systems), nav.systems],
     [() => openTrains(page), TRAINS.en.name, nav.systems],
@@ -140,7 +140,7 @@ test('the browser’s Back button returns from a system to the gallery', async (
   await page.goto('./');
   await expect(on.button({ page }, words.buttons.skip)).toBeVisible();
   await go(page, nav.playground);
-  await go(page, nav.india);
+  await activate({ page }, 'india');
   await expect(sign(page, 'delhi')).toBeVisible();
   await go(page, nav.systems);
   await openTrains(page);
@@ -179,7 +179,7 @@ test('Back in a lesson goes to the previous step, even after a reload', async ({
 test('switching maps keeps the consistency mode and traffic level', async ({ page }) => {
   const settings = [{ path: 'crowd.size', value: 200 }];
   await openFreePlay(page, `./#${fragmentOf(runOf('ap', { settings }), 3_000_000)}`);
-  await on.destination({ page }, nav.india).press('Enter');
+  await (await reachControl({ page }, 'india')).press('Enter');
   await expect(sign(page, 'delhi')).toBeVisible();
   const heavy = [{ path: 'traffic', value: 'heavy' }];
   const india = { scenario: 'india', mode: 'ap', settings: heavy, interventions: [] };
