@@ -81,15 +81,41 @@ function useCodeColumn() {
   return isOpen ? { column: Column && createElement(Column) } : null;
 }
 
-function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: boolean }) {
-  const words = useMessages();
-  const { isPrerendering, isTextLoading, system } = useShell();
-  const stepId = useApp(layoutStepOf);
-  const rewinding = useApp((state) => state.rewinding);
+/** The column of the opening and the playground. */
+function SideColumn() {
+  const { words, system } = useShell();
+  const isLive = !useApp(inOpening);
   // While a non-modal panel covers the side column, nothing in that column may take focus.
   const covered = useApp(({ panel }) => isModeless(panel));
   const showsMode = useApp((state) => isRevealed(state, 'mode'));
   const showsVerdict = useApp((state) => isRevealed(state, 'verdict'));
+  return (
+    <section className="side" aria-label={words.app.column} inert={covered}>
+      <Top />
+      <Caption />
+      <div className={showsMode ? 'part-rule' : 'part-rule later'}>
+        <ModeRow />
+        {isLive && !system && <Slot name="belowMode" />}
+      </div>
+      {isLive && (
+        <ChartsOrWrites>
+          <DashboardPlace />
+        </ChartsOrWrites>
+      )}
+      <Phones />
+      {!isLive && (
+        <div className={showsVerdict ? 'part-verdict' : 'part-verdict later'}>
+          <VerdictPlace />
+        </div>
+      )}
+    </section>
+  );
+}
+
+function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: boolean }) {
+  const { isPrerendering, isTextLoading, system } = useShell();
+  const stepId = useApp(layoutStepOf);
+  const rewinding = useApp((state) => state.rewinding);
   const seekStatus = useApp((state) => state.seekStatus);
   const comparing = useApp((state) => state.comparedRuns.length > 0);
   const beside = useLazy(
@@ -139,25 +165,7 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
           ) : story ? (
             <story.Column />
           ) : (
-            <section className="side" aria-label={words.app.column} inert={covered}>
-              <Top />
-              <Caption />
-              <div className={showsMode ? 'part-rule' : 'part-rule later'}>
-                <ModeRow />
-                {isLive && !system && <Slot name="belowMode" />}
-              </div>
-              {isLive && (
-                <ChartsOrWrites>
-                  <DashboardPlace />
-                </ChartsOrWrites>
-              )}
-              <Phones />
-              {!isLive && (
-                <div className={showsVerdict ? 'part-verdict' : 'part-verdict later'}>
-                  <VerdictPlace />
-                </div>
-              )}
-            </section>
+            <SideColumn />
           )}
         </>
       )}
