@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { exportCommand } from '../../src/cli/export.ts';
-import { fragmentOf, openFreePlay, runOf } from './run-by-link.ts';
+import { expectOverdraft, fragmentOf, openFreePlay, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { serveUnderSubPath } from './steps/plain-host.ts';
 import { expect, test } from './steps/test.ts';
@@ -17,7 +17,6 @@ test('links and embeds made in a local copy open on the site under its sub-path,
   const site = `${host.url}courses/cap/`;
   for (const folder of ['courses/cap', 'local'])
     await exportSite([info.outputPath(folder), '--public-url', site]);
-  const metrics = { name: 'Live metrics' };
 
   await openFreePlay(page, `${host.url}local/#${RUN}`);
   await page.getByRole('button', { name: 'Share' }).click();
@@ -29,13 +28,11 @@ test('links and embeds made in a local copy open on the site under its sub-path,
 
   const blog = await page.context().newPage();
   await blog.setContent(embed);
-  await expect(blog.frameLocator('iframe').getByRole('region', metrics)).toContainText(
-    '₹700 was paid',
-  );
+  await expectOverdraft(blog.frameLocator('iframe'));
   await blog.close();
 
   await page.goto(link);
-  await expect(page.getByRole('region', metrics)).toContainText('₹700 was paid');
+  await expectOverdraft(page);
   await expect(page.locator('meta[property="og:image"]')).toHaveAttribute(
     'content',
     `${site}preview.png`,
@@ -46,7 +43,7 @@ test('links and embeds made in a local copy open on the site under its sub-path,
   host.server.close().closeAllConnections();
   await page.goto('about:blank');
   await page.goto(link);
-  await expect(page.getByRole('region', metrics)).toContainText('₹700 was paid');
+  await expectOverdraft(page);
 });
 
 test('the manual opens from Tools and Settings under a sub-path, and its unvisited pages open offline', async ({

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import type { Page } from '@playwright/test';
+import type { FrameLocator, Page } from '@playwright/test';
 import type { Intervention, Micros, Mode, Run } from '../../src/engine/index.ts';
 import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import type { LinkContent } from '../../src/formats/link/link.ts';
@@ -34,6 +34,14 @@ export function fragmentOf(run: Run, playhead: Micros, more: Partial<LinkContent
 export async function openRun(page: Page, run: Run, playhead: Micros): Promise<void> {
   await openFreePlay(page, `./#${fragmentOf(run, playhead)}`);
   await closeBanner(page);
+}
+
+/** Expects the result of `runOf('ap')` once both clients have paid, in a page or in an embed's frame. */
+export async function expectOverdraft(view: Page | FrameLocator): Promise<void> {
+  await expect(view.locator('p.caption')).toContainText('₹700 was paid');
+  await expect(view.getByRole('region', { name: 'Live metrics' })).toContainText(
+    'Not linearizable',
+  );
 }
 
 export async function openFreePlay(page: Page, address = './?embed'): Promise<void> {

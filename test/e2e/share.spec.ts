@@ -1,4 +1,4 @@
-import { openRun, runOf } from './run-by-link.ts';
+import { expectOverdraft, openRun, runOf } from './run-by-link.ts';
 import { expect, test } from './steps/test.ts';
 
 test('the app, embedded in an iframe, fits widths from 360 to 1000 px and links to the full page', async ({
@@ -18,7 +18,7 @@ test('the app, embedded in an iframe, fits widths from 360 to 1000 px and links 
   const frame = blog.frameLocator('iframe[title=\'Two "truths" & one wallet\']');
   const banner = frame.getByRole('complementary', { name: 'This link' });
   await expect(banner).toContainText('Two "truths" & one wallet');
-  await expect(frame.getByRole('region', { name: 'Live metrics' })).toContainText('₹700 was paid');
+  await expectOverdraft(frame);
   for (const width of [1000, 700, 360]) {
     await blog.locator('main').evaluate((main, wide) => {
       main.style.width = `${wide}px`;
