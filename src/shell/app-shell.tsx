@@ -16,14 +16,7 @@ import { Trouble } from '../screen/trouble/trouble.tsx';
 import { VerdictPlace } from '../screen/verdict/verdict-place.tsx';
 import { ChartsOrWrites } from '../screen/writes/charts-or-writes.tsx';
 import { useFocusedShell } from '../views/systems/about.ts';
-import {
-  Shell,
-  useActions,
-  useApp,
-  useShell,
-  useMessages,
-  type ShellContext,
-} from '../kit/context.ts';
+import { Shell, useActions, useApp, useShell, type ShellContext } from '../kit/context.ts';
 import { useWithSystem } from '../views/systems/with-system.ts';
 import { useLazy } from '../kit/lazy.ts';
 import { useNames } from '../views/systems/names.ts';
