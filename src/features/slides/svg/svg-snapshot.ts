@@ -31,6 +31,7 @@ const SHAPES = new Set([
   'tspan',
   'use',
 ]);
+const DEFINITIONS = new Set(['defs', 'clipPath', 'pattern', 'mask', 'linearGradient']);
 /** Attributes needed only for page styling, keyboard use and screen readers; removed on export. */
 const PAGE_ONLY_ATTRIBUTES = /^(class|style|role|tabindex|aria-.*|data-.*)$/;
 
@@ -120,7 +121,7 @@ function inlineStyles(shown: Element, copy: Element, defined = false): boolean {
     if (PAGE_ONLY_ATTRIBUTES.test(name)) copy.removeAttribute(name);
   }
   // Keep definitions even if they are invisible themselves, because other elements reference them.
-  const inside = defined || ['defs', 'clipPath', 'pattern', 'mask'].includes(copy.localName);
+  const inside = defined || DEFINITIONS.has(copy.localName);
   const clonedChildren = [...copy.children];
   for (const [i, child] of [...shown.children].entries()) {
     const twin = clonedChildren[i]!;
@@ -130,6 +131,7 @@ function inlineStyles(shown: Element, copy: Element, defined = false): boolean {
   const clip = paintOf(style.clipPath).colour;
   if (clip.startsWith('url')) copy.setAttribute('clip-path', clip);
   if (shown instanceof SVGGraphicsElement) inlineTransform(shown, copy, style);
+  if (copy.localName === 'stop') copy.setAttribute('stop-color', paintOf(style.stopColor).colour);
   if (!SHAPES.has(copy.localName)) return defined || copy.childElementCount > 0;
   const isSeen = inlineStyle(copy, style);
   if (copy.localName === 'text' && copy.hasAttribute('paint-order')) separateHalo(copy);
