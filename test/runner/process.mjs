@@ -14,10 +14,10 @@ export const log = (line) => process.stdout.write(`${line}\n`);
 
 export const heading = (text) => log(`\n== ${text}`);
 
-/** Runs a command with its output on the terminal. True if it succeeds. */
-export function run(command, options, environment = {}) {
+/** Runs a command, by default with its output on the terminal. True if it succeeds. */
+export function run(command, options, environment = {}, stdio = 'inherit') {
   const env = { ...process.env, ...environment };
-  const { status, error } = spawnSync(command, options, { cwd: root, env, stdio: 'inherit' });
+  const { status, error } = spawnSync(command, options, { cwd: root, env, stdio });
   if (error) log(error.message);
   return status === 0;
 }

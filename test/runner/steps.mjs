@@ -137,11 +137,16 @@ export function browsers(selection) {
     findOrInstallWebKit(log);
   }
   const playwright = (report, ...options) =>
-    run(bin('playwright'), [...PLAYWRIGHT, ...options], {
-      CHROMIUM_PATH: chromium,
-      PLAYWRIGHT_JSON_OUTPUT_NAME: report,
-      PLAYWRIGHT_WORKERS: String(Math.min(2, availableParallelism())),
-    });
+    run(
+      bin('playwright'),
+      [...PLAYWRIGHT, ...options],
+      {
+        CHROMIUM_PATH: chromium,
+        PLAYWRIGHT_JSON_OUTPUT_NAME: report,
+        PLAYWRIGHT_WORKERS: String(Math.min(2, availableParallelism())),
+      },
+      options.includes('--list') ? 'ignore' : 'inherit',
+    );
   const start = (report) => {
     if (!playwright(report, '--list', '--reporter=json', ...files)) {
       for (const { message } of JSON.parse(readFileSync(report, 'utf8')).errors) log(message);

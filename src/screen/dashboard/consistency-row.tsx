@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { focusOf } from '../../app/run/focus.ts';
 import { hasScriptedClients } from '../../app/run/traffic.ts';
 import type { Messages } from '../../i18n/en.ts';
@@ -75,7 +76,15 @@ export function ConsistencyRow({ view }: ViewProps) {
   const gloss = merges
     ? strings[isTotallyOrdered ? 'orderedGloss' : 'mergingGloss']
     : registerGloss;
-  const hasMoreToSay = !isRegister || grade === 'bad' || hasAnomaliesOutside(view);
+  // The explanation can go back to before the anomaly. The button must outlast that, to take the focus again.
+  const mode = useApp((state) => state.mode);
+  const [explainedMode, setExplainedMode] = useState<string | null>(null);
+  const explain = (): void => {
+    setExplainedMode(mode);
+    seeWhy();
+  };
+  const hasMoreToSay =
+    !isRegister || grade === 'bad' || hasAnomaliesOutside(view) || explainedMode === mode;
   return (
     <section className="live-row" data-row="consistency" aria-label={rowName(view, strings.term)}>
       <div className="live-figures">
@@ -90,7 +99,7 @@ export function ConsistencyRow({ view }: ViewProps) {
             {anomalies > 0 ? anomaliesText(words, view) : explanationOf(words, view, isLesson)}
           </p>
           {hasMoreToSay && metrics.wholeRun.availability.answered > 0 && (
-            <button type="button" className="live-why" onClick={seeWhy}>
+            <button type="button" className="live-why" onClick={explain}>
               {words.verdict.seeWhy}
               <ToolIcon kind="onward" />
             </button>
