@@ -46,9 +46,10 @@ test('the browser’s trace hash matches Node’s at 30, 60 and 144 Hz, and with
       await page.getByRole('radio', { name: '1x', exact: true }).check();
       await page.keyboard.press('Escape');
       await activate({ page }, 'play');
+      // The second anomaly is the write that the repair loses.
       // Disable this assertion's timeout, leaving only the test's. It is slow because four pages share the CPU and one
       // of them is throttled.
-      await expect(dashboard({ page })).toContainText(/, ended/, {
+      await expect(dashboard({ page })).toContainText('2 anomalies', {
         timeout: 0,
       });
       await activate({ page }, 'pause');
