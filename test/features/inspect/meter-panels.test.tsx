@@ -6,7 +6,7 @@ import { sessionStatusOf } from '../../../src/features/inspect/why/sessions.tsx'
 import { renderApp, renderPlayed } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
 import { CUT, DOUBLE_SPEND, ISLAND, check, ms, pay, runOf, simulated } from '../../shell/runs.ts';
-import { change, click, get, textsByRole, textsOf } from '../../shell/user.ts';
+import { change, click, get, openPhone, textsByRole, textsOf } from '../../shell/user.ts';
 import { findInspect, inspect, listedRequests } from './inspect.ts';
 
 const expectMatchesEngine = (ui: RenderedApp): void => {
@@ -179,12 +179,10 @@ describe('the Metrics panel', () => {
       check(ms(4500), 'asha'),
     ].map((act) => JSON.parse(JSON.stringify(act)));
     const ui = await renderPlayed(runOf({ mode: 'ap', interventions }), ms(5500));
-    const phone = get.region(/^Asha’s phone/);
-    click('A session guarantee was violated', phone);
+    const name = 'A session guarantee was violated';
+    expect(within(openPhone('Ravi')).queryByRole('button', { name })).toBeNull();
+    click(name, openPhone('Asha'));
     const drawer = await findInspect();
-    expect(
-      screen.queryAllByRole('button', { name: 'A session guarantee was violated' }),
-    ).toHaveLength(1);
     const asha = within(await within(drawer).findByRole('table', { name: 'Asha' }));
     const own = asha.getByRole('row', { name: /^Read-your-writes/ });
     expect(own).toHaveTextContent('Violated, 1 of the 2 times it was put to the test');

@@ -30,7 +30,9 @@ async function seeWhy(
   ui.until(({ run }) => run.mode === mode && run.interventions.length === interventions.length);
   ui.actions.play(true);
   ui.settleAfter(({ summary }) => done(summary));
-  click(/^See why/);
+  // The column offers See why only if there is an anomaly to explain.
+  if (ui.state().summary.outcomes.anomalies > 0) click(/^See why/);
+  else act(() => ui.actions.openPanel('why'));
   return findInspect();
 }
 

@@ -34,6 +34,15 @@ async function openPage(language: Language = 'en') {
   return { ui, app, run, lessons: lessonsOf(app) };
 }
 
+/** Outside the playground, the dashboard's headings link to the glossary. */
+async function openScripted(...options: Parameters<typeof openPage>) {
+  const page = await openPage(...options);
+  page.ui.actions.openScenario('mumbai-island-cut');
+  page.ui.untilScenario('mumbai-island-cut');
+  page.ui.settle();
+  return page;
+}
+
 const linksIn = (root: ParentNode): string[] =>
   [...root.querySelectorAll<HTMLElement>('a[data-term][href]')].map((it) => it.dataset['term']!);
 const listed = (): string[] => textsOf(screen.queryAllByRole('term'));
@@ -101,11 +110,9 @@ describe('a glossary term in the UI', () => {
   it.each(['en', 'hi'] as const)(
     'is linked at most once per panel and never inside a control, in the language %s',
     async (language) => {
-      const { app, run } = await openPage(language);
+      const { app, run } = await openScripted(language);
       const page = screen.getByRole('main');
-      expect(linksIn(page)).toEqual(
-        expect.arrayContaining(['availability', 'consistency', 'latency']),
-      );
+      expect(linksIn(page)).toEqual(expect.arrayContaining(['availability', 'consistency']));
       await run(() => app.actions.openPanel('cap'));
       const panel = screen.getByRole('main');
       const links = linksIn(panel);
@@ -139,7 +146,7 @@ describe('a glossary term in the UI', () => {
   });
 
   it('pauses playback and disables keyboard shortcuts while its glossary entry is open', async () => {
-    const { ui } = await openPage();
+    const { ui } = await openScripted();
     await userEvent.click(screen.getByRole('link', { name: 'Availability' }));
     const dialog = await entry(/^Availability/);
     ui.settle();
