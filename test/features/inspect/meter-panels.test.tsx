@@ -1,4 +1,4 @@
-import { act, fireEvent, screen, within } from '@testing-library/react';
+import { act, fireEvent, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import * as fc from 'fast-check';
 import { SessionState } from '../../../src/engine/checker/session-state.ts';
