@@ -5,6 +5,7 @@ import type { Mechanism, MechanismSnapshot } from '../../engine/internal.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 import { useMeasured, widthAndFontSize } from '../../kit/use-measured.ts';
 import { filled } from '../../i18n/readings.ts';
+import { useOnScreen } from '../story/use-on-screen.ts';
 import { useReadings, useWanted } from '../systems/system.ts';
 import { focusOf } from '../../worker/shared/focus.ts';
 import './mechanism.css';
@@ -126,7 +127,8 @@ export function MechanismView(props: {
   const hasFlows = useApp(({ summary }) => summary.flows !== undefined);
   const mechanism = props.mechanism ?? defaultMechanism(scenario, hasBlocks);
   const { service, key } = focusOf(scenario);
-  const noun = system?.text[`noun.${service}.${key}`]?.split('|');
+  // The next lesson's scenario replaces the system before its picture replaces this one.
+  const noun = useOnScreen(system?.text[`noun.${service}.${key}`])?.split('|');
   const labels = { words, noun, text: props.text, scenario, custom: useCustomText(mechanism) };
   // Blocks and calls are in the run's summary already, because the map shows them too.
   if (mechanism.view === 'log' && hasBlocks) return <ChainView labels={labels} />;

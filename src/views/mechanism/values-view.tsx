@@ -6,6 +6,7 @@ import { placeName } from '../../i18n/names.ts';
 import { useApp } from '../../kit/context.ts';
 import { sideTitle } from '../../wording/sides.ts';
 import { focusOf } from '../../worker/shared/focus.ts';
+import { useOnScreen } from '../story/use-on-screen.ts';
 import { latitudeOf, valueText } from './labels.ts';
 import type { Labels } from './labels.ts';
 import { Frame, RequestNote, RowName } from './parts.tsx';
@@ -78,11 +79,11 @@ function Side(props: {
   const { words, text, scenario, noun } = labels;
   const { request, change, writes, lost, stale, unanswered, shares, clockOffset } = side;
   // As on the map, a side without a quorum is marked before any request has failed there.
-  const isRefusing = useApp(
-    (state) =>
-      isRevealed(state, 'refusals') &&
-      side.hosts.every((host) => state.summary.refusedByHost?.[host] === 'all'),
+  const lacksQuorum = useApp(({ summary }) =>
+    side.hosts.every((host) => summary.refusedByHost?.[host] === 'all'),
   );
+  const showsRefusals = useOnScreen(useApp((state) => isRevealed(state, 'refusals')));
+  const isRefusing = lacksQuorum && showsRefusals === true;
   const isWithheld = (side.isUnavailable || isRefusing) && !isRepaired && shares.length === 0;
   // A phone's request speaks for itself, unless there were others like it.
   const isOnly = (n: number, ...results: string[]) =>
