@@ -100,6 +100,7 @@ async function crisis(visit: Visit): Promise<void> {
 
 test('after the opening is skipped, the page shows only the main playground controls @touch', async ({
   page,
+  isMobile,
 }) => {
   const visit = await on.freePlay(page);
   await expect(page.locator('.map-stage')).toBeVisible();
@@ -114,7 +115,8 @@ test('after the opening is skipped, the page shows only the main playground cont
   await expect(on.modeRadio(visit, 'cp')).toBeChecked();
   await expect(page.locator('footer.bar')).toBeVisible();
   await expect(page.locator('main.stage > *:visible')).toHaveCount(3);
-  await expect(page.locator('main.stage > .side > *:visible')).toHaveCount(4);
+  // A phone has tabs above its charts.
+  await expect(page.locator('main.stage > .side > *:visible')).toHaveCount(isMobile ? 5 : 4);
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(page.locator('.toast')).toHaveCount(0);
 });
