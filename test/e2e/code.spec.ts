@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { CHALLENGES, withProtocol } from '../../src/engine/internal.ts';
 import { commandJson } from '../cli/command.ts';
+import { DEVELOPMENT_BUGS } from '../engine/custom/planted-bugs.ts';
 import { example } from '../engine/custom/protocols.ts';
 import { fragmentOf, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
@@ -20,6 +21,15 @@ const SEARCH = { timeout: 60_000 };
 async function write(page: Page, source: string): Promise<void> {
   await editor(page).press('ControlOrMeta+a');
   await page.keyboard.insertText(source);
+}
+
+async function gradeList(page: Page, task: string, list: string): Promise<void> {
+  await page.goto('/?homework');
+  await button(page, 'One you set before').click();
+  await page.getByLabel('The link that you sent').fill(`https://example.org/${task}`);
+  await page.keyboard.press('Enter');
+  await page.getByLabel('Paste names and links').fill(list);
+  await button(page, 'Grade').click();
 }
 
 const hashInNode = async (fragment: string, until: string): Promise<string> =>
@@ -70,6 +80,55 @@ test('a student fails a challenge, solves it, and hands in a link that passes @w
   await teacher.goto(link);
   await expect(heading(teacher, '1. Always answer')).toBeVisible();
   await teacher.close();
+});
+
+test('code that fails only the search shows its failing step, and can be handed in for an older task', async ({
+  page,
+}) => {
+  await page.goto('/?code=survive-a-crash');
+  await write(
+    page,
+    DEVELOPMENT_BUGS.find(({ name }) => name === 'keeps its register in memory').source,
+  );
+  await button(page, 'Test').click();
+  await expect(page.getByText('The fixed runs pass.')).toBeVisible(SEARCH);
+  await button(page, 'Go to the step where it fails').press('Enter');
+  const failing = button(page, /The verdict cites this step/).last();
+  await expect(failing).toBeFocused();
+  await expect(failing).toBeInViewport();
+  await button(page, 'Link to my solution').click();
+  const link = await page.getByRole('textbox', { name: /^Link/ }).inputValue();
+
+  await gradeList(page, '?code=survive-a-crash', `Meera\t${link}`);
+  await expect(page.getByRole('row', { name: 'Meera' })).toContainText('Passed every run', SEARCH);
+});
+
+test('grading can be stopped, and continues from the grades that it has', async ({ page }) => {
+  const names = ['Meera', 'Imran', 'Kabir', 'Asha', 'Ravi'];
+  // Identical code would be tested only once.
+  const rows = names.map((name) => {
+    const run = withProtocol(runOf('cp'), `// ${name}\n${CHALLENGES[0].solution}`);
+    return `${name}\thttps://example.org/#${fragmentOf(run, 0)}`;
+  });
+  await gradeList(page, '?code=always-answer&search=1', rows.join('\n'));
+  // Pressed from within the page, since the other grades could arrive before a click from outside.
+  const graded = await page.waitForFunction(
+    (stop: HTMLElement) => {
+      const { value } = stop.parentElement.querySelector('progress');
+      if (value > 0) stop.click();
+      return value;
+    },
+    await button(page, 'Stop').elementHandle(),
+  );
+  await expect(button(page, 'Continue')).toBeVisible();
+  await expect(page.getByRole('rowheader')).toHaveCount(0);
+  await button(page, 'Continue').click();
+  const counts = await page
+    .getByRole('progressbar', { name: /^Graded/ })
+    .evaluateAll((bars: HTMLProgressElement[]) => bars.map(({ value }) => value));
+  expect(counts[0] ?? names.length).toBeGreaterThanOrEqual(await graded.jsonValue());
+  await expect(page.getByRole('rowheader')).toHaveText(names, SEARCH);
+  await expect(page.getByRole('row', { name: 'Passed every run' })).toHaveCount(names.length);
 });
 
 for (const name of ['gossip', 'primary-backup', 'abd'] as const) {

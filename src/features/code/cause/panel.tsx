@@ -2,7 +2,7 @@ import type { Scenario } from '../../../engine/index.ts';
 import { loadFaultMessages } from '../../../i18n/faults/load.ts';
 import { moment } from '../../../i18n/format.ts';
 import { placeName } from '../../../i18n/names.ts';
-import { ToolButton } from '../../../kit/buttons.tsx';
+import { LinkButton, ToolButton } from '../../../kit/buttons.tsx';
 import { useMessages } from '../../../kit/context.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { useLazy } from '../../../kit/lazy.ts';
@@ -13,6 +13,13 @@ import { useWorkbench } from '../use-workbench.ts';
 import { failingRunOf } from '../workbench.ts';
 import { Diagram } from './diagram.tsx';
 import './cause.css';
+
+/** A verdict may cite several steps, such as two elections. The last one completes the violation. */
+function focusFailingStep(): void {
+  const step = [...document.querySelectorAll<HTMLElement>('.cause [data-failing] > button')].at(-1);
+  step?.focus({ preventScroll: true });
+  step?.scrollIntoView({ block: 'center' });
+}
 
 /** Takes the map's place, like the help, so that it can be read beside the code. */
 export function CausePanel({
@@ -61,6 +68,9 @@ export function CausePanel({
       </div>
       <p className="cause-legend">
         {text.cause.extent({ count: cause.steps.length, total: cause.stepCount })}{' '}
+        {cause.failing.length > 0 && (
+          <LinkButton onClick={focusFailingStep}>{text.cause.toFailing}</LinkButton>
+        )}
         <span aria-hidden="true">
           <span data-note="lost">× {legend.lost}</span>
           <span data-note="delayed">╌╌ {legend.late}</span>

@@ -231,6 +231,7 @@ export const en = {
     late: (p: { time: string }) => `delayed: sent ${p.time} earlier`,
     lost: (p: { placeNames: string }) => `did not reach ${p.placeNames}`,
     failing: 'The verdict cites this step',
+    toFailing: 'Go to the step where it fails',
     line: (p: { line: number }) => `line ${p.line}`,
     term: 'term',
     vote: 'vote',

@@ -226,6 +226,7 @@ export const hiLatn: CodeMessages = {
     late: (p) => `der se aaya: ${p.time} pehle bheja tha`,
     lost: (p) => `${p.placeNames} tak nahi pahuncha`,
     failing: 'Nateeje mein is step ka hawala hai',
+    toFailing: 'Jis step par fail hua, wahan jaiye',
     line: (p) => `line ${p.line}`,
     term: 'term',
     vote: 'vote',

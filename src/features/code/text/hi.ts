@@ -220,6 +220,7 @@ export const hi: CodeMessages = {
     late: (p) => `देर से आया: ${p.time} पहले भेजा था`,
     lost: (p) => `${p.placeNames} तक नहीं पहुँचा`,
     failing: 'नतीजे में इस स्टेप का हवाला है',
+    toFailing: 'जिस स्टेप पर फ़ेल हुआ, वहाँ जाइए',
     line: (p) => `लाइन ${p.line}`,
     term: 'term',
     vote: 'वोट',
