@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { BallotModel, ChipModel, CounterModel, SideColour } from '../render/map-model.ts';
-import { centreOf } from '../render/geometry.ts';
+import { centreOf, holds } from '../render/geometry.ts';
 import type { Rect } from '../render/geometry.ts';
 import { plateType } from '../render/layout.ts';
 import type { MapLayout, ViewportSize } from '../render/layout.ts';
@@ -12,6 +12,7 @@ import {
   placeCounter,
 } from '../render/plates.ts';
 import type { PlacedChip } from '../render/plates.ts';
+import { along } from '../render/spots.ts';
 import { textWidth } from '../render/text-width.ts';
 import { AS_IMAGE } from './roles.ts';
 
@@ -77,13 +78,22 @@ export function MapChips(props: {
   });
 }
 
-/** A wedge from a counter towards its host, so that it cannot be taken for another's. */
-function Pointer({ layout, host, rect }: { layout: MapLayout; host: string; rect: Rect }) {
-  const node = layout.nodes[host];
+interface CounterProps {
+  readonly layout: MapLayout;
+  readonly counter: CounterModel;
+  readonly rect: Rect;
+  readonly sideLabels: readonly PlacedChip[];
+}
+
+/** A wedge from a counter towards its host, so that it cannot be taken for another's. It never hides a side's label. */
+function Pointer({ layout, counter, rect, sideLabels }: CounterProps) {
+  const node = layout.nodes[counter.host];
   if (!node) return null;
   const half = rect.height / 2;
   const x = Math.max(rect.x + half, Math.min(rect.x + rect.width - half, node.x));
   const { y } = centreOf(rect);
+  const axis = along([{ x, y }, node]);
+  if (sideLabels.some((label) => axis.some((point) => holds(label.rect, point)))) return null;
   const angle = Math.atan2(node.y - y, node.x - x);
   const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
   const [wide, short] = [0.6 * half, 0.6 * layout.unitPx];
@@ -95,22 +105,13 @@ function Pointer({ layout, host, rect }: { layout: MapLayout; host: string; rect
   );
 }
 
-export function MapCounter({
-  layout,
-  counter,
-  rect,
-  className = 'map-counter',
-}: {
-  layout: MapLayout;
-  counter: CounterModel;
-  rect: Rect;
-  className?: string;
-}) {
+export function MapCounter(props: CounterProps & { readonly className?: string }) {
+  const { layout, counter, rect, className = 'map-counter' } = props;
   const { unitPx } = layout;
   const middle = rect.y + rect.height / 2;
   return (
     <g className={className} data-host={counter.host}>
-      <Pointer layout={layout} host={counter.host} rect={rect} />
+      <Pointer {...props} />
       <rect className="map-plate" {...rect} rx={4} />
       {Array.from({ length: counter.of }, (_, i) => (
         <circle
@@ -138,8 +139,9 @@ export function MapBallots(props: {
   layout: MapLayout;
   ballots: readonly BallotModel[];
   taken: readonly Rect[];
+  sideLabels: readonly PlacedChip[];
 }) {
-  const { layout, ballots } = props;
+  const { layout, ballots, sideLabels } = props;
   const key = JSON.stringify([
     ballots.map(({ host, of, text }) => ({ host, of, text })),
     props.taken,
@@ -157,7 +159,7 @@ export function MapBallots(props: {
     return (
       rect && (
         <g key={ballot.host} {...AS_IMAGE} aria-label={ballot.ariaLabel}>
-          <MapCounter className="map-ballot" {...{ layout, rect }} counter={ballot} />
+          <MapCounter className="map-ballot" {...{ layout, rect, sideLabels }} counter={ballot} />
         </g>
       )
     );

@@ -106,12 +106,14 @@ export function MapScene(props: MapSceneProps) {
             layout={layout}
             counter={model.quorumCounter}
             rect={plates.quorumCounter}
+            sideLabels={plates.sideLabels}
           />
         )}
         {drawn && ballots.length > 0 && (
           <drawn.MapBallots
             layout={layout}
             ballots={ballots}
+            sideLabels={plates.sideLabels}
             taken={[
               ...occupiedAreas(layout, model, plates),
               ...(plates.quorumCounter ? [plates.quorumCounter] : []),

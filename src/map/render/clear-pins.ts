@@ -6,14 +6,19 @@ type PinSurroundings = Pick<MapLayout, 'width' | 'height' | 'unitPx' | 'nodes' |
 
 /** Half the width of a pin (a client's marker on the map), in drawing units. */
 const RADIUS = 0.8;
-const DIRECTIONS = 12;
+
+const rings = (radii: readonly number[], directions: number): Point[] =>
+  radii.flatMap((far) =>
+    Array.from({ length: directions }, (_, i) => ({
+      x: far * Math.cos((2 * Math.PI * i) / directions),
+      y: far * Math.sin((2 * Math.PI * i) / directions),
+    })),
+  );
+
 /** Candidate offsets of a client's pin from its default position, in drawing units, nearest first. */
-const OFFSETS: readonly Point[] = [1, 1.7, 2.5, 3.4, 4.4, 5.5, 7].flatMap((far) =>
-  Array.from({ length: DIRECTIONS }, (_, i) => ({
-    x: far * Math.cos((2 * Math.PI * i) / DIRECTIONS),
-    y: far * Math.sin((2 * Math.PI * i) / DIRECTIONS),
-  })),
-);
+const OFFSETS = rings([1, 1.7, 2.5, 3.4, 4.4, 5.5, 7], 12);
+/** A covered pin cannot stay, so it also tries the narrow gaps of a crowded map. */
+const OFFSETS_IF_COVERED = [...OFFSETS, ...rings([2, 3, 4, 5, 6, 7, 8, 9, 10], 48)];
 
 /** Radius of the clickable circle around a client's marker, in drawing units. */
 export const HIT_RADIUS = 1.3;
@@ -64,7 +69,8 @@ export function clearPins(
       x: spot.pin.x + x * unitPx,
       y: spot.pin.y + y * unitPx,
     });
-    const pin = isMisplaced(spot.pin) ? OFFSETS.map(moved).find(isFree) : undefined;
+    const offsets = isCovered(spot.pin) ? OFFSETS_IF_COVERED : OFFSETS;
+    const pin = isMisplaced(spot.pin) ? offsets.map(moved).find(isFree) : undefined;
     placed.push(pin ? { ...spot, pin } : spot);
   }
   return placed;

@@ -38,7 +38,7 @@ const reach = (things: readonly Rect[], rect: Rect): number =>
   things.reduce((least, thing) => Math.min(least, gapBetween(thing, rect)), Infinity);
 
 /** Points on a line, close enough together that no label fits between two. */
-function along([from, to]: readonly [Point, Point]): Point[] {
+export function along([from, to]: readonly [Point, Point]): Point[] {
   const count = Math.ceil(distance(from, to) / 8);
   return Array.from({ length: count }, (_, i) => lerpPoint(from, to, i / count));
 }

@@ -224,6 +224,7 @@ function sample(mark: Mark, words: Messages): ReactNode {
       const counter = { host: '', have: 2, of: 3, text: '' };
       return (
         <MapCounter
+          sideLabels={[]}
           layout={SAMPLE_LAYOUT}
           className={`map-${mark}`}
           counter={counter}
