@@ -27,7 +27,7 @@ export const hiLatn: DashboardMessages = {
     unchecked: 'Iski jagah paison ka hisaab check hota hai.',
     none: 'Koi anomaly nahi',
     among: (p) =>
-      `${plural(p.answerCount, 'jawab', 'jawabon')} mein ${p.anomalyCount === 0 ? 'koi anomaly nahi' : plural(p.anomalyCount, 'anomaly', 'anomalies')}`,
+      `${count(p.answerCount)} jawab, ${p.anomalyCount === 0 ? 'koi anomaly nahi' : plural(p.anomalyCount, 'anomaly', 'anomalies')}`,
     outside: 'Is window ke bahar run mein anomalies hain.',
     localReads: 'Local read: stale mumkin',
     idle: 'Traffic chalu kijiye, ya phone se kuch kijiye.',
