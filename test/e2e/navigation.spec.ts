@@ -64,7 +64,7 @@ for (const [language, width, height] of [
       await titled(page, TRAINS[language].name, names.systems);
     },
     'the side-by-side view': async (page) => {
-      await activate({ page }, 'compare');
+      await activate({ page, words: CATALOGUES[language] }, 'compare');
       await expect(page.locator('.lanes')).toBeVisible();
     },
     Settings: (page) => on.openMenu({ page }, language),
