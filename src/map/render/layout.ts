@@ -8,7 +8,7 @@ import type { UnplacedSign } from './clear-signs.ts';
 import { clipped, clockwise, smoothed, thinned } from './coast.ts';
 import { fitMarkers } from './fit.ts';
 import type { Marker } from './fit.ts';
-import { distance, grown, overlaps, squareAround } from './geometry.ts';
+import { along, distance, grown, overlaps, squareAround } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 import type { PlaceModel } from './map-model.ts';
 import { PROJECTIONS } from './projection.ts';
@@ -349,17 +349,25 @@ function arrange(
   const signs = clearSigns(boards, around);
   const conflicts = clashesOf(around);
   const othersOf = (rect: Rect) => signs.map((sign) => sign.rect).filter((other) => other !== rect);
-  // Count the labels whose centre lies over another host's node. A screen reader's click there could hit that host.
-  const obstructed = signs.filter((sign) =>
-    Object.entries(nodes).some(
-      ([host, node]) =>
-        host !== sign.host &&
-        overlaps(buttonCentre(sign, around), squareAround(node, 0.4 * unitPx)),
+  // Count the labels whose centre lies over another host's node or label. A screen reader's click there could hit that host.
+  const obstructed = signs.filter((sign) => {
+    const otherNodes = Object.entries(nodes)
+      .filter(([host]) => host !== sign.host)
+      .map(([, node]) => squareAround(node, 0.4 * unitPx));
+    const centre = buttonCentre(sign, around);
+    return [...otherNodes, ...othersOf(sign.rect)].some((rect) => overlaps(centre, rect));
+  }).length;
+  // A label whose line passes through another label's node would be read as that node's.
+  const misleading = signs.filter(({ host, connectorLine }) =>
+    along(connectorLine).some((point) =>
+      signs.some(
+        (other) => other.host !== host && distance(nodes[other.host]!, point) < 0.4 * unitPx,
+      ),
     ),
   ).length;
   const hidden = signs.reduce(
     (sum, { rect }) => sum + conflicts(rect, othersOf(rect)).hidden + cutsUnder(rect, around),
-    obstructed,
+    obstructed + misleading,
   );
   const buried = signs.reduce(
     (sum, { rect }) => sum + buriedShare(rect, around, othersOf(rect)),
