@@ -51,12 +51,13 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
   const storedKind = system?.record.text && value !== undefined ? withoutUnit(unit) : unit;
   const clock = holdsTime && storedKind === 'board' ? system?.record.clock : undefined;
   const tracked = holdsTime && system?.record.track ? system.record : undefined;
-  const subject = useMemo(
-    () => ({ from, valueKind: storedKind, darkens }),
-    [from, storedKind, darkens],
-  );
+  const subject = useMemo(() => ({ from, valueKind: storedKind }), [from, storedKind]);
   // `words` is null if the messages failed to load.
-  const [loaded, setLoaded] = useState<{ subject: object; words: Messages | null }>();
+  const [loaded, setLoaded] = useState<{
+    subject: object;
+    darkens: boolean;
+    words: Messages | null;
+  }>();
   useEffect(() => {
     if (storedKind === 'rupees') return undefined;
     let wanted = true;
@@ -68,17 +69,18 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
         wordsAbout(from, language, storedKind, darkens, { value, write, read, noun, format }),
       )
       .catch(() => null)
-      .then((words) => wanted && setLoaded({ subject, words }));
+      .then((words) => wanted && setLoaded({ subject, darkens, words }));
     return () => {
       wanted = false;
     };
   }, [subject, from, language, storedKind, darkens, value, write, read, noun, clock, tracked]);
   if (storedKind === 'rupees') return shell;
+  // A change of strategy leaves the unit as it is, so the earlier wording serves until the new one has loaded.
   const here = loaded?.subject === subject;
   return {
     ...shell,
     valueKind: storedKind,
     words: (here && loaded.words) || bare(from),
-    isTextLoading: !here,
+    isTextLoading: !here || loaded.darkens !== darkens,
   };
 }
