@@ -16,6 +16,10 @@ test('a payment is shown passing through both banks, and the page passes the axe
   await expect(page.getByRole('button', { name: /^Bengaluru bank: ₹/ })).toHaveAccessibleName(
     /₹5,300, Divya’s account/,
   );
+  // Half under the playback bar, a phone's controls would count as too small a target.
+  await page
+    .getByRole('region', { name: /^Kabir’s phone/ })
+    .evaluate((one) => one.scrollIntoView({ block: 'center' }));
   await expectAccessible(page);
   await activate({ page }, 'inspect');
   await page.getByRole('tab', { name: 'Requests' }).click();
