@@ -58,6 +58,21 @@ test('starting the opening cancels a mode change that is waiting for lazy-loaded
   expect(harness.state()).toMatchObject({ guided: { step: { id: 'hello' } }, mode: 'cp' });
 });
 
+test('a view that subscribes before the code has loaded gets its readings, even if another run opens meanwhile', async () => {
+  const slow = delayedFeatures();
+  const harness = freePlay({ lazyFeatures: slow.late });
+  const reading = '{"measure":"ok"}';
+  harness.app.actions.requestTimeline({
+    kind: 'readings',
+    readings: [reading],
+    isSubscribed: true,
+  });
+  harness.app.actions.openScenario('mumbai-island-cut');
+  await slow.come();
+  harness.frames(60);
+  expect(harness.state().timelineResults?.readings?.[reading]).toBeTypeOf('number');
+});
+
 test('a saved run that loads late does not replace what the user started meanwhile', async () => {
   const slow = delayedFeatures();
   const saved = new Map([['cap-local', SAVED_STATE]]);

@@ -2,6 +2,7 @@
 import { leaveMoment, stepBy } from '../run/moments.ts';
 import type { Actions } from '../state/state.ts';
 import { inOpening } from '../player/guided.ts';
+import type { LazyCode } from '../lazy-code.ts';
 import type { AppParts } from '../parts.ts';
 import type { TimeMachine } from '../time-machine.ts';
 
@@ -18,11 +19,15 @@ export function timeActions(app: AppParts) {
       if (!inOpening(store.getState())) stepBy(store, session, direction);
     },
     seekAndPause: (time) => session.seekAndPause(time),
-    requestTimeline: (request) =>
-      replays.whenCodeLoads((code) => {
+    requestTimeline: (request) => {
+      const handle = (code: LazyCode): void => {
         timeMachine ??= new code.TimeMachine(app);
         timeMachine.handleRequest(request);
-      }),
+      };
+      // A view subscribes only once, so its subscription must outlast a change of run.
+      if (request.kind === 'readings') app.lazyCode.whenLoaded(handle);
+      else replays.whenCodeLoads(handle);
+    },
     leaveViolationMoment: () => leaveMoment(store, session),
     setSpeed: (factor) => session.setSpeed(factor),
     suspendPlayback: (drawing) => void (app.isDrawingCut = drawing),
