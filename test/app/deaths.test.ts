@@ -3,8 +3,11 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Simulation } from '../../src/engine/index.ts';
+import { withProtocol } from '../../src/engine/internal.ts';
+import { loadSandbox } from '../../src/engine/protocol/custom/load.ts';
 import type { UntimedIntervention } from '../../src/worker/shared/messages.ts';
-import { ms, simulated } from '../engine/runs.ts';
+import { example } from '../engine/custom/protocols.ts';
+import { ms, runOf, simulated } from '../engine/runs.ts';
 import { openAppHarness, freePlay } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
 
@@ -92,6 +95,21 @@ test('while a long run is replayed after a worker crash, the app shows progress 
   expect(harness.state().summary.traceHash).toBe(before.summary.traceHash);
   expect(harness.app.frame()).not.toBe(shown);
   expect(harness.app.frame()?.prefixHash).toBe(shown?.prefixHash);
+});
+
+test.each([
+  ['a built-in protocol', runOf({}), 3],
+  ['a user’s protocol, whose handler may be slow,', withProtocol(runOf({}), example('abd')), 16],
+])('a silent worker that runs %s is replaced after its own timeout', async (_, run, seconds) => {
+  await loadSandbox();
+  const harness = freePlay();
+  harness.app.actions.showRun(run, 0);
+  harness.app.actions.play(true);
+  harness.until(({ playhead, seekStatus }) => playhead > 0 && seekStatus === null);
+  const opened = harness.workersOpened();
+  harness.silence();
+  const waitedMs = harness.until(() => harness.workersOpened() > opened);
+  expect(Math.ceil(waitedMs / 1000)).toBe(seconds);
 });
 
 /** Wraps a simulation so that running to `end` or beyond calls `kill`. */

@@ -1,5 +1,6 @@
 /** Main-thread client of the engine worker. It requests frames one by one, and restarts a dead or silent worker. */
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
+import { protocolSourcesIn } from '../../engine/internal.ts';
 import type { Branch } from '../shared/summary-types.ts';
 import { AHEAD } from '../shared/messages.ts';
 import { FeedReceiver } from '../shared/feed-delta.ts';
@@ -289,6 +290,7 @@ export class EngineClient {
     this.lastAnsweredId = this.lastRequestId;
     this.isFramePending = false;
     this.loading = true;
+    this.watchdog.hasUserCode = protocolSourcesIn(hosted.checkpoint.run).length > 0;
     this.watchdog.restartTimeout();
     this.post(message);
     if (this.focus) this.setFocus(this.focus);

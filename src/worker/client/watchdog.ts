@@ -1,14 +1,18 @@
 const SILENCE_MS = 2000;
 /** Extra timeout per operation in the history, because sending a long history takes seconds on a slow device. */
 const PER_OPERATION_MS = 0.1;
-/** Timeout while the worker is loading code: before its first message, or during a fetch. */
-const LOADING_MS = 15_000;
+/**
+ * Timeout while the worker is loading code: before its first message, or during a fetch. It also holds for a user's
+ * protocol, since a slow device needs seconds to count an endless loop to its limit.
+ */
+const LONG_SILENCE_MS = 15_000;
 const MOST_RESTARTS = 3;
 /** A worker that has delivered frames for this long counts as healthy. */
 const HEALTHY_MS = 10_000;
 
 /** Decides when to replace an unresponsive worker or give up. Time while the tab is hidden does not count. */
 export class Watchdog {
+  hasUserCode = false;
   private isLoadingCode = true;
   private silentMs = 0;
   private restarts = 0;
@@ -40,8 +44,8 @@ export class Watchdog {
   /** Adds `elapsedMs` to the wait for a reply. True if the wait exceeds the timeout, which grows with `operations`. */
   tickAndCheckTimeout(elapsedMs: number, operations: number): boolean {
     this.silentMs += elapsedMs;
-    const allowedMs = this.isLoadingCode ? LOADING_MS : SILENCE_MS + PER_OPERATION_MS * operations;
-    return this.silentMs > allowedMs;
+    const allowedMs = this.isLoadingCode || this.hasUserCode ? LONG_SILENCE_MS : SILENCE_MS;
+    return this.silentMs > allowedMs + PER_OPERATION_MS * operations;
   }
 
   /** Counts a restart. Returns false if there have been too many since the worker last recovered. */
