@@ -73,6 +73,17 @@ test('a view that subscribes before the code has loaded gets its readings, even 
   expect(harness.state().timelineResults?.readings?.[reading]).toBeTypeOf('number');
 });
 
+test('a timeline that opens before the code has loaded gets its counts, even if another run opens meanwhile', async () => {
+  const slow = delayedFeatures();
+  const harness = freePlay({ lazyFeatures: slow.late });
+  const columnEdges = [0, 1_000_000, 2_000_000];
+  harness.app.actions.requestTimeline({ kind: 'marks', columnEdges });
+  harness.app.actions.openScenario('mumbai-island-cut');
+  await slow.come();
+  harness.frames(60);
+  expect(harness.state().timelineResults?.eventCounts).toMatchObject({ columnEdges });
+});
+
 test('a saved run that loads late does not replace what the user started meanwhile', async () => {
   const slow = delayedFeatures();
   const saved = new Map([['cap-local', SAVED_STATE]]);

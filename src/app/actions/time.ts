@@ -1,10 +1,17 @@
 /** Actions that move the playhead. */
 import { leaveMoment, stepBy } from '../run/moments.ts';
-import type { Actions } from '../state/state.ts';
+import type { Actions, TimelineRequest } from '../state/state.ts';
 import { inOpening } from '../player/guided.ts';
 import type { LazyCode } from '../lazy-code.ts';
 import type { AppParts } from '../parts.ts';
 import type { TimeMachine } from '../time-machine.ts';
+
+/** A view makes these requests only once, so they must outlast a change of run. */
+const SUBSCRIPTIONS: ReadonlySet<TimelineRequest['kind']> = new Set([
+  'readings',
+  'marks',
+  'no-marks',
+]);
 
 export function timeActions(app: AppParts) {
   const { store, session, player, replays } = app;
@@ -24,8 +31,7 @@ export function timeActions(app: AppParts) {
         timeMachine ??= new code.TimeMachine(app);
         timeMachine.handleRequest(request);
       };
-      // A view subscribes only once, so its subscription must outlast a change of run.
-      if (request.kind === 'readings') app.lazyCode.whenLoaded(handle);
+      if (SUBSCRIPTIONS.has(request.kind)) app.lazyCode.whenLoaded(handle);
       else replays.whenCodeLoads(handle);
     },
     leaveViolationMoment: () => leaveMoment(store, session),
