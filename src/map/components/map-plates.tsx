@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { BallotModel, ChipModel, CounterModel, SideColour } from '../render/map-model.ts';
-import { along, centreOf, holds } from '../render/geometry.ts';
+import { centreOf, holds } from '../render/geometry.ts';
 import type { Rect } from '../render/geometry.ts';
 import { plateType } from '../render/layout.ts';
 import type { MapLayout, ViewportSize } from '../render/layout.ts';
@@ -12,6 +12,7 @@ import {
   placeCounter,
 } from '../render/plates.ts';
 import type { PlacedChip } from '../render/plates.ts';
+import { along } from '../render/spots.ts';
 import { textWidth } from '../render/text-width.ts';
 import { AS_IMAGE } from './roles.ts';
 

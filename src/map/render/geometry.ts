@@ -19,12 +19,6 @@ export const lerpPoint = (a: Point, b: Point, t: number): Point => ({
   y: a.y + (b.y - a.y) * t,
 });
 
-/** Points on a line, close enough together that no label fits between two. */
-export function along([from, to]: readonly [Point, Point]): Point[] {
-  const count = Math.ceil(distance(from, to) / 8);
-  return Array.from({ length: count }, (_, i) => lerpPoint(from, to, i / count));
-}
-
 export const grown = (r: Rect, by: number): Rect => ({
   x: r.x - by,
   y: r.y - by,

@@ -8,7 +8,7 @@ import type { UnplacedSign } from './clear-signs.ts';
 import { clipped, clockwise, smoothed, thinned } from './coast.ts';
 import { fitMarkers } from './fit.ts';
 import type { Marker } from './fit.ts';
-import { along, distance, grown, overlaps, squareAround } from './geometry.ts';
+import { distance, grown, nearestOnSegment, overlaps, squareAround } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 import type { PlaceModel } from './map-model.ts';
 import { PROJECTIONS } from './projection.ts';
@@ -358,11 +358,11 @@ function arrange(
     return [...otherNodes, ...othersOf(sign.rect)].some((rect) => overlaps(centre, rect));
   }).length;
   // A label whose line passes through another label's node would be read as that node's.
-  const misleading = signs.filter(({ host, connectorLine }) =>
-    along(connectorLine).some((point) =>
-      signs.some(
-        (other) => other.host !== host && distance(nodes[other.host]!, point) < 0.4 * unitPx,
-      ),
+  const misleading = signs.filter(({ host, connectorLine: [from, to] }) =>
+    signs.some(
+      (other) =>
+        other.host !== host &&
+        nearestOnSegment(nodes[other.host]!, from, to).distance < 0.4 * unitPx,
     ),
   ).length;
   const hidden = signs.reduce(

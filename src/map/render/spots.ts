@@ -1,11 +1,11 @@
 import {
-  along,
   centreOf,
   contains,
   distance,
   gapBetween,
   grown,
   holds,
+  lerpPoint,
   overlaps,
   squareAround,
 } from './geometry.ts';
@@ -36,6 +36,12 @@ export const pointRect = (at: Point): Rect => squareAround(at, 0);
 
 const reach = (things: readonly Rect[], rect: Rect): number =>
   things.reduce((least, thing) => Math.min(least, gapBetween(thing, rect)), Infinity);
+
+/** Points on a line, close enough together that no label fits between two. */
+export function along([from, to]: readonly [Point, Point]): Point[] {
+  const count = Math.ceil(distance(from, to) / 8);
+  return Array.from({ length: count }, (_, i) => lerpPoint(from, to, i / count));
+}
 
 export interface SpotRequest {
   readonly size: ViewportSize;
