@@ -12,7 +12,8 @@ import type {
 import { shapeOfMessage } from '../explore/message-kind.ts';
 import { Summaries } from '../explore/views.ts';
 import type { ReplicaSummary } from '../explore/views.ts';
-import type { CauseMessage, CauseStep, StateChange, Trigger } from './types.ts';
+import { changesBetween } from './changes.ts';
+import type { CauseMessage, CauseStep, Trigger } from './types.ts';
 
 const HANDLER_OF: Record<Trigger['kind'], Handler> = {
   start: 'onStart',
@@ -30,10 +31,6 @@ const EFFECTS = new Set([
   'list.push',
   'list.truncate',
 ]);
-const VALUE_MAX = 80;
-
-const short = (json: string | undefined): string | undefined =>
-  json !== undefined && json.length > VALUE_MAX ? `${json.slice(0, VALUE_MAX)}…` : json;
 
 /** The outermost function only dispatches, and the innermost is often a helper that many events share. */
 const handlingLine = (stack: TracedCall['lines']): number | undefined => stack.at(-2) ?? stack[0];
@@ -45,12 +42,6 @@ function fieldsOf({ memory, disk, list, store }: CustomState): Map<string, strin
       fields.set(`${owner}.${name}`, JSON.stringify(value));
   for (const [key, { value }] of store) fields.set(key, String(value.data));
   return fields.set('list', String(list.length));
-}
-
-function changesBetween(before: Map<string, string>, after: Map<string, string>): StateChange[] {
-  return [...new Set([...before.keys(), ...after.keys()])]
-    .filter((field) => before.get(field) !== after.get(field))
-    .map((field) => ({ field, before: short(before.get(field)), after: short(after.get(field)) }));
 }
 
 export class StepRecorder implements Observer {
