@@ -122,11 +122,18 @@ test('grading can be stopped, and continues from the grades that it has', async 
   );
   await expect(button(page, 'Continue')).toBeVisible();
   await expect(page.getByRole('rowheader')).toHaveCount(0);
-  await button(page, 'Continue').click();
-  const counts = await page
-    .getByRole('progressbar', { name: /^Graded/ })
-    .evaluateAll((bars: HTMLProgressElement[]) => bars.map(({ value }) => value));
-  expect(counts[0] ?? names.length).toBeGreaterThanOrEqual(await graded.jsonValue());
+  const countOnContinuing = await button(page, 'Continue').evaluate(
+    (resume: HTMLElement) =>
+      new Promise<number>((resolve) => {
+        const buttons = resume.parentElement;
+        new MutationObserver(() => {
+          const bar = buttons.querySelector('progress');
+          if (bar) resolve(bar.value);
+        }).observe(buttons, { subtree: true, childList: true, attributes: true });
+        resume.click();
+      }),
+  );
+  expect(countOnContinuing).toBeGreaterThanOrEqual(await graded.jsonValue());
   await expect(page.getByRole('rowheader')).toHaveText(names, SEARCH);
   await expect(page.getByRole('row', { name: 'Passed every run' })).toHaveCount(names.length);
 });
