@@ -12,17 +12,19 @@ import { COUNT_COMMITS, gapAt, watch } from './watch.ts';
 import type { PageProfile } from './watch.ts';
 
 const FROM = 20_000_000;
+const HEALED_AT = FROM + 10_000_000;
 const SECONDS = 10;
 const HEAVY_P95_MAX_MS = 33;
 const TASK_MAX_MS = 50;
 
 const WHOLE = playground('mumbai', 'heavy', 'cp');
 /** The run to benchmark. Its partition starts and heals within the measured interval. */
-const RUN = partitioned(WHOLE, FROM + 5_000_000, FROM + 10_000_000);
+const RUN = partitioned(WHOLE, FROM + 5_000_000, HEALED_AT);
 const LIGHT = { ...playground('mumbai', 'round', 'cp'), interventions: RUN.interventions };
 
 const DASHED = `document.querySelector('.dashboard .chart-line[data-style=other]') !== null`;
-const THREE = `document.querySelectorAll('.lane').length === 3 && !document.querySelector('.replay')`;
+const IS_HEALED = `document.querySelector('.run-hash')?.dataset.time >= ${HEALED_AT}`;
+const THREE = `document.querySelectorAll('.lane').length === 3 && !document.querySelector('.replay, .lane-working')`;
 
 interface Frames {
   readonly lightTraffic: PageProfile;
@@ -79,8 +81,8 @@ async function measurePlayback(
   const link = { run, playhead: FROM, playing: true, comparedRuns };
   const page = await openLink(built, link, COUNT_COMMITS);
   await waitFor(page, `${HASH} !== '' && ${ready}`, 'the run');
-  const seen = await watch(page, SECONDS);
-  if (!(await page.evaluate(after))) throw new Error('the page did not keep showing the run');
+  // A slow machine plays slower than real time, and must still be measured through the partition.
+  const seen = await watch(page, SECONDS, `${IS_HEALED} && ${after}`);
   await page.close();
   return seen;
 }

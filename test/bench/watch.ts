@@ -31,8 +31,13 @@ export function pollPage(page: Page, expression: string, timeoutMs: number): Pro
   })`);
 }
 
-/** Profiles the page for `seconds`. The page must have been opened with `COUNT_COMMITS`. */
-export async function watch(page: Page, seconds: number): Promise<PageProfile> {
+const WATCH_MAX_MS = 300_000;
+
+/**
+ * Profiles the page for `seconds`, and then until the expression `until` holds. The page must have been opened with
+ * `COUNT_COMMITS`.
+ */
+export async function watch(page: Page, seconds: number, until = 'true'): Promise<PageProfile> {
   await page.evaluate(watchFor(1));
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable');
@@ -41,7 +46,7 @@ export async function watch(page: Page, seconds: number): Promise<PageProfile> {
     return 1000 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? 0);
   };
   const before = await busy();
-  const seen = (await page.evaluate(watchFor(seconds))) as Omit<
+  const seen = (await page.evaluate(watchFor(seconds, until))) as Omit<
     PageProfile,
     'mainThreadMsPerFrame'
   >;
@@ -51,7 +56,7 @@ export async function watch(page: Page, seconds: number): Promise<PageProfile> {
   return { ...seen, mainThreadMsPerFrame };
 }
 
-const watchFor = (seconds: number): string => `new Promise((resolve) => {
+const watchFor = (seconds: number, until = 'true'): string => `new Promise((resolve, reject) => {
   const gaps = [];
   const tasks = [];
   const observer = new PerformanceObserver((list) => {
@@ -64,9 +69,11 @@ const watchFor = (seconds: number): string => `new Promise((resolve) => {
   const frame = (now) => {
     gaps.push(now - last);
     last = now;
-    if (now - begin < ${seconds * 1000}) return requestAnimationFrame(frame);
+    const ms = now - begin;
+    if (ms > ${WATCH_MAX_MS}) return reject(new Error('the page did not keep showing the run'));
+    if (ms < ${seconds * 1000} || !(${until})) return requestAnimationFrame(frame);
     observer.disconnect();
-    const reactCommits = (window.commits - before) / ${seconds};
+    const reactCommits = (1000 * (window.commits - before)) / ms;
     resolve({ frameIntervalsMs: gaps.slice(1), longTasksMs: tasks, reactCommits });
   };
   requestAnimationFrame(frame);
