@@ -71,7 +71,7 @@ function inFlight(): number {
   return simulation.flights(0).length;
 }
 
-/** Profiles playback in a browser. The JS expression `ready` must be true before playback, and `after` after it. */
+/** Profiles playback in a browser, from when the JS expression `ready` holds until the repair, and until `after` holds. */
 async function measurePlayback(
   built: BuiltPage,
   [run, ...comparedRuns]: readonly [Run, ...Run[]],

@@ -20,6 +20,13 @@ test('a long value is shown from the key whose value changed', () => {
   ).toEqual([{ field: 'pending', before: '…"acks":[0]}', after: '…"acks":[0,2]}' }]);
 });
 
+test('a Set within a long value is shown under its own name', () => {
+  const state = (...acks: number[]) => ({
+    pending: { note: 'x'.repeat(80), acks: { 'new Set': acks } },
+  });
+  expect(changes(state(0), state(0, 2))[0].after).toBe('…"acks":{"new Set":[0,2]}}');
+});
+
 test('a changed value never looks the same before and after, and stays short', () => {
   fc.assert(
     fc.property(fc.array(fc.jsonValue(), { minLength: 8 }), fc.jsonValue(), (shared, added) => {

@@ -12,7 +12,8 @@ function excerptStart(before: string, after: string): number {
   if (same <= CONTEXT_MAX) return 0;
   const earliest = same - CONTEXT_MAX;
   const context = before.slice(earliest, same);
-  const key = [...context.matchAll(/"[^"]*":/g)].at(-1);
+  // A Set or Map is stored under a key of the sandbox's, which the user does not know.
+  const key = [...context.matchAll(/"(?!new (?:Set|Map)")[^"]*":/g)].at(-1);
   return earliest + (key?.index ?? context.indexOf(',') + 1);
 }
 
