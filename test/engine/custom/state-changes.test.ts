@@ -13,26 +13,56 @@ test('short values are shown whole, and unchanged fields are left out', () => {
   ]);
 });
 
-test('a long value is shown from the key whose value changed', () => {
-  const request = { id: 7, kind: 'add', key: 'wallet', amount: -400, client: 'asha', at: 3000 };
-  expect(
-    changes({ pending: { request, acks: [0] } }, { pending: { request, acks: [0, 2] } }),
-  ).toEqual([{ field: 'pending', before: '…"acks":[0]}', after: '…"acks":[0,2]}' }]);
+const note = 'x'.repeat(80);
+
+test('each change within a long value is named as the code would read it', () => {
+  const state = (acks: number[], phase: string) => ({
+    pending: { 7: { acks, note, 'next phase': phase } },
+  });
+  expect(changes(state([0], 'read'), state([0, 2], 'write'))).toEqual([
+    { field: 'pending[7].acks', before: '[0]', after: '[0,2]' },
+    { field: 'pending[7]["next phase"]', before: '"read"', after: '"write"' },
+  ]);
 });
 
-test('a Set within a long value is shown under its own name', () => {
+test('a Set within a long Map is named by the keys that the user chose', () => {
   const state = (...acks: number[]) => ({
-    pending: { note: 'x'.repeat(80), acks: { 'new Set': acks } },
+    pending: { 'new Map': [['a', { note, acks: { 'new Set': acks } }]] },
   });
-  expect(changes(state(0), state(0, 2))[0].after).toBe('…"acks":{"new Set":[0,2]}}');
+  expect(changes(state(0), state(0, 2))).toEqual([
+    { field: 'pending.get("a").acks', before: '{"new Set":[0]}', after: '{"new Set":[0,2]}' },
+  ]);
+});
+
+test('an item that a long array loses is shown at its index', () => {
+  expect(changes({ log: [note, 5] }, { log: [note] })).toEqual([
+    { field: 'log[1]', before: '5', after: undefined },
+  ]);
+});
+
+const numbers = Array.from({ length: 50 }, (_, index) => index);
+
+test.each([
+  ['is cleared', { note, acks: 2 }, null],
+  ['shifts all its items', numbers, numbers.slice(1)],
+  ['changes only the order of its keys', { note, acks: 2 }, { acks: 2, note }],
+  ['is a text', `${note}a`, `${note}b`],
+  ['has a long key', { [note]: 1 }, { [note]: 2 }],
+])('a long value that %s is one change', (_, old, current) => {
+  const found = changes({ value: old }, { value: current });
+  expect(found.map(({ field }) => field)).toEqual(['value']);
+  expect(found[0].before).not.toBe(found[0].after);
 });
 
 test('a changed value never looks the same before and after, and stays short', () => {
   fc.assert(
-    fc.property(fc.array(fc.jsonValue(), { minLength: 8 }), fc.jsonValue(), (shared, added) => {
-      const [{ before, after }] = changes({ log: shared }, { log: [...shared, added] });
-      expect(before).not.toBe(after);
-      expect(Math.max(before.length, after.length)).toBeLessThanOrEqual(82);
+    fc.property(fc.jsonValue(), fc.jsonValue(), (old, current) => {
+      const found = changes({ log: [note, old] }, { log: [note, current] });
+      expect(found.length > 0).toBe(JSON.stringify(old) !== JSON.stringify(current));
+      for (const { before = '', after = '' } of found) {
+        expect(before).not.toBe(after);
+        expect(Math.max(before.length, after.length)).toBeLessThanOrEqual(82);
+      }
     }),
   );
 });

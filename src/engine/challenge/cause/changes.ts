@@ -1,20 +1,56 @@
 /** Compares a replica's fields before and after a step. */
 import type { StateChange } from './types.ts';
 
+/** The JSON of each field, by its name. */
+type Fields = ReadonlyMap<string, string>;
+
 const VALUE_MAX = 80;
 /** How much of a long value may precede its first difference. */
 const CONTEXT_MAX = 40;
+/** Removing the first item of an array changes all the others, which one excerpt shows better. */
+const MEMBERS_MAX = 8;
 
-/** Where to begin showing two long values: at the last key or item before they differ. */
+const accessor = (key: string): string =>
+  /^[a-z_$][\w$]*$/i.test(key)
+    ? `.${key}`
+    : `[${/^(?:0|[1-9]\d*)$/.test(key) ? key : JSON.stringify(key)}]`;
+
+/** The members of a value, each with the code that reads it. The sandbox stores a Set or Map under a key of its own. */
+function membersOf(value: unknown): [code: string, member: unknown][] {
+  if (typeof value !== 'object' || value === null || 'new Set' in value) return [];
+  const entries = 'new Map' in value && value['new Map'];
+  return Array.isArray(entries) && entries.every((entry) => Array.isArray(entry))
+    ? entries.map(([key, member]) => [`.get(${JSON.stringify(key)})`, member])
+    : Object.entries(value).map(([key, member]) => [accessor(key), member]);
+}
+
+const fieldsWithin = (field: string, json: string): Fields =>
+  new Map(
+    membersOf(JSON.parse(json)).map(([code, member]) => [field + code, JSON.stringify(member)]),
+  );
+
+const changedNames = (before: Fields, after: Fields): string[] =>
+  [...new Set([...before.keys(), ...after.keys()])].filter(
+    (name) => before.get(name) !== after.get(name),
+  );
+
+/** Empty if the value is better shown as a whole. */
+function changedMembers(field: string, before: string, after: string): StateChange[] {
+  const [old, current] = [fieldsWithin(field, before), fieldsWithin(field, after)];
+  const names = changedNames(old, current);
+  const isReplaced = ![...old.keys()].some((name) => current.has(name));
+  // The limit on a name also bounds the recursion.
+  const fits = names.length <= MEMBERS_MAX && names.every(({ length }) => length <= VALUE_MAX);
+  return fits && !isReplaced ? changesBetween(old, current) : [];
+}
+
+/** Where to begin showing two long values: at an item shortly before they differ. */
 function excerptStart(before: string, after: string): number {
   let same = 0;
   while (same < before.length && before[same] === after[same]) same++;
   if (same <= CONTEXT_MAX) return 0;
   const earliest = same - CONTEXT_MAX;
-  const context = before.slice(earliest, same);
-  // A Set or Map is stored under a key of the sandbox's, which the user does not know.
-  const key = [...context.matchAll(/"(?!new (?:Set|Map)")[^"]*":/g)].at(-1);
-  return earliest + (key?.index ?? context.indexOf(',') + 1);
+  return earliest + before.slice(earliest, same).indexOf(',') + 1;
 }
 
 function excerpt(json: string | undefined, from: number): string | undefined {
@@ -23,15 +59,13 @@ function excerpt(json: string | undefined, from: number): string | undefined {
   return `${from > 0 ? '…' : ''}${json.slice(from, to)}${json.length > to ? '…' : ''}`;
 }
 
-/** Each map has a field's JSON by its name. */
-export function changesBetween(
-  before: ReadonlyMap<string, string>,
-  after: ReadonlyMap<string, string>,
-): StateChange[] {
-  return [...new Set([...before.keys(), ...after.keys()])].flatMap((field) => {
+/** A long value gives one change for each member that differs. */
+export function changesBetween(before: Fields, after: Fields): StateChange[] {
+  return changedNames(before, after).flatMap((field) => {
     const [old, current] = [before.get(field), after.get(field)];
-    if (old === current) return [];
     const isLong = old && current && Math.max(old.length, current.length) > VALUE_MAX;
+    const members = isLong ? changedMembers(field, old, current) : [];
+    if (members.length > 0) return members;
     const from = isLong ? excerptStart(old, current) : 0;
     return { field, before: excerpt(old, from), after: excerpt(current, from) };
   });

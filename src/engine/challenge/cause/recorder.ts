@@ -40,7 +40,7 @@ function fieldsOf({ memory, disk, list, store }: CustomState): Map<string, strin
   for (const [owner, json] of Object.entries({ disk, state: memory }))
     for (const [name, value] of Object.entries((JSON.parse(json) as object | null) ?? {}))
       fields.set(`${owner}.${name}`, JSON.stringify(value));
-  for (const [key, { value }] of store) fields.set(key, String(value.data));
+  for (const [key, { value }] of store) fields.set(key, JSON.stringify(value.data));
   return fields.set('list', String(list.length));
 }
 

@@ -22,7 +22,7 @@ export type Trigger =
   | { readonly kind: 'message'; readonly message: CauseMessage };
 
 export interface StateChange {
-  /** As the code names it: `disk.term`, `state.role`, `list`, or the wallet's key. */
+  /** As the code names it: `disk.term`, `state.pending[7].acks`, `list`, or the wallet's key. */
   readonly field: string;
   /** JSON; of a long value, the part around the first difference. Undefined for a field that does not exist. A list is given by its length. */
   readonly before: string | undefined;
