@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { changesBetween } from '../../../src/engine/challenge/cause/changes.ts';
+import { changesBetween, overwrittenEntry } from '../../../src/engine/challenge/cause/changes.ts';
 
 const fields = (state: object) =>
   new Map(Object.entries(state).map(([name, value]) => [name, JSON.stringify(value)]));
@@ -41,10 +41,12 @@ test('an item that a long array loses is shown at its index', () => {
 });
 
 const numbers = Array.from({ length: 50 }, (_, index) => index);
+const queue = [1, 2, 3, 4].map((id) => ({ id, amount: -id, note }));
 
 test.each([
   ['is cleared', { note, acks: 2 }, null],
   ['shifts all its items', numbers, numbers.slice(1)],
+  ['shifts a few long items', queue, queue.slice(1)],
   ['changes only the order of its keys', { note, acks: 2 }, { acks: 2, note }],
   ['is a text', `${note}a`, `${note}b`],
   ['has a long key', { [note]: 1 }, { [note]: 2 }],
@@ -65,4 +67,12 @@ test('a changed value never looks the same before and after, and stays short', (
       }
     }),
   );
+});
+
+test('an overwritten entry of the list is a change, unlike one that is added or removed', () => {
+  expect(overwrittenEntry(['1', '2'], ['1', '3'])).toEqual([
+    { field: 'list.get(1)', before: '2', after: '3' },
+  ]);
+  expect(overwrittenEntry(['1', '2'], ['1'])).toEqual([]);
+  expect(overwrittenEntry(['1'], ['1', '2'])).toEqual([]);
 });

@@ -8,7 +8,7 @@ const VALUE_MAX = 80;
 /** How much of a long value may precede its first difference. */
 const CONTEXT_MAX = 40;
 /** Removing the first item of an array changes all the others, which one excerpt shows better. */
-const MEMBERS_MAX = 8;
+const MEMBERS_MAX = 4;
 
 const accessor = (key: string): string =>
   /^[a-z_$][\w$]*$/i.test(key)
@@ -37,11 +37,11 @@ const changedNames = (before: Fields, after: Fields): string[] =>
 /** Empty if the value is better shown as a whole. */
 function changedMembers(field: string, before: string, after: string): StateChange[] {
   const [old, current] = [fieldsWithin(field, before), fieldsWithin(field, after)];
-  const names = changedNames(old, current);
   const isReplaced = ![...old.keys()].some((name) => current.has(name));
   // The limit on a name also bounds the recursion.
-  const fits = names.length <= MEMBERS_MAX && names.every(({ length }) => length <= VALUE_MAX);
-  return fits && !isReplaced ? changesBetween(old, current) : [];
+  if (isReplaced || changedNames(old, current).some(({ length }) => length > VALUE_MAX)) return [];
+  const changes = changesBetween(old, current);
+  return changes.length <= MEMBERS_MAX ? changes : [];
 }
 
 /** Where to begin showing two long values: at an item shortly before they differ. */
@@ -69,4 +69,14 @@ export function changesBetween(before: Fields, after: Fields): StateChange[] {
     const from = isLong ? excerptStart(old, current) : 0;
     return { field, before: excerpt(old, from), after: excerpt(current, from) };
   });
+}
+
+/** The list's length does not show that an entry was overwritten. Later entries went with the first. */
+export function overwrittenEntry(
+  before: readonly string[],
+  after: readonly string[],
+): StateChange[] {
+  const at = before.findIndex((entry, index) => index < after.length && entry !== after[index]);
+  const entryOf = (list: readonly string[]): Fields => new Map([[`list.get(${at})`, list[at]!]]);
+  return at < 0 ? [] : changesBetween(entryOf(before), entryOf(after));
 }

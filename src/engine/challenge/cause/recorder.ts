@@ -12,7 +12,7 @@ import type {
 import { shapeOfMessage } from '../explore/message-kind.ts';
 import { Summaries } from '../explore/views.ts';
 import type { ReplicaSummary } from '../explore/views.ts';
-import { changesBetween } from './changes.ts';
+import { changesBetween, overwrittenEntry } from './changes.ts';
 import type { CauseMessage, CauseStep, Trigger } from './types.ts';
 
 const HANDLER_OF: Record<Trigger['kind'], Handler> = {
@@ -51,7 +51,11 @@ export class StepRecorder implements Observer {
   private readonly replicas: () => readonly ReplicaView[];
   private readonly lines: ReadonlyMap<string, number>;
   private readonly summarizer = new Summaries();
-  private readonly latest: { fields: Map<string, string>; summary: ReplicaSummary }[] = [];
+  private readonly latest: {
+    fields: Map<string, string>;
+    list: string[];
+    summary: ReplicaSummary;
+  }[] = [];
   private readonly messages = new Map<number, CauseMessage>();
   private calls: TracedCall[] = [];
   private lastCalls: readonly TracedCall[] = [];
@@ -100,14 +104,16 @@ export class StepRecorder implements Observer {
         const line = handlingLine(lines);
         return line ? { method, line } : [];
       }),
-      changes: before ? changesBetween(before.fields, fields) : [],
+      changes: before
+        ? [...overwrittenEntry(before.list, state.list), ...changesBetween(before.fields, fields)]
+        : [],
       sent: [],
       answered: [],
       declared: state.declared && (declared as CauseStep['declared']),
       declaredBefore: this.steps.findLast((one) => one.replica === replica)?.declared ?? null,
     });
     this.summaries.push(summary);
-    this.latest[replica] = { fields, summary };
+    this.latest[replica] = { fields, list: state.list.slice(), summary };
     [this.lastCalls, this.calls, this.arrived] = [this.calls, [], undefined];
   }
 
