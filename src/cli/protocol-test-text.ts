@@ -17,6 +17,7 @@ import {
   requestEvents,
   violationText,
 } from '../features/code/counterexample-text.ts';
+import { coverageSentences, faultsText } from '../features/code/coverage-text.ts';
 import { en } from '../features/code/text/en.ts';
 import type { CodeMessages } from '../features/code/text/en.ts';
 import { hiLatn } from '../features/code/text/hi-latn.ts';
@@ -40,21 +41,13 @@ export function passLines(
   language: Language,
   { runCount, coverage }: Extract<ChallengeResult, { kind: 'passed' }>,
 ): string[] {
-  const { challenges, faults, test } = CODE_TEXT[language];
-  const passed = challenges.passed({ runCount });
+  const text = CODE_TEXT[language];
+  const passed = text.challenges.passed({ runCount });
   if (!coverage) return [passed];
-  const { duplicates, stopped, crashes } = coverage.faults;
-  const stops = stopped === 1 ? faults.oneStopped : crashes ? faults.crashes : faults.pauses;
-  const faultText = [faults.network, duplicates && faults.duplicates, stopped > 0 && stops]
-    .filter(Boolean)
-    .join('; ');
-  const propertyNames = coverage.properties.join(', ');
   return [
     passed,
-    faults.all({ faultText }),
-    test.covered({ fixedCount: runCount - coverage.runs, runCount: coverage.runs }),
-    propertyNames ? test.checkedProperties({ propertyNames }) : test.checkedAnswers,
-    test.notProof,
+    faultsText(text, coverage.faults),
+    ...coverageSentences(text, runCount, coverage),
   ];
 }
 

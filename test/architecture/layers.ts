@@ -196,6 +196,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     ...CLI,
     'features/code/text/',
     'features/code/counterexample-text.ts',
+    'features/code/coverage-text.ts',
     'features/code/cause/layout.ts',
   ],
   'cli/*.mjs': ['node:', 'vite'],

@@ -27,6 +27,7 @@ export interface Trial {
 export interface Played {
   readonly run: Run;
   readonly simulation: Simulation;
+  readonly safety: RaftSafety;
   readonly failure?: Failure | undefined;
   readonly problem?: ProtocolProblem;
 }
@@ -73,17 +74,17 @@ export function play({ run: blank, steps, until, goals, properties }: Trial): Pl
       simulation.runUntil(Math.min(end, simulation.nextAt()));
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
-    return { run, simulation, problem: error.problem };
+    return { run, simulation, safety, problem: error.problem };
   }
   const failure =
     safety.violations.length > 0
       ? raftFailureOf(safety, properties)
       : goals.flatMap((goal) => goal(simulation, safety) ?? [])[0];
-  return { run, simulation, failure };
+  return { run, simulation, safety, failure };
 }
 
 /** When the failure shows. */
-export function momentOf({ simulation, failure }: Played): Micros {
+export function momentOf({ simulation, failure }: Omit<Played, 'safety'>): Micros {
   if (!failure?.operation) return simulation.now;
   return Math.max(...[failure.operation, ...failure.others].map(({ finishedAt }) => finishedAt));
 }

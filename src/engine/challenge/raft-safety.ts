@@ -11,6 +11,9 @@ export const RAFT_PROPERTIES = [
 ] as const;
 export type RaftProperty = (typeof RAFT_PROPERTIES)[number];
 
+/** What the properties speak of. */
+export type RaftSubject = 'leader' | 'entry' | 'commit';
+
 export interface RaftView {
   readonly role: string;
   readonly term: number;
@@ -75,6 +78,13 @@ export class RaftSafety {
     copy.firstHolder = new Map(this.firstHolder);
     copy.committedBy = this.committedBy.slice();
     return copy;
+  }
+
+  /** Those that have occurred in this run. */
+  *subjects(): Generator<RaftSubject> {
+    if (this.leaderOfTerm.size > 0) yield 'leader';
+    if (this.firstHolder.size > 0) yield 'entry';
+    if (this.committedBy.length > 0) yield 'commit';
   }
 
   observe(replica: ReplicaId, at: Micros, view: RaftView, isRestart = false): void {

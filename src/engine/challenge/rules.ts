@@ -30,6 +30,8 @@ export interface ChallengeRules {
   readonly goals: readonly Goal[];
   /** The search can delay any answer, so it checks only the goals that no delay can break. */
   readonly searchGoals: readonly Goal[];
+  /** Names the goal that the search leaves out. */
+  readonly fixedOnly: 'availability' | 'convergence' | 'election' | null;
   readonly faults: FaultModel;
   /** Checked at every step if the code exports `raftState`. A run that first breaks another is not judged further. */
   readonly properties: readonly RaftProperty[];
@@ -45,18 +47,20 @@ const PARTITIONS: FaultModel = { duplicates: false, stopped: 0, crashes: false, 
 const BAD_NETWORK: FaultModel = { ...PARTITIONS, duplicates: true, stopped: 5 };
 const AVAILABLE = [rightValues, alwaysAnswers, keepsOwnWrites];
 
-const AP = {
+const AP: ChallengeRules = {
   schedule: partitionSchedule,
   goals: AVAILABLE,
   searchGoals: AVAILABLE,
+  fixedOnly: null,
   faults: PARTITIONS,
   properties: [],
   budget: FULL_BUDGET / 50,
 };
-const CP = {
+const CP: ChallengeRules = {
   schedule: partitionOrCrashSchedule,
   goals: [linearizable, answersWithoutFaults],
   searchGoals: [linearizable],
+  fixedOnly: 'availability',
   faults: { ...PARTITIONS, stopped: 5, crashes: true },
   properties: RAFT_PROPERTIES,
   budget: FULL_BUDGET,
@@ -72,7 +76,7 @@ const EARLY_STAGE = {
 
 export const RULES: Readonly<Record<Exclude<ChallengeId, 'beat-cap'>, ChallengeRules>> = {
   'always-answer': AP,
-  converge: { ...AP, goals: [...AVAILABLE, converges] },
+  converge: { ...AP, goals: [...AVAILABLE, converges], fixedOnly: 'convergence' },
   'never-wrong': CP,
   'survive-a-crash': {
     ...CP,
@@ -86,6 +90,7 @@ export const RULES: Readonly<Record<Exclude<ChallengeId, 'beat-cap'>, ChallengeR
     schedule: electionSchedule,
     goals: [keepsOneLeader],
     searchGoals: [],
+    fixedOnly: 'election',
     faults: { ...BAD_NETWORK, change: null },
     properties: ['election-safety'],
   },

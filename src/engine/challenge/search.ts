@@ -17,6 +17,7 @@ import { causeOf } from './cause/cause.ts';
 import type { Cause } from './cause/types.ts';
 import { CHALLENGES } from './challenges.ts';
 import type { ChallengeId } from './challenges.ts';
+import { Evidence } from './evidence.ts';
 import { Explorer, RUN_TIME_MAX } from './explore/explore.ts';
 import type { FaultModel } from './explore/moves.ts';
 import { alwaysAnswers, linearizable } from './goals.ts';
@@ -65,8 +66,12 @@ export interface Coverage {
   readonly events: number;
   readonly behaviours: number;
   readonly faults: FaultModel;
-  /** Those checked at every step: none, unless the code exports `raftState`. */
+  /** Those checked at every step: none without `raftState`, and none for which no run had anything to check. */
   readonly properties: readonly RaftProperty[];
+  /** Runs, fixed or searched, that ended at a violation which the stage excuses. Their answers were not judged. */
+  readonly excusedRuns: number;
+  /** What only the fixed runs checked. */
+  readonly fixedOnly: ChallengeRules['fixedOnly'];
 }
 
 export type ChallengeResult =
@@ -110,15 +115,6 @@ function resultOf(played: Played, runCount: number): ChallengeResult {
 const isWorthShrinking = ({ problem }: Played): boolean =>
   !problem || ['exception', 'bad-argument', 'bad-declaration'].includes(problem.cause);
 
-/** The fields of the declaration without which a property holds for any code. */
-const FIELDS_OF: Record<RaftProperty, DeclaredState['missing']> = {
-  'election-safety': [],
-  'leader-append-only': ['log'],
-  'log-matching': ['log'],
-  'leader-completeness': ['log', 'commitIndex'],
-  'state-machine-safety': ['log', 'commitIndex'],
-};
-
 /** What the declaration leaves out when a replica starts. */
 function missingFields(source: string): DeclaredState['missing'] {
   const run = runOf(source, challengeScenario(0), 1);
@@ -133,20 +129,22 @@ function* search(
   options: SearchOptions | undefined,
 ): Generator<ChallengeProgress> {
   const sandbox = loadedSandbox();
-  const { declares } = sandbox.outline(source);
+  const { declares, lines } = sandbox.outline(source);
   if (rules.needsDeclaration && !declares)
     throw new ProtocolError({ cause: 'no-declaration', detail: DECLARATION });
   const properties = declares ? rules.properties : [];
   const missing = declares ? missingFields(source) : [];
   // A stage with clients excuses a lost entry, and so has to see what was committed.
-  if (rules.needsDeclaration && rules.faults.change && missing.length > 0)
+  const needsCommits = rules.needsDeclaration && rules.faults.change !== null;
+  if (needsCommits && missing.length > 0)
     throw new ProtocolError({
       cause: 'bad-declaration',
       detail: `${missing[0]} = undefined`,
-      line: sandbox.outline(source).lines.get(DECLARATION)!,
+      line: lines.get(DECLARATION)!,
     });
   const budget = options ? rules.budget * (options.effort ?? 1) : 0;
   const total = fixedRuns * FIXED_RUN + budget;
+  const evidence = new Evidence(properties);
   const cache = new EventCache();
   const playCached = (trial: Trial): Played => sandbox.using({ cache }, () => play(trial));
   const shrunk = (trial: Trial, played: Played, limits: ShrinkLimits): Played =>
@@ -165,6 +163,7 @@ function* search(
       ...(!rules.faults.change && { until: SETTLED }),
     };
     const played = playCached(trial);
+    evidence.addRun(played.safety);
     const fails = played.failure !== undefined || played.problem !== undefined;
     yield {
       kind: fails ? 'shrinking' : 'searching',
@@ -173,6 +172,12 @@ function* search(
     };
     if (fails) return yield resultOf(shrunk(trial, played, FIXED_SHRINK), runCount);
   }
+  if (needsCommits && !evidence.isTested('leader-completeness'))
+    throw new ProtocolError({
+      cause: 'empty-declaration',
+      detail: DECLARATION,
+      line: lines.get(DECLARATION)!,
+    });
   if (!options) return yield { kind: 'passed', runCount: fixedRuns };
 
   const { searchGoals: goals, faults } = rules;
@@ -183,6 +188,7 @@ function* search(
     properties,
     cache,
     seed: options.seed ?? 1,
+    onRunEnd: evidence.addRun,
   });
   while (explorer.spent < budget) {
     const finding = explorer.next();
@@ -200,10 +206,15 @@ function* search(
     return yield resultOf(shrunk(trial, played, SEARCH_SHRINK), runCount);
   }
   const { runs, events, behaviours } = explorer;
-  const checked = properties.filter(
-    (one) => !FIELDS_OF[one].some((field) => missing.includes(field)),
-  );
-  const coverage = { runs, events, behaviours, faults, properties: checked };
+  const coverage = {
+    runs,
+    events,
+    behaviours,
+    faults,
+    properties: properties.filter((one) => evidence.isTested(one)),
+    excusedRuns: evidence.excusedRuns,
+    fixedOnly: fixedRuns > 0 ? rules.fixedOnly : null,
+  };
   yield { kind: 'passed', runCount: fixedRuns + runs, coverage };
 }
 

@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { isModeless } from '../../app/state/panels.ts';
+import { CHALLENGE_RULES } from '../../engine/internal.ts';
 import { loadProblems } from '../../i18n/problems/load.ts';
 import { protocolProblemText, protocolWarningText } from '../../i18n/protocol-problem.ts';
 import { Button, LinkButton, QuietButton } from '../../kit/buttons.tsx';
@@ -9,7 +10,8 @@ import { useLazy } from '../../kit/lazy.ts';
 import { saveFile } from '../../kit/save-file.ts';
 import { useDestinationText } from '../../screen/navigation/use-destination.ts';
 import { CausePanel } from './cause/panel.tsx';
-import { PAPER, faultsText, numberedTitle, stageOf } from './course.ts';
+import { PAPER, numberedTitle, stageOf } from './course.ts';
+import { faultsText } from './coverage-text.ts';
 import { Editor } from './editor/editor.tsx';
 import type { EditorHandle, Remark } from './editor/editor.tsx';
 import { Help } from './help.tsx';
@@ -170,7 +172,7 @@ function Heading({ text }: TextProps) {
       <p>{challenge ? text.goals[challenge] : text.freeGoal}</p>
       {challenge && challenge !== 'beat-cap' && (
         <p className="code-faults">
-          {faultsText(text, challenge)}{' '}
+          {faultsText(text, CHALLENGE_RULES[challenge].faults)}{' '}
           {stage && (
             <a href={PAPER} target="_blank" rel="noreferrer">
               {text.course.paper(stage)}

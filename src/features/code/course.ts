@@ -26,11 +26,3 @@ export function numberedTitle(text: CodeMessages, challenge: ChallengeId): strin
   const number = stage > 0 ? text.course.stage({ stage }) : `${numberIn(BASICS)}.`;
   return `${number} ${text.challenges.titles[challenge]}`;
 }
-
-/** Worded from the rules that the test follows, so that the two cannot disagree. */
-export function faultsText({ faults }: CodeMessages, challenge: keyof typeof CHALLENGE_RULES) {
-  const { duplicates, stopped, crashes } = CHALLENGE_RULES[challenge].faults;
-  const stops = stopped === 1 ? faults.oneStopped : crashes ? faults.crashes : faults.pauses;
-  const kinds = [faults.network, duplicates && faults.duplicates, stopped > 0 && stops];
-  return faults.all({ faultText: kinds.filter(Boolean).join('; ') });
-}

@@ -1,46 +1,19 @@
 import { useEffect, useRef } from 'react';
-import { RAFT_PROPERTIES } from '../../engine/internal.ts';
-import type { ChallengeId, Counterexample, Coverage } from '../../engine/internal.ts';
+import type { ChallengeId, Counterexample } from '../../engine/internal.ts';
 import { LinkButton } from '../../kit/buttons.tsx';
 import { useMessages } from '../../kit/context.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import { answerText, faultEvents, requestEvents } from './counterexample-text.ts';
 import { BASICS, hasClients, nextAfter, stageOf } from './course.ts';
+import { coverageSentences } from './coverage-text.ts';
 import { EventList } from './event-list.tsx';
 import { showMap } from './show-map.ts';
-import type { CodeMessages } from './text/en.ts';
 import type { TextProps } from './text/load.ts';
 import { useWorkbench } from './use-workbench.ts';
 import { failingRunOf } from './workbench.ts';
 
 /** `onShow` is called before the map or the cause is shown, which the help may be covering. */
 type Props = TextProps & { readonly onShow: () => void };
-
-/** As the paper writes them, in every language. */
-const PROPERTY_NAMES: Record<Coverage['properties'][number], string> = {
-  'election-safety': 'Election Safety',
-  'leader-append-only': 'Leader Append-Only',
-  'log-matching': 'Log Matching',
-  'leader-completeness': 'Leader Completeness',
-  'state-machine-safety': 'State Machine Safety',
-};
-
-function coverageText(
-  { test }: CodeMessages,
-  total: number,
-  { runs, properties, faults }: Coverage,
-) {
-  const propertyNames =
-    properties.length === RAFT_PROPERTIES.length
-      ? test.allProperties
-      : properties.map((one) => PROPERTY_NAMES[one]).join(', ');
-  return [
-    test.covered({ fixedCount: total - runs, runCount: runs }),
-    properties.length > 0 ? test.checkedProperties({ propertyNames }) : test.checkedAnswers,
-    ...(properties.length > 0 && faults.change ? [test.checkedLinearizable] : []),
-    test.notProof,
-  ].join(' ');
-}
 
 /** Homework from before the search asks for no more than that. It had no stages. */
 const hasPassedFixedRuns = (challenge: ChallengeId, failedRun: number): boolean =>
@@ -76,7 +49,9 @@ export function TestResult({ text, onShow }: Props) {
             <GradeMark grade="good" /> {text.challenges.passed(test)}
           </h3>
           {test.coverage && (
-            <p className="code-faults">{coverageText(text, test.runCount, test.coverage)}</p>
+            <p className="code-faults">
+              {coverageSentences(text, test.runCount, test.coverage).join(' ')}
+            </p>
           )}
           <p>
             {text.lessons[challenge]}{' '}

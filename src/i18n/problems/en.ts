@@ -44,6 +44,8 @@ export const en = {
     },
     'bad-declaration': (p: { detail: string }) =>
       `raftState may only read, and must return a role (follower, candidate or leader), a term, a commitIndex and a log whose entries have a term. It has ${p.detail}.`,
+    'empty-declaration':
+      'Clients were answered, but raftState never showed a leader and a committed entry, so Raft’s safety properties cannot be checked. Return the replica’s current role, log and commitIndex.',
     'no-declaration':
       'The course checks Raft’s safety properties, so the code needs “export function raftState(node)”, as in the starter.',
     'not-applied': 'A write must be answered with the version that node.apply made for it.',

@@ -44,6 +44,8 @@ export const hiLatn: ProblemMessages = {
     },
     'bad-declaration': (p) =>
       `raftState sirf padh sakta hai. Usko role (follower, candidate ya leader), term, commitIndex aur aisa Raft log lautana hai jiski har entry mein term ho. Yahan yeh mila: ${p.detail}.`,
+    'empty-declaration':
+      'Clients ko jawab toh mile, par raftState mein ya toh leader kabhi nahi dikha, ya commit hui entry. Inke bina Raft ki safety properties check nahi ho sakti. Replica ka abhi ka role, Raft log aur commitIndex lautaiye.',
     'no-declaration':
       'Yeh course Raft ki safety properties jaanchta hai, isliye starter code ki tarah “export function raftState(node)” hona zaroori hai.',
     'not-applied': 'Write ke jawab mein wahi version dijiye jo node.apply ne uske liye banaya.',

@@ -42,6 +42,8 @@ export const hi: ProblemMessages = {
     },
     'bad-declaration': (p) =>
       `raftState सिर्फ़ पढ़ सकता है। उसे role (follower, candidate या leader), term, commitIndex और ऐसा log लौटाना है जिसकी हर entry में term हो। यहाँ यह मिला: ${p.detail}।`,
+    'empty-declaration':
+      'क्लाइंट को जवाब तो मिले, पर raftState में या तो लीडर कभी नहीं दिखा, या commit हुई entry। इनके बिना Raft की safety properties जाँची नहीं जा सकतीं। Replica का मौजूदा role, log और commitIndex लौटाइए।',
     'no-declaration':
       'यह कोर्स Raft की safety properties जाँचता है, इसलिए शुरुआती कोड की तरह “export function raftState(node)” होना ज़रूरी है।',
     'not-applied': 'Write के जवाब में वही version दीजिए जो node.apply ने उसके लिए बनाया।',

@@ -88,6 +88,7 @@ test('a pass says what it covered, after progress that only grows', () => {
   expect(all.at(-1).coverage).toMatchObject({
     runs: all.at(-1).runCount,
     faults: { crashes: true },
+    excusedRuns: 0,
   });
   expect(all.at(-1).coverage.properties).toHaveLength(5);
   expect(searched(undeclared(COURSE_RAFT), { effort: 0.001 }).at(-1).coverage.properties).toEqual(
@@ -108,6 +109,29 @@ test.each([
     );
   },
 );
+
+const declaring = (fields: string) =>
+  edited(COURSE_RAFT, ', commitIndex };', `, commitIndex, ${fields} };`);
+
+test.each([
+  ['log: [], commitIndex: 0', ['election-safety']],
+  ["role: 'follower'", ['log-matching', 'state-machine-safety']],
+])(
+  'a declaration that always has %s passes only the properties that were tested',
+  (fields, properties) => {
+    expect(searched(declaring(fields), { effort: 0.003 }).at(-1).coverage.properties).toEqual(
+      properties,
+    );
+  },
+);
+
+test('a stage refuses a declaration that never shows a commit', () => {
+  const custom = { source: declaring('commitIndex: 0') };
+  expect([...testChallenge({ challenge: 'raft-commit', custom })].at(-1).problem).toMatchObject({
+    cause: 'empty-declaration',
+    line: 5,
+  });
+});
 
 test('a stage refuses code without the declaration', () => {
   const custom = { source: undeclared(COURSE_RAFT) };

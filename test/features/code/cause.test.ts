@@ -9,7 +9,6 @@ import {
   stretchesOf,
 } from '../../../src/features/code/cause/layout.ts';
 import { violationText } from '../../../src/features/code/counterexample-text.ts';
-import { faultsText } from '../../../src/features/code/course.ts';
 import { en } from '../../../src/features/code/text/en.ts';
 
 const MS = 1000;
@@ -86,13 +85,5 @@ it('a lost entry is told with the term of the entry and that of its commit', () 
   const violation = { property: 'leader-completeness', at: 1, index: 1, witnesses } as const;
   expect(violationText(en, violation, (replica) => 'AB'[replica]!)).toBe(
     'In term 4, A committed index 1, an entry of term 2. B became leader of term 5 without it.',
-  );
-});
-
-it('a challenge names only the faults that its test has', () => {
-  expect(faultsText(en, 'converge')).not.toMatch(/duplicates|pauses|crashes/);
-  expect(faultsText(en, 'raft-replication')).toMatch(/duplicates; pauses\.$/);
-  expect(faultsText(en, 'survive-a-crash')).toMatch(
-    /crashes and restarts of one replica at a time/,
   );
 });

@@ -11,7 +11,7 @@ import type { Run } from '../../scenario/types.ts';
 import { SeededRandom } from '../../swarm/dice.ts';
 import type { Goal } from '../goals.ts';
 import { raftFailureOf } from '../play.ts';
-import type { RaftProperty } from '../raft-safety.ts';
+import type { RaftProperty, RaftSafety } from '../raft-safety.ts';
 import type { Step } from '../schedules.ts';
 import { Corpus } from './corpus.ts';
 import { behavioursOf } from './coverage.ts';
@@ -36,6 +36,7 @@ export interface SearchPlan {
   readonly properties: readonly RaftProperty[];
   readonly cache: EventCache;
   readonly seed: number;
+  readonly onRunEnd?: (safety: RaftSafety) => void;
 }
 
 export interface Finding {
@@ -138,6 +139,8 @@ export class Explorer {
       return safety.violations.length > 0 && !raftFailureOf(safety, plan.properties)
         ? undefined
         : finding();
+    } finally {
+      plan.onRunEnd?.(safety);
     }
     const fails =
       safety.violations.length > 0

@@ -29,6 +29,7 @@ export interface ProtocolProblem {
     | 'exception'
     | 'bad-argument'
     | 'bad-declaration'
+    | 'empty-declaration'
     | 'no-declaration'
     | 'not-applied'
     | 'wrong-replica'

@@ -74,7 +74,7 @@ export const en = {
     duplicates: 'duplicates',
     pauses: 'pauses',
     crashes: 'pauses, crashes and restarts',
-    oneStopped: 'pauses, crashes and restarts of one replica at a time',
+    oneCrash: 'one crash and restart in a run; one pause at a time',
   },
   hints: {
     'always-answer': [
@@ -173,6 +173,14 @@ export const en = {
     checkedProperties: (p: { propertyNames: string }) =>
       `Checked at every step: ${p.propertyNames}.`,
     checkedLinearizable: 'The clients’ answers were linearizable.',
+    excused: (p: { runCount: number }) =>
+      `Runs that ended at a violation which this stage excuses: ${count(p.runCount)}.`,
+    othersLinearizable: 'In the others, the clients’ answers were linearizable.',
+    fixedOnly: {
+      availability: 'Availability was checked only in the fixed runs, on five replicas.',
+      convergence: 'Convergence was checked only in the fixed runs, on five replicas.',
+      election: 'Only the fixed runs, on five replicas, checked that a leader is elected.',
+    },
     passedFixed:
       'The fixed runs pass. That is enough only for homework that was set without the search.',
     allProperties: 'Raft’s five safety properties',

@@ -75,7 +75,7 @@ export const hiLatn: CodeMessages = {
     duplicates: 'duplicate messages',
     pauses: 'replicas ka pause hona',
     crashes: 'pause, crash aur restart',
-    oneStopped: 'ek baar mein ek replica ka pause, ya crash aur restart',
+    oneCrash: 'ek run mein ek hi crash aur restart; ek baar mein ek replica ka pause',
   },
   hints: {
     'always-answer': [
@@ -171,6 +171,15 @@ export const hiLatn: CodeMessages = {
     checkedAnswers: 'Sirf clients ko mile jawab check hue.',
     checkedProperties: (p) => `Har step par check kiya: ${p.propertyNames}.`,
     checkedLinearizable: 'Clients ko mile jawab linearizable rahe.',
+    excused: (p) =>
+      `Is stage mein jis violation ki chhoot hai, us par ruke runs: ${count(p.runCount)}.`,
+    othersLinearizable: 'Baaki runs mein clients ko mile jawab linearizable rahe.',
+    fixedOnly: {
+      availability: 'Availability sirf tay runs mein, paanch replicas par check hui.',
+      convergence: 'Convergence sirf tay runs mein, paanch replicas par check hua.',
+      election:
+        'Leader chuna jaata hai ya nahi, yeh sirf tay runs mein, paanch replicas par check hua.',
+    },
     passedFixed:
       'Tay runs pass hue. Itna sirf us homework ke liye kaafi hai jismein search nahi maangi gayi.',
     allProperties: 'Raft ki paanchon safety properties',

@@ -73,7 +73,7 @@ export const hi: CodeMessages = {
     duplicates: 'एक मैसेज का दो बार आना',
     pauses: 'replicas का थम जाना',
     crashes: 'replicas का थमना, क्रैश और रीस्टार्ट',
-    oneStopped: 'एक बार में एक replica का थमना, या क्रैश और रीस्टार्ट',
+    oneCrash: 'एक रन में एक ही क्रैश और रीस्टार्ट; एक बार में एक replica का थमना',
   },
   hints: {
     'always-answer': [
@@ -167,6 +167,13 @@ export const hi: CodeMessages = {
     checkedAnswers: 'सिर्फ़ क्लाइंट को मिले जवाब जाँचे गए।',
     checkedProperties: (p) => `हर स्टेप पर जाँचा: ${p.propertyNames}।`,
     checkedLinearizable: 'क्लाइंट को मिले जवाब linearizable रहे।',
+    excused: (p) => `इस चरण में जिस violation की छूट है, उस पर रुके रन: ${count(p.runCount)}।`,
+    othersLinearizable: 'बाक़ी रन में क्लाइंट को मिले जवाब linearizable रहे।',
+    fixedOnly: {
+      availability: 'Availability सिर्फ़ तय रन में, पाँच replicas पर जाँची गई।',
+      convergence: 'Convergence सिर्फ़ तय रन में, पाँच replicas पर जाँचा गया।',
+      election: 'लीडर चुना जाता है या नहीं, यह सिर्फ़ तय रन में, पाँच replicas पर जाँचा गया।',
+    },
     passedFixed: 'तय रन पास हुए। इतना सिर्फ़ उस होमवर्क के लिए काफ़ी है जिसमें खोज नहीं माँगी गई।',
     allProperties: 'Raft की पाँचों safety properties',
     notProof: 'इससे भरोसा बढ़ता है, पर यह पक्का सबूत नहीं है।',
