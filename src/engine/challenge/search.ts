@@ -171,13 +171,16 @@ function* search(
       share: (runCount * FIXED_RUN) / total,
     };
     if (fails) return yield resultOf(shrunk(trial, played, FIXED_SHRINK), runCount);
+    const hasConfirmedWrite = played.simulation.history.some(
+      ({ op, outcome }) => op.f === 'update' && outcome === 'ok',
+    );
+    if (needsCommits && hasConfirmedWrite && !evidence.isTested('leader-completeness'))
+      throw new ProtocolError({
+        cause: 'empty-declaration',
+        detail: DECLARATION,
+        line: lines.get(DECLARATION)!,
+      });
   }
-  if (needsCommits && !evidence.isTested('leader-completeness'))
-    throw new ProtocolError({
-      cause: 'empty-declaration',
-      detail: DECLARATION,
-      line: lines.get(DECLARATION)!,
-    });
   if (!options) return yield { kind: 'passed', runCount: fixedRuns };
 
   const { searchGoals: goals, faults } = rules;

@@ -110,8 +110,8 @@ test.each([
   },
 );
 
-const declaring = (fields: string) =>
-  edited(COURSE_RAFT, ', commitIndex };', `, commitIndex, ${fields} };`);
+const declaring = (fields: string, source = COURSE_RAFT) =>
+  edited(source, ', commitIndex };', `, commitIndex, ${fields} };`);
 
 test.each([
   ['log: [], commitIndex: 0', ['election-safety']],
@@ -125,13 +125,16 @@ test.each([
   },
 );
 
-test('a stage refuses a declaration that never shows a commit', () => {
-  const custom = { source: declaring('commitIndex: 0') };
-  expect([...testChallenge({ challenge: 'raft-commit', custom })].at(-1).problem).toMatchObject({
-    cause: 'empty-declaration',
-    line: 5,
-  });
-});
+test.each(CHALLENGES.slice(-3))(
+  '$id refuses a declaration that never shows a commit',
+  ({ id, solution }) => {
+    const custom = { source: declaring('commitIndex: 0', solution) };
+    expect([...testChallenge({ challenge: id, custom })].at(-1).problem).toMatchObject({
+      cause: 'empty-declaration',
+      line: 5,
+    });
+  },
+);
 
 test('a stage refuses code without the declaration', () => {
   const custom = { source: undeclared(COURSE_RAFT) };
