@@ -1,6 +1,10 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { changesBetween, overwrittenEntry } from '../../../src/engine/challenge/cause/changes.ts';
+import {
+  changesBetween,
+  overwrittenEntry,
+  topFields,
+} from '../../../src/engine/challenge/cause/changes.ts';
 
 const fields = (state: object) =>
   new Map(Object.entries(state).map(([name, value]) => [name, JSON.stringify(value)]));
@@ -75,4 +79,19 @@ test('an overwritten entry of the list is a change, unlike one that is added or 
   ]);
   expect(overwrittenEntry(['1', '2'], ['1'])).toEqual([]);
   expect(overwrittenEntry(['1'], ['1', '2'])).toEqual([]);
+});
+
+test('a long object that is added shows its short members', () => {
+  expect(changes({}, { op: { request: { note }, heard: [0] } })[0].after).toBe(
+    '{"request":{…},"heard":[0]}',
+  );
+});
+
+test.each([
+  ['{}', []],
+  ['{"term":1,"7":2}', ['state[7]', 'state.term']],
+  ['{"new Set":[1]}', ['state']],
+  ['3', ['state']],
+])('the state %s has the fields %j', (json, names) => {
+  expect([...topFields('state', json).keys()]).toEqual(names);
 });

@@ -5,6 +5,7 @@ import type { StateChange } from './types.ts';
 type Fields = ReadonlyMap<string, string>;
 
 const VALUE_MAX = 80;
+const OUTLINED_MAX = 24;
 /** How much of a long value may precede its first difference. */
 const CONTEXT_MAX = 40;
 /** Removing the first item of an array changes all the others, which one excerpt shows better. */
@@ -28,6 +29,12 @@ const fieldsWithin = (field: string, json: string): Fields =>
   new Map(
     membersOf(JSON.parse(json)).map(([code, member]) => [field + code, JSON.stringify(member)]),
   );
+
+/** The fields of `node.state` or `node.disk`. One that is itself a number or a Set is a single field. */
+export function topFields(owner: string, json: string): Fields {
+  const fields = fieldsWithin(owner, json);
+  return fields.size > 0 || json === '{}' ? fields : new Map([[owner, json]]);
+}
 
 const changedNames = (before: Fields, after: Fields): string[] =>
   [...new Set([...before.keys(), ...after.keys()])].filter(
@@ -59,10 +66,24 @@ function excerpt(json: string | undefined, from: number): string | undefined {
   return `${from > 0 ? '…' : ''}${json.slice(from, to)}${json.length > to ? '…' : ''}`;
 }
 
+const isObject = (json = ''): boolean => json.startsWith('{');
+
+/** A long object with its long members left out, so that the first of them does not hide all the others. */
+function outline(json: string | undefined): string | undefined {
+  if (!json || !isObject(json) || json.length <= VALUE_MAX) return json;
+  const members = Object.entries(JSON.parse(json) as object).map(([key, member]) => {
+    const text = JSON.stringify(member);
+    return `${JSON.stringify(key)}:${text.length > OUTLINED_MAX ? `${text[0]}…${text.at(-1)}` : text}`;
+  });
+  return members.length > 1 ? `{${members.join(',')}}` : json;
+}
+
 /** A long value gives one change for each member that differs. */
 export function changesBetween(before: Fields, after: Fields): StateChange[] {
   return changedNames(before, after).flatMap((field) => {
     const [old, current] = [before.get(field), after.get(field)];
+    if (isObject(old) !== isObject(current))
+      return { field, before: excerpt(outline(old), 0), after: excerpt(outline(current), 0) };
     const isLong = old && current && Math.max(old.length, current.length) > VALUE_MAX;
     const members = isLong ? changedMembers(field, old, current) : [];
     if (members.length > 0) return members;

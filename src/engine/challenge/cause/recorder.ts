@@ -12,7 +12,7 @@ import type {
 import { shapeOfMessage } from '../explore/message-kind.ts';
 import { Summaries } from '../explore/views.ts';
 import type { ReplicaSummary } from '../explore/views.ts';
-import { changesBetween, overwrittenEntry } from './changes.ts';
+import { changesBetween, overwrittenEntry, topFields } from './changes.ts';
 import type { CauseMessage, CauseStep, Trigger } from './types.ts';
 
 const HANDLER_OF: Record<Trigger['kind'], Handler> = {
@@ -36,10 +36,7 @@ const EFFECTS = new Set([
 const handlingLine = (stack: TracedCall['lines']): number | undefined => stack.at(-2) ?? stack[0];
 
 function fieldsOf({ memory, disk, list, store }: CustomState): Map<string, string> {
-  const fields = new Map<string, string>();
-  for (const [owner, json] of Object.entries({ disk, state: memory }))
-    for (const [name, value] of Object.entries((JSON.parse(json) as object | null) ?? {}))
-      fields.set(`${owner}.${name}`, JSON.stringify(value));
+  const fields = new Map([...topFields('disk', disk), ...topFields('state', memory)]);
   for (const [key, { value }] of store) fields.set(key, JSON.stringify(value.data));
   return fields.set('list', String(list.length));
 }

@@ -24,7 +24,7 @@ export type Trigger =
 export interface StateChange {
   /** As the code names it: `disk.term`, `state.pending[7].acks`, `list`, or the wallet's key. */
   readonly field: string;
-  /** JSON; of a long value, the part around the first difference. Undefined for a field that does not exist. A list is given by its length. */
+  /** JSON; of a long value, an outline or the part around the first difference. Undefined for a field that does not exist. A list is given by its length. */
   readonly before: string | undefined;
   readonly after: string | undefined;
 }
