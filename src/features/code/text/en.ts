@@ -138,7 +138,7 @@ export const en = {
     'raft-election':
       'Any two majorities share a replica, and it votes once in a term. So a term has at most one leader, although a leader of an old term may not know yet that it was replaced.',
     'raft-replication':
-      'One check of the previous entry keeps whole logs equal: that is Log Matching. So far, no replica has lost its memory.',
+      'One check of the previous entry keeps whole logs equal: that is Log Matching. Crashes were not tested yet.',
     'raft-restarts':
       'A vote and an acknowledgement are promises, so they are on disk before they are sent. The role and the commit index can be learnt again.',
     'raft-commit':

@@ -139,7 +139,7 @@ export const hiLatn: CodeMessages = {
     'raft-election':
       'Kisi bhi do majorities mein ek replica common hota hai, aur woh ek term mein ek hi vote deta hai. Isliye ek term mein do leaders nahi ho sakte, bhale purane term ke leader ko apne hatne ki khabar na ho.',
     'raft-replication':
-      'Pichhli entry ka ek check poore Raft logs ko ek jaisa rakhta hai: yahi Log Matching hai. Abhi tak kisi replica ki memory nahi gayi hai.',
+      'Pichhli entry ka ek check poore Raft logs ko ek jaisa rakhta hai: yahi Log Matching hai. Crash ka test abhi baaki hai.',
     'raft-restarts':
       'Vote aur acknowledgement vaade hain, isliye bhejne se pehle disk par likhe jaate hain. Role aur commit index dobara pata chal jaate hain.',
     'raft-commit':

@@ -136,7 +136,7 @@ export const hi: CodeMessages = {
     'raft-election':
       'किन्हीं भी दो majorities में एक replica साझा होता है, और वह एक term में एक ही वोट देता है। इसलिए एक term में दो लीडर नहीं हो सकते, भले पुराने term के लीडर को अपने हटने की ख़बर न हो।',
     'raft-replication':
-      'पिछली एंट्री की एक जाँच पूरे logs को एक जैसा रखती है: यही Log Matching है। अभी तक किसी replica की मेमोरी नहीं गई है।',
+      'पिछली एंट्री की एक जाँच पूरे logs को एक जैसा रखती है: यही Log Matching है। क्रैश का टेस्ट अभी बाक़ी है।',
     'raft-restarts':
       'वोट और acknowledgement वादे हैं, इसलिए भेजने से पहले डिस्क पर लिखे जाते हैं। Role और commit index दोबारा पता चल जाते हैं।',
     'raft-commit':
