@@ -219,6 +219,8 @@ test('a challenge can be failed and then solved from its hints on a phone, in Hi
   await page.goto('/?code=converge');
   await button(page, 'टेस्ट').click();
   await expect(heading(page, 'converge नहीं हुए')).toBeInViewport();
+  await button(page, 'वजह देखिए').click();
+  await expect(page.locator('.cause-rows').getByRole('listitem').first()).toBeInViewport();
   await button(page, 'हिंट').click();
   await page.getByText('एक हल देखिए').click();
   await heading(page, 'नेटवर्क जुड़ने पर converge कीजिए').scrollIntoViewIfNeeded();
@@ -226,6 +228,7 @@ test('a challenge can be failed and then solved from its hints on a phone, in Hi
   await button(page, 'वजह देखिए').evaluate((one) => one.scrollIntoView({ block: 'center' }));
   await expectAccessible(page);
   await button(page, 'एडिटर में डालिए').click();
+  await expect(page.getByRole('textbox')).toBeInViewport();
   await button(page, 'टेस्ट').click();
   await expect(heading(page, /सभी [\d,]+ रन में पास/)).toBeInViewport(SEARCH);
 });

@@ -105,6 +105,11 @@ function Hints(
   const { solution } = challengeOf(challenge)!;
   const starter = starterOf(challenge, useShell().language);
   const hints = text.hints[challenge];
+  const replace = (source: string): void => {
+    workbench.replace(source);
+    // On a phone the editor lies above the hints.
+    document.querySelector('.code-editor')?.scrollIntoView({ block: 'nearest' });
+  };
   return (
     <>
       <ol aria-live="polite">
@@ -122,13 +127,11 @@ function Hints(
         ) : (
           <>
             <pre>{solution}</pre>
-            <QuietButton onClick={() => workbench.replace(solution)}>
-              {text.help.useSolution}
-            </QuietButton>
+            <QuietButton onClick={() => replace(solution)}>{text.help.useSolution}</QuietButton>
           </>
         )}
       </details>
-      <LinkButton onClick={() => workbench.replace(starter)}>{text.help.startOver}</LinkButton>
+      <LinkButton onClick={() => replace(starter)}>{text.help.startOver}</LinkButton>
       <p>
         <small>{text.help.staysSaved}</small>
       </p>

@@ -119,7 +119,11 @@ export function FailureButtons({ text, onShow }: Props) {
   const showCause = (): void => {
     onShow();
     workbench.showCause(true);
-    requestAnimationFrame(() => document.getElementById('cause-title')?.focus());
+    requestAnimationFrame(() => {
+      const title = document.getElementById('cause-title');
+      title?.focus({ preventScroll: true });
+      title?.closest('header')?.scrollIntoView({ block: 'start' });
+    });
   };
   const play = (): void => {
     onShow();

@@ -24,6 +24,7 @@ const OPEN_END = { leader: 24, stopped: '100%' };
 
 export function Lines({ rows, replicaCount, end, selected }: Props) {
   const id = useId();
+  const arrows = arrowsOf(rows);
   const x = (lane: number): string => `${((lane + 0.5) / replicaCount) * 100}%`;
   return (
     <div className="cause-lines" aria-hidden="true">
@@ -63,7 +64,7 @@ export function Lines({ rows, replicaCount, end, selected }: Props) {
             </svg>
           ),
       )}
-      {arrowsOf(rows).map(({ message, fromRow, toRow, isSenderShown, isDelayed }) => (
+      {arrows.map(({ message, fromRow, toRow, isSenderShown, isDelayed }) => (
         <svg
           key={toRow}
           data-arrow={isDelayed ? 'delayed' : 'sent'}
@@ -77,6 +78,11 @@ export function Lines({ rows, replicaCount, end, selected }: Props) {
             y2={toRow === fromRow ? 0 : '100%'}
             markerEnd={`url(#${id}head)`}
           />
+        </svg>
+      ))}
+      {/* Drawn last, so that no arrow strikes through a label. */}
+      {arrows.map(({ message, fromRow, toRow }) => (
+        <svg key={toRow} style={between(fromRow, toRow)}>
           <text
             x={x((message.from + 2 * message.to) / 3)}
             y={toRow === fromRow ? -8 : '67%'}
