@@ -70,7 +70,8 @@ const config: ViteUserConfig = {
     experimental: { fsModuleCache: true },
     coverage: {
       include: ['src/engine/**/*.ts'],
-      reporter: ['text-summary'],
+      reporter: ['text-summary', 'lcov'],
+      reportOnFailure: true,
       reportsDirectory: 'node_modules/.cache/cap-local/coverage',
       thresholds: { branches: 95 },
     },
