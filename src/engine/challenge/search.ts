@@ -122,6 +122,28 @@ function missingFields(source: string): DeclaredState['missing'] {
   return (simulation.replicas[0]!.state as CustomState | undefined)?.declared?.missing ?? [];
 }
 
+/** A stage with clients excuses a lost entry, and so has to see what was committed. */
+const needsCommits = ({ needsDeclaration, faults }: ChallengeRules): boolean =>
+  needsDeclaration === true && faults.change !== null;
+
+const hasConfirmedWrite = ({ simulation }: Played): boolean =>
+  simulation.history.some(({ op, outcome }) => op.f === 'update' && outcome === 'ok');
+
+function declarationError(source: string, cause: ProtocolProblem['cause'], detail: string) {
+  const line = loadedSandbox().outline(source).lines.get(DECLARATION)!;
+  return new ProtocolError({ cause, detail, line });
+}
+
+/** Those to check at every step. Throws if the code declares less than the challenge needs. */
+function propertiesOf(source: string, rules: ChallengeRules): readonly RaftProperty[] {
+  const { declares } = loadedSandbox().outline(source);
+  if (rules.needsDeclaration && !declares)
+    throw new ProtocolError({ cause: 'no-declaration', detail: DECLARATION });
+  const [missing] = needsCommits(rules) ? missingFields(source) : [];
+  if (missing) throw declarationError(source, 'bad-declaration', `${missing} = undefined`);
+  return declares ? rules.properties : [];
+}
+
 function* search(
   source: string,
   rules: ChallengeRules,
@@ -129,19 +151,7 @@ function* search(
   options: SearchOptions | undefined,
 ): Generator<ChallengeProgress> {
   const sandbox = loadedSandbox();
-  const { declares, lines } = sandbox.outline(source);
-  if (rules.needsDeclaration && !declares)
-    throw new ProtocolError({ cause: 'no-declaration', detail: DECLARATION });
-  const properties = declares ? rules.properties : [];
-  const missing = declares ? missingFields(source) : [];
-  // A stage with clients excuses a lost entry, and so has to see what was committed.
-  const needsCommits = rules.needsDeclaration && rules.faults.change !== null;
-  if (needsCommits && missing.length > 0)
-    throw new ProtocolError({
-      cause: 'bad-declaration',
-      detail: `${missing[0]} = undefined`,
-      line: lines.get(DECLARATION)!,
-    });
+  const properties = propertiesOf(source, rules);
   const budget = options ? rules.budget * (options.effort ?? 1) : 0;
   const total = fixedRuns * FIXED_RUN + budget;
   const evidence = new Evidence(properties);
@@ -171,15 +181,12 @@ function* search(
       share: (runCount * FIXED_RUN) / total,
     };
     if (fails) return yield resultOf(shrunk(trial, played, FIXED_SHRINK), runCount);
-    const hasConfirmedWrite = played.simulation.history.some(
-      ({ op, outcome }) => op.f === 'update' && outcome === 'ok',
-    );
-    if (needsCommits && hasConfirmedWrite && !evidence.isTested('leader-completeness'))
-      throw new ProtocolError({
-        cause: 'empty-declaration',
-        detail: DECLARATION,
-        line: lines.get(DECLARATION)!,
-      });
+    if (
+      needsCommits(rules) &&
+      hasConfirmedWrite(played) &&
+      !evidence.isTested('leader-completeness')
+    )
+      throw declarationError(source, 'empty-declaration', DECLARATION);
   }
   if (!options) return yield { kind: 'passed', runCount: fixedRuns };
 
