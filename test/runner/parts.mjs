@@ -1,5 +1,5 @@
 /**
- * Splits each tier into parts that can run alone and side by side. Most parts of `npm run prove` take under 15 minutes
+ * Splits each tier into parts that can run alone and side by side. Most parts of `npm run prove` take under 25 minutes
  * on two slow cores. test/runner/parts.test.ts checks that a tier's parts together run each of its tests exactly once.
  */
 import { vitestRuns } from './tiers.mjs';
