@@ -1,5 +1,6 @@
 import { defineConfig, devices } from '@playwright/test';
 import { CHROMIUM_ARGUMENTS, findChromium } from './find-browsers.mjs';
+import { sized } from './tiers.ts';
 
 const PORT = Number(process.env['E2E_PORT'] ?? 4273);
 const executablePath = findChromium();
@@ -33,7 +34,7 @@ export default defineConfig({
     {
       name: 'touch',
       // Run only the touch-only tests by default. `npm run prove` also repeats some desktop tests with touch input.
-      grep: process.env['PROVE'] ? /@touch/ : /@touch-only/,
+      grep: sized(/^(?!.*@prove).*@touch-only/, /@touch/),
       use: {
         ...devices['Pixel 7'],
         browserName: 'chromium',
@@ -43,7 +44,7 @@ export default defineConfig({
     },
     {
       name: 'desktop',
-      grepInvert: /@touch-only/,
+      grepInvert: sized(/@touch-only|@prove/, /@touch-only/),
       use: { browserName: 'chromium', viewport: { width: 1280, height: 720 } },
     },
   ],

@@ -7,37 +7,29 @@ import { BEATS, fastForwardTo } from './steps/fast-forward.ts';
 import { goTo, openFromMenu, openMenu } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 import { openSettings } from './steps/protocol-settings.ts';
+import { sample } from '../tiers.ts';
+import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 
-const LANGUAGES = process.env['PROVE']
-  ? ([
-      ['English', '@touch'],
-      ['Hinglish', '@touch'],
-      ['हिन्दी', '@touch'],
-    ] as const)
-  : ([['English', '@ci']] as const);
-
-for (const [language, tag] of LANGUAGES) {
-  test(
-    `the axe accessibility check finds no violation in any step of the opening: ${language}`,
-    { tag },
-    async ({ page }) => {
-      await page.emulateMedia({ reducedMotion: 'reduce' });
-      await page.goto('./');
-      await page.getByRole('button', { name: language, exact: true }).click();
-      await expect(page.getByRole('button', { name: language, exact: true })).toHaveAttribute(
-        'aria-pressed',
-        'true',
-      );
-      // Blur first: a focused control would consume the Enter key.
-      await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
-      const found: string[] = [];
-      for (const beat of BEATS) {
-        await fastForwardTo(page, beat);
-        for (const finding of await axeViolations(page)) found.push(`${beat}: ${finding}`);
-      }
-      expect(found).toEqual([]);
-    },
-  );
+for (const { name: language } of sample(LANGUAGE_CHOICES, ({ id }) => id === 'en')) {
+  test(`the axe accessibility check finds no violation in any step of the opening: ${language} @touch`, async ({
+    page,
+  }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.goto('./');
+    await page.getByRole('button', { name: language, exact: true }).click();
+    await expect(page.getByRole('button', { name: language, exact: true })).toHaveAttribute(
+      'aria-pressed',
+      'true',
+    );
+    // Blur first: a focused control would consume the Enter key.
+    await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
+    const found: string[] = [];
+    for (const beat of BEATS) {
+      await fastForwardTo(page, beat);
+      for (const finding of await axeViolations(page)) found.push(`${beat}: ${finding}`);
+    }
+    expect(found).toEqual([]);
+  });
 }
 
 const PANELS: readonly (readonly [name: string, open: (page: Page) => Promise<unknown>])[] = [
@@ -127,30 +119,25 @@ test('Shift+Tab in a long panel never leaves the focused control under the panel
     .toBeGreaterThanOrEqual(header.y + header.height);
 });
 
-for (const [language, tag] of [
-  ['Hinglish', []],
-  ['हिन्दी', '@ci'],
-] as const) {
-  test(
-    `the playground and its panels pass the axe accessibility checks in the language ${language}`,
-    { tag },
-    async ({ page }) => {
-      await page.emulateMedia({ reducedMotion: 'reduce' });
-      await openRun(page, runOf('ap'), 6_000_000);
-      await openMenu({ page });
-      await page.locator('.language-menu summary').click();
-      await page.getByRole('button', { name: language }).click();
-      await expect(page.locator('html')).not.toHaveAttribute('lang', 'en');
-      const found = await axeViolations(page);
-      await page.keyboard.press('Escape');
-      await expect(page.getByRole('dialog')).toHaveCount(0);
-      found.push(...(await axeViolations(page)));
-      await page.keyboard.press('?');
-      await expect(page.getByRole('dialog')).toBeVisible();
-      found.push(...(await axeViolations(page)));
-      expect(found).toEqual([]);
-    },
-  );
+for (const language of sample(['Hinglish', 'हिन्दी'], (name) => name === 'हिन्दी')) {
+  test(`the playground and its panels pass the axe accessibility checks in the language ${language}`, async ({
+    page,
+  }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await openRun(page, runOf('ap'), 6_000_000);
+    await openMenu({ page });
+    await page.locator('.language-menu summary').click();
+    await page.getByRole('button', { name: language }).click();
+    await expect(page.locator('html')).not.toHaveAttribute('lang', 'en');
+    const found = await axeViolations(page);
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+    found.push(...(await axeViolations(page)));
+    await page.keyboard.press('?');
+    await expect(page.getByRole('dialog')).toBeVisible();
+    found.push(...(await axeViolations(page)));
+    expect(found).toEqual([]);
+  });
 }
 
 /** Returns the controls whose hit area is less than `least` px across, measured from their centre. */

@@ -1,8 +1,9 @@
 import type { Page } from '@playwright/test';
 import { reach } from './steps/controls.ts';
-import { CATALOGUES } from './steps/languages.ts';
+import { CATALOGUES, sampleLanguage } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
+import { sample } from '../tiers.ts';
 
 /** Returns the bottom bar's controls that overlap the timeline slider's touch area or extend off screen. */
 const misplaced = (page: Page): Promise<string[]> =>
@@ -17,11 +18,14 @@ const misplaced = (page: Page): Promise<string[]> =>
       .map((control) => control.outerHTML.slice(0, 100));
   });
 
-for (const [width, height, tallest] of [
-  [1280, 720, 56],
-  [360, 640, 48],
-] as const) {
-  for (const language of ['en', 'hi-Latn', 'hi'] as const) {
+for (const [width, height, tallest] of sample(
+  [
+    [1280, 720, 56],
+    [360, 640, 48],
+  ] as const,
+  ([width]) => width === 1280,
+)) {
+  for (const language of sampleLanguage('en')) {
     const size = `${width}x${height}, ${language}`;
     test(`the bottom bar’s controls fit on screen, clear of the timeline slider: ${size}`, async ({
       page,

@@ -14,7 +14,7 @@ for (const [width, height, mostWords, mostControls] of [
   [1280, 720, 95, 30],
   [390, 740, 60, 22],
 ] as const) {
-  test(`the playground shows at most ${mostWords} words and ${mostControls} controls at ${width}x${height} @ci`, async ({
+  test(`the playground shows at most ${mostWords} words and ${mostControls} controls at ${width}x${height}`, async ({
     page,
   }) => {
     test.slow();

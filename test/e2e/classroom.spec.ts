@@ -102,7 +102,7 @@ const MISSING_FEATURES = {
     Reflect.set(CSS, 'supports', (feature: string) => !feature.includes(':has(')),
 };
 for (const [what, remove] of Object.entries(MISSING_FEATURES)) {
-  test(`shows the outdated-browser notice in a browser without ${what} @ci`, async ({ page }) => {
+  test(`shows the outdated-browser notice in a browser without ${what}`, async ({ page }) => {
     await page.addInitScript(remove);
     await page.goto('/');
     const notice = page.getByRole('alert').filter({ hasText: 'Chrome 111' });

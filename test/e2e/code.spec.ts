@@ -9,6 +9,7 @@ import { activate, control } from './steps/controls.ts';
 import { presetLanguage } from './steps/languages.ts';
 import { RUNAWAY, runawaySource } from './steps/runaway-code.ts';
 import { expect, test } from './steps/test.ts';
+import { sized } from '../tiers.ts';
 
 const button = (page: Page, name: string | RegExp) =>
   page.getByRole('button', { name, exact: true });
@@ -36,7 +37,7 @@ const hashInNode = async (fragment: string, until: string): Promise<string> =>
   (await commandJson<{ traceHash: string }>('simulate', `#${fragment}`, '--until', until))
     .traceHash;
 
-test('a student fails a challenge, solves it, and hands in a link that passes @walk', async ({
+test('a student fails a challenge, solves it, and hands in a link that passes @everyday', async ({
   page,
   browser,
 }) => {
@@ -139,7 +140,7 @@ test('grading can be stopped, and continues from the grades that it has', async 
 });
 
 for (const name of ['gossip', 'primary-backup', 'abd'] as const) {
-  test(`${name}.js in a link is shown first, and then has Node’s hash, also after a seek @ci`, async ({
+  test(`${name}.js in a link is shown first, and then has Node’s hash, also after a seek`, async ({
     page,
   }) => {
     const fragment = fragmentOf(withProtocol(runOf('cp'), example(name)), 4_000_000);
@@ -164,10 +165,7 @@ test('runaway code is named at its line, the page lives, and a reload keeps the 
   page,
 }) => {
   await page.goto('/?code=converge');
-  for (const [code, message] of Object.values(RUNAWAY).slice(
-    0,
-    process.env['PROVE'] ? undefined : 2,
-  )) {
+  for (const [code, message] of Object.values(RUNAWAY).slice(0, sized(2, undefined))) {
     await write(page, runawaySource(code));
     await expect(page.getByRole('alert').filter({ hasText: 'Line' })).toBeHidden();
     await page.keyboard.press('ControlOrMeta+Enter');

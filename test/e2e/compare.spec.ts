@@ -74,7 +74,7 @@ test('one button press shows the CP, AP and tunable modes side by side, without 
   await expectAccessible(page);
 });
 
-test('in the side-by-side view, a partition and a payment apply to all compared runs @walk', async ({
+test('in the side-by-side view, a partition and a payment apply to all compared runs @everyday', async ({
   page,
 }) => {
   const visit = await compared(page);

@@ -18,6 +18,7 @@ import { presetLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
 import { inspect } from './steps/inspect.ts';
 import { inspectNames } from './steps/features.ts';
+import { sized } from '../tiers.ts';
 
 const ordered = (models: readonly ConsistencyModel[]): ConsistencyModel[] =>
   CONSISTENCY_MODELS.filter((model) => models.includes(model));
@@ -37,7 +38,7 @@ async function openModels(page: Page, language: Language = 'en'): Promise<Locato
 
 const LANGUAGES = ['en', 'hi-Latn', 'hi'] as const;
 
-PINNED_RUNS.forEach(({ what, run, broken }, at) => {
+sized(PINNED_RUNS.slice(0, 1), PINNED_RUNS).forEach(({ what, run, broken }, at) => {
   const language = LANGUAGES[at % LANGUAGES.length]!;
   test(`the consistency models panel marks exactly the models that a run violates: ${what} (${language}) @touch`, async ({
     page,

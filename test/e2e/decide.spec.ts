@@ -92,7 +92,7 @@ test('a long table’s places are sorted, and can be searched by city', async ({
   await expect(page.getByText('One-way times are doubled').first()).toBeVisible();
 });
 
-test('on a phone, a result in the consistency-level advisor’s table opens its run, and Back returns to the table @walk', async ({
+test('on a phone, a result in the consistency-level advisor’s table opens its run, and Back returns to the table @everyday', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });

@@ -5,7 +5,7 @@ import { decodeLink } from '../../src/formats/link/link.ts';
 import { runOfDraft } from '../../src/features/editor/draft/draft.ts';
 import { en } from '../../src/i18n/editor/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
-import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
+
 import { commandJson } from '../cli/command.ts';
 import {
   expectHash,
@@ -19,7 +19,7 @@ import { expectAccessible } from './steps/axe.ts';
 import { control } from './steps/controls.ts';
 import { finger, mouse } from './steps/strokes.ts';
 import { EDITOR_WORDS, begin, openEditor, press, saved, unfold } from './steps/editor.ts';
-import { presetLanguage } from './steps/languages.ts';
+import { presetLanguage, sampleLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
 
 const button = (within: Locator, name: string): Locator =>
@@ -246,7 +246,7 @@ test('by keyboard alone, the user can move a site, remove a host and run the sce
   }).toPass();
 });
 
-test('in the editor, a half-typed name is kept when the browser’s Back leaves the page, and the draft survives a reload @walk', async ({
+test('in the editor, a half-typed name is kept when the browser’s Back leaves the page, and the draft survives a reload @everyday', async ({
   page,
 }) => {
   await openFreePlay(page, './?playground');
@@ -294,9 +294,7 @@ test('a site can be dragged on the editor’s map @touch', async ({ page }) => {
   await expect(lon).toHaveValue('72.8169');
 });
 
-for (const { id: language } of LANGUAGE_CHOICES.filter(
-  ({ id }) => process.env['PROVE'] || id === 'hi',
-)) {
+for (const language of sampleLanguage('hi')) {
   test(`the scenario editor passes the axe accessibility checks in both themes, with valid and invalid input: ${language} @touch`, async ({
     page,
   }) => {

@@ -7,6 +7,7 @@ import { hashOf } from './engines/hash.ts';
 import { RUNS } from './engines/runs.ts';
 import { fragmentOf, replayed, runOf } from './run-by-link.ts';
 import { expect, test } from './steps/test.ts';
+import { sized } from '../tiers.ts';
 
 const root = fileURLToPath(new URL('./engines/', import.meta.url));
 const outDir = fileURLToPath(
@@ -33,8 +34,7 @@ test.afterAll(async () => {
 });
 
 // Firefox and WebKit are tested only by `npm run prove`, which installs them.
-const PROVE = Boolean(process.env['PROVE']);
-for (const name of PROVE ? Object.keys(BROWSERS) : ['Chromium']) {
+for (const name of sized(['Chromium'], Object.keys(BROWSERS))) {
   test(`${RUNS.length} simulated runs have the same hashes in ${name} as in Node`, async () => {
     const browser = await BROWSERS[name]!(address);
     try {
@@ -47,20 +47,21 @@ for (const name of PROVE ? Object.keys(BROWSERS) : ['Chromium']) {
   });
 
   // Also test the real page: browsers differ in how they apply its CSP and load its workers.
-  if (PROVE)
-    test(`the page shows the same trace hash in ${name} as Node computes`, async ({ baseURL }) => {
-      const run = runOf('ap');
-      const browser = await BROWSERS[name]!(`${baseURL}#${fragmentOf(run, 6_000_000)}`);
-      try {
-        const hash = replayed(run, 6_000_000).traceHash();
-        // Retry, since an early click may hit a pre-rendered button that gets replaced, and the panel loads lazily.
-        await expect(async () => {
-          if ((await browser.textOf('dialog')) === '') await browser.press('Settings');
-          await browser.press('About this run');
-          expect(await browser.textOf('dialog .code')).toBe(hash);
-        }).toPass({ timeout: 60_000 });
-      } finally {
-        await browser.close();
-      }
-    });
+  test(`the page shows the same trace hash in ${name} as Node computes @prove`, async ({
+    baseURL,
+  }) => {
+    const run = runOf('ap');
+    const browser = await BROWSERS[name]!(`${baseURL}#${fragmentOf(run, 6_000_000)}`);
+    try {
+      const hash = replayed(run, 6_000_000).traceHash();
+      // Retry, since an early click may hit a pre-rendered button that gets replaced, and the panel loads lazily.
+      await expect(async () => {
+        if ((await browser.textOf('dialog')) === '') await browser.press('Settings');
+        await browser.press('About this run');
+        expect(await browser.textOf('dialog .code')).toBe(hash);
+      }).toPass({ timeout: 60_000 });
+    } finally {
+      await browser.close();
+    }
+  });
 }

@@ -7,6 +7,7 @@ import { expectAccessible } from './steps/axe.ts';
 import { afterFrames } from './steps/blog.ts';
 import { serveUnderSubPath } from './steps/plain-host.ts';
 import { expect, test } from './steps/test.ts';
+import { sampleLanguage } from './steps/languages.ts';
 
 const FIGURES = 8;
 const figuresOf = (page: Page): Locator => page.locator('.essay section > figure');
@@ -36,7 +37,7 @@ async function wake(page: Page, figure: Locator): Promise<void> {
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 
-  for (const language of ['en', 'hi-Latn', 'hi'] as const) {
+  for (const language of sampleLanguage('en')) {
     test(`the essay in ${language} has every paragraph and picture, on a desk, a phone and paper`, async ({
       page,
     }) => {
@@ -105,7 +106,7 @@ for (const [width, address] of [
   [1280, ''],
   [390, ESSAY_PAGES.hi],
 ] as const) {
-  test(`nothing shifts as the essay’s figures come alive on one worker, at ${width} px @ci`, async ({
+  test(`nothing shifts as the essay’s figures come alive on one worker, at ${width} px`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height: 800 });

@@ -7,9 +7,9 @@ import { expectSameReplay, openRun, readShareLink, runOf } from './run-by-link.t
 import { INITIAL_FAULTS, FAULT_CASES, UserDriver, INPUT_METHODS } from './steps/faults.ts';
 import type { FaultCase } from './steps/faults.ts';
 import { expect, test } from './steps/test.ts';
+import { sample } from '../tiers.ts';
 
 const START = 1_000_000;
-const EVERY = Boolean(process.env['PROVE']);
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -28,8 +28,8 @@ async function applyUndoRedo(user: UserDriver, fault: FaultCase): Promise<void> 
 }
 
 INPUT_METHODS.forEach((way, turn) => {
-  const tag = way === 'touch' ? ' @touch-only @ci' : ' @ci';
-  const faults = FAULT_CASES.filter((_, i) => EVERY || i % INPUT_METHODS.length === turn);
+  const tag = way === 'touch' ? ' @touch-only' : '';
+  const faults = sample(FAULT_CASES, (_, i) => i % INPUT_METHODS.length === turn);
 
   test(`faults can be applied, undone, redone and replayed by ${way}: ${faults.map(({ name }) => name).join(', ')}${tag}`, async ({
     page,

@@ -10,11 +10,12 @@ import { released } from '../released/fixture.ts';
 import { fragmentOf, openFreePlay, openRun, partitionTimeline, runOf } from './run-by-link.ts';
 import { dashboard } from './steps/dashboard.ts';
 import { BEATS, fastForwardTo } from './steps/fast-forward.ts';
-import { presetLanguage } from './steps/languages.ts';
+import { presetLanguage, sampleLanguage } from './steps/languages.ts';
 import { layoutDefects } from './steps/layout-defects.ts';
 import { openPanel } from './steps/open-panel.ts';
 import { expect, test } from './steps/test.ts';
 import { stayWindowed } from './steps/windowed.ts';
+import { sized } from '../tiers.ts';
 
 interface Size {
   readonly name: string;
@@ -38,7 +39,7 @@ const SIZES: readonly Size[] = [
   { name: '24 px font', width: 1280, height: 720, letters: 24 },
   { name: '32 px font', width: 1280, height: 720, letters: 32 },
 ];
-const TRIED = process.env['PROVE'] ? SIZES : SIZES.slice(0, 1);
+const TRIED = sized(SIZES.slice(0, 1), SIZES);
 
 async function setSize(page: Page, { width, height, letters = 16 }: Size): Promise<void> {
   const browser = await page.context().newCDPSession(page);
@@ -193,7 +194,7 @@ test.describe('layout at every screen and font size', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
   test.setTimeout(900_000);
 
-  for (const language of ['en', 'hi-Latn', 'hi'] as const) {
+  for (const language of sampleLanguage('en')) {
     test(`every step of the opening fits: ${language}`, async ({ page }) => {
       await presetLanguage(page, language, false);
       await page.goto('./');
@@ -205,7 +206,7 @@ test.describe('layout at every screen and font size', () => {
       expect(found).toEqual([]);
     });
 
-    for (const { scenario } of BUILT_IN_SYSTEMS) {
+    for (const { scenario } of sized(BUILT_IN_SYSTEMS.slice(0, 1), BUILT_IN_SYSTEMS)) {
       test(`the system ${scenario.name} and its panel fit on the screen, in ${language}`, async ({
         page,
       }) => {

@@ -13,12 +13,12 @@ import {
 import { filled, formatReading } from '../../src/i18n/readings.ts';
 import { presetLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
+import { sample } from '../tiers.ts';
 
 const SLOWDOWN = 6;
 /** A verdict that is tapped past lasts one frame. One that is held lasts three, even if frames are at their slowest. */
 const LEAST_FRAMES = 3;
-const EVERYDAY = new Set(['bank', LESSONS[0]!.id, 'pending']);
-const isChosen = (name: string): boolean => !!process.env['PROVE'] || EVERYDAY.has(name);
+const SAMPLE = new Set(['bank', LESSONS[0]!.id, 'pending']);
 
 interface Screen {
   /** A system's demo, or a lesson's step as "Step 2 of 5". */
@@ -95,7 +95,7 @@ const drawings = (screens: readonly Screen[]) => distinct(screens, 'mechanism').
 test.use({ viewport: { width: 360, height: 640 } });
 test.beforeEach(({ page }) => presetLanguage(page, 'en', true));
 
-for (const system of BUILT_IN_SYSTEMS.filter(({ scenario }) => isChosen(scenario.name))) {
+for (const system of sample(BUILT_IN_SYSTEMS, ({ scenario }) => SAMPLE.has(scenario.name))) {
   const { name } = system.scenario;
   test(`fast taps through the system ${name} show each caption with its own figures, and every verdict`, async ({
     page,
@@ -135,7 +135,7 @@ for (const system of BUILT_IN_SYSTEMS.filter(({ scenario }) => isChosen(scenario
   });
 }
 
-for (const lesson of [...LESSONS, ...CLASSIC_SCENES].filter(({ id }) => isChosen(id)))
+for (const lesson of sample([...LESSONS, ...CLASSIC_SCENES], ({ id }) => SAMPLE.has(id)))
   test(`fast taps through the lesson ${lesson.id} show each caption at its own moment, and every verdict`, async ({
     page,
   }) => {

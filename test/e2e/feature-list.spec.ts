@@ -63,7 +63,7 @@ const ENTRIES = {
 };
 
 for (const [name, entry] of Object.entries(ENTRIES)) {
-  test(`without the folder and line of ${name}, the page runs and nothing leads there @ci`, async ({
+  test(`without the folder and line of ${name}, the page runs and nothing leads there`, async ({
     page,
   }) => {
     const { pages: removed = [] }: Feature = (await import(`../../src/features/${name}/feature.ts`))

@@ -118,7 +118,7 @@ const PANELS: readonly (readonly [Kind, 'cp' | 'ap'])[] = [
 ];
 
 for (const [kind, mode] of PANELS) {
-  test(`the ${kind} panel in ${mode} mode passes the axe accessibility checks in the light and dark themes @touch @ci`, async ({
+  test(`the ${kind} panel in ${mode} mode passes the axe accessibility checks in the light and dark themes @touch`, async ({
     page,
   }) => {
     await openRun(page, runOf(mode), CUT);

@@ -10,7 +10,7 @@ import { expect, test } from './steps/test.ts';
 const bytesOf = (path: string): number =>
   gzipSync(readFileSync(new URL(`../../dist${path}`, import.meta.url)), { level: 9 }).length;
 
-test('the first page load, including the worker script, is within its download size budget @walk', async ({
+test('the first page load, including the worker script, is within its download size budget @everyday', async ({
   page,
   context,
 }) => {

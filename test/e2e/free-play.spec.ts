@@ -156,7 +156,7 @@ test('clicking a number on the dashboard lists exactly the operations that it co
   });
 });
 
-test('switching the consistency mode replays the same faults and payments @walk', async ({
+test('switching the consistency mode replays the same faults and payments @everyday', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);

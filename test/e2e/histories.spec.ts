@@ -18,7 +18,7 @@ import {
 import { expectAccessible } from './steps/axe.ts';
 import { consistency } from './steps/dashboard.ts';
 import { CHECKER_CATALOGUES, check, waitForVerdicts, openHistories } from './steps/histories.ts';
-import { presetLanguage } from './steps/languages.ts';
+import { presetLanguage, sampleLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
 
 const { text: strings } = CHECKER_CATALOGUES.en;
@@ -40,7 +40,7 @@ async function drop(page: Page, name: string, text: string): Promise<void> {
   await page.dispatchEvent('.map', 'drop', { dataTransfer: data });
 }
 
-test('a history file dropped on the page gets a result per history, with a proof of each violation @walk', async ({
+test('a history file dropped on the page gets a result per history, with a proof of each violation @everyday', async ({
   page,
 }) => {
   const run = runOf('ap');
@@ -142,7 +142,7 @@ for (const [mode, format] of [
   ['ap', 'jsonl'],
   ['cp', 'edn'],
 ] as const satisfies readonly (readonly [Mode, WrittenFormat])[]) {
-  test(`the current run exports as ${format} and gets the same verdict from the CLI and the page @ci`, async ({
+  test(`the current run exports as ${format} and gets the same verdict from the CLI and the page`, async ({
     page,
   }, info) => {
     const run = runOf(mode);
@@ -171,7 +171,7 @@ for (const [mode, format] of [
   });
 }
 
-for (const language of ['en', 'hi-Latn', 'hi'] as const) {
+for (const language of sampleLanguage('en')) {
   test(`the history checker panel passes the axe accessibility checks in the language ${language} @touch`, async ({
     page,
   }) => {

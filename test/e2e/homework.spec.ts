@@ -7,7 +7,7 @@ import { expect, test } from './steps/test.ts';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
 
-test('a teacher sets a task, a student solves it, and the teacher grades the link @walk', async ({
+test('a teacher sets a task, a student solves it, and the teacher grades the link @everyday', async ({
   page,
   browser,
 }) => {

@@ -2,7 +2,7 @@ import { ISLAND_CITY, openRun, runOf } from './run-by-link.ts';
 import { axeViolations } from './steps/axe.ts';
 import { activate, control } from './steps/controls.ts';
 import { inspect } from './steps/inspect.ts';
-import { presetLanguage } from './steps/languages.ts';
+import { presetLanguage, sampleLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
 import { inspectNames } from './steps/features.ts';
 
@@ -12,7 +12,7 @@ const RUN = runOf('ap', {
 });
 const MOMENT = 40_000_000;
 
-test('three presses explain a stale read, with the map, the mode and the figures in view @touch @walk', async ({
+test('three presses explain a stale read, with the map, the mode and the figures in view @touch @everyday', async ({
   page,
 }) => {
   await openRun(page, RUN, MOMENT);
@@ -67,7 +67,7 @@ test('the list of requests follows a change of mode while the run is paused', as
   }
 });
 
-for (const language of ['en', 'hi-Latn', 'hi'] as const) {
+for (const language of sampleLanguage('en')) {
   test(`every view of Inspect fits its width and passes axe, in ${language} @touch`, async ({
     page,
     isMobile,

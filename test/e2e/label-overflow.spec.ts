@@ -1,9 +1,11 @@
 import type { Locator } from '@playwright/test';
 import { rupees } from '../../src/i18n/format.ts';
-import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
+
 import { layoutDefects } from './steps/layout-defects.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
+import { sampleLanguage } from './steps/languages.ts';
+import { sample } from '../tiers.ts';
 
 /**
  * Lists each text (selector `within`) that sticks out to the right of its background (selector `ground`), with the
@@ -24,14 +26,17 @@ const crossing = (places: Locator, ground: string, within: string): Promise<stri
     [ground, within],
   );
 
-for (const [width, height] of [
-  [1280, 720],
-  [360, 640],
-] as const) {
+for (const [width, height] of sample(
+  [
+    [1280, 720],
+    [360, 640],
+  ] as const,
+  ([width]) => width === 1280,
+)) {
   test.describe(`label overflow at ${width}x${height}`, () => {
     test.use({ viewport: { width, height }, contextOptions: { reducedMotion: 'reduce' } });
 
-    for (const { id } of LANGUAGE_CHOICES) {
+    for (const id of sampleLanguage('en')) {
       test(`the label of each side of a partition is neither clipped nor covered in the language ${id}`, async ({
         page,
       }) => {

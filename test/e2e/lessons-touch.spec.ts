@@ -5,10 +5,11 @@ import { fragmentOf } from '../../src/app/lesson/links.ts';
 import { presetLanguage } from './steps/languages.ts';
 import { draw, finger, lineAcross } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
+import { sample } from '../tiers.ts';
 
 test.use({ viewport: { width: 360, height: 640 } });
 
-const EVERY_DAY = ['always otherRule', 'refuse noSide'];
+const SAMPLE = ['always otherRule', 'refuse noSide'];
 
 const tap = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().tap();
 const swipe = async (page: Page, fibres: readonly string[]) =>
@@ -111,30 +112,36 @@ const ENDINGS: Record<string, RegExp> = {
   'beat choose': /Each loses C or A/,
 };
 
-for (const lesson of LESSONS) {
-  for (const [stepIndex, { say, gate, acts, bet, exercise }] of lesson.steps.entries()) {
-    const name = `${lesson.id} ${say}`;
-    if (!process.env['PROVE'] && !EVERY_DAY.includes(name)) continue;
-    const open = async (page: Page, phase: string): Promise<void> => {
-      await presetLanguage(page, 'en', true);
-      await page.goto(`/#${fragmentOf({ lesson, stepIndex })}`);
-      await page.locator(`.stage:not([data-blank]) .lesson[data-phase=${phase}]`).waitFor();
-      await page.locator('.map-sign').first().waitFor();
-    };
-    const asked = gate && acts?.[0];
-    if (asked && asked.kind === 'cut')
-      test(`a swipe makes the cut that ${name} asks for @touch-only`, async ({ page }) => {
-        await open(page, 'waiting');
-        if (bet) await page.locator('.lesson-options button').first().tap();
-        // No straight line crosses all three sides of a triangle.
-        await swipe(page, lesson.id === 'likes' ? asked.fibres.slice(0, 2) : asked.fibres);
-        await expect(page.locator('.map-cable-cut')).toHaveCount(asked.fibres.length);
-      });
-    if (exercise)
-      test(`${name} is done by finger, as its caption says @touch-only`, async ({ page }) => {
-        await open(page, 'done');
-        await EXERCISES[name]!(page);
-        await expect(page.getByText(ENDINGS[name] ?? 'Solved.').first()).toBeVisible();
-      });
-  }
+const STEPS = LESSONS.flatMap((lesson) =>
+  lesson.steps.map((step, stepIndex) => ({
+    lesson,
+    step,
+    stepIndex,
+    name: `${lesson.id} ${step.say}`,
+  })),
+);
+
+for (const { lesson, step, stepIndex, name } of sample(STEPS, (one) => SAMPLE.includes(one.name))) {
+  const { gate, acts, bet, exercise } = step;
+  const open = async (page: Page, phase: string): Promise<void> => {
+    await presetLanguage(page, 'en', true);
+    await page.goto(`/#${fragmentOf({ lesson, stepIndex })}`);
+    await page.locator(`.stage:not([data-blank]) .lesson[data-phase=${phase}]`).waitFor();
+    await page.locator('.map-sign').first().waitFor();
+  };
+  const asked = gate && acts?.[0];
+  if (asked && asked.kind === 'cut')
+    test(`a swipe makes the cut that ${name} asks for @touch-only`, async ({ page }) => {
+      await open(page, 'waiting');
+      if (bet) await page.locator('.lesson-options button').first().tap();
+      // No straight line crosses all three sides of a triangle.
+      await swipe(page, lesson.id === 'likes' ? asked.fibres.slice(0, 2) : asked.fibres);
+      await expect(page.locator('.map-cable-cut')).toHaveCount(asked.fibres.length);
+    });
+  if (exercise)
+    test(`${name} is done by finger, as its caption says @touch-only`, async ({ page }) => {
+      await open(page, 'done');
+      await EXERCISES[name]!(page);
+      await expect(page.getByText(ENDINGS[name] ?? 'Solved.').first()).toBeVisible();
+    });
 }

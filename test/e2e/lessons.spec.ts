@@ -4,10 +4,11 @@ import { fragmentOf } from '../../src/app/lesson/links.ts';
 import { loadLearn } from '../../src/views/lessons/text/load.ts';
 import solutions from '../engine/lesson/solutions.json' with { type: 'json' };
 import { axeViolations } from './steps/axe.ts';
-import { presetLanguage } from './steps/languages.ts';
+import { presetLanguage, sampleLanguage } from './steps/languages.ts';
 import { layoutDefects } from './steps/layout-defects.ts';
 import { openPanel } from './steps/open-panel.ts';
 import { expect, test } from './steps/test.ts';
+import { sized } from '../tiers.ts';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
 const text = (page: Page, said: string | RegExp) => page.getByText(said).first();
@@ -47,7 +48,7 @@ test('the playground controls are hidden while a lesson loads, and reappear if l
   await expect(button(page, 'Asha: pay ₹400')).toBeVisible();
 });
 
-test('the first lesson can be completed by keyboard alone @walk', async ({ page }) => {
+test('the first lesson can be completed by keyboard alone @everyday', async ({ page }) => {
   const enter = async (name: string): Promise<void> => {
     // The button rests while a verdict is new.
     await expect(button(page, name)).toBeEnabled();
@@ -115,7 +116,7 @@ test('the lesson on pending payments can be completed using the ARIA roles and n
   expect(found).toEqual([]);
 });
 
-for (const language of ['en', 'hi-Latn', 'hi'] as const) {
+for (const language of sampleLanguage('en')) {
   test(`the class handout prints on two A4 pages, and the teacher’s copy on three, in ${language}`, async ({
     page,
   }) => {
@@ -157,8 +158,8 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
   });
 }
 
-for (const language of ['en', 'hi-Latn', 'hi'] as const) {
-  for (const lesson of LESSONS) {
+for (const language of sampleLanguage('en')) {
+  for (const lesson of sized(LESSONS.slice(0, 1), LESSONS)) {
     test(`the questions, exercises and figures of the lesson ${lesson.id} fit a small phone and a projector, in ${language}`, async ({
       page,
     }) => {

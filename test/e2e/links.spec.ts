@@ -32,7 +32,7 @@ async function pause(page: Page): Promise<void> {
   await expect(control({ page }, 'play')).toBeVisible();
 }
 
-test('a link shared from one browser opens in another with the same playback position, trace hash and balances @walk', async ({
+test('a link shared from one browser opens in another with the same playback position, trace hash and balances @everyday', async ({
   browser,
 }) => {
   const sender = await (await browser.newContext()).newPage();

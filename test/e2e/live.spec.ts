@@ -12,6 +12,8 @@ import type { Visit } from './steps/page.ts';
 import { smallText } from './steps/small-text.ts';
 import { draw, expectInsideMap, lineAcross, loopAround } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
+import { sampleLanguage } from './steps/languages.ts';
+import { sample } from '../tiers.ts';
 
 /** How soon after the cut the dashboard must show its effect, in simulated seconds. */
 const WITHIN = 5;
@@ -38,7 +40,7 @@ const MAPS = {
   },
 } as const;
 
-const IN_CI = ['mumbai mouse 1280', 'india touch 360'];
+const SAMPLE = ['mumbai mouse 1280', 'india touch 360'];
 
 const now = async (page: Page): Promise<number> =>
   Number(await page.locator('footer').getByRole('slider').getAttribute('aria-valuenow'));
@@ -189,20 +191,21 @@ for (const viewport of SIZES) {
     test.use({ viewport });
 
     for (const map of ['mumbai', 'india'] as const) {
-      for (const way of INPUT_METHODS) {
-        const tag = [
-          ...(way === 'touch' ? ['@touch-only'] : []),
-          ...(IN_CI.includes(`${map} ${way} ${viewport.width}`) ? ['@ci'] : []),
-        ];
-        test(
-          `the dashboard shows what each mode gives up during a partition (map: ${map}, input: ${way})`,
-          { tag },
-          ({ page }) => tradeOff(new UserDriver(page, way), map),
-        );
+      const ways = sample(INPUT_METHODS, (way) =>
+        SAMPLE.includes(`${map} ${way} ${viewport.width}`),
+      );
+      for (const way of ways) {
+        const tag = way === 'touch' ? ' @touch-only' : '';
+        test(`the dashboard shows what each mode gives up during a partition (map: ${map}, input: ${way})${tag}`, ({
+          page,
+        }) => tradeOff(new UserDriver(page, way), map));
       }
     }
 
-    for (const { id } of LANGUAGE_CHOICES) {
+    for (const { id } of sample(
+      LANGUAGE_CHOICES,
+      (one) => one.id === 'en' && viewport === SIZES[0],
+    )) {
       test(`a partitioned run fits the screen and passes accessibility checks in both themes: ${id}`, async ({
         page,
       }) => {
@@ -215,7 +218,7 @@ for (const viewport of SIZES) {
   });
 }
 
-for (const { id } of LANGUAGE_CHOICES) {
+for (const id of sampleLanguage('en')) {
   test(`in presenter view, a run with a partition is legible and passes the axe accessibility check (language: ${id})`, async ({
     page,
   }) => {

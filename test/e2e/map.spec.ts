@@ -5,6 +5,7 @@ import { activate, reach } from './steps/controls.ts';
 import * as on from './steps/page.ts';
 import { draw, finger, lineAcross, loopAround, mouse } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
+import { sized } from '../tiers.ts';
 
 const attributes = (page: Page, selector: string, name: string) =>
   page
@@ -47,7 +48,7 @@ for (const viewport of [
     test.use({ viewport, hasTouch: true });
 
     for (const pointer of ['mouse', 'finger'] as const) {
-      test(`with traffic running, dragging across links partitions the network: ${pointer} @ci`, async ({
+      test(`with traffic running, dragging across links partitions the network: ${pointer}`, async ({
         page,
       }) => {
         await on.freePlay(page, { traffic: true });
@@ -69,23 +70,24 @@ for (const viewport of [
       });
     }
 
-    test('the static placeholder map lines up with the live map that replaces it', async ({
-      page,
-    }) => {
-      let release = (): void => undefined;
-      const released = new Promise<void>((resolve) => (release = resolve));
-      await page.route('**/assets/*.js', async (route) => {
-        await released;
-        await route.continue();
+    if (sized(viewport.width === 1280, true))
+      test('the static placeholder map lines up with the live map that replaces it', async ({
+        page,
+      }) => {
+        let release = (): void => undefined;
+        const released = new Promise<void>((resolve) => (release = resolve));
+        await page.route('**/assets/*.js', async (route) => {
+          await released;
+          await route.continue();
+        });
+        await page.goto('./', { waitUntil: 'commit' });
+        const node = page.locator('[data-host="vashi"] .map-sign-hit:visible');
+        const still = await node.boundingBox();
+        release();
+        await expect(page.locator('[data-still]')).toHaveCount(0);
+        const live = await node.boundingBox();
+        expect(Math.hypot(live!.x - still!.x, live!.y - still!.y)).toBeLessThan(3);
       });
-      await page.goto('./', { waitUntil: 'commit' });
-      const node = page.locator('[data-host="vashi"] .map-sign-hit:visible');
-      const still = await node.boundingBox();
-      release();
-      await expect(page.locator('[data-still]')).toHaveCount(0);
-      const live = await node.boundingBox();
-      expect(Math.hypot(live!.x - still!.x, live!.y - still!.y)).toBeLessThan(3);
-    });
   });
 }
 

@@ -9,6 +9,7 @@ import { consistency } from './steps/dashboard.ts';
 import { expect, test } from './steps/test.ts';
 import { dialog } from './steps/elements.ts';
 import { inspect } from './steps/inspect.ts';
+import { sample } from '../tiers.ts';
 
 const SETTLED = 6_000_000;
 
@@ -114,7 +115,7 @@ test('a client whose read-your-writes guarantee is violated shows a button that 
   await expect(dialog(page).locator('tbody tr')).toHaveCount(2);
 });
 
-for (const mode of ['ap', 'cp'] as const) {
+for (const mode of sample(['ap', 'cp'] as const, (one) => one === 'ap')) {
   test(`in ${mode} mode, the metrics panel passes the axe accessibility check as charts and as tables, in both themes @touch`, async ({
     page,
   }) => {

@@ -45,7 +45,7 @@ function fillStorage(): void {
   }
 }
 
-test('each kind of work survives navigation, a reload, a second tab and full storage @walk', async ({
+test('each kind of work survives navigation, a reload, a second tab and full storage @everyday', async ({
   page,
   context,
 }) => {

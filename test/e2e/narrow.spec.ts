@@ -12,6 +12,7 @@ import { smallText } from './steps/small-text.ts';
 import { expect, test } from './steps/test.ts';
 import { stayWindowed } from './steps/windowed.ts';
 import { boxOf, sign } from './steps/elements.ts';
+import { sample } from '../tiers.ts';
 
 const words = CATALOGUES.en;
 const REFUSED = words.outcome.refusedBy({ place: shortPlaceName(words, 'nariman-point') });
@@ -147,7 +148,7 @@ test.describe('on a 360x640 touch screen', () => {
     }
   });
 
-  for (const { id, name } of LANGUAGE_CHOICES) {
+  for (const { id, name } of sample(LANGUAGE_CHOICES, (one) => one.id === 'en')) {
     test(`${name}: touch targets are at least 44 px on the opening screen and 24 px in the client list`, async ({
       page,
     }) => {

@@ -20,6 +20,7 @@ import * as on from './steps/page.ts';
 import { serveUnderSubPath } from './steps/plain-host.ts';
 import { expect, test } from './steps/test.ts';
 import { pageTitles } from './steps/features.ts';
+import { sample } from '../tiers.ts';
 
 const words = CATALOGUES.en;
 const nav = Object.assign(pageTitles('en'), words.navigation);
@@ -40,11 +41,14 @@ function gate() {
   return { promise, resolve: resolvers[0]! };
 }
 
-for (const [language, width, height] of [
-  ['en', 1280, 720],
-  ['hi', 360, 640],
-  ['hi-Latn', 360, 640],
-] as const) {
+for (const [language, width, height] of sample(
+  [
+    ['en', 1280, 720],
+    ['hi', 360, 640],
+    ['hi-Latn', 360, 640],
+  ] as const,
+  ([one]) => one === 'en',
+)) {
   const { navigation, buttons } = CATALOGUES[language];
   const names = Object.assign(pageTitles(language), navigation);
   /** How to reach each screen. All but the opening start from the playground. */
@@ -70,7 +74,7 @@ for (const [language, width, height] of [
     Settings: (page) => on.openMenu({ page }, language),
   };
 
-  for (const [place, reach] of Object.entries(places)) {
+  for (const [place, reach] of sample(Object.entries(places), ([one]) => one === 'the opening')) {
     test(`the header leads to the playground, systems or lessons (from ${place}, ${language}, ${width} px)`, async ({
       page,
     }) => {
@@ -215,10 +219,13 @@ test('opening Settings does not move the timeline', async ({ page }) => {
   expect(await line.boundingBox()).toEqual(before);
 });
 
-for (const [width, height] of [
-  [1280, 720],
-  [360, 640],
-] as const) {
+for (const [width, height] of sample(
+  [
+    [1280, 720],
+    [360, 640],
+  ] as const,
+  ([width]) => width === 1280,
+)) {
   test(`the shared-link banner neither moves nor covers the map and caption at ${width} px`, async ({
     page,
   }) => {
@@ -270,7 +277,7 @@ test.describe('the app in a browser whose language is Hindi', () => {
 });
 
 for (const late of ['keys', 'runs']) {
-  test(`in an embedded page, a key press takes effect even if it comes before a lazy-loaded chunk arrives: ${late} @ci`, async ({
+  test(`in an embedded page, a key press takes effect even if it comes before a lazy-loaded chunk arrives: ${late}`, async ({
     page,
   }) => {
     const held = gate();

@@ -1,3 +1,4 @@
+/** Tests the service worker that src/build/offline.ts builds. */
 import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { spawnSync } from 'node:child_process';
 import { tmpdir } from 'node:os';
@@ -169,35 +170,34 @@ test('after a deploy during the first visit, a reload is offered, and keeps the 
 });
 
 // It builds that release, which takes too long for CI.
-if (process.env['PROVE'])
-  test('the cache that release 1b45c7b0a left is replaced by one in which every page works offline', async ({
-    page,
-  }) => {
-    test.slow();
-    const folder = mkdtempSync(join(tmpdir(), 'cap-local-released-'));
-    expect(
-      checkOut(
-        root,
-        folder,
-        ['public', 'index.html', 'vite.config.ts', 'README.md', 'LICENSE', 'test'],
-        '1b45c7b0a',
-      ),
-    ).toBe(true);
-    symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');
-    const build = [join(root, 'node_modules/vite/bin/vite.js'), 'build', '--logLevel', 'error'];
-    expect(spawnSync(process.execPath, build, { cwd: folder, stdio: 'inherit' }).status).toBe(0);
-    const site = await host(filesOf(join(folder, 'dist')));
-    rmSync(folder, { recursive: true });
-    await page.goto(`${site.url}?work`);
-    await page.getByRole('heading', { name: 'My work' }).click();
-    await page.waitForFunction(() => navigator.serviceWorker.controller, null, { polling: 500 });
-    site.deploy(built());
-    await untilUpdated(page);
-    await site.close();
-    await Promise.all([page.waitForEvent('load'), on.button({ page }, en.update.reload).click()]);
-    await expect(page.locator('script[type=importmap]')).toBeAttached();
-    const failed = watchFailures(page);
-    await presetLanguage(page, 'hi', true);
-    await expectEveryPage(page, site.url);
-    expect(failed).toEqual([]);
-  });
+test('the cache that release 1b45c7b0a left is replaced by one in which every page works offline @prove', async ({
+  page,
+}) => {
+  test.slow();
+  const folder = mkdtempSync(join(tmpdir(), 'cap-local-released-'));
+  expect(
+    checkOut(
+      root,
+      folder,
+      ['public', 'index.html', 'vite.config.ts', 'README.md', 'LICENSE', 'test'],
+      '1b45c7b0a',
+    ),
+  ).toBe(true);
+  symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');
+  const build = [join(root, 'node_modules/vite/bin/vite.js'), 'build', '--logLevel', 'error'];
+  expect(spawnSync(process.execPath, build, { cwd: folder, stdio: 'inherit' }).status).toBe(0);
+  const site = await host(filesOf(join(folder, 'dist')));
+  rmSync(folder, { recursive: true });
+  await page.goto(`${site.url}?work`);
+  await page.getByRole('heading', { name: 'My work' }).click();
+  await page.waitForFunction(() => navigator.serviceWorker.controller, null, { polling: 500 });
+  site.deploy(built());
+  await untilUpdated(page);
+  await site.close();
+  await Promise.all([page.waitForEvent('load'), on.button({ page }, en.update.reload).click()]);
+  await expect(page.locator('script[type=importmap]')).toBeAttached();
+  const failed = watchFailures(page);
+  await presetLanguage(page, 'hi', true);
+  await expectEveryPage(page, site.url);
+  expect(failed).toEqual([]);
+});

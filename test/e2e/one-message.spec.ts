@@ -4,6 +4,7 @@ import { en as words } from '../../src/i18n/en.ts';
 import { expectSameReplay, openRun, pay, readShareLink, runOf } from './run-by-link.ts';
 import { activate, reach } from './steps/controls.ts';
 import { expect, test } from './steps/test.ts';
+import { sample } from '../tiers.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -110,11 +111,14 @@ test('in the side-by-side view, dropping a message shows a notice on a run that 
   );
 });
 
-for (const [width, height] of [
-  [1280, 720],
-  [390, 844],
-  [360, 640],
-] as const) {
+for (const [width, height] of sample(
+  [
+    [1280, 720],
+    [390, 844],
+    [360, 640],
+  ] as const,
+  ([width]) => width === 1280,
+)) {
   test(`at ${width}x${height} a replica’s menu does not cover that replica’s value label`, async ({
     page,
   }) => {

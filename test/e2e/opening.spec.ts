@@ -12,9 +12,9 @@ import * as on from './steps/page.ts';
 import type { Visit } from './steps/page.ts';
 import { draw, expectInsideMap, finger, lineAcross, mouse } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
+import { sample } from '../tiers.ts';
 
 const ISLAND = MUMBAI_CUTS[0]!.fibres;
-const EVERY = Boolean(process.env['PROVE']);
 
 const byMouse = (visit: Visit): OpeningActions => ({
   cut: async () => draw(mouse(visit.page), await lineAcross(visit.page, ISLAND)),
@@ -81,7 +81,7 @@ const hopByHop = (visit: Visit, actions: OpeningActions): OpeningActions => ({
 });
 
 test.describe('the opening with animations on', () => {
-  test('plays to the closing screen by mouse @walk', async ({ page }) => {
+  test('plays to the closing screen by mouse @everyday', async ({ page }) => {
     const visit = await on.visit(page);
     await playOpening(visit, byMouse(visit));
   });
@@ -91,61 +91,61 @@ test.describe('the opening with animations on', () => {
     await playOpening(visit, byTouch(visit));
   });
 
-  // Runs only in the full suite (PROVE=1), as the reduced-motion tests below already cover these keys.
-  if (EVERY)
-    test('plays to the closing screen with the Enter key alone, in Hindi', async ({ page }) => {
-      const visit = await on.visit(page, 'hi');
-      // Blur the language button, which would otherwise consume Enter.
-      await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
-      await playOpening(visit, byKeyboard(visit));
-    });
+  // In CI, the tests with reduced motion cover these keys.
+  test('plays to the closing screen with the Enter key alone, in Hindi @prove', async ({
+    page,
+  }) => {
+    const visit = await on.visit(page, 'hi');
+    // Blur the language button, which would otherwise consume Enter.
+    await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
+    await playOpening(visit, byKeyboard(visit));
+  });
 });
 
 for (const { id, name } of LANGUAGE_CHOICES) {
-  if (EVERY)
-    test(`with reduced motion, the opening plays to its end by mouse: ${name}`, async ({
-      page,
-    }) => {
-      await page.emulateMedia({ reducedMotion: 'reduce' });
-      const visit = await on.visit(page, id);
-      await playOpening(visit, hopByHop(visit, byMouse(visit)));
-    });
+  test(`with reduced motion, the opening plays to its end by mouse: ${name} @prove`, async ({
+    page,
+  }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const visit = await on.visit(page, id);
+    await playOpening(visit, hopByHop(visit, byMouse(visit)));
+  });
+}
 
-  if (EVERY || id === 'hi-Latn')
-    test(`with reduced motion, the opening plays to its end by keyboard: ${name}`, async ({
-      page,
-    }) => {
-      await page.emulateMedia({ reducedMotion: 'reduce' });
-      const visit = await on.visit(page, id);
-      await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
-      const actions = byKeyboard(visit);
-      // Check the caption and press Enter in one browser task, so that the opening cannot advance in between.
-      const next = (unless: string | null) =>
-        page.evaluate(
-          ([label, sentence]) => {
-            const buttons = [...document.querySelectorAll('footer button')];
-            const said = document
-              .querySelector('p.caption')
-              ?.textContent?.replaceAll('\u00a0', ' ');
-            if (!buttons.some(({ textContent }) => textContent === label)) return;
-            if (sentence !== null && said?.includes(sentence)) return;
-            document.body.dispatchEvent(
-              new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }),
-            );
-          },
-          [visit.words.buttons.next, unless] as const,
-        );
-      await playOpening(visit, { ...actions, next });
-    });
+for (const { id, name } of sample(LANGUAGE_CHOICES, (one) => one.id === 'hi-Latn')) {
+  test(`with reduced motion, the opening plays to its end by keyboard: ${name}`, async ({
+    page,
+  }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const visit = await on.visit(page, id);
+    await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
+    const actions = byKeyboard(visit);
+    // Check the caption and press Enter in one browser task, so that the opening cannot advance in between.
+    const next = (unless: string | null) =>
+      page.evaluate(
+        ([label, sentence]) => {
+          const buttons = [...document.querySelectorAll('footer button')];
+          const said = document.querySelector('p.caption')?.textContent?.replaceAll('\u00a0', ' ');
+          if (!buttons.some(({ textContent }) => textContent === label)) return;
+          if (sentence !== null && said?.includes(sentence)) return;
+          document.body.dispatchEvent(
+            new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }),
+          );
+        },
+        [visit.words.buttons.next, unless] as const,
+      );
+    await playOpening(visit, { ...actions, next });
+  });
+}
 
-  if (EVERY || id === 'hi')
-    test(`with reduced motion, the opening plays to its end by touch: ${name} @touch-only`, async ({
-      page,
-    }) => {
-      await page.emulateMedia({ reducedMotion: 'reduce' });
-      const visit = await on.visit(page, id);
-      await playOpening(visit, hopByHop(visit, byTouch(visit)));
-    });
+for (const { id, name } of sample(LANGUAGE_CHOICES, (one) => one.id === 'hi')) {
+  test(`with reduced motion, the opening plays to its end by touch: ${name} @touch-only`, async ({
+    page,
+  }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const visit = await on.visit(page, id);
+    await playOpening(visit, hopByHop(visit, byTouch(visit)));
+  });
 }
 
 test('with reduced motion, every press of Next in the opening shows a new caption', async ({
@@ -166,10 +166,13 @@ test('with reduced motion, every press of Next in the opening shows a new captio
   expect(all.length).toBeLessThan(13);
 });
 
-for (const viewport of [
-  { width: 1280, height: 720 },
-  { width: 390, height: 844 },
-]) {
+for (const viewport of sample(
+  [
+    { width: 1280, height: 720 },
+    { width: 390, height: 844 },
+  ],
+  ({ width }) => width === 1280,
+)) {
   test.describe(`the page without JavaScript at ${viewport.width} x ${viewport.height}`, () => {
     test.use({ viewport, javaScriptEnabled: false });
 

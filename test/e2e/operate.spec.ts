@@ -17,7 +17,7 @@ const SLOW = { timeout: 90_000 };
 const press = (page: Page, name: string): Promise<void> =>
   on.panel({ page }).getByRole('button', { name, exact: true }).click();
 
-test('the monitoring panel shows the alerts raised by a partition, and prints an incident report with advice @walk', async ({
+test('the monitoring panel shows the alerts raised by a partition, and prints an incident report with advice @everyday', async ({
   page,
 }) => {
   const cut: Intervention = { kind: 'cut', at: 3_000_000, fibres: ISLAND_CITY };

@@ -7,6 +7,7 @@ import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 import { PAGE_RECORDS, pageTitles } from './steps/features.ts';
 import type { PanelId } from '../../src/app/state/panels.ts';
+import { sample } from '../tiers.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -60,11 +61,14 @@ test('in Decide, Share gives the decision on screen', async ({ page }) => {
   await expect(deadline).toHaveValue('777');
 });
 
-for (const [language, width, height] of [
-  ['en', 1280, 720],
-  ['hi', 360, 640],
-  ['hi-Latn', 320, 568],
-] as const) {
+for (const [language, width, height] of sample(
+  [
+    ['en', 1280, 720],
+    ['hi', 360, 640],
+    ['hi-Latn', 320, 568],
+  ] as const,
+  ([one]) => one === 'en',
+)) {
   test(`every page passes axe and fits the width in ${language} at ${width} px`, async ({
     page,
   }) => {

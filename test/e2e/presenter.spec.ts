@@ -9,6 +9,7 @@ import { CATALOGUES } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 import { boxOf } from './steps/elements.ts';
+import { sample } from '../tiers.ts';
 
 const words = CATALOGUES.en;
 const presenterView = (page: Page): Locator => page.locator('html[data-room]');
@@ -30,7 +31,9 @@ test('in presenter view, the opening’s last steps never advance without a key 
   await expect(on.panel({ page })).toContainText(words.opening.end);
 });
 
-test('a presentation remote steps forward and back through the opening @walk', async ({ page }) => {
+test('a presentation remote steps forward and back through the opening @everyday', async ({
+  page,
+}) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await on.visit(page);
   await fastForwardTo(page, 'end');
@@ -190,7 +193,7 @@ const BEGINNINGS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
 };
 
 for (const [name, begin] of Object.entries(BEGINNINGS)) {
-  test(`starting from ${name}, pressing only PageDown reaches the end of the opening @ci`, async ({
+  test(`starting from ${name}, pressing only PageDown reaches the end of the opening`, async ({
     page,
   }) => {
     test.setTimeout(240_000);
@@ -218,11 +221,14 @@ test('the browser’s Back button exits presenter view without leaving the page'
   await expect(page.locator('main.stage')).toHaveAttribute('data-step', 'free');
 });
 
-for (const viewport of [
-  { width: 360, height: 640 },
-  { width: 390, height: 844 },
-  { width: 640, height: 360 },
-]) {
+for (const viewport of sample(
+  [
+    { width: 360, height: 640 },
+    { width: 390, height: 844 },
+    { width: 640, height: 360 },
+  ],
+  ({ width }) => width === 360,
+)) {
   test.describe(`presenter view on a phone of ${viewport.width} x ${viewport.height}`, () => {
     test.use({ viewport });
 

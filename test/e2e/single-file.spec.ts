@@ -92,5 +92,4 @@ async function throughFirefox(): Promise<void> {
 }
 
 // Firefox is tested only by `npm run prove`, which installs it.
-if (process.env['PROVE'])
-  test('in Firefox, the single-file build plays the opening to its end', throughFirefox);
+test('in Firefox, the single-file build plays the opening to its end @prove', throughFirefox);

@@ -25,6 +25,7 @@ import {
 } from './steps/slides.ts';
 import { draw, lineAcross, mouse } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
+import { sampleLanguage } from './steps/languages.ts';
 
 const PARTITION = runOf('ap', {
   settings: [{ path: 'traffic', value: 'light' }],
@@ -100,9 +101,9 @@ async function expectScreenOn(svg: string, page: Page, pageNumber?: number): Pro
 const pageCountOf = (pdf: Buffer) =>
   pdf.toString('latin1').match(/\/MediaBox \[0 0 960 540\]/g)?.length;
 
-for (const language of ['en', 'hi-Latn', 'hi'] as const) {
+for (const language of sampleLanguage('en')) {
   for (const [name, open] of Object.entries(SCREENS)) {
-    test(`the ${name} slide has the screen's figures, sentences and look (${language})${language === 'en' ? ' @ci' : ''}`, async ({
+    test(`the ${name} slide has the screen's figures, sentences and look (${language})`, async ({
       page,
     }) => {
       await open(page);
@@ -252,7 +253,7 @@ async function recordDemo(page: Page, { captions, question }: (typeof DEMOS)[Lan
   await describe(3);
 }
 
-for (const language of ['en', 'hi-Latn', 'hi'] as const) {
+for (const language of sampleLanguage('en')) {
   test(`a recorded demo prints each step as it plays (${language})`, async ({ page }) => {
     test.slow();
     const { captions, question } = DEMOS[language];

@@ -7,6 +7,7 @@ import type { Visit } from './steps/page.ts';
 import { draw, expectInsideMap, finger, lineAcross, loopAround, mouse } from './steps/strokes.ts';
 import type { Pen } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
+import { sample } from '../tiers.ts';
 
 async function expectCut(visit: Visit, fibres: readonly string[]): Promise<void> {
   for (const { id } of MUMBAI_FIBRES) {
@@ -54,10 +55,13 @@ test('each predefined partition can be made with one straight mouse drag across 
   await strokeEachNamedCut(await on.freePlay(page), mouse(page));
 });
 
-for (const viewport of [
-  { width: 390, height: 844 },
-  { width: 360, height: 640 },
-]) {
+for (const viewport of sample(
+  [
+    { width: 390, height: 844 },
+    { width: 360, height: 640 },
+  ],
+  ({ width }) => width === 390,
+)) {
   test.describe(`cutting network links on a ${viewport.width} x ${viewport.height} phone`, () => {
     test.use({ viewport });
     test('each predefined partition can be made with one straight swipe across its links @touch-only', async ({

@@ -7,6 +7,7 @@ import { activate, control } from './steps/controls.ts';
 import { dashboard } from './steps/dashboard.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
+import { sample } from '../tiers.ts';
 
 const LAPTOP = { width: 1280, height: 720 };
 const PHONE = { width: 360, height: 640 };
@@ -67,10 +68,10 @@ const pattern = (template: string): string =>
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-for (const system of BUILT_IN_SYSTEMS) {
+for (const system of sample(BUILT_IN_SYSTEMS, ({ scenario }) => scenario.name === 'trains')) {
   const { name } = system.scenario;
   // All systems share one page, so only `npm run prove` checks more than one.
-  test(`system ${name}: one button leads through every demo, and each ending fits the screen${name === 'trains' ? ' @walk' : ''}`, async ({
+  test(`system ${name}: one button leads through every demo, and each ending fits the screen${name === 'trains' ? ' @everyday' : ''}`, async ({
     page,
   }) => {
     test.slow();

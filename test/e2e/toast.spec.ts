@@ -2,6 +2,7 @@ import { en as hands } from '../../src/i18n/faults/en.ts';
 import { activate } from './steps/controls.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
+import { sample } from '../tiers.ts';
 
 test('a toast covers no text or button on the map', async ({ page }) => {
   await on.freePlay(page);
@@ -32,10 +33,13 @@ test('a toast covers no text or button on the map', async ({ page }) => {
   }
 });
 
-for (const [width, height] of [
-  [360, 640],
-  [1280, 720],
-] as const)
+for (const [width, height] of sample(
+  [
+    [360, 640],
+    [1280, 720],
+  ] as const,
+  ([width]) => width === 360,
+))
   test(`beside an open panel a toast covers no control, at ${width} px`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await on.freePlay(page);

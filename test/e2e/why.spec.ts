@@ -11,7 +11,7 @@ import { axeViolations } from './steps/axe.ts';
 import { control } from './steps/controls.ts';
 import { consistency, dashboard, finding } from './steps/dashboard.ts';
 import { fastForwardTo } from './steps/fast-forward.ts';
-import { CATALOGUES, presetLanguage } from './steps/languages.ts';
+import { CATALOGUES, presetLanguage, sampleLanguage } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import type { Visit } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
@@ -54,43 +54,42 @@ async function expectLit(page: Page, cables: number): Promise<void> {
   await expect(page.locator('.moment-ring')).toHaveCount(cables === 0 ? 0 : 2);
 }
 
-for (const language of ['en', 'hi-Latn', 'hi'] as const) {
-  const tag = language === 'hi' ? ['@touch', '@ci'] : [];
-  test(
-    `the “See why” panel explains a violation caused by a lost message, in language ${language}`,
-    { tag },
-    async ({ page, isMobile }) => {
-      const press = (button: Locator): Promise<void> => (isMobile ? button.tap() : button.click());
-      const visit = await opened(page, LOST_REPLICATION, language);
-      const { words } = visit;
-      const text = PROOFS[language];
-      await expect(consistency(visit)).toHaveAttribute('data-grade', 'bad');
-      const violation = (await finding(visit).textContent())!;
-      await press(whyButton(visit));
-      const panel = on.panel(visit);
-      const [clientName, reader] = [personName(words, 'asha'), personName(words, 'ravi')];
-      const place = placeName(words, 'andheri');
-      const missed = { clientName, amount: 100, reader, place };
-      const fibre = fibreName(words, 'dadar-sion-rail');
-      await expect(panel).toContainText(text.cause.died({ ...missed, fibre }));
-      await expect(panel).toContainText(text.fineIf({ clientName: reader, validBalance: 500 }));
-      await expect(panel.getByRole('figure', { name: text.picture })).toBeVisible();
+for (const language of sampleLanguage('hi')) {
+  const tag = language === 'hi' ? ' @touch' : '';
+  test(`the “See why” panel explains a violation caused by a lost message, in language ${language}${tag}`, async ({
+    page,
+    isMobile,
+  }) => {
+    const press = (button: Locator): Promise<void> => (isMobile ? button.tap() : button.click());
+    const visit = await opened(page, LOST_REPLICATION, language);
+    const { words } = visit;
+    const text = PROOFS[language];
+    await expect(consistency(visit)).toHaveAttribute('data-grade', 'bad');
+    const violation = (await finding(visit).textContent())!;
+    await press(whyButton(visit));
+    const panel = on.panel(visit);
+    const [clientName, reader] = [personName(words, 'asha'), personName(words, 'ravi')];
+    const place = placeName(words, 'andheri');
+    const missed = { clientName, amount: 100, reader, place };
+    const fibre = fibreName(words, 'dadar-sion-rail');
+    await expect(panel).toContainText(text.cause.died({ ...missed, fibre }));
+    await expect(panel).toContainText(text.fineIf({ clientName: reader, validBalance: 500 }));
+    await expect(panel.getByRole('figure', { name: text.picture })).toBeVisible();
 
-      await press(panel.getByRole('button', { name: text.show }));
-      await expect(panel).toHaveCount(0);
-      await expect(page.getByText(text.moment.died(missed))).toBeVisible();
-      await expectLit(page, 1);
-      await expect(page.locator('.moment-message[data-died]')).toBeVisible();
-      await expect(page.locator('.moment-plate')).toContainText(rupees(100));
-      await expect(finding(visit)).not.toContainText(violation);
-      await expect(control(visit, 'play')).toBeVisible();
+    await press(panel.getByRole('button', { name: text.show }));
+    await expect(panel).toHaveCount(0);
+    await expect(page.getByText(text.moment.died(missed))).toBeVisible();
+    await expectLit(page, 1);
+    await expect(page.locator('.moment-message[data-died]')).toBeVisible();
+    await expect(page.locator('.moment-plate')).toContainText(rupees(100));
+    await expect(finding(visit)).not.toContainText(violation);
+    await expect(control(visit, 'play')).toBeVisible();
 
-      await press(page.getByRole('button', { name: text.backTo({ time: MOMENT }) }));
-      await expect(finding(visit)).toContainText(violation);
-      await expectLit(page, 0);
-      if (language === 'en') await expectHash(page, replayed(LOST_REPLICATION, MOMENT).traceHash());
-    },
-  );
+    await press(page.getByRole('button', { name: text.backTo({ time: MOMENT }) }));
+    await expect(finding(visit)).toContainText(violation);
+    await expectLit(page, 0);
+    if (language === 'en') await expectHash(page, replayed(LOST_REPLICATION, MOMENT).traceHash());
+  });
 }
 
 test('jumping to a violation’s cause and back works by keyboard', async ({ page }) => {

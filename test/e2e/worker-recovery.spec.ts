@@ -5,8 +5,9 @@ import { AHEAD } from '../../src/worker/shared/messages.ts';
 import { fragmentOf, openFreePlay, readShareLink, replayed, runOf } from './run-by-link.ts';
 import { activate } from './steps/controls.ts';
 import { expect, test } from './steps/test.ts';
+import { sized } from '../tiers.ts';
 
-const KILLS = process.env['PROVE'] ? 20 : 3;
+const KILLS = sized(3, 20);
 
 /**
  * A worker that the test tracks. `shownMs` is when it last delivered a complete frame (`performance.now()`). `lead` is

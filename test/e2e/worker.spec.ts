@@ -8,9 +8,7 @@ import { expect, test } from './steps/test.ts';
 const MODES: readonly Mode[] = ['cp', 'ap', 'tunable'];
 
 for (const mode of MODES) {
-  test(`the web worker computes the same trace hash as Node in mode ${mode} @ci`, async ({
-    page,
-  }) => {
+  test(`the web worker computes the same trace hash as Node in mode ${mode}`, async ({ page }) => {
     const run = runOf(mode);
     await openRun(page, run, 6_000_000);
     await expectHash(page, replayed(run, 6_000_000).traceHash());

@@ -4,12 +4,17 @@ import type { Messages } from '../../../src/i18n/en.ts';
 import { hiLatn } from '../../../src/i18n/hi-latn.ts';
 import { hi } from '../../../src/i18n/hi.ts';
 import type { Language } from '../../../src/i18n/load.ts';
+import { sample } from '../../tiers.ts';
 
 export const CATALOGUES: Readonly<Record<Language, Messages>> = {
   en,
   'hi-Latn': hiLatn,
   hi,
 };
+
+/** The one language in which CI makes a check, or all of them in `npm run prove`. */
+export const sampleLanguage = (picked: Language): readonly Language[] =>
+  sample(Object.keys(CATALOGUES) as Language[], (language) => language === picked);
 
 /** Stores a language preference before the page loads. It overrides the language in a share link. */
 export const presetLanguage = (
