@@ -1,3 +1,4 @@
+// @everyday
 /** Lints Hindi and Hinglish strings for ambiguous words, inconsistent terms and gendered verbs. */
 import { describe, expect, test } from 'vitest';
 import { SOURCE_FILES, textsOf } from './texts.ts';
@@ -109,11 +110,22 @@ const RULES: readonly WordingRule[] = [
     'Lagaaiye',
   ),
   latn('thin|gayin|huin|chalin', 'thi, gayi, hui, also for plurals', 'Sab copies maan gayin'),
+  // These rules keep each language in its own script.
   hi('[०-९]+', 'Latin digits', '५ कॉपी'),
+  hi('Rs\\b', 'use ₹', 'Rs 500'),
+  latn('Rs', 'use ₹', 'Rs 500'),
+  { language: 'hi-Latn', wrong: /[ऀ-ॿ]/u, why: 'use Latin letters', planted: 'Network कटा' },
+  {
+    language: 'hi',
+    wrong: /^(?!.*[ऀ-ॿ]).*(?<= |^)(the|an?|is|are|was|not|no|and|for|hai|nahi|k[aeio]) /isu,
+    why: 'not translated; only the field’s terms stay in Latin letters',
+    planted: 'Cut the cable',
+  },
 ];
 
 const ALLOWED: readonly (readonly [text: RegExp, why: string])[] = [
   [/^\{from, to, amount\}$/, 'fields of a file'],
+  [/^(कैप लोकल|A \/ अ)$/, 'the app’s Hindi name, and the language button'],
 ];
 
 const nonEnglishTexts = (code: string, file: string) =>
@@ -130,7 +142,7 @@ const files = SOURCE_FILES.filter(
 
 describe('the Hindi and Hinglish wording lint', () => {
   test.each(RULES)(
-    'detects the deliberate mistake in the $tongue example “$planted”',
+    'detects the deliberate mistake in the $language example “$planted”',
     ({ language, wrong, planted }) => {
       expect(planted).toMatch(wrong);
       expect(violations(language, planted)).not.toEqual([]);

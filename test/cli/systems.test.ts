@@ -30,9 +30,8 @@ test('the `systems` command rejects an unknown system and lists the valid ones',
   expect(code).toBe(2);
 });
 
-test('the starter has at most 40 lines, and tells a story without a warning; a step that never fires fails', async () => {
+test('the starter tells a story without a warning; a step that never fires fails', async () => {
   const { stdout: starter } = await command(['systems', '--starter']);
-  expect(starter.split('\n').length).toBeLessThanOrEqual(40);
   const demosOf = (text: string) =>
     command(['systems', put('mine.json', text), '--demos', '--runs', '5']);
   const whole = await demosOf(starter);

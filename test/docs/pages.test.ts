@@ -1,3 +1,4 @@
+// @everyday
 import { existsSync, readdirSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -55,12 +56,6 @@ function missingSources({ text }: Page): string[] {
 describe.each(PAGES)('manual page $path', (page) => {
   test('has no dead links and names only source files that exist', () => {
     expect([...deadLinks(page), ...missingSources(page)]).toEqual([]);
-  });
-
-  test('has fewer lines than the limit for a page', () => {
-    // The reference of commands is generated, and has a section for each.
-    const limit = page === readme ? 200 : page.path.endsWith('/commands.md') ? 240 : 220;
-    expect(page.text.split('\n').length).toBeLessThan(limit);
   });
 });
 

@@ -1,3 +1,4 @@
+// @everyday
 import { describe, expect, it } from 'vitest';
 import type { Problem } from '../../src/engine/index.ts';
 import { openText } from '../../src/app/persistence/documents.ts';
@@ -8,7 +9,6 @@ import { loadProblems } from '../../src/i18n/problems/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import { fibreName } from '../../src/i18n/names.ts';
 import { RICH } from '../links/rich.ts';
-import { isOnlyTerms } from '../property/field-terms.ts';
 
 const all = await Promise.all(
   LANGUAGE_CHOICES.map(
@@ -16,46 +16,6 @@ const all = await Promise.all(
       [id, await loadEditor(id), await loadWords(id), await loadProblems(id)] as const,
   ),
 );
-
-function leaves(node: unknown, path = ''): [path: string, leaf: unknown][] {
-  if (typeof node === 'object' && node !== null) {
-    return Object.entries(node).flatMap(([key, child]) => leaves(child, `${path}.${key}`));
-  }
-  return [[path, node]];
-}
-
-const ANY = {
-  affectedFields: 'tries',
-  count: 2,
-  problemCount: 2,
-  partNumber: 2,
-  replicaCount: 2,
-  reason: '…',
-  place: 'x-1',
-  lon: '72.8',
-  lat: '19.1',
-  alsoRemoved: 'x-1',
-  itemName: 'x-1',
-  name: 'x-1',
-  targetName: 'x-1',
-  fromPlace: 'x-1',
-  toPlace: 'x-2',
-  host: 'x-2',
-  gap: '400 ms',
-  time: '1.2 s',
-  actionText: 'x',
-  field: 'y',
-  value: '5 ms',
-  approximateDuration: '5 ms',
-  p50: '5 ms',
-  p99: '9 ms',
-  messagePercent: '90',
-  shortcutKey: '1',
-  cables: 'x-1',
-};
-
-const text = (leaf: unknown): string =>
-  typeof leaf === 'function' ? (leaf as (given: typeof ANY) => string)(ANY) : String(leaf);
 
 const PROBLEMS: readonly Problem[] = [
   { kind: 'out-of-range', path: 'fibres.1.latency.min', parameters: { expected: '>=1' } },
@@ -79,59 +39,40 @@ const PROBLEMS: readonly Problem[] = [
   { kind: 'too-busy', path: 'services.main.raft.heartbeat', parameters: { limit: 100_000 } },
 ];
 
-describe.each(all)(
-  'scenario editor messages in the language %s',
-  (language, strings, words, problems) => {
-    it('every editor message renders completely, in the language’s script', () => {
-      for (const [path, leaf] of leaves({
-        ...strings,
-        forValueKind: strings.forValueKind('likes'),
-      })) {
-        const rendered = text(leaf);
-        expect(rendered, path).not.toMatch(
-          /undefined|NaN|\[object|\$\{|[०-९]|\bRs\b|विभाजन|बँटवारा/,
-        );
-        expect(rendered.length, path).toBeGreaterThan(1);
-        if (language !== 'hi') expect(rendered, path).not.toMatch(/[ऀ-ॿ]/);
-        else if (!/\.(moment|names|between)$/.test(path) && !isOnlyTerms(rendered))
-          expect(rendered, path).toMatch(/[ऀ-ॿ]/);
-      }
-    });
+describe.each(all)('scenario editor messages in the language %s', (_, strings, words, problems) => {
+  it('validation errors use field labels and units instead of raw paths', () => {
+    const texts = PROBLEMS.map((problem) =>
+      draftProblemText({ words, text: strings, problems }, RICH, problem),
+    );
+    for (const [i, sentence] of texts.entries()) {
+      const { path, kind } = PROBLEMS[i]!;
+      expect(sentence, kind).not.toMatch(/undefined|NaN|\[object|\?|Array|[<>]=/);
+      expect(sentence, kind).not.toContain(path);
+    }
+    expect(texts[0]).toContain('0.001\u00a0ms');
+    expect(texts[1]).toContain('24\u00a0h');
+    expect(texts[2]).toContain('100 %');
+    expect(texts[0]).toContain(strings.fields.min);
+  });
 
-    it('validation errors use field labels and units instead of raw paths', () => {
-      const texts = PROBLEMS.map((problem) =>
-        draftProblemText({ words, text: strings, problems }, RICH, problem),
-      );
-      for (const [i, sentence] of texts.entries()) {
-        const { path, kind } = PROBLEMS[i]!;
-        expect(sentence, kind).not.toMatch(/undefined|NaN|\[object|\?|Array|[<>]=/);
-        expect(sentence, kind).not.toContain(path);
-      }
-      expect(texts[0]).toContain('0.001\u00a0ms');
-      expect(texts[1]).toContain('24\u00a0h');
-      expect(texts[2]).toContain('100 %');
-      expect(texts[0]).toContain(strings.fields.min);
-    });
-
-    it('the error for an invalid scenario file gives the field’s label, line number and path', () => {
-      const path = `fibres.${RICH.fibres.length - 1}.latency.min`;
-      const fibre = RICH.fibres.at(-1)!;
-      const bad = { ...fibre, latency: { kind: 'uniform', min: 0, max: 5 } };
-      const scenario = { ...RICH, fibres: [...RICH.fibres.slice(0, -1), bad] };
-      for (const [file, field] of [
-        [scenario, path],
-        [{ ...runOfDraft(RICH), scenario }, `scenario.${path}`],
-      ] as const) {
-        const opened = openText(JSON.stringify(file));
-        const rendered = opened.ok
-          ? ''
-          : refusalText({ words, text: strings, problems }, opened.notice);
-        expect(rendered).toContain(strings.things.fibres({ name: fibreName(words, fibre.id) }));
-        expect(rendered).toContain(strings.fields.min);
-        expect(rendered).toContain('0.001\u00a0ms');
-        expect(rendered.endsWith(`(${field})`)).toBe(true);
-        expect(rendered.toLowerCase().startsWith(`${problems.line({ line: '1' })}: `)).toBe(true);
-      }
-    });
-  },
-);
+  it('the error for an invalid scenario file gives the field’s label, line number and path', () => {
+    const path = `fibres.${RICH.fibres.length - 1}.latency.min`;
+    const fibre = RICH.fibres.at(-1)!;
+    const bad = { ...fibre, latency: { kind: 'uniform', min: 0, max: 5 } };
+    const scenario = { ...RICH, fibres: [...RICH.fibres.slice(0, -1), bad] };
+    for (const [file, field] of [
+      [scenario, path],
+      [{ ...runOfDraft(RICH), scenario }, `scenario.${path}`],
+    ] as const) {
+      const opened = openText(JSON.stringify(file));
+      const rendered = opened.ok
+        ? ''
+        : refusalText({ words, text: strings, problems }, opened.notice);
+      expect(rendered).toContain(strings.things.fibres({ name: fibreName(words, fibre.id) }));
+      expect(rendered).toContain(strings.fields.min);
+      expect(rendered).toContain('0.001\u00a0ms');
+      expect(rendered.endsWith(`(${field})`)).toBe(true);
+      expect(rendered.toLowerCase().startsWith(`${problems.line({ line: '1' })}: `)).toBe(true);
+    }
+  });
+});

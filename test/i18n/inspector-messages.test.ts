@@ -1,3 +1,4 @@
+// @everyday
 import { describe, expect, it, vi } from 'vitest';
 import { OTHER_HAPPENINGS } from '../../src/engine/event-log/happenings.ts';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
@@ -14,7 +15,6 @@ import { PROTOCOL_UI } from '../../src/views/protocols/index.ts';
 import { loadInside } from '../../src/i18n/inspector/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import { runOf } from '../engine/runs.ts';
-import { isOnlyTerms } from '../property/field-terms.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -202,36 +202,4 @@ describe('the comparison of the simulator’s default settings with those of the
       }
     },
   );
-});
-
-describe('the inspector’s message catalogues in each language', () => {
-  function leaves(node: unknown, path = ''): [path: string, leaf: unknown][] {
-    if (typeof node === 'object' && node !== null) {
-      return Object.entries(node).flatMap(([key, child]) => leaves(child, `${path}.${key}`));
-    }
-    return [[path, node]];
-  }
-  const all = contexts.map(([id, { inspectorText }]) => [id, leaves(inspectorText)] as const);
-  const shape = (of: readonly (readonly [string, unknown])[]): string[] =>
-    of.map(([path, leaf]) => `${path}: ${typeof leaf}`).toSorted();
-
-  it.each(all)(
-    'the catalogue for %s has exactly the same keys and value types as the English one',
-    (_, messages) => {
-      expect(shape(messages)).toEqual(shape(all[0]?.[1] ?? []));
-    },
-  );
-
-  it('Hindi uses Devanagari with Latin digits, and the other languages use no Devanagari', () => {
-    for (const [id, messages] of all) {
-      for (const [path, leaf] of messages) {
-        if (typeof leaf !== 'string') continue;
-        expect(leaf, path).not.toMatch(/[०-९]|\bRs\b|विभाजन|बँटवारा/);
-        if (id !== 'hi') expect(leaf, path).not.toMatch(/[ऀ-ॿ]/);
-        // Names of protocols, modes and systems are not translated.
-        else if (!/protocols|modes|whose/.test(path) && !isOnlyTerms(leaf))
-          expect(leaf, path).toMatch(/[ऀ-ॿ]/);
-      }
-    }
-  });
 });

@@ -1,3 +1,4 @@
+// @everyday
 import { describe, expect, test } from 'vitest';
 import { valueNouns } from '../../src/i18n/datatypes/en.ts';
 import { wordsAbout } from '../../src/i18n/datatypes/page/index.ts';

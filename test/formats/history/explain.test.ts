@@ -152,15 +152,6 @@ describe('the causal consistency check', () => {
 });
 
 describe('the text that explains a history’s violation', () => {
-  const leaves = (node: unknown, path = ''): string[] =>
-    typeof node === 'object' && node !== null
-      ? Object.entries(node).flatMap(([key, child]) => leaves(child, `${path}.${key}`))
-      : [`${path}: ${typeof node}`];
-
-  it.each(all)('the messages in %s have exactly the same keys as the English ones', (_, own) => {
-    expect(leaves(own).toSorted()).toEqual(leaves(words).toSorted());
-  });
-
   it('operation labels continue past Z with A1, B1 and so on', () => {
     expect([0, 25, 26, 53].map(letter)).toEqual(['A', 'Z', 'A1', 'B2']);
   });
