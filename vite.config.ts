@@ -15,6 +15,8 @@ import { publicUrl } from './src/build/public-url.ts';
 import { withoutWasmUrl } from './src/build/quickjs.ts';
 import { SINGLE, singleConfig, singleFile } from './src/build/single-file.ts';
 import { BREAKPOINTS } from './src/kit/breakpoints.ts';
+import { fastExports } from './test/fast-exports.ts';
+import { sized } from './test/tiers.ts';
 
 /** Tests that mock modules and therefore need isolation from other test files. */
 const APART = [
@@ -61,8 +63,9 @@ const config: ViteUserConfig = {
     },
   },
   test: {
+    testNamePattern: sized(/^(?!.*@prove)/, /^/),
     // Timeouts are long so that tests pass on a busy machine. Performance tests count work, not elapsed time.
-    testTimeout: process.env['PROVE'] ? 900_000 : 180_000,
+    testTimeout: sized(180_000, 900_000),
     hookTimeout: 180_000,
     // Use all cores: Vitest's default leaves one idle, which is half of a two-core machine.
     maxWorkers: '100%',
@@ -135,6 +138,7 @@ export default defineConfig(({ mode }) =>
           contentPolicy({ isSingleFile: false }),
           workerPolicy(),
           networkFile(),
+          mode === 'test' && fastExports(),
         ],
       }),
 );

@@ -1,7 +1,7 @@
 /** Runs `npm test` and `npm run prove`. test/README.md explains the options. */
 import { randomInt } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, rmSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { changedFiles, planOfChanges } from './runner/changed.mjs';
 import {
@@ -12,10 +12,12 @@ import {
   withFlaky,
   writeFailures,
 } from './runner/failures.mjs';
+import { usersByFile } from './runner/imports.mjs';
 import { PARTS, WHOLE, planOfPart, summaryOf } from './runner/parts.mjs';
-import { browserFiles, git, heading, log, root, scratch, vitestFiles } from './runner/process.mjs';
+import { git, heading, log, readSuite, root, scratch } from './runner/process.mjs';
 import { nameOf } from './runner/reports.mjs';
 import * as steps from './runner/steps.mjs';
+import { TIMES, readTimes, slowest } from './runner/times.mjs';
 
 const USAGE = `Usage: npm test -- [--remaining] [--part NAME | --list]
        npm test -- --changed [COMMIT] | --failed
@@ -65,9 +67,7 @@ if (list) {
 
 const exists = (file) => existsSync(join(root, file));
 const suite = {
-  tests: vitestFiles(),
-  specs: browserFiles(),
-  read: (file) => readFileSync(join(root, file), 'utf8'),
+  ...readSuite(),
   // New seeds for each commit, yet reproducible.
   firstSeed: Number.parseInt(git('rev-parse', '--short=8', 'HEAD') ?? '', 16) || 1,
 };
@@ -87,6 +87,7 @@ function stepsOf(plan) {
 }
 
 mkdirSync(scratch, { recursive: true });
+rmSync(TIMES, { force: true });
 const tree = treeHash();
 const results = [];
 
@@ -138,13 +139,16 @@ if (failed) {
   const [base = 'HEAD'] = positionals;
   const files = changedFiles(base) ?? refuse(`Git does not know "${base}".`);
   if (files.length === 0) log(`Nothing differs from ${base}.`);
-  else await execute(planOfChanges(files, suite.tests, suite.specs), EVERYDAY);
+  else await execute(planOfChanges(files, suite, usersByFile(suite)), EVERYDAY);
 } else {
   const seed = Number(process.env.TEST_SEED) || (prove ? randomInt(2 ** 31) : EVERYDAY.seed);
   if (seed !== EVERYDAY.seed) log(`TEST_SEED=${seed}`);
   const part = partName === undefined ? WHOLE[tier] : PARTS[tier][partName];
   await execute(planOfPart(part, tier, suite), { isProve: prove, seed });
 }
+
+if (existsSync(TIMES))
+  heading(`the slowest files, of all in ${relative(root, TIMES)}\n${slowest(readTimes(), 10)}`);
 
 const withStatus = (wanted) => results.filter(({ status }) => status === wanted).map(nameOf);
 const [flaky, failures] = [withStatus('flaky'), withStatus('failed')];

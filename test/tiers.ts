@@ -1,14 +1,14 @@
-/**
- * Divides the cases of a test that repeats one check over many inputs. `npm test` runs those that `isEveryday`
- * picks, and `.ci/run` the others too. Each group comes with the tag that ends its tests' titles.
- */
-export const byTier = <Case>(
+/** The size of a test. Its tier is a tag, which runner/tiers.mjs reads. */
+
+/** `small` in `npm test` and CI, and `full` in `npm run prove`. */
+export const sized = <Small, Full = Small>(small: Small, full: Full): Small | Full =>
+  process.env['PROVE'] ? full : small;
+
+/** The cases of a repeated check: those that `isPicked` chooses, or all of them in `npm run prove`. */
+export const sample = <Case>(
   cases: readonly Case[],
-  isEveryday: (one: Case, index: number) => boolean,
-): [tag: string, cases: Case[]][] => [
-  ['', cases.filter(isEveryday)],
-  [' @ci', cases.filter((one, index) => !isEveryday(one, index))],
-];
+  isPicked: (one: Case, index: number) => boolean,
+): readonly Case[] => sized(cases.filter(isPicked), cases);
 
 /** Picks the first case and every `n`th after it. */
 export const oneIn =

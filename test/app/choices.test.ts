@@ -7,7 +7,6 @@ import { changesTo, choicesInView, optionInForce, slidersOf } from '../../src/ap
 import type { Chosen, Control } from '../../src/app/run/choices.ts';
 import { focusOf, withFocus } from '../../src/app/run/focus.ts';
 import { tuned } from '../../src/app/run/tuning.ts';
-import { byTier } from '../tiers.ts';
 
 type View = SystemRecord['scenario']['shown'];
 
@@ -97,29 +96,25 @@ it('a system’s slider shows no selection if none of its positions matches the 
   expect(chosen(record, run)[1]).toBeUndefined();
 });
 
-for (const [tag, cases] of byTier(
-  BUILT_IN_SYSTEMS.map((record) => [record.scenario.name, record] as const),
-  ([name]) => ['trains', 'paytm', 'bank'].includes(name),
-))
-  it.each(cases)(
-    `in the system %s, choosing an option in one control never changes the other controls${tag}`,
-    (_, record) => {
-      for (const { service, key } of record.views ?? [focusOf(record.scenario)]) {
-        const view = { service, key };
-        let run = runOf(record, {});
-        const controls = controlsOf(record, run, view);
-        // Go through the controls twice, so that each is also changed after all the others have been.
-        for (const [index, control] of [...controls.entries(), ...controls.entries()]) {
-          const ids = control.options.map(({ id }) => id);
-          for (const id of [...ids.toReversed(), ...ids]) {
-            const expected = chosen(record, run, view).with(index, id);
-            run = choosing(run, control, id, view);
-            expect(chosen(record, run, view)).toEqual(expected);
-          }
+it.each(BUILT_IN_SYSTEMS.map((record) => [record.scenario.name, record] as const))(
+  'in the system %s, choosing an option in one control never changes the other controls',
+  (_, record) => {
+    for (const { service, key } of record.views ?? [focusOf(record.scenario)]) {
+      const view = { service, key };
+      let run = runOf(record, {});
+      const controls = controlsOf(record, run, view);
+      // Go through the controls twice, so that each is also changed after all the others have been.
+      for (const [index, control] of [...controls.entries(), ...controls.entries()]) {
+        const ids = control.options.map(({ id }) => id);
+        for (const id of [...ids.toReversed(), ...ids]) {
+          const expected = chosen(record, run, view).with(index, id);
+          run = choosing(run, control, id, view);
+          expect(chosen(record, run, view)).toEqual(expected);
         }
       }
-    },
-  );
+    }
+  },
+);
 
 it('after a strategy is selected, moving one slider leaves the other sliders at the preset’s values', () => {
   const record = recordOf('upi');
@@ -160,35 +155,31 @@ it('the user can select both CP mode and escrow (per-replica shares of the stock
   });
 });
 
-for (const [tag, cases] of byTier(
-  [
-    ['upi', 'hasty', 'saga growing on off off off'],
-    ['upi-evening', 'storm-breaker', 'default storm off on off off'],
-    ['paytm', 'majority', 'majority'],
-    ['trains', 'wait', 'cp'],
-    ['merging', 'later-wins', 'ap on'],
-  ],
-  ([name]) => !name.startsWith('upi'),
-))
-  it.each(cases)(
-    `a renamed copy of a system keeps the original’s UI controls (system %s, preset %s)${tag}`,
-    (name, strategy, expected) => {
-      const original = recordOf(name).scenario;
-      const written = writtenScenario(runOf(recordOf(name), { strategy }));
-      if (!written.ok) throw new Error(written.problem.kind);
-      const { strategies: _, invariants: __, ...copy } = { ...written.value, name: 'mine' };
-      const borrowed = borrowedSystem(copy)!;
-      expect([borrowed.builtIn, borrowed.record.tries]).toEqual([name, undefined]);
-      const record = { ...borrowed.record, original };
-      const run = { ...runOf(record, {}), scenario: copy };
-      expect(chosen(record, run).join(' ')).toBe(expected);
-      for (const [index, control] of controlsOf(record, run).entries()) {
-        for (const { id } of control.options) {
-          const next = choosing(run, control, id);
-          // Some options edit the scenario, so derive the controls again from the result, as the UI does.
-          const again = { ...borrowedSystem(next.scenario as typeof copy)!.record, original };
-          expect(chosen(again, next)[index]).toBe(id);
-        }
+it.each([
+  ['upi', 'hasty', 'saga growing on off off off'],
+  ['upi-evening', 'storm-breaker', 'default storm off on off off'],
+  ['paytm', 'majority', 'majority'],
+  ['trains', 'wait', 'cp'],
+  ['merging', 'later-wins', 'ap on'],
+])(
+  'a renamed copy of a system keeps the original’s UI controls (system %s, preset %s)',
+  (name, strategy, expected) => {
+    const original = recordOf(name).scenario;
+    const written = writtenScenario(runOf(recordOf(name), { strategy }));
+    if (!written.ok) throw new Error(written.problem.kind);
+    const { strategies: _, invariants: __, ...copy } = { ...written.value, name: 'mine' };
+    const borrowed = borrowedSystem(copy)!;
+    expect([borrowed.builtIn, borrowed.record.tries]).toEqual([name, undefined]);
+    const record = { ...borrowed.record, original };
+    const run = { ...runOf(record, {}), scenario: copy };
+    expect(chosen(record, run).join(' ')).toBe(expected);
+    for (const [index, control] of controlsOf(record, run).entries()) {
+      for (const { id } of control.options) {
+        const next = choosing(run, control, id);
+        // Some options edit the scenario, so derive the controls again from the result, as the UI does.
+        const again = { ...borrowedSystem(next.scenario as typeof copy)!.record, original };
+        expect(chosen(again, next)[index]).toBe(id);
       }
-    },
-  );
+    }
+  },
+);

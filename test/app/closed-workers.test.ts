@@ -6,8 +6,8 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { createBugSearch } from '../../src/features/protocol-settings/state/bug-search.ts';
 import { createLaboratory } from '../../src/features/laboratory/state.ts';
 import { diagramStoreOf } from '../../src/features/inspect/messages/space-time/diagram-store.ts';
-import { openBrowser } from './browser.ts';
-import type { Browser } from './browser.ts';
+import { openBrowser } from '../ports/browser.ts';
+import type { Browser } from '../ports/browser.ts';
 import { openAppHarness } from './app-harness.ts';
 
 let browser: Browser;

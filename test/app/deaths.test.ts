@@ -10,8 +10,9 @@ import { example } from '../engine/custom/protocols.ts';
 import { ms, runOf, simulated } from '../engine/runs.ts';
 import { openAppHarness, freePlay } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
+import { sized } from '../tiers.ts';
 
-const RUNS = process.env['PROVE'] ? 200 : 8;
+const RUNS = sized(8, 200);
 const HOST = 'bkc';
 
 function rest(harness: AppHarness): void {

@@ -4,19 +4,7 @@ import { Autosave } from '../../src/app/autosave.ts';
 import { NOTHING_SAVED } from '../../src/app/persistence/saved.ts';
 import type { Storage } from '../../src/app/state/storage.ts';
 import * as workshop from '../../src/app/lazy-code.ts';
-
-function storageOf(room = Infinity): Storage {
-  const kept = new Map<string, string>();
-  return {
-    getItem: (key) => kept.get(key) ?? null,
-    setItem: (key, value) => {
-      const others = [...kept].filter(([other]) => other !== key);
-      const used = others.reduce((sum, [, text]) => sum + text.length, value.length);
-      if (used > room) throw new Error('QuotaExceededError');
-      kept.set(key, value);
-    },
-  };
-}
+import { fakeStorage } from '../ports/storage.ts';
 
 const interventions = Array.from({ length: 100 }, (_, index) => ({
   kind: 'heal' as const,
@@ -45,33 +33,33 @@ function openTab(storage: Storage, tabStorage: Storage) {
 const FULL = 1_000;
 
 test('when shared storage is full, a tab saves its run in per-tab storage and deletes the outdated shared copy', () => {
-  const [shared, tab] = [storageOf(FULL), storageOf()];
+  const [shared, tab] = [fakeStorage(new Map(), FULL), fakeStorage()];
   shared.setItem('cap-local-run', 'an older run');
   openTab(shared, tab).save(7, 5_000_000);
   expect(openTab(shared, tab).left()).toEqual({ seed: 7, playhead: 5_000_000 });
-  expect(openTab(shared, storageOf()).left()).toBeNull();
+  expect(openTab(shared, fakeStorage()).left()).toBeNull();
   expect(shared.getItem('cap-local-run')).toBe('');
 });
 
 test('if per-tab storage is full, an autosaved run is restored from the storage shared by all tabs', () => {
-  const [shared, tab] = [storageOf(), storageOf(FULL)];
+  const [shared, tab] = [fakeStorage(), fakeStorage(new Map(), FULL)];
   openTab(shared, tab).save(7, 5_000_000);
   expect(openTab(shared, tab).left()).toEqual({ seed: 7, playhead: 5_000_000 });
 });
 
 test('autosaving a small run in one tab does not delete a large run that another tab autosaved', () => {
-  const shared = storageOf();
-  openTab(shared, storageOf()).save(7, 5_000_000);
+  const shared = fakeStorage();
+  openTab(shared, fakeStorage()).save(7, 5_000_000);
   const kept = shared.getItem('cap-local-run');
   expect(kept).toContain('"seed":7');
-  openTab(shared, storageOf()).save(8, 1_000_000, '1.short');
+  openTab(shared, fakeStorage()).save(8, 1_000_000, '1.short');
   expect(shared.getItem('cap-local-run')).toBe(kept);
 });
 
 test('when two tabs have saved runs, a new tab restores the run whose playhead moved most recently', () => {
-  const shared = storageOf();
-  const [first, second] = [openTab(shared, storageOf()), openTab(shared, storageOf())];
-  const anotherDay = () => openTab(shared, storageOf()).left();
+  const shared = fakeStorage();
+  const [first, second] = [openTab(shared, fakeStorage()), openTab(shared, fakeStorage())];
+  const anotherDay = () => openTab(shared, fakeStorage()).left();
   first.save(7, 5_000_000);
   second.save(8, 1_000_000);
   expect(anotherDay()).toEqual({ seed: 8, playhead: 1_000_000 });

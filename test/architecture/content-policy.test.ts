@@ -1,3 +1,4 @@
+// @everyday
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { policyOf, withPolicy } from '../../src/build/content-policy.ts';

@@ -1,3 +1,4 @@
+// @everyday
 import { expect, test } from 'vitest';
 import { hasPanel } from '../../src/app/state/panels.ts';
 import { FEATURE_NAMES } from '../../src/features/index.ts';

@@ -1,3 +1,4 @@
+// @everyday
 import { describe, expect, test } from 'vitest';
 import { GLOSSARY_TERMS, findTerms } from '../../src/i18n/glossary-terms.ts';
 import { SOURCE_FILES, textsOf, isCatalogue } from './texts.ts';

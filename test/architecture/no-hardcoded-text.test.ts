@@ -1,3 +1,4 @@
+// @everyday
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseSync } from 'vite';

@@ -1,3 +1,4 @@
+// @everyday
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { openingScript } from '../../src/features/opening/script.ts';

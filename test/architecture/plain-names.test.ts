@@ -1,3 +1,4 @@
+// @everyday
 import { parseSync } from 'vite';
 import { expect, test } from 'vitest';
 import { SOURCE_FILES } from './texts.ts';

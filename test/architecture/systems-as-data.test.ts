@@ -1,3 +1,4 @@
+// @everyday
 import { parseSync } from 'vite';
 import { expect, test } from 'vitest';
 import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';

@@ -1,3 +1,4 @@
+// @everyday
 import { describe, expect, test } from 'vitest';
 import { SOURCE_FILES, textsOf } from './texts.ts';
 

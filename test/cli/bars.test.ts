@@ -33,7 +33,7 @@ test(`with QUORUM reads and writes, only the minority side of a partition become
   expect(many.metrics['consistency.converged']!.min).toBe(1);
 });
 
-test('tunable mode with reads and writes at level ONE gives the same metrics as AP mode @ci', async () => {
+test('tunable mode with reads and writes at level ONE gives the same metrics as AP mode', async () => {
   const one = ['--set', 'services.main.read=ONE', '--set', 'services.main.write=ONE'];
   const loose = await island('--mode', 'tunable', ...one, ...few);
   const always = await island('--mode', 'ap', ...few);

@@ -17,7 +17,7 @@ test('a pass exits with 0, and says what it covered', async () => {
 test.each([
   ['challenge', ['challenge', 'never-wrong', LOCAL]],
   ['swarm --search', ['swarm', '--protocol', LOCAL, '--search', '--effort', '0.05']],
-  ['swarm @ci', ['swarm', '--protocol', LOCAL, '--runs', '1']],
+  ['swarm', ['swarm', '--protocol', LOCAL, '--runs', '1']],
 ])('a failure exits with 1, and prints the run, its cause and a link: %s', async (_, line) => {
   const { code, stdout } = await command(line);
   expect(stdout).toMatch(/Not linearizable[^]*The shrunk run:[^]*\n> [^]*The cause[^]*\[line \d+]/);

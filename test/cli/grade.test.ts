@@ -7,11 +7,12 @@ import { TASK, TASK_LINK, classOf, formCsv } from '../formats/homework/class.ts'
 import { EXPORTS, workbookOf } from '../formats/homework/exports.ts';
 import { command, commandJson } from './command.ts';
 import { scratchFolder } from './scratch.ts';
+import { sized } from '../tiers.ts';
 
 const { put } = scratchFolder();
 
 test('grade gives each student the right verdict, and marks copies and changed tasks', async () => {
-  const students = classOf(process.env['PROVE'] ? 200 : 14);
+  const students = classOf(sized(14, 200));
   const { rows } = await commandJson<{ rows: unknown[] }>(
     'grade',
     TASK_LINK,
@@ -35,7 +36,7 @@ test.each(Object.keys(EXPORTS))(
   '%s gives the grades of the clean list',
   { timeout: 120_000 },
   async (name) => {
-    const students = classOf(process.env['PROVE'] ? 25 : 7);
+    const students = classOf(sized(7, 25));
     const gradesOf = async (list: string | Uint8Array) => {
       const { rows } = await commandJson<{ rows: Record<string, unknown>[] }>(
         'grade',

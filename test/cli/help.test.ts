@@ -7,6 +7,7 @@ import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import { command, commandProcess, root } from './command.ts';
 import { scratchFolder } from './scratch.ts';
 import { shell, shellOrThrow } from './shell.ts';
+import { sample } from '../tiers.ts';
 
 const COMMANDS = new Map(commandsFor('dist').map((one) => [one.definition.name as string, one]));
 const cli = `node "${join(root, 'src/cli/launch.mjs')}"`;
@@ -23,7 +24,7 @@ test.each([...COMMANDS])(
   },
 );
 
-test('`help COMMAND` prints that command’s help, and `--version` the version', async () => {
+test('`help COMMAND` prints that command’s help, and `--version` the version @everyday', async () => {
   expect((await command(['help', 'systems'])).stdout).toBe(await systems(['-h']));
   expect((await command(['--version'])).stdout).toBe(`${manifest.version}\n`);
 });
@@ -44,14 +45,14 @@ test.each([
   await expect(COMMANDS.get(name!)!(rest)).rejects.toThrow(message);
 });
 
-test('`schema` warns of an unknown option, and still exits with 0', async () => {
+test('`schema` warns of an unknown option, and still exits with 0 @everyday', async () => {
   expect(await command(['schema', '--sytem'])).toMatchObject({
     code: 0,
     stderr: expect.stringContaining('Did you mean --system?'),
   });
 });
 
-test('a misspelled command gets a suggestion', async () => {
+test('a misspelled command gets a suggestion @everyday', async () => {
   expect(await command(['simualte'])).toEqual({
     code: 2,
     stdout: '',
@@ -59,7 +60,7 @@ test('a misspelled command gets a suggestion', async () => {
   });
 });
 
-test('`systems --list` has every system, with its translated title and its strategies', async () => {
+test('`systems --list` has every system, with its translated title and its strategies @everyday', async () => {
   const rows = JSON.parse((await systems(['--list', '--json', '--lang', 'hi'])) as string);
   expect(rows).toHaveLength(BUILT_IN_SYSTEMS.length);
   expect(rows).toContainEqual({
@@ -83,7 +84,7 @@ describe('`-` reads standard input', () => {
     ['yes', 'simulate', /^stdin: /],
     ['true', 'decide', /^stdin: /],
     ['echo nonsense', 'check', /stdin/],
-  ])('the output of `%s` is refused by %s @ci', async (source, name, message) => {
+  ])('the output of `%s` is refused by %s', async (source, name, message) => {
     expect(await shell(`${source} | ${cli} ${name} -`, folder)).toMatchObject({
       code: 2,
       stderr: expect.stringMatching(message),
@@ -96,11 +97,10 @@ const EXAMPLES = ['simulate', 'check', 'swarm', 'battery', 'systems', 'decide', 
   (name) => COMMANDS.get(name)!.definition.examples.map(([, rest]) => `${name} ${rest}`),
 );
 
-/** The slowest examples run only with PROVE=1. */
-const isRun = (example: string) => process.env['PROVE'] || !/^(decide|battery)/.test(example);
+const isQuick = (example: string) => !/^(decide|battery)/.test(example);
 
-test.each(EXAMPLES.filter(isRun))(
-  'the example `%s` works @ci',
+test.each(sample(EXAMPLES, isQuick))(
+  'the example `%s` works',
   async (example) => {
     const line = example.replace(/--runs \d+/, '--runs 1').replace(/^decide/, '$& --runs 1');
     const { code, stderr } = await shell(`${cli} ${line}`, folder);

@@ -105,17 +105,17 @@ test('the `battery` command’s fault tests pass for a correct scenario and fail
 
 test.each([
   ['--strict', 1, /not met: split-brain, .*choice/],
-  ['--require recovery,capacity @ci', 1, /not met: capacity\./],
-  ['--require recovery,conflicts @ci', 0, /Availability: Missed/],
+  ['--require recovery,capacity', 1, /not met: capacity\./],
+  ['--require recovery,conflicts', 0, /Availability: Missed/],
 ])(
   '`battery` exits with 1 only if a target that it is to enforce is not met: %s',
   async (flags, code, text) => {
-    const result = await command(['battery', ownFile(), ...flags.split(' ').slice(0, 2)]);
+    const result = await command(['battery', ownFile(), ...flags.split(' ')]);
     expect(result).toMatchObject({ code, stdout: expect.stringMatching(text) });
   },
 );
 
-test('`battery --require` fails on a test whose safety is untested @ci', async () => {
+test('`battery --require` fails on a test whose safety is untested', async () => {
   const file = ownFile({}, [], { workload: { readShare: 1 } });
   expect(
     await command(['battery', file, '--mode', 'ap', '--require', 'split-brain']),

@@ -16,7 +16,7 @@ test('`simulate --protocol` gives the engine’s hash, also for a file saved on 
   ).toMatchObject({ traceHash: simulate(run, 2).traceHash() });
 });
 
-test('`swarm --protocol` finds gossip not linearizable, with a link that replays @ci', async () => {
+test('`swarm --protocol` finds gossip not linearizable, with a link that replays', async () => {
   const { code, stdout } = await command(['swarm', '--protocol', GOSSIP, '--runs', '1', '--json']);
   const { promise, link } = JSON.parse(stdout).firstFailure;
   expect([code, promise]).toEqual([1, 'linearizable']);
@@ -24,7 +24,7 @@ test('`swarm --protocol` finds gossip not linearizable, with a link that replays
 });
 
 test.each([['simulate', 'mumbai-island-cut'], ['swarm'], ['battery', 'mumbai']])(
-  '`%s` names the line and cause of an error in the code @ci',
+  '`%s` names the line and cause of an error in the code',
   async (...words) => {
     const file = put('broken.js', 'function onRequest(node) {\n  node.state.waiting.push(1);\n}');
     const { code, stderr } = await command([...words, '--protocol', file]);
@@ -33,7 +33,7 @@ test.each([['simulate', 'mumbai-island-cut'], ['swarm'], ['battery', 'mumbai']])
   },
 );
 
-test('`--protocol` and `--mode` exclude each other @ci', async () => {
+test('`--protocol` and `--mode` exclude each other', async () => {
   const { code, stderr } = await command([
     'simulate',
     'mumbai',

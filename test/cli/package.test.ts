@@ -1,4 +1,4 @@
-/** Installs the package in an empty folder as the manual describes. PROVE=1 also tests a rebuild and a git install. */
+/** Installs the package in an empty folder as the manual describes. `npm run prove` also tests a rebuild and a git install. */
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync } from 'node:fs';
 import { rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,8 +9,8 @@ import * as engine from '../../src/engine/index.ts';
 import { PAGES, blocksOf, commandsOf, pageAt } from '../docs/pages.ts';
 import { root } from './command.ts';
 import { copySources, shellOrThrow, withServer, shell } from './shell.ts';
+import { oneIn, sample, sized } from '../tiers.ts';
 
-const PROVE = Boolean(process.env['PROVE']);
 const LONG = 900_000;
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 const TARBALL = `cap-local-${version}.tgz`;
@@ -25,7 +25,7 @@ afterAll(async () => {
 });
 
 async function fromTarball(source: string): Promise<string> {
-  if (PROVE || !existsSync(join(root, 'dist/sw.js'))) {
+  if (sized(!existsSync(join(root, 'dist/sw.js')), true)) {
     copySources(source);
     symlinkSync(join(root, 'node_modules'), join(source, 'node_modules'));
     await shellOrThrow(shown('npm pack'), source);
@@ -51,7 +51,7 @@ async function fromGit(source: string): Promise<string> {
 
 const INSTALL_SOURCES = [
   ['a tarball', fromTarball],
-  ...(PROVE ? [['git', fromGit] as const] : []),
+  ...sized([], [['git', fromGit] as const]),
 ] as const;
 
 const commands = new Map<unknown, Promise<string>>();
@@ -112,7 +112,7 @@ describe.each(INSTALL_SOURCES)(
           const worker = await (await fetch(`${address}sw.js`)).text();
           const precached = [...worker.matchAll(/"url":"([^"]*)"/g)].map(([, url]) => url!);
           expect(precached.length).toBeGreaterThan(100);
-          for (const file of precached.filter((_, at) => PROVE || at % 20 === 0)) {
+          for (const file of sample(precached, oneIn(20))) {
             const { status } = await fetch(address + file, { method: 'HEAD' });
             expect(status, file).toBe(200);
           }
@@ -127,11 +127,10 @@ describe.each(INSTALL_SOURCES)(
       /^npx cap-local ([a-z]|--version|--help)/.test(command),
     );
     test.each(others)('runs the documented command: $command', async ({ command, code }) => {
-      // Starting npx takes a second, so without PROVE=1 only the first command goes through npx.
-      const line =
-        PROVE || command === others[0]?.command
-          ? command
-          : command.replace('npx cap-local', direct);
+      // Starting npx takes a second, so only a sample of the commands goes through it.
+      const line = sized(command === others[0]?.command, true)
+        ? command
+        : command.replace('npx cap-local', direct);
       expect(await shell(line, folder)).toMatchObject({
         code,
         stdout: expect.stringMatching(/\w/),

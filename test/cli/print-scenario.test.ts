@@ -5,7 +5,7 @@ import type { CommandResult } from '../../src/cli/usage.ts';
 import { BUILT_IN, builtIn } from '../../src/engine/index.ts';
 import { ms, pay, runOf } from '../engine/runs.ts';
 import { scratchFolder } from './scratch.ts';
-import { byTier, oneIn } from '../tiers.ts';
+import { sample } from '../tiers.ts';
 
 const { put } = scratchFolder();
 
@@ -17,8 +17,7 @@ const saved = (text: string): string => put('saved.json', text);
 
 const strategiesOf = (name: string): string[] => Object.keys(builtIn(name)!.strategies ?? {});
 
-/** Scenarios with 150 or more clients are tested only with PROVE=1. */
-const PRINTED = BUILT_IN.filter(({ clients }) => process.env['PROVE'] || clients.length < 150);
+const PRINTED = sample(BUILT_IN, ({ clients }) => clients.length < 150);
 
 const ARGUMENT_LISTS: string[][] = [
   ...PRINTED.flatMap(({ name }) => [
@@ -29,18 +28,14 @@ const ARGUMENT_LISTS: string[][] = [
   ['mumbai-island-cut', '--as-shipped', '--set', 'fibres.harbour.latency=40ms'],
 ];
 
-for (const [tag, cases] of byTier(
-  ARGUMENT_LISTS.map((argv) => [argv.join(' '), argv] as const),
-  oneIn(8),
-))
-  test.each(cases)(
-    `simulating the --print-scenario output for %s reproduces the original run${tag}`,
-    async (_, argv) => {
-      const { traceHash, mode, invariants } = await report(...argv);
-      const file = saved((await output(...argv, '--print-scenario')).text);
-      expect(await report(file)).toMatchObject({ traceHash, mode, invariants });
-    },
-  );
+test.each(ARGUMENT_LISTS.map((argv) => [argv.join(' '), argv] as const))(
+  'simulating the --print-scenario output for %s reproduces the original run',
+  async (_, argv) => {
+    const { traceHash, mode, invariants } = await report(...argv);
+    const file = saved((await output(...argv, '--print-scenario')).text);
+    expect(await report(file)).toMatchObject({ traceHash, mode, invariants });
+  },
+);
 
 test('--print-scenario moves a saved run’s user actions into the scenario’s timeline', async () => {
   const run = runOf({ seed: 9, interventions: [pay(ms(1100), 'asha', 30)] });

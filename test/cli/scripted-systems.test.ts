@@ -8,7 +8,6 @@ import type { CommandResult } from '../../src/cli/usage.ts';
 import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { scratchFolder } from './scratch.ts';
-import { byTier, oneIn } from '../tiers.ts';
 
 const { folder } = scratchFolder();
 
@@ -20,25 +19,21 @@ async function reportUntil(until: string, source: string): Promise<RunReport> {
   return { ...(JSON.parse(text) as RunReport), wallMs: 0 };
 }
 
-for (const [tag, cases] of byTier(
-  BUILT_IN_SYSTEMS.filter(({ scenario, freePlay }) => !freePlay && scenario.timeline[0]),
-  oneIn(8),
-))
-  test.each(cases)(
-    `the system $scenario.name gives the same run from its name, an exported file or a share link${tag}`,
-    async ({ scenario, readings }) => {
-      const reportOf = (source: string) => reportUntil(UNTIL[scenario.name] ?? '5s', source);
-      const report = await reportOf(scenario.name.toUpperCase());
-      expect(report.operations.ok).toBeGreaterThan(0);
-      expect(Object.keys(report.readings)).toEqual(expect.arrayContaining(Object.keys(readings)));
+test.each(BUILT_IN_SYSTEMS.filter(({ scenario, freePlay }) => !freePlay && scenario.timeline[0]))(
+  'the system $scenario.name gives the same run from its name, an exported file or a share link',
+  async ({ scenario, readings }) => {
+    const reportOf = (source: string) => reportUntil(UNTIL[scenario.name] ?? '5s', source);
+    const report = await reportOf(scenario.name.toUpperCase());
+    expect(report.operations.ok).toBeGreaterThan(0);
+    expect(Object.keys(report.readings)).toEqual(expect.arrayContaining(Object.keys(readings)));
 
-      const path = join(folder, 'system.json');
-      writeFileSync(path, ((await systems([scenario.name, '--print'])) as CommandResult).text);
-      const { link: _, ...result } = report;
-      expect(await reportOf(path)).toMatchObject(result);
+    const path = join(folder, 'system.json');
+    writeFileSync(path, ((await systems([scenario.name, '--print'])) as CommandResult).text);
+    const { link: _, ...result } = report;
+    expect(await reportOf(path)).toMatchObject(result);
 
-      const link = decodeLink(report.link!);
-      expect(link.ok && link.value.run.scenario).toBe(scenario.name);
-      expect((await reportOf(report.link!)).traceHash).toBe(report.traceHash);
-    },
-  );
+    const link = decodeLink(report.link!);
+    expect(link.ok && link.value.run.scenario).toBe(scenario.name);
+    expect((await reportOf(report.link!)).traceHash).toBe(report.traceHash);
+  },
+);

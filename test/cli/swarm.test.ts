@@ -31,7 +31,7 @@ test('`swarm` reports an injected bug with a share link that reproduces the viol
   expect(code).toBe(1);
 });
 
-test('swarm --table reports the seed that exposes an injected bug @ci', async () => {
+test('swarm --table reports the seed that exposes an injected bug', async () => {
   const argv = ['swarm', '--table', '--bug', 'hint-for-wrong-copy', '--runs', '3', '--json'];
   const { code, stdout } = await command(argv);
   expect(JSON.parse(stdout)).toEqual([

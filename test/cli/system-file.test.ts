@@ -10,7 +10,6 @@ import { systemText } from '../../src/formats/scenario/system-file.ts';
 import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import { command, commandJson } from './command.ts';
 import { scratchFolder } from './scratch.ts';
-import { byTier, oneIn } from '../tiers.ts';
 
 const { put } = scratchFolder();
 
@@ -60,27 +59,26 @@ function edited(changes: Record<string, unknown>, story?: typeof STORY): string 
   return JSON.stringify(file, null, 2);
 }
 
-for (const [tag, cases] of byTier(BUILT_IN_SYSTEMS, oneIn(6)))
-  test.each(cases)(
-    `the system $scenario.name survives a round trip through a file, and through a share link, unchanged${tag}`,
-    async (system) => {
-      const { name } = system.scenario;
-      const [en, hinglish, hi] = await Promise.all(
-        (['en', 'hi-Latn', 'hi'] as const).map((language) => loadText(name, language)),
-      );
-      const text = systemText({ ...system, text: { en: en!, 'hi-Latn': hinglish!, hi: hi! } });
-      expect(readSystemFile(text)).toEqual({ ...system, text: { en, 'hi-Latn': hinglish, hi } });
-      validate(JSON.parse(text));
-      expect(validate.errors ?? []).toEqual([]);
+test.each(BUILT_IN_SYSTEMS)(
+  'the system $scenario.name survives a round trip through a file, and through a share link, unchanged',
+  async (system) => {
+    const { name } = system.scenario;
+    const [en, hinglish, hi] = await Promise.all(
+      (['en', 'hi-Latn', 'hi'] as const).map((language) => loadText(name, language)),
+    );
+    const text = systemText({ ...system, text: { en: en!, 'hi-Latn': hinglish!, hi: hi! } });
+    expect(readSystemFile(text)).toEqual({ ...system, text: { en, 'hi-Latn': hinglish, hi } });
+    validate(JSON.parse(text));
+    expect(validate.errors ?? []).toEqual([]);
 
-      // Test with the Hindi text, which makes the longest share link of all the languages.
-      const read = readRunFile(systemText({ ...system, text: { hi: hi! } }));
-      const encoded = read.ok ? encodeLink({ run: read.file.run, playhead: 0 }) : read;
-      const link = encoded.ok ? decodeLink(encoded.value) : encoded;
-      const opened = link.ok ? systemOf(link.value.run.scenario)?.record : link;
-      expect(opened).toEqual({ ...system, text: { hi } });
-    },
-  );
+    // Test with the Hindi text, which makes the longest share link of all the languages.
+    const read = readRunFile(systemText({ ...system, text: { hi: hi! } }));
+    const encoded = read.ok ? encodeLink({ run: read.file.run, playhead: 0 }) : read;
+    const link = encoded.ok ? decodeLink(encoded.value) : encoded;
+    const opened = link.ok ? systemOf(link.value.run.scenario)?.record : link;
+    expect(opened).toEqual({ ...system, text: { hi } });
+  },
+);
 
 test('the published system schema equals the output of `schema --system`', async () => {
   expect((await command(['schema', '--system'])).stdout).toBe(published('system'));
@@ -239,7 +237,7 @@ test.each<[string, string, Record<string, unknown>]>([
   },
 );
 
-test('when a built-in system is printed to a file, that file yields the same measurements @ci', async () => {
+test('when a built-in system is printed to a file, that file yields the same measurements', async () => {
   const path = saved((await command(['systems', 'upi', '--print'])).stdout);
   const rows = async (what: string) =>
     (await commandJson<object[]>('systems', what, '--runs', '1')).map((row) => ({

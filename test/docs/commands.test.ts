@@ -1,6 +1,6 @@
 /**
- * Runs the shell commands shown in the manual. By default, only CLI commands run. With PROVE=1, build and server
- * commands run too, in a fresh copy of the sources.
+ * Runs the shell commands shown in the manual. CI runs those of the command line. `npm run prove` runs builds and
+ * servers too, in a fresh copy of the sources.
  */
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { symlinkSync, writeFileSync } from 'node:fs';
@@ -10,8 +10,9 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { root } from '../cli/command.ts';
 import { copySources, shellOrThrow, withServer, shell } from '../cli/shell.ts';
 import { PAGES, blocksOf, codeSpansOf, commandsOf } from './pages.ts';
+import { sized } from '../tiers.ts';
 
-const PROVE = Boolean(process.env['PROVE']);
+const IS_IN_CLONE = sized(false, true);
 const LONG = 900_000;
 const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 
@@ -33,12 +34,12 @@ const KINDS = {
 type Kind = keyof typeof KINDS;
 const kindOf = (command: string): Kind | undefined =>
   (Object.keys(KINDS) as Kind[]).find((kind) => KINDS[kind].test(command));
-const RUN_HERE: readonly unknown[] = ['quick', 'input', ...(PROVE ? ['server', 'slow'] : [])];
+const RUN_HERE: readonly unknown[] = ['quick', 'input', ...sized([], ['server', 'slow'])];
 
 function shortened(command: string, code: number): string {
   // A command that is expected to fail keeps all its runs, which it may need to find a violation.
   if (code !== 0) return command;
-  const runs = `--runs ${PROVE && command.includes(' systems') ? 4 : 1}`;
+  const runs = `--runs ${command.includes(' systems') ? sized(1, 4) : 1}`;
   const fewer = command.replace(/--runs \d+/, runs).replace(/^PROVE=1 /, '');
   if (/ decide /.test(fewer) && !/--runs/.test(fewer)) return fewer.replace(' -- ', ` -- ${runs} `);
   if (/ mutation /.test(fewer)) return `${fewer} --only no-such-mutant test/trace/raft.test.ts`;
@@ -59,7 +60,7 @@ const withoutNpm = (command: string): string =>
   command.replace(KINDS.quick, (_, name) => `node '${join(root, 'src/cli/launch.mjs')}' ${name}`);
 
 beforeAll(async () => {
-  if (PROVE) {
+  if (IS_IN_CLONE) {
     copySources(folder);
     await shellOrThrow('npm ci', folder);
     if (existsSync(join(folder, 'dist'))) throw new Error('`npm ci` must not build the app');
@@ -93,7 +94,7 @@ describe.each(WITH_COMMANDS)('the shell commands shown in the documentation page
   });
 
   test.each(commands.filter(({ command }) => RUN_HERE.includes(kindOf(command))))(
-    'a documented command works when it is run: $command @ci',
+    'a documented command works when it is run: $command',
     async ({ command, code }) => {
       if (kindOf(command) === 'server') {
         await withServer(`${command} -- --port 0`, folder, async (address) => {
@@ -102,7 +103,7 @@ describe.each(WITH_COMMANDS)('the shell commands shown in the documentation page
         return;
       }
       const line = shortened(command, code);
-      const finished = await shell(PROVE ? line : withoutNpm(line), folder);
+      const finished = await shell(IS_IN_CLONE ? line : withoutNpm(line), folder);
       expect(finished.code, finished.stdout + finished.stderr).toBe(code);
       // An uncaught error also exits with 1, so check that there is no stack trace.
       expect(finished.stderr).not.toMatch(/^\s+at /m);

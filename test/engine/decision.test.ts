@@ -6,9 +6,9 @@ import * as engine from '../../src/engine/internal.ts';
 import type { DecisionInput, DecisionLevel, GridPlan } from '../../src/engine/internal.ts';
 import { branchesOf } from '../../src/engine/reading/branches.ts';
 import { simulated } from './runs.ts';
+import { sized } from '../tiers.ts';
 
 const { DEFAULT_DECISION, FAILURE_SPAN, GRID_RUN_END, gridTask, planGrid, summariseCell } = engine;
-const PROVE = Boolean(process.env['PROVE']);
 const LONG = 300_000;
 
 const decisionWith = (change: Partial<DecisionInput> = {}): DecisionInput => ({
@@ -306,7 +306,7 @@ const CEILINGS = [
   ['LOCAL_QUORUM', 9000 / 19],
 ] as const;
 
-test.each(PROVE ? CEILINGS : CEILINGS.slice(0, 1))(
+test.each(sized(CEILINGS.slice(0, 1), CEILINGS))(
   'measured peak throughput is within 10 % of what the busiest host’s message load predicts: consistency level %s',
   { timeout: LONG },
   (level, counted) => {
@@ -319,7 +319,7 @@ test.each(PROVE ? CEILINGS : CEILINGS.slice(0, 1))(
 );
 
 test(
-  'the load test reports “limit not reached” for hosts too fast for the simulator to saturate @ci',
+  'the load test reports “limit not reached” for hosts too fast for the simulator to saturate',
   { timeout: LONG },
   () => {
     const decision = decisionWith({ machine: { rate: 1_000_000, busyPercent: 100 } });

@@ -7,10 +7,11 @@ import { MUMBAI_FIBRES, MUMBAI_SITES } from '../../src/engine/scenario/library/m
 import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import { forAll } from '../for-all.ts';
 import { drawsAndRequests } from './draws.ts';
+import { sized } from '../tiers.ts';
 
 const MODES: readonly Mode[] = ['cp', 'ap', 'tunable'];
-const RUNS = process.env['PROVE'] ? 60 : 4;
-const FORK_EVERY = process.env['PROVE'] ? 377_777 : 1_133_331;
+const RUNS = sized(4, 60);
+const FORK_EVERY = sized(1_133_331, 377_777);
 const FIBRES = MUMBAI_FIBRES.map(({ id }) => id);
 const HOSTS = MUMBAI_SITES.map(({ id }) => id);
 

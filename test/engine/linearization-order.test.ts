@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Mode, OperationRecord, Run } from '../../src/engine/index.ts';
 import { linearizationOf } from '../../src/features/inspect/why/proof/linearization.ts';
 import { ISLAND, check, ms, pay, runOf, simulated } from '../engine/runs.ts';
+import { sized } from '../tiers.ts';
 
 const answered = ({ outcome }: OperationRecord): boolean =>
   outcome === 'ok' || outcome === 'declined';
@@ -47,7 +48,7 @@ function holds(run: Run, until?: number): number {
 }
 
 describe('the linearization order that is shown to the user', () => {
-  it.each(process.env['PROVE'] ? [1, 2, 3, 4, 5, 6] : [1, 2])(
+  it.each(sized([1, 2], [1, 2, 3, 4, 5, 6]))(
     'is valid for a run with background traffic and a partition, seed %i',
     (seed) => {
       expect(holds(runOf({ scenario: 'mumbai-island-cut', mode: 'cp', seed }))).toBeGreaterThan(50);

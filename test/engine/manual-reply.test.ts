@@ -4,6 +4,7 @@ import { createSimulation, resolveScenario } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
 import { forAll } from '../for-all.ts';
 import { check, ms, pay, runOf, simulated } from './runs.ts';
+import { sized } from '../tiers.ts';
 
 const PAYS = pay(ms(1100), 'asha', 100);
 const checks = (at: number): Intervention => check(ms(at), 'asha');
@@ -82,7 +83,7 @@ test('a cloned simulation keeps the same trace hash and metrics as the original 
     ),
     { minLength: 4, maxLength: 12 },
   );
-  const runs = process.env['PROVE'] ? 500 : 6;
+  const runs = sized(6, 500);
   forAll(runs, acts, fc.constantFrom<Mode>('cp', 'ap', 'tunable'), (drawn, mode) => {
     const run = runWith(
       drawn.toSorted((a, b) => a.at - b.at),

@@ -15,6 +15,7 @@ import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import { decodeLink, encodeLink, LINK_DEFAULTS } from '../../src/formats/link/link.ts';
 import { ms, pay, runOf, simulated, SECOND } from './runs.ts';
 import { forAll } from '../for-all.ts';
+import { sized } from '../tiers.ts';
 
 const PAID_AT = 5 * SECOND;
 const PAYMENT = pay(PAID_AT, 'asha', 100);
@@ -215,7 +216,7 @@ describe('an intervention that drops one message, when replayed in the other con
 });
 
 const ACTIONS: readonly MessageAction[] = ['drop', 'double', 'hold', 'release'];
-const RUNS = process.env['PROVE'] ? 200 : 12;
+const RUNS = sized(12, 200);
 
 test('a run with random message interventions has the same hash when cloned or replayed from its share link', () => {
   const moment = fc.record({

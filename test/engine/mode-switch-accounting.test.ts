@@ -9,8 +9,9 @@ import type { Intervention, Mode, Simulation } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { check, ISLAND, ms, outage, partition, pay, runOf, simulated, switchTo } from './runs.ts';
 import { forAll } from '../for-all.ts';
+import { sized } from '../tiers.ts';
 
-const RUNS = process.env['PROVE'] ? 3000 : 60;
+const RUNS = sized(60, 3000);
 const PAYMENTS = 9;
 
 const mode = fc.constantFrom<Mode>('cp', 'ap', 'tunable');

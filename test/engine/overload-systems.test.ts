@@ -8,8 +8,7 @@ import { IRCTC } from '../../src/engine/systems/irctc/index.ts';
 import { KeyedRandom } from '../../src/engine/kernel/random.ts';
 import type { SystemRecord } from '../../src/engine/systems/system.ts';
 import { ms, outage, partition, runOf } from './runs.ts';
-
-const isProof = Boolean(process.env['PROVE']);
+import { sized } from '../tiers.ts';
 
 function measured(
   system: SystemRecord,
@@ -53,7 +52,7 @@ describe('the IRCTC system: railway ticket booking under overload', () => {
     });
   }
 
-  const seeds = Array.from({ length: isProof ? 50 : 2 }, (_, i) => i + 1);
+  const seeds = Array.from({ length: sized(2, 50) }, (_, i) => i + 1);
   const afterFaults = (strategy: string) =>
     seeds.map((seed) => measured(IRCTC, ms(35_000), under(strategy), seed, faults(seed)).values);
 
@@ -99,7 +98,7 @@ describe('the `big-billion-days` system of an overloaded online sale', () => {
     expect(values['buyers-waiting']! / values['waiting']!).toBeCloseTo(0.5, 1);
   });
 
-  test.each(DECISIONS.slice(0, isProof ? undefined : 1))(
+  test.each(DECISIONS.slice(0, sized(1, undefined)))(
     'an operator’s action has less effect if it is postponed, and less still if it is cancelled (action: %s)',
     (id, later, end, reading) => {
       const [asItWent, putOff, takenBack] = [

@@ -15,6 +15,7 @@ import type { SwarmConditions, SwarmObservation } from '../../src/engine/swarm/p
 import { upiEvening } from '../../src/engine/systems/upi-evening/scenario.ts';
 import { ANSWERS_LOST, upi } from '../../src/engine/systems/upi/scenario.ts';
 import { forAll } from '../for-all.ts';
+import { sized } from '../tiers.ts';
 
 const s = (seconds: number): number => Math.round(seconds * SECOND);
 const LINE = ['bank-bengaluru-line'];
@@ -205,7 +206,7 @@ test('under random faults, balances plus money in transit are conserved at all t
     pay(time, friends[i % 3], friends[(i + 1) % 3]),
   );
   const someTroubles = fc.array(trouble, { minLength: 2, maxLength: 6 });
-  forAll(process.env['PROVE'] ? 300 : 6, flow, someTroubles, (kind, troubles) => {
+  forAll(sized(6, 300), flow, someTroubles, (kind, troubles) => {
     const acts = [...pays, ...troubles.flat()].toSorted((a, b) => a.at - b.at);
     const run = begun(acts, [{ path: 'services.switch.keys.bank-.kind', value: kind }]);
     for (let now = s(1); now <= s(60); now += s(0.05)) {

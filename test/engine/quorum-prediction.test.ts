@@ -9,11 +9,10 @@ import {
   outcomesUnderCut,
 } from './quorum-prediction-runs.ts';
 import type { HostOutcomes } from './quorum-prediction-runs.ts';
+import { sized } from '../tiers.ts';
 
-/**
- * With PROVE set, test every quorum setting. Otherwise test every seventh, with a different offset for each partition.
- */
-const STEP = process.env['PROVE'] ? 1 : 7;
+/** The sample of quorum settings has a different offset for each partition. */
+const STEP = sized(7, 1);
 
 const answered = (can: boolean): string => (can ? 'ok' : 'failed: no-quorum');
 

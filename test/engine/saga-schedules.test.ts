@@ -5,8 +5,9 @@ import { parentOperation } from '../../src/engine/model.ts';
 import { flipkart } from '../../src/engine/systems/flipkart/scenario.ts';
 import { microservices } from '../../src/engine/systems/microservices/scenario.ts';
 import { blockage, ms, outage, partition, SECOND, simulationOf } from './runs.ts';
+import { sized } from '../tiers.ts';
 
-const SCHEDULES = process.env['PROVE'] ? 1000 : 12;
+const SCHEDULES = sized(12, 1000);
 /** How many random fault schedules to try when looking for one that breaks a deliberately flawed saga. */
 const SEARCHED = 40;
 const FAULTS_UNTIL = 9 * SECOND;

@@ -5,7 +5,6 @@ import { readRunFile } from '../../src/formats/scenario/run-file.ts';
 import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import { pay, runOf } from '../engine/runs.ts';
 import { RICH } from '../links/rich.ts';
-import { byTier } from '../tiers.ts';
 
 function opened(data: unknown): Run {
   const read = readRunFile(JSON.stringify(data));
@@ -53,22 +52,21 @@ const VARIANTS: Readonly<Record<string, Retype>> = {
     typeof value === 'string' && !FREE.has(field) ? ` ${value}\u00a0` : value,
 };
 
-for (const [tag, cases] of byTier([...BUILT_IN, RICH], (one, index) => index === 0 || one === RICH))
-  describe.each(cases)(
-    `equivalent ways of writing the scenario $name in a file${tag}`,
-    (scenario) => {
-      test.each(Object.entries(VARIANTS))(
-        'parses to the same scenario as the original file: %s',
-        (_, retype) => {
-          expect(opened(retyped(scenario, retype))).toEqual(opened(scenario));
-        },
-      );
+describe.each([...BUILT_IN, RICH])(
+  'equivalent ways of writing the scenario $name in a file',
+  (scenario) => {
+    test.each(Object.entries(VARIANTS))(
+      'parses to the same scenario as the original file: %s',
+      (_, retype) => {
+        expect(opened(retyped(scenario, retype))).toEqual(opened(scenario));
+      },
+    );
 
-      test('normalization does not change a scenario that is already in canonical form', () => {
-        expect(respelledScenario(scenario)).toEqual(scenario);
-      });
-    },
-  );
+    test('normalization does not change a scenario that is already in canonical form', () => {
+      expect(respelledScenario(scenario)).toEqual(scenario);
+    });
+  },
+);
 
 test('a scenario file’s field names and units are case-insensitive', () => {
   const { duration: _, detectionDelay, ...rest } = mumbai;

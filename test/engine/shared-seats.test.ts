@@ -10,6 +10,7 @@ import { fullEngineParts } from '../../src/engine/simulation/parts.ts';
 import '../seeded.ts';
 import { ms, resolved, runOf } from './runs.ts';
 import type { UntimedAction } from './paytm/random-runs.ts';
+import { sized } from '../tiers.ts';
 
 const { scenario: merging } = SYSTEMS.find(({ scenario }) => scenario.name === 'merging')!;
 const CABLES = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
@@ -116,7 +117,7 @@ const oversold = (shares: Kind) =>
       play(run, phases);
       return sold(run) <= SEATS;
     }),
-    { numRuns: process.env['PROVE'] ? 5000 : 60, endOnFailure: true },
+    { numRuns: sized(60, 5000), endOnFailure: true },
   ).counterexample;
 
 test('seats are never oversold under random partitions, crashes and mode switches', () => {

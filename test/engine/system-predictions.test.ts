@@ -1,4 +1,4 @@
-/** Each built-in system's prediction is answered by its run. `PROVE=1` takes more seeds. */
+/** Each built-in system's prediction is answered by its run. */
 import { describe, expect, test } from 'vitest';
 import { OPENING_SEED } from '../../src/app/run/first-run.ts';
 import {
@@ -11,13 +11,9 @@ import {
   rightOption,
 } from '../../src/engine/internal.ts';
 import type { SystemRecord } from '../../src/engine/internal.ts';
+import { sized } from '../tiers.ts';
 
-const SEEDS = [
-  OPENING_SEED,
-  750_001,
-  750_002,
-  ...(process.env['PROVE'] ? [1, 2, 3, 4, 5, 6, 7] : []),
-];
+const SEEDS = [OPENING_SEED, 750_001, 750_002, ...sized([], [1, 2, 3, 4, 5, 6, 7])];
 
 const firstDemo = (system: SystemRecord) => chaptersOf(system)[0]!.demos[0]!;
 
@@ -32,7 +28,7 @@ describe.each(BUILT_IN_SYSTEMS)('the prediction of $scenario.name', (system) => 
     );
   });
 
-  test('has one right option, the same under every seed @ci', () => {
+  test('has one right option, the same under every seed', () => {
     const right = SEEDS.map((seed) => {
       const input = { system, demo: firstDemo(system), text: {}, scenario: name, seed };
       const { end, missedStep } = planDemo(input);

@@ -23,6 +23,7 @@ import {
   simulationOf,
   switchTo,
 } from './runs.ts';
+import { sized } from '../tiers.ts';
 
 const TRAFFIC = [{ path: 'traffic', value: 'light' }];
 const quorums = (read: number, write: number) => [
@@ -214,7 +215,7 @@ describe('the writes of every replica', () => {
     expect([...met]).toEqual(
       expect.arrayContaining(['confirmed', 'waiting', 'discarded', 'applied', 'lost', 'elected']),
     );
-    if (process.env['PROVE']) fc.assert(agree, { numRuns: 100 });
+    fc.assert(agree, { numRuns: sized(0, 100) });
   });
 
   it.each(['cp', 'ap'] as const)('are contradicted if they are of another moment (%s)', (mode) => {

@@ -57,8 +57,8 @@ function simulatedFailoverMs(run: Run, seed: number): number {
   return (simulation.history.find(({ outcome }) => outcome === 'ok')!.finishedAt - at) / 1000;
 }
 
-test.runIf(process.env['PROVE'])(
-  'etcd starts with the settings that `decide` prints, and replaces ten killed leaders',
+test(
+  'etcd starts with the settings that `decide` prints, and replaces ten killed leaders @prove',
   { timeout: 900_000 },
   async () => {
     const etcd = findOrInstallEtcd(console.log);

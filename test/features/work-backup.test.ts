@@ -2,19 +2,9 @@ import { expect, test } from 'vitest';
 import { createWorkLibrary } from '../../src/app/my-work/library.ts';
 import { NO_STORAGE } from '../../src/app/persistence/saved.ts';
 import { backupText, isBackup, restoreBackup } from '../../src/features/my-work/backup.ts';
+import { fakeStorage } from '../ports/storage.ts';
 
-function emptyLibrary() {
-  const stored = new Map<string, string>();
-  return createWorkLibrary({
-    get length() {
-      return stored.size;
-    },
-    key: (at) => [...stored.keys()][at] ?? null,
-    getItem: (key) => stored.get(key) ?? null,
-    setItem: (key, value) => void stored.set(key, value),
-    removeItem: (key) => void stored.delete(key),
-  });
-}
+const emptyLibrary = () => createWorkLibrary(fakeStorage());
 
 const appOf = (work: ReturnType<typeof emptyLibrary>) => ({ work, storage: NO_STORAGE });
 

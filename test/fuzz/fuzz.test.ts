@@ -9,10 +9,10 @@ import { build } from 'vite';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { ReaderName } from './readers.ts';
 import type { ShardResult } from './share.ts';
+import { sized } from '../tiers.ts';
 
 vi.setConfig({ testTimeout: 3_000_000, hookTimeout: 300_000 });
 
-const PROVE = Boolean(process.env['PROVE']);
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const cache = join(root, 'node_modules/.cache/cap-local');
 let folder = '';
@@ -35,9 +35,9 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Fuzzes one parser in child processes: one by default, one per core with PROVE=1. */
+/** Fuzzes one parser in child processes. */
 async function fuzzed(reader: ReaderName, inputs: number): Promise<readonly ShardResult[]> {
-  const cores = PROVE ? availableParallelism() : 1;
+  const cores = sized(1, availableParallelism());
   const each = Math.ceil(inputs / cores);
   const measured = Math.min(1000, Math.ceil(each / 20));
   const shares = Array.from({ length: cores }, async (_, i) => {
@@ -63,10 +63,10 @@ const SYSTEM_WORK_MAX = 10_000_000;
 const GROWN_MAX = 20_000_000;
 
 test.each([
-  ['links', PROVE ? 1_000_000 : 2_000],
-  ['scenarios', PROVE ? 50_000 : 250],
-  ['systems', PROVE ? 10_000 : 100],
-  ['histories', PROVE ? 50_000 : 500],
+  ['links', sized(2_000, 1_000_000)],
+  ['scenarios', sized(250, 50_000)],
+  ['systems', sized(100, 10_000)],
+  ['histories', sized(500, 50_000)],
 ] as const)(
   'the parser of %s handles %i fuzzed inputs without a crash and with bounded work and memory',
   async (reader, inputs) => {

@@ -1,3 +1,4 @@
+// @everyday
 import { render } from '@testing-library/react';
 import { scaleLinear } from 'd3';
 import { expect, test } from 'vitest';

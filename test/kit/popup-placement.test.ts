@@ -1,3 +1,4 @@
+// @everyday
 import { computePosition, platform } from '@floating-ui/dom';
 import type { Dimensions, Rect } from '@floating-ui/dom';
 import * as fc from 'fast-check';

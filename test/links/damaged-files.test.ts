@@ -1,3 +1,4 @@
+// @everyday
 /** Tests corrupted scenario files: each rejection must name the field and leave the current run as is. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -12,8 +13,9 @@ import { en } from '../../src/i18n/en.ts';
 import { en as problems } from '../../src/i18n/problems/en.ts';
 import { openAppHarness } from '../app/app-harness.ts';
 import { RICH } from './rich.ts';
+import { sized } from '../tiers.ts';
 
-const FILES = process.env['PROVE'] ? 2_000 : 150;
+const FILES = sized(150, 2_000);
 /** Maximum length of an error message. Text quoted from the file must be truncated to fit. */
 const SENTENCE_MAX = 600;
 const SHAPE = new Set(['wrong-type', 'out-of-range', 'missing', 'unknown-field']);

@@ -1,3 +1,4 @@
+// @everyday
 import { expect, it } from 'vitest';
 import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import { crowdSize, levelOfSize } from '../../src/app/run/traffic.ts';

@@ -16,6 +16,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { createVitest } from 'vitest/node';
+import { TITLES } from '../runner/tiers.mjs';
 import { mutantsOf, withSwitches } from './mutants.mjs';
 
 const FOLDERS = ['protocol', 'checker'];
@@ -88,6 +89,7 @@ async function hunt(sources) {
       watch: false,
       include: TESTS,
       exclude: STATISTICS,
+      testNamePattern: TITLES.ci,
       runner: 'test/mutation/runner.mjs',
       maxWorkers: 1,
       testTimeout: 3_600_000,

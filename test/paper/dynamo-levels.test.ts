@@ -1,3 +1,4 @@
+// @everyday
 /** Checks Cassandra's documented consistency levels ("Tunable consistency") against a naive counting oracle. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';

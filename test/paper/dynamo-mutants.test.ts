@@ -1,3 +1,4 @@
+// @everyday
 import { expect, test } from 'vitest';
 import { KINDS } from '../../src/engine/datatypes/index.ts';
 import type { Kind } from '../../src/engine/datatypes/record.ts';

@@ -1,3 +1,4 @@
+// @everyday
 import { expect, test } from 'vitest';
 import { dynamoProtocol } from '../../src/engine/protocol/dynamo/dynamo.ts';
 import { preferenceOrder } from '../../src/engine/protocol/dynamo/ring.ts';

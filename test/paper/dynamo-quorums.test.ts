@@ -1,3 +1,4 @@
+// @everyday
 /** Checks placement, quorums and hints against the Dynamo paper (SOSP 2007, cited by §) and Cassandra's docs. */
 import { expect, test } from 'vitest';
 import { advanceVector, compare, joinVectors } from '../../src/engine/causality/version-vector.ts';

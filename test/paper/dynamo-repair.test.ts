@@ -1,3 +1,4 @@
+// @everyday
 /** Checks repair, conflicts, retries and crashes against the Dynamo paper (SOSP 2007) and Cassandra's docs. */
 import { expect, test } from 'vitest';
 import { dynamoProtocol } from '../../src/engine/protocol/dynamo/dynamo.ts';

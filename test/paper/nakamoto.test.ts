@@ -1,3 +1,4 @@
+// @everyday
 /** Tests sections 5 (rules) and 11 (mining race) of Nakamoto's Bitcoin paper (2008). */
 import { describe, expect, test } from 'vitest';
 import { composeSimulation, createSimulation, scenarioProblems } from '../../src/engine/index.ts';
@@ -8,8 +9,8 @@ import { fullEngineParts } from '../../src/engine/simulation/parts.ts';
 import { LEDGERS } from '../../src/engine/systems/ledgers/index.ts';
 import { runOf as ledgersRun } from '../../src/engine/systems/runs.ts';
 import { SECOND, check, ms, pay, runOf, simulated } from '../engine/runs.ts';
+import { sized } from '../tiers.ts';
 
-const PROVE = Boolean(process.env['PROVE']);
 const HOSTS = ['small', 'large'];
 
 /** Builds a scenario with two miners. Each has one client, which is named after it. */
@@ -46,7 +47,7 @@ const outcomes = (run: Simulation) => run.hands.map(({ outcome }) => outcome);
 const lostIn = (run: Simulation) => run.measures().lostWrites.map(({ version }) => version);
 
 describe('a mining race between miners with 10 % and 90 % of the hash power', () => {
-  const RUNS = PROVE ? 100_000 : 3000;
+  const RUNS = sized(3000, 100_000);
   /**
    * For z = 1 to 6, the probability that the miner with 10 % of the hash power catches up after the other has mined z
    * blocks. `EXACT` is from Rosenfeld (2014), `PRINTED` from the Bitcoin paper.
@@ -87,8 +88,8 @@ describe('a mining race between miners with 10 % and 90 % of the hash power', ()
         });
       for (const deviation of deviations(EXACT)) expect(deviation).toBeLessThan(3);
       // The results match the exact probabilities, so they must differ from the Bitcoin paper's approximations
-      // (`PRINTED`). Only the larger sample under `PROVE` can show the difference.
-      if (PROVE) for (const deviation of deviations(PRINTED)) expect(deviation).toBeGreaterThan(3);
+      // (`PRINTED`). Only the larger sample of `npm run prove` can show the difference.
+      for (const deviation of sized([], deviations(PRINTED))) expect(deviation).toBeGreaterThan(3);
     },
   );
 });
@@ -195,7 +196,7 @@ describe('Nakamoto consensus after a partition', () => {
 
 test('a blockchain payment counts as rolled back exactly when it was confirmed but is missing from the final balances', () => {
   let total = 0;
-  for (let seed = 1; seed <= (PROVE ? 100 : 5); seed++) {
+  for (let seed = 1; seed <= sized(5, 100); seed++) {
     const run = simulated(ledgersRun(LEDGERS, { strategy: 'chain' }, seed));
     // Recompute from balances and client replies only, without using blocks, versions or metrics.
     const missing = Object.keys(run.scenario.services['main']!.initial).flatMap((key) => {

@@ -1,3 +1,4 @@
+// @everyday
 /** Tests "Paxos Made Simple" (Lamport 2001) and Cassandra's additions for lightweight transactions. */
 import { describe, expect, test } from 'vitest';
 import { INITIAL } from '../../src/engine/model.ts';

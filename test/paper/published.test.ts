@@ -1,6 +1,7 @@
+// @everyday
 /**
  * Checks that the app's reproductions of published experiments match the papers' numbers and the CLI's scenario files.
- * By default this is a smoke test of a few runs; PROVE=1 does enough runs to check every number.
+ * CI makes a few runs; `npm run prove` makes enough runs to check every number.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { setImmediate as others } from 'node:timers/promises';
@@ -9,6 +10,7 @@ import { EXPERIMENTS, fitOf, estimateRows, runExperiment } from '../../src/engin
 import type { Experiment, Published, ExperimentSample, Scenario } from '../../src/engine/index.ts';
 import { loadScenario } from '../../src/engine/scenario/schema.ts';
 import { valueOf } from '../engine/runs.ts';
+import { sample } from '../tiers.ts';
 
 vi.setConfig({ testTimeout: 900_000 });
 
@@ -91,9 +93,9 @@ function contradicted(asked: Part, { runs, settles }: SmokeCheck): unknown[] {
   });
 }
 
-/** Run this experiment only with PROVE=1: it needs the most runs, and differs from `pbs-ssd` only in its delays. */
+/** Left out of the sample: it needs the most runs, and differs from `pbs-ssd` only in its delays. */
 const LONG = 'pbs-disk';
-const SELECTED = EXPERIMENTS.filter(({ id }) => process.env['PROVE'] || id !== LONG);
+const SELECTED = sample(EXPERIMENTS, ({ id }) => id !== LONG);
 
 describe.each(SELECTED.map((experiment) => [experiment.id, experiment] as const))(
   'reproducing the published results of the experiment %s',
@@ -159,8 +161,8 @@ const PARTS = EXPERIMENTS.flatMap((experiment) =>
   Object.keys(experiment.scenarios).map((name) => [experiment.id, name, experiment] as const),
 );
 
-test.runIf(process.env['PROVE']).each(PARTS)(
-  'the experiment %s, in its scenario %s, reproduces every published number within its tolerance',
+test.each(PARTS)(
+  'the experiment %s, in its scenario %s, reproduces every published number within its tolerance @prove',
   async (_, name, experiment) => {
     const asked = part(experiment, name);
     const samples = await settle(asked, experiment.runs * MAX_RUNS_FACTOR);

@@ -1,3 +1,4 @@
+// @everyday
 import { describe, expect, test } from 'vitest';
 import type { Reply } from '../../src/engine/model.ts';
 import { createRegisters } from '../../src/engine/protocol/state-machine/register.ts';

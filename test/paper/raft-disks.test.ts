@@ -1,3 +1,4 @@
+// @everyday
 import { expect, test } from 'vitest';
 import { entriesFrom } from '../../src/engine/protocol/raft/log.ts';
 import type { RaftState } from '../../src/engine/protocol/raft/state.ts';

@@ -1,3 +1,4 @@
+// @everyday
 import { expect, test } from 'vitest';
 import type { RaftRecord } from '../../src/engine/protocol/raft/messages.ts';
 import { Cluster, elected } from '../trace/raft/cluster.ts';

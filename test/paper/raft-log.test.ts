@@ -1,3 +1,4 @@
+// @everyday
 import { expect, test } from 'vitest';
 import {
   appendEntry,

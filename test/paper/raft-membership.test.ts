@@ -1,3 +1,4 @@
+// @everyday
 import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '../../src/engine/model.ts';
 import type { RaftSettings } from '../../src/engine/protocol/raft/settings.ts';

@@ -1,3 +1,4 @@
+// @everyday
 /** One schedule for each well-known Raft bug. Each schedule violates safety only when its bug is injected. */
 import { expect, test } from 'vitest';
 import { RAFT_BUGS } from '../../src/engine/protocol/raft/bugs.ts';

@@ -1,3 +1,4 @@
+// @everyday
 import { describe, expect, test } from 'vitest';
 import type { Reply } from '../../src/engine/model.ts';
 import { raftConfig } from '../../src/engine/protocol/raft/settings.ts';

@@ -1,3 +1,4 @@
+// @everyday
 import { expect, test, vi } from 'vitest';
 import type { Delay } from '../../src/engine/kernel/delay.ts';
 import { Kernel } from '../../src/engine/kernel/kernel.ts';
@@ -11,12 +12,13 @@ import { raftConfig } from '../../src/engine/protocol/raft/settings.ts';
 import type { RaftSettings } from '../../src/engine/protocol/raft/settings.ts';
 import { createRegisters } from '../../src/engine/protocol/state-machine/register.ts';
 import { SimulatedClients } from '../../src/engine/workload/clients.ts';
+import { sized } from '../tiers.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
 
 const MS = 1000;
 const SERVERS = 5;
-const SCALE = process.env['PROVE'] ? 10 : 1;
+const SCALE = sized(1, 10);
 
 interface Elected {
   readonly at: Micros;

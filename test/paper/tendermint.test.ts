@@ -1,3 +1,4 @@
+// @everyday
 /**
  * Tests a single Tendermint replica, in a cluster of four, against Algorithm 1 of "The latest gossip on BFT consensus".
  */

@@ -1,3 +1,4 @@
+// @everyday
 /** Compares the engine with a Monte Carlo WARS model (Bailis et al., VLDB 2012, §4) across delays, N, R, W and sites. */
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
@@ -9,11 +10,12 @@ import { quorumSystem } from '../../src/engine/laboratory/quorum-system.ts';
 import { loadScenario } from '../../src/engine/scenario/schema.ts';
 import { SeededRandom } from '../../src/engine/swarm/dice.ts';
 import { runOf } from '../engine/runs.ts';
+import { sized } from '../tiers.ts';
 
 vi.setConfig({ testTimeout: 600_000 });
 
 const TRIALS = 100_000;
-const RUNS = process.env['PROVE'] ? 400 : 10;
+const RUNS = sized(10, 400);
 
 interface Model {
   readonly read: number;

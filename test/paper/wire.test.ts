@@ -1,3 +1,4 @@
+// @everyday
 import { expect, test } from 'vitest';
 import type { Reply, Request } from '../../src/engine/model.ts';
 import type { DynamoMessage, DynamoVersion } from '../../src/engine/protocol/dynamo/types.ts';

@@ -1,3 +1,4 @@
+// @everyday
 /** Checks that the fixed example runs and histories violate exactly their listed consistency models. */
 import { expect, test } from 'vitest';
 import { imported } from '../../src/engine/checker/imported.ts';

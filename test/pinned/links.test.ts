@@ -1,3 +1,4 @@
+// @everyday
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/run/create.ts';

@@ -1,3 +1,4 @@
+// @everyday
 /** Checks the incremental lost-write metric against values recorded from a naive full recheck. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';

@@ -1,3 +1,4 @@
+// @everyday
 /**
  * R + W > N does not imply linearizability: two pinned runs with N=3, R=2, W=2, strict quorums and asynchronous
  * read repair. Each JSON file is a saved run that `simulate` can open.

@@ -1,3 +1,4 @@
+// @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FIRST_STAMP, compareStamps, compareVersions } from '../../src/engine/causality/stamp.ts';

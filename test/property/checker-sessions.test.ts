@@ -1,3 +1,4 @@
+// @everyday
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SessionChecker } from '../../src/engine/checker/sessions.ts';
@@ -9,8 +10,9 @@ import { INITIAL, operationId } from '../../src/engine/model.ts';
 import type { Operation, OperationId, Reply, VersionId } from '../../src/engine/model.ts';
 import { forAll } from '../for-all.ts';
 import { invocationOf } from './history-records.ts';
+import { sized } from '../tiers.ts';
 
-const RUNS = process.env['PROVE'] ? 5000 : 500;
+const RUNS = sized(500, 5000);
 
 /** Builds and checks a history of sequential clients. Each event takes 1 µs. */
 class SessionDriver {

@@ -1,3 +1,4 @@
+// @everyday
 import { describe, expect, test } from 'vitest';
 import type { RecordedDraw } from '../../src/engine/kernel/random.ts';
 import { createSimulation } from '../../src/engine/run/create.ts';

@@ -1,3 +1,4 @@
+// @everyday
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { judgeBank } from '../../src/engine/checker/domain/bank.ts';

@@ -1,3 +1,4 @@
+// @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { BUILT_IN, typicalOf } from '../../src/engine/index.ts';
@@ -42,7 +43,7 @@ import { decodeLink } from '../../src/formats/link/link.ts';
 import { ISLAND, ms, pay, runOf, simulated } from '../engine/runs.ts';
 import { RICH } from '../links/rich.ts';
 import { forAll } from '../for-all.ts';
-import { byTier, oneIn } from '../tiers.ts';
+import { sized } from '../tiers.ts';
 
 /** 'upi-evening' is omitted: it only adds banks and background clients, which make validation slow. */
 const SCENARIOS = BUILT_IN.filter(({ name }) => name !== 'upi-evening');
@@ -50,22 +51,16 @@ const SOUND: readonly Scenario[] = [...SCENARIOS, RICH, smallDraft(), citiesDraf
 
 const hashOf = (run: Run, until: number): string => simulated(run, until).traceHash();
 
-for (const [tag, cases] of byTier(
-  BUILT_IN.map(({ name }) => name),
-  oneIn(4),
-))
-  test.each(cases)(
-    `the built-in scenario %s loads into the editor without errors and still produces the same trace${tag}`,
-    (name) => {
-      const draft = draftFromRun(runOf({ scenario: name }))!;
-      expect(problemsOf(draft)).toEqual([]);
-      expect(builtInDraft(name)).not.toBeNull();
-      const run = { ...runOfDraft(draft), seed: 7 };
-      expect(hashOf(run, ms(4000))).toBe(
-        hashOf({ ...runOf({ scenario: name }), seed: 7 }, ms(4000)),
-      );
-    },
-  );
+test.each(BUILT_IN.map(({ name }) => name))(
+  'the built-in scenario %s loads into the editor without errors and still produces the same trace',
+  (name) => {
+    const draft = draftFromRun(runOf({ scenario: name }))!;
+    expect(problemsOf(draft)).toEqual([]);
+    expect(builtInDraft(name)).not.toBeNull();
+    const run = { ...runOfDraft(draft), seed: 7 };
+    expect(hashOf(run, ms(4000))).toBe(hashOf({ ...runOf({ scenario: name }), seed: 7 }, ms(4000)));
+  },
+);
 
 test('a run keeps its mode, settings and interventions when it is turned into a scenario editor draft', () => {
   const run = runOf({
@@ -133,7 +128,7 @@ const edit = fc.record({ what: named, at: fc.nat({ max: 30 }), to: fc.constantFr
 const TOLERATED = /^(unreachable|too-many-copies|contradicts|out-of-range|missing)$/;
 
 test('removing or renaming an entity in a scenario draft leaves no dangling reference', () => {
-  const runs = process.env['PROVE'] ? 500 : 150;
+  const runs = sized(150, 500);
   const someEdits = fc.array(edit, { minLength: 1, maxLength: 5 });
   forAll(runs, fc.constantFrom(...SOUND), someEdits, (scenario, edits) => {
     const text = JSON.stringify(scenario);
@@ -168,38 +163,37 @@ test('renaming a bank service also updates the references to its accounts', () =
   expect(JSON.stringify(next)).not.toContain('bank-delhi:');
 });
 
-for (const [tag, cases] of byTier(SOUND, ({ name }) => ['mumbai', 'trains', 'bank'].includes(name)))
-  test.each(cases)(
-    `renaming an entity in a draft of the $name scenario keeps the draft valid, and can be reversed${tag}`,
-    (scenario) => {
-      // In these large scenarios, rename only the first 12 items of each kind; the rest are alike.
-      const most = ['paytm', 'flipkart', 'microservices'].includes(scenario.name) ? 12 : Infinity;
-      for (const what of ['site', 'fibre', 'host', 'client', 'cut'] as const) {
-        for (const { id } of scenario[LISTS[what]].slice(0, most)) {
-          const next = renameEntity(scenario, what, id, 'another-name');
-          expect(problemsOf(next)).toEqual([]);
-          expect(renameEntity(next, what, 'another-name', id)).toEqual(scenario);
-        }
-      }
-      const service = Object.keys(scenario.services)[0]!;
-      for (const key of Object.keys(scenario.services[service]!.initial).slice(0, most)) {
-        // Keep the key's bank prefix (`bank:`) and rename only the part after it.
-        const name = key.replace(/[^:]*$/, 'purse');
-        const next = withWalletName(scenario, service, key, name);
+test.each(SOUND)(
+  'renaming an entity in a draft of the $name scenario keeps the draft valid, and can be reversed',
+  (scenario) => {
+    // In these large scenarios, rename only the first 12 items of each kind; the rest are alike.
+    const most = ['paytm', 'flipkart', 'microservices'].includes(scenario.name) ? 12 : Infinity;
+    for (const what of ['site', 'fibre', 'host', 'client', 'cut'] as const) {
+      for (const { id } of scenario[LISTS[what]].slice(0, most)) {
+        const next = renameEntity(scenario, what, id, 'another-name');
         expect(problemsOf(next)).toEqual([]);
-        expect(withWalletName(next, service, name, key)).toEqual(scenario);
-        // Removing a key makes the draft invalid if a multi-step transaction uses that key. In the `migration` scenario,
-        // transactions use every key.
-        const isCalled =
-          scenario.name === 'migration' ||
-          JSON.stringify(scenario.services).includes(`"key":"${key}"`);
-        expect(problemsOf(withoutWallet(scenario, service, key)).length > 0).toBe(isCalled);
+        expect(renameEntity(next, what, 'another-name', id)).toEqual(scenario);
       }
-      const next = withServiceName(scenario, service, 'ledger');
+    }
+    const service = Object.keys(scenario.services)[0]!;
+    for (const key of Object.keys(scenario.services[service]!.initial).slice(0, most)) {
+      // Keep the key's bank prefix (`bank:`) and rename only the part after it.
+      const name = key.replace(/[^:]*$/, 'purse');
+      const next = withWalletName(scenario, service, key, name);
       expect(problemsOf(next)).toEqual([]);
-      expect(withServiceName(next, 'ledger', service)).toEqual(scenario);
-    },
-  );
+      expect(withWalletName(next, service, name, key)).toEqual(scenario);
+      // Removing a key makes the draft invalid if a multi-step transaction uses that key. In the `migration` scenario,
+      // transactions use every key.
+      const isCalled =
+        scenario.name === 'migration' ||
+        JSON.stringify(scenario.services).includes(`"key":"${key}"`);
+      expect(problemsOf(withoutWallet(scenario, service, key)).length > 0).toBe(isCalled);
+    }
+    const next = withServiceName(scenario, service, 'ledger');
+    expect(problemsOf(next)).toEqual([]);
+    expect(withServiceName(next, 'ledger', service)).toEqual(scenario);
+  },
+);
 
 test('when a host or wallet is removed from a draft scenario, its clients move to another host or wallet', () => {
   for (const scenario of SOUND) {

@@ -1,3 +1,4 @@
+// @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { RecordedDraw } from '../../src/engine/kernel/random.ts';

@@ -1,3 +1,4 @@
+// @everyday
 import { expect, test } from 'vitest';
 import { hashIntegers } from '../../src/engine/causality/hash.ts';
 import {

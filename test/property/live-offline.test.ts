@@ -1,3 +1,4 @@
+// @everyday
 /** Checks that the independent online and offline linearizability checkers flag the same first event. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -8,8 +9,9 @@ import { judgeLinearizable } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Simulation } from '../../src/engine/index.ts';
 import { runHistories } from '../../src/formats/history/run-histories.ts';
 import { forAll } from '../for-all.ts';
+import { sized } from '../tiers.ts';
 
-const RUNS = process.env['PROVE'] ? 1000 : 50;
+const RUNS = sized(50, 1000);
 
 const begin = (mode: Mode, seed: number, interventions: Intervention[]): Simulation =>
   simulationOf(

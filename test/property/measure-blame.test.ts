@@ -1,3 +1,4 @@
+// @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { outage, runOf, SECOND, simulated } from '../engine/runs.ts';
@@ -5,8 +6,9 @@ import { MUMBAI_FIBRES } from '../../src/engine/scenario/library/mumbai.ts';
 import { mumbaiIslandCut } from '../../src/engine/scenario/library/mumbai-island-cut.ts';
 import type { Run } from '../../src/engine/scenario/types.ts';
 import { forAll } from '../for-all.ts';
+import { sized } from '../tiers.ts';
 
-const RUNS = process.env['PROVE'] ? 400 : 5;
+const RUNS = sized(5, 400);
 
 /** The smallest replication factor at which each level is valid. */
 const LEVELS = { ONE: 1, TWO: 2, THREE: 3, QUORUM: 1, ALL: 1 } as const;

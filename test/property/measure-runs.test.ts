@@ -1,3 +1,4 @@
+// @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { outage, partition, runOf, SECOND } from '../engine/runs.ts';

@@ -1,3 +1,4 @@
+// @everyday
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
@@ -5,8 +6,9 @@ import type { Observer } from '../../src/engine/kernel/ports.ts';
 import { drawRun } from '../../src/engine/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import { ms, pay, runOf } from '../engine/runs.ts';
+import { sized } from '../tiers.ts';
 
-const SEEDS = process.env['PROVE'] ? 100 : 6;
+const SEEDS = sized(6, 100);
 const RUNS: readonly Run[] = [
   runOf({ scenario: 'india-dc-cut', mode: 'cp' }),
   runOf({ scenario: 'india-dc-cut', mode: 'tunable' }),

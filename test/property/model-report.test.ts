@@ -1,3 +1,4 @@
+// @everyday
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { modelReportOf, modelReportOfRecorded } from '../../src/engine/checker/model-report.ts';
@@ -14,8 +15,9 @@ import { transactionsOfRecords } from '../../src/engine/checker/weak/of-records.
 import { litmus } from './litmus.ts';
 import { storeHistory } from './weak-histories.ts';
 import { forAll } from '../for-all.ts';
+import { sized } from '../tiers.ts';
 
-const RUNS = process.env['PROVE'] ? 30_000 : 1500;
+const RUNS = sized(1500, 30_000);
 const numbers = fc.array(fc.nat(10_000), { minLength: 40, maxLength: 160, size: 'max' });
 
 describe('the hierarchy of consistency models', () => {

@@ -1,3 +1,4 @@
+// @everyday
 import { expect, test } from 'vitest';
 import { MODES, nearestRankQuantile } from '../../src/engine/index.ts';
 import type { Run, Simulation } from '../../src/engine/index.ts';
@@ -19,8 +20,8 @@ import { drawFaults, repairOf } from '../../src/engine/swarm/faults.ts';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import { ObservedRun, evidentCause, recount } from './outcome-recount.ts';
 import type { Recounted } from './outcome-recount.ts';
+import { sized } from '../tiers.ts';
 
-const IS_FULL = Boolean(process.env['PROVE']);
 const seeds = (n: number): number[] => Array.from({ length: n }, (_, at) => at + 1);
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 const among = (requests: readonly Recounted[], ...outcomes: Recounted['outcome'][]) =>
@@ -131,7 +132,7 @@ function expectRecounts(run: Run, moments: readonly number[]): void {
   }
 }
 
-test.each(MODES.flatMap((mode) => seeds(IS_FULL ? 60 : 4).map((seed) => [mode, seed] as const)))(
+test.each(MODES.flatMap((mode) => seeds(sized(4, 60)).map((seed) => [mode, seed] as const)))(
   'in a drawn run under %s (seed %i), the outcomes of both windows equal a recount',
   (mode, seed) => expectRecounts(drawRun(seed, { ...DEFAULT_PROFILE, modes: [mode] }), [15, 45]),
 );
@@ -140,7 +141,7 @@ const SETUPS = BUILT_IN_SYSTEMS.flatMap((system, index) => {
   const strategies = Object.keys(system.scenario.strategies ?? {}).map((strategy) => ({
     strategy,
   }));
-  const setups = [{}, ...strategies].slice(IS_FULL ? 0 : -1);
+  const setups = [{}, ...strategies].slice(sized(-1, 0));
   return setups.map((setup, at) => [system.scenario.name, setup, system, 10 * index + at] as const);
 });
 
@@ -151,7 +152,7 @@ test.each(SETUPS)(
     const { fibres, services } = new ObservedRun(run).simulation.scenario;
     const hosts = [...new Set(Object.values(services).flatMap((service) => service.hosts))];
     const breakable = { fibres: fibres.map(({ id }) => id), hosts };
-    const end = IS_FULL ? 20 : 5;
+    const end = sized(5, 20);
     const faults = drawFaults(
       new SeededRandom(seed),
       breakable,

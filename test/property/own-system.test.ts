@@ -1,3 +1,4 @@
+// @everyday
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { resolveScenario } from '../../src/engine/index.ts';
@@ -24,7 +25,6 @@ import {
   type OpenResult,
 } from '../../src/app/persistence/documents.ts';
 import { simulated } from '../engine/runs.ts';
-import { byTier, oneIn } from '../tiers.ts';
 
 const FILE = readFileSync(
   new URL('../../src/engine/systems/cricket.json', import.meta.url),
@@ -136,15 +136,14 @@ test.each([
   },
 );
 
-for (const [tag, cases] of byTier(BUILT_IN_SYSTEMS, oneIn(8)))
-  test.each(cases)(
-    `every text entry of the system $scenario.name is used${tag}`,
-    async (record) => {
-      const text = { en: await loadText(record.scenario.name, 'en') };
-      const opened = openText(systemText({ ...record, text }));
-      expect(opened.ok && opened.warning?.parameters['name']).toBeUndefined();
-    },
-  );
+test.each(BUILT_IN_SYSTEMS)(
+  'every text entry of the system $scenario.name is used',
+  async (record) => {
+    const text = { en: await loadText(record.scenario.name, 'en') };
+    const opened = openText(systemText({ ...record, text }));
+    expect(opened.ok && opened.warning?.parameters['name']).toBeUndefined();
+  },
+);
 
 test('a share link to a modified version of a system still contains the original scenario', () => {
   const record = { ...RECORD, variants: { whole: { timeline: [] } } };

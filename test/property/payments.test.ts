@@ -1,3 +1,4 @@
+// @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { account, accountOf } from '../../src/engine/datatypes/account/record.ts';

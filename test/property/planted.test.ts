@@ -1,3 +1,4 @@
+// @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { RecordedEvent, RecordedHistory } from '../../src/engine/index.ts';

@@ -1,3 +1,4 @@
+// @everyday
 import * as fc from 'fast-check';
 import TinyQueue from 'tinyqueue';
 import { expect, test } from 'vitest';

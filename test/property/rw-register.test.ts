@@ -1,3 +1,4 @@
+// @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { historyOf, JUDGED_MODELS } from '../bench/workloads.ts';
@@ -16,6 +17,7 @@ import { writeHistories } from '../../src/formats/history/write.ts';
 import { judged } from '../formats/history/history-files.ts';
 import { recordedFrom } from './random-histories.ts';
 import { forAll } from '../for-all.ts';
+import { sized } from '../tiers.ts';
 
 type State = ReadonlyMap<string, unknown>;
 
@@ -71,7 +73,7 @@ const LEVELS = [
 test('the checker reports the strongest isolation level for which a brute-force search finds a valid order', () => {
   const numbers = fc.array(fc.nat(1_000_000), { minLength: 60, maxLength: 130, size: 'max' });
   const found = new Set<number>();
-  forAll(process.env['PROVE'] ? 30_000 : 3000, numbers, fc.boolean(), (ns, isUntimed) => {
+  forAll(sized(3000, 30_000), numbers, fc.boolean(), (ns, isUntimed) => {
     const history = recordedFrom('rw-register', ns, { operations: 6, lies: 50 });
     const all = operationsOf(history.events).map(transactionOf);
     const from = Number(isUntimed);
@@ -136,7 +138,7 @@ test.each([
   'the verdict under a promise of %s agrees with a brute-force search',
   (model, isFirst) => {
     const numbers = fc.array(fc.nat(1_000_000), { minLength: 60, maxLength: 130, size: 'max' });
-    forAll(process.env['PROVE'] ? 10_000 : 500, numbers, (ns) => {
+    forAll(sized(500, 10_000), numbers, (ns) => {
       const history = recordedFrom('rw-register', ns, { operations: 6, lies: 50 });
       const holds = hasOrderedSnapshots(operationsOf(history.events).map(transactionOf), isFirst);
       expect(judgePromised(history, [model]).verdict).toBe(holds ? 'ok' : 'violated');
@@ -172,7 +174,7 @@ test('strong snapshot isolation holds if one order of two blind writes allows it
 
 test('the fast read/write-register check gives the same verdict as the general search on highly concurrent histories', () => {
   const verdicts = new Set<string>();
-  const runs = process.env['PROVE'] ? 5000 : 300;
+  const runs = sized(300, 5000);
   forAll(runs, fc.integer({ min: 1, max: 40_000 }), fc.nat(), (seed, which) => {
     const history = historyOf('rw-register', {
       eventCount: 80,
@@ -201,7 +203,7 @@ test('the fast read/write-register check gives the same verdict as the general s
 });
 
 test('a serializable history stays serializable when shuffled and checked without timing', () => {
-  forAll(process.env['PROVE'] ? 2000 : 100, fc.integer({ min: 1, max: 40_000 }), (seed) => {
+  forAll(sized(100, 2000), fc.integer({ min: 1, max: 40_000 }), (seed) => {
     const history = historyOf('rw-register', {
       eventCount: 160,
       seed,

@@ -1,3 +1,4 @@
+// @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isTransactional, judgeLinearizable } from '../../src/engine/index.ts';
@@ -6,8 +7,9 @@ import { isLinearizablePlain } from './plain-search.ts';
 import type { PlainModel } from './plain-search.ts';
 import { MODELS, recordedFrom } from './random-histories.ts';
 import { forAll } from '../for-all.ts';
+import { sized } from '../tiers.ts';
 
-const RUNS = process.env['PROVE'] ? 5000 : 500;
+const RUNS = sized(500, 5000);
 const numbers = fc.array(fc.nat(1_000_000), { minLength: 30, maxLength: 130, size: 'max' });
 
 type Case = readonly [

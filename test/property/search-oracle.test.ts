@@ -1,3 +1,4 @@
+// @everyday
 /** Compares the offline checker's verdicts and witnesses with brute force on short random histories. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -15,9 +16,10 @@ import { isLinearizablePlain } from './plain-search.ts';
 import type { PlainModel } from './plain-search.ts';
 import { MODELS, recordedFrom } from './random-histories.ts';
 import { forAll } from '../for-all.ts';
+import { sized } from '../tiers.ts';
 
 /** Number of random histories per model. */
-const RUNS = process.env['PROVE'] ? 500 : 50;
+const RUNS = sized(50, 500);
 const numbers = fc.array(fc.nat(1_000_000), { minLength: 30, maxLength: 130, size: 'max' });
 const shapes = fc.record({
   processes: fc.integer({ min: 2, max: 5 }),

@@ -1,3 +1,4 @@
+// @everyday
 import * as fc from 'fast-check';
 import { deflateSync } from 'fflate';
 import { readFileSync, readdirSync } from 'node:fs';
@@ -18,6 +19,7 @@ import {
 import type { LinkContent } from '../../src/formats/link/link.ts';
 import { forAll } from '../for-all.ts';
 import { pay, runOf, valueOf } from '../engine/runs.ts';
+import { sized } from '../tiers.ts';
 
 const mumbai = builtIn('mumbai')!;
 const fibres = mumbai.fibres.map((fibre) => fibre.id);
@@ -374,7 +376,7 @@ describe('decoding a corrupt share link', () => {
     expect(decodeLink(bomb)).toMatchObject({ problem: { kind: 'too-large' } });
   });
 
-  const DAMAGED = process.env['PROVE'] ? 10_000 : 1_000;
+  const DAMAGED = sized(1_000, 10_000);
   test(`each of ${DAMAGED.toLocaleString('en')} damaged links decodes to an error or a valid run`, () => {
     const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.#% é';
     const damage = fc.array(

@@ -1,3 +1,4 @@
+// @everyday
 /** The playground's window follows the sides, so its counts never contradict the map or the caption. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -10,6 +11,7 @@ import { measureMetrics, scopeOf } from '../../src/worker/run/figures.ts';
 import { takeSummary } from '../../src/worker/run/summary.ts';
 import { ISLAND, SECOND, ms, outage, partition, runOf, simulationOf } from '../engine/runs.ts';
 import { forAll } from '../for-all.ts';
+import { sized } from '../tiers.ts';
 
 const HOSTS = mumbai.hosts.map(({ id }) => id);
 const FIBRES = mumbai.fibres.map(({ id }) => id);
@@ -61,7 +63,7 @@ const quorum = fc.integer({ min: 1, max: 5 });
 test('a replica that is said to refuse has no answer in the window shown, whatever faults came before', () => {
   let refusals = 0;
   forAll(
-    process.env['PROVE'] ? 150 : 30,
+    sized(30, 150),
     fc.constantFrom<Mode>('cp', 'cp', 'tunable', 'tunable', 'ap'),
     fc.tuple(quorum, quorum),
     fc.array(fault, { minLength: 3, maxLength: 5 }),

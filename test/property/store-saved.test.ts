@@ -1,20 +1,12 @@
+// @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { NOTHING_SAVED, readSaved, writeSaved } from '../../src/app/persistence/saved.ts';
 import type { Saved } from '../../src/app/persistence/saved.ts';
-import type { Storage } from '../../src/app/state/storage.ts';
 import { forAll } from '../for-all.ts';
+import { BLOCKED_STORAGE, fakeStorage } from '../ports/storage.ts';
 
-function memory(text: string | null): Storage & { text: string | null } {
-  const storage = {
-    text,
-    getItem: (): string | null => storage.text,
-    setItem: (_: string, value: string): void => {
-      storage.text = value;
-    },
-  };
-  return storage;
-}
+const memory = (text: string) => fakeStorage(new Map([['cap-local', text]]));
 
 test('saved preferences round-trip through storage', () => {
   const saved: fc.Arbitrary<Saved> = fc.record({
@@ -29,24 +21,16 @@ test('saved preferences round-trip through storage', () => {
     playhead: fc.nat(),
   });
   forAll(saved, (value) => {
-    const storage = memory(null);
+    const storage = fakeStorage();
     writeSaved(storage, value);
     expect(readSaved(storage)).toEqual(value);
   });
 });
 
 test('corrupt or unavailable storage gives the default preferences', () => {
-  const throwing: Storage = {
-    getItem: () => {
-      throw new Error('forbidden');
-    },
-    setItem: () => {
-      throw new Error('full');
-    },
-  };
-  expect(readSaved(throwing)).toEqual(NOTHING_SAVED);
-  expect(() => writeSaved(throwing, NOTHING_SAVED)).not.toThrow();
-  expect(readSaved(memory(null))).toEqual(NOTHING_SAVED);
+  expect(readSaved(BLOCKED_STORAGE)).toEqual(NOTHING_SAVED);
+  expect(() => writeSaved(BLOCKED_STORAGE, NOTHING_SAVED)).not.toThrow();
+  expect(readSaved(fakeStorage())).toEqual(NOTHING_SAVED);
   expect(readSaved(memory('x'.repeat(1e6)))).toEqual(NOTHING_SAVED);
   forAll(fc.oneof(fc.string(), fc.json()), (text) => {
     const read = readSaved(memory(text));

@@ -1,3 +1,4 @@
+// @everyday
 import * as fc from 'fast-check';
 import { parseTree } from 'jsonc-parser';
 import type { Node } from 'jsonc-parser';

@@ -1,3 +1,4 @@
+// @everyday
 import { describe, expect, test } from 'vitest';
 import { BANK_DRAWING } from '../../src/map/atlas/india.ts';
 import { builtIn } from '../../src/engine/index.ts';

@@ -1,3 +1,4 @@
+// @everyday
 import { describe, expect, test } from 'vitest';
 import { COUNTRY } from '../../src/map/atlas/india.ts';
 import {

@@ -1,3 +1,4 @@
+// @everyday
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {

@@ -1,3 +1,4 @@
+// @everyday
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { WeakModels } from '../../src/engine/checker/weak/models.ts';
@@ -9,8 +10,9 @@ import type {
 } from '../../src/engine/checker/weak/transactions.ts';
 import { oracleHolds } from './weak-oracle.ts';
 import { forAll } from '../for-all.ts';
+import { sized } from '../tiers.ts';
 
-const RUNS = process.env['PROVE'] ? 20_000 : 1000;
+const RUNS = sized(1000, 20_000);
 const MODELS: readonly WeakModel[] = [
   'sequential',
   'causal',

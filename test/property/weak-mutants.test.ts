@@ -1,3 +1,4 @@
+// @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { WeakModels } from '../../src/engine/checker/weak/models.ts';

@@ -1,44 +1,55 @@
+// @everyday
 import { expect, test } from 'vitest';
 import { changedFiles, planOfChanges } from './changed.mjs';
-import { browserFiles, vitestFiles } from './process.mjs';
+import { dependents, usersByFile } from './imports.mjs';
+import { readSuite } from './process.mjs';
 
-const planOf = (...changed: string[]) => planOfChanges(changed, vitestFiles(), browserFiles());
+const suite = readSuite();
+const USERS = usersByFile(suite);
+const planOf = (...changed: string[]) => planOfChanges(changed, suite, USERS);
 
-/** The test files that run whatever they import. */
-const certain = (plan): string[] =>
-  plan.vitest.flatMap(({ files, related }) => (related ? [] : files));
+/** The test files that run whole. */
+const filesOf = ({ vitest, browsers }): string[] =>
+  [...vitest, ...browsers].flatMap(({ files, titles }) => (titles ? [] : files));
 
 test.each([
-  ['src/engine/protocol/raft/log.ts', 'test/cli/help.test.ts'],
+  ['src/engine/challenge/explore/moves.ts', 'test/engine/custom/search.test.ts'],
+  ['src/views/mechanism/writes/writes-view.tsx', 'test/screen/writes.test.tsx'],
+  ['src/worker/base/offline.worker.ts', 'test/e2e/offline.spec.ts'],
   ['src/cli/grade.ts', 'test/cli/grade.test.ts'],
   ['src/docs/operate.md', 'test/docs/pages.test.ts'],
   ['src/i18n/dashboard/hi.ts', 'test/architecture/hindi.test.ts'],
   ['test/trace/raft/election.txt', 'test/trace/raft.test.ts'],
   ['package-lock.json', 'test/trace/raft.test.ts'],
-])('a change to %s runs %s, which depends on it without importing it', (changed, file) => {
-  expect(certain(planOf(changed))).toContain(file);
+])('a change to %s runs %s', (changed, file) => {
+  expect(filesOf(planOf(changed))).toContain(file);
 });
 
-test.each([
-  ['src/screen/bar/bar.tsx', 'test/screen/controls.test.tsx', 'test/app/back.test.ts'],
-  ['src/engine/measure/outages.ts', 'test/engine/outages.test.ts', 'test/engine/chains.test.ts'],
-])(
-  'a change to %s reaches %s beside it, although `npm test` does not run it',
-  (changed, near, far) => {
-    const files = planOf(changed).vitest.flatMap((run) => run.files);
-    expect(files).toContain(near);
-    expect(files).not.toContain(far);
-  },
-);
-
-test('a changed test file runs first and whole', () => {
-  const [first] = planOf('test/docs/commands.test.ts').vitest;
-  expect(first.files).toEqual(['test/docs/commands.test.ts']);
-  expect(first.titles).toBeUndefined();
+test('a dependency is followed by import, glob or path, and through an index only to the names that are used', () => {
+  const texts = {
+    'src/index.ts': "export { a as first } from './a.ts';\nexport { b } from './b.ts';",
+    'src/a.ts': "const parts = import.meta.glob('./parts/*.{ts,tsx}');",
+    'src/b.ts': "new Worker(new URL('./b.worker.ts', import.meta.url));",
+    'src/parts/one.tsx': '',
+    'test/first.ts': "import {\n  first,\n} from '../src/index.ts';",
+    'test/all.ts': "import * as all from '../src/index.ts';",
+    'test/types.ts': "import type { B } from '../src/b.ts';",
+  };
+  const users = usersByFile({ files: Object.keys(texts), read: (file) => texts[file] });
+  const testsOf = (file: string) =>
+    [...dependents([file], users).keys()].filter((one) => one.startsWith('test/'));
+  expect(testsOf('src/parts/one.tsx')).toEqual(['test/first.ts', 'test/all.ts']);
+  expect(testsOf('src/b.worker.ts')).toEqual(['test/all.ts']);
 });
 
-test('a change to the page runs the browser walks, and a change to a document does not', () => {
-  expect(planOf('src/kit/tokens.css')).toMatchObject({ build: true, browsers: [{}] });
+test('a changed test file runs first, and no test runs that does not depend on it', () => {
+  const plan = planOf('test/engine/chains.test.ts');
+  expect(plan.vitest[0].files).toContain('test/engine/chains.test.ts');
+  expect(filesOf(plan)).not.toContain('test/engine/outages.test.ts');
+});
+
+test('a change to the page runs the everyday browser tests, and a change to a document does not', () => {
+  expect(planOf('src/kit/tokens.css').browsers.at(-1).titles).toContain('@everyday');
   expect(planOf('test/README.md')).toMatchObject({ build: false, browsers: [] });
 });
 

@@ -57,7 +57,7 @@ export function planOfFailures(failures) {
   const pages = of('browsers').filter(({ file }) => file);
   const browsers = [
     ...of('browsers').flatMap(({ selection }) => selection ?? []),
-    ...(pages.length > 0 ? [{ files: filesOf(pages), names: pages.map(nameOf) }] : []),
+    ...(pages.length > 0 ? [{ tests: pages }] : []),
   ];
   return {
     checks: of('checks').map(({ title }) => title),

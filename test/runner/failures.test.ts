@@ -1,7 +1,8 @@
+// @everyday
 import { expect, test } from 'vitest';
 import { planOfFailures, updatedFailures, withFlaky } from './failures.mjs';
-import { playwrightResults, vitestResults } from './reports.mjs';
-import { selectedTests } from './tiers.mjs';
+import { playwrightResults, playwrightTimes, vitestResults } from './reports.mjs';
+import { slowest, withTimes } from './times.mjs';
 
 const EVERYDAY = { isProve: false, seed: 1, tree: 'before' };
 const unit = (title: string | undefined, status: string, file = 'test/a.test.ts') => ({
@@ -39,7 +40,6 @@ test('the rerun has only the failed tests, checks and seeds', () => {
     project: 'touch',
     file: 'test/e2e/a.spec.ts',
     title: 'cuts',
-    tags: [],
   };
   const plan = planOfFailures([
     unit('R + W > N (strict)', 'failed'),
@@ -54,15 +54,11 @@ test('the rerun has only the failed tests, checks and seeds', () => {
   expect(files).toEqual(['test/a.test.ts']);
   expect('R + W > N (strict)').toMatch(new RegExp(titles));
   expect('R + W > N (strict) on India').not.toMatch(new RegExp(titles));
-  const others = [
-    { ...page, project: 'desktop' },
-    { ...page, title: 'repairs' },
-  ];
-  expect(selectedTests(plan.browsers[0], [page, ...others])).toEqual([page]);
+  expect(plan.browsers).toEqual([{ tests: [page] }]);
 });
 
 test('a step that failed as a whole is repeated with the same selection', () => {
-  const selection = { files: ['test/e2e/a.spec.ts'], tier: 'remaining', shard: '2/3' };
+  const selection = { files: ['test/e2e/a.spec.ts'], titles: '@touch', shard: '2/3' };
   const plan = planOfFailures([{ step: 'browsers', title: 'as a whole', selection }]);
   expect(plan).toMatchObject({ build: true, browsers: [selection] });
 });
@@ -83,4 +79,16 @@ test('a browser test that passes on its retry is flaky', () => {
   expect(playwrightResults({ suites })).toMatchObject([
     { file: 'test/e2e/a.spec.ts', title: 'a phone › cuts', status: 'flaky' },
   ]);
+});
+
+test('a file’s time is the sum of its tests and their retries, and the slowest files come first', () => {
+  const spec = (file: string, ...durations: number[]) => ({
+    file,
+    tests: [{ results: durations.map((duration) => ({ duration })) }],
+  });
+  const specs = [spec('a.spec.ts', 1000), spec('b.spec.ts', 2000, 1500), spec('b.spec.ts', 500)];
+  const seconds = withTimes({ 'test/c.test.ts': 3 }, playwrightTimes({ suites: [{ specs }] }));
+  expect(slowest(seconds, 2)).toMatch(
+    /^ +4\.0 s +test\/e2e\/b\.spec\.ts\n +3\.0 s +test\/c\.test\.ts$/,
+  );
 });

@@ -2,7 +2,7 @@
  * Splits each tier into parts that can run alone and side by side. Most parts of `npm run prove` take under 25 minutes
  * on two slow cores. test/runner/parts.test.ts checks that a tier's parts together run each of its tests exactly once.
  */
-import { vitestRuns } from './tiers.mjs';
+import { TITLES, vitestRuns } from './tiers.mjs';
 
 /** Splits a slow test file into two parallel jobs: the tests whose titles match `titles`, and the rest. */
 const byTitle = (paths, titles, matching, others) => ({
@@ -155,7 +155,7 @@ export function planOfPart({ swarm, vitest, browsers, ...others }, tier, suite) 
           {
             files: owned(suite.specs, browsers),
             shard: browsers.shard,
-            tier,
+            titles: TITLES[tier],
           },
         ]
       : [],

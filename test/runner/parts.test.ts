@@ -1,13 +1,13 @@
-import { readFileSync, readdirSync } from 'node:fs';
+// @everyday
+import { readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { shell, shellOrThrow } from '../cli/shell.ts';
 import { PARTS, WHOLE, planOfPart } from './parts.mjs';
-import { browserFiles, root, vitestFiles } from './process.mjs';
-import { EVERYDAY_PATHS, browserTestsOf, isEverydayFile } from './tiers.mjs';
+import { readSuite, root } from './process.mjs';
+import { isEverydayFile } from './tiers.mjs';
 
-const read = (file: string): string => readFileSync(join(root, file), 'utf8');
-const suite = { tests: vitestFiles(), specs: browserFiles(), read, firstSeed: 0 };
+const suite = { ...readSuite(), firstSeed: 0 };
 const TIERS = ['everyday', 'remaining', 'prove'] as const;
 
 const whole = (tier) => [planOfPart(WHOLE[tier], tier, suite)];
@@ -24,7 +24,7 @@ const titlesIn = (file: string): string[] => [
   'any title',
   'no-dedupe is found',
   'pbs-ssd fits',
-  ...(/@ci|byTier/.test(read(file)) ? ['any title @ci', 'a group @ci any title'] : []),
+  ...(suite.read(file).includes('@everyday') ? ['a group @everyday any title'] : []),
 ];
 
 test('the runner knows every file that Vitest and Playwright would run', async () => {
@@ -49,24 +49,39 @@ test.each([
   expect(wrong).toEqual([]);
 });
 
-test('`--remaining` loads no file in which it would run nothing', () => {
-  const loaded = whole('remaining')[0].vitest.flatMap(({ files }) => files);
-  expect(loaded.filter((file) => isEverydayFile(file) && !/@ci|byTier/.test(read(file)))).toEqual(
-    [],
-  );
+test('only `npm run prove` runs a test with its tag, whatever the file’s tier', () => {
+  const runs = (tier) => suite.tests.filter((file) => times(whole(tier), file, 'long @prove'));
+  expect(TIERS.map((tier) => runs(tier).length)).toEqual([0, 0, suite.tests.length]);
 });
 
-test('only test files tag tests, since `--remaining` looks for the tag there', () => {
-  const helpers = readdirSync(join(root, 'test'), { recursive: true, encoding: 'utf8' })
-    .map((file) => `test/${file.replaceAll('\\', '/')}`)
-    .filter((file) => /\.tsx?$/.test(file) && !/\.(test|spec)\./.test(file));
-  expect(helpers.filter((file) => /@ci|byTier/.test(read(file)))).toEqual(['test/tiers.ts']);
+test('each browser test belongs to `npm test`, to the rest of CI, or to `npm run prove` alone', () => {
+  const tiersOf = (title: string) =>
+    TIERS.filter((tier) => new RegExp(whole(tier)[0].browsers[0].titles ?? '').test(title));
+  expect(['a @everyday', 'a @touch', 'a @prove'].map(tiersOf)).toEqual([
+    ['everyday', 'prove'],
+    ['remaining', 'prove'],
+    ['prove'],
+  ]);
 });
 
-test('each path in the table of tiers names a test file', () => {
-  expect(
-    EVERYDAY_PATHS.filter((path) => !suite.tests.some((file) => file.startsWith(path))),
-  ).toEqual([]);
+test('no tag is without effect, and only `sized` reads the size', () => {
+  const isWrong = (file: string): boolean => {
+    const text = suite.read(file);
+    const isWhole = isEverydayFile(text);
+    const tags = text.slice(isWhole ? text.indexOf('\n') : 0).match(/(?<= )@[a-z-]+(?=[ '`])/g);
+    const known = suite.specs.includes(file)
+      ? ['@everyday', '@prove', '@touch', '@touch-only']
+      : ['@prove', ...(isWhole ? [] : ['@everyday'])];
+    return (
+      /env\W+PROVE/.test(text) ||
+      (isWhole && !suite.tests.includes(file)) ||
+      (tags ?? []).some(
+        (tag) => /^@(ci|walk|everyday|prove|touch.*)$/.test(tag) && !known.includes(tag),
+      )
+    );
+  };
+  const files = [...suite.tests, ...suite.specs].filter((file) => !file.startsWith('test/runner/'));
+  expect(files.filter(isWrong)).toEqual([]);
 });
 
 describe.each(TIERS)('the parts of the tier "%s"', (tier) => {
@@ -97,23 +112,6 @@ describe.each(TIERS)('the parts of the tier "%s"', (tier) => {
       expect(own.map(({ shard }) => shard)).toEqual(own.map((_, i) => `${i + 1}/${own.length}`));
     }
   });
-});
-
-test('CI runs each browser behaviour once: its tagged cases, or else its first', () => {
-  const tests = [
-    ['alone', 1, []],
-    ['first size', 2, []],
-    ['second size', 2, []],
-    ['by touch', 2, ['touch-only'], 'touch'],
-    ['English', 3, []],
-    ['Hindi', 3, ['ci']],
-    ['another system', 4, []],
-    ['trains', 4, ['walk']],
-  ].map(([title, line, tags, project = 'desktop']) => ({ file: 'a', title, line, tags, project }));
-  const titles = (tier) => browserTestsOf(tier, tests).map(({ title }) => title);
-  expect(titles('everyday')).toEqual(['trains']);
-  expect(titles('remaining')).toEqual(['alone', 'first size', 'by touch', 'Hindi']);
-  expect(titles('prove')).toHaveLength(tests.length);
 });
 
 test.each([

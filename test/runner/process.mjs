@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const root = fileURLToPath(new URL('../../', import.meta.url));
@@ -20,13 +20,13 @@ export const log = (line) => process.stdout.write(`${line}\n`);
 
 export const heading = (text) => log(`\n== ${text}`);
 
-/** Runs an installed command, by default with its output on the terminal. True if it succeeds. */
-export function run(name, options, environment = {}, stdio = 'inherit') {
+/** Runs an installed command. True if it succeeds. */
+export function run(name, options, environment = {}) {
   const env = { ...process.env, ...environment };
   const { status, error } = spawnSync(process.execPath, [scriptOf(name), ...options], {
     cwd: root,
     env,
-    stdio,
+    stdio: 'inherit',
   });
   if (error) log(error.message);
   return status === 0;
@@ -39,13 +39,19 @@ export function git(...options) {
   return status === 0 ? stdout : null;
 }
 
-const filesEndingIn = (ending) =>
-  readdirSync(join(root, 'test'), { recursive: true })
-    .map((file) => `test/${file.replaceAll('\\', '/')}`)
-    .filter((file) => ending.test(file))
+const filesIn = (folder) =>
+  readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => relative(root, join(entry.parentPath, entry.name)).replaceAll('\\', '/'))
     .toSorted();
 
-export const vitestFiles = () => filesEndingIn(/\.test\.tsx?$/);
-
-export const browserFiles = () =>
-  filesEndingIn(/\.spec\.ts$/).filter((file) => file.startsWith('test/e2e/'));
+/** The project's `files`, of which Vitest runs the `tests` and Playwright the `specs`. */
+export function readSuite() {
+  const files = [...filesIn('src'), ...filesIn('test')];
+  return {
+    files,
+    tests: files.filter((file) => /\.test\.tsx?$/.test(file)),
+    specs: files.filter((file) => /^test\/e2e\/.*\.spec\.ts$/.test(file)),
+    read: (file) => readFileSync(join(root, file), 'utf8'),
+  };
+}

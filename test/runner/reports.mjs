@@ -18,24 +18,34 @@ export function vitestResults({ testResults }, root) {
 
 const STATUSES = { expected: 'passed', flaky: 'flaky', unexpected: 'failed' };
 
-/** Also reads the report of `--list`, whose tests have no status. */
-export function playwrightResults({ suites }) {
+/** Each test of Playwright's report, with its file and its whole title. */
+function playwrightTests({ suites }) {
   const within = (suite, titles) => [
-    ...suite.specs.flatMap(({ file, line, tags, title, tests }) =>
-      tests.map(({ projectName, status }) => ({
-        step: 'browsers',
-        project: projectName,
+    ...suite.specs.flatMap(({ file, title, tests }) =>
+      tests.map((test) => ({
+        ...test,
         file: `test/e2e/${file}`,
-        line,
-        tags,
         title: [...titles, title].join(' › '),
-        status: STATUSES[status],
       })),
     ),
     ...(suite.suites ?? []).flatMap((inner) => within(inner, [...titles, inner.title])),
   ];
   return suites.flatMap((file) => within(file, []));
 }
+
+export const playwrightResults = (report) =>
+  playwrightTests(report).map(({ projectName, file, title, status }) => ({
+    step: 'browsers',
+    project: projectName,
+    file,
+    title,
+    status: STATUSES[status],
+  }));
+
+export const playwrightTimes = (report) =>
+  playwrightTests(report).flatMap(({ file, results }) =>
+    results.map(({ duration }) => ({ file, ms: duration })),
+  );
 
 export const nameOf = ({ step, project, file, title }) =>
   [file ?? step, title, project && `(${project})`].filter(Boolean).join(' ');

@@ -10,9 +10,9 @@ import {
   findOrInstallFirefox,
   findOrInstallWebKit,
 } from '../find-browsers.mjs';
-import { heading, log, root, run, scratch, scriptOf, vitestFiles } from './process.mjs';
-import { playwrightResults, vitestResults } from './reports.mjs';
-import { selectedTests } from './tiers.mjs';
+import { heading, log, root, run, scratch, scriptOf } from './process.mjs';
+import { playwrightResults, playwrightTimes, vitestResults } from './reports.mjs';
+import { recordTimes } from './times.mjs';
 
 const statusOf = (ok) => (ok ? 'passed' : 'failed');
 
@@ -98,22 +98,19 @@ function asWhole(step, selection) {
   return { step, title: `as a whole (${digest.slice(0, 6)})`, selection };
 }
 
-const others = (files) => vitestFiles().filter((file) => !files.includes(file));
-
-/** With `related`, runs only those of `files` that import one of these sources. `bail` is a count of failures. */
+/** `titles` is a pattern, and `bail` a count of failures. */
 export function vitest(selection) {
-  const { files, titles, related, bail } = selection;
+  const { files, titles, bail } = selection;
   if (files.length === 0) return [];
-  heading(`Vitest: ${related ? 'the files that import a change' : `${files.length} files`}`);
+  heading(`Vitest: ${files.length} files`);
   const options = [
-    // `related` takes no list of test files, so the others are excluded.
-    ...(related
-      ? ['related', '--run', ...related, ...others(files).map((file) => `--exclude=${file}`)]
-      : ['run', ...files]),
+    'run',
+    ...files,
     ...(titles ? ['-t', titles] : []),
     ...(bail ? [`--bail=${bail}`] : []),
     '--reporter=default',
     '--reporter=json',
+    '--reporter=./test/runner/times.mjs',
   ];
   return reported(
     (report) => run('vitest', [...options, `--outputFile.json=${report}`]),
@@ -124,8 +121,9 @@ export function vitest(selection) {
 
 const PLAYWRIGHT = ['test', '-c', 'test/playwright.config.ts'];
 
+/** A selection has `files` and a pattern of `titles`, or else lists its `tests`. */
 export function browsers(selection) {
-  const { files, shard, bail } = selection;
+  const { files = [], titles, tests, shard, bail } = selection;
   heading('browser tests');
   const chromium = findOrInstallChromium(log);
   const whole = asWhole('browsers', selection);
@@ -140,38 +138,28 @@ export function browsers(selection) {
     findOrInstallFirefox(log);
     findOrInstallWebKit(log);
   }
-  const playwright = (report, ...options) =>
-    run(
-      'playwright',
-      [...PLAYWRIGHT, ...options],
-      {
-        CHROMIUM_PATH: chromium,
-        PLAYWRIGHT_JSON_OUTPUT_NAME: report,
-        PLAYWRIGHT_WORKERS: String(Math.min(2, availableParallelism())),
-      },
-      options.includes('--list') ? 'ignore' : 'inherit',
-    );
-  const start = (report) => {
-    if (!playwright(report, '--list', '--reporter=json', ...files)) {
-      for (const { message } of JSON.parse(readFileSync(report, 'utf8')).errors) log(message);
-      return false;
-    }
-    const tests = selectedTests(
-      selection,
-      playwrightResults(JSON.parse(readFileSync(report, 'utf8'))),
-    );
-    if (tests.length === 0) return true;
-    const list = join(scratch, 'browsers.txt');
-    const line = ({ project, file, title }) =>
-      `[${project}] › ${file.replace('test/e2e/', '')} › ${title}\n`;
-    writeFileSync(list, tests.map(line).join(''));
-    return playwright(
-      report,
-      '--reporter=line,json',
-      `--test-list=${list}`,
-      ...(shard ? [`--shard=${shard}`] : []),
-      ...(bail ? [`--max-failures=${bail}`] : []),
-    );
+  const list = join(scratch, 'browsers.txt');
+  const line = ({ project, file, title }) =>
+    `[${project}] › ${file.replace('test/e2e/', '')} › ${title}\n`;
+  if (tests) writeFileSync(list, tests.map(line).join(''));
+  const options = [
+    ...files,
+    '--reporter=line,json',
+    '--pass-with-no-tests',
+    ...(tests ? [`--test-list=${list}`] : []),
+    ...(titles ? [`--grep=${titles}`] : []),
+    ...(shard ? [`--shard=${shard}`] : []),
+    ...(bail ? [`--max-failures=${bail}`] : []),
+  ];
+  const start = (report) =>
+    run('playwright', [...PLAYWRIGHT, ...options], {
+      CHROMIUM_PATH: chromium,
+      PLAYWRIGHT_JSON_OUTPUT_NAME: report,
+      PLAYWRIGHT_WORKERS: String(Math.min(2, availableParallelism())),
+    });
+  const read = (report) => {
+    recordTimes(playwrightTimes(report));
+    return playwrightResults(report);
   };
-  return reported(start, playwrightResults, whole);
+  return reported(start, read, whole);
 }

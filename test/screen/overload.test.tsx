@@ -4,7 +4,7 @@ import { expect, it, vi } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
 import { renderStage } from '../shell/render-app.tsx';
 import { find } from '../shell/user.ts';
-import { fakeTaskWorkers } from '../worker/task-workers.ts';
+import { fakeTaskWorkers } from '../ports/task-workers.ts';
 
 const workers = fakeTaskWorkers();
 vi.mock('../../src/worker/tasks/open-worker.ts', () => ({
@@ -21,7 +21,7 @@ async function open(system: string, seconds: number) {
   return { ui, eventually: ui.eventually };
 }
 
-it('the train booking system lets the user pick three of its four overload strategies to compare @ci', async () => {
+it('the train booking system lets the user pick three of its four overload strategies to compare', async () => {
   const user = userEvent.setup();
   const { ui, eventually } = await open('irctc', 9);
   await user.click(await find.button('Compare'));

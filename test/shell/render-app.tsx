@@ -15,7 +15,7 @@ import { isPage } from '../../src/app/state/destinations.ts';
 import type { PanelId, State } from '../../src/app/state/state.ts';
 import { loadWords } from '../../src/i18n/load.ts';
 import type { Micros, Run } from '../../src/engine/index.ts';
-import { openAppHarness } from '../app/app-harness.ts';
+import { fragmentOf, isShown, openAppHarness } from '../app/app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from '../app/app-harness.ts';
 import { click, find } from './user.ts';
 import { promptOf } from '../../src/app/player/guided.ts';
@@ -46,6 +46,30 @@ export function openMenu({ words }: RenderedApp): void {
 export async function renderFreePlay(options: Options = {}): Promise<RenderedApp> {
   const ui = await renderApp({ free: true, ...options });
   ui.settle();
+  return ui;
+}
+
+/** Opens the app at an address as a visitor does, such as `?learn` or `#1.…`, and waits for its page or its run. */
+export async function renderAt(address: string, options: Options = {}): Promise<RenderedApp> {
+  const { search, hash } = new URL(address, location.href);
+  // Pages read their own parameters from the location.
+  history.replaceState(null, '', `/${search}`);
+  onTestFinished(() => history.replaceState(null, '', '/'));
+  const ui = await renderApp({ search, fragment: hash.slice(1), ...options });
+  if (ui.state().page !== null) await find.page(/./);
+  else ui.settleAfter(({ seekStatus }) => seekStatus === null);
+  return ui;
+}
+
+/** Opens a run as its share link does, paused at `playhead`. */
+export async function renderRun(
+  run: Run,
+  playhead: Micros,
+  options: Options = {},
+): Promise<RenderedApp> {
+  const ui = await renderAt(`#${fragmentOf({ run, playhead })}`, options);
+  ui.settleAfter(isShown);
+  act(() => ui.actions.dismissSharedBanner(false));
   return ui;
 }
 

@@ -2,6 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import type { Profile } from '../../src/engine/swarm/profile.ts';
 import { trySeed } from '../../src/engine/swarm/swarm.ts';
+import { sized } from '../tiers.ts';
 
 const bug = vi.hoisted(() => ({ on: false }));
 vi.mock(import('../../src/engine/protocol/dynamo/hinted-handoff.ts'), async (original) => {
@@ -14,7 +15,7 @@ vi.mock(import('../../src/engine/protocol/dynamo/hinted-handoff.ts'), async (ori
 
 vi.setConfig({ testTimeout: 3_000_000 });
 
-const SEEDS = process.env['PROVE'] ? 1000 : 8;
+const SEEDS = sized(8, 1000);
 const PLACES = 4;
 const AGED: Profile = {
   ...DEFAULT_PROFILE,

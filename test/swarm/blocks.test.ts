@@ -13,16 +13,16 @@ import { replayChain } from '../../src/engine/swarm/blocks.ts';
 import { drawRun } from '../../src/engine/swarm/draw.ts';
 import { observeTendermint } from '../../src/engine/swarm/tendermint/properties.ts';
 import { SECOND } from '../engine/runs.ts';
+import { sized } from '../tiers.ts';
 
-const PROVE = Boolean(process.env['PROVE']);
 const profileOf = (mode: Mode, more = {}) => ({ ...DEFAULT_PROFILE, modes: [mode], ...more });
 const seeds = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1);
 
 afterEach(() => void vi.restoreAllMocks());
 
 test.each([
-  ['bft', PROVE ? 10_000 : 25],
-  ['longest-chain', PROVE ? 2000 : 15],
+  ['bft', sized(25, 10_000)],
+  ['longest-chain', sized(15, 2000)],
 ] as const)(
   'in mode %s, %i random runs violate no correctness property',
   { timeout: 900_000 },

@@ -16,10 +16,11 @@ import { ordinalOf } from '../../src/engine/model.ts';
 import type { RaftState } from '../../src/engine/protocol/raft/state.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { clientAt, openLoop } from '../engine/scenarios.ts';
+import { sized } from '../tiers.ts';
 
 vi.setConfig({ testTimeout: 900_000 });
 
-const INSTANTS = process.env['PROVE'] ? 1000 : 60;
+const INSTANTS = sized(60, 1000);
 const CRASHES_A_RUN = 4;
 const RUNS = INSTANTS / CRASHES_A_RUN;
 const END = 14 * SECOND;

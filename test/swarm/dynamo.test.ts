@@ -7,8 +7,9 @@ import type { DynamoRecord } from '../../src/engine/protocol/dynamo/types.ts';
 import type { Simulation } from '../../src/engine/simulation/simulation.ts';
 import { unconverged, runRandomDynamo } from './dynamo-random-run.ts';
 import type { Knobs } from './dynamo-random-run.ts';
+import { sized } from '../tiers.ts';
 
-const SEEDS = process.env['PROVE'] ? 300 : 15;
+const SEEDS = sized(15, 300);
 
 vi.setConfig({ testTimeout: 600_000 });
 

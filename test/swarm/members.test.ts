@@ -2,6 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import type { Profile } from '../../src/engine/swarm/profile.ts';
 import { trySeed } from '../../src/engine/swarm/swarm.ts';
+import { sized } from '../tiers.ts';
 
 const operator = vi.hoisted(() => ({ ignored: false }));
 vi.mock(import('../../src/engine/protocol/raft/membership.ts'), async (original) => {
@@ -16,7 +17,7 @@ vi.mock(import('../../src/engine/protocol/raft/membership.ts'), async (original)
 
 vi.setConfig({ testTimeout: 3_000_000 });
 
-const SEEDS = process.env['PROVE'] ? 1000 : 10;
+const SEEDS = sized(10, 1000);
 const PROFILE: Profile = { ...DEFAULT_PROFILE, modes: ['cp'], changes: 2_000_000 };
 const broken = (weather: Profile['weather']): number[] =>
   Array.from({ length: SEEDS }, (_, i) => i + 1).filter((seed) =>

@@ -2,8 +2,9 @@ import { expect, test, vi } from 'vitest';
 import { RAFT_BUGS } from '../../src/engine/protocol/raft/bugs.ts';
 import type { RaftBug } from '../../src/engine/protocol/raft/bugs.ts';
 import { runAdversary } from './raft-adversary.ts';
+import { sized } from '../tiers.ts';
 
-const SEEDS = process.env['PROVE'] ? 1000 : 50;
+const SEEDS = sized(50, 1000);
 const ACTIONS = 2500;
 /** Seeds to try per injected bug. The rarest (an unpersisted vote) appears in about one schedule in 100. */
 const MUTANT_SEEDS = 500;

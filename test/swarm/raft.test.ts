@@ -2,8 +2,9 @@
 import { expect, test, vi } from 'vitest';
 import type { RaftState } from '../../src/engine/protocol/raft/state.ts';
 import { REPAIRED_AT, runRandomRaft } from './raft-random-run.ts';
+import { sized } from '../tiers.ts';
 
-const SEEDS = process.env['PROVE'] ? 1000 : 50;
+const SEEDS = sized(50, 1000);
 /** After all faults have healed, Raft must finish electing a leader by this time. */
 const RECOVERED_AT = REPAIRED_AT + 2_000_000;
 

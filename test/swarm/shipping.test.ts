@@ -14,12 +14,12 @@ import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import type { Profile } from '../../src/engine/swarm/profile.ts';
 import { applicableProperties } from '../../src/engine/swarm/properties.ts';
 import { RaftInvariants, observeRaft } from '../../src/engine/swarm/raft/invariants.ts';
+import { sized } from '../tiers.ts';
 
-const PROVE = Boolean(process.env['PROVE']);
-const SEEDS = Array.from({ length: PROVE ? 1000 : 12 }, (_, at) => at + 1);
+const SEEDS = Array.from({ length: sized(12, 1000) }, (_, at) => at + 1);
 /** Seeds for tests that inject a bug or an unsafe setting. At least one seed must expose each problem. */
 const FEW = SEEDS.slice(0, 12);
-const TIMEOUT = PROVE ? 900_000 : 60_000;
+const TIMEOUT = sized(60_000, 900_000);
 const MS = 1000;
 const S = 1000 * MS;
 const RAFT: Profile = { ...DEFAULT_PROFILE, modes: ['cp'], switches: 0, stops: true };
@@ -54,10 +54,6 @@ function withLearners(seed: number, dice: SeededRandom, profile: Partial<Profile
     hosts.map((host) => [host, dice.oneOf([0, 300 * MS, S, 3 * S])]),
   );
   return run;
-}
-
-function report(name: string, totals: object): void {
-  if (PROVE) console.log(`${name}, ${SEEDS.length} schedules: ${JSON.stringify(totals)}`);
 }
 
 describe('random Raft runs with log shipping and forced failovers (takeovers)', () => {
@@ -122,7 +118,6 @@ describe('random Raft runs with log shipping and forced failovers (takeovers)', 
         );
         totals.splitBrains += Object.keys(splitBrains).length;
       }
-      report('takeovers', totals);
       expect(Math.min(...Object.values(totals))).toBeGreaterThan(0);
     },
     TIMEOUT,
@@ -194,7 +189,6 @@ describe('Raft with random leadership transfers and no forced takeover', () => {
         expect(found.broken, `seed ${seed}`).toEqual([]);
         handovers += found.handovers;
       }
-      report('transfers', { handovers });
       expect(handovers).toBeGreaterThan(3 * SEEDS.length);
     },
     TIMEOUT,
@@ -282,7 +276,6 @@ describe('Raft reads served from a replica’s local state, in random runs', () 
         totals.reads += acknowledged(simulation).filter(({ op }) => op.f === 'read').length;
         totals.staleReads += simulation.measures().staleReads;
       }
-      report('local reads', totals);
       expect(Math.min(...Object.values(totals))).toBeGreaterThan(0);
     },
     TIMEOUT,

@@ -15,14 +15,14 @@ import {
   trySeed,
 } from '../../src/engine/swarm/swarm.ts';
 import { simulated } from '../engine/runs.ts';
+import { sample, sized } from '../tiers.ts';
 
 vi.setConfig({ testTimeout: 3_000_000 });
 
-const PROVE = Boolean(process.env['PROVE']);
-const SEEDS = PROVE ? 2000 : 25;
-const MERGED = PROVE ? 1000 : 8;
-const SERIAL = PROVE ? 10_000 : 20;
-const PAID = PROVE ? 1000 : 5;
+const SEEDS = sized(25, 2000);
+const MERGED = sized(8, 1000);
+const SERIAL = sized(20, 10_000);
+const PAID = sized(5, 1000);
 const MERGING = {
   ...DEFAULT_PROFILE,
   modes: ['ap', 'tunable'],
@@ -33,8 +33,8 @@ const ON_BLOCKS = (['bft', 'longest-chain'] as const).map((mode) => ({
   ...DEFAULT_PROFILE,
   modes: [mode],
 }));
-/** Maximum seeds to try per injected bug. Unless `PROVE` is set, only the bugs in `QUICK` are searched for. */
-const MAX_SEEDS = PROVE ? 1000 : 10;
+/** Maximum seeds to try per injected bug. */
+const MAX_SEEDS = sized(10, 1000);
 const QUICK = [
   'read-without-read-index',
   'no-dedupe',
@@ -63,8 +63,8 @@ const QUICK = [
   'successor-asks-nobody',
 ];
 
-// Only with PROVE=1, since `npm test` already does random runs with new seeds for each commit.
-test.runIf(PROVE)(`no correctness property is violated in ${SEEDS} random runs`, () => {
+// CI already makes random runs with new seeds for each commit.
+test(`no correctness property is violated in ${SEEDS} random runs @prove`, () => {
   for (let seed = 1; seed <= SEEDS; seed++) {
     const caught = trySeed(seed, DEFAULT_PROFILE);
     expect([seed, caught?.promise]).toEqual([seed, undefined]);
@@ -159,7 +159,7 @@ test('reads are checked for freshness only when read and write quorums overlap a
   expect(applies({ n: 1 }, 'ONE')).toBe(true);
 });
 
-const SOUGHT = BUGS.filter(({ name }) => PROVE || QUICK.includes(name));
+const SOUGHT = sample(BUGS, ({ name }) => QUICK.includes(name));
 
 test.each(SOUGHT.map((bug) => [bug.name, bug] as const))(
   'the injected bug %s is found',

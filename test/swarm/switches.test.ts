@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import { trySeed } from '../../src/engine/swarm/swarm.ts';
+import { sized } from '../tiers.ts';
 
 const injectedBug = vi.hoisted(() => ({ on: false }));
 vi.mock(import('../../src/engine/protocol/raft/merging.ts'), async (original) => {
@@ -27,7 +28,7 @@ vi.mock(import('../../src/engine/protocol/raft/merging.ts'), async (original) =>
 
 vi.setConfig({ testTimeout: 3_000_000 });
 
-const SEEDS = process.env['PROVE'] ? 2000 : 40;
+const SEEDS = sized(40, 2000);
 const ALL = Array.from({ length: SEEDS }, (_, i) => i);
 const violatedProperty = (i: number): string | undefined =>
   trySeed(i + 1, { ...DEFAULT_PROFILE, switches: 1 + (i % 3) })?.promise;

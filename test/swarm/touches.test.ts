@@ -6,10 +6,11 @@ import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import type { Profile } from '../../src/engine/swarm/profile.ts';
 import { trySeed } from '../../src/engine/swarm/swarm.ts';
 import { simulated } from '../engine/runs.ts';
+import { sized } from '../tiers.ts';
 
 vi.setConfig({ testTimeout: 3_000_000 });
 
-const SEEDS = process.env['PROVE'] ? 2000 : 6;
+const SEEDS = sized(6, 2000);
 const MESSAGE_FAULTS: Profile = { ...DEFAULT_PROFILE, touches: 200 };
 
 test(`no correctness property is violated in ${SEEDS} random runs, each with 200 faults that target a single message`, () => {

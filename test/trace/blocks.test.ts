@@ -1,3 +1,4 @@
+// @everyday
 /** Golden traces of the blockchain protocols. Run `vitest -u` to rewrite them, then review the diff. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';

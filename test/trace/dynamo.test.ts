@@ -1,3 +1,4 @@
+// @everyday
 /** Golden traces. Run `vitest -u` to rewrite them, then review the diff. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -1,3 +1,4 @@
+// @everyday
 /**
  * Golden traces. Each file in raft/ has prose (#), one command per line, and a transcript after `----`. The test
  * re-executes the commands and compares the result; `vitest -u` rewrites the files.

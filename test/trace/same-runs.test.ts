@@ -1,3 +1,4 @@
+// @everyday
 /**
  * Snapshot-tests the events, histories and metrics of random runs across all modes, faults and mode switches. After an
  * intended change, raise ENGINE_REVISION and run `PROVE=1 vitest -u`.
@@ -8,6 +9,7 @@ import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import { drawRun } from '../../src/engine/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
+import { sized } from '../tiers.ts';
 
 const FILE = new URL('same-runs.txt', import.meta.url);
 const ALL = 300;
@@ -27,9 +29,9 @@ function digestOf(seed: number): string {
 }
 
 test('the trace, history and metrics of seeded random runs match their recorded hashes', async () => {
-  const isWhole = Boolean(process.env['PROVE']);
-  const seeds = Array.from({ length: isWhole ? ALL : DAILY }, (_, i) => i + 1);
+  const seeds = Array.from({ length: sized(DAILY, ALL) }, (_, i) => i + 1);
   const lines = seeds.map((seed) => `${seed} ${digestOf(seed)}`);
-  if (isWhole) await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(FILE.pathname);
+  if (seeds.length === ALL)
+    await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(FILE.pathname);
   else expect(lines).toEqual(readFileSync(FILE, 'utf8').split('\n').slice(0, DAILY));
 });

@@ -1,3 +1,4 @@
+// @everyday
 /**
  * No claim or trace depends on what a system's sliders, phones and scoreboard offer, so a golden file holds it.
  * After an intended change, run `vitest -u` and read the difference.

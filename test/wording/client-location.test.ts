@@ -1,3 +1,4 @@
+// @everyday
 import { expect, test } from 'vitest';
 import { india } from '../../src/engine/scenario/library/india.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';

@@ -1,3 +1,4 @@
+// @everyday
 import { expect, test } from 'vitest';
 import { noticeText } from '../../src/wording/notice-text.ts';
 import { en } from '../../src/i18n/en.ts';

@@ -1,3 +1,4 @@
+// @everyday
 import { describe, expect, test } from 'vitest';
 import type { Intervention, Mode, Setting } from '../../src/engine/index.ts';
 import { en } from '../../src/i18n/en.ts';

@@ -1,3 +1,4 @@
+// @everyday
 import { describe, expect, it } from 'vitest';
 import { builtIn, sidesOf } from '../../src/engine/index.ts';
 import { answeredRows } from '../../src/wording/counts.ts';

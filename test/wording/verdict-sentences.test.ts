@@ -1,3 +1,4 @@
+// @everyday
 import { describe, expect, test } from 'vitest';
 import { INITIAL } from '../../src/engine/index.ts';
 import type { LossReason, Run, Value } from '../../src/engine/index.ts';

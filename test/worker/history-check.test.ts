@@ -8,7 +8,7 @@ import type { WrittenFormat } from '../../src/app/jobs/run-file.ts';
 import type { ToJudge } from '../../src/worker/check/messages.ts';
 import { ISLAND, ms, pay, runOf, simulated } from '../engine/runs.ts';
 import { read } from '../formats/history/history-files.ts';
-import { openCheckHarness } from './check-harness.ts';
+import { fakeCheckWorkers } from '../ports/workers.ts';
 import { openAppHarness } from '../app/app-harness.ts';
 
 const line = (id: string, last: number, model = '"model":"register",'): string =>
@@ -27,7 +27,7 @@ const atRest = ({ progress, reportProgress }: HistoryCheckState): boolean =>
 
 describe('checking a history file', () => {
   test('gives a verdict for each history and reports the line number of a malformed one', async () => {
-    const judge = createHistoryCheck(openCheckHarness().open);
+    const judge = createHistoryCheck(fakeCheckWorkers().open);
     judge.check(fileOf(`${line('good', 1)}${line('stale', 0)}${line('half', 1).slice(0, 40)}\n`));
     expect(judge.store.getState().progress).not.toBeNull();
     const { histories, countByFinding, failure } = await until(judge, atRest);
@@ -43,7 +43,7 @@ describe('checking a history file', () => {
   });
 
   test('infers the data model from the file format and allows rechecking under another model', async () => {
-    const judge = createHistoryCheck(openCheckHarness().open);
+    const judge = createHistoryCheck(fakeCheckWorkers().open);
     const nil =
       '[0 :invoke :write 1]\n[0 :ok :write 1]\n[1 :invoke :read nil]\n[1 :ok :read nil]\n';
     judge.check(fileOf(nil, 'jepsen.edn'));
@@ -65,7 +65,7 @@ describe('checking a history file', () => {
   });
 
   test('counts every verdict in a large file, but keeps details only for the first histories with each verdict', async () => {
-    const harness = openCheckHarness(1);
+    const harness = fakeCheckWorkers(1);
     const judge = createHistoryCheck(harness.open);
     judge.check(fileOf(`${line('good', 1).repeat(9_999)}${line('the last', 0)}`));
     const { histories, countByFinding } = await until(judge, atRest);
@@ -78,7 +78,7 @@ describe('checking a history file', () => {
   });
 
   test('ignores results from a check that was stopped or replaced', async () => {
-    const harness = openCheckHarness();
+    const harness = fakeCheckWorkers();
     const judge = createHistoryCheck(harness.open);
     judge.check(fileOf(line('first', 1).repeat(50)));
     judge.stop();
@@ -91,7 +91,7 @@ describe('checking a history file', () => {
   });
 
   test('selecting a history shows the checks that suit it: consistency models for a register, invariants for a bank', async () => {
-    const judge = createHistoryCheck(openCheckHarness().open);
+    const judge = createHistoryCheck(fakeCheckWorkers().open);
     const bank =
       '{"id":"bank","model":"bank","init":{"a":5,"b":5},"events":[[0,"invoke","read",null],[0,"ok","read",{"a":5,"b":4}]]}';
     judge.check(fileOf(`${line('stale', 0)}${bank}`));
@@ -113,7 +113,7 @@ describe('checking a history file', () => {
   });
 
   test('reports a file that has become unreadable', async () => {
-    const judge = createHistoryCheck(openCheckHarness().open);
+    const judge = createHistoryCheck(fakeCheckWorkers().open);
     const gone = new File(['x'], 'gone.edn');
     const lost = () => Promise.reject(new DOMException('it moved', 'NotReadableError'));
     Object.defineProperty(gone, 'slice', { value: () => ({ arrayBuffer: lost }) });
@@ -125,7 +125,7 @@ describe('checking a history file', () => {
   });
 
   test('is retried in a new worker if its worker is killed, and fails if the new worker is killed too', async () => {
-    const harness = openCheckHarness();
+    const harness = fakeCheckWorkers();
     const judge = createHistoryCheck(harness.open);
     const file = fileOf([line('good', 1), line('stale', 0)].join('\n'));
     judge.check(file);
@@ -168,7 +168,7 @@ describe('exporting the current run as a history file', () => {
       played(({ playhead, summary }) => playhead > ms(4000) && summary.violations.length > 0);
       app.actions.seekAndPause(ms(3800));
       played(({ summary, playhead }) => playhead === ms(3800) && summary.time === playhead);
-      const file = await runFile(app, format, openCheckHarness().open);
+      const file = await runFile(app, format, fakeCheckWorkers().open);
       expect(file.name).toBe(`mumbai-seed-7.${format}`);
       const text = await file.text();
       expect(text).toBe(runText(simulated(run, ms(3800)), format));

@@ -3,7 +3,7 @@ import { watchConsistency } from '../../src/features/inspect/why/run-consistency
 import type { RunConsistencyReport } from '../../src/features/inspect/why/run-consistency.ts';
 import type { ToJudge } from '../../src/worker/check/messages.ts';
 import type { OpenJudge } from '../../src/worker/check/client.ts';
-import { openCheckHarness } from './check-harness.ts';
+import { fakeCheckWorkers } from '../ports/workers.ts';
 import { openAppHarness } from '../app/app-harness.ts';
 
 test('the consistency report is recomputed only after new operations', async () => {
@@ -20,7 +20,7 @@ test('the consistency report is recomputed only after new operations', async () 
   };
   pay(1);
 
-  const harness = openCheckHarness();
+  const harness = fakeCheckWorkers();
   const asked: ToJudge[] = [];
   const open: OpenJudge = (hear, died) => {
     const judge = harness.open(hear, died);
@@ -74,7 +74,7 @@ test.each([1, 2])(
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
     const { app } = openAppHarness();
-    const harness = openCheckHarness();
+    const harness = fakeCheckWorkers();
     let asked = 0;
     const heard: (RunConsistencyReport | null)[] = [];
     const stop = watchConsistency(

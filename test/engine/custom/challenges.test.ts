@@ -24,7 +24,7 @@ const FALLBACK = `${edited(PRIMARY, FORWARD, `${FORWARD} node.state[request.id] 
   function onTimer(node, id) { node.reply(node.state[id], node.apply(node.state[id], node.get('wallet'))); }`;
 
 test.each(CHALLENGES.filter(({ solution }) => solution))(
-  'the solution of $id passes its fixed runs @ci',
+  'the solution of $id passes its fixed runs',
   ({ id, solution, runs }) => {
     expect(resultOf(id, solution!)).toEqual({ kind: 'passed', runCount: runs });
   },
@@ -34,7 +34,7 @@ test('a pass says in how many runs', () => {
   expect(resultOf('always-answer', LOCAL)).toEqual({ kind: 'passed', runCount: 30 });
 });
 
-test('Raft is never wrong either @ci', () => {
+test('Raft is never wrong either', () => {
   expect(resultOf('never-wrong', example('raft')).kind).toBe('passed');
 });
 
@@ -63,13 +63,13 @@ test.each<[ChallengeId, string, string, string]>([
   ],
   [
     'converge',
-    'keeps whatever arrives @ci',
+    'keeps whatever arrives',
     'own-write-missed',
     edited(GOSSIP, 'node.newer(version, node.get(version.key))', 'true'),
   ],
   [
     'converge',
-    'breaks no ties @ci',
+    'breaks no ties',
     'diverged',
     edited(
       edited(GOSSIP, ', node.now', ''),

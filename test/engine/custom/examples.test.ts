@@ -14,10 +14,10 @@ import { LINK_DEFAULTS, decodeLink, encodeLink } from '../../../src/formats/link
 import { groupsIn } from '../../../src/worker/shared/groups.ts';
 import { refusingIn } from '../../../src/worker/run/refusing.ts';
 import { edited, example, runOf, simulate } from './protocols.ts';
+import { sized } from '../../tiers.ts';
 
 beforeAll(loadSandbox);
 
-const PROVE = Boolean(process.env['PROVE']);
 const BLIND = [{ path: 'clients.customer-*.workload.blind', value: true }];
 
 test.each([
@@ -25,7 +25,7 @@ test.each([
   ['primary-backup', 'payments', 0.865, 'ok'],
   ['abd', 'blind writes', 0.865, 'ok'],
   ['abd', 'payments', 0.865, 'violated'],
-])('%s.js with %s answers %d of the island cut, and is %s @ci', (name, load, share, verdict) => {
+])('%s.js with %s answers %d of the island cut, and is %s', (name, load, share, verdict) => {
   const simulation = simulate(
     runOf(example(name), { settings: load === 'payments' ? [] : BLIND }),
     60,
@@ -74,9 +74,9 @@ test.each(['gossip', 'primary-backup'])('the map claims no quorum for %s.js', (n
   expect(refusingIn(simulation, simulation.scenario, groups)).toEqual({ refusedByHost: {} });
 });
 
-test.each(PROVE ? [1, 251, 501, 751] : [1])('raft.js passes drawn runs from seed %d', (first) => {
+test.each(sized([1], [1, 251, 501, 751]))('raft.js passes drawn runs from seed %d', (first) => {
   const profile = customProfile(example('raft'));
-  for (let seed = first; seed < first + (PROVE ? 250 : 2); seed++)
+  for (let seed = first; seed < first + sized(2, 250); seed++)
     expect(trySeed(seed, profile)?.promise, `seed ${seed}`).toBeUndefined();
 });
 
@@ -84,19 +84,19 @@ test('raft.js loses no write, although it applies several in one event', () => {
   expect(simulate(runOf(example('raft')), 14).measures().lostWrites).toEqual([]);
 });
 
-test('drawn runs catch a Raft that commits without a majority @ci', () => {
+test('drawn runs catch a Raft that commits without a majority', () => {
   const profile = customProfile(edited(example('raft'), '[node.majority - 1]', '[0]'));
   expect(Array.from({ length: 30 }).some((_, seed) => trySeed(seed, profile, 'linearizable'))).toBe(
     true,
   );
 });
 
-test('the built-in protocols give no wrong amount or decline @ci', () => {
+test('the built-in protocols give no wrong amount or decline', () => {
   const profiles = [DEFAULT_PROFILE, ...BUGS.map(({ profile }) => profile)];
   const runs = [
     ...BUILT_IN.map(({ name }) => ({ ...runOf(''), scenario: name, settings: [] })),
     ...profiles.flatMap((profile) =>
-      Array.from({ length: PROVE ? 10 : 1 }, (_, seed) => drawRun(seed, profile)),
+      Array.from({ length: sized(1, 10) }, (_, seed) => drawRun(seed, profile)),
     ),
   ];
   for (const run of runs)

@@ -5,30 +5,29 @@ import { loadSandbox } from '../../../src/engine/protocol/custom/load.ts';
 import { CHAIN, PAXOS } from './correct-protocols.ts';
 import { EXAMPLE_RAFT } from './planted-bugs.ts';
 import { edited } from './protocols.ts';
+import { sample, sized } from '../../tiers.ts';
 
 beforeAll(loadSandbox);
 
-const PROVE = Boolean(process.env['PROVE']);
-const search = { effort: PROVE ? 10 : 0.015 };
+const search = { effort: sized(0.015, 10) };
 const timeout = 3_600_000;
 
-// The course's Raft resets its commit index at a restart. The fixed runs have their own everyday test.
-test.each(CHALLENGES.filter(({ id, solution }) => solution && (PROVE || id === 'raft-election')))(
-  'the solution of $id passes the search @ci',
-  { timeout },
-  ({ id, solution }) => {
-    const result = [...testChallenge({ challenge: id, custom: { source: solution }, search })].at(
-      -1,
-    );
-    expect(result.kind).toBe('passed');
-  },
-);
+// The course's Raft resets its commit index at a restart. The fixed runs have their own test.
+test.each(
+  sample(
+    CHALLENGES.filter(({ solution }) => solution),
+    ({ id }) => id === 'raft-election',
+  ),
+)('the solution of $id passes the search', { timeout }, ({ id, solution }) => {
+  const result = [...testChallenge({ challenge: id, custom: { source: solution }, search })].at(-1);
+  expect(result.kind).toBe('passed');
+});
 
 test.each([
   ['raft.js', EXAMPLE_RAFT],
   ['chain replication', CHAIN],
   ['single-decree Paxos', PAXOS],
-])('%s passes the search with every kind of fault @ci', { timeout }, (_, source) => {
+])('%s passes the search with every kind of fault', { timeout }, (_, source) => {
   expect([...searchProtocol({ custom: { source }, search })].at(-1).kind).toBe('passed');
 });
 
@@ -42,6 +41,6 @@ test.each([
     ),
   ],
   ['a Paxos that ignores accepted values', edited(PAXOS, 'attempt.best = accepted', '')],
-])('%s does not, so those passes are not empty @ci', (_, source) => {
+])('%s does not, so those passes are not empty', (_, source) => {
   expect([...searchProtocol({ custom: { source } })].at(-1).kind).toBe('failed');
 });

@@ -35,12 +35,10 @@ test.each<[string, string, number?]>([
   ['Array(2 ** 32 - 1).includes(1);', 'endless-loop', 2],
   ["for (;;) 'x'.repeat(1e6);", 'endless-loop', 2],
   ["/(a+)+$/.test('a'.repeat(50) + 'b');", 'endless-loop'],
-  ...['for (let i = 0; i < 5e5; i++);', "'xy'.repeat(2e6); // @ci"].map(
-    (work): [string, string] => [
-      `onTimer(node); } function onTimer(node) { if (node.id) return; node.setTimer('t', 1); ${work}`,
-      'too-much-work',
-    ],
-  ),
+  ...['for (let i = 0; i < 5e5; i++);', "'xy'.repeat(2e6);"].map((work): [string, string] => [
+    `onTimer(node); } function onTimer(node) { if (node.id) return; node.setTimer('t', 1); ${work}`,
+    'too-much-work',
+  ]),
   ['onRequest(node, request);', 'recursion'],
   ['const f = () => [1].map(f); f();', 'recursion'],
   ['const all = []; for (;;) all.push(Array(1e5).fill(1));', 'memory', 0],

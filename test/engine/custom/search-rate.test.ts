@@ -20,7 +20,7 @@ const LISTS = { development: [...DEVELOPMENT_BUGS, ...REPORTED_BUGS], 'held out'
 const BUGS = Object.values(LISTS).flat();
 
 test.each(BUGS)(
-  'a protocol that $name fails a run which the correct one passes @ci',
+  'a protocol that $name fails a run which the correct one passes',
   ({ name, challenge, source, base }) => {
     const { kind, replicas, isFixed, seed, until, interventions } = WITNESSES[name];
     const scenario = isFixed ? challengeScenario(0) : searchScenario(replicas, 0);
@@ -54,11 +54,11 @@ function isMissed(bug: PlantedBug, source: string): boolean {
   return !verdicts.get(source);
 }
 
-test.runIf(process.env['PROVE']).each([
+test.each([
   ['with', 0.9, (source: string) => source],
   ['without', 0.75, undeclared],
 ])(
-  '%s the declaration, the search finds %d of the bugs',
+  '%s the declaration, the search finds %d of the bugs @prove',
   { timeout: 3_600_000 },
   (mode, least, prepare) => {
     const missed: string[] = [];

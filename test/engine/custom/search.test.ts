@@ -61,7 +61,7 @@ describe('a failure', () => {
   });
 });
 
-test('a register in memory passes the fixed runs, and fails the search @ci', () => {
+test('a register in memory passes the fixed runs, and fails the search', () => {
   const input = { challenge: 'survive-a-crash', custom: { source: bug('keeps its register') } };
   expect([...testChallenge(input)].at(-1).kind).toBe('passed');
   expect([...testChallenge({ ...input, search: {} })].at(-1).counterexample.kind).toBe(

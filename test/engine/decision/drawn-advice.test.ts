@@ -4,6 +4,7 @@ import type { GridPlan } from '../../../src/engine/internal.ts';
 import { measured, planOf } from './measured.ts';
 import { losesWrites, outlives } from './quorum-model.ts';
 import { drawn } from './topologies.ts';
+import { sized } from '../../tiers.ts';
 
 const RIVALS = ['SERIAL', 'LOCAL_SERIAL', 'QUORUM', 'LOCAL_QUORUM', 'TWO'] as const;
 
@@ -17,7 +18,7 @@ function weaknessesOf({ decision, leaderSite }: GridPlan, level: string) {
   };
 }
 
-test.each(drawn(process.env['PROVE'] ? 200 : 6, 3))(
+test.each(drawn(sized(6, 200), 3))(
   'on layout %i, a recommended level misses no requirement, and a proposed change adds tolerance',
   { timeout: 300_000 },
   (nth, file) => {

@@ -5,8 +5,8 @@ import { measured, planOf } from './measured.ts';
 import { bestLeaders, losesWrites, predict } from './quorum-model.ts';
 import type { Latencies } from './quorum-model.ts';
 import { HOURS, drawn } from './topologies.ts';
+import { sized } from '../../tiers.ts';
 
-const PROVE = Boolean(process.env['PROVE']);
 const LONG = { timeout: 120_000 };
 
 /** Raft has the most cases, so it gets more of the draws. */
@@ -14,7 +14,7 @@ const LEVELS = [...DECISION_LEVELS, 'RAFT', 'RAFT', 'RAFT', 'SERIAL'] as const;
 const isNear = (ms: number | null, expected: number) =>
   ms === expected || Math.abs(ms! - expected) <= 1.5;
 
-test.each(drawn(PROVE ? 200 : 4, 1))(
+test.each(drawn(sized(4, 200), 1))(
   'quorum arithmetic predicts the grid of topology %i',
   LONG,
   (nth, file) => {
@@ -68,7 +68,7 @@ test.each(drawn(PROVE ? 200 : 4, 1))(
   },
 );
 
-test.each(drawn(PROVE ? 12 : 1, 2))(
+test.each(drawn(sized(1, 12), 2))(
   'renaming and reordering the sites of topology %i changes no advice',
   LONG,
   (_, file) => {

@@ -1,3 +1,4 @@
+// @everyday
 /** Each scene's decisive moment is searched for in its run, event by event, without a look at its steps. */
 import { describe, expect, test } from 'vitest';
 import {

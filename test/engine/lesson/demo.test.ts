@@ -1,3 +1,4 @@
+// @everyday
 import { expect, test } from 'vitest';
 import { parseLesson, walkLesson } from '../../../src/engine/index.ts';
 import { lessonOfDemo, parseRecordedDemo } from '../../../src/engine/internal.ts';

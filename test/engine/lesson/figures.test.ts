@@ -1,3 +1,4 @@
+// @everyday
 import { describe, expect, test } from 'vitest';
 import {
   LESSONS,
@@ -11,8 +12,9 @@ import type { FigureData, FigureBox, Lesson, LessonStep } from '../../../src/eng
 import { FIGURES } from '../../../src/engine/lesson/types.ts';
 import { builtInLesson } from '../../../src/app/lesson/talks.ts';
 import { loadLearn } from '../../../src/views/lessons/text/load.ts';
+import { sized } from '../../tiers.ts';
 
-const SEEDS = process.env['PROVE'] ? [7, 1, 2, 3, 4] : [7];
+const SEEDS = sized([7], [7, 1, 2, 3, 4]);
 
 function drawn<As extends FigureData['as']>(as: As, lesson: Lesson, step: number) {
   const { drawing } = markStep(lesson.steps[step]!, scenesOf(lesson)[step]!);

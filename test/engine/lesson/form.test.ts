@@ -1,3 +1,4 @@
+// @everyday
 import { describe, expect, test } from 'vitest';
 import {
   LESSON_READINGS,
@@ -15,6 +16,7 @@ import { fragmentOf, readLessonText } from '../../../src/app/lesson/links.ts';
 import { ISLAND, ms, pay, runOf } from '../runs.ts';
 import { READING_ALIASES } from '../../../src/formats/scenario/alias-tables.ts';
 import { EXAMPLE, PAGE, lessonOf } from './example.ts';
+import { sized } from '../../tiers.ts';
 
 const example = lessonOf(EXAMPLE);
 const rightIn = (lesson: Lesson) => [...walkLesson(lesson)][2]!.right;
@@ -38,7 +40,7 @@ describe('the correct answer to a lesson’s prediction question is computed fro
   test('the correct answer changes when the partition starts earlier', () => {
     const earlier = lessonOf(EXAMPLE.replace('"40 ms"', '"15 ms"'));
     expect(earlier.steps[2]!.bet).toEqual(example.steps[2]!.bet);
-    const seeds = Array.from({ length: process.env['PROVE'] ? 20 : 2 }, (_, i) => i + 1);
+    const seeds = Array.from({ length: sized(2, 20) }, (_, i) => i + 1);
     expect(seeds.map((seed) => rightIn(withSeed(earlier, seed)))).toEqual(seeds.map(() => [0]));
   });
 

@@ -1,3 +1,4 @@
+// @everyday
 import { describe, expect, test } from 'vitest';
 import {
   LESSONS,
@@ -20,15 +21,16 @@ import { solutionScene } from '../../../src/engine/internal.ts';
 import { LINK_LANGUAGES, decodeLink } from '../../../src/formats/link/link.ts';
 import { SHEET, TALKS, builtInLesson, minutesOf, stopsOf } from '../../../src/app/lesson/talks.ts';
 import { loadLearn } from '../../../src/views/lessons/text/load.ts';
+import { sized } from '../../tiers.ts';
 
 import solutions from './solutions.json' with { type: 'json' };
 
 /**
  * How many extra random seeds to test a lesson with. The three lessons with background traffic take 1 s per run, so
- * they get extra seeds only in the thorough suite (`PROVE` is set).
+ * they get extra seeds only in `npm run prove`.
  */
 const seedsOf = ({ id }: Lesson): number =>
-  process.env['PROVE'] ? 20 : ['likes', 'boards', 'sunny'].includes(id) ? 0 : 2;
+  sized(['likes', 'boards', 'sunny'].includes(id) ? 0 : 2, 20);
 
 /** The intended answer to each prediction question. The lesson data does not store these. */
 const RIGHT: Readonly<Record<string, readonly string[]>> = {
@@ -228,11 +230,3 @@ test.each(TALKS)('the %i-minute talk shows the step that each conclusion follows
     expect(stepIndex).toBeGreaterThanOrEqual(evidence);
   }
 });
-
-test.each(LINK_LANGUAGES)(
-  'every sample answer to an interview question has at most 75 words (30 seconds of speech), in the language %s',
-  async (language) => {
-    const answers = Object.values((await loadLearn(language)).interview.questions);
-    expect(answers.filter(([, answer]) => answer!.split(/\s+/).length > 75)).toEqual([]);
-  },
-);

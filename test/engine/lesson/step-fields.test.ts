@@ -1,3 +1,4 @@
+// @everyday
 import { expect, test } from 'vitest';
 import { readLessonText } from '../../../src/app/lesson/links.ts';
 

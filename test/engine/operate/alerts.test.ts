@@ -6,9 +6,13 @@ import type { AlertName, Incident } from '../../../src/engine/internal.ts';
 import { drawRun } from '../../../src/engine/swarm/draw.ts';
 import { ISLAND, SECOND, ms, runOf, simulated } from '../runs.ts';
 import { RECOUNTED, recount } from './recount.ts';
+import { sized } from '../../tiers.ts';
 
 /** Seeds 2, 11 and 43 suffice to raise and clear every kind of alert under both Raft and Dynamo. */
-const SEEDS = process.env['PROVE'] ? Array.from({ length: 100 }, (_, at) => at + 1) : [2, 11, 43];
+const SEEDS = sized(
+  [2, 11, 43],
+  Array.from({ length: 100 }, (_, at) => at + 1),
+);
 const UNTIL = 45 * SECOND;
 const EDITED = {
   ...THRESHOLDS,
@@ -56,7 +60,6 @@ test(
         if (!isTruePositive) own.false++;
       }
     }
-    if (process.env['PROVE']) console.table(seen);
     for (const protocol of ['raft', 'dynamo']) {
       for (const name of RECOUNTED.filter((one) => one !== 'violation' || protocol !== 'raft'))
         expect(seen[`${name}, ${protocol}`]?.cleared, `${name}, ${protocol}`).toBeGreaterThan(0);

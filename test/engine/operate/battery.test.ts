@@ -15,6 +15,7 @@ import { batteryRunText } from '../../../src/formats/report/operate/wording.ts';
 import { linkTo } from '../../../src/formats/link/link-to.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
 import { ms, runOf, simulated } from '../runs.ts';
+import { sized } from '../../tiers.ts';
 
 function batteryOf(run: Run) {
   const plan = planBattery(run);
@@ -139,7 +140,10 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
     expect([ms(0.2), ms(5)].map(capacityAt)).toEqual(['yes', 'no']);
   });
 
-  const names = process.env['PROVE'] ? BUILT_IN.map(({ name }) => name) : ['trains', 'whatsapp'];
+  const names = sized(
+    ['trains', 'whatsapp'],
+    BUILT_IN.map(({ name }) => name),
+  );
   test.each(names)(
     'in scenario %s, every failed or inconsistent request has a known cause, and no guarantee is violated',
     (scenario) => {

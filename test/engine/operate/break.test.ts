@@ -9,8 +9,9 @@ import { findingLines } from '../../../src/formats/report/operate/wording.ts';
 import { linkTo } from '../../../src/formats/link/link-to.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
 import { ms, runOf, simulated } from '../runs.ts';
+import { sized } from '../../tiers.ts';
 
-const RUNS = process.env['PROVE'] ? 200 : 30;
+const RUNS = sized(30, 200);
 const search = (run: Partial<Run>, goal: BreakGoal) =>
   [...searchForBreak({ run: runOf(run), goal, maxRuns: RUNS })].at(-1)!;
 

@@ -9,6 +9,7 @@ import type { Topology } from '../decision/quorum-model.ts';
 import { drawn } from '../decision/topologies.ts';
 import { SECOND, ms } from '../runs.ts';
 import { CITIES, shop } from './shop.ts';
+import { sized } from '../../tiers.ts';
 
 function answerOf(run: Run, targets: Targets = TARGETS.fintech) {
   const plan = planBattery(run);
@@ -38,7 +39,7 @@ function runOfLayout({ sites, roundTripsMs }: DecisionFile, level: string): Run 
 
 const LEVELS = ['RAFT', 'QUORUM', 'RAFT', 'TWO', 'RAFT', 'ALL', 'RAFT', 'THREE'];
 
-test.each(drawn(process.env['PROVE'] ? 200 : 6, 4))(
+test.each(drawn(sized(6, 200), 4))(
   'on layout %i, the battery says that the rest keeps working exactly if every single site can be lost',
   { timeout: 120_000 },
   (nth, file) => {

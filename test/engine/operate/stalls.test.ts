@@ -20,6 +20,7 @@ import { createIncidentReporter } from '../../../src/worker/tasks/live-incident.
 import { SECOND, ms, simulated } from '../runs.ts';
 import { CITIES, cutBetween, shop } from './shop.ts';
 import type { Shop } from './shop.ts';
+import { sized } from '../../tiers.ts';
 
 const BUILT_IN_MODES = SERVICE_MODES.filter((mode) => mode !== 'custom');
 const UNTIL = 45 * SECOND;
@@ -236,7 +237,7 @@ function silences(healthy: Simulation, faulty: Simulation, place: number) {
   });
 }
 
-const RUNS = process.env['PROVE'] ? 300 : 10;
+const RUNS = sized(10, 300);
 
 test(
   `in ${RUNS} drawn runs, every site without answers is reported and alerted, and no healthy one`,
@@ -277,7 +278,6 @@ test(
         expect.soft(incident.kpis.longestOutage, label).toBeGreaterThanOrEqual(5 * SECOND);
       });
     }
-    if (process.env['PROVE']) console.table(outages);
     expect(Object.keys(outages).sort()).toEqual(BUILT_IN_MODES.toSorted());
   },
 );

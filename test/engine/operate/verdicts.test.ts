@@ -15,6 +15,7 @@ import { planBattery } from '../../../src/engine/operate/battery.ts';
 import { SECOND, ms } from '../runs.ts';
 import { shop } from './shop.ts';
 import type { Shop } from './shop.ts';
+import { sized } from '../../tiers.ts';
 
 function tested(options: Shop, name: BatteryCase['test'], seed = 7) {
   const plan = planBattery({ ...shop(options), seed });
@@ -120,7 +121,7 @@ test.each<[string, Shop]>([
   ['a line', { cities: 5, isLinked: (a, b) => b === a + 1 }],
   ['four cities', { cities: 4 }],
 ])('the split brain of %s leaves a majority that elects a new leader', (_, options) => {
-  for (let seed = 1; seed <= (process.env['PROVE'] ? 12 : 2); seed++) {
+  for (let seed = 1; seed <= sized(2, 12); seed++) {
     const { verdict, incident } = tested(options, 'split-brain', seed).run;
     expect(verdict).toBe('kept');
     expect(incident.kpis.leaderChanges).toBeGreaterThan(0);

@@ -10,7 +10,6 @@ import '../../seeded.ts';
 import { ms, resolved, runOf } from '../runs.ts';
 import { clientAt, constant, scenarioFrom } from '../scenarios.ts';
 
-export const IS_PROOF = Boolean(process.env['PROVE']);
 export const CITIES = ['a', 'b', 'c'];
 const CABLES = ['ab', 'bc', 'ac'];
 export const BALANCE = 600;

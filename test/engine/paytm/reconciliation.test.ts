@@ -3,16 +3,7 @@ import type { Simulation } from '../../../src/engine/index.ts';
 import { reconcile, rupeesOf } from '../../../src/engine/money/reconciliation.ts';
 import { paytm } from '../../../src/engine/systems/paytm/scenario.ts';
 import { ms } from '../runs.ts';
-import {
-  A_OFF,
-  BALANCE,
-  CALM,
-  IS_PROOF,
-  balancesOf,
-  findFailingPlan,
-  cards,
-  neft,
-} from './random-runs.ts';
+import { A_OFF, BALANCE, CALM, balancesOf, findFailingPlan, cards, neft } from './random-runs.ts';
 import {
   script,
   threeCityScenario,
@@ -21,6 +12,7 @@ import {
   acknowledgedRupees,
   wallet,
 } from './random-runs.ts';
+import { sized } from '../../tiers.ts';
 
 const SETTLED = CALM + ms(15_000);
 
@@ -72,7 +64,7 @@ test.each(Object.entries(SERVICE_SETUPS))(
         const isOver = conflicts.every(({ kind }) => kind !== 'waiting');
         return isOver && addsUp(run) && rupeesOf(conflicts) === difference(run);
       },
-      IS_PROOF ? 1000 : 10,
+      sized(10, 1000),
     );
     expect(wrong).toBeNull();
   },

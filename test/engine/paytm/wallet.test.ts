@@ -6,7 +6,7 @@ import type { Ledger } from '../../../src/engine/datatypes/ledger/record.ts';
 import type { Kind } from '../../../src/engine/datatypes/record.ts';
 import type { Content, Json } from '../../../src/engine/model.ts';
 import { ms } from '../runs.ts';
-import { A_OFF, BALANCE, CALM, CITIES, IS_PROOF } from './random-runs.ts';
+import { A_OFF, BALANCE, CALM, CITIES } from './random-runs.ts';
 import {
   balancesOf,
   findFailingPlan,
@@ -18,6 +18,7 @@ import {
   wallet,
 } from './random-runs.ts';
 import type { FaultPlan } from './random-runs.ts';
+import { sized } from '../../tiers.ts';
 
 const { ledger } = KINDS;
 const LIMIT = 100;
@@ -54,7 +55,7 @@ describe('a ledger in which each replica may spend only its own share of the bal
     'the balance never goes below zero under random faults, even if the mode switches to CP once',
     { timeout: LONG },
     () => {
-      expect(belowZero(ledger, IS_PROOF ? 10_000 : 25)).toBeNull();
+      expect(belowZero(ledger, sized(25, 10_000))).toBeNull();
     },
   );
 
@@ -73,7 +74,7 @@ describe('a ledger in which each replica may spend only its own share of the bal
           run.runUntil(CALM + ms(3000));
           return acknowledgedRupees(run) <= BALANCE;
         },
-        IS_PROOF ? 2000 : 8,
+        sized(8, 2000),
       );
       expect(overpaid).toBeNull();
     },
@@ -107,7 +108,7 @@ describe('a ledger in which each replica may spend only its own share of the bal
     ],
     ['no snapshot is taken at a mode switch', () => ({ move: (content) => content })],
   ])('the balance goes below zero when this bug is injected: %s', (_, wrong) => {
-    expect(belowZero(buggyLedger(wrong), IS_PROOF ? 2000 : 300)).not.toBeNull();
+    expect(belowZero(buggyLedger(wrong), sized(300, 2000))).not.toBeNull();
   });
 
   test('a replica that has spent its share gets more from the other replicas, unless it is cut off', () => {
@@ -137,7 +138,7 @@ describe('a ledger with a spending limit for partitions', () => {
     'the overdraft never exceeds the spending limit × (number of replicas − 1)',
     { timeout: LONG },
     () => {
-      expect(beyond(ledger, IS_PROOF ? 3000 : 12)).toBeNull();
+      expect(beyond(ledger, sized(12, 3000))).toBeNull();
     },
   );
 
@@ -194,7 +195,7 @@ describe('a payment ledger whose replicas merge by taking the union of their ent
     }, runs);
 
   test('every replica holds each acknowledged payment exactly once', { timeout: LONG }, () => {
-    expect(forgetting(ledger, IS_PROOF ? 3000 : 12)).toBeNull();
+    expect(forgetting(ledger, sized(12, 3000))).toBeNull();
   });
 
   test('never replicates a payment if the replica crashes before syncing it to disk', () => {

@@ -6,6 +6,7 @@ import { editorOf } from '../../../src/features/editor/state/editing.ts';
 import type { Storage } from '../../../src/app/state/storage.ts';
 import { en } from '../../../src/i18n/editor/en.ts';
 import { RICH } from '../../links/rich.ts';
+import { BLOCKED_STORAGE } from '../../ports/storage.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
 import { draftIn, openEditorPanel, renderEditor, unfold } from './editor-harness.tsx';
 import { renderApp } from '../../shell/render-app.tsx';
@@ -53,12 +54,9 @@ it('an unsaved draft in the scenario editor survives a page reload', async () =>
 
 it('the scenario editor works when browser storage is blocked, full or corrupt', () => {
   const { app } = openAppHarness();
-  const refuses = (): never => {
-    throw new DOMException('full', 'QuotaExceededError');
-  };
   const storages: Storage[] = [
-    { getItem: refuses, setItem: refuses },
-    { getItem: () => '{"version":1,"sites":7}', setItem: refuses },
+    BLOCKED_STORAGE,
+    { ...BLOCKED_STORAGE, getItem: () => '{"version":1,"sites":7}' },
     { getItem: () => 'x'.repeat(2_000_000), setItem: () => undefined },
   ];
   for (const storage of storages) {

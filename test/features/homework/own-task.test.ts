@@ -11,7 +11,7 @@ import {
 } from '../../../src/features/homework/own-task.ts';
 import { createTaskRunner } from '../../../src/worker/tasks/client.ts';
 import { TASK, heal, pay, solutionAt } from '../../formats/homework/class.ts';
-import { openEagerWorker } from '../../worker/task-workers.ts';
+import { openEagerWorker } from '../../ports/task-workers.ts';
 
 const runner = createTaskRunner({ openWorker: openEagerWorker, maxWorkers: 1 });
 const [cut, ...payments] = solutionAt(2 * SECOND) as [Intervention, ...Intervention[]];

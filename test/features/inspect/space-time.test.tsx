@@ -1,8 +1,7 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { diagramStoreOf } from '../../../src/features/inspect/messages/space-time/diagram-store.ts';
-import { openDiagramHarness } from '../../worker/diagram-harness.ts';
-import type { DiagramHarness } from '../../worker/diagram-harness.ts';
+import { fakeDiagramWorkers } from '../../ports/workers.ts';
 import { renderFreePlay } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
 import { change, click, find, get, textsOf } from '../../shell/user.ts';
@@ -20,7 +19,7 @@ const press = async (panel: HTMLElement, name: string | RegExp): Promise<void> =
 
 interface Opened {
   readonly ui: RenderedApp;
-  readonly diagram: DiagramHarness;
+  readonly diagram: ReturnType<typeof fakeDiagramWorkers>;
   readonly panel: HTMLElement;
 }
 
@@ -30,7 +29,7 @@ async function opened(): Promise<Opened> {
   ui.until(({ summary }) => summary.operations.some(({ outcome }) => outcome !== null));
   fireEvent.keyDown(document.body, { key: ' ' });
   ui.settle();
-  const diagram = openDiagramHarness();
+  const diagram = fakeDiagramWorkers();
   diagramStoreOf(ui.harness.app, diagram.open, () => 0);
   const panel = await inspect(ui, 'Messages');
   click('Space-time diagram', panel);
@@ -175,7 +174,7 @@ describe('the space-time diagram', () => {
     );
     fireEvent.keyDown(document.body, { key: 'w' });
     ui.settleAfter(({ summary }) => summary.violations.length > 0);
-    diagramStoreOf(ui.harness.app, openDiagramHarness().open, () => 0);
+    diagramStoreOf(ui.harness.app, fakeDiagramWorkers().open, () => 0);
     act(() => ui.actions.openPanel('why'));
     fireEvent.click(await find.button('Show its messages'));
     const panel = await findInspect();

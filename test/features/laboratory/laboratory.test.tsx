@@ -10,7 +10,7 @@ import { LANGUAGE_CHOICES } from '../../../src/i18n/load.ts';
 import { renderApp, type RenderedApp } from '../../shell/render-app.tsx';
 import { change, get, textsByRole } from '../../shell/user.ts';
 import { createTaskRunner } from '../../../src/worker/tasks/client.ts';
-import { fakeTaskWorkers } from '../../worker/task-workers.ts';
+import { fakeTaskWorkers } from '../../ports/task-workers.ts';
 
 function openBench(ui: RenderedApp) {
   const workers = fakeTaskWorkers();

@@ -18,7 +18,7 @@ import { en } from '../../../src/i18n/en.ts';
 import { GLOSSARY_TERMS, type Term } from '../../../src/i18n/glossary-terms.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
 import { simulated } from '../../shell/runs.ts';
-import { fakeLessonWorkers } from '../../worker/task-workers.ts';
+import { fakeLessonWorkers } from '../../ports/task-workers.ts';
 import { builtInSystem, planDemo } from '../../../src/engine/internal.ts';
 import { progressOf } from '../../../src/app/lesson/progress.ts';
 

@@ -14,7 +14,7 @@ import { loadLearn } from '../../../src/views/lessons/text/load.ts';
 import { renderApp } from '../../shell/render-app.tsx';
 import { runOf } from '../../shell/runs.ts';
 import { change, find, get, textsOf } from '../../shell/user.ts';
-import { fakeLessonWorkers } from '../../worker/task-workers.ts';
+import { fakeLessonWorkers } from '../../ports/task-workers.ts';
 
 async function openPage(language: Language = 'en') {
   const ui = await renderApp({
@@ -69,7 +69,7 @@ describe('the glossary', () => {
     ).toBeVisible();
   });
 
-  it('opens each entry’s example run @ci', async () => {
+  it('opens each entry’s example run', async () => {
     const { ui, app, run } = await openPage();
     for (const [term, [name, , example]] of Object.entries(ENTRIES)) {
       await run(() => app.actions.openPanel('glossary'));

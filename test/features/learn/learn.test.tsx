@@ -8,10 +8,7 @@ import { click, find } from '../../shell/user.ts';
 import { inLesson } from '../../../src/app/player/guided.ts';
 
 const lastStepOf = (lesson: Lesson) => lesson.steps.length - 1;
-
-function forbidden(): never {
-  throw new Error('storage is forbidden');
-}
+import { BLOCKED_STORAGE } from '../../ports/storage.ts';
 
 describe('the beginner’s sequence of lessons', () => {
   const [first, second, third] = BEGINNER_PATH as [Lesson, Lesson, Lesson];
@@ -77,7 +74,7 @@ describe('the beginner’s sequence of lessons', () => {
   });
 
   it('keeps progress in memory when browser storage is blocked', () => {
-    const finished = new FinishedLessons({ getItem: forbidden, setItem: forbidden });
+    const finished = new FinishedLessons(BLOCKED_STORAGE);
     finished.recordStep({ lesson: first, stepIndex: lastStepOf(first) }, 0);
     expect([finished.has(first), finished.has(second)]).toEqual([true, false]);
   });

@@ -56,8 +56,7 @@ async function walkToEnd(page: LessonApp, lesson: Lesson, showsSolutions: boolea
 }
 
 for (const lesson of LESSONS) {
-  const tag = ['refuse', 'lock', 'beat'].includes(lesson.id) ? '' : ' @ci';
-  it(`the lesson ${lesson.id} ends above its evidence, with its tasks skipped, shown and solved${tag}`, async () => {
+  it(`the lesson ${lesson.id} ends above its evidence, with its tasks skipped, shown and solved`, async () => {
     const page = await renderLessonApp();
     const firstTask = Math.max(
       0,

@@ -13,8 +13,8 @@ import solutions from '../../engine/lesson/solutions.json' with { type: 'json' }
 import { lessonMainButton, renderLessonApp } from './render-lesson.ts';
 import { ISLAND, ms, pay, runOf } from '../../shell/runs.ts';
 import { click, find, get } from '../../shell/user.ts';
+import { sample } from '../../tiers.ts';
 
-const PROVE = Boolean(process.env['PROVE']);
 const said = () => document.querySelector('.lesson-said > div')?.textContent;
 const press = (key: string) => fireEvent.keyDown(document.activeElement!, { key });
 
@@ -22,9 +22,9 @@ const pending = builtInLesson('pending')!;
 
 describe('stepping through a lesson and choosing every answer option', () => {
   const cases = LESSONS.flatMap((lesson, index) =>
-    LINK_LANGUAGES.map((language) => ({ lesson, language, id: lesson.id })).filter(
-      (_, which) =>
-        PROVE || (which === index % 3 && ['pending', 'beat', 'down'].includes(lesson.id)),
+    sample(
+      LINK_LANGUAGES.map((language) => ({ lesson, language, id: lesson.id })),
+      (_, which) => which === index % 3 && ['pending', 'beat', 'down'].includes(lesson.id),
     ),
   );
 

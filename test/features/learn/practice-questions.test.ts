@@ -11,8 +11,9 @@ import type { Kind } from '../../../src/features/learn/practice/set.ts';
 import { loadPracticeText } from '../../../src/features/learn/practice/text/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../../src/i18n/load.ts';
 import { personName, placeName } from '../../../src/i18n/names.ts';
+import { sized } from '../../tiers.ts';
 
-const SIMULATED = process.env['PROVE'] ? 200 : 3;
+const SIMULATED = sized(3, 200);
 /** The shares of right answers are taken over this many questions of each kind. */
 const DRAWN = 600;
 const seeds = (count: number) => Array.from({ length: count }, (_, index) => index + 1);
@@ -132,32 +133,28 @@ describe.each(KINDS)('practice questions of the kind %s', (kind) => {
     }
   }, 300_000);
 
-  test.runIf(process.env['PROVE'])(
-    'give nothing away by position or length, in any language',
-    () => {
-      const drawn = seeds(DRAWN).map((seed) => {
-        const { options } = drawQuestion({ kind, seed });
-        return { options, right: expectedOf(kind, options)[0]! };
-      });
-      const count = drawn[0]!.options.length;
-      /** How often a guesser is right who picks at random among the options with the highest score. */
-      const shareOf = (score: (option: Option, index: number) => number) =>
-        drawn.reduce((sum, { options, right }) => {
-          const best = Math.max(...options.map(score));
-          const picked = options.filter((option, index) => score(option, index) === best);
-          return sum + (picked.includes(right) ? 1 / picked.length : 0);
-        }, 0) / DRAWN;
-      const shares = [
-        ...seeds(count).map((place) => shareOf((_, index) => Number(index + 1 === place))),
-        ...WORDINGS.flatMap((wording) =>
-          [1, -1].map((sign) => shareOf(({ label }) => sign * label(wording).length)),
-        ),
-      ];
-      // Three standard deviations of a fair coin over 600 draws are 0.061.
-      for (const share of shares) expect(Math.abs(share - 1 / count)).toBeLessThan(0.065);
-    },
-    60_000,
-  );
+  test('give nothing away by position or length, in any language @prove', () => {
+    const drawn = seeds(DRAWN).map((seed) => {
+      const { options } = drawQuestion({ kind, seed });
+      return { options, right: expectedOf(kind, options)[0]! };
+    });
+    const count = drawn[0]!.options.length;
+    /** How often a guesser is right who picks at random among the options with the highest score. */
+    const shareOf = (score: (option: Option, index: number) => number) =>
+      drawn.reduce((sum, { options, right }) => {
+        const best = Math.max(...options.map(score));
+        const picked = options.filter((option, index) => score(option, index) === best);
+        return sum + (picked.includes(right) ? 1 / picked.length : 0);
+      }, 0) / DRAWN;
+    const shares = [
+      ...seeds(count).map((place) => shareOf((_, index) => Number(index + 1 === place))),
+      ...WORDINGS.flatMap((wording) =>
+        [1, -1].map((sign) => shareOf(({ label }) => sign * label(wording).length)),
+      ),
+    ];
+    // Three standard deviations of a fair coin over 600 draws are 0.061.
+    for (const share of shares) expect(Math.abs(share - 1 / count)).toBeLessThan(0.065);
+  }, 60_000);
 });
 
 describe('a set', () => {

@@ -1,58 +1,31 @@
 import { act, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { FigurePorts } from '../../../src/app/figure/figure-run.ts';
 import { dueKinds, recordAnswer } from '../../../src/app/lesson/practice-record.ts';
 import { createWorkLibrary } from '../../../src/app/my-work/library.ts';
 import { setNumberIn } from '../../../src/features/learn/practice/set.ts';
 import type { Kind } from '../../../src/features/learn/practice/set.ts';
 import { sittingOf } from '../../../src/features/learn/practice/sitting.ts';
 import { backupText, restoreBackup } from '../../../src/features/my-work/backup.ts';
-import { QueryRunner } from '../../../src/worker/run/queries.ts';
-import { serve } from '../../../src/worker/run/serve.ts';
-import { storageIn } from '../../app/app-harness.ts';
+import { fakeEngine } from '../../ports/engine.ts';
+import { fakeStorage } from '../../ports/storage.ts';
 import { renderApp } from '../../shell/render-app.tsx';
 import { click, find, get } from '../../shell/user.ts';
 
-let wallMs = 0;
-const mail: (() => void)[] = [];
-const ticks = new Set<(elapsedMs: number) => void>();
-
-const figurePorts = (): FigurePorts => ({
-  reducedMotion: false,
-  everyFrame: (tick) => {
-    ticks.add(tick);
-    return () => void ticks.delete(tick);
-  },
-  openChannel: (hear) => {
-    const post = serve({
-      createSimulation,
-      wallMs: () => wallMs,
-      post: (message) => void mail.push(() => hear(message)),
-      defer: (work) => void mail.push(work),
-      loadQueryRunner: (then) => then(QueryRunner),
-    });
-    return { post: (message) => void mail.push(() => post(message)), close: () => undefined };
-  },
-});
+const figures = fakeEngine();
 
 vi.mock('../../../src/app/figure/browser-ports.ts', () => ({
-  browserFigurePorts: () => figurePorts(),
+  browserFigurePorts: () => ({ ...figures.ports, reducedMotion: false }),
 }));
 vi.mock('../../../src/worker/tasks/open-worker.ts', async () => ({
-  openTaskWorker: (await import('../../worker/task-workers.ts')).openEagerWorker,
+  openTaskWorker: (await import('../../ports/task-workers.ts')).openEagerWorker,
 }));
 
 afterEach(() => history.replaceState(null, '', '/'));
 
 async function frames(count: number): Promise<void> {
   await act(async () => {
-    for (let frame = 0; frame < count; frame++) {
-      wallMs += 100;
-      for (const tick of ticks) tick(100);
-      while (mail.length > 0) mail.shift()!();
-    }
+    for (let frame = 0; frame < count; frame++) figures.frame(100);
     await vi.dynamicImportSettled();
   });
 }
@@ -171,7 +144,7 @@ describe('a sitting', () => {
 
   test('from a teacher’s link has the same questions, whatever the student has missed', async () => {
     const saved = new Map<string, string>();
-    recordAnswer(storageIn(saved), 'race', false, 1);
+    recordAnswer(fakeStorage(saved), 'race', false, 1);
     const { sitting } = await openPractice('?practice=7', saved);
     click('Start ten questions');
     expect(sitting().questions[0]).toEqual({ kind: 'majority', seed: 7 });
@@ -199,7 +172,7 @@ describe('the practice page', () => {
 
   test('pictures the missed topic that the next set starts with', async () => {
     const saved = new Map<string, string>();
-    recordAnswer(storageIn(saved), 'quorum', false, 1);
+    recordAnswer(fakeStorage(saved), 'quorum', false, 1);
     await openPractice('?practice', saved);
     expect(page()).toMatch(/Tunable: N = 5.*You missed 1 topic/);
   });
@@ -223,7 +196,7 @@ const at = (day: number, hour: number) => new Date(2025, 0, day, hour).getTime()
 
 describe('what Practice remembers', () => {
   test('keeps a missed kind due until it is answered right on a later day', () => {
-    const storage = storageIn(new Map());
+    const storage = fakeStorage(new Map());
     const dueAfter = (isRight: boolean, time: number) => {
       recordAnswer(storage, 'read', isRight, time);
       return dueKinds(storage);
@@ -238,14 +211,14 @@ describe('what Practice remembers', () => {
   test.each(['', '{', '7', 'null', '[null]', '{"read":null}', '{"read":{"missedAt":"x"}}'])(
     'starts afresh from the damaged text %j',
     (text) => {
-      const storage = storageIn(new Map([['cap-local-practice', text]]));
+      const storage = fakeStorage(new Map([['cap-local-practice', text]]));
       recordAnswer(storage, 'race', false, at(1, 9));
       expect(dueKinds(storage)).toEqual(['race']);
     },
   );
 
   test('is exported with everything else, and an old file undoes no later answer', async () => {
-    const [from, to] = [new Map(), new Map()].map(storageIn).map((storage) => ({
+    const [from, to] = [fakeStorage(), fakeStorage()].map((storage) => ({
       storage,
       work: createWorkLibrary(storage),
     }));

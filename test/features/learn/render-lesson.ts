@@ -5,7 +5,7 @@ import { lessonsOf } from '../../../src/app/lesson/lessons.ts';
 import type { Language } from '../../../src/engine/internal.ts';
 import { loadLearn } from '../../../src/views/lessons/text/load.ts';
 import { renderApp } from '../../shell/render-app.tsx';
-import { fakeLessonWorkers } from '../../worker/task-workers.ts';
+import { fakeLessonWorkers } from '../../ports/task-workers.ts';
 import { progressOf } from '../../../src/app/lesson/progress.ts';
 
 export const lessonMainButton = () => document.querySelector<HTMLElement>('.lesson-on')!;

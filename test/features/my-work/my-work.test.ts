@@ -12,7 +12,8 @@ import { createWorkLibrary } from '../../../src/app/my-work/library.ts';
 import { importReleasedDrafts } from '../../../src/app/my-work/released-drafts.ts';
 import { readTargets } from '../../../src/features/operate/targets.ts';
 import { released } from '../../released/fixture.ts';
-import { openAppHarness, storageIn } from '../../app/app-harness.ts';
+import { openAppHarness } from '../../app/app-harness.ts';
+import { fakeStorage } from '../../ports/storage.ts';
 
 const content = (text: string) => ({ kind: 'topology', title: text, text }) as const;
 const titles = (work: WorkLibrary) =>
@@ -23,7 +24,7 @@ const titles = (work: WorkLibrary) =>
 
 function twoTabs(entries = new Map<string, string>()) {
   const quota = { isFull: false };
-  const storage = Object.assign(storageIn(entries), {
+  const storage = Object.assign(fakeStorage(entries), {
     setItem(key: string, value: string) {
       if (quota.isFull && value !== '') throw new DOMException('full', 'QuotaExceededError');
       entries.set(key, value);

@@ -9,6 +9,7 @@ import { LessonEvaluator } from '../../../src/engine/lesson/walk.ts';
 import { readingOf } from '../../../src/engine/lesson/reading-names.ts';
 import { stepIdOf } from '../../app/guided.ts';
 import { promptOf, isScriptOver } from '../../../src/app/player/guided.ts';
+import { sized } from '../../tiers.ts';
 
 const SOUTH = ['nariman-point', 'worli'];
 const STEP_IDS: string[] = [
@@ -410,7 +411,7 @@ test('wherever the opening waits, the readings that lessons also name have the e
   expect(compared).toBe(9 * 5);
 });
 
-const SEEDS = process.env['PROVE'] ? 50 : 12;
+const SEEDS = sized(12, 50);
 
 test(`the opening shows a CP run without violations and an AP run with a double spend, for ${SEEDS} seeds`, () => {
   let exact = 0;

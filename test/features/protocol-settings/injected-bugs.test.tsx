@@ -8,7 +8,7 @@ import { en as says } from '../../../src/i18n/bugs/en.ts';
 import { renderApp, renderFreePlay, type RenderedApp } from '../../shell/render-app.tsx';
 import { click, find } from '../../shell/user.ts';
 import { createTaskRunner } from '../../../src/worker/tasks/client.ts';
-import { fakeTaskWorkers } from '../../worker/task-workers.ts';
+import { fakeTaskWorkers } from '../../ports/task-workers.ts';
 import { openSettings } from './protocol-settings.ts';
 
 const CHARGED_TWICE = says.list['no-dedupe'].name;

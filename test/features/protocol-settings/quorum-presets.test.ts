@@ -8,6 +8,7 @@ import { tunableOf } from '../../../src/app/run/tunable.ts';
 import { tuned } from '../../../src/app/run/tuning.ts';
 import { blockage, outage, partition } from '../../engine/runs.ts';
 import { ISLAND, check, ms, pay, runOf, simulated } from '../../shell/runs.ts';
+import { sized } from '../../tiers.ts';
 
 const START = runOf({ mode: 'cp' });
 const BEFORE = tunableOf(START, [])!;
@@ -120,7 +121,7 @@ describe('the `payments` preset under light traffic', () => {
     fc.array(fault, { maxLength: 4 }),
     fc.array(race, { minLength: 1, maxLength: 3 }),
   );
-  const numRuns = process.env['PROVE'] === '1' ? 1000 : 12;
+  const numRuns = sized(12, 1000);
 
   test(
     'loses no payment and reads none stale, whatever the faults and races',

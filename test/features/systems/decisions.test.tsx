@@ -6,7 +6,7 @@ import { SECOND } from '../../engine/runs.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { renderApp, renderStage, type RenderedApp } from '../../shell/render-app.tsx';
 import { find, get } from '../../shell/user.ts';
-import { fakeTaskWorkers } from '../../worker/task-workers.ts';
+import { fakeTaskWorkers } from '../../ports/task-workers.ts';
 
 const workers = fakeTaskWorkers(['demoPlan', 'liveRows']);
 vi.mock('../../../src/worker/tasks/open-worker.ts', () => ({

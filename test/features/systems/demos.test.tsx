@@ -1,6 +1,6 @@
 /**
  * Steps through the built-in systems' demos on the page. Captions come from a demo's plan, and are compared with what
- * the run on screen measures. `-t "system irctc:"` selects a system; `PROVE=1` takes five seeds.
+ * the run on screen measures. `-t "system irctc:"` selects a system.
  */
 import { act } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
@@ -19,14 +19,13 @@ import { filled, formatReading } from '../../../src/i18n/readings.ts';
 import { renderOpened } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
 import { clickStep, skipToEnd, startDemo, textAt } from './story-page.ts';
+import { sized } from '../../tiers.ts';
 
 vi.mock('../../../src/worker/tasks/open-worker.ts', async () => ({
-  openTaskWorker: (await import('../../worker/task-workers.ts')).openEagerWorker,
+  openTaskWorker: (await import('../../ports/task-workers.ts')).openEagerWorker,
 }));
 
-/** `npm test` takes the first demo of one system for each mechanism view. */
-const EVERYDAY = new Set(['irctc', 'bank', 'upi', 'trains']);
-const SEEDS = process.env['PROVE'] ? [OPENING_SEED, 1, 2, 3, 4] : [OPENING_SEED];
+const SEEDS = sized([OPENING_SEED], [OPENING_SEED, 1, 2, 3, 4]);
 
 /** Each demo's ending under the page's own seed, in one file for each system. */
 const ENDINGS = import.meta.glob<Readonly<Record<string, RegExp>>>('./endings/*.ts', {
@@ -102,7 +101,7 @@ for (const system of BUILT_IN_SYSTEMS)
 
     for (const demo of demos)
       it.each(SEEDS)(
-        `every step of ${demo.id} fires, and agrees with the screen (seed %i)${demo === demos[0] && EVERYDAY.has(scenario.name) ? '' : ' @ci'}`,
+        `every step of ${demo.id} fires, and agrees with the screen (seed %i)`,
         async (seed) => {
           const context = { system, demo, text: await loadText(scenario.name, 'en') };
           const ui = await renderOpened(scenario.name);

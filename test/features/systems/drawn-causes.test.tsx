@@ -4,7 +4,7 @@ import { renderOpened } from '../../shell/render-app.tsx';
 import { skipToEnd, startDemo, textAt } from './story-page.ts';
 
 vi.mock('../../../src/worker/tasks/open-worker.ts', async () => ({
-  openTaskWorker: (await import('../../worker/task-workers.ts')).openEagerWorker,
+  openTaskWorker: (await import('../../ports/task-workers.ts')).openEagerWorker,
 }));
 
 it.each([
@@ -17,7 +17,7 @@ it.each([
   ['microservices', 'outbox', '.lanes-calls', /Kitchen.*cut off.*done once, \d attempts/],
   ['microservices', 'dual-write', '.story-figures', /Business rule.*broken/],
   ['flipkart', 'cp', '.story-figures', /Business rule.*kept/],
-])('%s ends its demo %s with %s matching %s @ci', async (system, demo, selector, expected) => {
+])('%s ends its demo %s with %s matching %s', async (system, demo, selector, expected) => {
   const ui = await renderOpened(system);
   await startDemo(ui, demo);
   skipToEnd(ui);

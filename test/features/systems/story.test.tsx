@@ -19,7 +19,7 @@ import {
 } from './story-page.ts';
 
 vi.mock('../../../src/worker/tasks/open-worker.ts', async () => ({
-  openTaskWorker: (await import('../../worker/task-workers.ts')).openEagerWorker,
+  openTaskWorker: (await import('../../ports/task-workers.ts')).openEagerWorker,
 }));
 
 const GUIDED = STARTER.replace(
@@ -297,7 +297,7 @@ it('of the four ways to sell berths, only AP sells one twice', async () => {
   );
 });
 
-it('the delivery system’s close-up shows a distance that matches the position’s age @ci', async () => {
+it('the delivery system’s close-up shows a distance that matches the position’s age', async () => {
   const ui = await renderOpened('delivery');
   await startDemo(ui, 'clock');
   skipToEnd(ui);

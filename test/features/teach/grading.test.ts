@@ -5,7 +5,7 @@ import { homeworkOf } from '../../../src/features/homework/state.ts';
 import { challengeTasks, taskAddress } from '../../../src/formats/homework/task.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
 import { TASK, linkOf, solutionAt } from '../../formats/homework/class.ts';
-import { fakeTaskWorkers } from '../../worker/task-workers.ts';
+import { fakeTaskWorkers } from '../../ports/task-workers.ts';
 import '../../../src/shell/features.ts';
 
 test('a task’s link that names the search opens the page for protocols', () => {

@@ -8,7 +8,7 @@ import { stepIdOf } from '../../app/guided.ts';
 import { currentPlan, skipToEnd, startDemo, textAt } from '../systems/story-page.ts';
 
 vi.mock('../../../src/worker/tasks/open-worker.ts', async () => ({
-  openTaskWorker: (await import('../../worker/task-workers.ts')).openEagerWorker,
+  openTaskWorker: (await import('../../ports/task-workers.ts')).openEagerWorker,
 }));
 vi.setConfig({ testTimeout: 240_000 });
 

@@ -11,8 +11,9 @@ import { hiLatn } from '../../../src/i18n/history-io/hi-latn.ts';
 import { recordProblemText } from '../../../src/i18n/history-io/problem-text.ts';
 import { NOTATIONS, historyArbitrary, read } from './history-files.ts';
 import { forAll } from '../../for-all.ts';
+import { sized } from '../../tiers.ts';
 
-const FILES = process.env['PROVE'] ? 10_000 : 1_000;
+const FILES = sized(1_000, 10_000);
 
 type Damage = (text: string, at: number, length: number, junk: string) => string;
 const DAMAGES: readonly Damage[] = [

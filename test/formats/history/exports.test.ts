@@ -16,9 +16,9 @@ import { judgeRecord } from '../../../src/formats/history/check.ts';
 import { runText } from '../../../src/formats/history/run-histories.ts';
 import { explainedReportOfRun } from '../../../src/worker/check/explained-report.ts';
 import { read } from './history-files.ts';
-import { byTier, oneIn } from '../../tiers.ts';
+import { sized } from '../../tiers.ts';
 
-const RUNS = process.env['PROVE'] ? 2 : 1;
+const RUNS = sized(1, 2);
 const PLAIN = { seed: 1, settings: [], interventions: [], engineRevision: ENGINE_REVISION };
 
 const CASES = BUILT_IN.flatMap((scenario) =>
@@ -68,33 +68,32 @@ const inAllForms = (verdict: string, unchecked: number) =>
 
 const live = new Set<string>();
 
-for (const [tag, cases] of byTier(CASES, oneIn(7)))
-  test.each(cases)(
-    `checking a run’s exported history gives the same verdict as checking the run live: %s${tag}`,
-    (_, run, { fibres }) => {
-      const faults = fc.record({
-        seed: fc.nat(1_000_000),
-        cut: fc.subarray(
-          fibres.map(({ id }) => id),
-          { minLength: 1 },
-        ),
-        at: fc.integer({ min: SECOND, max: 2 * SECOND }),
-        lasts: fc.integer({ min: SECOND / 2, max: 2 * SECOND }),
-      });
-      fc.assert(
-        fc.property(faults, ({ seed, cut, at, lasts }) => {
-          const interventions = partition(cut, at, at + lasts);
-          const until = process.env['PROVE'] ? 60 * SECOND : 5 * SECOND;
-          const { simulation, report } = simulateRun({ ...run, seed, interventions }, until);
-          const { linearizable, unchecked } = report.consistency;
-          live.add(linearizable);
-          if (unchecked) live.add('unchecked');
-          expect(checked(simulation)).toEqual(inAllForms(linearizable, unchecked?.operations ?? 0));
-        }),
-        { numRuns: RUNS, endOnFailure: true },
-      );
-    },
-  );
+test.each(CASES)(
+  'checking a run’s exported history gives the same verdict as checking the run live: %s',
+  (_, run, { fibres }) => {
+    const faults = fc.record({
+      seed: fc.nat(1_000_000),
+      cut: fc.subarray(
+        fibres.map(({ id }) => id),
+        { minLength: 1 },
+      ),
+      at: fc.integer({ min: SECOND, max: 2 * SECOND }),
+      lasts: fc.integer({ min: SECOND / 2, max: 2 * SECOND }),
+    });
+    fc.assert(
+      fc.property(faults, ({ seed, cut, at, lasts }) => {
+        const interventions = partition(cut, at, at + lasts);
+        const until = sized(5 * SECOND, 60 * SECOND);
+        const { simulation, report } = simulateRun({ ...run, seed, interventions }, until);
+        const { linearizable, unchecked } = report.consistency;
+        live.add(linearizable);
+        if (unchecked) live.add('unchecked');
+        expect(checked(simulation)).toEqual(inAllForms(linearizable, unchecked?.operations ?? 0));
+      }),
+      { numRuns: RUNS, endOnFailure: true },
+    );
+  },
+);
 
 test('the export tests cover every built-in scenario and every verdict', () => {
   expect(new Set(CASES.map(([, run]) => run.scenario)).size).toBe(BUILT_IN.length);

@@ -3,8 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { judgeRecord } from '../../../src/formats/history/check.ts';
 import { edn, judged as judgedText, read } from './history-files.ts';
 import { forAll } from '../../for-all.ts';
+import { sized } from '../../tiers.ts';
 
-const RUNS = process.env['PROVE'] ? 5_000 : 500;
+const RUNS = sized(500, 5_000);
 
 interface Client {
   process: number;

@@ -11,8 +11,9 @@ import { isLinearizablePlain } from '../../property/plain-search.ts';
 import { recordedFrom } from '../../property/random-histories.ts';
 import { read } from './history-files.ts';
 import { forAll } from '../../for-all.ts';
+import { sized } from '../../tiers.ts';
 
-const RUNS = process.env['PROVE'] ? 5000 : 400;
+const RUNS = sized(400, 5000);
 
 type Type = RecordedEvent['type'];
 type Fields = Readonly<Record<string, unknown>>;

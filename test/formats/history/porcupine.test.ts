@@ -5,6 +5,7 @@ import { en } from '../../../src/i18n/history-io/en.ts';
 import { recordProblemText } from '../../../src/i18n/history-io/problem-text.ts';
 import { judged, read } from './history-files.ts';
 import { forAll } from '../../for-all.ts';
+import { sized } from '../../tiers.ts';
 
 type Exchange = readonly [input: object, output: unknown];
 
@@ -185,7 +186,7 @@ test('the checker agrees with a brute-force search on histories of MIT course 6.
     isPut ? err !== 'ErrNoKey' || version > 0 : err === 'ErrNoKey' || (err === 'OK' && version > 0);
   const verdicts = new Set<string>();
   const sensibleSteps = fc.array(step.filter(isSensible), { minLength: 1, maxLength: 5 });
-  forAll(process.env['PROVE'] ? 30_000 : 2000, sensibleSteps, (steps) => {
+  forAll(sized(2000, 30_000), sensibleSteps, (steps) => {
     fc.pre(steps.some(({ err }) => err !== 'ErrMaybe'));
     const lines = steps.map(({ isPut, value, version, err, call, lasts }, ClientId) => {
       const [some, none] = [

@@ -3,8 +3,9 @@ import { expect, test } from 'vitest';
 import { writeHistories } from '../../../src/formats/history/write.ts';
 import { historyArbitrary, read } from './history-files.ts';
 import { forAll } from '../../for-all.ts';
+import { sized } from '../../tiers.ts';
 
-const RUNS = process.env['PROVE'] ? 5_000 : 500;
+const RUNS = sized(500, 5_000);
 
 test.each(['jsonl', 'edn'] as const)('histories round-trip through %s', (format) => {
   const someHistories = fc.array(historyArbitrary, { minLength: 1, maxLength: 3 });

@@ -29,7 +29,7 @@ test('a stage of Raft is graded with the search, even if its link does not name 
   expect(taskAt('?code=raft-election')).toHaveProperty('search');
 });
 
-test('a bug that only the search reaches fails a new task, and still passes an old one @ci', async () => {
+test('a bug that only the search reaches fails a new task, and still passes an old one', async () => {
   await loadSandbox();
   // The fixed runs all have five replicas.
   const source = `${CHALLENGES[0].solution}\nfunction onStart(node) { if (node.majority === 2) throw 1; }`;

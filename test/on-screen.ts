@@ -1,0 +1,28 @@
+/** What a screen should say, from the catalogues and from the run, so that a test repeats neither a label nor a number. */
+import type { Micros, Run } from '../src/engine/index.ts';
+import { measureMetrics } from '../src/worker/run/figures.ts';
+import { simulated } from './engine/runs.ts';
+
+const MARK = '\u{E000}';
+
+/**
+ * Matches a catalogue's sentence, whatever stands for its parameters that are not `known`. Only text can be left
+ * open: a number may decide the sentence's form.
+ */
+export function anyOf<Parameters extends object>(
+  sentence: (parameters: Parameters) => string,
+  known: Partial<Parameters> = {},
+): RegExp {
+  const parameters = new Proxy(known, { get: (_, name) => Reflect.get(known, name) ?? MARK });
+  const escaped = sentence(parameters as Parameters).replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  return new RegExp(escaped.replaceAll(/\s/g, '\\s').replaceAll(MARK, '.+'));
+}
+
+/** The numbers in a text, in their order, in any of the three languages. */
+export const numbersIn = (text: string | null): number[] =>
+  Array.from(text?.match(/\d+(,\d{2,3})*(\.\d+)?/g) ?? [], (one) =>
+    Number(one.replaceAll(',', '')),
+  );
+
+/** The counts of a run at a moment, from a simulation of its own, for the window that the dashboard shows. */
+export const outcomesAt = (run: Run, time: Micros) => measureMetrics(simulated(run, time)).outcomes;
