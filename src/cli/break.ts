@@ -8,6 +8,7 @@ import { incidentJson, setupOf, wordingIn } from './incident.ts';
 import { choice, optionsFrom, seedOptions } from './options.ts';
 import type { SWARM } from './definitions/swarm.ts';
 import type { OptionValues } from './definitions/types.ts';
+import { brokenInvariantLines } from './swarm-runs.ts';
 import { runTasks } from './tasks.ts';
 import { forTerminal } from './usage.ts';
 import type { CommandResult } from './usage.ts';
@@ -29,7 +30,19 @@ export async function breakScenario(
     (finishedRuns) =>
       w.messages.battery.progress({ finishedRuns, totalRuns: goals.length * maxRuns }),
   );
-  const results = goals.map((goal, at) => ({ goal, ...progress[at]!.at(-1)! }));
+  const { name: scenario } = chosen.scenario;
+  const results = [];
+  for (const [at, goal] of goals.entries()) {
+    const last = progress[at]!.at(-1)!;
+    if ('assertion' in last) {
+      const { assertion } = last;
+      const report = options.json
+        ? { scenario, findings: [], assertion }
+        : [...brokenInvariantLines(assertion, cli), ''].join('\n');
+      return { ...printed(report, chosen.warnings, [], cli), exitCode: 1 };
+    }
+    results.push({ goal, ...last });
+  }
   const findings = results.map(({ goal, runsTried, counterexample, isUntested }) => ({
     goal,
     runs: runsTried,
@@ -55,7 +68,6 @@ export async function breakScenario(
       ...(one.counterexample ? [linkTo(one.counterexample) ?? cli.swarm.noLink] : []),
     ].map((line) => `  ${line}`),
   ]);
-  const { name: scenario } = chosen.scenario;
   const text = [`${w.messages.break.title}: ${scenario}, ${setupOf(w, chosen)}`, ...lines, ''].join(
     '\n',
   );

@@ -1,7 +1,10 @@
 /** Runs random fault-injection simulations on all cores. Results do not depend on thread scheduling. */
 import { createSimulation, shrinkFailure } from '../engine/index.ts';
-import type { SwarmFailure, Profile, Run } from '../engine/index.ts';
+import type { Micros, Profile, Run } from '../engine/index.ts';
+import { shrinkBrokenInvariant } from '../engine/internal.ts';
+import type { AssertedFailure, BrokenInvariant } from '../engine/internal.ts';
 import { encodeLink } from '../formats/link/link.ts';
+import type { CliWords } from '../i18n/cli/index.ts';
 import { createTaskRunner } from './tasks.ts';
 import { showProgress } from './usage.ts';
 
@@ -15,6 +18,8 @@ export interface SwarmResult {
     readonly seed: number;
     readonly promise: string;
     readonly link: string | null;
+    /** Set if the engine broke one of its own invariants, which `promise` then names. */
+    readonly assertion?: BrokenInvariant;
   } | null;
 }
 
@@ -35,7 +40,7 @@ function trySeeds({ profile, firstSeed, runs, onlyProperty }: SwarmRequest, unti
     at: (index: number) => [firstSeed + index, profile, onlyProperty] as const,
   };
   const runner = createTaskRunner();
-  const results: (SwarmFailure | null)[] = [];
+  const results: (AssertedFailure | null)[] = [];
   let done = 0;
   let firstNotPassed = 0;
   return new Promise<typeof results>((resolve, reject) => {
@@ -66,9 +71,9 @@ export async function swarmOf(
   const breaches = counted.filter((breach) => breach !== null);
   const [failure] = breaches;
   const wallMs = Math.round(performance.now() - startedAt);
-  const shrunk = failure && request.linksFirstFailure ? shrinkFailure(failure) : null;
+  const shrunk = failure && request.linksFirstFailure ? shrink(failure) : null;
   return {
-    shrunk,
+    shrunk: shrunk?.run ?? null,
     runs: counted.length,
     safetyViolations: breaches.filter(({ kind }) => kind === 'safety').length,
     livenessFailures: breaches.filter(({ kind }) => kind === 'liveness').length,
@@ -77,20 +82,30 @@ export async function swarmOf(
       ? {
           seed: failure.seed,
           promise: failure.promise,
-          link: shrunk && linkOf(shrunk),
+          link: shrunk && linkOf(shrunk.run, shrunk.at),
+          ...(failure.assertion && { assertion: failure.assertion }),
         }
       : null,
   };
 }
 
-/**
- * Returns a share link to the minimised failing run. It opens at the first linearizability violation, if any, or else
- * at the end.
- */
-function linkOf(run: ReturnType<typeof shrinkFailure>): string | null {
+/** The minimised failing run, and when it breaks an invariant, or first violates linearizability, or else ends. */
+function shrink(failure: AssertedFailure): { readonly run: Run; readonly at: Micros } {
+  if (failure.assertion) return shrinkBrokenInvariant(failure.run, failure.assertion);
+  const run = shrinkFailure(failure);
   const simulation = createSimulation(run);
   simulation.runUntil(run.scenario.duration);
   const [first] = simulation.measures().violations;
-  const link = encodeLink({ run, playhead: first?.time ?? run.scenario.duration });
+  return { run, at: first?.time ?? run.scenario.duration };
+}
+
+function linkOf(run: Run, playhead: Micros): string | null {
+  const link = encodeLink({ run, playhead });
   return link.ok ? link.value : null;
 }
+
+/** The stack's first line has the simulated time, the replica and the values. */
+export const brokenInvariantLines = (
+  { invariant, facts, stack }: BrokenInvariant,
+  { swarm: messages }: CliWords,
+): string[] => [messages.assertion({ seed: String(facts.seed), invariantName: invariant }), stack];

@@ -13,7 +13,7 @@ import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
 import { SWARM, SWARM_PROTOCOLS, SWARM_RUNS, TABLE_RUNS } from './definitions/swarm.ts';
 import { choice, seedOptions } from './options.ts';
-import { swarmOf } from './swarm-runs.ts';
+import { brokenInvariantLines, swarmOf } from './swarm-runs.ts';
 import type { SwarmResult } from './swarm-runs.ts';
 import { bugTable } from './swarm-table.ts';
 import { UsageError, forTerminal } from './usage.ts';
@@ -164,11 +164,8 @@ function listed(items: readonly Listed[], json: boolean): string {
     .join('');
 }
 
-function formatResult(
-  result: SwarmResult,
-  details: readonly string[],
-  { swarm: messages, bugs: mistakes }: CliWords,
-): string {
+function formatResult(result: SwarmResult, details: readonly string[], words: CliWords): string {
+  const { swarm: messages, bugs: mistakes } = words;
   const { runs, safetyViolations, livenessFailures, wallMs, firstFailure } = result;
   const lines = [
     messages.result({
@@ -179,10 +176,12 @@ function formatResult(
     }),
   ];
   if (firstFailure) {
-    const { seed, promise: property, link } = firstFailure;
+    const { seed, promise: property, link, assertion } = firstFailure;
     const violationText = mistakes.promises[property as keyof typeof mistakes.promises];
     lines.push(
-      messages.first({ seed: String(seed), invariantName: property, violationText }),
+      ...(assertion
+        ? brokenInvariantLines(assertion, words)
+        : [messages.first({ seed: String(seed), invariantName: property, violationText })]),
       ...details,
       link ?? messages.noLink,
     );

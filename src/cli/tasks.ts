@@ -2,13 +2,14 @@
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads';
-import { trySeed } from '../engine/index.ts';
 import {
   SHARED_TASKS,
   TaskRunner,
+  asserted,
   measureClaims,
   searchProtocol,
   serveTask,
+  trySeedAsserted,
 } from '../engine/internal.ts';
 import type {
   OpenTaskWorker,
@@ -21,13 +22,28 @@ import { gradeBatch } from '../formats/homework/grade.ts';
 import { measureBatchRun } from './batch-run.ts';
 import { showProgress } from './usage.ts';
 
+/** The search of `swarm --scenario`. A broken invariant ends it, and is its last result. */
+function* assertedBreak(question: TaskInput<typeof SHARED_TASKS.break>) {
+  const search = SHARED_TASKS.break(question);
+  for (;;) {
+    const step = asserted(() => search.next());
+    if ('assertion' in step) {
+      yield step;
+      return;
+    }
+    if (step.result.done) return;
+    yield step.result.value;
+  }
+}
+
 const TASKS = {
   ...SHARED_TASKS,
+  break: assertedBreak,
   batchRun: measureBatchRun,
   gradeBatch,
   claims: (input: Readonly<Parameters<typeof measureClaims>>) => [measureClaims(...input)],
   searchProtocol,
-  swarmRun: (input: Readonly<Parameters<typeof trySeed>>) => [trySeed(...input)],
+  swarmRun: (input: Readonly<Parameters<typeof trySeedAsserted>>) => [trySeedAsserted(...input)],
 } satisfies TaskTable;
 
 type Tasks = typeof TASKS;

@@ -103,6 +103,8 @@ export { raftTiming } from './protocol/raft/timing.ts';
 export { isSerial } from './validation/level.ts';
 export { modeAt } from './scenario/presets.ts';
 export { allowsSerial, serialLevelIn } from './scenario/serial.ts';
+export { asserted, shrinkBrokenInvariant, trySeedAsserted } from './swarm/broken-invariant.ts';
+export type { AssertedFailure, BrokenInvariant } from './swarm/broken-invariant.ts';
 export { SERIAL_PROFILE } from './swarm/dynamo/bugs.ts';
 export { recordedEventsOf } from './history/recorded-events.ts';
 export type { PaxosNote } from './protocol/dynamo/notes.ts';

@@ -58,6 +58,9 @@ export function appended<T>(list: readonly T[], item: T): readonly T[] {
   return list.length === 0 ? [item] : list.toSpliced(list.length, 0, item);
 }
 
+/** Throws because the engine broke one of its own invariants. `values` show how. See run/assertions.ts. */
+export type FailAssertion = (invariant: string, values: object) => never;
+
 export type Json =
   | null
   | boolean

@@ -1,4 +1,5 @@
 import type { Input, Micros, OperationId, ProtocolTypes, Reply, Request } from '../model.ts';
+import { kernelAssertions } from './assertions.ts';
 import { observersByHook } from './observers.ts';
 import type { ObserversByHook } from './observers.ts';
 import type { KeyedRandom } from './random.ts';
@@ -43,6 +44,7 @@ export class Core {
   }
 
   schedule(at: Micros, kind: number, named: number): void {
+    kernelAssertions.active?.scheduling(this.now, at);
     this.queue.push(at, (named << KIND_BITS) | kind);
   }
 

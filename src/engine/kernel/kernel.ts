@@ -4,6 +4,7 @@
  */
 import { unboxed } from '../model.ts';
 import type { ClientId, Micros, Request } from '../model.ts';
+import { kernelAssertions } from './assertions.ts';
 import { Core, EVENT, eventKindOf, eventIndexOf } from './core.ts';
 import { attemptCause, KeyedRandom } from './random.ts';
 import { DeliveryFilter } from './delivery-filter.ts';
@@ -175,8 +176,13 @@ export class Kernel implements ClientOut {
   start(): void {
     if (this.hasStarted) throw new Error('the kernel has started already');
     this.hasStarted = true;
-    for (const replica of this.replicaSet.all) this.replicaSet.boot(replica);
-    this.clients.start(0, this);
+    const leave = kernelAssertions.active?.enter(this.spec, this.core);
+    try {
+      for (const replica of this.replicaSet.all) this.replicaSet.boot(replica);
+      this.clients.start(0, this);
+    } finally {
+      leave?.();
+    }
   }
 
   /** The time of the next event or intervention, or Infinity. A lower bound, as a timer may have been postponed. */
@@ -186,6 +192,15 @@ export class Kernel implements ClientOut {
 
   runUntil(t: Micros): void {
     if (!this.hasStarted) throw new Error('the kernel has not started');
+    const leave = kernelAssertions.active?.enter(this.spec, this.core);
+    try {
+      this.advance(t);
+    } finally {
+      leave?.();
+    }
+  }
+
+  private advance(t: Micros): void {
     const { core } = this;
     for (;;) {
       const eventAt = core.queue.nextTime();
@@ -193,10 +208,12 @@ export class Kernel implements ClientOut {
       if (intervention && intervention.at <= eventAt) {
         if (intervention.at > t) break;
         this.pendingInterventions = this.pendingInterventions.slice(1);
+        kernelAssertions.active?.advancing(core.now, intervention.at);
         core.now = unboxed(intervention.at);
         this.apply(intervention);
       } else {
         if (eventAt > t || eventAt === Infinity) break;
+        kernelAssertions.active?.advancing(core.now, eventAt);
         core.now = unboxed(eventAt);
         this.processEvent(core.queue.pop());
       }

@@ -8,6 +8,7 @@ import type {
   ProtocolTypes,
   ReplicaId,
 } from '../model.ts';
+import { kernelAssertions } from './assertions.ts';
 import { Journal } from './journal.ts';
 import type { JournalRecord } from './journal.ts';
 import type { Endpoint, ReplicaView, Slot } from './ports.ts';
@@ -190,6 +191,7 @@ export class Replica implements ReplicaView {
 
   /** Marks the first `count` records ever appended as durable. Drops records that a durable snapshot replaces. */
   sync(count: number): void {
+    kernelAssertions.active?.syncing(this, count);
     const before = this.synced;
     // Never decrease `synced`: `count` may refer to an old journal that a mode switch replaced during the sync.
     this.synced = Math.max(before, count - this.base);

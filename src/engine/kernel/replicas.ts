@@ -1,4 +1,5 @@
 import type { Input, Micros, ProtocolTypes, Request } from '../model.ts';
+import { kernelAssertions } from './assertions.ts';
 import { Clocks } from './clocks.ts';
 import { EVENT } from './core.ts';
 import type { Core } from './core.ts';
@@ -379,6 +380,7 @@ export class Replicas implements HostPort {
 
   private step(replica: Replica, input: Input<ProtocolTypes>, reason: Reason): void {
     const { core, effects } = this;
+    kernelAssertions.active?.stepping(replica);
     effects.begin(replica, reason, input.kind === 'synced');
     replica.step(input, effects);
     core.stepped(replica.slot, input);

@@ -243,4 +243,6 @@ export interface KernelSpec {
   readonly interventions: readonly ResolvedIntervention[];
   readonly onRandomDraw?: (drawn: RecordedDraw) => void;
   readonly trace?: Trace;
+  /** What this was built from. The kernel only passes it on to its assertions, which exempt some scenarios. */
+  readonly scenario?: object;
 }

@@ -1,6 +1,7 @@
 /** Delivers or drops messages. Each message needs only one queued event, however long its route is. */
 import { unboxed } from '../model.ts';
 import type { Micros } from '../model.ts';
+import { kernelAssertions } from './assertions.ts';
 import { EVENT } from './core.ts';
 import type { Core } from './core.ts';
 import { sampleDelay } from './delay.ts';
@@ -72,6 +73,7 @@ export class Transport implements StreamPort {
     if (from < 0) transit.accessBefore = this.accessLatency(from, transit);
     if (to < 0) transit.accessAfter = this.accessLatency(to, transit);
     this.network.send(core.now, transit, core.draws);
+    kernelAssertions.active?.sent(transit);
     this.enqueue(transit, this.inFlight.add(transit));
     core.sent(transit);
   }
@@ -101,6 +103,7 @@ export class Transport implements StreamPort {
 
   /** Marks a message as delivered. `numbers` are the message's fields to include in the trace hash. */
   deliver(transit: Transit, numbers: readonly number[] | null = null): void {
+    kernelAssertions.active?.delivering(transit);
     transit.fate = 'delivered';
     this.delivered++;
     this.core.ended(TRACED.delivered, transit, numbers);

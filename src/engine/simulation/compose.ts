@@ -392,6 +392,7 @@ export function composeSimulation(
       ...(options.observers?.(() => kernel.replicas, { scenario, world }) ?? []),
     ],
     interventions,
+    scenario,
     ...(options.recorder && { onRandomDraw: options.recorder }),
     ...(options.trace && { trace: options.trace }),
   });

@@ -87,6 +87,18 @@ export function shrinkFailure(failure: SwarmFailure, most = TRIES): SwarmRun {
   const { promise: property, run, kind } = failure;
   const { at: brokenAt } = locateViolation(failure);
   const until = kind === 'liveness' ? run.scenario.duration : brokenAt;
+  const stillFails = (fewer: SwarmRun): boolean =>
+    firstViolatedProperty(fewer, property, until) !== null;
+  return shrinkFaults(run, brokenAt, stillFails, most);
+}
+
+/** Removes faults from a run that fails at `brokenAt`, for as long as `stillFails` holds. The final repair stays. */
+export function shrinkFaults(
+  run: SwarmRun,
+  brokenAt: Micros,
+  stillFails: (run: SwarmRun) => boolean,
+  most = TRIES,
+): SwarmRun {
   const whole = run.scenario;
   const repairedAt = whole.timeline.at(-1)?.at ?? 0;
   const repair = whole.timeline.filter(({ at }) => at >= repairedAt);
@@ -96,7 +108,5 @@ export function shrinkFailure(failure: SwarmFailure, most = TRIES): SwarmRun {
   });
   // Faults after the violation cannot have caused it.
   const faults = whole.timeline.filter(({ at }) => at < repairedAt && at <= brokenAt);
-  const stillFails = (fewer: Readonly<typeof faults>): boolean =>
-    firstViolatedProperty(runOf(fewer), property, until) !== null;
-  return runOf(shrinkList(faults, stillFails, most));
+  return runOf(shrinkList(faults, (fewer) => stillFails(runOf(fewer)), most));
 }

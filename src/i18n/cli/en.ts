@@ -134,6 +134,8 @@ export const en = {
       `${p.runCount} runs in ${p.wallSeconds} s: ${p.safetyViolationCount} violated safety, ${p.livenessViolationCount} violated liveness (did not recover)`,
     first: (p: { seed: string; invariantName: string; violationText: string }) =>
       `Seed ${p.seed} breaks ${p.invariantName}. What should have held: ${p.violationText}`,
+    assertion: (p: { seed: string; invariantName: string }) =>
+      `Seed ${p.seed} breaks ${p.invariantName}, an invariant of the simulator itself. This is a bug in CAP Local.`,
     serialAlone: (p: { option: string }) => `--serial draws its own runs: leave out ${p.option}.`,
     otherProtocol: (p: { bug: string; protocol: string }) =>
       `${p.bug} is a bug of ${p.protocol}: leave out --protocol.`,

@@ -124,6 +124,8 @@ export const hiLatn: CliMessages = {
       `${p.wallSeconds} s mein ${p.runCount} baar chalaya: ${p.safetyViolationCount} baar safety tooti, ${p.livenessViolationCount} baar liveness tooti (system sambhal nahi paya)`,
     first: (p) =>
       `Seed ${p.seed} par ${p.invariantName} toot gaya. Hona yeh chahiye tha: ${p.violationText}`,
+    assertion: (p) =>
+      `Seed ${p.seed} par simulator ka apna invariant ${p.invariantName} toot gaya. Yeh CAP Local ka bug hai.`,
     serialAlone: (p) => `--serial apne runs khud banata hai: ${p.option} hata dijiye.`,
     otherProtocol: (p) => `${p.bug} ${p.protocol} ka bug hai: --protocol hata dijiye.`,
     found: (p) => `seed ${p.seed} par mila, ${p.runCount} baar chalane par`,

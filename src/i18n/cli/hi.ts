@@ -108,6 +108,8 @@ export const hi: CliMessages = {
       `${p.wallSeconds} s में ${p.runCount} बार चलाया: ${p.safetyViolationCount} बार safety टूटी, ${p.livenessViolationCount} बार liveness टूटी (सिस्टम संभल नहीं पाया)`,
     first: (p) =>
       `Seed ${p.seed} पर ${p.invariantName} टूट गया। होना यह चाहिए था: ${p.violationText}`,
+    assertion: (p) =>
+      `Seed ${p.seed} पर सिमुलेटर का अपना invariant ${p.invariantName} टूट गया। यह CAP Local का bug है।`,
     serialAlone: (p) => `--serial अपने रन ख़ुद बनाता है: ${p.option} हटा दीजिए।`,
     otherProtocol: (p) => `${p.bug} ${p.protocol} का bug है: --protocol हटा दीजिए।`,
     found: (p) => `seed ${p.seed} पर मिला, ${p.runCount} बार चलाने पर`,

@@ -2,6 +2,7 @@
 import { appended } from '../../model.ts';
 import type { OperationId, ReplicaId, Reply, Request, Value } from '../../model.ts';
 import { ageHere } from './staleness-bounds.ts';
+import { dynamoAssertions } from './assertions.ts';
 import { startWrite } from './coordinate-write.ts';
 import { shortage } from './levels.ts';
 import { merges } from './crdt-versions.ts';
@@ -113,6 +114,7 @@ function onAnswers(step: DynamoStep, reading: Reading): void {
     state.coordinations.set(request.id, reading);
     return;
   }
+  dynamoAssertions.active?.gathered(step, 'read', required, readFrom);
   const versions = answers.map(({ version }) => version);
   const newest = config.bug === 'first-answer-wins' ? versions[0]! : newestOf(versions, config);
   // The result is as fresh as the freshest responder, so use the smallest staleness bound.
@@ -180,6 +182,7 @@ export function onReadRepairAck(step: DynamoStep, from: ReplicaId, operation: Op
     state.coordinations.set(operation, { ...repairing, upToDate });
     return;
   }
+  dynamoAssertions.active?.gathered(step, 'read', repairing.required, upToDate);
   state.coordinations.delete(operation);
   out.cancelTimer(timerOf(operation));
   conclude(step, repairing);

@@ -4,6 +4,7 @@
 import { appended } from '../../model.ts';
 import type { OperationId, ReplicaId, Reply } from '../../model.ts';
 import { trackUndelivered, markDelivered, tracksStaleness } from './staleness-bounds.ts';
+import { dynamoAssertions } from './assertions.ts';
 import { confirm } from './confirmed.ts';
 import { hintFor } from './hinted-handoff.ts';
 import { merges } from './crdt-versions.ts';
@@ -118,6 +119,7 @@ function onAcks(
   const { key, value } = version;
   const hasReplied = wasAnswered || isEnough(step, write, acked);
   if (hasReplied && !wasAnswered) {
+    dynamoAssertions.active?.gathered(step, 'write', write.required, acked);
     out.note({ kind: 'acknowledged', operation: value.id, key, by: acked });
     out.respond(value.id, acknowledgement(write, acked));
   }

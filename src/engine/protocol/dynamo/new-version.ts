@@ -3,6 +3,7 @@ import { NO_HISTORY, advanceVector, joinVectors } from '../../causality/version-
 import type { ChangeContext, Limited } from '../../datatypes/record.ts';
 import { isBare, unboxed } from '../../model.ts';
 import type { Content, Micros, Operation, Request } from '../../model.ts';
+import { dynamoAssertions } from './assertions.ts';
 import { peerContentsOf } from './confirmed.ts';
 import { withLocalChange, joinVersions } from './crdt-versions.ts';
 import type { MergingVersion } from './crdt-versions.ts';
@@ -23,6 +24,7 @@ export function newVersion(
   const { state } = step;
   const { key } = request.op;
   const stamp: Stamp = dated === null ? nextStamp(step, request, base) : [dated, state.self];
+  dynamoAssertions.active?.stamped(step, base, stamp);
   const held = joinVectors(state.contexts.get(key) ?? NO_HISTORY, base?.vector ?? NO_HISTORY);
   return {
     key,

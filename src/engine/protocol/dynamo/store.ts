@@ -3,6 +3,7 @@ import { NO_HISTORY, dominates, joinVectors } from '../../causality/version-vect
 import { INITIAL, appended } from '../../model.ts';
 import type { Content, Key, ReplicaId } from '../../model.ts';
 import { appliedRecord } from './applied-record.ts';
+import { dynamoAssertions } from './assertions.ts';
 import { dropHints, hintLike, putHint } from './hints.ts';
 import { NOTHING_MERGED, hasMore, joinVersions, merges } from './crdt-versions.ts';
 import { walkOf } from './ring.ts';
@@ -73,6 +74,7 @@ export function apply(step: DynamoStep, version: DynamoVersion, blindly = false)
   const knew = recordSeen(state, version);
   if (wins) {
     const taken = withTombstoneBug(version, config);
+    dynamoAssertions.active?.storing(step, current, taken);
     state.store.set(key, taken);
     state.changedKeys = appended(state.changedKeys, key);
     out.persist(appliedRecord(taken), config.commitLog === 'batch');
@@ -89,9 +91,11 @@ export function apply(step: DynamoStep, version: DynamoVersion, blindly = false)
  * Stores a merged CRDT version. Always syncs to disk before replying: a replica that lost its own change in a crash
  * could reuse that change's sequence number.
  */
-function storeJoined({ state, out }: DynamoStep, version: DynamoVersion): void {
+function storeJoined(step: DynamoStep, version: DynamoVersion): void {
+  const { state, config, out } = step;
   const { key } = version;
   if (state.store.get(key) === version) return;
+  dynamoAssertions.active?.storing(step, stored(state, config, key), version);
   recordSeen(state, version);
   state.store.set(key, version);
   state.changedKeys = appended(state.changedKeys, key);

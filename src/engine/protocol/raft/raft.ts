@@ -6,6 +6,7 @@
 import type { Input, Protocol, ReplicaFacts, ReplicaId } from '../../model.ts';
 import type { StateMachine } from '../state-machine/types.ts';
 import { onAppendEntries, onAppendEntriesReply, onSynced } from './append-entries.ts';
+import { raftAssertions } from './assertions.ts';
 import {
   onElectionTimeout,
   onHeartbeatTimeout,
@@ -200,9 +201,11 @@ export function createRaft<S extends object>(
         now,
         out: extension?.wrapEffects(state, input, out) ?? out,
       };
+      const assertAfterStep = raftAssertions.active?.(state, config);
       extension?.beforeStep(state, context);
       if (!extension?.interceptInput(state, input, context)) onInput(state, input, context);
       extension?.afterStep(state, context);
+      assertAfterStep?.();
     },
     clone: (state) => cloneState(state, machine),
     bytes,

@@ -3,6 +3,7 @@
  * reply, which the caller sends only after the disk has synced.
  */
 import type { Key } from '../../../model.ts';
+import { dynamoAssertions } from '../assertions.ts';
 import { apply, stored } from '../store.ts';
 import type { DynamoState, DynamoStep } from '../types.ts';
 import { NO_BALLOT, higherOf, isHigher } from './ballot.ts';
@@ -13,7 +14,9 @@ const UNUSED: Acceptor = { promised: NO_BALLOT, accepted: null, committed: false
 export const acceptorOf = ({ paxos }: DynamoState, key: Key): Acceptor =>
   paxos.acceptors.get(key) ?? UNUSED;
 
-function save({ state, out }: DynamoStep, key: Key, acceptor: Acceptor): void {
+function save(step: DynamoStep, key: Key, acceptor: Acceptor): void {
+  const { state, out } = step;
+  dynamoAssertions.active?.saving(step, key, acceptorOf(state, key), acceptor);
   state.paxos.acceptors.set(key, acceptor);
   out.persist({ kind: 'paxos-acceptor', key, acceptor });
 }

@@ -1,0 +1,58 @@
+/**
+ * What every step of a Raft replica preserves (Figures 2 and 3). run/assertions.ts switches these on, so the page's
+ * bundle has only the call. A restart is not a step, so it may lower the commit index and lose what was not synced.
+ */
+import type { FailAssertion } from '../../model.ts';
+import { lastIndex, termAt } from './log.ts';
+import type { RaftConfig } from './settings.ts';
+import type { RaftState } from './state.ts';
+
+/** Called before a step. Returns the function that checks the state after it. */
+type RaftAssertions = (state: RaftState, config: RaftConfig) => (() => void) | null;
+
+export const raftAssertions: { active: RaftAssertions | null } = { active: null };
+
+const factsOf = ({ epoch, term, votedFor, commitIndex, lastApplied, role, log }: RaftState) => ({
+  epoch,
+  term,
+  votedFor,
+  role: role.kind,
+  lastApplied,
+  commitIndex,
+  commitTerm: termAt(log, commitIndex),
+  lastIndex: lastIndex(log),
+  lastTerm: termAt(log, lastIndex(log)),
+});
+
+type Facts = ReturnType<typeof factsOf>;
+
+function brokenBy(before: Facts, after: Facts, { log }: RaftState): string | null {
+  if (after.lastApplied > after.commitIndex) return 'only-committed-entries-are-applied';
+  if (after.commitIndex > after.lastIndex) return 'commit-index-is-within-the-log';
+  if (after.epoch < before.epoch) return 'epoch-never-goes-back';
+  // A replica that learns of a forced takeover adopts its term and log, whatever it had before.
+  if (after.epoch > before.epoch) return null;
+  if (after.term < before.term) return 'term-never-goes-back';
+  if (after.commitIndex < before.commitIndex) return 'commit-index-never-goes-back';
+  // By Log Matching, an entry with the same index and term stands for the whole log up to it.
+  const keeps = (index: number, term: number): boolean =>
+    index < log.first || termAt(log, index) === term;
+  if (!keeps(before.commitIndex, before.commitTerm)) return 'committed-entries-stay';
+  if (after.term > before.term) return null;
+  if (before.votedFor !== null && after.votedFor !== before.votedFor) return 'one-vote-per-term';
+  if (before.role === 'leader' && !keeps(before.lastIndex, before.lastTerm))
+    return 'a-leader-only-appends';
+  return null;
+}
+
+export const createRaftAssertions =
+  (fail: FailAssertion): RaftAssertions =>
+  (state, { bug }) => {
+    if (bug) return null;
+    const before = factsOf(state);
+    return () => {
+      const after = factsOf(state);
+      const broken = brokenBy(before, after, state);
+      if (broken) fail(broken, { replica: state.self, before, after });
+    };
+  };

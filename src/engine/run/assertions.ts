@@ -1,0 +1,97 @@
+/**
+ * The switch for the assertions of the kernel, Raft and Dynamo. They are off unless a test or the `swarm` command turns
+ * them on. They keep nothing between steps, so a clone of a run needs nothing of them.
+ */
+import { createKernelAssertions, kernelAssertions } from '../kernel/assertions.ts';
+import type { KernelAssertions } from '../kernel/assertions.ts';
+import type { Slot } from '../kernel/ports.ts';
+import type { KernelSpec } from '../kernel/spec.ts';
+import type { FailAssertion, Micros, ReplicaId } from '../model.ts';
+import { createDynamoAssertions, dynamoAssertions } from '../protocol/dynamo/assertions.ts';
+import { MODE_PRESETS } from '../protocol/modes.ts';
+import { createRaftAssertions, raftAssertions } from '../protocol/raft/assertions.ts';
+import type { ModePreset } from '../protocol/record.ts';
+import { protocolSettingsOf } from '../scenario/presets.ts';
+import type { Scenario } from '../scenario/types.ts';
+
+/** Where an invariant broke. A protocol that is stepped without a kernel knows only its replica. */
+interface Place {
+  readonly seed?: number;
+  readonly time?: Micros;
+  readonly service?: string;
+  readonly replica?: ReplicaId;
+}
+
+export class InvariantError extends Error {
+  override readonly name = 'InvariantError';
+  readonly invariant: string;
+  /** The place, and the values that break the invariant. */
+  readonly facts: Place;
+
+  constructor(invariant: string, facts: Place) {
+    super(`${invariant} ${JSON.stringify(facts)}`);
+    this.invariant = invariant;
+    this.facts = facts;
+  }
+}
+
+/** The kernel that is taking steps, and the replica that its current event concerns. */
+let running: { spec: KernelSpec; clock: { readonly now: Micros }; slot: Slot } | null = null;
+
+function place(): Place {
+  if (!running) return {};
+  const { spec, clock, slot } = running;
+  const replicas = spec.services.flatMap(({ id: service, replicas: own }) =>
+    own.map((_, replica) => ({ service, replica })),
+  );
+  return { seed: spec.seed, time: clock.now, ...replicas[slot] };
+}
+
+const fail: FailAssertion = (invariant, values) => {
+  throw new InvariantError(invariant, { ...place(), ...values });
+};
+
+const PRESETS = Object.entries<ModePreset>(MODE_PRESETS);
+
+/** True if a service runs a user's protocol, or has an injected bug in any mode that it is in or could switch to. */
+const isMeantToGoWrong = ({ services }: Scenario): boolean =>
+  Object.values(services).some((service) =>
+    PRESETS.some(
+      ([mode, { protocol, isUserCode }]) =>
+        (isUserCode && mode === service.mode) || protocolSettingsOf(service, protocol).bug,
+    ),
+  );
+
+const KERNEL: KernelAssertions = {
+  ...createKernelAssertions(fail, (slot) => {
+    if (running) running.slot = slot;
+  }),
+  enter(spec, clock) {
+    const outer = running;
+    running = { spec, clock, slot: -1 };
+    if (spec.scenario && isMeantToGoWrong(spec.scenario as Scenario)) setAssertions(false);
+    return () => {
+      running = outer;
+      setAssertions(true);
+    };
+  },
+};
+const RAFT = createRaftAssertions(fail);
+const DYNAMO = createDynamoAssertions(fail);
+
+/** Switches the assertions on or off for this thread. */
+export function setAssertions(on: boolean): void {
+  kernelAssertions.active = on ? KERNEL : null;
+  raftAssertions.active = on ? RAFT : null;
+  dynamoAssertions.active = on ? DYNAMO : null;
+}
+
+export function withAssertions<Result>(on: boolean, action: () => Result): Result {
+  const wereOn = kernelAssertions.active !== null;
+  setAssertions(on);
+  try {
+    return action();
+  } finally {
+    setAssertions(wereOn);
+  }
+}
