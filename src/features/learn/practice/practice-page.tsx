@@ -18,7 +18,15 @@ import { firstSceneOf } from './question.ts';
 import { PEOPLE } from './scene.ts';
 import type { Scene } from './scene.ts';
 import { SceneView, usePlayback } from './scene-view.tsx';
-import { KINDS, SET_SIZE, drawQuestion, drawSet, newSetNumber, setNumberIn } from './set.ts';
+import {
+  KINDS,
+  SET_SIZE,
+  drawNumberedSet,
+  drawQuestion,
+  drawSet,
+  newSetNumber,
+  setNumberIn,
+} from './set.ts';
 import type { Kind } from './set.ts';
 import { SittingView, Summary } from './sitting-view.tsx';
 import { sittingOf } from './sitting.ts';
@@ -52,7 +60,7 @@ export function PracticePage() {
   const linked = setNumberIn(location.search);
   const firstDue = typeof linked === 'number' ? undefined : KINDS.find((one) => due.includes(one));
   const startOwn = () => start(drawSet(newSetNumber(), due, lessonsHad), null);
-  const startSet = (number: number) => start(drawSet(number), number);
+  const startSet = (number: number) => start(drawNumberedSet(number), number);
   if (sitting?.isOnScreen)
     return (
       <LearnPage title={text.page.title}>

@@ -5,10 +5,10 @@ import { product, survive } from './kinds/choices.ts';
 import { overlap, race, read } from './kinds/consistency.ts';
 import { clock, merge, repair } from './kinds/repair.ts';
 import { shuffled } from './question.ts';
-import type { Question } from './question.ts';
+import type { Draw, Question } from './question.ts';
 
-/** In the order in which a set asks them: the first lessons first. */
-const DRAWS = {
+/** In the order in which a learner's own set asks them: the first lessons first. A new kind can go anywhere. */
+export const DRAWS = {
   majority,
   read,
   repair,
@@ -26,31 +26,40 @@ const DRAWS = {
 export type Kind = keyof typeof DRAWS;
 export const KINDS = Object.keys(DRAWS) as Kind[];
 
-export interface QuestionRef {
-  readonly kind: Kind;
+/** The kinds of `?practice=NUMBER`. Never change this list: its length and order decide what every number draws. */
+const NUMBERED_KINDS = [
+  'majority',
+  'read',
+  'repair',
+  'product',
+  'merge',
+  'crash',
+  'latency',
+  'clock',
+  'quorum',
+  'overlap',
+  'survive',
+  'race',
+] as const;
+
+type NumberedKind = (typeof NUMBERED_KINDS)[number];
+
+export interface QuestionRef<Name extends string = Kind> {
+  readonly kind: Name;
   readonly seed: number;
 }
 
 export const SET_SIZE = 10;
-const ALWAYS_ASKED: readonly Kind[] = ['majority', 'product'];
+const ALWAYS_ASKED: readonly NumberedKind[] = ['majority', 'product'];
 
-export function drawQuestion({ kind, seed }: QuestionRef): Question {
-  const random = new SeededRandom(seed, KINDS.indexOf(kind) + 1);
-  const question = DRAWS[kind](random);
-  return { ...question, options: shuffled(random, question.options) };
-}
-
-/** Ten kinds: first those in `due`, then those whose lesson the learner has had. */
-export function drawSet(
+/** Ten of `kinds`: first those in `missed`, then those in `taught`. */
+function chooseKinds<Name extends string>(
   seed: number,
-  due: readonly string[] = [],
-  lessonsHad: readonly string[] = [],
-): QuestionRef[] {
-  const missed = KINDS.filter((kind) => due.includes(kind));
-  const isTaught = (kind: Kind) =>
-    lessonsHad.length > 0 && lessonsHad.includes(drawQuestion({ kind, seed }).lesson);
-  const taught = KINDS.filter(isTaught);
-  const drawn = shuffled(new SeededRandom(seed), KINDS);
+  kinds: readonly (Name | NumberedKind)[],
+  missed: typeof kinds = [],
+  taught: typeof kinds = [],
+): QuestionRef<Name | NumberedKind>[] {
+  const drawn = shuffled(new SeededRandom(seed), kinds);
   const wanted = [
     ...missed,
     ...ALWAYS_ASKED,
@@ -58,10 +67,43 @@ export function drawSet(
     ...drawn,
   ];
   const chosen = [...new Set(wanted)].slice(0, SET_SIZE);
-  return [...new Set([...missed, ...taught, ...KINDS])]
+  return [...new Set([...missed, ...taught, ...kinds])]
     .filter((kind) => chosen.includes(kind))
     .map((kind) => ({ kind, seed }));
 }
+
+/** The questions and sets that `draws` gives. Added kinds appear only in a learner's own sets. */
+export function questionBank<Name extends string>(draws: Record<Name | NumberedKind, Draw>) {
+  const kinds = Object.keys(draws) as (keyof typeof draws)[];
+  // Each kind has its own stream of random numbers. Added kinds come last, so that the others keep theirs.
+  const streams = [...new Set([...NUMBERED_KINDS, ...kinds])];
+
+  const drawQuestion = ({ kind, seed }: QuestionRef<keyof typeof draws>): Question => {
+    const random = new SeededRandom(seed, streams.indexOf(kind) + 1);
+    const question = draws[kind](random);
+    return { ...question, options: shuffled(random, question.options) };
+  };
+
+  /** The set that `?practice=NUMBER` names, which is the same for everybody. */
+  const drawNumberedSet = (number: number) => chooseKinds<Name>(number, NUMBERED_KINDS);
+
+  /** A learner's own set: first the kinds in `due`, then those whose lesson the learner has had. */
+  const drawSet = (
+    seed: number,
+    due: readonly string[] = [],
+    lessonsHad: readonly string[] = [],
+  ) => {
+    const missed = kinds.filter((kind) => due.includes(kind));
+    const taught = kinds.filter(
+      (kind) => lessonsHad.length > 0 && lessonsHad.includes(drawQuestion({ kind, seed }).lesson),
+    );
+    return chooseKinds<Name>(seed, kinds, missed, taught);
+  };
+
+  return { drawQuestion, drawNumberedSet, drawSet };
+}
+
+export const { drawQuestion, drawNumberedSet, drawSet } = questionBank<Kind>(DRAWS);
 
 const MAX_SET_NUMBER = 999_999;
 

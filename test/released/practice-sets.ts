@@ -1,0 +1,20 @@
+/** What a practice question asks, without its wording. */
+import { createHash } from 'node:crypto';
+import type { Scenario } from '../../src/engine/index.ts';
+import { canonicalJson } from '../../src/engine/internal.ts';
+import { measurementsOf } from '../../src/features/learn/practice/question.ts';
+import type { Question } from '../../src/features/learn/practice/question.ts';
+
+/** A hash of the options in their order, each with the settings, faults and requests of its run. */
+export function hashOfQuestions(questions: readonly Question[]): string {
+  const runs = questions.map((question) =>
+    measurementsOf(question).map(({ moment: { run, until } }, index) => [
+      question.options[index]!.id,
+      (run.scenario as Scenario).services,
+      run.seed,
+      run.interventions,
+      until,
+    ]),
+  );
+  return createHash('sha256').update(canonicalJson(runs)).digest('hex').slice(0, 8);
+}

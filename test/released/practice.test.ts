@@ -1,0 +1,83 @@
+// @everyday
+/** The sets that `?practice=NUMBER` named in release `3ac960a0f`, and what Practice stored. */
+import { expect, test } from 'vitest';
+import { LessonEvaluator } from '../../src/engine/index.ts';
+import { dueKinds, practiceRecordIn } from '../../src/app/lesson/practice-record.ts';
+import { measurementsOf, rightOptions } from '../../src/features/learn/practice/question.ts';
+import {
+  DRAWS,
+  drawNumberedSet,
+  drawQuestion,
+  drawSet,
+  questionBank,
+  retryOf,
+  setNumberIn,
+} from '../../src/features/learn/practice/set.ts';
+import type { Kind, QuestionRef } from '../../src/features/learn/practice/set.ts';
+import { released } from './fixture.ts';
+import { hashOfQuestions } from './practice-sets.ts';
+
+const read = (name: string) => JSON.parse(released(name, '3ac960a0f'));
+
+/** The hashes of the sets 1 to 1,000. */
+const SETS = Object.entries<string>(read('practice-sets.json'));
+/** Between them, these sets have every kind. */
+const ANSWERED: { address: string; retries: string; questions: object[] }[] =
+  read('practice-answers.json');
+
+/** A later Practice, which has a new kind in first place and the others in reverse order. */
+const extended = questionBank<Kind | 'added'>({
+  added: DRAWS.crash,
+  ...(Object.fromEntries(Object.entries(DRAWS).toReversed()) as typeof DRAWS),
+});
+
+test('1,000 released sets keep their questions and options, even with a kind added and the others reordered', () => {
+  const changed = SETS.filter(([number, hash]) => {
+    const set = extended.drawNumberedSet(Number(number));
+    expect(drawNumberedSet(Number(number))).toEqual(set);
+    return hashOfQuestions(set.map(extended.drawQuestion)) !== hash;
+  });
+  expect(SETS).toHaveLength(1000);
+  expect(changed.map(([number]) => number)).toEqual([]);
+});
+
+test('an added kind is asked in a learner’s own sets, and comes first once it is due', () => {
+  const asked = [1, 2, 3, 4, 5].flatMap((seed) => extended.drawSet(seed).map(({ kind }) => kind));
+  expect(asked).toContain('added');
+  expect(extended.drawSet(1, ['added'])[0]!.kind).toBe('added');
+  expect(extended.drawQuestion({ kind: 'added', seed: 1 }).options).toHaveLength(2);
+});
+
+function answered(ref: QuestionRef) {
+  const question = drawQuestion(ref);
+  const evaluator = new LessonEvaluator();
+  const measurements = measurementsOf(question);
+  const readings = measurements.map(({ readingNames, moment }) =>
+    evaluator.read(readingNames, moment, null),
+  );
+  return {
+    kind: ref.kind,
+    options: question.options.map(({ id }) => id),
+    right: rightOptions(question, readings).map(({ id }) => id),
+    traceHash: evaluator.hashAt(measurements.at(-1)!.moment),
+  };
+}
+
+test.each(ANSWERED)(
+  '$address keeps its right answers, its trace hashes and the questions that follow a miss',
+  ({ address, retries, questions }) => {
+    const set = drawNumberedSet(setNumberIn(address) as number);
+    expect(set.map(answered)).toEqual(questions);
+    expect(hashOfQuestions(set.map(retryOf).map(drawQuestion))).toBe(retries);
+  },
+);
+
+test('a released record is read whole, and the kinds that were due still come first', () => {
+  const entries: Record<string, string> = read('storage.json');
+  const storage = { getItem: (key: string) => entries[key] ?? null, setItem: () => undefined };
+  expect(practiceRecordIn(storage)).toMatchObject(JSON.parse(entries['cap-local-practice']!));
+  const due = dueKinds(storage).toSorted();
+  expect(due).toEqual(['clock', 'race', 'read']);
+  const first = drawSet(1, due).slice(0, due.length);
+  expect(first.map(({ kind }) => kind).toSorted()).toEqual(due);
+});
