@@ -1,20 +1,32 @@
+// @everyday
 import { expect, test } from 'vitest';
 import { command } from '../cli/command.ts';
 import { fieldsOf } from './fields.ts';
 import { released } from './fixture.ts';
 
-const OUTPUTS: { line: string; fields: string[] }[] = JSON.parse(released('json-fields.json'));
+interface Output {
+  readonly line: string;
+  readonly exitCode?: number;
+  /** The fields whose values must stay too, such as a verdict. */
+  readonly values?: object;
+  readonly fields: string[];
+}
+
+const OUTPUTS = (['edbeb77c', '3ac960a0f'] as const).flatMap((release): Output[] =>
+  JSON.parse(released('json-fields.json', release)),
+);
 
 const missing = (fields: string[], value: unknown): string[] => {
   const present = new Set(fieldsOf(value));
   return fields.filter((field) => !present.has(field));
 };
 
-test.each(OUTPUTS.map(({ line, fields }) => [line, fields] as const))(
+test.each(OUTPUTS.map((output) => [output.line, output] as const))(
   '`%s` prints every released field, with its type',
-  async (line, fields) => {
+  async (line, { exitCode = 0, values = {}, fields }) => {
     const { code, stdout, stderr } = await command(line.split(' '));
-    expect(code, stderr).toBe(0);
+    expect(code, stderr).toBe(exitCode);
+    expect(JSON.parse(stdout)).toMatchObject(values);
     expect(missing(fields, JSON.parse(stdout))).toEqual([]);
   },
 );

@@ -1,8 +1,10 @@
-/** The local storage of a browser in which release `1b45c7b0a` saved one item of each kind. */
+// @everyday
+/** One item of each kind, as release `1b45c7b0a` stored it and as `3ac960a0f` exported it. */
 import { expect, onTestFinished, test } from 'vitest';
 import { unfinishedDraft } from '../../src/app/my-work/draft.ts';
 import type { WorkItem, WorkKind } from '../../src/app/state/work.ts';
 import { readDraft } from '../../src/features/code/draft.ts';
+import { backupText, isBackup, restoreBackup } from '../../src/features/my-work/backup.ts';
 import { formOf, loadForms } from '../../src/features/my-work/open.ts';
 import { readTargets } from '../../src/features/operate/targets.ts';
 import { readDemo } from '../../src/features/record/demo-file.ts';
@@ -53,4 +55,17 @@ test('a released task is the one that its link gave the students', () => {
   const stored = readTask(textOf('task'));
   expect(stored.ok).toBe(true);
   expect(stored).toEqual(readTask(released('task.link', '1b45c7b0a')));
+});
+
+test('a released file of all work is restored whole, its items open, and it is exported again with every field', async () => {
+  const text = released('my-work.json', '3ac960a0f');
+  const { app } = openAppHarness();
+  onTestFinished(app.stop);
+  const file = new Blob([text]);
+  expect(await isBackup(file)).toBe(true);
+  expect(await restoreBackup(app, file)).toMatchObject({ added: 8, damaged: [] });
+  expect(JSON.parse(backupText(app))).toMatchObject(JSON.parse(text));
+  const items = app.work.list();
+  expect(readDraft(items[0]!.text)).toMatchObject({ challenge: 'raft-election', isFinished: true });
+  for (const item of items) expect(formOf(forms, item.kind)!.open(app, item)).toBeNull();
 });

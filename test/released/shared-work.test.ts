@@ -1,4 +1,5 @@
-/** What release `1b45c7b0a` gave its users to pass on: links, embeds, demos, homework and the package. */
+// @everyday
+/** What releases gave their users to pass on: links, embeds, demos, homework and the package. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
@@ -13,7 +14,10 @@ import { released } from './fixture.ts';
 
 const file = (name: string): string => released(name, '1b45c7b0a');
 
-const LINKS: { name: string; link: string; traceHash: string }[] = JSON.parse(file('links.json'));
+const LINKS = (['1b45c7b0a', '3ac960a0f'] as const).flatMap(
+  (release): { name: string; link: string; traceHash: string }[] =>
+    JSON.parse(released('links.json', release)),
+);
 
 function contentOf(link: string) {
   const decoded = decodeLink(link);

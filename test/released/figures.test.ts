@@ -1,0 +1,116 @@
+// @everyday
+/** The addresses that release `3ac960a0f` gave to figures, classic scenes, the essay and its other pages. */
+import { createElement } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, onTestFinished, test } from 'vitest';
+import { createSimulation, scenesOf, walkLesson } from '../../src/engine/index.ts';
+import type { Lesson } from '../../src/engine/index.ts';
+import { parseFigureQuery } from '../../src/app/figure/address.ts';
+import { FigureRun, readFigure } from '../../src/app/figure/figure-run.ts';
+import type { FigureContent, FigurePorts } from '../../src/app/figure/figure-run.ts';
+import { pageIn } from '../../src/app/state/destinations.ts';
+import { successorOf } from '../../src/app/state/panels.ts';
+import type { Language } from '../../src/i18n/load.ts';
+import { installFeatures } from '../../src/kit/registry.ts';
+import { Essay } from '../../src/screen/essay/essay.tsx';
+import { ESSAY_PAGES } from '../../src/screen/essay/files.ts';
+import { loadEssayText } from '../../src/screen/essay/text/load.ts';
+import { FEATURES } from '../../src/shell/features.ts';
+import { released } from './fixture.ts';
+
+installFeatures(FEATURES);
+
+const read = (name: string) => JSON.parse(released(name, '3ac960a0f'));
+
+const FIGURES: { name: string; address: string; options: object; shows: object }[] =
+  read('figures.json');
+const SCENES: { id: string; steps: { addresses: string[] }[] }[] = read('scenes.json');
+const ESSAY: { address: string; language: Language; anchors: string[] }[] = read('essay.json');
+const PAGES: Record<string, string> = read('pages.json');
+
+/** A figure chooses its run and its moment before it hears from a worker. */
+const WITHOUT_WORKER: FigurePorts = {
+  openChannel: () => ({ post: () => undefined, close: () => undefined }),
+  everyFrame: () => () => undefined,
+  reducedMotion: true,
+};
+
+function contentOf(address: string): FigureContent {
+  const content = readFigure(address.split('#')[1]!);
+  if (typeof content === 'string') throw new Error(`${address} is ${content}`);
+  return content;
+}
+
+test.each(FIGURES)(
+  'a released figure of $name keeps its view, controls, moment and trace hash',
+  ({ address, options, shows }) => {
+    expect(parseFigureQuery(address.split('#')[0]!)).toMatchObject(options);
+    const figure = new FigureRun(contentOf(address), WITHOUT_WORKER);
+    onTestFinished(() => figure.stop());
+    figure.reset();
+    const { run, playhead, title, lock } = figure.app.store.getState();
+    const simulation = createSimulation(run, { measured: false });
+    simulation.runUntil(playhead);
+    expect({
+      title,
+      lock,
+      language: figure.link.language,
+      playing: figure.link.playing,
+      lesson: figure.lesson?.id ?? null,
+      steps: figure.stepIndexes,
+      playhead,
+      traceHash: simulation.traceHash(),
+    }).toEqual(shows);
+  },
+);
+
+function stepsOf(lesson: Lesson) {
+  const results = [...walkLesson(lesson)];
+  return scenesOf(lesson).map(({ from, until }, index) => ({
+    from,
+    until,
+    isDecisive: lesson.steps[index]!.decisive ?? false,
+    right: results[index]!.right,
+    traceHash: results[index]!.hash,
+  }));
+}
+
+test.each(SCENES)(
+  'each released address of the scene $id opens its step, with the same answer and trace hash',
+  ({ id, steps }) => {
+    const today = stepsOf(contentOf(steps[0]!.addresses[0]!).lesson!);
+    for (const [index, { addresses, ...step }] of steps.entries()) {
+      expect(today[index]).toEqual(step);
+      for (const address of addresses)
+        expect(contentOf(address)).toMatchObject({
+          lesson: { id },
+          link: { lesson: { step: index } },
+        });
+    }
+  },
+);
+
+test.each(ESSAY)(
+  'the essay at $address keeps its language and its anchors',
+  async ({ address, language, anchors }) => {
+    expect(`cap/${ESSAY_PAGES[language]}`).toBe(address);
+    const text = await loadEssayText(language);
+    // The build renders these pages without the app, and so without links to the glossary.
+    installFeatures([]);
+    onTestFinished(() => installFeatures(FEATURES));
+    const html = renderToStaticMarkup(
+      createElement(Essay, {
+        text,
+        language,
+        siteUrl: '../',
+        Heading: 'h2',
+        renderFigure: () => null,
+      }),
+    );
+    expect(anchors.filter((anchor) => !html.includes(` id="${anchor}"`))).toEqual([]);
+  },
+);
+
+test.each(Object.entries(PAGES))('%s opens the page %s, or its successor', (address, page) => {
+  expect(pageIn(address)).toBe(successorOf(page) ?? page);
+});
