@@ -1,7 +1,7 @@
 /** Plants a fault for each invariant that the kernel, Raft and Dynamo assert. */
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { Run } from '../../src/engine/index.ts';
+import type { Intervention, Run } from '../../src/engine/index.ts';
 import { DeliveryFilter } from '../../src/engine/kernel/delivery-filter.ts';
 import { EventQueue } from '../../src/engine/kernel/event-queue.ts';
 import { Replica } from '../../src/engine/kernel/replica.ts';
@@ -81,7 +81,9 @@ describe('the kernel', () => {
       () => vi.spyOn(DeliveryFilter.prototype, 'admits').mockReturnValue(true),
     ],
   ])('stops at the event that breaks %s', (invariant, plant) => {
-    const interventions = [{ kind: 'pause', at: 2 * SECOND, host: 'nariman-point' }] as const;
+    const interventions: Intervention[] = [
+      { kind: 'pause', at: 2 * SECOND, host: 'nariman-point' },
+    ];
     const simulation = simulated({ interventions }, SECOND);
     plant();
     expect(brokenBy(() => simulation.runUntil(3 * SECOND))).toMatchObject({
@@ -134,11 +136,11 @@ describe('Raft', () => {
 
   test('lets a restart and a forced takeover set a replica back', () => {
     const host = 'nariman-point';
-    const interventions = [
+    const interventions: Intervention[] = [
       ...outage(host, SECOND, 2 * SECOND),
       ...[1.5, 1.6, 1.7].map((at) => paymentAt(at * SECOND, 'ravi', 1)),
       { kind: 'takeover', at: 2 * SECOND + 1, service: 'main', host },
-    ] as const;
+    ];
     const simulation = simulated({ interventions }, 2 * SECOND);
     const committed = () =>
       Math.max(
