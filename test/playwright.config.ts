@@ -6,6 +6,9 @@ const PORT = Number(process.env['E2E_PORT'] ?? 4273);
 const executablePath = findChromium();
 if (executablePath === null) throw new Error('No Chromium found: set CHROMIUM_PATH.');
 
+/** A page lives for seconds, too short to repay V8's mid-tier compiler or its frequent early collections. */
+const SHORT_LIVED = '--js-flags=--no-maglev --min-semi-space-size=32 --single-threaded-gc';
+
 /** Runs the built app in a real browser. test/run.mjs builds it first, and chooses the tests of a tier. */
 export default defineConfig({
   testDir: './e2e',
@@ -16,7 +19,7 @@ export default defineConfig({
   // Shared machines can stall. The runner reports a pass on the retry as flaky.
   retries: 1,
   timeout: 120_000,
-  expect: { timeout: 20_000 },
+  expect: { timeout: 20_000, toPass: { intervals: [20, 50, 100] } },
   use: {
     baseURL: `http://127.0.0.1:${PORT}/`,
     // A control that is not there fails its test well before the test's own limit.
@@ -25,9 +28,11 @@ export default defineConfig({
     timezoneId: 'Asia/Kolkata',
     // The service worker would mask network throttling and offline tests. Its own test enables it.
     serviceWorkers: 'block',
+    // Otherwise the server compresses every script again for every test.
+    extraHTTPHeaders: { 'accept-encoding': 'identity' },
     // Tracing costs more than the tests themselves, so trace only retries.
     trace: 'on-first-retry',
-    launchOptions: { executablePath, args: CHROMIUM_ARGUMENTS },
+    launchOptions: { executablePath, args: [...CHROMIUM_ARGUMENTS, SHORT_LIVED] },
   },
   projects: [
     // The touch project is listed first because it has the longest tests, which would otherwise finish last.

@@ -32,6 +32,31 @@ for (const { name: language } of sample(LANGUAGE_CHOICES, ({ id }) => id === 'en
   });
 }
 
+/** Returns the controls whose hit area is less than `least` px across, measured from their centre. */
+const smallTargets = (page: Page, controls: string, least: number): Promise<string[]> =>
+  page.evaluate(
+    ([selector, size]) => {
+      const reach = size / 2 - 1;
+      const hit = (control: Element, x: number, y: number): boolean =>
+        document.elementFromPoint(x, y)?.closest(selector) === control;
+      return [...document.querySelectorAll<HTMLElement>(selector)].flatMap((control) => {
+        control.scrollIntoView({ block: 'nearest' });
+        const box = control.getBoundingClientRect();
+        const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+        if (box.width <= 1 || !hit(control, x, y)) return [];
+        const all =
+          hit(control, x - reach, y) &&
+          hit(control, x + reach, y) &&
+          hit(control, x, y - reach) &&
+          hit(control, x, y + reach);
+        return all ? [] : [`${control.outerHTML.slice(0, 120)} ${box.width}x${box.height}`];
+      });
+    },
+    [controls, least] as const,
+  );
+
+const CONTROLS = 'button, select, summary, label';
+
 const PANELS: readonly (readonly [name: string, open: (page: Page) => Promise<unknown>])[] = [
   ['Settings', (page) => openMenu({ page })],
   [
@@ -56,13 +81,14 @@ const PANELS: readonly (readonly [name: string, open: (page: Page) => Promise<un
   ['operations behind a balance', (page) => activate({ page }, 'balance')],
 ];
 
-test('the main page and every panel pass axe, and panels never hide the focus and restore it @touch', async ({
+test('the main page and every panel pass axe, touch targets measure 24 px, and panels never hide the focus and restore it @touch', async ({
   page,
   isMobile,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openRun(page, runOf('ap'), 6_000_000);
   const found = (await axeViolations(page)).map((finding) => `free play: ${finding}`);
+  found.push(...(await smallTargets(page, CONTROLS, 24)));
   for (const [name, open] of PANELS) {
     if (isMobile && name === 'the keyboard shortcuts') continue;
     await test.step(name, async () => {
@@ -72,6 +98,7 @@ test('the main page and every panel pass axe, and panels never hide the focus an
       // Scroll to the top, or axe would flag whichever controls happen to be under the sticky header.
       await dialog.evaluate((element) => element.scrollTo(0, 0));
       for (const finding of await axeViolations(page)) found.push(`${name}: ${finding}`);
+      if (name === 'Settings') found.push(...(await smallTargets(page, CONTROLS, 24)));
       // Focus may reach the site header and what a modeless panel leaves usable, but nothing behind the panel.
       for (let press = 0; press < 12; press++) {
         await page.keyboard.press('Tab');
@@ -139,38 +166,6 @@ for (const language of sample(['Hinglish', 'हिन्दी'], (name) => name
     expect(found).toEqual([]);
   });
 }
-
-/** Returns the controls whose hit area is less than `least` px across, measured from their centre. */
-const smallTargets = (page: Page, controls: string, least: number): Promise<string[]> =>
-  page.evaluate(
-    ([selector, size]) => {
-      const reach = size / 2 - 1;
-      const hit = (control: Element, x: number, y: number): boolean =>
-        document.elementFromPoint(x, y)?.closest(selector) === control;
-      return [...document.querySelectorAll<HTMLElement>(selector)].flatMap((control) => {
-        control.scrollIntoView({ block: 'nearest' });
-        const box = control.getBoundingClientRect();
-        const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
-        if (box.width <= 1 || !hit(control, x, y)) return [];
-        const all =
-          hit(control, x - reach, y) &&
-          hit(control, x + reach, y) &&
-          hit(control, x, y - reach) &&
-          hit(control, x, y + reach);
-        return all ? [] : [`${control.outerHTML.slice(0, 120)} ${box.width}x${box.height}`];
-      });
-    },
-    [controls, least] as const,
-  );
-
-test('touch targets measure at least 24 px @touch', async ({ page }) => {
-  await openRun(page, runOf('ap'), 6_000_000);
-  const all = 'button, select, summary, label';
-  expect(await smallTargets(page, all, 24)).toEqual([]);
-  await openMenu({ page });
-  await expect(page.getByRole('dialog')).toBeVisible();
-  expect(await smallTargets(page, all, 24)).toEqual([]);
-});
 
 test('every Tab stop shows a focus indicator, and the Tab order follows the layout', async ({
   page,

@@ -31,8 +31,7 @@ for (const [width, height, tallest] of sample(
       page,
     }) => {
       await page.setViewportSize({ width, height });
-      const visit = await on.visit(page, language);
-      await on.skip(visit, { traffic: true });
+      const visit = await on.freePlay(page, { traffic: true, language });
       await expect(await reach(visit, 'traffic')).toHaveValue('light');
       await expect(page.locator('footer.bar').getByRole('slider')).toBeVisible();
       expect(await misplaced(page)).toEqual([]);
@@ -43,8 +42,11 @@ for (const [width, height, tallest] of sample(
         CATALOGUES[language].speed.slowMotion,
       );
       expect((await page.locator('footer.bar').boundingBox())?.height).toBeLessThanOrEqual(tallest);
+      const line = page.locator('.time-edge');
+      const before = await line.boundingBox();
       await on.openMenu(visit, language);
       await expect(on.panel(visit)).toBeVisible();
+      expect(await line.boundingBox(), 'Settings leaves the timeline in place').toEqual(before);
       expect(await misplaced(page)).toEqual([]);
     });
   }

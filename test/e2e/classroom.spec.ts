@@ -11,6 +11,8 @@ import { CLASSROOM, HAS_SECOND_LOOPBACK } from '../cli/interfaces.ts';
 import { fragmentOf, openRun, runOf, waitForFreePlay } from './run-by-link.ts';
 import { expect, test } from './steps/test.ts';
 
+test.use({ extraHTTPHeaders: {}, savesData: true });
+
 const DIST = fileURLToPath(new URL('../../dist', import.meta.url));
 
 /** Serves the built page like `cap-local --host 0.0.0.0`, and passes its local and network URLs to `visit`. */

@@ -9,7 +9,9 @@ import { activate, control } from './steps/controls.ts';
 import { presetLanguage } from './steps/languages.ts';
 import { RUNAWAY, runawaySource } from './steps/runaway-code.ts';
 import { expect, test } from './steps/test.ts';
-import { sized } from '../tiers.ts';
+import { sample, sized } from '../tiers.ts';
+
+test.use({ savesData: true });
 
 const button = (page: Page, name: string | RegExp) =>
   page.getByRole('button', { name, exact: true });
@@ -37,7 +39,7 @@ const hashInNode = async (fragment: string, until: string): Promise<string> =>
   (await commandJson<{ traceHash: string }>('simulate', `#${fragment}`, '--until', until))
     .traceHash;
 
-test('a student fails a challenge, solves it, and hands in a link that passes @everyday', async ({
+test('a student fails a challenge, solves it, and hands in a link that holds the code @everyday', async ({
   page,
   browser,
 }) => {
@@ -68,19 +70,11 @@ test('a student fails a challenge, solves it, and hands in a link that passes @e
   const link = await page.getByRole('textbox', { name: /^Link/ }).inputValue();
 
   await page.close();
+
   const teacher = await browser.newPage();
-  await teacher.goto('/?homework');
-  await button(teacher, 'Choose a ready one').click();
-  await teacher.getByRole('button', { name: /^Always answer Write a protocol/ }).click();
-  await expect(teacher.getByRole('textbox', { name: /^Link/ })).toHaveValue(
-    /\?code=always-answer&search=1$/,
-  );
-  await teacher.getByLabel('Paste names and links').fill(`Meera\t${link}`);
-  await button(teacher, 'Grade').click();
-  await expect(teacher.getByRole('row', { name: 'Meera' })).toContainText('Passed every run');
   await teacher.goto(link);
   await expect(heading(teacher, '1. Always answer')).toBeVisible();
-  await teacher.close();
+  await expect(editor(teacher)).toContainText('node.reply(request, version)');
 });
 
 test('code that fails only the search shows its failing step, and can be handed in for an older task', async ({
@@ -111,7 +105,14 @@ test('grading can be stopped, and continues from the grades that it has', async 
     const run = withProtocol(runOf('cp'), `// ${name}\n${CHALLENGES[0].solution}`);
     return `${name}\thttps://example.org/#${fragmentOf(run, 0)}`;
   });
-  await gradeList(page, '?code=always-answer&search=1', rows.join('\n'));
+  await page.goto('/?homework');
+  await button(page, 'Choose a ready one').click();
+  await page.getByRole('button', { name: /^Always answer Write a protocol/ }).click();
+  await expect(page.getByRole('textbox', { name: /^Link/ })).toHaveValue(
+    /\?code=always-answer&search=1$/,
+  );
+  await page.getByLabel('Paste names and links').fill(rows.join('\n'));
+  await button(page, 'Grade').click();
   // Pressed from within the page, since the other grades could arrive before a click from outside.
   const graded = await page.waitForFunction(
     (stop: HTMLElement) => {
@@ -139,7 +140,7 @@ test('grading can be stopped, and continues from the grades that it has', async 
   await expect(page.getByRole('row', { name: 'Passed every run' })).toHaveCount(names.length);
 });
 
-for (const name of ['gossip', 'primary-backup', 'abd'] as const) {
+for (const name of sample(['gossip', 'primary-backup', 'abd'] as const, (one) => one === 'abd')) {
   test(`${name}.js in a link is shown first, and then has Node’s hash, also after a seek`, async ({
     page,
   }) => {

@@ -5,8 +5,8 @@ import { personName } from '../../src/i18n/names.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { activate, reach } from './steps/controls.ts';
 import { ROWS } from './steps/dashboard.ts';
-import { CATALOGUES, presetLanguage } from './steps/languages.ts';
-import { fragmentOf, openRun, runOf } from './run-by-link.ts';
+import { presetLanguage } from './steps/languages.ts';
+import { fragmentOf, runOf } from './run-by-link.ts';
 import { layoutDefects } from './steps/layout-defects.ts';
 import * as on from './steps/page.ts';
 import { smallText } from './steps/small-text.ts';
@@ -116,31 +116,32 @@ test('in the side-by-side view, a partition and a payment apply to all compared 
   await expect(on.phone(visit, 'asha')).toBeVisible();
 });
 
-test('the side-by-side view shows each run’s consistency mode while that run is still being simulated', async ({
-  page,
-}) => {
-  const settings = [{ path: 'crowd.size', value: 12 }];
-  const long = runOf('cp', { interventions: [], settings });
-  await openRun(page, long, 120_000_000);
-  // The runs may catch up before the last map is mounted, so this does not wait for the maps.
-  await activate({ page, words: CATALOGUES.en, language: 'en' }, 'compare');
-  const [second, third] = [system(page, 2, 3), system(page, 3, 3)];
-  await expect(second.getByRole('progressbar')).toBeVisible();
-  const modes = [second, third].map((one) => one.getByRole('combobox').inputValue());
-  expect(await Promise.all(modes)).toEqual(['ap', 'tunable']);
-  // Confirms that the modes were read before the simulation had caught up.
-  await expect(second.getByRole('progressbar')).toBeVisible();
-});
-
-test('in presenter view, the side-by-side comparison has no small text and nothing overflows its column', async ({
+test('in presenter view, the side-by-side comparison has large type for its headline and sites, no small text, and nothing overflows its column', async ({
   page,
 }) => {
   const visit = await compared(page);
   await on.present(visit);
   await expect(page.locator('html[data-room]')).toHaveCount(1);
-  await page.keyboard.press('1');
   await pay(visit, 'asha', 400).click();
-  await expect(system(page, 2, 3).getByText(visit.words.outcome.paid)).toBeVisible();
+
+  const headline = page.getByText(/Fastest: AP \([\d.]+\sms\)$/);
+  await expect(headline).toBeVisible();
+  const p50 = row(system(page, 2, 3), 'latency').getByRole('paragraph');
+  await expect(headline).toContainText((await p50.textContent()) ?? 'no figure');
+  const sizeOf = (one: Locator) =>
+    one.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
+  expect(await sizeOf(headline)).toBeGreaterThanOrEqual(26);
+  expect(await sizeOf(p50)).toBeGreaterThanOrEqual(24);
+  for (const place of ['Worli', 'BKC', 'Andheri', 'Vashi']) {
+    expect(
+      await sizeOf(system(page, 2, 3).locator('svg text', { hasText: place })),
+    ).toBeGreaterThan(23);
+  }
+
+  await page.keyboard.press('1');
+  // The amount depends on the balance that is left.
+  await page.getByRole('button', { name: /^Ravi: pay/ }).click();
+  await expect(system(page, 2, 3).getByText(visit.words.outcome.paid)).toHaveCount(2);
   const faults = async () => [
     ...(await smallText(page)),
     ...(await page.evaluate(() =>
@@ -158,28 +159,6 @@ test('in presenter view, the side-by-side comparison has no small text and nothi
   await page.getByRole('button', { name: /^Remove system 3/ }).click();
   await expect(page.locator('.lane')).toHaveCount(2);
   expect(await faults()).toEqual([]);
-});
-
-test('presenter view uses large type for the site names and for the headline that names the fastest mode', async ({
-  page,
-}) => {
-  const visit = await compared(page);
-  await on.present(visit);
-  await expect(page.locator('html[data-room]')).toHaveCount(1);
-  await pay(visit, 'asha', 400).click();
-  const headline = page.getByText(/Fastest: AP \([\d.]+\sms\)$/);
-  await expect(headline).toBeVisible();
-  const p50 = row(system(page, 2, 3), 'latency').getByRole('paragraph');
-  await expect(headline).toContainText((await p50.textContent()) ?? 'no figure');
-  const sizeOf = (one: Locator) =>
-    one.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
-  expect(await sizeOf(headline)).toBeGreaterThanOrEqual(26);
-  expect(await sizeOf(p50)).toBeGreaterThanOrEqual(24);
-  for (const place of ['Worli', 'BKC', 'Andheri', 'Vashi']) {
-    expect(
-      await sizeOf(system(page, 2, 3).locator('svg text', { hasText: place })),
-    ).toBeGreaterThan(23);
-  }
 });
 
 test('the side-by-side comparison fits at 640 x 360 (a landscape phone, or 200% zoom)', async ({

@@ -7,18 +7,15 @@ import { PINNED_HISTORIES, PINNED_RUNS } from '../pinned/ladder.ts';
 import { openRun, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { activate } from './steps/controls.ts';
-import {
-  CHECKER_CATALOGUES,
-  violatedModelsIn,
-  check,
-  waitForVerdicts,
-  openHistories,
-} from './steps/histories.ts';
+import { CHECKER_CATALOGUES, violatedModelsIn, check, waitForVerdicts } from './steps/histories.ts';
 import { presetLanguage } from './steps/languages.ts';
-import { expect, test } from './steps/test.ts';
+import { expect, test, speedUp } from './steps/test.ts';
 import { inspect } from './steps/inspect.ts';
 import { inspectNames } from './steps/features.ts';
 import { sized } from '../tiers.ts';
+import { openPage } from './steps/page.ts';
+
+test.use({ savesData: true });
 
 const ordered = (models: readonly ConsistencyModel[]): ConsistencyModel[] =>
   CONSISTENCY_MODELS.filter((model) => models.includes(model));
@@ -61,8 +58,7 @@ test('imported histories show their violated consistency models, each with a pro
   page,
 }) => {
   const { text } = CHECKER_CATALOGUES.en;
-  await openRun(page, runOf('cp'), 3_800_000);
-  const panel = await openHistories(page);
+  const panel = await openPage(page, 'histories');
   const histories = PINNED_HISTORIES.map(({ history }) => history);
   await check(panel, 'litmus.jsonl', writeHistories(histories, 'jsonl'));
   for (const { what, history, broken } of PINNED_HISTORIES) {
@@ -80,6 +76,7 @@ test('imported histories show their violated consistency models, each with a pro
 test('a consistency model is shown as untested until the run has operations that could violate it', async ({
   page,
 }) => {
+  await speedUp(page);
   const { ladder } = CHECKER_CATALOGUES.en.text;
   await openRun(page, runOf('cp', { interventions: [] }), 2_000_000);
   await page.keyboard.press('q');

@@ -11,6 +11,9 @@ import { layoutDefects } from './steps/layout-defects.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 import { download } from './steps/elements.ts';
+import { sized } from '../tiers.ts';
+
+test.use({ savesData: true });
 
 const MEASURING = { timeout: 180_000 };
 test.describe.configure({ timeout: 400_000 });
@@ -18,10 +21,7 @@ test.describe.configure({ timeout: 400_000 });
 const verdict = (page: Page, words = text) =>
   page.getByRole('region', { name: words.verdict.label });
 
-async function paste(page: Page, table: string): Promise<void> {
-  await page.getByLabel(text.answers.paste).click();
-  await page.keyboard.insertText(table);
-}
+const paste = (page: Page, table: string) => page.getByLabel(text.answers.paste).fill(table);
 
 test('the consistency-level advisor prints a three-page report, and the CLI reproduces its figures', async ({
   page,
@@ -29,8 +29,8 @@ test('the consistency-level advisor prints a three-page report, and the CLI repr
   await page.addInitScript(
     () => (window.print = () => void (document.body.dataset['printed'] = '')),
   );
-  await page.goto('./?playground');
-  await on.goTo({ page }, 'decide');
+  const levels = sized(['RAFT', 'QUORUM'] as const, DEFAULT_DECISION.levels);
+  await page.goto(`./?decide=${encodeDecision({ ...DEFAULT_DECISION, levels })}`);
   await paste(page, 'Source\tPune\tSingapore\r\nPune\t\t52\r\nSingapore\t54\t\r\n');
   await expect(page.getByLabel('Round trip Pune–Singapore')).toHaveValue('53');
   await expect(page.getByRole('columnheader', { name: 'Singapore cut off' })).toBeVisible();
@@ -58,7 +58,7 @@ test('the consistency-level advisor prints a three-page report, and the CLI repr
   await expect(page.getByLabel('Round trip Pune–Singapore')).toHaveValue('53');
 });
 
-test('the consistency-level advisor reports a missing round-trip time and waits until it is entered', async ({
+test('the consistency-level advisor reads a pasted table, and waits for a missing round-trip time', async ({
   page,
 }) => {
   await page.goto('./?decide');
@@ -67,29 +67,31 @@ test('the consistency-level advisor reports a missing round-trip time and waits 
   await expect(verdict(page)).toHaveCount(0);
   await page.getByLabel('Round trip A–C').fill('0.04 s');
   await expect(page.getByRole('columnheader', { name: 'A, C apart' })).toBeVisible();
-});
 
-test('a long table’s places are sorted, and can be searched by city', async ({ page }) => {
-  const names = [
-    'us-west-2',
-    'eu-west-2',
-    'sa-east-1',
-    'eu-west-1',
-    'us-east-1',
-    'me-south-1',
-    'af-south-1',
-  ];
-  const rows = names.map((from) => [from, ...names.map((to) => (from === to ? '' : 40))]);
-  await page.goto('./?decide');
-  await paste(page, [['One-way', ...names], ...rows].join('\n'));
-  const places = page.getByRole('group', { name: text.answers.tick({ placeCount: names.length }) });
-  await expect(places.locator('label')).toHaveText(names.toSorted());
-  for (const city of ['lond', 'Dublin']) {
-    await places.getByRole('searchbox').fill(city);
-    await places.getByRole('checkbox').check();
-  }
-  await expect(page.getByLabel('Round trip eu-west-2–eu-west-1')).toHaveValue('80');
-  await expect(page.getByText('One-way times are doubled').first()).toBeVisible();
+  await test.step('a long table’s places are sorted, and can be searched by city', async () => {
+    const names = [
+      'us-west-2',
+      'eu-west-2',
+      'sa-east-1',
+      'eu-west-1',
+      'us-east-1',
+      'me-south-1',
+      'af-south-1',
+    ];
+    const rows = names.map((from) => [from, ...names.map((to) => (from === to ? '' : 40))]);
+
+    await paste(page, [['One-way', ...names], ...rows].join('\n'));
+    const places = page.getByRole('group', {
+      name: text.answers.tick({ placeCount: names.length }),
+    });
+    await expect(places.locator('label')).toHaveText(names.toSorted());
+    for (const city of ['lond', 'Dublin']) {
+      await places.getByRole('searchbox').fill(city);
+      await places.getByRole('checkbox').check();
+    }
+    await expect(page.getByLabel('Round trip eu-west-2–eu-west-1')).toHaveValue('80');
+    await expect(page.getByText('One-way times are doubled').first()).toBeVisible();
+  });
 });
 
 test('on a phone, a result in the consistency-level advisor’s table opens its run, and Back returns to the table @everyday', async ({

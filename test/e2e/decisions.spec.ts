@@ -1,11 +1,15 @@
 import { expectAccessible } from './steps/axe.ts';
 import { expect, test } from './steps/test.ts';
+import { decodeLink } from '../../src/formats/link/link.ts';
+import { SECOND } from '../engine/runs.ts';
 
-test.use({ viewport: { width: 360, height: 640 }, contextOptions: { reducedMotion: 'reduce' } });
+test.use({
+  savesData: true,
+  viewport: { width: 360, height: 640 },
+  contextOptions: { reducedMotion: 'reduce' },
+});
 
-test('a timeline event moved with its slider keeps its new time after a reload', async ({
-  page,
-}) => {
+test('a timeline event moved with its slider has its new time in the address', async ({ page }) => {
   await page.goto('./?systems');
   await page.getByRole('main').getByRole('button', { name: 'Monsoon in Mumbai' }).click();
   await page.locator('.story-bar .bar-menu > button').click();
@@ -24,12 +28,12 @@ test('a timeline event moved with its slider keeps its new time after a reload',
   await page.mouse.move(x + width * 0.31, y + height / 2);
   await page.mouse.down();
   await page.mouse.move(x + width / 2, y + height / 2, { steps: 4 });
-  const before = page.url();
+
   await page.mouse.up();
   await expect(slider).toHaveAttribute('aria-valuetext', '09:00');
-  await expect(page).not.toHaveURL(before);
 
-  await page.reload();
-  await open.click();
-  await expect(slider).toHaveAttribute('aria-valuetext', '09:00');
+  const settings = [expect.objectContaining({ path: 'timeline.to-ap.at', value: 90 * SECOND })];
+  await expect
+    .poll(() => decodeLink(page.url()))
+    .toMatchObject({ value: { run: { settings: expect.arrayContaining(settings) } } });
 });

@@ -20,7 +20,10 @@ import { control } from './steps/controls.ts';
 import { finger, mouse } from './steps/strokes.ts';
 import { EDITOR_WORDS, begin, openEditor, press, saved, unfold } from './steps/editor.ts';
 import { presetLanguage, sampleLanguage } from './steps/languages.ts';
-import { expect, test } from './steps/test.ts';
+import { expect, test, speedUp } from './steps/test.ts';
+import { openPage } from './steps/page.ts';
+
+test.use({ savesData: true });
 
 const button = (within: Locator, name: string): Locator =>
   within.getByRole('button', { name, exact: true });
@@ -105,13 +108,13 @@ const scenarioOf = (text: string): Scenario => {
 test('a scenario built in the editor has the same trace hash in the page and on the CLI @touch', async ({
   page,
 }) => {
+  await speedUp(page);
   await page.setViewportSize(
     (page.viewportSize()?.width ?? 0) < 500
       ? { width: 360, height: 640 }
       : { width: 1280, height: 720 },
   );
-  await openFreePlay(page);
-  const editor = await openEditor(page);
+  const editor = await openPage(page, 'editor');
   await build(page, editor);
   await expect(editor.getByText(en.runs)).toBeVisible();
 
@@ -153,22 +156,15 @@ test('a scenario built in the editor has the same trace hash in the page and on 
 
   const again = await openEditor(page);
   await again.getByLabel(en.open).setInputFiles(file.path);
-  await runIt(page, again);
-  const opened = await readShareLink(page);
-  expect(opened.link.run).toEqual(run);
-  expect(opened.link.prefixHash).toBe(hashesInNode(run, opened.link.playhead).prefix);
-
-  await page.goto('about:blank');
-  await openFreePlay(page, `./${new URL(url).hash}`);
-  const byLink = await readShareLink(page);
-  expect(byLink.link.prefixHash).toBe(hashesInNode(run, byLink.link.playhead).prefix);
+  await press(page, button(again, en.run));
+  await expect(again).toHaveCount(0);
+  expect((await readShareLink(page)).link.run).toEqual(run);
 });
 
 test('in the editor, an invalid value is reported at its field, disables Run, and can be undone @touch', async ({
   page,
 }) => {
-  await openFreePlay(page);
-  const editor = await openEditor(page);
+  const editor = await openPage(page, 'editor');
   const cables = await unfold(page, editor, 'fibres');
   await press(page, cables.locator('summary', { hasText: words.fibres.harbour }));
   const cable = item(cables, en.things.fibres({ name: words.fibres.harbour }));
@@ -209,8 +205,7 @@ test('in the editor, an invalid value is reported at its field, disables Run, an
 test('by keyboard alone, the user can move a site, remove a host and run the scenario in the editor', async ({
   page,
 }) => {
-  await openFreePlay(page);
-  const editor = await openEditor(page);
+  const editor = await openPage(page, 'editor');
   const handle = editor.getByRole('button', { name: en.map.place({ place: 'Vashi' }) });
   await handle.press('ArrowRight');
   await page.keyboard.press('Shift+ArrowDown');
@@ -269,8 +264,7 @@ test('in the editor, a half-typed name is kept when the browser’s Back leaves 
 });
 
 test('a site can be dragged on the editor’s map @touch', async ({ page }) => {
-  await openFreePlay(page);
-  const editor = await openEditor(page);
+  const editor = await openPage(page, 'editor');
   const handle = editor.getByRole('button', { name: en.map.place({ place: 'Worli' }) });
   await handle.scrollIntoViewIfNeeded();
   const box = (await handle.locator('.edit-site-hit').boundingBox())!;
@@ -299,9 +293,8 @@ for (const language of sampleLanguage('hi')) {
     page,
   }) => {
     await presetLanguage(page, language, true);
-    await openFreePlay(page);
     const text = EDITOR_WORDS[language];
-    const editor = await openEditor(page, language);
+    const editor = await openPage(page, 'editor');
     await editor.getByLabel(text.begin.label).selectOption('mumbai-island-cut');
     await press(page, button(editor, text.begin.open));
     for (const section of await editor.locator('details.edit-section').all()) {

@@ -11,7 +11,7 @@ import { sample } from '../tiers.ts';
 
 const START = 1_000_000;
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ savesData: true, contextOptions: { reducedMotion: 'reduce' } });
 
 async function applyUndoRedo(user: UserDriver, fault: FaultCase): Promise<void> {
   await fault.act(user);

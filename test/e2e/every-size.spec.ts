@@ -7,7 +7,14 @@ import { pays, paytm } from '../../src/engine/systems/paytm/scenario.ts';
 import { panelIds } from '../../src/app/state/panels.ts';
 import type { LinkContent } from '../../src/formats/link/link.ts';
 import { released } from '../released/fixture.ts';
-import { fragmentOf, openFreePlay, openRun, partitionTimeline, runOf } from './run-by-link.ts';
+import {
+  fragmentOf,
+  openFreePlay,
+  openRun,
+  partitionTimeline,
+  runOf,
+  followLink,
+} from './run-by-link.ts';
 import { dashboard } from './steps/dashboard.ts';
 import { BEATS, fastForwardTo } from './steps/fast-forward.ts';
 import { presetLanguage, sampleLanguage } from './steps/languages.ts';
@@ -295,15 +302,6 @@ test.describe('layout at every screen and font size', () => {
     }) => {
       await presetLanguage(page, language, false);
       const found: string[] = [];
-      for (const [state, run, at, more] of STATES) {
-        await page.goto('about:blank');
-        await openFreePlay(page, `./#${fragmentOf(run, at, more)}`);
-        await expect(page.locator('.lent-sent')).toBeVisible();
-        if (more?.comparedRuns) await expect(page.locator('.lane')).toHaveCount(2);
-        else await expect(dashboard({ page, language })).toBeVisible();
-        found.push(...(await atEverySize(page, state)));
-      }
-      await page.goto('about:blank');
       await openRun(page, BROKEN, 6_000_000);
       for (const panel of [...panelIds(), 'speed']) {
         // These open only in a lesson or a recording.
@@ -311,6 +309,13 @@ test.describe('layout at every screen and font size', () => {
         await openPanel(page, panel);
         found.push(...(await atEverySize(page, panel)));
         await openPanel(page, null);
+      }
+      for (const [state, run, at, more] of STATES) {
+        await followLink(page, run, at, more);
+        await expect(page.locator('.lent-sent')).toBeVisible();
+        if (more?.comparedRuns) await expect(page.locator('.lane')).toHaveCount(2);
+        else await expect(dashboard({ page, language })).toBeVisible();
+        found.push(...(await atEverySize(page, state)));
       }
       expect(found).toEqual([]);
     });

@@ -13,12 +13,12 @@ import {
 import { filled, formatReading } from '../../src/i18n/readings.ts';
 import { presetLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
-import { sample } from '../tiers.ts';
+import { sample, sized } from '../tiers.ts';
 
-const SLOWDOWN = 6;
+const SLOWDOWN = sized(3, 6);
 /** A verdict that is tapped past lasts one frame. One that is held lasts three, even if frames are at their slowest. */
 const LEAST_FRAMES = 3;
-const SAMPLE = new Set(['bank', LESSONS[0]!.id, 'pending']);
+const SAMPLE = new Set(['bank', LESSONS[0]!.id]);
 
 interface Screen {
   /** A system's demo, or a lesson's step as "Step 2 of 5". */

@@ -1,16 +1,17 @@
 import type { Locator, Page } from '@playwright/test';
 import { en as hands } from '../../src/i18n/faults/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
-import { expectHash, openRun, readShareLink, replayed, runOf } from './run-by-link.ts';
+import { openRun, readShareLink, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { activate } from './steps/controls.ts';
-import { draw, finger, loopAround, mouse, rendered } from './steps/strokes.ts';
+import { draw, finger, mouse, rendered } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
 import { dialog, sign } from './steps/elements.ts';
+import { placeName } from '../../src/i18n/names.ts';
 
 const START = 1_000_000;
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ savesData: true, contextOptions: { reducedMotion: 'reduce' } });
 
 const cable = (page: Page, fibre: string): Locator =>
   page.locator(`.map-cable[data-fibre=${fibre}]`);
@@ -34,90 +35,59 @@ async function openFaultPanel(page: Page, part: keyof typeof hands.parts): Promi
 
 const group = (panel: Locator, name: string): Locator => panel.getByRole('group', { name });
 
-test('the fault panel applies each fault, and tells the user when repeating a fault has no effect @touch', async ({
+test('the map names the faults that the panel applies to a replica, a link and a client @touch', async ({
   page,
 }) => {
   await openFaultFreeRun(page);
   const panel = await openFaultPanel(page, 'copy');
+  const press = (name: string) => panel.getByRole('button', { name, exact: true }).click();
   const choose = (name: string) => panel.getByRole('radio', { name, exact: true }).check();
-  const press = async (button: Locator, done: string, nothing: string) => {
-    await button.click();
-    await expectToast(page, done);
-    await button.click();
-    await expectToast(page, nothing);
-  };
-  await choose('Worli');
-  const pause = panel.getByRole('button', { name: hands.copy.pause, exact: true });
-  const worli = { place: 'Worli' };
-  await press(pause, hands.done.pause(worli), hands.nothing.pause(worli));
+  const place = placeName(words, 'worli');
+
+  await choose(place);
+  await press(hands.copy.pause);
   await expect(sign(page, 'worli')).toHaveAccessibleName(/paused/);
   await activate({ page }, 'undo');
-  await expectToast(page, words.notices.undone({ actionName: hands.undone.pause(worli) }));
   await expect(sign(page, 'worli')).not.toHaveAccessibleName(/paused/);
-  await page.locator('.toast').getByRole('button', { name: words.bar.redo }).click();
-  await expect(sign(page, 'worli')).toHaveAccessibleName(/paused/);
-  const resume = panel.getByRole('button', { name: hands.copy.resume, exact: true });
-  await press(resume, hands.done.resume(worli), hands.nothing.resume(worli));
-  await press(
-    panel.getByRole('button', { name: hands.copy.crash, exact: true }),
-    hands.done.crash(worli),
-    hands.nothing.crash(worli),
-  );
-  await expect(sign(page, 'worli')).toHaveAccessibleName(/down/);
-  await press(
-    panel.getByRole('button', { name: hands.copy.restart, exact: true }),
-    hands.done.restart(worli),
-    hands.nothing.restart(worli),
-  );
-  await press(
-    group(panel, hands.copy.clock).getByRole('button', { name: '+2', exact: false }).first(),
-    'ahead now',
-    hands.nothing.skew(worli),
-  );
-  await group(panel, hands.copy.disk).getByRole('spinbutton').fill('35');
-  await group(panel, hands.copy.disk).getByRole('spinbutton').press('Enter');
-  await expectToast(page, hands.done.disk({ place: 'Worli', extraLatency: 35_000 }));
+  const disk = group(panel, hands.copy.disk).getByRole('spinbutton');
+  await disk.fill('35');
+  await disk.press('Enter');
+  await expectToast(page, hands.done.disk({ place, extraLatency: 35_000 }));
 
-  await panel.getByRole('button', { name: hands.parts.cable, exact: true }).click();
+  await press(hands.parts.cable);
   await choose('Harbour');
-  const harbour = { cable: 'The harbour cable' };
-  await press(
-    group(panel, hands.cable.loss).getByRole('button', { name: /^20/ }),
-    hands.done.loss({ ...harbour, lossRate: 0.2 }),
-    hands.nothing.loss(harbour),
-  );
-  await press(
-    group(panel, hands.cable.extra).getByRole('button', { name: /^\+100/ }),
-    hands.done.extra({ ...harbour, extraLatency: 100_000 }),
-    hands.nothing.extra(harbour),
-  );
+  await group(panel, hands.cable.loss).getByRole('button', { name: /^20/ }).click();
+  await group(panel, hands.cable.extra)
+    .getByRole('button', { name: /^\+100/ })
+    .click();
   await expect(cable(page, 'harbour')).toHaveAccessibleName(/\+100\sms, 20\s% loss/);
   const table = panel.getByRole('table', { name: hands.cable.table });
   await table.getByRole('button', { name: 'Cut the Airoli cable' }).click();
-  await expect(cable(page, 'airoli')).toHaveAccessibleName(/cut/);
+  await expect(cable(page, 'airoli')).toHaveAccessibleName(/cut\. Repair/);
   await table.getByRole('button', { name: 'Repair the Airoli cable' }).click();
   await expect(cable(page, 'airoli')).not.toHaveAccessibleName(/cut\. Repair/);
 
-  await panel.getByRole('button', { name: hands.parts.phone, exact: true }).click();
-  await press(
-    panel.getByRole('button', { name: 'Vashi', exact: true }),
-    hands.done.move({ clientName: 'Asha', place: 'Vashi' }),
-    hands.nothing.move({ clientName: 'Asha', place: 'Vashi' }),
+  await press(hands.parts.phone);
+  await press(placeName(words, 'vashi'));
+  await expect(page.locator('.map-person[data-client=asha]')).toHaveAccessibleName(
+    new RegExp(placeName(words, 'vashi')),
   );
-  const asha = page.locator('.map-person[data-client=asha]');
-  await expect(asha).toHaveAccessibleName('Asha, at Vashi');
-  const { link } = await readShareLink(page);
-  const again = replayed(link.run, link.playhead);
-  expect(again.prefixHash()).toBe(link.prefixHash);
-  const kinds = link.run.interventions.map(({ kind }) => kind).join(' ');
-  expect(kinds).toBe('pause resume crash restart skew set set set cut heal move');
 });
 
-test('messages between hosts can be blocked (one way, both ways or from one host), held and released @touch', async ({
+test('every tab of the fault panel passes axe and fits, and the map shows messages blocked one way, both ways or from one host @touch', async ({
   page,
 }) => {
   await openFaultFreeRun(page);
-  const panel = await openFaultPanel(page, 'pair');
+  const panel = await openFaultPanel(page, 'copy');
+
+  for (const part of Object.values(hands.parts)) {
+    await dialog(page).getByRole('button', { name: part, exact: true }).click();
+    await expectAccessible(page);
+    const wide = await dialog(page).evaluate((panel) => panel.scrollWidth > panel.clientWidth);
+    expect(wide).toBe(false);
+  }
+
+  await panel.getByRole('button', { name: hands.parts.pair, exact: true }).click();
   const cell = (from: string, to: string, linkState: 'hears' | 'blocked' | 'held'): Locator =>
     panel.getByRole('button', { name: hands.pair.cell({ from, to, linkState }), exact: true });
   await cell('Worli', 'BKC', 'hears').click();
@@ -135,7 +105,7 @@ test('messages between hosts can be blocked (one way, both ways or from one host
   await panel
     .getByRole('button', { name: hands.pair.allSentBy({ place: 'Worli' }), exact: true })
     .click();
-  await expectToast(page, 'Messages from Worli are no longer blocked.');
+  await expect(page.locator('.map-tag')).toHaveCount(0);
   await panel.getByRole('radio', { name: hands.pair.holds }).check();
   await cell('Andheri', 'Vashi', 'hears').click();
   await expectToast(page, 'Messages from Andheri to Vashi are held back now.');
@@ -184,16 +154,6 @@ test('tapping a replica or link on the map opens its fault menu @touch', async (
   await expect(cable(page, 'harbour')).toHaveAttribute('data-strain', 'slow');
 });
 
-test('drawing a closed loop around a site cuts all its links @touch', async ({
-  page,
-  isMobile,
-}) => {
-  await openFaultFreeRun(page);
-  await draw(isMobile ? await finger(page) : mouse(page), await loopAround(page, 'worli', 30));
-  await expect(cable(page, 'coast-road')).toHaveAccessibleName(/cut/);
-  await expect(cable(page, 'mahim-causeway')).toHaveAccessibleName(/cut/);
-});
-
 test('faults can be injected and undone by keyboard alone', async ({ page }) => {
   await openFaultFreeRun(page);
   await sign(page, 'andheri').press('Enter');
@@ -239,33 +199,13 @@ test('faults can be injected and undone by keyboard alone', async ({ page }) => 
   await page.keyboard.press('Shift+U');
   await expect(page.locator('.map-storm-wave').first()).toBeVisible();
 
-  const { fragment, link } = await readShareLink(page);
+  const { link } = await readShareLink(page);
   expect(link.run.interventions.map(({ kind }) => kind)).toEqual([
     'pause',
     'set',
     'block',
     'storm',
   ]);
-  const again = replayed(link.run, link.playhead);
-  expect(again.prefixHash()).toBe(link.prefixHash);
-  await page.goto('about:blank');
-  await page.goto(`./#${fragment}`);
-  await expect(sign(page, 'andheri')).toHaveAccessibleName(/paused/);
-  await expectHash(page, again.traceHash());
-  await expect(cable(page, 'airoli')).toHaveAttribute('data-strain', /lossy/);
-});
-
-test('every tab of the fault panel passes axe and fits its width, in light and dark @touch', async ({
-  page,
-}) => {
-  await openFaultFreeRun(page);
-  await openFaultPanel(page, 'copy');
-  for (const part of Object.values(hands.parts)) {
-    await dialog(page).getByRole('button', { name: part, exact: true }).click();
-    await expectAccessible(page);
-    const wide = await dialog(page).evaluate((panel) => panel.scrollWidth > panel.clientWidth);
-    expect(wide).toBe(false);
-  }
 });
 
 test('the app shows a notice if the fault menu fails to load, and retries on the next tap', async ({

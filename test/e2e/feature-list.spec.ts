@@ -13,6 +13,7 @@ import { inspect } from './steps/inspect.ts';
 import { goTo } from './steps/page.ts';
 import { serveUnderSubPath } from './steps/plain-host.ts';
 import { expect, test } from './steps/test.ts';
+import { FEATURE_ENTRIES } from '../shell/feature-entries.ts';
 
 test.describe.configure({ timeout: 900_000 });
 test.use({ reducedMotion: 'reduce' });
@@ -55,15 +56,10 @@ async function finishOpening(page: Page): Promise<void> {
   }).toPass({ intervals: [0], timeout: 240_000 });
 }
 
-/** The names of the buttons and choices that lead to each feature from outside it. */
-const ENTRIES = {
-  decide: /Decide|New decision/,
-  laboratory: /Laboratory/,
-  learn: /Learn|lesson|What is CAP|minutes|handout/i,
-};
+// Each test builds the page. In CI, test/shell/without-a-feature.test.tsx leaves out each record instead.
 
-for (const [name, entry] of Object.entries(ENTRIES)) {
-  test(`without the folder and line of ${name}, the page runs and nothing leads there`, async ({
+for (const [name, entry] of Object.entries(FEATURE_ENTRIES)) {
+  test(`without the folder and line of ${name}, the page runs and nothing leads there @prove`, async ({
     page,
   }) => {
     const { pages: removed = [] }: Feature = (await import(`../../src/features/${name}/feature.ts`))
@@ -101,7 +97,7 @@ for (const [name, entry] of Object.entries(ENTRIES)) {
   });
 }
 
-test('the source layout’s example adds a tab to Inspect with one folder and one line', async ({
+test('the source layout’s example adds a tab to Inspect with one folder and one line @prove', async ({
   page,
 }) => {
   const { text } = pageAt('src/README.md');

@@ -1,11 +1,10 @@
 import type { Locator, Page } from '@playwright/test';
 import { en as inside } from '../../src/i18n/inspector/en/index.ts';
 import { en as words } from '../../src/i18n/en.ts';
-import { openRun, runOf, readShareLink } from './run-by-link.ts';
+import { openRun, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
-import { activate, control } from './steps/controls.ts';
+import { control } from './steps/controls.ts';
 import { openMenu } from './steps/page.ts';
-import { inspect } from './steps/inspect.ts';
 import { openPanel } from './steps/open-panel.ts';
 import { expect, test } from './steps/test.ts';
 import { dialog } from './steps/elements.ts';
@@ -13,9 +12,7 @@ import { dialog } from './steps/elements.ts';
 const SETTLED = 6_000_000;
 const CUT = 3_500_000;
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
-
-const lines = (page: Page): Locator => dialog(page).getByRole('listitem');
+test.use({ savesData: true, contextOptions: { reducedMotion: 'reduce' } });
 
 type Kind = 'feed' | 'inspector' | 'model';
 
@@ -23,49 +20,6 @@ async function pause(page: Page): Promise<void> {
   const tool = control({ page }, 'pause');
   if ((await tool.count()) > 0) await tool.click();
 }
-
-test('clicking an event log entry seeks to its time without changing the run @touch', async ({
-  page,
-}) => {
-  await openRun(page, runOf('ap'), SETTLED);
-  const before = await readShareLink(page);
-  await pause(page);
-  await inspect(page, 'Messages');
-  await expect(lines(page).filter({ hasText: '₹700 was paid from ₹500.' })).toHaveCount(1);
-  await expect(lines(page).filter({ hasText: 'Asha’s ₹400 was confirmed' })).toHaveCount(1);
-  await expect(lines(page).filter({ hasText: 'All replicas have converged.' })).toHaveCount(1);
-  await lines(page).filter({ hasText: '₹700 was paid' }).getByRole('button').click();
-  await expect(lines(page).filter({ hasText: 'All replicas have converged.' })).toHaveCount(0);
-  await expect(lines(page).first()).toContainText('₹700 was paid from ₹500.');
-  await dialog(page)
-    .getByRole('button', { name: /^Back to/ })
-    .click();
-  await expect(lines(page).filter({ hasText: 'All replicas have converged.' })).toHaveCount(1);
-  await dialog(page).getByRole('button', { name: words.buttons.close }).click();
-  const after = await readShareLink(page);
-  expect(after.link.run.interventions).toEqual(before.link.run.interventions);
-});
-
-test('the event log filters by kind and site while it updates live', async ({ page }) => {
-  await openRun(page, runOf('cp', { interventions: [] }), 1_000_000);
-  await inspect(page, 'Messages');
-  // A run opened from a share link stays paused until Play is pressed.
-  await activate({ page }, 'play');
-  await page.keyboard.press('1');
-  await expect(lines(page).filter({ hasText: /^[\d.]+\s*s.*Cut: the Mahim causeway/ })).toHaveCount(
-    1,
-  );
-  await expect(lines(page).filter({ hasText: 'was lost at a cut cable' }).first()).toBeVisible();
-  await dialog(page).getByRole('button', { name: inside.feed.kinds.votes, exact: true }).click();
-  await expect(lines(page).filter({ hasText: 'Cut: ' })).toHaveCount(0);
-  await dialog(page).getByRole('combobox').selectOption('worli');
-  for (const text of await lines(page).allInnerTexts()) expect(text).toContain('Worli');
-  await activate({ page }, 'repair');
-  await dialog(page).getByRole('button', { name: inside.feed.kinds.votes, exact: true }).click();
-  await dialog(page).getByRole('combobox').selectOption('');
-  await expect(lines(page).filter({ hasText: 'Repaired: ' })).toHaveCount(1);
-  await page.keyboard.press('Escape');
-});
 
 test('a replica’s value label on the map opens that replica in the inspector @touch', async ({
   page,
@@ -81,6 +35,7 @@ test('a replica’s value label on the map opens that replica in the inspector @
   await expect(logs.getByRole('row', { name: /^Worli/ })).toContainText(
     inside.inspector.states.missing,
   );
+  await expectAccessible(page);
   await sign('bkc').locator('.map-board').click();
   await expect(dialog(page)).toContainText('Replica inspector: BKC');
   await dialog(page).getByRole('button', { name: words.buttons.close }).click();
@@ -105,6 +60,7 @@ test('the panel on modelling assumptions opens from About and describes the curr
   await expect(dialog(page)).toHaveAccessibleName(words.mode.settings);
   await expect(dialog(page)).toContainText(inside.modelCard.dynamo.executed.quorum.strict);
   await expect(dialog(page).getByRole('row', { name: /^Election/ })).toHaveCount(0);
+  await expectAccessible(page);
   await dialog(page).getByRole('button', { name: words.buttons.back }).click();
   await expect(dialog(page)).toHaveAccessibleName('About this run');
 });
@@ -117,8 +73,9 @@ const PANELS: readonly (readonly [Kind, 'cp' | 'ap'])[] = [
   ['model', 'ap'],
 ];
 
+// In CI, the tests above, those of Inspect and those of the protocol's settings check each panel.
 for (const [kind, mode] of PANELS) {
-  test(`the ${kind} panel in ${mode} mode passes the axe accessibility checks in the light and dark themes @touch`, async ({
+  test(`the ${kind} panel in ${mode} mode passes the axe accessibility checks in the light and dark themes @touch @prove`, async ({
     page,
   }) => {
     await openRun(page, runOf(mode), CUT);

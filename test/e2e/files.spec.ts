@@ -11,8 +11,11 @@ import {
 } from './run-by-link.ts';
 import { fastForwardTo } from './steps/fast-forward.ts';
 import { serveUnderSubPath } from './steps/plain-host.ts';
-import { openMenu } from './steps/page.ts';
+import { openMenu, button } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
+import { openPanel } from './steps/open-panel.ts';
+import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
+import type { Language } from '../../src/i18n/load.ts';
 
 interface PageLog {
   readonly requests: string[];
@@ -58,61 +61,6 @@ test('the opening and the playground request only the app’s own files', async 
   expect(errors).toEqual([]);
 });
 
-test('the built app works from a sub-path, including its web worker and Hindi text', async ({
-  page,
-}) => {
-  const { server, url } = await serveUnderSubPath();
-  try {
-    const { requests, troubles: errors } = listen(page);
-    await openFreePlay(page, `${url}?embed`);
-    await payOnce(page);
-    // The worker script may be requested twice (a second worker precomputes another mode), so count distinct URLs.
-    expect(new Set(requests.filter((each) => /worker/.test(each))).size).toBe(1);
-    await openMenu({ page });
-    await page.getByRole('button', { name: 'हिन्दी' }).click();
-    await expect(page.locator('html')).toHaveAttribute('lang', 'hi');
-    expect(requests.filter((each) => !each.startsWith(url))).toEqual([]);
-    expect(errors).toEqual([]);
-  } finally {
-    server.closeAllConnections();
-    server.close();
-  }
-});
-
-test('a translation is downloaded only when selected, and html[lang] is updated', async ({
-  page,
-}) => {
-  const { requests, troubles: errors } = listen(page);
-  // Remove duplicates: selecting a language loads two chunks, one for the page and one for the open panel.
-  const words = () => [
-    ...new Set(requests.flatMap((url) => /\.(hi-latn|hi)-[^/]*\.js$/.exec(url)?.[1] ?? [])),
-  ];
-  await openFreePlay(page);
-  await expect(page.locator('html')).toHaveAttribute('lang', 'en');
-  expect(words()).toEqual([]);
-  await openMenu({ page });
-  await page.getByRole('button', { name: 'हिन्दी' }).click();
-  await expect(page.locator('html')).toHaveAttribute('lang', 'hi');
-  expect(words()).toEqual(['hi']);
-  await page.getByRole('button', { name: 'Hinglish' }).click();
-  await expect(page.locator('html')).toHaveAttribute('lang', 'hi-Latn');
-  expect(words()).toEqual(['hi', 'hi-latn']);
-  expect(errors).toEqual([]);
-});
-
-test('language and theme persist across a reload', async ({ page }) => {
-  await openFreePlay(page);
-  await openMenu({ page });
-  await page.getByRole('radio', { name: 'Dark' }).check();
-  await page.getByRole('button', { name: 'हिन्दी' }).click();
-  await expect(page.locator('html')).toHaveAttribute('lang', 'hi');
-  const dark = await page.evaluate(() => getComputedStyle(document.body).backgroundColor);
-  await reloadFreePlay(page);
-  await expect(page.locator('html')).toHaveAttribute('lang', 'hi');
-  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-  expect(await page.evaluate(() => getComputedStyle(document.body).backgroundColor)).toBe(dark);
-});
-
 test('the app works without errors when storage access is denied', async ({ page }) => {
   const { troubles: errors } = listen(page);
   await page.addInitScript(() => {
@@ -136,11 +84,47 @@ test('the app works without errors when storage access is denied', async ({ page
   expect(errors).toEqual([]);
 });
 
-test('licences and credits are served, and linked from About', async ({ page }) => {
-  await openFreePlay(page);
+test('under a sub-path, a translation is downloaded only when selected, language and theme persist, and the licences are served', async ({
+  page,
+}) => {
+  const { server, url } = await serveUnderSubPath();
+  page.once('close', () => server.close().closeAllConnections());
+  const { requests, troubles } = listen(page);
+  const html = page.locator('html');
+  // Selecting a language loads two chunks, one for the page and one for the open panel.
+  const fetched = () => [
+    ...new Set(requests.flatMap((one) => /\.(hi-latn|hi)-[^/]*\.js$/.exec(one)?.[1] ?? [])),
+  ];
+  const choose = async (language: Language): Promise<void> => {
+    await button({ page }, LANGUAGE_CHOICES.find(({ id }) => id === language)!.name).click();
+    await expect(html).toHaveAttribute('lang', language);
+  };
+  const background = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
+
+  await openFreePlay(page, `${url}?embed`);
+  await payOnce(page);
+  // A second worker precomputes another mode, so count distinct URLs.
+  expect(new Set(requests.filter((each) => /worker/.test(each))).size).toBe(1);
+  await expect(html).toHaveAttribute('lang', 'en');
+  expect(fetched()).toEqual([]);
+
   await openMenu({ page });
-  await page.getByRole('button', { name: 'About this run' }).click();
-  await page.getByRole('link', { name: 'Licences and credits' }).click();
-  await expect(page).toHaveURL(/NOTICE\.txt$/);
+  await page.getByRole('radio', { name: 'Dark' }).check();
+  await choose('hi-Latn');
+  expect(fetched()).toEqual(['hi-latn']);
+  await choose('hi');
+  expect(fetched()).toEqual(['hi-latn', 'hi']);
+  expect(requests.filter((each) => !each.startsWith(url))).toEqual([]);
+  expect(troubles).toEqual([]);
+
+  const dark = await background();
+  await reloadFreePlay(page);
+  await expect(html).toHaveAttribute('lang', 'hi');
+  await expect(html).toHaveAttribute('data-theme', 'dark');
+  expect(await background()).toBe(dark);
+
+  await openPanel(page, 'about');
+  await page.getByRole('dialog').locator('a[href$="NOTICE.txt"]').click();
+  await expect(page).toHaveURL(`${url}NOTICE.txt`);
   await expect(page.locator('body')).toContainText('OpenStreetMap');
 });

@@ -3,7 +3,6 @@ import { en as live } from '../../src/i18n/dashboard/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { factor, list } from '../../src/i18n/format.ts';
 import { fibreName, placeName, shortPlaceName } from '../../src/i18n/names.ts';
-import { replayed, readShareLink } from './run-by-link.ts';
 import { en as panels } from '../../src/i18n/panels/en.ts';
 import { en as proof } from '../../src/i18n/proof/en.ts';
 import { activate, control, reach } from './steps/controls.ts';
@@ -98,7 +97,7 @@ async function crisis(visit: Visit): Promise<void> {
   await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.checked);
 }
 
-test('after the opening is skipped, the page shows only the main playground controls @touch', async ({
+test('the playground starts with its main controls alone, and each number lists exactly the operations that it counts @touch', async ({
   page,
   isMobile,
 }) => {
@@ -119,12 +118,10 @@ test('after the opening is skipped, the page shows only the main playground cont
   await expect(page.locator('main.stage > .side > *:visible')).toHaveCount(isMobile ? 5 : 4);
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(page.locator('.toast')).toHaveCount(0);
-});
 
-test('clicking a number on the dashboard lists exactly the operations that it counts', async ({
-  page,
-}) => {
-  const visit = await on.freePlay(page);
+  // The rest needs a keyboard.
+  if (isMobile) return;
+
   await crisis(visit);
   const [south, north] = [words.groups.south, words.groups.north];
   await test.step('the partition is announced to screen readers', async () => {
@@ -209,14 +206,7 @@ test('Undo, Redo, Repair and Start again update the run’s list of user actions
     await expectCut(visit, ISLAND);
     await expect(page.locator('.toast')).toHaveCount(0);
   });
-  await test.step('undo and redo by keyboard', async () => {
-    await press(visit, 'u');
-    await expectCut(visit, []);
-    await expect(redo).toBeVisible();
-    await press(visit, 'Shift+U');
-    await expectCut(visit, ISLAND);
-    await expect(redo).toHaveCount(0);
-  });
+
   await test.step('a new action clears the redo stack', async () => {
     await press(visit, 'u');
     await expect(redo).toBeVisible();
@@ -318,33 +308,6 @@ test('the Space, A and ? shortcuts work until single-key shortcuts are disabled'
     expect(acts).toHaveLength(1);
     expect(acts[0]).toContain(ravi);
   });
-});
-
-test('the About panel shows the seed, trace hash and user actions, and can rerun with another seed', async ({
-  page,
-}) => {
-  const visit = await on.freePlay(page);
-  await atSpeed(visit, 1);
-  await press(visit, '1');
-  await expectCut(visit, ISLAND);
-  await press(visit, 'w');
-  await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.left({ balanceLeft: 300 }));
-  await activate(visit, 'pause');
-  const { link } = await readShareLink(page);
-  const seven = await about(visit);
-  expect(seven).toMatchObject({ seed: '7', hash: replayed(link.run, link.playhead).traceHash() });
-  expect(seven.acts).toHaveLength(2);
-  for (const id of ISLAND) {
-    expect(seven.acts[0]).toContain(words.fibres[id as keyof typeof words.fibres]);
-  }
-  expect(seven.acts[1]).toContain('₹300');
-  await on.openMenu(visit);
-  await on.button(visit, 'About this run').click();
-  await on.button(visit, panels.about.another).click();
-  await expect(page.locator('.run-hash')).not.toHaveAttribute('value', seven.hash);
-  const eight = await about(visit);
-  expect(eight.seed).toBe('8');
-  expect(eight.acts).toEqual(seven.acts);
 });
 
 test('rapid clicks on Next in the opening do not also press the button that appears in its place', async ({

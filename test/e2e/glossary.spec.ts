@@ -2,6 +2,8 @@ import { en as says } from '../../src/features/learn/glossary/text/en.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { expect, test } from './steps/test.ts';
 
+test.use({ savesData: true });
+
 test('a glossary term opens its entry, from which an example run can be opened', async ({
   page,
 }) => {

@@ -6,20 +6,15 @@ import { runText } from '../../src/formats/history/run-histories.ts';
 import type { WrittenFormat } from '../../src/formats/history/write.ts';
 import { en as share } from '../../src/i18n/share/en.ts';
 import { edn } from '../formats/history/history-files.ts';
-import {
-  expectHash,
-  fragmentOf,
-  openFreePlay,
-  openRun,
-  readShareLink,
-  replayed,
-  runOf,
-} from './run-by-link.ts';
+import { expectHash, openRun, readShareLink, replayed, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { consistency } from './steps/dashboard.ts';
 import { CHECKER_CATALOGUES, check, waitForVerdicts, openHistories } from './steps/histories.ts';
 import { presetLanguage, sampleLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
+import { openPage } from './steps/page.ts';
+
+test.use({ savesData: true });
 
 const { text: strings } = CHECKER_CATALOGUES.en;
 
@@ -83,19 +78,58 @@ const DAMAGED: readonly (readonly [name: string, text: string, reason: RegExp])[
   ['empty.jsonl', '', /Line 1: There is no operation/],
 ];
 
-test('a malformed history file is rejected with a line number and reason, and a valid file can be checked next', async ({
+test('the history checker names the bad line of a malformed file, and takes a data model, options and pasted text', async ({
   page,
 }) => {
-  await openRun(page, runOf('cp'), MOMENT);
-  const panel = await openHistories(page);
+  const panel = await openPage(page, 'histories');
+
   for (const [name, text, reason] of DAMAGED) {
     await check(panel, name, text);
     await expect(panel.getByText(strings.verdicts.broken)).toBeVisible();
     await expect(panel).toContainText(reason);
     await panel.getByRole('button', { name: strings.another }).click();
   }
-  await check(panel, 'good.jsonl', line('good', 1));
-  await expect(panel.getByText(strings.verdicts.ok)).toBeVisible();
+
+  await test.step('the user can override the inferred data model', async () => {
+    await check(
+      panel,
+      'nil.edn',
+      '[0 :invoke :write 1]\n[0 :ok :write 1]\n[1 :invoke :read nil]\n[1 :ok :read nil]',
+    );
+    await expect(panel.getByText(strings.verdicts.ok)).toBeVisible();
+    await panel.getByLabel(strings.judgedAs).selectOption('register');
+    await expect(panel.getByText(strings.verdicts.violated)).toBeVisible();
+    await panel.getByRole('button', { name: strings.another }).click();
+  });
+
+  await test.step('pasted transactions without invocations are undecided', async () => {
+    await panel
+      .getByLabel(strings.paste.label)
+      .fill(edn('0 ok txn [[:append 1 1]]', '1 ok txn [[:r 1 nil]]'));
+    await panel.getByRole('button', { name: strings.paste.check }).click();
+    await expect(panel.locator('.judge-verdict')).toHaveAttribute('data-finding', 'unknown');
+    await expect(panel).toContainText(strings.undecided['no-real-time']);
+    await panel.getByRole('button', { name: strings.another }).click();
+  });
+
+  await test.step('an initial value settles a doubtful history, and the promised model judges transactions', async () => {
+    const lead = panel.locator('.panel-lead').first();
+    await check(
+      panel,
+      'future.edn',
+      edn('0 invoke read nil', '0 ok read 4', '1 invoke write 4', '1 ok write 4'),
+    );
+    await expect(lead).toHaveText(strings.verdicts.unknown);
+    await panel.getByLabel(strings.options.init).fill('nil');
+    await page.keyboard.press('Enter');
+    await expect(lead).toHaveText(strings.verdicts.violated);
+
+    await panel.getByRole('button', { name: strings.another }).click();
+    await check(panel, 'stale.edn', edn('0 ok txn [[:w :x 1]]', '0 ok txn [[:r :x nil]]'));
+    await expect(lead).toHaveText(strings.verdicts.violated);
+    await panel.getByLabel(strings.options.promised).selectOption('serializable');
+    await expect(lead).toHaveText('The promised model holds: serializable.');
+  });
 });
 
 test('the user can stop the check of a very large history file and still see the verdicts so far', async ({
@@ -103,8 +137,7 @@ test('the user can stop the check of a very large history file and still see the
 }, info) => {
   const path = info.outputPath('endless.jsonl');
   writeFileSync(path, `${line('good', 1)}\n`.repeat(400_000));
-  await openRun(page, runOf('cp'), MOMENT);
-  const panel = await openHistories(page);
+  const panel = await openPage(page, 'histories');
   await panel.locator('input[type=file]').setInputFiles(path);
   await expect(panel.locator('summary')).toHaveCount(1);
   await panel.getByRole('button', { name: strings.stop }).click();
@@ -112,19 +145,6 @@ test('the user can stop the check of a very large history file and still see the
   await expect(panel.locator('progress')).toHaveCount(0);
   const summaryText = await panel.locator('summary').textContent();
   expect(Number(/[\d,]+$/.exec(summaryText ?? '')?.[0].replaceAll(',', ''))).toBeLessThan(400_000);
-});
-
-test('the user can override the data model that the history checker inferred', async ({ page }) => {
-  await openRun(page, runOf('cp'), MOMENT);
-  const panel = await openHistories(page);
-  await check(
-    panel,
-    'nil.edn',
-    '[0 :invoke :write 1]\n[0 :ok :write 1]\n[1 :invoke :read nil]\n[1 :ok :read nil]',
-  );
-  await expect(panel.getByText(strings.verdicts.ok)).toBeVisible();
-  await panel.getByLabel(strings.judgedAs).selectOption('register');
-  await expect(panel.getByText(strings.verdicts.violated)).toBeVisible();
 });
 
 test('a scenario file dropped on the page is opened as a run, not checked as a history', async ({
@@ -176,8 +196,7 @@ for (const language of sampleLanguage('en')) {
     page,
   }) => {
     await presetLanguage(page, language, true);
-    await openFreePlay(page, `./#${fragmentOf(runOf('cp'), MOMENT)}`);
-    const panel = await openHistories(page, language);
+    const panel = await openPage(page, 'histories');
     await expectAccessible(page);
     await check(panel, 'two.jsonl', `${line('good', 1)}\n${line('stale', 0)}\n{`);
     await expectAccessible(page);
@@ -186,40 +205,3 @@ for (const language of sampleLanguage('en')) {
     await expectAccessible(page);
   });
 }
-
-test('an initial value settles a doubtful history, and transactions are judged by the promised model', async ({
-  page,
-}) => {
-  await page.goto('./?playground');
-  const panel = await openHistories(page);
-  const lead = panel.locator('.panel-lead').first();
-  await check(
-    panel,
-    'future.edn',
-    edn('0 invoke read nil', '0 ok read 4', '1 invoke write 4', '1 ok write 4'),
-  );
-  await expect(lead).toHaveText(strings.verdicts.unknown);
-  await panel.getByLabel(strings.options.init).fill('nil');
-  await page.keyboard.press('Enter');
-  await expect(lead).toHaveText(strings.verdicts.violated);
-
-  await panel.getByRole('button', { name: strings.another }).click();
-  await check(panel, 'stale.edn', edn('0 ok txn [[:w :x 1]]', '0 ok txn [[:r :x nil]]'));
-  await expect(lead).toHaveText(strings.verdicts.violated);
-  await panel.getByLabel(strings.options.promised).selectOption('serializable');
-  await expect(lead).toHaveText('The promised model holds: serializable.');
-});
-
-test('pasted transactions without invocations are undecided, and the checked model is named', async ({
-  page,
-}) => {
-  const { text } = CHECKER_CATALOGUES.en;
-  await page.goto('./?playground');
-  const panel = await openHistories(page);
-  await panel
-    .getByLabel(text.paste.label)
-    .fill(edn('0 ok txn [[:append 1 1]]', '1 ok txn [[:r 1 nil]]'));
-  await panel.getByRole('button', { name: text.paste.check }).click();
-  await expect(panel.locator('.judge-verdict')).toHaveAttribute('data-finding', 'unknown');
-  await expect(panel).toContainText(text.undecided['no-real-time']);
-});

@@ -5,6 +5,8 @@ import { microsoftQuiz, workbookOf } from '../formats/homework/exports.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { expect, test } from './steps/test.ts';
 
+test.use({ savesData: true });
+
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
 
 test('a teacher sets a task, a student solves it, and the teacher grades the link @everyday', async ({
@@ -55,22 +57,15 @@ test('a teacher sets a task, a student solves it, and the teacher grades the lin
   await expect((await opened).getByText('Solved.').first()).toBeVisible();
 });
 
-test('Share gives the link for the students', async ({ page }) => {
-  await page.goto('/?homework');
-  await button(page, 'Choose a ready one').click();
-  await button(page, /AP: always answer · goal: /).click();
-  const link = await page.getByRole('textbox', { name: /^Link/ }).inputValue();
-  await button(page, 'Share').click();
-  await expect(page.getByRole('dialog').getByRole('textbox')).toHaveValue(link);
-});
-
 function droppedFile(csv: string): DataTransfer {
   const dropped = new DataTransfer();
   dropped.items.add(new File([csv], 'class.csv'));
   return dropped;
 }
 
-test('a list dropped before a task is chosen waits in the form', async ({ page }) => {
+test('a list dropped before a task is chosen waits in the form, and a workbook can take its place', async ({
+  page,
+}) => {
   await page.goto('/?homework');
   const dataTransfer = await page.evaluateHandle(droppedFile, 'Meera,link');
   await button(page, 'One you set before').dispatchEvent('drop', { dataTransfer });
@@ -80,6 +75,17 @@ test('a list dropped before a task is chosen waits in the form', async ({ page }
   await page.getByLabel('The link that you sent').fill(TASK_LINK);
   await page.keyboard.press('Enter');
   await expect(page.getByLabel('Paste names and links')).toHaveValue('Meera,link');
+
+  await test.step('a workbook from Microsoft Forms is graded', async () => {
+    const students = classOf(3);
+
+    const buffer = Buffer.from(workbookOf(microsoftQuiz(students)));
+    await page
+      .getByLabel('Open a CSV or .xlsx file')
+      .setInputFiles({ name: 'class.xlsx', mimeType: '', buffer });
+    await expect(page.getByRole('rowheader')).toHaveText(students.map(({ name }) => name));
+    await expect(page.locator('td[data-verdict=solved]')).toHaveCount(2);
+  });
 });
 
 test('a dropped CSV is graded, filtered and saved, and its names stay text', async ({ page }) => {
@@ -109,16 +115,12 @@ test('a dropped CSV is graded, filtered and saved, and its names stay text', asy
   );
 });
 
-test('a workbook from Microsoft Forms is graded', async ({ page }) => {
-  const students = classOf(3);
+test('Share gives the link for the students', async ({ page }) => {
   await page.goto('/?homework');
-  await button(page, 'One you set before').click();
-  await page.getByLabel('The link that you sent').fill(TASK_LINK);
-  await page.keyboard.press('Enter');
-  const buffer = Buffer.from(workbookOf(microsoftQuiz(students)));
-  await page
-    .getByLabel('Open a CSV or .xlsx file')
-    .setInputFiles({ name: 'class.xlsx', mimeType: '', buffer });
-  await expect(page.getByRole('rowheader')).toHaveText(students.map(({ name }) => name));
-  await expect(page.locator('td[data-verdict=solved]')).toHaveCount(2);
+  await button(page, 'Choose a ready one').click();
+
+  await button(page, /AP: always answer · goal: /).click();
+  const link = await page.getByRole('textbox', { name: /^Link/ }).inputValue();
+  await button(page, 'Share').click();
+  await expect(page.getByRole('dialog').getByRole('textbox')).toHaveValue(link);
 });

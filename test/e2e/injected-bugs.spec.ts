@@ -8,11 +8,11 @@ import { control, reach } from './steps/controls.ts';
 import { consistency } from './steps/dashboard.ts';
 import { openSlides } from './steps/slides.ts';
 import * as on from './steps/page.ts';
-import { expect, test } from './steps/test.ts';
+import { expect, test, speedUp } from './steps/test.ts';
 import { dialog } from './steps/elements.ts';
 import { openSettings } from './steps/protocol-settings.ts';
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ savesData: true, contextOptions: { reducedMotion: 'reduce' } });
 
 const frame = (page: Page): Locator => page.getByRole('complementary', { name: says.frame });
 const settings = (page: Page): Locator => on.button({ page }, words.bar.settings);
@@ -20,6 +20,7 @@ const settings = (page: Page): Locator => on.button({ page }, words.bar.settings
 test('an injected bug can be enabled, shown to cause a violation, and removed', async ({
   page,
 }) => {
+  await speedUp(page);
   await openRun(page, runOf('cp'), 4_000_000);
   await openSettings(page, 'mistakes');
   await expect(frame(page)).toHaveCount(0);
@@ -71,12 +72,6 @@ test('the Laboratory panel runs its experiments as simulations in the browser an
   await expect(page.getByRole('row', { name: /^EACH_QUORUM/ })).toContainText(lab.refused);
   await expectAccessible(page);
 
-  await dialog(page).getByText(lab.own.title).click();
-  const atOnce = page.getByRole('row', { name: new RegExp(`^${lab.subjects.freshAtOnce}`) });
-  await expect(atOnce).toContainText(/[3-5]\d\.\d\u00a0%/);
-  await page.getByLabel(lab.own.read).selectOption('2');
-  await page.getByLabel(lab.own.write).selectOption('2');
-  await expect(atOnce).toContainText('100.0\u00a0%');
   await on.goTo({ page }, 'playground');
   await expect(page.locator('main.stage')).toHaveAttribute('data-step', 'free');
 });

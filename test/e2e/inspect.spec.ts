@@ -6,6 +6,8 @@ import { presetLanguage, sampleLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
 import { inspectNames } from './steps/features.ts';
 
+test.use({ savesData: true });
+
 const RUN = runOf('ap', {
   settings: [{ path: 'traffic', value: 'light' }],
   interventions: [{ kind: 'cut', at: 6_000_000, fibres: ISLAND_CITY }],
@@ -34,7 +36,9 @@ test('three presses explain a stale read, with the map, the mode and the figures
   await expect(drawer).toHaveCount(0);
 });
 
-test('the list of requests follows the keyboard, the scrollbar and the chart', async ({ page }) => {
+test('the list of requests follows the keyboard, the scrollbar, the chart and a change of mode while paused', async ({
+  page,
+}) => {
   await openRun(page, RUN, MOMENT);
   const drawer = await inspect(page, 'Requests');
   const list = drawer.getByRole('grid');
@@ -51,11 +55,9 @@ test('the list of requests follows the keyboard, the scrollbar and the chart', a
   await expect(selected).toBeInViewport({ ratio: 0.9 });
   await page.keyboard.press('Escape');
   await expect(control({ page }, 'inspect')).toBeFocused();
-});
 
-test('the list of requests follows a change of mode while the run is paused', async ({ page }) => {
-  await openRun(page, RUN, MOMENT);
-  const list = (await inspect(page, 'Requests')).getByRole('grid');
+  await inspect(page, 'Requests');
+  await list.press('End');
   await expect(list).toContainText('Stale read');
   for (const [mode, outcome] of [
     [/^CP/, 'Unavailable'],

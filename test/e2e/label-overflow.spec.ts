@@ -40,8 +40,7 @@ for (const [width, height] of sample(
       test(`the label of each side of a partition is neither clipped nor covered in the language ${id}`, async ({
         page,
       }) => {
-        const visit = await on.visit(page, id);
-        await on.skip(visit);
+        const visit = await on.freePlay(page, { language: id });
         await page.keyboard.press('1');
         await expect(on.chip(visit, 'south')).toBeVisible();
         expect(await layoutDefects(page)).toEqual([]);

@@ -7,7 +7,7 @@ import { draw, finger, lineAcross } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
 import { sample } from '../tiers.ts';
 
-test.use({ viewport: { width: 360, height: 640 } });
+test.use({ savesData: true, viewport: { width: 360, height: 640 } });
 
 const SAMPLE = ['always otherRule', 'refuse noSide'];
 

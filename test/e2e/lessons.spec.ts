@@ -7,7 +7,7 @@ import { axeViolations } from './steps/axe.ts';
 import { presetLanguage, sampleLanguage } from './steps/languages.ts';
 import { layoutDefects } from './steps/layout-defects.ts';
 import { openPanel } from './steps/open-panel.ts';
-import { expect, test } from './steps/test.ts';
+import { expect, test, speedUp } from './steps/test.ts';
 import { sized } from '../tiers.ts';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
@@ -49,6 +49,7 @@ test('the playground controls are hidden while a lesson loads, and reappear if l
 });
 
 test('the first lesson can be completed by keyboard alone @everyday', async ({ page }) => {
+  await speedUp(page);
   const enter = async (name: string): Promise<void> => {
     // The button rests while a verdict is new.
     await expect(button(page, name)).toBeEnabled();
@@ -81,6 +82,7 @@ test('the first lesson can be completed by keyboard alone @everyday', async ({ p
 test('the lesson on pending payments can be completed using the ARIA roles and names of its controls @touch', async ({
   page,
 }) => {
+  await speedUp(page);
   const found: string[] = [];
   const look = async (): Promise<void> => void found.push(...(await axeViolations(page)));
   await page.goto('/?learn');
@@ -127,7 +129,7 @@ for (const language of sampleLanguage('en')) {
     await page.evaluate(() => {
       window.print = () => document.body.setAttribute('data-printed', '');
     });
-    for (const minutes of [20, 45]) {
+    for (const minutes of sized([45], [20, 45])) {
       await page.getByRole('radio', { name: hall.subjects.talk[0] }).check();
       await page.getByRole('combobox', { name: hall.which.talk }).selectOption(String(minutes));
       await text(page, hall.notes).click();

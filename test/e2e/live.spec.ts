@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
+import type { Language } from '../../src/i18n/load.ts';
 import { axeViolations } from './steps/axe.ts';
 import { activate, reach } from './steps/controls.ts';
 import { availability, consistency, overlap, quorum, row, ROWS } from './steps/dashboard.ts';
@@ -13,7 +14,7 @@ import { smallText } from './steps/small-text.ts';
 import { draw, expectInsideMap, lineAcross, loopAround } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
 import { sampleLanguage } from './steps/languages.ts';
-import { sample } from '../tiers.ts';
+import { sample, sized } from '../tiers.ts';
 
 /** How soon after the cut the dashboard must show its effect, in simulated seconds. */
 const WITHIN = 5;
@@ -162,13 +163,13 @@ async function tradeOff(user: UserDriver, map: keyof typeof MAPS): Promise<void>
 }
 
 /** Cuts off South Mumbai under light traffic, and pauses playback once that side's availability appears. */
-async function partitioned(visit: Visit): Promise<void> {
-  const { page } = visit;
-  await on.skip(visit, { traffic: true });
+async function partitioned(page: Page, language: Language): Promise<Visit> {
+  const visit = await on.freePlay(page, { traffic: true, language });
   await expect(consistency(visit)).toHaveAttribute('data-grade', 'good');
   await page.keyboard.press('1');
   await expect(availability(visit, visit.words.groups.south)).toContainText('%');
   await activate(visit, 'pause');
+  return visit;
 }
 
 async function inEachMode(visit: Visit, look: () => Promise<string[]>): Promise<string[]> {
@@ -181,7 +182,9 @@ async function inEachMode(visit: Visit, look: () => Promise<string[]>): Promise<
     await expect(visit.page.locator('main.stage')).not.toHaveAttribute('data-before');
     if (mode === 'tunable') await expect(overlap(visit)).toBeVisible();
     await expectAllInView(visit);
-    found.push(...(await look()).map((one) => `${mode}: ${one}`));
+    // In CI, other tests run axe on a partition under CP and under AP.
+    const violations = sized(mode === 'tunable', true) ? await axeViolations(page) : [];
+    found.push(...[...violations, ...(await look())].map((one) => `${mode}: ${one}`));
   }
   return found;
 }
@@ -209,10 +212,8 @@ for (const viewport of SIZES) {
       test(`a partitioned run fits the screen and passes accessibility checks in both themes: ${id}`, async ({
         page,
       }) => {
-        const visit = await on.visit(page, id);
-        await partitioned(visit);
-        const look = async () => [...(await axeViolations(page)), ...(await layoutDefects(page))];
-        expect(await inEachMode(visit, look)).toEqual([]);
+        const visit = await partitioned(page, id);
+        expect(await inEachMode(visit, () => layoutDefects(page))).toEqual([]);
       });
     }
   });
@@ -222,15 +223,10 @@ for (const id of sampleLanguage('en')) {
   test(`in presenter view, a run with a partition is legible and passes the axe accessibility check (language: ${id})`, async ({
     page,
   }) => {
-    const visit = await on.visit(page, id);
-    await partitioned(visit);
+    const visit = await partitioned(page, id);
     await on.present(visit);
     await expect(page.locator('html[data-room]')).toHaveCount(1);
-    const look = async () => [
-      ...(await axeViolations(page)),
-      ...(await layoutDefects(page)),
-      ...(await smallText(page)),
-    ];
+    const look = async () => [...(await layoutDefects(page)), ...(await smallText(page))];
     expect(await inEachMode(visit, look)).toEqual([]);
   });
 }

@@ -5,7 +5,7 @@ import { activate, reach } from './steps/controls.ts';
 import * as on from './steps/page.ts';
 import { draw, finger, lineAcross, loopAround, mouse } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
-import { sized } from '../tiers.ts';
+import { sample, sized } from '../tiers.ts';
 
 const attributes = (page: Page, selector: string, name: string) =>
   page
@@ -47,7 +47,10 @@ for (const viewport of [
   test.describe(`map at ${viewport.width} x ${viewport.height}`, () => {
     test.use({ viewport, hasTouch: true });
 
-    for (const pointer of ['mouse', 'finger'] as const) {
+    for (const pointer of sample(
+      ['mouse', 'finger'] as const,
+      (one) => (one === 'mouse') === (viewport.width === 1280),
+    )) {
       test(`with traffic running, dragging across links partitions the network: ${pointer}`, async ({
         page,
       }) => {

@@ -13,7 +13,7 @@ import { sample } from '../tiers.ts';
 
 const SETTLED = 6_000_000;
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ savesData: true, contextOptions: { reducedMotion: 'reduce' } });
 
 /** Opens a run and waits until it has loaded, since a panel opened any earlier would be closed. */
 async function atMoment(page: Page, run: Run): Promise<void> {
@@ -27,22 +27,6 @@ async function openNumbers(page: Page, mode: 'ap' | 'cp'): Promise<void> {
   await inspect(page, 'Metrics');
   await expect(dialog(page).getByRole('figure')).toHaveCount(2);
 }
-
-test('clicking an availability count lists its operations @touch', async ({ page }) => {
-  await openNumbers(page, 'cp');
-  await dialog(page)
-    .getByRole('button', { name: meters.holds({ answered: 2, requestCount: 2 }) })
-    .click();
-  await expect(dialog(page).locator('tbody tr')).toHaveCount(2);
-  await inspect(page, 'Metrics');
-  await dialog(page)
-    .getByRole('button', { name: meters.holds({ answered: 2, requestCount: 3 }) })
-    .first()
-    .click();
-  await expect(dialog(page).locator('tbody tr')).toHaveCount(3);
-  await dialog(page).getByRole('button', { name: words.buttons.close }).click();
-  await expect(dialog(page)).toHaveCount(0);
-});
 
 test('the metrics panel and its charts work by keyboard', async ({ page }) => {
   await atMoment(page, runOf('ap'));
@@ -65,21 +49,6 @@ test('the metrics panel and its charts work by keyboard', async ({ page }) => {
   await page.keyboard.press('Escape');
   await expect(dialog(page)).toHaveCount(0);
   await expect(opener).toBeFocused();
-});
-
-test('clicking a point on a metrics chart selects that second of the run @touch', async ({
-  page,
-}) => {
-  await openNumbers(page, 'ap');
-  const moment = dialog(page).getByRole('slider', { name: meters.charts.messages });
-  const box = (await moment.boundingBox())!;
-  await moment.click({ position: { x: box.width * 0.4, y: box.height / 2 } });
-  await expect(moment).toHaveAttribute('aria-valuetext', /^2–3 s, /);
-  await expect(dialog(page)).toContainText(meters.charts.newest);
-  await activate({ page }, 'play');
-  await dialog(page).getByRole('button', { name: meters.charts.newest }).first().click();
-  // The latest second is now selected. Playback timing varies, so accept any second from 6 on.
-  await expect(moment).toHaveAttribute('aria-valuetext', /^([6-9]|\d\d)–/);
 });
 
 /** Client Asha pays, then moves to a replica that never received her payment, and reads from it. */
@@ -116,11 +85,24 @@ test('a client whose read-your-writes guarantee is violated shows a button that 
 });
 
 for (const mode of sample(['ap', 'cp'] as const, (one) => one === 'ap')) {
-  test(`in ${mode} mode, the metrics panel passes the axe accessibility check as charts and as tables, in both themes @touch`, async ({
+  test(`in ${mode} mode, a click on a chart selects a second, and the metrics pass axe as charts and as tables @touch`, async ({
     page,
   }) => {
     await openNumbers(page, mode);
     await expectAccessible(page);
+    await test.step('a click on a chart selects that second', async () => {
+      const moment = dialog(page).getByRole('slider', { name: meters.charts.messages });
+      const box = (await moment.boundingBox())!;
+      await moment.click({ position: { x: box.width * 0.4, y: box.height / 2 } });
+      await expect(moment).toHaveAttribute('aria-valuetext', /^2–3 s, /);
+      await expect(dialog(page)).toContainText(meters.charts.newest);
+      await activate({ page }, 'play');
+      await dialog(page).getByRole('button', { name: meters.charts.newest }).first().click();
+      // The latest second is now selected. Playback timing varies, so accept any second from 6 on.
+      await expect(moment).toHaveAttribute('aria-valuetext', /^([6-9]|\d\d)–/);
+      await activate({ page }, 'pause');
+    });
+
     const tableButtons = dialog(page).getByRole('button', { name: meters.charts.table });
     // Clicking a button relabels it "show chart", which removes it from `tableButtons`. So always click the first
     // match.

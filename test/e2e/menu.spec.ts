@@ -1,34 +1,13 @@
 import type { Page } from '@playwright/test';
 import { en as editor } from '../../src/i18n/editor/en.ts';
-import { en as lanes } from '../../src/i18n/compare/en.ts';
 import { en as inspect } from '../../src/features/inspect/text/en.ts';
-import { openFreePlay, openRun, runOf, waitForFreePlay } from './run-by-link.ts';
-import { reach } from './steps/controls.ts';
-import { goTo, openMenu } from './steps/page.ts';
+import { openRun, runOf } from './run-by-link.ts';
+import { openMenu, openPage } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ savesData: true, contextOptions: { reducedMotion: 'reduce' } });
 
-const beside = (page: Page) => page.getByRole('region', { name: lanes.title });
 const own = (page: Page) => page.getByRole('main', { name: editor.title });
-
-test('the side-by-side view opens from the bar and the editor from Tools @touch', async ({
-  page,
-}) => {
-  await page.goto('./');
-  await page.getByRole('button', { name: 'Skip' }).first().click();
-  await waitForFreePlay(page);
-  await (await reach({ page }, 'compare')).click({ timeout: 5000 });
-  await expect(beside(page)).toBeVisible();
-  await page.goBack();
-  await expect(beside(page)).toHaveCount(0);
-  await goTo({ page }, 'editor');
-  await expect(own(page)).toBeVisible();
-  await page.goBack();
-  await expect(own(page)).toHaveCount(0);
-  await page.keyboard.press('o');
-  await expect(own(page)).toBeVisible();
-});
 
 test('Settings has no horizontal scroll on a small phone, and its last row is reachable', async ({
   page,
@@ -58,8 +37,7 @@ test('the space-time diagram opens from the panel that explains a violation, and
 });
 
 test('the editor’s error for a rejected file is visible without scrolling', async ({ page }) => {
-  await openFreePlay(page);
-  await goTo({ page }, 'editor');
+  await openPage(page, 'editor');
   const file = { name: 'absurd.json', mimeType: 'application/json', buffer: Buffer.from('{"x":1') };
   await own(page).getByLabel(editor.open).setInputFiles(file);
   await expect(own(page).getByText(/^This file was not opened\./)).toBeInViewport({ ratio: 1 });

@@ -8,7 +8,7 @@ import { saved, unfold } from './steps/editor.ts';
 import { goTo } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ savesData: true, contextOptions: { reducedMotion: 'reduce' } });
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const rows = (page: Page) => page.getByRole('list', { name: text.title }).getByRole('listitem');
@@ -45,7 +45,7 @@ function fillStorage(): void {
   }
 }
 
-test('each kind of work survives navigation, a reload, a second tab and full storage @everyday', async ({
+test('each kind of work survives navigation, a reload, a second tab and full storage', async ({
   page,
   context,
 }) => {
@@ -118,7 +118,7 @@ test('each kind of work survives navigation, a reload, a second tab and full sto
   });
 });
 
-test('released drafts are listed, and can be renamed, exported, deleted and opened again @touch', async ({
+test('released drafts are listed, and can be renamed, exported, deleted and opened again @touch @everyday', async ({
   page,
 }) => {
   await page.addInitScript((entries) => {

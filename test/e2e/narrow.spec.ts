@@ -38,41 +38,6 @@ test.describe('on a 360x640 touch screen', () => {
     contextOptions: { reducedMotion: 'reduce' },
   });
 
-  test('the menu for injecting a fault fits within the map, and Escape or a tap outside closes it', async ({
-    page,
-  }) => {
-    await cutFree(page);
-    const menu = page.getByRole('group', {
-      name: hands.menu({ targetName: placeName(words, 'worli') }),
-    });
-    await tap(page, 'worli');
-    await expect(menu.getByRole('button', { name: hands.copy.crash })).toBeVisible();
-    await expect(async () => {
-      const [map, shown] = [await boxOf(page.locator('.map-stage')), await boxOf(menu)];
-      expect(shown.top).toBeGreaterThanOrEqual(map.top);
-      expect(shown.bottom).toBeLessThanOrEqual(map.bottom);
-      expect(await menu.evaluate((all) => all.scrollHeight - all.clientHeight)).toBeLessThan(2);
-    }).toPass();
-    await page.keyboard.press('Escape');
-    await expect(menu).toHaveCount(0);
-    await tap(page, 'worli');
-    await expect(menu).toBeVisible();
-    const { left, top } = await boxOf(on.caption({ page }));
-    await page.touchscreen.tap(left + 20, top + 10);
-    await expect(menu).toHaveCount(0);
-  });
-
-  test('the opening shows the consistency check’s result once the user has paid', async ({
-    page,
-  }) => {
-    const visit = await on.visit(page);
-    await fastForwardTo(page, 'ask');
-    await page.keyboard.press('Enter');
-    await expect(page.locator('main.stage')).toHaveAttribute('data-step', 'refused');
-    await expect(on.verdict(visit)).toBeVisible();
-    await expect(on.verdict(visit)).toContainText(words.verdict.checked({ answerCount: 2 }));
-  });
-
   test('the result of a rejected payment names the replica that refused it', async ({ page }) => {
     const visit = await cutFree(page);
     await expect(async () => {
@@ -131,7 +96,7 @@ test.describe('on a 360x640 touch screen', () => {
     }
   });
 
-  test('the toolbar’s main buttons show text labels, and its icon buttons have accessible names', async ({
+  test('the toolbar’s buttons show their labels and fit, and so does the client dropdown', async ({
     page,
   }) => {
     const visit = await on.freePlay(page);
@@ -146,10 +111,24 @@ test.describe('on a 360x640 touch screen', () => {
       expect(word.right - word.left).toBeGreaterThan(20);
       expect(word.right).toBeLessThanOrEqual(360);
     }
+    await page.keyboard.press('Escape');
+
+    await test.step('the client dropdown is large enough to tap and does not overlap the balance', async () => {
+      await activate(visit, 'india');
+      await expect(page.locator('.map-sign[data-host=delhi]')).toBeVisible();
+      await page.locator('.wallet-menu > button').first().tap();
+      const choice = page.getByRole('combobox', { name: words.phone.whose });
+      const chosen = await boxOf(choice);
+      const balance = await boxOf(page.locator('.wallet-balance'));
+      expect(chosen.bottom - chosen.top).toBeGreaterThanOrEqual(24);
+      expect(chosen.top).toBeGreaterThanOrEqual(balance.bottom);
+      await choice.selectOption('divya');
+      await expect(page.getByRole('region', { name: /^Divya/ })).toBeVisible();
+    });
   });
 
   for (const { id, name } of sample(LANGUAGE_CHOICES, (one) => one.id === 'en')) {
-    test(`${name}: touch targets are at least 44 px on the opening screen and 24 px in the client list`, async ({
+    test(`${name}: the opening shows its verdict, and touch targets are at least 44 px there and 24 px in the client list`, async ({
       page,
     }) => {
       const visit = await on.visit(page, id);
@@ -169,6 +148,16 @@ test.describe('on a 360x640 touch screen', () => {
         expect(Math.min(...sides)).toBeGreaterThanOrEqual(least - 0.1);
       };
       await expectRoom(page.locator('.corner .chip'), 44);
+      // A focused language button would take the Enter key.
+      await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
+      await fastForwardTo(page, 'ask');
+      await page.keyboard.press('Enter');
+      await expect(page.locator('main.stage')).toHaveAttribute('data-step', 'refused');
+      await expect(on.verdict(visit)).toBeVisible();
+      await expect(on.verdict(visit)).toContainText(
+        visit.words.verdict.checked({ answerCount: 2 }),
+      );
+
       await on.skip(visit);
       await expect(page.locator('.pay')).toHaveCount(2);
       await expectRoom(page.locator('.wallet-phone :is(button, select):visible'), 24);
@@ -181,24 +170,31 @@ test.describe('on a 360x640 touch screen', () => {
     });
   }
 
-  test('the client dropdown is large enough to tap and does not overlap the balance', async ({
+  test('the fault menu fits within the map, and a toast neither covers a control nor moves the map', async ({
     page,
   }) => {
-    const visit = await on.freePlay(page);
-    await activate(visit, 'india');
-    await expect(page.locator('.map-sign[data-host=delhi]')).toBeVisible();
-    await page.locator('.wallet-menu > button').first().tap();
-    const choice = page.getByRole('combobox', { name: words.phone.whose });
-    const chosen = await boxOf(choice);
-    const balance = await boxOf(page.locator('.wallet-balance'));
-    expect(chosen.bottom - chosen.top).toBeGreaterThanOrEqual(24);
-    expect(chosen.top).toBeGreaterThanOrEqual(balance.bottom);
-    await choice.selectOption('divya');
-    await expect(page.getByRole('region', { name: /^Divya/ })).toBeVisible();
-  });
-
-  test('a toast covers no control, and does not move the map', async ({ page }) => {
     const visit = await cutFree(page);
+    await test.step('the fault menu fits within the map, and Escape or a tap outside closes it', async () => {
+      const menu = page.getByRole('group', {
+        name: hands.menu({ targetName: placeName(words, 'worli') }),
+      });
+      await tap(page, 'worli');
+      await expect(menu.getByRole('button', { name: hands.copy.crash })).toBeVisible();
+      await expect(async () => {
+        const [map, shown] = [await boxOf(page.locator('.map-stage')), await boxOf(menu)];
+        expect(shown.top).toBeGreaterThanOrEqual(map.top);
+        expect(shown.bottom).toBeLessThanOrEqual(map.bottom);
+        expect(await menu.evaluate((all) => all.scrollHeight - all.clientHeight)).toBeLessThan(2);
+      }).toPass();
+      await page.keyboard.press('Escape');
+      await expect(menu).toHaveCount(0);
+      await tap(page, 'worli');
+      await expect(menu).toBeVisible();
+      const { left, top } = await boxOf(on.caption({ page }));
+      await page.touchscreen.tap(left + 20, top + 10);
+      await expect(menu).toHaveCount(0);
+    });
+
     const map = await boxOf(page.locator('.map-stage'));
     await activate(visit, 'undo');
     const toast = page.locator('.toast').filter({ hasText: UNDONE });

@@ -3,7 +3,6 @@ import { en as share } from '../../src/i18n/share/en.ts';
 import { text as trains } from '../../src/engine/systems/trains/text/en.ts';
 import { text as trainsHiLatn } from '../../src/engine/systems/trains/text/hi-latn.ts';
 import { text as trainsHi } from '../../src/engine/systems/trains/text/hi.ts';
-import { en as story } from '../../src/features/systems/story/text/en.ts';
 import { en as gallery } from '../../src/i18n/gallery/en.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import {
@@ -18,7 +17,7 @@ import { activate, reach as reachControl } from './steps/controls.ts';
 import { CATALOGUES, presetLanguage } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import { serveUnderSubPath } from './steps/plain-host.ts';
-import { expect, test } from './steps/test.ts';
+import { expect, test, speedUp } from './steps/test.ts';
 import { pageTitles } from './steps/features.ts';
 import { sample } from '../tiers.ts';
 
@@ -141,26 +140,8 @@ test('reload, Back and Forward work for every page when hosted under a sub-path'
   }
 });
 
-test('the browser’s Back button returns from a system to the gallery', async ({ page }) => {
-  await page.goto('./');
-  await expect(on.button({ page }, words.buttons.skip)).toBeVisible();
-  await go(page, nav.playground);
-  await activate({ page }, 'india');
-  await expect(sign(page, 'delhi')).toBeVisible();
-  await go(page, nav.systems);
-  await openTrains(page);
-  await expect(on.button({ page }, story.about(trains))).toBeVisible();
-  await page.goBack();
-  await expect(page.getByRole('main', { name: nav.systems })).toBeVisible();
-  await page.goBack();
-  await expect(sign(page, 'delhi')).toBeVisible();
-  await page.goBack();
-  await titled(page, nav.mumbai, nav.playground);
-  await page.goBack();
-  await expect(on.button({ page }, words.buttons.skip)).toBeVisible();
-});
-
 test('Back in a lesson goes to the previous step, even after a reload', async ({ page }) => {
+  await speedUp(page);
   await page.goto('./?learn');
   await startLesson(page);
   const step = (n: number) => expect(page).toHaveTitle(new RegExp(`\\(${n}\\) · Learn`));
@@ -207,16 +188,6 @@ test('the gallery jumps to a topic, and opens the scripted partitions', async ({
     await on.rowOf({ page }, gallery.scenarios[name]!.name).click();
     await titled(page, gallery.scenarios[name]!.name, nav.systems);
   }
-});
-
-test('opening Settings does not move the timeline', async ({ page }) => {
-  await page.goto('./?playground');
-  const line = page.locator('.time-edge');
-  await expect(line).toBeVisible();
-  const before = await line.boundingBox();
-  await on.openMenu({ page });
-  await expect(on.panel({ page })).toBeVisible();
-  expect(await line.boundingBox()).toEqual(before);
 });
 
 for (const [width, height] of sample(

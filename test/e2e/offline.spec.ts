@@ -18,13 +18,14 @@ import { PAGE_RECORDS } from './steps/features.ts';
 import { presetLanguage } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
+import { sized } from '../tiers.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const built = () => filesOf(`${root}dist`);
 const { offline } = panels;
 const PLAYGROUND_SAVED = 'The playground already works without a network';
 
-test.use({ serviceWorkers: 'allow' });
+test.use({ extraHTTPHeaders: {}, serviceWorkers: 'allow' });
 
 /** The same site as a later build would have it, with one chunk under a new name. */
 function withRenamed(files: Files, chunk: RegExp): Files {
@@ -52,8 +53,10 @@ function watchFailures(page: Page): string[] {
 }
 
 async function expectEveryPage(page: Page, url: string): Promise<void> {
+  await page.goto(`${url}?tools`);
   for (const { id, address } of PAGE_RECORDS) {
-    await page.goto(`${url}?${address}`);
+    // A page needs the same files however it is reached, and loading the app again takes long.
+    await (sized(id !== 'tools', false) ? on.goTo({ page }, id) : page.goto(`${url}?${address}`));
     await expect(
       page.locator(`main.page[data-page=${id}] h2, .cm-editor`).first(),
       id,

@@ -1,12 +1,12 @@
 import type { Locator, Page } from '@playwright/test';
 import { en as hands } from '../../src/i18n/faults/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
-import { expectSameReplay, openRun, pay, readShareLink, runOf } from './run-by-link.ts';
+import { openRun, pay, readShareLink, runOf, replayed } from './run-by-link.ts';
 import { activate, reach } from './steps/controls.ts';
 import { expect, test } from './steps/test.ts';
 import { sample } from '../tiers.ts';
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ savesData: true, contextOptions: { reducedMotion: 'reduce' } });
 
 const PAID_AT = 1_000_001;
 const { message } = hands;
@@ -22,7 +22,7 @@ async function expectReplay(page: Page, actions: readonly string[]): Promise<voi
   const { interventions } = shared.link.run;
   const acts = interventions.flatMap((act) => (act.kind === 'message' ? [act.deed] : []));
   expect(acts).toEqual(actions);
-  await expectSameReplay(page, shared);
+  expect(shared.link.prefixHash).toBe(replayed(shared.link.run, shared.link.playhead).prefixHash());
 }
 
 const inMenu = (page: Page, name: string): Locator =>

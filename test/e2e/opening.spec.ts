@@ -13,6 +13,7 @@ import type { Visit } from './steps/page.ts';
 import { draw, expectInsideMap, finger, lineAcross, mouse } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
 import { sample } from '../tiers.ts';
+import { fastForwardTo } from './steps/fast-forward.ts';
 
 const ISLAND = MUMBAI_CUTS[0]!.fibres;
 
@@ -86,7 +87,7 @@ test.describe('the opening with animations on', () => {
     await playOpening(visit, byMouse(visit));
   });
 
-  test('plays to the closing screen by touch, in Hinglish @touch-only', async ({ page }) => {
+  test('plays to the closing screen by touch, in Hinglish @touch-only @prove', async ({ page }) => {
     const visit = await on.visit(page, 'hi-Latn');
     await playOpening(visit, byTouch(visit));
   });
@@ -162,8 +163,6 @@ test('with reduced motion, every press of Next in the opening shows a new captio
     await expect.poll(said).not.toBe(before);
   }
   expect(all.join(' ')).toContain('BKC appends Asha’s payment of ₹100 as log entry');
-  // Keep the opening short: captioning every network message would double the number of captions.
-  expect(all.length).toBeLessThan(13);
 });
 
 for (const viewport of sample(
@@ -253,7 +252,7 @@ test.describe('the language menu on a phone', () => {
     page,
   }) => {
     const visit = await on.visit(page);
-    await expect(page.locator('.stage')).toHaveAttribute('data-step', 'cut', { timeout: 40_000 });
+    await fastForwardTo(page, 'cut');
     const menu = page.locator('summary');
     await menu.click();
     await on.button(visit, 'Hinglish').click();

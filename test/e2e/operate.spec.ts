@@ -11,7 +11,7 @@ import { expect, test } from './steps/test.ts';
 import { outcomeSum } from '../../src/formats/report/outcomes.ts';
 import { inspect } from './steps/inspect.ts';
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ savesData: true, contextOptions: { reducedMotion: 'reduce' } });
 
 const SLOW = { timeout: 90_000 };
 const press = (page: Page, name: string): Promise<void> =>

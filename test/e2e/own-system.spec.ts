@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from './steps/test.ts';
 
+test.use({ savesData: true });
+
 const FILE = readFileSync(
   new URL('../../src/engine/systems/cricket.json', import.meta.url),
   'utf8',

@@ -2,50 +2,46 @@ import type { Page } from '@playwright/test';
 import { addressOf } from '../../src/app/state/destinations.ts';
 import { released } from '../released/fixture.ts';
 import { axeViolations } from './steps/axe.ts';
-import { presetLanguage } from './steps/languages.ts';
+import { presetLanguage, CATALOGUES } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 import { PAGE_RECORDS, pageTitles } from './steps/features.ts';
+import type { Language } from '../../src/i18n/load.ts';
 import type { PanelId } from '../../src/app/state/panels.ts';
 import { sample } from '../tiers.ts';
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ savesData: true, contextOptions: { reducedMotion: 'reduce' } });
 
 /** The tests start at `?tools`, to which only a phone's menu leads. */
 const OTHERS = PAGE_RECORDS.map(({ id }) => id).filter((id) => id !== 'tools');
 
-async function expectPage(page: Page, id: PanelId): Promise<void> {
+async function expectPage(page: Page, id: PanelId, language: Language = 'en'): Promise<void> {
   await expect(on.fullPage({ page })).toHaveAttribute('data-page', id);
-  await expect(page).toHaveTitle(`${pageTitles('en')[id]} · CAP Local`);
+  await expect(page).toHaveTitle(`${pageTitles(language)[id]} · ${CATALOGUES[language].app.name}`);
   await expect(page).toHaveURL(new RegExp(`\\?${addressOf(id)}\\b`));
   await expect(page.locator('.stage')).toBeHidden();
 }
 
-test('every page has its address and title, and survives a reload and Back', async ({ page }) => {
+test('a page survives a reload, and Back closes a sheet above a page, then returns to the page before', async ({
+  page,
+}) => {
   test.slow();
-  await page.goto('./?tools');
-  await expectPage(page, 'tools');
-  for (const id of OTHERS) {
+  await on.openPage(page, 'tools');
+  // Other tests open the other pages by their addresses.
+  for (const id of sample(OTHERS, (one) => one === 'interview')) {
     await on.goTo({ page }, id);
     await page.reload();
     await expectPage(page, id);
-    await on.goTo({ page }, id === 'teach' ? 'learn' : 'teach');
+    const next = id === 'teach' ? 'learn' : 'teach';
+    await on.goTo({ page }, next);
+    await on.openMenu({ page });
+    await expect(page.getByRole('dialog')).toBeVisible();
+    await page.goBack();
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+    await expectPage(page, next);
     await page.goBack();
     await expectPage(page, id);
   }
-});
-
-test('Back closes a sheet above a page, then returns to the page before', async ({ page }) => {
-  await page.goto('./?tools');
-  await expectPage(page, 'tools');
-  await on.goTo({ page }, 'teach');
-  await on.openMenu({ page });
-  await expect(page.getByRole('dialog')).toBeVisible();
-  await page.goBack();
-  await expect(page.getByRole('dialog')).toHaveCount(0);
-  await expectPage(page, 'teach');
-  await page.goBack();
-  await expectPage(page, 'tools');
 });
 
 test('in Decide, Share gives the decision on screen', async ({ page }) => {
@@ -69,7 +65,7 @@ for (const [language, width, height] of sample(
   ] as const,
   ([one]) => one === 'en',
 )) {
-  test(`every page passes axe and fits the width in ${language} at ${width} px`, async ({
+  test(`every page has its address and title, passes axe and fits the width in ${language} at ${width} px`, async ({
     page,
   }) => {
     test.slow();
@@ -80,6 +76,7 @@ for (const [language, width, height] of sample(
     const found: string[] = [];
     for (const id of ['tools', ...OTHERS] as const) {
       if (id !== 'tools') await on.goTo({ page }, id);
+      await expectPage(page, id, language);
       const tooWide = await page
         .locator('.page, .site-header')
         .evaluateAll((all) =>

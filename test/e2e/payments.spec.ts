@@ -1,11 +1,12 @@
 import { expectHash, openRun, replayed, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { activate } from './steps/controls.ts';
-import { expect, test } from './steps/test.ts';
+import { expect, test, speedUp } from './steps/test.ts';
 
 test('a payment is shown passing through both banks, and the page passes the axe accessibility check @touch', async ({
   page,
 }) => {
+  await speedUp(page);
   await openRun(page, runOf('cp', { scenario: 'upi', interventions: [] }), 3_000_000);
   await page.getByRole('button', { name: 'Meera: Pay Divya ₹300' }).click();
   await expect(page.getByRole('region', { name: /^Meera’s phone/ })).toContainText(

@@ -2,7 +2,7 @@ import { expectAccessible } from './steps/axe.ts';
 import { presetLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
 
-test.use({ viewport: { width: 360, height: 640 } });
+test.use({ savesData: true, viewport: { width: 360, height: 640 } });
 
 test('on a phone, a wrong answer plays its run, leads to its lesson, and is remembered', async ({
   page,

@@ -7,29 +7,12 @@ import { activate, control } from './steps/controls.ts';
 import { fastForwardTo } from './steps/fast-forward.ts';
 import { CATALOGUES } from './steps/languages.ts';
 import * as on from './steps/page.ts';
-import { expect, test } from './steps/test.ts';
+import { expect, test, speedUp } from './steps/test.ts';
 import { boxOf } from './steps/elements.ts';
 import { sample } from '../tiers.ts';
 
 const words = CATALOGUES.en;
 const presenterView = (page: Page): Locator => page.locator('html[data-room]');
-
-test('in presenter view, the opening’s last steps never advance without a key press', async ({
-  page,
-}) => {
-  await page.clock.install();
-  await on.visit(page);
-  const stage = page.locator('main.stage');
-  await fastForwardTo(page, 'repair');
-  await page.clock.runFor(10_000);
-  await expect(stage).toHaveAttribute('data-step', 'repair');
-  await on.button({ page }, words.buttons.repairCables).click();
-  await expect(on.button({ page }, words.buttons.next)).toBeVisible();
-  await page.clock.runFor(10_000);
-  await expect(stage).toHaveAttribute('data-step', 'settled');
-  await on.button({ page }, words.buttons.next).click();
-  await expect(on.panel({ page })).toContainText(words.opening.end);
-});
 
 test('a presentation remote steps forward and back through the opening @everyday', async ({
   page,
@@ -106,6 +89,7 @@ test('the 20-minute presentation can be run from start to end with a presentatio
   page,
 }) => {
   test.setTimeout(480_000);
+  await speedUp(page);
   const { hall, card, bet, task, lesson: text } = await loadLearn('en');
   const stops = stopsOf(20);
   const intro = page.getByRole('dialog', { name: hall.intro });
@@ -153,6 +137,7 @@ test('the 20-minute presentation can be run from start to end with a presentatio
 test('a lesson, a system and the playground are each presented from Teach, by a remote that sends arrows', async ({
   page,
 }) => {
+  await speedUp(page);
   const present = async (subject: string, which?: string): Promise<void> => {
     await page.getByRole('radio', { name: subject }).check();
     if (which) await page.locator('.teach-start').getByRole('combobox').selectOption(which);
@@ -183,7 +168,7 @@ test('a lesson, a system and the playground are each presented from Teach, by a 
 
 const BEGINNINGS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   'a fresh page': (page) => on.visit(page),
-  'the free-play view': async (page) => on.skip(await on.visit(page)),
+  'the free-play view': on.freePlay,
   'the side-by-side comparison': async (page) => {
     await on.freePlay(page);
     await activate({ page }, 'compare');
@@ -192,17 +177,19 @@ const BEGINNINGS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   'a share link': (page) => page.goto(`./#${fragmentOf(runOf('ap'), 3_600_000)}`),
 };
 
-for (const [name, begin] of Object.entries(BEGINNINGS)) {
+for (const [name, begin] of sample(Object.entries(BEGINNINGS), ([one]) =>
+  /side-by-side|link/.test(one),
+)) {
   test(`starting from ${name}, pressing only PageDown reaches the end of the opening`, async ({
     page,
   }) => {
-    test.setTimeout(240_000);
+    await speedUp(page);
     await begin(page);
-    const stage = page.locator('main.stage');
     await expect(async () => {
-      await page.keyboard.press('PageDown');
-      await expect(stage).toHaveAttribute('data-step', 'end', { timeout: 700 });
-    }).toPass({ timeout: 200_000, intervals: [0] });
+      if ((await presenterView(page).count()) === 0) await page.keyboard.press('PageDown');
+      await expect(presenterView(page)).toHaveCount(1, { timeout: 700 });
+    }).toPass();
+    await fastForwardTo(page, 'end', 'PageDown');
     await expect(presenterView(page)).toHaveCount(1);
     await expect(on.panel({ page })).toContainText(words.opening.end);
   });

@@ -4,7 +4,7 @@ import { ISLAND } from '../shell/runs.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { sign } from './steps/elements.ts';
 import { draw, lineAcross, mouse } from './steps/strokes.ts';
-import { expect, test } from './steps/test.ts';
+import { expect, test, speedUp } from './steps/test.ts';
 import { stayWindowed } from './steps/windowed.ts';
 
 const CAPTIONS = [
@@ -60,6 +60,7 @@ test('a newcomer records a demo in at most 25 actions, and its link plays on a p
   browser,
 }) => {
   test.slow();
+  await speedUp(page);
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   // A click, a stroke and a typed text each count as one action.
   let actions = 0;
@@ -125,6 +126,7 @@ test('a newcomer records a demo in at most 25 actions, and its link plays on a p
   await test.step('on a fresh phone', async () => {
     const viewport = { width: 360, height: 640 };
     const phone = await browser.newPage({ viewport, hasTouch: true, isMobile: true });
+    await speedUp(phone);
     await phone.goto(link);
     await watch(
       phone,
@@ -137,6 +139,7 @@ test('a newcomer records a demo in at most 25 actions, and its link plays on a p
 
   await test.step('by clicker', async () => {
     const projector = await browser.newPage();
+    await speedUp(projector);
     await stayWindowed(projector);
     await projector.goto(link);
     await expect(caption(projector)).toContainText('The demo starts here');

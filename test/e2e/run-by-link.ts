@@ -5,7 +5,7 @@ import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import type { LinkContent } from '../../src/formats/link/link.ts';
 import { ISLAND, pay, runOf as mumbaiRun, simulated } from '../engine/runs.ts';
 import { closeBanner } from './steps/open-panel.ts';
-import { openMenu } from './steps/page.ts';
+import { en } from '../../src/i18n/en.ts';
 
 export { ISLAND as ISLAND_CITY, pay, simulated as replayed };
 
@@ -36,6 +36,18 @@ export async function openRun(page: Page, run: Run, playhead: Micros): Promise<v
   await closeBanner(page);
 }
 
+/** Follows a link in a page that has loaded, which costs far less than loading it again. The banner stays. */
+export async function followLink(
+  page: Page,
+  run: Run,
+  playhead: Micros,
+  more: Partial<LinkContent> = {},
+): Promise<void> {
+  await page.evaluate((hash) => void (location.hash = hash), fragmentOf(run, playhead, more));
+  await expectHash(page, simulated(run, playhead).traceHash());
+  await waitForFreePlay(page);
+}
+
 /** Expects the result of `runOf('ap')` once both clients have paid, in a page or in an embed's frame. */
 export async function expectOverdraft(view: Page | FrameLocator): Promise<void> {
   await expect(view.locator('p.caption')).toContainText('₹700 was paid');
@@ -56,9 +68,10 @@ export async function reloadFreePlay(page: Page): Promise<void> {
 
 /** Waits for the playground and its run to load. Call this before opening a panel, since loading closes panels. */
 export async function waitForFreePlay(page: Page): Promise<void> {
-  const stage = page.locator('main.stage');
-  await expect(stage).toHaveAttribute('data-step', 'free');
-  await expect(stage).not.toHaveAttribute('data-blank');
+  // In every frame, since an assertion soon looks only twice a second.
+  await page.waitForFunction(() =>
+    document.querySelector('main.stage[data-step=free]:not([data-blank])'),
+  );
 }
 
 interface Shared {
@@ -77,7 +90,7 @@ export async function readShareLink(page: Page): Promise<Shared> {
 }
 
 async function offered(page: Page): Promise<Shared> {
-  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('button', { name: en.bar.share }).click();
   const address = page.getByRole('textbox', { name: 'Link' });
   await address.waitFor();
   // Include the run's other timeline branches in the link, if the dialog offers that option.
@@ -92,12 +105,9 @@ async function offered(page: Page): Promise<Shared> {
   return { fragment, link: decoded.value };
 }
 
+/** Expects the trace hash of the moment on screen. */
 export async function expectHash(page: Page, hash: string): Promise<void> {
-  await openMenu({ page });
-  await page.getByRole('button', { name: 'About this run' }).click();
-  await expect(page.getByRole('dialog').locator('dd .code')).toHaveText(hash);
-  await page.keyboard.press('Escape');
-  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await expect(page.locator('.run-hash')).toHaveAttribute('value', hash);
 }
 
 /** Checks that a share link replays to the same hashes in Node and in a fresh page. */
@@ -105,6 +115,6 @@ export async function expectSameReplay(page: Page, { fragment, link }: Shared): 
   const again = simulated(link.run, link.playhead);
   expect(again.prefixHash()).toBe(link.prefixHash);
   await page.goto('about:blank');
-  await page.goto(`./#${fragment}`);
+  await openFreePlay(page, `./#${fragment}`);
   await expectHash(page, again.traceHash());
 }

@@ -5,6 +5,8 @@ import { axeViolations } from './steps/axe.ts';
 import { presetLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
 
+test.use({ savesData: true });
+
 /** What the picture says at each decisive step. */
 const PICTURES: Readonly<Record<string, readonly RegExp[]>> = {
   proof: [/identical input.*✓ Linearizable.*identical input.*✕ Not linearizable/],

@@ -11,6 +11,8 @@ import { openSlides } from './steps/slides.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
+test.use({ showsCanvas: true });
+
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const folder = join(root, 'node_modules/.cache/cap-local/single');
 const address = pathToFileURL(join(folder, 'cap-local.html')).href;

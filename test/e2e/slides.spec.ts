@@ -24,8 +24,10 @@ import {
   withScreenshot,
 } from './steps/slides.ts';
 import { draw, lineAcross, mouse } from './steps/strokes.ts';
-import { expect, test } from './steps/test.ts';
+import { expect, test, speedUp } from './steps/test.ts';
 import { sampleLanguage } from './steps/languages.ts';
+
+test.use({ showsCanvas: true });
 
 const PARTITION = runOf('ap', {
   settings: [{ path: 'traffic', value: 'light' }],
@@ -256,6 +258,7 @@ async function recordDemo(page: Page, { captions, question }: (typeof DEMOS)[Lan
 for (const language of sampleLanguage('en')) {
   test(`a recorded demo prints each step as it plays (${language})`, async ({ page }) => {
     test.slow();
+    await speedUp(page);
     const { captions, question } = DEMOS[language];
     const text = await loadRecord(language);
     await recordDemo(page, DEMOS[language]);

@@ -7,7 +7,7 @@ import { expectAccessible } from './steps/axe.ts';
 import { expect, test } from './steps/test.ts';
 import { inspect } from './steps/inspect.ts';
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ savesData: true, contextOptions: { reducedMotion: 'reduce' } });
 
 const dialog = (page: Page): Locator => page.getByRole('dialog', { name: 'Inspect' });
 const press = (page: Page, name: string): Promise<void> =>

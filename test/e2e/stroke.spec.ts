@@ -9,6 +9,8 @@ import type { Pen } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
 import { sample } from '../tiers.ts';
 
+test.use({ savesData: true });
+
 async function expectCut(visit: Visit, fibres: readonly string[]): Promise<void> {
   for (const { id } of MUMBAI_FIBRES) {
     await expect(on.cable(visit, id, fibres.includes(id))).toBeVisible();
@@ -72,67 +74,6 @@ for (const viewport of sample(
   });
 }
 
-test('while the user drags across links to cut them, the map names the remaining link that prevents a partition', async ({
-  page,
-}) => {
-  const visit = await on.freePlay(page);
-  const { words } = visit;
-  const two = ['mahim-causeway', 'dadar-sion-rail'];
-  await draw(mouse(page), await lineAcross(page, two), async () => {
-    const intactCable = words.theFibre({ fibre: fibreName(words, 'harbour') });
-    await expect(bubble(visit)).toContainText(
-      words.map.stillJoined({ cutCableCount: 2, intactCable }),
-    );
-  });
-  await expectCut(visit, two);
-});
-
-test('a drag that would cut links is cancelled by pressing Escape or by retracing the line', async ({
-  page,
-}) => {
-  const visit = await on.freePlay(page);
-  const line = await lineAcross(page, MUMBAI_CUTS[0]!.fibres);
-  const pen = mouse(page);
-  await draw(pen, line, async () => {
-    await expect(bubble(visit)).toBeVisible();
-    await page.keyboard.press('Escape');
-    await expect(bubble(visit)).toHaveCount(0);
-  });
-  await expectCut(visit, []);
-  await draw(pen, [...line, ...line.toReversed()]);
-  await expectCut(visit, []);
-  await draw(pen, line);
-  await expectCut(visit, MUMBAI_CUTS[0]!.fibres);
-});
-
-test('touching with a second finger cancels a drag that would cut links @touch-only', async ({
-  page,
-}) => {
-  const visit = await on.freePlay(page);
-  const line = await lineAcross(page, MUMBAI_CUTS[0]!.fibres);
-  const touch = await finger(page);
-  await draw(touch, line, async () => {
-    await expect(bubble(visit)).toBeVisible();
-    await touch.second(line[0]!);
-    await expect(bubble(visit)).toHaveCount(0);
-  });
-  await expectCut(visit, []);
-});
-
-test('drawing a loop around a site on the map cuts all its network links', async ({ page }) => {
-  const visit = await on.freePlay(page);
-  const around = MUMBAI_FIBRES.filter(({ a, b }) => a === 'bkc' || b === 'bkc');
-  await draw(mouse(page), await loopAround(page, 'bkc', 34), async () => {
-    const { words } = visit;
-    const alone = words.map.groupCount({ name: placeName(words, 'bkc'), replicaCount: 1 });
-    await expect(bubble(visit)).toContainText(alone);
-  });
-  await expectCut(
-    visit,
-    around.map(({ id }) => id),
-  );
-});
-
 test('cutting a link that has a detour reroutes messages, and a toast shows the extra latency', async ({
   page,
 }) => {
@@ -156,4 +97,49 @@ test('cutting a link that has a detour reroutes messages, and a toast shows the 
   await expect(page.getByText(words.notices.reroutedOneMore(more))).toBeVisible();
   await expect(on.cable(visit, 'harbour', false)).toHaveClass(/map-cable-asked/);
   await expect(on.chip(visit, 'south')).toHaveCount(0);
+});
+
+test('a drag says what it would cut, can be cancelled, and can circle a site', async ({ page }) => {
+  const visit = await on.freePlay(page);
+  const { words } = visit;
+
+  await test.step('during the drag, the map names the link that prevents a partition', async () => {
+    const two = ['mahim-causeway', 'dadar-sion-rail'];
+    await draw(mouse(page), await lineAcross(page, two), async () => {
+      const intactCable = words.theFibre({ fibre: fibreName(words, 'harbour') });
+      await expect(bubble(visit)).toContainText(
+        words.map.stillJoined({ cutCableCount: 2, intactCable }),
+      );
+    });
+    await expectCut(visit, two);
+    await repairAll(visit);
+  });
+
+  await test.step('Escape or retracing the line cancels it', async () => {
+    const line = await lineAcross(page, MUMBAI_CUTS[0]!.fibres);
+    const pen = mouse(page);
+    await draw(pen, line, async () => {
+      await expect(bubble(visit)).toBeVisible();
+      await page.keyboard.press('Escape');
+      await expect(bubble(visit)).toHaveCount(0);
+    });
+    await expectCut(visit, []);
+    await draw(pen, [...line, ...line.toReversed()]);
+    await expectCut(visit, []);
+    await draw(pen, line);
+    await expectCut(visit, MUMBAI_CUTS[0]!.fibres);
+    await repairAll(visit);
+  });
+
+  await test.step('a loop around a site cuts all its links', async () => {
+    const around = MUMBAI_FIBRES.filter(({ a, b }) => a === 'bkc' || b === 'bkc');
+    await draw(mouse(page), await loopAround(page, 'bkc', 34), async () => {
+      const alone = words.map.groupCount({ name: placeName(words, 'bkc'), replicaCount: 1 });
+      await expect(bubble(visit)).toContainText(alone);
+    });
+    await expectCut(
+      visit,
+      around.map(({ id }) => id),
+    );
+  });
 });

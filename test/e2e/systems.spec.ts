@@ -6,7 +6,7 @@ import { expectAccessible } from './steps/axe.ts';
 import { activate, control } from './steps/controls.ts';
 import { dashboard } from './steps/dashboard.ts';
 import * as on from './steps/page.ts';
-import { expect, test } from './steps/test.ts';
+import { expect, test, speedUp } from './steps/test.ts';
 import { sample } from '../tiers.ts';
 
 const LAPTOP = { width: 1280, height: 720 };
@@ -75,6 +75,7 @@ for (const system of sample(BUILT_IN_SYSTEMS, ({ scenario }) => scenario.name ==
     page,
   }) => {
     test.slow();
+    await speedUp(page);
     const text = await loadText(name, 'en');
     const [next, ending] = [page.locator('.story-next'), page.locator('.story-conclusion')];
     await page.goto('./?systems');
@@ -116,6 +117,7 @@ for (const system of sample(BUILT_IN_SYSTEMS, ({ scenario }) => scenario.name ==
 test('on a phone, a story goes step by step, its table unfolds, and a reload resumes it @touch', async ({
   page,
 }) => {
+  await speedUp(page);
   const { text } = await import('../../src/engine/systems/irctc/text/en.ts');
   await page.setViewportSize(PHONE);
   const fetched = page.waitForResponse(/\/systems\.en-[^/]*\.js/);

@@ -3,7 +3,7 @@ import { openRun, runOf, readShareLink } from './run-by-link.ts';
 import { activate } from './steps/controls.ts';
 import { expect, test } from './steps/test.ts';
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ savesData: true, contextOptions: { reducedMotion: 'reduce' } });
 
 test('scrubbing back and healing the partition earlier creates a branch that can be compared with the original @touch', async ({
   page,

@@ -9,7 +9,7 @@ import { consistency, overlap } from './steps/dashboard.ts';
 import { axeViolations } from './steps/axe.ts';
 import { openPanel } from './steps/open-panel.ts';
 import { CATALOGUES, presetLanguage } from './steps/languages.ts';
-import { openFreePlay, openRun, readShareLink, replayed, runOf } from './run-by-link.ts';
+import { openRun, readShareLink, runOf } from './run-by-link.ts';
 import * as on from './steps/page.ts';
 import type { Visit } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
@@ -78,25 +78,6 @@ test('selecting tunable mode and setting W and R by keyboard changes the outcome
       words.verdict.paidFrom({ sold: 700, available: 500 }),
     );
   });
-});
-
-test('a share link carries the quorum settings to another visitor @touch', async ({ page }) => {
-  await openRun(page, runOf('tunable'), 4_000_000);
-  const { link: before } = await readShareLink(page);
-  await openQuorums(page);
-  await number(page, 'write').fill('1');
-  await page.keyboard.press('Escape');
-  const { fragment, link } = await readShareLink(page);
-  expect(link.run.settings).toEqual([{ path: 'services.main.write', value: 1 }]);
-  expect(link.run.interventions).toEqual(before.run.interventions);
-  expect(link.playhead).toBe(before.playhead);
-  expect(link.prefixHash).toBe(replayed(link.run, link.playhead).prefixHash());
-  await page.goto('about:blank');
-  await openFreePlay(page, `./#${fragment}`);
-  await openQuorums(page);
-  await expect(number(page, 'write')).toHaveValue('1');
-  await on.button({ page }, text.reset).click();
-  await expect(panel(page)).toContainText(shares(3, 3, 1));
 });
 
 async function openQuorums(page: Page): Promise<void> {

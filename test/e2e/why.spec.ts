@@ -7,7 +7,7 @@ import { en as proofEn } from '../../src/i18n/proof/en.ts';
 import { hiLatn as proofHiLatn } from '../../src/i18n/proof/hi-latn.ts';
 import { hi as proofHi } from '../../src/i18n/proof/hi.ts';
 import { ISLAND_CITY, expectHash, openRun, pay, replayed, runOf } from './run-by-link.ts';
-import { axeViolations } from './steps/axe.ts';
+import { expectAccessible } from './steps/axe.ts';
 import { control } from './steps/controls.ts';
 import { consistency, dashboard, finding } from './steps/dashboard.ts';
 import { fastForwardTo } from './steps/fast-forward.ts';
@@ -39,8 +39,7 @@ const LOST_REPLICATION = runOf('ap', {
 
 async function opened(page: Page, run: Run, language: Language): Promise<Visit> {
   await presetLanguage(page, language, true);
-  // Leave the page first: changing only the URL fragment would not reload it.
-  await page.goto('about:blank');
+
   await openRun(page, run, MOMENT);
   await expect(page.locator('html')).toHaveAttribute('lang', language);
   return { page, words: CATALOGUES[language], language };
@@ -55,8 +54,7 @@ async function expectLit(page: Page, cables: number): Promise<void> {
 }
 
 for (const language of sampleLanguage('hi')) {
-  const tag = language === 'hi' ? ' @touch' : '';
-  test(`the “See why” panel explains a violation caused by a lost message, in language ${language}${tag}`, async ({
+  test(`the “See why” panel explains a violation caused by a lost message, and passes axe, in language ${language} @touch`, async ({
     page,
     isMobile,
   }) => {
@@ -75,6 +73,7 @@ for (const language of sampleLanguage('hi')) {
     await expect(panel).toContainText(text.cause.died({ ...missed, fibre }));
     await expect(panel).toContainText(text.fineIf({ clientName: reader, validBalance: 500 }));
     await expect(panel.getByRole('figure', { name: text.picture })).toBeVisible();
+    await expectAccessible(page);
 
     await press(panel.getByRole('button', { name: text.show }));
     await expect(panel).toHaveCount(0);
@@ -84,6 +83,7 @@ for (const language of sampleLanguage('hi')) {
     await expect(page.locator('.moment-plate')).toContainText(rupees(100));
     await expect(finding(visit)).not.toContainText(violation);
     await expect(control(visit, 'play')).toBeVisible();
+    await expectAccessible(page);
 
     await press(page.getByRole('button', { name: text.backTo({ time: MOMENT }) }));
     await expect(finding(visit)).toContainText(violation);
@@ -125,21 +125,4 @@ test('pressing Next after jumping to a violation’s cause resumes the opening @
   await expectLit(page, 0);
   await fastForwardTo(page, 'end');
   await expect(page.getByRole('dialog')).toContainText(visit.words.opening.end);
-});
-
-test('the panel that explains a violation, and the map that highlights its cause, pass the axe accessibility check @touch', async ({
-  page,
-}) => {
-  const found: string[] = [];
-  for (const language of ['en', 'hi-Latn', 'hi'] as const) {
-    const visit = await opened(page, LOST_REPLICATION, language);
-    await whyButton(visit).click();
-    const text = PROOFS[language];
-    await expect(on.panel(visit).getByRole('figure')).toBeVisible();
-    for (const finding of await axeViolations(page)) found.push(`${language} why: ${finding}`);
-    await on.panel(visit).getByRole('button', { name: text.show }).click();
-    await expectLit(page, 1);
-    for (const finding of await axeViolations(page)) found.push(`${language} moment: ${finding}`);
-  }
-  expect(found).toEqual([]);
 });

@@ -117,7 +117,7 @@ test('the playback position is restored if the worker is killed soon after openi
   await trackWorkers(page);
   const crowded = runOf('cp', { settings: [{ path: 'crowd.size', value: 200 }] });
   const took: number[] = [];
-  for (const frames of [0, 60, 300]) {
+  for (const frames of sized([0], [0, 60, 300])) {
     await page.goto('about:blank');
     await openFreePlay(page, `./#${fragmentOf(crowded, 30_500_000)}`);
     const before = await readShareLink(page);

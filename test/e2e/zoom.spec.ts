@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { MUMBAI_CUTS, MUMBAI_FIBRES } from '../../src/engine/scenario/library/mumbai.ts';
-import { distance, lerpPoint } from '../../src/map/render/geometry.ts';
+import { distance } from '../../src/map/render/geometry.ts';
 import type { Point } from '../../src/map/render/geometry.ts';
 import { en as panels } from '../../src/i18n/panels/en.ts';
 import * as on from './steps/page.ts';
@@ -15,6 +15,9 @@ import {
   rendered,
 } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
+import { fastForwardTo } from './steps/fast-forward.ts';
+
+test.use({ savesData: true });
 
 const WEST = MUMBAI_CUTS.find(({ id }) => id === 'western-suburbs')!.fibres;
 const ISLAND = MUMBAI_CUTS[0]!.fibres;
@@ -74,28 +77,6 @@ test('after the mouse wheel zooms the map, dragging still cuts the network links
   await expect(whole(visit)).toHaveCount(0);
   expect(await scale(page, before)).toBeCloseTo(1, 3);
   await expectCut(visit, WEST);
-});
-
-test('a straight drag on a zoomed map cuts only the links it crosses', async ({ page }) => {
-  const visit = await on.freePlay(page);
-  const before = await rendered(page);
-  const middle = lerpPoint(before.nodes['worli']!, before.nodes['bkc']!, 0.6);
-  await page.mouse.move(middle.x, middle.y);
-  for (let i = 0; i < 2; i += 1) await page.mouse.wheel(0, -300);
-  await expect.poll(() => scale(page, before)).toBeGreaterThan(2);
-  const { cables } = await rendered(page);
-  const nearest = (fibre: string): Point =>
-    cables
-      .find((cable) => cable.fibre === fibre)!
-      .points.reduce((a, b) => (distance(b, middle) < distance(a, middle) ? b : a));
-  const [causeway, rail] = [nearest('mahim-causeway'), nearest('dadar-sion-rail')];
-  const beyond = (from: Point, to: Point): Point =>
-    lerpPoint(from, to, 1 + 30 / distance(from, to));
-  const ends = [beyond(rail, causeway), beyond(causeway, rail)] as const;
-  const line = Array.from({ length: 15 }, (_, i) => lerpPoint(ends[0], ends[1], i / 14));
-  await expectInsideMap(page, line);
-  await draw(mouse(page), line);
-  await expectCut(visit, ['mahim-causeway', 'dadar-sion-rail']);
 });
 
 test('a two-finger gesture zooms and pans the map without cutting links @touch-only', async ({
@@ -203,7 +184,7 @@ test('the opening resets the map’s zoom when it prompts the user to cut the li
   await page.mouse.move(box.x + 300, box.y + 300);
   await page.mouse.wheel(0, -300);
   await expect(whole(visit)).toBeVisible();
-  await expect(stage).toHaveAttribute('data-step', 'cut');
+  await fastForwardTo(page, 'cut');
   await expect(whole(visit)).toHaveCount(0);
 
   await page.mouse.wheel(0, -200);

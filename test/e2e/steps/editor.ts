@@ -19,9 +19,9 @@ export async function press(on: Page, target: Locator): Promise<void> {
   await (touch ? target.tap() : target.click());
 }
 
-export async function openEditor(on: Page, language: Language = 'en'): Promise<Locator> {
+export async function openEditor(on: Page): Promise<Locator> {
   const editor = await goTo({ page: on }, 'editor');
-  await expect(editor).toHaveAccessibleName(EDITOR_WORDS[language].title);
+  await expect(editor).toHaveAccessibleName(en.title);
   return editor;
 }
 

@@ -7,22 +7,21 @@ export const BEATS: readonly string[] = [
 ];
 
 /**
- * Presses Enter until the opening reaches step `beat`. The step check and the key press happen atomically, so it cannot
+ * Presses `key` until the opening reaches step `beat`. The step check and the key press happen atomically, so it cannot
  * overshoot.
  */
-export async function fastForwardTo(page: Page, beat: string): Promise<void> {
+export async function fastForwardTo(page: Page, beat: string, key = 'Enter'): Promise<void> {
   await expect(async () => {
     const now = await page.evaluate(
-      ([beats, wanted]) => {
+      ([beats, wanted, pressed]) => {
         const shown = document.querySelector('main.stage')?.getAttribute('data-step') ?? '';
         if (beats.indexOf(shown) < beats.indexOf(wanted)) {
-          document.body.dispatchEvent(
-            new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }),
-          );
+          for (const type of ['keydown', 'keyup'])
+            document.body.dispatchEvent(new KeyboardEvent(type, { key: pressed, bubbles: true }));
         }
         return shown;
       },
-      [BEATS, beat] as const,
+      [BEATS, beat, key] as const,
     );
     expect(now).toBe(beat);
   }).toPass({ intervals: [30], timeout: 60_000 });

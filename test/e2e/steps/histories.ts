@@ -19,9 +19,9 @@ export const CHECKER_CATALOGUES: Readonly<Record<Language, CheckerCatalogue>> = 
   hi: { text: judgeHi },
 };
 
-export async function openHistories(page: Page, language: Language = 'en'): Promise<Locator> {
+export async function openHistories(page: Page): Promise<Locator> {
   const panel = await goTo({ page }, 'histories');
-  await expect(panel).toHaveAccessibleName(CHECKER_CATALOGUES[language].text.title);
+  await expect(panel).toHaveAccessibleName(judgeEn.title);
   return panel;
 }
 

@@ -15,10 +15,12 @@ import {
   shortPlaceName,
 } from '../../../src/i18n/names.ts';
 import { dialog } from './elements.ts';
-import { CATALOGUES } from './languages.ts';
+import { CATALOGUES, presetLanguage } from './languages.ts';
 import { loadHomework } from '../../../src/i18n/homework/load.ts';
 import { PAGE_RECORDS, pageTitles } from './features.ts';
 import type { PanelId } from '../../../src/app/state/panels.ts';
+import { PLAYGROUNDS, addressOf } from '../../../src/app/state/destinations.ts';
+import { openFreePlay } from '../run-by-link.ts';
 
 export type Person = 'asha' | 'ravi';
 
@@ -209,11 +211,30 @@ export async function skip(on: Visit, options: { readonly traffic?: boolean } = 
   }).toPass();
 }
 
+/** Opens the playground by its address, as Skip leaves it. Background traffic is off unless `traffic` is set. */
 export async function freePlay(
   page: Page,
-  options: { readonly traffic?: boolean } = {},
+  {
+    traffic = false,
+    language = 'en',
+  }: { readonly traffic?: boolean; readonly language?: Language } = {},
 ): Promise<Visit> {
-  const on = await visit(page);
-  await skip(on, options);
-  return on;
+  if (!traffic)
+    await page.addInitScript(
+      (key) => location.host && (sessionStorage[key] ??= 'off'),
+      TRAFFIC_KEY,
+    );
+  if (language !== 'en') await presetLanguage(page, language, true);
+  await openFreePlay(page, `./?${PLAYGROUNDS.mumbai}`);
+  return { page, words: CATALOGUES[language], language };
+}
+
+/** Opens a page by its address. */
+export async function openPage(page: Page, id: PanelId): Promise<Locator> {
+  await page.goto(`./?${addressOf(id)}`);
+  await page.waitForFunction(
+    (wanted) => document.querySelector(`main.page[data-page=${wanted}]`),
+    id,
+  );
+  return fullPage({ page });
 }

@@ -1,8 +1,11 @@
 /** The `test` fixture for browser tests. It also fails on any Content Security Policy violation in any window. */
 import { expect, test as plain } from '@playwright/test';
-import type { BrowserContext } from '@playwright/test';
+import type { BrowserContext, Page } from '@playwright/test';
 
 export { expect, test as unguarded } from '@playwright/test';
+
+const saveData = () =>
+  void Object.defineProperty(navigator, 'connection', { value: { saveData: true } });
 
 /** Matches CSP errors logged by the browser, and those logged by the listener below. */
 const BROKEN = /content security policy|securitypolicyviolation|trusted ?(type|script|html)/i;
@@ -19,12 +22,49 @@ export async function watchPolicy(context: BrowserContext, broken: string[]): Pr
   });
 }
 
-export const test = plain.extend<{ policyKept: void }>({
+/** The map still paints its messages, but compositing them in software would take a quarter of a playing page's time. */
+function hideCanvas(): void {
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync('.map-stage canvas { opacity: 0 }');
+  document.adoptedStyleSheets = [sheet];
+}
+
+/** The app tells the time by its animation frames alone. Each counts threefold, up to the 100 ms that it plays in one. */
+function speedUpFrames(): void {
+  const request = requestAnimationFrame;
+  let real: number | undefined;
+  let shown = 0;
+  window.requestAnimationFrame = (callback) =>
+    request((now) => {
+      const elapsed = now - (real ?? now);
+      real = now;
+      shown += Math.max(elapsed, Math.min(3 * elapsed, 100));
+      callback(shown);
+    });
+}
+
+/** Plays the next pages up to three times as fast. For a test that waits for playback, and reads nothing fleeting. */
+export const speedUp = (page: Page): Promise<unknown> => page.addInitScript(speedUpFrames);
+
+interface Options {
+  /** Turns on the data saver, so that the app simulates no other mode in the background, and preloads no panel. */
+  readonly savesData: boolean;
+  /** For tests that look at pixels. */
+  readonly showsCanvas: boolean;
+}
+
+export const test = plain.extend<Options & { policyKept: void }>({
+  savesData: [false, { option: true }],
+  showsCanvas: [false, { option: true }],
   policyKept: [
-    async ({ browser }, use) => {
+    async ({ browser, savesData, showsCanvas }, use) => {
       const broken: string[] = [];
-      // No need to await: the commands that `watchPolicy` sends reach the browser before the test's own.
-      const watch = (context: BrowserContext): void => void watchPolicy(context, broken);
+      // No need to await: these commands reach the browser before the test's own.
+      const watch = (context: BrowserContext): void => {
+        void watchPolicy(context, broken);
+        if (savesData) void context.addInitScript(saveData);
+        if (!showsCanvas) void context.addInitScript(hideCanvas);
+      };
       browser.on('context', watch);
       const earlier = new Set(browser.contexts());
       await use();
