@@ -132,7 +132,7 @@ it('each invalid link and file is refused with its own reason, and the run stays
   const ui = await renderRun(RUN, MOMENT);
   const { run } = ui.state();
   for (const [cases, open, refusal] of [
-    [BAD_LINKS, async (link: string) => void act(() => ui.actions.openLink(link)), problems.link],
+    [BAD_LINKS, (link: string) => act(async () => ui.actions.openLink(link)), problems.link],
     [BAD_FILES, (text: string) => openInMyWork(ui, text), problems.file],
   ] as const) {
     for (const [name, input, reason] of cases) {
