@@ -39,7 +39,7 @@ const hashInNode = async (fragment: string, until: string): Promise<string> =>
   (await commandJson<{ traceHash: string }>('simulate', `#${fragment}`, '--until', until))
     .traceHash;
 
-test('a student fails a challenge, solves it, and hands in a link that holds the code @everyday', async ({
+test('a student fails a challenge, solves it, and hands in a link that holds the code', async ({
   page,
   browser,
 }) => {
@@ -141,7 +141,7 @@ test('grading can be stopped, and continues from the grades that it has', async 
 });
 
 for (const name of sample(['gossip', 'primary-backup', 'abd'] as const, (one) => one === 'abd')) {
-  test(`${name}.js in a link is shown first, and then has Node’s hash, also after a seek`, async ({
+  test(`${name}.js in a link is shown first, and then has Node’s hash, also after a seek @everyday`, async ({
     page,
   }) => {
     const fragment = fragmentOf(withProtocol(runOf('cp'), example(name)), 4_000_000);
@@ -209,7 +209,7 @@ test('the last challenge ends with the proof, beside Raft too, and the editor ca
   await expect(editor(page)).toBeHidden();
 });
 
-test('a challenge can be failed and then solved from its hints on a phone, in Hindi', async ({
+test('a challenge can be failed and then solved from its hints on a phone, in Hindi @prove', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });

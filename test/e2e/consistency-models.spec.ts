@@ -54,7 +54,7 @@ sized(PINNED_RUNS.slice(0, 1), PINNED_RUNS).forEach(({ what, run, broken }, at) 
   });
 });
 
-test('imported histories show their violated consistency models, each with a proof', async ({
+test('imported histories show their violated consistency models, each with a proof @prove', async ({
   page,
 }) => {
   const { text } = CHECKER_CATALOGUES.en;

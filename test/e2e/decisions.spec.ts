@@ -9,7 +9,9 @@ test.use({
   contextOptions: { reducedMotion: 'reduce' },
 });
 
-test('a timeline event moved with its slider has its new time in the address', async ({ page }) => {
+test('a timeline event moved with its slider has its new time in the address @prove', async ({
+  page,
+}) => {
   await page.goto('./?systems');
   await page.getByRole('main').getByRole('button', { name: 'Monsoon in Mumbai' }).click();
   await page.locator('.story-bar .bar-menu > button').click();

@@ -105,7 +105,7 @@ const scenarioOf = (text: string): Scenario => {
   return parsed.value;
 };
 
-test('a scenario built in the editor has the same trace hash in the page and on the CLI @touch', async ({
+test('a scenario built in the editor has the same trace hash in the page and on the CLI @touch @prove', async ({
   page,
 }) => {
   await speedUp(page);
@@ -161,7 +161,7 @@ test('a scenario built in the editor has the same trace hash in the page and on 
   expect((await readShareLink(page)).link.run).toEqual(run);
 });
 
-test('in the editor, an invalid value is reported at its field, disables Run, and can be undone @touch', async ({
+test('in the editor, an invalid value is reported at its field, disables Run, and can be undone @touch @prove', async ({
   page,
 }) => {
   const editor = await openPage(page, 'editor');

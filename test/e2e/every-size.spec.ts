@@ -231,7 +231,9 @@ test.describe('layout at every screen and font size', () => {
       });
     }
 
-    test(`a long replicated list value fits on the screen: ${language}`, async ({ page }) => {
+    test(`a long replicated list value fits on the screen: ${language} @prove`, async ({
+      page,
+    }) => {
       await presetLanguage(page, language, false);
       await openRun(page, LISTED, 3_000_000);
       await page.locator('.side select').first().selectOption('2');
@@ -241,7 +243,7 @@ test.describe('layout at every screen and font size', () => {
       expect(await atEverySize(page, 'a long list')).toEqual([]);
     });
 
-    test(`the layout fits with a pending payment in the normal, side-by-side and presenter views: ${language}`, async ({
+    test(`the layout fits with a pending payment in the normal, side-by-side and presenter views: ${language} @prove`, async ({
       page,
     }) => {
       await presetLanguage(page, language, false);
@@ -264,7 +266,7 @@ test.describe('layout at every screen and font size', () => {
       expect(found).toEqual([]);
     });
 
-    test(`each payment method of the Paytm system fits, with and without the Reconciliation panel: ${language}`, async ({
+    test(`each payment method of the Paytm system fits, with and without the Reconciliation panel: ${language} @prove`, async ({
       page,
     }) => {
       await presetLanguage(page, language, false);
@@ -282,7 +284,7 @@ test.describe('layout at every screen and font size', () => {
       expect(found).toEqual([]);
     });
 
-    test(`the recorder and its sheet for sharing fit on the screen, in ${language}`, async ({
+    test(`the recorder and its sheet for sharing fit on the screen, in ${language} @prove`, async ({
       page,
     }) => {
       const entries: Record<string, string> = JSON.parse(released('storage.json'));

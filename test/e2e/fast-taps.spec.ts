@@ -97,7 +97,7 @@ test.beforeEach(({ page }) => presetLanguage(page, 'en', true));
 
 for (const system of sample(BUILT_IN_SYSTEMS, ({ scenario }) => SAMPLE.has(scenario.name))) {
   const { name } = system.scenario;
-  test(`fast taps through the system ${name} show each caption with its own figures, and every verdict`, async ({
+  test(`fast taps through the system ${name} show each caption with its own figures, and every verdict @prove`, async ({
     page,
   }) => {
     test.slow();

@@ -191,7 +191,7 @@ test('switching the consistency mode replays the same faults and payments @every
   expect(after.hash).not.toBe(before.hash);
 });
 
-test('Undo, Redo, Repair and Start again update the run’s list of user actions', async ({
+test('Undo, Redo, Repair and Start again update the run’s list of user actions @prove', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);
@@ -230,7 +230,7 @@ test('Undo, Redo, Repair and Start again update the run’s list of user actions
   });
 });
 
-test('switching the consistency mode updates the URL and can be undone like any other action', async ({
+test('switching the consistency mode updates the URL and can be undone like any other action @prove', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);
@@ -275,7 +275,7 @@ test('switching the consistency mode updates the URL and can be undone like any 
   await chosen('ap');
 });
 
-test('the Space, A and ? shortcuts work until single-key shortcuts are disabled', async ({
+test('the Space, A and ? shortcuts work until single-key shortcuts are disabled @prove', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);

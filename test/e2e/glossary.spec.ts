@@ -4,7 +4,7 @@ import { expect, test } from './steps/test.ts';
 
 test.use({ savesData: true });
 
-test('a glossary term opens its entry, from which an example run can be opened', async ({
+test('a glossary term opens its entry, from which an example run can be opened @prove', async ({
   page,
 }) => {
   await page.goto('/?glossary=quorum');

@@ -9,7 +9,7 @@ test.use({ savesData: true });
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
 
-test('a teacher sets a task, a student solves it, and the teacher grades the link @everyday', async ({
+test('a teacher sets a task, a student solves it, and the teacher grades the link', async ({
   page,
   browser,
 }) => {
@@ -88,7 +88,9 @@ test('a list dropped before a task is chosen waits in the form, and a workbook c
   });
 });
 
-test('a dropped CSV is graded, filtered and saved, and its names stay text', async ({ page }) => {
+test('a dropped CSV is graded, filtered and saved, and its names stay text @everyday', async ({
+  page,
+}) => {
   const students = classOf(14);
   await page.goto('/?homework');
   await button(page, 'Choose a ready one').click();

@@ -88,7 +88,7 @@ test('@touch on the India map, one replica in a city can be paused from that rep
   await expect(sign(page, 'delhi')).toHaveAccessibleName(/Delhi 3[^.]*paused/);
 });
 
-test('with Delhi partitioned, LOCAL_QUORUM accepts writes in both cities and their values diverge', async ({
+test('with Delhi partitioned, LOCAL_QUORUM accepts writes in both cities and their values diverge @prove', async ({
   page,
 }) => {
   const run = india({
@@ -120,7 +120,9 @@ test('with Delhi partitioned, LOCAL_QUORUM accepts writes in both cities and the
   await expect(on.caption({ page })).toContainText('₹700');
 });
 
-test('choosing heavy traffic with the keyboard overloads slow replicas', async ({ page }) => {
+test('choosing heavy traffic with the keyboard overloads slow replicas @prove', async ({
+  page,
+}) => {
   await openRun(page, runOf('cp', { interventions: [] }), 2_000_000);
   await activate({ page }, 'play');
   const visit = { page, words, language: 'en' } as const;

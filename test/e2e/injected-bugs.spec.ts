@@ -17,7 +17,7 @@ test.use({ savesData: true, contextOptions: { reducedMotion: 'reduce' } });
 const frame = (page: Page): Locator => page.getByRole('complementary', { name: says.frame });
 const settings = (page: Page): Locator => on.button({ page }, words.bar.settings);
 
-test('an injected bug can be enabled, shown to cause a violation, and removed', async ({
+test('an injected bug can be enabled, shown to cause a violation, and removed @prove', async ({
   page,
 }) => {
   await speedUp(page);
@@ -61,7 +61,7 @@ test('an injected bug can be enabled, shown to cause a violation, and removed', 
   });
 });
 
-test('the Laboratory panel runs its experiments as simulations in the browser and shows the results', async ({
+test('the Laboratory panel runs its experiments as simulations in the browser and shows the results @prove', async ({
   page,
 }) => {
   await page.goto('./?lab');

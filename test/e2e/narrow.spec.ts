@@ -38,7 +38,9 @@ test.describe('on a 360x640 touch screen', () => {
     contextOptions: { reducedMotion: 'reduce' },
   });
 
-  test('the result of a rejected payment names the replica that refused it', async ({ page }) => {
+  test('the result of a rejected payment names the replica that refused it @prove', async ({
+    page,
+  }) => {
     const visit = await cutFree(page);
     await expect(async () => {
       await on.payButton(visit, 'asha', 400).click();
@@ -220,7 +222,7 @@ test.describe('on a 360x640 touch screen', () => {
   });
 });
 
-test('presenter view enlarges the text without causing overflow', async ({ page }) => {
+test('presenter view enlarges the text without causing overflow @prove', async ({ page }) => {
   await stayWindowed(page);
   const visit = await on.visit(page);
   await fastForwardTo(page, 'end');

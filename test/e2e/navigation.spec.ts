@@ -162,7 +162,7 @@ test('Back in a lesson goes to the previous step, even after a reload', async ({
   await expect(page.locator('.lesson')).toHaveCount(0);
 });
 
-test('switching maps keeps the consistency mode and traffic level', async ({ page }) => {
+test('switching maps keeps the consistency mode and traffic level @prove', async ({ page }) => {
   const settings = [{ path: 'crowd.size', value: 200 }];
   await openFreePlay(page, `./#${fragmentOf(runOf('ap', { settings }), 3_000_000)}`);
   await (await reachControl({ page }, 'india')).press('Enter');

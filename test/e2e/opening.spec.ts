@@ -113,8 +113,8 @@ for (const { id, name } of LANGUAGE_CHOICES) {
   });
 }
 
-for (const { id, name } of sample(LANGUAGE_CHOICES, (one) => one.id === 'hi-Latn')) {
-  test(`with reduced motion, the opening plays to its end by keyboard: ${name}`, async ({
+for (const { id, name } of LANGUAGE_CHOICES) {
+  test(`with reduced motion, the opening plays to its end by keyboard: ${name} @prove`, async ({
     page,
   }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });

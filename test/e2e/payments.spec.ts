@@ -29,7 +29,7 @@ test('a payment is shown passing through both banks, and the page passes the axe
   await expectAccessible(page);
 });
 
-test('the upi-evening scenario gives the same trace hash and pending payment count in the browser as in Node', async ({
+test('the upi-evening scenario gives the same trace hash and pending payment count in the browser as in Node @prove', async ({
   page,
 }) => {
   const run = runOf('cp', { scenario: 'upi-evening', interventions: [] });

@@ -14,7 +14,7 @@ import { sample } from '../tiers.ts';
 const words = CATALOGUES.en;
 const presenterView = (page: Page): Locator => page.locator('html[data-room]');
 
-test('a presentation remote steps forward and back through the opening @everyday', async ({
+test('a presentation remote steps forward and back through the opening @prove', async ({
   page,
 }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
@@ -42,7 +42,7 @@ test('a presentation remote steps forward and back through the opening @everyday
   await expect(page.locator('.wallet-phone .mark-paid')).toHaveCount(0);
 });
 
-test('outside the opening, a presentation remote steps forward and back through the run’s events', async ({
+test('outside the opening, a presentation remote steps forward and back through the run’s events @everyday', async ({
   page,
 }) => {
   await on.freePlay(page);
@@ -85,7 +85,7 @@ test('outside the opening, a presentation remote steps forward and back through 
   await expect(page.locator('html[data-room]')).toHaveCount(0);
 });
 
-test('the 20-minute presentation can be run from start to end with a presentation remote alone', async ({
+test('the 20-minute presentation can be run from start to end with a presentation remote alone @prove', async ({
   page,
 }) => {
   test.setTimeout(480_000);
@@ -177,10 +177,8 @@ const BEGINNINGS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   'a share link': (page) => page.goto(`./#${fragmentOf(runOf('ap'), 3_600_000)}`),
 };
 
-for (const [name, begin] of sample(Object.entries(BEGINNINGS), ([one]) =>
-  /side-by-side|link/.test(one),
-)) {
-  test(`starting from ${name}, pressing only PageDown reaches the end of the opening`, async ({
+for (const [name, begin] of Object.entries(BEGINNINGS)) {
+  test(`starting from ${name}, pressing only PageDown reaches the end of the opening @prove`, async ({
     page,
   }) => {
     await speedUp(page);

@@ -54,7 +54,7 @@ async function watch(
   await expect(page.locator('.map-stage')).toContainText(/1 (payment )?lost/);
 }
 
-test('a newcomer records a demo in at most 25 actions, and its link plays on a phone and by clicker', async ({
+test('a newcomer records a demo in at most 25 actions, and its link plays on a phone and by clicker @prove', async ({
   page,
   context,
   browser,

@@ -26,6 +26,7 @@ import {
 import { draw, lineAcross, mouse } from './steps/strokes.ts';
 import { expect, test, speedUp } from './steps/test.ts';
 import { sampleLanguage } from './steps/languages.ts';
+import { sample } from '../tiers.ts';
 
 test.use({ showsCanvas: true });
 
@@ -104,7 +105,7 @@ const pageCountOf = (pdf: Buffer) =>
   pdf.toString('latin1').match(/\/MediaBox \[0 0 960 540\]/g)?.length;
 
 for (const language of sampleLanguage('en')) {
-  for (const [name, open] of Object.entries(SCREENS)) {
+  for (const [name, open] of sample(Object.entries(SCREENS), ([one]) => one !== 'side-by-side')) {
     test(`the ${name} slide has the screen's figures, sentences and look (${language})`, async ({
       page,
     }) => {
@@ -135,7 +136,7 @@ for (const language of sampleLanguage('en')) {
   }
 }
 
-test('a phone makes the same slide as a laptop, and gets its own layout back @touch-only', async ({
+test('a phone makes the same slide as a laptop, and gets its own layout back @touch-only @prove', async ({
   page,
   browser,
 }) => {
@@ -256,7 +257,7 @@ async function recordDemo(page: Page, { captions, question }: (typeof DEMOS)[Lan
 }
 
 for (const language of sampleLanguage('en')) {
-  test(`a recorded demo prints each step as it plays (${language})`, async ({ page }) => {
+  test(`a recorded demo prints each step as it plays (${language}) @prove`, async ({ page }) => {
     test.slow();
     await speedUp(page);
     const { captions, question } = DEMOS[language];

@@ -51,7 +51,7 @@ async function strokeEachNamedCut(visit: Visit, pen: Pen): Promise<void> {
   }
 }
 
-test('each predefined partition can be made with one straight mouse drag across its links', async ({
+test('each predefined partition can be made with one straight mouse drag across its links @prove', async ({
   page,
 }) => {
   await strokeEachNamedCut(await on.freePlay(page), mouse(page));

@@ -18,7 +18,7 @@ function watchErrors(page: Page): string[] {
 const untilTranslated = (page: Page, within: string) =>
   expect(page.locator(`${within} font`).first()).toBeAttached();
 
-test('the opening can be played to its end in a page that the browser translates', async ({
+test('the opening can be played to its end in a page that the browser translates @prove', async ({
   page,
 }) => {
   test.slow();

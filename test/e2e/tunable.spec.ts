@@ -109,7 +109,7 @@ test('the quorum panel works by touch on a small phone without horizontal scroll
   await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ balanceLeft: 100 }));
 });
 
-test('the quorum panel’s example run shows a consistency violation even though its quorums overlap', async ({
+test('the quorum panel’s example run shows a consistency violation even though its quorums overlap @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('tunable'), 4_000_000);

@@ -111,7 +111,7 @@ test('the run, its playback position and its timeline branches survive when the 
   info.annotations.push({ type: 'back after', description });
 });
 
-test('the playback position is restored if the worker is killed soon after opening a run of 200,000 events', async ({
+test('the playback position is restored if the worker is killed soon after opening a run of 200,000 events @prove', async ({
   page,
 }, info) => {
   await trackWorkers(page);

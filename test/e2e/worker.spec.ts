@@ -27,7 +27,7 @@ async function paceFrames(page: Page, gaps: readonly number[]): Promise<void> {
   }, gaps);
 }
 
-test('the browser’s trace hash matches Node’s at any frame rate, also with frame jitter on a throttled CPU', async ({
+test('the browser’s trace hash matches Node’s at any frame rate, also with frame jitter on a throttled CPU @prove', async ({
   browser,
 }) => {
   const run = runOf('ap');
