@@ -15,7 +15,6 @@ import { publicUrl } from './src/build/public-url.ts';
 import { withoutWasmUrl } from './src/build/quickjs.ts';
 import { SINGLE, singleConfig, singleFile } from './src/build/single-file.ts';
 import { BREAKPOINTS } from './src/kit/breakpoints.ts';
-import { fastExports } from './test/fast-exports.ts';
 import { sized } from './test/tiers.ts';
 
 /** Tests that mock modules and therefore need isolation from other test files. */
@@ -25,10 +24,8 @@ const APART = [
   'test/app/back.test.ts',
 ];
 
-/** UI tests that mock modules or globals, or need an untouched browser history. */
-const DOM_APART = [
-  'test/**/{decisions,demos,drawn-causes,inspect,overload,practice,presenter,released-views,story}.test.tsx',
-];
+/** UI tests that mock modules, remove a feature, or need an untouched browser history. */
+const DOM_APART = ['test/**/{practice,presenter,released-views,without-a-feature}.test.tsx'];
 
 const config: ViteUserConfig = {
   base: './',
@@ -138,7 +135,6 @@ export default defineConfig(({ mode }) =>
           contentPolicy({ isSingleFile: false }),
           workerPolicy(),
           networkFile(),
-          mode === 'test' && fastExports(),
         ],
       }),
 );

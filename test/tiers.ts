@@ -15,3 +15,7 @@ export const oneIn =
   (n: number) =>
   (_: unknown, index: number): boolean =>
     index % n === 0;
+
+/** Picks the scenarios with few clients. The others take ten times as long to validate. */
+export const isSmall = ({ clients }: { readonly clients: readonly unknown[] }): boolean =>
+  clients.length < 50;

@@ -11,7 +11,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 export const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 const cache = join(root, 'node_modules', '.cache', 'cap-local');
 /** The folders that the CLI imports from. Changes elsewhere do not trigger a rebuild. */
-export const FOLDERS = [
+const FOLDERS = [
   'src/app/run',
   'src/engine',
   'src/features/code',

@@ -25,8 +25,12 @@ const runOf = (
   engineRevision: ENGINE_REVISION,
 });
 
+/** Resolving a large scenario is slow, and each run is asked about many times. */
+const RESOLVED = new WeakMap<Run, ReturnType<typeof resolveScenario>>();
+
 function stateOf(run: Run, view?: View) {
-  const resolved = resolveScenario(run);
+  const resolved = RESOLVED.get(run) ?? resolveScenario(run);
+  RESOLVED.set(run, resolved);
   if (!resolved.ok) throw new Error(JSON.stringify(resolved.problem));
   const scenario = withFocus(resolved.value, view);
   const summary = { switchedMode: null } as Chosen['summary'];
@@ -106,7 +110,7 @@ it.each(BUILT_IN_SYSTEMS.map((record) => [record.scenario.name, record] as const
       // Go through the controls twice, so that each is also changed after all the others have been.
       for (const [index, control] of [...controls.entries(), ...controls.entries()]) {
         const ids = control.options.map(({ id }) => id);
-        for (const id of [...ids.toReversed(), ...ids]) {
+        for (const id of [...sized([], ids.toReversed()), ...ids]) {
           const expected = chosen(record, run, view).with(index, id);
           run = choosing(run, control, id, view);
           expect(chosen(record, run, view)).toEqual(expected);

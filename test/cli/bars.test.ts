@@ -1,4 +1,4 @@
-/** Checks the `mumbai-island-cut` scenario's results in each mode: 2 seeds, or 200 under `npm run prove`. */
+/** Checks the `mumbai-island-cut` scenario's results in each mode: one seed, or 200 under `npm run prove`. */
 import { expect, test, vi } from 'vitest';
 import type { BatchReport } from '../../src/cli/batch.ts';
 import { expectApBehaviour, expectCpBehaviour, RUNS, runs } from './many-runs.ts';

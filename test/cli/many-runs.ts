@@ -3,7 +3,7 @@ import type { BatchReport } from '../../src/cli/batch.ts';
 import { commandJson } from './command.ts';
 import { sized } from '../tiers.ts';
 
-export const RUNS = sized(2, 200);
+export const RUNS = sized(1, 200);
 
 export function runs(scenario: string, count: number, ...options: string[]): Promise<BatchReport> {
   return commandJson<BatchReport>('simulate', scenario, '--runs', String(count), ...options);

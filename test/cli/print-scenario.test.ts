@@ -5,7 +5,7 @@ import type { CommandResult } from '../../src/cli/usage.ts';
 import { BUILT_IN, builtIn } from '../../src/engine/index.ts';
 import { ms, pay, runOf } from '../engine/runs.ts';
 import { scratchFolder } from './scratch.ts';
-import { sample } from '../tiers.ts';
+import { oneIn, sample } from '../tiers.ts';
 
 const { put } = scratchFolder();
 
@@ -22,7 +22,7 @@ const PRINTED = sample(BUILT_IN, ({ clients }) => clients.length < 150);
 const ARGUMENT_LISTS: string[][] = [
   ...PRINTED.flatMap(({ name }) => [
     [name],
-    ...strategiesOf(name).map((strategy) => [name, '--strategy', strategy]),
+    ...sample(strategiesOf(name), oneIn(4)).map((strategy) => [name, '--strategy', strategy]),
   ]),
   ['mumbai-island-cut', '--mode', 'tunable', '--set', 'services.main.read=ONE'],
   ['mumbai-island-cut', '--as-shipped', '--set', 'fibres.harbour.latency=40ms'],

@@ -8,6 +8,7 @@ import type { CommandResult } from '../../src/cli/usage.ts';
 import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { scratchFolder } from './scratch.ts';
+import { isSmall, sample } from '../tiers.ts';
 
 const { folder } = scratchFolder();
 
@@ -19,7 +20,11 @@ async function reportUntil(until: string, source: string): Promise<RunReport> {
   return { ...(JSON.parse(text) as RunReport), wallMs: 0 };
 }
 
-test.each(BUILT_IN_SYSTEMS.filter(({ scenario, freePlay }) => !freePlay && scenario.timeline[0]))(
+const SCRIPTED = BUILT_IN_SYSTEMS.filter(
+  ({ scenario, freePlay }) => !freePlay && scenario.timeline[0],
+);
+
+test.each(sample(SCRIPTED, ({ scenario }) => isSmall(scenario) || scenario.name === 'irctc'))(
   'the system $scenario.name gives the same run from its name, an exported file or a share link',
   async ({ scenario, readings }) => {
     const reportOf = (source: string) => reportUntil(UNTIL[scenario.name] ?? '5s', source);

@@ -10,6 +10,7 @@ import { systemText } from '../../src/formats/scenario/system-file.ts';
 import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import { command, commandJson } from './command.ts';
 import { scratchFolder } from './scratch.ts';
+import { isSmall, sample } from '../tiers.ts';
 
 const { put } = scratchFolder();
 
@@ -59,7 +60,9 @@ function edited(changes: Record<string, unknown>, story?: typeof STORY): string 
   return JSON.stringify(file, null, 2);
 }
 
-test.each(BUILT_IN_SYSTEMS)(
+test.each(
+  sample(BUILT_IN_SYSTEMS, ({ scenario }) => isSmall(scenario) || scenario.name === 'bank'),
+)(
   'the system $scenario.name survives a round trip through a file, and through a share link, unchanged',
   async (system) => {
     const { name } = system.scenario;

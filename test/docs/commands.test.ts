@@ -10,7 +10,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { root } from '../cli/command.ts';
 import { copySources, shellOrThrow, withServer, shell } from '../cli/shell.ts';
 import { PAGES, blocksOf, codeSpansOf, commandsOf } from './pages.ts';
-import { sized } from '../tiers.ts';
+import { sample, sized } from '../tiers.ts';
 
 const IS_IN_CLONE = sized(false, true);
 const LONG = 900_000;
@@ -35,6 +35,9 @@ type Kind = keyof typeof KINDS;
 const kindOf = (command: string): Kind | undefined =>
   (Object.keys(KINDS) as Kind[]).find((kind) => KINDS[kind].test(command));
 const RUN_HERE: readonly unknown[] = ['quick', 'input', ...sized([], ['server', 'slow'])];
+
+/** These take a minute each, and test/cli/ runs them on smaller layouts. */
+const LONG_RUNS = / battery | --load | --table /;
 
 function shortened(command: string, code: number): string {
   // A command that is expected to fail keeps all its runs, which it may need to find a violation.
@@ -93,7 +96,9 @@ describe.each(WITH_COMMANDS)('the shell commands shown in the documentation page
       expect(existsSync(join(root, file!)), file).toBe(true);
   });
 
-  test.each(commands.filter(({ command }) => RUN_HERE.includes(kindOf(command))))(
+  const runnable = commands.filter(({ command }) => RUN_HERE.includes(kindOf(command)));
+
+  test.each(sample(runnable, ({ command }) => !LONG_RUNS.test(command)))(
     'a documented command works when it is run: $command',
     async ({ command, code }) => {
       if (kindOf(command) === 'server') {

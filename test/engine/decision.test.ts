@@ -319,7 +319,7 @@ test.each(sized(CEILINGS.slice(0, 1), CEILINGS))(
 );
 
 test(
-  'the load test reports “limit not reached” for hosts too fast for the simulator to saturate',
+  'the load test reports “limit not reached” for hosts too fast for the simulator to saturate @prove',
   { timeout: LONG },
   () => {
     const decision = decisionWith({ machine: { rate: 1_000_000, busyPercent: 100 } });

@@ -8,6 +8,7 @@ import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { loadProblems } from '../../src/i18n/problems/load.ts';
 import { problemText } from '../../src/i18n/problems.ts';
 import { RICH } from '../links/rich.ts';
+import { isSmall, sized } from '../tiers.ts';
 
 /** Contains non-ASCII characters, whose bytes differ between encodings. */
 const NOTED: Scenario = {
@@ -225,8 +226,9 @@ describe('scenario times written with a unit, such as “15 ms”', () => {
 
   test('writing a time as a string with the unit `us` gives the same scenario as the bare number', () => {
     let times = 0;
+    const tried = new Set<string>();
     // Skip scenarios with many clients: they cover no new fields, and the file is reparsed for every number.
-    for (const scenario of [...BUILT_IN.filter(({ clients }) => clients.length < 50), RICH]) {
+    for (const scenario of [...BUILT_IN.filter(isSmall), RICH]) {
       const again = (value: unknown, path: readonly string[]): void => {
         if (typeof value === 'object' && value !== null) {
           for (const [name, part] of Object.entries(value)) again(part, [...path, name]);
@@ -234,6 +236,10 @@ describe('scenario times written with a unit, such as “15 ms”', () => {
         }
         // Skip the strategies: their values are parsed only when a strategy is chosen.
         if (typeof value !== 'number' || path[0] === 'strategies') return;
+        // The items of a list have one schema, so CI tries each field in one of them.
+        const field = path.join('.').replaceAll(/\b\d+\b/g, '*');
+        if (sized(tried.has(field), false)) return;
+        tried.add(field);
         const draft = structuredClone(scenario) as unknown;
         const parent = path
           .slice(0, -1)

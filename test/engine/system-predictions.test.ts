@@ -11,9 +11,8 @@ import {
   rightOption,
 } from '../../src/engine/internal.ts';
 import type { SystemRecord } from '../../src/engine/internal.ts';
-import { sized } from '../tiers.ts';
 
-const SEEDS = [OPENING_SEED, 750_001, 750_002, ...sized([], [1, 2, 3, 4, 5, 6, 7])];
+const SEEDS = [OPENING_SEED, 750_001, ...sized([], [750_002, 1, 2, 3, 4, 5, 6, 7])];
 
 const firstDemo = (system: SystemRecord) => chaptersOf(system)[0]!.demos[0]!;
 

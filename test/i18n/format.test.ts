@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { count, duration, factor, list, moment, rupees } from '../../src/i18n/format.ts';
 import { loadProblems } from '../../src/i18n/problems/load.ts';
-import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
+import { loadWords } from '../../src/i18n/load.ts';
 import { groupName, personName, placeName } from '../../src/i18n/names.ts';
 import { problemText } from '../../src/i18n/problems.ts';
 import { forAll } from '../for-all.ts';

@@ -1,4 +1,3 @@
-// @everyday
 import { render } from '@testing-library/react';
 import { scaleLinear } from 'd3';
 import { expect, test } from 'vitest';

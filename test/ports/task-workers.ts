@@ -1,3 +1,4 @@
+import { beforeAll, vi } from 'vitest';
 import { taskReplies } from '../../src/engine/task-runner.ts';
 import type { OpenTaskWorker, TaskReply, TaskRequest } from '../../src/engine/task-runner.ts';
 import { createTasks } from '../../src/worker/tasks/tasks.ts';
@@ -41,7 +42,7 @@ export const fakeLessonWorkers = (withSeeds = false) =>
   fakeTaskWorkers(withSeeds ? [] : ['lessonSeeds']);
 
 /** A worker that answers by itself, once the caller has returned. */
-export const openEagerWorker: OpenTaskWorker = (...listeners) => {
+const openEagerWorker: OpenTaskWorker = (...listeners) => {
   const workers = fakeTaskWorkers();
   const { send, close } = workers.open(...listeners);
   return {
@@ -52,3 +53,28 @@ export const openEagerWorker: OpenTaskWorker = (...listeners) => {
     close,
   };
 };
+
+/** Makes `open` the task workers that the page starts, in the tests of this file. Other workers never answer. */
+export function stubTaskWorkers(open: OpenTaskWorker = openEagerWorker): void {
+  class FakeWorker extends EventTarget {
+    private readonly worker: ReturnType<OpenTaskWorker> | undefined;
+
+    constructor(_: string, { name = '' }: WorkerOptions) {
+      super();
+      const reply = (data: TaskReply) => this.dispatchEvent(new MessageEvent('message', { data }));
+      if (name.startsWith('tasks')) this.worker = open(reply, () => undefined);
+    }
+
+    postMessage(request: TaskRequest): void {
+      this.worker?.send(request);
+    }
+
+    terminate(): void {
+      this.worker?.close();
+    }
+  }
+  beforeAll(() => {
+    vi.stubGlobal('Worker', FakeWorker);
+    return () => void vi.unstubAllGlobals();
+  });
+}

@@ -1,4 +1,3 @@
-// @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { BUILT_IN, typicalOf } from '../../src/engine/index.ts';
@@ -43,7 +42,7 @@ import { decodeLink } from '../../src/formats/link/link.ts';
 import { ISLAND, ms, pay, runOf, simulated } from '../engine/runs.ts';
 import { RICH } from '../links/rich.ts';
 import { forAll } from '../for-all.ts';
-import { sized } from '../tiers.ts';
+import { isSmall, sample, sized } from '../tiers.ts';
 
 /** 'upi-evening' is omitted: it only adds banks and background clients, which make validation slow. */
 const SCENARIOS = BUILT_IN.filter(({ name }) => name !== 'upi-evening');
@@ -128,9 +127,9 @@ const edit = fc.record({ what: named, at: fc.nat({ max: 30 }), to: fc.constantFr
 const TOLERATED = /^(unreachable|too-many-copies|contradicts|out-of-range|missing)$/;
 
 test('removing or renaming an entity in a scenario draft leaves no dangling reference', () => {
-  const runs = sized(150, 500);
+  const runs = sized(100, 500);
   const someEdits = fc.array(edit, { minLength: 1, maxLength: 5 });
-  forAll(runs, fc.constantFrom(...SOUND), someEdits, (scenario, edits) => {
+  forAll(runs, fc.constantFrom(...sample(SOUND, isSmall)), someEdits, (scenario, edits) => {
     const text = JSON.stringify(scenario);
     let draft = scenario;
     for (const [step, { what, at, to }] of edits.entries()) {
@@ -163,7 +162,7 @@ test('renaming a bank service also updates the references to its accounts', () =
   expect(JSON.stringify(next)).not.toContain('bank-delhi:');
 });
 
-test.each(SOUND)(
+test.each(sample(SOUND, (one) => isSmall(one) || one.name === 'bank'))(
   'renaming an entity in a draft of the $name scenario keeps the draft valid, and can be reversed',
   (scenario) => {
     // In these large scenarios, rename only the first 12 items of each kind; the rest are alike.

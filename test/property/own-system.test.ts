@@ -1,4 +1,3 @@
-// @everyday
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { resolveScenario } from '../../src/engine/index.ts';

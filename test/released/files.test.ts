@@ -1,3 +1,4 @@
+// @everyday
 import { expect, test } from 'vitest';
 import { createSimulation, parseLesson, walkLesson } from '../../src/engine/index.ts';
 import { systemOf } from '../../src/engine/internal.ts';

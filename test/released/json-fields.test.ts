@@ -1,4 +1,3 @@
-// @everyday
 import { expect, test } from 'vitest';
 import { command } from '../cli/command.ts';
 import { fieldsOf } from './fields.ts';

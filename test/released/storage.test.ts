@@ -1,3 +1,4 @@
+// @everyday
 import { expect, onTestFinished, test } from 'vitest';
 import { LESSONS } from '../../src/engine/index.ts';
 import { openPastedLink, loadForms } from '../../src/features/my-work/open.ts';

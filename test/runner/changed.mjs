@@ -33,7 +33,7 @@ const isOfSpec = (user, source) =>
  * Runs, nearest first: the Vitest files that changed or import a change themselves; all others that depend on one;
  * the static checks; the specs that depend on one; and for any change to the page, the browser tests of `npm test`.
  */
-export function planOfChanges(changed, { tests, specs }, users) {
+export function planOfChanges(changed, { tests, specs, read }, users) {
   const distances = dependents(changed, users);
   const near = tests.filter((test) => distances.get(test) <= 1);
   const far = tests.filter(
@@ -44,7 +44,9 @@ export function planOfChanges(changed, { tests, specs }, users) {
   const ofSpecs = dependents(changed, users, isOfSpec);
   const ownSpecs = specs.filter((spec) => ofSpecs.has(spec));
   const hasWalks = changed.some((file) => isOfPage(file) || isConfiguration(file));
-  const walks = hasWalks ? specs.filter((spec) => !ofSpecs.has(spec)) : [];
+  const walks = hasWalks
+    ? specs.filter((spec) => !ofSpecs.has(spec) && read(spec).includes('@everyday'))
+    : [];
   const bail = FAILURES_MAX;
   const browsers = [
     { files: ownSpecs, bail },

@@ -153,7 +153,10 @@ export function planOfPart({ swarm, vitest, browsers, ...others }, tier, suite) 
     browsers: browsers
       ? [
           {
-            files: owned(suite.specs, browsers),
+            // Loading a spec only to skip it takes half a second.
+            files: owned(suite.specs, browsers).filter(
+              (file) => tier !== 'everyday' || suite.read(file).includes('@everyday'),
+            ),
             shard: browsers.shard,
             titles: TITLES[tier],
           },

@@ -104,7 +104,9 @@ describe.each(TIERS)('the parts of the tier "%s"', (tier) => {
     expect(plans.filter(({ build, browsers }) => !build || browsers[0].files.length === 0)).toEqual(
       [],
     );
-    for (const file of suite.specs) {
+    for (const file of suite.specs.filter(
+      (one) => tier !== 'everyday' || suite.read(one).includes('@everyday'),
+    )) {
       const own = plans
         .map(({ browsers }) => browsers[0])
         .filter(({ files }) => files.includes(file));

@@ -1,7 +1,7 @@
 /** The steps of a test run. Each returns its results, as described in reports.mjs. */
 import { execFile, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -48,9 +48,16 @@ export async function staticChecks(checks) {
   return results;
 }
 
-export function build() {
+/** Builds the page, unless the last build was of this `tree` and is still there. */
+export function build(tree) {
+  const record = join(scratch, 'built.txt');
+  const page = join(root, 'dist/index.html');
+  const stamp = () => `${tree} ${statSync(page, { throwIfNoEntry: false })?.mtimeMs}`;
+  if (tree !== null && existsSync(record) && readFileSync(record, 'utf8') === stamp()) return [];
   heading('build');
-  return [{ step: 'build', status: statusOf(run('vite', ['build', '--logLevel', 'warn'])) }];
+  const ok = run('vite', ['build', '--logLevel', 'warn']);
+  writeFileSync(record, ok ? stamp() : '');
+  return [{ step: 'build', status: statusOf(ok) }];
 }
 
 export function swarm({ from, runs }) {

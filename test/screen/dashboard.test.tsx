@@ -1,4 +1,3 @@
-// @everyday
 /** Checks that the dashboard's figures and charts match the output of the CLI's `simulate --json`. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, test, vi } from 'vitest';

@@ -1,15 +1,13 @@
 import { fireEvent, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
 import { renderStage } from '../shell/render-app.tsx';
 import { find } from '../shell/user.ts';
-import { fakeTaskWorkers } from '../ports/task-workers.ts';
+import { fakeTaskWorkers, stubTaskWorkers } from '../ports/task-workers.ts';
 
 const workers = fakeTaskWorkers();
-vi.mock('../../src/worker/tasks/open-worker.ts', () => ({
-  openTaskWorker: (...listeners: Parameters<typeof workers.open>) => workers.open(...listeners),
-}));
+stubTaskWorkers(workers.open);
 
 const textOf = (element: Element): string => element.textContent.replaceAll(/\s/g, ' ');
 

@@ -109,7 +109,8 @@ export async function renderPlayed(run: Run, time: Micros): Promise<RenderedApp>
 }
 
 export async function renderApp(options: Options = {}) {
-  const harness = openAppHarness(options);
+  // On a clock that stands still, the worker would simulate five seconds ahead after every action.
+  const harness = openAppHarness({ lookMs: 0.25, ...options });
   options.prepare?.(harness);
   const language = options.language ?? 'en';
   const words = await loadWords(language);

@@ -1,3 +1,4 @@
+import './quiet-react.ts';
 import '@testing-library/jest-dom/vitest';
 import { createRequire } from 'node:module';
 import { cleanup, configure } from '@testing-library/react';
@@ -8,8 +9,13 @@ import { FEATURES } from '../../src/shell/features.ts';
 
 installFeatures(FEATURES);
 
-// A long timeout, because lazy chunks load slowly on a busy machine.
-configure({ asyncUtilTimeout: 60_000 });
+configure({
+  // Lazy chunks load slowly on a busy machine.
+  asyncUtilTimeout: 60_000,
+  // By default every attempt of a wait that fails prints the whole page into its error.
+  getElementError: (message) =>
+    Object.assign(new Error(message ?? ''), { name: 'TestingLibraryElementError' }),
+});
 
 // Preloads the panels, as the real page does after the first interaction.
 beforeAll(() => fetchPanels('en'));

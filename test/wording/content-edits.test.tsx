@@ -1,4 +1,3 @@
-// @everyday
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import type { Language } from '../../src/engine/internal.ts';

@@ -1,4 +1,3 @@
-// @everyday
 import { describe, expect, it } from 'vitest';
 import { builtIn, sidesOf } from '../../src/engine/index.ts';
 import { answeredRows } from '../../src/wording/counts.ts';

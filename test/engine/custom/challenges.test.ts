@@ -34,7 +34,7 @@ test('a pass says in how many runs', () => {
   expect(resultOf('always-answer', LOCAL)).toEqual({ kind: 'passed', runCount: 30 });
 });
 
-test('Raft is never wrong either', () => {
+test('Raft is never wrong either @prove', () => {
   expect(resultOf('never-wrong', example('raft')).kind).toBe('passed');
 });
 

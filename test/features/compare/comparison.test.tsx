@@ -5,11 +5,11 @@ import { en as mistakes } from '../../../src/i18n/bugs/en.ts';
 import { en as room } from '../../../src/features/teach/presenter/text/en.ts';
 import { shortTime } from '../../../src/i18n/format.ts';
 import { builtIn } from '../../../src/engine/index.ts';
-import { countOutcomes } from '../../../src/engine/internal.ts';
 import { levelsInForce } from '../../../src/wording/caption-text.ts';
+import { numbersIn, outcomesAt } from '../../on-screen.ts';
 import { renderApp } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
-import { runOf, simulated } from '../../shell/runs.ts';
+import { runOf } from '../../shell/runs.ts';
 import { change, click, find, get, press } from '../../shell/user.ts';
 
 async function compared(options: Parameters<typeof renderApp>[0] = {}): Promise<RenderedApp> {
@@ -50,20 +50,17 @@ test('a comparison during a partition shows which mode is available, which is li
   system(2).getByText('N 5, R 1, W 1');
   system(3).getByText('N 5, R 3, W 3');
   const { app } = ui.harness;
-  // Simulates each compared run independently, as the CLI would.
-  const alone = [app, ...app.comparedApps()].map(({ store }) => {
-    const simulation = simulated(store.getState().run, ui.state().playhead);
-    return countOutcomes(simulation).outcomes;
-  });
+  const alone = [app, ...app.comparedApps()].map(({ store }) =>
+    outcomesAt(store.getState().run, ui.state().playhead),
+  );
   for (const [index, { anomalies, latency, sides }] of alone.entries()) {
     const n = index + 1;
     expect(sides).toHaveLength(2);
     expect(row(n, 'availability')).toHaveTextContent(n === 2 ? /100 % South/ : /(?<!10)0 % South/);
     for (const side of sides)
       expect(row(n, 'availability')).toHaveTextContent(`${side.answered} of ${side.closed}`);
-    expect(row(n, 'consistency')).toHaveTextContent(
-      n === 2 ? `Not linearizable${anomalies} anomalies` : 'LinearizableNo anomalies',
-    );
+    expect(row(n, 'consistency')).toHaveTextContent(n === 2 ? 'Not linearizable' : 'Linearizable');
+    expect(numbersIn(row(n, 'consistency').textContent)).toEqual(n === 2 ? [anomalies] : []);
     expect(row(n, 'latency').textContent).toBe(`Latency${shortTime(latency.p50!)}`);
   }
 });

@@ -14,10 +14,11 @@ import { merging as MERGING } from '../../../src/engine/systems/merging/scenario
 import { RICH } from '../../links/rich.ts';
 import { renderEditor, unfold } from './editor-harness.tsx';
 import { change, click, get } from '../../shell/user.ts';
+import { isSmall, sample } from '../../tiers.ts';
 
 it('for each kind of timeline event, the editor creates a valid default event in every scenario that supports it', () => {
-  // upi-evening is skipped: it is just `upi` plus background traffic.
-  for (const scenario of [...BUILT_IN.filter(({ name }) => name !== 'upi-evening'), RICH]) {
+  const scenarios = sample(BUILT_IN, (one) => isSmall(one) || one.name === 'bank');
+  for (const scenario of [...scenarios, RICH]) {
     for (const kind of EDITOR_INTERVENTION_KINDS) {
       const next = defaultIntervention(scenario, kind, 1_000_000);
       const needsPhone = ['move', 'invoke', 'message', 'answer'].includes(kind);

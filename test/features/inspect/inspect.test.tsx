@@ -7,15 +7,10 @@ import { renderFreePlay } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
 import { ISLAND, SECOND, partition, pay, runOf } from '../../shell/runs.ts';
 import { click, get, press } from '../../shell/user.ts';
+import { fakeTaskWorkers, stubTaskWorkers } from '../../ports/task-workers.ts';
 
-// The test's DOM has no workers. The diagram has tests of its own, so here its worker never answers.
-vi.stubGlobal(
-  'Worker',
-  class extends EventTarget {
-    postMessage = vi.fn();
-    terminate = vi.fn();
-  },
-);
+// The diagram has tests of its own, so here no worker answers.
+stubTaskWorkers(fakeTaskWorkers().open);
 
 const [CUT, HEAL] = partition(ISLAND, 2 * SECOND, 24 * SECOND);
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import * as fc from 'fast-check';
 import { SessionState } from '../../../src/engine/checker/session-state.ts';
 import { sessionStatusOf } from '../../../src/features/inspect/why/sessions.tsx';
-import { renderApp, renderPlayed } from '../../shell/render-app.tsx';
+import { renderApp, renderPlayed, renderRun } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
 import { CUT, DOUBLE_SPEND, ISLAND, check, ms, pay, runOf, simulated } from '../../shell/runs.ts';
 import { change, click, get, openPhone, textsByRole, textsOf } from '../../shell/user.ts';
@@ -241,7 +241,7 @@ describe('the Metrics panel', () => {
   });
 
   it('gives the same chart values through the keyboard slider and the table view', async () => {
-    const ui = await renderPlayed(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
+    const ui = await renderRun(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
     const drawer = await openNumbers(ui);
     const title = 'Divergence over time';
     const chart = within(drawer).getByRole('figure', { name: title });

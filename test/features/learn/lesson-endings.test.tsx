@@ -6,6 +6,7 @@ import { builtInLesson } from '../../../src/app/lesson/talks.ts';
 import solutions from '../../engine/lesson/solutions.json' with { type: 'json' };
 import { click, find, get } from '../../shell/user.ts';
 import { lessonMainButton, renderLessonApp } from './render-lesson.ts';
+import { sample } from '../../tiers.ts';
 
 type LessonApp = Awaited<ReturnType<typeof renderLessonApp>>;
 
@@ -55,7 +56,8 @@ async function walkToEnd(page: LessonApp, lesson: Lesson, showsSolutions: boolea
   expect(rows).toHaveLength(readingsIn(lesson.steps.at(-1)!.holds!).length);
 }
 
-for (const lesson of LESSONS) {
+// The likes take as long as all other lessons together.
+for (const lesson of sample(LESSONS, ({ id }) => id !== 'likes')) {
   it(`the lesson ${lesson.id} ends above its evidence, with its tasks skipped, shown and solved`, async () => {
     const page = await renderLessonApp();
     const firstTask = Math.max(

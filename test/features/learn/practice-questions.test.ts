@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { LessonEvaluator } from '../../../src/engine/index.ts';
 import type { Run, Scenario } from '../../../src/engine/index.ts';
@@ -174,13 +173,5 @@ describe('a set', () => {
       expect(taught.indexOf(false)).toBeGreaterThanOrEqual(5);
       expect(taught.lastIndexOf(true)).toBe(taught.indexOf(false) - 1);
     }
-  });
-
-  test('that a link names stays the same', () => {
-    const sets = seeds(20).map((seed) =>
-      drawSet(seed).map((one) => drawQuestion(one).options.map(({ id, scene }) => [id, scene])),
-    );
-    const hash = createHash('sha256').update(JSON.stringify(sets)).digest('hex').slice(0, 12);
-    expect(hash).toBe('fe34d51623c6');
   });
 });

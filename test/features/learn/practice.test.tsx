@@ -11,15 +11,14 @@ import { fakeEngine } from '../../ports/engine.ts';
 import { fakeStorage } from '../../ports/storage.ts';
 import { renderApp } from '../../shell/render-app.tsx';
 import { click, find, get } from '../../shell/user.ts';
+import { stubTaskWorkers } from '../../ports/task-workers.ts';
 
 const figures = fakeEngine();
 
 vi.mock('../../../src/app/figure/browser-ports.ts', () => ({
   browserFigurePorts: () => ({ ...figures.ports, reducedMotion: false }),
 }));
-vi.mock('../../../src/worker/tasks/open-worker.ts', async () => ({
-  openTaskWorker: (await import('../../ports/task-workers.ts')).openEagerWorker,
-}));
+stubTaskWorkers();
 
 afterEach(() => history.replaceState(null, '', '/'));
 

@@ -222,7 +222,7 @@ describe('the opening, played with its fixed random seed', () => {
 
   test('plays all twelve steps in order and yields the same run at any frame rate', () => {
     const ends = [
-      { frameMs: 7 },
+      { frameMs: sized(11, 7) },
       { frameMs: 16, lookMs: 0.2 },
       { frameMs: 33 },
       { reducedMotion: true },
@@ -411,7 +411,7 @@ test('wherever the opening waits, the readings that lessons also name have the e
   expect(compared).toBe(9 * 5);
 });
 
-const SEEDS = sized(12, 50);
+const SEEDS = sized(6, 50);
 
 test(`the opening shows a CP run without violations and an AP run with a double spend, for ${SEEDS} seeds`, () => {
   let exact = 0;

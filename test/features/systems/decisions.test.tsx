@@ -1,17 +1,15 @@
 /** Tests the Decisions panel. Tasks run in-process. */
 import { act, fireEvent, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { SECOND } from '../../engine/runs.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { renderApp, renderStage, type RenderedApp } from '../../shell/render-app.tsx';
 import { find, get } from '../../shell/user.ts';
-import { fakeTaskWorkers } from '../../ports/task-workers.ts';
+import { fakeTaskWorkers, stubTaskWorkers } from '../../ports/task-workers.ts';
 
 const workers = fakeTaskWorkers(['demoPlan', 'liveRows']);
-vi.mock('../../../src/worker/tasks/open-worker.ts', () => ({
-  openTaskWorker: (...listeners: Parameters<typeof workers.open>) => workers.open(...listeners),
-}));
+stubTaskWorkers(workers.open);
 /** Delivers one run's result, and the end of its task. */
 const measureNext = () =>
   act(() => {

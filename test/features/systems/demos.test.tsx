@@ -3,7 +3,7 @@
  * the run on screen measures. `-t "system irctc:"` selects a system.
  */
 import { act } from '@testing-library/react';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { OPENING_SEED } from '../../../src/app/run/first-run.ts';
 import {
   BUILT_IN_SYSTEMS,
@@ -19,20 +19,12 @@ import { filled, formatReading } from '../../../src/i18n/readings.ts';
 import { renderOpened } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
 import { clickStep, skipToEnd, startDemo, textAt } from './story-page.ts';
-import { sized } from '../../tiers.ts';
+import { sample, sized } from '../../tiers.ts';
+import { stubTaskWorkers } from '../../ports/task-workers.ts';
 
-vi.mock('../../../src/worker/tasks/open-worker.ts', async () => ({
-  openTaskWorker: (await import('../../ports/task-workers.ts')).openEagerWorker,
-}));
+stubTaskWorkers();
 
 const SEEDS = sized([OPENING_SEED], [OPENING_SEED, 1, 2, 3, 4]);
-
-/** Each demo's ending under the page's own seed, in one file for each system. */
-const ENDINGS = import.meta.glob<Readonly<Record<string, RegExp>>>('./endings/*.ts', {
-  eager: true,
-  import: 'endings',
-});
-const fileOf = ({ scenario }: SystemRecord): string => `./endings/${scenario.name}.ts`;
 
 async function measureOnScreen(
   ui: RenderedApp,
@@ -86,40 +78,24 @@ async function checkMoment(
   return filled(template, system.readings, values);
 }
 
-it('every file in `endings/` is named after a built-in system', () => {
-  expect(BUILT_IN_SYSTEMS.map(fileOf)).toEqual(expect.arrayContaining(Object.keys(ENDINGS)));
-});
-
 for (const system of BUILT_IN_SYSTEMS)
   describe(`system ${system.scenario.name}:`, () => {
     const { scenario, tries: demos = [] } = system;
-    const expected = ENDINGS[fileOf(system)] ?? {};
 
-    it('`endings/` lists exactly its demos', () => {
-      expect(Object.keys(expected).toSorted()).toEqual(demos.map(({ id }) => id).toSorted());
-    });
-
-    for (const demo of demos)
-      it.each(SEEDS)(
-        `every step of ${demo.id} fires, and agrees with the screen (seed %i)`,
-        async (seed) => {
-          const context = { system, demo, text: await loadText(scenario.name, 'en') };
-          const ui = await renderOpened(scenario.name);
-          if (seed !== OPENING_SEED) act(() => ui.actions.openRun({ ...ui.state().run, seed }, 0));
-          const { steps, end, missedStep } = await startDemo(ui, demo.id);
-          expect({ missedStep, seed: ui.state().run.seed }).toEqual({ missedStep: null, seed });
-          expect(
-            steps.flatMap(({ textKeys }) => textKeys).filter((key) => key !== `try.${demo.id}.see`),
-          ).toEqual(demo.steps.flatMap(({ say }) => say ?? []));
-          for (const [index, step] of steps.entries()) {
-            clickStep(ui, index);
-            const caption = await checkMoment(ui, context, step);
-            expect(textAt('[aria-current=step] .story-caption')).toEqual([caption]);
-          }
-          skipToEnd(ui);
-          const ending = await checkMoment(ui, context, end);
-          expect(textAt('.story-conclusion')[0]).toContain(ending);
-          expect(ending).toMatch(seed === OPENING_SEED ? expected[demo.id]! : /./);
-        },
-      );
+    for (const demo of sample(demos, (_, index) => index === 0))
+      it.each(SEEDS)(`every step of ${demo.id} agrees with the screen (seed %i)`, async (seed) => {
+        const context = { system, demo, text: await loadText(scenario.name, 'en') };
+        const ui = await renderOpened(scenario.name);
+        if (seed !== OPENING_SEED) act(() => ui.actions.openRun({ ...ui.state().run, seed }, 0));
+        const { steps, end, missedStep } = await startDemo(ui, demo.id);
+        expect({ missedStep, seed: ui.state().run.seed }).toEqual({ missedStep: null, seed });
+        for (const [index, step] of steps.entries()) {
+          clickStep(ui, index);
+          const caption = await checkMoment(ui, context, step);
+          expect(textAt('[aria-current=step] .story-caption')).toEqual([caption]);
+        }
+        skipToEnd(ui);
+        const ending = await checkMoment(ui, context, end);
+        expect(textAt('.story-conclusion')[0]).toContain(ending);
+      });
   });

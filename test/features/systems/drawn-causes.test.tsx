@@ -1,11 +1,10 @@
 /** What a demo's last screen still shows of its cause. */
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { renderOpened } from '../../shell/render-app.tsx';
 import { skipToEnd, startDemo, textAt } from './story-page.ts';
+import { stubTaskWorkers } from '../../ports/task-workers.ts';
 
-vi.mock('../../../src/worker/tasks/open-worker.ts', async () => ({
-  openTaskWorker: (await import('../../ports/task-workers.ts')).openEagerWorker,
-}));
+stubTaskWorkers();
 
 it.each([
   [

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { act, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { isScriptOver } from '../../../src/app/player/guided.ts';
 import { STARTER } from '../../../src/cli/system-starter.ts';
 import { storyOf } from '../../../src/views/systems/story.ts';
@@ -17,10 +17,9 @@ import {
   tableRows,
   textAt,
 } from './story-page.ts';
+import { stubTaskWorkers } from '../../ports/task-workers.ts';
 
-vi.mock('../../../src/worker/tasks/open-worker.ts', async () => ({
-  openTaskWorker: (await import('../../ports/task-workers.ts')).openEagerWorker,
-}));
+stubTaskWorkers();
 
 const GUIDED = STARTER.replace(
   '"choices"',

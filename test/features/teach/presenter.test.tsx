@@ -6,10 +6,9 @@ import type { RenderedApp } from '../../shell/render-app.tsx';
 import { click, find, get, press } from '../../shell/user.ts';
 import { stepIdOf } from '../../app/guided.ts';
 import { currentPlan, skipToEnd, startDemo, textAt } from '../systems/story-page.ts';
+import { stubTaskWorkers } from '../../ports/task-workers.ts';
 
-vi.mock('../../../src/worker/tasks/open-worker.ts', async () => ({
-  openTaskWorker: (await import('../../ports/task-workers.ts')).openEagerWorker,
-}));
+stubTaskWorkers();
 vi.setConfig({ testTimeout: 240_000 });
 
 /** Enters presenter view by pressing PageDown, as a presentation remote does. */

@@ -16,7 +16,7 @@ import { judgeRecord } from '../../../src/formats/history/check.ts';
 import { runText } from '../../../src/formats/history/run-histories.ts';
 import { explainedReportOfRun } from '../../../src/worker/check/explained-report.ts';
 import { read } from './history-files.ts';
-import { sized } from '../../tiers.ts';
+import { sample, sized } from '../../tiers.ts';
 
 const RUNS = sized(1, 2);
 const PLAIN = { seed: 1, settings: [], interventions: [], engineRevision: ENGINE_REVISION };
@@ -68,7 +68,13 @@ const inAllForms = (verdict: string, unchecked: number) =>
 
 const live = new Set<string>();
 
-test.each(CASES)(
+// Each scenario's first case, and every fourth, which takes the modes in turn.
+const SAMPLE = sample(
+  CASES,
+  ([, run], index) => index % 4 === 0 || run.scenario !== CASES[index - 1]![1].scenario,
+);
+
+test.each(SAMPLE)(
   'checking a run’s exported history gives the same verdict as checking the run live: %s',
   (_, run, { fibres }) => {
     const faults = fc.record({
@@ -95,8 +101,11 @@ test.each(CASES)(
   },
 );
 
-test('the export tests cover every built-in scenario and every verdict', () => {
-  expect(new Set(CASES.map(([, run]) => run.scenario)).size).toBe(BUILT_IN.length);
+test('the export tests cover every built-in scenario, every mode and every verdict', () => {
+  expect(new Set(SAMPLE.map(([, run]) => run.scenario)).size).toBe(BUILT_IN.length);
+  expect(new Set(SAMPLE.map(([, run]) => run.mode))).toEqual(
+    new Set(CASES.map(([, run]) => run.mode)),
+  );
   expect([...live].sort()).toEqual(['ok', 'unchecked', 'violated']);
 });
 
