@@ -78,7 +78,7 @@ function stepsOf(plan) {
   const tests = (plan.vitest ?? []).map((selection) => () => steps.vitest(selection));
   return [
     ...(plan.stopsAtFailure ? [...tests, ...checks] : checks),
-    ...(plan.build ? [() => steps.build(tree)] : []),
+    ...(plan.build ? [() => steps.build(treeHash())] : []),
     ...(plan.swarm ?? []).map((seeds) => () => steps.swarm(seeds)),
     ...(plan.stopsAtFailure ? [] : tests),
     ...(plan.coverage ? [steps.coverage] : []),

@@ -7,6 +7,7 @@ import { changesTo, choicesInView, optionInForce, slidersOf } from '../../src/ap
 import type { Chosen, Control } from '../../src/app/run/choices.ts';
 import { focusOf, withFocus } from '../../src/app/run/focus.ts';
 import { tuned } from '../../src/app/run/tuning.ts';
+import { sized } from '../tiers.ts';
 
 type View = SystemRecord['scenario']['shown'];
 

@@ -24,7 +24,7 @@ test.each([...COMMANDS])(
   },
 );
 
-test('`help COMMAND` prints that command’s help, and `--version` the version @everyday', async () => {
+test('`help COMMAND` prints that command’s help, and `--version` the version', async () => {
   expect((await command(['help', 'systems'])).stdout).toBe(await systems(['-h']));
   expect((await command(['--version'])).stdout).toBe(`${manifest.version}\n`);
 });
@@ -45,14 +45,14 @@ test.each([
   await expect(COMMANDS.get(name!)!(rest)).rejects.toThrow(message);
 });
 
-test('`schema` warns of an unknown option, and still exits with 0 @everyday', async () => {
+test('`schema` warns of an unknown option, and still exits with 0', async () => {
   expect(await command(['schema', '--sytem'])).toMatchObject({
     code: 0,
     stderr: expect.stringContaining('Did you mean --system?'),
   });
 });
 
-test('a misspelled command gets a suggestion @everyday', async () => {
+test('a misspelled command gets a suggestion', async () => {
   expect(await command(['simualte'])).toEqual({
     code: 2,
     stdout: '',
@@ -60,7 +60,7 @@ test('a misspelled command gets a suggestion @everyday', async () => {
   });
 });
 
-test('`systems --list` has every system, with its translated title and its strategies @everyday', async () => {
+test('`systems --list` has every system, with its translated title and its strategies', async () => {
   const rows = JSON.parse((await systems(['--list', '--json', '--lang', 'hi'])) as string);
   expect(rows).toHaveLength(BUILT_IN_SYSTEMS.length);
   expect(rows).toContainEqual({

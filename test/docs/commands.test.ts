@@ -36,7 +36,7 @@ const kindOf = (command: string): Kind | undefined =>
   (Object.keys(KINDS) as Kind[]).find((kind) => KINDS[kind].test(command));
 const RUN_HERE: readonly unknown[] = ['quick', 'input', ...sized([], ['server', 'slow'])];
 
-/** These take a minute each, and test/cli/ runs them on smaller layouts. */
+/** These take a minute each, and test/cli/ or test/released/ runs them on smaller layouts. */
 const LONG_RUNS = / battery | --load | --table /;
 
 function shortened(command: string, code: number): string {

@@ -28,8 +28,8 @@ async function applyUndoRedo(user: UserDriver, fault: FaultCase): Promise<void> 
 }
 
 INPUT_METHODS.forEach((way, turn) => {
-  // faults.spec.ts reaches the same controls by finger and by keyboard.
-  const tag = `${way === 'touch' ? ' @touch-only' : ''}${way === 'mouse' ? '' : ' @prove'}`;
+  // faults.spec.ts reaches the same controls by keyboard.
+  const tag = { mouse: '', touch: ' @touch-only', keyboard: ' @prove' }[way];
   const faults = sample(FAULT_CASES, (_, i) => i % INPUT_METHODS.length === turn);
 
   test(`faults can be applied, undone, redone and replayed by ${way}: ${faults.map(({ name }) => name).join(', ')}${tag}`, async ({

@@ -19,7 +19,6 @@ import {
 import { reach } from './steps/controls.ts';
 import { draw, finger, lineAcross, mouse, rendered } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
-import { sized } from '../tiers.ts';
 
 const RELEASED = readFileSync(new URL('../released/1b45c7b0a/embed.html', import.meta.url), 'utf8');
 const WHOLE = runOf('ap', { interventions: [] });
@@ -264,7 +263,7 @@ test('a figure is accessible, stores nothing, and names what is wrong with its a
   }
 });
 
-for (const width of sized([680], [680, 1000])) {
+for (const width of [680, 1000]) {
   test(`an embed ${width} px wide offers every control that it was released with`, async ({
     page,
   }) => {

@@ -275,7 +275,7 @@ test('switching the consistency mode updates the URL and can be undone like any 
   await chosen('ap');
 });
 
-test('the Space, A and ? shortcuts work until single-key shortcuts are disabled @prove', async ({
+test('the Space, A and ? shortcuts work until single-key shortcuts are disabled', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);

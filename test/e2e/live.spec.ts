@@ -183,7 +183,7 @@ async function inEachMode(visit: Visit, look: () => Promise<string[]>): Promise<
     if (mode === 'tunable') await expect(overlap(visit)).toBeVisible();
     await expectAllInView(visit);
     // In CI, other tests run axe on a partition under CP and under AP.
-    const violations = sized(mode === 'tunable', true) ? await axeViolations(page) : [];
+    const violations = sized(mode === 'tunable', true) ? await axeViolations(visit.page) : [];
     found.push(...[...violations, ...(await look())].map((one) => `${mode}: ${one}`));
   }
   return found;

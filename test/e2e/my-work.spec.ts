@@ -139,7 +139,7 @@ test('released drafts are listed, and can be renamed, exported, deleted and open
   await expect(demoTitle(page)).toHaveValue(demo);
 });
 
-test('all work goes to one file, and comes back whole in a fresh browser @prove', async ({
+test('all work goes to one file, and comes back whole in a fresh browser', async ({
   page,
   browser,
 }) => {

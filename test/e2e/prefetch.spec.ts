@@ -7,7 +7,7 @@ const AT = 15_000_000;
 const crowded = (mode: 'cp' | 'ap') =>
   runOf(mode, { settings: [{ path: 'crowd.size', value: 200 }] });
 
-test('switching the consistency mode and back reuses the web workers that have already simulated each mode @prove', async ({
+test('switching the consistency mode and back reuses the web workers that have already simulated each mode', async ({
   page,
 }) => {
   await page.addInitScript(() => {

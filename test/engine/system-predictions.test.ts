@@ -11,6 +11,7 @@ import {
   rightOption,
 } from '../../src/engine/internal.ts';
 import type { SystemRecord } from '../../src/engine/internal.ts';
+import { sized } from '../tiers.ts';
 
 const SEEDS = [OPENING_SEED, 750_001, ...sized([], [750_002, 1, 2, 3, 4, 5, 6, 7])];
 

@@ -5,7 +5,6 @@ import { BUILT_IN_SYSTEMS, distinct, measureClaims, runName } from '../../src/en
 import { runOf } from '../../src/engine/systems/runs.ts';
 import { UPI } from '../../src/engine/systems/upi/index.ts';
 import { simulated } from './runs.ts';
-import { sample } from '../tiers.ts';
 
 test('a metric may miss its expected range in 3 of 100 runs, but must always match an expected exact value', () => {
   const nearly = [...Array.from({ length: 97 }, () => 5), 11, 11, 11];
@@ -22,31 +21,6 @@ test('a system’s claim about a metric’s mean is checked only if there are at
   expect(borneOut(claim, Array<number>(100).fill(1)).holds).toBe(true);
 });
 
-/** For slow systems, the sample: the runs of their main claims. */
-const MAIN_RUNS: Readonly<Record<string, readonly string[]>> = {
-  merging: ['merge', 'shared-out'],
-  'upi-evening': ['cut', 'storm-breaker', 'two-phase', 'hasty'],
-  adaptive: [
-    'one-way-by-silence',
-    'one-way-slow-by-lateness',
-    'peak-no-hold-by-lateness',
-    'money-quiet-quorum',
-  ],
-  migration: ['calm-log-shipping', 'calm-stop-and-copy', 'cut-before-dual-writes'],
-  whatif: ['heads', 'high-satellite'],
-  'monsoon-2023': ['story'],
-  'big-billion-days': ['new-id-room-first', 'remedies-room-first'],
-  flipkart: ['sale', 'sale-stock-ap', 'crash', 'catalogue', 'cart-cart-lww'],
-  microservices: ['kitchen-off-dual-write', 'pay-off', 'slow-points-no-key'],
-  'cassandra-india': [
-    'delhi-off-serial',
-    'two-racks-local-quorum',
-    'no-rival-serial',
-    'wallets-serial',
-    'wallets-local-serial',
-  ],
-};
-
 describe.each(BUILT_IN_SYSTEMS)('the $scenario.name system', (system) => {
   const { scenario, claims } = system;
 
@@ -58,17 +32,14 @@ describe.each(BUILT_IN_SYSTEMS)('the $scenario.name system', (system) => {
 
   const setups = distinct(claims).map((setup) => [runName(system, setup), setup] as const);
 
-  test.each(sample(setups, ([name]) => MAIN_RUNS[scenario.name]?.includes(name) ?? true))(
-    'in the run %s, every metric is within its expected range',
-    (_, setup) => {
-      const values = measureClaims(system, setup, 7);
-      expect(values.size).toBeGreaterThan(0);
-      for (const [id, value] of values) {
-        const claim = claims.find((one) => one.id === id)!;
-        expect.soft(borneOut(claim, [value]), `${id}: ${value}`).toMatchObject({ holds: true });
-      }
-    },
-  );
+  test.each(setups)('in the run %s, every metric is within its expected range', (_, setup) => {
+    const values = measureClaims(system, setup, 7);
+    expect(values.size).toBeGreaterThan(0);
+    for (const [id, value] of values) {
+      const claim = claims.find((one) => one.id === id)!;
+      expect.soft(borneOut(claim, [value]), `${id}: ${value}`).toMatchObject({ holds: true });
+    }
+  });
 });
 
 test('a system’s expected result fails its check if the fault that it depends on never occurs', () => {

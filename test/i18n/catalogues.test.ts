@@ -6,13 +6,15 @@ const CATALOGUES = import.meta.glob('../../src/**/{en,hi,hi-latn}.ts', { eager: 
 const keysOf = (node: unknown, path = ''): string[] =>
   typeof node === 'object' && node !== null && !Array.isArray(node)
     ? Object.entries(node).flatMap(([key, child]) => keysOf(child, `${path}.${key}`))
-    : [path];
+    : node === ''
+      ? []
+      : [path];
 
 // Types cannot show this where a catalogue has open keys, such as the names of places.
 test.each([
   ['hi.ts', 'hi'],
   ['hi-latn.ts', 'hiLatn'],
-])('each %s has every key of its English catalogue', (name, exported) => {
+])('each %s has every key of its English catalogue, and none is empty', (name, exported) => {
   // The other files of that name hold a language's grammar.
   const files = Object.keys(CATALOGUES).filter((file) => CATALOGUES[file].en);
   expect(files).not.toEqual([]);

@@ -14,7 +14,11 @@ export function changedFiles(base) {
   return changed === null ? null : (changed + added).split('\0').filter(Boolean);
 }
 
-const isConfiguration = (file) => /^(package|tsconfig|vite\.config)/.test(file);
+const isConfiguration = (file) =>
+  /^(package|tsconfig|vite\.config|test\/playwright\.config)/.test(file);
+
+/** The configuration loads these before the tests whose names end like this. */
+const SETUP_FILES = { 'test/seeded.ts': /\.tsx?$/, 'test/shell/setup.ts': /\.tsx$/ };
 const isOfPage = (file) => /^(index\.html|public\/|src\/(?!cli\/|.*\.md$))/.test(file);
 const isCode = (file) => /\.(tsx?|m?js)$/.test(file);
 
@@ -35,11 +39,17 @@ const isOfSpec = (user, source) =>
  */
 export function planOfChanges(changed, { tests, specs, read }, users) {
   const distances = dependents(changed, users);
+  const hasChangedSetup = (test) =>
+    Object.entries(SETUP_FILES).some(
+      ([setup, ending]) => distances.has(setup) && ending.test(test),
+    );
   const near = tests.filter((test) => distances.get(test) <= 1);
   const far = tests.filter(
     (test) =>
       !near.includes(test) &&
-      (distances.has(test) || changed.some((file) => isListedBy(test, file))),
+      (distances.has(test) ||
+        hasChangedSetup(test) ||
+        changed.some((file) => isListedBy(test, file))),
   );
   const ofSpecs = dependents(changed, users, isOfSpec);
   const ownSpecs = specs.filter((spec) => ofSpecs.has(spec));

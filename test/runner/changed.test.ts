@@ -20,6 +20,7 @@ test.each([
   ['src/docs/operate.md', 'test/docs/pages.test.ts'],
   ['src/i18n/dashboard/hi.ts', 'test/architecture/hindi.test.ts'],
   ['test/trace/raft/election.txt', 'test/trace/raft.test.ts'],
+  ['test/shell/quiet-react.ts', 'test/kit/chart.test.tsx'],
   ['package-lock.json', 'test/trace/raft.test.ts'],
 ])('a change to %s runs %s', (changed, file) => {
   expect(filesOf(planOf(changed))).toContain(file);

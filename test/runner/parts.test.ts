@@ -50,8 +50,8 @@ test.each([
 });
 
 test('only `npm run prove` runs a test with its tag, whatever the file’s tier', () => {
-  const runs = (tier) => suite.tests.filter((file) => times(whole(tier), file, 'long @prove'));
-  expect(TIERS.map((tier) => runs(tier).length)).toEqual([0, 0, suite.tests.length]);
+  const runs = (plans) => suite.tests.filter((file) => times(plans, file, 'long @prove'));
+  expect(TIERS.map((tier) => runs(whole(tier)).length)).toEqual([0, 0, suite.tests.length]);
 });
 
 test('each browser test belongs to `npm test`, to the rest of CI, or to `npm run prove` alone', () => {
