@@ -42,7 +42,7 @@ export const fakeLessonWorkers = (withSeeds = false) =>
   fakeTaskWorkers(withSeeds ? [] : ['lessonSeeds']);
 
 /** A worker that answers by itself, once the caller has returned. */
-const openEagerWorker: OpenTaskWorker = (...listeners) => {
+export const openEagerWorker: OpenTaskWorker = (...listeners) => {
   const workers = fakeTaskWorkers();
   const { send, close } = workers.open(...listeners);
   return {
