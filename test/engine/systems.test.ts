@@ -22,7 +22,7 @@ test('a system’s claim about a metric’s mean is checked only if there are at
 });
 
 describe.each(BUILT_IN_SYSTEMS)('the $scenario.name system', (system) => {
-  const { scenario, claims } = system;
+  const { claims } = system;
 
   test('the settings for each of its expected results yield a valid scenario', () => {
     for (const setup of distinct(claims)) {
