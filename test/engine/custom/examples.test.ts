@@ -101,7 +101,7 @@ test('the built-in protocols give no wrong amount or decline', () => {
   ];
   for (const run of runs)
     expect(
-      simulate(run, sized(15, 40))
+      simulate(run, 40)
         .measures()
         .violations.filter(({ wrongValue }) => wrongValue),
     ).toEqual([]);
