@@ -108,6 +108,12 @@ describe('the `check` command with `--json`', () => {
   });
 });
 
+test('the exit code is 3 for an undecided history, but 1 if another one has a violation', async () => {
+  const undecided = GOOD.replace('register', 'unchecked');
+  expect((await checked(put('undecided.jsonl', `${GOOD}\n${undecided}`))).exitCode).toBe(3);
+  expect((await checked(put('mixed.jsonl', `${undecided}\n${STALE}`))).exitCode).toBe(1);
+});
+
 describe('the check command in a subprocess', () => {
   test('prints only one line, on stderr, for an unreadable file', async () => {
     const file = put('broken.edn', '{:process 0, :type :invoke, :f :read');

@@ -18,7 +18,7 @@ import { sample, sized } from '../tiers.ts';
 const SLOWDOWN = sized(3, 6);
 /** A verdict that is tapped past lasts one frame. One that is held lasts three, even if frames are at their slowest. */
 const LEAST_FRAMES = 3;
-const SAMPLE = new Set(['bank', LESSONS[0]!.id]);
+const SAMPLE = new Set([LESSONS[0]!.id]);
 
 interface Screen {
   /** A system's demo, or a lesson's step as "Step 2 of 5". */
@@ -95,7 +95,7 @@ const drawings = (screens: readonly Screen[]) => distinct(screens, 'mechanism').
 test.use({ viewport: { width: 360, height: 640 } });
 test.beforeEach(({ page }) => presetLanguage(page, 'en', true));
 
-for (const system of sample(BUILT_IN_SYSTEMS, ({ scenario }) => SAMPLE.has(scenario.name))) {
+for (const system of BUILT_IN_SYSTEMS) {
   const { name } = system.scenario;
   test(`fast taps through the system ${name} show each caption with its own figures, and every verdict @prove`, async ({
     page,

@@ -23,7 +23,6 @@ import {
   simulationOf,
   switchTo,
 } from './runs.ts';
-import { sized } from '../tiers.ts';
 
 const TRAFFIC = [{ path: 'traffic', value: 'light' }];
 const quorums = (read: number, write: number) => [
@@ -198,9 +197,8 @@ const story = (mode: Mode): Partial<Run> => ({
 });
 
 describe('the writes of every replica', () => {
-  it('agree with the logs, the stores, the outcomes and the lost writes, whatever the faults', () => {
-    const met = new Set<string | undefined>();
-    const agree = fc.property(drawnRun, (run) => {
+  const agree = (met = new Set<string | undefined>()) =>
+    fc.property(drawnRun, (run) => {
       const { simulation, witness } = witnessed(run);
       const read = readerOf();
       for (let time = ms(10); time < 14 * SECOND; time += ms(250)) {
@@ -210,12 +208,18 @@ describe('the writes of every replica', () => {
         for (const { cells } of snapshot.columns) for (const cell of cells) met.add(cell?.state);
       }
     });
+
+  it('agree with the logs, the stores, the outcomes and the lost writes, whatever the faults', () => {
+    const met = new Set<string | undefined>();
     // This seed is known to meet every state, which a fresh one need not.
-    fc.assert(agree, { seed: 1, numRuns: 20 });
+    fc.assert(agree(met), { seed: 1, numRuns: 20 });
     expect([...met]).toEqual(
       expect.arrayContaining(['confirmed', 'waiting', 'discarded', 'applied', 'lost', 'elected']),
     );
-    fc.assert(agree, { numRuns: sized(0, 100) });
+  });
+
+  it('agree with them in runs of a fresh seed @prove', () => {
+    fc.assert(agree(), { numRuns: 100 });
   });
 
   it.each(['cp', 'ap'] as const)('are contradicted if they are of another moment (%s)', (mode) => {

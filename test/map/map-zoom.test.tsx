@@ -99,6 +99,16 @@ test('the mouse wheel zooms the map around the pointer and never scrolls the pag
   expect(whole()).toBeNull();
 });
 
+test('the mouse wheel zooms around the pointer wherever the map lies on the page', async () => {
+  render(<ControlledMap />);
+  const corner = new DOMRect(40, 120, SIZE.width, SIZE.height);
+  vi.spyOn(stage(), 'getBoundingClientRect').mockReturnValue(corner);
+  const at = node('bkc');
+  await wheel({ x: at.x + corner.x, y: at.y + corner.y }, { deltaY: -500 });
+  expect(currentView.zoom).toBeGreaterThan(1.3);
+  expect(distance(node('bkc'), at)).toBeLessThan(1e-6);
+});
+
 test('a trackpad pinch zooms the map, and horizontal scrolling pans it', async () => {
   render(<ControlledMap />);
   await wheel(node('bkc'), { deltaY: -10, ctrlKey: true });

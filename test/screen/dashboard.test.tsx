@@ -423,7 +423,8 @@ test('in Tunable mode, the user can set N, R and W, and the page shows whether t
   expect(shares()[1]).toMatch(/^(9\d|100) % South/);
   choose('N', 3);
   expect(screen.getByText('R + W > N: quorums overlap')).toBeVisible();
-  expect(screen.getByText('N 3, R 2, W 2')).toBeVisible();
+  choose('W', 3);
+  expect(screen.getByText('N 3, R 2, W 3')).toBeVisible();
 });
 
 test('the dashboard does not compare a run with another mode if the run switches mode partway through', () => {

@@ -58,3 +58,18 @@ test('live replicas are marked stale if they lack an acknowledged payment that o
   }
   expect(misses()).toBe(3);
 });
+
+test('after a repair, a side counts all of its lost writes, and gives three as examples', () => {
+  const run = runOf({
+    mode: 'ap',
+    interventions: [
+      { kind: 'cut', at: 1.5 * SECOND, fibres: ISLAND },
+      ...[2, 3, 4, 5].map((second) => pay(second * SECOND, 'asha', 10)),
+      pay(6 * SECOND, 'ravi', 300),
+      { kind: 'heal', at: 8 * SECOND, fibres: ISLAND },
+    ],
+  });
+  const { sides } = takeSummary(simulated(run, 20 * SECOND), run).recentRepair!;
+  const lost = sides.filter(({ lostWriteCount }) => lostWriteCount > 0);
+  expect(lost).toMatchObject([{ lostWriteCount: 4, exampleWrites: { length: 3 } }]);
+});

@@ -183,6 +183,15 @@ describe('the faults panel’s table of which host can reach which', () => {
     await ui.expectAnnounced('Messages to Vashi are blocked now.');
   });
 
+  it('opens both directions between two hosts with one button', async () => {
+    const { ui, panel } = await opened();
+    click('Reachability', panel);
+    click('Block both ways', panel);
+    expect(faults(ui).blocked).toHaveLength(2);
+    click('Open both ways', panel);
+    expect(faults(ui).blocked).toEqual([]);
+  });
+
   it('labels the host pairs that have no route or that include a paused replica', async () => {
     const { ui, panel } = await opened();
     click('Reachability', panel);

@@ -5,7 +5,7 @@ import type { Lesson } from '../../../src/engine/index.ts';
 import { isRecording } from '../../../src/app/player/guided.ts';
 import { readDemo } from '../../../src/features/record/demo-file.ts';
 import { recorderOf } from '../../../src/features/record/recorder.ts';
-import { EMPTY_STEP } from '../../../src/features/record/steps.ts';
+import { EMPTY_STEP, joined, stepOfInterventions } from '../../../src/features/record/steps.ts';
 import { workForm } from '../../../src/features/record/work-form.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
 import releasedLesson from '../../released/edbeb77c/lesson.json' with { type: 'json' };
@@ -86,6 +86,13 @@ it('steps are reordered, inserted, joined and deleted with their captions, and U
   perform(ui.actions.redo);
   expect(names()).toEqual(['Asha: pay ₹100 · Ravi: check', CUT]);
   expect(app.work.list().map(({ text }) => readDemo(text)?.steps.length)).toEqual([3]);
+});
+
+it('joining two steps keeps the pause between them', () => {
+  const first = stepOfInterventions([{ kind: 'cut', at: 1, fibres: ISLAND }]);
+  const second = { ...stepOfInterventions([{ kind: 'heal', at: 1, fibres: ISLAND }]), delay: 500 };
+  const times = joined(first, second)?.interventions.map(({ after }) => after);
+  expect(times).toEqual([0, first.duration + 500]);
 });
 
 it('an early action waits for the result of the step before it, unless the author paused', async () => {

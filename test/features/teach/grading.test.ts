@@ -34,3 +34,21 @@ test('grading continues after a stop with the students that have no grade yet', 
   expect(workers.requests).toHaveLength(1);
   expect(grading()).toMatchObject({ rows: [{ verdict: 'solved' }, { verdict: 'missing' }] });
 });
+
+test('an answer is graded again under another task', () => {
+  const { app } = openAppHarness();
+  onTestFinished(() => app.stop());
+  const workers = fakeTaskWorkers();
+  lessonsOf(app, workers.open);
+  const homework = homeworkOf(app);
+  const gradings = [TASK, challengeTasks()[0]!].map((task) => {
+    homework.setTask(task, 'Task');
+    homework.grade(`Asha\t${linkOf(solutionAt(2_000_000))}`);
+    workers.work();
+    return homework.store.getState().grading;
+  });
+  expect(gradings).toMatchObject([
+    { rows: [{ reason: 'goalReached' }] },
+    { rows: [{ reason: 'noCode' }] },
+  ]);
+});

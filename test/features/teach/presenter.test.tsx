@@ -121,11 +121,19 @@ describe('presenter view, operated with a presentation remote’s keys', () => {
     expect(caption()).toMatch(/^Next: Asha pays/);
   });
 
-  it('PageDown closes an open panel that cannot scroll any further', async () => {
+  it('PageDown and PageUp scroll an open panel, and PageDown closes it at its end', async () => {
     const ui = await renderApp({ free: true });
     await enter(ui);
     click('Settings');
-    await screen.findByRole('dialog');
+    const dialog = await screen.findByRole('dialog');
+    // The test DOM has no layout: give the panel 80 px to scroll.
+    Object.defineProperties(dialog, { clientHeight: { value: 100 }, scrollHeight: { value: 180 } });
+    dialog.scrollBy = ({ top }) => (dialog.scrollTop = Math.min(80, dialog.scrollTop + top));
+    const positions = ['PageDown', 'PageUp', 'PageDown'].map((key) => {
+      press(key);
+      return dialog.scrollTop;
+    });
+    expect(positions).toEqual([80, 0, 80]);
     press('PageDown');
     expect(ui.state().panel).toBeNull();
     press('PageDown');

@@ -17,3 +17,9 @@ test.each(['jsonl', 'edn'] as const)('histories round-trip through %s', (format)
     );
   });
 });
+
+test('EDN gives times in nanoseconds, as Jepsen does', () => {
+  const events = [{ process: 0, type: 'invoke', f: 'read', value: null, key: null }] as const;
+  const history = { id: 'timed', model: 'register', init: 0, events, times: [1500] } as const;
+  expect(writeHistories([history], 'edn')).toContain(':time 1500000,');
+});
