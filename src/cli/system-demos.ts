@@ -8,7 +8,8 @@ import {
 } from '../engine/internal.ts';
 import type { DemoInput, DemoMoment } from '../engine/internal.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
-import { filled, formatReading } from '../i18n/readings.ts';
+import { cellOf, filled } from '../i18n/readings.ts';
+import { withCountNames } from '../i18n/scoreboard.ts';
 
 const MARKS = { must: ' ✗', goal: ' !', none: '' };
 
@@ -17,10 +18,11 @@ export function demoTranscript(
   input: Omit<DemoInput, 'demo'>,
   words: CliWords,
 ): { text: string; isComplete: boolean } {
-  const { system, text, seed } = input;
+  const { system, seed } = input;
   const { readings } = system;
+  const text = withCountNames(words, readings, input.text);
   const lineAt = ({ at, values }: DemoMoment, keys: readonly string[]): string =>
-    `${(at / 1e6).toFixed(3).padStart(9)} s  ${filled(keys.flatMap((key) => text[key] ?? []).join(' '), readings, values)}`;
+    `${(at / 1e6).toFixed(3).padStart(9)} s  ${filled(words, keys.flatMap((key) => text[key] ?? []).join(' '), readings, values)}`;
   const lines = [`${system.scenario.name} (seed ${seed})`];
   let isComplete = true;
   for (const { id, columns, demos } of chaptersOf(system)) {
@@ -48,7 +50,7 @@ export function demoTranscript(
       }
       const cells = columns.map(
         (column) =>
-          formatReading(readings[column.reading]!, end.values[column.reading] ?? null) +
+          cellOf(words, readings, column.reading, end.values).join(' ').trim() +
           MARKS[unmetCondition(column, end.values) ?? 'none'],
       );
       table.push([title, ...cells]);

@@ -14,6 +14,7 @@ import type { SystemRecord, SystemText } from '../engine/internal.ts';
 import { systemText } from '../formats/scenario/system-file.ts';
 import { LINK_LANGUAGES } from '../formats/link/link.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
+import { withCountNames } from '../i18n/scoreboard.ts';
 import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
 import { SYSTEMS, CLAIM_RUNS } from './definitions/systems.ts';
@@ -103,7 +104,7 @@ async function runSystems(input: CommandInput<typeof SYSTEMS>): Promise<string |
   const rows: Row[] = [];
   for (const system of chosen) {
     const { name } = system.scenario;
-    const text = await textOf(system, language);
+    const text = withCountNames(words, system.readings, await textOf(system, language));
     for (const { claim, evaluation } of await claimsOf(system, from, runs)) {
       const { id, range, mean } = claim;
       rows.push({

@@ -1,11 +1,13 @@
 import { SECOND } from '../engine/internal.ts';
-import type { OutcomeSecond } from '../engine/internal.ts';
+import type { OutcomeSecond, Outcomes } from '../engine/internal.ts';
 import type { Availability, Micros } from '../engine/index.ts';
 import type { Metrics } from '../app/state/state.ts';
 import { availabilityGrade, sumAvailability } from './figures.ts';
 
 /** How many whole seconds count as "now". */
 const RECENT = 2;
+/** A second that begins this shortly before a fault may have requests in flight when it strikes. */
+const INTERRUPTED: Micros = 1.5 * SECOND;
 
 export interface ChartPoint {
   readonly at: Micros;
@@ -42,20 +44,28 @@ const requestsOf = (second: OutcomeSecond, side: number | undefined): Availabili
  * the running share, like the figure, but starts again when the grade changes, so that a later outage shows at once.
  */
 export function availabilitySteps(metrics: Metrics, side: number | undefined): ChartPoint[] {
-  const { kind, since, until } = metrics.outcomes.window;
-  const asked = chartedSeconds(metrics).filter((second) => requestsOf(second, side).closed > 0);
+  const { faultyStretches, outcomes } = metrics;
+  const { kind, since, until } = outcomes.window;
+  const edges = [...faultyStretches, outcomes.window].flatMap((one) => [
+    one.since,
+    one.until ?? Infinity,
+  ]);
+  // A fault also interrupts requests that were due just before it. Drawing those would put the effect before its cause.
+  const isInterrupted = (second: OutcomeSecond): boolean =>
+    availabilityGrade(requestsOf(second, side)) !== 'good' &&
+    faultyStretches.some(
+      (fault) => second.at < fault.since && fault.since - second.at < INTERRUPTED,
+    ) &&
+    !faultyStretches.some(
+      (fault) => fault.since <= second.at && second.at < (fault.until ?? Infinity),
+    );
+  const asked = chartedSeconds(metrics).filter(
+    (second) => requestsOf(second, side).closed > 0 && !isInterrupted(second),
+  );
   let running: Availability | null = null;
   const shareAt = (second: OutcomeSecond): Availability => {
     const own = requestsOf(second, side);
-    if (kind !== 'fault' || second.at + SECOND <= since || second.at >= (until ?? Infinity))
-      return own;
-    // In the part of a second before the fault, one interrupted request would look like an outage.
-    if (second.at < since)
-      return sumAvailability(
-        asked
-          .filter(({ at }) => at <= second.at && at >= second.at - RECENT * SECOND)
-          .map((each) => requestsOf(each, side)),
-      );
+    if (kind !== 'fault' || second.at < since || second.at >= (until ?? Infinity)) return own;
     running =
       running && availabilityGrade(running) === availabilityGrade(own)
         ? sumAvailability([running, own])
@@ -65,23 +75,78 @@ export function availabilitySteps(metrics: Metrics, side: number | undefined): C
   const points = asked.map((second, i) => {
     const { answered, closed } = shareAt(second);
     // The level from before a fault or repair must not reach past it for want of a request.
-    const change = [until, since].find(
-      (at) => at !== null && i > 0 && asked[i - 1]!.at < at && at < second.at,
-    );
-    return { at: change ?? second.at, value: answered / closed };
+    const changes = edges.filter((at) => i > 0 && asked[i - 1]!.at < at && at <= second.at);
+    return { at: changes.length > 0 ? Math.max(...changes) : second.at, value: answered / closed };
   });
   return heldUntil(metrics.time, points);
 }
 
-/** The running total of the run's anomalies, so that a new window takes nothing off the chart. */
-export const anomalyPoints = ({ wholeRun, time }: Metrics): ChartPoint[] =>
-  heldUntil(time, [
-    { at: 0, value: 0 },
-    ...wholeRun.anomalySeries.map((value, second) => ({
-      at: Math.min((second + 1) * SECOND, time),
-      value,
-    })),
+/** A running total by second, with exact points at the moments `known`, so that no rise begins before its cause. */
+function runningTotal(
+  series: readonly number[],
+  to: Micros,
+  known: readonly ChartPoint[],
+): ChartPoint[] {
+  const from = known[0]!.at;
+  const seconds = series
+    .map((value, second) => ({ at: Math.min((second + 1) * SECOND, to), value }))
+    .filter(({ at }, second) => at > from && second * SECOND <= to);
+  return heldUntil(
+    to,
+    [...known, ...seconds].toSorted((a, b) => a.at - b.at || a.value - b.value),
+  );
+}
+
+/** The running total of the window's anomalies. It ends at the window's figure. */
+export function anomalyPoints(
+  outcomes: Outcomes,
+  { time, faultyStretches }: Metrics,
+): ChartPoint[] {
+  const { window, anomalySeries, anomalies, foundAfter = 0 } = outcomes;
+  return runningTotal(anomalySeries, time, [
+    { at: window.since, value: 0 },
+    ...(window.until === null ? [] : [{ at: window.until, value: anomalies - foundAfter }]),
+    ...faultStarts(anomalySeries, faultyStretches, window.since, time),
   ]);
+}
+
+/** The running total of the anomalies from before the window, until it begins. Empty if there were none. */
+export function earlierAnomalyPoints(outcomes: Outcomes, metrics: Metrics): ChartPoint[] {
+  const { wholeRun, faultyStretches } = metrics;
+  const { since } = outcomes.window;
+  const series = wholeRun.anomalySeries.map((all, second) => all - outcomes.anomalySeries[second]!);
+  const points = runningTotal(series, since, [
+    { at: 0, value: 0 },
+    ...faultStarts(series, faultyStretches, 0, since),
+  ]);
+  return since > 0 && points.at(-1)!.value > 0 ? points : [];
+}
+
+/** Holds a total at its last whole second until each fault begins. */
+const faultStarts = (
+  series: readonly number[],
+  faults: Metrics['faultyStretches'],
+  from: Micros,
+  to: Micros,
+): ChartPoint[] =>
+  faults
+    .filter(({ since }) => from < since && since < to)
+    .map(({ since }) => ({ at: since, value: series[Math.floor(since / SECOND) - 1] ?? 0 }));
+
+/** Every fault so far. One is split where the window begins within it, so that the edge is drawn. */
+export const shadedStretches = ({
+  faultyStretches,
+  outcomes,
+}: Metrics): Metrics['faultyStretches'] =>
+  faultyStretches.flatMap(({ since, until }) => {
+    const edge = outcomes.window.since;
+    return since < edge && edge < (until ?? Infinity)
+      ? [
+          { since, until: edge },
+          { since: edge, until },
+        ]
+      : { since, until };
+  });
 
 export function divergenceSteps({ samples, time }: Metrics, service: string): ChartPoint[] {
   const points = samples.list.map(({ at, behind, behindByService }) => ({

@@ -4,7 +4,7 @@ import type { DashboardMessages } from '../i18n/dashboard/en.ts';
 import type { Messages } from '../i18n/en.ts';
 import type { Metrics, ShownOutcomes } from '../worker/shared/metrics.ts';
 import { availabilityText } from './figures.ts';
-import { gradedVerdict } from './outcomes.ts';
+import { verdictsOf } from './outcomes.ts';
 import { sideId, sideName } from './sides.ts';
 
 interface MeasuredMode {
@@ -50,6 +50,6 @@ export function otherModeText(
     });
   const isRight =
     verdict === 'linearizable' &&
-    gradedVerdict(words, scenario, metrics, outcomes).grade === 'good';
+    verdictsOf(words, scenario, metrics, outcomes).consistency.grade === 'good';
   return text.other[isRight ? 'right' : 'plain']({ mode, answers });
 }

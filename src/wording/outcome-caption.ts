@@ -1,7 +1,9 @@
 /** The parts of a caption that explain the figures. They read the same window as the dashboard. */
 import { raftTiming, runsUserCode, serialLevelIn } from '../engine/internal.ts';
 import type { Messages } from '../i18n/en.ts';
+import { rupees } from '../i18n/format.ts';
 import { personName } from '../i18n/names.ts';
+import { unansweredText } from '../i18n/scoreboard.ts';
 import { focusOf } from '../app/run/focus.ts';
 import { currentMode, isVoted } from '../app/run/main-service.ts';
 import { levelsOf, mainService } from '../worker/shared/groups.ts';
@@ -14,6 +16,15 @@ import { amountAsked } from './phone-text.ts';
 const shownOutcomes = ({ summary, showWholeRun = false }: CaptionedRun) =>
   outcomesIn(summary, showWholeRun);
 
+/** "₹400 + ₹300", or "3 × ₹400 + ₹300". */
+function sumText(amounts: readonly number[]): string {
+  const terms = [...new Set(amounts)].map((amount) => {
+    const times = amounts.filter((one) => one === amount).length;
+    return times > 1 ? `${times} × ${rupees(amount)}` : rupees(amount);
+  });
+  return terms.join(' + ');
+}
+
 /** What went wrong with the user's own requests in the window, if anything did. */
 export function ownAnomalyText(words: Messages, state: CaptionedRun): string | null {
   const { example, window } = shownOutcomes(state);
@@ -21,7 +32,8 @@ export function ownAnomalyText(words: Messages, state: CaptionedRun): string | n
   const { overspent } = state.summary;
   const isInWindow =
     overspent && overspent.since >= window.since && overspent.since <= example.dueAt;
-  if (isInWindow) return `${words.verdict.paidFrom(overspent)} ${words.caption.allConfirmed}`;
+  if (isInWindow)
+    return words.caption.overspent({ ...overspent, payments: sumText(overspent.amounts) });
   const { outcome, record, missedWrite, violation, client } = example;
   const isPayment =
     outcome === 'otherAnomaly' && record.op.f === 'update' && record.outcome === 'ok';
@@ -90,16 +102,19 @@ function repairedCaption(words: Messages, state: CaptionedRun): Headlined {
     const isByConflict =
       !isVoted(currentMode(state)) &&
       window.faults.every((kind) => /partition|cut|block|hold/.test(kind));
-    // One of several losses says less than their cause does.
-    const isQuoted =
-      !isByConflict || (example?.outcome === 'lostWrite' ? lostWrite === 1 : own !== null);
-    return [headline.lost({ lostWriteCount: lostWrite }), isQuoted ? quote : caption.lastWriteWins];
+    // The sentence is about the headline. One of several losses says less than their cause does.
+    const isQuoted = example?.outcome === 'lostWrite' && (lostWrite === 1 || !isByConflict);
+    const cause = isByConflict ? caption.lastWriteWins : free.joined;
+    return [
+      headline.lost({ lostWriteCount: lostWrite }),
+      isQuoted ? anomalyText(words, state.scenario, example) : cause,
+    ];
   }
   if (anomalies > 0) return [headline.someWrong({ wrongAnswerCount: anomalies }), quote];
   const requestCount = availability.closed - availability.answered;
   if (requestCount + down === 0) return [headline.repaired, restingLine(words, state)];
   const costs = [
-    requestCount > 0 && caption.price({ requestCount }),
+    requestCount > 0 && caption.price({ counts: unansweredText(words, shownOutcomes(state)) }),
     down > 0 && caption.toDownReplica({ requestCount: down, isAdditional: requestCount > 0 }),
   ];
   return [headline.noneWrong, costs.filter(Boolean).join(' ')];

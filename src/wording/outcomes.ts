@@ -4,6 +4,7 @@ import type { JudgedRequest, OutcomeVerdict, Outcomes } from '../engine/internal
 import type { Messages } from '../i18n/en.ts';
 import { personName } from '../i18n/names.ts';
 import { focusOf } from '../app/run/focus.ts';
+import type { Focus } from '../app/run/focus.ts';
 import type { Metrics } from '../worker/shared/metrics.ts';
 import { evidenceContext, violationText } from './evidence.ts';
 import { availabilityGrade, isOverdrawn } from './figures.ts';
@@ -35,38 +36,67 @@ export interface GradedText {
   readonly text: string;
 }
 
-export interface Verdict extends GradedText {
-  /** What it judges. Only `consistency` is CAP's C. */
-  readonly property: 'consistency' | 'convergence' | 'invariant';
+/** The rows that judge a run. Every strategy and mode gets the same rows, so that they can be compared. */
+export interface Verdicts {
+  /** CAP's C. */
+  readonly consistency: GradedText;
+  readonly convergence: GradedText;
+  /** The invariant that the data on display has broken, if any. */
+  readonly brokenInvariant: string | null;
 }
 
-/** The checker's verdict or, for data that merges, its divergence. Never `good` beside an anomaly or a broken invariant. */
-export function gradedVerdict(
+export type VerdictRow = 'consistency' | 'convergence' | 'invariant';
+
+/** The rows for runs of these kinds of data. A business rule has its own row only where no checker has a verdict. */
+export function verdictRows(
+  data: readonly Pick<Focus, 'isRegister' | 'merges'>[],
+  hasInvariant: boolean,
+): VerdictRow[] {
+  const [isChecked, merges] = [data.some((one) => one.isRegister), data.some((one) => one.merges)];
+  const rows = {
+    consistency: isChecked || merges,
+    convergence: merges,
+    invariant: hasInvariant && !isChecked,
+  };
+  return (['consistency', 'convergence', 'invariant'] as const).filter((row) => rows[row]);
+}
+
+/**
+ * No row is `good` beside an anomaly or a broken invariant, be it one that the metrics do not cover (`hasOtherBreach`).
+ * `isOrdered`: a majority orders the writes, which promises linearizability even for data that merges.
+ */
+export function verdictsOf(
   { outcomes: { verdict: text } }: Messages,
   scenario: Scenario,
   metrics: Metrics,
   { verdict }: Outcomes,
-): Verdict {
+  { hasOtherBreach = false, isOrdered = false } = {},
+): Verdicts {
   const { merges, isRegister } = focusOf(scenario);
-  const property = 'consistency';
-  const broken = (what: string): Verdict => ({ property: 'invariant', grade: 'bad', text: what });
-  if (metrics.oversold) return broken(text.oversold);
-  if (isOverdrawn(scenario, metrics)) return broken(text.overdrawn);
-  if (verdict === 'lostWrite' && !isRegister) return { property, grade: 'bad', text: text.lost };
-  if (GRADES[verdict] === 'bad') return { property, grade: 'bad', text: text[verdict] };
-  if (metrics.breaksInvariant && verdict !== 'noAnomaly') return broken(text.broken);
-  if (merges) {
-    return metrics.agree
-      ? { property: 'convergence', grade: 'good', text: text.converged }
-      : {
-          property: 'convergence',
-          grade: 'partial',
-          text: text.diverged({ count: metrics.replicasBehind }),
-        };
-  }
-  return isRegister
-    ? { property, grade: GRADES[verdict], text: text[verdict] }
-    : { property, grade: 'none', text: text.unchecked };
+  const hasAnomaly = GRADES[verdict] === 'bad';
+  const breaksInvariant = metrics.breaksInvariant && verdict !== 'noAnomaly' && !hasAnomaly;
+  const brokenInvariant =
+    (metrics.oversold && text.oversold) ??
+    (isOverdrawn(scenario, metrics) ? text.overdrawn : breaksInvariant ? text.broken : null);
+  const graded = (grade: Grade, said: string): GradedText => ({
+    grade:
+      grade === 'good' && (brokenInvariant !== null || hasOtherBreach || hasAnomaly)
+        ? 'none'
+        : grade,
+    text: said,
+  });
+  const consistency = (): GradedText => {
+    if (isRegister) return graded(GRADES[verdict], text[verdict]);
+    if (hasAnomaly) return graded('bad', text[verdict === 'lostWrite' ? 'lost' : verdict]);
+    return graded('none', merges && !isOrdered ? text.notPromised : text.unchecked);
+  };
+  return {
+    consistency: consistency(),
+    convergence: metrics.agree
+      ? graded('good', text.converged)
+      : graded('partial', text.diverged({ count: metrics.replicasBehind })),
+    brokenInvariant,
+  };
 }
 
 /** One sentence on what an anomalous request was told, and what it should have seen. */

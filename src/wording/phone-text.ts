@@ -1,5 +1,13 @@
 /** The text in a client's panel that gives the result of its last operation. It says only what the client can know. */
-import type { Change, OperationRecord, Replacement, DisplayValue } from '../engine/index.ts';
+import type {
+  Change,
+  Micros,
+  OperationRecord,
+  Replacement,
+  DisplayValue,
+} from '../engine/index.ts';
+import { SECOND } from '../engine/internal.ts';
+import { upperFirst } from '../i18n/datatypes/record.ts';
 import type { Messages } from '../i18n/en.ts';
 import { placeName, shortPlaceName } from '../i18n/names.ts';
 import { signText } from '../kit/value-text.ts';
@@ -128,6 +136,23 @@ export function ticketText(
         refused(operation) ? refusal(words, host) : null,
       );
     case 'unknown':
-      return ticket('pending', text.pending, pays ? text.pendingPay : text.pendingCheck);
+      // Payment apps call a payment that timed out Pending, since it may still take effect.
+      return pays
+        ? ticket('pending', text.pending, text.pendingPay)
+        : ticket('pending', upperFirst(words.outcomes.result.timedOut), text.failedCheck);
   }
 }
+
+export const isUnanswered = ({ outcome }: OperationRecord): boolean =>
+  outcome === 'failed' || outcome === 'unknown';
+
+/** "8 s ago", in whole seconds, so that it changes only once a second. */
+export const ageText = (
+  { phone }: Messages,
+  { finishedAt }: OperationRecord,
+  now: Micros,
+): string => phone.agoShort({ age: Math.max(0, now - finishedAt - ((now - finishedAt) % SECOND)) });
+
+/** "refused, 8 s ago". */
+export const pastResultText = (words: Messages, operation: OperationRecord, now: Micros): string =>
+  `${words.outcomes.result[operation.outcome === 'failed' ? 'refused' : 'timedOut']}, ${ageText(words, operation, now)}`;

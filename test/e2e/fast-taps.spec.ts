@@ -10,6 +10,7 @@ import {
   loadText,
   planDemo,
 } from '../../src/engine/internal.ts';
+import { en } from '../../src/i18n/page/outcomes/en.ts';
 import { filled, formatReading } from '../../src/i18n/readings.ts';
 import { presetLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
@@ -111,7 +112,7 @@ for (const system of BUILT_IN_SYSTEMS) {
         const { steps, end } = planDemo({ system, demo, text, scenario: name, seed: OPENING_SEED });
         const own = screens.filter(({ place }) => place === demo.id);
         const expected = [...steps, end].map(({ at, textKeys, values }) => ({
-          caption: filled(textKeys.map((key) => text[key]).join(' '), system.readings, values),
+          caption: filled(en, textKeys.map((key) => text[key]).join(' '), system.readings, values),
           time: at,
           table: columns
             .map(({ reading }) => formatReading(system.readings[reading]!, values[reading] ?? null))

@@ -60,9 +60,9 @@ test('the list of requests follows the keyboard, the scrollbar, the chart and a 
   await list.press('End');
   await expect(list).toContainText('Stale read');
   for (const [mode, outcome] of [
-    [/^CP/, 'Unavailable'],
+    [/^CP/, 'Refused'],
     [/^AP/, 'Stale read'],
-    [/^Tunable/, 'Unavailable'],
+    [/^Tunable/, 'Refused'],
   ] as const) {
     await page.getByRole('radio', { name: mode }).press('Space');
     await expect(list).toContainText(outcome);

@@ -249,8 +249,8 @@ describe('the lanes', () => {
     const [village, metro] = at(22 * SECOND).lanes.map(({ intervals }) =>
       [2, 7, 17].map((n) => intervals[n]),
     );
-    const served = { outcome: 'answered', isCutOff: false };
-    expect(village).toMatchObject([served, { outcome: 'unanswered', isCutOff: true }, served]);
+    const served = { outcome: 'ok', isCutOff: false };
+    expect(village).toMatchObject([served, { outcome: 'refused', isCutOff: true }, served]);
     expect(metro).toMatchObject([served, served, served]);
   });
 
@@ -280,8 +280,8 @@ describe('the lanes', () => {
     expect(
       watch({ mode: 'cp', interventions }, { view: 'lanes', lanes })(8 * SECOND).lanes,
     ).toMatchObject([
-      { name: 'asha', isCutOff: true, unanswered: 1, request: { result: 'refused' } },
-      { name: 'ravi', isCutOff: false, unanswered: 0, request: { result: 'ok' } },
+      { name: 'asha', isCutOff: true, counts: { refused: 1 }, request: { result: 'refused' } },
+      { name: 'ravi', isCutOff: false, counts: { refused: 0 }, request: { result: 'ok' } },
     ]);
   });
 });
@@ -320,7 +320,7 @@ describe('the values', () => {
       expect(at(11 * SECOND)).toMatchObject({
         total: -100,
         replays: 2,
-        partition: { sides: [side, { ...side, lost }], merged: { data } },
+        partition: { sides: [side, { ...side, counts: { lost } }], merged: { data } },
       });
     },
   );

@@ -14,6 +14,8 @@ import type { SystemRecord, SystemText, Demo } from '../../src/engine/internal.t
 import { readingsIn as readingsOfConditions } from '../../src/engine/reading/conditions.ts';
 import { runOf as runOfSetup } from '../../src/engine/systems/runs.ts';
 import { TRAINS } from '../../src/engine/systems/trains/index.ts';
+import { en } from '../../src/i18n/page/outcomes/en.ts';
+import { withCountNames } from '../../src/i18n/scoreboard.ts';
 import { runOf } from './runs.ts';
 
 function missingIn(system: SystemRecord, text: SystemText): string[] {
@@ -22,7 +24,7 @@ function missingIn(system: SystemRecord, text: SystemText): string[] {
   const choices = [system, ...views].flatMap((one) => one.choices ?? []);
   const endings = [system, ...tries].flatMap((one) => one.endings ?? []);
   const steps = tries.flatMap((one) => one.steps);
-  const keys = Object.keys(text);
+  const keys = Object.keys(withCountNames(en, system.readings, text));
   const after = (prefix: string): string[] =>
     keys.filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length));
   const run = runOf({ scenario, seed: 1 });

@@ -1,15 +1,25 @@
 // @everyday
 /** The playground's window follows the sides, so its counts never contradict the map or the caption. */
 import * as fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Intervention, Mode, Run, Simulation } from '../../src/engine/index.ts';
-import { countOutcomes, listRequests, reportedOutcomes } from '../../src/engine/internal.ts';
+import {
+  countOutcomes,
+  expectedBalance,
+  listRequests,
+  reportedOutcomes,
+} from '../../src/engine/internal.ts';
 import type { OutcomeScope } from '../../src/engine/internal.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { anomalyPoints } from '../../src/wording/chart-series.ts';
+import {
+  availabilitySteps,
+  earlierAnomalyPoints,
+  shadedStretches,
+  anomalyPoints,
+} from '../../src/wording/chart-series.ts';
 import { measureMetrics, scopeOf } from '../../src/worker/run/figures.ts';
 import { takeSummary } from '../../src/worker/run/summary.ts';
-import { ISLAND, SECOND, ms, outage, partition, runOf, simulationOf } from '../engine/runs.ts';
+import { ISLAND, SECOND, ms, outage, partition, pay, runOf, simulationOf } from '../engine/runs.ts';
 import { forAll } from '../for-all.ts';
 import { sized } from '../tiers.ts';
 
@@ -134,15 +144,66 @@ test.each<[string, Intervention[], number, number | null]>([
   expect([window.since, window.until]).toEqual([since * SECOND, until && until * SECOND]);
 });
 
-test('the chart of anomalies keeps those of the first partition during the second', () => {
-  const twice = [
-    ...partition(ISLAND, 2 * SECOND, 4 * SECOND),
-    ...partition(ISLAND, 7 * SECOND, 9 * SECOND),
-  ];
-  const upTo6 = (time: number) =>
-    anomalyPoints(measureMetrics(at(run('ap', twice), time))).findLast(
-      (point) => point.at <= 6 * SECOND,
-    )!.value;
-  expect(upTo6(6 * SECOND + 1)).toBeGreaterThan(5);
-  expect(upTo6(8 * SECOND)).toBe(upTo6(6 * SECOND + 1));
+describe('the charts, after a cut, a repair and another cut', () => {
+  const [first, repair, second] = [2.6 * SECOND, 4.5 * SECOND, 7.7 * SECOND];
+  const twice = [...partition(ISLAND, first, repair), ...partition(ISLAND, second, 12.4 * SECOND)];
+  const metricsAt = (mode: Mode, time: number) => measureMetrics(at(run(mode, twice), time));
+
+  test('shade both cuts', () => {
+    expect(shadedStretches(metricsAt('cp', 10 * SECOND))).toEqual([
+      { since: first, until: repair },
+      { since: second, until: null },
+    ]);
+  });
+
+  test.each([10, 15])('end at the figure beside them, and keep the first cut’s (%i s)', (time) => {
+    const metrics = metricsAt('ap', time * SECOND);
+    const { outcomes, wholeRun } = metrics;
+    const [own, earlier] = [anomalyPoints, earlierAnomalyPoints].map((of) => of(outcomes, metrics));
+    expect(own[0]).toEqual({ at: second, value: 0 });
+    expect(own.at(-1).value).toBe(outcomes.anomalies);
+    expect(earlier.at(-1)).toEqual({ at: second, value: wholeRun.anomalies - outcomes.anomalies });
+    for (const line of [own, earlier].map((points) => points.map(({ value }) => value)))
+      expect(line).toEqual(line.toSorted((a, b) => a - b));
+  });
+
+  test('count the anomalies that come to light after the repair apart', () => {
+    const before = metricsAt('ap', 12.4 * SECOND - 1).outcomes;
+    const { anomalies, foundAfter } = metricsAt('ap', 15 * SECOND).outcomes;
+    expect(foundAfter).toBeGreaterThan(0);
+    expect(anomalies - foundAfter).toBe(before.anomalies);
+  });
+
+  test('let availability fall no sooner than a cut', () => {
+    const steps = availabilitySteps(metricsAt('cp', 10 * SECOND), undefined);
+    const falls = steps.filter(({ value }, i) => value < 1 && steps[i - 1]?.value === 1);
+    expect(falls.map((point) => point.at)).toEqual([first, second]);
+  });
+});
+
+test('the expected balance is what the confirmed payments leave, and a range if some timed out', () => {
+  const paid = (simulation: Simulation, outcome: string) =>
+    simulation.history
+      .filter((one) => one.outcome === outcome && one.op.f === 'update')
+      .reduce((sum, { op }) => sum + (op.change.kind === 'pay' ? 1 : -1) * op.change.amount, 0);
+  const wallet = { service: 'main', key: 'wallet' };
+  const payments = [pay(2 * SECOND + 1, 'asha', 400), pay(3 * SECOND, 'ravi', 300)];
+  const cut = [...partition(ISLAND, 2 * SECOND, 9 * SECOND), ...payments];
+  const [ap, cp] = (['ap', 'cp'] as const).map((mode) =>
+    at(
+      run(
+        mode,
+        cut.toSorted((a, b) => a.at - b.at),
+      ),
+      8 * SECOND,
+    ),
+  );
+  const left = (simulation: Simulation) =>
+    simulation.begins('main', 'wallet').data - paid(simulation, 'ok');
+  expect(expectedBalance(ap, wallet)).toEqual({ least: left(ap), most: left(ap) });
+  expect(paid(cp, 'unknown')).toBeGreaterThanOrEqual(400);
+  expect(expectedBalance(cp, wallet)).toEqual({
+    least: left(cp) - paid(cp, 'unknown'),
+    most: left(cp),
+  });
 });

@@ -83,11 +83,8 @@ it('after payments on both sides of a partition, the dashboard reports an overdr
   payOnBothSides(ui);
   press('0');
   advance(ui, 3);
-  const row = () => screen.getByRole('region', { name: /^(Business rule|Convergence)$/ });
-  expect(within(get.region('Business rule')).getByText('Overdrawn')).toHaveAttribute(
-    'data-grade',
-    'bad',
-  );
+  const row = () => get.region('Consistency');
+  expect(within(row()).getByText('Overdrawn.')).toHaveAttribute('data-grade', 'bad');
   await user.click(get.button('See why'));
   await ui.eventually(() =>
     expect(rowsOf('Reconciliation')[0]).toBe('Below zero: owed to the wallet (1)'),
@@ -157,7 +154,7 @@ it('in the UPI payments system, the injected bug “Refund on timeout” creates
   await ui.eventually(() => expect(scores()).toContain('Phones on Pending 1'));
   expect(scores()[0]).toBe('Money from nowhere ₹0');
 
-  await user.click(score(/^Were Pending/));
+  await user.click(score(/^Timed out \(Pending\)/));
   const rate = await screen.findByRole('spinbutton', { name: /^Assumed cost/ });
   await user.clear(rate);
   expect(rate).toBeInvalid();

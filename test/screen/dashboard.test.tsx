@@ -179,8 +179,8 @@ test('a request that a crash interrupts is not drawn as an outage', () => {
   simulation.runUntil(ms(12_000));
   const metrics = measureMetrics(simulation);
   const lowest = Math.min(...availabilitySteps(metrics, undefined).map(({ value }) => value));
-  expect(lowest).toBeGreaterThan(0.9);
-  expect(lowest).toBeLessThan(1);
+  expect(metrics.wholeRun.availability.answered).toBeLessThan(metrics.wholeRun.availability.closed);
+  expect(lowest).toBe(1);
 });
 
 test('requests to a crashed replica are listed apart from availability', async () => {
@@ -474,7 +474,7 @@ test('a phone whose only request was refused does not say that it has not asked'
     interventions: [cut(ISLAND), pay(ms(6000), 'asha', 400)],
   });
   const phone = openPhone('Asha');
-  expect(phone).toHaveTextContent('Unavailable');
+  expect(phone).toHaveTextContent('Refused');
   expect(phone).not.toHaveTextContent('not asked yet');
 });
 
@@ -509,15 +509,14 @@ test('the window’s menu links the three terms to the glossary', async () => {
     );
 });
 
-test('anomalies that come after the repair are counted among the answers, and named in the menu', async () => {
+test('anomalies that come after the repair are named beside the curve and in the menu', async () => {
   const interventions = [cut(ISLAND), { kind: 'heal' as const, at: ms(6000), fibres: ISLAND }];
   const settings = [{ path: 'traffic', value: 'round' }];
-  const { anomalies, correct, later } = await inFault(
-    await pausedAt(10_000, { mode: 'ap', settings, interventions }),
-  );
+  const ui = await pausedAt(10_000, { mode: 'ap', settings, interventions });
+  const { anomalies, later } = await inFault(ui);
   expect(later).toBeGreaterThan(0);
   expect(texts('Consistency', '.live-finding')).toEqual([
-    `${anomalies} anomalies in ${anomalies + correct} answers`,
+    `${anomalies} anomalies, ${ui.state().summary.outcomes.foundAfter} after the repair`,
   ]);
   openOptions();
   get.button(`${anomalies} anomalies (${later} after the repair)`);

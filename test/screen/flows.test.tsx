@@ -136,7 +136,7 @@ it('an open circuit breaker is marked on the map and reported to the payer', asy
   ui.until((state) => trailOf(state)?.operation.outcome === 'unknown');
   press('q');
   ui.until((state) => trailOf(state)?.operation.outcome === 'failed');
-  expect(phone()).toHaveTextContent(/Unavailable.*a circuit breaker is open.*Pending: 1\./);
+  expect(phone()).toHaveTextContent(/Refused.*a circuit breaker is open.*Pending: 1\./);
   becomes('half-open');
   await tag('Bengaluru bank: circuit breaker half-open');
   press('0');

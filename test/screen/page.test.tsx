@@ -27,7 +27,7 @@ describe('the app outside the opening', () => {
     press('w');
     ui.untilAnswered(2);
     ui.settle();
-    expect(get.region(/Asha/)).toHaveTextContent('Unavailable');
+    expect(get.region(/Asha/)).toHaveTextContent('Refused');
     expect(get.region(/Ravi/)).toHaveTextContent('Paid');
     expect(get.region('Availability')).toHaveTextContent('100 % North 1 of 10 % South 0 of 1');
     click('During the partition');
@@ -79,7 +79,7 @@ describe('the app outside the opening', () => {
     ui.settle();
     fireEvent.click(get.radio(/^AP/));
     ui.settleAfter(({ summary, rewinding }) => !rewinding && summary.violations.length > 0);
-    expect(document.querySelector('.caption')).toHaveTextContent('₹700 was paid from ₹600.');
+    expect(document.querySelector('.caption')).toHaveTextContent('₹400 + ₹300 was paid from ₹600.');
     expect(get.radio(/^AP/)).toBeChecked();
     click('During the partition');
     click('1 anomaly');

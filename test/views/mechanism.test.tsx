@@ -50,7 +50,9 @@ it('the values view shows both sides and the merge, and follows a seek back', as
   );
   expect(rows()[1]).toHaveTextContent('Asha pays ₹400: confirmed, then lost ₹200');
   act(() => app.actions.seekAndPause(5 * SECOND));
-  await app.eventually(() => expect(rows()[1]).toHaveTextContent('Asha pays ₹400: confirmed ₹200'));
+  await app.eventually(() =>
+    expect(rows()[1]).toHaveTextContent('Asha pays ₹400: confirmed, at risk ₹200'),
+  );
   expect(view()).not.toHaveTextContent('timestamp wins');
 });
 
@@ -65,7 +67,7 @@ it('the log view names the lost write, and its counts add up', async () => {
 it('the log view counts unanswered requests without a label for them', async () => {
   const timeline = [TIMELINE[0]!, pay(3 * SECOND, 'asha', 100), pay(7 * SECOND, 'asha', 100)];
   const app = await open('cp', { view: 'log' }, {}, timeline);
-  await app.eventually(() => expect(view()).toHaveTextContent('2 unanswered'));
+  await app.eventually(() => expect(view()).toHaveTextContent('2 refused'));
 });
 
 it('the lanes view says how many replicas each request had, and takes a system’s own words', async () => {
@@ -76,7 +78,7 @@ it('the lanes view says how many replicas each request had, and takes a system�
   );
   await app.eventually(() => expect(view()).toHaveTextContent('1 payment made'));
   expect(view()).toHaveTextContent(
-    /Asha pays ₹400 unavailable.*3 cut off.*Ravi pays ₹300.*write.*3 of 5 answered/,
+    /Asha pays ₹400 refused.*3 cut off.*Ravi pays ₹300.*write.*3 of 5 answered/,
   );
 });
 

@@ -22,7 +22,7 @@ it('the map shows each city’s consistency level as set by the adaptive policy,
   await screen.findByRole('img', { name: 'Delhi: QUORUM' });
   await screen.findByRole('img', { name: /^Mumbai\. Changes by the policy: 3\./ });
   await screen.findByRole('img', {
-    name: /^Delhi\. Changes by the policy: 0\. Requests unanswered: [1-9]/,
+    name: /^Delhi\. Changes by the policy: 0\. Refused or timed out: [1-9]/,
   });
 
   actions.openPanel('time');

@@ -83,7 +83,7 @@ test('in a shared document, successive insertions by one client appear in the or
   ui.until(({ summary }) =>
     summary.phones.some(({ lastOperation }) => lastOperation?.why === 'size-limit'),
   );
-  await waitFor(() => expect(meera).toHaveTextContent('Unavailable · size limit reached'));
+  await waitFor(() => expect(meera).toHaveTextContent('Refused · size limit reached'));
 });
 
 test('removing an item from conflicting versions of a list merges them into one list without that item', async () => {

@@ -19,6 +19,7 @@ import {
   runOf,
   simulationOf,
 } from '../engine/runs.ts';
+import { numbersIn } from '../on-screen.ts';
 
 /** Plays Mumbai under light traffic. The result gives the caption at each of a series of times, in milliseconds. */
 function play(mode: Mode, acts: Intervention[], fields: Record<string, string | number> = {}) {
@@ -90,11 +91,8 @@ describe.each([
         lostWrite > 0
           ? `Repaired, but ${lostWrite} payment`
           : `Repaired. ${outcomes.anomalies} answer`;
-      expect(`${headline} ${line}`).toContain(
-        mode === 'ap'
-          ? wrong
-          : `No answer was wrong. The price was availability: ${unanswered} request`,
-      );
+      expect(headline).toContain(mode === 'ap' ? wrong : 'No answer was wrong.');
+      if (mode !== 'ap') expect(numbersIn(line).reduce((sum, n) => sum + n)).toBe(unanswered);
     },
   );
 });
@@ -128,7 +126,7 @@ test('the headline speaks of two balances only once the sides differ', () => {
 test('the user’s own payments are quoted before the background’s', () => {
   const at = play('ap', [...PARTITION, pay(ms(8000), 'asha', 5000), pay(ms(9000), 'ravi', 5000)]);
   expect(at(8500).line).toMatch(/^Asha’s ₹5,000 was paid from ₹8,9\d\d, a balance that left out/);
-  expect(at(9500).line).toMatch(/^₹10,000 was paid from ₹8,9\d\d\./);
+  expect(at(9500).line).toMatch(/^2 × ₹5,000 was paid from ₹8,9\d\d\./);
 });
 
 test('a race at QUORUM is quoted only while it is in the window', () => {

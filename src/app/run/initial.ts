@@ -93,6 +93,7 @@ export function initialSummary(scenario: Scenario): RunSummary {
     outcomes: NO_OUTCOMES,
     wholeRun: NO_OUTCOMES,
     series: [],
+    faultyStretches: [],
     breaksInvariant: false,
     stockSales: null,
     cutPositions: {},

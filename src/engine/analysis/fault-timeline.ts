@@ -16,6 +16,8 @@ interface FaultSpan {
   until: Micros;
 }
 
+export type Stretch = Pick<OutcomeWindow, 'since' | 'until'>;
+
 export interface Partition {
   readonly sides: ReturnType<typeof sidesWithIds>;
   readonly sideOf: SideOf;
@@ -146,6 +148,17 @@ export class FaultTimeline {
 
   get faultChangeTimes(): Micros[] {
     return this.faultPeriods.map(({ since }) => since);
+  }
+
+  /** Every stretch up to `now` in which some fault was in force. */
+  faultyStretches(now: Micros): Stretch[] {
+    const stretches: Stretch[] = [];
+    for (const { since, until, faultKinds } of this.faultPeriods) {
+      if (since > now || faultKinds.length === 0) continue;
+      const earlier = stretches.at(-1)?.until === since ? stretches.pop() : undefined;
+      stretches.push({ since: earlier?.since ?? since, until: until <= now ? until : null });
+    }
+    return stretches;
   }
 
   readonly wasDown = (host: number, from: Micros, to: Micros): boolean =>

@@ -1,6 +1,8 @@
 /** The outcomes of a run's requests. Every screen and report takes its counts from here. */
 import { isInSubset } from '../measure/subset.ts';
 import type { KeySubset } from '../measure/subset.ts';
+import { BalanceTally } from '../measure/outcomes/balances.ts';
+import type { AmountRange } from '../measure/outcomes/balances.ts';
 import { RequestJudge } from '../measure/outcomes/judge.ts';
 import type { AnyRequest, JudgeSource } from '../measure/outcomes/judge.ts';
 import { SecondsTally } from '../measure/outcomes/seconds.ts';
@@ -14,10 +16,11 @@ import type {
 } from '../measure/outcomes/types.ts';
 import type { World } from '../measure/world.ts';
 import { FaultTimeline } from './fault-timeline.ts';
+import type { Stretch } from './fault-timeline.ts';
 import { sameUntil } from '../scenario/same.ts';
 import type { Side } from '../scenario/sides.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import type { NamedWindow, Run } from '../scenario/types.ts';
+import type { NamedWindow, Run, ScenarioFocus } from '../scenario/types.ts';
 
 export interface OutcomeScope {
   /** Counts only these keys. Pass the same object each time, or counting starts again. */
@@ -35,12 +38,14 @@ export interface RunOutcomes<S = Side> {
   /** The counts of all of the latest fault, if `outcomes` follows the sides and so covers only a part of it. */
   readonly wholeFault?: OutcomeCounts & { readonly window: OutcomeWindow };
   readonly series: readonly OutcomeSecond[];
+  readonly faultyStretches: readonly Stretch[];
 }
 
 /** Follows a run forwards, through any of its clones. */
 export class OutcomeCounter {
   readonly judge: RequestJudge;
   readonly includesRequest: (request: AnyRequest) => boolean;
+  readonly balances = new BalanceTally();
   faults: FaultTimeline;
   private readonly keySubset: KeySubset | undefined;
   private readonly wholeRun: WindowTally;
@@ -102,12 +107,17 @@ export class OutcomeCounter {
       this.seconds = { name: own.join(), tally: new SecondsTally() };
     const edges = [...this.faults.faultChangeTimes, ...own].sort((a, b) => a - b);
     const series = this.seconds.tally.read(judge, includesRequest, sideOf, edges);
-    if (window.kind === 'run') return { outcomes: wholeRun, wholeRun, series };
+    const ofRun = {
+      wholeRun,
+      series,
+      faultyStretches: this.faults.faultyStretches(judge.source.now),
+    };
+    if (window.kind === 'run') return { outcomes: wholeRun, ...ofRun };
     const outcomes = this.count(scope, wholeRun.anomalies);
     const whole = { ...scope, followsSides: false };
     const { since, until } = this.window(whole);
-    if (since === window.since && until === window.until) return { outcomes, wholeRun, series };
-    return { outcomes, wholeRun, series, wholeFault: this.count(whole, wholeRun.anomalies) };
+    if (since === window.since && until === window.until) return { outcomes, ...ofRun };
+    return { outcomes, ...ofRun, wholeFault: this.count(whole, wholeRun.anomalies) };
   }
 
   private count(scope: OutcomeScope, anomaliesOfRun: number): Outcomes<Side> {
@@ -143,6 +153,18 @@ export function counterAt(simulation: Simulation, part?: KeySubset): OutcomeCoun
 
 export const countOutcomes = (simulation: Simulation, scope: OutcomeScope = {}): RunOutcomes =>
   counterAt(simulation, scope.keySubset).read(scope);
+
+/** The balance that the run's confirmed payments and deposits leave. Null if anything else has changed the account. */
+export function expectedBalance(
+  simulation: Simulation,
+  { service, key }: ScenarioFocus,
+  part?: KeySubset,
+): AmountRange | null {
+  const { balances, judge } = counterAt(simulation, part);
+  const change = balances.changeOf(judge.source, service, key);
+  const start = simulation.begins(service, key).data ?? 0;
+  return change && { least: start + change.least, most: start + change.most };
+}
 
 export interface ReportedOutcomes {
   readonly wholeRun: Outcomes<Side>;

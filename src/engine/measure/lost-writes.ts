@@ -8,7 +8,7 @@ import type { Growing } from '../history/chunked-list.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
-import { CALLERS, appended, clientOf } from '../model.ts';
+import { CALLERS, INITIAL, appended, clientOf } from '../model.ts';
 import type { AgreesBy, HeldVersion, Key, Micros, Request, VersionId } from '../model.ts';
 import { Ancestry } from './ancestry.ts';
 import type { Propagation } from './propagation.ts';
@@ -350,6 +350,29 @@ export class LostWrites {
 
   private recheckKey(key: Key): void {
     for (const version of this.possiblyLost.get(key) ?? []) this.toRecheck.add(version);
+  }
+
+  /** The acknowledged writes that a live replica holds, and that the newest version of their key lacks. */
+  atRisk(history: History): VersionId[] {
+    const found = new Set<VersionId>();
+    for (const { name, keys } of this.world.services) {
+      const slots = this.replicasByService.get(name);
+      for (const key of slots ? keys : []) {
+        const ahead = this.heldVersions(slots!, key);
+        if (ahead.every((held) => held === ahead[0]) || this.world.merges?.(name, key)) continue;
+        // The initial version has no timestamp.
+        const newest = ahead.reduce((a, b) => (a === INITIAL || this.stamps.beats(b, a) ? b : a));
+        for (let v = ahead.pop(); v !== undefined; v = ahead.pop()) {
+          if (found.has(v) || this.ancestry.isAncestor(v, newest)) continue;
+          found.add(v);
+          ahead.push(...this.ancestry.parentsOf(v));
+        }
+      }
+    }
+    return [...found].filter((version) => {
+      const write = history.operation(version);
+      return write?.outcome === 'ok' && !this.cannotBeLost(write);
+    });
   }
 
   private slotsOf(write: OperationRecord): readonly Slot[] {

@@ -135,6 +135,10 @@ export class Measurer implements Observer {
     return this.missedWrites?.allLost(this.attached()) ?? NONE_LOST.items;
   }
 
+  writesAtRisk(lost: readonly LostWrite[]): ReadonlySet<OperationId> {
+    return new Set(this.missedWrites?.atRisk(this.attached(), lost));
+  }
+
   session(client: ClientId): SessionStatus {
     return this.sessions.flush().status(client);
   }

@@ -21,7 +21,7 @@ import { Propagation } from './propagation.ts';
 import { ViolationCauseTracker } from './causes.ts';
 import { LostWrites } from './lost-writes.ts';
 import type { LostWrite, ViolationCause } from './measures.ts';
-import { hasForked, rolledBack } from './rollbacks.ts';
+import { hasForked, onLosingBranch, rolledBack } from './rollbacks.ts';
 import { PRIMARY_NOTES, reviewed } from './split-brain.ts';
 import type { SplitBrains } from './split-brain.ts';
 import type { Stamps } from './stamps.ts';
@@ -81,6 +81,14 @@ export class MissedWrites {
     if (undone.length + this.rolledBackBeforeSwitch.length === 0) return this.lost.items;
     const all = [...this.lost.items, ...this.rolledBackBeforeSwitch, ...undone];
     return [...new Map(all.map((write) => [write.version, write])).values()];
+  }
+
+  /** The writes that a live replica holds, and that reconciling would erase. `lost` is what `allLost` returned. */
+  atRisk(watched: LiveRunState, lost: readonly LostWrite[]): VersionId[] {
+    const undone = lost.filter(({ cause }) => cause === 'rollback').map(({ version }) => version);
+    const forked = undone.length > 0 ? this.world.services : [];
+    const held = new Set(forked.flatMap((service) => onLosingBranch(service, watched)));
+    return [...undone.filter((id) => held.has(id)), ...this.lostWrites.atRisk(watched.history)];
   }
 
   private rolledBack(service: number, watched: LiveRunState): readonly LostWrite[] {

@@ -4,7 +4,7 @@
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
-import { INITIAL } from '../model.ts';
+import { INITIAL, parentOperation } from '../model.ts';
 import type { Micros, OperationId } from '../model.ts';
 import { branchOf, onSurvivingBranch } from './branches.ts';
 import type { ServiceCallHop } from './call-paths.ts';
@@ -27,6 +27,16 @@ function describe(write: OperationRecord): LostWrite {
 
 export const hasForked = ({ slots }: Service, { replicas }: LiveRunState): boolean =>
   slots.some((slot) => branchOf(replicas[slot]!) > 0);
+
+/** The client operations in the logs of the live replicas whose branch is losing. */
+export function onLosingBranch({ slots }: Service, { replicas }: LiveRunState): OperationId[] {
+  const all = slots.map((slot) => replicas[slot]!);
+  const surviving = onSurvivingBranch(all);
+  return all
+    .filter((replica) => replica.state && !surviving.includes(replica))
+    .flatMap((replica) => replica.protocol.branches?.operations(replica, 0) ?? [])
+    .map(parentOperation);
+}
 
 /**
  * Returns the writes to `service` since time `since` that were rolled back after its log forked. A write is rolled back

@@ -1,18 +1,20 @@
 /** A lane's outcomes over time. */
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
-import { answererOf, cutOffAt, findingsOf, hostOf, isUnanswered } from './source.ts';
+import { resultsOf } from '../reading/results.ts';
+import { answererOf, cutOffAt, hostOf, isUnanswered } from './source.ts';
 import type { MechanismSource } from './source.ts';
 
 export interface LaneInterval {
   /** The worst outcome of the requests sent in it. Null if none of them has finished. */
-  readonly outcome: 'answered' | 'stale' | 'lost' | 'unanswered' | null;
+  readonly outcome: (typeof WORST_FIRST)[number] | null;
   /** The host that last answered, or the one that the clients or the votes have moved to since. */
   readonly host: string | null;
   readonly isCutOff: boolean;
 }
 
 const INTERVALS = 20;
+const WORST_FIRST = ['refused', 'timedOut', 'lost', 'atRisk', 'stale', 'ok'] as const;
 
 /** Divides the time from `since` until now into equal intervals. */
 export function intervalsOf(
@@ -20,16 +22,14 @@ export function intervalsOf(
   requests: readonly OperationRecord[],
   since: Micros,
 ): LaneInterval[] {
-  const { isStale, isLost } = findingsOf(simulation);
+  const { count } = resultsOf(simulation);
   const isCutOff = cutOffAt(simulation);
   const length = (simulation.now + 1 - since) / INTERVALS;
   const groups = Array.from({ length: INTERVALS }, (): OperationRecord[] => []);
   for (const one of requests) groups[Math.floor((one.invokedAt - since) / length)]!.push(one);
   const worstOf = (own: readonly OperationRecord[]): LaneInterval['outcome'] => {
-    if (own.some(isUnanswered)) return 'unanswered';
-    if (own.some(isLost)) return 'lost';
-    if (own.some(isStale)) return 'stale';
-    return own.some(({ outcome }) => outcome) ? 'answered' : null;
+    const counts = count(own);
+    return WORST_FIRST.find((result) => counts[result] > 0) ?? (counts.declined > 0 ? 'ok' : null);
   };
   const handovers = [...simulation.scenario.timeline, ...simulation.run.interventions]
     .filter((one) => one.kind === 'members')

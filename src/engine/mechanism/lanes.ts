@@ -1,6 +1,8 @@
 /** Chooses the requests that get a lane. */
 import type { OperationRecord } from '../history/history.ts';
 import { SECOND } from '../model.ts';
+import { resultsOf } from '../reading/results.ts';
+import type { ResultCounts } from '../reading/results.ts';
 import { latencyOf } from '../reading/select.ts';
 import { intervalsOf } from './intervals.ts';
 import type { LaneInterval } from './intervals.ts';
@@ -10,7 +12,6 @@ import {
   cutOffAt,
   findingsOf,
   hostOf,
-  isUnanswered,
   regionOf,
   select,
   shownRequest,
@@ -27,10 +28,7 @@ export interface RequestLane extends RoundTrips {
   /** Background requests are of different moments, so the values that they saw do not compare. */
   readonly isManual: boolean;
   /** Of all the requests that the lane stands for. */
-  readonly settled: number;
-  readonly unanswered: number;
-  readonly stale: number;
-  readonly lost: number;
+  readonly counts: ResultCounts;
   /** Stale reads, lost writes and other violations. */
   readonly anomalies: number;
   /** True if the request went to the smaller side of a partition that still lasts. */
@@ -89,6 +87,7 @@ export function lanesOf(source: MechanismSource, mechanism: LanesMechanism): Lan
   const isTraced = mechanism.by === 'replica';
   const most = isTraced ? MAX_TRACED : MAX_ROWS;
   const { isStale, isLost, isViolation } = findingsOf(simulation);
+  const { count } = resultsOf(simulation);
   const isCutOff = cutOffAt(simulation);
   const groups = groupsOf(source, mechanism, most).slice(0, most);
   const since = Math.min(...groups.map(([, [first]]) => first?.invokedAt ?? simulation.now));
@@ -103,10 +102,7 @@ export function lanesOf(source: MechanismSource, mechanism: LanesMechanism): Lan
       name,
       request: shown ? shownRequest(simulation, shown) : null,
       isManual: shown?.byHand ?? false,
-      settled: requests.filter(({ outcome }) => outcome).length,
-      unanswered: requests.filter(isUnanswered).length,
-      stale: requests.filter(isStale).length,
-      lost: requests.filter(isLost).length,
+      counts: count(requests),
       anomalies: requests.filter((one) => isStale(one) || isLost(one) || isViolation(one)).length,
       isCutOff: !!shown && isCutOff(hostOf(simulation, shown), simulation.now),
       missed: missedBy(source, requests.findLast(isStale)),

@@ -126,7 +126,9 @@ export function queueOf(source: MechanismSource, mechanism: QueueMechanism): Que
     crowd.every(({ start, end = Infinity, gapMin, rush }) => !rush && end - start <= gapMin) &&
     scenario.services[source.service]!.retry?.id !== 'new';
   const counts = { ...NO_REQUESTS, waitingRoom: queued.length };
-  for (const one of requests) counts[placeOf(one)]++;
+  // A retry under a new id is not another customer, so only the latest try counts.
+  const latestTries = new Map(requests.map((one) => [simulation.firstTry(one.id) ?? one.id, one]));
+  for (const one of latestTries.values()) counts[placeOf(one)]++;
   if (asksOnce) {
     const asked = new Set([...simulation.history, ...queued].map(({ client }) => client));
     counts.notAsked = crowd.filter(({ client }) => !asked.has(client)).length;

@@ -3,7 +3,7 @@ import { checkNames, filter } from '../reading/schema.ts';
 import type { idsIn } from '../reading/schema.ts';
 import { unknown } from '../validation/checks.ts';
 import { refused } from '../validation/problem.ts';
-import { fieldsOf, id, listSchema, micros, timer, word } from '../validation/fields.ts';
+import { fieldsOf, id, listSchema, micros, number, timer, word } from '../validation/fields.ts';
 import { LIMITS } from '../validation/limits.ts';
 import { SECOND } from '../model.ts';
 import { MAX_ROWS } from './types.ts';
@@ -22,6 +22,7 @@ export const mechanismSchema: v.GenericSchema<unknown, Mechanism> = v.variant('v
     ...named,
     ...requests,
     repeatedDebits: optional(v.boolean()),
+    total: optional(number(1, 1_000_000)),
   }),
   v.strictObject({
     view: v.literal('log'),

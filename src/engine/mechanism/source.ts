@@ -3,6 +3,8 @@ import type { DisplayValue } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
 import type { Content, Key, Micros, Operation, OperationId, Why } from '../model.ts';
+import { resultsOf } from '../reading/results.ts';
+import type { RequestResult } from '../reading/results.ts';
 import { selectOperations } from '../reading/select.ts';
 import { FaultTimeline } from '../analysis/fault-timeline.ts';
 import type { Simulation } from '../simulation/simulation.ts';
@@ -38,7 +40,7 @@ export interface ShownRequest {
   readonly host: string;
   readonly answeredBy: string;
   readonly op: Operation;
-  readonly result: 'waiting' | 'ok' | 'declined' | 'stale' | 'lost' | 'refused' | 'timedOut';
+  readonly result: RequestResult;
   readonly why: Why | undefined;
   /** Until the answer, or until now. */
   readonly latency: Micros;
@@ -87,12 +89,8 @@ export function findingsOf({ requests: { lostWrites, measurer } }: Simulation) {
   };
 }
 
-const RESULTS = { ok: 'ok', declined: 'declined', failed: 'refused', unknown: 'timedOut' } as const;
-
 export function shownRequest(simulation: Simulation, record: OperationRecord): ShownRequest {
   const { id, service, op, outcome, why, seen, invokedAt, finishedAt } = record;
-  const { isLost, isStale } = findingsOf(simulation);
-  const answer = outcome ? RESULTS[outcome] : 'waiting';
   return {
     id,
     client: simulation.scenario.clients[record.client]!.id,
@@ -100,7 +98,7 @@ export function shownRequest(simulation: Simulation, record: OperationRecord): S
     host: hostOf(simulation, record),
     answeredBy: answererOf(simulation, record),
     op,
-    result: isLost(record) ? 'lost' : isStale(record) ? 'stale' : answer,
+    result: resultsOf(simulation).resultOf(record),
     why,
     latency: (outcome ? finishedAt : simulation.now) - invokedAt,
     seen: seen ? shownValue(simulation, service, op.key, seen) : null,

@@ -17,6 +17,8 @@ export interface QueueMechanism extends Named, MechanismFilter {
   readonly view: 'queue';
   /** Also draws the payments that a retry had debited twice. */
   readonly repeatedDebits?: boolean;
+  /** The least number of requests that the marks are scaled for, so that runs can be compared. */
+  readonly total?: number;
 }
 
 export interface LogMechanism extends Named, MechanismFilter {

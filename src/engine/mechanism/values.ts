@@ -7,9 +7,10 @@ import { reconcile } from '../money/reconciliation.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { amountOf } from '../model.ts';
 import type { Micros, Value } from '../model.ts';
+import { resultsOf } from '../reading/results.ts';
+import type { ResultCounts } from '../reading/results.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import {
-  findingsOf,
   hostOf,
   hostsToShow,
   isConfirmedWrite,
@@ -36,9 +37,7 @@ export interface ValueSide {
   /** The sum of the writes that this side confirmed during the partition. */
   readonly change: number;
   readonly writes: number;
-  readonly lost: number;
-  readonly stale: number;
-  readonly unanswered: number;
+  readonly counts: ResultCounts;
   /** True if its latest requests all went unanswered. */
   readonly isUnavailable: boolean;
   /** True if `request` was accepted, and later declined by the service that holds the account. */
@@ -152,7 +151,7 @@ function partitionOf(
   const during = requests.filter(
     ({ invokedAt }) => invokedAt >= since && invokedAt < (until ?? Infinity),
   );
-  const { isLost, isStale } = findingsOf(simulation);
+  const { count } = resultsOf(simulation);
   const isThroughFlow = during.some((one) => one.byHand && one.service !== service);
   const declined = (isThroughFlow ? reconcile(simulation).conflicts : []).flatMap(
     ({ kind, payments }) => (kind === 'declined' ? payments : []),
@@ -185,9 +184,7 @@ function partitionOf(
           timestampOf(hosts) < timestampOf(owners),
         change: changeOf(own),
         writes: own.filter(isConfirmedWrite).length,
-        lost: own.filter(isLost).length,
-        stale: own.filter(isStale).length,
-        unanswered: own.filter(isUnanswered).length,
+        counts: count(own),
         isUnavailable: recent.length > 0 && recent.every(isUnanswered),
         isDeclinedLater: declined.some(({ id }) => id === latest?.id),
         request: latest ? { ...shownRequest(simulation, latest), service } : null,

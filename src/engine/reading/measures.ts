@@ -21,6 +21,8 @@ import { partitionTime } from './minority.ts';
 import { changesByReplica, countOscillations, countVerdicts, decided } from './policy-verdicts.ts';
 import { displayedAt, runningReplicas, sidesNow } from './replica-view.ts';
 import { READ_VALUE_MEASURES } from './read-values.ts';
+import { resultsOf } from './results.ts';
+import type { RequestResult } from './results.ts';
 import { keysOf, latencyOf, matches, selectOperations, timeOf } from './select.ts';
 import type { DiscrepancyFilter, Filter, KeyFilter, Measure, Moment } from './types.ts';
 import type { MeasureParameters, ReplicaFilter, ReadingResult } from './types.ts';
@@ -67,6 +69,20 @@ const among = (run: Simulation, filter: Filter, ids: readonly number[]): Operati
   const wanted = new Set(ids);
   return selectOperations(run, filter).filter(({ id }) => wanted.has(id));
 };
+
+function lostWrites(run: Simulation, filter: MeasureParameters['lostWrites']): Operations {
+  const lost = run.requests.lostWrites.filter(({ cause }) => matches(filter.cause, cause));
+  return among(
+    run,
+    filter,
+    lost.map(({ version }) => version),
+  );
+}
+
+function withResult(run: Simulation, all: Operations, wanted: RequestResult): Operations {
+  const { resultOf } = resultsOf(run);
+  return all.filter((one) => resultOf(one) === wanted);
+}
 
 const contents = (run: Simulation, filter: ReplicaFilter) =>
   keysOf(run, filter).flatMap(({ service, key, replicas }) =>
@@ -129,6 +145,8 @@ function posted(run: Simulation, filter: Filter): Operations {
 export const OBSERVED: readonly Measure[] = [
   'violations',
   'lostWrites',
+  'atRisk',
+  'erased',
   'recoveryPoint',
   'splitBrainTime',
   'violatingAnswers',
@@ -213,16 +231,9 @@ export const MEASURES: {
     return counted(lower);
   },
   ...READ_VALUE_MEASURES,
-  lostWrites(run, filter) {
-    const lost = run.measures().lostWrites.filter(({ cause }) => matches(filter.cause, cause));
-    return counted(
-      among(
-        run,
-        filter,
-        lost.map(({ version }) => version),
-      ),
-    );
-  },
+  lostWrites: (run, filter) => counted(lostWrites(run, filter)),
+  atRisk: (run, filter) => counted(withResult(run, finished(run, filter), 'atRisk')),
+  erased: (run, filter) => counted(withResult(run, lostWrites(run, filter), 'lost')),
   violatingAnswers(run, filter) {
     const { violations } = run.measures();
     const ids = violations.flatMap((one) => (one.kind === 'fork' ? one.versions : [one.blame]));

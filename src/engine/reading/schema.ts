@@ -99,6 +99,7 @@ const TAKES: { readonly [M in Measure]: Entries<MeasureParameters[M]> } = {
   latency: { ...filter, percentile: number(0, 100) },
   valueAge: { ...filter, percentile: number(0, 100) },
   lostWrites: { ...filter, cause: optional(v.picklist(CAUSES)) },
+  erased: { ...filter, cause: optional(v.picklist(CAUSES)) },
   prepared: { ...filter, participant: names },
   completionTime: { ...filter, since: moment },
   stored: replicas,

@@ -66,6 +66,7 @@ export const OPERATION_MEASURES = [
   'keys',
   'age',
   'staleReads',
+  'atRisk',
   'staleness',
   'ageViolations',
   'violations',
@@ -102,6 +103,7 @@ export interface MeasureParameters extends Record<(typeof OPERATION_MEASURES)[nu
   latency: Filter & { readonly percentile: number };
   valueAge: Filter & { readonly percentile: number };
   lostWrites: Filter & { readonly cause?: LostWrite['cause'] };
+  erased: MeasureParameters['lostWrites'];
   lostMerges: { readonly service: string };
   splitBrainTime: { readonly service?: string };
   replicationLag: { readonly service: string; readonly host?: Names };

@@ -124,9 +124,9 @@ class ComposedSimulation implements Simulation {
     return { rejections: this.kernel.rejections, rate, waiting, waitingClients, retrying, skipped };
   }
   get requests(): Simulation['requests'] {
-    const [{ history, log, room }, measurer] = [this.clients, this.requireMeasurer()];
+    const [{ history, log, room, firstTries }, measurer] = [this.clients, this.requireMeasurer()];
     const queued = room.tickets.filter((ticket) => typeof ticket !== 'number');
-    return { history, log, queued, measurer, lostWrites: measurer.lostWrites };
+    return { history, log, queued, firstTries, measurer, lostWrites: measurer.lostWrites };
   }
   firstTry(id: OperationId): OperationId | undefined {
     return this.clients.firstTries.get(id);

@@ -7,6 +7,7 @@ import type { Micros } from '../model.ts';
 import { allMet, readingsIn } from '../reading/conditions.ts';
 import type { Condition } from '../reading/conditions.ts';
 import { pickReadings, sharedRuns, simulationFor, valuesOf } from '../reading/evaluate.ts';
+import { withResultParts } from '../reading/results.ts';
 import { STRATEGY } from '../scenario/strategies.ts';
 import type { Run, Setting } from '../scenario/types.ts';
 import { repairInterventions } from '../simulation/repair-all.ts';
@@ -199,7 +200,7 @@ class DemoPlanner {
 
   private moment(textKeys: readonly string[], quoted: readonly string[]): DemoMoment {
     const readings = pickReadings(this.input.system.readings, [...quoted, ...this.columns]);
-    const values = valuesOf(readings, this.simulation);
+    const values = valuesOf(withResultParts(readings), this.simulation);
     return { at: this.now, run: this.setup, textKeys, values, speed: this.playedSpeed };
   }
 

@@ -5,7 +5,6 @@ import { CASSANDRA_INDIA } from './cassandra-india/index.ts';
 import { DELIVERY } from './delivery/index.ts';
 import { EDGE } from './edge/index.ts';
 import { FLIPKART } from './flipkart/index.ts';
-import { withGuide } from './guide/index.ts';
 import { LEDGERS } from './ledgers/index.ts';
 import { IRCTC } from './irctc/index.ts';
 import { MERGING } from './merging/index.ts';
@@ -43,7 +42,7 @@ export const BUILT_IN_SYSTEMS: readonly SystemRecord[] = [
   EDGE,
   WHATSAPP,
   NETWORK_TIERS,
-].map(withGuide);
+];
 
 export const builtInSystem = (name: string): SystemRecord | undefined =>
   BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === name);

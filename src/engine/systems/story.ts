@@ -103,6 +103,12 @@ export interface SystemStory {
 /** A captioned step that fires once all the conditions hold. */
 export const on = (say: string, ...when: Condition[]): DemoStep => ({ when, say });
 
+/** The options are worded by the texts `prediction.1`, `prediction.2` and so on. */
+export const predict = (demo: string, ...options: Condition[][]): Prediction => ({
+  demo,
+  options: options.map((conditions, index) => ({ if: conditions, say: `prediction.${index + 1}` })),
+});
+
 /** Holds the last step back until `duration` after the demo's start. */
 export const lasting = (duration: Micros, steps: readonly DemoStep[]): DemoStep[] => [
   ...steps.slice(0, -1),

@@ -3,20 +3,20 @@ export type Language = 'en' | 'hi-Latn' | 'hi';
 
 export type SystemText = Readonly<Record<string, string>>;
 
-/** Matches `{metric}`, or `{metric|one|other}`, which adds a singular or plural noun to the value. */
-export const PLACEHOLDER = /\{([^{}|]+)(?:\|([^{}|]*)\|([^{}|]*))?\}/g;
+/**
+ * Matches `{metric}`; `{metric|one|other}`, which adds a singular or plural noun to the value; or `{metric|named}`, which
+ * adds the names of the results that it counts.
+ */
+export const PLACEHOLDER = /\{([^{}|]+)(?:\|([^{}|]*)\|([^{}|]*)|\|(named))?\}/g;
 
 export const readingsInTemplate = (template: string): string[] =>
   [...template.matchAll(PLACEHOLDER)].map(([, name]) => name!);
 
-/** Loads `NAME/text/LANGUAGE.ts`, and the system's part of `guide/text/LANGUAGE.ts`. Rejects if there is no such built-in system. */
+/** Rejects if there is no such built-in system. */
 export async function loadText(name: string, language: Language): Promise<SystemText> {
   const file = language.toLowerCase();
-  const [{ text }, { guide }] = await Promise.all([
-    import(`./${name}/text/${file}.ts`) as Promise<{ text: SystemText }>,
-    import(`./guide/text/${file}.ts`) as Promise<{ guide: Readonly<Record<string, SystemText>> }>,
-  ]);
-  return { ...text, ...guide[name] };
+  const { text } = (await import(`./${name}/text/${file}.ts`)) as { text: SystemText };
+  return text;
 }
 
 /** Fallback order for a missing translation. */

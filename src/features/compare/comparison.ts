@@ -7,7 +7,7 @@ import type { ShownOutcomes } from '../../worker/shared/metrics.ts';
 import type { State } from '../../app/state/state.ts';
 import { shortTime } from '../../i18n/format.ts';
 import type { Messages } from '../../i18n/en.ts';
-import { outcomeGrade, gradedVerdict } from '../../wording/outcomes.ts';
+import { outcomeGrade, verdictsOf } from '../../wording/outcomes.ts';
 
 export type ComparedSystem = Pick<
   State,
@@ -76,8 +76,9 @@ export function winnersOf(
   const consistentAmong = (kind: 'isRegister' | 'merges'): number[] | null => {
     const among = positions(systems, ({ scenario }) => focusOf(scenario)[kind]);
     const isGood = (index: number): boolean =>
-      gradedVerdict(words, systems[index]!.scenario, metrics[index]!, counted[index]!).grade ===
-      'good';
+      verdictsOf(words, systems[index]!.scenario, metrics[index]!, counted[index]!)[
+        kind === 'merges' ? 'convergence' : 'consistency'
+      ].grade === 'good';
     return among.length === 0 ? null : among.filter(isGood);
   };
   return {

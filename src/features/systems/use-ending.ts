@@ -5,13 +5,13 @@ import { useReadings } from '../../views/systems/system.ts';
 
 /** The system's summary of the run so far. Null until the readings that it quotes are measured. */
 export function useEnding(): string | null {
-  const { system } = useShell();
+  const { system, words } = useShell();
   const values = useReadings(
     system ? readingsForEndings(system.record, undefined, system.text) : [],
   );
   if (!system || !values) return null;
   const { record, text } = system;
   return endingOf(record, undefined, values)
-    .map((key) => filled(text[key] ?? key, record.readings, values))
+    .map((key) => filled(words, text[key] ?? key, record.readings, values))
     .join(' ');
 }

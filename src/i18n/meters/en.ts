@@ -6,7 +6,7 @@ import type { ValueNounsEn } from '../datatypes/en.ts';
 const meterMessages = (nouns: ValueNounsEn) => ({
   answeredTerm: 'Availability',
   answeredMeans:
-    'Available means that every request to a running replica gets an answer. “Not enough left” is an answer; “Unavailable” and “Pending” are not.',
+    'Available means that every request to a running replica gets an answer. “Not enough left” is an answer; “Refused” and “Pending” are not.',
   row: (p: { place: string; answered: number; requestCount: number }) =>
     `${p.place}: ${count(p.answered)} of ${count(p.requestCount)} answered. Show these operations.`,
   formal: 'By definition, since the start',

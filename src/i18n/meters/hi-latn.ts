@@ -7,7 +7,7 @@ import type { ValueNounsHi } from '../datatypes/hi.ts';
 const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
   answeredTerm: 'Availability',
   answeredMeans:
-    'Available ka matlab hai ki chalu replica ko bheji har request ka jawab mile. “Itna bacha nahi” bhi jawab hai; “Unavailable” aur “Pending” jawab nahi hain.',
+    'Available ka matlab hai ki chalu replica ko bheji har request ka jawab mile. “Itna bacha nahi” bhi jawab hai; “Mana hua” aur “Pending” jawab nahi hain.',
   row: (p) =>
     `${p.place}: ${count(p.requestCount)} mein se ${count(p.answered)} ko jawab mila. Yeh operations dikhaiye.`,
   formal: 'Definition ke hisaab se, shuru se',

@@ -7,7 +7,7 @@ import type { ValueNounsHi } from '../datatypes/hi.ts';
 const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
   answeredTerm: 'Availability',
   answeredMeans:
-    'Available का मतलब है कि चालू replica को भेजी हर रिक्वेस्ट का जवाब मिले। “इतना बचा नहीं” भी जवाब है; “Unavailable” और “पेंडिंग” जवाब नहीं हैं।',
+    'Available का मतलब है कि चालू replica को भेजी हर रिक्वेस्ट का जवाब मिले। “इतना बचा नहीं” भी जवाब है; “मना हुआ” और “पेंडिंग” जवाब नहीं हैं।',
   row: (p) =>
     `${p.place}: ${count(p.requestCount)} में से ${count(p.answered)} को जवाब मिला। ये ऑपरेशन दिखाइए।`,
   formal: 'परिभाषा के हिसाब से, शुरू से',

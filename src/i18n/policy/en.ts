@@ -1,9 +1,9 @@
 export const en = {
   recent: ({ windowLength }: { windowLength: string }) => `Last ${windowLength}`,
-  unanswered: 'unanswered',
+  unanswered: 'refused or timed out',
   noAction: 'no action',
   row: (p: { place: string; policyChangeCount: number; unanswered: number }) =>
-    `${p.place}. Changes by the policy: ${p.policyChangeCount}. Requests unanswered: ${p.unanswered}.`,
+    `${p.place}. Changes by the policy: ${p.policyChangeCount}. Refused or timed out: ${p.unanswered}.`,
   latest: 'The policy’s latest changes',
   none: 'The policy has changed nothing so far.',
 };

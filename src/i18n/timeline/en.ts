@@ -120,10 +120,10 @@ const timelineMessages = (nouns: ValueNounsEn) => ({
     outcome: {
       ok: 'done',
       declined: 'declined',
-      failed: 'unavailable',
-      unknown: 'pending for good',
+      failed: 'refused',
+      unknown: 'timed out',
       lost: 'confirmed, then lost',
-      open: 'no answer yet',
+      open: 'waiting',
       absent: 'never asked',
     } satisfies Record<OutcomeWord, string>,
     contradictions: (p: { countInThisBranch: number; countInOtherBranch: number }) =>

@@ -112,10 +112,10 @@ const timelineMessages = (nouns: ValueNounsHi): TimeMessages => ({
     outcome: {
       ok: 'ho gaya',
       declined: 'declined',
-      failed: 'unavailable',
-      unknown: 'pending hi raha',
+      failed: 'mana hua',
+      unknown: 'timeout hua',
       lost: 'confirm hua, phir kho gaya',
-      open: 'jawab abhi nahi',
+      open: 'intezaar mein',
       absent: 'poocha hi nahi',
     },
     contradictions: (p) =>

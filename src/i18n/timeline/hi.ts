@@ -109,10 +109,10 @@ const timelineMessages = (nouns: ValueNounsHi): TimeMessages => ({
     outcome: {
       ok: 'हो गया',
       declined: 'डिक्लाइन',
-      failed: 'unavailable',
-      unknown: 'पेंडिंग ही रहा',
+      failed: 'मना हुआ',
+      unknown: 'timeout हुआ',
       lost: 'कन्फ़र्म हुआ, फिर खो गया',
-      open: 'जवाब अभी नहीं',
+      open: 'इंतज़ार में',
       absent: 'पूछा ही नहीं',
     },
     contradictions: (p) =>

@@ -3,6 +3,7 @@ import type { Scenario } from '../../engine/index.ts';
 import { focusOf, focusOptions } from '../../app/run/focus.ts';
 import type { ShownOutcomes } from '../../worker/shared/metrics.ts';
 import { placeName } from '../../i18n/names.ts';
+import { answeredText } from '../../i18n/scoreboard.ts';
 import { useMessages, useShell } from '../../kit/context.ts';
 import { systemMessage } from '../../views/choices/controls.ts';
 import { availabilitySteps } from '../../wording/chart-series.ts';
@@ -65,11 +66,9 @@ function Lane({ view, side }: ViewProps & { readonly side?: ShownOutcomes['sides
     <div className="live-lane" style={{ '--side': colour } as CSSProperties}>
       {share.closed === 0 ? (
         <p className="live-none">
-          {
-            text.availability[
-              outcomes.waiting > 0 ? 'waiting' : outcomes.down > 0 ? 'allDown' : 'noRequests'
-            ]
-          }
+          {outcomes.waiting > 0 && !side
+            ? answeredText(words, outcomes)
+            : text.availability[outcomes.down > 0 ? 'allDown' : 'noRequests']}
         </p>
       ) : (
         <p className="live-share" data-grade={grade} title={text.availability.of(share)}>

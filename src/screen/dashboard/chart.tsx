@@ -4,6 +4,7 @@
  */
 import { scaleLinear } from 'd3';
 import type { MouseEvent } from 'react';
+import { count } from '../../i18n/format.ts';
 import { useShell } from '../../kit/context.ts';
 import type { ChartPoint } from '../../wording/chart-series.ts';
 import { Chart, type Series } from '../../kit/chart/chart.tsx';
@@ -15,20 +16,27 @@ interface ChartProps extends ViewProps {
   /** The top of the scale, unless a line goes higher. */
   readonly minScaleTop: number;
   readonly isStepped?: boolean;
+  /** For a count of anomalies: its line before the window. The ends of both lines are then labelled. */
+  readonly earlierPointsOf?: ChartProps['pointsOf'] | undefined;
   readonly pointsOf: (run: WindowOutcomes) => readonly ChartPoint[];
 }
 
-export function RowChart({ view, colour, pointsOf, ...props }: ChartProps) {
+export function RowChart({ view, colour, pointsOf, earlierPointsOf, ...props }: ChartProps) {
   const { x, metrics, otherMode } = view;
-  const { store, actions } = useShell().app;
+  const { app, words } = useShell();
+  const { store, actions } = app;
   const [own, dashed] = [pointsOf(view), otherMode ? pointsOf(otherMode) : []];
-  const max = [...own, ...dashed].reduce(
-    (most, { value }) => Math.max(most, value),
-    props.minScaleTop,
+  const [earlier, dashedEarlier] = [view, otherMode].map((run) =>
+    run ? earlierPointsOf?.(run) : undefined,
   );
+  const max = [own, dashed, earlier ?? [], dashedEarlier ?? []]
+    .flat()
+    .reduce((most, { value }) => Math.max(most, value), props.minScaleTop);
   const y = scaleLinear([0, max], [100, 0]);
   const series: Series[] = [
+    ...(dashedEarlier?.length ? [{ points: dashedEarlier, lineStyle: 'other' }] : []),
     ...(otherMode ? [{ points: dashed, lineStyle: 'other' }] : []),
+    ...(earlier?.length ? [{ points: earlier, colour: 'var(--ink2)' }] : []),
     { points: own, marker: 'dot', markedPoints: own.slice(-1) },
   ];
   const seek = ({ clientX, currentTarget }: MouseEvent): void => {
@@ -37,7 +45,6 @@ export function RowChart({ view, colour, pointsOf, ...props }: ChartProps) {
       Math.min(store.getState().playedUntil, x.invert(((clientX - left) / width) * 100)),
     );
   };
-  const { kind, since, until } = view.outcomes.window;
   return (
     <div className="live-plot" style={{ color: colour }}>
       {/* Click-to-seek needs no key handler: keyboard users seek with the bottom bar's slider. */}
@@ -52,18 +59,30 @@ export function RowChart({ view, colour, pointsOf, ...props }: ChartProps) {
           isStepped={props.isStepped}
           isStretched
         >
-          {kind !== 'run' && (
-            <g className="live-band">
-              <rect
-                x={x(since)}
-                width={Math.max(0, x(until ?? metrics.time) - x(since))}
-                height={100}
-              />
-              <path d={`M${x(since)},0V100`} />
+          {view.bands.map(({ from, to }) => (
+            <g key={from} className="live-band">
+              <rect x={from} width={to - from} height={100} />
+              <path d={`M${from},0V100`} />
             </g>
-          )}
+          ))}
           <path className="live-now" d={`M${x(metrics.time)},100H0`} />
         </Chart>
+        {[earlier, earlier && own].map((line, index) => {
+          const end = line?.at(-1);
+          if (!end?.value) return null;
+          const place = { right: `${100 - x(end.at)}%`, top: `${y(end.value)}%` };
+          return (
+            <b
+              key={index}
+              className="live-end"
+              data-earlier={line === earlier || undefined}
+              style={place}
+            >
+              <span>{count(end.value)}</span>
+              {line === own && <span>{words.outcomes.count.anomalies({ count: end.value })}</span>}
+            </b>
+          );
+        })}
       </div>
     </div>
   );

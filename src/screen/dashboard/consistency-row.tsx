@@ -1,16 +1,22 @@
 import { useState } from 'react';
+import type { AmountRange } from '../../engine/internal.ts';
 import { focusOf } from '../../app/run/focus.ts';
 import { hasScriptedClients } from '../../app/run/traffic.ts';
 import type { Messages } from '../../i18n/en.ts';
+import { rupees } from '../../i18n/format.ts';
 import { useApp, useMessages } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { hasPlainWallets } from '../../wording/caption-facts.ts';
-import { anomalyPoints, divergenceSteps } from '../../wording/chart-series.ts';
+import {
+  anomalyPoints,
+  divergenceSteps,
+  earlierAnomalyPoints,
+} from '../../wording/chart-series.ts';
 import { behindLabel, isOverdrawn } from '../../wording/figures.ts';
 import { anomalyText } from '../../wording/outcomes.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import { RowChart } from './chart.tsx';
-import { useVerdict } from '../../views/meters/use-verdict.ts';
+import { useVerdicts } from '../../views/meters/use-verdict.ts';
 import { RowHeading } from './parts.tsx';
 import { useSeeWhy } from './use-see-why.ts';
 import { rowName } from './view.ts';
@@ -61,12 +67,27 @@ function explanationOf(words: Messages, view: DashboardView, isLesson: boolean):
 /** Counts the anomalies. The only one of a scripted run is its point, and no caption tells it. */
 function anomaliesText(words: Messages, view: DashboardView): string {
   const { scenario, outcomes } = view;
-  const { anomalies, example } = outcomes;
-  const total = amongAnswers(view) ?? words.outcomes.count.anomalies({ count: anomalies });
+  const { anomalies, example, foundAfter } = outcomes;
+  const { count } = words.outcomes;
+  const all = count.anomalies({ count: anomalies });
+  // Without this, the curve would seem to rise outside its window.
+  const isLate = outcomes.window.kind === 'fault' && foundAfter && view.runName === undefined;
+  const total = isLate
+    ? `${all}, ${count.later({ count: foundAfter })}`
+    : (amongAnswers(view) ?? all);
   const isInCaption = example?.record?.byHand === true && hasPlainWallets(scenario);
   return anomalies === 1 && example && !isInCaption && !scenario.crowd?.size
     ? `${total}: ${anomalyText(words, scenario, example)}`
     : total;
+}
+
+function balanceText(
+  text: DashboardView['text']['consistency'],
+  { least, most }: AmountRange,
+): string {
+  const range = (from: number, to: number) => [...new Set([from, to])].map(rupees).join('–');
+  if (most < 0) return text.overspent({ amount: range(-most, -least) });
+  return text.shouldBe({ amount: range(least, most) });
 }
 
 export function ConsistencyRow({ view }: ViewProps) {
@@ -75,21 +96,29 @@ export function ConsistencyRow({ view }: ViewProps) {
   const { consistency: strings } = view.text;
   const { anomalies } = outcomes;
   const { merges, isRegister, service, settings } = focusOf(scenario);
-  const { property, grade, text } = useVerdict(scenario, metrics, outcomes);
-  const { term } = view.text[property];
+  const { consistency, convergence, brokenInvariant } = useVerdicts(scenario, metrics, outcomes);
+  const { grade, text } = consistency;
+  const { term } = strings;
+  const beside =
+    brokenInvariant === null
+      ? merges && convergence
+      : { grade: 'bad' as const, text: brokenInvariant };
+  const balance = useApp(
+    ({ summary: { expectedBalance: range } }) => range && balanceText(strings, range),
+  );
+  // Under consensus a replica with another balance is only behind.
+  const isBalanceWrong = balance && (!isTotallyOrdered || metrics.wholeRun.lostWrite > 0);
   const seeWhy = useSeeWhy(metrics);
   const isLesson = useApp(inLesson);
   // Where no checker applies, a zero would suggest that the run had passed.
   const isCounted = isRegister || anomalies > 0;
   const pointsOf = (run: WindowOutcomes) =>
-    isCounted ? anomalyPoints(run.metrics) : divergenceSteps(run.metrics, service);
+    isCounted ? anomalyPoints(run.outcomes, run.metrics) : divergenceSteps(run.metrics, service);
   const registerGloss =
     isTotallyOrdered && settings.raft?.reads === 'local' ? strings.localReads : strings.gloss;
-  const gloss = {
-    consistency: registerGloss,
-    convergence: strings[isTotallyOrdered ? 'orderedGloss' : 'mergingGloss'],
-    invariant: view.text.invariant.gloss,
-  }[property];
+  const gloss = merges
+    ? strings[isTotallyOrdered ? 'orderedGloss' : 'mergingGloss']
+    : registerGloss;
   // The explanation can go back to before the anomaly. The button must outlast that, to take the focus again.
   const mode = useApp((state) => state.mode);
   const [explainedMode, setExplainedMode] = useState<string | null>(null);
@@ -103,15 +132,21 @@ export function ConsistencyRow({ view }: ViewProps) {
     <section className="live-row" data-row="consistency" aria-label={rowName(view, term)}>
       <div className="live-figures">
         <RowHeading glossaryTerm={term} gloss={gloss} isNews={gloss !== strings.gloss} />
-        {/* Divergence changes too often to be announced. */}
-        <p className="live-main" data-grade={grade} aria-live={merges ? 'off' : 'polite'}>
+        <p className="live-main" data-grade={grade} aria-live="polite">
           <GradeMark grade={grade} />
           {text}
         </p>
         <div className="live-sum">
           <p className="live-finding">
+            {beside && (
+              <b data-grade={beside.grade}>
+                <GradeMark grade={beside.grade} />
+                {beside.text}.{' '}
+              </b>
+            )}
             {anomalies > 0 ? anomaliesText(words, view) : explanationOf(words, view, isLesson)}
           </p>
+          {isBalanceWrong && <p className="live-balance">{balance}</p>}
           {hasMoreToSay && metrics.wholeRun.availability.answered > 0 && (
             <button type="button" className="live-why" onClick={explain}>
               {words.verdict.seeWhy}
@@ -131,6 +166,9 @@ export function ConsistencyRow({ view }: ViewProps) {
           colour={COLOURS[isCounted ? grade : 'none']}
           minScaleTop={LEAST_MAX}
           isStepped={!isCounted}
+          earlierPointsOf={
+            isCounted ? (run) => earlierAnomalyPoints(run.outcomes, run.metrics) : undefined
+          }
           pointsOf={pointsOf}
         />
       )}

@@ -42,16 +42,14 @@ export function RunRows({ text, runName }: TextProps & { readonly runName: strin
 }
 
 function Rows({ view, isInert }: ViewProps & { readonly isInert?: boolean }) {
-  const { x, outcomes, metrics } = view;
-  const { kind, since, until } = outcomes.window;
   return (
     <div className="live-rows" inert={isInert}>
       <div className="live-charted">
-        {kind !== 'run' && (
-          <div className="live-window">
-            <i style={{ left: `${x(since)}%`, right: `${100 - x(until ?? metrics.time)}%` }} />
-          </div>
-        )}
+        <div className="live-window">
+          {view.bands.map(({ from, to }) => (
+            <i key={from} style={{ left: `${from}%`, right: `${100 - to}%` }} />
+          ))}
+        </div>
         <AvailabilityRow view={view} />
         <ConsistencyRow view={view} />
       </div>

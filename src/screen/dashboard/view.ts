@@ -10,6 +10,7 @@ import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
 import type { Metrics, ShownOutcomes } from '../../worker/shared/metrics.ts';
 import { useApp } from '../../kit/context.ts';
 import { useModeName } from '../../views/choices/controls.ts';
+import { shadedStretches } from '../../wording/chart-series.ts';
 
 /** Minimum span of the time axis, so that a new run fills the charts from the left. */
 const LEAST_SPAN: Micros = 10 * SECOND;
@@ -35,6 +36,8 @@ export interface DashboardView extends WindowOutcomes {
     | null;
   /** Maps simulated time to percent of a chart's width. Shared by all charts. */
   readonly x: ScaleLinear<number, number>;
+  /** What is shaded, in percent of a chart's width. */
+  readonly bands: readonly { readonly from: number; readonly to: number }[];
 }
 
 export interface ViewProps {
@@ -73,6 +76,9 @@ export function useView(text: DashboardMessages, hasOtherMode: boolean): Dashboa
     // Traffic begins after a second, which would be a gap at the left of every chart.
     const start =
       (metrics.series[0]?.at ?? 0) >= SECOND && (kind === 'run' || since >= SECOND) ? SECOND : 0;
+    const x = scaleLinear([start, Math.max(LEAST_SPAN, playedUntil, metrics.time)], [0, 100]).clamp(
+      true,
+    );
     return {
       text,
       scenario,
@@ -82,9 +88,11 @@ export function useView(text: DashboardMessages, hasOtherMode: boolean): Dashboa
         other && lead <= LAG_ALLOWED
           ? { mode: other.mode, name, ...counted(other.metrics), isBehind }
           : null,
-      x: scaleLinear([start, Math.max(LEAST_SPAN, playedUntil, metrics.time)], [0, 100]).clamp(
-        true,
-      ),
+      x,
+      bands: shadedStretches(metrics).map((one) => ({
+        from: x(one.since),
+        to: x(one.until ?? metrics.time),
+      })),
     };
   }, [text, scenario, metrics, other, playedUntil, speed, isTotallyOrdered, isWholeRun, name]);
 }

@@ -1,11 +1,13 @@
 /** CAP's two properties, as the run has measured them so far. */
 import { hasTraffic } from '../../app/figure/figure-run.ts';
-import { useApp } from '../../kit/context.ts';
+import { focusOf } from '../../app/run/focus.ts';
+import { useApp, useMessages } from '../../kit/context.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
-import { useVerdict } from '../../views/meters/use-verdict.ts';
+import { useVerdicts } from '../../views/meters/use-verdict.ts';
 import { availabilityText } from '../../wording/figures.ts';
 import { outcomeGrade } from '../../wording/outcomes.ts';
 import type { GradedText } from '../../wording/outcomes.ts';
+import { isUnanswered, pastResultText } from '../../wording/phone-text.ts';
 import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
 import type { FigureMessages } from './text/en.ts';
 
@@ -15,7 +17,13 @@ export function Verdicts({ text }: { readonly text: FigureMessages }) {
   const isBusy = useApp(hasTraffic);
   // A handful of requests is judged as a whole, and traffic in the dashboard's window.
   const outcomes = outcomesIn(metrics, !isBusy);
-  const consistency = useVerdict(scenario, metrics, outcomes);
+  const { consistency, convergence, brokenInvariant } = useVerdicts(scenario, metrics, outcomes);
+  const words = useMessages();
+  // The sentence under the picture is about the latest request, so a verdict on an earlier one says when.
+  const past = useApp(({ summary: { operations, time } }) => {
+    const missed = isBusy ? undefined : operations.findLast(isUnanswered);
+    return missed && missed !== operations.at(-1) ? pastResultText(words, missed, time) : null;
+  });
   const grade = outcomeGrade(outcomes);
   // CAP asks about every working replica, also one that no phone has tried yet.
   const isRefusing = useApp(({ summary }) => Object.keys(summary.refusedByHost ?? {}).length > 0);
@@ -23,11 +31,18 @@ export function Verdicts({ text }: { readonly text: FigureMessages }) {
     ? { grade, text: text.availability({ share: availabilityText(outcomes.availability) }) }
     : grade === 'good' && !isRefusing
       ? { grade, text: text.available }
-      : { grade: 'bad', text: text.notAvailable };
+      : {
+          grade: 'bad',
+          text: past && !isRefusing ? `${text.notAvailable}: ${past}` : text.notAvailable,
+        };
+  const rows = [availability, consistency];
+  if (focusOf(scenario).merges)
+    rows.splice(1, 1, { ...consistency, text: `Consistency: ${consistency.text}` }, convergence);
+  if (brokenInvariant !== null) rows.push({ grade: 'bad', text: brokenInvariant });
   return (
     <p className="run-figure-verdicts">
       {grade !== 'none' &&
-        [availability, consistency].map((verdict, index) => (
+        rows.map((verdict, index) => (
           <b key={index} data-grade={verdict.grade}>
             <GradeMark grade={verdict.grade} /> {verdict.text}{' '}
           </b>

@@ -5,7 +5,13 @@ import { personInitial, personName } from '../../i18n/names.ts';
 import { useApp, useShell, useMessages } from '../../kit/context.ts';
 import { hasFlows } from '../../wording/has-flows.ts';
 import { displayValueText, signText } from '../../kit/value-text.ts';
-import { amountAsked, ticketText, type PhoneResultText } from '../../wording/phone-text.ts';
+import {
+  ageText,
+  amountAsked,
+  isUnanswered,
+  ticketText,
+  type PhoneResultText,
+} from '../../wording/phone-text.ts';
 import { askedHost, whereIs } from '../../wording/client-location.ts';
 import { inLesson } from '../../app/player/guided.ts';
 
@@ -123,6 +129,28 @@ export function ValueAge(props: {
       <span className="only-wide">{repliedAt === 0 ? text.fromStart : text.ago(age)}</span>
       <span className="only-phone">{short}</span>
     </span>
+  );
+}
+
+/** A refusal this old could be taken for the state of the system now. */
+const OLD_RESULT = 3_000_000;
+
+/** Says when a request went unanswered, once that lies in the past. A lesson gives the time of every request. */
+export function ResultAge({ phone: { lastOperation: last } }: { readonly phone: PhoneState }) {
+  const words = useMessages();
+  const age = useApp((state) =>
+    last && isUnanswered(last) && state.playhead - last.finishedAt >= OLD_RESULT && !state.guided
+      ? ageText(words, last, state.playhead).replaceAll(' ', '\u00a0')
+      : null,
+  );
+  // The result is announced once, and not again every second.
+  return (
+    age && (
+      <small className="result-age" aria-live="off">
+        {' '}
+        {age}
+      </small>
+    )
   );
 }
 

@@ -8,7 +8,14 @@ import { shownPhones } from '../../kit/screen.ts';
 import { latestOf } from '../../wording/use-flows.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import { PhoneButtons, loadFlowPhone } from './phone-buttons.tsx';
-import { ValueAge, ClientBadge, Balance, usePhone, useDisplayedPhone } from './phone-parts.tsx';
+import {
+  ResultAge,
+  ValueAge,
+  ClientBadge,
+  Balance,
+  usePhone,
+  useDisplayedPhone,
+} from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
 
 /**
@@ -87,6 +94,7 @@ export function PhoneRow({ phone: known, index }: PhoneProps) {
             <span>
               <span>
                 <b>{ticket.headline}</b>
+                <ResultAge phone={phone} />
               </span>{' '}
               <span>{ticket.detail}</span>{' '}
               {ticket.refusedBy && <span>{ticket.refusedBy.short}</span>}

@@ -9,6 +9,7 @@ import { AmountSelect, Pay } from './phone-buttons.tsx';
 import {
   Balance,
   ClientBadge,
+  ResultAge,
   ValueAge,
   useDisplayedPhone,
   useLoss,
@@ -85,7 +86,10 @@ function Result(props: { readonly phone: Phone; readonly ticket: PhoneResultText
   return (
     <output data-result={mark}>
       <OutcomeMark kind={mark} />
-      <span className={isCheck ? 'sr-only' : undefined}>{headline}</span>{' '}
+      <span className={isCheck ? 'sr-only' : undefined}>
+        {headline}
+        <ResultAge phone={props.phone} />
+      </span>{' '}
       <span className={isCheck ? undefined : 'sr-only'}>
         {detail} {refusedBy?.short}
       </span>

@@ -1,25 +1,30 @@
-/** Availability and consistency in one line, which opens into the dashboard. */
+/** Availability and consistency in two short lines, which open into the dashboard. */
 import { useState } from 'react';
-import type { ReactNode } from 'react';
-import { invariantsOf } from '../../engine/internal.ts';
-import { currentMode, isVoted } from '../../app/run/main-service.ts';
-import type { DashboardMessages } from '../../i18n/dashboard/en.ts';
+import { focusOf } from '../../app/run/focus.ts';
 import { loadDashboard } from '../../i18n/dashboard/load.ts';
-import { useApp, useMessages, useShell } from '../../kit/context.ts';
-import { systemMessage } from '../../views/choices/controls.ts';
+import { answeredText } from '../../i18n/scoreboard.ts';
+import { useApp, useShell } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
-import { useBrokenInvariants } from '../../views/systems/invariants.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
-import { DashboardPlace } from '../dashboard/dashboard-place.tsx';
+import { systemMessage } from '../../views/choices/controls.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
-import { useVerdict } from '../../views/meters/use-verdict.ts';
-import { availabilityText } from '../../wording/figures.ts';
-import { outcomeGrade } from '../../wording/outcomes.ts';
-import type { GradedText, Verdict } from '../../wording/outcomes.ts';
+import { useVerdicts } from '../../views/meters/use-verdict.ts';
+import { useBrokenInvariants } from '../../views/systems/invariants.ts';
+import { outcomeGrade, verdictRows, windowLabel } from '../../wording/outcomes.ts';
+import type { GradedText, VerdictRow } from '../../wording/outcomes.ts';
 import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
+import { DashboardPlace } from '../dashboard/dashboard-place.tsx';
 
-export function LiveLine({ opensByDefault }: { readonly opensByDefault: boolean }) {
+interface RowsProps {
+  /** What judges all the strategies of a part. By default, what judges the data on display. */
+  readonly rows?: readonly VerdictRow[] | undefined;
+}
+
+export function LiveLine({
+  opensByDefault,
+  rows,
+}: RowsProps & { readonly opensByDefault: boolean }) {
   const labels = useLazy(loadDashboard);
   const isCompact = useBreakpoint('compact');
   const [chosen, choose] = useState<boolean | null>(null);
@@ -28,7 +33,7 @@ export function LiveLine({ opensByDefault }: { readonly opensByDefault: boolean 
     <div className="story-live">
       <button type="button" aria-expanded={isOpen} onClick={() => choose(!isOpen)}>
         <span className="sr-only">{labels?.line.dashboard} </span>
-        {!isOpen && <Figures />}
+        {!isOpen && <Figures rows={rows} />}
         <ToolIcon kind="down" />
       </button>
       {isOpen && <DashboardPlace />}
@@ -36,109 +41,62 @@ export function LiveLine({ opensByDefault }: { readonly opensByDefault: boolean 
   );
 }
 
-function Figures() {
+function Figures({ rows: ofPart }: RowsProps) {
   const labels = useLazy(loadDashboard);
-  const isCompact = useBreakpoint('compact');
+  const shell = useShell();
+  const { words } = shell;
   const scenario = useApp((state) => state.scenario);
   const metrics = useApp((state) => metricsOf(state.summary));
   const isWholeRun = useApp((state) => state.showWholeRun);
   const outcomes = outcomesIn(metrics, isWholeRun);
-  const verdict = useVerdict(scenario, metrics, outcomes);
-  // A request counts only once its last try ends, so the share would hide those who are being turned away.
-  const retrying = useApp(({ summary }) => summary.congestion?.retrying.length ?? 0);
+  const { consistency, convergence, brokenInvariant } = useVerdicts(scenario, metrics, outcomes);
+  const broken = useBrokenInvariants();
   if (!labels) return null;
-  const text = labels.line;
-  const { availability, overdue, firstTry, down } = outcomes;
-  const isInFault = outcomes.window.kind === 'fault';
+  const rows = ofPart ?? verdictRows([focusOf(scenario)], false);
+  const breach = broken?.[0]
+    ? (systemMessage(shell, `reading.${broken[0]}`) ?? broken[0])
+    : brokenInvariant;
+  const hasInvariantRow = rows.includes('invariant');
+  const invariant: GradedText =
+    breach === null
+      ? { grade: broken && outcomes.requests > 0 ? 'good' : 'none', text: labels.line.kept }
+      : { grade: 'bad', text: labels.line.broken };
   const grade = outcomeGrade(outcomes);
-  // The table and the mechanism view have the counts, so this only says what the share is of.
-  const qualifier = (): string => {
-    if (retrying > 0) return text.retrying;
-    if (outcomes.requests === 0) return text.noneYet;
-    if (overdue > 0) return text.othersWait;
-    if (down > 0) return text.withoutDown;
-    if (firstTry && firstTry.answered < firstTry.closed)
-      return labels.availability.firstTry({ answeredPercent: availabilityText(firstTry) });
-    if (!isInFault) return text.inTime;
-    return isCompact ? text.inFault : `${text.inTime}, ${text.inFault}`;
-  };
+  const isIdle = outcomes.availability.closed + outcomes.waiting === 0;
   return (
     <span className="story-figures">
       <span>
-        {labels.availability.term}{' '}
-        {retrying > 0 ? (
-          <b data-grade="partial">{text.unsettled}</b>
-        ) : (
-          <b data-grade={grade === 'good' ? 'none' : grade}>{availabilityText(availability)}</b>
-        )}{' '}
-        <small>{qualifier()}</small>{' '}
+        <span>
+          {labels.availability.term}{' '}
+          <b data-grade={grade === 'good' ? 'none' : grade}>
+            {isIdle
+              ? labels.availability[outcomes.down > 0 ? 'allDown' : 'noRequests']
+              : answeredText(words, outcomes)}
+          </b>{' '}
+        </span>
+        <small>{windowLabel(words, outcomes.window, isWholeRun)} </small>
       </span>
       <span>
-        <Correctness labels={labels} verdict={verdict} isIdle={outcomes.requests === 0} />
+        {rows.includes('consistency') && (
+          <Judgement term={labels.consistency.term} {...consistency} />
+        )}
+        {rows.includes('convergence') && <Judgement {...convergence} />}
+        {hasInvariantRow && <Judgement term={labels.invariant.term} {...invariant} />}
+        {!hasInvariantRow && breach !== null && consistency.grade !== 'bad' && (
+          <Judgement grade="bad" text={breach} />
+        )}
       </span>
     </span>
   );
 }
 
-/** The checker's verdict or, where that says nothing, whether the system's own invariants hold. */
-function Correctness(props: {
-  readonly labels: DashboardMessages;
-  readonly verdict: Verdict;
-  readonly isIdle: boolean;
-}) {
-  const { labels, verdict, isIdle } = props;
-  const { line: text, invariant } = labels;
-  const verdicts = useMessages().outcomes.verdict;
-  const shell = useShell();
-  const broken = useBrokenInvariants();
-  const brokenName = broken?.[0] && (systemMessage(shell, `reading.${broken[0]}`) ?? broken[0]);
-  // Where a majority orders the writes, convergence is no news, and would pass for the consistency that CP promises.
-  const isOrdered =
-    useApp((state) => isVoted(currentMode(state))) && verdict.property === 'convergence';
-  const isSilent = isOrdered || [verdicts.unchecked, verdicts.noAnswers].includes(verdict.text);
-  if (verdict.property === 'invariant' || (isSilent && brokenName))
-    return (
-      <Judgement term={invariant.term} grade="bad" text={text.broken}>
-        {brokenName ?? verdict.text}
-      </Judgement>
-    );
-  const record = shell.system?.record;
-  if (isOrdered && !isIdle && broken && record && invariantsOf(record).length > 0)
-    return (
-      <Judgement term={invariant.term} grade="good" text={text.kept}>
-        {invariant.gloss}
-      </Judgement>
-    );
-  if (isSilent) return null;
-  const shown: GradedText =
-    isIdle && verdict.grade === 'good' ? { grade: 'none', text: '–' } : verdict;
-  const gloss = new Map([
-    [verdicts.linearizable, text.linearizable],
-    [verdicts.notLinearizable, text.notLinearizable],
-    [verdicts.converged, text.converged],
-  ]).get(shown.text);
+function Judgement({ term, grade, text }: GradedText & { readonly term?: string }) {
   return (
-    <Judgement term={labels[verdict.property].term} {...shown}>
-      {brokenName && verdict.grade !== 'bad' ? (
-        <b data-grade="bad">
-          <GradeMark grade="bad" /> {text.but} {brokenName}
-        </b>
-      ) : (
-        gloss
-      )}
-    </Judgement>
-  );
-}
-
-function Judgement(props: GradedText & { readonly term: string; readonly children: ReactNode }) {
-  const { term, grade, text, children } = props;
-  return (
-    <>
+    <span>
       {term}{' '}
       <b data-grade={grade}>
         <GradeMark grade={grade} /> {text}
       </b>{' '}
-      <small>{children}</small>
-    </>
+    </span>
   );
 }

@@ -3,10 +3,12 @@ import type { RequestLane } from '../../engine/internal.ts';
 import type { Labels } from './labels.ts';
 
 const MARKS = {
-  answered: ['ok', 'M1 1h8v8H1z'],
+  ok: ['ok', 'M1 1h8v8H1z'],
   stale: ['wait', 'M5 1.5a3.5 3.5 0 1 0 .01 0z'],
+  atRisk: ['wait', 'M5 8.5l4-7H1z'],
   lost: ['bad', 'M5 1.5l4 7H1z'],
-  unanswered: ['bad', 'M1.5 1.5l7 7m0-7l-7 7'],
+  refused: ['bad', 'M1.5 1.5l7 7m0-7l-7 7'],
+  timedOut: ['bad', 'M2 1.5h6l-6 7h6z'],
 } as const;
 type Outcome = keyof typeof MARKS;
 
@@ -56,7 +58,8 @@ export function IntervalKey(props: {
   readonly labels: Labels;
   readonly lanes: readonly RequestLane[];
 }) {
-  const { text } = props.labels;
+  const { text, words } = props.labels;
+  const names = { ...words.outcomes.result, ok: text.lanes.answered };
   const drawn = new Set(
     props.lanes.flatMap(({ intervals }) => intervals.map(({ outcome }) => outcome)),
   );
@@ -66,7 +69,7 @@ export function IntervalKey(props: {
         .filter((outcome) => drawn.has(outcome))
         .map((outcome) => (
           <span key={outcome}>
-            <Mark outcome={outcome} /> {text.lanes.outcomes[outcome]}
+            <Mark outcome={outcome} /> {names[outcome]}
           </span>
         ))}
     </span>

@@ -1,9 +1,10 @@
 /** Puts values and requests into words, for all views. */
 import type { Scenario } from '../../engine/index.ts';
-import type { ShownRequest, ShownValue } from '../../engine/internal.ts';
+import type { ResultCounts, ShownRequest, ShownValue } from '../../engine/internal.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { count, rupees } from '../../i18n/format.ts';
 import { personName } from '../../i18n/names.ts';
+import { PROBLEMS } from '../../i18n/scoreboard.ts';
 import { focusOf, valueKindOfKey } from '../../worker/shared/focus.ts';
 import type { MechanismMessages } from './text/en.ts';
 
@@ -24,10 +25,17 @@ export const RESULT_TONES: Readonly<Record<ShownRequest['result'], Tone>> = {
   ok: 'ok',
   declined: 'plain',
   stale: 'wait',
+  atRisk: 'wait',
   lost: 'bad',
   refused: 'bad',
   timedOut: 'bad',
 };
+
+/** The tone of the worst thing that happened to some requests, if anything did. */
+export function toneOf(counts: ResultCounts): Tone | undefined {
+  const worst = PROBLEMS.find((result) => counts[result] > 0);
+  return worst && RESULT_TONES[worst];
+}
 
 export function valueText({ words, text }: Labels, value: ShownValue | null): string {
   if (!value) return text.log.roles.down;
@@ -63,8 +71,15 @@ export function seenText(labels: Labels, { seen, op, service }: ShownRequest): s
   return seen && service === focus.service && op.key === focus.key ? valueText(labels, seen) : null;
 }
 
+/** What became of one request. Only a confirmed write needs more words than a count has. */
+export const resultNames = ({ words, text }: Labels) => ({
+  ...words.outcomes.result,
+  ...text.request.results,
+});
+
 export function resultText(labels: Labels, request: ShownRequest): string {
-  const { results, answered, tooOld, overShare, noMoney } = labels.text.request;
+  const { answered, tooOld, overShare, noMoney } = labels.text.request;
+  const results = resultNames(labels);
   const { result, op, why, service } = request;
   if (why === 'too-old') return tooOld;
   if (why === 'share-limit') return overShare;

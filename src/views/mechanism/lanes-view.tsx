@@ -1,15 +1,14 @@
 import type { LanesMechanism, LanesSnapshot, RequestLane } from '../../engine/internal.ts';
 import { shortTime } from '../../i18n/format.ts';
 import { placeName } from '../../i18n/names.ts';
+import { PROBLEMS, resultCounts } from '../../i18n/scoreboard.ts';
 import { IntervalKey, Intervals } from './intervals.tsx';
-import { RESULT_TONES, actionText, resultText, seenText, valueText } from './labels.ts';
+import { RESULT_TONES, actionText, resultText, seenText, toneOf, valueText } from './labels.ts';
 import type { Labels } from './labels.ts';
-import { Bar, Frame, RowName, roundUp } from './parts.tsx';
+import { Bar, Frame, RowName } from './parts.tsx';
 import { Rounds } from './rounds.tsx';
+import { laneSpan, longestOf } from './scales.ts';
 import './lanes.css';
-
-/** In µs. */
-const LEAST_SPAN = 50_000;
 
 interface LaneProps {
   readonly labels: Labels;
@@ -31,15 +30,7 @@ export function LanesView(props: {
   const { lanes } = props.snapshot;
   const { lanes: text } = labels.text;
   const by = !mechanism.by || mechanism.by === 'call' ? 'request' : mechanism.by;
-  // A request that times out would squeeze all the others, so it runs off the axis.
-  const longest = Math.max(
-    0,
-    ...lanes.map(({ request }) =>
-      !request || request.result === 'timedOut' ? 0 : request.latency,
-    ),
-  );
-  const least = mechanism.span ?? LEAST_SPAN;
-  const span = longest <= least ? least : roundUp(longest, [1, 1.5, 2, 3, 5, 10]);
+  const span = laneSpan(mechanism, lanes);
   return (
     <Frame
       labels={labels}
@@ -55,7 +46,7 @@ export function LanesView(props: {
               key={at}
               name={nameOf(labels, lane)}
               {...{ labels, lane }}
-              span={Math.max(1, longest, mechanism.span ?? 0)}
+              span={Math.max(1, longestOf(lanes), mechanism.span ?? 0)}
             />
           ))}
         </ul>
@@ -70,7 +61,7 @@ export function LanesView(props: {
                 {/* The marks have no shape for other anomalies, so these are not counted beside them. */}
                 <Totals labels={labels} lane={{ ...lane, anomalies: 0 }} />
                 {!lane.request && text.none}
-                {lane.settled > 0 && lane.unanswered + lane.lost + lane.stale === 0 && (
+                {lane.counts.ok + lane.counts.declined > 0 && !toneOf(lane.counts) && (
                   <b data-tone={lane.anomalies > 0 ? 'plain' : 'ok'}>{text.allAnswered}</b>
                 )}
               </span>
@@ -96,17 +87,13 @@ export function LanesView(props: {
   );
 }
 
-function Totals({ labels: { text }, lane }: Omit<LaneProps, 'span'>) {
-  const { unanswered, stale, lost, anomalies } = lane;
-  const totals = [
-    unanswered > 0 && text.unanswered(unanswered),
-    lost > 0 && text.lost(lost),
-    stale > 0 && text.stale(stale),
-    anomalies > 0 && stale + lost === 0 && text.anomalies(anomalies),
-  ];
+function Totals({ labels: { words }, lane: { counts, anomalies } }: Omit<LaneProps, 'span'>) {
+  const totals = resultCounts(words, counts, PROBLEMS);
+  if (anomalies > 0 && counts.stale + counts.lost + counts.atRisk === 0)
+    totals.push(words.outcomes.count.anomalies({ count: anomalies }));
   return (
-    <b className="lanes-totals" data-tone={lost + unanswered > 0 || stale === 0 ? 'bad' : 'wait'}>
-      {totals.flatMap((total) => (total ? total.replace(' ', '\u00a0') : [])).join(', ')}
+    <b className="lanes-totals" data-tone={toneOf(counts) ?? 'bad'}>
+      {totals.map((total) => total.replace(' ', '\u00a0')).join(', ')}
     </b>
   );
 }
@@ -115,7 +102,7 @@ function Request({ labels, lane, span, isMedian }: LaneProps & { readonly isMedi
   const { text, words } = labels;
   const { name, request, isCutOff } = lane;
   // A median stands for all the lane's answers, so what this one returned is beside the point.
-  const isTypical = isMedian && ['ok', 'stale', 'lost'].includes(request?.result ?? '');
+  const isTypical = isMedian && ['ok', 'stale', 'atRisk', 'lost'].includes(request?.result ?? '');
   const tone = isTypical || !request ? 'active' : RESULT_TONES[request.result];
   return (
     <li>

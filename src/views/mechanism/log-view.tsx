@@ -119,7 +119,7 @@ function Status({
   const length = last ? last.to - last.from : 0;
   const has = ['plain', text.log.has(last?.to ?? 0)];
   const [tone, words] = {
-    lost: ['bad', text.lost(length)],
+    lost: ['bad', labels.words.outcomes.count.lost({ count: length })],
     rival: ['wait', text.log.rival(length)],
     missing: ['wait', text.log[row.role === 'service' ? 'missing' : 'behind'](length)],
     new: hasFork ? ['active', text.log.added(length)] : has,
@@ -135,7 +135,7 @@ function Status({
   const isOnlyNoted =
     unanswered === 1 && isNoted && ['refused', 'timedOut'].includes(request.result);
   const total = unanswered > 0 && !refusals && !isOnlyNoted && (
-    <b data-tone="bad"> {text.unanswered(unanswered)}</b>
+    <b data-tone="bad"> {labels.words.outcomes.count.refused({ count: unanswered })}</b>
   );
   // A short log can be counted at a glance, so what the phone saw takes the place of its length.
   if (isNoted && (ranges.at(-1)?.to ?? 0) <= SHORT_LOG && last?.state !== 'lost')
@@ -147,7 +147,9 @@ function Status({
     );
   // There is no room for three facts, and the bar already shows how many entries are missing.
   const headline =
-    total && isNoted && last?.state === 'missing' ? text.unanswered(unanswered) : refusals;
+    total && isNoted && last?.state === 'missing'
+      ? labels.words.outcomes.count.refused({ count: unanswered })
+      : refusals;
   return (
     <>
       <strong data-tone={headline ? 'bad' : tone}>{headline || words}</strong>{' '}
@@ -199,7 +201,7 @@ export function LogView({
       (own && own.to - own.from === partly
         ? text.log.onlyAt(partly, nameOf(ahead[0]!.places[0]!))
         : text.log.notEverywhere(partly)),
-    (lost > 0 || partly === 0) && text.lost(lost),
+    (lost > 0 || partly === 0) && labels.words.outcomes.count.lost({ count: lost }),
   ];
   return (
     <Frame

@@ -24,7 +24,7 @@ import { ValuesView } from './values-view.tsx';
 import { WritesView } from './writes/writes-view.tsx';
 
 function useCustomText(mechanism: Mechanism): Labels['custom'] {
-  const { system } = useShell();
+  const { system, words } = useShell();
   const prefix = mechanismTextPrefix(mechanism);
   const templates = new Map(
     Object.entries(system?.text ?? {}).filter(([key]) => key.startsWith(prefix)),
@@ -38,7 +38,7 @@ function useCustomText(mechanism: Mechanism): Labels['custom'] {
       name === 'summary' &&
       template.startsWith('{') &&
       values?.[readingsInTemplate(template)[0]!] === 0;
-    return values && !isEmpty ? filled(template, system!.record.readings, values) : '\u00a0';
+    return values && !isEmpty ? filled(words, template, system!.record.readings, values) : '\u00a0';
   };
 }
 
@@ -97,7 +97,12 @@ function Measured(props: MeasuredProps) {
 function Drawing(props: MeasuredProps & { readonly snapshot: MechanismSnapshot }) {
   const { labels, mechanism, snapshot, columns = 0 } = props;
   const track = useShell().system?.record.track;
-  if (snapshot.view === 'queue') return <QueueView labels={labels} snapshot={snapshot} />;
+  if (snapshot.view === 'queue')
+    return (
+      mechanism.view === 'queue' && (
+        <QueueView labels={labels} snapshot={snapshot} least={mechanism.total ?? 0} />
+      )
+    );
   if (snapshot.view === 'log') return <LogView labels={labels} snapshot={snapshot} />;
   if (snapshot.view === 'sequence') return <SequenceView labels={labels} snapshot={snapshot} />;
   if (snapshot.view === 'terms') return <TermsView labels={labels} snapshot={snapshot} />;

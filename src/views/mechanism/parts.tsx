@@ -106,9 +106,3 @@ export function Bar(props: {
     </i>
   );
 }
-
-/** Rounds up to one of `steps` times a power of ten. */
-export function roundUp(value: number, steps = [1, 2, 5, 10]): number {
-  const power = 10 ** Math.floor(Math.log10(Math.max(1, value)));
-  return power * steps.find((step) => step * power >= value)!;
-}

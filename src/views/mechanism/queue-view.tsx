@@ -2,12 +2,14 @@ import type { ReactNode } from 'react';
 import type { QueuePlace, QueueSnapshot } from '../../engine/internal.ts';
 import { count } from '../../i18n/format.ts';
 import { placeName } from '../../i18n/names.ts';
+import { UNANSWERED, resultName } from '../../i18n/scoreboard.ts';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 import { cityIn } from '../../wording/sides.ts';
 import type { Labels, Tone } from './labels.ts';
 import { Marks } from './marks.tsx';
 import type { MarkStyle } from './marks.tsx';
-import { Frame, roundUp } from './parts.tsx';
+import { Frame } from './parts.tsx';
+import { MAX_MARKS, requestsPerMark } from './scales.ts';
 import './queue.css';
 
 const STYLES: Readonly<Record<QueuePlace, MarkStyle>> = {
@@ -32,9 +34,6 @@ const TURNED_AWAY: readonly QueuePlace[] = [
   'pending',
 ];
 const LEAST_BARS = 16;
-const MAX_MARKS = 300;
-/** On a phone, a crowd of more than twice `MAX_MARKS` gets so many marks at most. */
-const MAX_PHONE_MARKS = 100;
 
 interface Props {
   readonly labels: Labels;
@@ -70,32 +69,23 @@ function PlaceCount({
   place,
 }: Props & { readonly place: QueuePlace }) {
   const { queue } = labels.text;
+  const names = { ...labels.words.outcomes.result, ...queue.places };
   return (
     <Count n={counts[place]} tone={STYLES[place].tone}>
       {labels
         .custom(place)
         ?.split('|')
         .at(counts[place] === 1 ? 0 : -1) ??
-        (place === 'declined' && stock.length > 0 ? queue.soldOut : queue.places[place])}
+        (place === 'declined' && stock.length > 0 ? queue.soldOut : names[place])}
     </Count>
   );
 }
 
-/** How many requests a mark stands for. */
-function useScale(total: number, stock: QueueSnapshot['stock']): number {
-  const isCompact = useBreakpoint('compact');
-  const most = Math.max(
-    total,
-    stock.reduce((sum, one) => sum + Math.max(one.size, one.sold), 0),
-  );
-  return roundUp(most / (isCompact && most > 2 * MAX_MARKS ? MAX_PHONE_MARKS : MAX_MARKS));
-}
-
-export function QueueView({ labels, snapshot }: Props) {
+export function QueueView({ labels, snapshot, least }: Props & { readonly least: number }) {
   const { counts, load, stock, isFull, admissionRate, retried, repeatedDebits } = snapshot;
   const { queue } = labels.text;
   const total = Object.values(counts).reduce((sum, n) => sum + n);
-  const scale = useScale(total, stock);
+  const scale = requestsPerMark(least, snapshot, useBreakpoint('compact'));
   const hasStock = stock.length > 0;
   const occupied = (places: readonly QueuePlace[]) => places.filter((place) => counts[place] > 0);
   const named = (places: readonly QueuePlace[]) =>
@@ -272,10 +262,11 @@ function Load({
           </svg>
           <small>
             <span data-tone="bad">
-              {bars.some(({ unanswered }) => unanswered > 0) && queue.unanswered}
+              {bars.some(({ unanswered }) => unanswered > 0) &&
+                resultName(labels.words, ...UNANSWERED)}
             </span>
             {bars.some(({ waiting }) => waiting > 0) && (
-              <span data-tone="active">{queue.places.waiting}</span>
+              <span data-tone="active">{resultName(labels.words, 'waiting')}</span>
             )}
             <span>{queue.time} →</span>
           </small>

@@ -3,11 +3,12 @@ import type { ShownValue, ValueSide, ValuesSnapshot } from '../../engine/interna
 import { isRevealed } from '../../app/player/guided.ts';
 import { count, plural, rupees, shortTime } from '../../i18n/format.ts';
 import { placeName } from '../../i18n/names.ts';
+import { PROBLEMS, resultCounts } from '../../i18n/scoreboard.ts';
 import { useApp } from '../../kit/context.ts';
 import { sideTitle } from '../../wording/sides.ts';
 import { focusOf } from '../../worker/shared/focus.ts';
 import { useOnScreen } from '../story/use-on-screen.ts';
-import { latitudeOf, valueText } from './labels.ts';
+import { latitudeOf, toneOf, valueText } from './labels.ts';
 import type { Labels } from './labels.ts';
 import { Frame, RequestNote, RowName } from './parts.tsx';
 import './values.css';
@@ -77,28 +78,34 @@ function Side(props: {
 }) {
   const { labels, side, start, colour, isRepaired } = props;
   const { words, text, scenario, noun } = labels;
-  const { request, change, writes, lost, stale, unanswered, shares, clockOffset } = side;
+  const { change, writes, counts, shares, clockOffset } = side;
   // As on the map, a side without a quorum is marked before any request has failed there.
   const lacksQuorum = useApp(({ summary }) =>
     side.hosts.every((host) => summary.refusedByHost?.[host] === 'all'),
   );
   const showsRefusals = useOnScreen(useApp((state) => isRevealed(state, 'refusals')));
+  // An open bet is not given away.
+  const isHidden = side.request?.result === 'atRisk' && !showsRefusals;
+  const request = isHidden ? { ...side.request, result: 'ok' as const } : side.request;
   const isRefusing = lacksQuorum && showsRefusals === true;
   const isWithheld = (side.isUnavailable || isRefusing) && !isRepaired && shares.length === 0;
   // A phone's request speaks for itself, unless there were others like it.
-  const isOnly = (n: number, ...results: string[]) =>
-    n === 0 || (n === 1 && results.includes(request?.result ?? ''));
-  const problems = [
-    !isOnly(lost, 'lost') && text.lost(lost),
-    !isRepaired && !isOnly(stale, 'stale') && text.stale(stale),
-    !isOnly(unanswered, 'refused', 'timedOut') && text.unanswered(unanswered),
-  ].filter(Boolean);
+  const problems = resultCounts(
+    words,
+    counts,
+    PROBLEMS.filter(
+      (result) =>
+        !(counts[result] === 1 && request?.result === result) &&
+        !(result === 'stale' && isRepaired) &&
+        !(result === 'atRisk' && !showsRefusals),
+    ),
+  );
   const isSum = focusOf(scenario).isSumOfWrites && change !== 0;
   const unapplied = isSum ? Math.sign(change) * (start + change - (side.value?.data ?? NaN)) : 0;
   const isNamed =
     request !== null &&
     request.op.f !== 'read' &&
-    writes === (['ok', 'lost'].includes(request.result) ? 1 : 0);
+    writes === (['ok', 'atRisk', 'lost'].includes(request.result) ? 1 : 0);
   const written = noun ? plural(writes, noun[0]!, noun.at(-1)) : text.values.writes(writes);
   return (
     <li
@@ -126,9 +133,7 @@ function Side(props: {
             )}{' '}
           </b>
         )}
-        {problems.length > 0 && (
-          <b data-tone={lost + unanswered > 0 ? 'bad' : 'wait'}>{problems.join(', ')} </b>
-        )}
+        {problems.length > 0 && <b data-tone={toneOf(counts)}>{problems.join(', ')} </b>}
       </small>
       {shares.length > 0 ? (
         <b className="values-value">

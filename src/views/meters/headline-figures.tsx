@@ -1,10 +1,11 @@
 import type { ReactNode } from 'react';
 import type { RequestFilter } from '../../engine/internal.ts';
+import { focusOf } from '../../app/run/focus.ts';
 import { loadDashboard } from '../../i18n/dashboard/load.ts';
 import { shortTime } from '../../i18n/format.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';
-import { useVerdict } from './use-verdict.ts';
+import { useVerdicts } from './use-verdict.ts';
 import { GradeMark } from './grade-mark.tsx';
 import { availabilityText } from '../../wording/figures.ts';
 import type { Grade } from '../../wording/figures.ts';
@@ -23,7 +24,7 @@ export function HeadlineFigures() {
   const isWholeRun = useApp((state) => state.showWholeRun);
   const outcomes = outcomesIn(metrics, isWholeRun);
   const { availability, sides, anomalies, overdue, latency } = outcomes;
-  const verdict = useVerdict(scenario, metrics, outcomes);
+  const { consistency, convergence, brokenInvariant } = useVerdicts(scenario, metrics, outcomes);
   if (!labels) return null;
   return (
     <section className="headline-figures" aria-label={labels.headline}>
@@ -46,12 +47,17 @@ export function HeadlineFigures() {
         {overdue > 0 && ` · ${words.outcomes.count.overdue({ count: overdue })}`}
       </Figure>
       <Figure
-        glossaryTerm={labels[verdict.property].term}
+        glossaryTerm={labels.consistency.term}
         figure={anomalies > 0 ? 'anomalies' : 'requests'}
-        grade={verdict.grade}
-        value={verdict.text}
+        grade={consistency.grade}
+        value={consistency.text}
       >
-        {anomalies > 0 && <b>{words.outcomes.count.anomalies({ count: anomalies })}</b>}
+        {anomalies > 0 && <b>{words.outcomes.count.anomalies({ count: anomalies })}</b>}{' '}
+        {brokenInvariant !== null ? (
+          <b>{brokenInvariant}</b>
+        ) : (
+          focusOf(scenario).merges && convergence.text
+        )}
       </Figure>
       <Figure
         glossaryTerm={labels.latency.term}

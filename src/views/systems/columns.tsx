@@ -4,9 +4,9 @@ import { viewIn } from '../../app/run/choices.ts';
 import { chapterOf, defaultColumns, unmetCondition } from '../../engine/internal.ts';
 import type { Readings, ScoreboardRow } from '../../engine/internal.ts';
 import { loadControls } from '../../i18n/controls/load.ts';
-import { formatReading } from '../../i18n/readings.ts';
+import { cellOf } from '../../i18n/readings.ts';
 import type { SystemReadingValues } from '../../i18n/readings.ts';
-import { useApp, useShell } from '../../kit/context.ts';
+import { useApp, useMessages, useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { GradeMark } from '../meters/grade-mark.tsx';
 import { storyOf } from './story.ts';
@@ -36,14 +36,24 @@ export function ColumnValue(props: {
   const unmet = unmetCondition(column, values);
   // A goal may yet be met.
   const mark = unmet === 'goal' && isPartial ? undefined : unmet;
+  const [figure, note] = cellOf(useMessages(), readings, column.reading, values);
+  const isOnlyAtRisk = note !== '' && values[`${column.reading}:lost`] === 0;
+  const sign = <GradeMark grade={mark === 'must' ? 'bad' : 'partial'} />;
   return (
     <>
-      <b className="column-value" data-unmet={mark}>
-        {formatReading(readings[column.reading]!, value)}
-        {mark && <GradeMark grade={mark === 'must' ? 'bad' : 'partial'} />}
+      <b className="column-value" data-unmet={isOnlyAtRisk ? undefined : mark}>
+        {figure}
+        {mark && !isOnlyAtRisk && sign}
       </b>
+      {note && (
+        <small className="column-value" data-unmet={mark ?? 'goal'}>
+          {' '}
+          {note}
+          {mark && isOnlyAtRisk && sign}
+        </small>
+      )}
       {mark && <span className="sr-only">, {text?.[mark]}</span>}
-      {isPartial && value !== null && <small> {text?.soFar}</small>}
+      {isPartial && value !== null && !note && <small> {text?.soFar}</small>}
     </>
   );
 }

@@ -11,6 +11,8 @@ import {
 } from '../../engine/internal.ts';
 import type { SystemText } from '../../engine/internal.ts';
 import { loadGallery } from '../../i18n/gallery/load.ts';
+import { loadWords } from '../../i18n/load.ts';
+import { withCountNames } from '../../i18n/scoreboard.ts';
 import type { Notice } from '../../app/state/state.ts';
 import type { ShellContext } from '../../kit/context.ts';
 
@@ -43,9 +45,13 @@ export async function loadSystem(
   // Report problems only in the base system. A variant of it may leave parts out on purpose.
   const ofBase = baseScenario === scenario ? own : readCarriedSystem(baseScenario);
   const base = ofBase.carried?.record ?? record;
+  const [words, text] = await Promise.all([
+    loadWords(language),
+    builtIn ? loadText(builtIn, language) : textIn(base.text, language),
+  ]);
   const system = {
     record: { ...record, original: builtInSystem(builtIn ?? '')?.scenario },
-    text: builtIn ? await loadText(builtIn, language) : textIn(base.text, language),
+    text: withCountNames(words, base.readings, text),
     base: { record: base, scenario: baseScenario },
     hasStory: borrowed?.hasStory ?? true,
   };

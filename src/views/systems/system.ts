@@ -1,6 +1,8 @@
 import { useEffect, useMemo } from 'react';
 import {
+  pickReadings,
   readingsInTemplate,
+  withResultParts,
   type CaseGroup,
   type NamedReading,
   type Readings,
@@ -38,9 +40,10 @@ export function useReadings(
   among?: Readings,
 ): SystemReadingValues | null {
   const { system } = useShell();
-  const readings = among ?? system?.record.readings ?? {};
-  const known = [...new Set(names)].filter((name) => Object.hasOwn(readings, name));
-  const request = JSON.stringify(known.map((name) => [name, JSON.stringify(readings[name])]));
+  const readings = withResultParts(pickReadings(among ?? system?.record.readings ?? {}, names));
+  const request = JSON.stringify(
+    Object.entries(readings).map(([name, reading]) => [name, JSON.stringify(reading)]),
+  );
   const entries = useMemo(() => JSON.parse(request) as [string, string][], [request]);
   useWanted(entries.map(([, json]) => json));
   const measured = useApp(({ timelineResults }) => timelineResults?.readings);
@@ -58,9 +61,9 @@ export function useReadings(
  * measured.
  */
 export function useSystemText(key: string | undefined): string | null {
-  const { system } = useShell();
+  const { system, words } = useShell();
   const template =
     key !== undefined && system && Object.hasOwn(system.text, key) && system.text[key];
   const values = useReadings(template ? readingsInTemplate(template) : []);
-  return template && values ? filled(template, system.record.readings, values) : null;
+  return template && values ? filled(words, template, system.record.readings, values) : null;
 }

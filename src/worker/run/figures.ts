@@ -37,7 +37,7 @@ function breaksInvariant(simulation: Simulation, measures: Measures): boolean {
 }
 
 export function figuresOf(simulation: Simulation, scenario: Scenario, measures: Measures): Figures {
-  const { outcomes, wholeRun, wholeFault, series } = countOutcomes(
+  const { outcomes, wholeRun, wholeFault, series, faultyStretches } = countOutcomes(
     simulation,
     scopeOf(simulation, scenario),
   );
@@ -61,6 +61,7 @@ export function figuresOf(simulation: Simulation, scenario: Scenario, measures: 
     wholeRun: { ...wholeRun, sides: [] },
     ...(wholeFault && { wholeFault }),
     series,
+    faultyStretches,
     breaksInvariant: breaksInvariant(simulation, measures),
   };
 }

@@ -1,6 +1,7 @@
 import { amountOf } from '../../engine/index.ts';
 import type { Micros, Simulation } from '../../engine/index.ts';
-import { isSerial } from '../../engine/internal.ts';
+import { expectedBalance, isSerial } from '../../engine/internal.ts';
+import type { OutcomeScope } from '../../engine/internal.ts';
 import type { Focus } from '../shared/focus.ts';
 import type { Situation } from '../shared/situation.ts';
 import type { Group } from '../shared/summary-types.ts';
@@ -48,14 +49,16 @@ function overspentIn(
     scenario.clients.some(({ workload }) => workload?.blind === true || workload?.change === 'add')
   )
     return undefined;
+  const amounts: number[] = [];
   let [sold, available] = [0, 0];
   for (const { op, outcome, seen, invokedAt } of userOperations.toReversed()) {
     if (op.key !== key || op.f === 'read') continue;
     if (op.f !== 'update' || op.change.kind !== 'pay') break;
     if (outcome !== 'ok') continue;
-    sold += amountOf(op.change);
+    amounts.unshift(amountOf(op.change));
+    sold += amounts[0]!;
     available = Math.max(available, seen?.data ?? Infinity);
-    if (sold > available) return { sold, available, since: invokedAt };
+    if (sold > available) return { amounts, available, since: invokedAt };
   }
   return undefined;
 }
@@ -64,13 +67,21 @@ export function situationOf(
   simulation: Simulation,
   focus: Focus,
   groups: readonly Group[],
+  part: OutcomeScope['keySubset'],
 ): Situation {
   const [election, overspent] = [electionOf(simulation), overspentIn(simulation, focus)];
   const declared = declaredBallotsOf(simulation);
+  const distinctValueCount = groups.length > 1 ? sideValuesOf(simulation, focus, groups) : null;
+  const isWrong =
+    (distinctValueCount ?? 1) > 1 ||
+    simulation.requests.lostWrites.some(({ key }) => key === focus.key);
+  const balance =
+    isWrong && focus.valueKind === 'rupees' ? expectedBalance(simulation, focus, part) : null;
   return {
+    ...(balance && { expectedBalance: balance }),
     ...(declared && { isDeclaredRaft: true, ballots: declared }),
     ...(election && { election, ballots: ballotsOf(simulation, election) }),
-    ...(groups.length > 1 && { distinctValueCount: sideValuesOf(simulation, focus, groups) }),
+    ...(distinctValueCount !== null && { distinctValueCount }),
     ...(isContended(simulation, focus) && { isContended: true }),
     ...(overspent && { overspent }),
   };

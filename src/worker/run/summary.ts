@@ -18,7 +18,7 @@ import { situationOf } from './situation.ts';
 import { holdingsOf } from './holdings.ts';
 import { isAbout, phoneKeyOf, focusOf, measuredPart } from '../shared/focus.ts';
 import type { Focus } from '../shared/focus.ts';
-import { figuresOf } from './figures.ts';
+import { figuresOf, scopeOf } from './figures.ts';
 import type { Phone, RunSummary } from '../shared/summary-types.ts';
 import { soldOf } from '../shared/sold.ts';
 import { outOfDate } from './out-of-date.ts';
@@ -278,7 +278,7 @@ export function takeSummary(
     ...(flows && { flows }),
     ...holdingsOf(simulation, focus, operations, flows),
     ...blockTreeOf(simulation, service),
-    ...situationOf(simulation, focus, groups),
+    ...situationOf(simulation, focus, groups, scopeOf(simulation, scenario).keySubset),
     leader: leaderOf(simulation, focus),
     meters: { ...measures, queueLengths: simulation.queues },
     quorumProgress: gatheringOf(simulation),

@@ -57,6 +57,7 @@ export const metricsFrom = (source: Source, meters: Meters): Metrics => ({
   outcomes: source.outcomes,
   wholeRun: source.wholeRun,
   series: source.series,
+  faultyStretches: source.faultyStretches,
   breaksInvariant: source.breaksInvariant,
   agree: source.agree,
   replicasBehind: meters.divergence.replicas,

@@ -1,4 +1,5 @@
 import type { Micros } from '../../engine/index.ts';
+import type { AmountRange } from '../../engine/internal.ts';
 
 /** The votes that a candidate has, and the majority that it needs. */
 export interface Ballot {
@@ -33,9 +34,11 @@ export interface Situation {
   readonly distinctValueCount?: number;
   /** Set while most Paxos requests time out, and proposers are losing rounds to each other. */
   readonly isContended?: true;
+  /** What the confirmed payments leave in the wallet on display, once it has diverged or lost one. */
+  readonly expectedBalance?: AmountRange;
   /** The user's latest payments, if together they exceed every balance that they started from. */
   readonly overspent?: {
-    readonly sold: number;
+    readonly amounts: readonly number[];
     readonly available: number;
     readonly since: Micros;
   };

@@ -83,7 +83,7 @@ test('each count lists as many requests as the dashboard has, also after a seek 
     /cut, 2\.0 s.*now, 10\.0 s/,
   );
   fireEvent.click(get.radio(/^CP/, get.dialog('Inspect')));
-  await ui.eventually(() => expect(grid()).toHaveTextContent('Unavailable'));
+  await ui.eventually(() => expect(grid()).toHaveTextContent('Refused'));
   expect(total()).toBe(ui.state().summary.outcomes.requests);
   expect(get.region('Headline figures')).toHaveTextContent('Linearizable');
 });

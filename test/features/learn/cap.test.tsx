@@ -34,7 +34,7 @@ describe('the “See why” button that explains a client’s result', () => {
 
   it('explains a failed payment by saying how many replicas were reachable', async () => {
     const ui = await played('cp');
-    click(/^Unavailable: /, openPhone('Asha'));
+    click(/^Refused: /, openPhone('Asha'));
     await listedRequests(ui);
     expect(get.region('Selected request').textContent).toMatch(
       /Nariman Point reaches 2 of 5 replicas/,

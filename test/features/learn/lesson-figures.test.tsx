@@ -34,7 +34,7 @@ describe('a diagram shown in a lesson step', () => {
   });
 
   it('says why a payment was refused', async () => {
-    expect(await reveal('refuse', 3)).toHaveTextContent(/Ravi reaches 1, needs 3.*Unavailable/);
+    expect(await reveal('refuse', 3)).toHaveTextContent(/Ravi reaches 1, needs 3.*Refused/);
   });
 });
 

@@ -110,7 +110,7 @@ describe('the opening', () => {
     });
     ui.settle();
     const asha = get.region(/Asha’s phone/);
-    expect(asha).toHaveTextContent('Unavailable');
+    expect(asha).toHaveTextContent('Refused');
     expect(asha).toHaveTextContent('nothing was paid refused by Nariman Point');
     const order = screen.getByRole('list', { name: ui.words.verdict.story });
     expect(textsOf(order.children)).toEqual(['Asha paid ₹100', 'Ravi saw ₹500', 'Ravi paid ₹300']);

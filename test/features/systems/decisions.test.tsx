@@ -40,7 +40,7 @@ it('disabling a scripted operator decision reruns the system and updates the out
 
   (await find.button('Take back: Switch orders to AP')).focus();
   await user.keyboard('{Enter}');
-  await ui.eventually(() => expect(panel.textContent).toMatch(/was refused [78]\d times\./));
+  await ui.eventually(() => expect(panel.textContent).toMatch(/In Andheri: [78]\d refused/));
   expect(ui.state().run.settings).toEqual([{ path: 'timeline.to-ap.off', value: true }]);
   expect(ui.state().playhead).toBe(60 * SECOND);
   expect(document.activeElement).toBe(await find.button('Restore: Switch orders to AP'));
@@ -60,7 +60,7 @@ it('rescheduling an operator decision in a scenario’s timeline replays the run
   const row = () => slider('Switch orders to AP').closest('li')!.textContent;
   expect(slider('Switch orders back to CP').getAttribute('aria-valuetext')).toBe('15:00');
   measureNext();
-  expect(row()).toMatch(/^05:00Operator: .* refused (\d\d) of \1 requests\.$/);
+  expect(row()).toMatch(/^05:00Operator: .* (\d\d) requests in the last hour: \1 refused\.$/);
 
   // Dragging updates only the displayed time; the setting changes on release.
   fireEvent.input(slider('Switch orders to AP'), { target: { value: 35 * SECOND } });

@@ -8,6 +8,7 @@ import {
   readingsInTemplate,
 } from '../../../src/engine/internal.ts';
 import type { SystemRecord } from '../../../src/engine/internal.ts';
+import { en } from '../../../src/i18n/page/outcomes/en.ts';
 import { filled } from '../../../src/i18n/readings.ts';
 import { sized } from '../../tiers.ts';
 
@@ -49,7 +50,7 @@ for (const system of BUILT_IN_SYSTEMS)
             const template = textKeys.map((key) => text[key]).join(' ');
             const names = readingsInTemplate(template);
             expect(names.filter((name) => (values[name] ?? null) === null)).toEqual([]);
-            return filled(template, system.readings, values);
+            return filled(en, template, system.readings, values);
           });
           expect(sentences.at(-1)).toMatch(seed === OPENING_SEED ? expected[demo.id]! : /./);
         },

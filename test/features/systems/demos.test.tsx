@@ -15,6 +15,7 @@ import {
   readingsOfColumns,
 } from '../../../src/engine/internal.ts';
 import type { DemoMoment, SystemRecord, SystemText, Demo } from '../../../src/engine/internal.ts';
+import { en } from '../../../src/i18n/page/outcomes/en.ts';
 import { filled, formatReading } from '../../../src/i18n/readings.ts';
 import { renderOpened } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
@@ -75,7 +76,7 @@ async function checkMoment(
   );
   expect(isBroken ? green : []).toEqual([]);
   expect(readingsInTemplate(template).filter((name) => values[name] === null)).toEqual([]);
-  return filled(template, system.readings, values);
+  return filled(en, template, system.readings, values);
 }
 
 for (const system of BUILT_IN_SYSTEMS)

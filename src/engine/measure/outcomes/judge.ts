@@ -1,4 +1,5 @@
 /** Decides the outcome of a request, from the history and the checkers' reports. */
+import type { ByOperation } from '../../history/by-operation.ts';
 import type { OperationRecord } from '../../history/history.ts';
 import type { History } from '../../history/recorder.ts';
 import type { RequestLog, UnsentRequest } from '../../history/request-log.ts';
@@ -13,8 +14,12 @@ export interface RequestSource {
   readonly history: History;
   readonly log: RequestLog;
   readonly queued: readonly UnsentRequest[];
+  readonly firstTries: ByOperation<OperationId>;
   readonly lostWrites: readonly LostWrite[];
-  readonly measurer: Pick<Measurer, 'world' | 'foundViolations' | 'staleness' | 'newestMissed'>;
+  readonly measurer: Pick<
+    Measurer,
+    'world' | 'foundViolations' | 'staleness' | 'newestMissed' | 'writesAtRisk'
+  >;
 }
 
 export interface JudgeSource extends RequestSource {
@@ -123,6 +128,13 @@ export class RequestJudge {
 
   isRetried(request: AnyRequest): boolean {
     return isSent(request) && this.source.log.retried.get(request.id) === true;
+  }
+
+  /** The first try of a request that repeats it under a new id. */
+  repeatedBy(request: AnyRequest): OperationRecord | undefined {
+    const first = isSent(request) ? this.source.firstTries.get(request.id) : undefined;
+    const record = first === undefined ? undefined : this.source.history.operation(first);
+    return record && isSent(request) && record.id !== request.id ? record : undefined;
   }
 
   /** The deadline runs from when the request was due. */

@@ -23,6 +23,8 @@ export class WindowTally {
   private readonly anomaliesBySecond: number[] = [];
   private lostWritesProcessed = 0;
   private retriedCount = 0;
+  private repeats = 0;
+  private foundAfter = 0;
   private answeredAtOnce = 0;
   private isNonLinearizable = false;
   private exampleAnomaly: { readonly record: OperationRecord; readonly rank: number } | null = null;
@@ -42,7 +44,7 @@ export class WindowTally {
 
   /** `window` must be that of the previous call, except that it may have ended since. */
   read(window: OutcomeWindow, anomaliesOfRun = 0, sideOf?: SideOf): Omit<Outcomes, 'sides'> {
-    const { judge, counts, routes, latencies, exampleAnomaly } = this.advance(window);
+    const { judge, counts, routes, latencies, exampleAnomaly, foundAfter } = this.advance(window);
     const { now, measurer, queued } = judge.source;
     const { answered, closed, down } = routes.sum();
     const waiting = [...this.cursor.pendingOperations, ...queued].filter(
@@ -52,6 +54,7 @@ export class WindowTally {
     const hasWaitingSide = waiting.some(
       (request) => sideOf && !(sideOf(request.place, judge.replicaOf(request).site) in bySide),
     );
+    const repeats = this.repeats + waiting.filter((one) => this.isRepeat(window, one)).length;
     let known = 0;
     return {
       ...counts,
@@ -60,6 +63,8 @@ export class WindowTally {
       waiting: waiting.length,
       overdue: waiting.filter((request) => judge.isOverdue(request)).length,
       ...(hasWaitingSide && { hasWaitingSide }),
+      ...(repeats > 0 && { repeats }),
+      ...(foundAfter > 0 && { foundAfter }),
       window,
       verdict: this.verdict(anomaliesOfRun),
       availability: { answered, closed },
@@ -99,7 +104,7 @@ export class WindowTally {
       if (window.kind === 'named' && dueAt >= window.since) this.isNonLinearizable = true;
       if (!isDue && !isLaterAnswer(judge, window, request)) return;
       this.isNonLinearizable = true;
-      this.countAnomaly(request.finishedAt, isDue);
+      this.countAnomaly(window, request.finishedAt, isDue);
       this.considerExampleAnomaly(request, false);
     } else if (!isDue) return;
     counts[outcome]++;
@@ -111,6 +116,7 @@ export class WindowTally {
       isAnswered,
       judge.wasReplicaDown(request, outcome),
     );
+    if (this.isRepeat(window, request)) this.repeats++;
     if (judge.isRetried(request)) this.retriedCount++;
     else if (isAnswered) this.answeredAtOnce++;
     if (isAnswered) this.latencies.add(settledAt(request) - dueAt);
@@ -128,11 +134,17 @@ export class WindowTally {
     if (before) counts[before]--;
     else if (!isLaterLoss(judge, window, write)) return;
     counts.lostWrite++;
-    if (!before || !isAnomaly(before)) this.countAnomaly(at, isDue);
+    if (!before || !isAnomaly(before)) this.countAnomaly(window, at, isDue);
     this.considerExampleAnomaly(write, true);
   }
 
-  private countAnomaly(foundAt: Micros, isDue: boolean): void {
+  private isRepeat(window: OutcomeWindow, request: AnyRequest): boolean {
+    const first = this.judge.repeatedBy(request);
+    return first !== undefined && isDueIn(window, this.judge.dueAt(first));
+  }
+
+  private countAnomaly({ until }: OutcomeWindow, foundAt: Micros, isDue: boolean): void {
+    if (until !== null && foundAt >= until) this.foundAfter++;
     const second = Math.floor(foundAt / SECOND);
     this.anomaliesBySecond[second] = (this.anomaliesBySecond[second] ?? 0) + 1;
     this.counts.anomalies++;

@@ -1,7 +1,7 @@
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero } from '../controls.ts';
-import { lasting, on } from '../story.ts';
+import { lasting, on, predict } from '../story.ts';
 import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { READINGS } from './claims.ts';
 import { FROM_DELHI } from './scenario.ts';
@@ -31,7 +31,7 @@ const peak = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   ...demo(id, strategy, [{ wait: ms(100), say: `try.${id}.1` }, ...steps]),
   variant: 'peak',
   from: 0,
-  mechanism: { view: 'queue', id },
+  mechanism: { view: 'queue', id, total: 3500 },
 });
 
 const DELHI_UNHEARD: DemoStep = {
@@ -46,6 +46,19 @@ const oneWay = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
 });
 
 export const STORY: SystemStory = {
+  prediction: predict(
+    'quorum',
+    [['stale', '>=', 1]],
+    [
+      ['stale', 'is', 0],
+      ['unanswered', 'is', 0],
+    ],
+    [
+      ['stale', 'is', 0],
+      ['unanswered', '>=', 1],
+    ],
+  ),
+  nextSystem: 'monsoon-2023',
   boards: [],
   chapters: [
     { id: 'peak', columns: ['unanswered', 'stale'].map(ideallyZero) },

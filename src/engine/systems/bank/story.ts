@@ -2,7 +2,7 @@ import { SECOND } from '../../model.ts';
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
-import { on } from '../story.ts';
+import { on, predict } from '../story.ts';
 import type { Action, SystemStory, Demo, DemoStep } from '../story.ts';
 import { JOINT, MUMBAI_CABLES } from './scenario.ts';
 
@@ -11,6 +11,7 @@ const FROM = 5 * SECOND;
 const FAULT = ms(500);
 
 export const STORY_READINGS: Readings = {
+  'at-risk': { measure: 'atRisk', unit: 'count' },
   reopened: { measure: 'ok', site: 'hyderabad', from: FROM + FAULT, unit: 'count' },
 };
 
@@ -37,7 +38,7 @@ const failover = (id: string): Demo =>
     on(`try.${id}.3`, ['reopened', '>=', 20]),
   ]);
 
-const partition = (id: string, strategy: string): Demo => ({
+const partition = (id: string, strategy: string, ...more: DemoStep[]): Demo => ({
   ...demo(id, strategy, [
     { after: FAULT, action: { kind: 'cut', fibres: MUMBAI_CABLES }, say: 'say.cut' },
     on(`try.${id}.2`, ['reopened', '>=', 1]),
@@ -45,11 +46,14 @@ const partition = (id: string, strategy: string): Demo => ({
     { wait: ms(500), action: pays('ravi') },
     // By now a follower's board shows Ravi's payment too.
     { wait: ms(300), say: `try.${id}.3` },
+    ...more,
   ]),
   chapter: 'cut',
 });
 
 export const STORY: SystemStory = {
+  prediction: predict('async', [['lost', 'is', 0]], [['lost', 'is', 1]], [['lost', '>=', 2]]),
+  nextSystem: 'migration',
   omit: ['bengaluru'],
   chapters: [
     {
@@ -72,7 +76,12 @@ export const STORY: SystemStory = {
   tries: [
     failover('async'),
     failover('sync'),
-    partition('split-brain', 'async'),
+    partition(
+      'split-brain',
+      'async',
+      { action: { kind: 'repair' } },
+      on('say.repair', ['at-risk', 'is', 0]),
+    ),
     { ...partition('majority', 'majority'), omit: [] },
   ],
 };

@@ -1,7 +1,7 @@
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
-import { lasting, on } from '../story.ts';
+import { lasting, on, predict } from '../story.ts';
 import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { saleSecond, tapAgain } from './scenario.ts';
 
@@ -33,7 +33,7 @@ const rush = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
     boards: ['mumbai', 'delhi', 'bengaluru'].map((city) => `stock-${city}`),
   }),
   view: { service: 'stock', key: 'deal' },
-  mechanism: { view: 'queue', id },
+  mechanism: { view: 'queue', id, total: 4500 },
   steps: lasting(ms(40_000), steps),
   endings: [{ say: `end.${id}` }],
 });
@@ -44,7 +44,7 @@ const retry = (id: string, requestId: 'new' | 'same', result: DemoStep): Demo =>
   strategy: 'hands-off',
   from: saleSecond(0),
   view: { service: 'pay', key: 'account-1' },
-  mechanism: { view: 'queue', id: 'retry', repeatedDebits: true },
+  mechanism: { view: 'queue', id: 'retry', repeatedDebits: true, total: 1400 },
   steps: [
     { action: { kind: 'settings', settings: tapAgain(requestId) }, say: 'say.pay' },
     on('say.untold', ['untold', '>=', 10]),
@@ -54,6 +54,19 @@ const retry = (id: string, requestId: 'new' | 'same', result: DemoStep): Demo =>
 });
 
 export const STORY: SystemStory = {
+  prediction: predict(
+    'hands-off',
+    [['oversold', '>=', 1]],
+    [
+      ['oversold', 'is', 0],
+      ['buyers-unanswered', '>=', 1],
+    ],
+    [
+      ['oversold', 'is', 0],
+      ['buyers-unanswered', 'is', 0],
+    ],
+  ),
+  nextSystem: 'adaptive',
   boards: [],
   chapters: [
     {

@@ -2,7 +2,7 @@ import type { Condition } from '../../reading/conditions.ts';
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
-import { on } from '../story.ts';
+import { on, predict } from '../story.ts';
 import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { READINGS } from './claims.ts';
 import { fibresOf, writes } from './scenario.ts';
@@ -61,6 +61,13 @@ const withDelhiCutOff = (strategy: string, ...result: Condition[]): Demo => ({
 const BALANCE = [{ reading: 'paid' }, mustBeZero('double-spends')];
 
 export const STORY: SystemStory = {
+  prediction: predict(
+    'quorum',
+    [['paid', 'is', 700]],
+    [['paid', 'in', [300, 400]]],
+    [['paid', 'is', 0]],
+  ),
+  nextSystem: 'flipkart',
   chapters: [
     {
       id: 'race',

@@ -1,7 +1,7 @@
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
-import { on } from '../story.ts';
+import { on, predict } from '../story.ts';
 import type { Action, SystemStory, Demo } from '../story.ts';
 import type { Variant } from '../system.ts';
 import { behind, metres } from './claims.ts';
@@ -74,6 +74,19 @@ const skewedClock = (id: string): Demo => ({
 const BEHIND = { reading: 'behind-now', goal: ['behind-now', '<=', 40] } as const;
 
 export const STORY: SystemStory = {
+  prediction: predict(
+    'stale',
+    [
+      ['stale-reads', '>=', 1],
+      ['refused', 'is', 0],
+    ],
+    [
+      ['stale-reads', 'is', 0],
+      ['refused', 'is', 0],
+    ],
+    [['refused', '>=', 1]],
+  ),
+  nextSystem: 'whatsapp',
   boards: ['bkc', 'andheri'],
   chapters: [
     { id: 'cut', columns: [BEHIND, ideallyZero('stale-reads'), ideallyZero('refused')] },

@@ -2,6 +2,7 @@ import type { Condition } from '../../reading/conditions.ts';
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
+import { predict } from '../story.ts';
 import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import type { Variant } from '../system.ts';
 import { EDGE_OFF, WALLET, edge, onWallets, pays } from './scenario.ts';
@@ -92,6 +93,19 @@ const payments = (strategy: string, result: Condition): Demo => ({
 });
 
 export const STORY: SystemStory = {
+  prediction: predict(
+    'cached',
+    [
+      ['stale', 'is', 0],
+      ['refused', 'is', 0],
+    ],
+    [
+      ['stale', '>=', 1],
+      ['refused', 'is', 0],
+    ],
+    [['refused', '>=', 1]],
+  ),
+  nextSystem: 'tiers',
   boards: ['ahmedabad', 'mumbai'],
   omit: ['goa', 'chennai', 'bengaluru'],
   chapters: [

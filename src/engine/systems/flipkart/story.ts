@@ -1,7 +1,7 @@
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
-import { on } from '../story.ts';
+import { on, predict } from '../story.ts';
 import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { HYDERABAD_OFF, SALE, STOCK, edits } from './scenario.ts';
 
@@ -55,6 +55,8 @@ const cart = (id: string, cartsWithLamp: number): Demo => ({
 });
 
 export const STORY: SystemStory = {
+  prediction: predict('ap', [['sold', '<=', 59]], [['sold', 'is', 60]], [['sold', '>=', 61]]),
+  nextSystem: 'upi',
   chapters: [
     { id: 'stock', columns: [{ reading: 'sold' }, mustBeZero('oversold'), ideallyZero('refused')] },
     { id: 'cart', columns: [mustBeZero('cart-lost'), { reading: 'time-apart' }] },

@@ -1,7 +1,7 @@
 import type { Condition } from '../../reading/conditions.ts';
 import type { Readings } from '../../reading/types.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
-import { on } from '../story.ts';
+import { on, predict } from '../story.ts';
 import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { BERTHS, TEN_O_CLOCK } from './scenario.ts';
 
@@ -39,6 +39,19 @@ const withMumbaiCutOff = (demo: Demo): Demo => ({
 });
 
 export const STORY: SystemStory = {
+  prediction: predict(
+    'later',
+    [['sold-twice', '>=', 1]],
+    [
+      ['sold-twice', 'is', 0],
+      ['empty', 'is', 0],
+    ],
+    [
+      ['sold-twice', 'is', 0],
+      ['empty', '>=', 1],
+    ],
+  ),
+  nextSystem: 'big-billion-days',
   chapters: [
     {
       id: 'rush',

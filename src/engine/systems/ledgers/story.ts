@@ -1,7 +1,7 @@
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
-import { on } from '../story.ts';
+import { on, predict } from '../story.ts';
 import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import type { Variant } from '../system.ts';
 import { READINGS } from './claims.ts';
@@ -88,6 +88,19 @@ const FORK_DISCARDED: DemoStep[] = [
 ];
 
 export const STORY: SystemStory = {
+  prediction: predict(
+    'chain',
+    [
+      ['undone', 'is', 0],
+      ['unserved', 'is', 0],
+    ],
+    [
+      ['undone', 'is', 0],
+      ['unserved', '>=', 1],
+    ],
+    [['undone', '>=', 1]],
+  ),
+  nextSystem: 'merging',
   chapters: [
     {
       id: 'cut',

@@ -1,7 +1,7 @@
 import type { Reading, Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
-import { on } from '../story.ts';
+import { on, predict } from '../story.ts';
 import type { Action, Ending, SystemStory, Demo } from '../story.ts';
 import type { Variant } from '../system.ts';
 import { APART, CITIES, SEATS } from './scenario.ts';
@@ -29,7 +29,7 @@ export const STORY_READINGS: Readings = {
   'likes-highest': { ...highest, unit: 'count' },
   'likes-spread': { op: 'minus', of: [highest, lowest], unit: 'count' },
   // Acknowledged likes minus stored ones, but at least 0, since a like is stored before it is acknowledged.
-  'likes-lost': excess(likes, { measure: 'stored', key: 'likes' }),
+  'likes-lost': { measure: 'lostWrites', key: 'likes', unit: 'count' },
   'seats-oversold': excess({ measure: 'ok', key: 'seats' }, SEATS),
   'lists-with-candles': citiesWith('list', ITEM),
   'pages-with-both-lines': citiesWith('page', ...Object.values(LINES)),
@@ -75,6 +75,16 @@ const SEAT_ENDINGS: readonly Ending[] = [
 ];
 
 export const STORY: SystemStory = {
+  prediction: predict(
+    'later-wins',
+    [['likes-lost', 'is', 0]],
+    [
+      ['likes-lost', '>=', 1],
+      ['likes-lost', '<=', 49],
+    ],
+    [['likes-lost', '>=', 50]],
+  ),
+  nextSystem: 'paytm',
   omit: ['indore'],
   chapters: [
     {

@@ -2,7 +2,7 @@ import { SECOND } from '../../model.ts';
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
-import { on } from '../story.ts';
+import { on, predict } from '../story.ts';
 import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { FIRST_CALL } from './claims.ts';
 import { FIRST_ORDER, LOOKS } from './read-model.ts';
@@ -75,6 +75,13 @@ const list = (id: string, symptom: string): Demo => ({
 });
 
 export const STORY: SystemStory = {
+  prediction: predict(
+    'dual-write',
+    [['meera-wait', 'is', null]],
+    [['meera-wait', '>=', 6001]],
+    [['meera-wait', '<=', 6000]],
+  ),
+  nextSystem: 'upi-evening',
   boards: [],
   chapters: [
     {

@@ -2,7 +2,7 @@ import { SECOND } from '../../model.ts';
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
-import { on } from '../story.ts';
+import { on, predict } from '../story.ts';
 import type { Action, SystemStory, Demo, DemoStep } from '../story.ts';
 import { PHASE } from './phases.ts';
 import { COPY, MOVE, walletOf } from './scenario.ts';
@@ -54,6 +54,19 @@ const switching = (id: string, variant: string, ...steps: DemoStep[]): Demo => (
 });
 
 export const STORY: SystemStory = {
+  prediction: predict(
+    'dual-writes',
+    [
+      ['lost', 'is', 0],
+      ['unanswered', 'is', 0],
+    ],
+    [['lost', '>=', 1]],
+    [
+      ['lost', 'is', 0],
+      ['unanswered', '>=', 1],
+    ],
+  ),
+  nextSystem: 'trains',
   boards: ['mumbai', 'hyderabad'],
   chapters: [
     {

@@ -2,7 +2,7 @@ import type { Condition } from '../../reading/conditions.ts';
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
-import { on } from '../story.ts';
+import { on, predict } from '../story.ts';
 import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import type { Variant } from '../system.ts';
 import { REFUSED } from './controls.ts';
@@ -124,6 +124,13 @@ const NONE_LOST: Condition = ['orders-lost', 'is', 0];
 const REPLICAS_AGREE: Condition = ['replica-spread', 'is', 0];
 
 export const STORY: SystemStory = {
+  prediction: predict(
+    'refuse',
+    [['status', 'is', 0]],
+    [['status', 'is', 1]],
+    [['status', 'is', 3]],
+  ),
+  nextSystem: 'bank',
   boards: [],
   clock: { hour: hour(1) },
   chapters: [

@@ -1,7 +1,7 @@
 import type { Filter, Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
-import { on } from '../story.ts';
+import { on, predict } from '../story.ts';
 import type { Action, Ending, SystemStory, Demo } from '../story.ts';
 import type { Variant } from '../system.ts';
 import { ACCOUNT, CARD, NORTH_OFF, WALLET, pays } from './scenario.ts';
@@ -111,6 +111,20 @@ const throughBank = (id: string, view: NonNullable<Demo['view']>, price: string)
 });
 
 export const STORY: SystemStory = {
+  prediction: predict(
+    'both',
+    [['family-unanswered', '>=', 1]],
+    [
+      ['family-unanswered', 'is', 0],
+      ['wallet-never-debited', 'is', 0],
+      ['wallet-overdrawn', '>=', 1],
+    ],
+    [
+      ['family-unanswered', 'is', 0],
+      ['wallet-never-debited', '>=', 1],
+    ],
+  ),
+  nextSystem: 'cassandra-india',
   boards: ['delhi', 'bengaluru'],
   chapters: [
     {

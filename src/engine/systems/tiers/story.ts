@@ -3,7 +3,7 @@ import { SECOND } from '../../model.ts';
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero } from '../controls.ts';
-import { on } from '../story.ts';
+import { on, predict } from '../story.ts';
 import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { REPAIR, START, TIERS, VILLAGE_CUT } from './scenario.ts';
 
@@ -70,6 +70,22 @@ const monsoon = (strategy: string, firstCut: string, secondCut: string): Demo =>
 };
 
 export const STORY: SystemStory = {
+  prediction: predict(
+    'quorum',
+    [
+      ['village-wait', '>=', 200],
+      ['metro-wait', '<=', 199],
+    ],
+    [
+      ['village-wait', '>=', 200],
+      ['metro-wait', '>=', 200],
+    ],
+    [
+      ['village-wait', '<=', 199],
+      ['metro-wait', '<=', 199],
+    ],
+  ),
+  nextSystem: 'whatif',
   omit: ['delhi', 'bengaluru'],
   chapters: [
     {

@@ -1,6 +1,7 @@
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero } from '../controls.ts';
+import { predict } from '../story.ts';
 import type { Action, SystemStory, Demo, DemoStep } from '../story.ts';
 import type { Variant } from '../system.ts';
 import { NORTH, announcer, trains } from './scenario.ts';
@@ -55,6 +56,19 @@ const lateTrain = (id: string, when: NonNullable<DemoStep['when']>): Demo => ({
 });
 
 export const STORY: SystemStory = {
+  prediction: predict(
+    'guess',
+    [
+      ['stale-reads', 'is', 0],
+      ['blank-boards', 'is', 0],
+    ],
+    [
+      ['stale-reads', '>=', 1],
+      ['blank-boards', 'is', 0],
+    ],
+    [['blank-boards', '>=', 1]],
+  ),
+  nextSystem: 'delivery',
   boards: ['borivali', 'mumbai-central'],
   chapters: [{ id: 'late', columns: ['stale-reads', 'blank-boards'].map(ideallyZero) }],
   tries: [

@@ -1,7 +1,7 @@
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero } from '../controls.ts';
-import { lasting, on } from '../story.ts';
+import { lasting, on, predict } from '../story.ts';
 import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { upi } from '../upi/scenario.ts';
 import { MEERA, MONEY_ENDINGS } from '../upi/story.ts';
@@ -41,7 +41,7 @@ const outage = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   strategy,
   from: CUT.from,
   view: MEERA,
-  mechanism: { view: 'queue', id: 'outage', operation: 'write', from: 'partition' },
+  mechanism: { view: 'queue', id: 'outage', operation: 'write', from: 'partition', total: 450 },
   steps: lasting(CUT.to - CUT.from - ms(100), steps),
   endings: [{ say: `end.${id}` }],
 });
@@ -49,6 +49,12 @@ const outage = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
 const CUT_OFF = { after: ms(3000), say: 'say.cut' };
 
 export const STORY: SystemStory = {
+  prediction: predict(
+    'storm',
+    [['bystanders-refused', 'is', 0]],
+    [['bystanders-refused', '>=', 1]],
+  ),
+  nextSystem: 'irctc',
   boards: [],
   omit: ['delhi-bengaluru', 'mumbai-bengaluru'],
   chapters: [

@@ -2,7 +2,7 @@ import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { oneWayCutBlock } from '../../scenario/one-way.ts';
 import { mustBeZero } from '../controls.ts';
-import { on } from '../story.ts';
+import { on, predict } from '../story.ts';
 import type { Ending, SystemStory, Demo, DemoStep } from '../story.ts';
 import { ANSWERS_LOST, addressOf, bankServiceOf, upi } from './scenario.ts';
 
@@ -80,6 +80,13 @@ const DEBITED = on('say.debited', ['in-transit', '>=', 1]);
 const CREDITED = on('say.credited', ['divya-received', '>=', 1]);
 
 export const STORY: SystemStory = {
+  prediction: predict(
+    'pending',
+    [['divya-received', 'is', 0]],
+    [['divya-received', 'is', 300]],
+    [['divya-received', '>=', 600]],
+  ),
+  nextSystem: 'microservices',
   omit: ['bank-delhi', 'delhi'],
   chapters: [
     {

@@ -2,6 +2,7 @@ import type { Condition } from '../../reading/conditions.ts';
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
+import { predict } from '../story.ts';
 import type { SystemStory, Demo } from '../story.ts';
 import type { Setup } from '../system.ts';
 import { DELHI_SATELLITES } from './scenario.ts';
@@ -41,6 +42,19 @@ const SOUTH_SATELLITE = 'mumbai-bengaluru-satellite';
 const withSatellites = (demo: Demo): Demo => ({ ...demo, omit: [SOUTH_SATELLITE] });
 
 export const STORY: SystemStory = {
+  prediction: predict(
+    'today',
+    [
+      ['unanswered', '>=', 1],
+      ['stale-reads', 'is', 0],
+    ],
+    [['stale-reads', '>=', 1]],
+    [
+      ['unanswered', 'is', 0],
+      ['stale-reads', 'is', 0],
+    ],
+  ),
+  nextSystem: 'ledgers',
   boards: [],
   omit: [...DELHI_SATELLITES, SOUTH_SATELLITE],
   chapters: [

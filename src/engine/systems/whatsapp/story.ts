@@ -1,6 +1,7 @@
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
+import { predict } from '../story.ts';
 import type { Action, SystemStory, Demo } from '../story.ts';
 import type { Variant } from '../system.ts';
 import { ASHA, BACKBONE, WITHDRAW, whatsapp } from './scenario.ts';
@@ -65,6 +66,22 @@ const outage = (id: string, variant: string): Demo => ({
 });
 
 export const STORY: SystemStory = {
+  prediction: predict(
+    'vanishes',
+    [
+      ['missing', 'is', 0],
+      ['friend-missing', 'is', 0],
+    ],
+    [
+      ['missing', 'is', 0],
+      ['friend-missing', '>=', 1],
+    ],
+    [
+      ['missing', '>=', 1],
+      ['friend-missing', '>=', 1],
+    ],
+  ),
+  nextSystem: 'edge',
   boards: ['mumbai', 'kolkata', 'guwahati'],
   chapters: [
     {

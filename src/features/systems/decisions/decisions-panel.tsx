@@ -1,7 +1,7 @@
 /** Lists the operator decisions scripted in the scenario. Disabling or rescheduling one replays the run. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Micros } from '../../../engine/index.ts';
-import { readingsInTemplate } from '../../../engine/internal.ts';
+import { pickReadings, readingsInTemplate, withResultParts } from '../../../engine/internal.ts';
 import { changeDecision, decisionsOf, resetDecisions } from './decisions.ts';
 import type { Decision } from './decisions.ts';
 import { duration, wholeSeconds } from '../../../i18n/format.ts';
@@ -78,14 +78,14 @@ export function DecisionsPanel() {
 
 /** Returns a function that describes what the operator could see just before making a given decision. */
 function useSeen(decisions: readonly Decision[]): (decision: Decision) => string | undefined {
-  const { system } = useShell();
+  const { system, words } = useShell();
   const run = useApp((state) => state.run);
   const templateOf = ({ id }: Decision) => systemMessage({ system }, `decision.${id}.seen`);
   const before = ({ at }: Decision): Micros => Math.max(0, at - 1);
   const explained = decisions.filter(templateOf);
   const all = system?.record.readings ?? {};
-  const names = new Set(explained.flatMap((one) => readingsInTemplate(templateOf(one)!)));
-  const readings = Object.fromEntries(Object.entries(all).filter(([name]) => names.has(name)));
+  const names = explained.flatMap((one) => readingsInTemplate(templateOf(one)!));
+  const readings = withResultParts(pickReadings(all, names));
   const times = explained.map(before).toSorted((a, b) => a - b);
   const { results } = useSampling('decisions', times.length > 0 ? [{ run, readings, times }] : []);
   return (decision) => {
@@ -94,7 +94,7 @@ function useSeen(decisions: readonly Decision[]): (decision: Decision) => string
     const values =
       results[0]?.[times.indexOf(before(decision))] ??
       Object.fromEntries(Object.keys(readings).map((name) => [name, null]));
-    return template && filled(template, all, values);
+    return template && filled(words, template, all, values);
   };
 }
 

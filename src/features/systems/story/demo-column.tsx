@@ -46,8 +46,9 @@ export function DemoColumn({ text }: StoryProps) {
 
 function useSentences(): (moment: Pick<DemoMoment, 'textKeys' | 'values'>) => string {
   const { system, message } = useStory();
+  const { words } = useShell();
   return ({ textKeys, values }) =>
-    filled(textKeys.flatMap((key) => message(key) ?? []).join(' '), system.readings, values);
+    filled(words, textKeys.flatMap((key) => message(key) ?? []).join(' '), system.readings, values);
 }
 
 function Steps({ text, demo, plan }: StoryProps & PlannedDemo) {
@@ -85,7 +86,8 @@ function Steps({ text, demo, plan }: StoryProps & PlannedDemo) {
           />
         ) : (
           <>
-            <small>{shown?.name}</small> <b className="story-caption">{shown?.caption}</b>
+            <small>{shown && `${shown.name}:`}</small>{' '}
+            <b className="story-caption">{shown?.caption}</b>
           </>
         )}
       </div>

@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { chaptersOf } from '../../../engine/internal.ts';
 import { filled } from '../../../i18n/readings.ts';
+import { useMessages } from '../../../kit/context.ts';
 import { linkTerms } from '../../../kit/terms.tsx';
 import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
 import { DemoTable } from './demo-table.tsx';
@@ -14,7 +15,12 @@ export function Summary({ text }: StoryProps) {
   const chapters = chaptersOf(system);
   // A wide screen still shows the last demo on the map. A phone shows none, and starts with the question's own table.
   const [shown, setShown] = useState(useBreakpoint('compact') ? 0 : chapters.length - 1);
-  const answer = filled(message('answer') ?? '', system.readings, current!.plan.end.values);
+  const answer = filled(
+    useMessages(),
+    message('answer') ?? '',
+    system.readings,
+    current!.plan.end.values,
+  );
   const place = message('cap');
   return (
     <section className="story-summary" aria-label={text.summary}>

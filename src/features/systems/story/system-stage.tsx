@@ -1,5 +1,5 @@
 /** A system's page, but for the map: its mechanism view, its column and its bar. */
-import { Fragment, useEffect, useLayoutEffect, useRef } from 'react';
+import { Fragment, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import { isModeless } from '../../../app/state/panels.ts';
 import { chaptersOf } from '../../../engine/internal.ts';
 import { useActions, useApp, useMessages, useShell } from '../../../kit/context.ts';
@@ -9,6 +9,7 @@ import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
 import { useSubject } from '../../../kit/use-subject.ts';
 import { FreeBar } from '../../../screen/bar/bar.tsx';
 import { LazyMechanism } from '../../../views/mechanism/lazy-mechanism.tsx';
+import { rowsOfPart } from '../../../views/systems/part-rows.ts';
 import { LATEST_QUESTION, actorsOf } from '../../../views/systems/story.ts';
 import { Countdown } from './countdown.tsx';
 import { DemoColumn } from './demo-column.tsx';
@@ -69,6 +70,8 @@ export function Column() {
     });
     return () => screen.setState({ storyMap: null });
   }, [screen, isFree, demo, leaderName, system, isCompact]);
+  const demoId = demo?.id ?? null;
+  const rows = useMemo(() => (source ? rowsOfPart(source, demoId) : undefined), [source, demoId]);
   if (!source || !text) return null;
   // The view would give a prediction away, or count requests from long before the story begins.
   const isTooEarly =
@@ -95,7 +98,10 @@ export function Column() {
         {isFree ? <FreeColumn text={text} /> : <DemoColumn text={text} />}
         {/* In free play the dashboard shows what a cut does. */}
         {!isAtQuestion && !isAtSummary && (
-          <LiveLine opensByDefault={isFree || (current !== null && chapter?.dashboard === true)} />
+          <LiveLine
+            rows={isFree ? undefined : rows}
+            opensByDefault={isFree || (current !== null && chapter?.dashboard === true)}
+          />
         )}
       </section>
     </>

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { Run } from '../../../engine/index.ts';
+import { withResultParts } from '../../../engine/internal.ts';
 import type { Readings } from '../../../engine/internal.ts';
 import type { SystemReadingValues } from '../../../i18n/readings.ts';
 import { useShell } from '../../../kit/context.ts';
@@ -11,7 +12,7 @@ export function useLiveRows(
   readings: Readings,
 ): readonly SystemReadingValues[] | 'failed' | null {
   const { store } = useShell().app;
-  const request = JSON.stringify({ runs, readings });
+  const request = JSON.stringify({ runs, readings: withResultParts(readings) });
   const [result, setResult] = useState<{
     request: string;
     rows: SystemReadingValues[] | 'failed';

@@ -39,7 +39,7 @@ export const en = {
     removed: (p: { item: string }) => `removed ${p.item}`,
     checked: 'Checked',
     sees: (p: { valueSeen: number }) => rupees(p.valueSeen),
-    failed: 'Unavailable',
+    failed: 'Refused',
     failedPay: 'nothing was paid',
     'partition-limit': 'at the partition limit',
     'share-limit': 'over this replica’s share',
@@ -58,7 +58,6 @@ export const en = {
     wasConfirmed: 'had been confirmed',
     pending: 'Pending',
     pendingPay: 'may or may not have happened',
-    pendingCheck: 'no answer came',
     absent: 'nothing stored',
   },
   verdict: {

@@ -75,14 +75,15 @@ export const en = {
     unheard: (p: { sender: string; receiver: string }) =>
       `Nothing from ${p.sender} reaches ${p.receiver}.`,
     suspected: 'A silent replica is taken for down, and is sent no writes.',
-    unanswered: 'Some requests went unanswered.',
+    unanswered: 'Some requests were refused or timed out.',
     wrong: 'Some answers were wrong.',
-    unansweredAndWrong: 'Some answers were missing, some wrong.',
+    unansweredAndWrong: 'Some were refused or timed out, some wrong.',
     lagGoesOn: 'Replication lag still causes anomalies.',
     paidFromStale: (p: { clientName: string; amount: number; startBalance: number }) =>
       `${p.clientName}’s ${rupees(p.amount)} was paid from ${rupees(p.startBalance)}, a balance that left out a confirmed payment.`,
     lostUpdate: (p: { explanation: string }) => `Lost update: ${p.explanation}`,
-    allConfirmed: 'Every payment was confirmed.',
+    overspent: (p: { payments: string; available: number }) =>
+      `${p.payments} was paid from ${rupees(p.available)}. Every payment was confirmed.`,
     waiting: (p: { minTimeout: number; maxTimeout: number }) =>
       `After ${duration(p.minTimeout)} to ${duration(p.maxTimeout)} without a heartbeat, a follower starts an election.`,
     'pre-vote': (p: Candidate) =>
@@ -97,8 +98,7 @@ export const en = {
     lastWriteWins: 'Last write wins: the newest balance replaced the others.',
     toDownReplica: (p: { requestCount: number; isAdditional: boolean }) =>
       `${plural(p.requestCount, p.isAdditional ? 'more request' : 'request')} went to a replica that was down.`,
-    price: (p: { requestCount: number }) =>
-      `The price was availability: ${plural(p.requestCount, 'request')} went unanswered.`,
+    price: (p: { counts: string }) => `The price was availability: ${p.counts}.`,
   },
 };
 

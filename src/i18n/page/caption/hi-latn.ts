@@ -63,14 +63,15 @@ export const hiLatn: CaptionMessages = {
     replicas: (p) => `${p.replicaCount} replicas`,
     unheard: (p) => `${p.sender} ke messages ${p.receiver} tak nahi pahunchte.`,
     suspected: 'Chup replica ko band maankar usko writes nahi bheje jaate.',
-    unanswered: 'Kuch requests ko jawab nahi mila.',
+    unanswered: 'Kuch requests ko mana hua ya timeout.',
     wrong: 'Kuch jawab galat mile.',
-    unansweredAndWrong: 'Kuch jawab mile nahi, kuch galat mile.',
+    unansweredAndWrong: 'Kuch ko mana ya timeout, kuch jawab galat.',
     lagGoesOn: 'Replication lag se anomalies ab bhi hoti hain.',
     paidFromStale: (p) =>
       `${p.clientName} ke ${rupees(p.amount)} jis ${rupees(p.startBalance)} se kate, us balance mein ek confirm hua payment gina hi nahi tha.`,
     lostUpdate: (p) => `Lost update: ${p.explanation}`,
-    allConfirmed: 'Har payment confirm hua tha.',
+    overspent: (p) =>
+      `Balance ${rupees(p.available)} tha, aur ${p.payments} kharch hue. Har payment confirm hua tha.`,
     waiting: (p) =>
       `${duration(p.minTimeout)} se ${duration(p.maxTimeout)} tak heartbeat na mile, toh follower election shuru karta hai.`,
     'pre-vote': (p) =>
@@ -85,7 +86,6 @@ export const hiLatn: CaptionMessages = {
     lastWriteWins: 'Last write wins: sabse naye balance ne baaki balances ko mita diya.',
     toDownReplica: (p) =>
       `${p.isAdditional ? 'Iske alawa ' : ''}${plural(p.requestCount, 'request')} ko replica band mila.`,
-    price: (p) =>
-      `Keemat availability ne chukayi: ${plural(p.requestCount, 'request')} ko jawab nahi mila.`,
+    price: (p) => `Keemat availability ne chukayi: ${p.counts}.`,
   },
 };

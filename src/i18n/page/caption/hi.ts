@@ -59,14 +59,15 @@ export const hi: CaptionMessages = {
     replicas: (p) => `${inWords(p.replicaCount)} replica`,
     unheard: (p) => `${p.sender} के मैसेज ${p.receiver} तक नहीं पहुँचते।`,
     suspected: 'चुप replica को बंद मानकर उसे write नहीं भेजे जाते।',
-    unanswered: 'कुछ रिक्वेस्ट को जवाब नहीं मिला।',
+    unanswered: 'कुछ रिक्वेस्ट को मना हुआ या timeout।',
     wrong: 'कुछ जवाब ग़लत मिले।',
-    unansweredAndWrong: 'कुछ जवाब मिले नहीं, कुछ ग़लत मिले।',
+    unansweredAndWrong: 'कुछ को मना या timeout, कुछ जवाब ग़लत।',
     lagGoesOn: 'Replication lag से anomaly अब भी होती हैं।',
     paidFromStale: (p) =>
       `${p.clientName} के ${rupees(p.amount)} जिस ${rupees(p.startBalance)} से कटे, उस बैलेंस में एक पक्का पेमेंट गिना ही नहीं था।`,
     lostUpdate: (p) => `Lost update हुआ: ${p.explanation}`,
-    allConfirmed: 'हर पेमेंट पक्का बताया गया था।',
+    overspent: (p) =>
+      `वॉलेट में ${rupees(p.available)} थे, और ${p.payments} ख़र्च हुए। हर पेमेंट पक्का बताया गया था।`,
     waiting: (p) =>
       `${duration(p.minTimeout)} से ${duration(p.maxTimeout)} तक heartbeat न मिले, तो follower चुनाव शुरू करता है।`,
     'pre-vote': (p) =>
@@ -79,6 +80,6 @@ export const hi: CaptionMessages = {
     lastWriteWins: 'Last write wins: सबसे नए बैलेंस ने बाक़ी बैलेंस मिटा दिए।',
     toDownReplica: (p) =>
       `${p.isAdditional ? 'इसके अलावा ' : ''}${count(p.requestCount)} रिक्वेस्ट को replica बंद मिला।`,
-    price: (p) => `क़ीमत availability ने चुकाई: ${count(p.requestCount)} रिक्वेस्ट को जवाब नहीं मिला।`,
+    price: (p) => `क़ीमत availability ने चुकाई: ${p.counts}।`,
   },
 };

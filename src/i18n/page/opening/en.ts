@@ -25,7 +25,7 @@ export const en = {
       `Refused: ${p.place} cannot reach a majority, so it will not guess.`,
     refusing: (p: { place: string }) => `${p.place} tries to reach the other replicas.`,
     refusedPending: (p: { place: string }) =>
-      `No answer: ${p.place} reached no majority in time, and will not guess.`,
+      `Timed out: ${p.place} reached no majority in time, and will not guess.`,
     engineersCp: '(This mode is CP: refuse rather than be wrong.)',
     decided: (p: {
       payer: string;

@@ -22,7 +22,7 @@ export const hiLatn: OpeningMessages = {
     ask: 'Ab south mein Asha ke phone se payment kijiye.',
     refused: (p) => `${p.place} ko majority nahi mili, isliye usne payment se mana kar diya.`,
     refusing: (p) => `${p.place} baaki replicas tak pahunchne ki koshish kar raha hai.`,
-    refusedPending: (p) => `Jawab nahi aaya: ${p.place} ko time par majority nahi mili.`,
+    refusedPending: (p) => `Timeout hua: ${p.place} ko time par majority nahi mili.`,
     engineersCp: '(Yeh CP mode hai: sahi jawab, warna mana.)',
     decided: (p) =>
       `${p.payer} ka ${rupees(p.amount)} ka payment ho gaya: ${p.side} mein ${p.totalReplicas} mein se ${p.replicaCount} replicas hain, yaani majority.`,

@@ -22,7 +22,7 @@ export const hi: OpeningMessages = {
     ask: 'अब साउथ में आशा के फ़ोन से पेमेंट कीजिए।',
     refused: (p) => `${p.place} को majority नहीं मिली, इसलिए उसने पेमेंट से मना कर दिया।`,
     refusing: (p) => `${p.place} बाक़ी replica तक पहुँचने की कोशिश कर रहा है।`,
-    refusedPending: (p) => `जवाब नहीं आया: ${p.place} को समय पर majority नहीं मिली।`,
+    refusedPending: (p) => `Timeout हुआ: ${p.place} को समय पर majority नहीं मिली।`,
     engineersCp: '(यह CP mode है: सही जवाब, वरना मना।)',
     decided: (p) =>
       `${p.payer} का ${rupees(p.amount)} का पेमेंट हो गया: ${p.side} में ${p.totalReplicas} में से ${p.replicaCount} replica हैं, यानी majority।`,

@@ -28,6 +28,7 @@ export const en = {
       lost: 'Writes lost',
       noAnomaly: 'No anomaly here',
       unchecked: 'Not checked',
+      notPromised: 'Not promised',
       noAnswers: 'No answers yet',
       broken: 'Invariant broken',
       converged: 'Converged',
@@ -37,6 +38,15 @@ export const en = {
     },
     answered: (p: { answered: number; closed: number }) =>
       `${count(p.answered)} of ${count(p.closed)} answered`,
+    result: {
+      refused: 'refused',
+      timedOut: 'timed out',
+      waiting: 'waiting',
+      stale: 'stale reads',
+      atRisk: 'at risk',
+      lost: 'lost',
+    },
+    or: 'or',
     count: {
       requests: (p: Count) => plural(p.count, 'request'),
       correct: (p: Count) => `${count(p.count)} correct`,
@@ -47,6 +57,9 @@ export const en = {
       unchecked: (p: Count) => `${count(p.count)} not checked`,
       refused: (p: Count) => `${count(p.count)} refused`,
       timedOut: (p: Count) => `${count(p.count)} timed out`,
+      stale: (p: Count) => plural(p.count, 'stale read'),
+      atRisk: (p: Count) => `${count(p.count)} at risk`,
+      lost: (p: Count) => `${count(p.count)} lost`,
       notSent: (p: Count) => `${count(p.count)} not sent`,
       later: (p: Count) => `${count(p.count)} after the repair`,
       overwritten: (p: Count) => `${count(p.count)} overwritten`,

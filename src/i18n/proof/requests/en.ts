@@ -8,7 +8,7 @@ export const requests = {
     lostWrite: 'Lost write',
     otherAnomaly: 'Fits no single order',
     unchecked: 'Not checked',
-    refused: 'Unavailable',
+    refused: 'Refused',
     timedOut: 'Timed out',
     notSent: 'Not sent',
     waiting: 'Waiting',

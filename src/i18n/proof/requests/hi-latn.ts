@@ -7,7 +7,7 @@ export const requests: typeof en = {
     lostWrite: 'Lost write',
     otherAnomaly: 'Kisi order mein fit nahi',
     unchecked: 'Check nahi hua',
-    refused: 'Unavailable',
+    refused: 'Mana hua',
     timedOut: 'Time out',
     notSent: 'Bheji nahi gayi',
     waiting: 'Intezaar mein',

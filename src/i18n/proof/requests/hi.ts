@@ -7,7 +7,7 @@ export const requests: typeof en = {
     lostWrite: 'Lost write',
     otherAnomaly: 'किसी क्रम में फ़िट नहीं',
     unchecked: 'जाँच नहीं हुई',
-    refused: 'Unavailable',
+    refused: 'मना हुआ',
     timedOut: 'Timeout',
     notSent: 'भेजी नहीं गई',
     waiting: 'इंतज़ार में',

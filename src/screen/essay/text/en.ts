@@ -52,7 +52,7 @@ export const en = {
         'Here the replicas run Raft, and three cables are cut. Tap any cable to cut or mend it.',
       ],
       picture:
-        'The map, cut into north and south. The north has the leader and Ravi’s payment. In the south, Asha gets an error.',
+        'The map, cut into north and south. The north has the leader and Ravi’s payment. In the south, Asha is refused.',
       after: [
         'The three replicas in the {north|north} are a majority, so they carry on, and {ravi|Ravi}’s payment goes through.',
         'The two in the {south|south} observe only silence. The north may have crashed. It may be slow. It may be taking payments. From the south, these look exactly alike. So when {asha|Asha} asks for the balance, Raft refuses. Could anything do better?',

@@ -50,7 +50,7 @@ export const hiLatn: EssayText = {
         'Yahan replicas Raft chala rahe hain, aur teen cables kati hain. Kisi bhi cable ko kaatne ya jodne ke liye us par tap kijiye.',
       ],
       picture:
-        'Kata hua map. Leader aur Ravi ka payment north mein hain. South mein Asha ko error milta hai.',
+        'Kata hua map. Leader aur Ravi ka payment north mein hain. South mein Asha ko mana hota hai.',
       after: [
         '{north|North} ke teen replicas majority hain, isliye unka kaam chalta rehta hai, aur {ravi|Ravi} ka payment ho jaata hai.',
         '{south|South} ke do replicas ko sirf khamoshi sunai deti hai. Ho sakta hai north crash ho gaya ho, ya dheema ho, ya aaram se payments le raha ho. South se yeh sab bilkul ek jaisa lagta hai. Isliye {asha|Asha} ke balance poochne par Raft mana kar deta hai. Kya isse behtar kuch ho sakta hai?',

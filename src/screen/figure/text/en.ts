@@ -21,15 +21,15 @@ export const en = {
       `${p.reader} is told ${p.value}, after ${p.wait}.`,
     stale: (p: Reader & Payment & { value: string }) =>
       `${p.reader} is told ${p.value}, although ${p.payer} has already paid ${p.amount}.`,
-    failed: (p: Reader) => `${p.reader} asks for the balance, and gets an error.`,
-    unknown: (p: Reader) => `${p.reader} asks for the balance, and no answer comes.`,
+    failed: (p: Reader) => `${p.reader} asks for the balance, and is refused.`,
+    unknown: (p: Reader) => `${p.reader} asks for the balance, and the request times out.`,
   },
   paying: {
     open: (p: Payment) => `${p.payer} pays ${p.amount}…`,
     ok: (p: Payment & { wait: string }) =>
       `${p.payer} pays ${p.amount}. The payment is confirmed after ${p.wait}.`,
     declined: (p: Payment) => `${p.payer} tries to pay ${p.amount}, but the balance is too low.`,
-    failed: (p: Payment) => `${p.payer} tries to pay ${p.amount}, and gets an error.`,
+    failed: (p: Payment) => `${p.payer} tries to pay ${p.amount}, and is refused.`,
     unknown: (p: Payment) => `${p.payer} tries to pay ${p.amount}, and never learns if it worked.`,
   },
   tags: {
@@ -37,8 +37,8 @@ export const en = {
     told: (p: { amount: string }) => `told ${p.amount}`,
     stale: (p: { amount: string }) => `told ${p.amount}: stale`,
     declined: 'declined',
-    failed: 'error',
-    unknown: 'no answer',
+    failed: 'refused',
+    unknown: 'timed out',
   },
   problems: {
     damaged: 'This figure’s address is damaged or incomplete. Copy its HTML again from Share.',

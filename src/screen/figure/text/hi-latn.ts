@@ -19,14 +19,14 @@ export const hiLatn: FigureMessages = {
     ok: (p) => `${p.reader} ko ${p.wait} baad balance ${p.value} bataya gaya.`,
     stale: (p) =>
       `${p.reader} ko ${p.value} bataya gaya, jabki ${p.payer} ka ${p.amount} ka payment ho chuka hai.`,
-    failed: (p) => `${p.reader} ne balance poocha, aur error mila.`,
-    unknown: (p) => `${p.reader} ne balance poocha, aur koi jawab nahi aaya.`,
+    failed: (p) => `${p.reader} ne balance poocha, par mana hua.`,
+    unknown: (p) => `${p.reader} ne balance poocha, par timeout ho gaya.`,
   },
   paying: {
     open: (p) => `${p.payer} ka ${p.amount} ka payment ho raha hai…`,
     ok: (p) => `${p.payer} ka ${p.amount} ka payment ${p.wait} baad confirm hua.`,
     declined: (p) => `${p.payer} ka ${p.amount} ka payment nahi hua, kyunki balance kam hai.`,
-    failed: (p) => `${p.payer} ne ${p.amount} ka payment bheja, aur error mila.`,
+    failed: (p) => `${p.payer} ne ${p.amount} ka payment bheja, par mana hua.`,
     unknown: (p) =>
       `${p.payer} ne ${p.amount} ka payment bheja, par pata nahi chala ki hua ya nahi.`,
   },
@@ -35,8 +35,8 @@ export const hiLatn: FigureMessages = {
     told: (p) => `${p.amount} dikha`,
     stale: (p) => `${p.amount} dikha: stale`,
     declined: 'balance kam',
-    failed: 'error',
-    unknown: 'jawab nahi',
+    failed: 'mana',
+    unknown: 'timeout',
   },
   problems: {
     damaged: 'Is figure ka address kharab ya adhoora hai. Share se iska HTML dobara copy kijiye.',

@@ -19,14 +19,14 @@ export const hi: FigureMessages = {
     ok: (p) => `${p.reader} को ${p.wait} बाद बैलेंस ${p.value} बताया गया।`,
     stale: (p) =>
       `${p.reader} को ${p.value} बताया गया, जबकि ${p.payer} का ${p.amount} का पेमेंट हो चुका है।`,
-    failed: (p) => `${p.reader} ने बैलेंस पूछा, और error मिला।`,
-    unknown: (p) => `${p.reader} ने बैलेंस पूछा, और कोई जवाब नहीं आया।`,
+    failed: (p) => `${p.reader} ने बैलेंस पूछा, पर मना हुआ।`,
+    unknown: (p) => `${p.reader} ने बैलेंस पूछा, पर timeout हो गया।`,
   },
   paying: {
     open: (p) => `${p.payer} का ${p.amount} का पेमेंट हो रहा है…`,
     ok: (p) => `${p.payer} का ${p.amount} का पेमेंट ${p.wait} बाद पक्का हुआ।`,
     declined: (p) => `${p.payer} का ${p.amount} का पेमेंट नहीं हुआ, क्योंकि बैलेंस कम है।`,
-    failed: (p) => `${p.payer} ने ${p.amount} का पेमेंट भेजा, और error मिला।`,
+    failed: (p) => `${p.payer} ने ${p.amount} का पेमेंट भेजा, पर मना हुआ।`,
     unknown: (p) => `${p.payer} ने ${p.amount} का पेमेंट भेजा, पर पता नहीं चला कि हुआ या नहीं।`,
   },
   tags: {
@@ -34,8 +34,8 @@ export const hi: FigureMessages = {
     told: (p) => `${p.amount} दिखा`,
     stale: (p) => `${p.amount} दिखा: stale`,
     declined: 'बैलेंस कम',
-    failed: 'error',
-    unknown: 'जवाब नहीं',
+    failed: 'मना',
+    unknown: 'timeout',
   },
   problems: {
     damaged: 'इस चित्र का पता ख़राब या अधूरा है। शेयर से इसका HTML दोबारा कॉपी कीजिए।',

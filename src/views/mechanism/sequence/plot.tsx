@@ -8,7 +8,7 @@ import type {
   SequenceSnapshot,
 } from '../../../engine/internal.ts';
 import { personName, shortPlaceName } from '../../../i18n/names.ts';
-import { RESULT_TONES, valueText } from '../labels.ts';
+import { RESULT_TONES, resultNames, valueText } from '../labels.ts';
 import type { Labels } from '../labels.ts';
 
 interface PlotProps {
@@ -119,7 +119,7 @@ function Values({ labels, snapshot, diagram, row }: RowProps) {
 }
 
 function Requests({ labels, snapshot, row }: RowProps) {
-  const { sequence: text, request: outcomes } = labels.text;
+  const { sequence: text } = labels.text;
   return row.requests.map((request) => {
     const { id, at, latency, op, written, result, seen, isNew, isViolation } = request;
     const isValue = op.f === 'read' && seen !== null;
@@ -145,7 +145,7 @@ function Requests({ labels, snapshot, row }: RowProps) {
               ? valueText(labels, seen)
               : result === 'ok'
                 ? text.ok
-                : outcomes.results[result]}{' '}
+                : resultNames(labels)[result]}{' '}
           </b>
         )}
       </span>

@@ -1,5 +1,5 @@
 export const endings = {
-  'hands-off': /2,9\d\d refused or timed out; only 1,0\d\d/,
+  'hands-off': /1,8\d\d refused, 1,0\d\d timed out; only 1,0\d\d/,
   stock: / 9\d\d items sold/,
   'room-first': /2,5\d\d buyers/,
   again: / 10\d customers/,

@@ -4,5 +4,5 @@ export const endings = {
   'local-serial': /a wallet of ₹600 paid ₹700/,
   'cut-all': /2 refused, even Meera/,
   'cut-local-quorum': /a wallet of ₹600 paid ₹700/,
-  'cut-serial': /1 payment refused/,
+  'cut-serial': /1 refused/,
 };

@@ -1,6 +1,6 @@
 export const endings = {
-  ap: /25 orders have no phone.*Another 25 buyers/,
-  cp: /all 50 buyers/,
+  ap: /25 orders have no phone.* 25 refused/,
+  cp: / 50 refused/,
   cart: /lamp is gone/,
   'cart-merge': /different carts/,
 };

@@ -4,6 +4,6 @@ export const endings = {
   plain: /1\d\d had to retry\.$/,
   room: /the last answer took 9\.\d\ss\.$/,
   'cut-later': /^The price: 6\d tickets/,
-  cut: /^The price: 72 people never got an answer\.$/,
+  cut: / 72 timed out/,
   split: /^The price: 3 berths stay empty\.$/,
 };

@@ -1,9 +1,9 @@
 export const endings = {
-  today: /2\d\d requests went unanswered/,
-  radio: /take 8\d\sms, yet 2\d\d requests/,
-  'no-delay': /take 0\sms, yet 2\d\d requests/,
+  today: /2\d\d refused, \d+ timed out/,
+  radio: /take 8\d\sms.*2\d\d refused, \d+ timed out/,
+  'no-delay': /take 0\sms.*2\d\d refused, \d+ timed out/,
   'no-delay-ap': /1\d\d reads gave a stale/,
-  coin: /4\d\d unanswered in the other two/,
-  'high-satellite': /still has 2\d\d unanswered/,
-  satellites: /missed \d answers/,
+  coin: /: 4\d\d refused/,
+  'high-satellite': /2\d\d timed out/,
+  satellites: /: \d timed out/,
 };

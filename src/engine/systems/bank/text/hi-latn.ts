@@ -9,6 +9,12 @@ export const text = {
     'Mumbai primary hai: payment confirm karta hai. Hyderabad follower hai: copy rakhta hai. Boards par Asha aur Ravi ka joint account hai.',
   answer:
     'Payment tabhi confirm kijiye jab woh do sites ke paas ho. Takeover ke liye teesri site ka vote lijiye.',
+  prediction:
+    'Mumbai pehle payment confirm karta hai, phir copy bhejta hai. Woh crash ho, toh Hyderabad mein kitne payments kam honge?',
+  'prediction.1': 'Ek bhi nahi',
+  'prediction.2': 'Sirf ek',
+  'prediction.3': 'Ek se zyada',
+  cap: 'Doosri site ko crash aur partition ek jaise dikhte hain. Woh akele kaam sambhale, toh do primary ban sakte hain (AP). Majority zaroori ho, toh kati site ruk jaati hai (CP).',
   'chapter.crash': 'Mumbai crash hua',
   'chapter.cut': 'Mumbai kat gaya',
   'chapter.cut.question':
@@ -35,8 +41,9 @@ export const text = {
   'try.split-brain.next': 'Network kaatiye',
   'try.split-brain.2': 'Hyderabad bhi primary bana. Yahi split brain hai.',
   'try.split-brain.3': 'Asha aur Ravi ₹500-₹500 dete hain. Har site ko ek hi payment dikhta hai.',
-  'try.split-brain.rule': 'Split brain mein ₹600 se ₹1,000 kharch ho gaye.',
-  'end.split-brain': 'Naye primary ka hisaab chalega, toh Mumbai ke {lost} payments kho gaye.',
+  'say.repair': 'Network jud gaya. Mumbai apna hisaab chhodkar Hyderabad ka le leta hai.',
+  'try.split-brain.rule': 'Split brain mein ₹600 se ₹500 + ₹500 kharch ho gaye.',
+  'end.split-brain': 'Naye primary ka hisaab chala, toh Mumbai ke {lost} payments kho gaye.',
   'try.majority': 'Teen mein se do',
   'try.majority.next': 'Teesri site jodiye',
   'try.majority.2': 'Hyderabad aur Bengaluru naya primary chunte hain.',
@@ -49,7 +56,7 @@ export const text = {
     'Uske 31 July 2026 ke nirdesh nateeje maangte hain: lagbhag zero RPO, bank ki apni committee ka manzoor kiya RTO, aur har chhah mahine mein kam se kam ek drill. Un hisson mein na consensus ka naam hai, na synchronous replication ka. Is run ka RPO: {rpo}.',
   'said.2': '“Synchronous replication mein kabhi kuch nahi khota.”',
   'measured.2':
-    'Sirf tab, agar follower ke chup hote hi primary ruk jaaye. Semi-sync akela chalta rehta hai, aur phir doosri site takeover kare, toh us beech ke payments kho jaate hain. Is run mein khoye payments: {lost}.',
+    'Sirf tab, agar follower ke chup hote hi primary ruk jaaye. Semi-sync akela chalta rehta hai, aur phir doosri site takeover kare, toh us beech ke payments kho jaate hain. Is run mein {lost|named}.',
   'said.3': '“Teesri site aapda ke liye rakha spare hai.”',
   'measured.3':
     'Uska vote zyada kaam ka hai: majority ho toh failover kareeb ek second leta hai, aur split brain nahi ho sakta. Is run mein Hyderabad ka RTO {rto} raha, aur {split-brain} tak do primary rahe.',
@@ -66,7 +73,7 @@ export const text = {
   'slider.failover': 'Failover',
   'slider.failover.automatic': 'Apne aap, 5 s',
   'slider.failover.operator': 'Operator, 30 s',
-  'reading.lost': 'Khoye payments',
+  'reading.lost.scope': 'payments',
   'reading.lost.gloss':
     'Customer ko confirm hue, par takeover karne wali site par nahi hain. Bank ko inka milaan karna padega.',
   'reading.rpo': 'RPO: khoya data',
@@ -78,10 +85,9 @@ export const text = {
   'reading.split-brain': 'Split brain',
   'reading.split-brain.gloss': 'Kitni der do primary ek saath chale.',
   'reading.lag': 'Abhi ka replication lag',
-  'reading.unanswered': 'Payments jinka jawab nahi mila',
   'reading.slowest': 'Sabse dheema payment',
   'reading.second-confirmed': 'Partition mein Hyderabad ke confirm kiye payments',
-  'reading.first-unanswered': 'Drill se pehle ke payments jinka jawab nahi mila',
+  'reading.first-unanswered.scope': 'drill se pehle',
   'reading.last-availability': 'Pichhle 8 s ki availability',
   'variant.site-lost': 'Mumbai crash hua',
   'variant.partition': 'Mumbai kat gaya',

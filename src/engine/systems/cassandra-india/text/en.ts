@@ -9,6 +9,12 @@ export const text = {
     'Meera in Mumbai and Kabir in Delhi share ₹600. The database keeps nine replicas (copies), three in each city. A quorum is a majority of them.',
   answer:
     'Five of nine, and one payment at a time: that is SERIAL. Counting copies alone is not enough.',
+  prediction:
+    'Meera pays ₹400 and Kabir ₹300 at the same moment, both with QUORUM. Whose payment succeeds?',
+  'prediction.1': 'Both payments',
+  'prediction.2': 'Only one payment',
+  'prediction.3': 'Neither payment',
+  cap: 'Cassandra is neither CP nor AP as a whole: each request chooses. During a partition SERIAL refuses without a majority, while LOCAL_QUORUM answers from one city.',
   'chapter.race': 'No partition',
   'chapter.cut': 'Delhi cut off',
   'chapter.cut.question': 'The same payments, with Delhi cut off. Who may pay?',
@@ -44,7 +50,7 @@ export const text = {
   'try.cut-all.3': 'Meera reaches 6, and Kabir 3. Both are refused.',
   'try.cut-all.rule': 'If all must answer, one cut stops all.',
   'try.cut-all.gloss': 'ask all 9 copies',
-  'end.cut-all': 'The price: {unanswered} refused, even Meera in Mumbai.',
+  'end.cut-all': 'The price: {unanswered|named}, even Meera in Mumbai.',
   'try.cut-local-quorum': 'LOCAL_QUORUM',
   'try.cut-local-quorum.next': 'Ask only your own city',
   'try.cut-local-quorum.1': 'Delhi is cut off. LOCAL_QUORUM needs 2 of a city’s 3.',
@@ -55,7 +61,7 @@ export const text = {
   'try.cut-serial.3': 'Meera reaches 6 and pays. Kabir reaches only 3.',
   'try.cut-serial.rule': 'Only the side with a majority may pay.',
   'try.cut-serial.gloss': 'take turns, 5 of 9',
-  'end.cut-serial': 'The price: {unanswered|payment|payments} refused, in Delhi.',
+  'end.cut-serial': 'The price: {unanswered|named}, in Delhi.',
   'said.1': '“For money, read at QUORUM and write at QUORUM.”',
   'measured.1':
     'Both payers can read before either writes. Double spends in this run at QUORUM: {quorum-double-spends}; at SERIAL: {serial-double-spends}.',
@@ -63,8 +69,7 @@ export const text = {
   'measured.2':
     'Only if one city uses the key. Double spends in this run at LOCAL_SERIAL: {local-serial-double-spends}.',
   'said.3': '“With three data centres, Cassandra is always available.”',
-  'measured.3':
-    'That depends on the level. Requests refused or timed out in this run: {unanswered}.',
+  'measured.3': 'That depends on the level. In this run: {unanswered|named}.',
 
   choices: 'Consistency level',
   'choice.one': 'ONE',
@@ -100,7 +105,6 @@ export const text = {
   'variant.wallets': 'wallets shared by two cities',
   'variant.local-wallets': 'wallets used in one city',
   'variant.wallets-delhi-off': 'shared wallets, Delhi cut off for 20 s',
-  'reading.unanswered': 'Refused',
   'reading.longest-wait': 'Longest wait',
   'reading.paid': 'Paid from ₹600',
   'reading.mumbai-answered': 'Mumbai answered',

@@ -9,6 +9,12 @@ export const text = {
     'Meera (Mumbai) aur Kabir (Delhi) ke wallet mein ₹600 hain. Uske nau replicas (copies) hain, har shehar mein teen. Unki majority ko quorum kehte hain.',
   answer:
     '9 mein se 5 ki, aur ek baar mein ek hi payment. Yahi SERIAL hai. Sirf copies ginna kaafi nahi hai.',
+  prediction:
+    'Meera ₹400 aur Kabir ₹300 ek hi pal mein dete hain, dono QUORUM se. Kiska payment hoga?',
+  'prediction.1': 'Dono ka',
+  'prediction.2': 'Sirf ek ka',
+  'prediction.3': 'Kisi ka nahi',
+  cap: 'Cassandra mein CP ya AP har request ke liye chuna jaata hai. Partition mein majority na mile, toh SERIAL mana kar deta hai. LOCAL_QUORUM ek hi shehar se jawab deta hai.',
   'chapter.race': 'Network theek',
   'chapter.cut': 'Network kata',
   'chapter.cut.question': 'Ab Delhi ka network kata hai. Kiska payment hoga?',
@@ -45,7 +51,7 @@ export const text = {
   'try.cut-all.3': 'Meera ko 6 replicas mile, aur Kabir ko 3. Dono ko mana kar diya gaya.',
   'try.cut-all.rule': 'ALL mein ek cut sabko rok deta hai.',
   'try.cut-all.gloss': 'saari 9 copies',
-  'end.cut-all': 'Keemat: {unanswered} payments mana hue, Meera ka bhi.',
+  'end.cut-all': 'Keemat: {unanswered|named}, Mumbai mein Meera ko bhi.',
   'try.cut-local-quorum': 'LOCAL_QUORUM',
   'try.cut-local-quorum.next': 'Shehar mein poochhiye',
   'try.cut-local-quorum.1':
@@ -57,7 +63,7 @@ export const text = {
   'try.cut-serial.3': 'Meera ko 6 replicas mile, toh uska payment hua. Kabir ko sirf 3 mile.',
   'try.cut-serial.rule': 'Payment sirf majority wali side par hota hai.',
   'try.cut-serial.gloss': 'baari se, 5 ki haan',
-  'end.cut-serial': 'Keemat: Delhi mein {unanswered} payment nahi ho saka.',
+  'end.cut-serial': 'Keemat: Delhi mein {unanswered|named}.',
   'said.1': '“Paison ke liye QUORUM par padho aur QUORUM par likho.”',
   'measured.1':
     'Dono users kisi ke likhne se pehle padh sakte hain. Is run mein QUORUM par double spends: {quorum-double-spends}; SERIAL par: {serial-double-spends}.',
@@ -65,8 +71,7 @@ export const text = {
   'measured.2':
     'Tabhi, jab key ek hi shehar istemaal kare. Is run mein LOCAL_SERIAL par double spends: {local-serial-double-spends}.',
   'said.3': '“Teen data centres hon toh Cassandra hamesha available rehta hai.”',
-  'measured.3':
-    'Yeh level par nirbhar hai. Is run mein mana ya timeout hui requests: {unanswered}.',
+  'measured.3': 'Yeh level par nirbhar hai. Is run mein {unanswered|named}.',
 
   choices: 'Consistency level',
   'choice.one': 'ONE',
@@ -103,7 +108,6 @@ export const text = {
   'variant.wallets': 'do shehron ke saajha wallets',
   'variant.local-wallets': 'ek hi shehar ke wallets',
   'variant.wallets-delhi-off': 'saajha wallets, Delhi 20 s tak kati',
-  'reading.unanswered': 'Mana hua',
   'reading.longest-wait': 'Sabse lamba wait',
   'reading.paid': 'Kul kharch',
   'reading.mumbai-answered': 'Mumbai ko jawab',

@@ -8,6 +8,11 @@ export const text = {
   setting:
     'मीरा (मुंबई) और कबीर (दिल्ली) के वॉलेट में ₹600 हैं। उसके नौ replica (कॉपियाँ) हैं, हर शहर में तीन। उनके बहुमत को quorum कहते हैं।',
   answer: '9 में से 5 की, और एक बार में एक ही पेमेंट। यही SERIAL है। सिर्फ़ कॉपियाँ गिनना काफ़ी नहीं है।',
+  prediction: 'मीरा ₹400 और कबीर ₹300 एक ही पल में देते हैं, दोनों QUORUM से। किसका पेमेंट होगा?',
+  'prediction.1': 'दोनों का',
+  'prediction.2': 'सिर्फ़ एक का',
+  'prediction.3': 'किसी का नहीं',
+  cap: 'Cassandra में CP या AP हर request के लिए चुना जाता है। Partition में बहुमत न मिले, तो SERIAL मना कर देता है। LOCAL_QUORUM एक ही शहर से जवाब देता है।',
   'chapter.race': 'नेटवर्क ठीक',
   'chapter.cut': 'नेटवर्क कटा',
   'chapter.cut.question': 'अब दिल्ली का नेटवर्क कटा है। किसका पेमेंट होगा?',
@@ -43,7 +48,7 @@ export const text = {
   'try.cut-all.3': 'मीरा को 6 replica मिले, और कबीर को 3। दोनों को मना कर दिया गया।',
   'try.cut-all.rule': 'सबकी हाँ चाहिए, तो एक के कटने से सब रुकते हैं।',
   'try.cut-all.gloss': 'सभी 9 कॉपी',
-  'end.cut-all': 'क़ीमत: {unanswered} पेमेंट मना हुए, मीरा का भी।',
+  'end.cut-all': 'क़ीमत: {unanswered|named}, मुंबई में मीरा को भी।',
   'try.cut-local-quorum': 'LOCAL_QUORUM',
   'try.cut-local-quorum.next': 'अपने ही शहर से पूछिए',
   'try.cut-local-quorum.1': 'दिल्ली का नेटवर्क कट गया। LOCAL_QUORUM को शहर के 2 replica चाहिए।',
@@ -54,7 +59,7 @@ export const text = {
   'try.cut-serial.3': 'मीरा को 6 replica मिले, तो उसका पेमेंट हुआ। कबीर को सिर्फ़ 3 मिले।',
   'try.cut-serial.rule': 'पेमेंट सिर्फ़ बहुमत वाले हिस्से में होता है।',
   'try.cut-serial.gloss': 'बारी से, 5 की हाँ',
-  'end.cut-serial': 'क़ीमत: दिल्ली में {unanswered} पेमेंट नहीं हो सका।',
+  'end.cut-serial': 'क़ीमत: दिल्ली में {unanswered|named}।',
   'said.1': '“पैसों के लिए QUORUM पर पढ़ो और QUORUM पर लिखो।”',
   'measured.1':
     'दोनों लोग किसी के लिखने से पहले पढ़ सकते हैं। इस run में QUORUM पर double spend: {quorum-double-spends}; SERIAL पर: {serial-double-spends}।',
@@ -62,7 +67,7 @@ export const text = {
   'measured.2':
     'तभी, जब key एक ही शहर इस्तेमाल करे। इस run में LOCAL_SERIAL पर double spend: {local-serial-double-spends}।',
   'said.3': '“तीन डेटा सेंटर हों तो Cassandra हमेशा available रहता है।”',
-  'measured.3': 'यह level पर निर्भर है। इस run में मना या timeout हुई request: {unanswered}।',
+  'measured.3': 'यह level पर निर्भर है। इस रन में {unanswered|named}।',
 
   choices: 'Consistency level',
   'choice.one': 'ONE',
@@ -98,7 +103,6 @@ export const text = {
   'variant.wallets': 'दो शहरों के साझा वॉलेट',
   'variant.local-wallets': 'एक ही शहर के वॉलेट',
   'variant.wallets-delhi-off': 'साझा वॉलेट, दिल्ली 20 s तक कटी',
-  'reading.unanswered': 'मना हुआ',
   'reading.longest-wait': 'सबसे लंबा इंतज़ार',
   'reading.paid': 'कुल ख़र्च',
   'reading.mumbai-answered': 'मुंबई को जवाब',

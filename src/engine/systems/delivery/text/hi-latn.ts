@@ -8,6 +8,12 @@ export const text = {
   setting:
     'Imran Asha ka khana la raha hai. BKC se uski doori har 5 s mein wahan ke server par jaati hai. Asha ka map Andheri ki copy (replica) se dot banata hai.',
   answer: 'Dot batata hai ki rider kahan tha. Saath mein dikhaiye ki woh kitna purana hai.',
+  prediction:
+    'Andheri ka network kat gaya, par woh jawab deta rehta hai. Asha ka map Imran ko kahan dikhayega?',
+  'prediction.1': 'Jahan woh pehle tha',
+  'prediction.2': 'Jahan woh abhi hai',
+  'prediction.3': 'Kahin bhi nahi',
+  cap: 'Partition mein purani position dikhana AP hai, aur kuch na dikhana CP. Purane dot se nuksaan kam hota hai, isliye yahan availability pehle aati hai.',
   'chapter.cut': 'Network kata',
   'chapter.clock': 'Galat ghadi',
   'chapter.clock.question': 'Do servers ke paas alag-alag position hai. Nayi kaun si hai?',
@@ -26,7 +32,7 @@ export const text = {
   'try.refuse.2': 'Read ko 3 mein se 2 servers chahiye. Andheri akela hai, toh mana karta hai.',
   'try.refuse.3': 'Imran aage badh raha hai, par Asha ka map khaali hai.',
   'try.refuse.rule': 'Majority na mile, toh dot dikhta hi nahi.',
-  'end.refuse': 'Keemat: Asha ko {refused} baar jawab nahi mila.',
+  'end.refuse': 'Keemat: Asha ki requests mein se {refused|named}.',
   'try.clock': 'Ghadi par bharosa',
   'try.clock.next': 'Ghadi galat kijiye',
   'try.clock.2': 'Ab Imran paas ke Andheri server par likhta hai. Dot aage badhta hai.',
@@ -40,7 +46,8 @@ export const text = {
   'try.sequence.rule': 'Ghadi kuch bhi kahe, bada number jeetta hai.',
   'end.sequence': 'Keemat: yeh tabhi chalta hai jab likhne wala ek hi ho.',
   'end.answered': 'Asha ko har baar jawab mila. Mili hui location Imran se {worst} tak peeche thi.',
-  'end.refused': 'Asha ko {refused} baar mana hua: na stale read mila, na khane ka pata chala.',
+  'end.refused':
+    'Asha ke reads mein se {refused|named}: na stale read mila, na khane ka pata chala.',
   'end.back': 'Dot {back} peeche kood gaya: purani location jeet gayi.',
   'end.no-reads': 'Asha ne abhi dekha nahi hai.',
   'said.1': '“Har 10 se 30 s mein location bhejo, toh galti 50 m se kam rehti hai.”',
@@ -51,7 +58,7 @@ export const text = {
     'Tabhi, jab saare timestamps ek hi ghadi de. Is run mein peeche ki sabse badi chhalaang: {back}.',
   'said.3': '“Strong consistency ho, toh rider ki asli jagah dikhegi.”',
   'measured.3':
-    'Tab bhi uska aakhri write hi dikhta hai, jo ek interval tak purana hota hai, ya phir mana hota hai. Asha ke mana hue reads: {refused}.',
+    'Tab bhi uska aakhri write hi dikhta hai, jo ek interval tak purana hota hai, ya phir mana hota hai. Asha ke reads mein se {refused|named}.',
   choices: 'Kaun si location jeete?',
   'choice.clock': 'LWW',
   'choice.clock.gloss': 'server ki ghadi',
@@ -68,7 +75,6 @@ export const text = {
   'slider.interval.every-60': 'Har 60 s',
   'reading.behind-now': 'Dot ab peeche',
   'reading.behind-in-cut': 'Cut mein max gap',
-  'reading.stale-reads': 'Stale reads',
   'reading.worst': 'Sabse stale read',
   'reading.worst.gloss':
     'Asha ko jawab milne par dot se Imran ki doori: location ki umar guna uski speed.',
@@ -77,7 +83,6 @@ export const text = {
   'reading.back.gloss':
     'Ek read ne pichhle read se purani location di: yeh monotonic reads ka violation hai.',
   'reading.standstill': 'Dot sabse zyada der ruka',
-  'reading.refused': 'Jawab nahi',
   'reading.leap': 'Repair ke baad sabse badi chhalaang, m mein',
   'reading.calm-median': 'Bina kharabi: saare dots ki median doori, m mein',
   'reading.calm-worst': 'Bina kharabi: kisi dot ki sabse badi doori, m mein',

@@ -9,6 +9,12 @@ export const text = {
     'Asha aur Ravi ke ₹600 Mumbai mein hain. Edge yaani paas ka server, jis par copy rehti hai. Asha ka edge Ahmedabad mein hai, aur Ravi ka Lucknow mein.',
   answer:
     'Network katne par edge purana data dikha sakta hai, par usko payment approve nahi karna chahiye.',
+  prediction:
+    'Asha ke edge ki cable kategi, aur woh apni copy se jawab dega. Ravi ₹400 dega. Asha ko kya dikhega?',
+  'prediction.1': '₹200',
+  'prediction.2': '₹600',
+  'prediction.3': 'Edge mana karega',
+  cap: 'Ek hi app dono raaste chun sakta hai. Partition mein woh balance copy se dikha sakta hai (AP), aur jo payment jaanch na sake, usko mana kar sakta hai (CP).',
   'chapter.reads': 'Balance dekhna',
   'chapter.payments': 'Payment',
   'chapter.payments.question': 'Network phir kata hai. Kya edge payment approve kar sakta hai?',
@@ -27,15 +33,13 @@ export const text = {
   'try.exact.3': 'Edge Mumbai se poochh nahi saka, toh usne Asha ko mana kar diya.',
   'try.exact.4': 'Asha ne baad mein phir poochha, aur edge ne phir mana kar diya.',
   'try.exact.rule': 'Pakke jawab ke liye cable chahiye.',
-  'end.exact':
-    'Keemat: read mein {read-time} lage, aur cable katne par {refused} baar jawab nahi mila.',
+  'end.exact': 'Keemat: read mein {read-time} lage, aur cable katne par {refused|named}.',
   'try.edge-off': '5 s tak bharosa',
   'try.edge-off.next': 'Sirf 5 s bharosa kijiye',
   'try.edge-off.1': 'Copy 5 s se purani na ho, toh edge usi se jawab deta hai.',
   'try.edge-off.4': 'Copy ab 5 s se zyada purani hai, toh edge mana karta hai.',
   'try.edge-off.rule': 'Copy sirf 5 s tak kaam aati hai.',
-  'end.edge-off':
-    'Keemat: pehle {stale} baar purana balance dikha, phir {refused} baar jawab nahi mila.',
+  'end.edge-off': 'Keemat: pehle {stale|named}, phir {refused|named}.',
   'try.everywhere': 'Koi bhi edge',
   'try.everywhere.next': 'Edge se payment kijiye',
   'try.everywhere.1': 'Asha ke edge ki cable kat gayi. Har edge khud payment approve karta hai.',
@@ -51,7 +55,7 @@ export const text = {
   'end.home': 'Keemat: Ravi ko {pay-time} rukna pada, aur Asha ka payment nahi hua.',
   'said.1': '“Apna region na mile, toh saare regions se poochh lo.”',
   'measured.1':
-    'Un tak bhi wahi cable jaati hai. Ahmedabad se doosre regions ke exact reads, jinka jawab nahi mila: {far-refused}.',
+    'Un tak bhi wahi cable jaati hai. Ahmedabad se doosre regions ke exact reads mein se {far-refused|named}.',
   'said.2': '“Paise ke liye paas mein strong consistency, aur duniya bhar mein eventual.”',
   'measured.2':
     'Yeh tabhi safe hai jab har wallet ka ek hi home ho. Warna bina partition ke bhi paisa do baar nikalta hai. Is run mein ₹600 mein se diye gaye: {paid}.',
@@ -75,8 +79,6 @@ export const text = {
   'slider.slow-clock.off': 'Sahi ghadi',
   'slider.slow-clock.on': 'Aadhi raftaar ki ghadi',
   'reading.overspent': 'Zyada kharch',
-  'reading.refused': 'Mana hua',
-  'reading.stale': 'Stale reads',
   'reading.pay-time': 'Ravi ka wait',
   'reading.read-time': 'Read ka time',
   'reading.pay-now': 'Edge: payment',
@@ -92,7 +94,7 @@ export const text = {
   'reading.wrong.gloss':
     'Woh balance jo bataye gaye se purane nikle, aur woh confirmed payments jo kho gaye.',
   'reading.too-old': 'Bataye gaye se purane balance',
-  'reading.lost': 'Khoye hue payments',
+  'reading.lost.scope': 'payments',
   'reading.stalest': 'Sabse stale balance',
   'reading.page-age': 'Sabse purana page',
   'reading.likes-missing': 'Ab tak na gine gaye like',

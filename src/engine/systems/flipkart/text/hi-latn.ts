@@ -8,6 +8,12 @@ export const text = {
   setting:
     '60 phones hain aur 150 customers. Teeno shehron ke paas stock ki copy hai. Aadhe customers cash dete hain. Baaki online dete hain, jiske liye network chahiye.',
   answer: 'Jo data merge ho sake, usko chalne dijiye. Jo maal kam hai, uski bikri rokiye.',
+  prediction:
+    'Hyderabad ka network kat gaya, par woh bechta rehta hai. Dukaan kul kitne orders legi?',
+  'prediction.1': '60 se kam',
+  'prediction.2': 'Theek 60',
+  'prediction.3': '60 se zyada',
+  cap: 'Poori dukaan na CP hoti hai, na AP. Partition mein cart chalta reh sakta hai aur baad mein merge hota hai (AP), jabki gina-chuna stock ek hi taraf bikta hai (CP).',
   'chapter.stock': 'Stock',
   'chapter.cart': 'Cart',
   'chapter.cart.question':
@@ -21,7 +27,7 @@ export const text = {
   'try.ap.3': 'Line judi. Kul orders stock se zyada nikle.',
   'try.ap.rule': 'Akele bechne se maal zyada bik jaata hai.',
   'end.ap':
-    'Keemat: {oversold} orders ke liye phone nahi hai. Inke alawa {refused} customers online payment nahi kar paaye.',
+    'Keemat: {oversold} orders ke liye phone nahi hai. Online payment walon mein {refused|named}.',
   'try.cp': 'Wahan rokna',
   'try.cp.gloss': 'CP',
   'try.cp.next': 'Wahan bikri rokiye',
@@ -29,7 +35,7 @@ export const text = {
   'try.cp.2': 'Hyderabad mein bikri band hai. Baaki do shehar bechte rehte hain.',
   'try.cp.3': 'Line judi. Hyderabad ko pata chala ki phones khatam ho gaye.',
   'try.cp.rule': 'Ginti ek hi ho, toh stock se zyada nahi bikta.',
-  'end.cp': 'Keemat: Hyderabad ke sabhi {refused-in-hyderabad} customers khaali haath rahe.',
+  'end.cp': 'Keemat: Hyderabad mein koi nahi khareed saka: {refused-in-hyderabad|named}.',
   'say.lamp': 'Hyderabad ka network kata hai. Chennai mein Asha lamp jodti hai.',
   'say.toaster': 'Hyderabad mein Ravi toaster hatata hai.',
   'try.cart': 'Naya cart jeete',
@@ -47,10 +53,10 @@ export const text = {
   'mechanism.cart.title': 'Har taraf cart kaisa dikhta hai',
   'reading.time-apart': 'Alag rahe',
   'mechanism.stock.summary':
-    '{buyers-done} customers = {sold} orders + {told-no} ko “na” + {refused} bina jawab',
+    '{buyers-done} customers = {sold} orders + {told-no} ko “stock khatam” + {refused|named}',
   'end.oversold': '{sold} logon ka order hua. Unmein se {oversold} ke liye phone hai hi nahi.',
   'end.missed': '{sold} bike, {left} bache. Mana karne se {sales-missed} ki bikri chhoot gayi.',
-  'end.refused': '{refused} customers khareed na paaye, phir bhi saare {sold} phones bike.',
+  'end.refused': '{refused|named}, phir bhi saare {sold} phones bike.',
   'end.sold': 'Bike: {sold}, bache: {left}. Koi phone do baar nahi bika.',
   'said.1': '“Stock aur payment mein saare replicas ki haan chahiye.”',
   'measured.1':
@@ -60,7 +66,7 @@ export const text = {
     'Agar aakhri step fail ho, toh order Paid rahega aur paise nahi aayenge. Yeh saga pehle paise kaatta hai, aur order sabse baad mein likhta hai.',
   'said.3': '“Stock ki availability 97.5 % rahi.” (Maana hua aankda.)',
   'measured.3':
-    'Average se pata nahi chalta ki mana kisko hua. Is run mein {refused} customers khareed nahi paaye, jinmein {refused-in-hyderabad} Hyderabad ke hain.',
+    'Average se pata nahi chalta ki mana kisko hua. Is run mein {refused|named}; akele Hyderabad mein {refused-in-hyderabad|named}.',
 
   choices: 'Is service ka mode',
   'choice.default': 'OR-Set',
@@ -89,20 +95,19 @@ export const text = {
   'reading.paid-without-order': 'Paise kate, par order nahi',
   'reading.oversold': 'Zyada bik gaye',
   'reading.oversold.gloss': 'Woh orders jinke liye phone nahi hai. Har ek ko cancel karna padega.',
-  'reading.refused': 'Jawab nahi',
   'reading.refused.gloss': 'Stock ya payment ne jawab nahi diya. “Sold out” ek jawab hai.',
-  'reading.refused-in-hyderabad': 'Hyderabad mein khareed na paaye',
+  'reading.refused-in-hyderabad.scope': 'Hyderabad',
   'reading.sales-missed': 'Phone bacha tha, phir bhi mana hua',
   'reading.sales-gained': 'CP se zyada bike',
   'reading.unfinished': 'Adhoore saga',
-  'reading.cart-lost': 'Lost writes',
+  'reading.cart-lost.scope': 'edits',
   'reading.cart-siblings': 'Cart ke versions',
   'reading.carts-with-lamp': 'Replicas jinmein lamp hai',
   'reading.carts-with-toaster': 'Replicas jinmein toaster hai',
   'reading.prices-answered': 'Sabse kam availability',
-  'reading.stale-prices': 'Stale daam',
+  'reading.stale-prices.scope': 'daam',
   'reading.stale-while-cut': 'Daam badalne se repair tak Hyderabad mein stale daam',
-  'reading.stale-after-repair': 'Repair ke 2 s baad se stale daam',
+  'reading.stale-after-repair.scope': 'daam, repair ke 2 s baad se',
   'claim.crash-held': 'Chennai band hai: bina order ke reserve phones',
   'claim.crash-held-later': 'Wahi, restart ke 15 s baad',
 

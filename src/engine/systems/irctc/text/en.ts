@@ -8,6 +8,12 @@ export const text = {
   setting:
     'Railway booking opens at ten, and four cities rush for one train’s berths (beds). A city can say yes from its own copy of the list, or ask Delhi, which is in charge.',
   answer: 'Give each berth one owner: one queue, or a share for each city.',
+  prediction:
+    'No cable is cut, and each city sells from its own copy. How many tickets are sold for the 60 berths?',
+  'prediction.1': 'More than 60',
+  'prediction.2': 'Exactly 60',
+  'prediction.3': 'Fewer than 60',
+  cap: 'A berth must be sold once, so during a partition a cut-off city gets no answer (CP), unless it owns a share of the berths. Saying yes alone (AP) oversells.',
   'chapter.rush': 'The rush',
   'chapter.cut': 'Mumbai cut off',
   'chapter.cut.question': 'The same rush, with Mumbai cut off. Can Mumbai still book?',
@@ -59,7 +65,7 @@ export const text = {
   'try.cut.2': 'The others fill the train. Mumbai’s requests time out.',
   'try.cut.3': 'Mumbai retries in vain, and gives up.',
   'try.cut.rule': 'Who cannot reach the queue cannot book.',
-  'end.cut': 'The price: {gave-up} people never got an answer.',
+  'end.cut': 'The price: {gave-up|named}, all in Mumbai.',
   'try.split': 'Divide the berths',
   'try.split.next': 'Divide the berths',
   'end.split': 'The price: {empty|berth stays|berths stay} empty.',
@@ -95,7 +101,6 @@ export const text = {
   'reading.sold-twice': 'Oversold',
   'reading.sold-twice.gloss':
     'Confirmed bookings beyond the 60 berths. Each is taken back, with compensation.',
-  'reading.gave-up': 'Never answered',
   'reading.empty': 'Left empty',
   'reading.taken-untold': 'Berths taken without a confirmation',
   'reading.sold-out': 'Told “sold out”',
@@ -133,7 +138,6 @@ export const text = {
   'mechanism.cut.sold': 'of # berths sold',
   'mechanism.oversold': 'oversold',
   'mechanism.cut.oversold': 'oversold',
-  'mechanism.cut.timedOut': 'never answered',
   'mechanism.cut.summary': 'Mumbai is cut off: {mumbai-answered} of its 72 people got an answer',
   'mechanism.legend': 'One mark is one person. Whoever finds a queue full must retry',
   countdown: 'Booking opens in # s',

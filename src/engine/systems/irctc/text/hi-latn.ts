@@ -8,6 +8,12 @@ export const text = {
   setting:
     'Das baje booking khulti hai, aur chaar shehron ke yatri do second ke andar berth maangte hain. Shehar apni copy se turant jawab de (AP), ya leader se poochhe (CP)?',
   answer: 'Har berth ka ek hi owner rakhiye: ek queue lagaiye, ya har shehar ko uska hissa dijiye.',
+  prediction:
+    'Koi cable nahi kati, aur har shehar apni copy se bechta hai. 60 berth ke kitne ticket bikenge?',
+  'prediction.1': '60 se zyada',
+  'prediction.2': 'Theek 60',
+  'prediction.3': '60 se kam',
+  cap: 'Ek berth ek hi baar bikni chahiye. Isliye partition mein kata shehar ya toh bina jawab rehta hai (CP), ya sirf apna hissa bechta hai. Akele haan kehne (AP) se zyada ticket bikte hain.',
   'chapter.rush': 'Das baje ka rush',
   'chapter.cut': 'Mumbai ka network kata',
   'chapter.cut.question': 'Rush wahi hai, par Mumbai ka network kata hai. Kya wahan booking hogi?',
@@ -59,7 +65,7 @@ export const text = {
   'try.cut.2': 'Baaki shehar train bhar dete hain. Mumbai mein timeout hota hai.',
   'try.cut.3': 'Mumbai ke yatri retry karke haar jaate hain.',
   'try.cut.rule': 'Jo queue tak nahi pahunchta, uski booking nahi hoti.',
-  'end.cut': 'Keemat: {gave-up} logon ko jawab hi nahi mila.',
+  'end.cut': 'Keemat: Mumbai mein {gave-up|named}.',
   'try.split': 'Berth baant do',
   'try.split.next': 'Berth baantiye',
   'end.split': 'Keemat: {empty} berth khaali reh gayi.',
@@ -96,7 +102,6 @@ export const text = {
   'reading.sold-twice': 'Zyada biki',
   'reading.sold-twice.gloss':
     '60 berth se upar ki confirm bookings. Har ek muaavza dekar wapas li jaati hai.',
-  'reading.gave-up': 'Jawab nahi mila',
   'reading.empty': 'Khaali berth',
   'reading.taken-untold': 'Bina confirmation ke gayi berth',
   'reading.sold-out': '“Sold out” suna',
@@ -134,7 +139,6 @@ export const text = {
   'mechanism.cut.sold': 'berth biki (# mein se)',
   'mechanism.oversold': 'zyada biki',
   'mechanism.cut.oversold': 'zyada biki',
-  'mechanism.cut.timedOut': 'ko jawab nahi mila',
   'mechanism.cut.summary': 'Mumbai ke 72 logon mein se {mumbai-answered} ko jawab mila.',
   'mechanism.legend': 'Har nishaan ek yatri hai. Queue bhari ho, toh woh retry karta hai',
   countdown: 'Booking # s mein khulegi',

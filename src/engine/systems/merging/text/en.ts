@@ -8,6 +8,12 @@ export const text = {
   setting:
     'Each city has a replica: its own copy of a post’s count. In a partition the cables between them are cut, and fans go on liking.',
   answer: 'Likes have no limit, so add them up later. Seats have one, so divide them first.',
+  prediction:
+    'Hundreds of likes arrive during the cut. Afterwards the newest count wins. How many are lost?',
+  'prediction.1': 'Not a single one',
+  'prediction.2': 'Fewer than 50',
+  'prediction.3': '50 or more',
+  cap: 'Data that merges stays available during a partition (AP), and its copies agree afterwards. That is convergence. It is not CAP’s consistency, because reads were stale meanwhile.',
   'chapter.likes': 'Likes',
   'chapter.seats': 'Seats',
   'chapter.seats.question': 'Adding up works for likes. Does it for 90 seats?',
@@ -25,7 +31,7 @@ export const text = {
   'try.majority.2': 'No city reaches another, so no like is confirmed.',
   'try.majority.3': 'Repaired, but the fans have gone.',
   'try.majority.rule': 'Without a majority, nothing is counted.',
-  'end.majority': 'The price: {likes-refused} likes went unanswered.',
+  'end.majority': 'The price: {likes-refused|named}, in all three cities.',
   'try.together': 'Add up later',
   'try.together.gloss': 'CRDT',
   'try.together.next': 'Add the counts up',
@@ -78,7 +84,7 @@ export const text = {
   'view.shared.list.gloss': 'Mode for list and page',
   'view.shared.page.gloss': 'Mode for list and page',
   'view.shared.page': 'Page',
-  'reading.likes-lost': 'Likes lost',
+  'reading.likes-lost.scope': 'likes',
   'reading.likes-unseen': 'Unseen in the cut',
   'reading.likes-unseen.gloss':
     'Likes confirmed in a city that was cut off, so that the others could not see them.',
@@ -88,17 +94,13 @@ export const text = {
   'reading.likes-missing': 'Missing in a city',
   'reading.likes-missing.gloss':
     'Accepted likes, less the count of the city that has fewest. A CRDT catches up after the repair; last write wins never does.',
-  'reading.likes-refused': 'Unanswered',
   'reading.tickets-sold': 'Seats sold',
   'reading.seats-in-stock': 'Seats left',
   'reading.seats-in-stock.gloss':
     'What all replicas hold together. Below zero, seats were sold more than once.',
-  'reading.buyers-refused': 'Not answered',
   'reading.list-edits': 'Edits accepted',
   'reading.list-siblings': 'Versions in Mumbai',
-  'reading.list-refused': 'Edits refused',
   'reading.page-edits': 'Edits accepted',
-  'reading.page-refused': 'Edits refused',
 
   'person.sunita': 'Sunita',
   'person.arjun': 'Arjun',

@@ -9,6 +9,12 @@ export const text = {
     'Har shehar ke paas post ki ginti ki apni copy (replica) hai. Partition mein beech ki cables kat jaati hain, par likes aate rehte hain.',
   answer:
     'Likes ki limit nahi hoti, toh unhein baad mein jodiye. Seats ki limit hai, toh unhein pehle baantiye.',
+  prediction:
+    'Cut ke dauraan saikdon likes aate hain. Baad mein sabse nayi ginti rakhi jaati hai. Kitne likes khoyenge?',
+  'prediction.1': 'Ek bhi nahi',
+  'prediction.2': '50 se kam',
+  'prediction.3': '50 ya zyada',
+  cap: 'Merge hone wala data partition mein bhi jawab deta hai (AP), aur baad mein copies mil jaati hain. Yeh convergence hai, CAP ki consistency nahi, kyunki beech mein reads purane milte hain.',
   'chapter.likes': 'Likes',
   'chapter.seats': 'Seats',
   'chapter.seats.question': 'Likes toh jud gaye. Kya 90 seats bhi aise bikengi?',
@@ -26,7 +32,7 @@ export const text = {
   'try.majority.2': 'Har shehar akela hai: koi like confirm nahi hota.',
   'try.majority.3': 'Cables jud gayi, par fans ja chuke hain.',
   'try.majority.rule': 'Majority na mile, toh koi like nahi gina jaata.',
-  'end.majority': 'Keemat: {likes-refused} likes ko jawab nahi mila.',
+  'end.majority': 'Keemat: teenon shehron mein {likes-refused|named}.',
   'try.together': 'Baad mein jodna',
   'try.together.gloss': 'CRDT',
   'try.together.next': 'Ginti jodiye',
@@ -78,7 +84,7 @@ export const text = {
   'view.shared.list.gloss': 'List aur page ka mode',
   'view.shared.page.gloss': 'List aur page ka mode',
   'view.shared.page': 'Page',
-  'reading.likes-lost': 'Likes khoye',
+  'reading.likes-lost.scope': 'likes',
   'reading.likes-unseen': 'Baakiyon ko nahi dikhe',
   'reading.likes-unseen.gloss':
     'Kate shehar mein confirm hue likes, jo baaki shehron ko nahi dikhe.',
@@ -88,17 +94,13 @@ export const text = {
   'reading.likes-missing': 'Ek shehar mein kam',
   'reading.likes-missing.gloss':
     'Mile hue likes mein se us shehar ki ginti ghatayi, jiske paas sabse kam hain. CRDT repair ke baad barabar ho jaata hai; last write wins kabhi nahi.',
-  'reading.likes-refused': 'Jawab nahi',
   'reading.tickets-sold': 'Seats biki',
   'reading.seats-in-stock': 'Seats bachi',
   'reading.seats-in-stock.gloss':
     'Sab replicas ko milakar ginti. Agar minus mein hai, toh seats ek se zyada baar biki hain.',
-  'reading.buyers-refused': 'Jawab nahi mila',
   'reading.list-edits': 'Edits hue',
   'reading.list-siblings': 'Mumbai mein versions',
-  'reading.list-refused': 'Edits mana',
   'reading.page-edits': 'Edits hue',
-  'reading.page-refused': 'Edits mana',
 
   'person.sunita': 'Sunita',
   'person.arjun': 'Arjun',

@@ -9,6 +9,12 @@ export const text = {
     'Meera orders a ₹200 lunch. The app calls four services in turn: Orders, Payment, Kitchen and Points. Sixty other people order too.',
   answer:
     'Only if the app retries until the kitchen confirms. A key stops a double charge, and the source mends an old list.',
+  prediction:
+    'The app sends each order once, and the kitchen is cut off for a while. When does Meera’s lunch come?',
+  'prediction.1': 'It never comes',
+  'prediction.2': 'It comes late',
+  'prediction.3': 'It comes on time',
+  cap: 'CAP is about copies of one piece of data. Each service here can be consistent by itself, and a partition between two services can still leave an order half done.',
   'chapter.kitchen': 'A lost order',
   'chapter.list': 'An old list',
   'chapter.list.question': 'Meera orders, and opens “My orders”. Is her order there?',
@@ -84,7 +90,7 @@ export const text = {
     'A dual write the other way round: charge, then save the order once.',
   'reading.orders': 'Orders',
   'reading.lunches': 'Lunches cooked',
-  'reading.unanswered': 'Orders without an answer',
+  'reading.unanswered.scope': 'orders',
   'reading.unfinished': 'Unfinished sagas',
   'reading.no-lunch': 'Paid, no lunch',
   'reading.no-lunch.gloss':
@@ -98,9 +104,9 @@ export const text = {
   'reading.caught-up': 'From the repair until all earlier orders have ended',
   'reading.meera-wait': 'Meera served after',
   'reading.meera-paid': 'Meera paid',
-  'reading.stale-lists': 'Own order missing',
+  'reading.stale-lists.scope': 'own order',
   'reading.forwarded': 'Reads sent to Orders',
-  'reading.no-list': 'Lists not answered',
+  'reading.no-list.scope': 'lists',
 
   'place.desk': 'App',
   'place.orders': 'Orders',

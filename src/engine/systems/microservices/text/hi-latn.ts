@@ -9,6 +9,12 @@ export const text = {
     'Meera ₹200 ka lunch order karti hai. App baari-baari chaar services ko call karta hai: Orders, Payment, Kitchen aur Points. Tabhi 60 aur users bhi order karte hain.',
   answer:
     'Haan, agar app Kitchen ka jawab milne tak retry kare. Key se paise do baar nahi katte. List purani ho, toh Orders se poochhiye.',
+  prediction:
+    'App har order ek hi baar bhejta hai. Kitchen ka network kuch der katega. Meera ka lunch kab aayega?',
+  'prediction.1': 'Kabhi nahi aayega',
+  'prediction.2': 'Der se aayega',
+  'prediction.3': 'Time par aayega',
+  cap: 'CAP ek hi data ki copies ki baat karta hai. Yahan har service apne andar consistent ho, tab bhi do services ke beech ka partition order adhoora chhod sakta hai.',
   'chapter.kitchen': 'Khoya order',
   'chapter.list': 'Purani list',
   'chapter.list.question': 'Meera ne order karke “Mere orders” khola. Kya order wahan hai?',
@@ -85,7 +91,7 @@ export const text = {
     'Ulta dual write: pehle paise kaatna, phir order save karne ki ek koshish.',
   'reading.orders': 'Orders',
   'reading.lunches': 'Lunch bane',
-  'reading.unanswered': 'Bina jawab ke orders',
+  'reading.unanswered.scope': 'orders',
   'reading.unfinished': 'Adhoore saga',
   'reading.no-lunch': 'Paise kate, lunch nahi',
   'reading.no-lunch.gloss': 'Saga khatam ho gaya. Paise kate, par na lunch mila, na refund.',
@@ -99,9 +105,9 @@ export const text = {
   'reading.caught-up': 'Repair se pehle ke saare orders poore hone tak ka time',
   'reading.meera-wait': 'Meera ka wait',
   'reading.meera-paid': 'Meera ne diye',
-  'reading.stale-lists': 'Apna order gayab',
+  'reading.stale-lists.scope': 'apna order',
   'reading.forwarded': 'Orders service se reads',
-  'reading.no-list': 'List nahi mili',
+  'reading.no-list.scope': 'lists',
 
   'place.desk': 'App',
   'place.orders': 'Orders',

@@ -12,8 +12,7 @@ export const text = {
     'No write is lost so far, but the checker has found {violations|violation|violations}.',
   'end.gained':
     'Andheri got {answers-gained|more answer|more answers} than under CP throughout, and no write is lost.',
-  'end.refused':
-    'Andheri was refused {andheri-unanswered|time|times}. No acknowledged write is lost.',
+  'end.refused': 'In Andheri: {andheri-unanswered|named}. No acknowledged write is lost.',
   'end.calm': 'So far nobody in Andheri was refused, and no write is lost.',
   question: 'If rain cuts Andheri off, should it refuse, or work alone?',
   setting:
@@ -44,13 +43,19 @@ export const text = {
   'try.merge.rule': 'With a merge, both sides can work.',
   'end.merge': 'The price: a wrong status cannot be taken back.',
   answer: 'Let it work alone only if its updates can merge.',
+  prediction:
+    'Andheri is cut off, and refuses (CP). Ravi marks “delivered” there, Asha “cooked” elsewhere. Which status remains?',
+  'prediction.1': 'Placed',
+  'prediction.2': 'Cooked',
+  'prediction.3': 'Delivered',
+  cap: 'The choice can change in the middle of a partition. Refusing keeps consistency (CP). Working alone brings answers back (AP), but they may be old, even with a merge.',
   'try.hands-off': 'Refuse',
   'try.hands-off.gloss': 'CP',
   'try.hands-off.next': 'Watch all night',
   'say.refused': 'Both of Andheri’s cables are cut. It refuses every update.',
   'say.caught-up': 'One cable is repaired, and Andheri catches up.',
   'try.hands-off.rule': 'Refusing until one cable is back loses nothing.',
-  'end.hands-off': 'The price: {updates-unanswered} updates in Andheri went unanswered.',
+  'end.hands-off': 'The price, for updates in Andheri: {updates-unanswered|named}.',
   'say.ap': 'After an hour of refusing, all sites switch to AP. Andheri answers again.',
   'end.stay': 'The price: Andheri loses {andheri-lost} updates, and the others {others-lost}.',
   'try.stay': 'Last write wins',
@@ -73,7 +78,7 @@ export const text = {
     'The replicas converge, but what was overwritten stays lost. Lost writes: {orders-lost}.',
   'said.3': '“A cut cable is an outage.”',
   'measured.3':
-    'Not while there is a way round. Refused between the first cut and the second, after the first second: {unanswered-on-detour}.',
+    'Not while there is a way round. From a second after the first cut until the second cut: {unanswered-on-detour|named}.',
   'by.rain': 'Rain',
   'by.operator': 'Operator',
   'by.crew': 'Repair crew',
@@ -81,10 +86,10 @@ export const text = {
   'decision.second-cut': 'The Airoli cable is cut',
   'decision.to-ap': 'Switch orders to AP',
   'decision.to-ap.seen':
-    'The operator sees: in the last hour Andheri refused {refused-last-hour} of {requests-last-hour} requests.',
+    'The operator sees, of Andheri’s {requests-last-hour} requests in the last hour: {refused-last-hour|named}.',
   'decision.to-cp': 'Switch orders back to CP',
   'decision.to-cp.seen':
-    'The operator sees: in the last hour Andheri refused {refused-last-hour} of {requests-last-hour} requests.',
+    'The operator sees, of Andheri’s {requests-last-hour} requests in the last hour: {refused-last-hour|named}.',
   'decision.first-repair': 'The Airoli cable works again',
   'decision.second-repair': 'The Western line’s cable works again',
 
@@ -104,17 +109,16 @@ export const text = {
   'reading.andheri-now': 'Andheri answered in the last 30 min',
   'reading.andheri-now.gloss':
     'Availability of orders in Andheri in the last half hour of the story.',
-  'reading.andheri-unanswered': 'Refused in Andheri',
+  'reading.andheri-unanswered.scope': 'Andheri',
   'reading.andheri-unanswered.gloss':
     'Requests about orders in Andheri that were refused or timed out.',
-  'reading.orders-lost': 'Lost writes',
   'reading.orders-lost.gloss':
     'A change to an order was confirmed, and then overwritten by one that did not know of it.',
   'reading.cost': 'Cost',
   'reading.cost.gloss':
     'At an assumed {refusal-price} a refusal in Andheri and {lost-write-price} a lost write. Try other prices under each of the two.',
   'reading.cost-hands-off': 'Cost under CP throughout',
-  'reading.pay-unanswered': 'Refused in Andheri',
+  'reading.pay-unanswered.scope': 'Andheri',
   'reading.pay-violations': 'Violations',
 
   'service.orders': 'Orders',
@@ -178,7 +182,7 @@ export const text = {
   'claim.forward-regressions':
     'AP throughout, orders only move forward: reads in which an order went back',
   'mechanism.title': 'Order updates that each site holds',
-  'reading.updates-unanswered': 'Unanswered in Andheri',
+  'reading.updates-unanswered.scope': 'Andheri',
   'mechanism.night.title': 'Order updates since midnight',
   'mechanism.order.title': 'The order’s status on each side',
   'mechanism.order.write': '#’s update',

@@ -12,8 +12,7 @@ export const text = {
     'Ab tak koi write nahi khoya, par checker ko {violations} violation mil chuke hain.',
   'end.gained':
     'Andheri ko lagataar CP se {answers-gained} jawab zyada mile, aur koi write nahi khoya.',
-  'end.refused':
-    'Andheri ko {andheri-unanswered} baar mana hua. Confirm ho chuka koi write nahi khoya.',
+  'end.refused': 'Andheri mein {andheri-unanswered|named}. Confirm ho chuka koi write nahi khoya.',
   'end.calm': 'Ab tak Andheri mein kisi ko mana nahi hua, aur koi write nahi khoya.',
   question: 'Baarish mein Andheri ka network kate, toh woh mana kare ya akela chale?',
   setting:
@@ -44,14 +43,19 @@ export const text = {
   'try.merge.rule': 'Merge ho sake, toh dono sides chal sakti hain.',
   'end.merge': 'Keemat: galat status wapas nahi ho sakta.',
   answer: 'Site ko akele tabhi chalne dijiye jab uske updates merge ho sakein.',
+  prediction:
+    'Kata hua Andheri mana karta hai (CP). Ravi wahan “pahuncha” likhta hai, Asha bahar “taiyaar”. Aakhir mein status kya hoga?',
+  'prediction.1': 'Naya',
+  'prediction.2': 'Taiyaar',
+  'prediction.3': 'Pahuncha',
+  cap: 'Partition ke dauraan bhi CP se AP par ja sakte hain. Mana karne se consistency bachti hai (CP). Akele chalne se jawab milta hai (AP), par purana ho sakta hai, merge ke saath bhi.',
   'try.hands-off': 'Mana karna',
   'try.hands-off.gloss': 'CP',
   'try.hands-off.next': 'Poori raat dekhiye',
   'say.refused': 'Andheri ki dono cables kati hain. Woh har update mana karta hai.',
   'say.caught-up': 'Ek cable judi, aur Andheri ko saare updates mile.',
   'try.hands-off.rule': 'Mana karne se koi update nahi khota.',
-  'end.hands-off':
-    'Keemat: ek cable judne tak Andheri ke {updates-unanswered} updates nahi ho sake.',
+  'end.hands-off': 'Keemat: Andheri ke updates mein se {updates-unanswered|named}.',
   'say.ap': 'Ek ghanta mana karne ke baad AP chalu hua. Andheri phir jawab deta hai.',
   'end.stay': 'Keemat: Andheri ke {andheri-lost} updates khoye, aur baaki sites ke {others-lost}.',
   'try.stay': 'Last write wins',
@@ -74,7 +78,7 @@ export const text = {
     'Replicas converge ho jaate hain, par jo overwrite hua woh nahi lautta. Lost writes: {orders-lost}.',
   'said.3': '“Cable kati matlab outage.”',
   'measured.3':
-    'Agar doosra raasta ho, toh nahi. Pehli cable katne ke ek second baad se doosri katne tak mana hui requests: {unanswered-on-detour}.',
+    'Agar doosra raasta ho, toh nahi. Pehli cable katne ke ek second baad se doosri katne tak: {unanswered-on-detour|named}.',
   'by.rain': 'Baarish',
   'by.operator': 'Operator',
   'by.crew': 'Marammat team',
@@ -82,10 +86,10 @@ export const text = {
   'decision.second-cut': 'Airoli ki cable kat jaati hai',
   'decision.to-ap': 'Orders ko AP par daalna',
   'decision.to-ap.seen':
-    'Operator ko dikhta hai: pichhle ghante Andheri ne {requests-last-hour} mein se {refused-last-hour} requests mana ki.',
+    'Operator ko dikhta hai: pichhle ghante Andheri ki {requests-last-hour} requests mein se {refused-last-hour|named}.',
   'decision.to-cp': 'Orders ko phir CP par daalna',
   'decision.to-cp.seen':
-    'Operator ko dikhta hai: pichhle ghante Andheri ne {requests-last-hour} mein se {refused-last-hour} requests mana ki.',
+    'Operator ko dikhta hai: pichhle ghante Andheri ki {requests-last-hour} requests mein se {refused-last-hour|named}.',
   'decision.first-repair': 'Airoli ki cable jud jaati hai',
   'decision.second-repair': 'Western line ki cable jud jaati hai',
 
@@ -105,17 +109,16 @@ export const text = {
   'reading.andheri-now': 'Pichhle 30 min mein Andheri ko jawab',
   'reading.andheri-now.gloss':
     'Ghadi ke pichhle aadhe ghante mein Andheri mein orders ki availability.',
-  'reading.andheri-unanswered': 'Andheri mein mana',
+  'reading.andheri-unanswered.scope': 'Andheri',
   'reading.andheri-unanswered.gloss':
     'Andheri mein orders ki woh requests jo mana hui ya timeout ho gayi.',
-  'reading.orders-lost': 'Lost writes',
   'reading.orders-lost.gloss':
     'Order ka badlaav confirm hua, phir ek aise badlaav ne usko mita diya jo us se anjaan tha.',
   'reading.cost': 'Nuksaan',
   'reading.cost.gloss':
     'Andheri mein ek mana {refusal-price} ka aur ek lost write {lost-write-price} ka maana hai. Dono ke neeche doosri keemat aazmaiye.',
   'reading.cost-hands-off': 'Lagataar CP mein nuksaan',
-  'reading.pay-unanswered': 'Andheri mein mana',
+  'reading.pay-unanswered.scope': 'Andheri',
   'reading.pay-violations': 'Violations',
 
   'service.orders': 'Orders',
@@ -182,7 +185,7 @@ export const text = {
   'claim.forward-regressions':
     'Poore time AP, order sirf aage badhta hai: reads jinmein order peeche gaya',
   'mechanism.title': 'Har site ke paas orders ke updates',
-  'reading.updates-unanswered': 'Andheri mein jawab nahi',
+  'reading.updates-unanswered.scope': 'Andheri',
   'mechanism.night.title': 'Raat 12 baje se ab tak ke updates',
   'mechanism.order.title': 'Har taraf order ka status',
   'mechanism.order.write': '# ka update',

@@ -8,6 +8,12 @@ export const text = {
   setting:
     'Kabir in Delhi and Divya in Bengaluru share a wallet. Five cities each hold a replica: a copy of it. Then a partition cuts north from south.',
   answer: 'Whoever says “paid” without asking: the wallet’s company, or the shop.',
+  prediction:
+    'During the cut, each pays ₹200 out of the ₹300. Later the copies are merged. What happens?',
+  'prediction.1': 'One payment is refused',
+  'prediction.2': 'The balance goes below zero',
+  'prediction.3': 'One payment is never debited',
+  cap: 'Paying on both sides of a partition is the AP choice, and somebody bears the loss. Asking a majority is the CP choice, and the smaller side cannot pay.',
   'chapter.wallet': 'The wallet',
   'chapter.bank': 'Card or transfer',
   'chapter.bank.question': 'Kabir’s shop in Delhi cannot reach the bank. Approve, or wait?',
@@ -31,8 +37,8 @@ export const text = {
   'try.shared-out.2': '₹200 is more than a share. Both are refused.',
   'try.shared-out.3': 'Repaired. The money was there, and is untouched.',
   'try.shared-out.rule': 'The money is safe, but no city can pay over ₹60.',
-  'end.shared-out': 'The price: {family-unanswered|payment was|payments were} refused.',
-  'end.majority': 'The price: {family-unanswered|payment was|payments were} refused.',
+  'end.shared-out': 'The price: of the two payments, {family-unanswered|named}.',
+  'end.majority': 'The price: of the two payments, {family-unanswered|named}.',
   'try.majority': 'Ask a majority',
   'try.majority.next': 'Ask a majority first',
   'try.majority.1': 'The same cut. Now 3 of the 5 cities must agree.',
@@ -81,7 +87,6 @@ export const text = {
   'view.cards.cards:family.gloss': 'Floor limit: a terminal approves up to $limit offline.',
   'view.neft.neft:family': 'NEFT',
   'view.neft.neft:family.gloss': 'Orders are posted in a batch every $batch.',
-  'reading.family-unanswered': 'Refused',
   'reading.family-card-declined-rupees': 'Shop’s loss',
   'reading.order-wait': 'Kabir waited',
   'reading.wallet-overdrawn': 'Below zero',
@@ -197,5 +202,4 @@ export const text = {
   'mechanism.row.south': 'South, 3 cities',
   'mechanism.card.row.south': 'South, 3 cities',
   'mechanism.neft.row.south': 'South, 3 cities',
-  'mechanism.refused': 'refused',
 };

@@ -8,6 +8,12 @@ export const text = {
   setting:
     'Kabir (Delhi) aur Divya (Bengaluru) ek hi wallet chalate hain. Paanch shehron mein uski copy (replica) hai. Phir north aur south ka network kat jaata hai.',
   answer: 'Jo bina poochhe “paid” kahe, usi ka: wallet mein company ka, card mein dukaan ka.',
+  prediction:
+    'Wallet mein ₹300 hain. Network katne par dono ₹200 dete hain. Phir copies merge hongi, toh kya hoga?',
+  'prediction.1': 'Ek payment mana ho jaayega',
+  'prediction.2': 'Balance minus mein jaayega',
+  'prediction.3': 'Ek payment ke paise nahi katenge',
+  cap: 'Partition ke dono taraf payment lena AP hai, aur nuksaan kisi ko uthana padta hai. Majority se poochhna CP hai, aur chhoti side pay nahi kar paati.',
   'chapter.wallet': 'Wallet',
   'chapter.bank': 'Card ya transfer',
   'chapter.bank.question':
@@ -32,8 +38,8 @@ export const text = {
   'try.shared-out.2': '₹200 ek hisse se zyada hain, toh dono ko mana kar diya gaya.',
   'try.shared-out.3': 'Network juda. Paisa tha, par kaam nahi aaya.',
   'try.shared-out.rule': 'Paisa safe hai, par limit sirf ₹60 hai.',
-  'end.shared-out': 'Keemat: {family-unanswered|payment nahi ho saka|payments nahi ho sake}.',
-  'end.majority': 'Keemat: {family-unanswered|payment nahi ho saka|payments nahi ho sake}.',
+  'end.shared-out': 'Keemat: do payments mein se {family-unanswered|named}.',
+  'end.majority': 'Keemat: do payments mein se {family-unanswered|named}.',
   'try.majority': 'Majority se poochhna',
   'try.majority.next': 'Majority se poochhiye',
   'try.majority.1': 'Network phir kata hai. Ab 5 mein se 3 shehron ki haan chahiye.',
@@ -82,7 +88,6 @@ export const text = {
   'view.cards.cards:family.gloss': 'Floor limit: terminal $limit tak offline approve karta hai.',
   'view.neft.neft:family': 'NEFT',
   'view.neft.neft:family.gloss': 'Orders har $batch mein ek batch mein darj hote hain.',
-  'reading.family-unanswered': 'Mana hue',
   'reading.family-card-declined-rupees': 'Dukaan ka nuksaan',
   'reading.order-wait': 'Kabir ka wait',
   'reading.wallet-overdrawn': 'Minus mein',
@@ -202,5 +207,4 @@ export const text = {
   'mechanism.row.south': 'South, 3 shehar',
   'mechanism.card.row.south': 'South, 3 shehar',
   'mechanism.neft.row.south': 'South, 3 shehar',
-  'mechanism.refused': 'mana kiya',
 };

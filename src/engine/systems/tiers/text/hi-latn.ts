@@ -10,6 +10,12 @@ export const text = {
     'Teeno ke paas pyaaz ke bhaav ki apni copy (replica) hai. Request teen mein se do (QUORUM) se poochhti hai, ya sirf ek (ONE) se. Gaon ki cable chhoti par dheemi hai.',
   answer:
     'Jo majority se door hai, usko rukna padta hai ya jawab nahi milta. ONE se bhaav purana mil sakta hai.',
+  prediction:
+    'Har request ko teen mein se do replicas chahiye. Aam taur par 200 ms se zyada kaun rukega?',
+  'prediction.1': 'Sirf gaon',
+  'prediction.2': 'Gaon aur metro dono',
+  'prediction.3': 'Dono mein se koi nahi',
+  cap: 'Partition mein kam replicas wala hissa QUORUM ki request mana karta hai. ONE apni copy se jawab deta hai. Partition na ho, toh tez jawab aur taaza data mein se chunna padta hai (PACELC).',
   'chapter.dry': 'Sookha mausam',
   'chapter.monsoon': 'Monsoon',
   'chapter.monsoon.question': 'Monsoon mein cables kat jaati hain. Bhaav kisko nahi milega?',
@@ -43,19 +49,18 @@ export const text = {
   'try.monsoon-quorum.3': 'Gaon ki cable jud gayi. Ab metro ki cable kati hai.',
   'try.monsoon-quorum.rule': 'Bade metro ke paas bhi ek hi replica hai.',
   'end.monsoon-quorum':
-    'Pehle gaon ki cable kati, phir metro ki. Metro mein bhi {metro-unanswered} requests ko jawab nahi mila.',
+    'Pehle gaon ki cable kati, phir metro ki. Metro mein bhi {metro-unanswered|named}.',
   'try.monsoon-by-tier.2': 'Gaon ki cable kat gayi, par woh apne bhaav se chalta raha.',
   'try.monsoon-by-tier.3': 'Phir metro ki cable kati, aur uska quorum nahi bana.',
   'try.monsoon-by-tier.rule': 'ONE se gaon ko jawab mila, par purana.',
   'end.monsoon-by-tier':
-    'Keemat: {stale-in-floods} baar purana bhaav mila, aur metro ko {metro-unanswered} baar jawab nahi mila.',
+    'Keemat: {stale-in-floods|named}, aur metro mein {metro-unanswered|named}.',
   'try.monsoon-five': 'Paanch replica',
   'try.monsoon-five.next': 'Do replica jodiye',
   'try.monsoon-five.1': 'Metro ki taraf do replicas jude. Ab QUORUM paanch mein se teen hai.',
   'try.monsoon-five.3': 'Phir shehar aur gaon alag ho gaye. Unke paas sirf do replicas hain.',
   'try.monsoon-five.rule': 'Naye replicas sirf metro ke kaam aaye.',
-  'end.monsoon-five':
-    'Shehar aur gaon mein {rural-unanswered-in-rain} requests ko jawab nahi mila.',
+  'end.monsoon-five': 'Shehar aur gaon mein {rural-unanswered-in-rain|named}.',
   'try.one.3': 'Naya bhaav raaste mein ho, toh aisa phir ho sakta hai.',
   'try.by-tier.3':
     'Gaon mein badla bhaav pehle sirf wahin hota hai, toh metro ko purana milta hai.',
@@ -65,7 +70,7 @@ export const text = {
     'Jo data dono likhte hain, us par yeh nahi chalta: QUORUM read se ONE wala write chhoot sakta hai. Is run mein metro ke stale read: {metro-stale}.',
   'said.2': '“Paanch replica hon toh monsoon nikal jaata hai.”',
   'measured.2':
-    'Sirf wahan, jahan se teen tak pahunch ho. Is run mein shehar aur gaon mein bina jawab: {rural-unanswered}.',
+    'Sirf wahan, jahan se teen tak pahunch ho. Is run mein shehar aur gaon mein {rural-unanswered|named}.',
 
   'slider.monsoon.off': 'Sookha mausam',
   'variant.dry': 'Sookha mausam',
@@ -79,15 +84,12 @@ export const text = {
   'slider.monsoon': 'Mausam',
   'reading.metro-wait': 'Metro ka wait',
   'reading.village-wait': 'Gaon ka wait',
-  'reading.metro-unanswered': 'Jawab nahi: metro',
-  'reading.town-unanswered': 'Jawab nahi: shehar',
-  'reading.village-unanswered': 'Jawab nahi: gaon',
-  'reading.rural-unanswered': 'Jawab nahi: baaki',
-  'reading.rural-unanswered-in-rain': 'Jawab nahi: baaki',
-  'reading.unanswered': 'Jawab nahi mila',
-  'reading.stale': 'Stale reads',
-  'reading.metro-stale': 'Metro ke stale reads',
-  'reading.stale-in-floods': 'Stale reads',
+  'reading.metro-unanswered.scope': 'metro',
+  'reading.town-unanswered.scope': 'shehar',
+  'reading.village-unanswered.scope': 'gaon',
+  'reading.rural-unanswered.scope': 'baaki',
+  'reading.rural-unanswered-in-rain.scope': 'baaki',
+  'reading.metro-stale.scope': 'metro',
 
   'service.prices': 'Pyaaz ka bhaav',
   'value.prices.onions': '₹#',

@@ -8,6 +8,12 @@ export const text = {
   setting:
     'Five stations on one cable show the next train, each from its own copy. Kabir (K) waits in the north, and the announcer (A) is in the south. A cut between them is a partition.',
   answer: 'It cannot know the new time. Choose: the old one, or none.',
+  prediction:
+    'The cable is cut, and the train is delayed. If every board must answer, what does Kabir see?',
+  'prediction.1': 'The new time',
+  'prediction.2': 'The old time',
+  'prediction.3': 'A refusal',
+  cap: 'This is CAP itself. During a partition, a board that always answers gives up consistency (AP). One that waits for a majority gives up availability (CP).',
   'try.guess': 'Always answer',
   'try.guess.gloss': 'AP',
   'try.guess.next': 'Cut the cable',
@@ -24,20 +30,19 @@ export const text = {
   'try.wait.1': 'Cut. CP keeps consistency: 3 of 5 boards must agree.',
   'try.wait.3': 'The north has only 2 boards, so Kabir is refused.',
   'try.wait.rule': 'Without a majority, a board refuses.',
-  'end.wait': 'The price: {blank-boards} looks at a board got no answer.',
+  'end.wait': 'The price: {blank-boards|named}, all in the north.',
   'try.say-how-old': 'At most 10 s old',
   'try.say-how-old.next': 'Limit the data’s age',
   'try.say-how-old.1': 'The same cut. Boards may answer alone for 10 s.',
   'try.say-how-old.3': 'Then both sides refuse: either may have missed news.',
   'try.say-how-old.rule': 'The old time shows for 10 s, then boards refuse.',
-  'end.say-how-old': '{blank-boards} refusals, in the south too: it may miss the north’s news.',
+  'end.say-how-old': '{blank-boards|named}, in the south too: it may miss the north’s news.',
   'end.no-reads': 'So far nobody has read a board that was cut off.',
-  'end.unavailable':
-    'The minority side was unavailable: {minority-reads|read|reads} refused, none answered.',
+  'end.unavailable': 'The minority side answered no read: {minority-reads-refused|named}.',
   'end.available':
     'The minority side stayed available: {minority-reads|read|reads} answered, {minority-stale-reads} of them stale.',
   'end.mixed':
-    'Reads on the minority side: {minority-reads}. Refused: {minority-reads-refused}. Stale: {minority-stale-reads}.',
+    'Of {minority-reads|read|reads} on the minority side: {minority-reads-refused|named}, {minority-stale-reads|named}.',
   'said.1': '“Consistency: everyone sees the same data at the same time.”',
   'measured.1':
     'Not quite. Linearizable: once anyone has read a value, nobody reads an older one. Stale reads: {stale-reads} of {reads-ok}.',
@@ -55,14 +60,11 @@ export const text = {
   'choice.say-how-old.gloss': 'stale up to 10 s',
   'view.boards.expected': 'Next train',
   'view.boards.platform': 'Platform',
-  'reading.blank-boards': 'Unanswered',
   'reading.blank-boards.gloss': 'A passenger looked at a board, and got no answer.',
-  'reading.stale-reads': 'Stale reads',
   'reading.stale-reads.gloss': 'A board showed an old value after a newer one was confirmed.',
   'reading.worst-staleness': 'Longest stale',
   'reading.worst-staleness.gloss':
     'The longest time for which a value had been stale when somebody read it.',
-  'reading.lost-announcements': 'Lost writes',
   'reading.lost-announcements.gloss':
     'An announcement was confirmed, and then overwritten by one that did not know of it.',
 
@@ -106,7 +108,6 @@ export const text = {
   'mechanism.title': 'When the next train comes, on each side',
   'mechanism.read': '# looks',
   'mechanism.write': 'New time announced',
-  'mechanism.refused': 'refused',
   'mechanism.row.north': 'North',
   'mechanism.row.south': 'South',
 };

@@ -9,6 +9,12 @@ export const text = {
     'Ek cable par paanch stations apni-apni copy se agli train dikhate hain. Kabir (K) north mein hai, announcer (A) south mein. Beech ki cable katna partition hai.',
   answer:
     'Jo khabar aayi hi nahi, woh board nahi jaan sakta. Woh purana time dega, ya mana karega.',
+  prediction:
+    'Cable kati hai aur train late ho gayi. Har board ko jawab dena hi ho, toh Kabir ko kya dikhega?',
+  'prediction.1': 'Naya time',
+  'prediction.2': 'Purana time',
+  'prediction.3': 'Board mana karega',
+  cap: 'Yahi CAP hai. Partition mein jo board hamesha jawab deta hai, woh consistency chhodta hai (AP). Jo majority ke liye rukta hai, woh availability chhodta hai (CP).',
   'try.guess': 'Hamesha jawab',
   'try.guess.gloss': 'AP',
   'try.guess.next': 'Cable kaatiye',
@@ -25,22 +31,20 @@ export const text = {
   'try.wait.1': 'Cable kat gayi. CP consistency bachata hai, toh 3 boards ki haan chahiye.',
   'try.wait.3': 'North mein 2 hi boards hain, toh Kabir ko jawab nahi mila.',
   'try.wait.rule': 'Majority ke bina board mana karta hai.',
-  'end.wait': 'Keemat: board ne {blank-boards} baar mana kiya.',
+  'end.wait': 'Keemat: north mein {blank-boards|named}.',
   'try.say-how-old': '10 s tak purana',
   'try.say-how-old.next': '10 s ki limit lagaiye',
   'try.say-how-old.1': 'Cable kat gayi. Boards 10 s tak khud jawab de sakte hain.',
   'try.say-how-old.3':
     'Phir dono sides mana karti hain, kyunki khabar kisi se bhi chhoot sakti hai.',
   'try.say-how-old.rule': '10 s tak purana time dikhta hai, phir board mana karta hai.',
-  'end.say-how-old':
-    '{blank-boards} baar mana hua. South ne bhi kiya, kyunki north ki khabar nahi aati.',
+  'end.say-how-old': '{blank-boards|named}, south mein bhi: usko north ki khabar nahi milti.',
   'end.no-reads': 'Abhi tak kisi kate hue board par read nahi hua.',
-  'end.unavailable':
-    'Kati hui taraf availability tooti: {minority-reads} baar read hua, ek baar bhi jawab nahi mila.',
+  'end.unavailable': 'Kati hui taraf kisi read ka jawab nahi mila: {minority-reads-refused|named}.',
   'end.available':
     'Kati hui taraf availability bani rahi: {minority-reads} baar read hua, har baar jawab mila. Stale reads: {minority-stale-reads}.',
   'end.mixed':
-    'Kati hui taraf {minority-reads} baar read hua. Mana hue: {minority-reads-refused}. Stale reads: {minority-stale-reads}.',
+    'Kati hui taraf {minority-reads} baar read hua: {minority-reads-refused|named}, {minority-stale-reads|named}.',
   'said.1': '“Consistency: sabko ek hi time par ek hi data dikhta hai.”',
   'measured.1':
     'Poora sach nahi. Linearizable: kisi ne ek value padh li, toh phir kisi ko usse purani nahi milti. Stale reads: {reads-ok} mein se {stale-reads}.',
@@ -58,13 +62,10 @@ export const text = {
   'choice.say-how-old.gloss': '10 s tak stale',
   'view.boards.expected': 'Agli train',
   'view.boards.platform': 'Platform',
-  'reading.blank-boards': 'Jawab nahi',
   'reading.blank-boards.gloss': 'Yatri ne board dekha, par jawab nahi mila.',
-  'reading.stale-reads': 'Stale reads',
   'reading.stale-reads.gloss': 'Nayi value confirm hone ke baad bhi board ne purani dikhayi.',
   'reading.worst-staleness': 'Sabse purana',
   'reading.worst-staleness.gloss': 'Read ke time koi value zyada se zyada kitni der se stale thi.',
-  'reading.lost-announcements': 'Lost writes',
   'reading.lost-announcements.gloss':
     'Announcement confirm hui, phir usko aisi announcement ne mita diya jisko uska pata nahi tha.',
 
@@ -109,7 +110,6 @@ export const text = {
   'mechanism.title': 'Dono taraf agli train ka time',
   'mechanism.read': '# ne dekha',
   'mechanism.write': 'Naye time ka elaan',
-  'mechanism.refused': 'mana kiya',
   'mechanism.row.north': 'North',
   'mechanism.row.south': 'South',
 };

@@ -8,6 +8,11 @@ export const text = {
   setting:
     'एक केबल पर पाँच स्टेशन अपनी-अपनी कॉपी से अगली ट्रेन दिखाते हैं। कबीर (क) उत्तर में है, अनाउंसर (अ) दक्षिण में। बीच की केबल कटना partition है।',
   answer: 'जो ख़बर आई ही नहीं, वह बोर्ड नहीं जान सकता। वह पुराना समय देगा, या मना करेगा।',
+  prediction: 'केबल कटी है और ट्रेन लेट हो गई। हर बोर्ड को जवाब देना ही हो, तो कबीर को क्या दिखेगा?',
+  'prediction.1': 'नया समय',
+  'prediction.2': 'पुराना समय',
+  'prediction.3': 'बोर्ड मना करेगा',
+  cap: 'यही CAP है। Partition में जो बोर्ड हमेशा जवाब देता है, वह consistency छोड़ता है (AP)। जो बहुमत के लिए रुकता है, वह availability छोड़ता है (CP)।',
   'try.guess': 'हमेशा जवाब',
   'try.guess.gloss': 'AP',
   'try.guess.next': 'केबल काटिए',
@@ -24,20 +29,19 @@ export const text = {
   'try.wait.1': 'केबल कट गई। CP consistency बचाता है, तो 5 में से 3 बोर्ड की हाँ चाहिए।',
   'try.wait.3': 'उत्तर में 2 ही बोर्ड हैं, तो कबीर को जवाब नहीं मिला।',
   'try.wait.rule': 'Majority के बिना बोर्ड मना करता है।',
-  'end.wait': 'क़ीमत: बोर्ड ने {blank-boards} बार मना किया।',
+  'end.wait': 'क़ीमत: उत्तर में {blank-boards|named}।',
   'try.say-how-old': '10 s तक पुराना',
   'try.say-how-old.next': '10 s की सीमा लगाइए',
   'try.say-how-old.1': 'केबल कट गई। बोर्ड 10 s तक ख़ुद जवाब दे सकते हैं।',
   'try.say-how-old.3': 'फिर दोनों हिस्से मना करते हैं, क्योंकि उधर की ख़बर नहीं आती।',
   'try.say-how-old.rule': '10 s तक पुराना समय दिखता है, फिर बोर्ड मना करता है।',
-  'end.say-how-old': '{blank-boards} बार मना हुआ, दक्षिण में भी: उसे उत्तर की ख़बर नहीं मिलती।',
+  'end.say-how-old': '{blank-boards|named}, दक्षिण में भी: उसे उत्तर की ख़बर नहीं मिलती।',
   'end.no-reads': 'अभी तक किसी कटे हुए बोर्ड पर read नहीं हुआ।',
-  'end.unavailable':
-    'कटी हुई तरफ़ availability टूटी: {minority-reads} बार read हुआ, एक बार भी जवाब नहीं मिला।',
+  'end.unavailable': 'कटी हुई तरफ़ किसी read का जवाब नहीं मिला: {minority-reads-refused|named}।',
   'end.available':
     'कटी हुई तरफ़ availability बनी रही: {minority-reads} बार read हुआ, हर बार जवाब मिला। Stale reads: {minority-stale-reads}।',
   'end.mixed':
-    'कटी हुई तरफ़ {minority-reads} बार read हुआ। मना हुए: {minority-reads-refused}। Stale reads: {minority-stale-reads}।',
+    'कटी हुई तरफ़ {minority-reads} बार read हुआ: {minority-reads-refused|named}, {minority-stale-reads|named}।',
   'said.1': '“Consistency: सबको एक ही समय पर एक ही डेटा दिखता है।”',
   'measured.1':
     'पूरा सच नहीं। Linearizable: किसी ने एक वैल्यू पढ़ ली, तो फिर किसी को उससे पुरानी नहीं मिलती। Stale reads: {reads-ok} में से {stale-reads}।',
@@ -54,13 +58,10 @@ export const text = {
   'choice.say-how-old.gloss': '10 s तक stale',
   'view.boards.expected': 'अगली ट्रेन',
   'view.boards.platform': 'प्लेटफ़ॉर्म',
-  'reading.blank-boards': 'जवाब नहीं',
   'reading.blank-boards.gloss': 'यात्री ने बोर्ड देखा, पर जवाब नहीं मिला।',
-  'reading.stale-reads': 'Stale read',
   'reading.stale-reads.gloss': 'नई वैल्यू पक्की होने के बाद भी बोर्ड ने पुरानी दिखाई।',
   'reading.worst-staleness': 'सबसे पुराना',
   'reading.worst-staleness.gloss': 'पढ़ते समय कोई वैल्यू ज़्यादा से ज़्यादा कितनी देर से stale थी।',
-  'reading.lost-announcements': 'Lost write',
   'reading.lost-announcements.gloss':
     'घोषणा पक्की हुई, फिर उसे ऐसी घोषणा ने मिटा दिया जिसे उसका पता नहीं था।',
 
@@ -101,7 +102,6 @@ export const text = {
   'mechanism.title': 'दोनों तरफ़ अगली ट्रेन का समय',
   'mechanism.read': '# ने देखा',
   'mechanism.write': 'नए समय की घोषणा',
-  'mechanism.refused': 'मना किया',
   'mechanism.row.north': 'उत्तर',
   'mechanism.row.south': 'दक्षिण',
 };

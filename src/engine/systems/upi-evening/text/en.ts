@@ -11,6 +11,11 @@ export const text = {
     'All payments between banks pass through the switch, one service on three servers. After 15 s with no result, a phone says Pending and keeps checking the status.',
   answer:
     'They can, if phones keep asking. Backoff prevents that, and a breaker leaves fewer payments Pending.',
+  prediction:
+    'Bengaluru bank is cut off, and Pending phones keep asking. What happens to payments between other banks?',
+  'prediction.1': 'None of them is refused',
+  'prediction.2': 'Some of them are refused',
+  cap: 'During a partition, consistency costs only the payments that need the cut-off bank (CP). Any other failure comes from overload, which CAP does not force on you.',
   'say.cut': 'Bengaluru bank is cut off. Its payments hang in the switch.',
   'try.storm': 'Keep asking',
   'try.storm.next': 'Cut the bank off',
@@ -38,12 +43,11 @@ export const text = {
   'mechanism.outage.title': 'Payments since the cut: #',
   'mechanism.outage.ok': 'paid',
   'mechanism.outage.rate': 'payments/s',
-  'mechanism.outage.waiting': 'under way',
   'mechanism.outage.summary': '{bystanders-refused} refused between the two healthy banks.',
   'mechanism.outage.declined': 'not paid',
   'mechanism.outage.full': 'full of checks',
   'mechanism.outage.legend': 'After 15 s under way, a payment is Pending',
-  'reading.bystanders-refused': 'Refused at other banks',
+  'reading.bystanders-refused.scope': 'other banks',
   'end.none-pending': 'Payments so far: {payments}, none Pending.',
   'end.pending': 'Were Pending: {timed-out}. Paid since: {paid-late}, reversed: {reversed-late}.',
   'end.resolved':

@@ -11,6 +11,11 @@ export const text = {
     'Banks ke beech har payment ek switch (teen servers) se hokar jaata hai. 15 s tak nateeja na mile, toh phone Pending dikhakar status poochhta hai.',
   answer:
     'Ho sakte hain, agar phones poochhte rahein. Backoff isko rokta hai, aur breaker se kam payments atakte hain.',
+  prediction:
+    'Bengaluru bank ki line kategi, aur phones baar-baar status poochhenge. Baaki banks ke aapsi payments ka kya hoga?',
+  'prediction.1': 'Koi bhi mana nahi hoga',
+  'prediction.2': 'Kuch mana ho jaayenge',
+  cap: 'Partition mein consistency ke liye sirf kate bank ke payments rokne padte hain (CP). Baaki payments fail hon, toh wajah overload hai, CAP nahi.',
   'say.cut': 'Bengaluru bank ki line kat gayi. Uske payments switch mein atak rahe hain.',
   'try.storm': 'Poochhte rehna',
   'try.storm.next': 'Bank ki line kaatiye',
@@ -39,13 +44,12 @@ export const text = {
   'mechanism.outage.title': 'Line katne ke baad ke payments: #',
   'mechanism.outage.ok': 'ho gaye',
   'mechanism.outage.rate': 'payments/s',
-  'mechanism.outage.waiting': 'chal rahe hain',
   'mechanism.outage.summary':
     '{bystanders-refused} payments Mumbai aur Delhi ke banks mein mana hue.',
   'mechanism.outage.declined': 'nahi hue',
   'mechanism.outage.full': 'queue full',
   'mechanism.outage.legend': '15 s tak atka payment Pending hota hai',
-  'reading.bystanders-refused': 'Baaki banks mein mana',
+  'reading.bystanders-refused.scope': 'doosre banks',
   'end.none-pending': 'Ab tak {payments} payments hue, aur koi Pending nahi hai.',
   'end.pending':
     '{timed-out} payments Pending hue. Baad mein {paid-late} poore hue, aur {reversed-late} laut aaye.',

@@ -45,7 +45,7 @@ export const shared = {
   'reading.pending-now': 'Phones on Pending',
   'reading.pending-now.gloss':
     'Pending means that the outcome is unknown. A timeout does not say whether the request was lost, or only the reply.',
-  'reading.timed-out': 'Were Pending',
+  'reading.timed-out.scope': 'Pending',
   'reading.pending-then-paid': 'Pending, then paid',
   'reading.pending-then-reversed': 'Pending, then reversed or never debited',
   'reading.refused-by-breaker': 'Stopped by breaker',
@@ -95,6 +95,12 @@ export const text = {
   setting:
     'Meera (Mumbai bank) pays Divya (Bengaluru bank) ₹300 by UPI. Both have ₹5,000. The switch, a go-between on three servers, asks one bank to take it and the other to give it.',
   answer: 'Once money may have moved, wait: Pending means “not known yet”.',
+  prediction:
+    'The reply from Divya’s bank is lost, so the switch sends the ₹300 again. How much does Divya get?',
+  'prediction.1': '₹0',
+  'prediction.2': '₹300',
+  'prediction.3': '₹600',
+  cap: 'In this model a payment gives up availability during a partition (CP). Pending is that choice on your screen: no answer yet, rather than a wrong one.',
   'say.debited': 'Mumbai bank takes ₹300 from Meera.',
   'say.credited': 'Bengaluru bank pays Divya, but its reply is lost.',
   'try.pending': 'Wait and retry',
@@ -103,7 +109,7 @@ export const text = {
   'try.pending.3': 'After 15 s without a result, Meera sees Pending.',
   'try.pending.4': 'Replies get through again. A retry hears “already paid”.',
   'try.pending.rule': 'A retry is safe: the bank knows the payment’s ID.',
-  'end.pending': 'The price: no answer in time. Pending ended after {resolution-time}.',
+  'end.pending': 'The price: a timeout. Pending ended after {resolution-time}.',
   'try.hasty': 'Just refund',
   'try.hasty.next': 'Just refund her',
   'try.hasty.3': 'The switch guesses “failed”, and refunds Meera.',

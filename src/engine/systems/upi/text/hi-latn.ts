@@ -45,7 +45,7 @@ export const shared = {
   'reading.pending-now': 'Phones par Pending',
   'reading.pending-now.gloss':
     'Pending ka matlab: nateeja abhi pata nahi. Timeout se yeh pata nahi chalta ki request khoyi, ya sirf uska jawab.',
-  'reading.timed-out': 'Pending hue',
+  'reading.timed-out.scope': 'Pending',
   'reading.pending-then-paid': 'Pending, phir Paid',
   'reading.pending-then-reversed': 'Pending, phir reverse hue ya paise kate hi nahi',
   'reading.refused-by-breaker': 'Breaker ne roke',
@@ -95,6 +95,12 @@ export const text = {
   setting:
     'Meera (Mumbai bank) Divya (Bengaluru bank) ko ₹300 bhejti hai. Dono ke paas ₹5,000 hain. Switch (teen servers par) ek bank se paise katwakar doosre mein jama karwata hai.',
   answer: 'Pata na ho ki paise gaye ya nahi, toh rukiye. Pending ka matlab hai “abhi pata nahi”.',
+  prediction:
+    'Divya ke bank ka jawab kho gaya, toh switch ₹300 ki request dobara bhejta hai. Divya ko kitne milenge?',
+  'prediction.1': '₹0',
+  'prediction.2': '₹300',
+  'prediction.3': '₹600',
+  cap: 'Is model mein payment partition ke dauraan availability chhodta hai (CP). Screen par Pending ka yahi matlab hai: galat jawab dene se behtar hai abhi jawab na dena.',
   'say.debited': 'Mumbai bank ne Meera ke ₹300 kaate.',
   'say.credited': 'Bengaluru bank ne Divya ko paise diye, par uska jawab kho gaya.',
   'try.pending': 'Ruk kar retry',
@@ -103,7 +109,7 @@ export const text = {
   'try.pending.3': 'Switch ko 15 s tak nateeja nahi mila, toh Meera ko Pending dikhta hai.',
   'try.pending.4': 'Line judi. Switch ne phir poochha, aur bank ne kaha “ho chuka hai”.',
   'try.pending.rule': 'Retry safe hai: bank payment ka number pehchanta hai.',
-  'end.pending': 'Keemat: Pending {resolution-time} baad khatam hua.',
+  'end.pending': 'Keemat: timeout hua, aur Pending {resolution-time} baad khatam hua.',
   'try.hasty': 'Seedha refund',
   'try.hasty.next': 'Seedha refund kijiye',
   'try.hasty.3': 'Switch ne “fail” maankar Meera ko refund kar diya.',

@@ -7,15 +7,21 @@ export const text = {
   'end.violations':
     'Payment mein {payment-p50} lagte hain, aur checker ko {violations} violation mile. Raftaar se AP consistent nahi banta.',
   'end.south':
-    'Mumbai aur Bengaluru ko {south-unanswered} baar mana hua, aur Delhi ko {delhi-unanswered} baar.',
+    'Mumbai aur Bengaluru mein {south-unanswered|named}. Delhi mein {delhi-unanswered|named}.',
   'end.refused':
-    'Payment mein {payment-p50} lage; 4G par {today-p50}. Delhi ko {delhi-unanswered} baar mana hua; 4G par {today-delhi-unanswered} baar.',
+    'Payment mein {payment-p50} lage; 4G par {today-p50}. Delhi mein {delhi-unanswered|named}; 4G par {today-delhi-unanswered|named}.',
   'end.answered':
     'Payment mein {payment-p50} lagte hain; 4G aur CP par {today-p50}. Ab tak Delhi ko har baar jawab mila.',
   question: 'Toofan mein Delhi ki cables katein, toh kya tez network kaam aayega?',
   setting:
     'Har wallet ki nau copies hain, har shehar mein teen. CP mein paanch (quorum) ki haan chahiye. AP mein har copy akele jawab deti hai.',
   answer: 'Speed se kata network nahi judta. Extra links se partition kam hote hain.',
+  prediction:
+    'Wallets 4G par CP mein hain. Delhi ka network katne par wahan ke logon ko kya milega?',
+  'prediction.1': 'Mana ya timeout',
+  'prediction.2': 'Purana balance',
+  'prediction.3': 'Der se sahi jawab',
+  cap: 'Speed se CAP nahi badalta. Tez network consistency ka intezaar ghatata hai, par partition mein phir bhi chunna padta hai: mana karna (CP), ya akele jawab dena (AP).',
   'chapter.speed': 'Zyada speed',
   'chapter.links': 'Doosre links',
   'chapter.links.question': 'Toofan wahi hai. Kya quantum link ya satellite kaam aayenge?',
@@ -28,15 +34,13 @@ export const text = {
   'try.today.next': '4G se shuru kijiye',
   'try.today.1': '4G par har request ko nau mein se paanch copies ki haan chahiye.',
   'try.today.rule': 'Galat jawab se bachne ke liye akela shehar mana karta hai.',
-  'end.today': 'Keemat: {unanswered} requests ko jawab nahi mila.',
+  'end.today': 'Keemat: {unanswered|named}.',
   'try.radio': '6G',
   'try.radio.next': '6G lagaiye',
   'try.radio.1': '6G se phone tez hua, cables nahi.',
   'try.radio.rule': 'Tez phone se sirf wait kam hota hai.',
-  'end.radio':
-    'Payment {payment-p50} mein hota hai, phir bhi {unanswered} requests ko jawab nahi mila.',
-  'end.no-delay':
-    'Payment {payment-p50} mein hota hai, phir bhi {unanswered} requests ko jawab nahi mila.',
+  'end.radio': 'Payment {payment-p50} mein hota hai, phir bhi {unanswered|named}.',
+  'end.no-delay': 'Payment {payment-p50} mein hota hai, phir bhi {unanswered|named}.',
   'try.no-delay': 'Zero delay',
   'try.no-delay-ap': 'Zero delay, akele',
   'try.no-delay.next': 'Saara delay hataiye',
@@ -54,8 +58,7 @@ export const text = {
   'try.coin.3': 'Toss se faisle ka haq Delhi ko mila. Baaki shehar ruk gaye.',
   'try.coin.rule': 'Quantum link se toss milta hai, data nahi.',
   'try.coin.gloss': 'toss se faisla',
-  'end.coin':
-    'Delhi toss jeeti, toh baaki do shehron mein {south-in-storm} requests ko jawab nahi mila.',
+  'end.coin': 'Delhi toss jeeti, toh baaki do shehron mein {south-in-storm|named}.',
   'try.high-satellite': 'Ooncha satellite',
   'try.high-satellite.next': 'Satellite jodiye',
   'try.high-satellite.1': 'Ek extra link satellite se jaata hai. Ek taraf 245 ms lagte hain.',
@@ -63,14 +66,14 @@ export const text = {
   'try.high-satellite.rule': 'Bahut slow link kate link jaisa hai.',
   'try.high-satellite.gloss': 'ek taraf 245 ms',
   'end.high-satellite':
-    'Phone 250 ms mein haar maan lete hain, toh Delhi mein {delhi-in-storm} requests ko jawab nahi mila.',
+    'Phone 250 ms mein haar maan lete hain, toh Delhi mein {delhi-in-storm|named}.',
   'try.satellites': 'Neeche satellites',
   'try.satellites.next': 'Orbit neeche laiye',
   'try.satellites.1': 'Ab link neeche ke satellites se jaata hai. Ek taraf 30 ms lagte hain.',
   'try.satellites.3': 'Messages satellite se gaye, aur Delhi ko jawab mila.',
   'try.satellites.rule': 'Extra link tez ho, tabhi kaam aata hai.',
   'try.satellites.gloss': 'ek taraf 30 ms',
-  'end.satellites': 'Raasta badalne tak Delhi mein {delhi-in-storm} requests ko jawab nahi mila.',
+  'end.satellites': 'Raasta badalne tak Delhi mein {delhi-in-storm|named}.',
   'said.1': '“1 ms se tez 6G poori duniya mein strong consistency le aayega.”',
   'measured.1':
     '1 ms mein roshni 150 km jaakar laut paati hai. Yahan payment mein {payment-p50} lagte hain; 4G aur CP par {today-p50}.',
@@ -79,7 +82,7 @@ export const text = {
     'Tabhi, agar woh usi toofan mein band na hon. Delhi mein availability: {delhi-availability}.',
   'said.3': '“Entangled machines turant sehmat ho jaati hain, isliye CAP se bach jaati hain.”',
   'measured.3':
-    'Entanglement koi message nahi le jaata. Delhi mein {delhi-unanswered} baar mana hua; Mumbai aur Bengaluru mein {south-unanswered} baar.',
+    'Entanglement koi message nahi le jaata. Delhi mein {delhi-unanswered|named}; Mumbai aur Bengaluru mein {south-unanswered|named}.',
   'by.storm': 'Toofan',
   'by.crew': 'Marammat team',
   'decision.cables-cut': 'Delhi ki cables kat jaati hain',
@@ -110,15 +113,13 @@ export const text = {
   'variant.whole-ap': 'AP, bina partition',
   'variant.cp': 'CP, toofan',
   'variant.ap': 'AP, toofan',
-  'reading.south-in-storm': 'Baaki jagah jawab nahi',
-  'reading.stale-reads': 'Stale reads',
-  'reading.unanswered': 'Jawab nahi',
+  'reading.south-in-storm.scope': 'baaki shehar',
   'reading.payment-p50': 'Payment time',
   'reading.payment-p50.gloss': 'Safal payments mein se aadhe itne time ke andar ho gaye.',
   'reading.delhi-now': 'Delhi ko jawab (2 s)',
   'reading.delhi-now.gloss': 'Pichhle 2 s mein Delhi ki availability.',
-  'reading.delhi-unanswered': 'Delhi mein jawab nahi',
-  'reading.delhi-in-storm': 'Delhi mein jawab nahi',
+  'reading.delhi-unanswered.scope': 'Delhi',
+  'reading.delhi-in-storm.scope': 'Delhi',
   'reading.violations': 'Violations',
   'reading.violations.gloss': 'Aise jawab jo kisi ek kram se mel nahi khaate.',
 

@@ -9,6 +9,12 @@ export const text = {
     'Post Mumbai (primary) mein save hoti hai. Kolkata aur Guwahati ki copy 20 second tak purani (stale) reh sakti hai. Ravi Guwahati mein hai.',
   answer:
     'Haan. Post karne wale ko primary se jawab dijiye; woh na mile, toh error. Outage mein baaki sabke liye online rahiye.',
+  prediction:
+    'Asha Mumbai mein post karegi, phir uska phone turant Kolkata se judega. Post kisko dikhegi?',
+  'prediction.1': 'Asha aur Ravi ko',
+  'prediction.2': 'Sirf Asha ko',
+  'prediction.3': 'Kisi ko nahi',
+  cap: 'Apni post dikhna (read your writes) CAP ki consistency se chhota vaada hai. Partition na ho, tab bhi bade vaade ke liye zyada rukna padta hai.',
   'chapter.journey': 'Asha ka safar',
   'chapter.outage': '2021 ka outage',
   'chapter.outage.question':
@@ -40,27 +46,26 @@ export const text = {
   'try.october.2': 'Har shehar ne khud ko kharab maankar phones ka rasta band kiya.',
   'try.october.3': 'Servers chalu hain, par un tak koi request nahi pahunchti.',
   'try.october.rule': 'Copy tabhi kaam ki hai jab phone us tak pahunche.',
-  'end.october': 'Keemat: {unanswered} mein se kisi request ko jawab nahi mila.',
+  'end.october': 'Keemat: teen requests mein se {unanswered|named}.',
   'try.routes-stay': 'Akele chalna',
   'try.routes-stay.next': 'Online rakhiye',
   'try.routes-stay.1': 'Kharabi wahi hai, par har shehar online rehta hai.',
   'try.routes-stay.2': 'Mumbai mein post hui. Ravi ko purana jawab mila.',
   'try.routes-stay.3': 'Kolkata post nahi manga saka, toh usne Asha ko mana kar diya.',
   'try.routes-stay.rule': 'Post chhipane se behtar hai mana karna.',
-  'end.routes-stay':
-    'Kolkata ke paas post nahi thi, toh Asha ko error mila. Ravi ko purana jawab mila.',
+  'end.routes-stay': 'Keemat: Ravi ko purani khabar mili, aur Asha ko mana hua.',
   'end.missing':
     'Paanchon regions mein musafiron ko {missing} baar apni post nahi dikhi. Wajah: replication lag.',
   'end.seen': 'Kisi ki apni post gayab nahi hui. Asha ke aakhri read mein {asha-latency} lage.',
   'end.refused':
-    'Kisi ki apni post gayab nahi hui, par safar karne walon ko {own-refused} baar mana hua.',
+    'Kisi ki apni post gayab nahi hui, par safar karne walon ke reads mein se {own-refused|named}.',
   'end.withdrawn':
-    '{withdrawn} requests kisi replica tak nahi pahunchi. CP ya AP ka sawaal tab aata hai, jab koi replica mile.',
+    'Kisi replica tak route nahi tha: {withdrawn|named}. CP ya AP ka sawaal tab aata hai, jab koi replica mile.',
   'end.none-missing': 'Kisi ki apni post gayab nahi hui.',
   'said.1':
     '“October 2021 mein regions chalte rahe, aur paas ke doston ko ek doosre ki posts dikhti rahin.”',
   'measured.1':
-    'WhatsApp lagbhag chhe ghante har jagah band tha. Pehle backbone gira, aur usi wajah se routes hataye gaye. Is run mein jin requests ko route nahi mila: {withdrawn}.',
+    'WhatsApp lagbhag chhe ghante har jagah band tha. Pehle backbone gira, aur usi wajah se routes hataye gaye. Is run mein route na milne se {withdrawn|named}.',
   'said.2': '“AP design ki wajah se recovery jaldi hui. CP hota, toh 12 ghante aur lagte.”',
   'measured.2':
     'Routes hat jayein, toh teenon vikalp kisi ko jawab nahi dete. 12 ghante wali baat ka koi source nahi hai.',
@@ -83,19 +88,18 @@ export const text = {
   'variant.mumbai-off': 'Mumbai kata',
   'variant.october-2021': 'Backbone aur routes band (2021)',
   'variant.routes-stay': 'Backbone band, routes chalu',
-  'reading.friend-missing': 'Ravi ke stale reads',
+  'reading.friend-missing.scope': 'Ravi',
   'reading.asha-slowest': 'Asha ka max wait',
-  'reading.missing': 'Apni post gayab',
+  'reading.missing.scope': 'apni post',
   'reading.missing.gloss':
     'Read-your-writes ke violations. Bees users post karne ke 1 s baad doosre region se apni posts dekhte hain; Asha ke reads bhi gine jaate hain. Dashboard sirf Mumbai ki posts ginta hai, par doston ke stale reads bhi.',
-  'reading.own-refused': 'Apna read mana',
+  'reading.own-refused.scope': 'apni posts',
   'reading.own-refused.gloss':
     'Apni posts ke woh reads jinka jawab nahi mila. Partition mein guarantee mana karke hi nibhti hai.',
   'reading.answered-now': 'Abhi jawab mile',
   'reading.answered-now.gloss': 'Pichhle 2 s mein paanchon regions ki availability.',
   'reading.stalest': 'Dost ki posts ka sabse stale read',
-  'reading.unanswered': 'Jawab nahi',
-  'reading.withdrawn': 'Jin requests ko route nahi mila',
+  'reading.withdrawn.scope': 'route nahi',
   'reading.near-missing': 'Paas ke region mein post nahi pahunchi',
   'reading.middle-missing': 'Beech ke region mein post nahi pahunchi',
   'reading.far-missing': 'Door ke region mein post nahi pahunchi',
@@ -107,7 +111,7 @@ export const text = {
   'reading.cut-home': 'Partition mein: apne region mein availability',
   'reading.cut-away': 'Partition mein: bahar gaye Mumbai walon ki availability',
   'reading.cut-news': 'Partition mein: doosre regions ki nayi posts dikhin',
-  'reading.lost': 'Khoyi hui posts',
+  'reading.lost.scope': 'posts',
   'reading.agreed': 'Repair se sab regions ke mel khane tak',
   'service.posts-mumbai': 'Mumbai ki posts',
   'service.posts-hyderabad': 'Hyderabad ki posts',
@@ -139,7 +143,7 @@ export const text = {
   'mechanism.routes-stay.write': '# ki post',
   'mechanism.october.title': 'Servers ne phones ka rasta bhi band kiya',
   'mechanism.routes-stay.title': 'Phone apne shehar ke server tak pahunchte hain',
-  'mechanism.october.refused': 'server tak rasta nahi',
+  'mechanism.october.refused': 'mana: server tak rasta nahi',
   'mechanism.routes-stay.refused': 'mana: Mumbai tak rasta nahi',
   'try.session.gloss': 'purani ho, toh Mumbai se',
   'try.majority.gloss': '3 shehron ki haan',

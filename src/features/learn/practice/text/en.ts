@@ -70,7 +70,7 @@ export const en = {
     stale: (p: Numbers<'amount'>) => `sees the old ${rupees(p.amount)}`,
     paidLost: (p: Numbers<'amount'>) => `${rupees(p.amount)} payment lost`,
     likesLost: (p: Numbers<'amount'>) => `${p.amount} likes lost`,
-    refused: 'error',
+    refused: 'refused',
     declined: 'too little left',
     paid: (p: Numbers<'amount'>) => `paid ${rupees(p.amount)}`,
     sees: (p: Numbers<'amount'>) => `sees ${rupees(p.amount)}`,
@@ -140,7 +140,7 @@ export const en = {
     story: (p: Roles & Numbers<'amount'>) =>
       `The network is cut. ${p.payer} tries to pay ${rupees(p.amount)}, and then ${p.reader} asks for the balance.`,
     prompt: (p: Text<'reader'>) => `What does ${p.reader} see?`,
-    error: 'An error',
+    error: 'A refusal',
     stale: (p: Roles & Numbers<'initial'>) =>
       `${p.payer}’s payment cannot cross the cut. Under AP, ${p.reader}’s replica answers anyway, with the old ${rupees(p.initial)}: a stale read.`,
     fresh: (p: Roles) =>
@@ -148,9 +148,9 @@ export const en = {
     unpaid: (p: Roles & Numbers<'initial'>) =>
       `${p.payer}’s side has no majority, so CP refused the payment. ${rupees(p.initial)} is still the right balance.`,
     refused: (p: Roles) =>
-      `${p.reader}’s side has no majority, so it cannot know the latest balance. CP gives an error rather than guess.`,
-    hasMajority: (p: Text<'reader'>) => `${p.reader}’s side has a majority, so there is no error.`,
-    neverRefuses: 'Under AP a cut causes no error.',
+      `${p.reader}’s side has no majority, so it cannot know the latest balance. CP refuses rather than guess.`,
+    hasMajority: (p: Text<'reader'>) => `${p.reader}’s side has a majority, so nothing is refused.`,
+    neverRefuses: 'Under AP a cut causes no refusal.',
   },
   overlap: {
     story: (p: Roles) =>
@@ -161,7 +161,7 @@ export const en = {
     apart: (p: Text<'reader'> & Numbers<'sum' | 'read' | 'write'>) =>
       `The payment reached ${plural(p.write, 'replica')}. ${p.reader} read from ${p.read} of the rest. R + W = ${p.sum} is not more than N = 5, so a read can miss the payment.`,
     shared: (p: Text<'reader'> & Numbers<'sum'>) =>
-      `R + W = ${p.sum} is more than N = 5, so any R replicas include one that has the payment. With this cut ${p.reader} could not reach R, and got an error.`,
+      `R + W = ${p.sum} is more than N = 5, so any R replicas include one that has the payment. With this cut ${p.reader} could not reach R, and was refused.`,
   },
   race: {
     atOnce: (p: Numbers<'initial' | 'amount'>) =>
@@ -216,7 +216,7 @@ export const en = {
   },
   survive: {
     story: (p: Roles) =>
-      `${p.payer}’s payment must go through. After it, ${p.reader} may get an error, but not the old balance.`,
+      `${p.payer}’s payment must go through. After it, ${p.reader} may be refused, but not the old balance.`,
     prompt: 'Which R and W do that with this cut?',
     option: (p: Numbers<'read' | 'write'>) => `R\u00a0=\u00a0${p.read}, W\u00a0=\u00a0${p.write}`,
     refused: (p: Quorums) =>
@@ -224,7 +224,7 @@ export const en = {
     stale: (p: Quorums) =>
       `With R = ${p.read}, ${p.reader}’s side answered alone, with the old balance: the payment never got there.`,
     safe: (p: Quorums) =>
-      `${p.payer}’s side has ${p.size} replicas, enough for both R and W. ${p.reader}’s has ${p.rest}, fewer than R, so it gave an error instead of the old balance.`,
+      `${p.payer}’s side has ${p.size} replicas, enough for both R and W. ${p.reader}’s has ${p.rest}, fewer than R, so it refused instead of giving the old balance.`,
     whyRight: (p: Roles) =>
       `${p.payer}’s side then meets R and W. ${p.reader}’s has fewer than R, so it cannot give the old balance.`,
   },

@@ -72,7 +72,7 @@ export const hiLatn: PracticeMessages = {
     stale: (p) => `purane ${rupees(p.amount)} dikhe`,
     paidLost: (p) => `${rupees(p.amount)} ka payment mita`,
     likesLost: (p) => `${p.amount} likes mit gaye`,
-    refused: 'error mila',
+    refused: 'mana hua',
     declined: 'balance kam hai',
     paid: (p) => `${rupees(p.amount)} diye`,
     sees: (p) => `${rupees(p.amount)} dikhe`,
@@ -139,7 +139,7 @@ export const hiLatn: PracticeMessages = {
     story: (p) =>
       `Network cut ho gaya hai. Pehle ${p.payer} ke phone se ${rupees(p.amount)} bheje jayenge, phir ${p.reader} ko balance dekhna hai.`,
     prompt: (p) => `${p.reader} ko kya dikhega?`,
-    error: 'Error',
+    error: 'Mana hoga',
     stale: (p) =>
       `${p.payer} ka payment doosri side nahi pahuncha. AP mein ${p.reader} ke replica ne phir bhi jawab diya, aur purane ${rupees(p.initial)} bataye. Yeh stale read hai.`,
     fresh: (p) =>
@@ -147,9 +147,9 @@ export const hiLatn: PracticeMessages = {
     unpaid: (p) =>
       `${p.payer} ki side par majority nahi hai, isliye CP ne payment se mana kar diya. Sahi balance ab bhi ${rupees(p.initial)} hi hai.`,
     refused: (p) =>
-      `${p.reader} ki side par majority nahi hai, isliye wahan latest balance ka pata nahi chal sakta. CP andaaza lagane ke bajaye error deta hai.`,
-    hasMajority: (p) => `${p.reader} ki side par majority hai, isliye error nahi aaya.`,
-    neverRefuses: 'AP mein network cut hone se error nahi aata.',
+      `${p.reader} ki side par majority nahi hai, isliye wahan latest balance ka pata nahi chal sakta. CP andaaza lagane ke bajaye mana kar deta hai.`,
+    hasMajority: (p) => `${p.reader} ki side par majority hai, isliye mana nahi hua.`,
+    neverRefuses: 'AP mein network cut hone se mana nahi hota.',
   },
   overlap: {
     story: (p) =>
@@ -160,7 +160,7 @@ export const hiLatn: PracticeMessages = {
     apart: (p) =>
       `Payment ${plural(p.write, 'replica')} tak pahuncha. ${p.reader} ne ${p.write === 4 ? 'paanchvein replica' : plural(p.read, 'doosre replica')} se balance padha, jahan payment pahuncha nahi tha. R + W = ${p.sum} hai, jo N = 5 se zyada nahi.`,
     shared: (p) =>
-      `R + W = ${p.sum} hai, jo N = 5 se zyada hai. Isliye koi bhi R replicas lijiye, ek mein payment zaroor hoga. Yahan ${p.reader} ko R se kam replicas mile, toh error aaya.`,
+      `R + W = ${p.sum} hai, jo N = 5 se zyada hai. Isliye koi bhi R replicas lijiye, ek mein payment zaroor hoga. Yahan ${p.reader} ko R se kam replicas mile, toh mana hua.`,
   },
   race: {
     atOnce: (p) =>
@@ -215,7 +215,7 @@ export const hiLatn: PracticeMessages = {
   },
   survive: {
     story: (p) =>
-      `${p.payer} ka payment hona hi chahiye. Uske baad ${p.reader} ko bhale hi error mile, par purana balance nahi dikhna chahiye.`,
+      `${p.payer} ka payment hona hi chahiye. Uske baad ${p.reader} ko bhale hi mana ho, par purana balance nahi dikhna chahiye.`,
     prompt: 'R aur W kitne rakhein?',
     option: (p) => `R\u00a0=\u00a0${p.read}, W\u00a0=\u00a0${p.write}`,
     refused: (p) =>
@@ -223,7 +223,7 @@ export const hiLatn: PracticeMessages = {
     stale: (p) =>
       `R = ${p.read} tha, toh ${p.reader} ki side ne akele hi purana balance bata diya. Payment wahan pahuncha nahi tha.`,
     safe: (p) =>
-      `${p.payer} ki side par ${p.size} replicas hain, jo R aur W dono ke liye kaafi hain. ${p.reader} ki side par ${are(p.rest)}, yaani R se kam, isliye purane balance ki jagah error mila.`,
+      `${p.payer} ki side par ${p.size} replicas hain, jo R aur W dono ke liye kaafi hain. ${p.reader} ki side par ${are(p.rest)}, yaani R se kam, isliye purana balance dikhane ki jagah mana hua.`,
     whyRight: (p) =>
       `Tab ${p.payer} ka payment ho jaata hai, aur ${p.reader} ko R replicas nahi milte, toh purana balance nahi dikhta.`,
   },

@@ -70,7 +70,7 @@ export const hi: PracticeMessages = {
     stale: (p) => `पुराने ${rupees(p.amount)} दिखे`,
     paidLost: (p) => `${rupees(p.amount)} का पेमेंट मिटा`,
     likesLost: (p) => `${p.amount} लाइक मिटे`,
-    refused: 'error मिला',
+    refused: 'मना हुआ',
     declined: 'बैलेंस कम है',
     paid: (p) => `${rupees(p.amount)} दिए`,
     sees: (p) => `${rupees(p.amount)} दिखे`,
@@ -133,7 +133,7 @@ export const hi: PracticeMessages = {
     story: (p) =>
       `नेटवर्क कटा हुआ है। पहले ${p.payer} के फ़ोन से ${rupees(p.amount)} भेजे जाएँगे, फिर ${p.reader} को बैलेंस देखना है।`,
     prompt: (p) => `${p.reader} को क्या दिखेगा?`,
-    error: 'Error',
+    error: 'मना होगा',
     stale: (p) =>
       `${p.payer} का पेमेंट दूसरी तरफ़ नहीं पहुँचा। AP में ${p.reader} के replica ने फिर भी जवाब दिया, और पुराने ${rupees(p.initial)} बताए। यह stale read है।`,
     fresh: (p) =>
@@ -141,9 +141,9 @@ export const hi: PracticeMessages = {
     unpaid: (p) =>
       `${p.payer} की तरफ़ majority नहीं है, इसलिए CP ने पेमेंट से मना कर दिया। सही बैलेंस अब भी ${rupees(p.initial)} ही है।`,
     refused: (p) =>
-      `${p.reader} की तरफ़ majority नहीं है, इसलिए वहाँ ताज़ा बैलेंस का पता नहीं चल सकता। CP अंदाज़ा लगाने के बजाय error देता है।`,
-    hasMajority: (p) => `${p.reader} की तरफ़ majority है, इसलिए error नहीं आया।`,
-    neverRefuses: 'AP में नेटवर्क कटने से error नहीं आता।',
+      `${p.reader} की तरफ़ majority नहीं है, इसलिए वहाँ ताज़ा बैलेंस का पता नहीं चल सकता। CP अंदाज़ा लगाने के बजाय मना कर देता है।`,
+    hasMajority: (p) => `${p.reader} की तरफ़ majority है, इसलिए मना नहीं हुआ।`,
+    neverRefuses: 'AP में नेटवर्क कटने से मना नहीं होता।',
   },
   overlap: {
     story: (p) =>
@@ -154,7 +154,7 @@ export const hi: PracticeMessages = {
     apart: (p) =>
       `पेमेंट ${p.write} replica तक पहुँचा। ${p.reader} ने ${p.write === 4 ? 'पाँचवें' : `${p.read} दूसरे`} replica से बैलेंस पढ़ा, जहाँ पेमेंट पहुँचा नहीं था। R + W = ${p.sum} है, जो N = 5 से ज़्यादा नहीं।`,
     shared: (p) =>
-      `R + W = ${p.sum} है, जो N = 5 से ज़्यादा है। इसलिए कोई भी R replica लीजिए, एक में पेमेंट ज़रूर होगा। यहाँ ${p.reader} को R से कम replica मिले, तो error आया।`,
+      `R + W = ${p.sum} है, जो N = 5 से ज़्यादा है। इसलिए कोई भी R replica लीजिए, एक में पेमेंट ज़रूर होगा। यहाँ ${p.reader} को R से कम replica मिले, तो मना हुआ।`,
   },
   race: {
     atOnce: (p) =>
@@ -209,7 +209,7 @@ export const hi: PracticeMessages = {
   },
   survive: {
     story: (p) =>
-      `${p.payer} का पेमेंट होना ही चाहिए। उसके बाद ${p.reader} को भले ही error मिले, पर पुराना बैलेंस नहीं दिखना चाहिए।`,
+      `${p.payer} का पेमेंट होना ही चाहिए। उसके बाद ${p.reader} को भले ही मना हो, पर पुराना बैलेंस नहीं दिखना चाहिए।`,
     prompt: 'R और W कितने रखें?',
     option: (p) => `R\u00a0=\u00a0${p.read}, W\u00a0=\u00a0${p.write}`,
     refused: (p) =>
@@ -217,7 +217,7 @@ export const hi: PracticeMessages = {
     stale: (p) =>
       `R = ${p.read} था, तो ${p.reader} वाले हिस्से ने अकेले जवाब दे दिया। वहाँ पेमेंट नहीं पहुँचा था, इसलिए पुराना बैलेंस दिखा।`,
     safe: (p) =>
-      `${p.payer} की तरफ़ ${p.size} replica हैं, जो R और W दोनों के लिए काफ़ी हैं। ${p.reader} की तरफ़ ${are(p.rest)}, यानी R से कम, इसलिए पुराने बैलेंस की जगह error मिला।`,
+      `${p.payer} की तरफ़ ${p.size} replica हैं, जो R और W दोनों के लिए काफ़ी हैं। ${p.reader} की तरफ़ ${are(p.rest)}, यानी R से कम, इसलिए पुराना बैलेंस दिखाने की जगह मना हुआ।`,
     whyRight: (p) =>
       `तब ${p.payer} की तरफ़ R और W दोनों पूरे होते हैं। ${p.reader} की तरफ़ R पूरा नहीं होता, तो पुराना बैलेंस नहीं दिखता।`,
   },

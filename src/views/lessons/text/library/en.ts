@@ -243,14 +243,14 @@ export const en = {
       'After a timeout the other four held an election. They have a new leader, and Asha’s payment goes through.',
     deaf: 'Next, a one-way partition: all replicas run, but Nariman Point will send and not receive. Asha will try to pay there.',
     refuses:
-      'Nariman Point still holds ₹600, but misses the leader’s heartbeats. So Asha’s phone says Unavailable: nothing was paid.',
+      'Nariman Point still holds ₹600, but misses the leader’s heartbeats. So Asha is refused: nothing was paid.',
     sameSilence: 'CP with three replicas out of Asha’s reach',
     oneWay: 'One-way partition, in each direction',
     cannotHear: 'Before: Asha’s replica hears nobody',
     notHeard: 'Now: nobody hears Asha’s replica',
     mute: 'Now the cables fail the other way: Nariman Point will hear, but nobody will hear it. Asha will try to pay there.',
     herPhone: 'What will her phone say?',
-    failed: 'Unavailable, as before',
+    failed: 'Refused, as before',
     pending: 'Pending',
     paid: 'Paid',
     believes:
@@ -266,7 +266,7 @@ export const en = {
     atAPrice:
       'Both are served: two replicas still talk. Were the silent three only cut off, they could be spending the same money: split brain.',
     afterwards:
-      'Back in CP, a partition gives Asha Unavailable, just as three crashes did. A replica cannot tell crashed from cut off: both are silence.',
+      'Back in CP, a partition has Asha refused, just as three crashes did. A replica cannot tell crashed from cut off: both are silence.',
   },
   beat: {
     title: 'CAP theorem: try to beat it',
@@ -309,7 +309,7 @@ export const en = {
     reach: 'CP: a payment needs a majority',
     isPaid: 'What will Asha’s phone say?',
     yes: 'Paid',
-    no: 'Unavailable',
+    no: 'Refused',
     pending: 'Pending',
     notGuessed:
       'Her replica knows that it has no majority, so it refuses: consistency before availability.',

@@ -253,14 +253,14 @@ export const hiLatn: LessonMessages = {
       'Timeout ke baad baaki chaar ne election se naya leader chuna, aur Asha ka payment ho gaya.',
     deaf: 'Naya run: Nariman Point message bhej sakega, par usko koi message nahi milega. Yeh one-way partition hai. Asha wahin payment try karegi.',
     refuses:
-      'Nariman Point mein ab bhi ₹600 hain, par leader ki heartbeat nahi aati. Isliye Asha ko Unavailable dikha: paise nahi kate.',
+      'Nariman Point mein ab bhi ₹600 hain, par leader ki heartbeat nahi aati. Isliye Asha ko mana hua: paise nahi kate.',
     sameSilence: 'CP mein teen replicas Asha ki pahunch se bahar hain',
     oneWay: 'One-way partition ke do case',
     cannotHear: 'Pehle: Asha ka replica kisi ko nahi sunta',
     notHeard: 'Ab: Asha ke replica ko koi nahi sunta',
     mute: 'Ab ulta hoga: Nariman Point ko messages milenge, par uske messages kisi tak nahi pahunchenge. Asha phir try karegi.',
     herPhone: 'Asha ke phone par kya aayega?',
-    failed: 'Unavailable, pehle ki tarah',
+    failed: 'Mana hoga, pehle ki tarah',
     pending: 'Pending',
     paid: 'Paid',
     believes:
@@ -278,7 +278,7 @@ export const hiLatn: LessonMessages = {
     atAPrice:
       'Dono ka payment hua. Par teenon replicas chalu hote aur sirf cables kati hoti, toh split brain mein wahi paisa dobara kharch ho sakta tha.',
     afterwards:
-      'CP mein partition se bhi Asha ko Unavailable mila, jaise teen crashes se mila tha. Bahar se crash aur partition ek jaise dikhte hain.',
+      'CP mein partition se bhi Asha ko mana hua, jaise teen crashes se hua tha. Bahar se crash aur partition ek jaise dikhte hain.',
   },
   beat: {
     title: 'CAP theorem ko hara sakenge?',
@@ -324,7 +324,7 @@ export const hiLatn: LessonMessages = {
     reach: 'CP: payment ko majority chahiye',
     isPaid: 'Asha ke phone par kya aayega?',
     yes: 'Paid',
-    no: 'Unavailable',
+    no: 'Mana hoga',
     pending: 'Pending',
     notGuessed:
       'Asha ke replica ko pata hai ki majority nahi hai. Consistency bachane ke liye woh mana kar deta hai.',

@@ -226,14 +226,14 @@ export const hi: LessonMessages = {
     goesOn: 'Timeout के बाद बाक़ी चार ने election से नया leader चुना, और आशा का पेमेंट हो गया।',
     deaf: 'नया रन: नरीमन पॉइंट मैसेज भेज सकेगा, पर उसे कोई मैसेज नहीं मिलेगा। यह one-way partition है। आशा वहीं पेमेंट की कोशिश करेगी।',
     refuses:
-      'नरीमन पॉइंट में अब भी ₹600 हैं, पर leader की heartbeat नहीं आती। इसलिए आशा को Unavailable दिखा: पैसे नहीं कटे।',
+      'नरीमन पॉइंट में अब भी ₹600 हैं, पर leader की heartbeat नहीं आती। इसलिए आशा को मना हुआ: पैसे नहीं कटे।',
     sameSilence: 'CP में तीन replica आशा की पहुँच से बाहर हैं',
     oneWay: 'One-way partition के दो रूप',
     cannotHear: 'पहले: आशा का replica किसी को नहीं सुनता',
     notHeard: 'अब: आशा के replica को कोई नहीं सुनता',
     mute: 'अब उल्टा होगा: नरीमन पॉइंट को मैसेज मिलेंगे, पर उसके मैसेज किसी तक नहीं पहुँचेंगे। आशा फिर कोशिश करेगी।',
     herPhone: 'आशा के फ़ोन पर क्या आएगा?',
-    failed: 'Unavailable, पहले की तरह',
+    failed: 'मना होगा, पहले की तरह',
     pending: 'पेंडिंग',
     paid: 'पेमेंट हुआ',
     believes: 'उसे leader सुनाई देता है, तो वह पेमेंट आगे भेजता है। पेमेंट पहुँचता नहीं, इसलिए timeout होता है।',
@@ -248,7 +248,7 @@ export const hi: LessonMessages = {
     atAPrice:
       'दोनों का पेमेंट हुआ। पर तीनों replica चालू होते और सिर्फ़ केबल कटी होतीं, तो split brain में वही पैसा दोबारा ख़र्च हो सकता था।',
     afterwards:
-      'CP में partition से भी आशा को Unavailable मिला, जैसे तीन crash से मिला था। बाहर से crash और partition एक जैसे दिखते हैं।',
+      'CP में partition से भी आशा को मना हुआ, जैसे तीन crash से हुआ था। बाहर से crash और partition एक जैसे दिखते हैं।',
   },
   beat: {
     title: 'CAP theorem: हराकर दिखाइए',
@@ -289,7 +289,7 @@ export const hi: LessonMessages = {
     reach: 'CP: पेमेंट को majority चाहिए',
     isPaid: 'आशा के फ़ोन पर क्या आएगा?',
     yes: 'पेमेंट हुआ',
-    no: 'Unavailable',
+    no: 'मना होगा',
     pending: 'पेंडिंग',
     notGuessed: 'आशा के replica को पता है कि majority नहीं है। Consistency बचाने के लिए वह मना कर देता है।',
     otherRule:

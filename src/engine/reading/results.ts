@@ -1,0 +1,94 @@
+/** What has become of each request, and how many have met each fate. Tables and views count nothing by themselves. */
+import type { OperationRecord } from '../history/history.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import type { NamedReading, Operand, Reading, Readings } from './types.ts';
+
+const NO_RESULTS = {
+  waiting: 0,
+  ok: 0,
+  declined: 0,
+  stale: 0,
+  /** Confirmed, and held by a live replica, but reconciling the replicas now would erase it. */
+  atRisk: 0,
+  /** Confirmed, and held by no live replica. */
+  lost: 0,
+  refused: 0,
+  timedOut: 0,
+};
+export type RequestResult = keyof typeof NO_RESULTS;
+export type ResultCounts = Readonly<Record<RequestResult, number>>;
+
+const OF_OUTCOME = {
+  ok: 'ok',
+  declined: 'declined',
+  failed: 'refused',
+  unknown: 'timedOut',
+} as const;
+
+/** Valid until the simulation advances. */
+export function resultsOf({ requests: { lostWrites, measurer } }: Simulation) {
+  const lost = new Set(lostWrites.map(({ version }) => version));
+  const atRisk = measurer.writesAtRisk(lostWrites);
+  const resultOf = ({ id, outcome }: OperationRecord): RequestResult => {
+    if (outcome === null) return 'waiting';
+    if (atRisk.has(id)) return 'atRisk';
+    if (lost.has(id)) return 'lost';
+    return measurer.staleness(id) ? 'stale' : OF_OUTCOME[outcome];
+  };
+  const count = (requests: readonly OperationRecord[]): ResultCounts => {
+    const counts = { ...NO_RESULTS };
+    for (const one of requests) counts[resultOf(one)]++;
+    return counts;
+  };
+  return { resultOf, count };
+}
+
+type Counted = Exclude<RequestResult, 'ok' | 'declined'>;
+
+/** The results that a reading counts, or none if it measures anything else. */
+export function resultsCountedBy(reading: Reading): readonly Counted[] {
+  if ('op' in reading) {
+    const parts = reading.of.map((one) => (typeof one === 'number' ? [] : resultsCountedBy(one)));
+    return reading.op === 'plus' && parts.every(({ length }) => length > 0)
+      ? [...new Set(parts.flat())]
+      : [];
+  }
+  if (reading.measure === 'requests') {
+    const { outcome, stage, reason } = reading;
+    const isUnanswered = outcome === 'failed' || outcome === 'unknown';
+    return isUnanswered && !stage && !reason ? [OF_OUTCOME[outcome]] : [];
+  }
+  return OF_MEASURE[reading.measure] ?? [];
+}
+
+const OF_MEASURE: Partial<Record<string, readonly Counted[]>> = {
+  unanswered: ['refused', 'timedOut'],
+  open: ['waiting'],
+  staleReads: ['stale'],
+  atRisk: ['atRisk'],
+  erased: ['lost'],
+  lostWrites: ['lost', 'atRisk'],
+};
+
+function partOf(reading: Operand, result: Counted): Operand {
+  if (typeof reading === 'number' || !resultsCountedBy(reading).includes(result)) return 0;
+  if ('op' in reading) return { op: 'plus', of: reading.of.map((one) => partOf(one, result)) };
+  if (reading.measure === 'lostWrites')
+    return { ...reading, measure: result === 'lost' ? 'erased' : 'atRisk' };
+  if (reading.measure !== 'unanswered') return reading;
+  const outcome = result === 'refused' ? 'failed' : 'unknown';
+  return (reading.outcome ?? outcome) === outcome ? { ...reading, outcome } : 0;
+}
+
+/** Adds the parts of each reading that counts several results, as `NAME:refused`, `NAME:atRisk` and so on. */
+export const withResultParts = (readings: Readings): Readings =>
+  Object.fromEntries(
+    Object.entries(readings).flatMap(([name, reading]) => {
+      const results = resultsCountedBy(reading);
+      const parts = (results.length > 1 ? results : []).map((result): [string, NamedReading] => [
+        `${name}:${result}`,
+        { op: 'plus', of: [partOf(reading, result)], unit: 'count' },
+      ]);
+      return [[name, reading], ...parts];
+    }),
+  );

@@ -1,0 +1,137 @@
+/** Every count on screen has the scoreboard's name and the run's value. Talks consist of these lessons and demos. */
+import { describe, expect, test } from 'vitest';
+import { essayFigures } from '../../src/app/figure/essay-runs.ts';
+import { readFigure } from '../../src/app/figure/figure-run.ts';
+import { OPENING_SEED } from '../../src/app/run/first-run.ts';
+import { LESSONS, createSimulation, scenesOf } from '../../src/engine/index.ts';
+import {
+  BUILT_IN_SYSTEMS,
+  CLASSIC_SCENES,
+  PLACEHOLDER,
+  builtInSystem,
+  chaptersOf,
+  loadText,
+  planDemo,
+  resultsCountedBy,
+} from '../../src/engine/internal.ts';
+import { en as essay } from '../../src/screen/essay/text/en.ts';
+import { laneSpan, requestsPerMark } from '../../src/views/mechanism/scales.ts';
+import { rowsOfPart } from '../../src/views/systems/part-rows.ts';
+import { simulated } from '../engine/runs.ts';
+import { sample } from '../tiers.ts';
+import { WORDS, screenDisagreements, textDisagreements } from './scoreboard-check.ts';
+
+const textsOf = ({ scenario }) =>
+  Promise.all(
+    Object.entries(WORDS).map(async ([id, words]) => [words, await loadText(scenario.name, id)]),
+  );
+const sourceOf = (system) => ({ system, scenario: system.scenario.name, seed: OPENING_SEED });
+
+/** Plays a demo, and returns what disagrees and the scales that its picture had. */
+function played(system, { columns }, demo, texts) {
+  const plan = planDemo({ ...sourceOf(system), demo, text: texts[0][1] });
+  const ending = { ...plan.end, textKeys: [`try.${demo.id}.rule`, ...plan.end.textKeys] };
+  const mechanism = demo.mechanism ?? system.mechanism;
+  const table = { readings: system.readings, columns: columns.map(({ reading }) => reading) };
+  const [found, scales] = [[], []];
+  let [run, simulation] = [];
+  for (const moment of [...plan.steps, ending]) {
+    if (moment.run !== run) simulation = createSimulation((run = moment.run), { chronicle: false });
+    simulation.runUntil(moment.at);
+    const screen = screenDisagreements(simulation, demo.view, mechanism);
+    found.push(...screen.found, ...textDisagreements(simulation, { ...table, ...moment }, texts));
+    const { snapshot } = screen;
+    if (snapshot?.view === 'queue')
+      scales.push(
+        [true, false].map((on) => requestsPerMark(mechanism.total ?? 0, snapshot, on)).join(),
+      );
+    if (snapshot?.view === 'lanes' && !['time', 'replica'].includes(mechanism.by))
+      scales.push(laneSpan(mechanism, snapshot.lanes));
+    if (snapshot?.view === 'lanes' && mechanism.by === 'replica') scales.push(mechanism.span);
+  }
+  return { found, scales };
+}
+
+/** The other parts simulate thousands of requests for each strategy. */
+const isQuick = ({ name }) =>
+  !/^(adaptive|big-billion-days|irctc|migration|upi-evening|whatif|monsoon-2023 2|ledgers 1)/.test(
+    name,
+  );
+const PARTS = BUILT_IN_SYSTEMS.flatMap((system) =>
+  chaptersOf(system).map((part, at) => ({
+    name: `${system.scenario.name} ${at + 1}`,
+    system,
+    part,
+  })),
+);
+
+describe('in the systems', { timeout: 300_000 }, () => {
+  test.each(sample(PARTS, (one) => isQuick(one) || one.name === 'upi-evening 1'))(
+    'every step of $name names and counts as the run does, on one scale',
+    async ({ system, part }) => {
+      const texts = await textsOf(system);
+      const demos = part.demos.map((demo) => played(system, part, demo, texts));
+      expect(demos.flatMap(({ found }) => found)).toEqual([]);
+      expect([...new Set(demos.flatMap(({ scales }) => scales))].slice(1)).toEqual([]);
+    },
+  );
+
+  test.each(BUILT_IN_SYSTEMS)('$scenario.name gives no count a name of its own', async (system) => {
+    const resultsOf = (name) => resultsCountedBy(system.readings[name]);
+    for (const [{ outcomes }, text] of await textsOf(system)) {
+      const own = Object.entries(text).filter(([key, sentence]) => {
+        const [, reading] = /^reading\.([^.]+)$/.exec(key) ?? [];
+        const [, label] = /^mechanism\..*\b(refused|timedOut|waiting|lost)$/.exec(key) ?? [];
+        return (
+          (reading in system.readings && resultsOf(reading).length > 0) ||
+          (label && !sentence.startsWith(outcomes.result[label])) ||
+          [...sentence.matchAll(PLACEHOLDER)].some(
+            ([, name, , , isNamed]) => !isNamed && resultsOf(name).join().includes('refused,'),
+          )
+        );
+      });
+      expect(own).toEqual([]);
+    }
+  });
+
+  test.each([
+    ['trains', { 'reading.blank-boards': 'Timed out' }, /“timed out” shows 5\d/],
+    ['trains', { 'end.wait': '{blank-boards} got no answer.' }, /does not say 5\d refused/],
+    ['bank', { 'try.split-brain.2': '{lost} are lost.' }, /does not say 2\d\d atRisk/],
+  ])('a wrong label in %s is found: %j', async (name, planted, finding) => {
+    const system = builtInSystem(name);
+    const part = chaptersOf(system).at(-1);
+    const texts = [[WORDS.en, { ...(await loadText(name, 'en')), ...planted }]];
+    const demo = part.demos.find(({ id }) => id === 'wait' || id === 'split-brain');
+    expect(played(system, part, demo, texts).found.join('\n')).toMatch(finding);
+  });
+
+  test.each([
+    ['monsoon-2023', ['consistency', 'convergence']],
+    ['merging', ['consistency', 'convergence']],
+    ['trains', ['consistency']],
+    ['upi', ['invariant']],
+  ])('all the strategies of %s are judged by %j', (name, rows) => {
+    const system = builtInSystem(name);
+    for (const { id } of chaptersOf(system)[0].demos)
+      expect(rowsOfPart(sourceOf(system), id)).toEqual(rows);
+  });
+});
+
+const stepDisagreements = (lesson) =>
+  scenesOf(lesson).flatMap(
+    ({ run, until, shown }) => screenDisagreements(simulated(run, until), shown, undefined).found,
+  );
+
+test.each([...LESSONS, ...CLASSIC_SCENES])('every step of $id counts as the run does', (lesson) => {
+  expect(stepDisagreements(lesson)).toEqual([]);
+});
+
+test.each(Object.entries(essayFigures('en', essay.captions)))(
+  'the essay’s figure “%s” counts as the run does',
+  (_, address) => {
+    const { link, lesson } = readFigure(address.split('#')[1]);
+    const { found } = screenDisagreements(simulated(link.run, link.playhead), null, undefined);
+    expect([...found, ...(lesson ? stepDisagreements(lesson) : [])]).toEqual([]);
+  },
+);
