@@ -17,14 +17,14 @@ function answersText(
   words: Messages,
   { other: text }: DashboardMessages,
   scenario: Scenario,
-  { availability, sides }: ShownOutcomes,
+  { availability, sides, refused }: ShownOutcomes,
 ): string {
   if (availability.answered === availability.closed) return text.all;
   if (availability.answered === 0) return text.none;
   const silent = sides
     .filter(({ answered, closed }) => answered === 0 && closed > 0)
     .map((side) => sideId(scenario, side));
-  return silent.length > 0
+  return silent.length > 0 && refused > 0
     ? text.sides({ sideNames: sideName(words, scenario, silent, 'sentence') })
     : text.share({ percent: availabilityText(availability) });
 }

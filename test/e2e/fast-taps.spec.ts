@@ -11,7 +11,7 @@ import {
   planDemo,
 } from '../../src/engine/internal.ts';
 import { en } from '../../src/i18n/page/outcomes/en.ts';
-import { filled, formatReading } from '../../src/i18n/readings.ts';
+import { cellOf, filled } from '../../src/i18n/readings.ts';
 import { presetLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
 import { sample, sized } from '../tiers.ts';
@@ -115,7 +115,7 @@ for (const system of BUILT_IN_SYSTEMS) {
           caption: filled(en, textKeys.map((key) => text[key]).join(' '), system.readings, values),
           time: at,
           table: columns
-            .map(({ reading }) => formatReading(system.readings[reading]!, values[reading] ?? null))
+            .map(({ reading }) => cellOf(en, system.readings, reading, values)[0])
             .join(' | '),
         }));
         const ending = expected.at(-1)!;

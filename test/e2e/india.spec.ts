@@ -117,7 +117,7 @@ test('with Delhi partitioned, LOCAL_QUORUM accepts writes in both cities and the
   for (const place of ['mumbai', 'delhi']) {
     await expect(sign(page, place)).toHaveAccessibleName(new RegExp(held(`${place}-1`)));
   }
-  await expect(on.caption({ page })).toContainText('₹700');
+  await expect(on.caption({ page })).toContainText(/₹400 \+ ₹300|₹300 \+ ₹400/);
 });
 
 test('choosing heavy traffic with the keyboard overloads slow replicas @prove', async ({

@@ -123,8 +123,8 @@ describe.each([
       );
       expect(otherSentence()).toBe(
         other === 'cp'
-          ? `CP would leave ${scenario === 'mumbai' ? 'the south' : 'Delhi'} unanswered, and get nothing wrong.`
-          : `AP would answer every request, with ${theirs.anomalies} anomalies.`,
+          ? `CP would refuse ${scenario === 'mumbai' ? 'the south' : 'Delhi'}, and get nothing wrong.`
+          : `AP would answer everyone, with ${theirs.anomalies} anomalies.`,
       );
 
       const { run, playhead, otherMode } = ui.state();
@@ -347,7 +347,7 @@ test('the other mode is not said to answer every request while one side has only
   expect(row('Live metrics')).not.toHaveTextContent('CP would');
   act(() => ui.actions.seekAndPause(ms(6000)));
   waitForPlayhead(ui);
-  expect(otherSentence()).toMatch(/^CP would leave the south unanswered/);
+  expect(otherSentence()).toMatch(/^CP would refuse the south/);
 });
 
 test('“See why” explains the violation that the user caused, even if background traffic caused an earlier one', async () => {

@@ -14,10 +14,14 @@ import {
   planDemo,
   resultsCountedBy,
 } from '../../src/engine/internal.ts';
+import { resultsOf } from '../../src/engine/reading/results.ts';
+import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { en as essay } from '../../src/screen/essay/text/en.ts';
 import { laneSpan, requestsPerMark } from '../../src/views/mechanism/scales.ts';
 import { rowsOfPart } from '../../src/views/systems/part-rows.ts';
-import { simulated } from '../engine/runs.ts';
+import { answeredText } from '../../src/i18n/scoreboard.ts';
+import { measureMetrics } from '../../src/worker/run/figures.ts';
+import { ISLAND, SECOND, partition, pay, runOf, simulated } from '../engine/runs.ts';
 import { sample } from '../tiers.ts';
 import { WORDS, screenDisagreements, textDisagreements } from './scoreboard-check.ts';
 
@@ -77,16 +81,16 @@ describe('in the systems', { timeout: 300_000 }, () => {
   );
 
   test.each(BUILT_IN_SYSTEMS)('$scenario.name gives no count a name of its own', async (system) => {
-    const resultsOf = (name) => resultsCountedBy(system.readings[name]);
+    const countedBy = (name) => resultsCountedBy(system.readings[name]);
     for (const [{ outcomes }, text] of await textsOf(system)) {
       const own = Object.entries(text).filter(([key, sentence]) => {
         const [, reading] = /^reading\.([^.]+)$/.exec(key) ?? [];
         const [, label] = /^mechanism\..*\b(refused|timedOut|waiting|lost)$/.exec(key) ?? [];
         return (
-          (reading in system.readings && resultsOf(reading).length > 0) ||
+          (reading in system.readings && countedBy(reading).length > 0) ||
           (label && !sentence.startsWith(outcomes.result[label])) ||
           [...sentence.matchAll(PLACEHOLDER)].some(
-            ([, name, , , isNamed]) => !isNamed && resultsOf(name).join().includes('refused,'),
+            ([, name, , , isNamed]) => !isNamed && countedBy(name).join().includes('refused,'),
           )
         );
       });
@@ -135,3 +139,41 @@ test.each(Object.entries(essayFigures('en', essay.captions)))(
     expect([...found, ...(lesson ? stepDisagreements(lesson) : [])]).toEqual([]);
   },
 );
+
+test.each(['cut', 'crash'] as const)(
+  'a request that is retried under new ids counts once, after a %s',
+  (kind) => {
+    const fault = kind === 'cut' ? { fibres: ISLAND } : { host: 'nariman-point' };
+    const retry = { backoff: [SECOND, SECOND], id: 'new' };
+    const run = runOf({
+      mode: 'cp',
+      scenario: { ...mumbai, services: { main: { ...mumbai.services.main, retry } } },
+      interventions: [
+        { kind, at: 2 * SECOND, ...fault },
+        pay(5 * SECOND, 'asha', 1),
+        pay(5.5 * SECOND, 'ravi', 1),
+      ],
+    });
+    const simulation = simulated(run, 15 * SECOND);
+    expect(simulation.history).toHaveLength(4);
+    // Availability leaves out a request to a replica that is down.
+    expect(answeredText(WORDS.en, measureMetrics(simulation).outcomes)).toBe(
+      kind === 'cut' ? '1 of 2 answered' : '1 of 1 answered',
+    );
+  },
+);
+
+test('under last write wins, the writes at risk before a repair are those that it loses', () => {
+  const payments = [3, 4, 5].map((second) => pay(second * SECOND, 'asha', 10));
+  const [cut, repair] = partition(ISLAND, 2 * SECOND, 8 * SECOND);
+  const run = runOf({
+    mode: 'ap',
+    interventions: [cut, ...payments, pay(6 * SECOND, 'ravi', 5), repair],
+  });
+  const [before, after] = [7, 20].map((second) => {
+    const simulation = simulated(run, second * SECOND);
+    return simulation.history.map(resultsOf(simulation).resultOf);
+  });
+  expect(before).toEqual(['atRisk', 'atRisk', 'atRisk', 'ok']);
+  expect(after).toEqual(['lost', 'lost', 'lost', 'ok']);
+});

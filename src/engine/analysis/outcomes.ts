@@ -161,7 +161,8 @@ export function expectedBalance(
   part?: KeySubset,
 ): AmountRange | null {
   const { balances, judge } = counterAt(simulation, part);
-  const change = balances.changeOf(judge.source, service, key);
+  // A flow's calls change accounts too, and are not among the clients' requests.
+  const change = simulation.flows ? null : balances.changeOf(judge.source, service, key);
   const start = simulation.begins(service, key).data ?? 0;
   return change && { least: start + change.least, most: start + change.most };
 }

@@ -97,6 +97,25 @@ export class Ancestry {
     );
   }
 
+  /** The versions among `others` and their ancestors that `version` does not descend from. */
+  missingFrom(version: VersionId, others: readonly VersionId[]): VersionId[] {
+    // Going from the newest to the oldest, a version's children are all seen before it, so each is visited once.
+    const isMissing = new Map(others.map((other) => [other, true])).set(version, false);
+    const missing = new Set<VersionId>();
+    while ([...isMissing.values()].includes(true)) {
+      const [newest, isItMissing] = [...isMissing].reduce((a, b) =>
+        this.appearanceOrderOf(b[0]) > this.appearanceOrderOf(a[0]) ? b : a,
+      );
+      isMissing.delete(newest);
+      if (isItMissing) missing.add(newest);
+      for (const parent of this.parentsOf(newest)) {
+        if (this.appearanceOrderOf(parent) < this.appearanceOrderOf(newest))
+          isMissing.set(parent, isItMissing && isMissing.get(parent) !== false);
+      }
+    }
+    return [...missing];
+  }
+
   clone(): Ancestry {
     const copy = new Ancestry();
     copy.versions = this.versions.clone();

@@ -354,22 +354,17 @@ export class LostWrites {
 
   /** The acknowledged writes that a live replica holds, and that the newest version of their key lacks. */
   atRisk(history: History): VersionId[] {
-    const found = new Set<VersionId>();
-    for (const { name, keys } of this.world.services) {
+    const missing = this.world.services.flatMap(({ name, keys }) => {
       const slots = this.replicasByService.get(name);
-      for (const key of slots ? keys : []) {
-        const ahead = this.heldVersions(slots!, key);
-        if (ahead.every((held) => held === ahead[0]) || this.world.merges?.(name, key)) continue;
+      return (slots ? keys : []).flatMap((key) => {
+        const held = this.heldVersions(slots!, key);
+        if (held.every((one) => one === held[0]) || this.world.merges?.(name, key)) return [];
         // The initial version has no timestamp.
-        const newest = ahead.reduce((a, b) => (a === INITIAL || this.stamps.beats(b, a) ? b : a));
-        for (let v = ahead.pop(); v !== undefined; v = ahead.pop()) {
-          if (found.has(v) || this.ancestry.isAncestor(v, newest)) continue;
-          found.add(v);
-          ahead.push(...this.ancestry.parentsOf(v));
-        }
-      }
-    }
-    return [...found].filter((version) => {
+        const newest = held.reduce((a, b) => (a === INITIAL || this.stamps.beats(b, a) ? b : a));
+        return this.ancestry.missingFrom(newest, held);
+      });
+    });
+    return missing.filter((version) => {
       const write = history.operation(version);
       return write?.outcome === 'ok' && !this.cannotBeLost(write);
     });

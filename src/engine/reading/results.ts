@@ -25,8 +25,18 @@ const OF_OUTCOME = {
   unknown: 'timedOut',
 } as const;
 
+/** A picture asks many times about one moment, and finding the lost writes can take a pass over the history. */
+const known = new WeakMap<Simulation, { moment: string; results: ReturnType<typeof resultsNow> }>();
+
 /** Valid until the simulation advances. */
-export function resultsOf({ requests: { lostWrites, measurer } }: Simulation) {
+export function resultsOf(simulation: Simulation) {
+  const moment = `${simulation.now} ${simulation.events}`;
+  if (known.get(simulation)?.moment !== moment)
+    known.set(simulation, { moment, results: resultsNow(simulation) });
+  return known.get(simulation)!.results;
+}
+
+function resultsNow({ requests: { lostWrites, measurer } }: Simulation) {
   const lost = new Set(lostWrites.map(({ version }) => version));
   const atRisk = measurer.writesAtRisk(lostWrites);
   const resultOf = ({ id, outcome }: OperationRecord): RequestResult => {
@@ -53,11 +63,14 @@ export function resultsCountedBy(reading: Reading): readonly Counted[] {
       ? [...new Set(parts.flat())]
       : [];
   }
-  if (reading.measure === 'requests') {
+  if (reading.measure === 'requests' || (reading.measure === 'unanswered' && reading.outcome)) {
     const { outcome, stage, reason } = reading;
     const isUnanswered = outcome === 'failed' || outcome === 'unknown';
     return isUnanswered && !stage && !reason ? [OF_OUTCOME[outcome]] : [];
   }
+  // Only a rollback is known as the cause while the write is still held.
+  if (reading.measure === 'lostWrites' && (reading.cause ?? 'rollback') !== 'rollback')
+    return ['lost'];
   return OF_MEASURE[reading.measure] ?? [];
 }
 
@@ -76,8 +89,7 @@ function partOf(reading: Operand, result: Counted): Operand {
   if (reading.measure === 'lostWrites')
     return { ...reading, measure: result === 'lost' ? 'erased' : 'atRisk' };
   if (reading.measure !== 'unanswered') return reading;
-  const outcome = result === 'refused' ? 'failed' : 'unknown';
-  return (reading.outcome ?? outcome) === outcome ? { ...reading, outcome } : 0;
+  return { ...reading, outcome: result === 'refused' ? 'failed' : 'unknown' };
 }
 
 /** Adds the parts of each reading that counts several results, as `NAME:refused`, `NAME:atRisk` and so on. */

@@ -31,7 +31,7 @@ export const en = {
     none: 'No anomalies',
     among: (p: { anomalyCount: number; answerCount: number }) =>
       `${p.anomalyCount === 0 ? 'No anomalies' : plural(p.anomalyCount, 'anomaly', 'anomalies')} in ${plural(p.answerCount, 'answer')}`,
-    shouldBe: (p: { amount: string }) => `Balance should be ${p.amount}`,
+    shouldBe: (p: { amount: string }) => `Should be ${p.amount}`,
     overspent: (p: { amount: string }) => `Overspent by ${p.amount}`,
     outside: 'The run has anomalies outside this window.',
     localReads: 'Local reads may be stale',
@@ -47,6 +47,7 @@ export const en = {
   },
   invariant: { term: 'Business rule' },
   line: {
+    but: 'but',
     kept: 'kept',
     broken: 'broken',
     dashboard: 'Dashboard',
@@ -62,9 +63,9 @@ export const en = {
   },
   /** What the same run gives under the other mode: one of the first four clauses, in one of the last three sentences. */
   other: {
-    all: 'answer every request',
+    all: 'answer everyone',
     none: 'answer none of these requests',
-    sides: (p: { sideNames: string }) => `leave ${p.sideNames} unanswered`,
+    sides: (p: { sideNames: string }) => `refuse ${p.sideNames}`,
     share: (p: { percent: string }) => `answer ${p.percent} of requests`,
     plain: (p: OtherMode) => `${p.mode} would ${p.answers}.`,
     right: (p: OtherMode) => `${p.mode} would ${p.answers}, and get nothing wrong.`,

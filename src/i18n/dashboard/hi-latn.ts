@@ -44,6 +44,7 @@ export const hiLatn: DashboardMessages = {
   },
   invariant: { term: 'Business rule' },
   line: {
+    but: 'lekin',
     kept: 'nahi toota',
     broken: 'toota',
     dashboard: 'Dashboard',
@@ -60,7 +61,7 @@ export const hiLatn: DashboardMessages = {
   other: {
     all: 'har request ko jawab milta',
     none: 'inmein se kisi request ko jawab nahi milta',
-    sides: (p) => `${p.sideNames} ko jawab nahi milta`,
+    sides: (p) => `${p.sideNames} ko mana hota`,
     share: (p) => `${p.percent} requests ko jawab milta`,
     plain: (p) => `${p.mode} hota toh ${p.answers}.`,
     right: (p) => `${p.mode} hota toh ${p.answers}, aur kuch galat na hota.`,

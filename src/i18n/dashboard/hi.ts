@@ -43,6 +43,7 @@ export const hi: DashboardMessages = {
   },
   invariant: { term: 'Business rule' },
   line: {
+    but: 'लेकिन',
     kept: 'नहीं टूटा',
     broken: 'टूटा',
     dashboard: 'डैशबोर्ड',
@@ -59,7 +60,7 @@ export const hi: DashboardMessages = {
   other: {
     all: 'हर रिक्वेस्ट को जवाब मिलता',
     none: 'इनमें से किसी रिक्वेस्ट को जवाब नहीं मिलता',
-    sides: (p) => `${p.sideNames} को जवाब नहीं मिलता`,
+    sides: (p) => `${p.sideNames} को मना होता`,
     share: (p) => `${p.percent} रिक्वेस्ट को जवाब मिलता`,
     plain: (p) => `${p.mode} होता तो ${p.answers}।`,
     right: (p) => `${p.mode} होता तो ${p.answers}, और कुछ ग़लत न होता।`,

@@ -128,9 +128,9 @@ const proofMessages = (nouns: ValueNounsEn) => ({
     declined: (p: { amount: number; valueAfter: number }) =>
       `wants to ${nouns.infinitive('pay', p.amount)}: only ${nouns.formatAmount(p.valueAfter)} left`,
     refused: (p: { operationKind: Change; amount: number }) =>
-      `wants to ${nouns.infinitive(p.operationKind, p.amount)}: unavailable`,
+      `wants to ${nouns.infinitive(p.operationKind, p.amount)}: refused`,
     noAnswer: (p: { operationKind: Change; amount: number }) =>
-      `${nouns.presentTense(p.operationKind, p.amount)}: no answer`,
+      `${nouns.presentTense(p.operationKind, p.amount)}: timed out`,
     nothing: 'reads: nothing stored',
   },
   /** Annotations appended to an operation's label in the diagram. */
@@ -261,8 +261,8 @@ const proofMessages = (nouns: ValueNounsEn) => ({
     'size-limit': (p: { maxEntries: number }) =>
       `This key is full: the simulator keeps at most ${count(p.maxEntries)} entries in it.`,
     'timed-out': (p: { timeout: number }) =>
-      `No answer in ${duration(p.timeout)}. It may or may not have happened.`,
-    noAnswer: (p: { timeout: number }) => `No answer in ${duration(p.timeout)}.`,
+      `Timed out after ${duration(p.timeout)}. It may or may not have happened.`,
+    noAnswer: (p: { timeout: number }) => `Timed out after ${duration(p.timeout)}.`,
     gaveUp: (p: { timeout: number }) =>
       `No quorum answered in ${duration(p.timeout)}, so nothing was written.`,
     overload: (p: { place: string }) =>

@@ -97,8 +97,8 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
       check: (p) => `${nouns.readName}: ${nouns.formatAmount(p.valueSeen)}`,
       declined: (p) =>
         `${nouns.attemptName('pay', p.amount)}: sirf ${nouns === money ? nouns.valueAfter(p.valueAfter) : nouns.formatAmount(p.valueAfter)}`,
-      refused: (p) => `${nouns.attemptName(p.operationKind, p.amount)}: unavailable`,
-      noAnswer: (p) => `${nouns.changeName(p.operationKind, p.amount)}: jawab nahi aaya`,
+      refused: (p) => `${nouns.attemptName(p.operationKind, p.amount)}: mana hua`,
+      noAnswer: (p) => `${nouns.changeName(p.operationKind, p.amount)}: timeout hua`,
       nothing: `${nouns.readName}: kuch nahi mila`,
     },
     parts: { misled: 'kahin nahi baithta', origin: 'iska kasoor nahi' },
@@ -209,8 +209,8 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
         `Yeh ${p.place} ke apne hisse se zyada hai. Doosre replicas ke paas abhi bacha ho sakta hai.`,
       'size-limit': (p) =>
         `Yeh key bhar gayi hai: simulator ismein ${count(p.maxEntries)} entries tak hi rakhta hai.`,
-      'timed-out': (p) => `${duration(p.timeout)} mein jawab nahi aaya. Hua ya nahi, pata nahi.`,
-      noAnswer: (p) => `${duration(p.timeout)} mein jawab nahi aaya.`,
+      'timed-out': (p) => `${duration(p.timeout)} baad timeout hua. Hua ya nahi, pata nahi.`,
+      noAnswer: (p) => `${duration(p.timeout)} baad timeout hua.`,
       gaveUp: (p) =>
         `${duration(p.timeout)} mein quorum se jawab nahi aaya, isliye kuch likha nahi gaya.`,
       overload: (p) => `${p.place} par overload tha: queue bhari thi, isliye usne mana kar diya.`,

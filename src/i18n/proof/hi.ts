@@ -95,8 +95,8 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
       check: (p) => `${nouns.readName}: ${nouns.formatAmount(p.valueSeen)}`,
       declined: (p) =>
         `${nouns.attemptName('pay', p.amount)}: सिर्फ़ ${nouns === money ? nouns.valueAfter(p.valueAfter) : nouns.formatAmount(p.valueAfter)}`,
-      refused: (p) => `${nouns.attemptName(p.operationKind, p.amount)}: unavailable`,
-      noAnswer: (p) => `${nouns.changeName(p.operationKind, p.amount)}: जवाब नहीं आया`,
+      refused: (p) => `${nouns.attemptName(p.operationKind, p.amount)}: मना हुआ`,
+      noAnswer: (p) => `${nouns.changeName(p.operationKind, p.amount)}: timeout हुआ`,
       nothing: `${nouns.readName}: कुछ नहीं मिला`,
     },
     parts: { misled: 'कहीं नहीं बैठता', origin: 'इसका क़सूर नहीं' },
@@ -202,8 +202,8 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
       'share-limit': (p) =>
         `यह ${p.place} के अपने हिस्से से ज़्यादा है। दूसरे replica के पास अभी बचा हो सकता है।`,
       'size-limit': (p) => `यह key भर गई है: सिमुलेटर इसमें ${count(p.maxEntries)} entry तक ही रखता है।`,
-      'timed-out': (p) => `${duration(p.timeout)} में जवाब नहीं आया। हुआ या नहीं, पता नहीं।`,
-      noAnswer: (p) => `${duration(p.timeout)} में जवाब नहीं आया।`,
+      'timed-out': (p) => `${duration(p.timeout)} बाद timeout हुआ। हुआ या नहीं, पता नहीं।`,
+      noAnswer: (p) => `${duration(p.timeout)} बाद timeout हुआ।`,
       gaveUp: (p) => `${duration(p.timeout)} में quorum से जवाब नहीं आया, इसलिए कुछ लिखा नहीं गया।`,
       overload: (p) => `${p.place} पर overload था: queue भरी थी, इसलिए उसने मना कर दिया।`,
       mismatch: 'बीच में वैल्यू बदल गई थी।',

@@ -103,11 +103,24 @@ function Qualifiers({ view }: ViewProps) {
     byPlace.flatMap((share, place) =>
       availabilityGrade(share) === grade ? { ...share, place } : [],
     );
+  // The share leaves out who still waits and counts every retry, so two strategies would not compare.
+  const { waiting, repeats = 0 } = view.outcomes;
+  const isSystem = useShell().system !== undefined;
+  const isShareMisleading =
+    isSystem &&
+    availability.closed > 0 &&
+    overdue === 0 &&
+    waiting + repeats > Math.max(10, availability.closed / 10);
   const lowest = graded('bad').length > 0 ? 'bad' : 'partial';
   const worst =
     sides.length === 0 && lowest !== availabilityGrade(availability) ? graded(lowest) : [];
   return (
     <>
+      {isShareMisleading && (
+        <Figure view={view} requestFilter={{ figure: 'requests' }}>
+          {answeredText(words, view.outcomes)}
+        </Figure>
+      )}
       {overdue > 0 && (
         <Figure view={view} grade="partial" requestFilter={{ figure: 'overdue' }}>
           {words.outcomes.count.overdue({ count: overdue })}

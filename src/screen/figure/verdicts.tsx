@@ -37,7 +37,12 @@ export function Verdicts({ text }: { readonly text: FigureMessages }) {
         };
   const rows = [availability, consistency];
   if (focusOf(scenario).merges)
-    rows.splice(1, 1, { ...consistency, text: `Consistency: ${consistency.text}` }, convergence);
+    rows.splice(
+      1,
+      1,
+      { ...consistency, text: text.consistency({ verdict: consistency.text }) },
+      convergence,
+    );
   if (brokenInvariant !== null) rows.push({ grade: 'bad', text: brokenInvariant });
   return (
     <p className="run-figure-verdicts">

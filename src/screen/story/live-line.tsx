@@ -60,7 +60,7 @@ function Figures({ rows: ofPart }: RowsProps) {
   const invariant: GradedText =
     breach === null
       ? { grade: broken && outcomes.requests > 0 ? 'good' : 'none', text: labels.line.kept }
-      : { grade: 'bad', text: labels.line.broken };
+      : { grade: 'bad', text: `${labels.line.broken}: ${breach}` };
   const grade = outcomeGrade(outcomes);
   const isIdle = outcomes.availability.closed + outcomes.waiting === 0;
   return (
@@ -83,7 +83,7 @@ function Figures({ rows: ofPart }: RowsProps) {
         {rows.includes('convergence') && <Judgement {...convergence} />}
         {hasInvariantRow && <Judgement term={labels.invariant.term} {...invariant} />}
         {!hasInvariantRow && breach !== null && consistency.grade !== 'bad' && (
-          <Judgement grade="bad" text={breach} />
+          <Judgement grade="bad" text={`${labels.line.but} ${breach}`} />
         )}
       </span>
     </span>

@@ -91,11 +91,11 @@ test('the explanation of a timeout says “may or may not have happened” for a
   const paid = timedOut(pay, ms(5000));
   expect(paid).toMatchObject({ outcome: 'unknown', why: 'timed-out' });
   expect(explanationOf(EN, paid, 'nariman-point')).toBe(
-    'No answer in 1.0\u00a0s. It may or may not have happened.',
+    'Timed out after 1.0\u00a0s. It may or may not have happened.',
   );
   const checked = timedOut((at, client) => check(at, client), ms(300));
   expect(checked).toMatchObject({ outcome: 'unknown', why: 'timed-out' });
-  expect(explanationOf(EN, checked, 'nariman-point')).toBe('No answer in 303\u00a0ms.');
+  expect(explanationOf(EN, checked, 'nariman-point')).toBe('Timed out after 303\u00a0ms.');
 });
 
 test('under AP with W = ALL, the caption says that payments are refused during a partition', () => {

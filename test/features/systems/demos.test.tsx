@@ -11,12 +11,14 @@ import {
   invariantsOf,
   isMet,
   loadText,
+  pickReadings,
   readingsInTemplate,
+  withResultParts,
   readingsOfColumns,
 } from '../../../src/engine/internal.ts';
 import type { DemoMoment, SystemRecord, SystemText, Demo } from '../../../src/engine/internal.ts';
 import { en } from '../../../src/i18n/page/outcomes/en.ts';
-import { filled, formatReading } from '../../../src/i18n/readings.ts';
+import { cellOf, filled } from '../../../src/i18n/readings.ts';
 import { renderOpened } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
 import { clickStep, skipToEnd, startDemo, textAt } from './story-page.ts';
@@ -27,11 +29,9 @@ stubTaskWorkers();
 
 const SEEDS = sized([OPENING_SEED], [OPENING_SEED, 1, 2, 3, 4]);
 
-async function measureOnScreen(
-  ui: RenderedApp,
-  { readings }: SystemRecord,
-  names: readonly string[],
-) {
+async function measureOnScreen(ui: RenderedApp, system: SystemRecord, wanted: readonly string[]) {
+  const readings = withResultParts(pickReadings(system.readings, wanted));
+  const names = Object.keys(readings);
   const request = {
     kind: 'readings',
     readings: names.map((name) => JSON.stringify(readings[name])),
@@ -62,9 +62,7 @@ async function checkMoment(
   ]);
   await ui.eventually(() => {
     expect(textAt('.strategy-table [aria-current] td b')).toEqual(
-      columns.map(({ reading }) =>
-        formatReading(system.readings[reading]!, moment.values[reading] ?? null),
-      ),
+      columns.map(({ reading }) => cellOf(en, system.readings, reading, moment.values)[0]),
     );
     expect(textAt('.story-live').join()).toContain('Availability');
   });

@@ -130,11 +130,9 @@ export class RequestJudge {
     return isSent(request) && this.source.log.retried.get(request.id) === true;
   }
 
-  /** The first try of a request that repeats it under a new id. */
-  repeatedBy(request: AnyRequest): OperationRecord | undefined {
-    const first = isSent(request) ? this.source.firstTries.get(request.id) : undefined;
-    const record = first === undefined ? undefined : this.source.history.operation(first);
-    return record && isSent(request) && record.id !== request.id ? record : undefined;
+  /** Identifies all the tries of a request that is retried. */
+  firstTryOf(request: AnyRequest): OperationId | undefined {
+    return isSent(request) ? this.source.firstTries.get(request.id) : undefined;
   }
 
   /** The deadline runs from when the request was due. */

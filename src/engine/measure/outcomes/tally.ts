@@ -1,7 +1,7 @@
 /** The running counts of one window. Each call reads only the requests and reports that are new. */
 import type { OperationRecord } from '../../history/history.ts';
 import { SECOND } from '../../model.ts';
-import type { Micros } from '../../model.ts';
+import type { Micros, OperationId } from '../../model.ts';
 import type { LostWrite } from '../measures.ts';
 import { ExactQuantiles } from '../quantiles.ts';
 import { RequestCursor } from './cursor.ts';
@@ -24,6 +24,8 @@ export class WindowTally {
   private lostWritesProcessed = 0;
   private retriedCount = 0;
   private repeats = 0;
+  /** The retried requests, by their first try, whose latest try counts against availability. */
+  private readonly failedTries = new Set<OperationId | undefined>();
   private foundAfter = 0;
   private answeredAtOnce = 0;
   private isNonLinearizable = false;
@@ -54,7 +56,8 @@ export class WindowTally {
     const hasWaitingSide = waiting.some(
       (request) => sideOf && !(sideOf(request.place, judge.replicaOf(request).site) in bySide),
     );
-    const repeats = this.repeats + waiting.filter((one) => this.isRepeat(window, one)).length;
+    const repeats =
+      this.repeats + waiting.filter((one) => this.failedTries.has(judge.firstTryOf(one))).length;
     let known = 0;
     return {
       ...counts,
@@ -110,13 +113,11 @@ export class WindowTally {
     counts[outcome]++;
     if (!isDue) return;
     const isAnswered = isAnswer(outcome);
-    this.routes.add(
-      request.place,
-      judge.replicaOf(request).site,
-      isAnswered,
-      judge.wasReplicaDown(request, outcome),
-    );
-    if (this.isRepeat(window, request)) this.repeats++;
+    const isDown = judge.wasReplicaDown(request, outcome);
+    this.routes.add(request.place, judge.replicaOf(request).site, isAnswered, isDown);
+    const first = judge.firstTryOf(request);
+    if (this.failedTries.delete(first)) this.repeats++;
+    if (first !== undefined && !isAnswered && !isDown) this.failedTries.add(first);
     if (judge.isRetried(request)) this.retriedCount++;
     else if (isAnswered) this.answeredAtOnce++;
     if (isAnswered) this.latencies.add(settledAt(request) - dueAt);
@@ -136,11 +137,6 @@ export class WindowTally {
     counts.lostWrite++;
     if (!before || !isAnomaly(before)) this.countAnomaly(window, at, isDue);
     this.considerExampleAnomaly(write, true);
-  }
-
-  private isRepeat(window: OutcomeWindow, request: AnyRequest): boolean {
-    const first = this.judge.repeatedBy(request);
-    return first !== undefined && isDueIn(window, this.judge.dueAt(first));
   }
 
   private countAnomaly({ until }: OutcomeWindow, foundAt: Micros, isDue: boolean): void {

@@ -95,7 +95,7 @@ export interface Outcomes<Side = unknown> extends OutcomeCounts {
   readonly sides: readonly (Side & Availability & { readonly id: number })[];
   /** Set while a side that `sides` omits has requests waiting. */
   readonly hasWaitingSide?: true;
-  /** The requests, settled or waiting, that repeat another of the window under a new id. Absent if there are none. */
+  /** The unanswered tries in `availability` that were repeated under a new id. Absent if there are none. */
   readonly repeats?: number;
   /** The anomalies that came to light after the window's end. Absent if there are none. */
   readonly foundAfter?: number;

@@ -95,7 +95,7 @@ export const en = {
     elected: (p: Candidate) =>
       `It won term ${p.term} with ${p.need} votes. The replicas that follow it can answer again.`,
     catchingUp: 'The replicas can talk again, and have yet to converge.',
-    lastWriteWins: 'Last write wins: the newest balance replaced the others.',
+    lastWriteWins: 'Last write wins: the newest balance survived.',
     toDownReplica: (p: { requestCount: number; isAdditional: boolean }) =>
       `${plural(p.requestCount, p.isAdditional ? 'more request' : 'request')} went to a replica that was down.`,
     price: (p: { counts: string }) => `The price was availability: ${p.counts}.`,

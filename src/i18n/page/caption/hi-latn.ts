@@ -63,9 +63,9 @@ export const hiLatn: CaptionMessages = {
     replicas: (p) => `${p.replicaCount} replicas`,
     unheard: (p) => `${p.sender} ke messages ${p.receiver} tak nahi pahunchte.`,
     suspected: 'Chup replica ko band maankar usko writes nahi bheje jaate.',
-    unanswered: 'Kuch requests ko mana hua ya timeout.',
+    unanswered: 'Kuch requests mana hui ya timeout hui.',
     wrong: 'Kuch jawab galat mile.',
-    unansweredAndWrong: 'Kuch ko mana ya timeout, kuch jawab galat.',
+    unansweredAndWrong: 'Kuch mana ya timeout hui, kuch jawab galat mile.',
     lagGoesOn: 'Replication lag se anomalies ab bhi hoti hain.',
     paidFromStale: (p) =>
       `${p.clientName} ke ${rupees(p.amount)} jis ${rupees(p.startBalance)} se kate, us balance mein ek confirm hua payment gina hi nahi tha.`,

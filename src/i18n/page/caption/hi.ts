@@ -59,9 +59,9 @@ export const hi: CaptionMessages = {
     replicas: (p) => `${inWords(p.replicaCount)} replica`,
     unheard: (p) => `${p.sender} के मैसेज ${p.receiver} तक नहीं पहुँचते।`,
     suspected: 'चुप replica को बंद मानकर उसे write नहीं भेजे जाते।',
-    unanswered: 'कुछ रिक्वेस्ट को मना हुआ या timeout।',
+    unanswered: 'कुछ रिक्वेस्ट मना हुईं या timeout हुईं।',
     wrong: 'कुछ जवाब ग़लत मिले।',
-    unansweredAndWrong: 'कुछ को मना या timeout, कुछ जवाब ग़लत।',
+    unansweredAndWrong: 'कुछ मना या timeout हुईं, कुछ जवाब ग़लत मिले।',
     lagGoesOn: 'Replication lag से anomaly अब भी होती हैं।',
     paidFromStale: (p) =>
       `${p.clientName} के ${rupees(p.amount)} जिस ${rupees(p.startBalance)} से कटे, उस बैलेंस में एक पक्का पेमेंट गिना ही नहीं था।`,

@@ -52,7 +52,7 @@ export const hiLatn: OutcomeMessages = {
       lostWrite: (p) => plural(p.count, 'lost write'),
       otherAnomaly: (p) => `${count(p.count)} aur ${p.count === 1 ? 'anomaly' : 'anomalies'}`,
       unchecked: (p) => `${count(p.count)} bina check ke`,
-      refused: (p) => `${count(p.count)} ko mana hua`,
+      refused: (p) => `${count(p.count)} ko mana kiya`,
       timedOut: (p) => plural(p.count, 'timeout hua', 'timeout hue'),
       stale: (p) => plural(p.count, 'stale read'),
       atRisk: (p) => `${count(p.count)} khatre mein`,

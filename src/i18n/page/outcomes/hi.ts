@@ -52,7 +52,7 @@ export const hi: OutcomeMessages = {
       lostWrite: (p) => plural(p.count, 'lost write'),
       otherAnomaly: (p) => `${count(p.count)} अन्य ${p.count === 1 ? 'anomaly' : 'anomalies'}`,
       unchecked: (p) => `${count(p.count)} बिना जाँच के`,
-      refused: (p) => `${count(p.count)} को मना हुआ`,
+      refused: (p) => `${count(p.count)} को मना किया`,
       timedOut: (p) => plural(p.count, 'timeout हुआ', 'timeout हुए'),
       stale: (p) => plural(p.count, 'stale read'),
       atRisk: (p) => `${count(p.count)} ख़तरे में`,

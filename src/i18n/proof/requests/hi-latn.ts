@@ -8,7 +8,7 @@ export const requests: typeof en = {
     otherAnomaly: 'Kisi order mein fit nahi',
     unchecked: 'Check nahi hua',
     refused: 'Mana hua',
-    timedOut: 'Time out',
+    timedOut: 'Timeout',
     notSent: 'Bheji nahi gayi',
     waiting: 'Intezaar mein',
   },

@@ -13,6 +13,7 @@ export const hi: FigureMessages = {
   pay: (p) => `${p.payer} का ${p.amount} पेमेंट`,
   available: 'Available',
   notAvailable: 'Available नहीं',
+  consistency: (p) => `Consistency: ${p.verdict}`,
   availability: (p) => `${p.share} को जवाब मिला`,
   reading: {
     open: (p) => `${p.reader} ने बैलेंस पूछा है…`,

@@ -60,7 +60,7 @@ export const text = {
   'choice.say-how-old.gloss': 'stale up to 10 s',
   'view.boards.expected': 'Next train',
   'view.boards.platform': 'Platform',
-  'reading.blank-boards.gloss': 'A passenger looked at a board, and got no answer.',
+  'reading.blank-boards.gloss': 'A passenger looked at a board, and it showed no time.',
   'reading.stale-reads.gloss': 'A board showed an old value after a newer one was confirmed.',
   'reading.worst-staleness': 'Longest stale',
   'reading.worst-staleness.gloss':

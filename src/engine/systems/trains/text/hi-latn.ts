@@ -62,7 +62,7 @@ export const text = {
   'choice.say-how-old.gloss': '10 s tak stale',
   'view.boards.expected': 'Agli train',
   'view.boards.platform': 'Platform',
-  'reading.blank-boards.gloss': 'Yatri ne board dekha, par jawab nahi mila.',
+  'reading.blank-boards.gloss': 'Yatri ne board dekha, par usne time nahi dikhaya.',
   'reading.stale-reads.gloss': 'Nayi value confirm hone ke baad bhi board ne purani dikhayi.',
   'reading.worst-staleness': 'Sabse purana',
   'reading.worst-staleness.gloss': 'Read ke time koi value zyada se zyada kitni der se stale thi.',

@@ -58,7 +58,7 @@ export const text = {
   'choice.say-how-old.gloss': '10 s तक stale',
   'view.boards.expected': 'अगली ट्रेन',
   'view.boards.platform': 'प्लेटफ़ॉर्म',
-  'reading.blank-boards.gloss': 'यात्री ने बोर्ड देखा, पर जवाब नहीं मिला।',
+  'reading.blank-boards.gloss': 'यात्री ने बोर्ड देखा, पर उसने समय नहीं दिखाया।',
   'reading.stale-reads.gloss': 'नई वैल्यू पक्की होने के बाद भी बोर्ड ने पुरानी दिखाई।',
   'reading.worst-staleness': 'सबसे पुराना',
   'reading.worst-staleness.gloss': 'पढ़ते समय कोई वैल्यू ज़्यादा से ज़्यादा कितनी देर से stale थी।',

@@ -93,7 +93,7 @@ export const text = {
     'Violations of read-your-writes. Twenty authors look at their posts in another region, 1 s after posting; Asha’s reads count too. The dashboard counts only Mumbai’s posts, but friends’ stale reads as well.',
   'reading.own-refused.scope': 'own posts',
   'reading.own-refused.gloss':
-    'Reads of one’s own posts that got no answer. In a partition, the guarantee holds by refusing.',
+    'Reads of one’s own posts. In a partition, the guarantee holds by refusing.',
   'reading.answered-now': 'Answered now',
   'reading.answered-now.gloss': 'Availability in all five regions in the last 2 s.',
   'reading.stalest': 'Stalest read of a friend’s posts',

@@ -95,7 +95,7 @@ export const text = {
     'Read-your-writes ke violations. Bees users post karne ke 1 s baad doosre region se apni posts dekhte hain; Asha ke reads bhi gine jaate hain. Dashboard sirf Mumbai ki posts ginta hai, par doston ke stale reads bhi.',
   'reading.own-refused.scope': 'apni posts',
   'reading.own-refused.gloss':
-    'Apni posts ke woh reads jinka jawab nahi mila. Partition mein guarantee mana karke hi nibhti hai.',
+    'Apni posts ke reads. Partition mein guarantee mana karke hi nibhti hai.',
   'reading.answered-now': 'Abhi jawab mile',
   'reading.answered-now.gloss': 'Pichhle 2 s mein paanchon regions ki availability.',
   'reading.stalest': 'Dost ki posts ka sabse stale read',

@@ -89,8 +89,7 @@ export const text = {
   'reading.missing.gloss':
     'Read-your-writes के violation। बीस लोग पोस्ट करने के 1 s बाद दूसरे region से अपनी पोस्ट देखते हैं; आशा के read भी गिने जाते हैं। Dashboard सिर्फ़ मुंबई की पोस्ट गिनता है, पर दोस्तों के stale read भी।',
   'reading.own-refused.scope': 'अपनी पोस्ट',
-  'reading.own-refused.gloss':
-    'अपनी पोस्ट के वे read जिनका जवाब नहीं मिला। Partition में गारंटी मना करके ही निभती है।',
+  'reading.own-refused.gloss': 'अपनी पोस्ट के read। Partition में गारंटी मना करके ही निभती है।',
   'reading.answered-now': 'अभी जवाब मिले',
   'reading.answered-now.gloss': 'पिछले 2 s में पाँचों region की availability।',
   'reading.stalest': 'दोस्त की पोस्ट का सबसे stale read',

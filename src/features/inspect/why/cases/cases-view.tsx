@@ -9,7 +9,7 @@ import type { ControlMessages } from '../../../../i18n/controls/en.ts';
 import { useScreen, useShell } from '../../../../kit/context.ts';
 import { usePanelChunk } from '../../../../kit/lazy.ts';
 import { useScoreboard } from '../../../../views/systems/scoreboard.ts';
-import { formatReading } from '../../../../i18n/readings.ts';
+import { cellOf } from '../../../../i18n/readings.ts';
 import { useCases, useReadings, useSystemText } from '../../../../views/systems/system.ts';
 import { CaseTable } from './case-table.tsx';
 import { linkTerms } from '../../../../kit/terms.tsx';
@@ -46,7 +46,10 @@ export function CasesView() {
     shell.screen.setState(({ prices }) => ({
       prices: { ...prices, [system]: { ...prices?.[system], [name]: price } },
     }));
-  const valueOf = (one: string): string => formatReading(readings[one]!, values?.[one] ?? null);
+  const valueOf = (one: string): string =>
+    cellOf(shell.words, readings, one, values ?? {})
+      .filter(Boolean)
+      .join(', ');
   const chip = (one: string) => (
     <button key={one} type="button" aria-pressed={one === name} onClick={() => show(one)}>
       {labelOf(one)} <b>{valueOf(one)}</b>
