@@ -41,7 +41,11 @@ export function personName(words: Messages, client: string): string {
   if (customer) return words.operations.customer({ clientNumber: Number(customer[1]) });
   return nameOrId(words.people, client);
 }
+
+/** A lone Devanagari "ra" looks like the rupee sign, so it takes the next letter along. */
+const INITIAL = /^(\u0930.\p{M}*|.)/u;
+
 export const personInitial = (words: Messages, client: string): string =>
   Object.hasOwn(words.initials, client)
     ? nameOrId(words.initials, client)
-    : (personName(words, client)[0] ?? '');
+    : (INITIAL.exec(personName(words, client))?.[0] ?? '');

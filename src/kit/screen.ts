@@ -58,8 +58,6 @@ export interface StoryMap {
   readonly leaderName: string | null;
   /** The hosts whose labels show a value. If undefined, all do that have one, as far as there is room. */
   readonly boards?: readonly string[] | undefined;
-  /** The text for which a flag keeps room, if it is longer than the leader's name. */
-  readonly widestBadgeText?: string | undefined;
   readonly isCompact?: boolean;
   readonly fitAtlas?: (atlas: MapAtlas, scenario: Scenario) => MapAtlas;
 }

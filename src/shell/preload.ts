@@ -1,6 +1,6 @@
 import type { Language } from '../i18n/load.ts';
 import { loadMoment } from '../views/proof/use-moment.ts';
-import { closerPlates, drawnPlates, opened } from '../map/components/lazy-parts.tsx';
+import { drawnPlates, opened } from '../map/components/lazy-parts.tsx';
 import { preload } from '../kit/lazy.ts';
 import { loadPlacement } from '../kit/popup/use-placement.ts';
 import { loadDashboardView } from '../screen/dashboard/dashboard-place.tsx';
@@ -20,7 +20,6 @@ export async function fetchPanels(language: Language): Promise<void> {
   const parts = [loadPanels, loadProof, loadShare, loadMoment, loadDashboardView, loadQuorums];
   await Promise.all([
     opened.load(),
-    closerPlates.load(),
     notices.load(),
     ...[...panels, ...parts].map((load) => preload<unknown>(load, language)),
   ]);

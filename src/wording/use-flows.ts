@@ -16,7 +16,7 @@ export async function loadFlows(language: Language) {
   return { format: { flightLabel, flowCaption }, text };
 }
 
-function isWanted({ scenario, summary }: State): boolean {
+export function needsFlowWords({ scenario, summary }: State): boolean {
   const { isFlow, isSumOfWrites } = focusOf(scenario);
   const hasQueues =
     summary.congestion !== undefined ||
@@ -30,7 +30,7 @@ const NO_TEXT = {};
 export function useFlowWords() {
   const { words, system } = useShell();
   const scenario = useApp((state) => state.scenario);
-  const wanted = useApp(isWanted);
+  const wanted = useApp(needsFlowWords);
   const loaded = useLazy(wanted ? loadFlows : null);
   const systemText = system?.text ?? NO_TEXT;
   return useMemo(

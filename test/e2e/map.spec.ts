@@ -1,5 +1,15 @@
 import type { Page } from '@playwright/test';
-import { ISLAND_CITY, fragmentOf, runOf } from './run-by-link.ts';
+import { NOTHING_SAVED } from '../../src/app/persistence/saved.ts';
+import { initialState } from '../../src/app/run/initial.ts';
+import { en } from '../../src/i18n/en.ts';
+import { MUMBAI } from '../../src/map/atlas/mumbai.ts';
+import { contains, grown } from '../../src/map/render/geometry.ts';
+import { kindFor } from '../../src/map/render/layout.ts';
+import { mapModel } from '../../src/screen/map/map-model.ts';
+import { takePicture } from '../../src/worker/run/picture.ts';
+import { takeSummary } from '../../src/worker/run/summary.ts';
+import { boxesOf, layoutOf } from '../map/boxes.ts';
+import { ISLAND_CITY, fragmentOf, openRun, replayed, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { activate, reach } from './steps/controls.ts';
 import * as on from './steps/page.ts';
@@ -20,25 +30,6 @@ const expectCut = (page: Page, fibres: readonly string[]) =>
     .toEqual(fibres.toSorted());
 
 const refusing = (page: Page) => attributes(page, '.map-sign[data-lamp="refusing"]', 'data-host');
-
-const overlapping = (page: Page) =>
-  page.locator('.map').evaluate((map) => {
-    const parts = [
-      ...map.querySelectorAll(
-        '.map-flap, .map-board, .map-chip, .map-flag rect, .map-node, [data-map-overlay]',
-      ),
-    ];
-    return parts.flatMap((a, i) =>
-      parts.slice(i + 1).flatMap((b) => {
-        const [p, q] = [a.getBoundingClientRect(), b.getBoundingClientRect()];
-        const shared = Math.min(
-          Math.min(p.right, q.right) - Math.max(p.left, q.left),
-          Math.min(p.bottom, q.bottom) - Math.max(p.top, q.top),
-        );
-        return shared > 1.5 ? [`${a.getAttribute('class')} on ${b.getAttribute('class')}`] : [];
-      }),
-    );
-  });
 
 for (const viewport of [
   { width: 1280, height: 720 },
@@ -61,7 +52,6 @@ for (const viewport of [
         await expectCut(page, ISLAND_CITY);
         await expect.poll(() => refusing(page)).toEqual(['nariman-point', 'worli']);
         await expect(page.locator('.map-chip')).toHaveCount(2);
-        await expect.poll(() => overlapping(page)).toEqual([]);
 
         await activate({ page }, 'india');
         await expect(page.locator('.map-clients')).toHaveCount(3);
@@ -69,7 +59,6 @@ for (const viewport of [
         await expectCut(page, ['mumbai-delhi', 'delhi-bengaluru']);
         await expect.poll(() => refusing(page)).toEqual(['delhi']);
         await expect(page.locator('.map-chip')).toHaveCount(2);
-        await expect.poll(() => overlapping(page)).toEqual([]);
       });
     }
 
@@ -93,6 +82,56 @@ for (const viewport of [
       });
   });
 }
+
+test('the page draws boards, pins and labels in the boxes that are computed without it', async ({
+  page,
+}) => {
+  const cut = { kind: 'cut', at: 2_000_001, fibres: ISLAND_CITY } as const;
+  const run = runOf('cp', { interventions: [cut] });
+  const simulation = replayed(run, 5e6);
+  const { scenario } = simulation;
+  const summary = takeSummary(simulation, run);
+  const state = { ...initialState(NOTHING_SAVED, false), guided: null, scenario, summary };
+  const measure = () =>
+    page.locator('.map-stage').evaluate((map) => {
+      const origin = map.getBoundingClientRect();
+      const all = (selector: string) =>
+        [...document.querySelectorAll(selector)]
+          .map((one) => one.getBoundingClientRect())
+          .filter(({ width }) => width > 1)
+          .map(({ x, y, width, height }) => ({
+            x: Math.round(x - origin.x),
+            y: Math.round(y - origin.y),
+            width: Math.round(width),
+            height: Math.round(height),
+          }));
+      const frame = {
+        width: map.clientWidth,
+        height: map.clientHeight,
+        overlays: all('[data-map-overlay]'),
+      };
+      const parts = ['.map-board-casing', '.map-person-pin', '.map-chip', '.map-flag-title text'];
+      return { frame, drawn: parts.flatMap(all) };
+    });
+  await openRun(page, run, 5e6);
+  for (const width of [1280, 360]) {
+    await page.setViewportSize({ width, height: width === 360 ? 640 : 720 });
+    await expect(async () => {
+      const { frame, drawn } = await measure();
+      const model = mapModel(
+        en,
+        state,
+        takePicture(simulation).replicas,
+        kindFor(frame) === 'phone',
+      );
+      const boxes = boxesOf(layoutOf(MUMBAI, model, frame), model);
+      expect(boxes.filter(({ id }) => id.startsWith('side'))).toHaveLength(2);
+      expect(drawn).toHaveLength(boxes.length);
+      // The margin is for a board's frame, and for the space above and below a line of text.
+      expect(boxes.filter(({ rect }, i) => !contains(grown(rect, 4), drawn[i]!))).toEqual([]);
+    }).toPass({ timeout: 20_000 });
+  }
+});
 
 test('a URL for the India scenario never shows the Mumbai map while loading', async ({ page }) => {
   await page.addInitScript(() => {

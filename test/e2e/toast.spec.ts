@@ -4,7 +4,9 @@ import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 import { sample } from '../tiers.ts';
 
-test('a toast covers no text or button on the map', async ({ page }) => {
+test('a toast covers no replica, text or button on the map, and no row of the writes', async ({
+  page,
+}) => {
   await on.freePlay(page);
   await activate({ page }, 'faults');
   const panel = on.panel({ page });
@@ -20,7 +22,11 @@ test('a toast covers no text or button on the map', async ({ page }) => {
       page.evaluate(() => {
         const toast = document.querySelector('.toast')?.getBoundingClientRect();
         if (!toast) return 'gone before it could be read';
-        return [...document.querySelectorAll('.map text, .map button')]
+        return [
+          ...document.querySelectorAll(
+            '.map :is(text, button, .map-board-casing, .map-node, tbody th, td)',
+          ),
+        ]
           .filter((one) => {
             const { left, right, top, bottom, width } = one.getBoundingClientRect();
             const beside = right <= toast.left || left >= toast.right;

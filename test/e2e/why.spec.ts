@@ -80,7 +80,7 @@ for (const language of sampleLanguage('hi')) {
     await expect(page.getByText(text.moment.died(missed))).toBeVisible();
     await expectLit(page, 1);
     await expect(page.locator('.moment-message[data-died]')).toBeVisible();
-    await expect(page.locator('.moment-plate')).toContainText(rupees(100));
+    await expect(page.locator('.moment-copies .map-tag')).toContainText(rupees(100));
     await expect(finding(visit)).not.toContainText(violation);
     await expect(control(visit, 'play')).toBeVisible();
     await expectAccessible(page);

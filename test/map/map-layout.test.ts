@@ -2,22 +2,22 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { MUMBAI } from '../../src/map/atlas/mumbai.ts';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import {
-  centreOf,
   distanceToRect,
   grown,
   holds,
   insidePolygon,
   overlaps,
-  squareAround,
   signedArea,
 } from '../../src/map/render/geometry.ts';
 import type { Point, Rect } from '../../src/map/render/geometry.ts';
 import { clockwise, smoothed } from '../../src/map/render/coast.ts';
 import { connectedComponents } from '../../src/map/render/groups.ts';
 import { layOut } from '../../src/map/render/layout.ts';
-import { bubbleCorner, placeChips, placeCounter } from '../../src/map/render/plates.ts';
+import { bubbleCorner } from '../../src/map/render/plates.ts';
 import { fitTo, textWidth } from '../../src/map/render/text-width.ts';
 import { hullsOf } from '../../src/map/render/hulls.ts';
+import { boxesOf, faultsOf } from './boxes.ts';
+import { MODEL } from './map-model.ts';
 import { misplacedNodes } from './misplaced-nodes.ts';
 import { en } from '../../src/i18n/en.ts';
 import { groupName } from '../../src/i18n/names.ts';
@@ -72,30 +72,17 @@ describe.each(VIEWPORTS)(
     const inside = (r: Rect): boolean =>
       r.x >= 0 && r.y >= 0 && r.x + r.width <= width && r.y + r.height <= height;
 
-    test('replica labels are in the viewport and overlap no other label, node or link', () => {
+    test('replica labels keep apart, and off the links', () => {
       expect(layout.signs).toHaveLength(5);
       for (const sign of layout.signs) {
-        expect(inside(sign.rect)).toBe(true);
         for (const other of layout.signs) {
           if (other === sign) continue;
           expect(overlaps(grown(sign.rect, layout.minLabelGap), other.rect)).toBe(false);
-        }
-        for (const node of Object.values(layout.nodes)) {
-          expect(overlaps(sign.rect, squareAround(node, 0.5 * layout.unitPx))).toBe(false);
         }
         const near = layout.cables.filter(({ points }) =>
           points.some((p) => holds(grown(sign.rect, 0.5 * layout.cableWidth), p)),
         );
         expect(near.map(({ fibre }) => fibre)).toEqual([]);
-      }
-    });
-
-    test('each replica label is nearer to its own node than to any other', () => {
-      for (const { host, rect } of layout.signs) {
-        const [nearest] = Object.entries(layout.nodes).toSorted(
-          ([, a], [, b]) => distanceToRect(a, rect) - distanceToRect(b, rect),
-        );
-        expect(nearest![0]).toBe(host);
       }
     });
 
@@ -107,16 +94,6 @@ describe.each(VIEWPORTS)(
           texts.map((text) => ({ ...text, value })),
         );
         expect(signs.map(({ rect }) => rect)).toEqual(layout.signs.map(({ rect }) => rect));
-      }
-    });
-
-    test('client markers are in the viewport and overlap neither replica labels nor each other', () => {
-      const pins = layout.clients.map(({ pin }) => squareAround(pin, 0.82 * layout.unitPx));
-      expect(pins).toHaveLength(2);
-      for (const pin of pins) {
-        expect(inside(pin)).toBe(true);
-        expect(layout.signs.some(({ rect }) => overlaps(rect, pin))).toBe(false);
-        expect(pins.filter((other) => overlaps(other, pin))).toHaveLength(1);
       }
     });
 
@@ -165,36 +142,16 @@ describe.each(VIEWPORTS)(
           statement: { full: 'cannot decide', brief: 'refuses' },
           hosts,
         }));
-        const counter = { host: 'nariman-point', have: 2, of: 5, text: '2 of 5' };
-        const corner: Rect = { x: width - 100, y: 0, width: 100, height: 44 };
-        const sides = placeChips(layout, chips, [corner]);
-        const plates = {
-          chips: sides,
-          counter: placeCounter(layout, counter, [corner, ...sides.map(({ rect }) => rect)]),
-        };
-        const placed = [
-          ...plates.chips.map(({ rect }) => rect),
-          ...(plates.counter ? [plates.counter] : []),
-        ];
-        expect(plates.chips).toHaveLength(parts.length);
-        // The quorum counter ("2 of 5") must stay near its host, or it would seem to belong to a different host.
-        const host = layout.nodes['nariman-point'];
-        const reach = host && plates.counter ? distanceToRect(host, plates.counter) : 0;
-        expect(reach).toBeLessThan(6.01 * layout.unitPx);
-        if (width > 360) expect(plates.counter).not.toBeNull();
-        for (const rect of placed) {
-          expect(inside(rect)).toBe(true);
-          expect(overlaps(rect, corner)).toBe(false);
-          expect(
-            placed.filter((other) => overlaps(grown(rect, layout.minLabelGap - 0.5), other)),
-          ).toHaveLength(1);
-          expect(
-            layout.signs.some((sign) => overlaps(grown(rect, layout.minLabelGap - 0.5), sign.rect)),
-          ).toBe(false);
+        const quorumCounter = { host: 'nariman-point', have: 2, of: 5, text: '2 of 5' };
+        const boxes = boxesOf(layout, { ...MODEL, sideLabels: chips, quorumCounter });
+        expect(faultsOf(layout, boxes)).toEqual([]);
+        const sides = boxes.filter(({ id }) => id.startsWith('side'));
+        expect(sides).toHaveLength(parts.length);
+        if (width > 360) expect(boxes.map(({ id }) => id)).toContain('counter');
+        for (const { rect } of sides)
           expect(layout.cables.some(({ points }) => points.some((p) => holds(rect, p)))).toBe(
             false,
           );
-        }
       },
     );
 
@@ -248,97 +205,6 @@ test('a polygon keeps most of its area when it is ordered clockwise and smoothed
   expect(signedArea(round)).toBeLessThan(200);
 });
 
-test.each([
-  [306, false],
-  [282, false],
-  [262, false],
-  [260, true],
-  [248, false],
-  [236, false],
-])(
-  'on a phone, each partition side’s label is near that side (map height: %i px; both sides available: %s)',
-  (height, alone) => {
-    const texts = Object.entries(NAMES['English'] ?? {}).map(([host, [name, shortName]]) => ({
-      host,
-      name,
-      shortName,
-      value: '₹500',
-    }));
-    const layout = layOut(MUMBAI, { width: 360, height }, texts);
-    const side = (group: string, hosts: string[], full: string, brief: string, now: boolean) => ({
-      group,
-      sideColour: 1 as const,
-      name: group,
-      replicaCountText: `${hosts.length} of 5 copies`,
-      shortCountText: `${hosts.length}/5`,
-      widestStatement: { full, brief },
-      statement: now ? { full, brief } : null,
-      hosts,
-    });
-    const south = ['nariman-point', 'worli'];
-    const words = ['akele jawab deta hai', 'akele jawab'] as const;
-    const chips = [
-      alone
-        ? side('South', south, ...words, true)
-        : side('South', south, 'tay nahi kar sakta', 'mana karta hai', true),
-      side('North', ['bkc', 'andheri', 'vashi'], ...words, alone),
-    ];
-    // The corner of the map that the language and Skip buttons cover during the opening.
-    const corner: Rect = { x: 250, y: height - 56, width: 110, height: 56 };
-    const reserved = alone ? [] : [corner];
-    const placed = placeChips(layout, chips, reserved);
-    expect(placed).toHaveLength(2);
-    const heights = Object.fromEntries(placed.map(({ chip, rect }) => [chip.group, rect.y]));
-    if (alone) expect(heights['North']).toBeLessThan(heights['South']!);
-    for (const { chip, rect } of placed) {
-      const reach = (isOwn: boolean): number =>
-        Math.min(
-          ...layout.signs
-            .filter(({ host }) => chip.hosts.includes(host) === isOwn)
-            .flatMap((sign) => [layout.nodes[sign.host]!, centreOf(sign.rect)])
-            .map((point) => distanceToRect(point, rect)),
-        );
-      // A label must be nearer to its own side of the partition than to the other, within a small tolerance.
-      const onItsSide = reach(true) <= reach(false) + (alone ? 0.5 * layout.unitPx : 0);
-      expect([chip.group, onItsSide]).toEqual([chip.group, true]);
-    }
-  },
-);
-
-test.each(
-  Object.keys(NAMES).flatMap((language) =>
-    [389, 434, 474, 483, 533, 578].map((height) => [language, height] as const),
-  ),
-)(
-  'on a phone, the southern side of a partition has its label below the northern side’s (language %s, map height %i px)',
-  (language, height) => {
-    const texts = Object.entries(NAMES[language] ?? {}).map(([host, [name, shortName]]) => ({
-      host,
-      name,
-      shortName,
-      value: '₹500',
-    }));
-    const layout = layOut(MUMBAI, { width: 390, height }, texts);
-    const chips = [
-      ['South', 'nariman-point', 'worli'],
-      ['North', 'bkc', 'andheri', 'vashi'],
-    ].map(([name = '', ...hosts]) => ({
-      group: name,
-      sideColour: 1 as const,
-      name,
-      replicaCountText: `${hosts.length} of 5 copies`,
-      shortCountText: `${hosts.length}/5`,
-      widestStatement: { full: 'cannot decide', brief: 'refuses' },
-      statement: { full: 'cannot decide', brief: 'refuses' },
-      hosts,
-    }));
-    const corner: Rect = { x: 280, y: height - 56, width: 110, height: 56 };
-    const placed = placeChips(layout, chips, [corner]);
-    const heights = Object.fromEntries(placed.map(({ chip, rect }) => [chip.group, rect.y]));
-    expect(heights['South']).toBeGreaterThan(heights['North']!);
-  },
-);
-
 /** Font widths relative to the page’s font (1); 1.28 is a monospace font. */
 describe.each([1, 1.1, 1.2, 1.28])(
   'the map layout with a font %f times as wide as the default',
@@ -377,8 +243,8 @@ describe.each([1, 1.1, 1.2, 1.28])(
           { width: 390, height: 437 },
         ]) {
           const layout = layOut(MUMBAI, size, texts);
-          const placed = placeChips(layout, chips, []);
-          expect(placed.map(({ form }) => form.count)).toEqual(chips.map(() => expect.any(String)));
+          const boxes = boxesOf(layout, { ...MODEL, sideLabels: chips });
+          expect(boxes.filter(({ id }) => id.startsWith('side'))).toHaveLength(chips.length);
         }
       },
     );

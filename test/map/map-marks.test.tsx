@@ -110,6 +110,25 @@ test('the map labels the leader with its current term', async () => {
   expect(get.button(new RegExp(`, leader, term ${term}$`))).toBeInTheDocument();
 });
 
+test('a leader that is cut off from its majority says that it cannot confirm, and the new one does not', async () => {
+  const { leader } = appAt('cp', {}, 2e6).state.summary;
+  const { fibres } = appAt('cp', {}, 0).state.scenario;
+  const own = fibres.filter(({ a, b }) => a === leader || b === leader).map(({ id }) => id);
+  const settings = [{ path: 'services.main.raft.checkQuorum', value: false }];
+  await show(appAt('cp', { settings, interventions: [{ kind: 'cut', at: 2e6, fibres: own }] }));
+  const flags = (selector: string) =>
+    [...document.querySelectorAll(selector)].map((flag) => flag.getAttribute('data-leader'));
+  expect(flags('.map-sign [data-leader]')).toHaveLength(2);
+  expect(flags('[data-unconfirmed]')).toEqual([leader]);
+  expect(screen.getByText(new RegExp(en.map.cannotConfirm))).toBeInTheDocument();
+});
+
+test('where a replica is down, only the junction of its links is left', async () => {
+  await show(appAt('cp', { interventions: [{ kind: 'crash', at: 2e6, host: 'bkc' }] }));
+  const count = (selector: string) => document.querySelectorAll(selector).length;
+  expect([count('.map-node'), count('.map-junction')]).toEqual([4, 1]);
+});
+
 test('after the leader crashes, the map marks the replica that asks for votes', () => {
   const { leader } = appAt('cp', {}, 2e6).state.summary;
   const { simulation, state } = appAt(

@@ -6,13 +6,7 @@ import { MUMBAI } from '../../src/map/atlas/mumbai.ts';
 import { INDIA_CUTS, india } from '../../src/engine/scenario/library/india.ts';
 import { countryAtlasOf } from '../../src/map/components/country-atlas.ts';
 import { crowdSpots } from '../../src/map/render/crowd.ts';
-import {
-  contains,
-  distance,
-  holds,
-  overlaps,
-  squareAround,
-} from '../../src/map/render/geometry.ts';
+import { contains, distance, holds, overlaps } from '../../src/map/render/geometry.ts';
 import type { Rect } from '../../src/map/render/geometry.ts';
 import { layOut } from '../../src/map/render/layout.ts';
 import type { PresenterScale } from '../../src/map/render/layout.ts';
@@ -69,43 +63,13 @@ describe.each(VIEWPORTS)(
       shortName: shortPlaceName(en, host),
       value,
       replicaCount,
-      leaderBadgeText: en.map.leaderIn({ term: 10 }),
     }));
     const layout = layOut(atlas, { width, height }, texts, undefined, room, overlays);
-    const whole = { x: 0, y: 0, width, height };
-    const nodes = Object.values(layout.nodes).map((node) =>
-      squareAround(node, 0.5 * layout.unitPx),
-    );
-    const pins = layout.clients.map(({ pin }) => squareAround(pin, 0.82 * layout.unitPx));
     const signs = layout.signs.map(({ rect }) => rect);
 
     test('the network spans more than half of the viewport’s shorter side', () => {
       const ys = Object.values(layout.nodes).map(({ y }) => y);
       expect(Math.max(...ys) - Math.min(...ys)).toBeGreaterThan(0.55 * Math.min(width, height));
-    });
-
-    test('replica labels, leader badges and map controls do not cover any node, client or other label', () => {
-      for (const { host, rect, leaderBadge } of layout.signs) {
-        for (const part of [rect, leaderBadge]) {
-          const hidden = [...signs, ...nodes, ...pins, ...overlays].filter(
-            (other) => other !== rect && overlaps(other, part),
-          );
-          expect([host, contains(whole, part), hidden]).toEqual([host, true, []]);
-        }
-      }
-      const covered = [...nodes, ...pins].filter((mark) =>
-        overlays.some((one) => overlaps(one, mark)),
-      );
-      expect(covered).toEqual([]);
-    });
-
-    test('every replica has room for a leader badge with text, or on a phone for a flag within its label', () => {
-      const bare = layout.signs.filter(({ leaderBadge, rect }) =>
-        overlaps(rect, leaderBadge)
-          ? layout.kind !== 'phone' || leaderBadge.width !== leaderBadge.height
-          : leaderBadge.width <= leaderBadge.height,
-      );
-      expect(bare.map(({ host }) => host)).toEqual([]);
     });
 
     test('each of 200 clients gets a marker that is nearer to its own site than to any other, and not under a label', () => {

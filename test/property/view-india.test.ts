@@ -12,10 +12,11 @@ import { isAcrossIndia } from '../../src/wording/map-choice.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { connectedComponents, withJunctions } from '../../src/map/render/groups.ts';
 import { nearestPlace, pointOnCable } from '../../src/map/render/cable-curve.ts';
-import { distance, insidePolygon, overlaps } from '../../src/map/render/geometry.ts';
+import { distance, insidePolygon } from '../../src/map/render/geometry.ts';
 import { layOut } from '../../src/map/render/layout.ts';
 import { straightStroke } from '../../src/map/render/straight-stroke.ts';
-import { withPlaceNames } from '../../src/map/render/place-names.ts';
+import { boxesOf, faultsOf } from '../map/boxes.ts';
+import { MODEL } from '../map/map-model.ts';
 import { misplacedNodes } from '../map/misplaced-nodes.ts';
 import { groupsOf } from '../../src/worker/shared/groups.ts';
 
@@ -55,27 +56,6 @@ describe.each(VIEWPORTS)(
         replicaCount: 3,
       })),
     );
-
-    test('each city’s label lies inside the viewport and covers no other label or node', () => {
-      expect(layout.signs.map(({ host }) => host)).toEqual(CITIES);
-      for (const { rect, host } of layout.signs) {
-        expect(rect.x).toBeGreaterThanOrEqual(0);
-        expect(rect.y).toBeGreaterThanOrEqual(0);
-        expect(rect.x + rect.width).toBeLessThanOrEqual(width);
-        expect(rect.y + rect.height).toBeLessThanOrEqual(height);
-        for (const other of layout.signs) {
-          if (other.host !== host) expect(overlaps(rect, other.rect)).toBe(false);
-        }
-        for (const [node, at] of Object.entries(layout.nodes)) {
-          const covered =
-            at.x > rect.x &&
-            at.x < rect.x + rect.width &&
-            at.y > rect.y &&
-            at.y < rect.y + rect.height;
-          expect([node, covered]).toEqual([node, false]);
-        }
-      }
-    });
 
     test('every host and client is inside the viewport, and no client overlaps a network node', () => {
       for (const host of INDIA_HOSTS) {
@@ -141,9 +121,9 @@ describe.each(VIEWPORTS)(
     });
 
     test('there is room for the name of Indore, which has a client but no replica', () => {
-      expect(withPlaceNames(layout, [{ node: 'indore', name: 'Indore' }]).placeLabels).toHaveLength(
-        1,
-      );
+      const boxes = boxesOf(layout, { ...MODEL, places: [{ node: 'indore', name: 'Indore' }] });
+      expect(boxes.map(({ id }) => id)).toContain('place indore');
+      expect(faultsOf(layout, boxes)).toEqual([]);
     });
   },
 );

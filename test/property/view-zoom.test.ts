@@ -3,21 +3,11 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MUMBAI } from '../../src/map/atlas/mumbai.ts';
 import { nearestPlace, pointOnCable } from '../../src/map/render/cable-curve.ts';
-import {
-  contains,
-  distance,
-  grown,
-  holds,
-  insidePolygon,
-  overlaps,
-} from '../../src/map/render/geometry.ts';
-import type { Point, Rect } from '../../src/map/render/geometry.ts';
+import { contains, distance, grown, holds, insidePolygon } from '../../src/map/render/geometry.ts';
+import type { Point } from '../../src/map/render/geometry.ts';
 import { connectedComponents } from '../../src/map/render/groups.ts';
 import { layOut } from '../../src/map/render/layout.ts';
 import type { MapLayout } from '../../src/map/render/layout.ts';
-import { placeChips, placeCounter } from '../../src/map/render/plates.ts';
-import type { Plates } from '../../src/map/render/plates.ts';
-import { obstaclesOf } from '../../src/map/render/spots.ts';
 import { crossings, strokeCuts, SNAP } from '../../src/map/render/stroke.ts';
 import {
   CLOSEST,
@@ -29,8 +19,13 @@ import {
 } from '../../src/map/render/view.ts';
 import type { MapViewTransform } from '../../src/map/render/view.ts';
 import { misplacedNodes } from '../map/misplaced-nodes.ts';
-import { carriedPlates, settledPlates } from '../../src/map/render/zoomed-plates.ts';
-import { panIntoViewport, seenAt, shownPlace, zoomedLayout } from '../../src/map/render/zoomed.ts';
+import {
+  carriedLabels,
+  panIntoViewport,
+  seenAt,
+  shownPlace,
+  zoomedLayout,
+} from '../../src/map/render/zoomed.ts';
 import { forAll } from '../for-all.ts';
 
 const TEXTS = Object.keys(MUMBAI.hosts).map((host) => ({
@@ -139,7 +134,6 @@ describe('the map layout after zooming', () => {
         expect(after.valueSize).toBe(before.valueSize);
         expect(after.rect.x - is.x).toBeCloseTo(before.rect.x - was.x, 6);
         expect(after.rect.y - is.y).toBeCloseTo(before.rect.y - was.y, 6);
-        expect(after.leaderBadge.x - is.x).toBeCloseTo(before.leaderBadge.x - was.x, 6);
         expect(after.connectorLine[0]).toEqual(is);
       }
       whole.clients.forEach(({ anchor, pin }, i) => {
@@ -257,101 +251,14 @@ describe('the map’s shading of each side of a partition', () => {
   );
 });
 
-describe('the labels of a partition’s sides on the zoomable map', () => {
-  const cut = new Set(ISLAND);
-  const plated = LAYOUTS.map((whole) => {
-    const chips = connectedComponents(HOSTS, whole.cables, cut).map((hosts, i) => ({
-      group: String(i),
-      sideColour: 1 as const,
-      name: 'South',
-      replicaCountText: `${hosts.length} of 5 copies`,
-      shortCountText: '2/5',
-      widestStatement: { full: 'answers alone', brief: 'answers' },
-      statement: { full: 'cannot decide', brief: 'refuses' },
-      hosts,
-    }));
-    const counter = { host: 'nariman-point', have: 2, of: 5, text: '2 of 5' };
-    const sides = placeChips(whole, chips, []);
-    return {
-      whole,
-      plates: {
-        sideLabels: sides,
-        quorumCounter: placeCounter(
-          whole,
-          counter,
-          sides.map(({ rect }) => rect),
-        ),
-      },
-    };
-  });
-
-  const platesAt = (index: number): { whole: MapLayout; plates: Plates } => {
-    const one = plated[index];
-    if (!one) throw new Error(`no layout ${index}`);
-    return one;
-  };
-
-  test('keep their size and stay near their sites when the map is zoomed or panned', () => {
-    forAll(anyLayoutIndex, anyView, (index, view) => {
-      const { whole, plates } = platesAt(index);
-      const closer = zoomedLayout(whole, view);
-      const carried = carriedPlates(plates, 'nariman-point', whole, closer);
-      carried.sideLabels.forEach(({ rect, chip }, i) => {
-        const was = plates.sideLabels[i]?.rect;
-        expect([rect.width, rect.height]).toEqual([was?.width, was?.height]);
-        const own = [whole, closer].map(({ nodes, cables }) => [
-          ...chip.hosts.flatMap((host) => nodes[host] ?? []),
-          ...cables
-            .filter(({ a, b }) => chip.hosts.includes(a) && chip.hosts.includes(b))
-            .flatMap(({ points }) => points),
-        ]);
-        const far = (from: Rect | undefined, points: readonly Point[] = []): number =>
-          Math.min(
-            ...points.map((p) =>
-              from ? distance(p, { x: from.x + from.width / 2, y: from.y + from.height / 2 }) : NaN,
-            ),
-          );
-        expect(far(rect, own[1])).toBeLessThanOrEqual(far(was, own[0]) + 1e-6);
-      });
-      expect(carriedPlates(plates, 'nariman-point', whole, whole)).toEqual(plates);
-    });
-  });
-
-  test('once the view stops moving, the labels lie inside the viewport and do not overlap', () => {
-    const button = { x: 280, y: 500, width: 100, height: 44 };
-    forAll(anyLayoutIndex, anyView, (index, view) => {
-      const { whole, plates } = platesAt(index);
-      const layout = zoomedLayout(whole, view);
-      const carried = carriedPlates(plates, 'nariman-point', whole, layout);
-      const settled = settledPlates(layout, carried, 'nariman-point', [button]);
-      const frame = { x: 0, y: 0, width: layout.width, height: layout.height };
-      const rects = settled.sideLabels.map(({ rect }) => rect);
-      for (const rect of rects) {
-        expect(contains(frame, rect)).toBe(true);
-        for (const other of [...obstaclesOf(layout), button]) {
-          expect(overlaps(rect, other)).toBe(false);
-        }
-        expect(rects.filter((other) => overlaps(other, rect))).toHaveLength(1);
-        for (const { points } of layout.cables) {
-          expect(points.some((p) => holds(rect, p))).toBe(false);
-        }
-      }
-      for (const { chip } of settled.sideLabels) {
-        const seen = layout.cables
-          .filter(({ a, b }) => chip.hosts.includes(a) && chip.hosts.includes(b))
-          .flatMap(({ points }) => points)
-          .some((p) => holds(frame, p));
-        expect(seen || chip.hosts.some((host) => holds(frame, layout.nodes[host] ?? frame))).toBe(
-          true,
-        );
-      }
-    });
-  });
-
-  test('the labels keep their original positions when the map is not zoomed', () => {
-    for (const { whole, plates } of plated) {
-      expect(settledPlates(whole, plates, 'nariman-point', [])).toEqual(plates);
-    }
+test('during a gesture a label keeps its size, and its offset from what it names', () => {
+  forAll(anyLayoutIndex, anyView, anyView, (index, from, to) => {
+    const whole = layoutAt(index);
+    const [was, is] = [from, to].map((view) => zoomedLayout(whole, view).nodes['bkc']!);
+    const rect = { x: was!.x + 10, y: was!.y, width: 40, height: 20 };
+    const labels = new Map([['label', { rect, anchor: was!, variant: 0, cost: 0 }]]);
+    const carried = carriedLabels(labels, whole, from, to).get('label')!.rect;
+    expect(carried).toEqual({ ...rect, x: expect.closeTo(is!.x + 10), y: expect.closeTo(is!.y) });
   });
 });
 

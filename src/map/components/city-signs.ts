@@ -79,9 +79,12 @@ const sidesOf = (
 function signOf(words: Messages, place: string, replicas: readonly SignModel[]): SignModel {
   const name = placeName(words, place);
   const lamps = new Set(replicas.map(({ statusLight }) => statusLight));
-  const leaderBadgeText = (
-    replicas.find(({ isLeader }) => isLeader) ?? replicas.find(({ isCandidate }) => isCandidate)
-  )?.leaderBadgeText;
+  const leaders = replicas.filter(({ isLeader }) => isLeader);
+  const { leaderBadgeText, cannotConfirm } =
+    leaders.find((one) => !one.cannotConfirm) ??
+    leaders[0] ??
+    replicas.find(({ isCandidate }) => isCandidate) ??
+    {};
   const [lamp = 'running'] = lamps;
   // Choose which replica's value the shared label shows. Prefer replicas that store data (not payment coordinators) and
   // that belong to the displayed service.
@@ -112,12 +115,10 @@ function signOf(words: Messages, place: string, replicas: readonly SignModel[]):
     ...(unreachableWarning && { unreachableWarning }),
     ...(isNegative && { isNegative }),
     statusLight: lamps.size === 1 ? lamp : 'running',
-    isLeader: replicas.some(({ isLeader }) => isLeader),
+    isLeader: leaders.length > 0,
     ...(replicas.some(({ isCandidate }) => isCandidate) && { isCandidate: true }),
     ...(leaderBadgeText !== undefined && { leaderBadgeText }),
-    ...(replicas[0]?.widestBadgeText !== undefined && {
-      widestBadgeText: replicas[0].widestBadgeText,
-    }),
+    ...(cannotConfirm && { cannotConfirm }),
     stale: replicas.some(({ stale }) => stale),
     ariaLabel: words.map.city({
       // For accessibility, the screen-reader label must start with the visible text.

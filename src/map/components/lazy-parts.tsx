@@ -7,7 +7,6 @@ import type { LazyModule } from '../../app/lazy-module.ts';
 export const opened = lazyModule(() => import('./map-popups.tsx'));
 const ghost = lazyModule(() => import('./map-ghost.tsx'));
 export const drawnPlates = lazyModule(() => import('./plates.ts'));
-export const closerPlates = lazyModule(() => import('../render/zoomed-plates.ts'));
 
 /** Loads a lazy module once `wanted` is truthy. A failed load is retried when `wanted` changes. */
 export function useLazyMapPart<T>(

@@ -2,9 +2,7 @@ import { memo } from 'react';
 import { clientMark } from '../render/crowd.ts';
 import type { ClientOutcome } from '../render/crowd.ts';
 import type { Point, Rect } from '../render/geometry.ts';
-import { tagHeight, tagType } from '../render/layout.ts';
-import type { MapLayout, ViewportSize } from '../render/layout.ts';
-import { textWidth } from '../render/text-width.ts';
+import { TAG_HEIGHT } from '../render/labels.ts';
 import { AS_IMAGE } from './roles.ts';
 import './map-crowd.css';
 
@@ -37,33 +35,23 @@ export function ClientMarks(props: {
   });
 }
 
-type Scale = Pick<MapLayout, 'kind' | 'isPresenterView' | 'unitPx'>;
-
 /** Maximum number of boxes drawn for a queue. The count beside them gives the full length. */
 const BOXES = 8;
 /** A queue of at least this length is flagged as long. It is well above a normal burst of messages. */
 export const LONG_QUEUE = 24;
-/** Distance between the boxes that depict a queue, as a fraction of the queue badge's height. */
-const STEP = 0.3;
-
-/** Spacing of the boxes that depict a host's request queue. It is tighter on a phone, to leave room for the text. */
-const stepOf = ({ kind }: Scale): number => (kind === 'phone' ? 0.6 * STEP : STEP);
-
-export const queueSize = (layout: Scale, longest: string): ViewportSize => ({
-  width: (BOXES * stepOf(layout) + 0.7) * tagHeight(layout) + textWidth(longest, tagType(layout)),
-  height: tagHeight(layout),
-});
+/** The width of the boxes together, in multiples of the type's size. */
+export const QUEUE_WIDTH = 2.8;
 
 export const QueueTag = memo(function QueueTag(props: {
-  readonly layout: Scale;
   readonly rect: Rect;
   readonly queueLength: number;
   readonly text: string;
   readonly label?: string;
 }) {
-  const { layout, rect, queueLength } = props;
-  const step = stepOf(layout);
+  const { rect, queueLength } = props;
   const { x, y, height: h } = rect;
+  const type = h / TAG_HEIGHT;
+  const step = (QUEUE_WIDTH * type) / BOXES;
   return (
     <g
       className="map-queue"
@@ -76,53 +64,20 @@ export const QueueTag = memo(function QueueTag(props: {
         <rect
           key={i}
           className={i < queueLength ? 'map-queue-box' : 'map-queue-free'}
-          x={x + (0.25 + i * step) * h}
+          x={x + 0.25 * type + i * step}
           y={y + 0.2 * h}
-          width={0.7 * step * h}
+          width={0.7 * step}
           height={0.6 * h}
         />
       ))}
       <text
         className="map-strong"
-        x={x + (BOXES * step + 0.4) * h}
-        y={y + h / 2 + 0.35 * tagType(layout)}
-        fontSize={tagType(layout)}
+        x={x + (QUEUE_WIDTH + 0.35) * type}
+        y={y + h / 2 + 0.35 * type}
+        fontSize={type}
       >
         {props.text}
       </text>
     </g>
   );
 });
-
-export type Tone = 'plain' | 'active' | 'wait' | 'bad';
-
-export const textTagSize = (layout: Scale, text: string): ViewportSize => ({
-  width: textWidth(text, tagType(layout)) + 0.3 * tagHeight(layout),
-  height: 0.9 * tagHeight(layout),
-});
-
-export function TextTag(props: {
-  readonly layout: Scale;
-  readonly rect: Rect;
-  readonly text: string;
-  readonly tone: Tone;
-  readonly id?: string;
-  readonly label?: string;
-}) {
-  const { layout, rect } = props;
-  const size = tagType(layout);
-  return (
-    <g
-      className="map-tag"
-      data-tone={props.tone}
-      data-tag={props.id}
-      {...AS_IMAGE}
-      aria-label={props.label}
-    >
-      <rect {...rect} rx={3} />
-      <text x={rect.x + rect.width / 2} y={rect.y + rect.height / 2 + 0.35 * size} fontSize={size}>
-        {props.text}
-      </text>
-    </g>
-  );
-}

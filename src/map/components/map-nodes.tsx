@@ -1,20 +1,33 @@
+import type { Labels } from '../render/labels.ts';
 import { tagType } from '../render/layout.ts';
 import type { MapLayout } from '../render/layout.ts';
+import type { PlaceModel, SignModel } from '../render/map-model.ts';
+import { nodeRadius } from '../render/pins.ts';
 
-/** A city whose racks are collapsed is a disc with a dot for each. */
-export function MapNodes({ layout, dimmed }: { layout: MapLayout; dimmed: ReadonlySet<string> }) {
+/**
+ * A city whose racks are collapsed is a disc with a dot for each. Where a replica is down, only the junction of its
+ * links is left, since they still carry the others' messages.
+ */
+export function MapNodes(props: {
+  layout: MapLayout;
+  dimmed: ReadonlySet<string>;
+  signs?: readonly SignModel[];
+}) {
+  const { layout, dimmed, signs = [] } = props;
   const { unitPx, offsetNodeIds, collapsedInto = {} } = layout;
-  const disc = (layout.kind === 'wide' ? 0.8 : 0.62) * unitPx;
   return Object.entries(layout.nodes).map(([host, { x, y }]) => {
     if (Object.hasOwn(collapsedInto, host)) return null;
     const inside = offsetNodeIds.filter((rack) => collapsedInto[rack] === host);
     const isRack = offsetNodeIds.includes(host);
+    const disc = nodeRadius(layout, host, inside.length > 0);
+    if (signs.some((sign) => sign.host === host && sign.statusLight === 'crashed'))
+      return <circle key={host} className="map-junction" cx={x} cy={y} r={0.2 * unitPx} />;
     return (
       <g key={host} className={dimmed.has(host) ? 'map-node map-dimmed' : 'map-node'}>
         <circle
           cx={x}
           cy={y}
-          r={inside.length > 0 ? disc : (isRack ? 0.24 : 0.44) * unitPx}
+          r={disc}
           strokeWidth={(isRack || inside.length > 0 ? 0.14 : 0.19) * unitPx}
         />
         {inside.map((rack, i) => {
@@ -34,11 +47,20 @@ export function MapNodes({ layout, dimmed }: { layout: MapLayout; dimmed: Readon
   });
 }
 
-export function MapPlaceNames({ layout }: { layout: MapLayout }) {
-  const size = tagType(layout);
-  return layout.placeLabels.map(({ node, name, rect }) => (
-    <text key={node} className="map-place-name" x={rect.x} y={rect.y + 0.95 * size} fontSize={size}>
-      {name}
-    </text>
-  ));
+export function MapPlaceNames(props: {
+  layout: MapLayout;
+  places: readonly PlaceModel[];
+  labels: Labels;
+}) {
+  const size = tagType(props.layout);
+  return props.places.map(({ node, name }) => {
+    const at = props.labels.get(`place ${node}`)?.rect;
+    return (
+      at && (
+        <text key={node} className="map-place-name" x={at.x} y={at.y + 0.95 * size} fontSize={size}>
+          {name}
+        </text>
+      )
+    );
+  });
 }

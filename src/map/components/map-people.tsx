@@ -1,4 +1,4 @@
-import { FOOT_RADIUS, HIT_RADIUS } from '../render/clear-pins.ts';
+import { FOOT_RADIUS, HIT_RADIUS, pinRadius } from '../render/pins.ts';
 import type { PersonModel } from '../render/map-model.ts';
 import type { MapLayout } from '../render/layout.ts';
 import { AS_BUTTON, AS_IMAGE } from './roles.ts';
@@ -18,7 +18,7 @@ export function MapPeople({
   onEnter: ((client: string) => void) | undefined;
 }) {
   // Presenter view enlarges each client's map pin and the initial inside it.
-  const r = (layout.isPresenterView ? 1 : 0.82) * layout.unitPx;
+  const r = pinRadius(layout);
   const letter = (layout.isPresenterView ? 1.5 : 1.12) * r;
   return clients.map(({ client, initialLetter, shape, label, side }) => {
     const spot = layout.clients.find((person) => person.client === client);
@@ -69,7 +69,16 @@ export function MapPeople({
         ) : (
           <circle className="map-person-pin" cx={pin.x} cy={pin.y} r={r} />
         )}
-        <text x={pin.x} y={pin.y + 0.36 * letter} fontSize={letter} aria-hidden="true">
+        <text
+          x={pin.x}
+          y={pin.y + 0.36 * letter}
+          fontSize={letter}
+          {...(initialLetter.length > 2 && {
+            textLength: 1.5 * r,
+            lengthAdjust: 'spacingAndGlyphs',
+          })}
+          aria-hidden="true"
+        >
           {initialLetter}
         </text>
       </g>

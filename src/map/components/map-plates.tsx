@@ -1,18 +1,10 @@
-import { useMemo } from 'react';
-import type { BallotModel, ChipModel, CounterModel, SideColour } from '../render/map-model.ts';
-import { centreOf, holds } from '../render/geometry.ts';
+import type { ChipModel, CounterModel, MapModel, SideColour } from '../render/map-model.ts';
+import { centreOf, holds, pointsAlong } from '../render/geometry.ts';
 import type { Rect } from '../render/geometry.ts';
+import type { Labels } from '../render/labels.ts';
 import { plateType } from '../render/layout.ts';
 import type { MapLayout, ViewportSize } from '../render/layout.ts';
-import {
-  CHIP_LEADING,
-  chipType,
-  counterType,
-  nameLinesOf,
-  placeCounter,
-} from '../render/plates.ts';
-import type { PlacedChip } from '../render/plates.ts';
-import { along } from '../render/spots.ts';
+import { CHIP_LEADING, FORMS, chipType, counterType, nameLinesOf } from '../render/plates.ts';
 import { textWidth } from '../render/text-width.ts';
 import { AS_IMAGE } from './roles.ts';
 
@@ -29,12 +21,14 @@ export interface BubblePart {
 export function MapChips(props: {
   layout: MapLayout;
   chips: readonly ChipModel[];
-  placed: readonly PlacedChip[];
+  labels: Labels;
 }) {
   const { title, line } = chipType(props.layout);
-  return props.placed.map(({ chip: { group }, rect: { x, y, width }, form }) => {
-    const chip = props.chips.find((one) => one.group === group);
-    if (!chip) return null;
+  return props.chips.map((chip) => {
+    const { group } = chip;
+    const placed = props.labels.get(`side ${group}`);
+    if (!placed) return null;
+    const [{ x, y, width }, form] = [placed.rect, FORMS[placed.variant]!];
     // After a repair, a label of one line gives the loss instead of the name.
     const loss = chip.writesOutcome && !form.line && chip.statement?.brief;
     const names = loss ? [loss] : nameLinesOf(chip.name, form);
@@ -82,18 +76,19 @@ interface CounterProps {
   readonly layout: MapLayout;
   readonly counter: CounterModel;
   readonly rect: Rect;
-  readonly sideLabels: readonly PlacedChip[];
+  readonly labels?: Labels;
 }
 
-/** A wedge from a counter towards its host, so that it cannot be taken for another's. It never hides a side's label. */
-function Pointer({ layout, counter, rect, sideLabels }: CounterProps) {
+/** A wedge from a counter towards its host, so that it cannot be taken for another's. It never hides another label. */
+function Pointer({ layout, counter, rect, labels }: CounterProps) {
   const node = layout.nodes[counter.host];
   if (!node) return null;
   const half = rect.height / 2;
   const x = Math.max(rect.x + half, Math.min(rect.x + rect.width - half, node.x));
   const { y } = centreOf(rect);
-  const axis = along([{ x, y }, node]);
-  if (sideLabels.some((label) => axis.some((point) => holds(label.rect, point)))) return null;
+  const axis = pointsAlong([{ x, y }, node]);
+  const others = [...(labels?.values() ?? [])].filter((label) => label.rect !== rect);
+  if (others.some((label) => axis.some((point) => holds(label.rect, point)))) return null;
   const angle = Math.atan2(node.y - y, node.x - x);
   const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
   const [wide, short] = [0.6 * half, 0.6 * layout.unitPx];
@@ -134,36 +129,24 @@ export function MapCounter(props: CounterProps & { readonly className?: string }
   );
 }
 
-/** Draws each candidate's votes at a free place beside it. */
-export function MapBallots(props: {
-  layout: MapLayout;
-  ballots: readonly BallotModel[];
-  taken: readonly Rect[];
-  sideLabels: readonly PlacedChip[];
-}) {
-  const { layout, ballots, sideLabels } = props;
-  const key = JSON.stringify([
-    ballots.map(({ host, of, text }) => ({ host, of, text })),
-    props.taken,
-  ]);
-  const rects = useMemo(() => {
-    const [shapes, taken] = JSON.parse(key) as [Omit<CounterModel, 'have'>[], Rect[]];
-    return shapes.map((shape) => {
-      const rect = placeCounter(layout, shape, taken, true);
-      if (rect) taken.push(rect);
-      return rect;
-    });
-  }, [layout, key]);
-  return ballots.map((ballot, i) => {
-    const rect = rects[i];
-    return (
-      rect && (
+/** Draws the quorum counter, and each candidate's votes. */
+export function MapCounters(props: { layout: MapLayout; model: MapModel; labels: Labels }) {
+  const { layout, labels } = props;
+  const { quorumCounter, ballots = [] } = props.model;
+  const drawn = (id: string, counter: CounterModel, className: string) => {
+    const rect = labels.get(id)?.rect;
+    return rect && <MapCounter {...{ layout, labels, rect, counter, className }} />;
+  };
+  return (
+    <>
+      {quorumCounter && drawn('counter', quorumCounter, 'map-counter')}
+      {ballots.map((ballot) => (
         <g key={ballot.host} {...AS_IMAGE} aria-label={ballot.ariaLabel}>
-          <MapCounter className="map-ballot" {...{ layout, rect, sideLabels }} counter={ballot} />
+          {drawn(`ballot ${ballot.host}`, ballot, 'map-ballot')}
         </g>
-      )
-    );
-  });
+      ))}
+    </>
+  );
 }
 
 const bubbleType = (layout: MapLayout): number => plateType(layout, 0.98, 14);

@@ -1,16 +1,16 @@
 import type { ReactNode } from 'react';
 import type { HullSide } from '../render/hulls.ts';
 import type { MapModel } from '../render/map-model.ts';
-import type { Plates } from '../render/plates.ts';
+import type { Labels } from '../render/labels.ts';
 import { MapCables } from './map-cables.tsx';
 import { LazyGhost, drawnPlates, useLazyMapPart } from './lazy-parts.tsx';
 import { MapLand } from './map-land.tsx';
 import { MapPeople } from './map-people.tsx';
 import type { BubblePart } from './map-plates.tsx';
 import { LagRing } from './map-lag.tsx';
-import { occupiedAreas } from './map-selectors.ts';
+import { FlagTitles } from './map-flags.tsx';
 import { MapNodes, MapPlaceNames } from './map-nodes.tsx';
-import { MapLeaders, MapSigns } from './map-signs.tsx';
+import { MapSigns } from './map-signs.tsx';
 import type { MapViewport } from './use-viewport.ts';
 import type { DraggedPin } from './use-pin-drag.ts';
 import type { PainterTargets } from './use-painter.ts';
@@ -19,7 +19,7 @@ export interface MapSceneProps {
   readonly viewport: MapViewport;
   readonly model: MapModel;
   readonly sides: readonly HullSide[];
-  readonly plates: Plates;
+  readonly labels: Labels;
   readonly isDrawingCut: boolean;
   /** The links crossed by the cut that the user is drawing: link id -> crossing point along the link (0 to 1000). */
   readonly strokeCrossings: ReadonlyMap<string, number>;
@@ -42,18 +42,10 @@ export interface MapSceneProps {
 
 /** Draws the map's layers from the bottom up, with messages layered between the cables and the nodes. */
 export function MapScene(props: MapSceneProps) {
-  const { viewport, model, dimmed, isDrawingCut, cutTooltip, plates, tagLayerRef } = props;
+  const { viewport, model, dimmed, isDrawingCut, cutTooltip, labels, tagLayerRef } = props;
   const { layout } = viewport;
   const { messagesRef, trailRef, bubbleRef } = props.targets;
-  const { ballots = [] } = model;
-  const drawn = useLazyMapPart(
-    drawnPlates,
-    isDrawingCut ||
-      props.sides.length > 1 ||
-      plates.sideLabels.length > 0 ||
-      plates.quorumCounter !== null ||
-      ballots.length > 0,
-  );
+  const drawn = useLazyMapPart(drawnPlates, isDrawingCut || props.sides.length > 1);
   const frame = {
     viewBox: `0 0 ${layout.width} ${layout.height}`,
     // A prerendered map has another size than its place, and must not lose its outer labels.
@@ -82,6 +74,7 @@ export function MapScene(props: MapSceneProps) {
           draggedPin={props.draggedPin}
           onEnter={props.onEnterPerson}
         />
+        <FlagTitles layout={layout} signs={model.signs} labels={labels} />
         <MapSigns
           layout={layout}
           signs={model.signs}
@@ -89,37 +82,16 @@ export function MapScene(props: MapSceneProps) {
           onFocusHost={props.onFocusHost}
           onEnterHost={props.onEnterHost}
         />
-        <MapLeaders occupiedAreas={plates.sideLabels} layout={layout} signs={model.signs} />
         {Object.entries(model.lags ?? {}).map(([host, lag]) => {
           const at = layout.nodes[host];
           return at && <LagRing key={host} at={at} unitPx={layout.unitPx} lag={lag} />;
         })}
-        <MapNodes layout={layout} dimmed={dimmed} />
-        <MapPlaceNames layout={layout} />
+        <MapNodes layout={layout} dimmed={dimmed} signs={model.signs} />
+        <MapPlaceNames layout={layout} places={model.places ?? []} labels={labels} />
         <g ref={tagLayerRef} />
         {props.signOverlay}
-        {drawn && (
-          <drawn.MapChips layout={layout} chips={model.sideLabels} placed={plates.sideLabels} />
-        )}
-        {drawn && model.quorumCounter && plates.quorumCounter && (
-          <drawn.MapCounter
-            layout={layout}
-            counter={model.quorumCounter}
-            rect={plates.quorumCounter}
-            sideLabels={plates.sideLabels}
-          />
-        )}
-        {drawn && ballots.length > 0 && (
-          <drawn.MapBallots
-            layout={layout}
-            ballots={ballots}
-            sideLabels={plates.sideLabels}
-            taken={[
-              ...occupiedAreas(layout, model, plates),
-              ...(plates.quorumCounter ? [plates.quorumCounter] : []),
-            ]}
-          />
-        )}
+        {drawn && <drawn.MapChips layout={layout} chips={model.sideLabels} labels={labels} />}
+        {drawn && <drawn.MapCounters layout={layout} model={model} labels={labels} />}
         {props.showsCutHint && asked.length > 0 && !isDrawingCut && (
           <LazyGhost viewport={viewport} fibres={asked} reducedMotion={props.reducedMotion} />
         )}

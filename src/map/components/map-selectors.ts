@@ -4,6 +4,7 @@ import type { MapAtlas } from '../atlas/mumbai.ts';
 import type { Point, Rect } from '../render/geometry.ts';
 import { connectedComponents, defaultGroups, withJunctions } from '../render/groups.ts';
 import type { PreviewGroup } from '../render/groups.ts';
+import { masked } from '../render/labels.ts';
 import { layOut } from '../render/layout.ts';
 import type {
   LayoutKind,
@@ -12,56 +13,38 @@ import type {
   SignText,
   ViewportSize,
 } from '../render/layout.ts';
-import type {
-  CableModel,
-  MapModel,
-  PlaceModel,
-  SignModel,
-  StrokePreview,
-} from '../render/map-model.ts';
-import { withPlaceNames } from '../render/place-names.ts';
-import type { Plates } from '../render/plates.ts';
+import type { CableModel, MapModel, SignModel, StrokePreview } from '../render/map-model.ts';
+import { withMovedClients } from '../render/pins.ts';
 import type { CableCutMark } from '../render/stroke.ts';
 import { fitTo } from '../render/text-width.ts';
+
+/** What decides the size of a board. */
+export function signTextOf(sign: SignModel): SignText {
+  const { host, name, shortName, note, status, mayLead = false } = sign;
+  if (sign.detail === 'name')
+    return { host, name, shortName, value: '', mayLead, isNameOnly: true };
+  return {
+    host,
+    name,
+    shortName,
+    value: masked(sign.widestValue ?? sign.value),
+    replicaCount: sign.replicas?.length ?? 1,
+    ...(status && { status: { lines: status.lines.length, widestText: status.widestText } }),
+    ...((sign.ageText ?? note) !== undefined && { showsAge: true }),
+    ...(note !== undefined && { note }),
+  };
+}
 
 /** Memoised map layout. It is recomputed when a displayed value changes length, not when only its digits change. */
 export const useLayout = (
   atlas: MapAtlas,
   size: ViewportSize,
-  { signs, places = [] }: Pick<MapModel, 'signs' | 'places'>,
+  { signs, clients = [] }: Pick<MapModel, 'signs'> & Partial<MapModel>,
   kind: LayoutKind | undefined,
   presenterScale: PresenterScale = false,
   overlays: readonly Rect[] = [],
 ): MapLayout => {
-  const key = JSON.stringify(
-    signs.map(
-      ({
-        host,
-        name,
-        shortName,
-        value,
-        widestValue,
-        replicas,
-        ageText,
-        note,
-        widestBadgeText,
-        status,
-        detail,
-      }) =>
-        detail === 'name'
-          ? { host, name, shortName, value: '', leaderBadgeText: widestBadgeText, isNameOnly: true }
-          : {
-              host,
-              name,
-              shortName,
-              value: (widestValue ?? value).replace(/\d/g, '0'),
-              leaderBadgeText: widestBadgeText,
-              status: status && { lines: status.lines.length, widestText: status.widestText },
-              replicaCount: replicas?.length ?? 1,
-              ...((ageText ?? note) !== undefined && { showsAge: true, note }),
-            },
-    ),
-  );
+  const key = JSON.stringify(signs.map(signTextOf));
   const { width, height, fontScale = 1 } = size;
   const covered = JSON.stringify(overlays);
   const font = useFontWidth();
@@ -79,28 +62,12 @@ export const useLayout = (
     // oxlint-disable-next-line react/exhaustive-deps
     [atlas, width, height, fontScale, key, kind, presenterScale, font, covered],
   );
-  const named = JSON.stringify(places);
-  return useMemo(() => withPlaceNames(layout, JSON.parse(named) as PlaceModel[]), [layout, named]);
-};
-
-type ApplyClientMoves = (whole: MapLayout, moved: ReadonlyMap<string, string>) => MapLayout;
-const noClientMoves: ApplyClientMoves = (whole) => whole;
-
-/**
- * Returns the map layout with each moved client drawn at its new host. `withMovedClients` is the lazy-loaded function that
- * repositions clients; until it has loaded, the layout is returned unchanged.
- */
-export const useMovedClients = (
-  whole: MapLayout,
-  people: MapModel['clients'],
-  withMovedClients: ApplyClientMoves = noClientMoves,
-): MapLayout => {
-  const key = JSON.stringify(
-    people.flatMap(({ client, movedToHost }) => (movedToHost ? [[client, movedToHost]] : [])),
+  const moved = JSON.stringify(
+    clients.flatMap(({ client, movedToHost }) => (movedToHost ? [[client, movedToHost]] : [])),
   );
   return useMemo(
-    () => withMovedClients(whole, new Map(JSON.parse(key) as [string, string][])),
-    [whole, key, withMovedClients],
+    () => withMovedClients(layout, new Map(JSON.parse(moved) as [string, string][])),
+    [layout, moved],
   );
 };
 
@@ -171,19 +138,6 @@ export const joinedChips = (model: MapModel, layout: MapLayout): MapModel => {
 
 export const replicasOfSign = (model: MapModel, host: string): readonly SignModel[] | undefined =>
   model.signs.find((sign) => sign.host === host)?.replicas;
-
-export const leaderFlags = (layout: MapLayout, signs: readonly SignModel[]): Rect[] =>
-  layout.signs
-    .filter(({ host }) =>
-      signs.some((sign) => sign.host === host && (sign.isLeader || sign.isCandidate)),
-    )
-    .map(({ leaderBadge }) => leaderBadge);
-
-export const occupiedAreas = (layout: MapLayout, model: MapModel, plates: Plates): Rect[] => [
-  ...layout.overlays,
-  ...leaderFlags(layout, model.signs),
-  ...[...plates.sideLabels, ...layout.placeLabels].map(({ rect }) => rect),
-];
 
 export const placesOn = (layout: MapLayout, marks: readonly CableCutMark[]): Point[] =>
   marks.flatMap(({ fibre, positionPerMille }) => {

@@ -1,13 +1,11 @@
 import type { SignModel } from '../render/map-model.ts';
-import { grown, overlaps } from '../render/geometry.ts';
-import type { Rect } from '../render/geometry.ts';
+import { grown } from '../render/geometry.ts';
 import { ageLine, letterIn } from '../render/age-line.ts';
-import { tagType, tagWidth } from '../render/layout.ts';
-import { CASING, lampsWidth } from '../render/sign-box.ts';
+import { FLAG_ROOM, casingOf, focusRingOf, lampsWidth } from '../render/sign-box.ts';
 import type { MapLayout, SignBox } from '../render/layout.ts';
 import { CELL, flapCellCount, piecesOf } from '../render/flap.ts';
-import { flagInBand, focusRingOf } from '../render/tags.ts';
 import { textWidth } from '../render/text-width.ts';
+import { Flag } from './map-flags.tsx';
 import { LagBar, StatusLines } from './map-lag.tsx';
 import { AS_BUTTON, AS_IMAGE } from './roles.ts';
 import { Lamps, StatusLamp, lampsOf } from './status-lamps.tsx';
@@ -94,6 +92,7 @@ function Halves({
 function NamePlate({ box, sign, unitPx }: { box: SignBox; sign: SignModel; unitPx: number }) {
   const { x, y, width, height } = box.rect;
   const lamp = sign.statusLight;
+  const shift = sign.isLeader || sign.isCandidate ? FLAG_ROOM * height - box.paddingLeft : 0;
   const badge = { x: x + width + 0.15 * unitPx, y: y + 0.25 * unitPx };
   return (
     <g
@@ -101,11 +100,11 @@ function NamePlate({ box, sign, unitPx }: { box: SignBox; sign: SignModel; unitP
       data-cut-off={sign.unreachableWarning && ''}
       data-rival={sign.isRivalPrimary}
     >
-      <rect className="map-board-casing" {...grown(box.rect, CASING * unitPx)} rx={0.4 * unitPx} />
+      <rect className="map-board-casing" {...casingOf(box.rect, unitPx)} rx={0.4 * unitPx} />
       <rect className="map-board" {...box.rect} rx={0.3 * unitPx} />
       <text
         className="map-board-name"
-        x={x + width / 2}
+        x={x + (width - shift) / 2}
         y={y + height / 2 + 0.355 * box.nameSize}
         fontSize={box.nameSize}
         textAnchor="middle"
@@ -113,6 +112,7 @@ function NamePlate({ box, sign, unitPx }: { box: SignBox; sign: SignModel; unitP
       >
         {box.name}
       </text>
+      <Flag box={box} sign={sign} />
       {lamp !== 'running' && (
         <>
           <circle className="map-flap" cx={badge.x} cy={badge.y} r={0.5 * unitPx} />
@@ -167,11 +167,7 @@ export function SignBoard({
         {...grown({ x, y: y + 0.1 * unitPx, width, height }, 0.2 * unitPx)}
         rx={0.6 * unitPx}
       />
-      <rect
-        className="map-board-casing"
-        {...grown({ x, y, width, height }, CASING * unitPx)}
-        rx={0.5 * unitPx}
-      />
+      <rect className="map-board-casing" {...casingOf(box.rect, unitPx)} rx={0.5 * unitPx} />
       <path
         className="map-board"
         d={`M${x} ${band}V${y + r}a${r} ${r} 0 0 1 ${r} ${-r}H${right - r}a${r} ${r} 0 0 1 ${r} ${r}V${band}Z`}
@@ -184,6 +180,7 @@ export function SignBoard({
       >
         {box.name}
       </text>{' '}
+      <Flag box={box} sign={sign} />
       <path
         className="map-flap"
         d={`M${x} ${band}H${right}${corner}H${x + r}a${r} ${r} 0 0 1 ${-r} ${-r}Z`}
@@ -211,50 +208,6 @@ export function SignBoard({
       <LagBar box={box} unitPx={unitPx} lag={sign.status?.lag} />
       <StatusLines sign={sign} x={x + box.paddingLeft} y={valueEnd} lineHeight={statusLine} />
       <Lamps {...{ lamps, right, centreY, unitPx }} />
-    </g>
-  );
-}
-
-/** The leader's flag badge, with text if it fits. `aria-hidden`, as the replica's label already says "leader". */
-export function LeaderTag(props: {
-  layout: Pick<MapLayout, 'isPresenterView' | 'unitPx'>;
-  box: Pick<SignBox, 'host' | 'rect' | 'leaderBadge'>;
-  text: string | undefined;
-  isRivalPrimary?: boolean | undefined;
-  isCandidate?: boolean;
-}) {
-  const { layout, box } = props;
-  const { y, height: h } = box.leaderBadge;
-  const text = box.leaderBadge.width > h ? props.text : undefined;
-  const wanted = tagWidth(layout, text);
-  const width = text === undefined ? h : Math.min(box.leaderBadge.width, wanted);
-  // If the badge sits left of the replica's label, right-align it in its space so that it stays next to the label.
-  const x =
-    box.leaderBadge.x + (box.leaderBadge.x < box.rect.x - 1 ? box.leaderBadge.width - width : 0);
-  const size = tagType(layout);
-  return (
-    <g
-      className="map-flag"
-      data-leader={props.isCandidate ? undefined : box.host}
-      data-rival={props.isRivalPrimary}
-      aria-hidden="true"
-    >
-      {(text !== undefined || !overlaps(box.rect, grown(box.leaderBadge, -1))) && (
-        <rect x={x} y={y} width={width} height={h} rx={h / 4} />
-      )}
-      <path
-        d={`M${x + 0.28 * h} ${y + 0.82 * h}v${-0.62 * h}h${0.48 * h}l${-0.14 * h} ${0.17 * h}l${0.14 * h} ${0.17 * h}h${-0.48 * h}`}
-      />
-      {text !== undefined && (
-        <text
-          x={x + h}
-          y={y + h / 2 + 0.35 * size}
-          fontSize={size}
-          textLength={wanted > width ? width - h - 0.3 * size : undefined}
-        >
-          {text}
-        </text>
-      )}
     </g>
   );
 }
@@ -307,40 +260,6 @@ export function MapSigns({
         <SignBoard box={box} sign={sign} layout={layout} />
         <rect className="map-focus-ring" {...focusRingOf(box.rect, layout)} rx={7} />
       </g>
-    );
-  });
-}
-
-/**
- * Draws the leader badges separately from the replica buttons. A badge inside a button would shift the button's centre,
- * which is where assistive tools click.
- */
-export function MapLeaders({
-  layout,
-  signs,
-  occupiedAreas,
-}: {
-  layout: MapLayout;
-  signs: readonly SignModel[];
-  occupiedAreas: readonly { readonly rect: Rect }[];
-}) {
-  return layout.signs.map((box) => {
-    const sign = signs.find(({ host }) => host === box.host);
-    return (
-      (sign?.isLeader || sign?.isCandidate) && (
-        <LeaderTag
-          key={box.host}
-          layout={layout}
-          box={
-            occupiedAreas.some(({ rect }) => overlaps(rect, box.leaderBadge))
-              ? { ...box, leaderBadge: flagInBand(box) }
-              : box
-          }
-          text={sign.leaderBadgeText}
-          isRivalPrimary={sign.isRivalPrimary}
-          isCandidate={!sign.isLeader}
-        />
-      )
     );
   });
 }

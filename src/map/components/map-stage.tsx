@@ -21,10 +21,8 @@ import {
   joinedChips,
   placesOn,
   previewOf,
-  occupiedAreas,
   unreachable,
   useLayout,
-  useMovedClients,
   withPlaces,
 } from './map-selectors.ts';
 import { useDetails } from './use-details.ts';
@@ -32,11 +30,12 @@ import { usePinDrag } from './use-pin-drag.ts';
 import { useMapGestures } from './use-gestures.ts';
 import { usePainter, usePainterTargets } from './use-painter.ts';
 import type { FrameSource } from './use-painter.ts';
-import { usePlates, useMapViewport } from './use-viewport.ts';
+import { LabelsContext, useLabels } from './use-labels.ts';
+import { useMapViewport } from './use-viewport.ts';
 import { useViewportSize } from './use-viewport-size.ts';
 import { useStroke } from './use-stroke.ts';
 import type { Stroke } from './use-stroke.ts';
-import { ResetZoomButton, resetZoomButtonRect } from './reset-zoom-button.tsx';
+import { ResetZoomButton } from './reset-zoom-button.tsx';
 import './map.css';
 
 export interface MapStageProps {
@@ -115,18 +114,15 @@ export interface TrafficProps {
 
 export interface HighlightLayers {
   readonly cableOverlay: (layout: MapLayout) => ReactNode;
-  /** Renders the highlights over the replicas' labels. `taken` lists the areas that labels and overlays occupy. */
-  readonly signOverlay: (layout: MapLayout, taken: readonly Rect[]) => ReactNode;
+  readonly signOverlay: (layout: MapLayout) => ReactNode;
 }
 
 export interface MapLayers {
   readonly cableOverlay: (layout: MapLayout) => ReactNode;
-  readonly signOverlay: (layout: MapLayout, taken: readonly Rect[]) => ReactNode;
+  readonly signOverlay: (layout: MapLayout) => ReactNode;
   readonly topOverlay: (layout: MapLayout) => ReactNode;
   /** The hosts that `host` cannot reach because of a `block` fault, as opposed to a cut link. */
   readonly blockedPeersOf: (host: string) => readonly string[];
-  /** Returns the layout with moved clients at their new hosts. `moved` maps client -> host. */
-  readonly withMovedClients: (whole: MapLayout, moved: ReadonlyMap<string, string>) => MapLayout;
 }
 
 const strokeCallbacks = (
@@ -142,8 +138,6 @@ const strokeCallbacks = (
 });
 
 type PickedKind = NonNullable<Picked>['kind'];
-
-const NO_RECTS: readonly Rect[] = [];
 
 function useCutting(
   props: MapStageProps,
@@ -192,7 +186,7 @@ const both = (first: ReactNode, second: ReactNode): ReactNode => (
 );
 
 function useStageLayout(props: MapStageProps, stage: RefObject<HTMLElement | null>) {
-  const { atlas = MUMBAI, view = WHOLE, reservedAreas, layers, highlights } = props;
+  const { atlas = MUMBAI, view = WHOLE, reservedAreas, highlights } = props;
   const size = useViewportSize(stage, props.initialSize);
   const laidOut = useLayout(
     atlas,
@@ -202,10 +196,7 @@ function useStageLayout(props: MapStageProps, stage: RefObject<HTMLElement | nul
     props.presenterScale,
     reservedAreas,
   );
-  const viewport = useMapViewport(
-    useMovedClients(laidOut, props.model.clients, layers?.withMovedClients),
-    view,
-  );
+  const viewport = useMapViewport(laidOut, view);
   const [layout, showDetails] = useDetails(
     stage,
     viewport.layout,
@@ -225,7 +216,7 @@ function partitionOf(model: MapModel, layout: MapLayout, stroke: Stroke, preview
 }
 
 export function MapStage(props: MapStageProps) {
-  const { reducedMotion = false, showsCutHint = false, reservedAreas = NO_RECTS } = props;
+  const { reducedMotion = false, showsCutHint = false } = props;
   const targets = usePainterTargets();
   const probe = useRef<HTMLSpanElement>(null);
   const stage = useRef<HTMLDivElement>(null);
@@ -251,9 +242,9 @@ export function MapStage(props: MapStageProps) {
     shown,
   } = useCutting(props, { layout, model, cutBefore, pick, setPicked, showDetails });
   const { strokeCrossings, sides } = partitionOf(model, layout, stroke, shown);
-  const resetButton = resetZoomButtonRect(layout, resetZoomLabel);
-  const plates = usePlates(viewport, model, [reservedAreas, resetButton]);
-  const occupied = occupiedAreas(layout, model, plates);
+  const placed = useLabels(viewport, layout, model, resetZoomLabel);
+  const { labels } = placed;
+  const occupied = [...layout.overlays, ...[...labels.values()].map(({ rect }) => rect)];
   usePainter(targets, probe, {
     layout,
     frameSource: props.frameSource,
@@ -276,31 +267,30 @@ export function MapStage(props: MapStageProps) {
       {...useMapGestures(stage, viewport, props, stroke, pinDrag)}
     >
       <span ref={probe} className="map-probe" />
-      <MapScene
-        {...{ model, sides, plates, strokeCrossings, targets, tagLayerRef, reducedMotion }}
-        {...{ viewport: { ...viewport, layout }, showsCutHint }}
-        isDrawingCut={stroke.isDrawingCut}
-        dimmed={unreachable(layout, focused, new Set(cutBefore.keys()), layers?.blockedPeersOf)}
-        cutTooltip={stroke.isDrawingCut ? (props.cutTooltip?.(shown) ?? null) : null}
-        onPick={pick('cable')}
-        onFocusHost={(host) => {
-          setFocused(host);
-          props.onHostFocus?.(host);
-        }}
-        onEnterHost={props.isInPage && !onSign ? undefined : pick('sign')}
-        draggedPin={pinDrag.draggedPin}
-        onEnterPerson={props.onMoveClient && pick('person')}
-        traffic={
-          Traffic && (
-            <Traffic {...{ layout, occupiedAreas: occupied, tagLayer }} signs={model.signs} />
-          )
-        }
-        cableOverlay={both(layers?.cableOverlay(layout), highlights?.cableOverlay(layout))}
-        signOverlay={both(
-          layers?.signOverlay(layout, occupied),
-          highlights?.signOverlay(layout, occupied),
-        )}
-      />
+      <LabelsContext value={placed}>
+        <MapScene
+          {...{ model, sides, labels, strokeCrossings, targets, tagLayerRef, reducedMotion }}
+          {...{ viewport: { ...viewport, layout }, showsCutHint }}
+          isDrawingCut={stroke.isDrawingCut}
+          dimmed={unreachable(layout, focused, new Set(cutBefore.keys()), layers?.blockedPeersOf)}
+          cutTooltip={stroke.isDrawingCut ? (props.cutTooltip?.(shown) ?? null) : null}
+          onPick={pick('cable')}
+          onFocusHost={(host) => {
+            setFocused(host);
+            props.onHostFocus?.(host);
+          }}
+          onEnterHost={props.isInPage && !onSign ? undefined : pick('sign')}
+          draggedPin={pinDrag.draggedPin}
+          onEnterPerson={props.onMoveClient && pick('person')}
+          traffic={
+            Traffic && (
+              <Traffic {...{ layout, occupiedAreas: occupied, tagLayer }} signs={model.signs} />
+            )
+          }
+          cableOverlay={both(layers?.cableOverlay(layout), highlights?.cableOverlay(layout))}
+          signOverlay={both(layers?.signOverlay(layout), highlights?.signOverlay(layout))}
+        />
+      </LabelsContext>
       {layers?.topOverlay(layout)}
       <LazyOpened
         {...{ layout, model, picked }}

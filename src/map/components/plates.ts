@@ -1,4 +1,4 @@
 /** Lazy-loaded code that positions and draws the map's labels for a partition. */
-export { bubbleCorner, placeChips, placeCounter } from '../render/plates.ts';
-export { MapBallots, MapBubble, MapChips, MapCounter } from './map-plates.tsx';
+export { bubbleCorner, counterRequest, sideRequest } from '../render/plates.ts';
+export { MapBubble, MapChips, MapCounters } from './map-plates.tsx';
 export { MapHulls } from './map-hulls.tsx';

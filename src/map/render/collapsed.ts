@@ -54,7 +54,6 @@ export function collapsedLayout(
       ...layout.sameSiteLinks,
       ...pairs.map(([a, b]) => ({ fibre: '' as const, a, b })),
     ],
-    placeLabels: layout.placeLabels.filter(({ node }) => !nodes.includes(node)),
     clients: layout.clients.filter(({ client }) => !clients.includes(client)),
   };
 }

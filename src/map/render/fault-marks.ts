@@ -1,7 +1,7 @@
 import { nearestPlace, pointOnCable } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
-import { distance, grown, overlaps, pathOf } from './geometry.ts';
-import type { Point, Rect } from './geometry.ts';
+import { distance, pathOf } from './geometry.ts';
+import type { Point } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
 
 /** Radius of the storm, a marker that users drag over links to make them lossy. In drawing units. */
@@ -73,27 +73,4 @@ export const stopMark = (
   }
   const bar = (along: number): string => pathOf([corner(along, -1.2 * r), corner(along, 1.2 * r)]);
   return bar(-0.5 * r) + bar(0.5 * r);
-};
-
-/** Candidate positions for a label on a cable, best first, in thousandths of the cable's length. */
-const PLACES = [500, 420, 580, 340, 660, 260, 740] as const;
-/** Off-centre label positions, in thousandths of the cable's length. Used when fault arrows occupy the middle. */
-const ASIDE = [320, 680, 250, 750] as const;
-
-export const plateOn = (
-  curve: CableCurve,
-  size: { readonly width: number; readonly height: number },
-  taken: readonly Rect[],
-  { width, height }: Pick<MapLayout, 'width' | 'height'>,
-  aside: boolean,
-): Rect => {
-  const options = (aside ? ASIDE : PLACES).map((where): Rect => {
-    const { x, y } = pointOnCable(curve, where);
-    const left = Math.min(Math.max(x - size.width / 2, 2), width - size.width - 2);
-    const top = Math.min(Math.max(y - size.height / 2, 2), height - size.height - 2);
-    return { x: left, y: top, ...size };
-  });
-  return (
-    options.find((rect) => taken.every((other) => !overlaps(grown(rect, 2), other))) ?? options[0]!
-  );
 };

@@ -5,19 +5,29 @@ export interface Point {
   readonly y: number;
 }
 
-export interface Rect {
-  readonly x: number;
-  readonly y: number;
+export interface Size {
   readonly width: number;
   readonly height: number;
 }
 
-export const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
+export interface Rect extends Point, Size {}
+
+/** Several times as fast as `Math.hypot`, which the search for free places would call very often. */
+const hypot = (x: number, y: number): number => Math.sqrt(x * x + y * y);
+
+export const distance = (a: Point, b: Point): number => hypot(a.x - b.x, a.y - b.y);
 
 export const lerpPoint = (a: Point, b: Point, t: number): Point => ({
   x: a.x + (b.x - a.x) * t,
   y: a.y + (b.y - a.y) * t,
 });
+
+/** Points on a line, close enough together that no label fits between two. */
+export const pointsAlong = (line: readonly Point[]): Point[] =>
+  line.slice(1).flatMap((to, i) => {
+    const count = Math.ceil(distance(line[i]!, to) / 10);
+    return Array.from({ length: count }, (_, part) => lerpPoint(line[i]!, to, part / count));
+  });
 
 export const grown = (r: Rect, by: number): Rect => ({
   x: r.x - by,
@@ -38,6 +48,10 @@ export const squareAround = (p: Point, radius: number): Rect => ({
 export const overlaps = (a: Rect, b: Rect): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
+export const sharedArea = (a: Rect, b: Rect): number =>
+  Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
+  Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y));
+
 export const contains = (outer: Rect, inner: Rect): boolean =>
   inner.x >= outer.x &&
   inner.y >= outer.y &&
@@ -48,14 +62,11 @@ export const holds = (r: Rect, p: Point): boolean =>
   p.x >= r.x && p.x <= r.x + r.width && p.y >= r.y && p.y <= r.y + r.height;
 
 export const distanceToRect = (p: Point, r: Rect): number =>
-  Math.hypot(
-    Math.max(r.x - p.x, 0, p.x - r.x - r.width),
-    Math.max(r.y - p.y, 0, p.y - r.y - r.height),
-  );
+  hypot(Math.max(r.x - p.x, 0, p.x - r.x - r.width), Math.max(r.y - p.y, 0, p.y - r.y - r.height));
 
 /** The shortest distance between two rectangles; 0 if they touch. */
 export const gapBetween = (a: Rect, b: Rect): number =>
-  Math.hypot(
+  hypot(
     Math.max(a.x - b.x - b.width, 0, b.x - a.x - a.width),
     Math.max(a.y - b.y - b.height, 0, b.y - a.y - a.height),
   );
@@ -83,7 +94,7 @@ export const nearestOnSegment = (
   const squared = dx * dx + dy * dy;
   const raw = squared === 0 ? 0 : ((p.x - a.x) * dx + (p.y - a.y) * dy) / squared;
   const fraction = Math.min(1, Math.max(0, raw));
-  return { fraction, distance: Math.hypot(p.x - a.x - dx * fraction, p.y - a.y - dy * fraction) };
+  return { fraction, distance: hypot(p.x - a.x - dx * fraction, p.y - a.y - dy * fraction) };
 };
 
 export const insidePolygon = (p: Point, ring: readonly Point[]): boolean => {

@@ -1,21 +1,18 @@
 /** Map layout is pure, so that the prerendered page and the browser get the same result. */
 import type { LandRing, LonLat, MapAtlas, SignSpot } from '../atlas/mumbai.ts';
+import { placeBoards } from './boards.ts';
 import { bowedCable } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
-import { clearPins } from './clear-pins.ts';
-import { buriedShare, clashesOf, clearSigns, cutsUnder } from './clear-signs.ts';
-import type { UnplacedSign } from './clear-signs.ts';
 import { clipped, clockwise, smoothed, thinned } from './coast.ts';
 import { fitMarkers } from './fit.ts';
 import type { Marker } from './fit.ts';
-import { distance, grown, nearestOnSegment, overlaps, squareAround } from './geometry.ts';
+import { distance, grown, squareAround } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
-import type { PlaceModel } from './map-model.ts';
+import { placePins } from './pins.ts';
+import { COST } from './place.ts';
 import { PROJECTIONS } from './projection.ts';
-import { CASING, signMeasures, placeSign, signRect, signSize } from './sign-box.ts';
+import { signBox, signMeasures, signRect, signSize } from './sign-box.ts';
 import type { SignSize } from './sign-box.ts';
-import { buttonCentre, withFlags } from './tags.ts';
-import { textWidth } from './text-width.ts';
 
 export type LayoutKind = 'wide' | 'phone';
 
@@ -38,8 +35,7 @@ export interface SignText {
   readonly showsAge?: boolean;
   /** An extra line of text in the replica's label on the map. The label is made wide enough for it. */
   readonly note?: string;
-  /** Text that the leader badge must be wide enough to hold. Undefined if the badge is only an icon. */
-  readonly leaderBadgeText?: string;
+  readonly mayLead?: boolean;
   /** Set if the label ends with status lines: their number, and the longest text to reserve space for. */
   readonly status?: { readonly lines: number; readonly widestText: string };
 }
@@ -54,8 +50,6 @@ export interface SignBox {
   readonly valueSize: number;
   readonly paddingLeft: number;
   readonly connectorLine: readonly [Point, Point];
-  /** Bounds of the badge that marks the leader; a square if only its flag icon fits. */
-  readonly leaderBadge: Rect;
 }
 
 /** A closed outline: `ring` is thinned for normal drawing, `smoothedRing` has full detail for zooming. */
@@ -93,8 +87,6 @@ export interface MapLayout extends ViewportSize {
   readonly collapsedInto?: Readonly<Record<string, string>>;
   /** Zero-length links between hosts of the same site. They cannot be cut. */
   readonly sameSiteLinks: readonly { readonly fibre: ''; readonly a: string; readonly b: string }[];
-  /** The names of the places that have a client but no value label. */
-  readonly placeLabels: readonly (PlaceModel & { readonly rect: Rect })[];
   /** Zoom factor; 1 shows the whole map. */
   readonly zoom: number;
   readonly minLabelGap: number;
@@ -221,13 +213,6 @@ const fitProjection = (
 
 export const tagType = (layout: Pick<MapLayout, 'isPresenterView' | 'unitPx'>): number =>
   plateType(layout, 0.8);
-export const tagHeight = (layout: Pick<MapLayout, 'isPresenterView' | 'unitPx'>): number =>
-  1.4 * tagType(layout);
-
-export const tagWidth = (
-  layout: Pick<MapLayout, 'isPresenterView' | 'unitPx'>,
-  text = '',
-): number => tagHeight(layout) + (text === '' ? 0 : textWidth(`${text} `, tagType(layout)));
 
 /** Coastline points closer than this many pixels are merged. */
 export const COAST_GAP = 1.5;
@@ -332,10 +317,6 @@ function arrange(
       ? [bowedCable(fibre, { a, b }, from, to, curvature[bent] ?? curvature.phone)]
       : [];
   });
-  const boards = spotted.map(({ sign, defaultSpot }): UnplacedSign => ({
-    defaultSpot,
-    placeAt: (spot) => placeSign(sign, nodes[sign.text.host]!, spot, unitPx, size, measures),
-  }));
   const pinned = Object.entries(atlas.clients).map(([client, { at, pinOffset }]) => {
     const anchor = project(at);
     return {
@@ -344,36 +325,28 @@ function arrange(
       pin: { x: anchor.x + pinOffset.dx * unitPx, y: anchor.y + pinOffset.dy * unitPx },
     };
   });
-  const clients = clearPins(pinned, { ...viewport, nodes });
-  const around = { ...viewport, nodes, cables, clients };
-  const signs = clearSigns(boards, around);
-  const conflicts = clashesOf(around);
-  const othersOf = (rect: Rect) => signs.map((sign) => sign.rect).filter((other) => other !== rect);
-  // Count the labels whose centre lies over another host's node or label. A screen reader's click there could hit that host.
-  const obstructed = signs.filter((sign) => {
-    const otherNodes = Object.entries(nodes)
-      .filter(([host]) => host !== sign.host)
-      .map(([, node]) => squareAround(node, 0.4 * unitPx));
-    const centre = buttonCentre(sign, around);
-    return [...otherNodes, ...othersOf(sign.rect)].some((rect) => overlaps(centre, rect));
-  }).length;
-  // A label whose line passes through another label's node would be read as that node's.
-  const misleading = signs.filter(({ host, connectorLine: [from, to] }) =>
-    signs.some(
-      (other) =>
-        other.host !== host &&
-        nearestOnSegment(nodes[other.host]!, from, to).distance < 0.4 * unitPx,
-    ),
-  ).length;
-  const hidden = signs.reduce(
-    (sum, { rect }) => sum + conflicts(rect, othersOf(rect)).hidden + cutsUnder(rect, around),
-    obstructed + misleading,
+  const bare = {
+    ...viewport,
+    nodes,
+    cables,
+    cableWidth: kind === 'phone' ? 2.2 : 0.2 * unitPx,
+    offsetNodeIds: Object.keys(atlas.hostOffsets ?? {}),
+  };
+  const network = { ...bare, clients: placePins({ ...bare, clients: pinned, signs: [] }) };
+  const boxes = placeBoards(
+    network,
+    spotted.map(({ sign, defaultSpot }) => {
+      const rect = signRect(nodes[sign.text.host]!, defaultSpot, sign, unitPx);
+      // In a narrow viewport, not all boards fit beside the network.
+      const x = Math.max(0.35 * unitPx, Math.min(size.width - 0.35 * unitPx - rect.width, rect.x));
+      return { host: sign.text.host, rect: { ...rect, x } };
+    }),
   );
-  const buried = signs.reduce(
-    (sum, { rect }) => sum + buriedShare(rect, around, othersOf(rect)),
-    0,
+  const signs = spotted.map(({ sign }, i) =>
+    signBox(sign, nodes[sign.text.host]!, boxes[i]!.rect, unitPx, measures),
   );
-  return { project, around, signs, hidden, buried };
+  const faults = boxes.reduce((sum, { cost }) => sum + Math.floor(cost / COST.blemish), 0);
+  return { project, layout: { ...network, signs }, cost: faults * COST.blemish };
 }
 
 /** If labels overlap other things on the map, these smaller scales are tried in order. */
@@ -411,32 +384,21 @@ export const layOut = (
   let best = at(1);
   for (const share of SMALLER) {
     const isLast = share === SMALLER.at(-1);
-    if (isProjected || isLast ? best.buried === 0 : best.hidden === 0) break;
+    if (best.cost < (isProjected || isLast ? COST.astray : COST.blemish)) break;
     const smaller = at(share);
-    if ((smaller.buried - best.buried || smaller.hidden - best.hidden) < 0) best = smaller;
+    if (smaller.cost < best.cost) best = smaller;
   }
-  const { project, signs } = best;
-  // On a crowded map a label may cover a client's marker. Move the marker, since it is the smaller of the two.
-  const covering = [
-    ...overlays,
-    ...signs.map(({ rect }) => grown(rect, CASING * best.around.unitPx)),
-  ];
-  const clients = clearPins(best.around.clients, { ...best.around, overlays: covering });
-  const around = { ...best.around, clients };
-  const leaderBadgeText = texts.find((text) => text.leaderBadgeText)?.leaderBadgeText;
-  const badge = { width: tagWidth(around, leaderBadgeText), height: tagHeight(around) };
+  const { project, layout } = best;
   return {
-    ...around,
-    cableWidth: kind === 'phone' ? 2.2 : 0.2 * around.unitPx,
-    signs: withFlags(signs, around, leaderBadgeText ? badge : null),
+    ...layout,
+    // On a crowded map a board may cover a pin. The pin moves, since it is the smaller of the two.
+    clients: placePins(layout),
     ...landShapes(atlas, size, project),
-    offsetNodeIds: Object.keys(atlas.hostOffsets ?? {}),
     sameSiteLinks: Object.entries(atlas.attachedNodeByHost ?? {}).map(([a, b]) => ({
       fibre: '',
       a,
       b,
     })),
-    placeLabels: [],
     zoom: 1,
   };
 };

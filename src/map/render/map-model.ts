@@ -25,10 +25,13 @@ export interface SignModel {
   /** For a city that a partition splits in two: what each side shows, instead of `value`. */
   readonly valuesBySide?: readonly { readonly side: SideColour; readonly text: string }[];
   readonly isLeader: boolean;
-  /** True while the replica asks for votes. It then has a hollow leader badge. */
+  /** True while the replica asks for votes. It then has a hollow flag. */
   readonly isCandidate?: boolean;
   readonly leaderBadgeText?: string;
-  readonly widestBadgeText?: string;
+  /** For a leader that cannot get a write confirmed: the words that say so. */
+  readonly cannotConfirm?: string;
+  /** True if a label that is only a name keeps room for a flag. */
+  readonly mayLead?: boolean;
   /** The replicas at one site that share this value label. Each gets a status light. Undefined for a single replica. */
   readonly replicas?: readonly SignModel[];
   /** If set, the label is sized to fit this text instead of `value`. */
@@ -89,6 +92,29 @@ export interface PersonModel {
 export interface PlaceModel {
   readonly node: string;
   readonly name: string;
+}
+
+/** What decides where a tag stands. */
+export interface TagShape {
+  readonly id: string;
+  /** `subject` is a host, a pin's client, or the link that the tag or its message is on. */
+  readonly on: 'board' | 'node' | 'pin' | 'link' | 'message';
+  readonly subject: string;
+  /** Where on the link, in thousandths of its length. */
+  readonly position?: number;
+  readonly text: string;
+  /** Room before the text, in multiples of the type's size. */
+  readonly iconWidth?: number;
+  /** Other tags are left out if there is no room. */
+  readonly isRequired?: boolean;
+}
+
+export type Tone = 'plain' | 'active' | 'wait' | 'bad';
+
+export interface TagModel extends TagShape {
+  readonly tone?: Tone;
+  /** For screen readers. A tag without it repeats what is said elsewhere, and is hidden from them. */
+  readonly label?: string;
 }
 
 export interface LabelVariants {

@@ -1,4 +1,4 @@
-/** Places the map's floating labels: names of partition sides, the quorum counter and a cut's preview. */
+/** Asks for a place for the labels of a partition's sides and for counters, and positions a cut's preview. */
 import { polygonContains, polygonHull } from 'd3';
 import type { Point, Rect } from './geometry.ts';
 import { thinned } from './coast.ts';
@@ -12,35 +12,25 @@ import {
   squareAround,
 } from './geometry.ts';
 import { HULL_RADIUS } from './hulls.ts';
-import { plateType } from './layout.ts';
+import type { Boards, LabelRequest } from './labels.ts';
+import { plateType, tagType } from './layout.ts';
 import type { MapLayout, ViewportSize } from './layout.ts';
 import type { ChipModel, CounterModel, LabelVariants } from './map-model.ts';
-import { freeSpot, obstaclesOf, pointRect } from './spots.ts';
+import { COST, beside } from './place.ts';
 import { textWidth } from './text-width.ts';
 
 /** What decides where a side's label stands. It leaves out the current statement, so that the label stays put. */
-export type ChipShape = Pick<
+type ChipShape = Pick<
   ChipModel,
   'group' | 'name' | 'replicaCountText' | 'shortCountText' | 'widestStatement' | 'hosts'
 >;
 
 /** The parts of a side's label: which replica count follows the name, and the line under it. */
-export interface ChipForm {
+interface ChipForm {
   /** The number of lines that the name takes. */
   readonly nameLineCount: 0 | 1 | 2;
   readonly count: 'replicaCountText' | 'shortCountText';
   readonly line: keyof LabelVariants | null;
-}
-
-export interface PlacedChip {
-  readonly chip: ChipShape;
-  readonly rect: Rect;
-  readonly form: ChipForm;
-}
-
-export interface Plates {
-  readonly sideLabels: readonly PlacedChip[];
-  readonly quorumCounter: Rect | null;
 }
 
 export const counterType = (layout: MapLayout): number => plateType(layout, 0.9, 0);
@@ -53,7 +43,7 @@ export const chipType = (layout: MapLayout): { readonly title: number; readonly 
 export const CHIP_LEADING = 1.3;
 
 /** The forms of a side's label, fullest first. */
-const FORMS: readonly ChipForm[] = [
+export const FORMS: readonly ChipForm[] = [
   ...(
     [
       { count: 'replicaCountText', line: 'detail' },
@@ -92,13 +82,15 @@ function chipSize(layout: MapLayout, chip: ChipShape, form: ChipForm): ViewportS
   };
 }
 
-export const middleOf = (points: readonly Point[]): Point => ({
+const middleOf = (points: readonly Point[]): Point => ({
   x: points.reduce((sum, p) => sum + p.x, 0) / Math.max(1, points.length),
   y: points.reduce((sum, p) => sum + p.y, 0) / Math.max(1, points.length),
 });
 
 /** Maximum distance in drawing units from a side's label to one of the side's nodes or value labels. */
-const CHIP_REACH = { wide: 5, phone: 1.5 };
+const CHIP_REACH = 5;
+/** Text without a plate is illegible on a link, so every shorter form is tried first. */
+const ON_A_LINK = 5000;
 /** The width of a city with its racks, in drawing units. */
 const CITY = 4;
 
@@ -125,93 +117,74 @@ const isBesideOtherSide = ({ signs, unitPx }: MapLayout, chip: ChipShape, spot: 
       Math.abs(spot.y + spot.height / 2 - rect.y - rect.height / 2) < rect.height / 2,
   );
 
-/** Places a side's label, in the fullest form that fits nearer to that side than to any other. */
-function placeChip(layout: MapLayout, chip: ChipShape, taken: readonly Rect[]): PlacedChip[] {
+/** A side's label, in the fullest form that fits. Null if the side is out of view. */
+export function sideRequest(
+  layout: MapLayout,
+  boards: Boards,
+  chip: ChipShape,
+): LabelRequest | null {
+  const { unitPx, nodes, minLabelGap } = layout;
+  const isPhone = layout.kind === 'phone';
+  const isSmall = isPhone || layout.isPresenterView;
+  const viewport = { x: 0, y: 0, width: layout.width, height: layout.height };
+  const seen = chip.hosts.flatMap((host) => nodes[host] ?? []).filter((at) => holds(viewport, at));
+  if (seen.length === 0) return null;
   const things = [
-    ...Object.entries(layout.nodes).map(([host, at]) => ({ host, rect: pointRect(at) })),
+    ...Object.entries(nodes).map(([host, at]) => ({ host, rect: squareAround(at, 0) })),
     ...layout.signs,
   ];
   const side = (isOwn: boolean): Rect[] =>
     things.filter(({ host }) => chip.hosts.includes(host) === isOwn).map(({ rect }) => rect);
-  const subjectRects = side(true);
+  const subject = side(true);
   // A rack that is cut off stands amid its city, so its label cannot keep away from the city's other nodes.
   const isRack = chip.hosts.every((host) => layout.offsetNodeIds.includes(host));
   const isApart = (rect: Rect): boolean =>
-    subjectRects.every((one) => gapBetween(one, rect) > CITY * layout.unitPx);
-  const request = {
-    subjectRects,
-    unrelatedRects: side(false).filter((rect) => !isRack || isApart(rect)),
-    near: middleOf(chip.hosts.flatMap((host) => layout.nodes[host] ?? [])),
-    sideHosts: chip.hosts,
-    maxDistance: CHIP_REACH[layout.kind] * layout.unitPx,
-  };
-  // Any replica may become the leader, so the badges' places are kept free where there is room.
-  const flags = layout.signs.map(({ leaderBadge }) => leaderBadge);
-  const isSmall = layout.kind === 'phone' || layout.isPresenterView;
+    subject.every((one) => gapBetween(one, rect) > CITY * unitPx);
   const forms = FORMS.filter(
     ({ line, count, nameLineCount }) =>
       !(isSmall && (line === 'detail' || count === 'replicaCountText')) &&
       (line === null || chip.widestStatement !== null) &&
       (nameLineCount < 2 || chip.name.includes(' ')),
   );
-  // Background clients stand around the nodes.
-  const crowds = Object.values(layout.nodes).map((node) => squareAround(node, 0.7 * layout.unitPx));
-  const outline = layout.lands.find(({ kind }) => kind === 'country')?.polygon ?? [];
-  const roomy = {
-    obstacles: isSmall ? taken : [...taken, ...flags, ...crowds],
-    clearOf: thinned(outline, 0.5 * layout.unitPx),
-  };
-  const fullest = forms.filter(
-    ({ line, nameLineCount }) => nameLineCount > 0 && line === forms[0]!.line,
+  const outline = thinned(
+    layout.lands.find(({ kind }) => kind === 'country')?.polygon ?? [],
+    0.5 * unitPx,
   );
-  // There is no room between a country's cities, so the label lines up under or over one of its side's value labels.
-  const boards = layout.signs.filter(({ host }) => outline.length > 0 && chip.hosts.includes(host));
-  const aligned = (form: ChipForm): Point[] => {
-    const [{ height }, air] = [chipSize(layout, chip, form), layout.minLabelGap + 1];
-    return [
-      ...boards.map(({ rect }) => ({ x: rect.x, y: rect.y + rect.height + air })),
-      ...boards.map(({ rect }) => ({ x: rect.x, y: rect.y - height - air })),
-    ];
-  };
-  const { isInside, isOffEdge } = hullTests(layout, chip.hosts);
-  // On a phone, a short label inside its side is better than a full one outside it.
-  const inner =
-    layout.kind === 'phone' ? forms.filter(({ nameLineCount }) => nameLineCount === 1) : fullest;
-  const tries = [
-    ...fullest.map((form) => ({ form, ...roomy, obstacles: taken, among: aligned(form) })),
-    ...inner.map((form) => ({ form, obstacles: taken, isAllowed: isInside })),
-    ...[
-      ...fullest.map((form) => ({ form, ...roomy })),
-      ...forms.map((form) => ({ form, obstacles: taken })),
-    ].flatMap((one) => [{ ...one, isAllowed: isOffEdge }, one]),
-    { form: FORMS.at(-1)!, obstacles: taken, mayCrossCables: true },
+  // Background clients stand around the nodes, and any board may get a tab for its flag.
+  const busy = [
+    ...Object.values(nodes).map((node) => squareAround(node, 1.1 * unitPx)),
+    ...boards.map(({ parts: [rect] }) => ({ ...rect, y: rect.y - 1.5 * tagType(layout) })),
   ];
-  for (const { form, ...rules } of tries) {
-    const wanted = { ...request, ...rules, size: chipSize(layout, chip, form) };
-    const rect = freeSpot(layout, wanted);
-    if (!rect) continue;
-    const isAllowed = (spot: Rect): boolean => !isBesideOtherSide(layout, chip, spot);
-    const clearer =
-      layout.kind === 'phone' && !isAllowed(rect) && !isInside(rect)
-        ? freeSpot(layout, { ...wanted, isAllowed, maxDistance: CHIP_REACH.wide * layout.unitPx })
-        : null;
-    return [{ chip, rect: clearer ?? rect, form }];
-  }
-  return [];
-}
-
-/** Positions the labels of a partition's sides, avoiding the `reserved` areas. */
-export function placeChips(
-  layout: MapLayout,
-  chips: readonly ChipShape[],
-  reserved: readonly Rect[],
-): PlacedChip[] {
-  const taken = [...obstaclesOf(layout), ...reserved];
-  return chips.flatMap((chip) => {
-    const placed = placeChip(layout, chip, taken);
-    taken.push(...placed.map(({ rect }) => rect));
-    return placed;
-  });
+  const { isInside, isOffEdge } = hullTests(layout, chip.hosts);
+  // There is no room between a country's cities, so the label lines up under or over one of its side's boards.
+  const aligned = boards.filter(({ host }) => outline.length > 0 && chip.hosts.includes(host));
+  return {
+    forms: forms.map((form, i) => ({
+      ...chipSize(layout, chip, form),
+      variant: FORMS.indexOf(form),
+      cost: (form.nameLineCount === 0 ? 3000 : form.line === forms[0]!.line ? 0 : 400) + 30 * i,
+    })),
+    subject,
+    rivals: side(false).filter((rect) => !isRack || isApart(rect)),
+    corners: (size) =>
+      [2, 0].flatMap((i) =>
+        aligned.map(({ parts }) => beside(parts[0], minLabelGap + 1)(size)[i]!),
+      ),
+    near: middleOf(seen),
+    reach: CHIP_REACH,
+    gap: minLabelGap,
+    crossingCost: ON_A_LINK,
+    extraCost(rect) {
+      if (aligned.some(({ parts }) => parts[0].x === rect.x)) return 0;
+      const isCrowded =
+        busy.some((one) => overlaps(one, rect)) || outline.some((point) => holds(rect, point));
+      const cost = isCrowded ? 30 : 0;
+      if (outline.length > 0 || isInside(rect)) return cost;
+      const misleads = isPhone && isBesideOtherSide(layout, chip, rect);
+      // On a phone, a short label inside its side is better than a full one outside it.
+      return cost + (isPhone ? 700 : 150) + (isOffEdge(rect) ? 0 : 30) + (misleads ? 200 : 0);
+    },
+  };
 }
 
 /** Maximum distance in drawing units from the quorum counter to its host, so that it clearly belongs to that host. */
@@ -219,41 +192,31 @@ const COUNTER_REACH = 6;
 /** A counter keeps off its host's election timeout. */
 const RING_REACH = { node: 0.9, city: 1.6 };
 
-/** Positions a counter outside the `taken` areas, nearer to its host than to another site if it can. Null if there is no room. */
-export function placeCounter(
-  layout: MapLayout,
-  counter: Omit<CounterModel, 'have'> | null,
-  taken: readonly Rect[],
-  mayCrossCables = false,
-): Rect | null {
-  const node = counter && layout.nodes[counter.host];
+export function counterRequest(layout: MapLayout, counter: CounterModel): LabelRequest | null {
+  const node = layout.nodes[counter.host];
   if (!node) return null;
   const [{ unitPx }, type] = [layout, counterType(layout)];
   const width = Math.ceil((counter.of * 1.05 + 1.7) * unitPx + textWidth(counter.text, type));
   const ring = RING_REACH[layout.collapsedInto?.[counter.host] ? 'city' : 'node'] * unitPx;
   // The wedge that points to the host must not hide a client.
-  const isAllowed = (rect: Rect): boolean =>
-    layout.clients.every(({ pin }) => {
-      const [from, to] = [distance(pin, node), distanceToRect(pin, rect)];
-      return from + to > distanceToRect(node, rect) + 0.8 * unitPx;
-    });
-  const obstacles = [...obstaclesOf(layout), ...taken];
-  const request = {
-    size: { width, height: Math.ceil(Math.max(1.8 * unitPx, 1.5 * type)) },
-    near: { x: node.x, y: node.y + 0.5 * unitPx },
-    subjectRects: [pointRect(node)],
-    unrelatedRects: Object.values(layout.nodes)
+  const hidesPin = (rect: Rect): boolean =>
+    layout.clients.some(
+      ({ pin }) =>
+        distance(pin, node) + distanceToRect(pin, rect) <=
+        distanceToRect(node, rect) + 0.8 * unitPx,
+    );
+  return {
+    forms: [{ width, height: Math.ceil(Math.max(1.8 * unitPx, 1.5 * type)) }],
+    subject: [squareAround(node, 0)],
+    rivals: Object.values(layout.nodes)
       .filter((other) => distance(other, node) > CITY * unitPx)
-      .map(pointRect),
-    maxDistance: COUNTER_REACH * unitPx,
-    obstacles: [...obstacles, squareAround(node, ring)],
+      .map((other) => squareAround(other, 0)),
+    near: node,
+    reach: COUNTER_REACH,
+    gap: layout.minLabelGap,
+    crossingCost: ON_A_LINK,
+    extraCost: (rect) => (distanceToRect(node, rect) < ring || hidesPin(rect) ? COST.blemish : 0),
   };
-  const anywhere = { ...request, unrelatedRects: [], obstacles };
-  return (
-    freeSpot(layout, { ...request, isAllowed }) ??
-    (mayCrossCables ? freeSpot(layout, { ...request, isAllowed, mayCrossCables }) : null) ??
-    freeSpot(layout, { ...anywhere, mayCrossCables })
-  );
 }
 
 /** Pixels between the pointer and the bubble above it that previews a cut. */

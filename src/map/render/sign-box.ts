@@ -1,12 +1,16 @@
 import type { SignSpot } from '../atlas/mumbai.ts';
 import { ageLine, letterIn } from './age-line.ts';
 import { CELL, flapCellCount } from './flap.ts';
-import type { Point, Rect } from './geometry.ts';
+import { grown, squareAround } from './geometry.ts';
+import type { Point, Rect, Size } from './geometry.ts';
 import type { LayoutKind, PresenterScale, SignBox, SignText, ViewportSize } from './layout.ts';
 import { textWidth } from './text-width.ts';
 
-/** Width of the frame drawn around a label, in drawing units. */
-export const CASING = 0.12;
+/** A board with the frame that is drawn around it. */
+export const casingOf = (rect: Rect, unit: number): Rect => grown(rect, 0.12 * unit);
+
+/** The room for a flag at the end of the name's band, as a share of the band's height. */
+export const FLAG_ROOM = 0.85;
 
 export interface SignMeasures {
   readonly nameSize: number;
@@ -117,7 +121,8 @@ export const signSize = (
 ): SignSize => {
   const name = presenter || kind === 'phone' ? text.shortName : text.name;
   if (text.isNameOnly) {
-    const width = textWidth(name, nameSizeOf(m, unit)) + 2 * m.paddingLeft * unit;
+    const end = text.mayLead ? FLAG_ROOM * m.headerHeight : m.paddingLeft;
+    const width = textWidth(name, nameSizeOf(m, unit)) + (m.paddingLeft + end) * unit;
     return { text, name, width: Math.ceil(width), height: m.headerHeight * unit };
   }
   const cell = CELL * LEAST_VALUE[presenter === 'part' ? 'wide' : kind];
@@ -127,8 +132,7 @@ export const signSize = (
   const width = Math.max(
     textWidth(text.note ?? '', letterIn(line)) + 2 * m.paddingLeft * unit,
     textWidth(text.status?.widestText ?? '', letterIn(status)) + 1.2 * unit,
-    // The band has room for the leader's flag after the name.
-    textWidth(name, nameSizeOf(m, unit)) + (m.paddingLeft + 0.85 * m.headerHeight) * unit,
+    textWidth(name, nameSizeOf(m, unit)) + (m.paddingLeft + FLAG_ROOM * m.headerHeight) * unit,
     (m.paddingLeft + cells * cell + lampsWidth(text.replicaCount ?? 1)) * unit,
     m.minWidth * unit,
   );
@@ -150,37 +154,46 @@ export const signRect = (node: Point, spot: SignSpot, sign: SignSize, unit: numb
   return { x, y: spot.side === 'north' ? y - height : y, width, height };
 };
 
-const stemOf = (node: Point, rect: Rect, side: SignSpot['side'], unit: number): [Point, Point] => {
-  const level = Math.max(rect.y + 0.4 * unit, Math.min(rect.y + rect.height - 0.4 * unit, node.y));
-  if (side === 'west') return [node, { x: rect.x + rect.width, y: level }];
-  if (side === 'east') return [node, { x: rect.x, y: level }];
-  const y = side === 'north' ? rect.y + rect.height : rect.y;
-  // Keep the connecting line vertical if possible. Otherwise attach it near the label's closest corner.
-  const x = Math.max(rect.x + 0.9 * unit, Math.min(rect.x + rect.width - 0.9 * unit, node.x));
-  return [node, { x, y }];
-};
+/** The line from a node to the side of its board that faces it. It is level or upright if it can be. */
+export function stemOf(node: Point, { x, y, width, height }: Rect, unit: number): [Point, Point] {
+  const within = (at: number, from: number, length: number, inset: number): number =>
+    Math.max(from + inset * unit, Math.min(from + length - inset * unit, at));
+  const edge = { x: within(node.x, x, width, 0), y: within(node.y, y, height, 0) };
+  return Math.abs(edge.x - node.x) >= Math.abs(edge.y - node.y)
+    ? [node, { x: edge.x, y: within(node.y, y, height, 0.4) }]
+    : [node, { x: within(node.x, x, width, 0.9), y: edge.y }];
+}
 
-export const placeSign = (
+export const signBox = (
   sign: SignSize,
   node: Point,
-  spot: SignSpot,
+  rect: Rect,
   unit: number,
-  viewport: ViewportSize,
   m: SignMeasures,
-): Omit<SignBox, 'leaderBadge'> => {
-  const corner = signRect(node, spot, sign, unit);
-  // Clamp to the viewport: in a narrow one, not all value labels fit beside the network.
-  const most = viewport.width - 0.35 * unit - sign.width;
-  const x = Math.max(0.35 * unit, Math.min(most, corner.x));
-  const rect = { x, y: corner.y, width: sign.width, height: sign.height };
-  return {
-    host: sign.text.host,
-    rect,
-    name: sign.name,
-    headerHeight: m.headerHeight * unit,
-    nameSize: nameSizeOf(m, unit),
-    valueSize: m.valueSize * unit,
-    paddingLeft: m.paddingLeft * unit,
-    connectorLine: stemOf(node, rect, spot.side, unit),
-  };
-};
+): SignBox => ({
+  host: sign.text.host,
+  rect,
+  name: sign.name,
+  headerHeight: m.headerHeight * unit,
+  nameSize: nameSizeOf(m, unit),
+  valueSize: m.valueSize * unit,
+  paddingLeft: m.paddingLeft * unit,
+  connectorLine: stemOf(node, rect, unit),
+});
+
+/** The focus ring lies 5 px outside the label, or nearer where the edge of the map would cut it off. */
+export function focusRingOf(rect: Rect, { width, height }: Size): Rect {
+  const [right, bottom] = [rect.x + rect.width, rect.y + rect.height];
+  return grown(rect, Math.max(0, Math.min(5, rect.x, rect.y, width - right, height - bottom)));
+}
+
+/** A small square at the centre of a replica's map button. Assistive tools click there, so nothing may cover it. */
+export function buttonCentre(board: Rect, node: Point, map: Size & { unitPx: number }): Rect {
+  const [rect, hit] = [focusRingOf(board, map), 0.9 * map.unitPx];
+  const middle = (from: number, length: number, at: number): number =>
+    (Math.min(from, at - hit) + Math.max(from + length, at + hit)) / 2;
+  return squareAround(
+    { x: middle(rect.x, rect.width, node.x), y: middle(rect.y, rect.height, node.y) },
+    2,
+  );
+}

@@ -4,6 +4,7 @@ import type { CableCurve } from './cable-curve.ts';
 import { clipped, thinned } from './coast.ts';
 import { holds } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
+import type { Labels } from './labels.ts';
 import { COAST_GAP, frameOf } from './layout.ts';
 import type { MapLayout, Outline, SignBox, ViewportSize } from './layout.ts';
 import { isWholeMap } from './view.ts';
@@ -34,7 +35,6 @@ const closerSign = (sign: SignBox, seen: (p: Point) => Point): SignBox => {
   return {
     ...sign,
     rect: shifted(sign.rect, by),
-    leaderBadge: shifted(sign.leaderBadge, by),
     connectorLine: [at, { x: foot.x + by.x, y: foot.y + by.y }],
   };
 };
@@ -62,14 +62,28 @@ export const zoomedLayout = (whole: MapLayout, view: MapViewTransform): MapLayou
     }),
     lands: whole.lands.map(closer).filter(({ polygon }) => polygon.length > 2),
     lakes: whole.lakes.map(closer).filter(({ polygon }) => polygon.length > 2),
-    placeLabels: whole.placeLabels.map((name) => {
-      const was = whole.nodes[name.node]!;
-      const at = seen(was);
-      return { ...name, rect: shifted(name.rect, { x: at.x - was.x, y: at.y - was.y }) };
-    }),
     zoom: view.zoom,
   };
 };
+
+/** Moves labels that were placed in one view along with their subjects, while a gesture changes the view. */
+export const carriedLabels = (
+  labels: Labels,
+  size: ViewportSize,
+  from: MapViewTransform,
+  to: MapViewTransform,
+): Labels =>
+  new Map(
+    [...labels].map(([id, label]) => {
+      const { x, y } = label.anchor;
+      const anchor = seenAt(to, size, {
+        x: (x - from.x * size.width) / from.zoom,
+        y: (y - from.y * size.height) / from.zoom,
+      });
+      const rect = shifted(label.rect, { x: anchor.x - x, y: anchor.y - y });
+      return [id, { ...label, anchor, rect }];
+    }),
+  );
 
 /** The space in pixels that a button on a cable needs around its centre: `x` to each side, `y` above and below. */
 const ACTION_ROOM = { x: 90, y: 30 };

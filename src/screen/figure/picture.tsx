@@ -9,16 +9,16 @@ import { mechanismAt } from '../../app/lesson/lesson-steps.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import type { MapStageProps } from '../../map/components/map-stage.tsx';
+import { tagLayers } from '../../map/components/map-tags.tsx';
 import type { FrameSource } from '../../map/components/use-painter.ts';
-import type { ChipModel, MapModel } from '../../map/render/map-model.ts';
+import type { ChipModel, MapModel, TagModel } from '../../map/render/map-model.ts';
 import { StepFigureView } from '../../views/lessons/figure.tsx';
 import { loadLearn } from '../../views/lessons/text/load.ts';
 import { LazyMechanism } from '../../views/mechanism/lazy-mechanism.tsx';
 import { LiveMap } from '../map/map-wiring.tsx';
 import { showsWrites } from '../writes/shows-writes.ts';
 import { Writes } from '../writes/writes.tsx';
-import { pinTagLayers, pinTags } from './pin-tags.tsx';
-import type { PinTag } from './pin-tags.tsx';
+import { pinTags } from './pin-tags.ts';
 import type { FigureMessages } from './text/en.ts';
 
 export function Picture(props: {
@@ -91,7 +91,7 @@ function FigureMap({
       onView: undefined,
       kind: 'phone',
       role: 'group',
-      ...(tags !== '[]' && { highlights: pinTagLayers(JSON.parse(tags) as PinTag[]) }),
+      ...(tags !== '[]' && { highlights: tagLayers(JSON.parse(tags) as TagModel[]) }),
       canDraw: !isLocked,
       // In a picture that stands still, heartbeats would be unexplained marks.
       frameSource: () => {

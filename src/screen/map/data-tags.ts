@@ -2,9 +2,9 @@
 import type { Scenario } from '../../engine/index.ts';
 import { focusOf } from '../../app/run/focus.ts';
 import type { RunSummary } from '../../app/state/state.ts';
-import type { SignModel } from '../../map/render/map-model.ts';
+import type { SignModel, Tone } from '../../map/render/map-model.ts';
 import { count, rupees } from '../../i18n/format.ts';
-import { LONG_QUEUE, type Tone } from '../../map/components/map-crowd.tsx';
+import { LONG_QUEUE } from '../../map/components/map-crowd.tsx';
 import type { FlowWords } from '../../wording/flow-text.ts';
 
 export interface DataTag {

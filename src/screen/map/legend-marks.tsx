@@ -2,16 +2,18 @@ import { useEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
 import { MUMBAI } from '../../map/atlas/mumbai.ts';
 import { pathOf } from '../../map/render/geometry.ts';
-import { layOut, tagHeight, tagWidth } from '../../map/render/layout.ts';
+import { tagSize } from '../../map/render/labels.ts';
+import { layOut, tagType } from '../../map/render/layout.ts';
 import type { MapLayout } from '../../map/render/layout.ts';
 import type {
   DotModel,
   ReplicaLampState as LampState,
   SignModel,
+  Tone,
 } from '../../map/render/map-model.ts';
 import { paintMessages, routesOf } from '../../map/render/paint.ts';
 import { paintRings } from '../../map/render/paint-rings.ts';
-import { signMeasures, placeSign, signSize } from '../../map/render/sign-box.ts';
+import { signBox, signMeasures, signSize } from '../../map/render/sign-box.ts';
 import { chevron, straightCurve, wavePath } from '../../map/render/fault-marks.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { rupees } from '../../i18n/format.ts';
@@ -19,20 +21,14 @@ import type { LegendMessages } from './text/en.ts';
 import { personInitial, placeName } from '../../i18n/names.ts';
 import { useMessages } from '../../kit/context.ts';
 import { MapCables } from '../../map/components/map-cables.tsx';
-import {
-  ClientMarks,
-  QueueTag,
-  TextTag,
-  queueSize,
-  textTagSize,
-} from '../../map/components/map-crowd.tsx';
-import type { Tone } from '../../map/components/map-crowd.tsx';
+import { ClientMarks, QUEUE_WIDTH, QueueTag } from '../../map/components/map-crowd.tsx';
+import { TextTag } from '../../map/components/map-tags.tsx';
 import { LagRing } from '../../map/components/map-lag.tsx';
 import { MapHulls } from '../../map/components/map-hulls.tsx';
 import { MapNodes } from '../../map/components/map-nodes.tsx';
 import { MapPeople } from '../../map/components/map-people.tsx';
 import { MapCounter } from '../../map/components/map-plates.tsx';
-import { SignBoard, LeaderTag } from '../../map/components/map-signs.tsx';
+import { SignBoard } from '../../map/components/map-signs.tsx';
 import { StatusLamp } from '../../map/components/status-lamps.tsx';
 import { readPalette } from '../../map/components/palette.ts';
 import { StopBadge } from '../../views/faults/map-marks.tsx';
@@ -64,7 +60,7 @@ const SAMPLE_LAYOUT: MapLayout = {
 const RING_LAYOUT: MapLayout = { ...SAMPLE_LAYOUT, nodes: { a: MIDDLE } };
 const NONE = new Set<string>();
 
-function sign(words: Messages, stale: boolean, amount = 600): ReactNode {
+function sign(words: Messages, stale: boolean, amount = 600, isLeader = false): ReactNode {
   const name = placeName(words, 'worli');
   const text = { host: 'worli', name, shortName: name, value: rupees(amount) };
   const model: SignModel = {
@@ -72,29 +68,15 @@ function sign(words: Messages, stale: boolean, amount = 600): ReactNode {
     stale,
     isNegative: amount < 0,
     statusLight: 'running',
-    isLeader: false,
+    isLeader,
     ariaLabel: '',
     dimmed: false,
   };
   const unitPx = 9.6;
   const measures = signMeasures('phone', false, []);
   const size = signSize(text, 'phone', unitPx, false, measures);
-  const corner = { x: (WIDTH - size.width) / 2, y: (HEIGHT - size.height) / 2 };
-  const box = placeSign(
-    size,
-    corner,
-    { side: 'south', dx: 0, dy: 0 },
-    unitPx,
-    SAMPLE_LAYOUT,
-    measures,
-  );
-  return (
-    <SignBoard
-      box={{ ...box, leaderBadge: box.rect }}
-      sign={model}
-      layout={{ ...SAMPLE_LAYOUT, unitPx }}
-    />
-  );
+  const box = signBox(size, MIDDLE, centred(size), unitPx, measures);
+  return <SignBoard box={box} sign={model} layout={{ ...SAMPLE_LAYOUT, unitPx }} />;
 }
 
 const lamp = (state: LampState): ReactNode => (
@@ -121,12 +103,7 @@ const centred = ({ width, height }: { width: number; height: number }) => ({
 });
 
 const tag = (text: string, tone: Tone): ReactNode => (
-  <TextTag
-    layout={SAMPLE_LAYOUT}
-    rect={centred(textTagSize(SAMPLE_LAYOUT, text))}
-    text={text}
-    tone={tone}
-  />
+  <TextTag id="" rect={centred(tagSize(text, tagType(SAMPLE_LAYOUT)))} text={text} tone={tone} />
 );
 
 const TAGS = {
@@ -195,24 +172,12 @@ function sample(mark: Mark, words: Messages): ReactNode {
     case 'paused':
     case 'crashed':
       return lamp(mark);
-    case 'leader': {
-      const leaderBadge = centred({
-        width: tagWidth(SAMPLE_LAYOUT, words.map.leader),
-        height: tagHeight(SAMPLE_LAYOUT),
-      });
-      return (
-        <LeaderTag
-          layout={SAMPLE_LAYOUT}
-          box={{ host: '', rect: leaderBadge, leaderBadge }}
-          text={words.map.leader}
-        />
-      );
-    }
+    case 'leader':
+      return sign(words, false, 600, true);
     case 'queue':
       return (
         <QueueTag
-          layout={SAMPLE_LAYOUT}
-          rect={centred(queueSize(SAMPLE_LAYOUT, '00'))}
+          rect={centred(tagSize('5', tagType(SAMPLE_LAYOUT), QUEUE_WIDTH))}
           queueLength={5}
           text="5"
         />
@@ -224,7 +189,6 @@ function sample(mark: Mark, words: Messages): ReactNode {
       const counter = { host: '', have: 2, of: 3, text: '' };
       return (
         <MapCounter
-          sideLabels={[]}
           layout={SAMPLE_LAYOUT}
           className={`map-${mark}`}
           counter={counter}

@@ -275,7 +275,7 @@ function signs(
       isLeader,
       ...(isCandidate && { isCandidate }),
       ...(leaderBadgeText !== undefined && { leaderBadgeText }),
-      widestBadgeText: leadsIn(10),
+      ...(isLeader && refuses && { cannotConfirm: words.map.cannotConfirm }),
       stale,
       // The accessible name uses the visible place name, so that voice control matches it.
       ariaLabel: words.map.sign({

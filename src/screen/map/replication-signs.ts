@@ -113,7 +113,6 @@ export function withReplication(
   return {
     ...sign,
     status: { lines, widestText, brief, priority: rankOf(now), ...gaugeOf(now) },
-    widestBadgeText: words.primary,
     ...(sign.isLeader && { leaderBadgeText: words.primary }),
     ...(now.role === 'primary' && now.primaryCount > 1 && { isRivalPrimary: true }),
     ariaLabel: sign.ariaLabel.includes(above)

@@ -19,7 +19,7 @@ export function withLeaderName(sign: SignModel, name: string | null): SignModel 
   if (leaderBadgeText === undefined || (name && !sign.isLeader)) return sign;
   const ariaLabel = sign.ariaLabel.replace(`, ${leaderBadgeText}`, () => (name ? `, ${name}` : ''));
   return name
-    ? { ...rest, ariaLabel, leaderBadgeText: name, widestBadgeText: name }
+    ? { ...rest, ariaLabel, leaderBadgeText: name }
     : { ...rest, ariaLabel, isLeader: false, isCandidate: false };
 }
 
@@ -31,7 +31,7 @@ export function storySigns(
   { map }: Messages,
   signs: readonly SignModel[],
   inUse: readonly SignModel[],
-  { boards, isCompact, widestBadgeText }: StoryMap,
+  { boards, isCompact, leaderName }: StoryMap,
 ): readonly SignModel[] {
   const valued = inUse.filter((sign) =>
     (sign.replicas ?? [sign]).some(({ host, isFlow, value }) =>
@@ -47,7 +47,7 @@ export function storySigns(
       ...rest,
       // No story explains this lamp, and its mechanism view says which requests are refused.
       ...(sign.statusLight === 'read-only' && { statusLight: 'running' as const }),
-      ...(widestBadgeText && { widestBadgeText }),
+      mayLead: leaderName !== null,
       detail: valued.includes(sign) && !isCrowded ? 'value' : 'name',
     };
   });

@@ -2,10 +2,13 @@ import { BREAKPOINTS } from '../../kit/breakpoints.ts';
 
 const STEP = 8;
 const MARGIN = 4;
-/** Covering a control is this many times worse than covering as much text. */
+/** Covering a control, a replica or a replica's row is this many times worse than covering as much text. */
 const CONTROL_WEIGHT = 1000;
 const CONTROLS =
   ':is(a[href], button, input, select, summary, .map-snip):not(.toast *, [inert] *, details:not([open]) > * *)';
+const REPLICAS = '.map-board-casing, .map-node, .map-junction, .mechanism-frame tbody :is(th, td)';
+/** A toast that finds no room wraps its text, and tries again. */
+const WIDTHS = ['', '24rem', '17rem'];
 
 interface Box {
   readonly left: number;
@@ -22,18 +25,17 @@ const overlap = (a: Box, b: Box): number =>
 const coveredBy = (toast: Box, boxes: readonly Box[]): number =>
   boxes.reduce((sum, box) => sum + overlap(toast, box), 0);
 
-/** Returns the [right, up] offset that moves `toast` within `area` clear of `controls` and, if it can, of `texts`. */
+/** Returns the offset that moves `toast` within `area` clear of `controls` and, if it can, of `texts`. */
 export function toastOffset(
   toast: Box,
   area: Box,
   texts: readonly Box[],
   controls: readonly Box[] = [],
-): readonly [number, number] {
+): { readonly x: number; readonly up: number; readonly covered: number } {
   const rises = [0];
   for (let up = STEP; toast.top - up >= area.top; up += STEP) rises.push(up);
   for (let down = STEP; toast.bottom + down <= area.bottom; down += STEP) rises.push(-down);
-  let best: readonly [number, number] = [0, 0];
-  let least = Infinity;
+  let best = { x: 0, up: 0, covered: Infinity };
   for (const up of rises) {
     for (const x of [0, area.left - toast.left, area.right - toast.right]) {
       const moved = {
@@ -43,8 +45,8 @@ export function toastOffset(
         bottom: toast.bottom - up,
       };
       const covered = coveredBy(moved, texts) + CONTROL_WEIGHT * coveredBy(moved, controls);
-      if (covered < least) [best, least] = [[x, up], covered];
-      if (least === 0) return best;
+      if (covered < best.covered) best = { x, up, covered };
+      if (covered === 0) return best;
     }
   }
   return best;
@@ -56,20 +58,28 @@ const boxesOf = (selector: string): Box[] =>
     .filter(({ width }) => width > 1);
 
 export function positionToast(toast: HTMLElement): void {
-  toast.style.translate = '';
+  Object.assign(toast.style, { translate: '', maxWidth: '' });
   if (getComputedStyle(toast.parentElement!).position === 'static') return;
-  const box = toast.getBoundingClientRect();
   const place = toast.parentElement!.getBoundingClientRect();
   const [map = place] = boxesOf('.map, .lanes');
-  const area = matchMedia(BREAKPOINTS.wide).matches
-    ? {
-        left: place.left + STEP,
-        right: place.right - STEP,
-        top: map.top + STEP,
-        bottom: map.bottom - STEP,
-      }
-    : { left: box.left, right: box.right, top: box.top, bottom: innerHeight };
+  const isWide = matchMedia(BREAKPOINTS.wide).matches;
   const texts = boxesOf('.map text, .lent, .lesson-said, .panel');
-  const [x, up] = toastOffset(box, area, texts, boxesOf(CONTROLS));
-  toast.style.translate = `${x}px ${-up}px`;
+  const solid = boxesOf(`${CONTROLS}, ${REPLICAS}`);
+  let best = { translate: '', maxWidth: '', covered: Infinity };
+  for (const maxWidth of isWide ? WIDTHS : ['']) {
+    toast.style.maxWidth = maxWidth;
+    const box = toast.getBoundingClientRect();
+    const area = isWide
+      ? {
+          left: place.left + STEP,
+          right: place.right - STEP,
+          top: map.top + STEP,
+          bottom: map.bottom - STEP,
+        }
+      : { left: box.left, right: box.right, top: box.top, bottom: innerHeight };
+    const { x, up, covered } = toastOffset(box, area, texts, solid);
+    if (covered < best.covered) best = { translate: `${x}px ${-up}px`, maxWidth, covered };
+    if (covered === 0) break;
+  }
+  Object.assign(toast.style, { translate: best.translate, maxWidth: best.maxWidth });
 }

@@ -3,12 +3,12 @@ import type { ReplicaFrame, App, Frame } from '../../app/state/app.ts';
 import type { FaultMessages } from '../../i18n/faults/en.ts';
 import type { Messages } from '../../i18n/en.ts';
 import type { DotModel } from '../../map/render/map-model.ts';
-import { withMovedClients } from '../../map/render/moved-clients.ts';
+import { MapTags } from '../../map/components/map-tags.tsx';
 import { personName } from '../../i18n/names.ts';
 import type { MapLayers } from '../../map/components/map-stage.tsx';
 import type { MapAction } from '../../map/components/picked-button.tsx';
 import type { FaultSelection } from '../../kit/screen.ts';
-import { CableMarks, FaultTags, linkFaultTexts, strainOf, hostFaultTexts } from './map-marks.tsx';
+import { CableMarks, faultTags, linkFaultTexts, strainOf, hostFaultTexts } from './map-marks.tsx';
 import { MessageTool } from './message-tool.tsx';
 import { StormTool } from './storm-tool.tsx';
 import { linkActions, clientMoveActions, replicaActions } from './tap-actions.ts';
@@ -58,8 +58,8 @@ export function faultMapLayers(props: {
     cableOverlay: (layout) => (
       <CableMarks layout={layout} textContext={context} summary={summary} />
     ),
-    signOverlay: (layout, occupied) => (
-      <FaultTags layout={layout} occupiedAreas={occupied} textContext={context} summary={summary} />
+    signOverlay: (layout) => (
+      <MapTags layer="faults" tags={faultTags({ layout, textContext: context, summary })} />
     ),
     topOverlay: (layout) =>
       pendingStormDuration === null ? (
@@ -76,7 +76,6 @@ export function faultMapLayers(props: {
           onLeave={props.onStormGone}
         />
       ),
-    withMovedClients,
     blockedPeersOf: (host) =>
       summary.faults.blocked.filter(([from]) => from === host).map(([, to]) => to),
     hostFaultsText: (host) => hostFaultTexts(context, summary, host, 'label').join(', '),

@@ -3,18 +3,15 @@ import type { RunSummary } from '../../app/state/state.ts';
 import { cutUnit, pointOnCable } from '../../map/render/cable-curve.ts';
 import type { CableCurve } from '../../map/render/cable-curve.ts';
 import { pathOf } from '../../map/render/geometry.ts';
-import type { Rect } from '../../map/render/geometry.ts';
 import type { MapLayout } from '../../map/render/layout.ts';
 import {
   RECEIVER_OFFSET,
   chevron,
-  plateOn,
   stopMark,
   straightCurve,
   wavePath,
 } from '../../map/render/fault-marks.ts';
-import { tagSpot } from '../../map/render/tags.ts';
-import { textWidth } from '../../map/render/text-width.ts';
+import type { TagModel } from '../../map/render/map-model.ts';
 import { hostIsolation } from './connectivity.ts';
 import type { FaultTextContext } from '../../wording/fault-text-context.ts';
 import { isPair } from '../../wording/host-pairs.ts';
@@ -26,19 +23,6 @@ interface MarksProps {
   readonly layout: MapLayout;
   readonly textContext: FaultTextContext;
   readonly summary: RunSummary;
-}
-
-const tagSize = ({ unitPx }: MapLayout): number => Math.max(12, 0.78 * unitPx);
-
-function FaultTag({ rect, text, size }: { rect: Rect; text: string; size: number }) {
-  return (
-    <g className="map-tag">
-      <rect {...rect} rx={3} />
-      <text x={rect.x + rect.width / 2} y={rect.y + rect.height / 2 + 0.36 * size} fontSize={size}>
-        {text}
-      </text>
-    </g>
-  );
 }
 
 /** Draws faults on cables: waves for message loss, chevrons for a one-way link, icons for blocked or held messages. */
@@ -286,49 +270,21 @@ function muteText(
   }
 }
 
-/** How far to the side a tag may move if nothing beside its replica's label is free, in drawing units. */
-const TAG_REACH = [2, 4];
-
-/** Draws a text label on each faulty link and replica, above the messages. */
-export function FaultTags(props: MarksProps & { readonly occupiedAreas: readonly Rect[] }) {
-  const { layout, textContext, summary, occupiedAreas } = props;
-  const size = tagSize(layout);
-  const small = layout.kind === 'phone';
-  const height = 1.7 * size;
-  const boxOf = (text: string) => ({ width: textWidth(text, size) + 0.9 * size, height });
-  const taken = [...occupiedAreas, ...layout.signs.map(({ rect }) => rect)];
-  const tags: { key: string; text: string; rect: Rect }[] = [];
-  const put = (key: string, text: string, rect: Rect): void => {
-    taken.push(rect);
-    tags.push({ key, text, rect });
-  };
-  for (const { host, rect } of layout.signs) {
-    // Where the replica's label has no free edge left, a tag stands beside an earlier one.
-    const anchors = [rect];
-    for (const [i, text] of hostFaultTexts(textContext, summary, host, 'plates').entries()) {
-      const spots = anchors.map((anchor) => tagSpot(anchor, boxOf(text), layout, taken));
-      const aside = TAG_REACH.map((reach) =>
-        tagSpot(rect, boxOf(text), layout, taken, reach * layout.unitPx),
-      );
-      const spot = [...spots, ...aside].find(({ isFree }) => isFree) ?? spots.at(-1)!;
-      anchors.push(spot.rect);
-      put(`${host} ${i}`, text, spot.rect);
-    }
-  }
-  for (const curve of layout.cables) {
-    const faultTexts = linkFaultTexts(textContext, summary, curve.fibre);
-    // On small screens, leave the word "storm" out of the label: the waves drawn on the link already show it.
-    const text = faultTexts
-      .filter((part) => !small || part !== textContext.text.tag.storm)
-      .join(' · ');
-    const oneWay = strainOf(summary, { ...curve, id: curve.fibre }).includes('one-way');
-    if (text !== '') put(curve.fibre, text, plateOn(curve, boxOf(text), taken, layout, oneWay));
-  }
-  return (
-    <g aria-hidden="true">
-      {tags.map(({ key, ...tag }) => (
-        <FaultTag key={key} {...tag} size={size} />
-      ))}
-    </g>
+/** A tag for each fault of a replica, and one for each faulty link. */
+export function faultTags({ layout, textContext, summary }: MarksProps): TagModel[] {
+  const onBoards = layout.signs.flatMap(({ host: subject }) =>
+    hostFaultTexts(textContext, summary, subject, 'plates').map(
+      (text, i) => ({ id: `fault ${subject} ${i}`, on: 'board', subject, text }) as const,
+    ),
   );
+  const onLinks = layout.cables.map(({ fibre: subject, a, b }) => {
+    // On small screens, leave the word "storm" out of the label: the waves drawn on the link already show it.
+    const text = linkFaultTexts(textContext, summary, subject)
+      .filter((part) => layout.kind !== 'phone' || part !== textContext.text.tag.storm)
+      .join(' · ');
+    // The arrows of a one-way link take its middle.
+    const position = strainOf(summary, { id: subject, a, b }).includes('one-way') ? 320 : 500;
+    return { id: `fault ${subject}`, on: 'link', subject, position, text } as const;
+  });
+  return [...onBoards, ...onLinks].flatMap((tag) => (tag.text ? { ...tag, isRequired: true } : []));
 }

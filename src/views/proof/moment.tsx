@@ -2,19 +2,10 @@
 import { useEffect, useMemo, useRef } from 'react';
 import type { App } from '../../app/state/app.ts';
 import { pointOnCable } from '../../map/render/cable-curve.ts';
-import {
-  centreOf,
-  contains,
-  grown,
-  overlaps,
-  pathOf,
-  squareAround,
-} from '../../map/render/geometry.ts';
-import type { Point, Rect } from '../../map/render/geometry.ts';
-import { plateType } from '../../map/render/layout.ts';
-import type { MapLayout, ViewportSize } from '../../map/render/layout.ts';
-import { obstaclesOf } from '../../map/render/spots.ts';
-import { textWidth } from '../../map/render/text-width.ts';
+import { grown, pathOf } from '../../map/render/geometry.ts';
+import type { Point } from '../../map/render/geometry.ts';
+import type { MapLayout } from '../../map/render/layout.ts';
+import { MapTags } from '../../map/components/map-tags.tsx';
 import { rupees } from '../../i18n/format.ts';
 import type { HighlightLayers } from '../../map/components/map-stage.tsx';
 import { amountAsked } from '../../wording/phone-text.ts';
@@ -62,9 +53,7 @@ export function MomentPlate(shown: ShownMoment) {
 /** Map layers that highlight a violation's links and replicas while the playhead is at `shown.moment`. */
 export const litBy = (shown: ShownMoment, frame: App['frame']): HighlightLayers => ({
   cableOverlay: (layout) => <HighlightedCables {...{ shown, layout }} />,
-  signOverlay: (layout, occupiedAreas) => (
-    <HighlightedReplicas {...{ shown, layout, occupiedAreas, frame }} />
-  ),
+  signOverlay: (layout) => <HighlightedReplicas {...{ shown, layout, frame }} />,
 });
 
 interface Marks {
@@ -90,12 +79,7 @@ function HighlightedCables({ shown, layout }: Marks) {
   );
 }
 
-function HighlightedReplicas({
-  shown,
-  layout,
-  occupiedAreas,
-  frame,
-}: Marks & { readonly occupiedAreas: readonly Rect[]; readonly frame: App['frame'] }) {
+function HighlightedReplicas({ shown, layout, frame }: Marks & { readonly frame: App['frame'] }) {
   const evidence = useEvidence(shown);
   const isThere = useIsThere(shown);
   const { text, moment } = shown;
@@ -105,24 +89,20 @@ function HighlightedReplicas({
     ({ host }) => host === missed.readHost || host === missed.hostWithWrite,
   );
   const message = messageAt(evidence, shown, layout, frame());
-  const readerNode = layout.nodes[missed.readHost ?? ''];
   const end = message?.isDropped ? text.message.died : text.message.flying;
   // Label the message that carried the missed write. If none was sent, label the reader's replica instead. A narrow map
   // has no room for a label on the replica.
-  const at = message?.at ?? (layout.kind === 'wide' ? readerNode : undefined);
+  const subject = message
+    ? ({ on: 'message', subject: message.fibre, position: message.position } as const)
+    : layout.kind === 'wide' && ({ on: 'board', subject: missed.readHost ?? '' } as const);
+  const outcome = `${rupees(amountAsked(missed.missedWrite))} · ${message ? end : text.message.unsent}`;
+  const tags = subject ? [{ ...subject, id: 'moment', text: outcome, isRequired: true }] : [];
   return (
     <g className="moment-copies" aria-hidden="true">
       {signs.map(({ host, rect }) => (
         <rect key={host} className="moment-ring" {...grown(rect, 5)} rx={7} />
       ))}
-      {at && (
-        <Plate
-          text={`${rupees(amountAsked(missed.missedWrite))} · ${message ? end : text.message.unsent}`}
-          at={at}
-          occupiedAreas={occupiedAreas}
-          layout={layout}
-        />
-      )}
+      <MapTags layer="story" tags={tags} />
       {message && <Message {...message} layout={layout} />}
     </g>
   );
@@ -130,6 +110,8 @@ function HighlightedReplicas({
 
 interface Seen {
   readonly at: Point;
+  readonly fibre: string;
+  readonly position: number;
   readonly isDropped: boolean;
 }
 
@@ -146,9 +128,9 @@ function messageAt(
   if (frame?.time !== moment.at) return null;
   const flight = frame.flights.find(({ id }) => id === moment.violation.cause.flight);
   const curve = cables.find(({ fibre }) => fibre === scenario.fibres[flight?.fibre ?? -1]?.id);
-  return flight && curve
-    ? { at: pointOnCable(curve, flight.positionPerMille), isDropped: flight.isDropped }
-    : null;
+  if (!flight || !curve) return null;
+  const { positionPerMille: position, isDropped } = flight;
+  return { at: pointOnCable(curve, position), fibre: curve.fibre, position, isDropped };
 }
 
 function Message({ at, isDropped, layout }: Seen & { readonly layout: MapLayout }) {
@@ -163,53 +145,4 @@ function Message({ at, isDropped, layout }: Seen & { readonly layout: MapLayout 
       )}
     </g>
   );
-}
-
-function Plate(props: {
-  readonly text: string;
-  readonly at: Point;
-  readonly occupiedAreas: readonly Rect[];
-  readonly layout: MapLayout;
-}) {
-  const { text, at, occupiedAreas, layout } = props;
-  const size = plateType(layout, 0.78);
-  const box = { width: textWidth(text, size) + 0.9 * size, height: 1.7 * size };
-  const rect = placeLabelNear(layout, at, box, [
-    ...obstaclesOf(layout),
-    ...occupiedAreas,
-    squareAround(at, layout.unitPx),
-  ]);
-  const middle = centreOf(rect);
-  return (
-    <g className="moment-plate">
-      <path d={pathOf([at, middle])} />
-      <rect {...rect} rx={3} />
-      <text x={middle.x} y={middle.y + 0.36 * size} fontSize={size} textAnchor="middle">
-        {text}
-      </text>
-    </g>
-  );
-}
-
-/** Returns the rectangle nearest to `at` that overlaps none of `avoid`. It may cover network links. */
-function placeLabelNear(
-  layout: MapLayout,
-  at: Point,
-  box: ViewportSize,
-  avoid: readonly Rect[],
-): Rect {
-  const { unitPx, width, height } = layout;
-  const bounds = { x: 2, y: 2, width: width - 4, height: height - 4 };
-  const places = Array.from({ length: 24 * 16 }, (_, i): Rect => {
-    const angle = ((i % 16) * Math.PI) / 8;
-    const far = (1.5 + Math.floor(i / 16) / 2) * unitPx;
-    return {
-      x: at.x + Math.cos(angle) * (far + box.width / 2) - box.width / 2,
-      y: at.y + Math.sin(angle) * (far + box.height / 2) - box.height / 2,
-      ...box,
-    };
-  });
-  const isFree = (rect: Rect): boolean =>
-    contains(bounds, rect) && avoid.every((other) => !overlaps(grown(rect, 3), other));
-  return places.find(isFree) ?? places[4]!;
 }

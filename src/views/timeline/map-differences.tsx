@@ -1,10 +1,9 @@
 /** Map layer that shows, next to each replica, its value in the compared branch if that differs. */
 import type { Micros } from '../../engine/index.ts';
 import type { HighlightLayers } from '../../map/components/map-stage.tsx';
-import { plateType } from '../../map/render/layout.ts';
+import { MapTags } from '../../map/components/map-tags.tsx';
 import type { MapLayout } from '../../map/render/layout.ts';
 import { grown } from '../../map/render/geometry.ts';
-import { textWidth } from '../../map/render/text-width.ts';
 import { loadTime } from '../../i18n/timeline/load.ts';
 import type { TimeMessages } from '../../i18n/timeline/en.ts';
 import type { Language } from '../../i18n/load.ts';
@@ -44,31 +43,27 @@ function OtherNumbers({
   if (!comparison || !isCurrent) return null;
   const { inCurrentRun, inOtherRun } = comparison;
   const hosts = Object.values(scenario.services).flatMap((service) => service.hosts);
-  const size = plateType(layout, 0.78);
+  const differing = layout.signs.flatMap(({ host, rect }) => {
+    const slot = hosts.indexOf(host);
+    const otherBranchValue = inOtherRun.values[slot];
+    if (otherBranchValue === undefined || otherBranchValue === inCurrentRun.values[slot]) return [];
+    const { copy, copyNone } = strings.comparison;
+    const text = otherBranchValue === null ? copyNone : copy({ otherBranchValue });
+    const tag = {
+      id: `other ${host}`,
+      on: 'board',
+      subject: host,
+      text,
+      isRequired: true,
+    } as const;
+    return { rect, tag };
+  });
   return (
     <g className="time-others" aria-hidden="true">
-      {layout.signs.map(({ host, rect }) => {
-        const slot = hosts.indexOf(host);
-        const otherBranchValue = inOtherRun.values[slot];
-        if (otherBranchValue === undefined || otherBranchValue === inCurrentRun.values[slot])
-          return null;
-        const text =
-          otherBranchValue === null
-            ? strings.comparison.copyNone
-            : strings.comparison.copy({ otherBranchValue });
-        const width = textWidth(text, size) + 0.9 * size;
-        const x = Math.min(rect.x, layout.width - width - 4);
-        const y = rect.y + rect.height + 3;
-        return (
-          <g key={host}>
-            <rect className="time-ring" {...grown(rect, 3)} rx={6} />
-            <rect x={x} y={y} width={width} height={1.6 * size} rx={3} />
-            <text x={x + width / 2} y={y + 1.14 * size} fontSize={size} textAnchor="middle">
-              {text}
-            </text>
-          </g>
-        );
-      })}
+      {differing.map(({ rect, tag }) => (
+        <rect key={tag.id} className="time-ring" {...grown(rect, 3)} rx={6} />
+      ))}
+      <MapTags layer="story" tags={differing.map(({ tag }) => tag)} />
     </g>
   );
 }

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { createSimulation } from '../../../src/engine/index.ts';
 import { SYSTEMS } from '../../../src/engine/systems/deprecated.ts';
 import { NOTHING_SAVED } from '../../../src/app/persistence/saved.ts';
+import { OPENING_SEED } from '../../../src/app/run/first-run.ts';
 import { initialState } from '../../../src/app/run/initial.ts';
 import { displayValueText } from '../../../src/kit/value-text.ts';
 import { mapModel } from '../../../src/screen/map/map-model.ts';
@@ -9,6 +10,8 @@ import type { MapState } from '../../../src/screen/map/map-model.ts';
 import { wordsAbout } from '../../../src/i18n/datatypes/page/index.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../../src/i18n/load.ts';
 import type { Language } from '../../../src/i18n/load.ts';
+import { builtInSystem, loadText, planDemo } from '../../../src/engine/internal.ts';
+import { personInitial } from '../../../src/i18n/names.ts';
 import { takePicture } from '../../../src/worker/run/picture.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { runOf, SECOND, simulated } from '../../engine/runs.ts';
@@ -104,3 +107,46 @@ test.each(LANGUAGE_CHOICES)(
     expect(displayValueText(words, null, 4)).toBe('PF\u00a04');
   },
 );
+
+test.each(LANGUAGE_CHOICES)(
+  'in $name, a city’s tag says how many of all the replicas it asks',
+  async ({ id }) => {
+    const text = await loadText('adaptive', id);
+    const numbersOf = (level: string) => text[`level.${level}`]!.match(/\d+/g)!.toSorted();
+    expect([numbersOf('QUORUM'), numbersOf('ONE')]).toEqual([
+      ['5', '9'],
+      ['1', '9'],
+    ]);
+  },
+);
+
+test('no Hindi badge is the lone letter that looks like the rupee sign', async () => {
+  const words = await loadWords('hi');
+  const clients = [...Object.keys(words.people), 'राइडर', 'रमेश'];
+  expect(clients.map((client) => personInitial(words, client))).not.toContain('र');
+});
+
+test.each([
+  ['split-brain', ['mumbai', 'hyderabad']],
+  ['majority', ['hyderabad']],
+])('in the bank’s demo %s, of two primaries only %j look able to confirm', async (id, able) => {
+  const system = builtInSystem('bank')!;
+  const demo = system.tries!.find((one) => one.id === id)!;
+  const text = await loadText('bank', 'en');
+  const { run, at } = planDemo({ system, demo, text, scenario: 'bank', seed: OPENING_SEED })
+    .steps[1]!;
+  const simulation = simulated(run, at);
+  const summary = takeSummary(simulation, run);
+  const storyMap = { clients: [], leaderName: 'primary' };
+  const state = {
+    ...initialState(NOTHING_SAVED, false),
+    scenario: simulation.scenario,
+    summary,
+    storyMap,
+    guided: null,
+  };
+  const { signs } = mapModel(await loadWords('en'), state, takePicture(simulation).replicas, false);
+  const primaries = signs.filter(({ isLeader }) => isLeader);
+  expect(primaries).toHaveLength(2);
+  expect(primaries.filter((one) => !one.cannotConfirm).map(({ host }) => host)).toEqual(able);
+});

@@ -6,7 +6,7 @@ import { useShell } from '../../../kit/context.ts';
 /** Gives the map a story's plain look, with pins only for the lesson's own clients. An open-ended task needs all of it. */
 export function useStoryMap({ lesson, scenes, stepIndex }: LessonProgress): void {
   const { screen, words } = useShell();
-  const { leader: leaderName, candidate } = words.map;
+  const leaderName = words.map.leader;
   useLayoutEffect(() => {
     const exercise = lesson?.steps[stepIndex]?.exercise;
     const isOpenEnded = exercise && !exercise.solution && exercise.may?.length !== 0;
@@ -17,8 +17,7 @@ export function useStoryMap({ lesson, scenes, stepIndex }: LessonProgress): void
     const clients = [...new Set([...actors, ...(exercise?.may ?? [])])];
     // Where nobody reads or writes, the replicas' values say nothing.
     const boards = clients.length === 0 && showsDiagram(lesson, stepIndex) ? [] : undefined;
-    const widestBadgeText = showsDiagram(lesson, stepIndex) ? candidate : undefined;
-    screen.setState({ storyMap: { clients, leaderName, boards, widestBadgeText } });
+    screen.setState({ storyMap: { clients, leaderName, boards } });
     return () => screen.setState({ storyMap: null });
-  }, [screen, lesson, scenes, stepIndex, leaderName, candidate]);
+  }, [screen, lesson, scenes, stepIndex, leaderName]);
 }

@@ -8,8 +8,9 @@ import { personName } from '../../../i18n/names.ts';
 import { Shell, useApp, useShell } from '../../../kit/context.ts';
 import { createScreen } from '../../../kit/screen.ts';
 import type { MapStageProps } from '../../../map/components/map-stage.tsx';
+import { tagLayers } from '../../../map/components/map-tags.tsx';
 import type { FrameSource } from '../../../map/components/use-painter.ts';
-import type { MapModel } from '../../../map/render/map-model.ts';
+import type { MapModel, TagModel } from '../../../map/render/map-model.ts';
 import { missedPayment } from '../../../screen/figure/line.ts';
 import { LiveMap } from '../../../screen/map/map-wiring.tsx';
 import { useFocusedShell } from '../../../views/systems/about.ts';
@@ -119,6 +120,21 @@ function plainModel(
   };
 }
 
+/** What a person reaches may lie beyond a replica that is down, so the map says where messages can still pass one. */
+const passingTags = (
+  { tags }: PracticeMessages,
+  { fibres }: State['scenario'],
+  { signs, cables }: MapModel,
+): TagModel[] =>
+  signs.flatMap(({ host, statusLight }) => {
+    const whole = fibres.filter(
+      ({ a, b }, i) => [a, b].includes(host) && cables[i]?.state !== 'cut',
+    );
+    return statusLight === 'crashed' && whole.length > 1
+      ? { id: host, on: 'node', subject: host, text: tags.passes }
+      : [];
+  });
+
 const requestOf = ({ phones }: State['summary'], person: Person) =>
   phones.find(({ client }) => client === person)?.lastOperation;
 
@@ -140,6 +156,7 @@ function SceneMap({ text, scene }: SceneProps) {
     ({ frameSource, model }: { frameSource: FrameSource; model: MapModel }) =>
       ({
         model: plainModel(text, words.map.refuses, refusers.split(','), model),
+        highlights: tagLayers(passingTags(text, app.store.getState().scenario, model)),
         onView: undefined,
         kind: 'phone',
         role: 'group',

@@ -172,6 +172,7 @@ export const en = {
     ballot: (p: { place: string; text: string; have: number; need: number }) =>
       `${p.place} has ${p.have} of the ${p.need} ${p.text} that it needs`,
     rest: 'The rest',
+    cannotConfirm: 'cannot confirm',
     leaderIn: (p: { term: number }) => `leader, term ${p.term}`,
     /** Text for the two status lines (role and lag) on a replica's map label, in a service with Raft learners. */
     replication: {

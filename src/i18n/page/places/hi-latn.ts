@@ -98,6 +98,7 @@ export const hiLatn: PlaceMessages = {
     preVotes: 'pre-votes',
     ballot: (p) => `${p.place} ko ${p.need} ${p.text} chahiye, ${p.have} mil chuke hain`,
     rest: 'Baaki sab',
+    cannotConfirm: 'confirm nahi kar sakta',
     leaderIn: (p) => `leader, term ${p.term}`,
     replication: {
       primary: 'primary',

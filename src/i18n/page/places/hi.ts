@@ -91,7 +91,8 @@ export const hi: PlaceMessages = {
   },
   initials: {
     asha: 'आ',
-    ravi: 'र',
+    // The first letter alone looks like the rupee sign.
+    ravi: 'रवि',
     meera: 'मी',
     kabir: 'क',
     divya: 'दि',
@@ -172,6 +173,7 @@ export const hi: PlaceMessages = {
     preVotes: 'प्री-वोट',
     ballot: (p) => `${p.place} को ${p.need} ${p.text} चाहिए, ${p.have} मिल चुके हैं`,
     rest: 'बाक़ी सब',
+    cannotConfirm: 'कन्फ़र्म नहीं कर सकता',
     leaderIn: (p) => `leader, term ${p.term}`,
     replication: {
       primary: 'primary',

@@ -130,7 +130,7 @@ export const text = {
   'read.shop.price': 'Look up',
   'write.shop.price': 'Set ₹#',
   'noun.shop.price': 'price change|price changes',
-  'level.QUORUM': 'checks 5',
-  'level.ONE': 'checks 1',
+  'level.QUORUM': 'asks 5 of 9',
+  'level.ONE': 'asks 1 of 9',
   'level.LOCAL_QUORUM': 'own city',
 };

@@ -135,7 +135,7 @@ export const text = {
   'read.shop.price': 'Dekhiye',
   'write.shop.price': '₹# kijiye',
   'noun.shop.price': 'naya daam|naye daam',
-  'level.QUORUM': '5 copies',
-  'level.ONE': '1 copy',
+  'level.QUORUM': '9 mein 5 se poochhta hai',
+  'level.ONE': '9 mein 1 se poochhta hai',
   'level.LOCAL_QUORUM': 'apna shehar',
 };

@@ -129,7 +129,7 @@ export const text = {
   'read.shop.price': 'दाम देखिए',
   'write.shop.price': '₹# कीजिए',
   'noun.shop.price': 'नया दाम|नए दाम',
-  'level.QUORUM': '5 कॉपी',
-  'level.ONE': '1 कॉपी',
+  'level.QUORUM': '9 में से 5 से पूछता है',
+  'level.ONE': '9 में से 1 से पूछता है',
   'level.LOCAL_QUORUM': 'अपना शहर',
 };

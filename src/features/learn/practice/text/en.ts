@@ -76,6 +76,7 @@ export const en = {
     sees: (p: Numbers<'amount'>) => `sees ${rupees(p.amount)}`,
     likes: (p: Numbers<'amount'>) => `+${plural(p.amount, 'like')}`,
     seats: 'got the seat',
+    passes: 'cables still work',
     reach: (p: Numbers<'size'>) => `reaches ${plural(p.size, 'replica')}`,
     before: (p: Text<'value'>) => `${p.value} here before the repair`,
     overspent: (p: Numbers<'initial' | 'spent'>) =>

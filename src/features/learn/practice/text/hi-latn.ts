@@ -78,6 +78,7 @@ export const hiLatn: PracticeMessages = {
     sees: (p) => `${rupees(p.amount)} dikhe`,
     likes: (p) => `+${plural(p.amount, 'like')}`,
     seats: 'seat mili',
+    passes: 'cables chalu hain',
     reach: (p) => `pahunch mein ${plural(p.size, 'replica')}`,
     before: (p) => `repair se pehle yahan ${p.value}`,
     overspent: (p) => `${rupees(p.initial)} mein se ${rupees(p.spent)} kharch`,

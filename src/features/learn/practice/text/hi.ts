@@ -76,11 +76,12 @@ export const hi: PracticeMessages = {
     sees: (p) => `${rupees(p.amount)} दिखे`,
     likes: (p) => `+${p.amount} लाइक`,
     seats: 'सीट मिली',
+    passes: 'केबल चालू हैं',
     reach: (p) => `पहुँच में ${p.size} replica`,
     before: (p) => `रिपेयर से पहले यहाँ ${p.value}`,
     overspent: (p) => `${rupees(p.initial)} में से ${rupees(p.spent)} ख़र्च`,
     soldTwice: 'एक सीट दो बार बिकी',
-    initials: { asha: 'आ', ravi: 'र' },
+    initials: { asha: 'आ', ravi: 'रवि' },
   },
   options: {
     only: (p) => `सिर्फ़ ${p.who} का`,

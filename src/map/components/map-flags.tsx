@@ -1,0 +1,68 @@
+/** A leader's flag, and the tab that names it. Both are hidden from screen readers, as the board's label says the same. */
+import { centreOf } from '../render/geometry.ts';
+import { titlesOf } from '../render/labels.ts';
+import type { Labels } from '../render/labels.ts';
+import { tagType } from '../render/layout.ts';
+import type { MapLayout, SignBox } from '../render/layout.ts';
+import type { SignModel } from '../render/map-model.ts';
+
+/** The flag stands in its board's band. A candidate's is hollow; that of a leader that cannot confirm is struck out too. */
+export function Flag({ box: { rect, headerHeight: h }, sign }: { box: SignBox; sign: SignModel }) {
+  if (!sign.isLeader && !sign.isCandidate) return null;
+  const flag = 'M.28 .82V.2H.76L.62 .37L.76 .54H.28';
+  return (
+    <path
+      className="map-flag"
+      data-leader={sign.isLeader ? sign.host : undefined}
+      data-unconfirmed={sign.cannotConfirm && ''}
+      transform={`translate(${rect.x + rect.width - h} ${rect.y}) scale(${h})`}
+      d={sign.cannotConfirm ? `${flag}M.14 .1L.86 .8` : flag}
+    />
+  );
+}
+
+/** How far a tab reaches under its board, in drawing units. */
+const TUCK = 0.5;
+
+/** The tabs are not inside the boards' buttons, whose centres they would shift. Assistive tools click there. */
+export function FlagTitles(props: {
+  layout: MapLayout;
+  signs: readonly SignModel[];
+  labels: Labels;
+}) {
+  const { layout } = props;
+  const [size, tuck] = [tagType(layout), TUCK * layout.unitPx];
+  return props.signs.map((sign) => {
+    const tab = props.labels.get(`title ${sign.host}`);
+    const board = layout.signs.find(({ host }) => host === sign.host)?.rect;
+    if (!tab || !board) return null;
+    const { x, y, width, height } = tab.rect;
+    const [left, top, right, bottom] = [
+      x > board.x + board.width,
+      y > board.y + board.height && width <= board.width,
+      x + width < board.x,
+      y + height < board.y && width <= board.width,
+    ].map((isAttached) => (isAttached ? tuck : 0)) as [number, number, number, number];
+    const middle = centreOf(tab.rect);
+    return (
+      <g
+        key={sign.host}
+        className="map-flag-title"
+        data-hollow={sign.isLeader && !sign.cannotConfirm ? undefined : ''}
+        data-rival={sign.isRivalPrimary}
+        aria-hidden="true"
+      >
+        <rect
+          x={x - left}
+          y={y - top}
+          width={width + left + right}
+          height={height + top + bottom}
+          rx={0.3 * size}
+        />
+        <text x={middle.x} y={middle.y + 0.35 * size} fontSize={size}>
+          {titlesOf(sign)[tab.variant]}
+        </text>
+      </g>
+    );
+  });
+}

@@ -1,0 +1,64 @@
+import { use, useLayoutEffect } from 'react';
+import { centreOf, distanceToRect, pathOf } from '../render/geometry.ts';
+import type { Point, Rect } from '../render/geometry.ts';
+import { TAG_HEIGHT, masked } from '../render/labels.ts';
+import type { TagModel, TagShape } from '../render/map-model.ts';
+import type { HighlightLayers } from './map-stage.tsx';
+import { AS_IMAGE } from './roles.ts';
+import { LabelsContext } from './use-labels.ts';
+import type { TagLayer } from './use-labels.ts';
+import './map-tags.css';
+
+/** Asks the map to place a layer's tags, most important first. Returns the place of each that has one. */
+export function useTagBoxes(layer: TagLayer, tags: readonly TagModel[]) {
+  const { labels, setTags } = use(LabelsContext)!;
+  const key = JSON.stringify(
+    tags.map(({ tone: _tone, label: _label, ...shape }) => ({
+      ...shape,
+      text: masked(shape.text),
+    })),
+  );
+  useLayoutEffect(() => {
+    if (key === '[]') return undefined;
+    setTags((all) => ({ ...all, [layer]: JSON.parse(key) as TagShape[] }));
+    return () => setTags((all) => ({ ...all, [layer]: [] }));
+  }, [setTags, layer, key]);
+  return tags.map(({ id }) => labels.get(`tag ${id}`));
+}
+
+export function TextTag(
+  props: Omit<TagModel, 'on' | 'subject'> & { rect: Rect; from?: Point | null },
+) {
+  const { rect, label, from } = props;
+  const size = rect.height / TAG_HEIGHT;
+  return (
+    <g
+      className="map-tag"
+      data-tone={props.tone}
+      data-tag={props.id}
+      {...(label === undefined ? { 'aria-hidden': true } : { ...AS_IMAGE, 'aria-label': label })}
+    >
+      {from && distanceToRect(from, rect) > 0 && <path d={pathOf([from, centreOf(rect)])} />}
+      <rect {...rect} rx={3} />
+      <text x={rect.x + rect.width / 2} y={rect.y + rect.height / 2 + 0.35 * size} fontSize={size}>
+        {props.text}
+      </text>
+    </g>
+  );
+}
+
+export function MapTags({ layer, tags }: { layer: TagLayer; tags: readonly TagModel[] }) {
+  const boxes = useTagBoxes(layer, tags);
+  return tags.map((tag, i) => {
+    const box = boxes[i];
+    const isOnLink = tag.on === 'link' || tag.on === 'message';
+    return (
+      box && <TextTag key={tag.id} {...tag} rect={box.rect} from={isOnLink ? box.anchor : null} />
+    );
+  });
+}
+
+export const tagLayers = (tags: readonly TagModel[]): HighlightLayers => ({
+  cableOverlay: () => null,
+  signOverlay: () => <MapTags layer="story" tags={tags} />,
+});

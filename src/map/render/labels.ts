@@ -1,0 +1,225 @@
+/** Asks for a place for everything that comes and goes on the map, all at once. */
+import { pointOnCable } from './cable-curve.ts';
+import { centreOf, gapBetween, holds, squareAround } from './geometry.ts';
+import type { Point, Rect, Size } from './geometry.ts';
+import { tagType } from './layout.ts';
+import type { MapLayout } from './layout.ts';
+import type { MapModel, PlaceModel, SignModel, TagShape } from './map-model.ts';
+import { nodeBoxes, pinBox, pinButtonCentre } from './pins.ts';
+import { COST, beside, place } from './place.ts';
+import type { BoxRequest, PlacedBox } from './place.ts';
+import type * as Plates from './plates.ts';
+import { buttonCentre, casingOf } from './sign-box.ts';
+import { textWidth } from './text-width.ts';
+
+/** A request with the point that its label follows while the map is being zoomed. It defaults to `near`. */
+export type LabelRequest = BoxRequest & { readonly anchor?: Point };
+
+export type Labels = ReadonlyMap<string, PlacedBox & { readonly anchor: Point }>;
+
+/** A label does not move when only its digits change. */
+export const masked = (text: string): string => text.replace(/\d/g, '0');
+
+/** The texts of the tab that names a board's flag, fullest first. */
+export const titlesOf = ({ leaderBadgeText, cannotConfirm }: SignModel): string[] => {
+  if (leaderBadgeText === undefined) return [];
+  const [role = ''] = leaderBadgeText.split(',');
+  return cannotConfirm
+    ? [`${role}, ${cannotConfirm}`, cannotConfirm]
+    : [...new Set([leaderBadgeText, role])];
+};
+
+/** What decides where the labels stand, and nothing else, so that they are seldom placed anew. */
+export const shapesOf = (model: MapModel, tags: readonly TagShape[]) => ({
+  places: model.places ?? [],
+  sides: model.sideLabels.map(
+    ({ statement: _now, sideColour: _colour, writesOutcome: _outcome, ...shape }) => shape,
+  ),
+  titles: model.signs.map((sign) => ({ host: sign.host, texts: titlesOf(sign).map(masked) })),
+  counters: [model.quorumCounter, ...(model.ballots ?? [])].flatMap((one, i) =>
+    one
+      ? { id: i ? `ballot ${one.host}` : 'counter', ...one, have: 0, text: masked(one.text) }
+      : [],
+  ),
+  cuts: model.cables.flatMap(({ fibre, state, cutPosition }) =>
+    state === 'cut' ? { fibre, cutPosition } : [],
+  ),
+  tags,
+});
+
+/** A tag is this many times as high as its type. */
+export const TAG_HEIGHT = 1.35;
+
+export const tagSize = (text: string, type: number, iconWidth = 0): Size => ({
+  width: textWidth(text, type) + (0.6 + iconWidth) * type,
+  height: TAG_HEIGHT * type,
+});
+
+/** Each board, and its node. */
+export type Boards = readonly { readonly host: string; readonly parts: readonly [Rect, Rect] }[];
+
+function onBoard(boards: Boards, host: string) {
+  const own = boards.find((board) => board.host === host);
+  const rivals = boards.flatMap((board) => (board === own ? [] : board.parts));
+  if (!own) return null;
+  const [board, node] = own.parts;
+  return { subject: own.parts, rivals, near: centreOf(board), anchor: centreOf(node) };
+}
+
+function titleRequest(layout: MapLayout, boards: Boards, host: string, texts: readonly string[]) {
+  const at = onBoard(boards, host);
+  const inset = 0.4 * layout.unitPx;
+  return (
+    at &&
+    ({
+      ...at,
+      forms: texts.map((text, i) => ({ ...tagSize(text, tagType(layout)), cost: 100 * i })),
+      // The tab keeps off the board's round corners.
+      corners: (size) =>
+        beside(
+          at.subject[0],
+          0,
+        )(size).map(({ x, y }, i) =>
+          i < 4 && size.width < at.subject[0].width - 2 * inset
+            ? { x: x + (i % 2 ? -inset : inset), y }
+            : { x, y },
+        ),
+      reach: 0,
+      gap: 1,
+      // A tab that all but touches another board would be read as that one's.
+      extraCost: (rect) => (at.rivals.some((one) => gapBetween(one, rect) < 3) ? COST.astray : 0),
+    } satisfies LabelRequest)
+  );
+}
+
+/** Where a tag stands on its link, best first, in thousandths of the link's length. */
+const ON_LINK = [500, 420, 580, 340, 660, 260, 740];
+
+function tagRequest(
+  layout: MapLayout,
+  { boards, pins }: { readonly boards: Boards; readonly pins: readonly Rect[] },
+  { on, subject: id, text, position = 500, iconWidth, isRequired = false }: TagShape,
+): LabelRequest | null {
+  const usual = on === 'pin' ? Math.max(tagType(layout), layout.unitPx) : tagType(layout);
+  // Small type is better than a tag that covers something.
+  const types = isRequired && usual > 12 ? [usual, 12] : [usual];
+  const forms = types.map((type, i) => ({
+    ...tagSize(text, type, iconWidth),
+    cost: 3 * i * COST.blemish,
+  }));
+  const common = { forms, isRequired, reach: 4, gap: 1 };
+  if (on === 'board' || on === 'node') {
+    const at = onBoard(boards, id);
+    if (at && on === 'node') return { ...common, ...at, near: at.anchor };
+    return at && { ...common, ...at, corners: beside(at.subject[0], 2) };
+  }
+  if (on === 'pin') {
+    const pin = pins[layout.clients.findIndex(({ client }) => client === id)];
+    if (!pin) return null;
+    const near = centreOf(pin);
+    const corners = ({ width, height }: Size): Point[] =>
+      [pin.x + pin.width + 3, pin.x - width - 3].map((x) => ({ x, y: near.y - height / 2 }));
+    const rivals = pins.filter((other) => other !== pin);
+    return { ...common, subject: [pin], rivals, near, corners };
+  }
+  const cable = layout.cables.find(({ fibre }) => fibre === id);
+  if (!cable) return null;
+  const near = pointOnCable(cable, position);
+  if (on === 'message') {
+    const marker = squareAround(near, 0.8 * layout.unitPx);
+    const extraCost = (rect: Rect) => (gapBetween(marker, rect) === 0 ? COST.covers : 0);
+    return { ...common, subject: [marker], near, corners: beside(marker, 2), extraCost };
+  }
+  const pointsOf = ({ points }: typeof cable) => points.map((at) => squareAround(at, 0));
+  // A short link has no place that is nearest to it alone. The tag's line tells which it is.
+  const isLong = ({ length }: typeof cable) => length > 4 * layout.unitPx;
+  const rivals = layout.cables.filter((other) => other !== cable && isLong(other) && isLong(cable));
+  return {
+    ...common,
+    near,
+    subject: pointsOf(cable),
+    rivals: rivals.flatMap(pointsOf),
+    reach: 6,
+    crossingCost: 10,
+    corners: ({ width, height }) =>
+      [position, ...ON_LINK]
+        .map((where) => pointOnCable(cable, where))
+        .map(({ x, y }) => ({ x: x - width / 2, y: y - height / 2 })),
+  };
+}
+
+function placeNameRequest(layout: MapLayout, boards: Boards, { node, name }: PlaceModel) {
+  const [near, type] = [layout.nodes[node], tagType(layout)];
+  if (!near || layout.collapsedInto?.[node]) return null;
+  return {
+    forms: [{ width: textWidth(name, type), height: 1.2 * type }],
+    subject: [squareAround(near, 0)],
+    rivals: boards.map(({ parts }) => parts[1]),
+    near,
+    reach: 3,
+    gap: 1,
+  };
+}
+
+/** The labels of sides and the counters wait for `plates`, which is not in the first load. */
+export function placeLabels(
+  layout: MapLayout,
+  shapes: ReturnType<typeof shapesOf>,
+  plates: Pick<typeof Plates, 'sideRequest' | 'counterRequest'> | null,
+): Labels {
+  const { unitPx, signs, clients, cables } = layout;
+  const boards: Boards = signs.map(({ host, rect, connectorLine: [node] }) => ({
+    host,
+    parts: [casingOf(rect, unitPx), squareAround(node, 0)],
+  }));
+  const pins = clients.map(({ pin }) => pinBox(layout, pin));
+  const tags = (isOnPin: boolean) =>
+    shapes.tags
+      .filter(({ on }) => (on === 'pin') === isOnPin)
+      .map((tag) => [`tag ${tag.id}`, tagRequest(layout, { boards, pins }, tag)] as const);
+  // What changes seldom chooses first, so that it stays put.
+  const wanted: (readonly [string, LabelRequest | null | undefined])[] = [
+    ...shapes.places.map(
+      (one) => [`place ${one.node}`, placeNameRequest(layout, boards, one)] as const,
+    ),
+    ...tags(true),
+    ...shapes.sides.map(
+      (side) => [`side ${side.group}`, plates?.sideRequest(layout, boards, side)] as const,
+    ),
+    ...shapes.titles.map(
+      ({ host, texts }) => [`title ${host}`, titleRequest(layout, boards, host, texts)] as const,
+    ),
+    ...shapes.counters.map((one) => [one.id, plates?.counterRequest(layout, one)] as const),
+    ...tags(false),
+  ];
+  const viewport = { x: 0, y: 0, width: layout.width, height: layout.height };
+  const requests = wanted.flatMap(([id, request]) =>
+    request?.forms.length && holds(viewport, request.near) ? { id, ...request } : [],
+  );
+  const ground = {
+    ...layout,
+    obstacles: [
+      ...layout.overlays,
+      ...boards.map(({ parts }) => parts[0]),
+      ...nodeBoxes(layout),
+      ...pins,
+    ],
+    avoid: [
+      // Assistive tools click the centre of a button.
+      ...signs.map(({ rect, connectorLine: [node] }) => buttonCentre(rect, node, layout)),
+      ...clients.map(({ anchor, pin }) => squareAround(pinButtonCentre(anchor, pin, unitPx), 2)),
+      ...shapes.cuts.flatMap(({ fibre, cutPosition }) =>
+        cables
+          .filter((cable) => cable.fibre === fibre)
+          .map((cable) => squareAround(pointOnCable(cable, cutPosition), 0.8 * unitPx)),
+      ),
+    ],
+    lines: [...cables.map(({ points }) => points), ...signs.map((sign) => sign.connectorLine)],
+  };
+  return new Map(
+    place(ground, requests).flatMap((box, i) => {
+      const { id, near, anchor = near } = requests[i]!;
+      return box ? [[id, { ...box, anchor }] as const] : [];
+    }),
+  );
+}

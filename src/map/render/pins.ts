@@ -1,0 +1,97 @@
+/** Asks for a place for each client's pin. */
+import { centreOf, distance, holds, lerpPoint, squareAround } from './geometry.ts';
+import type { Point, Rect } from './geometry.ts';
+import type { MapLayout, PersonSpot } from './layout.ts';
+import { COST, place } from './place.ts';
+import type { BoxRequest } from './place.ts';
+import { casingOf } from './sign-box.ts';
+
+type Scale = Pick<MapLayout, 'unitPx' | 'isPresenterView'>;
+type Nodes = Pick<MapLayout, 'kind' | 'unitPx' | 'nodes' | 'cables' | 'offsetNodeIds'>;
+
+/** Radius of the clickable circle around a client's marker, in drawing units. */
+export const HIT_RADIUS = 1.3;
+/** Radius of the dot that marks a client's location, in drawing units. */
+export const FOOT_RADIUS = 0.17;
+
+export const pinRadius = ({ unitPx, isPresenterView }: Scale): number =>
+  (isPresenterView ? 1 : 0.82) * unitPx;
+
+export const pinBox = (scale: Scale, pin: Point): Rect => squareAround(pin, pinRadius(scale));
+
+/** A city whose racks are collapsed is a larger disc, and a rack a smaller one. */
+export function nodeRadius(layout: Nodes, node: string, isCity: boolean): number {
+  const usual = layout.offsetNodeIds.includes(node) ? 0.24 : 0.44;
+  return (isCity ? (layout.kind === 'wide' ? 0.8 : 0.62) : usual) * layout.unitPx;
+}
+
+/** A city keeps the room for its disc while its racks are shown, so that nothing moves when they collapse. */
+export function nodeBoxes(layout: Nodes & Pick<MapLayout, 'collapsedInto'>): Rect[] {
+  const { cables, offsetNodeIds, collapsedInto = {} } = layout;
+  const cities = offsetNodeIds.flatMap((rack) => {
+    const links = cables.filter(({ a, b }) => a === rack || b === rack);
+    return collapsedInto[rack] ?? links.flatMap(({ a, b }) => (a === rack ? b : a));
+  });
+  return Object.entries(layout.nodes).map(([node, at]) => {
+    const isCity = cities.includes(node) && !offsetNodeIds.includes(node);
+    return squareAround(at, nodeRadius(layout, node, isCity) + (isCity ? 0 : 0.06 * layout.unitPx));
+  });
+}
+
+/** The centre of a client's button, which covers both its marker (`pin`) and its map location (`foot`). */
+export function pinButtonCentre(foot: Point, pin: Point, unit: number): Point {
+  const [dot, hit] = [FOOT_RADIUS * unit, HIT_RADIUS * unit];
+  const middle = (from: number, to: number): number =>
+    (Math.min(from - dot, to - hit) + Math.max(from + dot, to + hit)) / 2;
+  return { x: middle(foot.x, pin.x), y: middle(foot.y, pin.y) };
+}
+
+/** Moves the pins that something covers, boards included. */
+export function placePins(
+  layout: Scale & Nodes & Pick<MapLayout, 'width' | 'height' | 'overlays' | 'clients' | 'signs'>,
+  lines: readonly (readonly Point[])[] = [],
+): PersonSpot[] {
+  const { unitPx, clients, overlays, signs } = layout;
+  const radius = pinRadius(layout);
+  const boards = signs.map(({ rect }) => casingOf(rect, unitPx));
+  const obstacles = [...overlays, ...nodeBoxes(layout), ...boards];
+  const requests = clients.map(({ anchor, pin }): BoxRequest => {
+    const { x, y, ...size } = pinBox(layout, pin);
+    const feet = clients.map((other) => other.anchor).filter((at) => distance(at, anchor) > radius);
+    return {
+      forms: [size],
+      home: { x, y },
+      subject: [squareAround(anchor, 0)],
+      near: lerpPoint(pin, anchor, 0.3),
+      reach: 10,
+      gap: 0,
+      isRequired: true,
+      extraCost(rect, others) {
+        const at = centreOf(rect);
+        const centre = pinButtonCentre(anchor, at, unitPx);
+        const line = [0.2, 0.4, 0.6, 0.8].map((part) => lerpPoint(anchor, at, part));
+        // On another client's location, or with its line through another pin, it would seem to be that client's.
+        const isMisleading =
+          feet.some((foot) => distance(foot, at) < radius) ||
+          others.some((other) => line.some((point) => distance(centreOf(other), point) < radius));
+        return isMisleading || obstacles.some((one) => holds(one, centre)) ? COST.blemish : 0;
+      },
+    };
+  });
+  return place({ ...layout, obstacles, lines }, requests).map((box, i) => ({
+    ...clients[i]!,
+    pin: centreOf(box!.rect),
+  }));
+}
+
+/** Returns the layout with moved clients beside their hosts. `moved` maps client id to host id. */
+export function withMovedClients(layout: MapLayout, moved: ReadonlyMap<string, string>): MapLayout {
+  if (moved.size === 0) return layout;
+  const clients = layout.clients.map((spot) => {
+    const anchor = layout.nodes[moved.get(spot.client) ?? ''];
+    const far = 1.5 * layout.unitPx;
+    return anchor ? { ...spot, anchor, pin: { x: anchor.x + far, y: anchor.y - far } } : spot;
+  });
+  const lines = layout.cables.map(({ points }) => points);
+  return { ...layout, clients: placePins({ ...layout, clients }, lines) };
+}

@@ -1,0 +1,200 @@
+/** Decides where everything on the map stands: boards, pins, tags, the labels of sides, and counters. */
+import {
+  centreOf,
+  contains,
+  distance,
+  gapBetween,
+  grown,
+  holds,
+  overlaps,
+  pointsAlong,
+  sharedArea,
+  squareAround,
+} from './geometry.ts';
+import type { Point, Rect, Size } from './geometry.ts';
+
+/** What was on the map before. */
+export interface Ground extends Size {
+  readonly unitPx: number;
+  readonly obstacles: readonly Rect[];
+  /** Areas that a box covers only if nothing else is free. */
+  readonly avoid?: readonly Rect[];
+  /** Links and other lines, which a box would rather not cross. */
+  readonly lines?: readonly (readonly Point[])[];
+}
+
+/** One way to draw a box. A shorter form costs more. */
+interface Form extends Size {
+  readonly cost?: number;
+  readonly variant?: number;
+}
+
+export interface BoxRequest {
+  /** Cheapest first. */
+  readonly forms: readonly Form[];
+  /** What the box names. It stands no nearer to any of `rivals` than to this. */
+  readonly subject: readonly Rect[];
+  readonly rivals?: readonly Rect[];
+  /** A top left corner from the atlas, which the box leaves only if something is wrong there. */
+  readonly home?: Point;
+  /** The top left corners that look best, in order. */
+  readonly corners?: (size: Size) => readonly Point[];
+  /** Any other place within this many drawing units of the subject will do; the nearer to `near`, the better. */
+  readonly reach: number;
+  readonly near: Point;
+  /** The space that the box keeps around itself if it can, in pixels. */
+  readonly gap: number;
+  /** A required box takes the least bad place. Any other is left out if it would cover something or stand astray. */
+  readonly isRequired?: boolean;
+  readonly crossingCost?: number;
+  readonly extraCost?: (rect: Rect, others: readonly Rect[]) => number;
+}
+
+export interface PlacedBox {
+  readonly rect: Rect;
+  readonly variant: number;
+  readonly cost: number;
+}
+
+/** Each fault outweighs any number of lesser ones. For scale, a drawing unit further away costs `distance`. */
+export const COST = { covers: 1e8, astray: 1e6, blemish: 1e4, crossing: 40, distance: 5 };
+/** Spacing of the places that are tried, in drawing units. */
+const STEP = 0.5;
+/** Moving a box can free or spoil the place of an earlier one, so there are several passes. */
+const ROUNDS = 3;
+
+const covering = (share: number): number => COST.covers * (1 + 10 * share);
+
+const gapTo = (things: readonly Rect[], rect: Rect): number =>
+  things.reduce((least, thing) => Math.min(least, gapBetween(thing, rect)), Infinity);
+
+function boundsOf(rects: readonly Rect[]): Rect {
+  const [x, y] = [Math.min(...rects.map((one) => one.x)), Math.min(...rects.map((one) => one.y))];
+  const right = Math.max(...rects.map((one) => one.x + one.width));
+  const bottom = Math.max(...rects.map((one) => one.y + one.height));
+  return { x, y, width: right - x, height: bottom - y };
+}
+
+/** Corners at which a box lines up with `rect`, `air` pixels away: above, below, then left and right. */
+export const beside =
+  ({ x, y, width, height }: Rect, air: number) =>
+  (size: Size): Point[] => [
+    ...[y - size.height - air, y + height + air].flatMap((top) =>
+      [x, x + width - size.width].map((left) => ({ x: left, y: top })),
+    ),
+    ...[y, y + height - size.height].flatMap((top) =>
+      [x - size.width - air, x + width + air].map((left) => ({ x: left, y: top })),
+    ),
+  ];
+
+/** Returns the cost of a place, or any number from `limit` up as soon as that is reached. */
+function costIn(ground: Ground) {
+  const { width, height, obstacles, avoid = [] } = ground;
+  const viewport = { x: 0, y: 0, width, height };
+  const lines = (ground.lines ?? []).map((line) => {
+    const points = pointsAlong(line);
+    return { points, bounds: grown(boundsOf(points.map((at) => squareAround(at, 0))), 1) };
+  });
+  return (request: BoxRequest, rect: Rect, others: readonly Rect[], limit = Infinity): number => {
+    const { subject, rivals = [], gap, crossingCost = COST.crossing } = request;
+    const area = rect.width * rect.height;
+    const roomy = grown(rect, gap);
+    let cost = contains(viewport, rect) ? 0 : covering(1 - sharedArea(viewport, rect) / area);
+    for (let i = 0; i < obstacles.length + others.length; i++) {
+      const thing = obstacles[i] ?? others[i - obstacles.length]!;
+      if (!overlaps(thing, roomy)) continue;
+      const hidden = sharedArea(thing, rect);
+      if (hidden > 0.01) cost += covering(hidden / area);
+      else if (!subject.includes(thing)) cost += COST.blemish;
+      if (cost >= limit) return cost;
+    }
+    const touched = grown(rect, Math.min(gap, 3));
+    for (const { points, bounds } of lines) {
+      if (overlaps(bounds, touched) && points.some((at) => holds(touched, at)))
+        cost += crossingCost;
+      if (cost >= limit) return cost;
+    }
+    for (const thing of avoid) if (overlaps(thing, rect)) cost += COST.blemish;
+    if (gapTo(rivals, rect) < gapTo(subject, rect)) cost += COST.astray;
+    return cost < limit ? cost + (request.extraCost?.(rect, others) ?? 0) : cost;
+  };
+}
+
+function bestPlace(
+  { width, height, unitPx }: Ground,
+  request: BoxRequest,
+  costAt: (rect: Rect, limit: number) => number,
+  now: PlacedBox | null,
+): PlacedBox | null {
+  const { subject, near } = request;
+  const [reach, step] = [request.reach * unitPx, STEP * unitPx];
+  let best = now;
+  let least = now?.cost ?? (request.isRequired ? Infinity : COST.astray);
+  for (const [index, form] of request.forms.entries()) {
+    const { cost: formCost = 0, variant = index, ...size } = form;
+    const consider = (rect: Rect, base: number): void => {
+      const cost = base + costAt(rect, least - base);
+      if (cost < least) [best, least] = [{ rect, variant, cost }, cost];
+    };
+    if (formCost >= least) break;
+    const corners = request.corners?.(size) ?? [];
+    for (const [order, corner] of corners.entries())
+      consider({ ...corner, ...size }, formCost + order);
+    if (reach === 0 || formCost + corners.length >= least) continue;
+    const area = grown(boundsOf(subject), reach);
+    const right = Math.min(area.x + area.width, width - size.width - 2);
+    const bottom = Math.min(area.y + area.height, height - size.height - 2);
+    for (let y = Math.max(2, area.y - size.height); y <= bottom; y += step)
+      for (let x = Math.max(2, area.x - size.width); x <= right; x += step) {
+        const rect = { x, y, width: size.width, height: size.height };
+        const far = (COST.distance * distance(near, centreOf(rect))) / unitPx;
+        const base = formCost + corners.length + far;
+        if (base < least && gapTo(subject, rect) <= reach) consider(rect, base);
+      }
+  }
+  return best;
+}
+
+/** Returns a place for each request, or null if it is left out. Earlier requests choose first. */
+export function place(ground: Ground, requests: readonly BoxRequest[]): (PlacedBox | null)[] {
+  const costOf = costIn(ground);
+  let boxes = requests.map(({ home, forms: [form] }): PlacedBox | null =>
+    home && form
+      ? { rect: { ...home, width: form.width, height: form.height }, variant: 0, cost: 0 }
+      : null,
+  );
+  const othersOf = (i: number): Rect[] =>
+    boxes.flatMap((box, j) => (box && j !== i ? [box.rect] : []));
+  const judged = (i: number): PlacedBox | null => {
+    const box = boxes[i];
+    return box ? { ...box, cost: costOf(requests[i]!, box.rect, othersOf(i)) } : null;
+  };
+  /** Moves a box that has no place, or a faulty one. Returns true if it moved. */
+  const improve = (i: number): boolean => {
+    const [request, now, others] = [requests[i]!, judged(i), othersOf(i)];
+    if (now && now.cost < COST.blemish) return false;
+    const costAt = (rect: Rect, limit: number) => costOf(request, rect, others, limit);
+    boxes[i] = bestPlace(ground, request, costAt, now);
+    return boxes[i] !== now;
+  };
+  for (let round = 0; round < ROUNDS; round++) {
+    const movable = [...requests.keys()].filter((i) => round === 0 || requests[i]!.home);
+    if (!movable.map(improve).includes(true)) break;
+  }
+  // A box may be kept from its subject by a neighbour that has room elsewhere, so the two are placed anew together.
+  for (const [i, { subject }] of requests.entries()) {
+    const neighbours = boxes
+      .flatMap((box, j) => (box && j !== i ? [{ j, gap: gapTo(subject, box.rect) }] : []))
+      .toSorted((a, b) => a.gap - b.gap);
+    for (const { j } of neighbours.slice(0, 2)) {
+      if ((judged(i)?.cost ?? 0) < COST.astray) break;
+      const total = () => (judged(i)?.cost ?? Infinity) + (judged(j)?.cost ?? COST.astray / 2);
+      const [before, least] = [boxes, total()];
+      boxes = boxes.with(i, null).with(j, null);
+      improve(i);
+      improve(j);
+      if (total() >= least || (requests[j]!.isRequired && !boxes[j])) boxes = before;
+    }
+  }
+  return boxes.map((_, i) => judged(i));
+}

@@ -1,0 +1,126 @@
+/** The boxes of a map as the page computes them, and what is wrong with them. */
+import type { MapAtlas } from '../../src/map/atlas/mumbai.ts';
+import { joinedChips, signTextOf } from '../../src/map/components/map-selectors.ts';
+import { collapsedLayout, detailsOf } from '../../src/map/render/collapsed.ts';
+import {
+  contains,
+  gapBetween,
+  grown,
+  overlaps,
+  squareAround,
+} from '../../src/map/render/geometry.ts';
+import type { Rect, Size } from '../../src/map/render/geometry.ts';
+import { placeLabels, shapesOf } from '../../src/map/render/labels.ts';
+import { layOut } from '../../src/map/render/layout.ts';
+import type { LayoutKind, MapLayout, PresenterScale } from '../../src/map/render/layout.ts';
+import type { MapModel, TagShape } from '../../src/map/render/map-model.ts';
+import { nodeBoxes, pinBox, withMovedClients } from '../../src/map/render/pins.ts';
+import * as plates from '../../src/map/render/plates.ts';
+
+export interface MapFrame extends Size {
+  readonly overlays?: readonly Rect[];
+  readonly kind?: LayoutKind;
+  readonly presenter?: PresenterScale;
+}
+
+export interface Box {
+  readonly id: string;
+  readonly rect: Rect;
+  /** What the box names, and the things of that kind that it does not name. */
+  readonly own?: readonly Rect[];
+  readonly others?: readonly Rect[];
+}
+
+export function layoutOf(atlas: MapAtlas, model: MapModel, frame: MapFrame): MapLayout {
+  const { width, height, kind, presenter, overlays } = frame;
+  const texts = model.signs.map(signTextOf);
+  const moved = model.clients.flatMap(({ client, movedToHost }) =>
+    movedToHost ? [[client, movedToHost] as const] : [],
+  );
+  const layout = layOut(atlas, { width, height }, texts, kind, presenter, overlays);
+  return withMovedClients(layout, new Map(moved));
+}
+
+export const withoutRacks = (layout: MapLayout, model: MapModel): MapLayout =>
+  collapsedLayout(layout, detailsOf(layout, model, { nodes: [], clients: [] }));
+
+/** Nodes within this many drawing units are one city, which a counter or a rack's label names as a whole. */
+const CITY = 4;
+
+export function boxesOf(layout: MapLayout, whole: MapModel, tags: readonly TagShape[] = []): Box[] {
+  const shapes = shapesOf(joinedChips(whole, layout), tags);
+  const labels = placeLabels(layout, shapes, plates);
+  const nodes = Object.entries(layout.nodes).map(([host, at]) => ({
+    host,
+    rect: squareAround(at, 0),
+  }));
+  const boardNodes = nodes.filter(({ host }) => layout.signs.some((sign) => sign.host === host));
+  const pins = layout.clients.map(({ client, pin }) => ({
+    host: client,
+    rect: pinBox(layout, pin),
+  }));
+  // The tag of a short link has a line to it instead.
+  const links = layout.cables
+    .filter(({ length }) => length > CITY * layout.unitPx)
+    .flatMap(({ fibre, points }) =>
+      points.map((at) => ({ host: fibre, rect: squareAround(at, 0) })),
+    );
+  const naming = (things: typeof nodes, hosts: readonly string[], isCity = false) => {
+    const own = things.filter(({ host }) => hosts.includes(host)).map(({ rect }) => rect);
+    const others = things
+      .filter(({ host }) => !hosts.includes(host))
+      .map(({ rect }) => rect)
+      .filter(
+        (rect) => !isCity || own.every((one) => gapBetween(one, rect) > CITY * layout.unitPx),
+      );
+    return { own, others };
+  };
+  const label = (id: string, names: Pick<Box, 'own' | 'others'>): Box[] =>
+    labels.has(id) ? [{ id, rect: labels.get(id)!.rect, ...names }] : [];
+  const replicas = [...layout.signs, ...boardNodes];
+  const subjects = { board: replicas, node: replicas, pin: pins, link: links, message: [] };
+  return [
+    ...layout.signs.map(({ host, rect }) => ({
+      id: `board ${host}`,
+      rect,
+      ...naming(boardNodes, [host]),
+    })),
+    ...pins.map(({ host, rect }) => ({ id: `pin ${host}`, rect })),
+    ...shapes.places.flatMap(({ node }) =>
+      label(`place ${node}`, { ...naming(nodes, [node]), others: naming(boardNodes, []).others }),
+    ),
+    ...shapes.sides.flatMap(({ group, hosts }) => {
+      const isRack = hosts.every((host) => layout.offsetNodeIds.includes(host));
+      return label(`side ${group}`, naming([...layout.signs, ...nodes], hosts, isRack));
+    }),
+    ...shapes.titles.flatMap(({ host }) => label(`title ${host}`, naming(replicas, [host]))),
+    ...shapes.counters.flatMap(({ id, host }) => label(id, naming(nodes, [host], true))),
+    ...tags.flatMap(({ id, on, subject }) => label(`tag ${id}`, naming(subjects[on], [subject]))),
+  ];
+}
+
+/** Differences of less than this many pixels cannot be seen. */
+const SLACK = 0.5;
+
+export function faultsOf(layout: MapLayout, boxes: readonly Box[]): string[] {
+  const viewport = { x: 0, y: 0, width: layout.width, height: layout.height };
+  const fixed = [
+    ...nodeBoxes(layout).map((rect, i) => ({ id: `node ${Object.keys(layout.nodes)[i]}`, rect })),
+    ...layout.overlays.map((rect) => ({ id: 'a control', rect })),
+  ];
+  return boxes.flatMap(({ id, rect, own = [], others = [] }, i) => {
+    const inner = grown(rect, -SLACK);
+    const gapTo = (things: readonly Rect[]) =>
+      Math.min(...things.map((thing) => gapBetween(thing, rect)));
+    return [
+      ...(contains(viewport, inner) ? [] : [`${id} leaves the map`]),
+      ...[...fixed, ...boxes.slice(0, i)]
+        .filter((other) => overlaps(other.rect, inner))
+        .map((other) => `${id} covers ${other.id}`),
+      // Tags measure from a board's frame, which is 3 px wide at most.
+      ...(own.length > 0 && gapTo(others) + (id.startsWith('t') ? 3 : SLACK) < gapTo(own)
+        ? [`${id} is nearer to another`]
+        : []),
+    ];
+  });
+}
