@@ -92,7 +92,8 @@ describe.each([
           ? `Repaired, but ${lostWrite} payment`
           : `Repaired. ${outcomes.anomalies} answer`;
       expect(headline).toContain(mode === 'ap' ? wrong : 'No answer was wrong.');
-      if (mode !== 'ap') expect(numbersIn(line).reduce((sum, n) => sum + n)).toBe(unanswered);
+      if (mode !== 'ap')
+        expect(numbersIn(line).reduce((sum, n) => sum + n)).toBe(unanswered + outcomes.down);
     },
   );
 });

@@ -81,6 +81,7 @@ export const systemDescriptions: Readonly<Record<string, string>> = {
   'mechanism.span': 'The least length of the time axis. Give demos the same one to compare them.',
   'mechanism.catchUp': 'After a repair, marks the writes that a log had missed in the partition.',
   'mechanism.repeatedDebits': 'Also draws the payments that a retry had debited twice.',
+  'mechanism.total': 'The least number of requests that the marks of a queue are scaled for.',
   'mechanism.rows': 'The clients and machines of a sequence diagram, from the top.',
   'mechanism.without': 'A client. Adds a diagram of the same run without its requests.',
   'mechanism.moments': 'Earlier times, each of which keeps a panel of the logs.',

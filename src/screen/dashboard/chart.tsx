@@ -76,11 +76,10 @@ export function RowChart({ view, colour, pointsOf, earlierPointsOf, ...props }: 
               key={index}
               className="live-end"
               data-earlier={line === earlier || undefined}
+              data-count={count(end.value)}
+              data-named={words.outcomes.count.anomalies({ count: end.value })}
               style={place}
-            >
-              <span>{count(end.value)}</span>
-              {line === own && <span>{words.outcomes.count.anomalies({ count: end.value })}</span>}
-            </b>
+            />
           );
         })}
       </div>

@@ -8,7 +8,7 @@ const MAX_PHONE_MARKS = 100;
 const LEAST_SPAN = 50_000;
 
 /** Rounds up to one of `steps` times a power of ten. */
-export function roundUp(value: number, steps = [1, 2, 5, 10]): number {
+function roundUp(value: number, steps = [1, 2, 5, 10]): number {
   const power = 10 ** Math.floor(Math.log10(Math.max(1, value)));
   return power * steps.find((step) => step * power >= value)!;
 }

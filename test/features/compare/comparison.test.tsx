@@ -60,7 +60,9 @@ test('a comparison during a partition shows which mode is available, which is li
     for (const side of sides)
       expect(row(n, 'availability')).toHaveTextContent(`${side.answered} of ${side.closed}`);
     expect(row(n, 'consistency')).toHaveTextContent(n === 2 ? 'Not linearizable' : 'Linearizable');
-    expect(numbersIn(row(n, 'consistency').textContent)).toEqual(n === 2 ? [anomalies] : []);
+    expect(numbersIn(row(n, 'consistency').querySelector('.live-finding').textContent)).toEqual(
+      n === 2 ? [anomalies] : [],
+    );
     expect(row(n, 'latency').textContent).toBe(`Latency${shortTime(latency.p50!)}`);
   }
 });
