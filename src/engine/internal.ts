@@ -78,24 +78,19 @@ export { mechanismTextKeys, mechanismTextPrefix } from './mechanism/text-keys.ts
 export { MechanismReader } from './mechanism/reader.ts';
 export type { MechanismQuery, MechanismSnapshot } from './mechanism/reader.ts';
 export type { LanesSnapshot, RequestLane } from './mechanism/lanes.ts';
-export type { LogRange, LogRow, LogSnapshot } from './mechanism/log.ts';
+export type { CountSnapshot } from './mechanism/log/count.ts';
+export type { TermsSnapshot } from './mechanism/log/terms.ts';
+export type { CellState, LogCell, LogColumn, WriteColumn } from './mechanism/log/types.ts';
+export type { WritesSnapshot } from './mechanism/log/writes.ts';
 export type { QueuePlace, QueueSnapshot } from './mechanism/queue.ts';
 export type { ShownRequest, ShownValue } from './mechanism/source.ts';
 export type { LanesMechanism, Mechanism } from './mechanism/types.ts';
-export type {
-  CellState,
-  WriteCell,
-  WriteColumn,
-  WriteRow,
-  WritesSnapshot,
-} from './mechanism/writes/types.ts';
 export type {
   SequenceArrow,
   SequenceDiagram,
   SequenceRow,
   SequenceSnapshot,
 } from './mechanism/sequence/types.ts';
-export type { TermsRow, TermsSnapshot } from './mechanism/terms.ts';
 export { CLASSIC_SCENES } from './lesson/classics/index.ts';
 export type { ValueSide, ValuesSnapshot } from './mechanism/values.ts';
 export type { TrackSettings } from './systems/track.ts';

@@ -167,7 +167,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'wording/': [...UI, 'kit/'],
   'map/components/': VIEWS,
   'views/': VIEWS,
-  'views/protocols/*/': [...VIEWS, 'views/protocols/*.ts'],
+  'views/protocols/*/': [...VIEWS, 'views/protocols/*.ts', 'views/log-grid/'],
   'screen/': FEATURE,
   'features/code/': [...FEATURE, ...APP, 'docs/protocols/', '@codemirror/', '@lezer/highlight'],
   // Features never import each other. What two of them need moves down.

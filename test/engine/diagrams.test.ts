@@ -116,28 +116,31 @@ describe('the sequence diagram', () => {
 
 describe('the logs by term', () => {
   it('keep the earlier panel, and say which entry replaced one that was never committed', () => {
-    const worli = step('two-leaders', 3).end.panels.map(({ rows }) =>
-      rows.find(({ host }) => host === 'worli')!,
-    );
+    const worli = step('two-leaders', 3).end.panels.map(({ rows, columns }) => {
+      const row = rows.findIndex(({ host }) => host === 'worli');
+      return { ...rows[row], entries: columns.flatMap(({ cells }) => cells[row] ?? []) };
+    });
     expect(worli).toMatchObject([
       {
         role: 'leader',
         isApart: true,
-        entries: [{}, { term: 1, client: 'asha', isCommitted: false }],
+        entries: [{}, { term: 1, clients: ['asha'], isCommitted: false }],
       },
       {
         role: 'follower',
         isApart: false,
-        entries: [{}, { term: 2, replaces: 1 }, { client: 'ravi', isCommitted: true }],
+        entries: [{}, { term: 2, replaces: 1 }, { clients: ['ravi'], isCommitted: true }],
       },
     ]);
   });
 
   it('show a removed entry, and a restart only if no panel has the replica down', () => {
-    const changes = step('figure-8', 3).end.panels.map(({ rows }) =>
-      rows.flatMap(({ host, removed, hasRestarted }) => [
+    const changes = step('figure-8', 3).end.panels.map(({ rows, columns }) =>
+      rows.flatMap(({ host, hasRestarted }, row) => [
         ...(hasRestarted ? [`${host} restarted`] : []),
-        ...removed.flatMap((term, at) => (term ? [`${host} lost ${term} at ${at + 1}`] : [])),
+        ...columns.flatMap(({ index, cells }) =>
+          cells[row]?.state === 'discarded' ? `${host} lost ${cells[row].term} at ${index}` : [],
+        ),
       ]),
     );
     expect(changes).toEqual([[], [], [], ['S1 restarted', 'S1 lost 4 at 3']]);

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Intervention, Run } from '../../src/engine/index.ts';
 import { MechanismReader, builtInSystem, evaluate } from '../../src/engine/internal.ts';
 import type { Mechanism, MechanismSnapshot } from '../../src/engine/internal.ts';
+import { MUMBAI_CABLES } from '../../src/engine/systems/bank/scenario.ts';
 import { orderBy } from '../../src/engine/systems/microservices/scenario.ts';
 import { runOf } from '../../src/engine/systems/runs.ts';
 import { judgeSystem } from '../../src/engine/systems/schema.ts';
@@ -95,15 +96,35 @@ describe('the queue', () => {
 describe('the logs', () => {
   const crash: Intervention = { kind: 'crash', at: ms(5500), host: 'mumbai' };
 
+  /** Each row's cells, as a count and a state. */
+  const cellsOf = ({ rows, columns }: Extract<MechanismSnapshot, { view: 'log' }>) =>
+    rows.map((_, row) =>
+      columns.flatMap(({ count, cells }) =>
+        cells[row] ? [count, cells[row].state, ...cells[row].clients].join(' ') : [],
+      ),
+    );
+
   it('lose at a failover exactly the writes that the follower lacked', () => {
     const at = watch(under('bank', 'async', crash), { view: 'log' });
-    const lacked = at(6 * SECOND).rows[1]!.ranges.at(-1)!;
-    expect(lacked.state).toBe('missing');
-    const { rows, fork, lost, reading } = at(16 * SECOND);
+    const [shared, lacked] = at(6 * SECOND).columns;
+    expect(lacked!.cells).toMatchObject([{ state: 'new' }, { state: 'missing' }]);
+    const { rows, columns, fork, atRisk, lost, reading } = at(16 * SECOND);
     expect(rows.map(({ role }) => role)).toEqual(['down', 'leader']);
-    expect(rows[0]!.ranges.at(-1)).toEqual({ ...lacked, state: 'lost' });
-    expect(rows[1]!.ranges.at(-1)).toMatchObject({ state: 'new', from: lacked.from });
-    expect([fork, lost]).toEqual([lacked.from, reading('lost')]);
+    expect(columns.slice(1)).toMatchObject([
+      { count: lacked!.count, cells: [{ state: 'lost' }, { state: 'missing' }] },
+      { cells: [{ state: 'missing' }, { state: 'new' }] },
+    ]);
+    expect([fork, atRisk, lost]).toEqual([shared!.count, 0, reading('lost')]);
+  });
+
+  it('count the writes of a deposed primary as at risk until it drops them', () => {
+    const cut = partition(MUMBAI_CABLES, SECOND, 11 * SECOND);
+    const at = watch(under('bank', 'async', ...cut), { view: 'log' });
+    const apart = at(ms(10_500));
+    expect(apart.atRisk).toBeGreaterThan(0);
+    expect([apart.atRisk, apart.lost]).toEqual([apart.reading('lost'), 0]);
+    const { atRisk, lost, reading } = at(14 * SECOND);
+    expect([atRisk, lost]).toEqual([0, reading('lost')]);
   });
 
   it('of crashed replicas gain nothing from a repair', () => {
@@ -130,15 +151,9 @@ describe('the logs', () => {
       { mode: 'cp', interventions },
       { view: 'log', hosts: ['worli', 'andheri'], catchUp: true },
     );
-    expect(at(7 * SECOND).rows[0]!.ranges.at(-1)).toEqual({ state: 'missing', from: 1, to: 3 });
-    expect(at(12 * SECOND).rows.map(({ ranges }) => ranges)).toEqual([
-      [
-        { state: 'shared', from: 0, to: 1 },
-        { state: 'late', from: 1, to: 3 },
-        { state: 'shared', from: 3, to: 4 },
-      ],
-      [{ state: 'shared', from: 0, to: 4 }],
-    ]);
+    expect(cellsOf(at(7 * SECOND))[0]).toEqual(['1 shared ravi', '1 missing', '1 missing']);
+    const [shared, late] = ['1 shared ravi', '1 caught-up ravi'];
+    expect(cellsOf(at(12 * SECOND))).toEqual([[shared, late, late, shared], Array(4).fill(shared)]);
   });
 
   it('do not fork under synchronous replication', () => {
@@ -153,14 +168,15 @@ describe('the logs', () => {
       pay(4 * SECOND, 'ravi', 300),
     ].toSorted((a, b) => a.at - b.at);
     const at = watch({ mode: 'ap', interventions }, { view: 'log', hosts: ['worli', 'andheri'] });
-    expect(at(ms(4900))).toMatchObject({
-      fork: 0,
-      rows: [{ authors: [{ client: 'asha' }] }, { authors: [{ client: 'ravi' }] }],
-    });
-    expect(at(15 * SECOND).rows[2]).toMatchObject({
-      role: 'discarded',
-      authors: [{ client: 'asha' }],
-    });
+    const apart = at(ms(4900));
+    expect(apart.fork).toBe(0);
+    expect(cellsOf(apart)).toEqual([
+      ['1 new asha', '1 missing'],
+      ['1 missing', '1 new ravi'],
+    ]);
+    const repaired = at(15 * SECOND);
+    expect(repaired.rows[2]!.role).toBe('discarded');
+    expect(cellsOf(repaired)).toEqual([['1 shared ravi'], ['1 shared ravi'], ['1 lost asha']]);
   });
 });
 

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import type { Intervention, Mode, Run, Simulation } from '../../src/engine/index.ts';
 import { MechanismReader, lostWritesIn } from '../../src/engine/internal.ts';
-import type { WriteCell, WritesSnapshot } from '../../src/engine/internal.ts';
+import type { CellState, WritesSnapshot } from '../../src/engine/internal.ts';
 import { ByOperation } from '../../src/engine/history/by-operation.ts';
 import { ChunkedList } from '../../src/engine/history/chunked-list.ts';
 import type { Observer, ReplicaView } from '../../src/engine/kernel/ports.ts';
@@ -48,7 +48,7 @@ function readerOf(columns = 16) {
 /** Each column in which a phone has a cell, as the states from Nariman Point to Vashi. */
 const ofPhone = ({ columns }: WritesSnapshot, phone: string) =>
   columns
-    .filter(({ cells }) => cells.some((cell) => cell?.client === phone))
+    .filter(({ cells }) => cells.some((cell) => cell?.clients.includes(phone)))
     .map(({ cells }) => cells.map((cell) => cell?.state ?? '-').join(' '));
 
 /** Looks at the whole state of a replica after each of its steps. It shares no code with the recorder. */
@@ -92,7 +92,7 @@ class Witness implements Observer {
   }
 }
 
-const OUTCOMES: Partial<Record<WriteCell['state'], readonly (string | null)[]>> = {
+const OUTCOMES: Partial<Record<CellState, readonly (string | null)[]>> = {
   confirmed: ['ok'],
   lost: ['ok'],
   declined: ['declined', 'failed'],
@@ -119,14 +119,18 @@ function contradictions({ columns }: WritesSnapshot, simulation: Simulation, wit
         continue;
       }
       const { state, request } = cell;
-      if (request === null) {
+      if (request === undefined) {
         if (!isRemoved && logged && simulation.operation(logged)) wrong('a client wrote it');
         continue;
       }
       const { outcome } = simulation.operation(request)!;
       if (!OUTCOMES[state]!.includes(outcome)) wrong(`its outcome is ${outcome}`);
       if ((state === 'lost') !== lost.has(request)) wrong('the dashboard disagrees');
-      if (state === 'lost') continue;
+      if (state === 'lost') {
+        if (simulation.replicas.some(({ up, slot }) => up && witness.has[slot]?.has(request)))
+          wrong('a live replica holds it');
+        continue;
+      }
       const has = index === null ? witness.has[row]?.has(request) : logged === request;
       if (state === 'discarded') {
         if (has || !witness.had[row]?.has(request)) wrong('the replica never dropped it');
@@ -236,14 +240,14 @@ describe('the writes of every replica', () => {
       'waiting waiting elected elected elected',
     ]);
     const during = read(simulated(story('cp'), 24 * SECOND)).columns;
-    expect(during.find(({ marks }) => marks.includes('cut')).conflictingTerms).toEqual([1, 2]);
+    expect(during.find(({ marks }) => marks.includes('cut')).terms).toEqual([1, 2]);
     const later = read(simulated(story('cp'), 90 * SECOND));
-    expect(later.columns.filter(({ conflictingTerms }) => conflictingTerms)).toEqual([]);
+    expect(later.columns.filter(({ terms }) => terms.length > 1)).toEqual([]);
     expect(ofPhone(later, 'asha')).toEqual(['discarded discarded - - -']);
     const [discarded, replacement] = later.columns.slice(
       later.columns.findIndex(({ marks }) => marks.includes('cut')),
     );
-    expect([discarded!.term, replacement!.term]).toEqual([1, 2]);
+    expect([discarded!.terms, replacement!.terms]).toEqual([[1], [2]]);
     expect(replacement!.index).toBe(discarded!.index);
     expect(later.columns.flatMap(({ marks }) => marks)).toEqual(['cut', 'repair']);
   });
@@ -298,7 +302,7 @@ describe('the writes of every replica', () => {
     },
   );
 
-  it('show the writes that a forced failover rolls back as lost', () => {
+  it('show a write that a forced failover dooms as at risk, and as lost once it is rolled back', () => {
     const takeover: Intervention = {
       kind: 'takeover',
       at: 3 * SECOND,
@@ -311,7 +315,11 @@ describe('the writes of every replica', () => {
       takeover,
       pay(4 * SECOND, 'ravi', 300),
     );
-    const simulation = simulated({ mode: 'cp', interventions }, 10 * SECOND);
+    const simulation = simulated({ mode: 'cp', interventions }, 5 * SECOND);
+    expect(ofPhone(readerOf()(simulation), 'ravi')).toEqual([
+      'no-op no-op at-risk at-risk at-risk',
+    ]);
+    simulation.runUntil(10 * SECOND);
     expect(simulation.measures().lostWrites).toHaveLength(1);
     expect(ofPhone(readerOf()(simulation), 'ravi')).toEqual(['- - lost lost lost']);
   });

@@ -14,7 +14,7 @@ const filesOf = ({ vitest, browsers }): string[] =>
 
 test.each([
   ['src/engine/challenge/explore/moves.ts', 'test/engine/custom/search.test.ts'],
-  ['src/views/mechanism/writes/writes-view.tsx', 'test/screen/writes.test.tsx'],
+  ['src/views/mechanism/log/writes-view.tsx', 'test/screen/writes.test.tsx'],
   ['src/worker/base/offline.worker.ts', 'test/e2e/offline.spec.ts'],
   ['src/cli/grade.ts', 'test/cli/grade.test.ts'],
   ['src/docs/operate.md', 'test/docs/pages.test.ts'],

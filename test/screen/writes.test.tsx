@@ -27,7 +27,7 @@ async function open(run: Partial<Run>, time: number, size: 'wide' | 'compact' = 
 }
 
 const grid = () => screen.getByRole('grid', { name: 'Writes at each replica' });
-const legend = () => textsOf(document.querySelectorAll('.writes-key')).map((text) => text.trim());
+const legend = () => textsOf(document.querySelectorAll('.log-key')).map((text) => text.trim());
 const namesOf = (role: string) =>
   within(grid())
     .getAllByRole(role)

@@ -61,7 +61,7 @@ it('the log view names the lost write, and its counts add up', async () => {
   await app.eventually(() =>
     expect(view()).toHaveTextContent('2 confirmed = 1 copied to all + 1 lost'),
   );
-  expect(rows()[2]).toHaveTextContent(/^Discarded.*Asha.*1 lost/);
+  expect(within(view()).getAllByRole('row').at(-1)).toHaveTextContent(/^Discarded.*Asha.*1 lost/);
 });
 
 it('the log view counts unanswered requests without a label for them', async () => {
@@ -159,8 +159,8 @@ it('a long log is drawn as a few bars whose lengths add up', async () => {
   act(() => app.actions.seekAndPause(5.5 * SECOND));
   const log = () => view(/^The payments/);
   await app.eventually(() => expect(log()).toHaveTextContent(/has 2\d\d/));
-  const [primary] = within(log()).getAllByRole('listitem');
-  const bars = [...primary!.querySelectorAll('[data-state]')].map((bar) => Number(bar.textContent));
+  const [, primary] = within(log()).getAllByRole('row');
+  const bars = [...primary!.querySelectorAll('[data-shape]')].map((bar) => Number(bar.textContent));
   expect(bars).toHaveLength(2);
   expect(primary).toHaveTextContent(`has ${bars[0]! + bars[1]!}`);
 });

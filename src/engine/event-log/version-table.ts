@@ -55,6 +55,11 @@ export class VersionTable {
     return (this.columns[relation].at(position)! & (1 << replica)) !== 0;
   }
 
+  /** True if any replica has it. */
+  isHeld(position: number): boolean {
+    return this.columns.has.at(position) !== 0;
+  }
+
   /** Returns the version's position, which is a new one unless it is known. */
   add(id: VersionId, now: Micros): number {
     const known = id === INITIAL ? ROOT : this.positions.get(id);

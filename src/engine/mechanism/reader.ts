@@ -4,25 +4,25 @@ import { callsOf } from './calls.ts';
 import type { CallsSnapshot } from './calls.ts';
 import { lanesOf } from './lanes.ts';
 import type { LanesSnapshot } from './lanes.ts';
-import { logOf } from './log.ts';
-import type { LogSnapshot } from './log.ts';
+import { countOf } from './log/count.ts';
+import type { CountSnapshot } from './log/count.ts';
+import { termsOf } from './log/terms.ts';
+import type { TermsSnapshot } from './log/terms.ts';
+import { writesOf } from './log/writes.ts';
+import type { WritesSnapshot } from './log/writes.ts';
 import { queueOf } from './queue.ts';
 import type { QueueSnapshot } from './queue.ts';
 import { sequenceOf } from './sequence/sequence.ts';
 import type { SequenceSnapshot } from './sequence/types.ts';
-import { termsOf } from './terms.ts';
-import type { TermsSnapshot } from './terms.ts';
 import type { Replay, MechanismSource } from './source.ts';
 import type { Mechanism } from './types.ts';
 import { valuesOf } from './values.ts';
 import type { ValuesSnapshot } from './values.ts';
-import type { WritesSnapshot } from './writes/types.ts';
-import { writesOf } from './writes/writes.ts';
 
 /** What a view draws at one moment. Its size does not grow with the run. */
 export type MechanismSnapshot =
   | QueueSnapshot
-  | LogSnapshot
+  | CountSnapshot
   | WritesSnapshot
   | LanesSnapshot
   | CallsSnapshot
@@ -63,7 +63,7 @@ export class MechanismReader {
     if (mechanism.view === 'log')
       return (
         (mechanism.by === 'write' && writesOf(source, mechanism, columns)) ||
-        logOf(source, mechanism)
+        countOf(source, mechanism)
       );
     if (mechanism.view === 'values') return valuesOf(source, mechanism);
     if (mechanism.view === 'sequence') return sequenceOf(source, mechanism);

@@ -59,6 +59,12 @@ export const isConfirmedWrite = ({ op, outcome }: OperationRecord): boolean =>
 export const hostOf = ({ scenario }: Simulation, { service, replica }: OperationRecord): string =>
   scenario.services[service]!.hosts[replica]!;
 
+/** The phone that sent a request. Null for the traffic's. */
+export function phoneOf({ scenario }: Simulation, { byHand, client }: OperationRecord) {
+  const { id, workload } = scenario.clients[client]!;
+  return byHand && !workload ? id : null;
+}
+
 /** The host that answered a request, which is the leader if it was forwarded. */
 export function answererOf(simulation: Simulation, record: OperationRecord): string {
   const [only, ...others] = record.reply?.answeredBy ?? [];

@@ -1,15 +1,15 @@
 /** The log view where replicas agree on blocks: a row for each fork. */
 
-import type { LogRange } from '../../engine/internal.ts';
+import type { CellState, LogColumn } from '../../engine/internal.ts';
 import { placeName } from '../../i18n/names.ts';
 import { useApp } from '../../kit/context.ts';
 import { cityIn } from '../../wording/sides.ts';
 import { blockLanes } from './block-lanes.ts';
-import type { ChainLane } from './block-lanes.ts';
+import type { BlockLanes, ChainLane } from './block-lanes.ts';
 import { latitudeOf } from './labels.ts';
 import type { Labels } from './labels.ts';
-import { Logs } from './log-view.tsx';
-import type { DrawnLog } from './log-view.tsx';
+import { CountGrid } from './log/count-grid.tsx';
+import type { CountedRow } from './log/count-grid.tsx';
 import { Frame, RowName } from './parts.tsx';
 
 /** Names a fork after its cities, or after its only host if the rest of that city follows another. */
@@ -23,16 +23,27 @@ function nameOf({ words, scenario }: Labels, { hosts, isDiscarded }: ChainLane):
   return places.map((place) => placeName(words, place)).join(', ');
 }
 
-function rangesOf({ height, blocks, confirmed, isDiscarded, tally }: ChainLane): LogRange[] {
-  const fork = height - blocks.length;
-  if (isDiscarded) return [{ state: 'lost', from: fork, to: height }];
-  const ranges: LogRange[] = [
-    { state: 'shared', from: 0, to: Math.min(fork, confirmed) },
-    { state: 'new', from: fork, to: confirmed },
-    { state: 'unconfirmed', from: Math.max(0, confirmed), to: height },
-    { state: 'missing', from: height, to: height + (tally ? 1 : 0) },
-  ];
-  return ranges.filter(({ from, to }) => from < to);
+function stateAt(lane: ChainLane, position: number): CellState | null {
+  const { height, blocks, confirmed, isDiscarded, tally } = lane;
+  const isOwn = position > height - blocks.length;
+  if (position > height) return tally && position === height + 1 ? 'missing' : null;
+  if (isDiscarded) return isOwn ? 'lost' : null;
+  return position > confirmed ? 'waiting' : isOwn ? 'new' : 'shared';
+}
+
+/** A column for each height. The first block, which every chain starts with, has none. */
+function columnsOf({ trunk, lanes }: BlockLanes): LogColumn[] {
+  const length = Math.max(0, ...lanes.map(({ height, tally }) => height + (tally ? 1 : 0)));
+  const chains = lanes.map(
+    ({ blocks }) => new Map([...trunk, ...blocks].map((block) => [block.height, block])),
+  );
+  return Array.from({ length }, (_, at) => ({
+    count: 1,
+    cells: lanes.map((lane, row) => {
+      const state = stateAt(lane, at + 1);
+      return state && { state, clients: chains[row]!.get(at + 1)?.userClients ?? [] };
+    }),
+  }));
 }
 
 export function ChainView({ labels }: { readonly labels: Labels }) {
@@ -46,7 +57,7 @@ export function ChainView({ labels }: { readonly labels: Labels }) {
   );
   const byzantine = summary.blockTree.replicas.filter(({ isByzantine }) => isByzantine);
   const followed = lanes.filter(({ isDiscarded }) => !isDiscarded);
-  const rows = lanes.map((lane): DrawnLog => {
+  const rows = lanes.map((lane): CountedRow => {
     const { blocks, isDiscarded, tally, hosts, height } = lane;
     const side = summary.groups.find((group) => group.hosts.includes(hosts[0]!))?.hosts;
     const liars = byzantine.filter(({ host }) => side?.includes(host)).length;
@@ -56,10 +67,6 @@ export function ChainView({ labels }: { readonly labels: Labels }) {
       blocks.reduce((sum, { writeCount }) => sum + writeCount, 0),
     );
     return {
-      ranges: rangesOf(lane),
-      authors: [...(isDiscarded ? [] : trunk), ...blocks].flatMap((block) =>
-        block.userClients.map((client) => ({ position: block.height, client })),
-      ),
       name: isDiscarded ? (
         <RowName name={text.log.roles.discarded} detail={nameOf(labels, lane)} isPlain />
       ) : (
@@ -111,7 +118,13 @@ export function ChainView({ labels }: { readonly labels: Labels }) {
       legend={text.log.blockKey}
       summary={depth > 0 && text.log.depth(depth)}
     >
-      <Logs labels={labels} rows={rows} fork={forks.length > 1 ? Math.min(...forks) : null} />
+      <CountGrid
+        labels={labels}
+        title={text.log.chain}
+        columns={columnsOf({ trunk, lanes })}
+        rows={rows}
+        fork={forks.length > 1 ? Math.min(...forks) : null}
+      />
     </Frame>
   );
 }

@@ -15,13 +15,13 @@ import { CloseUp } from './close-up.tsx';
 import { defaultMechanism } from './default-mechanism.ts';
 import type { Labels } from './labels.ts';
 import { LanesView } from './lanes-view.tsx';
-import { LogView } from './log-view.tsx';
+import { CountView } from './log/count-view.tsx';
+import { TermsView } from './log/terms-view.tsx';
+import { WritesView } from './log/writes-view.tsx';
 import { QueueView } from './queue-view.tsx';
 import { SequenceView } from './sequence/sequence-view.tsx';
-import { TermsView } from './terms/terms-view.tsx';
 import type { MechanismMessages } from './text/en.ts';
 import { ValuesView } from './values-view.tsx';
-import { WritesView } from './writes/writes-view.tsx';
 
 function useCustomText(mechanism: Mechanism): Labels['custom'] {
   const { system, words } = useShell();
@@ -103,7 +103,7 @@ function Drawing(props: MeasuredProps & { readonly snapshot: MechanismSnapshot }
         <QueueView labels={labels} snapshot={snapshot} least={mechanism.total ?? 0} />
       )
     );
-  if (snapshot.view === 'log') return <LogView labels={labels} snapshot={snapshot} />;
+  if (snapshot.view === 'log') return <CountView labels={labels} snapshot={snapshot} />;
   if (snapshot.view === 'sequence') return <SequenceView labels={labels} snapshot={snapshot} />;
   if (snapshot.view === 'terms') return <TermsView labels={labels} snapshot={snapshot} />;
   if (snapshot.view === 'writes')

@@ -1,11 +1,10 @@
 import type { Micros } from '../../model.ts';
 import type { ShownRequest, ShownValue } from '../source.ts';
-import type { RaftRole } from '../terms.ts';
 
 /** What a replica was and held, from `at` until its next state. */
 export interface ReplicaState {
   readonly at: Micros;
-  readonly role: RaftRole | 'replica';
+  readonly role: 'leader' | 'candidate' | 'follower' | 'replica' | 'down';
   readonly term: number;
   readonly value: ShownValue | null;
   /** True if it holds another version than at the start of the axis. */

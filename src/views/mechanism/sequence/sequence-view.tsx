@@ -37,7 +37,7 @@ function Legend({ labels, snapshot }: Props) {
 }
 
 function Standing({ labels, row }: { readonly labels: Labels; readonly row: SequenceRow }) {
-  const { terms, sequence: text } = labels.text;
+  const { log, writes, sequence: text } = labels.text;
   const { ballot, states } = row;
   const { role = 'replica', term = 0 } = states.at(-1) ?? {};
   if (role === 'replica') return <li />;
@@ -46,7 +46,7 @@ function Standing({ labels, row }: { readonly labels: Labels; readonly row: Sequ
     <li>
       <span className="sr-only">{rowName(labels, row)}: </span>
       <span>
-        <b data-role={role}>{terms.roles[role]}</b> {ballot && <small>{terms.term(term)} </small>}
+        <b data-role={role}>{log.roles[role]}</b> {ballot && <small>{writes.term(term)} </small>}
       </span>
       {votes > 0 ? (
         <small className="sequence-votes">

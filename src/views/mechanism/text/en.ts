@@ -55,6 +55,7 @@ export const en = {
     key: 'Numbers count confirmed writes',
     roles: {
       leader: 'leader',
+      candidate: 'candidate',
       follower: 'follower',
       replica: 'replica',
       down: 'down',
@@ -68,7 +69,6 @@ export const en = {
     caughtUp: (n: number) => `${count(n)} came after the repair`,
     forkAtStart: 'fork',
     added: (n: number) => `${count(n)} new`,
-    rival: (n: number) => `${count(n)} only here`,
     confirmed: (n: number) => `${count(n)} confirmed`,
     everywhere: (n: number) => `${count(n)} copied to all`,
     notEverywhere: (n: number) => `${count(n)} copied to some`,
@@ -116,8 +116,6 @@ export const en = {
   },
   terms: {
     title: 'Logs: each number is an entry’s term',
-    roles: { leader: 'leader', candidate: 'candidate', follower: 'follower', down: 'down' },
-    term: (term: number) => `term ${count(term)}`,
     index: 'index',
     committed: 'committed',
     uncommitted: 'not committed',
@@ -140,6 +138,7 @@ export const en = {
       waiting: 'waiting',
       applied: 'applied, never confirmed',
       discarded: 'discarded, unconfirmed',
+      'at-risk': 'at risk',
       lost: 'confirmed, then lost',
       read: 'read (R)',
       stale: 'stale read (R)',

@@ -56,6 +56,7 @@ export const hiLatn: MechanismMessages = {
     key: 'Ginti confirmed writes ki hai',
     roles: {
       leader: 'leader',
+      candidate: 'candidate',
       follower: 'follower',
       replica: 'replica',
       down: 'band',
@@ -69,7 +70,6 @@ export const hiLatn: MechanismMessages = {
     caughtUp: (n) => `${count(n)} repair ke baad aaye`,
     forkAtStart: 'fork',
     added: (n) => plural(n, 'naya', 'naye'),
-    rival: (n) => `${count(n)} sirf yahan`,
     confirmed: (n) => `${count(n)} confirm`,
     everywhere: (n) => `${count(n)} sabke paas`,
     notEverywhere: (n) => `${count(n)} kuch ke paas`,
@@ -114,8 +114,6 @@ export const hiLatn: MechanismMessages = {
   },
   terms: {
     title: 'Logs: har number entry ka term hai',
-    roles: { leader: 'leader', candidate: 'candidate', follower: 'follower', down: 'band' },
-    term: (term) => `term ${count(term)}`,
     index: 'index',
     committed: 'committed',
     uncommitted: 'committed nahi',
@@ -138,6 +136,7 @@ export const hiLatn: MechanismMessages = {
       waiting: 'intezaar mein',
       applied: 'bina confirm hue laagu',
       discarded: 'bina confirm hue hata',
+      'at-risk': 'khatre mein',
       lost: 'confirm hokar kho gaya',
       read: 'read (R)',
       stale: 'stale read (R)',

@@ -56,6 +56,7 @@ export const hi: MechanismMessages = {
     key: 'गिनती कन्फ़र्म writes की है',
     roles: {
       leader: 'leader',
+      candidate: 'candidate',
       follower: 'follower',
       replica: 'replica',
       down: 'बंद',
@@ -69,7 +70,6 @@ export const hi: MechanismMessages = {
     caughtUp: (n) => `${count(n)} जुड़ने के बाद आए`,
     forkAtStart: 'fork',
     added: (n) => plural(n, 'नया', 'नए'),
-    rival: (n) => `${count(n)} सिर्फ़ यहाँ`,
     confirmed: (n) => `${count(n)} कन्फ़र्म`,
     everywhere: (n) => `${count(n)} सबके पास`,
     notEverywhere: (n) => `${count(n)} कुछ के पास`,
@@ -114,8 +114,6 @@ export const hi: MechanismMessages = {
   },
   terms: {
     title: 'Logs: हर संख्या entry का term है',
-    roles: { leader: 'leader', candidate: 'candidate', follower: 'follower', down: 'बंद' },
-    term: (term) => `term ${count(term)}`,
     index: 'index',
     committed: 'committed',
     uncommitted: 'committed नहीं',
@@ -138,6 +136,7 @@ export const hi: MechanismMessages = {
       waiting: 'इंतज़ार में',
       applied: 'बिना कन्फ़र्म हुए लागू',
       discarded: 'बिना कन्फ़र्म हुए हटा',
+      'at-risk': 'ख़तरे में',
       lost: 'कन्फ़र्म होकर खो गया',
       read: 'read (R)',
       stale: 'stale read (R)',

@@ -6,6 +6,9 @@ import { FactTable, RowTable, TitledTable } from '../../../kit/facts.tsx';
 import type { Fact } from '../../../kit/facts.tsx';
 import { linkTerms } from '../../../kit/terms.tsx';
 import { ToolButton } from '../../../kit/buttons.tsx';
+import { CellKey, termLook } from '../../log-grid/cell.tsx';
+import { LogGrid } from '../../log-grid/log-grid.tsx';
+import type { GridCell } from '../../log-grid/log-grid.tsx';
 import type { InspectorContext } from '../inspector-context.ts';
 import type { PartsProps } from '../protocol.ts';
 import { alignedLogs, firstColumn, lastColumn } from './aligned-logs.ts';
@@ -13,7 +16,12 @@ import type { CellState, LogCell } from './aligned-logs.ts';
 
 /** Number of log entries shown at once: as many as fit on a phone. */
 const COLUMNS = 8;
-const STATES: readonly CellState[] = ['committed', 'uncommitted', 'conflicting', 'missing'];
+const SHAPES = {
+  committed: 'confirmed',
+  uncommitted: 'waiting',
+  conflicting: 'conflicting',
+  missing: 'missing',
+} as const;
 
 const raftOf = (inside: ReplicaInspection | null | undefined): RaftInspection | null =>
   inside?.protocol === 'raft' ? (inside as RaftInspection) : null;
@@ -51,13 +59,13 @@ export function RaftParts({ inspectorContext, inspection }: PartsProps) {
       {inside && <h3>{inspector.logs}</h3>}
       <p className="second">{inspector.logsMean}</p>
       <Logs inspectorContext={inspectorContext} rows={rows} firstIndex={from} />
-      <ul className="logs-legend">
-        {STATES.map((state) => (
-          <li key={state}>
-            <span className={`cell cell-${state}`} aria-hidden="true" /> {inspector.states[state]}
-          </li>
+      <p className="logs-legend">
+        {(Object.keys(SHAPES) as CellState[]).map((state) => (
+          <CellKey key={state} shape={SHAPES[state]}>
+            {inspector.states[state]}
+          </CellKey>
         ))}
-      </ul>
+      </p>
       {inside && <h3>{inspector.state}</h3>}
       {inside && (
         <FactTable caption={inspector.state} facts={stateFacts(inspectorContext, inside)} />
@@ -151,71 +159,41 @@ function Logs({
   readonly firstIndex: number;
 }) {
   const { inspector } = inspectorContext.textContext.inspectorText;
-  const columns = rows.find((row) => row !== null)?.length ?? 0;
+  const length = rows.find((row) => row !== null)?.length ?? 0;
+  const cellOf = ({ entry, state }: LogCell): GridCell => {
+    const commitStatus = inspector.states[state];
+    if (!entry) return { shape: 'missing', name: commitStatus };
+    const { term } = entry;
+    const logEntryText = entryName(inspectorContext, entry);
+    return {
+      ...termLook(term, SHAPES[state]),
+      name: inspector.cell({ logEntryText, term, commitStatus }),
+    };
+  };
   return (
-    <table className="logs">
-      <caption className="sr-only">{inspector.logs}</caption>
-      <thead>
-        <tr>
-          <th scope="col">
-            <span className="sr-only">{inspector.which}</span>
-          </th>
-          {Array.from({ length: columns }, (_, i) => (
-            <th key={firstIndex + i} scope="col">
-              <span className="sr-only">{inspector.entry} </span>
-              {firstIndex + i}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map((row, replica) => (
-          <tr
-            key={replica}
-            className={replica === inspectorContext.selectedReplica ? 'logs-self' : undefined}
-          >
-            <th scope="row">{inspectorContext.nameOf(replica)}</th>
-            {row === null ? (
-              <td colSpan={columns} className="logs-down">
-                {inspectorContext.textContext.inspectorText.inspector.believes.down}
-              </td>
-            ) : (
-              row.map((cell) => (
-                <Cell key={cell.index} inspectorContext={inspectorContext} cell={cell} />
-              ))
-            )}
-          </tr>
-        ))}
-      </tbody>
-    </table>
-  );
-}
-
-function Cell({
-  inspectorContext,
-  cell,
-}: {
-  readonly inspectorContext: InspectorContext;
-  readonly cell: LogCell;
-}) {
-  const { inspector } = inspectorContext.textContext.inspectorText;
-  const { entry } = cell;
-  const commitStatus = inspector.states[cell.state];
-  return (
-    <td>
-      <span className={`cell cell-${cell.state}`} aria-hidden="true">
-        {entry?.term}
-      </span>
-      <span className="sr-only">
-        {entry
-          ? inspector.cell({
-              logEntryText: entryName(inspectorContext, entry),
-              term: entry.term,
-              commitStatus,
-            })
-          : commitStatus}
-      </span>
-    </td>
+    <LogGrid
+      className="logs"
+      label={inspector.logs}
+      corner={<span className="sr-only">{inspector.which}</span>}
+      columns={Array.from({ length: COLUMNS }, (_, at) => ({
+        id: `${at}`,
+        width: 1,
+        ...(at < length && {
+          head: firstIndex + at,
+          name: `${inspector.entry} ${firstIndex + at}`,
+        }),
+      }))}
+      rows={rows.map((cells, replica) => {
+        const name = inspectorContext.nameOf(replica);
+        const { down } = inspector.believes;
+        return {
+          head: replica === inspectorContext.selectedReplica ? <b>{name}</b> : name,
+          cells: cells?.map(cellOf) ?? [
+            { shape: 'missing', text: down, name: down, span: COLUMNS },
+          ],
+        };
+      })}
+    />
   );
 }
 

@@ -12,7 +12,7 @@ interface Decisive {
 const run = (from: number, length: number, step = 1): number[] =>
   Array.from({ length }, (_, offset) => from + offset * step);
 
-/** Chooses about `capacity` writes, in order. What the latest fault did stays in view until the next fault. */
+/** Chooses about `capacity` writes, the most important first. What the latest fault did stays in view until the next fault. */
 export function choosePositions(
   { first, end, inserted }: WriteSequence,
   capacity: number,
@@ -34,7 +34,9 @@ export function choosePositions(
     ...run(end - 1, capacity, -1),
   ];
   const existing = byImportance.filter((position) => first <= position && position < end);
-  const chosen = [...new Set(existing)].slice(0, capacity).toSorted((a, b) => a - b);
+  const chosen = [...new Set(existing)].slice(0, capacity);
   // One write takes hardly more room than the sign that it is left out.
-  return chosen.flatMap((one, at) => (chosen[at + 1] === one + 2 ? [one, one + 1] : one));
+  return [
+    ...new Set([...chosen, ...chosen.flatMap((one) => (chosen.includes(one + 2) ? one + 1 : []))]),
+  ];
 }

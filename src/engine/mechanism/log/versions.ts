@@ -3,12 +3,12 @@ import type { ReplicaView } from '../../kernel/ports.ts';
 import type { OperationId } from '../../model.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import { firstWhere } from './search.ts';
-import type { CellState, Inserted, WriteSequence } from './types.ts';
+import type { CellState, Inserted, Loss, WriteSequence } from './types.ts';
 
 export function versionsOf(
   simulation: Simulation,
   replicas: readonly ReplicaView[],
-  isLost: (id: OperationId) => boolean,
+  lossOf: (id: OperationId) => Loss | undefined,
   showsQuorums: boolean,
 ): WriteSequence {
   const { writes } = simulation;
@@ -33,7 +33,6 @@ export function versionsOf(
         ),
         at: invokedAt,
         index: null,
-        term: null,
         cells: replicas.map((one) =>
           reply!.answeredBy.includes(one.id) ? { state, request: id } : null,
         ),
@@ -50,23 +49,20 @@ export function versionsOf(
     at(position) {
       const { id } = versions.at(position);
       const outcome = simulation.operation(id)?.outcome;
-      const isAnywhere = replicas.some((replica) => versions.is('has', position, replica.id));
+      const loss = lossOf(id);
       const stateAt = (has: boolean): CellState | null => {
-        if (isLost(id)) return 'lost';
+        if (loss) return loss;
         // A confirmed write that is nowhere and not lost was overwritten on purpose.
-        if (outcome === 'ok') return has || !isAnywhere ? 'confirmed' : null;
+        if (outcome === 'ok') return has || !versions.isHeld(position) ? 'confirmed' : null;
         if (!outcome) return has ? 'waiting' : null;
         return has ? 'applied' : 'discarded';
       };
-      return {
-        term: null,
-        cells: replicas.map(({ id: replica }) => {
-          const isAcknowledger = outcome === 'ok' && versions.is('acknowledged', position, replica);
-          if (!isAcknowledger && !versions.is('had', position, replica)) return null;
-          const state = stateAt(versions.is('has', position, replica));
-          return state && { state, request: id, isAcknowledger: showsQuorums && isAcknowledger };
-        }),
-      };
+      return replicas.map(({ id: replica }) => {
+        const isAcknowledger = outcome === 'ok' && versions.is('acknowledged', position, replica);
+        if (!isAcknowledger && !versions.is('had', position, replica)) return null;
+        const state = stateAt(versions.is('has', position, replica));
+        return state && { state, request: id, isAcknowledger: showsQuorums && isAcknowledger };
+      });
     },
   };
 }

@@ -1,9 +1,9 @@
 /** The writes of a service that keeps a log: a column for each index, and one for each entry that was removed. */
 import type { ReplicaView } from '../../kernel/ports.ts';
-import type { LogEntry, Micros, OperationId, ReplicaLog } from '../../model.ts';
+import type { LogEntry, OperationId, ReplicaLog } from '../../model.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import { firstWhere, latestOf } from './search.ts';
-import type { CellState, Holding, Inserted, WriteSequence } from './types.ts';
+import type { CellState, Holding, Inserted, Loss, WriteSequence } from './types.ts';
 
 /** How far from its estimated index a request's entry is looked for. */
 const NEARBY = 64;
@@ -24,8 +24,8 @@ const COMMITTED = {
 export function entriesOf(
   simulation: Simulation,
   replicas: readonly ReplicaView[],
-  isLost: (id: OperationId) => boolean,
-  removed: { readonly since: Micros; readonly most: number },
+  lossOf?: (id: OperationId) => Loss | undefined,
+  removed = { since: Infinity, most: 0 },
 ): WriteSequence {
   const { writes } = simulation;
   const all = replicas.map(({ slot }) => writes.ofReplica(slot));
@@ -33,9 +33,10 @@ export function entriesOf(
     (a, b) => b.branch - a.branch || b.committed - a.committed || b.log.length - a.log.length,
   );
   const requestOf = (entry?: LogEntry) => entry?.request && simulation.operation(entry.request.id);
-  const holding = (entry: LogEntry, state: CellState): Holding => {
-    const request = requestOf(entry)?.id ?? null;
-    return { request, state: request !== null && isLost(request) ? 'lost' : state };
+  const holding = (entry: LogEntry, state: CellState, committed = false): Holding => {
+    const request = requestOf(entry)?.id;
+    const loss = request === undefined ? undefined : lossOf?.(request);
+    return { request, state: loss ?? state, term: entry.term, isCommitted: committed };
   };
   const isCommitted = (entry: LogEntry, index: number): boolean =>
     all.some(({ log, committed }) =>
@@ -44,8 +45,7 @@ export function entriesOf(
         ? requestOf(entry)?.outcome === 'ok'
         : index <= committed && isSame(entry, entryAt(log, index)),
     );
-  const stateOf = (entry: LogEntry, index: number): CellState => {
-    if (!isCommitted(entry, index)) return 'waiting';
+  const committedState = (entry: LogEntry, index: number): CellState => {
     const request = requestOf(entry);
     if (!request) return surviving(index - 1)?.term === entry.term ? 'no-op' : 'elected';
     return request.outcome ? COMMITTED[request.outcome] : 'waiting';
@@ -60,11 +60,9 @@ export function entriesOf(
       const index = from + offset;
       // A crash may take an entry from one replica while the others keep it.
       if (isSame(entry, entryAt(longest[0]!.log, index))) continue;
-      const { term } = entry;
-      const id = `${index} ${term}`;
+      const id = `${index} ${entry.term}`;
       const cells = replicas.map(() => null);
-      if (!gone.has(id))
-        gone.set(id, { id, position: from, at: removed.since, index, term, cells });
+      if (!gone.has(id)) gone.set(id, { id, position: from, at: removed.since, index, cells });
       gone.get(id)!.cells[replicas.findIndex((one) => one.slot === slot)] = holding(
         entry,
         'discarded',
@@ -88,13 +86,12 @@ export function entriesOf(
       const compacted = longest
         .map(({ log }) => entryAt(log, index))
         .find((entry) => entry && isCommitted(entry, index));
-      const held = all.map(({ log }) => (index < log.first ? compacted : entryAt(log, index)));
-      const terms = [...new Set(held.flatMap((entry) => entry?.term ?? []))].sort((a, b) => a - b);
-      return {
-        term: terms.at(-1) ?? 0,
-        ...(terms.length > 1 && { conflictingTerms: terms }),
-        cells: held.map((entry) => (entry ? holding(entry, stateOf(entry, index)) : null)),
-      };
+      return all.map(({ log }) => {
+        const entry = index < log.first ? compacted : entryAt(log, index);
+        if (!entry) return null;
+        const committed = isCommitted(entry, index);
+        return holding(entry, committed ? committedState(entry, index) : 'waiting', committed);
+      });
     },
     positionOf(id) {
       const { invokedAt } = simulation.operation(id)!;

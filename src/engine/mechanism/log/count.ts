@@ -1,0 +1,126 @@
+/** All the confirmed writes of a run. Those that the same rows hold make one column, with their count. */
+import type { OperationRecord } from '../../history/history.ts';
+import {
+  answererOf,
+  hostOf,
+  hostsToShow,
+  isConfirmedWrite,
+  isUnanswered,
+  latestPartitionOf,
+  phoneOf,
+  select,
+  shownRequest,
+} from '../source.ts';
+import type { ShownRequest, MechanismSource } from '../source.ts';
+import type { LogMechanism } from '../types.ts';
+import { holdersOf } from './holders.ts';
+import type { CellState, Log, LogColumn } from './types.ts';
+
+interface Counted {
+  readonly isCutOff: boolean;
+  readonly unanswered: number;
+  /** The latest request that a phone sent here. */
+  readonly request: ShownRequest | null;
+}
+
+/** Writes that do not survive, and that no row holds, get a last row of their own. */
+export interface CountSnapshot extends Log<Counted, LogColumn> {
+  readonly view: 'log';
+  /** How many writes come before the logs part. */
+  readonly fork: number | null;
+  /** `confirmed` is `everywhere + atRisk + lost +` those that some row lacks. */
+  readonly confirmed: number;
+  readonly everywhere: number;
+  readonly atRisk: number;
+  readonly lost: number;
+}
+
+/** So few writes get a column each. */
+const MAX_SINGLE = 20;
+const MAX_PHONES = 2;
+
+export function countOf(shown: MechanismSource, mechanism: LogMechanism): CountSnapshot {
+  const { simulation } = shown;
+  // The rows are one service's replicas, so a pattern of services means the one on display.
+  const service =
+    Object.keys(simulation.scenario.services).find((id) => id === mechanism.service) ??
+    shown.service;
+  const requests = select(shown, { ...mechanism, service });
+  const confirmed = requests.filter(isConfirmedWrite);
+  const { holders: all, lossOf } = holdersOf({ ...shown, service });
+  const hosts = all.map(({ host }) => host);
+  const isFlow = all[0]!.role === 'service';
+  const holders = isFlow
+    ? all
+    : hostsToShow(simulation, hosts, mechanism.hosts).map((host) => all[hosts.indexOf(host)]!);
+  const { since = 0, until = 0, sides = [] } = latestPartitionOf(simulation) ?? {};
+  const sideOf = (host: string) => sides.find((side) => side.hosts.includes(host));
+  const wasMissed = (write: OperationRecord, host: string) =>
+    write.invokedAt >= since &&
+    write.finishedAt < (until ?? 0) &&
+    sideOf(host)?.hosts.includes(answererOf(simulation, write)) === false;
+
+  const runs = new Map<string, { states: (CellState | null)[]; writes: OperationRecord[] }>();
+  const totals = { everywhere: 0, atRisk: 0, lost: 0 };
+  const discarded: OperationRecord[] = [];
+  // Shared writes stay on their side of those that were lost or came late, and close up over those on their way.
+  const landmarks = new Set<string>();
+  for (const write of confirmed) {
+    const loss = lossOf(write.id);
+    const held = holders.map(({ has }) => has(write));
+    const isEverywhere = !loss && held.every(Boolean);
+    const states = holders.map(({ host }, row): CellState | null => {
+      if (!isEverywhere) return held[row] ? (loss ?? 'new') : 'missing';
+      return mechanism.catchUp && wasMissed(write, host) ? 'caught-up' : 'shared';
+    });
+    if (loss && !held.includes(true)) {
+      states.fill(null).push(loss);
+      discarded.push(write);
+    }
+    const isShared = states.every((state) => state === 'shared');
+    const name = isShared ? `${landmarks.size}` : states.join();
+    if (loss || states.includes('caught-up')) landmarks.add(name);
+    if (!runs.has(name)) runs.set(name, { states, writes: [] });
+    runs.get(name)!.writes.push(write);
+    if (loss) totals[loss === 'lost' ? 'lost' : 'atRisk']++;
+    else if (isEverywhere) totals.everywhere++;
+  }
+
+  const rows = holders.map(({ host, role }): CountSnapshot['rows'][number] => {
+    const here = requests.filter((one) => hostOf(simulation, one) === host);
+    const latest = here.findLast(({ byHand }) => byHand);
+    const reachable = hosts.filter((other) => sideOf(other) === sideOf(host));
+    return {
+      host,
+      role,
+      isCutOff: !isFlow && until === null && 2 * reachable.length <= hosts.length,
+      unanswered: here.filter(isUnanswered).length,
+      request: latest ? shownRequest(simulation, latest) : null,
+    };
+  });
+  if (discarded.length > 0) {
+    const [only, ...others] = new Set(discarded.map((write) => answererOf(simulation, write)));
+    const host = others.length > 0 ? '' : only!;
+    rows.push({ host, role: 'discarded', isCutOff: false, unanswered: 0, request: null });
+  }
+  const columns = [...runs.values()].flatMap(({ states, writes }) =>
+    (confirmed.length > MAX_SINGLE ? [writes] : writes.map((write) => [write])).map((some) => {
+      const phones = new Set(some.flatMap((write) => phoneOf(simulation, write) ?? []));
+      const clients = [...phones].slice(-MAX_PHONES);
+      const cellOf = (state?: CellState | null) =>
+        state ? { state, clients: state === 'missing' ? [] : clients } : null;
+      return { count: some.length, cells: rows.map((_, row) => cellOf(states[row])) };
+    }),
+  );
+  const isAhead = (a: number, b: number) =>
+    columns.some(({ cells }) => cells[a]?.state === 'new' && cells[b]?.state === 'missing');
+  const hasFork =
+    totals.atRisk + totals.lost > 0 ||
+    rows.some((_, a) => rows.some((__, b) => isAhead(a, b) && isAhead(b, a)));
+  const fork = hasFork
+    ? runs.keys().next().value === '0'
+      ? runs.get('0')!.writes.length
+      : 0
+    : null;
+  return { view: 'log', rows, columns, fork, confirmed: confirmed.length, ...totals };
+}

@@ -1,0 +1,114 @@
+/** Who holds a confirmed write, and so whether one that will not survive is at risk or lost. */
+import { calleeOf } from '../../datatypes/flow/record.ts';
+import type { OperationRecord } from '../../history/history.ts';
+import type { ReplicaView } from '../../kernel/ports.ts';
+import type { OperationId } from '../../model.ts';
+import { flowStateOf } from '../../money/flow-state.ts';
+import type { Simulation } from '../../simulation/simulation.ts';
+import { hostOf, latestPartitionOf, replicasOf } from '../source.ts';
+import type { MechanismSource } from '../source.ts';
+import { MAX_ROWS } from '../types.ts';
+import type { LogRow, Loss } from './types.ts';
+
+export interface Holder extends LogRow {
+  readonly has: (write: OperationRecord) => boolean;
+}
+
+export function roleOf(simulation: Simulation, { slot }: ReplicaView) {
+  const role = simulation.facts(slot)?.role ?? 'down';
+  return role === 'member' ? 'replica' : role;
+}
+
+/** Tests for a write that does not survive. Each call reads only the losses that are new. */
+function doomedIn({ simulation, cached }: MechanismSource): (id: OperationId) => boolean {
+  const { lostWrites } = simulation.requests;
+  const ordinals = cached('losses', () => new Map<OperationId, number>());
+  // The list is only appended to, unless a forked log has rolled writes back: those come last, and may return.
+  const last = Math.min(ordinals.size, lostWrites.length) - 1;
+  if (last >= 0 && ordinals.get(lostWrites[last]!.version) !== last) ordinals.clear();
+  for (let at = ordinals.size; at < lostWrites.length; at++)
+    ordinals.set(lostWrites[at]!.version, at);
+  return (id) => (ordinals.get(id) ?? Infinity) < lostWrites.length;
+}
+
+/** Answers undefined where nothing is recorded: for data that merges, and for writes from before a change of protocol. */
+function recordedAt(simulation: Simulation, replica: ReplicaView) {
+  const { writes, requests } = simulation;
+  const { branches, agreesBy, log } = replica.protocol;
+  const { versions, marks } = writes.ofService(replica.service);
+  const start = marks.at(0);
+  let logged: ReadonlySet<OperationId | undefined> | undefined;
+  return ({ id, service, op, invokedAt }: OperationRecord): boolean | undefined => {
+    if (start?.kind === 'switch' && invokedAt < start.at) return undefined;
+    if (branches || (log && agreesBy === 'log')) {
+      const { entries, length } = writes.ofReplica(replica.slot).log;
+      // Only the protocol knows the writes that a snapshot has replaced.
+      logged ??= new Set(
+        branches?.operations(replica, 0) ?? entries.slice(0, length).map((one) => one.request?.id),
+      );
+      return logged.has(id);
+    }
+    const position = versions.positionOf(id);
+    if (position === undefined || !writes.covers(replica.service)) return undefined;
+    if (requests.measurer.world.merges?.(service, op.key)) return undefined;
+    // A write that is nowhere may have been overwritten on purpose.
+    return versions.isHeld(position) ? versions.is('has', position, replica.id) : undefined;
+  };
+}
+
+/** Without a record, a replica has a write if it could receive it, and holds that version or a later one. */
+function presumedAt(simulation: Simulation, host: string, replica: ReplicaView): Holder['has'] {
+  const { scenario, run, now } = simulation;
+  const latest = latestPartitionOf(simulation);
+  const crashedAt = Math.max(
+    ...[...scenario.timeline, ...run.interventions].map((one) =>
+      one.kind === 'crash' && one.host === host && one.at <= now ? one.at : 0,
+    ),
+  );
+  // A repair brings nothing to a replica that had crashed by then.
+  const isApart = latest && (latest.until === null || (!replica.up && crashedAt <= latest.until));
+  const ownSide = latest?.sides.find(({ hosts }) => hosts.includes(host))?.hosts ?? [];
+  return (write) => {
+    if (isApart && write.invokedAt >= latest.since && !ownSide.includes(hostOf(simulation, write)))
+      return false;
+    if (!replica.up) return write.finishedAt < crashedAt;
+    const version = simulation.held(replica.slot, write.op.key);
+    const writer = version && simulation.operation(version.id);
+    return !!writer && (writer.outcome !== 'ok' || writer.finishedAt >= write.invokedAt);
+  };
+}
+
+/** The service's replicas or, for a flow such as a dual write, the services that it writes to. */
+export function holdersOf(source: MechanismSource) {
+  const { simulation, service, key } = source;
+  const isDoomed = doomedIn(source);
+  const flows = simulation.flows && flowStateOf(simulation);
+  const callees = Object.entries(flows?.tableOf(service, key)?.calls ?? {})
+    .filter(([, call]) => call.of === undefined)
+    .slice(0, MAX_ROWS)
+    .map(([name, call]): Holder => ({
+      // The payee's service differs from one payment to the next, so its row takes the call's name.
+      host:
+        call.party === 'payee' && !call.service && !call.key ? name : calleeOf(call, key).service,
+      role: 'service',
+      has: (write) => !isDoomed(write.id) && flows!.effectOf(write, name)?.effect === 'done',
+    }));
+  const replicas = [...replicasOf(simulation, service)].map(([host, replica]): Holder => {
+    const recorded = recordedAt(simulation, replica);
+    let presumed: Holder['has'] | undefined;
+    return {
+      host,
+      role: roleOf(simulation, replica),
+      has: (write) =>
+        recorded(write) ??
+        (!isDoomed(write.id) && (presumed ??= presumedAt(simulation, host, replica))(write)),
+    };
+  });
+  const holders = callees.length > 0 ? callees : replicas;
+  const lossOf = (id: OperationId): Loss | undefined => {
+    if (!isDoomed(id)) return undefined;
+    const write = simulation.operation(id)!;
+    return holders.some(({ role, has }) => role !== 'down' && has(write)) ? 'at-risk' : 'lost';
+  };
+  return { holders, lossOf };
+}

@@ -1,0 +1,97 @@
+/** Raft's logs as its paper draws them: the latest entries, at several moments. */
+import type { Micros } from '../../model.ts';
+import type { Simulation } from '../../simulation/simulation.ts';
+import { hostsToShow, latestPartitionOf, replicasOf } from '../source.ts';
+import type { MechanismSource } from '../source.ts';
+import type { TermsMechanism } from '../types.ts';
+import { arrange } from './arrange.ts';
+import { entriesOf } from './entries.ts';
+import { roleOf } from './holders.ts';
+import type { Log, LogCell } from './types.ts';
+
+interface InTerm {
+  /** Null while it is down. */
+  readonly term: number | null;
+  /** How many times it has started. */
+  readonly boots: number;
+  /** True if it crashed and came back since the previous panel, so that no panel shows it down. */
+  readonly hasRestarted?: boolean;
+  /** True if a partition separates it from the row above. */
+  readonly isApart: boolean;
+}
+
+/** An entry of the previous panel that is past the end of its log now is `discarded`. */
+type Panel = Log<InTerm> & { readonly at: Micros };
+
+export interface TermsSnapshot {
+  readonly view: 'terms';
+  /** How many panels there will be once all moments have passed. */
+  readonly capacity: number;
+  /** Empty unless the service keeps a log. */
+  readonly panels: readonly Panel[];
+}
+
+const MAX_ENTRIES = 6;
+
+function panelOf(simulation: Simulation, service: string, wanted?: readonly string[]): Panel {
+  const replicas = replicasOf(simulation, service);
+  const entries = entriesOf(simulation, [...replicas.values()]);
+  const first = Math.max(1, entries.end - MAX_ENTRIES);
+  const indexes = Array.from({ length: MAX_ENTRIES }, (_, offset) => first + offset);
+  const partition = latestPartitionOf(simulation);
+  const sides = partition?.until === null ? partition.sides : [];
+  const sideOf = (host: string) => sides.find(({ hosts }) => hosts.includes(host));
+  const hosts = hostsToShow(simulation, [...replicas.keys()], wanted);
+  const shown = hosts.map((host) => replicas.get(host)!);
+  const ids = shown.map(({ id }) => id);
+  return {
+    at: simulation.now,
+    columns: arrange(simulation, entries, indexes, ids).columns,
+    rows: shown.map((replica, row) => ({
+      host: hosts[row]!,
+      role: roleOf(simulation, replica),
+      term: simulation.facts(replica.slot)?.term ?? null,
+      boots: replica.boots,
+      isApart: row > 0 && sideOf(hosts[row]!) !== sideOf(hosts[row - 1]!),
+    })),
+  };
+}
+
+function withChanges(panel: Panel, before: Panel | undefined): Panel {
+  if (!before) return panel;
+  const changed = (cell: LogCell | null, term: number | undefined): LogCell | null => {
+    if (term === undefined || term === cell?.term) return cell;
+    return cell ? { ...cell, replaces: term } : { state: 'discarded', clients: [], term };
+  };
+  return {
+    at: panel.at,
+    rows: panel.rows.map((row, at) => {
+      const { boots, role } = before.rows[at]!;
+      return { ...row, hasRestarted: row.boots > boots && role !== 'down' && row.role !== 'down' };
+    }),
+    columns: panel.columns.map((column) => {
+      const old = before.columns.find(({ index }) => index === column.index)?.cells;
+      return { ...column, cells: column.cells.map((cell, row) => changed(cell, old?.[row]?.term)) };
+    }),
+  };
+}
+
+export function termsOf(
+  { simulation, service, replay, cached }: MechanismSource,
+  { hosts, moments = [] }: TermsMechanism,
+): TermsSnapshot {
+  const snapshot = { view: 'terms', capacity: moments.length + 1 } as const;
+  const [replica] = replicasOf(simulation, service).values();
+  if (replica?.protocol.agreesBy !== 'log' || !simulation.writes.covers(replica.service))
+    return { ...snapshot, panels: [] };
+  const earlier = moments
+    .filter((at) => at < simulation.now)
+    .toSorted((a, b) => a - b)
+    .map((at) =>
+      cached(`terms ${service} ${at} ${hosts?.join()}`, () =>
+        panelOf(replay.simulationAt(at), service, hosts),
+      ),
+    );
+  const panels = [...earlier, panelOf(simulation, service, hosts)];
+  return { ...snapshot, panels: panels.map((panel, at) => withChanges(panel, panels[at - 1])) };
+}

@@ -1,0 +1,78 @@
+/** The log view, write by write. Its work depends on the number of columns, not on the length of the run. */
+import type { OperationId } from '../../model.ts';
+import { modePreset } from '../../scenario/presets.ts';
+import type { Side } from '../../scenario/sides.ts';
+import { latestPartitionOf, regionOf, replicasOf } from '../source.ts';
+import type { MechanismSource } from '../source.ts';
+import type { LogMechanism } from '../types.ts';
+import { arrange } from './arrange.ts';
+import { choosePositions } from './choose.ts';
+import { entriesOf } from './entries.ts';
+import { holdersOf, roleOf } from './holders.ts';
+import { latestOf } from './search.ts';
+import type { Log, WriteColumn } from './types.ts';
+import { versionsOf } from './versions.ts';
+
+export interface WritesSnapshot extends Log<{ readonly region: string }> {
+  readonly view: 'writes';
+  /** Those of the latest partition, even after its repair. */
+  readonly sides: readonly Side[];
+  /** What happened after the last column. */
+  readonly marks: WriteColumn['marks'];
+}
+
+const MAX_REPLICAS = 9;
+const MAX_MARKS = 8;
+/** How many of the latest losses, and of the phones' latest writes, compete for a column. */
+const LOSSES = 256;
+const PHONE_WRITES = 4;
+
+/** Null for blocks, flows and data that merges, where a replica's state does not name its writes. */
+export function writesOf(
+  source: MechanismSource,
+  { hosts }: LogMechanism,
+  capacity = 16,
+): WritesSnapshot | null {
+  const { simulation, service, key } = source;
+  const { requests } = simulation;
+  const { agreesBy, numbers } = modePreset(simulation.mode(service));
+  const merges = agreesBy === 'versions' && requests.measurer.world.merges?.(service, key);
+  if (agreesBy === 'blocks' || merges || simulation.flows) return null;
+  const byHost = [...replicasOf(simulation, service)];
+  const replicas = byHost.map(([, replica]) => replica);
+  if (!simulation.writes.covers(replicas[0]!.service)) return null;
+  const marks = latestOf(simulation.writes.ofService(replicas[0]!.service).marks, MAX_MARKS);
+  const faultAt = marks.findLastIndex(({ kind }) => kind === 'cut' || kind === 'crash');
+  const since = marks[faultAt]?.at ?? 0;
+  const { lossOf } = holdersOf(source);
+  const sequence =
+    agreesBy === 'log' || simulation.writes.ofReplica(replicas[0]!.slot).log.length > 0
+      ? entriesOf(simulation, replicas, lossOf, { since, most: Math.ceil(capacity / 4) })
+      : versionsOf(simulation, replicas, lossOf, numbers === 'chosen');
+  const positionsOf = (ids: readonly OperationId[]) =>
+    ids.flatMap((id) =>
+      simulation.operation(id)?.service === service ? (sequence.positionOf(id) ?? []) : [],
+    );
+  const phones = simulation.hands.filter(({ op }) => op.f !== 'read').slice(-PHONE_WRITES);
+  const losses = requests.lostWrites.slice(-LOSSES).filter(({ at }) => at >= since);
+  const positions = choosePositions(sequence, capacity - sequence.inserted.length, {
+    marks: faultAt < 0 ? [] : marks.slice(faultAt).map(({ position }) => position),
+    phones: positionsOf(phones.map(({ id }) => id)).toReversed(),
+    lost: positionsOf(losses.map(({ version }) => version)),
+  });
+
+  const shown = byHost.filter(([host]) => hosts?.includes(host) !== false).slice(0, MAX_REPLICAS);
+  const ids = shown.map(([, { id }]) => id);
+  return {
+    view: 'writes',
+    sides:
+      latestPartitionOf(simulation)?.sides.map(({ name, hosts: own }) => ({ name, hosts: own })) ??
+      [],
+    ...arrange(simulation, sequence, positions, ids, marks),
+    rows: shown.map(([host, replica]) => ({
+      host,
+      region: regionOf(simulation, host),
+      role: roleOf(simulation, replica),
+    })),
+  };
+}
