@@ -163,12 +163,14 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
   const recording = useApp(isRecording);
   const recorder = useLazy(recording ? provided('loadRecorderStage') : null);
   const story = recording ? recorder : isSystem && loadedStory;
+  // Inspect points at replicas and messages on the map, so it brings the map back.
+  const hidesMap = useApp(({ guided, panel }) => guided?.step.hidesMap && !isModeless(panel));
   // A part that has failed gets another try when the screen shows something else.
   const shown = [isLive, comparing, lesson, code, story].map(Boolean).join();
   const place = (
     <div className="map">
       <Loading />
-      <Guard shows={shown}>{map}</Guard>
+      <Guard shows={shown}>{!hidesMap && map}</Guard>
       <Guard shows={shown}>{lesson ? <lesson.LessonCorner /> : <LanguageCorner />}</Guard>
       <Slot name="mapOverlay" />
       <Trouble />
@@ -183,6 +185,7 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
       data-step={stepId}
       data-live={isLive ? '' : undefined}
       data-playground={isLive && !system && !lesson && !recording && !code ? '' : undefined}
+      data-mapless={hidesMap ? '' : undefined}
       data-awaited={awaited ? '' : undefined}
       data-rewinding={rewinding ? '' : undefined}
       data-blank={seekStatus === 'blank' || isTextLoading === true ? '' : undefined}

@@ -43,11 +43,12 @@ test('a clicker plays every classic scene from Teach, and each picture shows its
   await page.getByRole('button', { name: 'Start on the projector' }).click();
   await expect(page.getByRole('button', { name: 'Stop presenting' })).toBeVisible();
   const texts: Record<string, Record<string, string>> = en;
-  for (const { id, steps } of CLASSIC_SCENES) {
+  for (const { id, steps, map = true } of CLASSIC_SCENES) {
     const pictures = [...PICTURES[id]!];
     for (const { say, decisive } of steps) {
       await expect(page.locator('.lesson-caption')).toHaveText(texts[id]![say!]!);
       await skipPlaying(page);
+      await expect(page.locator('.map-stage')).toHaveCount(map ? 1 : 0);
       if (decisive) await expect(page.getByRole('figure')).toContainText(pictures.shift()!);
       await page.keyboard.press('PageDown');
     }

@@ -143,6 +143,7 @@ const TWO_COPIES: Scenario = {
 const proof = (words: Words): Lesson => ({
   version: 1,
   id: 'wallet-proof',
+  map: false,
   run: { scenario: TWO_COPIES, seed: OPENING_SEED },
   starts: ms(1000),
   steps: [

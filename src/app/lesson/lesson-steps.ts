@@ -82,6 +82,8 @@ export function compileLessonStep(
     ...(!bet && !result && precedesBet && { reveals: ['mode', 'verdict'] }),
     // A cut-off leader still takes entries into its log, which the map would call refusing.
     ...(showsDiagram(lesson, index) && { reveals: ['mode', 'verdict'] }),
+    // An exercise is solved on the map.
+    ...(lesson.map === false && mechanismAt(lesson, index) && !exercise && { hidesMap: true }),
     isExercise,
   };
 }

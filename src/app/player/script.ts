@@ -77,6 +77,8 @@ export interface Step {
   readonly reveals?: readonly (Control | { control: Control; if: readonly Condition[] })[];
   /** Once the step is done, the run is the user's to change and to play on. */
   readonly isExercise?: boolean;
+  /** The step's diagram takes the map's room. */
+  readonly hidesMap?: boolean;
   /** How a link names this step. A step that has it gets an entry in the browser's history. */
   readonly lessonPlace?: LessonPlace;
   readonly onEnter?: StepHook;

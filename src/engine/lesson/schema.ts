@@ -143,6 +143,7 @@ const lessonSchema = v.strictObject({
   id: word,
   run: v.strictObject(run),
   starts: time,
+  map: may(v.boolean()),
   steps: listSchema(step, MOST.steps, 1),
   words: may(v.strictObject({ en: words, 'hi-Latn': words, hi: words })),
 });

@@ -137,6 +137,8 @@ export interface Lesson {
   readonly id: string;
   readonly run: LessonRun;
   readonly starts: Micros;
+  /** False for a lesson that is not about places. A step's `mechanism` then takes the map's room. */
+  readonly map?: boolean;
   readonly steps: readonly LessonStep[];
   /** Texts by language. Built-in lessons keep theirs in the app's translation catalogues. */
   readonly words?: Readonly<Partial<Record<'en' | 'hi-Latn' | 'hi', LessonWords>>>;

@@ -60,6 +60,7 @@ const [block, unblock] = [between('block'), between('unblock')];
 export const figure8: Lesson = {
   version: 1,
   id: 'figure-8',
+  map: false,
   run: {
     scenario,
     seed: SEED,

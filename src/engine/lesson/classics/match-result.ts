@@ -39,6 +39,7 @@ const scenario: Scenario = {
 export const matchResult: Lesson = {
   version: 1,
   id: 'match-result',
+  map: false,
   run: { scenario, seed: SEED },
   starts: ms(1100),
   steps: [

@@ -21,6 +21,7 @@ const scenario: Scenario = {
 export const proof: Lesson = {
   version: 1,
   id: 'proof',
+  map: false,
   run: { scenario, seed: SEED },
   starts: ms(1000),
   steps: [

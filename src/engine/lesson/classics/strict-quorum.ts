@@ -53,6 +53,7 @@ const slowWrite = [
 export const strictQuorum: Lesson = {
   version: 1,
   id: 'strict-quorum',
+  map: false,
   run: { scenario, seed: SEED },
   starts: ms(1000),
   steps: [
