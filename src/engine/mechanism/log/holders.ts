@@ -34,13 +34,13 @@ function doomedIn({ simulation, cached }: MechanismSource): (id: OperationId) =>
 /** Answers undefined where nothing is recorded: for data that merges, and for writes from before a change of protocol. */
 function recordedAt(simulation: Simulation, replica: ReplicaView) {
   const { writes, requests } = simulation;
-  const { branches, agreesBy, log } = replica.protocol;
+  const { branches, agreesBy } = replica.protocol;
   const { versions, marks } = writes.ofService(replica.service);
   const start = marks.at(0);
   let logged: ReadonlySet<OperationId | undefined> | undefined;
   return ({ id, service, op, invokedAt }: OperationRecord): boolean | undefined => {
     if (start?.kind === 'switch' && invokedAt < start.at) return undefined;
-    if (branches || (log && agreesBy === 'log')) {
+    if (branches || ('log' in replica.protocol && agreesBy === 'log')) {
       const { entries, length } = writes.ofReplica(replica.slot).log;
       // Only the protocol knows the writes that a snapshot has replaced.
       logged ??= new Set(

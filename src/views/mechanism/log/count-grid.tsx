@@ -1,4 +1,4 @@
-/** Logs too long to name each entry: a numbered box for each while they fit, and then a wide cell for each run. */
+/** Counted logs on the grid, each with a name and a status. */
 import type { CSSProperties, ReactNode } from 'react';
 import type { CellState, LogCell, LogColumn } from '../../../engine/internal.ts';
 import { personInitial, personName } from '../../../i18n/names.ts';
@@ -8,6 +8,7 @@ import { LogGrid } from '../../log-grid/log-grid.tsx';
 import type { GridCell, GridColumn } from '../../log-grid/log-grid.tsx';
 import { useAvailableWidth } from '../../log-grid/use-available-width.ts';
 import type { Labels } from '../labels.ts';
+import { placeRuns } from './runs.ts';
 import './count.css';
 
 export interface CountedRow {
@@ -15,37 +16,6 @@ export interface CountedRow {
   readonly status: ReactNode;
   /** The index of the row that answered the latest read sent to this one. */
   readonly answeredBy?: number;
-}
-
-/** A log of so few entries leaves its width to the words beside it. */
-export const SHORT_LOG = 3;
-/** The width of one entry's box where there is room, in em. */
-const BOX = 3;
-
-/** `before` counts the entries to its left. */
-type Placed = LogColumn & { readonly before: number };
-
-const sumOf = (numbers: readonly number[]) => numbers.reduce((sum, one) => sum + one, 0);
-
-export const writesIn = (columns: readonly LogColumn[]): number =>
-  sumOf(columns.map(({ count }) => count));
-
-export const isLoss = ({ cells }: LogColumn): boolean =>
-  cells.some((cell) => cell?.state === 'lost' || cell?.state === 'at-risk');
-
-/** Splits a list before each item that `isLike` does not join to the previous one. */
-function runsOf<T>(items: readonly T[], isLike: (a: T, b: T) => boolean): T[][] {
-  const runs: T[][] = [];
-  for (const [at, item] of items.entries())
-    if (at > 0 && isLike(items[at - 1]!, item)) runs.at(-1)!.push(item);
-    else runs.push([item]);
-  return runs;
-}
-
-function joined(run: readonly LogColumn[], row: number): LogCell | null {
-  const first = run[0]!.cells[row];
-  const clients = new Set(run.flatMap(({ cells }) => cells[row]?.clients ?? []));
-  return first ? { ...first, clients: [...clients].slice(-2) } : null;
 }
 
 export const lossTexts = ({ text }: Labels, atRisk: number, lost: number): string[] => [
@@ -79,64 +49,35 @@ export function CountGrid(props: {
   const { words, text, custom } = labels;
   const [widthRef, availableWidth] = useAvailableWidth();
   const isCompact = useBreakpoint('compact');
-  const lookOf = ({ state, clients }: LogCell, number: number | '', isWide: boolean) => ({
-    shape: state,
-    text: `${number}`,
-    badge: clients.map((one) => (isWide ? personName : personInitial)(words, one)).join(' '),
-  });
-  const needOf = ({ cells }: LogColumn, number: number, isWide = false) =>
-    Math.max(0, ...cells.map((cell) => (cell ? widthFor(lookOf(cell, number, isWide)) : 0)));
-  let total = 0;
-  const given = props.columns.map((one) => ({ ...one, before: (total += one.count) - one.count }));
-  const isShort = total <= SHORT_LOG;
-  const hasRuns =
-    !isShort &&
-    (total > given.length ||
-      sumOf(given.map((one) => needOf(one, one.before + 1))) > availableWidth);
-  const hasNames = !isCompact && (isShort || hasRuns);
-  const isAlike = (a: Placed, b: Placed, row: number) =>
-    hasRuns && b.before !== fork && a.cells[row]?.state === b.cells[row]?.state;
-  const columns = runsOf(given, (a, b) => rows.every((_, row) => isAlike(a, b, row))).map(
-    (run): Placed => ({
-      before: run[0]!.before,
-      count: writesIn(run),
-      cells: rows.map((_, row) => joined(run, row)),
-    }),
-  );
-
-  // Each column gets what its text needs, and a share of the rest by its length.
-  const needs = columns.map((column) =>
-    needOf(column, hasRuns ? column.count : column.before + 1, hasNames),
-  );
-  const spare = isShort ? Infinity : Math.max(0, availableWidth - sumOf(needs));
-  const heads = columns.map(({ before, count }, at): GridColumn => {
-    const width = needs[at]! + (spare * count) / total;
+  const lookOf = ({ state, clients }: LogCell, number: number | '', isWide: boolean) => {
+    const badgeOf = isWide && !isCompact ? personName : personInitial;
     return {
-      id: `${at}`,
-      name: count > 1 ? `${before + 1}–${before + count}` : `${before + 1}`,
-      width: hasRuns ? width : Math.min(width, Math.max(needs[at]!, BOX)),
-      ...(before === fork && {
-        mark: 'fork',
-        head: fork > 0 ? text.log.fork(fork) : text.log.forkAtStart,
-      }),
+      shape: state,
+      text: `${number}`,
+      badge: clients.map((one) => badgeOf(words, one)).join(' '),
     };
-  });
-  const used = sumOf(heads.map(({ width }) => width));
+  };
+  const { columns, widths, used, isShort, isWide, hasRuns, runsIn } = placeRuns(
+    props.columns,
+    fork,
+    availableWidth,
+    (...cell) => widthFor(lookOf(...cell)),
+  );
+  const heads = columns.map(({ before, count }, at): GridColumn => ({
+    id: `${at}`,
+    name: count > 1 ? `${before + 1}–${before + count}` : `${before + 1}`,
+    width: widths[at]!,
+    ...(before === fork && {
+      mark: 'fork',
+      head: fork > 0 ? text.log.fork(fork) : text.log.forkAtStart,
+    }),
+  }));
   const cellsOf = (row: number) =>
-    // What a row lacks for good is not added to what it still waits for.
-    runsOf(
-      columns,
-      (a, b) =>
-        isAlike(a, b, row) && (a.cells[row]?.state !== 'missing' || isLoss(a) === isLoss(b)),
-    ).flatMap((run, at): (GridCell | null)[] => {
-      const [cell, count] = [joined(run, row), writesIn(run)];
-      const number = hasRuns ? count : cell?.state === 'missing' ? '' : at + 1;
-      const drawn = cell && {
-        ...lookOf(cell, number, hasNames),
-        name: nameOf(labels, cell, count),
-        span: run.length,
-      };
-      return run.map(() => drawn);
+    runsIn(row).map((run): GridCell | null => {
+      if (!run) return null;
+      const { cell, count, span, number } = run;
+      const look = lookOf(cell, hasRuns || cell.state !== 'missing' ? number : '', isWide);
+      return { ...look, span, name: nameOf(labels, cell, count) };
     });
   return (
     <div

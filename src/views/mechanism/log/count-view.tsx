@@ -5,8 +5,9 @@ import { count } from '../../../i18n/format.ts';
 import { placeName } from '../../../i18n/names.ts';
 import type { Labels } from '../labels.ts';
 import { Frame, RequestNote, RowName } from '../parts.tsx';
-import { CountGrid, SHORT_LOG, isLoss, lossTexts, writesIn } from './count-grid.tsx';
+import { CountGrid, lossTexts } from './count-grid.tsx';
 import type { CountedRow } from './count-grid.tsx';
+import { SHORT_LOG, isLoss, writesIn } from './runs.ts';
 
 interface Props {
   readonly labels: Labels;

@@ -37,7 +37,8 @@ const factsOf = ({ words }: Labels, { clients, amount }: LogCell, nameOf: typeof
 
 function columnOf(text: Text, slot: Slot, before: Slot | undefined): GridColumn {
   const { id, width, column, skipped, marks } = slot;
-  const has = (...states: Shape[]) => column?.cells.some((cell) => states.includes(cell?.state!));
+  const has = (...states: Shape[]) =>
+    column?.cells.some((cell) => cell && states.includes(cell.state));
   const terms = column?.terms.map((term) => text.term(term)).join(' ≠ ');
   const isNewTerm = terms && String(column!.terms) !== String(before?.column?.terms);
   const own = !column
