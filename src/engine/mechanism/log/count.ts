@@ -1,11 +1,12 @@
 /** All the confirmed writes of a run. Those that the same rows hold make one column, with their count. */
 import type { OperationRecord } from '../../history/history.ts';
+import { resultsOf } from '../../reading/results.ts';
+import type { ResultCounts } from '../../reading/results.ts';
 import {
   answererOf,
   hostOf,
   hostsToShow,
   isConfirmedWrite,
-  isUnanswered,
   latestPartitionOf,
   phoneOf,
   select,
@@ -13,12 +14,13 @@ import {
 } from '../source.ts';
 import type { ShownRequest, MechanismSource } from '../source.ts';
 import type { LogMechanism } from '../types.ts';
-import { holdersOf } from './holders.ts';
+import { holdersOf, lossesOf } from './holders.ts';
 import type { CellState, Log, LogColumn } from './types.ts';
 
 interface Counted {
   readonly isCutOff: boolean;
-  readonly unanswered: number;
+  /** Of the requests that were sent here. */
+  readonly results: ResultCounts;
   /** The latest request that a phone sent here. */
   readonly request: ShownRequest | null;
 }
@@ -47,7 +49,8 @@ export function countOf(shown: MechanismSource, mechanism: LogMechanism): CountS
     shown.service;
   const requests = select(shown, { ...mechanism, service });
   const confirmed = requests.filter(isConfirmedWrite);
-  const { holders: all, lossOf } = holdersOf({ ...shown, service });
+  const lossOf = lossesOf(shown);
+  const all = holdersOf({ ...shown, service }, lossOf);
   const hosts = all.map(({ host }) => host);
   const isFlow = all[0]!.role === 'service';
   const holders = isFlow
@@ -86,6 +89,7 @@ export function countOf(shown: MechanismSource, mechanism: LogMechanism): CountS
     else if (isEverywhere) totals.everywhere++;
   }
 
+  const { count } = resultsOf(simulation);
   const rows = holders.map(({ host, role }): CountSnapshot['rows'][number] => {
     const here = requests.filter((one) => hostOf(simulation, one) === host);
     const latest = here.findLast(({ byHand }) => byHand);
@@ -94,14 +98,14 @@ export function countOf(shown: MechanismSource, mechanism: LogMechanism): CountS
       host,
       role,
       isCutOff: !isFlow && until === null && 2 * reachable.length <= hosts.length,
-      unanswered: here.filter(isUnanswered).length,
+      results: count(here),
       request: latest ? shownRequest(simulation, latest) : null,
     };
   });
   if (discarded.length > 0) {
     const [only, ...others] = new Set(discarded.map((write) => answererOf(simulation, write)));
     const host = others.length > 0 ? '' : only!;
-    rows.push({ host, role: 'discarded', isCutOff: false, unanswered: 0, request: null });
+    rows.push({ host, role: 'discarded', isCutOff: false, results: count([]), request: null });
   }
   const columns = [...runs.values()].flatMap(({ states, writes }) =>
     (confirmed.length > MAX_SINGLE ? [writes] : writes.map((write) => [write])).map((some) => {

@@ -1,9 +1,9 @@
 /** The writes of a service that keeps a log: a column for each index, and one for each entry that was removed. */
 import type { ReplicaView } from '../../kernel/ports.ts';
-import type { LogEntry, OperationId, ReplicaLog } from '../../model.ts';
+import type { LogEntry, ReplicaLog } from '../../model.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import { firstWhere, latestOf } from './search.ts';
-import type { CellState, Holding, Inserted, Loss, WriteSequence } from './types.ts';
+import type { CellState, Holding, Inserted, LossOf, WriteSequence } from './types.ts';
 
 /** How far from its estimated index a request's entry is looked for. */
 const NEARBY = 64;
@@ -24,7 +24,7 @@ const COMMITTED = {
 export function entriesOf(
   simulation: Simulation,
   replicas: readonly ReplicaView[],
-  lossOf?: (id: OperationId) => Loss | undefined,
+  lossOf?: LossOf,
   removed = { since: Infinity, most: 0 },
 ): WriteSequence {
   const { writes } = simulation;

@@ -1,4 +1,4 @@
-/** Who holds a confirmed write, and so whether one that will not survive is at risk or lost. */
+/** Who holds a confirmed write, and whether it survives. */
 import { calleeOf } from '../../datatypes/flow/record.ts';
 import type { OperationRecord } from '../../history/history.ts';
 import type { ReplicaView } from '../../kernel/ports.ts';
@@ -8,9 +8,9 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import { hostOf, latestPartitionOf, replicasOf } from '../source.ts';
 import type { MechanismSource } from '../source.ts';
 import { MAX_ROWS } from '../types.ts';
-import type { LogRow, Loss } from './types.ts';
+import type { LogRow, LossOf } from './types.ts';
 
-export interface Holder extends LogRow {
+interface Holder extends LogRow {
   readonly has: (write: OperationRecord) => boolean;
 }
 
@@ -19,16 +19,22 @@ export function roleOf(simulation: Simulation, { slot }: ReplicaView) {
   return role === 'member' ? 'replica' : role;
 }
 
-/** Tests for a write that does not survive. Each call reads only the losses that are new. */
-function doomedIn({ simulation, cached }: MechanismSource): (id: OperationId) => boolean {
-  const { lostWrites } = simulation.requests;
+/** Tells the writes that do not survive. Each call reads only the losses that are new. */
+export function lossesOf({ simulation, cached }: MechanismSource): LossOf {
+  const { lostWrites, measurer } = simulation.requests;
   const ordinals = cached('losses', () => new Map<OperationId, number>());
   // The list is only appended to, unless a forked log has rolled writes back: those come last, and may return.
   const last = Math.min(ordinals.size, lostWrites.length) - 1;
   if (last >= 0 && ordinals.get(lostWrites[last]!.version) !== last) ordinals.clear();
   for (let at = ordinals.size; at < lostWrites.length; at++)
     ordinals.set(lostWrites[at]!.version, at);
-  return (id) => (ordinals.get(id) ?? Infinity) < lostWrites.length;
+  let atRisk: ReadonlySet<OperationId> | undefined;
+  return (id) => {
+    const loss = lostWrites[ordinals.get(id) ?? Infinity];
+    // Only a forked log dooms a write that a live replica still holds.
+    if (loss?.cause !== 'rollback') return loss && 'lost';
+    return (atRisk ??= measurer.writesAtRisk(lostWrites)).has(id) ? 'at-risk' : 'lost';
+  };
 }
 
 /** Answers undefined where nothing is recorded: for data that merges, and for writes from before a change of protocol. */
@@ -79,9 +85,7 @@ function presumedAt(simulation: Simulation, host: string, replica: ReplicaView):
 }
 
 /** The service's replicas or, for a flow such as a dual write, the services that it writes to. */
-export function holdersOf(source: MechanismSource) {
-  const { simulation, service, key } = source;
-  const isDoomed = doomedIn(source);
+export function holdersOf({ simulation, service, key }: MechanismSource, lossOf: LossOf) {
   const flows = simulation.flows && flowStateOf(simulation);
   const callees = Object.entries(flows?.tableOf(service, key)?.calls ?? {})
     .filter(([, call]) => call.of === undefined)
@@ -91,9 +95,10 @@ export function holdersOf(source: MechanismSource) {
       host:
         call.party === 'payee' && !call.service && !call.key ? name : calleeOf(call, key).service,
       role: 'service',
-      has: (write) => !isDoomed(write.id) && flows!.effectOf(write, name)?.effect === 'done',
+      has: (write) => !lossOf(write.id) && flows!.effectOf(write, name)?.effect === 'done',
     }));
-  const replicas = [...replicasOf(simulation, service)].map(([host, replica]): Holder => {
+  if (callees.length > 0) return callees;
+  return [...replicasOf(simulation, service)].map(([host, replica]): Holder => {
     const recorded = recordedAt(simulation, replica);
     let presumed: Holder['has'] | undefined;
     return {
@@ -101,14 +106,7 @@ export function holdersOf(source: MechanismSource) {
       role: roleOf(simulation, replica),
       has: (write) =>
         recorded(write) ??
-        (!isDoomed(write.id) && (presumed ??= presumedAt(simulation, host, replica))(write)),
+        (!lossOf(write.id) && (presumed ??= presumedAt(simulation, host, replica))(write)),
     };
   });
-  const holders = callees.length > 0 ? callees : replicas;
-  const lossOf = (id: OperationId): Loss | undefined => {
-    if (!isDoomed(id)) return undefined;
-    const write = simulation.operation(id)!;
-    return holders.some(({ role, has }) => role !== 'down' && has(write)) ? 'at-risk' : 'lost';
-  };
-  return { holders, lossOf };
 }

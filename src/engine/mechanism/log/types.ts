@@ -3,7 +3,8 @@ import type { Micros, OperationId } from '../../model.ts';
 import type { WriteMark } from '../../simulation/simulation.ts';
 
 /** A confirmed write that does not survive. It is `at-risk` while a live replica holds it, and `lost` once none does. */
-export type Loss = 'at-risk' | 'lost';
+type Loss = 'at-risk' | 'lost';
+export type LossOf = (id: OperationId) => Loss | undefined;
 
 export type CellState =
   | Loss

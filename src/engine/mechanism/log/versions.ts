@@ -1,14 +1,13 @@
 /** The writes of a service without a log. A replica has a write if its data is that version, or was built on it. */
 import type { ReplicaView } from '../../kernel/ports.ts';
-import type { OperationId } from '../../model.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import { firstWhere } from './search.ts';
-import type { CellState, Inserted, Loss, WriteSequence } from './types.ts';
+import type { CellState, Inserted, LossOf, WriteSequence } from './types.ts';
 
 export function versionsOf(
   simulation: Simulation,
   replicas: readonly ReplicaView[],
-  lossOf: (id: OperationId) => Loss | undefined,
+  lossOf: LossOf,
   showsQuorums: boolean,
 ): WriteSequence {
   const { writes } = simulation;

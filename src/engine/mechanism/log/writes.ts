@@ -8,7 +8,7 @@ import type { LogMechanism } from '../types.ts';
 import { arrange } from './arrange.ts';
 import { choosePositions } from './choose.ts';
 import { entriesOf } from './entries.ts';
-import { holdersOf, roleOf } from './holders.ts';
+import { lossesOf, roleOf } from './holders.ts';
 import { latestOf } from './search.ts';
 import type { Log, WriteColumn } from './types.ts';
 import { versionsOf } from './versions.ts';
@@ -44,7 +44,7 @@ export function writesOf(
   const marks = latestOf(simulation.writes.ofService(replicas[0]!.service).marks, MAX_MARKS);
   const faultAt = marks.findLastIndex(({ kind }) => kind === 'cut' || kind === 'crash');
   const since = marks[faultAt]?.at ?? 0;
-  const { lossOf } = holdersOf(source);
+  const lossOf = lossesOf(source);
   const sequence =
     agreesBy === 'log' || simulation.writes.ofReplica(replicas[0]!.slot).log.length > 0
       ? entriesOf(simulation, replicas, lossOf, { since, most: Math.ceil(capacity / 4) })

@@ -18,13 +18,9 @@ export interface CountedRow {
   readonly answeredBy?: number;
 }
 
-export const lossTexts = ({ text }: Labels, atRisk: number, lost: number): string[] => [
-  ...(atRisk > 0 ? [text.atRisk(atRisk)] : []),
-  ...(lost > 0 ? [text.lost(lost)] : []),
-];
-
 function nameOf(labels: Labels, { state, clients }: LogCell, count: number): string {
   const { log, writes } = labels.text;
+  const { outcomes } = labels.words;
   const names: Partial<Record<CellState, string>> = {
     shared: log.everywhere(count),
     new: log.notEverywhere(count),
@@ -32,8 +28,7 @@ function nameOf(labels: Labels, { state, clients }: LogCell, count: number): str
     'caught-up': log.caughtUp(count),
     waiting: writes.shapes.waiting,
   };
-  const own =
-    names[state] ?? lossTexts(labels, state === 'lost' ? 0 : count, state === 'lost' ? count : 0);
+  const own = names[state] ?? outcomes.count[state === 'lost' ? 'lost' : 'atRisk']({ count });
   return `${[own, ...clients.map((client) => personName(labels.words, client))].join(', ')} `;
 }
 
@@ -76,8 +71,8 @@ export function CountGrid(props: {
     runsIn(row).map((run): GridCell | null => {
       if (!run) return null;
       const { cell, count, span, number } = run;
-      const look = lookOf(cell, hasRuns || cell.state !== 'missing' ? number : '', isWide);
-      return { ...look, span, name: nameOf(labels, cell, count) };
+      const drawn = lookOf(cell, hasRuns || cell.state !== 'missing' ? number : '', isWide);
+      return { ...drawn, span, name: nameOf(labels, cell, count) };
     });
   return (
     <div

@@ -3,9 +3,10 @@ import { Fragment } from 'react';
 import type { CellState, CountSnapshot } from '../../../engine/internal.ts';
 import { count } from '../../../i18n/format.ts';
 import { placeName } from '../../../i18n/names.ts';
+import { UNANSWERED, resultCounts } from '../../../i18n/scoreboard.ts';
 import type { Labels } from '../labels.ts';
 import { Frame, RequestNote, RowName } from '../parts.tsx';
-import { CountGrid, lossTexts } from './count-grid.tsx';
+import { CountGrid } from './count-grid.tsx';
 import type { CountedRow } from './count-grid.tsx';
 import { SHORT_LOG, isLoss, writesIn } from './runs.ts';
 
@@ -14,10 +15,15 @@ interface Props {
   readonly snapshot: CountSnapshot;
 }
 
+const lossTexts = ({ words }: Labels, atRisk: number, lost: number): string[] =>
+  resultCounts(words, { atRisk, lost }, ['atRisk', 'lost']);
+
 function Status({ labels, snapshot, row }: Props & { readonly row: number }) {
   const { text } = labels;
   const { columns, fork, confirmed } = snapshot;
-  const { role, request, unanswered } = snapshot.rows[row]!;
+  const { role, request, results } = snapshot.rows[row]!;
+  const unanswered = results.refused + results.timedOut;
+  const failures = resultCounts(labels.words, results, UNANSWERED).join(', ');
   const sum = (state: CellState, some = columns) =>
     writesIn(some.filter(({ cells }) => cells[row]?.state === state));
   const losses = lossTexts(labels, sum('at-risk'), sum('lost')).join(', ');
@@ -31,14 +37,13 @@ function Status({ labels, snapshot, row }: Props & { readonly row: number }) {
         ? ['wait', text.log[role === 'service' ? 'missing' : 'behind'](behind)]
         : ['plain', confirmed > 0 ? text.log.has(writesIn(surviving)) : text.log.empty];
   // A confirmed write is named on its entry.
-  const isNoted = request && (request.op.f === 'read' || !['ok', 'lost'].includes(request.result));
+  const isNoted =
+    request && (request.op.f === 'read' || !['ok', 'atRisk', 'lost'].includes(request.result));
   const refusals = unanswered > 0 && labels.custom('unanswered')?.replace('#', count(unanswered));
   // A system's own label makes the count the headline. Otherwise it follows, unless the note already gives the only one.
   const isOnlyNoted =
     unanswered === 1 && isNoted && ['refused', 'timedOut'].includes(request.result);
-  const total = unanswered > 0 && !refusals && !isOnlyNoted && (
-    <b data-tone="bad"> {text.unanswered(unanswered)}</b>
-  );
+  const total = unanswered > 0 && !refusals && !isOnlyNoted && <b data-tone="bad"> {failures}</b>;
   // A short log can be counted at a glance, so what the phone saw takes the place of its length.
   if (isNoted && confirmed <= SHORT_LOG && !losses)
     return (
@@ -48,7 +53,7 @@ function Status({ labels, snapshot, row }: Props & { readonly row: number }) {
       </span>
     );
   // There is no room for three facts, and the bar already shows how many entries are missing.
-  const headline = total && isNoted && tone === 'wait' ? text.unanswered(unanswered) : refusals;
+  const headline = total && isNoted && tone === 'wait' ? failures : refusals;
   return (
     <>
       <strong data-tone={headline ? 'bad' : tone}>{headline || words}</strong>{' '}
@@ -91,7 +96,9 @@ export function CountView({ labels, snapshot }: Props) {
       (ahead.length === 1
         ? text.log.onlyAt(partly, nameOf(ahead[0]!.host))
         : text.log.notEverywhere(partly)),
-    ...(everywhere === confirmed ? [text.lost(0)] : lossTexts(labels, atRisk, lost)),
+    ...(everywhere === confirmed
+      ? [words.outcomes.count.lost({ count: 0 })]
+      : lossTexts(labels, atRisk, lost)),
   ];
   return (
     <Frame

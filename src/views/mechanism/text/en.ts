@@ -138,7 +138,7 @@ export const en = {
       waiting: 'waiting',
       applied: 'applied, never confirmed',
       discarded: 'discarded, unconfirmed',
-      'at-risk': 'at risk',
+      'at-risk': 'confirmed, at risk',
       lost: 'confirmed, then lost',
       read: 'read (R)',
       stale: 'stale read (R)',

@@ -136,7 +136,7 @@ export const hiLatn: MechanismMessages = {
       waiting: 'intezaar mein',
       applied: 'bina confirm hue laagu',
       discarded: 'bina confirm hue hata',
-      'at-risk': 'khatre mein',
+      'at-risk': 'confirm hua, par khatre mein',
       lost: 'confirm hokar kho gaya',
       read: 'read (R)',
       stale: 'stale read (R)',

@@ -136,7 +136,7 @@ export const hi: MechanismMessages = {
       waiting: 'इंतज़ार में',
       applied: 'बिना कन्फ़र्म हुए लागू',
       discarded: 'बिना कन्फ़र्म हुए हटा',
-      'at-risk': 'ख़तरे में',
+      'at-risk': 'कन्फ़र्म हुआ, पर ख़तरे में',
       lost: 'कन्फ़र्म होकर खो गया',
       read: 'read (R)',
       stale: 'stale read (R)',
