@@ -23,7 +23,9 @@ function Status({ labels, snapshot, row }: Props & { readonly row: number }) {
   const { columns, fork, confirmed } = snapshot;
   const { role, request, results } = snapshot.rows[row]!;
   const unanswered = results.refused + results.timedOut;
-  const failures = resultCounts(labels.words, results, UNANSWERED).join(', ');
+  const failures = resultCounts(labels.words, results, UNANSWERED)
+    .map((one) => one.replaceAll(' ', '\u00a0'))
+    .join(', ');
   const sum = (state: CellState, some = columns) =>
     writesIn(some.filter(({ cells }) => cells[row]?.state === state));
   const losses = lossTexts(labels, sum('at-risk'), sum('lost')).join(', ');
@@ -52,15 +54,13 @@ function Status({ labels, snapshot, row }: Props & { readonly row: number }) {
         {total}
       </span>
     );
-  // There is no room for three facts, and the bar already shows how many entries are missing.
-  const headline = total && isNoted && tone === 'wait' ? failures : refusals;
   return (
     <>
-      <strong data-tone={headline ? 'bad' : tone}>{headline || words}</strong>{' '}
-      {headline && isNoted && <span className="sr-only">{words} </span>}
+      <strong data-tone={refusals ? 'bad' : tone}>{refusals || words}</strong>{' '}
+      {refusals && isNoted && <span className="sr-only">{words} </span>}
       <small>
-        {isNoted ? <RequestNote labels={labels} request={request} /> : refusals && words}
-        {!headline && total}
+        {/* There is no room for three facts, so a total takes the place of the phone's request. */}
+        {total || (isNoted ? <RequestNote labels={labels} request={request} /> : refusals && words)}
         {late > 0 && !isNoted && !refusals && !total && text.log.caughtUp(late)}
       </small>
     </>
