@@ -153,6 +153,7 @@ export const ageText = (
   now: Micros,
 ): string => phone.agoShort({ age: Math.max(0, now - finishedAt - ((now - finishedAt) % SECOND)) });
 
-/** "refused, 8 s ago". */
-export const pastResultText = (words: Messages, operation: OperationRecord, now: Micros): string =>
-  `${words.outcomes.result[operation.outcome === 'failed' ? 'refused' : 'timedOut']}, ${ageText(words, operation, now)}`;
+export const unansweredName = (
+  { outcomes }: Messages,
+  { outcome }: Pick<OperationRecord, 'outcome'>,
+): string => outcomes.result[outcome === 'failed' ? 'refused' : 'timedOut'];

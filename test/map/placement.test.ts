@@ -147,7 +147,7 @@ async function mapOf(
     .filter(([, length]) => length > 1);
   const textContext = faultTextContext(words, await loadFaultMessages(language), scenario);
   const tags = [
-    ...(screen === 'figure' ? pinTags(await loadFigureText(language), state) : []),
+    ...(screen === 'figure' ? pinTags(words, await loadFigureText(language), state) : []),
     ...faultTags({ layout, textContext, summary }),
     ...trafficTags(
       { words, flowContext, systemText, isSmall, isStory: storyMap !== null },

@@ -10,7 +10,7 @@ import { roundTripsOf } from './round-trips.ts';
 import type { RoundTrips } from './round-trips.ts';
 import {
   cutOffAt,
-  findingsOf,
+  blamedIn,
   hostOf,
   regionOf,
   select,
@@ -29,7 +29,7 @@ export interface RequestLane extends RoundTrips {
   readonly isManual: boolean;
   /** Of all the requests that the lane stands for. */
   readonly counts: ResultCounts;
-  /** Stale reads, lost writes and other violations. */
+  /** The violations other than stale reads. */
   readonly anomalies: number;
   /** True if the request went to the smaller side of a partition that still lasts. */
   readonly isCutOff: boolean;
@@ -86,8 +86,8 @@ export function lanesOf(source: MechanismSource, mechanism: LanesMechanism): Lan
   const { simulation } = source;
   const isTraced = mechanism.by === 'replica';
   const most = isTraced ? MAX_TRACED : MAX_ROWS;
-  const { isStale, isLost, isViolation } = findingsOf(simulation);
-  const { count } = resultsOf(simulation);
+  const blamed = blamedIn(simulation);
+  const { count, resultOf } = resultsOf(simulation);
   const isCutOff = cutOffAt(simulation);
   const groups = groupsOf(source, mechanism, most).slice(0, most);
   const since = Math.min(...groups.map(([, [first]]) => first?.invokedAt ?? simulation.now));
@@ -103,7 +103,7 @@ export function lanesOf(source: MechanismSource, mechanism: LanesMechanism): Lan
       request: shown ? shownRequest(simulation, shown) : null,
       isManual: shown?.byHand ?? false,
       counts: count(requests),
-      anomalies: requests.filter((one) => isStale(one) || isLost(one) || isViolation(one)).length,
+      anomalies: requests.filter((one) => blamed.has(one.id) && resultOf(one) !== 'stale').length,
       isCutOff: !!shown && isCutOff(hostOf(simulation, shown), simulation.now),
       missed: missedBy(source, requests.findLast(isStale)),
       ...(isTraced && shown ? roundTripsOf(source, shown) : { rounds: [], replicas: [] }),

@@ -3,9 +3,10 @@ import type { OperationRecord } from '../history/history.ts';
 import { SECOND, amountOf } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { evaluate } from '../reading/evaluate.ts';
+import { resultsOf } from '../reading/results.ts';
 import { matches, timeOf } from '../reading/select.ts';
 import { valueKindOfKey } from '../scenario/value-kind.ts';
-import { findingsOf, isUnanswered, select } from './source.ts';
+import { isUnanswered, select } from './source.ts';
 import type { MechanismSource } from './source.ts';
 import type { QueueMechanism } from './types.ts';
 
@@ -95,12 +96,12 @@ export function queueOf(source: MechanismSource, mechanism: QueueMechanism): Que
   const latest = new Map(
     requests.filter(({ client }) => retrying.has(client)).map((one) => [one.client, one]),
   );
-  const { isStale } = findingsOf(simulation);
+  const { resultOf } = resultsOf(simulation);
   const placeOf = (one: OperationRecord): QueuePlace => {
     if (latest.get(one.client) === one && (!one.outcome || isUnanswered(one))) return 'retrying';
     if (one.outcome === null) return 'waiting';
     if (one.outcome === 'failed') return one.why === 'breaker-open' ? 'breaker' : 'refused';
-    if (one.outcome !== 'unknown') return isStale(one) ? 'stale' : one.outcome;
+    if (one.outcome !== 'unknown') return resultOf(one) === 'stale' ? 'stale' : one.outcome;
     const inquiry = flows?.inquiry(one.id);
     return inquiry ? (inquiry.told === null ? 'pending' : 'late') : 'timedOut';
   };

@@ -81,18 +81,10 @@ export const shownValue = (
   content: Content,
 ): ShownValue => ({ data: content.data, display: simulation.show(service, key, content) });
 
-const violationsOf = ({ foundViolations }: Simulation['requests']['measurer']) =>
-  new Set(Array.from({ length: foundViolations.length }, (_, at) => foundViolations.at(at)!.blame));
-
-/** What the checkers have found so far. */
-export function findingsOf({ requests: { lostWrites, measurer } }: Simulation) {
-  let blamed: ReadonlySet<OperationId> | undefined;
-  const lost = new Set(lostWrites.map(({ version }) => version));
-  return {
-    isViolation: ({ id }: OperationRecord): boolean => (blamed ??= violationsOf(measurer)).has(id),
-    isLost: ({ id }: OperationRecord): boolean => lost.has(id),
-    isStale: ({ id }: OperationRecord): boolean => Boolean(measurer.staleness(id)),
-  };
+/** The operations that the checker has blamed so far. */
+export function blamedIn({ requests }: Simulation): ReadonlySet<OperationId> {
+  const found = requests.measurer.foundViolations;
+  return new Set(Array.from({ length: found.length }, (_, at) => found.at(at)!.blame));
 }
 
 export function shownRequest(simulation: Simulation, record: OperationRecord): ShownRequest {

@@ -78,7 +78,7 @@ function FigureMap({
     () => screen.setState({ storyMap: { clients: clients.split(','), leaderName } }),
     [screen, clients, leaderName],
   );
-  const tags = useApp((state) => JSON.stringify(pinTags(text, state)));
+  const tags = useApp((state) => JSON.stringify(pinTags(words, text, state)));
   const gestures = useCallback(
     ({
       frameSource,

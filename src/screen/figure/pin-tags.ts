@@ -1,15 +1,21 @@
 /** What each phone was last told, beside its pin. */
 import type { OperationRecord } from '../../engine/index.ts';
 import type { State } from '../../app/state/state.ts';
+import type { Messages } from '../../i18n/en.ts';
 import { rupees } from '../../i18n/format.ts';
 import type { TagModel } from '../../map/render/map-model.ts';
-import { amountAsked } from '../../wording/phone-text.ts';
+import { amountAsked, isUnanswered, unansweredName } from '../../wording/phone-text.ts';
 import { isPayment, missedPayment, walletRequests } from './line.ts';
 import type { FigureMessages } from './text/en.ts';
 
-function tagOf({ tags }: FigureMessages, one: OperationRecord, all: readonly OperationRecord[]) {
+function tagOf(
+  words: Messages,
+  { tags }: FigureMessages,
+  one: OperationRecord,
+  all: readonly OperationRecord[],
+) {
   const { outcome, op, seen } = one;
-  if (outcome === 'failed' || outcome === 'unknown') return { text: tags[outcome], isBad: true };
+  if (isUnanswered(one)) return { text: unansweredName(words, one), isBad: true };
   if (outcome === 'declined') return { text: tags.declined, isBad: false };
   if (outcome === null) return null;
   if (isPayment(one))
@@ -19,11 +25,11 @@ function tagOf({ tags }: FigureMessages, one: OperationRecord, all: readonly Ope
   return { text: tags[isBad ? 'stale' : 'told']({ amount: rupees(seen.data) }), isBad };
 }
 
-export function pinTags(text: FigureMessages, state: State): TagModel[] {
+export function pinTags(words: Messages, text: FigureMessages, state: State): TagModel[] {
   const all = walletRequests(state);
   return state.scenario.clients.flatMap(({ id }, index) => {
     const last = all.findLast(({ client }) => client === index);
-    const tag = last && tagOf(text, last, all);
+    const tag = last && tagOf(words, text, last, all);
     if (!tag) return [];
     const tone = tag.isBad ? 'bad' : 'plain';
     return { id: `told ${id}`, on: 'pin', subject: id, text: tag.text, tone, isRequired: true };

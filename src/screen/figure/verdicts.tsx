@@ -7,7 +7,7 @@ import { useVerdicts } from '../../views/meters/use-verdict.ts';
 import { availabilityText } from '../../wording/figures.ts';
 import { outcomeGrade } from '../../wording/outcomes.ts';
 import type { GradedText } from '../../wording/outcomes.ts';
-import { isUnanswered, pastResultText } from '../../wording/phone-text.ts';
+import { ageText, isUnanswered, unansweredName } from '../../wording/phone-text.ts';
 import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
 import type { FigureMessages } from './text/en.ts';
 
@@ -22,7 +22,9 @@ export function Verdicts({ text }: { readonly text: FigureMessages }) {
   // The sentence under the picture is about the latest request, so a verdict on an earlier one says when.
   const past = useApp(({ summary: { operations, time } }) => {
     const missed = isBusy ? undefined : operations.findLast(isUnanswered);
-    return missed && missed !== operations.at(-1) ? pastResultText(words, missed, time) : null;
+    return missed && missed !== operations.at(-1)
+      ? `${unansweredName(words, missed)}, ${ageText(words, missed, time)}`
+      : null;
   });
   const grade = outcomeGrade(outcomes);
   // CAP asks about every working replica, also one that no phone has tried yet.

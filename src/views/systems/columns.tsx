@@ -46,11 +46,11 @@ export function ColumnValue(props: {
         {mark && !isOnlyAtRisk && sign}
       </b>
       {note && (
-        <small className="column-value" data-unmet={mark ?? 'goal'}>
+        <span className="column-value column-note" data-unmet={mark ?? 'goal'}>
           {' '}
           {note}
           {mark && isOnlyAtRisk && sign}
-        </small>
+        </span>
       )}
       {mark && <span className="sr-only">, {text?.[mark]}</span>}
       {isPartial && value !== null && !note && <small> {text?.soFar}</small>}

@@ -2,7 +2,7 @@
 import type { Flight } from '../../kernel/ports.ts';
 import { createSimulation } from '../../run/create.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import { findingsOf, latestPartitionOf, shownRequest, shownValue } from '../source.ts';
+import { blamedIn, latestPartitionOf, shownRequest, shownValue } from '../source.ts';
 import type { MechanismSource } from '../source.ts';
 import type { SequenceMechanism } from '../types.ts';
 import { Recording } from './recording.ts';
@@ -48,7 +48,7 @@ function arrowsOf({ simulation, flights }: Recording, { rows, by }: SequenceMech
 }
 
 function requestsOf({ simulation, oldVersions }: Recording, from: number): SequenceRequest[] {
-  const { isViolation } = findingsOf(simulation);
+  const blamed = blamedIn(simulation);
   return simulation.hands
     .filter(({ invokedAt }) => invokedAt >= from)
     .map((record) => {
@@ -58,7 +58,7 @@ function requestsOf({ simulation, oldVersions }: Recording, from: number): Seque
         at: invokedAt,
         written: op.f === 'write' ? shownValue(simulation, service, op.key, op) : null,
         isNew: !!seen && !oldVersions.has(seen.id),
-        isViolation: isViolation(record),
+        isViolation: blamed.has(record.id),
       };
     });
 }

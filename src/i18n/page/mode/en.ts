@@ -73,11 +73,9 @@ export const en = {
   rules: modeLabelsIn('en'),
   mode: {
     ask: 'Mode: in a network partition, the database should …',
-    askShort: 'Mode, for when the network is partitioned',
     levels: (p: { writes: QuorumShare; reads: QuorumShare }) =>
       `write ${shareOf(p.writes)}, read ${shareOf(p.reads)}`,
     settings: 'Protocol settings',
-    whatIsCap: 'What is CAP?',
   },
   live: {
     cutOff: (p: {

@@ -64,10 +64,8 @@ export const hiLatn: ModeMessages = {
   rules: modeLabelsIn('hi-Latn'),
   mode: {
     ask: 'Mode: network partition ho, toh database kya kare?',
-    askShort: 'Mode: network partition ho toh kya kare',
     levels: (p) => `write: ${shareOf(p.writes)}, read: ${shareOf(p.reads)}`,
     settings: 'Protocol settings',
-    whatIsCap: 'CAP kya hai?',
   },
   live: {
     cutOff: (p) =>

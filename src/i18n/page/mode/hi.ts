@@ -57,10 +57,8 @@ export const hi: ModeMessages = {
   rules: modeLabelsIn('hi'),
   mode: {
     ask: 'Mode: नेटवर्क कट जाए, तो डेटाबेस क्या करे?',
-    askShort: 'Mode: नेटवर्क कट जाए तो क्या करे',
     levels: (p) => `लिखना: ${shareOf(p.writes)}, पढ़ना: ${shareOf(p.reads)}`,
     settings: 'प्रोटोकॉल सेटिंग',
-    whatIsCap: 'CAP क्या है?',
   },
   live: {
     cutOff: (p) =>

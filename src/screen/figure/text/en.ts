@@ -38,8 +38,6 @@ export const en = {
     told: (p: { amount: string }) => `told ${p.amount}`,
     stale: (p: { amount: string }) => `told ${p.amount}: stale`,
     declined: 'declined',
-    failed: 'refused',
-    unknown: 'timed out',
   },
   problems: {
     damaged: 'This figure’s address is damaged or incomplete. Copy its HTML again from Share.',

@@ -36,8 +36,6 @@ export const hiLatn: FigureMessages = {
     told: (p) => `${p.amount} dikha`,
     stale: (p) => `${p.amount} dikha: stale`,
     declined: 'balance kam',
-    failed: 'mana',
-    unknown: 'timeout',
   },
   problems: {
     damaged: 'Is figure ka address kharab ya adhoora hai. Share se iska HTML dobara copy kijiye.',

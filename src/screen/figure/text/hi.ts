@@ -35,8 +35,6 @@ export const hi: FigureMessages = {
     told: (p) => `${p.amount} दिखा`,
     stale: (p) => `${p.amount} दिखा: stale`,
     declined: 'बैलेंस कम',
-    failed: 'मना',
-    unknown: 'timeout',
   },
   problems: {
     damaged: 'इस चित्र का पता ख़राब या अधूरा है। शेयर से इसका HTML दोबारा कॉपी कीजिए।',
