@@ -110,16 +110,15 @@ export function anomalyPoints(
   ]);
 }
 
-/** The running total of the anomalies from before the window, until it begins. Empty if there were none. */
+/** The running total of the anomalies from before the window, until it begins. */
 export function earlierAnomalyPoints(outcomes: Outcomes, metrics: Metrics): ChartPoint[] {
   const { wholeRun, faultyStretches } = metrics;
   const { since } = outcomes.window;
   const series = wholeRun.anomalySeries.map((all, second) => all - outcomes.anomalySeries[second]!);
-  const points = runningTotal(series, since, [
+  return runningTotal(series, since, [
     { at: 0, value: 0 },
     ...faultStarts(series, faultyStretches, 0, since),
   ]);
-  return since > 0 && points.at(-1)!.value > 0 ? points : [];
 }
 
 /** Holds a total at its last whole second until each fault begins. */

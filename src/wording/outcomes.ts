@@ -90,11 +90,12 @@ export function verdictsOf(
     if (hasAnomaly) return graded('bad', text[verdict === 'lostWrite' ? 'lost' : verdict]);
     return graded('none', merges && !isOrdered ? text.notPromised : text.unchecked);
   };
+  // Replicas that cannot reach each other may hold the same values, but have not converged.
+  const isSplit = (metrics.periods.at(-1)?.sides.length ?? 1) > 1;
+  const agreement = isSplit ? graded('none', text.alike) : graded('good', text.converged);
   return {
     consistency: consistency(),
-    convergence: metrics.agree
-      ? graded('good', text.converged)
-      : graded('partial', text.diverged({ count: metrics.replicasBehind })),
+    convergence: metrics.agree ? agreement : graded('partial', text.diverged),
     brokenInvariant,
   };
 }

@@ -165,9 +165,7 @@ test('switching the consistency mode replays the same faults and payments @every
   await expect(on.modeRadio(visit, 'ap')).toBeChecked();
   await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ balanceLeft: 150 }));
   await expect(on.ticket(visit, 'ravi')).toContainText('₹250');
-  await expect(on.caption(visit)).toContainText(
-    anyOf(words.caption.overspent, { available: 550 }),
-  );
+  await expect(on.caption(visit)).toContainText(anyOf(words.caption.overspent, { available: 550 }));
   await openCount(visit, `${words.groups.south}: 1 of 1`);
   await expectRows(visit, [[asha, pays({ amount: 400 }), words.outcome.paid]]);
   await test.step('See why shows the evidence for the violation', async () => {

@@ -64,7 +64,7 @@ test('CRDT data is judged by convergence instead of linearizability', async () =
   const ui = await openSystem('merging');
   await find.button('Sunita: Like');
   ui.until(({ summary }) => summary.operations.length > 20);
-  expect(screen.getByLabelText('Convergence')).toHaveTextContent(/Converged|\d replicas? behind/);
+  expect(screen.getByLabelText('Consistency')).toHaveTextContent(/Converged|Diverged|Same values/);
   expect(screen.getByLabelText('Convergence')).not.toHaveTextContent(/linearizable|violation/i);
   expect(screen.queryByLabelText('Consistency')).toBeNull();
   act(() => ui.actions.setFocus({ service: 'shared', key: 'list' }));

@@ -134,9 +134,10 @@ test.each([...LESSONS, ...CLASSIC_SCENES])('every step of $id counts as the run 
 test.each(Object.entries(essayFigures('en', essay.captions)))(
   'the essay’s figure “%s” counts as the run does',
   (_, address) => {
-    const { link, lesson } = readFigure(address.split('#')[1]);
-    const { found } = screenDisagreements(simulated(link.run, link.playhead), null, undefined);
-    expect([...found, ...(lesson ? stepDisagreements(lesson) : [])]).toEqual([]);
+    const figure = readFigure(address.split('#')[1]);
+    const { run, playhead } = figure.link;
+    const { found } = screenDisagreements(simulated(run, playhead), null, undefined);
+    expect([...found, ...(figure.lesson ? stepDisagreements(figure.lesson) : [])]).toEqual([]);
   },
 );
 

@@ -135,9 +135,8 @@ export class Measurer implements Observer {
     return this.missedWrites?.allLost(this.attached()) ?? NONE_LOST.items;
   }
 
-  writesAtRisk(lost: readonly LostWrite[]): ReadonlySet<OperationId> {
-    return new Set(this.missedWrites?.atRisk(this.attached(), lost));
-  }
+  readonly writesAtRisk = (lost: readonly LostWrite[]): ReadonlySet<OperationId> =>
+    new Set(this.missedWrites?.atRisk(this.attached(), lost));
 
   session(client: ClientId): SessionStatus {
     return this.sessions.flush().status(client);
@@ -182,8 +181,7 @@ export class Measurer implements Observer {
   }
 
   measures(now: Micros): Measures {
-    const watched = this.attached();
-    const sessions = this.sessions.flush();
+    const [watched, sessions] = [this.attached(), this.sessions.flush()];
     return {
       ...this.availability.measures(this.world.sites),
       ...this.series.measures(),

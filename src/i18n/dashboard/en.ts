@@ -48,6 +48,7 @@ export const en = {
   invariant: { term: 'Business rule' },
   line: {
     but: 'but',
+    ofAll: 'of all, also those who wait',
     kept: 'kept',
     broken: 'broken',
     dashboard: 'Dashboard',

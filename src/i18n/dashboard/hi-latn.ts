@@ -45,6 +45,7 @@ export const hiLatn: DashboardMessages = {
   invariant: { term: 'Business rule' },
   line: {
     but: 'lekin',
+    ofAll: 'intezaar walon ko bhi ginkar',
     kept: 'nahi toota',
     broken: 'toota',
     dashboard: 'Dashboard',

@@ -3,7 +3,7 @@ import type { Scenario } from '../../engine/index.ts';
 import { focusOf, focusOptions } from '../../app/run/focus.ts';
 import type { ShownOutcomes } from '../../worker/shared/metrics.ts';
 import { placeName } from '../../i18n/names.ts';
-import { answeredText } from '../../i18n/scoreboard.ts';
+import { answeredText, hasBacklog } from '../../i18n/scoreboard.ts';
 import { useMessages, useShell } from '../../kit/context.ts';
 import { systemMessage } from '../../views/choices/controls.ts';
 import { availabilitySteps } from '../../wording/chart-series.ts';
@@ -104,13 +104,9 @@ function Qualifiers({ view }: ViewProps) {
       availabilityGrade(share) === grade ? { ...share, place } : [],
     );
   // The share leaves out who still waits and counts every retry, so two strategies would not compare.
-  const { waiting, repeats = 0 } = view.outcomes;
   const isSystem = useShell().system !== undefined;
   const isShareMisleading =
-    isSystem &&
-    availability.closed > 0 &&
-    overdue === 0 &&
-    waiting + repeats > Math.max(10, availability.closed / 10);
+    isSystem && availability.closed > 0 && overdue === 0 && hasBacklog(view.outcomes);
   const lowest = graded('bad').length > 0 ? 'bad' : 'partial';
   const worst =
     sides.length === 0 && lowest !== availabilityGrade(availability) ? graded(lowest) : [];

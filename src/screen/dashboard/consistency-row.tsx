@@ -106,8 +106,9 @@ export function ConsistencyRow({ view }: ViewProps) {
   const balance = useApp(
     ({ summary: { expectedBalance: range } }) => range && balanceText(strings, range),
   );
-  // Under consensus a replica with another balance is only behind.
-  const isBalanceWrong = balance && (!isTotallyOrdered || metrics.wholeRun.lostWrite > 0);
+  // While no answer has been wrong, a replica with another balance is only behind.
+  const isBalanceWrong =
+    balance && (metrics.wholeRun.anomalies > 0 || (merges && !isTotallyOrdered));
   const seeWhy = useSeeWhy(metrics);
   const isLesson = useApp(inLesson);
   // Where no checker applies, a zero would suggest that the run had passed.

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { focusOf } from '../../app/run/focus.ts';
 import { loadDashboard } from '../../i18n/dashboard/load.ts';
-import { answeredText } from '../../i18n/scoreboard.ts';
+import { allDue, answeredText, hasBacklog } from '../../i18n/scoreboard.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { useLazy } from '../../kit/lazy.ts';
@@ -11,6 +11,7 @@ import { systemMessage } from '../../views/choices/controls.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import { useVerdicts } from '../../views/meters/use-verdict.ts';
 import { useBrokenInvariants } from '../../views/systems/invariants.ts';
+import { availabilityText } from '../../wording/figures.ts';
 import { outcomeGrade, verdictRows, windowLabel } from '../../wording/outcomes.ts';
 import type { GradedText, VerdictRow } from '../../wording/outcomes.ts';
 import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
@@ -62,19 +63,26 @@ function Figures({ rows: ofPart }: RowsProps) {
       ? { grade: broken && outcomes.requests > 0 ? 'good' : 'none', text: labels.line.kept }
       : { grade: 'bad', text: `${labels.line.broken}: ${breach}` };
   const grade = outcomeGrade(outcomes);
-  const isIdle = outcomes.availability.closed + outcomes.waiting === 0;
+  const { availability, waiting, down } = outcomes;
+  // Requests in flight do not spoil a clean record. The table and the picture have the counts.
+  const isClean = grade === 'good' && !hasBacklog(outcomes);
+  const share = (): string => {
+    if (availability.closed > 0) return availabilityText(isClean ? availability : allDue(outcomes));
+    if (waiting > 0) return answeredText(words, outcomes);
+    return down > 0 ? labels.availability.allDown : '–';
+  };
   return (
     <span className="story-figures">
       <span>
         <span>
           {labels.availability.term}{' '}
-          <b data-grade={grade === 'good' ? 'none' : grade}>
-            {isIdle
-              ? labels.availability[outcomes.down > 0 ? 'allDown' : 'noRequests']
-              : answeredText(words, outcomes)}
-          </b>{' '}
+          <b data-grade={grade === 'good' ? 'none' : grade}>{share()}</b>{' '}
         </span>
-        <small>{windowLabel(words, outcomes.window, isWholeRun)} </small>
+        <small>
+          {hasBacklog(outcomes) && availability.closed > 0
+            ? labels.line.ofAll
+            : windowLabel(words, outcomes.window, isWholeRun)}{' '}
+        </small>
       </span>
       <span>
         {rows.includes('consistency') && (

@@ -30,8 +30,6 @@ export const outcomesIn = (
 ): ShownOutcomes => (isWholeRun ? figures.wholeRun : figures.outcomes);
 
 export interface Metrics extends Figures, Pick<Measures, 'agree' | 'samples'> {
-  /** The number of live replicas that lack the newest version of some key. */
-  readonly replicasBehind: number;
   /** If a stock counter (a CRDT) was oversold, the amounts sold and available. Otherwise null. */
   readonly oversold: StockSales | null;
   /** True if merging has taken a CRDT value below zero on some replica. */
@@ -49,7 +47,7 @@ export function shownPeriods(scenario: Scenario, periods: Measures['periods']): 
 }
 
 type Source = Pick<RunSummary, keyof Figures | 'agree' | 'stockSales'>;
-type Meters = Pick<Measures, 'divergence' | 'samples' | 'belowZero'>;
+type Meters = Pick<Measures, 'samples' | 'belowZero'>;
 
 export const metricsFrom = (source: Source, meters: Meters): Metrics => ({
   time: source.time,
@@ -60,7 +58,6 @@ export const metricsFrom = (source: Source, meters: Meters): Metrics => ({
   faultyStretches: source.faultyStretches,
   breaksInvariant: source.breaksInvariant,
   agree: source.agree,
-  replicasBehind: meters.divergence.replicas,
   samples: meters.samples,
   oversold:
     source.stockSales && source.stockSales.sold > source.stockSales.available

@@ -31,10 +31,11 @@ export const en = {
       notPromised: 'Not promised',
       noAnswers: 'No answers yet',
       broken: 'Invariant broken',
+      alike: 'Same values',
       converged: 'Converged',
       oversold: 'Oversold',
       overdrawn: 'Overdrawn',
-      diverged: (p: Count) => (p.count === 0 ? 'Diverged' : `${plural(p.count, 'replica')} behind`),
+      diverged: 'Diverged',
     },
     answered: (p: { answered: number; closed: number }) =>
       `${count(p.answered)} of ${count(p.closed)} answered`,

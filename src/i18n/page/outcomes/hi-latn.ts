@@ -29,10 +29,11 @@ export const hiLatn: OutcomeMessages = {
       notPromised: 'Vaada nahi hai',
       noAnswers: 'Abhi jawab nahi',
       broken: 'Invariant toota',
+      alike: 'Ek jaisi values',
       converged: 'Converged',
       oversold: 'Stock se zyada bika',
       overdrawn: 'Overdraft hua',
-      diverged: (p) => (p.count === 0 ? 'Diverged' : `${plural(p.count, 'replica')} peeche`),
+      diverged: 'Diverged',
     },
     answered: (p) => `${count(p.closed)} mein se ${count(p.answered)} ko jawab`,
     result: {

@@ -29,10 +29,11 @@ export const hi: OutcomeMessages = {
       notPromised: 'वादा नहीं है',
       noAnswers: 'अभी जवाब नहीं',
       broken: 'Invariant टूटा',
+      alike: 'एक जैसी वैल्यू',
       converged: 'Converged',
       oversold: 'स्टॉक से ज़्यादा बिका',
       overdrawn: 'ओवरड्राफ़्ट हुआ',
-      diverged: (p) => (p.count === 0 ? 'Diverged' : `${count(p.count)} replica पीछे`),
+      diverged: 'Diverged',
     },
     answered: (p) => `${count(p.closed)} में से ${count(p.answered)} को जवाब`,
     result: {

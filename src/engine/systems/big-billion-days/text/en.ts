@@ -59,7 +59,7 @@ export const text = {
   'mechanism.room-first.summary': 'A waiting room lets in only what the leader can serve.',
   'mechanism.retry.ok': 'confirmed',
   'mechanism.retry.full': 'overload',
-  'reading.buyers-waiting': 'Waiting outside',
+  'reading.buyers-waiting': 'In the waiting room',
   'value.stock.deal': '# left',
   'end.oversold': '{oversold|piece|pieces} oversold.',
   'end.twice':

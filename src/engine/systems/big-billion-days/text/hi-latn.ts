@@ -59,7 +59,7 @@ export const text = {
   'mechanism.room-first.summary': 'Andar utne hi customers aate hain jitne leader sambhal sake.',
   'mechanism.retry.ok': 'confirm hue',
   'mechanism.retry.full': 'overload',
-  'reading.buyers-waiting': 'Bahar line mein',
+  'reading.buyers-waiting': 'Waiting room mein',
   'value.stock.deal': '# bache',
   'end.oversold': 'Stock se {oversold|piece zyada bika|pieces zyada bike}.',
   'end.twice': '{paid} payments confirm hue, aur {charged-twice} logon ke paise do baar kate.',

@@ -59,7 +59,7 @@ export const text = {
   'mechanism.room-first.summary': 'अंदर उतने ही ग्राहक आते हैं जितने leader सँभाल सके।',
   'mechanism.retry.ok': 'कन्फ़र्म हुए',
   'mechanism.retry.full': 'ओवरलोड',
-  'reading.buyers-waiting': 'बाहर क़तार में',
+  'reading.buyers-waiting': 'वेटिंग रूम में',
   'value.stock.deal': '# बचे',
   'end.oversold': 'स्टॉक से {oversold|पीस ज़्यादा बिका|पीस ज़्यादा बिके}।',
   'end.twice': '{paid} पेमेंट कन्फ़र्म हुए, और {charged-twice} लोगों के पैसे दो बार कटे।',

@@ -129,5 +129,5 @@ export const text = {
   'cut.two-racks': 'Two of Mumbai’s racks',
   'mechanism.title': 'What each payment did, and which replicas it waited for',
   'mechanism.cut.title': 'The wallet, as each side sees it',
-  'mechanism.cut.summary': 'Meera reaches 6 copies, and Kabir 3.',
+  'mechanism.cut.summary': 'Meera reaches 6 replicas, and Kabir 3.',
 };

@@ -131,5 +131,5 @@ export const text = {
   'cut.two-racks': 'Mumbai ke do racks',
   'mechanism.title': 'Har payment ne kya kiya, aur kin replicas ka intezaar kiya',
   'mechanism.cut.title': 'Har taraf wallet mein kitna dikhta hai',
-  'mechanism.cut.summary': 'Meera 6 copies tak pahunch sakti hai, Kabir 3 tak.',
+  'mechanism.cut.summary': 'Meera 6 replicas tak pahunch sakti hai, Kabir 3 tak.',
 };

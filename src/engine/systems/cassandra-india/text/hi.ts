@@ -124,5 +124,5 @@ export const text = {
   'cut.two-racks': 'मुंबई के दो rack',
   'mechanism.title': 'हर पेमेंट ने क्या किया, और किन replica का इंतज़ार किया',
   'mechanism.cut.title': 'हर तरफ़ वॉलेट में कितना दिखता है',
-  'mechanism.cut.summary': 'मीरा 6 कॉपियों तक पहुँच सकती है, कबीर 3 तक।',
+  'mechanism.cut.summary': 'मीरा 6 replica तक पहुँच सकती है, कबीर 3 तक।',
 };

@@ -53,7 +53,7 @@ export const text = {
   'mechanism.cart.title': 'Har taraf cart kaisa dikhta hai',
   'reading.time-apart': 'Alag rahe',
   'mechanism.stock.summary':
-    '{buyers-done} customers = {sold} orders + {told-no} ko “stock khatam” + {refused|named}',
+    '{buyers-done} customers = {sold} orders + {told-no} decline hue + {refused|named}',
   'end.oversold': '{sold} logon ka order hua. Unmein se {oversold} ke liye phone hai hi nahi.',
   'end.missed': '{sold} bike, {left} bache. Mana karne se {sales-missed} ki bikri chhoot gayi.',
   'end.refused': '{refused|named}, phir bhi saare {sold} phones bike.',

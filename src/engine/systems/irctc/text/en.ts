@@ -62,7 +62,7 @@ export const text = {
   'try.cut.gloss': 'CP',
   'try.cut.next': 'Use one queue',
   'try.cut.1': 'All berths are in Delhi, which Mumbai cannot reach.',
-  'try.cut.2': 'The others fill the train. Mumbai’s requests time out.',
+  'try.cut.2': 'The others fill the train. Mumbai’s requests wait in vain.',
   'try.cut.3': 'Mumbai retries in vain, and gives up.',
   'try.cut.rule': 'Who cannot reach the queue cannot book.',
   'end.cut': 'The price: {gave-up|named}, all in Mumbai.',

@@ -62,7 +62,7 @@ export const text = {
   'try.cut.gloss': 'CP',
   'try.cut.next': 'Ek queue lagaiye',
   'try.cut.1': 'Saari berth Delhi mein hain, aur Mumbai wahan pahunch nahi sakta.',
-  'try.cut.2': 'Baaki shehar train bhar dete hain. Mumbai mein timeout hota hai.',
+  'try.cut.2': 'Baaki shehar train bhar dete hain. Mumbai ki requests intezaar mein hain.',
   'try.cut.3': 'Mumbai ke yatri retry karke haar jaate hain.',
   'try.cut.rule': 'Jo queue tak nahi pahunchta, uski booking nahi hoti.',
   'end.cut': 'Keemat: Mumbai mein {gave-up|named}.',

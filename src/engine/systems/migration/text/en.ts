@@ -125,7 +125,7 @@ export const text = {
   'mechanism.dual.summary': '{lost} will never be copied: the app has given up on them.',
   'place.hyderabad': 'Hyderabad (new)',
   'place.hyderabad.short': 'Hyderabad (new)',
-  'mechanism.follower': 'copy',
+  'mechanism.follower': 'follower',
   'mechanism.phases.row.mumbai': 'old',
   'mechanism.phases.row.hyderabad': 'new',
   'mechanism.phases.row.chennai': 'new',

@@ -128,7 +128,7 @@ export const text = {
   'mechanism.dual.summary': '{lost} ab kabhi copy nahi honge: app ne koshish chhod di.',
   'place.hyderabad': 'Hyderabad (naya)',
   'place.hyderabad.short': 'Hyderabad (naya)',
-  'mechanism.follower': 'copy',
+  'mechanism.follower': 'follower',
   'mechanism.phases.row.mumbai': 'purana',
   'mechanism.phases.row.hyderabad': 'naya',
   'mechanism.phases.row.chennai': 'naya',

@@ -123,7 +123,7 @@ export const text = {
   'mechanism.dual.summary': '{lost} अब कभी कॉपी नहीं होंगे: ऐप ने कोशिश छोड़ दी।',
   'place.hyderabad': 'हैदराबाद (नया)',
   'place.hyderabad.short': 'हैदराबाद (नया)',
-  'mechanism.follower': 'कॉपी',
+  'mechanism.follower': 'follower',
   'mechanism.phases.row.mumbai': 'पुराना',
   'mechanism.phases.row.hyderabad': 'नया',
   'mechanism.phases.row.chennai': 'नया',

@@ -91,7 +91,7 @@ export const text = {
   'reading.family-card-declined-rupees': 'Dukaan ka nuksaan',
   'reading.order-wait': 'Kabir ka wait',
   'reading.wallet-overdrawn': 'Minus mein',
-  'reading.wallet-never-debited': 'Company ka ghaata',
+  'reading.wallet-never-debited': 'Company ka nuksaan',
   'reading.cards-approved-offline': 'Offline sales',
   'reading.cards-declined-later': 'Baad mein decline',
   'reading.neft-unposted': 'Abhi darj nahi',

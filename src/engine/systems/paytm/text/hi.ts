@@ -88,7 +88,7 @@ export const text = {
   'reading.family-card-declined-rupees': 'दुकान का नुक़सान',
   'reading.order-wait': 'कबीर का इंतज़ार',
   'reading.wallet-overdrawn': 'माइनस में',
-  'reading.wallet-never-debited': 'कंपनी का घाटा',
+  'reading.wallet-never-debited': 'कंपनी का नुक़सान',
   'reading.cards-approved-offline': 'ऑफ़लाइन बिक्री',
   'reading.cards-declined-later': 'बाद में डिक्लाइन',
   'reading.neft-unposted': 'अभी दर्ज नहीं',

@@ -29,7 +29,7 @@ export const text = {
   'try.wait.gloss': 'CP',
   'try.wait.next': 'Majority se poochhiye',
   'try.wait.1': 'Cable kat gayi. CP consistency bachata hai, toh 3 boards ki haan chahiye.',
-  'try.wait.3': 'North mein 2 hi boards hain, toh Kabir ko jawab nahi mila.',
+  'try.wait.3': 'North mein 2 hi boards hain, toh Kabir ko mana kar diya.',
   'try.wait.rule': 'Majority ke bina board mana karta hai.',
   'end.wait': 'Keemat: north mein {blank-boards|named}.',
   'try.say-how-old': '10 s tak purana',

@@ -27,7 +27,7 @@ export const text = {
   'try.wait.gloss': 'CP',
   'try.wait.next': 'Majority से पूछिए',
   'try.wait.1': 'केबल कट गई। CP consistency बचाता है, तो 5 में से 3 बोर्ड की हाँ चाहिए।',
-  'try.wait.3': 'उत्तर में 2 ही बोर्ड हैं, तो कबीर को जवाब नहीं मिला।',
+  'try.wait.3': 'उत्तर में 2 ही बोर्ड हैं, तो कबीर को मना कर दिया।',
   'try.wait.rule': 'Majority के बिना बोर्ड मना करता है।',
   'end.wait': 'क़ीमत: उत्तर में {blank-boards|named}।',
   'try.say-how-old': '10 s तक पुराना',

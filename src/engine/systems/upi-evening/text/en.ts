@@ -39,7 +39,7 @@ export const text = {
   'try.storm-breaker.rule': 'A breaker refuses at once, so less money hangs.',
   'try.storm-breaker.gloss': 'stop calling that bank',
   'end.storm-breaker':
-    'The price: {refused-by-breaker} payments were not even tried, so availability falls.',
+    'The price: the breaker refused {refused-by-breaker} new payments without trying them.',
   'mechanism.outage.title': 'Payments since the cut: #',
   'mechanism.outage.ok': 'paid',
   'mechanism.outage.rate': 'payments/s',

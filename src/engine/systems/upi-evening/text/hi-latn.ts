@@ -40,7 +40,7 @@ export const text = {
   'try.storm-breaker.rule': 'Breaker se kam logon ke paise atakte hain.',
   'try.storm-breaker.gloss': 'kate bank par rok',
   'end.storm-breaker':
-    'Keemat: {refused-by-breaker} naye payments turant mana hue, isliye availability ghati.',
+    'Keemat: breaker ne {refused-by-breaker} naye payments bina koshish kiye rok diye.',
   'mechanism.outage.title': 'Line katne ke baad ke payments: #',
   'mechanism.outage.ok': 'ho gaye',
   'mechanism.outage.rate': 'payments/s',

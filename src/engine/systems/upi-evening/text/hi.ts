@@ -36,7 +36,7 @@ export const text = {
   'try.storm-breaker.3': 'पेंडिंग सिर्फ़ पहले वाले पेमेंट हैं। Queue लगभग ख़ाली है।',
   'try.storm-breaker.rule': 'Breaker से कम लोगों के पैसे अटकते हैं।',
   'try.storm-breaker.gloss': 'कटे बैंक पर रोक',
-  'end.storm-breaker': 'क़ीमत: {refused-by-breaker} नए पेमेंट तुरंत मना हुए, इसलिए availability घटी।',
+  'end.storm-breaker': 'क़ीमत: breaker ने {refused-by-breaker} नए पेमेंट बिना कोशिश किए रोक दिए।',
   'mechanism.outage.title': 'लाइन कटने के बाद के पेमेंट: #',
   'mechanism.outage.ok': 'हो गए',
   'mechanism.outage.rate': 'पेमेंट/s',
