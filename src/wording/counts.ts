@@ -1,5 +1,5 @@
 import type { OperationRecord } from '../engine/index.ts';
-import { requestsSinceCut } from '../app/run/meter-counts.ts';
+import { isServed } from '../engine/internal.ts';
 import type { State } from '../app/state/state.ts';
 import type { Messages } from '../i18n/en.ts';
 import { placeName } from '../i18n/names.ts';
@@ -13,7 +13,6 @@ export interface AnsweredRow {
   readonly name: string;
   readonly answered: number;
   readonly finishedCount: number;
-  /** The operations behind this count, computed lazily on first access. */
   readonly operations: readonly OperationRecord[];
 }
 
@@ -37,19 +36,11 @@ export function sinceCut({ summary }: MeterState): readonly OperationRecord[] {
 export function answeredRows(words: Messages, state: MeterState): readonly AnsweredRow[] {
   const { scenario, summary } = state;
   const { groups } = summary;
-  const asked = requestsSinceCut(summary);
+  const asked = sinceCut(state);
   const rowOf = (id: string, name: string, rowFor: RowFor): AnsweredRow => {
-    const own = asked.filter((some) => rowFor(some) === id);
-    let operations: readonly OperationRecord[] | undefined;
-    return {
-      id,
-      name,
-      answered: own.reduce((sum, { answered }) => sum + answered, 0),
-      finishedCount: own.reduce((sum, { closed }) => sum + closed, 0),
-      get operations() {
-        return (operations ??= sinceCut(state).filter((operation) => rowFor(operation) === id));
-      },
-    };
+    const operations = asked.filter((one) => rowFor(one) === id);
+    const answered = operations.filter(isServed).length;
+    return { id, name, answered, finishedCount: operations.length, operations };
   };
   if (groups.length > 1 && !hasTornCities(scenario)) {
     const sideOf = new Map(groups.flatMap(({ name, hosts }) => hosts.map((host) => [host, name])));
@@ -69,7 +60,7 @@ export function answeredRows(words: Messages, state: MeterState): readonly Answe
     const people = scenario.clients.filter(({ site }) => cityOf(site) === city);
     const [only] = people.length === 1 ? people : [];
     const alone = asked.every(
-      (some) => from(some) !== city || scenario.clients[some.client ?? -1] === only,
+      (some) => from(some) !== city || scenario.clients[some.client] === only,
     );
     return rowOf(city, only && alone ? homeOf(words, only) : placeName(words, city), from);
   });

@@ -65,8 +65,7 @@ test('CRDT data is judged by convergence instead of linearizability', async () =
   await find.button('Sunita: Like');
   ui.until(({ summary }) => summary.operations.length > 20);
   expect(screen.getByLabelText('Consistency')).toHaveTextContent(/Converged|Diverged|Same values/);
-  expect(screen.getByLabelText('Convergence')).not.toHaveTextContent(/linearizable|violation/i);
-  expect(screen.queryByLabelText('Consistency')).toBeNull();
+  expect(screen.getByText('Not promised')).toHaveAttribute('data-grade', 'none');
   act(() => ui.actions.setFocus({ service: 'shared', key: 'list' }));
   ui.until(({ summary }) => summary.phones.some(({ client }) => client === 'meera'));
   expect(await find.button('Meera: Look up')).toBeVisible();

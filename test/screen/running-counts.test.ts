@@ -1,11 +1,8 @@
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Mode } from '../../src/engine/index.ts';
-import { countAhead } from '../../src/app/run/meter-counts.ts';
 import { userOperations, outcomesOf } from '../../src/app/run/recounts.ts';
-import { answeredRows } from '../../src/wording/counts.ts';
 import { operationsWithReplies } from '../../src/wording/evidence.ts';
-import { en } from '../../src/i18n/en.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
 import { SummaryReceiver, SummarySender } from '../../src/worker/shared/summary-delta.ts';
 import type { RunSummary } from '../../src/worker/shared/summary-types.ts';
@@ -36,7 +33,6 @@ test.each(['cp', 'ap', 'tunable'] as const)(
   'in mode %s, incremental operation counts match a full recount across seeks, faults and undo',
   (mode) => {
     const { host, at } = watched(mode);
-    const { scenario } = host;
     const look = (...times: number[]): void => {
       for (const summary of times.map((time) => at(ms(time)))) {
         const { operations } = summary;
@@ -46,13 +42,6 @@ test.each(['cp', 'ap', 'tunable'] as const)(
           unknown: operations.filter(({ outcome }) => outcome === 'unknown').length,
         });
         expect(userOperations(operations)).toEqual(operations.filter(({ byHand }) => byHand));
-        for (const row of answeredRows(en, { scenario, summary })) {
-          const { operations: own } = row;
-          expect([row.finishedCount, row.answered]).toEqual([
-            own.length,
-            operationsWithReplies(own).length,
-          ]);
-        }
       }
     };
     look(1050, 1210, 1250, 1600, 2000, 1990, 1500, 2500);
@@ -70,7 +59,7 @@ test('updating the incremental operation counts inspects only the operations tha
   const { at } = watched('ap');
   const before = at(ms(20_000));
   const summary = at(ms(20_100));
-  countAhead(before);
+  outcomesOf(before.operations);
   const read = new Set<string | symbol>();
   const operations = new Proxy(summary.operations, {
     get: (all, place) => {
@@ -80,7 +69,7 @@ test('updating the incremental operation counts inspects only the operations tha
   });
   const open = before.operations.filter(({ outcome }) => outcome === null).length;
   const news = summary.operations.length - before.operations.length;
-  countAhead({ ...summary, operations });
+  outcomesOf(operations);
   expect(before.operations.length).toBeGreaterThan(500);
   expect(read.size).toBeLessThan(news + open + 10);
 });

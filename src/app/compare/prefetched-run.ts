@@ -7,7 +7,7 @@ import type { OpenChannel } from '../../worker/client/channel.ts';
 import { checkpointOf } from '../../worker/shared/messages.ts';
 import type { RunFailure } from '../../worker/shared/messages.ts';
 import type { RunSummary } from '../../worker/shared/summary-types.ts';
-import { countAhead } from '../run/meter-counts.ts';
+import { outcomesOf } from '../run/recounts.ts';
 import type { PrefetchedSnapshot, SummaryOfRun } from '../run/run-view.ts';
 
 /**
@@ -42,7 +42,8 @@ export class PrefetchedRun {
       if (!this.targetRun) return;
       this.snapshot = { ...this.snapshot, summary };
       this.latestSummary = { run: this.targetRun, focus: this.client.focus, summary };
-      countAhead(summary);
+      // Counted now, so that showing this run later is fast.
+      outcomesOf(summary.operations);
     },
     onFrame: (frame, lookahead, settled) => {
       this.latestFrame = { time: frame.time, settled: settled && this.targetRun !== null };

@@ -10,7 +10,7 @@ export interface HistoryCounter {
   /** Called once per operation, in history order. The operation may still be open. */
   onInvoked?(operation: OperationRecord, position: number): void;
   /** Called once per operation, when it has an outcome. */
-  onCompleted?(operation: OperationRecord, position: number): void;
+  onCompleted?(operation: OperationRecord): void;
 }
 
 class CounterCursor<C extends HistoryCounter> {
@@ -50,7 +50,7 @@ class CounterCursor<C extends HistoryCounter> {
   private close(operation: OperationRecord, position: number): void {
     if (operation.finishedIndex > (this.latest?.operation.finishedIndex ?? -1))
       this.latest = { operation, position };
-    this.counter.onCompleted?.(operation, position);
+    this.counter.onCompleted?.(operation);
   }
 }
 
@@ -60,17 +60,13 @@ export class RunningCount<C extends HistoryCounter> {
 
   /**
    * Updates and returns the cached counter for `operations`. Starts a new counter if the history was replaced or
-   * rewound, or if `fits` rejects the cached one.
+   * rewound.
    */
-  counterFor(
-    operations: Operations,
-    create: () => C,
-    fits: (counter: C) => boolean = () => true,
-  ): C {
+  counterFor(operations: Operations, create: () => C): C {
     const [first] = operations;
     if (!first) return create();
     let cursor = this.cursorsByRun.get(first);
-    if (!cursor?.isContinuedBy(operations) || !fits(cursor.counter))
+    if (!cursor?.isContinuedBy(operations))
       this.cursorsByRun.set(first, (cursor = new CounterCursor(create())));
     cursor.feed(operations);
     return cursor.counter;

@@ -105,7 +105,10 @@ export function lanesOf(source: MechanismSource, mechanism: LanesMechanism): Lan
       counts: count(requests),
       anomalies: requests.filter((one) => blamed.has(one.id) && resultOf(one) !== 'stale').length,
       isCutOff: !!shown && isCutOff(hostOf(simulation, shown), simulation.now),
-      missed: missedBy(source, requests.findLast(isStale)),
+      missed: missedBy(
+        source,
+        requests.findLast((one) => resultOf(one) === 'stale'),
+      ),
       ...(isTraced && shown ? roundTripsOf(source, shown) : { rounds: [], replicas: [] }),
       intervals: mechanism.by === 'time' ? intervalsOf(source, requests, since) : [],
     };
