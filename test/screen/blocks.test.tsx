@@ -120,7 +120,7 @@ it('the blockchain view and the replica inspector show a run’s blocks and vote
   await expectChains(/Delhi.*3 votes, needs 5.*Mumbai, Bengaluru.*4 votes, needs 5/);
   expect(chains()).not.toHaveTextContent('on top');
   // No request has settled on either side, so the dashboard has no side to list.
-  expect(screen.getByText('requests are waiting')).toBeVisible();
+  expect(screen.getByText(/^0 of (\d+) answered, \1 waiting$/)).toBeVisible();
   expect(document.querySelector('.caption')).toHaveTextContent('every side must wait');
   expect(screen.queryAllByLabelText(/must refuse/)).toEqual([]);
   const votes = await screen.findByRole('table', { name: 'Votes of this round' });

@@ -347,7 +347,8 @@ test('the other mode is not said to answer every request while one side has only
   expect(row('Live metrics')).not.toHaveTextContent('CP would');
   act(() => ui.actions.seekAndPause(ms(6000)));
   waitForPlayhead(ui);
-  expect(otherSentence()).toMatch(/^CP would refuse the south/);
+  // The south's only request timed out, so it is not called refused.
+  expect(otherSentence()).toMatch(/^CP would answer 50/);
 });
 
 test('“See why” explains the violation that the user caused, even if background traffic caused an earlier one', async () => {

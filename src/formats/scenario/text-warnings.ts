@@ -83,7 +83,7 @@ function keysOfRecord(record: SystemRecord): string[] {
     ...sliders.flatMap(({ id, steps }) => keysOf(`slider.${id}`, idsOf(steps), 'gloss')),
     ...keysOf('variant', Object.keys(variants)),
     ...keysOf('claim', idsOf(claims)),
-    ...keysOf('reading', Object.keys(readings), 'gloss'),
+    ...keysOf('reading', Object.keys(readings), 'gloss', 'scope'),
   ];
 }
 
