@@ -77,7 +77,7 @@ test('the dashboard, the “See why” panel and the metrics all report that sea
   act(() => actions.setFocus({ service: 'likes', key: 'likes' }));
   ui.settleAfter(({ summary }) => summary.phones.some(({ client }) => client === 'sunita'));
   expect(ui.state().summary.meters.belowZero).toBe(0);
-  expect(board).not.toHaveTextContent('promised');
+  expect(board).not.toHaveTextContent('seats promised');
   expect(board).toHaveTextContent('data that merges');
   click('See why', board);
   expect(await screen.findByText(/linearizability is not checked/)).toBeVisible();

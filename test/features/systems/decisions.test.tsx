@@ -72,7 +72,7 @@ it('rescheduling an operator decision in a scenario’s timeline replays the run
   const moved = [chosen, { path: 'timeline.to-ap.at', value: 35 * SECOND }];
   expect(ui.state().run.settings).toEqual(moved);
   measureNext();
-  expect(row()).toMatch(/^03:30.* refused \d of \d\d requests\.$/);
+  expect(row()).toMatch(/^03:30.* \d\d requests in the last hour: \d refused/);
 
   const { fragment } = actions.link({});
   fireEvent.click(await find.button('Reset all'));
