@@ -168,7 +168,7 @@ test('a figure of the essay keeps a press and the focus from before it was alive
   const choice = figureIn(page, 'refuse-or-answer');
   await choice.getByRole('button', { name: 'CP' }).press('Enter');
   allow();
-  await expect(lineOf(choice)).toHaveText('Asha asks for the balance, and gets an error.');
+  await expect(lineOf(choice)).toHaveText('Asha asks for the balance, and is refused.');
   await expect(choice.getByRole('button', { name: 'CP' })).toBeFocused();
   await expect(choice.locator('.essay-live .run-figure-verdicts')).toHaveText(
     'Not available Linearizable',

@@ -75,7 +75,10 @@ test('the app works without errors when storage access is denied', async ({ page
   const run = runOf('ap');
   await openRun(page, run, 6_000_000);
   await expectHash(page, replayed(run, 6_000_000).traceHash());
+  expect(errors).toEqual([]);
+  // Leaving the page aborts whatever it was fetching ahead.
   await page.goto('about:blank');
+  errors.length = 0;
   await page.goto('./');
   await expect(page.locator('main.stage')).toHaveAttribute('data-step', /hello|agree/);
   await page.getByRole('button', { name: 'Skip' }).click();
