@@ -5,7 +5,6 @@ import { factor, list } from '../../src/i18n/format.ts';
 import { fibreName, placeName, shortPlaceName } from '../../src/i18n/names.ts';
 import { en as panels } from '../../src/i18n/panels/en.ts';
 import { en as proof } from '../../src/i18n/proof/en.ts';
-import { anyOf } from '../on-screen.ts';
 import { activate, control, reach } from './steps/controls.ts';
 import { consistency, finding, openCount, row, ROWS } from './steps/dashboard.ts';
 import * as on from './steps/page.ts';
@@ -165,7 +164,9 @@ test('switching the consistency mode replays the same faults and payments @every
   await expect(on.modeRadio(visit, 'ap')).toBeChecked();
   await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ balanceLeft: 150 }));
   await expect(on.ticket(visit, 'ravi')).toContainText('₹250');
-  await expect(on.caption(visit)).toContainText(anyOf(words.caption.overspent, { available: 550 }));
+  await expect(on.caption(visit)).toContainText(
+    words.caption.overspent({ payments: '₹400 + ₹300', available: 550 }),
+  );
   await openCount(visit, `${words.groups.south}: 1 of 1`);
   await expectRows(visit, [[asha, pays({ amount: 400 }), words.outcome.paid]]);
   await test.step('See why shows the evidence for the violation', async () => {

@@ -4,7 +4,6 @@ import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import { HALF_DONE_WRITE } from '../../src/features/protocol-settings/quorums/pinned.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { en as panelWords } from '../../src/features/protocol-settings/quorums/text/en.ts';
-import { anyOf } from '../on-screen.ts';
 import { activate } from './steps/controls.ts';
 import { consistency, overlap } from './steps/dashboard.ts';
 import { axeViolations } from './steps/axe.ts';
@@ -76,7 +75,7 @@ test('selecting tunable mode and setting W and R by keyboard changes the outcome
     await expect(panel(page)).toHaveCount(0);
     await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ balanceLeft: 100 }));
     await expect(on.caption(visit)).toContainText(
-      anyOf(words.caption.overspent, { available: 500 }),
+      words.caption.overspent({ payments: '₹400 + ₹300', available: 500 }),
     );
   });
 });

@@ -58,10 +58,12 @@ function Figures({ rows: ofPart }: RowsProps) {
     ? (systemMessage(shell, `reading.${broken[0]}`) ?? broken[0])
     : brokenInvariant;
   const hasInvariantRow = rows.includes('invariant');
+  const isTested = broken !== null && outcomes.requests > 0;
+  const unbroken: GradedText = isTested
+    ? { grade: 'good', text: labels.line.kept }
+    : { grade: 'none', text: '–' };
   const invariant: GradedText =
-    breach === null
-      ? { grade: broken && outcomes.requests > 0 ? 'good' : 'none', text: labels.line.kept }
-      : { grade: 'bad', text: `${labels.line.broken}: ${breach}` };
+    breach === null ? unbroken : { grade: 'bad', text: `${labels.line.broken}: ${breach}` };
   const grade = outcomeGrade(outcomes);
   const { availability, waiting, down } = outcomes;
   // Requests in flight do not spoil a clean record. The table and the picture have the counts.

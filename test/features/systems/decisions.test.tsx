@@ -60,7 +60,7 @@ it('rescheduling an operator decision in a scenario’s timeline replays the run
   const row = () => slider('Switch orders to AP').closest('li')!.textContent;
   expect(slider('Switch orders back to CP').getAttribute('aria-valuetext')).toBe('15:00');
   measureNext();
-  expect(row()).toMatch(/^05:00Operator: .* \d\d requests in the last hour: \d\d refused/);
+  expect(row()).toMatch(/^05:00Operator: .* (\d\d) requests in the last hour: \1 refused\.$/);
 
   // Dragging updates only the displayed time; the setting changes on release.
   fireEvent.input(slider('Switch orders to AP'), { target: { value: 35 * SECOND } });
