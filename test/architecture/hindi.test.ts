@@ -30,6 +30,46 @@ const latn = (text: string, why: string, planted: string): WordingRule => ({
   planted,
 });
 
+/** A loan word that Hindi writes in Devanagari. Within an English phrase, or as code, it keeps its letters. */
+const inDevanagari = ([latin, right]: readonly [string, string]): WordingRule => ({
+  language: 'hi',
+  wrong: new RegExp(
+    `^(?=.*[${LETTERS}]).*(?<![a-z] |[a-z.({‹\`-])${latin}s?(?! [a-z}]|[a-z.-])`,
+    'isu',
+  ),
+  why: `variant spelling; use ${right}`,
+  planted: `हर ${latin} पर`,
+});
+const IN_DEVANAGARI = {
+  request: 'रिक्वेस्ट',
+  crash: 'क्रैश',
+  guarantee: 'गारंटी',
+  confirm: 'कन्फ़र्म',
+  overload: 'ओवरलोड',
+  client: 'क्लाइंट',
+  protocol: 'प्रोटोकॉल',
+  history: 'हिस्ट्री',
+  timer: 'टाइमर',
+  operation: 'ऑपरेशन',
+};
+/** The field's terms keep their Latin letters. */
+const IN_LATIN = {
+  chain: 'चेन',
+  merge: 'मर्ज',
+  leader: 'लीडर',
+  timeout: 'टाइमआउट',
+  entry: 'एंट्री',
+  entries: 'एंट्रियाँ',
+  version: 'वर्शन',
+  timestamp: 'टाइमस्टैम्प',
+  policy: 'पॉलिसी',
+  checker: 'चेकर',
+  median: 'मीडियन',
+  level: 'लेवल',
+  theorem: 'थ्योरम',
+  round: 'राउंड',
+};
+
 /** Matches a placeholder, such as ‹who›, for an interpolated client name. */
 const PERSON = '‹(?:who|payer|reader)›';
 const RULES: readonly WordingRule[] = [
@@ -103,6 +143,10 @@ const RULES: readonly WordingRule[] = [
     planted: '‹who› BKC se balance poochte hain',
   },
   // These rules enforce one spelling per word.
+  ...Object.entries(IN_DEVANAGARI).map(inDevanagari),
+  ...Object.entries(IN_LATIN).map(([right, wrong]) =>
+    hi(wrong, `variant spelling; use ${right}`, `हर ${wrong} पर`),
+  ),
   latn('nahin|ye|wo|voh|mei', 'nahi, yeh, woh, mein', 'ye hain'),
   latn(
     '\\w+aaiye|badliye|chaalu|kitno|inme|jisme|usme|kaunsa|kaunsi|paaya',
@@ -126,6 +170,8 @@ const RULES: readonly WordingRule[] = [
 const ALLOWED: readonly (readonly [text: RegExp, why: string])[] = [
   [/^\{from, to, amount\}$/, 'fields of a file'],
   [/^(कैप लोकल|A \/ अ)$/, 'the app’s Hindi name, and the language button'],
+  [/^लीडर$/, 'a synonym for the glossary’s search'],
+  [/^सिस्टम ‹› की requests$/, 'still to be respelled, in i18n/compare'],
 ];
 
 const nonEnglishTexts = (code: string, file: string) =>
@@ -159,6 +205,16 @@ describe('the Hindi and Hinglish wording lint', () => {
     expect(
       nonEnglishTexts(`import { x } from 'to'; export const hi = { a: 'हाँ' };`, 'page/hi.ts'),
     ).toEqual([['hi', 'हाँ']]);
+  });
+
+  test('finds no word written both with and without a nukta or a chandrabindu', () => {
+    const words = files
+      .flatMap(([file, code]) => nonEnglishTexts(code, file))
+      .flatMap(([, text]) => text.match(new RegExp(`[${LETTERS}]+`, 'gu')) ?? []);
+    const bare = [...new Set(words)].map((one) =>
+      one.normalize('NFD').replaceAll('\u093C', '').replaceAll('\u0901', '\u0902'),
+    );
+    expect(bare.filter((one, at) => bare.indexOf(one) < at)).toEqual([]);
   });
 
   test('finds no violation in the sources', () => {

@@ -22,12 +22,12 @@ const RAFT: Comment[] = [
 ];
 const LOG: Comment = [
   'Log node.list mein hai. Paper ki tarah, pehli entry ka index 1 hai.',
-  'Log node.list में है। पेपर की तरह, पहली एंट्री का index 1 है।',
+  'Log node.list में है। पेपर की तरह, पहली entry का index 1 है।',
 ];
 const APPLY: Comment[] = [
   [
     'Committed entries ko wallet par apply karta hai, jo crash mein bachta hai, aur apne clients ko jawab deta hai.',
-    'Committed एंट्रियों को वॉलेट पर apply करता है, जो क्रैश में बचता है, और अपने क्लाइंट को जवाब देता है।',
+    'Committed entries को वॉलेट पर apply करता है, जो क्रैश में बचता है, और अपने क्लाइंट को जवाब देता है।',
   ],
   [
     'Forward ki hui request do baar aa sakti hai. Ek client ki ids hamesha badhti hain.',
@@ -138,12 +138,12 @@ export const STARTER_COMMENTS: Record<ChallengeId, Record<Exclude<Language, 'en'
     ...RAFT,
     toDo(
       'jis candidate se koi committed entry chhooti ho sakti hai, woh na jeete.',
-      'जिस candidate से कोई committed एंट्री छूटी हो सकती है, वह न जीते।',
+      'जिस candidate से कोई committed entry छूटी हो सकती है, वह न जीते।',
     ),
     LOG,
     toDo(
       'majority ke paas pahunchi entry bhi overwrite ho sakti hai, jaise figure 8 mein.',
-      'majority के पास पहुँची एंट्री भी overwrite हो सकती है, जैसे figure 8 में।',
+      'majority के पास पहुँची entry भी overwrite हो सकती है, जैसे figure 8 में।',
     ),
     ...APPLY,
   ),

@@ -33,17 +33,17 @@ export const hi: BugMessages = {
       secondLeader: (p) =>
         `Split brain: ${p.place} term ${p.term} का leader बन गया, जबकि उस term का एक leader पहले से था।`,
       lacksCommitted: (p) =>
-        `${p.place} leader है, पर उसके पास log की एंट्री ${p.logIndex} वैसी नहीं है जैसी commit हुई थी।`,
+        `${p.place} leader है, पर उसके पास log की entry ${p.logIndex} वैसी नहीं है जैसी commit हुई थी।`,
       takenTwice: (p) =>
         `${p.place} पर “${p.key}” में ${rupees(p.valueShown)} हैं; अगर हर पेमेंट एक ही बार होता, तो ${rupees(p.expectedBalance)} होते।`,
     },
   },
   promises: {
     'election-safety': 'एक term में ज़्यादा से ज़्यादा एक leader चुना जाता है',
-    'leader-append-only': 'leader अपने log में सिर्फ़ एंट्री जोड़ता है, उन्हें कभी बदलता नहीं',
-    'log-matching': 'अगर दो log में किसी एंट्री का index और term एक है, तो वहाँ तक दोनों एक जैसे हैं',
-    'leader-completeness': 'leader के पास पिछले हर term में commit हुई हर एंट्री होती है',
-    'state-machine-safety': 'एक index पर दो replica कभी अलग एंट्री apply नहीं करते',
+    'leader-append-only': 'leader अपने log में सिर्फ़ entry जोड़ता है, उन्हें कभी बदलता नहीं',
+    'log-matching': 'अगर दो log में किसी entry का index और term एक है, तो वहाँ तक दोनों एक जैसे हैं',
+    'leader-completeness': 'leader के पास पिछले हर term में commit हुई हर entry होती है',
+    'state-machine-safety': 'एक index पर दो replica कभी अलग entry apply नहीं करते',
     linearizable: 'history linearizable है: सारे जवाब असली समय के एक ही क्रम में सही बैठते हैं',
     'exactly-once': 'retry किया हुआ पेमेंट एक ही बार होता है',
     'elects-and-commits': 'सारे fault ठीक होने के बाद हर क्लाइंट को समय पर जवाब मिलता है',
@@ -59,7 +59,7 @@ export const hi: BugMessages = {
     'changes-replace-what-they-saw':
       'जिस वर्ज़न की जगह कन्फ़र्म हुआ write ले चुका है, वह फिर किसी read में नहीं आता',
     'refused-had-no-effect': 'जिस write को मना कर दिया गया, उसका असर कभी नहीं दिखता',
-    'serial-is-linearizable': 'SERIAL पर offline checker हर history को linearizable पाता है',
+    'serial-is-linearizable': 'SERIAL पर offline checker हर हिस्ट्री को linearizable पाता है',
     'changes-happen-once': 'retry किया हुआ write एक ही बार apply होता है',
     'own-writes-stay': 'एक ही replica से जुड़े क्लाइंट को read-your-writes और monotonic reads मिलते हैं',
     'no-older-than-told': 'जहाँ replica staleness बताते हैं, वहाँ कोई जवाब उससे ज़्यादा stale नहीं होता',
@@ -83,8 +83,8 @@ export const hi: BugMessages = {
   },
   list: {
     'commit-old-term-by-counting': {
-      name: 'पुराने term की एंट्री commit',
-      text: 'नया leader पुराने term की एंट्री को सिर्फ़ replica गिनकर commit कर देता है (Raft पेपर का Figure 8); अगला leader उसे फिर भी मिटा सकता है, और कन्फ़र्म हुआ पेमेंट खो जाता है।',
+      name: 'पुराने term की entry commit',
+      text: 'नया leader पुराने term की entry को सिर्फ़ replica गिनकर commit कर देता है (Raft पेपर का Figure 8); अगला leader उसे फिर भी मिटा सकता है, और कन्फ़र्म हुआ पेमेंट खो जाता है।',
     },
     'vote-not-persisted': {
       name: 'वोट persist नहीं हुआ',
@@ -92,11 +92,11 @@ export const hi: BugMessages = {
     },
     'log-not-persisted-before-reply': {
       name: 'fsync से पहले ack',
-      text: 'Follower log की एंट्री को fsync से डिस्क पर लिखने से पहले ही ack भेज देता है; अगर तभी क्रैश हो जाए, तो कन्फ़र्म हुआ पेमेंट खो जाता है।',
+      text: 'Follower log की entry को fsync से डिस्क पर लिखने से पहले ही ack भेज देता है; अगर तभी क्रैश हो जाए, तो कन्फ़र्म हुआ पेमेंट खो जाता है।',
     },
     'leader-counts-before-sync': {
       name: 'Leader के fsync से पहले commit',
-      text: 'Leader अपना fsync पूरा होने से पहले ही ख़ुद को majority में गिन लेता है; अगर तभी क्रैश हो जाए, तो एंट्री सिर्फ़ minority के पास बचती है, और कन्फ़र्म हुआ पेमेंट खो जाता है।',
+      text: 'Leader अपना fsync पूरा होने से पहले ही ख़ुद को majority में गिन लेता है; अगर तभी क्रैश हो जाए, तो entry सिर्फ़ minority के पास बचती है, और कन्फ़र्म हुआ पेमेंट खो जाता है।',
     },
     'read-without-read-index': {
       name: 'ReadIndex के बिना read',
@@ -104,7 +104,7 @@ export const hi: BugMessages = {
     },
     'read-index-before-noop': {
       name: 'No-op से पहले ReadIndex',
-      text: 'नया leader अपने term की no-op एंट्री commit करने से पहले ही जवाब दे देता है; उसका commit index पीछे हो सकता है, इसलिए stale read मिलता है।',
+      text: 'नया leader अपने term की no-op entry commit करने से पहले ही जवाब दे देता है; उसका commit index पीछे हो सकता है, इसलिए stale read मिलता है।',
     },
     'no-dedupe': {
       name: 'Deduplication नहीं',
@@ -112,7 +112,7 @@ export const hi: BugMessages = {
     },
     'truncate-always': {
       name: 'हर बार log truncate',
-      text: 'Follower सिर्फ़ conflict पर नहीं, हर AppendEntries पर log का बाक़ी हिस्सा काट देता है; देर से आया मैसेज वे एंट्री भी मिटा देता है जिनका ack जा चुका था।',
+      text: 'Follower सिर्फ़ conflict पर नहीं, हर AppendEntries पर log का बाक़ी हिस्सा काट देता है; देर से आया मैसेज वे entry भी मिटा देता है जिनका ack जा चुका था।',
     },
     'majority-of-reachable': {
       name: 'सिर्फ़ reachable replica की majority',
@@ -128,7 +128,7 @@ export const hi: BugMessages = {
     },
     'membership-before-own-term-commit': {
       name: 'Membership change बहुत जल्दी',
-      text: 'नया leader अपने term की कोई एंट्री commit करने से पहले ही membership बदल देता है; फिर दो अलग-अलग majority बन सकती हैं, और कन्फ़र्म हुआ पेमेंट खो जाता है।',
+      text: 'नया leader अपने term की कोई entry commit करने से पहले ही membership बदल देता है; फिर दो अलग-अलग majority बन सकती हैं, और कन्फ़र्म हुआ पेमेंट खो जाता है।',
     },
     'direct-switch': {
       name: 'Joint consensus नहीं',

@@ -2,7 +2,7 @@ import type { CardMessages } from './en.ts';
 
 export const hi: CardMessages = {
   card: {
-    theorem: 'थ्योरम',
+    theorem: 'Theorem',
     letters: {
       C: [
         'Consistency',
@@ -28,7 +28,7 @@ export const hi: CardMessages = {
       ],
       [
         'AP',
-        'जवाब हमेशा मिलता है। Read stale हो सकता है, और टकराने वाले write या तो मर्ज होते हैं या खो जाते हैं।',
+        'जवाब हमेशा मिलता है। Read stale हो सकता है, और टकराने वाले write या तो merge होते हैं या खो जाते हैं।',
       ],
       [
         'CA क्यों नहीं होता',
@@ -57,15 +57,15 @@ export const hi: CardMessages = {
       ],
       shop: [
         'ऑनलाइन दुकान के लिए CP या AP?',
-        'फ़ैसला हर ऑपरेशन का अलग होता है। पेमेंट और स्टॉक के आख़िरी पीस पर invariant हैं, इसलिए वहाँ atomic check-and-write चाहिए, जैसे consensus से; partition में छोटा हिस्सा मना करेगा। कार्ट, सर्च और रिव्यू AP रहेंगे: stale read सस्ता पड़ता है और कार्ट मर्ज हो जाते हैं, भले हटाया हुआ सामान लौट आए। देखना यह है कि मना करना ज़्यादा महँगा है या ग़लत हाँ कहना।',
+        'फ़ैसला हर ऑपरेशन का अलग होता है। पेमेंट और स्टॉक के आख़िरी पीस पर invariant हैं, इसलिए वहाँ atomic check-and-write चाहिए, जैसे consensus से; partition में छोटा हिस्सा मना करेगा। कार्ट, सर्च और रिव्यू AP रहेंगे: stale read सस्ता पड़ता है और कार्ट merge हो जाते हैं, भले हटाया हुआ सामान लौट आए। देखना यह है कि मना करना ज़्यादा महँगा है या ग़लत हाँ कहना।',
       ],
       eventual: [
         'Eventual consistency में मुश्किल क्या है?',
-        'गारंटी सिर्फ़ इतनी है कि write रुकने पर replica converge होंगे; कब और किस वैल्यू पर, यह तय नहीं। अपना ही write शायद न दिखे। Last write wins concurrent write चुपचाप मिटा देता है, और clock skew में बाद वाले भी। इसलिए read-your-writes के लिए sticky session, टकराव पकड़ने के लिए vector clock, मर्ज के लिए CRDT, और anti-entropy चाहिए। “ओवरड्राफ़्ट न हो” जैसा invariant फिर भी coordination माँगता है।',
+        'गारंटी सिर्फ़ इतनी है कि write रुकने पर replica converge होंगे; कब और किस वैल्यू पर, यह तय नहीं। अपना ही write शायद न दिखे। Last write wins concurrent write चुपचाप मिटा देता है, और clock skew में बाद वाले भी। इसलिए read-your-writes के लिए sticky session, टकराव पकड़ने के लिए vector clock, merge के लिए CRDT, और anti-entropy चाहिए। “ओवरड्राफ़्ट न हो” जैसा invariant फिर भी coordination माँगता है।',
       ],
       both: [
         'क्या C और A दोनों मिल सकते हैं?',
-        'जब तक कुछ फ़ेल न हो, हाँ। पर गारंटी नहीं मिलती: partition रोका नहीं जा सकता, इसलिए “CA” कोई विकल्प नहीं है। crash से भी availability टूटती है: अगर पाँच में से तीन replica बंद हों, तो बाक़ी दो बिना quorum के मना करेंगे, क्योंकि उन्हें crash और partition एक जैसे दिखते हैं। अकेला नोड बंद या पहुँच से बाहर हो, तो किसी को जवाब नहीं मिलता।',
+        'जब तक कुछ फ़ेल न हो, हाँ। पर गारंटी नहीं मिलती: partition रोका नहीं जा सकता, इसलिए “CA” कोई विकल्प नहीं है। क्रैश से भी availability टूटती है: अगर पाँच में से तीन replica बंद हों, तो बाक़ी दो बिना quorum के मना करेंगे, क्योंकि उन्हें क्रैश और partition एक जैसे दिखते हैं। अकेला नोड बंद या पहुँच से बाहर हो, तो किसी को जवाब नहीं मिलता।',
       ],
       acid: [
         'क्या यह ACID वाला C है?',
@@ -89,7 +89,7 @@ export const hi: CardMessages = {
       ],
       failures: [
         'पाँच replica कितनी ख़राबियाँ झेल सकते हैं?',
-        'Raft या Paxos में दो crash: 2f + 1 replica f crash झेलते हैं। Commit और election को majority चाहिए, यानी तीन। कोई भी दो majority overlap करती हैं, इसलिए committed write नहीं खोता। अगर majority पूरे क्लस्टर की जगह सिर्फ़ पहुँच वाले replica में गिनी जाए, तो दोनों हिस्से leader चुन सकते हैं: यह split brain है। चार replica एक ही crash झेलते हैं। Byzantine fault के लिए 3f + 1 चाहिए।',
+        'Raft या Paxos में दो क्रैश: 2f + 1 replica f crash झेलते हैं। Commit और election को majority चाहिए, यानी तीन। कोई भी दो majority overlap करती हैं, इसलिए committed write नहीं खोता। अगर majority पूरे क्लस्टर की जगह सिर्फ़ पहुँच वाले replica में गिनी जाए, तो दोनों हिस्से leader चुन सकते हैं: यह split brain है। चार replica एक ही क्रैश झेलते हैं। Byzantine fault के लिए 3f + 1 चाहिए।',
       ],
       spanner: [
         'क्या Spanner, या परफ़ेक्ट नेटवर्क, CAP को हरा देता है?',
@@ -151,7 +151,7 @@ export const hi: CardMessages = {
         'माइनस ₹200',
         'Last write wins: आशा का डेबिट मिट गया। ₹400 का नुक़सान दुकान या बैंक का हुआ।',
       ],
-      likes: ['लाइक', 'कितने लाइक खो जाएँगे?', 'दो शहरों के सारे', 'एक भी नहीं: CRDT सबको मर्ज करता है।'],
+      likes: ['लाइक', 'कितने लाइक खो जाएँगे?', 'दो शहरों के सारे', 'एक भी नहीं: CRDT सबको merge करता है।'],
       pending: [
         'पेंडिंग',
         'फ़ोन पर फिर पेंडिंग है। रवि को क्या दिखेगा?',
@@ -196,7 +196,7 @@ export const hi: CardMessages = {
     failed: 'इस डिवाइस पर जवाब निकल नहीं पाए।',
     back: 'CAP: याद रखने की बातें',
     theorem: [
-      'थ्योरम (Gilbert और Lynch, 2002)',
+      'Theorem (Gilbert और Lynch, 2002)',
       'जिस asynchronous नेटवर्क में मैसेज खो सकते हैं, उसमें कोई read/write डेटा ऑब्जेक्ट हर execution में availability और atomic (linearizable) consistency, दोनों की गारंटी नहीं दे सकता।',
     ],
     sketch: [

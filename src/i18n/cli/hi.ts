@@ -42,7 +42,7 @@ export const hi: CliMessages = {
     export: 'पेज और मैनुअल को एक फ़ोल्डर में लिखती है, जिसे किसी भी वेबसाइट पर रख सकते हैं।',
     simulate: 'सिनेरियो, सेव किया हुआ रन या लिंक चलाती है।',
     check: 'रिकॉर्ड की हुई हिस्ट्री की consistency जाँचती है।',
-    swarm: 'रैंडम सिस्टम और ख़राबियों में टूटी हुई guarantee ढूँढती है।',
+    swarm: 'रैंडम सिस्टम और ख़राबियों में टूटी हुई गारंटी ढूँढती है।',
     challenge: 'आपके प्रोटोकॉल को एक चुनौती पर जाँचती है।',
     battery: 'सिस्टम को छह गड़बड़ियों में परखता है, और तैयारी की चेकलिस्ट के जवाब देता है।',
     systems: 'बने-बनाए सिस्टम के दावे नापकर देखती है।',
@@ -116,8 +116,8 @@ export const hi: CliMessages = {
     never: (p) => `${p.runCount} बार चलाया, नहीं मिला`,
     without: (p) =>
       p.violatingRunCount === 0
-        ? `इसके बिना ${p.runCount} बार चलाया, कोई guarantee नहीं टूटी`
-        : `इसके बिना ${p.runCount} में से ${p.violatingRunCount} बार कोई guarantee टूटी`,
+        ? `इसके बिना ${p.runCount} बार चलाया, कोई गारंटी नहीं टूटी`
+        : `इसके बिना ${p.runCount} में से ${p.violatingRunCount} बार कोई गारंटी टूटी`,
     noLink: 'यह रन लिंक के लिए बहुत बड़ा है।',
   },
   systems: {
@@ -149,7 +149,7 @@ export const hi: CliMessages = {
     invariants: 'invariants',
     noBreach: 'कोई नहीं टूटा',
     breached: (p) =>
-      `${p.invariantName} टूटा (${p.breachSize}), ${p.isGuaranteed ? 'जबकि guarantee थी' : 'guarantee नहीं थी'}`,
+      `${p.invariantName} टूटा (${p.breachSize}), ${p.isGuaranteed ? 'जबकि गारंटी थी' : 'गारंटी नहीं थी'}`,
     leader: 'leader',
     splitBrain: 'split brain',
     primaries: (p) => `${p.splitBrainDuration} तक एक से ज़्यादा primary रहे`,
@@ -162,7 +162,7 @@ export const hi: CliMessages = {
       `क्लाइंट एक समय पर एक ही जवाब का इंतज़ार करता है, इसलिए ${p.requestCount} रिक्वेस्ट नहीं गईं: ${p.requestList}। इन्हें बाद में भेजिए, या दूसरे क्लाइंट से।`,
     request: (p) => `${p.sentAtSeconds} s पर ${p.client} का ${p.request} (${p.key})`,
     full: (p) => `साइज़ की लिमिट आ गई: ${p.keys}।`,
-    fullKey: (p) => `${p.key} में ${p.maxEntries} एंट्री तक ही आती हैं, ${p.failedCount} और write फ़ेल हुए`,
+    fullKey: (p) => `${p.key} में ${p.maxEntries} entry तक ही आती हैं, ${p.failedCount} और write फ़ेल हुए`,
     inRuns: (p) => `ऐसा ${p.runCount} बार हुआ, पहली बार seed ${p.seed} पर: ${p.findingText}`,
     shareIgnored: (p) => `${p.path}: "join" जब तक "merge" न हो, "share" से कोई रोक नहीं लगती।`,
   },

@@ -77,7 +77,7 @@ export const hi: JudgeMessages = {
     unanswered: 'किसी ऑपरेशन का ऐसा जवाब नहीं है जो जाँचा जा सके।',
     unsettled: 'आख़िरी बार जोड़ने के बाद हिस्ट्री में कोई read नहीं है।',
     merges:
-      'इसके replica CRDT की तरह write मर्ज करते हैं: यह register नहीं है, और linearizability की गारंटी नहीं है।',
+      'इसके replica CRDT की तरह write merge करते हैं: यह register नहीं है, और linearizability की गारंटी नहीं है।',
     budget: 'खोज अपनी हद तक पहुँच गई।',
     undecided: 'कुछ वैल्यू एक से ज़्यादा बार लिखी गईं, इसलिए पढ़ने से पता नहीं चलता कि किसकी दिखी।',
   },
@@ -93,7 +93,7 @@ export const hi: JudgeMessages = {
   guessed: 'फ़ाइल में डेटा मॉडल का नाम नहीं है। इसके ऑपरेशन इस लिस्ट के हर मॉडल में बैठते हैं।',
   models: {
     register: 'एक वैल्यू, जो पढ़ी और लिखी जाती है',
-    merging: 'CRDT, यानी मर्ज होने वाला डेटा; इसकी जाँच नहीं होती',
+    merging: 'CRDT, यानी merge होने वाला डेटा; इसकी जाँच नहीं होती',
     'update-register': 'एक वैल्यू; अपडेट उसी वर्ज़न से शुरू होता है जो उसने पढ़ा था',
     'cas-register': 'एक वैल्यू, compare-and-set (CAS) के साथ',
     'cas-jepsen': 'वही; ख़ाली read से कुछ पता नहीं चलता',

@@ -63,7 +63,7 @@ export const OWN_ACTS: Readonly<Record<Language, ContentEditLabels>> = {
     versions: {
       conflictHeading: (n) => `${count(n)} siblings, यानी अलग-अलग लिस्ट:`,
       emptyText: '(ख़ाली)',
-      resolvePrompt: 'मर्ज आप कीजिए: जो नहीं चाहिए वह हटाइए, या सब रखिए।',
+      resolvePrompt: 'Merge आप कीजिए: जो नहीं चाहिए वह हटाइए, या सब रखिए।',
       keepAllLabel: 'सब रखिए',
     },
   },

@@ -25,7 +25,7 @@ export const hi: DecideMessages = {
     matches: (p) => `${p.matchCount} मिले · कुल ${p.tickedCount} चुने`,
     open: 'फ़ाइल खोलिए',
     data: 'डेटा किस तरह का है',
-    kinds: { money: 'पैसा', stock: 'स्टॉक', merges: 'मर्ज होने वाला डेटा' },
+    kinds: { money: 'पैसा', stock: 'स्टॉक', merges: 'Merge होने वाला डेटा' },
     deadline: 'जवाब की समय-सीमा, ms',
     more: 'और level, और मानी हुई बातें',
     levels: 'किन level की तुलना हो',
@@ -85,12 +85,13 @@ export const hi: DecideMessages = {
     costsLabel: 'इसकी क़ीमत',
     costs: (p) =>
       `सबसे बुरे हाल वाले शहर को साल में ${p.hours} जवाब नहीं मिलता, और बिना ख़राबी के write का p99 ${p.p99} है।`,
-    forgone: (p) => `${p.level} में यह ${p.hours} और ${p.p99} है, पर guarantee नहीं है।`,
+    forgone: (p) => `${p.level} में यह ${p.hours} और ${p.p99} है, पर गारंटी नहीं है।`,
     changesLabel: 'सलाह कब बदलेगी',
     rival: (p) =>
       `अगर “${p.failure}” साल में लगभग ${p.hours} से ${p.isAbove ? 'ज़्यादा' : 'कम'} रहे, तो ${p.level} बेहतर है (माना हुआ: ${p.assumed})।`,
-    ifMerged: (p) => `अगर डेटा मर्ज हो सके, तो ${p.level} भी चलेगा।`,
-    ifNotMerged: 'अगर डेटा पैसे की तरह मर्ज न हो सके, तो Raft या SERIAL चाहिए, और शायद लंबी समय-सीमा भी।',
+    ifMerged: (p) => `अगर डेटा merge हो सके, तो ${p.level} भी चलेगा।`,
+    ifNotMerged:
+      'अगर डेटा पैसे की तरह merge न हो सके, तो Raft या SERIAL चाहिए, और शायद लंबी समय-सीमा भी।',
     nothing: 'कोई एक ख़राबी साल में माने हुए घंटों से ज़्यादा रहे या कम, सलाह यही रहती है।',
     noRival: 'ख़राबी के घंटे बढ़ें या घटें, सलाह यही रहेगी, क्योंकि तुलना का कोई और level शर्तें पूरी नहीं करता।',
     tryMachines: 'जब मशीनें मानी हुई रफ़्तार से तेज़ हों, replica कम हों, या डेटा कई shard में बाँटा जाए।',
@@ -137,11 +138,11 @@ export const hi: DecideMessages = {
       `हर साल के माने हुए घंटे – ${p.hours}। ये शहरों या जोड़ियों में बराबर बँटते हैं, पर तूफ़ान सब पर आता है, और धीमा replica leader होता है, वरना सबसे व्यस्त शहर का कोई replica। कोष्ठक में noise है; जो चूक किसी रन में नहीं दिखी, वह इसमें नहीं है।`,
     calm: (p) =>
       `बिना ख़राबी के भी ${p.level} में ${p.name} की ${p.of} में से ${p.missed} रिक्वेस्ट को जवाब नहीं मिला; इतनी व्यस्त key पर ये साल के ${p.hours} बनते हैं।`,
-    guaranteed: (p) => `Guarantee है; ${count(p.runCount)} बार चलाया, कभी नहीं टूटी`,
+    guaranteed: (p) => `गारंटी है; ${count(p.runCount)} बार चलाया, कभी नहीं टूटी`,
     withoutRetries: (p) =>
-      `Guarantee तभी है जब retry न हो, वरना write दोहरा हो सकता है; ${count(p.runCount)} बार चलाया, कभी नहीं टूटी`,
+      `गारंटी तभी है जब retry न हो, वरना write दोहरा हो सकता है; ${count(p.runCount)} बार चलाया, कभी नहीं टूटी`,
     breaks: (p) => `${count(p.runCount)} बार चलाया; write खोए: ${p.lost}, दोहरे हुए: ${p.doubled}`,
-    'not-guaranteed': (p) => `${count(p.runCount)} बार चलाया, conflict नहीं हुआ, पर guarantee नहीं है`,
+    'not-guaranteed': (p) => `${count(p.runCount)} बार चलाया, conflict नहीं हुआ, पर गारंटी नहीं है`,
     'too-slow': (p) =>
       `बिना ख़राबी के भी समय-सीमा निकल जाती है: ${p.name} में ${p.writes} write और ${p.reads} read समय पर होते हैं`,
     norGuaranteed: 'गारंटी भी नहीं',
@@ -190,7 +191,7 @@ export const hi: DecideMessages = {
     never: 'कभी नहीं',
     keeps: 'हर पक्का write बचता है (RPO 0)।',
     loses: (p) =>
-      `Guarantee नहीं है: ${p.names} की साइट अकेले write पक्के करती है, और जो replicate नहीं हुए वे उसके साथ जाते हैं (नापा हुआ RPO ${p.rpo})।`,
+      `गारंटी नहीं है: ${p.names} की साइट अकेले write पक्के करती है, और जो replicate नहीं हुए वे उसके साथ जाते हैं (नापा हुआ RPO ${p.rpo})।`,
     others: (p) => `${p.levels} में कोई write नहीं खोता।`,
     stops: (p) =>
       `${p.names} के बिना quorum नहीं बचता, इसलिए दूसरी जगह भी write रुके रहते हैं, जब तक ऑपरेटर कुछ न करे।`,
@@ -248,7 +249,7 @@ export const hi: DecideMessages = {
     manyMembers: 'etcd ज़्यादा से ज़्यादा सात member की सलाह देता है।',
     conditional: 'हर write conditional (IF …) होना चाहिए, वरना वह Paxos से नहीं गुज़रता।',
     counters:
-      'Cassandra के counter idempotent नहीं हैं: timeout हुआ write दोबारा भेजने पर दो बार गिना जा सकता है। रन में retry नहीं होता, इसलिए दोहरा न होने की guarantee के लिए अपने क्लाइंट और driver में भी retry बंद रखिए।',
+      'Cassandra के counter idempotent नहीं हैं: timeout हुआ write दोबारा भेजने पर दो बार गिना जा सकता है। रन में retry नहीं होता, इसलिए दोहरा न होने की गारंटी के लिए अपने क्लाइंट और driver में भी retry बंद रखिए।',
     timeout: (p) => `${p.name} (डिफ़ॉल्ट ${p.defaultMs} ms)`,
     changedTimeouts: (p) =>
       `Cassandra के डिफ़ॉल्ट से अलग: ${p.timeouts}। रन में हर तरह के write का एक ही timeout है: 2000 ms, या समय-सीमा अगर वह लंबी हो।`,
@@ -267,7 +268,7 @@ export const hi: DecideMessages = {
     doubled: 'दोहरे write',
     summary: (p) =>
       `${p.runCount} बार चलाया, और गिनती सबका जोड़ है। सबसे बुरे शहर की availability ${p.range} रही। एक रिक्वेस्ट में ${p.messages} मैसेज लगते हैं। ऐसे एक घंटे का ख़र्च ${p.rupees} है।`,
-    noneLost: (p) => `${p.runCount} बार में कोई write नहीं खोया, पर सिर्फ़ इससे guarantee नहीं बनती।`,
+    noneLost: (p) => `${p.runCount} बार में कोई write नहीं खोया, पर सिर्फ़ इससे गारंटी नहीं बनती।`,
     see: 'होते हुए देखिए',
   },
   load: {
@@ -346,7 +347,7 @@ export const hi: DecideMessages = {
       'कोई असली प्रोडक्ट: ये किताबी Raft, Paxos और Dynamo हैं। अपना डेटाबेस भी जाँचिए।',
     ],
     repeat: 'दोबारा चलाने के लिए',
-    footer: 'सिमुलेशन पर नापा गया। वही कमांड, timer और engine revision हों तो वही आँकड़े आते हैं।',
+    footer: 'सिमुलेशन पर नापा गया। वही कमांड, टाइमर और engine revision हों तो वही आँकड़े आते हैं।',
     otherKeyRate: (p) =>
       `आपकी हर key पर ${p.keyRate} आती हैं, जो रन में मुमकिन नहीं, इसलिए असली conflict टेबल से ${p.isHigher ? 'ज़्यादा' : 'कम'} होंगे।`,
     provenance: (p) => `${p.date}, इंजन revision ${p.revision}`,
@@ -357,7 +358,7 @@ export const hi: DecideMessages = {
     'nameless-row': (p) =>
       `लाइन ${p.line}: “${p.text}” वाली लाइन में कोई नाम नहीं है। उसके डेटा सेंटर का नाम लिखिए, या लाइन हटा दीजिए।`,
     'corner-or-site': (p) =>
-      `लाइन ${p.line}: क्या “${p.name}” डेटा सेंटर है? हाँ, तो उससे पहले एक खाली सेल जोड़िए। नहीं, तो उसका सेल खाली कर दीजिए।`,
+      `लाइन ${p.line}: क्या “${p.name}” डेटा सेंटर है? हाँ, तो उससे पहले एक ख़ाली सेल जोड़िए। नहीं, तो उसका सेल ख़ाली कर दीजिए।`,
     'long-row': (p) =>
       `लाइन ${p.line}, ${p.from}: “${p.text}” के ऊपर कोई नाम नहीं है। अगर दशमलव में कॉमा है, तो सेल को सेमीकोलन या टैब से अलग कीजिए।`,
     'bad-cell': (p) =>
@@ -414,7 +415,7 @@ export const hi: DecideMessages = {
     'slow-within': (p) =>
       `${p.a} के अंदर का round trip (${p.within} ms) ${p.b} तक के round trip से लंबा है, इसलिए ज़्यादा से ज़्यादा ${p.ms} ms लिया गया है। क्या सेल सही कॉलम में और ms में हैं?`,
     'even-split': (p) =>
-      `${p.total} में से ठीक आधे replicas ${p.a} में हैं${p.b ? ` और आधे ${p.b} में` : ''}, इसलिए ${p.b ? 'एक के भी' : 'उसके'} कटने पर किसी भी तरफ़ majority नहीं बचती। किसी और डेटा सेंटर में 0 requests वाला एक replica रखने से यह बराबरी टूट जाती है।`,
+      `${p.total} में से ठीक आधे replicas ${p.a} में हैं${p.b ? ` और आधे ${p.b} में` : ''}, इसलिए ${p.b ? 'एक के भी' : 'उसके'} कटने पर किसी भी तरफ़ majority नहीं बचती। किसी और डेटा सेंटर में 0 रिक्वेस्ट वाला एक replica रखने से यह बराबरी टूट जाती है।`,
     residency: (p) =>
       `Data residency: पेमेंट का डेटा सिर्फ़ भारत में रखा जाना चाहिए (RBI, Storage of Payment System Data, 6 अप्रैल 2018), और हर replica उसे रखता है, witness भी। इनका भारत में होना पता नहीं: ${p.names}। “Replica भारत में ही रखिए” (--keep-in-india) देखिए।`,
     'replicas-in-india': (p) =>

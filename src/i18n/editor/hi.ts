@@ -297,7 +297,7 @@ export const hi: EditorMessages = {
   ownFields: { text: 'क्या', place: 'कितने अक्षरों के बाद', count: 'कितने अक्षर', key: 'किसको' },
   asks: { check: 'बैलेंस देखना', pay: 'पेमेंट', add: 'पैसे डालना', set: 'अनाउंस करना', act: 'बदलना' },
   sets: {
-    rate: () => 'वेटिंग रूम: हर सेकंड कितनी requests अंदर',
+    rate: () => 'वेटिंग रूम: हर सेकंड कितनी रिक्वेस्ट अंदर',
     loss: (p) => `${p.targetName} पर packet loss, % में`,
     extra: (p) => `${p.targetName} पर अतिरिक्त latency, ms में`,
     disk: (p) => `${p.targetName} पर fsync की अतिरिक्त latency, ms में`,

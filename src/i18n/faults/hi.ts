@@ -24,7 +24,7 @@ function messagesAlong(directions: HostPairSummary): string {
 
 export const hi: FaultMessages = {
   title: 'गड़बड़ियाँ',
-  crashLeader: 'Leader को crash कीजिए',
+  crashLeader: 'Leader को क्रैश कीजिए',
   means: 'Fault डालते समय भी रन चलता रहता है। Undo = जैसे हुआ ही न हो।',
   parts: {
     copy: 'एक replica',

@@ -50,7 +50,7 @@ export const hi: GalleryMessages = {
     staleness: { name: 'Stale read', gloss: 'जवाब कितना पुराना चल सकता है?' },
     conflicts: { name: 'Write conflict', gloss: 'दो लोग एक ही डेटा बदलते हैं' },
     transactions: { name: 'Transaction', gloss: 'एक ऑर्डर या पेमेंट, कई सर्विस' },
-    overload: { name: 'Overload', gloss: 'सर्वर की क्षमता से ज़्यादा request' },
+    overload: { name: 'Overload', gloss: 'सर्वर की क्षमता से ज़्यादा रिक्वेस्ट' },
     operations: { name: 'Operations', gloss: 'Failover, migration और mode बदलना' },
   },
   here: 'अभी खुला है',

@@ -137,7 +137,7 @@ export const hi: RecordMessages = {
     converged: 'replica converge करते हैं: जो पक्का हुआ, वह final read में दिखता है।',
     diverged: (p) => `replica converge नहीं करते; यह ${p.violationPosition} में दिखता है।`,
     converges: (p) =>
-      `इसके replica converge ज़रूर करते हैं। अगर सिस्टम सिर्फ़ eventual consistency की guarantee देता हो, जैसे Maelstrom के वर्कलोड में, तो इसे ${p.model} मानकर जाँचिए (--model ${p.model})।`,
+      `इसके replica converge ज़रूर करते हैं। अगर सिस्टम सिर्फ़ eventual consistency की गारंटी देता हो, जैसे Maelstrom के वर्कलोड में, तो इसे ${p.model} मानकर जाँचिए (--model ${p.model})।`,
     unknown: {
       initial:
         'फ़ैसला नहीं हुआ। इसे पास मत समझिए। हिस्ट्री तभी सही है जब बाद में लिखी गई वैल्यू शुरू से मौजूद थी। शुरुआती वैल्यू --init से दीजिए (कोई नहीं थी तो --init null)।',
@@ -157,7 +157,7 @@ export const hi: RecordMessages = {
       unsettled: 'फ़ैसला नहीं हुआ। इसे पास मत समझिए। आख़िरी बार जोड़ने के बाद हिस्ट्री में कोई read नहीं है।',
       budget: 'फ़ैसला नहीं हुआ। इसे पास मत समझिए। खोज अपनी हद तक पहुँच गई।',
       merges:
-        'फ़ैसला नहीं हुआ। इसे पास मत समझिए। यह CRDT है: इसके replica हर write को मर्ज करते हैं, और linearizability की guarantee नहीं है।',
+        'फ़ैसला नहीं हुआ। इसे पास मत समझिए। यह CRDT है: इसके replica हर write को merge करते हैं, और linearizability की गारंटी नहीं है।',
       undecided:
         'फ़ैसला नहीं हुआ। इसे पास मत समझिए। कुछ वैल्यू एक से ज़्यादा बार लिखी गईं, इसलिए read से पता नहीं चलता कि उसने कौन-सा write देखा।',
     },

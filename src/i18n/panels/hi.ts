@@ -80,7 +80,7 @@ const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
       set: (p) => `${moment(p.time)}: ${p.clientName} का ${nouns.changeName('write', p.amount)}`,
     },
     pinned:
-      'शुरुआत का seed ऐसे चुना है कि leader नॉर्थ में हो। देरी और timeout उसी से निकलते हैं; रकम और तय टैप हमारे हैं।',
+      'शुरुआत का seed ऐसे चुना है कि leader नॉर्थ में हो। देरी और timeout उसी से निकलते हैं; रक़म और तय टैप हमारे हैं।',
     drawn: 'देरी और timeout seed से निकलते हैं।',
     another: 'दूसरा seed',
     notice: 'लाइसेंस और क्रेडिट',

@@ -43,7 +43,7 @@ export const hi: ProblemMessages = {
     'bad-declaration': (p) =>
       `raftState सिर्फ़ पढ़ सकता है। उसे role (follower, candidate या leader), term, commitIndex और ऐसा log लौटाना है जिसकी हर entry में term हो। यहाँ यह मिला: ${p.detail}।`,
     'empty-declaration':
-      'क्लाइंट को जवाब तो मिले, पर raftState में या तो लीडर कभी नहीं दिखा, या commit हुई entry। इनके बिना Raft की safety properties जाँची नहीं जा सकतीं। Replica का मौजूदा role, log और commitIndex लौटाइए।',
+      'क्लाइंट को जवाब तो मिले, पर raftState में या तो leader कभी नहीं दिखा, या commit हुई entry। इनके बिना Raft की safety properties जाँची नहीं जा सकतीं। Replica का मौजूदा role, log और commitIndex लौटाइए।',
     'no-declaration':
       'यह कोर्स Raft की safety properties जाँचता है, इसलिए शुरुआती कोड की तरह “export function raftState(node)” होना ज़रूरी है।',
     'not-applied': 'Write के जवाब में वही version दीजिए जो node.apply ने उसके लिए बनाया।',
@@ -100,7 +100,7 @@ export const hi: ProblemMessages = {
   'too-large': (p) => `${p.fieldPath} बहुत बड़ा है; ज़्यादा से ज़्यादा ${p.limitText}।`,
   most: {
     characters: (p) => `${p.limit} अक्षर`,
-    items: (p) => `${p.limit} एंट्री`,
+    items: (p) => `${p.limit} entry`,
     levels: (p) => `${p.limit} ब्रैकेट, एक के अंदर एक`,
     operations: (p) => `एक रन में ${p.limit} read और write`,
     setups: (p) => `variant, strategy, mode और settings के ${p.limit} अलग मेल`,
@@ -124,7 +124,7 @@ export const hi: ProblemMessages = {
       time: 'us, ms, s, min या h में समय, जैसे "15 ms", या माइक्रोसेकंड की संख्या, जैसे 15000',
       patience: 'समय, जैसे "15 ms", कभी नहीं के लिए 0, या read latency का percentile, जैसे "99p"',
       share: '0 से 1 तक, ज़्यादा से ज़्यादा छह दशमलव',
-      level: 'लेवल, जैसे ONE, QUORUM या ALL, या replica की गिनती',
+      level: 'Level, जैसे ONE, QUORUM या ALL, या replica की गिनती',
       'set-path': 'fibres.ID.loss, fibres.ID.extra, hosts.ID.disk या waitingRoom.rate',
       number: 'नंबर',
       string: 'टेक्स्ट',
@@ -143,7 +143,7 @@ export const hi: ProblemMessages = {
     notApplied: 'कॉल',
     duplicated: 'कॉल',
     'service-host': 'इस सर्विस का host',
-    'timeline-entry': 'timeline की एंट्री',
+    'timeline-entry': 'timeline की entry',
   },
   'unknown-reference': (p) => `${p.fieldPath}: ${p.entityKind} “${p.id}” यहाँ नहीं है।`,
   choices: (p) => `इनमें से चुनिए: ${p.allowedValues}।`,
@@ -161,7 +161,7 @@ export const hi: ProblemMessages = {
     below: (p) => `${p.fieldPath} की वैल्यू ${p.otherField} से कम है।`,
     same: (p) => `${p.fieldPath} और ${p.otherField} एक ही हैं; दो अलग चाहिए।`,
     differ: (p) => `${p.fieldPath} और ${p.otherField} एक ही होने चाहिए।`,
-    lengths: (p) => `${p.fieldPath} और ${p.otherField} में एंट्री बराबर होनी चाहिए।`,
+    lengths: (p) => `${p.fieldPath} और ${p.otherField} में entry बराबर होनी चाहिए।`,
     together: (p) => `${p.fieldPath} और ${p.otherField} साथ आते हैं: दोनों लिखिए, या कोई नहीं।`,
     either: (p) => `${p.fieldPath} और ${p.otherField} में से एक ही लिखिए।`,
     'serial-mixed': (p) =>
@@ -177,11 +177,11 @@ export const hi: ProblemMessages = {
     'serial-policy': (p) =>
       `${p.fieldPath} रन के बीच में Paxos शुरू या बंद कर देगा (${p.otherField})। SERIAL और LOCAL_SERIAL पूरे रन के लिए होते हैं, इसलिए policy इन्हें न लगा सकती है, न हटा सकती है।`,
     'no-levels': (p) =>
-      `${p.fieldPath} consistency level तय करता है, पर ${p.otherField} Raft चलाता है, जिसमें level नहीं होते: हर write को majority चाहिए। यह एंट्री बंद कीजिए, या tunable mode लीजिए।`,
+      `${p.fieldPath} consistency level तय करता है, पर ${p.otherField} Raft चलाता है, जिसमें level नहीं होते: हर write को majority चाहिए। यह entry बंद कीजिए, या tunable mode लीजिए।`,
     'not-local': (p) =>
       `${p.fieldPath} सिर्फ़ local read पर लागू होता है। ${p.otherField} को "local" कीजिए, या यह सेटिंग हटा दीजिए।`,
     'no-voters': (p) =>
-      `${p.fieldPath} voter बदलता है, पर ${p.otherField} के प्रोटोकॉल में voter होते ही नहीं। यह एंट्री बंद कीजिए, या cp mode लीजिए।`,
+      `${p.fieldPath} voter बदलता है, पर ${p.otherField} के प्रोटोकॉल में voter होते ही नहीं। यह entry बंद कीजिए, या cp mode लीजिए।`,
     'wallets-only': (p) =>
       `${p.fieldPath} में जो mode है, उसमें सिर्फ़ वॉलेट रहते हैं। ${p.otherField} से बाक़ी तरह का डेटा हटाइए, या दूसरा mode चुनिए।`,
     'nobody-keeps': (p) =>
@@ -203,7 +203,7 @@ export const hi: ProblemMessages = {
     'too-soon': (p) => `यह शुरू होने के ${p.configuredTime} बाद है${isIt(p)}`,
     'heals-early': (p) => `${p.fibre} यहाँ रिपेयर होती है, पर कटती बाद में है, ${p.configuredTime} पर।`,
     'unused-text': (p) =>
-      `टेक्स्ट “${p.offendingName}” कहीं इस्तेमाल नहीं होता, इसलिए कभी नहीं दिखेगा। क्या key गलत लिखी है?`,
+      `टेक्स्ट “${p.offendingName}” कहीं इस्तेमाल नहीं होता, इसलिए कभी नहीं दिखेगा। क्या key ग़लत लिखी है?`,
     'needs-setting': (p) =>
       `“${p.offendingName}” का कोई असर नहीं होता: इसके लिए ${p.relatedSetting} चाहिए।`,
     overridden: (p) => `${p.relatedSetting} के साथ “${p.offendingName}” का कोई असर नहीं होता।`,
@@ -247,6 +247,6 @@ export const hi: ProblemMessages = {
   moreWarnings: (p) => `ऐसी और चेतावनियाँ: ${p.warningCount}।`,
   revisions,
   'not-a-link': 'यह हमारा लिंक नहीं लगता।',
-  'unknown-version': 'यह इस पेज के नए वर्शन से बना है।',
+  'unknown-version': 'यह इस पेज के नए version से बना है।',
   damaged: 'यह ख़राब या अधूरा पहुँचा है।',
 };

@@ -40,7 +40,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
       none: 'अभी किसी को जवाब नहीं मिला, तो जाँचने को कुछ नहीं।',
     },
     merged: {
-      lead: 'यह डेटा CRDT है, यानी मर्ज होने वाला डेटा, इसलिए linearizability नहीं जाँची जाती। हर replica उन write से जवाब देता है जो उसे मिले हैं; बाद में सब मर्ज हो जाते हैं।',
+      lead: 'यह डेटा CRDT है, यानी merge होने वाला डेटा, इसलिए linearizability नहीं जाँची जाती। हर replica उन write से जवाब देता है जो उसे मिले हैं; बाद में सब merge हो जाते हैं।',
       alike: (p) =>
         `Strong eventual consistency (जिन replica को वही write मिले, वे वही दिखाते हैं): ${p.checkCount === 0 ? 'अभी जाँची नहीं गई।' : `${count(p.checkCount)} बार जाँची, अब तक सही।`}`,
       unlike: (p) =>
@@ -55,7 +55,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
       stock: 'कितना बिका, कितना स्टॉक था',
       enough: (p) => `कुल ${nouns.formatAmount(p.available)}, बिकीं ${count(p.sold)}।`,
       worst: (p) =>
-        `हर replica ने अपनी जानकारी से बेचा; मर्ज होने पर स्टॉक −${count(p.oversoldAmount)} तक गया।`,
+        `हर replica ने अपनी जानकारी से बेचा; merge होने पर स्टॉक −${count(p.oversoldAmount)} तक गया।`,
       unaware: 'हर replica अपनी जानकारी से बेचता है। यह बात अभी किसी replica को पता नहीं है।',
     },
     acts: {
@@ -205,7 +205,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
       'timed-out': (p) => `${duration(p.timeout)} बाद timeout हुआ। हुआ या नहीं, पता नहीं।`,
       noAnswer: (p) => `${duration(p.timeout)} बाद timeout हुआ।`,
       gaveUp: (p) => `${duration(p.timeout)} में quorum से जवाब नहीं आया, इसलिए कुछ लिखा नहीं गया।`,
-      overload: (p) => `${p.place} पर overload था: queue भरी थी, इसलिए उसने मना कर दिया।`,
+      overload: (p) => `${p.place} पर ओवरलोड था: queue भरी थी, इसलिए उसने मना कर दिया।`,
       mismatch: 'बीच में वैल्यू बदल गई थी।',
       unsupported: 'इस सिस्टम में यह ऑपरेशन नहीं होता।',
       switched: 'जवाब आने से पहले mode बदल दिया गया।',

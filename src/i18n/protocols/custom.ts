@@ -10,6 +10,6 @@ export const customNames = {
   custom: {
     en: { plainName: 'Your own protocol', ...NAMES },
     'hi-Latn': { plainName: 'Aapka apna protocol', ...NAMES },
-    hi: { plainName: 'आपका अपना protocol', ...NAMES },
+    hi: { plainName: 'आपका अपना प्रोटोकॉल', ...NAMES },
   },
 } satisfies ModeLabelTable;

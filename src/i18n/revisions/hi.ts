@@ -4,7 +4,7 @@ import type { RevisionMessages } from './en.ts';
 export const hi: RevisionMessages = {
   made: (p) => (p.isNewerEngine ? 'यह रन नए इंजन से बना था।' : 'यह रन पुराने इंजन से बना था।'),
   migrated:
-    'इसके “shares” पर last write wins लागू था, जिससे स्टॉक दो बार बिक सकता था। यहाँ वे CRDT की तरह मर्ज होते हैं।',
+    'इसके “shares” पर last write wins लागू था, जिससे स्टॉक दो बार बिक सकता था। यहाँ वे CRDT की तरह merge होते हैं।',
   sameSoFar: 'इस पल तक यह पहले जैसा ही चला।',
   same: 'यहाँ भी बिल्कुल वैसा ही चला।',
   replayed: (p) =>

@@ -6,7 +6,7 @@ export const hi: TrackMessages = {
   dot: (p) => `${p.viewerName} का बिंदु`,
   behind: (p) => `${metres(p.distanceMetres)} पीछे`,
   old: (p) => `${wholeSeconds(p.positionAge)} पुराना`,
-  back: (p) => `${metres(p.distanceMetres)} उलटा कूदा`,
+  back: (p) => `${metres(p.distanceMetres)} उल्टा कूदा`,
   noDot: (p) => `${p.viewerName} को लोकेशन नहीं दिखती`,
   position: 'लोकेशन का बिंदु',
   none: 'लोकेशन नहीं',

@@ -20,7 +20,7 @@ export const hi: CodeMessages = {
     gossip: ['Gossip', 'जवाब तुरंत, बाक़ी replicas को ख़बर बाद में'],
     primaryBackup: ['Primary-backup', 'हर फ़ैसला एक ही replica करता है'],
     abd: ['ABD', 'Quorum register। एक साथ दो पेमेंट हों, तो टूट जाता है'],
-    consensus: ['Raft', 'चुना हुआ लीडर, और replicated log'],
+    consensus: ['Raft', 'चुना हुआ leader, और replicated log'],
   },
   untitled: 'आपका प्रोटोकॉल',
   freeGoal:
@@ -59,13 +59,13 @@ export const hi: CodeMessages = {
       'Linearizable रहिए, और कोई भी एक दूसरा replica बंद हो तब भी जवाब दीजिए। टेस्ट में क्लाइंट बैलेंस सिर्फ़ पढ़ते और overwrite करते हैं; पेमेंट कोई नहीं करता।',
     'beat-cap': 'Linearizable रहिए, और नेटवर्क कटने पर भी हर रिक्वेस्ट का जवाब दीजिए। कोई भी तरकीब चलेगी।',
     'raft-election':
-      'ऐसा लीडर चुनिए जिसे majority माने, और वह कट जाए तो नया चुनिए। किसी term में दो लीडर नहीं होने चाहिए। क्लाइंट अभी नहीं हैं। हर “आपका काम” पूरा कीजिए।',
+      'ऐसा leader चुनिए जिसे majority माने, और वह कट जाए तो नया चुनिए। किसी term में दो leader नहीं होने चाहिए। क्लाइंट अभी नहीं हैं। हर “आपका काम” पूरा कीजिए।',
     'raft-replication':
-      'हर रिक्वेस्ट की कॉपी majority तक पहुँचाइए, commit कीजिए, और linearizable रहिए। Partition और उसके बाद के 3 s छोड़कर, जवाब 1 s में दीजिए। नए लीडर के पास कोई committed एंट्री न हो, तो चरण 4 तक चलेगा।',
+      'हर रिक्वेस्ट की कॉपी majority तक पहुँचाइए, commit कीजिए, और linearizable रहिए। Partition और उसके बाद के 3 s छोड़कर, जवाब 1 s में दीजिए। नए leader के पास कोई committed entry न हो, तो चरण 4 तक चलेगा।',
     'raft-restarts':
       'अब replicas क्रैश और रीस्टार्ट होंगे, सब एक साथ भी। क्रैश में node.state ख़ाली हो जाता है; node.disk और node.list बचते हैं। चरण 2 की हर गारंटी बनाए रखिए।',
     'raft-commit':
-      'बाद के हर लीडर के पास हर committed एंट्री होनी चाहिए। अब हर स्टेप पर पेपर के figure 3 की पाँचों properties जाँची जाती हैं।',
+      'बाद के हर leader के पास हर committed entry होनी चाहिए। अब हर स्टेप पर पेपर के figure 3 की पाँचों properties जाँची जाती हैं।',
   },
   faults: {
     all: (p) => `टेस्ट तीन और पाँच replicas पर, इन गड़बड़ियों के साथ होता है: ${p.faultText}।`,
@@ -93,8 +93,8 @@ export const hi: CodeMessages = {
     ],
     'survive-a-crash': [
       'किन्हीं भी दो majorities में एक replica साझा होता है। जो एक majority ने सेव किया, वह बाद की हर majority को मिलेगा।',
-      'दूसरा राउंड जोड़िए: नतीजा broadcast कीजिए, नया हो तो हर replica उसे रखे, और majority के हाँ कहने पर जवाब दीजिए। पहले राउंड के देर से आए जवाब मत गिनिए।',
-      'Reads को भी दूसरा राउंड चाहिए। वरना एक read अधूरा write देख लेगा, और बाद वाला read नहीं देखेगा।',
+      'दूसरा round जोड़िए: नतीजा broadcast कीजिए, नया हो तो हर replica उसे रखे, और majority के हाँ कहने पर जवाब दीजिए। पहले round के देर से आए जवाब मत गिनिए।',
+      'Reads को भी दूसरा round चाहिए। वरना एक read अधूरा write देख लेगा, और बाद वाला read नहीं देखेगा।',
     ],
     'beat-cap': [
       'टाइमर लगाकर देखिए: primary आधे सेकंड चुप रहे, तो अपनी कॉपी से जवाब दीजिए।',
@@ -107,9 +107,9 @@ export const hi: CodeMessages = {
       'वोट देर से आ सकता है, या दो बार। उसे तभी गिनिए जब वह granted हो, आप अब भी candidate हों, और उसका term आपका मौजूदा term हो। `from` को set में जोड़िए, और set का size `node.majority` से मिलाइए।',
     ],
     'raft-replication': [
-      'पेपर एंट्रियाँ 1 से गिनता है, और `node.list` 0 से। `termAt(node, index)` पेपर वाला index लेता है, और log के आगे `undefined` देता है। `prevLogIndex` पर वह `prevLogTerm` से अलग हो, तो `return answer(false)` कीजिए।',
+      'पेपर entries 1 से गिनता है, और `node.list` 0 से। `termAt(node, index)` पेपर वाला index लेता है, और log के आगे `undefined` देता है। `prevLogIndex` पर वह `prevLogTerm` से अलग हो, तो `return answer(false)` कीजिए।',
       '`entries[i]` की जगह index `prevLogIndex + 1 + i` है। वहाँ वही term पहले से हो, तो छोड़ दीजिए। वरना `node.list.truncate(index - 1)` करके push कीजिए। बिना टकराव के truncate मत कीजिए: मैसेज पुराना हो सकता है। फिर `leaderCommit` और `prevLogIndex + entries.length` में जो छोटा हो, वहाँ तक commit कीजिए।',
-      'Success से बस इतना पक्का होता है कि follower के पास `prevLogIndex + count` एंट्रियाँ हैं। `matchIndex[from]` को वहाँ तक बढ़ाइए, घटाइए कभी नहीं, और `nextIndex[from]` उससे एक ज़्यादा रखिए। सबसे नई कोशिश ठुकराई जाए, यानी `prevLogIndex` और `nextIndex[from] - 1` बराबर हों, तो `nextIndex[from]` एक घटाकर `sendEntriesTo` चलाइए।',
+      'Success से बस इतना पक्का होता है कि follower के पास `prevLogIndex + count` entries हैं। `matchIndex[from]` को वहाँ तक बढ़ाइए, घटाइए कभी नहीं, और `nextIndex[from]` उससे एक ज़्यादा रखिए। सबसे नई कोशिश ठुकराई जाए, यानी `prevLogIndex` और `nextIndex[from] - 1` बराबर हों, तो `nextIndex[from]` एक घटाकर `sendEntriesTo` चलाइए।',
       '`matchIndex` की कॉपी को संख्याओं की तरह, बड़े से छोटे के क्रम में लगाइए। स्थान `node.majority - 1` वाला index majority के पास है।',
     ],
     'raft-restarts': [
@@ -118,9 +118,9 @@ export const hi: CodeMessages = {
       'सूची को truncate मत कीजिए। `node.disk` को शुरू के मान वहीं दीजिए जहाँ कोई मान नहीं है: `node.disk = { currentTerm: 0, /* और बाक़ी */ ...node.disk }`।',
     ],
     'raft-commit': [
-      'दो नियम बाक़ी हैं: चुनाव कौन जीत सकता है (section 5.4.1), और लीडर replicas गिनकर कौन-सी एंट्रियाँ commit कर सकता है (section 5.4.2)।',
-      'आपका log candidate के log से ज़्यादा ताज़ा हो, तो वोट मत दीजिए। पहले आख़िरी एंट्रियों के term मिलाइए; लंबाई तभी देखिए जब वे term बराबर हों।',
-      'Figure 8 में पुराने term की एंट्री majority के पास है, फिर भी overwrite हो जाती है। `advanceCommitIndex` में तभी commit कीजिए जब `termAt(node, index)` मौजूदा term हो। पहले की एंट्रियाँ उसके साथ commit हो जाती हैं।',
+      'दो नियम बाक़ी हैं: चुनाव कौन जीत सकता है (section 5.4.1), और leader replicas गिनकर कौन-सी entries commit कर सकता है (section 5.4.2)।',
+      'आपका log candidate के log से ज़्यादा ताज़ा हो, तो वोट मत दीजिए। पहले आख़िरी entries के term मिलाइए; लंबाई तभी देखिए जब वे term बराबर हों।',
+      'Figure 8 में पुराने term की entry majority के पास है, फिर भी overwrite हो जाती है। `advanceCommitIndex` में तभी commit कीजिए जब `termAt(node, index)` मौजूदा term हो। पहले की entries उसके साथ commit हो जाती हैं।',
     ],
   },
   lessons: {
@@ -134,13 +134,13 @@ export const hi: CodeMessages = {
     'beat-cap':
       'कट के पार रवि का replica जान ही नहीं सकता कि आशा ने पेमेंट किया या नहीं। इसलिए या तो किसी एक को जवाब नहीं मिलेगा, या रवि को ग़लत बैलेंस मिल सकता है। कोई कोड इससे नहीं बचता: यही CAP theorem है।',
     'raft-election':
-      'किन्हीं भी दो majorities में एक replica साझा होता है, और वह एक term में एक ही वोट देता है। इसलिए एक term में दो लीडर नहीं हो सकते, भले पुराने term के लीडर को अपने हटने की ख़बर न हो।',
+      'किन्हीं भी दो majorities में एक replica साझा होता है, और वह एक term में एक ही वोट देता है। इसलिए एक term में दो leader नहीं हो सकते, भले पुराने term के leader को अपने हटने की ख़बर न हो।',
     'raft-replication':
-      'पिछली एंट्री की एक जाँच पूरे logs को एक जैसा रखती है: यही Log Matching है। क्रैश का टेस्ट अभी बाक़ी है।',
+      'पिछली entry की एक जाँच पूरे logs को एक जैसा रखती है: यही Log Matching है। क्रैश का टेस्ट अभी बाक़ी है।',
     'raft-restarts':
       'वोट और acknowledgement वादे हैं, इसलिए भेजने से पहले डिस्क पर लिखे जाते हैं। Role और commit index दोबारा पता चल जाते हैं।',
     'raft-commit':
-      'यही Raft है। हर committed एंट्री majority के पास है, और अगले लीडर का log भी majority को मंज़ूर होना चाहिए, इसलिए किसी लीडर से कोई एंट्री नहीं छूटती। यह CP है: केबल काटिए, और देखिए कि minority को जवाब नहीं मिलता।',
+      'यही Raft है। हर committed entry majority के पास है, और अगले leader का log भी majority को मंज़ूर होना चाहिए, इसलिए किसी leader से कोई entry नहीं छूटती। यह CP है: केबल काटिए, और देखिए कि minority को जवाब नहीं मिलता।',
   },
   course: {
     title: 'Raft लिखिए',
@@ -172,7 +172,7 @@ export const hi: CodeMessages = {
     fixedOnly: {
       availability: 'Availability सिर्फ़ तय रन में, पाँच replicas पर जाँची गई।',
       convergence: 'Convergence सिर्फ़ तय रन में, पाँच replicas पर जाँचा गया।',
-      election: 'लीडर चुना जाता है या नहीं, यह सिर्फ़ तय रन में, पाँच replicas पर जाँचा गया।',
+      election: 'Leader चुना जाता है या नहीं, यह सिर्फ़ तय रन में, पाँच replicas पर जाँचा गया।',
     },
     passedFixed: 'तय रन पास हुए। इतना सिर्फ़ उस होमवर्क के लिए काफ़ी है जिसमें खोज नहीं माँगी गई।',
     allProperties: 'Raft की पाँचों safety properties',
@@ -204,16 +204,17 @@ export const hi: CodeMessages = {
     extent: (p) =>
       `${count(p.total)} में से ${p.count} स्टेप दिखाए हैं। समय ऊपर से नीचे चलता है। मैसेज देखने के लिए कोई स्टेप चुनिए।`,
     allEvents: 'इस रन की सारी गड़बड़ियाँ और रिक्वेस्ट',
-    twoLeaders: (p) => `${p.place} और ${p.otherPlace} दोनों term ${p.term} के लीडर बन गए।`,
+    twoLeaders: (p) => `${p.place} और ${p.otherPlace} दोनों term ${p.term} के leader बन गए।`,
     changedLog: (p) =>
-      `${p.place} ने term ${p.term} का लीडर रहते हुए index ${p.logIndex} की अपनी एंट्री हटा दी या बदल दी।`,
+      `${p.place} ने term ${p.term} का leader रहते हुए index ${p.logIndex} की अपनी entry हटा दी या बदल दी।`,
     logsDiffer: (p) =>
-      `${p.place} और ${p.otherPlace} दोनों के पास index ${p.logIndex} पर term ${p.entryTerm} की एंट्री थी, पर वहाँ तक उनके log एक जैसे नहीं हैं।`,
+      `${p.place} और ${p.otherPlace} दोनों के पास index ${p.logIndex} पर term ${p.entryTerm} की entry थी, पर वहाँ तक उनके log एक जैसे नहीं हैं।`,
     committed: (p) =>
-      `Term ${p.term} में ${p.place} ने index ${p.logIndex} commit किया, जो term ${p.entryTerm} की एंट्री है।`,
-    lacks: (p) => `${p.place} उसके बिना ही term ${p.term} का लीडर बन गया।`,
-    committedOther: (p) => `${p.place} ने वहीं term ${p.entryTerm} की एक अलग एंट्री commit की।`,
-    noLeader: (p) => `${p.time} पर ऐसा कोई लीडर नहीं था जो 3 s से टिका हो और जिसे majority मानती हो।`,
+      `Term ${p.term} में ${p.place} ने index ${p.logIndex} commit किया, जो term ${p.entryTerm} की entry है।`,
+    lacks: (p) => `${p.place} उसके बिना ही term ${p.term} का leader बन गया।`,
+    committedOther: (p) => `${p.place} ने वहीं term ${p.entryTerm} की एक अलग entry commit की।`,
+    noLeader: (p) =>
+      `${p.time} पर ऐसा कोई leader नहीं था जो 3 s से टिका हो और जिसे majority मानती हो।`,
     start: 'चालू हुआ',
     restart: 'रीस्टार्ट हुआ',
     crash: 'क्रैश हुआ',
@@ -235,12 +236,12 @@ export const hi: CodeMessages = {
     commit: 'commit',
     logName: 'log',
     becomes: 'से बदलकर',
-    log: (p) => `log की एंट्रियों के term: ${p.text}`,
+    log: (p) => `log की entries के term: ${p.text}`,
     legend: {
-      leader: 'लीडर',
+      leader: 'Leader',
       lost: 'खो गया',
       late: 'देर से आया',
-      entry: 'term 2 की एंट्री',
+      entry: 'term 2 की entry',
       committed: 'commit हुई',
     },
   },
@@ -277,7 +278,7 @@ export const hi: CodeMessages = {
       onTimer: '`name` नाम का टाइमर बजा।',
       onStart: 'Replica चालू हुआ, पहली बार या क्रैश के बाद।',
       raftState:
-        "Raft के लिए, और सिर्फ़ `export` के साथ। `{ role, term, votedFor, log, commitIndex }` लौटाइए: नक़्शा इसे दिखाता है, और टेस्ट इस पर Raft की safety properties जाँचता है। `role` है `'follower'`, `'candidate'` या `'leader'`। `log` है `node.list`, या ऐसी एंट्रियों का array जिनमें `term` हो। पहली एंट्री का index 1 है: dummy एंट्री मत रखिए।",
+        "Raft के लिए, और सिर्फ़ `export` के साथ। `{ role, term, votedFor, log, commitIndex }` लौटाइए: नक़्शा इसे दिखाता है, और टेस्ट इस पर Raft की safety properties जाँचता है। `role` है `'follower'`, `'candidate'` या `'leader'`। `log` है `node.list`, या ऐसी entries का array जिनमें `term` हो। पहली entry का index 1 है: dummy entry मत रखिए।",
     },
     node: {
       get: 'इस replica के पास रखा key का version। एक हमेशा होता है।',
@@ -320,11 +321,11 @@ export const hi: CodeMessages = {
       time: 'पिछले version से एक ज़्यादा, या `apply` को दिया `time`, जो भी बड़ा हो।',
     },
     list: {
-      length: 'एंट्रियों की गिनती।',
-      get: 'एक एंट्री; गिनती 0 से।',
-      slice: 'कुछ एंट्रियाँ, array की तरह।',
-      push: 'आख़िर में एंट्रियाँ जोड़ता है।',
-      truncate: 'सिर्फ़ पहली `length` एंट्रियाँ रखता है।',
+      length: 'Entries की गिनती।',
+      get: 'एक entry; गिनती 0 से।',
+      slice: 'कुछ entries, array की तरह।',
+      push: 'आख़िर में entries जोड़ता है।',
+      truncate: 'सिर्फ़ पहली `length` entries रखता है।',
     },
   },
 };

@@ -109,7 +109,7 @@ const UNIT =
 /** The country, as in "east_us". After the name of a measure, the same letters are a unit. */
 const COUNTRY =
   /(?<!rtts?|lat|latenc(?:y|ies)|times?|way|trips?|avg|average|mean|median|p\d\d|ping|delay|owd|value|duration)(?:_|(?<=[a-z]))us\b/gi;
-const ONE_WAY = String.raw`(?:\b(?:(?:one|1|each) ?way|owd|unidirectional|ek ?tarfa)\b|एक ?तरफ)`;
+const ONE_WAY = String.raw`(?:\b(?:(?:one|1|each) ?way|owd|unidirectional|ek ?tarfa)\b|एक ?तरफ़)`;
 const ROUND_TRIP = String.raw`\b(?:rtts?|round ?trips?)\b`;
 const HALF_TRIP = new RegExp(
   `(?:half|1[/⁄]2) ?(?:of )?(?:the |an? )?${ROUND_TRIP}|${ROUND_TRIP} ?[/÷] ?2`,

@@ -46,7 +46,7 @@ export const inspector: InspectorWords = {
   upTo: 'Match index',
   versions: 'इसके पास के वर्ज़न',
   versionsMean:
-    'Last write wins (LWW): हर key का सिर्फ़ सबसे नए timestamp वाला वर्ज़न रहता है। CRDT हो, तो वर्ज़न मर्ज होते हैं।',
+    'Last write wins (LWW): हर key का सिर्फ़ सबसे नए timestamp वाला वर्ज़न रहता है। CRDT हो, तो वर्ज़न merge होते हैं।',
   record: 'Key',
   value: 'वैल्यू',
   writtenBy: 'किसने लिखा',

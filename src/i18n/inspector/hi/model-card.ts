@@ -20,9 +20,9 @@ export const modelCard: ModelCardWords = {
       log: 'Log replication और conflict वाली entry की रिपेयर (§5.3); replica गिनकर leader सिर्फ़ अपने term की entry commit करता है (§5.4.2)',
       reads: {
         'read-index':
-          'Linearizable read, ReadIndex से: हर जवाब से पहले heartbeat का एक राउंड (dissertation 6.4)',
+          'Linearizable read, ReadIndex से: हर जवाब से पहले heartbeat का एक round (dissertation 6.4)',
         lease:
-          'Linearizable read, leader lease से: जब तक clock drift सीमा में है, जवाब से पहले कोई राउंड नहीं लगता (dissertation 6.4.1)',
+          'Linearizable read, leader lease से: जब तक clock drift सीमा में है, जवाब से पहले कोई round नहीं लगता (dissertation 6.4.1)',
         follower:
           'Linearizable follower read: leader बताता है कि follower को किस index तक लागू करना ज़रूरी है (dissertation 6.4)',
         local:
@@ -129,7 +129,7 @@ export const modelCard: ModelCardWords = {
     },
   },
   india:
-    'राउंड ट्रिप माने हुए हैं: मुंबई-दिल्ली 40, मुंबई-बेंगलुरु 50, दिल्ली-बेंगलुरु 45 ms। शहर के अंदर क़रीब 2.4 ms, जैसा एक क्लाउड रीजन में नापा गया। इंदौर-मुंबई मॉडल किया हुआ है। केबल के रास्ते मॉडल किए हुए हैं, असली केबल मैप नहीं।',
+    'Round trip माने हुए हैं: मुंबई-दिल्ली 40, मुंबई-बेंगलुरु 50, दिल्ली-बेंगलुरु 45 ms। शहर के अंदर क़रीब 2.4 ms, जैसा एक क्लाउड रीजन में नापा गया। इंदौर-मुंबई मॉडल किया हुआ है। केबल के रास्ते मॉडल किए हुए हैं, असली केबल मैप नहीं।',
   networkLeftOut: 'हर जगह छोड़ा हुआ',
   left: {
     queues: 'केबल पर मैसेज की क़तार, और दोहरे मैसेज',

@@ -53,13 +53,13 @@ export const paxos: PaxosWords = {
     proposer: 'Paxos: जिन रिक्वेस्ट का यह proposer है',
     request: 'रिक्वेस्ट',
     ballot: 'Ballot',
-    round: 'राउंड',
+    round: 'Round',
     waiting: (p) => `${p.phaseName}: ${p.quorumSize} में से ${p.replyCount} जवाब`,
     backOff: 'बड़े ballot से हारा; रैंडम देर रुककर फिर कोशिश करेगा',
   },
   modelCard: {
     rounds:
-      'हर key का अपना Paxos (Lamport, “Paxos Made Simple”), Cassandra के lightweight transaction के चार राउंड में: Prepare, Read, Propose, Commit। हर राउंड majority का इंतज़ार करता है',
+      'हर key का अपना Paxos (Lamport, “Paxos Made Simple”), Cassandra के lightweight transaction के चार round में: Prepare, Read, Propose, Commit। हर round majority का इंतज़ार करता है',
     local: 'LOCAL_SERIAL: हर रीजन अपना अलग Paxos चलाता है; रीजनों के बीच last write wins चलता है',
     empty:
       'SERIAL read या decline हुआ पेमेंट पहले accept हो चुका proposal पूरा करता है, फिर ख़ाली proposal भेजता है (CASSANDRA-12126)',
@@ -69,6 +69,6 @@ export const paxos: PaxosWords = {
       'अगर proposal को सिर्फ़ minority accept करे, तो coordinator कोशिश छोड़ देता है, और नतीजा पता नहीं चलता',
     retries:
       'Proposal में हर क्लाइंट का आख़िरी नतीजा होता है, ताकि retry idempotent रहे; Cassandra में ऐसा नहीं होता',
-    leftOut: 'Cassandra का Paxos v2, जिसमें कम राउंड लगते हैं, और उन्हीं key पर साधारण write',
+    leftOut: 'Cassandra का Paxos v2, जिसमें कम round लगते हैं, और उन्हीं key पर साधारण write',
   },
 };

@@ -74,7 +74,7 @@ export const hi: AnswerMessages = {
     lost: (p) =>
       `${p.writerName} का ${rupees(p.amount)} का पेमेंट कन्फ़र्म हुआ था; ${p.repaired ? 'रिपेयर के बाद' : 'अब'} वह किसी replica के पास नहीं।`,
     wrongAmount: (p) =>
-      `${p.readerName} को ${rupees(p.valueShown)} दिखे, जबकि सही रकम ${rupees(p.balance)} है।`,
+      `${p.readerName} को ${rupees(p.valueShown)} दिखे, जबकि सही रक़म ${rupees(p.balance)} है।`,
     wrongDecline: (p) => `${p.readerName} का पेमेंट मना हुआ, जबकि ${rupees(p.balance)} काफ़ी थे।`,
     overdraft: (p) => `${p.readerName} ने ${rupees(p.balance)} के बैलेंस से ज़्यादा का पेमेंट कर दिया।`,
     thinAir: (p) => `${p.readerName} को ${rupees(p.valueShown)} दिखे, जबकि इतना बैलेंस कभी था ही नहीं।`,

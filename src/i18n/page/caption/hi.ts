@@ -12,7 +12,7 @@ export const hi: CaptionMessages = {
     race: 'Quorum कोई lock नहीं है।',
     anomalies: 'कुछ जवाब ग़लत मिले।',
     contended: 'Contention से रिक्वेस्ट timeout।',
-    overloaded: 'Overload: रिक्वेस्ट मना हो रही हैं।',
+    overloaded: 'ओवरलोड: रिक्वेस्ट मना हो रही हैं।',
     rareHeartbeats: 'Heartbeat का अंतराल बहुत लंबा है।',
     partition: 'नेटवर्क कट गया है।',
     balances: (p) => `एक वॉलेट, ${inWords(p.balanceCount)} बैलेंस।`,

@@ -52,7 +52,7 @@ export const hi: ControlMessages = {
     restored: 'सब वहीं है जहाँ छोड़ा था।',
     stopped: 'रोक दिया: रन वैसा ही है जैसा था।',
     newSeed: (p) => `Seed ${p.seed} · नया रन`,
-    heldCode: 'उस रन का अपना protocol है, JavaScript में लिखा हुआ। वह sandbox में चलता है।',
+    heldCode: 'उस रन का अपना प्रोटोकॉल है, JavaScript में लिखा हुआ। वह sandbox में चलता है।',
     runFailed: 'उस रन में इंजन क्रैश हो गया, इसलिए वह दिख नहीं सकता। पिछला रन वापस है, रुका हुआ।',
     runFailedFresh: 'उस रन में इंजन क्रैश हो गया, इसलिए वह दिख नहीं सकता। यह नया रन है, रुका हुआ।',
     workerReplaced: 'इंजन चुप हो गया था। रीस्टार्ट करके इसी पल तक फिर चलाया गया।',

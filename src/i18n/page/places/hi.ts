@@ -219,7 +219,7 @@ export const hi: PlaceMessages = {
     legend: 'निशान',
     faults: 'गड़बड़ियाँ',
     clients: (p) =>
-      `${p.place} पर ${p.clients} client। पिछली requests: ${p.answered} का जवाब मिला, ${p.refused} मना, ${p.timedOut} timeout`,
+      `${p.place} पर ${p.clients} क्लाइंट। पिछली रिक्वेस्ट: ${p.answered} का जवाब मिला, ${p.refused} मना, ${p.timedOut} timeout`,
     queue: (p) => `${p.place} पर queue: ${p.length}`,
     queueBrief: (p) => `queue में ${p.length}`,
     silent: (p) => `${p.replicaCount} replica चुप`,

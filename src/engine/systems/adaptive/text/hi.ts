@@ -8,7 +8,7 @@ export const text = {
   setting:
     'दामों की नौ कॉपियाँ हैं, हर शहर में तीन। ज़्यादा कॉपियों से पूछना सुरक्षित है, पर काम बढ़ाता है। आधे ग्राहक मुंबई में हैं।',
   answer: 'हाँ, जब जवाब देर से आएँ। पर सिर्फ़ वहाँ, जहाँ पुराने डेटा से ख़ास नुक़सान न हो।',
-  prediction: 'कोई केबल नहीं कटी। रश में हर request 9 में से 5 कॉपियों से पूछती है। क्या होगा?',
+  prediction: 'कोई केबल नहीं कटी। रश में हर रिक्वेस्ट 9 में से 5 कॉपियों से पूछती है। क्या होगा?',
   'prediction.1': 'कुछ को पुराना दाम दिखेगा',
   'prediction.2': 'सबको सही दाम मिलेगा',
   'prediction.3': 'कुछ को मना या timeout',
@@ -55,7 +55,7 @@ export const text = {
   'mechanism.one.ok': 'ताज़ा जवाब',
   'mechanism.one.stale': 'stale read',
   'mechanism.peak.summary': 'लोड बढ़े, तो सर्वर कम कॉपियों से पूछता है।',
-  'mechanism.one-way.title': 'दिल्ली के मैसेज रुकने के बाद की requests',
+  'mechanism.one-way.title': 'दिल्ली के मैसेज रुकने के बाद की रिक्वेस्ट',
   'end.changes':
     'Level {changes} बार बदला: {needless} बार बेवजह, और {late} बार देर से। Policy के साथ availability {answered} रही और {stale} stale read हुए; हमेशा QUORUM पर {quorum-answered} और {quorum-stale}।',
   'end.no-change': 'अब तक किसी replica ने अपना level नहीं बदला। Stale read: {stale}।',
@@ -93,7 +93,7 @@ export const text = {
   'variant.peak-no-hold': 'peak, बिना hold time',
   'variant.storm': '30 s का तूफ़ान',
   'variant.storm-datagrams': 'तूफ़ान, बिना retransmission',
-  'variant.mixed': 'मुंबई ONE पर लिखता है, बाकी QUORUM पर पढ़ते हैं',
+  'variant.mixed': 'मुंबई ONE पर लिखता है, बाक़ी QUORUM पर पढ़ते हैं',
   'variant.mixed-storm': 'मुंबई ONE पर लिखता है, बिना retransmission के तूफ़ान में',
   'variant.one-way': 'दिल्ली के मैसेज खो जाते हैं',
   'variant.one-way-slow': 'दिल्ली के मैसेज खो जाते हैं, जाँच हर 5 s',

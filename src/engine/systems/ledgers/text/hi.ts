@@ -25,7 +25,7 @@ export const text = {
   'try.chain.2': 'दो chain (fork) बनीं। ऊपर 5 block जुड़ने पर दोनों पेमेंट कन्फ़र्म हुए।',
   'try.chain.rule': 'लंबी chain रहती है, छोटी रद्द होती है।',
   'end.chain': 'क़ीमत: उसके साथ {undone} कन्फ़र्म पेमेंट भी गया।',
-  'try.deeper': 'चेन, लंबा इंतज़ार',
+  'try.deeper': 'Chain, लंबा इंतज़ार',
   'try.deeper.next': 'ज़्यादा देर रुकिए',
   'try.deeper.2': 'अब ऊपर 11 block चाहिए। फिर भी दोनों पेमेंट कन्फ़र्म हो गए।',
   'try.deeper.rule': 'नेटवर्क देर तक कटा रहे, तो रुकना बेकार है।',

@@ -1,9 +1,9 @@
 export const text = {
   name: 'लाइक और सीटें',
   summary:
-    'तीन शहर CRDT, यानी मर्ज होने वाला डेटा, शेयर करते हैं: लाइक का काउंटर, शॉपिंग लिस्ट और एक पेज। Network partition में भी हर replica write लेता है, और रिपेयर के बाद सब converge करते हैं, यानी एक जैसे हो जाते हैं। पर इससे एक सीट का दो बार बिकना नहीं रुकता।',
+    'तीन शहर CRDT, यानी merge होने वाला डेटा, शेयर करते हैं: लाइक का काउंटर, शॉपिंग लिस्ट और एक पेज। Network partition में भी हर replica write लेता है, और रिपेयर के बाद सब converge करते हैं, यानी एक जैसे हो जाते हैं। पर इससे एक सीट का दो बार बिकना नहीं रुकता।',
   about: 'तीन शहर अलग-अलग लाइक गिनें, तो जोड़ सही आएगा?',
-  why: 'जवाब ज़रूर मिलता है, और कोई लाइक नहीं खोता: हर replica की गिनती बाद में मर्ज होती है।',
+  why: 'जवाब ज़रूर मिलता है, और कोई लाइक नहीं खोता: हर replica की गिनती बाद में merge होती है।',
   question: 'तीन शहर अलग-अलग लाइक गिनें, तो जोड़ सही आएगा?',
   setting:
     'हर शहर के पास पोस्ट की गिनती की अपनी कॉपी (replica) है। Partition में बीच की केबल कट जाती हैं, पर लाइक आते रहते हैं।',
@@ -12,7 +12,7 @@ export const text = {
   'prediction.1': 'एक भी नहीं',
   'prediction.2': '50 से कम',
   'prediction.3': '50 या ज़्यादा',
-  cap: 'मर्ज होने वाला डेटा partition में भी जवाब देता है (AP), और बाद में सब कॉपी मिल जाती हैं। यह convergence है, CAP की consistency नहीं, क्योंकि बीच में read पुराने थे।',
+  cap: 'Merge होने वाला डेटा partition में भी जवाब देता है (AP), और बाद में सब कॉपी मिल जाती हैं। यह convergence है, CAP की consistency नहीं, क्योंकि बीच में read पुराने थे।',
   'chapter.likes': 'लाइक',
   'chapter.seats': 'सीटें',
   'chapter.seats.question': 'लाइक तो जुड़ गए। क्या 90 सीटें भी ऐसे बिकेंगी?',
@@ -119,8 +119,8 @@ export const text = {
   'claim.likes-lost': 'PN-Counter: कन्फ़र्म हुए लाइक जो आख़िर में खो गए',
   'claim.likes-lost-lww': 'वही गिनती, last write wins के साथ',
   'claim.list-kept': 'OR-Set: रिपेयर के बाद कितने replica की लिस्ट में दीये और लैंप हैं, मिठाई नहीं',
-  'claim.list-versions': 'Siblings: रिपेयर के बाद लता को लिस्ट के कितने वर्शन दिखते हैं',
-  'claim.list-back': 'Siblings: जब लता ने हर वर्शन की सब चीज़ें रखीं, तो कितने replica में मिठाई लौट आई',
+  'claim.list-versions': 'Siblings: रिपेयर के बाद लता को लिस्ट के कितने version दिखते हैं',
+  'claim.list-back': 'Siblings: जब लता ने हर version की सब चीज़ें रखीं, तो कितने replica में मिठाई लौट आई',
   'claim.page-whole': 'Sequence CRDT: कितने replica के पेज पर तीनों शब्द पूरे हैं, एक ही क्रम में',
   'claim.page-backwards': 'वही गिनती, अगर हर शब्द आख़िरी अक्षर से उल्टा लिखा जाए',
   'claim.seats-left': 'Partition में तीनों शहरों की बिक्री के बाद 90 में से बची सीटें',

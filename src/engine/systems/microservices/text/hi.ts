@@ -85,7 +85,7 @@ export const text = {
   'slider.first.save': 'पहले ऑर्डर',
   'slider.first.charge': 'पहले पैसे',
   'slider.first.charge.gloss':
-    'उलटा dual write: पहले पैसे कटते हैं, फिर ऑर्डर दर्ज करने की एक ही कोशिश होती है।',
+    'उल्टा dual write: पहले पैसे कटते हैं, फिर ऑर्डर दर्ज करने की एक ही कोशिश होती है।',
   'reading.orders': 'ऑर्डर',
   'reading.lunches': 'लंच बने',
   'reading.unanswered.scope': 'ऑर्डर',

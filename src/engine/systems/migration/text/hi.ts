@@ -85,7 +85,7 @@ export const text = {
   'reading.only-old': 'रुपये जो सिर्फ़ पुराने डेटाबेस में कटे',
   'reading.lag': 'Replication lag',
   'reading.slowest': 'सबसे धीमा जवाब',
-  'reading.held': 'Cut-over पर रोकी गई request',
+  'reading.held': 'Cut-over पर रोकी गई रिक्वेस्ट',
   'reading.last-answered': 'पिछले 10 s की availability',
   'claim.calm-stop-and-copy-reopened-lost': 'Dump और restore: लौटने पर खोए पेमेंट',
   'claim.calm-in-place-back-lost': 'In place: लौटने के बाद खोए पेमेंट',

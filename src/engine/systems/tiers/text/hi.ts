@@ -6,13 +6,13 @@ export const text = {
   why: 'Read और write दोनों QUORUM पर हों, तो हर read को आख़िरी कन्फ़र्म भाव मिलता है।',
   question: 'मेट्रो, शहर और गाँव में एक ही भाव चलता है। इंतज़ार कौन करेगा?',
   setting:
-    'तीनों के पास प्याज़ के भाव की अपनी कॉपी (replica) है। Request तीन में से दो (QUORUM) से पूछती है, या सिर्फ़ एक (ONE) से। गाँव की केबल छोटी पर धीमी है।',
+    'तीनों के पास प्याज़ के भाव की अपनी कॉपी (replica) है। रिक्वेस्ट तीन में से दो (QUORUM) से पूछती है, या सिर्फ़ एक (ONE) से। गाँव की केबल छोटी पर धीमी है।',
   answer: 'जो बहुमत से दूर है, उसे रुकना पड़ता है या जवाब नहीं मिलता। ONE से भाव पुराना मिल सकता है।',
-  prediction: 'हर request को तीन में से दो replica चाहिए। आम तौर पर 200 ms से ज़्यादा कौन रुकेगा?',
+  prediction: 'हर रिक्वेस्ट को तीन में से दो replica चाहिए। आम तौर पर 200 ms से ज़्यादा कौन रुकेगा?',
   'prediction.1': 'सिर्फ़ गाँव',
   'prediction.2': 'गाँव और मेट्रो दोनों',
   'prediction.3': 'दोनों में से कोई नहीं',
-  cap: 'Partition में कम replica वाला हिस्सा QUORUM की request मना करता है। ONE अपनी कॉपी से जवाब देता है। Partition न हो, तो तेज़ जवाब और ताज़ा डेटा में से चुनना पड़ता है (PACELC)।',
+  cap: 'Partition में कम replica वाला हिस्सा QUORUM की रिक्वेस्ट मना करता है। ONE अपनी कॉपी से जवाब देता है। Partition न हो, तो तेज़ जवाब और ताज़ा डेटा में से चुनना पड़ता है (PACELC)।',
   'chapter.dry': 'सूखा मौसम',
   'chapter.monsoon': 'मानसून',
   'chapter.monsoon.question': 'मानसून में केबल कटती हैं। भाव किसे नहीं मिलेगा?',
@@ -20,7 +20,7 @@ export const text = {
   'try.quorum': 'सबको QUORUM',
   'try.monsoon-quorum': 'सबको QUORUM',
   'try.quorum.next': 'मंडी खोलिए',
-  'try.quorum.1': 'QUORUM: request को तीन में से दो replicas चाहिए।',
+  'try.quorum.1': 'QUORUM: रिक्वेस्ट को तीन में से दो replicas चाहिए।',
   'try.quorum.2': 'मेट्रो और शहर अच्छी केबल पर एक दूसरे से पूछते हैं।',
   'try.quorum.3': 'गाँव धीमी केबल पर शहर से पूछता है।',
   'try.quorum.rule': 'गाँव अपनी धीमी केबल का इंतज़ार करता है।',
@@ -98,6 +98,6 @@ export const text = {
   'place.metro-side': 'मेट्रो की तरफ़',
 
   'mechanism.title': 'भाव देखने में आम तौर पर कितना समय लगा',
-  'mechanism.monsoon.title': 'बारिश के दौरान की requests',
+  'mechanism.monsoon.title': 'बारिश के दौरान की रिक्वेस्ट',
   'policy.town': 'reads पर ONE',
 };

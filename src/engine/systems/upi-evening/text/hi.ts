@@ -83,7 +83,7 @@ export const text = {
   'claim.two-phase-doubt': '2PC: कटे हुए बैंक में अटके (in doubt) पेमेंट',
   'claim.lost-saga-money': 'Saga और compensation, अगर सिर्फ़ जवाब खोएँ: रुपये जो बन गए या ग़ायब हुए',
   'claim.lost-two-phase-money': '2PC, अगर सिर्फ़ जवाब खोएँ: रुपये जो बन गए या ग़ायब हुए',
-  'claim.slow-given-back': 'एक बैंक हर सेकंड पाँच एंट्री करता है: पेमेंट जो कटकर लौट आए',
+  'claim.slow-given-back': 'एक बैंक हर सेकंड पाँच entry करता है: पेमेंट जो कटकर लौट आए',
   'claim.limit-given-back': 'वही गिनती, अगर स्विच पर हर सेकंड चार की rate limit हो',
   ...shared,
 };

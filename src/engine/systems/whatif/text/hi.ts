@@ -3,7 +3,7 @@ export const text = {
   about: 'तूफ़ान में दिल्ली की केबल कट गईं। क्या तेज़ नेटवर्क काम आएगा?',
   summary:
     'तीन शहरों में साठ लोग 30 वॉलेट चलाते हैं। नेटवर्क की देरी घटाकर शून्य कीजिए, CP में भी और AP में भी। 10 s पर तूफ़ान दिल्ली को काट देता है। रफ़्तार से latency घटती है, partition का असर नहीं।',
-  why: 'नेटवर्क कितना भी तेज़ हो, एक ही पैसा दो बार खर्च नहीं होना चाहिए।',
+  why: 'नेटवर्क कितना भी तेज़ हो, एक ही पैसा दो बार ख़र्च नहीं होना चाहिए।',
   'end.violations':
     'पेमेंट में {payment-p50} लगते हैं, और checker को {violations} violation मिले। रफ़्तार से AP consistent नहीं बनता।',
   'end.south': 'मुंबई और बेंगलुरु में {south-unanswered|named}। दिल्ली में {delhi-unanswered|named}।',
@@ -141,14 +141,14 @@ export const text = {
   'claim.radio-stale': '6G, AP, बिना partition: stale reads',
   'claim.nothing-stale': 'बिना देरी का नेटवर्क, AP, बिना partition: stale reads',
   'claim.today-cp-delhi': '4G, CP, दिल्ली 20 s अलग: दिल्ली में availability',
-  'claim.today-cp-unanswered': '4G, CP, दिल्ली 20 s अलग: दिल्ली की requests जो मना हुईं या time out हुईं',
+  'claim.today-cp-unanswered': '4G, CP, दिल्ली 20 s अलग: दिल्ली की रिक्वेस्ट जो मना हुईं या time out हुईं',
   'claim.today-cp-violations': '4G, CP, दिल्ली 20 s अलग: violations',
   'claim.today-ap-answered': '4G, AP, दिल्ली 20 s अलग: availability',
   'claim.today-ap-violations': '4G, AP, दिल्ली 20 s अलग: violations',
   'claim.today-ap-converged': '4G, AP, partition के बाद: replicas converge नहीं हुए',
   'claim.nothing-cp-delhi': 'बिना देरी का नेटवर्क, CP, दिल्ली 20 s अलग: दिल्ली में availability',
   'claim.nothing-cp-unanswered':
-    'बिना देरी का नेटवर्क, CP, दिल्ली 20 s अलग: दिल्ली की requests जो मना हुईं या time out हुईं',
+    'बिना देरी का नेटवर्क, CP, दिल्ली 20 s अलग: दिल्ली की रिक्वेस्ट जो मना हुईं या time out हुईं',
   'claim.nothing-cp-violations': 'बिना देरी का नेटवर्क, CP, दिल्ली 20 s अलग: violations',
   'claim.nothing-ap-answered': 'बिना देरी का नेटवर्क, AP, दिल्ली 20 s अलग: availability',
   'claim.nothing-ap-violations': 'बिना देरी का नेटवर्क, AP, दिल्ली 20 s अलग: violations',
@@ -164,5 +164,5 @@ export const text = {
   'claim.tails-south': 'पट: मुंबई और बेंगलुरु में availability',
   'claim.tails-double-spends': 'पट: एक ही पैसा दो बार ख़र्च हुआ',
   'mechanism.title': 'तूफ़ान में हर शहर की आख़िरी रिक्वेस्ट',
-  'mechanism.storm.title': 'तूफ़ान में हर शहर की requests',
+  'mechanism.storm.title': 'तूफ़ान में हर शहर की रिक्वेस्ट',
 };

@@ -105,7 +105,7 @@ export const hi: PracticeMessages = {
   },
   quorum: {
     story: (p) => `नेटवर्क कटा हुआ है। ${p.reader} को बैलेंस देखना है, और ${p.payer} को पेमेंट करना है।`,
-    prompt: 'किसकी request पूरी होगी?',
+    prompt: 'किसकी रिक्वेस्ट पूरी होगी?',
     read: (p) =>
       `Read के लिए ${p.read} replica चाहिए, ${p.size < p.read ? 'पर' : 'और'} ${p.reader} के पास ${are(p.size)}।`,
     pay: (p) =>
