@@ -28,7 +28,7 @@ export const STARTER = `{ // Edit this file, then drop it on the page. See "Syst
   ],
   "text": { "en": {
     "name": "Today’s gold price", "question": "Delhi is cut off. Show an old price, or none?",
-    "reading.refused": "Reads unanswered", "reading.old": "Stale reads",
+    "reading.refused": "Reads refused or timed out", "reading.old": "Stale reads",
     "demo.refuse": "Show none (CP)", "demo.refuse.rule": "CP is never wrong, but not always there.",
     "demo.answer": "Show the old price (AP)", "demo.answer.rule": "AP always answers, but may be out of date.",
     "cut": "The cable to Delhi breaks.", "repaired": "The cable is repaired, and Delhi catches up.",

@@ -25,3 +25,16 @@ test.each([
       .toEqual(expect.arrayContaining(keysOf(CATALOGUES[file].en)));
   }
 });
+
+const sentencesOf = (node: unknown): string[] =>
+  typeof node === 'object' && node !== null
+    ? Object.values(node).flatMap(sentencesOf)
+    : [String(node).replaceAll(/\$\{[^}]*\}/g, '')];
+
+test('Decide and Operate use the scoreboard’s names for requests that failed', () => {
+  const sentences = Object.entries(CATALOGUES)
+    .filter(([file]) => /i18n\/(decide|operate)\//.test(file))
+    .flatMap(([, catalogue]) => sentencesOf(catalogue));
+  expect(sentences.length).toBeGreaterThan(1000);
+  expect(sentences.filter((one) => /unanswered|bina jawab|बिना जवाब/i.test(one))).toEqual([]);
+});

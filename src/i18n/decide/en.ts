@@ -89,10 +89,10 @@ export const en = {
     only: 'It is the only level here that meets these requirements.',
     mostAvailable: 'Of the levels that fit, it is the most available.',
     quickest: (p: P<'levels'>) =>
-      `Of the levels that fit, it ties with ${p.levels} on hours unanswered (within 20% or the noise), and is quicker.`,
+      `Of the levels that fit, it ties with ${p.levels} on hours unavailable (within 20% or the noise), and is quicker.`,
     costsLabel: 'What it costs',
     costs: (p: P<'hours' | 'p99'>) =>
-      `The worst city goes unanswered for ${p.hours} a year, and a write’s p99 with no failure is ${p.p99}.`,
+      `The worst city is unavailable for ${p.hours} a year, and a write’s p99 with no failure is ${p.p99}.`,
     forgone: (p: P<'level' | 'hours' | 'p99'>) =>
       `${p.level} has ${p.hours} and ${p.p99}, but not the guarantee.`,
     changesLabel: 'What would change it',
@@ -114,7 +114,7 @@ export const en = {
     tryDeadline: 'A longer deadline, or shorter round trips.',
     tryRaft: 'Raft was not compared, and may fit.',
     asQuick: (p: P<'levels'>) =>
-      `Of the levels that fit, it ties with ${p.levels} on hours unanswered (within 20% or the noise), and is no slower.`,
+      `Of the levels that fit, it ties with ${p.levels} on hours unavailable (within 20% or the noise), and is no slower.`,
     missesAlways: (p: P<'share'>) =>
       `Even with no failure, one city gets only ${p.share} of its answers in time.`,
     staleShare: (p: P<'stale' | 'of'>) => `${p.stale} of ${p.of}`,
@@ -147,7 +147,7 @@ export const en = {
     title: 'Why: three steps',
     level: 'Level',
     safe: '1. Strike out the unsafe, too slow or overloaded',
-    available: '2. Fewest hours a year unanswered, in the worst city',
+    available: '2. Fewest hours a year unavailable, in the worst city',
     quick: '3. If within 20% or the noise, the lower write p99',
     hours: (p: P<'hours'>) =>
       `Assumed for each year – ${p.hours}. Cities or pairs share these equally, but a storm hits all, and the slow replica is the leader or else in the busiest city. Brackets give the noise, without rare misses that no run showed.`,
@@ -184,7 +184,7 @@ export const en = {
     availability: 'availability in the worst city',
     p99: 'p99 of a write, or cities down',
     worstCity:
-      'Each percentage is the worst city’s alone; the others may keep working. A city that gets under half of its writes, or of its reads, is marked down, and judged by those alone. Hours are weighted by the unanswered share: 10 h at 40% count as 6 h.',
+      'Each percentage is the worst city’s alone; the others may keep working. A city that gets under half of its writes, or of its reads, is marked down, and judged by those alone. Hours are weighted by the share refused or timed out: 10 h at 40% count as 6 h.',
     down: (p: { cityCount: number }) => (p.cityCount === 1 ? '1 city down' : `${p.cityCount} down`),
     allDown: 'all down',
     whyLost: (p: { runCount: number }) =>
@@ -252,7 +252,7 @@ export const en = {
     pays: 'It pays for itself.',
     unclear: 'These runs cannot tell whether it pays for itself.',
     effect: (p: P<'level' | 'hours' | 'hoursNow' | 'p99' | 'p99Now'>) =>
-      `Under ${p.level}, the worst city would go unanswered for ${p.hours}, against ${p.hoursNow} today; a write’s p99 would be ${p.p99}, against ${p.p99Now}.`,
+      `Under ${p.level}, the worst city would be unavailable for ${p.hours}, against ${p.hoursNow} today; a write’s p99 would be ${p.p99}, against ${p.p99Now}.`,
     unpriced:
       'These amounts leave out the outage and the writes that it spares you when a site is lost.',
     assumed: (p: P<'trips'>) =>
@@ -316,7 +316,7 @@ export const en = {
   },
   rupees: {
     title: 'Rupees: what a year costs',
-    refused: 'Unanswered requests',
+    refused: 'Refused or timed out',
     lost: 'Lost writes',
     late: 'Late reversals',
     machines: 'Machines',
@@ -364,7 +364,7 @@ export const en = {
     prices: 'Prices',
     roundTrips: 'The last columns are round trips.',
     assumptions: 'Assumptions',
-    run: 'A run is up to 25 s, with the failure from 5 to 20 s. Availability and latency count from 8 s (under Raft, once elections have had time), and an unanswered request counts as infinitely late.',
+    run: 'A run is up to 25 s, with the failure from 5 to 20 s. Availability and latency count from 8 s (under Raft, once elections have had time), and a request that is refused or times out counts as infinitely late.',
     traffic: (p: P<'rate' | 'keyRate'> & { keyCount: number }) =>
       `A run has ${p.rate} requests a second, half of them writes, on ${plural(p.keyCount, 'key')} that all cities share: ${p.keyRate} a second for each key. Rupees and ceilings use your own rates.`,
     failures:

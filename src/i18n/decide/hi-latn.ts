@@ -83,10 +83,10 @@ export const hiLatn: DecideMessages = {
     only: 'Yahan sirf yahi level yeh sab shartein poori karta hai.',
     mostAvailable: 'Fit hone wale levels mein iski availability sabse zyada hai.',
     quickest: (p) =>
-      `Bina jawab ke ghanton mein yeh ${p.levels} ke barabar hai (fark 20% ya noise ke andar), aur zyada tez hai.`,
+      `Unavailable rehne ke ghanton mein yeh ${p.levels} ke barabar hai (fark 20% ya noise ke andar), aur zyada tez hai.`,
     costsLabel: 'Iski keemat',
     costs: (p) =>
-      `Sabse bure haal wale shehar ko saal mein ${p.hours} jawab nahi milta, aur bina failure ke write ka p99 ${p.p99} hai.`,
+      `Sabse bure haal wale shehar mein system saal mein ${p.hours} unavailable rehta hai, aur bina failure ke write ka p99 ${p.p99} hai.`,
     forgone: (p) => `${p.level} mein yeh ${p.hours} aur ${p.p99} hai, par guarantee nahi hai.`,
     changesLabel: 'Salaah kab badlegi',
     rival: (p) =>
@@ -108,7 +108,7 @@ export const hiLatn: DecideMessages = {
     tryDeadline: 'Jab deadline lambi ho, ya round trips chhote.',
     tryRaft: 'Raft tulna mein nahi tha; woh fit ho sakta hai.',
     asQuick: (p) =>
-      `Bina jawab ke ghanton mein yeh ${p.levels} ke barabar hai (fark 20% ya noise ke andar), aur dheema nahi hai.`,
+      `Unavailable rehne ke ghanton mein yeh ${p.levels} ke barabar hai (fark 20% ya noise ke andar), aur dheema nahi hai.`,
     missesAlways: (p) =>
       `Bina failure ke bhi ek shehar ko sirf ${p.share} jawab time par milte hain.`,
     staleShare: (p) => `${p.of} mein se ${p.stale}`,
@@ -140,7 +140,7 @@ export const hiLatn: DecideMessages = {
     title: 'Kyun: teen steps',
     level: 'Level',
     safe: '1. Jo unsafe, bahut slow ya overloaded hai, woh bahar',
-    available: '2. Sabse bure shehar mein, saal ke sabse kam ghante bina jawab',
+    available: '2. Sabse bure shehar mein, saal ke sabse kam ghante unavailable',
     quick: '3. Fark 20% ya noise tak ho toh write ka kam p99',
     hours: (p) =>
       `Har saal ke maane hue ghante – ${p.hours}. Yeh shehron ya jodiyon mein barabar bante hain, par toofan sab par aata hai, aur slow replica leader hota hai, warna sabse busy shehar ka koi replica. Bracket mein noise hai; jo chook kisi run mein nahi dikhi, woh ismein nahi hai.`,
@@ -177,7 +177,7 @@ export const hiLatn: DecideMessages = {
     availability: 'sabse bure shehar ki availability',
     p99: 'write ka p99, ya band shehar',
     worstCity:
-      'Har percentage sirf sabse bure shehar ka hai; baaki shehar chalte reh sakte hain. Kisi shehar mein aadhe se kam writes (ya reads) ko jawab mile, toh usko band dikhaya jaata hai, aur uska percentage sirf writes (ya reads) ka hota hai. Ghante usi ratio mein gine jaate hain jis mein jawab nahi mila: 40% par 10 ghante rahe, toh 6 ghante.',
+      'Har percentage sirf sabse bure shehar ka hai; baaki shehar chalte reh sakte hain. Kisi shehar mein aadhe se kam writes (ya reads) ko jawab mile, toh usko band dikhaya jaata hai, aur uska percentage sirf writes (ya reads) ka hota hai. Ghante usi ratio mein gine jaate hain jismein requests mana ya timeout hui: 40% par 10 ghante rahe, toh 6 ghante.',
     down: (p) => `${p.cityCount} city band`,
     allDown: 'sab band',
     whyLost: (p) =>
@@ -248,7 +248,7 @@ export const hiLatn: DecideMessages = {
     pays: 'Iska kharch nikal aata hai.',
     unclear: 'In runs se tay nahi hota ki iska kharch niklega ya nahi.',
     effect: (p) =>
-      `${p.level} mein sabse bure shehar ko ${p.hours} jawab nahi milega, jo abhi ${p.hoursNow} hai; write ka p99 ${p.p99} hoga, jo abhi ${p.p99Now} hai.`,
+      `${p.level} mein sabse bure shehar mein system ${p.hours} unavailable rahega, jo abhi ${p.hoursNow} hai; write ka p99 ${p.p99} hoga, jo abhi ${p.p99Now} hai.`,
     unpriced: 'Site jaane par yeh jo outage aur writes bachata hai, woh is hisaab mein nahi hain.',
     assumed: (p) =>
       `Witness poora replica hai, bas uske clients nahi hain. Maana hua: us tak round trip ${p.trips} hai, aur woh aur uske links baakiyon jitna hi fail hote hain.`,
@@ -311,7 +311,7 @@ export const hiLatn: DecideMessages = {
   },
   rupees: {
     title: 'Rupaye: saal bhar ka kharch',
-    refused: 'Bina jawab ki requests',
+    refused: 'Mana ya timeout',
     lost: 'Khoye writes',
     late: 'Der se hue reversals',
     machines: 'Machines',
@@ -358,7 +358,7 @@ export const hiLatn: DecideMessages = {
     prices: 'Keematein',
     roundTrips: 'Aakhri columns mein round trips hain.',
     assumptions: 'Kya maana gaya hai',
-    run: 'Ek run 25 s tak ka hai, aur failure 5 se 20 s tak. Availability aur latency 8 s se gini jaati hain (Raft mein election ka time dene ke baad), aur bina jawab ki request anant der ki maani jaati hai.',
+    run: 'Ek run 25 s tak ka hai, aur failure 5 se 20 s tak. Availability aur latency 8 s se gini jaati hain (Raft mein election ka time dene ke baad), aur mana ya timeout hui request anant der ki maani jaati hai.',
     traffic: (p) =>
       `Run mein har second ${p.rate} requests aati hain, aadhi writes. Sab shehar wahi ${count(p.keyCount)} key share karte hain: har key par har second ${p.keyRate}. Rupaye aur capacity aapke apne rates se hain.`,
     failures:

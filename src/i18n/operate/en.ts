@@ -43,11 +43,11 @@ export const en = {
     outage: 'A site gets no answers',
     splitBrain: 'Split brain: more than one primary',
     refusedWrites: 'Writes refused',
-    errors: 'Requests unanswered',
+    errors: 'Requests refused or timed out',
   },
   kpis: {
     withStalled: (p: { requestCount: number }) =>
-      `counting ${count(p.requestCount)} that stalled past the deadline as unanswered`,
+      `counting ${count(p.requestCount)} that stalled past the deadline as timed out`,
     withDown: (p: { requestCount: number }) =>
       `counting ${count(p.requestCount)} to a replica that was down`,
     title: 'KPIs',
@@ -107,7 +107,7 @@ export const en = {
     wrong: (p: { failedCount: number; requestCount: number }) =>
       `${count(p.failedCount)} of ${plural(p.requestCount, 'request')} went wrong.`,
     harm: (p: { unanswered: number; inconsistent: number }) =>
-      `${count(p.unanswered)} unanswered, ${count(p.inconsistent)} inconsistent`,
+      `${count(p.unanswered)} refused or timed out, ${count(p.inconsistent)} inconsistent`,
     mostly: (p: { causeName: string; description: string }) =>
       `The commonest cause is “${p.causeName}”. ${p.description}`,
     broken: (p: { guaranteeNames: string }) => `Guarantee broken: ${p.guaranteeNames}.`,
@@ -120,7 +120,7 @@ export const en = {
     total: 'All',
     span: (p: { startTime: string; endTime: string }) => `${p.startTime} to ${p.endTime}`,
     who: 'Who was hit',
-    whoHeads: ['Place', 'Unanswered', 'Inconsistent', 'Longest outage'],
+    whoHeads: ['Place', 'Refused or timed out', 'Inconsistent', 'Longest outage'],
     requests: (p: { requestCount: number }) => plural(p.requestCount, 'request'),
     timeline: 'Timeline',
     timelineHeads: ['Time', 'What happened'],
@@ -145,7 +145,7 @@ export const en = {
     asOf: (p: { simulatedUntil: string }) => `Rerun up to ${p.simulatedUntil}.`,
     without: { 'no-bug': 'Without the injected bug', 'no-takeover': 'Without the takeover' },
     unanswered: (p: { countBefore: number; countAfter: number }) =>
-      `unanswered ${count(p.countBefore)} → ${count(p.countAfter)}`,
+      `refused or timed out ${count(p.countBefore)} → ${count(p.countAfter)}`,
     inconsistent: (p: { countBefore: number; countAfter: number }) =>
       `inconsistent ${count(p.countBefore)} → ${count(p.countAfter)}`,
     but: 'but',
@@ -343,7 +343,7 @@ export const en = {
     start: 'Break my system',
     goals: { violation: 'A violation', 'lost-write': 'A lost write', outage: 'An outage' },
     outageMeans: (p: { durationText: string }) =>
-      `a client unanswered for ${p.durationText}, by cutting cables`,
+      `a client without an answer for ${p.durationText}, by cutting cables`,
     none: (p: { runCount: number }) =>
       `None in ${plural(p.runCount, 'run')}. That is evidence, not proof.`,
     searching: (p: { runCount: number }) => `None so far, in ${plural(p.runCount, 'run')}.`,

@@ -184,7 +184,7 @@ it('a linearizable run loses its green, in the line and the dashboard, once an i
   await ui.eventually(() => expect(verdict()).toHaveAttribute('data-grade', 'good'));
   skipToEnd(ui);
   await ui.eventually(() =>
-    expect(textAt('.story-figures [data-grade=bad]')).toContain('but Reads unanswered'),
+    expect(textAt('.story-figures [data-grade=bad]')).toContain('but Reads refused or timed out'),
   );
   expect(verdict()).toHaveAttribute('data-grade', 'none');
   click(/^Dashboard/);
