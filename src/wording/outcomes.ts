@@ -69,7 +69,7 @@ export function verdictsOf(
   { outcomes: { verdict: text } }: Messages,
   scenario: Scenario,
   metrics: Metrics,
-  { verdict }: Outcomes,
+  { verdict, lostWrite, atRisk }: Outcomes,
   { hasOtherBreach = false, isOrdered = false } = {},
 ): Verdicts {
   const { merges, isRegister } = focusOf(scenario);
@@ -86,6 +86,7 @@ export function verdictsOf(
     text: said,
   });
   const consistency = (): GradedText => {
+    if (verdict === 'lostWrite' && atRisk === lostWrite) return graded('bad', text.atRisk);
     if (isRegister) return graded(GRADES[verdict], text[verdict]);
     if (hasAnomaly) return graded('bad', text[verdict === 'lostWrite' ? 'lost' : verdict]);
     return graded('none', merges && !isOrdered ? text.notPromised : text.unchecked);
@@ -104,12 +105,13 @@ export function verdictsOf(
 export function anomalyText(
   words: Messages,
   scenario: Scenario,
-  { outcome, client, record, missedWrite, violation, witnesses = [] }: JudgedRequest,
+  { outcome, client, record, missedWrite, violation, isAtRisk, witnesses = [] }: JudgedRequest,
 ): string {
   const { verdict } = words;
   const nameOf = (index: number): string => personName(words, scenario.clients[index]?.id ?? '');
   const readerName = nameOf(client);
   if (!record) return '';
+  if (isAtRisk) return verdict.atRisk({ writerName: readerName });
   if (outcome === 'lostWrite')
     return verdict.lost({ writerName: readerName, amount: amountAsked(record), repaired: false });
   if (outcome === 'staleRead' && missedWrite) {

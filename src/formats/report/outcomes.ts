@@ -37,10 +37,15 @@ export function windowName(
 
 /** The kinds of anomaly that occurred. Their counts add up to `anomalies`. */
 export const anomalyParts = ({ outcomes: { count } }: OutcomeMessages, outcomes: OutcomeCounts) =>
-  ANOMALY_OUTCOMES.filter((figure) => outcomes[figure] > 0).map((figure) => ({
-    figure,
-    text: count[figure]({ count: outcomes[figure] }),
-  }));
+  ANOMALY_OUTCOMES.filter((figure) => outcomes[figure] > 0).map((figure) => {
+    const atRisk = figure === 'lostWrite' ? (outcomes.atRisk ?? 0) : 0;
+    const rest = outcomes[figure] - atRisk;
+    const parts = [
+      rest > 0 && count[figure]({ count: rest }),
+      atRisk > 0 && count.atRisk({ count: atRisk }),
+    ];
+    return { figure, text: parts.filter(Boolean).join(' + ') };
+  });
 
 /** "96 anomalies = 90 stale reads + 6 lost writes". */
 function anomalySum(words: OutcomeMessages, outcomes: OutcomeCounts): string {
@@ -49,10 +54,12 @@ function anomalySum(words: OutcomeMessages, outcomes: OutcomeCounts): string {
   return parts.length === 0 ? sum : `${sum} = ${parts.join(' + ')}`;
 }
 
+type Figure = Exclude<keyof OutcomeCounts, 'atRisk'>;
+
 const nonZero = (
   words: OutcomeMessages,
   outcomes: OutcomeCounts,
-  figures: readonly (keyof OutcomeCounts)[],
+  figures: readonly Figure[],
 ): string[] =>
   figures.flatMap((figure) =>
     outcomes[figure] > 0 ? words.outcomes.count[figure]({ count: outcomes[figure] }) : [],
@@ -60,7 +67,7 @@ const nonZero = (
 
 /** The settled requests and their outcomes, which add up. */
 export function outcomeSum(words: OutcomeMessages, outcomes: OutcomeCounts): string {
-  const aside = (figure: keyof OutcomeCounts): string =>
+  const aside = (figure: Figure): string =>
     nonZero(words, outcomes, [figure])
       .map((text) => ` (${text})`)
       .join('');

@@ -154,6 +154,13 @@ export class RequestJudge {
     return version === undefined ? undefined : history.operation(version);
   }
 
+  /** How many of `losses` a live replica still holds. Only a rollback is known before the write is erased. */
+  countAtRisk(losses: readonly LostWrite[]): number {
+    if (!losses.some(({ cause }) => cause === 'rollback')) return 0;
+    const held = this.source.measurer.writesAtRisk(losses);
+    return losses.filter(({ version }) => held.has(version)).length;
+  }
+
   describe(request: AnyRequest, isWaiting = false): JudgedRequest {
     const { client, op } = request;
     const record = isSent(request) ? request : null;
@@ -171,6 +178,7 @@ export class RequestJudge {
       wasReplicaDown: outcome !== 'waiting' && this.wasReplicaDown(request, outcome),
       ...(missedWrite && { missedWrite }),
       ...(lostWrite && { lostWrite }),
+      ...(lostWrite && this.countAtRisk([lostWrite]) > 0 && { isAtRisk: true }),
       ...(replacedBy && { replacedBy }),
       ...(violation && { violation }),
       ...(violation?.kind === 'backwards' && {

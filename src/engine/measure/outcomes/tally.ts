@@ -21,6 +21,7 @@ export class WindowTally {
   private readonly counts = { ...NO_COUNTS };
   private readonly latencies = new ExactQuantiles();
   private readonly anomaliesBySecond: number[] = [];
+  private readonly rolledBack: LostWrite[] = [];
   private lostWritesProcessed = 0;
   private retriedCount = 0;
   private repeats = 0;
@@ -58,6 +59,7 @@ export class WindowTally {
     );
     const repeats =
       this.repeats + waiting.filter((one) => this.failedTries.has(judge.firstTryOf(one))).length;
+    const atRisk = judge.countAtRisk(this.rolledBack);
     let known = 0;
     return {
       ...counts,
@@ -66,6 +68,7 @@ export class WindowTally {
       waiting: waiting.length,
       overdue: waiting.filter((request) => judge.isOverdue(request)).length,
       ...(hasWaitingSide && { hasWaitingSide }),
+      ...(atRisk > 0 && { atRisk }),
       ...(repeats > 0 && { repeats }),
       ...(foundAfter > 0 && { foundAfter }),
       window,
@@ -123,7 +126,8 @@ export class WindowTally {
     if (isAnswered) this.latencies.add(settledAt(request) - dueAt);
   }
 
-  private countLost(window: OutcomeWindow, { version, at }: LostWrite): void {
+  private countLost(window: OutcomeWindow, loss: LostWrite): void {
+    const { version, at, cause } = loss;
     const { judge, counts } = this;
     const write = judge.source.history.operation(version)!;
     if (!this.includesRequest(write)) return;
@@ -135,6 +139,7 @@ export class WindowTally {
     if (before) counts[before]--;
     else if (!isLaterLoss(judge, window, write)) return;
     counts.lostWrite++;
+    if (cause === 'rollback') this.rolledBack.push(loss);
     if (!before || !isAnomaly(before)) this.countAnomaly(window, at, isDue);
     this.considerExampleAnomaly(write, true);
   }

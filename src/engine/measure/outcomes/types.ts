@@ -63,6 +63,8 @@ export interface JudgedRequest {
   /** Set for a lost write and for an overwritten one. `replacedBy` is the write that took its place. */
   readonly lostWrite?: LostWrite;
   readonly replacedBy?: OperationRecord;
+  /** Set for a rolled-back write that a live replica still holds. */
+  readonly isAtRisk?: true;
   readonly violation?: FoundViolation;
   /** For a read that went backwards: the operations of its proof, among them the read that saw the newer value. */
   readonly witnesses?: readonly OperationRecord[];
@@ -82,6 +84,8 @@ export interface OutcomeCounts extends Readonly<Record<RequestOutcome, number>> 
   /** Queued and open requests, outside `requests`. `overdue` of them have waited beyond their client's deadline. */
   readonly waiting: number;
   readonly overdue: number;
+  /** Those of `lostWrite` that a live replica still holds. Absent if there are none. */
+  readonly atRisk?: number;
 }
 
 export interface Outcomes<Side = unknown> extends OutcomeCounts {

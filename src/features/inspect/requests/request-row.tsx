@@ -23,7 +23,11 @@ function useRequestText({ proofText, request }: Props, length: 'brief' | 'full')
   return {
     client: personName(words, scenario.clients[request.client]?.id ?? ''),
     asked: askedText(words, proofText, request),
-    outcome: <b data-outcome={request.outcome}>{proofText.requests.names[request.outcome]}</b>,
+    outcome: (
+      <b data-outcome={request.outcome}>
+        {proofText.requests.names[request.isAtRisk ? 'atRisk' : request.outcome]}
+      </b>
+    ),
     ...(length === 'brief'
       ? briefText(words, proofText, scenario, request)
       : {

@@ -180,13 +180,17 @@ function LostWriteText({
   const repaired = useApp(({ playhead }) =>
     interventions.some(({ kind, at }) => kind === 'heal' && at <= playhead),
   );
+  const isAtRisk = useApp(({ summary }) => {
+    const { atRisk, lostWrite } = outcomesIn(summary, true);
+    return atRisk === lostWrite;
+  });
   const writer = evidence.operations.get(lost.version);
   if (!writer) return null;
   return (
     <>
-      <h3>{strings.lost}</h3>
+      <h3>{isAtRisk ? strings.requests.names.atRisk : strings.lost}</h3>
       <p>
-        {evidence.words.verdict.lost({
+        {evidence.words.verdict[isAtRisk ? 'atRisk' : 'lost']({
           writerName: clientName(evidence, writer),
           amount: amountAsked(writer),
           repaired,

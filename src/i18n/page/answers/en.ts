@@ -101,6 +101,8 @@ export const en = {
     own: (p: { writerName: string }) => `${p.writerName} paid, looked again: the payment was gone.`,
     lost: (p: { writerName: string; amount: number; repaired: boolean }) =>
       `${p.writerName}’s ${rupees(p.amount)} was confirmed; ${p.repaired ? 'after the repair' : 'now'} no replica has it.`,
+    atRisk: (p: { writerName: string }) =>
+      `${p.writerName}’s write was confirmed, but is at risk: reconciling the replicas will erase it.`,
     wrongAmount: (p: { readerName: string; balance: number; valueShown: number }) =>
       `${p.readerName} was shown ${rupees(p.valueShown)}, where the right amount is ${rupees(p.balance)}.`,
     wrongDecline: (p: { readerName: string; balance: number }) =>

@@ -76,6 +76,8 @@ export const hiLatn: AnswerMessages = {
     own: (p) => `${p.writerName} ne pay kiya, phir balance dekha: payment gayab.`,
     lost: (p) =>
       `${p.writerName} ka ${rupees(p.amount)} ka payment confirm hua tha; ${p.repaired ? 'repair ke baad' : 'ab'} woh kisi replica ke paas nahi.`,
+    atRisk: (p) =>
+      `${p.writerName} ka write confirm hua, par khatre mein hai: replicas hisaab milayenge toh woh mit jaayega.`,
     wrongAmount: (p) =>
       `${p.readerName} ko ${rupees(p.valueShown)} dikhe, jabki sahi amount ${rupees(p.balance)} hai.`,
     wrongDecline: (p) =>

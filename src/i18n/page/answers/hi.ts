@@ -73,6 +73,8 @@ export const hi: AnswerMessages = {
     own: (p) => `${p.writerName} ने पेमेंट किया, फिर बैलेंस देखा: पेमेंट ग़ायब।`,
     lost: (p) =>
       `${p.writerName} का ${rupees(p.amount)} का पेमेंट कन्फ़र्म हुआ था; ${p.repaired ? 'रिपेयर के बाद' : 'अब'} वह किसी replica के पास नहीं।`,
+    atRisk: (p) =>
+      `${p.writerName} का write कन्फ़र्म हुआ, पर ख़तरे में है: replica हिसाब मिलाएँगे तो वह मिट जाएगा।`,
     wrongAmount: (p) =>
       `${p.readerName} को ${rupees(p.valueShown)} दिखे, जबकि सही रक़म ${rupees(p.balance)} है।`,
     wrongDecline: (p) => `${p.readerName} का पेमेंट मना हुआ, जबकि ${rupees(p.balance)} काफ़ी थे।`,

@@ -26,6 +26,7 @@ export const en = {
       notLinearizable: 'Not linearizable',
       lostWrite: 'Lost write, not yet read',
       lost: 'Writes lost',
+      atRisk: 'Writes at risk',
       noAnomaly: 'No anomaly here',
       unchecked: 'Not checked',
       notPromised: 'Not promised',
@@ -42,6 +43,7 @@ export const en = {
     result: {
       refused: 'refused',
       timedOut: 'timed out',
+      notSent: 'not sent',
       waiting: 'waiting',
       stale: 'stale reads',
       atRisk: 'at risk',

@@ -24,6 +24,7 @@ export const hiLatn: OutcomeMessages = {
       notLinearizable: 'Linearizable nahi',
       lostWrite: 'Lost write, abhi dikha nahi',
       lost: 'Writes kho gaye',
+      atRisk: 'Writes khatre mein',
       noAnomaly: 'Is dauran anomaly nahi',
       unchecked: 'Check nahi hua',
       notPromised: 'Vaada nahi hai',
@@ -39,6 +40,7 @@ export const hiLatn: OutcomeMessages = {
     result: {
       refused: 'mana',
       timedOut: 'timeout',
+      notSent: 'bheji hi nahi',
       waiting: 'intezaar mein',
       stale: 'stale reads',
       atRisk: 'khatre mein',

@@ -24,6 +24,7 @@ export const hi: OutcomeMessages = {
       notLinearizable: 'Linearizable नहीं',
       lostWrite: 'Lost write, अभी दिखा नहीं',
       lost: 'Write खो गए',
+      atRisk: 'Write ख़तरे में',
       noAnomaly: 'इस दौरान anomaly नहीं',
       unchecked: 'जाँच नहीं हुई',
       notPromised: 'वादा नहीं है',
@@ -39,6 +40,7 @@ export const hi: OutcomeMessages = {
     result: {
       refused: 'मना',
       timedOut: 'timeout',
+      notSent: 'भेजी ही नहीं',
       waiting: 'इंतज़ार में',
       stale: 'stale read',
       atRisk: 'ख़तरे में',

@@ -6,6 +6,7 @@ export const requests = {
     correct: 'No anomaly found',
     staleRead: 'Stale read',
     lostWrite: 'Lost write',
+    atRisk: 'At risk',
     otherAnomaly: 'Fits no single order',
     unchecked: 'Not checked',
     refused: 'Refused',

@@ -5,6 +5,7 @@ export const requests: typeof en = {
     correct: 'Koi anomaly nahi mili',
     staleRead: 'Stale read',
     lostWrite: 'Lost write',
+    atRisk: 'Khatre mein',
     otherAnomaly: 'Kisi order mein fit nahi',
     unchecked: 'Check nahi hua',
     refused: 'Mana hua',

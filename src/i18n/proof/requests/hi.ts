@@ -5,6 +5,7 @@ export const requests: typeof en = {
     correct: 'कोई anomaly नहीं मिली',
     staleRead: 'Stale read',
     lostWrite: 'Lost write',
+    atRisk: 'ख़तरे में',
     otherAnomaly: 'किसी क्रम में फ़िट नहीं',
     unchecked: 'जाँच नहीं हुई',
     refused: 'मना हुआ',
