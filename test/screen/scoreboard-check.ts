@@ -78,7 +78,9 @@ export function screenDisagreements(
     advance: (other, time) => other.runUntil(time),
   });
   const isOfCalls = simulation.flows && !mechanism?.lanes && (mechanism?.by ?? 'call') === 'call';
-  const isCounted = mechanism?.view === 'queue' || (mechanism?.view === 'lanes' && !isOfCalls);
+  const isCounted =
+    ['queue', 'values'].includes(mechanism?.view ?? '') ||
+    (mechanism?.view === 'lanes' && !isOfCalls);
   const snapshot = isCounted ? reader.read(simulation, { mechanism, service, key }) : null;
   const [said, counted] = [count(simulation.history), recount(simulation, simulation.history)];
   for (const result of ['refused', 'timedOut', 'waiting', 'stale', 'lost'] as const)

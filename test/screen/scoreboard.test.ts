@@ -10,6 +10,7 @@ import {
   PLACEHOLDER,
   builtInSystem,
   chaptersOf,
+  listRequests,
   loadText,
   planDemo,
   resultsCountedBy,
@@ -19,7 +20,10 @@ import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { en as essay } from '../../src/screen/essay/text/en.ts';
 import { laneSpan, requestsPerMark } from '../../src/views/mechanism/scales.ts';
 import { rowsOfPart } from '../../src/views/systems/part-rows.ts';
-import { answeredText } from '../../src/i18n/scoreboard.ts';
+import { allDue, answeredText } from '../../src/i18n/scoreboard.ts';
+import { anomalyParts } from '../../src/formats/report/outcomes.ts';
+import { en as page } from '../../src/i18n/en.ts';
+import { anomalyText, verdictsOf } from '../../src/wording/outcomes.ts';
 import { measureMetrics } from '../../src/worker/run/figures.ts';
 import { ISLAND, SECOND, partition, pay, runOf, simulated } from '../engine/runs.ts';
 import { sample } from '../tiers.ts';
@@ -119,6 +123,67 @@ describe('in the systems', { timeout: 300_000 }, () => {
     const system = builtInSystem(name);
     for (const { id } of chaptersOf(system)[0].demos)
       expect(rowsOfPart(sourceOf(system), id)).toEqual(rows);
+  });
+});
+
+/** The run, the readings and the picture at one step of a demo, counted from 1. */
+function stepOf(name, id, step) {
+  const system = builtInSystem(name);
+  const demo = system.tries.find((one) => one.id === id);
+  const { run, at, values } = planDemo({ ...sourceOf(system), demo, text: {} }).steps[step - 1];
+  const simulation = createSimulation(run, { chronicle: false });
+  simulation.runUntil(at);
+  const { snapshot } = screenDisagreements(simulation, demo.view, demo.mechanism);
+  const scenario = {
+    ...simulation.scenario,
+    shown: { ...simulation.scenario.shown, ...demo.view },
+  };
+  return { simulation, values, snapshot, scenario, metrics: measureMetrics(simulation, scenario) };
+}
+
+describe('a figure agrees with what stands beside it', { timeout: 60_000 }, () => {
+  test('an outage has no length until a request has met the fault', () => {
+    expect([1, 2].map((step) => stepOf('bank', 'async', step).values.rto)).toEqual([0, null]);
+    expect(stepOf('bank', 'majority', 2).values['rto-mumbai']).toBeNull();
+    expect(stepOf('bank', 'split-brain', 2).values['rto-mumbai']).toBe(0);
+  });
+
+  test('money that two-phase commit has set aside is on hold, and a debit is not', () => {
+    const money = (id) => stepOf('upi', id, 1).simulation.flows.seen('switch');
+    expect(money('two-phase')).toMatchObject({ inFlight: 300, onHold: 300 });
+    expect(money('pending')).toMatchObject({ inFlight: 300, onHold: 0 });
+  });
+
+  test.each(['again', 'same-id'])('the queue of “%s” has all of availability’s requests', (id) => {
+    const { snapshot, metrics } = stepOf('big-billion-days', id, 3);
+    const drawn = Object.values<number>(snapshot.counts).reduce((sum, n) => sum + n);
+    expect(drawn).toBe(allDue(metrics.outcomes).closed);
+  });
+
+  test.each(['everywhere', 'home'])('Mumbai’s board has the payment that “%s” tells of', (id) => {
+    const { snapshot } = stepOf('edge', id, 2);
+    const { value } = snapshot.replicas.find(({ host }) => host.includes('mumbai'));
+    expect(value.data).toBe(200);
+  });
+
+  test.each(Object.keys(WORDS))('in %s, the picture names the table’s part of it', async (id) => {
+    const text = await loadText('migration', id);
+    expect(text['mechanism.dual.summary']).toContain(text['reading.lost'].toLowerCase());
+  });
+
+  test.each([
+    [3, '286 at risk', /is at risk/],
+    [4, '286 lost writes', /no replica has it/],
+  ])('at step %i of a split brain, the dashboard says “%s”', (step, part, sentence) => {
+    const { simulation, scenario, metrics } = stepOf('bank', 'split-brain', step);
+    const outcomes = metrics.wholeRun;
+    expect(anomalyParts(page, outcomes).map(({ text }) => text)).toContain(part);
+    const [write] = listRequests(simulation, { figure: 'lostWrite' }).requests;
+    expect(anomalyText(page, scenario, write)).toMatch(sentence);
+    const unread = { ...outcomes, verdict: 'lostWrite' } as const;
+    expect(verdictsOf(page, scenario, metrics, unread).consistency.text).toMatch(
+      step === 3 ? /at risk/ : /lost/i,
+    );
   });
 });
 

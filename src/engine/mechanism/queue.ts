@@ -1,5 +1,6 @@
 /** Where the requests are: not sent yet, waiting, turned away or answered. */
 import type { OperationRecord } from '../history/history.ts';
+import type { UnsentRequest } from '../history/request-log.ts';
 import { SECOND, amountOf } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { evaluate } from '../reading/evaluate.ts';
@@ -18,6 +19,7 @@ const NO_REQUESTS = {
   refused: 0,
   breaker: 0,
   timedOut: 0,
+  notSent: 0,
   pending: 0,
   late: 0,
   ok: 0,
@@ -112,13 +114,12 @@ export function queueOf(source: MechanismSource, mechanism: QueueMechanism): Que
       matches(mechanism.client, one.id) &&
       mechanism.manual !== Boolean(one.workload),
   );
-  const queued = simulation.requests.queued.filter(
-    ({ client, op, dueAt }) =>
-      isSelected[client] &&
-      dueAt >= from &&
-      matches(mechanism.key, op.key) &&
-      matches(operation, op.f === 'read' ? 'read' : 'write'),
-  );
+  const isShown = ({ client, op, dueAt }: UnsentRequest) =>
+    isSelected[client] &&
+    dueAt >= from &&
+    matches(mechanism.key, op.key) &&
+    matches(operation, op.f === 'read' ? 'read' : 'write');
+  const queued = simulation.requests.queued.filter(isShown);
   const crowd = scenario.clients.flatMap(({ workload }, client) =>
     workload && isSelected[client] ? { ...workload, client } : [],
   );
@@ -127,6 +128,8 @@ export function queueOf(source: MechanismSource, mechanism: QueueMechanism): Que
     crowd.every(({ start, end = Infinity, gapMin, rush }) => !rush && end - start <= gapMin) &&
     scenario.services[source.service]!.retry?.id !== 'new';
   const counts = { ...NO_REQUESTS, waitingRoom: queued.length };
+  const { skipped } = simulation.requests.log;
+  for (let at = 0; at < skipped.length; at++) if (isShown(skipped.at(at)!)) counts.notSent++;
   // A retry under a new id is not another customer, so only the latest try counts.
   const latestTries = new Map(requests.map((one) => [simulation.firstTry(one.id) ?? one.id, one]));
   for (const one of latestTries.values()) counts[placeOf(one)]++;

@@ -10,6 +10,7 @@ const LABELS: Readonly<Record<Mechanism['view'], readonly string[]>> = {
     'refused',
     'breaker',
     'timedOut',
+    'notSent',
     'pending',
     'late',
     'ok',

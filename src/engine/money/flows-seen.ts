@@ -1,4 +1,5 @@
 /** A snapshot of a run's multi-step payments (flows) for the UI: latest operations, open calls and load. */
+import { accountOf } from '../datatypes/account/record.ts';
 import { calleeOf, paymentsOf } from '../datatypes/flow/record.ts';
 import { hasEnded } from '../datatypes/flow/table.ts';
 import type { FlowCall, FlowTable } from '../datatypes/flow/table.ts';
@@ -74,6 +75,8 @@ export interface FlowsSeen {
   readonly endedLate: { readonly ok: number; readonly other: number };
   /** Money debited but not yet credited. Null if the payments are not bank transfers, or a bank is down. */
   readonly inFlight: number | null;
+  /** The part of `inFlight` that two-phase commit has only set aside. */
+  readonly onHold: number;
 }
 
 function trailOf(
@@ -156,20 +159,25 @@ function linksOf(
   });
 }
 
+const NO_MONEY = { inFlight: null, onHold: 0 };
+
 function inFlightOf(
   { scenario }: Simulation,
   read: FlowState,
   links: readonly Link[],
-): number | null {
-  let sum = 0;
+): Pick<FlowsSeen, 'inFlight' | 'onHold'> {
+  let [sum, held] = [0, 0];
   for (const callee of new Set(links.map((link) => link.callee))) {
     for (const [key, first] of Object.entries(scenario.services[callee]!.initial)) {
       const content = read.newest(callee, key);
-      if (!content) return null;
+      if (!content) return NO_MONEY;
       sum += first - (content.data ?? 0);
+      for (const { fate, amount } of accountOf(content).postings)
+        if (fate === 'held' && amount < 0) held -= amount;
     }
   }
-  return sum;
+  // Once the payee's bank has committed, the payer's hold covers that credit.
+  return { inFlight: sum, onHold: Math.min(held, Math.max(0, sum)) };
 }
 
 /** Builds a snapshot of the multi-step payments that involve `service`, as coordinator or as participant. */
@@ -222,6 +230,6 @@ export function flowsSeen(simulation: Simulation, flows: Flows, service: string)
     checks: flows.checking(),
     pending: pending.map(({ client }) => client),
     endedLate: { ok, other: ends.length - ok },
-    inFlight: isTransfer ? inFlightOf(simulation, read, links) : null,
+    ...(isTransfer ? inFlightOf(simulation, read, links) : NO_MONEY),
   };
 }

@@ -1,9 +1,10 @@
 /** The measures of a failover: recovery point, recovery time, split brain and replication lag. */
+import { isServed } from '../measure/availability.ts';
 import { longestOutageOf } from '../measure/outages.ts';
 import { lagOf } from '../measure/replication.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { runningReplicas } from './replica-view.ts';
-import { matches, selectOperations } from './select.ts';
+import { matches, selectOperations, timeOf } from './select.ts';
 import type { Filter, MeasureParameters, ReadingResult } from './types.ts';
 
 export const FAILOVER_MEASURES = {
@@ -23,7 +24,14 @@ export const FAILOVER_MEASURES = {
         : one,
     );
     const { duration, unanswered } = longestOutageOf(requests);
-    const value = requests.length === 0 ? null : duration / 1000;
+    // Until a request sent since the fault has been answered, an outage may have begun without showing yet.
+    const faultAt = Math.min(timeOf('partition', run), timeOf('crash', run));
+    const isUntested =
+      duration === 0 &&
+      faultAt <= run.now &&
+      faultAt < timeOf(filter.to ?? Infinity, run) &&
+      !requests.some((one) => one.invokedAt >= faultAt && isServed(one));
+    const value = requests.length === 0 || isUntested ? null : duration / 1000;
     return { value, operations: unanswered.map(({ id }) => id) };
   },
 

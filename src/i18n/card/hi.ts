@@ -89,7 +89,7 @@ export const hi: CardMessages = {
       ],
       failures: [
         'पाँच replica कितनी ख़राबियाँ झेल सकते हैं?',
-        'Raft या Paxos में दो क्रैश: 2f + 1 replica f crash झेलते हैं। Commit और election को majority चाहिए, यानी तीन। कोई भी दो majority overlap करती हैं, इसलिए committed write नहीं खोता। अगर majority पूरे क्लस्टर की जगह सिर्फ़ पहुँच वाले replica में गिनी जाए, तो दोनों हिस्से leader चुन सकते हैं: यह split brain है। चार replica एक ही क्रैश झेलते हैं। Byzantine fault के लिए 3f + 1 चाहिए।',
+        'Raft या Paxos में दो क्रैश: 2f + 1 replica f क्रैश झेलते हैं। Commit और election को majority चाहिए, यानी तीन। कोई भी दो majority overlap करती हैं, इसलिए committed write नहीं खोता। अगर majority पूरे क्लस्टर की जगह सिर्फ़ पहुँच वाले replica में गिनी जाए, तो दोनों हिस्से leader चुन सकते हैं: यह split brain है। चार replica एक ही क्रैश झेलते हैं। Byzantine fault के लिए 3f + 1 चाहिए।',
       ],
       spanner: [
         'क्या Spanner, या परफ़ेक्ट नेटवर्क, CAP को हरा देता है?',

@@ -105,7 +105,8 @@ function moneyTags(
 ): DataTag[] {
   if (!flows) return [];
   const tags = new Map<string, DataTag>();
-  const { inFlight, unfinished } = flows;
+  const { unfinished } = flows;
+  const inFlight = (flows.inFlight ?? 0) - flows.onHold;
   if (inFlight && leader !== null) {
     const isOpen = unfinished.some((n) => n !== null && n > 0);
     const about = inFlight < 0 ? 'surplus' : isOpen ? 'inFlight' : 'missing';

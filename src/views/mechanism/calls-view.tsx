@@ -48,13 +48,15 @@ function timingOf({ operation, calls, heard, lateReply }: Trail, now: Micros) {
 }
 
 function Money({ labels, inFlight }: { readonly labels: Labels; readonly inFlight: number }) {
-  const { balanced, notCredited, notDebited } = labels.text.lanes;
+  const { balanced, onHold, notCredited, notDebited } = labels.text.lanes;
+  const held = useApp(({ summary }) => summary.flows?.onHold ?? 0);
+  const moved = inFlight - held;
   if (inFlight === 0) return balanced;
-  return (
-    <b data-tone={inFlight > 0 ? 'wait' : 'bad'}>
-      {(inFlight > 0 ? notCredited : notDebited)(rupees(Math.abs(inFlight)))}
-    </b>
-  );
+  const parts = [
+    held > 0 && onHold(rupees(held)),
+    moved !== 0 && (moved > 0 ? notCredited : notDebited)(rupees(Math.abs(moved))),
+  ];
+  return <b data-tone={inFlight > 0 ? 'wait' : 'bad'}>{parts.filter(Boolean).join('; ')}</b>;
 }
 
 const MAX_RETRIES = 4;

@@ -20,6 +20,7 @@ const STYLES: Readonly<Record<QueuePlace, MarkStyle>> = {
   refused: { shape: 'cross', tone: 'bad' },
   breaker: { shape: 'dash', tone: 'plain' },
   timedOut: { shape: 'ring', tone: 'bad' },
+  notSent: { shape: 'dash', tone: 'bad' },
   pending: { shape: 'ring', tone: 'wait' },
   late: { shape: 'box', tone: 'wait' },
   ok: { shape: 'tile', tone: 'ok' },
@@ -31,6 +32,7 @@ const TURNED_AWAY: readonly QueuePlace[] = [
   'refused',
   'breaker',
   'timedOut',
+  'notSent',
   'pending',
 ];
 const LEAST_BARS = 16;

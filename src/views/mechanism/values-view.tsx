@@ -87,7 +87,8 @@ function Side(props: {
   // An open bet is not given away.
   const isHidden = side.request?.result === 'atRisk' && !showsRefusals;
   const request = isHidden ? { ...side.request, result: 'ok' as const } : side.request;
-  const isRefusing = lacksQuorum && showsRefusals === true;
+  // A side that has said yes without one, as a shop's terminal may, is not refusing.
+  const isRefusing = lacksQuorum && showsRefusals === true && writes === 0;
   const isWithheld = (side.isUnavailable || isRefusing) && !isRepaired && shares.length === 0;
   // A phone's request speaks for itself, unless there were others like it.
   const problems = resultCounts(

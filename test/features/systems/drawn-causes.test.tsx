@@ -1,7 +1,7 @@
 /** What a demo's last screen still shows of its cause. */
 import { expect, it } from 'vitest';
 import { renderOpened } from '../../shell/render-app.tsx';
-import { skipToEnd, startDemo, textAt } from './story-page.ts';
+import { clickStep, skipToEnd, startDemo, textAt } from './story-page.ts';
 import { stubTaskWorkers } from '../../ports/task-workers.ts';
 
 stubTaskWorkers();
@@ -21,4 +21,12 @@ it.each([
   await startDemo(ui, demo);
   skipToEnd(ui);
   await ui.eventually(() => expect(textAt(selector).join()).toMatch(expected));
+});
+
+it('does not say that a side refuses beside the payment that it approved', async () => {
+  const ui = await renderOpened('paytm');
+  await startDemo(ui, 'card');
+  clickStep(ui, 1);
+  await ui.eventually(() => expect(textAt('.values-view').join()).toMatch(/Kabir/));
+  expect(textAt('.values-view').join()).not.toMatch(/refuses now/);
 });

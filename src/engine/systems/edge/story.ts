@@ -85,7 +85,9 @@ const payments = (strategy: string, result: Condition): Demo => ({
   mechanism: { view: 'values', id: 'paying' },
   steps: [
     { ...CUT, say: `try.${strategy}.1` },
-    { after: ms(3000), action: pays('ravi', 400), say: `try.${strategy}.2` },
+    { after: ms(3000), action: pays('ravi', 400) },
+    // By now Mumbai's board shows the payment too.
+    { after: ms(3500), say: `try.${strategy}.2` },
     { after: ms(7000), action: pays('asha', 300) },
     { when: [result], say: `try.${strategy}.3` },
   ],

@@ -130,7 +130,7 @@ export const STORY: SystemStory = {
     {
       ...payment(
         'two-phase',
-        on('try.two-phase.1', ['prepared', '>=', 1]),
+        on('try.two-phase.1', ['prepared', 'is', 2]),
         { ...on('try.two-phase.2', ['prepared', 'is', 2]), wait: ms(1000) },
         on('try.two-phase.3', ['payments', '>=', 1], ['prepared', 'is', 0]),
       ),

@@ -77,7 +77,7 @@ export const text = {
   'slider.machines.slow': 'Slow machines',
   'variant.calm': 'No fault',
   'variant.cut-before': 'Link cut for 10 s',
-  'reading.lost': 'Payments missing',
+  'reading.lost': 'Missing for good',
   'reading.lost.gloss':
     'Confirmed to a customer, and missing in the database that serves. Under dual writes: missing in the new one, so a cut-over would lose it.',
   'reading.outage': 'Longest outage',
@@ -122,7 +122,7 @@ export const text = {
   'mechanism.phases.lane.reads': 'Reads',
   'mechanism.dual.title': 'The payments that each database has',
   'mechanism.dual.legend': 'Numbers count confirmed payments',
-  'mechanism.dual.summary': '{lost} will never be copied: the app has given up on them.',
+  'mechanism.dual.summary': 'Of these, {lost} are missing for good: the app has given up.',
   'place.hyderabad': 'Hyderabad (new)',
   'place.hyderabad.short': 'Hyderabad (new)',
   'mechanism.follower': 'follower',

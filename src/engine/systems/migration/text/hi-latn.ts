@@ -80,7 +80,7 @@ export const text = {
   'slider.machines.slow': 'Dheemi machines',
   'variant.calm': 'Koi kharabi nahi',
   'variant.cut-before': 'Link 10 s kata',
-  'reading.lost': 'Gayab payments',
+  'reading.lost': 'Hamesha ke liye gayab',
   'reading.lost.gloss':
     'Customer ko confirm hue, par jawab dene wale database mein nahi hain. Dual writes mein: naye database mein nahi hain, isliye cut-over hota toh kho jaate.',
   'reading.outage': 'Sabse lamba outage',
@@ -125,7 +125,7 @@ export const text = {
   'mechanism.phases.lane.reads': 'Reads',
   'mechanism.dual.title': 'Kis database mein kaun se payments hain',
   'mechanism.dual.legend': 'Ginti confirmed payments ki hai',
-  'mechanism.dual.summary': '{lost} ab kabhi copy nahi honge: app ne koshish chhod di.',
+  'mechanism.dual.summary': 'Inmein se {lost} hamesha ke liye gayab hain: app ne koshish chhod di.',
   'place.hyderabad': 'Hyderabad (naya)',
   'place.hyderabad.short': 'Hyderabad (naya)',
   'mechanism.follower': 'follower',

@@ -75,7 +75,7 @@ export const text = {
   'slider.machines.slow': 'धीमी मशीनें',
   'variant.calm': 'कोई ख़राबी नहीं',
   'variant.cut-before': 'लिंक 10 s कटा',
-  'reading.lost': 'ग़ायब पेमेंट',
+  'reading.lost': 'हमेशा के लिए ग़ायब',
   'reading.lost.gloss':
     'ग्राहक को कन्फ़र्म हुए, पर जवाब देने वाले डेटाबेस में नहीं हैं। Dual writes में: नए डेटाबेस में नहीं हैं, इसलिए cut-over होता तो खो जाते।',
   'reading.outage': 'सबसे लंबा outage',
@@ -120,7 +120,7 @@ export const text = {
   'mechanism.phases.lane.reads': 'Read',
   'mechanism.dual.title': 'किस डेटाबेस में कौन से पेमेंट हैं',
   'mechanism.dual.legend': 'गिनती कन्फ़र्म पेमेंट की है',
-  'mechanism.dual.summary': '{lost} अब कभी कॉपी नहीं होंगे: ऐप ने कोशिश छोड़ दी।',
+  'mechanism.dual.summary': 'इनमें से {lost} हमेशा के लिए ग़ायब हैं: ऐप ने कोशिश छोड़ दी।',
   'place.hyderabad': 'हैदराबाद (नया)',
   'place.hyderabad.short': 'हैदराबाद (नया)',
   'mechanism.follower': 'follower',

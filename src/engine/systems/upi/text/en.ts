@@ -126,7 +126,7 @@ export const text = {
   'try.two-phase.gloss': 'two-phase commit',
   'try.two-phase.next': 'Ask both banks first',
   'try.two-phase.1': 'Both banks first prepare: they promise, but move nothing.',
-  'try.two-phase.2': 'Meera’s ₹300 is locked. Bengaluru’s “ready” is lost.',
+  'try.two-phase.2': 'Meera’s ₹300 is on hold. Bengaluru’s “ready” is lost.',
   'try.two-phase.3': 'Divya has nothing yet, so the switch calls it off.',
   'try.two-phase.rule': 'Until money moves, calling it off is safe.',
   'end.two-phase': 'No payment, but a timely “no” counts as available.',
