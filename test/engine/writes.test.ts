@@ -32,10 +32,10 @@ const quorums = (read: number, write: number) => [
 const inOrder = (...some: (Intervention | Intervention[])[]) =>
   some.flat().toSorted((a, b) => a.at - b.at);
 
-function readerOf(columns = 16) {
+function readerOf(columns = 16, hosts?: readonly string[]) {
   const refuse = () => expect.fail('the writes need no replay');
   const reader = new MechanismReader({ simulationAt: refuse, advance: refuse });
-  const mechanism = { view: 'log', by: 'write' } as const;
+  const mechanism = { view: 'log', by: 'write', ...(hosts && { hosts }) } as const;
   return (simulation: Simulation) =>
     reader.read(simulation, {
       mechanism,
@@ -260,6 +260,13 @@ describe('the writes of every replica', () => {
     // What the leader had committed before the cut is in the majority's snapshots.
     const before = snapshot.columns.find(({ cells }) => cells[0]?.state === 'confirmed')!;
     expect(before.cells.map((cell) => cell?.state)).toEqual(Array(5).fill('confirmed'));
+  });
+
+  it('are those of the chosen hosts, or of all replicas if none of those has one', () => {
+    const simulation = simulated(story('cp'), 3 * SECOND);
+    const rowsOf = (...hosts: string[]) => readerOf(9, hosts)(simulation).rows;
+    expect(rowsOf('bkc', 'elsewhere').map(({ host }) => host)).toEqual(['bkc']);
+    expect(rowsOf('elsewhere')).toHaveLength(5);
   });
 
   it('strike out one side’s writes at the repair, and bring them back at a seek', () => {

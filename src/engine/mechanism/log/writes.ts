@@ -61,7 +61,9 @@ export function writesOf(
     lost: positionsOf(losses.map(({ version }) => version)),
   });
 
-  const shown = byHost.filter(([host]) => hosts?.includes(host) !== false).slice(0, MAX_REPLICAS);
+  // A system's `hosts` may all be another service's than the one on display.
+  const wanted = byHost.filter(([host]) => hosts?.includes(host));
+  const shown = (wanted.length > 0 ? wanted : byHost).slice(0, MAX_REPLICAS);
   const ids = shown.map(([, { id }]) => id);
   return {
     view: 'writes',
