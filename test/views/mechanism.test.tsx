@@ -62,6 +62,8 @@ it('the log view names the lost write, and its counts add up', async () => {
     expect(view()).toHaveTextContent('2 confirmed = 1 copied to all + 1 lost'),
   );
   expect(within(view()).getAllByRole('row').at(-1)).toHaveTextContent(/^Discarded.*Asha.*1 lost/);
+  // The line at which the logs part is also announced.
+  expect(within(view()).getByRole('columnheader', { name: 'fork; 1' })).toBeInTheDocument();
 });
 
 it('the log view counts unanswered requests without a label for them', async () => {

@@ -58,15 +58,13 @@ export function CountGrid(props: {
     availableWidth,
     (...cell) => widthFor(lookOf(...cell)),
   );
-  const heads = columns.map(({ before, count }, at): GridColumn => ({
-    id: `${at}`,
-    name: count > 1 ? `${before + 1}–${before + count}` : `${before + 1}`,
-    width: widths[at]!,
-    ...(before === fork && {
-      mark: 'fork',
-      head: fork > 0 ? text.log.fork(fork) : text.log.forkAtStart,
-    }),
-  }));
+  const heads = columns.map(({ before, count }, at): GridColumn => {
+    const name = count > 1 ? `${before + 1}–${before + count}` : `${before + 1}`;
+    const column = { id: `${at}`, name, width: widths[at]! };
+    if (before !== fork) return column;
+    const head = fork > 0 ? text.log.fork(fork) : text.log.forkAtStart;
+    return { ...column, mark: 'fork', head, name: `${head}; ${name}` };
+  });
   const cellsOf = (row: number) =>
     runsIn(row).map((run): GridCell | null => {
       if (!run) return null;
