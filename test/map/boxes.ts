@@ -16,6 +16,7 @@ import type { LayoutKind, MapLayout, PresenterScale } from '../../src/map/render
 import type { MapModel, TagShape } from '../../src/map/render/map-model.ts';
 import { nodeBoxes, pinBox, withMovedClients } from '../../src/map/render/pins.ts';
 import * as plates from '../../src/map/render/plates.ts';
+import { badgeOf, casingOf } from '../../src/map/render/sign-box.ts';
 
 export interface MapFrame extends Size {
   readonly overlays?: readonly Rect[];
@@ -29,6 +30,8 @@ export interface Box {
   /** What the box names, and the things of that kind that it does not name. */
   readonly own?: readonly Rect[];
   readonly others?: readonly Rect[];
+  /** True if only its nearness tells which board it belongs to. */
+  readonly needsMargin?: boolean;
 }
 
 export function layoutOf(atlas: MapAtlas, model: MapModel, frame: MapFrame): MapLayout {
@@ -75,9 +78,16 @@ export function boxesOf(layout: MapLayout, whole: MapModel, tags: readonly TagSh
       );
     return { own, others };
   };
-  const label = (id: string, names: Pick<Box, 'own' | 'others'>): Box[] =>
+  const label = (id: string, names: Omit<Box, 'id' | 'rect'>): Box[] =>
     labels.has(id) ? [{ id, rect: labels.get(id)!.rect, ...names }] : [];
-  const replicas = [...layout.signs, ...boardNodes];
+  const badges = layout.signs.flatMap((sign) =>
+    badgeOf(sign, layout.unitPx).map((rect) => ({ host: sign.host, rect })),
+  );
+  const frames = layout.signs.map(({ host, rect }) => ({
+    host,
+    rect: casingOf(rect, layout.unitPx),
+  }));
+  const replicas = [...frames, ...boardNodes, ...badges];
   const subjects = { board: replicas, node: replicas, pin: pins, link: links, message: [] };
   return [
     ...layout.signs.map(({ host, rect }) => ({
@@ -93,14 +103,24 @@ export function boxesOf(layout: MapLayout, whole: MapModel, tags: readonly TagSh
       const isRack = hosts.every((host) => layout.offsetNodeIds.includes(host));
       return label(`side ${group}`, naming([...layout.signs, ...nodes], hosts, isRack));
     }),
-    ...shapes.titles.flatMap(({ host }) => label(`title ${host}`, naming(replicas, [host]))),
+    ...shapes.titles.flatMap(({ host }) =>
+      label(`title ${host}`, { ...naming(replicas, [host]), needsMargin: true }),
+    ),
     ...shapes.counters.flatMap(({ id, host }) => label(id, naming(nodes, [host], true))),
-    ...tags.flatMap(({ id, on, subject }) => label(`tag ${id}`, naming(subjects[on], [subject]))),
+    // A required tag takes the least bad place, which may lack the margin.
+    ...tags.flatMap(({ id, on, subject, isRequired }) =>
+      label(`tag ${id}`, {
+        ...naming(subjects[on], [subject]),
+        needsMargin: on === 'board' && !isRequired,
+      }),
+    ),
   ];
 }
 
 /** Differences of less than this many pixels cannot be seen. */
 const SLACK = 0.5;
+/** A label seems to belong to both of two boards, unless it is this many pixels nearer to one. */
+const CLEARLY = 9.5;
 
 export function faultsOf(layout: MapLayout, boxes: readonly Box[]): string[] {
   const viewport = { x: 0, y: 0, width: layout.width, height: layout.height };
@@ -108,19 +128,23 @@ export function faultsOf(layout: MapLayout, boxes: readonly Box[]): string[] {
     ...nodeBoxes(layout).map((rect, i) => ({ id: `node ${Object.keys(layout.nodes)[i]}`, rect })),
     ...layout.overlays.map((rect) => ({ id: 'a control', rect })),
   ];
-  return boxes.flatMap(({ id, rect, own = [], others = [] }, i) => {
+  const badges = layout.signs.flatMap((sign) =>
+    badgeOf(sign, layout.unitPx).map((rect) => ({ id: `badge ${sign.host}`, rect })),
+  );
+  return boxes.flatMap(({ id, rect, own = [], others = [], needsMargin }, i) => {
     const inner = grown(rect, -SLACK);
     const gapTo = (things: readonly Rect[]) =>
       Math.min(...things.map((thing) => gapBetween(thing, rect)));
     return [
       ...(contains(viewport, inner) ? [] : [`${id} leaves the map`]),
-      ...[...fixed, ...boxes.slice(0, i)]
+      ...[...fixed, ...(/^(board|pin) /.test(id) ? [] : badges), ...boxes.slice(0, i)]
         .filter((other) => overlaps(other.rect, inner))
         .map((other) => `${id} covers ${other.id}`),
-      // Tags measure from a board's frame, which is 3 px wide at most.
-      ...(own.length > 0 && gapTo(others) + (id.startsWith('t') ? 3 : SLACK) < gapTo(own)
+      ...(own.length > 0 && gapTo(others) + SLACK < gapTo(own)
         ? [`${id} is nearer to another`]
-        : []),
+        : needsMargin && gapTo(others) < gapTo(own) + CLEARLY
+          ? [`${id} stands between two boards`]
+          : []),
     ];
   });
 }

@@ -70,6 +70,9 @@ const FRAMES = {
   // A phone shows a scene's diagram instead of its map.
   scene: [frame(760, 296, [708, 244]), projected(frame(717, 344, [665, 292]))],
   system: [
+    // A long title or scoreboard leaves a phone's map less room.
+    frame(360, 132),
+    frame(360, 152),
     frame(360, 214, [284, 0, 76]),
     frame(760, 396, [676, 344, 76]),
     projected(frame(640, 444, [538, 392, 94])),
@@ -160,8 +163,11 @@ async function mapOf(
   return { layout, model, tags };
 }
 
+/** Demos whose boards stand so close on a phone that CI always checks them there. */
+const CROWDED = ['irctc quota', 'adaptive blind', 'tiers monsoon-five'];
+
 /** In CI the screens and languages take turns, one for each moment. */
-async function faultsAt(moments: readonly Moment[], turn: number): Promise<string[]> {
+async function faultsAt(moments: readonly Moment[], turn: number | 'phones'): Promise<string[]> {
   const faults: string[] = [];
   let simulation: Simulation | undefined;
   for (const [index, moment] of moments.entries()) {
@@ -171,7 +177,10 @@ async function faultsAt(moments: readonly Moment[], turn: number): Promise<strin
     const views = (['en', 'hi'] as const).flatMap((language) =>
       FRAMES[moment.screen].map((map) => ({ map, language })),
     );
-    for (const { map, language } of sample(views, (_, i) => i === (turn + index) % views.length)) {
+    const picked = sample(views, ({ map }, i) =>
+      turn === 'phones' ? map.width <= 360 : i === (turn + index) % views.length,
+    );
+    for (const { map, language } of picked) {
       const { layout, model, tags } = await mapOf(moment, now, map, language);
       const boxes = boxesOf(layout, model, tags);
       // Leaving a label out would be the easy way to cover nothing.
@@ -232,8 +241,9 @@ describe('no box on the map covers another or a replica, and each is nearest to 
     },
   );
 
-  for (const [turn, system] of BUILT_IN_SYSTEMS.entries())
-    test.each(sample(system.tries ?? [], (_, index) => index === 0))(
+  for (const [turn, system] of BUILT_IN_SYSTEMS.entries()) {
+    const isCrowded = ({ id }: { id: string }) => CROWDED.includes(`${system.scenario.name} ${id}`);
+    test.each(sample(system.tries ?? [], (demo, index) => index === 0 || isCrowded(demo)))(
       `in the system ${system.scenario.name}, demo $id`,
       async (whole) => {
         // Simulating takes most of the time, so CI stops early.
@@ -265,9 +275,10 @@ describe('no box on the map covers another or a replica, and each is nearest to 
           storyMap,
         }));
         expect(moments).not.toEqual([]);
-        expect(await faultsAt(moments, turn)).toEqual([]);
+        expect(await faultsAt(moments, isCrowded(demo) ? 'phones' : turn)).toEqual([]);
       },
     );
+  }
 
   test.each(['mumbai', 'india'])('under faults drawn on %s', async (scenario) => {
     const { hosts, fibres, cuts, clients } = valueOf(resolveScenario(runOf({ scenario })));

@@ -1,7 +1,7 @@
 import type { SignModel } from '../render/map-model.ts';
-import { grown } from '../render/geometry.ts';
+import { centreOf, grown } from '../render/geometry.ts';
 import { ageLine, letterIn } from '../render/age-line.ts';
-import { FLAG_ROOM, casingOf, focusRingOf, lampsWidth } from '../render/sign-box.ts';
+import { FLAG_ROOM, badgeOf, casingOf, focusRingOf, lampsWidth } from '../render/sign-box.ts';
 import type { MapLayout, SignBox } from '../render/layout.ts';
 import { CELL, flapCellCount, piecesOf } from '../render/flap.ts';
 import { textWidth } from '../render/text-width.ts';
@@ -93,7 +93,7 @@ function NamePlate({ box, sign, unitPx }: { box: SignBox; sign: SignModel; unitP
   const { x, y, width, height } = box.rect;
   const lamp = sign.statusLight;
   const shift = sign.isLeader || sign.isCandidate ? FLAG_ROOM * height - box.paddingLeft : 0;
-  const badge = { x: x + width + 0.15 * unitPx, y: y + 0.25 * unitPx };
+  const badge = centreOf(badgeOf(box, unitPx)[0]!);
   return (
     <g
       aria-hidden="true"

@@ -9,7 +9,7 @@ import { nodeBoxes, pinBox, pinButtonCentre } from './pins.ts';
 import { COST, beside, place } from './place.ts';
 import type { BoxRequest, PlacedBox } from './place.ts';
 import type * as Plates from './plates.ts';
-import { buttonCentre, casingOf } from './sign-box.ts';
+import { badgeOf, buttonCentre, casingOf } from './sign-box.ts';
 import { textWidth } from './text-width.ts';
 
 /** A request with the point that its label follows while the map is being zoomed. It defaults to `near`. */
@@ -55,15 +55,27 @@ export const tagSize = (text: string, type: number, iconWidth = 0): Size => ({
   height: TAG_HEIGHT * type,
 });
 
-/** Each board, and its node. */
-export type Boards = readonly { readonly host: string; readonly parts: readonly [Rect, Rect] }[];
+/** Each board, its node, and the room for its badge. That is kept free, so that no label moves with the light. */
+export type Boards = readonly {
+  readonly host: string;
+  readonly parts: readonly [Rect, Rect, ...Rect[]];
+}[];
+
+/** A label between two boards is read as either's, unless it is this many pixels nearer to one. */
+const MARGIN = 10;
 
 function onBoard(boards: Boards, host: string) {
   const own = boards.find((board) => board.host === host);
   const rivals = boards.flatMap((board) => (board === own ? [] : board.parts));
   if (!own) return null;
   const [board, node] = own.parts;
-  return { subject: own.parts, rivals, near: centreOf(board), anchor: centreOf(node) };
+  return {
+    subject: own.parts,
+    rivals,
+    margin: MARGIN,
+    near: centreOf(board),
+    anchor: centreOf(node),
+  };
 }
 
 function titleRequest(layout: MapLayout, boards: Boards, host: string, texts: readonly string[]) {
@@ -86,8 +98,6 @@ function titleRequest(layout: MapLayout, boards: Boards, host: string, texts: re
         ),
       reach: 0,
       gap: 1,
-      // A tab that all but touches another board would be read as that one's.
-      extraCost: (rect) => (at.rivals.some((one) => gapBetween(one, rect) < 3) ? COST.astray : 0),
     } satisfies LabelRequest)
   );
 }
@@ -110,7 +120,7 @@ function tagRequest(
   const common = { forms, isRequired, reach: 4, gap: 1 };
   if (on === 'board' || on === 'node') {
     const at = onBoard(boards, id);
-    if (at && on === 'node') return { ...common, ...at, near: at.anchor };
+    if (at && on === 'node') return { ...common, ...at, margin: 0, near: at.anchor };
     return at && { ...common, ...at, corners: beside(at.subject[0], 2) };
   }
   if (on === 'pin') {
@@ -168,9 +178,13 @@ export function placeLabels(
   plates: Pick<typeof Plates, 'sideRequest' | 'counterRequest'> | null,
 ): Labels {
   const { unitPx, signs, clients, cables } = layout;
-  const boards: Boards = signs.map(({ host, rect, connectorLine: [node] }) => ({
-    host,
-    parts: [casingOf(rect, unitPx), squareAround(node, 0)],
+  const boards: Boards = signs.map((sign) => ({
+    host: sign.host,
+    parts: [
+      casingOf(sign.rect, unitPx),
+      squareAround(sign.connectorLine[0], 0),
+      ...badgeOf(sign, unitPx),
+    ],
   }));
   const pins = clients.map(({ pin }) => pinBox(layout, pin));
   const tags = (isOnPin: boolean) =>
@@ -200,7 +214,7 @@ export function placeLabels(
     ...layout,
     obstacles: [
       ...layout.overlays,
-      ...boards.map(({ parts }) => parts[0]),
+      ...boards.flatMap(({ parts }) => parts.toSpliced(1, 1)),
       ...nodeBoxes(layout),
       ...pins,
     ],

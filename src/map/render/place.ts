@@ -35,6 +35,8 @@ export interface BoxRequest {
   /** What the box names. It stands no nearer to any of `rivals` than to this. */
   readonly subject: readonly Rect[];
   readonly rivals?: readonly Rect[];
+  /** How many pixels nearer to its subject it must be, if no line joins them. It would rather have twice as many. */
+  readonly margin?: number;
   /** A top left corner from the atlas, which the box leaves only if something is wrong there. */
   readonly home?: Point;
   /** The top left corners that look best, in order. */
@@ -57,7 +59,14 @@ export interface PlacedBox {
 }
 
 /** Each fault outweighs any number of lesser ones. For scale, a drawing unit further away costs `distance`. */
-export const COST = { covers: 1e8, astray: 1e6, blemish: 1e4, crossing: 40, distance: 5 };
+export const COST = {
+  covers: 1e8,
+  astray: 1e6,
+  blemish: 1e4,
+  doubt: 200,
+  crossing: 40,
+  distance: 5,
+};
 /** Spacing of the places that are tried, in drawing units. */
 const STEP = 0.5;
 /** Moving a box can free or spoil the place of an earlier one, so there are several passes. */
@@ -65,8 +74,18 @@ const ROUNDS = 3;
 
 const covering = (share: number): number => COST.covers * (1 + 10 * share);
 
-const gapTo = (things: readonly Rect[], rect: Rect): number =>
-  things.reduce((least, thing) => Math.min(least, gapBetween(thing, rect)), Infinity);
+/** The gap to the nearest of `things`, or `most` if all are further. */
+function gapTo(things: readonly Rect[], rect: Rect, most = Infinity): number {
+  const [right, bottom] = [rect.x + rect.width, rect.y + rect.height];
+  let least = most;
+  for (const thing of things) {
+    // A link has many points, and most are too far along one axis to need a square root.
+    if (thing.x - right >= least || rect.x - thing.x - thing.width >= least) continue;
+    if (thing.y - bottom >= least || rect.y - thing.y - thing.height >= least) continue;
+    least = Math.min(least, gapBetween(thing, rect));
+  }
+  return least;
+}
 
 function boundsOf(rects: readonly Rect[]): Rect {
   const [x, y] = [Math.min(...rects.map((one) => one.x)), Math.min(...rects.map((one) => one.y))];
@@ -87,7 +106,10 @@ export const beside =
     ),
   ];
 
-/** Returns the cost of a place, or any number from `limit` up as soon as that is reached. */
+/** The search reads millions of rectangles, and is several times as fast if they all have one shape. */
+const plain = ({ x, y, width, height }: Rect): Rect => ({ x, y, width, height });
+
+/** Returns the cost of a request's place among `others`, or any number from `limit` up as soon as that is reached. */
 function costIn(ground: Ground) {
   const { width, height, obstacles, avoid = [] } = ground;
   const viewport = { x: 0, y: 0, width, height };
@@ -95,28 +117,38 @@ function costIn(ground: Ground) {
     const points = pointsAlong(line);
     return { points, bounds: grown(boundsOf(points.map((at) => squareAround(at, 0))), 1) };
   });
-  return (request: BoxRequest, rect: Rect, others: readonly Rect[], limit = Infinity): number => {
-    const { subject, rivals = [], gap, crossingCost = COST.crossing } = request;
-    const area = rect.width * rect.height;
-    const roomy = grown(rect, gap);
-    let cost = contains(viewport, rect) ? 0 : covering(1 - sharedArea(viewport, rect) / area);
-    for (let i = 0; i < obstacles.length + others.length; i++) {
-      const thing = obstacles[i] ?? others[i - obstacles.length]!;
-      if (!overlaps(thing, roomy)) continue;
-      const hidden = sharedArea(thing, rect);
-      if (hidden > 0.01) cost += covering(hidden / area);
-      else if (!subject.includes(thing)) cost += COST.blemish;
+  return (request: BoxRequest, others: readonly Rect[]) => {
+    const { subject, rivals = [], margin = 0, gap, crossingCost = COST.crossing } = request;
+    const given = [...obstacles, ...others];
+    const things = given.map(plain);
+    return (rect: Rect, limit = Infinity): number => {
+      const area = rect.width * rect.height;
+      const roomy = grown(rect, gap);
+      let cost = contains(viewport, rect) ? 0 : covering(1 - sharedArea(viewport, rect) / area);
+      for (let i = 0; i < things.length; i++) {
+        const thing = things[i]!;
+        if (!overlaps(thing, roomy)) continue;
+        const hidden = sharedArea(thing, rect);
+        if (hidden > 0.01) cost += covering(hidden / area);
+        else if (!subject.includes(given[i]!)) cost += COST.blemish;
+        if (cost >= limit) return cost;
+      }
+      const own = gapTo(subject, rect);
+      const other = gapTo(rivals, rect, own + 2 * margin);
+      // A required box that cannot keep its margin keeps as much of it as it can.
+      if (other < own + margin)
+        cost += COST.astray + (margin && COST.doubt * (own + margin - other));
+      else if (other < own + 2 * margin) cost += COST.doubt;
       if (cost >= limit) return cost;
-    }
-    const touched = grown(rect, Math.min(gap, 3));
-    for (const { points, bounds } of lines) {
-      if (overlaps(bounds, touched) && points.some((at) => holds(touched, at)))
-        cost += crossingCost;
-      if (cost >= limit) return cost;
-    }
-    for (const thing of avoid) if (overlaps(thing, rect)) cost += COST.blemish;
-    if (gapTo(rivals, rect) < gapTo(subject, rect)) cost += COST.astray;
-    return cost < limit ? cost + (request.extraCost?.(rect, others) ?? 0) : cost;
+      const touched = grown(rect, Math.min(gap, 3));
+      for (const { points, bounds } of lines) {
+        if (overlaps(bounds, touched) && points.some((at) => holds(touched, at)))
+          cost += crossingCost;
+        if (cost >= limit) return cost;
+      }
+      for (const thing of avoid) if (overlaps(thing, rect)) cost += COST.blemish;
+      return cost < limit ? cost + (request.extraCost?.(rect, others) ?? 0) : cost;
+    };
   };
 }
 
@@ -139,7 +171,7 @@ function bestPlace(
     if (formCost >= least) break;
     const corners = request.corners?.(size) ?? [];
     for (const [order, corner] of corners.entries())
-      consider({ ...corner, ...size }, formCost + order);
+      consider(plain({ ...corner, ...size }), formCost + order);
     if (reach === 0 || formCost + corners.length >= least) continue;
     const area = grown(boundsOf(subject), reach);
     const right = Math.min(area.x + area.width, width - size.width - 2);
@@ -149,7 +181,7 @@ function bestPlace(
         const rect = { x, y, width: size.width, height: size.height };
         const far = (COST.distance * distance(near, centreOf(rect))) / unitPx;
         const base = formCost + corners.length + far;
-        if (base < least && gapTo(subject, rect) <= reach) consider(rect, base);
+        if (base < least && gapTo(subject, rect, reach + 1) <= reach) consider(rect, base);
       }
   }
   return best;
@@ -159,22 +191,19 @@ function bestPlace(
 export function place(ground: Ground, requests: readonly BoxRequest[]): (PlacedBox | null)[] {
   const costOf = costIn(ground);
   let boxes = requests.map(({ home, forms: [form] }): PlacedBox | null =>
-    home && form
-      ? { rect: { ...home, width: form.width, height: form.height }, variant: 0, cost: 0 }
-      : null,
+    home && form ? { rect: plain({ ...home, ...form }), variant: 0, cost: 0 } : null,
   );
   const othersOf = (i: number): Rect[] =>
     boxes.flatMap((box, j) => (box && j !== i ? [box.rect] : []));
   const judged = (i: number): PlacedBox | null => {
     const box = boxes[i];
-    return box ? { ...box, cost: costOf(requests[i]!, box.rect, othersOf(i)) } : null;
+    return box ? { ...box, cost: costOf(requests[i]!, othersOf(i))(box.rect) } : null;
   };
   /** Moves a box that has no place, or a faulty one. Returns true if it moved. */
   const improve = (i: number): boolean => {
-    const [request, now, others] = [requests[i]!, judged(i), othersOf(i)];
+    const [request, now] = [requests[i]!, judged(i)];
     if (now && now.cost < COST.blemish) return false;
-    const costAt = (rect: Rect, limit: number) => costOf(request, rect, others, limit);
-    boxes[i] = bestPlace(ground, request, costAt, now);
+    boxes[i] = bestPlace(ground, request, costOf(request, othersOf(i)), now);
     return boxes[i] !== now;
   };
   for (let round = 0; round < ROUNDS; round++) {

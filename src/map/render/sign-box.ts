@@ -9,6 +9,12 @@ import { textWidth } from './text-width.ts';
 /** A board with the frame that is drawn around it. */
 export const casingOf = (rect: Rect, unit: number): Rect => grown(rect, 0.12 * unit);
 
+/** A board with only a name has its status light on a badge, which stands out to the right. */
+export const badgeOf = ({ rect, headerHeight }: SignBox, unit: number): Rect[] =>
+  rect.height > headerHeight
+    ? []
+    : [squareAround({ x: rect.x + rect.width + 0.15 * unit, y: rect.y + 0.38 * unit }, 0.5 * unit)];
+
 /** The room for a flag at the end of the name's band, as a share of the band's height. */
 export const FLAG_ROOM = 0.85;
 
