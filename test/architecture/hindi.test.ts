@@ -33,10 +33,7 @@ const latn = (text: string, why: string, planted: string): WordingRule => ({
 /** A loan word that Hindi writes in Devanagari. Within an English phrase, or as code, it keeps its letters. */
 const inDevanagari = ([latin, right]: readonly [string, string]): WordingRule => ({
   language: 'hi',
-  wrong: new RegExp(
-    `^(?=.*[${LETTERS}]).*(?<![a-z] |[a-z.({‹\`-])${latin}s?(?! [a-z}]|[a-z.-])`,
-    'isu',
-  ),
+  wrong: new RegExp(`(?<![a-z] |[a-z.({‹\`-])${latin}s?(?! [a-z}]|[a-z.-])`, 'iu'),
   why: `variant spelling; use ${right}`,
   planted: `हर ${latin} पर`,
 });

@@ -143,7 +143,7 @@ export const hi: OperateMessages = {
       name: 'Availability चुनी थी',
       means: 'यह आपका चुना हुआ trade-off है: जवाब ज़रूर मिले, चाहे ग़लत हो।',
     },
-    overload: { name: 'Overload', means: 'मशीनें जितना कर सकती थीं, उससे ज़्यादा काम आया।' },
+    overload: { name: 'ओवरलोड', means: 'मशीनें जितना कर सकती थीं, उससे ज़्यादा काम आया।' },
     settings: {
       name: 'सेटिंग',
       means: 'काफ़ी replica पहुँच में थे। फ़ैसला timeout और सीमाओं ने किया।',

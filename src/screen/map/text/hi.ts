@@ -4,7 +4,7 @@ export const hi: LegendMessages = {
   close: 'संकेत बंद कीजिए',
   groups: {
     replicas: 'Replicas',
-    clients: 'Clients',
+    clients: 'क्लाइंट',
     network: 'नेटवर्क',
     messages: 'मैसेज: कुछ को धीमा करके दिखाया है; स्लो मोशन में सब दिखते हैं',
   },

@@ -25,7 +25,7 @@ export const hi: MechanismMessages = {
   cutOff: 'नेटवर्क कटा',
   queue: {
     people: (n) => `${count(n)} लोग अभी कहाँ हैं`,
-    requests: (n) => `${plural(n, 'request')} का क्या हुआ`,
+    requests: (n) => `${count(n)} रिक्वेस्ट का क्या हुआ`,
     onePerson: 'हर निशान एक इंसान है',
     oneRequest: 'हर निशान एक रिक्वेस्ट है',
     scale: (n) => `हर निशान ${count(n)} रिक्वेस्ट है, और हर नीला बिंदु एक`,
@@ -47,7 +47,7 @@ export const hi: MechanismMessages = {
     chargedTwice: 'के पैसे दो बार कटे',
     asked: 'ने माँगा',
     retried: (n, of) => `${count(of)} में से ${count(n)} ने retry किया`,
-    perSecond: 'requests/s',
+    perSecond: 'रिक्वेस्ट/s',
     statusChecks: 'status checks/s',
     admits: (n) => `वेटिंग रूम हर सेकंड ${count(n)} को अंदर भेजता है`,
   },
