@@ -207,3 +207,14 @@ test('the expected balance is what the confirmed payments leave, and a range if 
     most: left(cp),
   });
 });
+
+test('two sides that have each paid the same amount agree, and still show what the balance should be', () => {
+  const payments = [pay(3 * SECOND, 'asha', 200), pay(4 * SECOND, 'ravi', 200)];
+  const cut: Intervention = { kind: 'cut', at: 2 * SECOND, fibres: ISLAND };
+  const shown = (interventions: Intervention[]) => {
+    const played = runOf({ scenario: 'mumbai', mode: 'ap', interventions });
+    return takeSummary(at(played, 5 * SECOND), played).expectedBalance;
+  };
+  expect(shown([cut, ...payments])).toEqual({ least: 200, most: 200 });
+  expect(shown([cut])).toBeUndefined();
+});

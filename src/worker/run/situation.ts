@@ -7,14 +7,22 @@ import type { Situation } from '../shared/situation.ts';
 import type { Group } from '../shared/summary-types.ts';
 import { ballotsOf, declaredBallotsOf, electionOf } from './election.ts';
 
-/** Sides that share a value count as one, so that a write on its way within a side does not count as divergence. */
-function sideValuesOf(simulation: Simulation, { key }: Focus, groups: readonly Group[]): number {
+/** For each side, the values that its live replicas hold. */
+function valuesBySide(
+  simulation: Simulation,
+  { key }: Focus,
+  groups: readonly Group[],
+): number[][] {
   const { replicas, scenario } = simulation;
-  const sides = groups.map(({ hosts }) =>
+  return groups.map(({ hosts }) =>
     replicas
       .filter(({ up, host }) => up && hosts.includes(scenario.hosts[host]!.id))
       .flatMap(({ slot }) => simulation.held(slot, key)?.data ?? []),
   );
+}
+
+/** Sides that share a value count as one, so that a write on its way within a side does not count as divergence. */
+function distinctCountOf(sides: readonly number[][]): number {
   return sides.filter(
     (own, index) =>
       own.length > 0 &&
@@ -71,14 +79,21 @@ export function situationOf(
 ): Situation {
   const [election, overspent] = [electionOf(simulation), overspentIn(simulation, focus)];
   const declared = declaredBallotsOf(simulation);
-  const distinctValueCount = groups.length > 1 ? sideValuesOf(simulation, focus, groups) : null;
-  const isWrong =
-    (distinctValueCount ?? 1) > 1 ||
-    simulation.requests.lostWrites.some(({ key }) => key === focus.key);
+  const sides = groups.length > 1 ? valuesBySide(simulation, focus, groups) : null;
+  const distinctValueCount = sides && distinctCountOf(sides);
+  const hasLoss = simulation.requests.lostWrites.some(({ key }) => key === focus.key);
   const balance =
-    isWrong && focus.valueKind === 'rupees' ? expectedBalance(simulation, focus, part) : null;
+    (sides || hasLoss) && focus.valueKind === 'rupees'
+      ? expectedBalance(simulation, focus, part)
+      : null;
+  // Two sides that have each paid the same amount agree, and are both wrong.
+  const isWrong =
+    balance &&
+    (hasLoss ||
+      distinctValueCount! > 1 ||
+      sides!.flat().every((one) => one < balance.least || one > balance.most));
   return {
-    ...(balance && { expectedBalance: balance }),
+    ...(isWrong && { expectedBalance: balance }),
     ...(declared && { isDeclaredRaft: true, ballots: declared }),
     ...(election && { election, ballots: ballotsOf(simulation, election) }),
     ...(distinctValueCount !== null && { distinctValueCount }),
