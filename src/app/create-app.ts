@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
+import { shallow } from 'zustand/vanilla/shallow';
 import { InterventionController } from './interventions.ts';
 import type { App } from './state/app.ts';
 import { LinkRestore } from './link-restore.ts';
@@ -8,6 +9,7 @@ import { firstState } from './fresh.ts';
 import { withLockGuard } from './actions/lock-guard.ts';
 import { followPage } from './routes/follow-page.ts';
 import { wantsWholeRun } from './follow-window.ts';
+import { FrameLoop } from './frame-loop.ts';
 import { IdlePause } from './idle-pause.ts';
 import { freshCheckpoint } from './run/initial.ts';
 import { Autosave } from './autosave.ts';
@@ -68,9 +70,11 @@ class Application implements AppParts {
   /** True if the run or play state has changed since the last save. */
   private hasUnsavedChanges = false;
   private isStarted = false;
-  private stopFrames: (() => void) | null = null;
+  private readonly loop: FrameLoop;
 
-  constructor(ports: AppPorts) {
+  constructor(given: AppPorts) {
+    this.loop = new FrameLoop(given.everyFrame, this.tick, this.save);
+    const ports = this.loop.wokenBy(given);
     this.ports = ports;
     this.prefersReducedMotion = ports.reducedMotion;
     this.autosave = new Autosave(ports);
@@ -102,8 +106,9 @@ class Application implements AppParts {
       ...panelActions(this),
       ...preferenceActions(this),
     };
-    this.actions = withLockGuard(this, this.idle.wrapActions(actions));
+    this.actions = withLockGuard(this, this.idle.wrapActions(actions, this.loop.wake));
     this.store.subscribe((now, before) => {
+      if (!shallow(now, before)) this.loop.wake();
       if (now.panel !== before.panel || isHopByHop(now) !== isHopByHop(before))
         this.session.setSubscriptions(now);
       if (now.isOutOfView !== before.isOutOfView) this.followView();
@@ -126,12 +131,7 @@ class Application implements AppParts {
   };
 
   private followView(): void {
-    if (this.isStarted && !this.state.isOutOfView)
-      this.stopFrames ??= this.ports.everyFrame(this.tick);
-    else {
-      this.stopFrames?.();
-      this.stopFrames = null;
-    }
+    this.loop.enable(this.isStarted && !this.state.isOutOfView);
   }
 
   readonly stop = (): void => {
@@ -153,16 +153,23 @@ class Application implements AppParts {
     const isSuspended = limits.isSuspended || this.isDrawingCut || this.state.page !== null;
     this.session.tick(elapsedMs, { ...limits, isSuspended });
     this.comparisons?.tick(elapsedMs);
-    if (!this.isDrawingCut) this.player.tick(elapsedMs);
+    const isTiming = !this.isDrawingCut && this.player.tick(elapsedMs);
     this.linkRestore.applyWhenLoaded();
     this.replays.tick(elapsedMs);
     if (this.state.page === null) this.idle.tick(elapsedMs);
     if (inOpening(this.state) && isScriptOver(this.state)) this.opener.openingSeen = true;
+    if (isTiming || this.awaitsWorker) this.loop.wake();
     this.sinceSaveMs += elapsedMs;
     // When paused, delay saving until the run's trace hash is known, because the URL includes it.
     const isDue = this.hasUnsavedChanges && (this.state.playing || this.session.isUpToDate);
     if (isDue || this.sinceSaveMs >= SAVE_EVERY_MS) this.save();
   };
+
+  /** A worker that has gone silent is noticed only by counting frames. */
+  private get awaitsWorker(): boolean {
+    const { session, comparisons, replays } = this;
+    return [session, comparisons, replays.prefetch].some((part) => part?.isWaiting);
+  }
 
   private get state(): State {
     return this.store.getState();

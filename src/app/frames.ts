@@ -3,16 +3,25 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { AppPorts } from './ports.ts';
 import type { State } from './state/state.ts';
 
+/** `tick` runs just after each frame is painted, so that React's work and the browser's layout are two short tasks. */
 export const everyFrame: AppPorts['everyFrame'] = (tick) => {
+  const { port1, port2 } = new MessageChannel();
   let last: number | null = null;
-  let handle = requestAnimationFrame(function frame(now) {
-    // Requested first, so that `tick` can stop the loop.
-    handle = requestAnimationFrame(frame);
+  port1.addEventListener('message', ({ data: now }: MessageEvent<number>) => {
     // No frames fire in a hidden tab; the app ignores the resulting long gap.
-    if (last !== null) tick(now - last);
+    const elapsedMs = now - (last ?? now);
     last = now;
+    tick(elapsedMs);
   });
-  return () => cancelAnimationFrame(handle);
+  port1.start();
+  let handle = requestAnimationFrame(function frame(now) {
+    handle = requestAnimationFrame(frame);
+    port2.postMessage(now);
+  });
+  return () => {
+    cancelAnimationFrame(handle);
+    port1.close();
+  };
 };
 
 /** Keeps `isOutOfView` in step with `element`, also from inside a frame on another origin. Returns a function that stops it. */

@@ -27,10 +27,11 @@ export class IdlePause {
     this.store = store;
   }
 
-  wrapActions(actions: Actions): Actions {
+  wrapActions(actions: Actions, onAction: () => void): Actions {
     const watched = ([name, act]: [string, (...all: unknown[]) => unknown]) => [
       name,
       (...all: unknown[]) => {
+        onAction();
         if (!AUTOMATIC.has(name)) this.idleMs = 0;
         if (this.paused && RESUMING.has(name)) this.resume();
         // Do not call `resume` here: a share link specifies whether its run starts playing.

@@ -192,8 +192,9 @@ describe('the chart line that shows the same run under another consistency mode'
     await pass(2);
     expect(harness.state()).toMatchObject({ otherMode: null, notice: null });
     isOnline = true;
+    harness.app.actions.play(true);
     await pass(12);
-    expect(harness.state().otherMode).toMatchObject({ mode: 'ap', metrics: { time: AT } });
+    expect(harness.state().otherMode).toMatchObject({ mode: 'ap' });
   });
 
   test('under heavy traffic, the line is computed only if the device has more than one CPU core', () => {

@@ -401,11 +401,12 @@ describe('simulating the other modes in advance (prefetching)', () => {
 
   test('stops when a device with a low battery is unplugged', async () => {
     const battery = { charging: true, level: 0.1 };
-    const { rest, workersLeft } = openAtRest({ device: onBattery(battery) });
+    const { app, rest, workersLeft } = openAtRest({ device: onBattery(battery) });
     await Promise.resolve();
     rest();
     expect(workersLeft()).toBe(3);
     battery.charging = false;
+    app.actions.play(true);
     rest(1);
     expect(workersLeft()).toBe(1);
   });

@@ -69,6 +69,7 @@ export const BENCH_GOALS = {
     20,
     'more',
   ),
+  P28: goal('the processor while the playground is paused', '% of a core', 0.5, 0.1, 'less'),
 } as const;
 
 export type RowName = keyof typeof BENCH_GOALS;

@@ -25,6 +25,8 @@ export interface WorkerControls {
   readonly silence: () => void;
   readonly breakLine: () => void;
   readonly workersOpened: () => number;
+  /** True while the app requests animation frames. */
+  readonly wantsFrames: () => boolean;
   readonly workersLeft: () => number;
 }
 
@@ -97,6 +99,7 @@ export function fakeEngine(options: EngineOptions = {}) {
     breakLine: () => open.at(-1)?.(),
     workersOpened: () => opened,
     workersLeft: () => open.length,
+    wantsFrames: () => ticks.size > 0,
   };
   return { ports: { openChannel, everyFrame }, frame, workers };
 }

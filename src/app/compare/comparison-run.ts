@@ -168,6 +168,10 @@ export class ComparisonRun implements App {
     );
   }
 
+  get isWaiting(): boolean {
+    return !this.failed && this.view.client.isWaiting;
+  }
+
   get isIntervening(): boolean {
     return this.onInterventionResult !== null;
   }
@@ -227,8 +231,9 @@ export class ComparisonRun implements App {
   }
 
   /** Call once per animation frame to follow the playhead. */
-  tick(elapsedMs: number): void {
+  tick(elapsedMs: number, slowdown: number): void {
     if (this.failed) return;
+    this.view.client.slowdown = slowdown;
     const playhead = this.ports.playhead();
     this.view.client.tick(elapsedMs);
     this.seekMs += elapsedMs;

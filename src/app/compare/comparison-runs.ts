@@ -23,6 +23,17 @@ export interface ComparisonRunsPorts {
   readonly isRunnable: (run: Run) => boolean;
 }
 
+/** What changes as a run plays. A compared run takes these over in its own turn, so that it is drawn once for each. */
+const WITH_CLOCK = new Set<keyof State>([
+  'playhead',
+  'playedUntil',
+  'summary',
+  'speed',
+  'timelineResults',
+]);
+
+const keysOf = (state: State) => Object.keys(state) as (keyof State)[];
+
 const earliest = (a: Micros | null, b: Micros | null): Micros | null =>
   a !== null && b !== null ? Math.min(a, b) : (a ?? b);
 
@@ -78,9 +89,15 @@ export class ComparisonRuns {
     this.publishRuns();
   }
 
+  /** The runs share the time for drawing: two update their figures three times a second each, and three twice. */
+  private get slowdown(): number {
+    return 1 + 0.6 * this.compared.length;
+  }
+
   limits(): Partial<PlaybackLimits> {
     return {
       isComparedRunBehind: this.compared.some((compared) => compared.isBehind),
+      slowdown: this.slowdown,
       mergeLookahead: (own) =>
         this.compared.reduce(
           (all, { lookahead }) => (lookahead ? combineOutlooks(all, lookahead) : all),
@@ -91,7 +108,7 @@ export class ComparisonRuns {
 
   /** Call once per animation frame, after the main run has moved the playhead. */
   tick(elapsedMs: number): void {
-    for (const compared of this.compared) compared.tick(elapsedMs);
+    for (const compared of this.compared) compared.tick(elapsedMs, this.slowdown);
     this.turns.shift()?.showResults();
   }
 
@@ -105,6 +122,10 @@ export class ComparisonRuns {
       ...this.compared.map((compared) => (compared.failed ? null : compared)),
     ];
     return systems.flatMap((app, index) => (app && isOpen(app) ? [index + 1] : [])).join(' ');
+  }
+
+  get isWaiting(): boolean {
+    return this.compared.some((compared) => compared.isWaiting);
   }
 
   get isIntervening(): boolean {
@@ -170,12 +191,13 @@ export class ComparisonRuns {
       return;
     }
     if (now.run !== before.run) this.follow(before.run, now.run);
+    const isClockOnly = keysOf(now).every((key) => now[key] === before[key] || WITH_CLOCK.has(key));
     for (const compared of this.compared) {
       // Only one panel is open at a time across all runs.
       if (now.panel !== null && now.panel !== before.panel)
         compared.store.setState({ panel: null });
-      if (now.playing) compared.publish();
-      else compared.showResults();
+      if (!now.playing) compared.showResults();
+      else if (!isClockOnly) compared.publish();
     }
     if (now.playing && this.turns.length === 0) this.turns = [null, ...this.compared];
   }

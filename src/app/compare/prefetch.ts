@@ -89,6 +89,10 @@ export class ModePrefetcher {
     this.playhead = playhead;
   }
 
+  get isWaiting(): boolean {
+    return this.runs.some(({ client }) => client.isWaiting);
+  }
+
   close(): void {
     for (const { client } of this.runs) client.close();
     this.runs = [];

@@ -174,11 +174,12 @@ export class Player {
     return { stopAt: guided?.stopAt ?? Infinity, isSuspended };
   }
 
-  /** Call once per animation frame. */
-  tick(elapsedMs: number): void {
+  /** Call once per animation frame. Returns true while the step waits for real time to pass. */
+  tick(elapsedMs: number): boolean {
     const { guided, playing, panel } = this.state;
-    if (!guided || this.isBusy()) return;
-    if (isInputPrompted(this.state) && (!playing || panel !== null || !this.takesInput())) return;
+    if (!guided || this.isBusy()) return false;
+    if (isInputPrompted(this.state) && (!playing || panel !== null || !this.takesInput()))
+      return false;
     const { isUpToDate, frame } = this.session;
     const { read = () => guided.readings } = guided.script;
     const readings = isUpToDate && frame ? read(this.state, frame, guided.readings) : null;
@@ -189,19 +190,25 @@ export class Player {
     const isMet = !conditions || (readings !== null && allMet(conditions, readings));
     const hasResult = guided.phase === 'done' || (isMet && this.session.playhead >= at);
     if (playing && (hasResult || this.resultShownMs > 0)) this.resultShownMs += elapsedMs;
-    if (guided.isVerdictUnread && (guided.phase === 'done' || guided.prompt === 'exit')) {
+    const showsVerdict =
+      guided.isVerdictUnread && (guided.phase === 'done' || guided.prompt === 'exit');
+    if (showsVerdict) {
       this.verdictShownMs += elapsedMs;
       if (this.verdictShownMs >= VERDICT_MS) this.update({ isVerdictUnread: false });
     }
+    const isEnding = guided.phase === 'playing' && readings !== null && this.isAtStop(guided);
+    const isRead = playing && guided.phase === 'done' && !this.waitsForPress(guided);
     if (guided.phase === 'done') this.moveOnIfRead();
-    else if (guided.phase === 'playing' && readings && this.isAtStop(guided)) {
+    else if (isEnding) {
       this.readingsAwaitedMs += elapsedMs;
       if (!this.awaitsReadings()) this.finishOrExtend(guided, isMet);
     }
 
-    if (!this.hasPendingPress) return;
-    this.hasPendingPress = false;
-    this.next();
+    if (this.hasPendingPress) {
+      this.hasPendingPress = false;
+      this.next();
+    }
+    return showsVerdict || isEnding || isRead;
   }
 
   private enterStep(entered: Guided, keptRun: boolean): void {

@@ -8,6 +8,8 @@ export interface PlaybackLimits {
   readonly isSuspended: boolean;
   /** True if a compared run has not reached the playhead, so playback must wait. */
   readonly isComparedRunBehind?: boolean;
+  /** The figures on screen are updated this many times more seldom than those of a single run. */
+  readonly slowdown?: number;
   /** Merges this run's upcoming events (`own`) with those of the runs shown beside it. */
   readonly mergeLookahead?: (own: Lookahead) => Lookahead;
 }

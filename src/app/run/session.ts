@@ -117,6 +117,11 @@ export class RunSession {
     return this.client.intervening || this.view.seek !== null || this.rewindMs > 0;
   }
 
+  /** True while only the passing of time, or the worker, can end what the session is doing. */
+  get isWaiting(): boolean {
+    return this.client.isWaiting || this.rewindMs > 0;
+  }
+
   load(run: Run, playhead: Micros, options: LoadOptions): void {
     const before = this.view.previousCheckpoint ?? this.checkpoint;
     const left = options.savesBranch && before && saveBranch(before, before.playhead);
@@ -293,6 +298,8 @@ export class RunSession {
   tick(elapsedMs: number, limits: PlaybackLimits): void {
     // No run is loaded, so no reply is expected from the worker. Skip its timeout check.
     if (!this.checkpoint) return;
+    const { slowdown = 1 } = limits;
+    this.client.slowdown = slowdown;
     this.client.tick(elapsedMs);
     this.rewind(elapsedMs);
     this.reportSlowSeek(elapsedMs);
@@ -307,7 +314,7 @@ export class RunSession {
     const { seek } = this.view;
     if (!this.isUpToDate && !seek?.isMeasuring)
       this.client.requestFrame(this.playhead, seek !== null);
-    if (this.sinceCommitMs >= COMMIT_MS || (this.view.hasUpdates && this.isUpToDate))
+    if (this.sinceCommitMs >= slowdown * COMMIT_MS || (this.view.hasUpdates && this.isUpToDate))
       this.commit({});
   }
 

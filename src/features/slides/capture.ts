@@ -60,7 +60,8 @@ async function atRest({ shell, layout, signal }: Capture): Promise<void> {
 async function recorded(canvas: HTMLCanvasElement): Promise<[Element, string]> {
   const context = new SvgContext();
   Object.defineProperty(canvas, 'getContext', { configurable: true, value: () => context });
-  // The first frame may still be drawn on the real canvas.
+  // A painter at rest draws again on this event, within two frames.
+  canvas.dispatchEvent(new Event('contextrestored'));
   await nextFrame();
   await nextFrame();
   Reflect.deleteProperty(canvas, 'getContext');

@@ -29,7 +29,7 @@ import { useDetails } from './use-details.ts';
 import { usePinDrag } from './use-pin-drag.ts';
 import { useMapGestures } from './use-gestures.ts';
 import { usePainter, usePainterTargets } from './use-painter.ts';
-import type { FrameSource } from './use-painter.ts';
+import type { FollowFrames, FrameSource } from './use-painter.ts';
 import { LabelsContext, useLabels } from './use-labels.ts';
 import { useMapViewport } from './use-viewport.ts';
 import { useViewportSize } from './use-viewport-size.ts';
@@ -68,8 +68,9 @@ export interface MapStageProps {
   readonly canDraw?: boolean;
   /** If true, plays a looping animation that shows how to drag across the cables that the user is asked to cut. */
   readonly showsCutHint?: boolean;
-  /** Supplies the frame to paint. Polled once per animation frame. */
+  /** Supplies the frame to paint. Polled once per animation frame, until the picture stands still. */
   readonly frameSource?: FrameSource;
+  readonly followFrames?: FollowFrames;
   /**
    * Returns the partition sides that cutting these links would create. The default is the network's connected
    * components, named after their places.
@@ -248,6 +249,7 @@ export function MapStage(props: MapStageProps) {
   usePainter(targets, probe, {
     layout,
     frameSource: props.frameSource,
+    followFrames: props.followFrames,
     occupiedAreas: occupied,
     cables: model.cables,
     stroke,

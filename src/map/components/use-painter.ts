@@ -1,10 +1,10 @@
 /**
  * Paints in-flight messages and the user's link-cutting line on a canvas. Has its own animation loop, to avoid a React
- * render per frame.
+ * render per frame. The loop stops once the picture stands still.
  */
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import type { RefObject } from 'react';
-import { crossesAt } from '../render/dropped-messages.ts';
+import { CROSS_MS, crossesAt } from '../render/dropped-messages.ts';
 import type { DroppedMessageMarks } from '../render/dropped-messages.ts';
 import type { Point, Rect } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
@@ -13,8 +13,8 @@ import { namedAt } from '../render/message-names.ts';
 import type { NamesShown } from '../render/message-names.ts';
 import { paintRings } from '../render/paint-rings.ts';
 import { paintTrail } from '../render/paint-trail.ts';
-import { paintMessages, routesOf } from '../render/paint.ts';
-import type { Palette, Routes } from '../render/paint.ts';
+import { paintMessages, paintedArea, routesOf } from '../render/paint.ts';
+import type { Palette } from '../render/paint.ts';
 import { readPalette } from './palette.ts';
 import { drawnPlates } from './lazy-parts.tsx';
 import type { Stroke } from './use-stroke.ts';
@@ -28,6 +28,9 @@ interface PainterFrame {
 }
 
 export type FrameSource = () => PainterFrame | null;
+
+/** Calls `listener` whenever the frame source may give another frame. Returns a function that stops it. */
+export type FollowFrames = (listener: () => void) => () => void;
 
 export interface PainterTargets {
   readonly messagesRef: RefObject<HTMLCanvasElement | null>;
@@ -45,6 +48,7 @@ export const usePainterTargets = (): PainterTargets => {
 interface PainterInput {
   readonly layout: MapLayout;
   readonly frameSource: FrameSource | undefined;
+  readonly followFrames: FollowFrames | undefined;
   /** Areas occupied by labels and overlays, which message labels avoid. */
   readonly occupiedAreas: readonly Rect[];
   readonly cables: readonly CableModel[];
@@ -57,23 +61,38 @@ interface PainterInput {
 }
 
 const MAX_DENSITY = 2;
+/** The canvas covers the whole map for this long after a label, so that it is not resized for each one. */
+const WHOLE_MS = 3000;
 const MOST_NAMES = { wide: 3, phone: 2 } as const;
 
+/** The part of the map that each canvas covers. */
+const covered = new WeakMap<HTMLCanvasElement, string>();
+
+/** Fits the canvas to `area` of the map, and clears it. Without a GPU, each of its pixels costs time in every frame. */
 const cleared = (
   canvas: HTMLCanvasElement | null,
   layout: MapLayout,
+  area: Rect = { x: 0, y: 0, width: layout.width, height: layout.height },
 ): CanvasRenderingContext2D | null => {
   const ctx = canvas?.getContext('2d') ?? null;
   if (!canvas || !ctx) return null;
   const density = Math.min(MAX_DENSITY, devicePixelRatio);
-  const width = Math.round(layout.width * density);
-  const height = Math.round(layout.height * density);
-  if (canvas.width !== width || canvas.height !== height) {
-    canvas.width = width;
-    canvas.height = height;
+  const { x, y, width, height } = area;
+  const place = [x, y, width, height, density].join();
+  if (covered.get(canvas) !== place) {
+    covered.set(canvas, place);
+    canvas.width = Math.round(width * density);
+    canvas.height = Math.round(height * density);
+    Object.assign(canvas.style, {
+      left: `${x}px`,
+      top: `${y}px`,
+      width: `${width}px`,
+      height: `${height}px`,
+    });
   }
   ctx.setTransform(density, 0, 0, density, 0, 0);
-  ctx.clearRect(0, 0, layout.width, layout.height);
+  ctx.translate(-x, -y);
+  ctx.clearRect(x, y, width, height);
   return ctx;
 };
 
@@ -96,7 +115,8 @@ interface ReadColours {
 interface Painter {
   readonly paint: (now: number) => void;
   readonly invalidate: () => void;
-  readonly forgetColours: () => void;
+  /** Call when the canvas no longer shows what was painted, or the colours have changed. */
+  readonly forget: () => void;
 }
 
 const paletteReader = (
@@ -119,6 +139,14 @@ const paletteReader = (
   };
 };
 
+function ofLatestLayout<T>(compute: (layout: MapLayout) => T): (layout: MapLayout) => T {
+  let last: { readonly layout: MapLayout; readonly value: T } | null = null;
+  return (layout) => {
+    if (last?.layout !== layout) last = { layout, value: compute(layout) };
+    return last.value;
+  };
+}
+
 const createPainter = (
   targets: PainterTargets,
   probe: RefObject<HTMLElement | null>,
@@ -127,17 +155,15 @@ const createPainter = (
   const colours = paletteReader(probe, latest);
   const lostMessages: DroppedMessageMarks = new Map();
   const names: NamesShown = new Map();
-  let routes: { readonly layout: MapLayout; readonly routes: Routes } | null = null;
   let epoch: number | undefined;
   /** What the canvas was last painted from. A picture that stands still is not painted again. */
   let inputs: readonly unknown[] = [];
+  let labelledAt = -Infinity;
   let hadTrail = false;
   let painted = 0;
 
-  const routesNow = (layout: MapLayout): Routes => {
-    if (routes?.layout !== layout) routes = { layout, routes: routesOf(layout) };
-    return routes.routes;
-  };
+  const routesNow = ofLatestLayout(routesOf);
+  const areaNow = ofLatestLayout(paintedArea);
   const paintDots = (now: number): void => {
     const { frameSource, layout, reducedMotion, occupiedAreas, cables } = latest.current;
     const cuts = cables.filter(({ state }) => state === 'cut');
@@ -158,11 +184,12 @@ const createPainter = (
       (frame?.isPaused
         ? JSON.stringify([dots, rings, dropMarks, labelledDots, occupiedAreas, cuts])
         : now);
-    // An export swaps the context to capture the picture.
-    const next = [content, layout, palette, reducedMotion, canvas?.getContext('2d')];
+    const next = [content, layout, palette, reducedMotion];
     if (next.every((input, i) => input === inputs[i])) return;
     inputs = next;
-    const ctx = cleared(canvas, layout);
+    // Only labels reach beyond the routes.
+    if (labelledDots.length > 0 || dots.some(({ label }) => label !== null)) labelledAt = now;
+    const ctx = cleared(canvas, layout, now - labelledAt > WHOLE_MS ? areaNow(layout) : undefined);
     if (!ctx || !palette) return;
     paintRings(ctx, layout, rings, palette);
     const messages = { dots, dropMarks, labelledDots, occupiedAreas, cuts };
@@ -186,7 +213,11 @@ const createPainter = (
   const invalidate = (): void => {
     if (painted > 0) paint(painted);
   };
-  return { paint, invalidate, forgetColours: colours.invalidate };
+  const forget = (): void => {
+    colours.invalidate();
+    inputs = [];
+  };
+  return { paint, invalidate, forget };
 };
 
 export const usePainter = (
@@ -195,30 +226,47 @@ export const usePainter = (
   input: PainterInput,
 ): void => {
   const latest = useRef(input);
-  const painter = useRef<Painter | null>(null);
+  const painter = useRef<(Painter & { readonly wake: () => void }) | null>(null);
   // Repaint before the browser shows the new layout, so that messages move with their cables.
   useLayoutEffect(() => {
     const moved = latest.current.layout !== input.layout;
     latest.current = input;
     if (moved) painter.current?.invalidate();
+    painter.current?.wake();
   });
-  const { isOutOfView } = input;
+  const { isOutOfView, followFrames } = input;
   useEffect(() => {
     if (isOutOfView) return undefined;
     const mine = createPainter(targets, probe, latest);
-    painter.current = mine;
-    let handle = 0;
+    let handle: number | null = null;
+    let restsAt: number | null = null;
     const tick = (now: number): void => {
       mine.paint(now);
-      handle = requestAnimationFrame(tick);
+      restsAt ??= now + CROSS_MS;
+      const isMoving = now <= restsAt || latest.current.stroke.isDrawingCut;
+      handle = isMoving ? requestAnimationFrame(tick) : null;
     };
-    handle = requestAnimationFrame(tick);
+    const wake = (): void => {
+      restsAt = null;
+      handle ??= requestAnimationFrame(tick);
+    };
+    const repaint = (): void => {
+      mine.forget();
+      wake();
+    };
+    painter.current = { ...mine, wake };
+    wake();
+    const stopFollowing = followFrames?.(wake);
     const scheme = matchMedia('(prefers-color-scheme: dark)');
-    scheme.addEventListener('change', mine.forgetColours);
+    const canvas = targets.messagesRef.current;
+    scheme.addEventListener('change', repaint);
+    canvas?.addEventListener('contextrestored', repaint);
     return () => {
-      cancelAnimationFrame(handle);
-      scheme.removeEventListener('change', mine.forgetColours);
+      if (handle !== null) cancelAnimationFrame(handle);
+      stopFollowing?.();
+      scheme.removeEventListener('change', repaint);
+      canvas?.removeEventListener('contextrestored', repaint);
       painter.current = null;
     };
-  }, [targets, probe, isOutOfView]);
+  }, [targets, probe, isOutOfView, followFrames]);
 };

@@ -5,6 +5,8 @@ import type { DotModel } from './map-model.ts';
 const APPEAR = 100;
 const HOLD = 1500;
 const FADE = 300;
+/** How long a cross, the longest-lived mark on the canvas, goes on changing by itself. */
+export const CROSS_MS = HOLD + FADE;
 
 /** Dropped messages by id, with the wall time (ms) at which each was first seen. */
 export type DroppedMessageMarks = Map<number, { readonly dot: DotModel; readonly since: number }>;
@@ -32,7 +34,7 @@ export const crossesAt = (
   const byCable = new Map<string, DroppedMessageCross>();
   for (const [id, { dot, since }] of dropped) {
     const opacity = opacityAt(now - since);
-    if (now - since >= HOLD + FADE) {
+    if (now - since >= CROSS_MS) {
       if (!listed.has(id)) dropped.delete(id);
       continue;
     }

@@ -125,3 +125,10 @@ const short = (n: number): string => (Math.round(n * 10) / 10).toString();
 export const pathOf = (points: readonly Point[], closed = false): string =>
   points.map((p, i) => `${i === 0 ? 'M' : 'L'}${short(p.x)} ${short(p.y)}`).join('') +
   (closed ? 'Z' : '');
+
+export function boundsOf(rects: readonly Rect[]): Rect {
+  const [x, y] = [Math.min(...rects.map((one) => one.x)), Math.min(...rects.map((one) => one.y))];
+  const right = Math.max(...rects.map((one) => one.x + one.width));
+  const bottom = Math.max(...rects.map((one) => one.y + one.height));
+  return { x, y, width: right - x, height: bottom - y };
+}

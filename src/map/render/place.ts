@@ -1,5 +1,6 @@
 /** Decides where everything on the map stands: boards, pins, tags, the labels of sides, and counters. */
 import {
+  boundsOf,
   centreOf,
   contains,
   distance,
@@ -85,13 +86,6 @@ function gapTo(things: readonly Rect[], rect: Rect, most = Infinity): number {
     least = Math.min(least, gapBetween(thing, rect));
   }
   return least;
-}
-
-function boundsOf(rects: readonly Rect[]): Rect {
-  const [x, y] = [Math.min(...rects.map((one) => one.x)), Math.min(...rects.map((one) => one.y))];
-  const right = Math.max(...rects.map((one) => one.x + one.width));
-  const bottom = Math.max(...rects.map((one) => one.y + one.height));
-  return { x, y, width: right - x, height: bottom - y };
 }
 
 /** Corners at which a box lines up with `rect`, `air` pixels away: above, below, then left and right. */

@@ -76,6 +76,7 @@ function useMapState() {
       panel: all.panel,
       embedded: all.embedded,
       isOutOfView: all.isOutOfView === true,
+      isCompared: all.comparedRuns.length > 0,
       storyMap,
     })),
   );
@@ -161,6 +162,13 @@ export function LiveMap({ runName, figure }: LiveMapProps) {
     () => createFrameSource(app, words, flowContext),
     [app, words, flowContext],
   );
+  const followFrames = useCallback(
+    (listener: () => void) => {
+      const stops = [app.onFrame(listener), app.store.subscribe(listener)];
+      return () => stops.forEach((stop) => stop());
+    },
+    [app],
+  );
   const groupsOf = useCallback(
     (cut: readonly string[]) => previewGroups(state.scenario, cut),
     [state.scenario],
@@ -188,6 +196,7 @@ export function LiveMap({ runName, figure }: LiveMapProps) {
         canDraw={(!inOpening(state) || promptOf(state) === 'cut') && !state.rewinding}
         showsCutHint={promptOf(state) === 'cut'}
         frameSource={frameSource}
+        followFrames={followFrames}
         Traffic={traffic?.MapTraffic}
         reservedAreas={reservedAreas}
         groupsOf={groupsOf}

@@ -78,11 +78,11 @@ function useQueues(signs: readonly SignModel[]): ReadonlyMap<string, number> {
   return new Map(now.filter(([host]) => !down.has(host)));
 }
 
-/** Places the background clients in the room that the labels leave. */
-function useCrowd({ layout, occupiedAreas }: TrafficProps) {
+/** Places the background clients in the room that the labels leave, if they are drawn. */
+function useCrowd({ layout, occupiedAreas }: TrafficProps, isDrawn: boolean) {
   const scenario = useApp((state) => state.scenario);
   const moved = useApp(({ summary }) => JSON.stringify(summary.faults.moved));
-  const taken = JSON.stringify(occupiedAreas);
+  const taken = JSON.stringify(isDrawn ? occupiedAreas : []);
   return useMemo(() => {
     const byNode = clientsByNode(scenario, layout, JSON.parse(moved) as Record<string, string>);
     const counts = new Map([...byNode].map(([node, { length }]) => [node, length]));
@@ -113,7 +113,10 @@ export function MapTraffic(props: TrafficProps) {
     blocks?.blockTags(blocks.text, summary, signs, isSmall || isStory),
   );
   const boxes = useTagBoxes('traffic', tags);
-  const { byNode, radius, spots } = useCrowd(props);
+  const { byNode, radius, spots } = useCrowd(
+    props,
+    !isStory && (hasMarks || summary.flows !== undefined),
+  );
   const pending = new Set(summary.flows?.pending);
   const retrying = new Set(summary.congestion?.retrying);
   const outcomeAt = (client: number): ClientOutcome => {

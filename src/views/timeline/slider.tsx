@@ -28,21 +28,20 @@ function seekTarget(key: string, at: Micros, playedUntil: Micros): Micros | unde
   return Object.hasOwn(known, key) ? known[key] : undefined;
 }
 
-/** Interval between thumb updates during playback, in ms. Equals the CSS transition's duration. */
-const STEP = 200;
+/** Interval between thumb updates during playback, in ms. */
+const STEP = 125;
 
 /**
- * Keeps the slider's thumb at the playhead. If `glides` is true, the thumb is moved only periodically and a CSS
- * transition smooths the motion, because moving it on every frame costs 20% of the frame time.
+ * Keeps the slider's thumb at the playhead. During playback it moves in steps of a few pixels: without a GPU, a frame in
+ * which it moves redraws everything between it and the map.
  */
 function useThumb(
   line: RefObject<HTMLElement | null>,
   scale: TimelineScale,
-  glides: boolean,
+  isPlaying: boolean,
 ): RefObject<HTMLSpanElement | null> {
   const { app } = useShell();
   const thumb = useRef<HTMLSpanElement>(null);
-  const isOutOfView = useApp((state) => state.isOutOfView);
   useEffect(() => {
     const picture = line.current?.closest<HTMLElement>('.time-picture');
     let shown = '';
@@ -57,10 +56,19 @@ function useThumb(
     };
     const now = (): void => place(app.frame()?.time ?? 0);
     now();
-    if (!glides || isOutOfView) return app.onFrame(now);
-    const timer = setInterval(now, STEP);
-    return () => clearInterval(timer);
-  }, [app, line, scale, glides, isOutOfView]);
+    if (!isPlaying) return app.onFrame(now);
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const stopFollowing = app.onFrame(() => {
+      timer ??= setTimeout(() => {
+        timer = undefined;
+        now();
+      }, STEP);
+    });
+    return () => {
+      stopFollowing();
+      clearTimeout(timer);
+    };
+  }, [app, line, scale, isPlaying]);
   return thumb;
 }
 
@@ -84,8 +92,7 @@ export function TimeSlider({
     useShallow((state) => [state.playhead, state.playedUntil, state.playing]),
   );
   const line = useRef<HTMLDivElement>(null);
-  const glides = playing && !held;
-  const thumb = useThumb(line, scale, glides);
+  const thumb = useThumb(line, scale, playing && !held);
   /** The x coordinate at which the current touch began. Null if there is no touch or it has moved. */
   const down = useRef<number | null>(null);
 
@@ -144,7 +151,7 @@ export function TimeSlider({
         <span key={x1} className="time-fold" style={{ left: `${x1}%`, width: `${x2 - x1}%` }} />
       ))}
       {children}
-      <span ref={thumb} className={`time-thumb-way ${glides ? 'glides' : ''}`}>
+      <span ref={thumb} className="time-thumb-way">
         <span className="time-thumb" />
       </span>
     </div>

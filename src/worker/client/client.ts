@@ -63,6 +63,9 @@ export class EngineClient {
   /** The service and key that the user chose to view, or null. Resent for every new worker and run. */
   focus: Scenario['shown'] | null = null;
 
+  /** Sent with each request for a frame. */
+  slowdown = 1;
+
   simulationCost = FREE;
   /** True if the worker has abandoned the current run after an error. */
   hasFailed = false;
@@ -97,6 +100,11 @@ export class EngineClient {
   /** True while a frame is pending or the run is loading. */
   get isAwaitingFrame(): boolean {
     return this.isFramePending || this.loading;
+  }
+
+  /** True while a live worker owes a reply. */
+  get isWaiting(): boolean {
+    return this.channel !== null && (this.isAwaitingFrame || this.intervening);
   }
 
   load(checkpoint: RunCheckpoint): void {
@@ -156,12 +164,12 @@ export class EngineClient {
   }
 
   private postFrameRequest(time: Micros, isSeek: boolean): void {
-    const { spareBuffer, runId } = this;
+    const { spareBuffer, runId, slowdown } = this;
     this.isFramePending = true;
     this.isPendingFrameStale = false;
     this.spareBuffer = null;
     const transfer = spareBuffer?.buffer instanceof ArrayBuffer ? [spareBuffer.buffer] : [];
-    this.post({ type: 'frame', runId, time, isSeek, spareBuffer }, transfer);
+    this.post({ type: 'frame', runId, time, isSeek, spareBuffer, slowdown }, transfer);
   }
 
   intervene(time: Micros, requested: readonly UntimedIntervention[]): void {
@@ -221,9 +229,8 @@ export class EngineClient {
     this.unsentMessages = null;
     for (const args of unsentMessages ?? []) this.post(...args);
     if (this.isShown) this.watchdog.addUptime(elapsedMs);
-    const isWaiting = this.isAwaitingFrame || this.intervening;
     if (
-      isWaiting &&
+      (this.isAwaitingFrame || this.intervening) &&
       this.watchdog.tickAndCheckTimeout(elapsedMs, this.simulationCost.operationCount)
     )
       this.replaceWorker();

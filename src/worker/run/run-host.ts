@@ -169,7 +169,7 @@ export class RunHost {
   }
 
   /** Returns the frame at `time`, or at the latest simulated time if that is earlier. `spare` is a buffer to reuse. */
-  frame(time: Micros, budgetMs: number, spare?: Float64Array): FrameAnswer {
+  frame(time: Micros, budgetMs: number, spare?: Float64Array, slowdown = 1): FrameAnswer {
     const until = this.simulateTowards(time, budgetMs);
     this.playhead = Math.min(this.playhead, until);
     this.displayAt(this.playhead);
@@ -182,6 +182,7 @@ export class RunHost {
         this.run,
         this.ports.wallMs(),
         focusedScenario,
+        slowdown,
       ),
       eventLog: eventLog.sample(displayedSimulation, this.ports.wallMs),
       inspection: panelSampler.sample(displayedSimulation, this.ports.wallMs),

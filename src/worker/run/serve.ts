@@ -54,7 +54,7 @@ function progressOf(hosted: HostedRun, nowMs: number): { metrics?: Metrics } {
 function answerFrame(
   { post, wallMs }: ServePorts,
   hosted: HostedRun,
-  { runId, time, isSeek, spareBuffer }: ToWorker & { type: 'frame' },
+  { runId, time, isSeek, spareBuffer, slowdown }: ToWorker & { type: 'frame' },
 ): void {
   const { host } = hosted;
   const reached = isSeek ? host.simulateTowards(time, FRAME_MS) : time;
@@ -73,7 +73,7 @@ function answerFrame(
     return;
   }
   hosted.progressMs = undefined;
-  const frame = host.frame(time, FRAME_MS, spareBuffer ?? undefined);
+  const frame = host.frame(time, FRAME_MS, spareBuffer ?? undefined, slowdown);
   const transfer =
     frame.packedFrame.buffer instanceof ArrayBuffer ? [frame.packedFrame.buffer] : [];
   const summary = frame.summary && hosted.summarySender.pack(frame.summary, host.checkpoint.run);

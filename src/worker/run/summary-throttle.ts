@@ -35,11 +35,19 @@ export class SummaryThrottle {
     return this.checkedAt === now;
   }
 
-  next(shown: Simulation, run: Run, wallMs: number, scenario: Scenario): RunSummary | null {
+  next(
+    shown: Simulation,
+    run: Run,
+    wallMs: number,
+    scenario: Scenario,
+    slowdown: number,
+  ): RunSummary | null {
     const { checkedAt, checkedMs, sentMs, lastKey, frameAt } = this;
     const { now } = shown;
     this.frameAt = now;
-    if (checkedAt === now || wallMs - checkedMs < intervalFor(shown, scenario)) return null;
+    const least = SUMMARY_EVERY_MS * (frameAt === now ? 1 : slowdown);
+    if (checkedAt === now || wallMs - checkedMs < Math.max(least, intervalFor(shown, scenario)))
+      return null;
     const summary = takeSummary(shown, run, scenario);
     const nextKey = summaryKey(summary);
     this.checkedMs = wallMs;

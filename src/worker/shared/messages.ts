@@ -57,6 +57,8 @@ type RunRequest =
       readonly time: Micros;
       readonly isSeek: boolean;
       readonly spareBuffer: Float64Array | null;
+      /** While the run plays, summaries come this many times more seldom than usual. */
+      readonly slowdown?: number;
     }
   | {
       readonly type: 'intervene';
