@@ -41,11 +41,13 @@ export function Caption() {
       aria-live="polite"
       aria-atomic="true"
     >
-      <span>
+      <span className="caption-first">
         {linkTerms(unbroken(text.main))}
         {text.aside !== null && <small className="caption-aside"> {linkTerms(text.aside)}</small>}
       </span>
-      {text.secondLine !== null && <small>{linkTerms(text.secondLine)}</small>}
+      {text.secondLine !== null && (
+        <small className="caption-second">{linkTerms(text.secondLine)}</small>
+      )}
       {text.secondLine !== null && !opening && <Unfold label={words.bar.explain} />}
     </p>
   );

@@ -26,7 +26,7 @@ function FaultsButton() {
         onClick={() => mainApp.actions.openPanel('break')}
       >
         <ToolIcon kind="fault" />
-        <span>{words.map.faults}</span>
+        <span className="faults-label">{words.map.faults}</span>
       </button>
     )
   );

@@ -93,7 +93,7 @@ export function PhoneRow({ phone: known, index }: PhoneProps) {
             <OutcomeMark kind={ticket.mark} />
             <span>
               <span>
-                <b>{ticket.headline}</b>
+                <b className="row-headline">{ticket.headline}</b>
                 <ResultAge phone={phone} />
               </span>{' '}
               <span>{ticket.detail}</span>{' '}

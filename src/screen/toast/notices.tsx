@@ -78,7 +78,7 @@ function NoticeToast({ notice, text }: { readonly notice: Notice; readonly text:
         setFocused(relatedTarget instanceof Node && currentTarget.contains(relatedTarget))
       }
     >
-      <span>{text}</span>
+      <span className="toast-text">{text}</span>
       <NoticeAction notice={notice} />
       <button
         type="button"

@@ -119,7 +119,7 @@ function Side(props: {
         <b>{labels.custom(`row.${side.name}`) ?? sideTitle(words, scenario, side)}</b>{' '}
         {!isNamed && writes > 0 && <span>{isSum ? signed(labels, change) : written} </span>}
       </p>
-      <small>
+      <small className="values-note">
         {request && <RequestNote labels={labels} request={request} />}
         {side.isDeclinedLater && <b data-tone="bad">{text.values.declinedLater} </b>}
         {unapplied > 0 && !side.isDeclinedLater && (
