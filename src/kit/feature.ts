@@ -61,6 +61,7 @@ export interface Provided {
   /** What compared runs show in place of the map and the side column. */
   readonly loadComparisonStage: Load<{
     readonly ComparisonView: ComponentType<{ readonly text: CompareMessages }>;
+    readonly ComparisonBar: ComponentType<{ readonly text: CompareMessages }>;
     readonly text: CompareMessages;
   }>;
   /** Prints the lesson or demo that is playing, one step a page. */

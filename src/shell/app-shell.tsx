@@ -219,7 +219,15 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
       ) : (
         <Bar>
           <Guard shows={shown}>
-            {story ? <story.BarControls /> : isLive ? <FreeBar /> : <Slot name="openingBar" />}
+            {comparing && beside ? (
+              <beside.ComparisonBar text={beside.text} />
+            ) : story ? (
+              <story.BarControls />
+            ) : isLive ? (
+              <FreeBar />
+            ) : (
+              <Slot name="openingBar" />
+            )}
           </Guard>
           <Slot name="barEnd" />
         </Bar>

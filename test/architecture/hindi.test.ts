@@ -168,7 +168,6 @@ const ALLOWED: readonly (readonly [text: RegExp, why: string])[] = [
   [/^\{from, to, amount\}$/, 'fields of a file'],
   [/^(कैप लोकल|A \/ अ)$/, 'the app’s Hindi name, and the language button'],
   [/^लीडर$/, 'a synonym for the glossary’s search'],
-  [/^सिस्टम ‹› की requests$/, 'still to be respelled, in i18n/compare'],
 ];
 
 const nonEnglishTexts = (code: string, file: string) =>

@@ -1,4 +1,4 @@
-/** Benchmark P7: frame times in Chromium for a busy, partitioned run, alone and three side by side. */
+/** Benchmark P7: frame times in Chromium for a busy, partitioned run, alone and side by side. */
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
 import { measureImport } from './import.ts';
@@ -14,7 +14,8 @@ import type { PageProfile } from './watch.ts';
 const FROM = 20_000_000;
 const HEALED_AT = FROM + 10_000_000;
 const SECONDS = 10;
-const HEAVY_P95_MAX_MS = 33;
+/** One and two frames at 60 Hz, as the browser's clock rounds them. */
+const [P95_MAX_MS, HEAVY_P95_MAX_MS] = [17, 33.5];
 const TASK_MAX_MS = 50;
 
 const WHOLE = playground('mumbai', 'heavy', 'cp');
@@ -24,11 +25,14 @@ const LIGHT = { ...playground('mumbai', 'round', 'cp'), interventions: RUN.inter
 
 const DASHED = `document.querySelector('.dashboard .chart-line[data-style=other]') !== null`;
 const IS_HEALED = `document.querySelector('.run-hash')?.dataset.time >= ${HEALED_AT}`;
-const THREE = `document.querySelectorAll('.lane').length === 3 && !document.querySelector('.replay, .lane-working')`;
+const lanes = (count: number): string =>
+  `document.querySelectorAll('.lane .map-stage').length === ${count} && !document.querySelector('.replay, .lane-working')`;
 
 interface Frames {
   readonly lightTraffic: PageProfile;
   readonly singleRun: PageProfile;
+  readonly twoRuns: PageProfile;
+  readonly threeLightRuns: PageProfile;
   readonly threeRuns: PageProfile;
   readonly imported: ImportTimings;
 }
@@ -36,7 +40,7 @@ interface Frames {
 export async function frameTimes(root: string): Promise<BenchRow> {
   const frames = await withBuiltPage(root, measureFrames);
   if (frames === null) return notMeasured('P7', NO_CHROMIUM);
-  const { lightTraffic, singleRun, threeRuns, imported } = frames;
+  const { lightTraffic, singleRun, twoRuns, threeLightRuns, threeRuns, imported } = frames;
   const details = {
     heavyP95Ms: tenths(gapAt(singleRun, 0.95)),
     medianMs: tenths(gapAt(singleRun, 0.5)),
@@ -47,6 +51,11 @@ export async function frameTimes(root: string): Promise<BenchRow> {
     commitsASecond: tenths(singleRun.reactCommits),
     messagesInFlight: inFlight(),
     frames: singleRun.frameIntervalsMs.length,
+    twoSystemsP95Ms: tenths(gapAt(twoRuns, 0.95)),
+    twoSystemsMainMsAFrame: tenths(twoRuns.mainThreadMsPerFrame),
+    twoSystemsLongestTaskMs: longest(twoRuns),
+    threeLightSystemsP95Ms: tenths(gapAt(threeLightRuns, 0.95)),
+    threeLightSystemsLongestTaskMs: longest(threeLightRuns),
     threeSystemsP95Ms: tenths(gapAt(threeRuns, 0.95)),
     threeSystemsMedianMs: tenths(gapAt(threeRuns, 0.5)),
     threeSystemsMainMsAFrame: tenths(threeRuns.mainThreadMsPerFrame),
@@ -57,9 +66,14 @@ export async function frameTimes(root: string): Promise<BenchRow> {
   };
   return measuredRow('P7', gapAt(lightTraffic, 0.95), details, {
     met:
-      Math.max(longest(singleRun), longest(threeRuns), ...imported.longTasksMs) <= TASK_MAX_MS &&
-      details.heavyP95Ms <= HEAVY_P95_MAX_MS,
-    reason: `also, with heavy traffic: p95 within ${HEAVY_P95_MAX_MS} ms and no task over ${TASK_MAX_MS} ms, nor side by side, nor while a file of 20,000 lines is checked`,
+      Math.max(
+        ...[singleRun, twoRuns, threeLightRuns, threeRuns].map(longest),
+        ...imported.longTasksMs,
+      ) <= TASK_MAX_MS &&
+      details.twoSystemsP95Ms <= P95_MAX_MS &&
+      Math.max(details.heavyP95Ms, details.threeLightSystemsP95Ms, details.threeSystemsP95Ms) <=
+        HEAVY_P95_MAX_MS,
+    reason: `also with two modes; with heavy traffic, alone or in three modes, within two frames; and no task over ${TASK_MAX_MS} ms, nor while a file of 20,000 lines is checked`,
   });
 }
 
@@ -88,12 +102,14 @@ async function measurePlayback(
 }
 
 async function measureFrames(built: BuiltPage): Promise<Frames> {
-  const others = (['ap', 'tunable'] as const).map((mode) => ({ ...RUN, mode }));
+  const othersOf = (run: Run) => (['ap', 'tunable'] as const).map((mode) => ({ ...run, mode }));
   return {
     // The dashed line comes with the cut, whose frame must be measured too.
     lightTraffic: await measurePlayback(built, [LIGHT], DRAWN, DASHED),
     singleRun: await measurePlayback(built, [RUN], DRAWN, DASHED),
-    threeRuns: await measurePlayback(built, [RUN, ...others], THREE),
+    twoRuns: await measurePlayback(built, [LIGHT, { ...LIGHT, mode: 'ap' }], lanes(2)),
+    threeLightRuns: await measurePlayback(built, [LIGHT, ...othersOf(LIGHT)], lanes(3)),
+    threeRuns: await measurePlayback(built, [RUN, ...othersOf(RUN)], lanes(3)),
     imported: await measureImport(built, WHOLE),
   };
 }

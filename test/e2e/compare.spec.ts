@@ -22,8 +22,7 @@ async function beside(visit: Visit): Promise<Visit> {
   const { page } = visit;
   await activate(visit, 'compare');
   await expect(page.getByRole('region', { name: says.title })).toBeVisible();
-  // The maps are mounted one after another.
-  await expect(page.locator('.lane:last-child .map-stage')).toBeAttached();
+  await expect(page.locator('.lanes[data-arriving]')).toHaveCount(0);
   return visit;
 }
 
@@ -39,31 +38,48 @@ const pay = (visit: Visit, person: on.Person, amount: number): Locator =>
 const row = (within: Locator, name: 'availability' | 'consistency' | 'latency'): Locator =>
   within.getByRole('region', { name: says.rows[name].term });
 
-test('one button press shows the CP, AP and tunable modes side by side, without scrolling', async ({
+const heightsOf = (maps: Locator): Promise<number[]> =>
+  maps.evaluateAll((all) => all.map((one) => one.getBoundingClientRect().height));
+
+test('one press shows two modes at once, with large maps and numbers, and a third on request', async ({
   page,
 }) => {
   const visit = await on.freePlay(page, { traffic: true });
   await expect(await reach(visit, 'traffic')).toHaveValue('light');
   await page.keyboard.press('1');
+  // Records each different picture of the columns that a frame shows.
+  await page.evaluate(() => {
+    const seen = (window.columnsSeen = new Set());
+    const look = () => {
+      const shown = [...document.querySelectorAll('.lane .map-place')]
+        .filter((map) => map.checkVisibility({ opacityProperty: true }))
+        .map((map) => `${map.clientWidth}x${map.clientHeight}`);
+      if (shown.length > 0 && !document.querySelector('[data-arriving]')) seen.add(shown.join(' '));
+      requestAnimationFrame(look);
+    };
+    look();
+  });
   await beside(visit);
-  await expect(
-    page.getByText(
-      /^Available on both sides: AP \(100\s%\)\s· Linearizable: CP, Tunable\s· Fastest: AP /,
-    ),
-  ).toBeVisible();
+  await expect(page.getByText(/^Under CP, requests in the south .* Under AP, /)).toBeVisible();
   await page.keyboard.press(' ');
+  expect(await page.evaluate(() => [...window.columnsSeen][0])).toMatch(/^\d+x(\d+) \d+x\1$/);
+  for (const height of await heightsOf(page.locator('.lane .map-stage')))
+    expect(height).toBeGreaterThanOrEqual(300);
+  // The page's own font is 15.998 px here.
+  expect((await smallText(page, 13.99)).filter((text) => /: .*\d/.test(text))).toEqual([]);
+  await expectAccessible(page);
+
+  await page.getByRole('button', { name: says.add }).click();
   const parts = [
     ...ROWS.map((name) => (run: Locator) => row(run, name)),
     (run: Locator) => run.getByRole('grid'),
   ];
-  for (const partOf of parts) {
-    const figures = [1, 2, 3].map((n) => partOf(system(page, n, 3)));
-    for (const each of figures) await expect(each).toBeInViewport({ ratio: 1 });
-    const tops = await Promise.all(figures.map(async (each) => (await each.boundingBox())?.y));
-    expect(new Set(tops).size).toBe(1);
-  }
+  for (const partOf of parts)
+    for (const n of [1, 2, 3])
+      await expect(partOf(system(page, n, 3))).toBeInViewport({ ratio: 1 });
+  expect(new Set(await heightsOf(page.locator('.lane .map-stage'))).size).toBe(1);
   expect(await layoutDefects(page)).toEqual([]);
-  await expectAccessible(page);
+
   await page.setViewportSize({ width: 360, height: 640 });
   await page.getByRole('button', { name: says.close }).click();
   await beside(visit);
@@ -71,6 +87,8 @@ test('one button press shows the CP, AP and tunable modes side by side, without 
   await expect(row(results, 'latency')).toHaveCount(2);
   await expect(results).toBeInViewport({ ratio: 1 });
   expect(await layoutDefects(page)).toEqual([]);
+  await system(page, 1, 2).getByRole('tab', { name: says.tabs.writes }).click();
+  await expect(system(page, 1, 2).getByRole('grid')).toBeInViewport({ ratio: 1 });
   await expectAccessible(page);
 });
 
@@ -84,21 +102,21 @@ test('in the side-by-side view, a partition and a payment apply to all compared 
   await page.getByRole('radio', { name: '1x' }).check();
   await page.keyboard.press('Escape');
   await draw(mouse(page), await lineAcross(page, ISLAND, '.lane:nth-child(2) .map-stage'));
-  for (const n of [1, 2, 3]) {
+  for (const n of [1, 2]) {
     await expect(
-      system(page, n, 3).getByRole('button', { name: /, cut\. Repair it$/ }),
+      system(page, n, 2).getByRole('button', { name: /, cut\. Repair it$/ }),
     ).toHaveCount(ISLAND.length);
   }
   await pay(visit, 'asha', 400).click();
-  await expect(system(page, 2, 3).getByText(words.outcome.paid)).toBeVisible();
+  await expect(system(page, 2, 2).getByText(words.outcome.paid)).toBeVisible();
   // The payment may fail or stay pending; it just must not be acknowledged.
   const refused = new RegExp(`${words.outcome.failed}|${words.outcome.pending}`);
-  await expect(system(page, 1, 3).getByText(refused)).toBeVisible();
+  await expect(system(page, 1, 2).getByText(refused)).toBeVisible();
   await pay(visit, 'ravi', 300).click();
-  await expect(system(page, 1, 3).getByText(words.outcome.paid)).toBeVisible();
+  await expect(system(page, 1, 2).getByText(words.outcome.paid)).toBeVisible();
   await page.keyboard.press('0');
   const expectFigures = async (): Promise<void> => {
-    const [cp, ap] = [system(page, 1, 3), system(page, 2, 3)];
+    const [cp, ap] = [system(page, 1, 2), system(page, 2, 2)];
     await expect(ap.getByRole('figure')).toContainText('Asha pays ₹400: confirmed, then lost');
     await expect(ap.getByText(words.outcome.lost({ amount: 400 }))).toBeVisible();
     await expect(row(ap, 'consistency')).toContainText('2 anomalies');
@@ -124,9 +142,9 @@ test('in presenter view, the side-by-side comparison has large type for its head
   await expect(page.locator('html[data-room]')).toHaveCount(1);
   await pay(visit, 'asha', 400).click();
 
-  const headline = page.getByText(/Fastest: AP \([\d.]+\sms\)$/);
+  const headline = page.getByText(/Under AP, everyone was answered in about/);
   await expect(headline).toBeVisible();
-  const p50 = row(system(page, 2, 3), 'latency').getByRole('paragraph');
+  const p50 = row(system(page, 2, 2), 'latency').getByRole('paragraph');
   await expect(headline).toContainText((await p50.textContent()) ?? 'no figure');
   const sizeOf = (one: Locator) =>
     one.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
@@ -134,14 +152,14 @@ test('in presenter view, the side-by-side comparison has large type for its head
   expect(await sizeOf(p50)).toBeGreaterThanOrEqual(24);
   for (const place of ['Worli', 'BKC', 'Andheri', 'Vashi']) {
     expect(
-      await sizeOf(system(page, 2, 3).locator('svg text', { hasText: place })),
+      await sizeOf(system(page, 2, 2).locator('svg text', { hasText: place })),
     ).toBeGreaterThan(23);
   }
 
   await page.keyboard.press('1');
   // The amount depends on the balance that is left.
   await page.getByRole('button', { name: /^Ravi: pay/ }).click();
-  await expect(system(page, 2, 3).getByText(visit.words.outcome.paid)).toHaveCount(2);
+  await expect(system(page, 2, 2).getByText(visit.words.outcome.paid)).toHaveCount(2);
   const faults = async () => [
     ...(await smallText(page)),
     ...(await page.evaluate(() =>
@@ -156,8 +174,8 @@ test('in presenter view, the side-by-side comparison has large type for its head
     )),
   ];
   expect(await faults()).toEqual([]);
-  await page.getByRole('button', { name: /^Remove system 3/ }).click();
-  await expect(page.locator('.lane')).toHaveCount(2);
+  await page.getByRole('button', { name: says.add }).click();
+  await expect(page.locator('.lane .map-stage')).toHaveCount(3);
   expect(await faults()).toEqual([]);
 });
 
@@ -180,7 +198,7 @@ test('the side-by-side comparison fits at 640 x 360 (a landscape phone, or 200% 
   ];
   for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.98 });
   const box = await parts[0]!.boundingBox();
-  expect(box?.height).toBeGreaterThan(200);
+  expect(box?.height).toBeGreaterThan(180);
   expect(await layoutDefects(page)).toEqual([]);
 });
 

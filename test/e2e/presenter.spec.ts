@@ -172,7 +172,7 @@ const BEGINNINGS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   'the side-by-side comparison': async (page) => {
     await on.freePlay(page);
     await activate({ page }, 'compare');
-    await expect(page.locator('.lane .map-stage')).toHaveCount(3);
+    await expect(page.locator('.lane .map-stage')).toHaveCount(2);
   },
   'a share link': (page) => page.goto(`./#${fragmentOf(runOf('ap'), 3_600_000)}`),
 };

@@ -76,7 +76,7 @@ const SCREENS: Record<string, (page: Page) => Promise<void>> = {
   async 'side-by-side'(page) {
     await openPlayground(page);
     await page.keyboard.press('s');
-    await expect(page.locator('.lane .map-stage')).toHaveCount(3);
+    await expect(page.locator('.lane .map-stage')).toHaveCount(2);
   },
   lesson: (page) => openLesson(page, LESSON, QUESTION),
 };

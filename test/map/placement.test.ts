@@ -62,6 +62,12 @@ const FRAMES = {
     frame(760, 396, [673, 350, 75, 34], [658, 12, 90, 34]),
     projected(frame(640, 432, [508, 383, 120, 37], [486, 12, 142, 37])),
   ],
+  sideBySide: [
+    frame(360, 205, [268, 0, 92]),
+    frame(640, 300, [556, 252, 76, 36]),
+    frame(427, 300, [343, 252, 76, 36]),
+    { ...frame(640, 384, [590, 336]), presenter: 'part' } as const,
+  ],
   lesson: [
     frame(360, 244, [316, 0]),
     frame(760, 396, [708, 344]),
@@ -127,11 +133,16 @@ async function mapOf(
     ? { words, scenario, systemText, text: await loadFlowWords(language) }
     : null;
   const isSmall = (map.kind ?? kindFor(map)) === 'phone';
-  const isShort = isSmall || map.presenter === true;
+  const isShort = isSmall || Boolean(map.presenter);
   const storyMap = storyMapOf?.(map.width <= 360) ?? null;
   const atlas = atlasFor(scenario);
-  const usual = mapModel(words, { ...state, storyMap }, replicas, isShort, atlas, (sign) =>
-    flowContext ? serviceSign(flowContext, summary, sign, isShort) : sign,
+  const usual = mapModel(
+    words,
+    { ...state, storyMap, isCompared: screen === 'sideBySide' },
+    replicas,
+    isShort,
+    atlas,
+    (sign) => (flowContext ? serviceSign(flowContext, summary, sign, isShort) : sign),
   );
   const sideLabels = flowContext ? serviceChips(flowContext, usual.sideLabels) : usual.sideLabels;
   const cables = usual.cables.map((cable, i) => ({
@@ -280,7 +291,12 @@ describe('no box on the map covers another or a replica, and each is nearest to 
     );
   }
 
-  test.each(['mumbai', 'india'])('under faults drawn on %s', async (scenario) => {
+  test.each([
+    ['mumbai', 'playground'],
+    ['india', 'playground'],
+    ['mumbai', 'sideBySide'],
+    ['india', 'sideBySide'],
+  ] as const)('under faults drawn on %s, in the view %s', async (scenario, screen) => {
     const { hosts, fibres, cuts, clients } = valueOf(resolveScenario(runOf({ scenario })));
     const at = 2 * SECOND;
     const onHost = (host: string): Intervention[] => [
@@ -305,7 +321,7 @@ describe('no box on the map covers another or a replica, and each is nearest to 
       // An election is under way at the first moment, and over at the second.
       return [0.3, 2].map((after): Moment => ({
         name,
-        screen: 'playground',
+        screen,
         run,
         at: at + after * SECOND,
       }));

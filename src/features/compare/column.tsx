@@ -1,12 +1,18 @@
+import { useId } from 'react';
 import type { ReactNode } from 'react';
 import { isAsShipped } from '../../engine/index.ts';
 import { overridden, currentMode } from '../../app/run/main-service.ts';
 import type { Phone } from '../../app/state/state.ts';
 import type { CompareMessages } from '../../i18n/compare/en.ts';
-import { personInitial, personName } from '../../i18n/names.ts';
+import { personName } from '../../i18n/names.ts';
 import { OutcomeMark, ToolIcon } from '../../kit/icons/icons.tsx';
 import { LiveMap } from '../../screen/map/map-wiring.tsx';
-import { useDisplayedPhone, useLoss, useTicket } from '../../screen/phones/phone-parts.tsx';
+import {
+  ClientBadge,
+  useDisplayedPhone,
+  useLoss,
+  useTicket,
+} from '../../screen/phones/phone-parts.tsx';
 import { useMoment } from '../../views/proof/use-moment.ts';
 import { Replaying } from '../../kit/replaying.tsx';
 import { useActions, useApp, useScreen, useMessages } from '../../kit/context.ts';
@@ -19,7 +25,10 @@ import { loadFlowPhone } from '../../screen/phones/phone-buttons.tsx';
 import { hasPlainWallets } from '../../wording/caption-facts.ts';
 import { hasFlows } from '../../wording/has-flows.ts';
 import { Trouble } from '../../screen/trouble/trouble.tsx';
-import { ComparisonResult } from './result.tsx';
+import { Tabs } from '../../kit/tabs.tsx';
+import { useWritesTab } from '../../screen/writes/shows-writes.ts';
+import { Writes } from '../../screen/writes/writes.tsx';
+import { ComparisonResult, WindowLine } from './result.tsx';
 import { ComparisonModeSelect } from './mode-select.tsx';
 import { ComparedModeName, modeDetail } from './mode-name.tsx';
 import { settingsTabFor } from '../../screen/mode/mode.tsx';
@@ -30,12 +39,19 @@ interface ColumnProps {
   readonly columnCount: number;
   /** The name of this run's branch, if the compared runs differ in their interventions. Otherwise null. */
   readonly branchName: ReactNode;
+  /** Map (0) or writes (1), where they are tabs. All runs show the same. */
+  readonly tab: number;
+  readonly onTab: (tab: number) => void;
 }
 
 export function ComparisonColumn(
   place: ColumnProps & { readonly showsResult: boolean; readonly showsMap: boolean },
 ) {
-  const { text, index, columnCount, showsResult, showsMap } = place;
+  const { text, index, columnCount, showsResult, showsMap, tab, onTab } = place;
+  const panelId = useId();
+  const hasTabs = useWritesTab();
+  const tabNames = [text.tabs.map, text.tabs.writes];
+  const showsWrites = hasTabs && tab === 1;
   const blank = useApp(({ seekStatus }) => seekStatus === 'blank');
   const isCompact = useBreakpoint('compact');
   const shown = useMoment();
@@ -46,15 +62,37 @@ export function ComparisonColumn(
       aria-label={text.system({ systemNumber: index + 1, systemCount: columnCount })}
       data-blank={blank ? '' : undefined}
     >
-      <Head {...place} />
+      <Head {...place}>
+        {!isCompact && <WindowLine text={text} index={index} />}
+        {hasTabs && (
+          <Tabs
+            className="lane-tabs"
+            label={text.tabs.label}
+            panelId={panelId}
+            names={tabNames}
+            selectedIndex={tab}
+            onSelect={onTab}
+            takesFocus={false}
+          />
+        )}
+      </Head>
       {!isCompact &&
         (showsResult || blank ? (
           <ComparisonResult text={text} index={index} />
         ) : (
           <div className="lane-result" />
         ))}
-      <div className="map">
-        {showsMap && (
+      <div
+        className="map"
+        id={panelId}
+        {...(hasTabs && { role: 'tabpanel', 'aria-label': tabNames[tab] })}
+      >
+        {showsWrites && (
+          <div className="lane-writes">
+            <Writes />
+          </div>
+        )}
+        {showsMap && !showsWrites && (
           <LiveMap runName={text.system({ systemNumber: index + 1, systemCount: columnCount })} />
         )}
         {index === 0 && <Trouble />}
@@ -70,7 +108,8 @@ export function ComparisonColumn(
   );
 }
 
-function Head({ text, index, columnCount, branchName }: ColumnProps) {
+function Head(props: ColumnProps & { readonly children: ReactNode }) {
+  const { text, index, columnCount, branchName } = props;
   const words = useMessages();
   const actions = useActions();
   const mode = useApp(currentMode);
@@ -91,14 +130,15 @@ function Head({ text, index, columnCount, branchName }: ColumnProps) {
         <ToolIcon kind="down" />
         <ComparisonModeSelect text={text} runNumber={systemNumber} />
       </div>
-
+      {props.children}
       <button
         type="button"
-        className="link only-wide"
+        className="tool only-wide"
+        title={text.numbers}
         aria-label={text.numbersOf({ systemNumber, settingsSummary })}
         onClick={() => actions.openPanel(settingsTabFor(mode))}
       >
-        {text.numbers}
+        <ToolIcon kind="sliders" />
       </button>
       {index > 0 && columnCount > 2 && (
         <button
@@ -118,17 +158,16 @@ function Head({ text, index, columnCount, branchName }: ColumnProps) {
 function Phones() {
   const phones = useApp((state) => state.summary.phones);
   const screen = useScreen((state) => state);
-  const order = new Map(phones.map(({ client }, i) => [client, i]));
   return (
     <ul className="lane-phones">
       {shownPhones(screen, phones).map((phone) => (
-        <PhoneLine key={phone.client} phone={phone} square={order.get(phone.client)! % 2 === 1} />
+        <PhoneLine key={phone.client} phone={phone} />
       ))}
     </ul>
   );
 }
 
-function PhoneLine({ phone, square }: { readonly phone: Phone; readonly square: boolean }) {
+function PhoneLine({ phone }: { readonly phone: Phone }) {
   const words = useMessages();
   const run = useRunName().name;
   const { client, balance, displayValue } = useDisplayedPhone(phone);
@@ -143,17 +182,17 @@ function PhoneLine({ phone, square }: { readonly phone: Phone; readonly square: 
     answer?.mark === 'checked';
   return (
     <li>
-      <span className={`badge badge-${square ? 'square' : 'disc'}`} aria-hidden="true">
-        {personInitial(words, client)}
-      </span>
-      <span className={showsBalance || isFlow ? 'sr-only' : undefined}>{name}</span>
+      <ClientBadge client={client} />
+      <span className={showsBalance || isFlow ? 'sr-only' : 'lane-client'}>{name}</span>
       {isFlow
         ? flow && <flow.FlowResult client={client} />
         : showsBalance && (
-            <b>{balance === null ? '—' : displayValueText(words, displayValue, balance)}</b>
+            <b className="lane-balance">
+              {balance === null ? '—' : displayValueText(words, displayValue, balance)}
+            </b>
           )}
       {!isFlow && ticket && (
-        <output>
+        <output data-result={loss ? 'lost' : ticket.mark}>
           <span className="sr-only">{`${run}, ${name}: `}</span>
           <OutcomeMark kind={ticket.mark} />
           {ticket.headline}

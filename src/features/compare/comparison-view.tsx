@@ -1,15 +1,16 @@
 /** Shows several runs side by side with a shared playhead. A phone shows one at a time. */
-import { useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { App } from '../../app/state/app.ts';
+import { isModeless } from '../../app/state/panels.ts';
 import type { CompareMessages } from '../../i18n/compare/en.ts';
 import { PanelHost } from '../../screen/panels.tsx';
 import { Shell, useApp, useShell } from '../../kit/context.ts';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
+import { useAcrossRuns } from '../../views/compare/compared-apps.ts';
 import { useChoiceKey, useComparedChoices } from '../../views/choices/controls.ts';
 import { ComparisonResult } from './result.tsx';
 import { ComparisonHeader } from './head.tsx';
-import { SharedPhoneControls } from './shared-controls.tsx';
 import { BranchName, runDifferences } from './branches.tsx';
 import { ComparisonColumn } from './column.tsx';
 import { SystemTabs } from './system-tabs.tsx';
@@ -20,6 +21,8 @@ import './result.css';
 import './comparison-view-narrow.css';
 import './comparison-view-landscape.css';
 import './comparison-view-presenter.css';
+
+export { ComparisonBar } from './shared-controls.tsx';
 
 export function ComparisonView({ text }: { readonly text: CompareMessages }) {
   useComparisonBack();
@@ -37,12 +40,35 @@ export function ComparisonView({ text }: { readonly text: CompareMessages }) {
   const differ = runDifferences(runs);
   const apps: readonly App[] = [app, ...app.comparedApps()];
   const turn = useMountTurn(2 * apps.length);
+  const isLoading = useAcrossRuns((all) =>
+    all.some(({ store }) => store.getState().seekStatus === 'blank'),
+  );
+  const hasPanel = useAcrossRuns((all) =>
+    all.some(({ store }) => isModeless(store.getState().panel)),
+  );
+  const [hasArrived, setArrived] = useState(false);
+  if (!hasArrived && !isLoading && turn >= 2 * apps.length) setArrived(true);
+  const [tab, setTab] = useState(0);
+  const section = useRef<HTMLElement>(null);
+  // The button that opened this view has moved into a menu.
+  useEffect(() => {
+    if (document.activeElement === document.body && !app.store.getState().embedded)
+      section.current?.focus({ preventScroll: true });
+  }, [app]);
   const onSelect = (index: number) => {
     const column = track.current?.children[index];
     column?.scrollIntoView({ inline: 'start', block: 'nearest' });
   };
   return (
-    <section className="lanes" aria-labelledby="lanes-title" data-lanes={apps.length}>
+    <section
+      ref={section}
+      tabIndex={-1}
+      className="lanes"
+      aria-labelledby="lanes-title"
+      data-lanes={apps.length}
+      data-panel={hasPanel ? '' : undefined}
+      data-arriving={hasArrived ? undefined : ''}
+    >
       <ComparisonHeader text={text} differences={differ}>
         <SystemTabs {...{ text, apps, visibleIndex, onSelect }} />
       </ComparisonHeader>
@@ -61,6 +87,8 @@ export function ComparisonView({ text }: { readonly text: CompareMessages }) {
               columnCount={apps.length}
               showsResult={turn > 2 * i}
               showsMap={turn > 2 * i + 1}
+              tab={tab}
+              onTab={setTab}
               branchName={
                 differ.interventions && runs[i] ? (
                   <BranchName {...{ text, branches }} run={runs[i]} onScreen={run} />
@@ -81,7 +109,6 @@ export function ComparisonView({ text }: { readonly text: CompareMessages }) {
           ))}
         </ul>
       )}
-      <SharedPhoneControls text={text} />
       {apps.slice(1).map((each, i) => (
         <Shell key={i} value={{ ...shell, app: each, runIndex: i + 2 }}>
           <PanelHost />

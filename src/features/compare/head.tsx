@@ -1,4 +1,6 @@
+import { useMemo } from 'react';
 import type { ReactNode } from 'react';
+import { recomputedOn } from '../../kit/recomputed-on.ts';
 import { optionInForce } from '../../app/run/choices.ts';
 import type { App } from '../../app/state/app.ts';
 import type { ComparedDifferences, CompareMessages } from '../../i18n/compare/en.ts';
@@ -7,7 +9,7 @@ import { runUnder } from '../../views/compare/compare-modes.ts';
 import { useComparedChoices } from '../../views/choices/controls.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { useAcrossRuns } from '../../views/compare/compared-apps.ts';
-import { headlineOf, systemNames } from './headline.ts';
+import { headlineOf, systemNames, toldBy } from './headline.ts';
 
 /** Maximum number of side-by-side runs, including the main one. */
 const MAX_SYSTEMS = 3;
@@ -27,11 +29,18 @@ export function ComparisonHeader(props: {
   const comparedRuns = useApp((state) => state.comparedRuns);
   const stepCaption = useScreen((state) => state.captionOverride);
   // Captions describe the first compared run only, so they are prefixed with its name.
-  const first = useAcrossRuns((apps) => systemNames(shell, statesOf(apps))[0]);
-  // Name a winner only if the runs differ in configuration but have the same interventions (`interventions`) and seed.
+  const first = useAcrossRuns((apps) => stepCaption && systemNames(shell, statesOf(apps))[0]);
+  // A difference is the modes' doing only if the runs have the same interventions and seed.
   const comparable = differences.systems && !differences.interventions && !differences.seeds;
-  const headline = useAcrossRuns((apps) =>
-    comparable ? headlineOf(shell, text, statesOf(apps)) : null,
+  const headline = useAcrossRuns(
+    useMemo(
+      () =>
+        recomputedOn(
+          (apps) => statesOf(apps).flatMap(toldBy),
+          (apps) => (comparable ? headlineOf(shell, text, statesOf(apps)) : null),
+        ),
+      [shell, text, comparable],
+    ),
   );
   const add = () => {
     const here = app.store.getState();
@@ -51,7 +60,7 @@ export function ComparisonHeader(props: {
       {children}
       {comparedRuns.length + 1 < MAX_SYSTEMS && (
         <button type="button" className="button quiet only-wide" onClick={add}>
-          {text.add}
+          {shell.system ? text.addStrategy : text.add}
         </button>
       )}
       <button

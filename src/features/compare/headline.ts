@@ -1,13 +1,17 @@
+/** The one sentence above the compared runs: what differs for the customers. */
+import { enabledBugs } from '../../app/run/fault-status.ts';
 import type { State } from '../../app/state/state.ts';
-import { shortTime } from '../../i18n/format.ts';
+import { list, rupees, shortTime } from '../../i18n/format.ts';
 import type { CompareMessages } from '../../i18n/compare/en.ts';
+import { personName } from '../../i18n/names.ts';
 import type { ShellContext } from '../../kit/context.ts';
 import { comparedRunName } from '../../views/choices/controls.ts';
-import { availabilityText } from '../../wording/figures.ts';
-import { winnersOf } from './comparison.ts';
-import type { ComparedSystem } from './comparison.ts';
+import { sideId, sideName } from '../../wording/sides.ts';
+import { paymentsFate, requestsFate } from './customers.ts';
+import type { MeasuredRun } from './customers.ts';
 
-type Named = ComparedSystem & Pick<State, 'run' | 'mode'>;
+type Named = MeasuredRun & Pick<State, 'run' | 'mode' | 'seekStatus' | 'fatalError'>;
+type Words = ShellContext['words'];
 
 /** The display names of the compared runs. Runs that would share a name get their position appended. */
 export function systemNames(
@@ -20,30 +24,84 @@ export function systemNames(
   );
 }
 
+function paymentsClause(words: Words, { payments }: CompareMessages, run: Named): string | null {
+  const fate = paymentsFate(run);
+  if (!fate) return null;
+  if (fate.kind === 'overwrote') return payments.overwrote({ balance: rupees(fate.balance) });
+  if (!('clients' in fate)) return payments[fate.kind];
+  const names = fate.clients.map((client) => personName(words, run.scenario.clients[client]!.id));
+  const payers = { names: list(names, words.and), isPlural: names.length > 1 };
+  if (fate.kind !== 'lost') return payments[fate.kind](payers);
+  const byOthers = fate.byOthers > 0 ? rupees(fate.byOthers) : null;
+  return payments.lost({ ...payers, amount: rupees(fate.amount), byOthers });
+}
+
+function requestsClause(
+  words: Words,
+  { requests: text }: CompareMessages,
+  run: Named,
+  showsLatency: boolean,
+): string | null {
+  const fate = requestsFate(run);
+  if (!fate) return null;
+  const { unserved, side, hasAnomalies, p50 } = fate;
+  const { scenario } = run;
+  if (unserved.length === 0) {
+    const time = showsLatency && p50 !== null ? shortTime(p50) : null;
+    return text.answered({ time, hasAnomalies });
+  }
+  return text.unserved({
+    results: list(
+      unserved.map((result) => text[result]),
+      words.outcomes.or,
+    ),
+    side: side ? sideName(words, scenario, [sideId(scenario, side)], 'sentence') : null,
+    hasAnomalies,
+  });
+}
+
+/** The parts of a run's state that the headline depends on. */
+export const toldBy = (state: Named): unknown[] => [
+  state.run,
+  state.scenario,
+  state.mode,
+  state.summary,
+  state.showWholeRun,
+  state.seekStatus,
+  state.fatalError,
+];
+
+/** An injected bug would be taken for a property of its mode. */
+const isComparable = ({ seekStatus, fatalError, scenario }: Named): boolean =>
+  seekStatus !== 'blank' && fatalError === null && enabledBugs(scenario).length === 0;
+
+const differ = (clauses: readonly (string | null)[]): clauses is string[] =>
+  !clauses.includes(null) && new Set(clauses).size > 1;
+
+/** Tells of the user's own payments if they fared differently, and otherwise of all requests. Null until each run has one. */
 export function headlineOf(
   shell: Pick<ShellContext, 'system' | 'words'>,
   text: CompareMessages,
-  systems: readonly Named[],
+  runs: readonly Named[],
 ): string | null {
-  const winners = winnersOf(shell.words, systems);
-  if (!winners) return null;
-  const { headline } = text;
-  const names = systemNames(shell, systems);
-  const part = (label: string, those: readonly number[], figure?: string | null): string => {
-    const who = those.map((index) => names[index]).join(', ') || headline.none;
-    return figure ? `${label}: ${who} (${figure})` : `${label}: ${who}`;
-  };
-  const { worstAvailable: worst, bestP50 } = winners;
-  const each = winners.worstSideAvailability.map(
-    (one, index) => `${names[index]} ${availabilityText(one)}`,
-  );
-  return [
-    winners.availableRuns.length > 0
-      ? part(headline.available(winners), winners.availableRuns, worst && availabilityText(worst))
-      : `${headline.answered(winners)}: ${each.join(', ')}`,
-    ...(['linearizable', 'converged'] as const).flatMap((kind) =>
-      winners[kind] ? [part(shell.words.outcomes.verdict[kind], winners[kind])] : [],
-    ),
-    ...(bestP50 === null ? [] : [part(headline.fastest, winners.fastestRuns, shortTime(bestP50))]),
-  ].join('\u00a0· ');
+  if (!runs.every(isComparable)) return null;
+  const { words } = shell;
+  // Latency is the difference only while everybody is answered.
+  const showsLatency = runs.every((run) => requestsFate(run)?.unserved.length === 0);
+  const own = runs.map((run) => paymentsClause(words, text, run));
+  const clauses = differ(own)
+    ? own
+    : runs.map((run) => requestsClause(words, text, run, showsLatency));
+  if (clauses.includes(null)) return null;
+  const names = systemNames(shell, runs);
+  return [...new Set(clauses)]
+    .map((clause) => {
+      const those = list(
+        names.filter((_, index) => clauses[index] === clause),
+        words.and,
+      );
+      // A strategy's name is a phrase, which does not fit into a sentence.
+      return text.under({ names: those, clause: clause!, isPhrase: shell.system !== undefined });
+    })
+    .join(' ');
 }

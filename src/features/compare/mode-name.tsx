@@ -22,7 +22,8 @@ export function ComparedModeName() {
   const scenario = useApp((state) => state.scenario);
   return (
     <b className="lane-name">
-      <strong>{name}</strong> <small>{detail ?? modeDetail(words, scenario, mode)}</small>
+      <strong>{name}</strong>{' '}
+      <small className="lane-detail">{detail ?? modeDetail(words, scenario, mode)}</small>
     </b>
   );
 }

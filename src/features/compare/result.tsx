@@ -1,7 +1,7 @@
 import type { CompareMessages } from '../../i18n/compare/en.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
-import { RunRows } from '../../screen/dashboard/dashboard.tsx';
+import { RunLatency, RunRows } from '../../screen/dashboard/dashboard.tsx';
 import { useRunName } from '../../views/choices/controls.ts';
 import { windowLabel } from '../../wording/outcomes.ts';
 import { outcomesIn } from '../../worker/shared/metrics.ts';
@@ -15,33 +15,52 @@ interface ComparisonResultProps {
   readonly showsRunName?: boolean;
 }
 
-/** The three rows of the playground's column, for one of the compared runs. */
-export function ComparisonResult({ text, index, showsRunName = false }: ComparisonResultProps) {
+/** The window that a run's figures count, and its latency. */
+export function WindowLine({ text, index, showsRunName = false }: ComparisonResultProps) {
   const words = useMessages();
   const { openRequests } = useActions();
   const { name } = useRunName();
-  const isLoading = useApp(({ seekStatus }) => seekStatus === 'blank');
-  const isWholeRun = useApp((state) => state.showWholeRun);
-  const outcomes = useApp(({ summary }) => outcomesIn(summary, isWholeRun));
-  const { sides, overdue, down, firstTry, overwritten } = outcomes;
-  const hasMoreLines = sides.length > 2 || overdue + down > 0 || Boolean(firstTry);
+  const label = useApp(({ summary, showWholeRun, seekStatus }) =>
+    seekStatus === 'blank'
+      ? null
+      : windowLabel(words, outcomesIn(summary, showWholeRun).window, showWholeRun),
+  );
   return (
-    <div className="lane-result" data-tall={hasMoreLines || undefined}>
+    <div className="lane-line">
+      {label !== null && (
+        <>
+          <button
+            type="button"
+            className="lane-window"
+            title={text.requestsOf({ systemNumber: index + 1 })}
+            onClick={() => openRequests({ figure: 'availability' })}
+          >
+            {showsRunName && <b>{name} </b>}
+            <span>{label}</span>
+            <ToolIcon kind="onward" />
+          </button>
+          <RunLatency text={text.rows} runName={`${index + 1}, ${name}`} />
+        </>
+      )}
+    </div>
+  );
+}
+
+/** Availability and consistency, as in the playground's column, for one of the compared runs. */
+export function ComparisonResult(props: ComparisonResultProps) {
+  const { text, index, showsRunName = false } = props;
+  const words = useMessages();
+  const { name } = useRunName();
+  const isLoading = useApp(({ seekStatus }) => seekStatus === 'blank');
+  const overwritten = useApp((state) => outcomesIn(state.summary, state.showWholeRun).overwritten);
+  return (
+    <div className="lane-result">
       {isLoading ? (
         <ComparisonProgress name={showsRunName ? name : undefined} />
       ) : (
         <>
+          {showsRunName && <WindowLine {...props} />}
           <div className="lane-rows">
-            <button
-              type="button"
-              className="lane-window"
-              title={text.requestsOf({ systemNumber: index + 1 })}
-              onClick={() => openRequests({ figure: 'availability' })}
-            >
-              {showsRunName && <b>{name} </b>}
-              <span>{windowLabel(words, outcomes.window, isWholeRun)}</span>
-              <ToolIcon kind="onward" />
-            </button>
             <RunRows text={text.rows} runName={`${index + 1}, ${name}`} />
           </div>
           {overwritten > 0 && (

@@ -1,37 +1,78 @@
+/** The requests that the user can send to all compared runs at once, in the bottom bar. */
+import { isPlayground } from '../../app/state/destinations.ts';
+import { Button } from '../../kit/buttons.tsx';
 import { useApp, useScreen, useShell } from '../../kit/context.ts';
+import { offeredAmount, pressBoth } from '../../kit/offered.ts';
 import { shownPhones } from '../../kit/screen.ts';
 import { PhoneButtons } from '../../screen/phones/phone-buttons.tsx';
+import { ClientBadge } from '../../screen/phones/phone-parts.tsx';
 import { Owner } from '../../screen/phones/phone-row.tsx';
+import { FreeBar } from '../../screen/bar/bar.tsx';
 import { hasFlows } from '../../wording/has-flows.ts';
-import { personInitial, personName } from '../../i18n/names.ts';
+import { personName } from '../../i18n/names.ts';
 import type { CompareMessages } from '../../i18n/compare/en.ts';
+import { useShallow } from 'zustand/shallow';
+import './shared-controls.css';
 
-export function SharedPhoneControls({ text }: { readonly text: CompareMessages }) {
-  const { words } = useShell();
-  const phones = useApp((state) => state.summary.phones);
+function useShownClients(): readonly string[] {
   const screen = useScreen((state) => state);
-  const isFlow = useApp(hasFlows);
-  if (phones.length === 0) return null;
+  return useApp(
+    useShallow(({ summary }) => shownPhones(screen, summary.phones).map(({ client }) => client)),
+  );
+}
+
+/** A playground's bar has only the payments. Its other requests, and the amounts, are in the menu. */
+export function ComparisonBar({ text }: { readonly text: CompareMessages }) {
+  const isBrief = useApp(({ run }) => isPlayground(run));
+  const clients = useShownClients();
+  const all = clients.length > 0 && <AllRequests label={text.sharedControls} clients={clients} />;
+  return isBrief ? (
+    <FreeBar requests={<Payments label={text.sharedControls} clients={clients} />} inMenu={all} />
+  ) : (
+    <FreeBar requests={all} />
+  );
+}
+
+interface RequestsProps {
+  readonly label: string;
+  readonly clients: readonly string[];
+}
+
+function Payments({ label, clients }: RequestsProps) {
+  const { app, words, screen } = useShell();
+  const chosen = useScreen((state) => state);
+  const amounts = useApp(
+    useShallow(() => clients.map((client, index) => offeredAmount(app, chosen, client, index))),
+  );
   return (
-    <section className="lanes-hands" aria-label={text.sharedControls}>
-      <b>{text.sharedControls}</b>
-      {shownPhones(screen, phones).map(({ client }, index) => {
+    <section className="lanes-hands lanes-payments" aria-label={label}>
+      {clients.map((client, index) => (
+        <Button key={client} onClick={() => app.actions.pay(client, amounts[index]!)}>
+          {words.phone.payLabel({ clientName: personName(words, client), amount: amounts[index]! })}
+        </Button>
+      ))}
+      <Button className="both-pay" onClick={() => pressBoth(app, screen.getState())}>
+        {words.bar.bothPay}
+      </Button>
+    </section>
+  );
+}
+
+function AllRequests({ label, clients }: RequestsProps) {
+  const { words } = useShell();
+  const isFlow = useApp(hasFlows);
+  return (
+    <fieldset className="lanes-hands" aria-label={label}>
+      {clients.map((client, index) => {
         const name = personName(words, client);
-        const square = phones.findIndex((phone) => phone.client === client) % 2 === 1;
         return (
           <div key={client}>
-            <span className={`badge badge-${square ? 'square' : 'disc'}`} aria-hidden="true">
-              {personInitial(words, client)}
-            </span>
-            {isFlow ? (
-              <Owner client={client} name={name} index={index} />
-            ) : (
-              <span className="only-wide">{name}</span>
-            )}
+            <ClientBadge client={client} />
+            {isFlow && <Owner client={client} name={name} index={index} />}
             <PhoneButtons client={client} index={index} name={name} />
           </div>
         );
       })}
-    </section>
+    </fieldset>
   );
 }

@@ -24,12 +24,21 @@ function differOf({
   return those.length === 0 ? 'So far all are alike.' : `Only ${list(those, 'and')} differ.`;
 }
 
+interface Payers {
+  readonly names: string;
+  readonly isPlural: boolean;
+}
+
+const paymentOf = ({ names, isPlural }: Payers): string =>
+  isPlural ? `the payments of ${names}` : `${names}’s payment`;
+
 const compareMessages = (nouns: ValueNounsEn) => ({
   title: 'Side by side',
   means: (p: ComparedDifferences) =>
     `Cut or ${nouns.promptVerb.toLowerCase()} once: it happens in each. ${differOf(p)}`,
   close: 'Back to one',
-  add: 'One more system',
+  add: 'Add a mode',
+  addStrategy: 'Add a strategy',
   system: (p: { systemNumber: number; systemCount: number }) =>
     `System ${p.systemNumber} of ${p.systemCount}`,
   mode: (p: { systemNumber: number }) => `Mode of system ${p.systemNumber}`,
@@ -47,15 +56,32 @@ const compareMessages = (nouns: ValueNounsEn) => ({
     `One ${nouns === money ? 'payment' : 'request'} at a time: ${p.clientName} still waits in system ${list(p.waitingSystems, 'and')}.`,
   /** Row labels, shared with the dashboard. */
   rows,
-  /** Labels that mark which of the side-by-side runs did best. */
-  headline: {
-    available: (p: { sideCount: number }): string =>
-      p.sideCount === 0 ? 'Available' : `Available on ${p.sideCount === 2 ? 'both' : 'all'} sides`,
-    /** Replaces the `available` heading when none of the compared runs stayed available. */
-    answered: (p: { sideCount: number }): string =>
-      p.sideCount === 0 ? 'Answered' : 'Answered on the worst side',
-    fastest: 'Fastest',
-    none: 'none',
+  tabs: { label: 'Map or writes', map: 'Map', writes: 'Writes' },
+  /** One sentence of the headline. `clause` is one of `payments` or `requests`. */
+  under: (p: { names: string; clause: string; isPhrase: boolean }) =>
+    p.isPhrase ? `${p.names}: ${p.clause}.` : `Under ${p.names}, ${p.clause}.`,
+  payments: {
+    refused: (p: Payers) => `${p.names} ${p.isPlural ? 'were' : 'was'} refused`,
+    timedOut: (p: Payers) => `${paymentOf(p)} timed out`,
+    waiting: (p: Payers) => `${p.names} ${p.isPlural ? 'are' : 'is'} still waiting`,
+    declined: (p: Payers) =>
+      `${paymentOf(p)} ${p.isPlural ? 'were' : 'was'} declined for lack of money`,
+    paid: (p: Payers) => `${p.names} paid`,
+    lost: (p: Payers & { amount: string; byOthers: string | null }) =>
+      `${p.amount} paid by ${p.names} ${p.byOthers ? `and ${p.byOthers} by others were` : 'was'} confirmed, then lost`,
+    overwrote: (p: { balance: string }) =>
+      `both read the balance as ${p.balance}, so one payment overwrote the other`,
+    inTurn: 'the payments took turns, and both count',
+    apart: 'both paid, and each side misses the other’s payment',
+  },
+  requests: {
+    refused: 'were refused',
+    timedOut: 'timed out',
+    waiting: 'are still waiting',
+    unserved: (p: { results: string; side: string | null; hasAnomalies: boolean }) =>
+      `${p.side ? `requests in ${p.side}` : 'some requests'} ${p.results}${p.hasAnomalies ? ', and some answers were wrong' : ''}`,
+    answered: (p: { time: string | null; hasAnomalies: boolean }) =>
+      `everyone was answered${p.time ? ` in about ${p.time}` : ''}${p.hasAnomalies ? ', but some answers were wrong' : ''}`,
   },
   requestsOf: (p: { systemNumber: number }) => `The requests of system ${p.systemNumber}`,
   sharedControls: 'Each press acts on all',

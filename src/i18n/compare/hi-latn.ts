@@ -16,7 +16,8 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
   means: (p) =>
     `Ek baar cable kaatiye ya ${nouns.actionNoun} kijiye: sab mein wahi hota hai. ${differOf(p)}`,
   close: 'Ek hi dikhaiye',
-  add: 'Ek aur system',
+  add: 'Ek aur mode',
+  addStrategy: 'Ek aur strategy',
   system: (p) => `System ${p.systemNumber}, kul ${p.systemCount}`,
   mode: (p) => `System ${p.systemNumber} ka mode`,
   remove: (p) => `System ${p.systemNumber} hataiye: ${p.mode}, ${p.settingsSummary}`,
@@ -28,12 +29,29 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
   busy: (p) =>
     `Ek baar mein ek ${nouns.changeSingular}: system ${list(p.waitingSystems, 'aur')} mein ${p.clientName} ko abhi jawab nahi mila.`,
   rows,
-  headline: {
-    available: (p) =>
-      p.sideCount === 0 ? 'Available' : `${p.sideCount === 2 ? 'Dono' : 'Har'} taraf available`,
-    answered: (p) => (p.sideCount === 0 ? 'Jawab mile' : 'Sabse kamzor taraf jawab mile'),
-    fastest: 'Sabse tez',
-    none: 'koi nahi',
+  tabs: { label: 'Map ya writes', map: 'Map', writes: 'Writes' },
+  under: (p) => (p.isPhrase ? `${p.names}: ${p.clause}.` : `${p.names} mein ${p.clause}.`),
+  payments: {
+    refused: (p) => `${p.names} ko mana kiya gaya`,
+    timedOut: (p) => `${p.names} ka payment timeout ho gaya`,
+    waiting: (p) => `${p.names} ko abhi jawab ka intezaar hai`,
+    declined: (p) => `balance kam hone se ${p.names} ka payment nahi hua`,
+    paid: (p) => `${p.names} ka payment ho gaya`,
+    lost: (p) =>
+      `${p.names} ke ${p.amount}${p.byOthers ? ` aur doosron ke ${p.byOthers}` : ''} ka payment confirm hua, phir kho gaya`,
+    overwrote: (p) =>
+      `dono ne balance ${p.balance} hi padha, isliye ek payment ne doosre ko mita diya`,
+    inTurn: 'payment baari-baari se hue, aur dono gine gaye',
+    apart: 'dono ka payment hua, par ek taraf ko doosri taraf ke payment ki khabar nahi',
+  },
+  requests: {
+    refused: 'mana ki gayi',
+    timedOut: 'timeout hui',
+    waiting: 'abhi intezaar mein hain',
+    unserved: (p) =>
+      `${p.side ? `${p.side} ki` : 'kuch'} requests ${p.results}${p.hasAnomalies ? ', aur kuch jawab galat nikle' : ''}`,
+    answered: (p) =>
+      `sabko ${p.time ? `lagbhag ${p.time} mein ` : ''}jawab mila${p.hasAnomalies ? ', par kuch jawab galat nikle' : ''}`,
   },
   requestsOf: (p) => `System ${p.systemNumber} ki requests`,
   sharedControls: 'Ek tap, sab mein',

@@ -15,7 +15,8 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
   title: 'साथ-साथ',
   means: (p) => `एक बार केबल काटिए या ${nouns.actionNoun} कीजिए: सब में वही होता है। ${differOf(p)}`,
   close: 'एक ही दिखाइए',
-  add: 'एक और सिस्टम',
+  add: 'एक और mode',
+  addStrategy: 'एक और तरीक़ा',
   system: (p) => `सिस्टम ${p.systemNumber}, कुल ${p.systemCount}`,
   mode: (p) => `सिस्टम ${p.systemNumber} का mode`,
   remove: (p) => `सिस्टम ${p.systemNumber} हटाइए: ${p.mode}, ${p.settingsSummary}`,
@@ -27,14 +28,30 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
   busy: (p) =>
     `एक बार में एक ${nouns.changeSingular}: सिस्टम ${list(p.waitingSystems, 'और')} में ${p.clientName} को अभी जवाब नहीं मिला।`,
   rows,
-  headline: {
-    available: (p) =>
-      p.sideCount === 0 ? 'Available रहा' : `${p.sideCount === 2 ? 'दोनों' : 'हर'} तरफ़ available`,
-    answered: (p) => (p.sideCount === 0 ? 'जवाब मिले' : 'सबसे कमज़ोर तरफ़ जवाब मिले'),
-    fastest: 'सबसे तेज़',
-    none: 'कोई नहीं',
+  tabs: { label: 'नक़्शा या writes', map: 'नक़्शा', writes: 'Writes' },
+  under: (p) => (p.isPhrase ? `${p.names}: ${p.clause}।` : `${p.names} में ${p.clause}।`),
+  payments: {
+    refused: (p) => `${p.names} को मना किया गया`,
+    timedOut: (p) => `${p.names} का पेमेंट timeout हो गया`,
+    waiting: (p) => `${p.names} को अभी जवाब का इंतज़ार है`,
+    declined: (p) => `बैलेंस कम होने से ${p.names} का पेमेंट नहीं हुआ`,
+    paid: (p) => `${p.names} का पेमेंट हो गया`,
+    lost: (p) =>
+      `${p.names} के ${p.amount}${p.byOthers ? ` और दूसरों के ${p.byOthers}` : ''} का पेमेंट कन्फ़र्म हुआ, फिर खो गया`,
+    overwrote: (p) => `दोनों ने बैलेंस ${p.balance} ही पढ़ा, इसलिए एक पेमेंट ने दूसरे को मिटा दिया`,
+    inTurn: 'पेमेंट बारी-बारी से हुए, और दोनों गिने गए',
+    apart: 'दोनों का पेमेंट हुआ, पर एक तरफ़ को दूसरी तरफ़ के पेमेंट की ख़बर नहीं',
   },
-  requestsOf: (p) => `सिस्टम ${p.systemNumber} की requests`,
+  requests: {
+    refused: 'मना की गईं',
+    timedOut: 'timeout हुईं',
+    waiting: 'अभी इंतज़ार में हैं',
+    unserved: (p) =>
+      `${p.side ? `${p.side} की` : 'कुछ'} रिक्वेस्ट ${p.results}${p.hasAnomalies ? ', और कुछ जवाब ग़लत थे' : ''}`,
+    answered: (p) =>
+      `सबको ${p.time ? `लगभग ${p.time} में ` : ''}जवाब मिला${p.hasAnomalies ? ', पर कुछ जवाब ग़लत थे' : ''}`,
+  },
+  requestsOf: (p) => `सिस्टम ${p.systemNumber} की रिक्वेस्ट`,
   sharedControls: 'एक टैप, सब में',
   ends: 'नतीजा क्या रहा',
   broke: 'इस सिस्टम से इंजन रुक गया, इसे दिखाया नहीं जा सकता। दूसरा mode चुनिए।',

@@ -33,12 +33,17 @@ interface ChipForm {
   readonly line: keyof LabelVariants | null;
 }
 
-export const counterType = (layout: MapLayout): number => plateType(layout, 0.9, 0);
+/** A low map has small boards, but the width for numbers that can be read from a distance. */
+const leastNumber = ({ width }: MapLayout, otherwise: number): number =>
+  width >= 600 ? 14 : otherwise;
+
+export const counterType = (layout: MapLayout): number =>
+  plateType(layout, 0.9, leastNumber(layout, 0));
 
 /** Font sizes of a side's label, with minimums that keep it legible on a phone. */
 export const chipType = (layout: MapLayout): { readonly title: number; readonly line: number } => ({
-  title: plateType(layout, layout.kind === 'wide' ? 1.19 : 1, 13),
-  line: plateType(layout, 0.9),
+  title: plateType(layout, layout.kind === 'wide' ? 1.19 : 1, leastNumber(layout, 13)),
+  line: plateType(layout, 0.9, leastNumber(layout, 12)),
 });
 export const CHIP_LEADING = 1.3;
 

@@ -91,7 +91,8 @@ export function RepairTool() {
   );
 }
 
-export function FreeBar() {
+/** Beside compared runs it holds their `requests`, and its tools move to the menu, after `inMenu`. */
+export function FreeBar(props: { readonly requests?: ReactNode; readonly inMenu?: ReactNode }) {
   const words = useMessages();
   const actions = useActions();
   const scrubber = useLazy(loadScrubber);
@@ -102,7 +103,8 @@ export function FreeBar() {
   const mode = useApp(currentMode);
   const { app, system } = useShell();
   const beside = useApp((state) => state.comparedRuns.length > 0);
-  const isFolded = isCompact || isPresenterView;
+  const isCrowded = isCompact || props.requests !== undefined;
+  const isFolded = isCrowded || isPresenterView;
   const undo = (
     <Tool icon="undo" label={words.bar.undo} disabled={!canUndo} onClick={actions.undo} />
   );
@@ -119,10 +121,11 @@ export function FreeBar() {
     <>
       <PlayTool className="solid" />
       <div className="bar-time">{scrubber && createElement(scrubber)}</div>
+      {props.requests}
       <RepairTool />
       {!isFolded && undo}
       {!isFolded && compare}
-      {!isCompact && <InspectTool />}
+      {!isCrowded && <InspectTool />}
       <Dropdown
         className="bar-menu"
         placement={{ preferredSides: ['top-end'], gap: isCompact ? 0 : 8 }}
@@ -133,9 +136,10 @@ export function FreeBar() {
           </>
         }
       >
+        {props.inMenu}
         {isFolded && canUndo && undo}
         {isFolded && compare}
-        {isCompact && <InspectTool />}
+        {isCrowded && <InspectTool />}
         {isCompact && !beside && (
           <Tool
             icon="sliders"
@@ -143,7 +147,7 @@ export function FreeBar() {
             onClick={() => actions.openPanel(settingsTabFor(mode))}
           />
         )}
-        <BothPay />
+        {!beside && <BothPay />}
         <TrafficChoice />
         <SpeedChip />
         {timelineTool && createElement(timelineTool)}

@@ -59,8 +59,8 @@ export function RowChart({ view, colour, pointsOf, earlierPointsOf, ...props }: 
           isStepped={props.isStepped}
           isStretched
         >
-          {view.bands.map(({ from, to }) => (
-            <g key={from} className="live-band">
+          {view.bands.map(({ from, to }, index) => (
+            <g key={index} className="live-band">
               <rect x={from} width={to - from} height={100} />
               <path d={`M${from},0V100`} />
             </g>

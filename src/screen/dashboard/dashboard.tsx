@@ -26,34 +26,44 @@ export function Dashboard({ text }: TextProps) {
         <Replaying />
         <WindowMenu view={view} />
       </div>
-      <Rows view={view} isInert={isFilling} />
+      <div className="live-rows" inert={isFilling}>
+        <ChartedRows view={view} />
+        <LatencyRow view={view} />
+      </div>
       <OtherMode view={view} />
     </section>
   );
 }
 
-/** The three rows alone, for one of several runs. They fill the nearest container named `dashboard`. */
-export function RunRows({ text, runName }: TextProps & { readonly runName: string }) {
+type RunProps = TextProps & { readonly runName: string };
+
+/** Availability and consistency alone, for one of several runs. */
+export function RunRows({ text, runName }: RunProps) {
   return (
     <div className="dashboard">
-      <Rows view={{ ...useView(text, false), runName }} />
+      <ChartedRows view={{ ...useView(text, false), runName }} />
     </div>
   );
 }
 
-function Rows({ view, isInert }: ViewProps & { readonly isInert?: boolean }) {
+export function RunLatency({ text, runName }: RunProps) {
   return (
-    <div className="live-rows" inert={isInert}>
-      <div className="live-charted">
-        <div className="live-window">
-          {view.bands.map(({ from, to }) => (
-            <i key={from} style={{ left: `${from}%`, right: `${100 - to}%` }} />
-          ))}
-        </div>
-        <AvailabilityRow view={view} />
-        <ConsistencyRow view={view} />
+    <div className="dashboard">
+      <LatencyRow view={{ ...useView(text, false), runName }} />
+    </div>
+  );
+}
+
+function ChartedRows({ view }: ViewProps) {
+  return (
+    <div className="live-charted">
+      <div className="live-window">
+        {view.bands.map(({ from, to }, index) => (
+          <i key={index} style={{ left: `${from}%`, right: `${100 - to}%` }} />
+        ))}
       </div>
-      <LatencyRow view={view} />
+      <AvailabilityRow view={view} />
+      <ConsistencyRow view={view} />
     </div>
   );
 }

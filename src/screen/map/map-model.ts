@@ -45,6 +45,7 @@ export type MapState = Pick<
   'scenario' | 'summary' | 'guided' | 'notice' | 'mode' | 'seekStatus'
 > & {
   readonly storyMap?: StoryMap | null;
+  readonly isCompared?: boolean;
 };
 
 /** Maximum number of client pins; more would cover the map. */
@@ -210,9 +211,11 @@ function signs(
   offMapDistancesKm: SignedAtlas['offMapDistancesKm'] = {},
 ): SignModel[] {
   const { scenario, summary } = state;
-  // Omit the Raft term in the opening and in a system's story, which have not explained terms.
+  // Omit the Raft term in the opening, in a system's story and beside another mode, which are not about terms.
   const leadsIn = (term: number) =>
-    !inOpening(state) && !state.storyMap ? words.map.leaderIn({ term }) : words.map.leader;
+    inOpening(state) || state.storyMap || state.isCompared
+      ? words.map.leader
+      : words.map.leaderIn({ term });
   const { service, settings, key } = focusOf(scenario);
   const initial = settings.initial[key] ?? null;
   const slots = slotsOf(scenario, service);

@@ -1,9 +1,15 @@
 import { inLesson } from '../../app/player/guided.ts';
 import { LazyMechanism } from '../../views/mechanism/lazy-mechanism.tsx';
-import { useApp, useScreen, useShell } from '../../kit/context.ts';
+import { useApp, useShell } from '../../kit/context.ts';
 import { Guard } from '../../kit/guard.tsx';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
-import { hasOwnMechanism, isPlainScenario, showsWrites } from '../writes/shows-writes.ts';
+import {
+  hasManyHosts,
+  hasOwnMechanism,
+  isPlainScenario,
+  showsWrites,
+  useWritesTab,
+} from '../writes/shows-writes.ts';
 import { Writes } from '../writes/writes.tsx';
 import './mechanism-place.css';
 
@@ -11,13 +17,12 @@ import './mechanism-place.css';
 export function MechanismPlace() {
   const { system } = useShell();
   const isWide = useBreakpoint('wide');
-  // On a projector, the large type of several runs leaves their maps no height to spare.
-  const isPresenterView = useScreen((screen) => screen.isPresenterView);
-  const isMany = useApp(({ scenario }) => scenario.hosts.length > 5);
+  const isInTab = useWritesTab();
+  const isMany = useApp(hasManyHosts);
   const view = useApp((state) => {
     const isCompared = state.comparedRuns.length > 0;
     if (isCompared && !showsWrites(state)) return state.summary.blockTree && 'own';
-    if (showsWrites(state)) return isWide && !(isCompared && isPresenterView) && 'writes';
+    if (showsWrites(state)) return isWide && !isInTab && 'writes';
     return isPlainScenario(state) && !system && !inLesson(state) && hasOwnMechanism(state) && 'own';
   });
   return (

@@ -2,6 +2,8 @@ import { inLesson, inOpening, isRecording } from '../../app/player/guided.ts';
 import { focusOf } from '../../app/run/focus.ts';
 import { isPlayground } from '../../app/state/destinations.ts';
 import type { State } from '../../app/state/state.ts';
+import { useApp, useScreen } from '../../kit/context.ts';
+import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 
 /** True if the run has blocks, calls, a waiting room or a sum, which the map does not show. */
 export const hasOwnMechanism = ({ scenario, summary }: State): boolean =>
@@ -17,3 +19,17 @@ export const showsWrites = (state: State): boolean =>
   !(inOpening(state) || inLesson(state) || isRecording(state)) &&
   (!state.codeEditor || state.summary.isDeclaredRaft === true) &&
   !hasOwnMechanism(state);
+
+export const hasManyHosts = ({ scenario }: State): boolean => scenario.hosts.length > 5;
+
+/** True if compared runs have no height for both map and writes, which then are two tabs. */
+export function useWritesTab(): boolean {
+  const isCompact = useBreakpoint('compact');
+  const isPresenterView = useScreen((screen) => screen.isPresenterView);
+  return useApp(
+    (state) =>
+      state.comparedRuns.length > 0 &&
+      showsWrites(state) &&
+      (isCompact || isPresenterView || hasManyHosts(state)),
+  );
+}

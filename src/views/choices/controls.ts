@@ -14,6 +14,7 @@ import { useApp, useShell } from '../../kit/context.ts';
 import type { ShellContext } from '../../kit/context.ts';
 import { takeKeys } from '../../kit/keys.ts';
 import { toggleSideBySide } from '../compare/side-by-side.ts';
+import { recomputedOn } from '../../kit/recomputed-on.ts';
 import { useComparedApps } from '../compare/compared-apps.ts';
 
 type Naming = Pick<ShellContext, 'system' | 'words'>;
@@ -104,15 +105,25 @@ export function comparedRunName(shell: Naming, run: Chosen, all: readonly Chosen
   return differs(choices) ? { name, detail: steps } : { name: steps, detail: name };
 }
 
+/** The parts of a run's state that its name depends on. */
+const namedBy = (state: Chosen) => [state.run, state.scenario, currentMode(state)];
+
 export function useRunName(): RunName {
   const shell = useShell();
   const all = useComparedApps();
   // No need to subscribe to the compared runs' stores: they change together with the main store.
-  const nameOf = (run: Chosen): RunName =>
-    comparedRunName(
-      shell,
-      run,
-      all.map(({ store }) => store.getState()),
-    );
-  return JSON.parse(useApp((state) => JSON.stringify(nameOf(state)))) as RunName;
+  const nameOf = useMemo(
+    () =>
+      recomputedOn(
+        (run: Chosen) => [run, ...all.map(({ store }) => store.getState())].flatMap(namedBy),
+        (run) =>
+          comparedRunName(
+            shell,
+            run,
+            all.map(({ store }) => store.getState()),
+          ),
+      ),
+    [shell, all],
+  );
+  return useApp(nameOf);
 }

@@ -6,18 +6,17 @@ import type { Control, ControlOption } from '../../app/run/choices.ts';
 import { tuned } from '../../app/run/tuning.ts';
 import type { App } from '../../app/state/app.ts';
 import type { State, Switched } from '../../app/state/state.ts';
-import { BREAKPOINTS } from '../../kit/breakpoints.ts';
 import { whenLoaded } from '../../kit/when-loaded.ts';
 import { mayHaveSystem } from '../systems/with-system.ts';
 
 export const runUnder = (state: State, control: Control, option: ControlOption): Switched =>
   tuned(state, ...changesTo(control, option, state), state.scenario.shown);
 
+/** Compares with the first other option, which for modes is the opposite one: AP for CP, and CP for the rest. */
 export function compareOptions({ store, actions }: App, control: Control): void {
   const state = store.getState();
-  const others = control.options.filter((option) => option !== optionInForce(control, state));
-  const capacity = matchMedia(BREAKPOINTS.wide).matches ? 2 : 1;
-  actions.compare(others.slice(0, capacity).map((option) => runUnder(state, control, option)));
+  const other = control.options.find((option) => option !== optionInForce(control, state));
+  actions.compare(other ? [runUnder(state, control, other)] : []);
 }
 
 async function recordOf({ run, language }: State): Promise<SystemRecord | undefined> {

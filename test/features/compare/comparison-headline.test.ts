@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { builtIn } from '../../../src/engine/index.ts';
 import type { Intervention, Mode, Run } from '../../../src/engine/index.ts';
 import { initialSummary } from '../../../src/app/run/initial.ts';
 import { headlineOf } from '../../../src/features/compare/headline.ts';
@@ -38,36 +39,77 @@ async function headline(systems: readonly System[], language: 'en' | 'hi' | 'hi-
   return text?.replaceAll('\u00a0', ' ') ?? null;
 }
 
+const REPAIR: Intervention = { kind: 'heal', at: 9 * SECOND, fibres: ISLAND };
+const BOTH_SIDES = [CUT, pay(6 * SECOND, 'asha', 400), pay(7 * SECOND, 'ravi', 300)];
+const AT_ONCE = [pay(3 * SECOND, 'asha', 400), pay(3 * SECOND, 'ravi', 300)];
+const WALLET = { scenario: 'mumbai' };
+
 test.each([
-  ['en', 'Available on both sides: AP (100 %) · Linearizable: CP · Fastest: AP (3 ms)'],
-  ['hi-Latn', 'Dono taraf available: AP (100 %) · Linearizable: CP · Sabse tez: AP (3 ms)'],
-  ['hi', 'दोनों तरफ़ available: AP (100 %) · Linearizable: CP · सबसे तेज़: AP (3 ms)'],
+  [
+    'en',
+    'Under CP, Asha was refused. Under AP, both paid, and each side misses the other’s payment.',
+  ],
+  [
+    'hi-Latn',
+    'CP mein Asha ko mana kiya gaya. AP mein dono ka payment hua, par ek taraf ko doosri taraf ke payment ki khabar nahi.',
+  ],
+  ['hi', 'CP में आशा को मना किया गया। AP में दोनों का पेमेंट हुआ, पर एक तरफ़ को दूसरी तरफ़ के पेमेंट की ख़बर नहीं।'],
 ] as const)(
-  'the headline of a side-by-side comparison does not depend on the order of the runs (language %s)',
+  'during a partition, the headline says who was refused and who paid (%s)',
   async (language, text) => {
-    const systems = played(['cp', 'ap'], 20, { scenario: 'mumbai-island-cut' });
+    const systems = played(['cp', 'ap'], 8, { ...WALLET, interventions: BOTH_SIDES });
     expect(await headline(systems, language)).toBe(text);
-    expect(await headline(systems.toReversed(), language)).toBe(text);
   },
 );
 
-test('if no run in a side-by-side comparison is fully available, the headline gives the percentage of requests answered', async () => {
-  const systems = played(['cp', 'cp'], 20, { scenario: 'mumbai-island-cut' });
-  expect(await headline(systems)).toMatch(
-    /^Answered on the worst side: CP #1 0 %, CP #2 0 % · Linearizable: CP #1, CP #2 · Fastest: CP #1, CP #2 /,
+test('after the repair, the headline says whose money was lost, whoever pays later', async () => {
+  const interventions = [...BOTH_SIDES, REPAIR, pay(14 * SECOND, 'asha', 100)];
+  expect(await headline(played(['cp', 'ap'], 16, { ...WALLET, interventions }))).toBe(
+    'Under CP, Asha was refused. Under AP, ₹400 paid by Asha was confirmed, then lost.',
   );
 });
 
-test('the comparison headline does not say “available on both sides” if only one side of a partition has had requests', async () => {
-  const systems = played(['cp', 'ap'], 7, { interventions: [CUT, pay(5 * SECOND, 'ravi', 300)] });
-  expect(await headline(systems)).toMatch(/^Available: CP, AP \(100\s%\) · /);
+test('the payments that the headline calls lost add up to what the balance is wrong by', async () => {
+  const settings = [{ path: 'traffic', value: 'round' }];
+  const heal = { ...REPAIR, at: 14 * SECOND };
+  const systems = played(['cp', 'ap'], 20, {
+    ...WALLET,
+    settings,
+    interventions: [...BOTH_SIDES, heal],
+  });
+  const [, own, others] = /₹(\d+) paid by \w+ and ₹(\d+) by others/.exec(await headline(systems));
+  const ap = simulated(systems[1]!.run, 20 * SECOND);
+  expect(ap.held(0, 'wallet').data - systems[1]!.summary.expectedBalance.most).toBe(+own + +others);
 });
 
-test('the comparison headline reports convergence instead of linearizability for CRDT data', async () => {
-  const [likes] = played(['ap'], 5, { scenario: 'merging' });
-  const behind = { ...likes!, summary: { ...likes!.summary, agree: false } };
-  const converged = { ...likes!, summary: { ...likes!.summary, agree: true } };
-  expect(await headline([behind, converged])).toContain('· Converged: AP #2 ·');
+test('when both pay at once, the headline sets Tunable beside AP, and says why', async () => {
+  const run = { ...WALLET, interventions: AT_ONCE };
+  expect(await headline(played(['cp', 'ap'], 5, run))).toMatch(
+    /^Under CP, Asha’s payment was declined for lack of money\. Under AP, both read the balance as ₹600,/,
+  );
+  // With traffic, the wallet has enough for both.
+  const settings = [{ path: 'traffic', value: 'round' }];
+  expect(await headline(played(['cp', 'ap', 'tunable'], 5, { ...run, settings }))).toBe(
+    'Under CP, the payments took turns, and both count. Under AP and Tunable, both read the balance as ₹9,990, so one payment overwrote the other.',
+  );
+});
+
+test('payments on one side of a partition are not said to miss each other', async () => {
+  const fibres = builtIn('mumbai')!
+    .fibres.filter(({ id }) => id.includes('vashi'))
+    .map(({ id }) => id);
+  const interventions = [{ ...CUT, fibres }, ...BOTH_SIDES.slice(1)];
+  expect(await headline(played(['cp', 'ap'], 8, { ...WALLET, interventions }))).toMatch(
+    /^Under CP, everyone was answered in about \d+ ms\. Under AP, everyone was answered in about [\d.]+ ms\.$/,
+  );
+});
+
+test('if the user has not paid, the headline tells of all requests in the window', async () => {
+  const systems = played(['cp', 'ap'], 40, { scenario: 'mumbai-island-cut' });
+  expect(await headline(systems)).toBe(
+    'Under CP, requests in the south were refused or timed out. Under AP, everyone was answered, but some answers were wrong.',
+  );
+  expect(await headline([systems[0]!, systems[0]!])).toMatch(/^Under CP #1 and CP #2, requests /);
 });
 
 test('there is no comparison headline until every run has results that can be compared', async () => {
@@ -79,11 +121,4 @@ test('there is no comparison headline until every run has results that can be co
   const scenario = structuredClone(cp.scenario);
   Object.values(scenario.services)[0]!.raft = { bug: 'vote-not-persisted' };
   expect(await headline([{ ...cp, scenario }, ap])).toBeNull();
-});
-
-test('after a partition heals, the headline is still about the partition, unless the whole run is chosen', async () => {
-  const systems = played(['cp', 'ap'], 40, { scenario: 'mumbai-island-cut' });
-  expect(await headline(systems)).toMatch(/^Available on both sides: AP /);
-  const whole = systems.map((one) => ({ ...one, showWholeRun: true }));
-  expect(await headline(whole)).toMatch(/^Available: AP /);
 });

@@ -19,10 +19,13 @@ async function compared(options: Parameters<typeof renderApp>[0] = {}): Promise<
   return ui;
 }
 
-async function openComparison(ui: RenderedApp): Promise<void> {
+async function openComparison(ui: RenderedApp, count = 3): Promise<void> {
   ui.settle();
   click(ui.words.bar.beside);
   await screen.findByRole('region', { name: says.title });
+  ui.settle();
+  expect(ui.state().comparedRuns).toHaveLength(1);
+  if (count === 3) click(/^Add a/);
   // The runs' rows are mounted one after another.
   await ui.eventually(() => expect(document.querySelector('.lane-result:empty')).toBeNull());
   ui.settle();
@@ -36,7 +39,27 @@ const system = (systemNumber: number, systemCount = 3) =>
 const row = (n: number, name: 'availability' | 'consistency' | 'latency') =>
   system(n).getByRole('region', { name: new RegExp(`^${says.rows[name].term}`) });
 
-test('a comparison during a partition shows which mode is available, which is linearizable and which is fastest', async () => {
+test.each([
+  ['cp', 'ap'],
+  ['ap', 'cp'],
+  ['tunable', 'cp'],
+] as const)('Compare sets %s beside its opposite, %s', async (mode, opposite) => {
+  const ui = await renderApp({ free: true });
+  act(() => ui.actions.setMode(mode));
+  await openComparison(ui, 2);
+  expect([1, 2].map((n) => system(n, 2).getByRole('combobox').value)).toEqual([mode, opposite]);
+});
+
+test('“Both pay at once” is in the bar, and shows that Tunable loses a payment where CP does not', async () => {
+  const ui = await compared();
+  click(ui.words.bar.bothPay);
+  ui.settleAfter(({ playhead }) => playhead > 4_000_000);
+  await screen.findByText(/^Under CP, .* was declined.* Under AP and Tunable, both read/);
+  expect(system(1).queryByText(/lost$/, { selector: 'output' })).toBeNull();
+  system(3).getByText(/lost$/, { selector: 'output' });
+});
+
+test('a comparison during a partition shows each mode’s availability, consistency and latency', async () => {
   const ui = await renderApp({ free: true, traffic: true });
   ui.until(({ playhead }) => playhead > 2_500_000);
   press('1');
@@ -44,7 +67,7 @@ test('a comparison during a partition shows which mode is available, which is li
   act(() => ui.actions.play(false));
   await openComparison(ui);
   screen.getByText(
-    'Available on both sides: AP (100 %) · Linearizable: CP, Tunable · Fastest: AP (3 ms)',
+    /^Under CP.*requests in the south were refused.*Under AP, everyone was answered/,
   );
   system(1).getByText('Raft');
   system(2).getByText('N 5, R 1, W 1');
@@ -117,7 +140,7 @@ test('each compared run shows a progress bar while it catches up with the main r
   }
 });
 
-test('with background traffic, each of three runs is redrawn at most five times a second, in a frame of its own', async () => {
+test('with background traffic, each of three runs is redrawn about twice a second, in a frame of its own', async () => {
   let commits = 0;
   const ui = await compared({ onCommit: () => void commits++ });
   act(() => ui.actions.setScenarioField('crowd.size', 12));
@@ -135,9 +158,9 @@ test('with background traffic, each of three runs is redrawn at most five times 
     for (const run of changed) redraws[run]!++;
   }
   expect(Math.min(...redraws)).toBeGreaterThan(seconds);
-  expect(Math.max(...redraws)).toBeLessThanOrEqual(5 * seconds);
-  expect(commits).toBeLessThanOrEqual(apps.length * 5 * seconds);
-  screen.getByText(/^Available: CP, AP, Tunable \(100 %\) · .* Fastest: AP \(3 ms\)$/);
+  expect(Math.max(...redraws)).toBeLessThanOrEqual(2.5 * seconds);
+  expect(commits).toBeLessThanOrEqual(apps.length * 2.5 * seconds);
+  screen.getByText(/Under AP, everyone was answered in about 3 ms/);
 });
 
 test('each run in a side-by-side comparison has its own mode selector and dialogs', async () => {

@@ -2,7 +2,7 @@
 import type { LogCell, WriteColumn, WritesSnapshot } from '../../../engine/internal.ts';
 import { count } from '../../../i18n/format.ts';
 import { personInitial, personName, placeName, shortPlaceName } from '../../../i18n/names.ts';
-import { useActions } from '../../../kit/context.ts';
+import { useActions, useApp } from '../../../kit/context.ts';
 import { patternsOf } from '../../../worker/shared/groups.ts';
 import { CellKey, FLAG, widthFor } from '../../log-grid/cell.tsx';
 import type { Shape } from '../../log-grid/cell.tsx';
@@ -103,6 +103,8 @@ export function WritesView(props: {
   const { scenario, custom, words } = labels;
   const { writes: text, log } = labels.text;
   const { openPanel } = useActions();
+  // Beside another run, the traffic's writes are labelled only where they explain a wrong balance.
+  const isBrief = useApp(({ comparedRuns }) => comparedRuns.length > 0);
   const [widthRef, availableWidth] = useAvailableWidth();
   const textOf = (cell: LogCell) => factsOf(labels, cell, personInitial).join(' ');
   const slots = placeColumns(snapshot, capacity, availableWidth, (cell) =>
@@ -115,13 +117,16 @@ export function WritesView(props: {
     const cell = column?.cells[row.at];
     if (!cell) return null;
     const shape = shapeOf(cell, column, row);
+    const isPlain =
+      cell.clients.length === 0 && cell.side === undefined && !UNCOLOURED.includes(shape);
+    const isBare = shape === 'copied' || shape === 'late' || (isBrief && isPlain);
     return {
       shape,
       request: cell.request,
       colour: UNCOLOURED.includes(shape) ? undefined : colourOf(cell.side),
       name: [text.shapes[shape], ...factsOf(labels, cell, personName)].join(', '),
       // Low rows have room for the text once in each city.
-      text: row.label && shape !== 'copied' && shape !== 'late' ? textOf(cell) : undefined,
+      text: row.label && !isBare ? textOf(cell) : undefined,
     };
   };
   const rows = placeRows(scenario, snapshot).map((row): GridRow => {
