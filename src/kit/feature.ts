@@ -61,7 +61,10 @@ export interface Provided {
   /** What compared runs show in place of the map and the side column. */
   readonly loadComparisonStage: Load<{
     readonly ComparisonView: ComponentType<{ readonly text: CompareMessages }>;
-    readonly ComparisonBar: ComponentType<{ readonly text: CompareMessages }>;
+    readonly SharedRequests: ComponentType<{
+      readonly text: CompareMessages;
+      readonly isInMenu: boolean;
+    }>;
     readonly text: CompareMessages;
   }>;
   /** Prints the lesson or demo that is playing, one step a page. */

@@ -219,15 +219,7 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
       ) : (
         <Bar>
           <Guard shows={shown}>
-            {comparing && beside ? (
-              <beside.ComparisonBar text={beside.text} />
-            ) : story ? (
-              <story.BarControls />
-            ) : isLive ? (
-              <FreeBar />
-            ) : (
-              <Slot name="openingBar" />
-            )}
+            {story ? <story.BarControls /> : isLive ? <FreeBar /> : <Slot name="openingBar" />}
           </Guard>
           <Slot name="barEnd" />
         </Bar>

@@ -23,6 +23,8 @@ it('the train booking system lets the user pick three of its four overload strat
   const user = userEvent.setup();
   const { ui, eventually } = await open('irctc', 9);
   await user.click(await find.button('Compare'));
+  await eventually(() => expect(document.querySelector('.lanes')).not.toBeNull());
+  await user.click(await find.button('Add a strategy'));
   // Use `querySelector`: Testing Library's role and label queries are too slow to poll with three runs on screen.
   const labelled = (label: string) =>
     document.querySelector<HTMLElement>(`.lane [aria-label="${label}"]`)!;

@@ -13,6 +13,7 @@ import type {
   RunCheckpoint,
 } from '../../worker/shared/messages.ts';
 import type { App } from '../state/app.ts';
+import { wantsWholeRun } from '../follow-window.ts';
 import { atRest } from './at-rest.ts';
 import { RunView } from '../run/run-view.ts';
 import { WantedReadings } from '../run/wanted-readings.ts';
@@ -136,6 +137,11 @@ export class ComparisonRun implements App {
     this.view.client.setFocus(here.scenario.shown ?? null);
     this.view.startSeek(null, true);
     this.view.client.load(checkpointOf(run, this.ports.playhead()));
+    // All runs count the same window, so an anomaly of the user's in any of them widens it.
+    this.store.subscribe((now, before) => {
+      if (!now.showWholeRun && wantsWholeRun(now, before))
+        mainApp.store.setState({ showWholeRun: true });
+    });
     this.store.subscribe(({ panel }, before) => {
       if (panel === before.panel) return;
       // The event log and inspector get their data with each frame. Tell the worker which of them is open, and request

@@ -11,6 +11,7 @@ import { isHopByHop } from '../run/watched.ts';
 import type { App } from '../state/app.ts';
 import type { State } from '../state/state.ts';
 import { guidedAt, isActionAwaited, isInputPrompted, isNarrated } from './guided.ts';
+import { waitsForPress } from './waits-for-press.ts';
 import { performAsUser } from './perform.ts';
 import type { Guided, Prompt, Script, Step, StepAction, StepStart } from './script.ts';
 
@@ -197,7 +198,7 @@ export class Player {
       if (this.verdictShownMs >= VERDICT_MS) this.update({ isVerdictUnread: false });
     }
     const isEnding = guided.phase === 'playing' && readings !== null && this.isAtStop(guided);
-    const isRead = playing && guided.phase === 'done' && !this.waitsForPress(guided);
+    const isRead = playing && guided.phase === 'done' && !waitsForPress(guided, this.state);
     if (guided.phase === 'done') this.moveOnIfRead();
     else if (isEnding) {
       this.readingsAwaitedMs += elapsedMs;
@@ -325,15 +326,8 @@ export class Player {
   private moveOnIfRead(): void {
     if (this.isStepping) return;
     const guided = this.state.guided!;
-    if (!this.waitsForPress(guided) && this.resultShownMs >= (guided.step.pauseMs ?? 0))
+    if (!waitsForPress(guided, this.state) && this.resultShownMs >= (guided.step.pauseMs ?? 0))
       this.move(guided, 1);
-  }
-
-  private waitsForPress({ script, index, step: { pauseMs = 0 } }: Guided): boolean {
-    if (pauseMs === Infinity || (pauseMs > 0 && this.state.isPresenterPaced)) return true;
-    const following = script.steps[index + 1];
-    const actsUnasked = following?.actions !== undefined && !following.prompt;
-    return isHopByHop(this.state) && (pauseMs > 0 || actsUnasked);
   }
 
   private move(guided: Guided, direction: 1 | -1): void {
@@ -389,7 +383,7 @@ export class Player {
 
   private promptAt(guided: Guided): Prompt | null {
     if (guided.phase === 'waiting') return guided.step.prompt ?? null;
-    const isHeld = guided.phase === 'done' && this.waitsForPress(guided);
+    const isHeld = guided.phase === 'done' && waitsForPress(guided, this.state);
     return isHeld || isHopByHop({ ...this.state, guided }) ? 'next' : null;
   }
 

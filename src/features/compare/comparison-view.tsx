@@ -15,14 +15,14 @@ import { BranchName, runDifferences } from './branches.tsx';
 import { ComparisonColumn } from './column.tsx';
 import { SystemTabs } from './system-tabs.tsx';
 import { useComparisonBack } from './use-comparison-back.ts';
-import { useMountTurn } from './use-mount-turn.ts';
+import { useArrival } from './use-arrival.ts';
 import './comparison-view.css';
 import './result.css';
 import './comparison-view-narrow.css';
 import './comparison-view-landscape.css';
 import './comparison-view-presenter.css';
 
-export { ComparisonBar } from './shared-controls.tsx';
+export { SharedRequests } from './shared-controls.tsx';
 
 export function ComparisonView({ text }: { readonly text: CompareMessages }) {
   useComparisonBack();
@@ -39,15 +39,10 @@ export function ComparisonView({ text }: { readonly text: CompareMessages }) {
   const runs = [run, ...comparedRuns];
   const differ = runDifferences(runs);
   const apps: readonly App[] = [app, ...app.comparedApps()];
-  const turn = useMountTurn(2 * apps.length);
-  const isLoading = useAcrossRuns((all) =>
-    all.some(({ store }) => store.getState().seekStatus === 'blank'),
-  );
+  const { turn, hasArrived } = useArrival(apps.length);
   const hasPanel = useAcrossRuns((all) =>
     all.some(({ store }) => isModeless(store.getState().panel)),
   );
-  const [hasArrived, setArrived] = useState(false);
-  if (!hasArrived && !isLoading && turn >= 2 * apps.length) setArrived(true);
   const [tab, setTab] = useState(0);
   const section = useRef<HTMLElement>(null);
   // The button that opened this view has moved into a menu.

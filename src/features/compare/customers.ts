@@ -13,10 +13,10 @@ import type { ShownOutcomes } from '../../worker/shared/metrics.ts';
 
 export type MeasuredRun = Pick<State, 'scenario' | 'summary' | 'showWholeRun'>;
 
-export type Unserved = (typeof UNANSWERED)[number] | 'waiting';
+type Unserved = (typeof UNANSWERED)[number] | 'waiting';
 
 /** What became of the payments that the user made. `clients` are indices into the scenario's clients. */
-export type PaymentsFate =
+export type PaymentsResult =
   | { readonly kind: Unserved | 'paid' | 'declined'; readonly clients: readonly number[] }
   /** `byOthers` is the sum of the traffic's payments that were lost too. */
   | {
@@ -51,50 +51,60 @@ function areApart({ scenario, summary }: MeasuredRun, payments: readonly Operati
   return new Set(sides).size > 1 && payments.every(({ invokedAt }) => invokedAt >= since);
 }
 
-/** The gravest fate among the user's payments in the window, or null if there is none. */
-export function paymentsFate(run: MeasuredRun): PaymentsFate | null {
+/** The gravest result among the user's payments since the latest fault, or since its repair if there are any. Null without one. */
+export function paymentsResult(run: MeasuredRun): PaymentsResult | null {
   const { scenario, summary } = run;
   if (!hasPlainWallets(scenario) || focusOf(scenario).valueKind !== 'rupees') return null;
-  const { window, verdict } = outcomesIn(summary, run.showWholeRun);
-  const isPayment = ({ op, invokedAt }: OperationRecord): boolean =>
-    op.f === 'update' && changeVerb(op.change) === 'pay' && invokedAt >= window.since;
-  const payments = userOperations(summary.operations).filter(isPayment);
+  const { window } = summary.outcomes;
+  const own = userOperations(summary.operations).filter(isPayment);
+  const isAfterRepair = own.some(({ invokedAt }) => invokedAt >= (window.until ?? Infinity));
+  const since = isAfterRepair ? window.until! : window.since;
+  const payments = own.filter(({ invokedAt }) => invokedAt >= since);
   if (payments.length === 0) return null;
   const latest = clientsOf(payments).map((one) =>
     payments.findLast(({ client }) => client === one)!,
   );
   const [a, b] = latest;
   const haveRaced = latest.length === 2 && latest.every(isPaid) && overlap(a!, b!);
-  // A live replica may still hold a write that was rolled back.
-  const lostIds = new Set(
-    summary.lostWrites.flatMap(({ version, cause }) => (cause === 'rollback' ? [] : version)),
-  );
-  const lost = payments.filter(({ id }) => lostIds.has(id));
-  const isOfRace = haveRaced && lost.length === 1 && latest.includes(lost[0]!);
+  const losses = new Map(summary.lostWrites.map((write) => [write.version, write]));
+  // A write that was rolled back is neither paid nor, while a live replica holds it, lost.
+  if (payments.some(({ id }) => losses.get(id)?.cause === 'rollback')) return null;
+  const lost = payments.filter(({ id }) => losses.has(id));
+  const isOfRace =
+    haveRaced &&
+    lost.length === 1 &&
+    latest.includes(lost[0]!) &&
+    latest.some(({ id }) => id === losses.get(lost[0]!.id)!.replacedBy);
   const balance = a!.seen?.data;
-  if (isOfRace && window.kind === 'run' && typeof balance === 'number' && balance === b!.seen?.data)
+  if (
+    isOfRace &&
+    (isAfterRepair || window.kind === 'run') &&
+    typeof balance === 'number' &&
+    balance === b!.seen?.data
+  )
     return { kind: 'overwrote', balance };
   if (lost.length > 0) {
     const others = summary.operations.filter(
-      (one) => !one.byHand && lostIds.has(one.id) && isPayment(one),
+      (one) => !one.byHand && one.invokedAt >= since && losses.has(one.id) && isPayment(one),
     );
     return { kind: 'lost', clients: clientsOf(lost), amount: sumOf(lost), byOthers: sumOf(others) };
   }
-  // A payment made after the repair must not hide one that the fault turned away.
-  const during = payments.filter(({ invokedAt }) => invokedAt < (window.until ?? Infinity));
   for (const [outcome, kind] of [...Object.entries(RESULTS), [null, 'waiting'] as const]) {
-    const those = [...during, ...latest].filter((payment) => payment.outcome === outcome);
+    const those = latest.filter((payment) => payment.outcome === outcome);
     if (those.length > 0) return { kind, clients: clientsOf(those) };
   }
   if (latest.length === 2 && areApart(run, latest)) return { kind: 'apart' };
-  if (haveRaced && verdict === 'linearizable') return { kind: 'inTurn' };
+  if (haveRaced && summary.wholeRun.verdict === 'linearizable') return { kind: 'inTurn' };
   return { kind: 'paid', clients: clientsOf(latest) };
 }
+
+const isPayment = ({ op }: OperationRecord): boolean =>
+  op.f === 'update' && changeVerb(op.change) === 'pay';
 
 const isPaid = ({ outcome }: OperationRecord): boolean => outcome === 'ok';
 
 /** What became of all requests. */
-export interface RequestsFate {
+export interface RequestsResult {
   /** The ways in which requests went without an answer. */
   readonly unserved: readonly (Unserved & NamedResult)[];
   /** The one side of the partition on which they did, if there is one. */
@@ -104,17 +114,20 @@ export interface RequestsFate {
 }
 
 /** Null until a request has ended or is overdue. */
-export function requestsFate({ summary, showWholeRun }: MeasuredRun): RequestsFate | null {
+export function requestsResult({ summary, showWholeRun }: MeasuredRun): RequestsResult | null {
   const outcomes = outcomesIn(summary, showWholeRun);
   const { requests, overdue, down, sides, anomalies, latency } = outcomes;
   if (requests + overdue === 0) return null;
+  // A request that was never sent had waited behind another.
+  const isWaiting = overdue + outcomes.notSent > 0 || outcomes.hasWaitingSide === true;
   const short = sides.filter(({ answered, closed }) => answered < closed);
   return {
     unserved: [
       ...UNANSWERED.filter((result) => outcomes[result] > 0),
-      ...(overdue > 0 ? (['waiting'] as const) : []),
+      ...(isWaiting ? (['waiting'] as const) : []),
     ],
-    side: short.length === 1 && overdue + down === 0 ? short[0] : undefined,
+    side:
+      short.length === 1 && !outcomes.hasWaitingSide && overdue + down === 0 ? short[0] : undefined,
     hasAnomalies: anomalies > 0,
     p50: latency.p50,
   };

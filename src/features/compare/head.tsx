@@ -9,7 +9,7 @@ import { runUnder } from '../../views/compare/compare-modes.ts';
 import { useComparedChoices } from '../../views/choices/controls.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { useAcrossRuns } from '../../views/compare/compared-apps.ts';
-import { headlineOf, systemNames, toldBy } from './headline.ts';
+import { headlineOf, systemNames, headlineInputs } from './headline.ts';
 
 /** Maximum number of side-by-side runs, including the main one. */
 const MAX_SYSTEMS = 3;
@@ -36,7 +36,7 @@ export function ComparisonHeader(props: {
     useMemo(
       () =>
         recomputedOn(
-          (apps) => statesOf(apps).flatMap(toldBy),
+          (apps) => statesOf(apps).flatMap(headlineInputs),
           (apps) => (comparable ? headlineOf(shell, text, statesOf(apps)) : null),
         ),
       [shell, text, comparable],

@@ -7,7 +7,7 @@ import { personName } from '../../i18n/names.ts';
 import type { ShellContext } from '../../kit/context.ts';
 import { comparedRunName } from '../../views/choices/controls.ts';
 import { sideId, sideName } from '../../wording/sides.ts';
-import { paymentsFate, requestsFate } from './customers.ts';
+import { paymentsResult, requestsResult } from './customers.ts';
 import type { MeasuredRun } from './customers.ts';
 
 type Named = MeasuredRun & Pick<State, 'run' | 'mode' | 'seekStatus' | 'fatalError'>;
@@ -25,15 +25,15 @@ export function systemNames(
 }
 
 function paymentsClause(words: Words, { payments }: CompareMessages, run: Named): string | null {
-  const fate = paymentsFate(run);
-  if (!fate) return null;
-  if (fate.kind === 'overwrote') return payments.overwrote({ balance: rupees(fate.balance) });
-  if (!('clients' in fate)) return payments[fate.kind];
-  const names = fate.clients.map((client) => personName(words, run.scenario.clients[client]!.id));
+  const result = paymentsResult(run);
+  if (!result) return null;
+  if (result.kind === 'overwrote') return payments.overwrote({ balance: rupees(result.balance) });
+  if (!('clients' in result)) return payments[result.kind];
+  const names = result.clients.map((client) => personName(words, run.scenario.clients[client]!.id));
   const payers = { names: list(names, words.and), isPlural: names.length > 1 };
-  if (fate.kind !== 'lost') return payments[fate.kind](payers);
-  const byOthers = fate.byOthers > 0 ? rupees(fate.byOthers) : null;
-  return payments.lost({ ...payers, amount: rupees(fate.amount), byOthers });
+  if (result.kind !== 'lost') return payments[result.kind](payers);
+  const byOthers = result.byOthers > 0 ? rupees(result.byOthers) : null;
+  return payments.lost({ ...payers, amount: rupees(result.amount), byOthers });
 }
 
 function requestsClause(
@@ -42,9 +42,9 @@ function requestsClause(
   run: Named,
   showsLatency: boolean,
 ): string | null {
-  const fate = requestsFate(run);
-  if (!fate) return null;
-  const { unserved, side, hasAnomalies, p50 } = fate;
+  const result = requestsResult(run);
+  if (!result) return null;
+  const { unserved, side, hasAnomalies, p50 } = result;
   const { scenario } = run;
   if (unserved.length === 0) {
     const time = showsLatency && p50 !== null ? shortTime(p50) : null;
@@ -52,7 +52,7 @@ function requestsClause(
   }
   return text.unserved({
     results: list(
-      unserved.map((result) => text[result]),
+      unserved.map((kind) => text[kind]),
       words.outcomes.or,
     ),
     side: side ? sideName(words, scenario, [sideId(scenario, side)], 'sentence') : null,
@@ -61,7 +61,7 @@ function requestsClause(
 }
 
 /** The parts of a run's state that the headline depends on. */
-export const toldBy = (state: Named): unknown[] => [
+export const headlineInputs = (state: Named): unknown[] => [
   state.run,
   state.scenario,
   state.mode,
@@ -87,7 +87,7 @@ export function headlineOf(
   if (!runs.every(isComparable)) return null;
   const { words } = shell;
   // Latency is the difference only while everybody is answered.
-  const showsLatency = runs.every((run) => requestsFate(run)?.unserved.length === 0);
+  const showsLatency = runs.every((run) => requestsResult(run)?.unserved.length === 0);
   const own = runs.map((run) => paymentsClause(words, text, run));
   const clauses = differ(own)
     ? own

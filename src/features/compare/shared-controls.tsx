@@ -7,7 +7,6 @@ import { shownPhones } from '../../kit/screen.ts';
 import { PhoneButtons } from '../../screen/phones/phone-buttons.tsx';
 import { ClientBadge } from '../../screen/phones/phone-parts.tsx';
 import { Owner } from '../../screen/phones/phone-row.tsx';
-import { FreeBar } from '../../screen/bar/bar.tsx';
 import { hasFlows } from '../../wording/has-flows.ts';
 import { personName } from '../../i18n/names.ts';
 import type { CompareMessages } from '../../i18n/compare/en.ts';
@@ -21,16 +20,17 @@ function useShownClients(): readonly string[] {
   );
 }
 
-/** A playground's bar has only the payments. Its other requests, and the amounts, are in the menu. */
-export function ComparisonBar({ text }: { readonly text: CompareMessages }) {
+/** A playground's bar has only the payments. Its other requests, and the amounts, are in the bar's menu. */
+export function SharedRequests(props: {
+  readonly text: CompareMessages;
+  readonly isInMenu: boolean;
+}) {
+  const { text, isInMenu } = props;
   const isBrief = useApp(({ run }) => isPlayground(run));
   const clients = useShownClients();
-  const all = clients.length > 0 && <AllRequests label={text.sharedControls} clients={clients} />;
-  return isBrief ? (
-    <FreeBar requests={<Payments label={text.sharedControls} clients={clients} />} inMenu={all} />
-  ) : (
-    <FreeBar requests={all} />
-  );
+  if (clients.length === 0 || (isInMenu && !isBrief)) return null;
+  const Requests = isBrief && !isInMenu ? Payments : AllRequests;
+  return <Requests label={text.sharedControls} clients={clients} />;
 }
 
 interface RequestsProps {

@@ -77,7 +77,7 @@ const compareMessages = (nouns: ValueNounsEn) => ({
   requests: {
     refused: 'were refused',
     timedOut: 'timed out',
-    waiting: 'are still waiting',
+    waiting: 'had to wait',
     unserved: (p: { results: string; side: string | null; hasAnomalies: boolean }) =>
       `${p.side ? `requests in ${p.side}` : 'some requests'} ${p.results}${p.hasAnomalies ? ', and some answers were wrong' : ''}`,
     answered: (p: { time: string | null; hasAnomalies: boolean }) =>

@@ -47,7 +47,7 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
   requests: {
     refused: 'mana ki gayi',
     timedOut: 'timeout hui',
-    waiting: 'abhi intezaar mein hain',
+    waiting: 'intezaar mein rahi',
     unserved: (p) =>
       `${p.side ? `${p.side} ki` : 'kuch'} requests ${p.results}${p.hasAnomalies ? ', aur kuch jawab galat nikle' : ''}`,
     answered: (p) =>

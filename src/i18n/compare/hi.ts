@@ -45,7 +45,7 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
   requests: {
     refused: 'मना की गईं',
     timedOut: 'timeout हुईं',
-    waiting: 'अभी इंतज़ार में हैं',
+    waiting: 'इंतज़ार में रहीं',
     unserved: (p) =>
       `${p.side ? `${p.side} की` : 'कुछ'} रिक्वेस्ट ${p.results}${p.hasAnomalies ? ', और कुछ जवाब ग़लत थे' : ''}`,
     answered: (p) =>

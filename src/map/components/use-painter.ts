@@ -13,7 +13,8 @@ import { namedAt } from '../render/message-names.ts';
 import type { NamesShown } from '../render/message-names.ts';
 import { paintRings } from '../render/paint-rings.ts';
 import { paintTrail } from '../render/paint-trail.ts';
-import { paintMessages, paintedArea, routesOf } from '../render/paint.ts';
+import { paintedArea } from '../render/painted-area.ts';
+import { paintMessages, routesOf } from '../render/paint.ts';
 import type { Palette } from '../render/paint.ts';
 import { readPalette } from './palette.ts';
 import { drawnPlates } from './lazy-parts.tsx';
@@ -240,10 +241,15 @@ export const usePainter = (
     const mine = createPainter(targets, probe, latest);
     let handle: number | null = null;
     let restsAt: number | null = null;
+    // The painter's clock stands still while it rests, or the crosses of a paused run would have expired on waking.
+    let restedMs = 0;
+    let restingSince: number | null = null;
     const tick = (now: number): void => {
-      mine.paint(now);
+      restedMs += now - (restingSince ?? now);
+      mine.paint(now - restedMs);
       restsAt ??= now + CROSS_MS;
       const isMoving = now <= restsAt || latest.current.stroke.isDrawingCut;
+      restingSince = isMoving ? null : now;
       handle = isMoving ? requestAnimationFrame(tick) : null;
     };
     const wake = (): void => {

@@ -1,7 +1,7 @@
 /** Paints messages on a canvas, without DOM access. Shape shows a message's kind; size shows its importance. */
 import { cutUnit, pointOnCable, portion } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
-import { boundsOf, distance, grown, holds, lerpPoint, overlaps, squareAround } from './geometry.ts';
+import { distance, grown, holds, lerpPoint, overlaps, squareAround } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 import { plateType } from './layout.ts';
 import type { MapLayout, ViewportSize } from './layout.ts';
@@ -82,22 +82,6 @@ export const routesOf = (layout: MapLayout): Routes => ({
     }),
   ),
 });
-
-/** The whole pixels that messages, crosses and rings can cover. Each rack of a collapsed city adds a ring around the others. */
-export function paintedArea(layout: MapLayout): Rect {
-  const { cables, clients, nodes, offsetNodeIds, unitPx } = layout;
-  const points = [
-    ...cables.flatMap((cable) => cable.points),
-    ...clients.flatMap(({ pin, anchor }) => [pin, anchor]),
-    ...Object.values(nodes),
-  ];
-  const reach = (2.5 + offsetNodeIds.length / 3) * unitPx;
-  const all = grown(boundsOf(points.map((at) => squareAround(at, 0))), reach);
-  const [x, y] = [Math.max(0, Math.floor(all.x)), Math.max(0, Math.floor(all.y))];
-  const right = Math.min(layout.width, Math.ceil(all.x + all.width));
-  const bottom = Math.min(layout.height, Math.ceil(all.y + all.height));
-  return { x, y, width: Math.max(1, right - x), height: Math.max(1, bottom - y) };
-}
 
 const placeOnLeg = (leg: readonly Point[], where: number): PointWithAngle => {
   const a = leg[0] ?? { x: 0, y: 0 };

@@ -8,6 +8,7 @@ import { factor } from '../../i18n/format.ts';
 import { ToolIcon, type ToolKind } from '../../kit/icons/icons.tsx';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../kit/context.ts';
 import { Dropdown } from '../../kit/popup/dropdown.tsx';
+import { provided } from '../../kit/registry.ts';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 import { useLazy, type Load } from '../../kit/lazy.ts';
 import { toggleSideBySide } from '../../views/compare/side-by-side.ts';
@@ -91,8 +92,8 @@ export function RepairTool() {
   );
 }
 
-/** Beside compared runs it holds their `requests`, and its tools move to the menu, after `inMenu`. */
-export function FreeBar(props: { readonly requests?: ReactNode; readonly inMenu?: ReactNode }) {
+/** Beside compared runs it holds their requests, and its tools move to the menu. */
+export function FreeBar() {
   const words = useMessages();
   const actions = useActions();
   const scrubber = useLazy(loadScrubber);
@@ -103,7 +104,10 @@ export function FreeBar(props: { readonly requests?: ReactNode; readonly inMenu?
   const mode = useApp(currentMode);
   const { app, system } = useShell();
   const beside = useApp((state) => state.comparedRuns.length > 0);
-  const isCrowded = isCompact || props.requests !== undefined;
+  const compared = useLazy(beside ? provided('loadComparisonStage') : null);
+  const requests = (isInMenu: boolean) =>
+    beside && compared && <compared.SharedRequests text={compared.text} isInMenu={isInMenu} />;
+  const isCrowded = isCompact || (beside && Boolean(compared));
   const isFolded = isCrowded || isPresenterView;
   const undo = (
     <Tool icon="undo" label={words.bar.undo} disabled={!canUndo} onClick={actions.undo} />
@@ -121,7 +125,7 @@ export function FreeBar(props: { readonly requests?: ReactNode; readonly inMenu?
     <>
       <PlayTool className="solid" />
       <div className="bar-time">{scrubber && createElement(scrubber)}</div>
-      {props.requests}
+      {requests(false)}
       <RepairTool />
       {!isFolded && undo}
       {!isFolded && compare}
@@ -136,7 +140,7 @@ export function FreeBar(props: { readonly requests?: ReactNode; readonly inMenu?
           </>
         }
       >
-        {props.inMenu}
+        {requests(true)}
         {isFolded && canUndo && undo}
         {isFolded && compare}
         {isCrowded && <InspectTool />}

@@ -3,7 +3,7 @@ import type { OperationRecord } from '../../engine/index.ts';
 import { userOperations } from '../../app/run/recounts.ts';
 import type { App, FlightFrame } from '../../app/state/app.ts';
 import type { Messages } from '../../i18n/en.ts';
-import type { FrameSource } from '../../map/components/use-painter.ts';
+import type { FollowFrames, FrameSource } from '../../map/components/use-painter.ts';
 import type { useFlowWords } from '../../wording/use-flows.ts';
 import { SAMPLED_FROM, dotsOf } from './dots.ts';
 import { MessageSample } from './message-sample.ts';
@@ -20,6 +20,14 @@ const userOperationsById = (
 
 /** A paused run that moves on by more playing time than this was sought, not stepped. */
 const SEEK_MS = 500;
+
+/** A frame source reads the run's frame and the store. */
+export const framesOf =
+  (app: App): FollowFrames =>
+  (listener) => {
+    const stops = [app.onFrame(listener), app.store.subscribe(listener)];
+    return () => stops.forEach((stop) => stop());
+  };
 
 export function createFrameSource(
   app: App,

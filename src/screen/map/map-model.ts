@@ -212,10 +212,8 @@ function signs(
 ): SignModel[] {
   const { scenario, summary } = state;
   // Omit the Raft term in the opening, in a system's story and beside another mode, which are not about terms.
-  const leadsIn = (term: number) =>
-    inOpening(state) || state.storyMap || state.isCompared
-      ? words.map.leader
-      : words.map.leaderIn({ term });
+  const hasTerms = !inOpening(state) && !state.storyMap && !state.isCompared;
+  const leadsIn = (term: number) => (hasTerms ? words.map.leaderIn({ term }) : words.map.leader);
   const { service, settings, key } = focusOf(scenario);
   const initial = settings.initial[key] ?? null;
   const slots = slotsOf(scenario, service);

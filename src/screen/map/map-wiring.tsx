@@ -13,7 +13,7 @@ import { useMoment } from '../../views/proof/use-moment.ts';
 import { useApp, useScreen, useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { useDiffering } from '../../views/timeline/use-differing.ts';
-import { createFrameSource } from './frame-source.ts';
+import { createFrameSource, framesOf } from './frame-source.ts';
 import { autoResetZoom } from './auto-reset-zoom.ts';
 import { MechanismPlace } from './mechanism-place.tsx';
 import { useIdle } from './use-idle.ts';
@@ -162,13 +162,7 @@ export function LiveMap({ runName, figure }: LiveMapProps) {
     () => createFrameSource(app, words, flowContext),
     [app, words, flowContext],
   );
-  const followFrames = useCallback(
-    (listener: () => void) => {
-      const stops = [app.onFrame(listener), app.store.subscribe(listener)];
-      return () => stops.forEach((stop) => stop());
-    },
-    [app],
-  );
+  const followFrames = useMemo(() => framesOf(app), [app]);
   const groupsOf = useCallback(
     (cut: readonly string[]) => previewGroups(state.scenario, cut),
     [state.scenario],

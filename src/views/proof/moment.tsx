@@ -34,7 +34,7 @@ export function MomentPlate(shown: ShownMoment) {
   useEffect(() => back.current?.focus({ preventScroll: true }), []);
   return (
     <div className="toast moment">
-      <span>{momentText(text, evidence, moment.violation)}</span>
+      <span className="toast-text">{momentText(text, evidence, moment.violation)}</span>
       <button
         ref={back}
         type="button"

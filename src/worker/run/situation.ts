@@ -86,12 +86,13 @@ export function situationOf(
     (sides || hasLoss) && focus.valueKind === 'rupees'
       ? expectedBalance(simulation, focus, part)
       : null;
+  const held = sides?.flat() ?? [];
   // Two sides that have each paid the same amount agree, and are both wrong.
   const isWrong =
     balance &&
     (hasLoss ||
       distinctValueCount! > 1 ||
-      sides!.flat().every((one) => one < balance.least || one > balance.most));
+      (held.length > 0 && held.every((one) => one < balance.least || one > balance.most)));
   return {
     ...(isWrong && { expectedBalance: balance }),
     ...(declared && { isDeclaredRaft: true, ballots: declared }),

@@ -45,7 +45,8 @@ export class SummaryThrottle {
     const { checkedAt, checkedMs, sentMs, lastKey, frameAt } = this;
     const { now } = shown;
     this.frameAt = now;
-    const least = SUMMARY_EVERY_MS * (frameAt === now ? 1 : slowdown);
+    // Neither a pause nor the user's own action is kept waiting.
+    const least = SUMMARY_EVERY_MS * (frameAt === now || checkedAt < 0 ? 1 : slowdown);
     if (checkedAt === now || wallMs - checkedMs < Math.max(least, intervalFor(shown, scenario)))
       return null;
     const summary = takeSummary(shown, run, scenario);

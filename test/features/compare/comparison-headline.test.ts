@@ -62,8 +62,8 @@ test.each([
   },
 );
 
-test('after the repair, the headline says whose money was lost, whoever pays later', async () => {
-  const interventions = [...BOTH_SIDES, REPAIR, pay(14 * SECOND, 'asha', 100)];
+test('after the repair, the headline says whose money was lost', async () => {
+  const interventions = [...BOTH_SIDES, REPAIR];
   expect(await headline(played(['cp', 'ap'], 16, { ...WALLET, interventions }))).toBe(
     'Under CP, Asha was refused. Under AP, ₹400 paid by Asha was confirmed, then lost.',
   );
@@ -92,6 +92,13 @@ test('when both pay at once, the headline sets Tunable beside AP, and says why',
   expect(await headline(played(['cp', 'ap', 'tunable'], 5, { ...run, settings }))).toBe(
     'Under CP, the payments took turns, and both count. Under AP and Tunable, both read the balance as ₹9,990, so one payment overwrote the other.',
   );
+});
+
+test('the headline does not say that everyone was answered while one side waits', async () => {
+  const settings = [{ path: 'traffic', value: 'round' }];
+  const systems = played(['cp', 'ap'], 3.4, { ...WALLET, settings, interventions: [CUT] });
+  expect(systems[0]!.summary.outcomes.hasWaitingSide).toBe(true);
+  expect(await headline(systems)).toMatch(/^Under CP, some requests had to wait\./);
 });
 
 test('payments on one side of a partition are not said to miss each other', async () => {

@@ -59,6 +59,21 @@ test('“Both pay at once” is in the bar, and shows that Tunable loses a payme
   system(3).getByText(/lost$/, { selector: 'output' });
 });
 
+test('when both pay at once after a repair, headline and verdicts are about that race', async () => {
+  const ui = await compared({ traffic: true });
+  press('1');
+  ui.until(({ playhead }) => playhead > 5_500_000);
+  click('Asha: pay ₹400');
+  ui.until(({ playhead }) => playhead > 7_000_000);
+  press('0');
+  ui.until(({ playhead }) => playhead > 10_000_000);
+  click(ui.words.bar.bothPay);
+  ui.until(({ playhead }) => playhead > 11_500_000);
+  screen.getByText(/^Under CP, the payments took turns.* Tunable, both read the balance/);
+  expect(row(1, 'consistency')).toHaveTextContent(/(?<!Not )Linearizable/);
+  expect(row(3, 'consistency')).toHaveTextContent('Not linearizable');
+});
+
 test('a comparison during a partition shows each mode’s availability, consistency and latency', async () => {
   const ui = await renderApp({ free: true, traffic: true });
   ui.until(({ playhead }) => playhead > 2_500_000);

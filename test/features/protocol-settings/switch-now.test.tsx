@@ -66,7 +66,7 @@ it('after a mid-run switch from CP to AP, “About this run” and the exports n
   expect(rule).toContain('ap');
 });
 
-it('the side-by-side view compares three different modes even if the run switched mode partway through', async () => {
+it('the side-by-side view adds the opposite of the mode in force, even if the run switched mode partway through', async () => {
   const ui = await renderApp({ free: true });
   ui.until(({ summary }) => summary.time > 500_000);
   await switchTo(ui, 'AP');
@@ -76,8 +76,8 @@ it('the side-by-side view compares three different modes even if the run switche
   const modeSelects = screen.getAllByRole<HTMLSelectElement>('combobox', {
     name: /^Mode of system/,
   });
-  // There are four selectors for three runs, because the main run has a second one for narrow screens.
-  expect(modeSelects.map(({ value }) => value)).toEqual(['ap', 'ap', 'cp', 'tunable']);
+  // There are three selectors for two runs, because the main run has a second one for narrow screens.
+  expect(modeSelects.map(({ value }) => value)).toEqual(['ap', 'ap', 'cp']);
 });
 
 it('choosing a consistency mode for the whole run removes mid-run mode switches', async () => {

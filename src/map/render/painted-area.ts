@@ -1,0 +1,19 @@
+import { boundsOf, grown, squareAround } from './geometry.ts';
+import type { Rect } from './geometry.ts';
+import type { MapLayout } from './layout.ts';
+
+/** The whole pixels that messages, crosses and rings can cover. Each rack of a collapsed city adds a ring around the others. */
+export function paintedArea(layout: MapLayout): Rect {
+  const { cables, clients, nodes, offsetNodeIds, unitPx } = layout;
+  const points = [
+    ...cables.flatMap((cable) => cable.points),
+    ...clients.flatMap(({ pin, anchor }) => [pin, anchor]),
+    ...Object.values(nodes),
+  ];
+  const reach = (2.5 + offsetNodeIds.length / 3) * unitPx;
+  const all = grown(boundsOf(points.map((at) => squareAround(at, 0))), reach);
+  const [x, y] = [Math.max(0, Math.floor(all.x)), Math.max(0, Math.floor(all.y))];
+  const right = Math.min(layout.width, Math.ceil(all.x + all.width));
+  const bottom = Math.min(layout.height, Math.ceil(all.y + all.height));
+  return { x, y, width: Math.max(1, right - x), height: Math.max(1, bottom - y) };
+}
