@@ -270,6 +270,21 @@ describe('the lanes', () => {
     expect(metro).toMatchObject([served, served, served]);
   });
 
+  it('draw each outcome about as often as it is counted', () => {
+    const interventions = partition(['village-line'], 6 * SECOND, 30 * SECOND);
+    const { intervals, counts } = watch(under('tiers', 'one', ...interventions), {
+      view: 'lanes',
+      by: 'time',
+      lanes: [{ id: 'all' }],
+    })(22 * SECOND).lanes[0]!;
+    const total = Object.values(counts).reduce((sum, one) => sum + one);
+    for (const result of ['ok', 'stale'] as const) {
+      const drawn = intervals.filter(({ outcome }) => outcome === result).length;
+      expect(drawn).toBeGreaterThan(0);
+      expect(Math.abs(drawn - (intervals.length * counts[result]) / total)).toBeLessThan(2);
+    }
+  });
+
   it.each([
     ['reply', ['pay', 'desk'], 1],
     ['request', ['desk', 'pay'], 0],

@@ -6,7 +6,7 @@ import { answererOf, cutOffAt, hostOf, isUnanswered } from './source.ts';
 import type { MechanismSource } from './source.ts';
 
 export interface LaneInterval {
-  /** The worst outcome of the requests sent in it. Null if none of them has finished. */
+  /** An outcome of the requests sent in it, chosen so that the lane shows each in its proportion. Null if none of them has finished. */
   readonly outcome: (typeof WORST_FIRST)[number] | null;
   /** The host that last answered, or the one that the clients or the votes have moved to since. */
   readonly host: string | null;
@@ -27,9 +27,16 @@ export function intervalsOf(
   const length = (simulation.now + 1 - since) / INTERVALS;
   const groups = Array.from({ length: INTERVALS }, (): OperationRecord[] => []);
   for (const one of requests) groups[Math.floor((one.invokedAt - since) / length)]!.push(one);
-  const worstOf = (own: readonly OperationRecord[]): LaneInterval['outcome'] => {
-    const counts = count(own);
-    return WORST_FIRST.find((result) => counts[result] > 0) ?? (counts.declined > 0 ? 'ok' : null);
+  // Error diffusion: the share of an outcome that an interval does not show is owed to it in the later ones.
+  const owed = { refused: 0, timedOut: 0, lost: 0, atRisk: 0, stale: 0, ok: 0 };
+  const nextOutcome = (own: readonly OperationRecord[]): LaneInterval['outcome'] => {
+    const { declined, waiting, ...counts } = count(own);
+    counts.ok += declined;
+    const seen = WORST_FIRST.filter((result) => counts[result] > 0);
+    for (const result of seen) owed[result] += counts[result] / (own.length - waiting);
+    const [outcome = null] = seen.toSorted((a, b) => owed[b] - owed[a]);
+    if (outcome) owed[outcome]--;
+    return outcome;
   };
   const handovers = [...simulation.scenario.timeline, ...simulation.run.interventions]
     .filter((one) => one.kind === 'members')
@@ -48,7 +55,7 @@ export function intervalsOf(
       asked = hostOf(simulation, one);
     }
     return {
-      outcome: worstOf(own),
+      outcome: nextOutcome(own),
       host,
       isCutOff: asked !== null && isCutOff(asked, since + (at + 0.5) * length),
     };
