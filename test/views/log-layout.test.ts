@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { WriteColumn, WritesSnapshot } from '../../src/engine/internal.ts';
 import { placeColumns } from '../../src/views/mechanism/log/layout.ts';
+import { placeRuns } from '../../src/views/mechanism/log/runs.ts';
 
 const column = (id: string, rank: number, more: Partial<WriteColumn> = {}): WriteColumn => ({
   id,
@@ -26,4 +27,16 @@ test('writes too wide for their room give way by rank, and leave their count and
     { id: 'c', marks: ['cut'] },
   ]);
   expect(narrow.reduce((sum, { width }) => sum + width, 0)).toBeLessThanOrEqual(12);
+});
+
+test.each([
+  [24, [2, 4, 6, 12]],
+  [13, [2, 2, 3, 6]],
+  [5, [2, 2, 2, 2]],
+])('in %i em, runs have one scale unless their text needs more', (availableWidth, widths) => {
+  const columns = (['shared', 'new', 'waiting', 'missing'] as const).map((state, at) => ({
+    count: [1, 2, 3, 6][at]!,
+    cells: [{ state, clients: [] }],
+  }));
+  expect(placeRuns(columns, null, availableWidth, () => 2).widths).toEqual(widths);
 });

@@ -56,12 +56,16 @@ export function placeRuns(
       cells: run[0]!.cells.map((_, row) => joined(run, row)),
     }),
   );
-  // Each column gets what its text needs, and a share of the rest by its length.
+  // All columns have one scale, except those whose text needs more.
   const needs = columns.map((one, at) => needOf(one, hasRuns ? one.count : at + 1, isWide));
-  const spare = isShort ? Infinity : Math.max(0, availableWidth - sumOf(needs));
-  const widths = needs.map((need, at) =>
-    Math.min(need + (spare * columns[at]!.count) / total, hasRuns ? Infinity : Math.max(need, BOX)),
-  );
+  let [spare, scaled] = [availableWidth, total];
+  const densest = columns
+    .map(({ count }, at) => ({ count, need: needs[at]! }))
+    .toSorted((a, b) => b.need / b.count - a.need / a.count);
+  for (const { count, need } of densest)
+    if (need * scaled > spare * count) [spare, scaled] = [spare - need, scaled - count];
+  const unit = isShort ? BOX : Math.min(spare / Math.max(1, scaled), hasRuns ? Infinity : BOX);
+  const widths = needs.map((need, at) => Math.max(need, unit * columns[at]!.count));
   const runsIn = (row: number) =>
     runsOf(
       columns,
