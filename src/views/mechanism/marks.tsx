@@ -12,6 +12,7 @@ const SHAPES = {
   box: square,
   tile: square,
   cross: 'm.25 .25l.5 .5m0-.5l-.5 .5',
+  hourglass: 'm.24 .2h.52l-.52 .6h.52z',
   dash: 'm.22 .5h.56',
 };
 

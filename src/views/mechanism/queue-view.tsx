@@ -19,7 +19,7 @@ const STYLES: Readonly<Record<QueuePlace, MarkStyle>> = {
   retrying: { shape: 'cross', tone: 'wait' },
   refused: { shape: 'cross', tone: 'bad' },
   breaker: { shape: 'dash', tone: 'plain' },
-  timedOut: { shape: 'ring', tone: 'bad' },
+  timedOut: { shape: 'hourglass', tone: 'bad' },
   notSent: { shape: 'dash', tone: 'bad' },
   pending: { shape: 'ring', tone: 'wait' },
   late: { shape: 'box', tone: 'wait' },
