@@ -42,8 +42,8 @@ export function personName(words: Messages, client: string): string {
   return nameOrId(words.people, client);
 }
 
-/** A lone Devanagari "ra" looks like the rupee sign, so it takes the next letter along. */
-const INITIAL = /^(\u0930.\p{M}*|.)/u;
+/** A letter keeps its vowel sign. A lone Devanagari "ra" looks like the rupee sign, so it takes the next letter along. */
+const INITIAL = /^(\u0930.\p{M}*|.[\u093E-\u094C]?)/u;
 
 export const personInitial = (words: Messages, client: string): string =>
   Object.hasOwn(words.initials, client)

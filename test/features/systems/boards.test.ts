@@ -126,6 +126,11 @@ test('no Hindi badge is the lone letter that looks like the rupee sign', async (
   expect(clients.map((client) => personInitial(words, client))).not.toContain('र');
 });
 
+test('a Hindi badge keeps its vowel sign, also for a name that a system gives', async () => {
+  const words = await loadWords('hi');
+  expect(personInitial(words, 'दिव्या')).toBe(personInitial(words, 'divya'));
+});
+
 test.each([
   ['split-brain', ['mumbai', 'hyderabad']],
   ['majority', ['hyderabad']],
