@@ -72,7 +72,7 @@ export function verdictsOf(
   { verdict, lostWrite, atRisk }: Outcomes,
   { hasOtherBreach = false, isOrdered = false } = {},
 ): Verdicts {
-  const { merges, isRegister } = focusOf(scenario);
+  const { merges, isRegister, settings } = focusOf(scenario);
   const hasAnomaly = GRADES[verdict] === 'bad';
   const breaksInvariant = metrics.breaksInvariant && verdict !== 'noAnomaly' && !hasAnomaly;
   const brokenInvariant =
@@ -92,8 +92,12 @@ export function verdictsOf(
     return graded('none', merges && !isOrdered ? text.notPromised : text.unchecked);
   };
   // Replicas that cannot reach each other may hold the same values, but have not converged.
-  const isSplit = (metrics.periods.at(-1)?.sides.length ?? 1) > 1;
-  const agreement = isSplit ? graded('none', text.alike) : graded('good', text.converged);
+  const sides = metrics.periods.at(-1)?.sides ?? [];
+  const isOnOneSide = sides.some(({ hosts }) => settings.hosts.every((id) => hosts.includes(id)));
+  const agreement =
+    sides.length > 1
+      ? graded('none', isOnOneSide ? text.together : text.alike)
+      : graded('good', text.converged);
   return {
     consistency: consistency(),
     convergence: metrics.agree ? agreement : graded('partial', text.diverged),

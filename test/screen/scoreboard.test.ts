@@ -25,6 +25,8 @@ import { anomalyParts } from '../../src/formats/report/outcomes.ts';
 import { en as page } from '../../src/i18n/en.ts';
 import { anomalyText, verdictsOf } from '../../src/wording/outcomes.ts';
 import { measureMetrics } from '../../src/worker/run/figures.ts';
+import { unansweredIn } from '../../src/worker/run/unanswered.ts';
+import { focusOf } from '../../src/worker/shared/focus.ts';
 import { ISLAND, SECOND, partition, pay, runOf, simulated } from '../engine/runs.ts';
 import { sample } from '../tiers.ts';
 import { WORDS, screenDisagreements, textDisagreements } from './scoreboard-check.ts';
@@ -152,6 +154,28 @@ describe('a figure agrees with what stands beside it', { timeout: 60_000 }, () =
     const money = (id) => stepOf('upi', id, 1).simulation.flows.seen('switch');
     expect(money('two-phase')).toMatchObject({ inFlight: 300, onHold: 300 });
     expect(money('pending')).toMatchObject({ inFlight: 300, onHold: 0 });
+  });
+
+  test.each([
+    ['cut', 'Replicas on one side'],
+    ['cut-later', 'Same values'],
+  ])('in irctc’s “%s”, equal replicas during the partition are “%s”', (id, said) => {
+    const { scenario, metrics } = stepOf('irctc', id, 1);
+    const { convergence } = verdictsOf(
+      page,
+      scenario,
+      { ...metrics, agree: true },
+      metrics.outcomes,
+    );
+    expect(convergence.text).toBe(said);
+  });
+
+  test('a database that is closed for a copy is marked as refusing, until it opens', () => {
+    const markAt = (step) => {
+      const { simulation, scenario } = stepOf('migration', 'stop-and-copy', step);
+      return unansweredIn(simulation, focusOf(scenario)).unansweredByHost?.mumbai;
+    };
+    expect([1, 2, 3].map(markAt)).toEqual([undefined, 'refuses', undefined]);
   });
 
   test.each(['again', 'same-id'])('the queue of “%s” has all of availability’s requests', (id) => {

@@ -47,7 +47,6 @@ export const en = {
   },
   invariant: { term: 'Business rule' },
   line: {
-    but: 'but',
     ofAll: 'of all, also those who wait',
     kept: 'kept',
     broken: 'broken',

@@ -44,7 +44,6 @@ export const hiLatn: DashboardMessages = {
   },
   invariant: { term: 'Business rule' },
   line: {
-    but: 'lekin',
     ofAll: 'intezaar walon ko bhi ginkar',
     kept: 'nahi toota',
     broken: 'toota',

@@ -43,7 +43,6 @@ export const hi: DashboardMessages = {
   },
   invariant: { term: 'Business rule' },
   line: {
-    but: 'लेकिन',
     ofAll: 'इंतज़ार वालों को भी गिनकर',
     kept: 'नहीं टूटा',
     broken: 'टूटा',

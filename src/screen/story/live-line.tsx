@@ -57,7 +57,8 @@ function Figures({ rows: ofPart }: RowsProps) {
   const breach = broken?.[0]
     ? (systemMessage(shell, `reading.${broken[0]}`) ?? broken[0])
     : brokenInvariant;
-  const hasInvariantRow = rows.includes('invariant');
+  const hasInvariantRow =
+    rows.includes('invariant') || (breach !== null && consistency.grade !== 'bad');
   const isTested = broken !== null && outcomes.requests > 0;
   const unbroken: GradedText = isTested
     ? { grade: 'good', text: labels.line.kept }
@@ -92,9 +93,6 @@ function Figures({ rows: ofPart }: RowsProps) {
         )}
         {rows.includes('convergence') && <Judgement {...convergence} />}
         {hasInvariantRow && <Judgement term={labels.invariant.term} {...invariant} />}
-        {!hasInvariantRow && breach !== null && consistency.grade !== 'bad' && (
-          <Judgement grade="bad" text={`${labels.line.but} ${breach}`} />
-        )}
       </span>
     </span>
   );

@@ -7,12 +7,15 @@ import type { RunSummary } from '../shared/summary-types.ts';
 const RECENT: Micros = 10_000_000;
 const IN_A_ROW = 3;
 
-/** Finds the replicas that answer nobody while messages are blocked or held. No partition predicts that, so it is measured. */
+/** Finds the replicas that answer nobody while messages are blocked or held, or a takeover waits. No partition predicts that, so it is measured. */
 export function unansweredIn(
-  { operations, faults, now }: Simulation,
+  { operations, faults, now, scenario, run }: Simulation,
   { service, settings }: Focus,
 ): Pick<RunSummary, 'unansweredByHost'> {
-  if (faults.blocked.length + faults.held.length === 0) return {};
+  const isTakingOver = [...scenario.timeline.filter(({ off }) => !off), ...run.interventions].some(
+    (one) => one.kind === 'takeover' && one.at <= now && now < one.at + (one.delay ?? 0),
+  );
+  if (faults.blocked.length + faults.held.length === 0 && !isTakingOver) return {};
   const ended = settings.hosts.map((): OperationRecord[] => []);
   for (let i = operations.length - 1; i >= 0; i--) {
     const operation = operations.at(i)!;

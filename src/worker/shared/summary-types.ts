@@ -147,7 +147,7 @@ export interface RunSummary extends Situation, Holdings, Figures {
   };
   /** For each host, which requests its replica must refuse because it cannot reach a quorum. */
   readonly refusedByHost?: Readonly<Record<string, 'all' | 'writes'>>;
-  /** The hosts whose latest requests all went unanswered while messages are blocked or held, and how they ended. */
+  /** The hosts whose latest requests all went unanswered where no partition explains it, and how they ended. */
   readonly unansweredByHost?: Readonly<Record<string, 'refuses' | 'timesOut'>>;
   /** For each side of a partition that has taken payments, the balance before them. */
   readonly startBalanceBySide?: Readonly<Record<string, number>>;

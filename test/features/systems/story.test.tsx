@@ -184,7 +184,9 @@ it('a linearizable run loses its green, in the line and the dashboard, once an i
   await ui.eventually(() => expect(verdict()).toHaveAttribute('data-grade', 'good'));
   skipToEnd(ui);
   await ui.eventually(() =>
-    expect(textAt('.story-figures [data-grade=bad]')).toContain('but Reads refused or timed out'),
+    expect(textAt('.story-figures [data-grade=bad]')).toContain(
+      'broken: Reads refused or timed out',
+    ),
   );
   expect(verdict()).toHaveAttribute('data-grade', 'none');
   click(/^Dashboard/);

@@ -33,6 +33,7 @@ export const en = {
       noAnswers: 'No answers yet',
       broken: 'Invariant broken',
       alike: 'Same values',
+      together: 'Replicas on one side',
       converged: 'Converged',
       oversold: 'Oversold',
       overdrawn: 'Overdrawn',
