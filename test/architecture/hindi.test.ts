@@ -146,7 +146,7 @@ const RULES: readonly WordingRule[] = [
   ),
   latn('nahin|ye|wo|voh|mei', 'nahi, yeh, woh, mein', 'ye hain'),
   latn(
-    '\\w+aaiye|badliye|chaalu|kitno|inme|jisme|usme|kaunsa|kaunsi|paaya',
+    '\\w+aaiye|badliye|chaalu|kitno|inme|jisme|usme|kaunsa|kaunsi|paaya|dauraan|teeno|khareedaar\\w*|rast[ae]',
     'variant spelling; use the spelling found in the other Hinglish texts',
     'Lagaaiye',
   ),

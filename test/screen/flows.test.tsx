@@ -58,7 +58,7 @@ it('a payment made during a partition shows as Pending and ends as paid', async 
   );
   expect(calls()).toEqual([
     'Mumbai bank debit ₹300: done',
-    expect.stringMatching(/^Bengaluru bank credit ₹300: has not arrived, 2 attempts, retry in/),
+    expect.stringMatching(/^Bengaluru bank credit ₹300: not done, 2 attempts, retry in/),
   ]);
   expect(caption()).toBe('Bengaluru bank timed out. Credited or not? The switch cannot know.');
   await tag(/: ₹300 in flight$/);
@@ -193,7 +193,7 @@ it('the payment view can show a multi-step transaction whose stages and services
   await waitFor(() => {
     expect(caption()).toBe('Stage “sending”: debit ₹200 → till.');
     expect(phone('Asha')).toHaveTextContent('Accepted · ₹200 Not debited yet.');
-    expect(calls()[0]).toMatch(/^till debit: has not arrived/);
+    expect(calls()[0]).toMatch(/^till debit: not done/);
   });
   press('0');
   ui.until((state) => trailOf(state, 'asha')?.stage === 'paid');

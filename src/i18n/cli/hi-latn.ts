@@ -218,7 +218,7 @@ export const hiLatn: CliMessages = {
     agreeAfter: (p) => `repair ke ${p.convergenceMs} ms baad replicas converge hue`,
     agreeSince: (p) => `${p.agreedUntilSeconds} s tak ke sab writes par replicas mel khaate hain`,
     agreeNot: 'network theek tha, phir bhi replicas aakhir tak alag rahe',
-    agreeNotYet: 'faisla nahi hua: run kisi fault ke dauraan, ya uske turant baad khatam ho gaya',
+    agreeNotYet: 'faisla nahi hua: run kisi fault ke dauran, ya uske turant baad khatam ho gaya',
     read: 'read latency',
     write: 'write latency',
     latency: (p) => `p50 ${p.median}, p99 ${p.p99}`,

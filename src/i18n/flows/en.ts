@@ -48,7 +48,7 @@ export const en = {
       queued: 'waits for the batch',
       refused: 'declined',
       undone: 'rolled back',
-      none: 'has not arrived',
+      none: 'not done',
       unknown: 'cannot be read now',
     },
     lost: 'lost, no retry',

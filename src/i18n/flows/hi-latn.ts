@@ -49,7 +49,7 @@ export const hiLatn: FlowMessages = {
       queued: 'batch ka intezaar',
       refused: 'decline hua',
       undone: 'rollback hua',
-      none: 'pahuncha nahi',
+      none: 'hua nahi',
       unknown: 'abhi dikh nahi raha',
     },
     lost: 'kho gaya',

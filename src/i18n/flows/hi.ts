@@ -49,7 +49,7 @@ export const hi: FlowMessages = {
       queued: 'बैच का इंतज़ार',
       refused: 'मना हुआ',
       undone: 'rollback हुआ',
-      none: 'पहुँचा नहीं',
+      none: 'हुआ नहीं',
       unknown: 'अभी दिख नहीं रहा',
     },
     lost: 'खो गया',

@@ -98,7 +98,7 @@ export const hiLatn: RecordMessages = {
     'no-invocations':
       'History mein invoke nahi hain. Har process ka apna order jaancha gaya, real-time order nahi.',
     'unknown-balances':
-      'Pehle read ke dauraan itne transfers khule hain ki shuruaati balance pata nahi chalte, isliye woh read sahi maana gaya. Agar usko bhi jaanchna ho, toh balance --init se dijiye.',
+      'Pehle read ke dauran itne transfers khule hain ki shuruaati balance pata nahi chalte, isliye woh read sahi maana gaya. Agar usko bhi jaanchna ho, toh balance --init se dijiye.',
     'no-answers': 'Kisi operation ka jawab nahi hai, isliye kuch parkha nahi gaya.',
     'no-reads': 'Kisi read ka jawab nahi aaya, isliye bahut kam parkha gaya.',
     'nil-reads':

@@ -139,7 +139,7 @@ const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
       apart: 'Upar: ek saath sabse zyada. Daayein: run ke seconds.',
       messages: 'Upar: har second ke messages. Daayein: run ke seconds.',
     },
-    apart: 'Divergence, run ke dauraan',
+    apart: 'Divergence, run ke dauran',
     messages: 'Messages, har second',
     table: 'Table ki tarah padhiye',
     chart: 'Chart dikhaiye',

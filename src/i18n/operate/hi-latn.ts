@@ -92,7 +92,7 @@ export const hiLatn: OperateMessages = {
     splitBrain: (p) =>
       `Split brain: ${p.hosts} ek saath primary rahe. Yeh ${p.startTime} par shuru hua aur ${p.durationText} chala.`,
     splitBrainTotal: (p) => `Saare split brain milakar ${p.durationText} chale.`,
-    recoveryPoint: (p) => `Khoye hue writes ${p.durationText} ke dauraan ke hain (RPO).`,
+    recoveryPoint: (p) => `Khoye hue writes ${p.durationText} ke dauran ke hain (RPO).`,
     noRequests: 'Abhi koi request poori nahi hui hai.',
     fine: (p) => `${count(p.requestCount)} mein se kisi request mein gadbad nahi hui.`,
     wrong: (p) =>
@@ -263,7 +263,7 @@ export const hiLatn: OperateMessages = {
       load: 'Bina kisi failure ke',
     },
     whyUntested: {
-      'no-requests': 'Failure ke dauraan koi request nahi aayi.',
+      'no-requests': 'Failure ke dauran koi request nahi aayi.',
       'no-writes': 'Koi write confirm nahi hua, isliye khone ko kuch tha hi nahi.',
       'no-checker': 'Is data ko koi checker ya invariant nahi jaanchta.',
       'no-quorum': 'Doosri taraf apna quorum nahi banta, isliye split brain ho hi nahi sakta tha.',

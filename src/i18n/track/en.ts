@@ -3,7 +3,7 @@ import { metres, wholeSeconds } from '../format.ts';
 export const en = {
   closeUp: 'Close-up of the route',
   dot: (p: { viewerName: string }) => `${p.viewerName}’s dot`,
-  behind: (p: { distanceMetres: number }) => `${metres(p.distanceMetres)} behind`,
+  behind: (p: { distanceMetres: number }) => `dot ${metres(p.distanceMetres)} behind`,
   old: (p: { positionAge: number }) => `${wholeSeconds(p.positionAge)} old`,
   back: (p: { distanceMetres: number }) => `Jumped back ${metres(p.distanceMetres)}`,
   noDot: (p: { viewerName: string }) => `${p.viewerName} sees no position`,

@@ -4,7 +4,7 @@ import type { TrackMessages } from './en.ts';
 export const hiLatn: TrackMessages = {
   closeUp: 'Raaste ka close-up',
   dot: (p) => `${p.viewerName} ka dot`,
-  behind: (p) => `${metres(p.distanceMetres)} peeche`,
+  behind: (p) => `dot ${metres(p.distanceMetres)} peeche`,
   old: (p) => `${wholeSeconds(p.positionAge)} purana`,
   back: (p) => `${metres(p.distanceMetres)} ulta kooda`,
   noDot: (p) => `${p.viewerName} ko location nahi dikhti`,

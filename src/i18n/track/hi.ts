@@ -3,12 +3,12 @@ import type { TrackMessages } from './en.ts';
 
 export const hi: TrackMessages = {
   closeUp: 'रास्ते का क्लोज़-अप',
-  dot: (p) => `${p.viewerName} का बिंदु`,
-  behind: (p) => `${metres(p.distanceMetres)} पीछे`,
+  dot: (p) => `${p.viewerName} का डॉट`,
+  behind: (p) => `डॉट ${metres(p.distanceMetres)} पीछे`,
   old: (p) => `${wholeSeconds(p.positionAge)} पुराना`,
   back: (p) => `${metres(p.distanceMetres)} उल्टा कूदा`,
   noDot: (p) => `${p.viewerName} को लोकेशन नहीं दिखती`,
-  position: 'लोकेशन का बिंदु',
+  position: 'लोकेशन का डॉट',
   none: 'लोकेशन नहीं',
   sent: (p) => `${wholeSeconds(p.positionAge)} पहले भेजी`,
   notSent: 'भेजी नहीं गई',

@@ -33,7 +33,7 @@ export const hiLatn: ControlMessages = {
     here: (p) => `yahan 1 s = wahan ${p.simulatedPerSecond}`,
     waiting: 'aapka intezaar',
     auto: 'Auto',
-    autoMeans: 'Aapki requests aur playground ke elections ke dauraan dheema chalta hai.',
+    autoMeans: 'Aapki requests aur playground ke elections ke dauran dheema chalta hai.',
   },
   notices: {
     rerouted: (p) => `Ab ${p.via} ke raaste, +${duration(p.extraLatency)}.`,

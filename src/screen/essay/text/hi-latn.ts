@@ -38,7 +38,7 @@ export const hiLatn: EssayText = {
       picture:
         'Ek timeline. Ravi ka payment turant confirm hota hai, aur Asha ka read uski khabar pahunchne se pehle ho jaata hai.',
       after: [
-        '{ravi|Ravi} ka payment confirm ho chuka hai, par khabar abhi raste mein hai. Isi beech {asha|Asha} ka phone poochta hai, aur jawab milta hai ₹600. Isko **stale read** kehte hain. Akeli copy yeh dono jawab kabhi na deti, isliye yeh run linearizable nahi hai.',
+        '{ravi|Ravi} ka payment confirm ho chuka hai, par khabar abhi raaste mein hai. Isi beech {asha|Asha} ka phone poochta hai, aur jawab milta hai ₹600. Isko **stale read** kehte hain. Akeli copy yeh dono jawab kabhi na deti, isliye yeh run linearizable nahi hai.',
         'Ilaaj yeh hai ki replicas jawab dene se pehle aapas mein baat kar lein. Raft jaise consensus protocol mein replicas ek **leader** chunte hain, jo write confirm karne ya read ka jawab dene se pehle majority se haan leta hai. Tab kai copies ek ki tarah chalti hain. Jo majority tak nahi pahunch paatin, woh galat jawab dene ki jagah ruk jaati hain.',
       ],
     },
@@ -59,7 +59,7 @@ export const hiLatn: EssayText = {
     'refuse-or-answer': {
       heading: 'Mana karna, ya jawab dena',
       before: [
-        '{asha|Asha} ke replica ko payment ki khabar nahi mili, aur pata karne ka koi rasta bhi nahi hai. Usko chunna padega. Dono options aazma kar dekhiye.',
+        '{asha|Asha} ke replica ko payment ki khabar nahi mili, aur pata karne ka koi raasta bhi nahi hai. Usko chunna padega. Dono options aazma kar dekhiye.',
       ],
       picture: 'Wahi cut. North ke paas ₹500 hai, aur south ab bhi ₹600 bata raha hai.',
       after: [
@@ -88,7 +88,7 @@ export const hiLatn: EssayText = {
       heading: '“CA” kyun nahi hota',
       before: [
         'C aur A chun kar P ko chhod kyun na dein? Kyunki partition koi feature nahi hai jisko band kiya ja sake. Woh bina pooche hota hai.',
-        '“CA” aksar us database ko kaha jaata hai jismein ek hi leader saare writes leta hai, aur followers uski copy rakhte hain. {asha|Asha} ka follower kat jaye, toh har raste ki ek keemat hai.',
+        '“CA” aksar us database ko kaha jaata hai jismein ek hi leader saare writes leta hai, aur followers uski copy rakhte hain. {asha|Asha} ka follower kat jaye, toh har raaste ki ek keemat hai.',
       ],
       picture:
         'Map, jismein leader north mein hai. South ke kate hue followers ke paas ab bhi ₹600 hai.',
@@ -108,7 +108,7 @@ export const hiLatn: EssayText = {
       picture:
         'Ek timeline. Dheema write abhi ek hi replica tak pahuncha hai. Alice ke read mein woh replica hai, aur Bob ke baad wale read mein nahi.',
       after: [
-        'Alice ko nayi value 1 milti hai. Bob ka read uske baad shuru hota hai, phir bhi usmein purani value 0 aati hai. Akeli copy kabhi aise peeche nahi jaati. Overlap sirf confirm ho chuke writes ko bachata hai, aur yeh write abhi raste mein hai.',
+        'Alice ko nayi value 1 milti hai. Bob ka read uske baad shuru hota hai, phir bhi usmein purani value 0 aati hai. Akeli copy kabhi aise peeche nahi jaati. Overlap sirf confirm ho chuke writes ko bachata hai, aur yeh write abhi raaste mein hai.',
         'Ilaaj figure ke agle steps mein hai: Alice ka read jawab dene se pehle dekhi hui value ek quorum par likh deta hai, isliye woh Bob se chhoot nahi sakti. Surakshit wallet ke liye isse bhi zyada chahiye, jaise Raft.',
         'Overlap wale quorums theorem se bachate bhi nahi: cut ke ek taraf write ho sakta hai, toh doosri taraf read nahi ho sakta.',
       ],

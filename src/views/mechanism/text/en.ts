@@ -169,7 +169,7 @@ export const en = {
     none: 'No request yet',
     phone: 'phone',
     balanced: 'Debits and credits are equal',
-    onHold: (amount: string) => `${amount} on hold, and not debited`,
+    onHold: (amount: string) => `${amount} held out of the balance, not debited`,
     notCredited: (amount: string) => `${amount} debited, and not credited`,
     notDebited: (amount: string) => `${amount} credited, and debited from nobody`,
     replicas: (n: number) => plural(n, 'replica'),

@@ -173,7 +173,7 @@ export const hiLatn: MechanismMessages = {
     none: 'Abhi koi request nahi',
     phone: 'phone par',
     balanced: 'Debit aur credit barabar hain',
-    onHold: (amount) => `${amount} roke gaye hain, kate nahi`,
+    onHold: (amount) => `${amount} balance se alag roke hain, kate nahi`,
     notCredited: (amount) => `${amount} kate, par jama nahi hue`,
     notDebited: (amount) => `${amount} jama hue, par kisi ke account se nahi kate`,
     replicas: (n) => plural(n, 'replica'),

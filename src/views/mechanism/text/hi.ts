@@ -167,7 +167,7 @@ export const hi: MechanismMessages = {
     none: 'अभी कोई रिक्वेस्ट नहीं',
     phone: 'फ़ोन पर',
     balanced: 'डेबिट और क्रेडिट बराबर हैं',
-    onHold: (amount) => `${amount} रोके गए हैं, कटे नहीं`,
+    onHold: (amount) => `${amount} बैलेंस से अलग रोके हैं, कटे नहीं`,
     notCredited: (amount) => `${amount} कटे, पर जमा नहीं हुए`,
     notDebited: (amount) => `${amount} जमा हुए, पर किसी के खाते से नहीं कटे`,
     replicas: (n) => plural(n, 'replica'),

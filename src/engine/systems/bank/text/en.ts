@@ -77,7 +77,7 @@ export const text = {
     'Confirmed to a customer, and missing at the site that took over. The bank has to reconcile them.',
   'reading.rpo': 'RPO: data lost',
   'reading.rpo.gloss': 'The recovery point as measured: from the first lost payment to the last.',
-  'reading.rto': 'Time to recover',
+  'reading.rto': 'Hyderabad closed for',
   'reading.rto.gloss':
     'The recovery time as measured: the longest time in which most payments in Hyderabad went unanswered. Mumbai’s customers wait for their own site, so their outage is measured apart.',
   'reading.rto-mumbai': 'Mumbai closed for',

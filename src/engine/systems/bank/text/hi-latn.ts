@@ -49,7 +49,7 @@ export const text = {
   'try.majority.2': 'Hyderabad aur Bengaluru naya primary chunte hain.',
   'try.majority.3': 'Akele Mumbai ne Asha ko mana kiya. Ravi ka payment hua.',
   'try.majority.rule': 'Majority ek hi taraf ho sakti hai.',
-  'end.majority': 'Keemat: Mumbai {rto-mumbai} se band hai.',
+  'end.majority': 'Keemat: Mumbai mein payments {rto-mumbai} se band hain.',
 
   'said.1': '“RBI har financial operation ke liye CP maangta hai.”',
   'measured.1':
@@ -78,7 +78,7 @@ export const text = {
     'Customer ko confirm hue, par takeover karne wali site par nahi hain. Bank ko inka milaan karna padega.',
   'reading.rpo': 'RPO: khoya data',
   'reading.rpo.gloss': 'Naapa hua recovery point: pehle khoye payment se aakhri tak ka time.',
-  'reading.rto': 'Phir chalu hone mein',
+  'reading.rto': 'Hyderabad band raha',
   'reading.rto.gloss':
     'Naapa hua recovery time: sabse lamba time jab Hyderabad mein zyadatar payments ka jawab nahi aaya. Mumbai ke customers apni hi site ka intezaar karte hain, isliye unka outage alag naapa jaata hai.',
   'reading.rto-mumbai': 'Mumbai band raha',

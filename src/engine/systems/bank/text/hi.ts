@@ -46,7 +46,7 @@ export const text = {
   'try.majority.2': 'हैदराबाद और बेंगलुरु मिलकर नया primary चुनते हैं।',
   'try.majority.3': 'अकेले मुंबई ने आशा को मना किया। रवि का पेमेंट हुआ।',
   'try.majority.rule': 'Majority एक ही तरफ़ हो सकती है।',
-  'end.majority': 'क़ीमत: मुंबई {rto-mumbai} से बंद है।',
+  'end.majority': 'क़ीमत: मुंबई में पेमेंट {rto-mumbai} से बंद हैं।',
 
   'said.1': '“RBI हर वित्तीय लेन-देन के लिए CP माँगता है।”',
   'measured.1':
@@ -75,7 +75,7 @@ export const text = {
     'ग्राहक को कन्फ़र्म हुए, पर takeover करने वाली साइट पर नहीं हैं। बैंक को इनका मिलान करना पड़ेगा।',
   'reading.rpo': 'RPO: खोया डेटा',
   'reading.rpo.gloss': 'नापा हुआ recovery point: पहले खोए पेमेंट से आख़िरी तक का समय।',
-  'reading.rto': 'फिर चालू होने में',
+  'reading.rto': 'हैदराबाद बंद रहा',
   'reading.rto.gloss':
     'मापा हुआ recovery time: वह सबसे लंबा समय जब हैदराबाद में ज़्यादातर पेमेंट का जवाब नहीं आया। मुंबई के ग्राहक अपनी ही साइट का इंतज़ार करते हैं, इसलिए उनका outage अलग मापा जाता है।',
   'reading.rto-mumbai': 'मुंबई बंद रहा',

@@ -106,7 +106,7 @@ export const text = {
   'view.stock.deal': 'Stock',
   'view.pay.account-0': 'Payments',
   'reading.paid': 'Payments confirmed',
-  'reading.untold': 'Charged, never told',
+  'reading.untold': 'Charged, never told (tries)',
   'reading.untold.gloss': 'The request timed out, but the account was debited.',
   'reading.charged-twice': 'Charged twice',
   'reading.charged-twice.gloss': 'Retries that were debited although the first try had been too.',

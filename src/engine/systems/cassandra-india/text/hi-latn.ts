@@ -103,7 +103,7 @@ export const text = {
   'variant.one-rack': 'Mumbai ka ek rack kata',
   'variant.two-racks': 'Mumbai ke do racks kate',
   'variant.delhi-off': 'Delhi kati',
-  'variant.all-apart': 'Teeno shehar alag',
+  'variant.all-apart': 'Teenon shehar alag',
   'variant.no-rival': 'Mumbai mein akela writer',
   'variant.wallets': 'do shehron ke saajha wallets',
   'variant.local-wallets': 'ek hi shehar ke wallets',
@@ -127,7 +127,7 @@ export const text = {
   'reading.delhi-in-partition': 'Partition ke dauran Delhi mein availability',
   'reading.south-in-partition': 'Partition ke dauran baaki shehron mein availability',
 
-  'cut.all-apart': 'Teeno shehar alag',
+  'cut.all-apart': 'Teenon shehar alag',
   'cut.two-racks': 'Mumbai ke do racks',
   'mechanism.title': 'Har payment ne kya kiya, aur kin replicas ka intezaar kiya',
   'mechanism.cut.title': 'Har taraf wallet mein kitna dikhta hai',

@@ -157,7 +157,7 @@ export const text = {
   'mechanism.lane.bounded': 'Haal ka balance',
   'mechanism.lane.page': 'Cached page',
   'mechanism.lane.like': 'Like',
-  'mechanism.phones.title': 'Asha ke reads: cut se pehle, 3 s baad, 8 s baad',
+  'mechanism.phones.title': 'Ek read cut se pehle, do uske 3 s aur 8 s baad',
   'mechanism.paying.title': 'Har taraf wallet mein kitna dikhta hai',
   'mechanism.paying.summary': '{paid} kharch hue, aur wallet ₹600 ka tha.',
 };

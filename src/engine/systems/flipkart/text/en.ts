@@ -50,7 +50,7 @@ export const text = {
   'mechanism.cart.title': 'The cart, as each side sees it',
   'reading.time-apart': 'Cut lasted',
   'mechanism.stock.summary':
-    '{buyers-done} buyers = {sold} orders + {told-no} declined + {refused|named}',
+    '{buyers-done} buyers = {sold} orders + {told-no} (no stock or money) + {refused|named}',
   'end.oversold': '{sold} people were told yes. For {oversold} of them there is no phone.',
   'end.missed': '{sold} sold, {left} left. Refusing buyers cost {sales-missed|sale|sales}.',
   'end.refused': '{refused|named}, yet all {sold} phones are sold, each once.',

@@ -6,7 +6,7 @@ export const text = {
   why: 'Sabko wahi phone chahiye, isliye stock CP par chalta hai. Cart aur catalogue AP par chalte hain.',
   question: 'Sale mein ek shehar ka network kat gaya. Kya wahan phones bechte rahein?',
   setting:
-    '60 phones hain aur 150 customers. Teeno shehron ke paas stock ki copy hai. Aadhe customers cash dete hain. Baaki online dete hain, jiske liye network chahiye.',
+    '60 phones hain aur 150 customers. Teenon shehron ke paas stock ki copy hai. Aadhe customers cash dete hain. Baaki online dete hain, jiske liye network chahiye.',
   answer: 'Jo data merge ho sake, usko chalne dijiye. Jo maal kam hai, uski bikri rokiye.',
   prediction:
     'Hyderabad ka network kat gaya, par woh bechta rehta hai. Dukaan kul kitne orders legi?',
@@ -53,7 +53,7 @@ export const text = {
   'mechanism.cart.title': 'Har taraf cart kaisa dikhta hai',
   'reading.time-apart': 'Alag rahe',
   'mechanism.stock.summary':
-    '{buyers-done} customers = {sold} orders + {told-no} decline hue + {refused|named}',
+    '{buyers-done} customers = {sold} orders + {told-no} (stock ya paise nahi) + {refused|named}',
   'end.oversold': '{sold} logon ka order hua. Unmein se {oversold} ke liye phone hai hi nahi.',
   'end.missed': '{sold} bike, {left} bache. Mana karne se {sales-missed} ki bikri chhoot gayi.',
   'end.refused': '{refused|named}, phir bhi saare {sold} phones bike.',
@@ -127,7 +127,7 @@ export const text = {
   'person.ravi-cart': 'Ravi',
   'person.ravi-price': 'Ravi',
   'person.seller': 'Seller',
-  'person.buyer-#': 'Khareedaar #',
+  'person.buyer-#': 'Kharidaar #',
   'person.visitor-#': 'Visitor #',
   'call.reserve': 'reserve',
   'call.charge': 'charge',

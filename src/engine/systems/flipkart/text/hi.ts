@@ -49,7 +49,7 @@ export const text = {
   'mechanism.cart.title': 'हर तरफ़ कार्ट कैसा दिखता है',
   'reading.time-apart': 'इतनी देर अलग',
   'mechanism.stock.summary':
-    '{buyers-done} ग्राहक = {sold} ऑर्डर + {told-no} डिक्लाइन हुए + {refused|named}',
+    '{buyers-done} ग्राहक = {sold} ऑर्डर + {told-no} (स्टॉक या पैसे नहीं) + {refused|named}',
   'end.oversold': '{sold} लोगों का ऑर्डर हुआ। उनमें से {oversold} के लिए फ़ोन है ही नहीं।',
   'end.missed': '{sold} बिके, {left} बचे। मना करने से {sales-missed} फ़ोन की बिक्री छूट गई।',
   'end.refused': '{refused|named}, फिर भी सारे {sold} फ़ोन बिके।',

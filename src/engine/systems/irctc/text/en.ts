@@ -38,7 +38,7 @@ export const text = {
   'try.plain.gloss': 'CP',
   'try.plain.next': 'Use one queue',
   'try.plain.1': 'Booking opens. Every city asks Delhi.',
-  'try.plain.2': 'Delhi’s queue is full. Whoever comes now is refused.',
+  'try.plain.2': 'Delhi’s queue is full. Newcomers are refused, and retry.',
   'try.plain.3': 'They retry until each hears yes or “sold out”.',
   'try.plain.rule': 'One queue, in Delhi, sells each berth once.',
   'end.plain': 'The price: it overflowed, and {retried} had to retry.',

@@ -6,7 +6,7 @@ export const text = {
   why: 'Ek berth do baar nahi bikni chahiye, isliye faisla Delhi ka ek Raft group karta hai: CP.',
   question: 'Yatri 240 hain, berth sirf 60. Haan kahein, baantein, ya line lagayein?',
   setting:
-    'Das baje booking khulti hai, aur chaar shehron ke yatri do second ke andar berth maangte hain. Shehar apni copy se turant jawab de (AP), ya leader se poochhe (CP)?',
+    'Das baje booking khulti hai, aur chaar shehron ke yatri do second ke andar berth maangte hain. Shehar apni copy se turant jawab de (AP), ya Delhi se poochhe (CP)?',
   answer: 'Har berth ka ek hi owner rakhiye: ek queue lagaiye, ya har shehar ko uska hissa dijiye.',
   prediction:
     'Koi cable nahi kati, aur har shehar apni copy se bechta hai. 60 berth ke kitne ticket bikenge?',
@@ -38,7 +38,7 @@ export const text = {
   'try.plain.gloss': 'CP',
   'try.plain.next': 'Ek queue lagaiye',
   'try.plain.1': 'Booking khuli. Har shehar Delhi se poochhta hai.',
-  'try.plain.2': 'Delhi ki queue bhar gayi. Ab woh naye logon ko mana karti hai.',
+  'try.plain.2': 'Delhi ki queue bhar gayi. Jinko mana hua, woh retry karte hain.',
   'try.plain.3': 'Retry karte-karte sabko haan ya “sold out” milta hai.',
   'try.plain.rule': 'Ek queue har berth theek ek baar bechti hai.',
   'end.plain': 'Keemat: queue bhar gayi, aur {retried} logon ko retry karna pada.',
@@ -56,7 +56,7 @@ export const text = {
   'try.cut-later.next': 'Network kaatiye',
   'try.cut-later.1': 'Mumbai ka network kata hai. Uski copy mein har berth khaali hai.',
   'try.cut-later.2': 'Train bhar gayi, par yeh kisi side ko pata nahi hai.',
-  'try.cut-later.3': 'Dono taraf poori train bik gayi.',
+  'try.cut-later.3': 'Dono taraf poori train biki, ya usse bhi zyada.',
   'try.cut-later.rule': 'Network kata toh dono taraf poori train bikti hai.',
   'try.cut': 'Ek queue',
   'try.cut.gloss': 'CP',

@@ -88,7 +88,7 @@ export const text = {
   'variant.longer-partition': '12 confirmation, दिल्ली दो मिनट कटी',
   'variant.byzantine': 'मुंबई दोनों शहरों से झूठ बोलता है',
   'variant.byzantine-majority': 'मुंबई झूठा, 7 में से 4 काफ़ी',
-  'reading.confirmed-after': 'इंतज़ार',
+  'reading.confirmed-after': 'कन्फ़र्म होने में',
   'reading.phones-paid': 'कुल ख़र्च',
   'reading.delhi-paid': 'दिल्ली में पेमेंट',
   'reading.south-paid': 'दक्षिण में पेमेंट',

@@ -10,7 +10,7 @@ export const text = {
   answer:
     'Likes ki limit nahi hoti, toh unhein baad mein jodiye. Seats ki limit hai, toh unhein pehle baantiye.',
   prediction:
-    'Cut ke dauraan saikdon likes aate hain. Baad mein sabse nayi ginti rakhi jaati hai. Kitne likes khoyenge?',
+    'Cut ke dauran saikdon likes aate hain. Baad mein sabse nayi ginti rakhi jaati hai. Kitne likes khoyenge?',
   'prediction.1': 'Ek bhi nahi',
   'prediction.2': '50 se kam',
   'prediction.3': '50 ya zyada',
@@ -37,7 +37,7 @@ export const text = {
   'try.together.gloss': 'CRDT',
   'try.together.next': 'Ginti jodiye',
   'try.together.1': 'Ab har shehar ki ginti alag rehti hai, aur baad mein judti hai (CRDT).',
-  'try.together.3': 'Cables judi. Teeno shehron ki ginti jud gayi.',
+  'try.together.3': 'Cables judi. Teenon shehron ki ginti jud gayi.',
   'try.together.rule': 'Ginti jodne se koi like nahi khota.',
   'end.together': 'Keemat: cables judne tak har ginti kam dikhi.',
   'try.seats': 'Baad mein jodna',

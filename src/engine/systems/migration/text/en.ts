@@ -122,7 +122,7 @@ export const text = {
   'mechanism.phases.lane.reads': 'Reads',
   'mechanism.dual.title': 'The payments that each database has',
   'mechanism.dual.legend': 'Numbers count confirmed payments',
-  'mechanism.dual.summary': 'Of these, {lost} are missing for good: the app has given up.',
+  'mechanism.dual.summary': '{lost} of these are missing for good: the app has given up.',
   'place.hyderabad': 'Hyderabad (new)',
   'place.hyderabad.short': 'Hyderabad (new)',
   'mechanism.follower': 'follower',

@@ -120,7 +120,7 @@ export const text = {
   'mechanism.phases.lane.reads': 'Read',
   'mechanism.dual.title': 'किस डेटाबेस में कौन से पेमेंट हैं',
   'mechanism.dual.legend': 'गिनती कन्फ़र्म पेमेंट की है',
-  'mechanism.dual.summary': 'इनमें से {lost} हमेशा के लिए ग़ायब हैं: ऐप ने कोशिश छोड़ दी।',
+  'mechanism.dual.summary': '{lost} पेमेंट हमेशा के लिए ग़ायब हैं: ऐप ने कोशिश छोड़ दी।',
   'place.hyderabad': 'हैदराबाद (नया)',
   'place.hyderabad.short': 'हैदराबाद (नया)',
   'mechanism.follower': 'follower',

@@ -53,7 +53,7 @@ export const text = {
   'try.monsoon-by-tier.3': 'Then the metro is cut off, and has no quorum.',
   'try.monsoon-by-tier.rule': 'ONE answers the village, with old prices.',
   'end.monsoon-by-tier':
-    'The price: {stale-in-floods|named}. In the metro: {metro-unanswered|named}.',
+    'The price: {stale-in-floods|named} in all. In the metro: {metro-unanswered|named}.',
   'try.monsoon-five': 'Five replicas',
   'try.monsoon-five.next': 'Add two replicas',
   'try.monsoon-five.1': 'Two replicas join the metro’s side. QUORUM is three of five.',

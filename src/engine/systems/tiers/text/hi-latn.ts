@@ -7,7 +7,7 @@ export const text = {
   why: 'Read aur write dono QUORUM par hon, toh har read ko aakhri confirm bhaav milta hai.',
   question: 'Metro, shehar aur gaon mein ek hi bhaav chalta hai. Intezaar kaun karega?',
   setting:
-    'Teeno ke paas pyaaz ke bhaav ki apni copy (replica) hai. Request teen mein se do (QUORUM) se poochhti hai, ya sirf ek (ONE) se. Gaon ki cable chhoti par dheemi hai.',
+    'Teenon ke paas pyaaz ke bhaav ki apni copy (replica) hai. Request teen mein se do (QUORUM) se poochhti hai, ya sirf ek (ONE) se. Gaon ki cable chhoti par dheemi hai.',
   answer:
     'Jo majority se door hai, usko rukna padta hai ya jawab nahi milta. ONE se bhaav purana mil sakta hai.',
   prediction:
@@ -54,10 +54,10 @@ export const text = {
   'try.monsoon-by-tier.3': 'Phir metro ki cable kati, aur uska quorum nahi bana.',
   'try.monsoon-by-tier.rule': 'ONE se gaon ko jawab mila, par purana.',
   'end.monsoon-by-tier':
-    'Keemat: {stale-in-floods|named}, aur metro mein {metro-unanswered|named}.',
+    'Keemat: kul {stale-in-floods|named}, aur metro mein {metro-unanswered|named}.',
   'try.monsoon-five': 'Paanch replica',
   'try.monsoon-five.next': 'Do replica jodiye',
-  'try.monsoon-five.1': 'Metro ki taraf do replicas jude. Ab QUORUM paanch mein se teen hai.',
+  'try.monsoon-five.1': 'Metro ki taraf do naye replicas hain. Ab QUORUM paanch mein se teen hai.',
   'try.monsoon-five.3': 'Phir shehar aur gaon alag ho gaye. Unke paas sirf do replicas hain.',
   'try.monsoon-five.rule': 'Naye replicas sirf metro ke kaam aaye.',
   'end.monsoon-five': 'Shehar aur gaon mein {rural-unanswered-in-rain|named}.',
@@ -105,6 +105,6 @@ export const text = {
   'place.metro-side': 'Metro ki taraf',
 
   'mechanism.title': 'Bhaav dekhne mein aam taur par kitna time laga',
-  'mechanism.monsoon.title': 'Baarish ke dauraan ki requests',
+  'mechanism.monsoon.title': 'Baarish ke dauran ki requests',
   'policy.town': 'reads par ONE',
 };

@@ -28,7 +28,7 @@ export const text = {
   'try.backoff': 'Back off',
   'try.backoff.next': 'Ask less often',
   'try.backoff.2': 'Pending phones back off: they wait 1, 2, 4, 8 s to ask.',
-  'try.backoff.3': 'The switch keeps up, but unfinished payments pile up.',
+  'try.backoff.3': 'The switch refuses nobody, but unfinished payments pile up.',
   'try.backoff.rule': 'Backing off keeps the outage to one bank.',
   'try.backoff.gloss': 'ask less and less',
   'end.backoff': 'The price: {pending-now} are still Pending, and get news later.',

@@ -28,7 +28,7 @@ export const text = {
   'try.backoff': 'Backoff',
   'try.backoff.next': 'Ruk-ruk kar poochhiye',
   'try.backoff.2': 'Backoff mein phone 1, 2, 4, phir 8 s rukkar status poochhta hai.',
-  'try.backoff.3': 'Switch sambhal leta hai, par adhoore payments badhte hain.',
+  'try.backoff.3': 'Switch kisi ko mana nahi karta, par adhoore payments badhte hain.',
   'try.backoff.rule': 'Backoff se outage ek bank tak rehta hai.',
   'try.backoff.gloss': 'ruk-ruk kar',
   'end.backoff':

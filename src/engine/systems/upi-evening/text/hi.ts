@@ -26,7 +26,7 @@ export const text = {
   'try.backoff': 'Backoff',
   'try.backoff.next': 'रुक-रुककर पूछिए',
   'try.backoff.2': 'Backoff में फ़ोन 1, 2, 4, फिर 8 s रुककर स्टेटस पूछता है।',
-  'try.backoff.3': 'स्विच सँभाल लेता है, पर अधूरे पेमेंट बढ़ते हैं।',
+  'try.backoff.3': 'स्विच किसी को मना नहीं करता, पर अधूरे पेमेंट बढ़ते हैं।',
   'try.backoff.rule': 'Backoff से ख़राबी एक बैंक तक रहती है।',
   'try.backoff.gloss': 'रुक-रुककर',
   'end.backoff': 'क़ीमत: {pending-now} पेमेंट अब भी पेंडिंग हैं, और उनकी ख़बर देर से मिलेगी।',

@@ -50,7 +50,7 @@ export const text = {
   'try.no-delay-ap.next': 'AP aazmaiye',
   'try.no-delay-ap.1': 'Delay ab bhi zero hai, aur har copy akele jawab deti hai.',
   'try.no-delay-ap.3': 'Dono sides jawab deti hain, par ek doosre ke payments nahi jaanti.',
-  'try.no-delay-ap.rule': 'Network kata ho, toh speed se copies ek jaisi nahi rehti.',
+  'try.no-delay-ap.rule': 'Network kata ho, toh speed bhi copies ko ek jaisa nahi rakhti.',
   'end.no-delay-ap': 'Keemat: {stale-reads} reads mein stale (purana) balance mila.',
   'try.coin': 'Quantum sikka',
   'try.coin.next': 'Quantum link lagaiye',

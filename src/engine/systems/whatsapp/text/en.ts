@@ -45,7 +45,7 @@ export const text = {
   'try.october.2': 'Each thinks it is the broken one, and stops serving phones.',
   'try.october.3': 'The servers work, but no request gets through to them.',
   'try.october.rule': 'A copy helps only if phones can reach it.',
-  'end.october': 'The price: of three requests, {unanswered|named}.',
+  'end.october': 'The price: {unanswered|named}.',
   'try.routes-stay': 'Carry on alone',
   'try.routes-stay.next': 'Keep the cities online',
   'try.routes-stay.1': 'The same failure, but each city stays online.',
