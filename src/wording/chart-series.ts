@@ -50,15 +50,16 @@ export function availabilitySteps(metrics: Metrics, side: number | undefined): C
     one.since,
     one.until ?? Infinity,
   ]);
-  // A fault also interrupts requests that were due just before it. Drawing those would put the effect before its cause.
+  const isFaultyAt = (at: number): boolean =>
+    faultyStretches.some((fault) => fault.since <= at && at < (fault.until ?? Infinity));
+  const isJustBefore = ({ at }: OutcomeSecond, fault: number) =>
+    at < fault && fault - at < INTERRUPTED;
+  // A fault, or a further cut, also interrupts requests that were due just before it. Drawing those would put the effect before its cause.
   const isInterrupted = (second: OutcomeSecond): boolean =>
     availabilityGrade(requestsOf(second, side)) !== 'good' &&
-    faultyStretches.some(
-      (fault) => second.at < fault.since && fault.since - second.at < INTERRUPTED,
-    ) &&
-    !faultyStretches.some(
-      (fault) => fault.since <= second.at && second.at < (fault.until ?? Infinity),
-    );
+    (isFaultyAt(second.at)
+      ? kind === 'fault' && isJustBefore(second, since) && isFaultyAt(since - 1)
+      : faultyStretches.some((fault) => isJustBefore(second, fault.since)));
   const asked = chartedSeconds(metrics).filter(
     (second) => requestsOf(second, side).closed > 0 && !isInterrupted(second),
   );

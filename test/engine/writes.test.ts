@@ -383,3 +383,20 @@ it('keeps every payment that a partition of ten seconds lost in view, long after
   expect(shown.length).toBeGreaterThan(2);
   expect(shown).toHaveLength(simulation.requests.lostWrites.length);
 });
+
+it('a cut that splits a side does not hand that side’s earlier writes to its parts', () => {
+  const { fibres } = resolved(runOf({ scenario: 'mumbai' }));
+  const around = fibres.filter(({ a, b }) => [a, b].includes('nariman-point')).map(({ id }) => id);
+  const interventions = inOrder(
+    { kind: 'cut', at: 2 * SECOND, fibres: around },
+    pay(4 * SECOND, 'ravi', 100),
+    { kind: 'cut', at: 6 * SECOND, fibres: ISLAND.filter((id) => !around.includes(id)) },
+    pay(8 * SECOND, 'ravi', 200),
+  );
+  const run = runOf({ scenario: 'mumbai', mode: 'cp', interventions });
+  const hasSide = (seconds: number, amount: number) =>
+    readerOf()(simulated(run, seconds * SECOND))
+      .columns.flatMap(({ cells }) => cells)
+      .find((cell) => cell?.amount === amount)!.side !== undefined;
+  expect([hasSide(5, 100), hasSide(9, 100), hasSide(9, 200)]).toEqual([true, false, true]);
+});

@@ -208,6 +208,25 @@ test('the expected balance is what the confirmed payments leave, and a range if 
   });
 });
 
+test('a cut that splits a side does not lower its availability before the cut', () => {
+  const around = mumbai.fibres.filter(({ a, b }) => [a, b].includes('nariman-point'));
+  const played = run('cp', [
+    { kind: 'cut', at: 3 * SECOND, fibres: around.map(({ id }) => id) },
+    {
+      kind: 'cut',
+      at: 8.1 * SECOND,
+      fibres: ISLAND.filter((id) => !around.some((one) => one.id === id)),
+    },
+  ]);
+  const simulation = at(played, 12 * SECOND);
+  const { outcomes, ...summary } = takeSummary(simulation, played);
+  const worli = outcomes.sides.find(({ hosts }) => String(hosts) === 'worli')!;
+  const before = availabilitySteps({ ...summary, outcomes }, worli.id).filter(
+    (point) => point.at < 8.1 * SECOND,
+  );
+  expect(new Set(before.map(({ value }) => value))).toEqual(new Set([1]));
+});
+
 test('two sides that have each paid the same amount agree, and still show what the balance should be', () => {
   const payments = [pay(3 * SECOND, 'asha', 200), pay(4 * SECOND, 'ravi', 200)];
   const cut: Intervention = { kind: 'cut', at: 2 * SECOND, fibres: ISLAND };

@@ -134,8 +134,8 @@ export function hostsToShow(
 const faultsOf = ({ scenario, requests, run }: Simulation) =>
   new FaultTimeline(scenario, requests.measurer.world, run.interventions);
 
-export function latestPartitionOf(simulation: Simulation) {
-  return faultsOf(simulation).latestSplit(simulation.now);
+export function latestPartitionOf(simulation: Simulation, at = simulation.now) {
+  return faultsOf(simulation).latestSplit(at);
 }
 
 /** Returns a test of whether a host's side of a partition lacked a majority of the hosts in use. */

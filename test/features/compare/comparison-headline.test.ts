@@ -42,6 +42,7 @@ async function headline(systems: readonly System[], language: 'en' | 'hi' | 'hi-
 const REPAIR: Intervention = { kind: 'heal', at: 9 * SECOND, fibres: ISLAND };
 const BOTH_SIDES = [CUT, pay(6 * SECOND, 'asha', 400), pay(7 * SECOND, 'ravi', 300)];
 const AT_ONCE = [pay(3 * SECOND, 'asha', 400), pay(3 * SECOND, 'ravi', 300)];
+const READ = { kind: 'check', key: 'wallet' };
 const WALLET = { scenario: 'mumbai' };
 
 test.each([
@@ -95,8 +96,13 @@ test('when both pay at once, the headline sets Tunable beside AP, and says why',
 });
 
 test('the headline does not say that everyone was answered while one side waits', async () => {
-  const settings = [{ path: 'traffic', value: 'round' }];
-  const systems = played(['cp', 'ap'], 3.4, { ...WALLET, settings, interventions: [CUT] });
+  // Raft's minority holds a request for a while, unless it has already missed its leader.
+  const interventions = [
+    CUT,
+    { kind: 'invoke', at: 3.001 * SECOND, client: 'asha', act: READ },
+    { kind: 'invoke', at: 3.002 * SECOND, client: 'ravi', act: READ },
+  ];
+  const systems = played(['cp', 'ap'], 3.12, { ...WALLET, interventions });
   expect(systems[0]!.summary.outcomes.hasWaitingSide).toBe(true);
   expect(await headline(systems)).toMatch(/^Under CP, some requests had to wait\./);
 });

@@ -12,14 +12,19 @@ function cellsIn(simulation: Simulation): (holding: Holding) => LogCell {
     const { op, invokedAt } = record;
     const phone = phoneOf(simulation, record);
     const change = op.f === 'update' && state !== 'read' && state !== 'stale' ? op.change : null;
-    const isApart = since <= invokedAt && invokedAt < (until ?? Infinity);
+    const side = sides.findIndex(({ hosts }) => hosts.includes(hostOf(simulation, record)));
+    // A write from before its side changed was made with other replicas than those that are on it now.
+    const isApart =
+      since <= invokedAt &&
+      invokedAt < (until ?? Infinity) &&
+      latestPartitionOf(simulation, invokedAt)?.sides.some(
+        ({ hosts }) => String(hosts) === String(sides[side]?.hosts),
+      );
     return {
       ...holding,
       clients: phone ? [phone] : [],
       amount: change?.kind === 'pay' ? change.amount : undefined,
-      side: isApart
-        ? sides.findIndex(({ hosts }) => hosts.includes(hostOf(simulation, record)))
-        : undefined,
+      side: isApart ? side : undefined,
     };
   };
 }
