@@ -8,25 +8,27 @@ import { measuredRow, notMeasured } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 
 const RUN = partitioned(playground('mumbai', 'round', 'cp'), 5_000_000, 20_000_000);
-/** Long enough for the last crosses on the map to fade, and for V8 to collect the garbage of loading. */
-const SETTLE_MS = 15_000;
+/** Once a thread falls idle, V8 collects its garbage a few times within this time. That share is reported apart. */
+const SETTLE_MS = 60_000;
 const WATCH_MS = 20_000;
 
-/** Percent of one core, over all of Chromium's processes, and so with the workers and the compositor. */
-async function shareOf(built: BuiltPage, more: Partial<LinkContent>): Promise<number> {
+/** Percent of one core over all of Chromium's processes, in the first minute and after it. */
+async function shareOf(built: BuiltPage, more: Partial<LinkContent>): Promise<[number, number]> {
   const page = await openLink(built, { run: RUN, playhead: 10_000_000, ...more });
   await waitUntilIdle(page);
-  await sleep(SETTLE_MS);
   const session = await built.browser.newBrowserCDPSession();
   const seconds = async (): Promise<number> => {
     const { processInfo } = await session.send('SystemInfo.getProcessInfo');
     return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
   };
-  const before = await seconds();
-  await sleep(WATCH_MS);
-  const used = (await seconds()) - before;
+  const shareOver = async (ms: number): Promise<number> => {
+    const before = await seconds();
+    await sleep(ms);
+    return Number(((100_000 * ((await seconds()) - before)) / ms).toFixed(2));
+  };
+  const shares: [number, number] = [await shareOver(SETTLE_MS), await shareOver(WATCH_MS)];
   await page.close();
-  return Number(((100_000 * used) / WATCH_MS).toFixed(2));
+  return shares;
 }
 
 export async function restingShare(root: string): Promise<BenchRow> {
@@ -35,5 +37,14 @@ export async function restingShare(root: string): Promise<BenchRow> {
     sideBySide: await shareOf(built, { comparedRuns: [{ ...RUN, mode: 'ap' }] }),
   }));
   if (shares === null) return notMeasured('P28', NO_CHROMIUM);
-  return measuredRow('P28', Math.max(shares.alone, shares.sideBySide), shares);
+  const [[firstMinute, alone], [firstMinuteSideBySide, sideBySide]] = [
+    shares.alone,
+    shares.sideBySide,
+  ];
+  return measuredRow('P28', Math.max(alone, sideBySide), {
+    alone,
+    sideBySide,
+    firstMinute,
+    firstMinuteSideBySide,
+  });
 }
