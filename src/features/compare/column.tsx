@@ -4,7 +4,7 @@ import { isAsShipped } from '../../engine/index.ts';
 import { overridden, currentMode } from '../../app/run/main-service.ts';
 import type { Phone } from '../../app/state/state.ts';
 import type { CompareMessages } from '../../i18n/compare/en.ts';
-import { personName } from '../../i18n/names.ts';
+import { personInitial, personName } from '../../i18n/names.ts';
 import { OutcomeMark, ToolIcon } from '../../kit/icons/icons.tsx';
 import { LiveMap } from '../../screen/map/map-wiring.tsx';
 import {
@@ -174,6 +174,7 @@ function PhoneLine({ phone }: { readonly phone: Phone }) {
   const [answer, loss] = [useTicket(phone), useLoss(phone)];
   const ticket = loss ?? answer;
   const name = personName(words, client);
+  const isOnBadge = name === personInitial(words, client);
   const isFlow = useApp(hasFlows);
   const flow = useLazy(isFlow ? loadFlowPhone : null);
   // Under traffic, the balance after a payment is soon out of date, and would contradict the map.
@@ -183,7 +184,9 @@ function PhoneLine({ phone }: { readonly phone: Phone }) {
   return (
     <li>
       <ClientBadge client={client} />
-      <span className={showsBalance || isFlow ? 'sr-only' : 'lane-client'}>{name}</span>
+      <span className={showsBalance || isFlow || isOnBadge ? 'sr-only' : 'lane-client'}>
+        {name}
+      </span>
       {isFlow
         ? flow && <flow.FlowResult client={client} />
         : showsBalance && (
