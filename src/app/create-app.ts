@@ -8,7 +8,7 @@ import { preferenceActions } from './actions/preferences.ts';
 import { firstState } from './fresh.ts';
 import { withLockGuard } from './actions/lock-guard.ts';
 import { followPage } from './routes/follow-page.ts';
-import { wantsWholeRun } from './follow-window.ts';
+import { wantsWholeRun } from './run/follow-window.ts';
 import { FrameLoop } from './frame-loop.ts';
 import { IdlePause } from './idle-pause.ts';
 import { freshCheckpoint } from './run/initial.ts';

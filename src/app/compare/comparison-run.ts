@@ -13,7 +13,7 @@ import type {
   RunCheckpoint,
 } from '../../worker/shared/messages.ts';
 import type { App } from '../state/app.ts';
-import { wantsWholeRun } from '../follow-window.ts';
+import { wantsWholeRun } from '../run/follow-window.ts';
 import { atRest } from './at-rest.ts';
 import { RunView } from '../run/run-view.ts';
 import { WantedReadings } from '../run/wanted-readings.ts';

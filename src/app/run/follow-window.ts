@@ -1,4 +1,4 @@
-import type { State } from './state/state.ts';
+import type { State } from '../state/state.ts';
 
 /** When the user's latest anomaly was due, if a window that has ended leaves it out. */
 function hiddenAnomalyAt({ summary: { outcomes, wholeRun } }: State): number | null {
