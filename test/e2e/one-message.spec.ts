@@ -101,7 +101,7 @@ test('in the side-by-side view, dropping a message shows a notice on a run that 
 }) => {
   await paying(page);
   await activate({ page }, 'compare');
-  await expect(page.locator('.map-stage')).toHaveCount(3);
+  await expect(page.locator('.lane .map-stage')).toHaveCount(2);
   const spots = page.locator('.map-stage').first().locator('[data-message][data-weight=hero]');
   await spots.first().click();
   await inMenu(page, message.drop).click();
