@@ -194,7 +194,10 @@ describe('the chart line that shows the same run under another consistency mode'
     isOnline = true;
     harness.app.actions.play(true);
     await pass(12);
-    expect(harness.state().otherMode).toMatchObject({ mode: 'ap' });
+    harness.app.actions.play(false);
+    await pass(2);
+    const { otherMode, playhead } = harness.state();
+    expect(otherMode).toMatchObject({ mode: 'ap', metrics: { time: playhead } });
   });
 
   test('under heavy traffic, the line is computed only if the device has more than one CPU core', () => {

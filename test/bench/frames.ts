@@ -14,8 +14,7 @@ import type { PageProfile } from './watch.ts';
 const FROM = 20_000_000;
 const HEALED_AT = FROM + 10_000_000;
 const SECONDS = 10;
-/** One and two frames at 60 Hz, as the browser's clock rounds them. */
-const [P95_MAX_MS, HEAVY_P95_MAX_MS] = [17, 33.5];
+const [P95_MAX_MS, HEAVY_P95_MAX_MS] = [17, 33];
 const TASK_MAX_MS = 50;
 
 const WHOLE = playground('mumbai', 'heavy', 'cp');
@@ -73,7 +72,7 @@ export async function frameTimes(root: string): Promise<BenchRow> {
       details.twoSystemsP95Ms <= P95_MAX_MS &&
       Math.max(details.heavyP95Ms, details.threeLightSystemsP95Ms, details.threeSystemsP95Ms) <=
         HEAVY_P95_MAX_MS,
-    reason: `also with two modes; with heavy traffic, alone or in three modes, within two frames; and no task over ${TASK_MAX_MS} ms, nor while a file of 20,000 lines is checked`,
+    reason: `also with two modes; with heavy traffic, alone or in three modes, within ${HEAVY_P95_MAX_MS} ms; and no task over ${TASK_MAX_MS} ms, nor while a file of 20,000 lines is checked`,
   });
 }
 

@@ -198,7 +198,7 @@ test('the side-by-side comparison fits at 640 x 360 (a landscape phone, or 200% 
   ];
   for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.98 });
   const box = await parts[0]!.boundingBox();
-  expect(box?.height).toBeGreaterThan(180);
+  expect(box?.height).toBeGreaterThan(200);
   expect(await layoutDefects(page)).toEqual([]);
 });
 
