@@ -58,6 +58,7 @@ export const PAGE_CHUNKS: Group[] = [
   ),
   code('country-atlas', /^map\//),
   code('figures', /^(app|screen|shell)\/figure/),
+  ...text('figures', /^screen\/figure\//),
   code('systems', /^features\/systems\//),
   ...text('systems', /^(engine\/systems|features\/systems|i18n\/gallery)\//),
   code('inspect', /^features\/inspect\//),

@@ -91,6 +91,11 @@ export type {
   SequenceRow,
   SequenceSnapshot,
 } from './mechanism/sequence/types.ts';
+export { DIALS, dialAxes, dialKey } from './dial/dials.ts';
+export type { AnyDialPosition, DialId, DialPosition } from './dial/dials.ts';
+export type { DialRequest, DialResult } from './dial/measure.ts';
+export { measureDial } from './dial/runs.ts';
+export type { DialTable } from './dial/runs.ts';
 export { CLASSIC_SCENES } from './lesson/classics/index.ts';
 export type { ValueSide, ValuesSnapshot } from './mechanism/values.ts';
 export type { TrackSettings } from './systems/track.ts';

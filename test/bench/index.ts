@@ -28,6 +28,7 @@ import type { BenchRow, RowName } from './rows.ts';
 import { requestsTime } from './requests.ts';
 import { runawayCodeTime } from './runaway-code.ts';
 import { systemOpeningTime } from './systems.ts';
+import { dialResponse } from './dials.ts';
 import { restingShare } from './rest.ts';
 import { seekTimes } from './seek.ts';
 import { modeSwitchTime } from './mode-switch.ts';
@@ -62,6 +63,7 @@ const MEASURES: Partial<Record<RowName, (root: string) => BenchRow | Promise<Ben
   P26: visitCost,
   P27: searchRate,
   P28: restingShare,
+  P29: dialResponse,
 };
 const NAMES = Object.keys(BENCH_GOALS) as RowName[];
 

@@ -70,6 +70,7 @@ export const BENCH_GOALS = {
     'more',
   ),
   P28: goal('the processor while the playground is paused', '% of a core', 0.5, 0.1, 'less'),
+  P29: goal('from the move of a dial to its picture, p95', 'ms', 50, 17, 'less'),
 } as const;
 
 export type RowName = keyof typeof BENCH_GOALS;

@@ -3,29 +3,38 @@ import type { Locator, Page } from '@playwright/test';
 import sharp from 'sharp';
 import { ESSAY_PAGES } from '../../src/screen/essay/files.ts';
 import { loadEssayText } from '../../src/screen/essay/text/load.ts';
+import { en as dialText } from '../../src/screen/figure/dial/text/en.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { afterFrames } from './steps/blog.ts';
 import { serveUnderSubPath } from './steps/plain-host.ts';
 import { expect, test } from './steps/test.ts';
 import { sampleLanguage } from './steps/languages.ts';
 
-const FIGURES = 8;
+const FIGURES = 9;
 const figuresOf = (page: Page): Locator => page.locator('.essay section > figure');
 const figureIn = (page: Page, section: string): Locator => page.locator(`#${section} ~ figure`);
 const lineOf = (figure: Locator): Locator => figure.locator('.run-figure-line:visible');
 
 const withoutMarkup = (paragraph: string): string =>
-  paragraph.replaceAll(/^([CAP]: |[>-] )|\*\*|\{\w+\||\}/g, '');
+  paragraph.replaceAll(/^([CAP]: |> )|\*\*|\{\w+\||\}/g, '');
 
 async function expectAllPictures(page: Page): Promise<void> {
   await expect(figuresOf(page)).toHaveCount(FIGURES);
   for (const figure of await figuresOf(page).all()) {
     const picture = figure.locator('.run-figure-picture:visible');
-    await expect(picture.locator('.map-sign, .sequence-run, .figure-bar').first()).toBeVisible();
+    await expect(
+      picture.locator('.map-sign, .dial-track, .dial-held, .dial-board').first(),
+    ).toBeVisible();
     expect((await picture.boundingBox())!.height).toBeGreaterThan(240);
     await expect(lineOf(figure)).not.toBeEmpty();
-    await expect(figure.getByRole('button')).toHaveCount(0);
+    await expect(figure.locator('button:not(.dial fieldset *):visible, input:visible')).toHaveCount(
+      0,
+    );
   }
+  await expect(figureIn(page, 'proof').getByRole('button')).toHaveText([/C/, /C/, /A/], {
+    useInnerText: true,
+  });
+  await expect(figureIn(page, 'refuse-or-answer').locator('[data-lost]')).toBeVisible();
 }
 
 async function wake(page: Page, figure: Locator): Promise<void> {
@@ -106,7 +115,7 @@ for (const [width, address] of [
   [1280, ''],
   [390, ESSAY_PAGES.hi],
 ] as const) {
-  test(`nothing shifts as the essay’s figures come alive on one worker, at ${width} px`, async ({
+  test(`nothing shifts as the essay’s figures come alive, and one worker is left, at ${width} px`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height: 800 });
@@ -148,7 +157,7 @@ for (const [width, address] of [
       expect(await layoutOf(figure)).toEqual(near);
     }
     expect(await page.evaluate(() => JSON.stringify(Reflect.get(window, 'shifts')))).toBe('[]');
-    expect(page.workers()).toHaveLength(1);
+    await expect.poll(() => page.workers()).toHaveLength(1);
   });
 }
 
@@ -168,7 +177,7 @@ test('a figure of the essay keeps a press and the focus from before it was alive
   const choice = figureIn(page, 'refuse-or-answer');
   await choice.getByRole('button', { name: 'CP' }).press('Enter');
   allow();
-  await expect(lineOf(choice)).toHaveText('Asha asks for the balance, and is refused.');
+  await expect(lineOf(choice)).toHaveText(dialText.payments.refused);
   await expect(choice.getByRole('button', { name: 'CP' })).toBeFocused();
   await expect(choice.locator('.essay-live .run-figure-verdicts')).toHaveText(
     'Not available Linearizable',
@@ -186,9 +195,48 @@ test('a figure of the essay keeps a press and the focus from before it was alive
   const quorums = figureIn(page, 'quorums');
   await wake(page, quorums);
   await expect(quorums).toContainText('Not linearizable');
-  for (const _ of [4, 5]) await quorums.getByRole('button', { name: 'Next' }).click();
-  await expect(quorums).toContainText('✓ Linearizable');
+  await quorums.getByRole('slider').press('End');
+  await expect(quorums.getByRole('slider')).toHaveAttribute(
+    'aria-valuetext',
+    /₹500, Linearizable$/,
+  );
   await expectAccessible(page);
+});
+
+test('every slider of the essay follows a finger and the keys, and lets a swipe scroll the page @touch-only', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await page.goto('./cap/');
+  const session = await page.context().newCDPSession(page);
+  const swipe = async (x: number, y: number, dx: number, dy: number) => {
+    for (let step = 0; step <= 5; step++)
+      await session.send('Input.dispatchTouchEvent', {
+        type: step ? 'touchMove' : 'touchStart',
+        touchPoints: [{ x: x + (step * dx) / 5, y: y + (step * dy) / 5 }],
+      });
+    // A finger that rests before it lifts does not fling the page.
+    await afterFrames(page, 10);
+    await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  };
+  const scrolled = () => page.evaluate(() => scrollY);
+  for (const figure of await figuresOf(page).all()) await wake(page, figure);
+  await expect(page.getByRole('slider')).toHaveCount(7);
+  for (const slider of await page.getByRole('slider').all()) {
+    await slider.press('Home');
+    await expect(slider).toHaveValue('0');
+    await slider.evaluate((input) => input.scrollIntoView({ block: 'center' }));
+    const { x, y, width, height } = (await slider.boundingBox())!;
+    const [middle, level, top] = [x + width / 2, y + height / 2, await scrolled()];
+    const upwards = await slider.evaluate((input) => (input.matches(':dir(rtl)') ? -1 : 1));
+    const last = (await slider.getAttribute('max'))!;
+    await swipe(middle, level, (upwards * width) / 2, 0);
+    await expect(slider).toHaveValue(last);
+    expect(await scrolled()).toBe(top);
+    await swipe(middle, level, 4, -100);
+    await expect.poll(scrolled).toBeGreaterThan(top);
+    await expect(slider).toHaveValue(last);
+  }
 });
 
 test('Learn leads to the essay inside the app, whose figures play, and whose table opens a system', async ({
@@ -199,9 +247,9 @@ test('Learn leads to the essay inside the app, whose figures play, and whose tab
   await expect(page).toHaveURL(/\?cap/);
   const latency = figureIn(page, 'latency');
   await latency.scrollIntoViewIfNeeded();
-  await expect(latency.locator('.figure-bar')).toHaveText([/\b3\sms$/, /\b79\sms$/]);
-  await latency.getByRole('button', { name: 'From the start' }).press('Space');
-  await expect(latency).toContainText('Not linearizable');
+  await expect(latency.locator('b[data-cost=wait]')).toHaveText([/\b3\sms$/, /\b83\sms$/]);
+  await latency.getByRole('slider').press('ArrowRight');
+  await expect(latency.locator('b[data-cost=wait]')).toHaveText([/\b3\sms$/, /\b99\sms$/]);
   await page.getByRole('button', { name: 'Share' }).click();
   await expect(page.getByRole('textbox', { name: 'Link' })).toHaveValue(/\/cap\/$/);
   await page.keyboard.press('Escape');

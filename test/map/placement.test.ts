@@ -24,7 +24,7 @@ import { atlasOf } from '../../src/map/components/scenario-atlas.ts';
 import { kindFor } from '../../src/map/render/layout.ts';
 import { WHOLE, zoomedView } from '../../src/map/render/view.ts';
 import { zoomedLayout } from '../../src/map/render/zoomed.ts';
-import { en as essay } from '../../src/screen/essay/text/en.ts';
+
 import { pinTags } from '../../src/screen/figure/pin-tags.ts';
 import { loadFigureText } from '../../src/screen/figure/text/load.ts';
 import { blockTags } from '../../src/screen/map/block-tags.ts';
@@ -206,7 +206,7 @@ async function faultsAt(moments: readonly Moment[], turn: number | 'phones'): Pr
   return faults;
 }
 
-function stepsOf(lesson: Lesson, screen?: Moment['screen']): Moment[] {
+function stepsOf(lesson: Lesson): Moment[] {
   const scenes = scenesOf(lesson);
   const steps = scenes.map((scene, stepIndex) =>
     compileLessonStep({ lesson, stepIndex }, scene, 0),
@@ -220,7 +220,7 @@ function stepsOf(lesson: Lesson, screen?: Moment['screen']): Moment[] {
     return {
       name: `step ${index + 1}`,
       screen:
-        screen ?? (mechanismAt(lesson, index) && showsDiagram(lesson, index) ? 'scene' : 'lesson'),
+        (mechanismAt(lesson, index) && showsDiagram(lesson, index) ? 'scene' : 'lesson'),
       run,
       at: until,
       shown,
@@ -238,16 +238,14 @@ describe('no box on the map covers another or a replica, and each is nearest to 
       expect(await faultsAt(sample(stepsOf(lesson), oneIn(2)), turn)).toEqual([]),
   );
 
-  test.each(Object.entries(essayFigures('en', essay.captions)))(
+  test.each(Object.entries(essayFigures()).filter(([, figure]) => 'address' in figure))(
     'in the essay’s figure %s',
-    async (name, address) => {
+    async (name, { address }) => {
       const figure = readFigure(address.split('#')[1]!);
       if (typeof figure === 'string') throw new Error(figure);
       const { run, playhead: at } = figure.link;
       const storyMap = () => ({ clients: ['asha', 'ravi'], leaderName: 'leader' });
-      const moments = figure.lesson
-        ? stepsOf(figure.lesson, 'figure')
-        : [{ name, screen: 'figure', run, at, storyMap } as const];
+      const moments = [{ name, screen: 'figure', run, at, storyMap } as const];
       expect(await faultsAt(moments, 0)).toEqual([]);
     },
   );

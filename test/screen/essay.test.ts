@@ -3,25 +3,29 @@ import { describe, expect, test } from 'vitest';
 import { parseFigureQuery } from '../../src/app/figure/address.ts';
 import { essayFigures } from '../../src/app/figure/essay-runs.ts';
 import { readFigure } from '../../src/app/figure/figure-run.ts';
-import { scenesOf, walkLesson } from '../../src/engine/index.ts';
+import { DIALS } from '../../src/engine/dial/dials.ts';
+import { dialRuns } from '../../src/engine/dial/runs.ts';
 import type { Micros, Run } from '../../src/engine/index.ts';
 import { LessonEvaluator } from '../../src/engine/lesson/walk.ts';
 import { en } from '../../src/screen/essay/text/en.ts';
 import type { EssayText } from '../../src/screen/essay/text/en.ts';
 import { hiLatn } from '../../src/screen/essay/text/hi-latn.ts';
 import { hi } from '../../src/screen/essay/text/hi.ts';
+import { loadDialText } from '../../src/screen/figure/dial/text/load.ts';
 import { simulated } from '../engine/runs.ts';
 
 type Id = keyof EssayText['sections'];
 
-const addresses = essayFigures('en', en.captions);
-const IDS = Object.keys(addresses) as Id[];
+const figures = essayFigures();
+const IDS = Object.keys(figures) as Id[];
 
-/** The run behind a figure's address, at the moment that the address names. */
-function figureOf(id: Id) {
-  const content = readFigure(addresses[id].split('#')[1]!);
-  if (typeof content === 'string') throw new Error(content);
-  const { link, lesson } = content;
+/** The run with which a figure opens. Of a dial's runs at `change`, the one at `index`. */
+function figureOf(id: Id, change = {}, index = 0) {
+  const { address, dial } = figures[id];
+  const staged = dial && dialRuns(dial, { ...DIALS[dial].stops[0], ...change })[index];
+  const link = staged
+    ? { run: staged.run, playhead: staged.until }
+    : readFigure(address.split('#')[1]).link;
   const simulation = simulated(link.run, link.playhead);
   const { scenario, history } = simulation;
   const read = (name: string, run: Run = link.run, until: Micros = link.playhead) =>
@@ -30,7 +34,6 @@ function figureOf(id: Id) {
   const cables = link.run.interventions.flatMap((one) => (one.kind === 'cut' ? one.fibres : []));
   return {
     ...link,
-    lesson,
     service,
     history,
     read,
@@ -38,10 +41,6 @@ function figureOf(id: Id) {
     initial: Object.values(service.initial)[0],
     replicas: service.hosts.length,
     under: (mode: 'cp' | 'ap', name: string) => read(name, { ...link.run, mode }),
-    atStep: (step: number, name: string) => {
-      const { run, until } = scenesOf(lesson!)[step]!;
-      return read(name, run, until);
-    },
   };
 }
 
@@ -64,8 +63,9 @@ function proseOf({ sections }: EssayText, id: Id): string {
 /** For each section, every number of its prose in order, measured. "One" is left out, being mostly a pronoun. */
 const MEASURED: Record<Id, (figure: Figure) => unknown[]> = {
   'one-copy': ({ initial, read }) => [initial, read('ravi.told'), read('asha.sees')],
-  copies: ({ replicas, read }) => [replicas, read('asha.sees')],
+  copies: ({ read }) => [read('asha.sees')],
   'the-cut': ({ cables, replicas, read }) => [
+    replicas,
     cables,
     read('largestSide'),
     replicas - Number(read('largestSide')),
@@ -76,23 +76,24 @@ const MEASURED: Record<Id, (figure: Figure) => unknown[]> = {
     read('asha.sees'),
     read('andheri.shows'),
   ],
-  proof({ replicas, initial, run, read }) {
-    const interventions = run.interventions.filter(
-      (one) => !('client' in one) || one.client !== 'ravi',
-    );
-    const reads = [read('asha.sees', { ...run, interventions }), read('asha.sees')];
-    const paid = Number(initial) - Number(read('andheri.shows'));
-    return [replicas, initial, reads.length, reads.length, paid, ...reads];
-  },
-  'no-ca': ({ read, atStep }) => [read('worli.shows'), atStep(1, 'asha.sees'), read('bkc.shows')],
+  proof: ({ replicas, initial }) => [
+    replicas,
+    initial,
+    figureOf('proof', {}, 1).read('ravi.told'),
+    dialRuns('proof', { reply: 'none' }).length,
+  ],
+  'no-ca': () => [],
+  overlap: ({ replicas }) => [replicas],
   quorums: ({ service, read }) => [
     service.dynamo!.n,
     service.write,
     service.read,
-    read('alice.sees'),
-    read('bob.sees'),
+    read('asha.sees'),
+    read('meera.sees'),
   ],
-  latency: ({ atStep }) => [atStep(0, 'asha.waitedMs'), atStep(1, 'asha.waitedMs')],
+  latency: () => [
+    ...new Set(DIALS.distance.stops.map((stop) => figureOf('latency', stop).read('ravi.waitedMs'))),
+  ],
 };
 
 describe('the numbers of the essay', () => {
@@ -142,42 +143,19 @@ describe('what the essay says of a run', () => {
     expect(under('ap', 'stale')).toBe(1);
   });
 
-  test('holds for a single leader: first not available, then not linearizable, and never a payment', () => {
-    const { lesson, atStep, read } = figureOf('no-ca');
-    expect([...walkLesson(lesson!)].map(({ holds }) => holds)).toEqual([true, true, true]);
-    expect([0, 1].map((step) => isLinearizable(atStep(step, 'contradictions')))).toEqual([
-      true,
-      false,
-    ]);
-    expect(read('asha.says')).not.toBe('ok');
-  });
-
-  test.each(['proof', 'latency'] as const)('holds for each step of "%s"', (id) => {
-    const { lesson } = figureOf(id);
-    expect([...walkLesson(lesson!)].map(({ holds }) => holds)).toEqual(
-      lesson!.steps.map(() => true),
-    );
-  });
-
-  test('holds for quorums: Bob starts after Alice, the write is unfinished, and write-back mends it', () => {
-    const { history, cables, read, atStep, lesson } = figureOf('quorums');
-    const [write, alice, bob] = history;
-    expect([cables, write!.outcome, isLinearizable(read('contradictions'))]).toEqual([
-      0,
-      null,
-      false,
-    ]);
-    expect(alice!.finishedAt).toBeLessThan(bob!.invokedAt);
-    expect(atStep(lesson!.steps.length - 1, 'contradictions')).toBe(0);
+  test('holds for quorums: Meera starts after Asha, while the write is unfinished', () => {
+    const [write, asha, meera] = figureOf('quorums').history;
+    expect(asha.finishedAt).toBeLessThan(meera.invokedAt);
+    expect(meera.finishedAt).toBeLessThan(write.finishedAt);
   });
 });
 
-test('every figure of the essay has a query that anybody’s figure could have', () => {
-  for (const address of Object.values(addresses))
+test('every map of the essay has a query that anybody’s figure could have', () => {
+  for (const { address } of [figures['one-copy'], figures['the-cut']])
     expect(parseFigureQuery(address.split('#')[0]!)).toHaveProperty('view');
 });
 
-test('the page’s small fonts have every letter of the prose', () => {
+test('the page’s small fonts have every letter of the prose and the dials', async () => {
   const css = readFileSync(
     new URL('../../src/shell/essay/essay-page.css', import.meta.url),
     'utf8',
@@ -185,7 +163,14 @@ test('the page’s small fonts have every letter of the prose', () => {
   const ranges = Array.from(css.matchAll(/U\+(\w+)(?:-(\w+))?/g), ([, from, to = from]) =>
     [from, to].map((hex) => Number.parseInt(hex!, 16)),
   );
-  const letters = new Set(JSON.stringify([en, hiLatn, hi]));
+  const dials = await Promise.all(
+    (['en', 'hi-Latn', 'hi'] as const).map((one) => loadDialText(one)),
+  );
+  const letters = new Set(
+    JSON.stringify([en, hiLatn, hi, dials], (_, part) =>
+      typeof part === 'function' ? part({}) : part,
+    ),
+  );
   const isMissing = (letter: string) =>
     !ranges.some(([from, to]) => letter.codePointAt(0)! >= from! && letter.codePointAt(0)! <= to!);
   expect([...letters, 'é'].filter(isMissing)).toEqual(['é']);

@@ -1,5 +1,7 @@
 /** Every count on screen has the scoreboard's name and the run's value. Talks consist of these lessons and demos. */
 import { describe, expect, test } from 'vitest';
+import { DIALS } from '../../src/engine/dial/dials.ts';
+import { dialRuns } from '../../src/engine/dial/runs.ts';
 import { essayFigures } from '../../src/app/figure/essay-runs.ts';
 import { readFigure } from '../../src/app/figure/figure-run.ts';
 import { OPENING_SEED } from '../../src/app/run/first-run.ts';
@@ -17,7 +19,7 @@ import {
 } from '../../src/engine/internal.ts';
 import { resultsOf } from '../../src/engine/reading/results.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { en as essay } from '../../src/screen/essay/text/en.ts';
+
 import { laneSpan, requestsPerMark } from '../../src/views/mechanism/scales.ts';
 import { rowsOfPart } from '../../src/views/systems/part-rows.ts';
 import { allDue, answeredText } from '../../src/i18n/scoreboard.ts';
@@ -220,13 +222,14 @@ test.each([...LESSONS, ...CLASSIC_SCENES])('every step of $id counts as the run 
   expect(stepDisagreements(lesson)).toEqual([]);
 });
 
-test.each(Object.entries(essayFigures('en', essay.captions)))(
+test.each(Object.entries(essayFigures()))(
   'the essay’s figure “%s” counts as the run does',
-  (_, address) => {
-    const figure = readFigure(address.split('#')[1]);
-    const { run, playhead } = figure.link;
-    const { found } = screenDisagreements(simulated(run, playhead), null, undefined);
-    expect([...found, ...(figure.lesson ? stepDisagreements(figure.lesson) : [])]).toEqual([]);
+  (_, { address, dial }) => {
+    const moments = dial
+      ? DIALS[dial].stops.flatMap((stop) => dialRuns(dial, stop))
+      : [readFigure(address.split('#')[1]).link];
+    for (const { run, until, playhead = until } of moments)
+      expect(screenDisagreements(simulated(run, playhead), null, undefined).found).toEqual([]);
   },
 );
 

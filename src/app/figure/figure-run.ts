@@ -83,8 +83,7 @@ export class FigureRun {
     this.script = lesson && played.length > 0 ? this.scriptOf(lesson) : null;
   }
 
-  /** Without `results`, a task worker measures the lesson's steps. */
-  start(results?: readonly StepResult[]): void {
+  start(): void {
     const { app, link, lesson } = this;
     this.reset();
     app.start();
@@ -93,8 +92,7 @@ export class FigureRun {
       const hasPlayed = now.playing && before.playing && now.playhead > before.playhead;
       if (hasPlayed && now.run === before.run && isAtRest(now)) app.actions.play(false);
     });
-    if (results) this.results.setState({ steps: results });
-    else if (lesson) {
+    if (lesson) {
       const runner = createTaskRunner();
       this.stopTask = runner.stop;
       runner.start('lessonSteps', [lesson], {

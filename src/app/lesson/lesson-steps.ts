@@ -1,9 +1,11 @@
 /** Compiles the steps of a lesson or a talk for the player. */
 import type { Lesson, LessonIntervention, LessonStep, Scene } from '../../engine/index.ts';
 import { isAlike } from '../../engine/index.ts';
+import { DIALS } from '../../engine/internal.ts';
 import type { Action } from '../../engine/internal.ts';
 import type { Step } from '../player/script.ts';
 import type { LessonPlace } from '../state/state.ts';
+import { dialAt } from './lesson-dials.ts';
 import { builtInLesson, stopBeside } from './talks.ts';
 import type { LessonStepRef } from './talks.ts';
 
@@ -16,8 +18,9 @@ export const lessonPlaceOf = (lesson: Lesson, step: number, talkMinutes = 0): Le
 export const mechanismAt = ({ steps }: Lesson, stepIndex: number) =>
   steps.findLast((one, index) => one.mechanism && index <= stepIndex)?.mechanism;
 
-/** True if the step's view is a diagram of the protocol. The page then leaves out what it says about the mode. */
+/** True if the step's view is a dial or a diagram of the protocol. The page then leaves out the mode. */
 export const showsDiagram = (lesson: Lesson, stepIndex: number): boolean =>
+  dialAt(lesson, stepIndex) !== undefined ||
   ['sequence', 'terms'].includes(mechanismAt(lesson, stepIndex)?.view ?? '');
 
 /** True if the step only shows text and leaves the run unchanged. */
@@ -60,11 +63,14 @@ export function compileLessonStep(
   const next = stopBeside(stop, talkMinutes, 1);
   const following = lesson.steps[index + 1];
   const precedesBet = following?.bet && !following.again;
+  const dial = dialAt(lesson, index);
   const leadsOn =
     gate &&
     !bet &&
     !isExercise &&
     next?.lesson === lesson &&
+    // A dial would hide the map before its result was seen.
+    !dialAt(lesson, next.stepIndex) &&
     followsAtOnce(lesson.steps[next.stepIndex]!);
   return {
     id,
@@ -84,6 +90,7 @@ export function compileLessonStep(
     ...(showsDiagram(lesson, index) && { reveals: ['mode', 'verdict'] }),
     // An exercise is solved on the map.
     ...(lesson.map === false && mechanismAt(lesson, index) && !exercise && { hidesMap: true }),
+    ...(dial && { hidesMap: true, dialStops: DIALS[dial].stops.length }),
     isExercise,
   };
 }

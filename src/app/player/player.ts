@@ -102,7 +102,7 @@ export class Player {
     }
     if (guided.phase === 'waiting') this.answerPrompt(guided, guided.step.actions);
     else if (guided.phase === 'playing') this.skipWaiting(guided);
-    else if (guided.step.onNext?.() !== true) this.move(guided, 1);
+    else if (!this.turnDial(guided, 1) && guided.step.onNext?.() !== true) this.move(guided, 1);
   }
 
   /** Call when the step has something new to show that must not be missed either. */
@@ -133,6 +133,7 @@ export class Player {
   back(): boolean {
     const { guided } = this.state;
     if (!guided || guided.script.inputMode === 'free') return false;
+    if (this.turnDial(guided, -1)) return true;
     if (guided.script.inputMode === 'locked') this.move(guided, -1);
     else if (this.takesInput()) this.restore(this.checkpoints.pop());
     return true;
@@ -224,7 +225,15 @@ export class Player {
     const stopAt = keptRun ? this.session.playhead : (start?.at ?? entered.stopAt);
     const phase = step.prompt && !keptRun ? 'waiting' : 'playing';
     const isVerdictUnread = step.isVerdict === true;
-    this.publish({ ...entered, stepGeneration, phase, caption, stopAt, isVerdictUnread });
+    this.publish({
+      ...entered,
+      stepGeneration,
+      phase,
+      caption,
+      stopAt,
+      isVerdictUnread,
+      dialStop: 0,
+    });
     if (start) this.load(keptRun ? null : (step.promptOver ?? start));
     this.runHook(step.onEnter, keptRun);
     if (stepGeneration !== this.stepGeneration) return;
@@ -328,6 +337,14 @@ export class Player {
     const guided = this.state.guided!;
     if (!waitsForPress(guided, this.state) && this.resultShownMs >= (guided.step.pauseMs ?? 0))
       this.move(guided, 1);
+  }
+
+  /** A clicker cannot drag, so it goes through a dial's stops. Returns false if none is left in that direction. */
+  private turnDial({ step, dialStop = 0 }: Guided, direction: 1 | -1): boolean {
+    const next = dialStop + direction;
+    if (!this.state.isPresenterPaced || next < 0 || next >= (step.dialStops ?? 0)) return false;
+    this.update({ dialStop: next });
+    return true;
   }
 
   private move(guided: Guided, direction: 1 | -1): void {

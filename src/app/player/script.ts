@@ -79,6 +79,8 @@ export interface Step {
   readonly isExercise?: boolean;
   /** The step's diagram takes the map's room. */
   readonly hidesMap?: boolean;
+  /** How many positions of the step's dial a clicker goes through. */
+  readonly dialStops?: number;
   /** How a link names this step. A step that has it gets an entry in the browser's history. */
   readonly lessonPlace?: LessonPlace;
   readonly onEnter?: StepHook;
@@ -135,6 +137,8 @@ export interface Guided {
   readonly caption: string | null;
   readonly readings: ReadingValues;
   readonly chosenOption: number | null;
+  /** Which of the step's `dialStops` the clicker is at. */
+  readonly dialStop?: number;
   /** True from entering a step that `isVerdict` until its result has been on screen for a moment. */
   readonly isVerdictUnread: boolean;
   /** The time that playback may not pass. Null during an exercise. */

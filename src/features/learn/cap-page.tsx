@@ -2,12 +2,12 @@
 import { useEffect, useRef, useState } from 'react';
 import { browserFigurePorts } from '../../app/figure/browser-ports.ts';
 import type { Language } from '../../i18n/load.ts';
-import { useShell } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';
 import { Essay } from '../../screen/essay/essay.tsx';
+import { LiveFigure } from '../../screen/essay/live-figure.tsx';
+import type { LiveFigureProps } from '../../screen/essay/live-figure.tsx';
 import { loadEssayText } from '../../screen/essay/text/load.ts';
-import { Figure, loadFigureHost } from '../../screen/figure/figure.tsx';
-import type { FigureHost } from '../../screen/figure/figure.tsx';
+import { loadFigureHost } from '../../screen/figure/figure.tsx';
 import { whenNear } from '../../screen/figure/when-near.ts';
 import { LearnPage } from './learn-page.tsx';
 
@@ -20,27 +20,26 @@ async function load(language: Language) {
 }
 
 export function CapPage() {
-  const { language } = useShell();
   const { text, host } = usePanelChunk(load) ?? {};
   if (!text || !host) return null;
   return (
     <LearnPage title={text.title} introduction={text.subtitle}>
       <Essay
-        {...{ text, language }}
+        text={text}
         siteUrl={host.siteUrl}
         Heading="h3"
-        renderFigure={(address) => <NearFigure host={host} address={address} />}
+        renderFigure={(figure) => <NearFigure host={host} figure={figure} />}
       />
     </LearnPage>
   );
 }
 
-function NearFigure(props: { readonly host: FigureHost; readonly address: string }) {
+function NearFigure(props: LiveFigureProps) {
   const place = useRef<HTMLDivElement>(null);
   const [isNear, setNear] = useState(false);
   useEffect(
     () => whenNear(place.current!, () => setNear(true), place.current!.closest('main')),
     [],
   );
-  return isNear ? <Figure {...props} /> : <div className="run-figure" ref={place} />;
+  return isNear ? <LiveFigure {...props} /> : <div className="run-figure" ref={place} />;
 }

@@ -2,7 +2,7 @@
 import { Fragment, useMemo } from 'react';
 import type { ReactNode } from 'react';
 import { essayFigures, systemFragment } from '../../app/figure/essay-runs.ts';
-import type { Language } from '../../i18n/load.ts';
+import type { EssayFigure } from '../../app/figure/essay-runs.ts';
 import { Prose } from './prose.tsx';
 import type { EssayText } from './text/en.ts';
 import './essay.css';
@@ -23,16 +23,15 @@ type SectionId = keyof EssayText['sections'];
 
 interface EssayProps {
   readonly text: EssayText;
-  readonly language: Language;
   /** The app's address. */
   readonly siteUrl: string;
   readonly Heading: 'h2' | 'h3';
-  readonly renderFigure: (address: string, id: SectionId) => ReactNode;
+  readonly renderFigure: (figure: EssayFigure, id: SectionId) => ReactNode;
 }
 
-export function Essay({ text, language, siteUrl, Heading, renderFigure }: EssayProps) {
-  const addresses = useMemo(() => essayFigures(language, text.captions), [language, text]);
-  const ids = Object.keys(addresses) as SectionId[];
+export function Essay({ text, siteUrl, Heading, renderFigure }: EssayProps) {
+  const figures = useMemo(() => essayFigures(), []);
+  const ids = Object.keys(figures) as SectionId[];
   const { choice } = text;
   return (
     <article className="essay">
@@ -44,7 +43,7 @@ export function Essay({ text, language, siteUrl, Heading, renderFigure }: EssayP
             <Heading id={id}>{heading}</Heading>
             <Prose paragraphs={before} />
             <figure aria-label={`${text.figure({ number: index + 1 })}. ${picture}`}>
-              {renderFigure(addresses[id], id)}
+              {renderFigure(figures[id], id)}
             </figure>
             <Prose paragraphs={after} />
           </section>

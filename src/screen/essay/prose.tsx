@@ -33,22 +33,9 @@ function inline(text: string): ReactNode[] {
     });
 }
 
-const isItem = (paragraph = ''): boolean => paragraph.startsWith('- ');
-
 /** In the app, where there is a glossary, its terms are links. */
 export function Prose({ paragraphs }: { readonly paragraphs: readonly string[] }) {
-  return paragraphs.map((paragraph, index) => {
-    if (isItem(paragraph)) {
-      if (isItem(paragraphs[index - 1])) return null;
-      const end = paragraphs.findIndex((one, at) => at > index && !isItem(one));
-      return (
-        <ul key={paragraph} className="essay-list">
-          {paragraphs.slice(index, end < 0 ? undefined : end).map((item) => (
-            <Fragment key={item}>{linkTerms(<li>{inline(item.slice(2))}</li>)}</Fragment>
-          ))}
-        </ul>
-      );
-    }
+  return paragraphs.map((paragraph) => {
     const [, letter, quote, text = ''] = /^(?:([CAP]): |(> ))?(.*)$/.exec(paragraph)!;
     const className = letter ? 'essay-definition' : quote && 'essay-theorem';
     return (

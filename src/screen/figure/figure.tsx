@@ -2,15 +2,14 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { StepResult } from '../../engine/index.ts';
 import { MAX_BUTTONS, parseFigureQuery } from '../../app/figure/address.ts';
 import type { FigureOptions } from '../../app/figure/address.ts';
+import { createDialTables } from '../../app/figure/dial-tables.ts';
 import { FigureRun, hasTraffic, readFigure } from '../../app/figure/figure-run.ts';
 import type { FigureContent, FigurePorts } from '../../app/figure/figure-run.ts';
 import { followVisibility } from '../../app/frames.ts';
+import { dialAt } from '../../app/lesson/lesson-dials.ts';
 import { showsDiagram } from '../../app/lesson/lesson-steps.ts';
-import type { Messages } from '../../i18n/en.ts';
-import { loadWords } from '../../i18n/load.ts';
 import type { Language } from '../../i18n/load.ts';
 import { Shell, useApp, useShell } from '../../kit/context.ts';
 import type { ShellContext } from '../../kit/context.ts';
@@ -24,21 +23,20 @@ import { useNames } from '../../views/systems/names.ts';
 import { useWithSystem } from '../../views/systems/with-system.ts';
 import { Guard } from '../../kit/guard.tsx';
 import { RunControls, StepControls } from './controls.tsx';
+import { DialFigure } from './dial/dial-figure.tsx';
+import { loadDialTexts } from './dial/host.ts';
+import type { DialHost } from './dial/host.ts';
 import { runLine, stepLine } from './line.ts';
+import { OpenLink } from './open-link.tsx';
 import { Picture } from './picture.tsx';
 import type { FigureMessages } from './text/en.ts';
-import { loadFigureText } from './text/load.ts';
 import { Verdicts } from './verdicts.tsx';
 import './figure.css';
 
 /** What all figures of a document have in common. */
-export interface FigureHost {
+export interface FigureHost extends DialHost {
   readonly language: Language;
-  readonly words: Messages;
-  readonly text: FigureMessages;
   readonly ports: FigurePorts;
-  /** The app's address, to which _Open_ adds a fragment. */
-  readonly siteUrl: string;
 }
 
 export async function loadFigureHost(
@@ -46,23 +44,17 @@ export async function loadFigureHost(
   ports: FigurePorts,
   siteUrl: string,
 ): Promise<FigureHost> {
-  const [words, text] = await Promise.all([
-    loadWords(language),
-    loadFigureText(language),
-    drawnPlates.load(),
-  ]);
-  return { language, words, text, ports, siteUrl };
+  const [texts] = await Promise.all([loadDialTexts(language), drawnPlates.load()]);
+  return { ...texts, language, ports, siteUrl, tables: createDialTables() };
 }
 
 interface FigureProps {
   readonly host: FigureHost;
   /** The query and fragment, as in `?figure=map#1.…`. */
   readonly address: string;
-  /** A lesson's measured steps, if the page has them already. */
-  readonly results?: readonly StepResult[] | undefined;
 }
 
-export function Figure({ host, address, results }: FigureProps) {
+export function Figure({ host, address }: FigureProps) {
   const [query = '', fragment = ''] = address.split('#');
   const options = useMemo(() => parseFigureQuery(query), [query]);
   const content = useMemo(() => readFigure(fragment), [fragment]);
@@ -79,7 +71,7 @@ export function Figure({ host, address, results }: FigureProps) {
     );
   return (
     <Guard key={address} fallback={<Problem open={open}>{problems.crashed}</Problem>}>
-      <Running {...{ host, options, content, results }} />
+      <Running {...{ host, options, content }} />
     </Guard>
   );
 }
@@ -93,50 +85,23 @@ function Problem(props: { readonly open: ReactNode; readonly children: string })
   );
 }
 
-function OpenLink(props: {
-  readonly host: FigureHost;
-  readonly fragment: string;
-  readonly latest?: () => string;
-}) {
-  const { siteUrl, text } = props.host;
-  const update = ({ currentTarget }: { currentTarget: HTMLAnchorElement }): void => {
-    if (props.latest) currentTarget.href = `${siteUrl}#${props.latest() || props.fragment}`;
-  };
-  return (
-    <a
-      className="run-figure-open"
-      href={`${siteUrl}#${props.fragment}`}
-      target="_blank"
-      rel="noopener"
-      title={text.openMeans}
-      onPointerDown={update}
-      onClick={update}
-    >
-      {text.open}
-      <svg viewBox="0 0 12 12" aria-hidden="true">
-        <path d="M2 10l8-8M4 2h6v6" />
-      </svg>
-    </a>
-  );
-}
-
 interface RunningProps extends Omit<FigureProps, 'address'> {
   readonly options: FigureOptions;
   readonly content: FigureContent;
 }
 
-function Running({ host, options, content, results }: RunningProps) {
+function Running({ host, options, content }: RunningProps) {
   const box = useRef<HTMLDivElement>(null);
   const [screen] = useState(createScreen);
   const [figure] = useState(() => new FigureRun(content, host.ports));
   useEffect(() => {
-    figure.start(results);
+    figure.start();
     const stopFollowing = followVisibility(figure.app.store, box.current!);
     return () => {
       stopFollowing();
       figure.stop();
     };
-  }, [figure, results]);
+  }, [figure]);
   const { words, language } = host;
   const plain = useMemo<ShellContext>(
     () => ({ app: figure.app, words, language, screen, isFigure: true }),
@@ -207,17 +172,24 @@ function Content(props: {
   if (line === null) return null;
   if (stranger && 'client' in stranger)
     return <Problem open={open}>{text.problems.unknown({ text: stranger.client })}</Problem>;
+  const dial = options.view !== 'map' && figure.lesson && dialAt(figure.lesson, stepIndex);
   return (
     <>
-      <div className="run-figure-picture">
-        <Picture figure={figure} view={options.view} stepIndex={stepIndex} text={text} />
-      </div>
-      <p
-        className="run-figure-line"
-        aria-live={hasTraffic(figure.app.store.getState()) ? 'off' : 'polite'}
-      >
-        {line}
-      </p>
+      {dial ? (
+        <DialFigure key={dial} host={host} id={dial} />
+      ) : (
+        <>
+          <div className="run-figure-picture">
+            <Picture figure={figure} view={options.view} stepIndex={stepIndex} text={text} />
+          </div>
+          <p
+            className="run-figure-line"
+            aria-live={hasTraffic(figure.app.store.getState()) ? 'off' : 'polite'}
+          >
+            {line}
+          </p>
+        </>
+      )}
       <div className="run-figure-foot">
         <div className="run-figure-controls">
           {figure.stepIndexes.length > 0 ? (
@@ -227,9 +199,9 @@ function Content(props: {
           )}
         </div>
         {/* A diagram states its own verdict, and one verdict cannot speak for two runs. */}
-        {!isDiagram && !comparesRuns && <Verdicts text={text} />}
+        {!isDiagram && !comparesRuns && !dial && <Verdicts text={text} />}
         <Credit lesson={figure.lesson} />
-        {open}
+        {!dial && open}
       </div>
     </>
   );

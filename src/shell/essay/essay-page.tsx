@@ -3,16 +3,20 @@ import type { ComponentProps } from 'react';
 import type { Messages } from '../../i18n/en.ts';
 import { rupees } from '../../i18n/format.ts';
 import { LANGUAGE_CHOICES } from '../../i18n/load.ts';
+import type { Language } from '../../i18n/load.ts';
 import { shortPlaceName } from '../../i18n/names.ts';
 import { SCISSORS } from '../../map/components/map-cables.tsx';
 import { Essay } from '../../screen/essay/essay.tsx';
 import { ESSAY_PAGES } from '../../screen/essay/files.ts';
 import './essay-page.css';
 
-type Props = Pick<ComponentProps<typeof Essay>, 'text' | 'language' | 'renderFigure'>;
+type Props = Pick<ComponentProps<typeof Essay>, 'text' | 'renderFigure'> & {
+  readonly words: Messages;
+  readonly language: Language;
+};
 
-export function EssayPage({ words, ...props }: Props & { readonly words: Messages }) {
-  const { text, language } = props;
+export function EssayPage({ words, language, ...props }: Props) {
+  const { text } = props;
   return (
     <>
       <header className="essay-head">

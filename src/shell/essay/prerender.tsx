@@ -1,15 +1,17 @@
 /** Renders the essay's pages for the build. Each still is the live figure itself, run here until it stands still. */
 import { measured } from './dom.ts';
+import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { renderToStaticMarkup } from 'react-dom/server';
-import { createSimulation, walkLesson } from '../../engine/index.ts';
-import type { StepResult } from '../../engine/index.ts';
+import { createSimulation } from '../../engine/index.ts';
+import { DIALS, measureDial } from '../../engine/internal.ts';
+import type { DialId, DialTable } from '../../engine/internal.ts';
 import { essayFigures } from '../../app/figure/essay-runs.ts';
-import { readFigure } from '../../app/figure/figure-run.ts';
 import type { FigurePorts } from '../../app/figure/figure-run.ts';
 import type { Language } from '../../i18n/load.ts';
 import { ESSAY_PAGES } from '../../screen/essay/files.ts';
 import { loadEssayText } from '../../screen/essay/text/load.ts';
+import { MeasuredDial } from '../../screen/figure/dial/dial-figure.tsx';
 import { Figure, loadFigureHost } from '../../screen/figure/figure.tsx';
 import type { FigureHost } from '../../screen/figure/figure.tsx';
 import { QueryRunner } from '../../worker/run/queries.ts';
@@ -77,10 +79,10 @@ function freeze(box: Element): void {
   }
 }
 
-async function stillOf(host: FigureHost, address: string, results: StepResult[] | undefined) {
+async function stillOf(host: FigureHost, address: string) {
   const box = document.body.appendChild(document.createElement('div'));
   const root = createRoot(box);
-  root.render(<Figure host={host} address={address} results={results} />);
+  root.render(<Figure host={host} address={address} />);
   await settle(box, address);
   const copy = box.cloneNode(true) as Element;
   root.unmount();
@@ -89,47 +91,57 @@ async function stillOf(host: FigureHost, address: string, results: StepResult[] 
   return copy.innerHTML;
 }
 
-async function figureOf(host: FigureHost, address: string) {
-  const content = readFigure(address.split('#')[1]!);
-  if (typeof content === 'string') throw new Error(`${address} is ${content}`);
-  const results = content.lesson ? [...walkLesson(content.lesson)] : undefined;
-  const stills: [width: string, markup: string][] = [];
+/** A map is laid out by script, so it needs a still for each width. */
+async function mapStills(host: FigureHost, address: string) {
+  const stills: ReactNode[] = [];
   for (const [width, size] of Object.entries(SIZES)) {
     Object.assign(measured, size);
     // oxlint-disable-next-line no-await-in-loop
-    const markup = await stillOf(host, address, results);
-    // Only a map is laid out by script.
-    const isFluid = !markup.includes('map-stage');
-    stills.push([isFluid ? 'any' : width, markup]);
-    if (isFluid) break;
+    const markup = { __html: await stillOf(host, address) };
+    stills.push(
+      <div
+        key={width}
+        className="essay-still"
+        data-width={width}
+        dangerouslySetInnerHTML={markup}
+      />,
+    );
   }
-  return (
-    <>
-      {stills.map(([width, markup]) => (
-        <div
-          key={width}
-          className="essay-still"
-          data-width={width}
-          dangerouslySetInnerHTML={{ __html: markup }}
-        />
-      ))}
-      <div className="essay-live" data-address={address} data-results={JSON.stringify(results)} />
-    </>
-  );
+  return stills;
+}
+
+const tables: Partial<Record<DialId, DialTable>> = {};
+
+/** A dial that opens before its point is made has a second still, for paper and for readers without JavaScript. */
+function dialStills(host: FigureHost, id: DialId) {
+  const table = (tables[id] ??= measureDial(id));
+  return [...new Set([DIALS[id].printed, 0])].map((stop) => (
+    <div key={stop} className={stop === 0 ? 'essay-still' : 'essay-printed'}>
+      <div className="run-figure">
+        <MeasuredDial {...{ host, id, stop, table }} />
+      </div>
+    </div>
+  ));
 }
 
 async function pageOf(language: Language) {
   const text = await loadEssayText(language);
   const host = await loadFigureHost(language, ports, '../');
-  const figures = new Map<string, Awaited<ReturnType<typeof figureOf>>>();
-  for (const address of Object.values(essayFigures(language, text.captions)))
+  const stills = new Map<string, ReactNode>();
+  for (const [id, figure] of Object.entries(essayFigures()))
+    if ('dial' in figure) stills.set(id, dialStills(host, figure.dial));
     // oxlint-disable-next-line no-await-in-loop
-    figures.set(address, await figureOf(host, address));
+    else stills.set(id, await mapStills(host, figure.address));
   const body = renderToStaticMarkup(
     <EssayPage
       {...{ text, language }}
       words={host.words}
-      renderFigure={(address) => figures.get(address)}
+      renderFigure={(figure, id) => (
+        <>
+          {stills.get(id)}
+          <div className="essay-live" data-figure={JSON.stringify(figure)} />
+        </>
+      )}
     />,
   );
   const { description, preview } = text;

@@ -1,14 +1,15 @@
 /** Brings the figures of the essay's page to life, each when it comes near. */
 import { createRoot } from 'react-dom/client';
-import type { StepResult } from '../../engine/index.ts';
 import { browserFigurePorts } from '../../app/figure/browser-ports.ts';
+import type { EssayFigure } from '../../app/figure/essay-runs.ts';
 import type { Language } from '../../i18n/load.ts';
-import { Figure, loadFigureHost } from '../../screen/figure/figure.tsx';
+import { LiveFigure } from '../../screen/essay/live-figure.tsx';
+import { loadFigureHost } from '../../screen/figure/figure.tsx';
 import type { FigureHost } from '../../screen/figure/figure.tsx';
 import { whenNear } from '../../screen/figure/when-near.ts';
 import { isDrawn } from './drawn.ts';
 
-const CONTROLS = 'button, a';
+const CONTROLS = 'button, a, input';
 
 /** The live figure takes over the still's focus, and a press that came too early. */
 function swap(figure: HTMLElement, live: HTMLElement): void {
@@ -24,8 +25,7 @@ function swap(figure: HTMLElement, live: HTMLElement): void {
 }
 
 function wake(figure: HTMLElement, live: HTMLElement, host: FigureHost): void {
-  const { address = '', results } = live.dataset;
-  const steps = results === undefined ? undefined : (JSON.parse(results) as StepResult[]);
+  const shown = JSON.parse(live.dataset['figure']!) as EssayFigure;
   // If the run cannot be simulated, the still stays.
   const drawing = new MutationObserver(() => {
     if (!isDrawn(live)) return;
@@ -34,7 +34,7 @@ function wake(figure: HTMLElement, live: HTMLElement, host: FigureHost): void {
     requestAnimationFrame(() => requestAnimationFrame(() => swap(figure, live)));
   });
   drawing.observe(live, { childList: true, subtree: true, attributeFilter: ['aria-busy'] });
-  createRoot(live).render(<Figure host={host} address={address} results={steps} />);
+  createRoot(live).render(<LiveFigure host={host} figure={shown} />);
 }
 
 /** The page has only the styles of its stills. A stylesheet that fails is fetched again by stylesheets.ts. */

@@ -1,6 +1,6 @@
 import { LessonEvaluator, walkLesson } from '../../engine/index.ts';
-import { SHARED_TASKS, planDemo } from '../../engine/internal.ts';
-import type { DemoInput, TaskTable } from '../../engine/internal.ts';
+import { SHARED_TASKS, measureDial, planDemo } from '../../engine/internal.ts';
+import type { DemoInput, DialId, TaskTable } from '../../engine/internal.ts';
 import { gradeAnswer, gradeBatch } from '../../formats/homework/grade.ts';
 import type { GradeInput } from '../../formats/homework/grade.ts';
 import { searchForBug } from './bug-search.ts';
@@ -23,6 +23,7 @@ export function createTasks() {
     ...SHARED_TASKS,
     bugSearch: searchForBug,
     demoPlan: (input: DemoInput) => [planDemo(input)],
+    dial: (id: DialId) => [measureDial(id)],
     experiment: measureExperiment,
     grade: (input: GradeInput) => [gradeAnswer(input)],
     gradeBatch,

@@ -11,7 +11,7 @@ import type { SequenceArrow, SequenceDiagram, SequenceRequest, SequenceSnapshot 
 const isOfElection = ({ messageClass, kind }: Flight): boolean =>
   messageClass === 'vote' || kind === 'append-entries';
 
-const isOfPhone = ({ serves }: Flight, simulation: Simulation): boolean =>
+export const isOfPhone = ({ serves }: Flight, simulation: Simulation): boolean =>
   serves !== 0 && simulation.operation(serves)?.byHand === true;
 
 function kindOfVote({ kind, payload }: Flight): SequenceArrow['kind'] {
@@ -29,7 +29,10 @@ function kindOfRequest(simulation: Simulation, flight: Flight): SequenceArrow['k
   return !isRead && to >= 0 && (from < 0 || carries.length > 0) ? 'write' : 'other';
 }
 
-function arrowsOf({ simulation, flights }: Recording, { rows, by }: SequenceMechanism) {
+export function arrowsOf(
+  { simulation, flights }: Recording,
+  { rows, by }: Pick<SequenceMechanism, 'rows' | 'by'>,
+) {
   const { clients, hosts } = simulation.scenario;
   const rowOf = (end: number): number =>
     rows.indexOf(end < 0 ? clients[-end - 1]!.id : hosts[simulation.replicas[end]!.host]!.id);

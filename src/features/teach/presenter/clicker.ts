@@ -13,7 +13,7 @@ const ON: ReadonlySet<string> = new Set(['PageDown', 'ArrowRight', 'ArrowDown'])
 const BACK: ReadonlySet<string> = new Set(['PageUp', 'ArrowLeft', 'ArrowUp']);
 
 /** Text inputs, in which the presentation remote's keys are not intercepted. */
-const TYPES = 'input:not([type=radio], [type=checkbox]), textarea, .code-editor';
+const TYPES = 'input:not([type=radio], [type=checkbox], .dial *), textarea, .code-editor';
 /**
  * Controls that handle the arrow keys themselves once the user has focused them by keyboard. Anywhere else, the arrow
  * keys step through the presentation.

@@ -1,7 +1,7 @@
 /**
  * The essay. In a paragraph, `**bold**`, `[text](address)` and `{asha|Asha}`, which looks like that person or side on the
- * map. A paragraph that starts with `C: `, `A: ` or `P: ` is that letter's definition, one with `> ` a conclusion,
- * and one with `- ` an item of a list. test/screen/essay.test.ts checks every number against its figure's run.
+ * map. A paragraph that starts with `C: `, `A: ` or `P: ` is that letter's definition, and one with `> ` a
+ * conclusion. test/screen/essay.test.ts checks every number against its figure's run.
  */
 export const en = {
   title: 'Refuse, or answer?',
@@ -14,7 +14,7 @@ export const en = {
   introduction: [
     '{asha|Asha} and {ravi|Ravi} share a wallet. They are at opposite ends of Mumbai, and the database that holds their money is about to have a bad day.',
     'You may know the CAP theorem as “consistency, availability, partition tolerance: pick two”. That slogan misleads. The real statement is sharper, and its proof fits in one picture.',
-    'Every figure is a running simulation. Press its buttons and cut its cables.',
+    'Every figure runs a real protocol, and a checker gives its verdicts. Drag, press and cut.',
   ],
   sections: {
     'one-copy': {
@@ -34,14 +34,14 @@ export const en = {
     copies: {
       heading: 'Many copies',
       before: [
-        'So we keep five copies, called **replicas**, and each phone talks to the nearest. The quick way to run them is to confirm a payment at once and tell the others afterwards.',
-        'Below, each arrow is a message. Our cables are slower than a real city’s, so that you can watch.',
+        'So we keep several copies, called **replicas**, and each phone talks to the nearest. The quick way to run them is to confirm a payment at once and tell the others afterwards.',
+        'Below, each slanted line is a message, on cables slower than a real city’s. **Drag Asha’s read** earlier and later.',
       ],
       picture:
         'A timeline. Ravi’s payment is confirmed at once, and Asha reads before its news has reached her replica.',
       after: [
-        '{ravi|Ravi}’s payment is confirmed while the news is still crossing the city. {asha|Asha} asks in that gap, and is told ₹600. That is a **stale read**. No single copy could have given both answers, so this run is not linearizable.',
-        'The cure is to talk before answering. In a consensus protocol such as Raft, the replicas elect a **leader**, which checks with a majority before it confirms a write or answers a read. Many copies then behave like one. Those that cannot reach a majority stop, rather than answer wrongly.',
+        'A read that overlaps the payment may return either balance. But in the red stretch she asks after the confirmation, and is still told ₹600. That is a **stale read**, which no single copy could give.',
+        'The cure is to talk before answering. In a consensus protocol such as Raft, the replicas elect a **leader**, which checks with a majority before it confirms a write or answers a read. Choose **Ask a majority first**: the red is gone, and every request takes longer.',
       ],
     },
     'the-cut': {
@@ -49,7 +49,7 @@ export const en = {
       before: [
         'Cables get dug up. Switches fail. Somebody mistypes a firewall rule.',
         'P: A **network partition** splits the machines into groups that keep running, but cannot hear each other. **Partition tolerance** only means that a promise still holds when this happens.',
-        'Here the replicas run Raft, and three cables are cut. Tap any cable to cut or mend it.',
+        'Here five replicas run Raft, and three cables are cut. Tap any cable to cut or mend it.',
       ],
       picture:
         'The map, cut into north and south. The north has the leader and Ravi’s payment. In the south, Asha is refused.',
@@ -61,11 +61,11 @@ export const en = {
     'refuse-or-answer': {
       heading: 'Refuse, or answer',
       before: [
-        '{asha|Asha}’s replica has not heard of the payment, and cannot find out. It has a choice. Try both.',
+        '{asha|Asha}’s replica has not heard of the payment, and cannot find out. It has a choice. Let her pay too, repair the cables, and count the money.',
       ],
       picture: 'The same cut. The north holds ₹500, and the south still answers ₹600.',
       after: [
-        '**It can answer (AP).** It says ₹600, when only ₹500 is left. Consistency is gone. If {asha|Asha} pays too, each side misses the other’s payment. At the repair, the newer balance wins here, and a confirmed payment is lost.',
+        '**It can answer (AP).** It says ₹600, when only ₹500 is left. Consistency is gone. If both pay, the repair here keeps the newer balance, and a confirmed payment is lost.',
         '**It can refuse (CP).** It returns an error, or waits for a repair that may never come. Nobody is told anything false, but something else is gone.',
         'A: **Availability** in CAP means that every request to a working replica is eventually answered, and not with an error.',
         'That is not the same as “the site is up”. It sets no deadline, but it covers every working replica: the {south|south} as well as the {north|north}. In a partition, CP keeps C, and AP keeps A.',
@@ -75,13 +75,12 @@ export const en = {
       heading: 'The proof',
       before: [
         'Could a cleverer protocol do both? Eric Brewer conjectured that none can, and Seth Gilbert and Nancy Lynch proved it.',
-        'Suppose that a system is both available and linearizable. Give it two replicas, Andheri and Nariman Point, that hold ₹600, and lose every message between them. Now compare two runs.',
+        'Try it. Two replicas hold ₹600, and every message between them is lost. On the right, {ravi|Ravi} pays ₹100, and to be available Andheri must confirm it. You are Nariman Point.',
       ],
       picture:
-        'Two timelines, with and without Ravi’s payment. In both, Nariman Point hears only from Asha and gives her the same answer.',
+        'Two timelines, with and without Ravi’s payment. In both, Nariman Point hears only from Asha.',
       after: [
-        'On the left, nobody pays. On the right, {ravi|Ravi} pays ₹100. Being available, Andheri must confirm it. Only then does {asha|Asha} ask Nariman Point.',
-        'It must answer too, and it cannot tell the runs apart. On the left, the only correct answer is ₹600. So it also says ₹600 on the right: a stale read. The system was not linearizable after all.',
+        'You cannot tell the runs apart, so one reply must serve both. Each balance is wrong in one of them. Waiting is no better than refusing, since the partition may never end. Any protocol is in your position.',
         '> If the network can separate its replicas, no system can guarantee both linearizability and availability.',
         'That is the whole theorem. It promises you neither, and many real systems guarantee neither.',
       ],
@@ -90,40 +89,46 @@ export const en = {
       heading: 'Why there is no “CA”',
       before: [
         'Why not pick C and A, and leave out P? Because a partition is not a feature that you can switch off. It happens to you.',
-        'The usual candidate for “CA” has a single leader, which takes every write while its followers copy it. Cut {asha|Asha}’s follower off, and every way out costs something.',
+        'The usual candidate for “CA” has a single leader, which takes every write while its followers copy it. {asha|Asha}’s follower is cut off. Try each way out.',
       ],
       picture:
-        'The map with a fixed leader in the north. The cut-off followers in the south still hold ₹600.',
+        'The leader is in the north, where Ravi has paid. In the cut-off south, Asha reads and then tries to pay.',
       after: [
-        '- **Send every read to the leader.** She gets no balance. A is gone.',
-        '- **Let followers answer reads.** She is told ₹600 instead of ₹500, and still cannot pay. C and A are both gone.',
-        '- **Promote her follower.** Rival leaders can spend the same money. C is gone.',
-        '“CA” only leaves unsaid what a system gives up when the cable is cut.',
+        'Waiting for the leader gives up A. A rival leader gives up C. Reading from a follower gives up both. “CA” only leaves unsaid what a system does when the cable is cut.',
+      ],
+    },
+    overlap: {
+      heading: 'Quorums',
+      before: [
+        'Some databases have no leader. Of N fixed replicas, a write waits for W, and a read takes the newest value among R. **Drag W and R** until {asha|Asha} cannot miss the payment.',
+      ],
+      picture:
+        'Five replicas. The write covers them from the left, and the read from the right. A grid has the outcome of every W and R.',
+      after: [
+        'If R + W > N, these **quorums** overlap: a read always meets the last confirmed write. That is no escape from the theorem: if one side of a cut can write, the other cannot read.',
       ],
     },
     quorums: {
       heading: 'Quorums are not enough',
       before: [
-        'Some databases have no leader. Of N fixed replicas, a write waits for W, and a read takes the newest value among R. If R + W > N, these **quorums** overlap: a read always meets the last confirmed write.',
-        'That sounds like linearizability. But watch a textbook case, with a slow writer in {ravi|Ravi}’s place, and Alice and Bob in {asha|Asha}’s. N is 3, W is 3 and R is 2.',
+        'That sounds like linearizability. But let {ravi|Ravi}’s write be slow, while {asha|Asha} and her sister Meera read. N is 3, W is 3 and R is 2. **Drag Meera’s read.**',
       ],
       picture:
-        'A timeline. A slow write has reached one replica. Alice’s read includes that replica, and Bob’s later read does not.',
+        'A timeline. A slow write has reached one replica. Asha’s read includes that replica, and Meera’s later read does not.',
       after: [
-        'Alice reads the new value, 1. Bob starts after she has finished, and reads the old value, 0. No single copy goes back in time like that. The overlap only protects confirmed writes, and this one is still on its way.',
-        'Press **Next** for a repair: Alice copies what she saw to a quorum before her read returns, so Bob cannot miss it. A safe wallet needs still more, such as Raft.',
-        'Nor do overlapping quorums escape the theorem: if one side of a cut can write, the other cannot read.',
+        '{asha|Asha} is told ₹500. Meera starts after that, and can still be told ₹600. No single copy goes back in time. The overlap only protects confirmed writes, and this one is still on its way.',
+        'With **write-back**, a read copies what it saw to a quorum before it returns. Simultaneous payments can still spend the same money, so a wallet needs more, such as Raft.',
       ],
     },
     latency: {
       heading: 'When nothing is cut',
       before: [
-        'On most days the cables are whole, and CAP has nothing to say. But talking before answering still takes time. {asha|Asha} pays, and {ravi|Ravi} reads just after.',
+        'On most days the cables are whole, and CAP has nothing to say. But talking before answering still takes time. {ravi|Ravi} pays, and {asha|Asha} reads. **Stretch the cables.**',
       ],
       picture:
-        'Bars of Asha’s wait: a short one when her replica confirms at once, and a long one under Raft.',
+        'Charts of waiting and staleness against the cables’ delay. Confirming at once, staleness grows. Under Raft, waiting grows.',
       after: [
-        'Confirming at once takes 3 ms, but his read is stale. Under Raft her payment goes to the leader, to a majority, and back: 79 ms on our slow cables.',
+        'Confirming at once takes 3 ms at any distance, but reads stay stale for longer. Under Raft none is stale, but his payment goes to the leader, to a majority, and back.',
         'Daniel Abadi’s **PACELC** names both trades. In a **P**artition: **A**vailability or **C**onsistency. **E**lse: **L**atency or **C**onsistency. They are separate choices, and you face the second all day.',
       ],
     },
@@ -168,31 +173,6 @@ export const en = {
   sources: 'Sources',
   credit:
     'The table’s links open simplified models, not affiliated with any company. Coastline © [OpenStreetMap contributors](https://www.openstreetmap.org/copyright), ODbL.',
-  captions: {
-    singleLeader: {
-      title: 'A single leader',
-      throughLeader:
-        'Every read goes through the leader. Asha’s follower cannot reach it, and she gets no balance.',
-      fromFollower:
-        'Now followers answer reads themselves. Asha is told {asha.sees}, although Ravi has paid.',
-      noPayment:
-        'Asha still cannot pay, since only the leader takes writes. This run has neither C nor A.',
-    },
-    proof: {
-      title: 'The proof of CAP',
-      cut: 'Both replicas hold the same balance, and every message between them is lost.',
-      pay: 'In the right run only, Ravi pays. To be available, Andheri must confirm it alone.',
-      read: 'Nariman Point hears the same in both runs, so it answers the same. On the right, that is stale.',
-    },
-    latency: {
-      title: 'Latency or consistency',
-      bars: 'How long Asha waits for her payment',
-      first: 'Confirm at once',
-      second: 'Raft: ask a majority first',
-      atOnce: 'Her own replica confirms at once, and Ravi reads before the news reaches his.',
-      talksFirst: 'Nothing is cut. Under Raft, Asha waits longer, and no read is stale.',
-    },
-  },
 };
 
 export type EssayText = typeof en;

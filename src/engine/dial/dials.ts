@@ -1,0 +1,82 @@
+/** What each dial can be set to. runs.ts turns a position into runs; the page needs only this file. */
+
+const range = (first: number, last: number, step: number): number[] =>
+  Array.from({ length: (last - first) / step + 1 }, (_, index) => first + index * step);
+
+type Axes = Readonly<Record<string, readonly (string | number)[]>>;
+type PositionOn<Own extends Axes> = { readonly [Axis in keyof Own]: Own[Axis][number] };
+
+/**
+ * `stops` are the positions that make the figure's point. It opens at the first, a clicker goes through them, and paper
+ * shows the one at index `printed`.
+ */
+const dial = <const Own extends Axes>(
+  axes: Own,
+  stops: readonly NoInfer<PositionOn<Own>>[],
+  printed = 0,
+) => ({ axes, stops, printed });
+
+const MODES = ['ap', 'cp'] as const;
+/** Somebody who pays nothing reads the balance instead. */
+const AMOUNTS = range(0, 400, 100);
+
+/** Times are in ms. A read's time counts from the start of the picture, and ties with no other event. */
+export const DIALS = {
+  'stale-read': dial({ mode: MODES, readAt: range(1, 171, 2) }, [
+    { mode: 'ap', readAt: 71 },
+    { mode: 'ap', readAt: 41 },
+    { mode: 'cp', readAt: 71 },
+    { mode: 'cp', readAt: 165 },
+  ]),
+  payments: dial(
+    { mode: MODES, cables: ['cut', 'repaired'], ravi: AMOUNTS, asha: AMOUNTS },
+    [
+      { mode: 'ap', cables: 'cut', ravi: 100, asha: 0 },
+      { mode: 'ap', cables: 'repaired', ravi: 100, asha: 200 },
+      { mode: 'cp', cables: 'repaired', ravi: 100, asha: 200 },
+    ],
+    1,
+  ),
+  proof: dial(
+    { reply: ['none', 600, 500, 'refuse'] },
+    [{ reply: 'none' }, { reply: 600 }, { reply: 500 }, { reply: 'refuse' }],
+    1,
+  ),
+  'single-leader': dial(
+    { way: ['leader', 'follower', 'promote'] },
+    [{ way: 'leader' }, { way: 'follower' }, { way: 'promote' }],
+    2,
+  ),
+  overlap: dial({ write: range(1, 5, 1), read: range(1, 5, 1) }, [
+    { write: 3, read: 2 },
+    { write: 3, read: 3 },
+    { write: 1, read: 5 },
+  ]),
+  'second-read': dial({ readRepair: ['off', 'blocking'], readAt: range(1.5, 217.5, 3) }, [
+    { readRepair: 'off', readAt: 127.5 },
+    { readRepair: 'blocking', readAt: 127.5 },
+  ]),
+  distance: dial({ cable: [0.2, ...range(4, 100, 4)] }, [
+    { cable: 20 },
+    { cable: 100 },
+    { cable: 0.2 },
+  ]),
+};
+
+export type DialId = keyof typeof DIALS;
+export type DialPosition<Id extends DialId> = (typeof DIALS)[Id]['stops'][number];
+export type AnyDialPosition = PositionOn<Axes>;
+
+export const dialAxes = (id: DialId): Axes => DIALS[id].axes;
+
+export const dialKey = (id: DialId, position: AnyDialPosition): string =>
+  Object.keys(dialAxes(id))
+    .map((axis) => position[axis])
+    .join(' ');
+
+export const dialPositions = (id: DialId): AnyDialPosition[] =>
+  Object.entries(dialAxes(id)).reduce<AnyDialPosition[]>(
+    (partial, [axis, values]) =>
+      partial.flatMap((position) => values.map((value) => ({ ...position, [axis]: value }))),
+    [{}],
+  );

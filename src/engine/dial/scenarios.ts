@@ -1,0 +1,97 @@
+/** The dials' networks. Latencies are constant, so that an outcome changes only because the dial moved. */
+import { scenarioOn } from '../lesson/classics/builders.ts';
+import { ms } from '../scenario/common.ts';
+import { MUMBAI_SITES, mumbai } from '../scenario/library/mumbai.ts';
+import type { Fibre, Scenario } from '../scenario/types.ts';
+
+const constant = (millis: number) => ({ kind: 'constant', micros: ms(millis) }) as const;
+
+const fibre = (a: string, b: string, millis: number): Fibre => ({
+  id: `${a}-${b}`,
+  a,
+  b,
+  latency: constant(millis),
+});
+
+const sitesOf = (ids: readonly string[]) =>
+  ids.map((id) => MUMBAI_SITES.find((site) => site.id === id)!);
+
+const WALLET = mumbai.services['main']!;
+
+/** Long enough for the longest cables. */
+const TIMEOUT = ms(2000);
+const QUIET_DYNAMO = { heartbeat: ms(250), suspectAfter: ms(5000), antiEntropyInterval: 0 };
+
+/** Replicas in a row, from Ravi's to Asha's. */
+function inRow(name: string, hosts: string[], cables: readonly number[], access: number): Scenario {
+  const fibres = cables.map((millis, index) => fibre(hosts[index]!, hosts[index + 1]!, millis));
+  const raft = {
+    electionTimeoutMin: TIMEOUT / 2,
+    electionTimeoutMax: TIMEOUT,
+    start: { [hosts[1]!]: { elapsed: TIMEOUT } },
+  };
+  return {
+    ...scenarioOn(name, sitesOf(hosts), fibres),
+    services: { main: { ...WALLET, hosts, raft, dynamo: QUIET_DYNAMO } },
+    clients: mumbai.clients.map((one) => ({ ...one, access: constant(access), deadline: TIMEOUT })),
+  };
+}
+
+const THREE = ['andheri', 'bkc', 'nariman-point'];
+
+export const MANY_COPIES = inRow('many-copies', THREE, [42, 12], 8);
+export const TWO_COPIES = inRow('two-copies', ['andheri', 'nariman-point'], [30], 12);
+export const withCables = (millis: number) => inRow('distance', THREE, [millis, millis], 1.5);
+
+const FIVE = inRow(
+  'quorums',
+  ['andheri', 'vashi', 'bkc', 'worli', 'nariman-point'],
+  [40, 40, 40, 40],
+  1,
+);
+
+/** Slow towards Asha and quick back, so her read can ask every replica before a write gets one cable further. */
+export const SLOW_SOUTHWARDS: Scenario = {
+  ...FIVE,
+  fibres: FIVE.fibres.map((one) => ({ ...one, reverse: constant(1) })),
+};
+
+const PHONES = [
+  { id: 'ravi', lon: 72.99, lat: 19.06 },
+  { id: 'asha', lon: 72.93, lat: 19.15 },
+  { id: 'meera', lon: 72.82, lat: 19.01 },
+];
+
+/** As in the classic scene `strict-quorum`, each client has a coordinator that keeps no data. */
+export const STRICT_QUORUM: Scenario = {
+  ...scenarioOn(
+    'second-read',
+    [...sitesOf(THREE), ...PHONES],
+    [
+      ...THREE.map((host) => fibre('ravi', host, 8)),
+      fibre('asha', 'andheri', 14),
+      fibre('asha', 'bkc', 10),
+      fibre('meera', 'bkc', 14),
+      fibre('meera', 'nariman-point', 10),
+    ],
+  ),
+  services: {
+    main: {
+      ...WALLET,
+      mode: 'tunable',
+      hosts: [...THREE, ...PHONES.map(({ id }) => id)],
+      read: 2,
+      write: 3,
+      dynamo: { ...QUIET_DYNAMO, n: 3, coordinator: 'outside' },
+    },
+  },
+  clients: PHONES.map(({ id }) => ({
+    id,
+    site: id,
+    host: id,
+    service: 'main',
+    key: 'wallet',
+    access: constant(0.1),
+    deadline: TIMEOUT,
+  })),
+};

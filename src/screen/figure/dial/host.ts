@@ -1,0 +1,23 @@
+/** What a dial needs from the page that shows it. */
+import type { DialTables } from '../../../app/figure/dial-tables.ts';
+import { loadDashboard } from '../../../i18n/dashboard/load.ts';
+import { loadWords } from '../../../i18n/load.ts';
+import type { Language } from '../../../i18n/load.ts';
+import { loadFigureText } from '../text/load.ts';
+import { loadDialText } from './text/load.ts';
+
+export async function loadDialTexts(language: Language) {
+  const [words, text, dialText, { consistency: balanceText }] = await Promise.all([
+    loadWords(language),
+    loadFigureText(language),
+    loadDialText(language),
+    loadDashboard(language),
+  ]);
+  return { words, text, dialText, balanceText };
+}
+
+export interface DialHost extends Awaited<ReturnType<typeof loadDialTexts>> {
+  /** The app's address, to which _Open_ adds a fragment. */
+  readonly siteUrl: string;
+  readonly tables: DialTables;
+}
