@@ -46,7 +46,7 @@ export function demoTranscript(
         const options = prediction.options.map(
           ({ say }, index) => `    ${index === right ? '✓' : '·'} ${text[say] ?? say}`,
         );
-        lines.push(`  ${text['prediction'] ?? 'prediction'}`, ...options);
+        lines.push(`  ${text[prediction.ask] ?? prediction.ask}`, ...options);
       }
       const cells = columns.map(
         (column) =>

@@ -57,7 +57,7 @@ export { planDemo } from './systems/demo-plan.ts';
 export type { DemoInput, DemoMoment, DemoPlan } from './systems/demo-plan.ts';
 export { playableRun } from './systems/playable-run.ts';
 export { hostsDown, repairInterventions } from './simulation/repair-all.ts';
-export { predictionAnsweredBy } from './systems/chapters.ts';
+export { mainDemos, predictionAnsweredBy } from './systems/chapters.ts';
 export { endingOf, readingsForEndings, rightOption } from './systems/story.ts';
 export type { Action, Demo } from './systems/story.ts';
 export { TOPICS, startingScenario } from './systems/system.ts';

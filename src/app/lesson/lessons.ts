@@ -13,9 +13,13 @@ import { FinishedLessons } from './finished.ts';
 import { Grader } from './grader.ts';
 import { compileLessonStep, isRemark } from './lesson-steps.ts';
 import { isDone, isHomework } from './progress.ts';
-import { builtInLesson, closingPanel, indexOfStop, stopBeside, stopsOf } from './talks.ts';
+import { TALK_END, builtInLesson, indexOfStop, stopBeside, stopsOf } from './talks.ts';
 import type { LessonStepRef } from './talks.ts';
 import { inLesson, currentLessonPlace, lessonPlaceholder } from '../player/guided.ts';
+import type { CourseItem } from '../course/chapters.ts';
+import { placeIn } from '../course/marks.ts';
+import { continueCourse, rememberOrigin, visitOf } from '../course/navigation.ts';
+import { guidedId, itemOfLesson } from './course-scenes.ts';
 
 export function lessonAt({ source }: LessonPlace): Parsed<Lesson> {
   if (typeof source !== 'string') return parseLesson(source);
@@ -60,6 +64,18 @@ class Lessons {
 
   /** Adds a history entry, so that the browser's Back returns to the previous screen. */
   start(stop: LessonStepRef, talkMinutes = 0): void {
+    rememberOrigin(this.app);
+    this.enter(stop, talkMinutes);
+  }
+
+  /** Opens a lesson or scene of the course, after its last finished step. */
+  resume(item: CourseItem): void {
+    const lesson = builtInLesson(guidedId(item.id)) ?? builtInLesson(item.id)!;
+    const stepIndex = Math.min(placeIn(this.app.storage, item), lesson.steps.length - 1);
+    this.enter({ lesson, stepIndex }, 0);
+  }
+
+  private enter(stop: LessonStepRef, talkMinutes: number): void {
     const { store, actions } = this.app;
     if (inLesson(store.getState())) actions.pushHistoryEntry();
     else actions.openScenario(OPENING_SCENARIO);
@@ -78,9 +94,20 @@ class Lessons {
     this.afterPreview = onLeave;
   }
 
+  /** True if the lesson leads on through the course. A presenter's leads to the next lesson, which a clicker can play. */
+  isSelfStudy(): boolean {
+    const { lesson, talkMinutes } = this.grader.store.getState();
+    const { isPresenterPaced, embedded } = this.app.store.getState();
+    const isBuiltIn = lesson !== null && builtInLesson(lesson.id) === lesson;
+    return isBuiltIn && talkMinutes === 0 && !isPresenterPaced && !embedded;
+  }
+
   leave(): void {
     const { afterPreview } = this;
     const { store, actions, player } = this.app;
+    const page = visitOf(this.app).getState().origin ?? (this.isSelfStudy() ? 'learn' : null);
+    // The lesson waits behind the page, so that the browser's Back returns to its step.
+    if (page !== null && !afterPreview) return actions.openPanel(page);
     actions.pushHistoryEntry();
     player.stop();
     store.setState({ notice: null, playheadBeforeRewind: null });
@@ -90,11 +117,19 @@ class Lessons {
   private open(stop: LessonStepRef, talkMinutes: number, keepRun = false): void {
     if (stop.lesson !== this.grader.store.getState().lesson) this.afterPreview = null;
     const stops = stopsAround(stop, talkMinutes);
+    const steps = stops.map((each) => this.gradedStep(each, talkMinutes));
+    const isWholeTalk = talkMinutes > 0 && stops.length > 1;
+    const end = {
+      id: TALK_END,
+      pauseMs: Infinity,
+      lessonPlace: steps.at(-1)!.lessonPlace!,
+      onNext: () => true,
+    };
     this.script = {
       kind: 'lesson',
       id: talkMinutes > 0 ? `talk-${talkMinutes}` : stop.lesson.id,
       inputMode: 'locked',
-      steps: stops.map((each) => this.gradedStep(each, talkMinutes)),
+      steps: isWholeTalk ? [...steps, end] : steps,
       onStateChange: (now, before) => this.keepToScene(now, before),
       onEnd: (direction) =>
         this.goBeyond(stops.at(direction > 0 ? -1 : 0)!, talkMinutes, direction),
@@ -161,13 +196,14 @@ class Lessons {
   private goBeyond(edge: LessonStepRef, talkMinutes: number, direction: 1 | -1): void {
     const { actions, player } = this.app;
     const next = stopBeside(edge, talkMinutes, direction);
-    if (next) {
+    if (this.isSelfStudy()) {
+      if (direction > 0) continueCourse(this.app, itemOfLesson(edge.lesson));
+      else this.leave();
+    } else if (next) {
       actions.pushHistoryEntry();
       this.open(next, talkMinutes, direction > 0 && this.commentsOnRun(next));
     } else if (direction < 0 && talkMinutes > 0) actions.openPanel('intro');
     else if (direction < 0) player.restartStep();
-    else if (builtInLesson(edge.lesson.id) === edge.lesson)
-      actions.openPanel(closingPanel(edge.lesson, talkMinutes));
     else if (isHomework(edge.lesson)) actions.openPanel('solution');
     else this.leave();
   }
@@ -178,8 +214,8 @@ class Lessons {
     const { step, stopAt, phase } = now.guided!;
     if (now.comparedRuns.length > 0 && now.comparedRuns !== before.comparedRuns)
       actions.compare([]);
-    if (stopAt === null) return;
-    const start = (phase === 'waiting' && step.promptOver) || step.start!;
+    if (stopAt === null || !step.start) return;
+    const start = (phase === 'waiting' && step.promptOver) || step.start;
     const { shownProofRun, shownSolution } = this.grader.store.getState();
     const run = (shownProofRun ?? shownSolution ?? start).run!;
     if (now.run !== before.run && !isSameRun(now.run, run)) player.restartStep();

@@ -4,8 +4,11 @@ import type { Storage } from '../state/storage.ts';
 
 const KEY = 'cap-local-practice';
 
-/** By kind, the times of the last wrong and the last right answer, in milliseconds; 0 for never. */
-type PracticeRecord = Record<string, { readonly missedAt: number; readonly solvedAt: number }>;
+/** By kind, the times of the last wrong and the last right answer, in milliseconds; 0 for never. `topic` is the wrong one's. */
+type PracticeRecord = Record<
+  string,
+  { readonly missedAt: number; readonly solvedAt: number; readonly topic?: string }
+>;
 
 const timeOf = (value: unknown): number =>
   typeof value === 'number' && value > 0 && Number.isFinite(new Date(value).getTime()) ? value : 0;
@@ -16,7 +19,8 @@ function entriesOf(data: unknown) {
     .slice(0, 100)
     .map(([kind, times]: [string, Partial<PracticeRecord[string]> | null]) => {
       const entry = { missedAt: timeOf(times?.missedAt), solvedAt: timeOf(times?.solvedAt) };
-      return [kind, entry] as const;
+      const topic = typeof times?.topic === 'string' && { topic: times.topic.slice(0, 40) };
+      return [kind, { ...entry, ...topic }] as const;
     });
 }
 
@@ -28,16 +32,22 @@ export function mergePracticeRecord(storage: Storage, data: unknown): void {
   const added = entriesOf(data);
   if (added.length === 0) return;
   const record = practiceRecordIn(storage);
-  for (const [kind, { missedAt, solvedAt }] of added)
-    record[kind] = {
-      missedAt: Math.max(missedAt, record[kind]?.missedAt ?? 0),
-      solvedAt: Math.max(solvedAt, record[kind]?.solvedAt ?? 0),
-    };
+  for (const [kind, entry] of added) {
+    const own = record[kind] ?? entry;
+    const solvedAt = Math.max(entry.solvedAt, own.solvedAt);
+    record[kind] = { ...(entry.missedAt > own.missedAt ? entry : own), solvedAt };
+  }
   orNull(() => storage.setItem(KEY, JSON.stringify(record)));
 }
 
-export const recordAnswer = (storage: Storage, kind: string, isRight: boolean, now: number): void =>
-  mergePracticeRecord(storage, { [kind]: { [isRight ? 'solvedAt' : 'missedAt']: now } });
+export const recordAnswer = (
+  storage: Storage,
+  kind: string,
+  isRight: boolean,
+  now: number,
+  topic?: string,
+): void =>
+  mergePracticeRecord(storage, { [kind]: isRight ? { solvedAt: now } : { missedAt: now, topic } });
 
 const dayOf = (time: number): number => new Date(time).setHours(0, 0, 0, 0);
 

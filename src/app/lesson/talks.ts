@@ -2,17 +2,18 @@
 import { LESSONS } from '../../engine/index.ts';
 import type { Lesson } from '../../engine/index.ts';
 import { CLASSIC_SCENES } from '../../engine/internal.ts';
+import { COURSE_SCENES } from './course-scenes.ts';
 
 export const TALKS = [10, 20, 45] as const;
 
+/** The id of the step that closes every talk. */
+export const TALK_END = 'talk-end';
+
 export const builtInLesson = (id: string): Lesson | undefined =>
-  [...LESSONS, ...CLASSIC_SCENES].find((lesson) => lesson.id === id);
+  [...LESSONS, ...CLASSIC_SCENES, ...COURSE_SCENES].find((lesson) => lesson.id === id);
 
 /** The lessons listed for self-study. Excludes the lesson `story`, a copy of the opening for classroom use. */
 export const NUMBERED: readonly Lesson[] = LESSONS.filter(({ id }) => id !== 'story');
-
-/** The “Start here” lessons, which end with a recap. */
-export const BEGINNER_PATH = NUMBERED.slice(0, 3);
 
 /**
  * The teacher's plan for a talk, one row per segment. `minutes` gives the segment's duration in a talk of 10, 20 and 45
@@ -23,14 +24,15 @@ export const SHEET = [
   { id: 'intro', lesson: null, steps: [], minutes: [1, 2, 2] },
   { id: 'cut', lesson: 'story', steps: [0, 1], minutes: [2, 2, 3] },
   { id: 'pay', lesson: 'story', steps: [2], minutes: [2, 2, 3] },
-  { id: 'repair', lesson: 'story', steps: [3, 4, 5], minutes: [2, 3, 4] },
-  { id: 'likes', lesson: 'likes', steps: [0, 1, 2, 3, 4], minutes: [0, 3, 6] },
+  { id: 'repair', lesson: 'story', steps: [3, 4, 5], minutes: [2, 2, 4] },
+  { id: 'likes', lesson: 'likes', steps: [0, 1, 2], minutes: [0, 2, 3] },
+  { id: 'escrow', lesson: 'likes', steps: [3, 4, 5, 6], minutes: [0, 0, 3] },
   { id: 'pending', lesson: 'pending', steps: [0, 1, 2, 3, 4], minutes: [0, 3, 5] },
   { id: 'sunny', lesson: 'sunny', steps: [0, 1, 2, 3, 4], minutes: [2, 3, 5] },
   { id: 'lose', lesson: 'always', steps: [4], minutes: [0, 0, 5] },
   { id: 'levels', lesson: 'quorum', steps: [0, 1, 2, 4, 5, 6], minutes: [0, 0, 5] },
-  { id: 'beat', lesson: 'beat', steps: [0, 1, 2, 3, 4, 5], minutes: [0, 0, 5] },
-  { id: 'card', lesson: null, steps: [], minutes: [1, 2, 2] },
+  { id: 'beat', lesson: 'beat', steps: [0, 1, 2, 3, 4, 5], minutes: [0, 3, 5] },
+  { id: 'card', lesson: null, steps: [], minutes: [1, 1, 2] },
 ] as const;
 
 export type SheetRow = (typeof SHEET)[number];
@@ -57,13 +59,6 @@ export const isForPairs = (stop: LessonStepRef): boolean =>
 export const stopsOf = (talkMinutes: number): readonly LessonStepRef[] =>
   talkRows(talkMinutes).flatMap(stopsIn);
 
-/**
- * The panel to open after the last lesson. `talkMinutes` is the classroom presentation's length in minutes, or 0 if there is
- * none.
- */
-export const closingPanel = (lesson: Lesson, talkMinutes: number): 'theorem' | 'recap' | 'cap' =>
-  talkMinutes > 0 ? 'theorem' : lesson === BEGINNER_PATH.at(-1) ? 'recap' : 'cap';
-
 export const indexOfStop = (
   stops: readonly LessonStepRef[],
   { lesson, stepIndex }: LessonStepRef,
@@ -80,7 +75,6 @@ export function stopBeside(
   const here = indexOfStop(stops, stop);
   if (here >= 0) return stops[here + direction] ?? null;
   if (lesson.steps[stepIndex + direction]) return { lesson, stepIndex: stepIndex + direction };
-  if (closingPanel(lesson, talkMinutes) === 'recap') return null;
   const series = [NUMBERED, CLASSIC_SCENES].find((each) => each.includes(lesson));
   const next = direction > 0 && series?.[series.indexOf(lesson) + 1];
   return next ? { lesson: next, stepIndex: 0 } : null;

@@ -50,7 +50,14 @@ export function borrowedSystem(
   if (!found) return undefined;
   const hasStory =
     scenario.name === name && Object.keys(strategies).every((id) => scenario.strategies?.[id]);
-  const { tries: _, endings: __, prediction: ___, ...controls } = found.record;
+  const {
+    tries: _,
+    endings: __,
+    prediction: ___,
+    predictions: _asked,
+    further: _further,
+    ...controls
+  } = found.record;
   const record = hasStory ? found.record : controls;
   // Add a selectable view for each service that this scenario has and the built-in system does not.
   const further = Object.entries(scenario.services)

@@ -32,7 +32,10 @@ export function fileOf(carrying: Scenario, rest: UnknownFields): UnknownFields {
 function partAt({ path }: Problem): string[] {
   const [field = '', item, ...more] = path.split('.');
   if (field === 'scenario') return ['timeline'];
-  if (item === undefined || ['grid', 'mechanism', 'prediction', 'preview', 'track'].includes(field))
+  if (
+    item === undefined ||
+    ['further', 'grid', 'mechanism', 'prediction', 'preview', 'track'].includes(field)
+  )
     return [field];
   return field === 'text' && more.length > 0 ? [field, item, more.join('.')] : [field, item];
 }

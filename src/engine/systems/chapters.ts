@@ -53,11 +53,26 @@ export const chapterOf = (
 ): ChapterWithDemos | undefined =>
   chaptersOf(system).find(({ demos }) => demos.some(({ id }) => id === demoId));
 
-/** The system's prediction, if `demo` is the one that answers it. */
-export function predictionAnsweredBy(system: SystemRecord, demo: Demo): Prediction | undefined {
-  const { prediction } = system;
+/** The prediction that `demo` answers, with the text key of its question. */
+export function predictionAnsweredBy(
+  system: SystemRecord,
+  demo: Demo,
+): (Prediction & { readonly ask: string }) | undefined {
+  const { prediction, predictions = [] } = system;
   const id = prediction?.demo ?? chaptersOf(system)[0]?.demos[0]?.id;
-  return id === demo.id ? prediction : undefined;
+  if (prediction && id === demo.id) return { ...prediction, ask: 'prediction' };
+  const own = predictions.find((one) => one.demo === demo.id);
+  return own && { ...own, ask: `try.${demo.id}.prediction` };
+}
+
+/** The demos on the way to the summary, in order. There is always one, if the system has any. */
+export function mainDemos(system: SystemRecord): Demo[] {
+  const { chapters = [], demos = [] } = system.further ?? {};
+  return chaptersOf(system).flatMap((chapter, part) =>
+    chapter.demos.filter(
+      ({ id }, row) => part + row === 0 || !(chapters.includes(chapter.id) || demos.includes(id)),
+    ),
+  );
 }
 
 const conditionsOf = ({ must, goal }: ScoreboardRow): Condition[] =>

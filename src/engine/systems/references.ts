@@ -69,6 +69,7 @@ class ReferenceChecker {
     yield* this.checkDemos();
     yield* this.checkEndings(endings, 'endings');
     yield* this.checkPrediction();
+    yield* this.checkFurther();
     yield among('system', this.system.nextSystem, builtInNames(), 'nextSystem');
     yield* this.checkReadings();
     yield* this.checkGrid();
@@ -165,8 +166,24 @@ class ReferenceChecker {
     }
   }
 
+  private *checkFurther(): Found {
+    const { further, chapters = [], tries = [] } = this.system;
+    for (const [i, id] of (further?.chapters ?? []).entries())
+      yield among('chapter', id, idsOf(chapters), `further.chapters.${i}`);
+    for (const [i, id] of (further?.demos ?? []).entries())
+      yield among('demo', id, idsOf(tries), `further.demos.${i}`);
+  }
+
   private *checkPrediction(): Found {
-    const { prediction, tries = [] } = this.system;
+    const { prediction, predictions = [], tries = [] } = this.system;
+    yield* unique(
+      predictions.map(({ demo }) => demo),
+      (i) => `predictions.${i}.demo`,
+    );
+    for (const [i, { demo, options }] of predictions.entries()) {
+      yield among('demo', demo, idsOf(tries), `predictions.${i}.demo`);
+      yield* this.checkEndings(options, `predictions.${i}.options`);
+    }
     if (!prediction) return;
     yield tries.length === 0
       ? fieldConflict('prediction', 'together', 'tries')

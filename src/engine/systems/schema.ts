@@ -242,6 +242,18 @@ export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
   tries: optional(listSchema(demoSchema, MOST.tries)),
   endings,
   prediction: optional(prediction),
+  predictions: optional(
+    listSchema(
+      fieldsOf<Required<Prediction>>({ demo: word, options: listSchema(option, MOST.options, 2) }),
+      MOST.tries,
+    ),
+  ),
+  further: optional(
+    fieldsOf<Required<SystemRecord>['further']>({
+      chapters: optional(listSchema(word, MOST.tries)),
+      demos: optional(listSchema(word, MOST.tries)),
+    }),
+  ),
   nextSystem: optional(word),
   readings: optional(named(namedReading, MOST.readings), {}),
   variants: optional(named(variant, MOST.variants), {}),

@@ -86,6 +86,10 @@ export interface Prediction {
 
 export interface SystemStory {
   readonly prediction?: Prediction;
+  /** Questions that are each asked just before their own demo, in the words of the text `try.DEMO.prediction`. */
+  readonly predictions?: readonly Required<Prediction>[];
+  /** The ids of the chapters and demos that the story leaves out, and its summary offers. */
+  readonly further?: { readonly chapters?: readonly string[]; readonly demos?: readonly string[] };
   /** The built-in system that the summary leads on to. */
   readonly nextSystem?: string;
   readonly chapters?: readonly Chapter[];
@@ -107,6 +111,15 @@ export const on = (say: string, ...when: Condition[]): DemoStep => ({ when, say 
 export const predict = (demo: string, ...options: Condition[][]): Prediction => ({
   demo,
   options: options.map((conditions, index) => ({ if: conditions, say: `prediction.${index + 1}` })),
+});
+
+/** The options are worded by the texts `try.DEMO.prediction.1` and so on. */
+export const askBefore = (demo: string, ...options: Condition[][]): Required<Prediction> => ({
+  demo,
+  options: predict(demo, ...options).options.map((one) => ({
+    ...one,
+    say: `try.${demo}.${one.say}`,
+  })),
 });
 
 /** Holds the last step back until `duration` after the demo's start. */

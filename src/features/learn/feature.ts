@@ -13,6 +13,7 @@ export const feature: Feature = {
         hi: 'पाठ, प्रैक्टिस, CAP पर लेख, शब्दावली',
       },
       load: async () => (await import('./index.ts')).LessonsPage,
+      formerIds: ['recap'],
     },
     {
       id: 'practice',
@@ -29,7 +30,7 @@ export const feature: Feature = {
       title: { en: 'The CAP essay', 'hi-Latn': 'CAP par lekh', hi: 'CAP पर लेख' },
       load: async () => (await import('./cap-page.tsx')).CapPage,
       loadShareContent: async () => (await import('./cap-share.ts')).essayShareContent,
-      formerIds: ['card'],
+      formerIds: ['card', 'theorem'],
     },
     {
       id: 'glossary',
@@ -48,8 +49,6 @@ export const feature: Feature = {
   ],
   sheets: [
     { id: 'intro', load: async () => (await import('./sheets/all.ts')).IntroPanel },
-    { id: 'theorem', load: async () => (await import('./sheets/all.ts')).TheoremPanel },
-    { id: 'recap', load: async () => (await import('./sheets/all.ts')).RecapPanel },
     { id: 'parts', load: async () => (await import('./sheets/all.ts')).PartsPanel },
     { id: 'solution', load: async () => (await import('./sheets/all.ts')).SolutionPanel },
     { id: 'cells', load: async () => (await import('./sheets/all.ts')).CellsPanel },

@@ -11,6 +11,8 @@ import { openSystem } from '../../views/systems/open-system.ts';
 import { SystemLinks } from './system-links.tsx';
 import { useLessonTextContext, useLessons } from '../../views/lessons/kit.ts';
 import type { LessonTextProps } from '../../views/lessons/kit.ts';
+import { INTERVIEW } from '../../app/course/chapters.ts';
+import { markFinished } from '../../app/course/marks.ts';
 
 type QuestionId = keyof LearnMessages['interview']['questions'];
 
@@ -88,6 +90,9 @@ function Question({
     const timer = setTimeout(() => setLeft(left - 1), 1000);
     return () => clearTimeout(timer);
   }, [left]);
+  useEffect(() => {
+    if (left === 0) markFinished(app.storage, INTERVIEW);
+  }, [app, left]);
   const [question, answer] = text.questions[questionId];
   const demo = INTERVIEW_DEMOS[questionId];
   const [id, say] = 'system' in demo ? [demo.system] : demo;
@@ -98,7 +103,7 @@ function Question({
     else openSystem(app, id);
   };
   return (
-    <details className="panel-row learn-fold" name="interview">
+    <details className="panel-row learn-fold" name="interview" open={questionId === 'example'}>
       <summary>
         <b>{question}</b>
       </summary>

@@ -7,7 +7,7 @@ import { pagesUnder, panelTitle } from '../../kit/registry.ts';
 import '../../views/lessons/learn.css';
 import './learn-page.css';
 
-const LESSONS = { id: 'learn', title: { en: 'Lessons', 'hi-Latn': 'Lessons', hi: 'पाठ' } };
+const COURSE = { id: 'learn', title: { en: 'Course', 'hi-Latn': 'Course', hi: 'कोर्स' } };
 
 /** The frame of Learn's pages, with the links between them. */
 export function LearnPage(props: {
@@ -19,7 +19,7 @@ export function LearnPage(props: {
   const { openPanel } = useActions();
   // The interview questions are the last part of Practice.
   const current = useApp(({ page }) => (page === 'interview' ? 'practice' : page));
-  const tabs = [LESSONS, ...pagesUnder('learn').filter(({ id }) => id !== 'interview')];
+  const tabs = [COURSE, ...pagesUnder('learn').filter(({ id }) => id !== 'interview')];
   const links = (
     <nav className="page-tabs learn-tabs" aria-label={panelTitle('learn', language)}>
       {tabs.map(({ id: page, title }) => (

@@ -1,8 +1,9 @@
-/** All of My work, and what Practice remembers, as one file. */
+/** All of My work, and what the course and Practice remember, as one file. */
 import { mergePracticeRecord, practiceRecordIn } from '../../app/lesson/practice-record.ts';
 import { orNull, wholeItem } from '../../app/my-work/library.ts';
 import type { App } from '../../app/state/app.ts';
 import { decoded } from '../../formats/scenario/decode.ts';
+import { marksIn, mergeMarks } from '../../app/course/backup.ts';
 
 const KIND = 'my-work';
 /** Browsers store about 5 million characters for a site, and one takes up to three bytes. */
@@ -12,7 +13,13 @@ type Stores = Pick<App, 'work' | 'storage'>;
 
 export const backupText = ({ work, storage }: Stores): string =>
   JSON.stringify(
-    { kind: KIND, version: 1, items: work.list(), practice: practiceRecordIn(storage) },
+    {
+      kind: KIND,
+      version: 1,
+      items: work.list(),
+      practice: practiceRecordIn(storage),
+      course: marksIn(storage),
+    },
     null,
     2,
   );
@@ -41,6 +48,7 @@ export async function restoreBackup(
   const backup = orNull(() => JSON.parse(text) as Record<string, unknown>);
   if (backup?.['version'] !== 1 || !Array.isArray(backup['items'])) return null;
   mergePracticeRecord(storage, backup['practice']);
+  mergeMarks(storage, backup['course']);
   const items = backup['items'].map(wholeItem);
   const whole = items.filter((item) => item !== null);
   const added = work.merge(whole);

@@ -11,6 +11,7 @@ import { Keeping } from './keeping.tsx';
 import { OpenOther } from './open-other.tsx';
 import { formOf, loadForms } from './open.ts';
 import { WorkRow } from './row.tsx';
+import { marksIn } from '../../app/course/backup.ts';
 import './my-work.css';
 
 function useItems(work: WorkLibrary): readonly WorkItem[] {
@@ -36,7 +37,8 @@ export function MyWork() {
   const status = useRef<HTMLOutputElement>(null);
   if (!text || !forms) return null;
   const last = deleted.at(-1);
-  const hasPractised = Object.keys(practiceRecordIn(app.storage)).length > 0;
+  const hasProgress =
+    Object.keys({ ...practiceRecordIn(app.storage), ...marksIn(app.storage) }).length > 0;
   // The pressed button disappears in both cases, so the focus moves to the message.
   const remove = (item: WorkItem): void => {
     app.work.remove(item.id);
@@ -88,7 +90,7 @@ export function MyWork() {
               );
             })}
           </div>
-          {(items.length > 0 || hasPractised) && <Keeping text={text} />}
+          {(items.length > 0 || hasProgress) && <Keeping text={text} />}
         </div>
         <OpenOther text={text} forms={forms} />
       </div>

@@ -19,9 +19,13 @@ function Card() {
   const isPresenterView = useScreen((state) => state.isPresenterView);
   const first = useRef<HTMLButtonElement>(null);
   useEffect(() => first.current?.focus({ preventScroll: true }), []);
-  const leaveFor = (panel: 'editor' | 'systems' | 'learn') => () => {
+  const doors =
+    !isPresenterView && hasPanel('learn')
+      ? (['learn', 'cap', 'free'] as const)
+      : (['free'] as const);
+  const leaveFor = (door: (typeof doors)[number]) => () => {
     actions.skipOpening();
-    actions.openPanel(panel);
+    if (door !== 'free') actions.openPanel(door);
   };
   return linkTerms(
     <>
@@ -49,30 +53,17 @@ function Card() {
             ))}
           </dl>
           <div className="doors">
-            <button ref={first} type="button" className="button" onClick={actions.skipOpening}>
-              {words.doors.free}
-            </button>
-            {!isPresenterView && (
-              <>
-                {(['learn', 'systems', 'editor'] as const).filter(hasPanel).map((page) => (
-                  <button
-                    key={page}
-                    type="button"
-                    className="button quiet"
-                    onClick={leaveFor(page)}
-                  >
-                    {words.doors[page === 'editor' ? 'own' : page]}
-                  </button>
-                ))}
-                <button
-                  type="button"
-                  className="button quiet"
-                  onClick={() => actions.openPanel('teach')}
-                >
-                  {words.doors.present}
-                </button>
-              </>
-            )}
+            {doors.map((door, index) => (
+              <button
+                key={door}
+                ref={index === 0 ? first : null}
+                type="button"
+                className={index === 0 ? 'button' : 'button quiet'}
+                onClick={leaveFor(door)}
+              >
+                {words.doors[door]}
+              </button>
+            ))}
           </div>
         </div>
       </dialog>

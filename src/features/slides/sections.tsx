@@ -22,7 +22,7 @@ function CurrentButtons({ text }: { readonly text: SlidesMessages }) {
   const shell = useShell();
   const story = storyOf(shell);
   const isAtQuestion = useStore(story.store, (state) => state.isAtQuestion);
-  const hasSteps = useApp((state) => !inOpening(state) && !!state.guided?.script.steps[0]?.start);
+  const hasScript = useApp((state) => !inOpening(state) && !!state.guided?.script.steps[0]?.start);
   return (
     <div className="panel-buttons">
       {(['png', 'svg'] as const).map((format) => (
@@ -30,9 +30,9 @@ function CurrentButtons({ text }: { readonly text: SlidesMessages }) {
           {text[format]}
         </QuietButton>
       ))}
-      {(hasSteps || isAtQuestion) && (
+      {(hasScript || isAtQuestion) && (
         <QuietButton
-          onClick={() => void makeSlides(shell, 'print', () => hasSteps || story.begin())}
+          onClick={() => void makeSlides(shell, 'print', () => isAtQuestion && story.begin())}
         >
           {text.print}
         </QuietButton>

@@ -12,6 +12,8 @@ import type { Texts } from '../../views/systems/load-system.ts';
 import { openSystem } from '../../views/systems/open-system.ts';
 import { PICTURES } from './pictures.tsx';
 import { inOpening } from '../../app/player/guided.ts';
+import { systemItem } from '../../app/course/chapters.ts';
+import { isFinished } from '../../app/course/marks.ts';
 import './gallery.css';
 
 const GROUPS = TOPICS.map((topic) => ({
@@ -99,7 +101,11 @@ function SystemCard(props: {
   const isOpen = useApp(
     ({ guided, run }) => !inOpening({ guided }) && withoutVariant(run.scenario) === name,
   );
-  const note = isOpen ? text.here : name === GROUPS[0]?.names[0] && text.start;
+  const isDone = (one: string): boolean => isFinished(app.storage, systemItem(one));
+  const all = GROUPS.flatMap(({ names }) => names);
+  const suggestion =
+    name === all.find((one) => !isDone(one)) && (all.some(isDone) ? text.next : text.start);
+  const note = isDone(name) ? `✓ ${text.done}` : isOpen ? text.here : suggestion;
   return (
     <button
       type="button"

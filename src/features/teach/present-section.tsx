@@ -22,6 +22,10 @@ import type { LessonTextContext } from '../../views/lessons/lesson-text.ts';
 import { Handout, Sheet } from './handout.tsx';
 import { inOpening } from '../../app/player/guided.ts';
 import { hasPanel } from '../../app/state/panels.ts';
+import { systemItem } from '../../app/course/chapters.ts';
+import type { CourseItem } from '../../app/course/chapters.ts';
+import { isFinished } from '../../app/course/marks.ts';
+import { itemOfLesson } from '../../app/lesson/course-scenes.ts';
 import '../../views/lessons/learn.css';
 import './teach.css';
 
@@ -86,6 +90,7 @@ export function PresentSection() {
   const isLesson = subject === 'lesson' || subject === 'scene';
   const systemId = system ?? systems[0]?.[0] ?? '';
   const present = (): void => startPresenting(shell, { subject, minutes, lesson, systemId });
+  const tickOf = (item: CourseItem): string => (isFinished(shell.app.storage, item) ? ' ✓' : '');
   const openTitle = openLesson ? titleOf(context, openLesson) : runTitle;
   const handoutOf = isLesson ? lesson : (subject === 'current' && openLesson) || minutes;
   return (
@@ -109,7 +114,7 @@ export function PresentSection() {
             value={lesson.id}
             options={series.map((each, index) => [
               each.id,
-              `${index + 1}. ${titleOf(context, each)}`,
+              `${index + 1}. ${titleOf(context, each)}${tickOf(itemOfLesson(each))}`,
             ])}
             onChange={setLessonId}
           />
@@ -118,7 +123,7 @@ export function PresentSection() {
           <Select<string>
             aria-label={text.which.system}
             value={systemId}
-            options={systems}
+            options={systems.map(([id, name]) => [id, `${name}${tickOf(systemItem(id))}`])}
             onChange={setSystem}
           />
         )}

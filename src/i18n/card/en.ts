@@ -20,7 +20,10 @@ export const en = {
       ['CP', 'In the partition it refused Asha, and no answer was wrong.'],
       ['AP', 'In the same partition it answered everybody, and lost a payment.'],
       ['PACELC', 'Even without a partition, CP made payments slower.'],
-      ['The proof', 'We tried only examples. Gilbert and Lynch (2002) proved it for every design.'],
+      [
+        'The proof',
+        'It is not just this wallet. Gilbert and Lynch (2002) proved it for every design.',
+      ],
     ],
     terms: [
       [
@@ -160,6 +163,12 @@ export const en = {
         'How many likes are lost?',
         'Those of two cities',
         'None: a CRDT merges them.',
+      ],
+      escrow: [
+        'Seats',
+        'Can all three cities sell safely?',
+        'No',
+        'Escrow can, but seats may stay empty.',
       ],
       pending: [
         'Pending',

@@ -24,7 +24,7 @@ export const hiLatn: CardMessages = {
       ['PACELC', 'Partition ke bina bhi CP mein payments slow rahe.'],
       [
         'Proof',
-        'Humne sirf examples dekhe. Gilbert aur Lynch (2002) ne isko har design ke liye prove kiya.',
+        'Baat sirf is wallet ki nahi hai. Gilbert aur Lynch (2002) ne isko har design ke liye prove kiya.',
       ],
     ],
     terms: [
@@ -176,6 +176,12 @@ export const hiLatn: CardMessages = {
         'Kitne likes kho jayenge?',
         'Do sheheron ke saare',
         'Ek bhi nahi: CRDT sabko merge karta hai.',
+      ],
+      escrow: [
+        'Seats',
+        'Kya teenon sheher bina gadbad bech sakte hain?',
+        'Nahi',
+        'Escrow se haan, par seats khaali reh sakti hain.',
       ],
       pending: [
         'Pending',

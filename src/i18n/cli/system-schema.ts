@@ -25,6 +25,13 @@ export const systemDescriptions: Readonly<Record<string, string>> = {
   prediction: 'A question about how a demo ends, asked first. Its wording is the text prediction.',
   'prediction.demo': 'Id of the demo whose run answers the question. Default: the first.',
   'prediction.options': 'Two to four answers, of which the run must bear out exactly one.',
+  predictions:
+    'Questions that are each asked before their own demo, worded by the text demo.ID.prediction.',
+  'predictions[].demo': 'Id of the demo whose run answers the question.',
+  'predictions[].options': 'Two to four answers, of which the run must bear out exactly one.',
+  further: 'What the story leaves out, and its summary offers. The first demo is always played.',
+  'further.chapters': 'Ids of whole chapters.',
+  'further.demos': 'Ids of single demos.',
   'options[].if': 'Conditions on readings that all hold at the demo’s end if this option is right.',
   'options[].say': 'The text key of the option.',
   nextSystem: 'The name of the built-in system that the summary leads on to.',

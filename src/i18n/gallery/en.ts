@@ -1,6 +1,8 @@
 export const en = {
   title: 'Systems',
   lead: (p: { systemCount: number }) => `${p.systemCount} systems, one problem each.`,
+  done: 'Done',
+  next: 'Up next',
   start: 'Start here',
   /** The words in the cards’ pictures. */
   pictures: {

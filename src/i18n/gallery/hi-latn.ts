@@ -3,6 +3,8 @@ import type { GalleryMessages } from './en.ts';
 export const hiLatn: GalleryMessages = {
   title: 'Systems',
   lead: (p) => `${p.systemCount} systems, har ek mein ek problem.`,
+  done: 'Ho gaya',
+  next: 'Ab yeh dekhiye',
   start: 'Yahan se shuru',
   pictures: {
     dadar: 'Dadar',

@@ -3,6 +3,8 @@ import type { GalleryMessages } from './en.ts';
 export const hi: GalleryMessages = {
   title: 'सिस्टम',
   lead: (p) => `${p.systemCount} सिस्टम, हर एक में एक समस्या।`,
+  done: 'हो गया',
+  next: 'अब यह देखिए',
   start: 'यहाँ से शुरू',
   pictures: {
     dadar: 'दादर',

@@ -20,21 +20,6 @@ export function IntroPanel() {
   );
 }
 
-/** The last slide of a talk. It repeats only what even the shortest talk shows, and cites the proof. */
-export function TheoremPanel() {
-  const card = useLessonTextContext()?.text.card;
-  return (
-    card && (
-      <Panel title={card.theorem}>
-        <div className="learn-card learn-intro">
-          <p className="learn-choice">{card.choice}</p>
-          <TermList terms={card.seen} />
-        </div>
-      </Panel>
-    )
-  );
-}
-
 export function CapLetters({ textContext }: LessonTextProps) {
   return linkTerms(
     <dl className="learn-letters">

@@ -2,9 +2,10 @@
 import type { Script, Step } from '../../app/player/script.ts';
 import type { App } from '../../app/state/app.ts';
 import { isSameRun } from '../../engine/index.ts';
-import type { Micros } from '../../engine/index.ts';
+import type { Micros, Run } from '../../engine/index.ts';
 import { SECOND } from '../../engine/internal.ts';
 import type { DemoMoment, DemoPlan, Demo } from '../../engine/internal.ts';
+import type { State } from '../../app/state/state.ts';
 
 export interface PlannedDemo {
   readonly demo: Demo;
@@ -47,6 +48,11 @@ export function seekTime({ player, actions }: App, plan: DemoPlan, time: Micros)
   actions.seekAndPause(time);
 }
 
+/** Whoever changes the run has taken it over. */
+const isTakenOver = (now: State, before: State, run: Run): boolean =>
+  now.comparedRuns.length > before.comparedRuns.length ||
+  (now.run !== before.run && !isSameRun(now.run, run));
+
 export function demoScript(
   app: App,
   { demo, plan }: PlannedDemo,
@@ -88,12 +94,7 @@ export function demoScript(
       const { index, prompt } = now.guided!;
       const { run, at } = moments[index] ?? plan.end;
       const { playhead } = now;
-      // Whoever changes the run has taken it over.
-      if (
-        now.comparedRuns.length > before.comparedRuns.length ||
-        (now.run !== before.run && !isSameRun(now.run, run))
-      )
-        return player.stop();
+      if (isTakenOver(now, before, run)) return player.stop();
       if (prompt === 'exit' && now.playing && !before.playing) return player.goTo(0);
       // Inspect and the arrow keys move the playhead too.
       const isInStep = playhead >= (moments[index - 1]?.at ?? 0) && playhead <= at;
@@ -105,5 +106,26 @@ export function demoScript(
       actions.setSpeed('auto');
       hooks.onExit();
     },
+  };
+}
+
+/** Holds a demo's run at its start, while its part is introduced or its outcome predicted. */
+export function questionScript(
+  { player }: App,
+  { demo, plan }: PlannedDemo,
+  hooks: { readonly onPlay: () => void; readonly onExit: () => void },
+): Script {
+  const { run } = momentsOf(plan)[0]!;
+  return {
+    kind: 'demo',
+    id: demo.id,
+    inputMode: 'free',
+    steps: [{ id: 'question', start: { at: demo.from }, prompt: 'answer' }],
+    onStateChange(now, before) {
+      if (isTakenOver(now, before, run)) player.stop();
+      else if (now.playing && !before.playing) hooks.onPlay();
+    },
+    onEnd: hooks.onPlay,
+    onExit: hooks.onExit,
   };
 }

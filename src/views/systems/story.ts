@@ -3,25 +3,37 @@ import { createStore } from 'zustand/vanilla';
 import type { App } from '../../app/state/app.ts';
 import { perApp } from '../../app/state/per-app.ts';
 import { isSameRun } from '../../engine/index.ts';
-import { chaptersOf, isSameRunPart, playableRun, withoutVariant } from '../../engine/internal.ts';
+import {
+  chapterOf,
+  isSameRunPart,
+  mainDemos,
+  playableRun,
+  withoutVariant,
+} from '../../engine/internal.ts';
 import type { DemoInput, DemoPlan, SystemRecord, Demo } from '../../engine/internal.ts';
 import type { ShellContext } from '../../kit/context.ts';
 import { withPrices } from './prices.ts';
 import { DemoPlans } from '../../app/jobs/demo-plans.ts';
 import { SCENARIO_OPENS_AT } from '../../app/run/first-run.ts';
-import { demoScript, momentsOf, seekStep, seekTime } from './demo-script.ts';
+import { demoScript, momentsOf, questionScript, seekStep, seekTime } from './demo-script.ts';
 import type { PlannedDemo } from './demo-script.ts';
+import { demoAfter, opensPart, predictionBefore } from './story-order.ts';
+import { systemItem } from '../../app/course/chapters.ts';
+import type { CourseItem } from '../../app/course/chapters.ts';
+import { markFinished, markPlace, placeIn } from '../../app/course/marks.ts';
+import { visitOf } from '../../app/course/navigation.ts';
 
 type OpenSystem = NonNullable<ShellContext['system']>;
 
 interface StoryState {
   /** What the demos are planned for. Null until a system is opened. */
   readonly source: Omit<DemoInput, 'demo'> | null;
+  /** True before the first demo, and before a later one that opens a part or asks for a prediction. */
   readonly isAtQuestion: boolean;
   /** True while the prediction is asked, which is the second screen of the question. */
   readonly isPredicting: boolean;
-  /** The option that the user chose. Null if they have seen the prediction and chosen none. */
-  readonly predicted: number | null | undefined;
+  /** By question, the option that the user chose. Null if they have seen it and chosen none. */
+  readonly predicted: Readonly<Record<string, number | null>>;
   /** True while the summary stands in place of the last demo's ending. */
   readonly isAtSummary: boolean;
   /** The demo that will play once it is planned. */
@@ -41,19 +53,13 @@ const CLOSED: StoryState = {
   source: null,
   isAtQuestion: false,
   isPredicting: false,
-  predicted: undefined,
+  predicted: {},
   isAtSummary: false,
   pending: null,
   current: null,
   latest: null,
   watched: new Map(),
 };
-
-/** The demo that follows `demo`, or the first. */
-export function demoAfter(system: SystemRecord, demo: Demo | null): Demo | undefined {
-  const all = chaptersOf(system).flatMap(({ demos }) => demos);
-  return all[all.findIndex(({ id }) => id === demo?.id) + 1];
-}
 
 /** The question is shown just before the first demo starts, so that leaders are elected, unless that is slow to reach. */
 const questionTime = (first: Demo | undefined): number =>
@@ -75,17 +81,20 @@ class Story {
   constructor(app: App, screen: ShellContext['screen']) {
     this.app = app;
     this.screen = screen;
-    app.store.subscribe(({ run, playing, playhead, page }, before) => {
+    // The course may ask for the system that is open already, whose story then starts afresh.
+    visitOf(app).subscribe(({ system }) => system !== null && this.close());
+    app.store.subscribe(({ run, playing, playhead, page, guided }, before) => {
       const { source, isAtQuestion, isAtSummary, pending } = this.store.getState();
       if (!source) return;
       if (isAtSummary && playhead !== before.playhead) this.store.setState({ isAtSummary: false });
       if (run !== before.run && !isSameRun(run, before.run)) {
-        if (isSameRunPart(withoutVariant(run.scenario), source.scenario))
+        if (!isSameRunPart(withoutVariant(run.scenario), source.scenario)) this.close();
+        else if (guided?.step.id !== 'question')
           this.store.setState({ isAtQuestion: false, pending: null });
-        else this.close();
       } else if (page !== null && pending) this.store.setState({ pending: null });
       else if (
         isAtQuestion &&
+        !guided &&
         ((playing && !before.playing) || !isAtStart(source.system, playhead))
       )
         this.store.setState({ isAtQuestion: false });
@@ -114,11 +123,19 @@ class Story {
     if (isUntouched && (isAtStart(system, playhead) || (playing && !sharedRun)))
       this.showQuestion(first);
     else if (!playing) this.resume(source);
+    if (visitOf(this.app).getState().system === run.scenario) this.returnToPlace(system);
     const { requested } = this;
     this.requested = null;
     const demo =
       requested?.system === run.scenario && system.tries?.find(({ id }) => id === requested.demoId);
     if (demo) this.play(demo);
+  }
+
+  private returnToPlace(system: SystemRecord): void {
+    visitOf(this.app).setState({ system: null });
+    const place = placeIn(this.app.storage, systemItem(system.scenario.name));
+    const demo = mainDemos(system)[place];
+    if (place > 0 && demo) this.introduce(demo);
   }
 
   /** Opens a built-in system, and plays one of its demos as soon as its page is there. */
@@ -133,19 +150,33 @@ class Story {
     this.store.setState(CLOSED);
   }
 
-  play(demo: Demo): void {
+  /** Plays a demo, after its part's introduction and its prediction if it has them. */
+  introduce(demo: Demo): void {
+    this.play(demo, this.hasQuestion(demo));
+  }
+
+  private hasQuestion(demo: Demo): boolean {
+    const { system, text } = this.store.getState().source!;
+    const isIntroduced =
+      opensPart(system, demo) && `chapter.${chapterOf(system, demo.id)!.id}.setting` in text;
+    return isIntroduced || predictionBefore(system, demo) !== undefined;
+  }
+
+  play(demo: Demo, asksFirst = false): void {
     const { actions } = this.app;
     actions.openPanel(null);
     actions.play(false);
     this.store.setState({ pending: demo });
     this.withPlan(
       demo,
-      (plan) => this.store.getState().pending === demo && this.start({ demo, plan }),
+      (plan) => this.store.getState().pending === demo && this.start({ demo, plan }, asksFirst),
     );
   }
 
-  predict(option: number): void {
-    this.store.setState({ predicted: option });
+  predict(option: number | null): void {
+    const { source, latest, predicted } = this.store.getState();
+    const { ask } = predictionBefore(source!.system, latest ?? demoAfter(source!.system, null)!)!;
+    this.store.setState({ isPredicting: true, predicted: { ...predicted, [ask]: option } });
   }
 
   /** Goes on from the question, the prediction or a demo's ending. Returns false if the story has no more to show. */
@@ -153,19 +184,19 @@ class Story {
     const { source, current, latest, isAtQuestion, isPredicting, isAtSummary } =
       this.store.getState();
     const { system } = source!;
-    const demo = demoAfter(system, latest);
-    if (isAtQuestion && system.prediction && !isPredicting)
-      this.store.setState({ isPredicting: true, predicted: null });
+    const demo = (isAtQuestion && latest) || demoAfter(system, latest);
+    if (demo && !isAtQuestion) this.introduce(demo);
+    else if (demo && !isPredicting && predictionBefore(system, demo)) this.predict(null);
     else if (demo) this.play(demo);
     else if (current && !isAtSummary) this.showSummary();
     else return false;
     return true;
   }
 
-  /** Plays the first demo, without asking for a prediction. */
+  /** Plays the latest demo, or else the first, without asking for a prediction. */
   begin(): void {
-    const { source } = this.store.getState();
-    const first = source && demoAfter(source.system, null);
+    const { source, latest } = this.store.getState();
+    const first = latest ?? (source && demoAfter(source.system, null));
     if (first) this.play(first);
   }
 
@@ -174,16 +205,33 @@ class Story {
     this.app.actions.play(false);
     this.app.player.renewVerdict();
     this.store.setState({ isAtSummary: true });
-    const fill = (): void => {
-      const { source, watched, isAtSummary, pending } = this.store.getState();
-      const demo = source?.system.tries?.find(({ id }) => !watched.has(id));
-      if (!demo || !isAtSummary || pending) return;
-      this.withPlan(demo, (plan) => {
-        this.markWatched({ demo, plan });
-        fill();
-      });
-    };
-    fill();
+    this.fillRows(mainDemos(this.store.getState().source!.system));
+  }
+
+  private fillRows(demos: readonly Demo[], then?: () => void): void {
+    const { watched, pending } = this.store.getState();
+    const demo = demos.find(({ id }) => !watched.has(id));
+    if (pending) return;
+    if (!demo) return then?.();
+    this.withPlan(demo, (plan) => {
+      this.markWatched({ demo, plan });
+      this.fillRows(demos, then);
+    });
+  }
+
+  /** Null for a user's own system, of which no progress is kept. */
+  private get item(): CourseItem | null {
+    const { scenario } = this.store.getState().source!;
+    return typeof scenario === 'string' ? systemItem(scenario) : null;
+  }
+
+  private recordProgress(demo: Demo): void {
+    const { item, app } = this;
+    const main = mainDemos(this.store.getState().source!.system);
+    const place = main.findIndex(({ id }) => id === demo.id) + 1;
+    if (!item || app.player.isStepping) return;
+    if (place === main.length) markFinished(app.storage, item);
+    else markPlace(app.storage, item, place);
   }
 
   private markWatched({ demo, plan }: PlannedDemo): void {
@@ -196,9 +244,9 @@ class Story {
 
   /** The clicker's step forward. Returns false if the story has nothing more to show. */
   next(): boolean {
-    const { source, current, pending } = this.store.getState();
+    const { source, current, pending, isAtQuestion } = this.store.getState();
     const { lock, guided } = this.app.store.getState();
-    if (!source || lock !== 'none' || (guided && !current)) return false;
+    if (!source || lock !== 'none' || (guided && !current && !isAtQuestion)) return false;
     if (pending) return true;
     if (current && this.app.store.getState().playhead < current.plan.end.at) {
       this.app.player.next();
@@ -209,7 +257,13 @@ class Story {
 
   /** The clicker's step back. Returns false outside a demo. */
   back(): boolean {
-    const { current, isAtSummary } = this.store.getState();
+    const { source, current, latest, isAtQuestion, isAtSummary } = this.store.getState();
+    if (isAtQuestion && latest) {
+      const { system } = source!;
+      const previous = system.tries!.find((one) => demoAfter(system, one)?.id === latest.id);
+      if (previous) this.play(previous);
+      return true;
+    }
     const plan = current?.plan;
     const { playhead } = this.app.store.getState();
     if (isAtSummary) this.leaveSummary();
@@ -228,14 +282,15 @@ class Story {
   /** Hands over the demo's run from its start, without the demo's actions. */
   tryYourself(): void {
     const { actions, player, store } = this.app;
-    const { current, isAtQuestion } = this.store.getState();
+    const { current, latest, isAtQuestion } = this.store.getState();
+    const demo = isAtQuestion ? latest : current?.demo;
     player.stop();
-    if (isAtQuestion) actions.seekAndPause(SCENARIO_OPENS_AT);
+    if (isAtQuestion && !demo) actions.seekAndPause(SCENARIO_OPENS_AT);
     this.store.setState({ isAtQuestion: false, pending: null });
-    if (current)
+    if (demo)
       actions.openRun(
         { ...store.getState().run, interventions: [] },
-        Math.min(current.demo.from, Math.max(SCENARIO_OPENS_AT, current.demo.from - LEAD_IN)),
+        Math.min(demo.from, Math.max(SCENARIO_OPENS_AT, demo.from - LEAD_IN)),
       );
     actions.play(true);
   }
@@ -264,18 +319,19 @@ class Story {
         if (playing || guided || comparedRuns.length > 0) return;
         if (!isSameRun(run, plan.end.run) || playhead < demo.from || playhead > plan.end.at)
           return search(rest);
-        this.start({ demo, plan });
-        seekTime(this.app, plan, playhead);
+        const asksFirst = playhead === demo.from && this.hasQuestion(demo);
+        this.start({ demo, plan }, asksFirst);
+        if (!asksFirst) seekTime(this.app, plan, playhead);
       });
     };
-    search(
-      (source.system.tries ?? []).filter((demo) =>
-        isSameRun(setup, playableRun(source.system, source, demo)),
-      ),
-    );
+    // A demo's steps may change the mode, which only its plan shows.
+    const mayMatch = (demo: Demo): boolean =>
+      isSameRun(setup, playableRun(source.system, source, demo)) ||
+      demo.steps.some(({ action }) => action?.kind === 'mode');
+    search((source.system.tries ?? []).filter(mayMatch));
   }
 
-  private start(planned: PlannedDemo): void {
+  private start(planned: PlannedDemo, asksFirst: boolean): void {
     const { app, screen, store } = this;
     const { demo, plan } = planned;
     const { run } = momentsOf(plan)[0]!;
@@ -283,9 +339,13 @@ class Story {
     if (store.getState().latest) app.actions.dismissNotice();
     if (app.store.getState().comparedRuns.length > 0) app.actions.compare([]);
     const hooks = {
-      onWatched: () => this.markWatched(planned),
+      onPlay: () => this.play(demo),
+      onWatched: () => {
+        this.markWatched(planned);
+        this.recordProgress(demo);
+      },
       onExit() {
-        store.setState({ current: null, isAtSummary: false });
+        store.setState({ current: null, isAtQuestion: false, isAtSummary: false });
         screen.setState({ highlightedHost: null });
       },
     };
@@ -295,10 +355,19 @@ class Story {
     if (view) app.actions.setFocus({ service: view.service, key: view.key });
     const [first = '', second = ''] = actorsOf(demo);
     screen.setState({ highlightedHost: demo.host ?? null, shownClients: [first, second] });
-    store.setState({ current: planned, latest: demo, pending: null, isAtQuestion: false });
-    app.player.play(demoScript(app, planned, hooks));
+    store.setState({
+      current: asksFirst ? null : planned,
+      latest: demo,
+      pending: null,
+      isAtQuestion: false,
+    });
+    app.player.play((asksFirst ? questionScript : demoScript)(app, planned, hooks));
+    store.setState({ isAtQuestion: asksFirst, isPredicting: false });
+    if (asksFirst && !opensPart(system, demo)) this.predict(null);
     const next = demoAfter(system, demo);
-    if (next) this.withPlan(next);
+    // After a reload, the table gets back the rows that the learner has seen.
+    const seen = mainDemos(system).slice(0, this.item ? placeIn(app.storage, this.item) : 0);
+    this.fillRows(seen, () => next && this.withPlan(next));
   }
 
   private withPlan(demo: Demo, onPlan?: (plan: DemoPlan) => void): void {

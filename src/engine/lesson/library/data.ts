@@ -4,13 +4,20 @@ import { SEED, VALUES, at, lessonRead, cut, heal } from './builders.ts';
 
 const APART = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
 const SEATS = 'services.seats.keys.seats.kind';
-/** Settings that stop the clients' likes before the partition heals, so the replicas converge on an exact sum. */
-const FANS_STOP = ['mumbai', 'delhi', 'bengaluru'].flatMap((city) =>
-  Array.from({ length: 20 }, (_, i) => ({
-    path: `clients.fan-${city}-${i + 1}.workload.end`,
-    value: ms(4800),
-  })),
-);
+/** Sets when a crowd of 20 in each of these cities starts or stops. */
+const crowds = (role: string, cities: readonly string[], field: 'start' | 'end', millis: number) =>
+  cities.flatMap((city) =>
+    Array.from({ length: 20 }, (_, i) => ({
+      path: `clients.${role}-${city}-${i + 1}.workload.${field}`,
+      value: ms(millis),
+    })),
+  );
+/** The likes stop before the partition heals, so the replicas converge on an exact sum. */
+const FANS_STOP = crowds('fan', ['mumbai', 'delhi', 'bengaluru'], 'end', 4800);
+const UNEVEN_DEMAND = [
+  ...crowds('buyer', ['mumbai', 'delhi'], 'end', 13_300),
+  ...crowds('buyer', ['bengaluru'], 'start', 54_000),
+];
 const SHARES = [{ path: SEATS, value: 'shares' }];
 const ALL_SELL_SAFELY = [
   ['oversold', 'is', 0],
@@ -88,10 +95,28 @@ export const likes: Lesson = {
       },
     },
     {
-      say: 'afterwards',
+      say: 'allSold',
       starts: ms(17_000),
       run: { settings: SHARES, interventions: [{ kind: 'heal', at: ms(14_000), fibres: APART }] },
       holds: ALL_SELL_SAFELY,
+    },
+    {
+      say: 'uneven',
+      again: true,
+      starts: ms(11_500),
+      run: { settings: [...SHARES, ...UNEVEN_DEMAND], interventions: [] },
+      gate: 'hand',
+      acts: [at(0, cut(APART)), at(2500, heal(APART))],
+      plays: ms(5500),
+    },
+    {
+      say: 'afterwards',
+      holds: [
+        ['oversold', 'is', 0],
+        ['mumbai.answered', '<=', 99],
+        ['delhi.answered', '<=', 99],
+        ['bengaluru-1.shows', 'is', 30],
+      ],
     },
   ],
 };

@@ -1,7 +1,7 @@
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero } from '../controls.ts';
-import { lasting, on, predict } from '../story.ts';
+import { lasting, on, predict, askBefore } from '../story.ts';
 import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { READINGS } from './claims.ts';
 import { FROM_DELHI } from './scenario.ts';
@@ -45,19 +45,37 @@ const oneWay = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   mechanism: { view: 'lanes', by: 'time', id: 'one-way', from: 'partition' },
 });
 
+const PREDICTION = predict(
+  'quorum',
+  [['stale', '>=', 1]],
+  [
+    ['stale', 'is', 0],
+    ['unanswered', 'is', 0],
+  ],
+  [
+    ['stale', 'is', 0],
+    ['unanswered', '>=', 1],
+  ],
+);
+
 export const STORY: SystemStory = {
-  prediction: predict(
-    'quorum',
-    [['stale', '>=', 1]],
-    [
-      ['stale', 'is', 0],
-      ['unanswered', 'is', 0],
-    ],
-    [
-      ['stale', 'is', 0],
-      ['unanswered', '>=', 1],
-    ],
-  ),
+  prediction: PREDICTION,
+  predictions: [
+    { ...PREDICTION, demo: 'one' },
+    askBefore(
+      'peak',
+      [
+        ['mumbai-changes', '>=', 1],
+        ['delhi-changes', '>=', 1],
+      ],
+      [
+        ['mumbai-changes', '>=', 1],
+        ['delhi-changes', 'is', 0],
+      ],
+      [['changes', 'is', 0]],
+    ),
+  ],
+  further: { chapters: ['one-way'] },
   nextSystem: 'monsoon-2023',
   boards: [],
   chapters: [

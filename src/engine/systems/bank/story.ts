@@ -2,7 +2,7 @@ import { SECOND } from '../../model.ts';
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
-import { on, predict } from '../story.ts';
+import { on, predict, askBefore } from '../story.ts';
 import type { Action, SystemStory, Demo, DemoStep } from '../story.ts';
 import { JOINT, MUMBAI_CABLES } from './scenario.ts';
 
@@ -12,6 +12,7 @@ const FAULT = ms(500);
 
 export const STORY_READINGS: Readings = {
   'at-risk': { measure: 'atRisk', unit: 'count' },
+  'joint-payments': { measure: 'ok', manual: true, unit: 'count' },
   reopened: { measure: 'ok', site: 'hyderabad', from: FROM + FAULT, unit: 'count' },
 };
 
@@ -51,8 +52,25 @@ const partition = (id: string, strategy: string, ...more: DemoStep[]): Demo => (
   chapter: 'cut',
 });
 
+const PREDICTION = predict('async', [['lost', 'is', 0]], [['lost', 'is', 1]], [['lost', '>=', 2]]);
+
 export const STORY: SystemStory = {
-  prediction: predict('async', [['lost', 'is', 0]], [['lost', 'is', 1]], [['lost', '>=', 2]]),
+  prediction: PREDICTION,
+  predictions: [
+    { ...PREDICTION, demo: 'sync' },
+    askBefore(
+      'split-brain',
+      [['joint-payments', 'is', 0]],
+      [['joint-payments', 'is', 1]],
+      [['joint-payments', 'is', 2]],
+    ),
+    askBefore(
+      'majority',
+      [['joint-payments', 'is', 0]],
+      [['joint-payments', 'is', 1]],
+      [['joint-payments', 'is', 2]],
+    ),
+  ],
   nextSystem: 'migration',
   omit: ['bengaluru'],
   chapters: [

@@ -66,6 +66,7 @@ export const STORY: SystemStory = {
       ['buyers-unanswered', 'is', 0],
     ],
   ),
+  further: { chapters: ['retry'] },
   nextSystem: 'adaptive',
   boards: [],
   chapters: [

@@ -60,13 +60,20 @@ const withDelhiCutOff = (strategy: string, ...result: Condition[]): Demo => ({
 
 const BALANCE = [{ reading: 'paid' }, mustBeZero('double-spends')];
 
+const PREDICTION = predict(
+  'quorum',
+  [['paid', 'is', 700]],
+  [['paid', 'in', [300, 400]]],
+  [['paid', 'is', 0]],
+);
+
 export const STORY: SystemStory = {
-  prediction: predict(
-    'quorum',
-    [['paid', 'is', 700]],
-    [['paid', 'in', [300, 400]]],
-    [['paid', 'is', 0]],
-  ),
+  prediction: PREDICTION,
+  predictions: [
+    { ...PREDICTION, demo: 'serial' },
+    { ...PREDICTION, demo: 'local-serial' },
+  ],
+  further: { chapters: ['cut'] },
   nextSystem: 'flipkart',
   chapters: [
     {

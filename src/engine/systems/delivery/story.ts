@@ -73,19 +73,23 @@ const skewedClock = (id: string): Demo => ({
 
 const BEHIND = { reading: 'behind-now', goal: ['behind-now', '<=', 40] } as const;
 
+const PREDICTION = predict(
+  'stale',
+  [
+    ['stale-reads', '>=', 1],
+    ['refused', 'is', 0],
+  ],
+  [
+    ['stale-reads', 'is', 0],
+    ['refused', 'is', 0],
+  ],
+  [['refused', '>=', 1]],
+);
+
 export const STORY: SystemStory = {
-  prediction: predict(
-    'stale',
-    [
-      ['stale-reads', '>=', 1],
-      ['refused', 'is', 0],
-    ],
-    [
-      ['stale-reads', 'is', 0],
-      ['refused', 'is', 0],
-    ],
-    [['refused', '>=', 1]],
-  ),
+  prediction: PREDICTION,
+  predictions: [{ ...PREDICTION, demo: 'refuse' }],
+  further: { chapters: ['clock'] },
   nextSystem: 'whatsapp',
   boards: ['bkc', 'andheri'],
   chapters: [

@@ -107,6 +107,7 @@ export const STORY: SystemStory = {
     ],
     [['refused', '>=', 1]],
   ),
+  further: { demos: ['edge-off'] },
   nextSystem: 'tiers',
   boards: ['ahmedabad', 'mumbai'],
   omit: ['goa', 'chennai', 'bengaluru'],

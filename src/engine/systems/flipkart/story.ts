@@ -54,8 +54,12 @@ const cart = (id: string, cartsWithLamp: number): Demo => ({
   endings: [{ say: `end.${id}` }],
 });
 
+const PREDICTION = predict('ap', [['sold', '<=', 59]], [['sold', 'is', 60]], [['sold', '>=', 61]]);
+
 export const STORY: SystemStory = {
-  prediction: predict('ap', [['sold', '<=', 59]], [['sold', 'is', 60]], [['sold', '>=', 61]]),
+  prediction: PREDICTION,
+  predictions: [{ ...PREDICTION, demo: 'cp' }],
+  further: { chapters: ['cart'] },
   nextSystem: 'upi',
   chapters: [
     { id: 'stock', columns: [{ reading: 'sold' }, mustBeZero('oversold'), ideallyZero('refused')] },

@@ -51,6 +51,7 @@ export const STORY: SystemStory = {
       ['empty', '>=', 1],
     ],
   ),
+  further: { chapters: ['cut'], demos: ['room'] },
   nextSystem: 'big-billion-days',
   chapters: [
     {

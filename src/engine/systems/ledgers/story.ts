@@ -100,6 +100,7 @@ export const STORY: SystemStory = {
     ],
     [['undone', '>=', 1]],
   ),
+  further: { chapters: ['liar'], demos: ['deeper'] },
   nextSystem: 'merging',
   chapters: [
     {

@@ -84,6 +84,7 @@ export const STORY: SystemStory = {
     ],
     [['likes-lost', '>=', 50]],
   ),
+  further: { demos: ['majority'] },
   nextSystem: 'paytm',
   omit: ['indore'],
   chapters: [

@@ -81,6 +81,7 @@ export const STORY: SystemStory = {
     [['meera-wait', '>=', 6001]],
     [['meera-wait', '<=', 6000]],
   ),
+  further: { chapters: ['list', 'cold-start'] },
   nextSystem: 'upi-evening',
   boards: [],
   chapters: [

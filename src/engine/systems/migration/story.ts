@@ -66,6 +66,7 @@ export const STORY: SystemStory = {
       ['unanswered', '>=', 1],
     ],
   ),
+  further: { chapters: ['phases'] },
   nextSystem: 'trains',
   boards: ['mumbai', 'hyderabad'],
   chapters: [

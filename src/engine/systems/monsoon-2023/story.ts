@@ -123,13 +123,20 @@ const NONE_LOST: Condition = ['orders-lost', 'is', 0];
 /** An update on its way would look like a repair that failed. */
 const REPLICAS_AGREE: Condition = ['replica-spread', 'is', 0];
 
+const PREDICTION = predict(
+  'refuse',
+  [['status', 'is', 0]],
+  [['status', 'is', 1]],
+  [['status', 'is', 3]],
+);
+
 export const STORY: SystemStory = {
-  prediction: predict(
-    'refuse',
-    [['status', 'is', 0]],
-    [['status', 'is', 1]],
-    [['status', 'is', 3]],
-  ),
+  prediction: PREDICTION,
+  predictions: [
+    { ...PREDICTION, demo: 'last-write' },
+    { ...PREDICTION, demo: 'merge' },
+  ],
+  further: { chapters: ['night'] },
   nextSystem: 'bank',
   boards: [],
   clock: { hour: hour(1) },

@@ -124,6 +124,7 @@ export const STORY: SystemStory = {
       ['wallet-never-debited', '>=', 1],
     ],
   ),
+  further: { chapters: ['bank'], demos: ['shared-out'] },
   nextSystem: 'cassandra-india',
   boards: ['delhi', 'bengaluru'],
   chapters: [

@@ -3,7 +3,7 @@ import { SECOND } from '../../model.ts';
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero } from '../controls.ts';
-import { on, predict } from '../story.ts';
+import { on, predict, askBefore } from '../story.ts';
 import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { REPAIR, START, TIERS, VILLAGE_CUT } from './scenario.ts';
 
@@ -85,6 +85,22 @@ export const STORY: SystemStory = {
       ['metro-wait', '<=', 199],
     ],
   ),
+  predictions: [
+    askBefore(
+      'one',
+      [['village-wait', '>=', 200]],
+      [
+        ['village-wait', '<=', 199],
+        ['stale', 'is', 0],
+      ],
+      [
+        ['village-wait', '<=', 199],
+        ['stale', '>=', 1],
+      ],
+    ),
+    askBefore('by-tier', [['metro-stale', '>=', 1]], [['metro-stale', 'is', 0]]),
+  ],
+  further: { chapters: ['monsoon'] },
   nextSystem: 'whatif',
   omit: ['delhi', 'bengaluru'],
   chapters: [

@@ -86,6 +86,7 @@ export const STORY: SystemStory = {
     [['divya-received', 'is', 300]],
     [['divya-received', '>=', 600]],
   ),
+  further: { demos: ['two-phase'] },
   nextSystem: 'microservices',
   omit: ['bank-delhi', 'delhi'],
   chapters: [

@@ -41,19 +41,26 @@ const cp = (strategy: string): Setup => ({ strategy, variant: 'storm-mumbai' });
 const SOUTH_SATELLITE = 'mumbai-bengaluru-satellite';
 const withSatellites = (demo: Demo): Demo => ({ ...demo, omit: [SOUTH_SATELLITE] });
 
+const PREDICTION = predict(
+  'today',
+  [
+    ['unanswered', '>=', 1],
+    ['stale-reads', 'is', 0],
+  ],
+  [['stale-reads', '>=', 1]],
+  [
+    ['unanswered', 'is', 0],
+    ['stale-reads', 'is', 0],
+  ],
+);
+
 export const STORY: SystemStory = {
-  prediction: predict(
-    'today',
-    [
-      ['unanswered', '>=', 1],
-      ['stale-reads', 'is', 0],
-    ],
-    [['stale-reads', '>=', 1]],
-    [
-      ['unanswered', 'is', 0],
-      ['stale-reads', 'is', 0],
-    ],
-  ),
+  prediction: PREDICTION,
+  predictions: [
+    { ...PREDICTION, demo: 'no-delay' },
+    { ...PREDICTION, demo: 'no-delay-ap' },
+  ],
+  further: { chapters: ['links'], demos: ['radio'] },
   nextSystem: 'ledgers',
   boards: [],
   omit: [...DELHI_SATELLITES, SOUTH_SATELLITE],

@@ -81,6 +81,7 @@ export const STORY: SystemStory = {
       ['friend-missing', '>=', 1],
     ],
   ),
+  further: { chapters: ['outage'] },
   nextSystem: 'edge',
   boards: ['mumbai', 'kolkata', 'guwahati'],
   chapters: [

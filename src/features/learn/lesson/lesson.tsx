@@ -29,6 +29,8 @@ import type { StepProps } from './step.ts';
 import { LessonTask } from './task.tsx';
 import { useLessonKeys } from './use-lesson-keys.ts';
 import { useStoryMap } from './use-story-map.ts';
+import { TALK_END } from '../../../app/lesson/talks.ts';
+import { TalkEnd } from './talk-end.tsx';
 import '../../../screen/story/story.css';
 import './lesson.css';
 import './task.css';
@@ -57,6 +59,7 @@ export function Column() {
   const isCompact = useBreakpoint('compact');
   const { lesson, refusalReason } = progress;
   const step = stepOf(progress);
+  const isTalkOver = useApp(({ guided, page }) => guided?.step.id === TALK_END && page === null);
   useLessonKeys();
   usePhones(progress);
   useStoryMap(progress);
@@ -67,6 +70,7 @@ export function Column() {
   return (
     <>
       {props && <UnderMap {...props} />}
+      {isTalkOver && <TalkEnd textContext={textContext} />}
       <section
         className="side story-column lesson"
         aria-label={textContext.words.app.column}

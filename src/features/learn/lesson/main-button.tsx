@@ -3,12 +3,15 @@ import type { Scenario } from '../../../engine/index.ts';
 import { CLASSIC_SCENES } from '../../../engine/internal.ts';
 import { isDone, isHomework, ownSolution, stepOf } from '../../../app/lesson/progress.ts';
 import type { LessonProgress } from '../../../app/lesson/progress.ts';
-import { builtInLesson, closingPanel, stopBeside } from '../../../app/lesson/talks.ts';
+import { stopBeside } from '../../../app/lesson/talks.ts';
 import { useApp, useScreen, useShell } from '../../../kit/context.ts';
-import { useProgress } from '../../../views/lessons/kit.ts';
+import { useLessons, useProgress } from '../../../views/lessons/kit.ts';
 import type { LessonTextProps } from '../../../views/lessons/kit.ts';
 import { gateText } from '../../../views/lessons/lesson-text.ts';
 import type { LessonTextContext } from '../../../views/lessons/lesson-text.ts';
+import type { CourseItem } from '../../../app/course/chapters.ts';
+import { itemOfLesson } from '../../../app/lesson/course-scenes.ts';
+import { useOnwardLabel } from '../../../views/course/use-onward-label.ts';
 
 interface Press {
   readonly label: string;
@@ -21,6 +24,7 @@ function pressOf(
   progress: LessonProgress,
   scenario: Scenario,
   isSolutionPlaying: boolean,
+  onward: ((ending: CourseItem) => string) | null,
 ): Press {
   const { text, words } = context;
   const { lesson, phase, chosenOption } = progress;
@@ -36,12 +40,10 @@ function pressOf(
   if (step.exercise && !isDone(progress)) return { label: text.lesson.skipTask, skipsTask: true };
   const next = stopBeside({ lesson, stepIndex: progress.stepIndex }, progress.talkMinutes, 1);
   if (next?.lesson === lesson) return { label: words.buttons.next };
+  if (onward) return { label: onward(itemOfLesson(lesson)) };
   if (next)
     return { label: CLASSIC_SCENES.includes(lesson) ? text.lesson.nextScene : text.lesson.next };
-  const closing = closingPanel(lesson, progress.talkMinutes);
-  if (closing === 'recap') return { label: text.recap.title };
-  if (closing === 'theorem') return { label: text.card.theorem };
-  return { label: builtInLesson(lesson.id) === lesson ? text.lesson.toCard : text.lesson.finish };
+  return { label: progress.talkMinutes > 0 ? text.card.theorem : text.lesson.finish };
 }
 
 /** One button throughout, so that it keeps the focus. Presenter view has its own. */
@@ -54,13 +56,21 @@ export function MainButton({ textContext }: LessonTextProps) {
   );
   const isPresenterView = useScreen((screen) => screen.isPresenterView);
   const isResting = useApp(({ guided }) => guided?.phase === 'done' && guided.isVerdictUnread);
+  const lessons = useLessons();
+  const onwardLabel = useOnwardLabel();
   const button = useRef<HTMLButtonElement>(null);
   // The control that had the focus may be gone, because the lesson moved on or a panel closed.
   useEffect(() => {
     if (document.activeElement === document.body) button.current?.focus({ preventScroll: true });
   });
   if (isPresenterView || !(progress.lesson ?? progress.refusalReason)) return null;
-  const { label, skipsTask } = pressOf(textContext, progress, scenario, isSolutionPlaying);
+  const { label, skipsTask } = pressOf(
+    textContext,
+    progress,
+    scenario,
+    isSolutionPlaying,
+    lessons.isSelfStudy() ? onwardLabel : null,
+  );
   return (
     <button
       ref={button}

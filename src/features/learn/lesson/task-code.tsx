@@ -1,8 +1,6 @@
 /** Shows an exercise's URL as a QR code, so that the audience can do the exercise on their phones. */
 import { useMemo } from 'react';
 import { fragmentOf } from '../../../app/lesson/links.ts';
-import { loadShare } from '../../../i18n/share/load.ts';
-import { useLazy } from '../../../kit/lazy.ts';
 import { useProgress } from '../../../views/lessons/kit.ts';
 import type { LessonTextProps } from '../../../views/lessons/kit.ts';
 import { isLocalOnly, usePageAddress } from '../../../views/share/page-address.ts';
@@ -11,16 +9,18 @@ import { qrDataUrl } from '../../../views/share/share-qr.tsx';
 export function TaskCode({ textContext }: LessonTextProps) {
   const { lesson, stepIndex } = useProgress();
   const address = usePageAddress();
-  const warning = useLazy(isLocalOnly(address) ? loadShare : null)?.reach.notOnPhones;
   const code = useMemo(
-    () => lesson && qrDataUrl(`${address.url}#${fragmentOf({ lesson, stepIndex })}`),
+    () =>
+      lesson &&
+      !isLocalOnly(address) &&
+      qrDataUrl(`${address.url}#${fragmentOf({ lesson, stepIndex })}`),
     [address, lesson, stepIndex],
   );
   return (
     code && (
       <figure className="lesson-code only-wide" data-map-overlay="">
         <img src={code} alt="" />
-        <figcaption>{warning ?? textContext.text.task.scan}</figcaption>
+        <figcaption>{textContext.text.task.scan}</figcaption>
       </figure>
     )
   );

@@ -1,15 +1,16 @@
-import { BEGINNER_PATH, NUMBERED } from '../../../app/lesson/talks.ts';
+import { NUMBERED } from '../../../app/lesson/talks.ts';
 import { NavigationLink } from '../../../screen/navigation/link.tsx';
 import { useLessonTextContext, useLessons } from '../../../views/lessons/kit.ts';
 import { titleOf } from '../../../views/lessons/lesson-text.ts';
 import type { PracticeMessages } from './text/en.ts';
+import { chapterNumberOf } from '../../../app/course/chapters.ts';
 
-/** The ids of the lessons that Practice takes as known: the beginner's, and any that the learner has finished. */
+const chapterOf = (id: string): number => chapterNumberOf({ kind: 'lesson', id });
+
+/** The ids of the lessons that Practice takes as known: the first two chapters', and any that is finished. */
 export function useLessonsHad(): string[] {
   const { finished } = useLessons();
-  return NUMBERED.filter((one) => BEGINNER_PATH.includes(one) || finished.has(one)).map(
-    ({ id }) => id,
-  );
+  return NUMBERED.filter((one) => chapterOf(one.id) <= 2 || finished.has(one)).map(({ id }) => id);
 }
 
 /** Says so if a question's lesson is still ahead of the learner. */
@@ -21,15 +22,14 @@ export function LessonAhead({
   readonly id: string;
 }) {
   if (useLessonsHad().includes(id)) return null;
-  const number = NUMBERED.findIndex((one) => one.id === id) + 1;
+  const number = chapterOf(id);
   return <p className="practice-ahead">{text.sitting.further({ number })}</p>;
 }
 
 export function LessonLink({ text, id }: { readonly text: PracticeMessages; readonly id: string }) {
   const context = useLessonTextContext();
   const lessons = useLessons();
-  const index = NUMBERED.findIndex((one) => one.id === id);
-  const lesson = NUMBERED[index]!;
+  const lesson = NUMBERED.find((one) => one.id === id)!;
   return (
     context && (
       <NavigationLink
@@ -38,7 +38,7 @@ export function LessonLink({ text, id }: { readonly text: PracticeMessages; read
         className="practice-lesson"
         onNavigate={() => lessons.start({ lesson, stepIndex: 0 })}
       >
-        {text.sitting.lesson({ number: index + 1, title: titleOf(context, lesson) })}
+        {text.sitting.lesson({ number: chapterOf(id), title: titleOf(context, lesson) })}
       </NavigationLink>
     )
   );

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { mumbai } from '../../../engine/index.ts';
-import { dueKinds } from '../../../app/lesson/practice-record.ts';
+import { dueKinds, practiceRecordIn } from '../../../app/lesson/practice-record.ts';
 import type { Language } from '../../../i18n/load.ts';
 import { loadShare } from '../../../i18n/share/load.ts';
 import { Button, QuietButton } from '../../../kit/buttons.tsx';
@@ -25,13 +25,17 @@ import {
   drawQuestion,
   drawSet,
   newSetNumber,
+  onTopic,
   setNumberIn,
 } from './set.ts';
-import type { Kind } from './set.ts';
+import type { Kind, QuestionRef } from './set.ts';
 import { SittingView, Summary } from './sitting-view.tsx';
 import { sittingOf } from './sitting.ts';
 import type { PracticeMessages } from './text/en.ts';
 import { loadPracticeText } from './text/load.ts';
+import { chapterIn } from '../../../app/course/chapters.ts';
+import { visitOf } from '../../../app/course/navigation.ts';
+import { ChapterQuestions } from './chapter-questions.tsx';
 import '../../../views/share/share.css';
 import './practice.css';
 
@@ -49,17 +53,26 @@ export const shareContent = (): PageContent => ({
 export function PracticePage() {
   const text = usePanelChunk(load);
   const { app } = useShell();
-  const { store, start, show } = sittingOf(app);
+  // One chapter's questions can lead to another's, which changes only the address.
+  useStore(visitOf(app));
+  const control = sittingOf(app);
+  const { store, start, show } = control;
   const sitting = useStore(store);
   const lessonsHad = useLessonsHad();
   if (!text) return null;
+  const chapter = chapterIn(location.search, 'practice');
+  if (chapter) return <ChapterQuestions key={chapter.id} text={text} chapter={chapter} />;
   const isOver = sitting?.index === sitting?.questions.length;
-  if (sitting?.isOnScreen && !isOver) return <SittingView text={text} sitting={sitting} />;
+  if (sitting?.isOnScreen && !isOver)
+    return <SittingView {...{ text, sitting, control }} onLeave={() => show(false)} />;
   const due = dueKinds(app.storage);
   const dueCount = Math.min(SET_SIZE, KINDS.filter((kind) => due.includes(kind)).length);
   const linked = setNumberIn(location.search);
   const firstDue = typeof linked === 'number' ? undefined : KINDS.find((one) => due.includes(one));
-  const startOwn = () => start(drawSet(newSetNumber(), due, lessonsHad), null);
+  const record = practiceRecordIn(app.storage);
+  const asMissed = (ref: QuestionRef) =>
+    due.includes(ref.kind) ? onTopic(ref, record[ref.kind]?.topic) : ref;
+  const startOwn = () => start(drawSet(newSetNumber(), due, lessonsHad).map(asMissed), null);
   const startSet = (number: number) => start(drawNumberedSet(number), number);
   if (sitting?.isOnScreen)
     return (

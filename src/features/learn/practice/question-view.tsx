@@ -15,8 +15,7 @@ import type { Option, Question, Wording } from './question.ts';
 import { SceneView, usePlayback } from './scene-view.tsx';
 import { drawQuestion } from './set.ts';
 import type { QuestionRef } from './set.ts';
-import { sittingOf } from './sitting.ts';
-import type { Answer } from './sitting.ts';
+import type { Answer, SittingControl } from './sitting.ts';
 import type { PracticeMessages } from './text/en.ts';
 
 /** Each option's readings. Null while they are being measured. */
@@ -37,12 +36,12 @@ const focusOnMount = (element: HTMLElement | null): void => element?.focus({ pre
 export function QuestionView(props: {
   readonly text: PracticeMessages;
   readonly runner: PageTaskRunner;
+  readonly control: SittingControl;
   readonly asked: QuestionRef;
   readonly answer: Answer | undefined;
 }) {
-  const { text, asked, answer } = props;
-  const { app, words } = useShell();
-  const sitting = sittingOf(app);
+  const { text, asked, answer, control: sitting } = props;
+  const { words } = useShell();
   const question = useMemo(() => drawQuestion(asked), [asked]);
   const wording: Wording = {
     text,

@@ -4,8 +4,9 @@ import { crash, latency, majority, quorum } from './kinds/availability.ts';
 import { product, survive } from './kinds/choices.ts';
 import { overlap, race, read } from './kinds/consistency.ts';
 import { clock, merge, repair } from './kinds/repair.ts';
-import { shuffled } from './question.ts';
+import { firstSceneOf, shuffled } from './question.ts';
 import type { Draw, Question } from './question.ts';
+import type { CourseChapter } from '../../../app/course/chapters.ts';
 
 /** In the order in which a learner's own set asks them: the first lessons first. A new kind can go anywhere. */
 export const DRAWS = {
@@ -122,3 +123,22 @@ export const retryOf = ({ kind, seed }: QuestionRef): QuestionRef => ({
   kind,
   seed: seed + MAX_SET_NUMBER,
 });
+
+/** What a question is about: its lesson, and its mode unless the learner chooses that. */
+export function topicOf(ref: QuestionRef): string {
+  const question = drawQuestion(ref);
+  return `${question.lesson} ${question.chooses ?? firstSceneOf(question).setting.mode}`;
+}
+
+/** The rarest topic is one draw in six. The limit is for a stored topic that the kind does not have. */
+const MOST_DRAWS = 200;
+
+/** The first situation, from `ref` on, whose topic starts with `topic`. */
+export function onTopic(ref: QuestionRef, topic = ''): QuestionRef {
+  for (let tried = ref, draws = 0; draws < MOST_DRAWS; tried = retryOf(tried), draws++)
+    if (topicOf(tried).startsWith(topic)) return tried;
+  return ref;
+}
+
+export const drawChapterSet = ({ questions }: CourseChapter, seed: number): QuestionRef[] =>
+  questions.map(([kind, lesson], index) => onTopic({ kind, seed: seed + index }, lesson));

@@ -8,9 +8,8 @@ import { createTaskRunner } from '../../../worker/tasks/client.ts';
 import { Tick } from '../sheets/tick.tsx';
 import { LessonLink } from './lesson-link.tsx';
 import { QuestionView } from './question-view.tsx';
-import { SET_SIZE, drawQuestion } from './set.ts';
-import { sittingOf } from './sitting.ts';
-import type { Answer, Sitting } from './sitting.ts';
+import { drawQuestion } from './set.ts';
+import type { Answer, Sitting, SittingControl } from './sitting.ts';
 import type { PracticeMessages } from './text/en.ts';
 
 interface SittingProps {
@@ -18,25 +17,29 @@ interface SittingProps {
   readonly sitting: Sitting;
 }
 
-export function SittingView({ text, sitting }: SittingProps) {
-  const { app } = useShell();
+export function SittingView({
+  text,
+  sitting,
+  control,
+  onLeave,
+}: SittingProps & { readonly control: SittingControl; readonly onLeave: () => void }) {
   const [runner] = useState(() => createTaskRunner({ maxWorkers: 1, keepAlive: true }));
   useEffect(() => runner.stop, [runner]);
-  const { questions, answers, index } = sitting;
+  const { questions, answers, index, size } = sitting;
   const asked = questions[index]!;
-  const isRetry = index >= SET_SIZE;
-  const [from, total] = isRetry ? [SET_SIZE, questions.length - SET_SIZE] : [0, SET_SIZE];
+  const isRetry = index >= size;
+  const [from, total] = isRetry ? [size, questions.length - size] : [0, size];
   return (
     <Page title={text.page.title}>
       <div className="practice-sitting" data-kind={asked.kind}>
         <div className="practice-top">
           <b>{text.sitting[isRetry ? 'again' : 'position']({ number: index - from + 1, total })}</b>
           <Marks text={text} answers={answers.slice(from)} total={total} />
-          <ToolButton aria-label={text.sitting.leave} onClick={() => sittingOf(app).show(false)}>
+          <ToolButton aria-label={text.sitting.leave} onClick={onLeave}>
             <ToolIcon kind="close" />
           </ToolButton>
         </div>
-        <QuestionView key={index} {...{ text, runner, asked }} answer={answers[index]} />
+        <QuestionView key={index} {...{ text, runner, asked, control }} answer={answers[index]} />
       </div>
     </Page>
   );
@@ -68,21 +71,26 @@ const scoreOf = (answers: readonly Answer[]) => ({
   total: answers.length,
 });
 
-export function Summary({
-  text,
-  sitting: { questions, answers, setNumber },
-  onMore,
-}: SittingProps & { readonly onMore: () => void }) {
+export function Score({ text, sitting: { answers, size } }: SittingProps) {
+  const retries = answers.slice(size);
+  return (
+    <>
+      <Marks text={text} answers={answers} total={size} />
+      <h3>{text.end.score(scoreOf(answers.slice(0, size)))}</h3>
+      {retries.length > 0 && <p>{text.end.retries(scoreOf(retries))}</p>}
+    </>
+  );
+}
+
+export function Summary({ text, sitting, onMore }: SittingProps & { readonly onMore: () => void }) {
   const { actions } = useShell().app;
-  const retries = answers.slice(SET_SIZE);
+  const { questions, answers, setNumber } = sitting;
   const missed = questions.filter((_, index) => !answers[index]!.isRight);
   const lessons = [...new Set(missed.map((one) => drawQuestion(one).lesson))];
   return (
     <div className="practice-summary">
       {setNumber !== null && <p className="second">{text.end.set({ number: setNumber })}</p>}
-      <Marks text={text} answers={answers} total={SET_SIZE} />
-      <h3>{text.end.score(scoreOf(answers.slice(0, SET_SIZE)))}</h3>
-      {retries.length > 0 && <p>{text.end.retries(scoreOf(retries))}</p>}
+      <Score text={text} sitting={sitting} />
       <p>{lessons.length > 0 ? text.end.comesBack({ count: lessons.length }) : text.end.perfect}</p>
       {lessons.map((id) => (
         <LessonLink key={id} text={text} id={id} />

@@ -2,8 +2,9 @@
 import { createStore } from 'zustand/vanilla';
 import { recordAnswer } from '../../../app/lesson/practice-record.ts';
 import { perApp } from '../../../app/state/per-app.ts';
-import { SET_SIZE, retryOf } from './set.ts';
+import { onTopic, retryOf, topicOf } from './set.ts';
 import type { QuestionRef } from './set.ts';
+import type { Storage } from '../../../app/state/storage.ts';
 
 export interface Answer {
   readonly option: string;
@@ -15,31 +16,54 @@ export interface Sitting {
   readonly setNumber: number | null;
   /** The set, and then one more question of each kind that was missed in it. */
   readonly questions: readonly QuestionRef[];
+  /** The number of questions before the second tries. */
+  readonly size: number;
   readonly answers: readonly Answer[];
   /** Past the last question, the sitting is over. */
   readonly index: number;
   readonly isOnScreen: boolean;
 }
 
-export const sittingOf = perApp(({ storage }) => {
+export function withAnswer(sitting: Sitting, answer: Answer): Sitting {
+  const { questions, answers, size, setNumber } = sitting;
+  const asked = questions[answers.length]!;
+  // A released link also fixes the second tries of its set.
+  const retry = () =>
+    setNumber === null ? onTopic(retryOf(asked), topicOf(asked)) : retryOf(asked);
+  const comesBack = !answer.isRight && answers.length < size;
+  return {
+    ...sitting,
+    answers: [...answers, answer],
+    questions: comesBack ? [...questions, retry()] : questions,
+  };
+}
+
+export function createSitting(storage: Storage) {
   const store = createStore<Sitting | null>(() => null);
   const update = (change: Partial<Sitting>) => store.setState({ ...store.getState()!, ...change });
   return {
     store,
     start: (questions: readonly QuestionRef[], setNumber: number | null) =>
-      update({ setNumber, questions, answers: [], index: 0, isOnScreen: true }),
+      update({
+        setNumber,
+        questions,
+        size: questions.length,
+        answers: [],
+        index: 0,
+        isOnScreen: true,
+      }),
     answer: (answer: Answer): void => {
       const { questions, answers, index } = store.getState()!;
       if (answers[index]) return;
       const asked = questions[index]!;
-      recordAnswer(storage, asked.kind, answer.isRight, Date.now());
-      const comesBack = !answer.isRight && index < SET_SIZE;
-      update({
-        answers: [...answers, answer],
-        questions: comesBack ? [...questions, retryOf(asked)] : questions,
-      });
+      recordAnswer(storage, asked.kind, answer.isRight, Date.now(), topicOf(asked));
+      update(withAnswer(store.getState()!, answer));
     },
     next: () => update({ index: store.getState()!.answers.length }),
     show: (isOnScreen: boolean) => update({ isOnScreen }),
   };
-});
+}
+
+export type SittingControl = ReturnType<typeof createSitting>;
+
+export const sittingOf = perApp(({ storage }) => createSitting(storage));

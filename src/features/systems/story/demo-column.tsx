@@ -14,11 +14,14 @@ import { PredictionOptions } from './prediction.tsx';
 import { Summary } from './summary.tsx';
 import { useProgress, useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
+import { opensPart } from '../../../views/systems/story-order.ts';
 
 export function DemoColumn({ text }: StoryProps) {
-  const { current, chapter, isPredicting, isAtSummary, message } = useStory();
+  const { current, chapter, isPredicting, isAtSummary, message, system, demo } = useStory();
   const { isAtEnd } = useProgress();
   const isCompact = useBreakpoint('compact');
+  // A later strategy's question says what has changed, which the setting would contradict.
+  const isAskedAgain = isPredicting && !opensPart(system, demo!);
   return (
     <>
       {isAtSummary ? (
@@ -26,7 +29,16 @@ export function DemoColumn({ text }: StoryProps) {
       ) : current ? (
         <Steps text={text} {...current} />
       ) : (
-        <p className="story-setting">{linkTerms(message('setting') ?? message('summary') ?? '')}</p>
+        !isAskedAgain && (
+          <p className="story-setting">
+            {linkTerms(
+              message(`chapter.${chapter?.id}.setting`) ??
+                message('setting') ??
+                message('summary') ??
+                '',
+            )}
+          </p>
+        )
       )}
       {isPredicting && <PredictionOptions text={text} />}
       {!isPredicting && !isAtSummary && (current || !isCompact) && (

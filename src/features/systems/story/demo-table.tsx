@@ -4,6 +4,7 @@ import { StrategyTable } from './strategy-table.tsx';
 import { useLiveRows } from './use-live-rows.ts';
 import { useProgress, useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
+import { isMain } from '../../../views/systems/story-order.ts';
 
 type Chapter = ReturnType<typeof useStory>['chapter'];
 
@@ -12,10 +13,21 @@ const comparedIn = ({ steps }: Demo): string[] =>
 
 /** A row for each demo of the chapter. In the summary, every row has the figures of its demo's end. */
 export function DemoTable({ text, chapter }: StoryProps & { readonly chapter: Chapter }) {
-  const { story, system, current: playing, pending, watched, isAtSummary, message } = useStory();
+  const {
+    story,
+    system,
+    current: playing,
+    latest,
+    pending,
+    watched,
+    isAtSummary,
+    message,
+  } = useStory();
   const current = isAtSummary ? null : playing;
   const { isAtEnd } = useProgress();
-  const { columns = [], demos = [] } = chapter ?? {};
+  const { columns = [], demos: all = [] } = chapter ?? {};
+  const isFurther = !isAtSummary && latest !== null && !isMain(system, latest);
+  const demos = all.filter((demo) => isFurther || isMain(system, demo) || watched.has(demo.id));
   const compared = current ? comparedIn(current.demo) : [];
   const others = useLiveRows(
     compared.map((strategy) =>

@@ -4,23 +4,42 @@ import { useLazy } from '../../../kit/lazy.ts';
 import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
 import { skipAhead } from '../../../views/systems/demo-script.ts';
 import { openSystem } from '../../../views/systems/open-system.ts';
-import { demoAfter } from '../../../views/systems/story.ts';
-import { useProgress, useStory } from './use-story.ts';
+import { demoAfter } from '../../../views/systems/story-order.ts';
+import { useOrigin, useProgress, useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
 import type { Load } from '../../../kit/lazy.ts';
 import type { Texts } from '../../../views/systems/load-system.ts';
+import { systemItem } from '../../../app/course/chapters.ts';
+import { isFinished } from '../../../app/course/marks.ts';
+import { continueCourse } from '../../../app/course/navigation.ts';
+import type { Storage } from '../../../app/state/storage.ts';
+import { builtInSystem } from '../../../engine/internal.ts';
+import type { SystemRecord } from '../../../engine/internal.ts';
+import { useOnwardLabel } from '../../../views/course/use-onward-label.ts';
 
 const loadTexts: Load<Texts> = async (language) =>
   (await import('../../../views/systems/load-system.ts')).loadTexts(language);
+
+/** The built-in systems form a ring. */
+function nextUnseen(storage: Storage, { nextSystem: first }: SystemRecord): string | undefined {
+  let name = first;
+  while (name !== undefined && isFinished(storage, systemItem(name))) {
+    name = builtInSystem(name)?.nextSystem;
+    if (name === first) return undefined;
+  }
+  return name;
+}
 
 /** One button throughout, so that it keeps the focus from the question to the summary. */
 export function NextButton({ text }: StoryProps) {
   const { app } = useShell();
   const { story, system, current, pending, message, ...place } = useStory();
-  const { isPredicting, predicted, isAtSummary } = place;
+  const { isPredicting, prediction, predicted, isAtSummary } = place;
+  const { courseItem } = useOrigin();
+  const onwardLabel = useOnwardLabel();
   const { step, isAtEnd, isOver } = useProgress();
   const isCompact = useBreakpoint('compact');
-  const { nextSystem } = system;
+  const nextSystem = courseItem ? undefined : nextUnseen(app.storage, system);
   const texts = useLazy(current && nextSystem ? loadTexts : null);
   // A phone shows the rule after the last step, not with it.
   const isUnderWay = current !== null && !(isCompact ? isOver : isAtEnd);
@@ -31,11 +50,12 @@ export function NextButton({ text }: StoryProps) {
   const wasShownWithLastStep =
     !isCompact && isPastSteps && current?.plan.steps.at(-1)?.at === current?.plan.end.at;
   const isResting = isUnread && !isUnderWay && (isAtSummary || !wasShownWithLastStep);
-  const skips = isUnderWay || (isPredicting && predicted === null);
+  const skips = isUnderWay || (isPredicting && predicted[prediction!.ask] === null);
   const label = (): string => {
     if (pending) return text.measuring;
     if (skips) return isUnderWay ? text.skip : text.skipPrediction;
-    const next = demoAfter(system, current?.demo ?? null);
+    const next = current ? demoAfter(system, current.demo) : place.demo;
+    if (isAtSummary && courseItem) return onwardLabel(courseItem);
     if (isAtSummary) {
       const title = nextSystem && (texts?.[nextSystem]?.['name'] ?? nextSystem);
       return title ? text.next({ title }) : text.nextSystem;
@@ -43,7 +63,9 @@ export function NextButton({ text }: StoryProps) {
     if (!next) return text.toSummary;
     const invitation = message(`try.${next.id}.next`);
     if (!current)
-      return system.prediction && !isPredicting ? text.toPrediction : (invitation ?? text.show);
+      return prediction && !isPredicting
+        ? text.toPrediction
+        : (!place.latest && invitation) || text.show;
     return text.next({
       title:
         invitation ?? message(`try.${next.id}`) ?? message(`choice.${next.strategy}`) ?? next.id,
@@ -52,6 +74,7 @@ export function NextButton({ text }: StoryProps) {
   const press = (): void => {
     if (isUnderWay) skipAhead(app, current.plan, step);
     else if (!isAtSummary) story.proceed();
+    else if (courseItem) continueCourse(app, courseItem);
     else if (nextSystem) openSystem(app, nextSystem);
     else app.actions.openPanel('systems');
   };

@@ -1,4 +1,4 @@
-/** The question that a system asks before its first demo, and the answer that the run gives. */
+/** The question that a system asks before a demo, and the answer that the run gives. */
 import { useEffect, useRef } from 'react';
 import { predictionAnsweredBy, rightOption } from '../../../engine/internal.ts';
 import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
@@ -8,18 +8,19 @@ import type { StoryProps } from './use-story.ts';
 import './prediction.css';
 
 export function PredictionOptions({ text }: StoryProps) {
-  const { story, system, predicted, message } = useStory();
+  const { story, prediction, predicted, message } = useStory();
+  const { ask, options } = prediction!;
   const group = useRef<HTMLFieldSetElement>(null);
   // The options come before the button in reading order, so a screen reader would pass them by.
   useEffect(() => group.current?.focus({ preventScroll: true }), []);
   return (
     <fieldset ref={group} tabIndex={-1} className="story-prediction">
-      <legend>{message('prediction') ?? text.prediction}</legend>
-      {system.prediction!.options.map(({ say }, index) => (
+      <legend>{message(ask) ?? text.prediction}</legend>
+      {options.map(({ say }, index) => (
         <button
           key={index}
           type="button"
-          aria-pressed={predicted === index}
+          aria-pressed={predicted[ask] === index}
           onClick={() => story.predict(index)}
         >
           <b>{index + 1}</b> {message(say) ?? say}
@@ -34,11 +35,13 @@ export function usePredictionResult() {
   const { system, current, predicted, isAtSummary } = useStory();
   const { isAtEnd, isOver } = useProgress();
   const hasEnded = useBreakpoint('compact') ? isOver : isAtEnd;
-  if (!current || !hasEnded || isAtSummary || predicted === undefined) return null;
+  if (!current || !hasEnded || isAtSummary) return null;
   const prediction = predictionAnsweredBy(system, current.demo);
   if (!prediction || current.plan.missedStep !== null) return null;
+  const chosen = predicted[prediction.ask];
+  if (chosen === undefined) return null;
   const right = rightOption(prediction, current.plan.end.values);
-  return { options: prediction.options, right, predicted };
+  return { ...prediction, right, predicted: chosen };
 }
 
 export function PredictionResult(
@@ -50,7 +53,7 @@ export function PredictionResult(
   const isRight = right !== null && predicted === right;
   return (
     <div className="story-predicted">
-      <p>{message('prediction') ?? text.prediction}</p>
+      <p>{message(props.ask) ?? text.prediction}</p>
       <p>
         {right === null ? (
           text.noRightOption

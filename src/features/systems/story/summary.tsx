@@ -8,13 +8,25 @@ import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
 import { DemoTable } from './demo-table.tsx';
 import { useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
+import { furtherParts, isMain, opensPart } from '../../../views/systems/story-order.ts';
+import { LinkButton } from '../../../kit/buttons.tsx';
 import './summary.css';
 
 export function Summary({ text }: StoryProps) {
-  const { system, current, message } = useStory();
-  const chapters = chaptersOf(system);
+  const { story, system, current, chapter: last, watched, message } = useStory();
+  const chapters = chaptersOf(system).filter(({ demos }) =>
+    demos.some((demo) => isMain(system, demo) || watched.has(demo.id)),
+  );
+  const further = furtherParts(system);
   // A wide screen still shows the last demo on the map. A phone shows none, and starts with the question's own table.
-  const [shown, setShown] = useState(useBreakpoint('compact') ? 0 : chapters.length - 1);
+  const [shown, setShown] = useState(
+    useBreakpoint('compact')
+      ? 0
+      : Math.max(
+          0,
+          chapters.findIndex(({ id }) => id === last?.id),
+        ),
+  );
   const answer = filled(
     useMessages(),
     message('answer') ?? '',
@@ -45,6 +57,17 @@ export function Summary({ text }: StoryProps) {
           <h3>{text.placeInCap}</h3>
           <p>{linkTerms(place)}</p>
         </div>
+      )}
+      {further.length > 0 && (
+        <p className="story-further">
+          {text.further}{' '}
+          {further.map(({ chapter, demos: [first] }) => (
+            <LinkButton key={chapter.id} onClick={() => story.introduce(first!)}>
+              {message(opensPart(system, first!) ? chapter.titleKey : `try.${first!.id}`) ??
+                first!.id}
+            </LinkButton>
+          ))}
+        </p>
       )}
     </section>
   );

@@ -19,8 +19,10 @@ import { PredictionResult, usePredictionResult } from './prediction.tsx';
 import { storyAtlas } from './story-atlas.ts';
 import { StoryBar } from './story-bar.tsx';
 import { loadStoryMessages } from './text/load.ts';
-import { useStory } from './use-story.ts';
+import { useOrigin, useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
+import { isMain } from '../../../views/systems/story-order.ts';
+import { panelTitle } from '../../../kit/registry.ts';
 import '../../../screen/story/story.css';
 
 /** More characters than two lines hold at the full size. */
@@ -112,11 +114,17 @@ function Heading({ text }: StoryProps) {
   const { openPanel } = useActions();
   const { story, system, chapter, demo, pending, current, isFree, message } = useStory();
   const { isPredicting, isAtSummary } = useStory();
+  const isCompact = useBreakpoint('compact');
   const result = usePredictionResult();
   const isLocked = useApp(({ lock }) => lock !== 'none');
   const isBorrowed = useShell().system?.hasStory === false;
   const name = (!isBorrowed && message('name')) || system.scenario.name;
-  const chapters = chaptersOf(system);
+  const { language, words } = useShell();
+  const { origin } = useOrigin();
+  // Further parts are not counted until one is open, so that the story seems no longer than it is.
+  const chapters = chaptersOf(system).filter(
+    ({ demos }) => !isMain(system, demo!) || demos.some((one) => isMain(system, one)),
+  );
   useSubject(name);
   // The button that leads into or out of free play is gone once it is pressed.
   const heading = useRef<HTMLDivElement>(null);
@@ -133,9 +141,9 @@ function Heading({ text }: StoryProps) {
   return (
     <div ref={heading} className="story-heading" tabIndex={-1}>
       <div>
-        <button type="button" className="story-back only-wide" onClick={() => openPanel('systems')}>
+        <button type="button" className="story-back only-wide" onClick={() => openPanel(origin)}>
           <ToolIcon kind="down" />
-          {text.systems}
+          {panelTitle(origin, language)}
         </button>
         <button
           type="button"
@@ -154,7 +162,7 @@ function Heading({ text }: StoryProps) {
           <select
             aria-label={text.chapter}
             value={chapter?.id}
-            onChange={({ target }) => story.play(chapters[target.selectedIndex]!.demos[0]!)}
+            onChange={({ target }) => story.introduce(chapters[target.selectedIndex]!.demos[0]!)}
           >
             {chapters.map(({ id, titleKey }, index) => (
               <option
@@ -163,6 +171,16 @@ function Heading({ text }: StoryProps) {
               >{`${index + 1}/${chapters.length} · ${message(titleKey) ?? id}`}</option>
             ))}
           </select>
+        )}
+        {isCompact && !isFree && (
+          <button
+            type="button"
+            className="story-close"
+            aria-label={words.buttons.close}
+            onClick={() => openPanel(origin)}
+          >
+            <ToolIcon kind="close" />
+          </button>
         )}
       </div>
       <section aria-live="polite">{result && <PredictionResult text={text} {...result} />}</section>

@@ -7,8 +7,13 @@ import { useApp, useShell } from '../../../kit/context.ts';
 import { systemMessage } from '../../../views/choices/controls.ts';
 import { useOnScreen } from '../../../views/story/use-on-screen.ts';
 import { storyTime } from '../../../views/systems/story-clock.ts';
-import { demoAfter, storyOf } from '../../../views/systems/story.ts';
+import { storyOf } from '../../../views/systems/story.ts';
 import type { StoryMessages } from './text/en.ts';
+import { demoAfter, predictionBefore } from '../../../views/systems/story-order.ts';
+import { nameOf, systemItem } from '../../../app/course/chapters.ts';
+import { LATEST_MARK, readMark } from '../../../app/course/marks.ts';
+import { visitOf } from '../../../app/course/navigation.ts';
+import { hasPanel } from '../../../app/state/panels.ts';
 
 export interface StoryProps {
   readonly text: StoryMessages;
@@ -27,10 +32,22 @@ export function useStory() {
     system,
     demo,
     chapter: chapterOf(system, demo?.id ?? null),
+    prediction: demo && predictionBefore(system, demo),
     isPredicting: state.isAtQuestion && state.isPredicting,
     isFree: !state.isAtQuestion && !state.current,
     message: (key: string) => systemMessage(shell, key),
   };
+}
+
+/** The page that closing returns to, and the system's item if it leads on through the course. */
+export function useOrigin() {
+  const { app } = useShell();
+  const { source } = useStory();
+  const visited = useStore(visitOf(app), ({ origin }) => origin);
+  const item = systemItem(typeof source?.scenario === 'string' ? source.scenario : '');
+  const isLatest = hasPanel('learn') && readMark(app.storage, LATEST_MARK) === nameOf(item);
+  const origin = visited ?? (isLatest ? 'learn' : 'systems');
+  return { origin, courseItem: origin === 'learn' ? item : null };
 }
 
 const NOT_STARTED = { plan: null, step: -1, isAtEnd: false, isOver: false, isBetweenSteps: false };

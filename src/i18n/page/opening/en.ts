@@ -77,9 +77,8 @@ export const en = {
   doors: {
     present: 'Show it to a room',
     learn: 'Learn it step by step',
-    own: 'Test my own system',
-    systems: 'Other systems',
     free: 'Open the playground',
+    cap: 'Read the essay',
   },
 };
 

@@ -67,8 +67,7 @@ export const hiLatn: OpeningMessages = {
   doors: {
     present: 'Projector par dikhaiye',
     learn: 'Step by step seekhiye',
-    own: 'Apna system test kijiye',
-    systems: 'Aur systems dekhiye',
     free: 'Playground kholiye',
+    cap: 'Lekh padhiye',
   },
 };

@@ -67,8 +67,7 @@ export const hi: OpeningMessages = {
   doors: {
     present: 'प्रोजेक्टर पर दिखाइए',
     learn: 'स्टेप बाय स्टेप सीखिए',
-    own: 'अपना सिस्टम टेस्ट कीजिए',
-    systems: 'और सिस्टम देखिए',
     free: 'प्लेग्राउंड खोलिए',
+    cap: 'लेख पढ़िए',
   },
 };

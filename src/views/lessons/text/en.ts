@@ -113,7 +113,6 @@ export const en = {
     skipTask: 'Skip',
     next: 'Next lesson',
     nextScene: 'Next scene',
-    toCard: 'The CAP essay',
     finish: 'Finish',
     led: 'The lesson leads here. Go on with its button.',
     otherCables: 'Cut only the glowing cables: drag across them, or tap one.',
@@ -133,6 +132,7 @@ export const en = {
       'The goal is not reached yet. You can hand in this attempt, or close this and go on.',
     demoStart: 'The demo starts here. Each step plays on the map, then waits for you.',
     solutionMeans: 'Whoever opens it sees it played and judged again.',
+    endTalk: 'End the talk',
   },
   bet: {
     justShow: 'Just show me',
@@ -192,47 +192,14 @@ export const en = {
   },
   menu: {
     title: 'Learn',
-    coreTerms: 'Core terms',
-    basics: 'The basics',
     scenes: 'Classic scenes',
     scenesMean: 'The pictures that lecturers draw, each as a real run',
-    further: 'Go further',
     opening: 'Introduction',
     replay: 'Replay the introduction',
-    start: 'Start here, 10 minutes',
-    essay: 'Or read the essay first',
-    startMeans: 'Three lessons: see it, bet on it, do it yourself',
     all: 'All lessons',
     hops: 'The introduction, one press at a time',
     file: 'Open a lesson file',
     notALesson: 'This file is no lesson.',
-    seen: 'Seen, with a question or task left',
-    solved: 'Solved',
-    finishedOf: (p: { finishedCount: number; solvedCount: number; lessonCount: number }) =>
-      `${p.finishedCount} of ${p.lessonCount} seen, ${p.solvedCount} solved`,
-  },
-  recap: {
-    title: 'Recap',
-    lead: 'You can now explain CAP. Say each of these aloud:',
-    points: [
-      [
-        'Network partition',
-        'Replicas cannot reach each other. One that is cut off must refuse, or answer alone.',
-      ],
-      [
-        'CP',
-        'Only a majority answers. Every answer is linearizable, but the minority loses availability.',
-      ],
-      [
-        'AP',
-        'Every replica answers. Reads can be stale, and last write wins can lose a confirmed payment.',
-      ],
-      [
-        'CRDT',
-        'Data that merges, such as likes, loses no update under AP. So choose for each kind of data.',
-      ],
-    ],
-    interview: 'Try the interview questions',
   },
 };
 

@@ -107,7 +107,6 @@ export const hiLatn: LessonUiMessages = {
     skipTask: 'Skip',
     next: 'Agla lesson',
     nextScene: 'Agla scene',
-    toCard: 'CAP par article',
     finish: 'Khatam',
     led: 'Abhi lesson chal raha hai. Uske button se aage badhiye.',
     otherCables:
@@ -128,6 +127,7 @@ export const hiLatn: LessonUiMessages = {
       'Goal abhi poora nahi hua hai. Chahein toh yahi koshish jama kijiye, ya isko band karke aage try kijiye.',
     demoStart: 'Demo yahan se shuru hota hai. Har step map par chalega, phir aapke liye rukega.',
     solutionMeans: 'Link kholne par run dobara chalega aur dobara jaancha jayega.',
+    endTalk: 'Talk khatam kijiye',
   },
   bet: {
     justShow: 'Bas dikha dijiye',
@@ -183,46 +183,13 @@ export const hiLatn: LessonUiMessages = {
   },
   menu: {
     title: 'Seekhiye',
-    coreTerms: 'Zaroori terms',
-    basics: 'Basics',
     scenes: 'Classic scenes',
     scenesMean: 'Jo tasveerein lecture mein banti hain, har ek asli run ke roop mein',
-    further: 'Aur aage',
     opening: 'Intro',
     replay: 'Intro phir dekhiye',
-    start: 'Yahan se shuru, 10 minute',
-    essay: 'Ya pehle article padhiye',
-    startMeans: 'Teen lessons: dekhiye, andaaza lagaiye, khud kijiye',
     all: 'Saare lessons',
     hops: 'Intro, ek-ek step karke',
     file: 'Lesson ki file kholiye',
     notALesson: 'Yeh file lesson nahi hai.',
-    seen: 'Dekh liya, practice baaki hai',
-    solved: 'Solve ho gaya',
-    finishedOf: (p) =>
-      `${p.lessonCount} mein se ${p.finishedCount} dekhe, ${p.solvedCount} khud solve kiye`,
-  },
-  recap: {
-    title: 'Recap',
-    lead: 'Ab CAP samjhane ki baari aapki hai. Har baat bolkar dekhiye:',
-    points: [
-      [
-        'Network partition',
-        'Replicas ek doosre tak nahi pahunch paate. Alag pada replica ya toh mana karega, ya akele jawab dega.',
-      ],
-      [
-        'CP',
-        'Sirf majority jawab deti hai. Balance hamesha latest (linearizable) dikhta hai, par chhoti side mana karti hai.',
-      ],
-      [
-        'AP',
-        'Har replica jawab deta hai. Purana (stale) balance dikh sakta hai, aur last write wins confirm hua payment mita sakta hai.',
-      ],
-      [
-        'CRDT',
-        'Likes jaisa merge hone wala data AP mein bhi nahi khota. Isliye har tarah ke data ka mode alag chuniye.',
-      ],
-    ],
-    interview: 'Interview ke sawaal try kijiye',
   },
 };

@@ -7,7 +7,7 @@ export const text = {
   question: 'Diwali overloads the shop. Should it check fewer copies?',
   setting:
     'Three cities keep three copies each of the prices. Checking more of the nine is safer, and more work. Half the shoppers are in Mumbai.',
-  answer: 'Watch for delay, and adapt only where old data does little harm.',
+  answer: 'Yes, but only on the overloaded servers, and only where an old price does little harm.',
   prediction: 'No cable is cut. In the rush, every request asks 5 of the 9 copies. What happens?',
   'prediction.1': 'Some see an old price',
   'prediction.2': 'All get the right price',
@@ -15,6 +15,8 @@ export const text = {
   cap: 'With no partition, the choice is between a quick answer and a fresh one (PACELC). Adapting makes that choice again and again; during a partition it cannot give you both.',
   'chapter.peak': 'The peak',
   'chapter.one-way': 'Delhi unheard',
+  'chapter.one-way.setting':
+    'The rush is over. Now Delhi will hear everybody, but nobody will hear Delhi. A server checks fewer copies once it notices trouble.',
   'chapter.one-way.question': 'Delhi’s messages get lost. What should a server watch for?',
   'try.quorum': 'Check 5 of 9',
   'try.quorum.gloss': 'QUORUM',
@@ -28,6 +30,8 @@ export const text = {
   'try.one.next': 'Check just one copy',
   'try.one.1': 'Every request waits for just one copy: ONE.',
   'try.one.2': 'A copy that lags gives an old price: a stale read.',
+  'try.one.prediction':
+    'The same rush, but every request asks just 1 of the 9 copies. What happens?',
   'try.one.rule': 'One copy is quick, and sometimes behind.',
   'end.one': 'The cost: {stale} reads gave an old price.',
   'try.peak': 'Adapt to load',
@@ -35,6 +39,11 @@ export const text = {
   'try.peak.1': 'Each server starts at 5 of 9, and watches its load.',
   'try.peak.2': 'Mumbai’s servers are swamped, and check fewer.',
   'try.peak.3': 'The queues drain. The quieter cities stay at 5 of 9.',
+  'try.peak.prediction':
+    'Now a server checks fewer copies whenever it is overloaded. Where will that happen?',
+  'try.peak.prediction.1': 'In Mumbai and in Delhi',
+  'try.peak.prediction.2': 'In Mumbai, but not in Delhi',
+  'try.peak.prediction.3': 'Nowhere',
   'try.peak.rule': 'Only busy Mumbai checks fewer copies.',
   'end.peak': 'The price: {unanswered|named}. Stale reads become possible; this run had {stale}.',
   'say.one-way': 'Messages reach Delhi, but none gets out of it.',

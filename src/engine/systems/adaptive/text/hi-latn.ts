@@ -9,7 +9,7 @@ export const text = {
   setting:
     'Daamon ki nau copies hain, har shehar mein teen. Zyada copies se poochhna safe hai, par kaam badhata hai. Aadhe grahak Mumbai mein hain.',
   answer:
-    'Haan, jab jawab der se aayein. Par sirf wahan, jahan purane data se khaas nuksaan na ho.',
+    'Haan, par sirf zyada load wale servers par, aur tabhi jab purane daam se bada nuksaan na ho.',
   prediction:
     'Koi cable nahi kati. Rush mein har request 9 mein se 5 copies se poochhti hai. Kya hoga?',
   'prediction.1': 'Kuch ko purana daam dikhega',
@@ -18,6 +18,8 @@ export const text = {
   cap: 'Partition na ho, toh tez jawab aur taaza jawab mein se chunna hota hai (PACELC). Adaptive system yeh chunav baar-baar karta hai; partition mein woh bhi dono nahi de sakta.',
   'chapter.peak': 'Peak',
   'chapter.one-way': 'Ek taraf ka cut',
+  'chapter.one-way.setting':
+    'Bheed ja chuki hai. Ab Delhi sabki sunega, par uski koi nahi. Gadbad dikhte hi server kam copies se poochta hai.',
   'chapter.one-way.question': 'Delhi ke messages kho rahe hain. Server kis par nazar rakhe?',
   'try.quorum': '5 copies',
   'try.quorum.gloss': 'QUORUM',
@@ -31,6 +33,8 @@ export const text = {
   'try.one.next': 'Ek copy se poochhiye',
   'try.one.1': 'Har request bas ek copy ka intezaar karti hai. Yeh ONE hai.',
   'try.one.2': 'Peeche reh gayi copy purana daam batati hai. Yeh stale read hai.',
+  'try.one.prediction':
+    'Wahi bheed, par ab har request 9 mein se sirf 1 copy se poochti hai. Kya hoga?',
   'try.one.rule': 'Ek copy tez hai, par kabhi peeche rehti hai.',
   'end.one': 'Keemat: {stale} baar purana daam dikha.',
   'try.peak': 'Load dekhna',
@@ -38,6 +42,11 @@ export const text = {
   'try.peak.1': 'Har server 5 copies se shuru karke apna load dekhta hai.',
   'try.peak.2': 'Mumbai ke servers par rush hai, toh woh kam copies se poochhte hain.',
   'try.peak.3': 'Queues khaali ho gayi. Baaki shehar ab bhi 5 copies se poochhte hain.',
+  'try.peak.prediction':
+    'Ab jis server par load badhega, woh kam copies se poochega. Aisa kahan hoga?',
+  'try.peak.prediction.1': 'Mumbai aur Delhi, dono mein',
+  'try.peak.prediction.2': 'Mumbai mein, Delhi mein nahi',
+  'try.peak.prediction.3': 'Kahin nahi',
   'try.peak.rule': 'Sirf busy Mumbai ne copies ghatayi.',
   'end.peak': 'Keemat: {unanswered|named}. Stale reads ho sakte hain; is run mein {stale} hue.',
   'say.one-way': 'Delhi tak messages aate hain, par wahan se bahar nahi jaate.',

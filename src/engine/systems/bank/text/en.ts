@@ -17,6 +17,8 @@ export const text = {
   cap: 'A second site cannot tell a crash from a partition. If it takes over alone, two primaries may both take payments (AP). If it needs a majority, the cut-off site stops (CP).',
   'chapter.crash': 'Mumbai crashes',
   'chapter.cut': 'Mumbai cut off',
+  'chapter.cut.setting':
+    'Mumbai copies later again. This time only its cables fail. Hyderabad hears the same silence as after a crash.',
   'chapter.cut.question': 'Mumbai is cut off, but running. Which site takes payments?',
 
   'say.crash': 'Mumbai crashes. Its own customers stay shut out.',
@@ -35,18 +37,30 @@ export const text = {
   'try.sync.next': 'Copy first',
   'try.sync.1': 'Asha’s ₹500 is confirmed only once both sites have it.',
   'try.sync.3': 'Hyderabad has every payment, and goes on alone.',
+  'try.sync.prediction':
+    'Now Mumbai copies first, and then confirms. It crashes. How many confirmed payments does Hyderabad lack?',
   'try.sync.rule': 'What is copied first survives the crash.',
   'end.sync': 'The price: {median} a payment. Until the takeover, nobody is served.',
   'try.split-brain.next': 'Cut Mumbai off',
   'try.split-brain.2': 'Hyderabad takes over. Two primaries: a split brain.',
   'try.split-brain.3': 'Asha and Ravi each pay ₹500. Each site misses the other’s.',
   'say.repair': 'The cables are repaired. Mumbai takes Hyderabad’s log, and drops its own.',
+  'try.split-brain.prediction':
+    'In the partition Asha pays ₹500 in Mumbai, and Ravi ₹500 in Hyderabad, out of ₹600. Who is told Paid?',
+  'try.split-brain.prediction.1': 'Nobody',
+  'try.split-brain.prediction.2': 'Only one of them',
+  'try.split-brain.prediction.3': 'Both',
   'try.split-brain.rule': 'Split brain: ₹500 + ₹500 is spent from ₹600.',
   'end.split-brain': 'The newer primary wins, so {lost} of Mumbai’s payments are lost.',
   'try.majority': 'Two of three',
   'try.majority.next': 'Let a third site vote',
   'try.majority.2': 'Hyderabad and Bengaluru, a majority, elect a primary.',
   'try.majority.3': 'Mumbai, alone, refuses Asha. Only Ravi pays.',
+  'try.majority.prediction':
+    'Bengaluru joins, and a primary needs two votes of three. The same partition and payments: who is told Paid?',
+  'try.majority.prediction.1': 'Nobody',
+  'try.majority.prediction.2': 'Only one of them',
+  'try.majority.prediction.3': 'Both',
   'try.majority.rule': 'Only one side can have a majority.',
   'end.majority': 'The price: Mumbai stays closed, {rto-mumbai} so far.',
 

@@ -17,6 +17,8 @@ export const text = {
   cap: 'Doosri site ko crash aur partition ek jaise dikhte hain. Woh akele kaam sambhale, toh do primary ban sakte hain (AP). Majority zaroori ho, toh kati site ruk jaati hai (CP).',
   'chapter.crash': 'Mumbai crash hua',
   'chapter.cut': 'Mumbai kat gaya',
+  'chapter.cut.setting':
+    'Mumbai phir baad mein copy bhejta hai. Is baar sirf uski cables katengi. Hyderabad ko yeh crash jaisa hi lagega.',
   'chapter.cut.question':
     'Mumbai chalu hai, par uska network kata hai. Ab payment kaun si site le?',
 
@@ -36,18 +38,30 @@ export const text = {
   'try.sync.next': 'Pehle copy kijiye',
   'try.sync.1': 'Asha ka ₹500 ka payment dono sites ne likha, tab confirm hua.',
   'try.sync.3': 'Hyderabad ke paas har payment hai. Ab woh akela chalta hai.',
+  'try.sync.prediction':
+    'Ab Mumbai pehle copy karta hai, phir confirm. Woh crash ho, toh Hyderabad mein kitne confirmed payments kam honge?',
   'try.sync.rule': 'Jo pehle copy hua, woh crash mein bachta hai.',
   'end.sync': 'Keemat: payment mein {median} lage. Takeover tak bank band raha.',
   'try.split-brain.next': 'Network kaatiye',
   'try.split-brain.2': 'Hyderabad bhi primary bana. Yahi split brain hai.',
   'try.split-brain.3': 'Asha aur Ravi ₹500-₹500 dete hain. Har site ko ek hi payment dikhta hai.',
   'say.repair': 'Network jud gaya. Mumbai apna hisaab chhodkar Hyderabad ka le leta hai.',
+  'try.split-brain.prediction':
+    'Khaate mein ₹600 hain. Network katne par Asha Mumbai mein ₹500 deti hai, Ravi Hyderabad mein ₹500. Kiska payment hoga?',
+  'try.split-brain.prediction.1': 'Kisi ka nahi',
+  'try.split-brain.prediction.2': 'Sirf ek ka',
+  'try.split-brain.prediction.3': 'Dono ka',
   'try.split-brain.rule': 'Split brain mein ₹600 se ₹500 + ₹500 kharch ho gaye.',
   'end.split-brain': 'Naye primary ka hisaab chala, toh Mumbai ke {lost} payments kho gaye.',
   'try.majority': 'Teen mein se do',
   'try.majority.next': 'Teesri site jodiye',
   'try.majority.2': 'Hyderabad aur Bengaluru naya primary chunte hain.',
   'try.majority.3': 'Akele Mumbai ne Asha ko mana kiya. Ravi ka payment hua.',
+  'try.majority.prediction':
+    'Ab Bengaluru bhi hai, aur primary ko teen mein se do vote chahiye. Mumbai ka network phir katega. Kiska payment hoga?',
+  'try.majority.prediction.1': 'Kisi ka nahi',
+  'try.majority.prediction.2': 'Sirf ek ka',
+  'try.majority.prediction.3': 'Dono ka',
   'try.majority.rule': 'Majority ek hi taraf ho sakti hai.',
   'end.majority': 'Keemat: Mumbai mein payments {rto-mumbai} se band hain.',
 

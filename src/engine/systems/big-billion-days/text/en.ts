@@ -7,7 +7,7 @@ export const text = {
   question: '100 buyers a second, a server for 40. What gives way?',
   setting:
     'A sale offers 2,500 items. Three cities keep a copy of the stock. One of them, the leader, approves every order, and manages 40 a second. No cable is cut.',
-  answer: 'In a rush, let people wait outside. Retry only with the same ID.',
+  answer: 'Either the server or the stock count, unless people wait outside.',
   prediction: 'Every buyer is let in, and the leader approves each order. What happens?',
   'prediction.1': 'More is sold than is in stock',
   'prediction.2': 'Some are refused or time out',
@@ -15,7 +15,9 @@ export const text = {
   cap: 'Overload is not a partition, so CAP forces no choice in the rush. Selling alone gives up consistency for speed, and a waiting room keeps it by making people wait.',
   'chapter.rush': 'The rush',
   'chapter.retry': 'Paying again',
-  'chapter.retry.question': 'In the rush a payment times out. Is it safe to pay again?',
+  'chapter.retry.setting':
+    'Buyers who get no answer tap Pay again. Their first payment may still be in the queue.',
+  'chapter.retry.question': 'A payment times out in the rush. Is it safe to pay again?',
   'try.hands-off': 'Let all in',
   'try.hands-off.gloss': 'one leader',
   'try.hands-off.next': 'Open the sale',

@@ -14,9 +14,11 @@ export const text = {
   'prediction.1': 'Dono ka',
   'prediction.2': 'Sirf ek ka',
   'prediction.3': 'Kisi ka nahi',
-  cap: 'Cassandra mein CP ya AP har request ke liye chuna jaata hai. Partition mein majority na mile, toh SERIAL mana kar deta hai. LOCAL_QUORUM ek hi shehar se jawab deta hai.',
+  cap: 'Poora Cassandra na CP hai, na AP: har request khud chunti hai. Yahan koi cable nahi kati, phir bhi consistency ke liye zyada rukna pada (PACELC).',
   'chapter.race': 'Network theek',
   'chapter.cut': 'Network kata',
+  'chapter.cut.setting':
+    'Kabir sirf Delhi ke teen replicas tak pahunchega, aur Meera baaki chhe tak.',
   'chapter.cut.question': 'Ab Delhi ka network kata hai. Kiska payment hoga?',
   'say.both-pay': 'Ek hi pal mein Meera ₹400 deti hai aur Kabir ₹300.',
   'say.overwritten': 'Dono payments confirm hue, par wallet se ek hi kata.',
@@ -36,6 +38,8 @@ export const text = {
   'try.cut-serial.next': 'Ek-ek karke chalaiye',
   'try.serial.1': 'SERIAL mein payments ek-ek karke chalte hain. Baari 5 replicas dete hain.',
   'try.serial.3': 'Ek payment pehle hua. Doosre ke liye paise kam pade.',
+  'try.serial.prediction':
+    'SERIAL mein 9 mein se 5 replicas pehle baari tay karte hain. ₹600 mein se phir ₹400 aur ₹300: kiska payment hoga?',
   'try.serial.rule': 'Baari se doosre ko naya balance dikha.',
   'try.serial.gloss': 'baari se, 5 ki haan',
   'end.serial': 'Keemat: {longest-wait} tak rukna pada.',
@@ -43,6 +47,8 @@ export const text = {
   'try.local-serial.next': 'Baari shehar tak rakhiye',
   'try.local-serial.1': 'LOCAL_SERIAL mein shehar ke 2 replicas hi baari tay karte hain.',
   'try.local-serial.3': 'Dono ko apne shehar mein pehli baari mili. Dono payments ho gaye.',
+  'try.local-serial.prediction':
+    'LOCAL_SERIAL mein baari apne hi sheher ke replicas tay karte hain. Ab kiska payment hoga?',
   'try.local-serial.rule': 'Do shehron mein do alag baariyan lagi.',
   'try.local-serial.gloss': 'baari sirf shehar mein',
   'try.cut-all': 'ALL',

@@ -7,7 +7,7 @@ export const text = {
   question: 'Is your rider really where the dot is?',
   setting:
     'Imran brings Asha’s dinner. Every 5 s he writes his position to a server in Mumbai’s BKC district. Her map reads a replica (a copy) in Andheri.',
-  answer: 'The dot is where he was. Show its age.',
+  answer: 'Not always. In a partition the dot is where he was, or there is no dot.',
   prediction: 'Andheri is cut off, but it goes on answering. Where does Asha’s map show Imran?',
   'prediction.1': 'Where he was',
   'prediction.2': 'Where he is now',
@@ -15,6 +15,8 @@ export const text = {
   cap: 'Showing an old position during a partition is the AP choice, and showing none is the CP choice. An old dot does little harm, so availability comes first here.',
   'chapter.cut': 'Andheri cut off',
   'chapter.clock': 'A wrong clock',
+  'chapter.clock.setting':
+    'During the partition Imran writes first to BKC, then to Andheri. BKC’s clock is a minute fast.',
   'chapter.clock.question': 'Two servers hold two positions. Which is newer?',
   'say.cut': 'A partition: Imran’s positions cannot reach Andheri.',
   'say.skew': 'Andheri is cut off. BKC’s clock is a minute fast.',
@@ -30,6 +32,8 @@ export const text = {
   'try.refuse.next': 'Ask a majority first',
   'try.refuse.2': 'A read needs 2 of 3 servers. Andheri alone refuses.',
   'try.refuse.3': 'Imran rides on, and Asha’s map stays empty.',
+  'try.refuse.prediction':
+    'Andheri is cut off again. Now every read asks a majority first. Where does Asha’s map show Imran?',
   'try.refuse.rule': 'Without a majority, there is no dot at all.',
   'end.refuse': 'The price, for Asha’s looks at the map: {refused|named}.',
   'try.clock': 'Trust the clocks',

@@ -7,7 +7,7 @@ export const text = {
   question: 'Kya rider sach mein wahin hai jahan dot hai?',
   setting:
     'Imran Asha ka khana la raha hai. BKC se uski doori har 5 s mein wahan ke server par jaati hai. Asha ka map Andheri ki copy (replica) se dot banata hai.',
-  answer: 'Dot batata hai ki rider kahan tha. Saath mein dikhaiye ki woh kitna purana hai.',
+  answer: 'Hamesha nahi. Network katne par ya toh purana dot dikhega, ya koi dot nahi.',
   prediction:
     'Andheri ka network kat gaya, par woh jawab deta rehta hai. Asha ka map Imran ko kahan dikhayega?',
   'prediction.1': 'Jahan woh pehle tha',
@@ -16,6 +16,8 @@ export const text = {
   cap: 'Partition mein purani position dikhana AP hai, aur kuch na dikhana CP. Purane dot se nuksaan kam hota hai, isliye yahan availability pehle aati hai.',
   'chapter.cut': 'Network kata',
   'chapter.clock': 'Galat ghadi',
+  'chapter.clock.setting':
+    'Partition mein Imran pehle BKC par likhta hai, phir Andheri par. BKC ki ghadi ek minute aage hai.',
   'chapter.clock.question': 'Do servers ke paas alag-alag position hai. Nayi kaun si hai?',
   'say.cut': 'Network kat gaya. Imran ki position Andheri tak nahi pahunchti.',
   'say.skew': 'Andheri ka network kata hai. BKC ki ghadi ek minute aage hai.',
@@ -31,6 +33,8 @@ export const text = {
   'try.refuse.next': 'Majority se poochhiye',
   'try.refuse.2': 'Read ko 3 mein se 2 servers chahiye. Andheri akela hai, toh mana karta hai.',
   'try.refuse.3': 'Imran aage badh raha hai, par Asha ka map khaali hai.',
+  'try.refuse.prediction':
+    'Andheri ka network phir katega. Ab har read pehle majority se poochta hai. Asha ka map Imran ko kahan dikhayega?',
   'try.refuse.rule': 'Majority na mile, toh dot dikhta hi nahi.',
   'end.refuse': 'Keemat: Asha ki requests mein se {refused|named}.',
   'try.clock': 'Ghadi par bharosa',

@@ -16,6 +16,8 @@ export const text = {
   cap: 'One app can make both choices. During a partition it can show a balance from the copy (AP), and still refuse a payment that it cannot check (CP).',
   'chapter.reads': 'Reading',
   'chapter.payments': 'Paying',
+  'chapter.payments.setting':
+    'So far Asha only looked at the balance. Now she and Ravi both pay from it.',
   'chapter.payments.question': 'The same cut. May the edge approve a payment?',
   'say.cut': 'Her edge is cut off. Ravi pays ₹400, leaving ₹200.',
   'say.stale': 'Asha still sees ₹600: a stale (outdated) read.',

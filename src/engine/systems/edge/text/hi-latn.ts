@@ -17,6 +17,8 @@ export const text = {
   cap: 'Ek hi app dono raaste chun sakta hai. Partition mein woh balance copy se dikha sakta hai (AP), aur jo payment jaanch na sake, usko mana kar sakta hai (CP).',
   'chapter.reads': 'Balance dekhna',
   'chapter.payments': 'Payment',
+  'chapter.payments.setting':
+    'Ab tak Asha sirf balance dekh rahi thi. Ab woh aur Ravi, dono payment karenge.',
   'chapter.payments.question': 'Network phir kata hai. Kya edge payment approve kar sakta hai?',
   'say.cut': 'Asha ke edge ki cable kat gayi. Ravi ne ₹400 diye, toh ₹200 bache.',
   'say.stale': 'Asha ko ab bhi ₹600 dikhte hain. Yeh stale (purana) read hai.',

@@ -7,15 +7,17 @@ export const text = {
   question: '60 phones, 150 buyers, one city cut off. Keep selling there?',
   setting:
     'Three cities each keep a copy of the stock. Half the buyers pay cash on delivery. The rest pay online, which a city cannot do alone.',
-  answer: 'Merge what can be merged. Stop selling what is scarce.',
+  answer: 'No. Sell what is scarce on one side only, or you will sell it twice.',
   prediction:
     'Hyderabad is cut off and keeps selling. How many orders does the shop accept in all?',
   'prediction.1': 'Fewer than 60',
   'prediction.2': 'Exactly 60',
   'prediction.3': 'More than 60',
-  cap: 'A shop is neither CP nor AP as a whole. During a partition its carts can stay available and merge later (AP), while its scarce stock is sold on one side only (CP).',
+  cap: 'Selling on both sides of a partition is AP, and oversells. Selling only with a majority is CP, and turns buyers away. For a cart, the same shop may choose otherwise.',
   'chapter.stock': 'The stock',
   'chapter.cart': 'The cart',
+  'chapter.cart.setting':
+    'Asha in Chennai and Ravi in Hyderabad share a cart with a toaster in it. Both will edit it during the partition.',
   'chapter.cart.question': 'Two people share a cart across the cut. Whose edit counts?',
   'say.both-sell': 'Hyderabad takes cash orders. Paying online needs the network, and fails.',
   'try.ap': 'Keep selling',
@@ -31,6 +33,8 @@ export const text = {
   'try.cp.1': 'The same cut. Now a sale needs two of the three cities.',
   'try.cp.2': 'Hyderabad serves nobody. The other two sell on.',
   'try.cp.3': 'Repaired. Hyderabad learns that the phones are gone.',
+  'try.cp.prediction':
+    'Now cut-off Hyderabad stops selling (CP), and the other two go on. How many orders in all?',
   'try.cp.rule': 'Selling from one count oversells nothing.',
   'end.cp': 'The price: nobody in Hyderabad could buy: {refused-in-hyderabad|named}.',
   'say.lamp': 'Hyderabad is cut off. In Chennai, Asha adds a lamp.',

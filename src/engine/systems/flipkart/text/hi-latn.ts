@@ -7,15 +7,17 @@ export const text = {
   question: 'Sale mein ek shehar ka network kat gaya. Kya wahan phones bechte rahein?',
   setting:
     '60 phones hain aur 150 customers. Teenon shehron ke paas stock ki copy hai. Aadhe customers cash dete hain. Baaki online dete hain, jiske liye network chahiye.',
-  answer: 'Jo data merge ho sake, usko chalne dijiye. Jo maal kam hai, uski bikri rokiye.',
+  answer: 'Nahi. Limited maal ek hi side par bechiye, warna woh do baar bik jayega.',
   prediction:
     'Hyderabad ka network kat gaya, par woh bechta rehta hai. Dukaan kul kitne orders legi?',
   'prediction.1': '60 se kam',
   'prediction.2': 'Theek 60',
   'prediction.3': '60 se zyada',
-  cap: 'Poori dukaan na CP hoti hai, na AP. Partition mein cart chalta reh sakta hai aur baad mein merge hota hai (AP), jabki gina-chuna stock ek hi taraf bikta hai (CP).',
+  cap: 'Partition mein dono taraf bechna AP hai: stock se zyada bik jaata hai. Sirf majority ke saath bechna CP hai: kuch customers laut jaate hain. Cart ke liye faisla alag ho sakta hai.',
   'chapter.stock': 'Stock',
   'chapter.cart': 'Cart',
+  'chapter.cart.setting':
+    'Asha (Chennai) aur Ravi (Hyderabad) ke cart mein ek toaster hai. Network katne par dono cart badlenge.',
   'chapter.cart.question':
     'Do logon ka cart ek hai, aur beech ki line kat gayi. Kiska badlav rahega?',
   'say.both-sell':
@@ -34,6 +36,8 @@ export const text = {
   'try.cp.1': 'Network phir kata hai. Ab har bikri ko teen mein se do shehar chahiye.',
   'try.cp.2': 'Hyderabad mein bikri band hai. Baaki do shehar bechte rehte hain.',
   'try.cp.3': 'Line judi. Hyderabad ko pata chala ki phones khatam ho gaye.',
+  'try.cp.prediction':
+    'Ab kata hua Hyderabad bechna rok deta hai (CP), baaki do bechte hain. Kul kitne orders honge?',
   'try.cp.rule': 'Ginti ek hi ho, toh stock se zyada nahi bikta.',
   'end.cp': 'Keemat: Hyderabad mein koi nahi khareed saka: {refused-in-hyderabad|named}.',
   'say.lamp': 'Hyderabad ka network kata hai. Chennai mein Asha lamp jodti hai.',

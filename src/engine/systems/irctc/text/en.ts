@@ -16,6 +16,7 @@ export const text = {
   cap: 'A berth must be sold once, so during a partition a cut-off city gets no answer (CP), unless it owns a share of the berths. Saying yes alone (AP) oversells.',
   'chapter.rush': 'The rush',
   'chapter.cut': 'Mumbai cut off',
+  'chapter.cut.setting': 'The same people want the same berths, but Mumbai cannot reach Delhi.',
   'chapter.cut.question': 'The same rush, with Mumbai cut off. Can Mumbai still book?',
 
   'try.later': 'Say yes',

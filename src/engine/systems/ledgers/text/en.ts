@@ -8,7 +8,7 @@ export const text = {
   setting:
     'Kabir in Delhi and Divya in Bengaluru share ₹500. He pays ₹400, she ₹300. Seven replicas (servers) record payments in a chain of blocks (batches).',
   answer:
-    'A longest chain can undo “Paid”. Enough votes make it final: over two thirds if servers lie.',
+    'A longest chain can undo “Paid”. Votes make it final, but a side with too few cannot pay.',
   prediction:
     'Both pay while Delhi is cut off. What has become of the two payments after the repair?',
   'prediction.1': 'Both are confirmed for good',
@@ -17,6 +17,8 @@ export const text = {
   cap: 'A longest chain keeps answering on both sides of a partition, and gives up consistency (AP). A ledger that votes stops wherever it lacks the votes (CP).',
   'chapter.cut': 'Delhi cut off',
   'chapter.liar': 'A server lies',
+  'chapter.liar.setting':
+    'Delhi and Bengaluru have three servers each, and hear only Mumbai’s. It tells each side something different.',
   'chapter.liar.question': 'Mumbai’s server lies. Is a majority still enough?',
   'say.both-pay': 'From their ₹500, Kabir sends ₹400 and Divya ₹300.',
   'say.discarded': 'Repaired. The shorter chain goes, with its payment.',

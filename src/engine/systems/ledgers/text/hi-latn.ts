@@ -8,7 +8,7 @@ export const text = {
   setting:
     'Delhi ke Kabir aur Bengaluru ki Divya ke saajhe ₹500 hain. Kabir ₹400 deta hai, Divya ₹300. Saat replicas (servers) payments ko blocks (batches) ki chain mein likhte hain.',
   answer:
-    'Longest chain “Paid” palat sakti hai. Kaafi vote usko pakka karte hain: server jhootha ho, toh do-tihai se zyada.',
+    'Longest chain mein hua payment palat sakta hai. Voting se woh pakka hota hai, par kam votes wali side ruk jaati hai.',
   prediction:
     'Delhi ka network kata hai, tabhi dono pay karte hain. Network judne ke baad dono payments ka kya hoga?',
   'prediction.1': 'Dono hamesha ke liye pakke honge',
@@ -17,6 +17,8 @@ export const text = {
   cap: 'Longest chain partition ke dono taraf jawab deti rehti hai, aur consistency chhodti hai (AP). Vote wala ledger wahan ruk jaata hai jahan vote kam padte hain (CP).',
   'chapter.cut': 'Delhi kat gayi',
   'chapter.liar': 'Jhootha server',
+  'chapter.liar.setting':
+    'Delhi aur Bengaluru ke teen-teen servers sirf Mumbai ki sunte hain. Woh dono ko alag baat batata hai.',
   'chapter.liar.question': 'Mumbai ka server jhootha hai. Kya majority kaafi hai?',
   'say.both-pay': '₹500 mein se Kabir ne ₹400 bheje, Divya ne ₹300.',
   'say.discarded': 'Network juda. Chhoti chain apne payment ke saath radd ho gayi.',

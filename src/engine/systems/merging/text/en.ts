@@ -16,6 +16,8 @@ export const text = {
   cap: 'Data that merges stays available during a partition (AP), and its copies agree afterwards. That is convergence. It is not CAP’s consistency, because reads were stale meanwhile.',
   'chapter.likes': 'Likes',
   'chapter.seats': 'Seats',
+  'chapter.seats.setting':
+    'The same cities sell one train’s 90 seats. Mumbai and Delhi have crowds, and Bengaluru has no buyers.',
   'chapter.seats.question': 'Adding up works for likes. Does it for 90 seats?',
   'try.later-wins': 'Last write wins',
   'try.later-wins.next': 'Cut the cables',

@@ -17,6 +17,8 @@ export const text = {
   cap: 'Merge hone wala data partition mein bhi jawab deta hai (AP), aur baad mein copies mil jaati hain. Yeh convergence hai, CAP ki consistency nahi, kyunki beech mein reads purane milte hain.',
   'chapter.likes': 'Likes',
   'chapter.seats': 'Seats',
+  'chapter.seats.setting':
+    'Wahi sheher ek train ki 90 seats bechte hain. Mumbai aur Delhi mein bheed hai, Bengaluru mein koi nahi.',
   'chapter.seats.question': 'Likes toh jud gaye. Kya 90 seats bhi aise bikengi?',
   'try.later-wins': 'Last write wins',
   'try.later-wins.next': 'Cables kaatiye',

@@ -7,8 +7,7 @@ export const text = {
   question: 'You pay for lunch, and see no error. Does anybody cook?',
   setting:
     'Meera orders a ₹200 lunch. The app calls four services in turn: Orders, Payment, Kitchen and Points. Sixty other people order too.',
-  answer:
-    'Only if the app retries until the kitchen confirms. A key stops a double charge, and the source mends an old list.',
+  answer: 'Only if the app keeps sending the order until the kitchen confirms.',
   prediction:
     'The app sends each order once, and the kitchen is cut off for a while. When does Meera’s lunch come?',
   'prediction.1': 'It never comes',
@@ -17,8 +16,11 @@ export const text = {
   cap: 'CAP is about copies of one piece of data. Each service here can be consistent by itself, and a partition between two services can still leave an order half done.',
   'chapter.kitchen': 'A lost order',
   'chapter.list': 'An old list',
+  'chapter.list.setting': 'Orders are written to one database. The list is read from a copy of it.',
   'chapter.list.question': 'Meera orders, and opens “My orders”. Is her order there?',
   'chapter.cold-start': 'A cold start',
+  'chapter.cold-start.setting':
+    'Waking takes longer than the app will wait, so the app calls again.',
   'chapter.cold-start.question': 'Payment sleeps until it is called. What if it wakes late?',
 
   'say.ordered': 'Meera orders and pays. In 5 s her order goes to the kitchen.',

@@ -7,8 +7,7 @@ export const text = {
   question: 'Lunch ke paise kat gaye, aur koi error nahi aaya. Kya khana ban raha hai?',
   setting:
     'Meera ₹200 ka lunch order karti hai. App baari-baari chaar services ko call karta hai: Orders, Payment, Kitchen aur Points. Tabhi 60 aur users bhi order karte hain.',
-  answer:
-    'Haan, agar app Kitchen ka jawab milne tak retry kare. Key se paise do baar nahi katte. List purani ho, toh Orders se poochhiye.',
+  answer: 'Tabhi, jab app kitchen ke confirm karne tak order bhejta rahe.',
   prediction:
     'App har order ek hi baar bhejta hai. Kitchen ka network kuch der katega. Meera ka lunch kab aayega?',
   'prediction.1': 'Kabhi nahi aayega',
@@ -17,8 +16,11 @@ export const text = {
   cap: 'CAP ek hi data ki copies ki baat karta hai. Yahan har service apne andar consistent ho, tab bhi do services ke beech ka partition order adhoora chhod sakta hai.',
   'chapter.kitchen': 'Khoya order',
   'chapter.list': 'Purani list',
+  'chapter.list.setting':
+    'Orders ek database mein likhe jaate hain. List uski copy se padhi jaati hai.',
   'chapter.list.question': 'Meera ne order karke “Mere orders” khola. Kya order wahan hai?',
   'chapter.cold-start': 'Cold start',
+  'chapter.cold-start.setting': 'Service ke jaagne tak app nahi rukta, aur dobara call karta hai.',
   'chapter.cold-start.question':
     'Call aane tak Payment service soyi rehti hai. Der se jaagi, toh kya hoga?',
 

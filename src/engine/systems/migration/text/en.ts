@@ -7,7 +7,7 @@ export const text = {
   question: 'A database moves while people pay. Do all payments arrive?',
   setting:
     'The old database is in Mumbai. The new one spans three cities, and the link to it will fail for 10 s. The primary takes payments. Boards show Asha’s wallet.',
-  answer: 'Ship the log, move reads before writes, and keep a way back.',
+  answer: 'Yes, if you stop the payments or ship the log. Writing to both can miss some.',
   prediction:
     'The app writes each payment to both databases. The link fails, then returns. What happens?',
   'prediction.1': 'The new one catches up',
@@ -16,6 +16,8 @@ export const text = {
   cap: 'In a cut, either the copies differ (AP), or one side refuses (CP). Log shipping is CP too: the new database refuses, but has no customers yet, so nobody notices.',
   'chapter.data': 'The data',
   'chapter.phases': 'The traffic',
+  'chapter.phases.setting':
+    'Next the customers must move. The new machines have a fault that nobody knows of yet.',
   'chapter.phases.question': 'The new machines are untried. Move at once, or in phases?',
 
   'try.dual-writes': 'Dual writes',

@@ -8,7 +8,8 @@ export const text = {
   question: 'Payments ke beech database shift hoga. Kya saare payments pahunchenge?',
   setting:
     'Purana database Mumbai mein hai. Naya teen shehron mein hai, aur uska link 10 s katega. Jo server payment le, woh primary hai. Boards par Asha ka wallet hai.',
-  answer: 'Log entries bhejiye. Pehle reads shift kijiye, phir payments. Wapsi ka raasta rakhiye.',
+  answer:
+    'Haan, agar payments rok dein ya log shipping karein. Dono jagah likhne mein kuch chhoot sakte hain.',
   prediction:
     'App har payment dono databases mein likhta hai. Link katkar phir jud jaata hai. Kya hoga?',
   'prediction.1': 'Naya database sab paa lega',
@@ -17,6 +18,8 @@ export const text = {
   cap: 'Link kate, toh ya toh copies alag hoti hain (AP), ya ek side mana karti hai (CP). Log entries bhejna bhi CP hai: naya database mana karta hai, par abhi uska koi customer nahi hai.',
   'chapter.data': 'Data',
   'chapter.phases': 'Traffic',
+  'chapter.phases.setting':
+    'Ab customers ko le jaana hai. Nayi machines mein ek kharabi hai, jiska kisi ko pata nahi.',
   'chapter.phases.question':
     'Nayi machines parkhi nahi gayi. Traffic ek saath bhejein, ya baari-baari?',
 

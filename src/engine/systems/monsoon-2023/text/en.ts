@@ -19,6 +19,8 @@ export const text = {
     'Five sites keep an order’s status: placed, cooked, delivered. Ravi, the rider, is in Andheri. Asha, the cook, is in Nariman Point.',
   'chapter.order': 'One order',
   'chapter.night': 'All night',
+  'chapter.night.setting':
+    'The same three strategies, now for many orders and a whole night of rain.',
   'chapter.night.question': 'Andheri is cut off for hours. What becomes of all the orders?',
   'say.cooked': 'Later, on the other side, Asha marks it “cooked”.',
   'try.refuse': 'Refuse',
@@ -33,6 +35,8 @@ export const text = {
   'try.last-write.next': 'Let it work alone',
   'try.last-write.1': 'Andheri is cut off, but it confirms Ravi’s “delivered”.',
   'try.last-write.3': 'The cables are repaired. “Cooked” was written last, so it wins.',
+  'try.last-write.prediction':
+    'Now Andheri works alone, with last write wins. Ravi marks “delivered”, then Asha “cooked”. Which status remains?',
   'try.last-write.rule': 'The later write erases the earlier one.',
   'end.last-write': 'The price: Ravi’s confirmed “delivered” is lost.',
   'try.merge': 'Merge',
@@ -40,6 +44,8 @@ export const text = {
   'try.merge.next': 'Merge the updates',
   'try.merge.1': 'Again Andheri confirms “delivered”. Now a status can only advance.',
   'try.merge.3': 'The cables are repaired. “Delivered” is further on, so it stays.',
+  'try.merge.prediction':
+    'The same two updates, but now they merge: a status never moves back. Which status remains?',
   'try.merge.rule': 'With a merge, both sides can work.',
   'end.merge': 'The price: a wrong status cannot be taken back.',
   answer: 'Let it work alone only if its updates can merge.',
@@ -48,7 +54,7 @@ export const text = {
   'prediction.1': 'Placed',
   'prediction.2': 'Cooked',
   'prediction.3': 'Delivered',
-  cap: 'The choice can change in the middle of a partition. Refusing keeps consistency (CP). Working alone brings answers back (AP), but they may be old, even with a merge.',
+  cap: 'Refusing keeps consistency (CP). Working alone keeps availability (AP). A merge then loses no update, but until the repair the two sides show different statuses.',
   'try.hands-off': 'Refuse',
   'try.hands-off.gloss': 'CP',
   'try.hands-off.next': 'Watch all night',

@@ -19,6 +19,8 @@ export const text = {
     'Paanch sites order ka status rakhti hain: naya, taiyaar, ya pahuncha. Rider Ravi Andheri mein hai, aur Asha ka kitchen Nariman Point mein.',
   'chapter.order': 'Ek order',
   'chapter.night': 'Poori raat',
+  'chapter.night.setting':
+    'Wahi teen tareeke, par ab orders bahut hain aur baarish raat bhar hoti hai.',
   'chapter.night.question': 'Andheri ka network ghanton kata rahe, toh saare orders ka kya hoga?',
   'say.cooked': 'Baad mein doosri taraf Asha ne “taiyaar” likha.',
   'try.refuse': 'Mana karna',
@@ -33,6 +35,8 @@ export const text = {
   'try.last-write.next': 'Akele chalne dijiye',
   'try.last-write.1': 'Andheri ka network kata hai, phir bhi Ravi ka “pahuncha” confirm hua.',
   'try.last-write.3': 'Cables jud gayi. “Taiyaar” baad mein likha tha, toh wahi bacha.',
+  'try.last-write.prediction':
+    'Ab Andheri akele chalta hai, last write wins ke saath. Ravi “pahuncha” likhta hai, phir Asha “taiyaar”. Kya bachega?',
   'try.last-write.rule': 'Baad wala update pehle wale ko mita deta hai.',
   'end.last-write': 'Keemat: Ravi ka confirm hua update kho gaya.',
   'try.merge': 'Merge',
@@ -40,6 +44,8 @@ export const text = {
   'try.merge.next': 'Updates merge kijiye',
   'try.merge.1': '“Pahuncha” phir confirm hua. Ab niyam hai ki status sirf aage badhega.',
   'try.merge.3': 'Cables jud gayi. “Pahuncha” aage ka status hai, toh wahi bacha.',
+  'try.merge.prediction':
+    'Wahi do updates, par ab woh merge hote hain: status kabhi peeche nahi jaata. Kya bachega?',
   'try.merge.rule': 'Merge ho sake, toh dono sides chal sakti hain.',
   'end.merge': 'Keemat: galat status wapas nahi ho sakta.',
   answer: 'Site ko akele tabhi chalne dijiye jab uske updates merge ho sakein.',
@@ -48,7 +54,7 @@ export const text = {
   'prediction.1': 'Naya',
   'prediction.2': 'Taiyaar',
   'prediction.3': 'Pahuncha',
-  cap: 'Partition ke dauran bhi CP se AP par ja sakte hain. Mana karne se consistency bachti hai (CP). Akele chalne se jawab milta hai (AP), par purana ho sakta hai, merge ke saath bhi.',
+  cap: 'Mana karne se consistency bachti hai (CP), akele chalne se availability (AP). Merge se koi update nahi khota, par cable judne tak dono sides alag status dikhati hain.',
   'try.hands-off': 'Mana karna',
   'try.hands-off.gloss': 'CP',
   'try.hands-off.next': 'Poori raat dekhiye',

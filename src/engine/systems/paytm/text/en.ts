@@ -7,7 +7,7 @@ export const text = {
   question: 'Two people each spend ₹200 of ₹300. Who bears the loss?',
   setting:
     'Kabir in Delhi and Divya in Bengaluru share a wallet. Five cities each hold a replica: a copy of it. Then a partition cuts north from south.',
-  answer: 'Whoever says “paid” without asking: the wallet’s company, or the shop.',
+  answer: 'Whoever says “paid” without asking: here, the wallet’s company.',
   prediction:
     'During the cut, each pays ₹200 out of the ₹300. Later the copies are merged. What happens?',
   'prediction.1': 'One payment is refused',
@@ -16,6 +16,8 @@ export const text = {
   cap: 'Paying on both sides of a partition is the AP choice, and somebody bears the loss. Asking a majority is the CP choice, and the smaller side cannot pay.',
   'chapter.wallet': 'The wallet',
   'chapter.bank': 'Card or transfer',
+  'chapter.bank.setting':
+    'Now the money is in a bank. A card can be approved offline, while a transfer waits for the bank.',
   'chapter.bank.question': 'Kabir’s shop in Delhi cannot reach the bank. Approve, or wait?',
   'try.both': 'Merge payments',
   'try.both.next': 'Cut, and pay twice',

@@ -7,7 +7,7 @@ export const text = {
   question: '₹300 mein se ₹200 ek ne diye, ₹200 doosre ne. Nuksaan kiska?',
   setting:
     'Kabir (Delhi) aur Divya (Bengaluru) ek hi wallet chalate hain. Paanch shehron mein uski copy (replica) hai. Phir north aur south ka network kat jaata hai.',
-  answer: 'Jo bina poochhe “paid” kahe, usi ka: wallet mein company ka, card mein dukaan ka.',
+  answer: 'Jo bina pooche payment confirm kare: yahan wallet ki company.',
   prediction:
     'Wallet mein ₹300 hain. Network katne par dono ₹200 dete hain. Phir copies merge hongi, toh kya hoga?',
   'prediction.1': 'Ek payment mana ho jaayega',
@@ -16,6 +16,8 @@ export const text = {
   cap: 'Partition ke dono taraf payment lena AP hai, aur nuksaan kisi ko uthana padta hai. Majority se poochhna CP hai, aur chhoti side pay nahi kar paati.',
   'chapter.wallet': 'Wallet',
   'chapter.bank': 'Card ya transfer',
+  'chapter.bank.setting':
+    'Ab paisa bank mein hai. Card offline approve ho sakta hai, jabki transfer bank ka intezaar karta hai.',
   'chapter.bank.question':
     'Kabir Delhi ki dukaan par hai, aur bank nahi mil raha. Dukaan haan kahe, ya ruke?',
   'try.both': 'Payments jodna',

@@ -8,7 +8,8 @@ export const text = {
   question: 'Metro, town and village share a price. Who waits for it?',
   setting:
     'Each has a replica: its own copy of the price of onions. A request can ask two of the three (QUORUM) or just ONE. The village’s cable is short but slow.',
-  answer: 'Far from the majority, you wait or go without. Ask only ONE, and prices may be old.',
+  answer:
+    'With QUORUM, the village waits for its slow cable. With ONE nobody waits, but prices may be old.',
   prediction: 'Every request needs two of the three replicas. Who usually waits more than 200 ms?',
   'prediction.1': 'Only the village',
   'prediction.2': 'Both village and metro',
@@ -16,6 +17,8 @@ export const text = {
   cap: 'During a partition, QUORUM refuses on the smaller side, while ONE answers with what it has. With no partition, the choice is between waiting and fresh data (PACELC).',
   'chapter.dry': 'Dry season',
   'chapter.monsoon': 'Monsoon',
+  'chapter.monsoon.setting':
+    'Rain slows every cable. A flood will cut the village’s cable first, and then the town’s.',
   'chapter.monsoon.question': 'The monsoon cuts cables. Who gets no price?',
 
   'try.quorum': 'QUORUM for all',
@@ -30,6 +33,11 @@ export const text = {
   'try.one.next': 'Ask only one replica',
   'try.one.1': 'ONE: everybody asks only their own replica.',
   'try.one.2': 'A price that is out of date is a stale read.',
+  'try.one.prediction':
+    'Now everybody asks only their own replica: ONE. What are the answers like?',
+  'try.one.prediction.1': 'Still slow in the village',
+  'try.one.prediction.2': 'Quick, and always fresh',
+  'try.one.prediction.3': 'Quick, but sometimes old',
   'try.one.rule': 'Nobody waits, and anybody may be misled.',
   'end.one': 'The cost: {stale} stale reads, of an old price.',
   'try.by-tier': 'By place',
@@ -39,6 +47,10 @@ export const text = {
   'try.by-tier.1': 'The metro uses QUORUM, the village ONE. The town uses ONE only to read.',
   'try.monsoon-by-tier.1':
     'The metro uses QUORUM, the village ONE. The town uses ONE only to read.',
+  'try.by-tier.prediction':
+    'The metro goes back to QUORUM, and the village stays with ONE. Can the metro get an old price?',
+  'try.by-tier.prediction.1': 'Yes',
+  'try.by-tier.prediction.2': 'No',
   'try.by-tier.rule': 'A price set in the village reaches the metro late.',
   'end.by-tier': 'Despite QUORUM, the metro got an old price {metro-stale|time|times}.',
   'try.monsoon-quorum.next': 'Let it rain',

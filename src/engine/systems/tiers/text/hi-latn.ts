@@ -9,7 +9,7 @@ export const text = {
   setting:
     'Teenon ke paas pyaaz ke bhaav ki apni copy (replica) hai. Request teen mein se do (QUORUM) se poochhti hai, ya sirf ek (ONE) se. Gaon ki cable chhoti par dheemi hai.',
   answer:
-    'Jo majority se door hai, usko rukna padta hai ya jawab nahi milta. ONE se bhaav purana mil sakta hai.',
+    'QUORUM mein gaon apni slow cable ki wajah se rukta hai. ONE mein koi nahi rukta, par bhaav purana ho sakta hai.',
   prediction:
     'Har request ko teen mein se do replicas chahiye. Aam taur par 200 ms se zyada kaun rukega?',
   'prediction.1': 'Sirf gaon',
@@ -18,6 +18,8 @@ export const text = {
   cap: 'Partition mein kam replicas wala hissa QUORUM ki request mana karta hai. ONE apni copy se jawab deta hai. Partition na ho, toh tez jawab aur taaza data mein se chunna padta hai (PACELC).',
   'chapter.dry': 'Sookha mausam',
   'chapter.monsoon': 'Monsoon',
+  'chapter.monsoon.setting':
+    'Baarish mein har cable slow hai. Baadh pehle gaon ki cable kaategi, phir shehar ki.',
   'chapter.monsoon.question': 'Monsoon mein cables kat jaati hain. Bhaav kisko nahi milega?',
 
   'try.quorum': 'Sabko QUORUM',
@@ -32,6 +34,10 @@ export const text = {
   'try.one.next': 'Sirf ek replica se poochhiye',
   'try.one.1': 'ONE: sab sirf apne replica se poochhte hain.',
   'try.one.2': 'Jab kharidaar ko purana bhaav mile, toh usko stale read kehte hain.',
+  'try.one.prediction': 'Ab sab sirf apne replica se poochte hain: ONE. Jawab kaise milenge?',
+  'try.one.prediction.1': 'Gaon mein ab bhi slow',
+  'try.one.prediction.2': 'Tez, aur hamesha taaza',
+  'try.one.prediction.3': 'Tez, par kabhi purane',
   'try.one.rule': 'Koi nahi rukta, par bhaav purana ho sakta hai.',
   'end.one': 'Keemat: {stale} baar purana bhaav mila.',
   'try.by-tier': 'Alag-alag niyam',
@@ -40,6 +46,10 @@ export const text = {
   'try.monsoon-by-tier.next': 'Levels alag kijiye',
   'try.by-tier.1': 'Metro QUORUM par hai, gaon ONE par. Shehar ke sirf reads ONE par hain.',
   'try.monsoon-by-tier.1': 'Metro QUORUM par hai, gaon ONE par. Shehar ke sirf reads ONE par hain.',
+  'try.by-tier.prediction':
+    'Metro phir QUORUM par hai, aur gaon ONE par. Kya metro ko purana bhaav mil sakta hai?',
+  'try.by-tier.prediction.1': 'Haan',
+  'try.by-tier.prediction.2': 'Nahi',
   'try.by-tier.rule': 'Gaon mein badla bhaav der se pahunchta hai.',
   'end.by-tier': 'QUORUM par bhi metro ko {metro-stale} baar purana bhaav mila.',
   'try.monsoon-quorum.next': 'Baarish hone dijiye',

@@ -7,7 +7,7 @@ export const text = {
   question: 'मेट्रो, शहर और गाँव में एक ही भाव चलता है। इंतज़ार कौन करेगा?',
   setting:
     'तीनों के पास प्याज़ के भाव की अपनी कॉपी (replica) है। रिक्वेस्ट तीन में से दो (QUORUM) से पूछती है, या सिर्फ़ एक (ONE) से। गाँव की केबल छोटी पर धीमी है।',
-  answer: 'जो बहुमत से दूर है, उसे रुकना पड़ता है या जवाब नहीं मिलता। ONE से भाव पुराना मिल सकता है।',
+  answer: 'QUORUM में गाँव अपनी धीमी केबल की वजह से रुकता है। ONE में कोई नहीं रुकता, पर भाव पुराना हो सकता है।',
   prediction: 'हर रिक्वेस्ट को तीन में से दो replica चाहिए। आम तौर पर 200 ms से ज़्यादा कौन रुकेगा?',
   'prediction.1': 'सिर्फ़ गाँव',
   'prediction.2': 'गाँव और मेट्रो दोनों',
@@ -15,6 +15,7 @@ export const text = {
   cap: 'Partition में कम replica वाला हिस्सा QUORUM की रिक्वेस्ट मना करता है। ONE अपनी कॉपी से जवाब देता है। Partition न हो, तो तेज़ जवाब और ताज़ा डेटा में से चुनना पड़ता है (PACELC)।',
   'chapter.dry': 'सूखा मौसम',
   'chapter.monsoon': 'मानसून',
+  'chapter.monsoon.setting': 'बारिश में हर केबल धीमी है। बाढ़ पहले गाँव की केबल काटेगी, फिर शहर की।',
   'chapter.monsoon.question': 'मानसून में केबल कटती हैं। भाव किसे नहीं मिलेगा?',
 
   'try.quorum': 'सबको QUORUM',
@@ -29,6 +30,10 @@ export const text = {
   'try.one.next': 'सिर्फ़ एक replica से पूछिए',
   'try.one.1': 'ONE: सब सिर्फ़ अपने replica से पूछते हैं।',
   'try.one.2': 'जब ख़रीदार को पुराना भाव मिले, तो उसे stale read कहते हैं।',
+  'try.one.prediction': 'अब सब सिर्फ़ अपने replica से पूछते हैं: ONE। जवाब कैसे मिलेंगे?',
+  'try.one.prediction.1': 'गाँव में अब भी धीमे',
+  'try.one.prediction.2': 'तेज़, और हमेशा ताज़ा',
+  'try.one.prediction.3': 'तेज़, पर कभी पुराने',
   'try.one.rule': 'कोई नहीं रुकता, पर भाव पुराना हो सकता है।',
   'end.one': 'क़ीमत: {stale} बार पुराना भाव मिला।',
   'try.by-tier': 'अलग-अलग नियम',
@@ -37,6 +42,10 @@ export const text = {
   'try.monsoon-by-tier.next': 'Level अलग कीजिए',
   'try.by-tier.1': 'मेट्रो QUORUM पर है, गाँव ONE पर। शहर सिर्फ़ पढ़ने में ONE लेता है।',
   'try.monsoon-by-tier.1': 'मेट्रो QUORUM पर है, गाँव ONE पर। शहर सिर्फ़ पढ़ने में ONE लेता है।',
+  'try.by-tier.prediction':
+    'मेट्रो फिर QUORUM पर है, और गाँव ONE पर। क्या मेट्रो को पुराना भाव मिल सकता है?',
+  'try.by-tier.prediction.1': 'हाँ',
+  'try.by-tier.prediction.2': 'नहीं',
   'try.by-tier.rule': 'गाँव में बदला भाव मेट्रो तक देर से आता है।',
   'end.by-tier': 'QUORUM पर भी मेट्रो को {metro-stale} बार पुराना भाव मिला।',
   'try.monsoon-quorum.next': 'बारिश होने दीजिए',

@@ -15,15 +15,17 @@ export const text = {
   question: 'If a storm cuts Delhi off, would a faster network help?',
   setting:
     'Three cities keep nine copies of each wallet. Consistency first (CP): most copies must agree before an answer. Availability first (AP): each answers alone.',
-  answer: 'Speed does not mend a cut. Spare links make cuts rarer.',
+  answer: 'No. Speed shortens the wait, but gets no message across a cut cable.',
   prediction:
     'The wallets run on 4G, with CP. What do people in Delhi get once the storm cuts it off?',
   'prediction.1': 'A refusal or a timeout',
   'prediction.2': 'An old balance',
-  'prediction.3': 'A slow, right answer',
+  'prediction.3': 'The right balance',
   cap: 'No speed repeals CAP. A faster network shortens the wait for consistency, but during a partition you must still choose between refusing (CP) and answering alone (AP).',
   'chapter.speed': 'More speed',
   'chapter.links': 'Other links',
+  'chapter.links.setting':
+    'If speed cannot cross a cut, perhaps another kind of link can. The wallets stay under CP.',
   'chapter.links.question': 'The same storm. Do quantum links or satellites help?',
   'say.storm': 'A storm cuts both of Delhi’s cables.',
   'say.refuses': 'Delhi cannot reach most copies, so it refuses.',
@@ -45,11 +47,15 @@ export const text = {
   'try.no-delay-ap': 'No delay, alone',
   'try.no-delay.next': 'Remove all delay',
   'try.no-delay.1': 'Suppose that every message arrives at once.',
+  'try.no-delay.prediction':
+    'Now every cable is infinitely fast, still under CP. What do people in Delhi get in the storm?',
   'try.no-delay.rule': 'No speed gets a message across a cut.',
   'try.no-delay-ap.gloss': 'AP',
   'try.no-delay-ap.next': 'Let Delhi answer alone',
   'try.no-delay-ap.1': 'Still no delay, and now each copy answers alone.',
   'try.no-delay-ap.3': 'Each side answers, but misses the other’s payments.',
+  'try.no-delay-ap.prediction':
+    'The same fast cables, under AP. In the storm Mumbai pays from a wallet. What does Delhi get on reading it?',
   'try.no-delay-ap.rule': 'Speed does not keep cut-off copies equal.',
   'end.no-delay-ap': 'The price: {stale-reads} reads gave a stale (outdated) balance.',
   'try.coin': 'Quantum coin',

@@ -15,15 +15,17 @@ export const text = {
   question: 'Toofan mein Delhi ki cables katein, toh kya tez network kaam aayega?',
   setting:
     'Har wallet ki nau copies hain, har shehar mein teen. CP mein paanch (quorum) ki haan chahiye. AP mein har copy akele jawab deti hai.',
-  answer: 'Speed se kata network nahi judta. Extra links se partition kam hote hain.',
+  answer: 'Nahi. Speed se intezaar kam hota hai, par kati cable se koi message nahi jaata.',
   prediction:
     'Wallets 4G par CP mein hain. Delhi ka network katne par wahan ke logon ko kya milega?',
   'prediction.1': 'Mana ya timeout',
   'prediction.2': 'Purana balance',
-  'prediction.3': 'Der se sahi jawab',
+  'prediction.3': 'Sahi balance',
   cap: 'Speed se CAP nahi badalta. Tez network consistency ka intezaar ghatata hai, par partition mein phir bhi chunna padta hai: mana karna (CP), ya akele jawab dena (AP).',
   'chapter.speed': 'Zyada speed',
   'chapter.links': 'Doosre links',
+  'chapter.links.setting':
+    'Speed se kaam nahi bana, toh shayad doosri tarah ke link se bane. Wallets CP mein hi rahenge.',
   'chapter.links.question': 'Toofan wahi hai. Kya quantum link ya satellite kaam aayenge?',
   'say.storm': 'Toofan mein Delhi ki dono cables kat gayi.',
   'say.refuses': 'Delhi zyadatar copies tak nahi pahunch sakti, toh mana karti hai.',
@@ -45,11 +47,15 @@ export const text = {
   'try.no-delay-ap': 'Zero delay, akele',
   'try.no-delay.next': 'Saara delay hataiye',
   'try.no-delay.1': 'Maan lijiye har message turant pahunchta hai.',
+  'try.no-delay.prediction':
+    'Ab kisi cable mein zara bhi der nahi lagti, aur mode CP hi hai. Toofan mein Delhi ke logon ko kya milega?',
   'try.no-delay.rule': 'Kati cable par koi speed kaam nahi aati.',
   'try.no-delay-ap.gloss': 'AP',
   'try.no-delay-ap.next': 'AP aazmaiye',
   'try.no-delay-ap.1': 'Delay ab bhi zero hai, aur har copy akele jawab deti hai.',
   'try.no-delay-ap.3': 'Dono sides jawab deti hain, par ek doosre ke payments nahi jaanti.',
+  'try.no-delay-ap.prediction':
+    'Wahi tez cables, ab AP mein. Toofan mein Mumbai ek wallet se payment karta hai. Delhi usko padhe, toh kya milega?',
   'try.no-delay-ap.rule': 'Network kata ho, toh speed bhi copies ko ek jaisa nahi rakhti.',
   'end.no-delay-ap': 'Keemat: {stale-reads} reads mein stale (purana) balance mila.',
   'try.coin': 'Quantum sikka',

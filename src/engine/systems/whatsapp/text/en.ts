@@ -7,8 +7,7 @@ export const text = {
   question: 'Friends may see your post late. May it vanish for you?',
   setting:
     'Posts are stored in Mumbai, the primary. The copies in Kolkata and in Guwahati, where Ravi is, can be 20 seconds stale: out of date.',
-  answer:
-    'Yes. So answer the author from the primary, or show an error. In an outage, stay online for the others.',
+  answer: 'Yes, on a copy that lags. So answer the author from one that has the post.',
   prediction:
     'Asha posts in Mumbai, then reads Kolkata’s copy at once. Ravi reads Guwahati’s. Who sees the post?',
   'prediction.1': 'Both of them',
@@ -17,6 +16,8 @@ export const text = {
   cap: 'Seeing your own post (read your writes) is a weaker promise than CAP’s consistency. Even with no partition, a stronger promise costs more waiting.',
   'chapter.journey': 'Asha travels',
   'chapter.outage': 'The 2021 outage',
+  'chapter.outage.setting':
+    'Every city still runs, and has its copy. It can go offline, or answer from that copy.',
   'chapter.outage.question': 'The links between cities fail. Should each still serve its phones?',
   'try.vanishes': 'Nearest copy',
   'try.vanishes.next': 'Post, then travel',

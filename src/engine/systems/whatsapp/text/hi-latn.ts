@@ -8,7 +8,7 @@ export const text = {
   setting:
     'Post Mumbai (primary) mein save hoti hai. Kolkata aur Guwahati ki copy 20 second tak purani (stale) reh sakti hai. Ravi Guwahati mein hai.',
   answer:
-    'Haan. Post karne wale ko primary se jawab dijiye; woh na mile, toh error. Outage mein baaki sabke liye online rahiye.',
+    'Haan, agar copy peeche ho. Isliye likhne wale ko usi copy se jawab dijiye jismein post hai.',
   prediction:
     'Asha Mumbai mein post karegi, phir uska phone turant Kolkata se judega. Post kisko dikhegi?',
   'prediction.1': 'Asha aur Ravi ko',
@@ -17,6 +17,8 @@ export const text = {
   cap: 'Apni post dikhna (read your writes) CAP ki consistency se chhota vaada hai. Partition na ho, tab bhi bade vaade ke liye zyada rukna padta hai.',
   'chapter.journey': 'Asha ka safar',
   'chapter.outage': '2021 ka outage',
+  'chapter.outage.setting':
+    'Har sheher chalu hai, aur uske paas copy hai. Woh offline ho sakta hai, ya usi copy se jawab de sakta hai.',
   'chapter.outage.question':
     'Shehron ke beech ki cables kati. Kya server phones ko jawab dete rahein?',
   'try.vanishes': 'Paas ki copy',

@@ -39,10 +39,10 @@ export const en = {
     youSaid: (p: Text<'answer'>) => `You said: ${p.answer}`,
     answer: (p: Text<'answer'>) => `The answer: ${p.answer}`,
     see: (p: Text<'setting'>) => `See ${p.setting}`,
-    lesson: (p: Numbers<'number'> & Text<'title'>) => `Lesson ${p.number} · ${p.title}`,
+    lesson: (p: Numbers<'number'> & Text<'title'>) => `Chapter ${p.number} · ${p.title}`,
     yourRun: (p: Text<'answer'>) => `You chose ${p.answer}. The map shows the result.`,
     otherRun: (p: Text<'answer'>) => `The map now shows ${p.answer}.`,
-    further: (p: Numbers<'number'>) => `This comes later, in lesson ${p.number}. Have a guess.`,
+    further: (p: Numbers<'number'>) => `This comes later, in chapter ${p.number}. Have a guess.`,
   },
   end: {
     score: (p: Numbers<'right' | 'total'>) => `You got ${p.right} of ${p.total} right.`,
@@ -56,6 +56,7 @@ export const en = {
       `Your next set starts with what you missed. Read ${p.count === 1 ? 'this lesson' : 'these lessons'} first:`,
     more: 'Ten more questions',
     marks: { right: 'right', wrong: 'wrong' },
+    threeMore: 'Three more',
   },
   modes: {
     cp: 'right, or refuse',

@@ -36,10 +36,10 @@ export const hiLatn: PracticeMessages = {
     youSaid: (p) => `Aapne kaha: ${p.answer}`,
     answer: (p) => `Sahi option: ${p.answer}`,
     see: (p) => `${p.setting} dekhiye`,
-    lesson: (p) => `Lesson ${p.number} · ${p.title}`,
+    lesson: (p) => `Chapter ${p.number} · ${p.title}`,
     yourRun: (p) => `Aapne ${p.answer} chuna. Nateeja map par dekhiye.`,
     otherRun: (p) => `Ab map par ${p.answer} ka result hai.`,
-    further: (p) => `Yeh aage lesson ${p.number} mein aayega. Abhi guess kijiye.`,
+    further: (p) => `Yeh aage chapter ${p.number} mein aayega. Abhi guess kijiye.`,
   },
   end: {
     score: (p) => `${p.total} mein se ${plural(p.right, 'jawab sahi raha', 'jawab sahi rahe')}.`,
@@ -58,6 +58,7 @@ export const hiLatn: PracticeMessages = {
       `Jahan galti hui, agla set wahin se shuru hoga. Usse pehle yeh ${p.count === 1 ? 'lesson' : 'lessons'} padh lijiye:`,
     more: 'Das aur sawaal',
     marks: { right: 'sahi', wrong: 'galat' },
+    threeMore: 'Teen aur sawaal',
   },
   modes: {
     cp: 'sahi jawab, warna mana',

@@ -36,10 +36,10 @@ export const hi: PracticeMessages = {
     youSaid: (p) => `आपने कहा: ${p.answer}`,
     answer: (p) => `सही उत्तर: ${p.answer}`,
     see: (p) => `${p.setting} देखिए`,
-    lesson: (p) => `पाठ ${p.number} · ${p.title}`,
+    lesson: (p) => `अध्याय ${p.number} · ${p.title}`,
     yourRun: (p) => `आपने ${p.answer} चुना। नतीजा मैप पर देखिए।`,
     otherRun: (p) => `अब मैप पर ${p.answer} का नतीजा है।`,
-    further: (p) => `यह आगे पाठ ${p.number} में आएगा। अभी अंदाज़ा लगाइए।`,
+    further: (p) => `यह आगे अध्याय ${p.number} में आएगा। अभी अंदाज़ा लगाइए।`,
   },
   end: {
     score: (p) => `${p.total} में से ${p.right} जवाब सही ${p.right === 1 ? 'रहा' : 'रहे'}।`,
@@ -56,6 +56,7 @@ export const hi: PracticeMessages = {
       `जहाँ ग़लती हुई, अगला सेट वहीं से शुरू होगा। उससे पहले ${p.count === 1 ? 'यह' : 'ये'} पाठ पढ़ लीजिए:`,
     more: 'दस और सवाल',
     marks: { right: 'सही', wrong: 'ग़लत' },
+    threeMore: 'तीन और सवाल',
   },
   modes: {
     cp: 'सही जवाब, वरना मना',

@@ -1,5 +1,4 @@
 export const en = {
-  systems: 'Systems',
   about: (p: { name: string }) => `About ${p.name}`,
   chapter: 'Part of the story',
   steps: 'Steps',
@@ -36,6 +35,7 @@ export const en = {
   variant: 'Situation',
   AP: 'AP: availability first',
   CP: 'CP: consistency first',
+  further: 'If you want more:',
 };
 
 export type StoryMessages = typeof en;

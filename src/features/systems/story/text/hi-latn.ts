@@ -1,7 +1,6 @@
 import type { StoryMessages } from './en.ts';
 
 export const hiLatn: StoryMessages = {
-  systems: 'Systems',
   about: (p) => `${p.name} ke baare mein`,
   chapter: 'Kahani ka hissa',
   steps: 'Steps',
@@ -37,4 +36,5 @@ export const hiLatn: StoryMessages = {
   variant: 'Haalat',
   AP: 'AP: pehle availability',
   CP: 'CP: pehle consistency',
+  further: 'Aur dekhna ho toh:',
 };

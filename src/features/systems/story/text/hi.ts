@@ -1,7 +1,6 @@
 import type { StoryMessages } from './en.ts';
 
 export const hi: StoryMessages = {
-  systems: 'सिस्टम',
   about: (p) => `${p.name} के बारे में`,
   chapter: 'कहानी का हिस्सा',
   steps: 'स्टेप',
@@ -37,4 +36,5 @@ export const hi: StoryMessages = {
   variant: 'हालात',
   AP: 'AP: पहले availability',
   CP: 'CP: पहले consistency',
+  further: 'और देखना हो तो:',
 };

@@ -30,7 +30,7 @@ export const en = {
       'The follower catches up, so the replicas are eventually consistent. No cable was cut: reading from a lagging follower was enough.',
   },
   'strict-quorum': {
-    title: 'R + W > N is not enough',
+    title: 'A quorum read that goes back in time',
     aim: 'A strict quorum that is not linearizable, and write-back',
     credit:
       'After Kleppmann, “Designing Data-Intensive Applications” (2017), figure 9-6. Write-back: Attiya, Bar-Noy and Dolev (1995)',
@@ -49,7 +49,7 @@ export const en = {
     aim: 'Timeout, candidate, and the majority’s last vote',
     credit: `${RAFT}, section 5.2`,
     heartbeats:
-      'BKC is the leader of term 1. Each of its heartbeats restarts a follower’s election timer, with a random timeout.',
+      'BKC leads term 1: a term is the numbered period from one election to the next. Its heartbeats restart each follower’s random election timer.',
     crash: 'BKC crashes. The heartbeats stop, and the four timers run down.',
     candidate:
       'The first follower to time out becomes a candidate. It starts term 2, votes for itself, and asks the others for their votes.',
@@ -87,5 +87,39 @@ export const en = {
     c: '(c) S5 crashes. S1 returns, wins term 4, and copies its old entry to S3. That entry is on a majority, yet not committed.',
     d: '(d) S1 crashes. S5 wins term 5, since its log ends in a later term than its voters’. It overwrites index 2 on S2, S3 and the restarted S1, which loses index 3 too.',
     rule: 'So a leader commits by counting replicas only for entries of its own term. Had term 4’s entry reached a majority, as in the paper’s panel (e), S5 could not have won.',
+  },
+};
+
+const BOB_READS = { ask: 'What will Bob see?', zero: '0', one: '1', nothing: 'No answer' };
+
+/** The scenes with the questions that the course asks in them. */
+export const guided = {
+  'match-result-guided': {
+    ...en['match-result'],
+    ...BOB_READS,
+    bobBefore: 'Bob has heard the score from Alice. Now he reloads, and replica 3 gets his read.',
+    one: '1–0',
+    zero: '0–0',
+  },
+  'election-guided': { ...en.election },
+  'two-leaders-guided': {
+    ...en['two-leaders'],
+    writesBefore:
+      'Asha is about to pay through Worli, the old leader, and Ravi through BKC, the new one.',
+    ask: 'Whose payment is confirmed?',
+    both: 'Both',
+    neither: 'Nobody’s',
+    ravi: 'Only Ravi’s',
+  },
+  'strict-quorum-guided': {
+    ...en['strict-quorum'],
+    ...BOB_READS,
+    bobBefore: 'Alice has read 1. After her, Bob asks replicas 2 and 3.',
+    bobAgainBefore: 'Again Bob asks replicas 2 and 3, this time after Alice’s write-back.',
+  },
+  'proof-guided': {
+    ...en.proof,
+    ...BOB_READS,
+    readBefore: 'In the run with the write, Bob now asks G2. It runs under AP.',
   },
 };

@@ -29,7 +29,7 @@ export const hiLatn: typeof en = {
       'Ab is follower ko bhi score mil gaya, yaani replicas eventually consistent hain. Koi cable nahi kati: peeche chal rahe follower se padhna hi kaafi tha.',
   },
   'strict-quorum': {
-    title: 'R + W > N kaafi nahi hai',
+    title: 'Quorum ke baad bhi purani value',
     aim: 'Strict quorum jo linearizable nahi hai, aur write-back',
     credit:
       'Source: Kleppmann, “Designing Data-Intensive Applications” (2017), figure 9-6. Write-back: Attiya, Bar-Noy aur Dolev (1995)',
@@ -48,7 +48,7 @@ export const hiLatn: typeof en = {
     aim: 'Timeout, candidate, aur majority ka aakhri vote',
     credit: `${RAFT}, section 5.2`,
     heartbeats:
-      'BKC term 1 ka leader hai. Uski har heartbeat follower ka election timer ek random timeout ke saath phir se shuru kar deti hai.',
+      'BKC term 1 ka leader hai. Term yaani ek election se agle tak ka daur. Uski har heartbeat followers ka election timer reset karti hai.',
     crash:
       'BKC crash ho jaata hai. Heartbeats ruk jaati hain, aur chaaron timers ghatne lagte hain.',
     candidate:
@@ -87,5 +87,38 @@ export const hiLatn: typeof en = {
     c: '(c) S5 crash hota hai. S1 lautkar term 4 jeetta hai, aur apni purani entry S3 ko bhejta hai. Entry majority par hai, phir bhi committed nahi hai.',
     d: '(d) S1 crash hota hai. S5 term 5 jeetta hai: uski aakhri entry ka term voters se naya hai. Woh S2, S3 aur laute hue S1 par index 2 overwrite karta hai; S1 ka index 3 bhi mit jaata hai.',
     rule: 'Isliye leader replicas ginkar sirf apne term ki entries commit karta hai. Agar term 4 ki entry majority tak pahunchti, jaise paper ke panel (e) mein, toh S5 jeet nahi paata.',
+  },
+};
+
+const BOB_READS = { ask: 'Bob ko kya dikhega?', zero: '0', one: '1', nothing: 'Koi jawab nahi' };
+
+export const guided = {
+  'match-result-guided': {
+    ...hiLatn['match-result'],
+    ...BOB_READS,
+    bobBefore:
+      'Bob ne Alice se score sun liya. Ab woh reload karta hai, aur uska read replica 3 par jaata hai.',
+    one: '1–0',
+    zero: '0–0',
+  },
+  'election-guided': { ...hiLatn.election },
+  'two-leaders-guided': {
+    ...hiLatn['two-leaders'],
+    writesBefore: 'Asha purane leader Worli se payment karegi, aur Ravi naye leader BKC se.',
+    ask: 'Kiska payment confirm hoga?',
+    both: 'Dono ka',
+    neither: 'Kisi ka nahi',
+    ravi: 'Sirf Ravi ka',
+  },
+  'strict-quorum-guided': {
+    ...hiLatn['strict-quorum'],
+    ...BOB_READS,
+    bobBefore: 'Alice 1 padh chuki hai. Uske baad Bob replica 2 aur 3 se poochta hai.',
+    bobAgainBefore: 'Bob phir replica 2 aur 3 se poochta hai, is baar Alice ke write-back ke baad.',
+  },
+  'proof-guided': {
+    ...hiLatn.proof,
+    ...BOB_READS,
+    readBefore: 'Write wale run mein ab Bob G2 se poochta hai. Mode AP hai.',
   },
 };

@@ -30,7 +30,7 @@ export const hi: typeof en = {
       'अब इस follower को भी स्कोर मिल गया, यानी replicas eventually consistent हैं। कोई केबल नहीं कटी: पीछे चल रहे follower से पढ़ना ही काफ़ी था।',
   },
   'strict-quorum': {
-    title: 'R + W > N काफ़ी नहीं है',
+    title: 'Quorum के बाद भी पुरानी वैल्यू',
     aim: 'Strict quorum जो linearizable नहीं है, और write-back',
     credit:
       'स्रोत: Kleppmann, “Designing Data-Intensive Applications” (2017), figure 9-6। Write-back: Attiya, Bar-Noy और Dolev (1995)',
@@ -49,7 +49,7 @@ export const hi: typeof en = {
     aim: 'Timeout, candidate, और majority का आख़िरी वोट',
     credit: `${RAFT}, section 5.2`,
     heartbeats:
-      'BKC term 1 का leader है। उसकी हर heartbeat follower का election timer एक random timeout के साथ फिर से शुरू कर देती है।',
+      'BKC term 1 का leader है। Term यानी एक चुनाव से अगले तक का दौर। उसकी heartbeat से followers का टाइमर फिर शुरू होता है।',
     crash: 'BKC क्रैश हो जाता है। Heartbeats रुक जाती हैं, और चारों टाइमर घटने लगते हैं।',
     candidate:
       'जिस follower का टाइमर पहले ख़त्म होता है, वह candidate बनता है। वह term 2 शुरू करके ख़ुद को वोट देता है, और बाक़ियों से वोट माँगता है।',
@@ -87,5 +87,37 @@ export const hi: typeof en = {
     c: '(c) S5 क्रैश होता है। S1 लौटकर term 4 जीतता है, और अपनी पुरानी entry S3 को भेजता है। Entry majority पर है, फिर भी committed नहीं है।',
     d: '(d) S1 क्रैश होता है। S5 term 5 जीतता है: उसकी आख़िरी entry का term वोटरों से नया है। वह S2, S3 और लौटे हुए S1 पर index 2 overwrite करता है; S1 का index 3 भी मिट जाता है।',
     rule: 'इसलिए leader replicas गिनकर सिर्फ़ अपने term की entries commit करता है। अगर term 4 की entry majority तक पहुँचती, जैसे पेपर के panel (e) में, तो S5 जीत नहीं पाता।',
+  },
+};
+
+const BOB_READS = { ask: 'बॉब को क्या दिखेगा?', zero: '0', one: '1', nothing: 'कोई जवाब नहीं' };
+
+export const guided = {
+  'match-result-guided': {
+    ...hi['match-result'],
+    ...BOB_READS,
+    bobBefore: 'बॉब ने ऐलिस से स्कोर सुन लिया। अब वह रीलोड करता है, और उसका read replica 3 पर जाता है।',
+    one: '1–0',
+    zero: '0–0',
+  },
+  'election-guided': { ...hi.election },
+  'two-leaders-guided': {
+    ...hi['two-leaders'],
+    writesBefore: 'आशा पुराने leader वर्ली से पेमेंट करेगी, और रवि नए leader BKC से।',
+    ask: 'किसका पेमेंट कन्फ़र्म होगा?',
+    both: 'दोनों का',
+    neither: 'किसी का नहीं',
+    ravi: 'सिर्फ़ रवि का',
+  },
+  'strict-quorum-guided': {
+    ...hi['strict-quorum'],
+    ...BOB_READS,
+    bobBefore: 'ऐलिस 1 पढ़ चुकी है। उसके बाद बॉब replica 2 और 3 से पूछता है।',
+    bobAgainBefore: 'बॉब फिर replica 2 और 3 से पूछता है, इस बार ऐलिस के write-back के बाद।',
+  },
+  'proof-guided': {
+    ...hi.proof,
+    ...BOB_READS,
+    readBefore: 'Write वाले रन में अब बॉब G2 से पूछता है। Mode AP है।',
   },
 };

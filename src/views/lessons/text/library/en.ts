@@ -6,7 +6,7 @@ export const en = {
     aim: 'Replicas, majority, network partition',
     five: 'Asha and Ravi share a wallet. Five data centres each keep a copy, a replica. CP needs a yes from three: a majority.',
     agreed:
-      'BKC, the leader, asked all five; three were enough. So every answer is up to date, or linearizable. That is CAP’s C: consistency.',
+      'BKC, the leader, got three yeses. So all five answer as if there were one copy: linearizable. That is CAP’s C, consistency.',
     cutOff:
       'Two cables break. Andheri, which Ravi’s phone uses, still runs but is cut off. That is CAP’s P: a network partition.',
     reach: 'CP: a payment needs a majority',
@@ -32,7 +32,7 @@ export const en = {
     bothPay:
       'The wallet holds ₹500. First Asha pays ₹400 in the south, then Ravi ₹300 in the north.',
     bothPaid:
-      'Both are told Paid: ₹700 out of ₹500. Each side takes payments, unaware of the other’s. This is split brain.',
+      'Both are told Paid: ₹700 out of ₹500. Such a wrong answer is an anomaly. Each side decides alone: split brain.',
     repaired:
       'Asha’s payment left ₹100 in the south. Ravi’s, later, left ₹200 in the north. Next, the cables are repaired.',
     whatIsLeft: 'What will be in the wallet?',
@@ -89,7 +89,11 @@ export const en = {
       'This is escrow: each city sold its own 30, then refused buyers. It still shows the others’ 60, unaware that they are sold.',
     converged: 'In the end all agree: eventual consistency.',
     afterwards:
-      'With the seats shared out first, none was sold twice. The price is availability: once its share was sold, each city refused buyers.',
+      'Escrow sells no seat twice, at a price: Mumbai and Delhi turned buyers away, while Bengaluru’s {bengaluru-1.shows} seats stayed empty.',
+    allSold:
+      'Each city got 30 seats in advance: escrow. All three had buyers, so all 90 are sold, and none twice.',
+    uneven:
+      'The same shares on another day: crowds in Mumbai and Delhi, nobody in Bengaluru. Cut the cables for the length of the sale.',
   },
   boards: {
     title: 'Stale reads: wait or guess',
@@ -184,7 +188,7 @@ export const en = {
     title: 'Quorums: you choose W and R',
     aim: 'Tunable mode moves the trade-off, it does not end it',
     wAndR:
-      'A payment reads the balance from R replicas, then writes it to W. Each number is a quorum. Cut the south off.',
+      'A quorum is how many replicas must reply. A payment reads the balance from R, then writes it to W. Cut the south off.',
     threeAndThree:
       'W and R are both 3. Asha tries to pay ₹400 in the south, Ravi ₹300 in the north.',
     southRefused:

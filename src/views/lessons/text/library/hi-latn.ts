@@ -6,7 +6,7 @@ export const hiLatn: LessonMessages = {
     aim: 'Replica, majority, network partition',
     five: 'Asha aur Ravi ka wallet ek hai. Uski paanch copies hain, jinko replica kehte hain. CP mein teen ki haan chahiye, yaani majority ki.',
     agreed:
-      'BKC leader hai: usko teen ki haan kaafi thi. Aise har jawab latest, yaani linearizable rehta hai. Yahi hai CAP ka C: consistency.',
+      'Leader BKC ko teen ki haan mili. Isliye jawab aise milte hain jaise ek hi copy ho: yaani linearizable. Yahi CAP ka C hai, consistency.',
     cutOff:
       'Do cables kat gayi. Ravi ka replica Andheri hai, jo chalu hai par akela pad gaya hai. Yahi hai CAP ka P: network partition.',
     reach: 'CP: payment ko majority chahiye',
@@ -33,7 +33,7 @@ export const hiLatn: LessonMessages = {
       'AP mein har chalu replica kisi se pooche bina jawab deta hai. Yahi hai CAP ka A: availability. Chamakti cables kaatkar South ko alag kijiye.',
     bothPay: 'Wallet mein ₹500 hain. Pehle Asha South se ₹400 bhejegi, phir Ravi North se ₹300.',
     bothPaid:
-      '₹500 mein se ₹700 kharch hue! Dono sides payment le rahi hain, aur ek ko doosri ka pata nahi. Isko split brain kehte hain.',
+      'Dono ka payment ho gaya: ₹500 mein se ₹700. Aise galat jawab ko anomaly kehte hain. Dono sides akele faisla karti hain: split brain.',
     repaired:
       'South mein ₹100 bache. Ravi ne baad mein pay kiya, toh North mein ₹200 bache. Ab cables repair hongi.',
     whatIsLeft: 'Wallet mein kya bachega?',
@@ -93,7 +93,11 @@ export const hiLatn: LessonMessages = {
       'Har sheher ne apni 30 seats bechi, phir mana kiya. Isko escrow kehte hain. Baaki 60 seats usko ab bhi khaali dikhti hain.',
     converged: 'Aakhir mein sab barabar: eventual consistency.',
     afterwards:
-      'Seats pehle se baant di, toh koi do baar book nahi hui. Par availability ghati: apna hissa bikte hi har sheher ne mana kiya.',
+      'Escrow mein koi seat do baar nahi bikti. Keemat: Mumbai aur Delhi ne customers lautaye, jabki Bengaluru ki {bengaluru-1.shows} seats khaali rahi.',
+    allSold:
+      'Har sheher ko pehle se 30 seats mili: yahi escrow hai. Teenon mein customers the, toh saari 90 biki, aur koi do baar nahi.',
+    uneven:
+      'Wahi hisse, doosra din: Mumbai aur Delhi mein bheed hai, Bengaluru mein koi nahi. Sale khatam hone tak ke liye cables kaatiye.',
   },
   boards: {
     title: 'Stale read: intezaar ya andaaza',
@@ -193,7 +197,7 @@ export const hiLatn: LessonMessages = {
     title: 'Quorum: W aur R aap chuniye',
     aim: 'Tunable mode se trade-off khisakta hai, khatam nahi hota',
     wAndR:
-      'Payment pehle R (read) replicas se balance padhta hai, phir W (write) mein likhta hai. Is ginti ko quorum kehte hain. South ko alag kijiye.',
+      'Quorum yaani kitne replicas ka jawab zaroori hai. Payment R replicas se balance padhta hai, phir W mein likhta hai. South ko alag kijiye.',
     threeAndThree: 'W aur R dono 3 hain. Asha South se ₹400 try karegi, Ravi North se ₹300.',
     southRefused:
       'South ke do replicas se quorum nahi bana, isliye Asha ka payment nahi hua. North mein teen hain, isliye Ravi ka ho gaya.',

@@ -1,0 +1,40 @@
+/** The learner's marks, for Export everything. */
+import { solvedMark } from '../lesson/finished.ts';
+import { NUMBERED } from '../lesson/talks.ts';
+import { BUILT_IN_NAMES } from '../run/systems.ts';
+import type { Storage } from '../state/storage.ts';
+import { CHAPTERS, PATH, systemItem } from './chapters.ts';
+import { LATEST_MARK, finishedMark, placeMark, readMark, writeMark } from './marks.ts';
+
+const LONGEST_MARK = 1000;
+
+const allMarks = (): string[] => [
+  LATEST_MARK,
+  ...[
+    ...PATH,
+    ...CHAPTERS.flatMap(({ optional }) => [...optional]),
+    ...BUILT_IN_NAMES.map(systemItem),
+  ].flatMap((item) => [finishedMark(item), placeMark(item)]),
+  ...NUMBERED.flatMap((lesson) =>
+    lesson.steps.map((_, stepIndex) => solvedMark({ lesson, stepIndex })),
+  ),
+];
+
+export const marksIn = (storage: Storage): Record<string, string> =>
+  Object.fromEntries(
+    allMarks()
+      .map((mark) => [mark, readMark(storage, mark)])
+      .filter(([, value]) => value),
+  );
+
+/** Adds marks and moves places forward, so that an old file undoes nothing. */
+export function mergeMarks(storage: Storage, data: unknown): void {
+  for (const mark of allMarks()) {
+    const [own, added] = [
+      readMark(storage, mark),
+      (data as Record<string, unknown> | null)?.[mark],
+    ];
+    if (typeof added !== 'string' || added.length > LONGEST_MARK) continue;
+    if (!own || Number(added) > Number(own)) writeMark(storage, mark, added);
+  }
+}

@@ -1,0 +1,123 @@
+/** The order of Learn. It holds only ids, so that a system's page can ask what follows without loading the lessons. */
+
+export interface CourseItem {
+  readonly kind: 'lesson' | 'scene' | 'system' | 'practice' | 'interview';
+  /** Of the lesson, scene or system; for Practice, of its chapter. */
+  readonly id: string;
+}
+
+const lesson = (id: string): CourseItem => ({ kind: 'lesson', id });
+const scene = (id: string): CourseItem => ({ kind: 'scene', id });
+export const systemItem = (id: string): CourseItem => ({ kind: 'system', id });
+export const practiceItem = (id: string): CourseItem => ({ kind: 'practice', id });
+export const INTERVIEW: CourseItem = { kind: 'interview', id: 'questions' };
+
+/** Links name a chapter by its number. A question is a kind of Practice, and the lesson that it must be about. */
+export const CHAPTERS = [
+  {
+    id: 'modes',
+    items: [lesson('refuse'), lesson('always'), systemItem('flipkart'), practiceItem('modes')],
+    optional: [],
+    questions: [
+      ['majority', 'refuse'],
+      ['repair', 'always'],
+      ['product', 'always'],
+    ],
+  },
+  {
+    id: 'merging',
+    items: [lesson('likes'), systemItem('monsoon-2023'), practiceItem('merging')],
+    optional: [],
+    questions: [
+      ['merge', 'likes'],
+      ['product', 'likes'],
+      ['clock', 'always'],
+    ],
+  },
+  {
+    id: 'staleness',
+    items: [
+      lesson('boards'),
+      scene('match-result'),
+      lesson('sunny'),
+      systemItem('delivery'),
+      practiceItem('staleness'),
+    ],
+    optional: [],
+    questions: [
+      ['read', 'boards'],
+      ['latency', 'sunny'],
+      ['read', 'refuse'],
+    ],
+  },
+  {
+    id: 'failures',
+    items: [
+      lesson('pending'),
+      lesson('down'),
+      scene('election'),
+      scene('two-leaders'),
+      systemItem('bank'),
+      practiceItem('failures'),
+    ],
+    optional: [scene('split-vote'), scene('figure-8')],
+    questions: [
+      ['crash', 'down'],
+      ['majority', 'refuse'],
+      ['crash', 'down'],
+    ],
+  },
+  {
+    id: 'quorums',
+    items: [
+      lesson('quorum'),
+      lesson('lock'),
+      scene('strict-quorum'),
+      systemItem('cassandra-india'),
+      practiceItem('quorums'),
+    ],
+    optional: [],
+    questions: [
+      ['quorum', 'quorum'],
+      ['overlap', 'quorum'],
+      ['race', 'lock'],
+    ],
+  },
+  {
+    id: 'theorem',
+    items: [
+      lesson('beat'),
+      scene('proof'),
+      systemItem('whatif'),
+      practiceItem('theorem'),
+      INTERVIEW,
+    ],
+    optional: [],
+    questions: [
+      ['read', 'boards'],
+      ['product', 'refuse'],
+      ['survive', 'quorum'],
+    ],
+  },
+] as const;
+
+export type CourseChapter = (typeof CHAPTERS)[number];
+
+export const PATH: readonly CourseItem[] = CHAPTERS.flatMap(({ items }) => items);
+
+/** Lessons go by their bare id, as released browsers have stored them. */
+export const nameOf = ({ kind, id }: CourseItem): string =>
+  kind === 'lesson' || kind === 'scene' ? id : `${kind}-${id}`;
+
+export const indexOnPath = (item: CourseItem): number =>
+  PATH.findIndex((one) => nameOf(one) === nameOf(item));
+
+/** From 1; 0 for an item that is not on the path. */
+export const chapterNumberOf = (item: CourseItem): number =>
+  CHAPTERS.findIndex(({ items }) => items.some((one) => nameOf(one) === nameOf(item))) + 1;
+
+/** The chapter of `?learn=chapter-3` or `?practice=chapter-3`. */
+export function chapterIn(search: string, page: 'learn' | 'practice'): CourseChapter | undefined {
+  const value = new URLSearchParams(search).get(page) ?? '';
+  return CHAPTERS[Number(/^chapter-(\d)$/i.exec(value)?.[1]) - 1];
+}

@@ -1,0 +1,64 @@
+/** What the learner has done. Each mark has its own storage key, so that two tabs never overwrite each other's. */
+import { practiceRecordIn } from '../lesson/practice-record.ts';
+import { orNull } from '../my-work/library.ts';
+import type { Storage } from '../state/storage.ts';
+import { CHAPTERS, PATH, indexOnPath, nameOf } from './chapters.ts';
+import type { CourseItem } from './chapters.ts';
+
+/** Marks that a full or blocked storage refused. They last until the page closes. */
+const unsaved = new WeakMap<Storage, Map<string, string>>();
+
+export const readMark = (storage: Storage, mark: string): string | null =>
+  unsaved.get(storage)?.get(mark) ?? orNull(() => storage.getItem(`cap-local-${mark}`));
+
+export function writeMark(storage: Storage, mark: string, value = '1'): void {
+  if (readMark(storage, mark) === value) return;
+  try {
+    storage.setItem(`cap-local-${mark}`, value);
+    unsaved.get(storage)?.delete(mark);
+  } catch {
+    unsaved.set(storage, new Map(unsaved.get(storage)).set(mark, value));
+  }
+}
+
+export const LATEST_MARK = 'course';
+export const finishedMark = (item: CourseItem): string => `finished-${nameOf(item)}`;
+export const placeMark = (item: CourseItem): string => `place-${nameOf(item)}`;
+
+export const markFinished = (storage: Storage, item: CourseItem): void =>
+  writeMark(storage, finishedMark(item));
+
+export function isFinished(storage: Storage, item: CourseItem): boolean {
+  if (readMark(storage, finishedMark(item)) === '1') return true;
+  if (item.kind !== 'practice' || readMark(storage, placeMark(item))) return false;
+  // Whoever has answered a chapter's kinds rightly in sets of ten has done its questions.
+  const record = practiceRecordIn(storage);
+  const { questions } = CHAPTERS.find(({ id }) => id === item.id)!;
+  return questions.every(([kind]) => record[kind] && record[kind].solvedAt > record[kind].missedAt);
+}
+
+/** The index of the lesson's step, or the system's demo, at which an unfinished item goes on. */
+export function placeIn(storage: Storage, item: CourseItem): number {
+  const place = Number(readMark(storage, placeMark(item)));
+  return Number.isInteger(place) && place > 0 && !isFinished(storage, item) ? place : 0;
+}
+
+export function markPlace(storage: Storage, item: CourseItem, place: number): void {
+  if (place > placeIn(storage, item)) writeMark(storage, placeMark(item), String(place));
+}
+
+/** The first unfinished item after `ending`, or else from the one opened last. What was passed over comes at the end. */
+export function nextItem(storage: Storage, ending?: CourseItem): CourseItem | undefined {
+  const ended = ending ? indexOnPath(ending) : -1;
+  const latest = readMark(storage, LATEST_MARK);
+  const from =
+    ended >= 0
+      ? ended
+      : Math.max(
+          0,
+          PATH.findIndex((one) => nameOf(one) === latest),
+        );
+  return [...PATH.slice(from), ...PATH.slice(0, from)].find(
+    (one) => one !== PATH[ended] && !isFinished(storage, one),
+  );
+}

@@ -1,0 +1,53 @@
+/** Opens the items of the course, and remembers the page to which closing one returns. */
+import { createStore } from 'zustand/vanilla';
+import type { App } from '../state/app.ts';
+import type { PanelId } from '../state/panels.ts';
+import { perApp } from '../state/per-app.ts';
+import { chapterNumberOf, indexOnPath, nameOf } from './chapters.ts';
+import type { CourseItem } from './chapters.ts';
+import { LATEST_MARK, nextItem, writeMark } from './marks.ts';
+
+interface Visit {
+  /** The page from which the lesson or system on screen was opened. Null after a link or a reload. */
+  readonly origin: PanelId | null;
+  /** A system that the course has asked for, until its story has opened. */
+  readonly system: string | null;
+}
+
+export const visitOf = perApp(() => createStore<Visit>(() => ({ origin: null, system: null })));
+
+/** Call before leaving a page for a lesson or a system. */
+export function rememberOrigin(app: App): void {
+  const { page } = app.store.getState();
+  if (page !== null) visitOf(app).setState({ origin: page });
+}
+
+/** The address names the chapter, so that a reload and the browser's Back return to its questions. */
+function openQuestions({ actions }: App, item: CourseItem): void {
+  actions.openPanel('practice');
+  const address = new URL(location.href);
+  address.searchParams.set('practice', `chapter-${chapterNumberOf(item)}`);
+  history.replaceState(history.state, '', address);
+}
+
+/** Opens an item where the learner left it. */
+export function openItem(app: App, item: CourseItem): void {
+  const { actions, storage } = app;
+  const { kind, id } = item;
+  if (indexOnPath(item) >= 0) writeMark(storage, LATEST_MARK, nameOf(item));
+  if (kind === 'interview') actions.openPanel('interview');
+  else if (kind === 'practice') openQuestions(app, item);
+  else if (kind === 'system') actions.openScenario(id);
+  else
+    import('../lesson/lessons.ts').then(
+      ({ lessonsOf }) => lessonsOf(app).resume(item),
+      actions.reportPanelLoadFailure,
+    );
+  visitOf(app).setState({ origin: 'learn', system: kind === 'system' ? id : null });
+}
+
+export function continueCourse(app: App, ending?: CourseItem): void {
+  const next = nextItem(app.storage, ending);
+  if (next) openItem(app, next);
+  else app.actions.openPanel('learn');
+}

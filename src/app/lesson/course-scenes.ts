@@ -1,0 +1,55 @@
+/** The classic scenes as the course plays them: the same runs, with something to do or to predict. */
+import type { Condition, Lesson, LessonStep } from '../../engine/index.ts';
+import { CLASSIC_SCENES } from '../../engine/internal.ts';
+import type { CourseItem } from '../course/chapters.ts';
+
+const SUFFIX = '-guided';
+const ACTION = { gate: 'hand' } as const;
+
+/** The step's own caption tells the outcome, so it becomes the result. */
+const prediction = (result: string, options: Record<string, Condition[]>): LessonStep => ({
+  say: `${result}Before`,
+  result,
+  bet: { ask: 'ask', options: Object.entries(options).map(([say, all]) => ({ say, if: all })) },
+});
+
+const bobSees = (value: number | null): Condition[] => [['bob.sees', 'is', value]];
+const REGISTER = { zero: bobSees(0), one: bobSees(1), nothing: bobSees(null) };
+
+/** By scene, and by the step's caption. */
+const CHANGES: Readonly<Record<string, Readonly<Record<string, LessonStep>>>> = {
+  'match-result': {
+    bob: prediction('bob', { one: bobSees(10), zero: bobSees(0), nothing: bobSees(null) }),
+  },
+  election: { crash: ACTION },
+  'two-leaders': {
+    cut: ACTION,
+    writes: prediction('writes', {
+      both: [['paid', 'is', 2]],
+      neither: [['paid', 'is', 0]],
+      ravi: [
+        ['paid', 'is', 1],
+        ['ravi.says', 'is', 'ok'],
+      ],
+    }),
+    replaced: ACTION,
+  },
+  'strict-quorum': { bob: prediction('bob', REGISTER), bobAgain: prediction('bobAgain', REGISTER) },
+  proof: { read: prediction('read', REGISTER) },
+};
+
+export const guidedId = (scene: string): string => `${scene}${SUFFIX}`;
+
+export const COURSE_SCENES: readonly Lesson[] = CLASSIC_SCENES.filter(({ id }) => CHANGES[id]).map(
+  (scene) => ({
+    ...scene,
+    id: guidedId(scene.id),
+    steps: scene.steps.map((step) => ({ ...step, ...CHANGES[scene.id]![step.say!] })),
+  }),
+);
+
+/** A scene counts as the same item with and without its questions. */
+export const itemOfLesson = ({ id }: Lesson): CourseItem => ({
+  kind: 'lesson',
+  id: id.replace(SUFFIX, ''),
+});

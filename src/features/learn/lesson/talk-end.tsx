@@ -1,0 +1,45 @@
+import { useEffect, useRef } from 'react';
+import { Button, QuietButton } from '../../../kit/buttons.tsx';
+import { useShell } from '../../../kit/context.ts';
+import { TermList } from '../../../views/lessons/definitions.tsx';
+import { useLessons } from '../../../views/lessons/kit.ts';
+import type { LessonTextProps } from '../../../views/lessons/kit.ts';
+
+/** The last slide of a talk, which stays up for questions. It repeats only what even the shortest talk shows. */
+export function TalkEnd({ textContext }: LessonTextProps) {
+  const { card, lesson: text } = textContext.text;
+  const { app, screen } = useShell();
+  const lessons = useLessons();
+  const dialog = useRef<HTMLDialogElement>(null);
+  useEffect(() => {
+    if (!dialog.current!.open) dialog.current!.showModal();
+    dialog.current!.focus();
+  }, []);
+  const leave = (): void => {
+    lessons.leave();
+    screen.setState({ isPresenterView: false });
+  };
+  return (
+    <dialog
+      ref={dialog}
+      tabIndex={-1}
+      className="panel"
+      aria-labelledby="talk-end"
+      onClose={() => app.player.back()}
+    >
+      <div className="panel-inside">
+        <header role="none">
+          <h2 id="talk-end">{card.theorem}</h2>
+        </header>
+        <div className="learn-card learn-intro">
+          <p className="learn-choice">{card.choice}</p>
+          <TermList terms={card.seen} />
+        </div>
+        <div className="panel-buttons learn-buttons">
+          <QuietButton onClick={() => app.player.back()}>{text.back}</QuietButton>
+          <Button onClick={leave}>{text.endTalk}</Button>
+        </div>
+      </div>
+    </dialog>
+  );
+}

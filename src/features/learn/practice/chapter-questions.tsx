@@ -1,0 +1,58 @@
+/** The end of a chapter: its questions, then the score and what to remember. */
+import { useState } from 'react';
+import { useStore } from 'zustand';
+import { chapterNumberOf, practiceItem } from '../../../app/course/chapters.ts';
+import type { CourseChapter } from '../../../app/course/chapters.ts';
+import { isFinished } from '../../../app/course/marks.ts';
+import { continueCourse } from '../../../app/course/navigation.ts';
+import { Button, QuietButton } from '../../../kit/buttons.tsx';
+import { useShell } from '../../../kit/context.ts';
+import { usePanelChunk } from '../../../kit/lazy.ts';
+import { Page } from '../../../kit/page.tsx';
+import { loadCourseText } from '../../../views/course/text/load.ts';
+import { useOnwardLabel } from '../../../views/course/use-onward-label.ts';
+import { newChapterSitting, storedChapterSitting } from './chapter-sitting.ts';
+import { Score, SittingView } from './sitting-view.tsx';
+import type { PracticeMessages } from './text/en.ts';
+
+export function ChapterQuestions({
+  text,
+  chapter,
+}: {
+  readonly text: PracticeMessages;
+  readonly chapter: CourseChapter;
+}) {
+  const { app } = useShell();
+  const course = usePanelChunk(loadCourseText);
+  const onwardLabel = useOnwardLabel();
+  const drawNew = () => newChapterSitting(app.storage, chapter);
+  const [control, setControl] = useState(
+    () => storedChapterSitting(app.storage, chapter) ?? drawNew(),
+  );
+  const sitting = useStore(control.store)!;
+  const onLeave = (): void => app.actions.openPanel('learn');
+  if (sitting.index < sitting.questions.length)
+    return <SittingView {...{ text, sitting, control, onLeave }} />;
+  if (!course) return null;
+  const item = practiceItem(chapter.id);
+  const isWhole = chapter.items.every((one) => isFinished(app.storage, one));
+  const [title, point] = course.chapters[chapter.id];
+  return (
+    <Page
+      title={course[isWhole ? 'chapterDone' : 'chapter']({ number: chapterNumberOf(item) })}
+      introduction={title}
+    >
+      <div className="practice-summary chapter-end">
+        <Score text={text} sitting={sitting} />
+        <p className="chapter-point">
+          <b>{course.remember}</b> {point}
+        </p>
+        <div className="practice-buttons">
+          <Button onClick={() => continueCourse(app, item)}>{onwardLabel(item)}</Button>
+          <QuietButton onClick={() => setControl(drawNew())}>{text.end.threeMore}</QuietButton>
+          <QuietButton onClick={onLeave}>{course.toCourse}</QuietButton>
+        </div>
+      </div>
+    </Page>
+  );
+}

@@ -1,0 +1,43 @@
+/** A chapter's three questions. Their seed and answers are stored, so that a reload goes on at the next one. */
+import { practiceItem } from '../../../app/course/chapters.ts';
+import type { CourseChapter } from '../../../app/course/chapters.ts';
+import { markFinished, placeMark, readMark, writeMark } from '../../../app/course/marks.ts';
+import { orNull } from '../../../app/my-work/library.ts';
+import type { Storage } from '../../../app/state/storage.ts';
+import { drawChapterSet, newSetNumber } from './set.ts';
+import { createSitting, withAnswer } from './sitting.ts';
+import type { Answer, SittingControl } from './sitting.ts';
+
+function sittingAt(
+  storage: Storage,
+  chapter: CourseChapter,
+  seed: number,
+  given: readonly Answer[],
+): SittingControl {
+  const item = practiceItem(chapter.id);
+  const control = createSitting(storage);
+  control.start(drawChapterSet(chapter, seed), null);
+  control.store.setState(given.reduce(withAnswer, control.store.getState()!));
+  control.next();
+  control.store.subscribe((sitting) => {
+    const { answers, questions } = sitting!;
+    writeMark(storage, placeMark(item), JSON.stringify({ seed, answers }));
+    if (answers.length === questions.length) markFinished(storage, item);
+  });
+  return control;
+}
+
+export const newChapterSitting = (storage: Storage, chapter: CourseChapter): SittingControl =>
+  sittingAt(storage, chapter, newSetNumber(), []);
+
+/** Null if nothing is stored, or it is damaged. */
+export const storedChapterSitting = (
+  storage: Storage,
+  chapter: CourseChapter,
+): SittingControl | null =>
+  orNull(() => {
+    const { seed, answers } = JSON.parse(
+      readMark(storage, placeMark(practiceItem(chapter.id))) ?? '',
+    );
+    return Number.isInteger(seed) ? sittingAt(storage, chapter, seed, answers) : null;
+  });

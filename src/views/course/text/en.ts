@@ -1,0 +1,64 @@
+export const en = {
+  title: 'Course',
+  start: 'Start here',
+  resume: 'Continue',
+  done: 'Done',
+  optional: 'optional',
+  unsolved: 'a question or task is left',
+  complete: 'You have finished the course',
+  keepPractising: 'Practise with ten new questions',
+  minutes: (p: { minutes: number }) => `about ${p.minutes} minutes`,
+  progress: (p: { done: number; total: number }) => `${p.done} of ${p.total} done`,
+  chapter: (p: { number: number }) => `Chapter ${p.number}`,
+  chapterDone: (p: { number: number }) => `Chapter ${p.number} is done`,
+  remember: 'To remember',
+  link: 'Link to this chapter',
+  toCourse: 'See the course',
+  questions: 'Three questions',
+  interview: 'Say it in your own words',
+  more: 'Scenes and more',
+  kinds: {
+    lesson: 'Lesson',
+    scene: 'Scene',
+    system: 'System',
+    practice: 'Practice',
+    interview: 'Interview',
+  },
+  next: {
+    lesson: 'Next lesson',
+    scene: 'Next: a short scene',
+    system: 'Next: a real system',
+    practice: 'Next: three questions',
+    interview: 'Next: interview questions',
+  },
+  nextChapter: (p: { number: number }) => `On to chapter ${p.number}`,
+  /** Each chapter's title, and what to remember of it. */
+  chapters: {
+    modes: [
+      'Refuse, or answer',
+      'In a partition, CP answers only where a majority is, and is never wrong. AP answers everywhere, and can lose a confirmed payment.',
+    ],
+    merging: [
+      'Data that merges',
+      'Data that merges, such as likes, loses no update under AP. What is scarce, such as seats, needs a majority or shares fixed in advance.',
+    ],
+    staleness: [
+      'Stale reads and latency',
+      'A replica that answers alone is quick, and may be stale. Asking a majority takes longer, even without a partition: PACELC.',
+    ],
+    failures: [
+      'Timeouts, retries and leaders',
+      'A timeout means unknown, not failed. A crash and a partition look alike, so only a majority may choose a new leader.',
+    ],
+    quorums: [
+      'Quorums',
+      'If R + W > N, a read meets every finished write. But a quorum is not a lock: two payments at once can both succeed.',
+    ],
+    theorem: [
+      'The theorem, and the interview',
+      'A replica that is cut off cannot know what the others confirmed. It must refuse or risk a wrong answer, however fast the network.',
+    ],
+  },
+};
+
+export type CourseMessages = typeof en;

@@ -1,0 +1,19 @@
+import { chapterNumberOf } from '../../app/course/chapters.ts';
+import type { CourseItem } from '../../app/course/chapters.ts';
+import { nextItem } from '../../app/course/marks.ts';
+import { useShell } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
+import { loadCourseText } from './text/load.ts';
+
+/** Words the button that leads on from the end of an item. */
+export function useOnwardLabel(): (ending: CourseItem) => string {
+  const { app, words } = useShell();
+  const text = useLazy(loadCourseText);
+  return (ending) => {
+    if (!text) return words.buttons.next;
+    const next = nextItem(app.storage, ending);
+    if (!next) return text.toCourse;
+    const number = chapterNumberOf(next);
+    return number === chapterNumberOf(ending) ? text.next[next.kind] : text.nextChapter({ number });
+  };
+}
