@@ -103,6 +103,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'valibot',
   ],
   'engine/lesson/library/': engine(...SCENARIO_DATA, 'lesson/scenes.ts', 'lesson/types.ts'),
+  'engine/dial/': engine(...RUNS, 'lesson', 'mechanism', 'reading'),
   'engine/systems/': [
     ...engine(...RUNS, 'datatypes', 'mechanism', 'protocol/modes.ts', 'reading', 'validation'),
     'valibot',

@@ -31,10 +31,15 @@ test.each(Object.keys(DIALS))(
         ]);
         const checked = await command(['check', file]);
         const { outcomes, consistency } = JSON.parse(simulated.stdout);
-const count = (...results: string[]) => result.requests.filter((one) => results.includes(one.result)).length;
-expect([outcomes.refused, outcomes.timedOut, consistency.staleReads]).toEqual([count('refused'), count('timedOut'), count('stale')]);
-if (!result.isPartitioned) expect(consistency.lostWrites).toBe(count('lost'));
-expect([simulated.code, checked.code], dialKey(id, position)).toEqual([
+        const count = (...results: string[]) =>
+          result.requests.filter((one) => results.includes(one.result)).length;
+        expect([outcomes.refused, outcomes.timedOut, consistency.staleReads]).toEqual([
+          count('refused'),
+          count('timedOut'),
+          count('stale'),
+        ]);
+        if (!result.isPartitioned) expect(consistency.lostWrites).toBe(count('lost'));
+        expect([simulated.code, checked.code], dialKey(id, position)).toEqual([
           0,
           result.isLinearizable ? 0 : 1,
         ]);

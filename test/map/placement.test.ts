@@ -219,8 +219,7 @@ function stepsOf(lesson: Lesson): Moment[] {
     const boards = clients.length === 0 && showsDiagram(lesson, index) ? [] : undefined;
     return {
       name: `step ${index + 1}`,
-      screen:
-        (mechanismAt(lesson, index) && showsDiagram(lesson, index) ? 'scene' : 'lesson'),
+      screen: mechanismAt(lesson, index) && showsDiagram(lesson, index) ? 'scene' : 'lesson',
       run,
       at: until,
       shown,

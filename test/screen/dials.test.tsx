@@ -1,6 +1,6 @@
 import { fireEvent, render, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { createDialTables } from '../../src/app/figure/dial-tables.ts';
+import { createDialTables } from '../../src/app/lesson/dial-tables.ts';
 import { readFigure } from '../../src/app/figure/figure-run.ts';
 import { DIALS, dialKey } from '../../src/engine/dial/dials.ts';
 import { DialFigure } from '../../src/screen/figure/dial/dial-figure.tsx';

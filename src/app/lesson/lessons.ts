@@ -3,6 +3,8 @@ import { isAlike, isSameRun, parseLesson, scenesOf } from '../../engine/index.ts
 import type { Lesson, LessonStep, Parsed } from '../../engine/index.ts';
 import type { OpenTaskWorker } from '../../engine/internal.ts';
 import { openTaskWorker } from '../../worker/tasks/open-worker.ts';
+import { createDialTables } from './dial-tables.ts';
+import type { DialTables } from './dial-tables.ts';
 import { openOrHoldCode } from '../run/held-code.ts';
 import type { Script, Step } from '../player/script.ts';
 import { OPENING_SCENARIO } from '../run/first-run.ts';
@@ -43,6 +45,7 @@ function stopsAround(stop: LessonStepRef, talkMinutes: number): readonly LessonS
 class Lessons {
   readonly grader: Grader;
   readonly finished: FinishedLessons;
+  readonly dialTables: DialTables;
   private readonly app: App;
   private script: Script | null = null;
   private afterPreview: (() => void) | null = null;
@@ -50,6 +53,7 @@ class Lessons {
   constructor(app: App, openWorker: OpenTaskWorker) {
     this.app = app;
     this.grader = new Grader(app, openWorker, () => this.showRefusal());
+    this.dialTables = createDialTables(openWorker);
     this.finished = new FinishedLessons(app.storage);
     this.grader.store.subscribe((grading) => {
       const { lesson, stepIndex, talkMinutes, shownSolution } = grading;

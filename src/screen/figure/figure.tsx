@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { MAX_BUTTONS, parseFigureQuery } from '../../app/figure/address.ts';
 import type { FigureOptions } from '../../app/figure/address.ts';
-import { createDialTables } from '../../app/figure/dial-tables.ts';
+import { createDialTables } from '../../app/lesson/dial-tables.ts';
 import { FigureRun, hasTraffic, readFigure } from '../../app/figure/figure-run.ts';
 import type { FigureContent, FigurePorts } from '../../app/figure/figure-run.ts';
 import { followVisibility } from '../../app/frames.ts';

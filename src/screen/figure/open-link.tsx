@@ -14,6 +14,7 @@ export function OpenLink(props: {
     <a
       className="run-figure-open"
       href={`${siteUrl}#${props.fragment}`}
+      data-slide="omit"
       target="_blank"
       rel="noopener"
       title={text.openMeans}

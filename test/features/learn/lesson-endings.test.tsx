@@ -2,6 +2,7 @@ import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { LESSONS, LessonEvaluator, allMet, readingsIn } from '../../../src/engine/index.ts';
 import type { Lesson } from '../../../src/engine/index.ts';
+import { dialAt } from '../../../src/app/lesson/lesson-dials.ts';
 import { builtInLesson } from '../../../src/app/lesson/talks.ts';
 import solutions from '../../engine/lesson/solutions.json' with { type: 'json' };
 import { click, find, get } from '../../shell/user.ts';
@@ -48,6 +49,10 @@ async function walkToEnd(page: LessonApp, lesson: Lesson, showsSolutions: boolea
     if (say === 'afterwards') expectEvidence(page);
     if (exercise?.solution && showsSolutions) await showSolution(page);
     if (page.now().stepIndex < lesson.steps.length - 1) await press(page);
+  }
+  if (dialAt(lesson, lesson.steps.length - 1)) {
+    await page.settle();
+    return expect(await screen.findByRole('slider')).toBeEnabled();
   }
   expectEvidence(page);
   const rows = within(screen.getByRole('table', { name: 'In the run on the map' })).getAllByRole(

@@ -1,4 +1,4 @@
-import { screen, within } from '@testing-library/react';
+import { act, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { builtInLesson } from '../../../src/app/lesson/talks.ts';
 import { renderLessonApp } from './render-lesson.ts';
@@ -47,4 +47,18 @@ it('a stale value under the map comes with a note that it is no violation until 
   skip();
   await settle();
   expect(screen.getByText(/no read has returned the stale value/)).toBeInTheDocument();
+});
+
+it('a clicker goes through a dial’s stops in both directions before it leaves the step', async () => {
+  const { app, start, settle, now } = await renderLessonApp();
+  await start(builtInLesson('lock')!, 1);
+  await settle();
+  act(() => app.store.setState({ isPresenterPaced: true }));
+  const readQuorums = ['next', 'next', 'back', 'next'].map((press) => {
+    act(() => void app.player[press]());
+    return screen.getByRole('slider', { name: 'R' }).getAttribute('aria-valuetext')[0];
+  });
+  expect([readQuorums, now().stepIndex]).toEqual([['3', '5', '3', '5'], 1]);
+  act(() => app.player.next());
+  expect(now().stepIndex).toBe(2);
 });

@@ -202,5 +202,6 @@ export const boards: Lesson = {
         ['stale', '>=', 1],
       ],
     },
+    { say: 'window' },
   ],
 };

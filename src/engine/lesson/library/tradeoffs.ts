@@ -63,11 +63,10 @@ export const sunny: Lesson = {
         ],
       },
     },
-    { say: 'price', large: true, holds: [['dearerMs', '>=', 1]], figure: LATENCY },
+    { say: 'price', holds: [['dearerMs', '>=', 1]] },
     {
       say: 'otherPrice',
       holds: [['before.contradictions', '>=', 1], ['before.lost', '>=', 1], LINEARIZABLE],
-      figure: LATENCY,
     },
     {
       say: 'quicker',
@@ -96,7 +95,6 @@ export const sunny: Lesson = {
       shown: { service: 'main', key: 'family-1' },
       comparesWith: 1,
       holds: [['dearerMs', '>=', 1], LINEARIZABLE],
-      figure: LATENCY,
     },
   ],
 };
@@ -194,7 +192,6 @@ export const lock: Lesson = {
     {
       say: 'seesNewest',
       holds: [['ravi.sees', 'is', 500]],
-      figure: { kind: 'quorums', say: 'inTurn' },
     },
     {
       say: 'sameInstant',

@@ -12,7 +12,7 @@ import {
 } from '../../../views/lessons/lesson-text.ts';
 import { Conclusion } from '../../../views/story/steps.tsx';
 import { BetResult } from './bet.tsx';
-import { contentOf, placeOf } from './step.ts';
+import { contentOf, hasDial, placeOf } from './step.ts';
 import type { StepProps } from './step.ts';
 
 const MAX_EARLIER_STEPS = 3;
@@ -102,7 +102,7 @@ export function StepCaption(props: StepProps) {
           )}
         </div>
       </div>
-      {content === 'conclusion' && result?.holds && evidence.length > 0 && (
+      {content === 'conclusion' && !hasDial(props) && result?.holds && evidence.length > 0 && (
         <table className="lesson-readings">
           <caption>{text.evidence}</caption>
           <tbody>

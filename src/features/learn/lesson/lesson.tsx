@@ -20,11 +20,12 @@ import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
 import { BetOptions } from './bet.tsx';
 import { EarlierSteps, StepCaption } from './captions.tsx';
 import { LessonHeading } from './heading.tsx';
+import { LessonDial } from './lesson-dial.tsx';
 import { LessonPhones } from './lesson-phones.tsx';
 import { MainButton } from './main-button.tsx';
 import { ReplyExercise } from './reply-exercise.tsx';
 import { StaleNote } from './stale-note.tsx';
-import { contentOf, isDiagram, mechanismOf } from './step.ts';
+import { contentOf, hasDial, isDiagram, mechanismOf } from './step.ts';
 import type { StepProps } from './step.ts';
 import { LessonTask } from './task.tsx';
 import { useLessonKeys } from './use-lesson-keys.ts';
@@ -69,7 +70,8 @@ export function Column() {
   const props = !refusalReason && lesson && step ? { textContext, progress, lesson, step } : null;
   return (
     <>
-      {props && <UnderMap {...props} />}
+      {props && !hasDial(props) && <UnderMap {...props} />}
+      {props && <LessonDial {...props} />}
       {isTalkOver && <TalkEnd textContext={textContext} />}
       <section
         className="side story-column lesson"
@@ -114,11 +116,11 @@ function Step(props: StepProps) {
   const content = contentOf(props);
   const credit = lessonTextOf(textContext, props.lesson, 'credit');
   // A sequence diagram shows every request and its answer already.
-  const isDrawn = mechanismOf(props)?.view === 'sequence';
+  const isDrawn = mechanismOf(props)?.view === 'sequence' || hasDial(props);
   return (
     <>
       <LessonHeading {...props} />
-      {content === 'caption' && <EarlierSteps {...props} />}
+      {content === 'caption' && !hasDial(props) && <EarlierSteps {...props} />}
       <StepCaption {...props} />
       {content === 'bet' && <BetOptions key={progress.stepGeneration} {...props} />}
       {content === 'task' && <LessonTask key={progress.stepGeneration} {...props} />}

@@ -1,6 +1,7 @@
 import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 import type { Lesson, LessonStep } from '../../../engine/index.ts';
+import { dialAt } from '../../../app/lesson/lesson-dials.ts';
 import { mechanismAt, showsDiagram } from '../../../app/lesson/lesson-steps.ts';
 import type { LessonProgress } from '../../../app/lesson/progress.ts';
 import { indexOfStop, stopsOf } from '../../../app/lesson/talks.ts';
@@ -23,6 +24,9 @@ export function contentOf({ step, progress: { phase, scenes, stepIndex } }: Step
 
 export const mechanismOf = ({ lesson, progress }: StepProps) =>
   mechanismAt(lesson, progress.stepIndex);
+
+export const hasDial = ({ lesson, progress }: StepProps): boolean =>
+  dialAt(lesson, progress.stepIndex) !== undefined;
 
 export const isDiagram = ({ lesson, progress }: StepProps) =>
   showsDiagram(lesson, progress.stepIndex);

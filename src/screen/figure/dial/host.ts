@@ -1,5 +1,5 @@
 /** What a dial needs from the page that shows it. */
-import type { DialTables } from '../../../app/figure/dial-tables.ts';
+import type { DialTables } from '../../../app/lesson/dial-tables.ts';
 import { loadDashboard } from '../../../i18n/dashboard/load.ts';
 import { loadWords } from '../../../i18n/load.ts';
 import type { Language } from '../../../i18n/load.ts';

@@ -27,7 +27,9 @@ export function Proof({ dial }: ViewProps<'proof'>) {
     <Frame
       dial={dial}
       line={
-        isOpen ? text.ask : `${text[fault]({ value: replyText(requestOf(unpaid, 'asha')) })} ${ending}`
+        isOpen
+          ? text.ask
+          : `${text[fault]({ value: replyText(requestOf(unpaid, 'asha')) })} ${ending}`
       }
       controls={
         <Choice

@@ -46,7 +46,7 @@ function Account({ dial: { host, results } }: { readonly dial: Dial }) {
           </span>
         ))}
       </div>
-      <Marked grade={isShown ? 'none' : 'bad'} text={balance} />
+      <Marked grade={left < 0 ? 'bad' : isShown ? 'none' : 'partial'} text={balance} />
     </div>
   );
 }

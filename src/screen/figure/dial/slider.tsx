@@ -44,7 +44,8 @@ export function Slider(props: {
     dial.move({ [axis]: values[Math.max(0, Math.min(values.length - 1, next))]! });
   const drag = useDrag((x) => {
     const { left, right, width } = input.current!.getBoundingClientRect();
-    input.current!.focus({ preventScroll: true });
+    // At a projector the arrow keys belong to the clicker.
+    if (!input.current!.closest('[data-room]')) input.current!.focus({ preventScroll: true });
     moveTo(Math.floor((values.length * (isReversed ? right - x : x - left)) / width));
   });
   const outcomes = outcome ? values.map((value) => outcome(dial.resultsAt({ [axis]: value }))) : [];

@@ -126,6 +126,8 @@ export const en = {
     tooOld: 'Everybody is answered, but the reads get ever more stale, and nobody is warned.',
     afterwards:
       'The same boards, within those 10 s. If reads may be stale, say so: each board tells when it last heard from the other side.',
+    window:
+      'A stale read needs no partition, only a replica that has not heard yet. That holds for a wallet too.',
   },
   pending: {
     title: 'Pending: is it safe to pay again?',
@@ -175,9 +177,10 @@ export const en = {
     more: 'More than 50 ms',
     thereAndBack: 'Asking a majority takes round trips, partition or not.',
     twoJourneys: 'The payment waits for the leader, and the leader for a majority.',
-    price: 'No partition. Consistency still costs {dearerMs} more a payment.',
+    price:
+      'The longer the cables, the longer CP waits for its majority. AP confirms at once, but its reads stay stale for longer.',
     otherPrice:
-      'AP’s run had a price too: anomalies, such as stale reads and lost payments. It lost {before.lost}, so its balance ended too high.',
+      'AP’s price is a window in which reads are stale. Asking a majority first closes it.',
     quicker: 'Your turn: stay in CP, and get Asha’s latency down to 50 ms or less.',
     toTheLeader: 'Carry her phone to the leader, then pay. That saves one round trip.',
     oneTrip: 'At the leader, Asha’s payment needs one round trip, to a majority, instead of two.',
@@ -218,8 +221,7 @@ export const en = {
     overlap:
       'N = 5 replicas, W = 3, R = 3, and no partition. Asha pays, then Ravi checks the balance.',
     seesNewest:
-      'R + W > N, so every read quorum overlaps every write quorum. Ravi’s read meets Asha’s finished write: {ravi.sees}.',
-    inTurn: 'One after the other: the read meets the write',
+      'If R + W > N, every read quorum overlaps every write quorum. Now Ravi pays: find where Asha cannot miss it.',
     atOnce: '₹400 and ₹300 at once: both read, then write',
     sameInstant: 'From ₹600, Asha tries to pay ₹400 and Ravi ₹300, at once.',
     whatTold: 'What are they told?',

@@ -131,6 +131,8 @@ export const hiLatn: LessonMessages = {
       'Jawab sabko milta hai, par woh aur purana hota jaata hai, aur kisi ko pata nahi chalta.',
     afterwards:
       'Yeh cut ke pehle 10 s hain. Jawab purana ho sakta hai, toh bata dijiye ki doosri taraf ki aakhri khabar kab aayi.',
+    window:
+      'Stale read bina partition bhi hota hai, jab replica tak khabar na pahunchi ho. Wallet mein bhi yahi hota hai.',
   },
   pending: {
     title: 'Pending: dobara payment theek hai?',
@@ -183,9 +185,10 @@ export const hiLatn: LessonMessages = {
     more: '50 ms se zyada',
     thereAndBack: 'Majority se poochne mein aana-jaana lagta hi hai, partition ho ya na ho.',
     twoJourneys: 'Payment leader ka wait karta hai, aur leader majority ka.',
-    price: 'Partition nahi hai, phir bhi CP mein har payment {dearerMs} slow hai.',
+    price:
+      'Cables jitni lambi, CP mein majority ka intezaar utna lamba. AP turant confirm karta hai, par uski keemat alag hai.',
     otherPrice:
-      'AP wale run ki keemat anomalies hain, jaise stale reads aur khoye payments. Wahan {before.lost} payments khoye, toh balance zyada bacha.',
+      'AP ki keemat: kuch der tak reads stale milte hain. Pehle majority se poochne par aisa nahi hota.',
     quicker: 'Aapki baari: CP mein hi Asha ke payment ki latency 50 ms ke andar laiye.',
     toTheLeader:
       'Asha ka phone leader ke paas le jaiye, phir payment kijiye. Ek round trip bach jayega.',
@@ -227,8 +230,7 @@ export const hiLatn: LessonMessages = {
     overlap:
       'Paanch replicas hain (N = 5), aur W aur R dono 3 hain. Pehle Asha pay karegi, phir Ravi balance dekhega.',
     seesNewest:
-      'R + W > N hai, isliye read aur write quorum mein ek replica hamesha common hai. Ravi ko naya balance mila: {ravi.sees}.',
-    inTurn: 'Baari-baari se: read ko naya write mila',
+      'R + W > N ho, toh read aur write quorum overlap karte hain. Ab payment Ravi ka hai: Asha ko kab zaroor dikhega?',
     atOnce: '₹400 aur ₹300 ek saath: dono padhte hain, phir likhte hain',
     sameInstant: 'Wallet mein ₹600 hain. Asha ₹400 aur Ravi ₹300 ek saath bhejenge.',
     whatTold: 'Dono ko kya jawab milega?',

@@ -116,6 +116,8 @@ export const hi: LessonMessages = {
     tooOld: 'जवाब सबको मिलता है, पर वह और पुराना होता जाता है, और किसी को पता नहीं चलता।',
     afterwards:
       'ये कट के पहले 10 s हैं। जवाब पुराना हो सकता है, तो बता दीजिए कि दूसरी तरफ़ की आख़िरी ख़बर कब आई।',
+    window:
+      'Stale read बिना partition भी होता है, जब replica तक ख़बर न पहुँची हो। वॉलेट में भी यही होता है।',
   },
   pending: {
     title: 'पेंडिंग: दोबारा पेमेंट ठीक है?',
@@ -162,9 +164,8 @@ export const hi: LessonMessages = {
     more: '50 ms से ज़्यादा',
     thereAndBack: 'Majority से पूछने में आना-जाना लगता ही है, partition हो या न हो।',
     twoJourneys: 'पेमेंट leader का इंतज़ार करता है, और leader majority का।',
-    price: 'Partition नहीं है, फिर भी consistency से हर पेमेंट {dearerMs} धीमा है।',
-    otherPrice:
-      'AP वाले रन की क़ीमत anomalies हैं, जैसे stale read और खोए पेमेंट। वहाँ {before.lost} पेमेंट खोए, तो बैलेंस ज़्यादा बचा।',
+    price: 'केबल जितनी लंबी, CP में बहुमत का इंतज़ार उतना लंबा। AP तुरंत पक्का करता है, पर उसकी क़ीमत अलग है।',
+    otherPrice: 'AP की क़ीमत: कुछ देर तक read stale मिलते हैं। पहले बहुमत से पूछने पर ऐसा नहीं होता।',
     quicker: 'आपकी बारी: CP में ही आशा के पेमेंट की latency 50 ms के अंदर लाइए।',
     toTheLeader: 'आशा का फ़ोन leader के पास ले जाइए, फिर पेमेंट कीजिए। एक round trip बच जाएगा।',
     oneTrip: 'आशा अब leader के पास है, इसलिए दो की जगह एक ही round trip लगता है।',
@@ -203,8 +204,7 @@ export const hi: LessonMessages = {
     aim: 'Quorum कोई lock नहीं है',
     overlap: 'पाँच replica हैं (N = 5), और W और R दोनों 3 हैं। पहले आशा पैसे भेजेगी, फिर रवि बैलेंस देखेगा।',
     seesNewest:
-      'R + W > N है, इसलिए read और write quorum में एक replica हमेशा साझा है। रवि को नया बैलेंस मिला: {ravi.sees}।',
-    inTurn: 'बारी-बारी से: read को नया write मिला',
+      'R + W > N हो, तो दोनों quorums में कोई replica साझा होता है। अब पेमेंट रवि का है: आशा को कब ज़रूर दिखेगा?',
     atOnce: '₹400 और ₹300 एक साथ: दोनों पढ़ते हैं, फिर लिखते हैं',
     sameInstant: 'वॉलेट में ₹600 हैं। आशा ₹400 और रवि ₹300 एक साथ भेजने की कोशिश करेंगे।',
     whatTold: 'दोनों को क्या जवाब मिलेगा?',
