@@ -67,8 +67,10 @@ export function availabilitySteps(metrics: Metrics, side: number | undefined): C
   const shareAt = (second: OutcomeSecond): Availability => {
     const own = requestsOf(second, side);
     if (kind !== 'fault' || second.at < since || second.at >= (until ?? Infinity)) return own;
+    // A repair also rescues requests that were due just before it, which must not look like an earlier recovery.
+    const isRescued = until !== null && until - second.at <= SECOND && running?.answered === 0;
     running =
-      running && availabilityGrade(running) === availabilityGrade(own)
+      running && (isRescued || availabilityGrade(running) === availabilityGrade(own))
         ? sumAvailability([running, own])
         : own;
     return running;

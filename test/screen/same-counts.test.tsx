@@ -164,3 +164,13 @@ test.each([3000, 3400, 3990])(
     expect(during.filter(({ value }) => value > 0)).toEqual([]);
   },
 );
+
+test('a request that the repair rescues does not draw its side as recovered before the repair', () => {
+  const interventions = [...partition(ISLAND, ms(3000), ms(7020)), pay(ms(7010), 'asha', 1)];
+  const settings = [{ path: 'traffic', value: 'light' }];
+  const metrics = measureMetrics(simulated({ mode: 'cp', interventions, settings }, UNTIL));
+  const south = metrics.outcomes.sides.find(({ name }) => name === 'south')!;
+  expect(south.answered).toBeGreaterThan(0);
+  const last = availabilitySteps(metrics, south.id).findLast(({ at }) => at < ms(7020));
+  expect(last?.value).toBe(south.answered / south.closed);
+});

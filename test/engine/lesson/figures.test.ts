@@ -78,7 +78,9 @@ describe.each(SEEDS)('the diagrams in lessons, with seed %i', (seed) => {
 });
 
 test('a lesson figure does not draw a read repair as a write by the reading client', () => {
-  expect(grid(lessonOf('lock'), 1)).toEqual([
+  const lock = lessonOf('lock');
+  const steps = [{ ...lock.steps[0], figure: lock.steps[2].figure }];
+  expect(grid({ ...lock, steps }, 0)).toEqual([
     'asha read 600: 3 null',
     'asha wrote 500: 3 ok',
     'ravi read 500: 3 null',

@@ -22,6 +22,8 @@ export function choosePositions(
   const near = fault ?? end;
   const byImportance = [
     end - 1,
+    // The headline is about these.
+    ...phones.slice(0, 2).filter((position) => lost.includes(position)),
     ...(fault === undefined ? [] : [fault, fault - 1]),
     // What a read should have seen, and what replaced a removed entry.
     ...inserted.map(({ position, index }) => index ?? position - 1),
