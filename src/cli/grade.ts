@@ -13,7 +13,7 @@ import {
 import type { DescribeMiss, GradedRow } from '../formats/homework/results.ts';
 import { SUBMISSION_LIMITS, listTextOf, readSubmissions } from '../formats/homework/submissions.ts';
 import type { Submissions } from '../formats/homework/submissions.ts';
-import { readTask, taskAddress } from '../formats/homework/task.ts';
+import { leftOutOf, readTask, taskAddress } from '../formats/homework/task.ts';
 import type { HomeworkTask } from '../formats/homework/task.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { en } from '../i18n/homework/en.ts';
@@ -53,10 +53,10 @@ export const grade = defineCommand(
       answers.map((answer) => grades.get(answer)!),
     );
     if (values.csv) return resultsCsv(text, submissions, rows, describe);
-    const offer =
-      'challenge' in task && !task.search
-        ? `${text.task.fixedRunsOnly} ${text.task.useSearch}: ${taskAddress({ ...task, search: {} })}\n`
-        : '';
+    const leftOut = 'challenge' in task && leftOutOf(task);
+    const offer = leftOut
+      ? `${text.task.without[leftOut]} ${text.task.add[leftOut]}: ${taskAddress({ ...task, search: {} })}\n`
+      : '';
     if (!values.json) return tableText(text, submissions, rows) + offer;
     const headerLine = submissions.header?.line ?? null;
     return `${JSON.stringify({ counts: Object.fromEntries(countsOf(rows)), headerLine, rows: rows.map(rowJson) })}\n`;

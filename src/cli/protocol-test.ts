@@ -13,6 +13,7 @@ import type { CliWords } from '../i18n/cli/index.ts';
 import { protocolProblemText, protocolWarningText } from '../i18n/protocol-problem.ts';
 import { inMs } from './milliseconds.ts';
 import { CODE_TEXT, failureLines, passLines } from './protocol-test-text.ts';
+import { linkLines } from './site.ts';
 import { createTaskRunner } from './tasks.ts';
 import { UsageError, forTerminal, showProgress } from './usage.ts';
 import type { CommandResult } from './usage.ts';
@@ -91,7 +92,7 @@ export async function testProtocol(
   const lines = [
     ...(result.kind === 'passed' ? passLines(language, result) : []),
     ...(failing
-      ? [...(await failureLines(language, failing, failure)), '', link ?? words.swarm.noLink]
+      ? [...(await failureLines(language, failing, failure)), '', ...linkLines(link, words)]
       : []),
   ];
   return { ...ending, text: forTerminal(lines.map((line) => `${line}\n`).join('')) };

@@ -13,6 +13,7 @@ import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
 import { SWARM, SWARM_PROTOCOLS, SWARM_RUNS, TABLE_RUNS } from './definitions/swarm.ts';
 import { choice, seedOptions } from './options.ts';
+import { linkLines } from './site.ts';
 import { brokenInvariantLines, swarmOf } from './swarm-runs.ts';
 import type { SwarmResult } from './swarm-runs.ts';
 import { bugTable } from './swarm-table.ts';
@@ -183,7 +184,7 @@ function formatResult(result: SwarmResult, details: readonly string[], words: Cl
         ? brokenInvariantLines(assertion, words)
         : [messages.first({ seed: String(seed), invariantName: property, violationText })]),
       ...details,
-      link ?? messages.noLink,
+      ...linkLines(link, words),
     );
   }
   return `${lines.join('\n')}\n`;

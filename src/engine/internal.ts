@@ -180,9 +180,9 @@ export type {
   SearchOptions,
 } from './challenge/search.ts';
 export type { CauseMessage, CauseStep } from './challenge/cause/types.ts';
-export { RAFT_PROPERTIES } from './challenge/raft-safety.ts';
+export { RAFT_PROPERTIES } from './measure/raft-safety.ts';
 export { RULES as CHALLENGE_RULES } from './challenge/rules.ts';
-export type { RaftViolation } from './challenge/raft-safety.ts';
+export type { RaftViolation } from './measure/raft-safety.ts';
 export type { NakamotoConfig } from './protocol/nakamoto/nakamoto.ts';
 export type { NakamotoInspection } from './protocol/nakamoto/record.ts';
 export type { TendermintMessage, TendermintTimer } from './protocol/tendermint/messages.ts';

@@ -41,6 +41,10 @@ export interface Screen {
   readonly highlightedHost: string | null;
   /** Set while a story is told. The map then leaves out what the story does not use. */
   readonly storyMap: StoryMap | null;
+  /** The run only elects, so boards show terms in place of wallets. */
+  readonly isElectionOnly?: boolean;
+  /** A panel draws the replicas' logs, so the map has none below it. */
+  readonly hasOwnLogs?: boolean;
   /** While the user is placing a message-loss area on the map, how long the loss will last (µs). Otherwise null. */
   readonly pendingStormDuration: number | null;
   readonly subject: string | null;

@@ -10,6 +10,8 @@ export interface FaultTextContext {
   readonly text: FaultMessages;
   readonly scenario: Scenario;
   readonly hostName: (host: string) => string;
+  /** What a user's protocol calls the message that is being described. */
+  readonly messageKind?: string | undefined;
   /** Returns a link's name with its article, e.g. "the harbour cable". */
   readonly cableName: (fibre: string) => string;
 }

@@ -1,4 +1,5 @@
 import type { Intervention, MessageName } from '../engine/index.ts';
+import { runsUserCode } from '../engine/internal.ts';
 import type { UntimedIntervention } from '../app/state/state.ts';
 import { personName } from '../i18n/names.ts';
 import type { FaultTextContext } from './fault-text-context.ts';
@@ -13,7 +14,12 @@ export function messageText(context: FaultTextContext, message: MessageName): st
   const ends = { from: hostName(between[0]), to: hostName(between[1]) };
   if (relayed)
     return text.message.relayed[isAnswer ? 'answer' : 'request']({ ...ends, clientName });
-  const messageName = text.message.between[messageClass](ends);
+  // The classes of a user's messages are guesses, by which a vote would be a heartbeat.
+  const messageName = Object.values(context.scenario.services).some(({ mode }) =>
+    runsUserCode(mode),
+  )
+    ? text.message.named({ ...ends, messageName: context.messageKind ?? '' })
+    : text.message.between[messageClass](ends);
   return serves ? text.message.serving({ messageName, clientName }) : messageName;
 }
 

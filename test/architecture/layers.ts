@@ -199,6 +199,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'features/code/counterexample-text.ts',
     'features/code/coverage-text.ts',
     'features/code/cause/layout.ts',
+    'features/code/cause/sentences.ts',
   ],
   'cli/*.mjs': ['node:', 'vite'],
   'cli/site.ts': [...CLI, 'cli/usage.ts', 'build/public-url.ts'],

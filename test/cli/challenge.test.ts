@@ -22,7 +22,7 @@ test.each([
   const { code, stdout } = await command(line);
   expect(stdout).toMatch(/Not linearizable[^]*The shrunk run:[^]*\n> [^]*The cause[^]*\[line \d+]/);
   expect(stdout).not.toMatch(/undefined|NaN/);
-  expect(decodeLink(stdout.trim().split('\n').at(-1)!).ok).toBe(true);
+  expect(decodeLink(new URL(stdout.trim().split('\n').at(-1)!).hash).ok).toBe(true);
   expect(code).toBe(1);
 });
 

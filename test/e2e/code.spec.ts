@@ -219,7 +219,7 @@ test('a challenge can be failed and then solved from its hints on a phone, in Hi
   await button(page, 'टेस्ट').click();
   await expect(heading(page, 'converge नहीं हुए')).toBeInViewport();
   await button(page, 'वजह देखिए').click();
-  await expect(page.locator('.cause-rows').getByRole('listitem').first()).toBeInViewport();
+  await expect(page.locator('.cause-step')).toBeInViewport();
   await button(page, 'हिंट').click();
   await page.getByText('एक हल देखिए').click();
   await heading(page, 'नेटवर्क जुड़ने पर converge कीजिए').scrollIntoViewIfNeeded();
@@ -243,6 +243,13 @@ test('a stage of the Raft course draws its failure, leads to the line, and can b
   const step = cause.getByRole('button', { name: /receives from .* AppendEntries/ }).first();
   await expect(step).toBeVisible(SEARCH);
   await step.press('Enter');
+  await expect(page.getByRole('table', { name: /^Logs/ }).getByRole('rowheader')).toHaveCount(5);
+  await expect(page.locator('.map-sign').first()).toBeVisible();
+  await cause.getByRole('button', { name: 'Previous', exact: true }).press('Enter');
+  await expect(step).toHaveAttribute('aria-current', 'false');
+  await cause.getByRole('button', { name: 'Next', exact: true }).press('Enter');
+  await expect(step).toHaveAttribute('aria-current', 'step');
+  await cause.getByText('The whole messages').press('Enter');
   await expect(cause.getByText('{ "type": "AppendEntries"')).toBeVisible();
   await expectAccessible(page);
   await cause
@@ -250,7 +257,7 @@ test('a stage of the Raft course draws its failure, leads to the line, and can b
     .first()
     .press('Enter');
   await expect(editor(page)).toBeFocused();
-  await expect(page.locator('.cm-activeLine')).toContainText('node.broadcast');
+  await expect(page.locator('.cm-activeLine')).toContainText('onAppendEntries');
   await write(page, CHALLENGES[6].solution);
   await button(page, 'Test').click();
   await expect(page.getByRole('progressbar', { name: /Runs so far: [1-9]/ })).toBeVisible(SEARCH);

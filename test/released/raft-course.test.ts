@@ -29,7 +29,8 @@ function taskOf(text: string): ChallengeInput {
 
 describe.each(STAGES)('the released stage $stage', ({ stage, tasks, answers }) => {
   test('is named by its addresses and its file, and is graded with the search', () => {
-    for (const text of tasks) expect(taskOf(text)).toMatchObject({ challenge: stage, search: {} });
+    for (const text of tasks)
+      expect(taskOf(text)).toMatchObject({ challenge: stage, search: { safetyOnly: true } });
   });
 
   test('is named by the links that were handed in', () => {

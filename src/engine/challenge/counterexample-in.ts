@@ -1,9 +1,9 @@
 import { createSimulation } from '../run/create.ts';
 import type { Run, Scenario } from '../scenario/types.ts';
-import { causeOf } from './cause/cause.ts';
+import { explain } from './cause/cause.ts';
 import { linearizable } from './goals.ts';
 import { momentOf } from './play.ts';
-import { RaftSafety } from './raft-safety.ts';
+import { RaftSafety } from '../measure/raft-safety.ts';
 import type { Counterexample } from './search.ts';
 
 /** The first answer that is not linearizable in any run of a user's protocol, with its cause. */
@@ -14,5 +14,5 @@ export function counterexampleIn(run: Run): Counterexample | null {
   if (!failure) return null;
   const at = Math.min(simulation.now, momentOf({ run, simulation, failure }));
   const requests = [...simulation.history];
-  return { ...failure, run, requests, from: 0, at, cause: causeOf(run, at, failure) };
+  return { ...failure, run, requests, from: 0, at, ...explain(run, at, failure) };
 }

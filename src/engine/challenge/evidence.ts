@@ -1,6 +1,6 @@
 /** Collects what the runs of a test gave Raft's safety properties to check, so that a pass claims no more. */
 import { raftFailureOf } from './play.ts';
-import type { RaftProperty, RaftSafety, RaftSubject } from './raft-safety.ts';
+import type { RaftProperty, RaftSafety, RaftSubject } from '../measure/raft-safety.ts';
 
 /** Without these, a property holds for any code. */
 const SUBJECTS_OF: Record<RaftProperty, readonly RaftSubject[]> = {

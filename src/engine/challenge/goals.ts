@@ -2,7 +2,8 @@
 import type { OperationRecord } from '../history/history.ts';
 import type { FoundViolation } from '../measure/measures.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import type { RaftProperty, RaftSafety, RaftViolation } from './raft-safety.ts';
+import type { Calm } from './calm.ts';
+import type { RaftProperty, RaftSafety, RaftViolation } from '../measure/raft-safety.ts';
 import { DEADLINE, GRACE } from './schedules.ts';
 
 export interface Failure {
@@ -13,6 +14,7 @@ export interface Failure {
     | 'own-write-missed'
     | 'diverged'
     | 'no-leader'
+    | 'stuck'
     | RaftProperty;
   /** The request whose answer shows the failure. Absent if the replicas' declared state shows it. */
   readonly operation?: OperationRecord;
@@ -20,6 +22,8 @@ export interface Failure {
   readonly others: readonly OperationRecord[];
   readonly violation?: FoundViolation;
   readonly raft?: RaftViolation;
+  /** The period in which nothing got done. */
+  readonly calm?: Calm;
 }
 
 export type Goal = (simulation: Simulation, safety: RaftSafety) => Failure | undefined;

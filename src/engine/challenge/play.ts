@@ -8,9 +8,11 @@ import { createSimulation } from '../run/create.ts';
 import type { Intervention, Run, Scenario } from '../scenario/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { shrinkList } from '../swarm/shrink.ts';
+import { staysStuck } from './calm.ts';
+import type { Calm } from './calm.ts';
 import type { Failure, Goal } from './goals.ts';
-import { RaftSafety } from './raft-safety.ts';
-import type { RaftProperty } from './raft-safety.ts';
+import { RaftSafety } from '../measure/raft-safety.ts';
+import type { RaftProperty } from '../measure/raft-safety.ts';
 import { DEADLINE } from './schedules.ts';
 import type { Step } from './schedules.ts';
 
@@ -20,6 +22,8 @@ export interface Trial {
   readonly steps: readonly Step[];
   /** When the goals are judged. By default, when the last request has timed out. */
   readonly until?: Micros;
+  /** Follows `until`. */
+  readonly calm?: Calm;
   readonly goals: readonly Goal[];
   readonly properties: readonly RaftProperty[];
 }
@@ -58,29 +62,42 @@ export function raftFailureOf(safety: RaftSafety, properties: readonly RaftPrope
   return raft && ({ kind: raft.property, others: [], raft } satisfies Failure);
 }
 
-export function play({ run: blank, steps, until, goals, properties }: Trial): Played {
+export function play({ run: blank, steps, until, calm, goals, properties }: Trial): Played {
   const interventions = steps.flat().toSorted((a, b) => a.at - b.at);
   const lastRequest = interventions.findLast(({ kind }) => kind === 'invoke');
   const end = until ?? (lastRequest?.at ?? 0) + DEADLINE;
-  const duration = Math.max(until ?? 0, interventions.at(-1)?.at ?? 0) + DEADLINE;
+  const calmFor = calm ? calm.timeouts * calm.timeout : 0;
+  const duration = Math.max(until ?? 0, interventions.at(-1)?.at ?? 0) + calmFor + DEADLINE;
   const run = { ...blank, scenario: { ...(blank.scenario as Scenario), duration }, interventions };
   const safety = new RaftSafety(run.scenario.hosts.length);
   const simulation = createSimulation(run, {
     chronicle: false,
     observers: (replicas) => (properties.length > 0 ? [observerOf(safety, replicas)] : []),
   });
+  const advance = (to: Micros): boolean => {
+    while (simulation.now < to && safety.violations.length === 0)
+      simulation.runUntil(Math.min(to, simulation.nextAt()));
+    return safety.violations.length === 0;
+  };
+  // A calm adds interventions.
+  const played = () => ({
+    run: { ...run, interventions: simulation.run.interventions },
+    simulation,
+    safety,
+  });
+  let stuck: Failure | undefined;
   try {
-    while (simulation.now < end && safety.violations.length === 0)
-      simulation.runUntil(Math.min(end, simulation.nextAt()));
+    if (advance(end) && calm && staysStuck(simulation, calm, advance))
+      stuck = { kind: 'stuck', others: [], calm };
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
-    return { run, simulation, safety, problem: error.problem };
+    return { ...played(), problem: error.problem };
   }
   const failure =
     safety.violations.length > 0
       ? raftFailureOf(safety, properties)
-      : goals.flatMap((goal) => goal(simulation, safety) ?? [])[0];
-  return { run, simulation, safety, failure };
+      : (goals.flatMap((goal) => goal(simulation, safety) ?? [])[0] ?? stuck);
+  return { ...played(), failure };
 }
 
 /** When the failure shows. */
@@ -128,6 +145,8 @@ export function shrink(trial: Trial, first: Played, limits: ShrinkLimits): Playe
     smallest = played;
     return true;
   };
+  // Many a stall needs no fault but the calm's own.
+  if (trial.calm && stillFails([])) return smallest;
   const earlier = trial.steps.filter(([start]) => start!.at <= momentOf(first));
   const fewer = shrinkList(stillFails(earlier) ? earlier : trial.steps, stillFails, limits.runs);
   if (byPair(fewer).length > fewer.length) shrinkList(byPair(fewer), stillFails, limits.runs / 4);

@@ -13,8 +13,8 @@ import {
   rightValues,
 } from './goals.ts';
 import type { Goal } from './goals.ts';
-import { RAFT_PROPERTIES } from './raft-safety.ts';
-import type { RaftProperty } from './raft-safety.ts';
+import { RAFT_PROPERTIES } from '../measure/raft-safety.ts';
+import type { RaftProperty } from '../measure/raft-safety.ts';
 import {
   electionSchedule,
   partitionOrCrashSchedule,
@@ -32,6 +32,8 @@ export interface ChallengeRules {
   readonly searchGoals: readonly Goal[];
   /** Names the goal that the search leaves out. */
   readonly fixedOnly: 'availability' | 'convergence' | 'election' | null;
+  /** The fewest replicas that must make progress once the faults are over. Without it, no searched run ends in a calm. */
+  readonly calm?: 'all' | 'majority';
   readonly faults: FaultModel;
   /** Checked at every step if the code exports `raftState`. A run that first breaks another is not judged further. */
   readonly properties: readonly RaftProperty[];
@@ -61,6 +63,7 @@ const CP: ChallengeRules = {
   goals: [linearizable, answersWithoutFaults],
   searchGoals: [linearizable],
   fixedOnly: 'availability',
+  calm: 'all',
   faults: { ...PARTITIONS, stopped: 5, crashes: true },
   properties: RAFT_PROPERTIES,
   budget: FULL_BUDGET,
@@ -70,6 +73,7 @@ export const ANY_PROTOCOL: ChallengeRules = { ...CP, faults: { ...BAD_NETWORK, c
 const EARLY_STAGE = {
   ...CP,
   properties: RAFT_PROPERTIES.slice(0, 3),
+  calm: 'majority',
   needsDeclaration: true,
   budget: FULL_BUDGET / 2,
 } as const;
@@ -100,5 +104,10 @@ export const RULES: Readonly<Record<Exclude<ChallengeId, 'beat-cap'>, ChallengeR
     schedule: restartSchedule,
     faults: { ...BAD_NETWORK, crashes: true },
   },
-  'raft-commit': { ...ANY_PROTOCOL, schedule: restartSchedule, needsDeclaration: true },
+  'raft-commit': {
+    ...ANY_PROTOCOL,
+    schedule: restartSchedule,
+    calm: 'majority',
+    needsDeclaration: true,
+  },
 };

@@ -13,18 +13,20 @@ import { withProtocol } from '../scenario/custom-protocol.ts';
 import { ENGINE_REVISION } from '../scenario/types.ts';
 import type { Run, Scenario } from '../scenario/types.ts';
 import { SeededRandom } from '../swarm/dice.ts';
-import { causeOf } from './cause/cause.ts';
-import type { Cause } from './cause/types.ts';
+import { prolonged } from './calm.ts';
+import { explain } from './cause/cause.ts';
+import type { Explanation } from './cause/types.ts';
 import { CHALLENGES } from './challenges.ts';
 import type { ChallengeId } from './challenges.ts';
 import { Evidence } from './evidence.ts';
+import { CalmSearch } from './explore/calm-search.ts';
 import { Explorer, RUN_TIME_MAX } from './explore/explore.ts';
 import type { FaultModel } from './explore/moves.ts';
 import { alwaysAnswers, linearizable } from './goals.ts';
 import type { Failure } from './goals.ts';
 import { momentOf, play, shrink } from './play.ts';
 import type { Played, ShrinkLimits, Trial } from './play.ts';
-import type { RaftProperty } from './raft-safety.ts';
+import type { RaftProperty } from '../measure/raft-safety.ts';
 import { ANY_PROTOCOL, RULES } from './rules.ts';
 import type { ChallengeRules } from './rules.ts';
 import { SETTLED, challengeScenario, proofSchedule, searchScenario } from './schedules.ts';
@@ -34,6 +36,8 @@ export interface SearchOptions {
   readonly seed?: number;
   /** Multiplies the challenge's budget. */
   readonly effort?: number;
+  /** Leaves out the calms and the earlier stages' runs, as homework that was set without them does. */
+  readonly safetyOnly?: true;
 }
 
 export interface ChallengeInput {
@@ -45,14 +49,15 @@ export interface ChallengeInput {
 }
 
 /** A shrunk run, and what went wrong in it. */
-export interface FailingRun {
+export interface FailingRun extends Explanation {
   readonly run: Run;
+  /** True for a run that `safetyOnly` leaves out. */
+  readonly isOfLiveness?: boolean;
   /** Every request of `run`, with its answer. */
   readonly requests: readonly OperationRecord[];
   /** The first request or fault, and the moment at which the failure shows. */
   readonly from: Micros;
   readonly at: Micros;
-  readonly cause: Cause;
 }
 
 export interface Counterexample extends Failure, FailingRun {
@@ -70,6 +75,8 @@ export interface Coverage {
   readonly properties: readonly RaftProperty[];
   /** Runs, fixed or searched, that ended at a violation which the stage excuses. Their answers were not judged. */
   readonly excusedRuns: number;
+  /** How many of the searched runs ended in a calm, and the fewest replicas that had to make progress in one. */
+  readonly calms?: { readonly runs: number; readonly among: NonNullable<ChallengeRules['calm']> };
   /** What only the fixed runs checked. */
   readonly fixedOnly: ChallengeRules['fixedOnly'];
 }
@@ -88,6 +95,9 @@ export type ChallengeProgress =
 /** A chatty protocol must not keep the user waiting. */
 const FIXED_SHRINK: ShrinkLimits = { runs: 80, events: 40_000 };
 const SEARCH_SHRINK: ShrinkLimits = { runs: 400, events: 80_000 };
+const CALM_SHRINK: ShrinkLimits = { runs: 80, events: 30_000 };
+/** What the calms may cost, as a share of what the search has spent. */
+const CALM_SHARE = 0.25;
 /** About what a fixed run costs, in the search's units. */
 const FIXED_RUN = 2500;
 const RUNS_PER_REPORT = 20;
@@ -102,13 +112,14 @@ function failingRunOf(played: Played): FailingRun {
   const { run, simulation, failure = null } = played;
   const at = momentOf(played);
   const from = run.interventions[0]?.at ?? 0;
-  return { run, requests: [...simulation.history], from, at, cause: causeOf(run, at, failure) };
+  return { run, requests: [...simulation.history], from, at, ...explain(run, at, failure) };
 }
 
-function resultOf(played: Played, runCount: number): ChallengeResult {
+function resultOf(played: Played, runCount: number, isOfLiveness = false): ChallengeResult {
   const { failure, problem } = played;
-  if (problem) return { kind: 'error', problem, failing: failingRunOf(played) };
-  return { kind: 'failed', runCount, counterexample: { ...failure!, ...failingRunOf(played) } };
+  const failing = { ...failingRunOf(played), isOfLiveness };
+  if (problem) return { kind: 'error', problem, failing };
+  return { kind: 'failed', runCount, counterexample: { ...failure!, ...failing } };
 }
 
 /** Errors that take long to show are not shrunk, since each try would take as long. */
@@ -144,7 +155,40 @@ function propertiesOf(source: string, rules: ChallengeRules): readonly RaftPrope
   return declares ? rules.properties : [];
 }
 
-function* search(
+function fixedTrial(source: string, { schedule, goals, faults }: ChallengeRules, seed: number) {
+  const steps = schedule(new SeededRandom(seed), seed);
+  const run = runOf(source, challengeScenario(0), seed);
+  return { run, steps, goals, ...(!faults.change && { until: SETTLED }) };
+}
+
+/** The stages before this one whose fixed runs differ from its own. Their faults and properties are a part of its own. */
+function earlierStages(rules: ChallengeRules): ChallengeRules[] {
+  const stages = Object.values(RULES).filter(({ needsDeclaration }) => needsDeclaration);
+  return stages
+    .slice(0, Math.max(0, stages.indexOf(rules)))
+    .filter(({ schedule }) => schedule !== rules.schedule);
+}
+
+const fails = ({ failure, problem }: Played): boolean =>
+  failure !== undefined || problem !== undefined;
+
+/** False for a stall that ends well if the calm goes on. */
+function isConfirmed(trial: Trial, { run, failure }: Played): boolean {
+  const { calm } = failure ?? {};
+  if (!calm) return true;
+  const steps = [run.interventions.filter(({ at }) => at <= calm.from)];
+  // It may fail otherwise first, as when the requests that pile up pass a limit of the sandbox.
+  return fails(play({ ...trial, steps, calm: prolonged(calm) }));
+}
+
+function shrunk(trial: Trial, played: Played, limits: ShrinkLimits): Played {
+  if (!isWorthShrinking(played)) return played;
+  const smallest = shrink(trial, played, trial.calm ? CALM_SHRINK : limits);
+  return isConfirmed(trial, smallest) ? smallest : played;
+}
+
+/** Plays `fixedRuns` fixed runs, then the search, then as many fixed runs of each earlier stage. */
+export function* search(
   source: string,
   rules: ChallengeRules,
   fixedRuns: number,
@@ -153,41 +197,50 @@ function* search(
   const sandbox = loadedSandbox();
   const properties = propertiesOf(source, rules);
   const budget = options ? rules.budget * (options.effort ?? 1) : 0;
-  const total = fixedRuns * FIXED_RUN + budget;
+  const among = options && !options.safetyOnly ? rules.calm : undefined;
+  const earlier = among ? earlierStages(rules) : [];
+  const total = (1 + earlier.length) * fixedRuns * FIXED_RUN + budget;
   const evidence = new Evidence(properties);
   const cache = new EventCache();
-  const playCached = (trial: Trial): Played => sandbox.using({ cache }, () => play(trial));
-  const shrunk = (trial: Trial, played: Played, limits: ShrinkLimits): Played =>
-    isWorthShrinking(played)
-      ? sandbox.using({ cache }, () => shrink(trial, played, limits))
-      : played;
-
-  for (let runCount = 1; runCount <= fixedRuns; runCount++) {
-    const steps = rules.schedule(new SeededRandom(runCount), runCount);
-    const run = runOf(source, challengeScenario(0), runCount);
-    const trial = {
-      ...rules,
-      run,
-      steps,
-      properties,
-      ...(!rules.faults.change && { until: SETTLED }),
-    };
-    const played = playCached(trial);
-    evidence.addRun(played.safety);
-    const fails = played.failure !== undefined || played.problem !== undefined;
-    yield {
-      kind: fails ? 'shrinking' : 'searching',
-      runCount,
-      share: (runCount * FIXED_RUN) / total,
-    };
-    if (fails) return yield resultOf(shrunk(trial, played, FIXED_SHRINK), runCount);
-    if (
-      needsCommits(rules) &&
-      hasConfirmedWrite(played) &&
-      !evidence.isTested('leader-completeness')
-    )
-      throw declarationError(source, 'empty-declaration', DECLARATION);
+  const done = { fixed: 0, searched: 0, spent: 0 };
+  const progress = () => ({
+    runCount: done.fixed + done.searched,
+    share: (done.fixed * FIXED_RUN + Math.min(budget, done.spent)) / total,
+  });
+  function* report(
+    trial: Trial,
+    played: Played,
+    limits: ShrinkLimits,
+  ): Generator<ChallengeProgress> {
+    yield { kind: 'shrinking', ...progress() };
+    yield resultOf(
+      sandbox.using({ cache }, () => shrunk(trial, played, limits)),
+      progress().runCount,
+      trial.calm !== undefined || done.fixed > fixedRuns,
+    );
   }
+  function* passesFixedRuns(stage: ChallengeRules): Generator<ChallengeProgress, boolean> {
+    for (let seed = 1; seed <= fixedRuns; seed++) {
+      const trial = { ...fixedTrial(source, stage, seed), properties };
+      const played = sandbox.using({ cache }, () => play(trial));
+      evidence.addRun(played.safety);
+      done.fixed++;
+      if (fails(played)) {
+        yield* report(trial, played, FIXED_SHRINK);
+        return false;
+      }
+      yield { kind: 'searching', ...progress() };
+      if (
+        needsCommits(rules) &&
+        hasConfirmedWrite(played) &&
+        !evidence.isTested('leader-completeness')
+      )
+        throw declarationError(source, 'empty-declaration', DECLARATION);
+    }
+    return true;
+  }
+
+  if (!(yield* passesFixedRuns(rules))) return;
   if (!options) return yield { kind: 'passed', runCount: fixedRuns };
 
   const { searchGoals: goals, faults } = rules;
@@ -200,22 +253,25 @@ function* search(
     seed: options.seed ?? 1,
     onRunEnd: evidence.addRun,
   });
+  const calms = new CalmSearch(rules, options.seed ?? 1);
   while (explorer.spent < budget) {
-    const finding = explorer.next();
-    const runCount = fixedRuns + explorer.runs;
-    const share = Math.min(1, 1 - (budget - explorer.spent) / total);
-    if (!finding && explorer.runs % RUNS_PER_REPORT === 0)
-      yield { kind: 'searching', runCount, share };
+    const unsafe = explorer.next();
+    const isCalmDue = among && calms.spent < CALM_SHARE * explorer.spent;
+    const finding = unsafe ?? (isCalmDue && calms.follow(explorer.latest!));
+    Object.assign(done, { searched: explorer.runs, spent: explorer.spent });
+    if (explorer.runs % RUNS_PER_REPORT === 0) yield { kind: 'searching', ...progress() };
     if (!finding) continue;
     // The verdict comes from a replay, so it holds for whoever opens the run. A replay can differ if an intervention
     // falls in the same microsecond as the end of a delay.
     const trial = { ...finding, goals, properties };
-    const played = playCached(trial);
-    if (!played.failure && !played.problem) continue;
-    yield { kind: 'shrinking', runCount, share };
-    return yield resultOf(shrunk(trial, played, SEARCH_SHRINK), runCount);
+    const failed = sandbox.using({ cache: unsafe ? cache : calms.cache }, () => {
+      const played = play(trial);
+      return fails(played) && isConfirmed(trial, played) && played;
+    });
+    if (failed) return yield* report(trial, failed, SEARCH_SHRINK);
   }
   const { runs, events, behaviours } = explorer;
+  for (const stage of earlier) if (!(yield* passesFixedRuns(stage))) return;
   const coverage = {
     runs,
     events,
@@ -223,9 +279,10 @@ function* search(
     faults,
     properties: properties.filter((one) => evidence.isTested(one)),
     excusedRuns: evidence.excusedRuns,
+    ...(among && { calms: { runs: calms.runs, among } }),
     fixedOnly: fixedRuns > 0 ? rules.fixedOnly : null,
   };
-  yield { kind: 'passed', runCount: fixedRuns + runs, coverage };
+  yield { kind: 'passed', runCount: progress().runCount, coverage };
 }
 
 /** Plays the proof with and without the payment. The read gets the same answer in both, and that is wrong in one. */
@@ -274,4 +331,4 @@ export const searchProtocol = ({
   custom: { source },
   search: options = {},
 }: Omit<ChallengeInput, 'challenge'>) =>
-  reportingErrors(source, () => search(source, ANY_PROTOCOL, 0, options));
+  reportingErrors(source, () => search(source, ANY_PROTOCOL, 0, { ...options, safetyOnly: true }));

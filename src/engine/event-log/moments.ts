@@ -15,6 +15,8 @@ export class Moments implements Observer {
   reelectedAt: Micros | null = null;
   /** When a Paxos proposer last lost a round to a rival. */
   contendedAt: Micros | null = null;
+  /** Times at which a user's Raft first broke one of the five safety properties, ascending. */
+  unsafe: readonly Micros[] = [];
   private lastAt: Micros = -1;
 
   noted(now: Micros, _slot: Slot, { kind }: { readonly kind: string }): void {
@@ -24,8 +26,8 @@ export class Moments implements Observer {
     if (kind === 'became-leader' || kind === 'stepped-down') this.led = [...this.led, now];
   }
 
-  clone(): Moments {
-    const copy = new Moments();
+  clone(copy = new Moments()): Moments {
+    copy.unsafe = this.unsafe;
     copy.times = this.times.clone();
     copy.lastAt = this.lastAt;
     copy.led = this.led;

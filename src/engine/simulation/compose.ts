@@ -3,6 +3,7 @@ import type { Kind, DisplayValue } from '../datatypes/record.ts';
 import type { SessionStatus } from '../checker/verdict.ts';
 import { EventLog } from '../event-log/event-log.ts';
 import type { LogEvent } from '../event-log/happenings.ts';
+import { DeclaredMoments } from '../event-log/declared-moments.ts';
 import { Moments } from '../event-log/moments.ts';
 import { WriteRecorder } from '../event-log/write-recorder.ts';
 import type { OperationRecord } from '../history/history.ts';
@@ -42,7 +43,7 @@ import type { ReplicaReadStatus } from './read-availability.ts';
 import { Notes } from './notes.ts';
 import { hasFullEngine, protocolNamed } from './plain-parts.ts';
 import type { EngineParts } from './plain-parts.ts';
-import { modeAt, resolveServiceInMode } from '../scenario/presets.ts';
+import { modeAt, resolveServiceInMode, runsUserCode } from '../scenario/presets.ts';
 import { resolveIntervention } from './resolve-intervention.ts';
 import type { Switching } from './resolve-intervention.ts';
 import type { Faults, NoteRecord, InterventionRefusal, Simulation } from './simulation.ts';
@@ -66,6 +67,7 @@ class ComposedSimulation implements Simulation {
     this.measurer?.attach({ replicas: this.replicas, history, calls: parts.flows?.calls(kernel) });
     this.observer(EventLog)?.attach(history, this.measurer);
     this.observer(WriteRecorder)?.attach(this.replicas);
+    this.observer(DeclaredMoments)?.attach(this.replicas);
     if (parts.Monitor) this.observer(parts.Monitor)?.attach(kernel);
   }
 
@@ -367,6 +369,7 @@ export function composeSimulation(
   const world = { ...topology.world, duration: options.end ?? scenario.duration };
   const timeline = interventions.slice(0, scenario.timeline.length);
   const measured = options.measured !== false;
+  const hasUserCode = Object.values(scenario.services).some(({ mode }) => runsUserCode(mode));
   const flowing = parts.flows?.flowing(scenario, topology.clients, options.history);
   const kernel: Kernel = new Kernel({
     seed: run.seed,
@@ -383,7 +386,11 @@ export function composeSimulation(
         ? [new Measurer(world, parts.missed?.(world) ?? null, parts.knowledge?.(world) ?? null)]
         : []),
       ...(measured && options.chronicle !== false
-        ? [new EventLog(world), new Moments(), new WriteRecorder(world)]
+        ? [
+            new EventLog(world),
+            hasUserCode ? new DeclaredMoments() : new Moments(),
+            new WriteRecorder(world),
+          ]
         : []),
       ...(flowing?.observers ?? []),
       ...(parts.policies?.observers(scenario) ?? []),

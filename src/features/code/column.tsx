@@ -136,7 +136,7 @@ function OpenDraft({ text }: TextProps) {
         {remarks[0]?.severity !== 'error' && <TestResult text={text} onShow={uncover} />}
       </section>
       <Help text={text} topic={topic} onClose={closeHelp} />
-      {!topic && state.showsCause && (
+      {!topic && state.stepId !== null && (
         <CausePanel text={text} onGoToLine={(line) => editor.current?.goToLine(line)} />
       )}
       <LiveRun text={text} />

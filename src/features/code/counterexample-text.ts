@@ -65,15 +65,17 @@ export const requestEvents = (
 export function faultEvents(
   { events }: CodeMessages,
   words: Messages,
-  { run, at }: FailingRun,
+  { run, at, touchedKinds }: FailingRun,
   faultText?: FaultMessages | null,
 ): RunEvent[] {
   const context = faultText && faultTextContext(words, faultText, run.scenario as Scenario);
+  const onMessages = run.interventions.filter(({ kind }) => kind === 'message');
   return run.interventions.flatMap((fault) => {
+    const messageKind = touchedKinds[onMessages.indexOf(fault)];
     const sentence =
       fault.kind === 'cut' || fault.kind === 'heal'
         ? events[fault.kind]
-        : context && interventionStatusText(context, 'done', fault);
+        : context && interventionStatusText({ ...context, messageKind }, 'done', fault);
     return sentence && fault.at <= at ? { at: fault.at, sentence } : [];
   });
 }

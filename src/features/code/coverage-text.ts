@@ -25,7 +25,7 @@ export function faultsText(
 export function coverageSentences(
   { test }: CodeMessages,
   total: number,
-  { runs, properties, faults, excusedRuns, fixedOnly }: Coverage,
+  { runs, properties, faults, excusedRuns, fixedOnly, calms }: Coverage,
 ): string[] {
   const propertyNames =
     properties.length === RAFT_PROPERTIES.length
@@ -37,7 +37,8 @@ export function coverageSentences(
     properties.length > 0 ? test.checkedProperties({ propertyNames }) : test.checkedAnswers,
     ...(excusedRuns > 0 ? [test.excused({ runCount: excusedRuns })] : []),
     ...(properties.length > 0 && faults.change ? [linearizable] : []),
-    ...(fixedOnly ? [test.fixedOnly[fixedOnly]] : []),
+    ...(calms ? [test.calms[calms.among]({ runCount: calms.runs })] : []),
+    ...(fixedOnly ? [calms ? test.fixedDeadlines : test.fixedOnly[fixedOnly]] : []),
     test.notProof,
   ];
 }

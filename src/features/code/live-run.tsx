@@ -1,14 +1,13 @@
-import { useMemo } from 'react';
+import { useEffect, useMemo } from 'react';
 import { currentMode } from '../../app/run/main-service.ts';
 import { hasOtherPayers } from '../../app/run/other-payers.ts';
 import { isSameRun, isSameRunPart } from '../../engine/index.ts';
 import { protocolSourcesIn, runsUserCode } from '../../engine/internal.ts';
-import { placeName } from '../../i18n/names.ts';
 import { LinkButton } from '../../kit/buttons.tsx';
 import { useApp, useShell } from '../../kit/context.ts';
 import { Phones } from '../../screen/phones/phones.tsx';
 import { LiveLine } from '../../screen/story/live-line.tsx';
-import { violationText } from './counterexample-text.ts';
+import { failureSentences } from './cause/sentences.ts';
 import { hasClients } from './course.ts';
 import { withPlainNewlines } from './draft.ts';
 import type { TextProps } from './text/load.ts';
@@ -19,13 +18,19 @@ export function LiveRun({ text }: TextProps) {
   const {
     app: { actions },
     words,
+    screen,
   } = useShell();
-  const { workbench, source, challenge, isWaiting, test } = useWorkbench();
+  const { workbench, source, challenge, isWaiting, test, stepId } = useWorkbench();
   const run = useApp((state) => state.run);
   const mode = useApp(currentMode);
   const othersPay = useApp(hasOtherPayers);
-  const hosts = useApp((state) => state.scenario.hosts);
   const running = useMemo(() => protocolSourcesIn(run).map(withPlainNewlines), [run]);
+  const [isElectionOnly, hasOwnLogs] = [!hasClients(challenge), stepId !== null];
+  useEffect(() => {
+    screen.setState({ isElectionOnly, hasOwnLogs });
+    return () => screen.setState({ isElectionOnly: false, hasOwnLogs: false });
+  }, [screen, isElectionOnly, hasOwnLogs]);
+  if (hasOwnLogs) return null;
   // A built-in protocol's figures beside the editor would pass for those of the code.
   if (isWaiting || running.length === 0) return <p className="code-idle">{text.live.idle}</p>;
   const isCustom = runsUserCode(mode);
@@ -33,7 +38,10 @@ export function LiveRun({ text }: TextProps) {
   const failure = test?.kind === 'failed' ? test.counterexample : undefined;
   const twin = failure?.twin;
   // Raft's properties break before any client can tell, so the clients' verdict would read as a pass.
-  const violation = failure && isSameRun(failure.run, run) ? failure.raft : undefined;
+  const [violation] =
+    failure && !failure.operation && isSameRun(failure.run, run)
+      ? failureSentences({ text, words, failing: failure }, failure)
+      : [];
   const isTwin = twin && isSameRunPart(twin.run.interventions, run.interventions);
   const otherwise = isCustom
     ? text.live.outdated
@@ -58,7 +66,7 @@ export function LiveRun({ text }: TextProps) {
       </div>
       {violation && (
         <p className="code-result" data-grade="bad">
-          {violationText(text, violation, (replica) => placeName(words, hosts[replica]!.id))}
+          {violation}
         </p>
       )}
       {!violation && hasClients(challenge) && (

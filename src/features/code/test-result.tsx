@@ -136,6 +136,11 @@ export function FailureButtons({ text, onShow }: Props) {
         {text.cause.show}
       </LinkButton>
       <LinkButton onClick={play}>{text.test.replay}</LinkButton>
+      {failing.isOfLiveness && (
+        <LinkButton onClick={() => void workbench.test({ safetyOnly: true })}>
+          {text.test.withoutLiveness}
+        </LinkButton>
+      )}
     </>
   );
 }

@@ -10,7 +10,7 @@ import type { App } from '../../app/state/app.ts';
 import { perApp } from '../../app/state/per-app.ts';
 import type { Notice } from '../../app/state/state.ts';
 import type { WorkDocument, WorkItem } from '../../app/state/work.ts';
-import { ENGINE_REVISION, resolveScenario } from '../../engine/index.ts';
+import { ENGINE_REVISION, isSameRun, resolveScenario } from '../../engine/index.ts';
 import type { Micros, Run } from '../../engine/index.ts';
 import {
   findSourceProblem,
@@ -28,6 +28,8 @@ import type {
   SearchOptions,
 } from '../../engine/internal.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
+import { failingStepOf } from './cause/layout.ts';
+import { hasClients } from './course.ts';
 import { challengeOf, contentOf, readDraft, savedDrafts, withPlainNewlines } from './draft.ts';
 import type { Draft } from './draft.ts';
 import { isStarter, starterOf } from './starter.ts';
@@ -46,8 +48,8 @@ interface WorkbenchState extends Draft {
   readonly warnings: readonly ProtocolWarning[];
   readonly test: ChallengeProgress | { readonly kind: 'crashed' } | null;
   readonly testedSource: string;
-  /** Whether the cause of the test's failure takes the map's place. */
-  readonly showsCause: boolean;
+  /** The step of the failing run that the debugger and the map show. Null while the debugger is closed. */
+  readonly stepId: number | null;
 }
 
 const UNTRIED = {
@@ -59,7 +61,7 @@ const UNTRIED = {
   warnings: [],
   test: null,
   testedSource: '',
-  showsCause: false,
+  stepId: null,
 } as const;
 
 /** Holds the code that last ran, by which a reload is told from somebody else's link. */
@@ -67,7 +69,6 @@ const LAST_RUN_KEY = 'cap-local-last-protocol';
 /** Playback starts this long before the first action. */
 const LEAD_IN: Micros = 500_000;
 
-const freshRun = (): Run => withLightTraffic(blankRun(OPENING_SCENARIO, OPENING_SEED));
 const startOf = ({ interventions }: Run): Micros =>
   Math.max(CURTAIN, (interventions[0]?.at ?? 0) - LEAD_IN);
 
@@ -91,9 +92,10 @@ class Workbench {
   constructor(app: App) {
     this.app = app;
     this.document = app.work.open();
-    app.store.subscribe(({ codeEditor, notice, run, playing }, before) => {
+    app.store.subscribe(({ codeEditor, notice, run, playing, playhead }, before) => {
       if (!codeEditor) return before.codeEditor && this.stopTest();
       if (playing && !before.playing) this.showCause(false);
+      else if (run !== before.run || playhead !== before.playhead) this.followMap(run, playhead);
       const source = run === before.run ? undefined : protocolSourceOf(run);
       if (source !== undefined) this.remember(source);
       if (notice === before.notice || !notice?.problem || this.startedSource !== this.state.source)
@@ -115,7 +117,7 @@ class Workbench {
 
   openBuiltIn(draft: Draft): void {
     this.open(draft);
-    this.play(freshRun());
+    this.play(this.freshRun());
   }
 
   openChallenge(challenge: ChallengeId): void {
@@ -186,7 +188,7 @@ class Workbench {
     if (!(await this.check())) return false;
     const { held, source, challenge } = this.state;
     const { store } = this.app;
-    if (isFresh) this.play(freshRun());
+    if (isFresh) this.play(this.freshRun());
     else if (!held?.sources.map(withPlainNewlines).includes(source))
       this.play(held?.link.run ?? store.getState().run);
     else {
@@ -213,10 +215,10 @@ class Workbench {
       problem: null,
       test: { kind: 'searching', runCount: 0, share: 0 },
       testedSource: source,
-      showsCause: false,
+      stepId: null,
     });
     this.runner.start('challenge', [{ challenge, custom: { source }, search }], {
-      onResult: (progress) => this.showProgress(progress),
+      onResult: (progress) => this.showProgress(progress, search),
       onError: () => this.store.setState({ test: { kind: 'crashed' } }),
     });
   }
@@ -226,9 +228,22 @@ class Workbench {
     if (isTesting(this.state)) this.store.setState({ test: null });
   }
 
-  showCause(showsCause: boolean): void {
-    if (showsCause) this.app.actions.play(false);
-    this.store.setState({ showsCause });
+  /** Opens the debugger at the failing step, or closes it. Its run stays on the map. */
+  showCause(isOpen: boolean): void {
+    const failing = failingRunOf(this.state.test);
+    if (isOpen && failing?.trace.length) this.showStep(failingStepOf(failing));
+    else this.store.setState({ stepId: null });
+  }
+
+  showStep(stepId: number): void {
+    const { store, actions, player } = this.app;
+    const { run, trace } = failingRunOf(this.state.test)!;
+    this.markStarted(this.state.testedSource);
+    player.stop();
+    actions.play(false);
+    if (isSameRun(store.getState().run, run)) actions.seekAndPause(trace[stepId]!.at);
+    else actions.showRun(run, trace[stepId]!.at);
+    this.store.setState({ stepId });
   }
 
   /** Plays the failing run or its twin, and pauses where the failure shows. */
@@ -253,17 +268,39 @@ class Workbench {
   /** Puts the code on the map first, because Share gives what is there. */
   share(): void {
     const { actions } = this.app;
-    this.play(freshRun());
+    this.play(this.freshRun());
     actions.afterActions(() => actions.openPanel('share'));
   }
 
-  private showProgress(test: ChallengeProgress): void {
+  /** The timeline moves the debugger too, and a change of the run ends it. */
+  private followMap(run: Run, playhead: Micros): void {
+    const { test, stepId } = this.state;
+    const failing = failingRunOf(test);
+    if (!failing || stepId === null) return;
+    if (!isSameRun(run, failing.run)) this.showCause(false);
+    else if (failing.trace[stepId]!.at !== playhead)
+      this.store.setState({
+        stepId: Math.max(
+          0,
+          failing.trace.findLastIndex(({ at }) => at <= playhead),
+        ),
+      });
+  }
+
+  /** A stage without clients has no traffic either. */
+  private freshRun(): Run {
+    const run = blankRun(OPENING_SCENARIO, OPENING_SEED);
+    return hasClients(this.state.challenge) ? withLightTraffic(run) : run;
+  }
+
+  private showProgress(test: ChallengeProgress, { safetyOnly }: SearchOptions): void {
     const proof = test.kind === 'failed' && test.counterexample.twin && test.counterexample;
     this.store.setState({ test });
     if (!proof && failingRunOf(test)) this.showCause(true);
     if (proof) this.playFailure(proof);
-    else if (test.kind === 'passed') this.play(freshRun());
+    else if (test.kind === 'passed') this.play(this.freshRun());
     else return;
+    if (safetyOnly) return;
     // Testing a link, as a teacher does, must not displace the user's own draft.
     if (this.isFromLink && this.hasUnsavedCode()) return;
     this.store.setState({ isFinished: true });
@@ -298,7 +335,7 @@ class Workbench {
     const { source } = this.state;
     const wanted = withProtocol({ ...unswitched(base), engineRevision: ENGINE_REVISION }, source);
     // Some settings and actions exist only under a built-in protocol.
-    const run = resolveScenario(wanted).ok ? wanted : withProtocol(freshRun(), source);
+    const run = resolveScenario(wanted).ok ? wanted : withProtocol(this.freshRun(), source);
     this.markStarted();
     player.stop();
     actions.showRun(run, startOf(run));
@@ -315,7 +352,7 @@ class Workbench {
       held: null,
       isForeign: false,
       problem: null,
-      showsCause: false,
+      stepId: null,
     });
   }
 

@@ -1,4 +1,4 @@
-import { taskAddress } from '../../formats/homework/task.ts';
+import { leftOutOf, taskAddress } from '../../formats/homework/task.ts';
 import type { HomeworkTask } from '../../formats/homework/task.ts';
 import { loadShare } from '../../i18n/share/load.ts';
 import { LinkButton } from '../../kit/buttons.tsx';
@@ -17,6 +17,7 @@ export function TaskCard(props: TextProps & { readonly task: HomeworkTask }) {
   const { title, goal } = describeTask(props, task);
   const address = taskAddress(task) ?? '';
   const [query = '', fragment = ''] = address.split('#');
+  const leftOut = 'challenge' in task && leftOutOf(task);
   return (
     <div className="homework-task">
       <div className="page-card">
@@ -31,11 +32,11 @@ export function TaskCard(props: TextProps & { readonly task: HomeworkTask }) {
       <div>
         <p>{text.task.send}</p>
         {'challenge' in task && task.search && <p className="second">{text.task.searched}</p>}
-        {'challenge' in task && !task.search && (
+        {leftOut && (
           <p className="second">
-            {text.task.fixedRunsOnly}{' '}
+            {text.task.without[leftOut]}{' '}
             <LinkButton onClick={() => homeworkOf(app).setTask({ ...task, search: {} }, title)}>
-              {text.task.useSearch}
+              {text.task.add[leftOut]}
             </LinkButton>
           </p>
         )}

@@ -1,7 +1,7 @@
 /** The task that a teacher sets. It travels as a link, and its file holds that link. */
 import { LESSONS, parseLesson, scenesOf } from '../../engine/index.ts';
 import type { Lesson, Problem } from '../../engine/index.ts';
-import { CHALLENGES } from '../../engine/internal.ts';
+import { CHALLENGES, CHALLENGE_RULES } from '../../engine/internal.ts';
 import type { ChallengeInput } from '../../engine/internal.ts';
 import { decodeLink, encodeLink } from '../link/link.ts';
 import type { LessonPlace, LinkContent, LinkProblem } from '../link/link.ts';
@@ -24,13 +24,28 @@ export const challengeTasks = (): ChallengeInput[] =>
     solution === null ? [] : { challenge: id, custom: { source: starter }, search: {} },
   );
 
-/** A link that does not name the search keeps its grades. The Raft stages were never graded without it. */
-function challengeCalled(id: string, namesSearch = false): TaskResult {
+const hasCalms = ({ challenge }: ChallengeInput): boolean =>
+  challenge !== 'beat-cap' && CHALLENGE_RULES[challenge].calm !== undefined;
+
+/** A link's `search` says which test was set, so that it keeps its grades: 0 the fixed runs, 1 the search too, 2 with its calms. */
+const searchLevelOf = (task: ChallengeInput): number =>
+  !task.search ? 0 : hasCalms(task) && !task.search.safetyOnly ? 2 : 1;
+
+/** What a task leaves out that today's test has, or null. */
+export const leftOutOf = ({ search }: ChallengeInput) =>
+  search ? (search.safetyOnly ? 'liveness' : null) : 'search';
+
+/** The Raft stages were never graded without the search. */
+function challengeCalled(id: string, level = 0): TaskResult {
   const task = challengeTasks().find(({ challenge }) => challenge === id);
   if (!task) return NO_TASK;
   const isStage = CHALLENGES.some((one) => one.id === id && 'section' in one);
   const { challenge, custom } = task;
-  return { ok: true, task: namesSearch || isStage ? task : { challenge, custom } };
+  if (level === 0 && !isStage) return { ok: true, task: { challenge, custom } };
+  return {
+    ok: true,
+    task: level < searchLevelOf(task) ? { ...task, search: { safetyOnly: true } } : task,
+  };
 }
 
 export type TaskProblem =
@@ -77,7 +92,8 @@ export function taskAddress(
   task: HomeworkTask,
   attempt?: Pick<LinkContent, 'run' | 'playhead'>,
 ): string | null {
-  if ('challenge' in task) return `?code=${task.challenge}${task.search ? '&search=1' : ''}`;
+  if ('challenge' in task)
+    return `?code=${task.challenge}${task.search ? `&search=${searchLevelOf(task)}` : ''}`;
   const { run, from } = scenesOf(lessonOf(task))[task.step]!;
   const link = encodeLink({ run, playhead: from, ...attempt, lesson: { ...task, talkMinutes: 0 } });
   return link.ok ? `#${link.value}` : null;
@@ -105,7 +121,7 @@ export function readTask(given: string): TaskResult {
   }
   const challenge = /[?&]code=([\w-]+)/.exec(text)?.[1];
   if (challenge !== undefined)
-    return challengeCalled(challenge, /[?&](amp;)?search=1\b/.test(text));
+    return challengeCalled(challenge, Number(/[?&](?:amp;)?search=([12])\b/.exec(text)?.[1] ?? 0));
   const short = readShortFragment(text.replace(/^[^#]*#/, ''));
   if (short) return taskAt(short.lesson);
   const link = decodeLink(text);

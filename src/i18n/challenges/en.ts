@@ -30,6 +30,7 @@ export const en = {
     diverged: 'The replicas did not converge',
     'not-linearizable': 'Not linearizable: no order explains these answers',
     'wrong-value': 'An answer does not fit the wallet’s balance',
+    stuck: 'Liveness is broken: a majority is connected, and nothing gets done',
     'no-leader': 'No leader stayed in office',
     'election-safety': 'Election Safety is broken: one term has two leaders',
     'leader-append-only': 'Leader Append-Only is broken: a leader changed its own log',

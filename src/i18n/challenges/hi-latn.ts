@@ -31,6 +31,7 @@ export const hiLatn: ChallengeMessages = {
     diverged: 'Replicas converge nahi hue',
     'not-linearizable': 'Linearizable nahi: yeh jawab kisi ek order mein nahi baithte',
     'wrong-value': 'Ek jawab wallet ke hisaab se mel nahi khata',
+    stuck: 'Liveness tooti: majority judi hui hai, phir bhi kaam atka hai',
     'no-leader': 'Koi leader tik nahi paya',
     'election-safety': 'Election Safety tooti: ek term mein do leaders hain',
     'leader-append-only': 'Leader Append-Only toota: leader ne apna hi Raft log badal diya',

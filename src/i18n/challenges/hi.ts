@@ -31,6 +31,7 @@ export const hi: ChallengeMessages = {
     diverged: 'Replicas converge नहीं हुए',
     'not-linearizable': 'Linearizable नहीं: ये जवाब किसी एक क्रम में नहीं बैठते',
     'wrong-value': 'एक जवाब वॉलेट के हिसाब से मेल नहीं खाता',
+    stuck: 'Liveness टूटी: majority जुड़ी हुई है, फिर भी काम अटका है',
     'no-leader': 'कोई leader टिक नहीं पाया',
     'election-safety': 'Election Safety टूटी: एक term में दो leader हैं',
     'leader-append-only': 'Leader Append-Only टूटा: leader ने अपना ही log बदल दिया',

@@ -146,6 +146,7 @@ export const en = {
       p.violatingRunCount === 0
         ? `without it ${p.runCount} runs keep every guarantee`
         : `without it ${p.violatingRunCount} of ${p.runCount} runs break a guarantee`,
+    serveFirst: 'While `cap-local serve` or `npm start` runs, this opens the run:',
     noLink: 'This run is too large for a link.',
   },
   systems: {

@@ -134,6 +134,7 @@ export const hiLatn: CliMessages = {
       p.violatingRunCount === 0
         ? `iske bina ${p.runCount} baar chalaya, koi guarantee nahi tooti`
         : `iske bina ${p.runCount} mein se ${p.violatingRunCount} baar koi guarantee tooti`,
+    serveFirst: '`cap-local serve` ya `npm start` chal raha ho, toh run yahan khulega:',
     noLink: 'Yeh run link ke liye bahut bada hai.',
   },
   systems: {

@@ -118,6 +118,7 @@ export const hi: CliMessages = {
       p.violatingRunCount === 0
         ? `इसके बिना ${p.runCount} बार चलाया, कोई गारंटी नहीं टूटी`
         : `इसके बिना ${p.runCount} में से ${p.violatingRunCount} बार कोई गारंटी टूटी`,
+    serveFirst: '`cap-local serve` या `npm start` चल रहा हो, तो रन यहाँ खुलेगा:',
     noLink: 'यह रन लिंक के लिए बहुत बड़ा है।',
   },
   systems: {

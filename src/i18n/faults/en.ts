@@ -194,6 +194,8 @@ export const en = {
       beat: (p: HostPairNames) => `a heartbeat from ${p.from} to ${p.to}`,
       repair: (p: HostPairNames) => `a repair message from ${p.from} to ${p.to}`,
     },
+    named: (p: HostPairNames & { messageName: string }) =>
+      `the message ${p.messageName && `${p.messageName} `}from ${p.from} to ${p.to}`,
     serving: (p: { messageName: string; clientName: string }) =>
       `${p.messageName}, for ${p.clientName}`,
     notHere: (p: { messageName: string }) => `Not in this system: ${p.messageName}`,

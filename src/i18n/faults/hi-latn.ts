@@ -188,6 +188,7 @@ export const hiLatn: FaultMessages = {
       beat: (p) => `${p.from} se ${p.to} ko heartbeat`,
       repair: (p) => `${p.from} se ${p.to} ko repair message`,
     },
+    named: (p) => `${p.from} se ${p.to} ko ${p.messageName || 'message'}`,
     serving: (p) => `${p.messageName} (${p.clientName} ke liye)`,
     notHere: (p) => `Is system mein nahi: ${p.messageName}`,
     inVain: (p) =>

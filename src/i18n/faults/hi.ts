@@ -183,6 +183,7 @@ export const hi: FaultMessages = {
       beat: (p) => `${p.from} से ${p.to} को heartbeat`,
       repair: (p) => `${p.from} से ${p.to} को repair मैसेज`,
     },
+    named: (p) => `${p.from} से ${p.to} को ${p.messageName || 'मैसेज'}`,
     serving: (p) => `${p.messageName} (${p.clientName} के लिए)`,
     notHere: (p) => `इस सिस्टम में नहीं: ${p.messageName}`,
     inVain: (p) =>

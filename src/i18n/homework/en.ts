@@ -17,8 +17,12 @@ export const en = {
     send: 'Send this link to the class, and collect the links to their solutions in a form. The task is saved in My work.',
     preview: 'Try it as a student',
     searched: 'Grading searches each solution for a failure, which can take a minute per student.',
-    fixedRunsOnly: 'This link is graded by the fixed runs only, which miss many bugs.',
-    useSearch: 'Grade with the search too',
+    without: {
+      search: 'This link is graded by the fixed runs only, which miss many bugs.',
+      liveness:
+        'This link is graded without the test of liveness, so code that stops for good can pass.',
+    },
+    add: { search: 'Grade with the search too', liveness: 'Grade liveness too' },
     change: 'Another task',
   },
   form: {

@@ -20,9 +20,13 @@ export const hiLatn: HomeworkMessages = {
     preview: 'Student bankar dekhiye',
     searched:
       'Grading mein har solution mein galti search hoti hai, isliye ek student par ek minute lag sakta hai.',
-    fixedRunsOnly:
-      'Is link ke solutions sirf tay runs se check hote hain, jinmein kai bugs pakde nahi jaate.',
-    useSearch: 'Search se bhi check kijiye',
+    without: {
+      search:
+        'Is link ke solutions sirf tay runs se check hote hain, jinmein kai bugs pakde nahi jaate.',
+      liveness:
+        'Is link ke solutions mein liveness check nahi hoti, isliye hamesha ke liye atakne wala code bhi pass ho sakta hai.',
+    },
+    add: { search: 'Search se bhi check kijiye', liveness: 'Liveness bhi check kijiye' },
     change: 'Doosra task',
   },
   form: {

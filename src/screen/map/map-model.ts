@@ -46,6 +46,7 @@ export type MapState = Pick<
 > & {
   readonly storyMap?: StoryMap | null;
   readonly isCompared?: boolean;
+  readonly isElectionOnly?: boolean;
 };
 
 /** Maximum number of client pins; more would cover the map. */
@@ -107,7 +108,7 @@ export function mapModel(
           ...(movedToHost !== null && { movedToHost }),
         };
       })
-      .filter(({ client }) => storyMap?.clients.includes(client) ?? true),
+      .filter(({ client }) => storyMap?.clients.includes(client) ?? !state.isElectionOnly),
     // After a repair the labels count lost writes, which a system's story leaves to its table. Between cities they
     // would only repeat the cities' names.
     sideLabels:
@@ -212,7 +213,8 @@ function signs(
 ): SignModel[] {
   const { scenario, summary } = state;
   // Omit the Raft term in the opening, in a system's story and beside another mode, which are not about terms.
-  const hasTerms = !inOpening(state) && !state.storyMap && !state.isCompared;
+  const hasTerms =
+    !inOpening(state) && !state.storyMap && !state.isCompared && !state.isElectionOnly;
   const leadsIn = (term: number) => (hasTerms ? words.map.leaderIn({ term }) : words.map.leader);
   const { service, settings, key } = focusOf(scenario);
   const initial = settings.initial[key] ?? null;
@@ -238,13 +240,15 @@ function signs(
       isDark,
       spokenValue: text,
       ...flap
-    } = signContentOf(words, summary, {
-      slot,
-      value,
-      initial,
-      holdsKey,
-      isDown: statusLight === 'crashed',
-    });
+    } = state.isElectionOnly
+      ? termContent(words.map.term({ term: replica?.term ?? 0 }))
+      : signContentOf(words, summary, {
+          slot,
+          value,
+          initial,
+          holdsKey,
+          isDown: statusLight === 'crashed',
+        });
     const stale = replica?.stale === true && holdsKey && !isDark;
     const hides =
       statusLight === 'refusing' &&
@@ -269,7 +273,7 @@ function signs(
       name,
       shortName,
       ...flap,
-      ...(value !== null && { amount: value }),
+      ...(value !== null && !state.isElectionOnly && { amount: value }),
       ...(value !== null && value < 0 && { isNegative: true }),
       statusLight,
       ...(hides && { refusalText }),
@@ -348,6 +352,8 @@ function signContentOf(
     spokenValue: [isDark ? value : fullText, ageText].filter((part) => part !== '').join(', '),
   };
 }
+
+const termContent = (value: string) => ({ value, spokenValue: value, isDark: false });
 
 function cable(words: Messages, state: MapState, fibre: Scenario['fibres'][number]): CableModel {
   const where = state.summary.cutPositions[fibre.id];

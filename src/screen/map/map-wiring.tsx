@@ -62,6 +62,7 @@ const WIDE_VIEWPORT = { width: 760, height: 616 };
 function useMapState() {
   const steady = useMemo(() => stableMapSummary(), []);
   const storyMap = useScreen((all) => all.storyMap);
+  const isElectionOnly = useScreen((all) => all.isElectionOnly === true);
   return useApp(
     useShallow((all) => ({
       scenario: all.scenario,
@@ -78,6 +79,7 @@ function useMapState() {
       isOutOfView: all.isOutOfView === true,
       isCompared: all.comparedRuns.length > 0,
       storyMap,
+      isElectionOnly,
     })),
   );
 }

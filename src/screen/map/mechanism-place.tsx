@@ -1,6 +1,6 @@
 import { inLesson } from '../../app/player/guided.ts';
 import { LazyMechanism } from '../../views/mechanism/lazy-mechanism.tsx';
-import { useApp, useShell } from '../../kit/context.ts';
+import { useApp, useScreen, useShell } from '../../kit/context.ts';
 import { Guard } from '../../kit/guard.tsx';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 import {
@@ -19,6 +19,7 @@ export function MechanismPlace() {
   const isWide = useBreakpoint('wide');
   const isInTab = useWritesTab();
   const isMany = useApp(hasManyHosts);
+  const isLeftOut = useScreen(({ hasOwnLogs, isElectionOnly }) => hasOwnLogs || isElectionOnly);
   const view = useApp((state) => {
     const isCompared = state.comparedRuns.length > 0;
     if (isCompared && !showsWrites(state)) return state.summary.blockTree && 'own';
@@ -26,7 +27,8 @@ export function MechanismPlace() {
     return isPlainScenario(state) && !system && !inLesson(state) && hasOwnMechanism(state) && 'own';
   });
   return (
-    view && (
+    view &&
+    !isLeftOut && (
       <div
         className="mechanism-place"
         data-writes={view === 'writes' ? (isMany ? 'many' : 'few') : undefined}

@@ -28,7 +28,10 @@ export class StepReader {
     const isNew = (at: Micros): boolean => at > since && at <= now;
     const fault = [...scenario.timeline, ...run.interventions].flatMap(faultTimes).filter(isNew);
     const violationsRead = violations.slice(this.violationsRead);
-    const contradiction = violationsRead.map(({ time }) => time);
+    const contradiction = [
+      ...violationsRead.map(({ time }) => time),
+      ...moments.unsafe.filter(isNew),
+    ];
     const operations = history.slice(this.firstPendingIndex);
     const asked = operations.map(({ invokedAt }) => invokedAt).filter(isNew);
     const ended = operations.filter(({ outcome, finishedAt }) => outcome && isNew(finishedAt));

@@ -1,8 +1,11 @@
 /** Correct protocols pass the search: a small one every day, and ten times the real one in `npm run prove`. */
 import { beforeAll, expect, test } from 'vitest';
 import { CHALLENGES, searchProtocol, testChallenge } from '../../../src/engine/internal.ts';
+import { RULES } from '../../../src/engine/challenge/rules.ts';
+import { search as searchUnder } from '../../../src/engine/challenge/search.ts';
 import { loadSandbox } from '../../../src/engine/protocol/custom/load.ts';
 import { CHAIN, PAXOS } from './correct-protocols.ts';
+import { plainRaft, preVoteRaft } from './other-rafts.ts';
 import { EXAMPLE_RAFT } from './planted-bugs.ts';
 import { edited } from './protocols.ts';
 import { sample, sized } from '../../tiers.ts';
@@ -30,6 +33,24 @@ test.each([
 ])('%s passes the search with every kind of fault', { timeout }, (_, source) => {
   expect([...searchProtocol({ custom: { source }, search })].at(-1).kind).toBe('passed');
 });
+
+// Without the fixed runs, whose stated 3 s to recover are less than one of the longest timeouts.
+test.each([
+  ['a plain Raft', 150, 300, plainRaft],
+  ['a plain Raft', 2000, 4000, plainRaft],
+  ['a Raft with PreVote and a no-op', 150, 300, preVoteRaft],
+  ['a Raft with PreVote and a no-op', 2000, 4000, preVoteRaft],
+])(
+  '%s, with timeouts of %i to %i ms, gets through every calm',
+  { timeout },
+  (_, least, most, raft) => {
+    const result = [
+      ...searchUnder(raft(least, most), RULES['raft-commit'], 0, { effort: sized(0.015, 5) }),
+    ].at(-1);
+    expect(result.counterexample?.kind ?? result.problem).toBeUndefined();
+    expect(result.coverage.calms.runs).toBeGreaterThan(0);
+  },
+);
 
 test.each([
   [

@@ -22,7 +22,7 @@ export const COURSE_RAFT = raftCourseSource(4, 'solution');
 export const undeclared = (source: string): string =>
   source.replace('export function raftState', 'function raftState');
 
-const planted =
+export const planted =
   (base: string, challenge: ChallengeId) =>
   (name: string, report: string, ...edits: (readonly [string, string])[]): PlantedBug => ({
     name,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RaftSafety } from '../../../src/engine/challenge/raft-safety.ts';
+import { RaftSafety } from '../../../src/engine/measure/raft-safety.ts';
 
 /** A replica, its role and term, its log as `1a 2b` (term, then request), and its commit index. */
 type State = [replica: number, role: string, term: number, log?: string, commitIndex?: number];

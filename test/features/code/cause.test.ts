@@ -1,13 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CauseMessage, CauseStep, FailingRun } from '../../../src/engine/internal.ts';
-import {
-  arrowsOf,
-  fieldsOf,
-  lineNow,
-  lostIn,
-  rowsOf,
-  stretchesOf,
-} from '../../../src/features/code/cause/layout.ts';
+import { fieldsOf, lineNow, lostIn, rowsOf } from '../../../src/features/code/cause/layout.ts';
+import { lanesAt, replicasAt } from '../../../src/features/code/cause/moment.ts';
 import { violationText } from '../../../src/features/code/counterexample-text.ts';
 import { en } from '../../../src/features/code/text/en.ts';
 
@@ -40,14 +34,29 @@ describe('the diagram of a cause', () => {
 
   it('has a crash between the steps, its restart once, and nothing after the failure', () => {
     expect(rows.map(({ kind }) => kind)).toEqual(['step', 'step', 'crash', 'step', 'step']);
-    expect(stretchesOf(rows)).toEqual([{ replica: 1, fromRow: 2, toRow: 3, state: 'stopped' }]);
   });
 
-  it('starts a delayed message where it was sent, also if that step is left out', () => {
-    expect(arrowsOf(rows)).toMatchObject([
-      { fromRow: 0, toRow: 1, isSenderShown: true, isDelayed: false },
-      { fromRow: 2, toRow: 4, isSenderShown: false, isDelayed: true },
+  const trace = [
+    step(0, 10, 0, { kind: 'timer' }, [message(0, 10, 3), message(0, 10, null)]),
+    step(1, 55, 0, { kind: 'timer' }),
+    step(2, 60, 1, { kind: 'restart' }),
+    step(3, 900, 1, { kind: 'message' }),
+  ];
+  const failing = { run, trace, at: 900 * MS };
+
+  it('shows a replica as down from its crash until its restart', () => {
+    expect(trace.map((one) => replicasAt(failing, one)[1].isDown)).toEqual([
+      false,
+      true,
+      false,
+      false,
     ]);
+  });
+
+  it('draws a delayed message from when it was sent, and a lost one only near its sending', () => {
+    const arrowsAt = (id: number) => lanesAt(failing, trace[id]).diagrams[0].arrows;
+    expect(arrowsAt(3)).toMatchObject([{ sentAt: 10 * MS, endsAt: 900 * MS, lost: null }]);
+    expect(arrowsAt(0)).toMatchObject([{ lost: null }, { lost: 'onTheWay' }]);
   });
 
   it('does not call a message lost that may still be on its way', () => {

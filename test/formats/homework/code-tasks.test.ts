@@ -3,7 +3,12 @@ import { loadSandbox } from '../../../src/engine/index.ts';
 import { CHALLENGES } from '../../../src/engine/internal.ts';
 import { batchesOf } from '../../../src/formats/homework/batches.ts';
 import { gradeBatch } from '../../../src/formats/homework/grade.ts';
-import { challengeTasks, readTask, taskAddress } from '../../../src/formats/homework/task.ts';
+import {
+  challengeTasks,
+  leftOutOf,
+  readTask,
+  taskAddress,
+} from '../../../src/formats/homework/task.ts';
 import { encodeLink } from '../../../src/formats/link/link.ts';
 import { runOf } from '../../engine/custom/protocols.ts';
 
@@ -21,7 +26,7 @@ function taskAt(link: string) {
 test('every challenge that can be passed is set by a link that names the search', () => {
   const links = challengeTasks().map((task) => taskAddress(task)!);
   expect(links).toHaveLength(8);
-  expect(links).toContain('?code=raft-commit&search=1');
+  expect(links).toContain('?code=raft-commit&search=2');
   expect(links.map(taskAt)).toEqual(challengeTasks());
 });
 
@@ -37,6 +42,16 @@ test('a bug that only the search reaches fails a new task, and still passes an o
     [...gradeBatch({ task: taskAt(link), answers: [answerWith(source)] })][0]![1].reason;
   expect(reasonUnder('?code=always-answer')).toBe('testsPassed');
   expect(reasonUnder('?code=always-answer&search=1')).toBe('codeError');
+});
+
+test('a task that was set without the test of liveness keeps its link, and offers that test', () => {
+  const released = '?code=raft-commit&search=1';
+  expect([taskAddress(taskAt(released)), leftOutOf(taskAt(released))]).toEqual([
+    released,
+    'liveness',
+  ]);
+  expect(taskAt('?code=raft-commit').search).toEqual({ safetyOnly: true });
+  expect(challengeTasks().filter(leftOutOf)).toEqual([]);
 });
 
 test('links with exactly the same code share one test', () => {

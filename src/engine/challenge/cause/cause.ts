@@ -9,9 +9,9 @@ import type { ReplicaSummary } from '../explore/views.ts';
 import { hasRetracted, suspicionOf } from '../explore/warnings.ts';
 import type { Retraction } from '../explore/warnings.ts';
 import type { Failure } from '../goals.ts';
-import { commonLength } from '../raft-safety.ts';
+import { commonLength } from '../../measure/raft-safety.ts';
 import { StepRecorder } from './recorder.ts';
-import type { Cause, CauseStep } from './types.ts';
+import type { CauseStep, Explanation } from './types.ts';
 
 const STEPS_SHOWN = 22;
 /** How far apart the walk counts two steps. */
@@ -41,6 +41,11 @@ function failingSteps({ steps, arrived }: StepRecorder, failure: Failure | null)
       const own = steps.filter((step) => step.replica === replica && step.at === at);
       return own.find(({ declared }) => declared?.role === role) ?? own;
     });
+  // Requests keep coming, so a member's last step of another kind says more about what it waits for.
+  if (failure.calm)
+    return failure.calm.members.map((member) =>
+      steps.findLast(({ replica, trigger }) => replica === member && trigger.kind !== 'request')!,
+    );
   if (!failure.operation)
     return [...new Set(steps.map(({ replica }) => replica))].map((replica) => {
       const own = steps.filter((step) => step.replica === replica);
@@ -105,7 +110,7 @@ function weightsOf({ steps, summaries }: StepRecorder): (number | undefined)[] {
 }
 
 /** `failure` is null if the code throws. */
-export function causeOf(run: Run, until: number, failure: Failure | null): Cause {
+export function explain(run: Run, until: number, failure: Failure | null): Explanation {
   const recorder = record(run, until);
   const { steps } = recorder;
   const failing = failingSteps(recorder, failure).map(({ id }) => id);
@@ -127,5 +132,12 @@ export function causeOf(run: Run, until: number, failure: Failure | null): Cause
     );
     if (earlier) reach(earlier.id, distance + weights[earlier.id]!);
   }
-  return { steps: steps.filter(({ id }) => shown.has(id)), failing, stepCount: steps.length };
+  for (const id of [...failing, ...(suspect ? [suspect.id] : [])])
+    for (const writer of recorder.writersBefore[id]!) shown.add(writer);
+  const cause = {
+    steps: steps.filter(({ id }) => shown.has(id)),
+    failing,
+    stepCount: steps.length,
+  };
+  return { cause, trace: steps, touchedKinds: recorder.touchedKinds };
 }

@@ -14,6 +14,7 @@ import { Summaries } from '../explore/views.ts';
 import type { ReplicaSummary } from '../explore/views.ts';
 import { changesBetween, overwrittenEntry, topFields } from './changes.ts';
 import type { CauseMessage, CauseStep, Trigger } from './types.ts';
+import { Writers } from './writers.ts';
 
 const HANDLER_OF: Record<Trigger['kind'], Handler> = {
   start: 'onStart',
@@ -45,6 +46,11 @@ export class StepRecorder implements Observer {
   readonly steps: CauseStep[] = [];
   /** By step: its replica as the search would see it. */
   readonly summaries: ReplicaSummary[] = [];
+  /** By step: the earlier steps that last wrote a part of the state which it found. */
+  readonly writersBefore: number[][] = [];
+  readonly touchedKinds: (string | undefined)[] = [];
+  private isTouchDue = false;
+  private readonly writers: Writers[] = [];
   private readonly replicas: () => readonly ReplicaView[];
   private readonly lines: ReadonlyMap<string, number>;
   private readonly summarizer = new Summaries();
@@ -72,6 +78,16 @@ export class StepRecorder implements Observer {
 
   clone(): never {
     throw new Error('a recorded run is not cloned');
+  }
+
+  intervening({ kind }: { readonly kind: string }): void {
+    this.isTouchDue = kind === 'message';
+    if (this.isTouchDue) this.touchedKinds.push(undefined);
+  }
+
+  touched(_now: Micros, _action: string, { id }: Flight): void {
+    if (this.isTouchDue) this.touchedKinds.splice(-1, 1, this.messages.get(id)?.kind);
+    this.isTouchDue = false;
   }
 
   delivered({ id }: Flight): void {
@@ -105,10 +121,14 @@ export class StepRecorder implements Observer {
         ? [...overwrittenEntry(before.list, state.list), ...changesBetween(before.fields, fields)]
         : [],
       sent: [],
+      timers: [...state.timers.keys()],
       answered: [],
       declared: state.declared && (declared as CauseStep['declared']),
       declaredBefore: this.steps.findLast((one) => one.replica === replica)?.declared ?? null,
     });
+    const writers = (this.writers[replica] ??= new Writers());
+    this.writersBefore.push(writers.steps);
+    writers.observe(id, state);
     this.summaries.push(summary);
     this.latest[replica] = { fields, list: state.list.slice(), summary };
     [this.lastCalls, this.calls, this.arrived] = [this.calls, [], undefined];

@@ -41,6 +41,8 @@ export interface CauseStep {
   readonly calls: readonly { readonly method: string; readonly line: number }[];
   readonly changes: readonly StateChange[];
   readonly sent: CauseMessage[];
+  /** The names of the replica's timers that are pending after the step. */
+  readonly timers: readonly string[];
   readonly answered: OperationId[];
   /** The replica after the step, if the code exports `raftState`. */
   readonly declared: Omit<DeclaredState, 'missing' | 'texts'> | null;
@@ -56,4 +58,12 @@ export interface Cause {
   readonly failing: readonly number[];
   /** How many steps the run has in all. */
   readonly stepCount: number;
+}
+
+export interface Explanation {
+  readonly cause: Cause;
+  /** Every step of the run, by its id. */
+  readonly trace: readonly CauseStep[];
+  /** For each of the run's interventions on one message, in order: the kind that the code gives that message. */
+  readonly touchedKinds: readonly (string | undefined)[];
 }

@@ -2,7 +2,7 @@
  * The behaviour that a step shows, at several grains. Terms and indexes count only by their order, and replicas only by
  * their state, so that runs which differ in nothing else count as one.
  */
-import { commonLength } from '../raft-safety.ts';
+import { commonLength } from '../../measure/raft-safety.ts';
 import type { ReplicaSummary } from './views.ts';
 
 export interface ObservedStep {

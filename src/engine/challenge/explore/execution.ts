@@ -6,7 +6,7 @@ import type { CustomMessage, CustomState, CustomTypes } from '../../protocol/cus
 import { createSimulation } from '../../run/create.ts';
 import type { Run } from '../../scenario/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import { RaftSafety } from '../raft-safety.ts';
+import { RaftSafety } from '../../measure/raft-safety.ts';
 import { order } from './coverage.ts';
 import type { ObservedStep } from './coverage.ts';
 import { Faults } from './faults.ts';
@@ -49,13 +49,13 @@ export class SearchObserver implements Observer {
   sent(flight: Flight): void {
     const isDuplicate = this.isDoubling;
     this.isDoubling = false;
-    if (flight.from < 0) return;
-    if (flight.to < 0) return this.advancing?.onAnswer(flight.payload as ReplyMessage);
+    if (flight.from < 0 || !this.advancing) return;
+    if (flight.to < 0) return this.advancing.onAnswer(flight.payload as ReplyMessage);
     const { kind, variant } = this.shapeOf((flight.payload as CustomMessage).json);
     this.sendsUnasked ||= flight.serves === 0;
     if (!this.kinds.includes(kind)) this.kinds.push(kind);
-    if (!isDuplicate) this.advancing?.onSent(variant, flight.to);
-    if (flight.from !== flight.to) this.advancing?.faults.onSent(flight, kind, isDuplicate);
+    if (!isDuplicate) this.advancing.onSent(variant, flight.to);
+    if (flight.from !== flight.to) this.advancing.faults.onSent(flight, kind, isDuplicate);
   }
 }
 
@@ -118,6 +118,12 @@ export class Execution {
 
   clone(): Execution {
     return new Execution(this.observer, this);
+  }
+
+  /** A copy of the simulation, of which the search learns nothing. Use it before any execution advances again. */
+  unobservedCopy(): Simulation {
+    this.observer.advancing = null;
+    return this.simulation.clone();
   }
 
   /** Runs the next instant at which something happens, up to `limit`. Returns the replicas' steps. */

@@ -11,7 +11,7 @@ import type { Run } from '../../scenario/types.ts';
 import { SeededRandom } from '../../swarm/dice.ts';
 import type { Goal } from '../goals.ts';
 import { raftFailureOf } from '../play.ts';
-import type { RaftProperty, RaftSafety } from '../raft-safety.ts';
+import type { RaftProperty, RaftSafety } from '../../measure/raft-safety.ts';
 import type { Step } from '../schedules.ts';
 import { Corpus } from './corpus.ts';
 import { behavioursOf } from './coverage.ts';
@@ -47,7 +47,7 @@ export interface Finding {
 }
 
 /** About how much longer the interpreter takes for an event than the cache does; likewise for starting a run. */
-const [NEW_EVENT, NEW_RUN] = [6, 20];
+export const [NEW_EVENT, NEW_RUN] = [6, 20];
 /** After a move, the search waits for this many changes of state. It gives up after so many idle events for each replica. */
 const WAITS = [0, 1, 1, 2, 2, 3, 4, 6, 10];
 const IDLE_EVENTS = 8;
@@ -60,6 +60,8 @@ const MOVES_MAX = 6;
 
 export class Explorer {
   runs = 0;
+  /** The run that `next` played last. */
+  latest: Execution | undefined;
   private readonly plan: SearchPlan;
   private readonly dice: SeededRandom;
   private readonly observer: SearchObserver;
@@ -116,6 +118,7 @@ export class Explorer {
   private tryRun(execution: Execution): Finding | undefined {
     const { simulation, faults, safety } = execution;
     const { plan, dice } = this;
+    this.latest = execution;
     const finding = (): Finding => ({
       run: { ...simulation.run, interventions: [] },
       steps: faults.steps,

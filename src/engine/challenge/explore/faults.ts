@@ -2,7 +2,7 @@
 import type { Flight } from '../../kernel/ports.ts';
 import type { Micros } from '../../model.ts';
 import type { CustomMessage } from '../../protocol/custom/types.ts';
-import type { ClientRequest, Intervention, MessageAction } from '../../scenario/types.ts';
+import type { ClientRequest, Intervention, MessageAction, Scenario } from '../../scenario/types.ts';
 import { kindOfMessage } from '../../simulation/message-name.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { Step } from '../schedules.ts';
@@ -27,6 +27,21 @@ interface HeldMessage {
 
 const ENDS = { block: 'unblock', hold: 'release', crash: 'restart', pause: 'resume' } as const;
 const HELD_MAX = 6;
+
+/** A message is named by its place among its like in `all`. */
+export function nameAmong(scenario: Scenario, flight: Flight, all: readonly Flight[]) {
+  const { id, from, to, messageClass, serves } = flight;
+  const nth = all.filter(
+    (one) =>
+      one.id < id &&
+      one.from === from &&
+      one.to === to &&
+      one.messageClass === messageClass &&
+      one.serves === serves,
+  ).length;
+  const name = kindOfMessage(scenario, { ...flight, relayed: false });
+  return nth > 0 ? { ...name, nth } : name;
+}
 
 export class Faults {
   /** Every intervention so far, grouped as the shrinker removes them. */
@@ -166,17 +181,7 @@ export class Faults {
     all: readonly Flight[],
     duration?: Micros,
   ): void {
-    const { id, from, to, messageClass, serves } = flight;
-    const nth = all.filter(
-      (one) =>
-        one.id < id &&
-        one.from === from &&
-        one.to === to &&
-        one.messageClass === messageClass &&
-        one.serves === serves,
-    ).length;
-    const name = kindOfMessage(this.simulation.scenario, { ...flight, relayed: false });
-    const message = nth > 0 ? { ...name, nth } : name;
+    const message = nameAmong(this.simulation.scenario, flight, all);
     this.add({
       kind: 'message',
       at: this.soon,

@@ -216,11 +216,11 @@ export const probe: Move = (turn) =>
   idsOf(turn).forEach((replica) => ask(turn, replica, turn.model.change === 'pay' ? 20 : 70));
 
 /** The longest of the replicas' pending timers, such as an election timeout. */
-export function longestTimer({ simulation }: Execution): Micros {
+export function longestTimer({ simulation }: Execution, most = TIMER_MAX): Micros {
   const lengths = simulation.replicas.flatMap(({ id }) =>
     timersOf(simulation, id).map(({ setAt, deadline }) => deadline - setAt),
   );
-  return Math.min(Math.max(0, ...lengths), TIMER_MAX);
+  return Math.min(Math.max(0, ...lengths), most);
 }
 
 /** Each move, as often as its weight. */

@@ -5,7 +5,7 @@
 import { entryOf } from '../../protocol/custom/declaration.ts';
 import type { DeclaredEntry } from '../../protocol/custom/declaration.ts';
 import type { CustomState } from '../../protocol/custom/types.ts';
-import type { RaftView } from '../raft-safety.ts';
+import type { RaftView } from '../../measure/raft-safety.ts';
 import { memoized } from './memoized.ts';
 import { isLabel } from './message-kind.ts';
 

@@ -2,7 +2,7 @@
  * Signs that safety is lost, some steps before a checker can tell. They only steer the search: a protocol that is not
  * Raft may show them and be right.
  */
-import { commonLength } from '../raft-safety.ts';
+import { commonLength } from '../../measure/raft-safety.ts';
 import type { Versions } from './versions.ts';
 import type { ReplicaSummary } from './views.ts';
 

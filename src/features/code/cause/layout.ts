@@ -1,4 +1,4 @@
-/** Arranges a cause as rows in the order of time, with arrows between them and a lifeline through them. */
+/** Reads a failing run: its steps and stops in the order of time, and what became of their messages. */
 import type { Micros, Scenario } from '../../../engine/index.ts';
 import type { CauseMessage, CauseStep, FailingRun } from '../../../engine/internal.ts';
 
@@ -6,27 +6,14 @@ import type { CauseMessage, CauseStep, FailingRun } from '../../../engine/intern
 const DELAYED: Micros = 100_000;
 const STOPS = ['crash', 'restart', 'pause', 'resume'] as const;
 
-export type Row = { readonly at: Micros; readonly replica: number } & (
+type Row = { readonly at: Micros; readonly replica: number } & (
   | { readonly kind: 'step'; readonly step: CauseStep }
   | { readonly kind: (typeof STOPS)[number] }
 );
 
-export interface Arrow {
-  readonly message: CauseMessage;
-  /** If the step that sent it is left out, `fromRow` is the first row after that step. */
-  readonly fromRow: number;
-  readonly isSenderShown: boolean;
-  readonly toRow: number;
-  readonly isDelayed: boolean;
-}
-
-/** A part of a lifeline, from one row to another. */
-export interface Stretch {
-  readonly replica: number;
-  readonly fromRow: number;
-  readonly toRow: number;
-  readonly state: 'leader' | 'stopped';
-}
+/** A verdict may cite several steps, such as two elections. The last one completes the violation. */
+export const failingStepOf = ({ cause: { failing }, trace }: FailingRun): number =>
+  failing.length > 0 ? Math.max(...failing) : trace.length - 1;
 
 export const delayOf = ({ at, trigger }: CauseStep): Micros | null =>
   trigger.kind === 'message' && at - trigger.message.sentAt >= DELAYED
@@ -56,33 +43,6 @@ export function rowsOf({ run, cause: { steps }, at: end }: FailingRun): Row[] {
   }));
   return [...stops, ...own].toSorted((a, b) => a.at - b.at);
 }
-
-export const arrowsOf = (rows: readonly Row[]): Arrow[] =>
-  rows.flatMap((row, toRow) => {
-    if (row.kind !== 'step' || row.step.trigger.kind !== 'message') return [];
-    const { message } = row.step.trigger;
-    const fromRow = rows.findIndex((one) =>
-      one.kind === 'step' ? one.step.id >= message.sentBy : one.at > message.sentAt,
-    );
-    const from = rows[fromRow]!;
-    const isSenderShown = from.kind === 'step' && from.step.id === message.sentBy;
-    return { message, fromRow, isSenderShown, toRow, isDelayed: delayOf(row.step) !== null };
-  });
-
-/** Where a replica leads, and where it is down or paused. */
-export const stretchesOf = (rows: readonly Row[]): Stretch[] =>
-  rows.flatMap((row, fromRow): Stretch[] => {
-    const { replica } = row;
-    const next = rows.findIndex((one, at) => at > fromRow && one.replica === replica);
-    const toRow = next < 0 ? rows.length : next;
-    if (row.kind === 'crash' || row.kind === 'pause')
-      return [{ replica, fromRow, toRow, state: 'stopped' }];
-    if (row.kind !== 'step' || row.step.declared?.role !== 'leader') return [];
-    // It may have stepped down in a step that is left out.
-    const then = rows[toRow];
-    const stays = then?.kind !== 'step' || then.step.declaredBefore?.role === 'leader';
-    return stays ? [{ replica, fromRow, toRow, state: 'leader' }] : [];
-  });
 
 const FIELDS_MAX = 6;
 const TEXT_MAX = 24;

@@ -1,110 +1,156 @@
+/** A debugger for a failing run. The map, the logs and the lanes all show the step that it is at. */
+import { useRef } from 'react';
 import type { Scenario } from '../../../engine/index.ts';
 import { loadFaultMessages } from '../../../i18n/faults/load.ts';
-import { moment } from '../../../i18n/format.ts';
-import { placeName } from '../../../i18n/names.ts';
-import { LinkButton, ToolButton } from '../../../kit/buttons.tsx';
+import { fineMoment } from '../../../i18n/format.ts';
+import { LinkButton, QuietButton, ToolButton } from '../../../kit/buttons.tsx';
 import { useMessages } from '../../../kit/context.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { useLazy } from '../../../kit/lazy.ts';
-import { faultEvents, requestEvents, violationText } from '../counterexample-text.ts';
+import { loadMechanismMessages } from '../../../views/mechanism/text/load.ts';
+import { faultEvents, requestEvents } from '../counterexample-text.ts';
 import { EventList } from '../event-list.tsx';
 import type { TextProps } from '../text/load.ts';
 import { useWorkbench } from '../use-workbench.ts';
 import { failingRunOf } from '../workbench.ts';
-import { Diagram } from './diagram.tsx';
+import { failingStepOf } from './layout.ts';
+import { Lanes, Logs } from './pictures.tsx';
+import { failureSentences, stepDetails, stepTitle } from './sentences.ts';
+import type { Telling } from './sentences.ts';
+import { Step } from './step.tsx';
 import './cause.css';
 
-/** A verdict may cite several steps, such as two elections. The last one completes the violation. */
-function focusFailingStep(): void {
-  const step = [...document.querySelectorAll<HTMLElement>('.cause [data-failing] > button')].at(-1);
-  step?.focus({ preventScroll: true });
-  step?.scrollIntoView({ block: 'center' });
+interface Props {
+  readonly telling: Telling;
 }
 
-/** Takes the map's place, like the help, so that it can be read beside the code. */
+function Stepper({ telling: { text, words, failing } }: Props) {
+  const { workbench, stepId } = useWorkbench();
+  const { trace, cause } = failing;
+  const button = (label: string, id: number) => (
+    <QuietButton aria-disabled={!trace[id]} onClick={() => trace[id] && workbench.showStep(id)}>
+      {label}
+    </QuietButton>
+  );
+  const close = (): void => {
+    document.getElementById('code-cause')?.focus();
+    workbench.showCause(false);
+  };
+  return (
+    <header>
+      <h2 id="cause-title" className="sr-only" tabIndex={-1}>
+        {text.cause.title}
+      </h2>
+      {button(text.cause.previous, stepId! - 1)}
+      {button(text.cause.next, stepId! + 1)}
+      <p>
+        {text.cause.place({ count: stepId! + 1, total: trace.length })}{' '}
+        {cause.failing.includes(stepId!) && <strong>{text.cause.failing} </strong>}
+        {stepId !== failingStepOf(failing) && (
+          <LinkButton onClick={() => workbench.showCause(true)}>{text.cause.toFailing}</LinkButton>
+        )}
+      </p>
+      <ToolButton aria-label={words.buttons.close} onClick={close}>
+        <ToolIcon kind="close" />
+      </ToolButton>
+    </header>
+  );
+}
+
+/** The steps that led to the failure, each with what it changed. */
+function KeySteps({ telling, onPick }: Props & { readonly onPick: () => void }) {
+  const { workbench, stepId } = useWorkbench();
+  const pick = (id: number): void => {
+    workbench.showStep(id);
+    onPick();
+  };
+  return (
+    <ol className="cause-steps">
+      {telling.failing.cause.steps.map((step) => (
+        <li key={step.id}>
+          <button
+            type="button"
+            aria-current={step.id === stepId && 'step'}
+            onClick={() => pick(step.id)}
+          >
+            <time>{fineMoment(step.at)}</time>{' '}
+            <span>
+              <b>{stepTitle(telling, step).text}</b>{' '}
+              {stepDetails(telling, step).map(
+                ({ text, kind }, index) =>
+                  kind && (
+                    <small key={index} data-note={kind}>
+                      {text}{' '}
+                    </small>
+                  ),
+              )}
+            </span>
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
 export function CausePanel({
   text,
   onGoToLine,
 }: TextProps & { readonly onGoToLine: (line: number) => void }) {
   const words = useMessages();
   const faultText = useLazy(loadFaultMessages);
-  const { workbench, test } = useWorkbench();
+  const viewText = useLazy(loadMechanismMessages);
+  const current = useRef<HTMLDivElement>(null);
+  const { test, stepId } = useWorkbench();
   const failing = failingRunOf(test);
-  if (!failing) return null;
-  const { run, cause, requests, at } = failing;
+  const step = failing?.trace[stepId ?? -1];
+  if (!failing || !step) return null;
+  const { run, requests } = failing;
   const failure = test?.kind === 'failed' ? test.counterexample : undefined;
-  const names = (run.scenario as Scenario).hosts.map(({ id }) => placeName(words, id));
+  const telling = { text, words, failing };
+  const labels = viewText && {
+    words,
+    text: viewText,
+    scenario: run.scenario as Scenario,
+    custom: () => undefined,
+    noun: undefined,
+  };
   const events = [
     ...faultEvents(text, words, failing, faultText),
     ...requestEvents(text, words, run, requests),
   ];
-  const close = (): void => {
-    document.getElementById('code-cause')?.focus();
-    workbench.showCause(false);
-  };
-  const { legend } = text.cause;
   return (
-    <section className="code-help cause" aria-labelledby="cause-title">
-      <header>
-        <h2 id="cause-title" tabIndex={-1}>
-          {text.cause.title}
-        </h2>
-        <ToolButton aria-label={words.buttons.close} onClick={close}>
-          <ToolIcon kind="close" />
-        </ToolButton>
-      </header>
-      <div className="cause-summary">
-        {failure?.raft && violationText(text, failure.raft, (replica) => names[replica]!)}
-        {failure?.kind === 'no-leader' && text.cause.noLeader({ time: moment(at) })}
-        {failure?.operation && (
-          <>
-            {text.challenges.failures[failure.kind]}
+    <>
+      {labels && step.declared && (
+        <Logs {...{ text, labels, failing, step }} faultIndex={failure?.raft?.index} />
+      )}
+      <section className="code-help cause" aria-labelledby="cause-title">
+        <Stepper telling={telling} />
+        <div className="cause-summary">
+          {failure &&
+            failureSentences(telling, failure).map((sentence) => <p key={sentence}>{sentence}</p>)}
+          {failure?.operation && (
             <EventList
               events={requestEvents(text, words, run, [...failure.others, failure.operation])}
               wrong={failure.operation}
             />
-          </>
-        )}
-      </div>
-      <p className="cause-legend">
-        {text.cause.extent({ count: cause.steps.length, total: cause.stepCount })}{' '}
-        {cause.failing.length > 0 && (
-          <LinkButton onClick={focusFailingStep}>{text.cause.toFailing}</LinkButton>
-        )}
-        <span aria-hidden="true">
-          <span data-note="lost">× {legend.lost}</span>
-          <span data-note="delayed">╌╌ {legend.late}</span>
-          {cause.steps.some(({ declared }) => declared?.role === 'leader') && (
-            <span data-note="leader">{legend.leader}</span>
           )}
-          {cause.steps.some(({ declared }) => declared?.log.length) && (
-            <>
-              <span className="cause-log">
-                <i data-colour="2">2</i> {legend.entry}
-              </span>
-              <span className="cause-log">
-                <i data-colour="2" data-committed>
-                  2
-                </i>{' '}
-                {legend.committed}
-              </span>
-            </>
-          )}
-        </span>
-      </p>
-      <Diagram
-        text={text}
-        failing={failing}
-        names={names}
-        faultIndex={failure?.raft?.index ?? 0}
-        onGoToLine={onGoToLine}
-      />
-      {events.length > 0 && (
-        <details>
-          <summary>{text.cause.allEvents}</summary>
-          <EventList events={events} wrong={failure?.operation} />
-        </details>
-      )}
-    </section>
+        </div>
+        <div ref={current} className="cause-current">
+          {labels && <Lanes {...{ labels, failing, step }} />}
+          <Step {...{ telling, step, onGoToLine }} />
+        </div>
+        <h3>{text.cause.keySteps}</h3>
+        <KeySteps
+          telling={telling}
+          onPick={() => current.current!.scrollIntoView({ block: 'nearest' })}
+        />
+        {events.length > 0 && (
+          <details>
+            <summary>{text.cause.allEvents}</summary>
+            <EventList events={events} wrong={failure?.operation} />
+          </details>
+        )}
+      </section>
+    </>
   );
 }

@@ -60,9 +60,9 @@ export const en = {
     'beat-cap':
       'Be linearizable, and answer every request, even during a network partition. Any trick is allowed.',
     'raft-election':
-      'Elect a leader that a majority follows, and a new one if it is cut off. No term may have two leaders. There are no clients yet. Fill in each “To do”.',
+      'Elect a leader that a majority follows, and a new one if it is cut off, even on a bare majority. No term may have two leaders. There are no clients yet. Fill in each “To do”.',
     'raft-replication':
-      'Copy each request to a majority, commit it, and stay linearizable. Answer within 1 s, except during a partition and for 3 s after it. A new leader that lacks a committed entry is excused until stage 4.',
+      'Copy each request to a majority, commit it, and stay linearizable. Answer within 1 s, except during a partition and for 3 s after it. A bare majority must go on. A new leader that lacks a committed entry is excused until stage 4.',
     'raft-restarts':
       'Replicas now crash and restart, even all at once. A crash empties node.state; node.disk and node.list survive. Keep every guarantee of stage 2.',
     'raft-commit':
@@ -181,6 +181,14 @@ export const en = {
       convergence: 'Convergence was checked only in the fixed runs, on five replicas.',
       election: 'Only the fixed runs, on five replicas, checked that a leader is elected.',
     },
+    calms: {
+      all: (p: { runCount: number }) =>
+        `Runs that then had to make progress with all replicas connected: ${count(p.runCount)}.`,
+      majority: (p: { runCount: number }) =>
+        `Runs that then had to make progress, most with only a bare majority connected: ${count(p.runCount)}.`,
+    },
+    fixedDeadlines: 'The goal’s time limits were checked only in the fixed runs, on five replicas.',
+    withoutLiveness: 'For older homework: test without liveness',
     passedFixed:
       'The fixed runs pass. That is enough only for homework that was set without the search.',
     allProperties: 'Raft’s five safety properties',
@@ -209,8 +217,29 @@ export const en = {
   cause: {
     title: 'The cause',
     show: 'Show the cause',
-    extent: (p: { count: number; total: number }) =>
-      `Steps shown: ${p.count} of ${count(p.total)}. Time runs downwards. Select a step for its messages.`,
+    previous: 'Previous',
+    next: 'Next',
+    place: (p: { count: number; total: number }) => `Step ${count(p.count)} of ${count(p.total)}`,
+    keySteps: 'The steps that led to it',
+    wholeMessages: 'The whole messages',
+    replicas: 'Replicas',
+    timers: (p: { timerNames: string }) => `timers: ${p.timerNames}`,
+    noTimer: 'no timer is set',
+    committedOf: (p: { count: number; total: number }) => `committed ${p.count} of ${p.total}`,
+    mayForward: (p: { place: string }) =>
+      `${p.place} was a follower, and did not pass the request on. Clients here do not look for the leader: a follower may forward the request, and reply once it is committed.`,
+    calm: {
+      connected: (p: { time: string; placeNames: string }) =>
+        `From ${p.time}, ${p.placeNames} were up and could reach each other.`,
+      cutOff: (p: { placeNames: string }) => `${p.placeNames} could reach nobody.`,
+      noAnswer: (p: { time: string }) => `Yet no request succeeded in ${p.time}.`,
+      noLeader: (p: { time: string }) => `Yet in ${p.time} no leader kept a majority.`,
+      waits: {
+        follower: 'waits for a leader to act',
+        candidate: 'waits for votes',
+        leader: 'waits for its followers',
+      },
+    },
     allEvents: 'All faults and requests of this run',
     twoLeaders: (p: { place: string; otherPlace: string; term: number }) =>
       `${p.place} and ${p.otherPlace} both became leader of term ${p.term}.`,
@@ -244,17 +273,7 @@ export const en = {
     term: 'term',
     vote: 'vote',
     none: 'none',
-    commit: 'commit',
-    logName: 'log',
-    becomes: 'changes to',
     log: (p: { text: string }) => `log, by term: ${p.text}`,
-    legend: {
-      leader: 'leader',
-      lost: 'lost',
-      late: 'delayed',
-      entry: 'entry of term 2',
-      committed: 'committed',
-    },
   },
   help: {
     reference: 'Reference',

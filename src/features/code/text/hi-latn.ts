@@ -61,9 +61,9 @@ export const hiLatn: CodeMessages = {
     'beat-cap':
       'Linearizable rahiye, aur network partition mein bhi har request ka jawab dijiye. Koi bhi tarkeeb chalegi.',
     'raft-election':
-      'Aisa leader chuniye jisko majority maane, aur woh kat jaye toh naya chuniye. Kisi term mein do leaders nahi hone chahiye. Clients abhi nahi hain. Har “Aapka kaam” poora kijiye.',
+      'Aisa leader chuniye jisko majority maane, aur woh kat jaye toh naya chuniye, chahe sirf majority bachi ho. Kisi term mein do leaders nahi hone chahiye. Clients abhi nahi hain. Har “Aapka kaam” poora kijiye.',
     'raft-replication':
-      'Har request ki copy majority tak pahunchaiye, commit kijiye, aur linearizable rahiye. Partition aur uske baad ke 3 s chhodkar, jawab 1 s mein dijiye. Naye leader ke paas koi committed entry na ho, toh stage 4 tak chalega.',
+      'Har request ki copy majority tak pahunchaiye, commit kijiye, aur linearizable rahiye. Partition aur uske baad ke 3 s chhodkar, jawab 1 s mein dijiye. Sirf majority bache, tab bhi kaam chale. Naye leader ke paas koi committed entry na ho, toh stage 4 tak chalega.',
     'raft-restarts':
       'Ab replicas crash aur restart honge, sab ek saath bhi. Crash mein node.state khaali ho jaata hai; node.disk aur node.list bachte hain. Stage 2 ki har guarantee banaye rakhiye.',
     'raft-commit':
@@ -180,6 +180,14 @@ export const hiLatn: CodeMessages = {
       election:
         'Leader chuna jaata hai ya nahi, yeh sirf tay runs mein, paanch replicas par check hua.',
     },
+    calms: {
+      all: (p) =>
+        `Jin runs ke aakhir mein saare replicas jod kar kaam chalna check hua: ${count(p.runCount)}.`,
+      majority: (p) =>
+        `Jin runs ke aakhir mein kaam chalna check hua, zyadatar sirf majority ko jod kar: ${count(p.runCount)}.`,
+    },
+    fixedDeadlines: 'Time ki limits sirf tay runs mein, paanch replicas par check hui.',
+    withoutLiveness: 'Purane homework ke liye: liveness ke bina test',
     passedFixed:
       'Tay runs pass hue. Itna sirf us homework ke liye kaafi hai jismein search nahi maangi gayi.',
     allProperties: 'Raft ki paanchon safety properties',
@@ -208,8 +216,28 @@ export const hiLatn: CodeMessages = {
   cause: {
     title: 'Wajah',
     show: 'Wajah dekhiye',
-    extent: (p) =>
-      `${count(p.total)} mein se ${p.count} steps dikhaye hain. Time upar se neeche chalta hai. Messages dekhne ke liye koi step chuniye.`,
+    previous: 'Pichhla',
+    next: 'Agla',
+    place: (p) => `${count(p.total)} mein se step ${count(p.count)}`,
+    keySteps: 'Jin steps se yeh hua',
+    wholeMessages: 'Poore messages',
+    replicas: 'Replicas',
+    timers: (p) => `timers: ${p.timerNames}`,
+    noTimer: 'koi timer nahi laga',
+    committedOf: (p) => `${p.total} mein se ${p.count} commit`,
+    mayForward: (p) =>
+      `${p.place} follower tha, aur usne request aage nahi bheji. Yahan clients khud leader nahi dhoondhte: follower request leader ko forward kar sakta hai, aur commit hone par jawab de sakta hai.`,
+    calm: {
+      connected: (p) => `${p.time} se ${p.placeNames} chalu rahe aur aapas mein jude rahe.`,
+      cutOff: (p) => `${p.placeNames} ki kisi tak pahunch nahi thi.`,
+      noAnswer: (p) => `Phir bhi ${p.time} mein ek bhi request poori nahi hui.`,
+      noLeader: (p) => `Phir bhi ${p.time} mein koi leader majority ke saath nahi tika.`,
+      waits: {
+        follower: 'ko leader ke kadam ka intezaar hai',
+        candidate: 'ko votes ka intezaar hai',
+        leader: 'ko followers ka intezaar hai',
+      },
+    },
     allEvents: 'Is run ke saare faults aur requests',
     twoLeaders: (p) => `${p.place} aur ${p.otherPlace} dono term ${p.term} ke leader ban gaye.`,
     changedLog: (p) =>
@@ -240,17 +268,7 @@ export const hiLatn: CodeMessages = {
     term: 'term',
     vote: 'vote',
     none: 'koi nahi',
-    commit: 'commit',
-    logName: 'Raft log',
-    becomes: 'se badalkar',
     log: (p) => `Raft log ki entries ke terms: ${p.text}`,
-    legend: {
-      leader: 'leader',
-      lost: 'kho gaya',
-      late: 'der se aaya',
-      entry: 'term 2 ki entry',
-      committed: 'commit hui',
-    },
   },
   help: {
     reference: 'Reference',

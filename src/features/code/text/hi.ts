@@ -59,9 +59,9 @@ export const hi: CodeMessages = {
       'Linearizable रहिए, और कोई भी एक दूसरा replica बंद हो तब भी जवाब दीजिए। टेस्ट में क्लाइंट बैलेंस सिर्फ़ पढ़ते और overwrite करते हैं; पेमेंट कोई नहीं करता।',
     'beat-cap': 'Linearizable रहिए, और नेटवर्क कटने पर भी हर रिक्वेस्ट का जवाब दीजिए। कोई भी तरकीब चलेगी।',
     'raft-election':
-      'ऐसा leader चुनिए जिसे majority माने, और वह कट जाए तो नया चुनिए। किसी term में दो leader नहीं होने चाहिए। क्लाइंट अभी नहीं हैं। हर “आपका काम” पूरा कीजिए।',
+      'ऐसा leader चुनिए जिसे majority माने, और वह कट जाए तो नया चुनिए, चाहे सिर्फ़ majority बची हो। किसी term में दो leader नहीं होने चाहिए। क्लाइंट अभी नहीं हैं। हर “आपका काम” पूरा कीजिए।',
     'raft-replication':
-      'हर रिक्वेस्ट की कॉपी majority तक पहुँचाइए, commit कीजिए, और linearizable रहिए। Partition और उसके बाद के 3 s छोड़कर, जवाब 1 s में दीजिए। नए leader के पास कोई committed entry न हो, तो चरण 4 तक चलेगा।',
+      'हर रिक्वेस्ट की कॉपी majority तक पहुँचाइए, commit कीजिए, और linearizable रहिए। Partition और उसके बाद के 3 s छोड़कर, जवाब 1 s में दीजिए। सिर्फ़ majority बचे, तब भी काम चले। नए leader के पास कोई committed entry न हो, तो चरण 4 तक चलेगा।',
     'raft-restarts':
       'अब replicas क्रैश और रीस्टार्ट होंगे, सब एक साथ भी। क्रैश में node.state ख़ाली हो जाता है; node.disk और node.list बचते हैं। चरण 2 की हर गारंटी बनाए रखिए।',
     'raft-commit':
@@ -174,6 +174,13 @@ export const hi: CodeMessages = {
       convergence: 'Convergence सिर्फ़ तय रन में, पाँच replicas पर जाँचा गया।',
       election: 'Leader चुना जाता है या नहीं, यह सिर्फ़ तय रन में, पाँच replicas पर जाँचा गया।',
     },
+    calms: {
+      all: (p) => `जिन रन के आख़िर में सारे replicas जोड़कर काम चलना जाँचा गया: ${count(p.runCount)}।`,
+      majority: (p) =>
+        `जिन रन के आख़िर में काम चलना जाँचा गया, ज़्यादातर सिर्फ़ majority को जोड़कर: ${count(p.runCount)}।`,
+    },
+    fixedDeadlines: 'समय की सीमाएँ सिर्फ़ तय रन में, पाँच replicas पर जाँची गईं।',
+    withoutLiveness: 'पुराने होमवर्क के लिए: liveness के बिना टेस्ट',
     passedFixed: 'तय रन पास हुए। इतना सिर्फ़ उस होमवर्क के लिए काफ़ी है जिसमें खोज नहीं माँगी गई।',
     allProperties: 'Raft की पाँचों safety properties',
     notProof: 'इससे भरोसा बढ़ता है, पर यह पक्का सबूत नहीं है।',
@@ -201,8 +208,28 @@ export const hi: CodeMessages = {
   cause: {
     title: 'वजह',
     show: 'वजह देखिए',
-    extent: (p) =>
-      `${count(p.total)} में से ${p.count} स्टेप दिखाए हैं। समय ऊपर से नीचे चलता है। मैसेज देखने के लिए कोई स्टेप चुनिए।`,
+    previous: 'पिछला',
+    next: 'अगला',
+    place: (p) => `${count(p.total)} में से स्टेप ${count(p.count)}`,
+    keySteps: 'जिन स्टेप से यह हुआ',
+    wholeMessages: 'पूरे मैसेज',
+    replicas: 'Replicas',
+    timers: (p) => `टाइमर: ${p.timerNames}`,
+    noTimer: 'कोई टाइमर नहीं लगा',
+    committedOf: (p) => `${p.total} में से ${p.count} commit`,
+    mayForward: (p) =>
+      `${p.place} follower था, और उसने रिक्वेस्ट आगे नहीं भेजी। यहाँ क्लाइंट ख़ुद leader नहीं ढूँढते: follower रिक्वेस्ट leader को भेज सकता है, और commit होने पर जवाब दे सकता है।`,
+    calm: {
+      connected: (p) => `${p.time} से ${p.placeNames} चालू थे और आपस में जुड़े थे।`,
+      cutOff: (p) => `${p.placeNames} की किसी तक पहुँच नहीं थी।`,
+      noAnswer: (p) => `फिर भी ${p.time} में एक भी रिक्वेस्ट पूरी नहीं हुई।`,
+      noLeader: (p) => `फिर भी ${p.time} में कोई leader majority के साथ नहीं टिका।`,
+      waits: {
+        follower: 'को leader की पहल का इंतज़ार है',
+        candidate: 'को वोट का इंतज़ार है',
+        leader: 'को followers का इंतज़ार है',
+      },
+    },
     allEvents: 'इस रन की सारी गड़बड़ियाँ और रिक्वेस्ट',
     twoLeaders: (p) => `${p.place} और ${p.otherPlace} दोनों term ${p.term} के leader बन गए।`,
     changedLog: (p) =>
@@ -233,17 +260,7 @@ export const hi: CodeMessages = {
     term: 'term',
     vote: 'वोट',
     none: 'कोई नहीं',
-    commit: 'commit',
-    logName: 'log',
-    becomes: 'से बदलकर',
     log: (p) => `log की entries के term: ${p.text}`,
-    legend: {
-      leader: 'Leader',
-      lost: 'खो गया',
-      late: 'देर से आया',
-      entry: 'term 2 की entry',
-      committed: 'commit हुई',
-    },
   },
   help: {
     reference: 'रेफ़रेंस',

@@ -173,6 +173,7 @@ export const en = {
       `${p.place} has ${p.have} of the ${p.need} ${p.text} that it needs`,
     rest: 'The rest',
     cannotConfirm: 'cannot confirm',
+    term: (p: { term: number }) => `term ${p.term}`,
     leaderIn: (p: { term: number }) => `leader, term ${p.term}`,
     /** Text for the two status lines (role and lag) on a replica's map label, in a service with Raft learners. */
     replication: {

@@ -99,6 +99,7 @@ export const hiLatn: PlaceMessages = {
     ballot: (p) => `${p.place} ko ${p.need} ${p.text} chahiye, ${p.have} mil chuke hain`,
     rest: 'Baaki sab',
     cannotConfirm: 'confirm nahi kar sakta',
+    term: (p) => `term ${p.term}`,
     leaderIn: (p) => `leader, term ${p.term}`,
     replication: {
       primary: 'primary',

@@ -174,6 +174,7 @@ export const hi: PlaceMessages = {
     ballot: (p) => `${p.place} को ${p.need} ${p.text} चाहिए, ${p.have} मिल चुके हैं`,
     rest: 'बाक़ी सब',
     cannotConfirm: 'कन्फ़र्म नहीं कर सकता',
+    term: (p) => `term ${p.term}`,
     leaderIn: (p) => `leader, term ${p.term}`,
     replication: {
       primary: 'primary',

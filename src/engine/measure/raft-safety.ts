@@ -1,6 +1,7 @@
 /** The five safety properties in figure 3 of the Raft paper, for a protocol that declares its state. */
 import type { Micros, ReplicaId } from '../model.ts';
-import type { DeclaredEntry } from '../protocol/custom/declaration.ts';
+
+type DeclaredEntry = Readonly<Record<'term' | 'request', number>>;
 
 export const RAFT_PROPERTIES = [
   'election-safety',

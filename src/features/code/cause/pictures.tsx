@@ -1,0 +1,125 @@
+/** The logs and the lanes at one step, drawn by the grid and the plot of the classic scenes. */
+import type { CSSProperties } from 'react';
+import type { CauseStep, FailingRun } from '../../../engine/internal.ts';
+import { shortPlaceName } from '../../../i18n/names.ts';
+import { CellKey, termLook } from '../../../views/log-grid/cell.tsx';
+import { LogGrid } from '../../../views/log-grid/log-grid.tsx';
+import type { Labels } from '../../../views/mechanism/labels.ts';
+import { Plot } from '../../../views/mechanism/sequence/plot.tsx';
+import type { TextProps } from '../text/load.ts';
+import { lanesAt, replicasAt } from './moment.ts';
+import '../../../views/mechanism/mechanism.css';
+import '../../../views/mechanism/log/terms.css';
+import '../../../views/mechanism/sequence/sequence.css';
+
+interface Props {
+  readonly labels: Labels;
+  readonly failing: FailingRun;
+  readonly step: CauseStep;
+}
+
+const COLUMNS_MAX = 6;
+
+/** A long log shows its entries around `faultIndex`, or else from the last that all have committed. */
+export function Logs({
+  text,
+  labels,
+  failing,
+  step,
+  faultIndex,
+}: Props & TextProps & { readonly faultIndex: number | undefined }) {
+  const { terms, writes, log } = labels.text;
+  const replicas = replicasAt(failing, step);
+  const nameOf = (replica: number) => shortPlaceName(labels.words, replicas[replica]!.host);
+  const longest = failing.trace.reduce(
+    (most, { declared }) => Math.max(most, declared?.log.length ?? 0),
+    0,
+  );
+  const length = Math.min(COLUMNS_MAX, longest);
+  const around = faultIndex || (step.declared?.commitIndex ?? 0);
+  const first = Math.max(1, Math.min(around - 2, longest - length + 1));
+  const indexes = Array.from({ length }, (_, offset) => first + offset);
+  const rows = replicas.map(({ last, isDown }, replica) => {
+    const {
+      role = 'follower',
+      term = 0,
+      votedFor = null,
+      log: entries = [],
+      commitIndex = 0,
+    } = last?.declared ?? {};
+    const vote = votedFor === null ? text.cause.none : nameOf(votedFor);
+    return {
+      role: isDown ? 'down' : role,
+      head: (
+        <span>
+          <span>
+            <b>
+              {replica} {nameOf(replica)}
+            </b>{' '}
+            <small>{log.roles[isDown ? 'down' : role]}</small>
+          </span>{' '}
+          <small>
+            {writes.term(term)}, {text.cause.vote}: {vote}
+          </small>
+        </span>
+      ),
+      cells: indexes.map((index) => {
+        const [entry, isCommitted] = [entries[index - 1], index <= commitIndex];
+        return (
+          entry && {
+            ...termLook(entry.term, isCommitted ? 'confirmed' : 'waiting'),
+            name: `${writes.term(entry.term)}, ${isCommitted ? terms.committed : terms.uncommitted}`,
+          }
+        );
+      }),
+    };
+  });
+  return (
+    <div className="cause-logs mechanism-frame terms-frame">
+      <LogGrid
+        className="terms-grid"
+        label={terms.title}
+        corner={<small>{length > 0 ? terms.index : text.cause.replicas}</small>}
+        columns={indexes.map((index) => ({
+          id: `${index}`,
+          width: 1,
+          head: index === faultIndex ? `✕ ${index}` : index,
+          name: writes.index(index),
+        }))}
+        rows={rows}
+      />
+      {length > 0 && (
+        <small>
+          <CellKey shape="confirmed">{terms.committed}</CellKey>{' '}
+          <CellKey shape="waiting">{terms.uncommitted}</CellKey>
+        </small>
+      )}
+    </div>
+  );
+}
+
+/** The step's sentences say all that this draws. */
+export function Lanes({ labels, failing, step }: Props) {
+  const snapshot = lanesAt(failing, step);
+  const diagram = snapshot.diagrams[0]!;
+  return (
+    <div
+      className="cause-lanes mechanism-frame sequence-frame"
+      style={{ '--rows': diagram.rows.length, '--diagrams': 1 } as CSSProperties}
+      aria-hidden="true"
+    >
+      <div className="sequence">
+        <ul className="sequence-names">
+          {diagram.rows.map(({ id }, replica) => (
+            <li key={id} className="mechanism-name">
+              <b data-plain={replica !== step.replica || undefined}>
+                {shortPlaceName(labels.words, id)}
+              </b>
+            </li>
+          ))}
+        </ul>
+        <Plot {...{ labels, snapshot, diagram }} />
+      </div>
+    </div>
+  );
+}
