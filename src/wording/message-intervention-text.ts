@@ -15,11 +15,11 @@ export function messageText(context: FaultTextContext, message: MessageName): st
   if (relayed)
     return text.message.relayed[isAnswer ? 'answer' : 'request']({ ...ends, clientName });
   // The classes of a user's messages are guesses, by which a vote would be a heartbeat.
-  const messageName = Object.values(context.scenario.services).some(({ mode }) =>
-    runsUserCode(mode),
-  )
-    ? text.message.named({ ...ends, messageName: context.messageKind ?? '' })
-    : text.message.between[messageClass](ends);
+  const messageName =
+    context.messageKind !== undefined ||
+    Object.values(context.scenario.services).some(({ mode }) => runsUserCode(mode))
+      ? text.message.named({ ...ends, messageName: context.messageKind ?? '' })
+      : text.message.between[messageClass](ends);
   return serves ? text.message.serving({ messageName, clientName }) : messageName;
 }
 

@@ -238,9 +238,11 @@ class Workbench {
   showStep(stepId: number): void {
     const { store, actions, player } = this.app;
     const { run, trace } = failingRunOf(this.state.test)!;
+    actions.play(false);
+    // The map's worker simulates ahead, and drops a run in which the code throws.
+    if (this.state.test?.kind === 'error') return this.store.setState({ stepId });
     this.markStarted(this.state.testedSource);
     player.stop();
-    actions.play(false);
     if (isSameRun(store.getState().run, run)) actions.seekAndPause(trace[stepId]!.at);
     else actions.showRun(run, trace[stepId]!.at);
     this.store.setState({ stepId });
@@ -275,7 +277,7 @@ class Workbench {
   /** The timeline moves the debugger too, and a change of the run ends it. */
   private followMap(run: Run, playhead: Micros): void {
     const { test, stepId } = this.state;
-    const failing = failingRunOf(test);
+    const failing = test?.kind === 'failed' && test.counterexample;
     if (!failing || stepId === null) return;
     if (!isSameRun(run, failing.run)) this.showCause(false);
     else if (failing.trace[stepId]!.at !== playhead)
@@ -293,7 +295,7 @@ class Workbench {
     return hasClients(this.state.challenge) ? withLightTraffic(run) : run;
   }
 
-  private showProgress(test: ChallengeProgress, { safetyOnly }: SearchOptions): void {
+  private showProgress(test: ChallengeProgress, { safetyOnly }: SearchOptions = {}): void {
     const proof = test.kind === 'failed' && test.counterexample.twin && test.counterexample;
     this.store.setState({ test });
     if (!proof && failingRunOf(test)) this.showCause(true);

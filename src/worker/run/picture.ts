@@ -193,7 +193,7 @@ function replicaFrames(simulation: Simulation, scenario: Scenario): ReplicaFrame
   const shown = Object.keys(scenario.services).indexOf(service);
   const misses = merges ? missingMerged(simulation, scenario) : missingVersions(simulation, key);
   const replicaHosts = new Set(simulation.keepers(service, key));
-  return simulation.replicas.map(({ slot, host, up, paused, service: own }) => {
+  return simulation.replicas.map(({ slot, host, up, paused, protocol, service: own }) => {
     const isKeeper = replicaHosts.has(hosts[host]!.id);
     const value = isKeeper ? simulation.held(slot, key) : simulation.hinted(slot, key);
     const facts = simulation.facts(slot);
@@ -203,8 +203,8 @@ function replicaFrames(simulation: Simulation, scenario: Scenario): ReplicaFrame
       paused,
       role,
       // Report only a leader's term. A candidate's term rises with every election, which would keep re-rendering the
-      // map's labels.
-      term: facts?.role === 'leader' ? facts.term : 0,
+      // map's labels. A user's Raft, which the engine does not know as a log, shows every term.
+      term: facts && (role === 'leader' || protocol.agreesBy === 'versions') ? facts.term : 0,
       value: value?.data ?? null,
       stale: value !== undefined && misses(value, host),
       ...(own === shown && !paused

@@ -67,7 +67,7 @@ export interface ReplicaFrame {
   /** True if the replica keeps its state but processes nothing. Implies `up`. */
   readonly paused: boolean;
   readonly role: ReplicaFacts['role'];
-  /** The replica's term if it is the leader, otherwise 0. */
+  /** The replica's term if it is the leader or runs a user's Raft, otherwise 0. */
   readonly term: number;
   /** This replica's value for the displayed key, in whole rupees. Null if absent or unreadable. */
   readonly value: number | null;

@@ -86,7 +86,7 @@ function onTimer(node) { node.missing(); }`;
   workbench.open({ source, challenge });
   workbench.store.setState({ testedSource: source });
   workbench['showProgress'](result);
-  expect(workbench.store.getState().showsCause).toBe(true);
+  expect(workbench.store.getState().stepId).toBe(result.failing.trace.length - 1);
   const failing = failingRunOf(result)!;
   const play = vi.spyOn(app.player, 'play').mockImplementation(() => undefined);
   workbench.playFailure(failing);
@@ -97,6 +97,18 @@ function onTimer(node) { node.missing(); }`;
   expect(problemOf(workbench.store.getState())?.cause).toBe('exception');
   workbench.edit(solution);
   expect(problemOf(workbench.store.getState())).toBeNull();
+});
+
+it('a failure puts its run on the map at the failing step, and leaves it there when its cause is closed', () => {
+  const { app, workbench } = open();
+  const source = CHALLENGES[0].starter;
+  const result = [...testChallenge({ challenge, custom: { source } })].at(-1)!;
+  const { run, trace, cause } = failingRunOf(result)!;
+  workbench.open({ source, challenge });
+  workbench['showProgress'](result);
+  expect(workbench.store.getState().stepId).toBe(cause.failing[0]);
+  workbench.showCause(false);
+  expect(app.store.getState()).toMatchObject({ run, playhead: trace[cause.failing[0]].at });
 });
 
 it.each(CHALLENGES)('the starter of $id has every comment translated, and the same code', (one) => {

@@ -13,7 +13,9 @@ import { commonLength } from '../../measure/raft-safety.ts';
 import { StepRecorder } from './recorder.ts';
 import type { CauseStep, Explanation } from './types.ts';
 
+/** The walk's share of the steps. The last writers of the failing state, and the hazards, come on top. */
 const STEPS_SHOWN = 22;
+const HAZARDS_SHOWN = 8;
 /** How far apart the walk counts two steps. */
 const DISTANCE = { message: 1, restart: 1, log: 2, other: 3 };
 
@@ -88,6 +90,19 @@ function firstSuspect({ steps, summaries }: StepRecorder, last: number): CauseSt
   return suspect;
 }
 
+/** The steps that removed entries, or committed one that no majority held. The harm can show long after. */
+function hazardsIn({ steps, summaries }: StepRecorder): number[] {
+  const all: ReplicaSummary[] = [];
+  return steps.flatMap(({ id, replica }) => {
+    const [before, after] = [all[replica], summaries[id]!];
+    all[replica] = after;
+    if (!before) return [];
+    const holders = all.filter(({ log }) => commonLength(log, after.log) >= after.commitIndex);
+    const commitsEarly = after.commitIndex > before.commitIndex && holders.length <= all.length / 2;
+    return commitsEarly || commonLength(before.log, after.log) < before.log.length ? id : [];
+  });
+}
+
 /** By step: how far it is from the replica's next one, or undefined if it changed nothing that a reader needs. */
 function weightsOf({ steps, summaries }: StepRecorder): (number | undefined)[] {
   const latest: ReplicaSummary[] = [];
@@ -134,6 +149,7 @@ export function explain(run: Run, until: number, failure: Failure | null): Expla
   }
   for (const id of [...failing, ...(suspect ? [suspect.id] : [])])
     for (const writer of recorder.writersBefore[id]!) shown.add(writer);
+  for (const id of hazardsIn(recorder).slice(-HAZARDS_SHOWN)) shown.add(id);
   const cause = {
     steps: steps.filter(({ id }) => shown.has(id)),
     failing,

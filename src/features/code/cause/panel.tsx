@@ -44,7 +44,8 @@ function Stepper({ telling: { text, words, failing } }: Props) {
       {button(text.cause.previous, stepId! - 1)}
       {button(text.cause.next, stepId! + 1)}
       <p>
-        {text.cause.place({ count: stepId! + 1, total: trace.length })}{' '}
+        {text.cause.place({ count: stepId! + 1, total: trace.length })},{' '}
+        {fineMoment(trace[stepId!]!.at)}{' '}
         {cause.failing.includes(stepId!) && <strong>{text.cause.failing} </strong>}
         {stepId !== failingStepOf(failing) && (
           <LinkButton onClick={() => workbench.showCause(true)}>{text.cause.toFailing}</LinkButton>
@@ -123,7 +124,11 @@ export function CausePanel({
       {labels && step.declared && (
         <Logs {...{ text, labels, failing, step }} faultIndex={failure?.raft?.index} />
       )}
-      <section className="code-help cause" aria-labelledby="cause-title">
+      <section
+        className="code-help cause"
+        data-mapless={!failure || undefined}
+        aria-labelledby="cause-title"
+      >
         <Stepper telling={telling} />
         <div className="cause-summary">
           {failure &&
