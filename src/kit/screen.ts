@@ -56,6 +56,8 @@ export interface StoryMap {
   readonly clients: readonly string[];
   /** What the story calls the leader. Null if it never speaks of one. */
   readonly leaderName: string | null;
+  /** By fibre, the tag of each cable that is slow without any fault. */
+  readonly slowCables?: Readonly<Record<string, string>> | undefined;
   /** The hosts whose labels show a value. If undefined, all do that have one, as far as there is room. */
   readonly boards?: readonly string[] | undefined;
   readonly isCompact?: boolean;

@@ -195,7 +195,7 @@ test('Learn leads to the essay inside the app, whose figures play, and whose tab
   page,
 }) => {
   await page.goto('./?learn');
-  await page.getByRole('button', { name: 'Or read the essay first' }).click();
+  await page.getByRole('main').getByRole('link', { name: 'The CAP essay' }).click();
   await expect(page).toHaveURL(/\?cap/);
   const latency = figureIn(page, 'latency');
   await latency.scrollIntoViewIfNeeded();

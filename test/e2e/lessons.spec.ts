@@ -60,7 +60,7 @@ test('the first lesson can be completed by keyboard alone @everyday', async ({ p
   await page.keyboard.press('Enter');
   await expect(button(page, 'Asha: pay ₹100')).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(text(page, /BKC, the leader, asked all five/)).toBeVisible();
+  await expect(text(page, /BKC, the leader, got three yeses/)).toBeVisible();
   await enter('Next');
   await expect(text(page, /still runs but is cut off/)).toBeVisible();
   await enter('Next');
@@ -88,7 +88,8 @@ test('the lesson on pending payments can be completed using the ARIA roles and n
   await page.goto('/?learn');
   await button(page, 'Start here').waitFor();
   await look();
-  await button(page, '5 Pending').click();
+  await page.getByText('Timeouts, retries and leaders').click();
+  await button(page, 'Lesson Pending').click();
   await button(page, 'Asha: pay ₹200').click();
   await expect(page.getByRole('figure')).toContainText(/Asha pays ₹200.*timed out/);
   await expect(page.getByRole('main')).toContainText('nothing was taken');

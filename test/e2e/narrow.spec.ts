@@ -230,8 +230,7 @@ test('presenter view enlarges the text without causing overflow @prove', async (
     part.evaluate((one) => Number.parseFloat(getComputedStyle(one).fontSize));
   const board = page.locator('.map-board-name').first();
   const before = [await sizeOf(on.caption({ page })), await sizeOf(board)];
-  await page.getByRole('button', { name: words.doors.present, exact: true }).click();
-  await on.button({ page }, 'Start on the projector').click();
+  await on.present({ page });
   await expect(page.locator('html[data-room]')).toHaveCount(1);
   await fastForwardTo(page, 'refused');
   await expect(page.locator('.map-counter')).toBeVisible();

@@ -29,8 +29,7 @@ const go = (page: Page, name: string): Promise<void> => on.destination({ page },
 const titled = (page: Page, ...parts: string[]): Promise<void> =>
   expect(page).toHaveTitle([...parts, words.app.name].join(' · '));
 const sign = (page: Page, host: string) => page.locator(`.map-sign[data-host="${host}"]`).first();
-const startLesson = (page: Page): Promise<void> =>
-  page.locator('.lessons-start button:first-child').click();
+const startLesson = (page: Page): Promise<void> => page.locator('.course-continue').click();
 const openTrains = (page: Page, language: Language = 'en'): Promise<void> =>
   on.rowOf({ page }, TRAINS[language].name).click();
 

@@ -20,8 +20,7 @@ test('a presentation remote steps forward and back through the opening @prove', 
   await page.emulateMedia({ colorScheme: 'dark' });
   await on.visit(page);
   await fastForwardTo(page, 'end');
-  await page.getByRole('button', { name: words.doors.present, exact: true }).click();
-  await on.button({ page }, 'Start on the projector').click();
+  await on.present({ page });
   await expect(page.locator('html[data-room]')).toHaveAttribute('data-theme', 'light');
   // Entering presenter view restarts the opening from its first step.
   const stage = page.locator('main.stage');

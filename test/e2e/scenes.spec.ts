@@ -62,6 +62,7 @@ test('Learn lists the scenes, whose diagrams, captions and credits fit a phone a
   await page.setViewportSize({ width: 360, height: 640 });
   await presetLanguage(page, 'en', true);
   await page.goto('/?learn');
+  await page.getByText('Scenes and more').click();
   await page.getByRole('button', { name: en.proof.title }).click();
   await expect(page.getByText(en.proof.credit)).toBeVisible();
   for (const address of ['proof-4', 'election-4', 'figure-8-5']) {

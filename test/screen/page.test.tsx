@@ -309,7 +309,8 @@ describe('the opening’s closing screen', () => {
       const texts = (role: string) => textsOf(card.getAllByRole(role));
       expect(texts('term')).toEqual(['Consistency', 'Availability', 'Partition tolerance']);
       expect(texts('definition')).toEqual(ui.words.opening.letters.map(({ gloss }) => gloss));
-      expect(texts('button')[0]).toBe(ui.words.doors.free);
+      const { learn, cap, free } = ui.words.doors;
+      expect(texts('button')).toEqual([learn, cap, free]);
       await vi.waitFor(() => expect(card.getAllByRole('button')[0]).toHaveFocus(), {
         timeout: 60_000,
       });
@@ -318,7 +319,7 @@ describe('the opening’s closing screen', () => {
 
   it.each([
     ['Open the playground', async (ui: RenderedApp) => expect(ui.state().panel).toBeNull()],
-    ['Test my own system', () => expect(find.page('Build a topology')).resolves.toBeVisible()],
+    ['Learn it step by step', () => expect(find.page('Learn')).resolves.toBeVisible()],
   ])(
     'a button that opens another part of the app also ends the opening: “%s”',
     async (door, then) => {
@@ -332,11 +333,11 @@ describe('the opening’s closing screen', () => {
     },
   );
 
-  it('the “Show it to a room” button leads to Teach, which restarts the opening in presenter view', async () => {
+  it('Teach restarts a finished opening in presenter view', async () => {
     const ui = await renderApp();
     playThrough(ui);
     await screen.findByRole('dialog');
-    click('Show it to a room');
+    await ui.openPanel('teach');
     fireEvent.click(await find.button('Start on the projector'));
     const leave = await find.button('Stop presenting');
     expect(ui.state()).toMatchObject({

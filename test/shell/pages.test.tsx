@@ -6,7 +6,7 @@ import { PICTURES } from '../../src/features/systems/pictures.tsx';
 import { en as editorText } from '../../src/i18n/editor/en.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { editorOf } from '../../src/features/editor/state/editing.ts';
-import { BEGINNER_PATH } from '../../src/app/lesson/talks.ts';
+import { NUMBERED } from '../../src/app/lesson/talks.ts';
 import { renderApp, renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { renderLessonApp } from '../features/learn/render-lesson.ts';
@@ -89,7 +89,7 @@ it('the key ? closes its sheet and stays on the page', async () => {
 
 it('a lesson’s list of steps leads to Inspect', async () => {
   const { ui, start } = await renderLessonApp();
-  await start(BEGINNER_PATH[0]!, 0);
+  await start(NUMBERED[0]!, 0);
   click('Inspect', await ui.openPanel('parts'));
   expect(await screen.findByRole('tab', { name: 'Replicas' })).toBeVisible();
 });

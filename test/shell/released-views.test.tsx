@@ -2,12 +2,10 @@
 import { act, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { en as comparison } from '../../src/i18n/compare/en.ts';
-import { BEGINNER_PATH, NUMBERED } from '../../src/app/lesson/talks.ts';
 import { isPage, pageIn } from '../../src/app/state/destinations.ts';
 import { panelOf, successorOf } from '../../src/app/state/panels.ts';
 import type { PanelId } from '../../src/app/state/panels.ts';
 import { renderFreePlay } from './render-app.tsx';
-import { renderLessonApp } from '../features/learn/render-lesson.ts';
 import { click, find, press } from './user.ts';
 
 /** Each page or sheet, and the released ids that lead to it. */
@@ -16,6 +14,7 @@ const MERGED = {
     'why ladder operations inspector feed space-time measures series incident cases bill payments',
   tunable: 'tunable crowd switch mistakes model sliders',
   cap: 'cap card',
+  learn: 'recap',
   teach: 'hall maker',
   settings: 'more',
   work: 'open',
@@ -23,7 +22,7 @@ const MERGED = {
 } satisfies Partial<Record<PanelId, string>>;
 const UNCHANGED =
   `systems learn decide operate laboratory glossary interview editor histories share keys about
-  break time speed intro recap parts cells decisions`.split(/\s+/);
+  break time speed intro parts cells decisions`.split(/\s+/);
 
 const RELEASED = new Map([
   ...Object.entries(MERGED).flatMap(([view, ids]) =>
@@ -80,17 +79,5 @@ it('the released keys O, T, ? and S open and close their views', async () => {
     press(key);
     app.settle();
     expect(view).not.toBeInTheDocument();
-  }
-});
-
-it('the lessons that end in a panel arrive at the recap and at the essay', async () => {
-  const { start } = await renderLessonApp();
-  for (const [lesson, button, name, view] of [
-    [BEGINNER_PATH.at(-1)!, 'Recap', 'Recap', find.dialog],
-    [NUMBERED.at(-1)!, 'The CAP essay', 'Refuse, or answer?', find.page],
-  ] as const) {
-    await start(lesson, lesson.steps.length - 1);
-    click(button);
-    expect(await view(name)).toBeVisible();
   }
 });

@@ -25,6 +25,10 @@ export const LATEST_MARK = 'course';
 export const finishedMark = (item: CourseItem): string => `finished-${nameOf(item)}`;
 export const placeMark = (item: CourseItem): string => `place-${nameOf(item)}`;
 
+/** True for the item that the course opened last. */
+export const isLatest = (storage: Storage, item: CourseItem): boolean =>
+  readMark(storage, LATEST_MARK) === nameOf(item);
+
 export const markFinished = (storage: Storage, item: CourseItem): void =>
   writeMark(storage, finishedMark(item));
 
@@ -50,13 +54,12 @@ export function markPlace(storage: Storage, item: CourseItem, place: number): vo
 /** The first unfinished item after `ending`, or else from the one opened last. What was passed over comes at the end. */
 export function nextItem(storage: Storage, ending?: CourseItem): CourseItem | undefined {
   const ended = ending ? indexOnPath(ending) : -1;
-  const latest = readMark(storage, LATEST_MARK);
   const from =
     ended >= 0
       ? ended
       : Math.max(
           0,
-          PATH.findIndex((one) => nameOf(one) === latest),
+          PATH.findIndex((one) => isLatest(storage, one)),
         );
   return [...PATH.slice(from), ...PATH.slice(0, from)].find(
     (one) => one !== PATH[ended] && !isFinished(storage, one),

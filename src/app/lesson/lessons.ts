@@ -227,6 +227,8 @@ class Lessons {
     const { guided, run, playhead } = this.app.store.getState();
     const place = guided?.step.lessonPlace;
     if (!place || guided.script === this.script) return;
+    // A teacher's own lesson comes by link, not from the page that was left last.
+    if (typeof place.source !== 'string') visitOf(this.app).setState({ origin: null });
     const parsed = lessonAt(place);
     if (!parsed.ok) return this.grader.refuse({ kind: 'unfit', problem: parsed.problem });
     const lesson = parsed.value;

@@ -43,8 +43,8 @@ export async function captureDeck(
   const { shell, signal } = capture;
   const { app } = shell;
   const { store, player } = app;
-  // A system's demo starts once it is planned.
-  await until(() => store.getState().guided !== null, signal);
+  // A system's demo starts once it is planned, in place of its question.
+  await until(() => ![undefined, 'question'].includes(store.getState().guided?.step.id), signal);
   const before = store.getState();
   const { script } = before.guided!;
   const steps = printableSteps(script);

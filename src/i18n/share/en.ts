@@ -51,7 +51,6 @@ const shareMessages = (nouns: ValueNounsEn) => ({
     loopback: (p: { address: string }) =>
       `${p.address} opens only on this computer. For other devices, join a network and start CAP Local with --host 0.0.0.0, or publish the page on a website with “cap-local export”.`,
     file: 'This page is a file on this device, so its links open only here. For other devices, put the page on a website, or send the run as a file.',
-    notOnPhones: 'Phones cannot open this address',
   },
 
   qr: {

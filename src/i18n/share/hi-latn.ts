@@ -50,7 +50,6 @@ const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
     loopback: (p) =>
       `${p.address} sirf isi computer par khulta hai. Doosre devices ke liye network se judkar CAP Local ko --host 0.0.0.0 ke saath chalaiye, ya “cap-local export” se page ko kisi website par rakhiye.`,
     file: 'Yeh page isi device ki ek file hai, isliye iske links sirf yahin khulenge. Doosre devices ke liye page ko kisi website par rakhiye, ya run ko file ke roop mein bhejiye.',
-    notOnPhones: 'Yeh address phone par nahi khulega',
   },
 
   qr: {

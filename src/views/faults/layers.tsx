@@ -36,13 +36,14 @@ export function faultMapLayers(props: {
   readonly replicas: readonly ReplicaFrame[];
   /** Duration of the storm (a draggable area of message loss) that the user is placing, or null. */
   readonly pendingStormDuration: number | null;
+  readonly slowCables?: Readonly<Record<string, string>> | undefined;
   readonly onStormGone: () => void;
   readonly onHold: (held: boolean) => void;
   readonly isSideBySide: boolean;
   readonly dotsOf: (frame: Frame) => readonly DotModel[];
   readonly onSelectTarget: (aim: Partial<FaultSelection>) => void;
 }): FaultLayers {
-  const { app, words, text, state, pendingStormDuration } = props;
+  const { app, words, text, state, pendingStormDuration, slowCables } = props;
   const { summary, scenario } = state;
   const context = faultTextContext(words, text, scenario);
   const hosts = hostsNow(context, summary, props.replicas);
@@ -59,7 +60,10 @@ export function faultMapLayers(props: {
       <CableMarks layout={layout} textContext={context} summary={summary} />
     ),
     signOverlay: (layout) => (
-      <MapTags layer="faults" tags={faultTags({ layout, textContext: context, summary })} />
+      <MapTags
+        layer="faults"
+        tags={faultTags({ layout, textContext: context, summary }, slowCables)}
+      />
     ),
     topOverlay: (layout) =>
       pendingStormDuration === null ? (
@@ -79,8 +83,10 @@ export function faultMapLayers(props: {
     blockedPeersOf: (host) =>
       summary.faults.blocked.filter(([from]) => from === host).map(([, to]) => to),
     hostFaultsText: (host) => hostFaultTexts(context, summary, host, 'label').join(', '),
-    cableFaultsText: (fibre) => linkFaultTexts(context, summary, fibre).join(', '),
-    faultKeywordsOf: (fibre) => strainOf(summary, fibre),
+    cableFaultsText: (fibre) =>
+      linkFaultTexts(context, summary, fibre).join(', ') || (slowCables?.[fibre] ?? ''),
+    faultKeywordsOf: (fibre) =>
+      `${slowCables?.[fibre.id] ? 'slow' : ''} ${strainOf(summary, fibre)}`.trim(),
     hostActions: (host) => replicaActions(tapping, host),
     cableActions: (fibre) => linkActions(tapping, fibre),
     clientActions: (client) => clientMoveActions(tapping, client),

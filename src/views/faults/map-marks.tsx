@@ -271,17 +271,24 @@ function muteText(
 }
 
 /** A tag for each fault of a replica, and one for each faulty link. */
-export function faultTags({ layout, textContext, summary }: MarksProps): TagModel[] {
+export function faultTags(
+  { layout, textContext, summary }: MarksProps,
+  slowCables: Readonly<Record<string, string>> = {},
+): TagModel[] {
   const onBoards = layout.signs.flatMap(({ host: subject }) =>
     hostFaultTexts(textContext, summary, subject, 'plates').map(
       (text, i) => ({ id: `fault ${subject} ${i}`, on: 'board', subject, text }) as const,
     ),
   );
   const onLinks = layout.cables.map(({ fibre: subject, a, b }) => {
+    const usual = summary.cutPositions[subject] === undefined && slowCables[subject];
     // On small screens, leave the word "storm" out of the label: the waves drawn on the link already show it.
-    const text = linkFaultTexts(textContext, summary, subject)
-      .filter((part) => layout.kind !== 'phone' || part !== textContext.text.tag.storm)
-      .join(' · ');
+    const text =
+      linkFaultTexts(textContext, summary, subject)
+        .filter((part) => layout.kind !== 'phone' || part !== textContext.text.tag.storm)
+        .join(' · ') ||
+      usual ||
+      '';
     // The arrows of a one-way link take its middle.
     const position = strainOf(summary, { id: subject, a, b }).includes('one-way') ? 320 : 500;
     return { id: `fault ${subject}`, on: 'link', subject, position, text } as const;

@@ -2,7 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { App } from '../../app/state/app.ts';
 import { perApp } from '../../app/state/per-app.ts';
-import { isSameRun } from '../../engine/index.ts';
+import { isAlike, isSameRun } from '../../engine/index.ts';
 import {
   chapterOf,
   isSameRunPart,
@@ -20,7 +20,7 @@ import type { PlannedDemo } from './demo-script.ts';
 import { demoAfter, opensPart, predictionBefore } from './story-order.ts';
 import { systemItem } from '../../app/course/chapters.ts';
 import type { CourseItem } from '../../app/course/chapters.ts';
-import { markFinished, markPlace, placeIn } from '../../app/course/marks.ts';
+import { isLatest, markFinished, markPlace, placeIn } from '../../app/course/marks.ts';
 import { visitOf } from '../../app/course/navigation.ts';
 
 type OpenSystem = NonNullable<ShellContext['system']>;
@@ -122,7 +122,7 @@ class Story {
       source.scenario === run.scenario;
     if (isUntouched && (isAtStart(system, playhead) || (playing && !sharedRun)))
       this.showQuestion(first);
-    else if (!playing) this.resume(source);
+    else if (!playing || this.isOnCourse) this.resume(source);
     if (visitOf(this.app).getState().system === run.scenario) this.returnToPlace(system);
     const { requested } = this;
     this.requested = null;
@@ -185,6 +185,8 @@ class Story {
       this.store.getState();
     const { system } = source!;
     const demo = (isAtQuestion && latest) || demoAfter(system, latest);
+    // Quick taps can skip to the ending before the player has finished the last step.
+    if (current) this.recordProgress(current.demo);
     if (demo && !isAtQuestion) this.introduce(demo);
     else if (demo && !isPredicting && predictionBefore(system, demo)) this.predict(null);
     else if (demo) this.play(demo);
@@ -223,6 +225,10 @@ class Story {
   private get item(): CourseItem | null {
     const { scenario } = this.store.getState().source!;
     return typeof scenario === 'string' ? systemItem(scenario) : null;
+  }
+
+  private get isOnCourse(): boolean {
+    return this.item !== null && isLatest(this.app.storage, this.item);
   }
 
   private recordProgress(demo: Demo): void {
@@ -315,10 +321,14 @@ class Story {
     const search = ([demo, ...rest]: readonly Demo[]): void => {
       if (!demo) return;
       this.withPlan(demo, (plan) => {
-        const { run, playhead, playing, guided, comparedRuns } = store.getState();
-        if (playing || guided || comparedRuns.length > 0) return;
-        if (!isSameRun(run, plan.end.run) || playhead < demo.from || playhead > plan.end.at)
+        const { run, playhead: now, playing, guided, comparedRuns } = store.getState();
+        // The run may have played past the demo's end while that was planned.
+        const playhead = playing ? Math.min(now, plan.end.at) : now;
+        if ((playing && !this.isOnCourse) || guided || comparedRuns.length > 0) return;
+        // A link does not keep the order of an intervention's fields.
+        if (!isAlike(run, plan.end.run) || playhead < demo.from || playhead > plan.end.at)
           return search(rest);
+        if (this.isOnCourse) store.setState({ sharedRun: null });
         const asksFirst = playhead === demo.from && this.hasQuestion(demo);
         this.start({ demo, plan }, asksFirst);
         if (!asksFirst) seekTime(this.app, plan, playhead);
@@ -326,7 +336,7 @@ class Story {
     };
     // A demo's steps may change the mode, which only its plan shows.
     const mayMatch = (demo: Demo): boolean =>
-      isSameRun(setup, playableRun(source.system, source, demo)) ||
+      isAlike(setup, playableRun(source.system, source, demo)) ||
       demo.steps.some(({ action }) => action?.kind === 'mode');
     search((source.system.tries ?? []).filter(mayMatch));
   }

@@ -327,7 +327,7 @@ async function settledBeats(context: OpeningContext): Promise<void> {
     );
     const card = page.getByRole('dialog');
     await expect(card).toContainText(words.opening.endNot);
-    for (const door of Object.values(words.doors)) {
+    for (const door of [words.doors.learn, words.doors.cap, words.doors.free]) {
       await expect(card.getByRole('button', { name: door, exact: true })).toBeVisible();
     }
     await actions.saw?.('end');

@@ -1,17 +1,18 @@
-import { act, fireEvent, screen, within } from '@testing-library/react';
+import { act, screen } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import type { Lesson } from '../../../src/engine/index.ts';
 import { FinishedLessons } from '../../../src/app/lesson/finished.ts';
-import { BEGINNER_PATH, builtInLesson } from '../../../src/app/lesson/talks.ts';
+import { NUMBERED, builtInLesson, stopsOf } from '../../../src/app/lesson/talks.ts';
 import { renderLessonApp } from './render-lesson.ts';
 import { click, find } from '../../shell/user.ts';
 import { inLesson } from '../../../src/app/player/guided.ts';
 
 const lastStepOf = (lesson: Lesson) => lesson.steps.length - 1;
 import { BLOCKED_STORAGE } from '../../ports/storage.ts';
+import { PATH } from '../../../src/app/course/chapters.ts';
 
-describe('the beginner’s sequence of lessons', () => {
-  const [first, second, third] = BEGINNER_PATH as [Lesson, Lesson, Lesson];
+describe('the lessons of the course', () => {
+  const [first, second, third] = NUMBERED as [Lesson, Lesson, Lesson];
 
   it('resumes at the first unfinished lesson', async () => {
     const { app, now, settle, start } = await renderLessonApp();
@@ -19,12 +20,17 @@ describe('the beginner’s sequence of lessons', () => {
     await start(second);
     await start(third, lastStepOf(third), 20);
     act(() => app.actions.openPanel('learn'));
-    expect(await find.page('Learn')).toHaveTextContent('1 of 3 seen, 0 solved');
-    const ticked = screen.getAllByRole('button', { name: /Seen, with a question or task left/ });
-    expect(ticked.map(({ textContent }) => /\d+/.exec(textContent)?.[0])).toEqual(['1']);
+    expect(await find.page('Learn')).toHaveTextContent(`1 of ${PATH.length} done`);
+    expect(
+      screen.getByRole('button', { name: /^Done.*a question or task is left/ }),
+    ).toHaveTextContent('CP: refuse');
     const afterReload = new FinishedLessons(app.storage);
-    expect(BEGINNER_PATH.map((lesson) => afterReload.has(lesson))).toEqual([true, false, false]);
-    click(/^Start here/);
+    expect([first, second, third].map((lesson) => afterReload.has(lesson))).toEqual([
+      true,
+      false,
+      false,
+    ]);
+    click(/^Continue/);
     await settle();
     expect(now()).toMatchObject({ lesson: second, stepIndex: 0 });
   });
@@ -58,7 +64,10 @@ describe('the beginner’s sequence of lessons', () => {
     }
     expect(isSolved()).toBe(true);
     act(() => app.actions.openPanel('learn'));
-    expect(await find.page('Learn')).toHaveTextContent('1 of 3 seen, 1 solved');
+    await find.page('Learn');
+    click(/^Continue/);
+    await settle();
+    expect(screen.getByText('Say it aloud:')).toBeVisible();
   });
 
   it('takes the cut that a caption asks for from the map, and no other', async () => {
@@ -79,27 +88,45 @@ describe('the beginner’s sequence of lessons', () => {
     expect([finished.has(first), finished.has(second)]).toEqual([true, false]);
   });
 
-  it.each([
-    [
-      'Try the interview questions',
-      { panel: 'interview', guided: { step: { lessonPlace: { source: 'likes' } } } },
-    ],
-    [
-      /^Next lesson/,
-      { panel: null, guided: { step: { lessonPlace: { source: 'boards', step: 0 } } } },
-    ],
-  ])(
-    'ends with a recap whose buttons lead on to the next lesson or to interview practice: %s',
-    async (name, then) => {
-      const { ui, settle, start } = await renderLessonApp();
-      await start(third, lastStepOf(third));
-      click('Recap');
-      const recap = within(await find.dialog('Recap'));
-      fireEvent.click(recap.getByRole('button', { name }));
+  it('lead on to their chapter’s system', async () => {
+    const { ui, start } = await renderLessonApp();
+    await start(third, lastStepOf(third));
+    (await find.button('Next: a real system')).click();
+    ui.untilScenario('monsoon-2023');
+    expect(await find.button('Predict first')).toBeVisible();
+  });
+
+  it('close to the page from which they were opened', async () => {
+    const { ui, start } = await renderLessonApp();
+    await ui.openPanel('interview');
+    await start(second);
+    click('Leave lesson');
+    expect(ui.state().page).toBe('interview');
+  });
+});
+
+describe('the 20-minute talk', () => {
+  it('ends after the proof, on a slide that Next does not leave and Back does', async () => {
+    const { app, settle, start, text } = await renderLessonApp();
+    const { lesson, stepIndex } = stopsOf(20).at(-1)!;
+    expect(lesson.id).toBe('beat');
+    await start(lesson, stepIndex, 20);
+    for (let press = 0; press < 2; press++) {
+      act(() => app.actions.proceed());
       await settle();
-      expect(ui.state()).toMatchObject(then);
-    },
-  );
+      expect(await find.dialog(text.card.theorem)).toBeVisible();
+    }
+    act(() => void app.player.back());
+    expect(screen.queryByRole('dialog')).toBeNull();
+  });
+
+  it('projects no QR code of an address that only this computer can open', async () => {
+    const { settle, start } = await renderLessonApp();
+    await start(builtInLesson('pending')!, 3, 20);
+    await settle();
+    expect(screen.getByText(/make Asha pay twice/)).toBeVisible();
+    expect(document.querySelector('.lesson-code')).toBeNull();
+  });
 });
 
 describe('a short URL of the form #<lesson id>-<step number>', () => {

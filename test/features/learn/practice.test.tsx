@@ -80,7 +80,7 @@ describe('a practice question', () => {
   test('answered wrong leads to its lesson, and is still there afterwards', async () => {
     const { ui } = await ask('majority', 1);
     await answer(get.button('Both'));
-    act(() => screen.getByRole('link', { name: /^Lesson 1 · CP/ }).click());
+    act(() => screen.getByRole('link', { name: /^Chapter 1 · CP/ }).click());
     expect(ui.state()).toMatchObject({ panel: null, guided: { script: { id: 'refuse' } } });
     act(() => ui.actions.openPanel('practice'));
     await frames(1);
@@ -104,7 +104,7 @@ describe('a practice question', () => {
 
   test('from a later lesson says so, and shows an overspent wallet', async () => {
     await ask('race', 1);
-    expect(page()).toContain('This comes later, in lesson 8.');
+    expect(page()).toContain('This comes later, in chapter 5.');
     await answer(get.button('Both'));
     expect(page()).toContain('₹1,000 spent out of ₹600');
   });

@@ -119,6 +119,30 @@ it('the summary fills the rows that were passed over, places the system in CAP, 
   expect(await find.button('Predict first')).toBeVisible();
 });
 
+it('a later strategy is asked about before anything of it is shown, and further parts follow the summary', async () => {
+  const ui = await renderOpened('delivery');
+  const finish = async (button: string) => {
+    skipToEnd(ui);
+    readVerdict(ui);
+    await userEvent.click(get.button(button));
+    ui.settle();
+  };
+  await startDemo(ui, 'stale');
+  await finish('Next: Ask a majority first');
+  expect(textAt('.strategy-table, .story-live, .system-mechanism:not([hidden])')).toEqual([]);
+  expect(ui.state().summary.cutPositions).toEqual({});
+  click('3 Nowhere at all');
+  await userEvent.click(get.button('Show me'));
+  skipToEnd(ui);
+  expect(textAt('.story-predicted')[0]).toContain('You were right: Nowhere at all');
+  await finish('See the summary');
+  await userEvent.click(get.button('A wrong clock'));
+  expect(await screen.findByText(/Imran writes first to BKC/)).toBeVisible();
+  const gallery = await ui.openPanel('systems');
+  expect(gallery).toHaveTextContent('Where is my rider? ✓ Done');
+  expect(gallery).not.toHaveTextContent('Start here');
+});
+
 it('the steps follow a seek in either direction, and a step that is ahead keeps its caption back', async () => {
   const ui = await openFile();
   const { steps } = await startDemo(ui, 'refuse');

@@ -172,6 +172,8 @@ export const beat: Lesson = {
     },
     {
       say: 'shePays',
+      result: 'toldOld',
+      holds: [paid('asha'), ['ravi.sees', 'is', 500]],
       gate: 'hand',
       acts: [at(0, lessonPayment('asha', 400)), at(100, lessonRead('ravi'))],
       plays: ms(200),

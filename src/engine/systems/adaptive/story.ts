@@ -28,18 +28,19 @@ const demo = (id: string, strategy: string, steps: readonly DemoStep[]) => ({
 });
 
 const peak = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
-  ...demo(id, strategy, [{ wait: ms(100), say: `try.${id}.1` }, ...steps]),
+  ...demo(id, strategy, [{ wait: ms(400), say: `try.${id}.1` }, ...steps]),
   variant: 'peak',
   from: 0,
   mechanism: { view: 'queue', id, total: 3500 },
 });
 
-const DELHI_UNHEARD: DemoStep = {
-  action: { kind: 'block', pairs: FROM_DELHI },
-  say: 'say.one-way',
-};
+/** The caption waits until the picture has requests to show. */
+const DELHI_UNHEARD: DemoStep[] = [
+  { action: { kind: 'block', pairs: FROM_DELHI } },
+  { wait: ms(300), say: 'say.one-way' },
+];
 const oneWay = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
-  ...demo(id, strategy, [DELHI_UNHEARD, ...steps]),
+  ...demo(id, strategy, [...DELHI_UNHEARD, ...steps]),
   chapter: 'one-way',
   from: ms(1500),
   mechanism: { view: 'lanes', by: 'time', id: 'one-way', from: 'partition' },

@@ -39,7 +39,7 @@ const race = (strategy: string, ...steps: DemoStep[]): Demo => ({
   id: strategy,
   strategy,
   from: ms(1000),
-  steps: [{ say: `try.${strategy}.1` }, ...bothPay(ms(20)), ...steps],
+  steps: [...bothPay(ms(20)), { wait: ms(3), say: `try.${strategy}.1` }, ...steps],
   endings: [{ say: `end.${strategy}` }],
 });
 

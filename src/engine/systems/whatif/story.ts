@@ -10,13 +10,16 @@ import { DELHI_SATELLITES } from './scenario.ts';
 const today = { strategy: 'today', mode: 'cp' } as const;
 const refused = { measure: 'unanswered', unit: 'count' } as const;
 
+/** Requests count from two seconds before the storm, so that the picture shows what it changes. */
+const CALM = ms(8000);
+
 export const STORY_READINGS: Readings = {
   'today-p50': { measure: 'latency', percentile: 50, operation: 'write', ...today, unit: 'ms' },
   'today-delhi-unanswered': { ...refused, site: 'delhi', ...today },
   'south-unanswered': { ...refused, site: ['mumbai', 'bengaluru'] },
-  unanswered: { ...refused, from: 'partition' },
-  'delhi-in-storm': { ...refused, site: 'delhi', from: 'partition' },
-  'south-in-storm': { ...refused, site: ['mumbai', 'bengaluru'], from: 'partition' },
+  unanswered: { ...refused, from: CALM },
+  'delhi-in-storm': { ...refused, site: 'delhi', from: CALM },
+  'south-in-storm': { ...refused, site: ['mumbai', 'bengaluru'], from: CALM },
   'since-cut': { measure: 'elapsed', since: 'partition', unit: 'ms' },
   'delhi-served': { measure: 'ok', site: 'delhi', from: 'partition', unit: 'count' },
 };
@@ -28,10 +31,10 @@ const storm = (id: string, setup: Setup, effect: Condition, say = `try.${id}.3`)
   id,
   ...setup,
   from: ms(9500),
-  mechanism: { view: 'lanes', by: 'time', id: 'storm', from: 'partition' },
+  mechanism: { view: 'lanes', by: 'time', id: 'storm', from: CALM },
   steps: [
     { say: `try.${id}.1` },
-    { when: [['since-cut', '>=', 1]], say: 'say.storm' },
+    { when: [['since-cut', '>=', 400]], say: 'say.storm' },
     { after: ms(5500), when: [effect], say },
   ],
   endings: [{ say: `end.${id}` }],

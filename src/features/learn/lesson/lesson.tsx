@@ -96,7 +96,8 @@ function UnderMap(props: StepProps) {
   const drawing = phase === 'done' && stepResults[stepIndex]?.drawing;
   const mechanism = mechanismOf(props);
   // A phone has room for this or for controls, and for no view that the author did not ask for.
-  const hasControls = step.exercise !== undefined || contentOf(props) === 'bet';
+  const hasControls =
+    step.exercise !== undefined || (contentOf(props) === 'bet' && !isDiagram(props));
   if (isCompact && (hasControls || !(mechanism ?? step.figure))) return null;
   return (
     <div className="system-mechanism lesson-view" data-diagram={isDiagram(props) || undefined}>
@@ -112,7 +113,8 @@ function UnderMap(props: StepProps) {
 function Step(props: StepProps) {
   const { textContext, progress, step } = props;
   const content = contentOf(props);
-  const credit = lessonTextOf(textContext, props.lesson, 'credit');
+  // A question needs the room.
+  const credit = !step.bet && lessonTextOf(textContext, props.lesson, 'credit');
   // A sequence diagram shows every request and its answer already.
   const isDrawn = mechanismOf(props)?.view === 'sequence';
   return (

@@ -23,7 +23,7 @@ export function TalkEnd({ textContext }: LessonTextProps) {
     <dialog
       ref={dialog}
       tabIndex={-1}
-      className="panel"
+      className="panel talk-end"
       aria-labelledby="talk-end"
       onClose={() => app.player.back()}
     >

@@ -10,6 +10,7 @@ import { useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
 import { furtherParts, isMain, opensPart } from '../../../views/systems/story-order.ts';
 import { LinkButton } from '../../../kit/buttons.tsx';
+import type { Demo } from '../../../engine/internal.ts';
 import './summary.css';
 
 export function Summary({ text }: StoryProps) {
@@ -33,6 +34,11 @@ export function Summary({ text }: StoryProps) {
     system.readings,
     current!.plan.end.values,
   );
+  const offerOf = ({ id, titleKey }: (typeof chapters)[number], first: Demo): string => {
+    if (!opensPart(system, first)) return message(`try.${first.id}`) ?? first.id;
+    // There is room for one part's question, which says more than its title.
+    return (further.length === 1 && message(`chapter.${id}.question`)) || message(titleKey) || id;
+  };
   const place = message('cap');
   return (
     <section className="story-summary" aria-label={text.summary}>
@@ -63,8 +69,7 @@ export function Summary({ text }: StoryProps) {
           {text.further}{' '}
           {further.map(({ chapter, demos: [first] }) => (
             <LinkButton key={chapter.id} onClick={() => story.introduce(first!)}>
-              {message(opensPart(system, first!) ? chapter.titleKey : `try.${first!.id}`) ??
-                first!.id}
+              {offerOf(chapter, first!)}
             </LinkButton>
           ))}
         </p>

@@ -1,5 +1,6 @@
 /** A system's page, but for the map: its mechanism view, its column and its bar. */
 import { Fragment, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
+import { useShallow } from 'zustand/shallow';
 import { isModeless } from '../../../app/state/panels.ts';
 import { chaptersOf } from '../../../engine/internal.ts';
 import { useActions, useApp, useMessages, useShell } from '../../../kit/context.ts';
@@ -23,6 +24,7 @@ import { useOrigin, useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
 import { isMain } from '../../../views/systems/story-order.ts';
 import { panelTitle } from '../../../kit/registry.ts';
+import { slowCablesOf } from './slow-cables.ts';
 import '../../../screen/story/story.css';
 
 /** More characters than two lines hold at the full size. */
@@ -54,6 +56,9 @@ export function Column() {
   const leaderName = leaderNameIn(opened!.text, words.map.leader);
   const isCovered = useApp(({ panel }) => isModeless(panel));
   const isOutdated = useApp(({ run }) => run.seed !== source?.seed);
+  const slowCables = useApp(
+    useShallow(({ scenario }) => (text ? slowCablesOf(text, scenario.fibres) : undefined)),
+  );
   const service = useApp(({ scenario }) => scenario.shown?.service);
   useLayoutEffect(() => story.open(opened!), [story, opened]);
   useLayoutEffect(() => {
@@ -66,12 +71,13 @@ export function Column() {
       storyMap: {
         ...parts,
         leaderName,
+        slowCables,
         boards: demo.boards ?? system.boards,
         fitAtlas: (atlas, scenario) => storyAtlas(atlas, scenario, parts),
       },
     });
     return () => screen.setState({ storyMap: null });
-  }, [screen, isFree, demo, leaderName, system, isCompact]);
+  }, [screen, isFree, demo, leaderName, system, isCompact, slowCables]);
   const demoId = demo?.id ?? null;
   const rows = useMemo(() => (source ? rowsOfPart(source, demoId) : undefined), [source, demoId]);
   if (!source || !text) return null;

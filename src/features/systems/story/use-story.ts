@@ -10,8 +10,8 @@ import { storyTime } from '../../../views/systems/story-clock.ts';
 import { storyOf } from '../../../views/systems/story.ts';
 import type { StoryMessages } from './text/en.ts';
 import { demoAfter, predictionBefore } from '../../../views/systems/story-order.ts';
-import { nameOf, systemItem } from '../../../app/course/chapters.ts';
-import { LATEST_MARK, readMark } from '../../../app/course/marks.ts';
+import { systemItem } from '../../../app/course/chapters.ts';
+import { isLatest } from '../../../app/course/marks.ts';
 import { visitOf } from '../../../app/course/navigation.ts';
 import { hasPanel } from '../../../app/state/panels.ts';
 
@@ -45,8 +45,8 @@ export function useOrigin() {
   const { source } = useStory();
   const visited = useStore(visitOf(app), ({ origin }) => origin);
   const item = systemItem(typeof source?.scenario === 'string' ? source.scenario : '');
-  const isLatest = hasPanel('learn') && readMark(app.storage, LATEST_MARK) === nameOf(item);
-  const origin = visited ?? (isLatest ? 'learn' : 'systems');
+  const origin =
+    visited ?? (hasPanel('learn') && isLatest(app.storage, item) ? 'learn' : 'systems');
   return { origin, courseItem: origin === 'learn' ? item : null };
 }
 

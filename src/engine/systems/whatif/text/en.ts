@@ -177,5 +177,5 @@ export const text = {
   'claim.tails-south': 'Tails: availability in Mumbai and Bengaluru',
   'claim.tails-double-spends': 'Tails: double spends',
   'mechanism.title': 'Each city’s latest request in the storm',
-  'mechanism.storm.title': 'Each city’s requests during the storm',
+  'mechanism.storm.title': 'Each city’s requests',
 };

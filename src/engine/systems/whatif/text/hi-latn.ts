@@ -178,5 +178,5 @@ export const text = {
   'claim.tails-south': 'Tails: Mumbai aur Bengaluru mein availability',
   'claim.tails-double-spends': 'Tails: ek hi paisa do baar kharch hua',
   'mechanism.title': 'Toofan mein har shehar ki aakhri request',
-  'mechanism.storm.title': 'Toofan mein har shehar ki requests',
+  'mechanism.storm.title': 'Har sheher ki requests',
 };

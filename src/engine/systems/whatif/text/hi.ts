@@ -169,5 +169,5 @@ export const text = {
   'claim.tails-south': 'पट: मुंबई और बेंगलुरु में availability',
   'claim.tails-double-spends': 'पट: एक ही पैसा दो बार ख़र्च हुआ',
   'mechanism.title': 'तूफ़ान में हर शहर की आख़िरी रिक्वेस्ट',
-  'mechanism.storm.title': 'तूफ़ान में हर शहर की रिक्वेस्ट',
+  'mechanism.storm.title': 'हर शहर की रिक्वेस्ट',
 };

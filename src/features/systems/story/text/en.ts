@@ -36,6 +36,7 @@ export const en = {
   AP: 'AP: availability first',
   CP: 'CP: consistency first',
   further: 'If you want more:',
+  slow: (p: { delay: string }) => `slow: ${p.delay}`,
 };
 
 export type StoryMessages = typeof en;

@@ -37,4 +37,5 @@ export const hiLatn: StoryMessages = {
   AP: 'AP: pehle availability',
   CP: 'CP: pehle consistency',
   further: 'Aur dekhna ho toh:',
+  slow: (p) => `slow: ${p.delay}`,
 };

@@ -37,4 +37,5 @@ export const hi: StoryMessages = {
   AP: 'AP: पहले availability',
   CP: 'CP: पहले consistency',
   further: 'और देखना हो तो:',
+  slow: (p) => `धीमी: ${p.delay}`,
 };

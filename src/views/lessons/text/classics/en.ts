@@ -90,7 +90,12 @@ export const en = {
   },
 };
 
-const BOB_READS = { ask: 'What will Bob see?', zero: '0', one: '1', nothing: 'No answer' };
+const BOB_READS = {
+  ask: 'What will Bob see?',
+  zero: 'The old 0',
+  one: 'The new 1',
+  nothing: 'No answer',
+};
 
 /** The scenes with the questions that the course asks in them. */
 export const guided = {

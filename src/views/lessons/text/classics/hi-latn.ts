@@ -90,7 +90,12 @@ export const hiLatn: typeof en = {
   },
 };
 
-const BOB_READS = { ask: 'Bob ko kya dikhega?', zero: '0', one: '1', nothing: 'Koi jawab nahi' };
+const BOB_READS = {
+  ask: 'Bob ko kya dikhega?',
+  zero: 'Purana 0',
+  one: 'Naya 1',
+  nothing: 'Koi jawab nahi',
+};
 
 export const guided = {
   'match-result-guided': {

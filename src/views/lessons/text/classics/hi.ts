@@ -90,7 +90,12 @@ export const hi: typeof en = {
   },
 };
 
-const BOB_READS = { ask: 'बॉब को क्या दिखेगा?', zero: '0', one: '1', nothing: 'कोई जवाब नहीं' };
+const BOB_READS = {
+  ask: 'बॉब को क्या दिखेगा?',
+  zero: 'पुराना 0',
+  one: 'नया 1',
+  nothing: 'कोई जवाब नहीं',
+};
 
 export const guided = {
   'match-result-guided': {

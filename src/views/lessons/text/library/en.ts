@@ -4,7 +4,7 @@ export const en = {
   refuse: {
     title: 'CP: refuse rather than be wrong',
     aim: 'Replicas, majority, network partition',
-    five: 'Asha and Ravi share a wallet. Five data centres each keep a copy, a replica. CP needs a yes from three: a majority.',
+    five: 'Asha and Ravi share a wallet. Five data centres each keep a copy, a replica. CP needs three yeses: a majority, its quorum.',
     agreed:
       'BKC, the leader, got three yeses. So all five answer as if there were one copy: linearizable. That is CAP’s C, consistency.',
     cutOff:
@@ -295,6 +295,8 @@ export const en = {
       'Your turn: answer for both replicas. The checker judges both worlds; the map shows one at a time.',
     afterwards:
       'Here both replicas answered, and Delhi’s ₹500 is stale: no consistency. Had either refused: no availability. That is the CAP theorem.',
+    toldOld:
+      'First world: Asha has paid ₹400, yet Delhi tells Ravi the old ₹500. That is not linearizable.',
   },
   story: {
     title: 'CAP in one wallet',
@@ -318,7 +320,7 @@ export const en = {
     notGuessed:
       'Her replica knows that it has no majority, so it refuses: consistency before availability.',
     otherRule:
-      'Same partition, same taps, under AP: always answer. Both are told Paid. Each side writes alone: split brain.',
+      'Same partition, same taps, under AP: always answer. Both are told Paid, ₹700 out of ₹500. One copy would never allow that: not linearizable.',
     repaired: 'Under AP, ₹700 was paid from ₹500. Next, the cables are repaired.',
     whatIsLeft: 'What will be left?',
     minus200: 'Minus ₹200',

@@ -4,7 +4,7 @@ export const hiLatn: LessonMessages = {
   refuse: {
     title: 'CP: sahi jawab, warna mana',
     aim: 'Replica, majority, network partition',
-    five: 'Asha aur Ravi ka wallet ek hai. Uski paanch copies hain, jinko replica kehte hain. CP mein teen ki haan chahiye, yaani majority ki.',
+    five: 'Asha aur Ravi ke wallet ki paanch copies (replicas) hain. CP mein teen ki haan, yaani majority, chahiye. Is zaroori ginti ko quorum kehte hain.',
     agreed:
       'Leader BKC ko teen ki haan mili. Isliye jawab aise milte hain jaise ek hi copy ho: yaani linearizable. Yahi CAP ka C hai, consistency.',
     cutOff:
@@ -309,6 +309,8 @@ export const hiLatn: LessonMessages = {
       'Aapki baari: dono replicas ka jawab chuniye. Checker dono duniya jaanchega; map ek baar mein ek dikhata hai.',
     afterwards:
       'Yahan dono ne jawab diya, aur Delhi ka ₹500 stale hai: consistency tooti. Agar koi mana karta, toh availability toot jaati. Yahi CAP theorem hai.',
+    toldOld:
+      'Pehli duniya: Asha ₹400 de chuki hai, phir bhi Delhi Ravi ko purane ₹500 batata hai. Yeh linearizable nahi hai.',
   },
   story: {
     title: 'Ek wallet mein CAP',
@@ -333,7 +335,7 @@ export const hiLatn: LessonMessages = {
     notGuessed:
       'Asha ke replica ko pata hai ki majority nahi hai. Consistency bachane ke liye woh mana kar deta hai.',
     otherRule:
-      'Ab mode AP hai, jo hamesha jawab deta hai. Usi partition mein dono payments ho gaye. Har side akele likhti hai: yeh split brain hai.',
+      'Wahi partition, ab AP mein: hamesha jawab. Dono ka payment hua, ₹500 mein se ₹700. Ek copy aisa nahi karti, isliye yeh linearizable nahi.',
     repaired: 'AP mein ₹500 mein se ₹700 kharch hue. Ab cables repair hongi.',
     whatIsLeft: 'Kya bachega?',
     minus200: 'Minus ₹200',

@@ -4,7 +4,7 @@ export const hi: LessonMessages = {
   refuse: {
     title: 'CP: सही जवाब, वरना मना',
     aim: 'Replica, majority, network partition',
-    five: 'आशा और रवि का वॉलेट एक है। उसकी पाँच कॉपी हैं, जिन्हें replica कहते हैं। CP में तीन की हाँ चाहिए, यानी majority की।',
+    five: 'आशा और रवि के वॉलेट की पाँच कॉपियाँ (replica) हैं। CP में तीन की हाँ, यानी majority, चाहिए। इस ज़रूरी गिनती को quorum कहते हैं।',
     agreed:
       'Leader BKC को तीन की हाँ मिली। इसलिए जवाब ऐसे मिलते हैं जैसे एक ही कॉपी हो: यानी linearizable। यही CAP का C है, consistency।',
     cutOff:
@@ -276,6 +276,8 @@ export const hi: LessonMessages = {
       'आपकी बारी: दोनों replica का जवाब चुनिए। Checker दोनों दुनिया जाँचेगा; नक़्शा एक बार में एक दिखाता है।',
     afterwards:
       'यहाँ दोनों ने जवाब दिया, और दिल्ली का ₹500 stale है: consistency टूटी। अगर कोई मना करता, तो availability टूट जाती। यही CAP theorem है।',
+    toldOld:
+      'पहली दुनिया: आशा ₹400 दे चुकी है, फिर भी रवि को दिल्ली से पुराने ₹500 दिखते हैं। यह linearizable नहीं है।',
   },
   story: {
     title: 'एक वॉलेट में CAP',
@@ -297,7 +299,7 @@ export const hi: LessonMessages = {
     pending: 'पेंडिंग',
     notGuessed: 'आशा के replica को पता है कि majority नहीं है। Consistency बचाने के लिए वह मना कर देता है।',
     otherRule:
-      'अब mode AP है, जो हमेशा जवाब देता है। उसी partition में दोनों पेमेंट हो गए। हर हिस्सा अकेले लिखता है: यह split brain है।',
+      'वही partition, अब AP में: हमेशा जवाब। दोनों का पेमेंट हुआ, ₹500 में से ₹700। एक कॉपी ऐसा न करती, इसलिए यह linearizable नहीं है।',
     repaired: 'AP में ₹500 में से ₹700 ख़र्च हुए। अब केबल रिपेयर होंगी।',
     whatIsLeft: 'क्या बचेगा?',
     minus200: 'माइनस ₹200',

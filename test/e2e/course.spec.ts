@@ -1,0 +1,124 @@
+/** The course on a phone, by its main button. */
+import type { Page } from '@playwright/test';
+import { CHAPTERS, PATH, nameOf } from '../../src/app/course/chapters.ts';
+import { en as systems } from '../../src/features/systems/story/text/en.ts';
+import { text as monsoon } from '../../src/engine/systems/monsoon-2023/text/en.ts';
+import { en as practice } from '../../src/features/learn/practice/text/en.ts';
+import { en as words } from '../../src/i18n/en.ts';
+import { en as course } from '../../src/views/course/text/en.ts';
+import { en as learn } from '../../src/views/lessons/text/all-en.ts';
+import { fastForwardTo } from './steps/fast-forward.ts';
+import * as on from './steps/page.ts';
+import { expect, speedUp, test } from './steps/test.ts';
+
+test.use({ savesData: true, viewport: { width: 360, height: 640 }, deviceScaleFactor: 1 });
+test.beforeEach(({ page }) => speedUp(page));
+
+/** Presses an open question's first option, or else the main button, if a finger can reach it without scrolling. */
+function pressOnce(goal: string): 'arrived' | 'pressed' | false {
+  if (document.querySelector(goal)) return 'arrived';
+  const view = document.querySelector('main.page, .end-card') ?? document;
+  const button = [
+    ':is(.lesson-bet, .story-prediction, .practice-options):not(:has([aria-pressed=true])) button',
+    '.course-continue, .story-next, :is(.doors, .practice-buttons) .button:not(.quiet)',
+    '.practice-buttons .button',
+  ]
+    .map((selector) => view.querySelector<HTMLElement>(selector))
+    .find(Boolean);
+  if (!button || button.ariaDisabled === 'true') return false;
+  const { x, y, width, height } = button.getBoundingClientRect();
+  if (!button.contains(document.elementFromPoint(x + width / 2, y + height / 2))) return false;
+  button.click();
+  return 'pressed';
+}
+
+async function pressUntil(
+  page: Page,
+  goal: string,
+  afterPress?: () => Promise<void>,
+): Promise<void> {
+  const press = async () => (await page.waitForFunction(pressOnce, goal)).jsonValue();
+  const hasArrived = async () => {
+    const result = await press();
+    await afterPress?.();
+    return result;
+  };
+  await expect.poll(hasArrived, { intervals: [150], timeout: 0 }).toBe('arrived');
+}
+
+const resume = (page: Page) => page.locator('.course-continue').tap();
+const coursePage = (page: Page) => page.getByRole('list', { name: course.title });
+
+test('from the opening’s end, the main button leads through every item to the interview @touch-only @prove', async ({
+  page,
+}) => {
+  test.setTimeout(1_200_000);
+  await on.visit(page);
+  await fastForwardTo(page, 'end');
+  await expect(page.locator('.doors button')).toHaveCount(3);
+  const visited = new Set<string | null>();
+  await pressUntil(page, '[data-page=interview]', async () => {
+    visited.add(await page.evaluate(() => localStorage.getItem('cap-local-course')));
+    const results =
+      '.stage:has(.story-prediction) :is(.system-mechanism, .strategy-table, .story-live, .map-cut)';
+    expect(await page.locator(results).filter({ visible: true }).count()).toBe(0);
+  });
+  expect([...visited].filter(Boolean)).toEqual(PATH.map(nameOf));
+  await on.button({ page }, learn.interview.ours).tap();
+  await on.goTo({ page }, 'learn');
+  await expect(page.locator('.course-continue')).toContainText(course.complete);
+  await expect(coursePage(page).locator('summary .tick')).toHaveCount(CHAPTERS.length);
+});
+
+test('a lesson keeps its place through a reload and the playground, and Back and closing return to the course @touch-only', async ({
+  page,
+}) => {
+  const bet = page.getByRole('group', { name: learn.lessons.refuse.whoIsPaid });
+  await on.openPage(page, 'learn');
+  await resume(page);
+  await on.button({ page }, learn.lesson.back).tap();
+  await resume(page);
+  await expect(page.locator('.lesson-on')).toBeVisible();
+  await page.goBack();
+  await expect(coursePage(page)).toBeVisible();
+  await pressUntil(page, '.lesson-bet');
+  await page.reload();
+  await expect(bet).toBeVisible();
+  await on.button({ page }, learn.lesson.leave).tap();
+  await expect(coursePage(page)).toBeVisible();
+  await page.goto('./?playground');
+  await on.goTo({ page }, 'learn');
+  await resume(page);
+  await expect(bet).toBeVisible();
+});
+
+test('a system and a chapter’s questions keep their place, and lead on to the next chapter @touch-only', async ({
+  page,
+}) => {
+  const question = page.getByRole('group', { name: monsoon['try.last-write.prediction']! });
+  await page.goto('./?learn=chapter-2');
+  await page.getByRole('button', { name: monsoon['name']! }).tap();
+  await expect(on.button({ page }, systems.toPrediction)).toBeVisible();
+  await page.goBack();
+  await page.getByRole('button', { name: monsoon['name']! }).tap();
+  await pressUntil(page, '.story-predicted');
+  await page.reload();
+  await pressUntil(page, '.story-prediction');
+  await expect(question).toBeVisible();
+  await on.button({ page }, words.buttons.close).tap();
+  await resume(page);
+  await expect(question).toBeVisible();
+  await pressUntil(page, '.story-pager');
+  await page.reload();
+  await pressUntil(page, '.practice-words[data-result]');
+  await page.reload();
+  const second = page.getByText(practice.sitting.position({ number: 2, total: 3 }));
+  await expect(second).toBeVisible();
+  await on.button({ page }, practice.sitting.leave).tap();
+  await expect(coursePage(page)).toBeVisible();
+  await page.goBack();
+  await expect(second).toBeVisible();
+  await pressUntil(page, '.chapter-end');
+  await on.button({ page }, course.nextChapter({ number: 3 })).tap();
+  await expect(page.getByRole('heading', { name: learn.lessons.boards.title })).toBeVisible();
+});
