@@ -183,14 +183,12 @@ test('a figure of the essay keeps a press and the focus from before it was alive
     'Not available Linearizable',
   );
 
-  const single = figureIn(page, 'one-copy');
-  await wake(page, single);
-  await single.getByRole('button', { name: 'Ravi pays ₹100' }).click();
-  await expect(lineOf(single)).toContainText('confirmed');
-  await single.getByRole('button', { name: 'Asha reads' }).click();
-  await expect(lineOf(single)).toContainText('Asha is told ₹400');
-  await single.getByRole('button', { name: 'Reset' }).click();
-  await expect(lineOf(single)).toContainText('Asha is told ₹500');
+  const map = figureIn(page, 'the-cut');
+  await wake(page, map);
+  await map.getByRole('button', { name: 'Ravi pays ₹100' }).click();
+  await expect(lineOf(map)).toContainText('confirmed');
+  await map.getByRole('button', { name: 'Asha reads' }).click();
+  await expect(lineOf(map)).toContainText('refused');
 
   const quorums = figureIn(page, 'quorums');
   await wake(page, quorums);
@@ -221,7 +219,7 @@ test('every slider of the essay follows a finger and the keys, and lets a swipe 
   };
   const scrolled = () => page.evaluate(() => scrollY);
   for (const figure of await figuresOf(page).all()) await wake(page, figure);
-  await expect(page.getByRole('slider')).toHaveCount(7);
+  await expect(page.getByRole('slider')).toHaveCount(8);
   for (const slider of await page.getByRole('slider').all()) {
     await slider.press('Home');
     await expect(slider).toHaveValue('0');

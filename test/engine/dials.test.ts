@@ -67,6 +67,7 @@ function trackOf(
 
 describe('a track', () => {
   test.each([
+    ['has no stale window with one copy', 'one-copy', 'asha', {}, /^6+5+$/],
     ['has a stale window under AP', 'stale-read', 'asha', { mode: 'ap' }, /^6+X+5+$/],
     ['has none under Raft', 'stale-read', 'asha', { mode: 'cp' }, /^6+5+$/],
     ['has no reply that is right in both runs of the proof', 'proof', 'asha', {}, /^--6XX5--$/],

@@ -62,7 +62,7 @@ function proseOf({ sections }: EssayText, id: Id): string {
 
 /** For each section, every number of its prose in order, measured. "One" is left out, being mostly a pronoun. */
 const MEASURED: Record<Id, (figure: Figure) => unknown[]> = {
-  'one-copy': ({ initial, read }) => [initial, read('ravi.told'), read('asha.sees')],
+  'one-copy': ({ initial, read }) => [initial, read('ravi.told')],
   copies: ({ read }) => [read('asha.sees')],
   'the-cut': ({ cables, replicas, read }) => [
     replicas,
@@ -150,8 +150,8 @@ describe('what the essay says of a run', () => {
   });
 });
 
-test('every map of the essay has a query that anybody’s figure could have', () => {
-  for (const { address } of [figures['one-copy'], figures['the-cut']])
+test('the essay’s map has a query that anybody’s figure could have', () => {
+  const { address } = figures['the-cut'];
     expect(parseFigureQuery(address.split('#')[0]!)).toHaveProperty('view');
 });
 

@@ -1,6 +1,6 @@
-/** The essay's figures: dials, and maps with the addresses that anybody's figure has. */
+/** The essay's figures: dials, and a map with an address that anybody's figure could have. */
 import { ENGINE_REVISION, mumbai } from '../../engine/index.ts';
-import type { Intervention, Micros, Mode, Run, Scenario } from '../../engine/index.ts';
+import type { Intervention, Micros, Mode, Run } from '../../engine/index.ts';
 import type { DialId } from '../../engine/internal.ts';
 import { encodeLink } from '../../formats/link/link.ts';
 import { CURTAIN, OPENING_SEED, SCENARIO_OPENS_AT } from '../run/first-run.ts';
@@ -19,18 +19,6 @@ const reads = (client: string) =>
 
 const { fibres, where } = mumbai.cuts[0]!;
 const CUT: Intervention = { kind: 'cut', at: CURTAIN, fibres, where: where! };
-
-/** Both phones reach one machine. */
-const ONE_COPY: Scenario = {
-  ...mumbai,
-  name: 'one-copy',
-  sites: mumbai.sites.filter(({ id }) => ['nariman-point', 'bkc', 'andheri'].includes(id)),
-  fibres: mumbai.fibres.filter(({ id }) => ['dadar-sion-rail', 'western-line'].includes(id)),
-  hosts: [{ id: 'bkc', site: 'bkc' }],
-  services: { main: { mode: 'cp', hosts: ['bkc'], initial: { wallet: 600 } } },
-  clients: mumbai.clients.map((client) => ({ ...client, host: 'bkc' })),
-  cuts: [],
-};
 
 const runOf = (
   mode: Mode | null,
@@ -53,21 +41,14 @@ export function runFragment(run: Run, playhead: Micros): string {
 
 export type EssayFigure = { readonly address: string } | { readonly dial: DialId };
 
-const mapOf = (control: string, run: Run, playhead: Micros) => ({
-  address: `${figureQuery('map', `pay:ravi:100,read:asha,${control}`)}#${runFragment(run, playhead)}`,
-});
-
-const inTurn = (paidAt: number, readAt: number) => [
-  { ...pays('ravi'), at: ms(paidAt) },
-  { ...reads('asha'), at: ms(readAt) },
-];
+const IN_THE_CUT = runOf('cp', [CUT, { ...pays('ravi'), at: ms(2500) }, { ...reads('asha'), at: ms(3000) }]);
 
 /** By section. */
 export const essayFigures = () =>
   ({
-    'one-copy': mapOf('reset', runOf(null, inTurn(1500, 1700), ONE_COPY), ms(2000)),
+    'one-copy': { dial: 'one-copy' },
     copies: { dial: 'stale-read' },
-    'the-cut': mapOf('repair', runOf('cp', [CUT, ...inTurn(2500, 3000)]), ms(3250)),
+    'the-cut': { address: `${figureQuery('map', 'pay:ravi:100,read:asha,repair')}#${runFragment(IN_THE_CUT, ms(3250))}` },
     'refuse-or-answer': { dial: 'payments' },
     proof: { dial: 'proof' },
     'no-ca': { dial: 'single-leader' },

@@ -22,6 +22,7 @@ const AMOUNTS = range(0, 400, 100);
 
 /** Times are in ms. A read's time counts from the start of the picture, and ties with no other event. */
 export const DIALS = {
+  'one-copy': dial({ readAt: range(1, 171, 2) }, [{ readAt: 139 }, { readAt: 87 }, { readAt: 43 }]),
   'stale-read': dial({ mode: MODES, readAt: range(1, 171, 2) }, [
     { mode: 'ap', readAt: 71 },
     { mode: 'ap', readAt: 41 },

@@ -70,6 +70,8 @@ export function measureRun({ run, from, until }: DialRun): DialResult {
   const { clients, services } = simulation.scenario;
   const { hosts } = services[WALLET.service]!;
   const rows = [...hosts, ...clients.map(({ id }) => id)];
+  // A coordinator that keeps no data is drawn as its client.
+  const names = rows.map((id) => recording.states.has(id) ? id : clients.find((one) => one.id === id || one.host === id)!.id);
   const [blamed, results] = [blamedIn(simulation), resultsOf(simulation)];
   return {
     run,
@@ -94,9 +96,9 @@ export function measureRun({ run, from, until }: DialRun): DialResult {
         .filter(({ balance }, index, all) => balance !== all[index - 1]?.balance);
       return { id, isLeader: states.at(-1)!.role === 'leader', values };
     }),
-    messages: arrowsOf(recording, { rows }).map((arrow) => ({
-      from: rows[arrow.from]!,
-      to: rows[arrow.to]!,
+    messages: arrowsOf(recording, { rows }).filter(({ from: a, to: b }) => names[a] !== names[b]).map((arrow) => ({
+      from: names[arrow.from]!,
+      to: names[arrow.to]!,
       start: arrow.sentAt - from,
       end: arrow.endsAt - from,
       client: clients[simulation.operation(recording.flights.get(arrow.id)!.serves)!.client]!.id,

@@ -20,6 +20,7 @@ import { measureRun } from './measure.ts';
 import type { DialResult, DialRun } from './measure.ts';
 import {
   MANY_COPIES,
+  ONE_COPY,
   SLOW_SOUTHWARDS,
   STRICT_QUORUM,
   TWO_COPIES,
@@ -74,6 +75,8 @@ function justAheadOfTheWrite({ replicas, messages }: DialResult): number {
 }
 
 const RUNS: { [Id in DialId]: (position: DialPosition<Id>) => DialRun[] } = {
+  'one-copy': ({ readAt }) => [on(ONE_COPY, 'cp')(240, at(62, RAVI_PAYS), at(readAt, ASHA_READS))],
+
   'stale-read': ({ mode, readAt }) => [
     on(MANY_COPIES, mode)(240, at(36, RAVI_PAYS), at(readAt, ASHA_READS)),
   ],
@@ -128,7 +131,7 @@ const RUNS: { [Id in DialId]: (position: DialPosition<Id>) => DialRun[] } = {
       at(14, RAVI_PAYS),
       // By now the payment has read the balance, so only its write is slow.
       ...['bkc', 'nariman-point'].flatMap((host) => {
-        const path = `fibres.ravi-${host}.extra`;
+        const path = `fibres.vashi-${host}.extra`;
         return [
           at(28, { kind: 'set', path, value: ms(160) }),
           at(32, { kind: 'set', path, value: 0 }),

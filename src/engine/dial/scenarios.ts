@@ -40,6 +40,17 @@ function inRow(name: string, hosts: string[], cables: readonly number[], access:
 const THREE = ['andheri', 'bkc', 'nariman-point'];
 
 export const MANY_COPIES = inRow('many-copies', THREE, [42, 12], 8);
+
+const SHORT_ROW = inRow('one-copy', THREE, [20, 16], 8);
+
+/** Both phones reach one machine. */
+export const ONE_COPY: Scenario = {
+  ...SHORT_ROW,
+  hosts: [{ id: 'bkc', site: 'bkc' }],
+  services: { main: { ...WALLET, hosts: ['bkc'] } },
+  clients: SHORT_ROW.clients.map((client) => ({ ...client, host: 'bkc' })),
+};
+
 export const TWO_COPIES = inRow('two-copies', ['andheri', 'nariman-point'], [30], 12);
 export const withCables = (millis: number) => inRow('distance', THREE, [millis, millis], 1.5);
 
@@ -56,39 +67,36 @@ export const SLOW_SOUTHWARDS: Scenario = {
   fibres: FIVE.fibres.map((one) => ({ ...one, reverse: constant(1) })),
 };
 
-const PHONES = [
-  { id: 'ravi', lon: 72.99, lat: 19.06 },
-  { id: 'asha', lon: 72.93, lat: 19.15 },
-  { id: 'meera', lon: 72.82, lat: 19.01 },
-];
+const COORDINATORS = { ravi: 'vashi', asha: 'borivali', meera: 'worli' };
+const BORIVALI = { id: 'borivali', lon: 72.8567, lat: 19.2307 };
 
 /** As in the classic scene `strict-quorum`, each client has a coordinator that keeps no data. */
 export const STRICT_QUORUM: Scenario = {
   ...scenarioOn(
     'second-read',
-    [...sitesOf(THREE), ...PHONES],
+    [...sitesOf([...THREE, 'vashi', 'worli']), BORIVALI],
     [
-      ...THREE.map((host) => fibre('ravi', host, 8)),
-      fibre('asha', 'andheri', 14),
-      fibre('asha', 'bkc', 10),
-      fibre('meera', 'bkc', 14),
-      fibre('meera', 'nariman-point', 10),
+      ...THREE.map((host) => fibre('vashi', host, 8)),
+      fibre('borivali', 'andheri', 14),
+      fibre('borivali', 'bkc', 10),
+      fibre('worli', 'bkc', 14),
+      fibre('worli', 'nariman-point', 10),
     ],
   ),
   services: {
     main: {
       ...WALLET,
       mode: 'tunable',
-      hosts: [...THREE, ...PHONES.map(({ id }) => id)],
+      hosts: [...THREE, ...Object.values(COORDINATORS)],
       read: 2,
       write: 3,
       dynamo: { ...QUIET_DYNAMO, n: 3, coordinator: 'outside' },
     },
   },
-  clients: PHONES.map(({ id }) => ({
+  clients: Object.entries(COORDINATORS).map(([id, host]) => ({
     id,
-    site: id,
-    host: id,
+    site: host,
+    host,
     service: 'main',
     key: 'wallet',
     access: constant(0.1),

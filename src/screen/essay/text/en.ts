@@ -20,12 +20,12 @@ export const en = {
     'one-copy': {
       heading: 'One copy',
       before: [
-        'Start with one machine. The wallet holds ₹600. {ravi|Ravi} pays ₹100, and then {asha|Asha} reads the balance.',
+        'Start with one machine. The wallet holds ₹600. {ravi|Ravi} pays ₹100, and {asha|Asha} reads the balance. Each bar is a request, from sent to answered. **Drag her read.**',
       ],
       picture:
-        'A map of Mumbai. One machine holds the wallet, and a cable leads to it from each phone.',
+        'A timeline. Each request reaches the machine at one instant within its bar.',
       after: [
-        'She is told ₹500. Once anyone has been told of a change, nobody who asks later is told something older.',
+        'While the bars overlap, either can arrive first. But once anyone has been told of a change, nobody who asks later is told something older.',
         'C: **Consistency** in CAP means **linearizability**: the system behaves as if there were one copy. Each request seems to take effect at a single instant, somewhere between being sent and being answered.',
         'This is not the C of ACID, which is about rules such as “no overdraft”.',
         'But one machine is fragile. When it stops, the wallet stops with it.',
@@ -35,12 +35,12 @@ export const en = {
       heading: 'Many copies',
       before: [
         'So we keep several copies, called **replicas**, and each phone talks to the nearest. The quick way to run them is to confirm a payment at once and tell the others afterwards.',
-        'Below, each slanted line is a message, on cables slower than a real city’s. **Drag Asha’s read** earlier and later.',
+        'Our cables are slower than a real city’s. **Drag the read again.**',
       ],
       picture:
         'A timeline. Ravi’s payment is confirmed at once, and Asha reads before its news has reached her replica.',
       after: [
-        'A read that overlaps the payment may return either balance. But in the red stretch she asks after the confirmation, and is still told ₹600. That is a **stale read**, which no single copy could give.',
+        'In the red stretch {asha|Asha} asks after the confirmation, and is still told ₹600. That is a **stale read**, which no single copy could give.',
         'The cure is to talk before answering. In a consensus protocol such as Raft, the replicas elect a **leader**, which checks with a majority before it confirms a write or answers a read. Choose **Ask a majority first**: the red is gone, and every request takes longer.',
       ],
     },

@@ -18,12 +18,12 @@ export const hiLatn: EssayText = {
     'one-copy': {
       heading: 'Ek copy',
       before: [
-        'Ek machine se shuru kijiye. Wallet mein ₹600 hain. Pehle {ravi|Ravi} ka ₹100 ka payment hota hai, phir {asha|Asha} ka phone balance poochta hai.',
+        'Ek machine se shuru kijiye. Wallet mein ₹600 hain. {ravi|Ravi} ka ₹100 ka payment hota hai, aur {asha|Asha} ka phone balance poochta hai. Har patti ek request hai, bhejne se jawab tak. **Read ko khiskaiye.**',
       ],
       picture:
-        'Mumbai ka map. Wallet ek machine par hai, aur har phone se ek cable us tak jaati hai.',
+        'Ek timeline. Har request apni patti ke kisi ek pal mein machine tak pahunchti hai.',
       after: [
-        'Jawab milta hai ₹500. Ek baar kisi ko badlav bata diya gaya, toh baad mein poochne wale ko usse purani baat nahi batayi jaati.',
+        'Dono saath chal rahi hon, toh koi bhi pehle pahunch sakti hai. Par ek baar kisi ko badlav bata diya gaya, toh baad mein poochne wale ko usse purani baat nahi batayi jaati.',
         'C: CAP mein **consistency** ka matlab **linearizability** hai: system aise chalta hai jaise data ki ek hi copy ho. Har request bhejne aur jawab milne ke beech kisi ek pal mein laagu hoti dikhti hai.',
         'Yeh ACID wala C nahi hai, jo “balance zero se neeche na jaye” jaise niyamon ki baat karta hai.',
         'Par ek machine ka bharosa nahi. Woh ruki, toh wallet bhi ruk gaya.',
@@ -33,12 +33,12 @@ export const hiLatn: EssayText = {
       heading: 'Kai copies',
       before: [
         'Isliye hum kai copies rakhte hain, jinko **replica** kehte hain, aur har phone sabse paas wale replica se baat karta hai. Tez tareeka yeh hai ki payment turant confirm ho, aur baaki replicas ko baad mein bataya jaye.',
-        'Neeche har tirchhi line ek message hai, aur cables asli shehar se dheemi hain. **Asha ka read aage-peeche khiskaiye.**',
+        'Hamari cables asli shehar se dheemi hain. **Read ko phir khiskaiye.**',
       ],
       picture:
         'Ek timeline. Ravi ka payment turant confirm hota hai, aur Asha ka read uski khabar pahunchne se pehle ho jaata hai.',
       after: [
-        'Jo read payment ke saath chal raha ho, usmein dono balance sahi hain. Par laal hisse mein read confirm hone ke baad shuru hota hai, phir bhi jawab ₹600 milta hai. Yeh **stale read** hai, jo akeli copy kabhi na deti.',
+        'Laal hisse mein read confirm hone ke baad shuru hota hai, phir bhi jawab ₹600 milta hai. Yeh **stale read** hai, jo akeli copy kabhi na deti.',
         'Ilaaj yeh hai ki replicas jawab dene se pehle aapas mein baat kar lein. Raft jaise consensus protocol mein replicas ek **leader** chunte hain, jo write confirm karne ya read ka jawab dene se pehle majority se haan leta hai. **Pehle majority ki haan** chuniye: laal hissa gayab, par har request lambi.',
       ],
     },

@@ -9,7 +9,7 @@ import { Distance } from './distance-view.tsx';
 import type { DialHost } from './host.ts';
 import { Overlap } from './overlap-view.tsx';
 import { Proof } from './proof-view.tsx';
-import { SecondRead, StaleRead } from './read-views.tsx';
+import { OneCopy, SecondRead, StaleRead } from './read-views.tsx';
 import { Payments, SingleLeader } from './side-views.tsx';
 import '../figure.css';
 import './dial.css';
@@ -17,6 +17,7 @@ import './timeline.css';
 import './pictures.css';
 
 const VIEWS: { readonly [Id in DialId]: ComponentType<ViewProps<Id>> } = {
+  'one-copy': OneCopy,
   'stale-read': StaleRead,
   payments: Payments,
   proof: Proof,

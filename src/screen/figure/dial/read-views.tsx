@@ -1,4 +1,4 @@
-/** The two dials in which a read is dragged along the time axis. */
+/** The dials in which a read is dragged along the time axis. */
 import { dialAxes } from '../../../engine/internal.ts';
 import type { DialRequest } from '../../../engine/internal.ts';
 import { duration, rupees } from '../../../i18n/format.ts';
@@ -40,12 +40,27 @@ function DraggedRead(props: {
       >
         <Timeline {...{ host, result, rows, span }} dragged={read}>
           <div className="dial-since" style={{ left: percent(announcing.end / span) }}>
-            <small>{text.tooOld({ value: rupees(openingBalance(result)) })}</small>
+            <small>{announcing.amount === 0 && `${text.overlap.told({ value: replyText(announcing) })}: `}{text.tooOld({ value: rupees(openingBalance(result)) })}</small>
           </div>
           <small className="dial-axis">{text.time}</small>
         </Timeline>
       </Slider>
     </div>
+  );
+}
+
+export function OneCopy({ dial }: ViewProps<'one-copy'>) {
+  const text = dial.host.dialText.oneCopy;
+  const result = dial.results[0]!;
+  const read = requestOf(result, 'asha');
+  return (
+    <Frame
+      dial={dial}
+      line={text[read.seen === openingBalance(result) ? 'readFirst' : 'paidFirst']({ value: replyText(read) })}
+      verdicts={[consistencyOf(dial.host, result)]}
+    >
+      <DraggedRead dial={dial} readers={['asha']} announcing={requestOf(result, 'ravi')} />
+    </Frame>
   );
 }
 

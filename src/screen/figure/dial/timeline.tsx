@@ -25,7 +25,7 @@ export function RowNames({ host, result, rows, reader }: Props & { readonly read
           <div key={id}>
             <b data-replica={replica && ''}>
               {id === reader
-                ? dialText.proof.you
+                ? dialText.proof.you : replica && result.replicas.length === 1 ? dialText.oneCopy.machine
                 : (replica ? shortPlaceName : personName)(words, id)}
               {replica?.isLeader && <small> {words.map.leader}</small>}
             </b>
@@ -46,7 +46,11 @@ function tellingMessages({ messages }: DialResult) {
     );
     if (to === client || leadsOn) awaited.push(message);
   }
-  return messages.filter((message) => message.isWrite || awaited.includes(message));
+  // A coordinator's payment first reads the balance, which is beside the point.
+  const [write] = messages.filter(({ isWrite }) => isWrite);
+  return messages
+    .filter(({ client, start }) => client !== write?.client || start >= write.start)
+    .filter((message) => message.isWrite || awaited.includes(message));
 }
 
 /** Past this share of the axis, an answer has no room on the right of its request. */
@@ -76,11 +80,18 @@ export function Timeline(
           return (
             <g
               key={index}
-              data-write={isWrite || undefined}
+              data-client={client} data-write={isWrite || undefined}
               data-payment={requestOf(result, client).amount > 0 || undefined}
             >
               <line x1={x(start)} y1={percent(y(from))} {...{ x2, y2 }} />
               {!isLost && <circle cx={x2} cy={y2} r="2.5" />}
+              {isWrite && requestOf(result, client).amount === 0 && (
+                <text x={x2} y={percent((y(from) + 3 * y(to)) / 4)} dx="1em" dy="0.3em">{text.writeBack}</text>
+              )}
+              {/* With one copy, the instant at which a request takes effect can be seen. */}
+              {result.replicas.length === 1 && from === client && (
+                <line className="dial-instant" x1={x2} y1={percent(y(from))} {...{ x2, y2 }} />
+              )}
               {isLost && (
                 <svg x={x2} y={y2}>
                   <path d="M-5-5l10 10m0-10l-10 10" />
@@ -108,7 +119,7 @@ export function Timeline(
             ))}
             {request && (
               <span
-                className="dial-request"
+                className="dial-request" data-client={id}
                 data-payment={request.amount > 0 || undefined}
                 data-dragged={request === dragged || undefined}
                 data-late={request.end > LATE * span || undefined}

@@ -16,11 +16,15 @@ export const en = {
   repaired: 'repaired',
   time: 'time',
   replicas: (p: { count: number }) => `${p.count} replicas`,
+  followers: (p: { count: number }) => `${p.count} followers`,
   loses: (p: { letters: string }) => `loses ${p.letters}`,
   confirmedOf: (p: Amount) => `Confirmed payments, out of ${p.amount}`,
   ifAsked: 'If she asks here',
   whenReads: (p: { reader: string }) => `When ${p.reader} reads`,
-  tooOld: (p: Value) => `New reads must not say ${p.value}`,
+  tooOld: (p: Value) => `new reads must not say ${p.value}`,
+  writeBack: 'write-back',
+  oneCopy: {
+ machine: 'Machine', readFirst: (p: Value) => `Asha’s read reaches the machine before the payment, so she is told ${p.value}.`, paidFirst: (p: Value) => `The payment reaches the machine before Asha’s read, so she is told ${p.value}.` },
   staleRead: {
     before: (p: Value) => `Asha’s read is over before Ravi pays, so ${p.value} is right.`,
     during: (p: Value) =>
@@ -106,7 +110,7 @@ export const en = {
     waits: (p: Time) => `Ravi waits ${p.time}`,
     staleFor: (p: Time) => `Reads stale for ${p.time}`,
     neverStale: 'No stale read',
-    line: 'Nothing is cut. Distance costs either stale reads or waiting.',
+    line: (p: { window: string; wait: string }) => `Nothing is cut. This distance costs ${p.window} of stale reads, or ${p.wait} more waiting.`,
     near: 'This close, the news outruns the phones, and asking a majority costs almost nothing.',
   },
 };

@@ -11,11 +11,15 @@ export const hiLatn: DialMessages = {
   repaired: 'jud gayi',
   time: 'time',
   replicas: (p) => `${p.count} replicas`,
+  followers: (p) => `${p.count} followers`,
   loses: (p) => `${p.letters} nahi`,
   confirmedOf: (p) => `${p.amount} mein se confirm hue payments`,
   ifAsked: 'Yahan poocha toh',
   whenReads: (p) => `${p.reader} ka read kab ho`,
-  tooOld: (p) => `Ab naye read mein ${p.value} galat`,
+  tooOld: (p) => `ab naye read mein ${p.value} galat`,
+  writeBack: 'write-back',
+  oneCopy: {
+ machine: 'Machine', readFirst: (p) => `Asha ka read machine tak payment se pehle pahuncha, isliye ${p.value} mila.`, paidFirst: (p) => `Payment machine tak Asha ke read se pehle pahuncha, isliye ${p.value} mila.` },
   staleRead: {
     before: (p) => `Asha ka read Ravi ke payment se pehle poora hua, isliye ${p.value} sahi hai.`,
     during: (p) =>
@@ -98,7 +102,7 @@ export const hiLatn: DialMessages = {
     waits: (p) => `Ravi ka wait ${p.time}`,
     staleFor: (p) => `${p.time} tak stale reads`,
     neverStale: 'Koi stale read nahi',
-    line: 'Kuch nahi kata. Doori ki keemat ya toh stale reads hain, ya intezaar.',
+    line: (p) => `Kuch nahi kata. Is doori ki keemat: ${p.window} tak stale reads, ya ${p.wait} zyada intezaar.`,
     near: 'Itne paas khabar phone se pehle pahunchti hai, aur majority se poochna lagbhag muft hai.',
   },
 };

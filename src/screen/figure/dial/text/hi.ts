@@ -11,11 +11,15 @@ export const hi: DialMessages = {
   repaired: 'जुड़ गई',
   time: 'समय',
   replicas: (p) => `${p.count} replicas`,
+  followers: (p) => `${p.count} followers`,
   loses: (p) => `${p.letters} नहीं`,
   confirmedOf: (p) => `${p.amount} में से पक्के हुए पेमेंट`,
   ifAsked: 'यहाँ पूछा तो',
   whenReads: (p) => `${p.reader} का read कब हो`,
   tooOld: (p) => `अब नए read में ${p.value} ग़लत`,
+  writeBack: 'write-back',
+  oneCopy: {
+ machine: 'मशीन', readFirst: (p) => `आशा का read मशीन तक पेमेंट से पहले पहुँचा, इसलिए ${p.value} मिला।`, paidFirst: (p) => `पेमेंट मशीन तक आशा के read से पहले पहुँचा, इसलिए ${p.value} मिला।` },
   staleRead: {
     before: (p) => `आशा का read रवि के पेमेंट से पहले पूरा हुआ, इसलिए ${p.value} सही है।`,
     during: (p) => `Read और पेमेंट साथ चल रहे हैं, तो दोनों बैलेंस सही हैं। आशा को ${p.value} मिला।`,
@@ -84,7 +88,7 @@ export const hi: DialMessages = {
     waits: (p) => `रवि का इंतज़ार ${p.time}`,
     staleFor: (p) => `${p.time} तक stale read`,
     neverStale: 'कोई stale read नहीं',
-    line: 'कुछ नहीं कटा। दूरी की क़ीमत या तो stale read है, या इंतज़ार।',
+    line: (p) => `कुछ नहीं कटा। इस दूरी की क़ीमत: ${p.window} तक stale read, या ${p.wait} ज़्यादा इंतज़ार।`,
     near: 'इतने पास ख़बर फ़ोन से पहले पहुँचती है, और बहुमत से पूछना लगभग मुफ़्त है।',
   },
 };
