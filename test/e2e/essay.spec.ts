@@ -11,6 +11,8 @@ import { expect, test } from './steps/test.ts';
 import { sampleLanguage } from './steps/languages.ts';
 
 const FIGURES = 9;
+/** A dial wakes once its runs, and those of the dials before it, are simulated. */
+const MEASURING = { timeout: 60_000 };
 const figuresOf = (page: Page): Locator => page.locator('.essay section > figure');
 const figureIn = (page: Page, section: string): Locator => page.locator(`#${section} ~ figure`);
 const lineOf = (figure: Locator): Locator => figure.locator('.run-figure-line:visible');
@@ -40,7 +42,7 @@ async function expectAllPictures(page: Page): Promise<void> {
 async function wake(page: Page, figure: Locator): Promise<void> {
   await figure.scrollIntoViewIfNeeded();
   await page.keyboard.press('Shift');
-  await expect(figure.locator('.essay-still')).toHaveCount(0);
+  await expect(figure.locator('.essay-still')).toHaveCount(0, MEASURING);
 }
 
 test.describe('without JavaScript', () => {
@@ -148,7 +150,7 @@ for (const [width, address] of [
     for (const [index, figure] of figures.entries()) {
       // Woken by scrolling alone, since the browser excuses shifts that follow a key.
       await figure.scrollIntoViewIfNeeded();
-      await expect(figure.locator('.essay-still')).toHaveCount(0);
+      await expect(figure.locator('.essay-still')).toHaveCount(0, MEASURING);
       await afterFrames(page, 5);
       const near = stills[index]!.map(({ text, place }) => ({
         text,
@@ -177,7 +179,7 @@ test('a figure of the essay keeps a press and the focus from before it was alive
   const choice = figureIn(page, 'refuse-or-answer');
   await choice.getByRole('button', { name: 'CP' }).press('Enter');
   allow();
-  await expect(lineOf(choice)).toHaveText(dialText.payments.refused);
+  await expect(lineOf(choice)).toHaveText(dialText.payments.refused, MEASURING);
   await expect(choice.getByRole('button', { name: 'CP' })).toBeFocused();
   await expect(choice.locator('.essay-live .run-figure-verdicts')).toHaveText(
     'Not available Linearizable',

@@ -70,12 +70,7 @@ const MEASURED: Record<Id, (figure: Figure) => unknown[]> = {
     read('largestSide'),
     replicas - Number(read('largestSide')),
   ],
-  'refuse-or-answer': ({ read }) => [
-    read('andheri.shows'),
-    read('nariman-point.shows'),
-    read('asha.sees'),
-    read('andheri.shows'),
-  ],
+  'refuse-or-answer': ({ read }) => [read('asha.sees')],
   proof: ({ replicas, initial }) => [
     replicas,
     initial,
@@ -152,7 +147,7 @@ describe('what the essay says of a run', () => {
 
 test('the essay’s map has a query that anybody’s figure could have', () => {
   const { address } = figures['the-cut'];
-    expect(parseFigureQuery(address.split('#')[0]!)).toHaveProperty('view');
+  expect(parseFigureQuery(address.split('#')[0]!)).toHaveProperty('view');
 });
 
 test('the page’s small fonts have every letter of the prose and the dials', async () => {

@@ -41,14 +41,20 @@ export function runFragment(run: Run, playhead: Micros): string {
 
 export type EssayFigure = { readonly address: string } | { readonly dial: DialId };
 
-const IN_THE_CUT = runOf('cp', [CUT, { ...pays('ravi'), at: ms(2500) }, { ...reads('asha'), at: ms(3000) }]);
+const IN_THE_CUT = runOf('cp', [
+  CUT,
+  { ...pays('ravi'), at: ms(2500) },
+  { ...reads('asha'), at: ms(3000) },
+]);
 
 /** By section. */
 export const essayFigures = () =>
   ({
     'one-copy': { dial: 'one-copy' },
     copies: { dial: 'stale-read' },
-    'the-cut': { address: `${figureQuery('map', 'pay:ravi:100,read:asha,repair')}#${runFragment(IN_THE_CUT, ms(3250))}` },
+    'the-cut': {
+      address: `${figureQuery('map', 'pay:ravi:100,read:asha,repair')}#${runFragment(IN_THE_CUT, ms(3250))}`,
+    },
     'refuse-or-answer': { dial: 'payments' },
     proof: { dial: 'proof' },
     'no-ca': { dial: 'single-leader' },

@@ -155,6 +155,10 @@ export class Player {
     if (this.state.guided?.step.question !== undefined) this.update({ chosenOption });
   }
 
+  setDialStop(dialStop: number): void {
+    this.update({ dialStop });
+  }
+
   /** Plays part of another run without leaving the step. */
   playExcerpt(start: StepStart, stopAt: Micros): void {
     this.update({ stopAt });
@@ -343,7 +347,7 @@ export class Player {
   private turnDial({ step, dialStop = 0 }: Guided, direction: 1 | -1): boolean {
     const next = dialStop + direction;
     if (!this.state.isPresenterPaced || next < 0 || next >= (step.dialStops ?? 0)) return false;
-    this.update({ dialStop: next });
+    this.setDialStop(next);
     return true;
   }
 
@@ -356,6 +360,8 @@ export class Player {
     if (step.lessonPlace) this.app.actions.pushHistoryEntry();
     const keptRun = direction > 0 && step.keepsRun?.() === true;
     this.enterStep({ ...guided, index, step, chosenOption: this.answerFor(step) }, keptRun);
+    if (direction < 0 && step.dialStops && this.state.isPresenterPaced)
+      this.setDialStop(step.dialStops - 1);
   }
 
   private saveCheckpoint(guided: Guided): void {

@@ -71,7 +71,9 @@ export function measureRun({ run, from, until }: DialRun): DialResult {
   const { hosts } = services[WALLET.service]!;
   const rows = [...hosts, ...clients.map(({ id }) => id)];
   // A coordinator that keeps no data is drawn as its client.
-  const names = rows.map((id) => recording.states.has(id) ? id : clients.find((one) => one.id === id || one.host === id)!.id);
+  const names = rows.map((id) =>
+    recording.states.has(id) ? id : clients.find((one) => one.id === id || one.host === id)!.id,
+  );
   const [blamed, results] = [blamedIn(simulation), resultsOf(simulation)];
   return {
     run,
@@ -96,15 +98,17 @@ export function measureRun({ run, from, until }: DialRun): DialResult {
         .filter(({ balance }, index, all) => balance !== all[index - 1]?.balance);
       return { id, isLeader: states.at(-1)!.role === 'leader', values };
     }),
-    messages: arrowsOf(recording, { rows }).filter(({ from: a, to: b }) => names[a] !== names[b]).map((arrow) => ({
-      from: names[arrow.from]!,
-      to: names[arrow.to]!,
-      start: arrow.sentAt - from,
-      end: arrow.endsAt - from,
-      client: clients[simulation.operation(recording.flights.get(arrow.id)!.serves)!.client]!.id,
-      isLost: !!arrow.lost,
-      isWrite: arrow.kind === 'write' || arrow.kind === 'writeBack',
-    })),
+    messages: arrowsOf(recording, { rows })
+      .filter(({ from: a, to: b }) => names[a] !== names[b])
+      .map((arrow) => ({
+        from: names[arrow.from]!,
+        to: names[arrow.to]!,
+        start: arrow.sentAt - from,
+        end: arrow.endsAt - from,
+        client: clients[simulation.operation(recording.flights.get(arrow.id)!.serves)!.client]!.id,
+        isLost: !!arrow.lost,
+        isWrite: arrow.kind === 'write' || arrow.kind === 'writeBack',
+      })),
     isPartitioned: sidesNow(simulation).length > 1,
     isLinearizable: simulation.measures().verdict === 'ok',
     isAvailable: !simulation.history.some(isUnanswered),

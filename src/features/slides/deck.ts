@@ -28,6 +28,7 @@ async function restore(app: App, { guided, run, playhead }: State): Promise<void
     await finishStep(app);
   }
   player.goTo(guided.index);
+  player.setDialStop(guided.dialStop ?? 0);
   if (guided.chosenOption !== null) player.choose(guided.chosenOption);
   if (guided.phase === 'waiting') return;
   // Finishing holds a step until a press, but a system's demo must play on.
@@ -53,7 +54,8 @@ export async function captureDeck(
   const addPage = async (): Promise<void> => {
     const slide = await captureSlide(capture, slides.length + 1);
     // A demo often ends at its last step, which then shows the ending too.
-    const content = `${store.getState().playhead} ${slide.description}`;
+    const { playhead, guided } = store.getState();
+    const content = `${playhead} ${guided?.dialStop} ${slide.description}`;
     if (content !== previous) slides.push(slide);
     previous = content;
   };
@@ -63,13 +65,16 @@ export async function captureDeck(
       onProgress(done / steps.length);
       if (store.getState().guided?.script !== script) throw new Error('the script was left');
       player.goTo(index);
-      const { prompt, pauseMs } = script.steps[index]!;
+      const { prompt, pauseMs, dialStops = 1 } = script.steps[index]!;
       // Such a step only asks for an action, and the next one tells its result.
       const leadsOn = prompt !== undefined && pauseMs === 0;
       if (prompt === 'answer' || leadsOn) await addPage();
       if (leadsOn) continue;
       await finishStep(app, signal);
-      await addPage();
+      for (let stop = 0; stop < dialStops; stop++) {
+        player.setDialStop(stop);
+        await addPage();
+      }
     }
     return slides;
   } finally {

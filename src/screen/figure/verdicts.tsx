@@ -35,7 +35,7 @@ export function Verdicts({ text }: { readonly text: FigureMessages }) {
       ? { grade, text: text.available }
       : {
           grade: 'bad',
-          text: past && !isRefusing ? `${text.notAvailable}: ${past}` : text.notAvailable,
+          text: past && !isRefusing ? `${text.earlier}: ${past}` : text.notAvailable,
         };
   const rows = [availability, consistency];
   if (focusOf(scenario).merges)

@@ -118,7 +118,7 @@ function dialStills(host: FigureHost, id: DialId) {
   return [...new Set([DIALS[id].printed, 0])].map((stop) => (
     <div key={stop} className={stop === 0 ? 'essay-still' : 'essay-printed'}>
       <div className="run-figure">
-        <MeasuredDial {...{ host, id, stop, table }} />
+        <MeasuredDial {...{ host, id, stop, table }} isPrinted={stop > 0} />
       </div>
     </div>
   ));

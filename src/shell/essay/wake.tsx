@@ -24,14 +24,13 @@ function swap(figure: HTMLElement, live: HTMLElement): void {
   controls[pressed]?.click();
 }
 
-function wake(figure: HTMLElement, live: HTMLElement, host: FigureHost): void {
-  const shown = JSON.parse(live.dataset['figure']!) as EssayFigure;
+function wake(live: HTMLElement, shown: EssayFigure, host: FigureHost): void {
   // If the run cannot be simulated, the still stays.
   const drawing = new MutationObserver(() => {
     if (!isDrawn(live)) return;
     drawing.disconnect();
     // The map places its labels in a task of its own.
-    requestAnimationFrame(() => requestAnimationFrame(() => swap(figure, live)));
+    requestAnimationFrame(() => requestAnimationFrame(() => swap(live.parentElement!, live)));
   });
   drawing.observe(live, { childList: true, subtree: true, attributeFilter: ['aria-busy'] });
   createRoot(live).render(<LiveFigure host={host} figure={shown} />);
@@ -51,6 +50,13 @@ export async function wakeFigures(): Promise<void> {
     loadFigureHost(language, browserFigurePorts(), '../'),
     loadStyles(),
   ]);
-  for (const live of document.querySelectorAll<HTMLElement>('.essay-live'))
-    whenNear(live, () => wake(live.parentElement!, live, host));
+  const places = [...document.querySelectorAll<HTMLElement>('.essay-live')];
+  const figures = places.map(({ dataset }) => JSON.parse(dataset['figure']!) as EssayFigure);
+  for (const [index, live] of places.entries())
+    whenNear(live, () => {
+      // A phone needs seconds to measure a dial, so the next one is measured while this one is read.
+      for (const figure of figures.slice(index, index + 2))
+        if ('dial' in figure) void host.tables(figure.dial);
+      wake(live, figures[index]!, host);
+    });
 }

@@ -25,18 +25,16 @@ export function StepFigureView({
   step,
   drawing,
 }: LessonTextProps & { lesson: Lesson; step: LessonStep; drawing: FigureData }) {
+  const isBuiltIn = builtInLesson(lesson.id) === lesson;
   const runs = step.figure?.runs?.map((key) => lessonTextOf(textContext, lesson, key)) ?? [];
   return (
     <figure className="figure">
       <figcaption>
-        {linkTerms(
-          lessonTextOf(textContext, lesson, step.figure?.say),
-          builtInLesson(lesson.id) === lesson,
-        )}
+        {linkTerms(lessonTextOf(textContext, lesson, step.figure?.say), isBuiltIn)}
       </figcaption>
       {drawing.as === 'boxes' && <Boxes {...{ textContext, runs }} {...drawing} />}
       {drawing.as === 'grid' && <Grid {...{ textContext, runs }} {...drawing} />}
-      {drawing.as === 'bars' && <Bars {...{ textContext, runs }} {...drawing} />}
+      {drawing.as === 'bars' && <Bars {...{ textContext, runs, isBuiltIn }} {...drawing} />}
     </figure>
   );
 }
@@ -162,7 +160,14 @@ function Grid({ textContext, hosts, rows }: DrawingProps<'grid'>) {
 /** In µs. A quick run on its own must not fill the width. */
 const LEAST_BAR_SCALE = 75_000;
 
-function Bars({ textContext, rows, runs }: DrawingProps<'bars'>) {
+/** A built-in lesson leaves the anomalies and PACELC to the dials that follow. */
+function Bars({
+  textContext,
+  rows,
+  runs,
+  isBuiltIn,
+}: DrawingProps<'bars'> & { isBuiltIn: boolean }) {
+  const showsBothCosts = rows.length > 1 && !isBuiltIn;
   const { figures: messages } = textContext.text;
   const longest = Math.max(LEAST_BAR_SCALE, ...rows.map(({ p50 }) => p50));
   return (
@@ -170,8 +175,9 @@ function Bars({ textContext, rows, runs }: DrawingProps<'bars'>) {
       {rows.map(({ p50, anomalies }, index) => (
         <div key={index} className="figure-bar">
           <span>
-            {runs[index] && `${runs[index]} · `}
-            {rows.length > 1 && (
+            {runs[index]}
+            {runs[index] && showsBothCosts && ' · '}
+            {showsBothCosts && (
               <b data-outcome={anomalies > 0 ? 'failed' : 'ok'}>
                 {textContext.words.outcomes.count.anomalies({ count: anomalies })}
               </b>
@@ -180,7 +186,7 @@ function Bars({ textContext, rows, runs }: DrawingProps<'bars'>) {
           <i style={{ width: `${(75 * p50) / longest}%` }} /> <b>{duration(p50)}</b>
         </div>
       ))}
-      {rows.length > 1 && (
+      {showsBothCosts && (
         <p className="figure-pacelc">
           {messages.pacelc
             .split('*')

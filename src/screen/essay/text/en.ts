@@ -22,8 +22,7 @@ export const en = {
       before: [
         'Start with one machine. The wallet holds ₹600. {ravi|Ravi} pays ₹100, and {asha|Asha} reads the balance. Each bar is a request, from sent to answered. **Drag her read.**',
       ],
-      picture:
-        'A timeline. Each request reaches the machine at one instant within its bar.',
+      picture: 'A timeline. Each request reaches the machine at one instant within its bar.',
       after: [
         'While the bars overlap, either can arrive first. But once anyone has been told of a change, nobody who asks later is told something older.',
         'C: **Consistency** in CAP means **linearizability**: the system behaves as if there were one copy. Each request seems to take effect at a single instant, somewhere between being sent and being answered.',
@@ -38,7 +37,7 @@ export const en = {
         'Our cables are slower than a real city’s. **Drag the read again.**',
       ],
       picture:
-        'A timeline. Ravi’s payment is confirmed at once, and Asha reads before its news has reached her replica.',
+        'A timeline of the payment spreading to the replicas, with a slider for the time of Asha’s read.',
       after: [
         'In the red stretch {asha|Asha} asks after the confirmation, and is still told ₹600. That is a **stale read**, which no single copy could give.',
         'The cure is to talk before answering. In a consensus protocol such as Raft, the replicas elect a **leader**, which checks with a majority before it confirms a write or answers a read. Choose **Ask a majority first**: the red is gone, and every request takes longer.',
@@ -63,9 +62,9 @@ export const en = {
       before: [
         '{asha|Asha}’s replica has not heard of the payment, and cannot find out. It has a choice. Let her pay too, repair the cables, and count the money.',
       ],
-      picture: 'The same cut. The north holds ₹500, and the south still answers ₹600.',
+      picture: 'The balance on each side of the cut, with a slider for what each person pays.',
       after: [
-        '**It can answer (AP).** It says ₹600, when only ₹500 is left. Consistency is gone. If both pay, the repair here keeps the newer balance, and a confirmed payment is lost.',
+        '**It can answer (AP).** It says ₹600, although {ravi|Ravi} has paid. Consistency is gone. If both pay, the repair here keeps the newer balance, and a confirmed payment is lost.',
         '**It can refuse (CP).** It returns an error, or waits for a repair that may never come. Nobody is told anything false, but something else is gone.',
         'A: **Availability** in CAP means that every request to a working replica is eventually answered, and not with an error.',
         'That is not the same as “the site is up”. It sets no deadline, but it covers every working replica: the {south|south} as well as the {north|north}. In a partition, CP keeps C, and AP keeps A.',
@@ -94,7 +93,7 @@ export const en = {
       picture:
         'The leader is in the north, where Ravi has paid. In the cut-off south, Asha reads and then tries to pay.',
       after: [
-        'Waiting for the leader gives up A. A rival leader gives up C. Reading from a follower gives up both. “CA” only leaves unsaid what a system does when the cable is cut.',
+        'Waiting for the leader gives up A. A rival leader gives up C. Reading from a follower gives up both, since she still cannot pay. “CA” only leaves unsaid what a system does when the cable is cut.',
       ],
     },
     overlap: {
@@ -113,11 +112,10 @@ export const en = {
       before: [
         'That sounds like linearizability. But let {ravi|Ravi}’s write be slow, while {asha|Asha} and her sister Meera read. N is 3, W is 3 and R is 2. **Drag Meera’s read.**',
       ],
-      picture:
-        'A timeline. A slow write has reached one replica. Asha’s read includes that replica, and Meera’s later read does not.',
+      picture: 'A timeline of a slow write and Asha’s read, with a slider for the time of Meera’s.',
       after: [
         '{asha|Asha} is told ₹500. Meera starts after that, and can still be told ₹600. No single copy goes back in time. The overlap only protects confirmed writes, and this one is still on its way.',
-        'With **write-back**, a read copies what it saw to a quorum before it returns. Simultaneous payments can still spend the same money, so a wallet needs more, such as Raft.',
+        'With **write-back**, a read copies what it saw to a majority before it returns. Simultaneous payments can still spend the same money, so a wallet needs more, such as Raft.',
       ],
     },
     latency: {

@@ -20,8 +20,7 @@ export const hiLatn: EssayText = {
       before: [
         'Ek machine se shuru kijiye. Wallet mein ₹600 hain. {ravi|Ravi} ka ₹100 ka payment hota hai, aur {asha|Asha} ka phone balance poochta hai. Har patti ek request hai, bhejne se jawab tak. **Read ko khiskaiye.**',
       ],
-      picture:
-        'Ek timeline. Har request apni patti ke kisi ek pal mein machine tak pahunchti hai.',
+      picture: 'Ek timeline. Har request apni patti ke kisi ek pal mein machine tak pahunchti hai.',
       after: [
         'Dono saath chal rahi hon, toh koi bhi pehle pahunch sakti hai. Par ek baar kisi ko badlav bata diya gaya, toh baad mein poochne wale ko usse purani baat nahi batayi jaati.',
         'C: CAP mein **consistency** ka matlab **linearizability** hai: system aise chalta hai jaise data ki ek hi copy ho. Har request bhejne aur jawab milne ke beech kisi ek pal mein laagu hoti dikhti hai.',
@@ -36,7 +35,7 @@ export const hiLatn: EssayText = {
         'Hamari cables asli shehar se dheemi hain. **Read ko phir khiskaiye.**',
       ],
       picture:
-        'Ek timeline. Ravi ka payment turant confirm hota hai, aur Asha ka read uski khabar pahunchne se pehle ho jaata hai.',
+        'Replicas tak pahunchte payment ki timeline. Slider se Asha ke read ka time badalta hai.',
       after: [
         'Laal hisse mein read confirm hone ke baad shuru hota hai, phir bhi jawab ₹600 milta hai. Yeh **stale read** hai, jo akeli copy kabhi na deti.',
         'Ilaaj yeh hai ki replicas jawab dene se pehle aapas mein baat kar lein. Raft jaise consensus protocol mein replicas ek **leader** chunte hain, jo write confirm karne ya read ka jawab dene se pehle majority se haan leta hai. **Pehle majority ki haan** chuniye: laal hissa gayab, par har request lambi.',
@@ -61,9 +60,9 @@ export const hiLatn: EssayText = {
       before: [
         '{asha|Asha} ke replica ko payment ki khabar nahi mili, aur pata karne ka koi raasta bhi nahi hai. Usko chunna padega. Unke phone se bhi payment kijiye, cables jodiye, aur hisaab milaiye.',
       ],
-      picture: 'Wahi cut. North ke paas ₹500 hai, aur south ab bhi ₹600 bata raha hai.',
+      picture: 'Cut ke dono taraf ka balance. Sliders se dono ke payments badalte hain.',
       after: [
-        '**Woh jawab de sakta hai (AP).** Woh ₹600 batata hai, jabki bache sirf ₹500 hain. Consistency gayi. Agar dono ka payment ho, toh repair par yahan naya balance jeet jaata hai, aur confirm hua payment kho jaata hai.',
+        '**Woh jawab de sakta hai (AP).** Woh ₹600 batata hai, jabki payment ho chuka hai. Consistency gayi. Agar dono ka payment ho, toh repair par yahan naya balance jeet jaata hai, aur confirm hua payment kho jaata hai.',
         '**Woh mana kar sakta hai (CP).** Woh error deta hai, ya cable judne ka intezaar karta hai, jo shayad kabhi na jude. Kisi ko galat baat nahi batayi jaati, par ek doosri cheez chali jaati hai.',
         'A: CAP mein **availability** ka matlab hai ki chalte hue replica ko bheji gayi har request ka der-saver jawab mile, aur woh jawab error na ho.',
         'Yeh “site chal rahi hai” se alag baat hai. Ismein time ki koi limit nahi hai, par yeh har chalte replica par laagu hai: {north|north} par bhi, {south|south} par bhi. Partition mein CP C ko bachata hai, aur AP A ko.',
@@ -92,7 +91,7 @@ export const hiLatn: EssayText = {
       picture:
         'Leader north mein hai, jahan Ravi ka payment ho chuka hai. Kate hue south mein pehle Asha ka read hai, phir payment.',
       after: [
-        'Leader ke bharose rehne se availability tootti hai, doosra leader banane se consistency, aur follower se padhne par dono. “CA” kehne se bas yeh baat chhup jaati hai ki cable katne par system kya chhodega.',
+        'Leader ke bharose rehne se availability tootti hai, doosra leader banane se consistency, aur follower se padhne par dono, kyunki payment tab bhi nahi hota. “CA” kehne se bas yeh baat chhup jaati hai ki cable katne par system kya chhodega.',
       ],
     },
     overlap: {
@@ -112,10 +111,10 @@ export const hiLatn: EssayText = {
         'Sunne mein yeh linearizability lagti hai. Par maan lijiye {ravi|Ravi} ka write dheema hai, aur usi beech {asha|Asha} aur unki behen Meera ke read hote hain. N 3 hai, W 3 hai aur R 2 hai. **Meera ka read khiskaiye.**',
       ],
       picture:
-        'Ek timeline. Dheema write abhi ek hi replica tak pahuncha hai. Asha ke read mein woh replica hai, aur Meera ke baad wale read mein nahi.',
+        'Dheeme write aur Asha ke read ki timeline. Slider se Meera ke read ka time badalta hai.',
       after: [
         '{asha|Asha} ko ₹500 milta hai. Meera ka read uske baad shuru ho, tab bhi ₹600 mil sakta hai. Akeli copy kabhi aise peeche nahi jaati. Overlap sirf confirm ho chuke writes ko bachata hai, aur yeh write abhi raaste mein hai.',
-        '**Write-back** mein read jawab dene se pehle dekhi hui value ek quorum par likh deta hai. Ek saath hue payments ab bhi wahi paise kharch kar sakte hain, isliye wallet ko Raft jaisa kuch chahiye.',
+        '**Write-back** mein read jawab dene se pehle dekhi hui value majority par likh deta hai. Ek saath hue payments ab bhi wahi paise kharch kar sakte hain, isliye wallet ko Raft jaisa kuch chahiye.',
       ],
     },
     latency: {

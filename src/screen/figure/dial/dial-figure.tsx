@@ -35,12 +35,18 @@ interface Props {
   readonly stop?: number;
 }
 
-export function MeasuredDial({ host, id, stop = 0, table }: Props & { readonly table: DialTable }) {
+export function MeasuredDial({
+  host,
+  id,
+  stop = 0,
+  table,
+  isPrinted,
+}: Props & { readonly table: DialTable; readonly isPrinted?: boolean }) {
   const start: AnyDialPosition = DIALS[id].stops[stop]!;
   const [state, setState] = useState({
     start,
     position: start,
-    tried: new Set([dialKey(id, start)]),
+    tried: new Set((isPrinted ? DIALS[id].stops : [start]).map((one) => dialKey(id, one))),
   });
   const move = (change: AnyDialPosition) =>
     setState((before) => {

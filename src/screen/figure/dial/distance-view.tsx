@@ -36,7 +36,17 @@ export function Distance({ dial }: ViewProps<'distance'>) {
   });
   const value = text.cable({ time: shortTime(1000 * cable) });
   return (
-    <Frame dial={dial} line={runs[0]!.costs.stale > 0 ? text.line({ window: shortTime(runs[0]!.costs.stale), wait: shortTime(runs[1]!.costs.wait - runs[0]!.costs.wait) }) : text.near}>
+    <Frame
+      dial={dial}
+      line={
+        runs[0]!.costs.stale > 0
+          ? text.line({
+              window: shortTime(runs[0]!.costs.stale),
+              wait: shortTime(runs[1]!.costs.wait - runs[0]!.costs.wait),
+            })
+          : text.near
+      }
+    >
       <div className="dial-distance">
         {runs.map(({ result, costs, name, texts }, index) => (
           <div key={name} className="dial-chart">
@@ -62,7 +72,6 @@ export function Distance({ dial }: ViewProps<'distance'>) {
                   </g>
                 ))}
               </svg>
-              
             </div>
             <p>
               <small>{text.axis}</small>

@@ -40,7 +40,11 @@ function DraggedRead(props: {
       >
         <Timeline {...{ host, result, rows, span }} dragged={read}>
           <div className="dial-since" style={{ left: percent(announcing.end / span) }}>
-            <small>{announcing.amount === 0 && `${text.overlap.told({ value: replyText(announcing) })}: `}{text.tooOld({ value: rupees(openingBalance(result)) })}</small>
+            <small>
+              {announcing.amount === 0 &&
+                `${text.overlap.told({ value: replyText(announcing) })}: `}
+              {text.tooOld({ value: rupees(openingBalance(result)) })}
+            </small>
           </div>
           <small className="dial-axis">{text.time}</small>
         </Timeline>
@@ -56,7 +60,9 @@ export function OneCopy({ dial }: ViewProps<'one-copy'>) {
   return (
     <Frame
       dial={dial}
-      line={text[read.seen === openingBalance(result) ? 'readFirst' : 'paidFirst']({ value: replyText(read) })}
+      line={text[read.seen === openingBalance(result) ? 'readFirst' : 'paidFirst']({
+        value: replyText(read),
+      })}
       verdicts={[consistencyOf(dial.host, result)]}
     >
       <DraggedRead dial={dial} readers={['asha']} announcing={requestOf(result, 'ravi')} />

@@ -38,7 +38,9 @@ function paymentsLine(
     });
   if (!result.isAvailable) return result.isPartitioned ? text.refused : text.caughtUp;
   if (result.isLinearizable) return text.lucky;
-  return asha.amount > 0 ? text.diverged : text.stale({ value: replyText(asha) });
+  return asha.amount > 0
+    ? text.diverged({ value: replyText(asha) })
+    : text.stale({ value: replyText(asha) });
 }
 
 export function Payments({ dial }: ViewProps<'payments'>) {

@@ -67,7 +67,9 @@ export function Sides(props: {
       </small>
       {SIDES.map(({ side, client, hosts }) => {
         const replicas = hosts.map((id) => result.replicas.find((one) => one.id === id)!);
-        const isFollowing = result.replicas.some(({ isLeader }) => isLeader) && !replicas.some(({ isLeader }) => isLeader);
+        const isFollowing =
+          result.replicas.some(({ isLeader }) => isLeader) &&
+          !replicas.some(({ isLeader }) => isLeader);
         const name = personName(words, client);
         const requests = result.requests.filter((one) => one.client === client);
         return (
@@ -78,7 +80,9 @@ export function Sides(props: {
                 {replicas.some(({ isLeader }) => isLeader) && <small>{words.map.leader} </small>}
               </b>
               <strong>{rupees(balanceAt(replicas[0]!))} </strong>
-              <small>{dialText[isFollowing ? 'followers' : 'replicas']({ count: replicas.length })}</small>
+              <small>
+                {dialText[isFollowing ? 'followers' : 'replicas']({ count: replicas.length })}
+              </small>
             </p>
             {control(
               client,

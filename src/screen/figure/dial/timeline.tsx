@@ -25,9 +25,13 @@ export function RowNames({ host, result, rows, reader }: Props & { readonly read
           <div key={id}>
             <b data-replica={replica && ''}>
               {id === reader
-                ? dialText.proof.you : replica && result.replicas.length === 1 ? dialText.oneCopy.machine
-                : (replica ? shortPlaceName : personName)(words, id)}
-              {replica?.isLeader && <small> {words.map.leader}</small>}
+                ? dialText.proof.you
+                : replica && result.replicas.length === 1
+                  ? dialText.oneCopy.machine
+                  : (replica ? shortPlaceName : personName)(words, id)}
+              {replica?.isLeader && result.replicas.length > 1 && (
+                <small> {words.map.leader}</small>
+              )}
             </b>
           </div>
         );
@@ -80,13 +84,16 @@ export function Timeline(
           return (
             <g
               key={index}
-              data-client={client} data-write={isWrite || undefined}
+              data-client={client}
+              data-write={isWrite || undefined}
               data-payment={requestOf(result, client).amount > 0 || undefined}
             >
               <line x1={x(start)} y1={percent(y(from))} {...{ x2, y2 }} />
               {!isLost && <circle cx={x2} cy={y2} r="2.5" />}
               {isWrite && requestOf(result, client).amount === 0 && (
-                <text x={x2} y={percent((y(from) + 3 * y(to)) / 4)} dx="1em" dy="0.3em">{text.writeBack}</text>
+                <text x={x2} y={percent((y(from) + 3 * y(to)) / 4)} dx="1em" dy="0.3em">
+                  {text.writeBack}
+                </text>
               )}
               {/* With one copy, the instant at which a request takes effect can be seen. */}
               {result.replicas.length === 1 && from === client && (
@@ -119,7 +126,8 @@ export function Timeline(
             ))}
             {request && (
               <span
-                className="dial-request" data-client={id}
+                className="dial-request"
+                data-client={id}
                 data-payment={request.amount > 0 || undefined}
                 data-dragged={request === dragged || undefined}
                 data-late={request.end > LATE * span || undefined}

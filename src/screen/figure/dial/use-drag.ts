@@ -28,7 +28,8 @@ export function useDrag(onDrag: (clientX: number) => void) {
       if (start.isDragging) onDrag(clientX);
     },
     onPointerUp({ clientX, isPrimary }: PointerEvent) {
-      if (press.current && isPrimary) onDrag(clientX);
+      if (!isPrimary) return;
+      if (press.current) onDrag(clientX);
       press.current = null;
     },
     onPointerCancel() {

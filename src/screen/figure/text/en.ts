@@ -14,6 +14,7 @@ export const en = {
   pay: (p: Payment) => `${p.payer} pays ${p.amount}`,
   available: 'Available',
   notAvailable: 'Not available',
+  earlier: 'Earlier',
   consistency: (p: { verdict: string }) => `Consistency: ${p.verdict}`,
   availability: (p: { share: string }) => `${p.share} answered`,
   reading: {

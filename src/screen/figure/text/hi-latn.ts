@@ -13,6 +13,7 @@ export const hiLatn: FigureMessages = {
   pay: (p) => `${p.payer} ka ${p.amount} payment`,
   available: 'Available',
   notAvailable: 'Available nahi',
+  earlier: 'Isse pehle',
   consistency: (p) => `Consistency: ${p.verdict}`,
   availability: (p) => `${p.share} ko jawab mila`,
   reading: {

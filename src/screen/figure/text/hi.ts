@@ -13,6 +13,7 @@ export const hi: FigureMessages = {
   pay: (p) => `${p.payer} का ${p.amount} पेमेंट`,
   available: 'Available',
   notAvailable: 'Available नहीं',
+  earlier: 'इससे पहले',
   consistency: (p) => `Consistency: ${p.verdict}`,
   availability: (p) => `${p.share} को जवाब मिला`,
   reading: {

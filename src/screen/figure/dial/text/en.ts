@@ -24,7 +24,12 @@ export const en = {
   tooOld: (p: Value) => `new reads must not say ${p.value}`,
   writeBack: 'write-back',
   oneCopy: {
- machine: 'Machine', readFirst: (p: Value) => `Asha’s read reaches the machine before the payment, so she is told ${p.value}.`, paidFirst: (p: Value) => `The payment reaches the machine before Asha’s read, so she is told ${p.value}.` },
+    machine: 'Machine',
+    readFirst: (p: Value) =>
+      `Asha’s read reaches the machine before the payment, so she is told ${p.value}.`,
+    paidFirst: (p: Value) =>
+      `The payment reaches the machine before Asha’s read, so she is told ${p.value}.`,
+  },
   staleRead: {
     before: (p: Value) => `Asha’s read is over before Ravi pays, so ${p.value} is right.`,
     during: (p: Value) =>
@@ -41,8 +46,8 @@ export const en = {
     amount: (p: { payer: string }) => `What ${p.payer} pays`,
     stale: (p: Value) =>
       `Asha was told ${p.value} after Ravi had paid. Drag her slider to let her pay too.`,
-    diverged:
-      'Both payments are confirmed, and each side knows only its own. Now repair the cables.',
+    diverged: (p: Value) =>
+      `Both paid from the same ${p.value}, and each side knows only its own payment. Now repair.`,
     lost: (p: Value & Amount & { payer: string }) =>
       `The newer balance, ${p.value}, wins. ${p.payer}’s confirmed payment of ${p.amount} has vanished.`,
     lucky: 'Ravi only reads, and does so first, so this time no answer is wrong.',
@@ -93,13 +98,13 @@ export const en = {
     label: 'Kind of read',
     names: { off: 'Quorum read', blocking: 'With write-back' },
     during: (p: Reads) =>
-      `When Meera asks, nobody has been told of the payment yet, so ${p.value} is allowed.`,
+      `Nobody has been told yet when Meera asks, so either balance is right. She is told ${p.value}.`,
     older: (p: Reads) =>
       `Each asks two of three replicas. Asha is told ${p.first}, and Meera, later, the older ${p.value}.`,
     after: (p: Reads) =>
       `The slow write has reached Meera’s quorum, so she is told ${p.value} too.`,
     writtenBack: (p: Reads) =>
-      `Asha’s read first copied ${p.first} to a quorum, so Meera cannot miss it.`,
+      `Asha’s read first copied ${p.first} to a majority, so Meera cannot miss it.`,
   },
   distance: {
     label: 'Delay of each cable',
@@ -110,7 +115,8 @@ export const en = {
     waits: (p: Time) => `Ravi waits ${p.time}`,
     staleFor: (p: Time) => `Reads stale for ${p.time}`,
     neverStale: 'No stale read',
-    line: (p: { window: string; wait: string }) => `Nothing is cut. This distance costs ${p.window} of stale reads, or ${p.wait} more waiting.`,
+    line: (p: { window: string; wait: string }) =>
+      `Nothing is cut. This distance costs ${p.window} of stale reads, or ${p.wait} more waiting.`,
     near: 'This close, the news outruns the phones, and asking a majority costs almost nothing.',
   },
 };

@@ -19,7 +19,10 @@ export const hiLatn: DialMessages = {
   tooOld: (p) => `ab naye read mein ${p.value} galat`,
   writeBack: 'write-back',
   oneCopy: {
- machine: 'Machine', readFirst: (p) => `Asha ka read machine tak payment se pehle pahuncha, isliye ${p.value} mila.`, paidFirst: (p) => `Payment machine tak Asha ke read se pehle pahuncha, isliye ${p.value} mila.` },
+    machine: 'Machine',
+    readFirst: (p) => `Asha ka read machine tak payment se pehle pahuncha, isliye ${p.value} mila.`,
+    paidFirst: (p) => `Payment machine tak Asha ke read se pehle pahuncha, isliye ${p.value} mila.`,
+  },
   staleRead: {
     before: (p) => `Asha ka read Ravi ke payment se pehle poora hua, isliye ${p.value} sahi hai.`,
     during: (p) =>
@@ -36,7 +39,8 @@ export const hiLatn: DialMessages = {
     amount: (p) => `${p.payer} ka payment kitna ho`,
     stale: (p) =>
       `Ravi ke payment ke baad bhi Asha ko ${p.value} dikha. Slider se Asha ka bhi payment kijiye.`,
-    diverged: 'Dono payments confirm hain, par har side ko sirf apna pata hai. Ab repair kijiye.',
+    diverged: (p) =>
+      `Dono payments usi ${p.value} se kate, aur har side ko sirf apna pata hai. Ab repair kijiye.`,
     lost: (p) =>
       `Naya balance, ${p.value}, jeet gaya. ${p.payer} ka ${p.amount} ka confirm hua payment kho gaya.`,
     lucky: 'Ravi ne sirf balance dekha, woh bhi pehle, isliye is baar koi jawab galat nahi.',
@@ -86,12 +90,12 @@ export const hiLatn: DialMessages = {
     label: 'Read ka tareeka',
     names: { off: 'Quorum read', blocking: 'Write-back ke saath' },
     during: (p) =>
-      `Meera ke poochne tak payment kisi ko bataya nahi gaya, isliye ${p.value} chalega.`,
+      `Meera ke poochne tak kisi ko khabar nahi mili, toh dono balance sahi hain. Unko ${p.value} mila.`,
     older: (p) =>
       `Dono ne teen mein se do replicas se poocha. Asha ko ${p.first} mila, phir Meera ko purana ${p.value}.`,
     after: (p) => `Dheema write Meera ke quorum tak pahunch gaya, isliye unko bhi ${p.value} mila.`,
     writtenBack: (p) =>
-      `Asha ke read ne pehle ${p.first} ek quorum par likha, isliye woh Meera se chhoot nahi sakta.`,
+      `Asha ke read ne pehle ${p.first} majority par likha, isliye woh Meera se chhoot nahi sakta.`,
   },
   distance: {
     label: 'Har cable ki deri',
@@ -102,7 +106,8 @@ export const hiLatn: DialMessages = {
     waits: (p) => `Ravi ka wait ${p.time}`,
     staleFor: (p) => `${p.time} tak stale reads`,
     neverStale: 'Koi stale read nahi',
-    line: (p) => `Kuch nahi kata. Is doori ki keemat: ${p.window} tak stale reads, ya ${p.wait} zyada intezaar.`,
+    line: (p) =>
+      `Kuch nahi kata. Is doori ki keemat: ${p.window} tak stale reads, ya ${p.wait} zyada intezaar.`,
     near: 'Itne paas khabar phone se pehle pahunchti hai, aur majority se poochna lagbhag muft hai.',
   },
 };
