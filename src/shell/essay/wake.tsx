@@ -1,14 +1,15 @@
 /** Brings the figures of the essay's page to life, each when it comes near. */
 import { createRoot } from 'react-dom/client';
-import type { StepResult } from '../../engine/index.ts';
 import { browserFigurePorts } from '../../app/figure/browser-ports.ts';
+import type { EssayFigure } from '../../app/figure/essay-runs.ts';
 import type { Language } from '../../i18n/load.ts';
-import { Figure, loadFigureHost } from '../../screen/figure/figure.tsx';
+import { LiveFigure } from '../../screen/essay/live-figure.tsx';
+import { loadFigureHost } from '../../screen/figure/figure.tsx';
 import type { FigureHost } from '../../screen/figure/figure.tsx';
 import { whenNear } from '../../screen/figure/when-near.ts';
 import { isDrawn } from './drawn.ts';
 
-const CONTROLS = 'button, a';
+const CONTROLS = 'button, a, input';
 
 /** The live figure takes over the still's focus, and a press that came too early. */
 function swap(figure: HTMLElement, live: HTMLElement): void {
@@ -23,18 +24,16 @@ function swap(figure: HTMLElement, live: HTMLElement): void {
   controls[pressed]?.click();
 }
 
-function wake(figure: HTMLElement, live: HTMLElement, host: FigureHost): void {
-  const { address = '', results } = live.dataset;
-  const steps = results === undefined ? undefined : (JSON.parse(results) as StepResult[]);
+function wake(live: HTMLElement, shown: EssayFigure, host: FigureHost): void {
   // If the run cannot be simulated, the still stays.
   const drawing = new MutationObserver(() => {
     if (!isDrawn(live)) return;
     drawing.disconnect();
     // The map places its labels in a task of its own.
-    requestAnimationFrame(() => requestAnimationFrame(() => swap(figure, live)));
+    requestAnimationFrame(() => requestAnimationFrame(() => swap(live.parentElement!, live)));
   });
   drawing.observe(live, { childList: true, subtree: true, attributeFilter: ['aria-busy'] });
-  createRoot(live).render(<Figure host={host} address={address} results={steps} />);
+  createRoot(live).render(<LiveFigure host={host} figure={shown} />);
 }
 
 /** The page has only the styles of its stills. A stylesheet that fails is fetched again by stylesheets.ts. */
@@ -51,6 +50,13 @@ export async function wakeFigures(): Promise<void> {
     loadFigureHost(language, browserFigurePorts(), '../'),
     loadStyles(),
   ]);
-  for (const live of document.querySelectorAll<HTMLElement>('.essay-live'))
-    whenNear(live, () => wake(live.parentElement!, live, host));
+  const places = [...document.querySelectorAll<HTMLElement>('.essay-live')];
+  const figures = places.map(({ dataset }) => JSON.parse(dataset['figure']!) as EssayFigure);
+  for (const [index, live] of places.entries())
+    whenNear(live, () => {
+      // A phone needs seconds to measure a dial, so the next one is measured while this one is read.
+      for (const figure of figures.slice(index, index + 2))
+        if ('dial' in figure) void host.tables(figure.dial);
+      wake(live, figures[index]!, host);
+    });
 }
