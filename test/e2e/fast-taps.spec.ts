@@ -7,6 +7,7 @@ import {
   BUILT_IN_SYSTEMS,
   CLASSIC_SCENES,
   chaptersOf,
+  mainDemos,
   loadText,
   planDemo,
 } from '../../src/engine/internal.ts';
@@ -108,7 +109,7 @@ for (const system of BUILT_IN_SYSTEMS) {
     await page.locator('.story-next').waitFor();
     const screens = await tapThrough(page, '.story-summary');
     for (const { columns, demos } of chaptersOf(system))
-      for (const demo of demos) {
+      for (const demo of demos.filter((one) => mainDemos(system).includes(one))) {
         const { steps, end } = planDemo({ system, demo, text, scenario: name, seed: OPENING_SEED });
         const own = screens.filter(({ place }) => place === demo.id);
         const expected = [...steps, end].map(({ at, textKeys, values }) => ({

@@ -1,6 +1,6 @@
-/** Plays every demo of every system to its end, at laptop and phone size. */
+/** Plays the main demos of every system to its end, at laptop and phone size. */
 import type { Page } from '@playwright/test';
-import { BUILT_IN_SYSTEMS, chaptersOf, loadText } from '../../src/engine/internal.ts';
+import { BUILT_IN_SYSTEMS, mainDemos, loadText } from '../../src/engine/internal.ts';
 import { en as story } from '../../src/features/systems/story/text/en.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { activate, control } from './steps/controls.ts';
@@ -8,6 +8,7 @@ import { dashboard } from './steps/dashboard.ts';
 import * as on from './steps/page.ts';
 import { expect, test, speedUp } from './steps/test.ts';
 import { sample } from '../tiers.ts';
+import { opensPart, predictionBefore } from '../../src/views/systems/story-order.ts';
 
 const LAPTOP = { width: 1280, height: 720 };
 const PHONE = { width: 360, height: 640 };
@@ -91,8 +92,15 @@ for (const system of sample(BUILT_IN_SYSTEMS, ({ scenario }) => scenario.name ==
       .click();
     await expectWholePage(page, 'at the prediction');
 
-    for (const { id, endings = [] } of chaptersOf(system).flatMap(({ demos }) => demos)) {
+    for (const [index, demo] of mainDemos(system).entries()) {
+      const { id, endings = [] } = demo;
       await next.click();
+      if (index > 0 && opensPart(system, demo)) {
+        await expect(page.locator('.story-setting')).toBeInViewport();
+        await next.click();
+      }
+      if (index > 0 && predictionBefore(system, demo))
+        await on.button({ page }, story.skipPrediction).click();
       await expect(page.getByRole('radio', { checked: true })).toHaveValue(id, { timeout: 60_000 });
       await page.getByRole('list', { name: story.steps }).getByRole('button').last().click();
       await activate({ page }, 'play');

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { PATH } from '../../src/app/course/chapters.ts';
+import { PATH } from '../../src/app/lesson/course/chapters.ts';
 import { en } from '../../src/views/course/text/en.ts';
 import { en as lessons } from '../../src/views/lessons/text/library/en.ts';
 import { renderAt } from '../shell/render-app.tsx';

@@ -133,7 +133,7 @@ test('a number opens its requests, each with what was wrong and what was expecte
 });
 
 test('a lesson’s own window counts the payment made just before the cut, and ends with the lesson', async () => {
-  const { ui, lessons, start, skip, settle } = await renderLessonApp();
+  const { ui, app, start, skip, settle } = await renderLessonApp();
   await start(
     LESSONS.find(({ id }) => id === 'pending')!,
     1,
@@ -141,7 +141,7 @@ test('a lesson’s own window counts the payment made just before the cut, and e
   skip();
   ui.until(({ summary }) => summary.wholeRun.timedOut > 0);
   expect(ui.state().summary.outcomes).toMatchObject({ window: { kind: 'named' }, timedOut: 1 });
-  act(() => lessons.leave());
+  act(() => app.player.stop());
   await settle();
   expect(ui.state().summary.outcomes).toMatchObject({ window: { kind: 'fault' }, timedOut: 0 });
 });

@@ -2,7 +2,7 @@ import type { Lesson } from '../../engine/index.ts';
 import type { Storage } from '../state/storage.ts';
 import { NUMBERED, builtInLesson } from './talks.ts';
 import type { LessonStepRef } from './talks.ts';
-import { isFinished, markFinished, markPlace, readMark, writeMark } from '../course/marks.ts';
+import { isFinished, markFinished, markPlace, readMark, writeMark } from './course/marks.ts';
 import { itemOfLesson } from './course-scenes.ts';
 
 export const solvedMark = ({ lesson, stepIndex }: LessonStepRef): string =>

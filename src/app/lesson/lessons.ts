@@ -18,9 +18,9 @@ import { isDone, isHomework } from './progress.ts';
 import { TALK_END, builtInLesson, indexOfStop, stopBeside, stopsOf } from './talks.ts';
 import type { LessonStepRef } from './talks.ts';
 import { inLesson, currentLessonPlace, lessonPlaceholder } from '../player/guided.ts';
-import type { CourseItem } from '../course/chapters.ts';
-import { placeIn } from '../course/marks.ts';
-import { continueCourse, rememberOrigin, visitOf } from '../course/navigation.ts';
+import type { CourseItem } from './course/chapters.ts';
+import { placeIn } from './course/marks.ts';
+import { continueCourse, rememberOrigin, visitOf } from './course/navigation.ts';
 import { guidedId, itemOfLesson } from './course-scenes.ts';
 
 export function lessonAt({ source }: LessonPlace): Parsed<Lesson> {

@@ -11,8 +11,8 @@ import { openSystem } from '../../views/systems/open-system.ts';
 import { SystemLinks } from './system-links.tsx';
 import { useLessonTextContext, useLessons } from '../../views/lessons/kit.ts';
 import type { LessonTextProps } from '../../views/lessons/kit.ts';
-import { INTERVIEW } from '../../app/course/chapters.ts';
-import { markFinished } from '../../app/course/marks.ts';
+import { INTERVIEW } from '../../app/lesson/course/chapters.ts';
+import { markFinished } from '../../app/lesson/course/marks.ts';
 
 type QuestionId = keyof LearnMessages['interview']['questions'];
 

@@ -3,7 +3,7 @@ import { mergePracticeRecord, practiceRecordIn } from '../../app/lesson/practice
 import { orNull, wholeItem } from '../../app/my-work/library.ts';
 import type { App } from '../../app/state/app.ts';
 import { decoded } from '../../formats/scenario/decode.ts';
-import { marksIn, mergeMarks } from '../../app/course/backup.ts';
+import { marksIn, mergeMarks } from '../../app/lesson/course/backup.ts';
 
 const KIND = 'my-work';
 /** Browsers store about 5 million characters for a site, and one takes up to three bytes. */

@@ -11,7 +11,7 @@ import { Keeping } from './keeping.tsx';
 import { OpenOther } from './open-other.tsx';
 import { formOf, loadForms } from './open.ts';
 import { WorkRow } from './row.tsx';
-import { marksIn } from '../../app/course/backup.ts';
+import { marksIn } from '../../app/lesson/course/backup.ts';
 import './my-work.css';
 
 function useItems(work: WorkLibrary): readonly WorkItem[] {

@@ -1,6 +1,6 @@
-import { chapterNumberOf } from '../../app/course/chapters.ts';
-import type { CourseItem } from '../../app/course/chapters.ts';
-import { nextItem } from '../../app/course/marks.ts';
+import { chapterNumberOf } from '../../app/lesson/course/chapters.ts';
+import type { CourseItem } from '../../app/lesson/course/chapters.ts';
+import { nextItem } from '../../app/lesson/course/marks.ts';
 import { useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { loadCourseText } from './text/load.ts';

@@ -1,7 +1,7 @@
 import type { App } from '../../app/state/app.ts';
 import { inOpening, inLesson } from '../../app/player/guided.ts';
 import { withoutVariant } from '../../engine/internal.ts';
-import { rememberOrigin } from '../../app/course/navigation.ts';
+import { rememberOrigin } from '../../app/lesson/course/navigation.ts';
 
 export function openSystem(app: App, name: string): void {
   const { store, actions } = app;

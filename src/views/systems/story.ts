@@ -18,10 +18,10 @@ import { SCENARIO_OPENS_AT } from '../../app/run/first-run.ts';
 import { demoScript, momentsOf, questionScript, seekStep, seekTime } from './demo-script.ts';
 import type { PlannedDemo } from './demo-script.ts';
 import { demoAfter, opensPart, predictionBefore } from './story-order.ts';
-import { systemItem } from '../../app/course/chapters.ts';
-import type { CourseItem } from '../../app/course/chapters.ts';
-import { isLatest, markFinished, markPlace, placeIn } from '../../app/course/marks.ts';
-import { visitOf } from '../../app/course/navigation.ts';
+import { systemItem } from '../../app/lesson/course/chapters.ts';
+import type { CourseItem } from '../../app/lesson/course/chapters.ts';
+import { isLatest, markFinished, markPlace, placeIn } from '../../app/lesson/course/marks.ts';
+import { visitOf } from '../../app/lesson/course/navigation.ts';
 
 type OpenSystem = NonNullable<ShellContext['system']>;
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { marksIn, mergeMarks } from '../../../src/app/course/backup.ts';
+import { marksIn, mergeMarks } from '../../../src/app/lesson/course/backup.ts';
 import {
   CHAPTERS,
   PATH,
@@ -8,15 +8,15 @@ import {
   nameOf,
   practiceItem,
   systemItem,
-} from '../../../src/app/course/chapters.ts';
-import type { CourseItem } from '../../../src/app/course/chapters.ts';
+} from '../../../src/app/lesson/course/chapters.ts';
+import type { CourseItem } from '../../../src/app/lesson/course/chapters.ts';
 import {
   isFinished,
   markFinished,
   markPlace,
   nextItem,
   placeIn,
-} from '../../../src/app/course/marks.ts';
+} from '../../../src/app/lesson/course/marks.ts';
 import { COURSE_SCENES, guidedId } from '../../../src/app/lesson/course-scenes.ts';
 import { practiceRecordIn, recordAnswer } from '../../../src/app/lesson/practice-record.ts';
 import { NUMBERED, builtInLesson } from '../../../src/app/lesson/talks.ts';
@@ -51,6 +51,7 @@ import { LINK_LANGUAGES } from '../../../src/formats/link/link.ts';
 import { loadLearn } from '../../../src/views/lessons/text/load.ts';
 import { opensPart, predictionBefore } from '../../../src/views/systems/story-order.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
+import { dialAt } from '../../../src/app/lesson/lesson-dials.ts';
 
 const SEEDS = [1, 2, 3, 4, 5];
 
@@ -74,8 +75,12 @@ test('the chapters hold every lesson and scene once, and one system each', () =>
 
 describe('presses of Next', () => {
   /** `n` is a press, and `!` a prediction or an action. A step that moves on by itself is counted as a press too. */
-  const pressesIn = ({ steps }: Lesson): string =>
-    steps.map(({ gate, bet, exercise }) => ((gate ?? bet ?? exercise) ? '!n' : 'n')).join('');
+  const pressesIn = (lesson: Lesson): string =>
+    lesson.steps
+      .map(({ gate, bet, exercise }, index) =>
+        (gate ?? bet ?? exercise ?? dialAt(lesson, index)) ? '!n' : 'n',
+      )
+      .join('');
   function pressesOf({ kind, id }: CourseItem): string {
     if (kind === 'practice' || kind === 'interview') return '!nn';
     if (kind !== 'system') return pressesIn(builtInLesson(guidedId(id)) ?? builtInLesson(id)!);

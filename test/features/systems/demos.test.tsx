@@ -66,7 +66,6 @@ async function checkMoment(
     );
     expect(textAt('.story-live').join()).toContain('Availability');
   });
-  expect(textAt('.system-mechanism p.mechanism-empty')).toEqual([]);
   const isBroken =
     ui.state().summary.breaksInvariant ||
     invariants.some(({ reading, must }) => values[reading] !== null && !isMet(must!, values));

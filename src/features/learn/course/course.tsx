@@ -7,10 +7,10 @@ import {
   chapterNumberOf,
   indexOnPath,
   nameOf,
-} from '../../../app/course/chapters.ts';
-import type { CourseChapter, CourseItem } from '../../../app/course/chapters.ts';
-import { isFinished, nextItem, placeIn } from '../../../app/course/marks.ts';
-import { openItem } from '../../../app/course/navigation.ts';
+} from '../../../app/lesson/course/chapters.ts';
+import type { CourseChapter, CourseItem } from '../../../app/lesson/course/chapters.ts';
+import { isFinished, nextItem, placeIn } from '../../../app/lesson/course/marks.ts';
+import { openItem } from '../../../app/lesson/course/navigation.ts';
 import { builtInLesson } from '../../../app/lesson/talks.ts';
 import { loadText } from '../../../engine/internal.ts';
 import { loadShare } from '../../../i18n/share/load.ts';

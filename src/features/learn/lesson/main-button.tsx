@@ -9,7 +9,7 @@ import { useLessons, useProgress } from '../../../views/lessons/kit.ts';
 import type { LessonTextProps } from '../../../views/lessons/kit.ts';
 import { gateText } from '../../../views/lessons/lesson-text.ts';
 import type { LessonTextContext } from '../../../views/lessons/lesson-text.ts';
-import type { CourseItem } from '../../../app/course/chapters.ts';
+import type { CourseItem } from '../../../app/lesson/course/chapters.ts';
 import { itemOfLesson } from '../../../app/lesson/course-scenes.ts';
 import { useOnwardLabel } from '../../../views/course/use-onward-label.ts';
 

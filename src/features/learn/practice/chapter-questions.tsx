@@ -1,10 +1,10 @@
 /** The end of a chapter: its questions, then the score and what to remember. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { chapterNumberOf, practiceItem } from '../../../app/course/chapters.ts';
-import type { CourseChapter } from '../../../app/course/chapters.ts';
-import { isFinished } from '../../../app/course/marks.ts';
-import { continueCourse } from '../../../app/course/navigation.ts';
+import { chapterNumberOf, practiceItem } from '../../../app/lesson/course/chapters.ts';
+import type { CourseChapter } from '../../../app/lesson/course/chapters.ts';
+import { isFinished } from '../../../app/lesson/course/marks.ts';
+import { continueCourse } from '../../../app/lesson/course/navigation.ts';
 import { Button, QuietButton } from '../../../kit/buttons.tsx';
 import { useShell } from '../../../kit/context.ts';
 import { usePanelChunk } from '../../../kit/lazy.ts';

@@ -6,7 +6,7 @@ import { overlap, race, read } from './kinds/consistency.ts';
 import { clock, merge, repair } from './kinds/repair.ts';
 import { firstSceneOf, shuffled } from './question.ts';
 import type { Draw, Question } from './question.ts';
-import type { CourseChapter } from '../../../app/course/chapters.ts';
+import type { CourseChapter } from '../../../app/lesson/course/chapters.ts';
 
 /** In the order in which a learner's own set asks them: the first lessons first. A new kind can go anywhere. */
 export const DRAWS = {

@@ -38,7 +38,7 @@ export const en = {
       'Refuse, or answer',
       'In a partition, CP answers only where a majority is, and is never wrong. AP answers everywhere, and can lose a confirmed payment.',
     ],
-    merging: [
+    crdts: [
       'Data that merges',
       'Data that merges, such as likes, loses no update under AP. What is scarce, such as seats, needs a majority or shares fixed in advance.',
     ],

@@ -36,10 +36,10 @@ export const hiLatn: CourseMessages = {
   nextChapter: (p) => `Aage: chapter ${p.number}`,
   chapters: {
     modes: [
-      'Mana karein, ya jawab dein',
+      'Mana karna, ya jawab dena',
       'Partition mein CP sirf majority wali side par jawab deta hai, aur kabhi galat nahi hota. AP har jagah jawab deta hai, par confirm hua payment kho sakta hai.',
     ],
-    merging: [
+    crdts: [
       'Merge hone wala data',
       'Likes jaisa merge hone wala data AP mein bhi nahi khota. Seats jaisi limited cheez ke liye majority chahiye, ya pehle se baante hue hisse.',
     ],

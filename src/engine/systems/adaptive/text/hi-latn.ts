@@ -19,7 +19,7 @@ export const text = {
   'chapter.peak': 'Peak',
   'chapter.one-way': 'Ek taraf ka cut',
   'chapter.one-way.setting':
-    'Bheed ja chuki hai. Ab Delhi sabki sunega, par uski koi nahi. Gadbad dikhte hi server kam copies se poochta hai.',
+    'Rush khatam ho gaya. Ab Delhi sabki sunega, par uski koi nahi. Gadbad dikhte hi server kam copies se poochta hai.',
   'chapter.one-way.question': 'Delhi ke messages kho rahe hain. Server kis par nazar rakhe?',
   'try.quorum': '5 copies',
   'try.quorum.gloss': 'QUORUM',
@@ -34,7 +34,7 @@ export const text = {
   'try.one.1': 'Har request bas ek copy ka intezaar karti hai. Yeh ONE hai.',
   'try.one.2': 'Peeche reh gayi copy purana daam batati hai. Yeh stale read hai.',
   'try.one.prediction':
-    'Wahi bheed, par ab har request 9 mein se sirf 1 copy se poochti hai. Kya hoga?',
+    'Wahi rush, par ab har request 9 mein se sirf 1 copy se poochti hai. Kya hoga?',
   'try.one.rule': 'Ek copy tez hai, par kabhi peeche rehti hai.',
   'end.one': 'Keemat: {stale} baar purana daam dikha.',
   'try.peak': 'Load dekhna',

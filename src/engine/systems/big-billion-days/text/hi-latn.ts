@@ -7,7 +7,7 @@ export const text = {
   question: 'Har second 100 customers aate hain, par server 40 sambhalta hai. Ab kya hoga?',
   setting:
     'Sale mein 2,500 pieces hain. Stock ki copy teen shehron mein hai, aur unmein se ek, leader, har order manzoor karta hai. Koi cable nahi kati.',
-  answer: 'Ya toh server baithega, ya stock ki ginti bigdegi. Isliye bheed ko bahar rokiye.',
+  answer: 'Ya toh server baithega, ya stock ki ginti bigdegi. Isliye customers ko bahar rokiye.',
   prediction: 'Har kharidaar andar aata hai, aur har order leader manzoor karta hai. Kya hoga?',
   'prediction.1': 'Stock se zyada bik jaayega',
   'prediction.2': 'Kuch ko mana ya timeout',
@@ -17,7 +17,7 @@ export const text = {
   'chapter.retry': 'Dobara payment',
   'chapter.retry.setting':
     'Jinko jawab nahi milta, woh phir Pay dabate hain. Unka pehla payment shayad abhi queue mein ho.',
-  'chapter.retry.question': 'Bheed mein payment timeout ho gaya. Kya dobara dena safe hai?',
+  'chapter.retry.question': 'Sale mein payment timeout ho gaya. Kya dobara dena safe hai?',
   'try.hands-off': 'Sabko aane dena',
   'try.hands-off.gloss': 'ek leader',
   'try.hands-off.next': 'Sale kholiye',

@@ -16,7 +16,8 @@ export const text = {
   cap: 'Ek berth ek hi baar bikni chahiye. Isliye partition mein kata shehar ya toh bina jawab rehta hai (CP), ya sirf apna hissa bechta hai. Akele haan kehne (AP) se zyada ticket bikte hain.',
   'chapter.rush': 'Das baje ka rush',
   'chapter.cut': 'Mumbai ka network kata',
-  'chapter.cut.setting': 'Wahi log aur wahi berths hain, par Mumbai Delhi tak nahi pahunch sakta.',
+  'chapter.cut.setting':
+    'Wahi passengers aur wahi berths hain, par Mumbai Delhi tak nahi pahunch sakta.',
   'chapter.cut.question': 'Rush wahi hai, par Mumbai ka network kata hai. Kya wahan booking hogi?',
 
   'try.later': 'Haan keh do',

@@ -18,7 +18,7 @@ export const text = {
   'chapter.likes': 'Likes',
   'chapter.seats': 'Seats',
   'chapter.seats.setting':
-    'Wahi sheher ek train ki 90 seats bechte hain. Mumbai aur Delhi mein bheed hai, Bengaluru mein koi nahi.',
+    'Wahi sheher ek train ki 90 seats bechte hain. Mumbai aur Delhi mein bahut customers hain, Bengaluru mein koi nahi.',
   'chapter.seats.question': 'Likes toh jud gaye. Kya 90 seats bhi aise bikengi?',
   'try.later-wins': 'Last write wins',
   'try.later-wins.next': 'Cables kaatiye',

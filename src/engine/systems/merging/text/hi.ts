@@ -15,7 +15,8 @@ export const text = {
   cap: 'Merge होने वाला डेटा partition में भी जवाब देता है (AP), और बाद में सब कॉपी मिल जाती हैं। यह convergence है, CAP की consistency नहीं, क्योंकि बीच में read पुराने थे।',
   'chapter.likes': 'लाइक',
   'chapter.seats': 'सीटें',
-  'chapter.seats.setting': 'वही शहर एक ट्रेन की 90 सीटें बेचते हैं। मुंबई और दिल्ली में भीड़ है, बेंगलुरु में कोई नहीं।',
+  'chapter.seats.setting':
+    'वही शहर एक ट्रेन की 90 सीटें बेचते हैं। मुंबई और दिल्ली में बहुत ग्राहक हैं, बेंगलुरु में कोई नहीं।',
   'chapter.seats.question': 'लाइक तो जुड़ गए। क्या 90 सीटें भी ऐसे बिकेंगी?',
   'try.later-wins': 'Last write wins',
   'try.later-wins.next': 'केबल काटिए',

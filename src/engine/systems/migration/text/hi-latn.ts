@@ -9,7 +9,7 @@ export const text = {
   setting:
     'Purana database Mumbai mein hai. Naya teen shehron mein hai, aur uska link 10 s katega. Jo server payment le, woh primary hai. Boards par Asha ka wallet hai.',
   answer:
-    'Haan, agar payments rok dein ya log shipping karein. Dono jagah likhne mein kuch chhoot sakte hain.',
+    'Haan, agar payments rok diye jayein ya log entries bheji jayein. Dono jagah likhne mein kuch chhoot sakte hain.',
   prediction:
     'App har payment dono databases mein likhta hai. Link katkar phir jud jaata hai. Kya hoga?',
   'prediction.1': 'Naya database sab paa lega',

@@ -95,9 +95,9 @@ export const hiLatn: LessonMessages = {
     afterwards:
       'Escrow mein koi seat do baar nahi bikti. Keemat: Mumbai aur Delhi ne customers lautaye, jabki Bengaluru ki {bengaluru-1.shows} seats khaali rahi.',
     allSold:
-      'Har sheher ko pehle se 30 seats mili: yahi escrow hai. Teenon mein customers the, toh saari 90 biki, aur koi do baar nahi.',
+      'Har sheher ko pehle se 30 seats mili: yahi escrow hai. Teenon mein demand thi, toh saari 90 biki, aur koi do baar nahi.',
     uneven:
-      'Wahi hisse, doosra din: Mumbai aur Delhi mein bheed hai, Bengaluru mein koi nahi. Sale khatam hone tak ke liye cables kaatiye.',
+      'Wahi hisse, doosra din: Mumbai aur Delhi mein bahut customers hain, Bengaluru mein koi nahi. Sale khatam hone tak ke liye cables kaatiye.',
   },
   boards: {
     title: 'Stale read: intezaar ya andaaza',

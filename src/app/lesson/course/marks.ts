@@ -1,7 +1,7 @@
 /** What the learner has done. Each mark has its own storage key, so that two tabs never overwrite each other's. */
-import { practiceRecordIn } from '../lesson/practice-record.ts';
-import { orNull } from '../my-work/library.ts';
-import type { Storage } from '../state/storage.ts';
+import { practiceRecordIn } from '../practice-record.ts';
+import { orNull } from '../../my-work/library.ts';
+import type { Storage } from '../../state/storage.ts';
 import { CHAPTERS, PATH, indexOnPath, nameOf } from './chapters.ts';
 import type { CourseItem } from './chapters.ts';
 

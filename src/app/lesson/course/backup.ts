@@ -1,8 +1,8 @@
 /** The learner's marks, for Export everything. */
-import { solvedMark } from '../lesson/finished.ts';
-import { NUMBERED } from '../lesson/talks.ts';
-import { BUILT_IN_NAMES } from '../run/systems.ts';
-import type { Storage } from '../state/storage.ts';
+import { solvedMark } from '../finished.ts';
+import { NUMBERED } from '../talks.ts';
+import { BUILT_IN_NAMES } from '../../run/systems.ts';
+import type { Storage } from '../../state/storage.ts';
 import { CHAPTERS, PATH, systemItem } from './chapters.ts';
 import { LATEST_MARK, finishedMark, placeMark, readMark, writeMark } from './marks.ts';
 

@@ -9,6 +9,7 @@ export interface CourseItem {
 const lesson = (id: string): CourseItem => ({ kind: 'lesson', id });
 const scene = (id: string): CourseItem => ({ kind: 'scene', id });
 export const systemItem = (id: string): CourseItem => ({ kind: 'system', id });
+const linkTo = ({ system }: { readonly system: string }): CourseItem => systemItem(system);
 export const practiceItem = (id: string): CourseItem => ({ kind: 'practice', id });
 export const INTERVIEW: CourseItem = { kind: 'interview', id: 'questions' };
 
@@ -16,7 +17,12 @@ export const INTERVIEW: CourseItem = { kind: 'interview', id: 'questions' };
 export const CHAPTERS = [
   {
     id: 'modes',
-    items: [lesson('refuse'), lesson('always'), systemItem('flipkart'), practiceItem('modes')],
+    items: [
+      lesson('refuse'),
+      lesson('always'),
+      linkTo({ system: 'flipkart' }),
+      practiceItem('modes'),
+    ],
     optional: [],
     questions: [
       ['majority', 'refuse'],
@@ -25,8 +31,8 @@ export const CHAPTERS = [
     ],
   },
   {
-    id: 'merging',
-    items: [lesson('likes'), systemItem('monsoon-2023'), practiceItem('merging')],
+    id: 'crdts',
+    items: [lesson('likes'), linkTo({ system: 'monsoon-2023' }), practiceItem('crdts')],
     optional: [],
     questions: [
       ['merge', 'likes'],
@@ -40,7 +46,7 @@ export const CHAPTERS = [
       lesson('boards'),
       scene('match-result'),
       lesson('sunny'),
-      systemItem('delivery'),
+      linkTo({ system: 'delivery' }),
       practiceItem('staleness'),
     ],
     optional: [],
@@ -57,7 +63,7 @@ export const CHAPTERS = [
       lesson('down'),
       scene('election'),
       scene('two-leaders'),
-      systemItem('bank'),
+      linkTo({ system: 'bank' }),
       practiceItem('failures'),
     ],
     optional: [scene('split-vote'), scene('figure-8')],
@@ -73,7 +79,7 @@ export const CHAPTERS = [
       lesson('quorum'),
       lesson('lock'),
       scene('strict-quorum'),
-      systemItem('cassandra-india'),
+      linkTo({ system: 'cassandra-india' }),
       practiceItem('quorums'),
     ],
     optional: [],
@@ -88,7 +94,7 @@ export const CHAPTERS = [
     items: [
       lesson('beat'),
       scene('proof'),
-      systemItem('whatif'),
+      linkTo({ system: 'whatif' }),
       practiceItem('theorem'),
       INTERVIEW,
     ],

@@ -1,8 +1,8 @@
 /** Opens the items of the course, and remembers the page to which closing one returns. */
 import { createStore } from 'zustand/vanilla';
-import type { App } from '../state/app.ts';
-import type { PanelId } from '../state/panels.ts';
-import { perApp } from '../state/per-app.ts';
+import type { App } from '../../state/app.ts';
+import type { PanelId } from '../../state/panels.ts';
+import { perApp } from '../../state/per-app.ts';
 import { chapterNumberOf, indexOnPath, nameOf } from './chapters.ts';
 import type { CourseItem } from './chapters.ts';
 import { LATEST_MARK, nextItem, writeMark } from './marks.ts';
@@ -39,7 +39,7 @@ export function openItem(app: App, item: CourseItem): void {
   else if (kind === 'practice') openQuestions(app, item);
   else if (kind === 'system') actions.openScenario(id);
   else
-    import('../lesson/lessons.ts').then(
+    import('../lessons.ts').then(
       ({ lessonsOf }) => lessonsOf(app).resume(item),
       actions.reportPanelLoadFailure,
     );
