@@ -95,12 +95,12 @@ test('a lesson keeps its place through a reload and the playground, and Back and
 test('a system and a chapter’s questions keep their place, and lead on to the next chapter @touch-only', async ({
   page,
 }) => {
-  const question = page.getByRole('group', { name: monsoon['try.last-write.prediction']! });
+  const question = page.getByRole('group', { name: monsoon['try.last-write.prediction'] });
   await page.goto('./?learn=chapter-2');
-  await page.getByRole('button', { name: monsoon['name']! }).tap();
+  await page.getByRole('button', { name: monsoon['name'] }).tap();
   await expect(on.button({ page }, systems.toPrediction)).toBeVisible();
   await page.goBack();
-  await page.getByRole('button', { name: monsoon['name']! }).tap();
+  await page.getByRole('button', { name: monsoon['name'] }).tap();
   await pressUntil(page, '.story-predicted');
   await page.reload();
   await pressUntil(page, '.story-prediction');

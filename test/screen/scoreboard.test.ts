@@ -54,7 +54,7 @@ function played(system, { columns }, demo, texts) {
     found.push(...screen.found, ...textDisagreements(simulation, { ...table, ...moment }, texts));
     const { snapshot } = screen;
     if (snapshot?.view === 'lanes' && mechanism.by === 'time' && snapshot.lanes.length === 0)
-      found.push(`${moment.textKeys} stands beside an empty picture`);
+      found.push(`${moment.textKeys.join()} stands beside an empty picture`);
     if (snapshot?.view === 'queue')
       scales.push(
         [true, false].map((on) => requestsPerMark(mechanism.total ?? 0, snapshot, on)).join(),

@@ -6,7 +6,7 @@ import { isPage, pageIn } from '../../src/app/state/destinations.ts';
 import { panelOf, successorOf } from '../../src/app/state/panels.ts';
 import type { PanelId } from '../../src/app/state/panels.ts';
 import { renderFreePlay } from './render-app.tsx';
-import { click, find, press } from './user.ts';
+import { press } from './user.ts';
 
 /** Each page or sheet, and the released ids that lead to it. */
 const MERGED = {

@@ -5,5 +5,5 @@ export const endings = {
   'no-delay-ap': /1\d\d reads gave a stale/,
   coin: /: 4\d\d refused/,
   'high-satellite': /2\d\d timed out/,
-  satellites: /: \d timed out/,
+  satellites: /: 1\d timed out/,
 };
