@@ -11,6 +11,8 @@ import { expect, test } from './steps/test.ts';
 import { sampleLanguage } from './steps/languages.ts';
 
 const FIGURES = 9;
+/** A dial wakes once its runs, and those of the dials before it, are simulated. */
+const MEASURING = { timeout: 60_000 };
 const figuresOf = (page: Page): Locator => page.locator('.essay section > figure');
 const figureIn = (page: Page, section: string): Locator => page.locator(`#${section} ~ figure`);
 const lineOf = (figure: Locator): Locator => figure.locator('.run-figure-line:visible');
@@ -40,7 +42,7 @@ async function expectAllPictures(page: Page): Promise<void> {
 async function wake(page: Page, figure: Locator): Promise<void> {
   await figure.scrollIntoViewIfNeeded();
   await page.keyboard.press('Shift');
-  await expect(figure.locator('.essay-still')).toHaveCount(0);
+  await expect(figure.locator('.essay-still')).toHaveCount(0, MEASURING);
 }
 
 test.describe('without JavaScript', () => {
@@ -148,7 +150,7 @@ for (const [width, address] of [
     for (const [index, figure] of figures.entries()) {
       // Woken by scrolling alone, since the browser excuses shifts that follow a key.
       await figure.scrollIntoViewIfNeeded();
-      await expect(figure.locator('.essay-still')).toHaveCount(0);
+      await expect(figure.locator('.essay-still')).toHaveCount(0, MEASURING);
       await afterFrames(page, 5);
       const near = stills[index]!.map(({ text, place }) => ({
         text,
@@ -177,20 +179,18 @@ test('a figure of the essay keeps a press and the focus from before it was alive
   const choice = figureIn(page, 'refuse-or-answer');
   await choice.getByRole('button', { name: 'CP' }).press('Enter');
   allow();
-  await expect(lineOf(choice)).toHaveText(dialText.payments.refused);
+  await expect(lineOf(choice)).toHaveText(dialText.payments.refused, MEASURING);
   await expect(choice.getByRole('button', { name: 'CP' })).toBeFocused();
   await expect(choice.locator('.essay-live .run-figure-verdicts')).toHaveText(
     'Not available Linearizable',
   );
 
-  const single = figureIn(page, 'one-copy');
-  await wake(page, single);
-  await single.getByRole('button', { name: 'Ravi pays ₹100' }).click();
-  await expect(lineOf(single)).toContainText('confirmed');
-  await single.getByRole('button', { name: 'Asha reads' }).click();
-  await expect(lineOf(single)).toContainText('Asha is told ₹400');
-  await single.getByRole('button', { name: 'Reset' }).click();
-  await expect(lineOf(single)).toContainText('Asha is told ₹500');
+  const map = figureIn(page, 'the-cut');
+  await wake(page, map);
+  await map.getByRole('button', { name: 'Ravi pays ₹100' }).click();
+  await expect(lineOf(map)).toContainText('confirmed');
+  await map.getByRole('button', { name: 'Asha reads' }).click();
+  await expect(lineOf(map)).toContainText('refused');
 
   const quorums = figureIn(page, 'quorums');
   await wake(page, quorums);
@@ -221,7 +221,7 @@ test('every slider of the essay follows a finger and the keys, and lets a swipe 
   };
   const scrolled = () => page.evaluate(() => scrollY);
   for (const figure of await figuresOf(page).all()) await wake(page, figure);
-  await expect(page.getByRole('slider')).toHaveCount(7);
+  await expect(page.getByRole('slider')).toHaveCount(8);
   for (const slider of await page.getByRole('slider').all()) {
     await slider.press('Home');
     await expect(slider).toHaveValue('0');
@@ -243,7 +243,7 @@ test('Learn leads to the essay inside the app, whose figures play, and whose tab
   page,
 }) => {
   await page.goto('./?learn');
-  await page.getByRole('button', { name: 'Or read the essay first' }).click();
+  await page.getByRole('main').getByRole('link', { name: 'The CAP essay' }).click();
   await expect(page).toHaveURL(/\?cap/);
   const latency = figureIn(page, 'latency');
   await latency.scrollIntoViewIfNeeded();

@@ -18,9 +18,9 @@ import { isDone, isHomework } from './progress.ts';
 import { TALK_END, builtInLesson, indexOfStop, stopBeside, stopsOf } from './talks.ts';
 import type { LessonStepRef } from './talks.ts';
 import { inLesson, currentLessonPlace, lessonPlaceholder } from '../player/guided.ts';
-import type { CourseItem } from '../course/chapters.ts';
-import { placeIn } from '../course/marks.ts';
-import { continueCourse, rememberOrigin, visitOf } from '../course/navigation.ts';
+import type { CourseItem } from './course/chapters.ts';
+import { placeIn } from './course/marks.ts';
+import { continueCourse, rememberOrigin, visitOf } from './course/navigation.ts';
 import { guidedId, itemOfLesson } from './course-scenes.ts';
 
 export function lessonAt({ source }: LessonPlace): Parsed<Lesson> {
@@ -231,6 +231,8 @@ class Lessons {
     const { guided, run, playhead } = this.app.store.getState();
     const place = guided?.step.lessonPlace;
     if (!place || guided.script === this.script) return;
+    // A teacher's own lesson comes by link, not from the page that was left last.
+    if (typeof place.source !== 'string') visitOf(this.app).setState({ origin: null });
     const parsed = lessonAt(place);
     if (!parsed.ok) return this.grader.refuse({ kind: 'unfit', problem: parsed.problem });
     const lesson = parsed.value;

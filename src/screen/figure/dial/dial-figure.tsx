@@ -9,7 +9,7 @@ import { Distance } from './distance-view.tsx';
 import type { DialHost } from './host.ts';
 import { Overlap } from './overlap-view.tsx';
 import { Proof } from './proof-view.tsx';
-import { SecondRead, StaleRead } from './read-views.tsx';
+import { OneCopy, SecondRead, StaleRead } from './read-views.tsx';
 import { Payments, SingleLeader } from './side-views.tsx';
 import '../figure.css';
 import './dial.css';
@@ -17,6 +17,7 @@ import './timeline.css';
 import './pictures.css';
 
 const VIEWS: { readonly [Id in DialId]: ComponentType<ViewProps<Id>> } = {
+  'one-copy': OneCopy,
   'stale-read': StaleRead,
   payments: Payments,
   proof: Proof,
@@ -34,12 +35,18 @@ interface Props {
   readonly stop?: number;
 }
 
-export function MeasuredDial({ host, id, stop = 0, table }: Props & { readonly table: DialTable }) {
+export function MeasuredDial({
+  host,
+  id,
+  stop = 0,
+  table,
+  isPrinted,
+}: Props & { readonly table: DialTable; readonly isPrinted?: boolean }) {
   const start: AnyDialPosition = DIALS[id].stops[stop]!;
   const [state, setState] = useState({
     start,
     position: start,
-    tried: new Set([dialKey(id, start)]),
+    tried: new Set((isPrinted ? DIALS[id].stops : [start]).map((one) => dialKey(id, one))),
   });
   const move = (change: AnyDialPosition) =>
     setState((before) => {

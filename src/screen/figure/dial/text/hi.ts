@@ -11,11 +11,18 @@ export const hi: DialMessages = {
   repaired: 'जुड़ गई',
   time: 'समय',
   replicas: (p) => `${p.count} replicas`,
+  followers: (p) => `${p.count} followers`,
   loses: (p) => `${p.letters} नहीं`,
   confirmedOf: (p) => `${p.amount} में से पक्के हुए पेमेंट`,
   ifAsked: 'यहाँ पूछा तो',
   whenReads: (p) => `${p.reader} का read कब हो`,
   tooOld: (p) => `अब नए read में ${p.value} ग़लत`,
+  writeBack: 'write-back',
+  oneCopy: {
+    machine: 'मशीन',
+    readFirst: (p) => `आशा का read मशीन तक पेमेंट से पहले पहुँचा, इसलिए ${p.value} मिला।`,
+    paidFirst: (p) => `पेमेंट मशीन तक आशा के read से पहले पहुँचा, इसलिए ${p.value} मिला।`,
+  },
   staleRead: {
     before: (p) => `आशा का read रवि के पेमेंट से पहले पूरा हुआ, इसलिए ${p.value} सही है।`,
     during: (p) => `Read और पेमेंट साथ चल रहे हैं, तो दोनों बैलेंस सही हैं। आशा को ${p.value} मिला।`,
@@ -28,7 +35,7 @@ export const hi: DialMessages = {
     undo: 'रिपेयर undo',
     amount: (p) => `${p.payer} का पेमेंट कितना हो`,
     stale: (p) => `रवि के पेमेंट के बाद भी आशा को ${p.value} दिखा। स्लाइडर से आशा का भी पेमेंट कीजिए।`,
-    diverged: 'दोनों पेमेंट पक्के हैं, पर हर तरफ़ सिर्फ़ अपने पेमेंट की ख़बर है। अब रिपेयर कीजिए।',
+    diverged: (p) => `दोनों पेमेंट उसी ${p.value} से कटे, और हर तरफ़ सिर्फ़ अपने की ख़बर है। अब रिपेयर कीजिए।`,
     lost: (p) => `नया बैलेंस, ${p.value}, जीत गया। ${p.payer} का ${p.amount} का पक्का पेमेंट खो गया।`,
     lucky: 'रवि ने सिर्फ़ बैलेंस देखा, वह भी पहले, इसलिए इस बार कोई जवाब ग़लत नहीं।',
     refused: 'साउथ के पास बहुमत नहीं, इसलिए आशा को मना हुआ। किसी को ग़लत जवाब नहीं मिला।',
@@ -68,12 +75,11 @@ export const hi: DialMessages = {
   secondRead: {
     label: 'Read का तरीक़ा',
     names: { off: 'Quorum read', blocking: 'Write-back के साथ' },
-    during: (p) => `मीरा के पूछने तक पेमेंट किसी को बताया नहीं गया, इसलिए ${p.value} चलेगा।`,
+    during: (p) => `मीरा के पूछने तक किसी को ख़बर नहीं मिली, तो दोनों बैलेंस सही हैं। उन्हें ${p.value} मिला।`,
     older: (p) =>
       `दोनों ने तीन में से दो replicas से पूछा। आशा को ${p.first} मिला, फिर मीरा को पुराना ${p.value}।`,
     after: (p) => `धीमा write मीरा के quorum तक पहुँच गया, इसलिए उन्हें भी ${p.value} मिला।`,
-    writtenBack: (p) =>
-      `आशा के read ने पहले ${p.first} एक quorum पर लिखा, इसलिए वह मीरा से छूट नहीं सकता।`,
+    writtenBack: (p) => `आशा के read ने पहले ${p.first} बहुमत पर लिखा, इसलिए वह मीरा से छूट नहीं सकता।`,
   },
   distance: {
     label: 'हर केबल की देरी',
@@ -84,7 +90,7 @@ export const hi: DialMessages = {
     waits: (p) => `रवि का इंतज़ार ${p.time}`,
     staleFor: (p) => `${p.time} तक stale read`,
     neverStale: 'कोई stale read नहीं',
-    line: 'कुछ नहीं कटा। दूरी की क़ीमत या तो stale read है, या इंतज़ार।',
+    line: (p) => `कुछ नहीं कटा। इस दूरी की क़ीमत: ${p.window} तक stale read, या ${p.wait} ज़्यादा इंतज़ार।`,
     near: 'इतने पास ख़बर फ़ोन से पहले पहुँचती है, और बहुमत से पूछना लगभग मुफ़्त है।',
   },
 };
