@@ -47,13 +47,13 @@ export const PAGE_CHUNKS: Group[] = [
   code(
     'playground',
     new RegExp(
-      `^(kit/(?!hindi-font)|map/(?!atlas|components/(country|bank)-atlas)|wording|shell/sound|screen/(?!essay|figure)|views/(?!lessons)|features/(${PLAYGROUND_FEATURES})/)`,
+      `^(kit/(?!hindi-font)|map/(?!atlas|components/(country|bank)-atlas)|wording|shell/sound|screen/(?!essay|figure)|views/(?!lessons|survival)|features/(${PLAYGROUND_FEATURES})/)`,
     ),
   ),
   ...text(
     'playground',
     new RegExp(
-      `^(i18n/(?!decide|editor|history-io|homework|operate|challenges|gallery|card)|views/(?!lessons)|features/(inspect|${PLAYGROUND_FEATURES})/)`,
+      `^(i18n/(?!decide|editor|history-io|homework|operate|survival|challenges|gallery|card)|views/(?!lessons)|features/(inspect|${PLAYGROUND_FEATURES})/)`,
     ),
   ),
   code('country-atlas', /^map\//),

@@ -40,13 +40,14 @@ export function* measureBatchRun({
 }: BatchRunOptions & { readonly run: Run }): Generator<BatchRunResult> {
   const { simulation, report } = simulated(run, options);
   const { read, write } = latencies(simulation.history);
-  const { skipped, fullKeys, interventionWarnings } = report;
+  const { skipped, abandoned, fullKeys, interventionWarnings } = report;
   yield {
     scenario: simulation.scenario.name,
     mode: modeOf(simulation.scenario),
     // Leave out the failure counts (`reasons`). Reports omit zero counts, so a mean over runs would be too high.
-    numbersByPath: [...numericLeaves({ ...report, reasons: {} })],
+    numbersByPath: [...numericLeaves({ ...report, reasons: {}, abandoned: {} })],
     droppedRequests: {
+      ...(abandoned && { abandoned }),
       ...(skipped && { skipped }),
       ...(fullKeys && { fullKeys }),
       ...(interventionWarnings && { interventionWarnings }),

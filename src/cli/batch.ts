@@ -39,7 +39,7 @@ export async function simulateBatch(
     run: { ...run, seed: run.seed + index },
   }));
   const results = (await runTasks('batchRun', inputs, (done) => `${done} of ${runs} runs`)).flat();
-  const warnings = (['skipped', 'fullKeys', 'interventionWarnings'] as const).flatMap(
+  const warnings = (['skipped', 'abandoned', 'fullKeys', 'interventionWarnings'] as const).flatMap(
     (what): BatchWarning[] => {
       const having = results.filter(({ droppedRequests }) => droppedRequests[what]);
       const [first] = having;

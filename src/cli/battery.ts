@@ -1,6 +1,10 @@
 import {
   ASKED_OF_TEAM,
+  DEFAULT_GOAL,
+  FAILURE_FAMILIES,
   TARGETS,
+  goalStatusOf,
+  survivalTasks,
   availabilityVerdictOf,
   batteryRunsOf,
   checklistOf,
@@ -13,8 +17,11 @@ import type {
   BatteryPlan,
   BatteryRun,
   ChecklistAnswer,
+  FailureFamily,
   Targets,
 } from '../engine/internal.ts';
+import type { Run } from '../engine/index.ts';
+import type { OperateMessages } from '../i18n/operate/en.ts';
 import { moment } from '../i18n/format.ts';
 import {
   answerText,
@@ -22,6 +29,14 @@ import {
   batteryRunText,
   worstAnswerOf,
 } from '../formats/report/operate/wording.ts';
+import {
+  batteryReport,
+  batterySummary,
+  testHeading,
+} from '../formats/report/operate/battery-report.ts';
+import { htmlOf } from '../formats/report/html.ts';
+import { linesOf } from '../formats/report/plain-text.ts';
+import { summaryElements, survivalJson } from '../formats/report/survival.ts';
 import { linkTo } from '../formats/link/link-to.ts';
 import { chosenRun, printed } from './chosen-run.ts';
 import { incidentJson, setupOf, wordingIn } from './incident.ts';
@@ -29,7 +44,7 @@ import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
 import { BATTERY } from './definitions/battery.ts';
 import { choice, optionsFrom } from './options.ts';
-import { runTasks } from './tasks.ts';
+import { withWorkers } from './tasks.ts';
 import { UsageError, forTerminal } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 import { inMs } from './milliseconds.ts';
@@ -44,6 +59,19 @@ const runJson = (one: BatteryRun, targets: Targets) => ({
   link: linkTo(one),
 });
 
+const measured = (run: Run, goal: FailureFamily, { progress }: OperateMessages['battery']) =>
+  withWorkers(async (runTasks) => {
+    const [[plan]] = (await runTasks('planBattery', [run])) as [[BatteryPlan]];
+    const tasks = survivalTasks({ run });
+    const totalRuns = tasks.length + plan.cases.length;
+    const after = (earlier: number) => (done: number) =>
+      progress({ finishedRuns: earlier + done, totalRuns });
+    const table = (await runTasks('survival', tasks, after(0))).flat();
+    const incidents = (await runTasks('incident', plan.cases, after(tasks.length))).flat();
+    const [change] = (await runTasks('survivalChange', [{ run, table, goal }])).flat();
+    return { plan, runs: batteryRunsOf(plan, incidents), table, goal, change };
+  });
+
 export const battery = defineCommand(BATTERY, runBattery);
 
 async function runBattery({
@@ -52,7 +80,11 @@ async function runBattery({
   words: cli,
   usageText,
 }: CommandInput<typeof BATTERY>): Promise<string | CommandResult> {
-  const options = optionsFrom(values, cli);
+  const { html, ...others } = values;
+  const options = optionsFrom(others, cli);
+  if (html && options.json)
+    throw new UsageError(cli.usage.notBoth({ option: '--html', otherOption: '--json' }));
+  const goal = choice(cli, '--survive', values.survive ?? DEFAULT_GOAL, FAILURE_FAMILIES);
   const [what, second] = positionals;
   if (what === undefined) throw new UsageError(cli.usage.whatToTest({ usageText }));
   if (second !== undefined)
@@ -64,11 +96,10 @@ async function runBattery({
   const chosen = await chosenRun(what, options, cli);
   const w = wordingIn(options.language);
   const { battery: messages, checklist } = w.messages;
-  const [[plan]] = (await runTasks('planBattery', [chosen.run])) as [[BatteryPlan]];
-  const incidents = await runTasks('incident', plan.cases, (finishedRuns) =>
-    messages.progress({ finishedRuns, totalRuns: plan.cases.length }),
-  );
-  const all = batteryRunsOf(plan, incidents.flat());
+  const found = await measured(chosen.run, goal, messages);
+  const { plan, runs: all, table, change } = found;
+  const summary = batterySummary(w, found);
+  const goalStatus = goalStatusOf(table, goal);
   const [tests, answers] = [testsOf(all, targets), checklistOf(plan, all, targets)];
   const namesWith = (verdict: AvailabilityVerdict, answer: ChecklistAnswer['answer']) =>
     [
@@ -80,12 +111,26 @@ async function runBattery({
   const untested = tests.filter(({ verdict }) => verdict === 'untested');
   const unmet = new Set([
     ...(values.strict ? missed : []),
+    ...((values.strict || values.survive) && goalStatus !== 'met' ? [`survive ${goal}`] : []),
+    ...(values.strict && all.some(({ incident }) => incident.kpis.lostWrites)
+      ? ['nothing-lost']
+      : []),
     ...required.filter((name) => !met.includes(name) || untested.some((one) => one.name === name)),
   ]);
   const [scenario, seed] = [chosen.scenario.name, chosen.run.seed];
   const json = () => ({
     scenario,
     seed,
+    headline: forTerminal(summary.headline),
+    survive: goal,
+    goal: goalStatus,
+    survives: survivalJson(table),
+    change: change && {
+      settings: change.settings,
+      machines: change.layout && Object.fromEntries(change.layout),
+      survives: survivalJson(change.table),
+      link: linkTo({ run: change.run, until: 0 }),
+    },
     fromMs: inMs(plan.from),
     toMs: inMs(plan.to),
     tests: tests.map(({ runs, ...test }) => ({
@@ -104,14 +149,20 @@ async function runBattery({
   });
   const linkLine = (one: BatteryRun | null, indent: string): string[] =>
     one?.verdict === 'broken' ? [`${indent}${linkTo(one) ?? cli.swarm.noLink}`] : [];
+  const subtitle = `${scenario}, ${setupOf(w, chosen)}`;
   const lines = () => [
-    `${messages.title}: ${scenario}, ${setupOf(w, chosen)}`,
+    `${messages.title}: ${subtitle}`,
+    ...summaryElements(summary).flatMap((part) => ['', ...linesOf(part)]),
+    '',
+    w.messages.survival.method,
+    '',
+    messages.named,
     messages.span({ startTime: moment(plan.from), endTime: moment(plan.to), seed }),
-    ...tests.flatMap(({ name, verdict, availability, runs }) => [
+    ...tests.flatMap((test) => [
       '',
-      `${messages.tests[name]} · ${messages.safety}: ${messages.verdicts[verdict]} · ${w.messages.kpis.names.availability}: ${messages.verdicts[availability]}`,
-      ...(runs.length === 0 ? [`  ${messages.untested}`] : []),
-      ...runs.flatMap((one) => {
+      testHeading(w, test),
+      ...(test.runs.length === 0 ? [`  ${messages.untested}`] : []),
+      ...test.runs.flatMap((one) => {
         const { title, text } = batteryRunText(w, one);
         return [`  ${title}: ${text}`, ...linkLine(one, '    ')];
       }),
@@ -120,7 +171,7 @@ async function runBattery({
     messages.legend,
     availabilityLegend(w, targets),
     '',
-    `${checklist.title} ${checklist.worst[worstAnswerOf(answers)]}`,
+    checklist.title,
     ...answers.flatMap((one) => [
       `  ${checklist.questions[one.name]}`,
       `    ${checklist.answers[one.answer]}. ${answerText(w, one, plan, all)}`,
@@ -131,7 +182,11 @@ async function runBattery({
     ...ASKED_OF_TEAM.map((name) => `  ${checklist.ofTeam[name]}`),
     ...(unmet.size > 0 ? ['', messages.unmet({ requirementNames: [...unmet].join(', ') })] : []),
   ];
-  const result = options.json ? json() : forTerminal(`${lines().join('\n')}\n`);
+  const report = () =>
+    html
+      ? htmlOf(batteryReport(w, found, { language: options.language, subtitle, targets }))
+      : forTerminal(`${lines().join('\n')}\n`);
+  const result = options.json ? json() : report();
   const isBroken = all.some(({ verdict }) => verdict === 'broken');
   const exitCode = isBroken || unmet.size > 0 ? 1 : 0;
   return { ...printed(result, chosen.warnings, [], cli), exitCode };

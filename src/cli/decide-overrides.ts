@@ -59,6 +59,7 @@ export function withOverrides(
     sites: file.sites.map((site, i) => ({ ...site, rate: rates[i]!, replicas: replicas[i]! })),
     ...(values.deadline !== undefined && { deadline: deadlineOf(values.deadline) }),
     ...(machineRate !== undefined && {
+      ownMachine: true,
       machine: {
         ...file.machine,
         rate: integerOption(words, '--machine-rate', machineRate, 1, MOST.rate),

@@ -8,7 +8,11 @@ import {
 } from '../engine/internal.ts';
 import { ceilingOf, gridTask, planGrid, recommend, summariseCell } from '../engine/internal.ts';
 import {
+  FAILURE_FAMILIES,
   LAYOUT_CHANGE_RUNS,
+  goalStatusOf,
+  survivalSubjectOf,
+  survivalTasks,
   layoutChangeOf,
   levelToChange,
   planLayoutChange,
@@ -24,6 +28,7 @@ import {
   loadLines,
   priceLines,
   rupeeLines,
+  stepsTable,
   trafficText,
 } from '../formats/report/decision/parts.ts';
 import type { LoadPoints } from '../formats/report/decision/parts.ts';
@@ -46,9 +51,12 @@ import {
 } from '../formats/report/decision/text.ts';
 import { layoutChangeText } from '../formats/report/decision/layout-change.ts';
 import { settingsNote, settingsOf } from '../formats/report/decision/settings.ts';
-import { siteLossKey, siteLossWarnings } from '../formats/report/decision/site-loss.ts';
-import { recommendationText, stepNotes, stepRows } from '../formats/report/decision/verdict.ts';
+import { siteLossWarnings } from '../formats/report/decision/site-loss.ts';
+import { recommendationText, stepNotes } from '../formats/report/decision/verdict.ts';
 import type { WordedNote, MeasuredGrid } from '../formats/report/decision/text.ts';
+import { decisionSummary } from '../formats/report/decision/summary.ts';
+import { linesOf } from '../formats/report/plain-text.ts';
+import { summaryElements } from '../formats/report/survival.ts';
 import { htmlOf } from '../formats/report/html.ts';
 import {
   isDecisionText,
@@ -67,7 +75,8 @@ import { DECIDE } from './definitions/decide.ts';
 import { choice, integerOption } from './options.ts';
 import { fileText } from './source.ts';
 import { inputName } from './standard-input.ts';
-import { runTasks } from './tasks.ts';
+import { runTasks, withWorkers } from './tasks.ts';
+import type { RunTasks } from './tasks.ts';
 import { UsageError, forTerminal } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 
@@ -99,15 +108,18 @@ function fileOf(
   return withTable(DEFAULT_DECISION, table.value, chosen);
 }
 
-async function cellsOf(plan: GridPlan, runs: number, text: DecideMessages): Promise<GridCells> {
+async function cellsOf(
+  run: RunTasks,
+  plan: GridPlan,
+  runs: number,
+  text: DecideMessages,
+): Promise<GridCells> {
   const { rows, columns } = plan;
   const tasks = rows.flatMap((row) =>
     Array.from({ length: runs }, (_, i) => gridTask(plan, row, i + 1)),
   );
   const of = String(tasks.length * columns.length);
-  const results = await runTasks('grid', tasks, (done) =>
-    text.cli.progress({ done: String(done), of }),
-  );
+  const results = await run('grid', tasks, (done) => text.cli.progress({ done: String(done), of }));
   return rows.map((_, row) =>
     columns.map((__, column) =>
       summariseCell(results.slice(row * runs, (row + 1) * runs).map((all) => all[column]!)),
@@ -115,19 +127,32 @@ async function cellsOf(plan: GridPlan, runs: number, text: DecideMessages): Prom
   );
 }
 
+async function tablesOf(run: RunTasks, { decision }: GridPlan) {
+  const tasks = decision.levels.map((level) => survivalTasks(survivalSubjectOf(decision, level)));
+  const rows = (await run('survival', tasks.flat())).flat();
+  return tasks.map(({ length }) => rows.splice(0, length));
+}
+
 async function measured(
+  run: RunTasks,
   decision: DecisionInput,
   runs: number,
   text: DecideMessages,
 ): Promise<MeasuredGrid> {
   const plan = planGrid(decision);
-  const cells = await cellsOf(plan, runs, text);
-  const grid = { plan, cells, runs, recommendation: recommend(plan, cells) };
+  const cells = await cellsOf(run, plan, runs, text);
+  const grid = {
+    plan,
+    cells,
+    runs,
+    recommendation: recommend(plan, cells, await tablesOf(run, plan)),
+  };
   const level = levelToChange(decision, grid.recommendation);
   const changed = level && planLayoutChange(decision, level);
   if (!changed) return grid;
-  const [row] = await cellsOf(changed, Math.min(runs, LAYOUT_CHANGE_RUNS), text);
-  return { ...grid, change: layoutChangeOf(grid, changed, row!) };
+  const [row] = await cellsOf(run, changed, Math.min(runs, LAYOUT_CHANGE_RUNS), text);
+  const [table] = await tablesOf(run, changed);
+  return { ...grid, change: layoutChangeOf(grid, changed, row!, table!) };
 }
 
 /** Formats rows as aligned columns, padding by terminal width (combining marks have zero width). */
@@ -155,7 +180,10 @@ function closingBlocks(text: DecideMessages, outcome: MeasuredGrid): string[][] 
       ]),
       provenanceOf(text, new Date()),
     ],
-    [report.assumptions, ...[report.run, report.failures].map((line) => `  - ${line}`)],
+    [
+      report.assumptions,
+      ...[text.survival.method, report.run, report.failures].map((line) => `  - ${line}`),
+    ],
     [report.leftOut, ...report.limits.map((line) => `  - ${line}`)],
     [
       text.settings.title,
@@ -175,20 +203,19 @@ function plainText(
   warnings: readonly WordedNote[],
 ): string {
   const { plan, cells, runs } = outcome;
-  const { headline, layout, reasoning, requirements, details } = recommendationText(text, outcome);
-  const grid = (isSiteLoss: boolean) =>
-    columnsIn(plan, isSiteLoss).map((i) => [
-      columnName(text, plan.decision, plan.columns[i]!),
-      ...cells.map((row) => cellFigures(text, plan, row[i]!).filter(Boolean).join(' · ')),
-    ]);
+  const { layout, reasoning, requirements, details } = recommendationText(text, outcome);
+  const grid = columnsIn(plan).map((i) => [
+    columnName(text, plan.decision, plan.columns[i]!),
+    ...cells.map((row) => cellFigures(text, plan, row[i]!).filter(Boolean).join(' · ')),
+  ]);
   const levels = plan.rows.map(({ level }) => decisionLevelName(text, level));
   const year = rupeeLines(text, outcome);
   const load = points && loadLines(text, plan.decision, points);
   const extra = layoutChangeText(text, outcome);
-  const { safe, available, quick } = text.steps;
   const blocks = [
+    ...summaryElements(decisionSummary(text, outcome)).map(linesOf),
     [
-      `${basisOf(text, runs)}: ${headline}`,
+      basisOf(text, runs),
       layout,
       text.never[plan.decision.data],
       reasoning,
@@ -196,23 +223,15 @@ function plainText(
       ...details.map((one) => one.join(': ')),
       ...warnings.filter(isResidencyNote).map((one) => decisionNoteText(text, one)),
     ],
-    [
-      text.steps.title,
-      safe,
-      available,
-      quick,
-      aligned(stepRows(text, outcome)),
-      stepNotes(text, outcome),
-    ],
+    [text.steps.title, ...linesOf(stepsTable(text, outcome)), stepNotes(text, outcome)],
     [
       text.grid.title,
       text.grid.worstCity,
-      aligned([['', ...levels], ...grid(false)]),
+      aligned([['', ...levels], ...grid]),
       gridKey(text, plan),
       gridNotes(text, plan, cells),
       trafficText(text, plan),
     ],
-    [text.siteLoss.title, aligned([['', ...levels], ...grid(true)]), siteLossKey(text, plan)],
     ...(extra ? [[text.extra.title, extra.result, extra.note]] : []),
     ...(load ? [[text.load.title, aligned([load.head, ...load.rows])]] : []),
     [
@@ -255,10 +274,13 @@ async function runDecide({
     throw new UsageError(forTerminal(`${inputName(what).slice(0, 200)}: ${problem}${advice}`));
   };
   const skipped: DecisionNote[] = [];
-  const { sites, data, levels } = values;
+  const { sites, data, levels, survive } = values;
   const given: DecisionFile = {
     ...valueOf(fileOf(what, sites === undefined ? undefined : listOf(sites), words, skipped)),
     ...(data !== undefined && { data: choice(words, '--data', data, DECISION_DATA) }),
+    ...(survive !== undefined && {
+      survive: choice(words, '--survive', survive, FAILURE_FAMILIES),
+    }),
     ...(levels !== undefined && {
       levels: listOf(levels).map((level) => choice(words, '--levels', level, DECISION_LEVELS)),
     }),
@@ -273,7 +295,7 @@ async function runDecide({
     );
   // Print the warnings before starting the simulations, which may take minutes.
   warnings.forEach(warn);
-  const outcome = await measured(decision, runs, text);
+  const outcome = await withWorkers((run) => measured(run, decision, runs, text));
   siteLossWarnings(outcome).forEach(warn);
   const load = values.load
     ? await runTasks(
@@ -301,5 +323,8 @@ async function runDecide({
       }),
     );
   };
-  return { text: printed(), exitCode: outcome.recommendation.chosen ? 0 : 1, stderr: null };
+  const { chosen } = outcome.recommendation;
+  const isMet =
+    chosen && (!decision.survive || goalStatusOf(chosen.survival, decision.survive) === 'met');
+  return { text: printed(), exitCode: isMet ? 0 : 1, stderr: null };
 }

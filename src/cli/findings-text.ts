@@ -19,8 +19,11 @@ export function truncatedList(
   return (more > 0 ? [...named, findings.more({ moreCount: count(more) })] : named).join('; ');
 }
 
-export function reasonRows({ reasons }: Findings, { findings }: CliWords): Row[] {
-  const all = Object.entries(reasons).map(([why, times]) => `${why} ${count(times)}`);
+export function reasonRows({ reasons, abandoned }: Findings, { findings }: CliWords): Row[] {
+  const early = abandoned ? ` (${findings.abandoned({ requestCount: count(abandoned) })})` : '';
+  const all = Object.entries(reasons).map(
+    ([why, times]) => `${why} ${count(times)}${why === 'timed-out' ? early : ''}`,
+  );
   return all.length === 0 ? [] : [[findings.reasons, all.join(', ')]];
 }
 

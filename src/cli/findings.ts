@@ -14,7 +14,7 @@ import type {
   SpentCredit,
   SimulationOptions,
 } from '../engine/index.ts';
-import { FAILOVER_READINGS, valuesOf } from '../engine/internal.ts';
+import { FAILOVER_READINGS, isAbandoned, valuesOf } from '../engine/internal.ts';
 import type { InterventionWarning } from '../engine/internal.ts';
 
 export interface Findings {
@@ -34,6 +34,8 @@ export interface Findings {
   readonly splitBrainMs?: number;
   /** Requests that were never sent because their client was still waiting for a reply. */
   readonly skipped?: readonly SkippedRequest[];
+  /** Of the requests that timed out, those that their client gave up early to send its next one. */
+  readonly abandoned?: number;
   /** Keys that reached their size limit, with the number of writes that failed as a result. */
   readonly fullKeys?: readonly FullKey[];
   /** Interventions that had no effect, or that cost a service its quorum. */
@@ -104,7 +106,10 @@ export class FindingsCollector {
   }
 }
 
-export type DroppedRequests = Pick<Findings, 'skipped' | 'fullKeys' | 'interventionWarnings'>;
+export type DroppedRequests = Pick<
+  Findings,
+  'skipped' | 'abandoned' | 'fullKeys' | 'interventionWarnings'
+>;
 
 export function droppedRequestsIn(simulation: Simulation): DroppedRequests {
   const [skipped, fullKeys] = [skippedOf(simulation), fullKeysOf(simulation)];
@@ -112,7 +117,9 @@ export function droppedRequestsIn(simulation: Simulation): DroppedRequests {
     ...warning,
     atMs: at / 1000,
   }));
+  const abandoned = simulation.history.filter((one) => isAbandoned(simulation, one)).length;
   return {
+    ...(abandoned > 0 && { abandoned }),
     ...(skipped.length > 0 && { skipped }),
     ...(fullKeys.length > 0 && { fullKeys }),
     ...(interventionWarnings.length > 0 && { interventionWarnings }),

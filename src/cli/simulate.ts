@@ -21,7 +21,7 @@ import type { RunReport } from './report.ts';
 import { listText, batchText, reportText } from './text.ts';
 import { UsageError } from './usage.ts';
 import type { CommandResult } from './usage.ts';
-import { interventionWarningsOf } from './warnings.ts';
+import { abandonedWarnings, interventionWarningsOf } from './warnings.ts';
 
 export const simulate = defineCommand(SIMULATE, simulateOrList);
 
@@ -44,6 +44,7 @@ async function simulateOrList(
       [
         ...interventionWarningsOf(found, chosen, cli).map(({ text }) => text),
         ...findingWarnings(found, cli),
+        ...abandonedWarnings(found, run, cli),
       ].map((findingText) =>
         cli.findings.inRuns({ runCount: String(runs), seed: String(seed), findingText }),
       ),
@@ -64,7 +65,7 @@ async function simulateOrList(
   return printed(
     result,
     [...warnings, ...interventionWarningsOf(report, chosen, cli)],
-    findingWarnings(report, cli),
+    [...findingWarnings(report, cli), ...abandonedWarnings(report, run, cli)],
     cli,
   );
 }

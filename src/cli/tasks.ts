@@ -59,20 +59,33 @@ const openWorker: OpenTaskWorker = (onReply, onCrash) => {
   };
 };
 
-export const createTaskRunner = () =>
-  new TaskRunner<Tasks>({ openWorker, maxWorkers: availableParallelism() });
+export const createTaskRunner = (keepAlive = false) =>
+  new TaskRunner<Tasks>({ openWorker, maxWorkers: availableParallelism(), keepAlive });
 
 /** Returns the results in the order of `inputs`. `progress` turns the count done so far into a status line. */
-export async function runTasks<Name extends keyof Tasks>(
+export type RunTasks = <Name extends keyof Tasks>(
   name: Name,
   inputs: readonly TaskInput<Tasks[Name]>[],
   progress?: (results: number) => string,
-): Promise<TaskResult<Tasks[Name]>[][]> {
-  const onProgress = progress && ((done: number) => showProgress(progress(done)));
-  const results = await createTaskRunner().collect(name, inputs, onProgress);
-  if (progress) showProgress();
-  return results;
+) => Promise<TaskResult<Tasks[Name]>[][]>;
+
+/** Lets `work` run one list of tasks after another on the same workers, whose code then stays compiled. */
+export async function withWorkers<T>(work: (run: RunTasks) => Promise<T>): Promise<T> {
+  const runner = createTaskRunner(true);
+  try {
+    return await work(async (name, inputs, progress) => {
+      const onProgress = progress && ((done: number) => showProgress(progress(done)));
+      const results = await runner.collect(name, inputs, onProgress);
+      if (progress) showProgress();
+      return results;
+    });
+  } finally {
+    runner.stop();
+  }
 }
+
+export const runTasks: RunTasks = (name, inputs, progress) =>
+  withWorkers((run) => run(name, inputs, progress));
 
 // Entry point of the worker threads, which load this same bundle.
 if (!isMainThread && workerData === ROLE) {

@@ -10,7 +10,7 @@ import { unusedFieldWarnings } from '../formats/scenario/unused-fields.ts';
 import { scenarioWarnings, withoutUnitHint } from '../formats/scenario/warnings.ts';
 import type { ScenarioWarning } from '../formats/scenario/warnings.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
-import { exactSeconds } from '../i18n/format.ts';
+import { count, exactSeconds } from '../i18n/format.ts';
 import { fileWarningText, interventionWarningText } from '../i18n/problems.ts';
 import type { Findings } from './findings.ts';
 import type { SimulateOptions } from './options.ts';
@@ -138,3 +138,13 @@ function sharesIgnored({ services }: Scenario, { findings }: CliWords): string[]
       .map(([group]) => findings.shareIgnored({ path: `services.${id}.keys.${group}.limit` })),
   );
 }
+
+/** Only for a user's own scenario, whose gaps the user can change. */
+export const abandonedWarnings = (
+  { abandoned }: Pick<Findings, 'abandoned'>,
+  run: Run,
+  { findings }: CliWords,
+): string[] =>
+  abandoned && typeof run.scenario !== 'string'
+    ? [findings.abandonedCure({ requestCount: count(abandoned) })]
+    : [];

@@ -7,6 +7,8 @@ import { searchForBreak } from './operate/break.ts';
 import { incidentIn } from './operate/incident.ts';
 import type { TimedRun } from './operate/incident.ts';
 import type { Run } from './scenario/types.ts';
+import { findChange } from './survival/change.ts';
+import { measureFamily } from './survival/measure.ts';
 import type { TaskTable } from './task-runner.ts';
 
 export const SHARED_TASKS = {
@@ -14,6 +16,8 @@ export const SHARED_TASKS = {
   load: measureLoad,
   incident: (run: TimedRun) => [incidentIn(run)],
   planBattery: (run: Run) => [planBattery(run)],
+  survival: (task: Parameters<typeof measureFamily>[0]) => [measureFamily(task)],
+  survivalChange: (task: Parameters<typeof findChange>[0]) => [findChange(task)],
   challenge: testChallenge,
   break: searchForBreak,
 } satisfies TaskTable;

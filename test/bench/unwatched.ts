@@ -1,13 +1,7 @@
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Run, Simulation } from '../../src/engine/index.ts';
 import { History } from '../../src/engine/history/recorder.ts';
-import { Trace } from '../../src/engine/kernel/trace.ts';
-
-class NoTrace extends Trace {
-  override event(): void {}
-  override message(): void {}
-  protected override foldIntoHash(): void {}
-}
+import { NoTrace } from '../../src/engine/kernel/no-trace.ts';
 
 class NoHistory extends History {
   override invoke(): void {}

@@ -4,6 +4,7 @@ import {
   RUN_OPTIONS,
   SCENARIO_ARGUMENT,
   SEED_OPTION,
+  SURVIVE_OPTION,
   TARGETS_OPTION,
 } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
@@ -12,14 +13,15 @@ export const BATTERY = {
   name: 'battery',
   argument: SCENARIO_ARGUMENT,
   details:
-    'Each test gets one verdict for safety and one for availability. Only safety sets the exit code, unless you add `--strict` or `--require`.',
+    'Prints what the system survives, then six named tests and a checklist. Only a broken guarantee sets the exit code, unless you add `--survive`, `--strict` or `--require`.',
   options: {
     ...RUN_OPTIONS,
     seed: SEED_OPTION,
     targets: TARGETS_OPTION,
+    survive: SURVIVE_OPTION,
     strict: {
       description:
-        'Fail if any test misses its availability, as a CP system does in a partition, or any answer of the checklist is no',
+        'Fail if the goal is not met, a test loses a confirmed write or misses its availability, as a CP system does in a partition, or any answer of the checklist is no',
     },
     require: {
       value: 'NAME,...',
@@ -28,9 +30,10 @@ export const BATTERY = {
       multiple: true,
     },
     json: JSON_OPTION,
+    html: { description: 'Print the report as a web page' },
   },
   examples: [
     ['Test Raft in Mumbai, and insist that it recovers', 'mumbai --mode cp --require recovery'],
   ],
-  exitCodes: { 1: 'A guarantee was broken, or `--strict` or `--require` was not met' },
+  exitCodes: { 1: 'A guarantee was broken, or `--survive`, `--strict` or `--require` was not met' },
 } as const satisfies CommandDefinition;

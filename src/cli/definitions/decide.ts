@@ -5,7 +5,7 @@ import {
   DECISION_RUNS,
   DEFAULT_DECISION,
 } from '../../engine/internal.ts';
-import { JSON_OPTION } from './shared.ts';
+import { JSON_OPTION, SURVIVE_OPTION } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
 
 export const DECIDE = {
@@ -32,6 +32,7 @@ export const DECIDE = {
       choices: DECISION_LEVELS,
       default: DEFAULT_DECISION.levels.join(','),
     },
+    survive: SURVIVE_OPTION,
     deadline: {
       value: 'TIME',
       description: 'How long a client waits for an answer; a bare number is in ms',
@@ -49,7 +50,8 @@ export const DECIDE = {
     },
     'machine-rate': {
       value: 'N',
-      description: 'The requests a second that one machine serves alone when half busy',
+      description:
+        'The requests a second that one machine serves alone when half busy. Capacity rules a level out only if you give it',
       default: DEFAULT_DECISION.machine.rate,
     },
     'lost-hours': {
@@ -72,5 +74,8 @@ export const DECIDE = {
     ['Choose a level for payments', 'round-trips.csv --data money --deadline 500ms'],
     ['Compare two levels in a report', 'round-trips.csv --levels RAFT,QUORUM --html > report.html'],
   ],
-  exitCodes: { 0: 'A level meets every requirement', 1: 'No level does on this layout' },
+  exitCodes: {
+    0: 'A level meets every requirement',
+    1: 'No level does on this layout, or none meets `--survive`',
+  },
 } as const satisfies CommandDefinition;

@@ -3,6 +3,7 @@ import { TARGETS } from '../../engine/internal.ts';
 import type { TargetPreset } from '../../engine/internal.ts';
 import { LINK_LANGUAGES } from '../../formats/link/link.ts';
 import type { OptionDefinitions } from './types.ts';
+import { DEFAULT_GOAL, FAILURE_FAMILIES } from '../../engine/internal.ts';
 
 /** Every command has these. */
 export const COMMON_OPTIONS = {
@@ -76,4 +77,11 @@ export const PUBLIC_URL_OPTION = {
     description:
       'Where the site is published, for links, QR codes, embeds and the preview image. Without it: `CAP_LOCAL_URL`, or else the address that the page is opened at',
   },
+} as const;
+
+export const SURVIVE_OPTION = {
+  value: 'FAILURE',
+  description: 'What must be survived. If you give it, a miss sets the exit code',
+  choices: FAILURE_FAMILIES,
+  default: DEFAULT_GOAL,
 } as const;

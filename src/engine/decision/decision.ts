@@ -1,6 +1,7 @@
 /** Input for choosing a consistency level (a "decision"): the user's data centres, traffic and kind of data. */
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
+import type { FailureFamily } from '../survival/table.ts';
 
 /** The consistency levels that can be compared. The first four are the default selection. */
 export const DECISION_LEVELS = [
@@ -92,6 +93,10 @@ export interface DecisionInput {
   readonly keys?: number;
   /** Machine capacity: a standalone machine serves `rate` requests per second at `busyPercent` utilization. */
   readonly machine: { readonly rate: number; readonly busyPercent: number };
+  /** Marks `machine` as the user's own, even if it equals the default. */
+  readonly ownMachine?: boolean;
+  /** What must be survived. Absent means any one machine, as a preference rather than a requirement. */
+  readonly survive?: FailureFamily;
   readonly hours: Readonly<Record<TroubleKind, number>>;
   readonly prices: Prices;
 }
@@ -143,6 +148,16 @@ export const sumBy = <T>(items: readonly T[], value: (item: T, index: number) =>
   items.reduce((sum, item, index) => sum + value(item, index), 0);
 
 export const totalRateOf = ({ sites }: DecisionInput): number => sumBy(sites, ({ rate }) => rate);
+
+/** True if the user gave these figures. A saved file lists the defaults too, so only a difference from them tells. */
+export const isGiven = (
+  decision: Omit<DecisionInput, 'roundTripsMs'>,
+  part: 'machine' | 'hours' | 'prices',
+): boolean =>
+  (part === 'machine' && decision.ownMachine === true) ||
+  Object.entries(DEFAULT_DECISION[part]).some(
+    ([name, usual]) => (decision[part] as Readonly<Record<string, number>>)[name] !== usual,
+  );
 
 export const hasPairs = ({ allPairs, sites }: DecisionInput): boolean =>
   allPairs || sites.length <= DECISION_LIMITS.sitesWithPairs;

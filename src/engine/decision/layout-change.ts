@@ -1,4 +1,6 @@
-/** The smallest change of layout with which a level outlives any one data centre, and what it costs and saves. */
+/** The smallest change of layout with which a level survives more, and what it costs and saves. */
+import { DEFAULT_GOAL, familiesOfGoal, stopsWrites } from '../survival/table.ts';
+import type { FailureFamily, SurvivalTable } from '../survival/table.ts';
 import { foldedName, isInIndia } from './cities.ts';
 import { machineCostOf, totalOf, yearLossesOf } from './cost.ts';
 import { DECISION_LIMITS, HOURS_A_YEAR, LOCAL_ROUND_TRIP_MS, sumBy } from './decision.ts';
@@ -7,7 +9,7 @@ import { difference } from './estimate.ts';
 import type { Estimate } from './estimate.ts';
 import { planGrid } from './grid.ts';
 import type { CellSummary, GridCells, GridPlan } from './grid.ts';
-import { canonicalOrderOf, isConflictFree, outlivesAnySite, soleHoldersOf } from './placement.ts';
+import { canonicalOrderOf, isConflictFree, keepsQuorum, soleHoldersOf } from './placement.ts';
 import { nearestFirst } from './recommend.ts';
 import type { Recommendation } from './recommend.ts';
 import { standingOf } from './standing.ts';
@@ -58,9 +60,23 @@ function withWitness(decision: DecisionInput): DecisionInput {
   };
 }
 
-const isTolerant = (decision: DecisionInput, level: DecisionLevel): boolean =>
-  outlivesAnySite(decision, level) &&
-  (decision.data === 'merges' || soleHoldersOf(decision, level).length === 0);
+type Aim = readonly FailureFamily[];
+
+/** What a change should make a level survive: the goal and any site, or failing that, any machine. */
+const aimsOf = ({ survive = DEFAULT_GOAL }: DecisionInput): Aim[] => [
+  [...familiesOfGoal(survive), 'site'],
+  ['machine'],
+];
+
+function isTolerant(decision: DecisionInput, level: DecisionLevel, aim: Aim): boolean {
+  const { data, survive = DEFAULT_GOAL } = decision;
+  const mayLoseWrites =
+    !aim.includes('site') || (data === 'merges' && !familiesOfGoal(survive).includes('site'));
+  return (
+    aim.every((family) => keepsQuorum(decision, level, family)) &&
+    (mayLoseWrites || soleHoldersOf(decision, level).length === 0)
+  );
+}
 
 const isWithinLimits = ({ sites, hours }: DecisionInput): boolean =>
   sites.length <= DECISION_LIMITS.sites &&
@@ -88,24 +104,37 @@ function evenedOut(
 }
 
 /** Tries the existing sites before a new one, then the fewest replicas moved or added, then the fewest added. */
-function tolerantLayoutOf(decision: DecisionInput, level: DecisionLevel): DecisionInput | null {
+function tolerantLayoutOf(
+  decision: DecisionInput,
+  level: DecisionLevel,
+  aim: Aim,
+): DecisionInput | null {
+  if (isTolerant(decision, level, aim)) return decision;
   const hosting = canonicalOrderOf(decision).filter((i) => decision.sites[i]!.replicas > 0);
   const starts = [
     [decision, hosting],
     [withWitness(decision), [...hosting, decision.sites.length]],
   ] as const;
   for (const [start, usable] of starts)
-    for (let steps = 1; steps <= DECISION_LIMITS.replicas; steps++)
+    for (let steps = 1; steps <= Math.max(DECISION_LIMITS.replicas, 2 * hosting.length); steps++)
       for (let added = 0; added <= steps; added++) {
         const layout = evenedOut(start, usable, steps - added, added);
-        if (isTolerant(layout, level) && isWithinLimits(layout)) return layout;
+        if (isTolerant(layout, level, aim) && isWithinLimits(layout)) return layout;
       }
+  return null;
+}
+
+function changedLayoutOf(decision: DecisionInput, level: DecisionLevel): DecisionInput | null {
+  for (const aim of aimsOf(decision)) {
+    const layout = tolerantLayoutOf(decision, level, aim);
+    if (layout) return layout === decision ? null : layout;
+  }
   return null;
 }
 
 /** Plans `level` on the changed layout. Null if it needs no change, or if none would help it. */
 export function planLayoutChange(decision: DecisionInput, level: DecisionLevel): GridPlan | null {
-  const layout = isTolerant(decision, level) ? null : tolerantLayoutOf(decision, level);
+  const layout = changedLayoutOf(decision, level);
   return layout && planGrid({ ...layout, levels: [level] });
 }
 
@@ -116,17 +145,14 @@ export const levelToChange = (
 ): DecisionLevel | undefined =>
   chosen?.level ??
   nearestFirst(standings).find(
-    ({ level }) =>
-      isConflictFree(decision, level) &&
-      !isTolerant(decision, level) &&
-      tolerantLayoutOf(decision, level),
+    ({ level }) => isConflictFree(decision, level) && changedLayoutOf(decision, level),
   )?.level;
 
 export interface LayoutChange {
   readonly plan: GridPlan;
   readonly row: readonly CellSummary[];
   readonly standing: LevelRanking;
-  /** True if the runs confirm it: the level fits, and writes go on whichever site is lost. */
+  /** True if the runs confirm it: the level fits, and writes go on in the failures that the change aims at. */
   readonly isCure: boolean;
   /** Rupees a year: for its machines, and saved on unanswered requests and late reversals. */
   readonly yearlyCost: number;
@@ -139,6 +165,7 @@ export function layoutChangeOf(
   today: { readonly plan: GridPlan; readonly cells: GridCells },
   plan: GridPlan,
   row: readonly CellSummary[],
+  survival: SurvivalTable,
 ): LayoutChange {
   const { level } = plan.rows[0]!;
   const { hours, sites, levels } = today.plan.decision;
@@ -150,7 +177,10 @@ export function layoutChangeOf(
       totalOf(yearLossesOf(today.plan, level, before, { ...hours, lost })),
       totalOf(yearLossesOf(plan, level, row, { ...plan.decision.hours, lost: lost * growth })),
     );
-  const standing = standingOf(plan, level, row);
+  const standing = standingOf(plan, level, row, survival);
+  const aim = aimsOf(plan.decision).find((one) => isTolerant(plan.decision, level, one))!;
+  const keepsWriting = (family: FailureFamily): boolean =>
+    survival.some((one) => one.family === family && one.replay && !one.outcomes.some(stopsWrites));
   const yearlyCost = machineCostOf(plan.decision) - machineCostOf(today.plan.decision);
   const perHour = savingAt(1).value - savingAt(0).value;
   const lostHours = Math.max(0, (yearlyCost - savingAt(0).value) / perHour);
@@ -158,7 +188,7 @@ export function layoutChangeOf(
     plan,
     row,
     standing,
-    isCure: !standing.ruledOutBecause && standing.sitesThatStopWrites.length === 0,
+    isCure: !standing.ruledOutBecause && aim.every(keepsWriting),
     yearlyCost,
     yearlySaving: savingAt(hours.lost),
     paysFromLostHours: perHour > 0 && lostHours < hoursLeftFor(hours, 'lost') ? lostHours : null,

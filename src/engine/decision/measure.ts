@@ -5,6 +5,7 @@
 import { LinearizabilityChecker } from '../checker/linearizability.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { eventsOf } from '../history/recorder.ts';
+import { NoTrace } from '../kernel/no-trace.ts';
 import { isServed } from '../measure/availability.ts';
 import { stalenessOf } from '../measure/read-back.ts';
 import { INITIAL, SECOND } from '../model.ts';
@@ -220,7 +221,11 @@ export function* measureFailures({
   interventionsByColumn,
 }: GridTask): Generator<RunFigures> {
   const tally = new MessageTally(replicaSitesOf(run.scenario as Scenario));
-  const start = createSimulation(run, { measured: false, observers: () => [tally] });
+  const start = createSimulation(run, {
+    measured: false,
+    trace: new NoTrace(),
+    observers: () => [tally],
+  });
   let nth = 0;
   for (const branch of branchesOf(start, interventionsByColumn, FAILURE_SPAN.to)) {
     const failure = interventionsByColumn[nth++]!;

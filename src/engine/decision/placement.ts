@@ -1,6 +1,7 @@
 /** Where clients, leaders and quorums are, by arithmetic on the data centres alone. */
 import { sumBy } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
+import type { FailureFamily } from '../survival/table.ts';
 
 /**
  * The data centres' indices, sorted by what they are rather than by how they were listed. Random draws and ties follow
@@ -89,16 +90,35 @@ export function isConfirmedByOneReplica(decision: DecisionInput, level: Decision
   return servingSitesOf(decision).some((i) => decision.sites[i]!.replicas === 1);
 }
 
-/** True if the data centres other than `lost` have enough replicas to confirm writes, however late. */
-export const hasQuorumWithout = (
+/** True if every data centre but `lost` has enough replicas to confirm writes, with one more down in `crashed`. */
+function hasQuorum(
   decision: DecisionInput,
   level: DecisionLevel,
   lost: number,
-): boolean =>
-  sumBy(decision.sites.toSpliced(lost, 1), ({ replicas }) => replicas) >=
-  replicasNeededBy(decision, level);
+  crashed: number,
+): boolean {
+  const sizes = decision.sites.map(({ replicas }) => replicas);
+  const live = sizes.map((size, i) => (i === lost ? 0 : size - Number(i === crashed)));
+  const isEnough = (size: number, i: number): boolean =>
+    size === 0 || live[i]! > (level === 'LOCAL_ONE' ? 0 : size / 2);
+  if (level === 'EACH_QUORUM') return sizes.every(isEnough);
+  if (level.startsWith('LOCAL_') && !sizes.every((size, i) => i === lost || isEnough(size, i)))
+    return false;
+  return sumBy(live, Number) >= replicasNeededBy(decision, level);
+}
 
-/** True if, whichever data centre is lost, the others have enough replicas to confirm writes. */
-export function outlivesAnySite(decision: DecisionInput, level: DecisionLevel): boolean {
-  return decision.sites.every((_, lost) => hasQuorumWithout(decision, level, lost));
+/** True if a quorum outlives every failure of `family`. A broken link is no worse than losing one of its ends. */
+export function keepsQuorum(
+  decision: DecisionInput,
+  level: DecisionLevel,
+  family: FailureFamily,
+): boolean {
+  if (family === 'restart') return true;
+  const hosting = decision.sites.flatMap(({ replicas }, i) => (replicas > 0 ? i : []));
+  const none = [-1];
+  return (family === 'machine' ? none : hosting).every((lost) =>
+    (family === 'site' || family === 'link' ? none : hosting).every((crashed) =>
+      hasQuorum(decision, level, lost, crashed),
+    ),
+  );
 }

@@ -1,6 +1,8 @@
-/** Recommends a consistency level: of those that fit, picks the most available, and breaks ties by latency. */
-import { sumBy } from './decision.ts';
-import type { DecisionLevel } from './decision.ts';
+/** Recommends a consistency level: of those that fit, the one that meets the goal, survives most and is quickest. */
+import { goalStatusOf, passCountOf } from '../survival/table.ts';
+import type { SurvivalTable } from '../survival/table.ts';
+import { isGiven, sumBy } from './decision.ts';
+import type { DecisionInput, DecisionLevel } from './decision.ts';
 import type { GridCells, GridPlan } from './grid.ts';
 import { standingOf } from './standing.ts';
 import type { LevelRanking } from './standing.ts';
@@ -11,7 +13,7 @@ export interface Recommendation {
   /** Each consistency level's assessment, in the order of the grid's rows. */
   readonly standings: readonly LevelRanking[];
   readonly chosen: LevelRanking | null;
-  /** The other levels that were about as available, so that latency decided. */
+  /** The other levels that did as well, so that latency decided. */
   readonly tied: readonly LevelRanking[];
   /** The level that wins after the smallest change in the assumed hours of one kind of failure, if any does. */
   readonly closestRival: (Crossing & { readonly level: DecisionLevel }) | null;
@@ -29,11 +31,22 @@ const beats = ({ downHours: own }: LevelRanking, { downHours: other }: LevelRank
 
 const byHours = (a: LevelRanking, b: LevelRanking): number => a.downHours.value - b.downHours.value;
 
-/** The levels that no other one beats, the quickest first. */
-const bestOf = (fitting: readonly LevelRanking[]): LevelRanking[] =>
-  fitting
-    .filter((one) => !fitting.some((other) => beats(other, one)))
-    .toSorted((a, b) => a.writeP99 - b.writeP99 || byHours(a, b));
+/** Narrows the levels by one preference after another. Returns those that remain, the quickest first. */
+function bestOf(decision: DecisionInput, fitting: readonly LevelRanking[]): LevelRanking[] {
+  let left = fitting;
+  const prefer = (scoreOf: (one: LevelRanking) => number | boolean): void => {
+    const scores = left.map((one) => Number(scoreOf(one)));
+    left = left.filter((_, i) => scores[i] === Math.max(...scores));
+  };
+  const meetsGoal = ({ survival }: LevelRanking) =>
+    goalStatusOf(survival, decision.survive) === 'met';
+  if (decision.survive) prefer(meetsGoal);
+  prefer(({ writeP99 }) => writeP99 < Infinity);
+  prefer(meetsGoal);
+  if (isGiven(decision, 'hours')) prefer((one) => !left.some((other) => beats(other, one)));
+  prefer(({ survival }) => passCountOf(survival));
+  return left.toSorted((a, b) => a.writeP99 - b.writeP99 || 0);
+}
 
 /** Counts the missed requirements. One that must never be missed outweighs those that speed or machines can meet. */
 const missedBy = ({ requirements }: LevelRanking): number =>
@@ -46,15 +59,13 @@ const missedBy = ({ requirements }: LevelRanking): number =>
 export function nearestFirst(standings: readonly LevelRanking[]): LevelRanking[] {
   const harm = (one: LevelRanking): number =>
     one.ruledOutBecause === 'breaks' ? one.lostWrites + one.doubledWrites : 0;
-  const rank = (one: LevelRanking): number =>
-    standings.filter((other) => missedBy(other) === missedBy(one) && beats(other, one)).length;
   return standings.toSorted(
     (a, b) =>
       missedBy(a) - missedBy(b) ||
       harm(a) - harm(b) ||
-      rank(a) - rank(b) ||
+      passCountOf(b.survival) - passCountOf(a.survival) ||
       a.writeP99 - b.writeP99 ||
-      byHours(a, b),
+      0,
   );
 }
 
@@ -96,7 +107,7 @@ function rivalOf(
         ...one,
         downHours: downtimeOf(unanswered, weights).worst,
       }));
-      return bestOf(then)[0]!.level;
+      return bestOf(plan.decision, then)[0]!.level;
     };
     return [0, hoursLeftFor(hours, kind)].flatMap((end) => {
       const at = firstChange(hours[kind], end, (changed) => winnerAt(changed) !== chosen.level);
@@ -107,9 +118,18 @@ function rivalOf(
   return crossings.toSorted((a, b) => distance(a) - distance(b))[0] ?? null;
 }
 
-export function recommend(plan: GridPlan, cells: GridCells): Recommendation {
-  const standings = plan.rows.map(({ level }, row) => standingOf(plan, level, cells[row]!));
-  const [chosen, ...tied] = bestOf(standings.filter(({ ruledOutBecause }) => !ruledOutBecause));
+export function recommend(
+  plan: GridPlan,
+  cells: GridCells,
+  tables: readonly SurvivalTable[],
+): Recommendation {
+  const standings = plan.rows.map(({ level }, row) =>
+    standingOf(plan, level, cells[row]!, tables[row]!),
+  );
+  const [chosen, ...tied] = bestOf(
+    plan.decision,
+    standings.filter(({ ruledOutBecause }) => !ruledOutBecause),
+  );
   if (!chosen) {
     const leastUnsafe = nearestFirst(standings).slice(0, 2);
     return {
@@ -128,7 +148,7 @@ export function recommend(plan: GridPlan, cells: GridCells): Recommendation {
     standings,
     chosen,
     tied,
-    closestRival: rivalOf(plan, cells, standings, chosen),
+    closestRival: isGiven(plan.decision, 'hours') ? rivalOf(plan, cells, standings, chosen) : null,
     mostAvailableUnsafe,
     leastUnsafe: [],
   };

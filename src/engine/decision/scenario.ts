@@ -122,6 +122,7 @@ function levelSettings(
     writeTimeout: writeMs * 1000,
     readTimeout: readMs * 1000,
     suspectAfter: suspectMs * 1000,
+    ...(decision.data === 'merges' && !usesPaxos(level) && { localUpdates: true }),
   };
   const read = level === 'EACH_QUORUM' ? 'LOCAL_QUORUM' : level;
   return { mode: 'tunable', read, write: level, dynamo };

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { FAILURE_FAMILIES } from '../survival/table.ts';
 import { integer, listSchema, micros, number, title } from '../validation/fields.ts';
 import { LIMITS } from '../validation/limits.ts';
 import { passed } from '../validation/problem.ts';
@@ -44,6 +45,8 @@ const schema = v.strictObject({
   keepInIndia: v.exactOptional(v.boolean()),
   keys: v.exactOptional(integer(1, MOST.keys)),
   machine: numbers(USUAL.machine, 1, MOST.rate),
+  ownMachine: v.exactOptional(v.boolean()),
+  survive: v.exactOptional(v.picklist(FAILURE_FAMILIES)),
   hours: numbers(USUAL.hours, 0, HOURS_A_YEAR),
   prices: numbers(USUAL.prices, 0, LIMITS.money),
 });

@@ -1,22 +1,20 @@
 /** Assesses each consistency level from its row of the grid, and strikes out those that do not fit. */
 import { SECOND } from '../model.ts';
 import type { Requirement } from '../requirement.ts';
-import { SERVED, serviceMicrosOf, sumBy, totalRateOf } from './decision.ts';
+import type { SurvivalTable } from '../survival/table.ts';
+import { SERVED, isGiven, serviceMicrosOf, sumBy, totalRateOf } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
 import type { Estimate } from './estimate.ts';
 import type { CellSummary, GridPlan } from './grid.ts';
-import {
-  hasQuorumWithout,
-  isConfirmedByOneReplica,
-  isConflictFree,
-  soleHoldersOf,
-  usesPaxos,
-} from './placement.ts';
+import { isConfirmedByOneReplica, isConflictFree, soleHoldersOf, usesPaxos } from './placement.ts';
 import { columnHoursOf, downtimeOf, unansweredOf } from './year.ts';
 
 export interface LevelRanking {
   readonly level: DecisionLevel;
-  /** A level fits only if all are met. Data that merges is meant to be written locally, so it has `replication` for `durability`. */
+  readonly survival: SurvivalTable;
+  /** True if the traffic exceeds the ceiling of a machine that is only assumed, which rules nothing out. */
+  readonly exceedsAssumedCeiling: boolean;
+  /** A level fits only if none is missed. Data that merges is meant to be written locally, so it has `replication` for `durability`. */
   readonly requirements: readonly Requirement<
     'conflicts' | 'deadline' | 'capacity' | 'durability' | 'replication'
   >[];
@@ -40,10 +38,6 @@ export interface LevelRanking {
   readonly doubledWrites: number;
   /** The data centres that can take confirmed writes with them. */
   readonly sitesWithUnreplicatedWrites: readonly number[];
-  /** The data centres after whose loss some other one confirms no write in time. */
-  readonly sitesThatStopWrites: readonly number[];
-  /** Those of them whose loss leaves a quorum, so that writes are only late. */
-  readonly sitesThatDelayWrites: readonly number[];
   /** True if one dead disk can lose a confirmed write. No run tests that, so it follows from the quorum's size. */
   readonly isConfirmedByOne: boolean;
   /** Requests a second, in the user's mix of cities, at which the busiest machine has no idle time left. */
@@ -106,13 +100,16 @@ export function standingOf(
   plan: GridPlan,
   level: DecisionLevel,
   row: readonly CellSummary[],
+  survival: SurvivalTable,
 ): LevelRanking {
   const { decision } = plan;
   const calm = row[0]!;
   const lostWrites = sumBy(row, (cell) => cell.lostWrites);
   const doubledWrites = sumBy(row, (cell) => cell.doubledWrites);
   const conflicts = lostWrites - sumBy(row, (cell) => cell.destroyedWrites) + doubledWrites;
-  const shortfall = shortfallOf(plan, level, calm);
+  const found = shortfallOf(plan, level, calm);
+  const exceedsAssumedCeiling = found === 'over-capacity' && !isGiven(decision, 'machine');
+  const shortfall = exceedsAssumedCeiling ? null : found;
   const seenToLose = plan.columns.flatMap(({ affectedSites }, i) =>
     row[i]!.destroyedWrites > 0 ? affectedSites : [],
   );
@@ -120,17 +117,16 @@ export function standingOf(
   const soleHolders = [...new Set([...soleHoldersOf(decision, level), ...seenToLose])];
   const unguaranteed = isConflictFree(decision, level) ? null : 'not-guaranteed';
   const isConfirmedByOne = isConfirmedByOneReplica(decision, level);
-  const fatal = plan.columns.flatMap(({ affectedSites }, i) =>
-    row[i]!.recovery?.rtoMs === Infinity ? affectedSites : [],
-  );
   const isSlow = shortfall === 'too-slow';
   return {
     level,
+    survival,
+    exceedsAssumedCeiling,
     ...judged([
       ['conflicts', conflicts > 0 ? 'breaks' : unguaranteed],
       ['deadline', isSlow ? shortfall : null],
       // A level that does not finish its requests has no meaningful count of messages for one.
-      ['capacity', isSlow ? undefined : shortfall],
+      ['capacity', isSlow || exceedsAssumedCeiling ? undefined : shortfall],
       decision.data === 'merges'
         ? ['replication', isConfirmedByOne ? 'one-replica' : null]
         : ['durability', soleHolders.length > 0 ? 'site-loss' : null],
@@ -140,8 +136,6 @@ export function standingOf(
     lostWrites,
     doubledWrites,
     sitesWithUnreplicatedWrites: soleHolders,
-    sitesThatStopWrites: fatal,
-    sitesThatDelayWrites: fatal.filter((site) => hasQuorumWithout(decision, level, site)),
     isConfirmedByOne,
     maxRequestsPerSecond: capacityOf(decision, calm),
     downHoursByCity: cities.map(({ value }, i) => (decision.sites[i]!.rate > 0 ? value : null)),

@@ -1,15 +1,16 @@
-/** Recommends another mode, consistency level or strategy if a rerun with it does better. */
+/** Recommends another setting, mode, consistency level or strategy if a rerun with it does better. */
 import { MODES } from '../protocol/modes.ts';
 import type { Mode } from '../protocol/modes.ts';
+import { raftTiming } from '../protocol/raft/timing.ts';
 import { activeRules } from '../protocol/policy/config.ts';
-import { modePreset } from '../scenario/presets.ts';
+import { modePreset, protocolSettingsOf } from '../scenario/presets.ts';
 import { STRATEGY, strategyOf } from '../scenario/strategies.ts';
-import type { Intervention, Run, Scenario } from '../scenario/types.ts';
+import type { Intervention, Run, Scenario, Setting } from '../scenario/types.ts';
 import { resolvedWith, withoutEvents } from './calm.ts';
 import type { Incident } from './incident.ts';
 
 export interface Rerun {
-  readonly kind: 'mode' | 'level' | 'strategy' | 'no-bug' | 'no-takeover';
+  readonly kind: 'setting' | 'mode' | 'level' | 'strategy' | 'no-bug' | 'no-takeover';
   readonly id: string;
   readonly run: Run;
 }
@@ -23,7 +24,7 @@ export interface Advice extends Rerun, Readonly<Record<Harm, number>> {
 const LEVELS = ['LOCAL_QUORUM', 'QUORUM', 'SERIAL'];
 
 /** The run without its forced takeovers, whether an operator or a rule makes them. Null if it has none. */
-function withoutTakeovers(
+export function withoutTakeovers(
   run: Run,
   { services, timeline }: Pick<Scenario, 'services' | 'timeline'>,
 ) {
@@ -37,6 +38,50 @@ function withoutTakeovers(
   const unscripted = withoutEvents(run, isTakeover);
   return unscripted && resolvedWith(unscripted.run, rulesOff)?.run;
 }
+
+/** Settings that cost no guarantee, by protocol. Each is the default, so it is tried where a scenario departs from it. */
+const SAFER: Readonly<Record<string, readonly Readonly<Record<string, Setting['value']>>[]>> = {
+  raft: [
+    { preVote: true },
+    { checkQuorum: true },
+    { reads: 'read-index' },
+    { diskStallsLeader: false },
+    raftTiming({}),
+  ],
+  dynamo: [
+    { commitLog: 'batch' },
+    { hintedHandoff: true },
+    { writeFanout: 'all' },
+    { bareClock: false, stamp: 'coordinator' },
+    { suspectAfter: 300_000, heartbeat: 100_000 },
+    { writeTimeout: 2_000_000, readTimeout: 5_000_000 },
+  ],
+};
+
+/** The changes of settings that are worth a run: each alone, then all together. */
+export function saferSettingsOf({ services }: Pick<Scenario, 'services'>): Setting[][] {
+  const each = Object.entries(SAFER)
+    .flatMap(([protocol, changes]) =>
+      changes.map((change) =>
+        Object.entries(services)
+          .filter(([, { mode }]) => modePreset(mode).protocol === protocol)
+          .flatMap(([id, service]) =>
+            Object.entries(protocolSettingsOf(service, protocol))
+              .filter(([name, value]) => name in change && change[name] !== value)
+              .map(([name]) => ({
+                path: `services.${id}.${protocol}.${name}`,
+                value: change[name]!,
+              })),
+          ),
+      ),
+    )
+    .filter(({ length }) => length > 0);
+  return each.length > 1 ? [...each, each.flat()] : each;
+}
+
+/** As `--set` takes them. */
+export const settingsText = (settings: readonly Setting[]): string =>
+  settings.map(({ path, value }) => `${path}=${String(value)}`).join(', ');
 
 /** The strategies to simulate for `run`. Some may be invalid, such as SERIAL for a CRDT. */
 export function alternativesTo(run: Run, { services, strategies = {}, sites, timeline }: Scenario) {
@@ -63,6 +108,11 @@ export function alternativesTo(run: Run, { services, strategies = {}, sites, tim
     own.some(({ path }) => paths('write').includes(path)),
   );
   const all: Rerun[] = [
+    ...saferSettingsOf({ services }).map((own) => {
+      const others = without((path) => own.some((one) => one.path === path));
+      const changed = { ...run, settings: [...others, ...own] };
+      return { kind: 'setting' as const, id: settingsText(own), run: changed };
+    }),
     ...modes
       .filter((mode) => mode !== tunable && varied.some((id) => services[id]!.mode !== mode))
       .map((id) => ({ kind: 'mode' as const, id, run: inMode(id, plain) })),
@@ -93,6 +143,7 @@ const PER_HARM = 2;
 
 /**
  * Recommends the strategies that had fewer unanswered or inconsistent requests and broke no guarantee, best first.
+ * A setting comes before all others, since it gives up nothing.
  * `results` holds each alternative's incident report, or null if that alternative is invalid.
  */
 export function adviceOf(
@@ -115,6 +166,7 @@ export function adviceOf(
       )
       .sort(
         (a, b) =>
+          Number(b.alternative.kind === 'setting') - Number(a.alternative.kind === 'setting') ||
           a.result[helps] - b.result[helps] ||
           a.result.unansweredOrInconsistent - b.result.unansweredOrInconsistent,
       )

@@ -1,4 +1,4 @@
-/** Plans the runs of the standard failure tests (the "battery") and of the production readiness checklist. */
+/** Plans the runs of the standard failure tests (the "battery") and of the checklist. */
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { createSimulation } from '../run/create.ts';
@@ -17,7 +17,7 @@ import {
 } from './calm.ts';
 import type { Calm } from './calm.ts';
 import { planSplit } from './minority.ts';
-import { planSiteLoss } from './site-loss.ts';
+import { planSiteLoss, withProbes } from './site-loss.ts';
 import type { BatteryCase, BatteryPlan } from './verdicts.ts';
 
 const [FROM, TO, END] = [5 * SECOND, 20 * SECOND, 30 * SECOND];
@@ -133,6 +133,15 @@ const crashes = (
     { kind: 'restart', at: to, host },
   ]);
 
+/** The hosts to which some client writes throughout the failure. */
+function hostsWrittenTo({ run, scenario }: Calm, { from, to }: FailureSpan): Set<string> {
+  const scripted = new Set(run.interventions.map((one) => one.kind === 'invoke' && one.client));
+  const writers = scenario.clients.filter(({ id, workload: load }) =>
+    load ? load.readShare < 1 && load.start <= from && (load.end ?? to) >= to : scripted.has(id),
+  );
+  return new Set(writers.map(({ host }) => host));
+}
+
 export function planBattery(given: Run): BatteryPlan {
   const quiet = calmOf(given);
   const start = trafficStartOf(quiet.scenario);
@@ -161,6 +170,7 @@ export function planBattery(given: Run): BatteryPlan {
   } = planSplit(before, leader, ofPeers, span);
   const deadlines = scenario.clients.map((client) => client.deadline);
   const until = Math.max(start + END, to + Math.min(Math.max(...deadlines), WAIT_MAX));
+  const writtenTo = hostsWrittenTo(calm, span);
   const cases: BatteryCase[] = [];
   /** Adds a test case, unless `faults` is an empty array. Pass null for a test that needs no faults. */
   const add = (
@@ -188,7 +198,14 @@ export function planBattery(given: Run): BatteryPlan {
   // Add a one-way partition between services: the called service receives the calls, but its replies are lost.
   const callee = places.find((place) => !ofPeers.includes(place));
   if (callee) add('one-way', ids([callee, home]), apart(callee, home, span, true));
-  add('cascade', majority, crashes(majority, from, every, to));
+  // Requests to a crashed replica are left out of availability, so the survivors must be asked too.
+  const askingSurvivorsOf = (down: readonly string[]): Calm => {
+    const unasked = all
+      .map((place) => ({ ...place, hosts: place.hosts.filter((id) => !down.includes(id)) }))
+      .filter(({ hosts }) => hosts.length > 0 && !hosts.some((id) => writtenTo.has(id)));
+    return unasked.length > 0 ? withProbes(calm, unasked, span) : calm;
+  };
+  add('cascade', majority, crashes(majority, from, every, to), askingSurvivorsOf(majority));
   add('monsoon', [], stormOver(scenario, span));
   if (leader.leads) add('leader-crash', [leader.host], crashes([leader.host], from, 0, to));
   const hosts = scenario.hosts.map(({ id }) => id);
@@ -205,5 +222,11 @@ export function planBattery(given: Run): BatteryPlan {
     const { faults, base, siteLoss } = planSiteLoss(calm, place, all, span);
     add('site-loss', [place.id], faults, base, { siteLoss });
   }
-  return { cases, ...span, hasQueues, deadline: shortestDeadlineOf(scenario) };
+  return {
+    cases,
+    ...span,
+    hasQueues,
+    deadline: shortestDeadlineOf(scenario),
+    layout: all.map(({ id, hosts }) => [id, hosts.length]),
+  };
 }

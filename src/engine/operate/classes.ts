@@ -29,6 +29,7 @@ export const UNANSWERED = {
   'short-timeout': 'settings',
   'mode-switch': 'settings',
   'client-busy': 'settings',
+  abandoned: 'settings',
   limit: 'settings',
   unknown: 'unexplained',
 } as const satisfies Record<string, IncidentClass>;

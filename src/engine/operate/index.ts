@@ -1,3 +1,4 @@
+export { isAbandoned } from './abandoned.ts';
 export * from './advice.ts';
 export type { Alert } from './alerts.ts';
 export * from './classes.ts';

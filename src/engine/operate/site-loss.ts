@@ -45,7 +45,7 @@ function probesOf(
 }
 
 /** Adds clients that write each second in the other data centres, which may have none that would notice. */
-function withProbes(calm: Calm, others: readonly FailureDomain[], span: FailureSpan): Calm {
+export function withProbes(calm: Calm, others: readonly FailureDomain[], span: FailureSpan): Calm {
   const { run, scenario } = calm;
   const probes = probesOf(scenario, others, span);
   const written = typeof run.scenario === 'string' ? builtIn(run.scenario)! : run.scenario;

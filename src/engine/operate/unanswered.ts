@@ -10,6 +10,7 @@ import type { Connectivity, ConnectivityPeriod } from './connectivity.ts';
 import type { EvidenceObserver, MessageFault } from './evidence.ts';
 import type { Suspicions } from './suspicions.ts';
 import { TICK } from './targets.ts';
+import { isAbandoned } from './abandoned.ts';
 
 interface RunObservers {
   readonly simulation: Simulation;
@@ -178,6 +179,7 @@ export function whyWithinReach(watched: RunObservers, record: OperationRecord): 
   if (why === 'no-leader' || why === 'stepped-down') return 'election';
   if (messageFaults.has('contended')) return 'contention';
   if (messageFaults.has('misdirected')) return 'undetected';
+  if (isAbandoned(simulation, record)) return 'abandoned';
   if (lastActivityAt >= to || ticks.some(({ isSlowed }) => isSlowed)) return 'short-timeout';
   return 'unknown';
 }

@@ -32,6 +32,7 @@ export interface BatteryPlan {
   readonly from: Micros;
   readonly to: Micros;
   readonly hasQueues: boolean;
+  readonly layout: readonly (readonly [site: string, machines: number])[];
   /** The shortest request deadline among the scenario's clients. */
   readonly deadline: Micros;
 }
@@ -111,21 +112,12 @@ export const testsOf = (all: readonly BatteryRun[], targets: Targets) =>
     return { name, ...worstVerdictsOf(runs, targets), runs };
   });
 
-/** The whole battery: kept or met only if every one of its tests is, so that no untested one hides behind the others. */
-export function overallVerdictsOf(all: readonly BatteryRun[], targets: Targets) {
-  const tests = testsOf(all, targets);
-  const { verdict } = worstVerdictsOf(all, targets);
-  const { availability } = worstVerdictsOf(
-    tests.flatMap(({ runs }) => runs),
-    targets,
-  );
-  const hasUntested = (of: 'verdict' | 'availability') =>
-    tests.some((one) => one[of] === 'untested');
-  return {
-    verdict: verdict === 'kept' && hasUntested('verdict') ? 'partly' : verdict,
-    availability: availability === 'met' && hasUntested('availability') ? 'partly' : availability,
-  } as const;
-}
+/** The run that the headline must name: one that broke a guarantee, or else the one that lost most confirmed writes. */
+export const mostHarmfulOf = (all: readonly BatteryRun[]): BatteryRun | undefined =>
+  all.find(({ verdict }) => verdict === 'broken') ??
+  all
+    .filter(({ incident }) => incident.kpis.lostWrites)
+    .sort((a, b) => b.incident.kpis.lostWrites! - a.incident.kpis.lostWrites!)[0];
 
 export const ASKED_OF_RUNS = [
   'choice',

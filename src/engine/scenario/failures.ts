@@ -17,7 +17,9 @@ export interface FailureSpan {
 /** Groups sites into data centres: one per region if the hosts span several regions, else one per site. */
 export function placesIn({ sites, hosts }: Scenario): FailureDomain[] {
   const used = sites.filter(({ id }) => hosts.some(({ site }) => site === id));
-  const byRegion = new Set(used.map(({ region }) => region)).size > 1;
+  // A region that is named after a site without hosts is one data centre: that site is its hub.
+  const hasHub = sites.some((site) => site.id === used[0]?.region && !used.includes(site));
+  const byRegion = hasHub || new Set(used.map(({ region }) => region)).size > 1;
   const placeOf = ({ id, region }: Scenario['sites'][number]) => (byRegion ? (region ?? id) : id);
   const ids = [...new Set(sites.map(placeOf))].filter((id) =>
     used.some((site) => placeOf(site) === id),

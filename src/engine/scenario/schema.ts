@@ -134,6 +134,7 @@ const client = v.strictObject({
   deadline: timer,
   onlyReads: v.exactOptional(v.boolean()),
   linearizableReads: v.exactOptional(v.boolean()),
+  stationary: v.exactOptional(v.boolean()),
   retries: v.exactOptional(integer(0, 100)),
   retryAfter: v.exactOptional(timer),
   key: v.exactOptional(key),

@@ -137,6 +137,8 @@ export interface ClientSettings {
   onlyReads?: boolean;
   /** If true, this client's reads go to the leader even if the service normally reads locally. */
   linearizableReads?: boolean;
+  /** If true, a `move` changes only the host that it asks, as when a driver fails over. */
+  stationary?: boolean;
   /** How many times to retry a failed operation before the deadline. */
   retries?: number;
   /** Timeout after which an unanswered request is resent. If absent, only rejected requests are retried. */

@@ -19,7 +19,7 @@ export interface SimulationOptions {
   readonly end?: Micros;
   /** False disables the measures and the event log, to benchmark their cost. */
   readonly measured?: boolean;
-  /** Replacements for the run's trace and history, used to benchmark what recording them costs. */
+  /** Replacements for the run's trace and history, to save or to benchmark what recording them costs. */
   readonly trace?: Trace;
   readonly history?: History;
   /** False disables the event log, which batch runs do not need. */

@@ -158,9 +158,9 @@ function resolveMove(
       const replica = hosts.indexOf(host);
       if (replica < 0) throw new UnknownName(host);
       const there = scenario.hosts[position(scenario.hosts, host)]!;
-      const { host: homeHost, site: home } = scenario.clients[client]!;
+      const { host: homeHost, site: home, stationary } = scenario.clients[client]!;
       // The client relocates to its new host's site, or to its own original site if this is its original host.
-      const place = position(scenario.sites, host === homeHost ? home : there.site);
+      const place = position(scenario.sites, stationary || host === homeHost ? home : there.site);
       return { kind: 'move', at, client, slot: first + replica, replica, place };
     }
     first += hosts.length;

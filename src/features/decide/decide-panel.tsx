@@ -1,8 +1,7 @@
-/** The consistency-level advisor: inputs on the left, recommendation and results grid on the right. */
+/** The consistency-level advisor: the recommendation and what it survives, with its inputs and details folded. */
 import { useMemo, useState } from 'react';
-import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { DECISION_RUNS, DEFAULT_PRICES, realKeysOf } from '../../engine/internal.ts';
+import { DEFAULT_PRICES, realKeysOf } from '../../engine/internal.ts';
 import type { DecisionFile, Prices } from '../../engine/internal.ts';
 import { LIMITS } from '../../engine/index.ts';
 import { loadDecide } from '../../i18n/decide/load.ts';
@@ -29,8 +28,9 @@ import { PrintedReport, rendered } from '../../kit/report.tsx';
 import { saveFile } from '../../kit/save-file.ts';
 import { linkTerms } from '../../kit/terms.tsx';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
-import { Button, QuietButton } from '../../kit/buttons.tsx';
-import { GridProgress } from '../../views/grid/grid.tsx';
+import { QuietButton } from '../../kit/buttons.tsx';
+import { Fold } from '../../views/survival/survival.tsx';
+import { Verdict } from './verdict.tsx';
 import { Answers } from './answers.tsx';
 import { LayoutChangeSection } from './layout-change.tsx';
 import { draft, playableRuns, loadRuns } from './jobs.ts';
@@ -67,28 +67,13 @@ function Decide({ text, gridText, problems }: DecideProps) {
   const isWide = !useBreakpoint('narrow');
   const { file: typed, table: pasted, selectedSites, problem: unread } = useStore(draft.store);
   const { file, resolved, problem, plan, outcome: results } = useDecisionGrid(typed, unread);
-  const { cells, doneCount, status } = useStore(playableRuns.store);
+  const { cells } = useStore(playableRuns.store);
+  const [isEditing, setEditing] = useState(problem !== null);
   const imported = useMemo(
     () => (pasted ? tableNotes(pasted, selectedSites) : []),
     [pasted, selectedSites],
   );
   const warnings: WordedNote[] = [...imported, ...(resolved.ok ? resolved.value.warnings : [])];
-  const notices = (
-    <>
-      {problem && (
-        <p role="alert" className="decide-problem">
-          {decisionProblemText(text, problems, problem)}
-        </p>
-      )}
-      {!problem && warnings.length > 0 && (
-        <div className="decide-warnings">
-          <Scrolling label={text.answers.warnings}>
-            {rendered(bullets(warnings.map((one) => decisionNoteText(text, one))))}
-          </Scrolling>
-        </div>
-      )}
-    </>
-  );
   const answers = (
     <Answers
       text={text}
@@ -100,47 +85,53 @@ function Decide({ text, gridText, problems }: DecideProps) {
   );
   return (
     <div className="decide">
-      {isWide ? (
-        <section className="decide-answers" aria-label={text.answers.title}>
-          {answers}
-        </section>
-      ) : (
-        <details className="decide-answers">
-          <summary>
-            {text.answers.change} <small>{subtitleOf(text, typed)}</small>
-          </summary>
-          {answers}
-        </details>
-      )}
+      <details
+        className="decide-answers"
+        open={isEditing}
+        onToggle={({ currentTarget }) => setEditing(currentTarget.open)}
+      >
+        <summary>
+          {text.answers.change} <small>{subtitleOf(text, typed)}</small>
+        </summary>
+        {answers}
+      </details>
       <div className="decide-results">
-        {notices}
+        {problem && (
+          <p role="alert" className="decide-problem">
+            {decisionProblemText(text, problems, problem)}
+          </p>
+        )}
         {plan && (
           <>
-            <VerdictCard text={text} results={results} never={text.never[plan.decision.data]} />
-            <GridProgress
-              text={gridText}
-              doneCount={doneCount}
-              totalCount={DECISION_RUNS * plan.rows.length * plan.columns.length}
-              running={status === 'running'}
-              onStop={playableRuns.stop}
-              onStart={() => playableRuns.measure(plan)}
-            />
-            {status === 'failed' && <p role="alert">{gridText.broke}</p>}
-            <DecisionGrid {...{ text, gridText, plan, cells, isWide }} isSiteLoss={false} />
-            <h3>{text.siteLoss.title}</h3>
-            <DecisionGrid {...{ text, gridText, plan, cells, isWide }} isSiteLoss />
-            {results && <Steps text={text} results={results} />}
-            {results && <LayoutChangeSection text={text} results={results} />}
-            {results && <Settings text={text} results={results} />}
-            <Fold title={text.load.title}>
-              <LoadSection text={text} gridText={gridText} decision={plan.decision} />
-            </Fold>
-            <Fold title={text.rupees.title}>
-              <Rupees text={text} results={results} prices={typed.prices} />
-            </Fold>
-            <Fold title={text.take.title}>
-              <ReportDownloads text={text} results={results} file={file} warnings={warnings} />
-            </Fold>
+            <Verdict {...{ text, gridText, plan, results }} />
+            {warnings.length > 0 && (
+              <div className="decide-warnings">
+                <Scrolling label={text.answers.warnings}>
+                  {rendered(bullets(warnings.map((one) => decisionNoteText(text, one))))}
+                </Scrolling>
+              </div>
+            )}
+            <div className="survival-folds">
+              <Fold title={text.steps.title}>
+                {results && <Steps text={text} results={results} />}
+              </Fold>
+              <Fold title={text.settings.title}>
+                {results && <Settings text={text} results={results} />}
+              </Fold>
+              <Fold title={text.grid.title}>
+                <DecisionGrid {...{ text, gridText, plan, cells, isWide }} />
+                <Fold title={text.load.title}>
+                  <LoadSection text={text} gridText={gridText} decision={plan.decision} />
+                </Fold>
+              </Fold>
+              <Fold title={text.rupees.title}>
+                {results && <LayoutChangeSection text={text} results={results} />}
+                <Rupees text={text} results={results} prices={typed.prices} />
+              </Fold>
+              <Fold title={text.take.title}>
+                <ReportDownloads text={text} results={results} file={file} warnings={warnings} />
+              </Fold>
+            </div>
             {results && <Paper {...{ text, results, file, warnings }} />}
           </>
         )}
@@ -154,49 +145,22 @@ interface Part {
   readonly results: MeasuredGrid | null;
 }
 
-function VerdictCard({ text, results, never }: Part & { readonly never: string }) {
-  const isRunning = useStore(playableRuns.store, ({ status }) => status === 'running');
-  const verdict = results && recommendationText(text, results);
+function Steps({ text, results }: Part & { readonly results: MeasuredGrid }) {
+  const { layout, reasoning, requirements, details } = recommendationText(text, results);
   return (
-    <section
-      className="decide-verdict"
-      aria-label={text.verdict.label}
-      data-none={results?.recommendation.chosen === null ? '' : undefined}
-      data-fragile={results?.recommendation.chosen?.sitesThatStopWrites.length ? '' : undefined}
-    >
-      <div className="decide-heading">
-        <div aria-live="polite">
-          <h3>
-            {verdict?.headline ?? (isRunning ? text.verdict.measuring : text.verdict.stopped)}
-          </h3>
-          {results && <small>{basisOf(text, results.runs)}</small>}
-        </div>
-        <Button disabled={!results} onClick={() => print()}>
-          {text.take.print}
-        </Button>
-      </div>
-      {verdict && <p>{verdict.layout}</p>}
-      {linkTerms(<p>{[never, verdict?.reasoning].filter(Boolean).join(' ')}</p>)}
-      {verdict && (
-        <ul className="decide-requirements">
-          {verdict.requirements.map((line) => (
-            <li key={line}>{line}</li>
-          ))}
-        </ul>
-      )}
-      {verdict?.details.map(([label, detail]) => (
+    <>
+      <p className="second">{`${basisOf(text, results.runs)}. ${layout}`}</p>
+      {linkTerms(<p>{`${text.never[results.plan.decision.data]} ${reasoning}`}</p>)}
+      <ul className="decide-requirements">
+        {requirements.map((line) => (
+          <li key={line}>{line}</li>
+        ))}
+      </ul>
+      {details.map(([label, detail]) => (
         <p key={label}>
           <b>{label}:</b> {detail}
         </p>
       ))}
-    </section>
-  );
-}
-
-function Steps({ text, results }: Part & { readonly results: MeasuredGrid }) {
-  return (
-    <>
-      <h3>{text.steps.title}</h3>
       <Scrolling label={text.steps.title}>{rendered(stepsTable(text, results))}</Scrolling>
       <p className="second">{stepNotes(text, results)}</p>
     </>
@@ -206,21 +170,11 @@ function Steps({ text, results }: Part & { readonly results: MeasuredGrid }) {
 function Settings({ text, results }: Part & { readonly results: MeasuredGrid }) {
   return (
     <section className="decide-settings" aria-label={text.settings.title}>
-      <h3>{text.settings.title}</h3>
       {rendered(el('div', settingsElements(text, results)))}
+      <p>{text.survival.method}</p>
       <h3>{text.report.leftOut}</h3>
       {rendered(bullets(text.report.limits))}
     </section>
-  );
-}
-
-function Fold({ title, children }: { readonly title: string; readonly children: ReactNode }) {
-  const [isOpen, setOpen] = useState(false);
-  return (
-    <details className="decide-fold" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-      <summary>{title}</summary>
-      {isOpen && children}
-    </details>
   );
 }
 

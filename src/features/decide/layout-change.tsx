@@ -1,9 +1,10 @@
-/** Measures the smallest change of layout that outlives any one data centre, and offers to make it. */
+/** Measures the smallest change of layout, and shows its price. */
 import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import {
   LAYOUT_CHANGE_RUNS,
   HOURS_A_YEAR,
+  familyStatusOf,
   layoutChangeOf,
   levelToChange,
   planLayoutChange,
@@ -12,8 +13,7 @@ import {
 import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { layoutChangeText } from '../../formats/report/decision/layout-change.ts';
 import type { MeasuredGrid } from '../../formats/report/decision/text.ts';
-import { QuietButton } from '../../kit/buttons.tsx';
-import { draft, layoutChangeRuns, playableRuns } from './jobs.ts';
+import { changeSurvivalRuns, draft, layoutChangeRuns, playableRuns } from './jobs.ts';
 import { DecisionField } from './number-field.tsx';
 
 /** Returns `grid`, with its change of layout once that is measured. Those runs stop and resume with the grid's. */
@@ -26,16 +26,20 @@ export function useLayoutChange(grid: MeasuredGrid | null): MeasuredGrid | null 
   );
   const isStopped = useStore(playableRuns.store, ({ status }) => status === 'stopped');
   useEffect(() => {
-    if (wanted && !isStopped) layoutChangeRuns.measure(wanted);
-    return layoutChangeRuns.stop;
+    const jobs = [changeSurvivalRuns, layoutChangeRuns];
+    if (wanted && !isStopped) for (const job of jobs) job.measure(wanted);
+    return () => jobs.forEach((job) => job.stop());
   }, [wanted, isStopped]);
   const { plan, cells, runsPerCell } = useStore(layoutChangeRuns.store);
+  const table = useStore(changeSurvivalRuns.store, (now) =>
+    now.plan === wanted && now.status === 'done' ? now.tables[0] : null,
+  );
   return useMemo(
     () =>
-      grid && plan && plan === wanted && runsPerCell === LAYOUT_CHANGE_RUNS
-        ? { ...grid, change: layoutChangeOf(grid, plan, (cells as GridCells)[0]!) }
+      grid && plan && table && plan === wanted && runsPerCell === LAYOUT_CHANGE_RUNS
+        ? { ...grid, change: layoutChangeOf(grid, plan, (cells as GridCells)[0]!, table) }
         : grid,
-    [grid, plan, wanted, cells, runsPerCell],
+    [grid, plan, wanted, cells, table, runsPerCell],
   );
 }
 
@@ -46,18 +50,12 @@ export function LayoutChangeSection(props: {
   const { text, results } = props;
   const hours = useStore(draft.store, ({ file }) => file.hours);
   const extra = layoutChangeText(text, results);
-  const isPriced = Boolean(results.recommendation.chosen?.sitesThatStopWrites.length);
+  const isPriced =
+    familyStatusOf(results.recommendation.chosen?.survival ?? [], 'site') === 'missed';
   if (!extra && !isPriced) return null;
   return (
     <section className="decide-extra" aria-label={text.extra.title}>
-      <div className="decide-heading">
-        <h3>{text.extra.title}</h3>
-        {results.change?.isCure && (
-          <QuietButton onClick={() => draft.applyChange(results.change!.plan.decision)}>
-            {text.extra.add}
-          </QuietButton>
-        )}
-      </div>
+      <h3>{text.extra.title}</h3>
       {extra && <p>{extra.result}</p>}
       {extra && <p className="second">{extra.note}</p>}
       {/* It stays while the change is measured again, so that typing in it does not lose the focus. */}

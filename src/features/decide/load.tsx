@@ -66,7 +66,9 @@ export function LoadSection(props: {
             hint=""
             value={machine[name]}
             range={[1, name === 'rate' ? DECISION_LIMITS.rate : 100]}
-            onChange={(value) => draft.edit({ machine: { ...machine, [name]: value } })}
+            onChange={(value) =>
+              draft.edit({ ownMachine: true, machine: { ...machine, [name]: value } })
+            }
           />
         ))}
       </div>

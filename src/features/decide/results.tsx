@@ -7,7 +7,6 @@ import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { count, duration } from '../../i18n/format.ts';
 import type { GridMessages } from '../../views/grid/text/en.ts';
 import { trafficText } from '../../formats/report/decision/parts.ts';
-import { siteLossKey } from '../../formats/report/decision/site-loss.ts';
 import { rupeeEstimate } from '../../formats/report/decision/rounding.ts';
 import {
   cellFigures,
@@ -45,17 +44,14 @@ export function DecisionGrid(props: {
   readonly plan: GridPlan;
   readonly cells: GridState['cells'];
   readonly isWide: boolean;
-  readonly isSiteLoss: boolean;
 }) {
-  const { text, gridText, plan, cells, isWide, isSiteLoss } = props;
-  const shown = columnsIn(plan, isSiteLoss);
+  const { text, gridText, plan, cells, isWide } = props;
+  const shown = columnsIn(plan);
   const [opened, setOpened] = useState<{ level: string; failure: string } | null>(null);
   const levels = plan.rows.map(({ level }) => decisionLevelName(text, level));
   const failures = shown.map((i) => columnName(text, plan.decision, plan.columns[i]!));
   const stale = plan.decision.data === 'merges' ? [text.grid.staleMark] : [];
-  const labels = isSiteLoss
-    ? [text.siteLoss.rpo, text.siteLoss.rto, text.grid.lostMark]
-    : [text.grid.availability, text.grid.p99, text.grid.lostMark, ...stale];
+  const labels = [text.grid.availability, text.grid.p99, text.grid.lostMark, ...stale];
   // Failures are the columns and consistency levels the rows. If that is too wide, the grid is transposed.
   const isAcross = isWide && failures.length <= COLUMNS_MAX;
   const turned = <T,>(a: T, b: T): [T, T] => (isAcross ? [a, b] : [b, a]);
@@ -75,13 +71,9 @@ export function DecisionGrid(props: {
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- It only hears its buttons' keys.
     <div
       onKeyDown={(event) => closeOnEscape(event, () => setOpened(null))}
-      data-long={
-        isWide && !isAcross && !isSiteLoss && stale.length === 0 && levels.length <= 4
-          ? ''
-          : undefined
-      }
+      data-long={isWide && !isAcross && stale.length === 0 && levels.length <= 4 ? '' : undefined}
     >
-      <p className="decide-worst">{isSiteLoss ? siteLossKey(text, plan) : text.grid.worstCity}</p>
+      <p className="decide-worst">{text.grid.worstCity}</p>
       <Grid
         text={gridText}
         caption={text.grid.lead}
@@ -120,11 +112,9 @@ export function DecisionGrid(props: {
           title={`${levels[row]} · ${failures[column]}`}
         />
       )}
-      {!isSiteLoss && (
-        <p className="second">
-          {text.grid.colours} {gridNotes(text, plan, cells)} {trafficText(text, plan)}
-        </p>
-      )}
+      <p className="second">
+        {text.grid.colours} {gridNotes(text, plan, cells)} {trafficText(text, plan)}
+      </p>
     </div>
   );
 }

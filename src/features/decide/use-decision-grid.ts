@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { DEFAULT_DECISION, planGrid, recommend } from '../../engine/internal.ts';
-import type { DecisionFile, GridCells } from '../../engine/internal.ts';
+import type { DecisionFile, GridCells, GridPlan } from '../../engine/internal.ts';
 import type { MeasuredGrid } from '../../formats/report/decision/text.ts';
 import { encodeDecision, resolveDecision } from './state/decision-draft.ts';
 import type { Draft } from './state/decision-draft.ts';
@@ -9,7 +9,7 @@ import { decisionStorageOf } from './state/decision-storage.ts';
 import type { App } from '../../app/state/app.ts';
 import { addressOf } from '../../app/state/destinations.ts';
 import { useLayoutChange } from './layout-change.tsx';
-import { draft, playableRuns } from './jobs.ts';
+import { draft, playableRuns, survivalRuns } from './jobs.ts';
 
 /** Debounce in ms between the last keystroke and restarting the simulations. */
 const TYPING_PAUSE = 400;
@@ -37,6 +37,16 @@ function useSettledFile(file: DecisionFile): DecisionFile {
   return settled;
 }
 
+export function measure(plan: GridPlan): void {
+  survivalRuns.measure(plan);
+  playableRuns.measure(plan);
+}
+
+export function stopMeasuring(): void {
+  survivalRuns.stop();
+  playableRuns.stop();
+}
+
 /** While mounted, runs the simulations that fill the results grid for the form's current inputs. */
 export function useDecisionGrid(typed: DecisionFile, unread: Draft['problem']) {
   const file = useSettledFile(typed);
@@ -47,16 +57,19 @@ export function useDecisionGrid(typed: DecisionFile, unread: Draft['problem']) {
     [resolved, unread],
   );
   useEffect(() => {
-    if (wanted) playableRuns.measure(wanted);
-    return playableRuns.stop;
+    if (wanted) measure(wanted);
+    return stopMeasuring;
   }, [wanted]);
   const { plan: measured, cells, runsPerCell } = useStore(playableRuns.store);
   const plan = problem ? null : measured;
+  const tables = useStore(survivalRuns.store, (now) =>
+    now.plan === plan && now.status === 'done' ? now.tables : null,
+  );
   const outcome = useMemo((): MeasuredGrid | null => {
     const all = cells as GridCells;
-    return plan && runsPerCell > 0
-      ? { plan, cells: all, runs: runsPerCell, recommendation: recommend(plan, all) }
+    return plan && tables && runsPerCell > 0
+      ? { plan, cells: all, runs: runsPerCell, recommendation: recommend(plan, all, tables) }
       : null;
-  }, [plan, cells, runsPerCell]);
+  }, [plan, cells, tables, runsPerCell]);
   return { file, resolved, problem, plan, outcome: useLayoutChange(outcome) };
 }

@@ -1,210 +1,103 @@
+import type { ReactNode } from 'react';
+import { FAILURE_FAMILIES, batteryRunsOf } from '../../engine/internal.ts';
 import {
-  ASKED_OF_TEAM,
-  batteryRunsOf,
-  checklistOf,
-  overallVerdictsOf,
-  testsOf,
-} from '../../engine/internal.ts';
-import type {
-  AvailabilityVerdict,
-  BatteryPlan,
-  BatteryRun,
-  BatteryVerdict,
-} from '../../engine/internal.ts';
-import { moment } from '../../i18n/format.ts';
-import {
-  answerText,
-  availabilityLegend,
-  batteryRunText,
-  worstAnswerOf,
-} from '../../formats/report/operate/wording.ts';
-import { TargetPresets } from './monitor-view.tsx';
-import { useActions, useApp } from '../../kit/context.ts';
-import { JobButton, OpenButton } from './parts.tsx';
+  batteryReport,
+  batterySummary,
+  survivalWordingIn,
+} from '../../formats/report/operate/battery-report.ts';
+import { QuietButton } from '../../kit/buttons.tsx';
+import { useApp, useShell } from '../../kit/context.ts';
+import { startDetour } from '../../kit/detour.tsx';
+import { PrintedReport } from '../../kit/report.tsx';
+import { useRunTitle } from '../../views/choices/use-run-title.ts';
+import { Fold, GoalSelect, Survival } from '../../views/survival/survival.tsx';
+import { Checklist, NamedTests } from './named-tests.tsx';
+import { JobButton } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
+import { ReturnBanner } from './return-banner.tsx';
 
-const MARKS = {
-  kept: ['good', '✓'],
-  met: ['good', '✓'],
-  yes: ['good', '✓'],
-  'not-promised': ['fair', '!'],
-  broken: ['bad', '✕'],
-  missed: ['bad', '✕'],
-  no: ['bad', '✕'],
-  partly: ['fair', '!'],
-  untested: ['', '–'],
-  unknown: ['', '–'],
-} as const;
-
-function Mark({ kind, text }: { readonly kind: keyof typeof MARKS; readonly text: string }) {
-  const [tint, sign] = MARKS[kind];
-  return (
-    <b className={`operate-mark ${tint}`}>
-      <span aria-hidden="true">{sign}</span> {text}
-    </b>
-  );
-}
-
-function Verdicts(
-  props: Pick<ViewProps, 'wording'> &
-    Record<'verdict' | 'availability', BatteryVerdict | AvailabilityVerdict | 'partly'>,
-) {
-  const { wording, verdict, availability } = props;
-  const { battery: text } = wording.messages;
-  return (
-    <span className="operate-verdicts">
-      <Mark kind={verdict} text={`${text.safety}: ${text.verdicts[verdict]}`} />{' '}
-      <Mark
-        kind={availability}
-        text={`${wording.messages.kpis.names.availability}: ${text.verdicts[availability]}`}
-      />
-    </span>
-  );
-}
-
-/**
- * A button that opens the run of one fault test, just before the fault is repaired. If the test restarts replicas or
- * found a violation, the run opens at its end instead.
- */
-function OpenRunButton(
-  props: ViewProps & { plan: BatteryPlan; batteryRun: BatteryRun; description: string },
-) {
-  const { wording, plan, batteryRun, description } = props;
-  const { openPanel } = useActions();
-  const at =
-    batteryRun.verdict === 'broken' || batteryRun.test === 'restart'
-      ? batteryRun.until
-      : plan.to - 1;
-  const onOpen = () => openPanel('incident');
-  return (
-    <OpenButton
-      wording={wording}
-      description={description}
-      run={batteryRun.run}
-      at={at}
-      onOpen={onOpen}
-    />
-  );
-}
-
-export function BatteryView(props: ViewProps) {
+/** `children` are further folds. */
+export function BatteryView({ children, ...props }: ViewProps & { readonly children: ReactNode }) {
   const { wording, operate, state } = props;
-  const { battery: strings } = wording.messages;
-  const { battery } = state;
-  const plan = battery?.plan;
-  const all = plan ? batteryRunsOf(plan, battery.incidents) : [];
-  const isDone = plan?.cases.length === all.length;
-  const waiting = plan?.cases.filter((_, at) => battery?.incidents[at] === undefined) ?? [];
+  const { messages } = wording;
+  const { battery, goal, targets } = state;
+  const { app, language } = useShell();
+  const subtitle = useRunTitle();
   const seed = useApp(({ run }) => run.seed);
-  const canResume = waiting.length > 0 && battery?.run.seed === seed && !state.failed;
+  const { plan, table = [], incidents = [] } = battery ?? {};
+  const runs = plan ? batteryRunsOf(plan, incidents) : [];
+  const change = battery?.changes[goal];
+  // The headline waits for the named tests, since one of them may lose writes.
+  const result = plan && !incidents.includes(undefined) && { plan, runs, table, goal, change };
+  const canResume = change === undefined && battery?.run.seed === seed && !state.failed;
+  const summary = result
+    ? batterySummary(wording, result)
+    : {
+        wording: survivalWordingIn(wording),
+        headline: state.runningJob === 'battery' ? messages.measuring : messages.stopped,
+        reason: '',
+        change: '',
+        title: messages.survival.title,
+        table,
+      };
   return (
     <>
-      <p className="second">{strings.lead}</p>
-      <JobButton
-        {...props}
-        job="battery"
-        label={canResume ? wording.messages.resume : strings.start}
-        onStart={canResume ? operate.resumeBattery : operate.runBattery}
-        doneCount={all.length}
-        totalCount={plan?.cases.length ?? 0}
-      />
-      {isDone && (
-        <p className="operate-head operate-overall">
-          <b>{strings.overall}</b>{' '}
-          <Verdicts wording={wording} {...overallVerdictsOf(all, state.targets)} />
-        </p>
-      )}
-      {plan &&
-        testsOf(all, state.targets).map(({ name, runs, ...verdicts }) =>
-          runs.length === 0 && !isDone ? null : (
-            <section key={name}>
-              <h3 className="operate-head">
-                {strings.tests[name]}{' '}
-                {waiting.every(({ test }) => test !== name) && (
-                  <Verdicts wording={wording} {...verdicts} />
-                )}
-              </h3>
-              {runs.length === 0 && <p className="second">{strings.untested}</p>}
-              <ul className="plain-list operate-results">
-                {runs.map((one) => {
-                  const { title, text } = batteryRunText(wording, one);
-                  return (
-                    <li key={title}>
-                      <span>
-                        {title}{' '}
-                        <small className={one.verdict === 'broken' ? 'bad' : undefined}>
-                          {text}
-                        </small>
-                      </span>
-                      <OpenRunButton
-                        {...props}
-                        plan={plan}
-                        batteryRun={one}
-                        description={`${strings.tests[name]}, ${title}`}
-                      />
-                    </li>
-                  );
-                })}
-              </ul>
-            </section>
-          ),
-        )}
-      {plan && isDone && (
+      {battery ? (
+        <Survival
+          label={messages.battery.title}
+          summary={summary}
+          onApply={change ? () => operate.applyChange(change) : null}
+          onWatch={(run, from) => {
+            startDetour(app, ReturnBanner);
+            app.actions.openRun(run, from);
+            app.actions.openPanel(null);
+            app.actions.play(true);
+          }}
+        />
+      ) : (
         <>
-          <p className="second">
-            {strings.legend} {availabilityLegend(wording, state.targets)}{' '}
-            {strings.span({
-              startTime: moment(plan.from),
-              endTime: moment(plan.to),
-              seed: battery.run.seed,
-            })}
-          </p>
-          <Checklist {...props} plan={plan} runs={all} />
+          <h3>{messages.survival.title}</h3>
+          <p>{messages.battery.lead}</p>
         </>
       )}
-    </>
-  );
-}
-
-interface ChecklistProps extends ViewProps {
-  readonly plan: BatteryPlan;
-  readonly runs: readonly BatteryRun[];
-}
-
-function Checklist({ plan, runs, ...props }: ChecklistProps) {
-  const { wording, state } = props;
-  const { checklist } = wording.messages;
-  const answers = checklistOf(plan, runs, state.targets);
-  return (
-    <>
-      {' '}
-      <h3>{checklist.title}</h3>
-      <output>{checklist.worst[worstAnswerOf(answers)]}</output>
-      <TargetPresets {...props} />
-      <ul className="plain-list operate-results">
-        {answers.map((one) => (
-          <li key={one.name}>
-            <span>
-              <Mark kind={one.answer} text={checklist.answers[one.answer]} />{' '}
-              {checklist.questions[one.name]} <small>{answerText(wording, one, plan, runs)}</small>
-            </span>
-            {one.run && (
-              <OpenRunButton
-                {...props}
-                plan={plan}
-                batteryRun={one.run}
-                description={checklist.questions[one.name]}
-              />
-            )}
-          </li>
-        ))}
-      </ul>
-      <p>{checklist.team}</p>
-      <ul>
-        {ASKED_OF_TEAM.map((name) => (
-          <li key={name}>{checklist.ofTeam[name]}</li>
-        ))}
-      </ul>
+      <div className="survival-controls">
+        <GoalSelect
+          text={messages.survival}
+          goal={goal}
+          onChange={(chosen) => {
+            operate.store.setState({ goal: chosen });
+            if (result) operate.resumeBattery();
+          }}
+        />
+        <JobButton
+          {...props}
+          job="battery"
+          label={canResume ? messages.resume : messages.battery.start}
+          onStart={canResume ? operate.resumeBattery : operate.runBattery}
+          doneCount={table.length + incidents.filter((one) => one !== undefined).length}
+          totalCount={plan ? FAILURE_FAMILIES.length + plan.cases.length : 0}
+        />
+        {result && <QuietButton onClick={() => print()}>{messages.report.print}</QuietButton>}
+      </div>
+      <div className="survival-folds">
+        {plan && (
+          <Fold title={messages.battery.named}>
+            <NamedTests {...props} plan={plan} runs={runs} />
+          </Fold>
+        )}
+        {result && (
+          <Fold title={messages.checklist.title}>
+            <Checklist {...props} plan={plan} runs={runs} />
+          </Fold>
+        )}
+        <Fold title={messages.battery.method}>
+          <p>{messages.survival.method}</p>
+        </Fold>
+        {children}
+      </div>
+      {result && (
+        <PrintedReport report={batteryReport(wording, result, { language, subtitle, targets })} />
+      )}
     </>
   );
 }

@@ -4,6 +4,7 @@ import { loadOperate } from '../../i18n/operate/load.ts';
 import type { OperateMessages } from '../../i18n/operate/en.ts';
 import { Page } from '../../kit/page.tsx';
 import { useRunTitle } from '../../views/choices/use-run-title.ts';
+import { Fold } from '../../views/survival/survival.tsx';
 import { operateOf, resultsFor } from './state.ts';
 import { LinkButton } from '../../kit/buttons.tsx';
 import { useApp, useShell } from '../../kit/context.ts';
@@ -54,15 +55,12 @@ function Operate({ text }: { readonly text: OperateMessages }) {
         <LinkButton onClick={chooseAnother}>{tested.other}</LinkButton>
       </div>
       {stored.failed && <p role="alert">{text.failed}</p>}
-      <div className="operate-tests">
-        <section className="operate" aria-labelledby="operate-battery">
-          <h3 id="operate-battery">{text.views.battery}</h3>
-          <BatteryView {...view} />
-        </section>
-        <section className="operate" aria-labelledby="operate-break">
-          <h3 id="operate-break">{text.views.break}</h3>
-          <BreakView {...view} />
-        </section>
+      <div className="operate">
+        <BatteryView {...view}>
+          <Fold title={text.views.break}>
+            <BreakView {...view} />
+          </Fold>
+        </BatteryView>
       </div>
     </Page>
   );

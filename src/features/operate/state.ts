@@ -3,10 +3,19 @@ import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { isSameRunPart } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
-import { BREAK_RUNS, GOALS, TARGETS, THRESHOLDS, alternativesTo } from '../../engine/internal.ts';
-import type { Rerun, BatteryPlan, BreakProgress, Incident } from '../../engine/internal.ts';
-import type { Targets, Thresholds, TimedRun } from '../../engine/internal.ts';
+import {
+  BREAK_RUNS,
+  DEFAULT_GOAL,
+  GOALS,
+  TARGETS,
+  THRESHOLDS,
+  alternativesTo,
+} from '../../engine/internal.ts';
+import type { Rerun, FailureFamily, BreakProgress, Incident } from '../../engine/internal.ts';
+import type { Targets, Thresholds } from '../../engine/internal.ts';
 import type { App } from '../../app/state/app.ts';
+import { batteryJob } from './battery-job.ts';
+import type { BatteryState } from './battery-job.ts';
 import { autosaveTargets } from './targets.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 
@@ -29,11 +38,8 @@ export interface OperateState {
     readonly otherReruns: readonly Rerun[];
     readonly incidents: Incidents;
   } | null;
-  readonly battery: {
-    readonly run: Run;
-    readonly plan: BatteryPlan | null;
-    readonly incidents: Incidents;
-  } | null;
+  readonly goal: FailureFamily;
+  readonly battery: BatteryState | null;
   /** Progress of the search for faults that break `run`. `goals` has one entry for each of `GOALS`, in order. */
   readonly breakSearch: { readonly run: Run; readonly goals: readonly BreakProgress[] } | null;
 }
@@ -50,7 +56,13 @@ const isSameSystem = (a: Run, b: Run): boolean =>
  */
 export function resultsFor(run: Run, { battery, breakSearch }: OperateState) {
   const [tested, searched] = [
-    battery ? [battery.run, ...(battery.plan?.cases ?? []).map((one) => one.run)] : [],
+    battery
+      ? [
+          battery.run,
+          ...(battery.plan?.cases ?? []).map((one) => one.run),
+          ...battery.table.flatMap(({ replay }) => replay?.run ?? []),
+        ]
+      : [],
     breakSearch
       ? [
           breakSearch.run,
@@ -138,37 +150,20 @@ const INITIAL: OperateState = {
   runningJob: null,
   failed: false,
   advice: null,
+  goal: DEFAULT_GOAL,
   battery: null,
   breakSearch: null,
 };
 
 function createOperate(app: App) {
   const store = createStore(() => INITIAL);
-  const runner = createTaskRunner();
+  const runner = createTaskRunner({ keepAlive: true });
 
   const stop = (): void => {
     runner.stop();
     store.setState({ runningJob: null });
   };
   const onError = (): void => store.setState({ runningJob: null, failed: true });
-
-  function measureIncidents(
-    runs: readonly TimedRun[],
-    show: (incidents: Incidents) => void,
-    known: Incidents = [],
-  ): void {
-    let incidents: Incidents = runs.map((_, at) => known[at]);
-    const missing = [...runs.keys()].filter((at) => known[at] === undefined);
-    const questions = missing.map((at) => runs[at]!);
-    runner.start('incident', questions, {
-      onResult: (incident, at) => {
-        incidents = incidents.with(missing[at]!, incident);
-        show(incidents);
-      },
-      onDone: stop,
-      onError,
-    });
-  }
 
   function advise(): void {
     const { liveIncident } = store.getState();
@@ -178,32 +173,18 @@ function createOperate(app: App) {
     const reruns = otherReruns.map((other) => ({ run: other.run, until: before.at }));
     const advice = { run, before, otherReruns, incidents: otherReruns.map(() => undefined) };
     store.setState({ runningJob: 'advice', failed: false, advice });
-    measureIncidents(reruns, (incidents) => store.setState({ advice: { ...advice, incidents } }));
-  }
-
-  function runBattery(): void {
-    const { run } = app.store.getState();
-    store.setState({
-      runningJob: 'battery',
-      failed: false,
-      battery: { run, plan: null, incidents: [] },
-    });
-    runner.start('planBattery', [run], {
-      onResult: (plan) =>
-        measureIncidents(plan.cases, (incidents) =>
-          store.setState({ battery: { run, plan, incidents } }),
-        ),
+    let incidents: Incidents = advice.incidents;
+    runner.start('incident', reruns, {
+      onResult: (incident, at) => {
+        incidents = incidents.with(at, incident);
+        store.setState({ advice: { ...advice, incidents } });
+      },
+      onDone: stop,
       onError,
     });
   }
 
-  function resumeBattery(): void {
-    const { battery } = store.getState();
-    if (!battery?.plan) return;
-    const show = (incidents: Incidents) => store.setState({ battery: { ...battery, incidents } });
-    store.setState({ runningJob: 'battery', failed: false });
-    measureIncidents(battery.plan.cases, show, battery.incidents);
-  }
+  const battery = batteryJob(app, store, runner, { onDone: stop, onError });
 
   function searchForBreaks(): void {
     const { run } = app.store.getState();
@@ -228,7 +209,7 @@ function createOperate(app: App) {
 
   const follow = (): (() => void) => followRun(app, store, stop);
   const openTargets = autosaveTargets(app, store);
-  return { store, openTargets, follow, advise, runBattery, resumeBattery, searchForBreaks, stop };
+  return { store, openTargets, follow, advise, ...battery, searchForBreaks, stop };
 }
 
 export type Operate = ReturnType<typeof createOperate>;

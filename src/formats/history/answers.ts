@@ -85,6 +85,8 @@ export function compareAnswers(
       const parameters = { process: inputExcerpt(process), ...both(), since: lines[call]! };
       throw new RecordError('other-operation', lines[at]!, parameters);
     }
+    if ((f === 'acquire' || f === 'release') && (value ?? asked) !== null)
+      warnings.add('unread-value', lines[at]!, { f, found: inputExcerpt(value ?? asked) });
     if (REPEATS.has(f) && value !== null && !isSame(asked, value)) {
       warnings.add('other-value', lines[at]!, { f, ...both() });
     }

@@ -3,7 +3,7 @@ import { isTransactional } from '../../engine/index.ts';
 import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../engine/index.ts';
 import { compareAnswers, spelledOut, withWholeSteps } from './answers.ts';
 import { balancesOf, withNamedBalances } from './balances.ts';
-import { outsideWritesOf } from './excerpt.ts';
+import { outsideWritesOf, withEarliestInvocations } from './excerpt.ts';
 import { initialCandidates } from './initial.ts';
 import type { InitialCandidates } from './initial.ts';
 import { RECORD_LIMITS } from './limits.ts';
@@ -74,6 +74,9 @@ export class HistoryBuilder {
   private timeoutIndexes: number[] = [];
   /** The error to throw if an `invoke` event appears in a history that began with a completed transaction. */
   private lateInvokeError: RecordError | null = null;
+  private hasInvocations = false;
+  /** The error to throw if a process completes several operations, and no invocation ever follows. */
+  private noInvocationError: RecordError | null = null;
   private readonly extent: HistoryExtent;
   private readonly processes = new Set<number | string>();
   /** The positions of the invocations that were added because an excerpt begins after them. */
@@ -112,20 +115,26 @@ export class HistoryBuilder {
     if (this.lateInvokeError) {
       this.indexes.push(raw.otherFields?.['index']);
       this.push({ ...event, type: 'invoke' }, line);
-    } else if (event.type !== 'invoke' && isNew && this.extent !== 'whole') {
+    } else if (
+      event.type !== 'invoke' &&
+      (isNew || !this.hasInvocations) &&
+      this.extent !== 'whole'
+    ) {
+      if (!isNew) this.noInvocationError ??= completesNothing(event, line);
       this.earlyInvocations.add(this.length);
       this.push({ ...event, type: 'invoke' }, line);
     } else if (event.type === 'invoke') {
       if (raw.process === undefined) throw new RecordError('missing', line, { field: 'process' });
+      this.hasInvocations = true;
       this.addInvocation(event, line, open);
     } else this.addCompletion(event, line, open);
     if (raw.otherFields) this.warnOfOtherFields(raw.otherFields, event, line);
     this.push(raw.otherFields?.['final?'] === true ? { ...event, isFinal: true } : event, line);
   }
 
-  /** The completions so far were of operations already open when the text begins. A process has at most one. */
+  /** The completions so far were of operations whose invocations the text leaves out. */
   private turnIntoExcerpt(error: RecordError): void {
-    if (this.extent === 'whole' || 2 * this.processes.size < this.length) throw error;
+    if (this.extent === 'whole') throw error;
     for (let at = 0; at < this.length; at += 2) this.earlyInvocations.add(at);
     this.lateInvokeError = null;
   }
@@ -163,8 +172,7 @@ export class HistoryBuilder {
     }
     this.reorder([
       ...[...this.events.keys()].slice(own.length),
-      ...this.earlyInvocations,
-      ...own.filter((at) => !this.earlyInvocations.has(at)),
+      ...withEarliestInvocations(this.events, own, this.earlyInvocations),
     ]);
     if (this.earlyInvocations.size > 0)
       this.warnings.add('begins-late', null, { n: this.earlyInvocations.size });
@@ -230,6 +238,7 @@ export class HistoryBuilder {
 
   build(metadata: HistoryMetadata, origin: HistoryFormat, line: number): BuiltHistory {
     const { id, model: named, init, declaresModel } = metadata;
+    if (this.noInvocationError && !this.hasInvocations) throw this.noInvocationError;
     if (this.events.length === 0 && !declaresModel) throw new RecordError('no-history', line);
     if (metadata.independent ?? (!this.hasKeys && isIndependent(this.events))) {
       this.events = this.eventsWithSplitKeys();

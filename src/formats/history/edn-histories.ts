@@ -170,6 +170,7 @@ export function rawEvent(event: Edn, line: number): RawEvent {
     return { process, type, f, value, key: undefined, otherFields };
   }
   const { process, type, f, value, key, ...others } = event as Readonly<Record<string, Edn>>;
+  if (process === undefined && 'valid?' in others) throw new RecordError('jepsen-result', line);
   for (const field of [process, type, f, value, key]) rejectSymbols(field, line);
   return { process, type, f, value, key, otherFields: others };
 }

@@ -31,6 +31,25 @@ export function outsideWritesOf(events: readonly RecordedEvent[]) {
   return writes;
 }
 
+/**
+ * Reorders `positions` so that each `added` invocation, which stands just before its completion, comes as early as it
+ * can: at the start, or after its process's previous completion.
+ */
+export function withEarliestInvocations(
+  events: readonly RecordedEvent[],
+  positions: readonly number[],
+  added: ReadonlySet<number>,
+): number[] {
+  const completedAt = new Map<RecordedEvent['process'], number>();
+  const ranks = new Map<number, number>();
+  for (const at of added) {
+    const { process } = events[at]!;
+    ranks.set(at, (completedAt.get(process) ?? -1) + 0.5);
+    completedAt.set(process, at + 1);
+  }
+  return positions.toSorted((a, b) => (ranks.get(a) ?? a) - (ranks.get(b) ?? b));
+}
+
 const REGISTERS = ['register', 'cas-register', 'cas-jepsen', 'cas-strict'];
 
 /**

@@ -141,7 +141,8 @@ export class JsonLines implements HistoryParser {
       return { kind: 'transactions', id, line, sessions: sessionsOf(sessions, line) };
     }
     if (!Array.isArray(events)) {
-      if (events === undefined) throw new RecordError('not-a-history', line);
+      if (events === undefined)
+        throw new RecordError('valid?' in fields ? 'jepsen-result' : 'not-a-history', line);
       throw wrongType(line, 'events', 'list', events);
     }
     if (model !== undefined && !isModel(model)) {

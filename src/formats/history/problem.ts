@@ -17,6 +17,7 @@ export type RecordProblemKind =
   | 'too-long'
   | 'too-many'
   | 'not-a-history'
+  | 'jepsen-result'
   | 'not-an-event'
   | 'not-a-log-line'
   | 'missing'

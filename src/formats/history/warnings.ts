@@ -2,6 +2,7 @@
 
 export type RecordWarningKind =
   | 'unread-field'
+  | 'unread-value'
   | 'unread-status'
   | 'numbered-operations'
   | 'other-value'

@@ -33,7 +33,7 @@ function tableLines({ children }: ReportElement): string[] {
   );
 }
 
-function linesOf(node: ReportNode): string[] {
+export function linesOf(node: ReportNode): string[] {
   if (!isBlock(node)) return [inline(node)];
   if (node.tag === 'table') return tableLines(node);
   if (node.children.some(isBlock)) return node.children.filter(isBlock).flatMap(linesOf);

@@ -14,6 +14,7 @@ export interface DecisionNote {
     | 'similar-names'
     | 'ambiguous-site'
     | 'no-pair'
+    | 'unread-time'
     | 'row-length'
     | 'which-column'
     | 'which-table'

@@ -4,8 +4,8 @@ import { DECISION_LIMITS, foldedName } from '../../engine/internal.ts';
 import { failed } from './decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from './decision-notes.ts';
 import { TOO_LONG } from './json.ts';
-import { timeIn } from './table/cell.ts';
-import type { LatencyEntries, LatencyEntry } from './table/entries.ts';
+import { isTime, timeIn } from './table/cell.ts';
+import type { LatencyEntries, LatencyEntry, Row } from './table/entries.ts';
 import { readGrid } from './table/grid.ts';
 import { isJson, jsonRows } from './table/json-rows.ts';
 import { readPairs } from './table/pairs.ts';
@@ -32,6 +32,28 @@ export function readRoundTripTable(written: string): ResultWithNotes<RoundTripTa
   return titled.ok ? titled : json;
 }
 
+const TIME_IN_TEXT = /\d ?ms\b|[:=] \d/i;
+const UNREAD_MAX = 5;
+
+/** Warns of text that names a site together with a time, but was taken for a caption or a remark. */
+function unreadTimes(rows: readonly Row[], entries: readonly LatencyEntry[]): DecisionNote[] {
+  const used = new Set(entries.map(({ text }) => text));
+  const wordsIn = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{M}\d]+/gu) ?? [];
+  const names = new Set(entries.flatMap(({ from, to }) => [from, to]));
+  const siteWords = new Set([...names].map((name) => wordsIn(name)[0]));
+  const isUnread = (cell: string): boolean =>
+    TIME_IN_TEXT.test(cell) &&
+    !used.has(cell) &&
+    !isTime(cell) &&
+    wordsIn(cell).some((word) => siteWords.has(word));
+  return rows
+    .flatMap(({ cells, line }) =>
+      cells.filter(isUnread).map((cell) => ({ line, text: cell.slice(0, 80) })),
+    )
+    .slice(0, UNREAD_MAX)
+    .map((parameters) => ({ kind: 'unread-time', parameters }));
+}
+
 function tableOf(
   split: ReturnType<typeof jsonRows | typeof rowsOf>,
 ): ResultWithNotes<RoundTripTable> {
@@ -48,6 +70,13 @@ function tableOf(
   if (!sites.ok) return sites;
   const names = sites.value.map(({ name }) => name);
   if (names.length < 2) return failed('no-table');
+  const swallowed = entries.find(
+    ({ from, to }) => TIME_IN_TEXT.test(from) || TIME_IN_TEXT.test(to),
+  );
+  if (swallowed) {
+    const text = [swallowed.from, swallowed.to].find((name) => TIME_IN_TEXT.test(name))!;
+    return failed('unread-time', { line: swallowed.position.line, text: text.slice(0, 80) });
+  }
   return {
     ok: true,
     value: {
@@ -55,7 +84,7 @@ function tableOf(
       names,
       skippedNames,
       isGrid,
-      notes: [...notes, ...read.value.notes],
+      notes: [...notes, ...read.value.notes, ...unreadTimes(rows, entries)],
     },
   };
 }

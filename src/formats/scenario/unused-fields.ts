@@ -96,6 +96,32 @@ function inService(id: string, service: Service, acts: Run['interventions']): Sc
   ];
 }
 
+/** Sites without a region form one together, so whatever counts by region counts across them. */
+function withoutRegions({ sites, hosts, services }: Scenario): ScenarioWarning[] {
+  return Object.entries(services).flatMap(([id, service]) => {
+    const used = hosts.flatMap((host) => (service.hosts.includes(host.id) ? host.site : []));
+    const unnamed = sites.filter((site) => used.includes(site.id) && site.region === undefined);
+    if (unnamed.length < 2 || modePreset(service.mode).numbers === 'none') return [];
+    const fields = [
+      ['write', service.write],
+      ['read', service.read],
+      ...(service.policy?.rules ?? []).flatMap(({ read, write }, i) => [
+        [`policy.rules.${i}.write`, write],
+        [`policy.rules.${i}.read`, read],
+      ]),
+      ['dynamo.perRegion', service.dynamo?.perRegion && 'perRegion'],
+    ];
+    const [field, name] =
+      fields.find(([, one]) => /^(LOCAL_|EACH_|perRegion)/.test(String(one))) ?? [];
+    if (name === undefined) return [];
+    return {
+      kind: 'no-regions',
+      path: `services.${id}.${field}`,
+      parameters: { name, setting: 'region' },
+    };
+  });
+}
+
 function inHosts({ hosts, services }: Scenario): ScenarioWarning[] {
   return hosts.flatMap((host, i): ScenarioWarning[] => {
     const running = Object.values(services).filter((service) => service.hosts.includes(host.id));
@@ -166,6 +192,7 @@ export function unusedFieldWarnings(run: Run): readonly ScenarioWarning[] {
   const regions = new Set(scenario.sites.map(({ region }) => region));
   const warnings = [
     ...check('', scenario, [[regions.size === 1, ['remoteExtra'], 'needs-setting', 'region']]),
+    ...withoutRegions(scenario),
     ...inHosts(scenario),
     ...Object.entries(scenario.services).flatMap(([id, service]) => inService(id, service, acts)),
     ...inClients(scenario),

@@ -34,6 +34,8 @@ export interface ScenarioWarning {
     /** The field or text `name` has no effect without `setting`, or (`overridden`) with it. */
     | 'needs-setting'
     | 'overridden'
+    /** The level or field `name` counts by region, but several sites of the service have none. */
+    | 'no-regions'
     /** No service runs on the host `name`. */
     | 'unused-host'
     /** A workload starts at `given` µs, after the scenario's end. */

@@ -207,6 +207,10 @@ export const en = {
       `In ${p.runCount} of the runs, first with seed ${p.seed}: ${p.findingText}`,
     shareIgnored: (p: { path: string }) =>
       `${p.path}: "share" bounds nothing unless "join" is "merge".`,
+    abandoned: (p: { requestCount: string }) =>
+      `${p.requestCount} given up before the deadline, for the client’s next request`,
+    abandonedCure: (p: { requestCount: string }) =>
+      `Requests given up before their deadline: ${p.requestCount}. A busy client abandons its request when the next falls due. Make gapMin longer than the deadline, and add clients to keep the rate.`,
   },
   report: {
     run: 'run',

@@ -183,6 +183,10 @@ export const hiLatn: CliMessages = {
       `${p.key} mein ${p.maxEntries} entries tak hi aati hain, ${p.failedCount} aur writes fail hue`,
     inRuns: (p) => `Aisa ${p.runCount} baar hua, pehli baar seed ${p.seed} par: ${p.findingText}`,
     shareIgnored: (p) => `${p.path}: "join" jab tak "merge" na ho, "share" se koi rok nahi lagti.`,
+    abandoned: (p) =>
+      `${p.requestCount} ko client ne agli request ke liye deadline se pehle chhod diya`,
+    abandonedCure: (p) =>
+      `Deadline se pehle chhodi gayi requests: ${p.requestCount}. Agli request ka time aate hi client pichhli chhod deta hai. gapMin ko deadline se lamba rakhiye, aur rate banaye rakhne ke liye clients badhaiye.`,
   },
   report: {
     run: 'run',

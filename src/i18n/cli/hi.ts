@@ -165,6 +165,9 @@ export const hi: CliMessages = {
     fullKey: (p) => `${p.key} में ${p.maxEntries} entry तक ही आती हैं, ${p.failedCount} और write फ़ेल हुए`,
     inRuns: (p) => `ऐसा ${p.runCount} बार हुआ, पहली बार seed ${p.seed} पर: ${p.findingText}`,
     shareIgnored: (p) => `${p.path}: "join" जब तक "merge" न हो, "share" से कोई रोक नहीं लगती।`,
+    abandoned: (p) => `${p.requestCount} को क्लाइंट ने अगली रिक्वेस्ट के लिए समय-सीमा से पहले छोड़ दिया`,
+    abandonedCure: (p) =>
+      `समय-सीमा से पहले छोड़ी गई रिक्वेस्ट: ${p.requestCount}। अगली रिक्वेस्ट का समय आते ही क्लाइंट पिछली छोड़ देता है। gapMin को समय-सीमा से लंबा रखिए, और दर बनाए रखने के लिए क्लाइंट बढ़ाइए।`,
   },
   report: {
     run: 'रन',

@@ -175,6 +175,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   session: 'With local reads: read-your-writes and monotonic reads, also for clients that move.',
   whenStale:
     'What a replica does with a read that maxAge or session forbids: forward it to the leader (default), or refuse.',
+  stationary: 'A move changes only the host that it asks, and leaves it at its site.',
   linearizableReads: 'Its reads go to the leader even if the service reads locally.',
   delay: 'How long after a takeover the new primary starts to serve requests.',
   membership: 'How membership changes: by joint consensus (joint), or one server at a time.',
@@ -221,6 +222,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   contentionTimeout: 'Paxos: no new ballot is tried this long after the request arrived.',
   partialAccept:
     'Paxos: if only a minority accepts a proposal, the coordinator tries again (retry, the default) or answers unknown.',
+  localUpdates: 'Whether an update of data that merges reads only its coordinator’s replica.',
   bareClock: 'Whether a coordinator stamps by its clock alone, even below a version that it holds.',
   coordinator:
     'any-replica (the default): the machine a client asks, a replica of the key or not. member: a replica of the key. outside: like any-replica, but machines that clients ask store no data.',

@@ -1,9 +1,11 @@
 import type { DecisionLevel, TroubleKind } from '../../engine/internal.ts';
 import { count, plural } from '../format.ts';
+import { en as survival } from '../survival/en.ts';
 
 type P<Name extends string> = Readonly<Record<Name, string>>;
 
 export const en = {
+  survival,
   title: 'Which consistency level?',
   /** Translated names of the default data centres. Empty if the language needs none. */
   cities: {} as Readonly<Record<string, string>>,
@@ -72,9 +74,6 @@ export const en = {
   verdict: {
     trySites: 'Replicas in three sites: with all in one, every write is lost with it.',
     lateP99: 'its p99 is beyond the deadline even with no failure',
-    chooseBut: (p: P<'level' | 'caveats'>) => `Choose ${p.level}, but ${p.caveats}`,
-    stops: (p: P<'names'>) => `losing ${p.names} stops writes`,
-    delays: (p: P<'names'>) => `losing ${p.names} makes writes miss the deadline`,
     layout: (p: P<'sites'>) => `Evaluated: ${p.sites}.`,
     site: (p: P<'name' | 'rate'> & { replicaCount: number }) =>
       `${p.name} (${plural(p.replicaCount, 'replica')}, ${p.rate} requests/s)`,
@@ -85,11 +84,10 @@ export const en = {
     result: (p: { runCount: number }) => `Recommendation, from ${plural(p.runCount, 'run')} a cell`,
     choose: (p: P<'level'>) => `Choose ${p.level}`,
     none: 'No level fits this layout',
-    nearest: (p: P<'level'>) => `Of the levels compared, ${p.level} comes nearest:`,
+    nearest: (p: P<'level'>) => `${p.level} comes nearest.`,
     only: 'It is the only level here that meets these requirements.',
-    mostAvailable: 'Of the levels that fit, it is the most available.',
-    quickest: (p: P<'levels'>) =>
-      `Of the levels that fit, it ties with ${p.levels} on hours unavailable (within 20% or the noise), and is quicker.`,
+    mostAvailable: 'Of the levels that fit, it does best in step 2.',
+    quickest: (p: P<'levels'>) => `It survives as much as ${p.levels}, and is quicker.`,
     costsLabel: 'What it costs',
     costs: (p: P<'hours' | 'p99'>) =>
       `The worst city is unavailable for ${p.hours} a year, and a write’s p99 with no failure is ${p.p99}.`,
@@ -113,8 +111,7 @@ export const en = {
       `A deadline longer than ${p.deadline}, or shorter round trips: even with no failure, over 1% of a city’s writes or reads miss it.`,
     tryDeadline: 'A longer deadline, or shorter round trips.',
     tryRaft: 'Raft was not compared, and may fit.',
-    asQuick: (p: P<'levels'>) =>
-      `Of the levels that fit, it ties with ${p.levels} on hours unavailable (within 20% or the noise), and is no slower.`,
+    asQuick: (p: P<'levels'>) => `It survives as much as ${p.levels}, and is no slower.`,
     missesAlways: (p: P<'share'>) =>
       `Even with no failure, one city gets only ${p.share} of its answers in time.`,
     staleShare: (p: P<'stale' | 'of'>) => `${p.stale} of ${p.of}`,
@@ -122,6 +119,10 @@ export const en = {
       `It gives stale reads: ${p.calm} with no failure, and at worst ${p.worst} (“${p.failure}”).`,
     nearCeiling: (p: P<'percent'>) =>
       `Your traffic is ${p.percent}% of its ceiling, so queues will add latency.`,
+    fits: (p: P<'level'>) => `${p.level} fits`,
+    p99: (p: P<'p99'>) => `Write p99: ${p.p99}.`,
+    assumedCeiling:
+      'Capacity is untested: your traffic exceeds our assumed machine, so describe yours.',
   },
   requirements: {
     met: 'Met',
@@ -144,11 +145,11 @@ export const en = {
       'By the quorum’s size, two replicas have a write before it is confirmed; no run destroys a single disk',
   },
   steps: {
-    title: 'Why: three steps',
+    title: 'The other levels',
     level: 'Level',
     safe: '1. Strike out the unsafe, too slow or overloaded',
-    available: '2. Fewest hours a year unavailable, in the worst city',
-    quick: '3. If within 20% or the noise, the lower write p99',
+    available: '2. Prefer the goal, then surviving more',
+    quick: '3. Then the lower write p99',
     hours: (p: P<'hours'>) =>
       `Assumed for each year – ${p.hours}. Cities or pairs share these equally, but a storm hits all, and the slow replica is the leader or else in the busiest city. Brackets give the noise, without rare misses that no run showed.`,
     calm: (p: P<'level' | 'name' | 'missed' | 'of' | 'hours'>) =>
@@ -174,12 +175,13 @@ export const en = {
       'One replica confirms a write alone, so the write is lost if that disk dies before it is replicated',
     'over-capacity': (p: P<'ceiling' | 'writes' | 'rate'>) =>
       `Over capacity: its ceiling is about ${p.ceiling} requests a second (${p.writes} writes), and you have ${p.rate} in all cities together`,
+    byHours: '2. Prefer the goal, then fewer of your hours a year unavailable, then surviving more',
   },
   grid: {
     doubled: (p: P<'doubled'>) => `${p.doubled} doubled`,
     colours:
       'Red: a city is down, or a confirmed write is lost or doubled. Amber: a city gets under 99%.',
-    title: 'Every level under every failure',
+    title: 'Slow networks and load',
     lead: 'Press a cell for its cities and its run.',
     availability: 'availability in the worst city',
     p99: 'p99 of a write, or cities down',
@@ -200,40 +202,9 @@ export const en = {
     stale: (p: P<'stale'>) => `${p.stale} stale`,
     staleMark: 'stale reads',
   },
-  siteLoss: {
-    survives: 'It already survives the loss of any one site, so no further site is proposed.',
-    title: 'If a site is lost for good',
-    key: 'The site is cut off, and destroyed 3 s later; an RPO that is not 0 grows with that gap. RPO: the age of the oldest confirmed write destroyed. RTO: the time until all other sites confirm writes within the deadline again, including the wait for their next one. Both are the worst run’s. Lost writes include conflicts.',
-    rpo: 'recovery point',
-    rto: 'recovery time',
-    never: 'never',
-    keeps: 'Every confirmed write survives (RPO 0).',
-    loses: (p: P<'names' | 'rpo'>) =>
-      `No guarantee: ${p.names} confirms writes alone, and takes those not yet replicated with it (measured RPO ${p.rpo}).`,
-    others: (p: P<'levels'>) => `${p.levels} would lose none.`,
-    stops: (p: P<'names'>) =>
-      `Without ${p.names}, writes stop elsewhere too: no quorum remains until an operator steps in.`,
-    delays: (p: P<'names'>) =>
-      `Without ${p.names}, a quorum remains, but at least one other site confirms no write within the deadline.`,
-    noFailover: (p: P<'names'>) =>
-      `RTO leaves out clients in ${p.names} when the site that they ask is lost: they do not fail over.`,
-    continues: 'Writes go on elsewhere (RTO 0).',
-    resumes: (p: P<'rto'>) => `Writes resume elsewhere within ${p.rto} (RTO).`,
-  },
   extra: {
-    label: 'Smallest change',
-    stopsToday: (p: P<'names'>) =>
-      `Without this change, losing ${p.names} stops writes in the other sites too.`,
-    delaysToday: (p: P<'names'>) =>
-      `Today, losing ${p.names} leaves a quorum, but writes miss the deadline.`,
-    losesToday: (p: P<'names'>) => `Today, confirmed writes can be lost with ${p.names}.`,
-    layout: (p: P<'to' | 'from'>) => `Place the replicas as ${p.to} (today: ${p.from}).`,
-    cures: (p: P<'level'>) =>
-      `Measured so, ${p.level} meets every requirement and survives the loss of any one site.`,
     misses: (p: P<'level' | 'misses'>) =>
       `That alone is not enough: measured so, ${p.level} does not fit. ${p.misses}.`,
-    tooSlow: (p: P<'level'>) =>
-      `That alone is not enough: ${p.level} would also need a longer deadline or a nearer site.`,
     costs: (p: P<'cost'>) => `The added machines cost ${p.cost} a year.`,
     needed: (p: P<'requirements'>) =>
       `The change is needed to meet what is missed today: ${p.requirements}.`,
@@ -244,8 +215,7 @@ export const en = {
       `It pays for itself if a site is lost for over about ${p.hours} a year (assumed: ${p.assumed}; set yours with --lost-hours, or on the page).`,
     lostHours: 'Hours a year with a site lost (once in five years for two days is 9.6)',
     runs: (p: { runCount: number }) => `From ${plural(p.runCount, 'run')} of each failure.`,
-    title: 'Surviving the loss of any one site',
-    add: 'Make this change',
+    title: 'What the change costs',
     addsLoss: (p: P<'loss'>) =>
       `At the assumed hours, the yearly losses of all cities together rise by ${p.loss}.`,
     noSaving: (p: P<'range'>) => `nothing beyond the noise (${p.range})`,
@@ -282,6 +252,8 @@ export const en = {
     defaultTimeouts: 'The timeouts are Cassandra’s defaults.',
     cassandra:
       'Use the data centres’ names from your snitch. These settings follow the documentation of Cassandra 4.1 and later, and were not run on Cassandra.',
+    unlikeShipped:
+      'With the default periodic commit log, a restart of all machines loses confirmed writes. No setting matches the runs’ failure detector (Cassandra takes about 18 s), their anti-entropy every 2 s (schedule nodetool repair), their prompt hints, or their coordinators’ timestamps, which never go below a stored one.',
   },
   cell: {
     city: 'City',
@@ -315,7 +287,7 @@ export const en = {
     p99Answered: 'p99 of those answered, ms',
   },
   rupees: {
-    title: 'Rupees: what a year costs',
+    title: 'Cost, from your prices',
     refused: 'Refused or timed out',
     lost: 'Lost writes',
     late: 'Late reversals',
@@ -349,6 +321,8 @@ export const en = {
       `${p.level} and ${p.than} cannot be ranked by cost: their ranges overlap.`,
     unpriced: (p: P<'level'>) =>
       `${p.level} cannot serve your traffic in time, so it is not priced.`,
+    unranked:
+      'These prices are our assumptions, so they rank nothing. Give yours to compare the levels.',
   },
   take: {
     print: 'Print report',
@@ -372,8 +346,8 @@ export const en = {
     leftOut: 'Not modelled',
     limits: [
       'Jitter, disks and garbage collection; processor time only for ceilings. Batching and sharding.',
-      'Clock skew, restarts, and several failures at once.',
-      'Clients that retry, or fail over to another city.',
+      'Clock skew, and more failures at once than the table lists.',
+      'Clients that retry. Only the table’s probes fail over.',
       'Any real product: these are textbook Raft, Paxos and Dynamo. Test your own database too.',
     ],
     repeat: 'To repeat it',
@@ -465,6 +439,8 @@ export const en = {
     estimated: (p: P<'a' | 'b' | 'ms'>) =>
       `${p.a}–${p.b} is assumed: ${p.ms} ms, at 2.4 ms per 100 km.`,
     skipped: (p: P<'name'>) => `“${p.name}” is not taken for a data centre.`,
+    'unread-time': (p: P<'line' | 'text'>) =>
+      `Line ${p.line}: the time in “${p.text}” was not read. Put each pair and its time on a line of its own.`,
   },
   cli: {
     badHours: (p: P<'given'>) => `--lost-hours is hours a year, from 0 to 8760, not "${p.given}".`,

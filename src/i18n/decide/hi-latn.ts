@@ -1,7 +1,9 @@
 import { count } from '../format.ts';
 import type { DecideMessages } from './en.ts';
+import { hiLatn as survival } from '../survival/hi-latn.ts';
 
 export const hiLatn: DecideMessages = {
+  survival,
   title: 'Kaun sa consistency level?',
   cities: {},
   answers: {
@@ -67,9 +69,6 @@ export const hiLatn: DecideMessages = {
     trySites:
       'Jab replicas teen sites mein hon: sab ek mein hon toh uske saath har write jaata hai.',
     lateP99: 'bina failure ke bhi iska p99 deadline se bahar hai',
-    chooseBut: (p) => `${p.level} chuniye, par ${p.caveats}`,
-    stops: (p) => `${p.names} ki site gayi toh writes ruk jayenge`,
-    delays: (p) => `${p.names} ki site gayi toh writes deadline chook jayenge`,
     layout: (p) => `Yeh layout naapa gaya: ${p.sites}.`,
     site: (p) => `${p.name} (${p.replicaCount} replica, ${p.rate} requests/s)`,
     label: 'Salaah',
@@ -79,11 +78,10 @@ export const hiLatn: DecideMessages = {
     result: (p) => `Salaah: har cell ${p.runCount} baar chalaya`,
     choose: (p) => `${p.level} chuniye`,
     none: 'Is layout mein koi level fit nahi hota',
-    nearest: (p) => `Jin levels ki tulna hui, un mein ${p.level} sabse kareeb hai:`,
+    nearest: (p) => `${p.level} sabse kareeb hai.`,
     only: 'Yahan sirf yahi level yeh sab shartein poori karta hai.',
-    mostAvailable: 'Fit hone wale levels mein iski availability sabse zyada hai.',
-    quickest: (p) =>
-      `Unavailable rehne ke ghanton mein yeh ${p.levels} ke barabar hai (fark 20% ya noise ke andar), aur zyada tez hai.`,
+    mostAvailable: 'Fit hone wale levels mein yeh step 2 mein sabse aage hai.',
+    quickest: (p) => `Yeh ${p.levels} jitna hi jhelta hai, aur zyada tez hai.`,
     costsLabel: 'Iski keemat',
     costs: (p) =>
       `Sabse bure haal wale shehar mein system saal mein ${p.hours} unavailable rehta hai, aur bina failure ke write ka p99 ${p.p99} hai.`,
@@ -107,8 +105,7 @@ export const hiLatn: DecideMessages = {
       `Jab deadline ${p.deadline} se lambi ho, ya round trips chhote: abhi bina failure ke bhi kisi shehar ke 1% se zyada writes ya reads deadline chook jaate hain.`,
     tryDeadline: 'Jab deadline lambi ho, ya round trips chhote.',
     tryRaft: 'Raft tulna mein nahi tha; woh fit ho sakta hai.',
-    asQuick: (p) =>
-      `Unavailable rehne ke ghanton mein yeh ${p.levels} ke barabar hai (fark 20% ya noise ke andar), aur dheema nahi hai.`,
+    asQuick: (p) => `Yeh ${p.levels} jitna hi jhelta hai, aur dheema nahi hai.`,
     missesAlways: (p) =>
       `Bina failure ke bhi ek shehar ko sirf ${p.share} jawab time par milte hain.`,
     staleShare: (p) => `${p.of} mein se ${p.stale}`,
@@ -116,6 +113,10 @@ export const hiLatn: DecideMessages = {
       `Is mein stale reads milte hain: bina failure ke ${p.calm}, aur sabse bure haal (“${p.failure}”) mein ${p.worst}.`,
     nearCeiling: (p) =>
       `Aapka traffic iski capacity ka ${p.percent}% hai, isliye queues se latency badhegi.`,
+    fits: (p) => `${p.level} fit hota hai`,
+    p99: (p) => `Write ka p99: ${p.p99}.`,
+    assumedCeiling:
+      'Capacity jaanchi nahi gayi: aapka traffic hamari maani hui machine se zyada hai, isliye apni machine bataiye.',
   },
   requirements: {
     met: 'Poori',
@@ -137,11 +138,11 @@ export const hiLatn: DecideMessages = {
       'Quorum ke size se tay hai ki confirm hone se pehle write do replicas par hota hai; kisi run mein akeli disk kharab nahi ki gayi',
   },
   steps: {
-    title: 'Kyun: teen steps',
+    title: 'Baaki levels',
     level: 'Level',
     safe: '1. Jo unsafe, bahut slow ya overloaded hai, woh bahar',
-    available: '2. Sabse bure shehar mein, saal ke sabse kam ghante unavailable',
-    quick: '3. Fark 20% ya noise tak ho toh write ka kam p99',
+    available: '2. Pehle lakshya, phir jo zyada jhele',
+    quick: '3. Phir write ka kam p99',
     hours: (p) =>
       `Har saal ke maane hue ghante – ${p.hours}. Yeh shehron ya jodiyon mein barabar bante hain, par toofan sab par aata hai, aur slow replica leader hota hai, warna sabse busy shehar ka koi replica. Bracket mein noise hai; jo chook kisi run mein nahi dikhi, woh ismein nahi hai.`,
     calm: (p) =>
@@ -167,12 +168,14 @@ export const hiLatn: DecideMessages = {
       'Ek replica akele write confirm karta hai; replicate hone se pehle uski disk gayi toh write kho jaata hai',
     'over-capacity': (p) =>
       `Capacity kam hai: har second lagbhag ${p.ceiling} requests (${p.writes} writes), jabki aapko sab shehar milakar ${p.rate} chahiye`,
+    byHours:
+      '2. Pehle lakshya, phir aapke ghanton se saal mein kam unavailable, phir jo zyada jhele',
   },
   grid: {
     doubled: (p) => `${p.doubled} double hue`,
     colours:
       'Laal: koi shehar down hai, ya confirmed write khoya ya double hua. Peela: kisi shehar ko 99% se kam jawab mile.',
-    title: 'Har level, har failure mein',
+    title: 'Dheema network aur load',
     lead: 'Shehron ka haal aur run dekhne ke liye cell dabaiye.',
     availability: 'sabse bure shehar ki availability',
     p99: 'write ka p99, ya band shehar',
@@ -195,40 +198,8 @@ export const hiLatn: DecideMessages = {
     stale: (p) => `${p.stale} stale`,
     staleMark: 'stale reads',
   },
-  siteLoss: {
-    survives:
-      'Koi bhi ek site jaye, yeh pehle se chalta rehta hai; isliye nayi site ki salaah nahi hai.',
-    title: 'Agar ek site hamesha ke liye tabaah ho jaye',
-    key: 'Site pehle cut off hoti hai aur 3 s baad tabaah; cut lamba ho toh 0 se upar ka RPO bhi badhega. RPO: mita hua sabse purana confirmed write kitna purana tha. RTO: baaki sab sites kitni der mein phir deadline ke andar writes confirm karti hain, agle write ke intezaar samet. Dono sabse bure run ke hain. Khoye writes mein conflicts bhi shaamil hain.',
-    rpo: 'kitni der ka data gaya',
-    rto: 'recovery ka time',
-    never: 'kabhi nahi',
-    keeps: 'Har confirmed write bachta hai (RPO 0).',
-    loses: (p) =>
-      `Guarantee nahi hai: ${p.names} ki site akele writes confirm karti hai, aur jo replicate nahi hue woh uske saath jaate hain (naapa hua RPO ${p.rpo}).`,
-    others: (p) => `${p.levels} mein koi write nahi khota.`,
-    stops: (p) =>
-      `${p.names} ke bina quorum nahi bachta, isliye doosri jagah bhi writes ruke rehte hain, jab tak operator kuch na kare.`,
-    delays: (p) =>
-      `${p.names} ke bina quorum bachta hai, par kam se kam ek aur site mein koi write deadline ke andar confirm nahi hota.`,
-    noFailover: (p) =>
-      `${p.names} ke clients jis site se jude hain wahi tabaah ho, toh RTO unko nahi ginta: woh failover nahi karte.`,
-    continues: 'Baaki jagah writes chalte rehte hain (RTO 0).',
-    resumes: (p) => `Baaki jagah writes ${p.rto} ke andar phir chalu hote hain (RTO).`,
-  },
   extra: {
-    label: 'Sabse chhota badlav',
-    stopsToday: (p) =>
-      `Is badlav ke bina, ${p.names} ki site gayi toh baaki sites mein bhi writes ruk jaate hain.`,
-    delaysToday: (p) =>
-      `Abhi ${p.names} ki site gayi toh quorum bachta hai, par writes deadline chookte hain.`,
-    losesToday: (p) => `Abhi ${p.names} ke saath confirmed writes bhi kho sakte hain.`,
-    layout: (p) => `Replicas aise rakhiye: ${p.to} (abhi: ${p.from}).`,
-    cures: (p) =>
-      `Aise naapne par ${p.level} har shart poori karta hai, aur koi bhi ek site jaane par chalta rehta hai.`,
     misses: (p) => `Sirf itna kaafi nahi: aise naapne par ${p.level} fit nahi hota. ${p.misses}.`,
-    tooSlow: (p) =>
-      `Sirf itna kaafi nahi: ${p.level} ko lambi deadline ya paas ki site bhi chahiye.`,
     costs: (p) => `Nayi machines ka saal ka kharch ${p.cost} hai.`,
     needed: (p) =>
       `Jo shart aaj poori nahi hoti, uske liye yeh badlav zaroori hai: ${p.requirements}.`,
@@ -240,8 +211,7 @@ export const hiLatn: DecideMessages = {
     lostHours:
       'Saal mein kitne ghante koi site gayab rehti hai (paanch saal mein ek baar do din, yaani 9.6)',
     runs: (p) => `Har failure ${p.runCount} baar chalaya.`,
-    title: 'Koi bhi ek site jaye, tab bhi chalte rehna',
-    add: 'Yeh badlav kijiye',
+    title: 'Badlaav ki keemat',
     addsLoss: (p) =>
       `Maane hue ghanton par sab shehron ka saal ka kul nuksaan ${p.loss} badh jaata hai.`,
     noSaving: (p) => `noise se zyada kuch nahi (${p.range})`,
@@ -277,6 +247,8 @@ export const hiLatn: DecideMessages = {
     defaultTimeouts: 'Timeouts Cassandra ke default hi hain.',
     cassandra:
       'Data centres ke naam apne snitch wale rakhiye. Yeh settings Cassandra 4.1 aur baad ke documentation ke hisaab se hain; inko Cassandra par chalaya nahi gaya.',
+    unlikeShipped:
+      'Default periodic commit log ke saath, saari machines restart hon toh confirmed writes kho jaate hain. Runs ki in baaton ke liye koi setting nahi hai: failure detector (Cassandra lagbhag 18 s leta hai), har 2 s par anti-entropy (nodetool repair schedule kijiye), turant bheje gaye hints, aur coordinator ke timestamps, jo stored timestamp se kabhi peeche nahi jaate.',
   },
   cell: {
     city: 'Shehar',
@@ -310,7 +282,7 @@ export const hiLatn: DecideMessages = {
     p99Answered: 'Mile jawabon ka p99, ms',
   },
   rupees: {
-    title: 'Rupaye: saal bhar ka kharch',
+    title: 'Kharcha, aapke daamon se',
     refused: 'Mana ya timeout',
     lost: 'Khoye writes',
     late: 'Der se hue reversals',
@@ -344,6 +316,8 @@ export const hiLatn: DecideMessages = {
       `${p.level} aur ${p.than} mein sasta kaun hai, yeh tay nahi: dono ki range overlap karti hai.`,
     unpriced: (p) =>
       `${p.level} aapka traffic time par nahi sambhal sakta, isliye uska kharch nahi nikala gaya.`,
+    unranked:
+      'Yeh daam hamare maane hue hain, isliye in se koi kram nahi banta. Tulna ke liye apne daam dijiye.',
   },
   take: {
     print: 'Report print kijiye',
@@ -366,8 +340,8 @@ export const hiLatn: DecideMessages = {
     leftOut: 'Model mein kya nahi hai',
     limits: [
       'Jitter, disks aur garbage collection; processor ka time sirf capacity mein hai. Batching aur sharding.',
-      'Clock skew, restarts, aur ek saath kai failures.',
-      'Clients ka retry, ya doosre shehar par failover.',
+      'Clock skew, aur ek saath table se zyada failures.',
+      'Clients ka retry. Failover sirf table ke probes karte hain.',
       'Koi asli product: yeh kitaabi Raft, Paxos aur Dynamo hain. Apna database bhi test kijiye.',
     ],
     repeat: 'Dobara chalane ke liye',
@@ -459,6 +433,8 @@ export const hiLatn: DecideMessages = {
     estimated: (p) =>
       `${p.a}–${p.b} maana hua hai: ${p.ms} ms, har 100 km par 2.4 ms ke hisaab se.`,
     skipped: (p) => `“${p.name}” ko data centre nahi maana gaya.`,
+    'unread-time': (p) =>
+      `Line ${p.line}: “${p.text}” ka time padha nahi gaya. Har jodi aur uska time alag line par likhiye.`,
   },
   cli: {
     badHours: (p) => `--lost-hours saal ke ghante hain, 0 se 8760 tak; "${p.given}" nahi.`,

@@ -1,7 +1,9 @@
 import { count } from '../format.ts';
 import type { DecideMessages } from './en.ts';
+import { hi as survival } from '../survival/hi.ts';
 
 export const hi: DecideMessages = {
+  survival,
   title: 'कौन-सा consistency level?',
   cities: { Mumbai: 'मुंबई', Delhi: 'दिल्ली', Bengaluru: 'बेंगलुरु' },
   answers: {
@@ -65,9 +67,6 @@ export const hi: DecideMessages = {
   verdict: {
     trySites: 'जब replica तीन साइट में हों: सब एक में हों तो उसके साथ हर write जाता है।',
     lateP99: 'बिना ख़राबी के भी इसका p99 समय-सीमा से बाहर है',
-    chooseBut: (p) => `${p.level} चुनिए, पर ${p.caveats}`,
-    stops: (p) => `${p.names} की साइट गई तो write रुक जाएँगे`,
-    delays: (p) => `${p.names} की साइट गई तो write समय-सीमा चूक जाएँगे`,
     layout: (p) => `यह layout नापा गया: ${p.sites}।`,
     site: (p) => `${p.name} (${p.replicaCount} replica, ${p.rate} रिक्वेस्ट/s)`,
     label: 'सलाह',
@@ -77,11 +76,10 @@ export const hi: DecideMessages = {
     result: (p) => `सलाह: हर सेल को ${p.runCount} बार चलाया`,
     choose: (p) => `${p.level} चुनिए`,
     none: 'इस layout में कोई level ठीक नहीं बैठता',
-    nearest: (p) => `जिन level की तुलना हुई, उनमें ${p.level} सबसे क़रीब है:`,
+    nearest: (p) => `${p.level} सबसे क़रीब है।`,
     only: 'यहाँ सिर्फ़ यही level ये सब शर्तें पूरी करता है।',
-    mostAvailable: 'ठीक बैठने वाले level में इसकी availability सबसे ज़्यादा है।',
-    quickest: (p) =>
-      `Unavailable रहने के घंटों में यह ${p.levels} के बराबर है (फ़र्क़ 20% या noise के अंदर), और ज़्यादा तेज़ है।`,
+    mostAvailable: 'ठीक बैठने वाले level में यह क़दम 2 में सबसे आगे है।',
+    quickest: (p) => `यह ${p.levels} जितना ही झेलता है, और ज़्यादा तेज़ है।`,
     costsLabel: 'इसकी क़ीमत',
     costs: (p) =>
       `सबसे बुरे हाल वाले शहर में सिस्टम साल में ${p.hours} unavailable रहता है, और बिना ख़राबी के write का p99 ${p.p99} है।`,
@@ -102,13 +100,16 @@ export const hi: DecideMessages = {
       `जब समय-सीमा ${p.deadline} से लंबी हो, या round trip छोटे: अभी बिना ख़राबी के भी किसी शहर के 1% से ज़्यादा write या read इसे चूक जाते हैं।`,
     tryDeadline: 'जब समय-सीमा लंबी हो, या round trip छोटे।',
     tryRaft: 'Raft तुलना में नहीं था; वह ठीक बैठ सकता है।',
-    asQuick: (p) =>
-      `Unavailable रहने के घंटों में यह ${p.levels} के बराबर है (फ़र्क़ 20% या noise के अंदर), और धीमा नहीं है।`,
+    asQuick: (p) => `यह ${p.levels} जितना ही झेलता है, और धीमा नहीं है।`,
     missesAlways: (p) => `बिना ख़राबी के भी एक शहर को सिर्फ़ ${p.share} जवाब समय पर मिलते हैं।`,
     staleShare: (p) => `${p.of} में से ${p.stale}`,
     stale: (p) =>
       `इसमें stale read मिलते हैं: बिना ख़राबी के ${p.calm}, और सबसे बुरे हाल (“${p.failure}”) में ${p.worst}।`,
     nearCeiling: (p) => `आपका ट्रैफ़िक इसकी क्षमता का ${p.percent}% है, इसलिए queue से latency बढ़ेगी।`,
+    fits: (p) => `${p.level} ठीक बैठता है`,
+    p99: (p) => `Write का p99: ${p.p99}।`,
+    assumedCeiling:
+      'क्षमता जाँची नहीं गई: आपका ट्रैफ़िक हमारी मानी हुई मशीन से ज़्यादा है, इसलिए अपनी मशीन बताइए।',
   },
   requirements: {
     met: 'पूरी',
@@ -129,11 +130,11 @@ export const hi: DecideMessages = {
       'Quorum के आकार से तय है कि पक्का होने से पहले write दो replica पर होता है; किसी रन में अकेली डिस्क ख़राब नहीं की गई',
   },
   steps: {
-    title: 'क्यों: तीन क़दम',
+    title: 'बाक़ी level',
     level: 'Level',
     safe: '1. जो असुरक्षित, बहुत धीमा या क्षमता से ऊपर है, वह बाहर',
-    available: '2. सबसे बुरे शहर में, साल के सबसे कम घंटे unavailable',
-    quick: '3. फ़र्क़ 20% या noise तक हो तो write का कम p99',
+    available: '2. पहले लक्ष्य, फिर जो ज़्यादा झेले',
+    quick: '3. फिर write का कम p99',
     hours: (p) =>
       `हर साल के माने हुए घंटे – ${p.hours}। ये शहरों या जोड़ियों में बराबर बँटते हैं, पर तूफ़ान सब पर आता है, और धीमा replica leader होता है, वरना सबसे व्यस्त शहर का कोई replica। कोष्ठक में noise है; जो चूक किसी रन में नहीं दिखी, वह इसमें नहीं है।`,
     calm: (p) =>
@@ -156,12 +157,13 @@ export const hi: DecideMessages = {
       'एक replica अकेले write पक्का करता है; replicate होने से पहले उसकी डिस्क गई तो write खो जाता है',
     'over-capacity': (p) =>
       `क्षमता कम है: हर सेकंड लगभग ${p.ceiling} रिक्वेस्ट (${p.writes} write), जबकि आपको सब शहर मिलाकर ${p.rate} चाहिए`,
+    byHours: '2. पहले लक्ष्य, फिर आपके घंटों से साल में कम unavailable, फिर जो ज़्यादा झेले',
   },
   grid: {
     doubled: (p) => `${p.doubled} दोहरे हुए`,
     colours:
       'लाल: कोई शहर ठप है, या पक्का write खोया या दोहरा हुआ। पीला: किसी शहर को 99% से कम जवाब मिले।',
-    title: 'हर level, हर ख़राबी में',
+    title: 'धीमा नेटवर्क और लोड',
     lead: 'शहरों का हाल और रन देखने के लिए कोई सेल दबाइए।',
     availability: 'सबसे बुरे शहर की availability',
     p99: 'write का p99, या बंद शहर',
@@ -182,35 +184,8 @@ export const hi: DecideMessages = {
     stale: (p) => `${p.stale} stale`,
     staleMark: 'stale read',
   },
-  siteLoss: {
-    survives: 'कोई भी एक साइट जाए, यह पहले से चलता रहता है; इसलिए नई साइट की सलाह नहीं है।',
-    title: 'अगर एक साइट हमेशा के लिए तबाह हो जाए',
-    key: 'पहले साइट का नेटवर्क कटता है, और 3 s बाद वह तबाह होती है; नेटवर्क ज़्यादा देर कटे तो 0 से ऊपर का RPO भी बढ़ेगा। RPO: मिटा हुआ सबसे पुराना पक्का write कितना पुराना था। RTO: बाक़ी सब साइट कितनी देर में फिर समय-सीमा के अंदर write पक्के करती हैं, अगले write के इंतज़ार समेत। दोनों सबसे बुरे रन के हैं। खोए write में conflict भी शामिल हैं।',
-    rpo: 'कितनी देर का डेटा गया',
-    rto: 'बहाली का समय',
-    never: 'कभी नहीं',
-    keeps: 'हर पक्का write बचता है (RPO 0)।',
-    loses: (p) =>
-      `गारंटी नहीं है: ${p.names} की साइट अकेले write पक्के करती है, और जो replicate नहीं हुए वे उसके साथ जाते हैं (नापा हुआ RPO ${p.rpo})।`,
-    others: (p) => `${p.levels} में कोई write नहीं खोता।`,
-    stops: (p) =>
-      `${p.names} के बिना quorum नहीं बचता, इसलिए दूसरी जगह भी write रुके रहते हैं, जब तक ऑपरेटर कुछ न करे।`,
-    delays: (p) =>
-      `${p.names} के बिना quorum बचता है, पर कम से कम एक और साइट में कोई write समय-सीमा के अंदर पक्का नहीं होता।`,
-    noFailover: (p) =>
-      `${p.names} के क्लाइंट जिस साइट से पूछते हैं वही तबाह हो, तो RTO उन्हें नहीं गिनता: वे failover नहीं करते।`,
-    continues: 'बाक़ी जगह write चलते रहते हैं (RTO 0)।',
-    resumes: (p) => `बाक़ी जगह write ${p.rto} के अंदर फिर चालू होते हैं (RTO)।`,
-  },
   extra: {
-    label: 'सबसे छोटा बदलाव',
-    stopsToday: (p) => `इस बदलाव के बिना, ${p.names} की साइट गई तो बाक़ी साइट में भी write रुक जाते हैं।`,
-    delaysToday: (p) => `अभी ${p.names} की साइट गई तो quorum बचता है, पर write समय-सीमा चूकते हैं।`,
-    losesToday: (p) => `अभी ${p.names} के साथ पक्के write भी खो सकते हैं।`,
-    layout: (p) => `Replica ऐसे रखिए: ${p.to} (अभी: ${p.from})।`,
-    cures: (p) => `ऐसे नापने पर ${p.level} हर शर्त पूरी करता है, और कोई भी एक साइट जाने पर चलता रहता है।`,
     misses: (p) => `सिर्फ़ इतना काफ़ी नहीं: ऐसे नापने पर ${p.level} ठीक नहीं बैठता। ${p.misses}।`,
-    tooSlow: (p) => `सिर्फ़ इतना काफ़ी नहीं: ${p.level} को लंबी समय-सीमा या पास की साइट भी चाहिए।`,
     costs: (p) => `नई मशीनों का साल का ख़र्च ${p.cost} है।`,
     needed: (p) => `जो शर्त आज पूरी नहीं होती, उसके लिए यह बदलाव ज़रूरी है: ${p.requirements}।`,
     onlyMachines: 'ख़र्च में सिर्फ़ उसकी मशीनें गिनी हैं।',
@@ -220,8 +195,7 @@ export const hi: DecideMessages = {
       `अगर साल में लगभग ${p.hours} से ज़्यादा कोई साइट ग़ायब रहे, तो इसका ख़र्च निकल आता है (माना हुआ: ${p.assumed}; अपना अंदाज़ा --lost-hours से या पेज पर दीजिए)।`,
     lostHours: 'साल में कितने घंटे कोई साइट ग़ायब रहती है (पाँच साल में एक बार दो दिन, यानी 9.6)',
     runs: (p) => `हर ख़राबी को ${p.runCount} बार चलाया।`,
-    title: 'कोई भी एक साइट जाए, तब भी चलते रहना',
-    add: 'यह बदलाव कीजिए',
+    title: 'बदलाव की क़ीमत',
     addsLoss: (p) => `माने हुए घंटों पर सब शहरों का कुल सालाना नुक़सान ${p.loss} बढ़ जाता है।`,
     noSaving: (p) => `noise से ज़्यादा कुछ नहीं (${p.range})`,
     pays: 'इसका ख़र्च निकल आता है।',
@@ -256,6 +230,8 @@ export const hi: DecideMessages = {
     defaultTimeouts: 'Timeout वही हैं जो Cassandra के डिफ़ॉल्ट हैं।',
     cassandra:
       'डेटा सेंटर के नाम अपने snitch वाले रखिए। ये सेटिंग Cassandra 4.1 और बाद के documentation के हिसाब से हैं; इन्हें Cassandra पर चलाया नहीं गया।',
+    unlikeShipped:
+      'डिफ़ॉल्ट periodic commit log के साथ, सारी मशीनें रीस्टार्ट हों तो पक्के हो चुके write खो जाते हैं। रन की इन बातों के लिए कोई सेटिंग नहीं है: failure detector (Cassandra लगभग 18 s लेता है), हर 2 s पर anti-entropy (nodetool repair नियम से चलाइए), तुरंत भेजे गए hint, और coordinator के timestamp, जो रखे हुए timestamp से कभी पीछे नहीं जाते।',
   },
   cell: {
     city: 'शहर',
@@ -288,7 +264,7 @@ export const hi: DecideMessages = {
     p99Answered: 'मिले जवाबों का p99, ms',
   },
   rupees: {
-    title: 'रुपये: साल भर का ख़र्च',
+    title: 'ख़र्च, आपके दामों से',
     refused: 'मना या timeout',
     lost: 'खोए write',
     late: 'देर से लौटा पैसा',
@@ -320,6 +296,7 @@ export const hi: DecideMessages = {
     withinNoise: (p) =>
       `${p.level} और ${p.than} में सस्ता कौन है, यह तय नहीं: दोनों के दायरे आपस में मिलते हैं।`,
     unpriced: (p) => `${p.level} आपका ट्रैफ़िक समय पर नहीं सँभाल सकता, इसलिए उसका ख़र्च नहीं आँका गया।`,
+    unranked: 'ये दाम हमारे माने हुए हैं, इसलिए इनसे कोई क्रम नहीं बनता। तुलना के लिए अपने दाम दीजिए।',
   },
   take: {
     print: 'रिपोर्ट छापिए',
@@ -342,8 +319,8 @@ export const hi: DecideMessages = {
     leftOut: 'मॉडल में क्या नहीं है',
     limits: [
       'Jitter, डिस्क और garbage collection; प्रोसेसर का समय सिर्फ़ क्षमता में है। Batching और sharding।',
-      'Clock skew, रीस्टार्ट, और एक साथ कई ख़राबियाँ।',
-      'क्लाइंट का retry, या दूसरे शहर पर failover।',
+      'Clock skew, और एक साथ टेबल से ज़्यादा ख़राबियाँ।',
+      'क्लाइंट का retry। Failover सिर्फ़ टेबल के probe करते हैं।',
       'कोई असली प्रोडक्ट: ये किताबी Raft, Paxos और Dynamo हैं। अपना डेटाबेस भी जाँचिए।',
     ],
     repeat: 'दोबारा चलाने के लिए',
@@ -426,6 +403,8 @@ export const hi: DecideMessages = {
       `${p.level} में write एक ही साइट के अंदर पक्का हो सकता है (${p.names})। ऐसी कोई साइट तबाह हो तो पक्के write भी खो सकते हैं।`,
     estimated: (p) => `${p.a}–${p.b} माना हुआ है: ${p.ms} ms, हर 100 km पर 2.4 ms के हिसाब से।`,
     skipped: (p) => `“${p.name}” को डेटा सेंटर नहीं माना गया।`,
+    'unread-time': (p) =>
+      `लाइन ${p.line}: “${p.text}” का समय पढ़ा नहीं गया। हर जोड़ी और उसका समय अलग लाइन पर लिखिए।`,
   },
   cli: {
     badHours: (p) => `--lost-hours साल के घंटे हैं, 0 से 8760 तक; "${p.given}" नहीं।`,

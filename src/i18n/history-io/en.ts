@@ -75,6 +75,8 @@ export const en = {
       'Return is earlier than Call. Correct the time, or write null for an operation that never returned.',
     unpaired: (p: { id: string }) =>
       `Id ${p.id} must have one call and then one return. An event is missing, doubled or out of order.`,
+    'jepsen-result': () =>
+      'This is Jepsen’s result, not a history. Give history.edn from the same folder.',
   },
   warning: (p: { text: string }) => `Warning: ${p.text}`,
   warnings: {
@@ -118,6 +120,8 @@ export const en = {
       `Operations that no checker applies to: ${p.n}. They do not count as violations, and prove nothing.`,
     behind: (p: { processes: string }) =>
       `The last read of these processes was still stale: ${p.processes}. Only later reads by others count as final; mark final reads with :final? true.`,
+    'unread-value': (p: { f: string; found: string }) =>
+      `The value of ${p.f}, ${p.found}, is not checked. Only mutual exclusion is: not fencing tokens, owners or lock names.`,
   },
   expected: {
     name: 'a name or a number',
@@ -323,7 +327,7 @@ export const en = {
     alone: (p: { operation: string }) =>
       `Nothing that was done before ${p.operation} ended explains its answer.`,
     together: (p: { operationNames: string }) =>
-      `No order of ${p.operationNames} explains all of their answers; without any one of them there is an order.`,
+      `No order of ${p.operationNames} explains all of their answers.`,
     fine: (p: { operation: string; validResults: string }) =>
       `${p.operation} could rightly have answered ${p.validResults}.`,
     and: 'and',

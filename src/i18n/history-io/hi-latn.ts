@@ -66,6 +66,8 @@ export const hiLatn: RecordMessages = {
       'Return ka time Call se pehle hai. Time theek kijiye, ya agar jawab aaya hi na ho, toh null likhiye.',
     unpaired: (p) =>
       `Id ${p.id} ka pehle ek call aur phir ek return hona chahiye. Koi event chhoota hai, do baar hai, ya galat jagah hai.`,
+    'jepsen-result': () =>
+      'Yeh Jepsen ka result hai, history nahi. Usi folder ki history.edn dijiye.',
   },
   warning: (p) => `Dhyan dein: ${p.text}`,
   warnings: {
@@ -109,6 +111,8 @@ export const hiLatn: RecordMessages = {
       `Jin operations par koi checker laagu nahi hota: ${p.n}. Woh violation nahi gine jaate, aur unse kuch saabit bhi nahi hota.`,
     behind: (p) =>
       `In processes ka pichhla read abhi stale tha: ${p.processes}. Sirf doosre processes ke baad wale reads final maane gaye; final reads par :final? true likhiye.`,
+    'unread-value': (p) =>
+      `${p.f} ki value ${p.found} jaanchi nahi gayi. Sirf mutual exclusion jaancha hai: fencing tokens, owner ya lock ka naam nahi.`,
   },
   expected: {
     name: 'naam ya number',
@@ -277,8 +281,7 @@ export const hiLatn: RecordMessages = {
     },
     alone: (p) =>
       `${p.operation} khatam hone tak jo kuch hua, usmein uska jawab kahin nahi baithta.`,
-    together: (p) =>
-      `${p.operationNames}: inke jawab kisi order mein nahi baithte; agar kisi ek ko hata dein, toh order mil jaata hai.`,
+    together: (p) => `${p.operationNames}: inke jawab kisi order mein nahi baithte.`,
     fine: (p) => `${p.operation} ka sahi jawab ho sakta tha: ${p.validResults}.`,
     and: 'aur',
     or: 'ya',

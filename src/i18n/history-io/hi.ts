@@ -63,6 +63,7 @@ export const hi: RecordMessages = {
       'Return का समय Call से पहले है। समय ठीक कीजिए, या अगर जवाब आया ही न हो, तो null लिखिए।',
     unpaired: (p) =>
       `Id ${p.id} का पहले एक call और फिर एक return होना चाहिए। कोई इवेंट छूटा है, दो बार है, या ग़लत जगह है।`,
+    'jepsen-result': () => 'यह Jepsen का नतीजा है, हिस्ट्री नहीं। उसी फ़ोल्डर की history.edn दीजिए।',
   },
   warning: (p) => `ध्यान दें: ${p.text}`,
   warnings: {
@@ -104,6 +105,8 @@ export const hi: RecordMessages = {
       `जिन ऑपरेशन पर कोई checker लागू नहीं होता: ${p.n}। वे violation नहीं गिने जाते, और उनसे कुछ साबित भी नहीं होता।`,
     behind: (p) =>
       `इन प्रोसेस का पिछला read अभी stale था: ${p.processes}। सिर्फ़ दूसरे प्रोसेस के बाद वाले read को final माना गया; final read पर :final? true लिखिए।`,
+    'unread-value': (p) =>
+      `${p.f} की value ${p.found} जाँची नहीं गई। सिर्फ़ mutual exclusion जाँचा है: fencing token, मालिक या lock का नाम नहीं।`,
   },
   expected: {
     name: 'नाम या नंबर',
@@ -261,8 +264,7 @@ export const hi: RecordMessages = {
       future: (p) => `${p.operation} ने वह देखा जो उसने ख़ुद बाद में लिखा।`,
     },
     alone: (p) => `${p.operation} ख़त्म होने तक जो कुछ हुआ, उसमें उसका जवाब कहीं नहीं बैठता।`,
-    together: (p) =>
-      `${p.operationNames}: इनके जवाब किसी क्रम में नहीं बैठते; अगर किसी एक को हटा दें, तो क्रम मिल जाता है।`,
+    together: (p) => `${p.operationNames}: इनके जवाब किसी क्रम में नहीं बैठते।`,
     fine: (p) => `${p.operation} का सही जवाब हो सकता था: ${p.validResults}।`,
     and: 'और',
     or: 'या',

@@ -1,10 +1,12 @@
 import { count, plural } from '../format.ts';
 import { en as outcomes } from '../page/outcomes/en.ts';
+import { en as survival } from '../survival/en.ts';
 
 export const en = {
   ...outcomes,
+  survival,
   title: 'Operate',
-  views: { battery: 'Battery', break: 'Break it' },
+  views: { break: 'Break it' },
   measuring: 'Measuring this run…',
   failed: 'The measuring broke off. Close this panel and open it again.',
   more: (p: { moreCount: number }) => `and ${count(p.moreCount)} more`,
@@ -137,7 +139,7 @@ export const en = {
   },
   advice: {
     title: 'Advice',
-    lead: 'The same requests and faults, rerun under other modes, levels and strategies.',
+    lead: 'The same requests and faults, rerun under other settings, modes, levels and strategies.',
     find: 'Rerun to find what helps',
     none: (p: { runCount: number }) =>
       `No advice: none of ${plural(p.runCount, 'rerun')} did clearly better.`,
@@ -192,6 +194,8 @@ export const en = {
     'stale-read': 'Stale read: an old value was returned',
     overdraft: 'The payment overdrew its account',
     money: 'The payment’s debit and credit do not match',
+    abandoned:
+      'The client gave it up before its deadline, to send its next request. Use longer gaps and more clients',
   },
   guarantees: {
     linearizable: 'linearizability',
@@ -231,9 +235,8 @@ export const en = {
     message: 'One message interfered with',
   },
   battery: {
-    overall: 'Overall, by the worst run',
     title: 'Test battery',
-    lead: 'Six failures, generated for this system in place of its own, in its current mode.',
+    lead: 'Fails every machine, site and link of this system in turn, in its current mode.',
     start: 'Run the battery',
     span: (p: { startTime: string; endTime: string; seed: number }) =>
       `Each failure lasts from ${p.startTime} to ${p.endTime} of a run of its own (seed ${p.seed}). One run is a test, not a proof.`,
@@ -256,7 +259,6 @@ export const en = {
     everywhere: 'All links between places',
     safety: 'Safety',
     verdicts: {
-      partly: 'Not all tested',
       met: 'Met',
       missed: 'Missed',
       kept: 'Kept',
@@ -286,17 +288,16 @@ export const en = {
     },
     progress: (p: { finishedRuns: number; totalRuns: number }) =>
       `${count(p.finishedRuns)} of ${count(p.totalRuns)} runs`,
+    named: 'Six named tests',
+    method: 'How it was measured',
+    loses: (p: { testName: string; writeCount: number }) =>
+      `Its own clients lose ${plural(p.writeCount, 'confirmed write')} in the test “${p.testName}”.`,
   },
   checklist: {
     noReplica: (p: { placeName: string }) =>
       `Without ${p.placeName}, a service has no replica left.`,
-    title: 'Ready for production?',
+    title: 'Checklist',
     answers: { yes: 'Yes', no: 'No', unknown: 'Not measured' },
-    worst: {
-      yes: 'Worst answer: yes. Every question that a run can answer passed.',
-      no: 'Worst answer: no. There is no average, since it would hide this.',
-      unknown: 'Worst answer: not measured. Nothing failed, but not all could be tested.',
-    },
     questions: {
       'site-loss': 'Does the rest keep working when any one site is lost?',
       choice: 'Does every place meet the SLA when one is cut off?',

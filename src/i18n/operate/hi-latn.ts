@@ -2,11 +2,13 @@ import { count } from '../format.ts';
 import { en } from './en.ts';
 import type { OperateMessages } from './en.ts';
 import { hiLatn as outcomes } from '../page/outcomes/hi-latn.ts';
+import { hiLatn as survival } from '../survival/hi-latn.ts';
 
 export const hiLatn: OperateMessages = {
   ...outcomes,
+  survival,
   title: 'Operate',
-  views: { battery: 'Tests', break: 'Todiye' },
+  views: { break: 'Todiye' },
   measuring: 'Yeh run naapa ja raha hai…',
   failed: 'Naapna beech mein ruk gaya. Yeh panel band karke phir se kholiye.',
   more: (p) => `aur ${count(p.moreCount)} baaki`,
@@ -180,6 +182,8 @@ export const hiLatn: OperateMessages = {
     'stale-read': 'Stale read: purani value mili',
     overdraft: 'Is payment se account zero se neeche gaya',
     money: 'Payment ke debit aur credit mel nahi khaate',
+    abandoned:
+      'Client ne agli request bhejne ke liye ise deadline se pehle chhod diya. Gap lambe aur clients zyada rakhiye',
   },
   guarantees: {
     linearizable: 'linearizability',
@@ -219,9 +223,8 @@ export const hiLatn: OperateMessages = {
     message: 'Ek message se chhedchhad hui',
   },
   battery: {
-    overall: 'Kul nateeja, sabse kharab run se',
     title: 'Test battery',
-    lead: 'Is system ke apne faults ki jagah chhah banaye hue failures, abhi wale mode mein.',
+    lead: 'Is system ki har machine, site aur link ko baari-baari se fail karta hai, abhi wale mode mein.',
     start: 'Saare tests chalaiye',
     span: (p) =>
       `Har failure apne alag run mein ${p.startTime} se ${p.endTime} tak rehta hai (seed ${p.seed}). Ek run sirf test hai, proof nahi.`,
@@ -241,7 +244,6 @@ export const hiLatn: OperateMessages = {
     everywhere: 'Jagahon ke beech ke saare links',
     safety: 'Safety',
     verdicts: {
-      partly: 'Sab jaanche nahi gaye',
       met: 'Target poora',
       missed: 'Target se kam',
       kept: 'Nibhi',
@@ -271,16 +273,15 @@ export const hiLatn: OperateMessages = {
         'Kate hue hisse ko koi request nahi gayi, isliye woh galat jawab de hi nahi sakta tha.',
     },
     progress: (p) => `${count(p.totalRuns)} mein se ${count(p.finishedRuns)} baar chalaya`,
+    named: 'Chhah jaane-maane tests',
+    method: 'Kaise naapa gaya',
+    loses: (p) =>
+      `“${p.testName}” test mein iske apne clients ke ${count(p.writeCount)} confirmed write kho jaate hain.`,
   },
   checklist: {
     noReplica: (p) => `${p.placeName} ke bina ek service ka koi replica nahi bachta.`,
-    title: 'Production ke liye taiyaar?',
+    title: 'Checklist',
     answers: { yes: 'Haan', no: 'Nahi', unknown: 'Naapa nahi gaya' },
-    worst: {
-      yes: 'Sabse kharab jawab bhi “haan” hai. Jo kuch run se jaancha ja sakta hai, sab paas hua.',
-      no: 'Sabse kharab jawab “nahi” hai. Average nahi diya, kyonki usmein yeh chhip jaata.',
-      unknown: 'Koi jaanch fail nahi hui, par sab kuch naapa bhi nahi ja saka.',
-    },
     questions: {
       'site-loss': 'Koi bhi ek site chali jaye, toh kya baaki chalti rehti hain?',
       choice: 'Ek jagah kat jaaye, toh kya har jagah SLA poora hota hai?',

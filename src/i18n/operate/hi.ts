@@ -2,11 +2,13 @@ import { count } from '../format.ts';
 import { en } from './en.ts';
 import type { OperateMessages } from './en.ts';
 import { hi as outcomes } from '../page/outcomes/hi.ts';
+import { hi as survival } from '../survival/hi.ts';
 
 export const hi: OperateMessages = {
   ...outcomes,
+  survival,
   title: 'संचालन',
-  views: { battery: 'टेस्ट', break: 'तोड़िए' },
+  views: { break: 'तोड़िए' },
   measuring: 'यह रन नापा जा रहा है…',
   failed: 'नापना बीच में रुक गया। यह पैनल बंद करके फिर से खोलिए।',
   more: (p) => `और ${count(p.moreCount)} बाक़ी`,
@@ -174,6 +176,8 @@ export const hi: OperateMessages = {
     'stale-read': 'Stale read: पुरानी वैल्यू मिली',
     overdraft: 'इस पेमेंट से खाता शून्य से नीचे गया',
     money: 'पेमेंट के डेबिट और क्रेडिट मेल नहीं खाते',
+    abandoned:
+      'क्लाइंट ने अगली रिक्वेस्ट भेजने के लिए इसे समय-सीमा से पहले छोड़ दिया। अंतराल लंबे और क्लाइंट ज़्यादा रखिए',
   },
   guarantees: {
     linearizable: 'linearizability',
@@ -213,9 +217,8 @@ export const hi: OperateMessages = {
     message: 'एक मैसेज से छेड़छाड़ हुई',
   },
   battery: {
-    overall: 'कुल नतीजा, सबसे ख़राब रन से',
     title: 'सारे टेस्ट',
-    lead: 'इस सिस्टम की अपनी गड़बड़ियों की जगह छह बनाई हुई गड़बड़ियाँ, अभी वाले mode में।',
+    lead: 'इस सिस्टम की हर मशीन, साइट और लिंक को बारी-बारी से फ़ेल करता है, अभी वाले mode में।',
     start: 'सारे टेस्ट चलाइए',
     span: (p) =>
       `हर गड़बड़ी अपने अलग रन में ${p.startTime} से ${p.endTime} तक रहती है (seed ${p.seed})। एक रन सिर्फ़ टेस्ट है, प्रमाण नहीं।`,
@@ -234,7 +237,6 @@ export const hi: OperateMessages = {
     everywhere: 'जगहों के बीच के सारे लिंक',
     safety: 'Safety',
     verdicts: {
-      partly: 'सब जाँचे नहीं गए',
       met: 'लक्ष्य पूरा',
       missed: 'लक्ष्य से कम',
       kept: 'निभी',
@@ -263,16 +265,15 @@ export const hi: OperateMessages = {
       'idle-minority': 'कटे हुए हिस्से को कोई रिक्वेस्ट नहीं गई, इसलिए वह ग़लत जवाब दे ही नहीं सकता था।',
     },
     progress: (p) => `${count(p.totalRuns)} में से ${count(p.finishedRuns)} बार चलाया`,
+    named: 'छह जाने-माने टेस्ट',
+    method: 'कैसे नापा गया',
+    loses: (p) =>
+      `“${p.testName}” टेस्ट में इसके अपने क्लाइंट के ${count(p.writeCount)} पक्के write खो जाते हैं।`,
   },
   checklist: {
     noReplica: (p) => `${p.placeName} के बिना एक सर्विस का कोई replica नहीं बचता।`,
-    title: 'प्रोडक्शन के लिए तैयार?',
+    title: 'जाँच-सूची',
     answers: { yes: 'हाँ', no: 'नहीं', unknown: 'नापा नहीं गया' },
-    worst: {
-      yes: 'सबसे ख़राब जवाब भी “हाँ” है। जो कुछ रन से जाँचा जा सकता है, सब पास हुआ।',
-      no: 'सबसे ख़राब जवाब “नहीं” है। औसत नहीं दिया, क्योंकि उसमें यह छिप जाता।',
-      unknown: 'कोई जाँच फ़ेल नहीं हुई, पर सब कुछ नापा भी नहीं जा सका।',
-    },
     questions: {
       'site-loss': 'कोई भी एक साइट चली जाए, तो क्या बाक़ी चलती रहती हैं?',
       choice: 'एक जगह कट जाए, तो क्या हर जगह SLA पूरा होता है?',

@@ -255,6 +255,8 @@ export const en = {
       `“${p.offendingName}” stands for nothing in this sentence, and is shown as it is written.`,
     twice: (p: { offendingName: string }) =>
       `“${p.offendingName}” stands here twice, with two values; the last one counts.`,
+    'no-regions': (p: { offendingName: string }) =>
+      `Sites without a “region” count as one data centre, so ${p.offendingName} counts replicas across all of them. Give each site a “region”.`,
   },
   /** Notice after opening a file with warnings: the first warning, and how many others there are. */
   doubted: (p: { firstWarning: string; otherWarningCount: string; editorLabel: string }) =>

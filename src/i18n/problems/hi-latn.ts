@@ -227,6 +227,8 @@ export const hiLatn: ProblemMessages = {
       `Is sentence mein “${p.offendingName}” ki jagah kuch nahi bharta; yeh jaisa likha hai waisa hi dikhega.`,
     twice: (p) =>
       `“${p.offendingName}” yahan do baar hai, alag-alag value ke saath; aakhri wali maani gayi.`,
+    'no-regions': (p) =>
+      `Bina “region” wali sites ek hi data centre gini jaati hain, isliye ${p.offendingName} un sab ke replicas saath ginta hai. Har site ko “region” dijiye.`,
   },
   doubted: (p) =>
     p.otherWarningCount === '0'

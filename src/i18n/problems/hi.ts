@@ -215,6 +215,8 @@ export const hi: ProblemMessages = {
     'unknown-name': (p) =>
       `इस वाक्य में “${p.offendingName}” की जगह कुछ नहीं भरता; यह जैसा लिखा है वैसा ही दिखेगा।`,
     twice: (p) => `“${p.offendingName}” यहाँ दो बार है, अलग-अलग वैल्यू के साथ; आख़िरी वाली मानी गई।`,
+    'no-regions': (p) =>
+      `बिना “region” वाली साइटें एक ही डेटा सेंटर गिनी जाती हैं, इसलिए ${p.offendingName} उन सबके replica साथ गिनता है। हर साइट को “region” दीजिए।`,
   },
   doubted: (p) =>
     p.otherWarningCount === '0'

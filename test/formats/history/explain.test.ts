@@ -75,7 +75,7 @@ describe('the explanation of a violation', () => {
   it('lists the operations that cannot be ordered, if there is no cycle to show', () => {
     const together = explainHistory({ ...PROOF, edges: [], fine: [0, 'x'] }, STALE);
     expect(explanationSentences(words, together).slice(2)).toEqual([
-      'No order of A and B explains all of their answers; without any one of them there is an order.',
+      'No order of A and B explains all of their answers.',
       'A could rightly have answered 0 or "x".',
     ]);
     const alone = explainHistory({ operations: [1], edges: [], blame: 1, fine: [] }, STALE);

@@ -22,9 +22,26 @@ const only = (replica: ReplicaId): readonly ReplicaId[] => (SINGLES[replica] ??=
 
 type Reading = Extract<Coordination, { kind: 'reading' }>;
 
+/** A CRDT's update needs no other replica's state. Returns false unless the key merges and is stored here. */
+function updatesLocally(step: DynamoStep, request: Request): boolean {
+  const { state, config } = step;
+  const newest = readable(state, config, request.op.key);
+  if (!merges(newest) || !isOwner(state, request.op.key, state.self)) return false;
+  conclude(step, {
+    request,
+    startedAtWallClock: step.now,
+    startedAt: step.monotonicNow,
+    newest,
+    stalenessBound: ageHere(step),
+    readFrom: only(state.self),
+  });
+  return true;
+}
+
 export function startRead(step: DynamoStep, request: Request): void {
   const { state, config, out } = step;
   const { key } = request.op;
+  if (config.localUpdates && request.op.f === 'update' && updatesLocally(step, request)) return;
   const placement = placementOf(step, key);
   const { liveReplicas } = placement;
   const required = placement.required.read;

@@ -36,6 +36,8 @@ export interface DynamoScenarioSettings {
    * later timestamp that the coordinator already stores.
    */
   bareClock?: boolean;
+  /** If true, an update of a CRDT reads only its coordinator's replica, as a counter's does in Cassandra. */
+  localUpdates?: boolean;
   /**
    * Who coordinates a request. `any-replica` (default): the replica that the client contacts. `member`: one of the
    * key's owners. `outside`: the contacted host, which stores no data.
@@ -91,6 +93,7 @@ export const dynamoSettingsSchema = v.strictObject({
   suspectAfter: v.exactOptional(timer),
   heartbeat: v.exactOptional(timer),
   stamp: v.exactOptional(v.picklist(['coordinator', 'client'])),
+  localUpdates: v.exactOptional(v.boolean()),
   bareClock: v.exactOptional(v.boolean()),
   coordinator: v.exactOptional(v.picklist(['member', 'any-replica', 'outside'])),
   speculativeRetry: v.exactOptional(v.union([timerOrOff, percentile], 'patience')),

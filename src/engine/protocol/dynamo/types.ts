@@ -62,6 +62,7 @@ export interface DynamoConfig {
   readonly stamp: 'coordinator' | 'client';
   /** If true, writes get the coordinator's clock time even when a stored timestamp is later, as in Cassandra. */
   readonly bareClock: boolean;
+  readonly localUpdates?: boolean;
   /** How Paxos handles contention; see `DynamoScenarioSettings`. */
   readonly contentionBackoff?: Micros;
   readonly contentionTimeout?: Micros;

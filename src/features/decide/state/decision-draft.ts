@@ -2,7 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import { LIMITS } from '../../../engine/index.ts';
 import type { Problem } from '../../../engine/index.ts';
-import { DEFAULT_DECISION, DEFAULT_SITE, cityNamed } from '../../../engine/internal.ts';
+import { DEFAULT_DECISION, DEFAULT_SITE, cityNamed, isGiven } from '../../../engine/internal.ts';
 import type { DecisionFile, DecisionInput } from '../../../engine/internal.ts';
 import { decoded } from '../../../formats/scenario/decode.ts';
 import {
@@ -128,11 +128,13 @@ export function createDraft() {
       const trips = file.sites.map(
         ({ id }) => known[measured.sites.findIndex((site) => site.id === id)] ?? Math.max(...known),
       );
-      replaced = { witness: witness.id, raised: measured.hours, before: file };
+      // Default hours stay as they are, or they would count as the user's and rank the levels.
+      const hours = isGiven(file, 'hours') ? measured.hours : file.hours;
+      replaced = { witness: witness.id, raised: hours, before: file };
       edit({
         sites: [...sites, witness],
         roundTripsMs: [...matrixOf(file).map((row, i) => [...row, trips[i]!]), [...trips, null]],
-        hours: measured.hours,
+        hours,
         allPairs: measured.allPairs,
       });
       store.setState({ table: null });

@@ -1,6 +1,12 @@
 /** Exports the results of a consistency-level comparison (a `Decision`) as JSON and CSV. */
 import { ENGINE_REVISION } from '../../../engine/index.ts';
-import { dynamoTimersOf, raftTimersOf, yearCostsOf } from '../../../engine/internal.ts';
+import {
+  DEFAULT_GOAL,
+  goalStatusOf,
+  dynamoTimersOf,
+  raftTimersOf,
+  yearCostsOf,
+} from '../../../engine/internal.ts';
 import type {
   CellSummary,
   Estimate,
@@ -10,6 +16,7 @@ import type {
   LevelRanking,
 } from '../../../engine/internal.ts';
 import { csvOf } from '../csv.ts';
+import { survivalJson } from '../survival.ts';
 import { settingsOf } from './settings.ts';
 import { siteLossWarnings } from './site-loss.ts';
 import type { MeasuredGrid, WordedNote } from './text.ts';
@@ -38,6 +45,8 @@ function levelData(
     level,
     struck: ruledOutBecause,
     requirements: standing.requirements,
+    goal: goalStatusOf(standing.survival, decision.survive),
+    survives: survivalJson(standing.survival),
     unansweredHours: downHours.value,
     unansweredHoursRange: rangeOf(downHours),
     cityHours: downHoursByCity.map((hours, i) => ({ site: decision.sites[i]!.id, hours })),
@@ -92,6 +101,7 @@ export function decisionData(outcome: MeasuredGrid, warnings: readonly WordedNot
     roundTripsMs: decision.roundTripsMs,
     data: decision.data,
     deadlineMs: decision.deadline / 1000,
+    survive: decision.survive ?? DEFAULT_GOAL,
     runs,
     engineRevision: ENGINE_REVISION,
     warnings: [...warnings, ...siteLossWarnings(outcome)].map(({ kind, parameters }) => ({

@@ -1,36 +1,12 @@
-/** The proposed change of layout in words: why it is needed, what its runs showed, and only then its price. */
-import { isInIndia } from '../../../engine/internal.ts';
+/** What the proposed change of layout costs, and what it assumes. */
+import { isGiven, isInIndia } from '../../../engine/internal.ts';
 import type { DecisionInput, LayoutChange, LevelRanking } from '../../../engine/internal.ts';
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
 import { rupees } from '../../../i18n/format.ts';
-import { missesOf, requirementLines } from './requirements.ts';
 import { hoursEstimate, roughHours, roughRupees, rupeeEstimate } from './rounding.ts';
-import { fatalSiteNames, siteLossText } from './site-loss.ts';
-import { decisionLevelName, hoursText, latencyText, sentences, siteName } from './text.ts';
-import { siteNames, writeP99Text } from './text.ts';
+import { decisionLevelName, hoursText, latencyText, sentences } from './text.ts';
+import { writeP99Text } from './text.ts';
 import type { MeasuredGrid } from './text.ts';
-
-const layoutText = (text: DecideMessages, { sites }: DecisionInput): string =>
-  sites
-    .filter(({ replicas }) => replicas > 0)
-    .map(({ id, replicas }) => `${siteName(text, id)} ${replicas}`)
-    .join(' + ');
-
-/** The change and its measured effect. */
-export function proposalText(text: DecideMessages, today: DecisionInput, change: LayoutChange) {
-  const { plan, row, standing, isCure } = change;
-  const level = decisionLevelName(text, standing.level);
-  const misses = missesOf(requirementLines(text, plan, standing, row));
-  return sentences(
-    text.extra.layout({ to: layoutText(text, plan.decision), from: layoutText(text, today) }),
-    isCure
-      ? text.extra.cures({ level })
-      : misses
-        ? text.extra.misses({ level, misses })
-        : text.extra.tooSlow({ level }),
-    siteLossText(text, plan, standing, row),
-  );
-}
 
 function addedLossText(text: DecideMessages, { yearlySaving: { low, value, high } }: LayoutChange) {
   if (high > 0 || Math.round(value) >= 0) return null;
@@ -86,8 +62,6 @@ export function layoutChangeText(text: DecideMessages, outcome: MeasuredGrid) {
   const { sites, roundTripsMs, data } = plan.decision;
   const { extra } = text;
   const before = recommendation.standings.find(({ level }) => level === standing.level)!;
-  const sole = before.sitesWithUnreplicatedWrites;
-  const { stopping, delaying } = fatalSiteNames(text, today, before);
   const trips = roundTripsMs.at(-1)!.slice(0, -1);
   const [from = '', to = ''] = [Math.min(...trips), Math.max(...trips)].map((ms) =>
     latencyText(text, ms),
@@ -95,11 +69,8 @@ export function layoutChangeText(text: DecideMessages, outcome: MeasuredGrid) {
   const hasWitness = sites.length > today.decision.sites.length;
   const fits = !standing.ruledOutBecause;
   const result = sentences(
-    stopping && extra.stopsToday({ names: stopping }),
-    delaying && extra.delaysToday({ names: delaying }),
-    sole.length > 0 && extra.losesToday({ names: siteNames(text, today, sole) }),
-    proposalText(text, today.decision, change),
     fits &&
+      isGiven(today.decision, 'hours') &&
       extra.effect({
         level: decisionLevelName(text, standing.level),
         hours: hoursEstimate(text, standing.downHours),

@@ -1,5 +1,11 @@
 /** The tables of the consistency-level comparison, shared by the Decide panel and its printed report. */
-import { DEFAULT_PRICES, ceilingOf, totalOf, yearCostsOf } from '../../../engine/internal.ts';
+import {
+  DEFAULT_PRICES,
+  ceilingOf,
+  isGiven,
+  totalOf,
+  yearCostsOf,
+} from '../../../engine/internal.ts';
 import type { DecisionInput, GridPlan, LoadPoint, Prices } from '../../../engine/internal.ts';
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
 import { count } from '../../../i18n/format.ts';
@@ -11,7 +17,8 @@ import { stepRows } from './verdict.ts';
 import type { MeasuredGrid } from './text.ts';
 
 export function stepsTable(text: DecideMessages, outcome: MeasuredGrid): ReportElement {
-  const { level, safe, available, quick } = text.steps;
+  const { level, safe, quick } = text.steps;
+  const available = text.steps[isGiven(outcome.plan.decision, 'hours') ? 'byHours' : 'available'];
   const { standings, chosen } = outcome.recommendation;
   const rows = stepRows(text, outcome).map(([name, ...steps], i) => {
     const { ruledOutBecause } = standings[i]!;
@@ -20,7 +27,7 @@ export function stepsTable(text: DecideMessages, outcome: MeasuredGrid): ReportE
     const cells = steps.map((step, n) =>
       el(
         isChosen ? 'td.good' : ruledOutBecause && n === 0 ? 'td.bad' : 'td',
-        n > 0 && ruledOutBecause ? el('s', step) : step,
+        step.split('\n').map((line) => el('div', line)),
       ),
     );
     return [el(tag, name), ...cells];
@@ -33,11 +40,12 @@ export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }
   const { rupees } = text;
   const { chosen, leastUnsafe, standings } = recommendation;
   const years = yearCostsOf(plan, cells, (chosen ?? leastUnsafe[0]!).level);
+  const hasPrices = isGiven(plan.decision, 'prices');
   const parts = ['refused', 'lost', 'late'] as const;
   const comparisons = years.flatMap(({ level, ranking, breakEven }, i) => {
     const name = decisionLevelName(text, level);
     if (standings[i]!.shortfall) return rupees.unpriced({ level: name });
-    if (!chosen || level === chosen.level) return [];
+    if (!hasPrices || !chosen || level === chosen.level) return [];
     const [from = '', to = ''] = breakEven?.range.map((hours) => roughHours(text, hours)) ?? [];
     return [
       rupees[ranking ?? 'withinNoise']({
@@ -78,6 +86,7 @@ export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }
     ]),
     notes: [
       ...comparisons,
+      ...(hasPrices ? [] : [rupees.unranked]),
       rupees.weighted({
         percent: String(
           Number(

@@ -19,7 +19,8 @@ import {
 import { isResidencyNote, provenanceOf, siteName, subtitleOf, toneOf } from './text.ts';
 import { layoutChangeText } from './layout-change.ts';
 import { settingsElements } from './settings.ts';
-import { siteLossKey } from './site-loss.ts';
+import { summaryElements } from '../survival.ts';
+import { decisionSummary } from './summary.ts';
 import { recommendationText, stepNotes } from './verdict.ts';
 import type { WordedNote, MeasuredGrid } from './text.ts';
 
@@ -33,8 +34,8 @@ export interface ReportExtras {
 }
 
 /** The results table. Consistency levels are the columns; failure cases, which may be many, are the rows. */
-function gridTable(text: DecideMessages, { plan, cells }: MeasuredGrid, isSiteLoss: boolean) {
-  const rows = columnsIn(plan, isSiteLoss).map((i) => [
+function gridTable(text: DecideMessages, { plan, cells }: MeasuredGrid) {
+  const rows = columnsIn(plan).map((i) => [
     columnName(text, plan.decision, plan.columns[i]!),
     ...cells.map((row) => {
       const [availability, p99, lost, stale] = cellFigures(text, plan, row[i]!);
@@ -66,7 +67,7 @@ function caveatsOf(text: DecideMessages, plan: GridPlan) {
     'div.columns',
     section(
       messages.assumptions,
-      bullets([messages.run, trafficText(text, plan), messages.failures]),
+      bullets([text.survival.method, messages.run, trafficText(text, plan), messages.failures]),
     ),
     section(messages.leftOut, bullets(messages.limits)),
   );
@@ -81,7 +82,7 @@ export function decisionReport(
   const { decision } = plan;
   const { report: messages, answers } = text;
   const names = decision.sites.map(({ id }) => siteName(text, id));
-  const { headline, layout, reasoning, requirements, details } = recommendationText(text, outcome);
+  const { layout, reasoning, requirements, details } = recommendationText(text, outcome);
   const year = rupeeLines(text, outcome);
   const load = extras.load && loadLines(text, decision, extras.load);
   const notes = (isResidency: boolean) =>
@@ -91,8 +92,7 @@ export function decisionReport(
   const first = [
     el(
       'div.lead',
-      el('small', `${basisOf(text, runs)} · ${provenanceOf(text, extras.date)}`),
-      el('p', el('strong', headline)),
+      el('small', basisOf(text, runs)),
       el('div', layout),
       el('p', `${text.never[decision.data]} ${reasoning}`),
       requirements.map((line) => el('div', line)),
@@ -103,16 +103,11 @@ export function decisionReport(
     section(
       text.grid.title,
       el('p', text.grid.worstCity),
-      gridTable(text, outcome, false),
+      gridTable(text, outcome),
       el(
         'p.note',
         `${gridKey(text, plan)} ${text.grid.colours} ${gridNotes(text, plan, outcome.cells)}`,
       ),
-    ),
-    section(
-      text.siteLoss.title,
-      gridTable(text, outcome, true),
-      el('p.note', siteLossKey(text, plan)),
     ),
   ];
   const extra = layoutChangeText(text, outcome);
@@ -154,8 +149,14 @@ export function decisionReport(
     language: extras.language,
     title: messages.title,
     subtitle: subtitleOf(text, decision),
-    // Let the browser place page breaks, because the table's length varies with the number of data centres.
-    pages: [[el('div.dense', first, second)]],
+    // Let the browser place the later page breaks, because the table's length varies with the number of data centres.
+    pages: [
+      [
+        summaryElements(decisionSummary(text, outcome)),
+        el('p.note', `${text.survival.simulated} ${provenanceOf(text, extras.date)}`),
+      ],
+      [el('div.dense', first, second)],
+    ],
     footer: messages.footer,
   };
 }

@@ -4,11 +4,10 @@ import type { CellSummary, GridPlan, LevelRanking } from '../../../engine/intern
 import type { RequirementStatus } from '../../../engine/internal.ts';
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
 import { count } from '../../../i18n/format.ts';
+import { STATUS_MARKS } from '../survival.ts';
 import { rough } from './rounding.ts';
 import { usesCounters } from './settings.ts';
 import { flooredPercent, siteNames } from './text.ts';
-
-const STATUS_MARKS = { met: '✓', missed: '✕', 'not-tested': '?' };
 
 export interface RequirementLine {
   readonly status: RequirementStatus;
@@ -21,9 +20,10 @@ function capacityText({ steps, requirements }: DecideMessages, rate: number, one
   if (shortfall === 'too-slow') return requirements.noCeiling;
   if (shortfall === 'hot-keys') return steps['hot-keys'];
   // Rounding must not move the ceiling to the other side of the rate.
-  const isClear = shortfall ? twoFigures(most) < rate : twoFigures(most) > rate;
+  const isOver = most <= rate;
+  const isClear = isOver ? twoFigures(most) < rate : twoFigures(most) > rate;
   const figures = {
-    ceiling: isClear ? rough(most) : count(shortfall ? Math.floor(most) : Math.ceil(most)),
+    ceiling: isClear ? rough(most) : count(isOver ? Math.floor(most) : Math.ceil(most)),
     rate: rate < 10 ? rough(rate) : count(rate),
   };
   return shortfall

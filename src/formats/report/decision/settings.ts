@@ -10,18 +10,6 @@ import type { MeasuredGrid } from './text.ts';
 /** etcd's FAQ advises against larger clusters. */
 const ETCD_MEMBERS_MAX = 7;
 
-/** Names the timers on which the recovery times of `levels` rest. */
-export function timersText(
-  { settings }: DecideMessages,
-  decision: DecisionInput,
-  levels: readonly DecisionLevel[],
-): string {
-  return sentences(
-    levels.includes('RAFT') && settings.raftTimers(raftTimersOf(decision)),
-    levels.some((level) => level !== 'RAFT') && settings.dynamoTimers(dynamoTimersOf(decision)),
-  );
-}
-
 /** The sites with replicas. Each gets a name that is valid as a host name, and needs no escaping in a shell or CQL. */
 function hostingSitesOf({ sites }: DecisionInput) {
   const plain = sites.map(({ id }) => (id.toLowerCase().match(/[a-z\d]+/g) ?? []).join('-'));
@@ -76,6 +64,7 @@ function cassandraNote(
     changed.length > 0
       ? settings.changedTimeouts({ timeouts: changed.map(settings.timeout).join(', ') })
       : settings.defaultTimeouts,
+    settings.unlikeShipped,
     settings.cassandra,
   );
 }
@@ -93,6 +82,8 @@ function cassandraLines(decision: DecisionInput, level: DecisionLevel): string[]
     `${write} -- for writes`,
     `CONSISTENCY ${level === 'EACH_QUORUM' ? 'LOCAL_QUORUM' : level}; -- for reads`,
     ...timeoutsOf(decision, level).map(({ name, ms }) => `${name}: ${ms}ms # cassandra.yaml`),
+    'commitlog_sync: batch # cassandra.yaml; remove commitlog_sync_period',
+    "ALTER TABLE app.your_table WITH speculative_retry = 'NONE';",
   ];
 }
 
@@ -116,10 +107,15 @@ export function settingsNote(text: DecideMessages, outcome: MeasuredGrid): strin
   const last = layoutsOf(outcome).at(-1);
   if (!last) return settings.none;
   const { plan, level } = last;
-  if (level !== 'RAFT') return cassandraNote(text, plan.decision, level);
+  if (level !== 'RAFT')
+    return sentences(
+      cassandraNote(text, plan.decision, level),
+      settings.dynamoTimers(dynamoTimersOf(plan.decision)),
+    );
   const { electionMs, advisedMs } = raftTimersOf(plan.decision);
   return sentences(
     settings.etcd({ leader: siteNames(text, plan, [plan.leaderSite]) }),
+    settings.raftTimers(raftTimersOf(plan.decision)),
     advisedMs > electionMs && settings.shortElection({ advisedMs }),
     sumBy(plan.decision.sites, (site) => site.replicas) > ETCD_MEMBERS_MAX && settings.manyMembers,
   );

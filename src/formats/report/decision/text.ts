@@ -95,17 +95,12 @@ export const hoursText = (text: DecideMessages, hours: number): string =>
     hours: hours < 100 ? String(Number(hours.toFixed(hours < 10 ? 2 : 1))) : count(hours),
   });
 
-export const recoveryTime = (text: DecideMessages, ms: number): string =>
-  ms === 0 ? '0' : ms === Infinity ? text.siteLoss.never : shortTime(ms * 1000);
-
 export function toneOf({
   availability,
-  recovery,
   lostWrites,
   doubledWrites,
 }: CellSummary): 'good' | 'fair' | 'bad' {
   if (lostWrites + doubledWrites > 0) return 'bad';
-  if (recovery) return recovery.rpoMs > 0 || recovery.rtoMs === Infinity ? 'bad' : 'good';
   if (availability < SERVED) return 'bad';
   return availability < 0.99 ? 'fair' : 'good';
 }
@@ -117,25 +112,18 @@ export const writeP99Text = (
   ms: number | null,
 ): string => (ms === Infinity ? `> ${shortTime(decision.deadline)}` : latencyText(text, ms));
 
-/** The grid is shown as two tables: the failures that pass, and the data centres that are lost for good. */
-export const columnsIn = ({ columns }: GridPlan, isSiteLoss: boolean): number[] =>
-  [...columns.keys()].filter((i) => (columns[i]!.kind === 'lost') === isSiteLoss);
+/** The columns that are shown. Those of a lost data centre serve only the costs and the exports. */
+export const columnsIn = ({ columns }: GridPlan): number[] =>
+  [...columns.keys()].filter((i) => columns[i]!.kind !== 'lost');
 
 /**
  * Formats a cell's availability, p99 write latency, lost writes and, for data that merges, stale reads. If some cities
- * are not served, their count replaces the latency. For a lost data centre, RPO and RTO replace the first two.
+ * are not served, their count replaces the latency.
  */
 export function cellFigures(text: DecideMessages, plan: GridPlan, cell: CellSummary) {
-  const { recovery, lostWrites, doubledWrites, staleReads } = cell;
+  const { lostWrites, doubledWrites, staleReads } = cell;
   const doubled = doubledWrites > 0 ? text.grid.doubled({ doubled: count(doubledWrites) }) : '';
   const lost = lostWrites > 0 ? text.grid.lost({ lost: count(lostWrites) }) : doubled;
-  if (recovery)
-    return [
-      `RPO\u00a0${recoveryTime(text, recovery.rpoMs)}`,
-      `RTO ${recoveryTime(text, recovery.rtoMs)}`,
-      lost,
-      '',
-    ] as const;
   const shares = cell.sites.flatMap(({ uptime }) => uptime ?? []);
   const cityCount = shares.filter((share) => share < SERVED).length;
   const down = cityCount === shares.length ? text.grid.allDown : text.grid.down({ cityCount });

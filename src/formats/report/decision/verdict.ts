@@ -1,12 +1,18 @@
-/** The recommendation in words, and the three steps that lead to it. */
-import { SERVED, TROUBLES, columnHoursOf, totalRateOf } from '../../../engine/internal.ts';
+/** The reasons for the recommendation, and the three steps that lead to it. */
+import {
+  SERVED,
+  TROUBLES,
+  columnHoursOf,
+  isGiven,
+  survivalStatusOf,
+  totalRateOf,
+} from '../../../engine/internal.ts';
 import type { CellSummary, LevelRanking } from '../../../engine/internal.ts';
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
 import { count, shortTime } from '../../../i18n/format.ts';
-import { proposalText } from './layout-change.ts';
+import { STATUS_MARKS } from '../survival.ts';
 import { guaranteeText, missesOf, requirementLines, requirementText } from './requirements.ts';
 import { hoursEstimate, rough, roughHours } from './rounding.ts';
-import { fatalSiteNames, siteLossText } from './site-loss.ts';
 import { columnName, decisionLevelName, flooredPercent, hoursText } from './text.ts';
 import { sentences, siteName, siteNames, writeP99Text } from './text.ts';
 import type { MeasuredGrid } from './text.ts';
@@ -14,7 +20,7 @@ import type { MeasuredGrid } from './text.ts';
 /** Above this share of a level's ceiling, queues add latency that the grid's runs do not have. */
 const NEAR_CEILING = 0.7;
 
-const rowOf = ({ cells, recommendation }: MeasuredGrid, standing: LevelRanking) =>
+export const rowOf = ({ cells, recommendation }: MeasuredGrid, standing: LevelRanking) =>
   cells[recommendation.standings.indexOf(standing)]!;
 
 const linesOf = (text: DecideMessages, outcome: MeasuredGrid, standing: LevelRanking) =>
@@ -48,7 +54,6 @@ function staleText(text: DecideMessages, { plan }: MeasuredGrid, row: readonly C
 }
 
 export interface VerdictText {
-  readonly headline: string;
   /** What was evaluated, so that numbers given in the wrong order are noticed. */
   readonly layout: string;
   readonly reasoning: string;
@@ -62,9 +67,6 @@ const requirementsOf = (text: DecideMessages, outcome: MeasuredGrid, standing: L
     .sort((a, b) => Number(a.status === 'met') - Number(b.status === 'met'))
     .map((line) => requirementText(text, line));
 
-const proposalOf = (text: DecideMessages, { plan, change }: MeasuredGrid) =>
-  change ? [[text.extra.label, proposalText(text, plan.decision, change)] as const] : [];
-
 function layoutOf(text: DecideMessages, { plan }: MeasuredGrid): string {
   const sites = plan.decision.sites.map(({ id, replicas, rate }) =>
     text.verdict.site({ name: siteName(text, id), replicaCount: replicas, rate: String(rate) }),
@@ -73,26 +75,11 @@ function layoutOf(text: DecideMessages, { plan }: MeasuredGrid): string {
 }
 
 /** True if some city's p99, of writes or of reads, is beyond the deadline. */
-const hasLateP99 = ({ sites }: CellSummary): boolean =>
+export const hasLateP99 = ({ sites }: CellSummary): boolean =>
   sites.some(({ readMs, writeMs }) => readMs.p99 === Infinity || writeMs.p99 === Infinity);
 
 const isContended = ({ unanswered, contendedUnanswered }: CellSummary): boolean =>
   contendedUnanswered > unanswered / 2;
-
-function headlineOf(text: DecideMessages, outcome: MeasuredGrid, chosen: LevelRanking): string {
-  const { plan } = outcome;
-  const { verdict } = text;
-  const level = decisionLevelName(text, chosen.level);
-  const { stopping, delaying } = fatalSiteNames(text, plan, chosen);
-  const caveats = [
-    hasLateP99(rowOf(outcome, chosen)[0]!) && verdict.lateP99,
-    stopping && verdict.stops({ names: stopping }),
-    delaying && verdict.delays({ names: delaying }),
-  ].filter(Boolean);
-  return caveats.length > 0
-    ? verdict.chooseBut({ level, caveats: caveats.join('; ') })
-    : verdict.choose({ level });
-}
 
 function noFitText(text: DecideMessages, outcome: MeasuredGrid): VerdictText {
   const { leastUnsafe, standings } = outcome.recommendation;
@@ -111,13 +98,10 @@ function noFitText(text: DecideMessages, outcome: MeasuredGrid): VerdictText {
   );
   const [best, second] = [leastUnsafe[0]!, leastUnsafe[1]];
   return {
-    headline: text.verdict.none,
     layout: layoutOf(text, outcome),
     reasoning: text.verdict.nearest({ level: decisionLevelName(text, best.level) }),
     requirements: requirementsOf(text, outcome, best),
     details: [
-      [text.siteLoss.title, siteLossText(text, outcome.plan, best, rowOf(outcome, best))],
-      ...proposalOf(text, outcome),
       ...(second
         ? [[decisionLevelName(text, second.level), fitText(text, outcome, second)] as const]
         : []),
@@ -138,6 +122,7 @@ export function recommendationText(text: DecideMessages, outcome: MeasuredGrid):
     hours: hoursText(text, downHours.value),
     p99: writeP99Text(text, plan, writeP99),
   });
+  const hasHours = isGiven(plan.decision, 'hours');
   const isLate = hasLateP99(row[0]!);
   const changes = sentences(
     isLate && verdict.longerDeadline({ deadline: shortTime(plan.decision.deadline) }),
@@ -162,51 +147,43 @@ export function recommendationText(text: DecideMessages, outcome: MeasuredGrid):
   );
   const utilisation = totalRateOf(plan.decision) / chosen.maxRequestsPerSecond;
   const costs = sentences(
-    verdict.costs(figures(chosen)),
-    mostAvailableUnsafe && verdict.forgone(figures(mostAvailableUnsafe)),
+    hasHours && verdict.costs(figures(chosen)),
+    hasHours && mostAvailableUnsafe && verdict.forgone(figures(mostAvailableUnsafe)),
     row[0]!.availability < 0.99 &&
       verdict.missesAlways({ share: flooredPercent(row[0]!.availability) }),
     staleText(text, outcome, row),
-    utilisation > NEAR_CEILING && verdict.nearCeiling({ percent: rough(100 * utilisation) }),
+    isGiven(plan.decision, 'machine') &&
+      utilisation > NEAR_CEILING &&
+      verdict.nearCeiling({ percent: rough(100 * utilisation) }),
   );
   const isOnly = standings.filter(({ ruledOutBecause }) => !ruledOutBecause).length === 1;
   const levels = tied.map(({ level }) => decisionLevelName(text, level)).join(', ');
   const isQuickest = tied.every((one) => figures(one).p99 !== figures(chosen).p99);
   const tie = (isQuickest ? verdict.quickest : verdict.asQuick)({ levels });
-  const durable = standings.filter(
-    ({ ruledOutBecause, sitesWithUnreplicatedWrites }) =>
-      !ruledOutBecause && sitesWithUnreplicatedWrites.length === 0,
-  );
-  const fatal = chosen.sitesThatStopWrites;
-  const siteLoss = sentences(
-    siteLossText(text, plan, chosen, row),
-    fatal.length + chosen.sitesWithUnreplicatedWrites.length === 0 && text.siteLoss.survives,
-    chosen.sitesWithUnreplicatedWrites.length > 0 &&
-      durable.length > 0 &&
-      text.siteLoss.others({
-        levels: durable.map(({ level }) => decisionLevelName(text, level)).join(', '),
-      }),
-  );
   return {
-    headline: headlineOf(text, outcome, chosen),
     layout: layoutOf(text, outcome),
     requirements: requirementsOf(text, outcome, chosen),
     reasoning: isOnly ? verdict.only : tied.length > 0 ? tie : verdict.mostAvailable,
     details: [
-      [text.siteLoss.title, siteLoss],
-      ...proposalOf(text, outcome),
-      [verdict.costsLabel, costs],
-      [verdict.changesLabel, changes || (isOnly ? verdict.noRival : verdict.nothing)],
+      ...(costs ? [[verdict.costsLabel, costs] as const] : []),
+      ...(changes || hasHours
+        ? [[verdict.changesLabel, changes || (isOnly ? verdict.noRival : verdict.nothing)] as const]
+        : []),
     ],
   };
 }
 
-/** One table row per consistency level: whether it meets the requirements, its downtime and its write latency. */
+/** One table row per consistency level: whether it meets the requirements, what it survives and its write latency. */
 export const stepRows = (text: DecideMessages, outcome: MeasuredGrid): string[][] =>
   outcome.recommendation.standings.map((one) => [
     decisionLevelName(text, one.level),
     `${one.ruledOutBecause ? '✕' : one.sitesWithUnreplicatedWrites.length > 0 ? '!' : '✓'} ${fitText(text, outcome, one)}`,
-    hoursEstimate(text, one.downHours),
+    [
+      ...one.survival.map(
+        (row) => `${STATUS_MARKS[survivalStatusOf(row)]} ${text.survival.families[row.family]}`,
+      ),
+      ...(isGiven(outcome.plan.decision, 'hours') ? [hoursEstimate(text, one.downHours)] : []),
+    ].join('\n'),
     writeP99Text(text, outcome.plan, one.writeP99),
   ]);
 
@@ -238,7 +215,7 @@ export function stepNotes(text: DecideMessages, outcome: MeasuredGrid): string {
       ({ level, maxRequestsPerSecond }) =>
         `${decisionLevelName(text, level)} ${rough(maxRequestsPerSecond)}`,
     );
-  return sentences(
+  const year = sentences(
     text.steps.hours({ hours: assumed.join('; ') }),
     chosen &&
       text.steps.byCity({
@@ -246,6 +223,9 @@ export function stepNotes(text: DecideMessages, outcome: MeasuredGrid): string {
         cities: cities.join(', '),
       }),
     ...calm,
+  );
+  return sentences(
+    isGiven(plan.decision, 'hours') && year,
     ceilings.length > 0 &&
       text.steps.ceilings({
         ceilings: ceilings.join('; '),

@@ -41,7 +41,13 @@ function findingsOf(w: Wording, incident: Incident): string[] {
   if (!hasImpact(incident))
     return [requests > 0 ? report.fine({ requestCount: requests }) : report.noRequests];
   const stalled = [...new Set(stalls.map(({ site }) => site))];
-  const longest = Math.max(0, ...stalls.map(({ since, until }) => until - since));
+  // The same figure as in the table of sites, so that one outage has one length.
+  const longest = Math.max(
+    0,
+    ...incident.sites.flatMap(({ site, longestOutage }) =>
+      stalled.includes(site) ? longestOutage : [],
+    ),
+  );
   const lines = [
     unansweredOrInconsistent > 0 &&
       report.wrong({ failedCount: unansweredOrInconsistent, requestCount: requests }),

@@ -135,7 +135,7 @@ export function adviceText({ messages, name }: Wording, before: Incident, advice
     title:
       kind === 'no-bug' || kind === 'no-takeover'
         ? messages.advice.without[kind]
-        : kind === 'level'
+        : kind === 'level' || kind === 'setting'
           ? id
           : name(kind, id),
     text: `${change(helps)}${joint}${change(other)}`,

@@ -94,6 +94,35 @@ function sentenceCells(line: string): string[] {
   return pairIn(text) ? text.split(': ') : [text];
 }
 
+/** What separates two pairs on a line: a mark after a time, or a space after its unit. */
+const NEXT_PAIR =
+  /(?<=\d|\d ?m?s) ?(?:[;,|/·]|\. | and ) ?(?:and )?(?=\p{L})|(?<=\d ?ms) (?=\p{L})/iu;
+/** Words before a line's first pair. They stay as a caption, since they may give the unit or the direction. */
+const LEAD_IN =
+  /^(?:[^:]*?\b(?:between|from) |[^:]*: (?=\p{L})|(?:rtt|latency|ping|round[- ]trip)s? )/iu;
+
+/** The rows of a line that lists pairs as sentences; null unless all of it is read so. */
+function listedPairs(line: string): string[][] | null {
+  if (/[\t"]/.test(line)) return null;
+  const text = tidied(line).replace(/[.;,]$/, '');
+  const [lead = ''] = LEAD_IN.exec(text) ?? [];
+  if (/\d ?ms/.test(lead) || ARROW.test(lead)) return null;
+  const parts = text.slice(lead.length).split(NEXT_PAIR);
+  if (parts.length === 1 && !/(?:between|from) $/i.test(lead)) return null;
+  const rows = parts.map((part) =>
+    sentenceCells(
+      part
+        .replace(/^(?:between|from) /i, '')
+        .replace(/^([^:=]*\p{L}) (?=[\d.]+(?: ?m?s)?$)/u, markPair),
+    ),
+  );
+  return rows.every((cells) => cells.length > 1 && isTime(cells.at(-1)!))
+    ? [[lead.trim()], ...rows]
+    : null;
+}
+
+const markPair = (_: string, pair: string): string => `${pair.replace(/ is$/, '')}: `;
+
 function bestBy(ways: readonly Row[][], test: (row: Row) => boolean) {
   const scored = ways.map((rows) => ({ rows, score: rows.filter(test).length }));
   return scored.sort((a, b) => b.score - a.score)[0]!;
@@ -105,7 +134,9 @@ const isTimed = ({ cells }: Row): boolean => cells.some(isName) && cells.some(is
 export function rowsOf(text: string): ResultWithNotes<Row[]> {
   const sentences = text
     .split('\n')
-    .map((line, i) => ({ cells: sentenceCells(line), line: i + 1 }));
+    .flatMap((line, i) =>
+      (listedPairs(line) ?? [sentenceCells(line)]).map((cells) => ({ cells, line: i + 1 })),
+    );
   const ways = [
     ...['\t', ';', ','].flatMap((mark) => (text.includes(mark) ? [delimited(text, mark)] : [])),
     ...(/[|│]/.test(text) ? [split(text, /(?<!\\)[|│]/)] : []),

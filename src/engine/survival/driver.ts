@@ -1,0 +1,118 @@
+/** Sends the probes' writes, and fails over as a database driver does. All that it does is recorded as interventions. */
+import type { OperationRecord } from '../history/history.ts';
+import { isServed } from '../measure/availability.ts';
+import type { Micros } from '../model.ts';
+import type { Intervention } from '../scenario/types.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import type { Probe } from './probes.ts';
+import { reachUnder } from './reach.ts';
+import type { Reach } from './reach.ts';
+
+/** A probe writes steadily once this many writes in a row were confirmed. */
+const STREAK = 2;
+
+export class ProbeDriver {
+  readonly simulation: Simulation;
+  readonly script: Intervention[];
+  /** The probes that are sending. */
+  probes: readonly Probe[];
+  reach: Reach;
+  private readonly interval: Micros;
+  private readonly movedTo = new Map<Probe, string>();
+  private readonly indexes: ReadonlyMap<string, number>;
+
+  constructor(
+    simulation: Simulation,
+    probes: readonly Probe[],
+    interval: Micros,
+    script: readonly Intervention[] = [],
+  ) {
+    this.simulation = simulation;
+    this.probes = probes;
+    this.interval = interval;
+    this.script = [...script];
+    this.reach = reachUnder(simulation.scenario, []);
+    this.indexes = new Map(simulation.scenario.clients.map(({ id }, index) => [id, index]));
+  }
+
+  /** Only before any fault. */
+  branch(): ProbeDriver {
+    return new ProbeDriver(this.simulation.clone(), this.probes, this.interval, this.script);
+  }
+
+  apply(interventions: readonly Intervention[]): void {
+    for (const one of interventions) this.simulation.replay(one);
+    this.script.push(...interventions);
+    this.simulation.runUntil(this.simulation.now + 1);
+  }
+
+  writesOf({ client }: Probe): readonly OperationRecord[] {
+    const index = this.indexes.get(client.id)!;
+    return this.simulation.operations.ofClient(index).filter(({ op }) => op.f !== 'read');
+  }
+
+  coordinatorOf(probe: Probe): string {
+    return this.movedTo.get(probe) ?? probe.client.host;
+  }
+
+  /** True if the probe's latest writes since `since` were confirmed, and none has failed for `quiet`. */
+  isSteady(probe: Probe, since: Micros, quiet: Micros = 0): boolean {
+    const ended = this.writesOf(probe).filter((one) => one.invokedAt >= since && one.outcome);
+    const failed = ended.findLastIndex((one) => !isServed(one));
+    const isQuiet = failed < 0 || ended[failed]!.finishedAt <= this.simulation.now - quiet;
+    return isQuiet && ended.length - failed > STREAK;
+  }
+
+  /** Writes until `earliest`, and on until every probe `isDone`, but not past `latest`. */
+  write(earliest: Micros, latest = earliest, isDone: (probe: Probe) => boolean = () => true): void {
+    const { simulation } = this;
+    while (simulation.now < earliest || (simulation.now < latest && !this.probes.every(isDone))) {
+      this.send();
+      simulation.runUntil(simulation.now + this.interval - 1);
+    }
+  }
+
+  /** Sends nothing for twice the time that the slowest of the probes' latest confirmed writes took. */
+  rest(): void {
+    const latest = this.probes.flatMap((probe) => this.writesOf(probe).findLast(isServed) ?? []);
+    const slowest = Math.max(0, ...latest.map((one) => one.finishedAt - one.invokedAt));
+    this.simulation.runUntil(this.simulation.now + 2 * slowest);
+  }
+
+  /** Stops at the instant at which the probe's next write ends: the worst moment to lose its replicas. */
+  stopAtAnswer(probe: Probe): void {
+    const { simulation } = this;
+    this.send();
+    const { id, deadline } = this.lastWriteOf(probe)!;
+    while (simulation.operation(id)!.outcome === null && simulation.now < deadline)
+      simulation.runUntil(simulation.nextAt());
+  }
+
+  private lastWriteOf({ client }: Probe): OperationRecord | undefined {
+    const { operations } = this.simulation;
+    const index = this.indexes.get(client.id)!;
+    for (let at = operations.length - 1; at >= 0; at--) {
+      const one = operations.at(at)!;
+      if (one.client === index && one.op.f !== 'read') return one;
+    }
+    return undefined;
+  }
+
+  /** Each idle probe sends a new write. It learns that its machine is gone only from a write that went unanswered. */
+  private send(): void {
+    const at = this.simulation.now + 1;
+    const requests = this.probes.flatMap((probe): Intervention[] => {
+      const { id: client, site } = probe.client;
+      const last = this.lastWriteOf(probe);
+      if (last?.outcome === null) return [];
+      const request = { kind: 'invoke', at, client, act: probe.write } as const;
+      const isLive = (host: string): boolean => this.reach.distance(site, host) < Infinity;
+      if (!last || isServed(last) || isLive(this.coordinatorOf(probe))) return [request];
+      const host = probe.coordinators.find(isLive);
+      if (host === undefined) return [request];
+      this.movedTo.set(probe, host);
+      return [{ kind: 'move', at, client, host }, request];
+    });
+    this.apply(requests);
+  }
+}

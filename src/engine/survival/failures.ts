@@ -1,0 +1,80 @@
+/** Derives every failure of a family from the layout. */
+import type { Micros } from '../model.ts';
+import { apart, cutOff, placesIn } from '../scenario/failures.ts';
+import type { FailureDomain } from '../scenario/failures.ts';
+import type { Intervention, Scenario } from '../scenario/types.ts';
+import type { Failure, FailureFamily } from './table.ts';
+
+export function failuresOf(scenario: Scenario, family: FailureFamily): Failure[] {
+  const places = placesIn(scenario);
+  if (family === 'restart') return [{ kind: 'restart', sites: [] }];
+  return places.flatMap(({ id, hosts }, nth): Failure[] => {
+    const sites = [id];
+    if (family === 'machine')
+      return hosts.flatMap((machine) => [
+        { kind: 'crashed', sites, machine },
+        { kind: 'paused', sites, machine },
+      ]);
+    if (family === 'site')
+      return [
+        { kind: 'lost', sites },
+        { kind: 'cut-off', sites },
+      ];
+    if (family === 'link')
+      return places.slice(nth + 1).flatMap((other) => [
+        { kind: 'apart', sites: [id, other.id] },
+        { kind: 'one-way', sites: [id, other.id] },
+        { kind: 'one-way', sites: [other.id, id] },
+      ]);
+    return places
+      .toSpliced(nth, 1)
+      .flatMap((other) => other.hosts)
+      .map((machine) => ({ kind: 'lost-and-crashed', sites, machine }));
+  });
+}
+
+/** A family with more failures than `WHOLE_MAX` is sampled. Single machines and sites never have that many. */
+const [WHOLE_MAX, SAMPLE] = [128, 40];
+
+/** Spreads the sample evenly. The offset keeps a regular stride from picking only one kind of broken link. */
+export function sampleOf(all: readonly Failure[]): readonly Failure[] {
+  if (all.length <= WHOLE_MAX) return all;
+  return Array.from(
+    { length: SAMPLE },
+    (_, i) => all[Math.floor((i * all.length) / SAMPLE) + (i % 3)]!,
+  );
+}
+
+export const destroysSite = ({ kind }: Failure): boolean =>
+  kind === 'lost' || kind === 'lost-and-crashed';
+
+/** The interventions that begin a failure at `at`. */
+export function faultsOf(scenario: Scenario, failure: Failure, at: Micros): Intervention[] {
+  const { kind, sites, machine } = failure;
+  const places = placesIn(scenario);
+  const [place, other] = sites.map((id) => places.find((one) => one.id === id)) as [
+    FailureDomain,
+    FailureDomain,
+  ];
+  const span = { from: at, to: at };
+  const crash = (host: string): Intervention => ({ kind: 'crash', at, host });
+  const machines = places.flatMap(({ hosts }) => hosts);
+  if (kind === 'restart') return machines.map(crash);
+  if (kind === 'crashed') return [crash(machine!)];
+  if (kind === 'paused') return [{ kind: 'pause', at, host: machine! }];
+  if (kind === 'apart' || kind === 'one-way')
+    return apart(place, other, span, kind === 'one-way').slice(0, 1);
+  const cut = cutOff(scenario, [place], span).slice(0, 1);
+  if (kind === 'cut-off') return cut;
+  // A message that has passed the cut would still arrive. The worst case is that none does.
+  const rest = { id: '', sites: [], hosts: machines.filter((id) => !place.hosts.includes(id)) };
+  const dropped = rest.hosts.length > 0 ? apart(place, rest, span, true).slice(0, 1) : [];
+  return [...cut, ...dropped, ...[...place.hosts, ...(machine ? [machine] : [])].map(crash)];
+}
+
+const REPAIRS = { crash: 'restart', pause: 'resume', cut: 'heal', block: 'unblock' };
+
+export const repairsOf = (faults: readonly Intervention[], at: Micros): Intervention[] =>
+  faults.map(
+    (one) => ({ ...one, at, kind: REPAIRS[one.kind as keyof typeof REPAIRS] }) as Intervention,
+  );

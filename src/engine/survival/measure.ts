@@ -1,0 +1,145 @@
+/** Measures one row of the table: runs each failure of a family as a branch of one run with probes. */
+import { NoTrace } from '../kernel/no-trace.ts';
+import { SECOND } from '../model.ts';
+import type { Micros } from '../model.ts';
+import { createSimulation } from '../run/create.ts';
+import { placesIn } from '../scenario/failures.ts';
+import type { Scenario } from '../scenario/types.ts';
+import { LIMITS } from '../validation/limits.ts';
+import { ProbeDriver } from './driver.ts';
+import { destroysSite, failuresOf, faultsOf, repairsOf, sampleOf } from './failures.ts';
+import { ArrivalLog, heldOnlyBy, lostCountIn } from './losses.ts';
+import { withProbes } from './probes.ts';
+import { reachUnder } from './reach.ts';
+import { losesWrites, stopsWrites } from './table.ts';
+import type { Failure, FailureFamily, FailureOutcome } from './table.ts';
+import type { SurvivalRow, SurvivalSubject } from './table.ts';
+import { writingOf } from './writing.ts';
+
+type Timing = NonNullable<SurvivalSubject['timing']>;
+
+const INTERVAL: Micros = SECOND / 4;
+const RESTART_AFTER: Micros = SECOND;
+const FAILURE_MAX: Micros = 180 * SECOND;
+
+/** Long enough for Cassandra's failure detector, a few elections and a few requests that time out. */
+function timingOf({ clients, services }: Scenario): Timing {
+  const waits = [
+    ...clients.map(({ deadline }) => deadline),
+    ...Object.values(services).map(({ raft }) => 2 * (raft?.electionTimeoutMax ?? 0)),
+  ];
+  const longest = Math.min(FAILURE_MAX, 25 * SECOND + 3 * Math.max(...waits));
+  return { warmUp: 5 * SECOND, shortest: 15 * SECOND, longest };
+}
+
+function tryFailure(driver: ProbeDriver, log: ArrivalLog, failure: Failure, timing: Timing) {
+  const { simulation } = driver;
+  const { scenario } = simulation;
+  const places = placesIn(scenario);
+  const hit = places.find(({ id }) => id === failure.sites[0]);
+  const isFinal = destroysSite(failure);
+  const away = isFinal || failure.kind === 'cut-off' ? hit!.id : undefined;
+
+  driver.stopAtAnswer(driver.probes.find(({ place }) => place === hit?.id) ?? driver.probes[0]!);
+  const destroyed = isFinal ? heldOnlyBy(simulation, log, hit!.hosts) : null;
+  const at = simulation.now + 1;
+  const faults = faultsOf(scenario, failure, at);
+  const repair = (): void => {
+    driver.apply(repairsOf(faults, simulation.now + 1));
+    driver.reach = reachUnder(scenario, []);
+  };
+  driver.apply(faults);
+  driver.reach = reachUnder(scenario, faults);
+  if (isFinal) driver.probes = driver.probes.filter(({ place }) => place !== away);
+  if (failure.kind === 'restart') {
+    driver.write(at + RESTART_AFTER);
+    repair();
+  }
+
+  const since = simulation.now;
+  // A system that keeps falling over must not pass in a good moment.
+  const quiet = timing.shortest / 3;
+  driver.write(
+    since + timing.shortest,
+    since + timing.longest,
+    (probe) => probe.place === away || driver.isSteady(probe, since, quiet),
+  );
+  const steady = driver.probes.filter((probe) => driver.isSteady(probe, since, quiet));
+  const placeOf = (host: string): string => places.find(({ hosts }) => hosts.includes(host))!.id;
+  const writing = writingOf(driver, steady, away, since, placeOf);
+
+  let recovers: boolean | null = null;
+  if (!isFinal) {
+    // A machine that resumes serves the write that it was sent. Racing that would be a conflict, not the failure's loss.
+    if (failure.kind === 'paused') driver.rest();
+    if (failure.kind !== 'restart') repair();
+    if (failure.kind === 'paused') driver.rest();
+    const { now } = simulation;
+    driver.write(now + quiet, now + timing.longest, (probe) => driver.isSteady(probe, now));
+    recovers = driver.probes.every((probe) => driver.isSteady(probe, now));
+  }
+  const outcome: FailureOutcome = {
+    failure,
+    ...writing,
+    recovers,
+    lostWrites: lostCountIn(simulation, destroyed?.writes ?? null),
+    lossWindow: destroyed?.window ?? 0,
+  };
+  return { outcome, at, timeline: driver.script, duration: simulation.now };
+}
+
+const harmsOf = (one: FailureOutcome): number[] => [
+  Number(stopsWrites(one)),
+  stopsWrites(one) ? -one.writingSites.length : 0,
+  Number(losesWrites(one)),
+  one.stoppedSites.length,
+  one.lossWindow === 0 ? one.lostWrites : 0,
+  one.lossWindow,
+  one.resumesAfter,
+];
+
+function worstFirst(a: FailureOutcome, b: FailureOutcome): number {
+  const others = harmsOf(b);
+  return (
+    harmsOf(a)
+      .map((harm, i) => others[i]! - harm)
+      .find(Boolean) ?? 0
+  );
+}
+
+export function measureFamily(
+  task: SurvivalSubject & { readonly family: FailureFamily },
+): SurvivalRow {
+  const { run, probes, coversAllData } = withProbes(task.run);
+  const all = failuresOf(run.scenario, task.family);
+  const row = { family: task.family, total: all.length, coversAllData, outcomes: [], replay: null };
+  if (probes.length === 0 || all.length === 0) return row;
+
+  const timing = task.timing ?? timingOf(run.scenario);
+  // The worst case is replayed from a timeline, which must hold every write of its three phases.
+  const interval = Math.max(
+    INTERVAL,
+    Math.ceil((3.5 * timing.longest * probes.length) / LIMITS.timeline),
+  );
+  const log = new ArrivalLog();
+  const simulation = createSimulation(run, {
+    chronicle: false,
+    trace: new NoTrace(),
+    observers: () => [log],
+  });
+  const calm = new ProbeDriver(simulation, probes, interval);
+  calm.write(timing.warmUp, timing.longest, (probe) => calm.isSteady(probe, 0));
+  if (!probes.some((probe) => calm.isSteady(probe, 0))) return row;
+  // A site without clients need not meet their deadline, if it cannot even with no failure.
+  calm.probes = probes.filter((probe) => probe.hasClients || calm.isSteady(probe, 0));
+
+  const trials = sampleOf(all)
+    .map((failure) => tryFailure(calm.branch(), log, failure, timing))
+    .sort((a, b) => worstFirst(a.outcome, b.outcome));
+  const { at, timeline, duration } = trials[0]!;
+  return {
+    ...row,
+    outcomes: trials.map(({ outcome }) => outcome),
+    replay: { run: { ...run, scenario: { ...run.scenario, timeline, duration } }, at },
+  };
+}

@@ -1,0 +1,155 @@
+/** Replaces a scenario's traffic with probes: in each site, one writing client for each kind of data and set of replicas. */
+import { SECOND } from '../model.ts';
+import type { Key } from '../model.ts';
+import { calmOf, phoneRequestOf } from '../operate/calm.ts';
+import { createSimulation } from '../run/create.ts';
+import { kindsOf } from '../scenario/built-in-kinds.ts';
+import { placesIn } from '../scenario/failures.ts';
+import { modePreset, resolveService } from '../scenario/presets.ts';
+import { ENGINE_REVISION } from '../scenario/types.ts';
+import type { ClientRequest, ClientSettings, Run, Scenario } from '../scenario/types.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import { LIMITS } from '../validation/limits.ts';
+import { reachUnder } from './reach.ts';
+
+export interface Probe {
+  readonly client: ClientSettings;
+  /** Its data centre, or its site if that has no machine. */
+  readonly place: string;
+  /** The probes of one group write the same kind of data to the same replicas. */
+  readonly group: string;
+  readonly write: ClientRequest;
+  /** The machines that it may ask: those of its site, then the nearest. */
+  readonly coordinators: readonly string[];
+  readonly isLocal: boolean;
+  /** True if the scenario has a client of this service there. */
+  readonly hasClients: boolean;
+}
+
+const PROBES_MAX = 96;
+const BALANCE = 10_000;
+const KEY_LENGTH_MAX = 64;
+const KEY_SEARCH_MAX = 2000;
+const NO_DELAY = { kind: 'constant', micros: 1 } as const;
+
+const keysOf = ({ key, workload }: ClientSettings): Key[] => workload?.keys ?? (key ? [key] : []);
+
+const ownersOf = (calm: Simulation, service: string, key: Key): string =>
+  calm.keepers(service, key).toSorted().join();
+
+/** One key for each kind of data and set of replicas that the service has. */
+function modelKeysOf(calm: Simulation, service: string, clients: readonly ClientSettings[]): Key[] {
+  const { initial, keys = {} } = calm.scenario.services[service]!;
+  const used = [...new Set(clients.flatMap(keysOf))];
+  const models = new Map<string, Key>();
+  for (const key of used.length > 0 ? used : Object.keys(initial)) {
+    const kinds = Object.entries(keys).flatMap(([start, one]) =>
+      key.startsWith(start) ? one : [],
+    );
+    const traits = JSON.stringify([kinds, ownersOf(calm, service, key)]);
+    if (!models.has(traits)) models.set(traits, key);
+  }
+  return [...models.values()];
+}
+
+/** Adds a key of the same kind on the same replicas, so that probes do not conflict. Failing that, returns `model`. */
+function addOwnKey(calm: Simulation, draft: Scenario, service: string, model: Key): Key {
+  const settings = draft.services[service]!;
+  const { initial } = settings;
+  // A key that calls other services names an account there.
+  if (kindsOf(settings)(model).calls || Object.keys(initial).length >= LIMITS.keys) return model;
+  const owners = ownersOf(calm, service, model);
+  for (let n = 1; n < KEY_SEARCH_MAX; n++) {
+    const key = `${model}-p${n}`;
+    if (key.length > KEY_LENGTH_MAX) break;
+    if (Object.hasOwn(initial, key) || ownersOf(calm, service, key) !== owners) continue;
+    initial[key] = initial[model]!;
+    return key;
+  }
+  return model;
+}
+
+/** Where a service is probed: in each data centre with one of its machines, and wherever it has a client. */
+function originsOf(scenario: Scenario, service: string, clients: readonly ClientSettings[]) {
+  const settings = scenario.services[service]!;
+  const { read, write } = resolveService(service, settings);
+  const isLocal =
+    modePreset(settings.mode).numbers !== 'none' &&
+    [read, write].some((level) => String(level).startsWith('LOCAL_')) &&
+    write !== 'EACH_QUORUM';
+  const places = placesIn(scenario);
+  const { distance } = reachUnder(scenario, []);
+  const placeOf = (site: string) => places.find(({ sites }) => sites.includes(site))?.id ?? site;
+  const regionOf = (site: string) => scenario.sites.find(({ id }) => id === site)!.region;
+  // With outside coordinators, asking another machine would take that machine's data away.
+  const asked =
+    settings.dynamo?.coordinator === 'outside' ? clients.map(({ host }) => host) : settings.hosts;
+  const machines = scenario.hosts.filter(({ id }) => asked.includes(id));
+  const origins = [...clients, ...machines.map(({ id, site }) => ({ host: id, site }))];
+  const deadlineOf = (some: readonly ClientSettings[]) =>
+    some.length > 0 ? Math.min(...some.map(({ deadline }) => deadline)) : null;
+  return [...new Set(origins.map(({ site }) => placeOf(site)))].map((place) => {
+    const { site, host } = origins.find((one) => placeOf(one.site) === place)!;
+    const home = regionOf(machines.find(({ id }) => id === host)!.site);
+    const isAway = (one: { site: string }): number => Number(placeOf(one.site) !== place);
+    const coordinators = machines
+      .filter((one) => !isLocal || regionOf(one.site) === home)
+      .toSorted((a, b) => isAway(a) - isAway(b) || distance(site, a.id) - distance(site, b.id))
+      .map(({ id }) => id);
+    const here = clients.filter((one) => !isAway(one));
+    const deadline = deadlineOf(here) ?? deadlineOf(clients) ?? deadlineOf(scenario.clients);
+    const client = { site, host, service, deadline: deadline ?? SECOND };
+    return { client, place, coordinators, isLocal, hasClients: here.length > 0 };
+  });
+}
+
+/** The scenario's machines and network, without its traffic, script and retries. */
+function layoutOf(scenario: Scenario): Scenario {
+  const layout: Scenario = { ...scenario, services: {}, clients: [], timeline: [] };
+  for (const name of ['crowd', 'waitingRoom', 'invariants', 'strategies', 'shown'] as const)
+    delete layout[name];
+  for (const [id, { retry: _, ...service }] of Object.entries(scenario.services))
+    layout.services[id] = { ...service, initial: { ...service.initial } };
+  return layout;
+}
+
+export function withProbes(given: Run) {
+  const calm = createSimulation(calmOf(given).run, { measured: false });
+  const { scenario } = calm;
+  const draft = layoutOf(scenario);
+  const probes: Probe[] = [];
+  const idle: ClientSettings[] = [];
+  let coversAllData = true;
+  for (const [service, { initial, dynamo }] of Object.entries(draft.services)) {
+    const clients = scenario.clients.filter((one) => one.service === service);
+    const origins = originsOf(scenario, service, clients);
+    if (dynamo?.coordinator === 'outside')
+      for (const host of new Set(clients.map((one) => one.host)))
+        idle.push({ ...origins[0]!.client, id: `idle-${idle.length}`, host, access: NO_DELAY });
+    for (const model of modelKeysOf(calm, service, clients)) {
+      if (probes.length + origins.length > PROBES_MAX) coversAllData = false;
+      const adds = clients.some(
+        (one) => one.workload?.change === 'add' && keysOf(one).includes(model),
+      );
+      for (const origin of coversAllData ? origins : []) {
+        const key = addOwnKey(calm, draft, service, model);
+        const id = `probe-${probes.length + 1}`;
+        const client = { ...origin.client, id, key, access: NO_DELAY, stationary: true };
+        const request = phoneRequestOf({ ...draft, clients: [client] }, client, 1, true);
+        if (request.kind !== 'invoke' || request.act.kind !== 'change') continue;
+        const change = adds ? ({ kind: 'add', amount: 1 } as const) : request.act.change;
+        if (change.kind === 'pay' && key !== model) initial[key] = BALANCE;
+        const write = { ...request.act, change };
+        probes.push({ ...origin, client, write, group: `${service} ${model}` });
+      }
+    }
+  }
+  const run = {
+    scenario: { ...draft, clients: [...probes.map(({ client }) => client), ...idle] },
+    settings: [],
+    seed: given.seed,
+    interventions: [],
+    engineRevision: ENGINE_REVISION,
+  };
+  return { run, probes, coversAllData };
+}

@@ -1,0 +1,34 @@
+import { expected } from '../kernel/delay.ts';
+import { distances } from '../network/routing.ts';
+import type { Intervention, Scenario } from '../scenario/types.ts';
+
+/** Who can reach whom while `faults` last. */
+export function reachUnder({ sites, fibres, hosts }: Scenario, faults: readonly Intervention[]) {
+  const indexes = new Map(sites.map(({ id }, index) => [id, index]));
+  const siteOf = new Map(hosts.map(({ id, site }) => [id, site]));
+  const cut = faults.flatMap((one) => (one.kind === 'cut' ? one.fibres : []));
+  const down = new Set(faults.flatMap((one) => ('host' in one ? one.host : [])));
+  const blocked = new Set(faults.flatMap((one) => ('pairs' in one ? one.pairs.map(String) : [])));
+  const open = fibres
+    .filter(({ id }) => !cut.includes(id))
+    .map(({ a, b, latency, classes }) => ({
+      a: indexes.get(a)!,
+      b: indexes.get(b)!,
+      cost: expected(classes?.request ?? latency),
+    }));
+  const known: Float64Array[] = [];
+  /** Infinity if the machine is down or has no route. */
+  const distance = (site: string, host: string): number => {
+    const from = indexes.get(site)!;
+    known[from] ??= distances(sites.length, open, from);
+    return down.has(host) ? Infinity : known[from][indexes.get(siteOf.get(host)!)!]!;
+  };
+  const canTalk = (a: string, b: string): boolean =>
+    !down.has(a) &&
+    distance(siteOf.get(a)!, b) < Infinity &&
+    !blocked.has(String([a, b])) &&
+    !blocked.has(String([b, a]));
+  return { down, distance, canTalk };
+}
+
+export type Reach = ReturnType<typeof reachUnder>;

@@ -1,0 +1,118 @@
+/** The table of what a layout survives: one row for each family of failures, and the goals that it is judged by. */
+import type { Micros } from '../model.ts';
+import { overallStatusOf } from '../requirement.ts';
+import type { RequirementStatus } from '../requirement.ts';
+import type { Run } from '../scenario/types.ts';
+
+export const FAILURE_FAMILIES = ['machine', 'site', 'link', 'site-and-machine', 'restart'] as const;
+export type FailureFamily = (typeof FAILURE_FAMILIES)[number];
+
+export const DEFAULT_GOAL = 'machine' as FailureFamily;
+
+export interface Failure {
+  readonly kind:
+    | 'crashed'
+    | 'paused'
+    | 'cut-off'
+    | 'lost'
+    | 'apart'
+    | 'one-way'
+    | 'lost-and-crashed'
+    | 'restart';
+  /** The sites that it hits. For a single machine, that machine's site. */
+  readonly sites: readonly string[];
+  readonly machine?: string;
+}
+
+export interface FailureOutcome {
+  readonly failure: Failure;
+  /**
+   * `minority`: only a separated minority stops, while a quorum elsewhere writes. `stalls`: a quorum is within reach,
+   * but writes are not confirmed in time. After a restart of all, this describes the time after the start.
+   */
+  readonly writing: 'continues' | 'minority' | 'stalls' | 'stops';
+  /** Of the sites that are neither lost nor cut off. */
+  readonly stoppedSites: readonly string[];
+  readonly writingSites: readonly string[];
+  /** Until the last of `writingSites` wrote steadily again; 0 if no write failed. */
+  readonly resumesAfter: Micros;
+  /** False if some site still could not write after the repair. Null if the failure is never repaired. */
+  readonly recovers: boolean | null;
+  readonly lostWrites: number;
+  /** How long a confirmed write stays in the lost site alone. Infinity if it never leaves; 0 if none was destroyed. */
+  readonly lossWindow: Micros;
+  /** The quorum that a refusal named. */
+  readonly quorum: { readonly need: number; readonly of: number } | null;
+}
+
+export interface SurvivalRow {
+  readonly family: FailureFamily;
+  /** The failures that the layout has. `outcomes` is shorter if they were sampled, and empty if no probe could write. */
+  readonly total: number;
+  /** The worst first. */
+  readonly outcomes: readonly FailureOutcome[];
+  /** False if some of the data that clients use had no probe. */
+  readonly coversAllData: boolean;
+  /** The run of the worst case, and when its failure begins. */
+  readonly replay: { readonly run: Run; readonly at: Micros } | null;
+}
+
+export type SurvivalTable = readonly SurvivalRow[];
+
+/** What to measure. A failure lasts at least `shortest`, and up to `longest` while some site is not writing. */
+export interface SurvivalSubject {
+  readonly run: Run;
+  readonly timing?: {
+    readonly warmUp: Micros;
+    readonly shortest: Micros;
+    readonly longest: Micros;
+  };
+}
+
+export const survivalTasks = (subject: SurvivalSubject) =>
+  FAILURE_FAMILIES.map((family) => ({ ...subject, family }));
+
+export const stopsWrites = ({ writing }: FailureOutcome): boolean =>
+  writing === 'stops' || writing === 'stalls';
+
+export const losesWrites = ({ lostWrites }: FailureOutcome): boolean => lostWrites > 0;
+
+/** One miss decides a row, but only all of its failures can pass it. */
+export function survivalStatusOf(
+  row: SurvivalRow | undefined,
+  isMiss = (one: FailureOutcome): boolean => stopsWrites(one) || losesWrites(one),
+): RequirementStatus {
+  if (row?.outcomes.some(isMiss)) return 'missed';
+  const isWhole = row?.coversAllData && row.total > 0 && row.outcomes.length === row.total;
+  return isWhole ? 'met' : 'not-tested';
+}
+
+export const familyStatusOf = (table: SurvivalTable, family: FailureFamily): RequirementStatus =>
+  survivalStatusOf(table.find((row) => row.family === family));
+
+/** A goal includes the smaller failures that it is made of. */
+export const familiesOfGoal = (goal: FailureFamily): FailureFamily[] =>
+  FAILURE_FAMILIES.filter(
+    (one) => one === 'machine' || one === goal || (one === 'site' && goal === 'site-and-machine'),
+  );
+
+export const goalStatusOf = (table: SurvivalTable, goal = DEFAULT_GOAL): RequirementStatus =>
+  overallStatusOf(familiesOfGoal(goal).map((one) => ({ status: familyStatusOf(table, one) })));
+
+/** The missed row that matters most: one of the goal, or else of a single failure. */
+export const firstMissOf = (table: SurvivalTable, goal = DEFAULT_GOAL): SurvivalRow | undefined =>
+  [...familiesOfGoal(goal), 'restart', 'site', 'link']
+    .map((family) => table.find((row) => row.family === family))
+    .find((row) => survivalStatusOf(row) === 'missed');
+
+/** Counts the table's passes: in each row, one for writing and one for losing nothing. */
+export const passCountOf = (table: SurvivalTable): number =>
+  table
+    .flatMap((row) => [survivalStatusOf(row, stopsWrites), survivalStatusOf(row, losesWrites)])
+    .filter((status) => status === 'met').length;
+
+/** The families that `table` survives and `other` does not. */
+export const gainsOver = (table: SurvivalTable, other: SurvivalTable): FailureFamily[] =>
+  FAILURE_FAMILIES.filter(
+    (one) => familyStatusOf(table, one) === 'met' && familyStatusOf(other, one) !== 'met',
+  );

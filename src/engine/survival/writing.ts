@@ -1,0 +1,90 @@
+/** Judges from the probes' history where writing goes on during a failure. */
+import { isServed } from '../measure/availability.ts';
+import { SECOND } from '../model.ts';
+import type { Micros } from '../model.ts';
+import type { ProbeDriver } from './driver.ts';
+import type { Probe } from './probes.ts';
+import type { FailureOutcome } from './table.ts';
+
+const placesOf = (probes: readonly Probe[]): string[] => [
+  ...new Set(probes.map((one) => one.place)),
+];
+
+/** A write that is confirmed this much later than any before the failure counts as an interruption too. */
+const STALL: Micros = SECOND / 2;
+
+function resumeTimeOf(driver: ProbeDriver, probe: Probe, since: Micros): Micros {
+  const ended = driver.writesOf(probe).filter(({ outcome }) => outcome);
+  const before = ended.filter((one) => one.finishedAt <= since && isServed(one));
+  const usual = Math.max(
+    ...[...before, ended.at(-1)!].map((one) => one.finishedAt - one.invokedAt),
+  );
+  const resumed = ended.findLast(
+    (one, nth) =>
+      (nth > 0 && !isServed(ended[nth - 1]!)) || one.finishedAt - one.invokedAt > usual + STALL,
+  );
+  return Math.max(0, (resumed?.finishedAt ?? 0) - since);
+}
+
+function quorumViewOf(driver: ProbeDriver, probe: Probe) {
+  const { simulation, reach } = driver;
+  const { service, site } = probe.client;
+  const { key } = probe.write;
+  const { hosts } = simulation.scenario.services[service]!;
+  const coordinator = driver.coordinatorOf(probe);
+  const isConnected = reach.distance(site, coordinator) < Infinity;
+  const reached = hosts.filter((host) => isConnected && reach.canTalk(coordinator, host));
+  const [voters = []] = simulation.deciders(service, key, hosts);
+  const ability = simulation.powers(service, key, reached)?.[reached.indexOf(coordinator)];
+  return {
+    voters,
+    reached,
+    hasQuorum: ability
+      ? ability.read && ability.write
+      : 2 * voters.filter((host) => reached.includes(host)).length > voters.length,
+  };
+}
+
+/** `steady` are the probes that write. The site `away` is lost or cut off, so its own probes are not judged. */
+export function writingOf(
+  driver: ProbeDriver,
+  steady: readonly Probe[],
+  away: string | undefined,
+  since: Micros,
+  placeOf: (host: string) => string,
+): Omit<FailureOutcome, 'failure' | 'recovers' | 'lostWrites' | 'lossWindow'> {
+  const judged = driver.probes.filter(({ place }) => place !== away);
+  const stopped = judged.filter((one) => !steady.includes(one));
+  const isMinority = (probe: Probe): boolean => {
+    const isPeer = ({ group }: Probe): boolean => group === probe.group;
+    const { voters, reached } = quorumViewOf(driver, probe);
+    const silent = placesOf(driver.probes.filter((one) => isPeer(one) && !steady.includes(one)));
+    const isSeparated = voters.some(
+      (host) =>
+        !driver.reach.down.has(host) &&
+        !reached.includes(host) &&
+        !(placeOf(host) === away && silent.includes(away)),
+    );
+    const held = voters.filter((host) => silent.includes(placeOf(host)));
+    return !probe.isLocal && isSeparated && steady.some(isPeer) && 2 * held.length < voters.length;
+  };
+  const missed = stopped.filter((one) => !isMinority(one));
+  const withoutQuorum = missed.filter((one) => !quorumViewOf(driver, one).hasQuorum);
+  const quorum = withoutQuorum
+    .flatMap((one) => driver.writesOf(one))
+    .findLast(({ reply, invokedAt }) => invokedAt >= since && reply?.gathered)?.reply?.gathered;
+  const stoppedSites = placesOf(stopped);
+  const writers = judged.filter(({ place }) => !stoppedSites.includes(place));
+  const verdicts = [
+    ['stops', withoutQuorum.length > 0 || driver.probes.length === 0],
+    ['stalls', missed.length > 0],
+    ['minority', stopped.length > 0],
+  ] as const;
+  return {
+    writing: verdicts.find(([, applies]) => applies)?.[0] ?? 'continues',
+    stoppedSites,
+    writingSites: placesOf(writers),
+    resumesAfter: Math.max(0, ...writers.map((one) => resumeTimeOf(driver, one, since))),
+    quorum: quorum ? { need: quorum.need, of: quorum.of } : null,
+  };
+}

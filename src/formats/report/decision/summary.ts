@@ -1,0 +1,94 @@
+/** Decide's first screen: the headline, the smallest change, and what the level survives. */
+import {
+  gainsOver,
+  goalStatusOf,
+  planLayoutChange,
+  levelToChange,
+} from '../../../engine/internal.ts';
+import type { DecisionInput, GridPlan, LevelRanking } from '../../../engine/internal.ts';
+import type { Scenario } from '../../../engine/index.ts';
+import type { DecideMessages } from '../../../i18n/decide/en.ts';
+import { findingOf, machineCounts, noChangeText, sentenceOf, survivesClause } from '../survival.ts';
+import type { SurvivalSummary, SurvivalWording } from '../survival.ts';
+import { missesOf, requirementLines } from './requirements.ts';
+import { decisionLevelName, sentences, siteName, writeP99Text } from './text.ts';
+import type { MeasuredGrid } from './text.ts';
+import { hasLateP99, rowOf } from './verdict.ts';
+
+/** A scenario's first sites are the data centres, under shortened ids. */
+export function survivalWordingOf(
+  text: DecideMessages,
+  { decision, rows }: GridPlan,
+): SurvivalWording {
+  const { sites } = rows[0]!.run.scenario as Scenario;
+  const names = new Map(decision.sites.map(({ id }, i) => [sites[i]!.id, siteName(text, id)]));
+  return { text: text.survival, name: (id) => names.get(id) ?? id };
+}
+
+const layoutText = (text: DecideMessages, { sites }: DecisionInput): string =>
+  machineCounts(
+    sites
+      .filter(({ replicas }) => replicas > 0)
+      .map(({ id, replicas }) => [siteName(text, id), replicas]),
+  );
+
+function changeText(text: DecideMessages, outcome: MeasuredGrid, shown: LevelRanking): string {
+  const { change, recommendation } = outcome;
+  const { decision } = outcome.plan;
+  const { smallest, measured, measuring } = text.survival.change;
+  if (!change) {
+    const level = levelToChange(decision, recommendation);
+    if (level && planLayoutChange(decision, level)) return measuring;
+    const w = survivalWordingOf(text, outcome.plan);
+    return recommendation.chosen ? noChangeText(w, shown.survival, decision.survive) : '';
+  }
+  const { plan, row, standing, isCure } = change;
+  const w = survivalWordingOf(text, plan);
+  const level = decisionLevelName(text, standing.level);
+  const misses = missesOf(requirementLines(text, plan, standing, row));
+  const { survival } = standing;
+  const isEnough = isCure && goalStatusOf(survival, decision.survive) === 'met';
+  const result =
+    (isEnough && survivesClause(w, survival, gainsOver(survival, shown.survival))) ||
+    findingOf(w, survival, decision.survive).whole;
+  const layout = layoutText(text, plan.decision);
+  return sentences(
+    smallest({ change: standing.level === shown.level ? layout : `${level}; ${layout}` }),
+    misses ? text.extra.misses({ level, misses }) : measured({ result }),
+    !misses && text.verdict.p99({ p99: writeP99Text(text, plan, standing.writeP99) }),
+  );
+}
+
+export function decisionSummary(text: DecideMessages, outcome: MeasuredGrid): SurvivalSummary {
+  const { plan, recommendation } = outcome;
+  const { decision } = plan;
+  const { verdict, survival } = text;
+  const { chosen, leastUnsafe } = recommendation;
+  const shown = chosen ?? leastUnsafe[0]!;
+  const row = rowOf(outcome, shown);
+  const wording = survivalWordingOf(text, plan);
+  const level = decisionLevelName(text, shown.level);
+  const { bad, whole, why } = findingOf(wording, shown.survival, decision.survive);
+  const advice =
+    goalStatusOf(shown.survival, decision.survive) === 'met'
+      ? `${verdict.choose({ level })}: ${whole}`
+      : survival.but({ good: verdict.fits({ level }), bad });
+  return {
+    wording,
+    headline: sentences(
+      sentenceOf(wording, chosen ? advice : verdict.none),
+      chosen && hasLateP99(row[0]!) && sentenceOf(wording, verdict.lateP99),
+    ),
+    reason: sentences(
+      !chosen && verdict.nearest({ level }),
+      !chosen && sentenceOf(wording, missesOf(requirementLines(text, plan, shown, row))),
+      survival.layout({ sites: layoutText(text, decision) }),
+      why,
+      chosen && verdict.p99({ p99: writeP99Text(text, plan, shown.writeP99) }),
+      shown.exceedsAssumedCeiling && verdict.assumedCeiling,
+    ),
+    change: changeText(text, outcome, shown),
+    title: survival.titleOf({ level }),
+    table: shown.survival,
+  };
+}

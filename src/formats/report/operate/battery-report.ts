@@ -1,0 +1,108 @@
+/** The battery's first screen, and its printed report. */
+import {
+  ASKED_OF_TEAM,
+  checklistOf,
+  gainsOver,
+  mostHarmfulOf,
+  settingsText,
+  testsOf,
+} from '../../../engine/internal.ts';
+import type { BatteryPlan, BatteryRun, FailureFamily } from '../../../engine/internal.ts';
+import type { ScenarioChange, SurvivalTable, Targets } from '../../../engine/internal.ts';
+import { bullets, el, section } from '../report.ts';
+import type { Report } from '../report.ts';
+import { findingOf, machineCounts, noChangeText, sentenceOf } from '../survival.ts';
+import { summaryElements, survivesClause } from '../survival.ts';
+import type { SurvivalSummary, SurvivalWording } from '../survival.ts';
+import { answerText, availabilityLegend, batteryRunText, guaranteeLines } from './wording.ts';
+import type { Wording } from './wording.ts';
+
+export interface BatteryResult {
+  readonly plan: BatteryPlan;
+  readonly runs: readonly BatteryRun[];
+  readonly table: SurvivalTable;
+  readonly goal: FailureFamily;
+  /** Undefined while it is being looked for. */
+  readonly change: ScenarioChange | null | undefined;
+}
+
+export const survivalWordingIn = ({ messages, name }: Wording): SurvivalWording => ({
+  text: messages.survival,
+  name: (id) => name('place', id),
+});
+
+function harmText(w: Wording, one: BatteryRun): string {
+  const { tests, otherRuns, loses } = w.messages.battery;
+  if (one.verdict === 'broken') return guaranteeLines(w, one.incident)[0]!;
+  const testName = { ...tests, ...otherRuns }[one.test];
+  return loses({ testName, writeCount: one.incident.kpis.lostWrites! });
+}
+
+export function batterySummary(w: Wording, result: BatteryResult): SurvivalSummary {
+  const { plan, runs, table, goal, change } = result;
+  const wording = survivalWordingIn(w);
+  const { text, name } = wording;
+  const counts = (layout: BatteryPlan['layout']): string =>
+    machineCounts(layout.map(([site, machines]) => [name(site), machines]));
+  const { whole, why } = findingOf(wording, table, goal);
+  const harmful = mostHarmfulOf(runs);
+  const changeText = (): string => {
+    if (change === undefined) return text.change.measuring;
+    // A system that loses writes must not be told that it needs no change.
+    if (change === null) return harmful ? '' : noChangeText(wording, table, goal);
+    const gained = survivesClause(wording, change.table, gainsOver(change.table, table));
+    const what = change.layout ? counts(change.layout) : settingsText(change.settings);
+    return `${text.change.smallest({ change: what })} ${text.change.measured({ result: gained })}`;
+  };
+  return {
+    wording,
+    headline: [sentenceOf(wording, whole), ...(harmful ? [harmText(w, harmful)] : [])].join(' '),
+    reason: `${text.layout({ sites: counts(plan.layout) })} ${why}`.trim(),
+    change: changeText(),
+    title: text.title,
+    table,
+  };
+}
+
+export function testHeading(
+  { messages }: Wording,
+  test: ReturnType<typeof testsOf>[number],
+): string {
+  const { tests, safety, verdicts } = messages.battery;
+  return `${tests[test.name]} · ${safety}: ${verdicts[test.verdict]} · ${messages.kpis.names.availability}: ${verdicts[test.availability]}`;
+}
+
+export function batteryReport(
+  w: Wording,
+  result: BatteryResult,
+  { targets, ...heading }: Pick<Report, 'language' | 'subtitle'> & { readonly targets: Targets },
+): Report {
+  const { plan, runs } = result;
+  const { battery, checklist, survival, report } = w.messages;
+  const tests = testsOf(runs, targets).map((test) => {
+    const lines = test.runs.map((one) => batteryRunText(w, one));
+    return section(
+      testHeading(w, test),
+      bullets(lines.map(({ title, text }) => `${title}: ${text}`)),
+    );
+  });
+  const answers = checklistOf(plan, runs, targets).map(
+    (one) =>
+      `${checklist.questions[one.name]} ${checklist.answers[one.answer]}. ${answerText(w, one, plan, runs)}`,
+  );
+  return {
+    ...heading,
+    title: battery.title,
+    pages: [
+      [summaryElements(batterySummary(w, result)), el('p.note', survival.simulated)],
+      [
+        section(battery.method, el('p', survival.method)),
+        tests,
+        el('p.note', `${battery.legend} ${availabilityLegend(w, targets)}`),
+        section(checklist.title, bullets(answers)),
+        section(checklist.team, bullets(ASKED_OF_TEAM.map((name) => checklist.ofTeam[name]))),
+      ],
+    ],
+    footer: report.footer,
+  };
+}
