@@ -20,7 +20,7 @@ const PRINT_CPU =
   "data:text/javascript,process.on('exit',()=>{const{user,system}=process.cpuUsage();console.error('cpu',user+system)})";
 
 /** Runs the commands in sequence; returns their wall-clock and CPU time in seconds. */
-function timed(tree: string, commands: readonly (readonly string[])[]) {
+export function timed(tree: string, commands: readonly (readonly string[])[]) {
   const began = performance.now();
   let cpu = 0;
   for (const command of commands) {

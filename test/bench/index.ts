@@ -33,6 +33,7 @@ import { seekTimes } from './seek.ts';
 import { modeSwitchTime } from './mode-switch.ts';
 import { visitCost } from './visit.ts';
 import { ownProtocolRate, searchRate } from './own-protocol.ts';
+import { survivalTime } from './survival.ts';
 
 const MEASURES: Partial<Record<RowName, (root: string) => BenchRow | Promise<BenchRow>>> = {
   P1: eventCost,
@@ -62,6 +63,7 @@ const MEASURES: Partial<Record<RowName, (root: string) => BenchRow | Promise<Ben
   P26: visitCost,
   P27: searchRate,
   P28: restingShare,
+  P30: survivalTime,
 };
 const NAMES = Object.keys(BENCH_GOALS) as RowName[];
 

@@ -70,6 +70,7 @@ export const BENCH_GOALS = {
     'more',
   ),
   P28: goal('the processor while the playground is paused', '% of a core', 0.5, 0.1, 'less'),
+  P30: goal('the first table of what 3 + 3 + 3 survives', 's', 5, 1, 'less'),
 } as const;
 
 export type RowName = keyof typeof BENCH_GOALS;

@@ -103,3 +103,36 @@ test.each([
   const { code, stdout, stderr } = await check(text);
   expect([code, stdout + stderr]).toEqual([expected, expect.stringMatching(output)]);
 });
+
+test.each([
+  ['a stale read after them is a violation', '7', 1],
+  ['a fresh read after them is undecided', '8', 3],
+])('an excerpt may begin with several completions of one process: %s', async (_, seen, code) => {
+  const text = log(
+    '2 :ok :write 7',
+    '2 :ok :write 8',
+    '5 :invoke :read nil',
+    `5 :ok :read ${seen}`,
+  );
+  expect((await check(text)).code).toBe(code);
+});
+
+test('an operation whose invocation is left out may have begun as soon as its process was free', async () => {
+  const text = log('2 :ok :write 7', '3 :ok :read 8', '2 :ok :write 8', '5 :invoke :read nil');
+  expect((await check(text)).code).toBe(3);
+});
+
+test('`check` warns that it does not check the tokens of a lock', async () => {
+  const { stdout, stderr } = await check(edn('0 invoke acquire nil', '0 ok acquire 41'));
+  expect(stdout + stderr).toMatch(/41, is not checked.*fencing tokens/);
+});
+
+test.each(['{:stats {:count 9}, :valid? :unknown}', '{"valid?": true, "stats": {}}'])(
+  '`check` asks for the history when it is given Jepsen’s result: %s',
+  async (text) => {
+    expect(await check(text)).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('history.edn'),
+    });
+  },
+);

@@ -27,7 +27,7 @@ test('the HTML report of `decide` escapes markup in site names, and gives a comm
   const { stdout: html, code } = await decide('--levels', 'raft', '--html');
   expect([code, html.includes('<img'), html.includes('@page')]).toEqual([0, false, true]);
   expect(html).toMatch(
-    /\d{4}-\d\d-\d\d, engine revision \d.*Choose Raft, but losing.*Smallest change.*Not modelled.*--election-timeout=1000/s,
+    /Choose Raft: .*but losing.*New witness.*\d{4}-\d\d-\d\d, engine revision \d.*Not modelled.*--election-timeout=1000/s,
   );
   expect(html).toMatch(/worst city’s alone.*0%<\/b>\s· all\sdown/s);
   const repeated = /<code>cap-local (.*) --html<\/code>/.exec(html)![1]!.split(' ');
@@ -90,11 +90,9 @@ test('`decide` exits with 1 if one site confirms payments alone, and ends with s
   const { stdout, code } = await decide(...options);
   expect(code).toBe(1);
   expect(stdout).toMatch(
-    /^.*No level fits this layout\n.*Missed: no confirmed write lost with a site/s,
+    /^.*No level fits this layout\.\n.*Missed: no confirmed write lost with a site/s,
   );
-  expect(stdout).toMatch(
-    /Smallest change: .* 2 \+ .* 2 \+ New witness 1 .*survives the loss of any one site/,
-  );
+  expect(stdout).toMatch(/Smallest change: .* 2, .* 2, New witness 1\. .*survives any one site/);
   expect(stdout).toMatch(
     /lost for good: 7\sh.*\nNot modelled\n.*with the smallest change:\n +--heartbeat-interval=100 /s,
   );
@@ -105,7 +103,8 @@ test('`decide` orders sites by the first column, and prints the layout under the
   writeFileSync(pairs, 'A,B,22\nA,C,4\nC,B,20\n');
   const options = ['--replicas', '2,2,1', '--rate', '3,2,0', '--levels', 'raft', '--runs', '1'];
   const { stdout } = await command(['decide', pairs, ...options]);
-  expect(stdout.split('\n')[1]).toBe(
+  expect(stdout.split('\n')[1]).toContain('A 2, C 2, B 1');
+  expect(stdout).toContain(
     'Evaluated: A (2 replicas, 3 requests/s); C (2 replicas, 2 requests/s); B (1 replica, 0 requests/s).',
   );
 });
@@ -119,4 +118,10 @@ test.each([
 ])('`decide` refuses %s %s', async (option, value, reason) => {
   const { stderr, code } = await decide(option, value);
   expect([code, stderr]).toEqual([2, expect.stringContaining(reason)]);
+});
+
+test('a missed goal sets the exit code of `decide` only if it was asked for', async () => {
+  const options = ['--levels', 'raft', '--replicas', '1', '--rate', '3'];
+  expect((await decide(...options)).code).toBe(0);
+  expect((await decide(...options, '--survive', 'machine')).code).toBe(1);
 });

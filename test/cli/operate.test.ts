@@ -195,3 +195,46 @@ test.each([
     await expect(run(line.split(' '))).rejects.toThrow(message);
   },
 );
+
+test('`battery --strict` names a missed goal and lost writes, and its headline names the writes', async () => {
+  const when = { silent: ['pune'], silentAfter: '1 s' };
+  const policy = { rules: [{ id: 'standby', hosts: ['nashik'], when, takeover: true }] };
+  const file = ownFile({ members: ['pune'] }, [], {}, { policy });
+  const { code, stdout } = await command(['battery', file, '--strict', '--survive', 'site']);
+  expect(code).toBe(1);
+  expect(stdout.split('\n')[2]).toMatch(/lose \d+ confirmed writes/);
+  expect(stdout).toMatch(/not met: .*survive site, nothing-lost\.\n$/);
+});
+
+test.each([
+  ['20 ms', true],
+  ['900 ms', false],
+])(
+  '`simulate` says whether a client with a gap of %s gives requests up early',
+  async (gapMin, isEarly) => {
+    const { stdout, stderr } = await command([
+      'simulate',
+      ownFile({}, [], { workload: { gapMin } }),
+    ]);
+    expect([stdout.includes('given up before'), stderr.includes('Make gapMin longer')]).toEqual([
+      isEarly,
+      isEarly,
+    ]);
+  },
+);
+
+test.each([
+  ['EACH_QUORUM', true],
+  ['QUORUM', false],
+])('`simulate` says whether %s needs the regions that a file lacks', async (write, isWarned) => {
+  const { stderr } = await command(['simulate', ownFile({}, [], {}, { mode: 'tunable', write })]);
+  expect(stderr.includes('Give each site a “region”')).toBe(isWarned);
+});
+
+test('an incident report gives one length for an outage, and advises a setting before a weaker mode', async () => {
+  const raft = { electionTimeoutMin: '7 s', electionTimeoutMax: '8 s' };
+  const workload = { gapMin: '900 ms', gapMax: '950 ms', readShare: 0.4 };
+  const { stdout } = await command(['simulate', ownFile(raft, [], { workload }), '--incident']);
+  expect(/no answer for up to (\S+)/.exec(stdout)![1]).toBe(/\(RTO\) +(\S+)/.exec(stdout)![1]);
+  expect(stdout).toMatch(/\nAdvice\n.*\n +- services\.till\.raft\.electionTimeoutMin=/);
+});

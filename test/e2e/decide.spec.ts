@@ -21,9 +21,11 @@ test.describe.configure({ timeout: 400_000 });
 const verdict = (page: Page, words = text) =>
   page.getByRole('region', { name: words.verdict.label });
 
+const unfold = (page: Page, title: string) => page.locator('summary', { hasText: title }).click();
+
 const paste = (page: Page, table: string) => page.getByLabel(text.answers.paste).fill(table);
 
-test('the consistency-level advisor prints a three-page report, and the CLI reproduces its figures', async ({
+test('the consistency-level advisor prints a four-page report, and the CLI reproduces its figures', async ({
   page,
 }) => {
   await page.addInitScript(
@@ -31,11 +33,13 @@ test('the consistency-level advisor prints a three-page report, and the CLI repr
   );
   const levels = sized(['RAFT', 'QUORUM'] as const, DEFAULT_DECISION.levels);
   await page.goto(`./?decide=${encodeDecision({ ...DEFAULT_DECISION, levels })}`);
+  await unfold(page, text.answers.change);
+  await unfold(page, text.grid.title);
   await paste(page, 'Source\tPune\tSingapore\r\nPune\t\t52\r\nSingapore\t54\t\r\n');
   await expect(page.getByLabel('Round trip Pune–Singapore')).toHaveValue('53');
   await expect(page.getByRole('columnheader', { name: 'Singapore cut off' })).toBeVisible();
   await expect(verdict(page)).toContainText('Choose Raft', MEASURING);
-  await expect(on.button({ page }, text.extra.add)).toBeVisible(MEASURING);
+  await expect(on.button({ page }, text.survival.change.apply)).toBeVisible(MEASURING);
   await on.button({ page }, text.take.print).click();
   await expect(page.locator('body[data-printed]')).toBeAttached();
 
@@ -43,7 +47,7 @@ test('the consistency-level advisor prints a three-page report, and the CLI repr
   await page.locator('.grid-progress button').click({ force: true });
   await expect(on.button({ page }, grid.stop)).toHaveCount(0);
   const pdf = await page.pdf({ preferCSSPageSize: true });
-  expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(3);
+  expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(4);
 
   await page.getByText(text.take.title).click();
   const saved = await download(on.button({ page }, text.take.json));
@@ -62,6 +66,8 @@ test('the consistency-level advisor reads a pasted table, and waits for a missin
   page,
 }) => {
   await page.goto('./?decide');
+  await unfold(page, text.answers.change);
+  await unfold(page, text.grid.title);
   await paste(page, ',A,B,C\nA,,20,0\nB,20,,30\nC,,30,');
   await expect(page.getByRole('alert')).toContainText('A–C is missing');
   await expect(verdict(page)).toHaveCount(0);
@@ -100,7 +106,8 @@ test('on a phone, a result in the consistency-level advisor’s table opens its 
   await page.setViewportSize({ width: 360, height: 640 });
   await presetLanguage(page, 'hi', true);
   await page.goto(`./?decide=${encodeDecision({ ...DEFAULT_DECISION, levels: ['RAFT'] })}`);
-  await expect(verdict(page, hi)).toContainText('Raft', MEASURING);
+  await expect(verdict(page, hi)).toContainText(hi.verdict.choose({ level: 'Raft' }), MEASURING);
+  await unfold(page, hi.grid.title);
   const cell = page.getByRole('button', { name: /^मुंबई, दिल्ली का लिंक टूटा, Raft/ });
   await cell.click();
   await expect(page.getByRole('row', { name: /^दिल्ली 0%/ })).toBeInViewport();
@@ -127,9 +134,12 @@ test('the consistency-level advisor keeps replicas in India, and adds the witnes
   await expect(page.getByRole('group', { name: text.answers.warnings })).toContainText(
     '6 April 2018',
   );
+  await unfold(page, text.answers.change);
   await page.getByLabel(text.answers.keepInIndia).check();
-  await expect(verdict(page)).toContainText('Without Mumbai or Pune, writes stop', MEASURING);
-  await on.button({ page }, text.extra.add).click(MEASURING);
-  await expect(page.getByRole('columnheader', { name: 'New witness lost' })).toBeVisible();
-  await expect(verdict(page)).toContainText('Writes resume elsewhere', MEASURING);
+  await expect(verdict(page)).toContainText('one machine down stops writes everywhere', MEASURING);
+  await on.button({ page }, text.survival.change.apply).click(MEASURING);
+  await expect(verdict(page)).toContainText(text.survival.change.needless, MEASURING);
+  await expect(verdict(page)).toContainText('New witness');
+  await verdict(page).getByRole('button', { name: text.survival.watch }).first().click();
+  await expect(page.locator('.map-sign').first()).toBeVisible();
 });

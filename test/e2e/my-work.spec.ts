@@ -63,6 +63,7 @@ test('each kind of work survives navigation, a reload, a second tab and full sto
     await button(page, text.create.targets).click();
     await target(page).fill('97');
     await goTo({ page }, 'decide');
+    await page.getByText('Change your system').click();
     await page.getByLabel('Delhi: Replicas').fill('5');
     await button(page, 'Remove Delhi').click();
     await button(page, 'Bring back Delhi').click();

@@ -17,6 +17,8 @@ const SLOW = { timeout: 90_000 };
 const press = (page: Page, name: string): Promise<void> =>
   on.panel({ page }).getByRole('button', { name, exact: true }).click();
 
+const unfold = (page: Page, title: string) => page.locator('summary', { hasText: title }).click();
+
 test('the monitoring panel shows the alerts raised by a partition, and prints an incident report with advice @everyday', async ({
   page,
 }) => {
@@ -84,13 +86,14 @@ test('clicking a failed test in the list of fault injection tests opens that tes
   await on.goTo({ page }, 'operate');
   await press(page, says.battery.start);
   const panel = on.panel({ page });
-  await expect(panel).toContainText(says.checklist.worst.no, SLOW);
+  await expect(panel).toContainText(says.checklist.title, SLOW);
+  await unfold(page, says.battery.named);
   expect(await axeViolations(page)).toEqual([]);
   const broken = says.report.broken({ guaranteeNames: says.guarantees['money-conserved'] });
   await panel.getByRole('listitem').filter({ hasText: broken }).getByRole('button').first().click();
   await expect(panel.locator('.lead')).toContainText(broken, SLOW);
   await on.goTo({ page }, 'operate');
-  await expect(panel).toContainText(says.checklist.worst.no);
+  await expect(panel.getByRole('heading', { name: broken })).toBeVisible();
 });
 
 test('the automatic search for violations finds a race between two payments under QUORUM', async ({
@@ -102,6 +105,7 @@ test('the automatic search for violations finds a race between two payments unde
   await press(page, says.battery.start);
   const panel = on.panel({ page });
   await expect(panel).toContainText(says.checklist.title, SLOW);
+  await unfold(page, says.views.break);
   await press(page, says.break.start);
   await expect(panel).toContainText(says.break.race({ clientNames: 'Asha and Ravi' }), SLOW);
   await panel.getByRole('button', { name: says.break.goals.violation }).click();
@@ -120,10 +124,10 @@ test('a result opened while the battery runs leads back to it, stopped and ready
   await openRun(page, runOf('cp', { scenario: 'india', interventions: [] }), 2_000_000);
   await on.goTo({ page }, 'operate');
   await press(page, says.battery.start);
-  await page.getByRole('button', { name: says.open }).first().dispatchEvent('click');
+  await page.getByRole('button', { name: says.survival.watch }).first().dispatchEvent('click');
   await on.button({ page }, 'Back to Operate').click();
   await expect(on.panel({ page })).toContainText(/Stopped · \d+ of \d+ runs/);
-  const rows = on.panel({ page }).getByRole('listitem');
+  const rows = on.panel({ page }).getByRole('row', { name: says.survival.watch });
   const before = await rows.allTextContents();
   await press(page, says.resume);
   expect(await rows.allTextContents()).toEqual(expect.arrayContaining(before));

@@ -32,6 +32,7 @@ function cellsOf(plan: GridPlan, row: number, ids = plan.columns.map(({ id }) =>
 }
 
 const plan = planGrid(decisionWith());
+const NO_TABLES = plan.rows.map(() => []);
 let measured: engine.GridCells | undefined;
 const grid = () => (measured ??= plan.rows.map((_, row) => cellsOf(plan, row)));
 const cell = (level: DecisionLevel, failure: string) =>
@@ -87,7 +88,11 @@ describe(
     );
 
     test('when the data is money, levels that lose writes are ruled out, and the fastest of the rest is chosen', () => {
-      const { standings, chosen, tied, mostAvailableUnsafe } = engine.recommend(plan, grid());
+      const { standings, chosen, tied, mostAvailableUnsafe } = engine.recommend(
+        plan,
+        grid(),
+        NO_TABLES,
+      );
       expect(standings.map(({ ruledOutBecause }) => ruledOutBecause)).toEqual([
         null,
         null,
@@ -102,12 +107,17 @@ describe(
     });
 
     test('the recommended level changes when the assumed hours of outage cross the reported break-even value', () => {
-      const { closestRival } = engine.recommend(plan, grid());
+      const own = { ...DEFAULT_DECISION.hours, slow: 9 };
+      const { closestRival } = engine.recommend(
+        { ...plan, decision: decisionWith({ hours: own }) },
+        grid(),
+        NO_TABLES,
+      );
       const chosenAt = (hours: number) => {
         const decision = decisionWith({
-          hours: { ...DEFAULT_DECISION.hours, [closestRival!.kind]: hours },
+          hours: { ...own, [closestRival!.kind]: hours },
         });
-        return engine.recommend({ ...plan, decision }, grid()).chosen?.level;
+        return engine.recommend({ ...plan, decision }, grid(), NO_TABLES).chosen?.level;
       };
       const step = closestRival!.more ? 0.001 : -0.001;
       expect([chosenAt(closestRival!.hours - step), chosenAt(closestRival!.hours + step)]).toEqual([
@@ -119,10 +129,11 @@ describe(
     test('a consistency level that lacks the required guarantee is not recommended, even if its runs show no anomaly', () => {
       const clean = grid()[2]!.map((one) => ({ ...one, lostWrites: 0, doubledWrites: 0 }));
       const rows = plan.rows.slice(2).toReversed();
-      const { standings, chosen, leastUnsafe } = engine.recommend({ ...plan, rows }, [
-        grid()[3]!,
-        clean,
-      ]);
+      const { standings, chosen, leastUnsafe } = engine.recommend(
+        { ...plan, rows },
+        [grid()[3]!, clean],
+        NO_TABLES,
+      );
       expect(standings.map(({ ruledOutBecause }) => ruledOutBecause)).toEqual([
         'breaks',
         'not-guaranteed',

@@ -4,6 +4,7 @@ import type { Micros } from '../model.ts';
 import { createSimulation } from '../run/create.ts';
 import { apart, cutOff, longLinksOf, placesIn, stormOver } from '../scenario/failures.ts';
 import type { FailureSpan, FailureDomain } from '../scenario/failures.ts';
+import { modePreset, resolveServices } from '../scenario/presets.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { Intervention, Run, Scenario } from '../scenario/types.ts';
 import { typicalOf } from '../analysis/typical.ts';
@@ -142,6 +143,14 @@ function hostsWrittenTo({ run, scenario }: Calm, { from, to }: FailureSpan): Set
   return new Set(writers.map(({ host }) => host));
 }
 
+function levelsIn(scenario: Scenario): string[] {
+  const names = resolveServices(scenario).map(({ mode, protocol, write }) => {
+    if (modePreset(mode).numbers === 'none') return protocol;
+    return typeof write === 'number' ? `W=${write}` : write;
+  });
+  return [...new Set(names)];
+}
+
 export function planBattery(given: Run): BatteryPlan {
   const quiet = calmOf(given);
   const start = trafficStartOf(quiet.scenario);
@@ -227,6 +236,7 @@ export function planBattery(given: Run): BatteryPlan {
     ...span,
     hasQueues,
     deadline: shortestDeadlineOf(scenario),
+    levels: levelsIn(scenario),
     layout: all.map(({ id, hosts }) => [id, hosts.length]),
   };
 }

@@ -32,6 +32,8 @@ export interface BatteryPlan {
   readonly from: Micros;
   readonly to: Micros;
   readonly hasQueues: boolean;
+  /** Each service's write level, or its protocol if that has no levels. */
+  readonly levels: readonly string[];
   readonly layout: readonly (readonly [site: string, machines: number])[];
   /** The shortest request deadline among the scenario's clients. */
   readonly deadline: Micros;

@@ -91,8 +91,9 @@ function isPromising(scenario: Scenario, family: FailureFamily): boolean {
 
 function largerLayoutsOf(run: Run, scenario: Scenario, family: FailureFamily): Candidate[] {
   if (Object.keys(scenario.services).length > 1 || family === 'restart') return [];
-  const starts = [withMachine(scenario), withNewSite(scenario)].filter((one) => one !== null);
-  return starts.flatMap((start) => {
+  // Two sites need a third to outlive either. With more, the existing ones come first.
+  const starts = [withNewSite(scenario), withMachine(scenario)].filter((one) => one !== null);
+  return (sizesOf(scenario).length > 2 ? starts.toReversed() : starts).flatMap((start) => {
     let grown = start;
     for (let added = 1; added < ADDED_MAX && !isPromising(grown, family); added++)
       grown = withMachine(grown);
@@ -103,6 +104,9 @@ function largerLayoutsOf(run: Run, scenario: Scenario, family: FailureFamily): C
     return { run: changed, settings: [], layout };
   });
 }
+
+const machinesIn = ({ layout }: Candidate): number =>
+  layout!.reduce((sum, [, machines]) => sum + machines, 0);
 
 /** Settings first, then machines, and only then another consistency level, which every request pays for. */
 function candidatesOf(run: Run, scenario: Scenario, family: FailureFamily): Candidate[] {
@@ -119,7 +123,9 @@ function candidatesOf(run: Run, scenario: Scenario, family: FailureFamily): Cand
   );
   return [
     ...[...saferSettingsOf(scenario), rulesOff].flatMap(setting),
-    ...largerLayoutsOf(run, scenario, family).filter((one) => resolveScenario(one.run).ok),
+    ...largerLayoutsOf(run, scenario, family)
+      .filter((one) => resolveScenario(one.run).ok)
+      .sort((a, b) => machinesIn(a) - machinesIn(b)),
     ...setting(quorums),
   ];
 }

@@ -1,6 +1,5 @@
 /** Sends the probes' writes, and fails over as a database driver does. All that it does is recorded as interventions. */
 import type { OperationRecord } from '../history/history.ts';
-import { isServed } from '../measure/availability.ts';
 import type { Micros } from '../model.ts';
 import type { Intervention } from '../scenario/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
@@ -10,6 +9,13 @@ import type { Reach } from './reach.ts';
 
 /** A probe writes steadily once this many writes in a row were confirmed. */
 const STREAK = 2;
+
+/** True if the probe's key is full or its wallet empty. The system answered, but the write tested less than it should. */
+export const isExhausted = ({ why }: OperationRecord): boolean =>
+  why === 'size-limit' || why === 'insufficient';
+
+export const wentThrough = (one: OperationRecord): boolean =>
+  one.outcome === 'ok' || isExhausted(one);
 
 export class ProbeDriver {
   readonly simulation: Simulation;
@@ -58,7 +64,7 @@ export class ProbeDriver {
   /** True if the probe's latest writes since `since` were confirmed, and none has failed for `quiet`. */
   isSteady(probe: Probe, since: Micros, quiet: Micros = 0): boolean {
     const ended = this.writesOf(probe).filter((one) => one.invokedAt >= since && one.outcome);
-    const failed = ended.findLastIndex((one) => !isServed(one));
+    const failed = ended.findLastIndex((one) => !wentThrough(one));
     const isQuiet = failed < 0 || ended[failed]!.finishedAt <= this.simulation.now - quiet;
     return isQuiet && ended.length - failed > STREAK;
   }
@@ -72,11 +78,15 @@ export class ProbeDriver {
     }
   }
 
-  /** Sends nothing for twice the time that the slowest of the probes' latest confirmed writes took. */
+  /** The longest time that a probe's latest confirmed write took. */
+  slowestWrite(): Micros {
+    const latest = this.probes.flatMap((probe) => this.writesOf(probe).findLast(wentThrough) ?? []);
+    return Math.max(0, ...latest.map((one) => one.finishedAt - one.invokedAt));
+  }
+
+  /** Sends nothing until the writes under way have had time to end. */
   rest(): void {
-    const latest = this.probes.flatMap((probe) => this.writesOf(probe).findLast(isServed) ?? []);
-    const slowest = Math.max(0, ...latest.map((one) => one.finishedAt - one.invokedAt));
-    this.simulation.runUntil(this.simulation.now + 2 * slowest);
+    this.simulation.runUntil(this.simulation.now + 2 * this.slowestWrite());
   }
 
   /** Stops at the instant at which the probe's next write ends: the worst moment to lose its replicas. */
@@ -107,7 +117,7 @@ export class ProbeDriver {
       if (last?.outcome === null) return [];
       const request = { kind: 'invoke', at, client, act: probe.write } as const;
       const isLive = (host: string): boolean => this.reach.distance(site, host) < Infinity;
-      if (!last || isServed(last) || isLive(this.coordinatorOf(probe))) return [request];
+      if (!last || wentThrough(last) || isLive(this.coordinatorOf(probe))) return [request];
       const host = probe.coordinators.find(isLive);
       if (host === undefined) return [request];
       this.movedTo.set(probe, host);

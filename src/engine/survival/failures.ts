@@ -33,16 +33,25 @@ export function failuresOf(scenario: Scenario, family: FailureFamily): Failure[]
   });
 }
 
-/** A family with more failures than `WHOLE_MAX` is sampled. Single machines and sites never have that many. */
-const [WHOLE_MAX, SAMPLE] = [128, 40];
+/** A run's cost grows with its replicas, so a family is run whole up to this many failures times replicas. */
+const WORK_MAX = 2000;
+const SAMPLE_MAX = 40;
 
-/** Spreads the sample evenly. The offset keeps a regular stride from picking only one kind of broken link. */
-export function sampleOf(all: readonly Failure[]): readonly Failure[] {
-  if (all.length <= WHOLE_MAX) return all;
-  return Array.from(
-    { length: SAMPLE },
-    (_, i) => all[Math.floor((i * all.length) / SAMPLE) + (i % 3)]!,
+/** Single machines and sites are never sampled. A sample is spread over the list by the golden ratio, which has no period. */
+export function sampleOf(
+  { services }: Scenario,
+  family: FailureFamily,
+  all: readonly Failure[],
+): readonly Failure[] {
+  const affordable = Math.ceil(
+    WORK_MAX / Object.values(services).flatMap(({ hosts }) => hosts).length,
   );
+  if (family === 'machine' || family === 'site' || all.length <= affordable) return all;
+  const spread = (index: number): number => (index * 618_034) % 1_000_000;
+  return [...all.keys()]
+    .sort((a, b) => spread(a) - spread(b))
+    .slice(0, Math.min(SAMPLE_MAX, affordable))
+    .map((index) => all[index]!);
 }
 
 export const destroysSite = ({ kind }: Failure): boolean =>

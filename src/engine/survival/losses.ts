@@ -10,11 +10,17 @@ import type { Simulation } from '../simulation/simulation.ts';
 /** Records when each write reached each replica. Branches run one at a time, so `clone` rewinds instead of copying. */
 export class ArrivalLog implements Observer {
   readonly arrivals: { version: VersionId; slot: Slot; at: Micros }[] = [];
+  /** The replicas that have answered a client or another service. */
+  readonly responders = new Set<Slot>();
   private lengthAtFork: number | undefined;
 
   clone(): ArrivalLog {
     this.arrivals.length = this.lengthAtFork ??= this.arrivals.length;
     return this;
+  }
+
+  responded(_: Micros, slot: Slot): void {
+    this.responders.add(slot);
   }
 
   delivered({ carries, from, to, sentAt, dueAt }: Flight): void {
@@ -24,21 +30,22 @@ export class ArrivalLog implements Observer {
   }
 }
 
+export const probedServicesOf = ({ scenario, replicas }: Simulation, { responders }: ArrivalLog) =>
+  Object.values(scenario.services).filter((_, index) =>
+    replicas.some(({ service, slot }) => service === index && responders.has(slot)),
+  );
+
 const confirmedIn = ({ history }: Simulation): OperationRecord[] =>
   history.filter(({ op, outcome }) => op.f !== 'read' && outcome === 'ok');
 
 /** The confirmed writes that only the machines `doomed` have now, and for how long a write stays so. */
-export function heldOnlyBy(
-  simulation: Simulation,
-  { arrivals }: ArrivalLog,
-  doomed: readonly string[],
-) {
+export function heldOnlyBy(simulation: Simulation, log: ArrivalLog, doomed: readonly string[]) {
   const { scenario, replicas, now } = simulation;
   const services = Object.keys(scenario.services);
   const isSafe = (slot: Slot): boolean =>
     !doomed.includes(scenario.hosts[replicas[slot]!.host]!.id);
   const safeAt = new Map<VersionId, Micros>();
-  for (const { version, slot, at } of arrivals)
+  for (const { version, slot, at } of log.arrivals)
     if (isSafe(slot)) safeAt.set(version, Math.min(at, safeAt.get(version) ?? at));
   const isConfined = scenario.clients.map(
     ({ service, key }) =>
@@ -59,6 +66,10 @@ export function heldOnlyBy(
     ...confirmed.map(({ id, finishedAt }) => (safeAt.get(id) ?? 0) - finishedAt),
     ...writes.map((one) => (neverLeaves(one) ? Infinity : now - one.finishedAt)),
   ];
+  const losesService = probedServicesOf(simulation, log).some(({ hosts }) =>
+    hosts.every((host) => doomed.includes(host)),
+  );
+  if (losesService) return { writes, window: Infinity };
   return { writes, window: writes.length > 0 ? Math.max(1, ...lags) : 0 };
 }
 

@@ -6,10 +6,11 @@ import { createSimulation } from '../run/create.ts';
 import { placesIn } from '../scenario/failures.ts';
 import type { Scenario } from '../scenario/types.ts';
 import { LIMITS } from '../validation/limits.ts';
-import { ProbeDriver } from './driver.ts';
+import { ProbeDriver, isExhausted } from './driver.ts';
 import { destroysSite, failuresOf, faultsOf, repairsOf, sampleOf } from './failures.ts';
-import { ArrivalLog, heldOnlyBy, lostCountIn } from './losses.ts';
+import { ArrivalLog, heldOnlyBy, lostCountIn, probedServicesOf } from './losses.ts';
 import { withProbes } from './probes.ts';
+import type { Probe } from './probes.ts';
 import { reachUnder } from './reach.ts';
 import { losesWrites, stopsWrites } from './table.ts';
 import type { Failure, FailureFamily, FailureOutcome } from './table.ts';
@@ -19,6 +20,7 @@ import { writingOf } from './writing.ts';
 type Timing = NonNullable<SurvivalSubject['timing']>;
 
 const INTERVAL: Micros = SECOND / 4;
+const WRITES_A_SECOND = 12;
 const RESTART_AFTER: Micros = SECOND;
 const FAILURE_MAX: Micros = 180 * SECOND;
 
@@ -30,6 +32,18 @@ function timingOf({ clients, services }: Scenario): Timing {
   ];
   const longest = Math.min(FAILURE_MAX, 25 * SECOND + 3 * Math.max(...waits));
   return { warmUp: 5 * SECOND, shortest: 15 * SECOND, longest };
+}
+
+/** The time between a probe's writes. */
+function intervalOf(probes: readonly Probe[], { longest }: Timing): Micros {
+  // Payments, messages and the like pile up in their key, which has a size limit.
+  const pilesUp = probes.some(
+    ({ write }) => write.kind === 'change' && write.change.kind === 'act',
+  );
+  // The worst case is replayed from a timeline, which must hold every write of its three phases.
+  const toFit = (3.5 * longest * probes.length) / LIMITS.timeline;
+  const toBeQuick = Math.min(longest / 12, (probes.length * SECOND) / WRITES_A_SECOND);
+  return Math.ceil(Math.max(pilesUp ? 2 * SECOND : INTERVAL, toFit, toBeQuick));
 }
 
 function tryFailure(driver: ProbeDriver, log: ArrivalLog, failure: Failure, timing: Timing) {
@@ -68,6 +82,8 @@ function tryFailure(driver: ProbeDriver, log: ArrivalLog, failure: Failure, timi
   const placeOf = (host: string): string => places.find(({ hosts }) => hosts.includes(host))!.id;
   const writing = writingOf(driver, steady, away, since, placeOf);
 
+  const wasExhausted = simulation.history.some(isExhausted);
+
   let recovers: boolean | null = null;
   if (!isFinal) {
     // A machine that resumes serves the write that it was sent. Racing that would be a conflict, not the failure's loss.
@@ -85,7 +101,7 @@ function tryFailure(driver: ProbeDriver, log: ArrivalLog, failure: Failure, timi
     lostWrites: lostCountIn(simulation, destroyed?.writes ?? null),
     lossWindow: destroyed?.window ?? 0,
   };
-  return { outcome, at, timeline: driver.script, duration: simulation.now };
+  return { outcome, wasExhausted, at, timeline: driver.script, duration: simulation.now };
 }
 
 const harmsOf = (one: FailureOutcome): number[] => [
@@ -112,33 +128,39 @@ export function measureFamily(
 ): SurvivalRow {
   const { run, probes, coversAllData } = withProbes(task.run);
   const all = failuresOf(run.scenario, task.family);
-  const row = { family: task.family, total: all.length, coversAllData, outcomes: [], replay: null };
+  const row = {
+    family: task.family,
+    total: all.length,
+    coversAllData,
+    outcomes: [],
+    writeLatency: null,
+    replay: null,
+  };
   if (probes.length === 0 || all.length === 0) return row;
 
   const timing = task.timing ?? timingOf(run.scenario);
-  // The worst case is replayed from a timeline, which must hold every write of its three phases.
-  const interval = Math.max(
-    INTERVAL,
-    Math.ceil((3.5 * timing.longest * probes.length) / LIMITS.timeline),
-  );
   const log = new ArrivalLog();
   const simulation = createSimulation(run, {
     chronicle: false,
     trace: new NoTrace(),
     observers: () => [log],
   });
-  const calm = new ProbeDriver(simulation, probes, interval);
+  const calm = new ProbeDriver(simulation, probes, intervalOf(probes, timing));
   calm.write(timing.warmUp, timing.longest, (probe) => calm.isSteady(probe, 0));
   if (!probes.some((probe) => calm.isSteady(probe, 0))) return row;
   // A site without clients need not meet their deadline, if it cannot even with no failure.
   calm.probes = probes.filter((probe) => probe.hasClients || calm.isSteady(probe, 0));
 
-  const trials = sampleOf(all)
+  const reachesAll =
+    probedServicesOf(simulation, log).length === Object.keys(run.scenario.services).length;
+  const trials = sampleOf(run.scenario, task.family, all)
     .map((failure) => tryFailure(calm.branch(), log, failure, timing))
     .sort((a, b) => worstFirst(a.outcome, b.outcome));
   const { at, timeline, duration } = trials[0]!;
   return {
     ...row,
+    coversAllData: coversAllData && reachesAll && !trials.some(({ wasExhausted }) => wasExhausted),
+    writeLatency: calm.slowestWrite(),
     outcomes: trials.map(({ outcome }) => outcome),
     replay: { run: { ...run, scenario: { ...run.scenario, timeline, duration } }, at },
   };

@@ -22,6 +22,7 @@ export interface Probe {
   /** The machines that it may ask: those of its site, then the nearest. */
   readonly coordinators: readonly string[];
   readonly isLocal: boolean;
+  readonly callsServices: boolean;
   /** True if the scenario has a client of this service there. */
   readonly hasClients: boolean;
 }
@@ -37,17 +38,22 @@ const keysOf = ({ key, workload }: ClientSettings): Key[] => workload?.keys ?? (
 const ownersOf = (calm: Simulation, service: string, key: Key): string =>
   calm.keepers(service, key).toSorted().join();
 
-/** One key for each kind of data and set of replicas that the service has. */
-function modelKeysOf(calm: Simulation, service: string, clients: readonly ClientSettings[]): Key[] {
+/** The service's keys, grouped by their kind of data and their replicas. */
+function keyGroupsOf(
+  calm: Simulation,
+  service: string,
+  clients: readonly ClientSettings[],
+): Key[][] {
   const { initial, keys = {} } = calm.scenario.services[service]!;
   const used = [...new Set(clients.flatMap(keysOf))];
-  const models = new Map<string, Key>();
+  const models = new Map<string, Key[]>();
   for (const key of used.length > 0 ? used : Object.keys(initial)) {
     const kinds = Object.entries(keys).flatMap(([start, one]) =>
       key.startsWith(start) ? one : [],
     );
     const traits = JSON.stringify([kinds, ownersOf(calm, service, key)]);
-    if (!models.has(traits)) models.set(traits, key);
+    if (!models.has(traits)) models.set(traits, []);
+    models.get(traits)!.push(key);
   }
   return [...models.values()];
 }
@@ -126,12 +132,14 @@ export function withProbes(given: Run) {
     if (dynamo?.coordinator === 'outside')
       for (const host of new Set(clients.map((one) => one.host)))
         idle.push({ ...origins[0]!.client, id: `idle-${idle.length}`, host, access: NO_DELAY });
-    for (const model of modelKeysOf(calm, service, clients)) {
+    for (const keys of keyGroupsOf(calm, service, clients)) {
       if (probes.length + origins.length > PROBES_MAX) coversAllData = false;
       const adds = clients.some(
-        (one) => one.workload?.change === 'add' && keysOf(one).includes(model),
+        (one) => one.workload?.change === 'add' && keysOf(one).includes(keys[0]!),
       );
-      for (const origin of coversAllData ? origins : []) {
+      for (const [nth, origin] of (coversAllData ? origins : []).entries()) {
+        // Keys of one group may call different services, as accounts at different banks do.
+        const model = keys[Math.floor((nth * keys.length) / origins.length)]!;
         const key = addOwnKey(calm, draft, service, model);
         const id = `probe-${probes.length + 1}`;
         const client = { ...origin.client, id, key, access: NO_DELAY, stationary: true };
@@ -140,7 +148,13 @@ export function withProbes(given: Run) {
         const change = adds ? ({ kind: 'add', amount: 1 } as const) : request.act.change;
         if (change.kind === 'pay' && key !== model) initial[key] = BALANCE;
         const write = { ...request.act, change };
-        probes.push({ ...origin, client, write, group: `${service} ${model}` });
+        probes.push({
+          ...origin,
+          client,
+          write,
+          callsServices: Boolean(kindsOf(draft.services[service]!)(key).calls),
+          group: `${service} ${keys[0]}`,
+        });
       }
     }
   }

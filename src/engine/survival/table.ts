@@ -51,8 +51,10 @@ export interface SurvivalRow {
   readonly total: number;
   /** The worst first. */
   readonly outcomes: readonly FailureOutcome[];
-  /** False if some of the data that clients use had no probe. */
+  /** False if the probes left out some service or kind of data. */
   readonly coversAllData: boolean;
+  /** How long the slowest probe's write took with no failure. */
+  readonly writeLatency: Micros | null;
   /** The run of the worst case, and when its failure begins. */
   readonly replay: { readonly run: Run; readonly at: Micros } | null;
 }
@@ -75,7 +77,8 @@ export const survivalTasks = (subject: SurvivalSubject) =>
 export const stopsWrites = ({ writing }: FailureOutcome): boolean =>
   writing === 'stops' || writing === 'stalls';
 
-export const losesWrites = ({ lostWrites }: FailureOutcome): boolean => lostWrites > 0;
+export const losesWrites = ({ lostWrites, lossWindow }: FailureOutcome): boolean =>
+  lostWrites + lossWindow > 0;
 
 /** One miss decides a row, but only all of its failures can pass it. */
 export function survivalStatusOf(

@@ -1,7 +1,7 @@
 /** Judges from the probes' history where writing goes on during a failure. */
-import { isServed } from '../measure/availability.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
+import { wentThrough } from './driver.ts';
 import type { ProbeDriver } from './driver.ts';
 import type { Probe } from './probes.ts';
 import type { FailureOutcome } from './table.ts';
@@ -15,13 +15,13 @@ const STALL: Micros = SECOND / 2;
 
 function resumeTimeOf(driver: ProbeDriver, probe: Probe, since: Micros): Micros {
   const ended = driver.writesOf(probe).filter(({ outcome }) => outcome);
-  const before = ended.filter((one) => one.finishedAt <= since && isServed(one));
+  const before = ended.filter((one) => one.finishedAt <= since && wentThrough(one));
   const usual = Math.max(
     ...[...before, ended.at(-1)!].map((one) => one.finishedAt - one.invokedAt),
   );
   const resumed = ended.findLast(
     (one, nth) =>
-      (nth > 0 && !isServed(ended[nth - 1]!)) || one.finishedAt - one.invokedAt > usual + STALL,
+      (nth > 0 && !wentThrough(ended[nth - 1]!)) || one.finishedAt - one.invokedAt > usual + STALL,
   );
   return Math.max(0, (resumed?.finishedAt ?? 0) - since);
 }
@@ -75,8 +75,16 @@ export function writingOf(
     .findLast(({ reply, invokedAt }) => invokedAt >= since && reply?.gathered)?.reply?.gathered;
   const stoppedSites = placesOf(stopped);
   const writers = judged.filter(({ place }) => !stoppedSites.includes(place));
+  const isSilent = (probe: Probe): boolean =>
+    !driver.writesOf(probe).some((one) => one.invokedAt >= since && wentThrough(one));
   const verdicts = [
-    ['stops', withoutQuorum.length > 0 || driver.probes.length === 0],
+    // A write that calls another service may lack a quorum there.
+    [
+      'stops',
+      withoutQuorum.length > 0 ||
+        missed.some((one) => one.callsServices && isSilent(one)) ||
+        driver.probes.length === 0,
+    ],
     ['stalls', missed.length > 0],
     ['minority', stopped.length > 0],
   ] as const;

@@ -74,6 +74,8 @@ function Decide({ text, gridText, problems }: DecideProps) {
     [pasted, selectedSites],
   );
   const warnings: WordedNote[] = [...imported, ...(resolved.ok ? resolved.value.warnings : [])];
+  // The table shows what an even split does.
+  const shown = warnings.filter(({ kind }) => kind !== 'even-split');
   const answers = (
     <Answers
       text={text}
@@ -104,10 +106,10 @@ function Decide({ text, gridText, problems }: DecideProps) {
         {plan && (
           <>
             <Verdict {...{ text, gridText, plan, results }} />
-            {warnings.length > 0 && (
+            {shown.length > 0 && (
               <div className="decide-warnings">
                 <Scrolling label={text.answers.warnings}>
-                  {rendered(bullets(warnings.map((one) => decisionNoteText(text, one))))}
+                  {rendered(bullets(shown.map((one) => decisionNoteText(text, one))))}
                 </Scrolling>
               </div>
             )}

@@ -7,7 +7,6 @@ import { decisionLevelName } from '../../formats/report/decision/text.ts';
 import type { MeasuredGrid } from '../../formats/report/decision/text.ts';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { QuietButton } from '../../kit/buttons.tsx';
-import { useActions } from '../../kit/context.ts';
 import { GridProgress } from '../../views/grid/grid.tsx';
 import type { GridMessages } from '../../views/grid/text/en.ts';
 import { GoalSelect, Survival } from '../../views/survival/survival.tsx';
@@ -22,7 +21,6 @@ export function Verdict(props: {
   readonly results: MeasuredGrid | null;
 }) {
   const { text, gridText, plan, results } = props;
-  const actions = useActions();
   const grid = useStore(playableRuns.store);
   const { tables, status } = useStore(survivalRuns.store);
   const goal = useStore(draft.store, ({ file }) => file.survive ?? DEFAULT_GOAL);
@@ -43,11 +41,6 @@ export function Verdict(props: {
         label={text.verdict.label}
         summary={summary}
         onApply={change?.isCure ? () => draft.applyChange(change.plan.decision) : null}
-        onWatch={(run, from) => {
-          actions.openRun(run, from);
-          actions.openPanel(null);
-          actions.play(true);
-        }}
       />
       <div className="survival-controls">
         <GoalSelect

@@ -47,12 +47,7 @@ export function BatteryView({ children, ...props }: ViewProps & { readonly child
           label={messages.battery.title}
           summary={summary}
           onApply={change ? () => operate.applyChange(change) : null}
-          onWatch={(run, from) => {
-            startDetour(app, ReturnBanner);
-            app.actions.openRun(run, from);
-            app.actions.openPanel(null);
-            app.actions.play(true);
-          }}
+          onWatch={() => startDetour(app, ReturnBanner)}
         />
       ) : (
         <>

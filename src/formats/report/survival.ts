@@ -135,19 +135,22 @@ function writingCell(w: SurvivalWording, row: SurvivalRow): Cell {
   if (worst.writing === 'stops' || worst.writing === 'stalls')
     return judged(status, writing[worst.writing]({ where: whereOf(w, family, worst) }));
   if (family === 'restart') return { text: writing.restart };
-  const minority = outcomes.find((one) => one.writing === 'minority');
-  if (minority)
-    return judged(status, writing.minority({ names: siteList(w, minority.stoppedSites) }));
+  if (outcomes.some((one) => one.writing === 'minority')) return judged(status, writing.minority);
   return judged(status, family === 'machine' || family === 'link' ? writing.all : writing.others);
 }
 
-function resumesText({ resumes }: SurvivalMessages, row: SurvivalRow): string {
+function resumesText(w: SurvivalWording, row: SurvivalRow): string {
+  const { resumes } = w.text;
   if (row.outcomes.some(({ recovers }) => recovers === false)) return resumes.never;
   if (row.outcomes.some(stopsWrites)) return resumes.repaired;
   const micros = greatest(row, 'resumesAfter');
   const time = shortTime(micros);
   if (row.family === 'restart') return resumes.afterStart({ time });
-  return micros === 0 ? resumes.atOnce : resumes.after({ time });
+  const when = micros === 0 ? resumes.atOnce : resumes.after({ time });
+  const minority = row.outcomes.find((one) => one.writing === 'minority');
+  return minority
+    ? `${when}; ${resumes.minority({ names: siteList(w, minority.stoppedSites) })}`
+    : when;
 }
 
 function lostText({ lost }: SurvivalMessages, row: SurvivalRow): string {
@@ -164,15 +167,16 @@ export function rowText(w: SurvivalWording, row: SurvivalRow) {
   const { outcomes, total, coversAllData } = row;
   const failureCount = outcomes.filter((one) => stopsWrites(one) || losesWrites(one)).length;
   const tried = [
-    total > 0 && text.tried({ triedCount: outcomes.length, totalCount: total }),
+    failureCount > 0 && outcomes.length === total
+      ? text.failing({ failureCount, totalCount: total })
+      : total > 0 && text.tried({ triedCount: outcomes.length, totalCount: total }),
     !coversAllData && text.someData,
-    failureCount > 0 && text.failing({ failureCount }),
   ];
   const failure = outcomes[0]?.failure;
   const cells: Cell[] = failure
     ? [
         writingCell(w, row),
-        { text: resumesText(text, row) },
+        { text: resumesText(w, row) },
         judged(survivalStatusOf(row, losesWrites), lostText(text, row)),
       ]
     : [{ text: total === 0 ? text.noFailure : text.noWrites }, { text: '–' }, { text: '–' }];

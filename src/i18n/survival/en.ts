@@ -56,14 +56,16 @@ export const en = {
   quorum: (p: { need: number; of: number }) => `A write needs ${p.need} of ${p.of}.`,
   tried: (p: { triedCount: number; totalCount: number }) =>
     `${count(p.triedCount)} of ${count(p.totalCount)} tried`,
-  failing: (p: { failureCount: number }) => `${count(p.failureCount)} failed`,
+  failing: (p: { failureCount: number; totalCount: number }) =>
+    `Fails ${count(p.failureCount)} of ${count(p.totalCount)}`,
+  latency: (p: P<'time'>) => `Slowest site’s write: ${p.time}.`,
   someData: 'on part of the data',
   noFailure: 'There is only one site',
   noWrites: 'Not tested: no write is confirmed even without a failure',
   writing: {
     all: 'Everywhere',
     others: 'In every other site',
-    minority: (p: P<'names'>) => `On the majority side; not ${p.names}`,
+    minority: 'On the majority side',
     stops: (p: P<'where'>) => `Stops ${p.where}`,
     stalls: (p: P<'where'>) => `Misses the deadline ${p.where}`,
     restart: 'Stops meanwhile',
@@ -74,6 +76,7 @@ export const en = {
     afterStart: (p: P<'time'>) => `${p.time} after the start`,
     repaired: 'Only after repair',
     never: 'Not even after repair',
+    minority: (p: P<'names'>) => `${p.names} after repair`,
   },
   lost: {
     none: 'None',
@@ -90,8 +93,9 @@ export const en = {
     none: 'No change was found that meets the goal.',
     measuring: 'Looking for the smallest change…',
     apply: 'Apply',
+    optional: (p: P<'change'>) => `Goal met. To survive more: ${p.change}.`,
   },
-  simulated: 'Simulated, one run for each failure.',
+  simulated: 'Simulated, one run each. Times include the client’s timeout.',
   method:
     'The table’s failures are derived from the layout, and each is simulated once: machines crash or pause, and links break both ways or one way. In each site a probe writes its own key, so conflicts between clients are not counted. When a write to a dead machine times out, the probe fails over: within its site, then to the nearest machine, but never out of its site at a LOCAL_ level. “Resumes” includes that timeout. A minority that refuses while a quorum elsewhere writes is no miss.',
 };

@@ -52,14 +52,15 @@ export const hiLatn: SurvivalMessages = {
   layout: (p) => `Machines: ${p.sites}.`,
   quorum: (p) => `Ek write ko ${p.of} mein se ${p.need} chahiye.`,
   tried: (p) => `${count(p.totalCount)} mein se ${count(p.triedCount)} jaanche`,
-  failing: (p) => `${count(p.failureCount)} fail`,
+  failing: (p) => `${count(p.totalCount)} mein se ${count(p.failureCount)} mein fail`,
+  latency: (p) => `Sabse dheemi site ka write: ${p.time}.`,
   someData: 'data ke ek hisse par',
   noFailure: 'Site ek hi hai',
   noWrites: 'Jaancha nahi gaya: bina failure ke bhi koi write confirm nahi hota',
   writing: {
     all: 'Har jagah chalu',
     others: 'Baaki har site mein chalu',
-    minority: (p) => `Majority ki taraf chalu; ${p.names} mein nahi`,
+    minority: 'Majority ki taraf chalu',
     stops: (p) => `${p.where} band`,
     stalls: (p) => `${p.where} deadline se bahar`,
     restart: 'Utni der band',
@@ -70,6 +71,7 @@ export const hiLatn: SurvivalMessages = {
     afterStart: (p) => `Chalu hone ke ${p.time} baad`,
     repaired: 'Marammat ke baad hi',
     never: 'Marammat ke baad bhi nahi',
+    minority: (p) => `${p.names} mein marammat ke baad`,
   },
   lost: {
     none: 'Ek bhi nahi',
@@ -86,8 +88,9 @@ export const hiLatn: SurvivalMessages = {
     none: 'Aisa koi badlaav nahi mila jisse lakshya poora ho.',
     measuring: 'Sabse chhota badlaav dhoondha ja raha hai…',
     apply: 'Laagu kijiye',
+    optional: (p) => `Lakshya poora hai. Aur zyada jhelne ke liye: ${p.change}.`,
   },
-  simulated: 'Simulation hai, har failure ka ek run.',
+  simulated: 'Simulation hai, har failure ka ek run. Time mein client ka timeout shaamil hai.',
   method:
     'Table ke failures layout se nikale gaye hain, aur har ek ko ek baar simulate kiya hai: machines crash ya pause hoti hain, aur links dono taraf ya ek taraf se tootte hain. Har site mein ek probe apni alag key likhta hai, isliye clients ke aapsi conflicts nahi gine jaate. Band machine par write timeout ho jaye toh probe failover karta hai: pehle apni site mein, phir sabse paas ki machine par, lekin LOCAL_ level par site se bahar kabhi nahi. Phir chalne ke time mein yeh timeout shaamil hai. Agar quorum kahin aur likh raha ho, toh minority ka mana karna chook nahi hai.',
 };

@@ -52,14 +52,15 @@ export const hi: SurvivalMessages = {
   layout: (p) => `मशीनें: ${p.sites}।`,
   quorum: (p) => `एक write को ${p.of} में से ${p.need} चाहिए।`,
   tried: (p) => `${count(p.totalCount)} में से ${count(p.triedCount)} जाँचे`,
-  failing: (p) => `${count(p.failureCount)} फ़ेल`,
+  failing: (p) => `${count(p.totalCount)} में से ${count(p.failureCount)} में फ़ेल`,
+  latency: (p) => `सबसे धीमी साइट का write: ${p.time}।`,
   someData: 'डेटा के एक हिस्से पर',
   noFailure: 'साइट एक ही है',
   noWrites: 'जाँचा नहीं गया: बिना ख़राबी के भी कोई write पक्का नहीं होता',
   writing: {
     all: 'हर जगह चालू',
     others: 'बाक़ी हर साइट में चालू',
-    minority: (p) => `Majority की तरफ़ चालू; ${p.names} में नहीं`,
+    minority: 'Majority की तरफ़ चालू',
     stops: (p) => `${p.where} बंद`,
     stalls: (p) => `${p.where} समय-सीमा से बाहर`,
     restart: 'उतनी देर बंद',
@@ -70,6 +71,7 @@ export const hi: SurvivalMessages = {
     afterStart: (p) => `चालू होने के ${p.time} बाद`,
     repaired: 'मरम्मत के बाद ही',
     never: 'मरम्मत के बाद भी नहीं',
+    minority: (p) => `${p.names} में मरम्मत के बाद`,
   },
   lost: {
     none: 'एक भी नहीं',
@@ -86,8 +88,9 @@ export const hi: SurvivalMessages = {
     none: 'ऐसा कोई बदलाव नहीं मिला जिससे लक्ष्य पूरा हो।',
     measuring: 'सबसे छोटा बदलाव खोजा जा रहा है…',
     apply: 'लागू कीजिए',
+    optional: (p) => `लक्ष्य पूरा है। और ज़्यादा झेलने के लिए: ${p.change}।`,
   },
-  simulated: 'सिमुलेशन है, हर ख़राबी का एक रन।',
+  simulated: 'सिमुलेशन है, हर ख़राबी का एक रन। समय में क्लाइंट का timeout शामिल है।',
   method:
     'टेबल की ख़राबियाँ layout से निकाली गई हैं, और हर एक को एक बार चलाया गया है: मशीनें बंद होती या रुकती हैं, और लिंक दोनों तरफ़ या एक तरफ़ से टूटते हैं। हर साइट में एक probe अपनी अलग key लिखता है, इसलिए क्लाइंट के आपसी conflict नहीं गिने जाते। बंद मशीन पर write timeout हो जाए तो probe failover करता है: पहले अपनी साइट में, फिर सबसे पास की मशीन पर, लेकिन LOCAL_ level पर साइट से बाहर कभी नहीं। फिर चलने के समय में यह timeout शामिल है। अगर quorum कहीं और लिख रहा हो, तो minority का मना करना चूक नहीं है।',
 };

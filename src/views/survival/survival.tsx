@@ -8,6 +8,7 @@ import { rowText } from '../../formats/report/survival.ts';
 import type { SurvivalSummary } from '../../formats/report/survival.ts';
 import type { SurvivalMessages } from '../../i18n/survival/en.ts';
 import { Button, LinkButton } from '../../kit/buttons.tsx';
+import { useActions } from '../../kit/context.ts';
 import { Select } from '../../kit/inputs.tsx';
 import './survival.css';
 
@@ -16,7 +17,8 @@ interface SurvivalProps {
   /** Its table may still lack rows. */
   readonly summary: SurvivalSummary;
   readonly onApply: (() => void) | null;
-  readonly onWatch: (run: Run, from: Micros) => void;
+  /** Called before a worst case opens on the map. */
+  readonly onWatch?: () => void;
 }
 
 export function Survival(props: SurvivalProps) {
@@ -57,6 +59,15 @@ function Row({ summary, family, onWatch }: SurvivalProps & { readonly family: Fa
   const row = summary.table.find((one) => one.family === family);
   const worded = row && rowText(summary.wording, row);
   const replay = row?.replay;
+  const actions = useActions();
+  const watch = (run: Run, at: Micros): void => {
+    onWatch?.();
+    actions.openRun(run, Math.max(0, at - SECOND));
+    actions.openPanel(null);
+    // The automatic pace would slow down for each of the probes' writes.
+    actions.setSpeed(1);
+    actions.play(true);
+  };
   return (
     <tr>
       <th scope="row">
@@ -66,10 +77,7 @@ function Row({ summary, family, onWatch }: SurvivalProps & { readonly family: Fa
         <td key={head} data-head={head}>
           <span data-tone={worded?.cells[i]!.tone}>{worded?.cells[i]!.text ?? '…'}</span>
           {i === 0 && replay && (
-            <LinkButton
-              title={text.worst}
-              onClick={() => onWatch(replay.run, Math.max(0, replay.at - SECOND))}
-            >
+            <LinkButton title={text.worst} onClick={() => watch(replay.run, replay.at)}>
               {`${text.watch}: ${worded!.worst}`}
             </LinkButton>
           )}

@@ -161,10 +161,8 @@ test('the starter system', async ({ page }) => {
 
 test('a recommendation', async ({ page }) => {
   await page.goto('./?decide');
-  await expect(page.getByText(decide.verdict.result({ runCount: 20 })).first()).toBeVisible(SLOW);
-  await page
-    .getByRole('region', { name: decide.verdict.label })
-    .evaluate((verdict) => verdict.scrollIntoView());
+  await expect(page.getByRole('region', { name: decide.verdict.label })).toBeVisible();
+  await expect(page.locator('.grid-progress button')).toBeDisabled(SLOW);
   await save(page, 'decide');
 });
 

@@ -1,6 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
 import {
-  layoutChangeOf,
   isInIndia,
   levelToChange,
   planLayoutChange,
@@ -21,9 +20,12 @@ import {
 } from '../../../src/formats/report/decision/text.ts';
 import type { MeasuredGrid } from '../../../src/formats/report/decision/text.ts';
 import { recommendationText, stepRows } from '../../../src/formats/report/decision/verdict.ts';
-import { settingsOf } from '../../../src/formats/report/decision/settings.ts';
+import { settingsNote, settingsOf } from '../../../src/formats/report/decision/settings.ts';
 import { createDraft } from '../../../src/features/decide/state/decision-draft.ts';
-import { fileOf, measured, planOf, resolved } from './measured.ts';
+import { changeBetween, fileOf, measured, planOf, resolved } from './measured.ts';
+import { decisionSummary } from '../../../src/formats/report/decision/summary.ts';
+import { linesOf } from '../../../src/formats/report/plain-text.ts';
+import { summaryElements } from '../../../src/formats/report/survival.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -31,7 +33,12 @@ const THREE = { A: [1, 4], B: [1, 4], C: [1, 4] } as const;
 const ONE_ABROAD = { Mumbai: [1, 4], Hyderabad: [1, 4], Frankfurt: [1, 4] } as const;
 const plan = (...given: Parameters<typeof fileOf>) => planOf(fileOf(...given));
 const verdictOf = (grid: MeasuredGrid): string =>
-  Object.values(recommendationText(en, grid)).flat(2).join(' ');
+  [
+    summaryElements(decisionSummary(en, grid)).flatMap(linesOf),
+    ...Object.values(recommendationText(en, grid)),
+  ]
+    .flat(2)
+    .join(' ');
 const reasons = (grid: MeasuredGrid) =>
   grid.recommendation.standings.map(({ ruledOutBecause }) => ruledOutBecause);
 
@@ -48,16 +55,21 @@ describe('hours unanswered', () => {
   });
 
   test('count in full for a level that stops writes everywhere, though it answers reads', () => {
-    const grid = measured(plan(THREE, 12, { data: 'merges', levels: ['EACH_QUORUM', 'TWO'] }), [
-      'off',
-    ]);
+    const grid = measured(
+      plan(THREE, 12, { data: 'merges', levels: ['EACH_QUORUM', 'TWO'], hours: { storm: 1 } }),
+      ['off'],
+    );
     expect(grid.recommendation.standings.map(({ downHours }) => downHours.value)).toEqual([3, 1]);
     expect(grid.recommendation.chosen?.level).toBe('TWO');
   });
 
   test('do not rank two levels whose ranges overlap', () => {
     const grid = measured(
-      plan({ A: [2, 4], B: [2, 4] }, 12, { data: 'merges', levels: ['LOCAL_QUORUM', 'ALL'] }),
+      plan({ A: [2, 4], B: [2, 4] }, 12, {
+        data: 'merges',
+        levels: ['LOCAL_QUORUM', 'ALL'],
+        hours: { storm: 1 },
+      }),
     );
     const chosenWith = (requests: number) => {
       const cells = grid.cells.map(([calm], row) => [
@@ -66,7 +78,7 @@ describe('hours unanswered', () => {
           sites: calm!.sites.map((site) => ({ ...site, requests, uptime: 0.98 + row / 100 })),
         },
       ]);
-      return recommend(grid.plan, cells).chosen?.level;
+      return recommend(grid.plan, cells, grid.tables).chosen?.level;
     };
     expect([chosenWith(100), chosenWith(100_000)]).toEqual(['LOCAL_QUORUM', 'ALL']);
   });
@@ -139,16 +151,16 @@ describe('a site that is lost for good', () => {
       siteLoss: [{ rpoMs: 0 }, { rtoMs: 0 }, { rtoMs: 0 }],
     });
     expect(raft!.siteLoss[0]!.rtoMs).toBeGreaterThan(1000);
-    expect(verdictOf(grid)).toMatch(/\(RTO\)\. Raft’s RTO rests on an election timeout of 1000 ms/);
+    expect(settingsNote(en, grid)).toMatch(/Raft’s RTO rests on an election timeout of 1000 ms/);
   });
 
   test('leaves no level that fits if it holds the majority', () => {
     const grid = measured(plan({ A: [2, 5], B: [1, 3] }, 18), ['lost']);
     expect(verdictOf(grid)).toMatch(
-      /No guarantee: A confirms writes alone.*Without A, writes stop/,
+      /cut off or lost +✕\sStops everywhere +Only after repair +✕\sThe last/,
     );
     expect(stepRows(en, grid).join()).not.toMatch(/guaranteed/i);
-    expect(recommendationText(en, grid).headline).toBe(en.verdict.none);
+    expect(decisionSummary(en, grid).headline).toBe(`${en.verdict.none}.`);
     expect(decisionData(grid, [])).toMatchObject({
       recommended: null,
       nearest: ['RAFT'],
@@ -177,17 +189,17 @@ describe('a witness', () => {
     const file = fileOf({ A: [1, 100], B: [1, 100] }, 16, { hours: { off: 4, apart: 0 } });
     const today = measured(planOf(file), ['off', 'lost']);
     const larger = measured(planLayoutChange(today.plan.decision, 'RAFT')!, ['off', 'lost']);
-    const change = layoutChangeOf(today, larger.plan, larger.cells[0]!);
+    const change = changeBetween(today, larger);
     // Each city is spared the other's 2 hours, at 100 requests a second and ₹1 for each.
     expect(change).toMatchObject({
       yearlyCost: 300_000,
       yearlySaving: { value: expect.closeTo(1_440_000) },
     });
     expect(layoutChangeText(en, { ...today, change })!.result).toMatch(
-      /^Without this change, losing A or B stops writes.* 2\sh, against 4\sh.*saves ₹14,00,000\. It pays/,
+      / 2\sh, against 4\sh.*saves ₹14,00,000\. It pays/,
     );
-    expect(recommendationText(en, today).headline).toBe(
-      'Choose Raft, but losing A or B stops writes',
+    expect(decisionSummary(en, today).headline).toBe(
+      'Raft fits, but one machine down stops writes everywhere.',
     );
     const draft = createDraft();
     draft.edit(file);
@@ -200,7 +212,7 @@ describe('a witness', () => {
   test('is said to raise losses if it takes the majority from the busy site', () => {
     const today = measured(plan({ A: [2, 100], B: [1, 5] }, 16, { hours: { off: 4 } }), ['off']);
     const larger = measured(planLayoutChange(today.plan.decision, 'RAFT')!, ['off', 'lost']);
-    const change = layoutChangeOf(today, larger.plan, larger.cells[0]!);
+    const change = changeBetween(today, larger);
     // A stops for 2 hours and B is spared them: 95 requests a second more, at ₹1 each.
     const { result } = layoutChangeText(en, { ...today, change })!;
     expect(result).toMatch(/losses of all cities together rise by ₹6,80,000/);
@@ -212,7 +224,7 @@ describe('a witness', () => {
       const file = fileOf({ A: [1, 3], B: [1, 3] }, 16, { hours: { lost } });
       const today = measured(planOf(file), ['lost']);
       const larger = measured(planLayoutChange(today.plan.decision, 'RAFT')!, ['lost']);
-      return { ...today, change: layoutChangeOf(today, larger.plan, larger.cells[0]!) };
+      return { ...today, change: changeBetween(today, larger) };
     };
     const never = at(0);
     expect(layoutChangeText(en, never)!.result).toMatch(
@@ -225,7 +237,7 @@ describe('a witness', () => {
     const today = measured(plan({ A: [2, 4], B: [1, 0] }, 60, { deadline: '30 ms' }), ['lost']);
     const level = levelToChange(today.plan.decision, today.recommendation)!;
     const larger = measured(planLayoutChange(today.plan.decision, level)!, ['lost']);
-    const grid = { ...today, change: layoutChangeOf(today, larger.plan, larger.cells[0]!) };
+    const grid = { ...today, change: changeBetween(today, larger) };
     expect(verdictOf(grid)).toMatch(/not enough.*Misses the deadline/);
     expect(settingsOf(grid)).toEqual([]);
   });
@@ -240,6 +252,8 @@ describe('a witness', () => {
     ['RAFT', [2, 2, 2], undefined],
     ['LOCAL_SERIAL', [3, 3], undefined],
     ['ALL', [1, 1], undefined],
+    ['LOCAL_QUORUM', [2, 2, 2], [3, 3, 3]],
+    ['EACH_QUORUM', [4, 2], [3, 3]],
   ] as const)(
     'is part of the smallest change only where needed: %s on %j becomes %j',
     (level, from, to) => {
@@ -262,7 +276,7 @@ describe('a witness', () => {
   });
 
   test('is not offered where a majority already outlives any site', () => {
-    expect(verdictOf(measured(plan(THREE, 16), ['lost']))).toContain(en.siteLoss.survives);
+    expect(verdictOf(measured(plan(THREE, 16), ['lost']))).toContain(en.survival.change.needless);
   });
 });
 
@@ -314,17 +328,6 @@ describe('the report', () => {
     expect(decisionNoteText(en, note!)).toContain('Each of A and B has exactly half');
   });
 
-  test('names the clients that RTO leaves out', () => {
-    const verdict = (keepInIndia: boolean) =>
-      verdictOf(
-        measured(plan(ONE_ABROAD, 20, { keepInIndia, data: 'merges', levels: ['LOCAL_ONE'] }), [
-          'lost',
-        ]),
-      );
-    expect(verdict(true)).toContain('RTO leaves out clients in Frankfurt');
-    expect(verdict(false)).not.toContain('RTO leaves out');
-  });
-
   test('names stale reads in the key only where cells count them', () => {
     expect(gridKey(en, plan(THREE, 10, { data: 'merges' }))).toContain('stale reads');
     expect(gridKey(en, plan(THREE, 10))).not.toContain('stale');
@@ -338,7 +341,9 @@ describe('the report', () => {
   });
 
   test('does not present the only level that fits as a winner on hours', () => {
-    expect(verdictOf(measured(plan(THREE, 10), ['lost']))).toContain(en.verdict.noRival);
+    expect(verdictOf(measured(plan(THREE, 10, { hours: { off: 1 } })))).toContain(
+      en.verdict.noRival,
+    );
   });
 });
 
@@ -362,7 +367,10 @@ describe('costs', () => {
   });
 
   test('have two significant figures and a range, and a run that happened to lose nothing ranks nothing', () => {
-    const grid = measured(plan(THREE, 2, { levels: ['RAFT', 'LOCAL_ONE'] }), ['off']);
+    const grid = measured(
+      plan(THREE, 2, { levels: ['RAFT', 'LOCAL_ONE'], prices: { machineMonth: 1 } }),
+      ['off'],
+    );
     expect(grid.cells[1]![0]!.lostWrites).toBe(0);
     expect(decisionData(grid, []).rupees[1]).toMatchObject({ ranking: null, breakEven: null });
     const { rows, notes } = rupeeLines(en, grid);

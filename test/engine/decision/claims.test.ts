@@ -1,13 +1,14 @@
 /** The advice claims no more than was tested. */
 import { expect, test, vi } from 'vitest';
-import { layoutChangeOf, planLayoutChange, recommend } from '../../../src/engine/internal.ts';
+import { planLayoutChange, recommend } from '../../../src/engine/internal.ts';
 import { layoutChangeText } from '../../../src/formats/report/decision/layout-change.ts';
 import { rupeeLines } from '../../../src/formats/report/decision/parts.ts';
 import { settingsNote } from '../../../src/formats/report/decision/settings.ts';
 import type { MeasuredGrid } from '../../../src/formats/report/decision/text.ts';
 import { recommendationText, stepRows } from '../../../src/formats/report/decision/verdict.ts';
 import { en } from '../../../src/i18n/decide/en.ts';
-import { fileOf, measured, planOf } from './measured.ts';
+import { changeBetween, fileOf, measured, planOf } from './measured.ts';
+import { decisionSummary } from '../../../src/formats/report/decision/summary.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -21,9 +22,9 @@ test('a lost site that leaves a slow quorum is said to make writes late, not to 
     [10, 200, 0],
   ];
   const grid = measured(plan(THREE, 0, { roundTripsMs, deadline: '150 ms' }), ['lost']);
-  const { headline, details } = recommendationText(en, grid);
-  expect(headline).toBe('Choose Raft, but losing A makes writes miss the deadline');
-  expect(details[0]![1]).toContain('Without A, a quorum remains');
+  expect(decisionSummary(en, grid).headline).toBe(
+    'Raft fits, but one machine down makes writes miss the deadline everywhere.',
+  );
 });
 
 test('the deadline’s requirement gives its bar, the lowest shares of any city, and the leader that was tested', () => {
@@ -75,18 +76,21 @@ test.each([
 );
 
 test('advice that no hours of failure would change says so in a whole sentence', () => {
-  const grid = measured(plan(THREE, 10, { levels: ['RAFT', 'SERIAL'], keys: 400 }));
+  const grid = measured(
+    plan(THREE, 10, { levels: ['RAFT', 'SERIAL'], keys: 400, hours: { off: 1 } }),
+  );
   expect(recommendationText(en, grid).details.at(-1)![1]).toMatch(/^The advice stays the same if/);
 });
 
 function raftChangeText(today: MeasuredGrid): string {
   const larger = measured(planLayoutChange(today.plan.decision, 'RAFT')!, ['lost']);
-  const change = layoutChangeOf(today, larger.plan, larger.cells[0]!);
-  return layoutChangeText(en, { ...today, change })!.result;
+  const change = changeBetween(today, larger);
+  const grid = { ...today, change };
+  return `${decisionSummary(en, grid).change} ${layoutChangeText(en, grid)!.result}`;
 }
 
 test('a level over capacity is nearer than an unsafe one, is not priced, and is given the same traffic', () => {
-  const more = { data: 'stock', levels: ['RAFT', 'EACH_QUORUM'] };
+  const more = { ownMachine: true, data: 'stock', levels: ['RAFT', 'EACH_QUORUM'] };
   const grid = measured(plan({ A: [3, 1600], B: [3, 30] }, 16, more), ['lost']);
   expect(grid.recommendation.leastUnsafe.map(({ level }) => level)).toEqual(more.levels);
   expect(raftChangeText(grid)).toMatch(/^[^₹]*does not fit[^₹]*$/);
@@ -103,13 +107,16 @@ test('a city that is marked down is charged its unanswered share of the hours, a
   const grid = measured(plan(THREE, 10, { hours: { slow: 10 } }), ['slow']);
   const [calm, slow] = grid.cells[0]!;
   const sites = slow!.sites.map((site) => ({ ...site, uptime: 0.4 }));
-  const { chosen } = recommend(grid.plan, [[calm!, { ...slow!, sites }]]);
+  const { chosen } = recommend(grid.plan, [[calm!, { ...slow!, sites }]], grid.tables);
   expect(chosen!.downHours.value).toBeCloseTo(6);
   expect(en.grid.worstCity).toContain('10 h at 40% count as 6 h');
 });
 
 test('a break-even names the level that becomes cheaper, one threshold, and then its noise', () => {
-  const grid = measured(plan(THREE, 20, { levels: ['RAFT', 'LOCAL_ONE'] }), ['off']);
+  const grid = measured(
+    plan(THREE, 20, { levels: ['RAFT', 'LOCAL_ONE'], prices: { machineMonth: 1 } }),
+    ['off'],
+  );
   // Enough lost writes with no failure that LOCAL_ONE costs more than Raft beyond the noise.
   const row = grid.cells[1]!.map((cell) => ({
     ...cell,
@@ -132,12 +139,11 @@ test.each(['writeMs', 'readMs'])(
     const grid = measured(plan(THREE, 10, { deadline: '400 ms' }));
     const calm = grid.cells[0]![0]!;
     const sites = calm.sites.with(1, { ...calm.sites[1]!, [kind]: { p50: 20, p99: Infinity } });
-    const { headline, details } = recommendationText(en, {
-      ...grid,
-      cells: [[{ ...calm, sites }]],
-    });
-    expect(recommendationText(en, grid).headline).toBe('Choose Raft');
-    expect(headline).toBe('Choose Raft, but its p99 is beyond the deadline even with no failure');
+    const late = { ...grid, cells: [[{ ...calm, sites }]] };
+    const { details } = recommendationText(en, late);
+    expect(decisionSummary(en, late).headline).toBe(
+      `${decisionSummary(en, grid).headline} Its p99 is beyond the deadline even with no failure.`,
+    );
     expect(details.at(-1)![1]).toMatch(/^A deadline longer than 400\sms/);
   },
 );

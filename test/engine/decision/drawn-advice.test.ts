@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
-import { layoutChangeOf, levelToChange, planLayoutChange } from '../../../src/engine/internal.ts';
+import { levelToChange, planLayoutChange, stopsWrites } from '../../../src/engine/internal.ts';
 import type { GridPlan } from '../../../src/engine/internal.ts';
-import { measured, planOf } from './measured.ts';
+import { changeBetween, measured, planOf } from './measured.ts';
 import { losesWrites, outlives } from './quorum-model.ts';
 import { drawn } from './topologies.ts';
 import { sized } from '../../tiers.ts';
+import { keepsWriting } from '../survival/arithmetic.ts';
 
 const RIVALS = ['SERIAL', 'LOCAL_SERIAL', 'QUORUM', 'LOCAL_QUORUM', 'TWO'] as const;
 
@@ -36,7 +37,10 @@ test.each(drawn(sized(6, 200), 3))(
       );
       expect([weak.losing, Math.max(...harm)], where).toEqual([0, 0]);
       expect(chosen.requirements.filter(({ status }) => status !== 'met')).toEqual([]);
-      expect(chosen.sitesThatStopWrites, where).toHaveLength(weak.stopping);
+      const fatal = chosen.survival[1]!.outcomes.filter(
+        (one) => one.failure.kind === 'lost' && stopsWrites(one),
+      );
+      expect(fatal, where).toHaveLength(weak.stopping);
       const hasOneOrder = ['RAFT', 'SERIAL', 'LOCAL_SERIAL'].includes(chosen.level);
       expect(isMerged || hasOneOrder, where).toBe(true);
     } else expect(weaknessesOf(plan, 'RAFT').losing, where).toBeGreaterThan(0);
@@ -44,12 +48,18 @@ test.each(drawn(sized(6, 200), 3))(
     const level = levelToChange(plan.decision, recommendation)!;
     const before = weaknessesOf(plan, level);
     const proposed = planLayoutChange(plan.decision, level);
-    expect(proposed !== null, where).toBe(before.losing + before.stopping > 0);
+    const isFragile = !keepsWriting(
+      plan.decision.sites.map((site) => site.replicas),
+      level,
+      'machine',
+    );
+    const lacksSite = before.losing + before.stopping > 0;
+    expect(proposed !== null, where).toBe(lacksSite || isFragile);
     if (!proposed) return;
     expect(weaknessesOf(proposed, level), where).toEqual({ losing: 0, stopping: 0 });
-    const isThirdSite = plan.decision.sites.length === 2;
+    const isThirdSite = lacksSite && plan.decision.sites.length === 2 && level !== 'TWO';
     expect(proposed.decision.sites.length > plan.decision.sites.length, where).toBe(isThirdSite);
     const after = measured(proposed, ['lost'], nth + 1);
-    expect(layoutChangeOf(today, after.plan, after.cells[0]!).isCure, where).toBe(true);
+    expect(changeBetween(today, after).isCure, where).toBe(true);
   },
 );

@@ -21,7 +21,12 @@ test.each(drawn(sized(4, 200), 1))(
     const level = LEVELS[nth % LEVELS.length]!;
     // The model has no contention, so the keys are many.
     const whole = planOf({ ...file, levels: [level], keys: 400 });
-    const { plan, cells, recommendation } = measured(whole, ['off', 'apart', 'lost'], nth + 1);
+    const { plan, cells, recommendation } = measured(
+      whole,
+      ['off', 'apart', 'lost'],
+      nth + 1,
+      false,
+    );
     const { decision, columns, leaderSite } = plan;
     const { downHoursByCity, downHours, sitesWithUnreplicatedWrites } =
       recommendation.standings[0]!;

@@ -1,5 +1,14 @@
 import { measureFailures } from '../../../src/engine/decision/measure.ts';
-import { gridTask, planGrid, recommend, summariseCell } from '../../../src/engine/internal.ts';
+import { measureFamily } from '../../../src/engine/survival/measure.ts';
+import {
+  layoutChangeOf,
+  survivalSubjectOf,
+  survivalTasks,
+  gridTask,
+  planGrid,
+  recommend,
+  summariseCell,
+} from '../../../src/engine/internal.ts';
 import type { DecisionFile, FailureKind, GridPlan } from '../../../src/engine/internal.ts';
 import { resolveDecision } from '../../../src/formats/scenario/decision-file.ts';
 
@@ -27,8 +36,18 @@ export function resolved(file: DecisionFile) {
 
 export const planOf = (file: DecisionFile): GridPlan => planGrid(resolved(file).decision);
 
+export const tablesOf = ({ decision }: GridPlan) =>
+  decision.levels.map((level) =>
+    survivalTasks(survivalSubjectOf(decision, level)).map(measureFamily),
+  );
+
 /** Runs one seed with no failure and with the failures of `kinds`. The hours of the other kinds count as calm. */
-export function measured(whole: GridPlan, kinds: readonly FailureKind[] = [], seed = 1) {
+export function measured(
+  whole: GridPlan,
+  kinds: readonly FailureKind[] = [],
+  seed = 1,
+  hasTables = kinds.includes('lost'),
+) {
   const isWanted = (_: unknown, i: number) => i === 0 || kinds.includes(whole.columns[i]!.kind);
   const plan = {
     ...whole,
@@ -41,5 +60,11 @@ export function measured(whole: GridPlan, kinds: readonly FailureKind[] = [], se
   const cells = plan.rows.map((row) =>
     [...measureFailures(gridTask(plan, row, seed))].map((run) => summariseCell([run])),
   );
-  return { plan, cells, runs: 1, recommendation: recommend(plan, cells) };
+  const tables = hasTables ? tablesOf(plan) : plan.rows.map(() => []);
+  return { plan, cells, tables, runs: 1, recommendation: recommend(plan, cells, tables) };
 }
+
+type Measured = ReturnType<typeof measured>;
+
+export const changeBetween = (today: Measured, { plan, cells, tables }: Measured) =>
+  layoutChangeOf(today, plan, cells[0]!, tables[0]!);

@@ -1,5 +1,6 @@
 /** Predicts Decide's grid by quorum arithmetic. It imports nothing, so that it shares no mistake with the engine. */
 export interface Topology {
+  readonly data: string;
   readonly sites: readonly { readonly replicas: number; readonly rate: number }[];
   readonly roundTripsMs: readonly (readonly number[])[];
 }
@@ -63,7 +64,9 @@ export function predict(
     sites.map((site) => {
       const round = nth(site, needed ?? 1);
       if (level === 'EACH_QUORUM') return [round, nth(site, all)];
-      return level.endsWith('SERIAL') ? [3 * round, 4 * round] : [round, 2 * round];
+      return level.endsWith('SERIAL')
+        ? [3 * round, 4 * round]
+        : [round, (topology.data === 'merges' ? 1 : 2) * round];
     }),
   ];
 }

@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import {
   BATTERY_TESTS,
   TARGETS,
+  availabilityVerdictOf,
   batteryRunsOf,
   checklistOf,
   incidentIn,
-  overallVerdictsOf,
   testsOf,
   whyUntested,
 } from '../../../src/engine/internal.ts';
@@ -146,12 +146,13 @@ test('without a write, the checklist does not say that writes survive', () => {
   expect(tested(reading, 'isolation').answerTo('conflicts')).toBe('unknown');
 });
 
-test('the battery as a whole is not kept while one of its tests is untested', () => {
-  const { run } = tested({}, 'latency-spike');
-  expect([run.verdict, overallVerdictsOf([run], TARGETS.fintech).verdict]).toEqual([
-    'kept',
-    'partly',
-  ]);
+test('a cascade is missed even if no survivor has a client of its own', () => {
+  const service = { raft: { start: { pune: { elapsed: ms(1000) } } } };
+  const { run } = tested(
+    { cities: 5, service, gap: (city) => (city === 0 ? ms(600) : null) },
+    'cascade',
+  );
+  expect(availabilityVerdictOf(run, TARGETS.fintech)).toBe('missed');
 });
 
 test('a failover is judged by the clients that exist, not by background clients that do not', () => {

@@ -23,7 +23,7 @@ function hostingSitesOf({ sites }: DecisionInput) {
     .filter(({ members }) => members.length > 0);
 }
 
-function etcdLines(decision: DecisionInput): string[] {
+export function etcdLines(decision: DecisionInput): string[] {
   const { heartbeatMs, electionMs } = raftTimersOf(decision);
   const sites = hostingSitesOf(decision);
   const members = sites.flatMap((site) => site.members);

@@ -35,7 +35,7 @@ const layoutText = (text: DecideMessages, { sites }: DecisionInput): string =>
 function changeText(text: DecideMessages, outcome: MeasuredGrid, shown: LevelRanking): string {
   const { change, recommendation } = outcome;
   const { decision } = outcome.plan;
-  const { smallest, measured, measuring } = text.survival.change;
+  const { smallest, optional, measured, measuring } = text.survival.change;
   if (!change) {
     const level = levelToChange(decision, recommendation);
     if (level && planLayoutChange(decision, level)) return measuring;
@@ -53,7 +53,9 @@ function changeText(text: DecideMessages, outcome: MeasuredGrid, shown: LevelRan
     findingOf(w, survival, decision.survive).whole;
   const layout = layoutText(text, plan.decision);
   return sentences(
-    smallest({ change: standing.level === shown.level ? layout : `${level}; ${layout}` }),
+    (recommendation.chosen && goalStatusOf(shown.survival, decision.survive) === 'met'
+      ? optional
+      : smallest)({ change: standing.level === shown.level ? layout : `${level}; ${layout}` }),
     misses ? text.extra.misses({ level, misses }) : measured({ result }),
     !misses && text.verdict.p99({ p99: writeP99Text(text, plan, standing.writeP99) }),
   );

@@ -3,12 +3,14 @@ import {
   ASKED_OF_TEAM,
   checklistOf,
   gainsOver,
+  goalStatusOf,
   mostHarmfulOf,
   settingsText,
   testsOf,
 } from '../../../engine/internal.ts';
 import type { BatteryPlan, BatteryRun, FailureFamily } from '../../../engine/internal.ts';
 import type { ScenarioChange, SurvivalTable, Targets } from '../../../engine/internal.ts';
+import { shortTime } from '../../../i18n/format.ts';
 import { bullets, el, section } from '../report.ts';
 import type { Report } from '../report.ts';
 import { findingOf, machineCounts, noChangeText, sentenceOf } from '../survival.ts';
@@ -45,6 +47,8 @@ export function batterySummary(w: Wording, result: BatteryResult): SurvivalSumma
   const counts = (layout: BatteryPlan['layout']): string =>
     machineCounts(layout.map(([site, machines]) => [name(site), machines]));
   const { whole, why } = findingOf(wording, table, goal);
+  const latencyIn = ([row]: SurvivalTable): string =>
+    row?.writeLatency ? text.latency({ time: shortTime(row.writeLatency) }) : '';
   const harmful = mostHarmfulOf(runs);
   const changeText = (): string => {
     if (change === undefined) return text.change.measuring;
@@ -52,12 +56,25 @@ export function batterySummary(w: Wording, result: BatteryResult): SurvivalSumma
     if (change === null) return harmful ? '' : noChangeText(wording, table, goal);
     const gained = survivesClause(wording, change.table, gainsOver(change.table, table));
     const what = change.layout ? counts(change.layout) : settingsText(change.settings);
-    return `${text.change.smallest({ change: what })} ${text.change.measured({ result: gained })}`;
+    const propose =
+      text.change[!harmful && goalStatusOf(table, goal) === 'met' ? 'optional' : 'smallest'];
+    return [
+      propose({ change: what }),
+      text.change.measured({ result: gained }),
+      latencyIn(change.table),
+    ].join(' ');
   };
   return {
     wording,
     headline: [sentenceOf(wording, whole), ...(harmful ? [harmText(w, harmful)] : [])].join(' '),
-    reason: `${text.layout({ sites: counts(plan.layout) })} ${why}`.trim(),
+    reason: [
+      sentenceOf(wording, plan.levels.join(', ')),
+      text.layout({ sites: counts(plan.layout) }),
+      why,
+      latencyIn(table),
+    ]
+      .filter(Boolean)
+      .join(' '),
     change: changeText(),
     title: text.title,
     table,

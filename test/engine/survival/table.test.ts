@@ -1,0 +1,155 @@
+import { describe, expect, test, vi } from 'vitest';
+import type { Run } from '../../../src/engine/index.ts';
+import {
+  goalStatusOf,
+  planLayoutChange,
+  survivalStatusOf,
+  survivalSubjectOf,
+  survivalTasks,
+} from '../../../src/engine/internal.ts';
+import type { FailureFamily } from '../../../src/engine/internal.ts';
+import { findChange } from '../../../src/engine/survival/change.ts';
+import { measureFamily } from '../../../src/engine/survival/measure.ts';
+import { rupeeLines } from '../../../src/formats/report/decision/parts.ts';
+import { settingsOf } from '../../../src/formats/report/decision/settings.ts';
+import { decisionSummary } from '../../../src/formats/report/decision/summary.ts';
+import { linesOf } from '../../../src/formats/report/plain-text.ts';
+import { rowText, summaryElements } from '../../../src/formats/report/survival.ts';
+import { en } from '../../../src/i18n/decide/en.ts';
+import { changeBetween, fileOf, measured, planOf } from '../decision/measured.ts';
+import { shop } from '../operate/shop.ts';
+import { SECOND, ms, simulated } from '../runs.ts';
+
+vi.setConfig({ testTimeout: 300_000 });
+
+const timing = { warmUp: SECOND, shortest: 2 * SECOND, longest: 6 * SECOND };
+const rowOf = (run: Run, family: FailureFamily) => measureFamily({ run, family, timing });
+const wording = { text: en.survival, name: (id: string) => id };
+const plan = (...given: Parameters<typeof fileOf>) => planOf(fileOf(...given));
+
+describe('a row', () => {
+  test('is missed if a lost site carried the others’ traffic, although its machine alone is not needed', () => {
+    const star = shop({ isLinked: (a) => a === 0 });
+    expect(survivalStatusOf(rowOf(star, 'machine'))).toBe('met');
+    expect(rowOf(star, 'site').outcomes[0]).toMatchObject({
+      failure: { sites: ['pune'] },
+      writing: 'stops',
+    });
+  });
+
+  test('probes every set of replicas, where a key is not on every machine', () => {
+    const keys = Array.from({ length: 20 }, (_, i) => `k${i}`);
+    const initial = Object.fromEntries(keys.map((key) => [key, 100]));
+    const run = shop({
+      service: { mode: 'tunable', initial, dynamo: { n: 1 } },
+      workload: { keys },
+    });
+    expect(rowOf(run, 'machine').outcomes.map(({ writing }) => writing)).toEqual(
+      Array(6).fill('stops'),
+    );
+  });
+
+  test('is no pass if no write is ever confirmed', () => {
+    expect(goalStatusOf([rowOf(shop({ deadline: ms(5) }), 'machine')])).toBe('not-tested');
+  });
+
+  test('is no pass if it was sampled, and says how many were tried', () => {
+    const sites = Object.fromEntries(
+      Array.from({ length: 12 }, (_, i) => [`dc${i}`, [1, 1] as const]),
+    );
+    const { run } = survivalSubjectOf(plan(sites, 10).decision, 'ONE');
+    const row = measureFamily({ run, family: 'link', timing: { ...timing, shortest: 1 } });
+    expect([survivalStatusOf(row), rowText(wording, row).tried]).toEqual([
+      'not-tested',
+      '40 of 198 tried',
+    ]);
+  });
+
+  test('replays its worst case, in which a probe that fails over stays in its site', () => {
+    const { replay, outcomes } = rowOf(shop({ service: { mode: 'tunable' } }), 'machine');
+    const { history } = simulated(replay!.run, 10 * SECOND);
+    const moved = history.find(({ replica, place }) => replica !== place)!;
+    expect(moved.outcome).toBe('ok');
+    expect(moved.finishedAt - replay!.at).toBe(outcomes[0]!.resumesAfter);
+  });
+});
+
+test.each([
+  [
+    'a periodic commit log',
+    { service: { mode: 'tunable', dynamo: { commitLog: 'periodic' } } },
+    { settings: [{ value: 'batch' }] },
+  ],
+  [
+    'two machines',
+    { cities: 2 },
+    {
+      layout: [
+        ['pune', 1],
+        ['nagpur', 1],
+        ['new-site', 1],
+      ],
+    },
+  ],
+] as const)('the battery proposes a measured cure for %s', (_, options, cure) => {
+  const run = shop(options);
+  const table = survivalTasks({ run, timing }).map(measureFamily);
+  expect(findChange({ run, table, goal: 'machine' })).toMatchObject(cure);
+});
+
+describe('Decide', () => {
+  const THREE = { A: [1, 3], B: [1, 3], C: [1, 3] } as const;
+
+  test('prefers the level that meets the goal to a quicker one, and offers a change if only that is in time', () => {
+    const within = (deadline: string) =>
+      measured(
+        plan({ A: [3, 3], B: [2, 3] }, 40, {
+          data: 'merges',
+          levels: ['LOCAL_QUORUM', 'QUORUM'],
+          deadline,
+        }),
+        [],
+        1,
+        true,
+      );
+    expect(within('1 s').recommendation.chosen!.level).toBe('QUORUM');
+    const today = within('20 ms');
+    const larger = measured(planLayoutChange(today.plan.decision, 'LOCAL_QUORUM')!, [], 1, true);
+    const summary = decisionSummary(en, { ...today, change: changeBetween(today, larger) });
+    expect(summary.headline).toBe(
+      'LOCAL_QUORUM fits, but one machine down stops writes in its site.',
+    );
+    expect(summary.change).toMatch(/A\s3, B\s3\. Measured so, it survives any one machine\./);
+    const words = summaryElements(summary)
+      .flatMap(linesOf)
+      .join(' ')
+      .match(/\S*\w\S*/g)!;
+    expect(words.length).toBeLessThanOrEqual(200);
+  });
+
+  test('writes a counter in one round trip, and prints the commit log that it measured', () => {
+    const grid = measured(plan(THREE, 50, { data: 'merges', levels: ['TWO'], deadline: '60 ms' }));
+    expect(grid.recommendation.chosen!.writeP99).toBeCloseTo(50, 0);
+    expect(settingsOf(grid)[0]!.lines.join()).toContain('commitlog_sync: batch');
+  });
+
+  test('rules a level out by capacity only on the user’s own machine', () => {
+    const on = (more: object) => measured(plan({ ...THREE, A: [1, 9000] }, 10, more));
+    expect(on({ ownMachine: true }).recommendation.chosen).toBeNull();
+    const assumed = on({});
+    expect(assumed.recommendation.chosen!.requirements).toContainEqual({
+      id: 'capacity',
+      status: 'not-tested',
+    });
+    expect(decisionSummary(en, assumed).reason).toContain(en.verdict.assumedCeiling);
+  });
+
+  test('ranks by hours and prices only if the user gives them', () => {
+    const given = (more: object) =>
+      measured(plan(THREE, 10, { levels: ['RAFT', 'SERIAL'], keys: 400, ...more }), ['apart']);
+    const assumed = given({});
+    expect(assumed.recommendation.chosen!.level).toBe('RAFT');
+    expect(rupeeLines(en, assumed).notes[0]).toBe(en.rupees.unranked);
+    expect(given({ hours: { apart: 3 } }).recommendation.chosen!.level).toBe('SERIAL');
+  });
+});
