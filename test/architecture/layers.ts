@@ -96,6 +96,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   ],
   'engine/decision/': [
     ...engine(...RUNS, 'checker', 'kernel/ports.ts', 'reading', 'requirement.ts', 'validation'),
+    ...engine('kernel/no-trace.ts', 'survival/table.ts'),
     'valibot',
   ],
   'engine/lesson/': [
@@ -114,9 +115,18 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'kernel/*.ts',
     'protocol/policy/config.ts',
     'protocol/policy/notes.ts',
+    'protocol/raft/timing.ts',
     'protocol/modes.ts',
     'reading',
     'swarm/*.ts',
+  ),
+  'engine/survival/': engine(
+    ...RUNS,
+    'kernel',
+    'network',
+    'operate',
+    'requirement.ts',
+    'validation',
   ),
   'engine/laboratory/': engine(...RUNS, 'protocol/*/types.ts', 'protocol/*/settings-schema.ts'),
   'engine/swarm/': [

@@ -47,6 +47,7 @@ test('a page survives a reload, and Back closes a sheet above a page, then retur
 test('in Decide, Share gives the decision on screen', async ({ page }) => {
   await page.goto(`./?${new URLSearchParams(released('decision.link'))}`);
   const deadline = page.getByLabel(/^Deadline/);
+  await page.getByText('Change your system').click();
   await deadline.fill('777');
   await on.button({ page }, 'Share').click();
   const link = await page.getByRole('dialog').getByRole('textbox').inputValue();

@@ -22,7 +22,7 @@ test.each([
 
 test.each([
   'Pune,Goa,12\nPune,Agra,30\nGoa,Agra,41\nKochi is about 55 ms away from Goa in the rains',
-  'Pune<->Goa: 12ms (at night); Pune<->Agra: 55 ms',
+  'Pune,Goa,12,but Pune to Agra takes 55 ms',
 ])('a time that is not read is named: %s', (text) => {
   const result = read(text);
   expect(result.ok ? result.value.notes[0] : result.problem).toMatchObject({ kind: 'unread-time' });

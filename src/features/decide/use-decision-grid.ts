@@ -38,8 +38,9 @@ function useSettledFile(file: DecisionFile): DecisionFile {
 }
 
 export function measure(plan: GridPlan): void {
-  survivalRuns.measure(plan);
-  playableRuns.measure(plan);
+  playableRuns.prepare(plan);
+  // The first table gets every core.
+  survivalRuns.measure(plan, () => playableRuns.measure(plan));
 }
 
 export function stopMeasuring(): void {

@@ -32,6 +32,7 @@ export function Verdict(props: {
     reason: '',
     change: '',
     title: text.survival.titleOf({ level: decisionLevelName(text, plan.rows[0]!.level) }),
+    goal,
     table: tables[0] ?? [],
   };
   const change = results?.change;

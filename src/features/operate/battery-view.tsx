@@ -38,6 +38,7 @@ export function BatteryView({ children, ...props }: ViewProps & { readonly child
         reason: '',
         change: '',
         title: messages.survival.title,
+        goal,
         table,
       };
   return (

@@ -28,6 +28,7 @@ export interface SurvivalSummary {
   readonly reason: string;
   readonly change: string;
   readonly title: string;
+  readonly goal: FailureFamily;
   readonly table: SurvivalTable;
 }
 
@@ -63,7 +64,13 @@ function whereOf(w: SurvivalWording, family: FailureFamily, one: FailureOutcome)
 function harmOf(w: SurvivalWording, { family, outcomes }: SurvivalRow): string {
   const worst = outcomes[0]!;
   const harm = worst.writing === 'stops' || worst.writing === 'stalls' ? worst.writing : 'loses';
-  const cause = w.text.causes[family](namesIn(w, worst.failure));
+  const losses = outcomes.filter(({ failure }) => failure.kind === 'lost');
+  const isAlike = (one: FailureOutcome): boolean =>
+    harm === 'loses' ? losesWrites(one) : one.writing === harm && one.writingSites.length === 0;
+  const cause =
+    losses.length > 1 && losses.every(isAlike)
+      ? w.text.causes.anySite
+      : w.text.causes[family](namesIn(w, worst.failure));
   return w.text.harms[harm]({ cause, where: whereOf(w, family, worst) });
 }
 
@@ -197,7 +204,14 @@ export function summaryElements(summary: SurvivalSummary): ReportElement[] {
     );
     const named = worst && row.total > 1 ? [el('div.note', `${text.worst}: ${worst}`)] : [];
     return [
-      [el('div', text.families[row.family]), el('div.note', tried)],
+      [
+        el(
+          'div',
+          text.families[row.family],
+          row.family === summary.goal && el('b', ` (${text.goalMark})`),
+        ),
+        el('div.note', tried),
+      ],
       { ...writing!, children: [...writing!.children, ...named] },
       ...others,
     ];

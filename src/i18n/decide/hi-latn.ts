@@ -248,7 +248,7 @@ export const hiLatn: DecideMessages = {
     cassandra:
       'Data centres ke naam apne snitch wale rakhiye. Yeh settings Cassandra 4.1 aur baad ke documentation ke hisaab se hain; inko Cassandra par chalaya nahi gaya.',
     unlikeShipped:
-      'Default periodic commit log ke saath, saari machines restart hon toh confirmed writes kho jaate hain. Runs ki in baaton ke liye koi setting nahi hai: failure detector (Cassandra lagbhag 18 s leta hai), har 2 s par anti-entropy (nodetool repair schedule kijiye), turant bheje gaye hints, aur coordinator ke timestamps, jo stored timestamp se kabhi peeche nahi jaate.',
+      'Default commitlog_sync: periodic ke saath, saari machines restart hon toh confirmed writes kho jaate hain. Runs ki in baaton ke liye koi setting nahi hai: failure detector (Cassandra lagbhag 18 s leta hai), har 2 s par anti-entropy (nodetool repair schedule kijiye), turant bheje gaye hints, aur coordinator ke timestamps, jo stored timestamp se kabhi peeche nahi jaate.',
   },
   cell: {
     city: 'Shehar',

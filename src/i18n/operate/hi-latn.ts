@@ -183,7 +183,7 @@ export const hiLatn: OperateMessages = {
     overdraft: 'Is payment se account zero se neeche gaya',
     money: 'Payment ke debit aur credit mel nahi khaate',
     abandoned:
-      'Client ne agli request bhejne ke liye ise deadline se pehle chhod diya. Gap lambe aur clients zyada rakhiye',
+      'Client ne agli request bhejne ke liye isko deadline se pehle chhod diya. Gap lambe aur clients zyada rakhiye',
   },
   guarantees: {
     linearizable: 'linearizability',

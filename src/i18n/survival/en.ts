@@ -6,7 +6,8 @@ export const en = {
   title: 'What it survives',
   titleOf: (p: P<'level'>) => `What ${p.level} survives`,
   heads: ['Writing', 'Resumes', 'Confirmed writes lost'],
-  goal: 'Must survive',
+  goal: 'Goal',
+  goalMark: 'goal',
   and: 'and',
   families: {
     machine: 'Any one machine',
@@ -20,7 +21,7 @@ export const en = {
     machine: 'any one machine',
     site: 'any one site',
     link: 'any broken link',
-    'site-and-machine': 'a site plus one more machine',
+    'site-and-machine': 'losing any site plus one more machine',
     restart: 'a full restart',
   },
   failures: {
@@ -40,6 +41,7 @@ export const en = {
     link: () => 'one broken link',
     'site-and-machine': (p: P<'a'>) => `losing ${p.a} and one more machine`,
     restart: () => 'a full restart',
+    anySite: 'losing any site',
   },
   harms: {
     stops: (p: P<'cause' | 'where'>) => `${p.cause} stops writes ${p.where}`,
@@ -58,7 +60,7 @@ export const en = {
     `${count(p.triedCount)} of ${count(p.totalCount)} tried`,
   failing: (p: { failureCount: number; totalCount: number }) =>
     `Fails ${count(p.failureCount)} of ${count(p.totalCount)}`,
-  latency: (p: P<'time'>) => `Slowest site’s write: ${p.time}.`,
+  latency: (p: P<'time'>) => `Slowest write: ${p.time}.`,
   someData: 'on part of the data',
   noFailure: 'There is only one site',
   noWrites: 'Not tested: no write is confirmed even without a failure',
@@ -68,7 +70,7 @@ export const en = {
     minority: 'On the majority side',
     stops: (p: P<'where'>) => `Stops ${p.where}`,
     stalls: (p: P<'where'>) => `Misses the deadline ${p.where}`,
-    restart: 'Stops meanwhile',
+    restart: 'Interrupted',
   },
   resumes: {
     atOnce: 'At once',

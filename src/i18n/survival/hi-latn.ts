@@ -5,7 +5,8 @@ export const hiLatn: SurvivalMessages = {
   title: 'Yeh kya jhel leta hai',
   titleOf: (p) => `${p.level} kya jhel leta hai`,
   heads: ['Writes', 'Phir kab chalte hain', 'Khoye hue confirmed writes'],
-  goal: 'Kya jhelna zaroori hai',
+  goal: 'Lakshya',
+  goalMark: 'lakshya',
   and: 'aur',
   families: {
     machine: 'Koi bhi ek machine',
@@ -37,6 +38,7 @@ export const hiLatn: SurvivalMessages = {
     link: () => 'ek link tootne par',
     'site-and-machine': (p) => `${p.a} ke saath ek aur machine jaane par`,
     restart: () => 'saari machines restart hone par',
+    anySite: 'koi bhi site jaane par',
   },
   harms: {
     stops: (p) => `${p.cause} ${p.where} writes ruk jaate hain`,
@@ -76,7 +78,7 @@ export const hiLatn: SurvivalMessages = {
   lost: {
     none: 'Ek bhi nahi',
     last: (p) => `Aakhri ${p.time} ke`,
-    all: 'Jo sirf wahin the, sab',
+    all: 'Sirf wahin rakha saara data',
     some: (p) => `${count(p.writeCount)} write`,
   },
   worst: 'Sabse bura haal',

@@ -5,7 +5,8 @@ export const hi: SurvivalMessages = {
   title: 'यह क्या झेल लेता है',
   titleOf: (p) => `${p.level} क्या झेल लेता है`,
   heads: ['Write का हाल', 'फिर कब चलते हैं', 'खोए हुए पक्के write'],
-  goal: 'क्या झेलना ज़रूरी है',
+  goal: 'लक्ष्य',
+  goalMark: 'लक्ष्य',
   and: 'और',
   families: {
     machine: 'कोई भी एक मशीन',
@@ -37,6 +38,7 @@ export const hi: SurvivalMessages = {
     link: () => 'एक लिंक टूटने पर',
     'site-and-machine': (p) => `${p.a} के साथ एक और मशीन जाने पर`,
     restart: () => 'सारी मशीनें रीस्टार्ट होने पर',
+    anySite: 'कोई भी साइट जाने पर',
   },
   harms: {
     stops: (p) => `${p.cause} ${p.where} write रुक जाते हैं`,

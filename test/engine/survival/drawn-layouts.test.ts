@@ -46,8 +46,9 @@ function checked(plan: GridPlan): string[] {
       const leadsThere = level !== 'RAFT' || plan.leaderSite === one.sites[0];
       const destroys = isFinal && leadsThere && confirmsAlone(sizes, level, one.sites[0]!);
       expect(lossWindow > 0, where).toBe(destroys);
-      // Where reads need not meet writes, a probe that fails over can overwrite its own last payment.
-      if (data === 'merges' || !/ONE|TWO|THREE/.test(level))
+      // Under last write wins, an update overwrites later ones if a pause delayed it, or if its read missed them.
+      const lastWriteWins = data !== 'merges' && !/RAFT|SERIAL/.test(level);
+      if (!lastWriteWins || (one.kind !== 'paused' && !/ONE|TWO|THREE/.test(level)))
         expect(lostWrites > 0, where).toBe(destroys);
     }
   }
@@ -65,7 +66,7 @@ function grown(file: DecisionFile, bySite: boolean): DecisionFile {
   };
 }
 
-test.each(drawn(sized(4, 16 * LEVELS.length), 7))(
+test.each(drawn(sized(3, 16 * LEVELS.length), 7))(
   'quorum arithmetic predicts what layout %i survives, also when it grows and after the proposed change',
   { timeout: 600_000 },
   (nth, drawnFile) => {
@@ -75,8 +76,8 @@ test.each(drawn(sized(4, 16 * LEVELS.length), 7))(
     const survived = checked(plan);
 
     const larger = planOf(grown(file, nth % 2 === 0));
-    const kept = survived.filter((family) => keepsWriting(sizesOf(larger), level, family));
-    expect(checked(larger)).toEqual(expect.arrayContaining(kept));
+    const retained = survived.filter((family) => keepsWriting(sizesOf(larger), level, family));
+    expect(checked(larger)).toEqual(expect.arrayContaining(retained));
 
     const proposed = planLayoutChange(plan.decision, level);
     const promised = level === 'ALL' ? [] : ['machine'];

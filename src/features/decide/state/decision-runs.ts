@@ -93,8 +93,15 @@ export function createGridRuns(runner = createTaskRunner(), seeds = DECISION_RUN
     if (store.getState().status === 'running') show('stopped');
   };
 
-  const measure = (plan: GridPlan): void => {
+  /** Shows what is remembered of `plan`, without starting its runs. */
+  const prepare = (plan: GridPlan): void => {
+    runner.stop();
     figures = recall(plan);
+    show('running', plan);
+  };
+
+  const measure = (plan: GridPlan): void => {
+    prepare(plan);
     const work = Array.from({ length: seeds }, (_, i) =>
       plan.rows.flatMap(({ run, interventionsByColumn }, row) => {
         const missing = interventionsByColumn.flatMap((__, column) =>
@@ -110,7 +117,6 @@ export function createGridRuns(runner = createTaskRunner(), seeds = DECISION_RUN
           : [];
       }),
     ).flat();
-    show('running', plan);
     const inputs = work.map(({ task }) => task);
     runner.start('grid', inputs, {
       onResult: (result, task, nth) => {
@@ -122,7 +128,7 @@ export function createGridRuns(runner = createTaskRunner(), seeds = DECISION_RUN
       onError: () => show('failed'),
     });
   };
-  return { store, measure, stop };
+  return { store, prepare, measure, stop };
 }
 
 export const createLayoutChangeRuns = () => createGridRuns(createTaskRunner(), LAYOUT_CHANGE_RUNS);

@@ -19,7 +19,8 @@ export function createSurvivalRuns(runner = createTaskRunner()) {
     runner.stop();
     if (store.getState().status === 'running') store.setState({ status: 'stopped' });
   };
-  const measure = (plan: GridPlan): void => {
+  const measure = (plan: GridPlan, onFirstTable?: () => void): void => {
+    let notify = onFirstTable;
     const byLevel = plan.rows.map(({ level }) =>
       survivalTasks(survivalSubjectOf(plan.decision, level)).map((task) => ({
         task,
@@ -31,6 +32,9 @@ export function createSurvivalRuns(runner = createTaskRunner()) {
     const show = (status: RunsStatus): void => {
       const tables = byLevel.map((rows) => rows.flatMap(({ key }) => known.get(key) ?? []));
       store.setState({ plan, tables, status });
+      if (status === 'running' && tables[0]!.length < byLevel[0]!.length) return;
+      notify?.();
+      notify = undefined;
     };
     show('running');
     const tasks = missing.map(({ task }) => task);

@@ -1,5 +1,6 @@
 /** Decide's first screen: the headline, the smallest change, and what the level survives. */
 import {
+  DEFAULT_GOAL,
   gainsOver,
   goalStatusOf,
   planLayoutChange,
@@ -91,6 +92,7 @@ export function decisionSummary(text: DecideMessages, outcome: MeasuredGrid): Su
     ),
     change: changeText(text, outcome, shown),
     title: survival.titleOf({ level }),
+    goal: decision.survive ?? DEFAULT_GOAL,
     table: shown.survival,
   };
 }

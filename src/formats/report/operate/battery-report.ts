@@ -77,6 +77,7 @@ export function batterySummary(w: Wording, result: BatteryResult): SurvivalSumma
       .join(' '),
     change: changeText(),
     title: text.title,
+    goal,
     table,
   };
 }
