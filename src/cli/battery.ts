@@ -18,6 +18,7 @@ import type {
   BatteryRun,
   ChecklistAnswer,
   FailureFamily,
+  ScenarioChange,
   Targets,
 } from '../engine/internal.ts';
 import type { Run } from '../engine/index.ts';
@@ -34,6 +35,9 @@ import {
   batterySummary,
   testHeading,
 } from '../formats/report/operate/battery-report.ts';
+import type { BatteryResult } from '../formats/report/operate/battery-report.ts';
+import type { Wording } from '../formats/report/operate/wording.ts';
+import type { CliWords } from '../i18n/cli/index.ts';
 import { htmlOf } from '../formats/report/html.ts';
 import { linesOf } from '../formats/report/plain-text.ts';
 import { summaryElements, survivalJson } from '../formats/report/survival.ts';
@@ -59,6 +63,13 @@ const runJson = (one: BatteryRun, targets: Targets) => ({
   link: linkTo(one),
 });
 
+const changeJson = ({ settings, layout, table, run }: ScenarioChange) => ({
+  settings,
+  machines: layout && Object.fromEntries(layout),
+  survives: survivalJson(table),
+  link: linkTo({ run, until: 0 }),
+});
+
 const measured = (run: Run, goal: FailureFamily, { progress }: OperateMessages['battery']) =>
   withWorkers(async (runTasks) => {
     const [[plan]] = (await runTasks('planBattery', [run])) as [[BatteryPlan]];
@@ -72,87 +83,20 @@ const measured = (run: Run, goal: FailureFamily, { progress }: OperateMessages['
     return { plan, runs: batteryRunsOf(plan, incidents), table, goal, change };
   });
 
-export const battery = defineCommand(BATTERY, runBattery);
-
-async function runBattery({
-  values,
-  positionals,
-  words: cli,
-  usageText,
-}: CommandInput<typeof BATTERY>): Promise<string | CommandResult> {
-  const { html, ...others } = values;
-  const options = optionsFrom(others, cli);
-  if (html && options.json)
-    throw new UsageError(cli.usage.notBoth({ option: '--html', otherOption: '--json' }));
-  const goal = choice(cli, '--survive', values.survive ?? DEFAULT_GOAL, FAILURE_FAMILIES);
-  const [what, second] = positionals;
-  if (what === undefined) throw new UsageError(cli.usage.whatToTest({ usageText }));
-  if (second !== undefined)
-    throw new UsageError(cli.usage.oneScenario({ givenArgument: positionals.join(', ') }));
-  const required = (values.require ?? [])
-    .flatMap((list) => list.trim().split(/\s*,\s*/))
-    .map((name) => choice(cli, '--require', name, BATTERY.options.require.choices));
-  const targets = TARGETS[options.targets];
-  const chosen = await chosenRun(what, options, cli);
-  const w = wordingIn(options.language);
+function plainLines(
+  w: Wording,
+  cli: CliWords,
+  found: BatteryResult,
+  targets: Targets,
+  seed: number,
+): string[] {
+  const { plan, runs: all } = found;
   const { battery: messages, checklist } = w.messages;
-  const found = await measured(chosen.run, goal, messages);
-  const { plan, runs: all, table, change } = found;
-  const summary = batterySummary(w, found);
-  const goalStatus = goalStatusOf(table, goal);
   const [tests, answers] = [testsOf(all, targets), checklistOf(plan, all, targets)];
-  const namesWith = (verdict: AvailabilityVerdict, answer: ChecklistAnswer['answer']) =>
-    [
-      ...tests.filter((one) => one.availability === verdict),
-      ...answers.filter((one) => one.answer === answer),
-    ].map(({ name }) => name);
-  const [missed, met] = [namesWith('missed', 'no'), namesWith('met', 'yes')];
-  // What is required by name must have been tested, or a pipeline would pass on nothing.
-  const untested = tests.filter(({ verdict }) => verdict === 'untested');
-  const unmet = new Set([
-    ...(values.strict ? missed : []),
-    ...((values.strict || values.survive) && goalStatus !== 'met' ? [`survive ${goal}`] : []),
-    ...(values.strict && all.some(({ incident }) => incident.kpis.lostWrites)
-      ? ['nothing-lost']
-      : []),
-    ...required.filter((name) => !met.includes(name) || untested.some((one) => one.name === name)),
-  ]);
-  const [scenario, seed] = [chosen.scenario.name, chosen.run.seed];
-  const json = () => ({
-    scenario,
-    seed,
-    headline: forTerminal(summary.headline),
-    survive: goal,
-    goal: goalStatus,
-    survives: survivalJson(table),
-    change: change && {
-      settings: change.settings,
-      machines: change.layout && Object.fromEntries(change.layout),
-      survives: survivalJson(change.table),
-      link: linkTo({ run: change.run, until: 0 }),
-    },
-    fromMs: inMs(plan.from),
-    toMs: inMs(plan.to),
-    tests: tests.map(({ runs, ...test }) => ({
-      ...test,
-      runs: runs.map((one) => runJson(one, targets)),
-    })),
-    checklist: answers.map((one) => ({
-      name: one.name,
-      answer: one.answer,
-      text: forTerminal(answerText(w, one, plan, all)),
-      run: one.run && runJson(one.run, targets),
-    })),
-    worst: worstAnswerOf(answers),
-    missed,
-    askYourTeam: ASKED_OF_TEAM,
-  });
   const linkLine = (one: BatteryRun | null, indent: string): string[] =>
     one?.verdict === 'broken' ? [`${indent}${linkTo(one) ?? cli.swarm.noLink}`] : [];
-  const subtitle = `${scenario}, ${setupOf(w, chosen)}`;
-  const lines = () => [
-    `${messages.title}: ${subtitle}`,
-    ...summaryElements(summary).flatMap((part) => ['', ...linesOf(part)]),
+  return [
+    ...summaryElements(batterySummary(w, found)).flatMap((part) => ['', ...linesOf(part)]),
     '',
     w.messages.survival.method,
     '',
@@ -180,6 +124,82 @@ async function runBattery({
     '',
     checklist.team,
     ...ASKED_OF_TEAM.map((name) => `  ${checklist.ofTeam[name]}`),
+  ];
+}
+
+export const battery = defineCommand(BATTERY, runBattery);
+
+async function runBattery({
+  values,
+  positionals,
+  words: cli,
+  usageText,
+}: CommandInput<typeof BATTERY>): Promise<string | CommandResult> {
+  const { html, ...others } = values;
+  const options = optionsFrom(others, cli);
+  if (html && options.json)
+    throw new UsageError(cli.usage.notBoth({ option: '--html', otherOption: '--json' }));
+  const goal = choice(cli, '--survive', values.survive ?? DEFAULT_GOAL, FAILURE_FAMILIES);
+  const [what, second] = positionals;
+  if (what === undefined) throw new UsageError(cli.usage.whatToTest({ usageText }));
+  if (second !== undefined)
+    throw new UsageError(cli.usage.oneScenario({ givenArgument: positionals.join(', ') }));
+  const required = (values.require ?? [])
+    .flatMap((list) => list.trim().split(/\s*,\s*/))
+    .map((name) => choice(cli, '--require', name, BATTERY.options.require.choices));
+  const targets = TARGETS[options.targets];
+  const chosen = await chosenRun(what, options, cli);
+  const w = wordingIn(options.language);
+  const { battery: messages } = w.messages;
+  const found = await measured(chosen.run, goal, messages);
+  const { plan, runs: all, table, change } = found;
+  const goalStatus = goalStatusOf(table, goal);
+  const [tests, answers] = [testsOf(all, targets), checklistOf(plan, all, targets)];
+  const namesWith = (verdict: AvailabilityVerdict, answer: ChecklistAnswer['answer']) =>
+    [
+      ...tests.filter((one) => one.availability === verdict),
+      ...answers.filter((one) => one.answer === answer),
+    ].map(({ name }) => name);
+  const [missed, met] = [namesWith('missed', 'no'), namesWith('met', 'yes')];
+  // What is required by name must have been tested, or a pipeline would pass on nothing.
+  const untested = tests.filter(({ verdict }) => verdict === 'untested');
+  const unmet = new Set([
+    ...(values.strict ? missed : []),
+    ...((values.strict || values.survive) && goalStatus !== 'met' ? [`survive ${goal}`] : []),
+    ...(values.strict && all.some(({ incident }) => incident.kpis.lostWrites)
+      ? ['nothing-lost']
+      : []),
+    ...required.filter((name) => !met.includes(name) || untested.some((one) => one.name === name)),
+  ]);
+  const [scenario, seed] = [chosen.scenario.name, chosen.run.seed];
+  const json = () => ({
+    scenario,
+    seed,
+    headline: forTerminal(batterySummary(w, found).headline),
+    survive: goal,
+    goal: goalStatus,
+    survives: survivalJson(table),
+    change: change && changeJson(change),
+    fromMs: inMs(plan.from),
+    toMs: inMs(plan.to),
+    tests: tests.map(({ runs, ...test }) => ({
+      ...test,
+      runs: runs.map((one) => runJson(one, targets)),
+    })),
+    checklist: answers.map((one) => ({
+      name: one.name,
+      answer: one.answer,
+      text: forTerminal(answerText(w, one, plan, all)),
+      run: one.run && runJson(one.run, targets),
+    })),
+    worst: worstAnswerOf(answers),
+    missed,
+    askYourTeam: ASKED_OF_TEAM,
+  });
+  const subtitle = `${scenario}, ${setupOf(w, chosen)}`;
+  const lines = () => [
+    `${messages.title}: ${subtitle}`,
+    ...plainLines(w, cli, found, targets, seed),
     ...(unmet.size > 0 ? ['', messages.unmet({ requirementNames: [...unmet].join(', ') })] : []),
   ];
   const report = () =>

@@ -26,7 +26,8 @@ export function Verdict(props: {
   const goal = useStore(draft.store, ({ file }) => file.survive ?? DEFAULT_GOAL);
   const statuses = [grid.status, status];
   const isRunning = statuses.includes('running');
-  const summary = useMemo(() => results && decisionSummary(text, results), [text, results]) ?? {
+  const advice = useMemo(() => results && decisionSummary(text, results), [text, results]);
+  const summary = advice ?? {
     wording: survivalWordingOf(text, plan),
     headline: isRunning ? text.verdict.measuring : text.verdict.stopped,
     reason: '',
