@@ -4,6 +4,7 @@ import {
   FAILURE_FAMILIES,
   TARGETS,
   goalStatusOf,
+  losesWrites,
   survivalTasks,
   availabilityVerdictOf,
   batteryRunsOf,
@@ -21,7 +22,8 @@ import type {
   ScenarioChange,
   Targets,
 } from '../engine/internal.ts';
-import type { Run } from '../engine/index.ts';
+import { modeOf, modePreset } from '../engine/index.ts';
+import type { Run, Scenario } from '../engine/index.ts';
 import type { OperateMessages } from '../i18n/operate/en.ts';
 import { moment } from '../i18n/format.ts';
 import {
@@ -63,6 +65,12 @@ const runJson = (one: BatteryRun, targets: Targets) => ({
   link: linkTo(one),
 });
 
+/** Leaderless levels choose to confirm before a second site has a write, so for them only the goal judges the table. */
+const hasLoss = ({ runs, table }: BatteryResult, scenario: Scenario): boolean =>
+  runs.some(({ incident }) => incident.kpis.lostWrites) ||
+  (modePreset(modeOf(scenario)).agreesBy === 'log' &&
+    table.some(({ outcomes }) => outcomes.some(losesWrites)));
+
 const changeJson = ({ settings, layout, table, run }: ScenarioChange) => ({
   settings,
   machines: layout && Object.fromEntries(layout),
@@ -73,7 +81,7 @@ const changeJson = ({ settings, layout, table, run }: ScenarioChange) => ({
 const measured = (run: Run, goal: FailureFamily, { progress }: OperateMessages['battery']) =>
   withWorkers(async (runTasks) => {
     const [[plan]] = (await runTasks('planBattery', [run])) as [[BatteryPlan]];
-    const tasks = survivalTasks({ run });
+    const tasks = survivalTasks({ run, goal });
     const totalRuns = tasks.length + plan.cases.length;
     const after = (earlier: number) => (done: number) =>
       progress({ finishedRuns: earlier + done, totalRuns });
@@ -166,9 +174,7 @@ async function runBattery({
   const unmet = new Set([
     ...(values.strict ? missed : []),
     ...((values.strict || values.survive) && goalStatus !== 'met' ? [`survive ${goal}`] : []),
-    ...(values.strict && all.some(({ incident }) => incident.kpis.lostWrites)
-      ? ['nothing-lost']
-      : []),
+    ...(values.strict && hasLoss(found, chosen.scenario) ? ['nothing-lost'] : []),
     ...required.filter((name) => !met.includes(name) || untested.some((one) => one.name === name)),
   ]);
   const [scenario, seed] = [chosen.scenario.name, chosen.run.seed];

@@ -27,7 +27,7 @@ test('the HTML report of `decide` escapes markup in site names, and gives a comm
   const { stdout: html, code } = await decide('--levels', 'raft', '--html');
   expect([code, html.includes('<img'), html.includes('@page')]).toEqual([0, false, true]);
   expect(html).toMatch(
-    /Choose Raft: .*but losing.*New witness.*\d{4}-\d\d-\d\d, engine revision \d.*Not modelled.*--election-timeout=1000/s,
+    /Choose Raft: .*but losing.*add 1 replica.*\d{4}-\d\d-\d\d, engine revision \d.*Not modelled.*--election-timeout=1000/s,
   );
   expect(html).toMatch(/worst city’s alone.*0%<\/b>\s· all\sdown/s);
   const repeated = /<code>cap-local (.*) --html<\/code>/.exec(html)![1]!.split(' ');

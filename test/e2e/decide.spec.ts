@@ -44,7 +44,7 @@ test('the consistency-level advisor prints a four-page report, and the CLI repro
   await expect(page.locator('body[data-printed]')).toBeAttached();
 
   // Stop the simulations. If they have already finished, this click does nothing.
-  await page.locator('.grid-progress button').click({ force: true });
+  await page.locator('.grid-progress button').dispatchEvent('click');
   await expect(on.button({ page }, grid.stop)).toHaveCount(0);
   const pdf = await page.pdf({ preferCSSPageSize: true });
   expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(4);
@@ -138,7 +138,10 @@ test('the consistency-level advisor keeps replicas in India, and adds the witnes
   await page.getByLabel(text.answers.keepInIndia).check();
   await expect(verdict(page)).toContainText('one machine down stops writes everywhere', MEASURING);
   await on.button({ page }, text.survival.change.apply).click(MEASURING);
-  await expect(verdict(page)).toContainText(text.survival.change.needless, MEASURING);
+  await expect(verdict(page)).toContainText(
+    text.survival.change.needless({ goal: text.survival.survived.machine }),
+    MEASURING,
+  );
   await expect(verdict(page)).toContainText('New witness');
   await verdict(page).getByRole('button', { name: text.survival.watch }).first().click();
   await expect(page.locator('.map-sign').first()).toBeVisible();

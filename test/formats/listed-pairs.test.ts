@@ -13,6 +13,7 @@ test.each([
   'RTT between Pune<->Goa: 12ms; Pune<->Agra: 30ms; Goa<->Agra: 41ms',
   'Latencies: Pune-Goa 12 ms, Pune-Agra 30 ms, and Goa-Agra 41 ms.',
   'Pune to Goa = 12 | Pune to Agra = 30 | Goa to Agra = 41',
+  'Pune to Goa=12 Pune-Agra=30 Goa-Agra=0.041 s',
   'Pune→Goa 12ms Pune→Agra 30ms\nGoa→Agra 41ms',
   'Ping from Pune to Goa is 12 ms. Pune to Agra is 30 ms. Goa to Agra is 41 ms.',
   'RTT between Pune and Goa: 12 ms\nRTT between Pune and Agra: 30 ms\nRTT between Goa and Agra: 41 ms',

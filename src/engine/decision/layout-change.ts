@@ -1,5 +1,11 @@
 /** The smallest change of layout with which a level survives more, and what it costs and saves. */
-import { DEFAULT_GOAL, familiesOfGoal, stopsWrites } from '../survival/table.ts';
+import {
+  DEFAULT_GOAL,
+  familiesOfGoal,
+  goalStatusOf,
+  survivalStatusOf,
+  stopsWrites,
+} from '../survival/table.ts';
 import type { FailureFamily, SurvivalTable } from '../survival/table.ts';
 import { foldedName, isInIndia } from './cities.ts';
 import { machineCostOf, totalOf, yearLossesOf } from './cost.ts';
@@ -152,7 +158,7 @@ export interface LayoutChange {
   readonly plan: GridPlan;
   readonly row: readonly CellSummary[];
   readonly standing: LevelRanking;
-  /** True if the runs confirm it: the level fits, and writes go on in the failures that the change aims at. */
+  /** True if the runs confirm it: the level fits, meets the goal, and writes go on in the failures that the change aims at. */
   readonly isCure: boolean;
   /** Rupees a year: for its machines, and saved on unanswered requests and late reversals. */
   readonly yearlyCost: number;
@@ -180,7 +186,7 @@ export function layoutChangeOf(
   const standing = standingOf(plan, level, row, survival);
   const aim = aimsOf(plan.decision).find((one) => isTolerant(plan.decision, level, one))!;
   const keepsWriting = (family: FailureFamily): boolean =>
-    survival.some((one) => one.family === family && one.replay && !one.outcomes.some(stopsWrites));
+    survival.some((one) => one.family === family && survivalStatusOf(one, stopsWrites) === 'met');
   const yearlyCost = machineCostOf(plan.decision) - machineCostOf(today.plan.decision);
   const perHour = savingAt(1).value - savingAt(0).value;
   const lostHours = Math.max(0, (yearlyCost - savingAt(0).value) / perHour);
@@ -188,7 +194,10 @@ export function layoutChangeOf(
     plan,
     row,
     standing,
-    isCure: !standing.ruledOutBecause && aim.every(keepsWriting),
+    isCure:
+      !standing.ruledOutBecause &&
+      aim.every(keepsWriting) &&
+      goalStatusOf(survival, plan.decision.survive) === 'met',
     yearlyCost,
     yearlySaving: savingAt(hours.lost),
     paysFromLostHours: perHour > 0 && lostHours < hoursLeftFor(hours, 'lost') ? lostHours : null,

@@ -18,6 +18,7 @@ export function survivalSubjectOf(decision: DecisionInput, level: DecisionLevel)
   const election = level === 'RAFT' ? 2000 * raftTimersOf(decision).electionMs : 0;
   return {
     run: { ...run, scenario: { ...scenario, clients } },
+    goal: decision.survive,
     timing: {
       warmUp: SECOND,
       shortest: SECOND + 2 * election,

@@ -52,8 +52,6 @@ const SAFER: Readonly<Record<string, readonly Readonly<Record<string, Setting['v
     { commitLog: 'batch' },
     { hintedHandoff: true },
     { writeFanout: 'all' },
-    { bareClock: false, stamp: 'coordinator' },
-    { suspectAfter: 300_000, heartbeat: 100_000 },
     { writeTimeout: 2_000_000, readTimeout: 5_000_000 },
   ],
 };
@@ -143,7 +141,7 @@ const PER_HARM = 2;
 
 /**
  * Recommends the strategies that had fewer unanswered or inconsistent requests and broke no guarantee, best first.
- * A setting comes before all others, since it gives up nothing.
+ * The best of those that give up no guarantee comes before all others.
  * `results` holds each alternative's incident report, or null if that alternative is invalid.
  */
 export function adviceOf(
@@ -166,7 +164,6 @@ export function adviceOf(
       )
       .sort(
         (a, b) =>
-          Number(b.alternative.kind === 'setting') - Number(a.alternative.kind === 'setting') ||
           a.result[helps] - b.result[helps] ||
           a.result.unansweredOrInconsistent - b.result.unansweredOrInconsistent,
       )
@@ -176,10 +173,18 @@ export function adviceOf(
         unanswered,
         inconsistent,
       }))
+      .flatMap(bestFreeFirst)
       .filter((one, at, all) => !all.slice(0, at).some((better) => isAsGood(better, one)))
       .slice(0, PER_HARM),
   );
   return advice.filter((one, at) => at === advice.findIndex(({ run }) => run === one.run));
+}
+
+const FREE: readonly Rerun['kind'][] = ['setting', 'no-bug', 'no-takeover'];
+
+function bestFreeFirst(one: Advice, at: number, all: readonly Advice[]): Advice[] {
+  const free = all.find(({ kind }) => FREE.includes(kind));
+  return [...(free && at === 0 ? [free] : []), ...(one === free ? [] : [one])];
 }
 
 const isAsGood = (a: Advice, b: Advice): boolean =>

@@ -134,13 +134,17 @@ const crashes = (
     { kind: 'restart', at: to, host },
   ]);
 
-/** The hosts to which some client writes throughout the failure. */
-function hostsWrittenTo({ run, scenario }: Calm, { from, to }: FailureSpan): Set<string> {
+/** The hosts to which some client of `service` writes throughout the failure. */
+function hostsWrittenTo(
+  { run, scenario }: Calm,
+  service: string,
+  { from, to }: FailureSpan,
+): Set<string> {
   const scripted = new Set(run.interventions.map((one) => one.kind === 'invoke' && one.client));
   const writers = scenario.clients.filter(({ id, workload: load }) =>
     load ? load.readShare < 1 && load.start <= from && (load.end ?? to) >= to : scripted.has(id),
   );
-  return new Set(writers.map(({ host }) => host));
+  return new Set(writers.flatMap((one) => (one.service === service ? one.host : [])));
 }
 
 function levelsIn(scenario: Scenario): string[] {
@@ -179,7 +183,7 @@ export function planBattery(given: Run): BatteryPlan {
   } = planSplit(before, leader, ofPeers, span);
   const deadlines = scenario.clients.map((client) => client.deadline);
   const until = Math.max(start + END, to + Math.min(Math.max(...deadlines), WAIT_MAX));
-  const writtenTo = hostsWrittenTo(calm, span);
+  const writtenTo = hostsWrittenTo(calm, leader.service, span);
   const cases: BatteryCase[] = [];
   /** Adds a test case, unless `faults` is an empty array. Pass null for a test that needs no faults. */
   const add = (
@@ -211,7 +215,10 @@ export function planBattery(given: Run): BatteryPlan {
   const askingSurvivorsOf = (down: readonly string[]): Calm => {
     const unasked = all
       .map((place) => ({ ...place, hosts: place.hosts.filter((id) => !down.includes(id)) }))
-      .filter(({ hosts }) => hosts.length > 0 && !hosts.some((id) => writtenTo.has(id)));
+      .filter(
+        ({ hosts }) =>
+          hosts.some((id) => peers.includes(id)) && !hosts.some((id) => writtenTo.has(id)),
+      );
     return unasked.length > 0 ? withProbes(calm, unasked, span) : calm;
   };
   add('cascade', majority, crashes(majority, from, every, to), askingSurvivorsOf(majority));

@@ -17,8 +17,12 @@ export interface FailureSpan {
 /** Groups sites into data centres: one per region if the hosts span several regions, else one per site. */
 export function placesIn({ sites, hosts }: Scenario): FailureDomain[] {
   const used = sites.filter(({ id }) => hosts.some(({ site }) => site === id));
-  // A region that is named after a site without hosts is one data centre: that site is its hub.
-  const hasHub = sites.some((site) => site.id === used[0]?.region && !used.includes(site));
+  // Racks that all stand at the site which their region is named after are one data centre.
+  const hasHub = sites.some(
+    (hub) =>
+      !used.includes(hub) &&
+      used.every(({ region, lon, lat }) => region === hub.id && lon === hub.lon && lat === hub.lat),
+  );
   const byRegion = hasHub || new Set(used.map(({ region }) => region)).size > 1;
   const placeOf = ({ id, region }: Scenario['sites'][number]) => (byRegion ? (region ?? id) : id);
   const ids = [...new Set(sites.map(placeOf))].filter((id) =>

@@ -7,7 +7,14 @@ import { longLinksOf, placesIn } from '../scenario/failures.ts';
 import { modePreset } from '../scenario/presets.ts';
 import type { Run, Scenario, Setting } from '../scenario/types.ts';
 import { measureFamily } from './measure.ts';
-import { FAILURE_FAMILIES, familyStatusOf, firstMissOf, survivalStatusOf } from './table.ts';
+import {
+  FAILURE_FAMILIES,
+  goalStatusOf,
+  losesWrites,
+  stopsWrites,
+  firstMissOf,
+  survivalStatusOf,
+} from './table.ts';
 import type { FailureFamily, SurvivalTable } from './table.ts';
 
 interface Candidate {
@@ -138,15 +145,20 @@ export function findChange(task: {
   const missed = firstMissOf(task.table, task.goal)?.family;
   const written = writtenScenario(task.run);
   if (!missed || !written.ok) return null;
-  for (const candidate of candidatesOf(task.run, written.value, missed)) {
-    const measure = (family: FailureFamily) => measureFamily({ run: candidate.run, family });
+  const isGoalMissed = goalStatusOf(task.table, task.goal) === 'missed';
+  const aim = isGoalMissed && task.goal !== 'restart' ? task.goal : missed;
+  for (const candidate of candidatesOf(task.run, written.value, aim)) {
+    const measure = (family: FailureFamily) =>
+      measureFamily({ run: candidate.run, family, goal: task.goal });
     const cured = measure(missed);
     if (survivalStatusOf(cured) !== 'met') continue;
     const table = FAILURE_FAMILIES.map((family) => (family === missed ? cured : measure(family)));
-    const isWorse = FAILURE_FAMILIES.some(
-      (one) => familyStatusOf(task.table, one) === 'met' && familyStatusOf(table, one) === 'missed',
+    const isWorse = table.some((row, i) =>
+      [stopsWrites, losesWrites].some(
+        (isMiss) => row.outcomes.some(isMiss) && survivalStatusOf(task.table[i], isMiss) === 'met',
+      ),
     );
-    if (!isWorse) return { ...candidate, table };
+    if (!isWorse && goalStatusOf(table, task.goal) === 'met') return { ...candidate, table };
   }
   return null;
 }

@@ -3,12 +3,26 @@ import type { Micros } from '../model.ts';
 import { apart, cutOff, placesIn } from '../scenario/failures.ts';
 import type { FailureDomain } from '../scenario/failures.ts';
 import type { Intervention, Scenario } from '../scenario/types.ts';
+import { reachUnder } from './reach.ts';
 import type { Failure, FailureFamily } from './table.ts';
+
+/** The links whose cut splits the machines. That can separate more sites than one pair. */
+function bridgesOf(scenario: Scenario): Failure[] {
+  const places = placesIn(scenario);
+  const isInside = (a: string, b: string) =>
+    places.some(({ sites }) => sites.includes(a) && sites.includes(b));
+  return (places.length > 2 ? scenario.fibres : []).flatMap(({ id, a, b }): Failure[] => {
+    if (isInside(a, b)) return [];
+    const { canTalk } = reachUnder(scenario, [{ kind: 'cut', at: 1, fibres: [id] }]);
+    const isWhole = scenario.hosts.every((host) => canTalk(scenario.hosts[0]!.id, host.id));
+    return isWhole ? [] : [{ kind: 'apart', sites: [a, b], fibre: id }];
+  });
+}
 
 export function failuresOf(scenario: Scenario, family: FailureFamily): Failure[] {
   const places = placesIn(scenario);
   if (family === 'restart') return [{ kind: 'restart', sites: [] }];
-  return places.flatMap(({ id, hosts }, nth): Failure[] => {
+  const ofSites = places.flatMap(({ id, hosts }, nth): Failure[] => {
     const sites = [id];
     if (family === 'machine')
       return hosts.flatMap((machine) => [
@@ -31,6 +45,7 @@ export function failuresOf(scenario: Scenario, family: FailureFamily): Failure[]
       .flatMap((other) => other.hosts)
       .map((machine) => ({ kind: 'lost-and-crashed', sites, machine }));
   });
+  return family === 'link' ? [...ofSites, ...bridgesOf(scenario)] : ofSites;
 }
 
 /** A run's cost grows with its replicas, so a family is run whole up to this many failures times replicas. */
@@ -59,7 +74,8 @@ export const destroysSite = ({ kind }: Failure): boolean =>
 
 /** The interventions that begin a failure at `at`. */
 export function faultsOf(scenario: Scenario, failure: Failure, at: Micros): Intervention[] {
-  const { kind, sites, machine } = failure;
+  const { kind, sites, machine, fibre } = failure;
+  if (fibre) return [{ kind: 'cut', at, fibres: [fibre] }];
   const places = placesIn(scenario);
   const [place, other] = sites.map((id) => places.find((one) => one.id === id)) as [
     FailureDomain,

@@ -1,9 +1,12 @@
 /** Measures one row of the table: runs each failure of a family as a branch of one run with probes. */
+import { scenarioModelCard } from '../analysis/model-card.ts';
 import { NoTrace } from '../kernel/no-trace.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { createSimulation } from '../run/create.ts';
 import { placesIn } from '../scenario/failures.ts';
+import type { FailureDomain } from '../scenario/failures.ts';
+import { modePreset } from '../scenario/presets.ts';
 import type { Scenario } from '../scenario/types.ts';
 import { LIMITS } from '../validation/limits.ts';
 import { ProbeDriver, isExhausted } from './driver.ts';
@@ -17,6 +20,7 @@ import type { Failure, FailureFamily, FailureOutcome } from './table.ts';
 import type { SurvivalRow, SurvivalSubject } from './table.ts';
 import { writingOf } from './writing.ts';
 
+type FamilyTask = SurvivalSubject & { readonly family: FailureFamily };
 type Timing = NonNullable<SurvivalSubject['timing']>;
 
 const INTERVAL: Micros = SECOND / 4;
@@ -34,6 +38,17 @@ function timingOf({ clients, services }: Scenario): Timing {
   return { warmUp: 5 * SECOND, shortest: 15 * SECOND, longest };
 }
 
+function timeoutsOf(scenario: Scenario): SurvivalRow['timeouts'] {
+  const configs = scenarioModelCard(scenario).services.map(
+    ({ config }) => config as { electionTimeoutMin?: Micros; suspectAfter?: Micros },
+  );
+  return {
+    client: Math.max(0, ...scenario.clients.map(({ deadline }) => deadline)),
+    election: Math.max(...configs.map((one) => one.electionTimeoutMin ?? 0)),
+    detector: Math.max(...configs.map((one) => one.suspectAfter ?? 0)),
+  };
+}
+
 /** The time between a probe's writes. */
 function intervalOf(probes: readonly Probe[], { longest }: Timing): Micros {
   // Payments, messages and the like pile up in their key, which has a size limit.
@@ -46,15 +61,36 @@ function intervalOf(probes: readonly Probe[], { longest }: Timing): Micros {
   return Math.ceil(Math.max(pilesUp ? 2 * SECOND : INTERVAL, toFit, toBeQuick));
 }
 
-function tryFailure(driver: ProbeDriver, log: ArrivalLog, failure: Failure, timing: Timing) {
-  const { simulation } = driver;
-  const { scenario } = simulation;
+/** Of a site's probes, the one whose confirmed write stays there alone for longest. */
+function mostExposedIn(calm: ProbeDriver, log: ArrivalLog, site?: FailureDomain): Probe {
+  const own = calm.probes.filter(({ place }) => place === site?.id);
+  if (own.length < 2) return own[0] ?? calm.probes[0]!;
+  const windows = own.map((probe) => {
+    const trial = calm.branch();
+    trial.stopAtAnswer(probe);
+    return heldOnlyBy(trial.simulation, log, site!.hosts).window;
+  });
+  return own[windows.indexOf(Math.max(...windows))]!;
+}
+
+const holdsMajority = ({ simulation, probes }: ProbeDriver, { hosts }: FailureDomain): boolean =>
+  probes.some(({ client: { service }, write: { key } }) => {
+    if (modePreset(simulation.mode(service)).agreesBy !== 'log') return false;
+    const [voters = []] = simulation.deciders(service, key, hosts);
+    return 2 * voters.filter((host) => hosts.includes(host)).length > voters.length;
+  });
+
+function tryFailure(calm: ProbeDriver, log: ArrivalLog, failure: Failure, timing: Timing) {
+  const { scenario } = calm.simulation;
   const places = placesIn(scenario);
   const hit = places.find(({ id }) => id === failure.sites[0]);
   const isFinal = destroysSite(failure);
   const away = isFinal || failure.kind === 'cut-off' ? hit!.id : undefined;
 
-  driver.stopAtAnswer(driver.probes.find(({ place }) => place === hit?.id) ?? driver.probes[0]!);
+  const exposed = mostExposedIn(calm, log, hit);
+  const driver = calm.branch();
+  const { simulation } = driver;
+  driver.stopAtAnswer(exposed);
   const destroyed = isFinal ? heldOnlyBy(simulation, log, hit!.hosts) : null;
   const at = simulation.now + 1;
   const faults = faultsOf(scenario, failure, at);
@@ -80,7 +116,7 @@ function tryFailure(driver: ProbeDriver, log: ArrivalLog, failure: Failure, timi
   );
   const steady = driver.probes.filter((probe) => driver.isSteady(probe, since, quiet));
   const placeOf = (host: string): string => places.find(({ hosts }) => hosts.includes(host))!.id;
-  const writing = writingOf(driver, steady, away, since, placeOf);
+  let writing = writingOf(driver, steady, away, since, placeOf);
 
   const wasExhausted = simulation.history.some(isExhausted);
 
@@ -92,13 +128,18 @@ function tryFailure(driver: ProbeDriver, log: ArrivalLog, failure: Failure, timi
     if (failure.kind === 'paused') driver.rest();
     const { now } = simulation;
     driver.write(now + quiet, now + timing.longest, (probe) => driver.isSteady(probe, now));
-    recovers = driver.probes.every((probe) => driver.isSteady(probe, now));
+    const recovered = driver.probes.filter((probe) => driver.isSteady(probe, now));
+    recovers = recovered.length === driver.probes.length;
+    if (!recovers && writing.writing !== 'stops')
+      writing = writingOf(driver, recovered, undefined, now, placeOf);
   }
   const outcome: FailureOutcome = {
     failure,
     ...writing,
     recovers,
     lostWrites: lostCountIn(simulation, destroyed?.writes ?? null),
+    destroyedWrites: destroyed?.writes.length ?? 0,
+    holdsMajority: isFinal && holdsMajority(calm, hit!),
     lossWindow: destroyed?.window ?? 0,
   };
   return { outcome, wasExhausted, at, timeline: driver.script, duration: simulation.now };
@@ -123,22 +164,24 @@ function worstFirst(a: FailureOutcome, b: FailureOutcome): number {
   );
 }
 
-export function measureFamily(
-  task: SurvivalSubject & { readonly family: FailureFamily },
-): SurvivalRow {
-  const { run, probes, coversAllData } = withProbes(task.run);
+export const measureFamily = (task: FamilyTask): SurvivalRow => measureWith(task, []);
+
+/** The probes named in `patient` wait longer than the clients do. */
+function measureWith(task: FamilyTask, patient: readonly string[]): SurvivalRow {
+  const { run, probes, coversAllData } = withProbes(task.run, patient);
   const all = failuresOf(run.scenario, task.family);
   const row = {
     family: task.family,
     total: all.length,
     coversAllData,
     outcomes: [],
+    timeouts: timeoutsOf(run.scenario),
     writeLatency: null,
     replay: null,
   };
   if (probes.length === 0 || all.length === 0) return row;
 
-  const timing = task.timing ?? timingOf(run.scenario);
+  const timing = (patient.length === 0 && task.timing) || timingOf(run.scenario);
   const log = new ArrivalLog();
   const simulation = createSimulation(run, {
     chronicle: false,
@@ -149,17 +192,27 @@ export function measureFamily(
   calm.write(timing.warmUp, timing.longest, (probe) => calm.isSteady(probe, 0));
   if (!probes.some((probe) => calm.isSteady(probe, 0))) return row;
   // A site without clients need not meet their deadline, if it cannot even with no failure.
-  calm.probes = probes.filter((probe) => probe.hasClients || calm.isSteady(probe, 0));
+  const late = probes.filter((probe) => !probe.hasClients && !calm.isSteady(probe, 0));
+  if (late.length > 0 && patient.length === 0)
+    return measureWith(
+      task,
+      late.map(({ client }) => client.id),
+    );
+  calm.probes = probes.filter((probe) => !late.includes(probe));
 
   const reachesAll =
     probedServicesOf(simulation, log).length === Object.keys(run.scenario.services).length;
-  const trials = sampleOf(run.scenario, task.family, all)
-    .map((failure) => tryFailure(calm.branch(), log, failure, timing))
+  const trials = (task.family === task.goal ? all : sampleOf(run.scenario, task.family, all))
+    .map((failure) => tryFailure(calm, log, failure, timing))
     .sort((a, b) => worstFirst(a.outcome, b.outcome));
   const { at, timeline, duration } = trials[0]!;
   return {
     ...row,
-    coversAllData: coversAllData && reachesAll && !trials.some(({ wasExhausted }) => wasExhausted),
+    coversAllData:
+      coversAllData &&
+      late.length === 0 &&
+      reachesAll &&
+      !trials.some(({ wasExhausted }) => wasExhausted),
     writeLatency: calm.slowestWrite(),
     outcomes: trials.map(({ outcome }) => outcome),
     replay: { run: { ...run, scenario: { ...run.scenario, timeline, duration } }, at },

@@ -1,4 +1,5 @@
 /** Replaces a scenario's traffic with probes: in each site, one writing client for each kind of data and set of replicas. */
+import { expected } from '../kernel/delay.ts';
 import { SECOND } from '../model.ts';
 import type { Key } from '../model.ts';
 import { calmOf, phoneRequestOf } from '../operate/calm.ts';
@@ -32,6 +33,10 @@ const BALANCE = 10_000;
 const KEY_LENGTH_MAX = 64;
 const KEY_SEARCH_MAX = 2000;
 const NO_DELAY = { kind: 'constant', micros: 1 } as const;
+
+/** A probe stands beside its machines, so it has only what the client's access link leaves of the deadline. */
+const timeLeftOf = ({ deadline, access }: ClientSettings): number =>
+  Math.max(LIMITS.timerMin, deadline - Math.round(2 * expected(access)));
 
 const keysOf = ({ key, workload }: ClientSettings): Key[] => workload?.keys ?? (key ? [key] : []);
 
@@ -93,7 +98,7 @@ function originsOf(scenario: Scenario, service: string, clients: readonly Client
   const machines = scenario.hosts.filter(({ id }) => asked.includes(id));
   const origins = [...clients, ...machines.map(({ id, site }) => ({ host: id, site }))];
   const deadlineOf = (some: readonly ClientSettings[]) =>
-    some.length > 0 ? Math.min(...some.map(({ deadline }) => deadline)) : null;
+    some.length > 0 ? Math.min(...some.map(timeLeftOf)) : null;
   return [...new Set(origins.map(({ site }) => placeOf(site)))].map((place) => {
     const { site, host } = origins.find((one) => placeOf(one.site) === place)!;
     const home = regionOf(machines.find(({ id }) => id === host)!.site);
@@ -119,7 +124,7 @@ function layoutOf(scenario: Scenario): Scenario {
   return layout;
 }
 
-export function withProbes(given: Run) {
+export function withProbes(given: Run, patient: readonly string[]) {
   const calm = createSimulation(calmOf(given).run, { measured: false });
   const { scenario } = calm;
   const draft = layoutOf(scenario);
@@ -143,6 +148,7 @@ export function withProbes(given: Run) {
         const key = addOwnKey(calm, draft, service, model);
         const id = `probe-${probes.length + 1}`;
         const client = { ...origin.client, id, key, access: NO_DELAY, stationary: true };
+        if (patient.includes(id)) client.deadline += 5 * SECOND;
         const request = phoneRequestOf({ ...draft, clients: [client] }, client, 1, true);
         if (request.kind !== 'invoke' || request.act.kind !== 'change') continue;
         const change = adds ? ({ kind: 'add', amount: 1 } as const) : request.act.change;

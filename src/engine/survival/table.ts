@@ -22,13 +22,15 @@ export interface Failure {
   /** The sites that it hits. For a single machine, that machine's site. */
   readonly sites: readonly string[];
   readonly machine?: string;
+  /** Set if two sites are apart because this link, the only route between them, is cut. */
+  readonly fibre?: string;
 }
 
 export interface FailureOutcome {
   readonly failure: Failure;
   /**
    * `minority`: only a separated minority stops, while a quorum elsewhere writes. `stalls`: a quorum is within reach,
-   * but writes are not confirmed in time. After a restart of all, this describes the time after the start.
+   * but writes are not confirmed in time. After a restart of all, or if writes fail only after the repair, it describes that time.
    */
   readonly writing: 'continues' | 'minority' | 'stalls' | 'stops';
   /** Of the sites that are neither lost nor cut off. */
@@ -39,6 +41,10 @@ export interface FailureOutcome {
   /** False if some site still could not write after the repair. Null if the failure is never repaired. */
   readonly recovers: boolean | null;
   readonly lostWrites: number;
+  /** Those of them that only the lost site had. */
+  readonly destroyedWrites: number;
+  /** True if the lost site has a majority of a log's voters, so that a leader there confirms writes alone. */
+  readonly holdsMajority: boolean;
   /** How long a confirmed write stays in the lost site alone. Infinity if it never leaves; 0 if none was destroyed. */
   readonly lossWindow: Micros;
   /** The quorum that a refusal named. */
@@ -53,6 +59,8 @@ export interface SurvivalRow {
   readonly outcomes: readonly FailureOutcome[];
   /** False if the probes left out some service or kind of data. */
   readonly coversAllData: boolean;
+  /** The longest of each kind; 0 if the system has none. */
+  readonly timeouts: Readonly<Record<'client' | 'election' | 'detector', Micros>>;
   /** How long the slowest probe's write took with no failure. */
   readonly writeLatency: Micros | null;
   /** The run of the worst case, and when its failure begins. */
@@ -63,6 +71,8 @@ export type SurvivalTable = readonly SurvivalRow[];
 
 /** What to measure. A failure lasts at least `shortest`, and up to `longest` while some site is not writing. */
 export interface SurvivalSubject {
+  /** Its family is never sampled. */
+  readonly goal?: FailureFamily | undefined;
   readonly run: Run;
   readonly timing?: {
     readonly warmUp: Micros;
@@ -87,7 +97,8 @@ export function survivalStatusOf(
 ): RequirementStatus {
   if (row?.outcomes.some(isMiss)) return 'missed';
   const isWhole = row?.coversAllData && row.total > 0 && row.outcomes.length === row.total;
-  return isWhole ? 'met' : 'not-tested';
+  const isInDoubt = isMiss !== stopsWrites && row?.outcomes.some((one) => one.holdsMajority);
+  return isWhole && !isInDoubt ? 'met' : 'not-tested';
 }
 
 export const familyStatusOf = (table: SurvivalTable, family: FailureFamily): RequirementStatus =>

@@ -39,6 +39,7 @@ function quorumViewOf(driver: ProbeDriver, probe: Probe) {
   return {
     voters,
     reached,
+    isLeaderless: ability !== undefined,
     hasQuorum: ability
       ? ability.read && ability.write
       : 2 * voters.filter((host) => reached.includes(host)).length > voters.length,
@@ -52,12 +53,13 @@ export function writingOf(
   away: string | undefined,
   since: Micros,
   placeOf: (host: string) => string,
-): Omit<FailureOutcome, 'failure' | 'recovers' | 'lostWrites' | 'lossWindow'> {
+): Pick<FailureOutcome, 'writing' | 'stoppedSites' | 'writingSites' | 'resumesAfter' | 'quorum'> {
   const judged = driver.probes.filter(({ place }) => place !== away);
   const stopped = judged.filter((one) => !steady.includes(one));
   const isMinority = (probe: Probe): boolean => {
     const isPeer = ({ group }: Probe): boolean => group === probe.group;
-    const { voters, reached } = quorumViewOf(driver, probe);
+    const { voters, reached, isLeaderless, hasQuorum } = quorumViewOf(driver, probe);
+    if (isLeaderless && hasQuorum) return false;
     const silent = placesOf(driver.probes.filter((one) => isPeer(one) && !steady.includes(one)));
     const isSeparated = voters.some(
       (host) =>

@@ -47,7 +47,7 @@ export function batteryJob(
         ...next,
         onResult: (found) => update({ plan: found, incidents: found.cases.map(() => undefined) }),
       });
-    const tasks = survivalTasks({ run }).filter(({ family }) =>
+    const tasks = survivalTasks({ run, goal }).filter(({ family }) =>
       table.every((row) => row.family !== family),
     );
     if (tasks.length > 0)

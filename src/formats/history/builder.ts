@@ -74,7 +74,7 @@ export class HistoryBuilder {
   private timeoutIndexes: number[] = [];
   /** The error to throw if an `invoke` event appears in a history that began with a completed transaction. */
   private lateInvokeError: RecordError | null = null;
-  private hasInvocations = false;
+  private readonly invokers = new Set<number | string>();
   /** The error to throw if a process completes several operations, and no invocation ever follows. */
   private noInvocationError: RecordError | null = null;
   private readonly extent: HistoryExtent;
@@ -117,7 +117,7 @@ export class HistoryBuilder {
       this.push({ ...event, type: 'invoke' }, line);
     } else if (
       event.type !== 'invoke' &&
-      (isNew || !this.hasInvocations) &&
+      !this.invokers.has(event.process) &&
       this.extent !== 'whole'
     ) {
       if (!isNew) this.noInvocationError ??= completesNothing(event, line);
@@ -125,7 +125,7 @@ export class HistoryBuilder {
       this.push({ ...event, type: 'invoke' }, line);
     } else if (event.type === 'invoke') {
       if (raw.process === undefined) throw new RecordError('missing', line, { field: 'process' });
-      this.hasInvocations = true;
+      this.invokers.add(event.process);
       this.addInvocation(event, line, open);
     } else this.addCompletion(event, line, open);
     if (raw.otherFields) this.warnOfOtherFields(raw.otherFields, event, line);
@@ -238,7 +238,7 @@ export class HistoryBuilder {
 
   build(metadata: HistoryMetadata, origin: HistoryFormat, line: number): BuiltHistory {
     const { id, model: named, init, declaresModel } = metadata;
-    if (this.noInvocationError && !this.hasInvocations) throw this.noInvocationError;
+    if (this.noInvocationError && this.invokers.size === 0) throw this.noInvocationError;
     if (this.events.length === 0 && !declaresModel) throw new RecordError('no-history', line);
     if (metadata.independent ?? (!this.hasKeys && isIndependent(this.events))) {
       this.events = this.eventsWithSplitKeys();

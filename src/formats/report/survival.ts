@@ -61,9 +61,10 @@ function whereOf(w: SurvivalWording, family: FailureFamily, one: FailureOutcome)
   return isOwn ? where.own : where.some({ names: siteList(w, one.stoppedSites) });
 }
 
-function harmOf(w: SurvivalWording, { family, outcomes }: SurvivalRow): string {
-  const worst = outcomes[0]!;
-  const harm = worst.writing === 'stops' || worst.writing === 'stalls' ? worst.writing : 'loses';
+function harmOf(w: SurvivalWording, { family, outcomes }: SurvivalRow, isLoss = false): string {
+  const worst = isLoss ? outcomes.find(losesWrites)! : outcomes[0]!;
+  const harm =
+    !isLoss && (worst.writing === 'stops' || worst.writing === 'stalls') ? worst.writing : 'loses';
   const losses = outcomes.filter(({ failure }) => failure.kind === 'lost');
   const isAlike = (one: FailureOutcome): boolean =>
     harm === 'loses' ? losesWrites(one) : one.writing === harm && one.writingSites.length === 0;
@@ -84,24 +85,27 @@ export function survivesClause(
   const isImplied = (one: FailureFamily): boolean =>
     met.includes('site-and-machine') && (one === 'machine' || one === 'site');
   const named = met.filter((one) => !isImplied(one)).map((one) => text.survived[one]);
-  return named.length > 0 ? text.survives({ what: list(named, text.and) }) : '';
+  return named.length > 0 ? text.survives({ what: list(named, text.or) }) : '';
 }
 
 /** What the table says in one clause: what is survived, and the miss that matters most. */
 export function findingOf(w: SurvivalWording, rows: SurvivalTable, goal = DEFAULT_GOAL) {
   const { text } = w;
   const miss = firstMissOf(rows, goal);
-  const bad =
-    goalStatusOf(rows, goal) === 'not-tested'
-      ? text.untestedGoal({ what: text.survived[goal] })
-      : miss && harmOf(w, miss);
+  const losing = rows.find(({ outcomes }) => outcomes.some(losesWrites));
+  const harms = [
+    miss && harmOf(w, miss),
+    losing && harmOf(w, losing, true),
+    goalStatusOf(rows, goal) === 'not-tested' && text.untestedGoal({ what: text.survived[goal] }),
+  ];
+  const bad = [...new Set(harms.filter(Boolean))].join(`, ${text.and} `);
   const good =
     familyStatusOf(rows, 'machine') === 'met' &&
     survivesClause(w, rows, ['machine', 'site', 'site-and-machine', goal]);
   const quorum = miss?.outcomes[0]!.quorum;
   return {
-    bad: bad ?? '',
-    whole: good && bad ? text.but({ good, bad }) : good || bad!,
+    bad,
+    whole: good && bad ? text.but({ good, bad }) : good || bad,
     why: quorum ? text.quorum(quorum) : '',
   };
 }
@@ -110,14 +114,43 @@ export const machineCounts = (
   layout: readonly (readonly [name: string, machines: number])[],
 ): string => layout.map(([name, machines]) => `${name}\u00a0${machines}`).join(', ');
 
-export const noChangeText = (
+type Layout = Parameters<typeof machineCounts>[0];
+
+/** Words a change of layout as an action where one says it all, and otherwise gives the new counts. */
+export function layoutAction({ change }: SurvivalMessages, from: Layout, to: Layout): string {
+  const before = new Map(from);
+  const added = to
+    .map(([name, n]) => [name, n - (before.get(name) ?? 0)] as const)
+    .filter(([, n]) => n !== 0);
+  const [name, machineCount] = added[0]!;
+  if (added.length === 1)
+    return change.add({ machineCount, where: before.has(name) ? name : change.newSite });
+  const isEven =
+    to.length === from.length &&
+    added.length === to.length &&
+    added.every(([, n]) => n === machineCount);
+  return isEven ? change.add({ machineCount, where: change.eachSite }) : machineCounts(to);
+}
+
+export const remainingLossText = ({ change }: SurvivalMessages, rows: SurvivalTable): string =>
+  rows.some(({ outcomes }) => outcomes.some(losesWrites)) ? change.stillLoses : '';
+
+export function noChangeText(
   { text }: SurvivalWording,
   rows: SurvivalTable,
-  goal?: FailureFamily,
-): string =>
-  ({ met: text.change.needless, missed: text.change.none, 'not-tested': '' })[
-    goalStatusOf(rows, goal)
-  ];
+  goal = DEFAULT_GOAL,
+): string {
+  const met = capitalised(text.change.needless({ goal: text.survived[goal] }));
+  return { met, missed: text.change.none, 'not-tested': '' }[goalStatusOf(rows, goal)];
+}
+
+/** The timeouts on which the table's times rest. Empty until a row is measured. */
+export function timeoutsText(text: SurvivalMessages, [row]: SurvivalTable): string {
+  const timeouts = (['client', 'election', 'detector'] as const).flatMap((name) =>
+    row?.timeouts[name] ? `${text.timeouts[name]} ${shortTime(row.timeouts[name])}` : [],
+  );
+  return timeouts.length > 0 ? text.simulated({ timeouts: timeouts.join(', ') }) : '';
+}
 
 interface Cell {
   readonly text: string;
@@ -142,7 +175,12 @@ function writingCell(w: SurvivalWording, row: SurvivalRow): Cell {
   if (worst.writing === 'stops' || worst.writing === 'stalls')
     return judged(status, writing[worst.writing]({ where: whereOf(w, family, worst) }));
   if (family === 'restart') return { text: writing.restart };
-  if (outcomes.some((one) => one.writing === 'minority')) return judged(status, writing.minority);
+  const minority = outcomes.find((one) => one.writing === 'minority');
+  if (minority)
+    return {
+      ...judged(status, writing.minority({ names: siteList(w, minority.stoppedSites) })),
+      tone: 'fair',
+    };
   return judged(status, family === 'machine' || family === 'link' ? writing.all : writing.others);
 }
 
@@ -164,8 +202,9 @@ function lostText({ lost }: SurvivalMessages, row: SurvivalRow): string {
   const window = greatest(row, 'lossWindow');
   if (window === Infinity) return lost.all;
   // Writes that were lost in another way, such as a split brain, are not bounded by the replication lag.
-  const others = row.outcomes.filter((one) => losesWrites(one) && one.lossWindow === 0);
+  const others = row.outcomes.filter((one) => one.lostWrites > one.destroyedWrites);
   if (others.length > 0) return lost.some({ writeCount: greatest(row, 'lostWrites') });
+  if (window === 0 && row.outcomes.some((one) => one.holdsMajority)) return lost.possible;
   return window > 0 ? lost.last({ time: shortTime(Math.max(100, window)) }) : lost.none;
 }
 
@@ -223,7 +262,11 @@ export function summaryElements(summary: SurvivalSummary): ReportElement[] {
       el('p', reason),
       change && el('p', el('b', change)),
     ),
-    el('section.survives', table([title, ...text.heads], rows)),
+    el(
+      'section.survives',
+      table([title, ...text.heads], rows),
+      el('p.note', timeoutsText(text, summary.table)),
+    ),
   ];
 }
 
@@ -233,10 +276,12 @@ export const survivalJson = (rows: SurvivalTable) =>
     status: survivalStatusOf(row),
     tried: row.outcomes.length,
     total: row.total,
+    coversAllData: row.coversAllData,
     cases: row.outcomes.map(({ failure, resumesAfter, lossWindow, ...rest }) => ({
       ...failure,
       ...rest,
       resumesAfterMs: rest.writingSites.length > 0 ? resumesAfter / 1000 : null,
+      losesWrites: rest.lostWrites + lossWindow > 0,
       lossWindowMs: lossWindow === Infinity ? null : lossWindow / 1000,
     })),
   }));

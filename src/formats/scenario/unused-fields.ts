@@ -101,7 +101,12 @@ function withoutRegions({ sites, hosts, services }: Scenario): ScenarioWarning[]
   return Object.entries(services).flatMap(([id, service]) => {
     const used = hosts.flatMap((host) => (service.hosts.includes(host.id) ? host.site : []));
     const unnamed = sites.filter((site) => used.includes(site.id) && site.region === undefined);
-    if (unnamed.length < 2 || modePreset(service.mode).numbers === 'none') return [];
+    if (
+      unnamed.length === 0 ||
+      new Set(used).size < 2 ||
+      modePreset(service.mode).numbers === 'none'
+    )
+      return [];
     const fields = [
       ['write', service.write],
       ['read', service.read],

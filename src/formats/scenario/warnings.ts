@@ -34,7 +34,7 @@ export interface ScenarioWarning {
     /** The field or text `name` has no effect without `setting`, or (`overridden`) with it. */
     | 'needs-setting'
     | 'overridden'
-    /** The level or field `name` counts by region, but several sites of the service have none. */
+    /** The level or field `name` counts by region, but some sites of the service have none. */
     | 'no-regions'
     /** No service runs on the host `name`. */
     | 'unused-host'

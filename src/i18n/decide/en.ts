@@ -123,6 +123,12 @@ export const en = {
     p99: (p: P<'p99'>) => `Write p99: ${p.p99}.`,
     assumedCeiling:
       'Capacity is untested: your traffic exceeds our assumed machine, so describe yours.',
+    runnerUp: {
+      unsafe: (p: P<'level'>) => `${p.level} can lose writes.`,
+      slow: (p: P<'level'>) => `${p.level} is too slow.`,
+      slower: (p: P<'level' | 'p99'>) => `${p.level} takes ${p.p99}.`,
+      weaker: (p: P<'level'>) => `${p.level} fares worse in failures.`,
+    },
   },
   requirements: {
     met: 'Met',

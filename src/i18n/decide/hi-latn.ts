@@ -117,6 +117,12 @@ export const hiLatn: DecideMessages = {
     p99: (p) => `Write ka p99: ${p.p99}.`,
     assumedCeiling:
       'Capacity jaanchi nahi gayi: aapka traffic hamari maani hui machine se zyada hai, isliye apni machine bataiye.',
+    runnerUp: {
+      unsafe: (p) => `${p.level} mein writes kho sakte hain.`,
+      slow: (p) => `${p.level} bahut dheema hai.`,
+      slower: (p) => `${p.level} ko ${p.p99} lagte hain.`,
+      weaker: (p) => `Failures mein ${p.level} peeche rehta hai.`,
+    },
   },
   requirements: {
     met: 'Poori',

@@ -110,6 +110,12 @@ export const hi: DecideMessages = {
     p99: (p) => `Write का p99: ${p.p99}।`,
     assumedCeiling:
       'क्षमता जाँची नहीं गई: आपका ट्रैफ़िक हमारी मानी हुई मशीन से ज़्यादा है, इसलिए अपनी मशीन बताइए।',
+    runnerUp: {
+      unsafe: (p) => `${p.level} में write खो सकते हैं।`,
+      slow: (p) => `${p.level} बहुत धीमा है।`,
+      slower: (p) => `${p.level} को ${p.p99} लगते हैं।`,
+      weaker: (p) => `ख़राबियों में ${p.level} पीछे रहता है।`,
+    },
   },
   requirements: {
     met: 'पूरी',

@@ -83,7 +83,7 @@ export const en = {
     'outside-writes': (p: { n: string }) =>
       `This is an excerpt. Values that it reads but does not write are taken to be written outside it: ${p.n}.`,
     'begins-late': (p: { n: string }) =>
-      `This is an excerpt. Operations that began before it are taken to be open from its start: ${p.n}. A write that timed out before it could explain a violation.`,
+      `This is an excerpt. Operations without an invocation are taken to begin as early as they can: ${p.n}. A write that timed out before it could explain a violation.`,
     'absent-after-read':
       'An operation failed because its key did not exist, after a read had returned a value of that key. Failures are not checked, so this may hide a lost write.',
     'initial-rejected': (p: { what: string }) =>

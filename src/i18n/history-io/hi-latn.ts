@@ -74,7 +74,7 @@ export const hiLatn: RecordMessages = {
     'outside-writes': (p) =>
       `Yeh history ka ek hissa hai. Jo values ismein padhi gayi par likhi nahi gayi, unko iske bahar likha maana hai: ${p.n}.`,
     'begins-late': (p) =>
-      `Yeh history ka ek hissa hai. Jo operations isse pehle shuru hue, unko shuru se khula maana hai: ${p.n}. Isse pehle time out hua koi write violation ki wajah ho sakta hai.`,
+      `Yeh history ka ek hissa hai. Jin operations ka invocation nahi hai, unko jaldi se jaldi shuru hua maana hai: ${p.n}. Isse pehle time out hua koi write violation ki wajah ho sakta hai.`,
     'absent-after-read':
       'Ek operation key na milne se fail hua, jabki ek read us key ki value dikha chuka tha. Fail hue operations jaanche nahi jaate, isliye koi khoya hua write chhup sakta hai.',
     'initial-rejected': (p) =>

@@ -31,7 +31,7 @@ export const en = {
     lost: (p: P<'a'>) => `${p.a} lost`,
     apart: (p: P<'a' | 'b'>) => `${p.a}–${p.b} broken`,
     'one-way': (p: P<'a' | 'b'>) => `${p.a}→${p.b} broken`,
-    'lost-and-crashed': (p: P<'a' | 'machine'>) => `${p.a} and ${p.machine} down`,
+    'lost-and-crashed': (p: P<'a' | 'machine'>) => `${p.a} lost, ${p.machine} down`,
     restart: () => 'restart',
   },
   /** As the subject of `harms`. */
@@ -67,15 +67,15 @@ export const en = {
   writing: {
     all: 'Everywhere',
     others: 'In every other site',
-    minority: 'On the majority side',
+    minority: (p: P<'names'>) => `Except in ${p.names}, a minority`,
     stops: (p: P<'where'>) => `Stops ${p.where}`,
     stalls: (p: P<'where'>) => `Misses the deadline ${p.where}`,
     restart: 'Interrupted',
   },
   resumes: {
     atOnce: 'At once',
-    after: (p: P<'time'>) => `Within ${p.time}`,
-    afterStart: (p: P<'time'>) => `${p.time} after the start`,
+    after: (p: P<'time'>) => `About ${p.time}`,
+    afterStart: (p: P<'time'>) => `${p.time} after boot`,
     repaired: 'Only after repair',
     never: 'Not even after repair',
     minority: (p: P<'names'>) => `${p.names} after repair`,
@@ -85,21 +85,29 @@ export const en = {
     last: (p: P<'time'>) => `The last ${p.time}`,
     all: 'All stored only there',
     some: (p: { writeCount: number }) => plural(p.writeCount, 'write'),
+    possible: 'Possible, if it leads',
   },
-  worst: 'Worst case',
+  worst: 'Worst',
   watch: 'Watch',
   change: {
     smallest: (p: P<'change'>) => `Smallest change: ${p.change}.`,
-    measured: (p: P<'result'>) => `Measured so, ${p.result}.`,
-    needless: 'Goal met: no change needed.',
+    measured: (p: P<'result'>) => `Tested: ${p.result}.`,
+    needless: (p: P<'goal'>) => `No change is needed to survive ${p.goal}.`,
     none: 'No change was found that meets the goal.',
     measuring: 'Looking for the smallest change…',
     apply: 'Apply',
-    optional: (p: P<'change'>) => `Goal met. To survive more: ${p.change}.`,
+    optional: (p: P<'change'>) => `To survive more: ${p.change}.`,
+    add: (p: P<'where'> & { machineCount: number }) =>
+      `add ${plural(p.machineCount, 'replica')} in ${p.where}`,
+    eachSite: 'each site',
+    newSite: 'a new, equally distant site',
+    stillLoses: 'The data loss remains.',
   },
-  simulated: 'Simulated, one run each. Times include the client’s timeout.',
+  simulated: (p: P<'timeouts'>) => `Simulated once. Timeouts: ${p.timeouts}.`,
+  timeouts: { client: 'client', election: 'election', detector: 'detector' },
+  or: 'or',
   method:
-    'The table’s failures are derived from the layout, and each is simulated once: machines crash or pause, and links break both ways or one way. In each site a probe writes its own key, so conflicts between clients are not counted. When a write to a dead machine times out, the probe fails over: within its site, then to the nearest machine, but never out of its site at a LOCAL_ level. “Resumes” includes that timeout. A minority that refuses while a quorum elsewhere writes is no miss.',
+    'The table’s failures are derived from the layout, and each is simulated once: machines crash or pause, and links break both ways or one way. In each site a probe writes its own key, so conflicts between clients are not counted. Only a lost site loses its disks. When a write to a dead machine times out, the probe fails over: within its site, then to the nearest machine, but never out of its site at a LOCAL_ level. “Resumes” includes that timeout. A minority that refuses while a quorum elsewhere writes is no miss.',
 };
 
 export type SurvivalMessages = typeof en;

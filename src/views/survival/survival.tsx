@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import type { Micros, Run } from '../../engine/index.ts';
 import { FAILURE_FAMILIES, SECOND } from '../../engine/internal.ts';
 import type { FailureFamily } from '../../engine/internal.ts';
-import { rowText } from '../../formats/report/survival.ts';
+import { rowText, timeoutsText } from '../../formats/report/survival.ts';
 import type { SurvivalSummary } from '../../formats/report/survival.ts';
 import type { SurvivalMessages } from '../../i18n/survival/en.ts';
 import { Button, LinkButton } from '../../kit/buttons.tsx';
@@ -50,6 +50,7 @@ export function Survival(props: SurvivalProps) {
           ))}
         </tbody>
       </table>
+      <small>{timeoutsText(text, props.summary.table)}</small>
     </section>
   );
 }
@@ -71,7 +72,8 @@ function Row({ summary, family, onWatch }: SurvivalProps & { readonly family: Fa
   return (
     <tr>
       <th scope="row">
-        {text.families[family]} <small>{worded?.tried ?? '…'}</small>
+        {text.families[family]} {family === summary.goal && `(${text.goalMark}) `}
+        <small>{worded?.tried ?? '…'}</small>
       </th>
       {text.heads.map((head, i) => (
         <td key={head} data-head={head}>

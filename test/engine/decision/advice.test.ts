@@ -276,7 +276,9 @@ describe('a witness', () => {
   });
 
   test('is not offered where a majority already outlives any site', () => {
-    expect(verdictOf(measured(plan(THREE, 16), ['lost']))).toContain(en.survival.change.needless);
+    expect(verdictOf(measured(plan(THREE, 16), ['lost']))).toContain(
+      en.survival.change.needless({ goal: en.survival.survived.machine }),
+    );
   });
 });
 

@@ -134,7 +134,7 @@ test.each<[string, BatteryCase['test'], Shop]>([
   ['no-quorum', 'split-brain', { service: { raft: { members: ['pune'] } } }],
   ['idle-minority', 'split-brain', { ...AP, gap: (city) => (city === 2 ? ms(600) : null) }],
   ['no-writes', 'isolation', { workload: { readShare: 1 } }],
-  ['no-requests', 'cascade', { workload: { end: 4 * SECOND } }],
+  ['no-requests', 'isolation', { workload: { end: 4 * SECOND } }],
 ])('a run that could not fail is untested: %s, in %s', (why, name, options) => {
   const { run } = tested(options, name);
   expect([run.verdict, whyUntested(run, run.incident)]).toEqual(['untested', why]);

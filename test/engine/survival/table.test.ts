@@ -49,6 +49,37 @@ describe('a row', () => {
     );
   });
 
+  test('is missed if one cut link splits a chain of sites in half', () => {
+    const chain = shop({
+      cities: 4,
+      isLinked: (a, b) => b === a + 1,
+      service: { mode: 'tunable' },
+    });
+    expect(rowOf(chain, 'link').outcomes[0]).toMatchObject({
+      failure: { fibre: 'nagpur-nashik' },
+      writing: 'stops',
+    });
+  });
+
+  test('finds the writes that a quick service loses with a site, beside a slow one that loses none', () => {
+    const run = shop();
+    const { services } = run.scenario;
+    services['quick'] = { ...services['till']!, mode: 'ap' };
+    expect(rowOf(run, 'site').outcomes.filter((one) => one.destroyedWrites > 0)).toHaveLength(3);
+  });
+
+  test('does not excuse a site that has a quorum but misses the deadline', () => {
+    const run = shop({ service: { mode: 'tunable' }, deadline: ms(100) });
+    run.scenario.fibres[1]!.classes = { copy: { kind: 'constant', micros: ms(150) } };
+    expect(rowOf(run, 'link').outcomes[0]!.writing).toBe('stalls');
+  });
+
+  test('does not say that nothing is lost with a majority’s site that happened not to lead', () => {
+    const { decision } = plan({ A: [2, 0], B: [1, 3] }, 10);
+    const row = measureFamily({ ...survivalSubjectOf(decision, 'RAFT'), family: 'site' });
+    expect(rowText(wording, row).cells[2]!.text).toBe(`?\u00a0${en.survival.lost.possible}`);
+  });
+
   test('is no pass if no write is ever confirmed', () => {
     expect(goalStatusOf([rowOf(shop({ deadline: ms(5) }), 'machine')])).toBe('not-tested');
   });
@@ -117,9 +148,11 @@ describe('Decide', () => {
     const larger = measured(planLayoutChange(today.plan.decision, 'LOCAL_QUORUM')!, [], 1, true);
     const summary = decisionSummary(en, { ...today, change: changeBetween(today, larger) });
     expect(summary.headline).toBe(
-      'LOCAL_QUORUM fits, but one machine down stops writes in its site.',
+      'LOCAL_QUORUM fits, but one machine down stops writes in its site, and losing any site erases confirmed writes.',
     );
-    expect(summary.change).toMatch(/A\s3, B\s3\. Measured so, it survives any one machine\./);
+    expect(summary.change).toMatch(
+      /add 1 replica in B\. Tested: it survives any one machine\. The data loss remains/,
+    );
     const words = summaryElements(summary)
       .flatMap(linesOf)
       .join(' ')

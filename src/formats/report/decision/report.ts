@@ -153,7 +153,7 @@ export function decisionReport(
     pages: [
       [
         summaryElements(decisionSummary(text, outcome)),
-        el('p.note', `${text.survival.simulated} ${provenanceOf(text, extras.date)}`),
+        el('p.note', provenanceOf(text, extras.date)),
       ],
       [el('div.dense', first, second)],
     ],

@@ -2,6 +2,7 @@
 import {
   DEFAULT_GOAL,
   gainsOver,
+  nearestFirst,
   goalStatusOf,
   planLayoutChange,
   levelToChange,
@@ -9,7 +10,15 @@ import {
 import type { DecisionInput, GridPlan, LevelRanking } from '../../../engine/internal.ts';
 import type { Scenario } from '../../../engine/index.ts';
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
-import { findingOf, machineCounts, noChangeText, sentenceOf, survivesClause } from '../survival.ts';
+import {
+  findingOf,
+  layoutAction,
+  remainingLossText,
+  machineCounts,
+  noChangeText,
+  sentenceOf,
+  survivesClause,
+} from '../survival.ts';
 import type { SurvivalSummary, SurvivalWording } from '../survival.ts';
 import { missesOf, requirementLines } from './requirements.ts';
 import { decisionLevelName, sentences, siteName, writeP99Text } from './text.ts';
@@ -26,12 +35,25 @@ export function survivalWordingOf(
   return { text: text.survival, name: (id) => names.get(id) ?? id };
 }
 
-const layoutText = (text: DecideMessages, { sites }: DecisionInput): string =>
-  machineCounts(
-    sites
-      .filter(({ replicas }) => replicas > 0)
-      .map(({ id, replicas }) => [siteName(text, id), replicas]),
-  );
+const layoutOf = (text: DecideMessages, { sites }: DecisionInput) =>
+  sites
+    .filter(({ replicas }) => replicas > 0)
+    .map(({ id, replicas }) => [siteName(text, id), replicas] as const);
+
+/** Why the next best level lost. */
+function runnerUpText(text: DecideMessages, { plan, recommendation }: MeasuredGrid): string {
+  const { standings, chosen, tied } = recommendation;
+  const other = tied[0] ?? nearestFirst(standings).find((one) => one !== chosen);
+  if (!other) return '';
+  const { slower, slow, unsafe, weaker } = text.verdict.runnerUp;
+  const figures = {
+    level: decisionLevelName(text, other.level),
+    p99: writeP99Text(text, plan, other.writeP99),
+  };
+  if (tied.length > 0) return slower(figures);
+  if (other.shortfall || other.writeP99 === Infinity) return slow(figures);
+  return (other.ruledOutBecause ? unsafe : weaker)(figures);
+}
 
 function changeText(text: DecideMessages, outcome: MeasuredGrid, shown: LevelRanking): string {
   const { change, recommendation } = outcome;
@@ -48,17 +70,22 @@ function changeText(text: DecideMessages, outcome: MeasuredGrid, shown: LevelRan
   const level = decisionLevelName(text, standing.level);
   const misses = missesOf(requirementLines(text, plan, standing, row));
   const { survival } = standing;
-  const isEnough = isCure && goalStatusOf(survival, decision.survive) === 'met';
   const result =
-    (isEnough && survivesClause(w, survival, gainsOver(survival, shown.survival))) ||
+    (isCure && survivesClause(w, survival, gainsOver(survival, shown.survival))) ||
     findingOf(w, survival, decision.survive).whole;
-  const layout = layoutText(text, plan.decision);
+  const layout = layoutAction(
+    text.survival,
+    layoutOf(text, decision),
+    layoutOf(text, plan.decision),
+  );
+  const p99 = writeP99Text(text, plan, standing.writeP99);
   return sentences(
     (recommendation.chosen && goalStatusOf(shown.survival, decision.survive) === 'met'
       ? optional
       : smallest)({ change: standing.level === shown.level ? layout : `${level}; ${layout}` }),
     misses ? text.extra.misses({ level, misses }) : measured({ result }),
-    !misses && text.verdict.p99({ p99: writeP99Text(text, plan, standing.writeP99) }),
+    isCure && remainingLossText(text.survival, survival),
+    !misses && p99 !== writeP99Text(text, plan, shown.writeP99) && text.verdict.p99({ p99 }),
   );
 }
 
@@ -85,9 +112,10 @@ export function decisionSummary(text: DecideMessages, outcome: MeasuredGrid): Su
     reason: sentences(
       !chosen && verdict.nearest({ level }),
       !chosen && sentenceOf(wording, missesOf(requirementLines(text, plan, shown, row))),
-      survival.layout({ sites: layoutText(text, decision) }),
+      survival.layout({ sites: machineCounts(layoutOf(text, decision)) }),
       why,
       chosen && verdict.p99({ p99: writeP99Text(text, plan, shown.writeP99) }),
+      chosen && runnerUpText(text, outcome),
       shown.exceedsAssumedCeiling && verdict.assumedCeiling,
     ),
     change: changeText(text, outcome, shown),

@@ -13,7 +13,14 @@ import type { ScenarioChange, SurvivalTable, Targets } from '../../../engine/int
 import { shortTime } from '../../../i18n/format.ts';
 import { bullets, el, section } from '../report.ts';
 import type { Report } from '../report.ts';
-import { findingOf, machineCounts, noChangeText, sentenceOf } from '../survival.ts';
+import {
+  findingOf,
+  layoutAction,
+  remainingLossText,
+  machineCounts,
+  noChangeText,
+  sentenceOf,
+} from '../survival.ts';
 import { summaryElements, survivesClause } from '../survival.ts';
 import type { SurvivalSummary, SurvivalWording } from '../survival.ts';
 import { answerText, availabilityLegend, batteryRunText, guaranteeLines } from './wording.ts';
@@ -44,8 +51,8 @@ export function batterySummary(w: Wording, result: BatteryResult): SurvivalSumma
   const { plan, runs, table, goal, change } = result;
   const wording = survivalWordingIn(w);
   const { text, name } = wording;
-  const counts = (layout: BatteryPlan['layout']): string =>
-    machineCounts(layout.map(([site, machines]) => [name(site), machines]));
+  const named = (layout: BatteryPlan['layout']) =>
+    layout.map(([site, machines]) => [name(site), machines] as const);
   const { whole, why } = findingOf(wording, table, goal);
   const latencyIn = ([row]: SurvivalTable): string =>
     row?.writeLatency ? text.latency({ time: shortTime(row.writeLatency) }) : '';
@@ -55,21 +62,26 @@ export function batterySummary(w: Wording, result: BatteryResult): SurvivalSumma
     // A system that loses writes must not be told that it needs no change.
     if (change === null) return harmful ? '' : noChangeText(wording, table, goal);
     const gained = survivesClause(wording, change.table, gainsOver(change.table, table));
-    const what = change.layout ? counts(change.layout) : settingsText(change.settings);
+    const what = change.layout
+      ? layoutAction(text, named(plan.layout), named(change.layout))
+      : settingsText(change.settings);
     const propose =
       text.change[!harmful && goalStatusOf(table, goal) === 'met' ? 'optional' : 'smallest'];
     return [
       propose({ change: what }),
       text.change.measured({ result: gained }),
-      latencyIn(change.table),
-    ].join(' ');
+      remainingLossText(text, change.table),
+      latencyIn(change.table) !== latencyIn(table) && latencyIn(change.table),
+    ]
+      .filter(Boolean)
+      .join(' ');
   };
   return {
     wording,
     headline: [sentenceOf(wording, whole), ...(harmful ? [harmText(w, harmful)] : [])].join(' '),
     reason: [
       sentenceOf(wording, plan.levels.join(', ')),
-      text.layout({ sites: counts(plan.layout) }),
+      text.layout({ sites: machineCounts(named(plan.layout)) }),
       why,
       latencyIn(table),
     ]
@@ -112,7 +124,7 @@ export function batteryReport(
     ...heading,
     title: battery.title,
     pages: [
-      [summaryElements(batterySummary(w, result)), el('p.note', survival.simulated)],
+      [summaryElements(batterySummary(w, result))],
       [
         section(battery.method, el('p', survival.method)),
         tests,

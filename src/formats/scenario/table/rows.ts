@@ -96,7 +96,7 @@ function sentenceCells(line: string): string[] {
 
 /** What separates two pairs on a line: a mark after a time, or a space after its unit. */
 const NEXT_PAIR =
-  /(?<=\d|\d ?m?s) ?(?:[;,|/·]|\. | and ) ?(?:and )?(?=\p{L})|(?<=\d ?ms) (?=\p{L})/iu;
+  /(?<=\d|\d ?m?s) ?(?:[;,|/·]|\. | and ) ?(?:and )?(?=\p{L})|(?<=\d ?m?s|[:=] ?[\d.]{1,9}) (?![mµμ]?s\b)(?=\p{L})/iu;
 /** Words before a line's first pair. They stay as a caption, since they may give the unit or the direction. */
 const LEAD_IN =
   /^(?:[^:]*?\b(?:between|from) |[^:]*: (?=\p{L})|(?:rtt|latency|ping|round[- ]trip)s? )/iu;
