@@ -1,6 +1,11 @@
 import {
   ASKED_OF_TEAM,
+  DEFAULT_GOAL,
+  FAILURE_FAMILIES,
   TARGETS,
+  goalStatusOf,
+  losesWrites,
+  survivalTasks,
   availabilityVerdictOf,
   batteryRunsOf,
   checklistOf,
@@ -13,8 +18,13 @@ import type {
   BatteryPlan,
   BatteryRun,
   ChecklistAnswer,
+  FailureFamily,
+  ScenarioChange,
   Targets,
 } from '../engine/internal.ts';
+import { modeOf, modePreset } from '../engine/index.ts';
+import type { Run, Scenario } from '../engine/index.ts';
+import type { OperateMessages } from '../i18n/operate/en.ts';
 import { moment } from '../i18n/format.ts';
 import {
   answerText,
@@ -22,6 +32,17 @@ import {
   batteryRunText,
   worstAnswerOf,
 } from '../formats/report/operate/wording.ts';
+import {
+  batteryReport,
+  batterySummary,
+  testHeading,
+} from '../formats/report/operate/battery-report.ts';
+import type { BatteryResult } from '../formats/report/operate/battery-report.ts';
+import type { Wording } from '../formats/report/operate/wording.ts';
+import type { CliWords } from '../i18n/cli/index.ts';
+import { htmlOf } from '../formats/report/html.ts';
+import { linesOf } from '../formats/report/plain-text.ts';
+import { summaryElements, survivalJson } from '../formats/report/survival.ts';
 import { linkTo } from '../formats/link/link-to.ts';
 import { chosenRun, printed } from './chosen-run.ts';
 import { incidentJson, setupOf, wordingIn } from './incident.ts';
@@ -29,7 +50,7 @@ import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
 import { BATTERY } from './definitions/battery.ts';
 import { choice, optionsFrom } from './options.ts';
-import { runTasks } from './tasks.ts';
+import { withWorkers } from './tasks.ts';
 import { UsageError, forTerminal } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 import { inMs } from './milliseconds.ts';
@@ -44,6 +65,76 @@ const runJson = (one: BatteryRun, targets: Targets) => ({
   link: linkTo(one),
 });
 
+/** Leaderless levels choose to confirm before a second site has a write, so for them only the goal judges the table. */
+const hasLoss = ({ runs, table }: BatteryResult, scenario: Scenario): boolean =>
+  runs.some(({ incident }) => incident.kpis.lostWrites) ||
+  (modePreset(modeOf(scenario)).agreesBy === 'log' &&
+    table.some(({ outcomes }) => outcomes.some(losesWrites)));
+
+const changeJson = ({ settings, layout, table, run }: ScenarioChange) => ({
+  settings,
+  machines: layout && Object.fromEntries(layout),
+  survives: survivalJson(table),
+  link: linkTo({ run, until: 0 }),
+});
+
+const measured = (run: Run, goal: FailureFamily, { progress }: OperateMessages['battery']) =>
+  withWorkers(async (runTasks) => {
+    const [[plan]] = (await runTasks('planBattery', [run])) as [[BatteryPlan]];
+    const tasks = survivalTasks({ run, goal });
+    const totalRuns = tasks.length + plan.cases.length;
+    const after = (earlier: number) => (done: number) =>
+      progress({ finishedRuns: earlier + done, totalRuns });
+    const table = (await runTasks('survival', tasks, after(0))).flat();
+    const incidents = (await runTasks('incident', plan.cases, after(tasks.length))).flat();
+    const [change] = (await runTasks('survivalChange', [{ run, table, goal }])).flat();
+    return { plan, runs: batteryRunsOf(plan, incidents), table, goal, change };
+  });
+
+function plainLines(
+  w: Wording,
+  cli: CliWords,
+  found: BatteryResult,
+  targets: Targets,
+  seed: number,
+): string[] {
+  const { plan, runs: all } = found;
+  const { battery: messages, checklist } = w.messages;
+  const [tests, answers] = [testsOf(all, targets), checklistOf(plan, all, targets)];
+  const linkLine = (one: BatteryRun | null, indent: string): string[] =>
+    one?.verdict === 'broken' ? [`${indent}${linkTo(one) ?? cli.swarm.noLink}`] : [];
+  return [
+    ...summaryElements(batterySummary(w, found)).flatMap((part) => ['', ...linesOf(part)]),
+    '',
+    w.messages.survival.method,
+    '',
+    messages.named,
+    messages.span({ startTime: moment(plan.from), endTime: moment(plan.to), seed }),
+    ...tests.flatMap((test) => [
+      '',
+      testHeading(w, test),
+      ...(test.runs.length === 0 ? [`  ${messages.untested}`] : []),
+      ...test.runs.flatMap((one) => {
+        const { title, text } = batteryRunText(w, one);
+        return [`  ${title}: ${text}`, ...linkLine(one, '    ')];
+      }),
+    ]),
+    '',
+    messages.legend,
+    availabilityLegend(w, targets),
+    '',
+    checklist.title,
+    ...answers.flatMap((one) => [
+      `  ${checklist.questions[one.name]}`,
+      `    ${checklist.answers[one.answer]}. ${answerText(w, one, plan, all)}`,
+      ...linkLine(isAboutSafety(one.name) ? one.run : null, '    '),
+    ]),
+    '',
+    checklist.team,
+    ...ASKED_OF_TEAM.map((name) => `  ${checklist.ofTeam[name]}`),
+  ];
+}
+
 export const battery = defineCommand(BATTERY, runBattery);
 
 async function runBattery({
@@ -52,7 +143,11 @@ async function runBattery({
   words: cli,
   usageText,
 }: CommandInput<typeof BATTERY>): Promise<string | CommandResult> {
-  const options = optionsFrom(values, cli);
+  const { html, ...others } = values;
+  const options = optionsFrom(others, cli);
+  if (html && options.json)
+    throw new UsageError(cli.usage.notBoth({ option: '--html', otherOption: '--json' }));
+  const goal = choice(cli, '--survive', values.survive ?? DEFAULT_GOAL, FAILURE_FAMILIES);
   const [what, second] = positionals;
   if (what === undefined) throw new UsageError(cli.usage.whatToTest({ usageText }));
   if (second !== undefined)
@@ -63,12 +158,10 @@ async function runBattery({
   const targets = TARGETS[options.targets];
   const chosen = await chosenRun(what, options, cli);
   const w = wordingIn(options.language);
-  const { battery: messages, checklist } = w.messages;
-  const [[plan]] = (await runTasks('planBattery', [chosen.run])) as [[BatteryPlan]];
-  const incidents = await runTasks('incident', plan.cases, (finishedRuns) =>
-    messages.progress({ finishedRuns, totalRuns: plan.cases.length }),
-  );
-  const all = batteryRunsOf(plan, incidents.flat());
+  const { battery: messages } = w.messages;
+  const found = await measured(chosen.run, goal, messages);
+  const { plan, runs: all, table, change } = found;
+  const goalStatus = goalStatusOf(table, goal);
   const [tests, answers] = [testsOf(all, targets), checklistOf(plan, all, targets)];
   const namesWith = (verdict: AvailabilityVerdict, answer: ChecklistAnswer['answer']) =>
     [
@@ -80,12 +173,19 @@ async function runBattery({
   const untested = tests.filter(({ verdict }) => verdict === 'untested');
   const unmet = new Set([
     ...(values.strict ? missed : []),
+    ...((values.strict || values.survive) && goalStatus !== 'met' ? [`survive ${goal}`] : []),
+    ...(values.strict && hasLoss(found, chosen.scenario) ? ['nothing-lost'] : []),
     ...required.filter((name) => !met.includes(name) || untested.some((one) => one.name === name)),
   ]);
   const [scenario, seed] = [chosen.scenario.name, chosen.run.seed];
   const json = () => ({
     scenario,
     seed,
+    headline: forTerminal(batterySummary(w, found).headline),
+    survive: goal,
+    goal: goalStatus,
+    survives: survivalJson(table),
+    change: change && changeJson(change),
     fromMs: inMs(plan.from),
     toMs: inMs(plan.to),
     tests: tests.map(({ runs, ...test }) => ({
@@ -102,36 +202,17 @@ async function runBattery({
     missed,
     askYourTeam: ASKED_OF_TEAM,
   });
-  const linkLine = (one: BatteryRun | null, indent: string): string[] =>
-    one?.verdict === 'broken' ? [`${indent}${linkTo(one) ?? cli.swarm.noLink}`] : [];
+  const subtitle = `${scenario}, ${setupOf(w, chosen)}`;
   const lines = () => [
-    `${messages.title}: ${scenario}, ${setupOf(w, chosen)}`,
-    messages.span({ startTime: moment(plan.from), endTime: moment(plan.to), seed }),
-    ...tests.flatMap(({ name, verdict, availability, runs }) => [
-      '',
-      `${messages.tests[name]} · ${messages.safety}: ${messages.verdicts[verdict]} · ${w.messages.kpis.names.availability}: ${messages.verdicts[availability]}`,
-      ...(runs.length === 0 ? [`  ${messages.untested}`] : []),
-      ...runs.flatMap((one) => {
-        const { title, text } = batteryRunText(w, one);
-        return [`  ${title}: ${text}`, ...linkLine(one, '    ')];
-      }),
-    ]),
-    '',
-    messages.legend,
-    availabilityLegend(w, targets),
-    '',
-    `${checklist.title} ${checklist.worst[worstAnswerOf(answers)]}`,
-    ...answers.flatMap((one) => [
-      `  ${checklist.questions[one.name]}`,
-      `    ${checklist.answers[one.answer]}. ${answerText(w, one, plan, all)}`,
-      ...linkLine(isAboutSafety(one.name) ? one.run : null, '    '),
-    ]),
-    '',
-    checklist.team,
-    ...ASKED_OF_TEAM.map((name) => `  ${checklist.ofTeam[name]}`),
+    `${messages.title}: ${subtitle}`,
+    ...plainLines(w, cli, found, targets, seed),
     ...(unmet.size > 0 ? ['', messages.unmet({ requirementNames: [...unmet].join(', ') })] : []),
   ];
-  const result = options.json ? json() : forTerminal(`${lines().join('\n')}\n`);
+  const report = () =>
+    html
+      ? htmlOf(batteryReport(w, found, { language: options.language, subtitle, targets }))
+      : forTerminal(`${lines().join('\n')}\n`);
+  const result = options.json ? json() : report();
   const isBroken = all.some(({ verdict }) => verdict === 'broken');
   const exitCode = isBroken || unmet.size > 0 ? 1 : 0;
   return { ...printed(result, chosen.warnings, [], cli), exitCode };

@@ -75,13 +75,15 @@ export const en = {
       'Return is earlier than Call. Correct the time, or write null for an operation that never returned.',
     unpaired: (p: { id: string }) =>
       `Id ${p.id} must have one call and then one return. An event is missing, doubled or out of order.`,
+    'jepsen-result': () =>
+      'This is Jepsen’s result, not a history. Give history.edn from the same folder.',
   },
   warning: (p: { text: string }) => `Warning: ${p.text}`,
   warnings: {
     'outside-writes': (p: { n: string }) =>
       `This is an excerpt. Values that it reads but does not write are taken to be written outside it: ${p.n}.`,
     'begins-late': (p: { n: string }) =>
-      `This is an excerpt. Operations that began before it are taken to be open from its start: ${p.n}. A write that timed out before it could explain a violation.`,
+      `This is an excerpt. Operations without an invocation are taken to begin as early as they can: ${p.n}. A write that timed out before it could explain a violation.`,
     'absent-after-read':
       'An operation failed because its key did not exist, after a read had returned a value of that key. Failures are not checked, so this may hide a lost write.',
     'initial-rejected': (p: { what: string }) =>
@@ -118,6 +120,8 @@ export const en = {
       `Operations that no checker applies to: ${p.n}. They do not count as violations, and prove nothing.`,
     behind: (p: { processes: string }) =>
       `The last read of these processes was still stale: ${p.processes}. Only later reads by others count as final; mark final reads with :final? true.`,
+    'unread-value': (p: { f: string; found: string }) =>
+      `The value of ${p.f}, ${p.found}, is not checked. Only mutual exclusion is: not fencing tokens, owners or lock names.`,
   },
   expected: {
     name: 'a name or a number',
@@ -323,7 +327,7 @@ export const en = {
     alone: (p: { operation: string }) =>
       `Nothing that was done before ${p.operation} ended explains its answer.`,
     together: (p: { operationNames: string }) =>
-      `No order of ${p.operationNames} explains all of their answers; without any one of them there is an order.`,
+      `No order of ${p.operationNames} explains all of their answers.`,
     fine: (p: { operation: string; validResults: string }) =>
       `${p.operation} could rightly have answered ${p.validResults}.`,
     and: 'and',

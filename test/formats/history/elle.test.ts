@@ -43,9 +43,11 @@ describe('importing the abbreviated transaction syntax of Jepsen’s Elle checke
     },
   );
 
-  test('the importer rejects two completions by one process before the first invocation', () => {
+  test('two completions by one process before the first invocation make an excerpt', () => {
     const text = edn('0 ok txn [[:w 1 1]]', '0 ok txn [[:w 1 3]]', '0 invoke txn [[:w 1 2]]');
-    expect(read(text)).toMatchObject([{ problem: { kind: 'completes-nothing', line: 1 } }]);
+    expect(read(text)).toMatchObject([
+      { warnings: [{ kind: 'begins-late', parameters: { n: 2 } }] },
+    ]);
   });
 });
 

@@ -1,0 +1,105 @@
+/** Derives every failure of a family from the layout. */
+import type { Micros } from '../model.ts';
+import { apart, cutOff, placesIn } from '../scenario/failures.ts';
+import type { FailureDomain } from '../scenario/failures.ts';
+import type { Intervention, Scenario } from '../scenario/types.ts';
+import { reachUnder } from './reach.ts';
+import type { Failure, FailureFamily } from './table.ts';
+
+/** The links whose cut splits the machines. That can separate more sites than one pair. */
+function bridgesOf(scenario: Scenario): Failure[] {
+  const places = placesIn(scenario);
+  const isInside = (a: string, b: string) =>
+    places.some(({ sites }) => sites.includes(a) && sites.includes(b));
+  return (places.length > 2 ? scenario.fibres : []).flatMap(({ id, a, b }): Failure[] => {
+    if (isInside(a, b)) return [];
+    const { canTalk } = reachUnder(scenario, [{ kind: 'cut', at: 1, fibres: [id] }]);
+    const isWhole = scenario.hosts.every((host) => canTalk(scenario.hosts[0]!.id, host.id));
+    return isWhole ? [] : [{ kind: 'apart', sites: [a, b], fibre: id }];
+  });
+}
+
+export function failuresOf(scenario: Scenario, family: FailureFamily): Failure[] {
+  const places = placesIn(scenario);
+  if (family === 'restart') return [{ kind: 'restart', sites: [] }];
+  const ofSites = places.flatMap(({ id, hosts }, nth): Failure[] => {
+    const sites = [id];
+    if (family === 'machine')
+      return hosts.flatMap((machine) => [
+        { kind: 'crashed', sites, machine },
+        { kind: 'paused', sites, machine },
+      ]);
+    if (family === 'site')
+      return [
+        { kind: 'lost', sites },
+        { kind: 'cut-off', sites },
+      ];
+    if (family === 'link')
+      return places.slice(nth + 1).flatMap((other) => [
+        { kind: 'apart', sites: [id, other.id] },
+        { kind: 'one-way', sites: [id, other.id] },
+        { kind: 'one-way', sites: [other.id, id] },
+      ]);
+    return places
+      .toSpliced(nth, 1)
+      .flatMap((other) => other.hosts)
+      .map((machine) => ({ kind: 'lost-and-crashed', sites, machine }));
+  });
+  return family === 'link' ? [...ofSites, ...bridgesOf(scenario)] : ofSites;
+}
+
+/** A run's cost grows with its replicas, so a family is run whole up to this many failures times replicas. */
+const WORK_MAX = 2000;
+const SAMPLE_MAX = 40;
+
+/** Single machines and sites are never sampled. A sample is spread over the list by the golden ratio, which has no period. */
+export function sampleOf(
+  { services }: Scenario,
+  family: FailureFamily,
+  all: readonly Failure[],
+): readonly Failure[] {
+  const affordable = Math.ceil(
+    WORK_MAX / Object.values(services).flatMap(({ hosts }) => hosts).length,
+  );
+  if (family === 'machine' || family === 'site' || all.length <= affordable) return all;
+  const spread = (index: number): number => (index * 618_034) % 1_000_000;
+  return [...all.keys()]
+    .sort((a, b) => spread(a) - spread(b))
+    .slice(0, Math.min(SAMPLE_MAX, affordable))
+    .map((index) => all[index]!);
+}
+
+export const destroysSite = ({ kind }: Failure): boolean =>
+  kind === 'lost' || kind === 'lost-and-crashed';
+
+/** The interventions that begin a failure at `at`. */
+export function faultsOf(scenario: Scenario, failure: Failure, at: Micros): Intervention[] {
+  const { kind, sites, machine, fibre } = failure;
+  if (fibre) return [{ kind: 'cut', at, fibres: [fibre] }];
+  const places = placesIn(scenario);
+  const [place, other] = sites.map((id) => places.find((one) => one.id === id)) as [
+    FailureDomain,
+    FailureDomain,
+  ];
+  const span = { from: at, to: at };
+  const crash = (host: string): Intervention => ({ kind: 'crash', at, host });
+  const machines = places.flatMap(({ hosts }) => hosts);
+  if (kind === 'restart') return machines.map(crash);
+  if (kind === 'crashed') return [crash(machine!)];
+  if (kind === 'paused') return [{ kind: 'pause', at, host: machine! }];
+  if (kind === 'apart' || kind === 'one-way')
+    return apart(place, other, span, kind === 'one-way').slice(0, 1);
+  const cut = cutOff(scenario, [place], span).slice(0, 1);
+  if (kind === 'cut-off') return cut;
+  // A message that has passed the cut would still arrive. The worst case is that none does.
+  const rest = { id: '', sites: [], hosts: machines.filter((id) => !place.hosts.includes(id)) };
+  const dropped = rest.hosts.length > 0 ? apart(place, rest, span, true).slice(0, 1) : [];
+  return [...cut, ...dropped, ...[...place.hosts, ...(machine ? [machine] : [])].map(crash)];
+}
+
+const REPAIRS = { crash: 'restart', pause: 'resume', cut: 'heal', block: 'unblock' };
+
+export const repairsOf = (faults: readonly Intervention[], at: Micros): Intervention[] =>
+  faults.map(
+    (one) => ({ ...one, at, kind: REPAIRS[one.kind as keyof typeof REPAIRS] }) as Intervention,
+  );
