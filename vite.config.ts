@@ -12,7 +12,7 @@ import { offline } from './src/build/offline.ts';
 import { oldBrowser } from './src/build/old-browser.ts';
 import { plainExports } from './src/build/plain-exports.ts';
 import { publicUrl } from './src/build/public-url.ts';
-import { withoutWasmUrl } from './src/build/quickjs.ts';
+import { gzippedWasm, withoutWasmUrl } from './src/build/quickjs.ts';
 import { SINGLE, singleConfig, singleFile } from './src/build/single-file.ts';
 import { BREAKPOINTS } from './src/kit/breakpoints.ts';
 import { sized } from './test/tiers.ts';
@@ -35,12 +35,13 @@ const config: ViteUserConfig = {
     oldBrowser(),
     plainExports(),
     withoutWasmUrl(),
+    gzippedWasm(),
     publicUrl(),
   ],
   css: { postcss: { plugins: [customMedia(BREAKPOINTS)] } },
   worker: {
     format: 'es',
-    plugins: () => [withoutWasmUrl()],
+    plugins: () => [withoutWasmUrl(), gzippedWasm()],
     rolldownOptions: { checks: { pluginTimings: false } },
   },
   build: {

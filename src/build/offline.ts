@@ -15,7 +15,8 @@ const isLeftOut = (name: string): boolean =>
   name.endsWith('preview.png');
 
 /** Files that the app works without. It shows the essay itself, at `?cap`. */
-const SEEN = /^cap\/|^manual\/.*\.(webp|woff2)$|\.schema\.json$|^icon-512|^assets\/strip-types-/;
+const SEEN =
+  /^cap\/|^manual\/.*\.(webp|woff2)$|\.schema\.json$|^icon-512|^assets\/(strip-types|essay)-/;
 /** Other pages, the chunks of `chunks.ts` that the playground does not load, and the workers' other roles. */
 const REST =
   /^(?!assets\/).*\/|^assets\/((figures|inspect|learn|lesson|tools|operate|code|make-slides|sections)[.-]|(check|diagram|tasks)\.worker|recorded-events|prepare|sandbox|emscripten|ffi|module-)/;

@@ -64,6 +64,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'engine/protocol/custom/sandbox/': [
     'engine/protocol/custom/',
     'acorn',
+    'fflate',
     'sucrase',
     'quickjs-emscripten-core',
     '@jitl/quickjs-wasmfile-release-sync',

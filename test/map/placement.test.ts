@@ -240,7 +240,7 @@ describe('no box on the map covers another or a replica, and each is nearest to 
   test.each(Object.entries(essayFigures()).filter(([, figure]) => 'address' in figure))(
     'in the essay’s figure %s',
     async (name, { address }) => {
-      const figure = readFigure(address.split('#')[1]!);
+      const figure = readFigure(address.split('#')[1]);
       if (typeof figure === 'string') throw new Error(figure);
       const { run, playhead: at } = figure.link;
       const storyMap = () => ({ clients: ['asha', 'ravi'], leaderName: 'leader' });

@@ -33,7 +33,6 @@ function figureOf(id: Id, change = {}, index = 0) {
   const service = scenario.services['main']!;
   const cables = link.run.interventions.flatMap((one) => (one.kind === 'cut' ? one.fibres : []));
   return {
-    ...link,
     service,
     history,
     read,

@@ -10,6 +10,8 @@ import type { RunSession } from '../run/session.ts';
 import { isHopByHop } from '../run/watched.ts';
 import type { App } from '../state/app.ts';
 import type { State } from '../state/state.ts';
+import { dueCaption } from './caption-queue.ts';
+import { stopOnArrival, turnDial } from './dial-stops.ts';
 import { guidedAt, isActionAwaited, isInputPrompted, isNarrated } from './guided.ts';
 import { waitsForPress } from './waits-for-press.ts';
 import { performAsUser } from './perform.ts';
@@ -102,7 +104,7 @@ export class Player {
     }
     if (guided.phase === 'waiting') this.answerPrompt(guided, guided.step.actions);
     else if (guided.phase === 'playing') this.skipWaiting(guided);
-    else if (!this.turnDial(guided, 1) && guided.step.onNext?.() !== true) this.move(guided, 1);
+    else if (!turnDial(this.app, 1) && guided.step.onNext?.() !== true) this.move(guided, 1);
   }
 
   /** Call when the step has something new to show that must not be missed either. */
@@ -133,7 +135,7 @@ export class Player {
   back(): boolean {
     const { guided } = this.state;
     if (!guided || guided.script.inputMode === 'free') return false;
-    if (this.turnDial(guided, -1)) return true;
+    if (turnDial(this.app, -1)) return true;
     if (guided.script.inputMode === 'locked') this.move(guided, -1);
     else if (this.takesInput()) this.restore(this.checkpoints.pop());
     return true;
@@ -153,10 +155,6 @@ export class Player {
 
   choose(chosenOption: number): void {
     if (this.state.guided?.step.question !== undefined) this.update({ chosenOption });
-  }
-
-  setDialStop(dialStop: number): void {
-    this.update({ dialStop });
   }
 
   /** Plays part of another run without leaving the step. */
@@ -190,7 +188,8 @@ export class Player {
     const { read = () => guided.readings } = guided.script;
     const readings = isUpToDate && frame ? read(this.state, frame, guided.readings) : null;
     const isNew = readings && JSON.stringify(readings) !== JSON.stringify(guided.readings);
-    this.update({ caption: this.dueCaption(guided.caption), ...(isNew && { readings }) });
+    const caption = dueCaption(this.queuedCaptions, this.state, guided.caption);
+    this.update({ caption, ...(isNew && { readings }) });
 
     const { conditions, at = 0 } = guided.step.until ?? {};
     const isMet = !conditions || (readings !== null && allMet(conditions, readings));
@@ -225,19 +224,11 @@ export class Player {
     if (step.caption !== undefined) this.queuedCaptions.push(step);
     // A press made before a step that waits for one must not skip it unseen.
     if (step.prompt || (step.pauseMs === Infinity && !step.until)) this.hasPendingPress = false;
-    const caption = this.dueCaption(start ? null : entered.caption);
+    const caption = dueCaption(this.queuedCaptions, this.state, start ? null : entered.caption);
     const stopAt = keptRun ? this.session.playhead : (start?.at ?? entered.stopAt);
     const phase = step.prompt && !keptRun ? 'waiting' : 'playing';
     const isVerdictUnread = step.isVerdict === true;
-    this.publish({
-      ...entered,
-      stepGeneration,
-      phase,
-      caption,
-      stopAt,
-      isVerdictUnread,
-      dialStop: 0,
-    });
+    this.publish({ ...entered, stepGeneration, phase, caption, stopAt, isVerdictUnread });
     if (start) this.load(keptRun ? null : (step.promptOver ?? start));
     this.runHook(step.onEnter, keptRun);
     if (stepGeneration !== this.stepGeneration) return;
@@ -343,14 +334,6 @@ export class Player {
       this.move(guided, 1);
   }
 
-  /** A clicker cannot drag, so it goes through a dial's stops. Returns false if none is left in that direction. */
-  private turnDial({ step, dialStop = 0 }: Guided, direction: 1 | -1): boolean {
-    const next = dialStop + direction;
-    if (!this.state.isPresenterPaced || next < 0 || next >= (step.dialStops ?? 0)) return false;
-    this.setDialStop(next);
-    return true;
-  }
-
   private move(guided: Guided, direction: 1 | -1): void {
     const { script } = guided;
     const index = guided.index + direction;
@@ -359,9 +342,8 @@ export class Player {
     if (this.state.isPresenterPaced && guided.step.pauseMs) this.saveCheckpoint(guided);
     if (step.lessonPlace) this.app.actions.pushHistoryEntry();
     const keptRun = direction > 0 && step.keepsRun?.() === true;
-    this.enterStep({ ...guided, index, step, chosenOption: this.answerFor(step) }, keptRun);
-    if (direction < 0 && step.dialStops && this.state.isPresenterPaced)
-      this.setDialStop(step.dialStops - 1);
+    const entered = { ...guided, index, step, chosenOption: this.answerFor(step) };
+    this.enterStep({ ...entered, dialStop: stopOnArrival(this.state, step, direction) }, keptRun);
   }
 
   private saveCheckpoint(guided: Guided): void {
@@ -395,13 +377,6 @@ export class Player {
 
   private isAtStop({ stopAt }: Guided): boolean {
     return stopAt !== null && this.session.playhead >= stopAt;
-  }
-
-  private dueCaption(current: string | null): string | null {
-    const [step] = this.queuedCaptions;
-    if (!step || step.captionWhen?.(this.state) === false) return current;
-    this.queuedCaptions.shift();
-    return step.captionWhen ? step.caption! : this.dueCaption(step.caption!);
   }
 
   private promptAt(guided: Guided): Prompt | null {

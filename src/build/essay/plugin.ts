@@ -32,7 +32,7 @@ export function essay(): Plugin {
           .find(({ facadeModuleId }) => facadeModuleId?.endsWith('index.html'))!;
         const styles = this.emitFile({
           type: 'asset',
-          name: 'figures.css',
+          name: 'essay.css',
           source: withoutFonts(rendered.styles),
         });
         const appPage = bundle['index.html'] as Rolldown.OutputAsset;

@@ -145,6 +145,11 @@ function declarationError(source: string, cause: ProtocolProblem['cause'], detai
   return new ProtocolError({ cause, detail, line });
 }
 
+function checkCommitsShow(source: string, played: Played, evidence: Evidence): void {
+  if (hasConfirmedWrite(played) && !evidence.isTested('leader-completeness'))
+    throw declarationError(source, 'empty-declaration', DECLARATION);
+}
+
 /** Those to check at every step. Throws if the code declares less than the challenge needs. */
 function propertiesOf(source: string, rules: ChallengeRules): readonly RaftProperty[] {
   const { declares } = loadedSandbox().outline(source);
@@ -230,12 +235,7 @@ export function* search(
         return false;
       }
       yield { kind: 'searching', ...progress() };
-      if (
-        needsCommits(rules) &&
-        hasConfirmedWrite(played) &&
-        !evidence.isTested('leader-completeness')
-      )
-        throw declarationError(source, 'empty-declaration', DECLARATION);
+      if (needsCommits(rules)) checkCommitsShow(source, played, evidence);
     }
     return true;
   }

@@ -44,7 +44,7 @@ import { Notes } from './notes.ts';
 import { hasFullEngine, protocolNamed } from './plain-parts.ts';
 import type { EngineParts } from './plain-parts.ts';
 import { modeAt, resolveServiceInMode, runsUserCode } from '../scenario/presets.ts';
-import { resolveIntervention } from './resolve-intervention.ts';
+import { resolveIntervention, resolveOrThrow } from './resolve-intervention.ts';
 import type { Switching } from './resolve-intervention.ts';
 import type { Faults, NoteRecord, InterventionRefusal, Simulation } from './simulation.ts';
 import type { SimulationOptions } from './options.ts';
@@ -343,16 +343,6 @@ class ComposedSimulation implements Simulation {
 
 const hostIdsOf = ({ hosts }: ProtocolSetup, replicas: readonly ReplicaId[]): readonly string[] =>
   replicas.map((replica) => hosts[replica]!);
-
-function resolveOrThrow(
-  scenario: Scenario,
-  intervention: Intervention,
-  switching: Switching,
-): ResolvedIntervention {
-  const resolved = resolveIntervention(scenario, intervention, switching);
-  if ('unknownId' in resolved) throw new Error(`nothing is called ${resolved.unknownId}`);
-  return resolved;
-}
 
 /** Creates a simulation at time 0 from a run and its resolved scenario. Throws if `parts` lacks a protocol. */
 export function composeSimulation(

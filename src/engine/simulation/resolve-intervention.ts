@@ -167,3 +167,13 @@ function resolveMove(
   }
   throw new UnknownName(host);
 }
+
+export function resolveOrThrow(
+  scenario: Scenario,
+  intervention: Intervention,
+  switching: Switching,
+): ResolvedIntervention {
+  const resolved = resolveIntervention(scenario, intervention, switching);
+  if ('unknownId' in resolved) throw new Error(`nothing is called ${resolved.unknownId}`);
+  return resolved;
+}

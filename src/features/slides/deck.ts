@@ -1,4 +1,5 @@
 /** Takes the player through its script, and makes a slide of each step. */
+import { setDialStop } from '../../app/player/dial-stops.ts';
 import type { Script } from '../../app/player/script.ts';
 import type { App } from '../../app/state/app.ts';
 import type { State } from '../../app/state/state.ts';
@@ -28,7 +29,7 @@ async function restore(app: App, { guided, run, playhead }: State): Promise<void
     await finishStep(app);
   }
   player.goTo(guided.index);
-  player.setDialStop(guided.dialStop ?? 0);
+  setDialStop(app, guided.dialStop ?? 0);
   if (guided.chosenOption !== null) player.choose(guided.chosenOption);
   if (guided.phase === 'waiting') return;
   // Finishing holds a step until a press, but a system's demo must play on.
@@ -72,7 +73,7 @@ export async function captureDeck(
       if (leadsOn) continue;
       await finishStep(app, signal);
       for (let stop = 0; stop < dialStops; stop++) {
-        player.setDialStop(stop);
+        setDialStop(app, stop);
         await addPage();
       }
     }

@@ -24,11 +24,11 @@ import {
   shortPlaceName,
 } from '../../i18n/names.ts';
 import type { StoryMap } from '../../kit/screen.ts';
-import { displayValueText, signText } from '../../kit/value-text.ts';
 import type { SignedAtlas } from '../../map/components/use-atlas.ts';
 import { slotsOf } from '../../wording/slots.ts';
 import { whereIs } from '../../wording/client-location.ts';
 import { lagsOf, withBriefStatus, withOneAge, withReplication } from './replication-signs.ts';
+import { signContentOf, termContent } from './sign-content.ts';
 import { isWallet, plainSideLabels, sideLabels, withSideColours } from './side-labels.ts';
 import { MAX_STORY_DETAILS, storySigns, storyWords, withLeaderName } from './story-labels.ts';
 import {
@@ -170,9 +170,6 @@ function fewEnough(
   return all.filter((sign) => (sign.replicas ?? [sign]).some(matters));
 }
 
-/** Dummy text that sets the width of a replica's value label, so that the width does not depend on what clients write. */
-const WIDEST_VALUE = '0'.repeat(6);
-
 /** Without a quorum, a BFT replica keeps requests in its mempool instead of refusing them. */
 const waitsForQuorum = ({ scenario }: MapState): boolean =>
   agreesOnBlocks(focusOf(scenario).settings.mode);
@@ -236,19 +233,11 @@ function signs(
     const isLeader = replica
       ? replica.up && replica.role === 'leader'
       : isBeforeFirstPrompt(state) && host.id === OPENING_LEADER;
-    const {
-      isDark,
-      spokenValue: text,
-      ...flap
-    } = state.isElectionOnly
+    const isDown = statusLight === 'crashed';
+    const content = state.isElectionOnly
       ? termContent(words.map.term({ term: replica?.term ?? 0 }))
-      : signContentOf(words, summary, {
-          slot,
-          value,
-          initial,
-          holdsKey,
-          isDown: statusLight === 'crashed',
-        });
+      : signContentOf(words, summary, { slot, value, initial, holdsKey, isDown });
+    const { isDark, spokenValue: text, ...flap } = content;
     const stale = replica?.stale === true && holdsKey && !isDark;
     const hides =
       statusLight === 'refusing' &&
@@ -311,49 +300,6 @@ function hostNames(
   const id = isAlone ? host.site : host.id;
   return { name: placeName(words, id) + distance, shortName: shortPlaceName(words, id) + distance };
 }
-
-interface ReplicaValue {
-  readonly slot: number;
-  readonly value: number | null;
-  readonly initial: number | null;
-  readonly holdsKey: boolean;
-  readonly isDown: boolean;
-}
-
-function signContentOf(
-  words: Messages,
-  { displayValues, readStatuses = [] }: MapState['summary'],
-  { slot, value: storedValue, initial, holdsKey, isDown }: ReplicaValue,
-): Pick<SignModel, 'value' | 'widestValue' | 'ageText'> & {
-  readonly isDark: boolean;
-  readonly spokenValue: string;
-} {
-  const sees = storedValue ?? initial ?? 0;
-  const whole = displayValues?.[slot];
-  const amount = whole ? signText(words, whole, sees) : words.map.answer({ amount: sees });
-  const readStatus = readStatuses[slot];
-  // True if the replica is up but would refuse a read. Its label then says "Wait" instead of a value.
-  const isDark = readStatus === null && !isDown;
-  const isAged = readStatuses.some((each) => each?.age !== undefined);
-  const ageText =
-    readStatus?.age === undefined ? '' : words.phone.agoShort({ age: readStatus.age });
-  // A host without a value shows a dash (down, or key deleted), or "no replica" if it never stores the key.
-  const none = holdsKey ? '—' : words.map.noCopy;
-  const held = storedValue === null ? none : amount;
-  const value = isDark ? words.map.wait : held;
-  const isWord = isDark || (storedValue === null && !holdsKey);
-  const widestValue = displayValues ? WIDEST_VALUE : isWord ? amount : undefined;
-  const fullText = storedValue === null ? value : displayValueText(words, whole ?? null, sees);
-  return {
-    value,
-    ...(widestValue !== undefined && { widestValue }),
-    ...(isAged && { ageText }),
-    isDark,
-    spokenValue: [isDark ? value : fullText, ageText].filter((part) => part !== '').join(', '),
-  };
-}
-
-const termContent = (value: string) => ({ value, spokenValue: value, isDark: false });
 
 function cable(words: Messages, state: MapState, fibre: Scenario['fibres'][number]): CableModel {
   const where = state.summary.cutPositions[fibre.id];

@@ -51,7 +51,7 @@ export interface CauseStep {
 }
 
 /** The few steps that led to a failure. */
-export interface Cause {
+interface Cause {
   /** In the order of time. A message's other end may be a step that is left out. */
   readonly steps: readonly CauseStep[];
   /** The ids of the steps at which the failure shows. */

@@ -6,7 +6,7 @@ import { lostIn } from './layout.ts';
 /** The lanes show this long before the step, and long enough after it for its messages to arrive. */
 const [BEFORE, AFTER]: [Micros, Micros] = [320_000, 80_000];
 
-export const hostsOf = ({ run }: FailingRun): string[] =>
+const hostsOf = ({ run }: FailingRun): string[] =>
   (run.scenario as Scenario).hosts.map(({ id }) => id);
 
 /** By replica: its steps up to `step`, and when it crashed. */

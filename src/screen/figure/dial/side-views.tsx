@@ -69,7 +69,7 @@ export function Payments({ dial }: ViewProps<'payments'>) {
     >
       <Sides
         dial={dial}
-        control={(client, requests) => {
+        renderControl={(client, requests) => {
           const outcome = ([one]: readonly DialResult[]) =>
             outcomeOf(host, requestOf(one!, client));
           return (

@@ -54,9 +54,9 @@ function Account({ dial: { host, results } }: { readonly dial: Dial }) {
 export function Sides(props: {
   readonly dial: Dial;
   /** Wraps a customer's requests in the control that changes them. */
-  readonly control?: (client: 'ravi' | 'asha', requests: ReactNode) => ReactNode;
+  readonly renderControl?: (client: 'ravi' | 'asha', requests: ReactNode) => ReactNode;
 }) {
-  const { dial, control = (_, requests) => requests } = props;
+  const { dial, renderControl = (_, requests) => requests } = props;
   const { host } = dial;
   const { words, text, dialText } = host;
   const result = dial.results[0]!;
@@ -84,7 +84,7 @@ export function Sides(props: {
                 {dialText[isFollowing ? 'followers' : 'replicas']({ count: replicas.length })}
               </small>
             </p>
-            {control(
+            {renderControl(
               client,
               <div className="dial-requests">
                 {requests.map((request, index) => (

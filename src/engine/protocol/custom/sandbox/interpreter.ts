@@ -2,6 +2,7 @@
 // Every project that compiles this file needs the declarations, and a module cannot import ambient ones.
 // oxlint-disable-next-line typescript/triple-slash-reference
 /// <reference path="./assets.d.ts" />
+import { gunzipSync } from 'fflate';
 import variant from '@jitl/quickjs-wasmfile-release-sync';
 import { newQuickJSWASMModuleFromVariant, newVariant } from 'quickjs-emscripten-core';
 import { PROTOCOL_LIMITS } from '../limits.ts';
@@ -26,7 +27,8 @@ const FUEL = 50_000_000;
 async function loadBinary(): Promise<Uint8Array> {
   const { default: dataUrl } = await import('@jitl/quickjs-wasmfile-release-sync/wasm?url&inline');
   const text = atob(dataUrl.slice(dataUrl.indexOf(',') + 1));
-  return new Uint8Array(text.length).map((_, at) => text.charCodeAt(at));
+  const bytes = new Uint8Array(text.length).map((_, at) => text.charCodeAt(at));
+  return dataUrl.startsWith('data:application/gzip') ? gunzipSync(bytes) : bytes;
 }
 
 export async function startInterpreter() {

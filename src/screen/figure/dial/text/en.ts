@@ -63,7 +63,7 @@ export const en = {
     ask: 'You are the cut-off replica, and hear the same in both runs. What do you tell Asha?',
     stale: (p: Value) => `If Ravi has paid, ${p.value} is stale.`,
     invented: (p: Value) => `If nobody paid, the wallet never held ${p.value}.`,
-    refused: (_: Value) => 'Nothing false, but no answer either.',
+    refused: () => 'Nothing false, but no answer either.',
     tryAnother: 'Try another reply.',
     noneLeft: 'No reply keeps both C and A in both runs.',
   },
@@ -74,7 +74,7 @@ export const en = {
       follower: 'Read the follower',
       promote: 'Promote the follower',
     },
-    leader: (_: Spent) =>
+    leader: () =>
       'Everything goes through the leader, which Asha cannot reach. She can neither read nor pay.',
     follower: (p: Spent) =>
       `Her follower answers with a stale ${p.value}, and she still cannot pay.`,
