@@ -98,7 +98,15 @@ export function stepDetails(telling: Telling, step: CauseStep): Sentence[] {
       text: `${cause.answers} ${askedText(telling, one)}${one.outcome ? `: ${answerText(text, one)}` : ''}`,
       line: answerLine,
     }));
+  const { trigger } = step;
+  const isDuplicate =
+    trigger.kind === 'message' &&
+    failing.trace[trigger.message.sentBy]!.sent.some(
+      ({ to, json, receivedBy }) =>
+        to === step.replica && json === trigger.message.json && (receivedBy ?? Infinity) < step.id,
+    );
   return [
+    ...(isDuplicate ? [{ text: cause.duplicate, kind: 'fault' as const }] : []),
     ...(delay === null
       ? []
       : [{ text: cause.late({ time: duration(delay) }), kind: 'fault' as const }]),

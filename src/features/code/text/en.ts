@@ -265,6 +265,7 @@ export const en = {
     request: 'gets a request:',
     answers: 'Answers:',
     sends: (p: { receiver: string }) => `To ${p.receiver}:`,
+    duplicate: 'a duplicate: it has had this message before',
     late: (p: { time: string }) => `delayed: sent ${p.time} earlier`,
     lost: (p: { placeNames: string }) => `did not reach ${p.placeNames}`,
     failing: 'The verdict cites this step',

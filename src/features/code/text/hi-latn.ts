@@ -260,6 +260,7 @@ export const hiLatn: CodeMessages = {
     request: 'ko request mili:',
     answers: 'Jawab diya:',
     sends: (p) => `${p.receiver} ko bheja:`,
+    duplicate: 'duplicate: yeh message pehle bhi mil chuka hai',
     late: (p) => `der se aaya: ${p.time} pehle bheja tha`,
     lost: (p) => `${p.placeNames} tak nahi pahuncha`,
     failing: 'Nateeje mein is step ka hawala hai',

@@ -252,6 +252,7 @@ export const hi: CodeMessages = {
     request: 'को रिक्वेस्ट मिली:',
     answers: 'जवाब दिया:',
     sends: (p) => `${p.receiver} को भेजा:`,
+    duplicate: 'duplicate: यह मैसेज पहले भी मिल चुका है',
     late: (p) => `देर से आया: ${p.time} पहले भेजा था`,
     lost: (p) => `${p.placeNames} तक नहीं पहुँचा`,
     failing: 'नतीजे में इस स्टेप का हवाला है',

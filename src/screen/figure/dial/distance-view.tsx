@@ -52,7 +52,7 @@ export function Distance({ dial }: ViewProps<'distance'>) {
           <div key={name} className="dial-chart">
             <b>{name}</b>
             {COSTS.map((cost) => (
-              <b key={cost} data-cost={cost}>
+              <b key={cost} data-cost={cost} data-none={costs[cost] === 0 || undefined}>
                 {texts[cost]}
               </b>
             ))}

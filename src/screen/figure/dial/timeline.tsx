@@ -40,15 +40,18 @@ export function RowNames({ host, result, rows, reader }: Props & { readonly read
   );
 }
 
-/** The messages that an answer waited for, and those that carry a write. All others would only cross them. */
-function tellingMessages({ messages }: DialResult) {
+/** The messages that an answer waited for, and those that carry a write or apply it. All others would only cross them. */
+function tellingMessages({ messages, replicas }: DialResult) {
   const awaited: (typeof messages)[number][] = [];
   for (const message of messages.toSorted((a, b) => b.end - a.end)) {
     const { client, to, end } = message;
     const leadsOn = awaited.some(
       (next) => next.client === client && next.from === to && next.start === end,
     );
-    if (to === client || leadsOn) awaited.push(message);
+    const applies = replicas.some(
+      ({ id, values }) => id === to && values.some(({ at }) => at === end),
+    );
+    if (to === client || leadsOn || applies) awaited.push(message);
   }
   // A coordinator's payment first reads the balance, which is beside the point.
   const [write] = messages.filter(({ isWrite }) => isWrite);
