@@ -9,10 +9,9 @@ import { en as course } from '../../src/views/course/text/en.ts';
 import { en as learn } from '../../src/views/lessons/text/all-en.ts';
 import { fastForwardTo } from './steps/fast-forward.ts';
 import * as on from './steps/page.ts';
-import { expect, speedUp, test } from './steps/test.ts';
+import { expect, test } from './steps/test.ts';
 
 test.use({ savesData: true, viewport: { width: 360, height: 640 }, deviceScaleFactor: 1 });
-test.beforeEach(({ page }) => speedUp(page));
 
 /** Presses an open question's first option, or else the main button, if a finger can reach it without scrolling. */
 function pressOnce(goal: string): 'arrived' | 'pressed' | false {
