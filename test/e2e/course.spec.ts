@@ -60,7 +60,7 @@ test('from the opening’s end, the main button leads through every item to the 
     visited.add(await page.evaluate(() => localStorage.getItem('cap-local-course')));
     const results =
       '.stage:has(.story-prediction) :is(.system-mechanism, .strategy-table, .story-live, .map-cut)';
-    expect(await page.locator(results).filter({ visible: true }).count()).toBe(0);
+    await expect(page.locator(results).filter({ visible: true })).toHaveCount(0);
   });
   expect([...visited].filter(Boolean)).toEqual(PATH.map(nameOf));
   await on.button({ page }, learn.interview.ours).tap();
@@ -94,6 +94,7 @@ test('a lesson keeps its place through a reload and the playground, and Back and
 test('a system and a chapter’s questions keep their place, and lead on to the next chapter @touch-only', async ({
   page,
 }) => {
+  test.slow();
   const question = page.getByRole('group', { name: monsoon['try.last-write.prediction'] });
   await page.goto('./?learn=chapter-2');
   await page.getByRole('button', { name: monsoon['name'] }).tap();
@@ -117,6 +118,9 @@ test('a system and a chapter’s questions keep their place, and lead on to the 
   await expect(coursePage(page)).toBeVisible();
   await page.goBack();
   await expect(second).toBeVisible();
+  await pressUntil(page, '.practice-sitting[data-kind=repair]');
+  // The system behind the page counts in statuses.
+  await expect(page.locator('.practice-sitting .map-sign').first()).toContainText('₹');
   await pressUntil(page, '.chapter-end');
   await on.button({ page }, course.nextChapter({ number: 3 })).tap();
   await expect(page.getByRole('heading', { name: learn.lessons.boards.title })).toBeVisible();

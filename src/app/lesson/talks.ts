@@ -31,7 +31,7 @@ export const SHEET = [
   { id: 'sunny', lesson: 'sunny', steps: [0, 1, 2, 3, 4], minutes: [2, 3, 5] },
   { id: 'lose', lesson: 'always', steps: [4], minutes: [0, 0, 5] },
   { id: 'levels', lesson: 'quorum', steps: [0, 1, 2, 4, 5, 6], minutes: [0, 0, 5] },
-  { id: 'beat', lesson: 'beat', steps: [0, 1, 2, 3, 4, 5], minutes: [0, 3, 5] },
+  { id: 'beat', lesson: 'beat', steps: [0, 1, 2, 4, 5], minutes: [0, 3, 5] },
   { id: 'card', lesson: null, steps: [], minutes: [1, 1, 2] },
 ] as const;
 

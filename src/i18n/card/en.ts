@@ -16,6 +16,10 @@ export const en = {
       ],
     },
     choice: 'During a partition you can keep C or A, not both.',
+    seenInLongTalks: [
+      ['CRDT', 'Likes merged, so AP lost none.'],
+      ['Timeout', 'Pending meant unknown, and a retry paid twice.'],
+    ],
     seen: [
       ['CP', 'In the partition it refused Asha, and no answer was wrong.'],
       ['AP', 'In the same partition it answered everybody, and lost a payment.'],

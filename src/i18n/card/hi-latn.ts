@@ -18,6 +18,10 @@ export const hiLatn: CardMessages = {
       ],
     },
     choice: 'Partition ke dauran C ya A mein se ek hi bach sakta hai.',
+    seenInLongTalks: [
+      ['CRDT', 'Likes merge hue, isliye AP mein ek bhi nahi khoya.'],
+      ['Timeout', 'Pending yaani “pata nahi”: retry se paise do baar kate.'],
+    ],
     seen: [
       ['CP', 'Partition mein isne Asha ko mana kiya, par koi jawab galat nahi tha.'],
       ['AP', 'Usi partition mein isne sabko jawab diya, par ek payment kho diya.'],

@@ -15,6 +15,10 @@ export const hi: CardMessages = {
       ],
     },
     choice: 'Partition के दौरान C या A में से एक ही बच सकता है।',
+    seenInLongTalks: [
+      ['CRDT', 'लाइक merge हुए, इसलिए AP में एक भी नहीं खोया।'],
+      ['Timeout', 'नतीजा पता नहीं था, और retry से पैसे दो बार कटे।'],
+    ],
     seen: [
       ['CP', 'Partition में इसने आशा को मना किया, पर कोई जवाब ग़लत नहीं था।'],
       ['AP', 'उसी partition में इसने सबको जवाब दिया, पर एक पेमेंट खो दिया।'],

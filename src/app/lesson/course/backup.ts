@@ -35,6 +35,7 @@ export function mergeMarks(storage: Storage, data: unknown): void {
       (data as Record<string, unknown> | null)?.[mark],
     ];
     if (typeof added !== 'string' || added.length > LONGEST_MARK) continue;
-    if (!own || Number(added) > Number(own)) writeMark(storage, mark, added);
+    if (!own || (mark.startsWith('place-') && Number(added) > Number(own)))
+      writeMark(storage, mark, added);
   }
 }

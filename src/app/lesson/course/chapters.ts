@@ -13,7 +13,7 @@ const linkTo = ({ system }: { readonly system: string }): CourseItem => systemIt
 export const practiceItem = (id: string): CourseItem => ({ kind: 'practice', id });
 export const INTERVIEW: CourseItem = { kind: 'interview', id: 'questions' };
 
-/** Links name a chapter by its number. A question is a kind of Practice, and the lesson that it must be about. */
+/** Links name a chapter by its number. A question is a kind of Practice, and its topic: a lesson, and perhaps a mode. */
 export const CHAPTERS = [
   {
     id: 'modes',
@@ -26,7 +26,7 @@ export const CHAPTERS = [
     optional: [],
     questions: [
       ['majority', 'refuse'],
-      ['repair', 'always'],
+      ['repair', 'always ap'],
       ['product', 'always'],
     ],
   },
@@ -37,7 +37,7 @@ export const CHAPTERS = [
     questions: [
       ['merge', 'likes'],
       ['product', 'likes'],
-      ['clock', 'always'],
+      ['repair', 'always ap'],
     ],
   },
   {

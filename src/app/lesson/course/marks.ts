@@ -38,7 +38,12 @@ export function isFinished(storage: Storage, item: CourseItem): boolean {
   // Whoever has answered a chapter's kinds rightly in sets of ten has done its questions.
   const record = practiceRecordIn(storage);
   const { questions } = CHAPTERS.find(({ id }) => id === item.id)!;
-  return questions.every(([kind]) => record[kind] && record[kind].solvedAt > record[kind].missedAt);
+  const isEarned = questions.every(
+    ([kind]) => record[kind] && record[kind].solvedAt > record[kind].missedAt,
+  );
+  // Stored, so that a later miss does not take it back.
+  if (isEarned) markFinished(storage, item);
+  return isEarned;
 }
 
 /** The index of the lesson's step, or the system's demo, at which an unfinished item goes on. */

@@ -179,7 +179,8 @@ export const beat: Lesson = {
       plays: ms(200),
     },
     {
-      say: 'sheDoesNot',
+      say: 'secondWorld',
+      result: 'sheDoesNot',
       again: true,
       acts: [at(0, cut(CABLE)), at(200, lessonRead('ravi'))],
       plays: ms(300),

@@ -14,6 +14,8 @@ import { useOnwardLabel } from '../../../views/course/use-onward-label.ts';
 import { newChapterSitting, storedChapterSitting } from './chapter-sitting.ts';
 import { Score, SittingView } from './sitting-view.tsx';
 import type { PracticeMessages } from './text/en.ts';
+import { LessonLink } from './lesson-link.tsx';
+import { drawQuestion } from './set.ts';
 
 export function ChapterQuestions({
   text,
@@ -35,6 +37,10 @@ export function ChapterQuestions({
     return <SittingView {...{ text, sitting, control, onLeave }} />;
   if (!course) return null;
   const item = practiceItem(chapter.id);
+  const missedTwice = sitting.questions.filter(
+    (_, index) => index >= sitting.size && !sitting.answers[index]!.isRight,
+  );
+  const lessons = [...new Set(missedTwice.map((one) => drawQuestion(one).lesson))];
   const isWhole = chapter.items.every((one) => isFinished(app.storage, one));
   const [title, point] = course.chapters[chapter.id];
   return (
@@ -52,6 +58,10 @@ export function ChapterQuestions({
           <QuietButton onClick={() => setControl(drawNew())}>{text.end.threeMore}</QuietButton>
           <QuietButton onClick={onLeave}>{course.toCourse}</QuietButton>
         </div>
+        {lessons.length > 0 && <p>{text.end.revisit}</p>}
+        {lessons.map((id) => (
+          <LessonLink key={id} text={text} id={id} />
+        ))}
       </div>
     </Page>
   );

@@ -1,11 +1,12 @@
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { mumbai } from '../../../engine/index.ts';
 import { dueKinds, practiceRecordIn } from '../../../app/lesson/practice-record.ts';
+import { loadWords } from '../../../i18n/load.ts';
 import type { Language } from '../../../i18n/load.ts';
 import { loadShare } from '../../../i18n/share/load.ts';
 import { Button, QuietButton } from '../../../kit/buttons.tsx';
-import { useShell } from '../../../kit/context.ts';
+import { Shell, useShell } from '../../../kit/context.ts';
 import type { PageContent } from '../../../kit/feature.ts';
 import { useLazy, usePanelChunk } from '../../../kit/lazy.ts';
 import { PageSection } from '../../../kit/page.tsx';
@@ -39,8 +40,8 @@ import { ChapterQuestions } from './chapter-questions.tsx';
 import '../../../views/share/share.css';
 import './practice.css';
 
-const load = async (language: Language) =>
-  (await Promise.all([loadPracticeText(language), drawnPlates.load()]))[0];
+const load = (language: Language) =>
+  Promise.all([loadPracticeText(language), loadWords(language), drawnPlates.load()]);
 
 const queryOf = (setNumber: unknown): string =>
   typeof setNumber === 'number' ? `?practice=${setNumber}` : '?practice';
@@ -51,7 +52,24 @@ export const shareContent = (): PageContent => ({
 });
 
 export function PracticePage() {
-  const text = usePanelChunk(load);
+  const [text, words] = usePanelChunk(load) ?? [];
+  const { app, language, screen } = useShell();
+  // The page's own wording has the units and names of whichever system is open behind it.
+  const shell = useMemo(
+    () => words && { app, language, screen, words },
+    [app, language, screen, words],
+  );
+  return (
+    text &&
+    shell && (
+      <Shell value={shell}>
+        <Practice text={text} />
+      </Shell>
+    )
+  );
+}
+
+function Practice({ text }: { readonly text: PracticeMessages }) {
   const { app } = useShell();
   // One chapter's questions can lead to another's, which changes only the address.
   useStore(visitOf(app));
@@ -59,7 +77,6 @@ export function PracticePage() {
   const { store, start, show } = control;
   const sitting = useStore(store);
   const lessonsHad = useLessonsHad();
-  if (!text) return null;
   const chapter = chapterIn(location.search, 'practice');
   if (chapter) return <ChapterQuestions key={chapter.id} text={text} chapter={chapter} />;
   const isOver = sitting?.index === sitting?.questions.length;

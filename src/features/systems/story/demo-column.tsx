@@ -65,6 +65,7 @@ function useSentences(): (moment: Pick<DemoMoment, 'textKeys' | 'values'>) => st
 
 function Steps({ text, demo, plan }: StoryProps & PlannedDemo) {
   const { app } = useShell();
+  const { message } = useStory();
   const { step, isOver, isBetweenSteps, timeText } = useProgress();
   const sentences = useSentences();
   const isCompact = useBreakpoint('compact');
@@ -98,7 +99,7 @@ function Steps({ text, demo, plan }: StoryProps & PlannedDemo) {
           />
         ) : (
           <>
-            <small>{shown && `${shown.name}:`}</small>{' '}
+            <small>{shown ? `${shown.name}:` : `${message(`try.${demo.id}`) ?? ''} …`}</small>{' '}
             <b className="story-caption">{shown?.caption}</b>
           </>
         )}

@@ -8,7 +8,7 @@ export const text = {
   setting:
     'Imran brings Asha’s dinner. Every 5 s he writes his position to a server in Mumbai’s BKC district. Her map reads a replica (a copy) in Andheri.',
   answer: 'Not always. In a partition the dot is where he was, or there is no dot.',
-  prediction: 'Andheri is cut off, but it goes on answering. Where does Asha’s map show Imran?',
+  prediction: 'Andheri will be cut off, but go on answering. Where does Asha’s map show Imran?',
   'prediction.1': 'Where he was',
   'prediction.2': 'Where he is now',
   'prediction.3': 'Nowhere at all',

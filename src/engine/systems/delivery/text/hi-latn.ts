@@ -9,7 +9,7 @@ export const text = {
     'Imran Asha ka khana la raha hai. BKC se uski doori har 5 s mein wahan ke server par jaati hai. Asha ka map Andheri ki copy (replica) se dot banata hai.',
   answer: 'Hamesha nahi. Network katne par ya toh purana dot dikhega, ya koi dot nahi.',
   prediction:
-    'Andheri ka network kat gaya, par woh jawab deta rehta hai. Asha ka map Imran ko kahan dikhayega?',
+    'Andheri ka network katega, par woh jawab deta rahega. Asha ka map Imran ko kahan dikhayega?',
   'prediction.1': 'Jahan woh pehle tha',
   'prediction.2': 'Jahan woh abhi hai',
   'prediction.3': 'Kahin bhi nahi',

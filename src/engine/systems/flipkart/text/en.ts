@@ -9,7 +9,7 @@ export const text = {
     'Three cities each keep a copy of the stock. Half the buyers pay cash on delivery. The rest pay online, which a city cannot do alone.',
   answer: 'No. Sell what is scarce on one side only, or you will sell it twice.',
   prediction:
-    'Hyderabad is cut off and keeps selling. How many orders does the shop accept in all?',
+    'Hyderabad will be cut off, and keep selling. How many orders does the shop accept in all?',
   'prediction.1': 'Fewer than 60',
   'prediction.2': 'Exactly 60',
   'prediction.3': 'More than 60',

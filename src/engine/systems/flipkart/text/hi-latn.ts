@@ -8,8 +8,7 @@ export const text = {
   setting:
     '60 phones hain aur 150 customers. Teenon shehron ke paas stock ki copy hai. Aadhe customers cash dete hain. Baaki online dete hain, jiske liye network chahiye.',
   answer: 'Nahi. Limited maal ek hi side par bechiye, warna woh do baar bik jayega.',
-  prediction:
-    'Hyderabad ka network kat gaya, par woh bechta rehta hai. Dukaan kul kitne orders legi?',
+  prediction: 'Hyderabad ka network katega, par woh bechta rahega. Dukaan kul kitne orders legi?',
   'prediction.1': '60 se kam',
   'prediction.2': 'Theek 60',
   'prediction.3': '60 se zyada',

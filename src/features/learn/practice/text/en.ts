@@ -57,6 +57,7 @@ export const en = {
     more: 'Ten more questions',
     marks: { right: 'right', wrong: 'wrong' },
     threeMore: 'Three more',
+    revisit: 'Worth another look before you go on:',
   },
   modes: {
     cp: 'right, or refuse',

@@ -59,6 +59,7 @@ export const hiLatn: PracticeMessages = {
     more: 'Das aur sawaal',
     marks: { right: 'sahi', wrong: 'galat' },
     threeMore: 'Teen aur sawaal',
+    revisit: 'Aage badhne se pehle yeh dobara dekh lijiye:',
   },
   modes: {
     cp: 'sahi jawab, warna mana',

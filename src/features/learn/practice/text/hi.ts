@@ -57,6 +57,7 @@ export const hi: PracticeMessages = {
     more: 'दस और सवाल',
     marks: { right: 'सही', wrong: 'ग़लत' },
     threeMore: 'तीन और सवाल',
+    revisit: 'आगे बढ़ने से पहले यह दोबारा देख लीजिए:',
   },
   modes: {
     cp: 'सही जवाब, वरना मना',

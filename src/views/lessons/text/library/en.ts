@@ -89,7 +89,7 @@ export const en = {
       'This is escrow: each city sold its own 30, then refused buyers. It still shows the others’ 60, unaware that they are sold.',
     converged: 'In the end all agree: eventual consistency.',
     afterwards:
-      'Escrow sells no seat twice, at a price: Mumbai and Delhi turned buyers away, while Bengaluru’s {bengaluru-1.shows} seats stayed empty.',
+      'Escrow sells no seat twice, at a price: Mumbai and Delhi turned buyers away, while Bengaluru’s {bengaluru-1.shows} stayed empty.',
     allSold:
       'Each city got 30 seats in advance: escrow. All three had buyers, so all 90 are sold, and none twice.',
     uneven:
@@ -299,6 +299,7 @@ export const en = {
       'Here both replicas answered, and Delhi’s ₹500 is stale: no consistency. Had either refused: no availability. That is the CAP theorem.',
     toldOld:
       'First world: Asha has paid ₹400, yet Delhi tells Ravi the old ₹500. That is not linearizable.',
+    secondWorld: 'Second world: the same cut, and Ravi asks Delhi again. But Asha does not pay.',
   },
   story: {
     title: 'CAP in one wallet',

@@ -93,7 +93,7 @@ export const hiLatn: LessonMessages = {
       'Har sheher ne apni 30 seats bechi, phir mana kiya. Isko escrow kehte hain. Baaki 60 seats usko ab bhi khaali dikhti hain.',
     converged: 'Aakhir mein sab barabar: eventual consistency.',
     afterwards:
-      'Escrow mein koi seat do baar nahi bikti. Keemat: Mumbai aur Delhi ne customers lautaye, jabki Bengaluru ki {bengaluru-1.shows} seats khaali rahi.',
+      'Escrow mein koi seat do baar nahi bikti. Keemat: Mumbai aur Delhi ne customers lautaye, jabki Bengaluru ki {bengaluru-1.shows} khaali rahi.',
     allSold:
       'Har sheher ko pehle se 30 seats mili: yahi escrow hai. Teenon mein demand thi, toh saari 90 biki, aur koi do baar nahi.',
     uneven:
@@ -313,6 +313,8 @@ export const hiLatn: LessonMessages = {
       'Yahan dono ne jawab diya, aur Delhi ka ₹500 stale hai: consistency tooti. Agar koi mana karta, toh availability toot jaati. Yahi CAP theorem hai.',
     toldOld:
       'Pehli duniya: Asha ₹400 de chuki hai, phir bhi Delhi Ravi ko purane ₹500 batata hai. Yeh linearizable nahi hai.',
+    secondWorld:
+      'Doosri duniya: cable phir kati hai, aur Ravi Delhi se poochta hai. Par Asha payment nahi karti.',
   },
   story: {
     title: 'Ek wallet mein CAP',
