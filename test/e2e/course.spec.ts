@@ -9,10 +9,9 @@ import { en as course } from '../../src/views/course/text/en.ts';
 import { en as learn } from '../../src/views/lessons/text/all-en.ts';
 import { fastForwardTo } from './steps/fast-forward.ts';
 import * as on from './steps/page.ts';
-import { expect, speedUp, test } from './steps/test.ts';
+import { expect, test } from './steps/test.ts';
 
 test.use({ savesData: true, viewport: { width: 360, height: 640 }, deviceScaleFactor: 1 });
-test.beforeEach(({ page }) => speedUp(page));
 
 /** Presses an open question's first option, or else the main button, if a finger can reach it without scrolling. */
 function pressOnce(goal: string): 'arrived' | 'pressed' | false {
@@ -61,7 +60,7 @@ test('from the opening’s end, the main button leads through every item to the 
     visited.add(await page.evaluate(() => localStorage.getItem('cap-local-course')));
     const results =
       '.stage:has(.story-prediction) :is(.system-mechanism, .strategy-table, .story-live, .map-cut)';
-    expect(await page.locator(results).filter({ visible: true }).count()).toBe(0);
+    await expect(page.locator(results).filter({ visible: true })).toHaveCount(0);
   });
   expect([...visited].filter(Boolean)).toEqual(PATH.map(nameOf));
   await on.button({ page }, learn.interview.ours).tap();
@@ -95,6 +94,7 @@ test('a lesson keeps its place through a reload and the playground, and Back and
 test('a system and a chapter’s questions keep their place, and lead on to the next chapter @touch-only', async ({
   page,
 }) => {
+  test.slow();
   const question = page.getByRole('group', { name: monsoon['try.last-write.prediction'] });
   await page.goto('./?learn=chapter-2');
   await page.getByRole('button', { name: monsoon['name'] }).tap();
@@ -118,6 +118,9 @@ test('a system and a chapter’s questions keep their place, and lead on to the 
   await expect(coursePage(page)).toBeVisible();
   await page.goBack();
   await expect(second).toBeVisible();
+  await pressUntil(page, '.practice-sitting[data-kind=repair]');
+  // The system behind the page counts in statuses.
+  await expect(page.locator('.practice-sitting .map-sign').first()).toContainText('₹');
   await pressUntil(page, '.chapter-end');
   await on.button({ page }, course.nextChapter({ number: 3 })).tap();
   await expect(page.getByRole('heading', { name: learn.lessons.boards.title })).toBeVisible();
