@@ -130,7 +130,7 @@ function tryFailure(calm: ProbeDriver, log: ArrivalLog, failure: Failure, timing
     driver.write(now + quiet, now + timing.longest, (probe) => driver.isSteady(probe, now));
     const recovered = driver.probes.filter((probe) => driver.isSteady(probe, now));
     recovers = recovered.length === driver.probes.length;
-    if (!recovers && writing.writing !== 'stops')
+    if (!recovers && !stopsWrites(writing))
       writing = writingOf(driver, recovered, undefined, now, placeOf);
   }
   const outcome: FailureOutcome = {

@@ -84,7 +84,7 @@ export interface SurvivalSubject {
 export const survivalTasks = (subject: SurvivalSubject) =>
   FAILURE_FAMILIES.map((family) => ({ ...subject, family }));
 
-export const stopsWrites = ({ writing }: FailureOutcome): boolean =>
+export const stopsWrites = ({ writing }: Pick<FailureOutcome, 'writing'>): boolean =>
   writing === 'stops' || writing === 'stalls';
 
 export const losesWrites = ({ lostWrites, lossWindow }: FailureOutcome): boolean =>
