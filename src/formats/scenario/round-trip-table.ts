@@ -32,7 +32,7 @@ export function readRoundTripTable(written: string): ResultWithNotes<RoundTripTa
   return titled.ok ? titled : json;
 }
 
-const TIME_IN_TEXT = /\d ?(?:[mµμ]s|sec)\b|\.\d+ ?s\b|= ?\d|: \d|:[\d.]+ \p{L}/iu;
+const TIME_IN_TEXT = /\d ?(?:[mµμ]s|sec)\b|\.\d+ ?s\b|\p{L} ?= ?\d|: \d|:[\d.]+ \p{L}/iu;
 const UNREAD_MAX = 5;
 
 /** Warns of text that names a site together with a time, but was taken for a caption or a remark. */
