@@ -20,6 +20,7 @@ function pressOnce(goal: string): 'arrived' | 'pressed' | false {
   const button = [
     ':is(.lesson-bet, .story-prediction, .practice-options):not(:has([aria-pressed=true])) button',
     '.course-continue, .story-next, :is(.doors, .practice-buttons) .button:not(.quiet)',
+    '.practice-buttons .button',
   ]
     .map((selector) => view.querySelector<HTMLElement>(selector))
     .find(Boolean);

@@ -76,6 +76,7 @@ class Story {
     if (this.store.getState().pending) this.app.actions.reportPanelLoadFailure();
     this.store.setState({ pending: null });
   });
+  private resumesAfterPage = false;
   private requested: { readonly system: string; readonly demoId: string } | null = null;
 
   constructor(app: App, screen: ShellContext['screen']) {
@@ -86,6 +87,11 @@ class Story {
     app.store.subscribe(({ run, playing, playhead, page, guided }, before) => {
       const { source, isAtQuestion, isAtSummary, pending } = this.store.getState();
       if (!source) return;
+      if (this.resumesAfterPage && page === null) {
+        this.resumesAfterPage = false;
+        // The page may be closing because another run opens.
+        queueMicrotask(() => this.store.getState().source === source && this.resume(source));
+      }
       if (isAtSummary && playhead !== before.playhead) this.store.setState({ isAtSummary: false });
       if (run !== before.run && !isSameRun(run, before.run)) {
         if (!isSameRunPart(withoutVariant(run.scenario), source.scenario)) this.close();
@@ -146,6 +152,7 @@ class Story {
   }
 
   private close(): void {
+    this.resumesAfterPage = false;
     this.plans.clear();
     this.store.setState(CLOSED);
   }
@@ -321,7 +328,10 @@ class Story {
     const search = ([demo, ...rest]: readonly Demo[]): void => {
       if (!demo) return;
       this.withPlan(demo, (plan) => {
-        const { run, playhead: now, playing, guided, comparedRuns } = store.getState();
+        const { run, playhead: now, playing, guided, comparedRuns, page } = store.getState();
+        // Opening the demo's run would close the page that covers it.
+        this.resumesAfterPage = page !== null;
+        if (this.resumesAfterPage) return;
         // The run may have played past the demo's end while that was planned.
         const playhead = playing ? Math.min(now, plan.end.at) : now;
         if ((playing && !this.isOnCourse) || guided || comparedRuns.length > 0) return;
