@@ -67,7 +67,7 @@ export const en = {
   writing: {
     all: 'Everywhere',
     others: 'In every other site',
-    minority: (p: P<'names'>) => `Except in ${p.names}, a minority`,
+    minority: (p: P<'names'>) => `Except in ${p.names}`,
     stops: (p: P<'where'>) => `Stops ${p.where}`,
     stalls: (p: P<'where'>) => `Misses the deadline ${p.where}`,
     restart: 'Interrupted',

@@ -62,7 +62,7 @@ export const hiLatn: SurvivalMessages = {
   writing: {
     all: 'Har jagah chalu',
     others: 'Baaki har site mein chalu',
-    minority: (p) => `${p.names} (minority) ko chhodkar chalu`,
+    minority: (p) => `${p.names} ko chhodkar chalu`,
     stops: (p) => `${p.where} band`,
     stalls: (p) => `${p.where} deadline se bahar`,
     restart: 'Utni der band',

@@ -62,7 +62,7 @@ export const hi: SurvivalMessages = {
   writing: {
     all: 'हर जगह चालू',
     others: 'बाक़ी हर साइट में चालू',
-    minority: (p) => `${p.names} (minority) को छोड़कर चालू`,
+    minority: (p) => `${p.names} को छोड़कर चालू`,
     stops: (p) => `${p.where} बंद`,
     stalls: (p) => `${p.where} समय-सीमा से बाहर`,
     restart: 'उतनी देर बंद',

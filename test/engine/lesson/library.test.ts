@@ -1,5 +1,6 @@
 // @everyday
 import { describe, expect, test } from 'vitest';
+import { dialAt } from '../../../src/app/lesson/lesson-dials.ts';
 import {
   LESSONS,
   LessonEvaluator,
@@ -117,8 +118,10 @@ test('the position of an option does not give a bet away', () => {
 test.each(LESSONS)(
   'the conclusion of the lesson $id asserts something that is untrue before anything has happened',
   (lesson) => {
-    const scene = scenesOf(lesson).at(-1)!;
-    expect(markStep(lesson.steps.at(-1)!, { ...scene, until: 1 }).holds).toBe(false);
+    // A dial has runs of its own, so a step that only shows one says nothing of the lesson's.
+    const last = lesson.steps.findLastIndex(({ holds }, index) => holds ?? !dialAt(lesson, index));
+    const scene = scenesOf(lesson)[last]!;
+    expect(markStep(lesson.steps[last]!, { ...scene, until: 1 }).holds).toBe(false);
   },
 );
 
