@@ -1,5 +1,6 @@
 import type { Page, Route } from '@playwright/test';
 import { LESSONS } from '../../src/engine/index.ts';
+import { dialAt } from '../../src/app/lesson/lesson-dials.ts';
 import { fragmentOf } from '../../src/app/lesson/links.ts';
 import { loadLearn } from '../../src/views/lessons/text/load.ts';
 import solutions from '../engine/lesson/solutions.json' with { type: 'json' };
@@ -191,16 +192,24 @@ for (const language of sampleLanguage('en')) {
         }
       };
       await presetLanguage(page, language, true);
-      for (const [stepIndex, { bet, exercise, figure, plays, say }] of lesson.steps.entries()) {
-        if (!bet && !exercise && !figure) continue;
+      for (const [stepIndex, step] of lesson.steps.entries()) {
+        const { bet, exercise, figure, gate, plays, result, say } = step;
+        const dial = dialAt(lesson, stepIndex);
+        if (!bet && !exercise && !figure && !dial) continue;
+        // A step that waits for nothing plays at once, and its result replaces its caption.
+        const caption = bet || gate ? say : (result ?? say);
         await page.goto(`/#${fragmentOf({ lesson, stepIndex })}`);
         const words: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
         await expect(page.locator('.lesson-caption')).toContainText(
-          words[lesson.id]![say!]!.split('{')[0]!,
+          words[lesson.id]![caption!]!.split('{')[0]!,
         );
         const shown = page.locator('.stage:not([data-before], [data-blank])');
         if (bet || exercise) {
           await shown.locator('.lesson-below').waitFor();
+          await look(say!);
+        }
+        if (dial) {
+          await shown.locator(`.dial[data-dial=${dial}]`).waitFor();
           await look(say!);
         }
         if (!figure) continue;

@@ -16,7 +16,7 @@ test('on a phone, a wrong answer plays its run, leads to its lesson, and is reme
   await expect(page.getByRole('button', { name: 'आगे' })).toBeInViewport({ ratio: 1 });
   await expectAccessible(page);
 
-  await page.getByRole('link', { name: /^पाठ 1/ }).click();
+  await page.getByRole('link', { name: /^अध्याय 1/ }).click();
   await expect(page.locator('.practice-sitting')).toHaveCount(0);
   await page.goBack();
   await expect(page.getByText('आपने कहा: दोनों का')).toBeVisible();

@@ -1,5 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
+import { dialAt } from '../../src/app/lesson/lesson-dials.ts';
 import { stopsOf } from '../../src/app/lesson/talks.ts';
+import { DIALS } from '../../src/engine/internal.ts';
 import { loadLearn } from '../../src/views/lessons/text/load.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { fragmentOf, runOf } from './run-by-link.ts';
@@ -89,7 +91,7 @@ test('the 20-minute presentation can be run from start to end with a presentatio
 }) => {
   test.setTimeout(480_000);
   await speedUp(page);
-  const { hall, card, bet, task, lesson: text } = await loadLearn('en');
+  const { hall, card, bet, desk, task, lesson: text } = await loadLearn('en');
   const stops = stopsOf(20);
   const intro = page.getByRole('dialog', { name: hall.intro });
   const end = page.getByRole('dialog', { name: card.theorem });
@@ -118,7 +120,23 @@ test('the 20-minute presentation can be run from start to end with a presentatio
     await expect(page.locator('.lesson')).toHaveAttribute('data-phase', /done|waiting/, {
       timeout: 60_000,
     });
-    if (exercise) {
+    const dial = dialAt(lesson, stepIndex);
+    for (let stop = 1; dial && stop < DIALS[dial].stops.length; stop++) {
+      const figure = page.locator(`.dial[data-dial=${dial}]`);
+      await expect(figure).toBeInViewport({ timeout: 60_000 });
+      const before = await figure.ariaSnapshot();
+      await page.keyboard.press('PageDown');
+      await expect.poll(() => figure.ariaSnapshot()).not.toBe(before);
+      await isAt(index + 1);
+    }
+    if (exercise?.answers) {
+      await expect(page.locator('.lesson-desk')).toContainText(
+        desk.tried({ triedCount: 0, combinationCount: 6 }),
+        { timeout: 60_000 },
+      );
+      await page.keyboard.press('PageDown');
+      await expect(page.getByText(desk.none)).toBeInViewport();
+    } else if (exercise) {
       await page.keyboard.press('PageDown');
       await expect(page.getByText(task.reachesGoal)).toBeInViewport({ timeout: 60_000 });
       // A press while the solution still plays skips to its end.
@@ -128,7 +146,8 @@ test('the 20-minute presentation can be run from start to end with a presentatio
     const where = await page.locator('.lesson-where').innerText();
     if (where.includes(`Step ${index + 1} `)) await page.keyboard.press('PageDown');
   }
-  for (const line of [card.choice, ...card.seen.map(([, means]) => means!)])
+  const seen = [...card.seen, ...card.seenInLongTalks];
+  for (const line of [card.choice, ...seen.map(([, means]) => means!)])
     await expect(end.getByText(line)).toBeInViewport({ ratio: 1 });
   await expect(presenterView(page)).toHaveCount(1);
 });

@@ -1,6 +1,7 @@
-/** Plays the main demos of every system to its end, at laptop and phone size. */
+/** Plays every demo of every system to its end, at laptop and phone size. */
 import type { Page } from '@playwright/test';
 import { BUILT_IN_SYSTEMS, mainDemos, loadText } from '../../src/engine/internal.ts';
+import type { Demo } from '../../src/engine/internal.ts';
 import { en as story } from '../../src/features/systems/story/text/en.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { activate, control } from './steps/controls.ts';
@@ -8,7 +9,7 @@ import { dashboard } from './steps/dashboard.ts';
 import * as on from './steps/page.ts';
 import { expect, test, speedUp } from './steps/test.ts';
 import { sample } from '../tiers.ts';
-import { opensPart, predictionBefore } from '../../src/views/systems/story-order.ts';
+import { furtherParts, opensPart, predictionBefore } from '../../src/views/systems/story-order.ts';
 
 const LAPTOP = { width: 1280, height: 720 };
 const PHONE = { width: 360, height: 640 };
@@ -72,7 +73,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 for (const system of sample(BUILT_IN_SYSTEMS, ({ scenario }) => scenario.name === 'trains')) {
   const { name } = system.scenario;
   // All systems share one page, so only `npm run prove` checks more than one.
-  test(`system ${name}: one button leads through every demo, and each ending fits the screen${name === 'trains' ? ' @everyday' : ''}`, async ({
+  test(`system ${name}: one button leads through the main demos and each further part, and each ending fits the screen${name === 'trains' ? ' @everyday' : ''}`, async ({
     page,
   }) => {
     test.slow();
@@ -92,14 +93,14 @@ for (const system of sample(BUILT_IN_SYSTEMS, ({ scenario }) => scenario.name ==
       .click();
     await expectWholePage(page, 'at the prediction');
 
-    for (const [index, demo] of mainDemos(system).entries()) {
+    const main = mainDemos(system);
+    const watch = async (demo: Demo): Promise<void> => {
       const { id, endings = [] } = demo;
-      await next.click();
-      if (index > 0 && opensPart(system, demo)) {
+      if (demo !== main[0] && opensPart(system, demo)) {
         await expect(page.locator('.story-setting')).toBeInViewport();
         await next.click();
       }
-      if (index > 0 && predictionBefore(system, demo))
+      if (demo !== main[0] && predictionBefore(system, demo))
         await on.button({ page }, story.skipPrediction).click();
       await expect(page.getByRole('radio', { checked: true })).toHaveValue(id, { timeout: 60_000 });
       await page.getByRole('list', { name: story.steps }).getByRole('button').last().click();
@@ -110,12 +111,26 @@ for (const system of sample(BUILT_IN_SYSTEMS, ({ scenario }) => scenario.name ==
       await expect(ending).toHaveText(new RegExp(possible.join('|')), { timeout: 60_000 });
       await expect(control({ page }, 'play')).toBeVisible();
       await expectWholePage(page, `after ${id}`);
+    };
+    for (const demo of main) {
+      await next.click();
+      await watch(demo);
     }
     await expectAccessible(page);
     await next.click();
-    await expect(page.getByRole('heading', { name: story.placeInCap })).toBeInViewport();
+    const summary = page.getByRole('heading', { name: story.placeInCap });
+    await expect(summary).toBeInViewport();
     await expectWholePage(page, 'at the summary');
     await expectAccessible(page);
+    for (const [index, { chapter, demos }] of furtherParts(system).entries()) {
+      await page.locator('.story-further').getByRole('button').nth(index).click();
+      for (const demo of demos) {
+        await watch(demo);
+        await next.click();
+      }
+      await expect(summary).toBeInViewport();
+      await expectWholePage(page, `at the summary after ${chapter.id}`);
+    }
     await on.button({ page }, story.tryYourself).click();
     await expect(dashboard({ page })).toBeInViewport();
     await expectAccessible(page);
@@ -140,8 +155,8 @@ test('on a phone, a story goes step by step, its table unfolds, and a reload res
   await expect(page.getByText(text['try.later.rule'])).toBeInViewport({ timeout: 60_000 });
   await on.button({ page }, story.previousStep).click();
   await expect(page.getByText(text['try.later.3'])).toBeInViewport();
-  await on.button({ page }, story.position({ strategyNumber: 1, strategyCount: 4 })).click();
-  await expect(page.getByRole('radio', { name: text['try.room'] })).toBeInViewport();
+  await on.button({ page }, story.position({ strategyNumber: 1, strategyCount: 3 })).click();
+  await expect(page.getByRole('radio', { name: text['try.plain'] })).toBeInViewport();
   await expectAccessible(page);
   await page.reload();
   await expect(page.getByText(text['try.later.3'])).toBeInViewport();
