@@ -13,7 +13,7 @@ import type { CliWords } from '../i18n/cli/index.ts';
 import { protocolProblemText, protocolWarningText } from '../i18n/protocol-problem.ts';
 import { inMs } from './milliseconds.ts';
 import { CODE_TEXT, failureLines, passLines } from './protocol-test-text.ts';
-import { linkLines } from './site.ts';
+import { linkLines } from './link-lines.ts';
 import { createTaskRunner } from './tasks.ts';
 import { UsageError, forTerminal, showProgress } from './usage.ts';
 import type { CommandResult } from './usage.ts';

@@ -2,8 +2,6 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { PUBLIC_URL_VARIABLE, parsePublicUrl, withPublicUrl } from '../build/public-url.ts';
-import { decodeLink } from '../formats/link/link.ts';
-import { SERVE } from './definitions/serve.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { UsageError } from './usage.ts';
 
@@ -13,6 +11,10 @@ export interface Site {
   readonly publicUrl: string | null;
 }
 
+/** Where the environment says that the site is published, if that is an address. */
+export const publishedUrl = (): string | null =>
+  parsePublicUrl(process.env[PUBLIC_URL_VARIABLE] ?? '');
+
 function chosenPublicUrl(option: string | undefined, words: CliWords): string | null {
   const text = option ?? process.env[PUBLIC_URL_VARIABLE];
   if (!text) return null;
@@ -20,15 +22,6 @@ function chosenPublicUrl(option: string | undefined, words: CliWords): string | 
   if (url !== null) return url;
   const setting = option === undefined ? PUBLIC_URL_VARIABLE : '--public-url';
   throw new UsageError(words.site.badUrl({ option: setting, example: 'https://example.org/cap/' }));
-}
-
-/** The address at which a link opens: on the published site, or else where `serve` puts the page. */
-export function linkLines(fragment: string | null, words: CliWords): string[] {
-  if (fragment === null || !decodeLink(fragment).ok) return [words.swarm.noLink];
-  const site = parsePublicUrl(process.env[PUBLIC_URL_VARIABLE] ?? '');
-  return site
-    ? [`${site}#${fragment}`]
-    : [words.swarm.serveFirst, `http://127.0.0.1:${SERVE.options.port.default}/#${fragment}`];
 }
 
 export function readSite(folder: string, urlOption: string | undefined, words: CliWords): Site {

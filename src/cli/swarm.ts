@@ -13,7 +13,7 @@ import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
 import { SWARM, SWARM_PROTOCOLS, SWARM_RUNS, TABLE_RUNS } from './definitions/swarm.ts';
 import { choice, seedOptions } from './options.ts';
-import { linkLines } from './site.ts';
+import { linkLines } from './link-lines.ts';
 import { brokenInvariantLines, swarmOf } from './swarm-runs.ts';
 import type { SwarmResult } from './swarm-runs.ts';
 import { bugTable } from './swarm-table.ts';

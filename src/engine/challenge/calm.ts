@@ -95,7 +95,7 @@ function hasProgress({ history, replicas }: Simulation, { from, members, change 
 }
 
 /** How often in each timeout the calm looks for progress. */
-const LOOKS = 4;
+const CHECKS = 4;
 
 /**
  * Plays a calm, and returns true if nothing got done in all of it. `advance` runs the simulation to a time, and returns
@@ -108,9 +108,9 @@ export function staysStuck(
 ): boolean {
   if (!advance(calm.from)) return false;
   for (const repair of repairsOf(simulation, calm)) simulation.replay(repair);
-  for (let look = 0; look < LOOKS * calm.timeouts; look++) {
-    if (look % LOOKS === 0) askMembers(simulation, calm);
-    const until = calm.from + Math.ceil(((look + 1) * calm.timeout) / LOOKS);
+  for (let check = 0; check < CHECKS * calm.timeouts; check++) {
+    if (check % CHECKS === 0) askMembers(simulation, calm);
+    const until = calm.from + Math.ceil(((check + 1) * calm.timeout) / CHECKS);
     if (!advance(until) || hasProgress(simulation, calm)) return false;
   }
   return true;
@@ -123,6 +123,6 @@ export function keepBusy(simulation: Simulation, calm: Calm, rounds: number): vo
   simulation.runUntil(calm.from + 2 * calm.timeout);
   for (let round = 0; round < rounds; round++) {
     askMembers(simulation, calm);
-    simulation.runUntil(simulation.now + Math.ceil(calm.timeout / LOOKS));
+    simulation.runUntil(simulation.now + Math.ceil(calm.timeout / CHECKS));
   }
 }
