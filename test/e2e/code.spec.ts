@@ -88,9 +88,12 @@ test('code that fails only the search shows its failing step, and can be handed 
   );
   await button(page, 'Test').click();
   await expect(page.getByText('The fixed runs pass.')).toBeVisible(SEARCH);
+  const failing = page.getByText('The verdict cites this step');
+  await expect(failing).toBeInViewport();
+  await page.locator('.cause-steps button').first().press('Enter');
+  await expect(failing).toBeHidden();
   await button(page, 'Go to the step where it fails').press('Enter');
-  const failing = button(page, /The verdict cites this step/).last();
-  await expect(failing).toBeFocused();
+  await expect(heading(page, 'The cause')).toBeFocused();
   await expect(failing).toBeInViewport();
   await button(page, 'Link to my solution').click();
   const link = await page.getByRole('textbox', { name: /^Link/ }).inputValue();
@@ -258,7 +261,7 @@ test('a stage of the Raft course draws its failure, leads to the line, and can b
     .first()
     .press('Enter');
   await expect(editor(page)).toBeFocused();
-  await expect(page.locator('.cm-activeLine')).toContainText('onAppendEntries');
+  await expect(page.locator('.cm-activeLine')).toContainText('answer(true)');
   await write(page, CHALLENGES[6].solution);
   await button(page, 'Test').click();
   await expect(page.getByRole('progressbar', { name: /Runs so far: [1-9]/ })).toBeVisible(SEARCH);

@@ -32,6 +32,11 @@ function Stepper({ telling: { text, words, failing } }: Props) {
       {label}
     </QuietButton>
   );
+  const toFailing = (): void => {
+    // The button is about to go.
+    document.getElementById('cause-title')?.focus({ preventScroll: true });
+    workbench.showCause(true);
+  };
   const close = (): void => {
     document.getElementById('code-cause')?.focus();
     workbench.showCause(false);
@@ -48,7 +53,7 @@ function Stepper({ telling: { text, words, failing } }: Props) {
         {fineMoment(trace[stepId!]!.at)}{' '}
         {cause.failing.includes(stepId!) && <strong>{text.cause.failing} </strong>}
         {stepId !== failingStepOf(failing) && (
-          <LinkButton onClick={() => workbench.showCause(true)}>{text.cause.toFailing}</LinkButton>
+          <LinkButton onClick={toFailing}>{text.cause.toFailing}</LinkButton>
         )}
       </p>
       <ToolButton aria-label={words.buttons.close} onClick={close}>
