@@ -136,7 +136,7 @@ it('a later strategy is asked about before anything of it is shown, and further 
   skipToEnd(ui);
   expect(textAt('.story-predicted')[0]).toContain('You were right: Nowhere at all');
   await finish('See the summary');
-  await userEvent.click(get.button('A wrong clock'));
+  await userEvent.click(get.button('Two servers hold two positions. Which is newer?'));
   expect(await screen.findByText(/Imran writes first to BKC/)).toBeVisible();
   const gallery = await ui.openPanel('systems');
   expect(gallery).toHaveTextContent('Where is my rider? ✓ Done');
