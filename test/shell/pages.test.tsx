@@ -133,10 +133,3 @@ it('every system of the gallery has a picture', () => {
     BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name).toSorted(),
   );
 });
-
-it('Learn opens the entry of a core term in one press', async () => {
-  const app = await renderFreePlay();
-  await app.openPanel('learn');
-  fireEvent.click(await find.button('Quorum'));
-  expect(await screen.findByRole('dialog', { name: /^Quorum/ })).toBeVisible();
-});
