@@ -60,7 +60,7 @@ test('in Chromium, the single-file build works without network requests', async 
   await expect(page.getByRole('main', { name: 'Systems' })).toBeVisible();
   await page.goto(`${address}?cap`);
   await page.locator('#proof ~ figure').scrollIntoViewIfNeeded();
-  await expect(page.locator('#proof ~ figure')).toContainText('Not linearizable');
+  await expect(page.locator('#proof ~ figure')).toContainText('loses C');
 });
 
 async function throughFirefox(): Promise<void> {
