@@ -121,7 +121,8 @@ test('the 20-minute presentation can be run from start to end with a presentatio
       timeout: 60_000,
     });
     const dial = dialAt(lesson, stepIndex);
-    for (let stop = 1; dial && stop < DIALS[dial].stops.length; stop++) {
+    const stopCount = dial ? DIALS[dial].stops.length : 0;
+    for (let stop = 1; stop < stopCount; stop++) {
       const figure = page.locator(`.dial[data-dial=${dial}]`);
       await expect(figure).toBeInViewport({ timeout: 60_000 });
       const before = await figure.ariaSnapshot();
