@@ -59,7 +59,7 @@ function keysOfScenario({ scenario, variants }: SystemRecord): string[] {
 }
 
 function keysOfRecord(record: SystemRecord): string[] {
-  const { tries = [], views = [], variants, claims, readings } = record;
+  const { tries = [], views = [], predictions = [], variants, claims, readings } = record;
   const sliders = [record, ...views].flatMap((one) => one.sliders ?? []);
   const places = [
     ...idsOf(record.scenario.hosts),
@@ -70,12 +70,14 @@ function keysOfRecord(record: SystemRecord): string[] {
     ...tries.flatMap(({ steps }) => steps),
     ...[record, ...tries].flatMap(({ endings = [] }) => endings),
     ...(record.prediction?.options ?? []),
+    ...predictions.flatMap(({ options }) => options),
   ];
   return [
     ...(record.prediction ? ['prediction'] : []),
+    ...predictions.map(({ demo }) => `try.${demo}.prediction`),
     ...sayings.flatMap(({ say }) => say ?? []),
     ...keysOf('try', idsOf(tries), 'see', 'gloss', 'next', 'rule'),
-    ...keysOf('chapter', idsOf(record.chapters), 'question'),
+    ...keysOf('chapter', idsOf(record.chapters), 'question', 'setting'),
     ...[record, ...(record.tries ?? [])].flatMap(({ mechanism }) =>
       mechanism ? mechanismTextKeys(mechanism, places) : [],
     ),
