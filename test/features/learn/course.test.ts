@@ -43,6 +43,7 @@ import {
   drawChapterSet,
   drawQuestion,
   onTopic,
+  secondTryOf,
 } from '../../../src/features/learn/practice/set.ts';
 import type { QuestionRef } from '../../../src/features/learn/practice/set.ts';
 import { createSitting } from '../../../src/features/learn/practice/sitting.ts';
@@ -132,6 +133,14 @@ describe.each(COURSE_SCENES)('the scene $id', (scene) => {
   });
 });
 
+function rightIn(question: ReturnType<typeof drawQuestion>) {
+  const evaluator = new LessonEvaluator();
+  const readings = measurementsOf(question).map(({ readingNames, moment }) =>
+    evaluator.read(readingNames, moment, null),
+  );
+  return rightOptions(question, readings);
+}
+
 test.each(CHAPTERS)(
   'the questions of the chapter $id are on what was taught, and have one right answer on five seeds',
   (chapter) => {
@@ -141,14 +150,12 @@ test.each(CHAPTERS)(
       expect(chapterNumberOf({ kind: 'lesson', id: question.lesson })).toBeLessThanOrEqual(
         CHAPTERS.indexOf(chapter) + 1,
       );
-      const evaluator = new LessonEvaluator();
-      const readings = measurementsOf(question).map(({ readingNames, moment }) =>
-        evaluator.read(readingNames, moment, null),
-      );
-      expect(rightOptions(question, readings)).toHaveLength(1);
+      expect(rightIn(question)).toHaveLength(1);
     }
   },
 );
+
+const answerTo = (ref: QuestionRef): string => rightIn(drawQuestion(ref))[0]!.id;
 
 test.each(KINDS)(
   'a missed question on %s comes back in its mode and on its lesson, at once and in the next set',
@@ -160,15 +167,24 @@ test.each(KINDS)(
     for (let seed = 1; seed <= 12; seed++) {
       const storage = storageOf();
       const sitting = createSitting(storage);
-      sitting.start([{ kind, seed }], null);
+      sitting.start([{ kind, seed }], seed % 2 === 0 ? seed : null);
       sitting.answer({ option: '', isRight: false });
       const retry = sitting.store.getState()!.questions[1]!;
       const later = onTopic({ kind, seed: 100 + seed }, practiceRecordIn(storage)[kind]!.topic);
       expect(retry.seed).not.toBe(seed);
-      for (const again of [retry, later]) expect(about(again)).toEqual(about({ kind, seed }));
+      expect(about(later)).toEqual(about({ kind, seed }));
+      const [lesson, mode] = about({ kind, seed });
+      expect(about(retry)).toEqual([lesson, mode === 'mode' ? answerTo({ kind, seed }) : mode]);
     }
   },
 );
+
+test('a second try on latency under CP has the other answer', () => {
+  for (const seed of SEEDS) {
+    const missed = onTopic({ kind: 'latency', seed }, 'sunny cp');
+    expect(answerTo(secondTryOf(missed, [missed]))).not.toBe(answerTo(missed));
+  }
+});
 
 describe('the marks', () => {
   test('lead past what is done, and at the end back to what was passed over', () => {

@@ -52,7 +52,7 @@ export const CHAPTERS = [
     optional: [],
     questions: [
       ['read', 'boards'],
-      ['latency', 'sunny'],
+      ['latency', 'sunny cp'],
       ['read', 'refuse'],
     ],
   },

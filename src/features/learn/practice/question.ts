@@ -30,6 +30,8 @@ export interface Question {
   /** The picture before the answer, if the options' scenes would give it away. */
   readonly shown?: Scene;
   readonly lesson: string;
+  /** What a miss brings, if this kind could only repeat the question: another kind, and its mode. */
+  readonly secondTry?: readonly ['majority' | 'repair' | 'merge', 'cp' | 'ap'];
   readonly options: readonly Option[];
   readonly story: (wording: Wording) => string;
   readonly prompt: (wording: Wording) => string;

@@ -7,6 +7,7 @@ import { clock, merge, repair } from './kinds/repair.ts';
 import { firstSceneOf, shuffled } from './question.ts';
 import type { Draw, Question } from './question.ts';
 import type { CourseChapter } from '../../../app/lesson/course/chapters.ts';
+import { PEOPLE, sizeOf } from './scene.ts';
 
 /** In the order in which a learner's own set asks them: the first lessons first. A new kind can go anywhere. */
 export const DRAWS = {
@@ -133,11 +134,37 @@ export function topicOf(ref: QuestionRef): string {
 /** The rarest topic is one draw in six. The limit is for a stored topic that the kind does not have. */
 const MOST_DRAWS = 200;
 
-/** The first situation, from `ref` on, whose topic starts with `topic`. */
-export function onTopic(ref: QuestionRef, topic = ''): QuestionRef {
+function firstFrom(ref: QuestionRef, fits: (tried: QuestionRef) => boolean): QuestionRef | null {
   for (let tried = ref, draws = 0; draws < MOST_DRAWS; tried = retryOf(tried), draws++)
-    if (topicOf(tried).startsWith(topic)) return tried;
-  return ref;
+    if (fits(tried)) return tried;
+  return null;
+}
+
+/** The first situation, from `ref` on, whose topic starts with `topic`. */
+export const onTopic = (ref: QuestionRef, topic = ''): QuestionRef =>
+  firstFrom(ref, (tried) => topicOf(tried).startsWith(topic)) ?? ref;
+
+/** What the learner has to reason from. Other amounts or other stations do not make another question. */
+function premisesOf(ref: QuestionRef): string {
+  const { setting, data, layout, leader, fastClock, crashed } = firstSceneOf(drawQuestion(ref));
+  const people = PEOPLE.map((person) => [
+    sizeOf(layout, person),
+    layout.hostOf[person] === leader,
+    layout.hostOf[person] === fastClock,
+  ]);
+  return JSON.stringify([ref.kind, setting, data, people, crashed?.length]);
+}
+
+/** A question on the lesson and mode of `missed`. Its premises differ from all in `asked`, if the topic has others. */
+export function secondTryOf(missed: QuestionRef, asked: readonly QuestionRef[]): QuestionRef {
+  const { lesson, secondTry } = drawQuestion(missed);
+  const topic = secondTry ? `${lesson} ${secondTry[1]}` : topicOf(missed);
+  const first = retryOf({ ...missed, kind: secondTry?.[0] ?? missed.kind });
+  const known = new Set(asked.map(premisesOf));
+  return (
+    firstFrom(first, (tried) => topicOf(tried) === topic && !known.has(premisesOf(tried))) ??
+    onTopic(first, topic)
+  );
 }
 
 export const drawChapterSet = ({ questions }: CourseChapter, seed: number): QuestionRef[] =>

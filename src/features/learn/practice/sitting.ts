@@ -2,7 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import { recordAnswer } from '../../../app/lesson/practice-record.ts';
 import { perApp } from '../../../app/state/per-app.ts';
-import { onTopic, retryOf, topicOf } from './set.ts';
+import { secondTryOf, topicOf } from './set.ts';
 import type { QuestionRef } from './set.ts';
 import type { Storage } from '../../../app/state/storage.ts';
 
@@ -14,7 +14,7 @@ export interface Answer {
 export interface Sitting {
   /** Set if the questions came by link. */
   readonly setNumber: number | null;
-  /** The set, and then one more question of each kind that was missed in it. */
+  /** The set, and then one more question for each that was missed in it. */
   readonly questions: readonly QuestionRef[];
   /** The number of questions before the second tries. */
   readonly size: number;
@@ -25,16 +25,13 @@ export interface Sitting {
 }
 
 export function withAnswer(sitting: Sitting, answer: Answer): Sitting {
-  const { questions, answers, size, setNumber } = sitting;
+  const { questions, answers, size } = sitting;
   const asked = questions[answers.length]!;
-  // A released link also fixes the second tries of its set.
-  const retry = () =>
-    setNumber === null ? onTopic(retryOf(asked), topicOf(asked)) : retryOf(asked);
   const comesBack = !answer.isRight && answers.length < size;
   return {
     ...sitting,
     answers: [...answers, answer],
-    questions: comesBack ? [...questions, retry()] : questions,
+    questions: comesBack ? [...questions, secondTryOf(asked, questions)] : questions,
   };
 }
 

@@ -76,12 +76,21 @@ const PRODUCTS: readonly Product[] = [
   { id: 'metro', goal: ALL_SERVED, initial: 200, acts: [pays('asha', 20), pays('ravi', 30)] },
 ];
 
+/** Once its answer is known, a product is no question. So the learner predicts what the right mode does. */
+const SECOND_TRIES = {
+  wallet: ['repair', 'cp'],
+  seats: ['majority', 'cp'],
+  feed: ['merge', 'ap'],
+  metro: ['repair', 'ap'],
+} as const;
+
 export const product: Draw = (random) => {
   const { id, goal, ...rest } = random.oneOf(PRODUCTS);
   const layout = drawLayout(random, isSplit);
   return {
     chooses: 'mode',
     lesson: { wallet: 'always', seats: 'refuse', feed: 'likes', metro: 'always' }[id],
+    secondTry: SECOND_TRIES[id],
     options: [CP, AP].map((setting) => ({
       id: setting.mode,
       label: () => setting.mode.toUpperCase(),
