@@ -111,7 +111,8 @@ test('the lesson on pending payments can be completed using the ARIA roles and n
   await look();
   await button(page, 'Hint').click();
   await expect(page.getByRole('main')).toContainText('Cut once her payment has reached BKC');
-  await button(page, 'Skip').click();
+  await button(page, 'Show a solution').click();
+  await button(page, 'Next').click({ timeout: 60_000 });
   await expect(page.getByRole('main')).toContainText('only once is idempotency');
   for (const panel of ['parts', 'cap', 'interview', 'teach'] as const) {
     await openPanel(page, panel);

@@ -70,7 +70,9 @@ export class Grader {
       this.tryProofAnswer(0);
     } else if (exercise.space && !settingsOutcomes) {
       this.tryAllSettings();
-      if (!this.app.player.isStepping) this.app.actions.openPanel('cells');
+      // A clicker closes the table again. On a phone it would cover the main button.
+      if (this.app.store.getState().isPresenterPaced && !this.app.player.isStepping)
+        this.app.actions.openPanel('cells');
     } else return false;
     return true;
   }

@@ -14,7 +14,7 @@ import type { LessonPlace, State } from '../state/state.ts';
 import { FinishedLessons } from './finished.ts';
 import { Grader } from './grader.ts';
 import { compileLessonStep, isRemark } from './lesson-steps.ts';
-import { isDone, isHomework } from './progress.ts';
+import { isDone, isHomework, owesAnswer } from './progress.ts';
 import { TALK_END, builtInLesson, indexOfStop, stopBeside, stopsOf } from './talks.ts';
 import type { LessonStepRef } from './talks.ts';
 import { inLesson, currentLessonPlace, lessonPlaceholder } from '../player/guided.ts';
@@ -179,11 +179,16 @@ class Lessons {
     };
   }
 
-  /** A press skips to the end of a solution that is playing. A clicker cannot solve an exercise, so it asks for one. */
+  /** A press shows the answer to an unsolved exercise, or skips to the end of a solution that is playing. */
   private continueExercise(): boolean {
     const { playhead, isPresenterPaced } = this.app.store.getState();
     const grading = this.grader.store.getState();
     const end = grading.shownSolution?.until ?? 0;
+    if (owesAnswer(grading)) {
+      // The proof's answers may still be on their way from the worker. The press must not pass them by.
+      this.grader.showSolution();
+      return true;
+    }
     if (playhead >= end) return isPresenterPaced && !isDone(grading) && this.grader.showSolution();
     this.app.actions.seekAndPause(end);
     return true;

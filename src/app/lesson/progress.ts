@@ -101,6 +101,14 @@ export function isDone(progress: Grading): boolean {
 export const isHomework = ({ steps }: Lesson): boolean =>
   steps.length === 1 && steps[0]!.exercise !== undefined && !steps[0]!.exercise.answers;
 
+/** True while going on would leave an exercise without its answer. Homework never gives one away. */
+export function owesAnswer(progress: Grading): boolean {
+  const { lesson, shownSolution, settingsOutcomes } = progress;
+  const exercise = stepOf(progress)?.exercise;
+  if (!exercise || shownSolution || isDone(progress) || isHomework(lesson!)) return false;
+  return !!(exercise.solution || exercise.answers || (exercise.space && !settingsOutcomes));
+}
+
 /** The learner's solution, unless the one on screen is the lesson's. */
 export const ownSolution = ({ solution, shownSolution }: StepAttempt): StepAttempt['solution'] =>
   shownSolution ? null : solution;

@@ -33,6 +33,7 @@ async function press({ settle }: LessonApp): Promise<void> {
 }
 
 async function showSolution(page: LessonApp): Promise<void> {
+  expect(lessonMainButton()).toHaveTextContent('Show a solution');
   click('Show a solution');
   await page.settle();
   if (lessonMainButton().textContent === 'Skip ahead') await press(page);
@@ -41,13 +42,13 @@ async function showSolution(page: LessonApp): Promise<void> {
   expect(screen.queryByText('Link to my solution')).toBeNull();
 }
 
-async function walkToEnd(page: LessonApp, lesson: Lesson, showsSolutions: boolean): Promise<void> {
+async function walkToEnd(page: LessonApp, lesson: Lesson): Promise<void> {
   for (let presses = 0; presses < 20 && page.now().stepIndex < lesson.steps.length - 1; presses++) {
     page.skip();
     await page.settle();
     const { exercise, say } = lesson.steps[page.now().stepIndex]!;
     if (say === 'afterwards') expectEvidence(page);
-    if (exercise?.solution && showsSolutions) await showSolution(page);
+    if (exercise?.solution && !page.now().solution) await showSolution(page);
     if (page.now().stepIndex < lesson.steps.length - 1) await press(page);
   }
   if (dialAt(lesson, lesson.steps.length - 1)) {
@@ -63,34 +64,33 @@ async function walkToEnd(page: LessonApp, lesson: Lesson, showsSolutions: boolea
 
 // The likes take as long as all other lessons together.
 for (const lesson of sample(LESSONS, ({ id }) => id !== 'likes')) {
-  it(`the lesson ${lesson.id} ends above its evidence, with its tasks skipped, shown and solved`, async () => {
+  it(`the lesson ${lesson.id} ends above its evidence, with its tasks shown and solved`, async () => {
     const page = await renderLessonApp();
     const firstTask = Math.max(
       0,
       lesson.steps.findIndex(({ exercise }) => exercise),
     );
-    for (const showsSolutions of [false, true]) {
-      await page.start(lesson, firstTask);
-      await walkToEnd(page, lesson, showsSolutions);
-    }
+    await page.start(lesson, firstTask);
+    await walkToEnd(page, lesson);
     const solved = Object.entries(solutions).findLast(([name]) => name.startsWith(`${lesson.id} `));
     if (!solved) return;
     act(() => page.app.actions.openLink(solved[1]));
     await page.settle();
     await page.settle();
     expect(screen.getByText('Solved.')).toBeVisible();
-    await walkToEnd(page, lesson, false);
+    await walkToEnd(page, lesson);
   });
 }
 
-it.each(['Skip', 'Try all 6'])(
+it.each(['Just show me', 'Try all 6'])(
   'the CAP theorem stands above a violation after “%s”',
   async (button) => {
     const page = await renderLessonApp();
     await page.start(builtInLesson('beat')!, 4);
     click(button);
     await page.settle();
-    if (button !== 'Skip') await press(page);
+    expect(screen.getByText(page.text.desk.none)).toBeVisible();
+    await press(page);
     expect(await find.button(/^Dashboard.*Not linearizable/)).toBeVisible();
     expect(get.button('Lesson menu: Step 6 of 6')).toBeVisible();
   },
@@ -107,6 +107,6 @@ it('a solution plays to its end by itself, and starting again gives the task bac
   click('Start again');
   await page.settle();
   expect(page.ui.state().run.interventions).toEqual([]);
-  expect(lessonMainButton()).toHaveTextContent('Skip');
+  expect(lessonMainButton()).toHaveTextContent('Show a solution');
   expect(get.region(/^Asha/)).toHaveTextContent('not asked yet');
 });

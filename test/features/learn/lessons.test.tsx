@@ -177,7 +177,7 @@ describe('a lesson exercise', () => {
   it('if no choice of R and W meets the goal, the learner completes the exercise by trying them all', async () => {
     const { ui, settle, start } = await renderLessonApp();
     await start(builtInLesson('quorum')!, 5);
-    expect(lessonMainButton()).toHaveTextContent('Skip');
+    expect(lessonMainButton()).toHaveTextContent('Just show me');
     click('Try all 25');
     const panel = await find.dialog('All settings');
     await settle();
@@ -346,6 +346,23 @@ it('a lesson is presented from its menu, and a clicker shows a task’s solution
   expect(screen.getByText('This solution reaches the goal.')).toBeVisible();
   press('PageDown');
   expect(now().stepIndex).toBe(4);
+});
+
+it('a clicker’s press does not answer a bet that was not on screen when it was made', async () => {
+  const { ui, now, settle, start } = await renderLessonApp();
+  await start(builtInLesson('sunny')!, 1);
+  click(/^Lesson menu/);
+  click('Present', await find.dialog(/^PACELC/));
+  await find.button('Stop presenting');
+  const queued = new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true });
+  press('PageDown');
+  expect(ui.state().isSeeking).toBe(true);
+  press('PageDown');
+  await settle();
+  fireEvent(document.body, queued);
+  expect(now()).toMatchObject({ stepIndex: 2, phase: 'waiting' });
+  press('PageDown');
+  expect(now().phase).toBe('playing');
 });
 
 it('an interview answer in Hindi has the English one a tap away', async () => {

@@ -1,7 +1,13 @@
 import { useEffect, useRef } from 'react';
 import type { Scenario } from '../../../engine/index.ts';
 import { CLASSIC_SCENES } from '../../../engine/internal.ts';
-import { isDone, isHomework, ownSolution, stepOf } from '../../../app/lesson/progress.ts';
+import {
+  isDone,
+  isHomework,
+  owesAnswer,
+  ownSolution,
+  stepOf,
+} from '../../../app/lesson/progress.ts';
 import type { LessonProgress } from '../../../app/lesson/progress.ts';
 import { stopBeside } from '../../../app/lesson/talks.ts';
 import { useApp, useScreen, useShell } from '../../../kit/context.ts';
@@ -37,7 +43,13 @@ function pressOf(
   }
   if (isHomework(lesson))
     return { label: text.lesson.handIn, ...(!ownSolution(progress) && { skipsTask: true }) };
-  if (step.exercise && !isDone(progress)) return { label: text.lesson.skipTask, skipsTask: true };
+  if (owesAnswer(progress))
+    return {
+      label: step.exercise!.solution ? text.task.showSolution : text.bet.justShow,
+      skipsTask: true,
+    };
+  if (step.exercise && !isDone(progress) && !progress.shownSolution)
+    return { label: text.lesson.skipTask, skipsTask: true };
   const next = stopBeside({ lesson, stepIndex: progress.stepIndex }, progress.talkMinutes, 1);
   if (next?.lesson === lesson) return { label: words.buttons.next };
   if (onward) return { label: onward(itemOfLesson(lesson)) };

@@ -123,7 +123,8 @@ function Aids({
             {text.hint}
           </button>
         )}
-        {solution && isOpen && (
+        {/* In a lesson, the main button shows the solution. */}
+        {solution && isOpen && isHomework(lesson) && (
           <button type="button" className="link" onClick={() => grader.showSolution()}>
             {text.showSolution}
           </button>

@@ -3,7 +3,8 @@ import type { App } from '../../../app/state/app.ts';
 import { loadPresenterMessages } from './text/load.ts';
 import type { ShellContext } from '../../../kit/context.ts';
 import { pressBack, pressNext } from './presenter-navigation.ts';
-import { inOpening } from '../../../app/player/guided.ts';
+import { inLesson, inOpening } from '../../../app/player/guided.ts';
+import type { State } from '../../../app/state/state.ts';
 
 type PresenterShell = Pick<ShellContext, 'app' | 'screen'>;
 
@@ -19,6 +20,9 @@ const TYPES = 'input:not([type=radio], [type=checkbox], .dial *), textarea, .cod
  * keys step through the presentation.
  */
 const HAS_ARROWS = 'input, select, summary, [role=slider], [tabindex="0"], [role=button]';
+
+const isAsking = ({ guided, isSeeking }: State): boolean =>
+  guided?.prompt === 'answer' && !isSeeking;
 
 function setBlanked(app: App, blank: boolean): void {
   page.toggleAttribute('data-blanked', blank);
@@ -78,12 +82,26 @@ export function listenToClicker(shell: PresenterShell, leave: () => void): () =>
       return screen.getState().isDrawingCut || panel !== null || on('.term-dialog');
     return !singleKeys || on('dialog:not(.end-card), .page');
   };
+  // On a slow machine the presenter presses again, and that press must not answer a bet that nobody has seen.
+  let askedAt = 0;
+  const stopWatching = store.subscribe((now, before) => {
+    if (isAsking(now) && !isAsking(before)) askedAt = new Event('asked').timeStamp;
+  });
+  const isEarly = ({ key, timeStamp }: KeyboardEvent): boolean => {
+    const state = store.getState();
+    return (
+      ON.has(key) &&
+      inLesson(state) &&
+      state.guided?.prompt === 'answer' &&
+      (state.isSeeking || timeStamp < askedAt)
+    );
+  };
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
     const action = actionOf(event.key);
     if (isBlank()) setBlanked(app, false);
-    else if (action && !isTaken(event)) action();
-    else return;
+    else if (!action || isTaken(event)) return;
+    else if (!isEarly(event)) action();
     event.preventDefault();
     event.stopPropagation();
   };
@@ -94,6 +112,7 @@ export function listenToClicker(shell: PresenterShell, leave: () => void): () =>
   addEventListener('keydown', onKeyDown, true);
   addEventListener('pointerdown', onPress, true);
   return () => {
+    stopWatching();
     removeEventListener('keydown', onKeyDown, true);
     removeEventListener('pointerdown', onPress, true);
     onPress();
