@@ -16,10 +16,17 @@ const prediction = (result: string, options: Record<string, Condition[]>): Lesso
 const bobSees = (value: number | null): Condition[] => [['bob.sees', 'is', value]];
 const REGISTER = { zero: bobSees(0), one: bobSees(1), nothing: bobSees(null) };
 
+/** The diagram shows what Bob's replicas hold, so the learner also has to judge his read. */
+const judgedRead = (newest: number): Record<string, Condition[]> => ({
+  fresh: [...bobSees(newest), ['contradictions', 'is', 0]],
+  allowed: [...bobSees(0), ['contradictions', 'is', 0]],
+  violation: [...bobSees(0), ['contradictions', '>=', 1]],
+});
+
 /** By scene, and by the step's caption. */
 const CHANGES: Readonly<Record<string, Readonly<Record<string, LessonStep>>>> = {
   'match-result': {
-    bob: prediction('bob', { one: bobSees(10), zero: bobSees(0), nothing: bobSees(null) }),
+    bob: prediction('bob', judgedRead(10)),
   },
   election: { crash: ACTION },
   'two-leaders': {
@@ -34,7 +41,10 @@ const CHANGES: Readonly<Record<string, Readonly<Record<string, LessonStep>>>> = 
     }),
     replaced: ACTION,
   },
-  'strict-quorum': { bob: prediction('bob', REGISTER), bobAgain: prediction('bobAgain', REGISTER) },
+  'strict-quorum': {
+    bob: prediction('bob', judgedRead(1)),
+    bobAgain: prediction('bobAgain', judgedRead(1)),
+  },
   proof: { read: prediction('read', REGISTER) },
 };
 

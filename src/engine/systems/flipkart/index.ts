@@ -1,14 +1,14 @@
 import type { SystemRecord } from '../system.ts';
 import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
 import { CONTROLS } from './controls.ts';
-import { flipkart } from './scenario.ts';
+import { ALL_CASH, flipkart } from './scenario.ts';
 import { STORY, STORY_READINGS } from './story.ts';
 
 export const FLIPKART: SystemRecord = {
   scenario: flipkart,
   teaches: 'transactions',
   mechanism: { view: 'lanes' },
-  variants: VARIANTS,
+  variants: { ...VARIANTS, cash: { settings: ALL_CASH } },
   readings: { ...READINGS, ...STORY_READINGS },
   claims: CLAIMS,
   freePlay: true,

@@ -76,6 +76,12 @@ const PREPAID = {
   },
 } satisfies FlowTable;
 
+/** No order has a payment step, so the stock's mode alone decides who is refused. */
+export const ALL_CASH = CITIES.map((city) => ({
+  path: `services.checkout-${city}.keys.${ONLINE}.flow.stages.reserving.onOk`,
+  value: 'ordering',
+}));
+
 const person = (id: string, city: string, service = `checkout-${city}`): ClientSettings => ({
   id,
   site: city,

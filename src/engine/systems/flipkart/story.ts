@@ -16,11 +16,12 @@ export const STORY_READINGS: Readings = {
 const cut = { kind: 'cut', fibres: HYDERABAD_OFF } as const;
 const repair = { kind: 'repair' } as const;
 const UNDER_AP: DemoStep = { action: { kind: 'mode', mode: 'ap' } };
-const BOTH_SELL = on('say.both-sell', ['sold-in-hyderabad', '>=', 5], ['refused', '>=', 1]);
+const BOTH_SELL = on('say.both-sell', ['sold-in-hyderabad', '>=', 5], ['refused', 'is', 0]);
 
 /** Hyderabad is cut off from before the first buyer until after the last, so each side starts with the whole stock. */
 const sale = (id: string, setup: readonly DemoStep[], during: DemoStep): Demo => ({
   id,
+  variant: 'cash',
   from: SALE.from - ms(1000),
   view: STOCK,
   mechanism: { view: 'values', id: 'stock' },

@@ -1,5 +1,5 @@
 export const endings = {
-  ap: /25 orders have no phone.* 25 refused/,
+  ap: /50 orders have no phone/,
   cp: / 50 refused/,
   cart: /lamp is gone/,
   'cart-merge': /different carts/,

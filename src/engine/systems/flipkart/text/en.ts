@@ -6,7 +6,7 @@ export const text = {
   why: 'Everybody wants the same phone, so the stock runs under CP. The cart and the catalogue run under AP.',
   question: '60 phones, 150 buyers, one city cut off. Keep selling there?',
   setting:
-    'Three cities each keep a copy of the stock. Half the buyers pay cash on delivery. The rest pay online, which a city cannot do alone.',
+    'Three cities each keep a copy of the stock: 60 phones. Each city has 50 buyers, who pay on delivery.',
   answer: 'No. Sell what is scarce on one side only, or you will sell it twice.',
   prediction:
     'Hyderabad will be cut off, and keep selling. How many orders does the shop accept in all?',
@@ -19,14 +19,14 @@ export const text = {
   'chapter.cart.setting':
     'Asha in Chennai and Ravi in Hyderabad share a cart with a toaster in it. Both will edit it during the partition.',
   'chapter.cart.question': 'Two people share a cart across the cut. Whose edit counts?',
-  'say.both-sell': 'Hyderabad takes cash orders. Paying online needs the network, and fails.',
+  'say.both-sell': 'Both sides sell, and neither hears of the other’s orders.',
   'try.ap': 'Keep selling',
   'try.ap.gloss': 'AP',
   'try.ap.next': 'Open the sale',
   'try.ap.1': 'Hyderabad is cut off. Each side sees all 60 phones.',
-  'try.ap.3': 'Repaired. Added up, the orders exceed the stock.',
+  'try.ap.3': 'Repaired. Unlike a balance, orders are all kept: the stock is negative.',
   'try.ap.rule': 'Selling alone oversells what is scarce.',
-  'end.ap': 'The price: {oversold} orders have no phone. Of those paying online: {refused|named}.',
+  'end.ap': 'The price: {oversold} orders have no phone.',
   'try.cp': 'Stop there',
   'try.cp.gloss': 'CP',
   'try.cp.next': 'Stop selling there',
@@ -54,7 +54,7 @@ export const text = {
   'mechanism.cart.title': 'The cart, as each side sees it',
   'reading.time-apart': 'Cut lasted',
   'mechanism.stock.summary':
-    '{buyers-done} buyers = {sold} orders + {told-no} (no stock or money) + {refused|named}',
+    '{buyers-done} buyers = {sold} orders + {told-no} (sold out) + {refused|named}',
   'end.oversold': '{sold} people were told yes. For {oversold} of them there is no phone.',
   'end.missed': '{sold} sold, {left} left. Refusing buyers cost {sales-missed|sale|sales}.',
   'end.refused': '{refused|named}, yet all {sold} phones are sold, each once.',
@@ -145,4 +145,5 @@ export const text = {
   'stage.no-money.reply': 'Not enough money',
   'stage.no-stock-reply.reply': 'Try again later',
   'stage.undoing.reply': 'Try again later',
+  'variant.cash': 'All pay on delivery',
 };

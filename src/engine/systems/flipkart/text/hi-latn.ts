@@ -6,7 +6,7 @@ export const text = {
   why: 'Sabko wahi phone chahiye, isliye stock CP par chalta hai. Cart aur catalogue AP par chalte hain.',
   question: 'Sale mein ek shehar ka network kat gaya. Kya wahan phones bechte rahein?',
   setting:
-    '60 phones hain aur 150 customers. Teenon shehron ke paas stock ki copy hai. Aadhe customers cash dete hain. Baaki online dete hain, jiske liye network chahiye.',
+    'Stock mein 60 phones hain, aur teenon shehron ke paas uski copy hai. Har sheher mein 50 customers hain, sab cash on delivery wale.',
   answer: 'Nahi. Limited maal ek hi side par bechiye, warna woh do baar bik jayega.',
   prediction: 'Hyderabad ka network katega, par woh bechta rahega. Dukaan kul kitne orders legi?',
   'prediction.1': '60 se kam',
@@ -19,16 +19,14 @@ export const text = {
     'Asha (Chennai) aur Ravi (Hyderabad) ke cart mein ek toaster hai. Network katne par dono cart badlenge.',
   'chapter.cart.question':
     'Do logon ka cart ek hai, aur beech ki line kat gayi. Kiska badlav rahega?',
-  'say.both-sell':
-    'Hyderabad cash orders leta hai. Online payment ko network chahiye, toh woh fail hota hai.',
+  'say.both-sell': 'Dono sides bechti hain. Ek ko doosri ke orders ki khabar nahi.',
   'try.ap': 'Bechte rehna',
   'try.ap.gloss': 'AP',
   'try.ap.next': 'Sale kholiye',
   'try.ap.1': 'Hyderabad ka network kat gaya. Dono taraf poore 60 phones dikhte hain.',
-  'try.ap.3': 'Line judi. Kul orders stock se zyada nikle.',
+  'try.ap.3': 'Line judi. Yahan balance nahi, har order rakha jaata hai: stock minus mein gaya.',
   'try.ap.rule': 'Akele bechne se maal zyada bik jaata hai.',
-  'end.ap':
-    'Keemat: {oversold} orders ke liye phone nahi hai. Online payment walon mein {refused|named}.',
+  'end.ap': 'Keemat: {oversold} orders ke liye phone nahi hai.',
   'try.cp': 'Wahan rokna',
   'try.cp.gloss': 'CP',
   'try.cp.next': 'Wahan bikri rokiye',
@@ -56,7 +54,7 @@ export const text = {
   'mechanism.cart.title': 'Har taraf cart kaisa dikhta hai',
   'reading.time-apart': 'Alag rahe',
   'mechanism.stock.summary':
-    '{buyers-done} customers = {sold} orders + {told-no} (stock ya paise nahi) + {refused|named}',
+    '{buyers-done} customers = {sold} orders + {told-no} (stock khatam) + {refused|named}',
   'end.oversold': '{sold} logon ka order hua. Unmein se {oversold} ke liye phone hai hi nahi.',
   'end.missed': '{sold} bike, {left} bache. Mana karne se {sales-missed} ki bikri chhoot gayi.',
   'end.refused': '{refused|named}, phir bhi saare {sold} phones bike.',
@@ -149,4 +147,5 @@ export const text = {
   'stage.no-money.reply': 'Paise kam hain',
   'stage.no-stock-reply.reply': 'Baad mein aaiye',
   'stage.undoing.reply': 'Baad mein aaiye',
+  'variant.cash': 'Sab cash on delivery',
 };

@@ -22,7 +22,7 @@ export const en = {
     credit:
       'After Kleppmann, “Please stop calling databases CP or AP” (2015). Unlike in the source, the leader waits for one follower before it confirms',
     whistle:
-      'The final ends 1–0, and the referee writes that to the leader. One follower soon has it. The other lags.',
+      'The final ends 1–0, and the referee writes that to the leader. The other replicas, its followers, copy it. One of them lags.',
     alice:
       'Alice reloads the page, and her follower has the result. Suppose she calls it out to Bob: that happens outside the system, so no arrow shows it.',
     bob: 'Only then does Bob reload. For his follower the match is still on, at 0–0. A later read returned an older value: that is not linearizable.',
@@ -90,6 +90,13 @@ export const en = {
   },
 };
 
+const judgedRead = (old: string, newest: string) => ({
+  ask: 'What will Bob see, and is that linearizable?',
+  fresh: `${newest}: linearizable`,
+  allowed: `${old}: still linearizable`,
+  violation: `${old}: not linearizable`,
+});
+
 const BOB_READS = {
   ask: 'What will Bob see?',
   zero: 'The old 0',
@@ -101,10 +108,8 @@ const BOB_READS = {
 export const guided = {
   'match-result-guided': {
     ...en['match-result'],
-    ...BOB_READS,
+    ...judgedRead('0–0', '1–0'),
     bobBefore: 'Bob has heard the score from Alice. Now he reloads, and replica 3 gets his read.',
-    one: '1–0',
-    zero: '0–0',
   },
   'election-guided': { ...en.election },
   'two-leaders-guided': {
@@ -118,7 +123,7 @@ export const guided = {
   },
   'strict-quorum-guided': {
     ...en['strict-quorum'],
-    ...BOB_READS,
+    ...judgedRead('0', '1'),
     bobBefore: 'Alice has read 1. After her, Bob asks replicas 2 and 3.',
     bobAgainBefore: 'Again Bob asks replicas 2 and 3, this time after Alice’s write-back.',
   },

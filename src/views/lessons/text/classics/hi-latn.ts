@@ -21,7 +21,7 @@ export const hiLatn: typeof en = {
     credit:
       'Source: Kleppmann, “Please stop calling databases CP or AP” (2015). Fark: yahan leader ek follower ke jawab ke baad hi confirm karta hai',
     whistle:
-      'Final 1–0 par khatam hota hai, aur referee yeh score leader par likhta hai. Ek follower ko yeh jaldi mil jaata hai. Doosra peeche hai.',
+      'Final 1–0 par khatam hua, aur referee ne yeh leader par likha. Baaki replicas, yaani followers, usse copy karte hain. Ek peeche hai.',
     alice:
       'Alice page reload karti hai, aur uske follower ke paas result hai. Maan lijiye woh Bob ko bolkar bata deti hai: yeh system ke bahar hua, isliye iska arrow nahi hai.',
     bob: 'Uske baad Bob reload karta hai. Uske follower par match ab bhi 0–0 par chal raha hai. Baad wale read ko purani value mili: yeh linearizable nahi hai.',
@@ -90,6 +90,13 @@ export const hiLatn: typeof en = {
   },
 };
 
+const judgedRead = (old: string, newest: string) => ({
+  ask: 'Bob ko kya dikhega? Kya woh linearizable hai?',
+  fresh: `${newest}: linearizable hai`,
+  allowed: `${old}: phir bhi linearizable hai`,
+  violation: `${old}: linearizable nahi hai`,
+});
+
 const BOB_READS = {
   ask: 'Bob ko kya dikhega?',
   zero: 'Purana 0',
@@ -100,11 +107,9 @@ const BOB_READS = {
 export const guided = {
   'match-result-guided': {
     ...hiLatn['match-result'],
-    ...BOB_READS,
+    ...judgedRead('0–0', '1–0'),
     bobBefore:
       'Bob ne Alice se score sun liya. Ab woh reload karta hai, aur uska read replica 3 par jaata hai.',
-    one: '1–0',
-    zero: '0–0',
   },
   'election-guided': { ...hiLatn.election },
   'two-leaders-guided': {
@@ -117,7 +122,7 @@ export const guided = {
   },
   'strict-quorum-guided': {
     ...hiLatn['strict-quorum'],
-    ...BOB_READS,
+    ...judgedRead('0', '1'),
     bobBefore: 'Alice 1 padh chuki hai. Uske baad Bob replica 2 aur 3 se poochta hai.',
     bobAgainBefore: 'Bob phir replica 2 aur 3 se poochta hai, is baar Alice ke write-back ke baad.',
   },

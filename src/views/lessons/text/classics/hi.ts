@@ -22,7 +22,7 @@ export const hi: typeof en = {
     credit:
       'स्रोत: Kleppmann, “Please stop calling databases CP or AP” (2015)। फ़र्क़: यहाँ leader एक follower के जवाब के बाद ही कन्फ़र्म करता है',
     whistle:
-      'फ़ाइनल 1–0 पर ख़त्म होता है, और रेफ़री यह स्कोर leader पर लिखता है। एक follower को यह जल्दी मिल जाता है। दूसरा पीछे है।',
+      'फ़ाइनल 1–0 पर ख़त्म हुआ, और रेफ़री ने यह leader पर लिखा। बाक़ी replicas, यानी followers, उससे कॉपी करते हैं। एक पीछे है।',
     alice:
       'ऐलिस पेज रीलोड करती है, और उसके follower के पास नतीजा है। मान लीजिए वह बॉब को बोलकर बता देती है: यह सिस्टम के बाहर हुआ, इसलिए इसका तीर नहीं है।',
     bob: 'उसके बाद बॉब रीलोड करता है। उसके follower पर मैच अब भी 0–0 पर चल रहा है। बाद वाले read को पुरानी वैल्यू मिली: यह linearizable नहीं है।',
@@ -90,6 +90,13 @@ export const hi: typeof en = {
   },
 };
 
+const judgedRead = (old: string, newest: string) => ({
+  ask: 'बॉब को क्या दिखेगा? क्या वह linearizable है?',
+  fresh: `${newest}: linearizable है`,
+  allowed: `${old}: फिर भी linearizable है`,
+  violation: `${old}: linearizable नहीं है`,
+});
+
 const BOB_READS = {
   ask: 'बॉब को क्या दिखेगा?',
   zero: 'पुराना 0',
@@ -100,10 +107,8 @@ const BOB_READS = {
 export const guided = {
   'match-result-guided': {
     ...hi['match-result'],
-    ...BOB_READS,
+    ...judgedRead('0–0', '1–0'),
     bobBefore: 'बॉब ने ऐलिस से स्कोर सुन लिया। अब वह रीलोड करता है, और उसका read replica 3 पर जाता है।',
-    one: '1–0',
-    zero: '0–0',
   },
   'election-guided': { ...hi.election },
   'two-leaders-guided': {
@@ -116,7 +121,7 @@ export const guided = {
   },
   'strict-quorum-guided': {
     ...hi['strict-quorum'],
-    ...BOB_READS,
+    ...judgedRead('0', '1'),
     bobBefore: 'ऐलिस 1 पढ़ चुकी है। उसके बाद बॉब replica 2 और 3 से पूछता है।',
     bobAgainBefore: 'बॉब फिर replica 2 और 3 से पूछता है, इस बार ऐलिस के write-back के बाद।',
   },

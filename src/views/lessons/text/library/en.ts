@@ -22,7 +22,7 @@ export const en = {
     twoCuts: 'Two sides always leave three replicas together. Make three sides.',
     noMajority: 'No side has three replicas, so nobody can pay.',
     afterwards:
-      'Without a majority, CP refuses. Here no side has one: both were refused, but nobody saw a wrong balance.',
+      'A cut-off replica hears only silence, whether the others paid or not. So without a majority CP refuses, and nobody sees a wrong balance.',
   },
   always: {
     title: 'AP: always answer',
@@ -49,7 +49,8 @@ export const en = {
     loseOne: 'A new run. Your turn: make AP lose a confirmed payment.',
     cutPayRepair: 'Cut, let both pay, repair.',
     overwritten: 'A payment was confirmed, and then a later balance wiped it out.',
-    withoutCut: 'A new run: lose one again, without a partition.',
+    withoutCut:
+      'A new run. News of a payment takes time to reach the other replicas. Use that to lose one without a partition.',
     quickly: 'Let Ravi pay while Asha’s write is still on its way to his replica.',
     inTransit:
       'No partition was needed. Each replica confirmed before it heard of the other payment. The later one then wiped out the earlier.',
@@ -177,10 +178,9 @@ export const en = {
     more: 'More than 50 ms',
     thereAndBack: 'Asking a majority takes round trips, partition or not.',
     twoJourneys: 'The payment waits for the leader, and the leader for a majority.',
-    price:
-      'The longer the cables, the longer CP waits for its majority. AP confirms at once, but its reads stay stale for longer.',
+    price: 'AP confirms at once; CP asks a majority first. Stretch the cables: what does each pay?',
     otherPrice:
-      'AP’s price is a window in which reads are stale. Asking a majority first closes it.',
+      'AP’s price is this window, in which reads are stale. Does asking a majority first (CP) close it?',
     quicker: 'Your turn: stay in CP, and get Asha’s latency down to 50 ms or less.',
     toTheLeader: 'Carry her phone to the leader, then pay. That saves one round trip.',
     oneTrip: 'At the leader, Asha’s payment needs one round trip, to a majority, instead of two.',

@@ -24,7 +24,7 @@ export const hiLatn: LessonMessages = {
     twoCuts: 'Do sides mein se ek ke paas hamesha majority hogi. Teen sides banaiye.',
     noMajority: 'Kahin bhi teen replicas saath nahi hain, isliye ab kisi ka payment nahi ho sakta.',
     afterwards:
-      'Majority na mile, toh CP mana kar deta hai. Yahan dono ko mana kiya gaya, par kisi ko galat balance nahi dikha.',
+      'Udhar payment hua ho ya nahi, kate replica ko bas sannata milta hai. Isliye bina majority CP mana karta hai, galat balance nahi dikhata.',
   },
   always: {
     title: 'AP: jawab zaroor',
@@ -52,7 +52,8 @@ export const hiLatn: LessonMessages = {
     loseOne: 'Naya run, aapki baari: payment confirm ho, phir bhi kho jaye.',
     cutPayRepair: 'Cables kaatiye, dono phones se payment kijiye, phir repair kijiye.',
     overwritten: 'Payment confirm hua tha, par baad wale balance ne usko mita diya.',
-    withoutCut: 'Naya run: is baar cables kaate bina ek payment gayab karwaiye.',
+    withoutCut:
+      'Naya run. Payment ki khabar baaki replicas tak der se pahunchti hai. Isi se, bina cable kaate, ek payment gayab karwaiye.',
     quickly: 'Asha ka payment baaki replicas tak pahunche, usse pehle hi Ravi se payment karwaiye.',
     inTransit:
       'Ek doosre ki khabar milne se pehle hi dono replicas ne haan keh di. Phir baad wale payment ne pehle wale ko mita diya.',
@@ -63,7 +64,7 @@ export const hiLatn: LessonMessages = {
     lookedNewer:
       'Ek ghadi aage thi, isliye pehla payment naya maana gaya, aur wahi bacha. Isko clock skew kehte hain.',
     afterwards:
-      'Phir wahi pehla partition: AP ne Asha ka payment khoya, CP usko mana kar deta. Network kate, toh C aur A dono (CA) nahi milte.',
+      'AP ne Asha ka payment khoya, CP usko mana karta. Network katna (P) aapke haath mein nahi, isliye “CA” nahi hota: C chuniye ya A.',
   },
   likes: {
     title: 'CRDT: teen sheheron ke likes',
@@ -186,9 +187,9 @@ export const hiLatn: LessonMessages = {
     thereAndBack: 'Majority se poochne mein aana-jaana lagta hi hai, partition ho ya na ho.',
     twoJourneys: 'Payment leader ka wait karta hai, aur leader majority ka.',
     price:
-      'Cables jitni lambi, CP mein majority ka intezaar utna lamba. AP turant confirm karta hai, par uski keemat alag hai.',
+      'AP turant confirm karta hai, CP pehle majority se poochta hai. Cables lambi karke dekhiye: kaun kya keemat deta hai?',
     otherPrice:
-      'AP ki keemat: kuch der tak reads stale milte hain. Pehle majority se poochne par aisa nahi hota.',
+      'AP ki keemat yeh window hai, jismein reads stale hote hain. Pehle majority se poochein (CP), toh kya yeh band hogi?',
     quicker: 'Aapki baari: CP mein hi Asha ke payment ki latency 50 ms ke andar laiye.',
     toTheLeader:
       'Asha ka phone leader ke paas le jaiye, phir payment kijiye. Ek round trip bach jayega.',
