@@ -48,6 +48,8 @@ export interface Screen {
   /** While the user is placing a message-loss area on the map, how long the loss will last (µs). Otherwise null. */
   readonly pendingStormDuration: number | null;
   readonly subject: string | null;
+  /** True while the system on screen is an item of the course. */
+  readonly isOnCourse: boolean;
   readonly glossaryTerm: Term | null;
   /** Name of the metric whose operations the `casesMetric` panel lists. Null selects the panel's default view. */
   readonly casesMetric: string | null;
@@ -60,13 +62,17 @@ export interface StoryMap {
   readonly clients: readonly string[];
   /** What the story calls the leader. Null if it never speaks of one. */
   readonly leaderName: string | null;
-  /** By fibre, the tag of each cable that is slow without any fault. */
-  readonly slowCables?: Readonly<Record<string, string>> | undefined;
+  /** By fibre, the delays without any fault that the story is about. */
+  readonly cableDelays?: CableDelays | undefined;
   /** The hosts whose labels show a value. If undefined, all do that have one, as far as there is room. */
   readonly boards?: readonly string[] | undefined;
   readonly isCompact?: boolean;
   readonly fitAtlas?: (atlas: MapAtlas, scenario: Scenario) => MapAtlas;
 }
+
+export type CableDelays = Readonly<
+  Record<string, { readonly tag: string; readonly isSlow: boolean }>
+>;
 
 export function shownPhones<T extends { readonly client: string }>(
   { shownClients }: Screen,
@@ -94,6 +100,7 @@ export function createScreen(): StoreApi<Screen> {
     storyMap: null,
     pendingStormDuration: null,
     subject: null,
+    isOnCourse: false,
     glossaryTerm: null,
     casesMetric: null,
     keyHandlers: {},

@@ -1,11 +1,11 @@
 import { useEffect } from 'react';
 import { useShell } from './context.ts';
 
-export function useSubject(subject: string | null): void {
+export function useSubject(subject: string | null, isOnCourse = false): void {
   const { screen } = useShell();
   useEffect(() => {
     if (subject === null) return undefined;
-    screen.setState({ subject });
-    return () => screen.setState({ subject: null });
-  }, [screen, subject]);
+    screen.setState({ subject, isOnCourse });
+    return () => screen.setState({ subject: null, isOnCourse: false });
+  }, [screen, subject, isOnCourse]);
 }

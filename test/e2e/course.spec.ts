@@ -99,6 +99,8 @@ test('a system and a chapter’s questions keep their place, and lead on to the 
   await page.goto('./?learn=chapter-2');
   await page.getByRole('button', { name: monsoon['name'] }).tap();
   await expect(on.button({ page }, systems.toPrediction)).toBeVisible();
+  await expect(page.locator('.site-header .destination-menu')).toContainText(/: Learn/);
+  await expect(page).toHaveTitle(/· Learn ·/);
   await page.goBack();
   await page.getByRole('button', { name: monsoon['name'] }).tap();
   await pressUntil(page, '.story-predicted');

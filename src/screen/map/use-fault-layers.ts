@@ -41,13 +41,13 @@ export function useFaultLayers(
   const { app, words, screen } = useShell();
   const [reached, setReached] = useState(0);
   const pendingStormDuration = useScreen((all) => all.pendingStormDuration);
-  const slowCables = useScreen((all) => all.storyMap?.slowCables);
+  const cableDelays = useScreen((all) => all.storyMap?.cableDelays);
   const free = !inOpening(state);
   // Subscribe to the store for this value, because the `state` argument can be out of date.
   const touchable = useApp(isTouchable);
   const wanted =
     reached > 0 ||
-    !!slowCables ||
+    !!cableDelays ||
     pendingStormDuration !== null ||
     touchable ||
     anyFault(state.summary.faults);
@@ -64,7 +64,7 @@ export function useFaultLayers(
   const loadFaultLayers = () => setReached((times) => times + 1);
   if (!free || kit === null || kit === 'missing') return { faultLayers: null, loadFaultLayers };
   const layers = kit.tools.faultMapLayers({
-    slowCables,
+    cableDelays,
     app,
     words,
     text: kit.text,

@@ -19,6 +19,7 @@ export function useDestinationText(id: PanelId) {
 export function useDestination(): PanelId {
   const page = useApp((state) => state.page);
   const learning = useApp(inLesson);
+  const isOnCourse = useScreen((state) => state.isOnCourse);
   const recording = useApp(isRecording);
   const isCoding = useApp(({ codeEditor }) => codeEditor !== null);
   const system = useApp((state) => {
@@ -29,7 +30,7 @@ export function useDestination(): PanelId {
   if (page) return findPage(page)?.parent ?? page;
   if (isCoding) return 'tools';
   if (recording) return 'teach';
-  return learning ? 'learn' : system ? 'systems' : 'playground';
+  return learning || isOnCourse ? 'learn' : system ? 'systems' : 'playground';
 }
 
 /** Sets the document title, most specific part first, because tabs and the history list truncate titles. */

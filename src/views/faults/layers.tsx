@@ -14,6 +14,7 @@ import { StormTool } from './storm-tool.tsx';
 import { linkActions, clientMoveActions, replicaActions } from './tap-actions.ts';
 import { faultTextContext } from '../../wording/fault-text-context.ts';
 import { hostsNow } from './use-fault-panel-context.ts';
+import type { CableDelays } from '../../kit/screen.ts';
 
 interface FaultLayers extends MapLayers {
   /** The host's faults, for its accessible label; '' if there are none. */
@@ -36,14 +37,14 @@ export function faultMapLayers(props: {
   readonly replicas: readonly ReplicaFrame[];
   /** Duration of the storm (a draggable area of message loss) that the user is placing, or null. */
   readonly pendingStormDuration: number | null;
-  readonly slowCables?: Readonly<Record<string, string>> | undefined;
+  readonly cableDelays?: CableDelays | undefined;
   readonly onStormGone: () => void;
   readonly onHold: (held: boolean) => void;
   readonly isSideBySide: boolean;
   readonly dotsOf: (frame: Frame) => readonly DotModel[];
   readonly onSelectTarget: (aim: Partial<FaultSelection>) => void;
 }): FaultLayers {
-  const { app, words, text, state, pendingStormDuration, slowCables } = props;
+  const { app, words, text, state, pendingStormDuration, cableDelays } = props;
   const { summary, scenario } = state;
   const context = faultTextContext(words, text, scenario);
   const hosts = hostsNow(context, summary, props.replicas);
@@ -62,7 +63,7 @@ export function faultMapLayers(props: {
     signOverlay: (layout) => (
       <MapTags
         layer="faults"
-        tags={faultTags({ layout, textContext: context, summary }, slowCables)}
+        tags={faultTags({ layout, textContext: context, summary }, cableDelays)}
       />
     ),
     topOverlay: (layout) =>
@@ -84,9 +85,9 @@ export function faultMapLayers(props: {
       summary.faults.blocked.filter(([from]) => from === host).map(([, to]) => to),
     hostFaultsText: (host) => hostFaultTexts(context, summary, host, 'label').join(', '),
     cableFaultsText: (fibre) =>
-      linkFaultTexts(context, summary, fibre).join(', ') || (slowCables?.[fibre] ?? ''),
+      linkFaultTexts(context, summary, fibre).join(', ') || (cableDelays?.[fibre]?.tag ?? ''),
     faultKeywordsOf: (fibre) =>
-      `${slowCables?.[fibre.id] ? 'slow' : ''} ${strainOf(summary, fibre)}`.trim(),
+      `${cableDelays?.[fibre.id]?.isSlow ? 'slow' : ''} ${strainOf(summary, fibre)}`.trim(),
     hostActions: (host) => replicaActions(tapping, host),
     cableActions: (fibre) => linkActions(tapping, fibre),
     clientActions: (client) => clientMoveActions(tapping, client),

@@ -17,6 +17,7 @@ import type { FaultTextContext } from '../../wording/fault-text-context.ts';
 import { isPair } from '../../wording/host-pairs.ts';
 import type { DirectedHostPair } from '../../wording/host-pairs.ts';
 import { cityIn } from '../../wording/sides.ts';
+import type { CableDelays } from '../../kit/screen.ts';
 import './map-marks.css';
 
 interface MarksProps {
@@ -273,7 +274,7 @@ function muteText(
 /** A tag for each fault of a replica, and one for each faulty link. */
 export function faultTags(
   { layout, textContext, summary }: MarksProps,
-  slowCables: Readonly<Record<string, string>> = {},
+  cableDelays: CableDelays = {},
 ): TagModel[] {
   const onBoards = layout.signs.flatMap(({ host: subject }) =>
     hostFaultTexts(textContext, summary, subject, 'plates').map(
@@ -281,7 +282,7 @@ export function faultTags(
     ),
   );
   const onLinks = layout.cables.map(({ fibre: subject, a, b }) => {
-    const usual = summary.cutPositions[subject] === undefined && slowCables[subject];
+    const usual = summary.cutPositions[subject] === undefined && cableDelays[subject]?.tag;
     // On small screens, leave the word "storm" out of the label: the waves drawn on the link already show it.
     const text =
       linkFaultTexts(textContext, summary, subject)

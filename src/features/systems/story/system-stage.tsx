@@ -1,6 +1,5 @@
 /** A system's page, but for the map: its mechanism view, its column and its bar. */
 import { Fragment, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
-import { useShallow } from 'zustand/shallow';
 import { isModeless } from '../../../app/state/panels.ts';
 import { chaptersOf } from '../../../engine/internal.ts';
 import { useActions, useApp, useMessages, useShell } from '../../../kit/context.ts';
@@ -24,7 +23,7 @@ import { useOrigin, useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
 import { isMain } from '../../../views/systems/story-order.ts';
 import { panelTitle } from '../../../kit/registry.ts';
-import { slowCablesOf } from './slow-cables.ts';
+import { cableDelaysOf } from './cable-delays.ts';
 import '../../../screen/story/story.css';
 
 /** More characters than two lines hold at the full size. */
@@ -56,8 +55,10 @@ export function Column() {
   const leaderName = leaderNameIn(opened!.text, words.map.leader);
   const isCovered = useApp(({ panel }) => isModeless(panel));
   const isOutdated = useApp(({ run }) => run.seed !== source?.seed);
-  const slowCables = useApp(
-    useShallow(({ scenario }) => (text ? slowCablesOf(text, scenario.fibres) : undefined)),
+  const fibres = useApp(({ scenario }) => scenario.fibres);
+  const cableDelays = useMemo(
+    () => (text ? cableDelaysOf(text, system, fibres) : undefined),
+    [text, system, fibres],
   );
   const service = useApp(({ scenario }) => scenario.shown?.service);
   useLayoutEffect(() => story.open(opened!), [story, opened]);
@@ -71,13 +72,13 @@ export function Column() {
       storyMap: {
         ...parts,
         leaderName,
-        slowCables,
+        cableDelays,
         boards: demo.boards ?? system.boards,
         fitAtlas: (atlas, scenario) => storyAtlas(atlas, scenario, parts),
       },
     });
     return () => screen.setState({ storyMap: null });
-  }, [screen, isFree, demo, leaderName, system, isCompact, slowCables]);
+  }, [screen, isFree, demo, leaderName, system, isCompact, cableDelays]);
   const demoId = demo?.id ?? null;
   const rows = useMemo(() => (source ? rowsOfPart(source, demoId) : undefined), [source, demoId]);
   if (!source || !text) return null;
@@ -131,7 +132,7 @@ function Heading({ text }: StoryProps) {
   const chapters = chaptersOf(system).filter(
     ({ demos }) => !isMain(system, demo!) || demos.some((one) => isMain(system, one)),
   );
-  useSubject(name);
+  useSubject(name, origin === 'learn');
   // The button that leads into or out of free play is gone once it is pressed.
   const heading = useRef<HTMLDivElement>(null);
   const wasFree = useRef(isFree);

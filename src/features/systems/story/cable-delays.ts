@@ -1,0 +1,30 @@
+import { delayRangeOf } from '../../../engine/index.ts';
+import type { Scenario } from '../../../engine/index.ts';
+import type { StoryMessages } from './text/en.ts';
+import { mainDemos } from '../../../engine/internal.ts';
+import type { SystemRecord } from '../../../engine/internal.ts';
+
+/** Several times the delay across India. A cable's length on the map would not suggest it. */
+const SLOW_MS = 100;
+
+/** The one-way delay of each cable that is slow, or whose speed the story's strategies change. Undefined if there is none. */
+export function cableDelaysOf(
+  text: StoryMessages,
+  system: SystemRecord,
+  fibres: Scenario['fibres'],
+) {
+  const settings = mainDemos(system).flatMap(
+    ({ strategy = '' }) => system.scenario.strategies?.[strategy] ?? [],
+  );
+  const tags = fibres.flatMap(({ id, latency }) => {
+    const { least, most } = delayRangeOf(latency);
+    const bounds = new Set([least, most ?? least].map((micros) => Math.round(micros / 1000)));
+    const delay = `${[...bounds].join('–')}${most === null ? '+' : ''} ms`;
+    const isSlow = least >= 1000 * SLOW_MS;
+    const isVaried = settings.some(({ path }) => path.startsWith(`fibres.${id}.latency`));
+    return isSlow || isVaried
+      ? [[id, { isSlow, tag: isSlow ? text.slow({ delay }) : delay }] as const]
+      : [];
+  });
+  return tags.length > 0 ? Object.fromEntries(tags) : undefined;
+}
