@@ -8,7 +8,7 @@ export const FLIPKART: SystemRecord = {
   scenario: flipkart,
   teaches: 'transactions',
   mechanism: { view: 'lanes' },
-  variants: { ...VARIANTS, cash: { settings: ALL_CASH } },
+  variants: { ...VARIANTS, cash: { settings: ALL_CASH, timeline: [] } },
   readings: { ...READINGS, ...STORY_READINGS },
   claims: CLAIMS,
   freePlay: true,

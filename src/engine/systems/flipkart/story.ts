@@ -10,6 +10,7 @@ export const STORY_READINGS: Readings = {
   'told-no': { measure: 'requests', service: 'checkout-*', outcome: 'declined', unit: 'count' },
   'sold-in-hyderabad': { measure: 'ok', service: 'checkout-hyderabad', unit: 'count' },
   'left-in-hyderabad': { measure: 'stored', ...STOCK, host: 'hyderabad', unit: 'count' },
+  'left-in-mumbai': { measure: 'stored', ...STOCK, host: 'mumbai', unit: 'count' },
   'time-apart': { measure: 'partitionTime', unit: 'ms' },
 };
 
@@ -31,7 +32,12 @@ const sale = (id: string, setup: readonly DemoStep[], during: DemoStep): Demo =>
     during,
     { when: [['buyers-done', 'is', 150]] },
     { wait: ms(500), action: repair },
-    on(`try.${id}.3`, ['unfinished', 'is', 0], ['left-in-hyderabad', 'is', 'left']),
+    on(
+      `try.${id}.3`,
+      ['unfinished', 'is', 0],
+      ['left-in-hyderabad', 'is', 'left'],
+      ['left-in-mumbai', 'is', 'left'],
+    ),
   ],
   endings: [{ say: `end.${id}` }],
 });

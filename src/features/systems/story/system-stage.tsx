@@ -54,6 +54,7 @@ export function Column() {
   const isCompact = useBreakpoint('compact');
   const leaderName = leaderNameIn(opened!.text, words.map.leader);
   const isCovered = useApp(({ panel }) => isModeless(panel));
+  const isMapBehind = useApp(({ isSeeking }) => isSeeking && isAtQuestion);
   const isOutdated = useApp(({ run }) => run.seed !== source?.seed);
   const fibres = useApp(({ scenario }) => scenario.fibres);
   const cableDelays = useMemo(
@@ -101,6 +102,7 @@ export function Column() {
         className="side story-column"
         aria-label={column}
         inert={isCovered}
+        data-map-behind={isMapBehind || undefined}
         data-free={isFree || undefined}
       >
         <Heading text={text} />
