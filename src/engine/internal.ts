@@ -184,6 +184,7 @@ export type {
 } from './challenge/search.ts';
 export type { CauseMessage, CauseStep } from './challenge/cause/types.ts';
 export { RAFT_PROPERTIES } from './measure/raft-safety.ts';
+export { timeLimitsOf } from './challenge/schedules.ts';
 export { RULES as CHALLENGE_RULES } from './challenge/rules.ts';
 export type { RaftViolation } from './measure/raft-safety.ts';
 export type { NakamotoConfig } from './protocol/nakamoto/nakamoto.ts';

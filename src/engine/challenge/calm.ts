@@ -1,4 +1,5 @@
 /** The test of liveness: a run ends in a calm period, in which some replicas can talk freely and must get something done. */
+import { SECOND } from '../model.ts';
 import type { Micros, ReplicaId } from '../model.ts';
 import type { CustomState } from '../protocol/custom/types.ts';
 import type { Intervention } from '../scenario/types.ts';
@@ -20,6 +21,8 @@ export interface Calm {
 }
 
 export const CALM_TIMEOUTS = 20;
+/** A prolonged calm must fit in the page's ten minutes. */
+export const TIMEOUT_MAX = 4 * SECOND;
 
 /** Split votes have no bound, so a failure counts only if it lasts this much longer. */
 export const prolonged = (calm: Calm): Calm => ({

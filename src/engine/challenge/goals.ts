@@ -4,7 +4,7 @@ import type { FoundViolation } from '../measure/measures.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { Calm } from './calm.ts';
 import type { RaftProperty, RaftSafety, RaftViolation } from '../measure/raft-safety.ts';
-import { DEADLINE, GRACE } from './schedules.ts';
+import { timeLimitsOf } from './schedules.ts';
 
 export interface Failure {
   readonly kind:
@@ -48,14 +48,19 @@ export const linearizable: Goal = violationWhere(() => true);
 
 const REPAIRS = { cut: 'heal', crash: 'restart', block: 'unblock' } as const;
 
-/** The faults that may have touched a request, if each counts for `grace` after its repair. */
-function faultsAround({ run }: Simulation, { invokedAt }: OperationRecord, grace: number) {
+/** The faults that may have touched a request, if each counts for `limit` after its repair. */
+function faultsAround(
+  { run, scenario }: Simulation,
+  { invokedAt }: OperationRecord,
+  limit: 'grace' | 'deadline',
+) {
+  const limits = timeLimitsOf(scenario);
   return run.interventions.filter(({ kind, at }) => {
-    if (!(kind in REPAIRS) || at > invokedAt + DEADLINE) return false;
+    if (!(kind in REPAIRS) || at > invokedAt + limits.deadline) return false;
     const repair = run.interventions.find(
       (later) => later.kind === REPAIRS[kind as keyof typeof REPAIRS] && later.at > at,
     );
-    return !repair || invokedAt < repair.at + grace;
+    return !repair || invokedAt < repair.at + limits[limit];
   });
 }
 
@@ -73,11 +78,11 @@ export const alwaysAnswers: Goal = (simulation) => firstUnanswered(simulation, (
 
 /** Without this, refusing everything would be a way never to be wrong. */
 export const answersWithoutFaults: Goal = (simulation) =>
-  firstUnanswered(simulation, (request) => faultsAround(simulation, request, GRACE).length === 0);
+  firstUnanswered(simulation, (request) => faultsAround(simulation, request, 'grace').length === 0);
 
 export const answersDespiteCrash: Goal = (simulation) =>
   firstUnanswered(simulation, (request) =>
-    faultsAround(simulation, request, DEADLINE).every(
+    faultsAround(simulation, request, 'deadline').every(
       (fault) =>
         fault.kind === 'crash' && fault.host !== simulation.scenario.clients[request.client]!.host,
     ),
@@ -98,11 +103,11 @@ export const keepsOwnWrites: Goal = ({ history }) => {
 };
 
 /** Reads agree once the last repair and the last write lie `GRACE` back. */
-export const converges: Goal = ({ run, history }) => {
+export const converges: Goal = ({ run, history, scenario }) => {
   const changes = run.interventions.filter(
     (one) => one.kind !== 'invoke' || one.act.kind !== 'check',
   );
-  const quietFrom = (changes.at(-1)?.at ?? 0) + GRACE;
+  const quietFrom = (changes.at(-1)?.at ?? 0) + timeLimitsOf(scenario).grace;
   const [first, ...later] = history.filter(({ invokedAt, seen }) => seen && invokedAt >= quietFrom);
   const operation = later.find(({ seen }) => seen!.data !== first!.seen!.data);
   return operation && { kind: 'diverged', operation, others: [first!] };
@@ -111,6 +116,7 @@ export const converges: Goal = ({ run, history }) => {
 /** A majority follows one leader, which has stayed in office for `GRACE`. */
 export const keepsOneLeader: Goal = (simulation, { latest, leaderOfTerm }) => {
   const { now, replicas, faults, scenario } = simulation;
+  const { grace } = timeLimitsOf(scenario);
   const isCutOff = (replica: number): boolean =>
     faults.blocked.filter(([from]) => from === scenario.hosts[replica]!.id).length >
     replicas.length / 2;
@@ -118,7 +124,7 @@ export const keepsOneLeader: Goal = (simulation, { latest, leaderOfTerm }) => {
     const followers = latest.filter((one) => one?.term === term && one.role === 'follower');
     const leads = latest[replica]!.role === 'leader' && latest[replica]!.term === term;
     return (
-      leads && at <= now - GRACE && followers.length + 1 > replicas.length / 2 && !isCutOff(replica)
+      leads && at <= now - grace && followers.length + 1 > replicas.length / 2 && !isCutOff(replica)
     );
   });
   return isSettled ? undefined : { kind: 'no-leader', others: [] };

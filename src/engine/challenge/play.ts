@@ -13,7 +13,7 @@ import type { Calm } from './calm.ts';
 import type { Failure, Goal } from './goals.ts';
 import { RaftSafety } from '../measure/raft-safety.ts';
 import type { RaftProperty } from '../measure/raft-safety.ts';
-import { DEADLINE } from './schedules.ts';
+import { timeLimitsOf } from './schedules.ts';
 import type { Step } from './schedules.ts';
 
 export interface Trial {
@@ -65,9 +65,10 @@ export function raftFailureOf(safety: RaftSafety, properties: readonly RaftPrope
 export function play({ run: blank, steps, until, calm, goals, properties }: Trial): Played {
   const interventions = steps.flat().toSorted((a, b) => a.at - b.at);
   const lastRequest = interventions.findLast(({ kind }) => kind === 'invoke');
-  const end = until ?? (lastRequest?.at ?? 0) + DEADLINE;
+  const { deadline } = timeLimitsOf(blank.scenario as Scenario);
+  const end = until ?? (lastRequest?.at ?? 0) + deadline;
   const calmFor = calm ? calm.timeouts * calm.timeout : 0;
-  const duration = Math.max(until ?? 0, interventions.at(-1)?.at ?? 0) + calmFor + DEADLINE;
+  const duration = Math.max(until ?? 0, interventions.at(-1)?.at ?? 0) + calmFor + deadline;
   const run = { ...blank, scenario: { ...(blank.scenario as Scenario), duration }, interventions };
   const safety = new RaftSafety(run.scenario.hosts.length);
   const simulation = createSimulation(run, {

@@ -10,8 +10,15 @@ import type { SeededRandom } from '../swarm/dice.ts';
 export type Step = readonly Intervention[];
 
 /** Time for a protocol to start, for example by an election, and later to recover from a fault. */
-export const GRACE = 3 * SECOND;
-export const DEADLINE = SECOND;
+const GRACE = 3 * SECOND;
+const DEADLINE = SECOND;
+
+/** `DEADLINE` and `GRACE` for a run that may have been slowed. */
+export function timeLimitsOf({ clients }: Scenario) {
+  const deadline = Math.min(...clients.map((one) => one.deadline));
+  return { deadline, grace: (deadline / DEADLINE) * GRACE };
+}
+
 /** A client asks at most once in a round, and has its answer or gives up before the next. */
 const ROUND = ms(1500);
 const ROUNDS = 5;

@@ -30,13 +30,14 @@ import type { RaftProperty } from '../measure/raft-safety.ts';
 import { ANY_PROTOCOL, RULES } from './rules.ts';
 import type { ChallengeRules } from './rules.ts';
 import { SETTLED, challengeScenario, proofSchedule, searchScenario } from './schedules.ts';
+import { missesTimeLimit, slowdownOf, slowed } from './time-limits.ts';
 
 export interface SearchOptions {
   /** Another seed searches other runs. The default is 1. */
   readonly seed?: number;
   /** Multiplies the challenge's budget. */
   readonly effort?: number;
-  /** Leaves out the calms and the earlier stages' runs, as homework that was set without them does. */
+  /** Leaves out the calms, the slowed runs and the earlier stages' runs, as homework that was set without them does. */
   readonly safetyOnly?: true;
 }
 
@@ -166,6 +167,15 @@ function fixedTrial(source: string, { schedule, goals, faults }: ChallengeRules,
   return { run, steps, goals, ...(!faults.change && { until: SETTLED }) };
 }
 
+/** A slow Raft that misses a time limit is judged by the same run, slowed to fit its timeouts. */
+function playFixed(fixed: Trial, mayBeSlow: boolean) {
+  const played = play(fixed);
+  const factor = mayBeSlow && missesTimeLimit(played) ? slowdownOf(fixed.run) : 1;
+  if (factor === 1) return { trial: fixed, played };
+  const trial = slowed(fixed, factor);
+  return { trial, played: play(trial) };
+}
+
 /** The stages before this one whose fixed runs differ from its own. Their faults and properties are a part of its own. */
 function earlierStages(rules: ChallengeRules): ChallengeRules[] {
   const stages = Object.values(RULES).filter(({ needsDeclaration }) => needsDeclaration);
@@ -226,8 +236,10 @@ export function* search(
   }
   function* passesFixedRuns(stage: ChallengeRules): Generator<ChallengeProgress, boolean> {
     for (let seed = 1; seed <= fixedRuns; seed++) {
-      const trial = { ...fixedTrial(source, stage, seed), properties };
-      const played = sandbox.using({ cache }, () => play(trial));
+      const fixed = { ...fixedTrial(source, stage, seed), properties };
+      const { trial, played } = sandbox.using({ cache }, () =>
+        playFixed(fixed, among === 'majority'),
+      );
       evidence.addRun(played.safety);
       done.fixed++;
       if (fails(played)) {

@@ -8,6 +8,7 @@ import { CHAIN, PAXOS } from './correct-protocols.ts';
 import { plainRaft, preVoteRaft } from './other-rafts.ts';
 import { EXAMPLE_RAFT } from './planted-bugs.ts';
 import { edited } from './protocols.ts';
+import { raftWith } from './raft-with-extension.ts';
 import { sample, sized } from '../../tiers.ts';
 
 beforeAll(loadSandbox);
@@ -34,18 +35,22 @@ test.each([
   expect([...searchProtocol({ custom: { source }, search })].at(-1).kind).toBe('passed');
 });
 
-// Without the fixed runs, whose stated 3 s to recover are less than one of the longest timeouts.
 test.each([
   ['a plain Raft', 150, 300, plainRaft],
   ['a plain Raft', 2000, 4000, plainRaft],
   ['a Raft with PreVote and a no-op', 150, 300, preVoteRaft],
   ['a Raft with PreVote and a no-op', 2000, 4000, preVoteRaft],
+  ['a Raft with only a no-op', 150, 300, raftWith('no-op')],
+  ['a Raft with only PreVote', 2000, 4000, raftWith('pre-vote')],
 ])(
-  '%s, with timeouts of %i to %i ms, gets through every calm',
+  '%s, with timeouts of %i to %i ms, passes the last stage',
   { timeout },
   (_, least, most, raft) => {
+    const { runs } = CHALLENGES.find(({ id }) => id === 'raft-commit');
     const result = [
-      ...searchUnder(raft(least, most), RULES['raft-commit'], 0, { effort: sized(0.015, 5) }),
+      ...searchUnder(raft(least, most), RULES['raft-commit'], sized(0, runs), {
+        effort: sized(0.015, 5),
+      }),
     ].at(-1);
     expect(result.counterexample?.kind ?? result.problem).toBeUndefined();
     expect(result.coverage.calms.runs).toBeGreaterThan(0);

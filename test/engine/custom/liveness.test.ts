@@ -91,6 +91,24 @@ test('a later stage plays the fixed runs of the first', () => {
   expect(resultOf(source, 'raft-commit', { effort: 0 }, 1).counterexample.kind).toBe('no-leader');
 });
 
+const SLOW_RAFT = edited(COURSE_RAFT, 'HEARTBEAT = 300', 'HEARTBEAT = 1000');
+
+test('a Raft with timeouts of 2 to 4 s gets more time in the fixed runs, except in earlier homework', () => {
+  expect(resultOf(SLOW_RAFT, 'raft-commit', { effort: 0 }, 3).kind).toBe('passed');
+  expect(resultOf(SLOW_RAFT, 'raft-commit', { effort: 0, safetyOnly: true }, 3).kind).toBe(
+    'failed',
+  );
+});
+
+test.each([
+  ['leader === undefined', 'true', 'raft-commit', 'unanswered'],
+  ["name === 'heartbeat' &&", 'false &&', 'raft-election', 'no-leader'],
+])('more time does not excuse a slow Raft in which `%s` is `%s`', (from, to, stage, kind) => {
+  expect(resultOf(edited(SLOW_RAFT, from, to), stage, { effort: 0 }, 1).counterexample.kind).toBe(
+    kind,
+  );
+});
+
 test('a follower that refuses is told that it may forward', async () => {
   const source = edited(COURSE_RAFT, 'leader === undefined', 'true');
   expect(await textOf(resultOf(source, 'raft-commit', {}, 1))).toContain(

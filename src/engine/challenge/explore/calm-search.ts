@@ -2,13 +2,12 @@
  * Ends copies of the search's runs in a calm. It has random numbers and a cache of its own, so the search for safety
  * bugs plays the same runs with it as without.
  */
-import { SECOND } from '../../model.ts';
 import { EventCache } from '../../protocol/custom/event-cache.ts';
 import { loadedSandbox } from '../../protocol/custom/load.ts';
 import { ProtocolError } from '../../protocol/custom/problem.ts';
 import { ms } from '../../scenario/common.ts';
 import { SeededRandom } from '../../swarm/dice.ts';
-import { CALM_TIMEOUTS, keepBusy, staysStuck } from '../calm.ts';
+import { CALM_TIMEOUTS, TIMEOUT_MAX, keepBusy, staysStuck } from '../calm.ts';
 import type { Calm } from '../calm.ts';
 import type { ChallengeRules } from '../rules.ts';
 import type { Execution } from './execution.ts';
@@ -16,8 +15,8 @@ import { NEW_EVENT, NEW_RUN } from './explore.ts';
 import type { Finding } from './explore.ts';
 import { longestTimer } from './moves.ts';
 
-/** A protocol without timers still needs a few round trips, and a prolonged calm must fit in the page's ten minutes. */
-const TIMEOUT = { min: ms(300), max: 4 * SECOND };
+/** A protocol without timers still needs a few round trips. */
+const TIMEOUT_MIN = ms(300);
 
 /** The search's own logs stay short. So this percentage of calms follows a busy period of another majority. */
 const BUSY = { percent: 6, rounds: 12 };
@@ -25,7 +24,7 @@ const BUSY = { percent: 6, rounds: 12 };
 export class CalmSearch {
   runs = 0;
   readonly cache = new EventCache();
-  private timeout = TIMEOUT.min;
+  private timeout = TIMEOUT_MIN;
   private readonly dice: SeededRandom;
   private readonly rules: ChallengeRules;
 
@@ -44,7 +43,7 @@ export class CalmSearch {
     const { faults, safety } = execution;
     if (safety.violations.length > 0) return undefined;
     this.runs++;
-    this.timeout = Math.max(this.timeout, longestTimer(execution, TIMEOUT.max));
+    this.timeout = Math.max(this.timeout, longestTimer(execution, TIMEOUT_MAX));
     const simulation = execution.unobservedCopy();
     let calm = {
       from: Math.max(simulation.now, ...faults.backAt) + 1,

@@ -216,7 +216,10 @@ export const probe: Move = (turn) =>
   idsOf(turn).forEach((replica) => ask(turn, replica, turn.model.change === 'pay' ? 20 : 70));
 
 /** The longest of the replicas' pending timers, such as an election timeout. */
-export function longestTimer({ simulation }: Execution, most = TIMER_MAX): Micros {
+export function longestTimer(
+  { simulation }: Pick<Execution, 'simulation'>,
+  most = TIMER_MAX,
+): Micros {
   const lengths = simulation.replicas.flatMap(({ id }) =>
     timersOf(simulation, id).map(({ setAt, deadline }) => deadline - setAt),
   );

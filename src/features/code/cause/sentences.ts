@@ -1,5 +1,6 @@
 /** A failure and each step of its run in words, for the page and the command line. */
 import type { OperationRecord, Scenario } from '../../../engine/index.ts';
+import { timeLimitsOf } from '../../../engine/internal.ts';
 import type {
   CauseMessage,
   CauseStep,
@@ -159,7 +160,9 @@ export function failureSentences(
   const { text, failing } = telling;
   if (raft) return [violationText(text, raft, (replica) => replicaName(telling, replica))];
   if (calm) return calmSentences(telling, calm);
-  if (kind === 'no-leader') return [text.cause.noLeader({ time: moment(failing.at) })];
+  const { grace } = timeLimitsOf(failing.run.scenario as Scenario);
+  if (kind === 'no-leader')
+    return [text.cause.noLeader({ time: moment(failing.at), duration: duration(grace) })];
   const asked = failing.trace.find(
     ({ trigger }) => trigger.kind === 'request' && trigger.operation === operation?.id,
   );

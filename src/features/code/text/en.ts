@@ -62,7 +62,7 @@ export const en = {
     'raft-election':
       'Elect a leader that a majority follows, and a new one if it is cut off, even on a bare majority. No term may have two leaders. There are no clients yet. Fill in each “To do”.',
     'raft-replication':
-      'Copy each request to a majority, commit it, and stay linearizable. Answer within 1 s, except during a partition and for 3 s after it. A bare majority must go on. A new leader that lacks a committed entry is excused until stage 4.',
+      'Copy each request to a majority, commit it, and stay linearizable. Answer within 1 s, except during a partition and for 3 s after it. Longer timeouts get more time. A bare majority must go on. A new leader that lacks a committed entry is excused until stage 4.',
     'raft-restarts':
       'Replicas now crash and restart, even all at once. A crash empties node.state; node.disk and node.list survive. Keep every guarantee of stage 2.',
     'raft-commit':
@@ -253,8 +253,8 @@ export const en = {
       `${p.place} became leader of term ${p.term} without it.`,
     committedOther: (p: { place: string; entryTerm: number }) =>
       `${p.place} committed a different entry there, of term ${p.entryTerm}.`,
-    noLeader: (p: { time: string }) =>
-      `At ${p.time}, no leader had been in office for 3 s with a majority following it.`,
+    noLeader: (p: { time: string; duration: string }) =>
+      `At ${p.time}, no leader had been in office for ${p.duration} with a majority following it.`,
     start: 'starts',
     restart: 'restarts',
     crash: 'crashes',

@@ -63,7 +63,7 @@ export const hiLatn: CodeMessages = {
     'raft-election':
       'Aisa leader chuniye jisko majority maane, aur woh kat jaye toh naya chuniye, chahe sirf majority bachi ho. Kisi term mein do leaders nahi hone chahiye. Clients abhi nahi hain. Har “Aapka kaam” poora kijiye.',
     'raft-replication':
-      'Har request ki copy majority tak pahunchaiye, commit kijiye, aur linearizable rahiye. Partition aur uske baad ke 3 s chhodkar, jawab 1 s mein dijiye. Sirf majority bache, tab bhi kaam chale. Naye leader ke paas koi committed entry na ho, toh stage 4 tak chalega.',
+      'Har request ki copy majority tak pahunchaiye, commit kijiye, aur linearizable rahiye. Partition aur uske baad ke 3 s chhodkar, jawab 1 s mein dijiye. Timeouts lambe hon, toh time bhi zyada milega. Sirf majority bache, tab bhi kaam chale. Naye leader ke paas koi committed entry na ho, toh stage 4 tak chalega.',
     'raft-restarts':
       'Ab replicas crash aur restart honge, sab ek saath bhi. Crash mein node.state khaali ho jaata hai; node.disk aur node.list bachte hain. Stage 2 ki har guarantee banaye rakhiye.',
     'raft-commit':
@@ -249,7 +249,7 @@ export const hiLatn: CodeMessages = {
     lacks: (p) => `${p.place} uske bina hi term ${p.term} ka leader ban gaya.`,
     committedOther: (p) => `${p.place} ne wahin term ${p.entryTerm} ki ek alag entry commit ki.`,
     noLeader: (p) =>
-      `${p.time} par aisa koi leader nahi tha jo 3 s se tika ho aur jisko majority maanti ho.`,
+      `${p.time} par aisa koi leader nahi tha jo ${p.duration} se tika ho aur jisko majority maanti ho.`,
     start: 'chalu hua',
     restart: 'restart hua',
     crash: 'crash hua',

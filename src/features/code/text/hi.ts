@@ -61,7 +61,7 @@ export const hi: CodeMessages = {
     'raft-election':
       'ऐसा leader चुनिए जिसे majority माने, और वह कट जाए तो नया चुनिए, चाहे सिर्फ़ majority बची हो। किसी term में दो leader नहीं होने चाहिए। क्लाइंट अभी नहीं हैं। हर “आपका काम” पूरा कीजिए।',
     'raft-replication':
-      'हर रिक्वेस्ट की कॉपी majority तक पहुँचाइए, commit कीजिए, और linearizable रहिए। Partition और उसके बाद के 3 s छोड़कर, जवाब 1 s में दीजिए। सिर्फ़ majority बचे, तब भी काम चले। नए leader के पास कोई committed entry न हो, तो चरण 4 तक चलेगा।',
+      'हर रिक्वेस्ट की कॉपी majority तक पहुँचाइए, commit कीजिए, और linearizable रहिए। Partition और उसके बाद के 3 s छोड़कर, जवाब 1 s में दीजिए। Timeout लंबे हों, तो समय भी ज़्यादा मिलेगा। सिर्फ़ majority बचे, तब भी काम चले। नए leader के पास कोई committed entry न हो, तो चरण 4 तक चलेगा।',
     'raft-restarts':
       'अब replicas क्रैश और रीस्टार्ट होंगे, सब एक साथ भी। क्रैश में node.state ख़ाली हो जाता है; node.disk और node.list बचते हैं। चरण 2 की हर गारंटी बनाए रखिए।',
     'raft-commit':
@@ -241,7 +241,7 @@ export const hi: CodeMessages = {
     lacks: (p) => `${p.place} उसके बिना ही term ${p.term} का leader बन गया।`,
     committedOther: (p) => `${p.place} ने वहीं term ${p.entryTerm} की एक अलग entry commit की।`,
     noLeader: (p) =>
-      `${p.time} पर ऐसा कोई leader नहीं था जो 3 s से टिका हो और जिसे majority मानती हो।`,
+      `${p.time} पर ऐसा कोई leader नहीं था जो ${p.duration} से टिका हो और जिसे majority मानती हो।`,
     start: 'चालू हुआ',
     restart: 'रीस्टार्ट हुआ',
     crash: 'क्रैश हुआ',
