@@ -76,6 +76,15 @@ export function startOperation(step: DynamoStep, request: Request): void {
   });
 }
 
+/** Lists the fields, because V8 is slow to spread a copy of a copy, and this runs for every answer. */
+function inRound(
+  { request, acceptors, quorum, ballot, ballotsLost, startedAt }: Proposer,
+  round: PaxosRound,
+  acceptedBy: Proposer['acceptedBy'],
+): Proposer {
+  return { request, acceptors, quorum, ballot, ballotsLost, startedAt, round, acceptedBy };
+}
+
 /** Starts a Paxos round. This replica's own acceptor goes last, so that its disk sync does not delay the others. */
 function ask(
   step: DynamoStep,
@@ -84,7 +93,7 @@ function ask(
   request: AcceptorRequest,
 ): void {
   const { state, out } = step;
-  state.paxos.proposers.set(request.operation, { ...proposer, round, acceptedBy: [] });
+  state.paxos.proposers.set(request.operation, inRound(proposer, round, []));
   const asked = liveOf(step, proposer.acceptors);
   for (const acceptor of asked) if (acceptor !== state.self) out.send(acceptor, request);
   if (asked.includes(state.self)) onAnswer(step, state.self, acceptorReply(step, request));
@@ -306,7 +315,7 @@ export function onAnswer(step: DynamoStep, from: ReplicaId, answer: PaxosMessage
   if (answer.kind === 'paxos-reject') return onReject(step, before, from, answer);
   const round = withAnswer(before.round, answer);
   if (round === null) return;
-  const proposer = { ...before, round, acceptedBy: appended(before.acceptedBy, from) };
+  const proposer = inRound(before, round, appended(before.acceptedBy, from));
   proposers.set(answer.operation, proposer);
   if (!isQuorum(step, proposer, proposer.acceptedBy)) return endIfPartlyAccepted(step, proposer);
   if (round.name === 'prepare') onPromised(step, proposer, round.promises);
