@@ -77,7 +77,7 @@ test('the first lesson can be completed by keyboard alone @everyday', async ({ p
   }
   await expect(text(page, 'Solved.')).toBeVisible();
   await enter('Next');
-  await expect(text(page, /Without a majority, CP refuses/)).toBeVisible();
+  await expect(text(page, /without a majority CP refuses/)).toBeVisible();
 });
 
 test('the lesson on pending payments can be completed using the ARIA roles and names of its controls @touch @prove', async ({

@@ -60,6 +60,13 @@ describe('stepping through a lesson and choosing every answer option', () => {
         }
         if (!bet && phase === 'waiting') fireEvent.click(lessonMainButton());
         skip();
+        // A task's answer comes first.
+        while (now().stepIndex === stepIndex && lessonMainButton().matches('.quiet')) {
+          fireEvent.click(lessonMainButton());
+          await settle();
+          await settle();
+          hear();
+        }
         if (now().stepIndex === stepIndex) fireEvent.click(lessonMainButton());
         await settle();
       }

@@ -13,7 +13,7 @@ export const hiLatn: AnswerMessages = {
     now: 'abhi-abhi',
     ago: (p) => `${seconds(p.age)} pehle ka`,
     fromStartShort: 'shuru se',
-    agoShort: (p) => `${seconds(p.age, 'sec')} pehle`,
+    agoShort: (p) => `${seconds(p.age)} pehle`,
     payLabel: (p) => `${p.clientName}: Pay ${rupees(p.amount)}`,
     check: 'Check',
     checkLabel: (p) => `${p.clientName}: balance check kijiye`,

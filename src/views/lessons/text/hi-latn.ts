@@ -152,7 +152,7 @@ export const hiLatn: LessonUiMessages = {
     showSolution: 'Solution dikhaiye',
     solution: 'Ek solution',
     at: (p) => `${p.time} par`,
-    reachesGoal: 'Ho gaya! Ab khud try kijiye.',
+    reachesGoal: 'Is solution se kaam ho gaya.',
     hint: 'Hint',
     again: 'Phir se',
     means: 'In numbers ka matlab',

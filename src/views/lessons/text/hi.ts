@@ -126,7 +126,7 @@ export const hi: LessonUiMessages = {
     showSolution: 'हल दिखाइए',
     solution: 'एक हल',
     at: (p) => `${p.time} पर`,
-    reachesGoal: 'हो गया! अब ख़ुद करके देखिए।',
+    reachesGoal: 'इस हल से काम हो गया।',
     hint: 'हिंट',
     again: 'फिर से',
     means: 'इन नंबरों का मतलब',

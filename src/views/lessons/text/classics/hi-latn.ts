@@ -92,9 +92,9 @@ export const hiLatn: typeof en = {
 
 const judgedRead = (old: string, newest: string) => ({
   ask: 'Bob ko kya dikhega? Kya woh linearizable hai?',
-  fresh: `${newest}: linearizable hai`,
-  allowed: `${old}: phir bhi linearizable hai`,
-  violation: `${old}: linearizable nahi hai`,
+  fresh: `${newest}, haan`,
+  allowed: `${old}, haan`,
+  violation: `${old}, nahi`,
 });
 
 const BOB_READS = {

@@ -92,9 +92,9 @@ export const hi: typeof en = {
 
 const judgedRead = (old: string, newest: string) => ({
   ask: 'बॉब को क्या दिखेगा? क्या वह linearizable है?',
-  fresh: `${newest}: linearizable है`,
-  allowed: `${old}: फिर भी linearizable है`,
-  violation: `${old}: linearizable नहीं है`,
+  fresh: `${newest}, हाँ`,
+  allowed: `${old}, हाँ`,
+  violation: `${old}, नहीं`,
 });
 
 const BOB_READS = {
