@@ -35,11 +35,12 @@ const bothPay = (wait: number): DemoStep[] => [
   { wait: ms(1), say: 'say.both-pay' },
 ];
 
-const race = (strategy: string, ...steps: DemoStep[]): Demo => ({
+/** The level is explained after `firstRound`, when the picture has the replies that the caption counts. */
+const race = (strategy: string, firstRound: number, ...steps: DemoStep[]): Demo => ({
   id: strategy,
   strategy,
   from: ms(1000),
-  steps: [...bothPay(ms(20)), { wait: ms(3), say: `try.${strategy}.1` }, ...steps],
+  steps: [...bothPay(ms(20)), { wait: firstRound, say: `try.${strategy}.1` }, ...steps],
   endings: [{ say: `end.${strategy}` }],
 });
 
@@ -83,12 +84,12 @@ export const STORY: SystemStory = {
     { id: 'cut', columns: [...BALANCE, ideallyZero('unanswered')] },
   ],
   tries: [
-    race('quorum', on('try.quorum.3', BOTH_PAID), {
+    race('quorum', ms(46), on('try.quorum.3', BOTH_PAID), {
       wait: ms(200),
       ...on('say.overwritten', ['never-debited', '>=', 1]),
     }),
-    race('serial', on('try.serial.3', ONE_PAID, ['declined', '>=', 1])),
-    race('local-serial', on('try.local-serial.3', BOTH_PAID), {
+    race('serial', ms(46), on('try.serial.3', ONE_PAID, ['declined', '>=', 1])),
+    race('local-serial', ms(3), on('try.local-serial.3', BOTH_PAID), {
       wait: ms(200),
       ...on('say.overwritten', ['never-debited', '>=', 1]),
     }),

@@ -66,8 +66,10 @@ const bothPay =
       mechanism: { view: 'values', id: 'bank' },
     }),
     steps: [
-      { action: fault, say: `try.${id}.1` },
-      { wait: chapter === 'cut' ? ms(3000) : ms(100), action: pays('kabir', 400) },
+      { action: fault },
+      // By now each side has begun its own blocks or votes, which the caption is about.
+      { wait: chapter === 'cut' ? ms(2900) : 0, say: `try.${id}.1` },
+      { wait: ms(100), action: pays('kabir', 400) },
       { wait: 0, action: pays('divya', 300) },
       ...steps,
     ],

@@ -41,7 +41,6 @@ export const STORY_READINGS: Readings = {
 const dry = (id: string, ...steps: DemoStep[]): Demo => ({
   id,
   strategy: id,
-  boards: [],
   from: START + 2 * SECOND,
   steps: [
     { say: `try.${id}.1` },

@@ -1,4 +1,4 @@
-import { count, duration, exactMoment, rupees, plural } from '../../format.ts';
+import { count, duration, exactMoment, rupees, plural, wholeSeconds } from '../../format.ts';
 import { seconds } from '../../grammar/hi-latn.ts';
 import type { AnswerMessages } from './en.ts';
 
@@ -13,7 +13,7 @@ export const hiLatn: AnswerMessages = {
     now: 'abhi-abhi',
     ago: (p) => `${seconds(p.age)} pehle ka`,
     fromStartShort: 'shuru se',
-    agoShort: (p) => `${seconds(p.age)} pehle`,
+    agoShort: (p) => `${wholeSeconds(p.age)} pehle`,
     payLabel: (p) => `${p.clientName}: Pay ${rupees(p.amount)}`,
     check: 'Check',
     checkLabel: (p) => `${p.clientName}: balance check kijiye`,

@@ -28,7 +28,7 @@ export const hi: OutcomeMessages = {
       noAnomaly: 'इस दौरान anomaly नहीं',
       unchecked: 'जाँच नहीं हुई',
       notPromised: 'वादा नहीं है',
-      noAnswers: 'जाँचने को जवाब नहीं',
+      noAnswers: 'अभी कोई जवाब नहीं',
       broken: 'Invariant टूटा',
       alike: 'एक जैसी वैल्यू',
       together: 'Replica एक ही तरफ़',

@@ -42,7 +42,7 @@ export const text = {
   'try.peak.prediction.1': 'मुंबई और दिल्ली, दोनों में',
   'try.peak.prediction.2': 'मुंबई में, दिल्ली में नहीं',
   'try.peak.prediction.3': 'कहीं नहीं',
-  'try.peak.rule': 'सिर्फ़ व्यस्त मुंबई ने कॉपियाँ घटाईं।',
+  'try.peak.rule': 'सिर्फ़ व्यस्त मुंबई ने कम कॉपियों से पूछा।',
   'end.peak': 'क़ीमत: {unanswered|named}। Stale read हो सकते हैं; इस रन में {stale} हुए।',
   'say.one-way': 'दिल्ली तक मैसेज आते हैं, पर वहाँ से बाहर नहीं जाते।',
   'try.blind': 'चुप्पी पर नज़र',

@@ -8,7 +8,7 @@ export const text = {
   setting:
     'A sale offers 2,500 items. Three cities keep a copy of the stock. One of them, the leader, approves every order, and manages 40 a second. No cable is cut.',
   answer: 'Either the server or the stock count, unless people wait outside.',
-  prediction: 'Every buyer is let in, and the leader approves each order. What happens?',
+  prediction: '100 buyers a second are let in. The leader can approve 40. What happens?',
   'prediction.1': 'More is sold than is in stock',
   'prediction.2': 'Some are refused or time out',
   'prediction.3': 'All are served, but slowly',

@@ -8,7 +8,8 @@ export const text = {
   setting:
     'Sale mein 2,500 pieces hain. Stock ki copy teen shehron mein hai, aur unmein se ek, leader, har order manzoor karta hai. Koi cable nahi kati.',
   answer: 'Ya toh server baithega, ya stock ki ginti bigdegi. Isliye customers ko bahar rokiye.',
-  prediction: 'Har kharidaar andar aata hai, aur har order leader manzoor karta hai. Kya hoga?',
+  prediction:
+    'Har second 100 kharidaar andar aate hain. Leader 40 orders manzoor kar paata hai. Kya hoga?',
   'prediction.1': 'Stock se zyada bik jaayega',
   'prediction.2': 'Kuch ko mana ya timeout',
   'prediction.3': 'Sabka kaam hoga, par der se',

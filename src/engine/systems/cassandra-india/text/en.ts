@@ -10,7 +10,7 @@ export const text = {
   answer:
     'Five of nine, and one payment at a time: that is SERIAL. Counting copies alone is not enough.',
   prediction:
-    'Meera pays ₹400 and Kabir ₹300 at the same moment, both with QUORUM. Whose payment succeeds?',
+    'Meera pays ₹400 and Kabir ₹300 at once, with QUORUM and no leader. Whose payment succeeds?',
   'prediction.1': 'Both payments',
   'prediction.2': 'Only one payment',
   'prediction.3': 'Neither payment',

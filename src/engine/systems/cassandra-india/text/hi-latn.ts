@@ -10,7 +10,7 @@ export const text = {
   answer:
     '9 mein se 5 ki, aur ek baar mein ek hi payment. Yahi SERIAL hai. Sirf copies ginna kaafi nahi hai.',
   prediction:
-    'Meera ₹400 aur Kabir ₹300 ek hi pal mein dete hain, dono QUORUM se. Kiska payment hoga?',
+    'Meera ₹400 aur Kabir ₹300 ek saath dete hain: QUORUM se, bina leader. Kiska payment hoga?',
   'prediction.1': 'Dono ka',
   'prediction.2': 'Sirf ek ka',
   'prediction.3': 'Kisi ka nahi',

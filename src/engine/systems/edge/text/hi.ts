@@ -153,7 +153,7 @@ export const text = {
   'mechanism.lane.bounded': 'हाल का बैलेंस',
   'mechanism.lane.page': 'कैश का पेज',
   'mechanism.lane.like': 'लाइक',
-  'mechanism.phones.title': 'एक read कटने से पहले, दो उसके 3 s और 8 s बाद',
+  'mechanism.phones.title': 'किसे क्या जवाब मिला',
   'mechanism.paying.title': 'हर तरफ़ वॉलेट में कितना दिखता है',
   'mechanism.paying.summary': '{paid} ख़र्च हुए, और वॉलेट ₹600 का था।',
 };

@@ -24,7 +24,7 @@ export const text = {
   'try.ap.gloss': 'AP',
   'try.ap.next': 'Open the sale',
   'try.ap.1': 'Hyderabad is cut off. Each side sees all 60 phones.',
-  'try.ap.3': 'Repaired. Unlike a balance, orders are all kept: the stock is negative.',
+  'try.ap.3': 'Repaired. Both sides’ orders are added, so the stock is negative.',
   'try.ap.rule': 'Selling alone oversells what is scarce.',
   'end.ap': 'The price: {oversold} orders have no phone.',
   'try.cp': 'Stop there',

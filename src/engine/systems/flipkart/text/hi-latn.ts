@@ -24,7 +24,7 @@ export const text = {
   'try.ap.gloss': 'AP',
   'try.ap.next': 'Sale kholiye',
   'try.ap.1': 'Hyderabad ka network kat gaya. Dono taraf poore 60 phones dikhte hain.',
-  'try.ap.3': 'Line judi. Yahan balance nahi, har order rakha jaata hai: stock minus mein gaya.',
+  'try.ap.3': 'Line judi. Dono taraf ke orders jude, toh stock minus mein gaya.',
   'try.ap.rule': 'Akele bechne se maal zyada bik jaata hai.',
   'end.ap': 'Keemat: {oversold} orders ke liye phone nahi hai.',
   'try.cp': 'Wahan rokna',

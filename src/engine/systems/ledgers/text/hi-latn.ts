@@ -8,9 +8,9 @@ export const text = {
   setting:
     'Delhi ke Kabir aur Bengaluru ki Divya ke saajhe ₹500 hain. Kabir ₹400 deta hai, Divya ₹300. Saat replicas (servers) payments ko blocks (batches) ki chain mein likhte hain.',
   answer:
-    'Longest chain mein hua payment palat sakta hai. Voting se woh pakka hota hai, par kam votes wali side ruk jaati hai.',
+    'Longest chain rule mein confirm payment bhi palat sakta hai. Voting se woh pakka hota hai, par kam votes wali side ruk jaati hai.',
   prediction:
-    'Delhi ka network kata hai, tabhi dono pay karte hain. Network judne ke baad dono payments ka kya hoga?',
+    'Delhi ka network katega, phir dono pay karenge. Network judne ke baad dono payments ka kya hoga?',
   'prediction.1': 'Dono hamesha ke liye pakke honge',
   'prediction.2': 'Ek kabhi confirm hi nahi hoga',
   'prediction.3': 'Ek confirm hokar radd hoga',

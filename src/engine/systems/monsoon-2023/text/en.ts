@@ -22,7 +22,7 @@ export const text = {
   'chapter.night.setting':
     'The same three strategies, now for many orders and a whole night of rain.',
   'chapter.night.question': 'Andheri is cut off for hours. What becomes of all the orders?',
-  'say.cooked': 'Later, on the other side, Asha marks it “cooked”.',
+  'say.cooked': 'On the other side, Asha is late to mark it “cooked”.',
   'try.refuse': 'Refuse',
   'try.refuse.gloss': 'CP',
   'try.refuse.next': 'Let it rain',
@@ -45,7 +45,7 @@ export const text = {
   'try.merge.1': 'Again Andheri confirms “delivered”. Now a status can only advance.',
   'try.merge.3': 'The cables are repaired. “Delivered” is further on, so it stays.',
   'try.merge.prediction':
-    'Again “delivered”, then “cooked”. Now the status is a CRDT: its copies merge. Which status remains?',
+    'Again “delivered”, then “cooked”. Now the status is a CRDT, whose merge ignores the order. Which status remains?',
   'try.merge.rule': 'With a merge, both sides can work.',
   'end.merge': 'The price: a wrong status cannot be taken back.',
   answer: 'Let it work alone only if its updates can merge.',

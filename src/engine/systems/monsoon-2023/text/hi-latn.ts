@@ -22,7 +22,7 @@ export const text = {
   'chapter.night.setting':
     'Wahi teen tareeke, par ab orders bahut hain aur baarish raat bhar hoti hai.',
   'chapter.night.question': 'Andheri ka network ghanton kata rahe, toh saare orders ka kya hoga?',
-  'say.cooked': 'Baad mein doosri taraf Asha ne “taiyaar” likha.',
+  'say.cooked': 'Asha “taiyaar” likhna bhool gayi thi. Woh ab likhti hai.',
   'try.refuse': 'Mana karna',
   'try.refuse.gloss': 'CP',
   'try.refuse.next': 'Baarish shuru kijiye',
@@ -45,12 +45,12 @@ export const text = {
   'try.merge.1': '“Pahuncha” phir confirm hua. Ab niyam hai ki status sirf aage badhega.',
   'try.merge.3': 'Cables jud gayi. “Pahuncha” aage ka status hai, toh wahi bacha.',
   'try.merge.prediction':
-    'Phir pehle “pahuncha”, baad mein “taiyaar”. Ab status ek CRDT hai: copies merge hoti hain. Kya bachega?',
+    'Phir pehle “pahuncha”, baad mein “taiyaar”. Ab status CRDT hai: merge mein time nahi dekha jaata. Kya bachega?',
   'try.merge.rule': 'Merge ho sake, toh dono sides chal sakti hain.',
   'end.merge': 'Keemat: galat status wapas nahi ho sakta.',
   answer: 'Site ko akele tabhi chalne dijiye jab uske updates merge ho sakein.',
   prediction:
-    'Kata hua Andheri mana karta hai (CP). Ravi wahan “pahuncha” likhta hai, Asha bahar “taiyaar”. Aakhir mein status kya hoga?',
+    'Andheri katega, aur mana karega (CP). Ravi wahan “pahuncha” likhega, Asha bahar “taiyaar”. Aakhir mein status kya hoga?',
   'prediction.1': 'Naya',
   'prediction.2': 'Taiyaar',
   'prediction.3': 'Pahuncha',

@@ -30,7 +30,7 @@ export const text = {
   'try.later-wins': 'Last write wins',
   'try.later-wins.next': 'सबसे नया रखिए',
   'try.later-wins.3': 'नेटवर्क जुड़ा। नए बैलेंस ने दिव्या का पेमेंट मिटाया।',
-  'try.later-wins.rule': 'बैलेंस के ऊपर लिखने से नुक़सान छिपता है।',
+  'try.later-wins.rule': 'बैलेंस overwrite करने से नुक़सान छिपता है।',
   'end.later-wins': 'क़ीमत: कंपनी को {wallet-never-debited} का नुक़सान हुआ।',
   'try.shared-out': 'पैसा बाँटना',
   'try.shared-out.next': 'पैसा बाँटिए',

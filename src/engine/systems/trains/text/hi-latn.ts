@@ -10,7 +10,7 @@ export const text = {
   answer:
     'Jo khabar aayi hi nahi, woh board nahi jaan sakta. Woh purana time dega, ya mana karega.',
   prediction:
-    'Cable kati hai aur train late ho gayi. Har board ko jawab dena hi ho, toh Kabir ko kya dikhega?',
+    'Cable kategi, phir train late hogi. Har board ko jawab dena hi ho, toh Kabir ko kya dikhega?',
   'prediction.1': 'Naya time',
   'prediction.2': 'Purana time',
   'prediction.3': 'Board mana karega',

@@ -24,7 +24,7 @@ export const hiLatn: LessonMessages = {
     twoCuts: 'Do sides mein se ek ke paas hamesha majority hogi. Teen sides banaiye.',
     noMajority: 'Kahin bhi teen replicas saath nahi hain, isliye ab kisi ka payment nahi ho sakta.',
     afterwards:
-      'Udhar payment hua ho ya nahi, kate replica ko bas sannata milta hai. Isliye bina majority CP mana karta hai, galat balance nahi dikhata.',
+      'Udhar payment hua ho ya nahi, kate replica ko koi khabar nahi milti. Isliye bina majority CP mana karta hai, galat balance nahi dikhata.',
   },
   always: {
     title: 'AP: jawab zaroor',
