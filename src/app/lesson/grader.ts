@@ -67,7 +67,11 @@ export class Grader {
       this.app.player.playExcerpt({ run: scene.run, at: scene.from }, scene.until);
     } else if (answers) {
       this.store.setState({ triedAnswerIndexes: [...answers.keys()] });
-      this.tryProofAnswer(0);
+      // The lesson has shown the old balance fail. What is left to see is the guess that fails without the payment.
+      const guess = answers.findIndex(({ worlds }) =>
+        worlds.every((one) => isSound(one) === one.pays),
+      );
+      this.tryProofAnswer(Math.max(0, guess));
     } else if (exercise.space && !settingsOutcomes) {
       this.tryAllSettings();
       // A clicker closes the table again. On a phone it would cover the main button.

@@ -28,7 +28,8 @@ export const SHEET = [
   { id: 'likes', lesson: 'likes', steps: [0, 1, 2], minutes: [0, 2, 3] },
   { id: 'escrow', lesson: 'likes', steps: [3, 4, 5, 6], minutes: [0, 0, 3] },
   { id: 'pending', lesson: 'pending', steps: [0, 1, 2, 3, 4], minutes: [0, 3, 5] },
-  { id: 'sunny', lesson: 'sunny', steps: [0, 1, 2, 3, 4], minutes: [2, 3, 5] },
+  // A talk has shown no stale read yet, so it shows one before the dial that counts them.
+  { id: 'sunny', lesson: 'sunny', steps: [0, 1, 2, 4, 3], minutes: [2, 3, 5] },
   { id: 'lose', lesson: 'always', steps: [4], minutes: [0, 0, 5] },
   { id: 'levels', lesson: 'quorum', steps: [0, 1, 2, 4, 5, 6], minutes: [0, 0, 5] },
   { id: 'beat', lesson: 'beat', steps: [0, 1, 2, 4, 5], minutes: [0, 3, 5] },

@@ -90,6 +90,7 @@ it.each(['Just show me', 'Try all 6'])(
     click(button);
     await page.settle();
     expect(screen.getByText(page.text.desk.none)).toBeVisible();
+    expect(page.now().shownProofRun).toMatchObject({ pays: false });
     await press(page);
     expect(await find.button(/^Dashboard.*Not linearizable/)).toBeVisible();
     expect(get.button('Lesson menu: Step 6 of 6')).toBeVisible();

@@ -35,7 +35,7 @@ const bothPay = (wait: number): DemoStep[] => [
   { wait: ms(1), say: 'say.both-pay' },
 ];
 
-/** The level is explained after `firstRound`, when the picture has the replies that the caption counts. */
+/** The level is explained after `firstRound`, when the picture has a round to show. */
 const race = (strategy: string, firstRound: number, ...steps: DemoStep[]): Demo => ({
   id: strategy,
   strategy,

@@ -67,7 +67,7 @@ const bothPay =
     }),
     steps: [
       { action: fault },
-      // By now each side has begun its own blocks or votes, which the caption is about.
+      // At the moment of the cut, the picture has no block yet.
       { wait: chapter === 'cut' ? ms(2900) : 0, say: `try.${id}.1` },
       { wait: ms(100), action: pays('kabir', 400) },
       { wait: 0, action: pays('divya', 300) },
