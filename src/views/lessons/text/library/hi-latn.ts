@@ -4,7 +4,7 @@ export const hiLatn: LessonMessages = {
   refuse: {
     title: 'CP: sahi jawab, warna mana',
     aim: 'Replica, majority, network partition',
-    five: 'Asha aur Ravi ke wallet ki paanch copies (replicas) hain. CP mein teen ki haan, yaani majority, chahiye. Is zaroori ginti ko quorum kehte hain.',
+    five: 'Asha aur Ravi ke wallet ki paanch copies (replicas) hain. CP mein aadhe se zyada (majority), yaani teen ki haan chahiye. Yahi quorum hai.',
     agreed:
       'Leader BKC ko teen ki haan mili. Isliye jawab aise milte hain jaise ek hi copy ho: yaani linearizable. Yahi CAP ka C hai, consistency.',
     cutOff:
@@ -64,7 +64,7 @@ export const hiLatn: LessonMessages = {
     lookedNewer:
       'Ek ghadi aage thi, isliye pehla payment naya maana gaya, aur wahi bacha. Isko clock skew kehte hain.',
     afterwards:
-      'AP ne Asha ka payment khoya, CP usko mana karta. Network katna (P) aapke haath mein nahi, isliye “CA” nahi hota: C chuniye ya A.',
+      'Phir pehla run: AP ne Asha ka payment khoya. Network katna (P) aapke haath mein nahi, isliye “CA” nahi hota: C chuniye ya A.',
   },
   likes: {
     title: 'CRDT: teen sheheron ke likes',
@@ -112,7 +112,7 @@ export const hiLatn: LessonMessages = {
     controlOff:
       'Mode phir CP hai. Is baar line Dadar ke south mein kategi. Control room udhar se announce karta rahega.',
     whatAtDadar: 'Dadar mein kya dikhega?',
-    rightTime: 'Sahi time',
+    rightTime: 'Sabse naya time',
     pleaseWait: 'Rukiye',
     lastBefore: 'Aakhri suna hua time',
     lastNews:
