@@ -19,7 +19,7 @@ export function checkedJson(judged: readonly JudgedRecord[], words: RecordMessag
   return judged.map((one) => `${JSON.stringify(objectOf(one, words))}\n`).join('');
 }
 
-/** One result of `check --json`. A public format, documented in docs/histories.md. */
+/** One result of `check --json`. A public format, documented in docs/json.md. */
 function objectOf(judged: JudgedRecord, words: RecordMessages): object {
   const { id, line } = judged;
   if (judged.kind === 'broken') {

@@ -5,12 +5,14 @@ import { SCENARIO_ALIASES } from '../formats/scenario/alias-tables.ts';
 import {
   schemaDescriptions,
   schemaField,
+  schemaLatency,
   schemaMeans,
   schemaTime,
   schemaTitle,
   schemaTitles,
 } from '../i18n/cli/schema.ts';
 import { withAliases } from './schema-aliases.ts';
+import { valueLines } from './schema-values.ts';
 
 type Node = Record<string, unknown>;
 /** The generated JSON Schema names the recursive latency definition `0`. It is renamed to `latency`. */
@@ -36,6 +38,7 @@ export function scenarioJsonSchema(): string {
     properties: { $schema: schemaField, ...(whole['properties'] as Node) },
     $defs: {
       [LATENCY.named]: {
+        description: schemaLatency,
         anyOf: [
           { type: 'integer', minimum: 1, maximum: LIMITS.latency },
           { $ref: '#/$defs/time' },
@@ -63,7 +66,8 @@ function annotated(node: Node, path: string): Node {
       properties: Object.fromEntries(
         Object.entries(properties).map(([name, field]) => {
           const at = path === '' ? name : `${path}.${name}`;
-          return [name, { ...annotated(field as Node, at), description: descriptionOf(at, name) }];
+          const description = descriptionOf(at, name) + valueLines(at, field as Node);
+          return [name, { ...annotated(field as Node, at), description }];
         }),
       ),
     }),

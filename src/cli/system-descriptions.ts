@@ -1,6 +1,7 @@
 import { schemaDescriptions } from '../i18n/cli/schema.ts';
 import { readingDescriptions, systemDescriptions } from '../i18n/cli/system-schema.ts';
 import type { SchemaNode } from './schema-aliases.ts';
+import { valueLines } from './schema-values.ts';
 
 /** A demo's action and a variant's timeline entry have the fields of a scenario's timeline entry. */
 const INTERVENTION = /^.*\.(action|timeline\[\])(?=\.)/;
@@ -21,7 +22,8 @@ export function withDescriptions(node: SchemaNode, path = ''): SchemaNode {
   const { properties, items, additionalProperties, oneOf, anyOf } = node;
   const described = ([name, field]: [string, SchemaNode]) => {
     const at = `${path}.${name}`;
-    return [name, { ...withDescriptions(field, at), description: descriptionOf(at, node) }];
+    const description = descriptionOf(at, node)?.concat(valueLines(at, field));
+    return [name, { ...withDescriptions(field, at), description }];
   };
   return {
     ...node,

@@ -1,5 +1,5 @@
 /** What `systems --starter` prints. It is kept as text, because its layout and comments are part of it. */
-export const STARTER = `{ // Edit this file, then drop it on the page. See "Systems" in the manual.
+export const STARTER = `{ // Edit this file, then drop it on the page. See "Make a system" in the manual.
   "version": 1,
   "scenario": {
     "name": "gold", "duration": "60 s",

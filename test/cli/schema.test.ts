@@ -27,9 +27,12 @@ test('the published schema equals the generated one and the output of the schema
   expect(await command(['schema'])).toEqual({ code: 0, stdout: published, stderr: '' });
 });
 
+/** Without the closing quote, since the meanings of a field's values may follow. */
+const quoted = (text: string): string => JSON.stringify(text).slice(0, -1);
+
 test('the published schema includes every title and description from the message catalogue', () => {
   const texts = [...Object.values(schemaDescriptions), ...Object.values(schemaTitles)];
-  expect(texts.filter((text) => !published.includes(JSON.stringify(text)))).toEqual([]);
+  expect(texts.filter((text) => !published.includes(quoted(text)))).toEqual([]);
 });
 
 /** Lists the properties that lack a sentence of three words or more. */
@@ -64,7 +67,7 @@ test('the check for descriptions finds a nested property without one', () => {
 test('the system schema uses every description of its catalogue', () => {
   const schema = systemJsonSchema();
   const texts = [...Object.values(systemDescriptions), ...Object.values(readingDescriptions)];
-  expect(texts.filter((text) => !schema.includes(JSON.stringify(text)))).toEqual([]);
+  expect(texts.filter((text) => !schema.includes(quoted(text)))).toEqual([]);
 });
 
 test.each([...BUILT_IN, RICH].map((scenario) => [scenario.name, scenario] as const))(

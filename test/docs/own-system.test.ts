@@ -9,7 +9,7 @@ import { shell } from '../cli/shell.ts';
 import { blocksOf, pageAt } from './pages.ts';
 
 test('the manual’s edits turn the starter into a system whose two strategies pay different prices', async () => {
-  const [strategies, ...fields] = blocksOf(pageAt('src/docs/systems.md').text, 'text');
+  const [strategies, ...fields] = blocksOf(pageAt('src/docs/scenarios.md').text, 'text');
   const system = { ...parse(STARTER), ...JSON.parse(`{${fields.join('')}}`) };
   Object.assign(system.scenario, JSON.parse(`{${strategies}}`));
   const folder = mkdtempSync(join(tmpdir(), 'cap-local-own-system-'));

@@ -2,6 +2,8 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { withGenerated } from '../../src/build/manual/files.ts';
+import { reference } from '../../src/cli/reference/index.ts';
 import { simulateRun } from '../../src/cli/report.ts';
 import { readRunFile } from '../../src/formats/scenario/run-file.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
@@ -14,8 +16,10 @@ import type { Page } from './pages.ts';
 
 const readme = pageAt('README.md');
 
+const GENERATED = reference();
+
 const anchorsOf = ({ text }: Page): string[] =>
-  Array.from(proseOf(text).matchAll(/^#+ (.+)$/gm), ([, heading]) =>
+  Array.from(proseOf(withGenerated(text, GENERATED)).matchAll(/^#+ (.+)$/gm), ([, heading]) =>
     heading!
       .toLowerCase()
       .replaceAll(/[^\p{L}\p{M}\p{N} _-]/gu, '')
@@ -74,10 +78,21 @@ test('every page of the manual can be reached from the README', () => {
   expect(PAGES.map(({ path }) => path).filter((path) => !reached.has(path))).toEqual([]);
 });
 
+const wordsIn = (pages: readonly Page[]): number =>
+  pages.flatMap(({ text }) => text.match(/\S+/g)).length;
+
+test('the guides have at most 12,000 words, and all the Markdown 25,000', () => {
+  const { path, text } = pageAt('src/docs/README.md');
+  const guides = linksOf({ path, text: text.split('## Reference')[0]! });
+  expect(guides).toHaveLength(8);
+  expect(wordsIn(guides.map(({ target }) => pageAt(target)))).toBeLessThanOrEqual(12_000);
+  expect(wordsIn(PAGES)).toBeLessThanOrEqual(25_000);
+});
+
 describe('the JSON examples in the manual, each merged into a complete scenario', () => {
   const [complete] = blocksOf(pageAt('src/docs/scenarios.md').text, 'json');
-  // Skip the pages on decisions and readings, whose JSON examples are not scenarios.
-  const examples = PAGES.filter(({ path }) => /^src\/docs\/(?!decide|readings)/.test(path)).flatMap(
+  // Skip the page on other formats, whose JSON example is a decision.
+  const examples = PAGES.filter(({ path }) => /^src\/docs\/(?!formats)/.test(path)).flatMap(
     ({ path, text }) => blocksOf(text, 'json').map((json, at) => [path, at + 1, json] as const),
   );
 
@@ -86,8 +101,9 @@ describe('the JSON examples in the manual, each merged into a complete scenario'
     if (!read.ok) throw new Error(JSON.stringify(read.problem));
     const { report } = simulateRun(read.file.run, null);
     expect(report.operations.invoked).toBeGreaterThan(0);
-    if (json.includes('"drop"'))
-      expect(report.operations).toMatchObject({ invoked: 1, unknown: 1 });
+    if (json.includes('"drop"')) expect(report.operations.unknown).toBe(1);
+    if (json.includes('"block"')) expect(report.outcomes.staleRead).toBeGreaterThan(0);
+    if (json.includes('"takeover"')) expect(report.splitBrainMs).toBeGreaterThan(0);
   });
 });
 

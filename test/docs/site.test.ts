@@ -3,9 +3,10 @@ import { manualFiles } from '../../src/build/manual/files.ts';
 import { sourcesIn } from '../../src/build/manual/plugin.ts';
 import { createFinder } from '../../src/build/manual/search/finder.ts';
 import type { Passage } from '../../src/build/manual/search/passages.ts';
+import { reference } from '../../src/cli/reference/index.ts';
 import { root } from '../cli/command.ts';
 
-const SOURCES = sourcesIn(root);
+const SOURCES = sourcesIn(root, reference());
 
 function manualWith(page: string, contents = '- [Page](page.md)') {
   const texts: Record<string, string> = {
@@ -13,15 +14,20 @@ function manualWith(page: string, contents = '- [Page](page.md)') {
     'src/docs/page.md': `# Page\n\n${page}`,
   };
   return manualFiles({
+    generated: {},
+    moves: {},
     pages: ['README.md', 'page.md'],
     read: (path) => (path in texts ? Buffer.from(texts[path]!) : SOURCES.read(path)),
   });
 }
 
-test('the built manual has every page, no script but the search, and every file and anchor that it refers to', () => {
-  const files = manualFiles(SOURCES).set('search.js', 'The plugin bundles it.');
+test('the built manual has every page, only its own two scripts, and every file and anchor that it refers to', () => {
+  const files = manualFiles(SOURCES)
+    .set('search.js', 'The plugin bundles it.')
+    .set('moved.js', 'This too.');
   const texts = [...files].filter(([name]) => /\.(html|css)$/.test(name));
-  expect(texts).toHaveLength(SOURCES.pages.length + 1);
+  const gone = Object.values(SOURCES.moves).filter((anchors) => '' in anchors);
+  expect(texts).toHaveLength(SOURCES.pages.length + gone.length + 1);
   const dead = texts.flatMap(([name, body]) =>
     Array.from(String(body).matchAll(/(?:href="|src="|url\(')(?!https?:|\.\.\/)([^"']+)/g))
       .map(([, href]) => href!.replace(/^\.\//, 'index.html').split('#'))
@@ -31,7 +37,9 @@ test('the built manual has every page, no script but the search, and every file 
   );
   expect(dead).toEqual([]);
   const scripts = texts.flatMap(([, body]) => String(body).match(/<script.*/g) ?? []);
-  expect(new Set(scripts)).toEqual(new Set(['<script type="module" src="search.js"></script>']));
+  expect(new Set(scripts)).toEqual(
+    new Set(['search', 'moved'].map((name) => `<script type="module" src="${name}.js"></script>`)),
+  );
 });
 
 test.each(['gone.md', '#gone', 'README.md#gone', '../README.md', 'gone.webp'])(
@@ -41,6 +49,36 @@ test.each(['gone.md', '#gone', 'README.md#gone', '../README.md', 'gone.webp'])(
 
 test('the build refuses a page that the contents omit', () => {
   expect(() => manualWith('', '')).toThrow('does not list page.md');
+});
+
+test('the build refuses a part that nothing generates', () => {
+  expect(() => manualWith('<!-- generated: gone -->')).toThrow('Nothing generates gone');
+});
+
+test.each(['1b45c7b0a', '3ac960a0f'])(
+  'every page and anchor of release %s still exists, or leads on',
+  (release) => {
+    const files = manualFiles(SOURCES);
+    const released: Record<string, string[]> = JSON.parse(
+      String(SOURCES.read(`test/released/${release}/manual.json`)),
+    );
+    const lost = Object.entries(released).flatMap(([page, anchors]) =>
+      anchors
+        .filter(
+          (anchor) =>
+            !new RegExp(` id="${anchor}"|data-moved="(${anchor})?"`).test(String(files.get(page))),
+        )
+        .map((anchor) => `${page}#${anchor}`),
+    );
+    expect(lost).toEqual([]);
+  },
+);
+
+test('no address that exists is redirected', () => {
+  for (const body of manualFiles(SOURCES).values()) {
+    for (const [, anchor] of String(body).matchAll(/data-moved="(.*?)"/g))
+      expect(body).not.toContain(anchor ? ` id="${anchor}"` : '<main>');
+  }
 });
 
 test('angle brackets in a page stay text', () => {
@@ -54,12 +92,13 @@ describe('the search', () => {
   const find = createFinder(passagesIn(files));
 
   test.each([
-    ['homework', 'homework.html'],
-    ['Raft settings', 'protocols.html#raft-settings'],
-    ['stickyLeader', 'protocols.html#raft-settings'],
-    ['`snapshotaft', 'protocols.html#raft-settings'],
-    ['clasic scenes', 'scenes.html'],
-    ['  SWITCHING   mode ', 'timeline.html#switching-mode'],
+    ['homework', 'teaching.html#homework'],
+    ['Raft settings', 'scenario-fields.html#raft-settings'],
+    ['stickyLeader', 'scenario-fields.html#raft-settings'],
+    ['`snapshotaft', 'scenario-fields.html#raft-settings'],
+    ['clasic scenes', 'models.html#classic-scenes'],
+    ['  SWITCHING   mode ', 'models.html#switching-mode'],
+    ['one-way cut', 'scenarios.html#a-one-way-cut'],
   ])('for “%s” leads first to %s', (query, href) => expect(find(query)[0]?.href).toBe(href));
 
   test.each(['', '(*[', 'raft zzzzqqq', 'href'])('finds nothing for “%s”', (query) =>

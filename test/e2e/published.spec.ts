@@ -58,7 +58,7 @@ test('the manual opens from Tools and Settings under a sub-path, and offline its
   const link = { name: /^Manual/ };
 
   // Before the app has run, so that the host answers and not the service worker.
-  await page.goto(`${site}manual/systems.html`);
+  await page.goto(`${site}manual/scenarios.html`);
   await expect(page.locator('main img')).toHaveJSProperty('naturalWidth', 1280);
   await expect(page.locator('meta[http-equiv="Content-Security-Policy"]')).toBeAttached();
   await expectAccessible(page);
@@ -83,8 +83,8 @@ test('the manual opens from Tools and Settings under a sub-path, and offline its
   const [manual] = await Promise.all([page.context().waitForEvent('page'), fromSettings.click()]);
   await manual.setViewportSize({ width: 360, height: 640 });
   await manual.emulateMedia({ colorScheme: 'dark' });
-  await manual.getByRole('link', { name: 'Decide', exact: true }).click();
-  await expect(manual.getByRole('heading', { level: 1 })).toHaveText('Decide');
+  await manual.getByRole('link', { name: 'Test a layout', exact: true }).click();
+  await expect(manual.getByRole('heading', { level: 1 })).toHaveText('Test a layout');
   await expect(manual.locator('main img')).toHaveJSProperty('naturalWidth', 1280);
   await expect(manual.locator('html')).toHaveJSProperty('scrollWidth', 360);
   await expectAccessible(manual);
@@ -98,7 +98,7 @@ test('the manual opens from Tools and Settings under a sub-path, and offline its
   await expect(search.getByRole('status')).toBeEmpty();
   await manual.keyboard.type('raft settings');
   const best = search.getByRole('link').first();
-  await expect(best).toContainText('Protocols › Raft settings');
+  await expect(best).toContainText('Scenario fields › Raft settings');
   await expect(manual.locator('html')).toHaveJSProperty('scrollWidth', 360);
   await expectAccessible(manual);
   await manual.keyboard.press('ArrowDown');
@@ -110,5 +110,24 @@ test('the manual opens from Tools and Settings under a sub-path, and offline its
   await manual.keyboard.press('Control+k');
   await manual.keyboard.type('homework');
   await manual.keyboard.press('Enter');
-  await expect(manual).toHaveURL(`${site}manual/homework.html`);
+  await expect(manual).toHaveURL(`${site}manual/teaching.html#homework`);
+});
+
+// Tests src/build/manual/follow-move.ts.
+test('released addresses of the manual lead to their successors, and Back skips them', async ({
+  page,
+  baseURL,
+}) => {
+  for (const [released, successor] of [
+    ['homework.html', 'teaching.html#homework'],
+    ['protocols.html#raft-settings', 'scenario-fields.html#raft-settings'],
+    ['slides.html#limits', 'sharing.html#save-slides'],
+    ['histories.html#json-output', 'json.html#check'],
+  ]) {
+    await page.goto(`./manual/${released}`, { waitUntil: 'commit' });
+    await expect(page).toHaveURL(`${baseURL}manual/${successor}`);
+    await expect(page.locator(':target')).toBeInViewport();
+  }
+  await page.goBack();
+  await expect(page).toHaveURL(/#save-slides$/);
 });

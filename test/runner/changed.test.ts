@@ -17,7 +17,7 @@ test.each([
   ['src/views/mechanism/log/writes-view.tsx', 'test/screen/writes.test.tsx'],
   ['src/worker/base/offline.worker.ts', 'test/e2e/offline.spec.ts'],
   ['src/cli/grade.ts', 'test/cli/grade.test.ts'],
-  ['src/docs/operate.md', 'test/docs/pages.test.ts'],
+  ['src/docs/layout.md', 'test/docs/pages.test.ts'],
   ['src/i18n/dashboard/hi.ts', 'test/architecture/hindi.test.ts'],
   ['test/trace/raft/election.txt', 'test/trace/raft.test.ts'],
   ['test/shell/quiet-react.ts', 'test/kit/chart.test.tsx'],

@@ -3,6 +3,8 @@ import { posix } from 'node:path';
 import { layout } from './layout.ts';
 import type { Page, Section } from './layout.ts';
 import { renderArticle } from './markdown.ts';
+import { movedLinks, movedPage } from './moved.ts';
+import type { Moves } from './moved.ts';
 import { passagesOf } from './search/passages.ts';
 
 export const DOCS = 'src/docs';
@@ -14,7 +16,16 @@ export interface Sources {
   readonly pages: readonly string[];
   /** Reads a file by its path in the repository, or throws. */
   readonly read: (path: string) => Buffer;
+  /** The Markdown that replaces each `<!-- generated: NAME -->`. */
+  readonly generated: Readonly<Record<string, string>>;
+  readonly moves: Moves;
 }
+
+export const withGenerated = (markdown: string, generated: Sources['generated']): string =>
+  markdown.replaceAll(/^<!-- generated: (.*) -->$/gm, (_, name: string) => {
+    if (generated[name] === undefined) throw new Error(`Nothing generates ${name}`);
+    return generated[name];
+  });
 
 const hrefOf = (name: string): string =>
   name === CONTENTS ? './' : name.replace(/\.md$/, '.html');
@@ -33,10 +44,16 @@ function sectionsOf(contents: string, pages: ReadonlyMap<string, Page>): Section
   return sections;
 }
 
-export function manualFiles({ pages: names, read }: Sources): Map<string, string | Buffer> {
+export function manualFiles({
+  pages: names,
+  read,
+  generated,
+  moves,
+}: Sources): Map<string, string | Buffer> {
   const files = new Map<string, string | Buffer>();
   const pageLinks: { from: string; href: string }[] = [];
-  const textOf = (name: string): string => String(read(`${DOCS}/${name}`));
+  const textOf = (name: string): string =>
+    withGenerated(String(read(`${DOCS}/${name}`)), generated);
 
   /** Ships a linked file, and returns its address. Vite already copies public/ to the site's root. */
   function include(path: string): string {
@@ -67,7 +84,12 @@ export function manualFiles({ pages: names, read }: Sources): Map<string, string
 
   const sections = sectionsOf(textOf(CONTENTS), pages);
   for (const [name, page] of pages)
-    files.set(name === CONTENTS ? 'index.html' : page.href, layout(page, sections));
+    files.set(
+      name === CONTENTS ? 'index.html' : page.href,
+      layout(page, sections, movedLinks(moves[page.href])),
+    );
+  for (const [href, anchors] of Object.entries(moves))
+    if (!files.has(href) && href !== './') files.set(href, movedPage(anchors));
   const articles = sections.flatMap((section) => section.pages);
   files.set('search.json', JSON.stringify(articles.flatMap(passagesOf)));
   const styles = STYLES.map((path) => String(read(path))).join('\n');

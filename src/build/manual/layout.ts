@@ -1,4 +1,4 @@
-/** The HTML around an article. It needs its script only to search; content-policy.ts adds its policy. */
+/** The HTML around an article. It reads without its scripts; content-policy.ts adds its policy. */
 import type { Article } from './markdown.ts';
 
 export interface Page extends Article {
@@ -30,7 +30,7 @@ function withOutline({ html, headings }: Page): string {
   return html.replace('</h1>', (end) => end + outline);
 }
 
-export function layout(page: Page, sections: readonly Section[]): string {
+export function layout(page: Page, sections: readonly Section[], moved: string): string {
   const order = sections.flatMap(({ pages }) => pages);
   const index = order.indexOf(page);
   const [previous, next] = [order[index - 1], order[index + 1]];
@@ -60,6 +60,7 @@ export function layout(page: Page, sections: readonly Section[]): string {
       </nav>
     </main>
     <nav class="contents" aria-label="Contents">${contents(page, sections)}</nav>
+    ${moved}
   </body>
 </html>
 `;

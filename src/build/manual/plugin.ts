@@ -6,17 +6,23 @@ import type { Plugin, Rolldown } from 'vite';
 import { contentTypeOf } from '../content-types.ts';
 import { DOCS, manualFiles } from './files.ts';
 import type { Sources } from './files.ts';
+import { generate } from './generate.ts';
 
-export const sourcesIn = (root: string): Sources => ({
+export const sourcesIn = (root: string, generated: Sources['generated']): Sources => ({
   pages: readdirSync(join(root, DOCS)).filter((name) => name.endsWith('.md')),
   read: (path) => readFileSync(join(root, path)),
+  generated,
+  moves: JSON.parse(readFileSync(join(root, DOCS, 'moved.json'), 'utf8')) as Sources['moves'],
 });
 
-const SCRIPT = 'search.js';
+const SCRIPTS = new Map([
+  ['search.js', 'src/build/manual/search/search-box.ts'],
+  ['moved.js', 'src/build/manual/follow-move.ts'],
+]);
 
 /** Bundled apart from the app, so that neither loads the other's code. */
-async function searchScript(root: string): Promise<string> {
-  const input = join(root, 'src/build/manual/search/search-box.ts');
+async function script(root: string, name: string): Promise<string> {
+  const input = join(root, SCRIPTS.get(name)!);
   const { output } = (await build({
     configFile: false,
     root,
@@ -34,22 +40,27 @@ export function manual(): Plugin {
       root = config.root;
     },
     async generateBundle() {
-      const files = manualFiles(sourcesIn(root)).set(SCRIPT, await searchScript(root));
+      const files = manualFiles(sourcesIn(root, await generate(root)));
+      for (const name of SCRIPTS.keys()) files.set(name, await script(root, name));
       for (const [name, source] of files)
         this.emitFile({ type: 'asset', fileName: `manual/${name}`, source });
     },
     configureServer: ({ middlewares }) => {
+      let generating: ReturnType<typeof generate> | undefined;
       middlewares.use(({ url = '' }, response, next) => {
         const path = /^\/manual\/([^?]*)/.exec(url)?.[1];
         if (path === undefined) return next();
         const name = path || 'index.html';
-        // Rendered for each request, so that a reload shows an edit.
+        // Rendered for each request, so that a reload shows an edit. The generated parts need a restart.
         const send = (body: string | Buffer | undefined): void => {
           if (body === undefined) response.writeHead(404).end('Not found\n');
           else response.writeHead(200, { 'Content-Type': contentTypeOf(name) }).end(body);
         };
-        if (name === SCRIPT) searchScript(root).then(send, next);
-        else send(manualFiles(sourcesIn(root)).get(name));
+        if (SCRIPTS.has(name)) script(root, name).then(send, next);
+        else
+          (generating ??= generate(root))
+            .then((generated) => manualFiles(sourcesIn(root, generated)).get(name))
+            .then(send, next);
       });
     },
   };

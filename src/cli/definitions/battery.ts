@@ -21,7 +21,7 @@ export const BATTERY = {
     survive: SURVIVE_OPTION,
     strict: {
       description:
-        'Fail if the goal is not met, a test loses a confirmed write or misses its availability, as a CP system does in a partition, or any answer of the checklist is no',
+        'Fail if the goal is not met, the table of failures loses a write under CP, a test loses a confirmed write or misses its availability, as a CP system does in a partition, or any answer of the checklist is no',
     },
     require: {
       value: 'NAME,...',

@@ -18,7 +18,12 @@ export const DECIDE = {
   details:
     'Simulates each level under each failure. The table is a CSV matrix, or has a line for each pair of sites, such as `Mumbai,Delhi,28`. Options override a decision file; the defaults apply to a table. Costs and the other failure rates are set in a decision file.',
   options: {
-    sites: { value: 'A,B,C', description: 'The sites to take from a table', default: 'all' },
+    sites: {
+      value: 'A,B,C',
+      description:
+        'The sites to take from a table, in the order that `--replicas` and `--rate` follow',
+      default: 'all: those of the first column from the top, then the rest',
+    },
     data: {
       value: 'KIND',
       description: 'What is stored, which sets the anomalies that rule a level out',

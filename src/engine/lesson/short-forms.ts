@@ -1,4 +1,4 @@
-/** Maps lessons' short metric names, such as `delhi.answered`, to metric definitions. See docs/lesson-files.md. */
+/** Maps lessons' short metric names, such as `delhi.answered`, to metric definitions. See docs/formats.md. */
 import type { OperationRecord } from '../history/history.ts';
 import { breaches } from '../measure/invariants.ts';
 import type { InvariantName } from '../measure/invariants.ts';

@@ -1,4 +1,4 @@
-/** A `Mechanism` chooses a view and binds it to a run, as plain JSON. docs/mechanism-views.md describes each field. */
+/** A `Mechanism` chooses a view and binds it to a run, as plain JSON. docs/system-fields.md describes each field. */
 import type { Micros } from '../model.ts';
 import type { Filter } from '../reading/types.ts';
 

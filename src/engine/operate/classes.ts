@@ -1,6 +1,6 @@
 import type { Intervention } from '../scenario/types.ts';
 
-/** The classes of failed or inconsistent requests in an incident report, by precedence. docs/operate.md defines them. */
+/** The classes of failed or inconsistent requests in an incident report, by precedence. docs/measures.md defines them. */
 export const INCIDENT_CLASSES = [
   'bug',
   'outage',

@@ -1,4 +1,4 @@
-/** Judges an adaptive policy's decisions against the same run without the policy. See docs/readings.md. */
+/** Judges an adaptive policy's decisions against the same run without the policy. See docs/system-fields.md. */
 import { isServed } from '../measure/availability.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';

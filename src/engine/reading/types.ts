@@ -1,4 +1,4 @@
-/** A `Reading` defines a metric of a run, as plain JSON. docs/readings.md describes each measure and filter. */
+/** A `Reading` defines a metric of a run, as plain JSON. docs/system-fields.md describes each measure and filter. */
 import type { LostWrite } from '../measure/measures.ts';
 import type { Micros, OperationId, Outcome, Why } from '../model.ts';
 import type { ScenarioFocus, Mode } from '../scenario/types.ts';

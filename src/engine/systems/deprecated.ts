@@ -104,5 +104,5 @@ function released(system: record.SystemRecord): System {
 const releasedSystems = (): System[] =>
   BUILT_IN_SYSTEMS.filter(({ scenario }) => scenario.name in SUMMARIZERS).map(released);
 
-/** @deprecated A system is now a `SystemRecord` of metrics, variants and claims: see docs/system-files.md. */
+/** @deprecated A system is now a `SystemRecord` of metrics, variants and claims: see docs/system-fields.md. */
 export const SYSTEMS: readonly System[] = /* @__PURE__ */ releasedSystems();

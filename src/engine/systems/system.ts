@@ -91,7 +91,7 @@ export const TOPICS = [
 
 export type Topic = (typeof TOPICS)[number];
 
-/** A system, as plain JSON so that it can be printed, edited and opened again. docs/system-files.md describes each field. */
+/** A system, as plain JSON so that it can be printed, edited and opened again. docs/system-fields.md describes each field. */
 export interface SystemRecord extends SystemStory, Controls {
   readonly scenario: Scenario;
   readonly teaches?: Topic;

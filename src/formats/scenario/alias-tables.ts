@@ -1,4 +1,4 @@
-/** The plain name of each obscurely named field of the file formats. docs/aliases.md lists them for users. */
+/** The plain name of each obscurely named field of the file formats. docs/formats.md lists them for users. */
 import { matcher, readingOf } from '../../engine/index.ts';
 import { resolvePath } from './aliases.ts';
 import type { Aliases } from './aliases.ts';

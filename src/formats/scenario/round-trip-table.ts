@@ -1,4 +1,4 @@
-/** Reads a table of round-trip times in any of the forms that docs/decide.md lists. */
+/** Reads a table of round-trip times in any of the forms that docs/formats.md lists. */
 import { LIMITS } from '../../engine/index.ts';
 import { DECISION_LIMITS, foldedName } from '../../engine/internal.ts';
 import { failed } from './decision-notes.ts';

@@ -1,26 +1,29 @@
 /** English descriptions for the JSON Schema of system files. Timeline entries take those of schema.ts. */
 export const systemTitle = 'CAP Local system, version 1';
 export const systemMeans =
-  'A scenario with its readings, claims, controls, demos and text. Only version and scenario are required. References are checked when the file is opened.';
+  'A scenario with its readings, claims, controls, demos and text. Only version and scenario are required. References are checked when the file is opened. Outside the scenario, names must be spelled exactly. A system may use 128 different combinations of variant, strategy, mode and settings.';
 
 /** Keyed by the end of a field's path, under its released name. The longest match wins. */
 export const systemDescriptions: Readonly<Record<string, string>> = {
   version: 'The version of the format.',
   scenario: 'The topology, services, clients and strategies.',
   freePlay: 'The page and simulate start without the scenario’s timeline, which only claims use.',
-  choices: 'What the row of modes offers: strategies, modes, and "default" for no strategy.',
+  choices:
+    'What the row of modes offers: strategies, modes, and "default" for no strategy. Default: cp, ap and tunable.',
   scoreboard:
-    'The table’s columns where no chapter gives them, each perhaps with a condition that must hold.',
+    'The table’s columns where no chapter gives them, each perhaps with a condition that must hold. Default: those of the first chapter.',
   views: 'The keys between which the viewer can switch.',
-  sliders: 'Settings with a few named steps, which combine with any choice.',
+  sliders:
+    'Settings with a few named steps, which combine with any choice. Each should set other fields than the choices and the other sliders. The path strategy chooses a strategy.',
   chapters: 'Groups of demos that share a table, each with up to four readings as its columns.',
   clock: 'The time of day in the story: how much of the run one of its hours is.',
-  mechanism: 'The view under the map: a queue, a log for each replica, request lanes, or values.',
+  mechanism: 'The picture under the map, drawn from the run.',
   boards:
     'Ids of the machines or cities whose signs show a value during a demo. The others show only their name.',
-  omit: 'Ids of the places and cables that the map leaves out during a demo.',
+  omit: 'Ids of the places and cables that the map leaves out during a demo. They are still simulated.',
   track: 'A client that travels between two sites and writes the time, and one that watches it.',
-  tries: 'Demonstrations that the page plays by itself.',
+  tries:
+    'Demonstrations that the page plays by itself. Each fills a row of the table. A demo that uses when or wait ends on its last step, and any other 5 s later. Its variant may not have crashLeader.',
   endings: 'The first whose conditions hold sums up the run.',
   prediction: 'A question about how a demo ends, asked first. Its wording is the text prediction.',
   'prediction.demo': 'Id of the demo whose run answers the question. Default: the first.',
@@ -34,9 +37,11 @@ export const systemDescriptions: Readonly<Record<string, string>> = {
   'further.demos': 'Ids of single demos.',
   'options[].if': 'Conditions on readings that all hold at the demo’s end if this option is right.',
   'options[].say': 'The text key of the option.',
-  nextSystem: 'The name of the built-in system that the summary leads on to.',
-  readings: 'Numbers of a run, by name.',
-  variants: 'Changes to the scenario, by name, for claims and the grid.',
+  nextSystem: 'The name of the built-in system that the summary leads on to. Default: the gallery.',
+  readings:
+    'Numbers of a run, by name. Each has a measure and filters, or an op over up to 32 measures. Durations are in milliseconds, and the value is null if there is nothing to measure. A condition on a reading is [name, test, value]. The test is "is", "in", ">=" or "<=". The value may be null, another reading’s name, or a list for "in".',
+  variants:
+    'Changes to the scenario, by name, for claims and the grid. They are applied before the strategy.',
   grid: 'Its columns are the variants that Try it yourself offers.',
   teaches: 'The group of the gallery that lists a built-in system.',
   preview: 'A typical run of the system. The page does not use it.',
@@ -50,7 +55,7 @@ export const systemDescriptions: Readonly<Record<string, string>> = {
   strategy: 'The name of the scenario’s strategy to apply. Default: none.',
   reading: 'The name of one of the system’s readings.',
   equals: 'The value of the reading to wait for.',
-  every: 'How often the reading is checked.',
+  every: 'How often the reading is checked. A claim fails after 10,000 checks.',
   must: 'An invariant, such as ["lost", "is", 0]. While it fails, the figure is marked as a violation.',
   goal: 'A desirable condition, such as ["refused", "is", 0]. If it fails, the figure is marked as a cost.',
   related: 'Names of further readings to list with this one’s cases.',
@@ -77,26 +82,26 @@ export const systemDescriptions: Readonly<Record<string, string>> = {
   'chapters[].columns': 'The readings by which the chapter’s table compares its demos.',
   'chapters[].dashboard': 'Opens the dashboard on a wide screen.',
 
-  'mechanism.view':
-    'queue: where requests wait. log: the writes that each replica has. lanes: how long requests take. values: one key on each side of a partition. sequence: a space-time diagram. terms: Raft’s logs.',
+  'mechanism.view': 'Which picture is drawn.',
   'mechanism.id': 'Takes the view’s text from mechanism.ID.* in place of mechanism.*.',
   'mechanism.hosts':
     'Ids of the machines whose replicas are drawn. Default: all, or one of each region if there are more than five.',
-  'mechanism.by':
-    'What a lane stands for: a request, a median, outcomes over time, a replica, or a call of a flow. For log: counts of the whole run, or a column for each recent write. For sequence: the messages of requests, or of votes.',
+  'mechanism.by': 'What the lanes, columns or arrows stand for.',
   'mechanism.lanes': 'One filter for each lane, which shows the latest request that matches.',
-  'mechanism.span': 'The least length of the time axis. Give demos the same one to compare them.',
+  'mechanism.span':
+    'The least length of the time axis. Give demos the same one to compare them. A sequence begins at from, and spans 5 s at most.',
   'mechanism.catchUp': 'After a repair, marks the writes that a log had missed in the partition.',
   'mechanism.repeatedDebits': 'Also draws the payments that a retry had debited twice.',
   'mechanism.total': 'The least number of requests that the marks of a queue are scaled for.',
   'mechanism.rows': 'The clients and machines of a sequence diagram, from the top.',
-  'mechanism.without': 'A client. Adds a diagram of the same run without its requests.',
+  'mechanism.without':
+    'A client. Adds a diagram of the same run without its requests. Its workload stays, and only the messages of phones’ requests are compared.',
   'mechanism.moments': 'Earlier times, each of which keeps a panel of the logs.',
   'lanes[].id': 'The lane’s name. Its label is the text mechanism.lane.ID.',
 
   'tries[].id': 'The demo’s name. Its row in the table has the text demo.ID.',
   'tries[].chapter': 'Id of the demo’s chapter. Default: the first.',
-  'tries[].from': 'The time of the run at which the demo starts.',
+  'tries[].from': 'The time of the run at which the demo starts. Default 2 s.',
   'tries[].view': 'The service and key that the map shows during the demo.',
   'view.service': 'Id of the service that the map shows.',
   'view.key': 'The key that the map shows.',
@@ -108,16 +113,17 @@ export const systemDescriptions: Readonly<Record<string, string>> = {
     'Sentences that sum up this demo. If none applies, the system’s endings are used.',
   'steps[].after': 'The least time since the start of the demo.',
   'steps[].wait': 'The least time since the previous step.',
-  'steps[].when': 'Conditions on readings that must all hold, such as [["refused", ">=", 1]].',
+  'steps[].when':
+    'Conditions on readings that must all hold, such as [["refused", ">=", 1]]. They are checked every 1 to 100 ms, so prefer >= to is. If they do not hold within the scenario’s duration, the demo ends.',
   'steps[].action':
-    'What the step does: a timeline entry without its time, or repair, mode, strategy, settings, compare or speed.',
+    'What the step does: a timeline entry without its time, or repair, mode, strategy, settings, compare or speed. A strategy action takes a name, compare a strategy to add to the table, and speed a factor.',
   'steps[].say': 'The text key of the caption, which appears once the step has had its effect.',
-  'steps[].pause': 'Stops at this step even if it has no caption.',
+  'steps[].pause': 'Presenter view waits at this step even if it has no caption.',
   'action.name': 'The name of the strategy to switch to.',
   'action.strategy': 'The strategy under which the same run is added to the table.',
   'action.factor': 'The playback speed: simulated seconds for each real second.',
   'endings[].if':
-    'Conditions on readings that must all hold, such as [["lost", ">=", 1]]. Absent: the ending always applies.',
+    'Conditions on readings that must all hold, such as [["lost", ">=", 1]]. Absent: the ending always applies. They cannot compare with a reading named ok, declined, failed or unknown.',
   'endings[].say': 'The text key of the ending’s sentence.',
   'endings[].continues': 'Also shows the next ending that applies.',
 
@@ -136,7 +142,7 @@ export const systemDescriptions: Readonly<Record<string, string>> = {
   'grid.at': 'The time at which a variant opens, paused. Default: the end.',
   'claims[].id': 'The claim’s name. Its sentence is the text claim.ID.',
   'claims[].range':
-    '[least, greatest]. The mean and 97 % of the runs must lie in it; if both are equal, every run.',
+    '[least, greatest]. The mean and 97 % of the runs must lie in it; if both are equal, every run. A reading without a value lies in no range.',
   'claims[].at': 'When to measure: a time, or a reading and value to wait for. Default: the end.',
   'claims[].mean': '[least, greatest] for the mean, checked only over 100 runs or more.',
   'text.en': 'English sentences, by key.',
@@ -146,12 +152,14 @@ export const systemDescriptions: Readonly<Record<string, string>> = {
 
 /** The fields of a reading, whose filters the mechanism views share. */
 export const readingDescriptions: Readonly<Record<string, string>> = {
-  measure: 'What to measure. The other fields select what it covers.',
-  strategy: 'Measures a run with the same seed and faults under this strategy.',
-  mode: 'Measures a run with the same seed and faults in this mode.',
-  unit: 'How the value is printed.',
+  measure:
+    'What to measure. Measures of operations take all the filters from service to retried. In an id, a final * matches any ending.',
+  strategy:
+    'Measures a run with the same seed and faults under this strategy. It overrides the run’s settings.',
+  mode: 'Measures a run with the same seed and faults in this mode. A --set of a service’s mode overrides it.',
+  unit: 'How the value is printed. Only a product or ratio needs it.',
   price: 'An assumed cost in rupees for each unit of the value.',
-  op: 'The arithmetic that combines the operands.',
+  op: 'The arithmetic that combines the operands. The result is null if an operand is, or if the divisor is 0.',
   of: 'The operands: readings or whole numbers. A ratio takes two.',
   priceOf: 'The name of the reading whose price the last operand stands for.',
   service: 'Only this service, or these, by id.',
@@ -166,7 +174,7 @@ export const readingDescriptions: Readonly<Record<string, string>> = {
     'true: only requests from the timeline, a demo or a phone. false: only those of workloads.',
   outcome: 'Only requests with this outcome.',
   reason: 'Only requests that ended for this reason, such as no-leader.',
-  from: 'Only requests invoked from this moment on: a time, partition, heal or crash.',
+  from: 'Only requests invoked from this moment on: a time, partition (the first cut or block), heal (the last repair of one) or crash (the first). A moment that the run lacks never comes.',
   to: 'Only requests invoked before this moment: a time, partition, heal or crash.',
   last: 'Only requests invoked at most this long ago.',
   within: 'Only requests that finished within this time.',
@@ -188,6 +196,6 @@ export const readingDescriptions: Readonly<Record<string, string>> = {
   forked: 'true: only blocks off the longest chain. false: only those on it.',
   kind: 'Only discrepancies of this kind.',
   verdict:
-    'needless: changes that the run without the policy did not need. late: changes 2 s or more into an outage. blind: outages of 5 s or more that no change ended.',
+    'What to count. An outage here is a series of requests, at most 1 s apart, that a running replica with no rule in force leaves unanswered in both runs.',
   invariant: 'The invariant whose violations are counted. The scenario must list it.',
 };

@@ -8,7 +8,7 @@ import type { RaftInspection } from '../../../src/engine/index.ts';
 import { MUMBAI_CUTS } from '../../../src/engine/scenario/library/mumbai.ts';
 import { en as decide } from '../../../src/i18n/decide/en.ts';
 import { en as words } from '../../../src/i18n/en.ts';
-import { openFreePlay, openRun, replayed, runOf } from '../../e2e/run-by-link.ts';
+import { fragmentOf, openFreePlay, openRun, replayed, runOf } from '../../e2e/run-by-link.ts';
 import { control } from '../../e2e/steps/controls.ts';
 import { consistency } from '../../e2e/steps/dashboard.ts';
 import { modeRadioLabel } from '../../e2e/steps/page.ts';
@@ -132,6 +132,27 @@ test('an election', async ({ page }) => {
   await expect(page.getByRole('img', { name: /has 2 of the 3 votes/ })).toBeVisible();
   await expect(page.locator('.writes [data-shape=confirmed]').first()).toBeVisible();
   await save(page, 'election');
+});
+
+const DIVERGED = runOf('ap', {
+  settings: [{ path: 'traffic', value: 'round' }],
+  interventions: [{ kind: 'cut', at: 6_000_000, fibres: MUMBAI_CUTS[0]!.fibres }],
+});
+
+test('a figure', async ({ page }) => {
+  await page.setViewportSize({ width: 760, height: 420 });
+  await page.goto(`./?figure=map#${fragmentOf(DIVERGED, 18_000_000)}`);
+  await expect(page.getByText(/not linearizable/i).first()).toBeVisible(SLOW);
+  await save(page, 'figure');
+});
+
+test('the app’s preview for chats', async ({ page }) => {
+  await page.setViewportSize({ width: 1200, height: 630 });
+  await openRun(page, DIVERGED, 18_000_000);
+  await expect(consistency({ page })).toContainText(/not linearizable/i);
+  await expect(page.locator('.writes [data-shape=confirmed]').first()).toBeVisible();
+  const picture = await page.screenshot({ animations: 'disabled' });
+  await sharp(picture).png({ palette: true }).toFile(pathOf('../../../public/preview.png'));
 });
 
 test('a lesson’s bet', async ({ page }) => {

@@ -4,7 +4,7 @@ import type { Lesson } from '../../../src/engine/index.ts';
 import { readLessonText } from '../../../src/app/lesson/links.ts';
 
 const DOCS = join(import.meta.dirname, '../../../src/docs');
-export const PAGE = readFileSync(join(DOCS, 'lesson-files.md'), 'utf8');
+export const PAGE = readFileSync(join(DOCS, 'formats.md'), 'utf8');
 export const EXAMPLE = readFileSync(join(DOCS, 'example-lesson.json'), 'utf8');
 
 export function lessonOf(text: string): Lesson {

@@ -1,4 +1,4 @@
-/** Independently recomputes a run's alerts from replica state, as src/docs/operate.md defines them. */
+/** Independently recomputes a run's alerts from replica state, as src/docs/measures.md defines them. */
 import { createSimulation } from '../../../src/engine/index.ts';
 import type { OperationRecord, Run, Simulation } from '../../../src/engine/index.ts';
 import type { AlertName, Thresholds } from '../../../src/engine/internal.ts';

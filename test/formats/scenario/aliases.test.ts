@@ -1,6 +1,7 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { aliasTable } from '../../../src/cli/reference/aliases.ts';
 import { readLessonText } from '../../../src/app/lesson/links.ts';
 import { openText } from '../../../src/app/persistence/documents.ts';
 import { simulate } from '../../../src/cli/simulate.ts';
@@ -224,7 +225,7 @@ test('the manual lists every alias beside its released name', () => {
     ]),
     ...(itemAliases ? pairsIn(itemAliases) : []),
   ];
-  const page = source('src/docs/aliases.md').replaceAll(' ', '');
+  const page = aliasTable().replaceAll(' ', '');
   const pairs = [
     ...[SYSTEM_ALIASES, LESSON_ALIASES, DECISION_ALIASES].flatMap(pairsIn),
     ...READING_ALIASES,

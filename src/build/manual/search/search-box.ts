@@ -1,4 +1,4 @@
-/** The manual's only script. It runs in the browser, and fetches the passages when the box first gets the focus. */
+/** The manual's search box. It runs in the browser, and fetches the passages when the box first gets the focus. */
 // oxlint-disable-next-line typescript/triple-slash-reference -- The rest of this folder runs in Node.
 /// <reference lib="dom" />
 import { createFinder } from './finder.ts';

@@ -1,4 +1,4 @@
-/** The format of a multi-step payment ("flow"): a state machine whose stages call other services. See docs/flows.md. */
+/** The format of a multi-step payment ("flow"): a state machine whose stages call other services. See docs/scenario-fields.md. */
 import type { Key, Micros } from '../../model.ts';
 
 export interface FlowCall {

@@ -110,7 +110,7 @@ const on = (strategy: string | null, variant?: string, at?: number) => {
 const AFTER_STORM = FAULT + HALF_MINUTE;
 
 export const CLAIMS = [
-  // These two availability ranges are measured from runs, not derived from theory (see docs/built-in-systems.md).
+  // These two availability ranges are measured from runs, not derived from theory (see docs/models.md).
   on('quorum', 'peak', HALF_MINUTE)('peak-answered', 'answered', [0.5, 0.8]),
   on('quorum', 'peak', HALF_MINUTE)('peak-mumbai', 'mumbai-answered', [0.3, 0.62]),
   on('quorum', 'peak', HALF_MINUTE)('peak-stale', 'stale', 0),

@@ -1,0 +1,31 @@
+/** Bundles and runs the command line's reference. Importing it would load the engine with every use of Vite's config. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { build } from 'vite';
+import type { Sources } from './files.ts';
+
+export async function generate(root: string): Promise<Sources['generated']> {
+  const folder = mkdtempSync(join(tmpdir(), 'cap-local-reference-'));
+  try {
+    await build({
+      configFile: false,
+      root,
+      logLevel: 'error',
+      publicDir: false,
+      ssr: { noExternal: true },
+      build: {
+        ssr: 'src/cli/reference/index.ts',
+        outDir: folder,
+        rolldownOptions: { output: { entryFileNames: 'index.mjs', codeSplitting: false } },
+      },
+    });
+    const { reference } = (await import(pathToFileURL(join(folder, 'index.mjs')).href)) as {
+      reference: () => Sources['generated'];
+    };
+    return reference();
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}

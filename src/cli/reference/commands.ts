@@ -1,0 +1,69 @@
+import { en } from '../../i18n/cli/en.ts';
+import { BATTERY } from '../definitions/battery.ts';
+import { CHALLENGE } from '../definitions/challenge.ts';
+import { CHECK } from '../definitions/check.ts';
+import { DECIDE } from '../definitions/decide.ts';
+import { EXPORT } from '../definitions/export.ts';
+import { GRADE } from '../definitions/grade.ts';
+import { SCHEMA } from '../definitions/schema.ts';
+import { SERVE } from '../definitions/serve.ts';
+import { SIMULATE } from '../definitions/simulate.ts';
+import { SWARM } from '../definitions/swarm.ts';
+import { SYSTEMS } from '../definitions/systems.ts';
+import { COMMON_OPTIONS } from '../definitions/shared.ts';
+import type { CommandDefinition, OptionDefinitions } from '../definitions/types.ts';
+import { flagsOf, optionText } from '../help.ts';
+
+/** Only the definitions, so that building the manual does not bundle the commands themselves. */
+const DEFINITIONS = [
+  SERVE,
+  EXPORT,
+  SIMULATE,
+  CHECK,
+  SWARM,
+  CHALLENGE,
+  BATTERY,
+  SYSTEMS,
+  DECIDE,
+  GRADE,
+  SCHEMA,
+];
+
+const optionLines = (options: OptionDefinitions): string[] =>
+  Object.entries(options).map(
+    ([name, option]) => `- \`${flagsOf(name, option)}\`: ${optionText(option)}.`,
+  );
+
+function section({
+  name,
+  argument,
+  secondArgument,
+  details,
+  options,
+  examples,
+  exitCodes = {},
+}: CommandDefinition): string {
+  const codes = Object.entries(exitCodes).map(
+    ([code, meaning]) => `**Exit code ${code}:** ${meaning}.`,
+  );
+  return [
+    `## ${name}\n`,
+    `${[en.commands[name], details, ...codes].filter(Boolean).join(' ')}\n`,
+    '```text',
+    ...examples.map(([purpose, line]) => {
+      const [rest, comment] = line.split(/ +# /);
+      return `cap-local ${name} ${rest}  # ${purpose}${comment ? `; ${comment}` : ''}`;
+    }),
+    '```\n',
+    ...[argument, secondArgument].flatMap((one) =>
+      one ? `- \`${one.name}\`: ${one.description}.` : [],
+    ),
+    ...optionLines(options),
+    '',
+  ].join('\n');
+}
+
+export const commandReference = (): string =>
+  ['Every command takes:\n', ...optionLines(COMMON_OPTIONS), '', ...DEFINITIONS.map(section)].join(
+    '\n',
+  );

@@ -1,0 +1,78 @@
+/** Says in a few words which values a JSON Schema allows. */
+import type { SchemaNode } from '../schema-aliases.ts';
+import { code } from './markdown.ts';
+
+export type Definitions = Readonly<Record<string, SchemaNode>>;
+
+/** Flattens unions and references. Times and latencies stay references, since the manual explains them once. */
+export function alternatives(node: SchemaNode, definitions: Definitions): SchemaNode[] {
+  const name = /^#\/\$defs\/(?!time|latency)(.*)/.exec(String(node['$ref']))?.[1];
+  const options = name ? [definitions[name]!] : (node.oneOf ?? node.anyOf);
+  return options?.flatMap((option) => alternatives(option, definitions)) ?? [node];
+}
+
+/** The limit of an id or a path is too far off to be worth a mention in every row. */
+const SHORT_TEXT = 200;
+
+const UNITS = [
+  ['h', 3600e6],
+  ['min', 60e6],
+  ['s', 1e6],
+  ['ms', 1e3],
+] as const;
+
+const number = (value: number): string => value.toLocaleString('en', { maximumFractionDigits: 9 });
+
+function time(micros: number): string {
+  const [unit, size] = UNITS.find(([, each]) => micros % each === 0) ?? ['µs', 1];
+  return micros === 0 ? '0' : `${number(micros / size)}\u00a0${unit}`;
+}
+
+function range(least: unknown, most: unknown, format = number): string {
+  if (typeof most !== 'number') return typeof least === 'number' ? `${format(least)} or more` : '';
+  if (least === most) return format(most);
+  return `${typeof least === 'number' ? format(least) : 'up'} to ${format(most)}`;
+}
+
+const isTime = (node: SchemaNode): boolean =>
+  String(node['$ref']).endsWith('/time') || String(node['pattern']).includes('|ms|');
+
+function phrases(node: SchemaNode, definitions: Definitions): string[] {
+  const options = alternatives(node, definitions);
+  const holding = (what: string, size: string, item: SchemaNode['items']): string => {
+    const each = typeof item === 'object' ? valuesOf([item], definitions) : 'object';
+    return `${what}${size && ` of ${size}`}${['object', 'text', 'list'].includes(each) ? '' : ` (${each})`}`;
+  };
+  return options.flatMap((one) => {
+    if (isTime(one)) return [];
+    if (one['$ref']) return '[latency](#latencies)';
+    if ('const' in one) return code(one['const']);
+    if (Array.isArray(one['enum'])) return one['enum'].map(code).join(', ');
+    switch (one['type']) {
+      case 'integer':
+      case 'number':
+        return (
+          range(one['minimum'], one['maximum'], options.some(isTime) ? time : number) || 'number'
+        );
+      case 'boolean':
+        return [code(true), code(false)];
+      case 'string':
+        return Number(one['maxLength']) > SHORT_TEXT
+          ? `text of ${range(null, one['maxLength'])} characters`
+          : 'text';
+      case 'array':
+        return one['prefixItems']
+          ? 'list'
+          : holding('list', range(one['minItems'] || null, one['maxItems']), one.items);
+      case 'null':
+        return code(null);
+      default:
+        return typeof one.additionalProperties === 'object'
+          ? holding('map', range(null, one['maxProperties']), one.additionalProperties)
+          : 'object';
+    }
+  });
+}
+
+export const valuesOf = (nodes: readonly SchemaNode[], definitions: Definitions): string =>
+  [...new Set(nodes.flatMap((node) => phrases(node, definitions)))].join(' or ');

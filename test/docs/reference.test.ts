@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { commandsFor } from '../../src/cli/commands.ts';
+import { reference } from '../../src/cli/reference/index.ts';
+import { schemaDescriptions } from '../../src/i18n/cli/schema.ts';
+import { valueDescriptions } from '../../src/i18n/cli/schema-values.ts';
+import { readingDescriptions, systemDescriptions } from '../../src/i18n/cli/system-schema.ts';
+
+const { commands, scenario, system } = reference();
+const tables = `${scenario}\n${system}`.replaceAll('\\', '').replaceAll('\u00a0', ' ');
+
+test('the reference has every command with all its options, in the order of the help', () => {
+  const sections = commands!.split(/^## /m).slice(1);
+  for (const [at, { definition }] of commandsFor('dist').entries()) {
+    expect(sections[at]).toMatch(new RegExp(`^${definition.name}\n`));
+    for (const option of Object.keys(definition.options))
+      expect(sections[at]).toContain(`- \`--${option}`);
+  }
+});
+
+test('the field tables have every description of a field or value', () => {
+  const missing = [
+    schemaDescriptions,
+    systemDescriptions,
+    readingDescriptions,
+    ...Object.values(valueDescriptions),
+  ]
+    .flatMap((catalogue) => Object.entries(catalogue))
+    .filter(([, text]) => !tables.includes(text));
+  // A demo's action refers to the timeline's table, and its own description names these three.
+  expect(missing.map(([path]) => path)).toEqual([
+    'action.name',
+    'action.strategy',
+    'action.factor',
+  ]);
+});
+
+test.each([
+  ['a time’s range with units', /`duration` \|.* Required\. \| 1 µs to 24 h \|/],
+  ['a list’s limit', /`hosts` \| See \[Hosts\].* list of 1 to 64 \|/],
+  [
+    'the kinds that need a field',
+    /`pairs` \|.* Required for `block`, `unblock`, `hold`, `release`\./,
+  ],
+  ['the fields of a kind, by their plain names', /`invoke` \|.* Fields: `client`, `request`\./],
+  ['optional fields as such', /`transfer` \|.* `host`, optional `hosts`\./],
+])('the field tables give %s', (_, row) => expect(tables).toMatch(row));
+
+test('the field tables leave out older names', () => {
+  expect(tables).not.toMatch(/`(remoteExtra|tries|darkAfter)`/);
+});
