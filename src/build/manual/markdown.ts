@@ -36,7 +36,8 @@ export function renderArticle(markdown: string, resolve: (href: string) => strin
       },
       // Tables and code may scroll sideways, which the keyboard can do only if they take the focus.
       table(token) {
-        return `<div class="table" tabindex="0">${Renderer.prototype.table.call(this, token)}</div>\n`;
+        const kind = token.header[0]?.text === 'Field' ? 'table fields' : 'table';
+        return `<div class="${kind}" tabindex="0">${Renderer.prototype.table.call(this, token)}</div>\n`;
       },
       code(token) {
         return Renderer.prototype.code.call(this, token).replace('<pre>', '<pre tabindex="0">');

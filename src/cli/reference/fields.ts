@@ -122,19 +122,24 @@ export function fieldTables(schema: SchemaNode, { sections, repeats = {} }: Outl
     const fields = below(parent);
     const prefix = fields[0]!.path.replace(/[^.]*$/, '');
     const nameOf = ({ path }: Field): string => code(path.slice(prefix.length));
+    const noteOf = ({ path, note }: Field): string => {
+      const owner = /(.*)\./.exec(path.slice(prefix.length))?.[1];
+      return owner ? note.replace('Required.', `Required in ${code(owner)}.`) : note;
+    };
     const explained = fields.filter((field) => explainedValues(field).length > 0);
     return [
       `## ${sections[parent.path]}`,
       meaningOf(parent) + (prefix && ` These fields are in ${code(prefix.slice(0, -1))}.`),
+      ...explained.map((field) => valueTable(nameOf(field), field)),
       table(
         ['Field', 'Meaning', 'Values'],
         fields.map((field) => [
           nameOf(field),
-          `${meaning(field)} ${field.note}`,
-          explained.includes(field) ? 'Listed below' : valuesOf(field.nodes, definitions),
+          `${meaning(field)} ${noteOf(field)}`,
+          explained.includes(field) ? 'Listed above' : valuesOf(field.nodes, definitions),
         ]),
       ),
-      ...explained.map((field) => valueTable(nameOf(field), field)),
+
       ...fields.filter(({ path }) => sections[path]).flatMap(section),
     ];
   }

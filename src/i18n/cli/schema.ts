@@ -164,7 +164,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   quorum:
     'sloppy: other nodes may take a write, as a hint, for replicas that are down. strict: they may not. Default by mode.',
   readRepair:
-    'Whether a read updates the stale replicas that it found after its answer (async, the default of ap), or before (blocking, the default of tunable). With blocking, no later read goes back in time.',
+    'Read repair: whether a read updates the stale replicas that it found after its answer (async, the default of ap), or before (blocking, the default of tunable). With blocking, no later read goes back in time.',
   raft: 'Settings of Raft, for mode cp.',
   electionTimeoutMin:
     'Shortest election timeout: the time without a leader before a replica becomes a candidate. Default 150 ms.',

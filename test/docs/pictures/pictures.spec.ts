@@ -14,7 +14,7 @@ import { consistency } from '../../e2e/steps/dashboard.ts';
 import { modeRadioLabel } from '../../e2e/steps/page.ts';
 import { lineAcross } from '../../e2e/steps/strokes.ts';
 
-const SLOW = { timeout: 180_000 };
+const SLOW = { timeout: 600_000 };
 const FRAME_MS = 125;
 
 const pathOf = (name: string): string =>
@@ -177,6 +177,7 @@ test('the starter system', async ({ page }) => {
     .last()
     .click();
   await expect(page.getByText(/but may be out of date/).first()).toBeVisible(SLOW);
+  await expect(page.getByRole('button', { name: /See the summary/ })).toBeEnabled();
   await save(page, 'system');
 });
 

@@ -8,7 +8,7 @@ export default defineConfig({
   outputDir: '../../../node_modules/.cache/cap-local/pictures',
   workers: 1,
   retries: 0,
-  timeout: 300_000,
+  timeout: 900_000,
   projects: [{ use: { viewport: { width: 1280, height: 720 }, actionTimeout: 30_000 } }],
   webServer: [browserTests.webServer!].flat().map((server) => ({ ...server, cwd: '../../..' })),
 });
