@@ -27,7 +27,7 @@ function mergedByMeasure(options: readonly Node[]): Node[] {
   >();
   for (const firstSchema of options) {
     const { measure, ...sharedFields } = firstSchema['properties'] as Record<string, Node>;
-    const alike = JSON.stringify(sharedFields);
+    const alike = JSON.stringify([sharedFields, firstSchema['required']]);
     if (!groups.has(alike)) groups.set(alike, { firstSchema, sharedFields, measureNames: [] });
     groups.get(alike)!.measureNames.push(measure!['const']);
   }

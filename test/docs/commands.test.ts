@@ -21,7 +21,7 @@ const KINDS = {
   quick:
     /^npm run (?:--silent )?(simulate|check|swarm|battery|systems|decide|grade|schema)\b(?: --(?= ))?/,
   /** Writes the input of a later command. */
-  input: /^(printf|echo) .* >>? [\w.]+$/,
+  input: /^(printf|echo) .* >>? [\w.-]+$/,
   server: /^npm (start|run dev)\b/,
   /** Never run here: these commands start the suite that contains this test. */
   suite: /^npm (test|run prove)( -- --(part \S+|changed( \S+)?|failed|remaining))?$/,

@@ -96,6 +96,13 @@ describe('the JSON examples in the manual, each merged into a complete scenario'
     ({ path, text }) => blocksOf(text, 'json').map((json, at) => [path, at + 1, json] as const),
   );
 
+  test('the one-way cut causes no stale read once its hosts are swapped', () => {
+    const [, , json] = examples.find((example) => example[2].includes('"block"'))!;
+    const swapped = JSON.parse(json.replaceAll('"worli", "bkc"', '"bkc", "worli"'));
+    const read = readRunFile(JSON.stringify({ ...JSON.parse(complete!), ...swapped }));
+    expect(read.ok && simulateRun(read.file.run, null).report.outcomes.staleRead).toBe(0);
+  });
+
   test.each(examples)('in the page %s, JSON example %i parses and runs', (_, __, json) => {
     const read = readRunFile(JSON.stringify({ ...JSON.parse(complete!), ...JSON.parse(json) }));
     if (!read.ok) throw new Error(JSON.stringify(read.problem));

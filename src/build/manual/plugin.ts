@@ -46,7 +46,11 @@ export function manual(): Plugin {
         this.emitFile({ type: 'asset', fileName: `manual/${name}`, source });
     },
     configureServer: ({ middlewares }) => {
-      let generating: ReturnType<typeof generate> | undefined;
+      let generated: Sources['generated'] | undefined;
+      async function fileCalled(name: string) {
+        generated ??= await generate(root);
+        return manualFiles(sourcesIn(root, generated)).get(name);
+      }
       middlewares.use(({ url = '' }, response, next) => {
         const path = /^\/manual\/([^?]*)/.exec(url)?.[1];
         if (path === undefined) return next();
@@ -57,10 +61,7 @@ export function manual(): Plugin {
           else response.writeHead(200, { 'Content-Type': contentTypeOf(name) }).end(body);
         };
         if (SCRIPTS.has(name)) script(root, name).then(send, next);
-        else
-          (generating ??= generate(root))
-            .then((generated) => manualFiles(sourcesIn(root, generated)).get(name))
-            .then(send, next);
+        else fileCalled(name).then(send, next);
       });
     },
   };

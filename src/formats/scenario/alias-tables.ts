@@ -33,6 +33,7 @@ function systemFields(textKey: (key: string) => string): Fields {
     tries: { alias: 'demos', ...each({ steps, endings }) },
     teaches: 'topic',
     prediction: object({ options: each({ say }) }),
+    predictions: each({ options: each({ say }) }),
     endings,
     sliders,
     views: each({ sliders }),

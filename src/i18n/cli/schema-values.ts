@@ -16,7 +16,7 @@ export const valueDescriptions: Readonly<Record<string, Readonly<Record<string, 
     ledger:
       'A wallet kept as the set of its payments, up to 1,000. Merging forgets none, but can take the balance below zero.',
     terminal:
-      'A card terminal. It asks the account that its key names, as in cards:family. After 2 s without an answer it approves a sale within its limit, up to ₹2,000 for one card. A larger sale fails and is reversed.',
+      'A card terminal. It asks the account that its key names, as in cards:family. After 2 s without an answer it approves a sale within its limit, and keeps sending it. At most ₹2,000 of a card may be unconfirmed at one terminal. A larger sale fails as partition-limit, and is reversed.',
     flow: 'Up to 1,000 payments of one customer, in stages that you define.',
     orders:
       'Accepts every NEFT order at once, and hands it to the clearing account that its key names. For orders or terminals, give each city its own cp service with one host and checkQuorum off.',
@@ -152,12 +152,12 @@ export const valueDescriptions: Readonly<Record<string, Readonly<Record<string, 
     elapsed: 'The time from since until now.',
     policyChanges: 'How often a policy changed the rule in force.',
     policyOscillations: 'Changes that were at least a replica’s third within 10 s.',
-    policyVerdicts: 'Compares with the run under strategy, which should turn the policy off.',
+    policyVerdicts: 'Compares with another run. It needs a strategy that turns the policy off.',
   },
   verdict: {
     needless:
-      'A first rule came into force, yet the run without the policy answered all that replica’s requests for 5 s.',
-    late: 'A first rule came into force 2 s or more into an outage.',
-    blind: 'An outage lasted 5 s or more, and no change ended it.',
+      'Changes from no rule to a rule, after which the run without the policy answered all that replica’s requests for 5 s.',
+    late: 'Changes from no rule to a rule that came 2 s or more into an outage.',
+    blind: 'Replicas with an outage of 5 s or more that no change has ended.',
   },
 };

@@ -92,9 +92,9 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
     'The kind of data of keys that are not wallets, by key name or prefix. Every change carries the whole key, so some kinds have a size limit. Beyond it, a write fails with size-limit.',
   'services.*.keys.*.kind': 'The kind of data.',
   'services.*.keys.*.join':
-    'Conflict resolution for concurrent versions. last-writer (default): last write wins (LWW). merge: they merge, as a CRDT; shares require it. siblings: both stay until the next write. greatest: of a board, the greater number wins.',
+    'Conflict resolution for concurrent versions. last-writer (default): last write wins (LWW). merge: they merge, as a CRDT; shares require it. siblings: both stay until the next write. greatest: of a board, the greater number wins and no write lowers it; the history shows such a write as add.',
   'services.*.keys.*.limit':
-    'Rupees that are approved without coordination. For a terminal: in one sale, default 500. For a ledger that merges: by each replica, until all have confirmed them, so each other replica can overdraw by that much. With share, each replica spends only its part of the balance, rebalanced once a second. A larger payment fails even without a partition. Payments that are uncommitted at a switch from cp escape the limit. Absent: no bound.',
+    'Rupees that are approved without coordination. For a terminal: in one sale, default 500. For a ledger that merges: by each replica, until all have confirmed them; or with share, its part of the balance. Absent: no bound.',
   'services.*.keys.*.every': 'Of clearing: from one batch to the next; default half an hour.',
   'services.*.keys.*.unit':
     'What its number counts, for the sentences of the page; absent: a number and no more. A score of 21 is 2–1. An account or ledger holds rupees by default; with count it is left out of the audit of money.',
@@ -140,7 +140,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   disk: 'How long one fsync of the journal takes; absent: no time.',
   clockOffset: 'Clock skew: how far its clock is ahead of the true time.',
   clockDrift:
-    'Clock drift: microseconds that its clock gains in a second, its timers with it; negative: it runs slow.',
+    'Clock drift: the time that its clock gains in each second, its timers with it; negative: it runs slow.',
   serviceMicros: 'Service time of one input; absent: none, so nothing ever waits.',
   queue:
     'How many inputs may wait; one more is refused as overload. Default 32. Replication is dropped too. Heartbeats, votes and timers do not queue.',
@@ -156,6 +156,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   'waitingRoom.rate': 'Requests let in per second; 0: no limit.',
   services: 'Services by their ids, 1 to 16 of them.',
   mode: 'cp: Raft, linearizable reads. ap: Dynamo, ONE/ONE, sloppy quorum. tunable: Dynamo, strict QUORUM/QUORUM. longest-chain: Nakamoto consensus. custom: your own code. bft: Tendermint.',
+  'timeline[].mode': 'The mode from now on: cp, ap or tunable.',
   switchable: 'Whether the page’s mode switch and --mode apply.',
   initial: 'The service’s keys, each with its starting value. For a wallet, that is rupees.',
   read: 'R, the read quorum: how many replicas a read waits for, as a consistency level or a count; default by mode. Raft ignores it.',
@@ -187,7 +188,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   reads:
     'Who answers reads. read-index (default): the leader, after confirming its majority. lease: the leader at once. follower: any replica, once it has applied the leader’s read index. local: any replica at once, perhaps stale. Unlike in etcd, a restarted replica answers local reads from its last snapshot while it catches up.',
   driftBound:
-    'Leases hold while no clock gains or loses more microseconds than that in a second. Default 10,000.',
+    'Leases hold while no clock gains or loses more than this in a second. Default 10 ms.',
   members: 'The initial voters; default: all. The others follow the log.',
   shipEvery:
     'By machine: the interval at which it gets the log while it is a learner. Default 0: at once. List the primary too if it may become one.',
@@ -202,8 +203,9 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   delay: 'How long after a takeover the new primary starts to serve requests.',
   membership:
     'How membership changes: by joint consensus (joint), or one server at a time. Default: joint.',
-  elapsed:
-    'How long before time 0 the election timers were set. Giving one machine "1 s" under start normally makes it the first leader.',
+  elapsed: 'How long before time 0 the election timers were set.',
+  'services.*.raft.start.*.elapsed':
+    'The same for this replica. "1 s" normally makes it the first leader.',
   start: 'Initial term and log of replicas, by machine.',
   'services.*.raft.start.*.timeout':
     'This replica’s election timeout, in place of a random draw from the service’s range.',
@@ -228,8 +230,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   byzantine: 'The hosts whose replicas equivocate.',
   equivocation:
     'split (default): each replica hears its own vote back. random: drawn for each message.',
-  dynamo:
-    'Settings of Dynamo, for the modes ap and tunable. Paxos always syncs to disk. It ignores readRepair, the fanouts, speculativeRetry, readTimeout and the timestamp settings.',
+  dynamo: 'Settings of Dynamo, for the modes ap and tunable.',
   n: 'N, the replication factor: replicas of each key; default: every host of the service.',
   perRegion: 'Replicas of each key in every region, in place of n.',
   hintedHandoff:
@@ -288,7 +289,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   key: 'A key of the service, such as a wallet.',
   'clients[].key': 'The key that its phone on the page uses.',
   workload:
-    'The requests that a client sends by itself, one at a time. When the next falls due, an open request is abandoned and counts as timed out. To avoid that, make gapMin longer than the deadline. If the service has retry, the new request is skipped instead.',
+    'The requests that a client sends by itself, one at a time. When the next falls due, an open request is abandoned and counts as timed out. To avoid that, make gapMin longer than the deadline, and add clients. If the service has retry, the new request is skipped instead.',
   follows:
     'Reads back what another client wrote; in place of a workload. It inherits that client’s session for each write.',
   'clients[].follows.client': 'Id of the client that writes.',
@@ -344,9 +345,9 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   'services.*.policy.rules[].when.silentAfter':
     'For how long they have not been heard. Default 300 ms.',
   'services.*.policy.rules[].read':
-    'The consistency level of the reads that this replica coordinates. Dynamo only. Serial levels are not allowed.',
+    'The consistency level of the reads that this replica coordinates. Dynamo only. Neither this level nor the service’s may be serial.',
   'services.*.policy.rules[].write':
-    'The consistency level of the writes that this replica coordinates. Dynamo only. Serial levels are not allowed.',
+    'The consistency level of the writes that this replica coordinates. Dynamo only. Neither this level nor the service’s may be serial.',
   'services.*.policy.rules[].refuse':
     'The replica refuses every client request. Replication goes on.',
   'services.*.policy.rules[].members':
@@ -361,7 +362,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   'services.*.raft.limits':
     'Rate limit of a switch: payments a second that it lets in, by a bank that they need.',
   'services.*.raft.capacity':
-    'Of a bank: postings a second that it carries out; it declines the rest.',
+    'Of a bank: postings a second that it carries out; it declines the rest, and their retries too.',
   oneWay:
     'A one-way cut: its cables stay whole, and messages from the first of its groups are dropped at all other machines.',
   rush: 'A period with a higher arrival rate.',
@@ -373,8 +374,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   'services.*.raft.breaker.pause':
     'How long it stays open before a trial. Each further timeout restarts the pause. A new leader starts with closed breakers.',
   'clients[].workload.change': 'What a write does with the amount: pay it (default), or add it.',
-  crowd:
-    'Generated clients, with family wallets of their own. On the playground’s maps, --set traffic=round fills this in as the page’s Light: 15 clients share ₹10,000, and one pays ₹10 to ₹40 every 1.75 s. With light, they share ₹9,000, and pay ₹2 to ₹15 each second. With heavy, 200 clients send 500 requests a second, half of them payments, to 100 wallets of ₹90,000.',
+  crowd: 'Generated clients, with family wallets of their own.',
   size: 'How many clients; 0 = nobody.',
   at: 'When, from the start of the run. It must be after 0.',
   'crowd.at': 'Where they stand, in turn; default: at each machine of the service.',
@@ -404,7 +404,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
     'An operation of the kind of data. set: add, remove. text: insert, remove, write.',
   fields:
     'The operation’s arguments. set: item. text: text; at, a place in what its client saw last; count.',
-  amount: 'The amount to pay, add or set; for money, in rupees.',
+  amount: 'The amount to pay, add or set; for money, in rupees. A payment is at least 1.',
   pairs: 'Pairs of machine ids, such as [["worli", "bkc"]]. Each is one direction: [from, to].',
   offset: 'How far the clock is ahead from now on.',
   path: 'fibres.ID.loss, fibres.ID.extra, hosts.ID.disk or waitingRoom.rate.',

@@ -39,7 +39,7 @@ export const systemDescriptions: Readonly<Record<string, string>> = {
   'options[].say': 'The text key of the option.',
   nextSystem: 'The name of the built-in system that the summary leads on to. Default: the gallery.',
   readings:
-    'Numbers of a run, by name. Each has a measure and filters, or an op over up to 32 measures. Durations are in milliseconds, and the value is null if there is nothing to measure. A condition on a reading is [name, test, value]. The test is "is", "in", ">=" or "<=". The value may be null, another reading’s name, or a list for "in".',
+    'Numbers of a run, by name. Each has a measure and filters, or an op over up to 32 measures. Durations are in milliseconds, and the value is null if there is nothing to measure.',
   variants:
     'Changes to the scenario, by name, for claims and the grid. They are applied before the strategy.',
   grid: 'Its columns are the variants that Try it yourself offers.',
@@ -67,7 +67,8 @@ export const systemDescriptions: Readonly<Record<string, string>> = {
   'views[].service': 'Id of the service that the map shows.',
   'views[].key': 'The key that the map shows.',
   'views[].amounts': 'The amounts that the phones offer to pay, add or set.',
-  'views[].choices': 'The strategies and modes on offer in this view, in place of the system’s.',
+  'views[].choices':
+    'The strategies and modes on offer in this view, in place of the system’s. An empty list offers none.',
   'views[].sliders': 'The sliders of this view, in place of the system’s.',
   'views[].scoreboard': 'The table’s columns in this view, in place of the system’s.',
   'clock.hour': 'The simulated time that stands for one hour of the story, such as "10 s".',
@@ -89,11 +90,12 @@ export const systemDescriptions: Readonly<Record<string, string>> = {
   'mechanism.by': 'What the lanes, columns or arrows stand for.',
   'mechanism.lanes': 'One filter for each lane, which shows the latest request that matches.',
   'mechanism.span':
-    'The least length of the time axis. Give demos the same one to compare them. A sequence begins at from, and spans 5 s at most.',
+    'The least length of the time axis. Give demos the same one to compare them. A sequence begins at from, within the first 10 min, and spans 5 s at most.',
   'mechanism.catchUp': 'After a repair, marks the writes that a log had missed in the partition.',
   'mechanism.repeatedDebits': 'Also draws the payments that a retry had debited twice.',
   'mechanism.total': 'The least number of requests that the marks of a queue are scaled for.',
-  'mechanism.rows': 'The clients and machines of a sequence diagram, from the top.',
+  'mechanism.rows':
+    'The clients and machines of a sequence diagram, from the top. A client and a machine with the same id share a row.',
   'mechanism.without':
     'A client. Adds a diagram of the same run without its requests. Its workload stays, and only the messages of phones’ requests are compared.',
   'mechanism.moments': 'Earlier times, each of which keeps a panel of the logs.',

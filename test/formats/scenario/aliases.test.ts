@@ -1,6 +1,7 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { withGenerated } from '../../../src/build/manual/files.ts';
 import { aliasTable } from '../../../src/cli/reference/aliases.ts';
 import { readLessonText } from '../../../src/app/lesson/links.ts';
 import { openText } from '../../../src/app/persistence/documents.ts';
@@ -225,7 +226,10 @@ test('the manual lists every alias beside its released name', () => {
     ]),
     ...(itemAliases ? pairsIn(itemAliases) : []),
   ];
-  const page = aliasTable().replaceAll(' ', '');
+  const page = withGenerated(source('src/docs/formats.md'), { aliases: aliasTable() }).replaceAll(
+    ' ',
+    '',
+  );
   const pairs = [
     ...[SYSTEM_ALIASES, LESSON_ALIASES, DECISION_ALIASES].flatMap(pairsIn),
     ...READING_ALIASES,
