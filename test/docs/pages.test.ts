@@ -1,5 +1,5 @@
 // @everyday
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { withGenerated } from '../../src/build/manual/files.ts';
@@ -9,7 +9,8 @@ import { readRunFile } from '../../src/formats/scenario/run-file.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { OPENING_SEED } from '../../src/app/run/first-run.ts';
 import { withLightTraffic } from '../../src/app/run/traffic.ts';
-import { root } from '../cli/command.ts';
+import { command, root } from '../cli/command.ts';
+import { scratchFolder } from '../cli/scratch.ts';
 import { valueOf } from '../engine/runs.ts';
 import { PAGES, blocksOf, codeSpansOf, pageAt, proseOf } from './pages.ts';
 import type { Page } from './pages.ts';
@@ -96,11 +97,19 @@ describe('the JSON examples in the manual, each merged into a complete scenario'
     ({ path, text }) => blocksOf(text, 'json').map((json, at) => [path, at + 1, json] as const),
   );
 
-  test('the one-way cut causes no stale read once its hosts are swapped', () => {
+  const { put } = scratchFolder();
+
+  test('the trace of the one-way cut shows messages dying in one direction only', async () => {
     const [, , json] = examples.find((example) => example[2].includes('"block"'))!;
-    const swapped = JSON.parse(json.replaceAll('"worli", "bkc"', '"bkc", "worli"'));
-    const read = readRunFile(JSON.stringify({ ...JSON.parse(complete!), ...swapped }));
-    expect(read.ok && simulateRun(read.file.run, null).report.outcomes.staleRead).toBe(0);
+    const file = put('one-way.json', { ...JSON.parse(complete!), ...JSON.parse(json) });
+    await command(['simulate', file, '--trace', `${file}.trace`]);
+    const events: { name: string; args?: { fate?: string } }[] = JSON.parse(
+      readFileSync(`${file}.trace`, 'utf8'),
+    ).traceEvents;
+    const dead = events.filter(({ args }) => args?.fate === 'died');
+    expect(new Set(dead.map(({ name }) => name.split(': ').at(-1)))).toEqual(
+      new Set(['worli to bkc']),
+    );
   });
 
   test.each(examples)('in the page %s, JSON example %i parses and runs', (_, __, json) => {
