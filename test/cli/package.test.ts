@@ -15,8 +15,11 @@ const LONG = 900_000;
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 const TARBALL = `cap-local-${version}.tgz`;
 const SHOWN = PAGES.flatMap(commandsOf);
+/** The plainest documented command that begins so, whatever the order of the pages. */
 const shown = (start: string): string =>
-  SHOWN.find(({ command }) => command.startsWith(start))!.command;
+  SHOWN.map(({ command }) => command)
+    .toSorted()
+    .find((command) => command.startsWith(start))!;
 
 const scratch = mkdtempSync(join(tmpdir(), 'cap-local-package-'));
 afterAll(async () => {
