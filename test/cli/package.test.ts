@@ -109,7 +109,7 @@ describe.each(INSTALL_SOURCES)(
           expect(await page.text()).toBe(readFileSync(join(installed, 'dist/index.html'), 'utf8'));
           const manual = await fetch(`${address}manual`);
           expect(manual.url).toBe(`${address}manual/`);
-          expect(await manual.text()).toContain('href="first-ten-minutes.html"');
+          expect(await manual.text()).toContain('href="start.html"');
           const picture = await fetch(`${address}manual/pictures/system.webp`, { method: 'HEAD' });
           expect(picture.headers.get('Content-Type')).toBe('image/webp');
           const worker = await (await fetch(`${address}sw.js`)).text();
