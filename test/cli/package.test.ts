@@ -15,8 +15,11 @@ const LONG = 900_000;
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 const TARBALL = `cap-local-${version}.tgz`;
 const SHOWN = PAGES.flatMap(commandsOf);
+/** The plainest documented command that begins so, whatever the order of the pages. */
 const shown = (start: string): string =>
-  SHOWN.find(({ command }) => command.startsWith(start))!.command;
+  SHOWN.map(({ command }) => command)
+    .toSorted()
+    .find((command) => command.startsWith(start))!;
 
 const scratch = mkdtempSync(join(tmpdir(), 'cap-local-package-'));
 afterAll(async () => {
@@ -106,7 +109,7 @@ describe.each(INSTALL_SOURCES)(
           expect(await page.text()).toBe(readFileSync(join(installed, 'dist/index.html'), 'utf8'));
           const manual = await fetch(`${address}manual`);
           expect(manual.url).toBe(`${address}manual/`);
-          expect(await manual.text()).toContain('href="first-ten-minutes.html"');
+          expect(await manual.text()).toContain('href="start.html"');
           const picture = await fetch(`${address}manual/pictures/system.webp`, { method: 'HEAD' });
           expect(picture.headers.get('Content-Type')).toBe('image/webp');
           const worker = await (await fetch(`${address}sw.js`)).text();

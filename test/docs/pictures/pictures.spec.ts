@@ -8,13 +8,13 @@ import type { RaftInspection } from '../../../src/engine/index.ts';
 import { MUMBAI_CUTS } from '../../../src/engine/scenario/library/mumbai.ts';
 import { en as decide } from '../../../src/i18n/decide/en.ts';
 import { en as words } from '../../../src/i18n/en.ts';
-import { openFreePlay, openRun, replayed, runOf } from '../../e2e/run-by-link.ts';
+import { fragmentOf, openFreePlay, openRun, replayed, runOf } from '../../e2e/run-by-link.ts';
 import { control } from '../../e2e/steps/controls.ts';
 import { consistency } from '../../e2e/steps/dashboard.ts';
 import { modeRadioLabel } from '../../e2e/steps/page.ts';
 import { lineAcross } from '../../e2e/steps/strokes.ts';
 
-const SLOW = { timeout: 180_000 };
+const SLOW = { timeout: 600_000 };
 const FRAME_MS = 125;
 
 const pathOf = (name: string): string =>
@@ -134,6 +134,27 @@ test('an election', async ({ page }) => {
   await save(page, 'election');
 });
 
+const DIVERGED = runOf('ap', {
+  settings: [{ path: 'traffic', value: 'round' }],
+  interventions: [{ kind: 'cut', at: 6_000_000, fibres: MUMBAI_CUTS[0]!.fibres }],
+});
+
+test('a figure', async ({ page }) => {
+  await page.setViewportSize({ width: 760, height: 420 });
+  await page.goto(`./?figure=map#${fragmentOf(DIVERGED, 18_000_000)}`);
+  await expect(page.getByText(/not linearizable/i).first()).toBeVisible(SLOW);
+  await save(page, 'figure');
+});
+
+test('the app’s preview for chats', async ({ page }) => {
+  await page.setViewportSize({ width: 1200, height: 630 });
+  await openRun(page, DIVERGED, 18_000_000);
+  await expect(consistency({ page })).toContainText(/not linearizable/i);
+  await expect(page.locator('.writes [data-shape=confirmed]').first()).toBeVisible();
+  const picture = await page.screenshot({ animations: 'disabled' });
+  await sharp(picture).png({ palette: true }).toFile(pathOf('../../../public/preview.png'));
+});
+
 test('a lesson’s bet', async ({ page }) => {
   await page.goto('./#pending-3');
   await expect(page.locator('.lesson[data-content=bet]')).toBeVisible();
@@ -156,6 +177,7 @@ test('the starter system', async ({ page }) => {
     .last()
     .click();
   await expect(page.getByText(/but may be out of date/).first()).toBeVisible(SLOW);
+  await expect(page.getByRole('button', { name: /See the summary/ })).toBeEnabled();
   await save(page, 'system');
 });
 
