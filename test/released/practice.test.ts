@@ -64,7 +64,7 @@ function answered(ref: QuestionRef) {
 }
 
 test.each(ANSWERED)(
-  '$address keeps its right answers, its trace hashes and the first candidates for its second tries',
+  '$address keeps its right answers, its trace hashes and the questions that follow a miss',
   ({ address, retries, questions }) => {
     const set = drawNumberedSet(setNumberIn(address) as number);
     expect(set.map(answered)).toEqual(questions);

@@ -167,7 +167,7 @@ test.each(KINDS)(
     for (let seed = 1; seed <= 12; seed++) {
       const storage = storageOf();
       const sitting = createSitting(storage);
-      sitting.start([{ kind, seed }], seed % 2 === 0 ? seed : null);
+      sitting.start([{ kind, seed }], null);
       sitting.answer({ option: '', isRight: false });
       const retry = sitting.store.getState()!.questions[1]!;
       const later = onTopic({ kind, seed: 100 + seed }, practiceRecordIn(storage)[kind]!.topic);

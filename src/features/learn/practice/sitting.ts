@@ -2,7 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import { recordAnswer } from '../../../app/lesson/practice-record.ts';
 import { perApp } from '../../../app/state/per-app.ts';
-import { secondTryOf, topicOf } from './set.ts';
+import { retryOf, secondTryOf, topicOf } from './set.ts';
 import type { QuestionRef } from './set.ts';
 import type { Storage } from '../../../app/state/storage.ts';
 
@@ -25,13 +25,15 @@ export interface Sitting {
 }
 
 export function withAnswer(sitting: Sitting, answer: Answer): Sitting {
-  const { questions, answers, size } = sitting;
+  const { questions, answers, size, setNumber } = sitting;
   const asked = questions[answers.length]!;
+  // A released link also fixes the second tries of its set.
+  const retry = () => (setNumber === null ? secondTryOf(asked, questions) : retryOf(asked));
   const comesBack = !answer.isRight && answers.length < size;
   return {
     ...sitting,
     answers: [...answers, answer],
-    questions: comesBack ? [...questions, secondTryOf(asked, questions)] : questions,
+    questions: comesBack ? [...questions, retry()] : questions,
   };
 }
 
