@@ -41,6 +41,7 @@ export const STORY_READINGS: Readings = {
 const dry = (id: string, ...steps: DemoStep[]): Demo => ({
   id,
   strategy: id,
+  boards: [],
   from: START + 2 * SECOND,
   steps: [
     { say: `try.${id}.1` },

@@ -87,7 +87,7 @@ export const hiLatn: LessonUiMessages = {
     restart: (p) => `${p.name} chalu`,
     block: 'Ek taraf se rokiye',
     ahead: (p) => `${p.name} ki ghadi aage kijiye`,
-    move: (p) => `${p.name} → ${p.place}`,
+    move: (p) => `${p.name} ${p.place} jaye`,
     other: 'Chalaiye',
   },
   lesson: {

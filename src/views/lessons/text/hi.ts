@@ -63,7 +63,7 @@ export const hi: LessonUiMessages = {
     restart: (p) => `${p.name} चालू`,
     block: 'एक तरफ़ से रोकिए',
     ahead: (p) => `${p.name} की घड़ी आगे कीजिए`,
-    move: (p) => `${p.name} → ${p.place}`,
+    move: (p) => `${p.name} ${p.place} जाए`,
     other: 'चलाइए',
   },
   lesson: {

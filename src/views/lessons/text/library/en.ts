@@ -55,7 +55,7 @@ export const en = {
     inTransit:
       'No partition was needed. Each replica confirmed before it heard of the other payment. The later one then wiped out the earlier.',
     earlierWins:
-      'A new run, with the south cut off. Each replica trusts its own clock: make the earlier payment wipe out the later one.',
+      'A new run, south cut off. Replicas trust their own clocks: make Repair keep the earlier payment, and lose the later.',
     clockAhead: 'Put the south’s clock ahead. Let Asha pay, then Ravi. Repair.',
     lookedNewer:
       'One clock ran ahead, so the earlier payment looked newer, and stayed. This is clock skew.',
@@ -180,7 +180,7 @@ export const en = {
     twoJourneys: 'The payment waits for the leader, and the leader for a majority.',
     price: 'AP confirms at once; CP asks a majority first. Stretch the cables: what does each pay?',
     otherPrice:
-      'AP’s price is this window, in which reads are stale. Does asking a majority first (CP) close it?',
+      'AP’s price is this window, in which reads are stale. Choose the majority (CP): does it close?',
     quicker: 'Your turn: stay in CP, and get Asha’s latency down to 50 ms or less.',
     toTheLeader: 'Carry her phone to the leader, then pay. That saves one round trip.',
     oneTrip: 'At the leader, Asha’s payment needs one round trip, to a majority, instead of two.',

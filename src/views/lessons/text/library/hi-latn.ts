@@ -58,7 +58,7 @@ export const hiLatn: LessonMessages = {
     inTransit:
       'Ek doosre ki khabar milne se pehle hi dono replicas ne haan keh di. Phir baad wale payment ne pehle wale ko mita diya.',
     earlierWins:
-      'Naya run: South alag hai. Har replica apni ghadi maanta hai. Aisa kijiye ki pehla payment doosre ko mita de.',
+      'Naya run: South alag hai. Har replica apni ghadi maanta hai. Aisa kijiye ki Repair par pehla payment doosre ko mitaye.',
     clockAhead:
       'South ki ghadi aage kijiye. Pehle Asha se payment karwaiye, phir Ravi se. Phir repair kijiye.',
     lookedNewer:
@@ -189,7 +189,7 @@ export const hiLatn: LessonMessages = {
     price:
       'AP turant confirm karta hai, CP pehle majority se poochta hai. Cables lambi karke dekhiye: kaun kya keemat deta hai?',
     otherPrice:
-      'AP ki keemat yeh window hai, jismein reads stale hote hain. Pehle majority se poochein (CP), toh kya yeh band hogi?',
+      'AP ki keemat yeh window hai, jismein reads stale hote hain. Majority wala option (CP) chuniye: kya yeh band hui?',
     quicker: 'Aapki baari: CP mein hi Asha ke payment ki latency 50 ms ke andar laiye.',
     toTheLeader:
       'Asha ka phone leader ke paas le jaiye, phir payment kijiye. Ek round trip bach jayega.',
