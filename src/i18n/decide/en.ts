@@ -304,7 +304,7 @@ export const en = {
     breakEvenRange: (p: P<'from' | 'to'>) =>
       `Given the noise, that threshold could be as low as ${p.from} or as high as ${p.to}.`,
     weighted: (p: P<'percent'>) =>
-      `Each failure counts by its hours, and most hours have none. Conflicts, whether they lose a write or miss a deadline, count for the ${p.percent}% of traffic on busy keys; the hours of step 2 count them in full. Stale reads and writes destroyed with a site have no price here. Amounts have two significant figures.`,
+      `Each failure counts by its hours, and most hours have none. Conflicts, whether they lose a write or miss a deadline, count for the ${p.percent}% of traffic on busy keys; the hours unavailable count them in full. Stale reads and writes destroyed with a site have no price here. Amounts have two significant figures.`,
     notAStep: 'The three steps do not go by cost.',
     struck: (p: P<'level'>) => `${p.level} was struck out in step 1.`,
     assumed: 'assumed',

@@ -299,7 +299,7 @@ export const hiLatn: DecideMessages = {
     breakEvenRange: (p) =>
       `Noise ki wajah se yeh limit ${p.from} se ${p.to} ke beech kahin bhi ho sakti hai.`,
     weighted: (p) =>
-      `Har failure apne ghanton se gina jaata hai, aur zyadatar ghante bina failure ke hain. Conflict se write khoye ya deadline nikle, dono sirf busy keys wale ${p.percent}% traffic par gine gaye hain; step 2 ke ghanton mein yeh poore gine jaate hain. Stale reads aur site ke saath mite writes ki keemat shaamil nahi hai. Rakam do significant figures tak hai.`,
+      `Har failure apne ghanton se gina jaata hai, aur zyadatar ghante bina failure ke hain. Conflict se write khoye ya deadline nikle, dono sirf busy keys wale ${p.percent}% traffic par gine gaye hain; band rehne ke ghanton mein yeh poore gine jaate hain. Stale reads aur site ke saath mite writes ki keemat shaamil nahi hai. Rakam do significant figures tak hai.`,
     notAStep: 'Teenon steps mein kharch nahi dekha jaata.',
     struck: (p) => `${p.level} step 1 mein bahar ho chuka hai.`,
     assumed: 'maana hua',
