@@ -94,10 +94,10 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   'services.*.keys.*.join':
     'Conflict resolution for concurrent versions. last-writer (default): last write wins (LWW). merge: they merge, as a CRDT; shares require it. siblings: both stay until the next write. greatest: of a board, the greater number wins and no write lowers it; the history shows such a write as add.',
   'services.*.keys.*.limit':
-    'Rupees that are approved without coordination. For a terminal: in one sale, default 500. For a ledger that merges: by each replica, until all have confirmed them; or with share, its part of the balance. Absent: no bound.',
+    'Rupees that are approved without coordination. For a terminal: in one sale, default 500. For a ledger that merges: by each replica, until all have confirmed them; or with share, its part of the balance. Absent: no bound. It has no effect under last-writer.',
   'services.*.keys.*.every': 'Of clearing: from one batch to the next; default half an hour.',
   'services.*.keys.*.unit':
-    'What its number counts, for the sentences of the page; absent: a number and no more. A score of 21 is 2–1. An account or ledger holds rupees by default; with count it is left out of the audit of money.',
+    'What its number counts, for the sentences of the page; absent: a number and no more. A score of 21 is 2–1. An account or ledger holds rupees by default; with count, or a ledger’s seats, it is left out of the audit of money.',
   idempotent:
     'Of the kind account: false if it posts a retried call again. Default: true. An undo takes back only one posting.',
   flow: 'Of the kind flow: the stages that a payment goes through, and the services that they call. The service must stay in mode cp. The key’s number is the amount at risk if any stage has atRisk, and otherwise the count of payments.',
@@ -131,7 +131,8 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   each: 'Rupees of one payment.',
   total: 'Rupees of all payments of one key.',
   onExceeded: 'The stage that is entered in place of one that would exceed a bound.',
-  onCancel: 'The end of a payment that a status check cancels before it has arrived.',
+  onCancel:
+    'The end of a payment that a status check cancels before it has arrived; absent: none is cancelled.',
   failover: 'Whether calls after a timeout begin at the second nearest replica.',
   'cuts[].groups[].hosts': 'Ids of the machines on this side.',
   site: 'Id of a place.',
@@ -208,7 +209,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
     'The same for this replica. "1 s" normally makes it the first leader.',
   start: 'Initial term and log of replicas, by machine.',
   'services.*.raft.start.*.timeout':
-    'This replica’s election timeout, in place of a random draw from the service’s range.',
+    'This replica’s election timeout, in place of a random draw. It must lie within the service’s range.',
   term: 'Current term; at least that of the last entry.',
   log: 'Terms of the entries from index 1 on, never falling.',
   nakamoto: 'Settings of Nakamoto consensus, for mode longest-chain.',
@@ -320,7 +321,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   payees:
     'Whom writes pay through a service between banks: addresses, or a prefix that several share.',
   checks:
-    'How phones ask what became of a payment that is Pending; absent: only their owners do. Only a phone’s four newest send checks. They load the switch, but are not in the history. A payment that the switch has never heard of is cancelled.',
+    'How phones ask what became of a payment that is Pending; absent: only their owners do. Only a phone’s four newest send checks. They load the switch, but are not in the history. A payment that the switch has never heard of is cancelled, if the flow has onCancel.',
   'services.*.policy':
     'Conditions and actions that each replica evaluates by itself, over what it can see. A replica cannot tell a crash from a partition, or notice that its own messages are lost. It restarts with no rule in force. Replicas may be at different levels, so R + W > N at one guarantees nothing.',
   'services.*.policy.off': 'Turns the whole policy off.',
@@ -440,7 +441,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   micros: 'The constant latency.',
   min: 'The least latency.',
   max: 'The greatest latency.',
-  mean: 'The mean latency.',
+  mean: 'The mean of the delay that is added to min.',
   scale: 'The scale of the Pareto distribution, which is its least latency.',
   alpha: 'The shape of the Pareto distribution: the greater, the shorter its tail.',
   parts: 'The distributions of the mixture; each draw picks one by weight.',
