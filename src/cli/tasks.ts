@@ -105,8 +105,7 @@ export const measured = <Value>(
     for (const evaluate = createTaskCache(); ;) {
       const { value, next, doneCount, totalCount } = evaluate(measure);
       if (!next) return value;
-      (await run(next.name, next.inputs, (done) => progress(doneCount + done, totalCount))).forEach(
-        next.record,
-      );
+      const all = await run(next.name, next.inputs, (n) => progress(doneCount + n, totalCount));
+      all.forEach((results, nth) => next.record(results, nth));
     }
   });

@@ -105,7 +105,6 @@ test('the automatic search for violations finds a race between two payments unde
   const panel = on.panel({ page });
   await expect(panel).toContainText(says.checklist.title, SLOW);
   await unfold(page, says.views.break);
-  await press(page, says.break.start);
   await expect(panel).toContainText(says.break.race({ clientNames: 'Asha and Ravi' }), SLOW);
   await panel.getByRole('button', { name: says.break.goals.violation }).click();
   await expect(panel).toBeHidden();

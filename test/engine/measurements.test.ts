@@ -29,3 +29,14 @@ test(
     expect(batchesOf(true, { prices: { margin: 9 } })).toEqual([]);
   },
 );
+
+test('an unfinished task shows its latest results, which do not go back when it starts again', () => {
+  const evaluate = createTaskCache();
+  const look = () => evaluate((need) => need('break', [{ goal: 'outage' }], 2)[0]);
+  look().next.record([1, 2, 3], 0, false);
+  expect(look()).toMatchObject({ value: [2, 3], doneCount: 0 });
+  look().next.record([1], 0, false);
+  expect(look().value).toEqual([2, 3]);
+  look().next.record([1, 2, 3, 4], 0);
+  expect(look()).toMatchObject({ value: [3, 4], doneCount: 1, next: undefined });
+});

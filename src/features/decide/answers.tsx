@@ -11,7 +11,7 @@ import { shownRoundTrip } from './state/decision-draft.ts';
 import type { Draft } from './state/decision-draft.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { Checkbox, Radio } from '../../kit/inputs.tsx';
-import { draft } from './jobs.ts';
+import { draft } from './state/draft.ts';
 import { DecisionField } from './number-field.tsx';
 import { RemovedSites } from './removed-sites.tsx';
 import { Residency } from './residency.tsx';

@@ -20,7 +20,6 @@ import { recommendationText, stepNotes } from '../../formats/report/decision/ver
 import type { WordedNote, MeasuredGrid } from '../../formats/report/decision/text.ts';
 import { bullets, el, table } from '../../formats/report/report.ts';
 import { decisionText, encodeDecision, tableNotes } from './state/decision-draft.ts';
-import { loadKeyOf } from './state/load-runs.ts';
 import { useShell } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';
 import { PrintedReport, rendered } from '../../kit/report.tsx';
@@ -33,8 +32,8 @@ import { Fold, Survival } from '../../views/survival/survival.tsx';
 import { decisionSummary, survivalWordingOf } from '../../formats/report/decision/summary.ts';
 import { Answers } from './answers.tsx';
 import { LayoutChangeSection } from './layout-change.tsx';
-import { draft, loadRuns } from './jobs.ts';
-import { LoadSection } from './load.tsx';
+import { draft } from './state/draft.ts';
+import { LoadSection, useFinishedLoad } from './load.tsx';
 import { DecisionField } from './number-field.tsx';
 import { DecisionGrid, Scrolling } from './results.tsx';
 import { openAddressed, useDecisionGrid } from './use-decision-grid.ts';
@@ -127,7 +126,7 @@ function Decide({ text, gridText, problems }: DecideProps) {
               <Fold title={text.grid.title}>
                 <DecisionGrid {...{ text, gridText, plan, isWide }} cells={results?.cells ?? []} />
                 <Fold title={text.load.title}>
-                  <LoadSection text={text} gridText={gridText} decision={plan.decision} />
+                  <LoadSection text={text} decision={plan.decision} />
                 </Fold>
               </Fold>
               <Fold title={text.rupees.title} onOpen={askForCosts}>
@@ -271,9 +270,7 @@ function Paper(props: {
 }) {
   const { text, results, file, warnings } = props;
   const { language } = useShell();
-  const load = useStore(loadRuns.store, ({ key, points, status }) =>
-    status === 'done' && key === loadKeyOf(results.plan.decision) ? points : null,
-  );
+  const load = useFinishedLoad(results.plan.decision);
   const [date] = useState(() => new Date());
   const encodedDecision = useMemo(() => encodeDecision(file), [file]);
   return (

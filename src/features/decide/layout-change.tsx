@@ -3,7 +3,7 @@ import { HOURS_A_YEAR, familyStatusOf } from '../../engine/internal.ts';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { layoutChangeText } from '../../formats/report/decision/layout-change.ts';
 import type { MeasuredGrid } from '../../formats/report/decision/text.ts';
-import { draft } from './jobs.ts';
+import { draft } from './state/draft.ts';
 import { DecisionField } from './number-field.tsx';
 
 export function LayoutChangeSection(props: {

@@ -1,26 +1,25 @@
 /** Shows how each consistency level performs under load. The measurements stop when it unmounts. */
-import { useEffect } from 'react';
+import { useCallback } from 'react';
 import { scaleLog } from 'd3';
 import { useStore } from 'zustand';
 import {
   DECISION_LIMITS,
+  DEFAULT_DECISION,
   ceilingOf,
   serviceMicrosOf,
-  type DecisionInput,
-  type LoadPoint,
 } from '../../engine/internal.ts';
+import type { DecisionInput, LoadPoint, Need } from '../../engine/internal.ts';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { count } from '../../i18n/format.ts';
-import type { GridMessages } from '../../views/grid/text/en.ts';
 import { exactTime } from '../../i18n/problems.ts';
 import { loadLines, type LoadPoints } from '../../formats/report/decision/parts.ts';
 import { decisionLevelName } from '../../formats/report/decision/text.ts';
 import { table } from '../../formats/report/report.ts';
-import { loadKeyOf } from './state/load-runs.ts';
 import { rendered } from '../../kit/report.tsx';
-import { QuietButton } from '../../kit/buttons.tsx';
+import { MeasurementProgress } from '../../views/survival/progress.tsx';
+import { createCache, useCached, useMeasurement } from '../../views/survival/use-measurement.ts';
 import { Chart } from '../../kit/chart/chart.tsx';
-import { draft, loadRuns } from './jobs.ts';
+import { draft } from './state/draft.ts';
 import { DecisionField } from './number-field.tsx';
 import { Scrolling } from './results.tsx';
 
@@ -39,21 +38,38 @@ function logAxis(values: readonly number[], range: readonly [number, number]) {
   return { scale, ticks, format: count };
 }
 
+const cache = createCache();
+
+/** Passes on only the inputs that affect the load, so that a new price or goal repeats no run. */
+function useLoadMeasure({ data, deadline, sites, roundTripsMs, levels, machine }: DecisionInput) {
+  return useCallback(
+    (need: Need): LoadPoints => {
+      const decision = { ...DEFAULT_DECISION, data, deadline, sites, roundTripsMs, machine };
+      const tasks = levels.map((level) => ({ decision, level }));
+      return need('load', tasks, Infinity).map((points) => points ?? []);
+    },
+    [data, deadline, sites, roundTripsMs, levels, machine],
+  );
+}
+
+export function useFinishedLoad(decision: DecisionInput): LoadPoints | null {
+  const { value, next } = useCached(cache, useLoadMeasure(decision));
+  return next ? null : value;
+}
+
 export function LoadSection(props: {
   readonly text: DecideMessages;
-  readonly gridText: GridMessages;
   readonly decision: DecisionInput;
 }) {
-  const { text, gridText, decision } = props;
+  const { text, decision } = props;
   const { machine } = useStore(draft.store, ({ file }) => file);
-  const { key, points: measured, status } = useStore(loadRuns.store);
-  const wanted = loadKeyOf(decision);
-  useEffect(() => {
-    loadRuns.measure(decision);
-    return loadRuns.stop;
-  }, [decision]);
-  const points = key === wanted ? measured : [];
-  const { head, rows } = loadLines(text, decision, points, status === 'done');
+  const { value: points, progress } = useMeasurement(cache, useLoadMeasure(decision));
+  const { head, rows } = loadLines(
+    text,
+    decision,
+    points,
+    progress.doneCount === progress.totalCount,
+  );
   return (
     <>
       <p>{text.load.lead({ time: exactTime(serviceMicrosOf(decision)) })}</p>
@@ -72,17 +88,7 @@ export function LoadSection(props: {
           />
         ))}
       </div>
-      {status !== 'done' && (
-        <div className="grid-progress">
-          <QuietButton
-            onClick={status === 'running' ? loadRuns.stop : () => loadRuns.measure(decision)}
-          >
-            {status === 'running' ? gridText.stop : gridText.resume}
-          </QuietButton>
-          {status === 'running' && <progress aria-label={text.load.title} />}
-          {status === 'failed' && <p role="alert">{gridText.broke}</p>}
-        </div>
-      )}
+      <MeasurementProgress {...progress} />
       <p className="decide-key">
         {decision.levels.map((level, i) => (
           <span key={level}>

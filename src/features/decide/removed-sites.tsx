@@ -3,7 +3,7 @@ import { DECISION_LIMITS } from '../../engine/internal.ts';
 import { decisionStorageOf } from './state/decision-storage.ts';
 import { LinkButton } from '../../kit/buttons.tsx';
 import { useShell } from '../../kit/context.ts';
-import { draft } from './jobs.ts';
+import { draft } from './state/draft.ts';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { siteName } from '../../formats/report/decision/text.ts';
 

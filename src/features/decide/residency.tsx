@@ -3,7 +3,7 @@ import type { DecisionFile } from '../../engine/internal.ts';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { siteName } from '../../formats/report/decision/text.ts';
 import { Checkbox } from '../../kit/inputs.tsx';
-import { draft } from './jobs.ts';
+import { draft } from './state/draft.ts';
 
 /** The switch that keeps replicas in India. Hidden while every site's name places it there. */
 export function Residency(props: { readonly text: DecideMessages; readonly file: DecisionFile }) {

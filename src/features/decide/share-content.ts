@@ -1,6 +1,6 @@
 import { addressOf } from '../../app/state/destinations.ts';
 import type { PageContent } from '../../kit/feature.ts';
-import { draft } from './jobs.ts';
+import { draft } from './state/draft.ts';
 import { decisionText, encodeDecision } from './state/decision-draft.ts';
 
 export function shareContent(): PageContent {

@@ -4,7 +4,7 @@ import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { TAKEN_WHOLE, searchSites } from './state/decision-draft.ts';
 import type { Draft } from './state/decision-draft.ts';
 import { Checkbox } from '../../kit/inputs.tsx';
-import { draft } from './jobs.ts';
+import { draft } from './state/draft.ts';
 
 interface Props extends Pick<Draft, 'table' | 'selectedSites'> {
   readonly text: DecideMessages;

@@ -7,11 +7,13 @@ import type { Draft } from './state/decision-draft.ts';
 import { decisionStorageOf } from './state/decision-storage.ts';
 import type { App } from '../../app/state/app.ts';
 import { addressOf } from '../../app/state/destinations.ts';
-import { useMeasurement } from '../../views/survival/use-measurement.ts';
-import { draft } from './jobs.ts';
+import { createCache, useMeasurement } from '../../views/survival/use-measurement.ts';
+import { draft } from './state/draft.ts';
 
 /** Debounce in ms between the last keystroke and restarting the simulations. */
 const TYPING_PAUSE = 400;
+
+const cache = createCache();
 
 /** Fills the decision form from the URL's query string, or else with the user's last decision. */
 export function openAddressed(app: App): void {
@@ -52,5 +54,5 @@ export function useDecisionGrid(typed: DecisionFile, unread: Draft['problem'], i
     (need: Need) => plan && measureDecision(need, plan, DECISION_RUNS, true),
     [plan],
   );
-  return { file, resolved, problem, plan, ...useMeasurement(measure) };
+  return { file, resolved, problem, plan, ...useMeasurement(cache, measure) };
 }

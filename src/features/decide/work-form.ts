@@ -1,6 +1,6 @@
 import { addressOf } from '../../app/state/destinations.ts';
 import type { WorkItemOpener } from '../../kit/feature.ts';
-import { draft } from './jobs.ts';
+import { draft } from './state/draft.ts';
 import { decisionStorageOf, readDecisionContent } from './state/decision-storage.ts';
 
 export const workForm: WorkItemOpener = {

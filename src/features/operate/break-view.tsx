@@ -1,19 +1,30 @@
+import { useCallback } from 'react';
 import { BREAK_RUNS, GOALS, OUTAGE } from '../../engine/internal.ts';
 import type { Run } from '../../engine/index.ts';
-import type { SurvivalTable } from '../../engine/internal.ts';
-import { isSameSystem } from './state.ts';
+import type { Need, SurvivalTable } from '../../engine/internal.ts';
 import { duration } from '../../i18n/format.ts';
 import { findingLines } from '../../formats/report/operate/wording.ts';
 import { useActions } from '../../kit/context.ts';
-import { JobButton, OpenButton } from './parts.tsx';
+import { MeasurementProgress } from '../../views/survival/progress.tsx';
+import { createCache, useMeasurement } from '../../views/survival/use-measurement.ts';
+import { OpenButton } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
 
+const cache = createCache(GOALS.length);
+const UNTRIED = { runsTried: 0, counterexample: null, isOver: false };
+
 export function BreakView(props: ViewProps & { readonly run: Run; readonly table: SurvivalTable }) {
-  const { wording, operate, state, run, table } = props;
+  const { wording, run, table } = props;
   const { break: text } = wording.messages;
   const { openPanel } = useActions();
-  const goals =
-    state.breakSearch && isSameSystem(state.breakSearch.run, run) ? state.breakSearch.goals : [];
+  const measure = useCallback(
+    (need: Need) => {
+      const questions = GOALS.map((goal) => ({ run, goal, maxRuns: BREAK_RUNS, table }));
+      return need('break', questions, 1).map((results) => results?.[0] ?? UNTRIED);
+    },
+    [run, table],
+  );
+  const { value: goals, progress: search } = useMeasurement(cache, measure);
   const done = goals.reduce(
     (sum, { runsTried, isOver }) => sum + (isOver ? BREAK_RUNS : runsTried),
     0,
@@ -21,14 +32,7 @@ export function BreakView(props: ViewProps & { readonly run: Run; readonly table
   return (
     <>
       <p className="second">{text.lead}</p>
-      <JobButton
-        {...props}
-        job="break"
-        label={text.start}
-        onStart={() => operate.searchForBreaks(run, table)}
-        doneCount={done}
-        totalCount={goals.length * BREAK_RUNS}
-      />
+      <MeasurementProgress {...search} doneCount={done} totalCount={GOALS.length * BREAK_RUNS} />
       {goals.map((progress, at) => {
         const goal = GOALS[at]!;
         const { counterexample, isOver } = progress;

@@ -1,6 +1,7 @@
-import { useMemo } from 'react';
+import { useCallback, useMemo } from 'react';
 import type { ReactNode } from 'react';
-import { adviceOf } from '../../engine/internal.ts';
+import { adviceOf, alternativesTo } from '../../engine/internal.ts';
+import type { Need } from '../../engine/internal.ts';
 import { moment } from '../../i18n/format.ts';
 import { placeName } from '../../i18n/names.ts';
 import {
@@ -11,13 +12,16 @@ import {
   timelineOf,
 } from '../../formats/report/operate/incident-report.ts';
 import { adviceText, hasImpact, noAdviceText } from '../../formats/report/operate/wording.ts';
-import { linkTo } from './state.ts';
+import { linkTo } from '../../formats/link/link-to.ts';
+import { QuietButton } from '../../kit/buttons.tsx';
 import { useApp, useShell } from '../../kit/context.ts';
 import { systemMessage, useRunName } from '../../views/choices/controls.ts';
 import { PrintedReport, rendered } from '../../kit/report.tsx';
 import { OperationsLink } from '../../views/meters/operations-link.tsx';
 import { usePageAddress } from '../../views/share/page-address.ts';
-import { JobButton, OpenButton } from './parts.tsx';
+import { MeasurementProgress } from '../../views/survival/progress.tsx';
+import { createCache, useMeasurement } from '../../views/survival/use-measurement.ts';
+import { OpenButton } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
 
 const linked = (ids: readonly number[], text: ReactNode) => (
@@ -36,8 +40,27 @@ function AsOf({ wording, at }: Pick<ViewProps, 'wording'> & { readonly at: numbe
   );
 }
 
-export function IncidentView(props: ViewProps) {
-  const { wording, operate, state } = props;
+const cache = createCache(50);
+
+/** Reruns the incident with other settings, once the user has asked for that on this run. */
+function useAdvice({ advice, liveIncident }: ViewProps['state']) {
+  const asked = advice?.run === liveIncident?.run ? advice : null;
+  const measure = useCallback(
+    (need: Need) => {
+      if (!asked) return null;
+      const { before, otherReruns } = asked;
+      const reruns = otherReruns.map(({ run }) => ({ run, until: before.at }));
+      const incidents = need('incident', reruns).flat();
+      if (incidents.includes(undefined)) return null;
+      const rerunCount = incidents.filter(Boolean).length;
+      return { list: adviceOf(before, otherReruns, incidents), rerunCount, before };
+    },
+    [asked],
+  );
+  return useMeasurement(cache, measure);
+}
+
+export function IncidentView({ wording, operate, state }: ViewProps) {
   const { liveIncident, targets } = state;
   const shell = useShell();
   const scenario = useApp((now) => now.scenario.name);
@@ -47,22 +70,16 @@ export function IncidentView(props: ViewProps) {
     () => liveIncident && linkTo({ run: liveIncident.run, until: liveIncident.incident.at }),
     [liveIncident],
   );
+  const { value: found, progress } = useAdvice(state);
   if (!liveIncident) return !state.failed && <p>{wording.messages.measuring}</p>;
   const { run, incident } = liveIncident;
   const { advice: strings } = wording.messages;
-  // Use the cached advice (from rerunning the incident with other settings) only if it was computed for this run, at or
-  // before the current time.
-  const reruns =
-    state.advice?.run === run && state.advice.before.at <= incident.at ? state.advice : null;
-  const done = reruns?.incidents.filter((one) => one !== undefined).length ?? 0;
-  const advice =
-    reruns && done === reruns.otherReruns.length
-      ? {
-          list: adviceOf(reruns.before, reruns.otherReruns, reruns.incidents),
-          rerunCount: reruns.incidents.filter(Boolean).length,
-          before: reruns.before,
-        }
-      : null;
+  const advise = (): void => {
+    const otherReruns = alternativesTo(run, shell.app.store.getState().scenario);
+    operate.store.setState({ advice: { run, before: incident, otherReruns } });
+  };
+  // After a rewind, the advice would be about what has not happened yet.
+  const advice = found && found.before.at <= incident.at ? found : null;
   const report = incidentReport(wording, {
     language: shell.language,
     system: systemMessage(shell, 'name') ?? placeName(shell.words, scenario),
@@ -81,23 +98,15 @@ export function IncidentView(props: ViewProps) {
     <>
       <AsOf wording={wording} at={incident.at} />
       {rendered(summaryOf(wording, incident))}
-      <button type="button" className="button quiet" onClick={print}>
-        {wording.messages.report.print}
-      </button>
+      <QuietButton onClick={print}>{wording.messages.report.print}</QuietButton>
       {incident.unansweredOrInconsistent > 0 && rendered(causesOf(wording, incident), 'h3', linked)}
       {hasImpact(incident) && rendered(impactOf(wording, incident), 'h3', linked)}
       {incident.unansweredOrInconsistent > 0 && (
         <>
           <h3>{strings.title}</h3>
           <p className="second">{strings.lead}</p>
-          <JobButton
-            {...props}
-            job="advice"
-            label={strings.find}
-            onStart={operate.advise}
-            doneCount={done}
-            totalCount={reruns?.otherReruns.length ?? 0}
-          />
+          <QuietButton onClick={advise}>{strings.find}</QuietButton>
+          <MeasurementProgress {...progress} />
           {advice && <AdviceList wording={wording} advice={advice} />}
           <output className="second">
             {advice &&

@@ -8,7 +8,7 @@ import { batteryReport, batterySummary } from '../../formats/report/operate/batt
 import { survivalWordingIn } from '../../formats/report/operate/wording.ts';
 import { PrintedReport } from '../../kit/report.tsx';
 import { LayoutPage, leaveLayoutPage } from '../../views/survival/layout-page.tsx';
-import { useMeasurement } from '../../views/survival/use-measurement.ts';
+import { createCache, useMeasurement } from '../../views/survival/use-measurement.ts';
 import { useRunTitle } from '../../views/choices/use-run-title.ts';
 import { Fold, Survival } from '../../views/survival/survival.tsx';
 import { isSameSystem, operateOf } from './state.ts';
@@ -20,9 +20,10 @@ import { BreakView } from './break-view.tsx';
 import { useWording } from './use-wording.ts';
 import { usePanelWords, withPanelWords } from '../../views/panel-words.tsx';
 import '../../kit/panel/inside.css';
-import '../../views/grid/grid.css';
 import './operate.css';
 import './operate-page.css';
+
+const cache = createCache();
 
 export const OperatePage = withPanelWords(OperateWithText);
 
@@ -48,9 +49,8 @@ function Operate({ text }: { readonly text: OperateMessages }) {
   const {
     value: { table, result },
     progress,
-  } = useMeasurement(measure);
+  } = useMeasurement(cache, measure);
   const whole = result && result.runs.length > 0 ? result : null;
-  useEffect(() => operate.stop, [operate]);
   useEffect(() => {
     if (subject !== operate.store.getState().tested)
       operate.store.setState({ tested: subject, watched: null });
@@ -72,7 +72,6 @@ function Operate({ text }: { readonly text: OperateMessages }) {
         <LinkButton onClick={() => app.actions.openPanel(null)}>{tested.show}</LinkButton>
         <LinkButton onClick={chooseAnother}>{tested.other}</LinkButton>
       </div>
-      {state.failed && <p role="alert">{text.failed}</p>}
       <div className="operate">
         <Survival
           label={text.battery.title}

@@ -39,41 +39,6 @@ export function OpenButton(props: {
   );
 }
 
-/** Starts or stops a job. A single button does both, so that it keeps the keyboard focus. */
-export function JobButton(
-  props: ViewProps & {
-    readonly job: OperateState['runningJob'];
-    readonly label: string;
-    readonly onStart: () => void;
-    readonly doneCount: number;
-    readonly totalCount: number;
-  },
-) {
-  const { wording, operate, state, doneCount, totalCount } = props;
-  const isRunning = state.runningJob === props.job;
-  return (
-    <div className="grid-progress">
-      <button
-        type="button"
-        className="button quiet"
-        onClick={isRunning ? operate.stop : props.onStart}
-      >
-        {isRunning ? wording.messages.stop : props.label}
-      </button>
-      {(isRunning || doneCount < totalCount) && (
-        <label>
-          <progress value={doneCount} max={totalCount || 1} />
-          <span className="second">
-            {!isRunning && `${wording.messages.stopped} · `}
-            {totalCount > 0 &&
-              wording.messages.battery.progress({ finishedRuns: doneCount, totalRuns: totalCount })}
-          </span>
-        </label>
-      )}
-    </div>
-  );
-}
-
 const UNITS = {
   share: { sign: '%', scale: 0.01, most: 100 },
   time: { sign: 's', scale: 1_000_000, most: 3600 },

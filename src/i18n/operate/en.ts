@@ -10,8 +10,6 @@ export const en = {
   failed: 'The measuring broke off. Close this panel and open it again.',
   more: (p: { moreCount: number }) => `and ${count(p.moreCount)} more`,
   open: 'Open on the map',
-  stop: 'Stop',
-  stopped: 'Stopped',
   numberUpTo: (p: { max: number }) => `A number from 0 to ${count(p.max)}`,
   monitor: {
     lead: 'What an operator would see. Suspicions come from the replicas; the other alerts from their state and the clients’ history.',
@@ -336,7 +334,6 @@ export const en = {
   break: {
     title: 'Break my system',
     lead: 'Random runs look for the fewest and shortest faults that harm this system, in its current mode.',
-    start: 'Break my system',
     goals: { violation: 'A violation', 'lost-write': 'A lost write', outage: 'An outage' },
     outageMeans: (p: { durationText: string }) =>
       `a client without an answer for ${p.durationText}, by cutting cables`,

@@ -12,8 +12,6 @@ export const hiLatn: OperateMessages = {
   failed: 'Naapna beech mein ruk gaya. Yeh panel band karke phir se kholiye.',
   more: (p) => `aur ${count(p.moreCount)} baaki`,
   open: 'Map par kholiye',
-  stop: 'Rokiye',
-  stopped: 'Beech mein ruka',
   numberUpTo: (p) => `0 se ${count(p.max)} tak ka number likhiye`,
   monitor: {
     lead: 'Operator ko yahi dikhta hai. Shak replicas khud batate hain; baaki alerts unki state aur clients ki history se bante hain.',
@@ -320,7 +318,6 @@ export const hiLatn: OperateMessages = {
   break: {
     title: 'Mera system todiye',
     lead: 'Random runs dhoondhte hain ki abhi wale mode mein kam se kam kitne, aur kitne chhote, faults is system ka nuksaan kar dete hain.',
-    start: 'Mera system todiye',
     goals: { violation: 'Violation', 'lost-write': 'Khoya hua write', outage: 'Outage' },
     outageMeans: (p) => `cables katne se kisi client ko ${p.durationText} tak jawab na mile`,
     none: (p) =>

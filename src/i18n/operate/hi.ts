@@ -12,8 +12,6 @@ export const hi: OperateMessages = {
   failed: 'नापना बीच में रुक गया। यह पैनल बंद करके फिर से खोलिए।',
   more: (p) => `और ${count(p.moreCount)} बाक़ी`,
   open: 'मैप पर खोलिए',
-  stop: 'रोकिए',
-  stopped: 'बीच में रुका',
   numberUpTo: (p) => `0 से ${count(p.max)} तक की संख्या लिखिए`,
   monitor: {
     lead: 'ऑपरेटर को यही दिखता है। शक replica ख़ुद बताते हैं; बाक़ी अलर्ट उनकी state और क्लाइंट की हिस्ट्री से बनते हैं।',
@@ -312,7 +310,6 @@ export const hi: OperateMessages = {
   break: {
     title: 'मेरा सिस्टम तोड़िए',
     lead: 'रैंडम रन ढूँढते हैं कि अभी वाले mode में कम से कम कितनी, और कितनी छोटी, गड़बड़ियाँ इस सिस्टम का नुक़सान कर देती हैं।',
-    start: 'मेरा सिस्टम तोड़िए',
     goals: { violation: 'Violation', 'lost-write': 'खोया हुआ write', outage: 'Outage' },
     outageMeans: (p) => `केबल कटने से किसी क्लाइंट को ${p.durationText} तक जवाब न मिले`,
     none: (p) => `${count(p.runCount)} बार चलाया, एक बार भी नहीं हुआ। यह अच्छा संकेत है, प्रमाण नहीं।`,

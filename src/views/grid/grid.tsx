@@ -1,5 +1,4 @@
 import type { GridMessages } from './text/en.ts';
-import { QuietButton } from '../../kit/buttons.tsx';
 import './grid.css';
 
 interface CellFigure {
@@ -97,30 +96,5 @@ function Figures(props: Pick<ResultGridProps, 'text' | 'labels'> & { readonly ce
           .join('. ') ?? (cell === null ? strings.noRun : strings.waiting)}
       </span>
     </>
-  );
-}
-
-export function GridProgress(props: {
-  readonly text: GridMessages;
-  readonly doneCount: number;
-  readonly totalCount: number;
-  readonly running: boolean;
-  readonly onStop: () => void;
-  readonly onStart: () => void;
-}) {
-  const { text, doneCount, totalCount, running, onStop, onStart } = props;
-  return (
-    <div className="grid-progress">
-      {/* Keep the button after measuring has finished, because removing it could drop the keyboard focus. */}
-      <QuietButton aria-disabled={doneCount === totalCount} onClick={running ? onStop : onStart}>
-        {doneCount === totalCount ? text.done : running ? text.stop : text.resume}
-      </QuietButton>
-      <label>
-        <progress value={doneCount} max={totalCount} />
-        <span className="second">
-          {text.runs({ finishedRuns: doneCount, totalRuns: totalCount })}
-        </span>
-      </label>
-    </div>
   );
 }

@@ -64,6 +64,7 @@ export function LayoutPage({ children }: { readonly children: ReactNode }) {
 /** Leaves a banner on the map that leads back to the page. */
 export function leaveLayoutPage(app: App, message?: string): void {
   const { page } = app.store.getState();
+  app.actions.dismissNotice();
   startDetour(app, function ReturnBanner() {
     const text = usePanelChunk(loadPanels)?.tested;
     if (!text) return null;

@@ -9,10 +9,8 @@ import type { SurvivalSummary } from '../../formats/report/survival.ts';
 import { Button, LinkButton, QuietButton } from '../../kit/buttons.tsx';
 import { useShell } from '../../kit/context.ts';
 import { Select } from '../../kit/inputs.tsx';
-import { usePanelChunk } from '../../kit/lazy.ts';
-import { GridProgress } from '../grid/grid.tsx';
-import { loadGrid } from '../grid/text/load.ts';
 import { leaveLayoutPage } from './layout-page.tsx';
+import { MeasurementProgress } from './progress.tsx';
 import type { Progress } from './use-measurement.ts';
 import './survival.css';
 
@@ -32,7 +30,6 @@ export function Survival(props: SurvivalProps) {
   const { wording, headline, reason, change, title, goal } = props.summary;
   const { text } = wording;
   const { progress } = props;
-  const gridText = usePanelChunk(loadGrid);
   const goals = FAILURE_FAMILIES.map((one) => [one, text.families[one]] as const);
   return (
     <>
@@ -67,12 +64,11 @@ export function Survival(props: SurvivalProps) {
         <label className="survival-goal">
           {text.goal} <Select value={goal} options={goals} onChange={props.onGoal} />
         </label>
-        {gridText && <GridProgress text={gridText} {...progress} />}
+        <MeasurementProgress {...progress} />
         <QuietButton disabled={!props.canPrint} onClick={() => print()}>
           {text.print}
         </QuietButton>
       </div>
-      {progress.hasFailed && <p role="alert">{gridText?.broke}</p>}
     </>
   );
 }

@@ -8,7 +8,6 @@ import { usePanelChunk } from '../../../kit/lazy.ts';
 import { IncidentView } from '../incident-view.tsx';
 import { MonitorView } from '../monitor-view.tsx';
 import { useWording } from '../use-wording.ts';
-import '../../../views/grid/grid.css';
 import '../operate.css';
 
 const VIEWS = { monitor: MonitorView, incident: IncidentView };
