@@ -4,6 +4,7 @@ import { ordinalOf } from '../model.ts';
 import type { Micros } from '../model.ts';
 import type { Intervention } from '../scenario/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
+import { leadersIn } from './leaders.ts';
 import type { Probe } from './probes.ts';
 import { reachUnder } from './reach.ts';
 import type { Reach } from './reach.ts';
@@ -26,7 +27,7 @@ export class ProbeDriver {
   reach: Reach;
   /** True if a partial partition lies between them. A `block` acts only between machines, so the driver drops such requests. */
   isApart?: ((probe: Probe, host: string) => boolean) | undefined;
-  private readonly interval: Micros;
+  readonly interval: Micros;
   private readonly movedTo = new Map<Probe, string>();
   private readonly indexes: ReadonlyMap<string, number>;
 
@@ -111,20 +112,31 @@ export class ProbeDriver {
     return undefined;
   }
 
+  /** The machines that it reaches. A remote probe also leaves one that has lost a leader which others still have. */
+  private usableBy(probe: Probe): string[] {
+    const { simulation, reach } = this;
+    const { site, service } = probe.client;
+    const live = probe.coordinators.filter(
+      (host) => reach.distance(site, host) < Infinity && !this.isApart?.(probe, host),
+    );
+    const index = Object.keys(simulation.scenario.services).indexOf(service);
+    const leaders = probe.isRemote ? leadersIn(simulation, index) : [];
+    const led = live.filter((host) => leaders.some((leader) => reach.canTalk(host, leader)));
+    return led.length > 0 ? led : live;
+  }
+
   /** Each idle probe sends a new write. It learns that its machine is gone only from a write that went unanswered. */
   private send(): void {
     const at = this.simulation.now + 1;
     const requests = this.probes.flatMap((probe): Intervention[] => {
-      const { id: client, site } = probe.client;
+      const client = probe.client.id;
       const last = this.lastWriteOf(probe);
       if (last?.outcome === null) return [];
       const request = { kind: 'invoke', at, client, act: probe.write } as const;
-      const isLive = (host: string): boolean =>
-        this.reach.distance(site, host) < Infinity && !this.isApart?.(probe, host);
-      if ((last ? wentThrough(last) : !probe.isStandIn) || isLive(this.coordinatorOf(probe)))
-        return [request];
-      const host = probe.coordinators.find(isLive);
-      if (host === undefined) return [request];
+      if (last ? wentThrough(last) : !probe.isStandIn) return [request];
+      const usable = this.usableBy(probe);
+      const [host] = usable;
+      if (host === undefined || usable.includes(this.coordinatorOf(probe))) return [request];
       this.movedTo.set(probe, host);
       return [{ kind: 'move', at, client, host }, request];
     });

@@ -102,6 +102,16 @@ interface Start {
   readonly leader?: FailureDomain;
 }
 
+/** A standby that is fed in batches lacks most just before one, so a site is lost then. The replay must fit its timeline. */
+function beforeBatch(calm: ProbeDriver, { hosts }: FailureDomain, { longest }: Timing) {
+  const { simulation, interval } = calm;
+  if (!Object.values(simulation.scenario.services).some(({ raft }) => raft?.shipEvery)) return calm;
+  const wait = lossWindowOf(simulation, hosts) - heldOnlyBy(simulation, hosts).window || 0;
+  const later = calm.branch();
+  later.write(simulation.now + Math.min(2 * longest, wait - 2 * (interval + calm.slowestWrite())));
+  return later;
+}
+
 function tryFailure(
   { calm, leader }: Start,
   probes: readonly Probe[],
@@ -116,7 +126,7 @@ function tryFailure(
   const isFinal = destroysSite(failure);
   const away = isFinal || kind === 'cut-off' ? hit!.id : undefined;
 
-  const driver = calm.branch();
+  const driver = (kind.startsWith('lost') ? beforeBatch(calm, hit!, timing) : calm).branch();
   const { simulation } = driver;
   driver.stopAtAnswer(mostExposedIn(calm, hit));
   const at = simulation.now + 1;

@@ -22,6 +22,8 @@ export interface Probe {
   /** The machines that it may ask: those of its site, then the nearest. */
   readonly coordinators: readonly string[];
   readonly isLocal: boolean;
+  /** True if its site has no machine to prefer, so that it asks the others in turn, as etcd's client does. */
+  readonly isRemote: boolean;
   readonly callsServices: boolean;
   /** True if no client writes this data there. It then writes only after the site with all the clients has failed. */
   readonly isStandIn: boolean;
@@ -117,6 +119,7 @@ function originsOf(scenario: Scenario, service: string, clients: readonly Client
       place,
       coordinators,
       isLocal,
+      isRemote: machines.every(isAway),
       isStandIn: here.length === 0 && clients.length > 0,
     };
   });

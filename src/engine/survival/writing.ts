@@ -66,11 +66,11 @@ export function writingOf(
   const others = driver.probes.filter((one) => one.place !== away && !isSpare(one));
   const judged = others.length > 0 ? others : driver.probes.filter((one) => !one.isStandIn);
   const stopped = judged.filter((one) => !steady.includes(one));
-  const isMinority = (probe: Probe): boolean => {
+  const isMinority = (probe: Probe, writing = steady): boolean => {
     const isPeer = ({ group }: Probe): boolean => group === probe.group;
     const { voters, reached, isLeaderless, hasQuorum } = quorumViewOf(driver, probe);
     if (isLeaderless && hasQuorum) return false;
-    const silent = placesOf(driver.probes.filter((one) => isPeer(one) && !steady.includes(one)));
+    const silent = placesOf(driver.probes.filter((one) => isPeer(one) && !writing.includes(one)));
     const isSeparated = voters.some(
       (host) =>
         !driver.reach.down.has(host) &&
@@ -78,10 +78,14 @@ export function writingOf(
         (placeOf(host) !== away || steady.some(({ place }) => place === away)),
     );
     const held = voters.filter((host) => silent.includes(placeOf(host)));
-    return !probe.isLocal && isSeparated && steady.some(isPeer) && 2 * held.length < voters.length;
+    return !probe.isLocal && isSeparated && writing.some(isPeer) && 2 * held.length < voters.length;
   };
   const missed = stopped.filter((one) => !isMinority(one));
-  const withoutQuorum = missed.filter((one) => !quorumViewOf(driver, one).hasQuorum);
+  const late = missed.filter((one) => quorumViewOf(driver, one).hasQuorum);
+  // A minority would be no miss if the others wrote in time, so then the deadline is the cause.
+  const withoutQuorum = missed.filter(
+    (one) => !late.includes(one) && !isMinority(one, [...steady, ...late]),
+  );
   const quorum = withoutQuorum
     .flatMap((one) => driver.writesOf(one))
     .findLast(({ reply, invokedAt }) => invokedAt >= since && reply?.gathered)?.reply?.gathered;

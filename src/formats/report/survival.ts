@@ -68,8 +68,19 @@ function whereOf(w: SurvivalWording, family: FailureFamily, one: FailureOutcome)
   return isOwn ? where.own : where.some({ names: siteList(w, one.stoppedSites) });
 }
 
-const withLeader = ({ text, name }: SurvivalWording, { leader }: FailureOutcome, harm: string) =>
-  leader ? text.ifLeads({ harm, name: name(leader) }) : harm;
+/** Names each leader under which some failure does what the row's worst does. */
+function withLeader(
+  { text, name }: SurvivalWording,
+  outcomes: SurvivalRow['outcomes'],
+  harm: string,
+) {
+  const effectOf = (one: FailureOutcome): string => String([one.writing, one.stoppedSites]);
+  const leaders = outcomes.flatMap((one) =>
+    one.leader && effectOf(one) === effectOf(outcomes[0]!) ? name(one.leader) : [],
+  );
+  const names = list([...new Set(leaders)], text.or);
+  return outcomes[0]!.leader ? text.ifLeads({ harm, name: names }) : harm;
+}
 
 function harmOf(
   w: SurvivalWording,
@@ -89,7 +100,7 @@ function harmOf(
         ? w.text.causes.partial
         : w.text.causes[family](namesIn(w, worst.failure));
   const said = w.text.harms[harm]({ cause, where: whereOf(w, family, worst) });
-  return isLoss ? said : withLeader(w, worst, said);
+  return isLoss ? said : withLeader(w, family.includes('site') ? [worst] : outcomes, said);
 }
 
 /** "it survives …", for those of `families` that it does. Empty if there are none. */
@@ -249,7 +260,7 @@ function writingCell(w: SurvivalWording, row: SurvivalRow): Cell {
   if (worst.writing === 'stops' || worst.writing === 'stalls')
     return judged(
       status,
-      withLeader(w, worst, writing[worst.writing]({ where: whereOf(w, family, worst) })),
+      withLeader(w, outcomes, writing[worst.writing]({ where: whereOf(w, family, worst) })),
     );
   if (family === 'restart') return { text: writing.restart };
   const minority = outcomes.find((one) => one.writing === 'minority');

@@ -109,7 +109,10 @@ export function predict({ level, sites, cables }: Layout, { kind, sites: hit, ma
     ) ?? -1;
   const choices = leaders.map((leader) => running.filter((site) => talks(site, leader)));
   return (choices.length > 0 ? choices : [quorate]).map((able) => {
-    const silent = clients.filter((site) => !able.includes(askedBy(site)));
+    // Raft's clients in a site without machines try every member.
+    const roams = (site: number) =>
+      level === 'RAFT' && sites[site]!.home !== site && able.some((one) => talks(site, one));
+    const silent = clients.filter((site) => !able.includes(askedBy(site)) && !roams(site));
     const stopped = silent.filter((site) => site !== away);
     if (String(clients) === String(away))
       return { stopped, writing: able.length > 0 ? 'continues' : 'stops' };

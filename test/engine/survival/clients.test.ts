@@ -101,6 +101,13 @@ test('a standby loses up to its whole interval, and more if the primary is cut o
   expect(search!.counterexample?.outcome?.lostWrites).toBeGreaterThan(0);
 });
 
+test('the case to watch loses nearly all of the standby’s interval', () => {
+  const raft = { members: ['s0-1'], shipEvery: { 's1-1': 20 * SECOND } };
+  const row = measureFamily({ run: layout('RAFT', 'vc l', { raft }), family: 'site' });
+  const { lostWrites } = rowText(wording, row).cells[2]!.shown!;
+  expect(lostWrites / 4).toBeGreaterThan(18);
+});
+
 test('EACH_QUORUM needs a majority in each site, and has no tie to break', () => {
   const row = rowOf(layout('EACH_QUORUM', 'vvvc vvc'), 'machine');
   expect(findingOf(wording, [row]).why).toBe(text.eachQuorum({ sizes: '2 of 3, 2 of 2' }));
@@ -186,8 +193,28 @@ test('an application that loses contact with its replicas fails over, but not at
   });
 });
 
-test('a row that depends on the leader says that clients stay with their replica', () => {
-  expect(cellsOf(layout('RAFT', 'v v v c'), 'link')[0]!.notes).toEqual([text.failover.none]);
+test('a row names each leader that it depends on, and says that clients stay with their replica', () => {
+  expect(cellsOf(layout('RAFT', 'vc v v'), 'link')[0]).toMatchObject({
+    text: expect.stringMatching(/Stops everywhere if s1 or s2 leads/),
+    notes: [text.failover.none],
+  });
+});
+
+test('an application without a replica of its own leaves a member that has lost the leader', () => {
+  const [cell] = cellsOf(layout('RAFT', 'v v v c'), 'link');
+  expect(cell).toMatchObject({ tone: 'good', notes: [text.failover.site] });
+});
+
+test('a broken link that leaves a distant majority makes writes late, and does not stop them', () => {
+  const run = layout('RAFT', 'vc vc v', {
+    raft: { electionTimeoutMin: ms(500), electionTimeoutMax: SECOND },
+  });
+  for (const fibre of run.scenario.fibres.slice(1))
+    fibre.latency = { kind: 'constant', micros: ms(60) };
+  for (const client of run.scenario.clients) client.deadline = ms(100);
+  const row = rowOf(run, 'link');
+  expect(row.outcomes[0]!.writing).toBe('stalls');
+  expect(row.lateWrite).toBeGreaterThan(ms(120));
 });
 
 test('a replica moves to the application’s site before a witness is added, whose distance is stated', () => {
