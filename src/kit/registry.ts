@@ -41,9 +41,9 @@ export const findPage = (id: PanelId): PageRecord | undefined =>
 export const findPanel = (id: PanelId): PanelRecord | undefined =>
   allPanels().find((panel) => panel.id === id);
 
-/** Without a parent, the pages in the header. */
+/** Without a parent, the pages in the header. Tools adopts a page whose parent is not installed. */
 export const pagesUnder = (parent?: PanelId): PageRecord[] =>
-  allPages().filter((page) => page.parent === parent);
+  allPages().filter((page) => parent === (page.parent && (findPage(page.parent)?.id ?? 'tools')));
 
 export const panelTitle = (id: PanelId, language: Language): string =>
   findPanel(id)?.title?.[language] ?? '';

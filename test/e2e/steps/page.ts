@@ -154,11 +154,6 @@ export async function goTo(on: On, target: PanelId): Promise<Locator> {
   const { page } = on;
   await expect(page.locator('.still, .returning')).toHaveCount(0);
   const language = (await page.locator('html').getAttribute('lang')) as Language;
-  if (target === 'operate') {
-    await (await goTo(on, 'decide')).locator('.layout-inputs button').last().click();
-    await expect(fullPage(on)).toHaveAttribute('data-page', target);
-    return fullPage(on);
-  }
   const titles = pageTitles(language);
   const follow = (name: string) =>
     page.getByRole('link').getByText(name, { exact: true }).first().click();
@@ -169,7 +164,8 @@ export async function goTo(on: On, target: PanelId): Promise<Locator> {
   const menu = page.locator('.destination-menu > button');
   const isFolded = await menu.isVisible();
   if (isFolded) await menu.click();
-  const parent = PAGE_RECORDS.find(({ id }) => id === target)?.parent;
+  const listed = target === 'operate' ? 'decide' : target;
+  const parent = PAGE_RECORDS.find(({ id }) => id === listed)?.parent;
   if (parent === 'tools' && !isFolded) await button(on, titles[parent]!).click();
   else if (parent) await follow(titles[parent]!);
   if (target === 'homework') await button(on, (await loadHomework(language)).open).click();
@@ -178,6 +174,7 @@ export async function goTo(on: On, target: PanelId): Promise<Locator> {
     await follow(titles['practice']!);
     await page.getByRole('button', { name: titles[target]! }).click();
   } else await follow(titles[target] ?? CATALOGUES[language].navigation.playground);
+  if (target === 'operate') await page.locator('.layout-inputs button').last().click();
   if (target !== 'playground') await expect(fullPage(on)).toHaveAttribute('data-page', target);
   return fullPage(on);
 }
