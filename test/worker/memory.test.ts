@@ -75,7 +75,7 @@ test('the longer the history, the fewer simulation snapshots (keyframes) are kep
       return copy as unknown as Simulation;
     };
     const keyframes = new Keyframes(at(0));
-    for (let now = 1; now < 100; now++) keyframes.saveIfDue(at(now), 0, () => 0);
+    for (let now = 1; now < 100; now++) keyframes.saveIfDue(at(now), now, 0, () => 0);
     return keyframes.times.length;
   };
   expect([0, 90_000, 200_000, 300_000, 900_000].map(keptAt)).toEqual([56, 48, 26, 6, 6]);

@@ -30,8 +30,6 @@ const AFTERMATH: Micros = 1_000_000;
 
 /** How often to check for a leader change. Leaders change rarely, so there is no need to check more often. */
 const LEADERS_EVERY: Micros = 20_000;
-/** While catching up, a leader change may be noted this much later. */
-const QUIET_STRIDE: Micros = 100_000;
 
 export class Horizon {
   private readonly userMoments = new EventTimes();
@@ -71,14 +69,6 @@ export class Horizon {
     this.sentAtByMessage.clear();
     this.watchUntil = 0;
     this.observe(simulation);
-  }
-
-  /** How long `observe` can wait. Only the user's own messages need a look after every `stride`. */
-  longestStride(now: Micros, stride: Micros): Micros {
-    const later = now + QUIET_STRIDE;
-    const isQuiet =
-      now > this.watchUntil && (this.requestTimes[this.nextRequest] ?? Infinity) > later;
-    return isQuiet ? QUIET_STRIDE : stride;
   }
 
   /** Records what happened since the last call. */

@@ -59,12 +59,21 @@ export class Keyframes {
 
   /**
    * Saves a snapshot of `simulation` if enough events have run since the last one. Takes the current wall-clock time as
-   * `beforeMs`, and returns the wall-clock time when done.
+   * `beforeMs`, and returns the wall-clock time when done. The simulation is on its way to `target`.
    */
-  saveIfDue(simulation: Simulation, beforeMs: number, wallMs: () => number): number {
+  saveIfDue(
+    simulation: Simulation,
+    target: Micros,
+    beforeMs: number,
+    wallMs: () => number,
+  ): number {
     const last = this.keyframes.at(-1);
     if (!last || simulation.now <= last.time) return beforeMs;
-    if (simulation.events - last.eventCount < this.spacing()) return beforeMs;
+    const expectedEvents = Math.max(
+      2 * last.eventCount,
+      (simulation.events * target) / simulation.now,
+    );
+    if (simulation.events - last.eventCount < this.spacing(expectedEvents)) return beforeMs;
     const copy = simulation.clone();
     const afterMs = wallMs();
     this.cloneMs += (afterMs - beforeMs - this.cloneMs) * 0.5;
@@ -101,11 +110,11 @@ export class Keyframes {
     );
   }
 
-  private spacing(): number {
+  private spacing(expectedEvents: number): number {
     if (this.msPerEvent <= 0) return SPACING_MAX;
     const events = Math.max(REPLAY_MS, this.cloneMs / CLONE_SHARE) / this.msPerEvent;
     // In a long run, space keyframes further apart, since closer ones would soon be discarded anyway.
-    const longRunSpacing = (2 * (this.keyframes.at(-1)?.eventCount ?? 0)) / MAX_KEYFRAMES;
+    const longRunSpacing = expectedEvents / MAX_KEYFRAMES;
     return Math.min(SPACING_MAX, Math.max(SPACING_MIN, longRunSpacing, Math.round(events)));
   }
 

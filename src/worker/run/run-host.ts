@@ -45,8 +45,6 @@ export interface HostPorts {
 
 /** Step size for simulating ahead. Shorter than any network hop, so that every message is seen in flight. */
 export const STRIDE: Micros = 5_000;
-/** Further behind the playhead than this, speed matters more than ending a slice of work on time. */
-const FAR_BEHIND: Micros = 30_000_000;
 /** The worker simulates this far past the playhead at full priority, in case playback speeds up. */
 const SOON: Micros = 1_000_000;
 /**
@@ -375,17 +373,16 @@ export class RunHost {
     const { wallMs } = this.ports;
     const { events, now } = aheadSimulation;
     const { playhead } = this;
-    const stride = playhead - now > FAR_BEHIND ? this.horizon.longestStride(now, STRIDE) : STRIDE;
     const isAwaited =
       aheadSimulation.now < playhead && playhead - this.displayedSimulation.now > WORTH_A_CLONE;
-    this.advance(aheadSimulation, Math.min(now + stride, target, isAwaited ? playhead : Infinity));
+    this.advance(aheadSimulation, Math.min(now + STRIDE, target, isAwaited ? playhead : Infinity));
     // The look-ahead simulation has caught up with the playhead. Display a clone rather than simulate twice.
     if (isAwaited && aheadSimulation.now === playhead)
       this.displayedSimulation = aheadSimulation.clone();
     this.horizon.observe(aheadSimulation);
     const afterMs = wallMs();
     keyframes.recordCost(aheadSimulation.events - events, afterMs - beforeMs);
-    return keyframes.saveIfDue(aheadSimulation, afterMs, wallMs);
+    return keyframes.saveIfDue(aheadSimulation, target, afterMs, wallMs);
   }
 
   private continueFrom(simulation: Simulation, now: Micros): void {

@@ -62,7 +62,7 @@ export class DiagramBuilder {
       advanceSimulation(this.simulation, this.run.interventions, next);
       const afterMs = wallMs();
       this.keyframes.recordCost(this.simulation.events - events, afterMs - ms);
-      ms = this.keyframes.saveIfDue(this.simulation, afterMs, wallMs);
+      ms = this.keyframes.saveIfDue(this.simulation, until, afterMs, wallMs);
       this.trimLog();
     }
     return Math.min(until, this.simulation.now);
