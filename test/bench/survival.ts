@@ -6,16 +6,39 @@ import { DEFAULT_DECISION, FAILURE_FAMILIES } from '../../src/engine/internal.ts
 import { checkOut } from './baseline.ts';
 import { timed } from './decide.ts';
 import { NO_CHROMIUM, withBuiltPage } from './page.ts';
+import type { BuiltPage } from './page.ts';
 import { atMost, measuredRow, notMeasured, tenths } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 
 const BASELINE = '268cdc7ab';
 const FIRST_ADVICE_SECONDS = 20;
+const WAIT_MAX_MS = 600_000;
 
-function finalAdvice(root: string) {
+const TABLE = `document.querySelectorAll('.survival tr:has(button)').length === ${FAILURE_FAMILIES.length}`;
+const ADVICE = `document.querySelector('.survival h3')?.textContent.startsWith('Choose')`;
+const FINAL = `document.querySelector('.grid-progress [aria-disabled=true]') !== null`;
+
+/** The seconds from opening the page until each expression holds, in turn. */
+async function secondsUntil({ browser, url }: BuiltPage, expressions: readonly string[]) {
+  const page = await browser.newPage({ serviceWorkers: 'block' });
+  const began = performance.now();
+  await page.goto(`${url}?decide`, { waitUntil: 'commit' });
+  const seconds: number[] = [];
+  for (const expression of expressions) {
+    // A locator looks only twice a second.
+    while (!(await page.evaluate(expression))) {
+      if (performance.now() - began > WAIT_MAX_MS) throw new Error(`never true: ${expression}`);
+      await page.waitForTimeout(100);
+    }
+    seconds.push(tenths((performance.now() - began) / 1000));
+  }
+  return seconds;
+}
+
+async function finalAdvice(root: string) {
   const folder = mkdtempSync(join(tmpdir(), 'cap-local-survival-'));
   try {
-    if (!checkOut(root, folder, ['package-lock.json', 'test'], BASELINE)) return null;
+    if (!checkOut(root, folder, ['.'], BASELINE)) return null;
     symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');
     const file = join(folder, 'decision.json');
     writeFileSync(file, JSON.stringify({ ...DEFAULT_DECISION, prices: {} }));
@@ -24,31 +47,23 @@ function finalAdvice(root: string) {
       timed(tree, [['simulate', '--help']]);
       return timed(tree, [['decide', file]]);
     };
-    return { baseline: decideIn(folder), today: decideIn(root) };
+    const page = await withBuiltPage(folder, (built) => secondsUntil(built, [FINAL]));
+    return { baselinePage: page![0]!, baseline: decideIn(folder), today: decideIn(root) };
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
 export async function survivalTime(root: string): Promise<BenchRow> {
-  const first = await withBuiltPage(root, async ({ browser, url }) => {
-    const page = await browser.newPage({ serviceWorkers: 'block' });
-    const began = performance.now();
-    await page.goto(`${url}?decide`, { waitUntil: 'commit' });
-    // A locator looks only twice a second.
-    const isWhole = `document.querySelectorAll('.survival tr:has(button)').length === ${FAILURE_FAMILIES.length}`;
-    while (!(await page.evaluate(isWhole)) && performance.now() - began < 120_000)
-      await page.waitForTimeout(50);
-    const table = (performance.now() - began) / 1000;
-    await page.getByRole('heading', { name: /^Choose/ }).waitFor({ timeout: 120_000 });
-    return { table, advice: (performance.now() - began) / 1000 };
-  });
-  if (first === null) return notMeasured('P30', NO_CHROMIUM);
-  const final = finalAdvice(root);
+  const shown = await withBuiltPage(root, (page) => secondsUntil(page, [TABLE, ADVICE, FINAL]));
+  if (shown === null) return notMeasured('P30', NO_CHROMIUM);
+  const final = await finalAdvice(root);
   if (!final) return notMeasured('P30', `needs git, tar and commit ${BASELINE} in this clone`);
-  const { today, baseline } = final;
+  const { today, baseline, baselinePage } = final;
   const details = {
-    firstAdviceSeconds: tenths(first.advice),
+    firstAdviceSeconds: shown[1]!,
+    pageFinalSeconds: shown[2]!,
+    baselinePageSeconds: baselinePage,
     finalSeconds: tenths(today.wall),
     baselineSeconds: tenths(baseline.wall),
     cpuSeconds: tenths(today.cpu),
@@ -56,10 +71,11 @@ export async function survivalTime(root: string): Promise<BenchRow> {
   };
   return measuredRow(
     'P30',
-    first.table,
+    shown[0]!,
     details,
     atMost(details, {
       firstAdviceSeconds: FIRST_ADVICE_SECONDS,
+      pageFinalSeconds: baselinePage,
       finalSeconds: details.baselineSeconds,
     }),
   );
