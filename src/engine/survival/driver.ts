@@ -120,8 +120,8 @@ export class ProbeDriver {
       (host) => reach.distance(site, host) < Infinity && !this.isApart?.(probe, host),
     );
     const index = Object.keys(simulation.scenario.services).indexOf(service);
-    const leaders = probe.isRemote ? leadersIn(simulation, index) : [];
-    const led = live.filter((host) => leaders.some((leader) => reach.canTalk(host, leader)));
+    const [leader] = probe.isRemote ? leadersIn(simulation, index) : [];
+    const led = live.filter((host) => leader && reach.canTalk(host, leader));
     return led.length > 0 ? led : live;
   }
 

@@ -45,12 +45,14 @@ export function dependsOnLeader(
   );
 }
 
+/** The latest term first, because a deposed leader may not know it yet. */
 export const leadersIn = (simulation: Simulation, service?: number): string[] =>
   simulation.replicas
     .filter(
       (one) =>
         one.service === (service ?? one.service) && simulation.facts(one.slot)?.role === 'leader',
     )
+    .sort((a, b) => simulation.facts(b.slot)!.term - simulation.facts(a.slot)!.term)
     .map(({ host }) => simulation.scenario.hosts[host]!.id);
 
 /** Hands every log that has a voter in `place` to it, and waits until it leads, but at most for `longest`. */

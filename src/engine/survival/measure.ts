@@ -106,9 +106,10 @@ interface Start {
 function beforeBatch(calm: ProbeDriver, { hosts }: FailureDomain, { longest }: Timing) {
   const { simulation, interval } = calm;
   if (!Object.values(simulation.scenario.services).some(({ raft }) => raft?.shipEvery)) return calm;
-  const wait = lossWindowOf(simulation, hosts) - heldOnlyBy(simulation, hosts).window || 0;
+  const since = heldOnlyBy(simulation, hosts).writes[0]?.finishedAt ?? simulation.now;
+  const wait = lossWindowOf(simulation, hosts) - 2 * (interval + calm.slowestWrite());
   const later = calm.branch();
-  later.write(simulation.now + Math.min(2 * longest, wait - 2 * (interval + calm.slowestWrite())));
+  later.write(since + Math.min(2 * longest, wait));
   return later;
 }
 

@@ -44,7 +44,10 @@ const cache = createCache(50);
 
 /** Reruns the incident with other settings, once the user has asked for that on this run. */
 function useAdvice({ advice, liveIncident }: ViewProps['state']) {
-  const asked = advice?.run === liveIncident?.run ? advice : null;
+  // After a rewind, the advice would be about what has not happened yet.
+  const isDue =
+    advice?.run === liveIncident?.run && advice && advice.before.at <= liveIncident!.incident.at;
+  const asked = isDue ? advice : null;
   const measure = useCallback(
     (need: Need) => {
       if (!asked) return null;
@@ -70,7 +73,7 @@ export function IncidentView({ wording, operate, state }: ViewProps) {
     () => liveIncident && linkTo({ run: liveIncident.run, until: liveIncident.incident.at }),
     [liveIncident],
   );
-  const { value: found, progress } = useAdvice(state);
+  const { value: advice, progress } = useAdvice(state);
   if (!liveIncident) return !state.failed && <p>{wording.messages.measuring}</p>;
   const { run, incident } = liveIncident;
   const { advice: strings } = wording.messages;
@@ -78,8 +81,6 @@ export function IncidentView({ wording, operate, state }: ViewProps) {
     const otherReruns = alternativesTo(run, shell.app.store.getState().scenario);
     operate.store.setState({ advice: { run, before: incident, otherReruns } });
   };
-  // After a rewind, the advice would be about what has not happened yet.
-  const advice = found && found.before.at <= incident.at ? found : null;
   const report = incidentReport(wording, {
     language: shell.language,
     system: systemMessage(shell, 'name') ?? placeName(shell.words, scenario),

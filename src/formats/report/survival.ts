@@ -337,7 +337,7 @@ export function rowText(w: SurvivalWording, row: SurvivalRow) {
     isRemote && row.levels.every((one) => one.startsWith('LOCAL_')) ? text.failover.local : [],
     stood ? text.standIn({ ...namesIn(w, stood.failure), b: w.name(stood.standIn!) }) : [],
     failover ? text.failover[failover] : [],
-    row.family === 'link' && outcomes[0]?.leader ? text.failover.none : [],
+    row.family === 'link' && outcomes[0]?.leader && !isRemote ? text.failover.none : [],
   ].flat();
   const cells: Cell[] = outcomes[0]
     ? [

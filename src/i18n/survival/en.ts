@@ -71,7 +71,8 @@ export const en = {
   failing: (p: { failureCount: number; totalCount: number }) =>
     `Fails ${count(p.failureCount)} of ${count(p.totalCount)}`,
   latency: (p: P<'time'>) => `Slowest write: ${p.time}.`,
-  late: (p: P<'time'>) => `With a longer deadline, writes go on and take about ${p.time}.`,
+  late: (p: P<'time'>) =>
+    `With a longer deadline, writes that reach a quorum take about ${p.time}.`,
   missesGoal: (p: P<'level' | 'bad'>) => `${p.level} misses the goal: ${p.bad}`,
   someData: 'on part of the data',
   noFailure: 'There is only one site',
@@ -135,7 +136,7 @@ export const en = {
   timeouts: { client: 'client', election: 'election', detector: 'detector' },
   or: 'or',
   method:
-    'The table’s failures are derived from the layout, and each is simulated once: machines crash or pause, and links break both ways or one way, with no detour (a partial partition). Where the leader matters, each site is tried as leader. In each site with clients a probe writes its own key, so conflicts between clients are not counted. Only a lost site loses its disks. When a write to a dead machine times out, the probe fails over: within its site, then to the nearest machine, but never out of its site at a LOCAL_ level. “Resumes” includes that timeout. A minority that refuses while clients elsewhere write is no miss.',
+    'The table’s failures are derived from the layout, and each is simulated once: machines crash or pause, and links break both ways or one way, with no detour (a partial partition). Where the leader matters, each site is tried as leader. In each site with clients a probe writes its own key, so conflicts between clients are not counted. Only a lost site loses its disks. When a write to a dead machine times out, the probe fails over: within its site, then to the nearest machine, but never out of its site at a LOCAL_ level. “Resumes” includes that timeout. A probe whose site has no replica also leaves a member that has lost the leader. A minority that refuses while clients elsewhere write is no miss.',
 };
 
 export type SurvivalMessages = typeof en;

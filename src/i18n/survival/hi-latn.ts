@@ -66,7 +66,8 @@ export const hiLatn: SurvivalMessages = {
   tried: (p) => `${count(p.totalCount)} mein se ${count(p.triedCount)} jaanche`,
   failing: (p) => `${count(p.totalCount)} mein se ${count(p.failureCount)} mein fail`,
   latency: (p) => `Sabse dheemi site ka write: ${p.time}.`,
-  late: (p) => `Deadline lambi ho toh writes chalte hain, aur lagbhag ${p.time} lete hain.`,
+  late: (p) =>
+    `Deadline lambi ho toh quorum tak pahunchne wale writes lagbhag ${p.time} lete hain.`,
   missesGoal: (p) => `${p.level} se lakshya poora nahi hota: ${p.bad}`,
   someData: 'data ke ek hisse par',
   noFailure: 'Site ek hi hai',
@@ -130,5 +131,5 @@ export const hiLatn: SurvivalMessages = {
   timeouts: { client: 'client', election: 'election', detector: 'failure detector' },
   or: 'ya',
   method:
-    'Table ke failures layout se nikale gaye hain, aur har ek ko ek baar simulate kiya hai: machines crash ya pause hoti hain, aur links dono taraf ya ek taraf se tootte hain, bina doosre raaste ke (partial partition). Jahan leader se farq padta hai, har site ko leader banakar dekha hai. Clients wali har site mein ek probe apni alag key likhta hai, isliye clients ke aapsi conflicts nahi gine jaate. Disks sirf tabaah hui site ki jaati hain. Band machine par write timeout ho jaye toh probe failover karta hai: pehle apni site mein, phir sabse paas ki machine par, lekin LOCAL_ level par site se bahar kabhi nahi. Phir chalne ke time mein yeh timeout shaamil hai. Agar clients kahin aur likh rahe hon, toh minority ka mana karna chook nahi hai.',
+    'Table ke failures layout se nikale gaye hain, aur har ek ko ek baar simulate kiya hai: machines crash ya pause hoti hain, aur links dono taraf ya ek taraf se tootte hain, bina doosre raaste ke (partial partition). Jahan leader se farq padta hai, har site ko leader banakar dekha hai. Clients wali har site mein ek probe apni alag key likhta hai, isliye clients ke aapsi conflicts nahi gine jaate. Disks sirf tabaah hui site ki jaati hain. Band machine par write timeout ho jaye toh probe failover karta hai: pehle apni site mein, phir sabse paas ki machine par, lekin LOCAL_ level par site se bahar kabhi nahi. Phir chalne ke time mein yeh timeout shaamil hai. Agar clients kahin aur likh rahe hon, toh minority ka mana karna chook nahi hai. Jis site mein replica nahi, wahan ka probe leader se kate member ko bhi chhod deta hai.',
 };

@@ -101,11 +101,11 @@ test('a standby loses up to its whole interval, and more if the primary is cut o
   expect(search!.counterexample?.outcome?.lostWrites).toBeGreaterThan(0);
 });
 
-test('the case to watch loses nearly all of the standby’s interval', () => {
-  const raft = { members: ['s0-1'], shipEvery: { 's1-1': 20 * SECOND } };
+test.each([4, 20])('the case to watch loses nearly all of a standby’s %i s', (seconds) => {
+  const raft = { members: ['s0-1'], shipEvery: { 's1-1': seconds * SECOND } };
   const row = measureFamily({ run: layout('RAFT', 'vc l', { raft }), family: 'site' });
   const { lostWrites } = rowText(wording, row).cells[2]!.shown!;
-  expect(lostWrites / 4).toBeGreaterThan(18);
+  expect(lostWrites / 4).toBeGreaterThan(seconds - 1);
 });
 
 test('EACH_QUORUM needs a majority in each site, and has no tie to break', () => {
@@ -203,6 +203,11 @@ test('a row names each leader that it depends on, and says that clients stay wit
 test('an application without a replica of its own leaves a member that has lost the leader', () => {
   const [cell] = cellsOf(layout('RAFT', 'v v v c'), 'link');
   expect(cell).toMatchObject({ tone: 'good', notes: [text.failover.site] });
+  const keepsOldLeader = layout('RAFT', 'v vv c', { raft: { checkQuorum: false } });
+  const apart = rowOf(keepsOldLeader, 'link').outcomes.filter(
+    (one) => one.failure.kind === 'apart',
+  );
+  expect(new Set(apart.map(({ writing }) => writing))).toEqual(new Set(['continues']));
 });
 
 test('a broken link that leaves a distant majority makes writes late, and does not stop them', () => {
