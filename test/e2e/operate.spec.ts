@@ -104,7 +104,7 @@ test('the automatic search for violations finds a race between two payments unde
   await on.goTo({ page }, 'operate');
   const panel = on.panel({ page });
   await expect(panel).toContainText(says.checklist.title, SLOW);
-  await unfold(page, says.views.break);
+  await unfold(page, says.break.title);
   await expect(panel).toContainText(says.break.race({ clientNames: 'Asha and Ravi' }), SLOW);
   await panel.getByRole('button', { name: says.break.goals.violation }).click();
   await expect(panel).toBeHidden();

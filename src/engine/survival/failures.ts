@@ -100,7 +100,7 @@ export function faultsOf(scenario: Scenario, failure: Failure, at: Micros): Inte
   // A message that has passed the cut would still arrive. The worst case is that none does.
   const rest = { id: '', sites: [], hosts: machines.filter((id) => !place.hosts.includes(id)) };
   const dropped =
-    rest.hosts.length * place.hosts.length > 0 ? apart(place, rest, span, true).slice(0, 1) : [];
+    rest.hosts.length * place.hosts.length > 0 ? apart(place, rest, span).slice(0, 1) : [];
   return [...cut, ...dropped, ...[...place.hosts, ...(machine ? [machine] : [])].map(crash)];
 }
 

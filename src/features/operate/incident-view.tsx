@@ -80,6 +80,7 @@ export function IncidentView({ wording, operate, state }: ViewProps) {
   const advise = (): void => {
     const otherReruns = alternativesTo(run, shell.app.store.getState().scenario);
     operate.store.setState({ advice: { run, before: incident, otherReruns } });
+    progress.onStart();
   };
   const report = incidentReport(wording, {
     language: shell.language,

@@ -95,7 +95,7 @@ function Operate({ text }: { readonly text: OperateMessages }) {
               <Fold title={text.checklist.title}>
                 <Checklist {...view} {...whole} />
               </Fold>
-              <Fold title={text.views.break}>
+              <Fold title={text.break.title}>
                 <BreakView {...view} run={run} table={table} />
               </Fold>
             </>

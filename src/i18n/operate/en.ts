@@ -5,7 +5,6 @@ import { en as survival } from '../survival/en.ts';
 export const en = {
   ...outcomes,
   survival,
-  views: { break: 'Break it' },
   measuring: 'Measuring this run…',
   failed: 'The measuring broke off. Close this panel and open it again.',
   more: (p: { moreCount: number }) => `and ${count(p.moreCount)} more`,

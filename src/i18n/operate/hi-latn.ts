@@ -7,7 +7,6 @@ import { hiLatn as survival } from '../survival/hi-latn.ts';
 export const hiLatn: OperateMessages = {
   ...outcomes,
   survival,
-  views: { break: 'Todiye' },
   measuring: 'Yeh run naapa ja raha hai…',
   failed: 'Naapna beech mein ruk gaya. Yeh panel band karke phir se kholiye.',
   more: (p) => `aur ${count(p.moreCount)} baaki`,

@@ -7,7 +7,6 @@ import { hi as survival } from '../survival/hi.ts';
 export const hi: OperateMessages = {
   ...outcomes,
   survival,
-  views: { break: 'तोड़िए' },
   measuring: 'यह रन नापा जा रहा है…',
   failed: 'नापना बीच में रुक गया। यह पैनल बंद करके फिर से खोलिए।',
   more: (p) => `और ${count(p.moreCount)} बाक़ी`,

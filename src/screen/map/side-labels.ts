@@ -116,7 +116,7 @@ function lossOf(
 /** A side with a replica out of action counts only those that are up, since only they make a quorum. */
 function upCountsOf({ map }: Messages, { voterSets, hosts }: Group, { downHosts }: RunSummary) {
   const up = votesOf(voterSets, without(hosts, downHosts));
-  return up.total > 1 && up.have < votesOf(voterSets, hosts).have
+  return up.have < votesOf(voterSets, hosts).have
     ? { replicaCountText: map.ofUp(up), shortCountText: `${up.have}/${up.total}` }
     : null;
 }

@@ -24,11 +24,18 @@ async function openFile(app: App, file: File): Promise<void> {
   if (app.store.getState().run !== run) app.actions.openPanel('operate');
 }
 
+/** How far the page was scrolled when it was left for the map. */
+const leftAt: number[] = [];
+const scroller = () => document.querySelector('main.page')!;
+
 export function LayoutPage({ children }: { readonly children: ReactNode }) {
   const { app, language } = useShell();
   const current = useApp(({ page }) => page);
   const text = usePanelChunk(loadPanels)?.tested;
   useEffect(() => endDetour(app), [app]);
+  useEffect(() => {
+    if (text && leftAt.length > 0) scroller().scrollTop = leftAt.pop()!;
+  }, [text]);
   const inputs = text && (
     <div className="page-tabs layout-inputs">
       {(['decide', 'operate'] as const).filter(hasPanel).map((page) => (
@@ -64,6 +71,7 @@ export function LayoutPage({ children }: { readonly children: ReactNode }) {
 /** Leaves a banner on the map that leads back to the page. */
 export function leaveLayoutPage(app: App, message?: string): void {
   const { page } = app.store.getState();
+  leftAt[0] = scroller().scrollTop;
   app.actions.dismissNotice();
   startDetour(app, function ReturnBanner() {
     const text = usePanelChunk(loadPanels)?.tested;

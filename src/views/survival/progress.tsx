@@ -15,7 +15,7 @@ export function MeasurementProgress(props: Progress) {
         {doneCount === totalCount ? text.done : running ? text.stop : text.resume}
       </QuietButton>
       <label>
-        <progress value={doneCount} max={totalCount} />
+        <progress value={running && doneCount === 0 ? undefined : doneCount} max={totalCount} />
         <span className="second">
           {text.runs({ finishedRuns: doneCount, totalRuns: totalCount })}
         </span>

@@ -10,7 +10,11 @@ import { createTaskRunner } from '../../worker/tasks/client.ts';
  * together each need their own cache, or one could evict the other's results.
  */
 export const createCache = (remembered?: number) =>
-  createStore(() => ({ evaluate: createTaskCache(remembered) }));
+  createStore(() => ({
+    evaluate: createTaskCache(remembered),
+    stoppedBatch: '',
+    hasFailed: false,
+  }));
 
 type Cache = ReturnType<typeof createCache>;
 
@@ -20,16 +24,15 @@ export function useCached<Value>(cache: Cache, measure: (need: Need) => Value) {
   return useMemo(() => state.evaluate(measure), [state, measure]);
 }
 
-/** While mounted, runs what `measure` needs, and returns its value so far. A new `measure` ends a stop. */
+/** While mounted, runs what `measure` needs, and returns its value so far. A stop lasts until it needs other runs. */
 export function useMeasurement<Value>(cache: Cache, measure: (need: Need) => Value) {
   const [runner] = useState(() => createTaskRunner({ keepAlive: true }));
-  const [halt, setHalt] = useState<{ measure: unknown; hasFailed: boolean } | null>(null);
+  const { stoppedBatch, hasFailed } = useStore(cache);
   const { value, next, ...counts } = useCached(cache, measure);
-  const isHalted = halt?.measure === measure;
+  const isHalted = stoppedBatch === next?.id;
   const batch = isHalted ? undefined : next?.id;
-  const fail = useEffectEvent(() => setHalt({ measure, hasFailed: true }));
   const start = useEffectEvent(() => {
-    const { name, inputs, record, showsProgress } = next!;
+    const { id, name, inputs, record, showsProgress } = next!;
     const results = inputs.map((): unknown[] => []);
     const publish = (nth: number, isDone = true): void => {
       record(results[nth]!, nth, isDone);
@@ -41,7 +44,7 @@ export function useMeasurement<Value>(cache: Cache, measure: (need: Need) => Val
         if (showsProgress) publish(nth, false);
       },
       onInputDone: publish,
-      onError: () => fail(),
+      onError: () => cache.setState({ stoppedBatch: id, hasFailed: true }),
     });
   });
   useEffect(() => (batch ? start() : runner.stop()), [batch, runner]);
@@ -49,9 +52,9 @@ export function useMeasurement<Value>(cache: Cache, measure: (need: Need) => Val
   const progress = {
     ...counts,
     running: batch !== undefined,
-    hasFailed: isHalted && halt.hasFailed,
-    onStop: () => setHalt({ measure, hasFailed: false }),
-    onStart: () => setHalt(null),
+    hasFailed: isHalted && hasFailed,
+    onStop: () => cache.setState({ stoppedBatch: next!.id, hasFailed: false }),
+    onStart: () => cache.setState({ stoppedBatch: '' }),
   };
   return { value, progress };
 }
