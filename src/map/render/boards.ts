@@ -1,5 +1,6 @@
 /** Asks for a place for each replica's board. */
 import {
+  contains,
   distance,
   distanceToRect,
   grown,
@@ -25,6 +26,7 @@ export function placeBoards(
   boards: readonly { readonly host: string; readonly rect: Rect }[],
 ): PlacedBox[] {
   const { unitPx, nodes, cables, minLabelGap } = network;
+  const viewport = { x: 0, y: 0, width: network.width, height: network.height };
   // A scripted cut has its scissors in the middle of the link.
   const scissors = cables
     .filter(({ points }) => distance(points[0]!, points.at(-1)!) > LONG_CABLE * unitPx)
@@ -61,7 +63,9 @@ export function placeBoards(
         const misleads = rivals.some((at) => nearestOnSegment(at, ...stem).distance < 0.4 * unitPx);
         const touches = others.some((other) => overlaps(grown(rect, minLabelGap / 2), other));
         const hidesCut = scissors.some((at) => distanceToRect(at, rect) < 0.4 * unitPx);
-        return isObstructed || misleads || touches || hidesCut ? COST.blemish : 0;
+        // The casing and its shadow reach beyond the board.
+        const isClipped = !contains(viewport, grown(rect, 0.2 * unitPx));
+        return isObstructed || misleads || touches || hidesCut || isClipped ? COST.blemish : 0;
       },
     };
   });
