@@ -97,6 +97,8 @@ export class Transit implements Flight {
   queuedAt: Micros = -1;
   /** Number of queued events that refer to this message. */
   queued = 0;
+  /** A message that was rescheduled back to its first time has two events then, and only the first may count. */
+  arrivalEvents = 0;
   /** Retransmission state; null unless the message was lost and is still undelivered. */
   resent: Resent | null = null;
   /** True if the message has arrived but is waiting for an earlier one (in-order delivery). */
@@ -185,6 +187,7 @@ export class Transit implements Flight {
     copy.death = this.death;
     copy.queuedAt = this.queuedAt;
     copy.queued = this.queued;
+    copy.arrivalEvents = this.arrivalEvents;
     copy.resent = this.resent;
     copy.waits = this.waits;
     copy.abandoned = this.abandoned;

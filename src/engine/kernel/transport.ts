@@ -93,8 +93,9 @@ export class Transport implements StreamPort {
   ring(place: number): Transit | null {
     const transit = this.inFlight.places[place]!;
     transit.queued--;
-    const counts = transit.fate === 'flying' && transit.queuedAt === this.core.now;
-    if (counts && this.streams?.defers(transit, place)) return null;
+    const isDue = transit.fate === 'flying' && transit.queuedAt === this.core.now;
+    if (isDue && transit.arrivalEvents === 0 && this.streams?.defers(transit, place)) return null;
+    const counts = isDue && ++transit.arrivalEvents === 1;
     const { doom } = transit;
     if (counts && doom) this.die(transit, doom);
     if (transit.queued === 0 && !transit.waits) this.inFlight.remove(place);

@@ -1,4 +1,6 @@
-/** Narrows the engine changes that may affect an old run to those that do, where settings can undo a change. */
+/** Narrows the engine changes that may affect an old run to those that do, where a replay can tell. */
+import type { Flight } from '../kernel/ports.ts';
+import type { Transit } from '../kernel/transit.ts';
 import type { LostWrite } from '../measure/measures.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
@@ -46,13 +48,29 @@ function differs(run: Run, scenario: Scenario, until: Micros, undo: Undo): boole
   return false;
 }
 
-function replayedLosses(run: Run, scenario: Scenario, until: Micros): readonly LostWrite[] {
-  // A user's protocol needs the sandbox, and no earlier revision ran one.
-  if (Object.values(scenario.services).some(({ custom }) => custom)) return [];
-  const simulation = composeSimulation(run, scenario, fullEngineParts, { measured: true });
+/** Null for a user's protocol, which needs the sandbox. */
+function replayed(
+  run: Run,
+  scenario: Scenario,
+  until: Micros,
+  options: Parameters<typeof composeSimulation>[3],
+) {
+  if (Object.values(scenario.services).some(({ custom }) => custom)) return null;
+  const simulation = composeSimulation(run, scenario, fullEngineParts, options);
   while (simulation.now < until && simulation.events <= MAX_EVENTS)
     simulation.runUntil(Math.min(until, simulation.now + STEP));
-  return simulation.measures().lostWrites;
+  return simulation;
+}
+
+const replayedLosses = (run: Run, scenario: Scenario, until: Micros): readonly LostWrite[] =>
+  replayed(run, scenario, until, { measured: true })?.measures().lostWrites ?? [];
+
+/** True if a message's second arrival event finds it in a host's queue. */
+function arrivesTwice(run: Run, scenario: Scenario, until: Micros): boolean {
+  let isSeen = false;
+  const note = (flight: Flight): void => void (isSeen ||= (flight as Transit).arrivalEvents > 1);
+  const observers = () => [{ delivered: note, died: note }];
+  return !replayed(run, scenario, until, { measured: false, observers }) || isSeen;
 }
 
 /**
@@ -68,6 +86,7 @@ export function replayedDifferences(
   const until = Math.max(scenario.duration, playhead, ...run.interventions.map(({ at }) => at));
   const differences = differencesSince(run.engineRevision, scenario, run.interventions).filter(
     (name) => {
+      if (name === 'queued-once') return arrivesTwice(run, scenario, until);
       const undo = UNDO[name];
       return !undo || differs(run, scenario, until, undo);
     },

@@ -225,6 +225,15 @@ const DIFFERENCES = {
   },
   /** Since revision 6, losses marked `afterLateHint` are found. Only a replay shows them: see `replayedDifferences`. */
   'late-hint-loss': { sinceRevision: 6, affects: () => false },
+  /** Since revision 7, a message whose link failed and was repaired ahead of it joins a host's queue only once. */
+  'queued-once': {
+    sinceRevision: 7,
+    affects: ({ scenario: { hosts, services }, interventions }) =>
+      [...hosts, ...Object.values(services)].some(({ serviceMicros }) => serviceMicros) &&
+      interventions.some(
+        (act) => act.kind === 'heal' || (act.kind === 'set' && act.path.startsWith('fibres.')),
+      ),
+  },
 } as const satisfies Record<
   string,
   { readonly sinceRevision: number; readonly affects: (played: ReplayedRun) => boolean }

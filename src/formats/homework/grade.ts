@@ -134,7 +134,7 @@ function gradeExercise(task: ExerciseTask, link: LinkContent): Grade {
   const { hands: actions, foul } = conductIn(exercise, scene.run, run);
   const isUntouched = isAlike(run, scene.run);
   const gradeAt = (playhead: number, reason: GradeReason): Grade => {
-    const address = taskAddress(task, { run, playhead });
+    const address = taskAddress(task, { run: link.run, playhead });
     return {
       reason,
       actions,
