@@ -21,7 +21,7 @@ import { finger, mouse } from './steps/strokes.ts';
 import { EDITOR_WORDS, begin, openEditor, press, saved, unfold } from './steps/editor.ts';
 import { presetLanguage, sampleLanguage } from './steps/languages.ts';
 import { expect, test, speedUp } from './steps/test.ts';
-import { openPage } from './steps/page.ts';
+import { goTo, openPage } from './steps/page.ts';
 
 test.use({ savesData: true });
 
@@ -191,7 +191,7 @@ test('in the editor, an invalid value is reported at its field, disables Run, an
     .setInputFiles({ ...absurd, buffer: Buffer.from('{"version":1,"name":"<b>"}') });
   await expect(editor.getByText(/^This file was not opened\./)).toBeVisible();
 
-  await press(page, button(editor, words.buttons.close));
+  await goTo({ page }, 'playground');
   const again = await openEditor(page);
   await expect(again.getByText('sea-cable', { exact: true })).toBeVisible();
   const file = await saved(page, button(again, en.save));
