@@ -244,7 +244,7 @@ function levelsIn(scenario: Scenario): string[] {
   return [...new Set(names)];
 }
 
-/** With `late`, tries only those failures, and gives the probes time for the rounds of any protocol. */
+/** With `late`, tries only those failures, under every leader, and gives the probes time for the rounds of any protocol. */
 function measureRow(task: FamilyTask, late?: readonly Failure[]): SurvivalRow {
   const { run, probes, coversAllData } = withProbes(task.run);
   const { scenario } = run;
@@ -279,7 +279,7 @@ function measureRow(task: FamilyTask, late?: readonly Failure[]): SurvivalRow {
   };
   warmUp(first, timing.warmUp);
   const failures = task.family === task.goal ? all : sampleOf(scenario, task.family, all);
-  const dependent = failures.filter((failure) => dependsOnLeader(first, failure));
+  const dependent = late ?? failures.filter((failure) => dependsOnLeader(first, failure));
   const led = (dependent.length > 0 ? electableIn(scenario) : []).map((leader): Start => {
     const calm = first.branch();
     moveLeaders(calm, leader, timing.longest);

@@ -72,6 +72,7 @@ test.each([1, 2, 3, 4])('on seed %i, a miss under a distant leader is found and 
     const row = rowOf(run, family);
     expect(rowText(wording, row).cells[0]!.text).toMatch(/Misses the deadline.* if s2 leads/);
     expect(row.timeouts.client).toBe(ms(80));
+    expect(row.lateWrite).toBeGreaterThan(ms(80));
   }
 });
 
