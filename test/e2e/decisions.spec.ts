@@ -20,7 +20,7 @@ test('a timeline event moved with its slider has its new time in the address @pr
   await open.click();
   const slider = page.getByRole('slider', { name: 'Time: Switch orders to AP' });
   const row = page.getByRole('listitem').filter({ has: slider });
-  await expect(row).toContainText(/refused (\d+) of \1 requests/);
+  await expect(row).toContainText(/(\d+) requests in the last hour: \1 refused/);
   await expectAccessible(page);
 
   await slider.press('ArrowRight');
