@@ -68,7 +68,7 @@ function caveatsOf(text: DecideMessages, plan: GridPlan) {
     'div.columns',
     section(
       messages.assumptions,
-      bullets([text.survival.method, messages.run, trafficText(text, plan), messages.failures]),
+      bullets([messages.run, trafficText(text, plan), messages.failures]),
     ),
     section(messages.leftOut, bullets(messages.limits)),
   );
@@ -158,7 +158,7 @@ export function decisionReport(
     pages: [
       [
         summaryElements(decisionSummary(text, outcome)),
-        el('p.note', provenanceOf(text, extras.date)),
+        [text.survival.method, provenanceOf(text, extras.date)].map((note) => el('p.note', note)),
       ],
       [el('div.dense', first, second)],
     ],
