@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { en as words } from '../../src/i18n/en.ts';
 import { en as lab } from '../../src/features/laboratory/text/en.ts';
 import { en as says } from '../../src/i18n/bugs/en.ts';
-import { openRun, readShareLink, reloadFreePlay, runOf } from './run-by-link.ts';
+import { openRun, readShareLink, reloadFreePlay, replayed, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { control, reach } from './steps/controls.ts';
 import { consistency } from './steps/dashboard.ts';
@@ -54,10 +54,12 @@ test('an injected bug can be enabled, shown to cause a violation, and removed @p
     const { link: before } = await readShareLink(page);
     await on.button({ page }, says.putRight).click();
     await expect(frame(page)).toHaveCount(0);
-    await expect(consistency({ page })).toHaveAttribute('data-grade', 'good');
+    // Without the bug, nobody may have been answered during the fault.
+    await expect(consistency({ page })).toHaveAttribute('data-grade', /good|none/);
     const { link } = await readShareLink(page);
     expect(link.run).toEqual({ ...before.run, settings: [] });
     expect(link.playhead).toBe(before.playhead);
+    expect(replayed(link.run, link.playhead).measures().violations).toEqual([]);
   });
 });
 
