@@ -54,8 +54,8 @@ test('an injected bug can be enabled, shown to cause a violation, and removed @p
     const { link: before } = await readShareLink(page);
     await on.button({ page }, says.putRight).click();
     await expect(frame(page)).toHaveCount(0);
-    // Without the bug, nobody may have been answered during the fault.
-    await expect(consistency({ page })).toHaveAttribute('data-grade', /good|none/);
+    // Without the bug, the fault's window has no answer to check.
+    await expect(consistency({ page })).toHaveAttribute('data-grade', 'none');
     const { link } = await readShareLink(page);
     expect(link.run).toEqual({ ...before.run, settings: [] });
     expect(link.playhead).toBe(before.playhead);

@@ -58,8 +58,6 @@ class Witness implements Observer {
   /** By replica: the requests in its log or behind its version, now and at any time. */
   readonly has: Set<number>[] = [];
   readonly had: Set<number>[] = [];
-  /** The requests that every live replica has dropped at some time. A write that had read one may bring it back. */
-  readonly dropped = new Set<number>();
   readonly logs: number[][] = [];
   readonly applied = new Set<number>();
 
@@ -69,10 +67,6 @@ class Witness implements Observer {
 
   clone(): never {
     throw new Error('not cloned');
-  }
-
-  isHeld(request: number): boolean {
-    return this.replicas().some(({ up, slot }) => up && this.has[slot]?.has(request));
   }
 
   switching(): void {
@@ -93,9 +87,7 @@ class Witness implements Observer {
       if (held?.seen) this.parents.set(held.value.id, held.seen.id);
       for (let id = held?.value.id; id; id = this.parents.get(id)) ids.push(id);
     }
-    const before = this.has[slot] ?? [];
     this.has[slot] = new Set(ids);
-    for (const id of before) if (!this.isHeld(id)) this.dropped.add(id);
     for (const id of ids) (this.had[slot] ??= new Set()).add(id);
   }
 }
@@ -135,7 +127,7 @@ function contradictions({ columns }: WritesSnapshot, simulation: Simulation, wit
       if (!OUTCOMES[state]!.includes(outcome)) wrong(`its outcome is ${outcome}`);
       if ((state === 'lost') !== lost.has(request)) wrong('the dashboard disagrees');
       if (state === 'lost') {
-        if (witness.isHeld(request) && !witness.dropped.has(request))
+        if (simulation.replicas.some(({ up, slot }) => up && witness.has[slot]?.has(request)))
           wrong('a live replica holds it');
         continue;
       }

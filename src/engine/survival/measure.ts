@@ -102,7 +102,7 @@ interface Start {
   readonly leader?: FailureDomain;
 }
 
-/** A standby that is fed in batches lacks most just before one, so a site is lost then. The replay must fit its timeline. */
+/** Writes until just before a standby's next batch, when its lag is greatest. The cap keeps the replay within its limit. */
 function beforeBatch(calm: ProbeDriver, { hosts }: FailureDomain, { longest }: Timing) {
   const { simulation, interval } = calm;
   if (!Object.values(simulation.scenario.services).some(({ raft }) => raft?.shipEvery)) return calm;

@@ -22,7 +22,7 @@ export interface Probe {
   /** The machines that it may ask: those of its site, then the nearest. */
   readonly coordinators: readonly string[];
   readonly isLocal: boolean;
-  /** True if its site has no machine to prefer, so that it asks the others in turn, as etcd's client does. */
+  /** True if its site has none of the machines that it may ask. */
   readonly isRemote: boolean;
   readonly callsServices: boolean;
   /** True if no client writes this data there. It then writes only after the site with all the clients has failed. */
