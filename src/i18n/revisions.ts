@@ -10,7 +10,11 @@ import type { RevisionMessages } from './revisions/en.ts';
 export type Replay = Readonly<Record<string, string | number>>;
 
 /** Changes to a measure. The trace hash does not cover measures, so these also apply to an identical replay. */
-const MEASURE_CHANGES: ReadonlySet<string> = new Set(['same-value', 'late-hint-loss']);
+const MEASURE_CHANGES: ReadonlySet<string> = new Set([
+  'same-value',
+  'late-hint-loss',
+  'retracted-loss',
+]);
 
 export function revisionText(words: RevisionMessages, replay: Replay): string {
   const isNewerEngine = replay['newer'] === 1;

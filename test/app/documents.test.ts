@@ -202,7 +202,9 @@ describe('opening a share link made with another revision of the simulation engi
       all.push(...differencesSince(5, { ...mumbai, services: { main } }, acts));
     }
     expect(differencesSince(4, mumbai, many)).toEqual([]);
-    expect(new Set([...all, 'late-hint-loss'])).toEqual(new Set(Object.keys(messages)));
+    expect(new Set([...all, 'late-hint-loss', 'retracted-loss'])).toEqual(
+      new Set(Object.keys(messages)),
+    );
   });
 
   test('a run of revision 5 that loses a write after a late hint opens with a notice that says so', () => {

@@ -1,5 +1,5 @@
 // @everyday
-/** Checks the incremental lost-write metric against values recorded from a naive full recheck. */
+/** Checks the incremental lost-write metric against values recorded from a naive full recheck, less writes that returned. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
@@ -37,5 +37,5 @@ test('under a partition, a crash and clock skew, the counts of lost writes match
   const counts = (['ap', 'tunable'] as const).map((mode) =>
     lost({ scenario: 'india-dc-cut', mode, interventions: [...interventions] }),
   );
-  expect(counts).toEqual([{ 'concurrent-lww': 162, skew: 1, sum: 23_066_143_030 },{ 'concurrent-lww': 30, sum: 3_501_817_522 }]);
+  expect(counts).toEqual([{ 'concurrent-lww': 162, skew: 1, sum: 23_066_143_030 },{ 'concurrent-lww': 29, sum: 3_452_279_883 }]);
 });

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LATE_HINT_LOSS } from '../engine/late-hint-loss.ts';
-import { outage, pay, SECOND } from '../engine/runs.ts';
+import { outage, pay, runOf, SECOND, simulated } from '../engine/runs.ts';
 import { amountOf, createSimulation, mumbai } from '../../src/engine/index.ts';
 import type { Intervention, Run } from '../../src/engine/index.ts';
 import { revisionWarnings } from '../../src/cli/revision-warnings.ts';
@@ -123,3 +123,43 @@ test('a payment is reported as lost if its last copy gives way to a hint of a lo
   expect(changesSince(5)).toContain('after a late hint counts as lost');
   expect(changesSince(6)).toBe('');
 });
+
+test('a payment is not lost if one that had read it is stored after every replica has replaced it', () => {
+  const interventions = [
+    pay(2_003_263, 'kabir', 2),
+    pay(2_022_144, 'lata', 8),
+    pay(2_024_065, 'meera', 1),
+    pay(2_070_467, 'divya', 4),
+  ];
+  const run = runOf({ scenario: 'india', mode: 'tunable', seed: 15, interventions });
+  const simulation = simulated(run, 4 * SECOND);
+  const { lostWrites } = simulation.measures();
+  const lost = lostWrites.map(({ version }) => amountOf(simulation.operation(version).op.change));
+  expect(simulation.held(0, WALLET).data).toBe(lost.reduce((a, b) => a + b, 600 - 15));
+  expect(simulation.requests.measurer.foundLostWrites.items).toEqual(lostWrites);
+  expect(revisionWarnings({ run: { ...run, engineRevision: 6 } }, CLI_WORDS.en).join()).toContain(
+    'if a later write builds on it',
+  );
+});
+
+test.each([
+  ['mumbai', 'ap'],
+  ['mumbai', 'tunable'],
+  ['india', 'tunable'],
+])(
+  'under heavy traffic, the lost writes are those that the balance lacks (%s, %s)',
+  (scenario, mode) => {
+    const settings = [{ path: 'traffic', value: 'heavy' }];
+    const simulation = simulated({ scenario, mode, settings }, 4 * SECOND);
+    const last = simulation.held(0, WALLET).id;
+    simulation.runUntil(5 * SECOND);
+    const kept = new Set();
+    for (let id = last; id; id = simulation.operation(id).seen.id) kept.add(id);
+    const lost = new Set(simulation.measures().lostWrites.map(({ version }) => version));
+    const paid = simulation.history
+      .filter(({ op, outcome }) => op.f === 'update' && op.key === WALLET && outcome === 'ok')
+      .flatMap(({ id, finishedAt }) => (finishedAt < 3 * SECOND ? id : []));
+    expect(paid.filter((id) => lost.has(id)).length).toBeGreaterThan(20);
+    expect(paid.filter((id) => lost.has(id) === kept.has(id))).toEqual([]);
+  },
+);

@@ -10,7 +10,7 @@ const LINKS: { scenario: string; strategy?: string; link: string; traceHash: str
 
 test.each(LINKS.map((one) => [one.scenario, one.strategy ?? 'default', one] as const))(
   'the released link to %s (%s) replays with the trace hash that it had',
-  (scenario, _, { link, traceHash }) => {
+  (scenario, strategy, { link, traceHash }) => {
     const decoded = decodeLink(link);
     if (!decoded.ok) throw new Error(decoded.problem.kind);
     const { run, playhead, prefixHash } = decoded.value;
@@ -18,6 +18,8 @@ test.each(LINKS.map((one) => [one.scenario, one.strategy ?? 'default', one] as c
     const simulation = createSimulation(run, { measured: false });
     simulation.runUntil(playhead);
     expect([simulation.traceHash(), simulation.prefixHash()]).toEqual([traceHash, prefixHash]);
-    expect(replayedDifferences(run, simulation.scenario, playhead)).toEqual([]);
+    // This link counted six likes as lost that the final count includes.
+    const changes = scenario === 'merging' && strategy === 'later-wins' ? ['retracted-loss'] : [];
+    expect(replayedDifferences(run, simulation.scenario, playhead)).toEqual(changes);
   },
 );

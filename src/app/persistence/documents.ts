@@ -166,12 +166,10 @@ export function replayNotice(link: LinkContent, state: State): Notice | null {
   const differs = link.prefixHash !== null && link.prefixHash !== state.summary.prefixHash;
   if (engineRevision === ENGINE_REVISION)
     return differs ? { key: 'hashDiffers', parameters: {} } : null;
-  const differences = replayedDifferences(
-    link.run,
-    state.scenario,
-    link.playhead,
-    state.summary.lostWrites,
-  );
+  const differences = replayedDifferences(link.run, state.scenario, link.playhead, {
+    ...state.summary.meters,
+    lostWrites: state.summary.lostWrites,
+  });
   const isVerified = engineRevision >= VERIFIED_SINCE && engineRevision < ENGINE_REVISION;
   if (isVerified && !differs && differences.length === 0) return null;
   // Time of the first violation in this replay (`now`) and in the link sender's run (`was`), if any.

@@ -81,7 +81,7 @@ export class OutcomeCounter {
     const same = run === this.run ? Infinity : sameUntil(this.run.interventions, run.interventions);
     if (part !== this.keySubset || Math.min(now, same) < before.now || events < this.eventsCounted)
       return false;
-    // A rolled-back write stops being lost if its branch of the log wins after all.
+    // A write stops being lost if its branch of the log wins after all, or an update that had read it is stored.
     if (before.lostWrites.some(({ version }, at) => version !== requests.lostWrites[at]?.version))
       return false;
     if (same < Infinity) this.faults = new FaultTimeline(scenario, requests.measurer.world, run);

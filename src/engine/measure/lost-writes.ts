@@ -1,10 +1,8 @@
 /**
  * Detects acknowledged writes that are stored nowhere, or were overwritten by an unrelated version on all live
- * replicas. A loss is never retracted. Raft runs are checked only after a mode switch.
+ * replicas. Raft runs are checked only after a mode switch.
  */
 import { ByOperation } from '../history/by-operation.ts';
-import { ChunkedList } from '../history/chunked-list.ts';
-import type { Growing } from '../history/chunked-list.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
@@ -14,6 +12,7 @@ import { Ancestry } from './ancestry.ts';
 import type { Propagation } from './propagation.ts';
 import type { ViolationCauseTracker } from './causes.ts';
 import { learnHeld, learnLog } from './log-ancestry.ts';
+import { LossList } from './loss-list.ts';
 import type { LostWrite } from './measures.ts';
 import { CrashedState } from './crashed-state.ts';
 import { Stamps } from './stamps.ts';
@@ -44,8 +43,7 @@ export class LostWrites {
   private possiblyLost = new Map<Key, Set<VersionId>>();
   /** The possibly lost writes that need rechecking. Checking all would be slow: a partition can leave hundreds. */
   private toRecheck = new Set<VersionId>();
-  private confirmedLosses = new ChunkedList<LostWrite>();
-  private lost = new ByOperation<true>();
+  losses = new LossList();
   /** Lost writes that a late hint put back on a replica, where they may be all that keeps their ancestors. */
   private restored = new ByOperation<true>();
   private afterLateHint = new ByOperation<true>();
@@ -60,10 +58,6 @@ export class LostWrites {
     );
   }
 
-  get list(): Growing<LostWrite> {
-    return this.confirmedLosses;
-  }
-
   clone(): LostWrites {
     const copy = new LostWrites(this.world);
     copy.replicasByService = this.replicasByService;
@@ -75,8 +69,7 @@ export class LostWrites {
     copy.stamps = this.stamps.clone();
     for (const [key, versions] of this.possiblyLost) copy.possiblyLost.set(key, new Set(versions));
     copy.toRecheck = new Set(this.toRecheck);
-    copy.confirmedLosses = this.confirmedLosses.clone();
-    copy.lost = this.lost.clone();
+    copy.losses = this.losses.clone();
     copy.restored = this.restored.clone();
     copy.afterLateHint = this.afterLateHint.clone();
     return copy;
@@ -215,8 +208,6 @@ export class LostWrites {
         !view.protocol.responsible(view.state, key)
       )
         continue;
-      known.set(key, version);
-      if (this.lost.get(version)) this.restored.set(version, true);
       if (this.ancestry.recordAppearance(version)) {
         newborn = appended(newborn, version);
         this.recordNewVersion(versionsOn(view)(key), version);
@@ -232,6 +223,8 @@ export class LostWrites {
       // `seen` may then be unrecorded, so link it to the replica's previous version.
       if (leftLog && seen !== undefined && before !== undefined && !this.ancestry.hasAppeared(seen))
         this.ancestry.addParent(seen, before);
+      this.beforeStoring(version, watched.history);
+      known.set(key, version);
       if (before !== undefined && !this.ancestry.isAncestor(before, version)) {
         this.markPossiblyLost(before, watched.history);
       }
@@ -252,7 +245,9 @@ export class LostWrites {
   private recordNewVersion(born: HeldVersion | undefined, version: VersionId): void {
     if (born?.value.id !== version) return;
     this.stamps.set(version, born.stamp);
-    if (born.seen) this.ancestry.addParent(version, born.seen.id);
+    if (!born.seen) return;
+    this.ancestry.addParent(version, born.seen.id);
+    this.losses.onWritten(version, born.seen.id);
   }
 
   /**
@@ -265,6 +260,7 @@ export class LostWrites {
     causes: ViolationCauseTracker,
   ): void {
     if (this.toRecheck.size > 0) this.recheckSuspects(now, watched, propagation, causes);
+    this.losses.report();
   }
 
   private recheckSuspects(
@@ -290,8 +286,7 @@ export class LostWrites {
       if (replaced.length < holders.length && this.mayComeBack(write, watched, propagation))
         continue;
       this.clearSuspicion(version, write.op.key);
-      this.confirmedLosses.push(this.describe(write, now, replaced, holders, watched, causes));
-      this.lost.set(version, true);
+      this.losses.add(this.describe(write, now, replaced, holders, watched, causes));
     }
   }
 
@@ -304,7 +299,7 @@ export class LostWrites {
     let wasRestored = false;
     for (let v = ahead.pop(); v !== undefined; v = ahead.pop()) {
       const write = history.operation(v);
-      const isLost = this.lost.get(v);
+      const isLost = this.losses.has(v);
       if (this.restored.get(v)) wasRestored = true;
       // The ancestors of a lost write were visited earlier, which suffices unless it was restored since.
       if (seen.has(v) || !write || (isLost && !wasRestored) || this.survives(write)) continue;
@@ -315,6 +310,15 @@ export class LostWrites {
         this.suspect(v, write.op.key);
       ahead.push(...this.ancestry.parentsOf(v));
     }
+  }
+
+  /** Call before `version` counts as held, since all that it was built on would then survive. */
+  private beforeStoring(version: VersionId, history: History): void {
+    if (this.losses.has(version)) return this.restored.set(version, true);
+    this.losses.retractUnder(version, (id) => {
+      const write = history.operation(id);
+      return !write || this.survives(write);
+    });
   }
 
   private suspect(version: VersionId, key: Key): void {

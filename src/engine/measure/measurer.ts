@@ -130,7 +130,7 @@ export class Measurer implements Observer {
     return this.stalenessMeter.newestMissed(read, (id) => this.attached().history.operation(id));
   }
 
-  /** Unlike `foundLostWrites`, includes rolled-back writes, which may return. */
+  /** Unlike `foundLostWrites`, includes rolled-back writes and leaves out writes that have returned. */
   get lostWrites(): readonly LostWrite[] {
     return this.missedWrites?.allLost(this.attached()) ?? NONE_LOST.items;
   }
@@ -172,7 +172,7 @@ export class Measurer implements Observer {
   }
 
   get foundLostWrites(): Growing<LostWrite> {
-    return this.missedWrites?.lost ?? NONE_LOST;
+    return this.missedWrites?.losses.found ?? NONE_LOST;
   }
 
   /** When the replicas converged after the last heal; null if they have not, or no fault was healed. */
@@ -206,7 +206,7 @@ export class Measurer implements Observer {
       agree: agree(this.world, watched),
       convergedAt: this.convergence.convergedAt,
       stuckSince: this.convergence.stuckSince,
-      ...(this.missedWrites?.splitBrains && { splitBrains: this.missedWrites.splitBrains }),
+      ...this.missedWrites?.measures(),
       ...this.crdtMeter?.measures(),
     };
   }

@@ -218,6 +218,8 @@ export interface Measures extends Partial<CrdtMeasures> {
   /** Successful reads in the last 10 simulated seconds, and how many of them were fresh. */
   readonly freshness: { readonly fresh: number; readonly reads: number };
   readonly lostWrites: readonly LostWrite[];
+  /** How often a lost write returned, because an update had read it and was stored later. Absent if none did. */
+  readonly retractedLosses?: number;
   /** Time spent in split brain (several primaries at once). Absent until a replica has forced a takeover. */
   readonly splitBrains?: SplitBrains;
   readonly marks: Uint8Array;

@@ -3,7 +3,6 @@
  * Raft-only runs, since Raft has its own invariant checks.
  */
 import type { Violation } from '../checker/verdict.ts';
-import type { Growing } from '../history/chunked-list.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { HostPair, PairFault } from '../kernel/pairs.ts';
 import type { Flight, ReplicaView, Slot } from '../kernel/ports.ts';
@@ -19,8 +18,9 @@ import type {
 } from '../model.ts';
 import { Propagation } from './propagation.ts';
 import { ViolationCauseTracker } from './causes.ts';
+import type { LossList } from './loss-list.ts';
 import { LostWrites } from './lost-writes.ts';
-import type { LostWrite, ViolationCause } from './measures.ts';
+import type { LostWrite, Measures, ViolationCause } from './measures.ts';
 import { hasForked, onLosingBranch, rolledBack } from './rollbacks.ts';
 import { PRIMARY_NOTES, reviewed } from './split-brain.ts';
 import type { SplitBrains } from './split-brain.ts';
@@ -71,15 +71,20 @@ export class MissedWrites {
     return this.world.services.some((_, service) => this.mayMiss(service));
   }
 
-  get lost(): Growing<LostWrite> {
-    return this.lostWrites.list;
+  get losses(): LossList {
+    return this.lostWrites.losses;
   }
 
-  /** The writes in `lost`, plus those rolled back when a branch of a forked log was abandoned. */
+  measures(): Pick<Measures, 'splitBrains' | 'retractedLosses'> {
+    const [{ splitBrains }, retractedLosses] = [this, this.losses.retractions];
+    return { ...(splitBrains && { splitBrains }), ...(retractedLosses > 0 && { retractedLosses }) };
+  }
+
+  /** The writes in `losses`, plus those rolled back when a branch of a forked log was abandoned. */
   allLost(watched: LiveRunState): readonly LostWrite[] {
     const undone = this.world.services.flatMap((_, service) => this.rolledBack(service, watched));
-    if (undone.length + this.rolledBackBeforeSwitch.length === 0) return this.lost.items;
-    const all = [...this.lost.items, ...this.rolledBackBeforeSwitch, ...undone];
+    if (undone.length + this.rolledBackBeforeSwitch.length === 0) return this.losses.current;
+    const all = [...this.losses.current, ...this.rolledBackBeforeSwitch, ...undone];
     return [...new Map(all.map((write) => [write.version, write])).values()];
   }
 
@@ -124,10 +129,12 @@ export class MissedWrites {
   }
 
   began(record: OperationRecord): void {
+    this.losses.onInvoked(record);
     this.lostWrites.onBlindWriteStart(record);
   }
 
   finished(record: OperationRecord): void {
+    this.losses.onEnded(record.id);
     this.lostWrites.onOperationEnd(record);
   }
 
@@ -169,6 +176,7 @@ export class MissedWrites {
     // replaces the versions on all reachable replicas instead.
     const others = f === 'write' ? reached.filter((view) => isResponsibleFor(view, key)) : [];
     const there = storesKey ? [replicas[slot]!] : others;
+    this.losses.onCoordinated(request.id, request.op.key);
     this.lostWrites.recordIntendedOverwrites(request, there);
   }
 

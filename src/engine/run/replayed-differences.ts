@@ -1,7 +1,7 @@
 /** Narrows the engine changes that may affect an old run to those that do, where a replay can tell. */
 import type { Flight } from '../kernel/ports.ts';
 import type { Transit } from '../kernel/transit.ts';
-import type { LostWrite } from '../measure/measures.ts';
+import type { Measures } from '../measure/measures.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { composeSimulation } from '../simulation/compose.ts';
@@ -62,9 +62,6 @@ function replayed(
   return simulation;
 }
 
-const replayedLosses = (run: Run, scenario: Scenario, until: Micros): readonly LostWrite[] =>
-  replayed(run, scenario, until, { measured: true })?.measures().lostWrites ?? [];
-
 /** True if a message's second arrival event finds it in a host's queue. */
 function arrivesTwice(run: Run, scenario: Scenario, until: Micros): boolean {
   let isSeen = false;
@@ -75,13 +72,13 @@ function arrivesTwice(run: Run, scenario: Scenario, until: Micros): boolean {
 
 /**
  * The changes since the run's revision that affect it, up to its end or `playhead`, whichever is later. A caller that
- * has measured the run passes its `lostWrites`, which saves a replay.
+ * has measured the run passes `measured`, which saves a replay.
  */
 export function replayedDifferences(
   run: Run,
   scenario: Scenario,
   playhead: Micros,
-  lostWrites?: readonly LostWrite[],
+  measured?: Pick<Measures, 'lostWrites' | 'retractedLosses'>,
 ): readonly EngineDifference[] {
   const until = Math.max(scenario.duration, playhead, ...run.interventions.map(({ at }) => at));
   const differences = differencesSince(run.engineRevision, scenario, run.interventions).filter(
@@ -91,8 +88,10 @@ export function replayedDifferences(
       return !undo || differs(run, scenario, until, undo);
     },
   );
-  const losses = run.engineRevision < 6 ? (lostWrites ?? replayedLosses(run, scenario, until)) : [];
-  return losses.some(({ afterLateHint }) => afterLateHint)
-    ? [...differences, 'late-hint-loss']
-    : differences;
+  if (run.engineRevision >= 7) return differences;
+  const losses = measured ?? replayed(run, scenario, until, { measured: true })?.measures();
+  const isLate = run.engineRevision < 6 && losses?.lostWrites.some((one) => one.afterLateHint);
+  if (isLate) differences.push('late-hint-loss');
+  if (losses?.retractedLosses) differences.push('retracted-loss');
+  return differences;
 }

@@ -234,6 +234,8 @@ const DIFFERENCES = {
         (act) => act.kind === 'heal' || (act.kind === 'set' && act.path.startsWith('fibres.')),
       ),
   },
+  /** Since revision 7, a lost write returns with an update that had read it. Only a replay shows this. */
+  'retracted-loss': { sinceRevision: 7, affects: () => false },
 } as const satisfies Record<
   string,
   { readonly sinceRevision: number; readonly affects: (played: ReplayedRun) => boolean }

@@ -39,6 +39,7 @@ export const en = {
       'as shipped, Paxos backs off for 0 to 99 ms, gives up after 1 s of contention, and answers “unknown” if only a minority accepts',
     'sole-voter-age': 'a leader that is the only voter reads data of age 0',
     'late-hint-loss': 'a write that disappears after a late hint counts as lost',
+    'retracted-loss': 'a write does not count as lost if a later write builds on it',
     'queued-once': 'a repair no longer puts a message in a host’s queue twice',
     'same-value':
       'replicas that hold the same value count as converged, even if its timestamps differ',

@@ -40,6 +40,7 @@ export const hiLatn: RevisionMessages = {
       'asli defaults ke saath, Paxos ka backoff 0 se 99 ms hai, 1 s ke contention ke baad woh koshish chhod deta hai, aur agar sirf minority accept kare, toh nateeja “unknown” hota hai',
     'sole-voter-age': 'agar leader akela voter ho, toh uske data ki age 0 hoti hai',
     'late-hint-loss': 'der se pahunche hint ke baad mita write bhi khoya hua gina jaata hai',
+    'retracted-loss': 'jis write ke upar agla write bana, usko khoya hua nahi gina jaata',
     'queued-once': 'link judne par koi message machine ki queue mein do baar nahi lagta',
     'same-value':
       'jin replicas ke paas ek hi value hai, woh converged gine jaate hain, chahe timestamps alag hon',

@@ -37,6 +37,7 @@ export const hi: RevisionMessages = {
       'असली डिफ़ॉल्ट के साथ, Paxos का backoff 0 से 99 ms है, 1 s के contention के बाद वह कोशिश छोड़ देता है, और अगर सिर्फ़ minority accept करे, तो नतीजा “unknown” होता है',
     'sole-voter-age': 'अगर leader अकेला voter हो, तो उसके डेटा की age 0 होती है',
     'late-hint-loss': 'देर से पहुँचे hint के बाद मिटा write भी खोया हुआ गिना जाता है',
+    'retracted-loss': 'जिस write के आधार पर अगला write बना, उसे खोया हुआ नहीं गिना जाता',
     'queued-once': 'लिंक जुड़ने पर कोई मैसेज मशीन की क़तार में दो बार नहीं लगता',
     'same-value': 'जिन replica के पास एक ही वैल्यू है, वे converged गिने जाते हैं, चाहे timestamp अलग हों',
   },

@@ -24,7 +24,7 @@ export function roleOf(simulation: Simulation, { slot }: ReplicaView) {
 export function lossesOf({ simulation, cached }: MechanismSource): LossOf {
   const { lostWrites, measurer } = simulation.requests;
   const ordinals = cached('losses', () => new Map<OperationId, number>());
-  // The list is only appended to, unless a forked log has rolled writes back: those come last, and may return.
+  // The list is only appended to, unless a lost write returns.
   const last = Math.min(ordinals.size, lostWrites.length) - 1;
   if (last >= 0 && ordinals.get(lostWrites[last]!.version) !== last) ordinals.clear();
   for (let at = ordinals.size; at < lostWrites.length; at++)

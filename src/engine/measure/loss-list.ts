@@ -1,0 +1,102 @@
+/**
+ * The writes that were found to be lost. An update may read a write just before every replica replaces it, and bring
+ * its effect back. So a loss is reported only once the updates under way have written or ended, and can be retracted.
+ */
+import { ByOperation } from '../history/by-operation.ts';
+import { ChunkedList } from '../history/chunked-list.ts';
+import type { Growing } from '../history/chunked-list.ts';
+import type { Key, OperationId, Request, VersionId } from '../model.ts';
+import type { LostWrite } from './measures.ts';
+
+export class LossList {
+  retractions = 0;
+  private reported = new ChunkedList<LostWrite>();
+  private unreported: { loss: LostWrite; waitsFor: readonly OperationId[] }[] = [];
+  private byVersion = new ByOperation<LostWrite | null>();
+  private cached: readonly LostWrite[] | null = null;
+  /** The updates that have neither written nor ended. The key is null until a coordinator has the request. */
+  private updates = new Map<OperationId, Key | null>();
+  /** The version that each update read. Its other ancestors are versions that it overwrote. */
+  private basedOn = new ByOperation<VersionId>();
+
+  /** Every reported loss, including those retracted since. */
+  get found(): Growing<LostWrite> {
+    return this.reported;
+  }
+
+  get current(): readonly LostWrite[] {
+    const { items } = this.reported;
+    if (this.retractions === 0) return items;
+    return (this.cached ??= items.filter((loss) => this.stands(loss)));
+  }
+
+  has(version: VersionId): boolean {
+    return Boolean(this.byVersion.get(version));
+  }
+
+  onInvoked({ id, op }: Pick<Request, 'id' | 'op'>): void {
+    if (op.f === 'update' || op.f === 'cas') this.updates.set(id, null);
+  }
+
+  onCoordinated(id: OperationId, key: Key): void {
+    if (this.updates.has(id)) this.updates.set(id, key);
+  }
+
+  onWritten(version: VersionId, basedOn: VersionId): void {
+    this.basedOn.set(version, basedOn);
+    this.updates.delete(version);
+  }
+
+  onEnded(id: OperationId): void {
+    if (this.updates.delete(id)) this.report();
+  }
+
+  add(loss: LostWrite): void {
+    const waitsFor = [...this.updates].flatMap(([id, key]) => (key === loss.key ? id : []));
+    this.unreported.push({ loss, waitsFor });
+    this.byVersion.set(loss.version, loss);
+  }
+
+  /** Reports losses in the order in which they happened. */
+  report(): void {
+    if (this.unreported.length === 0) return;
+    const waiting = this.unreported.findIndex(({ waitsFor }) =>
+      waitsFor.some((id) => this.updates.has(id)),
+    );
+    for (const { loss } of this.unreported.splice(0, waiting < 0 ? Infinity : waiting)) {
+      if (this.stands(loss)) this.reported.push(loss);
+      this.cached = null;
+    }
+  }
+
+  /** Retracts the losses of the writes that `version` was built on, back to the first write that `survives` anyway. */
+  retractUnder(version: VersionId, survives: (version: VersionId) => boolean): void {
+    if (this.reported.length + this.unreported.length === 0) return;
+    // A retry keeps its id, so the chain of versions can have a cycle.
+    const seen = new Set<VersionId>();
+    for (let v = this.basedOn.get(version); v && !seen.has(v); v = this.basedOn.get(v)) {
+      if (this.has(v)) {
+        this.byVersion.set(v, null);
+        this.retractions++;
+        this.cached = null;
+      } else if (survives(v)) return;
+      seen.add(v);
+    }
+  }
+
+  clone(): LossList {
+    const copy = new LossList();
+    copy.retractions = this.retractions;
+    copy.reported = this.reported.clone();
+    copy.unreported = this.unreported.slice();
+    copy.byVersion = this.byVersion.clone();
+    copy.cached = this.cached;
+    copy.updates = new Map(this.updates);
+    copy.basedOn = this.basedOn.clone();
+    return copy;
+  }
+
+  private stands(loss: LostWrite): boolean {
+    return this.byVersion.get(loss.version) === loss;
+  }
+}
