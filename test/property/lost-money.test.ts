@@ -161,5 +161,7 @@ test.each([
       .flatMap(({ id, finishedAt }) => (finishedAt < 3 * SECOND ? id : []));
     expect(paid.filter((id) => lost.has(id)).length).toBeGreaterThan(20);
     expect(paid.filter((id) => lost.has(id) === kept.has(id))).toEqual([]);
+    const logged = simulation.requests.measurer.foundLostWrites.items.map(({ version }) => version);
+    expect(new Set(logged).size).toBe(logged.length);
   },
 );

@@ -14,6 +14,7 @@ import type {
   OutcomeWindow,
   Outcomes,
 } from '../measure/outcomes/types.ts';
+import type { LostWrite } from '../measure/measures.ts';
 import type { World } from '../measure/world.ts';
 import { FaultTimeline } from './fault-timeline.ts';
 import type { Stretch } from './fault-timeline.ts';
@@ -82,8 +83,11 @@ export class OutcomeCounter {
     if (part !== this.keySubset || Math.min(now, same) < before.now || events < this.eventsCounted)
       return false;
     // A write stops being lost if its branch of the log wins after all, or an update that had read it is stored.
-    if (before.lostWrites.some(({ version }, at) => version !== requests.lostWrites[at]?.version))
-      return false;
+    const isGone = (loss: LostWrite, index: number): boolean => {
+      const kept = requests.lostWrites[index];
+      return loss.version !== kept?.version || (loss.cause !== 'rollback' && loss.at !== kept.at);
+    };
+    if (before.lostWrites.some(isGone)) return false;
     if (same < Infinity) this.faults = new FaultTimeline(scenario, requests.measurer.world, run);
     this.run = run;
     this.eventsCounted = events;

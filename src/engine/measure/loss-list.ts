@@ -11,6 +11,8 @@ import type { LostWrite } from './measures.ts';
 export class LossList {
   retractions = 0;
   private reported = new ChunkedList<LostWrite>();
+  private firstReports = new ChunkedList<LostWrite>();
+  private wasReported = new ByOperation<true>();
   private unreported: { loss: LostWrite; waitsFor: readonly OperationId[] }[] = [];
   private byVersion = new ByOperation<LostWrite | null>();
   private cached: readonly LostWrite[] | null = null;
@@ -19,9 +21,13 @@ export class LossList {
   /** The version that each update read. Its other ancestors are versions that it overwrote. */
   private basedOn = new ByOperation<VersionId>();
 
-  /** Every reported loss, including those retracted since. */
+  /** The first reported loss of each write, even if it was retracted since. */
   get found(): Growing<LostWrite> {
-    return this.reported;
+    return this.firstReports;
+  }
+
+  get pending(): number {
+    return this.unreported.filter(({ loss }) => this.stands(loss)).length;
   }
 
   get current(): readonly LostWrite[] {
@@ -64,7 +70,10 @@ export class LossList {
       waitsFor.some((id) => this.updates.has(id)),
     );
     for (const { loss } of this.unreported.splice(0, waiting < 0 ? Infinity : waiting)) {
-      if (this.stands(loss)) this.reported.push(loss);
+      if (!this.stands(loss)) continue;
+      this.reported.push(loss);
+      if (!this.wasReported.get(loss.version)) this.firstReports.push(loss);
+      this.wasReported.set(loss.version, true);
       this.cached = null;
     }
   }
@@ -88,6 +97,8 @@ export class LossList {
     const copy = new LossList();
     copy.retractions = this.retractions;
     copy.reported = this.reported.clone();
+    copy.firstReports = this.firstReports.clone();
+    copy.wasReported = this.wasReported.clone();
     copy.unreported = this.unreported.slice();
     copy.byVersion = this.byVersion.clone();
     copy.cached = this.cached;

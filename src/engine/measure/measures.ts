@@ -218,8 +218,10 @@ export interface Measures extends Partial<CrdtMeasures> {
   /** Successful reads in the last 10 simulated seconds, and how many of them were fresh. */
   readonly freshness: { readonly fresh: number; readonly reads: number };
   readonly lostWrites: readonly LostWrite[];
-  /** How often a lost write returned, because an update had read it and was stored later. Absent if none did. */
+  /** How often a replaced write of any key returned with an update that had read it. Absent if none did. */
   readonly retractedLosses?: number;
+  /** Replaced writes of any key that do not count as lost yet, because an update is under way. Absent if none. */
+  readonly pendingLosses?: number;
   /** Time spent in split brain (several primaries at once). Absent until a replica has forced a takeover. */
   readonly splitBrains?: SplitBrains;
   readonly marks: Uint8Array;

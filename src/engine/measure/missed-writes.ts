@@ -75,9 +75,13 @@ export class MissedWrites {
     return this.lostWrites.losses;
   }
 
-  measures(): Pick<Measures, 'splitBrains' | 'retractedLosses'> {
-    const [{ splitBrains }, retractedLosses] = [this, this.losses.retractions];
-    return { ...(splitBrains && { splitBrains }), ...(retractedLosses > 0 && { retractedLosses }) };
+  measures(): Pick<Measures, 'splitBrains' | 'retractedLosses' | 'pendingLosses'> {
+    const { retractions, pending } = this.losses;
+    return {
+      ...(this.splitBrains && { splitBrains: this.splitBrains }),
+      ...(retractions > 0 && { retractedLosses: retractions }),
+      ...(pending > 0 && { pendingLosses: pending }),
+    };
   }
 
   /** The writes in `losses`, plus those rolled back when a branch of a forked log was abandoned. */

@@ -78,7 +78,7 @@ export function replayedDifferences(
   run: Run,
   scenario: Scenario,
   playhead: Micros,
-  measured?: Pick<Measures, 'lostWrites' | 'retractedLosses'>,
+  measured?: Pick<Measures, 'lostWrites' | 'retractedLosses' | 'pendingLosses'>,
 ): readonly EngineDifference[] {
   const until = Math.max(scenario.duration, playhead, ...run.interventions.map(({ at }) => at));
   const differences = differencesSince(run.engineRevision, scenario, run.interventions).filter(
@@ -92,6 +92,6 @@ export function replayedDifferences(
   const losses = measured ?? replayed(run, scenario, until, { measured: true })?.measures();
   const isLate = run.engineRevision < 6 && losses?.lostWrites.some((one) => one.afterLateHint);
   if (isLate) differences.push('late-hint-loss');
-  if (losses?.retractedLosses) differences.push('retracted-loss');
+  if (losses?.retractedLosses || measured?.pendingLosses) differences.push('retracted-loss');
   return differences;
 }
