@@ -34,7 +34,7 @@ export const hiLatn: DashboardMessages = {
     reasons: {
       unread: 'Abhi kisi ne read nahi kiya.',
       unreadInWindow: 'Is dauran koi read nahi hua.',
-      unpromised: 'In settings mein iski guarantee nahi.',
+      unpromised: 'Settings mein guarantee nahi.',
       unansweredInFault: 'Is fault mein kisi ko jawab nahi mila.',
       unanswered: 'Kisi ko jawab nahi mila.',
     },

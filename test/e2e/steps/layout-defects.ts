@@ -165,7 +165,8 @@ function findDefects(): string[] {
       }
       if (alphaOf(styleOf(of).color) === 0) continue;
       range.selectNodeContents(node);
-      for (const rect of range.getClientRects()) {
+      // Chromium's ranges ignore `textLength`, and give the width that the text would have without it.
+      for (const rect of (of.hasAttribute('textLength') ? of : range).getClientRects()) {
         if (rect.width < 1 || rect.height < 1) continue;
         const top = rect.top + 0.22 * rect.height;
         const bottom = rect.bottom - 0.14 * rect.height;

@@ -67,7 +67,7 @@ export const hiLatn: ModeMessages = {
     without: (p) => `${p.names} ke bina ${p.mode}`,
     ask: 'Mode: network partition ho, toh database kya kare?',
     levels: (p) => `write: ${shareOf(p.writes)}, read: ${shareOf(p.reads)}`,
-    settings: 'Agar aisa ho?',
+    settings: 'Agar aisa\u00a0ho?',
     replicas: (p) => `${p.layout} ${p.layout === '1' ? 'replica' : 'replicas'}`,
     otherLayouts: 'Replicas badaliye',
   },

@@ -60,7 +60,7 @@ export const hi: ModeMessages = {
     without: (p) => `${p.names} के बिना ${p.mode}`,
     ask: 'Mode: नेटवर्क कट जाए, तो डेटाबेस क्या करे?',
     levels: (p) => `लिखना: ${shareOf(p.writes)}, पढ़ना: ${shareOf(p.reads)}`,
-    settings: 'अगर ऐसा हो?',
+    settings: 'अगर ऐसा\u00a0हो?',
     replicas: (p) => `${p.layout} replica`,
     otherLayouts: 'Replica बदलिए',
   },

@@ -30,7 +30,7 @@ export const hiLatn: OutcomeMessages = {
       notPromised: 'Vaada nahi hai',
       noAnswers: 'Jaanchne ko jawab nahi',
       soFar: 'Ab tak linearizable',
-      nothingToCheck: 'Jaanchne ko kuch nahi',
+      nothingToCheck: 'Koi jawab nahi',
       broken: 'Invariant toota',
       alike: 'Ek jaisi values',
       together: 'Replicas ek hi taraf',
