@@ -133,7 +133,9 @@ function repairedCaption(words: Messages, state: CaptionedRun): Headlined {
     requestCount > 0 && caption.price({ counts: unansweredText(words, shownOutcomes(state)) }),
     down > 0 && caption.toDownReplica({ requestCount: down, isAdditional: requestCount > 0 }),
   ];
-  return [headline.noneWrong, costs.filter(Boolean).join(' ')];
+  // A payment that was lost outside this fault's window is still on screen.
+  const isClean = state.summary.wholeRun.anomalies === 0;
+  return [isClean ? headline.noneWrong : headline.repaired, costs.filter(Boolean).join(' ')];
 }
 
 function restingLine({ free }: Messages, { lock, summary, scenario }: CaptionedRun): string {

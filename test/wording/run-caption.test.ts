@@ -141,7 +141,8 @@ test('a race at QUORUM is quoted only while it is in the window', () => {
   };
   expect(at(4000)).toMatchObject(race);
   expect(at(8000).line).not.toMatch(/Asha|Ravi|lock/);
-  expect(at(16_000).headline).toBe(en.headline.noneWrong);
+  // The lost payment is still on screen, so the headline must not say that no answer was wrong.
+  expect(at(16_000).headline).toBe(en.headline.repaired);
   expect(at(16_000, true)).toMatchObject(race);
 });
 
