@@ -260,3 +260,12 @@ test('a run with random message interventions has the same hash when cloned or r
     expect(fork.traceHash()).toBe(hash);
   });
 });
+
+test('an intervention at the instant when a timed hold ends replays as it was played', () => {
+  const simulation = simulated({ mode: 'cp', interventions: [PAYMENT] }, PAID_AT);
+  expect(simulation.intervene({ ...act(PAID_AT + 1, 'hold', REQUEST), duration: 7 })).toBeNull();
+  simulation.runUntil(PAID_AT + 7);
+  expect(simulation.intervene(act(PAID_AT + 8, 'drop', REQUEST))).toBeNull();
+  simulation.runUntil(PAID_AT + SECOND);
+  expect(simulated(simulation.run, simulation.now).traceHash()).toBe(simulation.traceHash());
+});

@@ -9,6 +9,7 @@ import { Core, EVENT, eventKindOf, eventIndexOf } from './core.ts';
 import { attemptCause, KeyedRandom } from './random.ts';
 import { DeliveryFilter } from './delivery-filter.ts';
 import { NO_REJECTIONS } from './host-queue.ts';
+import { runsAfter } from './intervention-order.ts';
 import type { Interception, InterceptionPort } from './interception.ts';
 import { Transport } from './transport.ts';
 import type { HostPair, PairFault } from './pairs.ts';
@@ -226,10 +227,10 @@ export class Kernel implements ClientOut {
     if (t > core.now && t < Infinity) core.now = unboxed(t);
   }
 
-  /** Schedules an intervention. Those with equal times run in the order added. Throws RangeError unless `at` > now. */
+  /** Schedules an intervention. Ties in `runsAfter` run in the order added. Throws RangeError unless `at` > now. */
   intervene(intervention: ResolvedIntervention): void {
     if (!(intervention.at > this.core.now)) throw new RangeError('an intervention in the past');
-    const later = this.pendingInterventions.findIndex(({ at }) => at > intervention.at);
+    const later = this.pendingInterventions.findIndex((one) => runsAfter(one, intervention));
     this.pendingInterventions = this.pendingInterventions.toSpliced(
       later < 0 ? this.pendingInterventions.length : later,
       0,
