@@ -21,7 +21,7 @@ const times = (plans, file: string, title: string): number =>
 
 const titlesIn = (file: string): string[] => [
   'any title',
-  'no-dedupe is found',
+  'the page’s search finds no-dedupe',
   'pbs-ssd fits',
   ...(suite.read(file).includes('@everyday') ? ['a group @everyday any title'] : []),
 ];
@@ -47,6 +47,14 @@ test.each([
   );
   expect(wrong).toEqual([]);
 });
+
+test.each(Object.entries(PARTS.prove).filter(([, { vitest }]) => /^\w/.test(vitest?.titles ?? '')))(
+  'the titles that select the part %s occur in its files',
+  (_, part) => {
+    const [{ files, titles }] = planOfPart(part, 'prove', suite).vitest;
+    expect(files.some((file) => suite.read(file).includes(titles))).toBe(true);
+  },
+);
 
 test('only `npm run prove` runs a test with its tag, whatever the file’s tier', () => {
   const runs = (plans) => suite.tests.filter((file) => times(plans, file, 'long @prove'));
