@@ -12,6 +12,8 @@ import type { ClientId, Key, VersionId } from '../model.ts';
  */
 interface VersionNode {
   readonly parents: readonly VersionId[];
+  /** The index of the parent that an update read, or -1. The other parents are versions that it overwrote. */
+  readonly baseIndex: number;
   /**
    * The version's position in the order in which versions first reached a replica; -1 until then. A parent always comes
    * before its children.
@@ -59,6 +61,18 @@ export class Ancestry {
     const parents = this.parentsOf(version);
     if (version === parent || parents.includes(parent)) return;
     this.set(version, appended(parents, parent), this.appearanceOrderOf(version));
+  }
+
+  /** Records that the update which wrote `version` had read `base`. */
+  setBase(version: VersionId, base: VersionId): void {
+    this.addParent(version, base);
+    const parents = this.parentsOf(version);
+    this.set(version, parents, this.appearanceOrderOf(version), parents.indexOf(base));
+  }
+
+  baseOf(version: VersionId): VersionId | undefined {
+    const node = this.versions.get(version);
+    return node && node.baseIndex >= 0 ? node.parents[node.baseIndex] : undefined;
   }
 
   parentsOf(version: VersionId): readonly VersionId[] {
@@ -155,7 +169,12 @@ export class Ancestry {
     return this.versions.get(version)?.appearanceOrder ?? -1;
   }
 
-  private set(id: VersionId, parents: readonly VersionId[], appearanceOrder: number): void {
-    this.versions.set(id, { parents, appearanceOrder, lastSearchId: 0 });
+  private set(
+    id: VersionId,
+    parents: readonly VersionId[],
+    appearanceOrder: number,
+    baseIndex = this.versions.get(id)?.baseIndex ?? -1,
+  ): void {
+    this.versions.set(id, { parents, baseIndex, appearanceOrder, lastSearchId: 0 });
   }
 }

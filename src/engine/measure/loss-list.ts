@@ -12,18 +12,20 @@ export class LossList {
   retractions = 0;
   private reported = new ChunkedList<LostWrite>();
   private firstReports = new ChunkedList<LostWrite>();
-  private wasReported = new ByOperation<true>();
+  private retractedAfterReport = new ByOperation<true>();
   private unreported: { loss: LostWrite; waitsFor: readonly OperationId[] }[] = [];
   private byVersion = new ByOperation<LostWrite | null>();
   private cached: readonly LostWrite[] | null = null;
   /** The updates that have neither written nor ended. The key is null until a coordinator has the request. */
   private updates = new Map<OperationId, Key | null>();
-  /** The version that each update read. Its other ancestors are versions that it overwrote. */
-  private basedOn = new ByOperation<VersionId>();
 
   /** The first reported loss of each write, even if it was retracted since. */
   get found(): Growing<LostWrite> {
     return this.firstReports;
+  }
+
+  get isEmpty(): boolean {
+    return this.reported.length + this.unreported.length === 0;
   }
 
   get pending(): number {
@@ -48,8 +50,7 @@ export class LossList {
     if (this.updates.has(id)) this.updates.set(id, key);
   }
 
-  onWritten(version: VersionId, basedOn: VersionId): void {
-    this.basedOn.set(version, basedOn);
+  onWritten(version: VersionId): void {
     this.updates.delete(version);
   }
 
@@ -72,24 +73,8 @@ export class LossList {
     for (const { loss } of this.unreported.splice(0, waiting < 0 ? Infinity : waiting)) {
       if (!this.stands(loss)) continue;
       this.reported.push(loss);
-      if (!this.wasReported.get(loss.version)) this.firstReports.push(loss);
-      this.wasReported.set(loss.version, true);
+      if (!this.retractedAfterReport.get(loss.version)) this.firstReports.push(loss);
       this.cached = null;
-    }
-  }
-
-  /** Retracts the losses of the writes that `version` was built on, back to the first write that `survives` anyway. */
-  retractUnder(version: VersionId, survives: (version: VersionId) => boolean): void {
-    if (this.reported.length + this.unreported.length === 0) return;
-    // A retry keeps its id, so the chain of versions can have a cycle.
-    const seen = new Set<VersionId>();
-    for (let v = this.basedOn.get(version); v && !seen.has(v); v = this.basedOn.get(v)) {
-      if (this.has(v)) {
-        this.byVersion.set(v, null);
-        this.retractions++;
-        this.cached = null;
-      } else if (survives(v)) return;
-      seen.add(v);
     }
   }
 
@@ -98,13 +83,21 @@ export class LossList {
     copy.retractions = this.retractions;
     copy.reported = this.reported.clone();
     copy.firstReports = this.firstReports.clone();
-    copy.wasReported = this.wasReported.clone();
+    copy.retractedAfterReport = this.retractedAfterReport.clone();
     copy.unreported = this.unreported.slice();
     copy.byVersion = this.byVersion.clone();
     copy.cached = this.cached;
     copy.updates = new Map(this.updates);
-    copy.basedOn = this.basedOn.clone();
     return copy;
+  }
+
+  retract(version: VersionId): void {
+    const loss = this.byVersion.get(version);
+    if (!this.unreported.some((one) => one.loss === loss))
+      this.retractedAfterReport.set(version, true);
+    this.byVersion.set(version, null);
+    this.retractions++;
+    this.cached = null;
   }
 
   private stands(loss: LostWrite): boolean {

@@ -12,6 +12,7 @@ import { Ancestry } from './ancestry.ts';
 import type { Propagation } from './propagation.ts';
 import type { ViolationCauseTracker } from './causes.ts';
 import { learnHeld, learnLog } from './log-ancestry.ts';
+import { causeOfLoss } from './loss-cause.ts';
 import { LossList } from './loss-list.ts';
 import type { LostWrite } from './measures.ts';
 import { CrashedState } from './crashed-state.ts';
@@ -246,8 +247,8 @@ export class LostWrites {
     if (born?.value.id !== version) return;
     this.stamps.set(version, born.stamp);
     if (!born.seen) return;
-    this.ancestry.addParent(version, born.seen.id);
-    this.losses.onWritten(version, born.seen.id);
+    this.ancestry.setBase(version, born.seen.id);
+    this.losses.onWritten(version);
   }
 
   /**
@@ -312,13 +313,22 @@ export class LostWrites {
     }
   }
 
-  /** Call before `version` counts as held, since all that it was built on would then survive. */
+  /**
+   * Retracts the losses of the writes that `version` was built on, back to the first write that survives anyway. Call
+   * before `version` counts as held, since they would all survive then.
+   */
   private beforeStoring(version: VersionId, history: History): void {
     if (this.losses.has(version)) return this.restored.set(version, true);
-    this.losses.retractUnder(version, (id) => {
-      const write = history.operation(id);
-      return !write || this.survives(write);
-    });
+    const { ancestry, losses } = this;
+    if (losses.isEmpty) return;
+    // A retry keeps its id, so the chain of versions can have a cycle.
+    let seen: Set<VersionId> | undefined;
+    for (let v = ancestry.baseOf(version); v && !seen?.has(v); v = ancestry.baseOf(v)) {
+      const write = history.operation(v);
+      if (losses.has(v)) losses.retract(v);
+      else if (!write || this.survives(write)) return;
+      (seen ??= new Set()).add(v);
+    }
   }
 
   private suspect(version: VersionId, key: Key): void {
@@ -434,34 +444,16 @@ export class LostWrites {
       data: write.data ?? null,
       replacedBy,
       at: now,
-      cause: this.causeOf(write, replacedBy, replaced.length > 0, watched.history, causes),
+      cause: causeOfLoss(write, {
+        winner: watched.history.operation(replacedBy),
+        byStamp: replaced.length > 0,
+        hasStamp: this.stamps.get(write.id) !== undefined,
+        switchedAt: this.switches.get(write.service)?.at ?? 0,
+        slots: this.slotsOf(write),
+        crashedState: this.crashedState,
+        causes,
+      }),
       ...(this.afterLateHint.get(write.id) && { afterLateHint: true }),
     };
-  }
-
-  private causeOf(
-    write: OperationRecord,
-    replacedBy: VersionId,
-    byStamp: boolean,
-    history: History,
-    causes: ViolationCauseTracker,
-  ): LostWrite['cause'] {
-    if (write.invokedAt < (this.switches.get(write.service)?.at ?? 0)) return 'mode-switch';
-    if (!byStamp) {
-      const crashed = this.slotsOf(write).some((slot) =>
-        causes.crashedSince(slot, write.invokedAt),
-      );
-      if (crashed) return 'crash';
-    }
-    // If the winning write finished before the lost one began, only clock skew can have let it win.
-    const winner = history.operation(replacedBy);
-    const older = winner?.outcome === 'ok' && winner.finishedIndex < write.invokedIndex;
-    // Blame a crash if a replica lost this write in a crash and also acknowledged the write that replaced it.
-    const madeOf = winner?.reply?.answeredBy.map((replica) => this.slotsOf(write)[replica]!) ?? [];
-    if (madeOf.some((slot) => this.crashedState.hasForgotten(slot, write.id))) return 'crash';
-    // `beaten` is true if the write lost under last-write-wins. That includes a write with no recorded timestamp, which
-    // its coordinator never stored because it held a newer version.
-    const beaten = byStamp || this.stamps.get(write.id) === undefined;
-    return beaten && older ? 'skew' : 'concurrent-lww';
   }
 }
