@@ -4,6 +4,7 @@ import { LATE_HINT_LOSS } from '../engine/late-hint-loss.ts';
 import { outage, pay, runOf, SECOND, simulated } from '../engine/runs.ts';
 import { amountOf, createSimulation, mumbai } from '../../src/engine/index.ts';
 import type { Intervention, Run } from '../../src/engine/index.ts';
+import { replayedDifferences } from '../../src/engine/internal.ts';
 import { revisionWarnings } from '../../src/cli/revision-warnings.ts';
 import { CLI_WORDS } from '../../src/i18n/cli/index.ts';
 
@@ -124,14 +125,15 @@ test('a payment is reported as lost if its last copy gives way to a hint of a lo
   expect(changesSince(6)).toBe('');
 });
 
+const OVERLAPPING = [
+  pay(2_003_263, 'kabir', 2),
+  pay(2_022_144, 'lata', 8),
+  pay(2_024_065, 'meera', 1),
+  pay(2_070_467, 'divya', 4),
+];
+
 test('a payment is not lost if one that had read it is stored after every replica has replaced it', () => {
-  const interventions = [
-    pay(2_003_263, 'kabir', 2),
-    pay(2_022_144, 'lata', 8),
-    pay(2_024_065, 'meera', 1),
-    pay(2_070_467, 'divya', 4),
-  ];
-  const run = runOf({ scenario: 'india', mode: 'tunable', seed: 15, interventions });
+  const run = runOf({ scenario: 'india', mode: 'tunable', seed: 15, interventions: OVERLAPPING });
   const simulation = simulated(run, 4 * SECOND);
   const { lostWrites } = simulation.measures();
   const lost = lostWrites.map(({ version }) => amountOf(simulation.operation(version).op.change));
@@ -140,6 +142,18 @@ test('a payment is not lost if one that had read it is stored after every replic
   expect(revisionWarnings({ run: { ...run, engineRevision: 6 } }, CLI_WORDS.en).join()).toContain(
     'if a later write builds on it',
   );
+});
+
+test('an old run that ends while a loss is pending warns that it is counted differently', () => {
+  const run = runOf({ scenario: 'india', mode: 'tunable', seed: 15, interventions: OVERLAPPING });
+  const simulation = simulated(run, 2 * SECOND);
+  while (!simulation.measures().pendingLosses && simulation.now < 3 * SECOND)
+    simulation.runUntil(simulation.nextAt());
+  expect(simulation.measures().retractedLosses).toBeUndefined();
+  const scenario = { ...simulation.scenario, duration: simulation.now };
+  expect(replayedDifferences({ ...run, engineRevision: 6 }, scenario, 0)).toEqual([
+    'retracted-loss',
+  ]);
 });
 
 test.each([

@@ -89,9 +89,12 @@ export function replayedDifferences(
     },
   );
   if (run.engineRevision >= 7) return differences;
-  const losses = measured ?? replayed(run, scenario, until, { measured: true })?.measures();
+  const replay = measured ? null : replayed(run, scenario, until, { measured: true });
+  const losses = measured ?? replay?.measures();
   const isLate = run.engineRevision < 6 && losses?.lostWrites.some((one) => one.afterLateHint);
   if (isLate) differences.push('late-hint-loss');
-  if (losses?.retractedLosses || measured?.pendingLosses) differences.push('retracted-loss');
+  // A loss that is pending where a replay gave up may well be counted by the end.
+  const isPending = losses?.pendingLosses && (!replay || replay.now >= until);
+  if (losses?.retractedLosses || isPending) differences.push('retracted-loss');
   return differences;
 }
