@@ -67,6 +67,9 @@ export class EdnText {
    * work.
    */
   private retryAtLength = 0;
+  /** The items of all open lists, up to `itemCount`. One buffer saves growing an array for each of a million lists. */
+  private readonly items: Edn[] = [];
+  private itemCount = 0;
   /** Top-level comments skipped by `next` or `peek`. History metadata is read from these. */
   readonly comments: string[] = [];
 
@@ -151,6 +154,7 @@ export class EdnText {
     } catch (error) {
       if (!(error instanceof NeedMoreInput)) throw error;
       this.offset = offset;
+      this.itemCount = 0;
       this.comments.length = comments;
     }
     if (size > RECORD_LIMITS.event) {
@@ -232,8 +236,8 @@ export class EdnText {
    * Fast path for a run of plain integers, which are most of a history of lists. Stops before any other token, one of
    * over 15 digits, or one that may continue in the next chunk of input.
    */
-  private readIntegers(items: Edn[]): void {
-    const { text } = this;
+  private readIntegers(): void {
+    const { text, items } = this;
     // Reading beyond the end would make V8 give up its fast `charCodeAt`.
     const end = text.length;
     let from = this.offset;
@@ -246,7 +250,7 @@ export class EdnText {
         continue;
       }
       if (at === from || (code !== 32 && code !== 44 && code !== 93)) break;
-      items.push(value);
+      items[this.itemCount++] = value;
       value = 0;
       from = code === 93 ? at : at + 1;
       if (code === 93) break;
@@ -260,31 +264,37 @@ export class EdnText {
 
   private readItems(depth: number): Edn[] {
     const from = this.offset++;
-    const items: Edn[] = [];
+    const first = this.itemCount;
     while (!this.consumeClosingBracket(from, depth)) {
       const { offset } = this;
-      if (depth < RECORD_LIMITS.depth) this.readIntegers(items);
-      if (this.offset === offset) items.push(this.readValue(depth + 1));
+      if (depth < RECORD_LIMITS.depth) this.readIntegers();
+      if (this.offset > offset) continue;
+      const value = this.readValue(depth + 1);
+      this.items[this.itemCount++] = value;
     }
-    // A copy has no spare capacity, and a history keeps a million of these lists.
-    return items.slice();
+    const items = this.items.slice(first, this.itemCount);
+    this.itemCount = first;
+    return items;
   }
 
   private readMap(depth: number): Edn {
     const from = this.offset++;
-    const fields = new Map<string, Edn>();
+    let fields: Record<string, Edn> = {};
     while (!this.consumeClosingBracket(from, depth)) {
       const key = this.readValue(depth + 1);
       const name = ednKeyName(key);
-      if (fields.has(name)) {
+      if (Object.hasOwn(fields, name)) {
         throw new RecordError('twice', this.lineAt(this.offset), { field: inputExcerpt(name) });
       }
       if (this.consumeClosingBracket(from, depth)) {
         throw new RecordError('odd-map', this.lineAt(this.offset), { field: inputExcerpt(name) });
       }
-      fields.set(name, this.readValue(depth + 1));
+      const value = this.readValue(depth + 1);
+      // An assignment to this name would set the prototype.
+      if (name === '__proto__') fields = { ...fields, [name]: value };
+      else fields[name] = value;
     }
-    return Object.fromEntries(fields);
+    return fields;
   }
 
   /** Consumes a closing bracket if one is next. Throws unless it matches the opening bracket at position `from`. */

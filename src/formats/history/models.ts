@@ -139,13 +139,15 @@ export type HistoryFormat = 'jsonl' | 'edn' | 'log';
 
 /** Infers the model from micro-operation names: Elle uses `r` and `w`, Knossos `read` and `write`. */
 function modelOfSteps(events: readonly RecordedEvent[]): RecordedModel {
-  const steps = events.flatMap(({ value }) => {
-    const whole = withWholeSteps(value);
-    return isTransaction(whole) ? whole : [];
-  });
-  const isList = steps.some(([f, , value]) => f === 'append' || Array.isArray(value));
-  if (isList) return 'list-append';
-  return steps.some(([f]) => f === 'r' || f === 'w') ? 'rw-register' : 'multi-register';
+  let model: RecordedModel = 'multi-register';
+  for (const event of events) {
+    const steps = withWholeSteps(event.value);
+    for (const [f, , value] of isTransaction(steps) ? steps : []) {
+      if (f === 'append' || Array.isArray(value)) return 'list-append';
+      if (f === 'r' || f === 'w') model = 'rw-register';
+    }
+  }
+  return model;
 }
 
 export function inferModel(events: readonly RecordedEvent[], origin: HistoryFormat): RecordedModel {

@@ -133,7 +133,8 @@ export class ListAppendAnalysis {
     const { elements, longestRead } = list;
     const common = Math.min(returned.length, longestRead.length);
     for (let i = 0; i < common; i++) {
-      if (valueKeyOf(returned[i]) === valueKeyOf(longestRead[i])) continue;
+      if (returned[i] === longestRead[i] || valueKeyOf(returned[i]) === valueKeyOf(longestRead[i]))
+        continue;
       this.checkElements(by, list, returned, 0);
       const others = list.longestReader === NOBODY ? [] : [list.longestReader];
       this.anomalies.push({ flaw: 'incompatible-order', involvedTransactions: [...others, by] });
