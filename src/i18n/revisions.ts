@@ -14,6 +14,7 @@ const MEASURE_CHANGES: ReadonlySet<string> = new Set([
   'same-value',
   'late-hint-loss',
   'retracted-loss',
+  'switch-ancestry',
 ]);
 
 export function revisionText(words: RevisionMessages, replay: Replay): string {

@@ -133,7 +133,7 @@ function repairedCaption(words: Messages, state: CaptionedRun): Headlined {
     requestCount > 0 && caption.price({ counts: unansweredText(words, shownOutcomes(state)) }),
     down > 0 && caption.toDownReplica({ requestCount: down, isAdditional: requestCount > 0 }),
   ];
-  // A payment that was lost outside this fault's window is still on screen.
+  // An anomaly from outside this fault's window is still on screen.
   const isClean = state.summary.wholeRun.anomalies === 0;
   return [isClean ? headline.noneWrong : headline.repaired, costs.filter(Boolean).join(' ')];
 }

@@ -188,6 +188,12 @@ describe('opening a share link made with another revision of the simulation engi
       ...differencesSince(4, { ...mumbai, services: { main: { ...payments, raft }, bare } }, []),
     );
     all.push(...differencesSince(4, mumbai, [toAp]));
+    all.push(
+      ...differencesSince(6, mumbai, [
+        { kind: 'takeover', at: 1, service: 'main', host: 'bkc' },
+        toAp,
+      ]),
+    );
     const acts: Intervention[] = [
       pay(1, 'asha', 1),
       check(2, 'ravi'),

@@ -85,9 +85,7 @@ export class OutcomeCounter {
     // A write stops being lost if its branch of the log wins after all, or an update that had read it is stored.
     const isGone = (loss: LostWrite, index: number): boolean => {
       const retained = requests.lostWrites[index];
-      return (
-        loss.version !== retained?.version || (loss.cause !== 'rollback' && loss.at !== retained.at)
-      );
+      return loss.version !== retained?.version || loss.at !== retained.at;
     };
     if (before.lostWrites.some(isGone)) return false;
     if (same < Infinity) this.faults = new FaultTimeline(scenario, requests.measurer.world, run);

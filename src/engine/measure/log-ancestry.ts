@@ -1,18 +1,29 @@
 /**
  * Works out the ancestry of a Raft service's versions at a mode switch. A write descends from the version that it read
- * and from all writes acknowledged before it began.
+ * and from all writes acknowledged before it began, on its own branch if the log has forked.
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
-import type { HeldVersion, Key, VersionId } from '../model.ts';
+import type { ReplicaView } from '../kernel/ports.ts';
+import type { Key, VersionId } from '../model.ts';
 import type { Ancestry } from './ancestry.ts';
 import { byStamp } from './stamps.ts';
 import type { Stamps } from './stamps.ts';
+
+/** The position of each operation in each replica's log. Empty unless the log has forked. */
+export type ForkedLogs = readonly ReadonlyMap<VersionId, number>[];
+
+/** Timestamps cannot order a forked log: a compacted entry takes a later term, which may be the winning branch's. */
+function mayPrecede(version: VersionId, logs: ForkedLogs): (other: VersionId) => boolean {
+  const log = logs.find((one) => one.has(version));
+  return (other) => !log || (log.get(other) ?? Infinity) < log.get(version)!;
+}
 
 export function learnLog(
   ancestry: Ancestry,
   history: History,
   isOfLog: (write: OperationRecord) => boolean,
+  logs: ForkedLogs,
 ): void {
   const confirmed = new Map<Key, OperationRecord[]>();
   const learn = (write: OperationRecord): void => {
@@ -26,7 +37,10 @@ export function learnLog(
       ancestry.addParent(id, seen.id);
     }
     const others = confirmed.get(op.key) ?? [];
-    const before = others.findLast(({ finishedIndex }) => finishedIndex < write.invokedIndex);
+    const isEarlier = mayPrecede(id, logs);
+    const before = others.findLast(
+      (one) => one.finishedIndex < write.invokedIndex && isEarlier(one.id),
+    );
     if (before) ancestry.addParent(id, before.id);
     ancestry.recordAppearance(id);
     if (outcome !== 'ok') return;
@@ -40,16 +54,23 @@ export function learnLog(
 }
 
 /**
- * Adds the versions that Raft replicas hold to `ancestry`. The replicas share one log, so each version of a key
- * descends from the one with the next lower timestamp.
+ * Adds the versions that Raft replicas hold to `ancestry`. Each version of a key descends from the one with the next
+ * lower timestamp on its branch.
  */
-export function learnHeld(ancestry: Ancestry, stamps: Stamps, held: readonly HeldVersion[]): void {
-  const latest = new Map<Key, VersionId>();
+export function learnHeld(
+  ancestry: Ancestry,
+  stamps: Stamps,
+  replicas: readonly ReplicaView[],
+  logs: ForkedLogs,
+): void {
+  const held = replicas.flatMap(({ state, protocol }) => (state ? protocol.versions(state) : []));
+  const earlier = new Map<Key, VersionId[]>();
   for (const { key, value, stamp } of held.toSorted((a, b) => byStamp(a.stamp, b.stamp))) {
-    const before = latest.get(key);
+    const others = earlier.get(key) ?? [];
+    const before = others.findLast(mayPrecede(value.id, logs));
     if (before !== undefined) ancestry.addParent(value.id, before);
     ancestry.recordAppearance(value.id);
     stamps.set(value.id, stamp);
-    latest.set(key, value.id);
+    earlier.set(key, [...others, value.id]);
   }
 }

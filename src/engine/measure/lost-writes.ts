@@ -12,6 +12,7 @@ import { Ancestry } from './ancestry.ts';
 import type { Propagation } from './propagation.ts';
 import type { ViolationCauseTracker } from './causes.ts';
 import { learnHeld, learnLog } from './log-ancestry.ts';
+import type { ForkedLogs } from './log-ancestry.ts';
 import { causeOfLoss } from './loss-cause.ts';
 import { LossList } from './loss-list.ts';
 import type { LostWrite } from './measures.ts';
@@ -124,23 +125,22 @@ export class LostWrites {
   }
 
   /** Called on a mode switch, after the replicas have converted their state. */
-  onModeSwitch(now: Micros, service: number, agreesBy: AgreesBy, watched: LiveRunState): void {
+  onModeSwitch(
+    now: Micros,
+    service: number,
+    agreesBy: AgreesBy,
+    watched: LiveRunState,
+    logs: ForkedLogs,
+  ): void {
     const { name, slots } = this.world.services[service]!;
     this.switches = new Map([...this.switches, [name, { at: now, agreesBy }]]);
     this.stamps.beginAnew();
     if (this.replicasByService.has(name)) return;
     this.replicasByService = new Map([...this.replicasByService, [name, slots]]);
-    this.adopt(slots, watched);
+    const replicas = slots.map((slot) => watched.replicas[slot]!);
+    learnLog(this.ancestry, watched.history, (write) => write.service === name, logs);
+    learnHeld(this.ancestry, this.stamps, replicas, logs);
     for (const slot of slots) this.afterReplicaStep(slot, watched, null);
-  }
-
-  private adopt(slots: readonly Slot[], { replicas, history }: LiveRunState): void {
-    learnLog(this.ancestry, history, (write) => this.slotsOf(write) === slots);
-    const held = slots.flatMap((slot) => {
-      const { state, protocol } = replicas[slot]!;
-      return state ? protocol.versions(state) : [];
-    });
-    learnHeld(this.ancestry, this.stamps, held);
   }
 
   /** Called on a crash. A replica that is down counts as holding nothing. */
@@ -158,6 +158,9 @@ export class LostWrites {
    * Called when a replica restarts. Rechecks every write that may be lost, now that it is known what survived on disk.
    */
   onRestart(slot: Slot, watched: LiveRunState): void {
+    // A log's versions are learnt in order at the first switch. One recorded here would lack its ancestors.
+    const { name } = this.world.services[watched.replicas[slot]!.service]!;
+    if (!this.replicasByService.has(name)) return;
     this.afterReplicaStep(slot, watched, null);
     this.crashedState.recordLossesOnRestart(slot, this.versionsByReplica[slot]!, this.ancestry);
     for (const key of this.possiblyLost.keys()) this.recheckKey(key);

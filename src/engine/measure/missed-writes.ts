@@ -18,10 +18,11 @@ import type {
 } from '../model.ts';
 import { Propagation } from './propagation.ts';
 import { ViolationCauseTracker } from './causes.ts';
+import type { ForkedLogs } from './log-ancestry.ts';
 import type { LossList } from './loss-list.ts';
 import { LostWrites } from './lost-writes.ts';
 import type { LostWrite, Measures, ViolationCause } from './measures.ts';
-import { hasForked, onLosingBranch, rolledBack } from './rollbacks.ts';
+import { forkedLogs, hasForked, onLosingBranch, rolledBack } from './rollbacks.ts';
 import { PRIMARY_NOTES, reviewed } from './split-brain.ts';
 import type { SplitBrains } from './split-brain.ts';
 import type { Stamps } from './stamps.ts';
@@ -45,6 +46,8 @@ export class MissedWrites {
   private switchTimes: ReadonlyMap<number, Micros> = new Map();
   /** Acknowledged writes that were already missing from every replica's log when the protocol was switched. */
   private rolledBackBeforeSwitch: readonly LostWrite[] = [];
+  /** Passed from `switching` to `switched`, when the replicas have given up their logs. */
+  private logsAtSwitch: ForkedLogs = [];
   /** Time spent with several primaries at once, by service. Null until a replica has forced a takeover. */
   splitBrains: SplitBrains | null = null;
 
@@ -243,6 +246,7 @@ export class MissedWrites {
     const since = this.switchTimes.get(service) ?? 0;
     const gone = rolledBack(this.world.services[service]!, watched, since, (all) => all);
     this.rolledBackBeforeSwitch = [...this.rolledBackBeforeSwitch, ...gone];
+    this.logsAtSwitch = forkedLogs(this.world.services[service]!, watched);
   }
 
   /** Called on a mode switch. Decides whether each acknowledged write was carried over, superseded or lost. */
@@ -250,7 +254,7 @@ export class MissedWrites {
     this.switchTimes = new Map([...this.switchTimes, [service, now]]);
     this.causes.onProtocolSwitch(service);
     this.countPrimaries(now, watched);
-    this.lostWrites.onModeSwitch(now, service, agreesBy, watched);
+    this.lostWrites.onModeSwitch(now, service, agreesBy, watched, this.logsAtSwitch);
     this.confirmLosses(now, watched);
   }
 

@@ -8,6 +8,7 @@ import { INITIAL, parentOperation } from '../model.ts';
 import type { Micros, OperationId } from '../model.ts';
 import { branchOf, onSurvivingBranch } from './branches.ts';
 import type { ServiceCallHop } from './call-paths.ts';
+import type { ForkedLogs } from './log-ancestry.ts';
 import type { LostWrite } from './measures.ts';
 import type { LiveRunState, World } from './world.ts';
 
@@ -27,6 +28,16 @@ function describe(write: OperationRecord): LostWrite {
 
 export const hasForked = ({ slots }: Service, { replicas }: LiveRunState): boolean =>
   slots.some((slot) => branchOf(replicas[slot]!) > 0);
+
+export function forkedLogs(service: Service, watched: LiveRunState): ForkedLogs {
+  if (!hasForked(service, watched)) return [];
+  return service.slots.map((slot) => {
+    const replica = watched.replicas[slot]!;
+    const log = replica.protocol.branches?.operations(replica, 0) ?? [];
+    // Reversed, so that a retried operation has the position where it took effect.
+    return new Map(log.map((id, position) => [id, position] as const).toReversed());
+  });
+}
 
 /** The client operations in the logs of the live replicas whose branch is losing. */
 export function onLosingBranch({ slots }: Service, { replicas }: LiveRunState): OperationId[] {

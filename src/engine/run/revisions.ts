@@ -31,6 +31,19 @@ const corrected =
 const logged = ({ services }: ReplayedRun): readonly ResolvedService[] =>
   services.filter(({ protocol }) => protocolNamed(fullEngineParts, protocol).agreesBy === 'log');
 
+function switchesAfterTakeoverOrRestart(played: ReplayedRun): boolean {
+  const { interventions } = played;
+  return logged(played).some(({ id, settings }) => {
+    const switches = interventions.filter((act) => act.kind === 'switch' && act.service === id);
+    const hasAutomaticTakeover = settings.policy?.rules.some(({ takeover }) => takeover) === true;
+    return switches.some(
+      ({ at }) =>
+        hasAutomaticTakeover ||
+        interventions.some((act) => ['takeover', 'restart'].includes(act.kind) && act.at <= at),
+    );
+  });
+}
+
 const hasDisks = ({ scenario, interventions }: ReplayedRun): boolean =>
   scenario.hosts.some(({ disk }) => disk !== undefined) ||
   interventions.some((act) => act.kind === 'set' && act.path.endsWith('.disk'));
@@ -236,6 +249,8 @@ const DIFFERENCES = {
   },
   /** Since revision 7, a lost write returns with an update that had read it. Only a replay shows this. */
   'retracted-loss': { sinceRevision: 7, affects: () => false },
+  /** Since revision 7, the first switch from Raft finds the right ancestors after a forked log or a restart. */
+  'switch-ancestry': { sinceRevision: 7, affects: switchesAfterTakeoverOrRestart },
 } as const satisfies Record<
   string,
   { readonly sinceRevision: number; readonly affects: (played: ReplayedRun) => boolean }

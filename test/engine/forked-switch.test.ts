@@ -1,0 +1,84 @@
+import { describe, expect, test } from 'vitest';
+import { createSimulation } from '../../src/engine/index.ts';
+import { outage, partition, switchTo, update } from './runs.ts';
+import { BALANCE, S, runOf, sites } from './shipping-sites.ts';
+
+/** Payment `i` takes 2^i rupees, so the balance says which payments survived. */
+function played(payments: [seconds: number, client: string][], others: object[]) {
+  const scenario = sites(
+    { members: ['a'], shipEvery: { a: S, b: S } },
+    [
+      ...partition(['a-b', 'a-c'], 4 * S, 10 * S),
+      { kind: 'takeover', at: 5 * S, service: 'main', host: 'b' },
+      ...payments.map(([at, client], i) =>
+        update(at * S, client, 'x', { kind: 'pay', amount: 2 ** i }),
+      ),
+      ...others,
+    ].toSorted((a, b) => a.at - b.at),
+  );
+  const clients = scenario.clients.slice(0, 2).map(({ site, host, service, access, deadline }) => ({
+    id: host,
+    site,
+    host,
+    service,
+    access,
+    deadline,
+    key: 'x',
+  }));
+  const simulation = createSimulation(runOf({ ...scenario, clients }));
+  simulation.runUntil(30 * S);
+  return simulation;
+}
+
+describe.each([
+  ['to AP', [switchTo('ap', 7 * S)]],
+  ['to tunable', [switchTo('tunable', 7 * S)]],
+  ['before the new primary’s first write', [switchTo('tunable', 5.4 * S)]],
+  ['to AP and back', [switchTo('ap', 7 * S), switchTo('cp', 11.5 * S)]],
+  [
+    'to AP for the second time',
+    [switchTo('ap', S / 4), switchTo('cp', S / 2), switchTo('ap', 7 * S)],
+  ],
+  ['with the old primary down', [...outage('a', 6.9 * S, 8 * S), switchTo('ap', 7 * S)]],
+  ['with the new primary down', [...outage('b', 6.9 * S, 11 * S), switchTo('ap', 7 * S)]],
+])('after a split brain, with a switch %s', (_, others) => {
+  test.each(['a', 'b', 'nobody'])(
+    'the lost payments explain the balance if %s pays last',
+    (last) => {
+      const payments = [
+        [1.5, 'a'],
+        [2, 'a'],
+        [4.5, 'a'],
+        [5.5, 'b'],
+        [6, 'a'],
+        [6.5, 'b'],
+        [9, last],
+      ];
+      const simulation = played(
+        payments.filter(([, client]) => client !== 'nobody'),
+        others,
+      );
+      const lost = simulation.measures().lostWrites.map(({ version }) => version);
+      const taken = BALANCE - simulation.held(0, 'x').data;
+      const missing = simulation.history.filter(
+        ({ op, outcome }) => outcome === 'ok' && !(taken & op.change.amount),
+      );
+      expect(missing.length).toBeGreaterThan(0);
+      expect(new Set(lost)).toEqual(new Set(missing.map(({ id }) => id)));
+    },
+  );
+});
+
+test('payments that a replica restored from its snapshot before a switch are not lost', () => {
+  const simulation = played(
+    [
+      [1.5, 'a'],
+      [2, 'a'],
+      [4.5, 'a'],
+      [9, 'b'],
+    ],
+    [...outage('b', 5.3 * S, 6.8 * S), switchTo('ap', 7 * S)],
+  );
+  expect(simulation.held(0, 'x').data).toBe(BALANCE - 1 - 2 - 8);
+  expect(simulation.measures().lostWrites).toMatchObject([{ version: simulation.history[2].id }]);
+});
