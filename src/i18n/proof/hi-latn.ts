@@ -132,7 +132,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
         `${p.witnessRead.clientName} ko ${ka(p.earlier)} dikhna chahiye tha, phir bhi wahi dikha jo ${ke(p.later)} ke baad bacha tha`,
     },
     cause: {
-      label: 'Wajah',
+      label: 'Kyun hua',
       died: (p) =>
         `${nouns.changeByAuthor(p)} ka message kati hui ${p.fibre} cable mein kho gaya, isliye ${p.place} ke replica ne ${p.reader} ko uske bina jawab diya.`,
       unsent: (p) =>

@@ -127,7 +127,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
         `${p.witnessRead.clientName} को ${ka(p.earlier)} दिखना चाहिए था, फिर भी वही दिखा जो ${ke(p.later)} के बाद बचा था`,
     },
     cause: {
-      label: 'वजह',
+      label: 'क्यों हुआ',
       died: (p) =>
         `${nouns.changeByAuthor(p)} का मैसेज कटी हुई ${p.fibre} केबल में खो गया, इसलिए ${p.place} के replica ने ${p.reader} को उसके बिना जवाब दिया।`,
       unsent: (p) =>
