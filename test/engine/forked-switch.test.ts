@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
+import { differencesSince } from '../../src/engine/run/revisions.ts';
 import { outage, partition, switchTo, update } from './runs.ts';
 import { BALANCE, S, runOf, sites } from './shipping-sites.ts';
+
+const TAKEOVER = { kind: 'takeover', at: 5 * S, service: 'main', host: 'b' };
 
 /** Payment `i` takes 2^i rupees, so the balance says which payments survived. */
 function played(payments: [seconds: number, client: string][], others: object[]) {
@@ -9,9 +12,8 @@ function played(payments: [seconds: number, client: string][], others: object[])
     { members: ['a'], shipEvery: { a: S, b: S } },
     [
       ...partition(['a-b', 'a-c'], 4 * S, 10 * S),
-      { kind: 'takeover', at: 5 * S, service: 'main', host: 'b' },
       ...payments.map(([at, client], i) =>
-        update(at * S, client, 'x', { kind: 'pay', amount: 2 ** i }),
+        update(Math.round(at * S), client, 'x', { kind: 'pay', amount: 2 ** i }),
       ),
       ...others,
     ].toSorted((a, b) => a.at - b.at),
@@ -56,7 +58,7 @@ describe.each([
       ];
       const simulation = played(
         payments.filter(([, client]) => client !== 'nobody'),
-        others,
+        [TAKEOVER, ...others],
       );
       const lost = simulation.measures().lostWrites.map(({ version }) => version);
       const taken = BALANCE - simulation.held(0, 'x').data;
@@ -77,8 +79,45 @@ test('payments that a replica restored from its snapshot before a switch are not
       [4.5, 'a'],
       [9, 'b'],
     ],
-    [...outage('b', 5.3 * S, 6.8 * S), switchTo('ap', 7 * S)],
+    [TAKEOVER, ...outage('b', 5.3 * S, 6.8 * S), switchTo('ap', 7 * S)],
   );
   expect(simulation.held(0, 'x').data).toBe(BALANCE - 1 - 2 - 8);
   expect(simulation.measures().lostWrites).toMatchObject([{ version: simulation.history[2].id }]);
 });
+
+test('payments on the disk of a replica that is down at the switch are lost only once it is back', () => {
+  const simulation = played(
+    [
+      [2.05, 'b'],
+      [3.55, 'a'],
+      [5.15, 'a'],
+      [9.05, 'b'],
+    ],
+    [...outage('b', 2.1 * S, 5.5 * S), ...outage('a', 5.6 * S, 9.5 * S), switchTo('ap', 8.25 * S)],
+  );
+  expect(simulation.held(0, 'x').data).toBe(BALANCE - 8);
+  expect(simulation.measures().lostWrites.map(({ at }) => at >= 9.5 * S)).toEqual([
+    true,
+    true,
+    true,
+  ]);
+});
+
+test.each([
+  ['a crash', {}, outage('a', S, 9 * S), true],
+  ['a takeover', {}, [TAKEOVER], true],
+  ['an automatic takeover', { policy: { rules: [{ takeover: true }] } }, [], true],
+  ['a crash only after it', {}, outage('a', 8 * S, 9 * S), false],
+  ['a crash under tunable', { mode: 'tunable' }, outage('a', S, 9 * S), false],
+])(
+  'an old link with a switch and %s warns only if its count may differ',
+  (_, settings, faults, warns) => {
+    const { scenario } = runOf(sites({}, []));
+    const services = { main: { ...scenario.services.main, ...settings } };
+    const changes = differencesSince(6, { ...scenario, services }, [
+      ...faults,
+      switchTo('ap', 7 * S),
+    ]);
+    expect(changes).toEqual(warns ? ['switch-ancestry'] : []);
+  },
+);

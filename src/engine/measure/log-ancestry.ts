@@ -13,7 +13,10 @@ import type { Stamps } from './stamps.ts';
 /** The position of each operation in each replica's log. Empty unless the log has forked. */
 export type ForkedLogs = readonly ReadonlyMap<VersionId, number>[];
 
-/** Timestamps cannot order a forked log: a compacted entry takes a later term, which may be the winning branch's. */
+/**
+ * Tests whether another version comes earlier in the log that has `version`; any may, if none of `logs` has it.
+ * Timestamps cannot tell, since a compacted entry takes a later term, which may be the winning branch's.
+ */
 function mayPrecede(version: VersionId, logs: ForkedLogs): (other: VersionId) => boolean {
   const log = logs.find((one) => one.has(version));
   return (other) => !log || (log.get(other) ?? Infinity) < log.get(version)!;
@@ -73,4 +76,15 @@ export function learnHeld(
     stamps.set(value.id, stamp);
     earlier.set(key, [...others, value.id]);
   }
+}
+
+/** The last acknowledged write of each key on a crashed Raft replica's disk. */
+export function versionsOnDisk(replica: ReplicaView, history: History): Map<Key, VersionId> {
+  const versions = new Map<Key, VersionId>();
+  // A retried operation takes effect only where it first occurs.
+  for (const id of new Set(replica.protocol.branches?.operations(replica, 0))) {
+    const write = history.operation(id);
+    if (write?.outcome === 'ok' && write.op.f !== 'read') versions.set(write.op.key, id);
+  }
+  return versions;
 }

@@ -11,7 +11,7 @@ import type { AgreesBy, HeldVersion, Key, Micros, Request, VersionId } from '../
 import { Ancestry } from './ancestry.ts';
 import type { Propagation } from './propagation.ts';
 import type { ViolationCauseTracker } from './causes.ts';
-import { learnHeld, learnLog } from './log-ancestry.ts';
+import { learnHeld, learnLog, versionsOnDisk } from './log-ancestry.ts';
 import type { ForkedLogs } from './log-ancestry.ts';
 import { causeOfLoss } from './loss-cause.ts';
 import { LossList } from './loss-list.ts';
@@ -140,6 +140,8 @@ export class LostWrites {
     const replicas = slots.map((slot) => watched.replicas[slot]!);
     learnLog(this.ancestry, watched.history, (write) => write.service === name, logs);
     learnHeld(this.ancestry, this.stamps, replicas, logs);
+    for (const replica of replicas.filter(({ up }) => !up))
+      this.crashedState.crashed(replica.slot, versionsOnDisk(replica, watched.history));
     for (const slot of slots) this.afterReplicaStep(slot, watched, null);
   }
 

@@ -31,16 +31,15 @@ const corrected =
 const logged = ({ services }: ReplayedRun): readonly ResolvedService[] =>
   services.filter(({ protocol }) => protocolNamed(fullEngineParts, protocol).agreesBy === 'log');
 
-function switchesAfterTakeoverOrRestart(played: ReplayedRun): boolean {
-  const { interventions } = played;
-  return logged(played).some(({ id, settings }) => {
+function leavesLogAfterFault({ scenario, interventions }: ReplayedRun): boolean {
+  const services = Object.entries(scenario.services).map(([id, one]) => resolveService(id, one));
+  return logged({ scenario, interventions, services }).some(({ id, settings }) => {
     const switches = interventions.filter((act) => act.kind === 'switch' && act.service === id);
-    const hasAutomaticTakeover = settings.policy?.rules.some(({ takeover }) => takeover) === true;
-    return switches.some(
-      ({ at }) =>
-        hasAutomaticTakeover ||
-        interventions.some((act) => ['takeover', 'restart'].includes(act.kind) && act.at <= at),
+    const faults = interventions.filter(
+      (act) => act.kind === 'crash' || (act.kind === 'takeover' && act.service === id),
     );
+    const hasAutomaticTakeover = settings.policy?.rules.some(({ takeover }) => takeover) === true;
+    return switches.some(({ at }) => hasAutomaticTakeover || faults.some((one) => one.at <= at));
   });
 }
 
@@ -249,8 +248,8 @@ const DIFFERENCES = {
   },
   /** Since revision 7, a lost write returns with an update that had read it. Only a replay shows this. */
   'retracted-loss': { sinceRevision: 7, affects: () => false },
-  /** Since revision 7, the first switch from Raft finds the right ancestors after a forked log or a restart. */
-  'switch-ancestry': { sinceRevision: 7, affects: switchesAfterTakeoverOrRestart },
+  /** Since revision 7, the first switch from Raft finds the right ancestors after a forked log or a crash. */
+  'switch-ancestry': { sinceRevision: 7, affects: leavesLogAfterFault },
 } as const satisfies Record<
   string,
   { readonly sinceRevision: number; readonly affects: (played: ReplayedRun) => boolean }
