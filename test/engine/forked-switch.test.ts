@@ -103,6 +103,25 @@ test('payments on the disk of a replica that is down at the switch are lost only
   ]);
 });
 
+test('payments that a restarted primary applies in one step are both lost with its branch', () => {
+  const simulation = played(
+    [
+      [1.95, 'b'],
+      [2.75, 'a'],
+      [3.55, 'a'],
+    ],
+    [
+      switchTo('ap', S / 4),
+      switchTo('cp', S / 2),
+      ...outage('a', 2.8 * S, 3.4 * S),
+      TAKEOVER,
+      switchTo('ap', 6.8 * S),
+    ],
+  );
+  expect(simulation.held(0, 'x').data).toBe(BALANCE - 1);
+  expect(simulation.measures().lostWrites).toHaveLength(2);
+});
+
 test.each([
   ['a crash', {}, outage('a', S, 9 * S), true],
   ['a takeover', {}, [TAKEOVER], true],

@@ -110,6 +110,9 @@ export class LostWrites {
     if (overwrites && record.seen) this.ancestry.recordSeen(record.seen.id, client, op.key);
     if (op.f === 'read' || (outcome !== 'ok' && outcome !== 'unknown')) return;
     if (overwrites) this.ancestry.recordSeen(record.id, client, op.key);
+    // Raft can apply several entries in one step, so the replica's previous version need not be the one that was read.
+    if (record.seen && this.switches.get(record.service)?.agreesBy === 'log')
+      this.ancestry.addParent(record.id, record.seen.id);
     if (outcome === 'ok' && !this.cannotBeLost(record) && !this.survives(record)) {
       this.suspect(record.id, op.key);
     }

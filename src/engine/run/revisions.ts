@@ -31,9 +31,9 @@ const corrected =
 const logged = ({ services }: ReplayedRun): readonly ResolvedService[] =>
   services.filter(({ protocol }) => protocolNamed(fullEngineParts, protocol).agreesBy === 'log');
 
-function leavesLogAfterFault({ scenario, interventions }: ReplayedRun): boolean {
-  const services = Object.entries(scenario.services).map(([id, one]) => resolveService(id, one));
-  return logged({ scenario, interventions, services }).some(({ id, settings }) => {
+function switchesAfterFault(played: ReplayedRun): boolean {
+  const { interventions } = played;
+  return logged(played).some(({ id, settings }) => {
     const switches = interventions.filter((act) => act.kind === 'switch' && act.service === id);
     const faults = interventions.filter(
       (act) => act.kind === 'crash' || (act.kind === 'takeover' && act.service === id),
@@ -248,8 +248,8 @@ const DIFFERENCES = {
   },
   /** Since revision 7, a lost write returns with an update that had read it. Only a replay shows this. */
   'retracted-loss': { sinceRevision: 7, affects: () => false },
-  /** Since revision 7, the first switch from Raft finds the right ancestors after a forked log or a crash. */
-  'switch-ancestry': { sinceRevision: 7, affects: leavesLogAfterFault },
+  /** Since revision 7, a switch from Raft finds the right ancestors after a forked log or a crash. */
+  'switch-ancestry': { sinceRevision: 7, affects: switchesAfterFault },
 } as const satisfies Record<
   string,
   { readonly sinceRevision: number; readonly affects: (played: ReplayedRun) => boolean }
