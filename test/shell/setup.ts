@@ -1,4 +1,5 @@
 import './quiet-react.ts';
+import './wait-for-effects.ts';
 import '@testing-library/jest-dom/vitest';
 import { createRequire } from 'node:module';
 import { cleanup, configure } from '@testing-library/react';
