@@ -421,6 +421,8 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   changed?(state: T['State']): readonly Key[];
   /** The versions that the last `step` made, oldest first. Needed only if it may make some that it does not hold. */
   created?(state: T['State']): readonly HeldVersion[];
+  /** After a switch to Raft, the earlier version of `key` that the log starts from. */
+  inherited?(state: T['State'], key: Key): VersionId | undefined;
   /** All versions that this replica holds, excluding hints (Raft: applied state; Dynamo: store). */
   versions(state: T['State']): readonly HeldVersion[];
   /** Optional fast lookup of one key's entry in `versions`. */

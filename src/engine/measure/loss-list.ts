@@ -24,9 +24,8 @@ export class LossList {
     return this.firstReports;
   }
 
-  /** Retracted losses stay in the list, so false does not mean that a write is lost. */
-  get isEmpty(): boolean {
-    return this.reported.length + this.unreported.length === 0;
+  get hasEverHadLoss(): boolean {
+    return this.reported.length + this.unreported.length > 0;
   }
 
   get pending(): number {

@@ -11,8 +11,8 @@ import type { AgreesBy, HeldVersion, Key, Micros, Request, VersionId } from '../
 import { Ancestry } from './ancestry.ts';
 import type { Propagation } from './propagation.ts';
 import type { ViolationCauseTracker } from './causes.ts';
-import { learnHeld, learnLog, versionsOnDisk } from './log-ancestry.ts';
-import type { ForkedLogs } from './log-ancestry.ts';
+import { baseInLog, learnLogs, learnStamps, versionsOnDisk } from './log-ancestry.ts';
+import type { Logs } from './log-ancestry.ts';
 import { causeOfLoss } from './loss-cause.ts';
 import { LossList } from './loss-list.ts';
 import type { LostWrite } from './measures.ts';
@@ -110,9 +110,6 @@ export class LostWrites {
     if (overwrites && record.seen) this.ancestry.recordSeen(record.seen.id, client, op.key);
     if (op.f === 'read' || (outcome !== 'ok' && outcome !== 'unknown')) return;
     if (overwrites) this.ancestry.recordSeen(record.id, client, op.key);
-    // Raft can apply several entries in one step, so the replica's previous version need not be the one that was read.
-    if (record.seen && this.switches.get(record.service)?.agreesBy === 'log')
-      this.ancestry.addParent(record.id, record.seen.id);
     if (outcome === 'ok' && !this.cannotBeLost(record) && !this.survives(record)) {
       this.suspect(record.id, op.key);
     }
@@ -133,16 +130,17 @@ export class LostWrites {
     service: number,
     agreesBy: AgreesBy,
     watched: LiveRunState,
-    logs: ForkedLogs,
+    logs: Logs,
   ): void {
     const { name, slots } = this.world.services[service]!;
     this.switches = new Map([...this.switches, [name, { at: now, agreesBy }]]);
     this.stamps.beginAnew();
+    const logged = learnLogs(this.ancestry, watched.history, logs);
     if (this.replicasByService.has(name)) return;
     this.replicasByService = new Map([...this.replicasByService, [name, slots]]);
     const replicas = slots.map((slot) => watched.replicas[slot]!);
-    learnLog(this.ancestry, watched.history, (write) => write.service === name, logs);
-    learnHeld(this.ancestry, this.stamps, replicas, logs);
+    for (const version of logged) this.ancestry.recordAppearance(version);
+    learnStamps(this.stamps, replicas);
     for (const replica of replicas.filter(({ up }) => !up))
       this.crashedState.crashed(replica.slot, versionsOnDisk(replica, watched.history));
     for (const slot of slots) this.afterReplicaStep(slot, watched, null);
@@ -193,7 +191,7 @@ export class LostWrites {
   ): readonly VersionId[] {
     const view = watched.replicas[slot];
     if (!view?.state) return NONE;
-    const { keys, slots } = this.world.services[view.service]!;
+    const { name, keys, slots } = this.world.services[view.service]!;
     let newborn = NONE;
     const known = this.versionsByReplica[slot]!;
     const keysToCheck = changed ?? keys;
@@ -222,7 +220,10 @@ export class LostWrites {
         this.recordNewVersion(versionsOn(view)(key), version);
         // Under Raft (`logged`), the log orders all writes. So a new version counts as descending from the previous
         // one, even if its write did not read that version.
-        if (logged && before !== undefined) this.ancestry.addParent(version, before);
+        if (logged && before !== undefined) {
+          const since = this.switches.get(name)?.at ?? 0;
+          this.ancestry.addParent(version, baseInLog(view, key, before, since, watched.history));
+        }
       }
       const seen = this.switches.size > 0 ? versionsOn(view)(key)?.seen?.id : undefined;
       // Record that `version` descends from `seen`, the version that its write read. `seen` comes from the replica,
@@ -328,7 +329,7 @@ export class LostWrites {
   private beforeStoring(version: VersionId, history: History): void {
     if (this.losses.has(version)) return this.restored.set(version, true);
     const { ancestry, losses } = this;
-    if (losses.isEmpty) return;
+    if (!losses.hasEverHadLoss) return;
     // A retry keeps its id, so the chain of versions can have a cycle.
     let seen: Set<VersionId> | undefined;
     for (let v = ancestry.baseOf(version); v && !seen?.has(v); v = ancestry.baseOf(v)) {

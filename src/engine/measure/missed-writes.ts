@@ -18,11 +18,12 @@ import type {
 } from '../model.ts';
 import { Propagation } from './propagation.ts';
 import { ViolationCauseTracker } from './causes.ts';
-import type { ForkedLogs } from './log-ancestry.ts';
+import { logsOf } from './log-ancestry.ts';
+import type { Logs } from './log-ancestry.ts';
 import type { LossList } from './loss-list.ts';
 import { LostWrites } from './lost-writes.ts';
 import type { LostWrite, Measures, ViolationCause } from './measures.ts';
-import { forkedLogs, hasForked, onLosingBranch, rolledBack } from './rollbacks.ts';
+import { hasForked, onLosingBranch, replicasOf, rolledBack } from './rollbacks.ts';
 import { PRIMARY_NOTES, reviewed } from './split-brain.ts';
 import type { SplitBrains } from './split-brain.ts';
 import type { Stamps } from './stamps.ts';
@@ -47,7 +48,7 @@ export class MissedWrites {
   /** Acknowledged writes that were already missing from every replica's log when the protocol was switched. */
   private rolledBackBeforeSwitch: readonly LostWrite[] = [];
   /** Passed from `switching` to `switched`, when the replicas have given up their logs. */
-  private logsAtSwitch: ForkedLogs = [];
+  private logsAtSwitch: Logs = [];
   /** Time spent with several primaries at once, by service. Null until a replica has forced a takeover. */
   splitBrains: SplitBrains | null = null;
 
@@ -246,7 +247,7 @@ export class MissedWrites {
     const since = this.switchTimes.get(service) ?? 0;
     const gone = rolledBack(this.world.services[service]!, watched, since, (all) => all);
     this.rolledBackBeforeSwitch = [...this.rolledBackBeforeSwitch, ...gone];
-    this.logsAtSwitch = forkedLogs(this.world.services[service]!, watched);
+    this.logsAtSwitch = logsOf(replicasOf(this.world.services[service]!, watched));
   }
 
   /** Called on a mode switch. Decides whether each acknowledged write was carried over, superseded or lost. */
@@ -255,6 +256,7 @@ export class MissedWrites {
     this.causes.onProtocolSwitch(service);
     this.countPrimaries(now, watched);
     this.lostWrites.onModeSwitch(now, service, agreesBy, watched, this.logsAtSwitch);
+    this.logsAtSwitch = [];
     this.confirmLosses(now, watched);
   }
 

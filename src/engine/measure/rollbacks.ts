@@ -8,7 +8,6 @@ import { INITIAL, parentOperation } from '../model.ts';
 import type { Micros, OperationId } from '../model.ts';
 import { branchOf, onSurvivingBranch } from './branches.ts';
 import type { ServiceCallHop } from './call-paths.ts';
-import type { ForkedLogs } from './log-ancestry.ts';
 import type { LostWrite } from './measures.ts';
 import type { LiveRunState, World } from './world.ts';
 
@@ -26,22 +25,16 @@ function describe(write: OperationRecord): LostWrite {
   return lost;
 }
 
-export const hasForked = ({ slots }: Service, { replicas }: LiveRunState): boolean =>
-  slots.some((slot) => branchOf(replicas[slot]!) > 0);
+/** Leaves out a replica that has missed a mode switch: its log is from before the switch, and lacks every later write. */
+export const replicasOf = ({ slots }: Service, { replicas }: LiveRunState): ReplicaView[] =>
+  slots.map((slot) => replicas[slot]!).filter(({ outdated }) => !outdated);
 
-export function forkedLogs(service: Service, watched: LiveRunState): ForkedLogs {
-  if (!hasForked(service, watched)) return [];
-  return service.slots.map((slot) => {
-    const replica = watched.replicas[slot]!;
-    const log = replica.protocol.branches?.operations(replica, 0) ?? [];
-    // Reversed, so that a retried operation has the position where it took effect.
-    return new Map(log.map((id, position) => [id, position] as const).toReversed());
-  });
-}
+export const hasForked = (service: Service, watched: LiveRunState): boolean =>
+  replicasOf(service, watched).some((replica) => branchOf(replica) > 0);
 
 /** The client operations in the logs of the live replicas whose branch is losing. */
-export function onLosingBranch({ slots }: Service, { replicas }: LiveRunState): OperationId[] {
-  const all = slots.map((slot) => replicas[slot]!);
+export function onLosingBranch(service: Service, watched: LiveRunState): OperationId[] {
+  const all = replicasOf(service, watched);
   const surviving = onSurvivingBranch(all);
   return all
     .filter((replica) => replica.state && !surviving.includes(replica))
@@ -60,9 +53,9 @@ export function rolledBack(
   counted = onSurvivingBranch<ReplicaView>,
 ): LostWrite[] {
   if (!hasForked(service, watched)) return [];
-  const { replicas, history, calls } = watched;
+  const { history, calls } = watched;
   const surviving = new Set<number>();
-  for (const replica of counted(service.slots.map((slot) => replicas[slot]!))) {
+  for (const replica of counted(replicasOf(service, watched))) {
     for (const id of replica.protocol.branches?.operations(replica, 0) ?? []) surviving.add(id);
   }
   const isGone = (id: OperationId, to: string, askedAt: Micros): boolean =>

@@ -93,6 +93,9 @@ export function replayedDifferences(
   const losses = measured ?? replay?.measures();
   const isLate = run.engineRevision < 6 && losses?.lostWrites.some((one) => one.afterLateHint);
   if (isLate) differences.push('late-hint-loss');
+  const isLostBySwitch = losses?.lostWrites.some(({ cause }) => cause === 'mode-switch');
+  if (isLostBySwitch && !differences.includes('switch-ancestry'))
+    differences.push('switch-ancestry');
   // A loss that is pending where a replay gave up may well be counted by the end.
   const isPending = losses?.pendingLosses && (!replay || replay.now >= until);
   if (losses?.retractedLosses || isPending) differences.push('retracted-loss');

@@ -31,12 +31,16 @@ const corrected =
 const logged = ({ services }: ReplayedRun): readonly ResolvedService[] =>
   services.filter(({ protocol }) => protocolNamed(fullEngineParts, protocol).agreesBy === 'log');
 
+/** True if a service that runs Raft at some time switches its mode after a crash, a pause or a takeover. */
 function switchesAfterFault(played: ReplayedRun): boolean {
   const { interventions } = played;
   return logged(played).some(({ id, settings }) => {
     const switches = interventions.filter((act) => act.kind === 'switch' && act.service === id);
     const faults = interventions.filter(
-      (act) => act.kind === 'crash' || (act.kind === 'takeover' && act.service === id),
+      (act) =>
+        act.kind === 'crash' ||
+        act.kind === 'pause' ||
+        (act.kind === 'takeover' && act.service === id),
     );
     const hasAutomaticTakeover = settings.policy?.rules.some(({ takeover }) => takeover) === true;
     return switches.some(({ at }) => hasAutomaticTakeover || faults.some((one) => one.at <= at));
@@ -248,7 +252,7 @@ const DIFFERENCES = {
   },
   /** Since revision 7, a lost write returns with an update that had read it. Only a replay shows this. */
   'retracted-loss': { sinceRevision: 7, affects: () => false },
-  /** Since revision 7, a switch from Raft finds the right ancestors after a forked log or a crash. */
+  /** Since revision 7, a switch from Raft takes each write's ancestors from the log. A replay finds more cases. */
   'switch-ancestry': { sinceRevision: 7, affects: switchesAfterFault },
 } as const satisfies Record<
   string,

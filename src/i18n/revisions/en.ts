@@ -40,8 +40,7 @@ export const en = {
     'sole-voter-age': 'a leader that is the only voter reads data of age 0',
     'late-hint-loss': 'a write that disappears after a late hint counts as lost',
     'retracted-loss': 'a write does not count as lost if a later write builds on it',
-    'switch-ancestry':
-      'lost writes are counted correctly when the mode is switched after a takeover or a crash',
+    'switch-ancestry': 'lost writes and violations are counted correctly after a switch of mode',
     'queued-once': 'a repair no longer puts a message in a host’s queue twice',
     'same-value':
       'replicas that hold the same value count as converged, even if its timestamps differ',

@@ -41,8 +41,7 @@ export const hiLatn: RevisionMessages = {
     'sole-voter-age': 'agar leader akela voter ho, toh uske data ki age 0 hoti hai',
     'late-hint-loss': 'der se pahunche hint ke baad mita write bhi khoya hua gina jaata hai',
     'retracted-loss': 'jis write ke upar agla write bana, usko khoya hua nahi gina jaata',
-    'switch-ancestry':
-      'takeover ya crash ke baad mode badalne par khoye hue write sahi gine jaate hain',
+    'switch-ancestry': 'mode badalne ke baad khoye hue write aur violation sahi gine jaate hain',
     'queued-once': 'link judne par koi message machine ki queue mein do baar nahi lagta',
     'same-value':
       'jin replicas ke paas ek hi value hai, woh converged gine jaate hain, chahe timestamps alag hon',

@@ -128,6 +128,7 @@ export function createJoiningRaft<S extends object>(
         : (state as JoiningState).preSwitchVersions.find((version) => version.key === key);
       return own?.value ?? machine.read(inner(state), { f: 'read', key }).seen!;
     },
+    inherited: (state, key) => (state.machine as Merging).merged.get(key)?.value.id,
     versions: (state) =>
       hasJoined(state) ? raft.versions(state) : (state as JoiningState).preSwitchVersions,
     // Data from before the switch to Raft may not be committed yet. Report it as hinted-handoff data until it is, so
