@@ -96,6 +96,12 @@ export function faultEffectText(words: Messages, state: CaptionedRun): string {
   return answered < closed ? words.caption.unanswered : '';
 }
 
+/** The grid and the right balance cover the whole run, so the headline names its losses too if they are more. */
+const lostHeadline = ({ headline }: Messages, lostWriteCount: number, wholeRunCount: number) =>
+  wholeRunCount > lostWriteCount
+    ? headline.lostOfMore({ lostWriteCount, wholeRunCount })
+    : headline.lost({ lostWriteCount });
+
 function repairedCaption(words: Messages, state: CaptionedRun): Headlined {
   const { headline, caption, free } = words;
   const { convergedAt, agree, outcomes } = state.summary;
@@ -120,11 +126,9 @@ function repairedCaption(words: Messages, state: CaptionedRun): Headlined {
       own !== null &&
       window.faults.includes('skew') &&
       /skew|lww/.test(example?.lostWrite?.cause ?? '');
-    if (isByClock) return [headline.lost({ lostWriteCount: lostWrite }), caption.lostByClock];
-    return [
-      headline.lost({ lostWriteCount: lostWrite }),
-      isQuoted ? anomalyText(words, state.scenario, example) : cause,
-    ];
+    const title = lostHeadline(words, lostWrite, state.summary.wholeRun.lostWrite);
+    if (isByClock) return [title, caption.lostByClock];
+    return [title, isQuoted ? anomalyText(words, state.scenario, example) : cause];
   }
   if (anomalies > 0) return [headline.someWrong({ wrongAnswerCount: anomalies }), quote];
   const requestCount = availability.closed - availability.answered;

@@ -98,6 +98,12 @@ describe.each([
   );
 });
 
+test('after a repair, the headline also counts a payment from before the cut that is lost', () => {
+  const late = [pay(FROM - ms(5), 'asha', 400), pay(TO - ms(5), 'ravi', 300)];
+  const { headline, outcomes } = play('ap', [...PARTITION, ...late])(16_000);
+  expect(numbersIn(headline)).toEqual([outcomes.lostWrite, outcomes.lostWrite + 1]);
+});
+
 test('after a crash, the caption counts the requests that went to the crashed replica', () => {
   const { line, outcomes } = play('cp', outage('bkc', FROM, TO))(16_000);
   expect(line).toContain(`${outcomes.down} more requests went to a replica that was down.`);

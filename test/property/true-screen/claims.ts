@@ -255,6 +255,11 @@ function outcomeClaims({ hosts, requests, simulation }: Truth, outcomes: ShownOu
     ['No answer was wrong', () => anomalies === 0],
     ['(\\d+) answers? (?:was|were) wrong', (count) => Number(count) === anomalies],
     ['Repaired, but (\\d+) payments? (?:is|are) lost', (count) => Number(count) === lostWrite],
+    [
+      '(\\d+) payments? lost, (\\d+) in all',
+      (count, inAll) =>
+        Number(count) === lostWrite && Number(inAll) === simulation.measures().lostWrites.length,
+    ],
     ['Last write wins|the newest balance survived', () => lostWrite > 0],
     ['The price was availability', () => failed.length > down],
     [

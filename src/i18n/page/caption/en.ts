@@ -1,4 +1,4 @@
-import { duration, plural, rupees } from '../../format.ts';
+import { count, duration, plural, rupees } from '../../format.ts';
 import { inWords } from '../../grammar/en.ts';
 
 interface Candidate {
@@ -99,6 +99,8 @@ export const en = {
     repaired: 'All is repaired.',
     lost: (p: { lostWriteCount: number }) =>
       `Repaired, but ${plural(p.lostWriteCount, 'payment is', 'payments are')} lost.`,
+    lostOfMore: (p: { lostWriteCount: number; wholeRunCount: number }) =>
+      `Repaired. ${plural(p.lostWriteCount, 'payment')} lost, ${count(p.wholeRunCount)} in all.`,
     someWrong: (p: { wrongAnswerCount: number }) =>
       `Repaired. ${plural(p.wrongAnswerCount, 'answer was', 'answers were')} wrong.`,
     noneWrong: 'Repaired. No answer was wrong.',

@@ -1,4 +1,4 @@
-import { duration, plural, rupees } from '../../format.ts';
+import { count, duration, plural, rupees } from '../../format.ts';
 import { inWords } from '../../grammar/hi-latn.ts';
 import type { CaptionMessages } from './en.ts';
 
@@ -76,6 +76,8 @@ export const hiLatn: CaptionMessages = {
     elected: (p) => `${p.name} naya leader hai.`,
     repaired: 'Kharabi theek ho gayi.',
     lost: (p) => `Repair hua, par ${plural(p.lostWriteCount, 'payment')} gayab.`,
+    lostOfMore: (p) =>
+      `Repair hua. ${plural(p.lostWriteCount, 'payment')} gayab, kul ${count(p.wholeRunCount)}.`,
     someWrong: (p) =>
       `Repair hua. ${plural(p.wrongAnswerCount, 'jawab galat mila', 'jawab galat mile')}.`,
     noneWrong: 'Repair hua. Koi jawab galat nahi tha.',

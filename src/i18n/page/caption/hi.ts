@@ -73,6 +73,8 @@ export const hi: CaptionMessages = {
     elected: (p) => `${p.name} नया leader है।`,
     repaired: 'ख़राबी ठीक हो गई।',
     lost: (p) => `रिपेयर हुआ, पर ${count(p.lostWriteCount)} पेमेंट ग़ायब।`,
+    lostOfMore: (p) =>
+      `रिपेयर हुआ। ${count(p.lostWriteCount)} पेमेंट ग़ायब, कुल ${count(p.wholeRunCount)}।`,
     someWrong: (p) =>
       `रिपेयर हुआ। ${count(p.wrongAnswerCount)} जवाब ग़लत ${p.wrongAnswerCount === 1 ? 'था' : 'थे'}।`,
     noneWrong: 'रिपेयर हुआ। कोई जवाब ग़लत नहीं था।',
