@@ -81,17 +81,18 @@ test('messages can be dropped, duplicated and held by keyboard from the in-fligh
   const dialog = page.getByRole('dialog');
   await enter(await reach({ page }, 'faults'));
   await enter(dialog.getByRole('button', { name: hands.parts.message, exact: true }));
-  const list = dialog.getByRole('group', { name: message.list });
-  await expect(list.getByRole('radio').first()).toBeChecked();
+  const list = dialog.getByRole('combobox', { name: message.list });
+  const chosen = list.getByRole('option', { selected: true });
+  await expect(chosen).not.toHaveText(message.which);
   for (const [label, done] of [
     [message.drop, 'Dropped'],
     [message.double, 'Duplicated'],
     [message.hold, 'Held back'],
   ] as const) {
-    await list.getByRole('radio').first().press('Space');
+    await list.press('Home');
     await enter(dialog.getByRole('button', { name: label, exact: true }));
     await expect(page.locator('.toast')).toContainText(done);
-    await expect(list.getByRole('radio', { checked: true })).toHaveCount(0);
+    await expect(chosen).toHaveText(message.which);
   }
   await expectReplay(page, ['drop', 'double', 'hold']);
 });

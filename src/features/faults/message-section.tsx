@@ -4,13 +4,14 @@ import { inFlightMessages } from '../../app/run/in-flight.ts';
 import type { Frame } from '../../app/state/app.ts';
 import { useShell } from '../../kit/context.ts';
 import { LinkButton, ToggleButton } from '../../kit/buttons.tsx';
-import { RadioTiles } from './radio-tiles.tsx';
+import { Select } from '../../kit/inputs.tsx';
 import { flightText, messageActions } from '../../views/faults/message-actions.ts';
 import type { FaultPanelContext } from '../../views/faults/use-fault-panel-context.ts';
 import { usePausedFrame } from '../../views/faults/use-paused-frame.ts';
 
 /** Maximum messages listed; background traffic can have thousands in flight. */
 const MOST = 100;
+const NONE = -1;
 
 export function MessageFaultsSection({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
   const { app } = useShell();
@@ -50,12 +51,18 @@ function Messages({
   if (flights.length === 0) return <p>{text.none}</p>;
   return (
     <>
-      <RadioTiles
-        legend={text.list}
-        options={shown.map((one) => [one.id, flightText(textContext, one, summary.operations)])}
-        chosen={flight?.id ?? null}
-        onChoose={setChosen}
-      />
+      <label className="break-select message-choice">
+        {text.list}
+        <Select
+          value={flight?.id ?? NONE}
+          options={shown.map((one) => [one.id, flightText(textContext, one, summary.operations)])}
+          onChange={setChosen}
+        >
+          <option value={NONE} disabled>
+            {text.which}
+          </option>
+        </Select>
+      </label>
       {rest > 0 && !all && (
         <LinkButton onClick={() => setAll(true)}>{text.rest({ messageCount: rest })}</LinkButton>
       )}

@@ -38,9 +38,8 @@ const goOn = (ui: RenderedApp): void => {
 
 test('when the user drops a client’s request in the message list, the request’s outcome is unknown', async () => {
   const [ui, panel] = await opened(request);
-  const list = get.group('In flight now', panel);
-  const first = get.radio(/^Asha’s request.* · pay ₹400$/, list);
-  expect(first).toBeChecked();
+  const list = within(panel).getByRole('combobox', { name: 'In flight now' });
+  expect(list).toHaveDisplayValue(/^Asha’s request.* · pay ₹400$/);
   click('Drop it', panel);
   ui.settle();
   expect(ui.state().run.interventions.map(({ kind }) => kind)).toEqual(['invoke', 'message']);
