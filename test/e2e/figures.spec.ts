@@ -131,11 +131,17 @@ test('in a blog, a swipe scrolls past every figure and a released embed, and cut
   await openPost(page, baseURL!);
   const pen = await finger(page);
   const swipe = async (from: Point): Promise<void> => {
-    const before = await scrolled(page);
-    const path = Array.from({ length: 9 }, (_, step) => ({ x: from.x, y: from.y - 20 * step }));
+    const goal = (await scrolled(page)) + 100;
+    await pen.down(from);
+    // Chromium measures a simulated finger against the moving iframe, so the page may follow at only half its speed.
+    for (let y = from.y - 20; y > 0 && (await scrolled(page)) <= goal; y -= 20) {
+      await pen.move({ x: from.x, y });
+      await afterFrames(page, 4);
+    }
     // The finger rests before it lifts, so that the page does not fling.
-    await draw(pen, path, () => afterFrames(page, 10));
-    expect(await scrolled(page)).toBeGreaterThan(before + 100);
+    await afterFrames(page, 10);
+    await pen.up();
+    expect(await scrolled(page)).toBeGreaterThan(goal);
   };
   for (let index = 0; index <= EMBED; index++) {
     if (!MAPS.includes(index)) {
