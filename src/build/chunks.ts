@@ -31,8 +31,7 @@ const atStart = (name: string, paths: RegExp): Group => ({
   tags: ['$initial'],
 });
 
-const PLAYGROUND_FEATURES =
-  'playground|tools|share|compare|faults|settings|timeline|protocol-settings';
+const PLAYGROUND_FEATURES = 'playground|tools|share|compare|faults|settings|timeline|what-if';
 
 export const PAGE_CHUNKS: Group[] = [
   atStart('react', /^node_modules\/(react|react-dom|scheduler)\//),

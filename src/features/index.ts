@@ -20,7 +20,7 @@ export const FEATURE_NAMES = [
   'my-work',
   'faults',
   'payment-steps',
-  'protocol-settings',
+  'what-if',
   'timeline',
   'ask',
   'share',

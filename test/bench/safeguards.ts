@@ -1,6 +1,6 @@
 /** Benchmark P32: from a press on the Safeguards tab until it has every row, in the slowest mode. */
 import { MODES, SECOND } from '../../src/engine/index.ts';
-import { en as sheet } from '../../src/features/protocol-settings/quorums/text/en.ts';
+import { en as sheet } from '../../src/features/what-if/quorums/text/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { NO_CHROMIUM, withBuiltPage } from './page.ts';
 import { openLink, partitioned, playground, timeNextClick, waitUntilIdle } from './playground.ts';

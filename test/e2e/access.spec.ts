@@ -6,7 +6,7 @@ import { openCount } from './steps/dashboard.ts';
 import { BEATS, fastForwardTo } from './steps/fast-forward.ts';
 import { goTo, openFromMenu, openMenu } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
-import { openSettings } from './steps/protocol-settings.ts';
+import { openSettings } from './steps/what-if.ts';
 import { sample } from '../tiers.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 

@@ -1,7 +1,7 @@
 import type { Locator } from '@playwright/test';
 import { INDIA_CUTS, INDIA_HOSTS } from '../../src/engine/scenario/library/india.ts';
 import type { Run } from '../../src/engine/index.ts';
-import { en as city } from '../../src/features/protocol-settings/text/en.ts';
+import { en as city } from '../../src/features/what-if/text/en.ts';
 import { en as hands } from '../../src/i18n/faults/en.ts';
 import { rupees } from '../../src/i18n/format.ts';
 import { openRun, pay, replayed, runOf } from './run-by-link.ts';
@@ -12,7 +12,7 @@ import * as on from './steps/page.ts';
 import { draw, finger, lineAcross, mouse } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
 import { sign } from './steps/elements.ts';
-import { openSettings } from './steps/protocol-settings.ts';
+import { openSettings } from './steps/what-if.ts';
 
 const words = CATALOGUES.en;
 const DELHI_OFF = INDIA_CUTS[0]!.fibres;

@@ -11,7 +11,7 @@ import { openSlides } from './steps/slides.ts';
 import * as on from './steps/page.ts';
 import { expect, test, speedUp } from './steps/test.ts';
 import { dialog } from './steps/elements.ts';
-import { openSettings } from './steps/protocol-settings.ts';
+import { openSettings } from './steps/what-if.ts';
 
 test.use({ savesData: true, contextOptions: { reducedMotion: 'reduce' } });
 

@@ -1,11 +1,11 @@
 import type { Locator, Page } from '@playwright/test';
 import { ENGINE_REVISION } from '../../src/engine/index.ts';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
-import { HALF_DONE_WRITE } from '../../src/features/protocol-settings/quorums/pinned.ts';
+import { HALF_DONE_WRITE } from '../../src/features/what-if/quorums/pinned.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
-import { en as panelWords } from '../../src/features/protocol-settings/quorums/text/en.ts';
-import { en as grid } from '../../src/features/protocol-settings/r-and-w/text/en.ts';
-import { openSettings } from './steps/protocol-settings.ts';
+import { en as panelWords } from '../../src/features/what-if/quorums/text/en.ts';
+import { en as grid } from '../../src/features/what-if/r-and-w/text/en.ts';
+import { openSettings } from './steps/what-if.ts';
 import { activate } from './steps/controls.ts';
 import { consistency } from './steps/dashboard.ts';
 import { axeViolations } from './steps/axe.ts';

@@ -54,7 +54,7 @@ import { oneIn, sample, sized } from '../tiers.ts';
 import { boxesOf, faultsOf, layoutOf, withoutRacks } from './boxes.ts';
 import type { MapFrame } from './boxes.ts';
 import { MODEL } from './map-model.ts';
-import { stepperTags } from '../../src/features/protocol-settings/replicas/stepper-tags.ts';
+import { stepperTags } from '../../src/features/what-if/replicas/stepper-tags.ts';
 import { offeredLayouts } from '../../src/app/run/layouts.ts';
 import { PLACES, drawnCounts, onLayout } from '../engine/layouts.ts';
 

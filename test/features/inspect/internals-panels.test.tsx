@@ -4,7 +4,7 @@ import type { State } from '../../../src/app/state/state.ts';
 import { renderApp, renderFreePlay } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
 import { change, click, find, get, press, textsByRole, textsOf } from '../../shell/user.ts';
-import { openSettings } from '../protocol-settings/protocol-settings.ts';
+import { openSettings } from '../what-if/what-if.ts';
 import { inspect } from './inspect.ts';
 import { messages as messagesTab } from '../../../src/features/inspect/messages/tab.ts';
 

@@ -7,14 +7,14 @@ import {
   conclusionOf,
   serviceText,
   verdictOf,
-} from '../../../src/features/protocol-settings/r-and-w/cell-text.ts';
+} from '../../../src/features/what-if/r-and-w/cell-text.ts';
 import {
   nearestFirst,
   offeredSizes,
   quorumChanges,
   runWith,
-} from '../../../src/features/protocol-settings/r-and-w/options.ts';
-import { en as text } from '../../../src/features/protocol-settings/r-and-w/text/en.ts';
+} from '../../../src/features/what-if/r-and-w/options.ts';
+import { en as text } from '../../../src/features/what-if/r-and-w/text/en.ts';
 import { en } from '../../../src/i18n/en.ts';
 import { createQuorumMeasurer } from '../../../src/worker/run/quorum-cells.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';

@@ -1,12 +1,12 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
-import { HALF_DONE_WRITE } from '../../../src/features/protocol-settings/quorums/pinned.ts';
+import { HALF_DONE_WRITE } from '../../../src/features/what-if/quorums/pinned.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
 import { renderApp, renderFreePlay } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
 import { change, click, find, get } from '../../shell/user.ts';
-import { openSettings, shownQuorum, stepTo } from './protocol-settings.ts';
+import { openSettings, shownQuorum, stepTo } from './what-if.ts';
 
 const SHARES = /A write waits for 3 replicas, a read asks 3: the quorums overlap in at least one\./;
 const numberOf = (name: string) => screen.getByRole('combobox', { name });

@@ -4,7 +4,7 @@ import { count } from '../../../src/i18n/format.ts';
 import { renderApp } from '../../shell/render-app.tsx';
 import { runOf } from '../../shell/runs.ts';
 import { change, click, find, openBarMenu } from '../../shell/user.ts';
-import { openSettings } from './protocol-settings.ts';
+import { openSettings } from './what-if.ts';
 
 it('the overload panel counts the requests refused for overload and lists them on click', async () => {
   const ui = await renderApp({ free: true });

@@ -7,7 +7,7 @@ import { en as meters } from '../../../src/i18n/meters/en.ts';
 import { renderApp } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
 import { click, get } from '../../shell/user.ts';
-import { openSettings } from './protocol-settings.ts';
+import { openSettings } from './what-if.ts';
 
 const NOW = 'Switch mid-run';
 

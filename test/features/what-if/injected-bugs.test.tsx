@@ -8,7 +8,7 @@ import { LiveMap } from '../../../src/screen/map/map-wiring.tsx';
 import { en as says } from '../../../src/i18n/bugs/en.ts';
 import { renderApp, renderFreePlay, type RenderedApp } from '../../shell/render-app.tsx';
 import { click, find } from '../../shell/user.ts';
-import { openSettings } from './protocol-settings.ts';
+import { openSettings } from './what-if.ts';
 
 const CHARGED_TWICE = says.list['no-dedupe'].name;
 const OLDER_WINS = says.list['lww-keeps-older'].name;

@@ -4,12 +4,12 @@ import { SECOND } from '../../../src/engine/index.ts';
 import { en as shortRun } from '../../../src/i18n/short-run/en.ts';
 import { shortRunNamed } from '../../../src/engine/internal.ts';
 import type { SafeguardId } from '../../../src/engine/internal.ts';
-import { en as text } from '../../../src/features/protocol-settings/safeguards/text/en.ts';
+import { en as text } from '../../../src/features/what-if/safeguards/text/en.ts';
 import { en as bugs } from '../../../src/i18n/bugs/en.ts';
 import { renderRun } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
 import { click, find } from '../../shell/user.ts';
-import { openSettings } from './protocol-settings.ts';
+import { openSettings } from './what-if.ts';
 import { untilMeasured, watchReplays } from './replays.ts';
 
 /** The faults of a short run, with every safeguard on. */

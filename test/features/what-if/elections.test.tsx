@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { decodeLink } from '../../../src/formats/link/link.ts';
 import { ms, resolved, valueOf } from '../../engine/runs.ts';
 import { renderApp } from '../../shell/render-app.tsx';
-import { openSettings } from './protocol-settings.ts';
+import { openSettings } from './what-if.ts';
 
 test('Raft’s election timeout and heartbeat can be set, and a link carries them', async () => {
   const ui = await renderApp({ free: true });

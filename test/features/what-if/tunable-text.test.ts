@@ -5,8 +5,8 @@ import {
   cutText,
   quorumOverlapText,
   allowsSplitBrain,
-} from '../../../src/features/protocol-settings/quorums/tunable-text.ts';
-import { loadTunable } from '../../../src/features/protocol-settings/quorums/text/load.ts';
+} from '../../../src/features/what-if/quorums/tunable-text.ts';
+import { loadTunable } from '../../../src/features/what-if/quorums/text/load.ts';
 import { loadWords } from '../../../src/i18n/load.ts';
 import type { Language } from '../../../src/i18n/load.ts';
 import { QUORUM_TOPOLOGIES, withQuorums } from '../../engine/quorum-prediction-runs.ts';

@@ -1,11 +1,11 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { en as text } from '../../../src/features/protocol-settings/r-and-w/text/en.ts';
+import { en as text } from '../../../src/features/what-if/r-and-w/text/en.ts';
 import { onLayout } from '../../engine/layouts.ts';
 import { ISLAND, SECOND } from '../../engine/runs.ts';
 import { renderRun } from '../../shell/render-app.tsx';
 import { click, find, get } from '../../shell/user.ts';
-import { shownQuorum, stepTo } from './protocol-settings.ts';
+import { shownQuorum, stepTo } from './what-if.ts';
 import { untilMeasured, watchReplays } from './replays.ts';
 
 const CUT = [{ kind: 'cut', at: 2 * SECOND, fibres: ISLAND }];
