@@ -93,7 +93,7 @@ export const hi: BugMessages = {
     },
     'majority-of-reachable': {
       name: 'सिर्फ़ reachable replica की majority',
-      text: 'Leader पूरे cluster की नहीं, सिर्फ़ पहुँच वाले replica की majority गिनता है; partition के छोटे हिस्से में भी वह पेमेंट commit करता है, जो बाद में खो जाते हैं।',
+      text: 'Leader पूरे क्लस्टर की नहीं, सिर्फ़ पहुँच वाले replica की majority गिनता है; partition के छोटे हिस्से में भी वह पेमेंट commit करता है, जो बाद में खो जाते हैं।',
     },
     'snapshot-without-sessions': {
       name: 'Session के बिना snapshot',

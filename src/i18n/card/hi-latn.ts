@@ -178,12 +178,12 @@ export const hiLatn: CardMessages = {
       likes: [
         'Likes',
         'Kitne likes kho jayenge?',
-        'Do sheheron ke saare',
+        'Do shehron ke saare',
         'Ek bhi nahi: CRDT sabko merge karta hai.',
       ],
       escrow: [
         'Seats',
-        'Kya teenon sheher bina gadbad bech sakte hain?',
+        'Kya teenon shehar bina gadbad bech sakte hain?',
         'Nahi',
         'Escrow se haan, par seats khaali reh sakti hain.',
       ],

@@ -48,7 +48,7 @@ export const hiLatn: CliMessages = {
     swarm: 'Random systems aur faults mein tooti hui guarantees dhoondhta hai.',
     challenge: 'Aapke protocol ko ek challenge par test karta hai.',
     battery:
-      'System ko chhah failures mein parakhta hai, aur readiness checklist ke jawab deta hai.',
+      'System ko chhe failures mein parakhta hai, aur readiness checklist ke jawab deta hai.',
     systems: 'Built-in systems ke daave naap kar dekhta hai.',
     decide: 'Aapke data centres ke liye consistency level ki salaah deta hai.',
     grade: 'Class ke solution links ko aapke task se check karti hai.',
@@ -180,7 +180,7 @@ export const hiLatn: CliMessages = {
         'retry kiya gaya write yahan ek hi baar apply hota hai; asli system mein dobara apply hota hai',
     },
     skipped: (p) =>
-      `Client ek time par ek hi jawab ka wait karta hai, isliye ${p.requestCount} request nahi gayi: ${p.requestList}. Inhein baad mein bhejiye, ya doosre clients se.`,
+      `Client ek time par ek hi jawab ka wait karta hai, isliye ${p.requestCount} request nahi gayi: ${p.requestList}. Inko baad mein bhejiye, ya doosre clients se.`,
     request: (p) => `${p.sentAtSeconds} s par ${p.client} ka ${p.request} (${p.key})`,
     full: (p) => `Size limit aa gayi: ${p.keys}.`,
     fullKey: (p) =>

@@ -28,7 +28,7 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
   busy: (p) =>
     `एक बार में एक ${nouns.changeSingular}: सिस्टम ${list(p.waitingSystems, 'और')} में ${p.clientName} को अभी जवाब नहीं मिला।`,
   rows,
-  tabs: { label: 'नक़्शा या writes', map: 'नक़्शा', writes: 'Writes' },
+  tabs: { label: 'मैप या writes', map: 'मैप', writes: 'Writes' },
   under: (p) => (p.isPhrase ? `${p.names}: ${p.clause}।` : `${p.names} में ${p.clause}।`),
   payments: {
     refused: (p) => `${p.names} को मना किया गया`,

@@ -33,7 +33,7 @@ export const hi: ControlMessages = {
     before: (p) => `वॉलेट में ${rupees(p.balanceBefore)} थे।`,
     postedAt: (p) => `${moment(p.batchTime)} वाले बैच में पहुँचा।`,
     seek: 'इस पल पर जाइए',
-    show: (p) => `${p.key} को नक़्शे पर देखिए`,
+    show: (p) => `${p.key} को मैप पर देखिए`,
     more: (p) =>
       p.moreCount === p.hiddenCount
         ? `${count(p.moreCount)} और देखिए`

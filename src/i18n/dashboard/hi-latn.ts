@@ -71,7 +71,7 @@ export const hiLatn: DashboardMessages = {
   other: {
     all: 'har request ko jawab milta',
     none: 'inmein se kisi request ko jawab nahi milta',
-    sides: (p) => `${p.sideNames} ko mana hota`,
+    sides: (p) => `${p.sideNames} ko jawab nahi milta`,
     share: (p) => `${p.percent} requests ko jawab milta`,
     allWorking: 'chalu replicas par sabko jawab milta',
     shareWorking: (p) => `chalu replicas par ${p.percent} ko jawab milta`,

@@ -23,7 +23,7 @@ export const hi: DashboardMessages = {
   consistency: {
     term: 'Consistency',
     gloss: 'जैसे एक ही कॉपी हो',
-    mergingGloss: 'Merge होने वाला डेटा',
+    mergingGloss: 'merge होने वाला डेटा',
     orderedGloss: 'write एक क्रम में',
     unchecked: 'इसकी जगह पैसों का हिसाब जाँचा जाता है।',
     none: 'कोई anomaly नहीं',
@@ -70,12 +70,12 @@ export const hi: DashboardMessages = {
   other: {
     all: 'हर रिक्वेस्ट को जवाब मिलता',
     none: 'इनमें से किसी रिक्वेस्ट को जवाब नहीं मिलता',
-    sides: (p) => `${p.sideNames} को मना होता`,
+    sides: (p) => `${p.sideNames} को जवाब नहीं मिलता`,
     share: (p) => `${p.percent} रिक्वेस्ट को जवाब मिलता`,
     allWorking: 'चालू replica पर सबको जवाब मिलता',
     shareWorking: (p) => `चालू replica पर ${p.percent} को जवाब मिलता`,
     replicas: (p) => `${p.ours} की जगह ${p.theirs} replica`,
-    bug: 'बग के साथ',
+    bug: 'Bug के साथ',
     localReads: 'local read के साथ',
     plain: (p) => `${p.mode} होता तो ${p.answers}।`,
     right: (p) => `${p.mode} होता तो ${p.answers}, और कुछ ग़लत न होता।`,

@@ -46,7 +46,7 @@ export const hiLatn: DatabaseMessages = {
   },
   databases: {
     etcd: {
-      summary: 'Consistency chunta hai. Serializable reads usko chhod dete hain.',
+      summary: 'Consistency chunta hai. Serializable reads mein yeh guarantee nahi rehti.',
       settings: {
         linearizable: {
           name: 'Linearizable reads',
@@ -63,7 +63,7 @@ export const hiLatn: DatabaseMessages = {
         'Hamare Raft par chalta hai. Model mein nahi hain: watches, keys ki leases, transactions, aur doosra member try karne wale clients. Yahan payment ek atomic write hai; pehle get, phir put karne par update ab bhi kho sakta hai.',
     },
     cassandra: {
-      summary: 'Availability chunta hai. QUORUM aur SERIAL usko chhod dete hain.',
+      summary: 'Availability chunta hai. QUORUM aur SERIAL mein yeh guarantee nahi rehti.',
       settings: {
         one: {
           name: 'LOCAL_ONE',
@@ -85,7 +85,7 @@ export const hiLatn: DatabaseMessages = {
         'Hamare Dynamo par chalta hai, ek data centre ke paanch replicas ke saath. Model mein nahi hain: har column ka alag timestamp, batches, aur doosra node try karne wale drivers.',
     },
     mongodb: {
-      summary: 'Writes mein consistency chunta hai. Setting w: 1 usko chhod deti hai.',
+      summary: 'Writes mein consistency chunta hai. w: 1 par yeh guarantee nahi rehti.',
       settings: {
         majority: {
           name: 'w: "majority"',
@@ -118,7 +118,7 @@ export const hiLatn: DatabaseMessages = {
         failover: {
           name: 'Asynchronous, failover ke saath',
           effect:
-            'Agar standby promote ho jaaye aur kate hue primary ko koi na roke, toh do primary ho jaate hain.',
+            'Agar standby promote ho jaye aur kate hue primary ko koi na roke, toh do primary ho jaate hain.',
         },
         synchronous: {
           name: 'synchronous_standby_names',
@@ -131,7 +131,7 @@ export const hiLatn: DatabaseMessages = {
     },
     dynamodb: {
       summary:
-        'Global tables availability chunti hain. Unka strong mode, MRSC, usko chhod deta hai.',
+        'Global tables availability chunti hain. Unke strong mode, MRSC, mein yeh guarantee nahi rehti.',
       settings: {
         eventual: {
           name: 'Global table, MREC',
@@ -150,7 +150,7 @@ export const hiLatn: DatabaseMessages = {
         },
       },
       model:
-        'DynamoDB paper wala Dynamo nahi hai: Region ke andar iska leader hota hai, aur ConsistentRead us Region ka sabse naya write deta hai. Yahan ek replica ek Region hai. MREC hamare Dynamo par chalta hai, sirf last write wins ke liye, aur MRSC hamare Raft par, teen Regions ki jagah paanch replicas ke saath. Region ke andar ka kuch bhi model mein nahi hai.',
+        'DynamoDB aur paper wala Dynamo alag hain: Region ke andar DynamoDB ka leader hota hai, aur ConsistentRead us Region ka sabse naya write deta hai. Yahan ek replica ek Region hai. MREC hamare Dynamo par chalta hai, sirf last write wins ke liye, aur MRSC hamare Raft par, teen Regions ki jagah paanch replicas ke saath. Region ke andar ka kuch bhi model mein nahi hai.',
     },
     redis: {
       summary:
@@ -188,7 +188,7 @@ export const hiLatn: DatabaseMessages = {
         'ZooKeeper ke apne protocol ki jagah hamare Raft par chalta hai; katne ka pata chalne ki jagah 3 s ki limit hai. Model mein nahi hain: sessions, watches, aur sync, jo taaza read ki pakki guarantee nahi deta.',
     },
     cockroachdb: {
-      summary: 'Consistency chunta hai. Stale follower reads usko chhod dete hain.',
+      summary: 'Consistency chunta hai. Stale follower reads mein yeh guarantee nahi rehti.',
       settings: {
         leaseholder: {
           name: 'Leaseholder reads',
@@ -216,7 +216,7 @@ export const hiLatn: DatabaseMessages = {
         one: {
           name: 'acks=1',
           effect:
-            'Leader akele write confirm karta hai. Follower ke copy karne se pehle leader badal jaaye, toh write kho jaata hai.',
+            'Leader akele write confirm karta hai. Follower ke copy karne se pehle leader badal jaye, toh write kho jaata hai.',
         },
         unclean: {
           name: 'unclean.leader.election.enable',

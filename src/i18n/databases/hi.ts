@@ -42,7 +42,7 @@ export const hi: DatabaseMessages = {
   },
   databases: {
     etcd: {
-      summary: 'Consistency चुनता है। Serializable reads उसे छोड़ देते हैं।',
+      summary: 'Consistency चुनता है। Serializable reads में यह गारंटी नहीं रहती।',
       settings: {
         linearizable: {
           name: 'Linearizable reads',
@@ -57,7 +57,7 @@ export const hi: DatabaseMessages = {
         'हमारे Raft पर चलता है। मॉडल में नहीं हैं: watches, keys की leases, transactions, और दूसरा member आज़माने वाले क्लाइंट। यहाँ पेमेंट एक atomic write है; पहले get, फिर put करने पर update अब भी खो सकता है।',
     },
     cassandra: {
-      summary: 'Availability चुनता है। QUORUM और SERIAL उसे छोड़ देते हैं।',
+      summary: 'Availability चुनता है। QUORUM और SERIAL में यह गारंटी नहीं रहती।',
       settings: {
         one: {
           name: 'LOCAL_ONE',
@@ -79,7 +79,7 @@ export const hi: DatabaseMessages = {
         'हमारे Dynamo पर चलता है, एक डेटा सेंटर के पाँच replicas के साथ। मॉडल में नहीं हैं: हर कॉलम का अलग timestamp, batches, और दूसरा node आज़माने वाले drivers।',
     },
     mongodb: {
-      summary: 'Writes में consistency चुनता है। सेटिंग w: 1 उसे छोड़ देती है।',
+      summary: 'Writes में consistency चुनता है। w: 1 पर यह गारंटी नहीं रहती।',
       settings: {
         majority: {
           name: 'w: "majority"',
@@ -124,7 +124,7 @@ export const hi: DatabaseMessages = {
         'हमारे Raft पर चलता है: asynchronous में एक voter, synchronous में पाँच। तब हमारा मॉडल ख़ुद ऐसा standby चुनता है जिसके पास हर commit हो, और जहाँ PostgreSQL इंतज़ार करता, वहाँ मना करता है; PostgreSQL में standby आपको या किसी टूल को चुनना होता है। हमारे standbys write आगे भेजते हैं, असली वाले मना करते हैं। Transactions मॉडल में नहीं हैं।',
     },
     dynamodb: {
-      summary: 'Global tables availability चुनती हैं। उनका strong मोड, MRSC, उसे छोड़ देता है।',
+      summary: 'Global tables availability चुनती हैं। उनके strong mode, MRSC, में यह गारंटी नहीं रहती।',
       settings: {
         eventual: {
           name: 'Global table, MREC',
@@ -143,7 +143,7 @@ export const hi: DatabaseMessages = {
         },
       },
       model:
-        'DynamoDB पेपर वाला Dynamo नहीं है: Region के अंदर इसका leader होता है, और ConsistentRead उस Region का सबसे नया write देता है। यहाँ एक replica एक Region है। MREC हमारे Dynamo पर चलता है, सिर्फ़ last write wins के लिए, और MRSC हमारे Raft पर, तीन Regions की जगह पाँच replicas के साथ। Region के अंदर का कुछ भी मॉडल में नहीं है।',
+        'DynamoDB और पेपर वाला Dynamo अलग हैं: Region के अंदर DynamoDB का leader होता है, और ConsistentRead उस Region का सबसे नया write देता है। यहाँ एक replica एक Region है। MREC हमारे Dynamo पर चलता है, सिर्फ़ last write wins के लिए, और MRSC हमारे Raft पर, तीन Regions की जगह पाँच replicas के साथ। Region के अंदर का कुछ भी मॉडल में नहीं है।',
     },
     redis: {
       summary: 'कम latency चुनता है। Failover में कन्फ़र्म writes खो सकते हैं, WAIT के साथ भी।',
@@ -173,14 +173,14 @@ export const hi: DatabaseMessages = {
         readOnly: {
           name: 'readonlymode.enabled',
           effect:
-            'Experimental, और local sessions चाहिए: कटा हुआ सर्वर उन क्लाइंट के reads का जवाब देता रहता है जिन्होंने यह मोड माँगा हो।',
+            'Experimental, और local sessions चाहिए: कटा हुआ सर्वर उन क्लाइंट के reads का जवाब देता रहता है जिन्होंने यह mode माँगा हो।',
         },
       },
       model:
         'ZooKeeper के अपने प्रोटोकॉल की जगह हमारे Raft पर चलता है; कटने का पता चलने की जगह 3 s की सीमा है। मॉडल में नहीं हैं: sessions, watches, और sync, जो ताज़ा read की पक्की गारंटी नहीं देता।',
     },
     cockroachdb: {
-      summary: 'Consistency चुनता है। Stale follower reads उसे छोड़ देते हैं।',
+      summary: 'Consistency चुनता है। Stale follower reads में यह गारंटी नहीं रहती।',
       settings: {
         leaseholder: {
           name: 'Leaseholder reads',

@@ -95,7 +95,7 @@ export const hiLatn: DecideMessages = {
         `${p.change} ke saath, bina failure wale run mein ${p.level} ne time par jawab diye.`,
       fitted: (p) => `${p.level} tulna mein nahi tha; bina failure wale run mein woh fit hua.`,
       deadline: (p) => `${p.deadline} ki deadline`,
-      keys: (p) => `${p.keys} keys par bati requests`,
+      keys: (p) => `${p.keys} keys par phaili requests`,
       machine: (p) => `har second ${p.rate} requests sambhalne wali machines`,
     },
     asQuick: (p) => `Yeh ${p.levels} jitna hi jhelta hai, aur dheema nahi hai.`,
@@ -123,7 +123,7 @@ export const hiLatn: DecideMessages = {
     write: 'Write ka p99',
     ledBy: (p) => `Write ka p99, leader ${p.name}`,
     worstLeader: 'Sabse dheema leader',
-    stoppedBy: 'Kis se rukti hai',
+    stoppedBy: 'Kab rukti hai',
     causes: {
       machine: () => 'Ek machine',
       site: (p) => `${p.names} ka jaana`,
@@ -218,7 +218,7 @@ export const hiLatn: DecideMessages = {
   extra: {
     costs: (p) => `Badlaav ka saal ka kharch ${p.cost} hai.`,
     needed: (p) =>
-      `Jo shart aaj poori nahi hoti, uske liye yeh badlav zaroori hai: ${p.requirements}.`,
+      `Jo shart aaj poori nahi hoti, uske liye yeh badlaav zaroori hai: ${p.requirements}.`,
     returns: (p) => `Return ${p.percent}% hai: (${p.saving} bachat − ${p.cost}) / ${p.cost}.`,
     onlyMachines: 'Kharch mein sirf uski machines gini hain.',
     noMachines: 'Is mein koi nayi machine nahi lagti.',
@@ -244,7 +244,7 @@ export const hiLatn: DecideMessages = {
   settings: {
     title: 'Settings, jin se naapa gaya',
     today: (p) => `${p.product}, abhi ke layout ke liye:`,
-    changed: (p) => `${p.product}, sabse chhote badlav ke saath:`,
+    changed: (p) => `${p.product}, sabse chhote badlaav ke saath:`,
     none: 'Koi level fit nahi hota, isliye settings nahi di gayi.',
     raftTimers: (p) =>
       `Raft ka RTO ${p.electionMs} ms ke election timeout aur ${p.heartbeatMs} ms ke heartbeat par naapa hai.`,
@@ -349,7 +349,7 @@ export const hiLatn: DecideMessages = {
     file: 'File save kijiye',
   },
   report: {
-    title: 'Consistency level ka chunav',
+    title: 'Consistency level ka chunaav',
     subtitle: (p) => `${p.sites} · ${p.data} · deadline ${p.deadline}`,
     prices: 'Keematein',
     roundTrips: 'Aakhri columns mein round trips hain.',
@@ -419,7 +419,7 @@ export const hiLatn: DecideMessages = {
     'cell-summary': (p) =>
       `Cell ki kai values mein se average ya median liya gaya: ${p.from}–${p.to} ke “${p.text}” ko ${p.ms} ms maana gaya.`,
     'cell-remark': (p) =>
-      `Tippani chhod di gayi: ${p.from}–${p.to} ke “${p.text}” ko ${p.ms} ms maana gaya.`,
+      `Comment chhod diya gaya: ${p.from}–${p.to} ke “${p.text}” ko ${p.ms} ms maana gaya.`,
     colours: () => 'Terminal ke colour codes chhod diye gaye.',
     'unknown-site': (p) => `Table mein “${p.name}” nahi hai. Yeh naam hain: ${p.names}.`,
     'too-many-sites': (p) => `Yeh ${p.n} data centres hain. Zyada se zyada ${p.limit} chuniye.`,
@@ -450,7 +450,7 @@ export const hiLatn: DecideMessages = {
     residency: (p) =>
       `Data residency: payment data sirf India mein store hona chahiye (RBI, Storage of Payment System Data, 6 April 2018), aur har replica yeh data store karta hai, witness bhi. Inka India mein hona pata nahi: ${p.names}. “Replicas India mein hi rakhiye” (--keep-in-india) dekhiye.`,
     'replicas-in-india': (p) =>
-      `Replicas India mein hi hain, isliye ${p.names} mein koi nahi; wahan ke clients sabse paas ki Indian site se poochhte hain. In mein se koi India mein ho toh mark kijiye ("inIndia": true).`,
+      `Replicas India mein hi hain, isliye ${p.names} mein koi nahi; wahan ke clients sabse paas ki Indian site se poochte hain. In mein se koi India mein ho toh mark kijiye ("inIndia": true).`,
     'too-few-in-india': (p) =>
       `${p.names} ke replicas hatane par bahut kam sites ya replicas bachte hain. India mein ek data centre jodiye, ya kisi ko India ka mark kijiye ("inIndia": true).`,
     'site-loss': (p) =>

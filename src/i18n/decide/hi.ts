@@ -117,7 +117,7 @@ export const hi: DecideMessages = {
     write: 'Write का p99',
     ledBy: (p) => `Write का p99, leader ${p.name}`,
     worstLeader: 'सबसे धीमा leader',
-    stoppedBy: 'किससे रुकती है',
+    stoppedBy: 'कब रुकती है',
     causes: {
       machine: () => 'एक मशीन',
       site: (p) => `${p.names} का जाना`,

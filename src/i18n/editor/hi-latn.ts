@@ -35,7 +35,7 @@ const ofKept: EditorMessages['forValueKind'] = (name) => {
       pay: name === 'seats' ? 'Book karna' : 'Ghatana',
       add: name === 'likes' ? 'Like karna' : 'Jodna',
     },
-    wallets: 'Isme kya rakha hai',
+    wallets: 'Ismein kya rakha hai',
     things: { wallet: (p) => `${recordNoun} ${p.name}` },
   };
 };
@@ -50,7 +50,7 @@ export const hiLatn: EditorMessages = {
     label: 'Shuruaat',
     running: 'Khule run ka map',
     small: 'Do jagahein, ek cable',
-    cities: 'Teen sheher, teen replicas',
+    cities: 'Teen shehar, teen replicas',
     open: 'Isse shuru kijiye',
     undoHelps: 'Yahan jo bana hai uski jagah leta hai; “Undo edit” se woh laut aata hai.',
   },
@@ -63,7 +63,7 @@ export const hiLatn: EditorMessages = {
   save: 'File mein save kijiye',
   open: 'File kholiye',
   reduced: (p) =>
-    `Is system ke kuch hisson mein aisi cheezon ke naam hain jo ab nahi hain. Woh hisse inmein se hata diye jaayenge: ${p.affectedFields}.`,
+    `Is system ke kuch hisson mein aisi cheezon ke naam hain jo ab nahi hain. Woh hisse inmein se hata diye jayenge: ${p.affectedFields}.`,
   refused: (p) => `Yeh file nahi khuli. ${p.reason} Yahan jo bana hai, woh waisa hi hai.`,
   messageActions: {
     label: 'Message ka kya karna hai',
@@ -88,7 +88,7 @@ export const hiLatn: EditorMessages = {
   },
   means: {
     others:
-      'Run aur uske nateeje inpar bhi tike hain. Inko saved file mein badaliye; time microseconds mein hai.',
+      'Run aur uske nateeje in par bhi tike hain. Inko saved file mein badaliye; time microseconds mein hai.',
     whole: 'Naam, kitni der chalega, aur cut ka pata kitni jaldi chalega.',
     sites: 'Jagah ko map par kheenchiye, ya chun kar arrow keys dabaiye.',
     fibres: 'Message us raaste se jaata hai jiski average latency sabse kam hai.',
@@ -203,7 +203,7 @@ export const hiLatn: EditorMessages = {
     max: 'Zyada se zyada, ms mein',
     mean: 'Average, ms mein',
     scale: 'Scale (kam se kam), ms mein',
-    weight: 'Weight, doosre hisson ke muqable',
+    weight: 'Weight, doosre hisson ke mukable',
     reverse: 'Wapsi ki latency',
     disk: 'fsync ki latency',
     clockOffset: 'Clock skew, ms mein (khaali bhi chalega)',

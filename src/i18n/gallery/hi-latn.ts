@@ -74,12 +74,12 @@ export const hiLatn: GalleryMessages = {
     india: {
       name: 'India',
       summary:
-        'Mumbai, Delhi aur Bengaluru mein teen-teen replicas. Har sheher mein ek phone, ek Indore mein.',
+        'Mumbai, Delhi aur Bengaluru mein teen-teen replicas. Har shehar mein ek phone, ek Indore mein.',
     },
     'india-dc-cut': {
       name: 'India: Delhi baaki se alag',
       summary:
-        'Baarah customers, jinke wallets har sheher se chalte hain. 10 s se 30 s tak network partition Delhi ko alag kar deta hai.',
+        'Baarah customers, jinke wallets har shehar se chalte hain. 10 s se 30 s tak network partition Delhi ko alag kar deta hai.',
     },
   },
 };

@@ -9,8 +9,8 @@ export const cablesCut = (n: number): string =>
 export function ofReplicas(replicaCount: string, where: Where): string {
   if (where === 'anywhere') return replicaCount;
   return where === 'own-region'
-    ? `अपने रीजन के ${replicaCount}`
-    : `हर रीजन की majority, यानी ${replicaCount}`;
+    ? `अपने region के ${replicaCount}`
+    : `हर region की majority, यानी ${replicaCount}`;
 }
 
 /** Says in Hindi that the places named in `cut` are cut off from the rest. The verb agrees in number. */
@@ -19,6 +19,6 @@ export const isApart = (cut: string): string =>
 
 export const seconds = (micros: number): string => `${Math.floor(micros / 1_000_000)}\u00a0सेकंड`;
 
-const WHOSE = { anywhere: '', 'own-region': 'अपने रीजन के ', 'every-region': 'हर रीजन के ' };
+const WHOSE = { anywhere: '', 'own-region': 'अपने region के ', 'every-region': 'हर region के ' };
 export const shareOf = ({ need, total, where }: QuorumShare): string =>
   `${WHOSE[where]}${total} में से ${need}`;

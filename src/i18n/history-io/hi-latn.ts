@@ -74,7 +74,7 @@ export const hiLatn: RecordMessages = {
     'outside-writes': (p) =>
       `Yeh history ka ek hissa hai. Jo values ismein padhi gayi par likhi nahi gayi, unko iske bahar likha maana hai: ${p.n}.`,
     'late-index': (p) =>
-      `Yeh history ka ek hissa hai: index ${p.n} se shuru hota hai, aur aisi values dikhata hai jo isme likhi nahi gayi.`,
+      `Yeh history ka ek hissa hai: index ${p.n} se shuru hota hai, aur aisi values dikhata hai jo ismein likhi nahi gayi.`,
     'begins-late': (p) =>
       `Yeh history ka ek hissa hai. Jin operations ka invocation nahi hai, unko jaldi se jaldi shuru hua maana hai: ${p.n}. Isse pehle time out hua koi write violation ki wajah ho sakta hai.`,
     'absent-after-read':
@@ -154,7 +154,7 @@ export const hiLatn: RecordMessages = {
       initial:
         'faisla nahi hua. Isko pass mat samajhiye. History tabhi sahi hai jab baad mein likhi gayi value shuru se maujood thi. Initial value --init se dijiye (koi nahi thi toh --init null).',
       guessed:
-        'faisla nahi hua. Isko pass mat samajhiye. Number wale operations get, put aur append hon toh violation hai, par unke kuch fields chhod diye gaye, isliye woh kuch aur bhi ho sakte hain. Andaza sahi hai toh --model kv-append dijiye.',
+        'faisla nahi hua. Isko pass mat samajhiye. Number wale operations get, put aur append hon toh violation hai, par unke kuch fields chhod diye gaye, isliye woh kuch aur bhi ho sakte hain. Andaaza sahi hai toh --model kv-append dijiye.',
       'no-real-time':
         'strong session serializability sahi hai. Strict serializability tay nahi hui, aur yeh pass nahi hai: invocations ke bina real time jaancha nahi ja sakta.',
       excerpt:

@@ -9,7 +9,7 @@ export const hiLatn: HomeworkMessages = {
   task: {
     title: 'Task dijiye',
     own: 'Apna task banaiye',
-    builtIn: 'Taiyar task chuniye',
+    builtIn: 'Taiyaar task chuniye',
     earlier: 'Pehle diya hua task',
     builtInNote:
       'Inke solutions students khud dekh sakte hain. Marks dene hon, toh apna task banaiye.',
@@ -127,7 +127,7 @@ export const hiLatn: HomeworkMessages = {
       `Kai sheets mein links hain: ${p.names}. Is task wali sheet ko alag file mein save kijiye.`,
     longCell: (p) =>
       `Line ${p.line}: ek cell mein das laakh se zyada characters hain; link itna lamba nahi hota.`,
-    noTask: 'Ismein check karne layak koi task nahi hai.',
+    noTask: 'Ismein check karne laayak koi task nahi hai.',
     severalTasks: 'Is lesson mein kai exercises hain. Kisi ek ke step ka link dijiye.',
     noLinks:
       'Solution ka koi link nahi mila. Cells mein poora address hona chahiye, short link ya title nahi.',

@@ -101,7 +101,7 @@ export const hiLatn: OperateMessages = {
       `Yeh nahi nibha, aur yeh mode iska vaada bhi nahi karta: ${p.guaranteeNames}.`,
     audited: (p) =>
       `Inconsistent jawabon mein se ${count(p.answerCount)} paison ke audit mein mile. Unka order check nahi hota.`,
-    why: 'Kyon hua',
+    why: 'Kyun hua',
     whyHeads: ['Wajah', 'Requests', 'Saboot'],
     total: 'Kul',
     span: (p) => `${p.startTime} se ${p.endTime} tak`,
@@ -122,13 +122,13 @@ export const hiLatn: OperateMessages = {
       'Yeh simulation mein naapa gaya hai, asli system par nahi. Targets aur alerts ki seemayein maani hui hain.',
   },
   advice: {
-    title: 'Salah',
+    title: 'Salaah',
     lead: 'Wahi requests aur wahi faults, doosre modes, levels aur strategies mein phir se chalakar.',
     find: 'Phir se chalakar upaay dhoondhiye',
     none: (p) =>
-      `Koi salah nahi: ${count(p.runCount)} mein se koi bhi rerun saaf taur par behtar nahi raha.`,
+      `Koi salaah nahi: ${count(p.runCount)} mein se koi bhi rerun saaf taur par behtar nahi raha.`,
     noAlternative:
-      'Koi salah nahi: yeh run kisi doosre mode, level ya strategy mein nahi chal sakta.',
+      'Koi salaah nahi: yeh run kisi doosre mode, level ya strategy mein nahi chal sakta.',
     asOf: (p) => `${p.simulatedUntil} tak phir se chalaya gaya.`,
     without: { 'no-bug': 'Injected bug ke bina', 'no-takeover': 'Takeover ke bina' },
     unanswered: (p) => `mana ya timeout ${count(p.countBefore)} → ${count(p.countAfter)}`,
@@ -166,7 +166,7 @@ export const hiLatn: OperateMessages = {
     election: 'Leader ka election chal raha tha',
     'false-suspicion': 'Ek replica pahunch mein tha, phir bhi us par shak tha',
     undetected: 'Request aise replica ko gayi jiske fault ka abhi pata nahi chala tha',
-    contention: 'Proposers ek doosre se takraate rahe',
+    contention: 'Proposers ek doosre se takrate rahe',
     'short-timeout': 'Jawab mein timeout se zyada time laga',
     'client-busy': 'Client pichhle jawab ya agle retry ka intezaar kar raha tha',
     'mode-switch': 'Request ke beech mein mode badal gaya',
@@ -230,7 +230,7 @@ export const hiLatn: OperateMessages = {
       monsoon: 'Monsoon',
     },
     cost: (p) => `${count(p.requestCount)} requests mein se: ${p.harmSummary}.`,
-    waiting: (p) => `${count(p.requestCount)} request waiting room se andar aa hi nahi paayi.`,
+    waiting: (p) => `${count(p.requestCount)} request waiting room se andar aa hi nahi payi.`,
     served: (p) =>
       `Availability ${p.availability} rahi, sabse lamba outage ${p.longestOutage} ka tha.`,
     withoutDown: (p) => `Band replica ko gayi ${count(p.requestCount)} request inmein nahi gini.`,
@@ -266,7 +266,7 @@ export const hiLatn: OperateMessages = {
         'Kate hue hisse ko koi request nahi gayi, isliye woh galat jawab de hi nahi sakta tha.',
     },
     progress: (p) => `${count(p.totalRuns)} mein se ${count(p.finishedRuns)} baar chalaya`,
-    named: 'Chhah jaane-maane tests',
+    named: 'Chhe jaane-maane tests',
     method: 'Kaise naapa gaya',
     loses: (p) =>
       `“${p.testName}” test mein iske apne clients ke ${count(p.writeCount)} confirmed write kho jaate hain.`,
@@ -277,7 +277,7 @@ export const hiLatn: OperateMessages = {
     answers: { yes: 'Haan', no: 'Nahi', unknown: 'Naapa nahi gaya' },
     questions: {
       'site-loss': 'Koi bhi ek site chali jaye, toh kya baaki chalti rehti hain?',
-      choice: 'Ek jagah kat jaaye, toh kya har jagah SLA poora hota hai?',
+      choice: 'Ek jagah kat jaye, toh kya har jagah SLA poora hota hai?',
       consensus: 'Leader crash ho, toh kya clients ki deadline se pehle naya leader banta hai?',
       quorum: 'Jo quorum tak pahunch sakte hain, kya unko time par phir jawab milne lagta hai?',
       detection: 'Kya partition ka time par pata chalta hai?',
@@ -305,9 +305,9 @@ export const hiLatn: OperateMessages = {
     noLeader: 'Is system mein koi leader nahi hai.',
     noQueues: 'Iski machines ka koi service time nahi hai, isliye load unko dheema nahi kar sakta.',
     noLoad: 'Simulator ki seema mein iska traffic dugna nahi ho sakta.',
-    team: 'Inka jawab koi run nahi de sakta. Apni team se poochhiye:',
+    team: 'Inka jawab koi run nahi de sakta. Apni team se poochiye:',
     ofTeam: {
-      response: 'Kya on-call engineer alerts dekhkar 5 minute mein chhipa fault pehchaan leta hai?',
+      response: 'Kya on-call engineer alerts dekhkar 5 minute mein chhupa fault pehchaan leta hai?',
       security: 'Kya security ka review hua hai?',
       runbooks: 'Kya har alert ka runbook hai?',
       'on-call': 'On call kaun hai?',

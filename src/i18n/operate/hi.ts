@@ -130,7 +130,7 @@ export const hi: OperateMessages = {
     but: 'लेकिन',
   },
   classes: {
-    bug: { name: 'बग', means: 'इस mode की गारंटी है कि ऐसा नहीं हो सकता।' },
+    bug: { name: 'Bug', means: 'इस mode की गारंटी है कि ऐसा नहीं हो सकता।' },
     outage: { name: 'Outage', means: 'इन क्लाइंट की अपनी मशीन या लिंक ही ख़राब हुई।' },
     'chosen-consistency': {
       name: 'Consistency चुनी थी',

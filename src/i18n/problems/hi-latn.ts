@@ -34,7 +34,7 @@ export const hiLatn: ProblemMessages = {
     inField: (p) => `${p.fieldPath} ko na store kar sakte hain, na bhej sakte hain.`,
     warnings: {
       reset: (p) =>
-        `${p.detail} har event par naya banta hai, isliye har badlav bhool jaata hai. Jo badalta hai usko node.state mein rakhiye.`,
+        `${p.detail} har event par naya banta hai, isliye har badlaav bhool jaata hai. Jo badalta hai usko node.state mein rakhiye.`,
       'no-sender':
         'Doosra parameter bhejne wale ka number hai, message nahi. onMessage(node, from, message) likhiye.',
       'own-version':
@@ -178,7 +178,7 @@ export const hiLatn: ProblemMessages = {
       `${p.fieldPath} aur ${p.otherField} saath aate hain: dono likhiye, ya koi nahi.`,
     either: (p) => `${p.fieldPath} aur ${p.otherField} mein se ek hi likhiye.`,
     'serial-mixed': (p) =>
-      `${p.fieldPath} Paxos maangta hai, isliye ${p.otherField} ka level bhi wahi hona chahiye: dono SERIAL, ya dono LOCAL_SERIAL. Read Paxos se tabhi ja sakta hai jab writes bhi usi Paxos se jaayein.`,
+      `${p.fieldPath} Paxos maangta hai, isliye ${p.otherField} ka level bhi wahi hona chahiye: dono SERIAL, ya dono LOCAL_SERIAL. Read Paxos se tabhi ja sakta hai jab writes bhi usi Paxos se jayein.`,
     'serial-sloppy': (p) =>
       `${p.fieldPath} Paxos maangta hai, isliye ${p.otherField} "strict" hona chahiye: do sloppy quorums hamesha overlap nahi karte.`,
     'serial-merging': (p) =>
@@ -188,7 +188,7 @@ export const hiLatn: ProblemMessages = {
     'serial-switch': (p) =>
       `${p.fieldPath} run ke beech mein Paxos (${p.otherField}) par switch karta hai, jab replicas pehle se alag ho sakte hain. SERIAL aur LOCAL_SERIAL shuru se hi on hone chahiye.`,
     'serial-policy': (p) =>
-      `${p.fieldPath} run ke beech mein Paxos shuru ya band kar dega (${p.otherField}). SERIAL aur LOCAL_SERIAL poore run ke liye hote hain, isliye policy inhein na laga sakti hai, na hata sakti hai.`,
+      `${p.fieldPath} run ke beech mein Paxos shuru ya band kar dega (${p.otherField}). SERIAL aur LOCAL_SERIAL poore run ke liye hote hain, isliye policy inko na laga sakti hai, na hata sakti hai.`,
     'no-levels': (p) =>
       `${p.fieldPath} consistency level set karta hai, par ${p.otherField} Raft chalata hai, jismein levels nahi hote: har write ko majority chahiye. Yeh entry off kijiye, ya tunable mode lijiye.`,
     'not-local': (p) =>

@@ -36,7 +36,7 @@ export const hi: ProblemMessages = {
       'no-sender':
         'दूसरा parameter भेजने वाले का नंबर है, मैसेज नहीं। onMessage(node, from, message) लिखिए।',
       'own-version':
-        'कोड version की value ख़ुद लिख रहा है। Checker नहीं जान सकता कि उसमें कौन-सी रिक्वेस्ट शामिल हैं, इसलिए सही रक़म भी ग़लत मानी जाती है। Version को node.apply(request, version) से बनाइए।',
+        'कोड version की वैल्यू ख़ुद लिख रहा है। Checker नहीं जान सकता कि उसमें कौन-सी रिक्वेस्ट शामिल हैं, इसलिए सही रक़म भी ग़लत मानी जाती है। Version को node.apply(request, version) से बनाइए।',
       'second-reply':
         'इस replica ने एक रिक्वेस्ट का जवाब दो बार दिया। क्लाइंट वही जवाब लेता है जो पहले पहुँचता है।',
     },

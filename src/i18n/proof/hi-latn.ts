@@ -31,7 +31,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
     good: {
       lead: 'Linearizable: ek hi order mein har jawab sahi baithta hai. Is order mein har operation ko wahi dikhta hai jo pehle walon ke baad bacha tha.',
       began: (p) => nouns.initialValue(p.initialValue),
-      latest: (p) => `${count(p.operationCount)} mein se aakhiri ${count(p.shownCount)}.`,
+      latest: (p) => `${count(p.operationCount)} mein se aakhri ${count(p.shownCount)}.`,
       unheard: 'Phone ko jawab nahi mila, par doosron ko iska asar dikha.',
       clock:
         'Yeh order real time ke hisaab se hai: jo operation doosre ke shuru hone se pehle poora hua, woh usse pehle aata hai.',
@@ -171,7 +171,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
       lag: (p) =>
         `Wajah partition nahi, replication lag hai: ${nouns.changeByAuthor(p)} ka message tab tak ${p.place} ke replica tak nahi pahuncha tha, isliye ${p.reader} ko jawab uske bina mila.`,
       localSerial: (p) =>
-        `Wajah partition nahi, LOCAL_SERIAL hai: har region apna alag Paxos chalata hai. ${p.reader} ko jawab dene wale region ne doosre se poochha hi nahi, isliye usko ${nouns.changeByAuthor(p)} ki khabar nahi thi. SERIAL mein aisa nahi hota.`,
+        `Wajah partition nahi, LOCAL_SERIAL hai: har region apna alag Paxos chalata hai. ${p.reader} ko jawab dene wale region ne doosre se poocha hi nahi, isliye usko ${nouns.changeByAuthor(p)} ki khabar nahi thi. SERIAL mein aisa nahi hota.`,
       concurrent: (p) =>
         `Wajah partition nahi, race condition hai: ${p.clientName} aur ${p.reader} ne ek saath ek hi value padhi, aur dono ne usi ke hisaab se nayi value likh di. Quorum lock nahi hota: isko rokne ke liye conditional write ya consensus chahiye.`,
       raced: (p) =>

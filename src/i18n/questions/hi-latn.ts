@@ -14,7 +14,7 @@ export const hiLatn: QuestionMessages = {
   'available-or-tolerant': {
     question: 'Availability aur partition tolerance mein kya fark hai?',
     answer:
-      'Partition tolerance yaani messages khone par bhi guarantee nibhana; availability aisi ek guarantee hai, ki har chalta replica jawab de. CP doosri guarantee nibhata hai, isliye uski minority side mana karti hai.',
+      'Partition tolerance yaani messages khone par bhi guarantee nibhana; availability aisi ek guarantee hai, ki har chalta replica jawab de. CP iski jagah consistency nibhata hai, isliye uski minority side mana karti hai.',
   },
   'all-three': {
     question: 'Kya koi system CA ho sakta hai, ya CAP theorem ko hara sakta hai?',
@@ -32,22 +32,22 @@ export const hiLatn: QuestionMessages = {
       'Latency: har write majority tak jaane aur lautne ka intezaar karta hai. Akele jawab dene wala replica kai guna tez hai, par stale ho sakta hai.',
   },
   'why-majority': {
-    question: 'Consensus ko saare replicas ki majority kyon chahiye?',
+    question: 'Consensus ko saare replicas ki majority kyun chahiye?',
     answer:
       'Partition mein woh ek hi side ke paas ho sakti hai. Is bug ki tarah leader sirf pahunch wale replicas gine, toh dono sides wahi paisa kharch kar deti hain.',
   },
   'majority-enough': {
-    question: 'Saare replicas ki jagah majority ka intezaar kaafi kyon hai?',
+    question: 'Saare replicas ki jagah majority ka intezaar kaafi kyun hai?',
     answer:
       'Koi bhi do majorities mein ek replica common hota hai, isliye aage ke har election mein koi hota hai jiske paas write hai. Leader sabka intezaar kare, toh ek crash hi usko rok de.',
   },
   'odd-count': {
-    question: 'Nodes odd kyon rakhte hain, do ya chaar kyon nahi?',
+    question: 'Nodes ki ginti odd kyun rakhte hain, do ya chaar kyun nahi?',
     answer:
       'Chaar bhi teen ki tarah ek hi failure jhelte hain, aur do ek bhi nahi. Even ginti aadhi-aadhi bhi bant sakti hai, aur tab kisi side ke paas majority nahi hoti.',
   },
   'two-sites': {
-    question: 'Do data centres ka cluster kya kisi bhi ek ka girna jhel sakta hai?',
+    question: 'Do data centres ka cluster kya kisi bhi ek ka band hona jhel sakta hai?',
     answer:
       'Nahi: majority zyada se zyada ek ke paas hoti hai, aur yahan ki tarah barabar hisse hon toh kisi ke paas nahi. Teesri site faisla karti hai, jaise 2+2+1 mein.',
   },
@@ -77,7 +77,7 @@ export const hiLatn: QuestionMessages = {
       'Write majority par hi commit hota hai, aur majority ek hi leader ke paas hoti hai. Purane term wala leader writes leta hai, par confirm nahi kar paata.',
   },
   'minority-leader': {
-    question: 'Leader majority tak na pahunch paaye, toh kya hota hai?',
+    question: 'Leader majority tak na pahunch paye, toh kya hota hai?',
     answer:
       'Woh khud ko leader maanta reh sakta hai, par kuch commit nahi kar paata, isliye uske clients intezaar karte hain. Majority naya leader chunkar aage badhti hai.',
   },
@@ -104,7 +104,7 @@ export const hiLatn: QuestionMessages = {
   'one-per-term': {
     question: 'Kya ek hi term mein do leaders chune ja sakte hain?',
     answer:
-      'Nahi: har replica ek term mein ek hi vote deta hai, aur leader ko majority chahiye. Do majorities mein koi voter common hota.',
+      'Nahi: har replica ek term mein ek hi vote deta hai, aur leader ko majority chahiye. Do leaders ke liye kisi ko do baar vote dena padta.',
   },
   election: {
     question: 'Leader kaise chuna jaata hai?',
@@ -139,7 +139,7 @@ export const hiLatn: QuestionMessages = {
   'follower-write': {
     question: 'Client follower ko write bhej de toh?',
     answer:
-      'Raft log mein sirf leader likh sakta hai. Follower yahan ki tarah write usko forward karta hai, ya client ko batata hai ki leader kaun hai.',
+      'Raft log mein sirf leader likh sakta hai. Follower yahan ki tarah write leader ko forward karta hai, ya client ko batata hai ki leader kaun hai.',
   },
   'leader-transfer': {
     question: 'Leader ko band karna behtar hai, ya leadership transfer karna?',
@@ -147,7 +147,7 @@ export const hiLatn: QuestionMessages = {
       'Transfer kijiye: agla leader poora Raft log lekar turant khada hota hai, isliye koi write nahi khota aur writes na ke barabar rukte hain. Crash ke baad election timeout beetne tak writes fail hote hain.',
   },
   'persisted-vote': {
-    question: 'Raft mein vote disk par likhna kyon zaroori hai?',
+    question: 'Raft mein vote disk par likhna kyun zaroori hai?',
     answer:
       'Jo replica crash mein vote bhool jaye, woh usi term mein phir vote de sakta hai. Is bug se do candidates ko majority milti hai, aur dono leader ban jaate hain.',
   },
@@ -177,12 +177,12 @@ export const hiLatn: QuestionMessages = {
       'Uske heartbeats election nahi hone dete, aur woh kuch commit bhi nahi kar paata. CheckQuorum se woh khud hat jaata hai, aur baaki kaam chalate hain.',
   },
   'random-timeouts': {
-    question: 'Election timeouts random kyon hote hain?',
+    question: 'Election timeouts random kyun hote hain?',
     answer:
       'Barabar timeouts hon, toh replicas saath khade hote hain aur vote baar-baar bant jaate hain. Random hon, toh jald hi koi ek pehle khada hokar jeet jaata hai.',
   },
   'joint-consensus': {
-    question: 'Kai nodes ek hi step mein kyon nahi jod sakte?',
+    question: 'Kai nodes ek hi step mein kyun nahi jod sakte?',
     answer:
       'Purane aur naye members apni-apni majority banakar dono writes le sakte hain. Joint consensus ko dono majorities chahiye.',
   },
@@ -207,14 +207,14 @@ export const hiLatn: QuestionMessages = {
       'Time ka koi vaada nahi hai. Write pahunchne tak replica stale rehta hai, yaani jab tak uska lag ya partition chale.',
   },
   'own-write': {
-    question: 'Replica se apna hi write kyon nahi dikhta?',
+    question: 'Replica se apna hi write kyun nahi dikhta?',
     answer:
-      'Har replica par lagne se pehle hi write confirm ho jaata hai. Read-your-writes ke liye leader se poochiye, ya aisa session lijiye jo aapka write yaad rakhe.',
+      'Har replica tak pahunchne se pehle hi write confirm ho jaata hai. Read-your-writes ke liye leader se poochiye, ya aisa session lijiye jo aapka write yaad rakhe.',
   },
   'back-in-time': {
-    question: 'Client replica badle, toh kya reads peechhe ja sakte hain?',
+    question: 'Client replica badle, toh kya reads peeche ja sakte hain?',
     answer:
-      'Haan, local reads mein: doosra replica pehle wale se peechhe ho sakta hai. Jo session client ka dekha hua yaad rakhe, woh monotonic reads deta hai.',
+      'Haan, local reads mein: doosra replica pehle wale se peeche ho sakta hai. Jo session client ka dekha hua yaad rakhe, woh monotonic reads deta hai.',
   },
   'quorum-overlap': {
     question: 'R + W > N kis baat ki guarantee deta hai?',
@@ -239,7 +239,7 @@ export const hiLatn: QuestionMessages = {
   paxos: {
     question: 'Paxos kaun si problem solve karta hai?',
     answer:
-      'Consensus: jab tak majority jawab de, replicas kai proposals mein se ek par sahmat ho jaate hain. Yahan woh tay karta hai ki do payments mein se paisa kisko mile.',
+      'Consensus: jab tak majority jawab de, replicas kai proposals mein se ek par sehmat ho jaate hain. Yahan woh tay karta hai ki do payments mein se paisa kisko mile.',
   },
   'failed-write': {
     question: 'Kya fail hua quorum write roll back hota hai?',
@@ -284,15 +284,15 @@ export const hiLatn: QuestionMessages = {
   'crdt-result': {
     question: 'CRDTs converge hokar kis value par pahunchte hain?',
     answer:
-      'Har replica ke updates ke merge par, order kuch bhi ho: counter mein unke jod par. Kuch khota nahi, par koi limit bhi nahi nibhti.',
+      'Har replica ke updates ke merge par, order kuch bhi ho: counter mein unke jod par. Kuch khota nahi, par koi limit toot sakti hai.',
   },
   timeout: {
-    question: 'Write timeout ho gaya: kya woh laga ya nahi?',
+    question: 'Write timeout ho gaya: woh save hua ya nahi?',
     answer: 'Yeh pata nahi chal sakta. Ho sakta hai request khoyi ho, ya sirf uska jawab.',
   },
   retry: {
     question: 'Timeout ke baad write retry karna safe hai kya?',
     answer:
-      'Haan, usi idempotency key ke saath, jo server ko yaad rehti hai. Nayi key se woh do baar lag sakta hai.',
+      'Haan, usi idempotency key ke saath, jo server ko yaad rehti hai. Nayi key se woh do baar ho sakta hai.',
   },
 };

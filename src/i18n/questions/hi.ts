@@ -14,7 +14,7 @@ export const hi: QuestionMessages = {
   'available-or-tolerant': {
     question: 'Availability और partition tolerance में क्या फ़र्क़ है?',
     answer:
-      'Partition tolerance यानी मैसेज खोने पर भी गारंटी निभाना; availability ऐसी एक गारंटी है, कि हर चलता replica जवाब दे। CP दूसरी गारंटी निभाता है, इसलिए उसकी minority वाली तरफ़ मना करती है।',
+      'Partition tolerance यानी मैसेज खोने पर भी गारंटी निभाना; availability ऐसी एक गारंटी है, कि हर चलता replica जवाब दे। CP इसकी जगह consistency निभाता है, इसलिए उसका minority वाला हिस्सा मना करता है।',
   },
   'all-three': {
     question: 'क्या कोई सिस्टम CA हो सकता है, या CAP theorem को हरा सकता है?',
@@ -42,12 +42,12 @@ export const hi: QuestionMessages = {
       'किन्हीं भी दो majority में एक replica साझा होता है, इसलिए आगे के हर election में कोई होता है जिसके पास write है। Leader सबका इंतज़ार करे, तो एक क्रैश ही उसे रोक दे।',
   },
   'odd-count': {
-    question: 'Node odd क्यों रखते हैं, दो या चार क्यों नहीं?',
+    question: 'Node की गिनती odd क्यों रखते हैं, दो या चार क्यों नहीं?',
     answer:
       'चार भी तीन की तरह एक ही failure झेलते हैं, और दो एक भी नहीं। Even गिनती आधी-आधी भी बँट सकती है, और तब किसी तरफ़ majority नहीं होती।',
   },
   'two-sites': {
-    question: 'दो डेटा सेंटर का cluster क्या किसी भी एक का बंद होना झेल सकता है?',
+    question: 'दो डेटा सेंटर का क्लस्टर क्या किसी भी एक का बंद होना झेल सकता है?',
     answer:
       'नहीं: majority ज़्यादा से ज़्यादा एक के पास होती है, और यहाँ की तरह बराबर हिस्से हों तो किसी के पास नहीं। तीसरी साइट फ़ैसला करती है, जैसे 2+2+1 में।',
   },
@@ -104,7 +104,7 @@ export const hi: QuestionMessages = {
   'one-per-term': {
     question: 'क्या एक ही term में दो leader चुने जा सकते हैं?',
     answer:
-      'नहीं: हर replica एक term में एक ही वोट देता है, और leader को majority चाहिए। दो majority में कोई वोटर साझा होता।',
+      'नहीं: हर replica एक term में एक ही वोट देता है, और leader को majority चाहिए। दो leader के लिए किसी को दो बार वोट देना पड़ता।',
   },
   election: {
     question: 'Leader कैसे चुना जाता है?',
@@ -139,7 +139,7 @@ export const hi: QuestionMessages = {
   'follower-write': {
     question: 'क्लाइंट follower को write भेज दे तो?',
     answer:
-      'Log में सिर्फ़ leader लिख सकता है। Follower यहाँ की तरह write उसे आगे भेजता है, या क्लाइंट को बताता है कि leader कौन है।',
+      'Log में सिर्फ़ leader लिख सकता है। Follower यहाँ की तरह write leader को भेज देता है, या क्लाइंट को बताता है कि leader कौन है।',
   },
   'leader-transfer': {
     question: 'Leader को बंद करना बेहतर है, या leadership transfer करना?',
@@ -209,7 +209,7 @@ export const hi: QuestionMessages = {
   'own-write': {
     question: 'Replica से अपना ही write क्यों नहीं दिखता?',
     answer:
-      'हर replica पर लगने से पहले ही write कन्फ़र्म हो जाता है। Read-your-writes के लिए leader से पूछिए, या ऐसा session लीजिए जो आपका write याद रखे।',
+      'हर replica तक पहुँचने से पहले ही write कन्फ़र्म हो जाता है। Read-your-writes के लिए leader से पूछिए, या ऐसा session लीजिए जो आपका write याद रखे।',
   },
   'back-in-time': {
     question: 'क्लाइंट replica बदले, तो क्या read पीछे जा सकते हैं?',
@@ -229,7 +229,7 @@ export const hi: QuestionMessages = {
   'quorum-linearizable': {
     question: 'क्या quorum read और write linearizable होते हैं?',
     answer:
-      'सिर्फ़ overlap से नहीं। जब write चल रहा हो, तब एक read को नई value मिल सकती है, और उसके बाद वाले को पुरानी।',
+      'सिर्फ़ overlap से नहीं। जब write चल रहा हो, तब एक read को नई वैल्यू मिल सकती है, और उसके बाद वाले को पुरानी।',
   },
   'double-spend': {
     question: 'क्या quorum से lost update या double spend रुकता है?',
@@ -282,16 +282,16 @@ export const hi: QuestionMessages = {
       'हाँ, अगर timestamp सिर्फ़ घड़ी से लिया जाए। Write को पिछले version से बाद का timestamp देने पर ऐसा नहीं होता।',
   },
   'crdt-result': {
-    question: 'CRDT converge होकर किस value पर पहुँचते हैं?',
+    question: 'CRDT converge होकर किस वैल्यू पर पहुँचते हैं?',
     answer:
-      'हर replica के update के merge पर, क्रम कुछ भी हो: counter में उनके जोड़ पर। कुछ खोता नहीं, पर कोई सीमा भी नहीं निभती।',
+      'हर replica के update के merge पर, क्रम कुछ भी हो: counter में उनके जोड़ पर। कुछ खोता नहीं, पर कोई सीमा टूट सकती है।',
   },
   timeout: {
-    question: 'Write timeout हो गया: वह लगा या नहीं?',
+    question: 'Write timeout हो गया: वह सेव हुआ या नहीं?',
     answer: 'यह पता नहीं चल सकता। हो सकता है रिक्वेस्ट खोई हो, या सिर्फ़ उसका जवाब।',
   },
   retry: {
     question: 'क्या timeout के बाद write retry करना सुरक्षित है?',
-    answer: 'हाँ, उसी idempotency key के साथ, जो सर्वर को याद रहती है। नई key से वह दो बार लग सकता है।',
+    answer: 'हाँ, उसी idempotency key के साथ, जो सर्वर को याद रहती है। नई key से वह दो बार हो सकता है।',
   },
 };

@@ -28,7 +28,7 @@ export const hiLatn: RevisionMessages = {
     'merged-by-replica': 'client ke timestamp ke saath bhi CRDT ka koi update nahi khota',
     'limits-fail':
       'limit ya hisse ki wajah se mana karna failure gina jaata hai, aur koi withdrawal unse bach nahi sakta',
-    'size-limit': 'agar key bhar jaaye, toh jawab size limit batata hai',
+    'size-limit': 'agar key bhar jaye, toh jawab size limit batata hai',
     'two-phase-funds': 'agar paise kam hon, toh two-phase commit yahi batata hai',
     'one-trial': 'half-open circuit breaker apne trial ka wait karta hai',
     'like-etcd':

@@ -38,7 +38,7 @@ export const hi: RevisionMessages = {
     'sole-voter-age': 'अगर leader अकेला voter हो, तो उसके डेटा की age 0 होती है',
     'late-hint-loss': 'देर से पहुँचे hint के बाद मिटा write भी खोया हुआ गिना जाता है',
     'retracted-loss': 'जिस write के आधार पर अगला write बना, उसे खोया हुआ नहीं गिना जाता',
-    'switch-ancestry': 'मोड बदलने के बाद खोए हुए write और violation सही गिने जाते हैं',
+    'switch-ancestry': 'Mode बदलने के बाद खोए हुए write और violation सही गिने जाते हैं',
     'queued-once': 'लिंक जुड़ने पर कोई मैसेज मशीन की क़तार में दो बार नहीं लगता',
     'same-value': 'जिन replica के पास एक ही वैल्यू है, वे converged गिने जाते हैं, चाहे timestamp अलग हों',
   },

@@ -63,9 +63,9 @@ const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
   embed: {
     title: 'किसी वेब पेज में लगाइए',
     as: 'किस रूप में',
-    map: 'नक़्शे वाला चित्र',
+    map: 'मैप वाला चित्र',
     mechanism: 'replicas के काम का चित्र',
-    whole: 'पूरा playground',
+    whole: 'पूरा प्लेग्राउंड',
     figureMeans:
       'अपने पेज में जहाँ दिखाना हो, वहाँ पेस्ट कीजिए। यह 420 px ऊँचा है, हर चौड़ाई में आ जाता है, और स्क्रोल को नहीं रोकता।',
     withoutTasks: 'चित्र सिर्फ़ चरण चलाता है। सवाल और काम उसके “खोलना” लिंक से मिलेंगे।',

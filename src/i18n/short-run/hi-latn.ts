@@ -4,7 +4,7 @@ export const hiLatn: ShortRunMessages = {
   again: 'Phir se chalaiye',
   yours: 'Ab run mein jo chahein, badaliye.',
   changed: 'Aapne run badal diya hai.',
-  offInBoth: (p) => `Dono taraf ${p.names} band hai, warna farak chhup jaata.`,
+  offInBoth: (p) => `Dono taraf ${p.names} band hai, warna fark chhup jaata.`,
   stories: {
     preVote:
       'Vashi bhej sakta hai par sun nahi sakta, aur baar-baar election mein khada hota hai. Asha aur Ravi payment karte hain.',
@@ -12,7 +12,7 @@ export const hiLatn: ShortRunMessages = {
     readIndex:
       'Leader Andheri alag pad jaata hai. Asha ke payment ke baad Ravi ka phone Andheri se balance poochta hai.',
     randomTimeouts:
-      'Leader BKC crash hota hai. Baaki replicas election karte hain, aur Asha aur Ravi payment.',
+      'Leader BKC crash hota hai. Election ke dauran Asha aur Ravi payment karte hain.',
     raisedTimestamps:
       'Andheri ki ghadi ek minute aage hai. Pehle wahan Ravi ka payment hota hai, phir Asha ka.',
     readRepair:
@@ -24,11 +24,11 @@ export const hiLatn: ShortRunMessages = {
     syncBeforeAck:
       'Asha ke payment ke baad har replica ki bijli chali jaati hai. Restart ke baad Ravi ka phone balance poochta hai.',
     'lease-with-drifting-clock':
-      'Leader Andheri ki ghadi 30 % slow hai, aur woh kat jaata hai. Asha naye leader se payment karti hai; Ravi Andheri se balance poochta hai.',
+      'Leader Andheri ki ghadi 30 % slow hai, aur woh kat jaata hai. Asha naye leader par payment karti hai; Ravi Andheri se balance poochta hai.',
     'direct-switch':
       'Kata hua south restart hota hai, tabhi voters teen se paanch hote hain. South mein purane teen ke do hain, north mein naye paanch ke teen.',
     'hints-count-towards-quorum':
-      'R 1 hai aur W 5. South kat jaata hai. Wahan Asha payment karti hai, phir north mein Ravi balance poochta hai.',
+      'R = 1 aur W = 5 hain. South kat jaata hai. Wahan Asha payment karti hai, phir north mein Ravi balance poochta hai.',
     'first-answer-wins':
       'Andheri se Asha ka payment chhoot jaata hai. Network judne par Ravi wahin balance poochta hai, aur sabse pehle Andheri ka purana jawab aata hai.',
     'vote-not-persisted':
@@ -52,9 +52,9 @@ export const hiLatn: ShortRunMessages = {
     'returning-replica':
       'Asha ke payment ke time Andheri band hai. Uske restart hote hi Ravi wahin balance poochta hai.',
     placement:
-      'Asha leader par payment karti hai: ek run mein teen replicas door-door hain, doosre mein do aur paas mein.',
+      'Asha leader par payment karti hai: ek run mein teen replicas door-door hain, doosre mein paas hi do replicas aur hain.',
     'even-split':
-      'Wahi cables chaar replicas ke beech katti hain, aur teen ke beech bhi. Asha aur Ravi payment karte hain.',
+      'Ek run mein chaar replicas hain, doosre mein teen. Cut wahi hai. Asha aur Ravi payment karte hain.',
     'change-of-leader':
       'Vashi BKC ko leader banata hai, aur Asha payment karti hai. BKC ke crash hone par woh phir payment karti hai, aur baad mein Ravi.',
     'forced-failover':

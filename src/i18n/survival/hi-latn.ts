@@ -86,7 +86,7 @@ export const hiLatn: SurvivalMessages = {
     machine: 'Agar clients failover karte hon',
     site: 'Agar clients doosri site par failover karte hon',
     none: 'Agar clients pahunch rehne tak replica na badlein',
-    local: 'LOCAL_ level par clients doosri site se nahi poochhte',
+    local: 'LOCAL_ level par clients doosri site se nahi poochte',
     etcd: 'etcd ka client isse der mein sambhalta hai, aur sirf keepalive ke saath.',
     cassandra:
       'Cassandra ka Java driver default mein apna datacenter nahi chhodta. Yeh set kijiye:',
@@ -133,5 +133,5 @@ export const hiLatn: SurvivalMessages = {
   timeouts: { client: 'client', election: 'election', detector: 'failure detector' },
   or: 'ya',
   method:
-    'Table ke failures layout se nikale gaye hain, aur har ek ko ek baar simulate kiya hai: machines crash ya pause hoti hain, aur links dono taraf ya ek taraf se tootte hain, bina doosre raaste ke (partial partition). Jahan leader se farq padta hai, har site ko leader banakar dekha hai. Clients wali har site mein ek probe apni alag key likhta hai, isliye clients ke aapsi conflicts nahi gine jaate. Disks sirf tabaah hui site ki jaati hain. Band machine par write timeout ho jaye toh probe failover karta hai: pehle apni site mein, phir sabse paas ki machine par, lekin LOCAL_ level par site se bahar kabhi nahi. Phir chalne ke time mein yeh timeout shaamil hai. Agar clients kahin aur likh rahe hon, toh minority ka mana karna chook nahi hai. Lekin rates diye hon aur fail hui site ke bahar ka aadhe se zyada traffic usi ka ho, toh yeh chook hai. Jis site mein replica nahi, wahan ka probe leader se kate member ko bhi chhod deta hai.',
+    'Table ke failures layout se nikale gaye hain, aur har ek ko ek baar simulate kiya hai: machines crash ya pause hoti hain, aur links dono taraf ya ek taraf se tootte hain, bina doosre raaste ke (partial partition). Jahan leader se fark padta hai, har site ko leader banakar dekha hai. Clients wali har site mein ek probe apni alag key likhta hai, isliye clients ke aapsi conflicts nahi gine jaate. Disks sirf tabaah hui site ki jaati hain. Band machine par write timeout ho jaye toh probe failover karta hai: pehle apni site mein, phir sabse paas ki machine par, lekin LOCAL_ level par site se bahar kabhi nahi. Phir chalne ke time mein yeh timeout shaamil hai. Agar clients kahin aur likh rahe hon, toh minority ka mana karna chook nahi hai. Lekin rates diye hon aur fail hui site ke bahar ka aadhe se zyada traffic usi ka ho, toh yeh chook hai. Jis site mein replica nahi, wahan ka probe leader se kate member ko bhi chhod deta hai.',
 };

@@ -30,7 +30,7 @@ export const hi: AskMessages = {
     'Network partition',
     'Stale read',
     'Quorum',
-    'Leader का चुनाव',
+    'Leader election',
     'Write conflict',
     'Timeout और retry',
     'Latency',

@@ -194,7 +194,7 @@ export const hiLatn: CodeMessages = {
     notProof: 'Isse bharosa badhta hai, par yeh proof nahi hai.',
     shrinking: 'Ek run fail hua. Usko chhota kar rahe hain…',
     failedIn: (p) => `run ${count(p.runNumber)}`,
-    outdated: 'aapke badlav se pehle',
+    outdated: 'aapke badlaav se pehle',
     crashed: 'Test nahi chal saka. Connection dekhiye, aur phir se koshish kijiye.',
     replay: 'Map par dekhiye',
     next: 'Agla challenge',
@@ -300,7 +300,7 @@ export const hiLatn: CodeMessages = {
   members: {
     handlers: {
       onRequest:
-        'Client ne is replica se poochha. Jawab abhi dijiye, ya baad mein kisi aur function se. Yeh zaroori hai.',
+        'Client ne is replica se poocha. Jawab abhi dijiye, ya baad mein kisi aur function se. Yeh zaroori hai.',
       onMessage: 'Replica number `from` se message aaya.',
       onTimer: '`name` naam ka timer baja.',
       onStart: 'Replica chalu hua, pehli baar ya crash ke baad.',
@@ -315,7 +315,7 @@ export const hiLatn: CodeMessages = {
       reply:
         'Client ko `apply` ka nateeja bhejta hai. Yeh wahi replica kar sakta hai jisko request mili thi.',
       refuse:
-        'Client ko batata hai ki request kabhi lagu nahi hogi. Agar ho sakti hai, toh chup rahiye. Dono hi jawab nahi gine jaate.',
+        'Client ko batata hai ki request kabhi laagu nahi hogi. Agar ho sakti hai, toh chup rahiye. Dono hi jawab nahi gine jaate.',
       newer:
         'Sach, agar version `a` ka `time` `b` ke baad ka hai. Barabari par har replica ek hi faisla karta hai.',
       keys: 'Saari keys ka array. Har key ek wallet ka naam hai.',
@@ -337,7 +337,7 @@ export const hiLatn: CodeMessages = {
     request: {
       kind: "`'read'`, `'pay'`, `'add'` ya `'write'`.",
       key: 'Kis wallet ki request hai.',
-      id: 'Har request ki alag pehchan.',
+      id: 'Har request ki alag pehchaan.',
       replica: 'Jis replica ko mili, uska number.',
       client: 'Kisne bheji.',
       amount: 'Kitne rupaye dene ya jodne hain.',

@@ -5,7 +5,7 @@ import type { CodeMessages } from './en.ts';
 export const hi: CodeMessages = {
   challenges,
   page: {
-    lead: 'JavaScript की क़रीब बीस लाइनों में लिखिए कि एक replica क्या करे। नक़्शे पर ऐसे पाँच चलेंगे, और आप उनके बीच की केबल काट सकेंगे।',
+    lead: 'JavaScript की क़रीब बीस लाइनों में लिखिए कि एक replica क्या करे। मैप पर ऐसे पाँच चलेंगे, और आप उनके बीच की केबल काट सकेंगे।',
     challenges: 'चुनौतियाँ',
     challengesHint: 'पहली से शुरू कीजिए',
     finished: 'पूरी हुई',
@@ -37,14 +37,14 @@ export const hi: CodeMessages = {
     goToLine: 'उस लाइन पर जाइए',
   },
   live: {
-    label: 'नक़्शे का रन',
-    idle: 'यह कोड नक़्शे पर देखने के लिए “चलाइए” दबाइए।',
-    current: 'नक़्शे पर: यही कोड',
-    twin: 'नक़्शे पर: दूसरा रन',
-    outdated: 'नक़्शे पर: पुराना कोड। “चलाइए” दबाइए',
-    builtIn: (p) => `नक़्शे पर: ${p.mode}, आपका कोड नहीं`,
+    label: 'मैप का रन',
+    idle: 'यह कोड मैप पर देखने के लिए “चलाइए” दबाइए।',
+    current: 'मैप पर: यही कोड',
+    twin: 'मैप पर: दूसरा रन',
+    outdated: 'मैप पर: पुराना कोड। “चलाइए” दबाइए',
+    builtIn: (p) => `मैप पर: ${p.mode}, आपका कोड नहीं`,
     othersPay: 'दूसरे ग्राहक भी इसी वॉलेट से पेमेंट की कोशिश कर रहे हैं।',
-    staleAllowed: 'नक़्शे के नीचे “Linearizable नहीं” दिखे तो ठीक है: इस चुनौती में पुराने जवाब चलते हैं।',
+    staleAllowed: 'मैप के नीचे “Linearizable नहीं” दिखे तो ठीक है: इस चुनौती में पुराने जवाब चलते हैं।',
     fresh: 'नया रन',
     compare: 'Raft से तुलना',
   },
@@ -125,12 +125,12 @@ export const hi: CodeMessages = {
   },
   lessons: {
     'always-answer':
-      'यही availability है। Replicas आपस में मेल खाएँ, इसकी गारंटी नहीं: नक़्शे पर उनके बैलेंस देखिए।',
+      'यही availability है। Replicas आपस में मेल खाएँ, इसकी गारंटी नहीं: मैप पर उनके बैलेंस देखिए।',
     converge:
       'यह AP है, eventual consistency के साथ। अब केबल काटिए, दोनों तरफ़ पेमेंट कीजिए, फिर जोड़िए: क्या दोनों पेमेंट बचे?',
     'never-wrong': 'यह CP है। अब केबल काटिए या कोई replica क्रैश कीजिए, और देखिए किसे जवाब नहीं मिलता।',
     'survive-a-crash':
-      'Read और overwrite के लिए quorum काफ़ी है। पर quorum लॉक नहीं है: नक़्शे पर क्लाइंट पेमेंट भी करते हैं, और एक साथ हुए पेमेंट को consensus चाहिए।',
+      'Read और overwrite के लिए quorum काफ़ी है। पर quorum लॉक नहीं है: मैप पर क्लाइंट पेमेंट भी करते हैं, और एक साथ हुए पेमेंट को consensus चाहिए।',
     'beat-cap':
       'कट के पार रवि का replica जान ही नहीं सकता कि आशा ने पेमेंट किया या नहीं। इसलिए या तो किसी एक को जवाब नहीं मिलेगा, या रवि को ग़लत बैलेंस मिल सकता है। कोई कोड इससे नहीं बचता: यही CAP theorem है।',
     'raft-election':
@@ -188,7 +188,7 @@ export const hi: CodeMessages = {
     failedIn: (p) => `रन ${count(p.runNumber)}`,
     outdated: 'आपके बदलाव से पहले',
     crashed: 'टेस्ट नहीं चल सका। कनेक्शन देखिए, और फिर से कोशिश कीजिए।',
-    replay: 'नक़्शे पर देखिए',
+    replay: 'मैप पर देखिए',
     next: 'अगली चुनौती',
     share: 'मेरे हल का लिंक',
   },
@@ -296,13 +296,13 @@ export const hi: CodeMessages = {
       onTimer: '`name` नाम का टाइमर बजा।',
       onStart: 'Replica चालू हुआ, पहली बार या क्रैश के बाद।',
       raftState:
-        "Raft के लिए, और सिर्फ़ `export` के साथ। `{ role, term, votedFor, log, commitIndex }` लौटाइए: नक़्शा इसे दिखाता है, और टेस्ट इस पर Raft की safety properties जाँचता है। `role` है `'follower'`, `'candidate'` या `'leader'`। `log` है `node.list`, या ऐसी entries का array जिनमें `term` हो। पहली entry का index 1 है: dummy entry मत रखिए।",
+        "Raft के लिए, और सिर्फ़ `export` के साथ। `{ role, term, votedFor, log, commitIndex }` लौटाइए: मैप इसे दिखाता है, और टेस्ट इस पर Raft की safety properties जाँचता है। `role` है `'follower'`, `'candidate'` या `'leader'`। `log` है `node.list`, या ऐसी entries का array जिनमें `term` हो। पहली entry का index 1 है: dummy entry मत रखिए।",
     },
     node: {
       get: 'इस replica के पास रखा key का version। एक हमेशा होता है।',
       apply:
         'रिक्वेस्ट के बाद का version देता है, सेव कुछ नहीं करता। Read पर, या पैसे कम हों तो, वही `version` लौटाता है।',
-      put: 'Version सेव करता है, चाहे पहले वाला नया हो। यह क्रैश में बचता है, और नक़्शे पर दिखता है।',
+      put: 'Version सेव करता है, चाहे पहले वाला नया हो। यह क्रैश में बचता है, और मैप पर दिखता है।',
       reply: 'क्लाइंट को `apply` का नतीजा भेजता है। यह वही replica कर सकता है जिसे रिक्वेस्ट मिली थी।',
       refuse:
         'क्लाइंट को बताता है कि रिक्वेस्ट कभी लागू नहीं होगी। अगर हो सकती है, तो चुप रहिए। दोनों ही जवाब नहीं गिने जाते।',

@@ -28,7 +28,7 @@ export const hiLatn: LaboratoryMessages = {
     'raft-wan-300-600': {
       title: 'Raft ke leader election mein kitna time lagta hai? WAN par',
       description:
-        'Door-door ke sheheron mein paanch servers. Ek taraf ki latency 30 se 40 ms hai, aur election timeout 300 se 600 ms.',
+        'Door-door ke shehron mein paanch servers. Ek taraf ki latency 30 se 40 ms hai, aur election timeout 300 se 600 ms.',
     },
     'raft-lan-150-200': {
       title: 'Leader crash: election timeout 150 se 200 ms',

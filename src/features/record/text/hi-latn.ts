@@ -33,8 +33,8 @@ export const hiLatn: RecordMessages = {
   join: (p) => `Step ${p.step} se jodiye`,
   duration: 'Time',
   addRemark: 'Koi baat ya intezaar jodiye',
-  ask: 'Pehle sawaal poochhiye',
-  askedBefore: 'Yeh step chalne se pehle poochha jayega',
+  ask: 'Pehle sawaal poochiye',
+  askedBefore: 'Yeh step chalne se pehle poocha jayega',
   question: 'Sawaal',
   option: (p) => `Option ${p.option}`,
   feedback: (p) => `Option ${p.option} par aapka jawab`,
@@ -45,7 +45,7 @@ export const hiLatn: RecordMessages = {
   warnings: {
     checkLater: 'Ab doosre steps ka nateeja badal sakta hai. Unke caption aur jawab dekh lijiye.',
     unplayable:
-      'Badlav nahi hua: demo bahut lamba ho jata, ya koi step apne mode mein nahi chalta.',
+      'Badlaav nahi hua: demo bahut lamba ho jaata, ya koi step apne mode mein nahi chalta.',
     notAStep: 'Iska step nahi ban sakta. Steps ko isi list mein khiskaiye ya hataiye.',
   },
   missing: {
@@ -61,7 +61,7 @@ export const hiLatn: RecordMessages = {
   share: 'Demo bhejiye',
   edit: 'Steps par lautiye',
   linkNote:
-    'Poora demo link ke andar hai, isliye badlav ke baad link phir se copy kijiye. Aapki copy “Mera kaam” mein rahegi.',
+    'Poora demo link ke andar hai, isliye badlaav ke baad link phir se copy kijiye. Aapki copy “Mera kaam” mein rahegi.',
   present: 'Projector par dikhaiye',
   print: 'Saare steps print kijiye',
   save: 'File save kijiye',

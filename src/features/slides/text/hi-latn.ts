@@ -12,7 +12,7 @@ export const hiLatn: SlidesMessages = {
   svg: 'SVG save kijiye',
   print: 'Saare steps print kijiye',
   working: 'Slides ban rahi hain …',
-  failed: 'Slides nahi ban payin. Page reload karke phir try kijiye.',
+  failed: 'Slides nahi ban payi. Page reload karke phir try kijiye.',
   pages: (p) => `${p.pageCount} page`,
   printOrPdf: 'Print ya PDF save kijiye',
   cancel: 'Rehne dijiye',

@@ -27,7 +27,7 @@ export const asShipped: AsShippedWords = {
     snapshots: 'Snapshot se pehle ki log entries',
     leaderless: 'Leader na ho, tab aayi request',
     votes: 'Leader sunai de, tab vote request',
-    disk: 'Leader ki disk atak jaaye',
+    disk: 'Leader ki disk atak jaye',
     clock: 'Peeche chalte coordinator ka timestamp',
     copies: 'N; R; W',
     coordinator: 'Coordinator kaun',

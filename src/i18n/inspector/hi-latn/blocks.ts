@@ -69,7 +69,7 @@ export const blocks: BlockWords = {
       simulated: [
         'Har replica ko random time par (exponential distribution) block milta hai, aur woh usmein apni chain par valid payments bharta hai',
         'Sabse lambi chain jeetti hai; barabar hon toh jo pehle dikhi. Hataye gaye blocks ke payments phir se block ka wait karte hain',
-        'Payment ka jawab tab milta hai jab uske block ko kaafi confirmations mil jaayein; read ka turant, confirmed blocks se',
+        'Payment ka jawab tab milta hai jab uske block ko kaafi confirmations mil jayein; read ka turant, confirmed blocks se',
       ],
       leftOut: [
         'Hashing, signatures, fees aur beimaan miners',

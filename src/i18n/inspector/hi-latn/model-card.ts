@@ -137,7 +137,7 @@ export const modelCard: ModelCardWords = {
     },
   },
   india:
-    'Round trips maane hue hain: Mumbai-Delhi 40, Mumbai-Bengaluru 50, Delhi-Bengaluru 45 ms. Sheher ke andar kareeb 2.4 ms, jaisa ek cloud region mein naapa gaya. Indore-Mumbai modelled hai. Cables ke raaste modelled hain, asli cable map nahi.',
+    'Round trips maane hue hain: Mumbai-Delhi 40, Mumbai-Bengaluru 50, Delhi-Bengaluru 45 ms. Shehar ke andar kareeb 2.4 ms, jaisa ek cloud region mein naapa gaya. Indore-Mumbai modelled hai. Cables ke raaste modelled hain, asli cable map nahi.',
   networkLeftOut: 'Har jagah chhoda hua',
   left: {
     queues: 'Cable par messages ki queue, aur dohre messages',

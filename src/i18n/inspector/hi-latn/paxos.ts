@@ -15,7 +15,7 @@ export const paxos: PaxosWords = {
     proposed: (p) =>
       `Read: sabse naya version hai ${p.latestVersion}. Propose: ${p.proposerName} usi ke aadhar par ballot ${p.ballot} ka proposal bhejta hai: ${p.operationName}.`,
     proposedEmpty: (p) =>
-      `Read: sabse naya version hai ${p.latestVersion}. Propose: ${p.proposerName} ko kuch likhna nahi hai (${p.operationName}), kyunki yeh sirf read hai ya decline hoga. Uska khaali proposal chhote ballot waale adhoore proposals ko rok deta hai.`,
+      `Read: sabse naya version hai ${p.latestVersion}. Propose: ${p.proposerName} ko kuch likhna nahi hai (${p.operationName}), kyunki yeh sirf read hai ya decline hoga. Uska khaali proposal chhote ballot wale adhoore proposals ko rok deta hai.`,
     chosen: (p) =>
       `Accepted: majority (${p.acceptorNames}) ne accept kiya, isliye yeh proposal chuna gaya: ${p.version}. ${p.proposerName} Commit bhejta hai.`,
     partlyAccepted: (p) =>

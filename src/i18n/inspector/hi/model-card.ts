@@ -63,13 +63,13 @@ export const modelCard: ModelCardWords = {
       ring: 'Consistent hashing, virtual nodes और हर key की preference list (§4.2, §4.3)',
       coordinator: {
         any: 'कोई भी replica coordinator बन सकता है: वह चुने हुए consistency level पर read और write करता है (§4.5, Cassandra)',
-        member: 'Coordinator उसी key का कोई replica होता है; बाक़ी नोड रिक्वेस्ट उसे भेज देते हैं (§4.5)',
+        member: 'Coordinator उसी key का कोई replica होता है; बाक़ी node रिक्वेस्ट उसे भेज देते हैं (§4.5)',
       },
       nearest:
         'Read सबसे नज़दीकी replica को जाता है; दूरी heartbeat से नापी जाती है (Cassandra का dynamic snitch)',
       quorum: {
         strict: 'Strict quorum: सिर्फ़ key के अपने N replica गिने जाते हैं',
-        sloppy: 'Sloppy quorum: preference list के पहले N चालू नोड गिने जाते हैं, बैकअप replica भी (§4.6)',
+        sloppy: 'Sloppy quorum: preference list के पहले N चालू node गिने जाते हैं, बैकअप replica भी (§4.6)',
       },
       hints:
         'Hinted handoff: ऑफ़लाइन replica के write hint के रूप में रखे जाते हैं, और उसके लौटते ही सौंप दिए जाते हैं (§4.6)',
@@ -129,7 +129,7 @@ export const modelCard: ModelCardWords = {
     },
   },
   india:
-    'Round trip माने हुए हैं: मुंबई-दिल्ली 40, मुंबई-बेंगलुरु 50, दिल्ली-बेंगलुरु 45 ms। शहर के अंदर क़रीब 2.4 ms, जैसा एक क्लाउड रीजन में नापा गया। इंदौर-मुंबई मॉडल किया हुआ है। केबल के रास्ते मॉडल किए हुए हैं, असली केबल मैप नहीं।',
+    'Round trip माने हुए हैं: मुंबई-दिल्ली 40, मुंबई-बेंगलुरु 50, दिल्ली-बेंगलुरु 45 ms। शहर के अंदर क़रीब 2.4 ms, जैसा एक क्लाउड region में नापा गया। इंदौर-मुंबई मॉडल किया हुआ है। केबल के रास्ते मॉडल किए हुए हैं, असली केबल मैप नहीं।',
   networkLeftOut: 'हर जगह छोड़ा हुआ',
   left: {
     queues: 'केबल पर मैसेज की क़तार, और दोहरे मैसेज',

@@ -78,7 +78,7 @@ export const hiLatn: AnswerMessages = {
     lost: (p) =>
       `${p.writerName} ka ${rupees(p.amount)} ka payment confirm hua tha; ab uska record kisi replica ke paas nahi.`,
     atRisk: (p) =>
-      `${p.writerName} ka write confirm hua, par khatre mein hai: replicas hisaab milayenge toh woh mit jaayega.`,
+      `${p.writerName} ka write confirm hua, par khatre mein hai: replicas hisaab milayenge toh woh mit jayega.`,
     wrongAmount: (p) =>
       `${p.readerName} ko ${rupees(p.valueShown)} dikhe, jabki sahi amount ${rupees(p.balance)} hai.`,
     wrongDecline: (p) =>

@@ -5,7 +5,7 @@ import type { AnswerMessages } from './en.ts';
 export const hi: AnswerMessages = {
   phone: {
     whose: 'किसका फ़ोन',
-    stepByStep: 'पेमेंट, एक-एक क़दम',
+    stepByStep: 'पेमेंट, स्टेप बाय स्टेप',
     of: (p) => `${p.clientName} का फ़ोन, ${p.place}`,
     notAsked: 'अभी पूछा नहीं',
     fromStart: 'शुरू से',
@@ -109,7 +109,7 @@ export const hi: AnswerMessages = {
     when: 'कब',
     pay: (p) => `${rupees(p.amount)} का पेमेंट`,
     add: (p) => `${rupees(p.amount)} का डिपॉज़िट`,
-    write: (p) => `${rupees(p.amount)} लिखना`,
+    write: (p) => `${rupees(p.amount)} का write`,
     check: 'बैलेंस',
     at: (p) => `${exactMoment(p.startTime)} पर, ${duration(p.endTime - p.startTime)} लगे`,
     open: (p) => `${exactMoment(p.startTime)} पर, जवाब बाक़ी`,

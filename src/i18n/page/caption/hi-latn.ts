@@ -86,7 +86,7 @@ export const hiLatn: CaptionMessages = {
     fewReplicas: 'Har machine replica nahi hai.',
     severalFaults: 'Ek saath kai faults hain.',
     nobodyAnswered: 'Kisi ko jawab nahi mil raha.',
-    someCannotAnswer: 'Har replica jawab nahi de pa raha.',
+    someCannotAnswer: 'Kuch replicas jawab nahi de pa rahe.',
     leaderDown: 'Leader band ho gaya.',
     leaderCutOff: 'Leader majority se kat gaya.',
     noLeader: 'Abhi koi leader nahi hai.',
@@ -179,6 +179,6 @@ export const hiLatn: CaptionMessages = {
     lastWriteWins: 'Last write wins: sabse naye balance ne baaki balances ko mita diya.',
     toDownReplica: (p) =>
       `${p.isAdditional ? 'Iske alawa ' : ''}${plural(p.requestCount, 'request')} ko replica band mila.`,
-    price: (p) => `Keemat availability ne chukayi: ${p.counts}.`,
+    price: (p) => `Availability ka nuksaan: ${p.counts}.`,
   },
 };

@@ -17,7 +17,7 @@ export const hi: CaptionMessages = {
     isolated: (p) => `${p.names} के मैसेज न आते हैं, न जाते।`,
     blockedAmong: (p) => `${p.names} के बीच कुछ मैसेज रुके हैं।`,
     stranded: (p) => `${p.names} से किसी replica तक पहुँच नहीं।`,
-    cutFromClients: (p) => `${p.names} तक ग्राहक नहीं पहुँचते।`,
+    cutFromClients: (p) => `${p.names} तक क्लाइंट नहीं पहुँचते।`,
     cut: (p) => `${inWords(p.cableCount)} केबल कटी ${p.cableCount === 1 ? 'है' : 'हैं'}।`,
     storm: (p) => `${inWords(p.cableCount)} केबल पर तूफ़ान है।`,
     lossy: (p) => `${inWords(p.cableCount)} केबल पर मैसेज खो रहे हैं।`,
@@ -47,7 +47,7 @@ export const hi: CaptionMessages = {
     oneWallet: (p) => `एक वॉलेट, ${p.replicaCount} replica।`,
     sharedWallet: (p) => `${p.clients} ग्राहक, एक वॉलेट, ${p.replicaCount} replica।`,
     busiest: (p) => `${p.walletCount} में से सबसे व्यस्त वॉलेट।`,
-    oneOf: (p) => `नक़्शे पर ${p.walletCount} में से एक वॉलेट है।`,
+    oneOf: (p) => `मैप पर ${p.walletCount} में से एक वॉलेट है।`,
     lag: 'Replication lag से stale read।',
     race: 'Quorum कोई lock नहीं है।',
     anomalies: 'कुछ जवाब ग़लत मिले।',
@@ -71,7 +71,7 @@ export const hi: CaptionMessages = {
     down: (p) => `${inWords(p.downCount)} replica बंद ${p.downCount === 1 ? 'है' : 'हैं'}।`,
     restGoOn: (p) => `${inWords(p.downCount)} replica बंद, बाक़ी चल रहे हैं।`,
     tooFew: 'जवाब देने के लिए replica कम हैं।',
-    stranded: 'ग्राहकों का संपर्क कट गया।',
+    stranded: 'क्लाइंट का संपर्क कट गया।',
     oneWay: 'मैसेज एक ही तरफ़ पहुँचते हैं।',
     unheard: 'कुछ मैसेज नहीं पहुँच रहे।',
     rerouted: 'रास्ता लंबा हुआ, partition नहीं।',
@@ -81,12 +81,12 @@ export const hi: CaptionMessages = {
     fewReplicas: 'हर मशीन replica नहीं है।',
     severalFaults: 'एक साथ कई ख़राबियाँ हैं।',
     nobodyAnswered: 'किसी को जवाब नहीं मिल रहा।',
-    someCannotAnswer: 'हर replica जवाब नहीं दे पा रहा।',
+    someCannotAnswer: 'कुछ replica जवाब नहीं दे पा रहे।',
     leaderDown: 'Leader बंद हो गया।',
     leaderCutOff: 'Leader majority से कट गया।',
     noLeader: 'अभी कोई leader नहीं है।',
     'pre-vote': 'Election timeout हो गया।',
-    rivals: 'कई उम्मीदवार वोट माँग रहे हैं।',
+    rivals: 'कई candidate वोट माँग रहे हैं।',
     vote: (p) => `${p.name} वोट माँग रहा है।`,
     elected: (p) => `${p.name} नया leader है।`,
     repaired: 'ख़राबी ठीक हो गई।',
@@ -134,7 +134,7 @@ export const hi: CaptionMessages = {
       `Leader हर ${duration(p.heartbeat)} में heartbeat भेजता है, पर follower का timeout ${duration(p.minTimeout)} में ही हो सकता है।`,
     someOnlyRead:
       'Network partition: जहाँ सिर्फ़ read quorum है, वहाँ write मना हैं और read stale हो सकते हैं।',
-    otherWallets: 'हर तरफ़ अपना-अपना जवाब। इस रन का ट्रैफ़िक दूसरे वॉलेट पर है, जो नक़्शे पर नहीं हैं।',
+    otherWallets: 'हर तरफ़ अपना-अपना जवाब। इस रन का ट्रैफ़िक दूसरे वॉलेट पर है, जो मैप पर नहीं हैं।',
     replicas: (p) => `${inWords(p.replicaCount)} replica`,
     unheard: (p) => `${p.sender} के मैसेज ${p.receiver} तक नहीं पहुँचते।`,
     suspected: 'Replica को जिसके मैसेज नहीं मिलते, उसे वह write नहीं भेजता।',
@@ -142,21 +142,21 @@ export const hi: CaptionMessages = {
     wrong: 'कुछ जवाब ग़लत मिले।',
     allUnanswered: 'तब से किसी रिक्वेस्ट को जवाब नहीं मिला।',
     onlyReplica:
-      'Replica एक ही है, और उस तक पहुँच नहीं। यह CAP trade-off नहीं है: कोई भी मोड जवाब नहीं दे पाता।',
+      'Replica एक ही है, और उस तक पहुँच नहीं। यह CAP trade-off नहीं है: कोई भी mode जवाब नहीं दे पाता।',
     unansweredAndWrong: 'कुछ मना या timeout हुईं, कुछ जवाब ग़लत मिले।',
     lagGoesOn: 'Replication lag से anomaly अब भी होती हैं।',
     paidFromStale: (p) =>
-      `${p.clientName} के ${rupees(p.amount)} जिस ${rupees(p.startBalance)} से कटे, उस बैलेंस में एक पक्का पेमेंट गिना ही नहीं था।`,
+      `${p.clientName} के ${rupees(p.amount)} जिस ${rupees(p.startBalance)} से कटे, उस बैलेंस में एक कन्फ़र्म हुआ पेमेंट गिना ही नहीं था।`,
     lostUpdate: (p) => `Lost update हुआ: ${p.explanation}`,
     overspent: (p) =>
-      `वॉलेट में ${rupees(p.available)} थे, और ${p.payments} ख़र्च हुए। हर पेमेंट पक्का बताया गया था।`,
+      `वॉलेट में ${rupees(p.available)} थे, और ${p.payments} ख़र्च हुए। हर पेमेंट कन्फ़र्म हुआ था।`,
     waiting: (p) =>
-      `${duration(p.minTimeout)} से ${duration(p.maxTimeout)} तक heartbeat न मिले, तो follower चुनाव शुरू करता है।`,
+      `${duration(p.minTimeout)} से ${duration(p.maxTimeout)} तक heartbeat न मिले, तो follower election शुरू करता है।`,
     'pre-vote': (p) =>
       `Leader की ख़बर न मिले, तो follower पहले पूछता है कि ${p.need} वोट मिलेंगे या नहीं (PreVote)।`,
     rivals: (p) =>
       `Term ${p.term}: किसी को ${p.need} वोट न मिलें (split vote), तो अगले timeout पर नया term शुरू होगा।`,
-    vote: (p) => `Term ${p.term} का चुनाव: majority के लिए ${p.need} वोट चाहिए, अब तक ${p.votes}।`,
+    vote: (p) => `Term ${p.term} का election: majority के लिए ${p.need} वोट चाहिए, अब तक ${p.votes}।`,
     elected: (p) => `इसने ${p.need} वोट से term ${p.term} जीता। इसके follower फिर जवाब दे सकते हैं।`,
     votedTwice: (p) =>
       `${p.name} अपना वोट भूल गया। अब ${p.names} दोनों उसे गिन सकते हैं, इसलिए एक term में दो leader बन सकते हैं।`,
@@ -166,6 +166,6 @@ export const hi: CaptionMessages = {
     lastWriteWins: 'Last write wins: सबसे नए बैलेंस ने बाक़ी बैलेंस मिटा दिए।',
     toDownReplica: (p) =>
       `${p.isAdditional ? 'इसके अलावा ' : ''}${count(p.requestCount)} रिक्वेस्ट को replica बंद मिला।`,
-    price: (p) => `क़ीमत availability ने चुकाई: ${p.counts}।`,
+    price: (p) => `Availability का नुक़सान: ${p.counts}।`,
   },
 };

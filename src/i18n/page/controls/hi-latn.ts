@@ -47,7 +47,7 @@ export const hiLatn: ControlMessages = {
         : 'Abhi kuch toota nahi hai.',
     changesNothing: 'Isse kuch nahi badalta, isliye record nahi hua.',
     otherStroke:
-      'Is line se South Mumbai alag nahi hua, ya zyada kat gaya. Teenon chamakti cables ke upar se ungli kheenchiye.',
+      'Is line se South Mumbai alag nahi hua, ya zyada kat gaya. Teenon chamakti cables ke aar-paar line kheenchiye.',
     'in-the-past': 'Woh pal beet chuka hai.',
     'unknown-entity': 'Is naam ka yahan kuch nahi hai.',
     busy: 'Ek baar mein ek payment: yeh phone abhi jawab ka intezaar kar raha hai.',
@@ -60,14 +60,14 @@ export const hiLatn: ControlMessages = {
       'Us run mein engine crash ho gaya, isliye woh dikh nahi sakta. Pichhla run wapas hai, paused.',
     runFailedFresh:
       'Us run mein engine crash ho gaya, isliye woh dikh nahi sakta. Yeh naya run hai, paused.',
-    workerReplaced: 'Engine chup ho gaya tha. Restart karke isi pal tak phir chalaya gaya.',
+    workerReplaced: 'Engine atak gaya tha. Restart karke isi pal tak phir chalaya gaya.',
     hashDiffers: 'Yeh bilkul wahi run nahi hai jo bheja gaya tha: hash alag hai.',
     cannotTune: 'Yeh number yahan fit nahi hota, isliye kuch nahi badla.',
     notFetched:
       'Yeh hissa nahi aa paya. Connection dekhiye, ya page reload kijiye: aapka run bana rahega.',
     idle: 'Teen minute se aapne kuch nahi kiya, isliye run pause kar diya.',
     finished: 'Run khatam ho gaya. Phir se shuru kijiye, ya undo.',
-    unknown: (p) => `Kuch hua jiske liye abhi shabd nahi hain (${p.noticeKey}).`,
+    unknown: (p) => `Ek anjaan notice aaya (${p.noticeKey}).`,
   },
   undone: {
     other: 'pichhla kaam',

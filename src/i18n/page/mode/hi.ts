@@ -13,7 +13,7 @@ const partition = (cut: string): string =>
 export const hi: ModeMessages = {
   free: {
     joined: 'सब replica आपस में जुड़े हैं।',
-    act: 'एक केबल काटिए, या किसी का पेमेंट कीजिए।',
+    act: 'एक केबल काटिए, या फ़ोन से पेमेंट कीजिए।',
     cutOne: 'Partition के लिए केबलों के आर-पार लाइन खींचिए।',
     lag: 'Partition नहीं है, पर write को हर replica तक पहुँचने में समय लगता है। तब तक पुरानी वैल्यू मिल सकती है।',
     localSerial: 'Partition नहीं, फिर भी anomaly: LOCAL_SERIAL पर हर region अपना अलग Paxos चलाता है।',
@@ -56,7 +56,7 @@ export const hi: ModeMessages = {
   mode: {
     without: (p) => `${p.names} के बिना ${p.mode}`,
     ask: 'Mode: नेटवर्क कट जाए, तो डेटाबेस क्या करे?',
-    levels: (p) => `लिखना: ${shareOf(p.writes)}, पढ़ना: ${shareOf(p.reads)}`,
+    levels: (p) => `write: ${shareOf(p.writes)}, read: ${shareOf(p.reads)}`,
     settings: 'अगर ऐसा\u00a0हो?',
     replicas: (p) => `${p.layout} replica`,
     otherLayouts: 'Replica बदलिए',
@@ -83,7 +83,7 @@ export const hi: ModeMessages = {
     paxos: 'Paxos: linearizable है',
     paxosWrites: 'Paxos: lost update नहीं होगा',
     paxosStaleReads: 'Write Paxos से; stale read संभव',
-    localPaxos: 'Paxos सिर्फ़ रीजन के अंदर',
+    localPaxos: 'Paxos सिर्फ़ region के अंदर',
     overlapAnyway: 'इन quorum का overlap पक्का है',
     mayMissAnyway: 'इन quorum का overlap पक्का नहीं',
     weakened: 'इन सेटिंग के साथ Raft CP नहीं है: जवाब ग़लत हो सकता है।',

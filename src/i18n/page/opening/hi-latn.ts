@@ -11,8 +11,8 @@ export const hiLatn: OpeningMessages = {
       `${p.payer} ka ${rupees(p.amount)} ka payment chal raha hai. Leader baaki replicas se pooch raha hai.`,
     agreePaid: (p) => `${p.payer} ne ${rupees(p.amount)} pay kiye. Sab replicas mel khaate hain.`,
     agreeNoAnswer: (p) => `${p.payer} ko abhi jawab nahi mila. Payment hua ya nahi, pata nahi.`,
-    agreeRefused: (p) => `${p.payer} ke payment ko mana kar diya gaya. Paise nahi kate.`,
-    cut: 'South Mumbai ko alag kijiye. Teenon chamakti cables ke upar se ungli kheenchiye.',
+    agreeRefused: (p) => `${p.payer} ka payment mana ho gaya. Paise nahi kate.`,
+    cut: 'South Mumbai ko alag kijiye. Teenon chamakti cables ke aar-paar line kheenchiye.',
     severed: 'Network kat gaya: yeh partition hai.',
     parted: (p) =>
       `Network kat gaya: yeh partition hai. ${inWords(p.totalReplicas)} mein se ${inWords(p.majoritySize).toLowerCase()} (majority) faisla le sakte hain, baaki ${inWords(p.minoritySize).toLowerCase()} nahi.`,
@@ -61,7 +61,7 @@ export const hiLatn: OpeningMessages = {
     repairCables: 'Cables repair kijiye',
     close: 'Band kijiye',
     back: 'Wapas',
-    dismiss: 'Hata dijiye',
+    dismiss: 'Hataiye',
     giveUp: 'Cancel',
   },
   doors: {

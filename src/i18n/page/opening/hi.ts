@@ -11,8 +11,8 @@ export const hi: OpeningMessages = {
       `${p.payer} का ${rupees(p.amount)} का पेमेंट चल रहा है। Leader बाक़ी replica से पूछ रहा है।`,
     agreePaid: (p) => `${p.payer} ने ${rupees(p.amount)} का पेमेंट किया। सब replica मेल खाते हैं।`,
     agreeNoAnswer: (p) => `${p.payer} को अभी जवाब नहीं मिला। पेमेंट हुआ या नहीं, पता नहीं।`,
-    agreeRefused: (p) => `${p.payer} के पेमेंट को मना कर दिया गया। पैसे नहीं कटे।`,
-    cut: 'अब साउथ मुंबई को अलग कीजिए। तीनों चमकती केबलों के ऊपर से उँगली खींचिए।',
+    agreeRefused: (p) => `${p.payer} का पेमेंट मना हो गया। पैसे नहीं कटे।`,
+    cut: 'अब साउथ मुंबई को अलग कीजिए। तीनों चमकती केबलों के आर-पार लाइन खींचिए।',
     severed: 'नेटवर्क कट गया: यह partition है।',
     parted: (p) =>
       `नेटवर्क कट गया: यह partition है। ${inWords(p.totalReplicas)} में से ${inWords(p.majoritySize)} (majority) फ़ैसला ले सकते हैं, बाक़ी ${inWords(p.minoritySize)} नहीं।`,

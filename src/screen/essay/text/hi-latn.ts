@@ -22,7 +22,7 @@ export const hiLatn: EssayText = {
       ],
       picture: 'Ek timeline. Har request apni patti ke kisi ek pal mein machine tak pahunchti hai.',
       after: [
-        'Dono saath chal rahi hon, toh koi bhi pehle pahunch sakti hai. Par ek baar kisi ko badlav bata diya gaya, toh baad mein poochne wale ko usse purani baat nahi batayi jaati.',
+        'Dono saath chal rahi hon, toh koi bhi pehle pahunch sakti hai. Par ek baar kisi ko badlaav bata diya gaya, toh baad mein poochne wale ko usse purani baat nahi batayi jaati.',
         'C: CAP mein **consistency** ka matlab **linearizability** hai: system aise chalta hai jaise data ki ek hi copy ho. Har request bhejne aur jawab milne ke beech kisi ek pal mein laagu hoti dikhti hai.',
         'Yeh ACID wala C nahi hai, jo “balance zero se neeche na jaye” jaise niyamon ki baat karta hai.',
         'Par ek machine ka bharosa nahi. Woh ruki, toh wallet bhi ruk gaya.',
@@ -71,7 +71,7 @@ export const hiLatn: EssayText = {
     proof: {
       heading: 'Proof',
       before: [
-        'Kya koi zyada hoshiyar protocol dono de sakta hai? Eric Brewer ka andaza tha ki nahi, aur Seth Gilbert aur Nancy Lynch ne isko saabit kiya.',
+        'Kya koi zyada hoshiyar protocol dono de sakta hai? Eric Brewer ka andaaza tha ki nahi, aur Seth Gilbert aur Nancy Lynch ne isko saabit kiya.',
         'Khud aazmaiye. Do replicas mein ₹600 hain, aur unke beech ka har message kho jaata hai. Right wale run mein {ravi|Ravi} ka ₹100 ka payment hota hai, aur available rehne ke liye Andheri ko confirm karna hi padega. Nariman Point aap hain.',
       ],
       picture:
@@ -175,9 +175,9 @@ export const hiLatn: EssayText = {
     ],
   },
   onward: {
-    playground: 'Playground kholna',
-    learn: 'Lessons dekhna',
-    systems: 'Poore systems dekhna',
+    playground: 'Playground kholiye',
+    learn: 'Lessons dekhiye',
+    systems: 'Poore systems dekhiye',
   },
   sources: 'Sources',
   credit:

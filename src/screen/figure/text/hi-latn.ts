@@ -1,8 +1,8 @@
 import type { FigureMessages } from './en.ts';
 
 export const hiLatn: FigureMessages = {
-  open: 'Kholna',
-  openMeans: 'Yahi pal CAP Local mein, naye tab mein kholna',
+  open: 'Kholiye',
+  openMeans: 'Yahi pal CAP Local mein, naye tab mein kholiye',
   back: 'Peeche',
   next: 'Aage',
   fromStart: 'Shuru se',

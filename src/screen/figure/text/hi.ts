@@ -1,8 +1,8 @@
 import type { FigureMessages } from './en.ts';
 
 export const hi: FigureMessages = {
-  open: 'खोलना',
-  openMeans: 'यही पल CAP Local में, नए टैब में खोलना',
+  open: 'खोलिए',
+  openMeans: 'यही पल CAP Local में, नए टैब में खोलिए',
   back: 'पीछे',
   next: 'आगे',
   fromStart: 'शुरू से',

@@ -40,7 +40,7 @@ export const hiLatn: LegendMessages = {
     unknown: 'Pichhli request time out hui: nateeja pata nahi',
     none: 'Abhi tak koi jawab nahi',
     cable: 'Do jagahon ke beech ki cable',
-    satellite: 'Satellite link; band ho toh uspar cross dikhta hai',
+    satellite: 'Satellite link; band ho toh us par cross dikhta hai',
     cut: 'Kati hui cable',
     sides: 'Network partition ke alag-alag hisse',
     slow: 'Dheemi cable',

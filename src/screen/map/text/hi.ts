@@ -15,7 +15,7 @@ export const hi: LegendMessages = {
     lag: 'Replication lag: 20 s पर घेरा पूरा',
     leader: 'Leader: writes का क्रम यही तय करता है',
     timeout: 'Election timeout: यह घटता है, और heartbeat इसे फिर भर देता है',
-    ballot: 'Candidate को मिले वोट; बहुमत के लिए सारे बिंदु भरने चाहिए',
+    ballot: 'Candidate को मिले वोट; majority के लिए सारे बिंदु भरने चाहिए',
     running: 'चल रहा है; हर replica की एक बत्ती',
     refusing: 'मना या इंतज़ार करेगा: quorum तक पहुँच नहीं है',
     'read-only': 'सिर्फ़ read: write के लिए quorum नहीं है',

@@ -5,7 +5,7 @@ export const hi: CourseMessages = {
   start: 'यहाँ से शुरू कीजिए',
   resume: 'आगे बढ़िए',
   done: 'हो गया',
-  optional: 'चाहें तो; कठिन है',
+  optional: 'वैकल्पिक, कठिन',
   unsolved: 'कोई सवाल या अभ्यास बाक़ी है',
   complete: 'आपने कोर्स पूरा कर लिया',
   keepPractising: 'दस नए सवालों से प्रैक्टिस कीजिए',

@@ -109,14 +109,14 @@ export const hiLatn: MechanismMessages = {
     deadline: (time) => `deadline ${time}`,
   },
   spread: {
-    title: 'Write kin copies mein hai, read kinse poochhta hai',
+    title: 'Write kin copies mein hai, read kinse poochta hai',
     old: 'abhi purana',
     new: 'naya',
     here: 'yahan likha',
     cable: 'cable par aana-jaana:',
     wrote: (place, time, result) => `Misaal: ${place} ne likha. ${time} baad: ${result}`,
     reads: 'Ab tak ke saare reads: aam taur par kitna ruke',
-    asks: (places) => `ne ${places} se poochha`,
+    asks: (places) => `ne ${places} se poocha`,
     alone: 'ne sirf apni copy padhi',
   },
   order: {

@@ -219,8 +219,8 @@ export const hi: MechanismMessages = {
     unreachable: (n) => plural(n, 'कटा हुआ', 'कटे हुए'),
   },
   values: {
-    title: 'हर हिस्से की value',
-    together: 'हर replica की value',
+    title: 'हर हिस्से की वैल्यू',
+    together: 'हर replica की वैल्यू',
     before: 'पहले',
     cut: 'नेटवर्क कटा',
     repair: 'जुड़ा',

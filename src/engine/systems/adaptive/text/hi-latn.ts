@@ -1,21 +1,21 @@
 export const text = {
   // The system's name, demo captions and closing sentences.
   name: 'Adaptive consistency',
-  about: 'Diwali par dukaan overload hai. Kya woh kam copies se poochhe?',
+  about: 'Diwali par dukaan overload hai. Kya woh kam copies se pooche?',
   summary:
-    'Nau replicas ek dukaan ke daam rakhte hain. Grahak 12 s par 52 se 80 ho jaate hain, aur 24 s par 120. Har replica ek policy maanta hai, aur usko sirf apna load aur apne messages dikhte hain. Har badlaav ko usi run se milaya jaata hai jo fixed QUORUM par chala. Do daam ek saath likhe jaayein toh ek doosre ko mita deta hai: yeh lost write hai, chahe run linearizable ho. Yeh saral model hai, kisi dukaan se juda nahi.',
+    'Nau replicas ek dukaan ke daam rakhte hain. Grahak 12 s par 52 se 80 ho jaate hain, aur 24 s par 120. Har replica ek policy maanta hai, aur usko sirf apna load aur apne messages dikhte hain. Har badlaav ko usi run se milaya jaata hai jo fixed QUORUM par chala. Do daam ek saath likhe jayein toh ek doosre ko mita deta hai: yeh lost write hai, chahe run linearizable ho. Yeh saral model hai, kisi dukaan se juda nahi.',
   why: 'Aaj raat sab khareedari karenge. Aap so rahe honge, aur replicas aapki kal likhi policy par chalenge.',
-  question: 'Diwali par dukaan overload hai. Kya woh kam copies se poochhe?',
+  question: 'Diwali par dukaan overload hai. Kya woh kam copies se pooche?',
   setting:
-    'Daamon ki nau copies hain, har shehar mein teen. Zyada copies se poochhna safe hai, par kaam badhata hai. Aadhe grahak Mumbai mein hain.',
+    'Daamon ki nau copies hain, har shehar mein teen. Zyada copies se poochna safe hai, par kaam badhata hai. Aadhe grahak Mumbai mein hain.',
   answer:
     'Haan, par sirf zyada load wale servers par, aur tabhi jab purane daam se bada nuksaan na ho.',
   prediction:
-    'Koi cable nahi kati. Rush mein har request 9 mein se 5 copies se poochhti hai. Kya hoga?',
+    'Koi cable nahi kati. Rush mein har request 9 mein se 5 copies se poochti hai. Kya hoga?',
   'prediction.1': 'Kuch ko purana daam dikhega',
   'prediction.2': 'Sabko sahi daam milega',
   'prediction.3': 'Kuch ko mana ya timeout',
-  cap: 'Partition na ho, toh tez jawab aur taaza jawab mein se chunna hota hai (PACELC). Adaptive system yeh chunav baar-baar karta hai; partition mein woh bhi dono nahi de sakta.',
+  cap: 'Partition na ho, toh tez jawab aur taaza jawab mein se chunna hota hai (PACELC). Adaptive system yeh chunaav baar-baar karta hai; partition mein woh bhi dono nahi de sakta.',
   'chapter.peak': 'Peak',
   'chapter.one-way': 'Ek taraf ka cut',
   'chapter.one-way.setting':
@@ -30,7 +30,7 @@ export const text = {
   'end.quorum': 'Keemat: {unanswered|named}.',
   'try.one': '1 copy',
   'try.one.gloss': 'ONE',
-  'try.one.next': 'Ek copy se poochhiye',
+  'try.one.next': 'Ek copy se poochiye',
   'try.one.1': 'Har request bas ek copy ka intezaar karti hai. Yeh ONE hai.',
   'try.one.2': 'Peeche reh gayi copy purana daam batati hai. Yeh stale read hai.',
   'try.one.prediction':
@@ -40,8 +40,8 @@ export const text = {
   'try.peak': 'Load dekhna',
   'try.peak.next': 'Load se tay kijiye',
   'try.peak.1': 'Har server 5 copies se shuru karke apna load dekhta hai.',
-  'try.peak.2': 'Mumbai ke servers par rush hai, toh woh kam copies se poochhte hain.',
-  'try.peak.3': 'Queues khaali ho gayi. Baaki shehar ab bhi 5 copies se poochhte hain.',
+  'try.peak.2': 'Mumbai ke servers par rush hai, toh woh kam copies se poochte hain.',
+  'try.peak.3': 'Queues khaali ho gayi. Baaki shehar ab bhi 5 copies se poochte hain.',
   'try.peak.prediction':
     'Ab jis server par load badhega, woh kam copies se poochega. Aisa kahan hoga?',
   'try.peak.prediction.1': 'Mumbai aur Delhi, dono mein',
@@ -52,13 +52,13 @@ export const text = {
   'say.one-way': 'Delhi tak messages aate hain, par wahan se bahar nahi jaate.',
   'try.blind': 'Chuppi par nazar',
   'try.blind.next': 'Delhi ke messages rokiye',
-  'try.blind.2': 'Baaki shehar ab sirf apni copies se poochhte hain.',
+  'try.blind.2': 'Baaki shehar ab sirf apni copies se poochte hain.',
   'try.blind.3': 'Delhi ko koi chup nahi lagta, toh woh 5 copies ka intezaar karti rehti hai.',
   'try.blind.rule': 'Delhi ko kharabi ka pata hi nahi chala.',
   'end.blind': 'Keemat: {unanswered-in-fault|named}; akeli Delhi mein {delhi-unanswered|named}.',
   'try.late': 'Der par nazar',
   'try.late.next': 'Der par nazar rakhiye',
-  'try.late.2': 'Bahut jawab der se aayein, toh server apne hi shehar mein poochhta hai.',
+  'try.late.2': 'Bahut jawab der se aayein, toh server apne hi shehar mein poochta hai.',
   'try.late.3': 'Delhi akele daam badalti hai. 9 mein se 5 ko bhi pata nahi chalta.',
   'try.late.rule': 'Kam requests fail hoti hain, par stale reads badhte hain.',
   'end.late': 'Keemat: {stale} baar purana daam dikha. 9 mein se 5 bhi kaafi nahi.',
@@ -66,8 +66,8 @@ export const text = {
   'end.changes':
     'Level {changes} baar badla: {needless} baar bewajah, aur {late} baar der se. Policy ke saath availability {answered} rahi aur {stale} stale reads hue; fixed QUORUM par {quorum-answered} aur {quorum-stale}.',
   'end.no-change': 'Ab tak kisi replica ne apna level nahi badla. Stale reads: {stale}.',
-  'exercise.question': 'Zyada se zyada kitni copies se poochhein ki sabko jawab bhi mile?',
-  'exercise.control': '9 mein se kitni copies se poochhein',
+  'exercise.question': 'Zyada se zyada kitni copies se poochein ki sabko jawab bhi mile?',
+  'exercise.control': '9 mein se kitni copies se poochein',
   'exercise.option.all': '9',
   'exercise.option.quorum': '5',
   'exercise.option.two': '2',
@@ -84,7 +84,7 @@ export const text = {
     'Replica ko sirf chuppi aur deri dikhti hai, partition kabhi nahi. Is run mein level ke badlaav: {changes}, jinmein Delhi ke: {delhi-changes}.',
   'said.3': '“Peak par payments ke liye bhi ONE le lo.”',
   'measured.3':
-    'Tab do payments ek hi balance kharch kar sakte hain, jaise QUORUM par bhi. Paise ke liye Raft ya SERIAL chahiye, aur policy unhein ghata nahi sakti. Is run mein stale reads: {stale}.',
+    'Tab do payments ek hi balance kharch kar sakte hain, jaise QUORUM par bhi. Paise ke liye Raft ya SERIAL chahiye, aur policy unko ghata nahi sakti. Is run mein stale reads: {stale}.',
 
   // Labels of the choices, sliders and metrics.
   choices: 'Policy',
@@ -125,7 +125,7 @@ export const text = {
     'Replica ne level tab ghataya jab uski requests, fixed QUORUM ki tarah, 2 s ya zyada se fail ho rahi thi.',
   'reading.blind': 'Bekhabar replicas',
   'reading.blind.gloss':
-    'Inki requests, fixed QUORUM ki tarah, 5 s ya zyada tak fail hoti rahin, aur policy ne kuch nahi kiya.',
+    'Inki requests, fixed QUORUM ki tarah, 5 s ya zyada tak fail hoti rahi, aur policy ne kuch nahi kiya.',
   'reading.oscillating': 'Oscillations',
   'reading.oscillating.gloss':
     'Aise badlaav jo 10 s ke andar us replica ke teesre ya uske baad ke hain.',
@@ -149,7 +149,7 @@ export const text = {
   'read.shop.price': 'Dekhiye',
   'write.shop.price': '₹# kijiye',
   'noun.shop.price': 'naya daam|naye daam',
-  'level.QUORUM': '9 mein se 5 se poochhta hai',
-  'level.ONE': '9 mein se 1 se poochhta hai',
+  'level.QUORUM': '9 mein se 5 se poochta hai',
+  'level.ONE': '9 mein se 1 se poochta hai',
   'level.LOCAL_QUORUM': 'apna shehar',
 };

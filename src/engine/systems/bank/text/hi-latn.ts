@@ -67,10 +67,10 @@ export const text = {
 
   'said.1': '“RBI har financial operation ke liye CP maangta hai.”',
   'measured.1':
-    'Uske 31 July 2026 ke nirdesh nateeje maangte hain: lagbhag zero RPO, bank ki apni committee ka manzoor kiya RTO, aur har chhah mahine mein kam se kam ek drill. Un hisson mein na consensus ka naam hai, na synchronous replication ka. Is run ka RPO: {rpo}.',
+    'Uske 31 July 2026 ke nirdesh nateeje maangte hain: lagbhag zero RPO, bank ki apni committee ka manzoor kiya RTO, aur har chhe mahine mein kam se kam ek drill. Un hisson mein na consensus ka naam hai, na synchronous replication ka. Is run ka RPO: {rpo}.',
   'said.2': '“Synchronous replication mein kabhi kuch nahi khota.”',
   'measured.2':
-    'Sirf tab, agar follower ke chup hote hi primary ruk jaaye. Semi-sync akela chalta rehta hai, aur phir doosri site takeover kare, toh us beech ke payments kho jaate hain. Is run mein {lost|named}.',
+    'Sirf tab, agar follower ke chup hote hi primary ruk jaye. Semi-sync akela chalta rehta hai, aur phir doosri site takeover kare, toh us beech ke payments kho jaate hain. Is run mein {lost|named}.',
   'said.3': '“Teesri site aapda ke liye rakha spare hai.”',
   'measured.3':
     'Uska vote zyada kaam ka hai: majority ho toh failover kareeb ek second leta hai, aur split brain nahi ho sakta. Is run mein Hyderabad ka RTO {rto} raha, aur {split-brain} tak do primary rahe.',

@@ -13,7 +13,7 @@ export const text = {
   'prediction.1': 'एक भी नहीं',
   'prediction.2': 'सिर्फ़ एक',
   'prediction.3': 'एक से ज़्यादा',
-  cap: 'दूसरी साइट को क्रैश और partition एक जैसे दिखते हैं। वह अकेले काम सँभाले, तो दो primary बन सकते हैं (AP)। बहुमत ज़रूरी हो, तो कटी साइट रुक जाती है (CP)।',
+  cap: 'दूसरी साइट को क्रैश और partition एक जैसे दिखते हैं। वह अकेले काम सँभाले, तो दो primary बन सकते हैं (AP)। Majority ज़रूरी हो, तो कटी साइट रुक जाती है (CP)।',
   'chapter.crash': 'मुंबई क्रैश हुआ',
   'chapter.cut': 'मुंबई कट गया',
   'chapter.cut.setting':

@@ -9,8 +9,8 @@ export const text = {
     'Sale mein 2,500 pieces hain. Stock ki copy teen shehron mein hai, aur unmein se ek, leader, har order manzoor karta hai. Koi cable nahi kati.',
   answer: 'Ya toh server baithega, ya stock ki ginti bigdegi. Isliye customers ko bahar rokiye.',
   prediction:
-    'Har second 100 kharidaar andar aate hain. Leader 40 orders manzoor kar paata hai. Kya hoga?',
-  'prediction.1': 'Stock se zyada bik jaayega',
+    'Har second 100 khareedar andar aate hain. Leader 40 orders manzoor kar paata hai. Kya hoga?',
+  'prediction.1': 'Stock se zyada bik jayega',
   'prediction.2': 'Kuch ko mana ya timeout',
   'prediction.3': 'Sabka kaam hoga, par der se',
   cap: 'Overload partition nahi hai, isliye rush mein CAP majboor nahi karta. Akele bechna tez hai, par ginti bigadti hai. Waiting room mein ginti sahi rehti hai, par rukna padta hai.',
@@ -54,7 +54,7 @@ export const text = {
   'try.same-id.next': 'Wahi number bhejiye',
   'try.same-id.3': 'Retry ka order number wahi hai, toh paise ek hi baar katte hain.',
   'try.same-id.rule': 'Order number se retry safe ho jaata hai.',
-  'end.same-id': 'Phir bhi {untold} logon ke paise kate, aur unhein khabar nahi mili.',
+  'end.same-id': 'Phir bhi {untold} logon ke paise kate, aur unko khabar nahi mili.',
   'mechanism.hands-off.full': 'overload',
   'mechanism.room-first.rate': 'andar/s',
   'mechanism.stock.summary': 'Ek ki jagah teen servers bechte hain, toh 40 se zyada niptate hain.',
@@ -72,7 +72,7 @@ export const text = {
   'end.calm': '{paid} payments confirm hue, aur jiske bhi paise kate usko khabar mili.',
   'said.1': '“Sale ka din CAP ka sankat tha.”',
   'measured.1':
-    'Yeh overload hai: isme koi cable nahi katti. AP se yahan capacity badhti hai, kyunki koi replica doosre ka intezaar nahi karta. Is run mein stock se zyada bike: {oversold}.',
+    'Yeh overload hai: ismein koi cable nahi katti. AP se yahan capacity badhti hai, kyunki koi replica doosre ka intezaar nahi karta. Is run mein stock se zyada bike: {oversold}.',
   'said.2': '“Paise do baar AP ki wajah se katte hain.”',
   'measured.2':
     'Agar retry naya payment ho, toh yeh CP mein hi, pehle timeouts ke saath shuru ho jaata hai. Is run mein bina khabar paise kate: {untold}. Do baar kate: {charged-twice}.',
@@ -80,16 +80,16 @@ export const text = {
   'measured.3':
     'Usse machines wahi kaam karti hain jiska jawab pahunchta hai, par capacity nahi badhti. Is run mein line mein: {waiting}.',
   'by.operator': 'Operator',
-  'decision.stock-to-ap': 'Stock ko AP par le jaana',
+  'decision.stock-to-ap': 'Stock AP par jaata hai',
   'decision.stock-to-ap.seen':
     'Operator ko dikhta hai: pichhle 10 s mein stock ki {stock-lately} requests ka jawab mila.',
-  'decision.pay-to-ap': 'Payments ko AP par le jaana',
+  'decision.pay-to-ap': 'Payments AP par jaate hain',
   'decision.pay-to-ap.seen':
     'Operator ko dikhta hai: pichhle 10 s mein {pay-lately} payments ka jawab mila.',
-  'decision.pay-to-cp': 'Payments ko phir CP par laana',
+  'decision.pay-to-cp': 'Payments CP par lautte hain',
   'decision.pay-to-cp.seen':
     'Operator ko dikhta hai: pichhle 10 s mein {pay-lately} payments ka jawab mila.',
-  'decision.room': 'Waiting room kholna',
+  'decision.room': 'Waiting room khulta hai',
   'decision.room.seen':
     'Operator ko dikhta hai: pichhle 10 s mein {pay-lately} payments ka jawab mila.',
 
@@ -137,7 +137,7 @@ export const text = {
   'place.pay-delhi': 'Delhi payments',
   'place.pay-bengaluru': 'Bengaluru payments',
   'person.payer-#': 'Customer #',
-  'person.buyer-#': 'Kharidaar #',
+  'person.buyer-#': 'Khareedar #',
   'person.account-#': 'Customer #',
   'person.account-0': 'Divya',
   'cut.delhi-off': 'Delhi',

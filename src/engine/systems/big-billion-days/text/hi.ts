@@ -79,14 +79,14 @@ export const text = {
   'measured.3':
     'उससे मशीनें वही काम करती हैं जिसका जवाब पहुँचता है, पर क्षमता नहीं बढ़ती। इस रन में क़तार में: {waiting}।',
   'by.operator': 'ऑपरेटर',
-  'decision.stock-to-ap': 'स्टॉक को AP पर ले जाना',
+  'decision.stock-to-ap': 'स्टॉक AP पर जाता है',
   'decision.stock-to-ap.seen':
     'ऑपरेटर को दिखता है: पिछले 10 s में स्टॉक की {stock-lately} रिक्वेस्ट का जवाब मिला।',
-  'decision.pay-to-ap': 'पेमेंट को AP पर ले जाना',
+  'decision.pay-to-ap': 'पेमेंट AP पर जाते हैं',
   'decision.pay-to-ap.seen': 'ऑपरेटर को दिखता है: पिछले 10 s में {pay-lately} पेमेंट का जवाब मिला।',
-  'decision.pay-to-cp': 'पेमेंट को फिर CP पर लाना',
+  'decision.pay-to-cp': 'पेमेंट CP पर लौटते हैं',
   'decision.pay-to-cp.seen': 'ऑपरेटर को दिखता है: पिछले 10 s में {pay-lately} पेमेंट का जवाब मिला।',
-  'decision.room': 'वेटिंग रूम खोलना',
+  'decision.room': 'वेटिंग रूम खुलता है',
   'decision.room.seen': 'ऑपरेटर को दिखता है: पिछले 10 s में {pay-lately} पेमेंट का जवाब मिला।',
 
   choices: 'ऑपरेटर क्या करे?',

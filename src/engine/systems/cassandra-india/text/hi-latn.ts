@@ -3,7 +3,7 @@ export const text = {
   about: 'Ek wallet se do payments hote hain. Kitni copies ki haan chahiye?',
   summary:
     'Nau replicas hain, har shehar mein teen. Consistency level tay karta hai ki kitne replicas ka jawab chahiye; map dikhata hai ki iski keemat kya hai, aur jawab kab nahi milta. Yeh Apache Cassandra se prerit ek saral model hai, usse juda nahi.',
-  why: 'Paison ke liye aksar QUORUM ki salah di jaati hai. Dekhiye ki woh kaafi hai ya nahi.',
+  why: 'Paison ke liye aksar QUORUM ki salaah di jaati hai. Dekhiye ki woh kaafi hai ya nahi.',
   question: 'Ek wallet se do payments hote hain. Kitni copies ki haan chahiye?',
   setting:
     'Meera (Mumbai) aur Kabir (Delhi) ke wallet mein ₹600 hain. Uske nau replicas (copies) hain, har shehar mein teen. Unki majority ko quorum kehte hain.',
@@ -23,7 +23,7 @@ export const text = {
   'say.both-pay': 'Ek hi pal mein Meera ₹400 deti hai aur Kabir ₹300.',
   'say.overwritten': 'Dono payments confirm hue, par wallet se ek hi kata.',
   'try.quorum': 'QUORUM',
-  'try.quorum.next': 'Majority se poochhiye',
+  'try.quorum.next': 'Majority se poochiye',
   'try.quorum.1': 'Har payment 5 replicas se balance padhta hai, phir 5 par naya likhta hai.',
   'try.quorum.3': 'Kisi ke likhne se pehle dono ne ₹600 padhe. Dono payments ho gaye.',
   'try.quorum.rule': 'Quorum mein payments ki baari nahi lagti.',
@@ -48,8 +48,8 @@ export const text = {
   'try.local-serial.1': 'LOCAL_SERIAL mein shehar ke 2 replicas hi baari tay karte hain.',
   'try.local-serial.3': 'Dono ko apne shehar mein pehli baari mili. Dono payments ho gaye.',
   'try.local-serial.prediction':
-    '₹600 mein se Mumbai ₹400 aur Delhi ₹300 saath bhejenge. LOCAL_SERIAL mein har sheher ki apni line hai. Kiska hoga?',
-  'try.local-serial.rule': 'Do shehron mein do alag baariyan lagi.',
+    '₹600 mein se Mumbai ₹400 aur Delhi ₹300 saath bhejenge. LOCAL_SERIAL mein har shehar ki apni line hai. Kiska hoga?',
+  'try.local-serial.rule': 'Local line tez hai, par ek hi shehar bachati hai.',
   'try.local-serial.gloss': 'baari sirf shehar mein',
   'try.cut-all': 'ALL',
   'try.cut-all.next': 'Network kaatiye',
@@ -59,7 +59,7 @@ export const text = {
   'try.cut-all.gloss': 'saari 9 copies',
   'end.cut-all': 'Keemat: {unanswered|named}, Mumbai mein Meera ko bhi.',
   'try.cut-local-quorum': 'LOCAL_QUORUM',
-  'try.cut-local-quorum.next': 'Shehar mein poochhiye',
+  'try.cut-local-quorum.next': 'Shehar mein poochiye',
   'try.cut-local-quorum.1':
     'Delhi ka network kat gaya. LOCAL_QUORUM ko shehar ke 2 replicas chahiye.',
   'try.cut-local-quorum.3': 'Dono payments ho gaye. Ab shehron ke balance alag hain.',

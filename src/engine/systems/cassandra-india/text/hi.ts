@@ -2,11 +2,11 @@ export const text = {
   name: 'तीन शहरों में Cassandra',
   about: 'एक वॉलेट से दो पेमेंट होते हैं। कितनी कॉपियों की हाँ चाहिए?',
   summary:
-    'नौ replica हैं, हर शहर में तीन। Consistency level तय करता है कि कितनों का जवाब चाहिए; नक़्शा दिखाता है कि इसकी क़ीमत क्या है, और जवाब कब नहीं मिलता। यह Apache Cassandra से प्रेरित एक सरल मॉडल है, उससे जुड़ा नहीं।',
+    'नौ replica हैं, हर शहर में तीन। Consistency level तय करता है कि कितनों का जवाब चाहिए; मैप दिखाता है कि इसकी क़ीमत क्या है, और जवाब कब नहीं मिलता। यह Apache Cassandra से प्रेरित एक सरल मॉडल है, उससे जुड़ा नहीं।',
   why: 'पैसों के लिए अक्सर QUORUM की सलाह दी जाती है। देखिए कि वह काफ़ी है या नहीं।',
   question: 'एक वॉलेट से दो पेमेंट होते हैं। कितनी कॉपियों की हाँ चाहिए?',
   setting:
-    'मीरा (मुंबई) और कबीर (दिल्ली) के वॉलेट में ₹600 हैं। उसके नौ replica (कॉपियाँ) हैं, हर शहर में तीन। उनके बहुमत को quorum कहते हैं।',
+    'मीरा (मुंबई) और कबीर (दिल्ली) के वॉलेट में ₹600 हैं। उसके नौ replica (कॉपियाँ) हैं, हर शहर में तीन। उनके majority को quorum कहते हैं।',
   answer: '9 में से 5 की, और एक बार में एक ही पेमेंट। यही SERIAL है। सिर्फ़ कॉपियाँ गिनना काफ़ी नहीं है।',
   prediction: 'मीरा ₹400 और कबीर ₹300 एक साथ देते हैं: QUORUM से, बिना leader। किसका पेमेंट होगा?',
   'prediction.1': 'दोनों का',
@@ -20,7 +20,7 @@ export const text = {
   'say.both-pay': 'एक ही पल में मीरा ₹400 देती है और कबीर ₹300।',
   'say.overwritten': 'दोनों पेमेंट कन्फ़र्म हुए, पर वॉलेट से एक ही कटा।',
   'try.quorum': 'QUORUM',
-  'try.quorum.next': 'बहुमत से पूछिए',
+  'try.quorum.next': 'Majority से पूछिए',
   'try.quorum.1': 'हर पेमेंट 5 replica से बैलेंस पढ़ता है, फिर 5 पर नया लिखता है।',
   'try.quorum.3': 'किसी के लिखने से पहले दोनों ने ₹600 पढ़े। दोनों पेमेंट हो गए।',
   'try.quorum.rule': 'Quorum पेमेंट का क्रम तय नहीं करता।',
@@ -45,7 +45,7 @@ export const text = {
   'try.local-serial.3': 'दोनों को अपने शहर में पहली बारी मिली। दोनों पेमेंट हो गए।',
   'try.local-serial.prediction':
     '₹600 में से मुंबई ₹400 और दिल्ली ₹300 साथ भेजेंगे। LOCAL_SERIAL में हर शहर की अपनी क़तार है। किसका होगा?',
-  'try.local-serial.rule': 'दो शहरों में दो अलग बारियाँ लगीं।',
+  'try.local-serial.rule': 'लोकल लाइन तेज़ है, पर एक ही शहर बचाती है।',
   'try.local-serial.gloss': 'बारी सिर्फ़ शहर में',
   'try.cut-all': 'ALL',
   'try.cut-all.next': 'नेटवर्क काटिए',
@@ -62,7 +62,7 @@ export const text = {
   'try.cut-local-quorum.gloss': 'शहर की 3 में से 2',
   'try.cut-serial.1': 'दिल्ली का नेटवर्क कट गया। SERIAL को 9 में से 5 replica चाहिए।',
   'try.cut-serial.3': 'मीरा को 6 replica मिले, तो उसका पेमेंट हुआ। कबीर को सिर्फ़ 3 मिले।',
-  'try.cut-serial.rule': 'पेमेंट सिर्फ़ बहुमत वाले हिस्से में होता है।',
+  'try.cut-serial.rule': 'पेमेंट सिर्फ़ majority वाले हिस्से में होता है।',
   'try.cut-serial.gloss': 'बारी से, 5 की हाँ',
   'end.cut-serial': 'क़ीमत: दिल्ली में {unanswered|named}।',
   'mechanism.title': 'वॉलेट एक है: पहले कौन पेमेंट करेगा?',
@@ -77,10 +77,10 @@ export const text = {
   'exercise.answer': 'पर तभी तक, जब तक वॉलेट एक ही शहर में चले।',
   'said.1': '“पैसों के लिए QUORUM पर पढ़ो और QUORUM पर लिखो।”',
   'measured.1':
-    'दोनों लोग किसी के लिखने से पहले पढ़ सकते हैं। इस run में QUORUM पर double spend: {quorum-double-spends}; SERIAL पर: {serial-double-spends}।',
+    'दोनों लोग किसी के लिखने से पहले पढ़ सकते हैं। इस रन में QUORUM पर double spend: {quorum-double-spends}; SERIAL पर: {serial-double-spends}।',
   'said.2': '“LOCAL_SERIAL वही lock है, बस ज़्यादा तेज़।”',
   'measured.2':
-    'तभी, जब key एक ही शहर इस्तेमाल करे। इस run में LOCAL_SERIAL पर double spend: {local-serial-double-spends}।',
+    'तभी, जब key एक ही शहर इस्तेमाल करे। इस रन में LOCAL_SERIAL पर double spend: {local-serial-double-spends}।',
   'said.3': '“तीन डेटा सेंटर हों तो Cassandra हमेशा available रहता है।”',
   'measured.3': 'यह level पर निर्भर है। इस रन में {unanswered|named}।',
 

@@ -30,7 +30,7 @@ export const text = {
   'end.stale': 'Keemat: dot Imran se {behind-now} peeche hai.',
   'try.refuse': 'Majority',
   'try.refuse.gloss': 'CP',
-  'try.refuse.next': 'Majority se poochhiye',
+  'try.refuse.next': 'Majority se poochiye',
   'try.refuse.2': 'Read ko 3 mein se 2 servers chahiye. Andheri akela hai, toh mana karta hai.',
   'try.refuse.3': 'Imran aage badh raha hai, par Asha ka map khaali hai.',
   'try.refuse.prediction':
@@ -79,7 +79,7 @@ export const text = {
   'slider.interval.every-60': 'Har 60 s',
   'reading.behind-now': 'Dot ab peeche',
   'reading.behind-in-cut': 'Cut mein max gap',
-  'reading.worst': 'Sabse stale read',
+  'reading.worst': 'Sabse purana read',
   'reading.worst.gloss':
     'Asha ko jawab milne par dot se Imran ki doori: location ki umar guna uski speed.',
   'reading.median': 'Median read',
@@ -104,7 +104,7 @@ export const text = {
   'service.positions': 'Locations',
   'value.positions.ride-0': '# km',
   'noun.positions.ride-0': 'location|locations',
-  'write.positions.ride-0': 'Location bhejna',
+  'write.positions.ride-0': 'Location bhejiye',
   'person.imran': 'Imran',
   'person.rider-#': 'Rider #',
   'person.customer-#': 'Customer #',

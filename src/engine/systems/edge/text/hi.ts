@@ -92,7 +92,7 @@ export const text = {
   'reading.wrong.gloss': 'वे बैलेंस जो बताए गए से पुराने थे, और वे पक्के पेमेंट जो खो गए।',
   'reading.too-old': 'बताए गए से पुराने बैलेंस',
   'reading.lost.scope': 'पेमेंट',
-  'reading.stalest': 'सबसे stale बैलेंस',
+  'reading.stalest': 'सबसे पुराना बैलेंस',
   'reading.page-age': 'सबसे पुराना पेज',
   'reading.likes-missing': 'अब तक न गिने गए लाइक',
   'reading.likes-missing.gloss': 'पक्के लाइक, और अहमदाबाद या लखनऊ की छोटी गिनती का अंतर।',

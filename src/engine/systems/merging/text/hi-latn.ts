@@ -8,7 +8,7 @@ export const text = {
   setting:
     'Har shehar ke paas post ki ginti ki apni copy (replica) hai. Partition mein beech ki cables kat jaati hain, par likes aate rehte hain.',
   answer:
-    'Likes ki limit nahi hoti, toh unhein baad mein jodiye. Seats ki limit hai, toh unhein pehle baantiye.',
+    'Likes ki limit nahi hoti, toh unko baad mein jodiye. Seats ki limit hai, toh unko pehle baantiye.',
   prediction:
     'Cut ke dauran saikdon likes aate hain. Baad mein sabse nayi ginti rakhi jaati hai. Kitne likes khoyenge?',
   'prediction.1': 'Ek bhi nahi',
@@ -18,7 +18,7 @@ export const text = {
   'chapter.likes': 'Likes',
   'chapter.seats': 'Seats',
   'chapter.seats.setting':
-    'Wahi sheher ek train ki 90 seats bechte hain. Mumbai aur Delhi mein bahut customers hain, Bengaluru mein koi nahi.',
+    'Wahi shehar ek train ki 90 seats bechte hain. Mumbai aur Delhi mein bahut customers hain, Bengaluru mein koi nahi.',
   'chapter.seats.question': 'Likes toh jud gaye. Kya 90 seats bhi aise bikengi?',
   'try.later-wins': 'Last write wins',
   'try.later-wins.next': 'Cables kaatiye',
@@ -28,8 +28,8 @@ export const text = {
   'try.later-wins.3': 'Cables judi. Sabse nayi ginti ne baaki do mita di.',
   'try.later-wins.rule': 'Sabki ginti ek hai, par galat hai.',
   'end.later-wins': 'Keemat: {likes-ok} mein se {likes-lost} likes kho gaye.',
-  'try.majority': 'Majority se poochhna',
-  'try.majority.next': 'Majority se poochhiye',
+  'try.majority': 'Majority se poochna',
+  'try.majority.next': 'Majority se poochiye',
   'try.majority.1': 'Cables phir kati hain. Ab like ko 3 mein se 2 shehron ki haan chahiye.',
   'try.majority.2': 'Har shehar akela hai: koi like confirm nahi hota.',
   'try.majority.3': 'Cables jud gayi, par fans ja chuke hain.',
@@ -55,7 +55,7 @@ export const text = {
   'try.shared-out.next': 'Pehle seats baantiye',
   'try.shared-out.1': 'Cables phir kati hain. Escrow mein har shehar ki apni 30 seats hain.',
   'try.shared-out.2': 'Mumbai aur Delhi apni seats bechkar mana karne lagte hain.',
-  'try.shared-out.3': 'Cables judi. Bengaluru mein koi kharidaar nahi tha.',
+  'try.shared-out.3': 'Cables judi. Bengaluru mein koi khareedar nahi tha.',
   'try.shared-out.rule': 'Escrow: har shehar sirf apna hissa bechta hai.',
   'end.shared-out': 'Keemat: {seats-empty} seats khaali rahi.',
   'end.sold': '90 seats mein se {seats-sold} biki.',
@@ -134,7 +134,7 @@ export const text = {
   'claim.page-backwards': 'Wahi ginti, agar har shabd aakhri letter se ulta likha jaye',
   'claim.seats-left': 'Partition mein teenon shehron ki bikri ke baad 90 mein se bachi seats',
   'claim.seats-shared-sold': 'Escrow: kitni seats biki, agar har shehar ke paas apni 30 hon',
-  'claim.seats-one-city': 'Wahi ginti, agar sirf Mumbai kharide: 60 seats khaali rehti hain',
+  'claim.seats-one-city': 'Wahi ginti, agar sirf Mumbai khareede: 60 seats khaali rehti hain',
   'mechanism.seats.title': 'Har shehar kitni seats aur bech sakta hai',
   'mechanism.title': 'Har shehar mein likes ki ginti',
   'mechanism.row.mumbai-1': 'Mumbai',

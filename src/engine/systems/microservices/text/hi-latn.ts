@@ -24,7 +24,7 @@ export const text = {
   'chapter.cold-start.question':
     'Call aane tak Payment service soyi rehti hai. Der se jaagi, toh kya hoga?',
 
-  'say.ordered': 'Meera ne paise diye. Order 5 s baad Kitchen ko bheja jaayega.',
+  'say.ordered': 'Meera ne paise diye. Order 5 s baad Kitchen ko bheja jayega.',
   'say.cold': 'Order aaya. Payment service 1.5 s mein jaagegi. Yeh cold start hai.',
   'try.dual-write': 'Ek baar bhejna',
   'try.dual-write.next': 'Lunch order kijiye',
@@ -49,9 +49,9 @@ export const text = {
   'try.own-writes': 'Read your writes',
   'try.own-writes.next': 'Pehle copy jaanchiye',
   'try.own-writes.1': 'Har phone ko apne aakhri order ka number yaad hai.',
-  'try.own-writes.2': 'Copy mein woh na ho, toh app Orders se poochhta hai.',
+  'try.own-writes.2': 'Copy mein woh na ho, toh app Orders se poochta hai.',
   'try.own-writes.3': 'Copy ab bhi peeche hai, par Meera ko order dikhta hai.',
-  'try.own-writes.rule': 'Copy peeche ho, toh asli service se poochhiye.',
+  'try.own-writes.rule': 'Copy peeche ho, toh asli service se poochiye.',
   'end.own-writes': 'Keemat: {lists} mein se {forwarded} reads Orders par aaye.',
   'try.no-key': 'Saada retry',
   'try.no-key.next': 'Soyi service jagaiye',

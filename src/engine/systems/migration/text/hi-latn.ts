@@ -69,7 +69,7 @@ export const text = {
   'measured.3':
     'Data poora hone par bhi nayi machines dheemi nikal sakti hain. Is run mein {unanswered|named}.',
 
-  choices: 'Data kaise jaaye?',
+  choices: 'Data kaise jaye?',
   'choice.log-shipping': 'Log file bhejna',
   'choice.log-shipping.gloss': 'phir cut-over',
   'choice.dual-writes': 'Dual writes',

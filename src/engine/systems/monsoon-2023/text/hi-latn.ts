@@ -79,7 +79,7 @@ export const text = {
   'said.1': '“Outage mein AP chalu karne se paisa bachta hai.”',
   'measured.1':
     'Yeh keemat par nirbhar hai. Agar ek mana {refusal-price} ka aur ek lost write {lost-write-price} ka maanein: {cost}, jabki lagataar CP mein {cost-hands-off}.',
-  'said.2': '“CP par laut aao, data phir sahi ho jaayega.”',
+  'said.2': '“CP par laut aao, data phir sahi ho jayega.”',
   'measured.2':
     'Replicas converge ho jaate hain, par jo overwrite hua woh nahi lautta. Lost writes: {orders-lost}.',
   'said.3': '“Cable kati matlab outage.”',
@@ -90,10 +90,10 @@ export const text = {
   'by.crew': 'Marammat team',
   'decision.first-cut': 'Western line ki cable kat jaati hai',
   'decision.second-cut': 'Airoli ki cable kat jaati hai',
-  'decision.to-ap': 'Orders ko AP par daalna',
+  'decision.to-ap': 'Orders AP par jaate hain',
   'decision.to-ap.seen':
     'Operator ko dikhta hai: pichhle ghante Andheri ki {requests-last-hour} requests mein se {refused-last-hour|named}.',
-  'decision.to-cp': 'Orders ko phir CP par daalna',
+  'decision.to-cp': 'Orders CP par lautte hain',
   'decision.to-cp.seen':
     'Operator ko dikhta hai: pichhle ghante Andheri ki {requests-last-hour} requests mein se {refused-last-hour|named}.',
   'decision.first-repair': 'Airoli ki cable jud jaati hai',

@@ -86,10 +86,10 @@ export const text = {
   'by.crew': 'मरम्मत टीम',
   'decision.first-cut': 'वेस्टर्न लाइन की केबल कट जाती है',
   'decision.second-cut': 'ऐरोली की केबल कट जाती है',
-  'decision.to-ap': 'ऑर्डर को AP पर डालना',
+  'decision.to-ap': 'ऑर्डर AP पर जाते हैं',
   'decision.to-ap.seen':
     'ऑपरेटर को दिखता है: पिछले घंटे अंधेरी की {requests-last-hour} रिक्वेस्ट में से {refused-last-hour|named}।',
-  'decision.to-cp': 'ऑर्डर को फिर CP पर डालना',
+  'decision.to-cp': 'ऑर्डर CP पर लौटते हैं',
   'decision.to-cp.seen':
     'ऑपरेटर को दिखता है: पिछले घंटे अंधेरी की {requests-last-hour} रिक्वेस्ट में से {refused-last-hour|named}।',
   'decision.first-repair': 'ऐरोली की केबल जुड़ जाती है',

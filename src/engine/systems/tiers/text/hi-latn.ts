@@ -3,11 +3,11 @@ export const text = {
   about:
     'Teen alag networks par ek hi bhaav chalta hai. Intezaar kaun karega, aur monsoon mein kisko jawab nahi milega?',
   summary:
-    'Metro, tier-2 shehar aur gaon, teenon ke paas pyaaz ke bhaav ka ek replica hai. Har jagah ek vyapari bhaav likhta hai aur 20 kharidaar padhte hain. Monsoon mein har deri teen guna hoti hai; pehle gaon ki cable kat jaati hai, phir shehar ki. Yeh saral model hai, deri ke aankde maane hue hain.',
+    'Metro, tier-2 shehar aur gaon, teenon ke paas pyaaz ke bhaav ka ek replica hai. Har jagah ek vyapari bhaav likhta hai aur 20 khareedar padhte hain. Monsoon mein har deri teen guna hoti hai; pehle gaon ki cable kat jaati hai, phir shehar ki. Yeh saral model hai, deri ke aankde maane hue hain.',
   why: 'Read aur write dono QUORUM par hon, toh har read ko aakhri confirm bhaav milta hai.',
   question: 'Metro, shehar aur gaon mein ek hi bhaav chalta hai. Intezaar kaun karega?',
   setting:
-    'Teenon ke paas pyaaz ke bhaav ki apni copy (replica) hai. Request teen mein se do (QUORUM) se poochhti hai, ya sirf ek (ONE) se. Gaon ki cable chhoti par dheemi hai.',
+    'Teenon ke paas pyaaz ke bhaav ki apni copy (replica) hai. Request teen mein se do (QUORUM) se poochti hai, ya sirf ek (ONE) se. Gaon ki cable chhoti par dheemi hai.',
   answer:
     'QUORUM mein gaon apni slow cable ki wajah se rukta hai. ONE mein koi nahi rukta, par bhaav purana ho sakta hai.',
   prediction:
@@ -26,14 +26,14 @@ export const text = {
   'try.monsoon-quorum': 'Sabko QUORUM',
   'try.quorum.next': 'Mandi kholiye',
   'try.quorum.1': 'QUORUM: request ko teen mein se do replicas chahiye.',
-  'try.quorum.2': 'Metro aur shehar achchhi cable par ek doosre se poochhte hain.',
-  'try.quorum.3': 'Gaon dheemi cable par shehar se poochhta hai.',
+  'try.quorum.2': 'Metro aur shehar achhi cable par ek doosre se poochte hain.',
+  'try.quorum.3': 'Gaon dheemi cable par shehar se poochta hai.',
   'try.quorum.rule': 'Gaon apni slow cable ka intezaar karta hai.',
   'end.quorum': 'Wahan read mein aksar {village-wait} lagte hain, metro mein {metro-wait}.',
   'try.one': 'Sabko ONE',
-  'try.one.next': 'Sirf ek replica se poochhiye',
-  'try.one.1': 'ONE: sab sirf apne replica se poochhte hain.',
-  'try.one.2': 'Jab kharidaar ko purana bhaav mile, toh usko stale read kehte hain.',
+  'try.one.next': 'Sirf ek replica se poochiye',
+  'try.one.1': 'ONE: sab sirf apne replica se poochte hain.',
+  'try.one.2': 'Jab khareedar ko purana bhaav mile, toh usko stale read kehte hain.',
   'try.one.prediction': 'Ab sab sirf apne replica se poochte hain: ONE. Jawab kaise milenge?',
   'try.one.prediction.1': 'Gaon mein ab bhi slow',
   'try.one.prediction.2': 'Tez, aur hamesha taaza',
@@ -139,14 +139,14 @@ export const text = {
 
   'service.prices': 'Pyaaz ka bhaav',
   'value.prices.onions': '₹#',
-  'write.prices.onions': '₹# likhna',
+  'write.prices.onions': '₹# likhiye',
   'place.metro': 'Metro',
   'place.town': 'Shehar',
   'place.village': 'Gaon',
   'cut.village-off': 'Gaon',
   'cut.town-off': 'Shehar aur gaon',
   'person.trader-#': 'Vyapari #',
-  'person.buyer-#': 'Kharidaar #',
+  'person.buyer-#': 'Khareedar #',
   'place.inland': 'Shehar aur gaon',
   'place.metro-side': 'Metro ki taraf',
 

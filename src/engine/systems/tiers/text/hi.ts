@@ -88,7 +88,7 @@ export const text = {
   'try.grow-late.1': 'बाढ़ में तीनों वोटर अकेले पड़ गए।',
   'try.grow-late.2': 'अब हम दिल्ली और बेंगलुरु को जोड़ना चाहते हैं।',
   'try.grow-late.3': 'इसके लिए पुराने तीन में से दो के वोट चाहिए, जो नहीं मिलते।',
-  'try.grow-late.rule': 'Replicas बढ़ाने को भी बहुमत चाहिए।',
+  'try.grow-late.rule': 'Replicas बढ़ाने को भी majority चाहिए।',
   'end.grow-late': 'मेट्रो में भी: {metro-unanswered|named}।',
   'try.grow-early': 'पहले से बढ़ाना',
   'try.grow-early.next': 'पहले ही बढ़ाइए',
@@ -106,7 +106,7 @@ export const text = {
   'mechanism.reads': 'तीनों बारी-बारी लिखते हैं। अब तक के reads:',
   'said.1': '“मेट्रो को strong consistency दो, गाँव को eventual।”',
   'measured.1':
-    'जो डेटा दोनों लिखते हैं, उस पर यह नहीं चलता: QUORUM read से ONE वाला write छूट सकता है। इस run में मेट्रो के stale read: {metro-stale}।',
+    'जो डेटा दोनों लिखते हैं, उस पर यह नहीं चलता: QUORUM read से ONE वाला write छूट सकता है। इस रन में मेट्रो के stale read: {metro-stale}।',
   'said.2': '“पाँच replica हों तो मानसून निकल जाता है।”',
   'measured.2': 'सिर्फ़ वहाँ, जहाँ से तीन तक पहुँच हो। इस रन में शहर और गाँव में {rural-unanswered|named}।',
 
@@ -131,7 +131,7 @@ export const text = {
 
   'service.prices': 'प्याज़ का भाव',
   'value.prices.onions': '₹#',
-  'write.prices.onions': '₹# लिखना',
+  'write.prices.onions': '₹# लिखिए',
   'place.metro': 'मेट्रो',
   'place.town': 'शहर',
   'place.village': 'गाँव',

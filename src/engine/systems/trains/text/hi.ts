@@ -12,7 +12,7 @@ export const text = {
   'prediction.1': 'नया समय',
   'prediction.2': 'पुराना समय',
   'prediction.3': 'बोर्ड मना करेगा',
-  cap: 'यही CAP है। Partition में जो बोर्ड हमेशा जवाब देता है, वह consistency छोड़ता है (AP)। जो बहुमत के लिए रुकता है, वह availability छोड़ता है (CP)।',
+  cap: 'यही CAP है। Partition में जो बोर्ड हमेशा जवाब देता है, वह consistency छोड़ता है (AP)। जो majority के लिए रुकता है, वह availability छोड़ता है (CP)।',
   'try.guess': 'हमेशा जवाब',
   'try.guess.gloss': 'AP',
   'try.guess.next': 'केबल काटिए',

@@ -67,7 +67,7 @@ export const text = {
     'Route हट जाएँ, तो तीनों विकल्प किसी को जवाब नहीं देते। 12 घंटे वाली बात का कोई स्रोत नहीं है।',
   'said.3': '“स्टेटस 30 s के अंदर दुनिया भर में दिख जाता है।”',
   'measured.3':
-    'यहाँ भी, हमारी सेटिंग से, अगर partition न हो। असली समय सार्वजनिक नहीं हैं। इस रन का सबसे stale read: {stalest}।',
+    'यहाँ भी, हमारी सेटिंग से, अगर partition न हो। असली समय सार्वजनिक नहीं हैं। इस रन का सबसे पुराना read: {stalest}।',
   choices: 'Read की गारंटी क्या हो?',
   'choice.eventual': 'Eventual',
   'choice.eventual.gloss': 'stale चलेगा',
@@ -93,7 +93,7 @@ export const text = {
   'reading.own-refused.gloss': 'अपनी पोस्ट के read। Partition में गारंटी मना करके ही निभती है।',
   'reading.answered-now': 'अभी जवाब मिले',
   'reading.answered-now.gloss': 'पिछले 2 s में पाँचों region की availability।',
-  'reading.stalest': 'दोस्त की पोस्ट का सबसे stale read',
+  'reading.stalest': 'दोस्त की पोस्ट का सबसे पुराना read',
   'reading.withdrawn.scope': 'route नहीं',
   'reading.near-missing': 'पास के region में पोस्ट नहीं पहुँची',
   'reading.middle-missing': 'बीच के region में पोस्ट नहीं पहुँची',

@@ -104,7 +104,7 @@ export const hiLatn: GlossaryMessages = {
     ballot: [
       'Paxos mein ek koshish ka number',
       'Paxos mein har koshish ka apna ballot hota hai, jo kisi aur koshish ka nahi hota. Replica jis ballot ko promise de chuka hai, usse chhote sab ballots reject karta hai. Haarne wale ne shayad woh value padhi ho jisko jeetne wala badalne ja raha hai, isliye woh random der rukta hai aur bade ballot se phir shuru karta hai.',
-      'Do payments mein muqabla hai. Dekhiye, yeh replica kis ballot ko promise deta hai aur kisko accept karta hai.',
+      'Do payments mein mukabla hai. Dekhiye, yeh replica kis ballot ko promise deta hai aur kisko accept karta hai.',
     ],
     lww: [
       'sabse naya timestamp jeetta hai',
@@ -181,7 +181,7 @@ export const hiLatn: GlossaryMessages = {
     ],
     branch: [
       'run ka ek aur raasta',
-      'Is page par, aisa run jo kisi pal tak doosre run jaisa hai aur uske baad alag. Beete time mein kuch karne se nayi branch banti hai, aur purani bachi rehti hai. Dono ka seed ek hai, isliye har fark aapke badlav se aata hai.',
+      'Is page par, aisa run jo kisi pal tak doosre run jaisa hai aur uske baad alag. Beete time mein kuch karne se nayi branch banti hai, aur purani bachi rehti hai. Dono ka seed ek hai, isliye har fark aapke badlaav se aata hai.',
       'Is run ko doosri branch se milaiye, jahan partition Asha ka payment rok deta hai.',
     ],
     bug: [

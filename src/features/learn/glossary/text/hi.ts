@@ -98,7 +98,7 @@ export const hi: GlossaryMessages = {
     ],
     paxos: [
       'हर write पर majority की सहमति',
-      'एक consensus protocol। Cassandra SERIAL level पर conditional write (lightweight transaction) के लिए इसे हर key पर चलाता है। Coordinator majority से promise लेता है (Prepare), वैल्यू पढ़ता है (Read), नई वैल्यू accept करवाता है (Propose) और उसे स्टोर करवाता है (Commit)। दो पेमेंट एक ही बैलेंस से शुरू नहीं हो सकते। क़ीमत है चार round trip, और majority के बिना जवाब नहीं मिलता। LOCAL_SERIAL सिर्फ़ एक रीजन के अंदर बचाता है।',
+      'एक consensus protocol। Cassandra SERIAL level पर conditional write (lightweight transaction) के लिए इसे हर key पर चलाता है। Coordinator majority से promise लेता है (Prepare), वैल्यू पढ़ता है (Read), नई वैल्यू accept करवाता है (Propose) और उसे स्टोर करवाता है (Commit)। दो पेमेंट एक ही बैलेंस से शुरू नहीं हो सकते। क़ीमत है चार round trip, और majority के बिना जवाब नहीं मिलता। LOCAL_SERIAL सिर्फ़ एक region के अंदर बचाता है।',
       'आशा और रवि एक ही पल में पेमेंट करते हैं। एक पेमेंट हारता है, फिर कोशिश करता है, नया बैलेंस पढ़ता है और decline होता है।',
     ],
     ballot: [

@@ -29,7 +29,7 @@ export const hiLatn: StoryMessages = {
   toSummary: 'Summary dekhiye',
   summary: 'Summary',
   placeInCap: 'CAP mein iski jagah',
-  toDemo: 'Peechhe',
+  toDemo: 'Peeche',
   missedStep: 'Agla step jis ghatna ka intezaar karta hai, woh is run mein hui hi nahi.',
   tryYourself: 'Khud aazmaiye',
   allControls: 'Saare controls',

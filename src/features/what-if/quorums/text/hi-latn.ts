@@ -42,7 +42,7 @@ export const hiLatn: TunableMessages = {
     profiles: {
       name: 'Profiles',
       guarantee:
-        'Agar ghadiyan milti hon, toh read ko sabse naya acknowledged write milta hai. Payments ke liye aksar iski salah di jaati hai, par yeh safe nahi: do payments ek hi balance se shuru ho sakte hain.',
+        'Agar ghadiyan milti hon, toh read ko sabse naya acknowledged write milta hai. Payments ke liye aksar iski salaah di jaati hai, par yeh safe nahi: do payments ek hi balance se shuru ho sakte hain.',
     },
     feeds: {
       name: 'Feeds',

@@ -17,7 +17,7 @@ export const hi: TunableMessages = {
     elections: 'टाइम-आउट',
     crowd: 'सर्विस का समय',
     switch: 'बीच में mode बदलिए',
-    mistakes: 'बग डालिए',
+    mistakes: 'Bug डालिए',
     model: 'मॉडल की सीमाएँ',
   },
   notOn: (p) =>
@@ -57,7 +57,7 @@ export const hi: TunableMessages = {
         'Conditional write: कोई पेमेंट खोता नहीं, और दो पेमेंट एक ही बैलेंस से शुरू नहीं होते। Read को हर पक्का हुआ पेमेंट दिखता है, पर timeout वाला पेमेंट बाद में आ सकता है। Minority मना करती है, और व्यस्त वॉलेट के पेमेंट timeout हो सकते हैं।',
     },
   },
-  replicationFactor: { anywhere: 'हर key के replica (N)', 'every-region': 'हर रीजन में replica' },
+  replicationFactor: { anywhere: 'हर key के replica (N)', 'every-region': 'हर region में replica' },
   replicasOfKey: (p) => `हर key के अपने N replica होते हैं। नीचे “${p.key}” की बात है।`,
   policy:
     'यह तभी सच है जब policy कुछ न करे। इस सर्विस में policy है, इसलिए replica किसी और level पर हो सकते हैं या मना कर सकते हैं।',
@@ -74,7 +74,7 @@ export const hi: TunableMessages = {
     return `${quorums(p)}: ${shared} पर overlap पक्का है।`;
   },
   sharesAtHome: (p) =>
-    `${quorums(p)}: एक ही रीजन में कम से कम ${inWords(p.overlapSize)} replica पर overlap पक्का है; अलग रीजन के बीच पक्का नहीं।`,
+    `${quorums(p)}: एक ही region में कम से कम ${inWords(p.overlapSize)} replica पर overlap पक्का है; अलग region के बीच पक्का नहीं।`,
   misses: (p) => `${quorums(p)}: quorum का overlap पक्का नहीं।`,
   standInsMiss: (p) =>
     `${quorums(p)}: sloppy quorum में write कोई fallback ले सकता है, इसलिए overlap पक्का नहीं।`,
@@ -82,12 +82,12 @@ export const hi: TunableMessages = {
     SERIAL:
       'SERIAL linearizable है: हर read और write Paxos से होकर जाता है, इसलिए दो पेमेंट कभी एक ही बैलेंस से शुरू नहीं होते।',
     LOCAL_SERIAL:
-      'LOCAL_SERIAL हर रीजन में अलग Paxos चलाता है। यह तभी linearizable है जब key को एक ही रीजन इस्तेमाल करे: दो रीजनों के पेमेंट एक ही बैलेंस से शुरू हो सकते हैं।',
+      'LOCAL_SERIAL हर region में अलग Paxos चलाता है। यह तभी linearizable है जब key को एक ही region इस्तेमाल करे: दो रीजनों के पेमेंट एक ही बैलेंस से शुरू हो सकते हैं।',
     writes: {
       SERIAL:
         'Write Paxos से होकर जाते हैं, इसलिए दो पेमेंट कभी एक ही बैलेंस से शुरू नहीं होते। Read में Paxos नहीं लगता।',
       LOCAL_SERIAL:
-        'Write हर रीजन के अलग Paxos से जाते हैं, इसलिए दो रीजनों के पेमेंट एक ही बैलेंस से शुरू हो सकते हैं। Read में Paxos नहीं लगता।',
+        'Write हर region के अलग Paxos से जाते हैं, इसलिए दो रीजनों के पेमेंट एक ही बैलेंस से शुरू हो सकते हैं। Read में Paxos नहीं लगता।',
     },
     rounds:
       'Write में चार round trip लगते हैं और SERIAL read में तीन; दूसरी रिक्वेस्ट से टकराने पर फिर से शुरू करना पड़ सकता है। साधारण read में एक ही लगता है, और वह किसी से नहीं टकराता।',

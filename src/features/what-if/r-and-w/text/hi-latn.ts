@@ -4,8 +4,8 @@ import type { GridText } from './en.ts';
 export const hiLatn: GridText = {
   name: 'Har R aur W',
   lead: {
-    answered: (p) => `Aapka run ${plural(p.count, 'setting')} par. Apnane ke liye dabaiye.`,
-    latency: (p) => `${plural(p.count, 'setting')} par latency. Apnane ke liye dabaiye.`,
+    answered: (p) => `Aapka run ${plural(p.count, 'setting')} par. Koi ek chuniye.`,
+    latency: (p) => `${plural(p.count, 'setting')} par latency. Koi ek chuniye.`,
   },
   legend: {
     reads: 'reads',
@@ -37,7 +37,7 @@ export const hiLatn: GridText = {
   everybody: 'har jagah',
   nobody: 'kahin nahi',
   conclusions: {
-    waits: 'Fault na ho, toh bade quorum ki keemat der hai.',
+    waits: 'Fault na ho, toh bade quorum ki keemat latency hai.',
     cutOne: 'Cable kaatkar dekhiye ki jawab kisko milta hai.',
     tooEarly: 'Fault ke baad koi request poori nahi hui.',
     waiting: 'Kuch settings mein abhi quorum ka intezaar hai.',
@@ -47,7 +47,7 @@ export const hiLatn: GridText = {
     theorem: 'Yahi CAP theorem hai, aapke apne cut par.',
     some: (p) =>
       `Fault ke dauran ${plural(p.withBoth, 'setting')} mein har request ko sahi jawab mila.`,
-    mayBeLuck: 'Jahan R aur W overlap nahi karte, wahan yeh kismat hai.',
+    mayBeLuck: 'Jahan R aur W overlap nahi karte, wahan yeh sanyog hai.',
     payOnBoth: 'Cut ke ek taraf payment kijiye, phir doosri taraf.',
     downUncounted: 'Band replica ko gayi requests is ginti mein nahi hain.',
   },

@@ -4,8 +4,8 @@ import type { GridText } from './en.ts';
 export const hi: GridText = {
   name: 'हर R और W',
   lead: {
-    answered: (p) => `आपका रन ${p.count} सेटिंग पर। अपनाने के लिए दबाइए।`,
-    latency: (p) => `${p.count} सेटिंग पर latency। अपनाने के लिए दबाइए।`,
+    answered: (p) => `आपका रन ${p.count} सेटिंग पर। कोई एक चुनिए।`,
+    latency: (p) => `${p.count} सेटिंग पर latency। कोई एक चुनिए।`,
   },
   legend: { reads: 'read', payments: 'पेमेंट', overlap: (p) => `बिंदुओं के नीचे: R + W > ${p.count}` },
   labels: {
@@ -32,7 +32,7 @@ export const hi: GridText = {
   everybody: 'हर जगह',
   nobody: 'कहीं नहीं',
   conclusions: {
-    waits: 'ख़राबी न हो, तो बड़े quorum की क़ीमत देरी है।',
+    waits: 'ख़राबी न हो, तो बड़े quorum की क़ीमत latency है।',
     cutOne: 'केबल काटकर देखिए कि जवाब किसे मिलता है।',
     tooEarly: 'ख़राबी के बाद कोई रिक्वेस्ट पूरी नहीं हुई।',
     waiting: 'कुछ सेटिंग में अभी quorum का इंतज़ार है।',

@@ -3,13 +3,13 @@ import type { ReplicasText } from './en.ts';
 export const hiLatn: ReplicasText = {
   lead: 'Aapki hi requests aur faults, shuru se dobara chalakar.',
   noFault:
-    'Farak dekhne ke liye cable kaatiye ya replica crash kijiye. Ginti even ho, toh even split bhi ho sakta hai.',
+    'Fark dekhne ke liye cable kaatiye ya replica crash kijiye. Ginti even ho, toh even split bhi ho sakta hai.',
   replicas: 'Replicas',
   answered: { run: 'Jawab mila', cut: 'Cut ke dauran jawab', fault: 'Fault ke dauran jawab' },
   anomalies: 'Anomalies',
   nobody: 'kisi ko nahi',
   toDown: (p) => `${p.share} band replica par gayi`,
-  fewRequests: 'Abhi requests kam hain: chhota farak sanyog ho sakta hai.',
+  fewRequests: 'Abhi requests kam hain: chhota fark sanyog ho sakta hai.',
   growth: (p) => `Har row mein ek jagah judti hai: ${p.places}.`,
   noRequests: 'Abhi koi request poori nahi hui',
   lacks: (p) => `Score nahi: fault ${p.host} par tha, jo ismein hai hi nahi`,
@@ -23,6 +23,6 @@ export const hiLatn: ReplicasText = {
   add: (p) => `${p.place} mein ek replica jodiye`,
   remove: (p) => `${p.place} se ek replica hataiye`,
   limits: (p) => `Ek jagah 0 se ${p.inPlace}, kul 1 se ${p.inAll}`,
-  operate: 'Kya-kya jhel lega',
+  operate: 'Yeh kya jhel lega?',
   editor: 'Map badaliye',
 };

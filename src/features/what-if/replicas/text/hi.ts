@@ -23,6 +23,6 @@ export const hi: ReplicasText = {
   add: (p) => `${p.place} में एक replica जोड़िए`,
   remove: (p) => `${p.place} से एक replica हटाइए`,
   limits: (p) => `एक जगह 0 से ${p.inPlace}, कुल 1 से ${p.inAll}`,
-  operate: 'क्या-क्या झेल लेगा',
-  editor: 'नक़्शा बदलिए',
+  operate: 'यह क्या झेल लेगा?',
+  editor: 'मैप बदलिए',
 };

@@ -14,7 +14,7 @@ export const hiLatn: SafeguardMessages = {
   with: (p) => `Iske saath: ${p.outcome}.`,
   hidden: (p) => `Sirf yahi band ho, toh ${p.names} se kami chhup jaati hai.`,
   noHarm: 'Ab tak iske bina nuksaan nahi.',
-  chance: 'Jo farak dikha, woh ittefaq hai.',
+  chance: 'Jo fark dikha, woh sanyog hai.',
   upstreamOn: (p) => `${p.product} mein bhi default`,
   upstreamOff: (p) => `${p.product} mein default nahi`,
   compare: 'Compare',

@@ -1,7 +1,7 @@
 import type { DialMessages } from './en.ts';
 
 export const hiLatn: DialMessages = {
-  gettingReady: 'Taiyari ho rahi hai…',
+  gettingReady: 'Taiyaari ho rahi hai…',
   measuring: 'Har value chala kar dekhi ja rahi hai…',
   mode: 'Mode',
   protocols: { ap: 'Turant confirm', cp: 'Pehle majority ki haan' },
@@ -53,7 +53,7 @@ export const hiLatn: DialMessages = {
     you: 'Aap',
     runs: ['Koi payment nahi', 'Ravi ka payment'],
     label: 'Aapka jawab',
-    refuse: 'Mana karna',
+    refuse: 'Mana kijiye',
     ask: 'Kata hua replica aap hain. Dono runs aapko ek jaise dikhenge. Asha ko kya batana hai?',
     stale: (p) => `Agar Ravi ka payment hua, toh ${p.value} stale hai.`,
     invented: (p) => `Bina payment ke balance ${p.value} hua hi nahi.`,
@@ -64,9 +64,9 @@ export const hiLatn: DialMessages = {
   singleLeader: {
     label: 'Raasta',
     names: {
-      leader: 'Leader se poochna',
-      follower: 'Follower se padhna',
-      promote: 'Naya leader banana',
+      leader: 'Leader se poochiye',
+      follower: 'Follower se padhiye',
+      promote: 'Naya leader banaiye',
     },
     leader: () =>
       'Sab kuch leader se hota hai, jo Asha ki pahunch mein nahi. Na read hua, na payment.',
