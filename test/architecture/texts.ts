@@ -39,9 +39,14 @@ const languageOf = (name: string): Language | undefined =>
   name === 'en' || name === 'hi' ? name : /^hi-?latn$/i.test(name) ? 'hi-Latn' : undefined;
 
 /** Lists the strings in `code`, each with the language of its file, field or constant (English by default). */
-export function textsOf(code: string, file: string): [Language, string][] {
+export const textsOf = (code: string, file: string): [Language, string][] =>
+  keyedTextsOf(code, file).map(([language, text]) => [language, text]);
+
+/** The same, each with the path of the fields that hold it, such as `buttons.close`. */
+export function keyedTextsOf(code: string, file: string): [Language, string, string][] {
   const { program } = parseSync(file, code, { lang: file.endsWith('x') ? 'tsx' : 'ts' });
-  const found: [Language, string][] = [];
+  const found: [Language, string, string][] = [];
+  const path: string[] = [];
   const visit = (value: unknown, language: Language | undefined): void => {
     if (Array.isArray(value)) return value.forEach((one) => visit(one, language));
     if (typeof value !== 'object' || value === null) return;
@@ -61,10 +66,12 @@ export function textsOf(code: string, file: string): [Language, string][] {
     if (type === 'Property') {
       const key = node['key'] as Node;
       const name = String(key['name'] ?? key['value']);
-      return visit(node['value'], languageOf(name) ?? language);
+      path.push(name);
+      visit(node['value'], languageOf(name) ?? language);
+      return void path.pop();
     }
     if (language && type === 'Literal' && typeof node['value'] === 'string') {
-      found.push([language, node['value']]);
+      found.push([language, node['value'], path.join('.')]);
     }
     if (type === 'TemplateLiteral') {
       const filled = node['expressions'] as readonly Node[];
@@ -73,7 +80,7 @@ export function textsOf(code: string, file: string): [Language, string][] {
         const one = filled[at];
         return one ? cooked + placeholderOf(one) : cooked;
       });
-      if (language) found.push([language, text.join('')]);
+      if (language) found.push([language, text.join(''), path.join('.')]);
     }
     Object.values(node).forEach((child) => visit(child, language));
   };

@@ -147,7 +147,8 @@ test('the 20-minute presentation can be run from start to end with a presentatio
     const where = await page.locator('.lesson-where').innerText();
     if (where.includes(`Step ${index + 1} `)) await page.keyboard.press('PageDown');
   }
-  const seen = [...card.seen, ...card.seenInLongTalks];
+  const { pay, repair, likes, pending, sunny, beat } = card.seen;
+  const seen = [pay, repair, likes, pending, sunny, beat];
   for (const line of [card.choice, ...seen.map(([, means]) => means!)])
     await expect(end.getByText(line)).toBeInViewport({ ratio: 1 });
   await expect(presenterView(page)).toHaveCount(1);

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { lessonPlaceOf } from '../../src/app/lesson/lesson-steps.ts';
-import { NUMBERED, TALKS, stopsOf } from '../../src/app/lesson/talks.ts';
+import { NUMBERED, TALKS, stopsOf, talkRows } from '../../src/app/lesson/talks.ts';
 import { scenesOf } from '../../src/engine/index.ts';
 import type { Lesson } from '../../src/engine/index.ts';
 import { text as irctc } from '../../src/engine/systems/irctc/text/en.ts';
@@ -19,6 +19,7 @@ import {
   linesIn,
   openSlides,
   printedPages,
+  smallTexts,
   squeezed,
   textIn,
   textsOnScreen,
@@ -195,13 +196,16 @@ test('printing a lesson from Teach neither finishes it nor loses the place in it
   expect(pages).toHaveLength(LESSON.steps.length + LESSON.steps.filter(({ bet }) => bet).length);
   await button({ page }, 'Close').click();
   const current = await download(button({ page }, 'Save as SVG'));
-  // A page's last line is its number.
-  expect(linesIn(current.toString())).toEqual(linesIn(pages[QUESTION]!).slice(0, -1));
+  const question = squeezed(learn.lessons.refuse.whoIsPaid);
+  for (const svg of [current.toString(), pages[QUESTION]!]) expect(textIn(svg)).toContain(question);
+  expect(textIn(current.toString())).not.toContain(squeezed(learn.bet.runResult));
+  await expect(page.locator('html[data-room]')).toHaveCount(0);
+  expect(await smallTexts(page, pages)).toEqual([]);
   expect(await page.evaluate(() => Object.keys(localStorage).join())).not.toContain('finished');
 });
 
 for (const minutes of TALKS)
-  test(`the deck of the ${minutes}-minute talk has its definitions, steps, solutions and theorem @prove`, async ({
+  test(`the deck of the ${minutes}-minute talk has its definitions, results, solutions and summary, in large type @prove`, async ({
     page,
   }) => {
     test.setTimeout(480_000);
@@ -214,24 +218,22 @@ for (const minutes of TALKS)
     const pages = svgs.map(textIn);
     expect(pages[0]).toContain(squeezed(learn.card.letters.C[1]!));
     expect(pages.at(-1)).toContain(squeezed(learn.card.choice));
-    const stops = stopsOf(minutes);
-    for (const [index, { lesson, stepIndex }] of stops.entries()) {
-      const where = learn.lesson.where({ stepNumber: index + 1, stepCount: stops.length });
-      const own = pages.filter((one) => one.includes(squeezed(where)));
-      const { bet, exercise } = lesson.steps[stepIndex]!;
-      const answer = bet ? learn.bet.runResult : exercise?.solution && learn.task.reachesGoal;
-      expect(own, where).not.toEqual([]);
-      if (exercise?.space && !exercise.solution) {
-        const table = pages[pages.indexOf(own[0]!) + 1]!;
-        expect(table).toContain(squeezed(learn.task.allSettings));
-        expect(table.match(/W\dR\d/g)).toHaveLength(25);
-      }
-      if (answer)
-        expect(
-          own.map((one) => one.includes(squeezed(answer))),
-          where,
-        ).toEqual([false, true]);
-    }
+    expect(await smallTexts(page, svgs)).toEqual([]);
+    const seen: Partial<Record<string, string[]>> = learn.card.seen;
+    for (const { id } of talkRows(minutes))
+      expect(pages.at(-1)).toContain(squeezed(seen[id]?.[1] ?? ''));
+    if (minutes === 45)
+      for (const term of ['R + W > N', 'Raft', 'election'])
+        expect(pages.slice(0, -1).join()).toContain(squeezed(term));
+    const stops = stopsOf(minutes).map(({ lesson, stepIndex }) => lesson.steps[stepIndex]!);
+    const pagesWith = (text: string) => pages.filter((one) => one.includes(squeezed(text)));
+    expect(pagesWith(learn.bet.runResult)).toHaveLength(stops.filter(({ bet }) => bet).length);
+    expect(pagesWith(learn.task.reachesGoal)).toHaveLength(
+      stops.filter(({ exercise }) => exercise?.solution).length,
+    );
+    expect(
+      pagesWith(learn.task.allSettings).map((table) => table.match(/W\dR\d/g)?.length),
+    ).toEqual(stops.filter(({ exercise }) => exercise?.space && !exercise.solution).map(() => 25));
   });
 
 const DEMOS = {

@@ -25,14 +25,16 @@ export const SHEET = [
   { id: 'cut', lesson: 'story', steps: [0, 1], minutes: [2, 2, 3] },
   { id: 'pay', lesson: 'story', steps: [2], minutes: [2, 2, 3] },
   { id: 'repair', lesson: 'story', steps: [3, 4, 5], minutes: [2, 2, 4] },
+  { id: 'election', lesson: 'election-guided', steps: [0, 1, 2, 3, 4], minutes: [0, 0, 4] },
   { id: 'likes', lesson: 'likes', steps: [0, 1, 2], minutes: [0, 2, 3] },
   { id: 'escrow', lesson: 'likes', steps: [3, 4, 5, 6], minutes: [0, 0, 3] },
-  { id: 'pending', lesson: 'pending', steps: [0, 1, 2, 3, 4], minutes: [0, 3, 5] },
+  { id: 'pending', lesson: 'pending', steps: [0, 1, 2, 3, 4], minutes: [0, 3, 4] },
+  { id: 'retry', lesson: 'pending', steps: [5, 6], minutes: [0, 0, 2] },
   // A talk has shown no stale read yet, so it shows one before the dial that counts them.
-  { id: 'sunny', lesson: 'sunny', steps: [0, 1, 2, 4, 3], minutes: [2, 3, 5] },
-  { id: 'lose', lesson: 'always', steps: [4], minutes: [0, 0, 5] },
-  { id: 'levels', lesson: 'quorum', steps: [0, 1, 2, 4, 5, 6], minutes: [0, 0, 5] },
-  { id: 'beat', lesson: 'beat', steps: [0, 1, 2, 4, 5], minutes: [0, 3, 5] },
+  { id: 'sunny', lesson: 'sunny', steps: [0, 1, 2, 4, 3], minutes: [2, 3, 4] },
+  { id: 'levels', lesson: 'quorum', steps: [0, 1, 2, 4, 5, 6], minutes: [0, 0, 4] },
+  { id: 'overlap', lesson: 'lock', steps: [0, 1, 2], minutes: [0, 0, 3] },
+  { id: 'beat', lesson: 'beat', steps: [0, 1, 2, 4, 5], minutes: [0, 3, 4] },
   { id: 'card', lesson: null, steps: [], minutes: [1, 1, 2] },
 ] as const;
 
@@ -54,7 +56,9 @@ const stopsIn = ({ lesson, steps }: SheetRow): readonly LessonStepRef[] =>
 
 /** True if the step is in a segment for which the class works in pairs. */
 export const isForPairs = (stop: LessonStepRef): boolean =>
-  SHEET.some((row) => ['lose', 'levels'].includes(row.id) && indexOfStop(stopsIn(row), stop) >= 0);
+  SHEET.some(
+    (row) => ['escrow', 'levels'].includes(row.id) && indexOfStop(stopsIn(row), stop) >= 0,
+  );
 
 /** The lesson steps of the presentation that lasts `talkMinutes` minutes. Empty if there is none. */
 export const stopsOf = (talkMinutes: number): readonly LessonStepRef[] =>

@@ -17,7 +17,7 @@ const RAFT: Comment[] = [
   ['Raft, paper ke figure 2 wale naamon ke saath.', 'Raft, पेपर के figure 2 वाले नामों के साथ।'],
   [
     'Map aur test ko batata hai ki is replica ko kaise padhna hai.',
-    'नक़्शे और टेस्ट को बताता है कि इस replica को कैसे पढ़ना है।',
+    'मैप और टेस्ट को बताता है कि इस replica को कैसे पढ़ना है।',
   ],
 ];
 const LOG: Comment = [

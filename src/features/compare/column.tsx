@@ -184,7 +184,7 @@ function PhoneLine({ phone }: { readonly phone: Phone }) {
     answer?.mark === 'checked';
   return (
     <li>
-      <ClientBadge client={client} />
+      <ClientBadge client={client} isAlone />
       <span className={showsBalance || isFlow || isOnBadge ? 'sr-only' : 'lane-client'}>
         {name}
       </span>

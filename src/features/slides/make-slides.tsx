@@ -12,7 +12,10 @@ import { SlideLayout } from './slide-layout.ts';
 import { SlidesDialog } from './slides-dialog.tsx';
 import type { Status } from './slides-dialog.tsx';
 import { loadSlidesMessages } from './text/load.ts';
+import '../../screen/presenter/presenter.css';
+import '../../screen/presenter/presenter-column.css';
 import './slide-layout.css';
+import './lesson-slide.css';
 
 export type Format = 'png' | 'svg' | 'print';
 
@@ -40,7 +43,7 @@ export async function makeSlides(
   isWorking = true;
   const { store, actions } = shell.app;
   const { page, playing } = store.getState();
-  const { mapView } = shell.screen.getState();
+  const { mapView, isPresenterView } = shell.screen.getState();
   const opener = document.activeElement;
   const cancellation = new AbortController();
   const { signal } = cancellation;
@@ -73,7 +76,11 @@ export async function makeSlides(
     // A page hides the run, and Share stops the player.
     if (page !== null || format === 'print') actions.openPanel(null);
     startScript?.();
-    layout.enter();
+    // A built-in lesson is known to fit in presenter view's type. A recording may show anything.
+    const source = store.getState().guided?.step.lessonPlace?.source;
+    const isProjected = format === 'print' && typeof source === 'string';
+    layout.enter(isProjected);
+    if (isProjected) shell.screen.setState({ isPresenterView: true });
     if (format === 'print') {
       const slides = await captureDeck(capture, (share) => show({ kind: 'working', share }));
       result = { kind: 'deck', slides };
@@ -84,7 +91,7 @@ export async function makeSlides(
   isWorking = false;
   layout.leave();
   stopPausing();
-  shell.screen.setState({ mapView });
+  shell.screen.setState({ mapView, isPresenterView });
   if (page !== null) actions.openPanel(page);
   if (format !== 'print') store.setState({ playing });
   if (result && !signal.aborted) show(result);

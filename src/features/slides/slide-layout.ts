@@ -43,12 +43,18 @@ export class SlideLayout {
   private readonly fixed = new Set<CSSStyleSheet>();
   private readonly undo: Undo[] = [];
 
-  enter(): void {
+  /** `isProjected` gives a lesson's step the type of presenter view, and leaves it one picture. */
+  enter(isProjected: boolean): void {
     this.frame.className = 'slide-window';
     this.footer.className = 'slide-footer';
     document.body.append(this.frame);
     this.root.append(this.footer);
-    document.documentElement.dataset['slide'] = '';
+    const page = document.documentElement;
+    page.dataset['slide'] = isProjected ? 'lesson' : '';
+    if (isProjected && !page.hasAttribute('data-room')) {
+      page.setAttribute('data-room', '');
+      this.undo.push(() => page.removeAttribute('data-room'));
+    }
     this.fixNewStylesheets();
     layoutWindow.setState({ view: this.frame.contentWindow });
   }

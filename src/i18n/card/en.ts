@@ -16,19 +16,20 @@ export const en = {
       ],
     },
     choice: 'During a partition you can keep C or A, not both.',
-    seenInLongTalks: [
-      ['CRDT', 'Likes merged, so AP lost none.'],
-      ['Timeout', 'Pending meant unknown, and a retry paid twice.'],
-    ],
-    seen: [
-      ['CP', 'In the partition it refused Asha, and no answer was wrong.'],
-      ['AP', 'In the same partition it answered everybody, and lost a payment.'],
-      ['PACELC', 'A separate choice, with no partition: wait for others, or risk stale reads.'],
-      [
-        'The proof',
-        'It is not just this wallet. Gilbert and Lynch (2002) proved it for every design.',
-      ],
-    ],
+    /** What a talk's summary says of each segment that the talk had. */
+    seen: {
+      pay: ['CP', 'In the partition it refused Asha, and no answer was wrong.'],
+      repair: ['AP', 'In the same partition it answered everybody, and lost a payment.'],
+      election: ['Raft', 'The leader crashed, and a majority chose a new one in an election.'],
+      likes: ['CRDT', 'Likes merged, so AP lost none.'],
+      escrow: ['Escrow', 'Each city sold its own share of seats, and none was sold twice.'],
+      pending: ['Timeout', 'Pending meant unknown, and a second tap paid twice.'],
+      retry: ['Idempotency', 'A retry with the same key paid only once.'],
+      sunny: ['PACELC', 'Even with no partition: wait for others, or risk stale reads.'],
+      levels: ['Quorums', 'No R and W let Asha pay in the partition without a violation.'],
+      overlap: ['R + W > N', 'Reads meet finished writes, but a quorum is not a lock.'],
+      beat: ['The proof', 'Gilbert and Lynch (2002) proved the choice for every design.'],
+    },
     terms: [
       [
         'CP',
@@ -162,6 +163,12 @@ export const en = {
         'Minus ₹200',
         'Last write wins: her debit is gone. The shop or the bank lost ₹400.',
       ],
+      election: [
+        'A Raft election',
+        'The leader has crashed. Can four replicas choose another?',
+        'No, they need every vote',
+        'Three of five votes are enough.',
+      ],
       likes: [
         'Likes',
         'How many likes are lost?',
@@ -169,7 +176,7 @@ export const en = {
         'None: a CRDT merges them.',
       ],
       escrow: [
-        'Seats',
+        'Seats: first task, in pairs',
         'Can all three cities sell safely?',
         'No',
         'Escrow can, but seats may stay empty.',
@@ -180,18 +187,29 @@ export const en = {
         '₹600, as before',
         'A timeout means unknown, not failed.',
       ],
+      retry: [
+        'The retry',
+        'How can the leader tell a retry from a new payment?',
+        'By its amount',
+        'By its id: the idempotency key.',
+      ],
       sunny: [
         'PACELC',
         'No partition. How long does a CP payment take?',
         'As before',
         'Read the latency aloud, and wait.',
       ],
-      lose: ['First task, in pairs', 'Make AP lose a payment.', '', 'A pair shows its link.'],
       levels: [
         'Second task, in pairs',
         'Which W and R serve the south?',
         '',
         'Another pair shows its link.',
+      ],
+      overlap: [
+        'R + W > N',
+        'The quorums overlap. Can both spend the same money?',
+        'No',
+        'Yes: a quorum is not a lock.',
       ],
       beat: [
         'The proof: two volunteers, back to back',

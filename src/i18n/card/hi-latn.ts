@@ -18,19 +18,19 @@ export const hiLatn: CardMessages = {
       ],
     },
     choice: 'Partition ke dauran C ya A mein se ek hi bach sakta hai.',
-    seenInLongTalks: [
-      ['CRDT', 'Likes merge hue, isliye AP mein ek bhi nahi khoya.'],
-      ['Timeout', 'Pending yaani “pata nahi”: retry se paise do baar kate.'],
-    ],
-    seen: [
-      ['CP', 'Partition mein isne Asha ko mana kiya, par koi jawab galat nahi tha.'],
-      ['AP', 'Usi partition mein isne sabko jawab diya, par ek payment kho diya.'],
-      ['PACELC', 'Bina partition ek alag chunaav hai: doosron ka intezaar, ya stale read ka risk.'],
-      [
-        'Proof',
-        'Baat sirf is wallet ki nahi hai. Gilbert aur Lynch (2002) ne isko har design ke liye prove kiya.',
-      ],
-    ],
+    seen: {
+      pay: ['CP', 'Partition mein isne Asha ko mana kiya, par koi jawab galat nahi tha.'],
+      repair: ['AP', 'Usi partition mein isne sabko jawab diya, par ek payment kho diya.'],
+      election: ['Raft', 'Leader crash hua, toh majority ne election se naya leader chuna.'],
+      likes: ['CRDT', 'Likes merge hue, isliye AP mein ek bhi nahi khoya.'],
+      escrow: ['Escrow', 'Har shehar ne apne hisse ki seats bechi; koi do baar nahi biki.'],
+      pending: ['Timeout', 'Pending yaani “pata nahi”: doosre tap se paise do baar kate.'],
+      retry: ['Idempotency', 'Usi key se retry kiya, toh paise ek hi baar kate.'],
+      sunny: ['PACELC', 'Partition na ho, tab bhi: doosron ka intezaar, ya stale read ka risk.'],
+      levels: ['Quorums', 'Kisi R aur W se Asha ka payment bina violation ke nahi hua.'],
+      overlap: ['R + W > N', 'Read ko poora hua write milta hai, par quorum koi lock nahi hai.'],
+      beat: ['Proof', 'Gilbert aur Lynch (2002) ne yeh har design ke liye prove kiya.'],
+    },
     terms: [
       [
         'CP',
@@ -175,6 +175,12 @@ export const hiLatn: CardMessages = {
         'Minus ₹200',
         'Last write wins: Asha ka debit mit gaya. ₹400 ka nuksaan dukaan ya bank ka hua.',
       ],
+      election: [
+        'Raft ka election',
+        'Leader crash ho gaya. Kya chaar replicas naya leader chun sakte hain?',
+        'Nahi, sabke vote chahiye',
+        'Paanch mein se teen vote kaafi hain.',
+      ],
       likes: [
         'Likes',
         'Kitne likes kho jayenge?',
@@ -182,7 +188,7 @@ export const hiLatn: CardMessages = {
         'Ek bhi nahi: CRDT sabko merge karta hai.',
       ],
       escrow: [
-        'Seats',
+        'Seats: pehla task, jodi mein',
         'Kya teenon shehar bina gadbad bech sakte hain?',
         'Nahi',
         'Escrow se haan, par seats khaali reh sakti hain.',
@@ -193,23 +199,29 @@ export const hiLatn: CardMessages = {
         '₹600, pehle ki tarah',
         'Timeout ka matlab unknown hai, failed nahi.',
       ],
+      retry: [
+        'Retry',
+        'Leader retry aur naye payment mein fark kaise kare?',
+        'Amount se',
+        'Id se: yahi idempotency key hai.',
+      ],
       sunny: [
         'PACELC',
         'Partition nahi hai. CP payment mein kitna time lagega?',
         'Pehle jitna',
         'Latency zor se padhiye, aur rukiye.',
       ],
-      lose: [
-        'Pehla task, jodi mein',
-        'AP mein ek payment gayab karwaiye.',
-        '',
-        'Ek jodi apna link dikhaye.',
-      ],
       levels: [
         'Doosra task, jodi mein',
         'South ke liye kaun se W aur R chahiye?',
         '',
         'Doosri jodi apna link dikhaye.',
+      ],
+      overlap: [
+        'R + W > N',
+        'Quorums overlap karte hain. Kya dono wahi paisa kharch kar sakte hain?',
+        'Nahi',
+        'Haan: quorum koi lock nahi hai.',
       ],
       beat: [
         'Proof: do volunteers, peeth se peeth',

@@ -25,7 +25,7 @@ function messagesAlong(directions: HostPairSummary): string {
 export const hiLatn: FaultMessages = {
   title: 'Faults',
   crashLeader: 'Leader ko crash kijiye',
-  means: 'Fault daalte time bhi run chalta rehta hai. Undo = jaise hua hi na ho.',
+  means: 'Fault daalne par bhi run chalta rehta hai. Undo = jaise hua hi na ho.',
   parts: {
     copy: 'Ek replica',
     cable: 'Ek cable',
@@ -69,7 +69,7 @@ export const hiLatn: FaultMessages = {
     which: 'Kaun si cable',
     cut: 'Kaatiye',
     repair: 'Repair',
-    cutMeans: 'Cable katte time jo messages us par hote hain, woh kho jaate hain.',
+    cutMeans: 'Cable katne par jo messages us par hote hain, woh kho jaate hain.',
     loss: 'Packet loss',
     lossMeans:
       'Cable itne percent messages kho deti hai. TCP ki tarah, timeout ke baad woh dobara bheje jaate hain.',

@@ -23,9 +23,9 @@ function messagesAlong(directions: HostPairSummary): string {
 }
 
 export const hi: FaultMessages = {
-  title: 'गड़बड़ियाँ',
+  title: 'ख़राबियाँ',
   crashLeader: 'Leader को क्रैश कीजिए',
-  means: 'Fault डालते समय भी रन चलता रहता है। Undo = जैसे हुआ ही न हो।',
+  means: 'ख़राबी डालते समय भी रन चलता रहता है। Undo = जैसे हुआ ही न हो।',
   parts: {
     copy: 'एक replica',
     cable: 'एक केबल',
@@ -160,7 +160,7 @@ export const hi: FaultMessages = {
     list: 'अभी रास्ते में',
     none: 'अभी रास्ते में कोई मैसेज नहीं है।',
     rest: (p) => `बैकग्राउंड में और: ${count(p.messageCount)}`,
-    which: 'कौन सा मैसेज?',
+    which: 'कौन-सा मैसेज?',
     drop: 'ड्रॉप कीजिए',
     double: 'डुप्लिकेट कीजिए',
     hold: 'रोकिए',
@@ -190,7 +190,7 @@ export const hi: FaultMessages = {
       `इस mode में कोई असर नहीं: यहाँ ऐसा मैसेज है ही नहीं, या पहले ही पहुँच चुका था। मैसेज: ${p.messageName}।`,
   },
   now: {
-    title: 'अभी लगे fault',
+    title: 'अभी की ख़राबियाँ',
     nothing: 'केबलों पर जो दिखता है उसके सिवा कोई नहीं: सारे replica चल रहे हैं, और कोई दिशा ब्लॉक नहीं है।',
     end: (p) => `${p.faultText}: ${p.repairLabel}`,
     crashed: (p) => `${p.place} बंद है`,

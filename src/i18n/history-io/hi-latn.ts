@@ -76,7 +76,7 @@ export const hiLatn: RecordMessages = {
     'late-index': (p) =>
       `Yeh history ka ek hissa hai: index ${p.n} se shuru hota hai, aur aisi values dikhata hai jo ismein likhi nahi gayi.`,
     'begins-late': (p) =>
-      `Yeh history ka ek hissa hai. Jin operations ka invocation nahi hai, unko jaldi se jaldi shuru hua maana hai: ${p.n}. Isse pehle time out hua koi write violation ki wajah ho sakta hai.`,
+      `Yeh history ka ek hissa hai. Jin operations ka invocation nahi hai, unko jaldi se jaldi shuru hua maana hai: ${p.n}. Isse pehle timeout hua koi write violation ki wajah ho sakta hai.`,
     'absent-after-read':
       'Ek operation key na milne se fail hua, jabki ek read us key ki value dikha chuka tha. Fail hue operations jaanche nahi jaate, isliye koi khoya hua write chhup sakta hai.',
     'initial-rejected': (p) =>
@@ -86,7 +86,7 @@ export const hiLatn: RecordMessages = {
     'initial-written-later': (p) =>
       `${p.what} ko initial value maana gaya, par yahi value baad mein likhi bhi gayi hai. Agar yeh shuru mein nahi thi, toh likhe jaane se pehle hi padh li gayi.`,
     'timeout-as-fail':
-      'Yeh operation time out hua, phir bhi :fail likha hai, jiska matlab hai ki koi asar nahi hua. Agar asar ho sakta tha, toh :info likhkar dobara jaanchiye.',
+      'Yeh operation timeout hua, phir bhi :fail likha hai, jiska matlab hai ki koi asar nahi hua. Agar asar ho sakta tha, toh :info likhkar dobara jaanchiye.',
     'final-reads-differ':
       'Aakhri reads alag-alag hain. Wajah bina jawab wale adds ho sakte hain, par replicas ek jaise nahi dikhe.',
     'unread-field': (p) =>

@@ -85,14 +85,17 @@ export function usePhone(phone: PhoneState) {
   };
 }
 
-export function ClientBadge({ client }: { readonly client: string }) {
+/** A short name can be its own initial, as Ravi's is in Hindi. Beside that name, the badge does not repeat it. */
+export function ClientBadge(props: { readonly client: string; readonly isAlone?: boolean }) {
+  const { client, isAlone } = props;
   const words = useMessages();
+  const initial = personInitial(words, client);
   const square = useApp(
     ({ summary }) => summary.phones.findIndex((one) => one.client === client) % 2 === 1,
   );
   return (
     <span className={`badge badge-${square ? 'square' : 'disc'}`} aria-hidden="true">
-      {personInitial(words, client)}
+      {(isAlone || initial !== personName(words, client)) && initial}
     </span>
   );
 }

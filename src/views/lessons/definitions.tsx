@@ -1,4 +1,4 @@
-import { TALKS } from '../../app/lesson/talks.ts';
+import { talkRows } from '../../app/lesson/talks.ts';
 import { Panel } from '../../kit/panel/panel.tsx';
 import { linkTerms } from '../../kit/terms.tsx';
 import { useLessonTextContext } from './kit.ts';
@@ -33,12 +33,14 @@ export function TalkSummary({
   minutes,
 }: LessonTextProps & { readonly minutes: number }) {
   const { card } = textContext.text;
+  const seen: Partial<Record<string, string[]>> = card.seen;
+  const terms = talkRows(minutes)
+    .map(({ id }) => seen[id])
+    .filter((term) => term !== undefined);
   return (
     <div className="learn-card learn-intro">
       <p className="learn-choice">{card.choice}</p>
-      <TermList
-        terms={card.seen.toSpliced(2, 0, ...(minutes > TALKS[0] ? card.seenInLongTalks : []))}
-      />
+      <TermList terms={terms} />
     </div>
   );
 }

@@ -50,6 +50,25 @@ export const linesIn = (svg: string): string[] =>
 
 export const textIn = (svg: string): string => squeezed(linesIn(svg).join(''));
 
+/** What the back of a room could not read: the texts under 24 px at 1280 by 720, by page. */
+export function smallTexts(page: Page, svgs: readonly string[]): Promise<string[]> {
+  return page.evaluate((all) => {
+    const host = document.body.appendChild(document.createElement('div'));
+    const shadow = host.attachShadow({ mode: 'open' });
+    const small = all.flatMap((svg, index) => {
+      shadow.innerHTML = svg;
+      return [...shadow.querySelectorAll('text')].flatMap((text) => {
+        const { a, b } = text.getScreenCTM()!;
+        const size = Number.parseFloat(getComputedStyle(text).fontSize) * Math.hypot(a, b);
+        const isSmall = size < 23.95 && text.textContent.trim() !== '';
+        return isSmall ? [`page ${index + 1}, ${size.toFixed(1)} px: ${text.textContent}`] : [];
+      });
+    });
+    host.remove();
+    return small;
+  }, svgs);
+}
+
 /** Each piece of text that can be seen in these parts of the screen. */
 export function textsOnScreen(page: Page, parts: string): Promise<string[]> {
   return page.locator(parts).evaluateAll((elements) => {

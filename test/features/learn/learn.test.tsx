@@ -2,6 +2,7 @@ import { act, screen } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import type { Lesson } from '../../../src/engine/index.ts';
 import { FinishedLessons } from '../../../src/app/lesson/finished.ts';
+import { en as course } from '../../../src/views/course/text/en.ts';
 import { NUMBERED, builtInLesson, stopsOf } from '../../../src/app/lesson/talks.ts';
 import { renderLessonApp } from './render-lesson.ts';
 import { click, find } from '../../shell/user.ts';
@@ -103,6 +104,13 @@ describe('the lessons of the course', () => {
     click('Leave lesson');
     expect(ui.state().page).toBe('interview');
   });
+});
+
+it('the course offers the interview questions before any chapter is done', async () => {
+  const { ui } = await renderLessonApp();
+  await ui.openPanel('learn');
+  (await find.button(course.toInterview)).click();
+  expect(ui.state().page).toBe('interview');
 });
 
 describe('the 20-minute talk', () => {

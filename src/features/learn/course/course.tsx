@@ -54,23 +54,28 @@ export function Course({ text, textContext }: LessonTextProps & { readonly text:
   const hasBegun = !next || done > 0 || placeIn(app.storage, next) > 0;
   return (
     <div className="course">
-      <button
-        type="button"
-        className="course-continue"
-        onClick={() => (next ? openItem(app, next) : app.actions.openPanel('practice'))}
-      >
-        <span>
-          {next
-            ? `${hasBegun ? text.resume : text.start} · ${text.minutes({ minutes: MINUTES[next.kind] })}`
-            : text.complete}
-        </span>{' '}
-        <b>
-          {next ? titleOfItem(next) : text.keepPractising}
-          <ToolIcon kind="onward" />
-        </b>
-        <i style={{ backgroundSize: `${(100 * done) / PATH.length}%` }} />{' '}
-        <span className="sr-only">{text.progress({ done, total: PATH.length })}</span>
-      </button>
+      <div className="course-start">
+        <button
+          type="button"
+          className="course-continue"
+          onClick={() => (next ? openItem(app, next) : app.actions.openPanel('practice'))}
+        >
+          <span>
+            {next
+              ? `${hasBegun ? text.resume : text.start} · ${text.minutes({ minutes: MINUTES[next.kind] })}`
+              : text.complete}
+          </span>{' '}
+          <b>
+            {next ? titleOfItem(next) : text.keepPractising}
+            <ToolIcon kind="onward" />
+          </b>
+          <i style={{ backgroundSize: `${(100 * done) / PATH.length}%` }} />{' '}
+          <span className="sr-only">{text.progress({ done, total: PATH.length })}</span>
+        </button>
+        <LinkButton onClick={() => app.actions.openPanel('interview')}>
+          {text.toInterview}
+        </LinkButton>
+      </div>
       <ol aria-label={text.title}>
         {CHAPTERS.map((chapter) => (
           <li key={chapter.id} aria-current={chapter === current ? 'step' : undefined}>

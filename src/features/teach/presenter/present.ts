@@ -4,8 +4,8 @@ import type { ShellContext } from '../../../kit/context.ts';
 import { listenToClicker } from './clicker.ts';
 import { watchRun } from './presenter-navigation.ts';
 import { inOpening, isScriptOver } from '../../../app/player/guided.ts';
-import './presenter.css';
-import './presenter-column.css';
+import '../../../screen/presenter/presenter.css';
+import '../../../screen/presenter/presenter-column.css';
 import './presenter-narrow.css';
 import './presenter-latency.css';
 

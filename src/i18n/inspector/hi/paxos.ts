@@ -60,7 +60,7 @@ export const paxos: PaxosWords = {
   modelCard: {
     rounds:
       'हर key का अपना Paxos (Lamport, “Paxos Made Simple”), Cassandra के lightweight transaction के चार round में: Prepare, Read, Propose, Commit। हर round majority का इंतज़ार करता है',
-    local: 'LOCAL_SERIAL: हर region अपना अलग Paxos चलाता है; रीजनों के बीच last write wins चलता है',
+    local: 'LOCAL_SERIAL: हर region अपना अलग Paxos चलाता है; region के बीच last write wins चलता है',
     empty:
       'SERIAL read या decline हुआ पेमेंट पहले accept हो चुका proposal पूरा करता है, फिर ख़ाली proposal भेजता है (CASSANDRA-12126)',
     durable: 'Ballot, promise और accept किए हुए proposal भेजने से पहले डिस्क पर sync होते हैं',

@@ -156,7 +156,8 @@ export const hi: CaptionMessages = {
       `Leader की ख़बर न मिले, तो follower पहले पूछता है कि ${p.need} वोट मिलेंगे या नहीं (PreVote)।`,
     rivals: (p) =>
       `Term ${p.term}: किसी को ${p.need} वोट न मिलें (split vote), तो अगले timeout पर नया term शुरू होगा।`,
-    vote: (p) => `Term ${p.term} का election: majority के लिए ${p.need} वोट चाहिए, अब तक ${p.votes}।`,
+    vote: (p) =>
+      `Term ${p.term} का election: majority के लिए ${p.need} वोट चाहिए, अब तक ${p.votes}।`,
     elected: (p) => `इसने ${p.need} वोट से term ${p.term} जीता। इसके follower फिर जवाब दे सकते हैं।`,
     votedTwice: (p) =>
       `${p.name} अपना वोट भूल गया। अब ${p.names} दोनों उसे गिन सकते हैं, इसलिए एक term में दो leader बन सकते हैं।`,

@@ -147,7 +147,7 @@ export const hiLatn: PlaceMessages = {
     legend: 'Legend',
     faults: 'Faults',
     clients: (p) =>
-      `${p.place} par ${plural(p.clients, 'client')}. Pichhli requests: ${p.answered} ka jawab mila, ${p.refused} mana, ${p.timedOut} time out`,
+      `${p.place} par ${plural(p.clients, 'client')}. Pichhli requests: ${p.answered} ka jawab mila, ${p.refused} mana, ${p.timedOut} timeout`,
     queue: (p) => `${p.place} par queue: ${p.length}`,
     queueBrief: (p) => `queue ${p.length}`,
     silent: (p) => `${p.replicaCount} ${p.replicaCount === 1 ? 'replica' : 'replicas'} chup`,

@@ -220,7 +220,7 @@ export const hi: PlaceMessages = {
     sign: (p) =>
       `${p.place}: ${p.value}${p.leaderBadgeText ? `, ${p.leaderBadgeText}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.statusLight]}`,
     legend: 'निशान',
-    faults: 'गड़बड़ियाँ',
+    faults: 'ख़राबियाँ',
     clients: (p) =>
       `${p.place} पर ${p.clients} क्लाइंट। पिछली रिक्वेस्ट: ${p.answered} का जवाब मिला, ${p.refused} मना, ${p.timedOut} timeout`,
     queue: (p) => `${p.place} पर queue: ${p.length}`,

@@ -37,7 +37,7 @@ export const hiLatn: LegendMessages = {
     answered: 'Background client: pichhli request ka jawab mila',
     declined: 'Jawab “nahi” mila, jaise sold out',
     refused: 'Pichhli request mana ho gayi',
-    unknown: 'Pichhli request time out hui: nateeja pata nahi',
+    unknown: 'Pichhli request timeout hui: nateeja pata nahi',
     none: 'Abhi tak koi jawab nahi',
     cable: 'Do jagahon ke beech ki cable',
     satellite: 'Satellite link; band ho toh us par cross dikhta hai',

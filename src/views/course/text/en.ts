@@ -17,6 +17,7 @@ export const en = {
   questions: 'Three questions',
   databases: 'Which database does what?',
   interview: 'Say it in your own words',
+  toInterview: 'Interview soon? Try the questions',
   more: 'Scenes and more',
   kinds: {
     lesson: 'Lesson',

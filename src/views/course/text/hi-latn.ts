@@ -19,6 +19,7 @@ export const hiLatn: CourseMessages = {
   questions: 'Teen sawaal',
   databases: 'Kaun sa database kya karta hai?',
   interview: 'Apne shabdon mein samjhaiye',
+  toInterview: 'Interview hai? Uske sawaal dekhiye',
   more: 'Scenes aur baaki sab',
   kinds: {
     lesson: 'Lesson',

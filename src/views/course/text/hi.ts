@@ -19,6 +19,7 @@ export const hi: CourseMessages = {
   questions: 'तीन सवाल',
   databases: 'कौन-सा डेटाबेस क्या करता है?',
   interview: 'अपने शब्दों में समझाइए',
+  toInterview: 'इंटरव्यू है? उसके सवाल देखिए',
   more: 'सीन और बाक़ी सब',
   kinds: {
     lesson: 'पाठ',

@@ -51,7 +51,7 @@ export const hi: MechanismMessages = {
     admits: (n) => `वेटिंग रूम हर सेकंड ${count(n)} को अंदर भेजता है`,
   },
   log: {
-    title: 'किस replica के पास कौन से writes हैं',
+    title: 'किस replica के पास कौन-से writes हैं',
     key: 'गिनती कन्फ़र्म writes की है',
     roles: {
       leader: 'leader',
@@ -73,7 +73,7 @@ export const hi: MechanismMessages = {
     everywhere: (n) => `${count(n)} सबके पास`,
     notEverywhere: (n) => `${count(n)} कुछ के पास`,
     onlyAt: (n, place) => `${count(n)} सिर्फ़ ${place} में`,
-    chain: 'कौन सा हिस्सा किस chain पर है',
+    chain: 'कौन-सा हिस्सा किस chain पर है',
     rejoined: 'नेटवर्क कटा था, अब जुड़ गया',
     dropped: 'रद्द',
     longest: 'लंबी chain',

@@ -66,7 +66,7 @@ export const text = {
   'try.cut-serial.gloss': 'बारी से, 5 की हाँ',
   'end.cut-serial': 'क़ीमत: दिल्ली में {unanswered|named}।',
   'mechanism.title': 'वॉलेट एक है: पहले कौन पेमेंट करेगा?',
-  'exercise.question': 'अब कबीर भी मुंबई में है। कौन सा level सुरक्षित भी है और सबसे तेज़ भी?',
+  'exercise.question': 'अब कबीर भी मुंबई में है। कौन-सा level सुरक्षित भी है और सबसे तेज़ भी?',
   'exercise.control': 'Consistency level',
   'exercise.option.local-quorum': 'LOCAL_QUORUM',
   'exercise.option.all': 'ALL',

@@ -60,7 +60,7 @@ export const text = {
   'said.3': '“Strong consistency हो, तो राइडर की असली जगह दिखेगी।”',
   'measured.3':
     'तब भी उसका आख़िरी write ही दिखता है, जो एक अंतराल तक पुराना होता है, या फिर मना होता है। आशा के read में से {refused|named}।',
-  choices: 'कौन सी लोकेशन जीते?',
+  choices: 'कौन-सी लोकेशन जीते?',
   'choice.clock': 'LWW',
   'choice.clock.gloss': 'सर्वर की घड़ी',
   'choice.logical': 'हाइब्रिड',

@@ -79,8 +79,7 @@ export const text = {
   'said.1': '“Das baje 95 % bookings fail hoti hain.”',
   'measured.1':
     'Ismein do baatein mili hui hain. Pehli koshish par jawab na milna system ki kami hai: yahan {retried}. “Sold out” ek jawab hai, aur seedha ganit: yahan {sold-out}.',
-  'said.2':
-    '“Double booking hone do aur baad mein suljha lo: consistent system behtar ho jayega.”',
+  'said.2': '“Double booking hone do aur baad mein suljha lo: consistent system behtar ho jayega.”',
   'measured.2':
     'Phir woh consistent system nahi raha, AP ho gaya. Is run mein do baar biki berth: {sold-twice}.',
   'said.3': '“Network mein zara si gadbad se saari booking ruk jaati hai.”',

@@ -145,7 +145,7 @@ export const text = {
   'person.vashi-#': 'Vashi ka grahak #',
   'person.payer-vashi': 'Vashi ka payer',
 
-  'claim.detour': 'Ek cable kati: pehle second ke baad jo requests mana hui ya time out hui',
+  'claim.detour': 'Ek cable kati: pehle second ke baad jo requests mana hui ya timeout hui',
   'claim.before-ap': 'AP par jaane se pehle: orders mein violations',
   'claim.story-andheri': '05:00 se 10:00 tak AP: Andheri mein orders ki availability',
   'claim.story-elsewhere':

@@ -164,14 +164,14 @@ export const text = {
   'claim.nothing-stale': 'Bina deri ka network, AP, bina partition: stale reads',
   'claim.today-cp-delhi': '4G, CP, Delhi 20 s alag: Delhi mein availability',
   'claim.today-cp-unanswered':
-    '4G, CP, Delhi 20 s alag: Delhi ki requests jo mana hui ya time out hui',
+    '4G, CP, Delhi 20 s alag: Delhi ki requests jo mana hui ya timeout hui',
   'claim.today-cp-violations': '4G, CP, Delhi 20 s alag: violations',
   'claim.today-ap-answered': '4G, AP, Delhi 20 s alag: availability',
   'claim.today-ap-violations': '4G, AP, Delhi 20 s alag: violations',
   'claim.today-ap-converged': '4G, AP, partition ke baad: replicas converge nahi hue',
   'claim.nothing-cp-delhi': 'Bina deri ka network, CP, Delhi 20 s alag: Delhi mein availability',
   'claim.nothing-cp-unanswered':
-    'Bina deri ka network, CP, Delhi 20 s alag: Delhi ki requests jo mana hui ya time out hui',
+    'Bina deri ka network, CP, Delhi 20 s alag: Delhi ki requests jo mana hui ya timeout hui',
   'claim.nothing-cp-violations': 'Bina deri ka network, CP, Delhi 20 s alag: violations',
   'claim.nothing-ap-answered': 'Bina deri ka network, AP, Delhi 20 s alag: availability',
   'claim.nothing-ap-violations': 'Bina deri ka network, AP, Delhi 20 s alag: violations',

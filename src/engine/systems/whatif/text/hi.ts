@@ -69,7 +69,7 @@ export const text = {
   'try.high-satellite.rule': 'बहुत धीमा लिंक कटे लिंक जैसा है।',
   'try.high-satellite.gloss': 'एक तरफ़ 245 ms',
   'end.high-satellite': 'फ़ोन 250 ms में हार मान लेते हैं, तो दिल्ली में {delhi-in-storm|named}।',
-  'try.satellites': 'निचले सैटेलाइट',
+  'try.satellites': 'LEO सैटेलाइट',
   'try.satellites.next': 'सैटेलाइट नीचे लाइए',
   'try.satellites.1': 'अब लिंक निचले सैटेलाइट से जाता है। एक तरफ़ 30 ms लगते हैं।',
   'try.satellites.3': 'संदेश सैटेलाइट से गए, और दिल्ली को जवाब मिला।',

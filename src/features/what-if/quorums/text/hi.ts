@@ -82,12 +82,12 @@ export const hi: TunableMessages = {
     SERIAL:
       'SERIAL linearizable है: हर read और write Paxos से होकर जाता है, इसलिए दो पेमेंट कभी एक ही बैलेंस से शुरू नहीं होते।',
     LOCAL_SERIAL:
-      'LOCAL_SERIAL हर region में अलग Paxos चलाता है। यह तभी linearizable है जब key को एक ही region इस्तेमाल करे: दो रीजनों के पेमेंट एक ही बैलेंस से शुरू हो सकते हैं।',
+      'LOCAL_SERIAL हर region में अलग Paxos चलाता है। यह तभी linearizable है जब key को एक ही region इस्तेमाल करे: दो region के पेमेंट एक ही बैलेंस से शुरू हो सकते हैं।',
     writes: {
       SERIAL:
         'Write Paxos से होकर जाते हैं, इसलिए दो पेमेंट कभी एक ही बैलेंस से शुरू नहीं होते। Read में Paxos नहीं लगता।',
       LOCAL_SERIAL:
-        'Write हर region के अलग Paxos से जाते हैं, इसलिए दो रीजनों के पेमेंट एक ही बैलेंस से शुरू हो सकते हैं। Read में Paxos नहीं लगता।',
+        'Write हर region के अलग Paxos से जाते हैं, इसलिए दो region के पेमेंट एक ही बैलेंस से शुरू हो सकते हैं। Read में Paxos नहीं लगता।',
     },
     rounds:
       'Write में चार round trip लगते हैं और SERIAL read में तीन; दूसरी रिक्वेस्ट से टकराने पर फिर से शुरू करना पड़ सकता है। साधारण read में एक ही लगता है, और वह किसी से नहीं टकराता।',

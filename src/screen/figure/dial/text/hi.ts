@@ -80,7 +80,8 @@ export const hi: DialMessages = {
     older: (p) =>
       `दोनों ने तीन में से दो replicas से पूछा। आशा को ${p.first} मिला, फिर मीरा को पुराना ${p.value}।`,
     after: (p) => `धीमा write मीरा के quorum तक पहुँच गया, इसलिए उन्हें भी ${p.value} मिला।`,
-    writtenBack: (p) => `आशा के read ने पहले ${p.first} majority पर लिखा, इसलिए वह मीरा से छूट नहीं सकता।`,
+    writtenBack: (p) =>
+      `आशा के read ने पहले ${p.first} majority पर लिखा, इसलिए वह मीरा से छूट नहीं सकता।`,
   },
   distance: {
     label: 'हर केबल की देरी',
