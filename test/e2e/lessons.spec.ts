@@ -92,7 +92,7 @@ test('the lesson on pending payments can be completed using the ARIA roles and n
   await page.getByText('Timeouts, retries and leaders').click();
   await button(page, 'Lesson Pending').click();
   await button(page, 'Asha: pay ₹200').click();
-  await expect(page.getByRole('figure')).toContainText(/Asha pays ₹200.*timed out/);
+  await expect(page.getByRole('figure')).toContainText(/pay ₹200.*Never gets it.*Pending/);
   await expect(page.getByRole('main')).toContainText('nothing was taken');
   await look();
   await button(page, 'Next').click();

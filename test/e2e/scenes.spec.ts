@@ -15,8 +15,8 @@ const PICTURES: Readonly<Record<string, readonly RegExp[]>> = {
   election: [/BKC: already down.*Vashi: leader term 2 3 votes: a majority/],
   'split-vote': [/Andheri: candidate term 1 2 votes.*Worli: candidate term 1 2 votes/],
   'two-leaders': [
-    /leader, term 2.*Ravi, committed.*leader, term 1.*Asha, not committed/,
-    /\(b\).*replaces an entry of term 1/,
+    /Old leader term 1.*Not committed Asha: still waiting.*New leader term 2.*Committed Ravi: Paid/,
+    /Stepped down.*Dropped Asha/,
   ],
   'figure-8': [
     /\(d\) S5 leads term 5.*S1 restarted(?=.*term 4 was removed)(.*replaces an entry of term 2){3}/,
@@ -64,8 +64,8 @@ test('Learn lists the scenes, whose diagrams, captions and credits fit a phone a
   await page.goto('/?learn');
   await page.getByText('Scenes and more').click();
   await page.getByRole('button', { name: en.proof.title }).click();
-  await expect(page.getByText(en.proof.credit)).toBeVisible();
-  for (const address of ['proof-4', 'election-4', 'figure-8-5']) {
+  await expect(page.locator('.lesson-caption')).toHaveText(en.proof.cut);
+  for (const address of ['proof-4', 'election-5', 'figure-8-6']) {
     await page.goto('about:blank');
     await page.goto(`/#${address}`);
     await expect(page.getByRole('button', { name: `Step ${address.at(-1)} of` })).toBeVisible();

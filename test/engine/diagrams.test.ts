@@ -3,6 +3,7 @@ import { createSimulation, parseLesson, scenesOf } from '../../src/engine/index.
 import type { Micros, Run, Simulation } from '../../src/engine/index.ts';
 import { CLASSIC_SCENES, MechanismReader } from '../../src/engine/internal.ts';
 import type { Mechanism, SequenceSnapshot, TermsSnapshot } from '../../src/engine/internal.ts';
+import { NORTH_TO_SOUTH } from '../../src/engine/lesson/classics/builders.ts';
 import { mechanismAt } from '../../src/app/lesson/lesson-steps.ts';
 import { focusOf } from '../../src/worker/shared/focus.ts';
 
@@ -28,9 +29,9 @@ function watch(run: Run, mechanism: Mechanism) {
 
 const lessonOf = (id: string) => CLASSIC_SCENES.find((one) => one.id === id)!;
 
-function step(id: string, index: number, change: Partial<Run> = {}) {
+function step(id: string, index: number, change: Partial<Run> = {}, view?: Mechanism) {
   const { run, from, until } = scenesOf(lessonOf(id))[index]!;
-  const at = watch({ ...run, ...change }, mechanismAt(lessonOf(id), index)!);
+  const at = watch({ ...run, ...change }, view ?? mechanismAt(lessonOf(id), index)!);
   return { run, from, until, at, end: at(until) as SequenceSnapshot & Omit<TermsSnapshot, 'view'> };
 }
 
@@ -116,7 +117,12 @@ describe('the sequence diagram', () => {
 
 describe('the logs by term', () => {
   it('keep the earlier panel, and say which entry replaced one that was never committed', () => {
-    const worli = step('two-leaders', 3).end.panels.map(({ rows, columns }) => {
+    const worli = step(
+      'two-leaders',
+      3,
+      {},
+      { view: 'terms', hosts: NORTH_TO_SOUTH, moments: [1_700_000] },
+    ).end.panels.map(({ rows, columns }) => {
       const row = rows.findIndex(({ host }) => host === 'worli');
       return { ...rows[row], entries: columns.flatMap(({ cells }) => cells[row] ?? []) };
     });
@@ -147,6 +153,6 @@ describe('the logs by term', () => {
   });
 
   it('are empty for a mode without a log', () => {
-    expect(step('two-leaders', 2, { mode: 'ap' }).end.panels).toEqual([]);
+    expect(step('two-leaders', 2, { mode: 'ap' }, { view: 'terms' }).end.panels).toEqual([]);
   });
 });

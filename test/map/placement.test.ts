@@ -18,7 +18,7 @@ import {
   replicaLayoutOf,
 } from '../../src/engine/internal.ts';
 import type { SystemText } from '../../src/engine/internal.ts';
-import { storyAtlas } from '../../src/features/systems/story/story-atlas.ts';
+import { lessonAtlas, storyAtlas } from '../../src/views/story/story-atlas.ts';
 import { loadBlockWords } from '../../src/i18n/blocks/load.ts';
 import { wordsAbout } from '../../src/i18n/datatypes/page/index.ts';
 import { loadFaultMessages } from '../../src/i18n/faults/load.ts';
@@ -232,12 +232,20 @@ function stepsOf(lesson: Lesson): Moment[] {
     const boards = clients.length === 0 && showsDiagram(lesson, index) ? [] : undefined;
     return {
       name: `step ${index + 1}`,
-      screen: mechanismAt(lesson, index) && showsDiagram(lesson, index) ? 'scene' : 'lesson',
+      screen:
+        (mechanismAt(lesson, index) ?? lesson.steps[index]!.figure) && showsDiagram(lesson, index)
+          ? 'scene'
+          : 'lesson',
       run,
       at: until,
       shown,
       guided: { ...guided, phase: 'done', prompt: 'next' },
-      storyMap: () => ({ clients, leaderName: 'leader', boards }),
+      storyMap: (isCompact) => ({
+        clients,
+        leaderName: 'leader',
+        boards,
+        fitAtlas: lessonAtlas(clients, isCompact),
+      }),
     };
   });
 }

@@ -16,11 +16,15 @@ export const lessonPlaceOf = (lesson: Lesson, step: number, talkMinutes = 0): Le
 });
 
 export const mechanismAt = ({ steps }: Lesson, stepIndex: number) =>
-  steps.findLast((one, index) => one.mechanism && index <= stepIndex)?.mechanism;
+  steps.findLast((one, index) => one.mechanism !== undefined && index <= stepIndex)?.mechanism;
+
+/** The figures that tell a step's whole story, and so may take the place of a phone's map. */
+const DIAGRAMS: readonly (string | undefined)[] = ['tries', 'silence', 'leaders'];
 
 /** True if the step's view is a dial or a diagram of the protocol. The page then leaves out the mode. */
 export const showsDiagram = (lesson: Lesson, stepIndex: number): boolean =>
   dialAt(lesson, stepIndex) !== undefined ||
+  DIAGRAMS.includes(lesson.steps[stepIndex]?.figure?.kind) ||
   ['sequence', 'terms'].includes(mechanismAt(lesson, stepIndex)?.view ?? '');
 
 /** True if the step only shows text and leaves the run unchanged. */

@@ -9,6 +9,15 @@ import type { ObservedRun } from './short-forms.ts';
 import type { FigureKind } from './types.ts';
 import { majorityOf } from '../quorum.ts';
 import { leaderOf } from '../simulation/leader.ts';
+import { leadersBySide } from './figures/leaders.ts';
+import type { Leaders } from './figures/leaders.ts';
+import { levelsOf } from './figures/levels.ts';
+import type { LevelsCell } from './figures/levels.ts';
+import { paymentsIn } from './figures/replay.ts';
+import { silenceOf } from './figures/silence.ts';
+import type { Silence } from './figures/silence.ts';
+import { triesOf } from './figures/tries.ts';
+import type { TriesRun } from './figures/tries.ts';
 
 export interface FigureBox {
   readonly is: 'payer' | 'reader' | 'replica' | 'read' | 'wrote' | 'sent' | 'site' | 'all';
@@ -44,6 +53,10 @@ export interface QuorumRow {
 }
 
 export type FigureData =
+  | { readonly as: 'tries'; readonly rows: readonly TriesRun[] }
+  | ({ readonly as: 'silence' } & Silence)
+  | ({ readonly as: 'leaders' } & Leaders)
+  | { readonly as: 'levels'; readonly rows: readonly (readonly LevelsCell[])[] }
   | { readonly as: 'boxes'; readonly rows: readonly BoxRow[] }
   | { readonly as: 'grid'; readonly hosts: readonly string[]; readonly rows: readonly QuorumRow[] }
   | {
@@ -61,8 +74,6 @@ const hostOf = (seen: ObservedRun, one: OperationRecord): string => hostsOf(seen
 const clientOf = ({ simulation }: ObservedRun, one: OperationRecord): string =>
   simulation.scenario.clients[one.client]!.id;
 const requestsIn = ({ history, key }: ObservedRun) => history.filter(({ op }) => op.key === key);
-const paymentsIn = (seen: ObservedRun) =>
-  requestsIn(seen).filter((one) => one.byHand && paidBy(one));
 const sideOf = (seen: ObservedRun, host: string): readonly string[] =>
   hostsOf(seen).filter((other) =>
     sidesNow(seen.simulation).some(({ hosts }) => hosts.includes(host) && hosts.includes(other)),
@@ -92,12 +103,12 @@ function reach(seen: ObservedRun): FigureData {
   const { read, write } = seen.simulation.scenario.services[seen.service]!;
   const majority = majorityOf(hosts.length);
   const mode = seen.simulation.mode(seen.service);
-  const levels = [read, write].map((level) => (typeof level === 'number' ? level : majority));
+  const sizes = [read, write].map((level) => (typeof level === 'number' ? level : majority));
   const bft = Math.floor((2 * hosts.length) / 3) + 1;
   const needed = {
     ap: 1,
     cp: majority,
-    tunable: Math.max(...levels),
+    tunable: Math.max(...sizes),
     'longest-chain': 1,
     bft,
     custom: 1,
@@ -252,13 +263,26 @@ const latency = (runs: readonly ObservedRun[]): FigureData => ({
   })),
 });
 
+const tries = (runs: readonly ObservedRun[]): FigureData => ({
+  as: 'tries',
+  rows: runs.flatMap((seen) => triesOf(seen) ?? []),
+});
+
+function silence(seen: ObservedRun): FigureData {
+  const worlds = silenceOf(seen);
+  return worlds ? { as: 'silence', ...worlds } : { as: 'boxes', rows: [] };
+}
+
+const leaders = (seen: ObservedRun): FigureData => ({ as: 'leaders', ...leadersBySide(seen) });
+const levels = (seen: ObservedRun): FigureData => ({ as: 'levels', rows: levelsOf(seen) });
+
 /** Computes a lesson diagram's data. `before` supplies the previous run for diagrams that compare two. */
 export function figureDataOf(
   kind: FigureKind,
   seen: ObservedRun,
   before: () => ObservedRun | null,
 ): FigureData {
-  if (kind !== 'paths' && kind !== 'latency')
-    return { reach, quorums, writes, sum, newest }[kind](seen);
-  return { paths, latency }[kind]([before(), seen].filter((one) => one !== null));
+  if (kind !== 'paths' && kind !== 'latency' && kind !== 'tries')
+    return { reach, quorums, writes, sum, newest, silence, leaders, levels }[kind](seen);
+  return { paths, latency, tries }[kind]([before(), seen].filter((one) => one !== null));
 }

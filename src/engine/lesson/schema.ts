@@ -136,7 +136,7 @@ const step = v.strictObject({
       answer: may(integer(0, MOST.options - 1)),
     }),
   ),
-  mechanism: may(mechanismSchema),
+  mechanism: may(v.nullable(mechanismSchema)),
   comparesWith: may(integer(0, MOST.steps - 1)),
   exercise: may(exercise),
 });

@@ -94,7 +94,19 @@ export interface Exercise {
 export type LessonRun = Pick<Run, 'scenario' | 'mode' | 'seed'> &
   Partial<Pick<Run, 'settings' | 'interventions'>>;
 
-export const FIGURES = ['reach', 'quorums', 'writes', 'sum', 'newest', 'paths', 'latency'] as const;
+export const FIGURES = [
+  'reach',
+  'quorums',
+  'writes',
+  'sum',
+  'newest',
+  'paths',
+  'latency',
+  'tries',
+  'silence',
+  'leaders',
+  'levels',
+] as const;
 export type FigureKind = (typeof FIGURES)[number];
 
 /** A diagram of the run, shown at the end of a lesson step. */
@@ -136,8 +148,8 @@ export interface LessonStep {
   /** Conditions that must hold at the end of the step for its caption to be true. */
   readonly holds?: readonly Condition[];
   readonly figure?: LessonFigure;
-  /** The view under the map, from this step on. A `figure` takes its place once its step has played. */
-  readonly mechanism?: Mechanism;
+  /** The view under the map, from this step on; null for none. A `figure` takes its place once its step has played. */
+  readonly mechanism?: Mechanism | null;
   /** Index of the earlier step whose run counts as the previous run. */
   readonly comparesWith?: number;
   readonly bet?: Bet;

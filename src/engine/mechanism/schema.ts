@@ -75,7 +75,7 @@ export const mechanismSchema: v.GenericSchema<unknown, Mechanism> = v.variant('v
 
 type Ids = ReturnType<typeof idsIn>;
 interface Bound {
-  readonly mechanism?: Mechanism;
+  readonly mechanism?: Mechanism | null;
 }
 
 function* sequenceProblems({ rows, without }: SequenceMechanism, ids: Ids, path: string) {

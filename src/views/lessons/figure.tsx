@@ -12,12 +12,14 @@ import { personName, shortPlaceName } from '../../i18n/names.ts';
 import { builtInLesson } from '../../app/lesson/talks.ts';
 import { signText } from '../../kit/value-text.ts';
 import { linkTerms } from '../../kit/terms.tsx';
+import { Leaders } from './figures/leaders.tsx';
+import { Levels } from './figures/levels.tsx';
+import type { DrawingProps } from './figures/props.ts';
+import { Silence } from './figures/silence.tsx';
+import { Tries } from './figures/tries.tsx';
 import type { LessonTextProps } from './kit.ts';
 import { outcomeText, lessonTextOf } from './lesson-text.ts';
 import './figure.css';
-
-type DrawingProps<As extends FigureData['as']> = LessonTextProps &
-  Extract<FigureData, { as: As }> & { readonly runs: readonly (string | null)[] };
 
 export function StepFigureView({
   textContext,
@@ -35,6 +37,10 @@ export function StepFigureView({
       {drawing.as === 'boxes' && <Boxes {...{ textContext, runs }} {...drawing} />}
       {drawing.as === 'grid' && <Grid {...{ textContext, runs }} {...drawing} />}
       {drawing.as === 'bars' && <Bars {...{ textContext, runs, isBuiltIn }} {...drawing} />}
+      {drawing.as === 'tries' && <Tries {...{ textContext, runs }} {...drawing} />}
+      {drawing.as === 'silence' && <Silence {...{ textContext, runs }} {...drawing} />}
+      {drawing.as === 'leaders' && <Leaders {...{ textContext, runs }} {...drawing} />}
+      {drawing.as === 'levels' && <Levels {...{ textContext, runs }} {...drawing} />}
     </figure>
   );
 }

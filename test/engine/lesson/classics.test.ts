@@ -276,3 +276,19 @@ test.each(SEEDS)('the logs of figure 8 are the paper’s after each step, with s
     '13 13 13 13 135',
   ]);
 });
+
+test.each(LINK_LANGUAGES)(
+  'lessons and scenes use no term of Raft that they do not teach, in %s',
+  async (language) => {
+    const all: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
+    for (const [id, words] of Object.entries(all))
+      expect(Object.values(words).join(), id).not.toMatch(/PreVote|CheckQuorum|AppendEntries/);
+    // A scene can be opened alone, so each that counts terms says in its first caption what one is.
+    for (const { id, steps } of CLASSIC_SCENES.filter((one) =>
+      /term \d/.test(Object.values(all[one.id]!).join()),
+    ))
+      expect(all[id]![steps[0]!.say!], id).toMatch(
+        /term\b.*(election|चुनाव)|(election|चुनाव).*term\b/i,
+      );
+  },
+);

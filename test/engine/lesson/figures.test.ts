@@ -130,6 +130,79 @@ test('a lesson diagram that compares two runs has one row per run', () => {
   ]);
 });
 
+describe.each(SEEDS)('the figures that carry a step alone, with seed %i', (seed) => {
+  const seeded = (id: string): Lesson => withSeed(lessonOf(id), seed);
+
+  test('the leader debits a retry with a new id, and only answers one whose id it has seen', () => {
+    const [fresh, same] = drawn('tries', seeded('pending'), 6).rows;
+    const [a, b] = fresh!.tries.map(({ id }) => id);
+    expect(b).not.toBe(a);
+    expect(fresh).toMatchObject({
+      taken: 400,
+      tries: [
+        { idsSeen: [], balance: 400, answer: 'unknown' },
+        { idsSeen: [a], balance: 200, answer: 'ok' },
+      ],
+    });
+    expect(same).toMatchObject({
+      taken: 200,
+      tries: [
+        { id: a, idsSeen: [], balance: 400, answer: 'unknown' },
+        { id: a, idsSeen: [a], balance: null, answer: 'ok' },
+      ],
+    });
+  });
+
+  test('a payment that is cut off on its way never reaches the leader', () => {
+    expect(drawn('tries', seeded('pending'), 1).rows).toMatchObject([
+      { isRetried: false, taken: 0, tries: [{ idsSeen: null, answer: 'unknown' }] },
+    ]);
+  });
+
+  test.each([
+    [1, 1, expect.any(String)],
+    [7, 3, null],
+  ])(
+    'in failure detection at index %i, a follower hears the same after a crash and after a cut',
+    (step, silentCount, newLeader) => {
+      const silence = drawn('silence', seeded('down'), step);
+      const [crash, cut] = silence.rows.map(({ heartbeats }) => ({
+        heard: heartbeats.flatMap(({ heardAt }) => heardAt ?? []),
+        lost: heartbeats.filter(({ heardAt }) => heardAt === null).length,
+      }));
+      expect(silence).toMatchObject({
+        isAlike: true,
+        silentCount,
+        rows: [
+          { fault: 'crash', newLeader },
+          { fault: 'cut', newLeader },
+        ],
+      });
+      expect(crash).toEqual({ heard: cut!.heard, lost: 0 });
+      expect([cut!.heard.length, cut!.lost > 1]).toEqual([3, true]);
+    },
+  );
+
+  test('of two leaders only the newer commits, and the repair drops the other’s payment', () => {
+    const [apart, repaired] = [2, 3].map((step) => drawn('leaders', seeded('two-leaders'), step));
+    expect(apart!.rows).toMatchObject([
+      { leader: { term: 1, leads: true }, payment: { holders: 2, state: 'held', outcome: null } },
+      { leader: { term: 2, leads: true }, payment: { holders: 3, state: 'committed' } },
+    ]);
+    expect(repaired!.rows).toMatchObject([
+      { leader: { leads: false }, payment: { holders: 0, state: 'discarded' } },
+      { leader: { leads: true }, payment: { holders: 5, outcome: 'ok' } },
+    ]);
+  });
+});
+
+test('under every R and W that lets the south pay, the north pays too, and that is a violation', () => {
+  const cells = drawn('levels', lessonOf('quorum'), 6).rows.map((row) =>
+    row.map(({ paid, isLinearizable }) => `${paid.length}${isLinearizable ? '' : '!'}`).join(' '),
+  );
+  expect(cells).toEqual(['2! 2! 1 0 0', '2! 2! 1 0 0', '1 1 1 0 0', '0 0 0 0 0', '0 0 0 0 0']);
+});
+
 describe('figures in a lesson file', () => {
   const written = (step: LessonStep): Lesson => ({
     ...lessonOf('refuse'),

@@ -172,6 +172,16 @@ describe('the exercises of the built-in lessons', () => {
     },
   );
 
+  test('bounded staleness stops the majority too, and in return no read is over 10 s stale', () => {
+    const boards = builtInLesson('boards')!;
+    const solved = solutionScene(boards.steps[4]!.exercise!, scenesOf(boards)[4]!)!;
+    const names = ['dadar.shows', 'oldestMs'];
+    const readings = new LessonEvaluator().read(names, solved, null);
+    expect(readings['dadar.shows']).toBeNull();
+    expect(readings['oldestMs']).toBeGreaterThan(0);
+    expect(readings['oldestMs']).toBeLessThanOrEqual(10_000);
+  });
+
   test('in the quorum lesson, every choice of W and R that keeps the minority side available causes violations', () => {
     const quorum = builtInLesson('quorum')!;
     const step = quorum.steps.findIndex(({ say }) => say === 'andRight');

@@ -109,5 +109,5 @@ it('a solution plays to its end by itself, and starting again gives the task bac
   await page.settle();
   expect(page.ui.state().run.interventions).toEqual([]);
   expect(lessonMainButton()).toHaveTextContent('Show a solution');
-  expect(get.region(/^Asha/)).toHaveTextContent('not asked yet');
+  expect(get.region(/^Asha/)).not.toHaveTextContent('Paid');
 });

@@ -145,6 +145,14 @@ test.each([
   },
 );
 
+test('stopping Asha’s own replica fails her payment, but does not solve the task', () => {
+  const { grading, begin, move } = openTask(builtInLesson('down')!, 5);
+  begin();
+  move('3');
+  move('asha');
+  expect([noteOf(grading())?.say, isDone(grading())]).toEqual(['ownReplica', false]);
+});
+
 test('a payment that failed before the third crash does not show that the majority is gone', () => {
   const { grading, moves, begin, move } = openTask(builtInLesson('down')!, 5);
   begin();

@@ -2,7 +2,7 @@
 import { ms } from '../../scenario/common.ts';
 import { ISLAND, SEED, at, cut, heal, lessonPayment, paid } from '../library/builders.ts';
 import type { Lesson } from '../types.ts';
-import { NORTH_TO_SOUTH, TIMES_OUT_FIRST, lasting, raftInMumbai } from './builders.ts';
+import { TIMES_OUT_FIRST, lasting, raftInMumbai } from './builders.ts';
 
 const scenario = raftInMumbai('two-leaders', {
   start: {
@@ -22,23 +22,25 @@ export const twoLeaders: Lesson = {
   steps: [
     {
       say: 'cut',
-      mechanism: { view: 'terms', hosts: NORTH_TO_SOUTH },
+      mechanism: null,
       acts: [at(0, cut(ISLAND))],
       ...lasting(100, 2),
+      figure: { kind: 'leaders', say: 'oneLeader' },
     },
-    { say: 'elected', ...lasting(350, 4) },
+    { say: 'elected', ...lasting(350, 4), figure: { kind: 'leaders', say: 'twoAtOnce' } },
     {
       say: 'writes',
       acts: [at(0, lessonPayment('asha', 400)), at(20, lessonPayment('ravi', 300))],
       ...lasting(250, 5),
+      figure: { kind: 'leaders', say: 'oneCommits' },
       decisive: true,
       holds: [paid('ravi'), ['waiting', 'is', 1]],
     },
     {
       say: 'replaced',
-      mechanism: { view: 'terms', hosts: NORTH_TO_SOUTH, moments: [ms(1700)] },
       acts: [at(0, heal(ISLAND))],
       ...lasting(500, 5),
+      figure: { kind: 'leaders', say: 'repaired' },
       decisive: true,
       holds: [
         ['asha.says', 'in', ['failed', 'unknown']],
@@ -46,6 +48,6 @@ export const twoLeaders: Lesson = {
         ['agree', 'is', true],
       ],
     },
-    { say: 'afterwards' },
+    { say: 'afterwards', figure: { kind: 'leaders', say: 'repaired' } },
   ],
 };

@@ -41,7 +41,7 @@ export const likes: Lesson = {
   steps: [
     {
       say: 'threeCities',
-      mechanism: VALUES,
+      mechanism: null,
       shown: { service: 'likes', key: 'likes' },
       gate: 'hand',
       acts: [at(0, cut(APART))],
@@ -61,6 +61,7 @@ export const likes: Lesson = {
       acts: [at(0, heal(APART))],
       plays: ms(3000),
       holds: [['agree', 'is', true]],
+      figure: { kind: 'sum', say: 'sum' },
       bet: {
         ask: 'howManyLost',
         options: [
@@ -79,6 +80,7 @@ export const likes: Lesson = {
     },
     {
       say: 'seats',
+      mechanism: VALUES,
       result: 'oversold',
       holds: OVERSOLD,
       again: true,
@@ -155,7 +157,7 @@ export const boards: Lesson = {
   steps: [
     {
       say: 'line',
-      mechanism: VALUES,
+      mechanism: null,
       gate: 'hand',
       acts: [at(0, cut(NORTH)), at(600, kabirLooks)],
       plays: ms(7000),
@@ -219,7 +221,7 @@ export const boards: Lesson = {
       say: 'afterwards',
       again: true,
       starts: ms(11_000),
-      mechanism: VALUES,
+      mechanism: null,
       run: { settings: strategy('say-how-old') },
       holds: [
         ['borivali.shows', '>=', 0],

@@ -40,7 +40,7 @@ export const refuseLesson: Lesson = {
   steps: [
     {
       say: 'five',
-      mechanism: VALUES,
+      mechanism: null,
       gate: 'hand',
       acts: [at(0, lessonPayment('asha', 100))],
       plays: ms(200),
@@ -69,7 +69,6 @@ export const refuseLesson: Lesson = {
     },
     {
       say: 'noSide',
-      mechanism: LANES,
       again: true,
       exercise: {
         goal: [['largestSide', '<=', 2]],
@@ -103,6 +102,7 @@ const PAY_AND_REPAIR = [
   at(900, lessonPayment('ravi', 300)),
   at(1500, heal(ISLAND)),
 ];
+const BOTH_PAY = [lessonPayment('asha', 400), lessonPayment('ravi', 300)];
 const LOST_PAYMENT = { acts: [at(0, cut(ISLAND)), ...PAY_AND_REPAIR], plays: ms(4500) };
 const CLOCK_AHEAD = { kind: 'skew', host: 'nariman-point', offset: ms(120_000) } as const;
 
@@ -128,13 +128,14 @@ export const alwaysLesson: Lesson = {
   steps: [
     {
       say: 'otherRule',
-      mechanism: VALUES,
+      mechanism: null,
       gate: 'hand',
       acts: [at(0, cut(ISLAND))],
       plays: ms(500),
     },
     {
       say: 'bothPay',
+      mechanism: VALUES,
       gate: 'hand',
       acts: [at(0, lessonPayment('asha', 400)), at(50, lessonPayment('ravi', 300))],
       plays: ms(200),
@@ -160,6 +161,7 @@ export const alwaysLesson: Lesson = {
     },
     {
       say: 'loseOne',
+      mechanism: null,
       again: true,
       exercise: {
         goal: [LOSES],
@@ -178,7 +180,7 @@ export const alwaysLesson: Lesson = {
             say: 'notMet',
           },
         ],
-        offers: [cut(ISLAND)],
+        offers: [cut(ISLAND), ...BOTH_PAY],
       },
     },
     {
@@ -196,6 +198,7 @@ export const alwaysLesson: Lesson = {
         notes: [{ if: [LOSES], say: 'inTransit' }],
         misses: NO_CONFLICT,
         pauses: ['asha', 'ravi'].map((client) => ({ client, after: ms(10), say: 'onItsWay' })),
+        offers: BOTH_PAY,
       },
     },
     {
@@ -222,7 +225,7 @@ export const alwaysLesson: Lesson = {
             ends: true,
           },
         ],
-        offers: [CLOCK_AHEAD],
+        offers: [CLOCK_AHEAD, ...BOTH_PAY],
       },
     },
     { say: 'afterwards', ...replayed(LOST_PAYMENT), holds: [paid('asha'), paid('ravi'), LOSES] },
@@ -274,6 +277,8 @@ const phoneRetries = (id: 'new' | 'same'): LessonStep => ({
   },
 });
 
+const BOTH_RETRIES = { kind: 'tries', say: 'withSameId', runs: ['newIdRun', 'sameIdRun'] } as const;
+
 export const pendingLesson: Lesson = {
   version: 1,
   id: 'pending',
@@ -282,14 +287,18 @@ export const pendingLesson: Lesson = {
   steps: [
     {
       say: 'tap',
-      mechanism: LANES,
+      mechanism: null,
       // The payment is due just before the cut, so the fault's window would leave it out.
       shown: { service: 'main', key: 'wallet', window: { since: 0 } },
       gate: 'hand',
       acts: cutAfter(15),
       plays: ms(1500),
     },
-    { say: 'notTaken', holds: [PENDING, ['ravi.sees', 'is', 600]] },
+    {
+      say: 'notTaken',
+      holds: [PENDING, ['ravi.sees', 'is', 600]],
+      figure: { kind: 'tries', say: 'oneTap' },
+    },
     {
       say: 'later',
       again: true,
@@ -329,13 +338,36 @@ export const pendingLesson: Lesson = {
           { client: 'asha', after: ms(10), say: 'onItsWay' },
           { client: 'asha', after: ms(40), say: 'atLeader' },
         ],
-        offers: [cut(ISLAND)],
+        offers: [cut(ISLAND), lessonPayment('asha', 200), lessonPayment('ravi', 200)],
       },
     },
-    { say: 'afterwards', ...replayed(PAYS_TWICE), holds: DEBITED_TWICE },
-    { say: 'newId', result: 'newIdPaid', ...phoneRetries('new'), holds: DEBITED_TWICE },
-    { say: 'sameId', result: 'sameIdPaid', ...phoneRetries('same'), holds: PAID_ONCE },
-    { say: 'idempotent', ...replayed(REPLY_LOST), holds: PAID_ONCE },
+    {
+      say: 'afterwards',
+      ...replayed(PAYS_TWICE),
+      holds: DEBITED_TWICE,
+      figure: { kind: 'tries', say: 'twoTaps' },
+    },
+    {
+      say: 'newId',
+      result: 'newIdPaid',
+      ...phoneRetries('new'),
+      holds: DEBITED_TWICE,
+      figure: { kind: 'tries', say: 'withNewId' },
+    },
+    {
+      say: 'sameId',
+      result: 'sameIdPaid',
+      ...phoneRetries('same'),
+      holds: PAID_ONCE,
+      figure: BOTH_RETRIES,
+    },
+    {
+      say: 'idempotent',
+      ...replayed(REPLY_LOST),
+      holds: PAID_ONCE,
+      comparesWith: 5,
+      figure: BOTH_RETRIES,
+    },
   ],
 };
 
@@ -346,7 +378,7 @@ export const introLesson: Lesson = {
   run: inMumbai('cp', FIVE_HUNDRED),
   starts: STARTS,
   steps: [
-    { say: 'wallet', mechanism: VALUES },
+    { say: 'wallet', mechanism: null },
     {
       say: 'southOff',
       gate: 'hand',
@@ -378,6 +410,7 @@ export const introLesson: Lesson = {
     },
     {
       say: 'otherRule',
+      mechanism: VALUES,
       run: { mode: DOUBLE_SPEND.secondMode },
       holds: [paid('asha'), paid('ravi')],
     },

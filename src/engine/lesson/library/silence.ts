@@ -3,10 +3,8 @@ import type { Scenario } from '../../scenario/types.ts';
 import type { Lesson } from '../types.ts';
 import {
   ISLAND,
-  LANES,
   SEED,
   STARTS,
-  VALUES,
   replayed,
   at,
   lessonRead,
@@ -21,6 +19,8 @@ const ASHAS = 'nariman-point';
 const OTHERS = ['worli', 'bkc', 'andheri', 'vashi'];
 const MAJORITY = ['worli', 'bkc', 'vashi'];
 
+const ASHAS_IS_DOWN = [`${ASHAS}.shows`, 'is', null] as const;
+
 export const down: Lesson = {
   version: 1,
   id: 'down',
@@ -29,15 +29,14 @@ export const down: Lesson = {
   steps: [
     {
       say: 'stops',
-      mechanism: VALUES,
+      mechanism: null,
       gate: 'hand',
       acts: [at(0, { kind: 'crash', host: 'bkc' }), at(1200, lessonPayment('asha', 100))],
       plays: ms(1500),
     },
-    { say: 'goesOn', holds: [paid('asha')] },
+    { say: 'goesOn', holds: [paid('asha')], figure: { kind: 'silence', say: 'whichOne' } },
     {
       say: 'deaf',
-      mechanism: LANES,
       again: true,
       gate: 'hand',
       acts: [
@@ -46,7 +45,11 @@ export const down: Lesson = {
       ],
       plays: ms(1500),
     },
-    { say: 'refuses', holds: [['asha.says', 'is', 'failed']] },
+    {
+      say: 'refuses',
+      holds: [['asha.says', 'is', 'failed']],
+      figure: { kind: 'reach', say: 'reach' },
+    },
     {
       say: 'mute',
       again: true,
@@ -82,11 +85,16 @@ export const down: Lesson = {
         },
         notes: [{ if: [['largestSide', '<=', 2], unanswered('asha')], say: 'noMajority' }],
         misses: [
+          { if: [['largestSide', '>=', 3], ASHAS_IS_DOWN], say: 'ownReplica' },
           { if: [['largestSide', '>=', 3], unanswered('asha')], say: 'noLeaderYet' },
           { if: [['largestSide', '>=', 3]], say: 'stillMajority' },
           { if: [['largestSide', '<=', 2]], say: 'nowPay' },
         ],
-        offers: MAJORITY.map((host) => ({ kind: 'crash', host })),
+        // Stopping Asha's own replica fails her payment too, but leaves a majority.
+        offers: [
+          ...[...MAJORITY, ASHAS].map((host) => ({ kind: 'crash', host }) as const),
+          lessonPayment('asha', 100),
+        ],
       },
     },
     {
@@ -121,7 +129,7 @@ export const down: Lesson = {
         ['largestSide', 'is', 3],
         ['asha.says', 'is', 'failed'],
       ],
-      figure: { kind: 'reach', say: 'sameSilence' },
+      figure: { kind: 'silence', say: 'sameSilence' },
     },
   ],
 };
@@ -171,7 +179,7 @@ export const beat: Lesson = {
   steps: [
     {
       say: 'twoMachines',
-      mechanism: VALUES,
+      mechanism: null,
       gate: 'hand',
       acts: [at(0, cut(CABLE))],
       plays: ms(100),

@@ -4,7 +4,6 @@ import {
   ISLAND,
   LANES,
   STARTS,
-  VALUES,
   replayed,
   at,
   lessonRead,
@@ -34,7 +33,7 @@ export const sunny: Lesson = {
   steps: [
     {
       say: 'noCut',
-      mechanism: VALUES,
+      mechanism: null,
       figure: ONE_LATENCY,
       shown: { service: 'main', key: 'family-1' },
       plays: ms(6000),
@@ -91,7 +90,12 @@ export const sunny: Lesson = {
           ],
           plays: ms(600),
         },
-        offers: ['worli', 'bkc', 'vashi'].map((host) => ({ kind: 'move', client: 'asha', host })),
+        offers: [
+          ...['worli', 'bkc', 'vashi'].map(
+            (host) => ({ kind: 'move', client: 'asha', host }) as const,
+          ),
+          lessonPayment('asha', 400),
+        ],
       },
     },
     {
@@ -123,7 +127,7 @@ export const quorum: Lesson = {
   run: inMumbai('tunable', ...levels(3, 3)),
   starts: STARTS,
   steps: [
-    { say: 'wAndR', mechanism: VALUES, gate: 'hand', acts: [at(0, cut(ISLAND))], plays: ms(1200) },
+    { say: 'wAndR', mechanism: null, gate: 'hand', acts: [at(0, cut(ISLAND))], plays: ms(1200) },
     {
       say: 'threeAndThree',
       gate: 'hand',
@@ -178,7 +182,11 @@ export const quorum: Lesson = {
         space: W_AND_R,
       },
     },
-    { say: 'afterwards', holds: [paid('asha'), paid('ravi'), ['agree', 'is', false]] },
+    {
+      say: 'afterwards',
+      holds: [paid('asha'), paid('ravi'), ['agree', 'is', false]],
+      figure: { kind: 'levels', say: 'everySetting' },
+    },
   ],
 };
 
@@ -198,10 +206,11 @@ export const lock: Lesson = {
   steps: [
     {
       say: 'overlap',
-      mechanism: LANES,
+      mechanism: null,
       gate: 'hand',
       acts: [at(0, lessonPayment('asha', 100)), at(120, lessonRead('ravi'))],
       plays: ms(300),
+      figure: { kind: 'quorums', say: 'inTurn' },
     },
     {
       say: 'seesNewest',
@@ -245,6 +254,7 @@ export const lock: Lesson = {
     { say: 'afterwards', holds: [['paid', 'is', 2]], figure: { kind: 'quorums', say: 'atOnce' } },
     {
       say: 'conditional',
+      mechanism: LANES,
       again: true,
       run: { mode: 'tunable', settings: SERIAL },
       gate: 'hand',

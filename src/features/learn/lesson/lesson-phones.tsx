@@ -1,43 +1,86 @@
+import { builtInLesson } from '../../../app/lesson/talks.ts';
 import type { Phone } from '../../../app/state/state.ts';
 import { moment } from '../../../i18n/format.ts';
-import { useApp, useScreen } from '../../../kit/context.ts';
+import { useActions, useApp, useScreen } from '../../../kit/context.ts';
 import { OutcomeMark } from '../../../kit/icons/icons.tsx';
 import { shownPhones } from '../../../kit/screen.ts';
 import { ClientBadge, usePhone } from '../../../screen/phones/phone-parts.tsx';
 import { Phones } from '../../../screen/phones/phones.tsx';
 import type { LessonTextProps } from '../../../views/lessons/kit.ts';
 import { hasFlows } from '../../../wording/has-flows.ts';
+import { isPhoneButton } from './step.ts';
 import type { StepProps } from './step.ts';
 
-/** The phones with their buttons where a task allows them. Otherwise only the last answer of each that has asked. */
-export function LessonPhones({ textContext, progress, step: { exercise } }: StepProps) {
+/** The phones with all their buttons where an author's task allows them. Otherwise the last answer of each that has asked. */
+export function LessonPhones({ textContext, progress, lesson, step: { exercise } }: StepProps) {
   const phones = useApp(({ summary }) => summary.phones);
   const screen = useScreen((state) => state);
   const isFlow = useApp(hasFlows);
-  const isAllowed = exercise && phones.some(({ client }) => exercise.may?.includes(client) ?? true);
+  const isAllowed =
+    exercise &&
+    builtInLesson(lesson.id) !== lesson &&
+    phones.some(({ client }) => exercise.may?.includes(client) ?? true);
   if (isFlow || (isAllowed && !progress.shownSolution)) return <Phones />;
+  const offers = progress.shownSolution ? [] : (exercise?.offers ?? []);
+  const amountFor = (client: string): number | undefined =>
+    offers.flatMap((offer) =>
+      offer.kind === 'invoke' &&
+      offer.client === client &&
+      isPhoneButton(lesson, offer) &&
+      offer.act.kind === 'change' &&
+      offer.act.change.kind === 'pay'
+        ? offer.act.change.amount
+        : [],
+    )[0];
   return (
     <div className="lesson-phones">
       {shownPhones(screen, phones).map((phone) => (
-        <LastAnswer key={phone.client} textContext={textContext} phone={phone} />
+        <LastAnswer
+          key={phone.client}
+          textContext={textContext}
+          phone={phone}
+          amount={amountFor(phone.client)}
+        />
       ))}
     </div>
   );
 }
 
-function LastAnswer({ textContext, phone }: LessonTextProps & { readonly phone: Phone }) {
+function LastAnswer({
+  textContext,
+  phone,
+  amount,
+}: LessonTextProps & { readonly phone: Phone; readonly amount: number | undefined }) {
+  const { words, text } = textContext;
+  const actions = useActions();
   const { name, ticket, label, style } = usePhone(phone);
   const askedAt = phone.lastOperation?.invokedAt ?? 0;
   const age = useApp(({ playhead }) => moment(Math.max(0, playhead - askedAt)));
   return (
-    ticket && (
-      <section aria-label={label} style={style} data-result={ticket.mark}>
+    (ticket ?? amount) !== undefined && (
+      <section aria-label={label} style={style} data-result={ticket?.mark}>
         <ClientBadge client={phone.client} />
         <b>{name}</b>{' '}
         <output>
-          <OutcomeMark kind={ticket.mark} /> <b>{ticket.headline}</b> <span>{ticket.detail}</span>
+          {ticket && (
+            <>
+              <OutcomeMark kind={ticket.mark} /> <b>{ticket.headline}</b>{' '}
+              <span>{ticket.detail}</span>
+            </>
+          )}
         </output>{' '}
-        <small>{textContext.text.lesson.asked({ age })}</small>
+        {amount === undefined ? (
+          <small>{text.lesson.asked({ age })}</small>
+        ) : (
+          <button
+            type="button"
+            className="button"
+            aria-label={words.phone.payLabel({ clientName: name, amount })}
+            onClick={() => actions.pay(phone.client, amount)}
+          >
+            {words.buttons.payAmount({ amount })}
+          </button>
+        )}
       </section>
     )
   );

@@ -1,22 +1,19 @@
 /** A lesson's page, but for the map and the bar: the view under the map, and the column. */
 import { createElement, useEffect } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { COURSE_SCENES } from '../../../app/lesson/course-scenes.ts';
 import { stepOf } from '../../../app/lesson/progress.ts';
 import type { LessonProgress, UnplayableReason } from '../../../app/lesson/progress.ts';
 import { isActionAwaited, isInputLocked } from '../../../app/player/guided.ts';
 import { isModeless } from '../../../app/state/panels.ts';
 import { loadProblems } from '../../../i18n/problems/load.ts';
 import { problemText } from '../../../i18n/problems.ts';
-import { useApp, useShell } from '../../../kit/context.ts';
+import { useApp, useScreen, useShell } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';
 import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
 import { LiveLine } from '../../../screen/story/live-line.tsx';
-import { StepFigureView } from '../../../views/lessons/figure.tsx';
 import { useLessonTextContext, useProgress } from '../../../views/lessons/kit.ts';
 import type { LessonTextProps } from '../../../views/lessons/kit.ts';
 import { lessonTextOf, readingText } from '../../../views/lessons/lesson-text.ts';
-import { LazyMechanism } from '../../../views/mechanism/lazy-mechanism.tsx';
 import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
 import { BetOptions } from './bet.tsx';
 import { EarlierSteps, StepCaption } from './captions.tsx';
@@ -29,9 +26,10 @@ import { StaleNote } from './stale-note.tsx';
 import { contentOf, hasDial, isDiagram, mechanismOf } from './step.ts';
 import type { StepProps } from './step.ts';
 import { LessonTask } from './task.tsx';
+import { UnderMap } from './under-map.tsx';
 import { useLessonKeys } from './use-lesson-keys.ts';
 import { useStoryMap } from './use-story-map.ts';
-import { TALK_END } from '../../../app/lesson/talks.ts';
+import { TALK_END, builtInLesson } from '../../../app/lesson/talks.ts';
 import { TalkEnd } from './talk-end.tsx';
 import '../../../screen/story/story.css';
 import './lesson.css';
@@ -90,34 +88,15 @@ export function Column() {
   );
 }
 
-function UnderMap(props: StepProps) {
-  const { progress, step } = props;
-  const { phase, stepIndex, stepResults } = progress;
-  const isCompact = useBreakpoint('compact');
-  // Lanes would be empty before the first request.
-  const isIdle = useApp(({ summary }) => summary.operations.length === 0);
-  const drawing = phase === 'done' && stepResults[stepIndex]?.drawing;
-  const mechanism = mechanismOf(props);
-  // A phone has room for this or for controls, and for no view that the author did not ask for.
-  const hasControls =
-    step.exercise !== undefined || (contentOf(props) === 'bet' && !isDiagram(props));
-  if (isCompact && (hasControls || !(mechanism ?? step.figure))) return null;
-  return (
-    <div className="system-mechanism lesson-view" data-diagram={isDiagram(props) || undefined}>
-      {drawing ? (
-        <StepFigureView {...props} drawing={drawing} />
-      ) : (
-        <LazyMechanism mechanism={mechanism?.view === 'lanes' && isIdle ? undefined : mechanism} />
-      )}
-    </div>
-  );
-}
-
 function Step(props: StepProps) {
   const { textContext, progress, step } = props;
   const content = contentOf(props);
-  // The course cites a source once. A lecturer may show any step of a scene alone, so there each has it.
-  const isCited = !COURSE_SCENES.includes(props.lesson) || progress.stepIndex === 0;
+  const isPresenterView = useScreen((screen) => screen.isPresenterView);
+  // A scene names its source once the idea is known. A lecturer may stop at the decisive step, so there too.
+  const isCited =
+    builtInLesson(props.lesson.id) !== props.lesson ||
+    progress.stepIndex === props.lesson.steps.length - 1 ||
+    (isPresenterView && step.decisive);
   const credit = isCited && !step.bet && lessonTextOf(textContext, props.lesson, 'credit');
   // A sequence diagram shows every request and its answer already.
   const isDrawn = mechanismOf(props)?.view === 'sequence' || hasDial(props);
@@ -131,7 +110,9 @@ function Step(props: StepProps) {
       {content === 'proof' && <ReplyExercise key={progress.stepGeneration} {...props} />}
       {!['bet', 'proof', 'conclusion'].includes(content) &&
         !isDrawn &&
-        !(step.figure?.runs && progress.phase === 'done') && <LessonPhones {...props} />}
+        !((step.figure?.runs ?? isDiagram(props)) && step.figure && progress.phase === 'done') && (
+          <LessonPhones {...props} />
+        )}
       {progress.phase === 'done' && !step.exercise && !step.figure && !isDiagram(props) && (
         <StaleNote textContext={textContext} />
       )}

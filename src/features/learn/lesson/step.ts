@@ -1,10 +1,10 @@
 import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
-import type { Lesson, LessonStep } from '../../../engine/index.ts';
+import type { Lesson, LessonIntervention, LessonStep } from '../../../engine/index.ts';
 import { dialAt } from '../../../app/lesson/lesson-dials.ts';
 import { mechanismAt, showsDiagram } from '../../../app/lesson/lesson-steps.ts';
 import type { LessonProgress } from '../../../app/lesson/progress.ts';
-import { indexOfStop, stopsOf } from '../../../app/lesson/talks.ts';
+import { builtInLesson, indexOfStop, stopsOf } from '../../../app/lesson/talks.ts';
 import type { LessonTextProps } from '../../../views/lessons/kit.ts';
 
 export interface StepProps extends LessonTextProps {
@@ -24,6 +24,10 @@ export function contentOf({ step, progress: { phase, scenes, stepIndex } }: Step
 
 export const mechanismOf = ({ lesson, progress }: StepProps) =>
   mechanismAt(lesson, progress.stepIndex);
+
+/** A built-in task has a button for each payment that it needs, in that phone's row, and no other control there. */
+export const isPhoneButton = (lesson: Lesson, offer: LessonIntervention): boolean =>
+  builtInLesson(lesson.id) === lesson && offer.kind === 'invoke';
 
 export const hasDial = ({ lesson, progress }: StepProps): boolean =>
   dialAt(lesson, progress.stepIndex) !== undefined;

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { Condition, Dimension } from '../../../engine/index.ts';
+import type { Condition, Dimension, LessonIntervention } from '../../../engine/index.ts';
 import { settingCombinations, isAlike, isMet, readingsIn } from '../../../engine/index.ts';
 import { valueAt } from '../../../engine/internal.ts';
 import { builtInLesson } from '../../../app/lesson/talks.ts';
@@ -19,7 +19,7 @@ import {
   readingValueText,
   wantedText,
 } from '../../../views/lessons/lesson-text.ts';
-import { useEntry } from './step.ts';
+import { isPhoneButton, useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 
 const HINT_AFTER_MS = 60_000;
@@ -31,7 +31,14 @@ export function LessonTask(props: StepProps) {
   const { task: text } = textContext.text;
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);
-  const { goal, may, hands: maxInterventions, offers = [], pauses, space = [] } = step.exercise!;
+  const { goal, may, hands: maxInterventions, pauses, space = [] } = step.exercise!;
+  const offers = (step.exercise!.offers ?? []).filter((one) => !isPhoneButton(lesson, one));
+  const downHosts = useApp(({ summary }) => summary.downHosts);
+  /** The button that stopped a replica starts it again. */
+  const switched = (offer: LessonIntervention): LessonIntervention =>
+    offer.kind === 'crash' && downHosts.includes(offer.host) && (may?.includes('restart') ?? true)
+      ? { kind: 'restart', host: offer.host }
+      : offer;
   const { store } = useShell().app;
   const isPaused = useApp((state) => pauseAt(progress, state) !== undefined);
   const isOpen = !progress.solution && !progress.shownSolution;
@@ -69,7 +76,7 @@ export function LessonTask(props: StepProps) {
       ))}
       {(offers.length > 0 || pauses) && isOpen && (
         <div className="lesson-offers">
-          {offers.map((offer, index) => (
+          {offers.map(switched).map((offer, index) => (
             <button
               key={index}
               type="button"

@@ -1,12 +1,16 @@
 import { useLayoutEffect } from 'react';
 import { showsDiagram } from '../../../app/lesson/lesson-steps.ts';
 import type { LessonProgress } from '../../../app/lesson/progress.ts';
+import { builtInLesson } from '../../../app/lesson/talks.ts';
 import { useShell } from '../../../kit/context.ts';
+import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
+import { lessonAtlas } from '../../../views/story/story-atlas.ts';
 
 /** Gives the map a story's plain look, with pins only for the lesson's own clients. An open-ended task needs all of it. */
 export function useStoryMap({ lesson, scenes, stepIndex }: LessonProgress): void {
   const { screen, words } = useShell();
   const leaderName = words.map.leader;
+  const isCompact = useBreakpoint('compact');
   useLayoutEffect(() => {
     const exercise = lesson?.steps[stepIndex]?.exercise;
     const isOpenEnded = exercise && !exercise.solution && exercise.may?.length !== 0;
@@ -17,7 +21,11 @@ export function useStoryMap({ lesson, scenes, stepIndex }: LessonProgress): void
     const clients = [...new Set([...actors, ...(exercise?.may ?? [])])];
     // Where nobody reads or writes, the replicas' values say nothing.
     const boards = clients.length === 0 && showsDiagram(lesson, stepIndex) ? [] : undefined;
-    screen.setState({ storyMap: { clients, leaderName, boards } });
+    // An author's lesson may be about a place without a replica.
+    const fit = builtInLesson(lesson.id) === lesson && {
+      fitAtlas: lessonAtlas(clients, isCompact),
+    };
+    screen.setState({ storyMap: { clients, leaderName, boards, ...fit } });
     return () => screen.setState({ storyMap: null });
-  }, [screen, lesson, scenes, stepIndex, leaderName]);
+  }, [screen, lesson, scenes, stepIndex, leaderName, isCompact]);
 }

@@ -18,7 +18,7 @@ import { TryColumn } from './try-column.tsx';
 import { FreeColumn } from './free-column.tsx';
 import { LiveLine } from '../../../screen/story/live-line.tsx';
 import { PredictionResult, usePredictionResult } from './prediction.tsx';
-import { storyAtlas } from './story-atlas.ts';
+import { storyAtlas } from '../../../views/story/story-atlas.ts';
 import { StoryBar } from './story-bar.tsx';
 import { loadStoryMessages } from './text/load.ts';
 import { useOrigin, useStory } from './use-story.ts';

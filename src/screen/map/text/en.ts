@@ -47,7 +47,7 @@ export const en = {
     'one-way': 'Messages pass only this way',
     block: 'Messages blocked (cross) or held (bars)',
     request: 'A request; yours are the large ones',
-    copy: 'Replication: AppendEntries, write, hint',
+    copy: 'A write being copied to another replica',
     vote: 'A vote or a heartbeat',
     answer: 'A reply or an acknowledgement',
     lost: 'A message that was lost here',

@@ -49,7 +49,7 @@ export const hiLatn: LegendMessages = {
     'one-way': 'Messages sirf is taraf jaate hain',
     block: 'Messages block hain (cross) ya ruke hain (do line)',
     request: 'Request; aapki wali badi dikhti hai',
-    copy: 'Replication: AppendEntries, write, hint',
+    copy: 'Doosre replica ko jaati write ki copy',
     vote: 'Vote ya heartbeat',
     answer: 'Jawab ya acknowledgement',
     lost: 'Message jo yahan kho gaya',

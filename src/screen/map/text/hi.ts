@@ -49,7 +49,7 @@ export const hi: LegendMessages = {
     'one-way': 'मैसेज सिर्फ़ इस तरफ़ जाते हैं',
     block: 'मैसेज ब्लॉक हैं (क्रॉस) या रुके हैं (दो लाइन)',
     request: 'रिक्वेस्ट; आपकी वाली बड़ी दिखती है',
-    copy: 'Replication: AppendEntries, write, hint',
+    copy: 'दूसरे replica को जाती write की कॉपी',
     vote: 'वोट या heartbeat',
     answer: 'जवाब या acknowledgement',
     lost: 'मैसेज जो यहाँ खो गया',

@@ -66,7 +66,7 @@ export const en = {
     title: 'A split vote',
     aim: 'Two candidates, and no majority for either',
     credit: `${RAFT}, section 5.2`,
-    two: 'BKC is down, and there is no leader. Andheri and Worli time out together: both are candidates in term 1.',
+    two: 'BKC is down. Andheri and Worli time out together, and both ask for votes, as candidates. Every election starts a new term; this is term 1.',
     split:
       'Vashi and Nariman Point each vote for whoever asks first. Two votes each, and three are needed: term 1 has no leader.',
     again:
@@ -77,22 +77,26 @@ export const en = {
   'two-leaders': {
     title: 'Two leaders',
     aim: 'Both take writes, and only one can commit',
-    credit: `${RAFT}, extended version, sections 5.1, 5.3 and 8; no CheckQuorum, no PreVote`,
-    cut: 'Worli is the leader of term 1. A partition leaves it with one follower, and nothing tells it to step down.',
+    credit: `${RAFT}, extended version, sections 5.1, 5.3 and 8. As there, a leader does not step down by itself`,
+    cut: 'Worli leads term 1: every election starts a new term. A partition leaves it with one follower, and nothing tells it to step down.',
     elected:
-      'The other three elect BKC, which begins term 2 with an empty entry, a no-op. Now there are two leaders.',
+      'The other three no longer hear Worli, so they elect BKC for term 2. Worli does not know. Now there are two leaders.',
     writes:
-      'Both take a payment into their logs. Ravi’s (R) reaches three of five and is committed. Asha’s (A) reaches two, so she keeps waiting.',
+      'Both leaders store a payment. Ravi’s reaches three of five, so it is committed: final. Asha’s reaches two, so she keeps waiting.',
     replaced:
-      'After the repair Worli sees a higher term and steps down. BKC’s no-op replaces Asha’s unconfirmed entry. As far as Asha knows, she may or may not have paid.',
+      'After the repair Worli sees a higher term, steps down, and copies BKC. Asha’s payment is dropped. She was never told Paid, so no promise is broken.',
     afterwards:
       'Raft can have two leaders at once, in different terms. The old one gets no majority for new writes, and steps down on seeing the higher term.',
+    oneLeader: 'The leader is on the smaller side',
+    twoAtOnce: 'Each side has a leader',
+    oneCommits: 'Two leaders at once, but only one can commit',
+    repaired: 'After the repair, the higher term wins',
   },
   'figure-8': {
     title: 'Raft’s figure 8',
     aim: 'An entry on a majority is overwritten',
     credit: `${RAFT}, figure 8. Here each entry is a new leader’s no-op`,
-    a: '(a) S1 is the leader of term 2. Its entry at index 2 reaches only S2.',
+    a: '(a) Every election starts a new term, and S1 leads term 2. It adds an entry to its log, at position (index) 2. That reaches only S2.',
     b: '(b) S1 crashes. S5 wins term 3 with the votes of S3 and S4, and puts a different entry at index 2.',
     c: '(c) S5 crashes. S1 returns, wins term 4, and copies its old entry to S3. That entry is on a majority, yet not committed.',
     d: '(d) S1 crashes. S5 wins term 5, since its log ends in a later term than its voters’. It overwrites index 2 on S2, S3 and the restarted S1, which loses index 3 too.',

@@ -66,7 +66,7 @@ export const hiLatn: typeof en = {
     title: 'Split vote',
     aim: 'Do candidates, aur majority kisi ke paas nahi',
     credit: `${RAFT}, section 5.2`,
-    two: 'BKC band hai, aur koi leader nahi hai. Andheri aur Worli ke timers ek saath khatam hote hain: dono term 1 ke candidate hain.',
+    two: 'BKC band hai. Andheri aur Worli ke timers ek saath khatam hote hain, aur dono candidate bankar vote maangte hain. Har election se naya term shuru hota hai; yeh term 1 hai.',
     split:
       'Vashi aur Nariman Point usko vote dete hain jo pehle maangta hai. Dono ko do-do vote mile, par teen chahiye: term 1 ka koi leader nahi bana.',
     again:
@@ -77,22 +77,26 @@ export const hiLatn: typeof en = {
   'two-leaders': {
     title: 'Do leaders',
     aim: 'Write dono lete hain, commit ek hi kar sakta hai',
-    credit: `${RAFT}, extended version, section 5.1, 5.3 aur 8; CheckQuorum aur PreVote ke bina`,
-    cut: 'Worli term 1 ka leader hai. Network partition ke baad uske paas ek hi follower bachta hai, aur usko hatne ko koi nahi kehta.',
+    credit: `${RAFT}, extended version, section 5.1, 5.3 aur 8. Paper ki tarah yahan bhi leader khud nahi hatta`,
+    cut: 'Worli term 1 ka leader hai; har election se naya term shuru hota hai. Partition ke baad uske paas ek hi follower hai, aur usko hatne ko koi nahi kehta.',
     elected:
-      'Baaki teen replicas BKC ko chunte hain. Woh term 2 ki shuruaat index 2 par ek khaali entry, yaani no-op, se karta hai. Ab do leaders hain, dono alag term ke.',
+      'Baaki teen ko Worli sunai nahi deta, toh woh term 2 ke liye BKC ko chunte hain. Worli ko iski khabar nahi. Ab do leaders hain.',
     writes:
-      'Dono apne Raft log mein ek payment likhte hain. Ravi ka (R) teen replicas tak pahunchkar commit hota hai. Asha ka (A) do tak pahuncha, isliye woh intezaar mein hai.',
+      'Dono leaders ek-ek payment likhte hain. Ravi ka teen replicas tak pahunchkar commit, yaani pakka, hota hai. Asha ka do tak pahuncha, isliye woh intezaar mein hai.',
     replaced:
-      'Cable judne par Worli bada term dekhkar hat jaata hai. Asha ki entry confirm nahi hui thi; uski jagah BKC ka no-op aata hai. Asha ko ab bhi nahi pata ki payment hua ya nahi.',
+      'Repair ke baad Worli bada term dekhkar hat jaata hai, aur BKC ka data leta hai. Asha ka payment hata diya jaata hai. Woh kabhi confirm nahi hua tha, isliye koi vaada nahi toota.',
     afterwards:
       'Raft mein alag terms ke do leaders ek saath ho sakte hain. Purane ko naye writes par majority nahi milti, aur bada term dekhte hi woh hat jaata hai.',
+    oneLeader: 'Leader chhoti side mein reh gaya',
+    twoAtOnce: 'Dono sides ka apna leader hai',
+    oneCommits: 'Leaders do, par commit ek hi kar sakta hai',
+    repaired: 'Repair ke baad bada term jeetta hai',
   },
   'figure-8': {
     title: 'Raft ka figure 8',
     aim: 'Majority tak pahunchi entry bhi overwrite ho jaati hai',
     credit: `${RAFT}, figure 8. Yahan har entry naye leader ka no-op hai`,
-    a: '(a) S1 term 2 ka leader hai. Index 2 par uski entry sirf S2 tak pahunchti hai.',
+    a: '(a) Har election se naya term shuru hota hai; term 2 ka leader S1 hai. Woh apne log mein doosri jagah (index 2) par entry likhta hai, jo sirf S2 tak pahunchti hai.',
     b: '(b) S1 crash hota hai. S5 ko S3 aur S4 vote dete hain; woh term 3 jeetkar index 2 par doosri entry likhta hai.',
     c: '(c) S5 crash hota hai. S1 lautkar term 4 jeetta hai, aur apni purani entry S3 ko bhejta hai. Entry majority par hai, phir bhi committed nahi hai.',
     d: '(d) S1 crash hota hai. S5 term 5 jeetta hai: uski aakhri entry ka term voters se naya hai. Woh S2, S3 aur laute hue S1 par index 2 overwrite karta hai; S1 ka index 3 bhi mit jaata hai.',

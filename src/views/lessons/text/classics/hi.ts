@@ -66,7 +66,7 @@ export const hi: typeof en = {
     title: 'Split vote: वोट बँट गए',
     aim: 'दो candidates, और majority किसी के पास नहीं',
     credit: `${RAFT}, section 5.2`,
-    two: 'BKC बंद है, और कोई leader नहीं है। अंधेरी और वर्ली के टाइमर एक साथ ख़त्म होते हैं: दोनों term 1 के candidate हैं।',
+    two: 'BKC बंद है। अंधेरी और वर्ली के टाइमर एक साथ ख़त्म होते हैं, और दोनों candidate बनकर वोट माँगते हैं। हर चुनाव से नया term शुरू होता है; यह term 1 है।',
     split:
       'वाशी और नरीमन पॉइंट उसे वोट देते हैं जो पहले माँगता है। दोनों को दो-दो वोट मिले, पर चाहिए तीन थे: term 1 का कोई leader नहीं बना।',
     again:
@@ -77,22 +77,26 @@ export const hi: typeof en = {
   'two-leaders': {
     title: 'दो leaders',
     aim: 'Write दोनों लेते हैं, commit एक ही कर सकता है',
-    credit: `${RAFT}, extended version, section 5.1, 5.3 और 8; CheckQuorum और PreVote के बिना`,
-    cut: 'वर्ली term 1 का leader है। नेटवर्क कटने के बाद उसके पास एक ही follower बचता है, और उसे हटने को कोई नहीं कहता।',
+    credit: `${RAFT}, extended version, section 5.1, 5.3 और 8। पेपर की तरह यहाँ भी leader ख़ुद नहीं हटता`,
+    cut: 'वर्ली term 1 का leader है; हर चुनाव से नया term शुरू होता है। नेटवर्क कटने पर उसके पास एक ही follower है, और उसे हटने को कोई नहीं कहता।',
     elected:
-      'बाक़ी तीन replicas BKC को चुनते हैं। वह term 2 की शुरुआत index 2 पर एक ख़ाली entry, यानी no-op, से करता है। अब दो leaders हैं, दोनों अलग term के।',
+      'बाक़ी तीन को वर्ली सुनाई नहीं देता, तो वे term 2 के लिए BKC को चुनते हैं। वर्ली को इसकी ख़बर नहीं। अब दो leader हैं।',
     writes:
-      'दोनों अपने log में एक पेमेंट लिखते हैं। रवि का पेमेंट तीन replicas तक पहुँचकर commit होता है। आशा का (आ) दो तक पहुँचा, इसलिए वह इंतज़ार में है।',
+      'दोनों leader एक-एक पेमेंट लिखते हैं। रवि का तीन replica तक पहुँचकर commit, यानी पक्का, होता है। आशा का दो तक पहुँचा, इसलिए वह इंतज़ार में है।',
     replaced:
-      'केबल जुड़ने पर वर्ली बड़ा term देखकर हट जाता है। आशा की entry कन्फ़र्म नहीं हुई थी; उसकी जगह BKC का no-op आता है। आशा को अब भी नहीं पता कि पेमेंट हुआ या नहीं।',
+      'रिपेयर के बाद वर्ली बड़ा term देखकर हट जाता है, और BKC का डेटा लेता है। आशा का पेमेंट हटा दिया जाता है। वह कभी कन्फ़र्म नहीं हुआ था, इसलिए कोई वादा नहीं टूटा।',
     afterwards:
       'Raft में अलग term के दो leader एक साथ हो सकते हैं। पुराने को नए write पर majority नहीं मिलती, और बड़ा term देखते ही वह हट जाता है।',
+    oneLeader: 'Leader छोटे हिस्से में रह गया',
+    twoAtOnce: 'दोनों हिस्सों का अपना leader है',
+    oneCommits: 'Leader दो, पर commit एक ही कर सकता है',
+    repaired: 'रिपेयर के बाद बड़ा term जीतता है',
   },
   'figure-8': {
     title: 'Raft का figure 8',
     aim: 'Majority तक पहुँची entry भी overwrite हो जाती है',
     credit: `${RAFT}, figure 8। यहाँ हर entry नए leader का no-op है`,
-    a: '(a) S1 term 2 का leader है। Index 2 पर उसकी entry सिर्फ़ S2 तक पहुँचती है।',
+    a: '(a) हर चुनाव से नया term शुरू होता है; term 2 का leader S1 है। वह अपने log में दूसरी जगह (index 2) पर entry लिखता है, जो सिर्फ़ S2 तक पहुँचती है।',
     b: '(b) S1 क्रैश होता है। S5 को S3 और S4 वोट देते हैं; वह term 3 जीतकर index 2 पर दूसरी entry लिखता है।',
     c: '(c) S5 क्रैश होता है। S1 लौटकर term 4 जीतता है, और अपनी पुरानी entry S3 को भेजता है। Entry majority पर है, फिर भी committed नहीं है।',
     d: '(d) S1 क्रैश होता है। S5 term 5 जीतता है: उसकी आख़िरी entry का term वोटरों से नया है। वह S2, S3 और लौटे हुए S1 पर index 2 overwrite करता है; S1 का index 3 भी मिट जाता है।',

@@ -77,7 +77,7 @@ export const en = {
     title: 'CRDT: likes in three cities',
     aim: 'Data that merges: where AP is right',
     threeCities:
-      'AP replicas in Mumbai, Delhi and Bengaluru count one post’s likes. Indore has no replica. Cut the three apart, and watch their counts.',
+      'AP replicas in Mumbai, Delhi and Bengaluru count one post’s likes. Cut the three apart, and watch their counts.',
     short: 'Every tap was answered. For now, each city sees only its own likes.',
     repaired:
       'The liking has stopped. Each replica has counted only its own city. Next, the cables are repaired.',
@@ -115,6 +115,7 @@ export const en = {
       'Now the cities sell a train’s 90 seats this way: {mumbai.sold}+{delhi.sold}+{bengaluru.sold} sold, {oversold} too many. Let all three sell, but no seat twice.',
     emptySeats:
       'The boards count the whole train: {bengaluru-1.shows} left, all in Bengaluru’s share. Mumbai and Delhi turned buyers away: escrow’s price.',
+    sum: 'Each city’s likes, added up',
   },
   boards: {
     title: 'Stale reads: wait or guess',
@@ -143,7 +144,7 @@ export const en = {
     'say-how-old': 'Guesses, then waits',
     between: 'There is something between waiting and guessing.',
     thenWaits:
-      'Bounded staleness: the boards answered for 10 s. Then, with no news of the other side, both sides began to say wait.',
+      'Bounded staleness: after 10 s even the majority waits, since either side may miss writes. That buys a promise: nothing staler than 10 s.',
     tooOld: 'Everybody is answered, but the reads get ever more stale, and nobody is warned.',
     afterwards:
       'The same boards, within those 10 s. If reads may be stale, say so: each board tells when it last heard from the other side.',
@@ -198,6 +199,12 @@ export const en = {
       'The leader knew the id, and only repeated its answer: {asha.taken} was taken. A fresh tap would still be a new payment.',
     idempotent:
       'A timeout means unknown, not failed. Retry with the same idempotency key: a server that remembers it applies the request only once.',
+    oneTap: 'The cables break before her payment arrives',
+    twoTaps: 'One basket, two taps',
+    withNewId: 'One tap, and a retry with a new id',
+    withSameId: 'A retry with the same id (idempotency key)',
+    newIdRun: 'Retry with a new id',
+    sameIdRun: 'Retry with the same id',
   },
   sunny: {
     title: 'PACELC: the price of consistency',
@@ -259,6 +266,7 @@ export const en = {
       'No R and W escape CAP. If a partition’s smaller side has enough replicas to read and write, so has the larger: split brain.',
     outOfReach:
       'Asha reaches only two replicas. Her payment needs both R and W, and at least one is above two.',
+    everySetting: 'Who is told Paid, for every R and W',
   },
   lock: {
     title: 'R + W > N is not enough',
@@ -287,17 +295,19 @@ export const en = {
       'Overlapping quorums do not make read-then-write atomic. A conditional write (compare-and-set) does, through consensus, which costs extra round trips.',
     noTurns:
       'Both paid again: each read ₹600 before the other’s write arrived. Nothing here makes them take turns.',
+    inTurn: 'The replicas that each request used',
   },
   down: {
     title: 'Failure detection: crashed or cut off?',
     aim: 'From outside, a crash and a partition look alike',
-    stops: 'BKC, the leader, is about to crash. A second later Asha will try to pay.',
+    stops:
+      'BKC, the leader, keeps telling its followers that it is alive: heartbeats. It is about to crash. A second later Asha will try to pay.',
     goesOn:
-      'After a timeout the other four held an election. They have a new leader, and Asha’s payment goes through.',
+      'A cut would have sounded just like this crash: silence. So followers go by a timeout, elect a new leader, and Asha’s payment goes through.',
     deaf: 'Next, a one-way partition: all replicas run, but Nariman Point will send and not receive. Asha will try to pay there.',
     refuses:
       'Nariman Point still holds ₹600, but misses the leader’s heartbeats. So Asha is refused: nothing was paid.',
-    sameSilence: 'CP with three replicas out of Asha’s reach',
+    sameSilence: 'Three replicas go silent. Crashed, or cut off?',
     oneWay: 'One-way partition, in each direction',
     cannotHear: 'Before: Asha’s replica hears nobody',
     notHeard: 'Now: nobody hears Asha’s replica',
@@ -327,6 +337,10 @@ export const en = {
     nowPay: 'No majority is left. Now let Asha try to pay.',
     needsMore:
       'Asha is still not served: this setting needs more replicas than the two that are running.',
+    whichOne: 'The leader goes silent. Crashed, or cut off?',
+    reach: 'Asha’s replica hears no other',
+    ownReplica:
+      'That is Asha’s own replica, so she cannot pay. But {largestSide} replicas are running: still a majority, which can take payments.',
   },
   beat: {
     title: 'CAP theorem: try to beat it',
@@ -396,6 +410,15 @@ interface Named {
   readonly name: string;
 }
 
+interface Amount {
+  readonly amount: string;
+}
+
+interface Share {
+  readonly count: number;
+  readonly total: number;
+}
+
 export const figures = {
   boxes: {
     payer: (p: Named) => `${p.name}’s phone`,
@@ -421,6 +444,54 @@ export const figures = {
   /** Letters between asterisks are highlighted. */
   pacelc: 'If *P*artition: *A*vailability or *C*onsistency. *E*lse: *L*atency or *C*onsistency.',
   unread: 'No violation: no read has returned the stale value.',
+  tries: {
+    leader: (p: Named) => `Leader ${p.name}`,
+    tap: (p: { number: number }) => `Tap ${p.number}`,
+    attempt: (p: { number: number }) => `Try ${p.number}`,
+    pay: (p: Amount) => `pay ${p.amount}`,
+    idsSeen: 'Ids seen:',
+    noIds: 'none',
+    newId: 'New id',
+    knownId: 'Seen before',
+    takes: (p: Amount) => `Takes ${p.amount}`,
+    takesNothing: 'Takes nothing',
+    left: (p: Amount) => `${p.amount} left`,
+    neverArrives: 'Never gets it',
+    answer: 'answer',
+    sameAnswer: 'saved answer',
+    answerLost: 'answer lost',
+    taken: (p: Amount) => `${p.amount} taken`,
+    times: (p: { count: number }): string =>
+      ['not charged', 'charged once', 'charged twice'][p.count] ?? `charged ${p.count} times`,
+  },
+  silence: {
+    worlds: { crash: 'World 1: a crash', cut: 'World 2: a partition' },
+    roles: { leader: 'leader', follower: 'follower' },
+    heartbeats: 'heartbeats',
+    fates: { crash: 'crashed', cut: 'still running' },
+    silence: 'silence',
+    timeout: 'timeout',
+    alike: (p: Named) =>
+      `${p.name} hears the same in both worlds: it cannot tell a crash from a partition.`,
+    reaches: (p: Share) => `It still reaches ${p.count} of ${p.total}:`,
+    elected: (p: Named) => `a majority, which elects ${p.name}.`,
+    nobodyElected: 'no majority, so no new leader.',
+  },
+  leaders: {
+    titles: { only: 'Leader', old: 'Old leader', new: 'New leader', former: 'Stepped down' },
+    none: 'No leader yet',
+    term: (p: { term: number }) => `term ${p.term}`,
+    partition: 'partition',
+    repaired: 'repaired',
+    pays: (p: Named & Amount) => `${p.name} pays ${p.amount}`,
+    together: (p: Share) => `${p.count} of ${p.total} replicas`,
+    holders: (p: Share) => `${p.count} of ${p.total} have it`,
+    majority: 'a majority',
+    minority: 'no majority',
+    states: { held: 'Not committed', committed: 'Committed', discarded: 'Dropped' },
+    waits: 'still waiting',
+  },
+  levels: { nobody: 'nobody', both: 'both', violation: 'not linearizable' },
 };
 
 export type FigureMessages = typeof figures;

@@ -81,7 +81,7 @@ export const hiLatn: LessonMessages = {
     title: 'CRDT: teen sheheron ke likes',
     aim: 'Merge hone wala data: jahan AP hi sahi hai',
     threeCities:
-      'Mumbai, Delhi aur Bengaluru ke AP replicas ek post ke likes ginte hain. Indore mein replica nahi hai. Teenon ke beech ki cables kaatiye.',
+      'Mumbai, Delhi aur Bengaluru ke AP replicas ek post ke likes ginte hain. Teenon ke beech ki cables kaatiye, aur ginti dekhiye.',
     short: 'Har tap ka jawab mila. Abhi har sheher ko sirf apne likes dikh rahe hain.',
     repaired:
       'Likes aane band ho gaye. Har replica ne sirf apne sheher ke likes gine hain. Ab cables repair hongi.',
@@ -119,6 +119,7 @@ export const hiLatn: LessonMessages = {
       'Ab isi tarah ek train ki 90 seats: biki {mumbai.sold}+{delhi.sold}+{bengaluru.sold}, yaani {oversold} zyada. Teenon sheher bechein, par koi seat do baar na bike.',
     emptySeats:
       'Boards poori train ginte hain: {bengaluru-1.shows} bachi, sab Bengaluru ke hisse ki. Mumbai aur Delhi ne customers lautaye: yahi escrow ki keemat hai.',
+    sum: 'Teenon cities ke likes ka jod',
   },
   boards: {
     title: 'Stale read: intezaar ya andaaza',
@@ -147,7 +148,7 @@ export const hiLatn: LessonMessages = {
     'say-how-old': 'Andaaza de, phir ruke',
     between: 'Intezaar aur andaaze ke beech bhi ek raasta hai.',
     thenWaits:
-      'Boards ne shuru ke 10 s jawab diya. Phir doosri taraf ki khabar ke bina dono sides ruk gayi. Isko bounded staleness kehte hain.',
+      '10 s baad majority bhi rukti hai: write kahin bhi chhoot sakta hai. Badle mein jawab 10 s se purana nahi milta: bounded staleness.',
     tooOld:
       'Jawab sabko milta hai, par woh aur purana hota jaata hai, aur kisi ko pata nahi chalta.',
     afterwards:
@@ -207,6 +208,12 @@ export const hiLatn: LessonMessages = {
       'Leader ne id pehchaankar sirf jawab dohraya: {asha.taken} hi kate. Naya tap ab bhi naya payment hoga.',
     idempotent:
       'Timeout ka matlab “pata nahi” hai, “fail” nahi. Usi idempotency key se retry kijiye: key yaad rakhne wala server kaam dobara nahi karta.',
+    oneTap: 'Payment pahunchne se pehle cables kat gayi',
+    twoTaps: 'Saamaan ek, tap do',
+    withNewId: 'Ek tap, phir nayi id se retry',
+    withSameId: 'Usi id (idempotency key) se retry',
+    newIdRun: 'Nayi id se retry',
+    sameIdRun: 'Usi id se retry',
   },
   sunny: {
     title: 'PACELC: consistency ki keemat',
@@ -271,6 +278,7 @@ export const hiLatn: LessonMessages = {
       'Koi R aur W CAP se nahi bachata. Partition ki chhoti side mein dono quorum banein, toh badi mein bhi banenge: split brain.',
     outOfReach:
       'Asha do hi replicas tak pahunchti hai, par R ya W do se zyada hai. Payment ko dono chahiye.',
+    everySetting: 'Har R aur W par kiska payment hota hai',
   },
   lock: {
     title: 'R + W > N kaafi nahi',
@@ -300,17 +308,19 @@ export const hiLatn: LessonMessages = {
       'Quorum ho, tab bhi padhne aur likhne ke beech value badal sakti hai. Conditional write dono ek saath (atomic) karta hai, par slow hai.',
     noTurns:
       'Phir dono payments ho gaye: dono ne ₹600 hi padhe. Is mode mein koi unko line mein nahi lagata.',
+    inTurn: 'Kis request ne kaun se replicas use kiye',
   },
   down: {
     title: 'Failure detection: crash ya partition?',
     aim: 'Bahar se crash aur partition ek jaise dikhte hain',
-    stops: 'BKC leader hai, aur woh crash hone wala hai. Ek second baad Asha payment try karegi.',
+    stops:
+      'Leader BKC apne followers ko batata rehta hai ki woh chalu hai: yahi heartbeat hai. Ab woh crash hoga. Phir Asha payment try karegi.',
     goesOn:
-      'Timeout ke baad baaki chaar ne election se naya leader chuna, aur Asha ka payment ho gaya.',
+      'Cable katne par bhi aisa hi sannata hota. Isliye followers timeout ke baad naya leader chunte hain, aur Asha ka payment ho jaata hai.',
     deaf: 'Naya run: Nariman Point message bhej sakega, par usko koi message nahi milega. Yeh one-way partition hai. Asha wahin payment try karegi.',
     refuses:
       'Nariman Point mein ab bhi ₹600 hain, par leader ki heartbeat nahi aati. Isliye Asha ko mana hua: paise nahi kate.',
-    sameSilence: 'CP mein teen replicas Asha ki pahunch se bahar hain',
+    sameSilence: 'Teen replicas chup hain. Crash hue, ya kat gaye?',
     oneWay: 'One-way partition ke do case',
     cannotHear: 'Pehle: Asha ka replica kisi ko nahi sunta',
     notHeard: 'Ab: Asha ke replica ko koi nahi sunta',
@@ -342,6 +352,10 @@ export const hiLatn: LessonMessages = {
     nowPay: 'Majority nahi bachi. Ab Asha se payment karwaiye.',
     needsMore:
       'Asha ka payment ab bhi nahi hua: replicas do hi chalu hain, aur is setting ko zyada chahiye.',
+    whichOne: 'Leader chup hai. Crash hua, ya kat gaya?',
+    reach: 'Asha ka replica kisi aur ko nahi sunta',
+    ownReplica:
+      'Yeh Asha ka apna replica hai, isliye woh payment nahi kar sakti. Par {largestSide} replicas ki majority chalu hai, aur payment le sakti hai.',
   },
   beat: {
     title: 'CAP theorem ko hara sakenge?',
@@ -433,4 +447,50 @@ export const figures: FigureMessages = {
   pacelc:
     'Agar *P*artition: *A*vailability ya *C*onsistency. Warna (*E*lse): *L*atency ya *C*onsistency.',
   unread: 'Purani value kisi ne nahi padhi, toh jawab galat nahi.',
+  tries: {
+    leader: (p) => `Leader ${p.name}`,
+    tap: (p) => `Tap ${p.number}`,
+    attempt: (p) => `Try ${p.number}`,
+    pay: (p) => `${p.amount} ka payment`,
+    idsSeen: 'Ab tak dekhi ids:',
+    noIds: 'koi nahi',
+    newId: 'Nayi id',
+    knownId: 'Dekhi hui id',
+    takes: (p) => `${p.amount} kaate`,
+    takesNothing: 'Kuch nahi kaata',
+    left: (p) => `${p.amount} bache`,
+    neverArrives: 'Payment mila hi nahi',
+    answer: 'jawab',
+    sameAnswer: 'wahi jawab',
+    answerLost: 'jawab kho gaya',
+    taken: (p) => `${p.amount} kate`,
+    times: (p) => ['ek baar bhi nahi', 'ek hi baar', 'do baar'][p.count] ?? `${p.count} baar`,
+  },
+  silence: {
+    worlds: { crash: 'Duniya 1: crash', cut: 'Duniya 2: partition' },
+    roles: { leader: 'leader', follower: 'follower' },
+    heartbeats: 'heartbeats',
+    fates: { crash: 'crash hua', cut: 'chalu hai' },
+    silence: 'sannata',
+    timeout: 'timeout',
+    alike: (p) => `${p.name} ko dono mein ek jaisa sunai deta hai: woh fark nahi kar sakta.`,
+    reaches: (p) => `${p.total} mein se ${p.count} ab bhi jude hain:`,
+    elected: (p) => `yeh majority ${p.name} ko chunti hai.`,
+    nobodyElected: 'majority nahi, toh naya leader bhi nahi.',
+  },
+  leaders: {
+    titles: { only: 'Leader', old: 'Purana leader', new: 'Naya leader', former: 'Hat gaya' },
+    none: 'Abhi leader nahi',
+    term: (p) => `term ${p.term}`,
+    partition: 'partition',
+    repaired: 'repair hua',
+    pays: (p) => `${p.name} ke ${p.amount}`,
+    together: (p) => `${p.total} mein se ${p.count} replicas`,
+    holders: (p) => `${p.total} mein se ${p.count} ke paas`,
+    majority: 'majority hai',
+    minority: 'majority nahi',
+    states: { held: 'Commit nahi hua', committed: 'Commit hua', discarded: 'Hata diya' },
+    waits: 'intezaar mein',
+  },
+  levels: { nobody: 'koi nahi', both: 'dono', violation: 'linearizable nahi' },
 };

@@ -69,7 +69,7 @@ export const hi: LessonMessages = {
     title: 'CRDT: तीन शहरों के लाइक',
     aim: 'Merge होने वाला डेटा: जहाँ AP ही सही है',
     threeCities:
-      'मुंबई, दिल्ली और बेंगलुरु के AP replica एक पोस्ट के लाइक गिनते हैं। इंदौर में replica नहीं है। तीनों के बीच की केबल काटिए।',
+      'मुंबई, दिल्ली और बेंगलुरु के AP replica एक पोस्ट के लाइक गिनते हैं। तीनों के बीच की केबल काटिए, और गिनती देखिए।',
     short: 'हर टैप का जवाब मिला। अभी हर शहर को सिर्फ़ अपने लाइक दिख रहे हैं।',
     repaired: 'लाइक आने बंद हो गए। हर replica ने सिर्फ़ अपने शहर के लाइक गिने हैं। अब केबल रिपेयर होंगी।',
     howManyLost: 'कितने लाइक खो जाएँगे?',
@@ -103,6 +103,7 @@ export const hi: LessonMessages = {
       'अब इसी तरह एक ट्रेन की 90 सीटें: बिकीं {mumbai.sold}+{delhi.sold}+{bengaluru.sold}, यानी {oversold} ज़्यादा। तीनों शहर बेचें, पर कोई सीट दो बार न बिके।',
     emptySeats:
       'बोर्ड पूरी ट्रेन गिनते हैं: {bengaluru-1.shows} बचीं, सब बेंगलुरु के हिस्से की। मुंबई और दिल्ली ने ग्राहक लौटाए: यही escrow की क़ीमत है।',
+    sum: 'तीनों शहरों के लाइक का जोड़',
   },
   boards: {
     title: 'Stale read: इंतज़ार या अंदाज़ा',
@@ -128,7 +129,7 @@ export const hi: LessonMessages = {
     'say-how-old': 'अंदाज़ा दे, फिर रुके',
     between: 'इंतज़ार और अंदाज़े के बीच भी एक रास्ता है।',
     thenWaits:
-      'बोर्डों ने शुरू के 10 s जवाब दिया। फिर दूसरी तरफ़ की ख़बर के बिना दोनों हिस्से रुक गए। इसे bounded staleness कहते हैं।',
+      '10 s बाद majority भी रुकती है: write कहीं भी छूट सकता है। बदले में जवाब 10 s से पुराना नहीं मिलता: bounded staleness।',
     tooOld: 'जवाब सबको मिलता है, पर वह और पुराना होता जाता है, और किसी को पता नहीं चलता।',
     afterwards:
       'ये कट के पहले 10 s हैं। जवाब पुराना हो सकता है, तो बता दीजिए कि दूसरी तरफ़ की आख़िरी ख़बर कब आई।',
@@ -176,6 +177,12 @@ export const hi: LessonMessages = {
       'Leader ने id पहचानकर सिर्फ़ जवाब दोहराया: {asha.taken} ही कटे। नया टैप अब भी नया पेमेंट होगा।',
     idempotent:
       'Timeout का मतलब “पता नहीं” है, “फ़ेल” नहीं। उसी idempotency key से retry कीजिए: key याद रखने वाला सर्वर काम दोबारा नहीं करता।',
+    oneTap: 'पेमेंट पहुँचने से पहले केबल कट गईं',
+    twoTaps: 'सामान एक, टैप दो',
+    withNewId: 'एक टैप, फिर नई id से retry',
+    withSameId: 'उसी id (idempotency key) से retry',
+    newIdRun: 'नई id से retry',
+    sameIdRun: 'उसी id से retry',
   },
   sunny: {
     title: 'PACELC: consistency की क़ीमत',
@@ -233,6 +240,7 @@ export const hi: LessonMessages = {
     afterwards:
       'कोई R और W CAP से नहीं बचाता। Partition के छोटे हिस्से में दोनों quorum बनें, तो बड़े में भी बनेंगे: split brain।',
     outOfReach: 'आशा दो ही replica तक पहुँचती है, पर R या W दो से ज़्यादा है। पेमेंट को दोनों चाहिए।',
+    everySetting: 'हर R और W पर किसका पेमेंट होता है',
   },
   lock: {
     title: 'R + W > N काफ़ी नहीं',
@@ -258,16 +266,19 @@ export const hi: LessonMessages = {
     atomic:
       'Quorum हो, तब भी पढ़ने और लिखने के बीच वैल्यू बदल सकती है। Conditional write दोनों एक साथ (atomic) करता है, पर धीमा है।',
     noTurns: 'फिर दोनों पेमेंट हो गए: दोनों ने ₹600 ही पढ़े। इस mode में कोई उन्हें क़तार में नहीं लगाता।',
+    inTurn: 'किस रिक्वेस्ट ने कौन से replica इस्तेमाल किए',
   },
   down: {
     title: 'Failure detection: क्रैश या partition?',
     aim: 'बाहर से क्रैश और partition एक जैसे दिखते हैं',
-    stops: 'BKC leader है, और वह क्रैश होने वाला है। एक सेकंड बाद आशा पेमेंट की कोशिश करेगी।',
-    goesOn: 'Timeout के बाद बाक़ी चार ने election से नया leader चुना, और आशा का पेमेंट हो गया।',
+    stops:
+      'Leader BKC अपने followers को बताता रहता है कि वह चालू है: यही heartbeat है। अब वह क्रैश होगा। फिर आशा पेमेंट करेगी।',
+    goesOn:
+      'केबल कटने पर भी ऐसा ही सन्नाटा होता। इसलिए followers timeout के बाद नया leader चुनते हैं, और आशा का पेमेंट हो जाता है।',
     deaf: 'नया रन: नरीमन पॉइंट मैसेज भेज सकेगा, पर उसे कोई मैसेज नहीं मिलेगा। यह one-way partition है। आशा वहीं पेमेंट की कोशिश करेगी।',
     refuses:
       'नरीमन पॉइंट में अब भी ₹600 हैं, पर leader की heartbeat नहीं आती। इसलिए आशा को मना हुआ: पैसे नहीं कटे।',
-    sameSilence: 'CP में तीन replica आशा की पहुँच से बाहर हैं',
+    sameSilence: 'तीन replica चुप हैं। क्रैश हुए, या कट गए?',
     oneWay: 'One-way partition के दो रूप',
     cannotHear: 'पहले: आशा का replica किसी को नहीं सुनता',
     notHeard: 'अब: आशा के replica को कोई नहीं सुनता',
@@ -294,6 +305,10 @@ export const hi: LessonMessages = {
       'उस पल आशा को leader का जवाब नहीं मिला। पर {largestSide} replica की majority चालू है। और बंद कीजिए।',
     nowPay: 'Majority नहीं बची। अब आशा से पेमेंट करवाइए।',
     needsMore: 'आशा का पेमेंट अब भी नहीं हुआ: replica दो ही चालू हैं, और इस सेटिंग को ज़्यादा चाहिए।',
+    whichOne: 'Leader चुप है। क्रैश हुआ, या कट गया?',
+    reach: 'आशा का replica किसी और को नहीं सुनता',
+    ownReplica:
+      'यह आशा का अपना replica है, इसलिए वह पेमेंट नहीं कर सकती। पर {largestSide} replica की majority चालू है, और पेमेंट ले सकती है।',
   },
   beat: {
     title: 'CAP theorem: हराकर दिखाइए',
@@ -378,4 +393,50 @@ export const figures: FigureMessages = {
   pacelc:
     'अगर *P*artition: *A*vailability या *C*onsistency। वरना (*E*lse): *L*atency या *C*onsistency।',
   unread: 'पुरानी वैल्यू किसी ने पढ़ी नहीं, इसलिए कोई जवाब ग़लत नहीं था।',
+  tries: {
+    leader: (p) => `Leader ${p.name}`,
+    tap: (p) => `टैप ${p.number}`,
+    attempt: (p) => `कोशिश ${p.number}`,
+    pay: (p) => `${p.amount} का पेमेंट`,
+    idsSeen: 'अब तक देखी id:',
+    noIds: 'कोई नहीं',
+    newId: 'नई id',
+    knownId: 'देखी हुई id',
+    takes: (p) => `${p.amount} काटे`,
+    takesNothing: 'कुछ नहीं काटा',
+    left: (p) => `${p.amount} बचे`,
+    neverArrives: 'पेमेंट मिला ही नहीं',
+    answer: 'जवाब',
+    sameAnswer: 'वही जवाब',
+    answerLost: 'जवाब खो गया',
+    taken: (p) => `${p.amount} कटे`,
+    times: (p) => ['एक बार भी नहीं', 'एक ही बार', 'दो बार'][p.count] ?? `${p.count} बार`,
+  },
+  silence: {
+    worlds: { crash: 'दुनिया 1: क्रैश', cut: 'दुनिया 2: partition' },
+    roles: { leader: 'leader', follower: 'follower' },
+    heartbeats: 'heartbeats',
+    fates: { crash: 'क्रैश हुआ', cut: 'चालू है' },
+    silence: 'सन्नाटा',
+    timeout: 'timeout',
+    alike: (p) => `${p.name} को दोनों में एक जैसा सुनाई देता है: वह फ़र्क़ नहीं कर सकता।`,
+    reaches: (p) => `${p.total} में से ${p.count} अब भी जुड़े हैं:`,
+    elected: (p) => `यह majority ${p.name} को चुनती है।`,
+    nobodyElected: 'majority नहीं, तो नया leader भी नहीं।',
+  },
+  leaders: {
+    titles: { only: 'Leader', old: 'पुराना leader', new: 'नया leader', former: 'हट गया' },
+    none: 'अभी leader नहीं',
+    term: (p) => `term ${p.term}`,
+    partition: 'partition',
+    repaired: 'रिपेयर हुआ',
+    pays: (p) => `${p.name} के ${p.amount}`,
+    together: (p) => `${p.total} में से ${p.count} replica`,
+    holders: (p) => `${p.total} में से ${p.count} के पास`,
+    majority: 'majority है',
+    minority: 'majority नहीं',
+    states: { held: 'Commit नहीं हुआ', committed: 'Commit हुआ', discarded: 'हटा दिया' },
+    waits: 'इंतज़ार में',
+  },
+  levels: { nobody: 'कोई नहीं', both: 'दोनों', violation: 'linearizable नहीं' },
 };

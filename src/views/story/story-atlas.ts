@@ -1,7 +1,7 @@
 /** Fits the map to a story: what takes no part in it is not drawn, and leaves its room to the rest. */
-import type { Scenario } from '../../../engine/index.ts';
-import type { MapAtlas } from '../../../map/atlas/mumbai.ts';
-import { cornersOf } from '../../../map/components/scenario-atlas.ts';
+import type { Scenario } from '../../engine/index.ts';
+import type { MapAtlas } from '../../map/atlas/mumbai.ts';
+import { cornersOf } from '../../map/components/scenario-atlas.ts';
 
 /** A network that spans fewer degrees of latitude would be lost in a map of the whole country. */
 const REGIONAL_SPAN = 12;
@@ -21,6 +21,8 @@ interface StoryParts {
   /** Sites and fibres to leave out. */
   readonly omit: readonly string[];
   readonly isCompact: boolean;
+  /** Frames the network even where the whole country would fit. */
+  readonly isZoomed?: boolean;
 }
 
 const filtered = <T>(all: Readonly<Record<string, T>>, isShown: (id: string) => boolean) =>
@@ -92,7 +94,7 @@ export function storyAtlas(
       ),
     };
   };
-  const isZoomed = story.isCompact || isRegional;
+  const isZoomed = story.isZoomed ?? (story.isCompact || isRegional);
   const pointsInView = story.isCompact || places.length === 0 ? [] : cornersOf(places, LEAST_SPAN);
   const { phone, shortScreen, strip } = atlas;
   return {
@@ -106,3 +108,14 @@ export function storyAtlas(
     ...(strip && { strip: placed({ ...atlas, ...phone, ...shortScreen, ...strip }) }),
   };
 }
+
+/** For a lesson on the map of India: frames the replicas, and leaves out the places that have none. */
+export const lessonAtlas =
+  (clients: readonly string[], isCompact: boolean) =>
+  (atlas: MapAtlas, scenario: Scenario): MapAtlas => {
+    if (!atlas.outline) return atlas;
+    const omit = scenario.sites
+      .filter(({ id }) => !scenario.hosts.some(({ site }) => site === id))
+      .map(({ id }) => id);
+    return storyAtlas(atlas, scenario, { clients, omit, isCompact, isZoomed: true });
+  };

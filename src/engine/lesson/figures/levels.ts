@@ -1,0 +1,34 @@
+/** The run's payments, replayed under every R and W. */
+import { MAX_ROWS } from '../../mechanism/types.ts';
+import { paidBy } from '../../reading/debits.ts';
+import { withSettings } from '../exercise-rules.ts';
+import type { ObservedRun } from '../short-forms.ts';
+import { paymentsIn, restarted } from './replay.ts';
+
+export interface LevelsCell {
+  /** The phones that were told Paid. */
+  readonly paid: readonly string[];
+  readonly isLinearizable: boolean;
+}
+
+/** By R, then by W, both from 1. Empty unless a phone has paid, under Tunable, with up to five replicas. */
+export function levelsOf(seen: ObservedRun): LevelsCell[][] {
+  const { simulation, service, key } = seen;
+  const { length } = simulation.keepers(service, key);
+  if (simulation.mode(service) !== 'tunable' || length > MAX_ROWS || !paymentsIn(seen)[0])
+    return [];
+  const cellOf = (read: number, write: number): LevelsCell => {
+    const { settings } = withSettings(simulation.run, [
+      { path: `services.${service}.read`, value: read },
+      { path: `services.${service}.write`, value: write },
+    ]);
+    const replay = restarted(seen, { settings });
+    replay.runUntil(simulation.now);
+    const paid = replay.hands
+      .filter((one) => paidBy(one) && one.outcome === 'ok')
+      .map(({ client }) => replay.scenario.clients[client]!.id);
+    return { paid: [...new Set(paid)], isLinearizable: replay.measures().violations.length === 0 };
+  };
+  const sizes = Array.from({ length }, (_, index) => index + 1);
+  return sizes.map((read) => sizes.map((write) => cellOf(read, write)));
+}
