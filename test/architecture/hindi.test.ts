@@ -1,7 +1,7 @@
 // @everyday
 /** Lints Hindi and Hinglish strings for ambiguous words, inconsistent terms and gendered verbs. */
 import { describe, expect, test } from 'vitest';
-import { SOURCE_FILES, textsOf } from './texts.ts';
+import { SOURCE_FILES, keyedTextsOf, textsOf } from './texts.ts';
 
 type LintedLanguage = 'hi' | 'hi-Latn';
 interface WordingRule {
@@ -65,6 +65,36 @@ const IN_LATIN = {
   level: 'लेवल',
   theorem: 'थ्योरम',
   round: 'राउंड',
+  mode: 'मोड',
+  bug: 'बग',
+  node: 'नोड',
+  region: 'रीजन',
+  majority: 'बहुमत',
+};
+/** Hinglish has no standard spelling, so the app picks one for each word. */
+const HINGLISH_VARIANTS = {
+  shehar: 'sheher',
+  shehron: 'sheheron|sheharon',
+  pooch: 'poochh\\w*',
+  jaye: 'jaaye\\w*',
+  jaata: 'jata',
+  paye: 'paay[ei]\\w*',
+  peeche: 'peechhe',
+  kyun: 'kyon',
+  fark: 'farq|farak',
+  badlaav: 'badlav',
+  andaaza: 'andaza',
+  chunaav: 'chunav',
+  salaah: 'salah',
+  taiyaar: 'taiyari?',
+  pehchaan: 'pehchan\\w*',
+  aakhri: 'aakhiri',
+  laagu: 'lagu',
+  wale: 'waal[aei]',
+  ismein: 'isme',
+  jinmein: 'jinme',
+  sehmat: 'sahmat',
+  chhupa: 'chhip\\w*',
 };
 
 /** Matches a placeholder, such as ‹who›, for an interpolated client name. */
@@ -118,7 +148,9 @@ const RULES: readonly WordingRule[] = [
   latn('gair-haazir|gayab copy', 'offline replica', 'Gair-haazir copies'),
   latn('waqt|samay', 'time', 'kitna samay'),
   latn('stand-in|badle wali', 'backup replica', 'Stand-in bhi'),
-  // Action labels use the infinitive; instructions to the reader use the polite form (कीजिए).
+  // Buttons and instructions use the polite form (कीजिए).
+  hi('(?:कह|बाँट|कर) दो$', 'दीजिए', 'हाँ कह दो'),
+  latn('(?:keh|baant|kar) do$', 'dijiye', 'Haan keh do'),
   hi('करो|करें|बदलो|काटो|रोको|रोक लो', 'कीजिए, करना', 'नियम बदलो'),
   latn('karo|karein|badlo|kaato|roko|rok lo', 'kijiye, karna', 'Rule badlo'),
   // Verbs must not reveal the gender of a named client or of the reader.
@@ -144,6 +176,16 @@ const RULES: readonly WordingRule[] = [
   ...Object.entries(IN_LATIN).map(([right, wrong]) =>
     hi(wrong, `variant spelling; use ${right}`, `हर ${wrong} पर`),
   ),
+  ...Object.entries(HINGLISH_VARIANTS).map(([right, wrong]) =>
+    latn(
+      wrong,
+      `variant spelling; use ${right}`,
+      /^[a-z]+/.exec(wrong.replace(/\[(.)\w*\]/, '$1'))![0],
+    ),
+  ),
+  hi('नक़्श[ाे]', 'मैप', 'नक़्शे पर'),
+  hi('सबसे stale', 'सबसे पुराना', 'सबसे stale read'),
+  latn('sabse stale', 'sabse purana', 'Sabse stale read'),
   latn('nahin|ye|wo|voh|mei', 'nahi, yeh, woh, mein', 'ye hain'),
   latn(
     '\\w+aaiye|badliye|chaalu|kitno|inme|jisme|usme|kaunsa|kaunsi|paaya|dauraan|teeno|khareedaar\\w*|rast[ae]',
@@ -168,6 +210,23 @@ const ALLOWED: readonly (readonly [text: RegExp, why: string])[] = [
   [/^\{from, to, amount\}$/, 'fields of a file'],
   [/^(कैप लोकल|A \/ अ)$/, 'the app’s Hindi name, and the language button'],
 ];
+
+/** A label that ends in an infinitive. The look-ahead lists words that only end like one. */
+const INFINITIVE =
+  /^(?:\S+ ){0,6}(?!(?:bina|[mb]ana|[cg]huna|gina|suna|apna|[jk]?itna|purana|tulna|mahina|saalana|बिना|मना|बना|चुना|गिना|सुना|अपना|[जक]ितना|इतना|पुराना|तुलना|सालाना|घटना)$)\S+(?:na|ना)$/iu;
+/** Where an infinitive is a noun: it names a strategy, an event, a goal or an option in a list, and asks for nothing. */
+const NAMES_OF_THINGS = [
+  /^engine\/systems\/.* (try|choice|call|chapter)\./,
+  /^i18n\/(editor|proof|survival|operate|decide|gallery|meters|inspector|homework)\//,
+  /^features\/code\//,
+  / undone\./,
+  /^i18n\/panels\//,
+  /^screen\/essay\/.* (?!.*onward)/,
+  /^views\/course\/.* chapters\./,
+];
+
+const isInfinitiveButton = (place: string, text: string): boolean =>
+  INFINITIVE.test(text) && !NAMES_OF_THINGS.some((names) => names.test(place));
 
 const nonEnglishTexts = (code: string, file: string) =>
   textsOf(code, file).filter((found): found is [LintedLanguage, string] => found[0] !== 'en');
@@ -210,6 +269,22 @@ describe('the Hindi and Hinglish wording lint', () => {
       one.normalize('NFD').replaceAll('\u093C', '').replaceAll('\u0901', '\u0902'),
     );
     expect(bare.filter((one, at) => bare.indexOf(one) < at)).toEqual([]);
+  });
+
+  test('finds no button in the infinitive', () => {
+    expect(isInfinitiveButton('screen/figure/text/hi-latn.ts open', 'Kholna')).toBe(true);
+    expect(isInfinitiveButton('engine/systems/tiers/text/hi.ts write.prices', '₹# लिखना')).toBe(
+      true,
+    );
+    const buttons = files.flatMap(([file, code]) =>
+      keyedTextsOf(code, file)
+        .filter(
+          ([language, text, key]) =>
+            language !== 'en' && isInfinitiveButton(`${file} ${key}`, text),
+        )
+        .map(([, text, key]) => `${file} ${key}: ${text}`),
+    );
+    expect(buttons).toEqual([]);
   });
 
   test('finds no violation in the sources', () => {

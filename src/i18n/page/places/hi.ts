@@ -169,7 +169,7 @@ export const hi: PlaceMessages = {
   map: {
     wholeMap: 'पूरा मैप',
     leader: 'leader',
-    candidate: 'candidate है',
+    candidate: 'candidate',
     votes: 'वोट',
     preVotes: 'प्री-वोट',
     ballot: (p) => `${p.place} को ${p.need} ${p.text} चाहिए, ${p.have} मिल चुके हैं`,

@@ -36,7 +36,7 @@ export const hiLatn: LessonUiMessages = {
       'Violation wale jawab, jo operations ke kisi ek order mein nahi baithte.',
     ],
     stale: [() => 'Stale reads', 'Woh reads jinmein pehle se confirm hua write nahi dikha.'],
-    oldestMs: [() => 'Sabse stale read', 'Padhi gayi value zyada se zyada kitni purani thi.'],
+    oldestMs: [() => 'Sabse purana read', 'Padhi gayi value zyada se zyada kitni purani thi.'],
     lost: [() => 'Lost writes', 'Confirm hue writes jo ab kisi replica mein nahi hain.'],
     lostToClock: [
       () => 'Clock skew se khoye writes',
@@ -45,7 +45,7 @@ export const hiLatn: LessonUiMessages = {
     agree: [() => 'Sab replicas barabar', 'Sab chalu replicas mein ek hi value hai ya nahi.'],
     paid: [() => 'Confirm hue payments', 'Sab phones ke woh payments jin par Paid dikha.'],
     waiting: [() => 'Wait kar rahe phones', 'Taps jinka jawab abhi nahi aaya.'],
-    placesSelling: [() => 'Bechne wale sheher', 'Jahan kam se kam ek sale confirm hui.'],
+    placesSelling: [() => 'Bechne wale shehar', 'Jahan kam se kam ek sale confirm hui.'],
     oversold: [() => 'Stock se zyada bikri', 'Jitna tha, usse upar kitna confirm hua.'],
     'write.p50Ms': [
       () => 'Write latency (p50)',
@@ -87,7 +87,7 @@ export const hiLatn: LessonUiMessages = {
     restart: (p) => `${p.name} chalu`,
     block: 'Ek taraf se rokiye',
     ahead: (p) => `${p.name} ki ghadi aage kijiye`,
-    move: (p) => `${p.name} ${p.place} jaye`,
+    move: (p) => `${p.name} ko ${p.place} bhejiye`,
     other: 'Chalaiye',
   },
   lesson: {
@@ -110,7 +110,7 @@ export const hiLatn: LessonUiMessages = {
     finish: 'Khatam',
     led: 'Abhi lesson chal raha hai. Uske button se aage badhiye.',
     otherCables:
-      'Sirf chamakti cables kaatiye: unke upar se ungli kheenchiye, ya ek par tap kijiye.',
+      'Sirf chamakti cables kaatiye: unke aar-paar line kheenchiye, ya ek par tap kijiye.',
     sayIt: 'Ek baar bolkar dekhiye:',
     otherwise: 'Is run ka nateeja alag nikla.',
     refused: 'Yeh lesson nahi chal sakta.',
@@ -124,11 +124,11 @@ export const hiLatn: LessonUiMessages = {
     sendToTeacher: 'Yeh link copy karke apne teacher ko bhejiye. Apne aap kuch nahi jaata.',
     sendIfHomework: 'Agar yeh homework hai, toh yeh link apne teacher ko bhejiye.',
     notSolved:
-      'Goal abhi poora nahi hua hai. Chahein toh yahi koshish jama kijiye, ya isko band karke aage try kijiye.',
+      'Goal abhi poora nahi hua hai. Chahein toh yahi koshish jama kijiye, ya isko band karke koshish jaari rakhiye.',
     demoStart: 'Demo yahan se shuru hota hai. Har step map par chalega, phir aapke liye rukega.',
     solutionMeans: 'Link kholne par run dobara chalega aur dobara jaancha jayega.',
     endTalk: 'Talk khatam kijiye',
-    ourRun: 'Yeh hamara run hai, aapka nahi',
+    ourRun: 'Ab ek taiyaar run dekhiye',
   },
   bet: {
     justShow: 'Bas dikha dijiye',
@@ -158,7 +158,7 @@ export const hiLatn: LessonUiMessages = {
     again: 'Phir se',
     means: 'In numbers ka matlab',
     actionCount: (p) => `Actions: ${p.usedActions}, limit ${p.maxActions}`,
-    notFree: 'Is task mein yeh badlav nahi chalega. Undo kijiye, ya phir se shuru kijiye.',
+    notFree: 'Is task mein yeh badlaav nahi chalega. Undo kijiye, ya phir se shuru kijiye.',
     tooMany: 'Actions zyada ho gaye. Kuch undo kijiye, ya phir se shuru kijiye.',
     tryAll: (p) => `Sab ${p.settingCount} try kijiye`,
     trying: 'Har setting try ho rahi hai …',

@@ -6,14 +6,14 @@ const RAFT =
 export const hiLatn: typeof en = {
   proof: {
     title: 'CAP ka proof',
-    aim: 'Do runs, jinme ek replica fark nahi kar sakta',
+    aim: 'Do runs, jinmein ek replica fark nahi kar sakta',
     credit: 'Source: Gilbert aur Lynch, “Brewer’s Conjecture …” (2002), theorem 1',
     cut: 'Replica G1 aur G2, dono ke paas 0 hai. Network partition mein unke beech ka har message kho jaata hai. Do runs ki tulna kijiye.',
     write:
       'Sirf right wale run mein ek client 1 likhta hai. Available rehne ke liye G1 ko usko confirm karna padega, chahe G2 ko pata na chale.',
     read: 'G2 ko dono runs mein wahi read milta hai, aur kuch nahi, isliye jawab bhi wahi hai. Left mein 0 sahi hai; right mein wahi 0 stale hai.',
     theorem:
-      'Kata replica nahi jaanta ki kahin aur write hua ya nahi: andaza lagaye, ya chup rahe. Partition mein koi algorithm linearizability aur availability, dono ki guarantee nahi de sakta.',
+      'Kata replica nahi jaanta ki kahin aur write hua ya nahi: andaaza lagaye, ya chup rahe. Partition mein koi algorithm linearizability aur availability, dono ki guarantee nahi de sakta.',
   },
   'match-result': {
     title: 'Match ka result',
@@ -96,7 +96,7 @@ export const hiLatn: typeof en = {
     title: 'Raft ka figure 8',
     aim: 'Majority tak pahunchi entry bhi overwrite ho jaati hai',
     credit: `${RAFT}, figure 8. Yahan har entry naye leader ka no-op hai`,
-    a: '(a) Har election se naya term shuru hota hai; term 2 ka leader S1 hai. Woh apne log mein doosri jagah (index 2) par entry likhta hai, jo sirf S2 tak pahunchti hai.',
+    a: '(a) Har election se naya term shuru hota hai; term 2 ka leader S1 hai. Woh apne Raft log mein doosri jagah (index 2) par entry likhta hai, jo sirf S2 tak pahunchti hai.',
     b: '(b) S1 crash hota hai. S5 ko S3 aur S4 vote dete hain; woh term 3 jeetkar index 2 par doosri entry likhta hai.',
     c: '(c) S5 crash hota hai. S1 lautkar term 4 jeetta hai, aur apni purani entry S3 ko bhejta hai. Entry majority par hai, phir bhi committed nahi hai.',
     d: '(d) S1 crash hota hai. S5 term 5 jeetta hai: uski aakhri entry ka term voters se naya hai. Woh S2, S3 aur laute hue S1 par index 2 overwrite karta hai; S1 ka index 3 bhi mit jaata hai.',
@@ -134,7 +134,7 @@ export const guided = {
   'election-guided': {
     ...hiLatn.election,
     majorityBefore: 'BKC band hai, isliye uska vote nahi aayega.',
-    ask: 'Kya candidate leader ban paayega?',
+    ask: 'Kya candidate leader ban payega?',
     needsAll: 'Nahi, sabke vote chahiye',
     needsMost: 'Haan, BKC ke bina bhi',
   },

@@ -49,11 +49,11 @@ export const hi: typeof en = {
       'सिर्फ़ R + W > N से linearizability नहीं मिलती। जवाब से पहले read को अपनी वैल्यू इतने replica तक पहुँचानी होती है कि कोई अगला read उससे न चूके।',
   },
   election: {
-    title: 'Raft का चुनाव',
+    title: 'Raft का election',
     aim: 'Timeout, candidate, और majority का आख़िरी वोट',
     credit: `${RAFT}, section 5.2`,
     heartbeats:
-      'BKC term 1 का leader है। Term यानी एक चुनाव से अगले तक का दौर। उसकी heartbeat से followers का टाइमर फिर शुरू होता है।',
+      'BKC term 1 का leader है। Term यानी एक election से अगले तक का दौर। उसकी heartbeat से followers का टाइमर फिर शुरू होता है।',
     crash: 'BKC क्रैश हो जाता है। Heartbeats रुक जाती हैं, और चारों टाइमर घटने लगते हैं।',
     candidate:
       'जिस follower का टाइमर पहले ख़त्म होता है, वह candidate बनता है। वह term 2 शुरू करके ख़ुद को वोट देता है, और बाक़ियों से वोट माँगता है।',
@@ -66,19 +66,19 @@ export const hi: typeof en = {
     title: 'Split vote: वोट बँट गए',
     aim: 'दो candidates, और majority किसी के पास नहीं',
     credit: `${RAFT}, section 5.2`,
-    two: 'BKC बंद है। अंधेरी और वर्ली के टाइमर एक साथ ख़त्म होते हैं, और दोनों candidate बनकर वोट माँगते हैं। हर चुनाव से नया term शुरू होता है; यह term 1 है।',
+    two: 'BKC बंद है। अंधेरी और वर्ली के टाइमर एक साथ ख़त्म होते हैं, और दोनों candidate बनकर वोट माँगते हैं। हर election से नया term शुरू होता है; यह term 1 है।',
     split:
       'वाशी और नरीमन पॉइंट उसे वोट देते हैं जो पहले माँगता है। दोनों को दो-दो वोट मिले, पर चाहिए तीन थे: term 1 का कोई leader नहीं बना।',
     again:
       'Timeouts random होते हैं, इसलिए दोबारा बराबरी कम ही होती है। एक replica का टाइमर काफ़ी पहले ख़त्म होता है, और वह term 2 जीत लेता है।',
     afterwards:
-      'Raft में वोट बँटने से सिर्फ़ देर होती है, डेटा नहीं बिगड़ता: नए term में फिर चुनाव होता है। Random timeouts से वोट बार-बार कम ही बँटते हैं।',
+      'Raft में वोट बँटने से सिर्फ़ देर होती है, डेटा नहीं बिगड़ता: नए term में फिर election होता है। Random timeouts से वोट बार-बार कम ही बँटते हैं।',
   },
   'two-leaders': {
     title: 'दो leaders',
     aim: 'Write दोनों लेते हैं, commit एक ही कर सकता है',
     credit: `${RAFT}, extended version, section 5.1, 5.3 और 8। पेपर की तरह यहाँ भी leader ख़ुद नहीं हटता`,
-    cut: 'वर्ली term 1 का leader है; हर चुनाव से नया term शुरू होता है। नेटवर्क कटने पर उसके पास एक ही follower है, और उसे हटने को कोई नहीं कहता।',
+    cut: 'वर्ली term 1 का leader है; हर election से नया term शुरू होता है। नेटवर्क कटने पर उसके पास एक ही follower है, और उसे हटने को कोई नहीं कहता।',
     elected:
       'बाक़ी तीन को वर्ली सुनाई नहीं देता, तो वे term 2 के लिए BKC को चुनते हैं। वर्ली को इसकी ख़बर नहीं। अब दो leader हैं।',
     writes:
@@ -96,7 +96,7 @@ export const hi: typeof en = {
     title: 'Raft का figure 8',
     aim: 'Majority तक पहुँची entry भी overwrite हो जाती है',
     credit: `${RAFT}, figure 8। यहाँ हर entry नए leader का no-op है`,
-    a: '(a) हर चुनाव से नया term शुरू होता है; term 2 का leader S1 है। वह अपने log में दूसरी जगह (index 2) पर entry लिखता है, जो सिर्फ़ S2 तक पहुँचती है।',
+    a: '(a) हर election से नया term शुरू होता है; term 2 का leader S1 है। वह अपने log में दूसरी जगह (index 2) पर entry लिखता है, जो सिर्फ़ S2 तक पहुँचती है।',
     b: '(b) S1 क्रैश होता है। S5 को S3 और S4 वोट देते हैं; वह term 3 जीतकर index 2 पर दूसरी entry लिखता है।',
     c: '(c) S5 क्रैश होता है। S1 लौटकर term 4 जीतता है, और अपनी पुरानी entry S3 को भेजता है। Entry majority पर है, फिर भी committed नहीं है।',
     d: '(d) S1 क्रैश होता है। S5 term 5 जीतता है: उसकी आख़िरी entry का term वोटरों से नया है। वह S2, S3 और लौटे हुए S1 पर index 2 overwrite करता है; S1 का index 3 भी मिट जाता है।',

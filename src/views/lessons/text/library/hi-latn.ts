@@ -24,7 +24,7 @@ export const hiLatn: LessonMessages = {
     twoCuts: 'Do sides mein se ek ke paas hamesha majority hogi. Teen sides banaiye.',
     noMajority: 'Kahin bhi teen replicas saath nahi hain, isliye ab kisi ka payment nahi ho sakta.',
     afterwards:
-      'Kate replica ko doosron ke writes ka pata nahi hota. Isliye bina majority CP mana karta hai: consistency ke liye availability chhodta hai.',
+      'Kate hue replica ko doosron ke writes ka pata nahi hota. Isliye bina majority CP mana karta hai: consistency ke liye availability chhodta hai.',
     stillMajority:
       '{largestSide} replicas ab bhi saath hain. Yeh majority payment le sakti hai. Inko bhi alag kijiye.',
   },
@@ -78,15 +78,15 @@ export const hiLatn: LessonMessages = {
       'Kisi ke payment se pehle hi cables jud gayi, isliye koi balance takraya hi nahi.',
   },
   likes: {
-    title: 'CRDT: teen sheheron ke likes',
+    title: 'CRDT: teen shehron ke likes',
     aim: 'Merge hone wala data: jahan AP hi sahi hai',
     threeCities:
       'Mumbai, Delhi aur Bengaluru ke AP replicas ek post ke likes ginte hain. Teenon ke beech ki cables kaatiye, aur ginti dekhiye.',
-    short: 'Har tap ka jawab mila. Abhi har sheher ko sirf apne likes dikh rahe hain.',
+    short: 'Har tap ka jawab mila. Abhi har shehar ko sirf apne likes dikh rahe hain.',
     repaired:
-      'Likes aane band ho gaye. Har replica ne sirf apne sheher ke likes gine hain. Ab cables repair hongi.',
+      'Likes aane band ho gaye. Har replica ne sirf apne shehar ke likes gine hain. Ab cables repair hongi.',
     howManyLost: 'Kitne likes kho jayenge?',
-    twoCities: 'Do sheheron ke saare likes',
+    twoCities: 'Do shehron ke saare likes',
     sameInstant: 'Sirf ek saath aaye likes',
     none: 'Ek bhi nahi',
     added:
@@ -94,37 +94,37 @@ export const hiLatn: LessonMessages = {
     noOrder:
       'Likes kisi bhi order mein jodiye, total wahi aata hai. Aise merge hone wale data ko CRDT kehte hain.',
     keptApart:
-      'Har sheher ki ginti bachi rahi, aur teenon jud gayi. Aise merge hone wale data ko CRDT kehte hain.',
+      'Har shehar ki ginti bachi rahi, aur teenon jud gayi. Aise merge hone wale data ko CRDT kehte hain.',
     seats:
-      'Har sheher ek hi train ki 90 seats bechta hai, aur bachi seats dikhata hai. Teenon bechein, par koi seat do baar na bike.',
+      'Har shehar ek hi train ki 90 seats bechta hai, aur bachi seats dikhata hai. Teenon bechein, par koi seat do baar na bike.',
     how: 'Seats',
     counter: 'Sabka ek stock',
     shares: 'Pehle se baanti hui',
-    aCity: 'Sheher',
+    aCity: 'Shehar',
     ap: 'Akele beche',
     cp: 'Poochkar beche',
     nobodySells:
-      'Koi seat do baar nahi biki, kyunki ek bhi nahi biki: kata sheher doosron se pooch hi nahi sakta.',
+      'Koi seat do baar nahi biki, kyunki ek bhi nahi biki: kata shehar doosron se pooch hi nahi sakta.',
     beforeTheCut: 'Partition mein kisi se pooch nahi sakte. Usse pehle kya tay ho sakta tha?',
     ownThirty:
-      'Har sheher ne apni 30 seats bechi, phir mana kiya. Isko escrow kehte hain. Baaki 60 seats usko ab bhi khaali dikhti hain.',
+      'Har shehar ne apni 30 seats bechi, phir mana kiya. Isko escrow kehte hain. Baaki 60 seats usko ab bhi khaali dikhti hain.',
     converged: 'Aakhir mein sab barabar: eventual consistency.',
     afterwards:
       'CRDT replicas kisi bhi order mein merge hokar barabar ho jaate hain. Par limited stock ko coordination chahiye, ya pehle se baante hisse (escrow).',
     allSold:
-      'Har sheher ko pehle se 30 seats mili: yahi escrow hai. Teenon mein demand thi, toh saari 90 biki, aur koi do baar nahi.',
+      'Har shehar ko pehle se 30 seats mili: yahi escrow hai. Teenon mein demand thi, toh saari 90 biki, aur koi do baar nahi.',
     uneven:
       'Wahi hisse, doosra din: Mumbai aur Delhi mein bahut customers hain, Bengaluru mein koi nahi. Sale khatam hone tak ke liye cables kaatiye.',
     oversold:
-      'Ab isi tarah ek train ki 90 seats: biki {mumbai.sold}+{delhi.sold}+{bengaluru.sold}, yaani {oversold} zyada. Teenon sheher bechein, par koi seat do baar na bike.',
+      'Ab isi tarah ek train ki 90 seats: biki {mumbai.sold}+{delhi.sold}+{bengaluru.sold}, yaani {oversold} zyada. Teenon shehar bechein, par koi seat do baar na bike.',
     emptySeats:
-      'Boards poori train ginte hain: {bengaluru-1.shows} bachi, sab Bengaluru ke hisse ki. Mumbai aur Delhi ne customers lautaye: yahi escrow ki keemat hai.',
-    sum: 'Teenon cities ke likes ka jod',
+      'Boards par poori train ki seats hain: {bengaluru-1.shows} bachi, sab Bengaluru ke hisse ki. Mumbai aur Delhi ne customers lautaye: yahi escrow ki keemat hai.',
+    sum: 'Teenon shehron ke likes ka jod',
   },
   boards: {
     title: 'Stale read: intezaar ya andaaza',
     aim: 'Replicas ke jawab mel khaakar bhi purane ho sakte hain',
-    line: 'Har board, ek replica, agli train dikhata hai. Control room Mumbai Central mein hai, Kabir Borivali mein. Dadar ke north mein line kaatiye.',
+    line: 'Har board ek replica hai, aur agli train dikhata hai. Control room Mumbai Central mein hai, Kabir Borivali mein. Dadar ke north mein line kaatiye.',
     waits:
       'Borivali ka board majority se kat gaya hai, isliye CP mein woh rukne ko kehta hai. Time nahi dikha, par galat time bhi nahi.',
     guesses:
@@ -189,7 +189,7 @@ export const hiLatn: LessonMessages = {
       'Jitne paise kate, sab par Paid dikha. Phir pay kijiye, aur jawab lautne se pehle kaatiye.',
     debitedTwice: 'Asha ko ek hi payment confirm dikha, par Pending wale ke paise bhi kate.',
     afterwards:
-      'Timeout wale payment ke paise bhi kate, aur naye tap ke bhi. Dohraye payment ko ek hi ginna idempotency hai.',
+      'Timeout wale payment ke paise bhi kate, aur naye tap ke bhi. Dohraye payment ko ek hi baar ginna idempotency hai.',
     raviPaid: 'Yeh {ravi.taken} toh Ravi ne diye. Paise do baar Asha ke katne chahiye.',
     payFirst: 'Asha ne pay hi nahi kiya, toh jawab kaise khoyega? Uske payment se shuru kijiye.',
     retryRefused:
@@ -223,7 +223,7 @@ export const hiLatn: LessonMessages = {
     atOnce:
       'Tap se jawab tak ke time ko latency kehte hain. Paas wale replica tak jaakar lautne mein {write.p50Ms} lage.',
     asksFirst:
-      'Ab har payment leader tak jaayega, jo majority se poochega. Yahan ek cable paar karne mein kareeb 20 ms lagte hain.',
+      'Ab har payment leader tak jayega, jo majority se poochega. Yahan ek cable paar karne mein kareeb 20 ms lagte hain.',
     latency: 'Bina partition: payment ki median latency',
     ap: 'Sirf paas wala replica',
     cp: 'Leader aur majority',
@@ -301,14 +301,14 @@ export const hiLatn: LessonMessages = {
     oneOrder: 'Kis mode mein ek leader saare payments ko line mein lagata hai?',
     inOrder: 'Payments baari-baari se hue, isliye doosre ko paise kam pade.',
     afterwards:
-      'Quorum par lautiye. R + W > N balance nahi bachata: yahan dono payments ne likhne se pehle ₹600 padhe.',
+      'Ab phir quorum. R + W > N balance nahi bachata: yahan dono payments ne likhne se pehle ₹600 padhe.',
     conditional:
       'Ilaaj hai conditional write: “balance ab bhi ₹600 ho, tabhi paise katein”. Pehli baari kiski hai, yeh majority tay karegi.',
     atomic:
       'Quorum ho, tab bhi padhne aur likhne ke beech value badal sakti hai. Conditional write dono ek saath (atomic) karta hai, par slow hai.',
     noTurns:
       'Phir dono payments ho gaye: dono ne ₹600 hi padhe. Is mode mein koi unko line mein nahi lagata.',
-    inTurn: 'Kis request ne kaun se replicas use kiye',
+    inTurn: 'Kis request ne kaun se replicas istemaal kiye',
   },
   down: {
     title: 'Failure detection: crash ya partition?',
@@ -316,7 +316,7 @@ export const hiLatn: LessonMessages = {
     stops:
       'Leader BKC apne followers ko batata rehta hai ki woh chalu hai: yahi heartbeat hai. Ab woh crash hoga. Phir Asha payment try karegi.',
     goesOn:
-      'Cable katne par bhi aisa hi sannata hota. Isliye followers timeout ke baad naya leader chunte hain, aur Asha ka payment ho jaata hai.',
+      'Cable katti, tab bhi aisi hi chuppi hoti. Isliye followers timeout ke baad naya leader chunte hain, aur Asha ka payment ho jaata hai.',
     deaf: 'Naya run: Nariman Point message bhej sakega, par usko koi message nahi milega. Yeh one-way partition hai. Asha wahin payment try karegi.',
     refuses:
       'Nariman Point mein ab bhi ₹600 hain, par leader ki heartbeat nahi aati. Isliye Asha ko mana hua: paise nahi kate.',
@@ -353,7 +353,7 @@ export const hiLatn: LessonMessages = {
     needsMore:
       'Asha ka payment ab bhi nahi hua: replicas do hi chalu hain, aur is setting ko zyada chahiye.',
     whichOne: 'Leader chup hai. Crash hua, ya kat gaya?',
-    reach: 'Asha ka replica kisi aur ko nahi sunta',
+    reach: 'Asha ke replica tak koi message nahi aata',
     ownReplica:
       'Yeh Asha ka apna replica hai, isliye woh payment nahi kar sakti. Par {largestSide} replicas ki majority chalu hai, aur payment le sakti hai.',
   },
@@ -401,7 +401,7 @@ export const hiLatn: LessonMessages = {
     threeGoOn: 'Paanch mein se teen ki majority hai, isliye unka kaam chalta rehta hai.',
     twoCannot:
       'Do replicas ki majority nahi banti. Unko pata nahi chal sakta ki baaki teen ne kya tay kiya.',
-    shePays: 'Asha South se ₹400 bhejna try karegi, phir Ravi ₹300.',
+    shePays: 'Asha South se ₹400 bhejne ki koshish karegi, phir Ravi ₹300.',
     reach: 'CP: payment ko majority chahiye',
     isPaid: 'Asha ke phone par kya aayega?',
     yes: 'Paid',
@@ -410,7 +410,7 @@ export const hiLatn: LessonMessages = {
     notGuessed:
       'Asha ke replica ko pata hai ki majority nahi hai. Consistency bachane ke liye woh mana kar deta hai.',
     otherRule:
-      'Wahi partition, ab AP mein: hamesha jawab. Dono ka payment hua, ₹500 mein se ₹700. Ek copy aisa nahi karti, isliye yeh linearizable nahi.',
+      'Wahi partition, ab AP mein: hamesha jawab. Dono ka payment hua, ₹500 mein se ₹700. Ek hi copy hoti toh aisa na hota, isliye yeh linearizable nahi.',
     repaired: 'AP mein ₹500 mein se ₹700 kharch hue. Ab cables repair hongi.',
     whatIsLeft: 'Kya bachega?',
     minus200: 'Minus ₹200',
@@ -471,7 +471,7 @@ export const figures: FigureMessages = {
     roles: { leader: 'leader', follower: 'follower' },
     heartbeats: 'heartbeats',
     fates: { crash: 'crash hua', cut: 'chalu hai' },
-    silence: 'sannata',
+    silence: 'chuppi',
     timeout: 'timeout',
     alike: (p) => `${p.name} ko dono mein ek jaisa sunai deta hai: woh fark nahi kar sakta.`,
     reaches: (p) => `${p.total} mein se ${p.count} ab bhi jude hain:`,
