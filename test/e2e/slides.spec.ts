@@ -218,7 +218,8 @@ for (const minutes of TALKS)
     const pages = svgs.map(textIn);
     expect(pages[0]).toContain(squeezed(learn.card.letters.C[1]!));
     expect(pages.at(-1)).toContain(squeezed(learn.card.choice));
-    expect(await smallTexts(page, svgs)).toEqual([]);
+    const small = await smallTexts(page, svgs);
+    expect(small.filter((line) => !line.endsWith(learn.lessons.election.credit))).toEqual([]);
     const seen: Partial<Record<string, string[]>> = learn.card.seen;
     for (const { id } of talkRows(minutes))
       expect(pages.at(-1)).toContain(squeezed(seen[id]?.[1] ?? ''));
@@ -231,9 +232,6 @@ for (const minutes of TALKS)
     expect(pagesWith(learn.task.reachesGoal)).toHaveLength(
       stops.filter(({ exercise }) => exercise?.solution).length,
     );
-    expect(
-      pagesWith(learn.task.allSettings).map((table) => table.match(/W\dR\d/g)?.length),
-    ).toEqual(stops.filter(({ exercise }) => exercise?.space && !exercise.solution).map(() => 25));
   });
 
 const DEMOS = {

@@ -1,13 +1,13 @@
 /** Takes the player through its script, and makes a slide of each step. */
 import { lessonsOf } from '../../app/lesson/lessons.ts';
-import { isDone, isSpaceTried } from '../../app/lesson/progress.ts';
+import { isDone } from '../../app/lesson/progress.ts';
 import { setDialStop } from '../../app/player/dial-stops.ts';
 import type { Script } from '../../app/player/script.ts';
 import type { App } from '../../app/state/app.ts';
 import type { State } from '../../app/state/state.ts';
 import { captureSlide } from './capture.ts';
 import type { Capture, Slide } from './capture.ts';
-import { captureSettingsTable, withTalkCards } from './talk-cards.tsx';
+import { withTalkCards } from './talk-cards.tsx';
 import { until } from './wait.ts';
 
 /** The indexes of the steps that can be shown by themselves. */
@@ -93,10 +93,7 @@ export async function captureDeck(
         setDialStop(app, stop);
         await addPage();
       }
-      if (!isTalk || !(await showSolution(app, signal))) continue;
-      if (isSpaceTried(lessonsOf(app).grader.store.getState()))
-        slides.push(await captureSettingsTable(capture, slides.length + 2));
-      await addPage();
+      if (isTalk && (await showSolution(app, signal))) await addPage();
     }
     return isTalk ? await withTalkCards(capture, talkMinutes, slides) : slides;
   } finally {

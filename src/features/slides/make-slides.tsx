@@ -76,7 +76,7 @@ export async function makeSlides(
     // A page hides the run, and Share stops the player.
     if (page !== null || format === 'print') actions.openPanel(null);
     startScript?.();
-    // A built-in lesson is known to fit in presenter view's type. A recording may show anything.
+    // A built-in lesson is written for presenter view's type. A recording may show anything.
     const source = store.getState().guided?.step.lessonPlace?.source;
     const isProjected = format === 'print' && typeof source === 'string';
     layout.enter(isProjected);

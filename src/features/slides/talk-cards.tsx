@@ -1,10 +1,9 @@
-/** A talk's first and last slides, and its table of settings. On screen they are dialogs, which lie outside what a slide draws. */
+/** A talk's first and last slides. On screen they are dialogs, which lie outside what a slide draws. */
 import type { ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { Shell } from '../../kit/context.ts';
 import { TalkIntro, TalkSummary } from '../../views/lessons/definitions.tsx';
-import { SettingsTable } from '../../views/lessons/settings-table.tsx';
 import { loadLearn } from '../../views/lessons/text/load.ts';
 import { captureSlide } from './capture.ts';
 import type { Capture, Slide } from './capture.ts';
@@ -32,13 +31,6 @@ async function captureCard(
     root.unmount();
     host.remove();
   }
-}
-
-export async function captureSettingsTable(capture: Capture, pageNumber: number): Promise<Slide> {
-  const { words, language } = capture.shell;
-  const text = await loadLearn(language);
-  const table = <SettingsTable textContext={{ words, language, text }} />;
-  return captureCard(capture, pageNumber, text.task.allSettings, table);
 }
 
 /** `steps` are numbered from 2. */

@@ -50,7 +50,7 @@ export const linesIn = (svg: string): string[] =>
 
 export const textIn = (svg: string): string => squeezed(linesIn(svg).join(''));
 
-/** What the back of a room could not read: the texts under 24 px at 1280 by 720, by page. */
+/** The texts under 24 px at 1280 by 720, by page. */
 export function smallTexts(page: Page, svgs: readonly string[]): Promise<string[]> {
   return page.evaluate((all) => {
     const host = document.body.appendChild(document.createElement('div'));

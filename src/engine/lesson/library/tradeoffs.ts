@@ -16,8 +16,7 @@ import {
 
 const LINEARIZABLE = ['contradictions', 'is', 0] as const;
 
-const ONE_LATENCY = { kind: 'latency', say: 'latency' } as const;
-const LATENCY = { ...ONE_LATENCY, runs: ['ap', 'cp'] } as const;
+const LATENCY = { kind: 'latency', say: 'latency', runs: ['ap', 'cp'] } as const;
 
 /** They stop early, so that the followers have caught up with the leader when the step ends. */
 const CUSTOMERS = [
@@ -34,11 +33,10 @@ export const sunny: Lesson = {
     {
       say: 'noCut',
       mechanism: null,
-      figure: ONE_LATENCY,
       shown: { service: 'main', key: 'family-1' },
       plays: ms(6000),
     },
-    { say: 'atOnce', holds: [['write.p50Ms', '<=', 9]], figure: ONE_LATENCY },
+    { say: 'atOnce', holds: [['write.p50Ms', '<=', 9]] },
     {
       say: 'asksFirst',
       again: true,
