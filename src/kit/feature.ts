@@ -22,8 +22,8 @@ export interface Feature {
   /** Components for named places of the screen. Each decides for itself when to show something. */
   readonly slots?: Readonly<Partial<Record<SlotName, ComponentType>>>;
   readonly provides?: Partial<Provided>;
-  /** The form in which My work opens this feature's items. */
-  readonly loadWorkForm?: () => Promise<WorkItemOpener>;
+  /** The form, or forms, in which My work opens this feature's items. */
+  readonly loadWorkForm?: () => Promise<WorkItemOpener | WorkItemOpener[]>;
   /** What the search finds of this feature. It asks for every language. */
   readonly loadSearchEntries?: (language: Language) => Promise<readonly SearchEntry[]>;
   /** Called once, when the page starts. */

@@ -202,7 +202,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'views/': VIEWS,
   'views/short-run/': [...VIEWS, 'formats/link/link.ts'],
   'views/questions/': [...VIEWS, 'views/short-run/'],
-  'views/survival/': [...VIEWS, 'views/', 'worker/tasks/client.ts'],
+  'features/test-layout/': [...VIEWS, 'views/', 'worker/tasks/client.ts'],
   'views/protocols/*/': [...VIEWS, 'views/protocols/*.ts', 'views/log-grid/'],
   'screen/': FEATURE,
   'features/code/': [...FEATURE, ...APP, 'docs/protocols/', '@codemirror/', '@lezer/highlight'],

@@ -89,7 +89,7 @@ for (const [name, entry] of Object.entries(FEATURE_ENTRIES)) {
       await expectNoEntry();
     }
 
-    if (name === 'decide') {
+    if (name === 'test-layout') {
       const line =
         'node src/cli/launch.mjs decide test/released/edbeb77c/decision.json --levels raft --runs 1 --json';
       expect(JSON.parse(await shellOrThrow(line, copy)).cells.length).toBeGreaterThan(0);

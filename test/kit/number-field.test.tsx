@@ -5,7 +5,7 @@ import { expect, test, vi } from 'vitest';
 import { en } from '../../src/i18n/decide/en.ts';
 import { NumberField } from '../../src/kit/number-field.tsx';
 import type { NumberFieldProps } from '../../src/kit/number-field.tsx';
-import { DecisionField } from '../../src/features/decide/number-field.tsx';
+import { DecisionField } from '../../src/features/test-layout/round-trips/number-field.tsx';
 import { change, click, press } from '../shell/user.ts';
 
 const field = () => screen.getByRole('spinbutton');

@@ -6,7 +6,7 @@ import type { WorkItem, WorkKind } from '../../src/app/state/work.ts';
 import { readDraft } from '../../src/features/code/draft.ts';
 import { backupText, isBackup, restoreBackup } from '../../src/features/my-work/backup.ts';
 import { formOf, loadForms } from '../../src/features/my-work/open.ts';
-import { readTargets } from '../../src/features/operate/targets.ts';
+import { readTargets } from '../../src/features/test-layout/open-run/targets.ts';
 import { readDemo } from '../../src/features/record/demo-file.ts';
 import { readTask } from '../../src/formats/homework/task.ts';
 import { readDecisionFile } from '../../src/formats/scenario/decision-file.ts';

@@ -3,7 +3,7 @@ import { LESSONS } from '../../src/engine/index.ts';
 import { openPastedLink, loadForms } from '../../src/features/my-work/open.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { editorOf } from '../../src/features/editor/state/editing.ts';
-import { draft as decisionDraft } from '../../src/features/decide/state/draft.ts';
+import { draft as decisionDraft } from '../../src/features/test-layout/round-trips/state/draft.ts';
 import { readReleasedDraft } from '../../src/features/record/released-draft.ts';
 import { FinishedLessons } from '../../src/app/lesson/finished.ts';
 import { isShown, openAppHarness } from '../app/app-harness.ts';

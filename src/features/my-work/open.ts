@@ -5,8 +5,10 @@ import type { WorkKind } from '../../app/state/work.ts';
 import type { OpenProblem, WorkItemOpener } from '../../kit/feature.ts';
 import { installedFeatures } from '../../kit/registry.ts';
 
-export const loadForms = (): Promise<WorkItemOpener[]> =>
-  Promise.all(installedFeatures().flatMap(({ loadWorkForm }) => loadWorkForm?.() ?? []));
+export async function loadForms(): Promise<WorkItemOpener[]> {
+  const loading = installedFeatures().flatMap(({ loadWorkForm }) => loadWorkForm?.() ?? []);
+  return (await Promise.all(loading)).flat();
+}
 
 export const formOf = (
   forms: readonly WorkItemOpener[],

@@ -20,7 +20,7 @@ import {
 import type { MeasuredGrid } from '../../../src/formats/report/decision/text.ts';
 import { recommendationText, stepRows } from '../../../src/formats/report/decision/verdict.ts';
 import { settingsNote, settingsOf } from '../../../src/formats/report/decision/settings.ts';
-import { createDraft } from '../../../src/features/decide/state/decision-draft.ts';
+import { createDraft } from '../../../src/features/test-layout/round-trips/state/decision-draft.ts';
 import { changeBetween, fileOf, measured, planOf, resolved } from './measured.ts';
 import { decisionSummary } from '../../../src/formats/report/decision/summary.ts';
 import { linesOf } from '../../../src/formats/report/plain-text.ts';

@@ -1,0 +1,37 @@
+import { useStore } from 'zustand';
+import { HOURS_A_YEAR, familyStatusOf } from '../../../engine/internal.ts';
+import type { DecideMessages } from '../../../i18n/decide/en.ts';
+import { layoutChangeText } from '../../../formats/report/decision/layout-change.ts';
+import type { MeasuredGrid } from '../../../formats/report/decision/text.ts';
+import { draft } from './state/draft.ts';
+import { DecisionField } from './number-field.tsx';
+
+export function LayoutChangeSection(props: {
+  readonly text: DecideMessages;
+  readonly results: MeasuredGrid;
+}) {
+  const { text, results } = props;
+  const hours = useStore(draft.store, ({ file }) => file.hours);
+  const extra = layoutChangeText(text, results);
+  const isPriced =
+    familyStatusOf(results.recommendation.chosen?.survival ?? [], 'site') === 'missed';
+  if (!extra && !isPriced) return null;
+  return (
+    <section className="decide-extra" aria-label={text.extra.title}>
+      <h3>{text.extra.title}</h3>
+      {extra && <p>{extra.result}</p>}
+      {extra && <p className="second">{extra.note}</p>}
+      {/* It stays while the change is measured again, so that typing in it does not lose the focus. */}
+      {isPriced && (
+        <DecisionField
+          text={text}
+          label={text.extra.lostHours}
+          hint={text.rupees.assumed}
+          value={hours.lost}
+          range={[0, HOURS_A_YEAR]}
+          onChange={(lost) => draft.edit({ hours: { ...hours, lost } })}
+        />
+      )}
+    </section>
+  );
+}

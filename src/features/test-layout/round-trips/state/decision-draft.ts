@@ -1,0 +1,154 @@
+/** Form state of the Decide panel, which compares consistency levels for the user's data centres. */
+import { createStore } from 'zustand/vanilla';
+import { LIMITS } from '../../../../engine/index.ts';
+import type { Problem } from '../../../../engine/index.ts';
+import { DEFAULT_DECISION, DEFAULT_SITE, cityNamed, isGiven } from '../../../../engine/internal.ts';
+import type { DecisionFile, DecisionInput } from '../../../../engine/internal.ts';
+import {
+  isDecisionText,
+  readDecisionFile,
+  withTable,
+} from '../../../../formats/scenario/decision-file.ts';
+import { failed } from '../../../../formats/scenario/decision-notes.ts';
+import type { DecisionNote, ResultWithNotes } from '../../../../formats/scenario/decision-notes.ts';
+import { readRoundTripTable } from '../../../../formats/scenario/round-trip-table.ts';
+import type { RoundTripTable } from '../../../../formats/scenario/round-trip-table.ts';
+import { decodeDecision } from '../../../../formats/link/decision.ts';
+
+export {
+  decisionText,
+  estimatedRoundTrip,
+  resolveDecision,
+} from '../../../../formats/scenario/decision-file.ts';
+export { tableNotes } from '../../../../formats/scenario/round-trip-table.ts';
+export { roundTripIn } from '../../../../formats/scenario/table/cell.ts';
+export { searchSites } from '../../../../formats/scenario/table/sites.ts';
+export { encodeDecision } from '../../../../formats/link/decision.ts';
+
+/** A pasted table with up to this many sites is imported whole; otherwise the user picks the sites. */
+export const TAKEN_WHOLE = 6;
+
+export interface Draft {
+  readonly file: DecisionFile;
+  /** The last pasted table of round trips. `selectedSites` lists its selected sites. */
+  readonly table: RoundTripTable | null;
+  readonly selectedSites: readonly string[];
+  /** Why the last import (a table, file or share link) was rejected. A rejected import leaves `file` unchanged. */
+  readonly problem: DecisionNote | Problem | null;
+}
+
+type RoundTrip = number | null | 'estimate';
+
+const matrixOf = ({ sites, roundTripsMs }: DecisionFile): RoundTrip[][] =>
+  sites.map((_, i) =>
+    sites.map((__, j) => (roundTripsMs ? (roundTripsMs[i]?.[j] ?? null) : 'estimate')),
+  );
+
+/** The round-trip time shown between sites `i` and `j`: the mean over the directions that have one, or null. */
+export function shownRoundTrip(file: DecisionFile, i: number, j: number): number | null {
+  const known = [file.roundTripsMs?.[i]?.[j], file.roundTripsMs?.[j]?.[i]].filter(
+    (ms): ms is number => typeof ms === 'number' && (ms > 0 || i === j),
+  );
+  return known.length === 0 ? null : Number(((known[0]! + known.at(-1)!) / 2).toPrecision(12));
+}
+
+/** A site abroad has no replicas in `measured`, but keeps its own in the file. */
+const withReplicasOf = (measured: DecisionInput, { sites }: DecisionFile) =>
+  sites.map((site) => ({
+    ...site,
+    replicas: measured.sites.find(({ id }) => id === site.id)?.replicas || site.replicas,
+  }));
+
+export function createDraft() {
+  const store = createStore<Draft>(() => ({
+    file: DEFAULT_DECISION,
+    table: null,
+    selectedSites: [],
+    problem: null,
+  }));
+  /** The assumptions that adding a witness replaced. They return with its removal, unless the user has changed them. */
+  let replaced: { witness: string; raised: DecisionFile['hours']; before: DecisionFile } | null =
+    null;
+  const take = (
+    read: ResultWithNotes<DecisionFile>,
+    more: Partial<Draft> = { table: null },
+  ): void =>
+    store.setState(
+      read.ok ? { file: read.value, problem: null, ...more } : { problem: read.problem, ...more },
+    );
+  const edit = (change: Partial<DecisionFile>): void =>
+    store.setState(({ file }) => ({ file: { ...file, ...change }, problem: null }));
+  const tick = (selectedSites: readonly string[], table = store.getState().table!): void =>
+    take(withTable(store.getState().file, table, selectedSites), { table, selectedSites });
+  const read = (text: string): void => {
+    if (text.length > LIMITS.text || isDecisionText(text)) return take(readDecisionFile(text));
+    const table = readRoundTripTable(text);
+    if (!table.ok) return take(table);
+    const { names } = table.value;
+    const known = names.filter((name) => cityNamed(name));
+    tick(
+      [names, known, []].find(({ length }) => length <= TAKEN_WHOLE)!,
+      table.value,
+    );
+  };
+  return {
+    store,
+    edit,
+    tick,
+    /** Imports a pasted round-trip table or decision file. */
+    read,
+    readLink(value: string): void {
+      const text = decodeDecision(value);
+      take(text === null ? failed('bad-link') : readDecisionFile(text));
+    },
+    /** Sets the round trip between two sites. Null (an emptied field) falls back to the estimate. */
+    setRoundTrip(i: number, j: number, ms: number | null): void {
+      const roundTripsMs = matrixOf(store.getState().file);
+      roundTripsMs[i]![j] = roundTripsMs[j]![i] = ms ?? 'estimate';
+      edit({ roundTripsMs });
+    },
+    addSite(id: string): void {
+      const { file } = store.getState();
+      const sites = [...file.sites, { id, ...DEFAULT_SITE }];
+      const rows = matrixOf(file).map((row): RoundTrip[] => [...row, 'estimate']);
+      edit({ sites, roundTripsMs: [...rows, sites.map(() => 'estimate')] });
+      store.setState({ table: null });
+    },
+    /** Takes the replicas of `measured`, and any new site with the round trips and hours that it was measured with. */
+    applyChange(measured: DecisionInput): void {
+      const { file } = store.getState();
+      const witness = measured.sites.at(-1)!;
+      const sites = withReplicasOf(measured, file);
+      if (sites.some(({ id }) => id === witness.id)) return edit({ sites });
+      const known = measured.roundTripsMs.at(-1)!;
+      // A witness abroad that was left out has no measured round trip, but the file needs one.
+      const trips = file.sites.map(
+        ({ id }) => known[measured.sites.findIndex((site) => site.id === id)] ?? Math.max(...known),
+      );
+      // Default hours stay as they are, or they would count as the user's and rank the levels.
+      const hours = isGiven(file, 'hours') ? measured.hours : file.hours;
+      replaced = { witness: witness.id, raised: hours, before: file };
+      edit({
+        sites: [...sites, witness],
+        roundTripsMs: [...matrixOf(file).map((row, i) => [...row, trips[i]!]), [...trips, null]],
+        hours,
+        allPairs: measured.allPairs,
+      });
+      store.setState({ table: null });
+    },
+    removeSite(index: number): void {
+      const { file } = store.getState();
+      const roundTripsMs = matrixOf(file).map((row) => row.toSpliced(index, 1));
+      const before =
+        replaced?.witness === file.sites[index]?.id &&
+        replaced?.raised === file.hours &&
+        replaced?.before;
+      edit({
+        ...(before && { hours: before.hours ?? {}, allPairs: before.allPairs ?? false }),
+        sites: file.sites.toSpliced(index, 1),
+        roundTripsMs: roundTripsMs.toSpliced(index, 1),
+      });
+      store.setState({ table: null });
+    },
+  };
+}
