@@ -168,7 +168,7 @@ describe('the waiting room, which queues requests and admits them at a fixed rat
   test('a client’s request waits its turn, and its timeout starts only when it is admitted', () => {
     const scenario = crowded(60, 500, 2499, {}, room);
     scenario.clients[0]!.deadline = ms(100);
-    const [paid] = ran(scenario, 9000, [pays(2500, 'north', 5)]).hands;
+    const [paid] = ran(scenario, 9000, [pays(2500, 'north', 5)]).manualOperations;
     expect(paid).toMatchObject({ outcome: 'ok', invokedAt: ms(2500) });
     expect(paid!.finishedAt).toBeGreaterThan(ms(5000));
   });

@@ -50,7 +50,7 @@ const everywhere = (items: readonly string[]) => HOSTS.map(() => items);
 
 test('in the CRDT system, the scripted list and text edits all succeed and converge after the partition heals', () => {
   const simulation = played({}, ms(44_000), []);
-  expect(simulation.hands.every(({ outcome }) => outcome === 'ok')).toBe(true);
+  expect(simulation.manualOperations.every(({ outcome }) => outcome === 'ok')).toBe(true);
   expect(shown(simulation, 'list')).toEqual(everywhere(['diyas', 'lamps']));
   expect(shown(simulation, 'page')).toEqual(everywhere(['Diwali: laddoos diyas flowers ']));
 });
@@ -176,7 +176,7 @@ test('switching from AP to CP during a partition, and back, preserves all CRDT w
   simulation.replay(act(ms(20_000), 'meera', 'page', 'write', { text: '!' }));
   simulation.replay({ kind: 'heal', at: ms(21_000), fibres: CUT });
   simulation.runUntil(ms(26_000));
-  expect(simulation.hands.map(({ outcome }) => outcome)).toEqual(simulation.hands.map(() => 'ok'));
+  expect(simulation.manualOperations.map(({ outcome }) => outcome)).toEqual(simulation.manualOperations.map(() => 'ok'));
   expect(shown(simulation, 'list')).toEqual(everywhere(['rangoli']));
   expect(shown(simulation, 'page')).toEqual(everywhere(['diyas flowers and sweets!']));
   expect(simulation.measures()).toMatchObject({ agree: true, unlike: null });

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import * as engine from '../../src/engine/index.ts';
-import { ms, runOf } from './runs.ts';
+import { ms, pay, runOf, simulated } from './runs.ts';
 
 /** The exported names of each release, keyed by commit and then by the value's `typeof`. */
 const RELEASED: Record<string, Record<string, string[]>> = JSON.parse(
@@ -57,4 +57,15 @@ test('`Reader.stakes` still works as an alias of `Reader.proofSetup`, for backwa
   const proofSetup = vi.spyOn(reader, 'proofSetup');
   expect(reader.stakes(scene)).toBe(proofSetup.mock.results[0]!.value);
   expect(proofSetup).toHaveBeenCalledWith(scene);
+});
+
+test('the released names of a simulation’s members give what their plain names give', () => {
+  const interventions = [pay(ms(1000), 'asha', 1)];
+  const run = simulated({ mode: 'ap', interventions }, ms(2000));
+  const wallet = ['main', 'wallet'] as const;
+  expect(run.hands).toMatchObject([{ outcome: 'ok' }]);
+  expect(run.begins(...wallet)).toEqual({ data: 600 });
+  expect(run.looks(...wallet)).toEqual(run.readStatuses(...wallet));
+  expect(run.keepers(...wallet)).toEqual(run.replicaHosts(...wallet));
+  expect(run.powers(...wallet, ['worli'])).toEqual([{ read: true, write: true }]);
 });

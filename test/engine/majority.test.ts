@@ -73,7 +73,7 @@ describe('majority availability under Dynamo counts only the replicas that store
       const levels = { mode: 'tunable', read: 'QUORUM', write: 'QUORUM', dynamo } as const;
       const { formal, south, north, simulation } = cutOff(levels);
       const [keepers] = simulation.deciders('main', 'wallet', []);
-      expect(keepers).toEqual(simulation.keepers('main', 'wallet'));
+      expect(keepers).toEqual(simulation.replicaHosts('main', 'wallet'));
       const here = keepers!.filter((host) => SOUTH.includes(host)).length;
       const southDecides = here * 2 > keepers!.length;
       expect([south, north]).toEqual(southDecides ? [1, 0] : [0, 1]);

@@ -57,7 +57,7 @@ test.each([1, 2, 3, 4, 5, 6])(
     run.replay(act(ms(11_000), other, 'list', 'add', 'lamps'));
     run.replay(act(ms(12_500), other, 'page', 'write', 'flowers '));
     run.runUntil(ms(14_000));
-    const outcomes = run.hands.map(({ outcome }) => outcome);
+    const outcomes = run.manualOperations.map(({ outcome }) => outcome);
     expect(outcomes.map((outcome) => outcome === 'ok')).toEqual([
       true,
       true,
@@ -91,7 +91,7 @@ test.each([1, 2, 3])(
     run.replay(act(ms(13_000), other, 'list', 'add', 'lamps'));
     run.replay({ kind: 'heal', at: ms(15_000), fibres: AROUND[leader]! });
     run.runUntil(ms(20_000));
-    expect(run.hands.at(-1)!.outcome).toBe('ok');
+    expect(run.manualOperations.at(-1)!.outcome).toBe('ok');
     expect(shown(run, 'list')).toEqual(everywhere('lamps\nsweets'));
   },
 );
@@ -114,7 +114,7 @@ test('when seats are split into per-replica shares, a switch to CP and back neve
   }
   run.replay({ kind: 'heal', at: ms(24_000), fibres: CABLES });
   run.runUntil(ms(29_000));
-  const bought = run.hands.map(({ outcome }) => outcome === 'ok');
+  const bought = run.manualOperations.map(({ outcome }) => outcome === 'ok');
   const NOBODY = [false, false, false];
   expect(bought).toEqual([true, true, ...NOBODY, true, false, false, false, true, true, ...NOBODY]);
   expect(hosts.map((_, slot) => run.held(slot, 'seats')!.data)).toEqual([0, 0, 0]);

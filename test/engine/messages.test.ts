@@ -56,7 +56,7 @@ function interveneOnMessage(
   }
 }
 
-const firstOperation = ({ hands: [first] }: Simulation) => first!;
+const firstOperation = ({ manualOperations: [first] }: Simulation) => first!;
 const balances = (simulation: Simulation): number[] =>
   simulation.replicas.map(({ slot }) => simulation.held(slot, 'wallet')!.data!);
 

@@ -205,7 +205,7 @@ test('a sloppy-quorum read prefers the key’s surviving replica to a nearer fal
   );
   const main = { ...services['main']!, quorum: 'sloppy', dynamo: { n: 2 } } as const;
   const simulation = simulationOf({ scenario: { ...rest, services: { main } }, seed: 1 });
-  const owners = simulation.keepers('main', 'wallet');
+  const owners = simulation.replicaHosts('main', 'wallet');
   simulation.intervene({ kind: 'crash', at: SECOND, host: owners[0]! });
   simulation.scenario.clients.forEach(({ id }) => simulation.intervene(check(3 * SECOND, id)));
   simulation.runUntil(4 * SECOND);

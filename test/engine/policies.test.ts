@@ -282,13 +282,13 @@ describe('a policy that changes the consistency level of one replica during a ru
 
   test('a partitioned replica can read and write once its policy has lowered its consistency level to ONE', () => {
     const run = until(2.9, runWith({ rules }, faults));
-    expect(run.powers('main', 'k', ['c'])).toEqual([{ read: false, write: false }]);
-    expect(run.looks('main', 'k')[2]).toBeNull();
+    expect(run.abilities('main', 'k', ['c'])).toEqual([{ read: false, write: false }]);
+    expect(run.readStatuses('main', 'k')[2]).toBeNull();
     run.runUntil(ms(5000));
     expect(ruleOf(run.replicas[2]!.state)).toEqual({ id: 'silent', ...ONE });
-    expect(run.powers('main', 'k', ['c'])).toEqual([{ read: true, write: true }]);
-    expect(run.powers('main', 'k', ['a'])).toEqual([{ read: false, write: false }]);
-    expect(run.looks('main', 'k')[2]).toEqual({});
+    expect(run.abilities('main', 'k', ['c'])).toEqual([{ read: true, write: true }]);
+    expect(run.abilities('main', 'k', ['a'])).toEqual([{ read: false, write: false }]);
+    expect(run.readStatuses('main', 'k')[2]).toEqual({});
     expect(outcomesAt(run, 2, 3000)).toEqual(new Set(['ok']));
   });
 

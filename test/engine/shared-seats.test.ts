@@ -49,8 +49,8 @@ function started(run: Run, shares: Kind): Simulation {
   return composeSimulation(run, resolved(run), parts, { measured: false });
 }
 
-const sold = ({ hands }: Simulation): number =>
-  hands.reduce((sum, { op, outcome }) => {
+const sold = ({ manualOperations }: Simulation): number =>
+  manualOperations.reduce((sum, { op, outcome }) => {
     const bought = op.f === 'update' && op.change.kind === 'pay' && outcome === 'ok';
     return sum + (bought ? op.change.amount : 0);
   }, 0);
@@ -155,6 +155,6 @@ test('after a switch to CP in a partition, the majority can sell all seats excep
   for (const client of PEOPLE) go(16_000, buy(client, 11));
   for (const client of PEOPLE) go(17_000, buy(client, 10));
   run.runUntil(ms(20_000));
-  const bought = run.hands.map(({ outcome }) => outcome === 'ok');
+  const bought = run.manualOperations.map(({ outcome }) => outcome === 'ok');
   expect(bought).toEqual([false, true, false, false, false, false, false, true, true, true]);
 });

@@ -101,7 +101,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)('under %s', (mode) => {
     );
     expect(others).toEqual(others.map(() => balance));
     // The traffic pays tens of rupees, a few times in this run.
-    const start = simulation.begins('main', 'wallet').data!;
+    const start = simulation.initialContent('main', 'wallet').data!;
     const traffic = simulation.history.filter(({ byHand, op }) => !byHand && op.f === 'update');
     const most = traffic.reduce((sum, { op }) => sum + op.change.amount, 0);
     expect(most).toBeLessThan(400);

@@ -42,7 +42,7 @@ function twoMiners(nakamoto: object, timeline: Intervention[] = [], balance = 50
 const cut = (at: number): Intervention => ({ kind: 'cut', at, fibres: ['link'] });
 const heal = (at: number): Intervention => ({ kind: 'heal', at, fibres: ['link'] });
 const chainAt = (run: Simulation, host: string) => run.blocks('main').get(host)!.chain;
-const outcomes = (run: Simulation) => run.hands.map(({ outcome }) => outcome);
+const outcomes = (run: Simulation) => run.manualOperations.map(({ outcome }) => outcome);
 const lostIn = (run: Simulation) => run.measures().lostWrites.map(({ version }) => version);
 
 describe('a mining race between miners with 10 % and 90 % of the hash power', () => {
@@ -105,11 +105,11 @@ test('a payment is acknowledged and visible to reads once its block has enough c
   while (depth() < 3) run.runUntil(run.nextAt());
   run.replay(check(run.now + 1, 'large'));
   run.runUntil(run.now + ms(20));
-  expect([depth(), outcomes(run), run.hands[1]!.seen?.data]).toEqual([3, [null, 'ok'], 500]);
+  expect([depth(), outcomes(run), run.manualOperations[1]!.seen?.data]).toEqual([3, [null, 'ok'], 500]);
   while (depth() < 4) run.runUntil(run.nextAt());
   run.replay(check(run.now + ms(10), 'large'));
   run.runUntil(run.now + ms(30));
-  expect([outcomes(run), run.hands[2]!.seen?.data]).toEqual([['ok', 'ok', 'ok'], 400]);
+  expect([outcomes(run), run.manualOperations[2]!.seen?.data]).toEqual([['ok', 'ok', 'ok'], 400]);
 });
 
 test('of two payments that spend the same money, a single chain accepts one and declines the other', () => {
@@ -144,7 +144,7 @@ describe('Nakamoto consensus after a partition', () => {
     expect([outcomes(run), lostIn(run)]).toEqual([['ok', 'ok'], []]);
     run.runUntil(102 * SECOND);
     expect(chainAt(run, 'small').slice(0, longer!.length)).toEqual(longer);
-    expect(lostIn(run)).toEqual([run.hands[0]!.id]);
+    expect(lostIn(run)).toEqual([run.manualOperations[0]!.id]);
     expect(evaluate({ measure: 'blocks', service: 'main', forked: true }, run).value).toBe(
       shorter!.length - 1,
     );
@@ -164,7 +164,7 @@ describe('Nakamoto consensus after a partition', () => {
     expect(lostIn(run)).toEqual([]);
     run.replay({ kind: 'restart', at: 111 * SECOND, host: 'small' });
     run.runUntil(115 * SECOND);
-    expect(lostIn(run)).toEqual([run.hands[0]!.id]);
+    expect(lostIn(run)).toEqual([run.manualOperations[0]!.id]);
   });
 
   test.each([
@@ -175,7 +175,7 @@ describe('Nakamoto consensus after a partition', () => {
     const run = apart(pay(SECOND, 'small', amount), pay(SECOND, 'large', 300));
     const at = Math.round(crashesAt * SECOND);
     run.runUntil(at - 1);
-    expect(lostIn(run)).toEqual([run.hands[0]!.id]);
+    expect(lostIn(run)).toEqual([run.manualOperations[0]!.id]);
     run.replay({ kind: 'crash', at, host: 'small' });
     run.replay({ kind: 'restart', at: 112 * SECOND, host: 'small' });
     const act = { kind: 'change', key: 'wallet', change } as const;
@@ -235,7 +235,7 @@ test('a service can switch out of a blockchain mode and keep its balances, but c
       to(mode),
       pay(70 * SECOND, 'large', 50),
     ]);
-    expect(simulated(runOf({ scenario }), 72 * SECOND).hands.map(({ data }) => data)).toEqual([
+    expect(simulated(runOf({ scenario }), 72 * SECOND).manualOperations.map(({ data }) => data)).toEqual([
       400, 350,
     ]);
   }

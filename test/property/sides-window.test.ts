@@ -198,7 +198,7 @@ test('the expected balance is what the confirmed payments leave, and a range if 
     ),
   );
   const left = (simulation: Simulation) =>
-    simulation.begins('main', 'wallet').data - paid(simulation, 'ok');
+    simulation.initialContent('main', 'wallet').data - paid(simulation, 'ok');
   expect(expectedBalance(ap, wallet)).toEqual({ least: left(ap), most: left(ap) });
   expect(paid(cp, 'unknown')).toBeGreaterThanOrEqual(400);
   expect(expectedBalance(cp, wallet)).toEqual({

@@ -286,7 +286,7 @@ test('for every consistency level, the predicted availability of a partition sid
         const run = runOf({ scenario, interventions: [{ kind: 'cut', at: 1, fibres }, ...pays] });
         const simulation = simulated(run, ms(14_000));
         const paid = (host: string): boolean =>
-          simulation.hands.some(
+          simulation.manualOperations.some(
             ({ client, outcome }) => clients[client]!.host === host && outcome === 'ok',
           );
         const { groups } = takeSummary(simulation);

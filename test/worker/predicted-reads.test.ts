@@ -31,7 +31,7 @@ test.each(['cut-cp', 'cut-dark'])(
     const simulation = createSimulation(run);
     const wrong = looks.filter(({ invokedAt, replica, op, outcome, reply }) => {
       simulation.runUntil(invokedAt);
-      const predicted = simulation.looks('boards', op.key)[replica]!;
+      const predicted = simulation.readStatuses('boards', op.key)[replica]!;
       if ((predicted !== null) !== (outcome === 'ok')) return true;
       // Allow 200 ms between predicted and actual staleness, since a heartbeat can arrive during the read.
       return Math.abs((predicted?.age ?? 0) - (reply?.age ?? 0)) > 200_000;

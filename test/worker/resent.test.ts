@@ -22,7 +22,7 @@ test('a lost message is marked where it was lost and reappears only when retrans
   log.begin(simulation);
   const fibre = simulation.scenario.fibres.findIndex(({ id }) => id === FIBRE);
   simulation.runUntil(ms(2100));
-  const [paid] = simulation.hands;
+  const [paid] = simulation.manualOperations;
   const lost = simulation.flights(ms(100)).find(({ kind, death, serves }) => {
     return kind === 'copy' && serves === paid!.id && death?.why === 'resent';
   })!;

@@ -194,7 +194,7 @@ export function expectedBalance(
   const { balances, judge } = counterAt(simulation, part);
   // A flow's calls change accounts too, and are not among the clients' requests.
   const change = simulation.flows ? null : balances.changeOf(judge.source, service, key);
-  const start = simulation.begins(service, key).data ?? 0;
+  const start = simulation.initialContent(service, key).data ?? 0;
   return change && { least: start + change.least, most: start + change.most };
 }
 

@@ -82,7 +82,7 @@ function effectInVersions(
   const position = versions.positionOf(payment.id);
   if (position === undefined) return null;
   const name = Object.keys(simulation.scenario.services)[payment.service]!;
-  const owners = simulation.keepers(name, payment.key);
+  const owners = simulation.replicaHosts(name, payment.key);
   const holding = replicas.filter(({ id }) => versions.is('has', position, id));
   if (holding.length === 0)
     return { result: 'dropped', why: 'overwritten', hosts: holdersOf(simulation, payment) };

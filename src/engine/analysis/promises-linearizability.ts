@@ -24,7 +24,7 @@ export function promisesLinearizability(
   }
   // A chain that one replica can extend alone may fork.
   if (agreesBy === 'blocks')
-    return !simulation.powers(service, key, settings.hosts.slice(0, 1))?.[0]?.write;
+    return !simulation.abilities(service, key, settings.hosts.slice(0, 1))?.[0]?.write;
   const { bareClock, stamp, commitLog } = settings.dynamo ?? {};
   // A lone replica orders every request, unless its clock can run backwards or a crash can lose a write.
   if (settings.hosts.length === 1)

@@ -60,7 +60,7 @@ export function proofSetupIn(simulation: Simulation): ProofSetup | null {
   if (!asked) return null;
   const { payment, check, amount } = asked;
   const { service } = scenario.clients.find(({ id }) => id === check.client)!;
-  const { data } = simulation.begins(service, check.act.key);
+  const { data } = simulation.initialContent(service, check.act.key);
   if (data === null || !holdsOnlyNumbers(scenario.services[service]!)) return null;
   return { run, until, payment, check, balances: [data, data - amount] };
 }
@@ -85,7 +85,7 @@ function worldOf(
   const run = { ...given, interventions };
   const simulation = createSimulation(run);
   simulation.runUntil(until);
-  const refused = simulation.hands
+  const refused = simulation.manualOperations
     .filter(({ outcome }) => outcome !== 'ok' && outcome !== 'declined')
     .map(({ client }) => simulation.scenario.clients[client]!.id);
   const linearizable = simulation.measures().violations.length === 0;

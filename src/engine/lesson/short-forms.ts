@@ -86,7 +86,7 @@ const SHORT_FORMS = {
   waiting: ({ service }) => ({ measure: 'open', service, manual: true }),
   placesSelling: ({ service }) => ({ measure: 'sites', service, ...PAID }),
   oversold: ({ simulation, service, key }) => {
-    const stock = simulation.begins(service, key).data ?? 0;
+    const stock = simulation.initialContent(service, key).data ?? 0;
     const sold = { measure: 'amount', service, key, ...PAID } as const;
     return { op: 'max', of: [0, { op: 'minus', of: [sold, stock] }] };
   },

@@ -139,7 +139,7 @@ export function roundTripsOf(source: MechanismSource, record: OperationRecord): 
     ),
     rounds: roundsOf(questions, record, Math.min(decidedAt, outcome ? record.finishedAt : now)),
     replicas: simulation
-      .keepers(service, record.op.key)
+      .replicaHosts(service, record.op.key)
       .toSorted((a, b) => replicas.get(a)!.id - replicas.get(b)!.id)
       .map((host) => ({ host, region: regionOf(simulation, host), state: answerOf(host) })),
   };

@@ -85,7 +85,7 @@ interface HeldValue extends Value {
 type Held = ReadonlyMap<string, HeldValue>;
 
 function heldIn(simulation: Simulation, { service, key }: MechanismSource): Held {
-  const owners = simulation.keepers(service, key);
+  const owners = simulation.replicaHosts(service, key);
   const { shareOf, join } = kindsAmong(KINDS)(simulation.scenario.services[service]!)(key);
   return new Map(
     [...replicasOf(simulation, service)].flatMap(
@@ -130,7 +130,7 @@ function partitionOf(
 ): ValuesSnapshot['partition'] {
   const { simulation, service, key, replay, cached } = source;
   const partition = latestPartitionOf(simulation);
-  const owners = simulation.keepers(service, key);
+  const owners = simulation.replicaHosts(service, key);
   const sides =
     partition?.sides.filter(({ hosts }) => hosts.some((host) => owners.includes(host))) ?? [];
   if (!partition || sides.length < 2) return null;
@@ -216,10 +216,10 @@ export function valuesOf(source: MechanismSource, { hosts }: ValuesMechanism): V
   const { simulation, service, key } = source;
   const requests = requestsOn(source);
   const now = heldIn(simulation, source);
-  const initial = simulation.begins(service, key).data ?? 0;
+  const initial = simulation.initialContent(service, key).data ?? 0;
   return {
     view: 'values',
-    replicas: hostsToShow(simulation, simulation.keepers(service, key), hosts).map((host) => ({
+    replicas: hostsToShow(simulation, simulation.replicaHosts(service, key), hosts).map((host) => ({
       host,
       value: show(source, now.get(host)),
     })),

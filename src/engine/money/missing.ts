@@ -11,7 +11,7 @@ import { kindsOf } from '../scenario/built-in-kinds.ts';
 
 type Join = NonNullable<Kind['join']>;
 
-type RunSource = Pick<Simulation, 'scenario' | 'history' | 'replicas' | 'held' | 'begins'>;
+type RunSource = Pick<Simulation, 'scenario' | 'history' | 'replicas' | 'held' | 'initialContent'>;
 
 /**
  * For each CRDT key, counts the acknowledged updates that replicas lack. `combine` turns the replicas' contents into a
@@ -39,7 +39,7 @@ function lacking(
         .flatMap(({ id, op, outcome, invokedAt: from, finishedAt: to }): RequestedChange[] =>
           op.f === 'update' ? [{ id, change: op.change, outcome, from, to }] : [],
         );
-      const first = simulation.begins(service, key);
+      const first = simulation.initialContent(service, key);
       const held = slots
         .filter(({ protocol, state }) => protocol.responsible(state!, key))
         .map(({ slot }) => simulation.held(slot, key)!);

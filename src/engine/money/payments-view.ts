@@ -230,7 +230,7 @@ function signsOf(simulation: Simulation, banks: readonly BankView[]): PaymentsVi
  * between banks (a payment switch). Null if there is no such service.
  */
 export function paymentsViewOf(simulation: Simulation, flows: FlowQueries): PaymentsView | null {
-  const { scenario, history, hands: manualOperations } = simulation;
+  const { scenario, history, manualOperations } = simulation;
   const [caller] = Object.entries(scenario.services).find(([, one]) => payersAt(one)[0]) ?? [];
   if (caller === undefined) return null;
   const money = moneyIn(simulation);

@@ -29,7 +29,7 @@ export function planSplit(
   const isQuorum = (hosts: readonly string[]): boolean => {
     const own = peers.filter((id) => hosts.includes(id));
     return (
-      simulation.powers(service, key, own)?.some(({ write }) => write) ??
+      simulation.abilities(service, key, own)?.some(({ write }) => write) ??
       voters.every((group) => 2 * group.filter((id) => own.includes(id)).length > group.length)
     );
   };

@@ -54,7 +54,7 @@ function lackOf(
   const idOf = (one: Slot): string =>
     simulation.scenario.hosts[connectivity.world.slots[one]!.host]!.id;
   const hosts = reached.map(idOf);
-  const declared = simulation.powers(name, key, hosts)?.[reached.indexOf(slot)];
+  const declared = simulation.abilities(name, key, hosts)?.[reached.indexOf(slot)];
   if (declared) return declared.read && (isRead || declared.write) ? null : 'no-quorum';
   const hasMajority = simulation
     .deciders(name, key, hosts)

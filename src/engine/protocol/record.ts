@@ -110,14 +110,14 @@ export interface RunningRecord {
   readonly inside: (state: object) => ReplicaInspection;
   readonly blocks?: (state: object) => ReplicaBlocks;
   /** The replicas that store this key. */
-  readonly keepers: (setup: ProtocolSetup, key: Key) => readonly ReplicaId[];
+  readonly owners: (setup: ProtocolSetup, key: Key) => readonly ReplicaId[];
   /** This key's voters in the initial configuration. Used when no replica is up to report the current voters. */
   readonly deciders: (setup: ProtocolSetup, key: Key) => readonly ReplicaId[];
   /**
    * For each replica in `joined`, whether it can read and write `key` if only those replicas are reachable. If absent,
    * reads and writes need a majority.
    */
-  readonly powers?: (
+  readonly abilities?: (
     setup: ProtocolSetup,
     key: Key,
     joined: readonly ReplicaId[],

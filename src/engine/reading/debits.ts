@@ -57,7 +57,7 @@ export function debited(
   { service, key, client }: ScenarioFocus & { client: string },
 ) {
   if (!Object.hasOwn(run.scenario.services, service)) return null;
-  const first = run.begins(service, key);
+  const first = run.initialContent(service, key);
   const newest = runningReplicas(run, service)
     .flatMap(({ replica: { protocol, state } }) => protocol.versions(state!))
     .filter((version) => version.key === key)

@@ -107,7 +107,7 @@ export function storedAt(run: Simulation, filter: ReplicaFilter) {
     return {
       service,
       key,
-      value: convergedContent(versions, kind, run.begins(service, key)).data ?? 0,
+      value: convergedContent(versions, kind, run.initialContent(service, key)).data ?? 0,
     };
   });
 }
@@ -265,8 +265,8 @@ export const MEASURES: {
   debited: (run, account) => result(debited(run, account)),
   readable(run, { service, key }) {
     const running = runningReplicas(run, service);
-    const looks = running.length > 0 ? run.looks(service, key) : [];
-    return result(running.filter(({ replica }) => looks[replica.slot]).length);
+    const statuses = running.length > 0 ? run.readStatuses(service, key) : [];
+    return result(running.filter(({ replica }) => statuses[replica.slot]).length);
   },
   blocks: (run, { service, forked }) => result(countBlocks(run, service, forked)),
   largestSide(run, { service }) {

@@ -22,7 +22,7 @@ export function displayedAt(
   const slot = runningReplicas(run, service).find((one) => one.host === host)?.replica.slot;
   if (slot === undefined) return null;
   const isBoard = run.scenario.services[service]!.keys?.[key]?.kind === 'board';
-  const isDark = isBoard && !run.looks(service, key)[slot];
+  const isDark = isBoard && !run.readStatuses(service, key)[slot];
   return isDark ? null : (run.held(slot, key) ?? null);
 }
 

@@ -33,6 +33,7 @@ import type {
 } from '../protocol/record.ts';
 import { SimulatedClients } from '../workload/clients.ts';
 import { blocksByHost } from './blocks-by-host.ts';
+import { DeprecatedNames } from './deprecated-names.ts';
 import { activeFaultsOf } from './faults.ts';
 import type { Flows } from './flows.ts';
 import { protocolSetup } from '../scenario/protocol-setup.ts';
@@ -54,7 +55,7 @@ import { MeaningResolver } from './meaning-resolver.ts';
 import type { ResolverPort } from './meaning-resolver.ts';
 import { PaymentWatch } from './payment-watch.ts';
 
-export class ComposedSimulation implements Simulation {
+export class ComposedSimulation extends DeprecatedNames implements Simulation {
   readonly scenario: Scenario;
   private readonly kernel: Kernel;
   private readonly parts: EngineParts;
@@ -64,6 +65,7 @@ export class ComposedSimulation implements Simulation {
   private knownPlayed: Run | undefined;
 
   constructor(run: Run, scenario: Scenario, kernel: Kernel, parts: EngineParts) {
+    super();
     this.parts = parts;
     this.currentRun = run;
     this.scenario = scenario;
@@ -103,8 +105,8 @@ export class ComposedSimulation implements Simulation {
   get operations(): Pick<History, 'length' | 'at' | 'ofClient'> {
     return this.clients.history;
   }
-  get hands(): readonly OperationRecord[] {
-    return this.clients.history.hands;
+  get manualOperations(): readonly OperationRecord[] {
+    return this.clients.history.manualOperations;
   }
   get notes(): readonly NoteRecord[] {
     return this.observer(Notes)?.records.toArray() ?? [];
@@ -227,7 +229,7 @@ export class ComposedSimulation implements Simulation {
     return replica?.state && replica.protocol.held(replica.state, key);
   }
 
-  looks(id: string, key: Key): readonly (ReplicaReadStatus | null)[] {
+  readStatuses(id: string, key: Key): readonly (ReplicaReadStatus | null)[] {
     const { scenario, kernel, replicas } = this;
     const service = Object.keys(scenario.services).indexOf(id);
     const requireMeasurer = this.requireMeasurer();
@@ -246,14 +248,14 @@ export class ComposedSimulation implements Simulation {
     return hints.findLast(({ version }) => version.key === key)?.version.value;
   }
 
-  keepers(id: string, key: Key): readonly string[] {
+  replicaHosts(id: string, key: Key): readonly string[] {
     const { record, ground: setup } = this.activeProtocol(id);
-    return hostIdsOf(setup, record.keepers(setup, key));
+    return hostIdsOf(setup, record.owners(setup, key));
   }
 
-  powers(id: string, key: Key, joined: readonly string[]): readonly ReadWriteAbility[] | null {
+  abilities(id: string, key: Key, joined: readonly string[]): readonly ReadWriteAbility[] | null {
     const { record, ground: setup } = this.activeProtocol(id);
-    return record.powers?.(setup, key, replicasOn(setup.hosts, joined)) ?? null;
+    return record.abilities?.(setup, key, replicasOn(setup.hosts, joined)) ?? null;
   }
 
   deciders(id: string, key: Key, among: readonly string[]): readonly (readonly string[])[] {
@@ -269,7 +271,7 @@ export class ComposedSimulation implements Simulation {
       : [hostIdsOf(setup, record.deciders(setup, key))];
   }
 
-  begins(id: string, key: Key): Content {
+  initialContent(id: string, key: Key): Content {
     const written = this.scenario.services[id]?.initial[key];
     return written === undefined ? { data: null } : this.kindOf(id, key).initial(written);
   }

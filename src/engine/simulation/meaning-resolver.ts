@@ -135,7 +135,7 @@ export class MeaningResolver {
     const ahead = kernel.clone([watch]);
     const { history } = ahead.clients as SimulatedClients;
     watch.attach(ahead.replicas, history);
-    const payment = history.hands.findLast(
+    const payment = history.manualOperations.findLast(
       (one) => one.invokedAt === sentAt && scenario.clients[one.client]!.id === client,
     );
     if (!payment) return undefined;

@@ -24,18 +24,18 @@ export const policies = {
 
   Log: PolicyLog,
 
-  /** Wraps the protocol's `powers` function (which replicas can read and write) to apply the active policy rules. */
+  /** Wraps the protocol's `abilities` function (which replicas can read and write) to apply the active policy rules. */
   inForce(record: RunningRecord, replicas: readonly ReplicaView[]): RunningRecord {
-    const { powers } = record;
+    const { abilities } = record;
     const rules = replicas.map(({ state }) => ruleOf(state));
-    if (!powers || rules.every((rule) => rule === null)) return record;
+    if (!abilities || rules.every((rule) => rule === null)) return record;
     return {
       ...record,
-      powers: (setup, key, joined) =>
+      abilities: (setup, key, joined) =>
         joined.map((replica, index) => {
           const { read = setup.read, write = setup.write, refuse } = rules[replica] ?? {};
           if (refuse) return { read: false, write: false };
-          return powers({ ...setup, read, write }, key, joined)[index]!;
+          return abilities({ ...setup, read, write }, key, joined)[index]!;
         }),
     };
   },

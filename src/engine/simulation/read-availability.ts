@@ -35,9 +35,9 @@ export function readStatusAt(
     const name = ids.join();
     const found = known.get(name);
     if (found) return found;
-    const powers = record.powers?.(setup, key, ids);
-    const decides = !powers && (record.readsAlone?.(setup) === true || formsMajority(reached, key));
-    const can = powers?.map(({ read }) => read) ?? ids.map(() => decides);
+    const abilities = record.abilities?.(setup, key, ids);
+    const decides = !abilities && (record.readsAlone?.(setup) === true || formsMajority(reached, key));
+    const can = abilities?.map(({ read }) => read) ?? ids.map(() => decides);
     known.set(name, can);
     return can;
   };

@@ -77,7 +77,7 @@ function stopReached(simulation: Simulation): Meaning {
   const all = played(simulation);
   const last = all.at(-1);
   if (last && last.at >= now) return last.meant?.stop ? { stop: last.meant.stop } : {};
-  const payment = simulation.hands.at(-1);
+  const payment = simulation.manualOperations.at(-1);
   const stops = payment ? simulation.observer(PaymentWatch)!.stopsOf(payment) : [];
   const [name] = stops.find(([, at]) => at === now) ?? [];
   const sent = run.interventions[all.findIndex(({ at }) => at === payment?.invokedAt)];

@@ -16,6 +16,7 @@ import type { KeySubset } from '../measure/subset.ts';
 import type { Content, ClientId, Key, Micros, OperationId, ReplicaFacts, Value } from '../model.ts';
 import type { ReplicaBlocks } from '../protocol/blocks.ts';
 import type { ReplicaInspection, ReadWriteAbility } from '../protocol/record.ts';
+import type { DeprecatedNames } from './deprecated-names.ts';
 import type { InterventionWarning } from './intervention-warning.ts';
 import type { Flows } from './flows.ts';
 import type { ReplicaReadStatus } from './read-availability.ts';
@@ -97,7 +98,7 @@ export interface Congestion {
   readonly skipped: number;
 }
 
-export interface Simulation {
+export interface Simulation extends DeprecatedNames {
   readonly run: Run;
   /** Whom and when the interventions with a meaning have hit so far, where that is not as they are listed. */
   readonly resolution: Resolution;
@@ -130,7 +131,7 @@ export interface Simulation {
   /** Indexed access to the history, without building an array. */
   readonly operations: Pick<History, 'length' | 'at' | 'ofClient'>;
   /** Operations invoked by interventions rather than by workloads, in invocation order. */
-  readonly hands: readonly OperationRecord[];
+  readonly manualOperations: readonly OperationRecord[];
   operation(id: OperationId): OperationRecord | undefined;
   /** Protocol events reported by replicas. Empty unless the simulation was created with the `notes` option. */
   readonly notes: readonly NoteRecord[];
@@ -166,7 +167,8 @@ export interface Simulation {
   readonly replicas: readonly ReplicaView[];
   facts(slot: number): ReplicaFacts | undefined;
   held(slot: number, key: Key): Value | undefined;
-  begins(service: string, key: Key): Content;
+  /** What a key holds before its first write. */
+  initialContent(service: string, key: Key): Content;
   /** Display form of a key's content, or null if the key holds a plain rupee balance. */
   show(service: string, key: Key, content: Content): DisplayValue | null;
   /** For a mergeable key: true if merging `other` into `content` would change the visible value. */
@@ -175,7 +177,7 @@ export interface Simulation {
    * How each replica would answer a read of `key` now, including any staleness bound, or null if it would refuse.
    * Indexed like `replicas`.
    */
-  looks(service: string, key: Key): readonly (ReplicaReadStatus | null)[];
+  readStatuses(service: string, key: Key): readonly (ReplicaReadStatus | null)[];
   /** The newest value that this replica stores as a hint for another replica. */
   hinted(slot: number, key: Key): Value | undefined;
   /**
@@ -183,11 +185,12 @@ export interface Simulation {
    */
   readonly whole: boolean;
   mode(service: string): Mode;
-  keepers(service: string, key: Key): readonly string[];
+  /** The hosts that store `key`. */
+  replicaHosts(service: string, key: Key): readonly string[];
   /** The sets of hosts that vote on `key`, as seen by the hosts in `among`. Each set must reach a majority. */
   deciders(service: string, key: Key, among: readonly string[]): readonly (readonly string[])[];
   /** Whether each host in `joined` could read and write if that group were cut off from the rest. Null for Raft. */
-  powers(service: string, key: Key, joined: readonly string[]): readonly ReadWriteAbility[] | null;
+  abilities(service: string, key: Key, joined: readonly string[]): readonly ReadWriteAbility[] | null;
   /** When the replica's timer was set and when it fires, in simulated time. Undefined unless it is running. */
   timer(
     slot: number,

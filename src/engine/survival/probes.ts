@@ -45,7 +45,7 @@ const writes = ({ onlyReads, follows, workload }: ClientSettings): boolean =>
   !onlyReads && !follows && workload?.readShare !== 1;
 
 const ownersOf = (calm: Simulation, service: string, key: Key): string =>
-  calm.keepers(service, key).toSorted().join();
+  calm.replicaHosts(service, key).toSorted().join();
 
 /** The service's keys, grouped by their kind of data and their replicas. */
 function keyGroupsOf(

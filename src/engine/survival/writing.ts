@@ -37,7 +37,7 @@ function quorumViewOf(driver: ProbeDriver, probe: Probe) {
     reach.distance(site, coordinator) < Infinity && !driver.isApart?.(probe, coordinator);
   const reached = hosts.filter((host) => isConnected && reach.canTalk(coordinator, host));
   const [voters = []] = simulation.deciders(service, key, hosts);
-  const ability = simulation.powers(service, key, reached)?.[reached.indexOf(coordinator)];
+  const ability = simulation.abilities(service, key, reached)?.[reached.indexOf(coordinator)];
   const leaders = leadersOf(simulation).filter(
     (host) => voters.includes(host) && !reach.down.has(host),
   );

@@ -188,8 +188,8 @@ class DemoPlanner {
   private hasTakenEffect({ notBefore, client }: DueCaption): boolean {
     if (this.now < notBefore) return false;
     if (client === undefined) return true;
-    const { hands, scenario } = this.simulation;
-    return !hands.some(
+    const { manualOperations, scenario } = this.simulation;
+    return !manualOperations.some(
       (one) =>
         one.outcome === null &&
         one.invokedAt <= notBefore &&

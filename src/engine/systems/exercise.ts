@@ -48,7 +48,7 @@ export function measureTrial({ system, option, focus, text, ...base }: TrialInpu
   };
   const simulation = simulationAt(at);
   while (
-    simulation.hands.some(({ outcome }) => outcome === null) &&
+    simulation.manualOperations.some(({ outcome }) => outcome === null) &&
     simulation.now < simulation.scenario.duration
   )
     simulation.runUntil(simulation.now + SECOND);

@@ -16,7 +16,7 @@ function progressOf(simulation: Simulation, operation: OperationRecord): Payment
   const reached = watch.stopsOf(operation);
   const { holders = [], entry } = watch.find(operation.id) ?? {};
   const { scenario, replicas, writes } = simulation;
-  const owners = simulation.keepers(operation.service, operation.op.key);
+  const owners = simulation.replicaHosts(operation.service, operation.op.key);
   const service = Object.keys(scenario.services).indexOf(operation.service);
   const knownAt = (slot: number): PaymentProgress['replicas'][number]['knows'] => {
     if (!entry) return holders.some((one) => one.slot === slot) ? 'held' : 'nothing';
@@ -42,12 +42,12 @@ export function paymentOf(
   simulation: Simulation,
   { service, key, valueKind, isFlow, isBehindFlows }: Focus,
 ): Pick<RunSummary, 'payment' | 'unansweredPayment'> {
-  const { hands } = simulation;
-  const last = hands.at(-1);
+  const { manualOperations } = simulation;
+  const last = manualOperations.at(-1);
   if (!last || valueKind !== 'rupees' || isFlow || isBehindFlows) return {};
   const isShown = (one: OperationRecord) =>
     isPayment(one) && one.service === service && one.op.key === key;
-  const operation = hands.findLast((one) => one.outcome === 'unknown' && isShown(one));
+  const operation = manualOperations.findLast((one) => one.outcome === 'unknown' && isShown(one));
   const effect =
     operation && operation.finishedAt > last.invokedAt && effectOf(simulation, operation);
   return {
@@ -58,7 +58,7 @@ export function paymentOf(
 
 /** Where time must stand still for one who steps through the latest payment on screen. */
 export function nextStopOf(shown: Simulation, ahead: Simulation): Pick<Lookahead, 'payment'> {
-  const last = shown.hands.at(-1);
+  const last = shown.manualOperations.at(-1);
   const later = last && isPayment(last) && ahead.operation(last.id);
   if (!later) return {};
   const times: Micros[] = watchOf(ahead)

@@ -25,7 +25,7 @@ export const shownKey = (scenario: Scenario): Key => focusOf(scenario).key;
 
 export function userOperationMap(simulation: Simulation): Map<OperationId, OperationRecord> {
   const userOps = new Map<OperationId, OperationRecord>();
-  for (const record of simulation.hands) userOps.set(record.id, record);
+  for (const record of simulation.manualOperations) userOps.set(record.id, record);
   return userOps;
 }
 
@@ -192,7 +192,7 @@ function replicaFrames(simulation: Simulation, scenario: Scenario): ReplicaFrame
   const { heartbeat } = raftTiming(settings.raft);
   const shown = Object.keys(scenario.services).indexOf(service);
   const misses = merges ? missingMerged(simulation, scenario) : missingVersions(simulation, key);
-  const replicaHosts = new Set(simulation.keepers(service, key));
+  const replicaHosts = new Set(simulation.replicaHosts(service, key));
   return simulation.replicas.map(({ slot, host, up, paused, protocol, service: own }) => {
     const isKeeper = replicaHosts.has(hosts[host]!.id);
     const value = isKeeper ? simulation.held(slot, key) : simulation.hinted(slot, key);

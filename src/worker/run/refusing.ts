@@ -17,10 +17,10 @@ function abilitiesIn(simulation: Simulation, { service, key, settings }: Focus, 
     return hasVoterMajority(simulation.deciders(service, key, peers), peers);
   });
   const leaders = electable.filter((host) => simulation.facts(slotOf(host))?.role === 'leader');
-  const localReads = settings.raft?.reads === 'local' ? simulation.looks(service, key) : null;
+  const localReads = settings.raft?.reads === 'local' ? simulation.readStatuses(service, key) : null;
   return (host: string, helpers: readonly string[]): ReadWriteAbility => {
-    const powers = simulation.powers(service, key, helpers);
-    if (powers) return powers[helpers.indexOf(host)]!;
+    const abilities = simulation.abilities(service, key, helpers);
+    if (abilities) return abilities[helpers.indexOf(host)]!;
     // A follower needs only the leader. While its side has none, whoever can win will do.
     const isLed = leaders.some((leader) => reach.sideOf(leader) === reach.sideOf(host));
     const write = (isLed ? leaders : electable).some((leader) => helpers.includes(leader));

@@ -59,7 +59,7 @@ export function figuresOf(simulation: Simulation, scenario: Scenario, measures: 
     wholeRun: { ...wholeRun, sides: [] },
     ...ofRun,
     promisesLinearizability: promisesLinearizability(simulation, service, key),
-    replicaCount: simulation.keepers(service, key).length,
+    replicaCount: simulation.replicaHosts(service, key).length,
     breaksInvariant: breaksInvariant(simulation, measures),
   };
 }

@@ -54,7 +54,7 @@ function isContended({ moments, now, operations }: Simulation, { settings }: Foc
 }
 
 function overspentIn(
-  { hands: userOperations, scenario }: Simulation,
+  { manualOperations, scenario }: Simulation,
   { key }: Focus,
 ): Situation['overspent'] {
   // A deposit in between would make the sum legitimate.
@@ -64,7 +64,7 @@ function overspentIn(
     return undefined;
   const amounts: number[] = [];
   let [sold, available] = [0, 0];
-  for (const { op, outcome, seen, invokedAt } of userOperations.toReversed()) {
+  for (const { op, outcome, seen, invokedAt } of manualOperations.toReversed()) {
     if (op.key !== key || op.f === 'read') continue;
     if (op.f !== 'update' || op.change.kind !== 'pay') break;
     if (outcome !== 'ok') continue;

@@ -46,7 +46,7 @@ function phoneOf(
   const own = simulation.operations.ofClient(index);
   // Every client starts out knowing the initial value.
   const initial = simulation.scenario.services[client.service]?.initial[key] ?? null;
-  let known: Value = { id: 0, ...simulation.begins(client.service, key) };
+  let known: Value = { id: 0, ...simulation.initialContent(client.service, key) };
   let repliedAt: Micros = 0;
   let latest: Micros | undefined;
   for (const record of own.toSorted((a, b) => a.finishedIndex - b.finishedIndex)) {
@@ -97,7 +97,7 @@ function looksOf(
     settings.raft?.maxAge !== undefined;
   if (!isDepartureBoard && !isAged) return {};
   const readStatuses = simulation
-    .looks(service, key)
+    .readStatuses(service, key)
     .map((readStatus) =>
       readStatus?.age === undefined
         ? readStatus
@@ -134,8 +134,8 @@ function cutSinceOf(simulation: Simulation): Micros | null {
 
 /** While a user's request awaits a quorum, returns how many replies its coordinator has and needs. */
 function gatheringOf(simulation: Simulation): RunSummary['quorumProgress'] {
-  const { hands, replicas, scenario } = simulation;
-  for (const { id } of hands.filter(({ outcome }) => outcome === null).toReversed()) {
+  const { manualOperations, replicas, scenario } = simulation;
+  for (const { id } of manualOperations.filter(({ outcome }) => outcome === null).toReversed()) {
     for (const { slot, host, protocol } of replicas) {
       if (protocol.agreesBy !== 'log') continue;
       const gathering = (simulation.inside(slot) as RaftInspection | undefined)?.gathering;
@@ -252,7 +252,7 @@ export function takeSummary(
     displayValues: signsOf(simulation, focus),
     ...looksOf(simulation, focus),
     ...replicationOf(simulation, focus),
-    replicaHosts: simulation.keepers(service, focus.key),
+    replicaHosts: simulation.replicaHosts(service, focus.key),
     groups,
     ...paidFromOf(simulation, focus, groups, measured),
     ...repairedSidesOf(simulation, scenario, measured, figures.outcomes),

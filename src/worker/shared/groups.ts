@@ -125,8 +125,8 @@ export function hasVoterMajority(deciders: Group['voterSets'], hosts: readonly s
 }
 
 /** Summarizes what one side of a partition can do. `isAlone` is true if no other side can accept payments. */
-function statementOf(powers: readonly ReadWriteAbility[], isAlone: boolean): Group['ability'] {
-  const [reads, pays] = [powers.map(({ read }) => read), powers.map(canPay)];
+function statementOf(abilities: readonly ReadWriteAbility[], isAlone: boolean): Group['ability'] {
+  const [reads, pays] = [abilities.map(({ read }) => read), abilities.map(canPay)];
   if (!pays.includes(false)) return isAlone ? 'can-decide' : 'answers-alone';
   if (pays.includes(true)) return 'none';
   if (!reads.includes(true)) return 'cannot-decide';
@@ -153,7 +153,7 @@ function withLocalReads(
   if (settings.raft?.reads !== 'local') return null;
   const write = hasVoterMajority(simulation.deciders(service, key, hosts), hosts);
   const index = Object.keys(simulation.scenario.services).indexOf(service);
-  const statuses = simulation.looks(service, key);
+  const statuses = simulation.readStatuses(service, key);
   return simulation.replicas
     .filter((one) => one.service === index && one.up && hosts.includes(settings.hosts[one.id]!))
     .map(({ slot }) => ({ read: write || statuses[slot] !== null, write }));
@@ -166,12 +166,12 @@ function withinStalenessBound(
   hosts: readonly string[],
 ): readonly ReadWriteAbility[] | null {
   const { service, key, settings } = focus;
-  const powers = simulation.powers(service, key, hosts);
-  if (!powers) return withLocalReads(simulation, focus, hosts);
-  if (settings.dynamo?.darkAfter === undefined) return powers;
+  const abilities = simulation.abilities(service, key, hosts);
+  if (!abilities) return withLocalReads(simulation, focus, hosts);
+  if (settings.dynamo?.darkAfter === undefined) return abilities;
   const { scenario, replicas } = simulation;
   const index = Object.keys(scenario.services).indexOf(service);
-  const statuses = simulation.looks(service, key);
+  const statuses = simulation.readStatuses(service, key);
   const live = replicas.filter(
     (one) => one.service === index && one.state && hosts.includes(scenario.hosts[one.host]!.id),
   );
@@ -180,7 +180,7 @@ function withinStalenessBound(
     .map(() => ({ read: false, write: false }));
   return refusing.length > 0 && refusing.length === live.length
     ? refusing
-    : [...powers, ...refusing];
+    : [...abilities, ...refusing];
 }
 
 /** Returns the partition sides under `cut`, and whether each can read and write the displayed key. */
@@ -193,11 +193,11 @@ export function groupsIn(
   const focus = focusOf(scenario);
   const { service, key } = focus;
   return groupsOf(scenario, cut, simulation.mode(service), {
-    replicaHosts: simulation.keepers(service, key),
+    replicaHosts: simulation.replicaHosts(service, key),
     voterSetsFor: (hosts) => simulation.deciders(service, key, hosts),
     abilitiesFor: (hosts) =>
       ignoresStaleness
-        ? simulation.powers(service, key, hosts)
+        ? simulation.abilities(service, key, hosts)
         : withinStalenessBound(simulation, focus, hosts),
   });
 }
@@ -239,10 +239,10 @@ export function groupsOf(
   const silent =
     sides.length === 1 || !isPredictable(scenario, mode) || shardsOf(scenario).length > 0;
   const patterns = patternsOf(scenario, sides);
-  const powers = new Map(sides.map((side) => [side, silent ? null : abilitiesFor(side.hosts)]));
-  const paying = sides.filter((side) => powers.get(side)?.some(canPay));
+  const abilities = new Map(sides.map((side) => [side, silent ? null : abilitiesFor(side.hosts)]));
+  const paying = sides.filter((side) => abilities.get(side)?.some(canPay));
   const stated = (side: Side, deciders: Group['voterSets']): Group['ability'] => {
-    const here = powers.get(side);
+    const here = abilities.get(side);
     if (here) return here.length > 0 ? statementOf(here, paying.length === 1) : 'none';
     if (silent || !votes) return 'none';
     return hasVoterMajority(deciders, side.hosts) ? 'can-decide' : 'cannot-decide';

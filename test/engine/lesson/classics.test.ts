@@ -42,8 +42,8 @@ const logs = ({ replicas, writes }: Simulation) =>
   replicas
     .map(({ slot }) => writes.ofReplica(slot).log)
     .map((log) => log.entries.slice(0, log.length));
-const requestOf = ({ hands, scenario }: Simulation, client: string) =>
-  hands.find((one) => scenario.clients[one.client]!.id === client);
+const requestOf = ({ manualOperations, scenario }: Simulation, client: string) =>
+  manualOperations.find((one) => scenario.clients[one.client]!.id === client);
 const holders = (simulation: Simulation, client: string): number =>
   logs(simulation).filter((log) =>
     log.some(({ request }) => request && request.id === requestOf(simulation, client)?.id),
@@ -120,7 +120,7 @@ const duringWrite =
   (simulation) =>
     readInTurn(simulation) === reads &&
     !requestOf(simulation, 'writer')!.outcome &&
-    simulation.keepers('main', 'x').length === 3 &&
+    simulation.replicaHosts('main', 'x').length === 3 &&
     ['alice', 'bob'].every((id) => requestOf(simulation, id)!.reply!.answeredBy.length === 2) &&
     isLinearizable(simulation) === linearizable;
 

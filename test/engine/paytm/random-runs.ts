@@ -215,7 +215,7 @@ export function script(run: Simulation) {
   };
   const answers = (at: number): string[] => {
     run.runUntil(ms(at));
-    return run.hands.map(({ outcome, why }) => why ?? outcome ?? 'open');
+    return run.manualOperations.map(({ outcome, why }) => why ?? outcome ?? 'open');
   };
   return { act, pay, answers };
 }

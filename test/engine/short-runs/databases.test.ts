@@ -29,7 +29,7 @@ const STORIES: Record<DatabaseModelId, { told: unknown[]; repaired?: number }> =
 /** The words of a row, derived from the run alone. */
 function wordsOf({ simulation, requests, outcomes }: ReturnType<typeof played>) {
   const cutAt = simulation.run.interventions.find(({ kind }) => kind === 'cut')!.at;
-  const all = simulation.hands.map((record, index) => ({ record, ...requests[index]! }));
+  const all = simulation.manualOperations.map((record, index) => ({ record, ...requests[index]! }));
   const share = (isRead: boolean) => {
     const answered = all
       .filter(({ client, record }) => client === 'asha' && record.invokedAt > cutAt)

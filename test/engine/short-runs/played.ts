@@ -15,7 +15,7 @@ export function played(run: Run, until: Micros) {
   simulation.runUntil(until);
   const { judge } = counterAt(simulation);
   const { hosts } = Object.values(simulation.scenario.services)[0]!;
-  const requests = simulation.hands.map((record) => ({
+  const requests = simulation.manualOperations.map((record) => ({
     client: simulation.scenario.clients[record.client]!.id,
     outcome: record.outcome === null ? 'waiting' : judge.outcome(record),
     /** The balance that the phone was told, if any. */

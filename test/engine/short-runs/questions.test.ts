@@ -361,7 +361,7 @@ const CHECKS: Readonly<Record<QuestionId, (run: ReturnType<typeof runsOf>) => vo
     const likes = simulation.history.filter(
       ({ service, op, outcome }) => service === 'likes' && op.f === 'update' && outcome === 'ok',
     );
-    const sum = (simulation.begins('likes', 'likes').data ?? 0) + likes.length;
+    const sum = (simulation.initialContent('likes', 'likes').data ?? 0) + likes.length;
     const counts = simulation.replicas.flatMap(
       ({ slot }) => simulation.held(slot, 'likes')?.data ?? [],
     );

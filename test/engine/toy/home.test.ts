@@ -25,7 +25,7 @@ test('a custom protocol serves payments from any client and is checked like a bu
   const run = runOf({ interventions: [pay(ms(1000), 'asha', 100), pay(ms(2000), 'ravi', 50)] });
   const simulation = composed(run);
   simulation.runUntil(ms(3000));
-  expect(simulation.hands.map(({ outcome, data }) => [outcome, data])).toEqual([
+  expect(simulation.manualOperations.map(({ outcome, data }) => [outcome, data])).toEqual([
     ['ok', 500],
     ['ok', 450],
   ]);
@@ -39,9 +39,9 @@ test('with a custom protocol that keeps a single replica, a client cut off from 
   const run = runOf({ interventions: [cut, check(ms(2000), 'asha'), check(ms(2000), 'ravi')] });
   const simulation = composed(run);
   simulation.runUntil(ms(9000));
-  const answers = simulation.hands.map(({ outcome }) => outcome);
+  const answers = simulation.manualOperations.map(({ outcome }) => outcome);
   expect(new Set(answers)).toEqual(new Set(['ok', 'unknown']));
-  expect(simulation.keepers('main', 'wallet')).toHaveLength(1);
+  expect(simulation.replicaHosts('main', 'wallet')).toHaveLength(1);
   const replicaCount = groupsIn(simulation, ISLAND).map((side) => side.replicaCount);
   expect(new Set(replicaCount)).toEqual(new Set([0, 1]));
 });
@@ -60,7 +60,7 @@ test.each(['cp', 'tunable'] as const)(
     });
     const simulation = composed(run);
     simulation.runUntil(ms(10_000));
-    expect(simulation.hands.map(({ data }) => data)).toEqual([500, 490, 489]);
+    expect(simulation.manualOperations.map(({ data }) => data)).toEqual([500, 490, 489]);
   },
 );
 

@@ -134,7 +134,7 @@ export const home: ProtocolRecord = {
     syncInterval: 0,
   }),
   inside: () => ({ protocol: 'home', operations: [] }),
-  keepers: () => [HOME],
+  owners: () => [HOME],
   deciders: () => [HOME],
   heartbeat: () => 1_000_000,
   settles: () => 0,

@@ -31,7 +31,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)('a custom data type in mode %s',
   test('decides by its own logic whether a payment succeeds, and its value reaches every replica', () => {
     const simulation = composed(run);
     simulation.runUntil(ms(4000));
-    const answers = simulation.hands.map(({ outcome, data, seen }) => [
+    const answers = simulation.manualOperations.map(({ outcome, data, seen }) => [
       outcome,
       data ?? seen?.data,
     ]);
@@ -56,7 +56,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)('a custom data type in mode %s',
     ];
     const simulation = composed({ ...run, interventions: [...run.interventions, ...more] });
     simulation.runUntil(ms(9000));
-    expect(simulation.hands.at(-1)).toMatchObject({ outcome: 'ok', seen: { is: [500] } });
+    expect(simulation.manualOperations.at(-1)).toMatchObject({ outcome: 'ok', seen: { is: [500] } });
   });
 
   test('the UI shows the custom type’s value for both replicas and clients', () => {

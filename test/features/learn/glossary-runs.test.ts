@@ -58,8 +58,8 @@ function shownBy({ state, progress: { lesson, stepIndex } }: ReturnType<typeof o
   return { state, at, later, now, lesson };
 }
 
-const outcomes = ({ hands, scenario }: Simulation) =>
-  hands.map((one) => `${scenario.clients[one.client]!.id} ${one.outcome}`);
+const outcomes = ({ manualOperations, scenario }: Simulation) =>
+  manualOperations.map((one) => `${scenario.clients[one.client]!.id} ${one.outcome}`);
 const balances = (it: Simulation) => it.replicas.map(({ slot }) => it.held(slot, 'wallet')?.data);
 const rafts = (it: Simulation) =>
   it.replicas.flatMap(({ slot }) => (it.inside(slot) as RaftInspection | undefined) ?? []);
@@ -190,7 +190,7 @@ const CHECKS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof sho
   paxos: ({ at }) => {
     const { operation } = noted(at(5), 'paxos-lost')[0]!;
     expect(at(5).operation(operation)).toMatchObject({ outcome: 'declined' });
-    expect(at(5).hands.filter(({ outcome }) => outcome === 'ok')).toHaveLength(1);
+    expect(at(5).manualOperations.filter(({ outcome }) => outcome === 'ok')).toHaveLength(1);
   },
   ballot: ({ at }) => {
     const { higher, operation } = noted(at(5), 'paxos-lost')[0]!;

@@ -17,7 +17,7 @@ export function versionsOf(
   /** A payment reads before it writes, so it counts too. */
   function latestRead(): Inserted[] {
     const name = Object.keys(simulation.scenario.services)[service];
-    const read = simulation.hands.findLast((one) => one.service === name && one.seen);
+    const read = simulation.manualOperations.findLast((one) => one.service === name && one.seen);
     const start = marks.at(0);
     if (!read || (start?.kind === 'switch' && read.invokedAt < start.at)) return [];
     const { id, invokedAt, reply } = read;

@@ -88,7 +88,7 @@ export class Recording {
       else this.isTruncated = true;
     }
     const replicas = replicasOf(simulation, service);
-    for (const host of simulation.keepers(service, key)) {
+    for (const host of simulation.replicaHosts(service, key)) {
       const { slot } = replicas.get(host)!;
       const { role: own = 'down', term = 0 } = simulation.facts(slot) ?? {};
       const role = own === 'member' ? 'replica' : own;

@@ -52,7 +52,7 @@ export function arrowsOf(
 
 function requestsOf({ simulation, oldVersions }: Recording, from: number): SequenceRequest[] {
   const blamed = blamedIn(simulation);
-  return simulation.hands
+  return simulation.manualOperations
     .filter(({ invokedAt }) => invokedAt >= from)
     .map((record) => {
       const { service, op, seen, invokedAt } = record;

@@ -79,10 +79,10 @@ export const custom = {
     return { protocol, configs: setup.hosts.map(() => config), syncInterval: 0 };
   },
   inside: (state) => inspect(state as CustomState),
-  keepers: allReplicas,
+  owners: allReplicas,
   deciders: allReplicas,
   // Nothing is known to stop a replica from answering. `isUserCode` keeps the page from promising that it will.
-  powers: (_setup, _key, joined) => joined.map(() => ({ read: true, write: true })),
+  abilities: (_setup, _key, joined) => joined.map(() => ({ read: true, write: true })),
   heartbeat: () => SECOND,
   settles: () => SETTLING_TIME,
   leave: ({ state }) => writtenVersions(protocol.versions(state as CustomState)),

@@ -83,9 +83,9 @@ export const dynamo = {
     return { protocol, configs: setup.hosts.map(() => config), syncInterval };
   },
   inside: (state) => inspectDynamo(state as DynamoState),
-  keepers: ownersOf,
+  owners: ownersOf,
   deciders: ownersOf,
-  powers: (setup, key, joined) => {
+  abilities: (setup, key, joined) => {
     const config = resolveDynamoConfig(setup);
     const walk = walkUnder(config, key);
     return joined.map((member) =>

@@ -45,7 +45,7 @@ export const runningRaft = (
   }),
   // The type cast is safe: `inside` is only called with the state of Raft replicas.
   inside: (state) => inspectRaft(state as Parameters<typeof inspectRaft>[0]),
-  keepers: ({ hosts }) => [...hosts.keys()],
+  owners: ({ hosts }) => [...hosts.keys()],
   deciders: (setup) => resolveRaftConfig(setup).voters,
   driftBound: ({ settings }) => (settings as RaftScenarioSettings).driftBound ?? DRIFT_BOUND,
 });

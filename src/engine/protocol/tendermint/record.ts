@@ -132,9 +132,9 @@ export const tendermint = {
   },
   inside: (state) => inspect(state as TendermintState),
   blocks: (state) => blocksOf(state as TendermintState),
-  keepers: allReplicas,
+  owners: allReplicas,
   deciders: allReplicas,
-  powers: ({ hosts }, _key, joined) => {
+  abilities: ({ hosts }, _key, joined) => {
     const decides = joined.length >= quorumAmong(hosts.length);
     return joined.map(() => ({ read: decides, write: decides }));
   },
