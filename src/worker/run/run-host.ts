@@ -28,10 +28,10 @@ import {
   remainingRepairs,
   repairInterventions,
   simulatedAlikeUntil,
-  withMeaning,
 } from '../../engine/internal.ts';
 import { nextStopOf } from './payment.ts';
-import { interventionsSoFar } from './so-far.ts';
+import { recordInterventions } from './record-interventions.ts';
+import type { FollowUp, RunOnScreen } from './record-interventions.ts';
 import type {
   InterventionResult,
   SimulationCost,
@@ -236,40 +236,31 @@ export class RunHost {
     return this.record(time, repairInterventions(this.displayedSimulation), play, remainingRepairs);
   }
 
-  /**
-   * Applies interventions just after `time`, as one undo step. Intervening in the past forks the timeline. `followUp`
-   * adds some that have no effect in this run, once one of `requested` has had one.
-   */
+  /** Applies interventions just after `time`, as one undo step. Intervening in the past forks the timeline. */
   record(
     time: Micros,
     requested: readonly UntimedIntervention[],
     play?: PlayKind,
-    followUp?: (changed: Simulation) => readonly UntimedIntervention[],
+    followUp?: FollowUp,
   ): InterventionResult {
     const now = Math.floor(time);
-    const at = now + 1;
     this.useEngineFor(requested);
     this.displayAt(now);
-    const earlier = interventionsSoFar(this.displayedSimulation);
-    const same = Math.min(now, simulatedAlikeUntil(this.run.interventions, earlier));
-    const changed = this.latestSimulationAt(same).clone();
-    advanceSimulation(changed, earlier, now);
-    const { service } = focusOf(this.focusedScenario);
-    const scope = play && { service, isStepping: play === 'stepping' };
-    let refusal: InterventionRefusal | null = null;
-    for (const untimed of requested) {
-      const refused = changed.intervene(withMeaning(changed, { ...untimed, at }, scope));
-      refusal ??= refused;
-    }
-    if (changed.run.interventions.length === earlier.length)
-      return this.refused(refusal ?? { kind: 'changes-nothing' });
-    for (const untimed of followUp?.(changed) ?? []) changed.replay({ ...untimed, at });
+    const onScreen: RunOnScreen = {
+      displayed: this.displayedSimulation,
+      listed: this.run.interventions,
+      service: focusOf(this.focusedScenario).service,
+      latestSimulationAt: (until) => this.latestSimulationAt(until),
+    };
+    const recorded = recordInterventions(onScreen, now, requested, play, followUp);
+    if ('refusal' in recorded) return this.refused(recorded.refusal);
+    const { changed, alikeUntil } = recorded;
     this.fork(now);
     this.run = { ...this.run, interventions: changed.run.interventions };
     this.undone = [];
-    changed.runUntil(at);
-    this.keyframes.dropAfter(same);
-    this.continueFrom(changed, at);
+    changed.runUntil(now + 1);
+    this.keyframes.dropAfter(alikeUntil);
+    this.continueFrom(changed, now + 1);
     return { refusal: null, checkpoint: this.checkpoint };
   }
 
