@@ -72,7 +72,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     '@jitl/quickjs-wasmfile-release-sync',
     '@jitl/quickjs-wasmfile-release-sync/wasm?url&inline',
   ],
-  'engine/challenge/': engine(...RUNS, 'kernel', 'protocol/custom', 'swarm/*.ts'),
+  'engine/challenge/': [...engine(...RUNS, 'kernel', 'protocol/custom', 'swarm/*.ts'), 'docs/protocols/'],
   'engine/workload/': engine('kernel', 'history'),
   'engine/measure/': engine('causality', 'kernel', 'history', 'checker'),
   'engine/event-log/': [

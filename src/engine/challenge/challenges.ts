@@ -1,12 +1,12 @@
+import ABD from '../../docs/protocols/abd.js?raw';
+import GOSSIP from '../../docs/protocols/gossip.js?raw';
+import PRIMARY_BACKUP from '../../docs/protocols/primary-backup.js?raw';
 import { raftCourseSource } from './raft-course.ts';
 import type { Stage } from './raft-course.ts';
 import {
-  ABD,
   EMPTY,
-  GOSSIP,
   GOSSIP_STARTER,
   LOCAL,
-  PRIMARY_BACKUP,
   PRIMARY_STARTER,
   QUORUM_STARTER,
 } from './sources.ts';

@@ -7,7 +7,7 @@ import {
   modelReportOfRun,
   trySeed,
 } from '../../../src/engine/index.ts';
-import { CHALLENGES, customProfile, valueRulesIn } from '../../../src/engine/internal.ts';
+import { customProfile, valueRulesIn } from '../../../src/engine/internal.ts';
 import { loadSandbox } from '../../../src/engine/protocol/custom/load.ts';
 import { drawRun } from '../../../src/engine/swarm/draw.ts';
 import { LINK_DEFAULTS, decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
@@ -39,12 +39,6 @@ test.each([
   expect(measures.verdict).toBe(verdict);
   expect(measures.violations.filter(({ wrongValue }) => wrongValue)).toEqual([]);
   if (load === 'payments') expect(measures.lostWrites.length > 0).toBe(verdict === 'violated');
-});
-
-test('the solutions are the example files', () => {
-  expect(CHALLENGES.slice(1, 4).map(({ solution }) => solution)).toEqual(
-    ['gossip', 'primary-backup', 'abd'].map(example),
-  );
 });
 
 test.each(['gossip', 'primary-backup', 'abd', 'raft'])(

@@ -1,6 +1,6 @@
 /** Bugs from public reports, each planted in a correct protocol. The search was developed against these. */
 import { raftCourseSource } from '../../../src/engine/challenge/raft-course.ts';
-import { ABD } from '../../../src/engine/challenge/sources.ts';
+import ABD from '../../../src/docs/protocols/abd.js?raw';
 import type { ChallengeId } from '../../../src/engine/internal.ts';
 import { edited, example } from './protocols.ts';
 
