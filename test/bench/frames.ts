@@ -14,7 +14,8 @@ import type { PageProfile } from './watch.ts';
 const FROM = 20_000_000;
 const HEALED_AT = FROM + 10_000_000;
 const SECONDS = 10;
-const [P95_MAX_MS, HEAVY_P95_MAX_MS] = [17, 33];
+/** One frame and two frames at 60 Hz, rounded up. */
+const [P95_MAX_MS, HEAVY_P95_MAX_MS] = [17, 34];
 const TASK_MAX_MS = 50;
 
 const WHOLE = playground('mumbai', 'heavy', 'cp');
