@@ -27,7 +27,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 26
       - id: pages
         uses: actions/configure-pages@v6
       - run: npm ci --no-audit --no-fund

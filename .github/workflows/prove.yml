@@ -29,7 +29,7 @@ jobs:
     runs-on: ubuntu-24.04
     # As root on Debian, the tests install the browsers that they need.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --init --shm-size 2g
     timeout-minutes: 120
     strategy:

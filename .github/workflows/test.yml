@@ -29,7 +29,7 @@ jobs:
     runs-on: ubuntu-24.04
     # As root on Debian, the tests install the browsers that they need.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --init --shm-size 2g
     timeout-minutes: 45
     strategy:
@@ -47,6 +47,23 @@ jobs:
       - run: .ci/run --part "$PART"
         env:
           PART: ${{ matrix.part }}
+
+  # The oldest Node that `engines` in package.json promises.
+  oldest-node:
+    runs-on: ubuntu-24.04
+    container:
+      image: node:20.19.0-bookworm
+      options: --init --shm-size 2g
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - name: Give the checkout to the container's user, as Git requires
+        run: chown -R root "$GITHUB_WORKSPACE" "$HOME"
+      - run: npm ci --no-audit --no-fund
+      - run: npm test
 
   # The README's two commands, on the systems where nothing is installed for them.
   readme:
@@ -68,7 +85,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 26
       - run: npm ci
       - name: npm start
         run: |
