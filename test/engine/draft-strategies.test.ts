@@ -3,7 +3,8 @@ import { builtIn, writtenScenario } from '../../src/engine/index.ts';
 import type { Scenario, Setting } from '../../src/engine/index.ts';
 import { merging as played } from '../../src/engine/systems/merging/scenario.ts';
 import { problemsOf } from '../../src/app/my-work/draft.ts';
-import { builtInDraft, runOfDraft } from '../../src/features/editor/draft/draft.ts';
+import { builtInDraft } from '../../src/features/editor/draft/draft.ts';
+import { firstRun } from '../../src/formats/scenario/run-file.ts';
 import { LISTS, renameEntity, removeEntity } from '../../src/features/editor/draft/edits.ts';
 import { syncStrategyPaths } from '../../src/features/editor/draft/strategies.ts';
 import {
@@ -49,7 +50,7 @@ const NAMED: Scenario = {
 };
 
 function chosen(scenario: Scenario, name: string): Scenario {
-  const run = { ...runOfDraft(scenario), settings: [set('strategy', name)] };
+  const run = { ...firstRun(scenario), settings: [set('strategy', name)] };
   const written = writtenScenario(run);
   if (!written.ok) throw new Error(`${name}: ${JSON.stringify(written.problem)}`);
   return written.value;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { builtIn, nameProblem, parseScenario } from '../../src/engine/index.ts';
 import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import { problemsOf } from '../../src/app/my-work/draft.ts';
-import { runOfDraft } from '../../src/features/editor/draft/draft.ts';
+import { firstRun } from '../../src/formats/scenario/run-file.ts';
 import { withName } from '../../src/features/editor/state/names.ts';
 import { simulated } from './runs.ts';
 
@@ -44,13 +44,13 @@ test('giving sites and clients names with Unicode or spaces keeps a scenario sha
     value: scenario,
   });
   const run = {
-    ...runOfDraft(scenario),
+    ...firstRun(scenario),
     settings: [{ path: 'hosts.Head Office.queue', value: 8 }],
   };
   const encoded = encodeLink({ run, playhead: 0 });
   if (!encoded.ok) throw new Error('no link');
   expect(decodeLink(encoded.value)).toMatchObject({ ok: true, value: { run } });
-  const hashes = [runOfDraft(scenario), runOfDraft(mumbai)].map((each) =>
+  const hashes = [firstRun(scenario), firstRun(mumbai)].map((each) =>
     simulated(each, 5_000_000).traceHash(),
   );
   expect(hashes[0]).toBe(hashes[1]);

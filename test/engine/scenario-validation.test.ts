@@ -3,7 +3,7 @@ import { LIMITS } from '../../src/engine/validation/limits.ts';
 import { BUILT_IN, builtIn } from '../../src/engine/run/built-in.ts';
 import { plainScenario } from '../../src/engine/simulation/plain.ts';
 import { resolveServices } from '../../src/engine/scenario/presets.ts';
-import { loadScenario, parseRun, parseScenario } from '../../src/engine/scenario/schema.ts';
+import { parseRun, parseScenario } from '../../src/engine/scenario/schema.ts';
 import { resolveScenario } from '../../src/engine/run/resolve.ts';
 import type { Fibre, Mode, Run, Scenario } from '../../src/engine/scenario/types.ts';
 import { resolved, runOf } from './runs.ts';
@@ -57,7 +57,10 @@ describe('the built-in scenarios', () => {
   test.each(BUILT_IN.map((scenario) => [scenario.name, scenario] as const))(
     'the scenario %s is valid and round-trips through JSON',
     (_, scenario) => {
-      expect(loadScenario(JSON.stringify(scenario))).toEqual({ ok: true, value: scenario });
+      expect(parseScenario(JSON.parse(JSON.stringify(scenario)))).toEqual({
+        ok: true,
+        value: scenario,
+      });
     },
   );
 
@@ -154,10 +157,6 @@ describe('scenario validation, which reports the kind and the field of each prob
     let nested: unknown = { kind: 'constant', micros: 1 };
     for (let i = 0; i < 5000; i++) nested = { kind: 'mixture', parts: [{ weight: 1, of: nested }] };
     expect(problemOf(structuredCloneWith('fibres.0.latency', nested))[0]).toBe('too-large');
-    expect(loadScenario(' '.repeat(LIMITS.text + 1))).toMatchObject({
-      problem: { kind: 'too-large' },
-    });
-    expect(loadScenario('{"name":')).toMatchObject({ problem: { kind: 'not-json' } });
     const busy = { ...crowd, duration: LIMITS.duration };
     expect(problemOf(busy)).toEqual(['too-large', 'clients.3.workload']);
     // Validation limits the request rate even in a short scenario, because the user can keep the simulation running

@@ -4,7 +4,8 @@ import {
   modelReportOfRecorded,
   modelReportOfTransactions,
 } from '../../src/engine/checker/model-report.ts';
-import { CONSISTENCY_MODELS, isConsistent } from '../../src/engine/checker/lattice.ts';
+import { CONSISTENCY_MODELS } from '../../src/engine/checker/lattice.ts';
+import { isConsistent } from '../property/consistent-verdicts.ts';
 import type { ConsistencyModel } from '../../src/engine/checker/lattice.ts';
 import type { Verdict } from '../../src/engine/checker/verdict.ts';
 import { judgeTransactions } from '../../src/engine/checker/weak/transactional.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Problem } from '../../src/engine/index.ts';
 import { openText } from '../../src/app/persistence/documents.ts';
-import { runOfDraft } from '../../src/features/editor/draft/draft.ts';
+import { firstRun } from '../../src/formats/scenario/run-file.ts';
 import { draftProblemText, refusalText } from '../../src/wording/problem-text.ts';
 import { loadEditor } from '../../src/i18n/editor/load.ts';
 import { loadProblems } from '../../src/i18n/problems/load.ts';
@@ -62,7 +62,7 @@ describe.each(all)('scenario editor messages in the language %s', (_, strings, w
     const scenario = { ...RICH, fibres: [...RICH.fibres.slice(0, -1), bad] };
     for (const [file, field] of [
       [scenario, path],
-      [{ ...runOfDraft(RICH), scenario }, `scenario.${path}`],
+      [{ ...firstRun(RICH), scenario }, `scenario.${path}`],
     ] as const) {
       const opened = openText(JSON.stringify(file));
       const rendered = opened.ok

@@ -105,7 +105,11 @@ test('a payment is acknowledged and visible to reads once its block has enough c
   while (depth() < 3) run.runUntil(run.nextAt());
   run.replay(check(run.now + 1, 'large'));
   run.runUntil(run.now + ms(20));
-  expect([depth(), outcomes(run), run.manualOperations[1]!.seen?.data]).toEqual([3, [null, 'ok'], 500]);
+  expect([depth(), outcomes(run), run.manualOperations[1]!.seen?.data]).toEqual([
+    3,
+    [null, 'ok'],
+    500,
+  ]);
   while (depth() < 4) run.runUntil(run.nextAt());
   run.replay(check(run.now + ms(10), 'large'));
   run.runUntil(run.now + ms(30));
@@ -235,9 +239,9 @@ test('a service can switch out of a blockchain mode and keep its balances, but c
       to(mode),
       pay(70 * SECOND, 'large', 50),
     ]);
-    expect(simulated(runOf({ scenario }), 72 * SECOND).manualOperations.map(({ data }) => data)).toEqual([
-      400, 350,
-    ]);
+    expect(
+      simulated(runOf({ scenario }), 72 * SECOND).manualOperations.map(({ data }) => data),
+    ).toEqual([400, 350]);
   }
   expect(() => createSimulation(runOf({ scenario: twoMiners({}, [to('bft')]) }))).toThrow(/mode/);
 });

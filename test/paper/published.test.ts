@@ -7,7 +7,7 @@ import { setImmediate as others } from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
 import { EXPERIMENTS, fitOf, estimateRows, runExperiment } from '../../src/engine/index.ts';
 import type { Experiment, Published, ExperimentSample, Scenario } from '../../src/engine/index.ts';
-import { loadScenario } from '../../src/engine/scenario/schema.ts';
+import { parseScenario } from '../../src/engine/scenario/schema.ts';
 import { valueOf } from '../engine/runs.ts';
 import { sample } from '../tiers.ts';
 
@@ -174,7 +174,7 @@ test.each(PARTS)(
 const FOLDER = new URL('scenarios/', import.meta.url);
 
 const scenarioOf = (file: string): Scenario =>
-  valueOf(loadScenario(readFileSync(new URL(file, FOLDER), 'utf8')));
+  valueOf(parseScenario(JSON.parse(readFileSync(new URL(file, FOLDER), 'utf8'))));
 
 /**
  * A scenario file with no published results, so the test below skips it. wars.test.ts compares it with the WARS latency

@@ -6,7 +6,7 @@ import { fitOf, estimateRows, runExperiment } from '../../src/engine/index.ts';
 import type { Experiment, LatencySpec, Published, Scenario } from '../../src/engine/index.ts';
 import { sampleDelay } from '../../src/engine/kernel/delay.ts';
 import { quorumSystem } from '../../src/engine/laboratory/quorum-system.ts';
-import { loadScenario } from '../../src/engine/scenario/schema.ts';
+import { parseScenario } from '../../src/engine/scenario/schema.ts';
 import { SeededRandom } from '../../src/engine/swarm/dice.ts';
 import { runOf } from '../engine/runs.ts';
 import { sized } from '../tiers.ts';
@@ -158,7 +158,7 @@ test('the comparison with the WARS staleness model fails if two of the model’s
 const file = new URL('scenarios/pbs-wan-r1-w1.json', import.meta.url);
 
 test('the simulator matches the WARS model of quorum staleness across three datacentres 75 ms apart', () => {
-  const scenario = loadScenario(readFileSync(file, 'utf8'));
+  const scenario = parseScenario(JSON.parse(readFileSync(file, 'utf8')));
   if (!scenario.ok) throw new Error(`${scenario.problem.kind} at ${scenario.problem.path}`);
   const { latency, classes } = scenario.value.fibres[0]!;
   const [usual, copy] = [sampler(latency), sampler(classes!.copy!)];

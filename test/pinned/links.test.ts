@@ -4,7 +4,10 @@ import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/run/create.ts';
 import { parseRun } from '../../src/engine/scenario/schema.ts';
 import { LINK_DEFAULTS, decodeLink, encodeLink } from '../../src/formats/link/link.ts';
-import { HALF_DONE_WRITE, HALF_DONE_WRITE_AT, HALF_DONE_WRITE_NAME } from '../../src/features/what-if/quorums/pinned.ts';
+import { HALF_DONE_WRITE, HALF_DONE_WRITE_NAME } from '../../src/features/what-if/quorums/pinned.ts';
+
+/** The simulated time (µs) at which the example run `HALF_DONE_WRITE` opens, just before its payment. */
+const HALF_DONE_WRITE_AT = 980_000;
 
 /** The violation must occur within this many µs of the playback position stored in the share link. */
 const SOON = 250_000;

@@ -10,10 +10,10 @@ import {
   draftLink,
   knownPlaces,
   readDraft,
-  runOfDraft,
   smallDraft,
   defaultLink,
 } from '../../src/features/editor/draft/draft.ts';
+import { firstRun } from '../../src/formats/scenario/run-file.ts';
 import {
   cutSides,
   newCut,
@@ -56,7 +56,7 @@ test.each(BUILT_IN.map(({ name }) => name))(
     const draft = draftFromRun(runOf({ scenario: name }))!;
     expect(problemsOf(draft)).toEqual([]);
     expect(builtInDraft(name)).not.toBeNull();
-    const run = { ...runOfDraft(draft), seed: 7 };
+    const run = { ...firstRun(draft), seed: 7 };
     expect(hashOf(run, ms(4000))).toBe(hashOf({ ...runOf({ scenario: name }), seed: 7 }, ms(4000)));
   },
 );
@@ -76,7 +76,7 @@ test('a run keeps its mode, settings and interventions when it is turned into a 
   const draft = draftFromRun(run)!;
   expect(draft.timeline).toHaveLength(4);
   expect(draft.services['main']).toMatchObject({ mode: 'tunable', read: 'ONE' });
-  expect(hashOf(runOfDraft(draft), ms(5000))).toBe(hashOf(run, ms(5000)));
+  expect(hashOf(firstRun(draft), ms(5000))).toBe(hashOf(run, ms(5000)));
 });
 
 test.each(SOUND.map((scenario) => [scenario.name, scenario] as const))(
@@ -85,7 +85,7 @@ test.each(SOUND.map((scenario) => [scenario.name, scenario] as const))(
     const file = new Blob([draftText(scenario)]);
     expect(await readDraft(file)).toEqual({ ok: true, draft: { ...scenario } });
     const link = decodeLink(draftLink(scenario));
-    expect(link.ok && link.value.run).toEqual(runOfDraft(scenario));
+    expect(link.ok && link.value.run).toEqual(firstRun(scenario));
   },
 );
 

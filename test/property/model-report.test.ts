@@ -1,12 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { modelReportOf, modelReportOfRecorded } from '../../src/engine/checker/model-report.ts';
-import {
-  UNDER_CUT,
-  CONSISTENCY_MODELS,
-  WEAKER,
-  isConsistent,
-} from '../../src/engine/checker/lattice.ts';
+import { UNDER_CUT, CONSISTENCY_MODELS, WEAKER } from '../../src/engine/checker/lattice.ts';
+import { isConsistent } from './consistent-verdicts.ts';
 import type { ConsistencyModel } from '../../src/engine/checker/lattice.ts';
 import type { Verdict } from '../../src/engine/checker/verdict.ts';
 import { WEAK_MODELS, WeakModels } from '../../src/engine/checker/weak/models.ts';

@@ -2,7 +2,7 @@
 /** Golden traces. Run `vitest -u` to rewrite them, then review the diff. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { DYNAMO_NOTES } from '../../src/engine/protocol/dynamo/notes.ts';
+import { DYNAMO_NOTES } from './notes.ts';
 import { play } from './dynamo/play.ts';
 
 const FOLDER = new URL('./dynamo/', import.meta.url);

@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import { operationId } from '../../src/engine/model.ts';
 import type { HeldVersion, Operation, ReplicaId } from '../../src/engine/model.ts';
 import type { RaftMessage } from '../../src/engine/protocol/raft/messages.ts';
-import { RAFT_NOTES } from '../../src/engine/protocol/raft/messages.ts';
+import { RAFT_NOTES } from './notes.ts';
 import { RAFT_BUGS } from '../../src/engine/protocol/raft/bugs.ts';
 import { Cluster } from './raft/cluster.ts';
 

@@ -1,5 +1,5 @@
 /** Which consistency model implies which, and which stay available in a partition (Bailis et al., VLDB 2014). */
-import type { Guarantee, Verdict } from './verdict.ts';
+import type { Guarantee } from './verdict.ts';
 
 /** The consistency models, topologically sorted by implication, strongest first. */
 export const CONSISTENCY_MODELS = [
@@ -72,18 +72,3 @@ export const UNDER_CUT: Readonly<Record<ConsistencyModel, 'total' | 'sticky' | '
   'strong-eventual': 'total',
   eventual: 'total',
 };
-
-/** `model` followed by all the models it implies. */
-function impliedBy(model: ConsistencyModel): readonly ConsistencyModel[] {
-  const all = new Set([model]);
-  for (const each of all) for (const weaker of WEAKER[each]) all.add(weaker);
-  return [...all];
-}
-
-/** True if, whenever a model is `ok`, all the weaker models are `ok` too. */
-export function isConsistent(verdicts: Readonly<Record<ConsistencyModel, Verdict>>): boolean {
-  return CONSISTENCY_MODELS.every(
-    (model) =>
-      verdicts[model] !== 'ok' || impliedBy(model).every((weaker) => verdicts[weaker] === 'ok'),
-  );
-}

@@ -311,15 +311,3 @@ function inOrder(run: Run): Parsed<Run> {
   if (typeof value.scenario === 'string') return passed(value);
   return checkRunReferences(value, value.scenario) ?? passed(value);
 }
-
-export function loadScenario(text: string): Parsed<Scenario> {
-  if (text.length > LIMITS.text)
-    return refused('too-large', '', { limit: LIMITS.text, of: 'characters' });
-  let data: unknown;
-  try {
-    data = JSON.parse(text);
-  } catch {
-    return refused('not-json', '');
-  }
-  return parseScenario(data);
-}

@@ -9,8 +9,8 @@ import {
   builtInDraft,
   draftWarnings,
   emptyDraft,
-  runOfDraft,
 } from '../../../src/features/editor/draft/draft.ts';
+import { firstRun } from '../../../src/formats/scenario/run-file.ts';
 import { removeEntity, renameEntity, withValue } from '../../../src/features/editor/draft/edits.ts';
 import { ownPlace, withPlace } from '../../../src/features/editor/draft/places.ts';
 import type { Place } from '../../../src/features/editor/map-frame.ts';
@@ -44,7 +44,7 @@ test('any four places can run, and their cut leaves two replicas and one phone o
 });
 
 test('the phones move to the farthest places, also after a run, until the user changes one', () => {
-  const draft = draftFromRun(runOfDraft(built([0, 10])))!;
+  const draft = draftFromRun(firstRun(built([0, 10])))!;
   expect(homes(add(draft, spot(20)))).toEqual(['A', 'C']);
   const changed = withValue(draft, ['clients', 1, 'deadline'], 500_000);
   expect(add(changed, spot(20)).clients).toEqual(changed.clients);
@@ -73,7 +73,7 @@ test.each([
   '%s with replicas=%s can still run after a place is added, renamed or removed',
   (scenario, value, count) => {
     const settings = [{ path: 'replicas', value }];
-    const draft = draftFromRun({ ...runOfDraft(emptyDraft()), scenario, settings })!;
+    const draft = draftFromRun({ ...firstRun(emptyDraft()), scenario, settings })!;
     expect(draft.hosts).toHaveLength(count);
     const { id } = draft.sites[3]!;
     for (const edited of [

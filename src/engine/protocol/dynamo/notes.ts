@@ -109,27 +109,3 @@ export type DynamoNote =
     }
   | { readonly kind: 'suspected'; readonly replica: ReplicaId }
   | { readonly kind: 'alive-again'; readonly replica: ReplicaId };
-
-/** All kinds of event that Dynamo reports. A test checks that each occurs in a recorded trace. */
-export const DYNAMO_NOTES = [
-  'coordinated',
-  'unavailable',
-  'acknowledged',
-  'timed-out',
-  'hint-stored',
-  'hint-handed-off',
-  'no-hint',
-  'read-repaired',
-  'superseded',
-  'anti-entropy-round',
-  'anti-entropy-found-difference',
-  'suspected',
-  'alive-again',
-  'paxos-prepared',
-  'paxos-promised',
-  'paxos-finishing',
-  'paxos-recognised',
-  'paxos-proposed',
-  'paxos-chosen',
-  'paxos-lost',
-] as const satisfies readonly DynamoNote['kind'][];

@@ -236,41 +236,5 @@ export type CallNote =
       readonly state: 'closed' | 'open' | 'half-open';
     };
 
-export const CALL_NOTES = [
-  'called',
-  'call-returned',
-  'breaker',
-] as const satisfies readonly CallNote['kind'][];
-
-/** All kinds of event that Raft reports. A test checks that each occurs in a recorded trace. */
-export const RAFT_NOTES = [
-  'became-pre-candidate',
-  'became-candidate',
-  'became-leader',
-  'stepped-down',
-  'lost-leader',
-  'granted-vote',
-  'refused-vote',
-  'appended',
-  'changed-members',
-  'transfer',
-  'took-over',
-  'rejoined',
-  'committed',
-  'refused-entries',
-  'truncated',
-  'compacted',
-  'sent-snapshot',
-  'installed-snapshot',
-  'read-index',
-  'leased-read',
-  'follower-read',
-  'local-read',
-  'forwarded',
-  'gathering',
-  'refused',
-  'duplicate-answered',
-] as const satisfies readonly RaftNote['kind'][];
-
 /** A heartbeat round's id: the leader's clock time when the round began. */
 export type Round = Micros;

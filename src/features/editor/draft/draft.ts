@@ -2,10 +2,9 @@ import { draftText, systemField, unfinishedDraft } from '../../../app/my-work/dr
 import { openText, textOfFile } from '../../../app/persistence/documents.ts';
 import type { Notice, TextFile } from '../../../app/state/state.ts';
 import { BUILT_IN, builtIn, nameProblem } from '../../../engine/index.ts';
-import type { Fibre, Problem, Run, Scenario, Site } from '../../../engine/index.ts';
+import type { Fibre, Problem, Scenario, Site } from '../../../engine/index.ts';
 import { CITY_NAMES, cityNamed, systemOf } from '../../../engine/internal.ts';
 import { encodeLink } from '../../../formats/link/link.ts';
-import { firstRun } from '../../../formats/scenario/run-file.ts';
 import { scenarioWarnings, withoutUnitHint } from '../../../formats/scenario/warnings.ts';
 import type { ScenarioWarning } from '../../../formats/scenario/warnings.ts';
 import { en as placeText } from '../../../i18n/page/places/en.ts';
@@ -161,5 +160,3 @@ function joinedDraft(name: string, source: string, places: readonly string[]): S
     return cut ? { ...draft, cuts: [...draft.cuts, cut] } : draft;
   }, joined);
 }
-
-export const runOfDraft = (draft: Scenario): Run => firstRun(draft);

@@ -4,5 +4,3 @@
 export const HALF_DONE_WRITE =
   '1.zZfLDoIwEEW_SCMlFOq_sCAI0QQ34tZ_d9rpc5gSTJS4IzK2nUfvucABGSm6dtN4uAAUDk7KgjJhK74gTEJAW1CbmqMSlUz0KAqUTR2JmAxxqEwhUqlGxpFlwakWlY28dNlzLISL4VqD499P3TyjLPSA-vX_4CDom2_9zIbgoIlO5vLH9-XZkkBhL_COGTAqjMlg3f85hSUfaAOs0KY_kwm3MQl-Xcb2XYDvCnKcr42ViM6D2RBXg8XyENK-5ixAmM3F10_BTqONxiDvwdF5gxw4_FBzPHbTDABkHbAZhyWs7sPwiGjla5IhlXu_wFWmhZ9w6nmbYDppu_Jnwbc_Owk7HvtWJgATnjjUJfbcL-JtumsutevWnyebMXY99eUG4bpE_N6Aw2TvpIbc9wJNNrs05kWXdt3fsHD7MojWoFaaHprbspInVZWibt8';
 export const HALF_DONE_WRITE_NAME = 'half-done-write';
-/** The simulated time (µs) at which the example run `HALF_DONE_WRITE` opens, just before its payment. */
-export const HALF_DONE_WRITE_AT = 980_000;
