@@ -15,6 +15,7 @@ const MEASURE_CHANGES: ReadonlySet<string> = new Set([
   'late-hint-loss',
   'retracted-loss',
   'switch-ancestry',
+  'seen-before-switch',
 ]);
 
 export function revisionText(words: RevisionMessages, replay: Replay): string {

@@ -7,7 +7,7 @@ import { encodeLink } from '../../src/formats/link/link.ts';
 import { openText } from '../../src/app/persistence/documents.ts';
 import { revisionText } from '../../src/i18n/revisions.ts';
 import { en } from '../../src/i18n/revisions/en.ts';
-import { LATE_HINT_LOSS } from '../engine/late-hint-loss.ts';
+import { readScript } from '../engine/lost-writes/script.ts';
 import { check, ISLAND, ms, pay, runOf, simulated } from '../engine/runs.ts';
 import { RICH } from '../links/rich.ts';
 import { LARGE } from '../worker/large.ts';
@@ -208,13 +208,13 @@ describe('opening a share link made with another revision of the simulation engi
       all.push(...differencesSince(5, { ...mumbai, services: { main } }, acts));
     }
     expect(differencesSince(4, mumbai, many)).toEqual([]);
-    expect(new Set([...all, 'late-hint-loss', 'retracted-loss'])).toEqual(
+    expect(new Set([...all, 'late-hint-loss', 'retracted-loss', 'seen-before-switch'])).toEqual(
       new Set(Object.keys(messages)),
     );
   });
 
   test('a run of revision 5 that loses a write after a late hint opens with a notice that says so', () => {
-    const run = { ...LATE_HINT_LOSS, engineRevision: 5 };
+    const run = { ...readScript('late-hint.txt').run, engineRevision: 5 };
     const harness = openAppHarness({ fragment: fragmentOf({ run, playhead: ms(30_000) }) });
     atRest(harness);
     expect(harness.state().notice).toMatchObject({ parameters: { differences: 'late-hint-loss' } });

@@ -1,10 +1,14 @@
-/** Plants a fault for each invariant that the kernel, Raft and Dynamo assert. */
+/** Plants a fault for each invariant that the kernel, Raft, Dynamo and the count of lost writes assert. */
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Intervention, Run } from '../../src/engine/index.ts';
 import { DeliveryFilter } from '../../src/engine/kernel/delivery-filter.ts';
 import { EventQueue } from '../../src/engine/kernel/event-queue.ts';
 import { Replica } from '../../src/engine/kernel/replica.ts';
+import { Holdings } from '../../src/engine/measure/lost-writes/holdings.ts';
+import { LossList } from '../../src/engine/measure/lost-writes/loss-list.ts';
+import { LostWrites } from '../../src/engine/measure/lost-writes/meter.ts';
+import { Suspects } from '../../src/engine/measure/lost-writes/suspects.ts';
 import { FibreNetwork } from '../../src/engine/network/fibre-network.ts';
 import { KINDS } from '../../src/engine/datatypes/index.ts';
 import * as crdt from '../../src/engine/protocol/dynamo/crdt-versions.ts';
@@ -19,6 +23,7 @@ import { loadSandboxFor } from '../../src/engine/run/sandbox.ts';
 import { proposePayment, serial, withhold } from '../paper/paxos-steps.ts';
 import { ALWAYS_AN_ANSWER, Cluster, pay, read, write } from '../trace/dynamo/cluster.ts';
 import type { Given } from '../trace/dynamo/cluster.ts';
+import { readScript } from './lost-writes/script.ts';
 import { SECOND, outage, pay as paymentAt, runOf, simulated, switchTo } from './runs.ts';
 
 // Mutation testing runs this file without the setup file.
@@ -269,6 +274,47 @@ describe('Dynamo', () => {
     expect(withAssertions(false, overwriteWithOlder).held()).toEqual([500, 500]);
     vi.restoreAllMocks();
     expect(overwriteWithOlder({ bug: 'first-answer-wins' }).held()).toEqual([500, 500]);
+  });
+});
+
+describe('the count of lost writes', () => {
+  test.each<[string, string, string, () => unknown]>([
+    [
+      'an unanswered write may be lost',
+      'only-a-confirmed-write-is-lost',
+      'switch-after-a-concurrent-unanswered-payment.txt',
+      () => vi.spyOn(LostWrites.prototype, 'canBeLost').mockReturnValue(true),
+    ],
+    [
+      'a lost write stays a suspect',
+      'a-write-is-lost-once',
+      'late-hint.txt',
+      () => vi.spyOn(Suspects.prototype, 'remove').mockReturnValue(),
+    ],
+    [
+      'a replica’s copy is overlooked',
+      'no-replica-includes-a-new-loss',
+      'late-hint.txt',
+      () => vi.spyOn(Holdings.prototype, 'include').mockReturnValue(false),
+    ],
+    [
+      'a loss is never retracted',
+      'a-stored-update-keeps-what-it-read',
+      'switch-then-two-losses-retracted.txt',
+      () => vi.spyOn(LossList.prototype, 'retract').mockReturnValue(),
+    ],
+    [
+      'a replaced write is forgotten',
+      'a-replaced-write-is-accounted-for',
+      'payment-on-a-crashed-disk.txt',
+      () => vi.spyOn(Suspects.prototype, 'add').mockReturnValue(),
+    ],
+  ])('stops the run if %s', (_, invariant, script, plant) => {
+    plant();
+    expect(brokenBy(() => simulated(readScript(script).run, 20 * SECOND))).toMatchObject({
+      invariant,
+      facts: { time: expect.any(Number) as number },
+    });
   });
 });
 

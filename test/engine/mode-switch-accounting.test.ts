@@ -59,38 +59,6 @@ test('under random mode switches and faults, every acknowledged payment is eithe
   });
 }, 900_000);
 
-test('switching from Raft with payments still unapplied in the log does not falsely report a lost write', () => {
-  const interventions: Intervention[] = [
-    // These payments are never sent. They only use up operation ids, which seed the random network delays. The bug that
-    // this test guards against appears only with these exact delays.
-    ...['ravi', 'asha'].flatMap((client) => [1, 4, 8].map((n) => pay(ms(1000), client, n))),
-    switchTo('cp', ms(1000)),
-    pay(1_298_994, 'ravi', 256),
-    pay(5_425_818, 'ravi', 16),
-    pay(5_459_095, 'asha', 2),
-    { kind: 'cut', at: 5_461_207, fibres: ISLAND },
-    switchTo('tunable', 5_476_618),
-    { kind: 'heal', at: ms(9000), fibres: ISLAND },
-  ];
-  const simulation = simulated({ mode: 'tunable', seed: 517_032, interventions }, ms(15_000));
-  expect(simulation.held(0, 'wallet')!.data).toBe(600 - 256 - 16 - 2);
-  expect(simulation.measures().lostWrites).toEqual([]);
-});
-
-test('a payment is not reported as lost if a concurrent payment of unknown outcome builds on it', () => {
-  const interventions: Intervention[] = [
-    pay(ms(1000), 'ravi', 1),
-    pay(ms(1000), 'asha', 2),
-    { kind: 'crash', at: 1_037_470, host: 'nariman-point' },
-    switchTo('ap', 1_072_931),
-    { kind: 'restart', at: ms(9000), host: 'nariman-point' },
-  ];
-  const simulation = simulated({ mode: 'cp', seed: 9626, interventions }, ms(15_000));
-  expect(simulation.history.map(({ outcome }) => outcome)).toEqual(['ok', 'unknown']);
-  expect(simulation.held(0, 'wallet')!.data).toBe(600 - 1 - 2);
-  expect(simulation.measures().lostWrites).toEqual([]);
-});
-
 const simulationOf = (first: Mode, acts: Intervention[]): Simulation =>
   createSimulation(runOf({ mode: first, interventions: acts }));
 const cut: Intervention = { kind: 'cut', at: ms(2000), fibres: ISLAND };

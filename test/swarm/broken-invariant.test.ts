@@ -1,5 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { kernelAssertions } from '../../src/engine/kernel/assertions.ts';
+import { Suspects } from '../../src/engine/measure/lost-writes/suspects.ts';
 import { raftExtension } from '../../src/engine/protocol/raft/extension.ts';
 import { withAssertions } from '../../src/engine/run/assertions.ts';
 import { shrinkBrokenInvariant, trySeedAsserted } from '../../src/engine/swarm/broken-invariant.ts';
@@ -33,6 +34,14 @@ test('a random run that breaks an invariant fails with its place and stack, and 
   const faultsIn = ({ scenario }: typeof run) => scenario.timeline.filter((one) => one.at <= at);
   expect(at).toBeLessThanOrEqual(failure.assertion!.facts.time!);
   expect(faultsIn(run).length).toBeLessThan(faultsIn(failure.run).length);
+});
+
+test('a random run whose lost writes are miscounted fails, and still does with fewer faults', () => {
+  vi.spyOn(Suspects.prototype, 'add').mockReturnValue();
+  const failure = withAssertions(false, () => trySeedAsserted(3, { ...PROFILE, modes: ['ap'] }))!;
+  expect(failure.promise).toBe('a-replaced-write-is-accounted-for');
+  const { run } = shrinkBrokenInvariant(failure.run, failure.assertion!);
+  expect(run.scenario.timeline.length).toBeLessThan(failure.run.scenario.timeline.length);
 });
 
 test('any other error in a random run is thrown', () => {

@@ -18,12 +18,10 @@ import type {
 } from '../model.ts';
 import { Propagation } from './propagation.ts';
 import { ViolationCauseTracker } from './causes.ts';
-import { logsOf } from './log-ancestry.ts';
-import type { Logs } from './log-ancestry.ts';
-import type { LossList } from './loss-list.ts';
-import { LostWrites } from './lost-writes.ts';
+import type { LossList } from './lost-writes/loss-list.ts';
+import { LostWrites } from './lost-writes/meter.ts';
+import { hasForked } from './lost-writes/rollbacks.ts';
 import type { LostWrite, Measures, ViolationCause } from './measures.ts';
-import { hasForked, onLosingBranch, replicasOf, rolledBack } from './rollbacks.ts';
 import { PRIMARY_NOTES, reviewed } from './split-brain.ts';
 import type { SplitBrains } from './split-brain.ts';
 import type { Stamps } from './stamps.ts';
@@ -44,11 +42,7 @@ export class MissedWrites {
   private lostWrites: LostWrites;
   /** A message that carries written values and has been delivered to a replica, but not yet processed. */
   private unprocessedMessage: Flight | null = null;
-  private switchTimes: ReadonlyMap<number, Micros> = new Map();
-  /** Acknowledged writes that were already missing from every replica's log when the protocol was switched. */
-  private rolledBackBeforeSwitch: readonly LostWrite[] = [];
-  /** Passed from `switching` to `switched`, when the replicas have given up their logs. */
-  private logsAtSwitch: Logs = [];
+  private switchedServices: ReadonlySet<number> = new Set();
   /** Time spent with several primaries at once, by service. Null until a replica has forced a takeover. */
   splitBrains: SplitBrains | null = null;
 
@@ -64,9 +58,8 @@ export class MissedWrites {
     copy.causes = this.causes.clone();
     copy.lostWrites = this.lostWrites.clone();
     copy.unprocessedMessage = this.unprocessedMessage;
-    copy.rolledBackBeforeSwitch = this.rolledBackBeforeSwitch;
     copy.splitBrains = this.splitBrains;
-    copy.switchTimes = this.switchTimes;
+    copy.switchedServices = this.switchedServices;
     return copy;
   }
 
@@ -88,24 +81,12 @@ export class MissedWrites {
     };
   }
 
-  /** The writes in `losses`, plus those rolled back when a branch of a forked log was abandoned. */
   allLost(watched: LiveRunState): readonly LostWrite[] {
-    const undone = this.world.services.flatMap((_, service) => this.rolledBack(service, watched));
-    if (undone.length + this.rolledBackBeforeSwitch.length === 0) return this.losses.current;
-    const all = [...this.losses.current, ...this.rolledBackBeforeSwitch, ...undone];
-    return [...new Map(all.map((write) => [write.version, write])).values()];
+    return this.lostWrites.all(watched);
   }
 
-  /** The writes that a live replica holds, and that reconciling would erase. `lost` is what `allLost` returned. */
   atRisk(watched: LiveRunState, lost: readonly LostWrite[]): VersionId[] {
-    const undone = lost.filter(({ cause }) => cause === 'rollback').map(({ version }) => version);
-    const forked = undone.length > 0 ? this.world.services : [];
-    const held = new Set(forked.flatMap((service) => onLosingBranch(service, watched)));
-    return [...undone.filter((id) => held.has(id)), ...this.lostWrites.atRisk(watched.history)];
-  }
-
-  private rolledBack(service: number, watched: LiveRunState): readonly LostWrite[] {
-    return rolledBack(this.world.services[service]!, watched, this.switchTimes.get(service) ?? 0);
+    return this.lostWrites.atRisk(watched, lost);
   }
 
   get stamps(): Stamps {
@@ -132,17 +113,15 @@ export class MissedWrites {
     // be `bug`.
     const isExplained =
       cause.kind === 'bug' ||
-      this.rolledBack(service, watched).some(({ version }) => version === cause.missed);
+      this.lostWrites.rolledBack(service, watched).some(({ version }) => version === cause.missed);
     return isExplained ? { kind: 'rollback' } : cause;
   }
 
   began(record: OperationRecord): void {
-    this.losses.onInvoked(record);
-    this.lostWrites.onBlindWriteStart(record);
+    this.lostWrites.onOperationStart(record);
   }
 
   finished(record: OperationRecord): void {
-    this.losses.onEnded(record.id);
     this.lostWrites.onOperationEnd(record);
   }
 
@@ -184,8 +163,7 @@ export class MissedWrites {
     // replaces the versions on all reachable replicas instead.
     const others = f === 'write' ? reached.filter((view) => isResponsibleFor(view, key)) : [];
     const there = storesKey ? [replicas[slot]!] : others;
-    this.losses.onCoordinated(request.id, request.op.key);
-    this.lostWrites.recordIntendedOverwrites(request, there);
+    this.lostWrites.onCoordinating(request, there);
   }
 
   stepped(now: Micros, slot: Slot, input: Input<ProtocolTypes>, watched: LiveRunState): void {
@@ -242,21 +220,16 @@ export class MissedWrites {
     this.confirmLosses(now, watched);
   }
 
-  /** Call just before a protocol switch. Records an acknowledged write as lost if no replica's log has it. */
   switching(service: number, watched: LiveRunState): void {
-    const since = this.switchTimes.get(service) ?? 0;
-    const gone = rolledBack(this.world.services[service]!, watched, since, (all) => all);
-    this.rolledBackBeforeSwitch = [...this.rolledBackBeforeSwitch, ...gone];
-    this.logsAtSwitch = logsOf(replicasOf(this.world.services[service]!, watched));
+    this.lostWrites.beforeModeSwitch(service, watched);
   }
 
   /** Called on a mode switch. Decides whether each acknowledged write was carried over, superseded or lost. */
   switched(now: Micros, service: number, agreesBy: AgreesBy, watched: LiveRunState): void {
-    this.switchTimes = new Map([...this.switchTimes, [service, now]]);
+    this.switchedServices = new Set([...this.switchedServices, service]);
     this.causes.onProtocolSwitch(service);
     this.countPrimaries(now, watched);
-    this.lostWrites.onModeSwitch(now, service, agreesBy, watched, this.logsAtSwitch);
-    this.logsAtSwitch = [];
+    this.lostWrites.afterModeSwitch(now, service, agreesBy, watched);
     this.confirmLosses(now, watched);
   }
 
@@ -284,7 +257,9 @@ export class MissedWrites {
   }
 
   private mayMiss(service: number): boolean {
-    return this.world.services[service]!.agreesBy === 'versions' || this.switchTimes.has(service);
+    return (
+      this.world.services[service]!.agreesBy === 'versions' || this.switchedServices.has(service)
+    );
   }
 
   /** After a replica processes a message, records whether it kept the versions that the message carried. */

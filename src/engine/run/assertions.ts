@@ -1,11 +1,12 @@
 /**
- * The switch for the assertions of the kernel, Raft and Dynamo. They are off unless a test or the `swarm` command turns
- * them on. They keep nothing between steps, so a clone of a run needs nothing of them.
+ * The switch for the assertions of the kernel, Raft, Dynamo and the count of lost writes. They are off unless a test or
+ * the `swarm` command turns them on. They keep nothing between steps, so clones need nothing of them.
  */
 import { createKernelAssertions, kernelAssertions } from '../kernel/assertions.ts';
 import type { KernelAssertions } from '../kernel/assertions.ts';
 import type { Slot } from '../kernel/ports.ts';
 import type { KernelSpec } from '../kernel/spec.ts';
+import { createMeterAssertions, meterAssertions } from '../measure/lost-writes/assertions.ts';
 import type { FailAssertion, Micros, ReplicaId } from '../model.ts';
 import { createDynamoAssertions, dynamoAssertions } from '../protocol/dynamo/assertions.ts';
 import { MODE_PRESETS } from '../protocol/modes.ts';
@@ -78,12 +79,14 @@ const KERNEL: KernelAssertions = {
 };
 const RAFT = createRaftAssertions(fail);
 const DYNAMO = createDynamoAssertions(fail);
+const METER = createMeterAssertions(fail);
 
 /** Switches the assertions on or off for this thread. */
 export function setAssertions(on: boolean): void {
   kernelAssertions.active = on ? KERNEL : null;
   raftAssertions.active = on ? RAFT : null;
   dynamoAssertions.active = on ? DYNAMO : null;
+  meterAssertions.active = on ? METER : null;
 }
 
 export function withAssertions<Result>(on: boolean, action: () => Result): Result {

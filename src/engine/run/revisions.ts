@@ -47,6 +47,15 @@ function switchesAfterFault(played: ReplayedRun): boolean {
   });
 }
 
+/** True if a service that starts under Raft switches its mode, in a scenario with a workload of blind writes. */
+const leavesLogWithBlindWrites = (played: ReplayedRun): boolean =>
+  played.scenario.clients.some(({ workload }) => workload?.blind) &&
+  played.interventions.some(
+    (act) =>
+      act.kind === 'switch' &&
+      logged(played).includes(played.services.find(({ id }) => id === act.service)!),
+  );
+
 const hasDisks = ({ scenario, interventions }: ReplayedRun): boolean =>
   scenario.hosts.some(({ disk }) => disk !== undefined) ||
   interventions.some((act) => act.kind === 'set' && act.path.endsWith('.disk'));
@@ -254,6 +263,8 @@ const DIFFERENCES = {
   'retracted-loss': { sinceRevision: 7, affects: () => false },
   /** Since revision 7, a switch from Raft takes each write's ancestors from the log. A replay finds more cases. */
   'switch-ancestry': { sinceRevision: 7, affects: switchesAfterFault },
+  /** Since revision 8, a blind write after a switch from Raft overwrites what its client had seen under Raft. */
+  'seen-before-switch': { sinceRevision: 8, affects: leavesLogWithBlindWrites },
 } as const satisfies Record<
   string,
   { readonly sinceRevision: number; readonly affects: (played: ReplayedRun) => boolean }

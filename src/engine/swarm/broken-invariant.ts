@@ -53,7 +53,7 @@ export function shrinkBrokenInvariant(
 ): { readonly run: SwarmRun; readonly at: Micros } {
   const until = facts.time ?? run.scenario.duration;
   const breaksAt = (fewer: SwarmRun): Micros | undefined => {
-    const outcome = asserted(() => createSimulation(fewer, { measured: false }).runUntil(until));
+    const outcome = asserted(() => createSimulation(fewer, { chronicle: false }).runUntil(until));
     const isSame = 'assertion' in outcome && outcome.assertion.invariant === invariant;
     return isSame ? outcome.assertion.facts.time : undefined;
   };

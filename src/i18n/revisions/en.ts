@@ -41,6 +41,8 @@ export const en = {
     'late-hint-loss': 'a write that disappears after a late hint counts as lost',
     'retracted-loss': 'a write does not count as lost if a later write builds on it',
     'switch-ancestry': 'lost writes and violations are counted correctly after a switch of mode',
+    'seen-before-switch':
+      'after a switch from Raft, a write is not lost if a client that had seen it overwrites it',
     'queued-once': 'a repair no longer puts a message in a host’s queue twice',
     'same-value':
       'replicas that hold the same value count as converged, even if its timestamps differ',

@@ -42,6 +42,8 @@ export const hiLatn: RevisionMessages = {
     'late-hint-loss': 'der se pahunche hint ke baad mita write bhi khoya hua gina jaata hai',
     'retracted-loss': 'jis write ke upar agla write bana, usko khoya hua nahi gina jaata',
     'switch-ancestry': 'mode badalne ke baad khoye hue write aur violation sahi gine jaate hain',
+    'seen-before-switch':
+      'Raft se mode badalne ke baad, agar client kisi write ko dekhkar use overwrite kare, to woh lost write nahi gina jaata',
     'queued-once': 'link judne par koi message machine ki queue mein do baar nahi lagta',
     'same-value':
       'jin replicas ke paas ek hi value hai, woh converged gine jaate hain, chahe timestamps alag hon',

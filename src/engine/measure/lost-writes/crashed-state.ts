@@ -1,8 +1,8 @@
 /** Tracks the versions that replicas held when they crashed, and which of them did not survive on disk. */
-import { ByOperation } from '../history/by-operation.ts';
-import type { Slot } from '../kernel/ports.ts';
-import { INITIAL } from '../model.ts';
-import type { Key, VersionId } from '../model.ts';
+import { ByOperation } from '../../history/by-operation.ts';
+import type { Slot } from '../../kernel/ports.ts';
+import { INITIAL } from '../../model.ts';
+import type { Key, VersionId } from '../../model.ts';
 import type { Ancestry } from './ancestry.ts';
 
 type Held = ReadonlyMap<Key, VersionId>;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { MeasureHarness } from '../property/measure-harness.ts';
+import { MeasureHarness } from '../../property/measure-harness.ts';
 
 test('after a partition heals, last-writer-wins loses the payments made on one side', () => {
   const harness = new MeasureHarness();

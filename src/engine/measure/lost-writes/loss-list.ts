@@ -2,11 +2,11 @@
  * The writes that were found to be lost. An update may read a write just before every replica replaces it, and bring
  * its effect back. So a loss is reported only once the updates under way have written or ended, and can be retracted.
  */
-import { ByOperation } from '../history/by-operation.ts';
-import { ChunkedList } from '../history/chunked-list.ts';
-import type { Growing } from '../history/chunked-list.ts';
-import type { Key, OperationId, Request, VersionId } from '../model.ts';
-import type { LostWrite } from './measures.ts';
+import { ByOperation } from '../../history/by-operation.ts';
+import { ChunkedList } from '../../history/chunked-list.ts';
+import type { Growing } from '../../history/chunked-list.ts';
+import type { Key, OperationId, Request, VersionId } from '../../model.ts';
+import type { LostWrite } from '../measures.ts';
 
 export class LossList {
   retractions = 0;

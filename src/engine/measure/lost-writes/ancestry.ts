@@ -1,10 +1,12 @@
 /**
  * Tracks each version's ancestors, for measurement only. A payment descends only from the version it read. A blind
  * write descends from all versions that its client had read or written, and those that its coordinator held on receipt.
+ * What clients have seen is costly to follow, so it counts only in a scenario with a workload of blind writes.
  */
-import { ByOperation } from '../history/by-operation.ts';
-import { appended, INITIAL } from '../model.ts';
-import type { ClientId, Key, VersionId } from '../model.ts';
+import { ByOperation } from '../../history/by-operation.ts';
+import type { OperationRecord } from '../../history/history.ts';
+import { appended, INITIAL } from '../../model.ts';
+import type { ClientId, Key, VersionId } from '../../model.ts';
 
 /**
  * A version in the ancestry graph, shared between simulation clones. Its only mutable field, `lastSearchId`, is the id
@@ -44,7 +46,14 @@ export class Ancestry {
     if (known) this.set(version, known, this.appearanceOrderOf(version));
   }
 
-  recordSeen(version: VersionId, client: ClientId, key: Key): void {
+  /** Records the versions that an operation showed to its client: the one it read, and the one it may have written. */
+  recordAnswer({ id, client, op, outcome, seen }: OperationRecord): void {
+    if (seen) this.recordSeen(seen.id, client, op.key);
+    if (op.f !== 'read' && (outcome === 'ok' || outcome === 'unknown'))
+      this.recordSeen(id, client, op.key);
+  }
+
+  private recordSeen(version: VersionId, client: ClientId, key: Key): void {
     let contexts = this.seenBySession.get(key);
     if (!contexts) this.seenBySession.set(key, (contexts = []));
     const known = contexts[client] ?? NONE;

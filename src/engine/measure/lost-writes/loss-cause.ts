@@ -1,10 +1,11 @@
-/** Names why a write was lost. */
-import type { OperationRecord } from '../history/history.ts';
-import type { Slot } from '../kernel/ports.ts';
-import type { Micros } from '../model.ts';
-import type { ViolationCauseTracker } from './causes.ts';
+/** Names what replaced a lost write, and why. */
+import type { OperationRecord } from '../../history/history.ts';
+import type { Slot } from '../../kernel/ports.ts';
+import type { Micros } from '../../model.ts';
+import type { ViolationCauseTracker } from '../causes.ts';
+import type { LostWrite } from '../measures.ts';
 import type { CrashedState } from './crashed-state.ts';
-import type { LostWrite } from './measures.ts';
+import type { Evidence } from './definition.ts';
 
 interface Circumstances {
   /** The write that replaced the lost one. */
@@ -20,7 +21,31 @@ interface Circumstances {
   readonly causes: ViolationCauseTracker;
 }
 
-export function causeOfLoss(
+export function describeLoss(
+  write: OperationRecord,
+  at: Micros,
+  { holdings, stamps, watched }: Evidence,
+  switchedAt: Micros,
+  causes: ViolationCauseTracker,
+): LostWrite {
+  const { id: version, op, data = null } = write;
+  const slots = holdings.slotsOf(write);
+  const held = holdings.heldVersions(slots, op.key);
+  const later = held.find((other) => stamps.beats(other, version));
+  const replacedBy = later ?? held.reduce((a, b) => (stamps.beats(b, a) ? b : a));
+  const cause = causeOfLoss(write, {
+    winner: watched.history.operation(replacedBy),
+    byStamp: later !== undefined,
+    hasStamp: stamps.get(version) !== undefined,
+    switchedAt,
+    slots,
+    crashedState: holdings.crashed,
+    causes,
+  });
+  return { version, key: op.key, data, replacedBy, at, cause };
+}
+
+function causeOfLoss(
   write: OperationRecord,
   { winner, byStamp, hasStamp, switchedAt, slots, crashedState, causes }: Circumstances,
 ): LostWrite['cause'] {

@@ -2,14 +2,14 @@
  * Finds acknowledged writes that are lost because the log forked and they are not on the winning branch. Nothing is
  * cached, since the winner can change.
  */
-import type { OperationRecord } from '../history/history.ts';
-import type { ReplicaView } from '../kernel/ports.ts';
-import { INITIAL, parentOperation } from '../model.ts';
-import type { Micros, OperationId } from '../model.ts';
-import { branchOf, onSurvivingBranch } from './branches.ts';
-import type { ServiceCallHop } from './call-paths.ts';
-import type { LostWrite } from './measures.ts';
-import type { LiveRunState, World } from './world.ts';
+import type { OperationRecord } from '../../history/history.ts';
+import type { ReplicaView } from '../../kernel/ports.ts';
+import { INITIAL, parentOperation } from '../../model.ts';
+import type { Micros, OperationId } from '../../model.ts';
+import { branchOf, onSurvivingBranch } from '../branches.ts';
+import type { ServiceCallHop } from '../call-paths.ts';
+import type { LostWrite } from '../measures.ts';
+import type { LiveRunState, World } from '../world.ts';
 
 type Service = World['services'][number];
 

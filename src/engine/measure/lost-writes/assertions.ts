@@ -1,0 +1,53 @@
+/**
+ * The invariants of the count of lost writes, which run/assertions.ts switches on. They hold what the meter believes
+ * against what clients were told and what replicas store.
+ */
+import type { OperationRecord } from '../../history/history.ts';
+import type { History } from '../../history/recorder.ts';
+import type { FailAssertion, VersionId } from '../../model.ts';
+import type { LiveRunState } from '../world.ts';
+import type { Holdings } from './holdings.ts';
+import type { LossList } from './loss-list.ts';
+import type { Suspects } from './suspects.ts';
+
+interface Meter {
+  readonly holdings: Holdings;
+  readonly suspects: Suspects;
+  readonly losses: LossList;
+  canBeLost(write: OperationRecord): boolean;
+}
+
+export const meterAssertions: { active: ReturnType<typeof createMeterAssertions> | null } = {
+  active: null,
+};
+
+export const createMeterAssertions = (fail: FailAssertion) => ({
+  /** The meter is about to count `write` as lost. */
+  losing({ holdings, losses }: Meter, watched: LiveRunState, write: OperationRecord): void {
+    const { id: version, op, outcome } = write;
+    const { key } = op;
+    if (outcome !== 'ok' || op.f === 'read')
+      fail('only-a-confirmed-write-is-lost', { key, version, outcome });
+    if (losses.has(version)) fail('a-write-is-lost-once', { key, version });
+    for (const slot of holdings.slotsOf(write)) {
+      const { state, protocol, id: replica } = watched.replicas[slot]!;
+      if (!state || !protocol.responsible(state, key)) continue;
+      const held = protocol.held(state, key).id;
+      if (held === version || protocol.versionOf?.(state, key)?.seen?.id === version)
+        fail('no-replica-includes-a-new-loss', { replica, key, version, held });
+    }
+  },
+
+  /** A replica has replaced the version `before` with `version`. */
+  stored(meter: Meter, history: History, version: VersionId, before: VersionId | undefined): void {
+    const { holdings, suspects, losses } = meter;
+    const base = holdings.ancestry.baseOf(version);
+    if (base !== undefined && losses.has(base) && !losses.has(version))
+      fail('a-stored-update-keeps-what-it-read', { version, base });
+    const replaced = before === undefined || before === base ? null : history.operation(before);
+    if (!replaced || !meter.canBeLost(replaced)) return;
+    const { id, op } = replaced;
+    if (!suspects.has(id, op.key) && !losses.has(id) && !holdings.include(replaced))
+      fail('a-replaced-write-is-accounted-for', { key: op.key, replaced: id, version });
+  },
+});

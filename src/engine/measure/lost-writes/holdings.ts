@@ -1,0 +1,77 @@
+/** Which version of each key each replica holds, and so which writes the replicas include. */
+import type { OperationRecord } from '../../history/history.ts';
+import type { Slot } from '../../kernel/ports.ts';
+import type { Key, VersionId } from '../../model.ts';
+import type { World } from '../world.ts';
+import { Ancestry } from './ancestry.ts';
+import { CrashedState } from './crashed-state.ts';
+
+const NO_SLOTS: readonly Slot[] = [];
+
+export class Holdings {
+  ancestry = new Ancestry();
+  crashed = new CrashedState();
+  /** The replicas of each service that is followed. One that starts under a log is followed from its first switch. */
+  private slotsByService: ReadonlyMap<string, readonly Slot[]>;
+  private bySlot: Map<Key, VersionId>[];
+
+  constructor({ slots, services }: World) {
+    this.bySlot = slots.map(() => new Map());
+    const followed = services.filter(({ agreesBy }) => agreesBy === 'versions');
+    this.slotsByService = new Map(followed.map((service) => [service.name, service.slots]));
+  }
+
+  clone(world: World): Holdings {
+    const copy = new Holdings(world);
+    copy.ancestry = this.ancestry.clone();
+    copy.crashed = this.crashed.clone();
+    copy.slotsByService = this.slotsByService;
+    copy.bySlot = this.bySlot.map((held) => new Map(held));
+    return copy;
+  }
+
+  follow(service: string, slots: readonly Slot[]): void {
+    this.slotsByService = new Map([...this.slotsByService, [service, slots]]);
+  }
+
+  /** Empty if the service is not followed. */
+  slotsOf({ service }: { readonly service: string }): readonly Slot[] {
+    return this.slotsByService.get(service) ?? NO_SLOTS;
+  }
+
+  /** What a replica holds, for the meter to update. */
+  on(slot: Slot): Map<Key, VersionId> {
+    return this.bySlot[slot]!;
+  }
+
+  /** A replica that is down holds nothing. Returns what it held. */
+  crash(slot: Slot): ReadonlyMap<Key, VersionId> {
+    const held = this.on(slot);
+    this.bySlot[slot] = new Map();
+    this.crashed.crashed(slot, held);
+    return held;
+  }
+
+  heldVersions(slots: readonly Slot[], key: Key): VersionId[] {
+    return slots.map((slot) => this.on(slot).get(key)).filter((held) => held !== undefined);
+  }
+
+  /** True if a live replica holds the write, or a version that was built on it. */
+  include(write: OperationRecord): boolean {
+    let searched: VersionId | undefined;
+    for (const slot of this.slotsOf(write)) {
+      const held = this.bySlot[slot]!.get(write.op.key);
+      // Replicas usually hold the same version, so avoid repeating the search.
+      if (held === undefined || held === searched) continue;
+      if (this.ancestry.isAncestor(write.id, held)) return true;
+      searched = held;
+    }
+    return false;
+  }
+
+  /** True if a replica that is down included the write when it crashed. */
+  crashedWith({ id, op }: OperationRecord): boolean {
+    const had = this.crashed.versionsOnCrashed(op.key);
+    return had.some((version) => this.ancestry.isAncestor(id, version));
+  }
+}

@@ -1,0 +1,65 @@
+/**
+ * The confirmed writes that no live replica includes, and that are not known to be lost. A partition can leave
+ * hundreds, so each is judged again only after something that bears on it.
+ */
+import type { Key, VersionId } from '../../model.ts';
+
+export class Suspects {
+  private byKey = new Map<Key, Set<VersionId>>();
+  private due = new Set<VersionId>();
+
+  clone(): Suspects {
+    const copy = new Suspects();
+    for (const [key, versions] of this.byKey) copy.byKey.set(key, new Set(versions));
+    copy.due = new Set(this.due);
+    return copy;
+  }
+
+  get isEmpty(): boolean {
+    return this.byKey.size === 0;
+  }
+
+  get isAnyDue(): boolean {
+    return this.due.size > 0;
+  }
+
+  of(key: Key): ReadonlySet<VersionId> | undefined {
+    return this.byKey.get(key);
+  }
+
+  has(version: VersionId, key: Key): boolean {
+    return this.byKey.get(key)?.has(version) === true;
+  }
+
+  add(version: VersionId, key: Key): void {
+    const known = this.byKey.get(key);
+    if (known) known.add(version);
+    else this.byKey.set(key, new Set([version]));
+    this.due.add(version);
+  }
+
+  remove(version: VersionId, key: Key): void {
+    const known = this.byKey.get(key);
+    known?.delete(version);
+    this.due.delete(version);
+    if (known?.size === 0) this.byKey.delete(key);
+  }
+
+  recheck(version: VersionId): void {
+    this.due.add(version);
+  }
+
+  recheckKey(key: Key): void {
+    for (const version of this.byKey.get(key) ?? []) this.due.add(version);
+  }
+
+  recheckAll(): void {
+    for (const key of this.byKey.keys()) this.recheckKey(key);
+  }
+
+  takeDue(): VersionId[] {
+    const due = [...this.due];
+    this.due.clear();
+    return due;
+  }
+}
