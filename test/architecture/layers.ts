@@ -72,7 +72,10 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     '@jitl/quickjs-wasmfile-release-sync',
     '@jitl/quickjs-wasmfile-release-sync/wasm?url&inline',
   ],
-  'engine/challenge/': [...engine(...RUNS, 'kernel', 'protocol/custom', 'swarm/*.ts'), 'docs/protocols/'],
+  'engine/challenge/': [
+    ...engine(...RUNS, 'kernel', 'protocol/custom', 'swarm/*.ts'),
+    'docs/protocols/',
+  ],
   'engine/workload/': engine('kernel', 'history'),
   'engine/measure/': engine('causality', 'kernel', 'history', 'checker'),
   'engine/event-log/': [
@@ -202,7 +205,6 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'views/': VIEWS,
   'views/short-run/': [...VIEWS, 'formats/link/link.ts'],
   'views/questions/': [...VIEWS, 'views/short-run/'],
-  'features/test-layout/': [...VIEWS, 'views/', 'worker/tasks/client.ts'],
   'views/protocols/*/': [...VIEWS, 'views/protocols/*.ts', 'views/log-grid/'],
   'screen/': FEATURE,
   'features/code/': [...FEATURE, ...APP, 'docs/protocols/', '@codemirror/', '@lezer/highlight'],

@@ -176,7 +176,9 @@ test('switching from AP to CP during a partition, and back, preserves all CRDT w
   simulation.replay(act(ms(20_000), 'meera', 'page', 'write', { text: '!' }));
   simulation.replay({ kind: 'heal', at: ms(21_000), fibres: CUT });
   simulation.runUntil(ms(26_000));
-  expect(simulation.manualOperations.map(({ outcome }) => outcome)).toEqual(simulation.manualOperations.map(() => 'ok'));
+  expect(simulation.manualOperations.map(({ outcome }) => outcome)).toEqual(
+    simulation.manualOperations.map(() => 'ok'),
+  );
   expect(shown(simulation, 'list')).toEqual(everywhere(['rangoli']));
   expect(shown(simulation, 'page')).toEqual(everywhere(['diyas flowers and sweets!']));
   expect(simulation.measures()).toMatchObject({ agree: true, unlike: null });

@@ -20,7 +20,9 @@ const runWith = (interventions: Intervention[], mode: Mode = 'cp'): Run =>
 function outcomesOf(interventions: Intervention[]) {
   const simulation = simulated(runWith(interventions), ms(3000));
   return {
-    answers: simulation.manualOperations.map(({ outcome, data, seen }) => data ?? seen?.data ?? outcome),
+    answers: simulation.manualOperations.map(
+      ({ outcome, data, seen }) => data ?? seen?.data ?? outcome,
+    ),
     violations: simulation.measures().violations.map(({ kind }) => kind),
   };
 }

@@ -117,7 +117,9 @@ function stopsPassed(run: Run, time: number, paidAt: number): string[] {
     ],
   });
   function paymentOf() {
-    return isStarted ? simulation.manualOperations.find(({ invokedAt }) => invokedAt === paidAt) : undefined;
+    return isStarted
+      ? simulation.manualOperations.find(({ invokedAt }) => invokedAt === paidAt)
+      : undefined;
   }
   simulation.runUntil(paidAt - 1);
   isStarted = true;

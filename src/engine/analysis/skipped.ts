@@ -6,7 +6,12 @@ import { playedInterventions } from '../scenario/layout/absent.ts';
 export type Skipped = Extract<Intervention, { kind: 'invoke' }>;
 
 /** The scripted and user requests skipped because their client was still awaiting a reply, in time order. */
-export function skippedIn({ scenario, played, manualOperations, now }: Simulation): readonly Skipped[] {
+export function skippedIn({
+  scenario,
+  played,
+  manualOperations,
+  now,
+}: Simulation): readonly Skipped[] {
   const sent = new Map<string, number>();
   for (const { client, invokedAt } of manualOperations) {
     const name = `${invokedAt} ${scenario.clients[client]!.id}`;

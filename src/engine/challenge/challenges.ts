@@ -3,13 +3,7 @@ import GOSSIP from '../../docs/protocols/gossip.js?raw';
 import PRIMARY_BACKUP from '../../docs/protocols/primary-backup.js?raw';
 import { raftCourseSource } from './raft-course.ts';
 import type { Stage } from './raft-course.ts';
-import {
-  EMPTY,
-  GOSSIP_STARTER,
-  LOCAL,
-  PRIMARY_STARTER,
-  QUORUM_STARTER,
-} from './sources.ts';
+import { EMPTY, GOSSIP_STARTER, LOCAL, PRIMARY_STARTER, QUORUM_STARTER } from './sources.ts';
 
 const stage = <Id extends string>(id: Id, number: Stage, section: string) => ({
   id,

@@ -36,7 +36,8 @@ export function readStatusAt(
     const found = known.get(name);
     if (found) return found;
     const abilities = record.abilities?.(setup, key, ids);
-    const decides = !abilities && (record.readsAlone?.(setup) === true || formsMajority(reached, key));
+    const decides =
+      !abilities && (record.readsAlone?.(setup) === true || formsMajority(reached, key));
     const can = abilities?.map(({ read }) => read) ?? ids.map(() => decides);
     known.set(name, can);
     return can;

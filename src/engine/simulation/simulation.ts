@@ -190,7 +190,11 @@ export interface Simulation extends DeprecatedNames {
   /** The sets of hosts that vote on `key`, as seen by the hosts in `among`. Each set must reach a majority. */
   deciders(service: string, key: Key, among: readonly string[]): readonly (readonly string[])[];
   /** Whether each host in `joined` could read and write if that group were cut off from the rest. Null for Raft. */
-  abilities(service: string, key: Key, joined: readonly string[]): readonly ReadWriteAbility[] | null;
+  abilities(
+    service: string,
+    key: Key,
+    joined: readonly string[],
+  ): readonly ReadWriteAbility[] | null;
   /** When the replica's timer was set and when it fires, in simulated time. Undefined unless it is running. */
   timer(
     slot: number,

@@ -50,7 +50,8 @@ export function heldOnlyBy(simulation: Simulation, doomed: readonly string[]) {
     if (isSafe(slot)) safeAt.set(version, Math.min(at, safeAt.get(version) ?? at));
   const isConfined = scenario.clients.map(
     ({ service, key }) =>
-      key !== undefined && simulation.replicaHosts(service, key).every((host) => doomed.includes(host)),
+      key !== undefined &&
+      simulation.replicaHosts(service, key).every((host) => doomed.includes(host)),
   );
   const neverLeaves = ({ client }: OperationRecord): boolean => isConfined[client]!;
   // Not every protocol says which writes a message carries, so the replicas' values count too.

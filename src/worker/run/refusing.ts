@@ -17,7 +17,8 @@ function abilitiesIn(simulation: Simulation, { service, key, settings }: Focus, 
     return hasVoterMajority(simulation.deciders(service, key, peers), peers);
   });
   const leaders = electable.filter((host) => simulation.facts(slotOf(host))?.role === 'leader');
-  const localReads = settings.raft?.reads === 'local' ? simulation.readStatuses(service, key) : null;
+  const localReads =
+    settings.raft?.reads === 'local' ? simulation.readStatuses(service, key) : null;
   return (host: string, helpers: readonly string[]): ReadWriteAbility => {
     const abilities = simulation.abilities(service, key, helpers);
     if (abilities) return abilities[helpers.indexOf(host)]!;

@@ -56,7 +56,10 @@ describe.each(['cp', 'ap', 'tunable'] as const)('a custom data type in mode %s',
     ];
     const simulation = composed({ ...run, interventions: [...run.interventions, ...more] });
     simulation.runUntil(ms(9000));
-    expect(simulation.manualOperations.at(-1)).toMatchObject({ outcome: 'ok', seen: { is: [500] } });
+    expect(simulation.manualOperations.at(-1)).toMatchObject({
+      outcome: 'ok',
+      seen: { is: [500] },
+    });
   });
 
   test('the UI shows the custom type’s value for both replicas and clients', () => {

@@ -3,7 +3,10 @@ import { TARGETS } from '../../../src/engine/internal.ts';
 import { draftText } from '../../../src/app/my-work/draft.ts';
 import { citiesDraft } from '../../../src/features/editor/draft/draft.ts';
 import { editorOf } from '../../../src/features/editor/state/editing.ts';
-import { createDraft, decisionText } from '../../../src/features/test-layout/round-trips/state/decision-draft.ts';
+import {
+  createDraft,
+  decisionText,
+} from '../../../src/features/test-layout/round-trips/state/decision-draft.ts';
 import { decisionStorageOf } from '../../../src/features/test-layout/round-trips/state/decision-storage.ts';
 import { operateOf } from '../../../src/features/test-layout/open-run/state.ts';
 import { NO_STORAGE } from '../../../src/app/persistence/saved.ts';

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
-import { createDraft, shownRoundTrip } from '../../../src/features/test-layout/round-trips/state/decision-draft.ts';
+import {
+  createDraft,
+  shownRoundTrip,
+} from '../../../src/features/test-layout/round-trips/state/decision-draft.ts';
 
 test('a typed round trip replaces both directions of a pasted table', () => {
   const draft = createDraft();

@@ -53,7 +53,9 @@ export function writesOf(
     ids.flatMap((id) =>
       simulation.operation(id)?.service === service ? (sequence.positionOf(id) ?? []) : [],
     );
-  const phones = simulation.manualOperations.filter(({ op }) => op.f !== 'read').slice(-PHONE_WRITES);
+  const phones = simulation.manualOperations
+    .filter(({ op }) => op.f !== 'read')
+    .slice(-PHONE_WRITES);
   const losses = requests.lostWrites.slice(-LOSSES).filter(({ at }) => at >= since);
   const positions = choosePositions(sequence, capacity - sequence.inserted.length, {
     marks: faultAt < 0 ? [] : marks.slice(faultAt).map(({ position }) => position),

@@ -4,7 +4,13 @@ import type { StoreApi } from 'zustand/vanilla';
 import { isSameRunPart } from '../../../engine/index.ts';
 import type { Run } from '../../../engine/index.ts';
 import { DEFAULT_GOAL, TARGETS, THRESHOLDS } from '../../../engine/internal.ts';
-import type { Rerun, FailureFamily, Incident, Targets, Thresholds } from '../../../engine/internal.ts';
+import type {
+  Rerun,
+  FailureFamily,
+  Incident,
+  Targets,
+  Thresholds,
+} from '../../../engine/internal.ts';
 import type { App } from '../../../app/state/app.ts';
 import { perApp } from '../../../app/state/per-app.ts';
 import { autosaveTargets } from './targets.ts';
