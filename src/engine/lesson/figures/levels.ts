@@ -14,7 +14,7 @@ export interface LevelsCell {
 /** By R, then by W, both from 1. Empty unless a phone has paid, under Tunable, with up to five replicas. */
 export function levelsOf(seen: ObservedRun): LevelsCell[][] {
   const { simulation, service, key } = seen;
-  const { length } = simulation.keepers(service, key);
+  const { length } = simulation.replicaHosts(service, key);
   if (simulation.mode(service) !== 'tunable' || length > MAX_ROWS || !paymentsIn(seen)[0])
     return [];
   const cellOf = (read: number, write: number): LevelsCell => {
@@ -24,7 +24,7 @@ export function levelsOf(seen: ObservedRun): LevelsCell[][] {
     ]);
     const replay = restarted(seen, { settings });
     replay.runUntil(simulation.now);
-    const paid = replay.hands
+    const paid = replay.manualOperations
       .filter((one) => paidBy(one) && one.outcome === 'ok')
       .map(({ client }) => replay.scenario.clients[client]!.id);
     return { paid: [...new Set(paid)], isLinearizable: replay.measures().violations.length === 0 };
