@@ -301,8 +301,8 @@ export class LostWrites {
     const held = this.holdings.heldVersions(slots, key);
     const isFirstCopy = held.indexOf(version) === held.lastIndexOf(version);
     if (isFirstCopy) {
-      for (const kept of this.holdings.ancestry.ancestorsAmong(suspects, version))
-        this.suspects.remove(kept, key);
+      for (const ancestor of this.holdings.ancestry.ancestorsAmong(suspects, version))
+        this.suspects.remove(ancestor, key);
     }
     const oldest = held.reduce((a, b) => (this.stamps.beats(a, b) ? b : a));
     for (const suspect of suspects)
