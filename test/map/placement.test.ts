@@ -250,6 +250,24 @@ function stepsOf(lesson: Lesson): Moment[] {
   });
 }
 
+test.each(LESSONS.filter(({ id }) => ['likes', 'beat'].includes(id)))(
+  'in India, the lesson $id frames its replicas, and each board keeps its side',
+  async (lesson) => {
+    const sides = new Set<string>();
+    for (const moment of sample(stepsOf(lesson), (_, index) => index < 3)) {
+      const now = stateAt(createSimulation(moment.run), moment);
+      for (const map of [frame(360, 200, [316, 0]), frame(360, 380, [316, 0])]) {
+        const { nodes, signs } = (await mapOf(moment, now, map, 'en')).layout;
+        const heights = Object.values(nodes).map(({ y }) => y);
+        expect(nodes).not.toHaveProperty('indore');
+        expect(Math.max(...heights) - Math.min(...heights)).toBeGreaterThan(map.height / 2);
+        sides.add(signs.map(({ host, rect }) => rect.x < nodes[host]!.x).join());
+      }
+    }
+    expect(sides.size).toBe(1);
+  },
+);
+
 describe('no box on the map covers another or a replica, and each is nearest to what it names', () => {
   // The talks are made of the lessons' steps.
   test.each([...LESSONS, ...CLASSIC_SCENES].map((lesson, turn) => ({ lesson, turn })))(

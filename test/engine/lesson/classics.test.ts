@@ -185,7 +185,7 @@ describe.each(CLASSIC_SCENES)('the scene $id', (lesson) => {
     const written = { ...lesson, words: { [language]: all[lesson.id]! } };
     expect(parseLesson(JSON.parse(JSON.stringify(written)))).toEqual({ ok: true, value: written });
     const keys = ['title', 'aim', 'credit', ...lesson.steps.flatMap(wordsOf)];
-    expect(Object.keys(all[lesson.id]!)).toEqual(keys);
+    expect(Object.keys(all[lesson.id]!)).toEqual([...new Set(keys)]);
   });
 
   test('has a short address for each step', () => {

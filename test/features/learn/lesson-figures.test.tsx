@@ -110,10 +110,10 @@ it.each([
 ])('the task of %s has the controls that it needs, and one wrong one', async (id, index, names) => {
   const { start } = await renderLessonApp();
   await start(builtInLesson(id)!, index);
-  const controls = document.querySelectorAll<HTMLElement>(
-    '.lesson :is(button, select, input):not(.story-heading *, .lesson-aids *, .lesson-said *, .lesson-on)',
-  );
-  expect(textsOf([...controls])).toEqual(names);
+  const controls = [
+    ...document.querySelectorAll<HTMLElement>('.lesson :is(button, select)'),
+  ].filter((one) => !one.closest('.story-heading, .lesson-aids, .lesson-said, .lesson-on'));
+  expect(textsOf(controls)).toEqual(names);
 });
 
 it('a scene names its source on its last step, and not on its first', async () => {

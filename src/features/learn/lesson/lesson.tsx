@@ -110,9 +110,7 @@ function Step(props: StepProps) {
       {content === 'proof' && <ReplyExercise key={progress.stepGeneration} {...props} />}
       {!['bet', 'proof', 'conclusion'].includes(content) &&
         !isDrawn &&
-        !((step.figure?.runs ?? isDiagram(props)) && step.figure && progress.phase === 'done') && (
-          <LessonPhones {...props} />
-        )}
+        !(step.figure?.runs && progress.phase === 'done') && <LessonPhones {...props} />}
       {progress.phase === 'done' && !step.exercise && !step.figure && !isDiagram(props) && (
         <StaleNote textContext={textContext} />
       )}

@@ -79,18 +79,18 @@ export const en = {
     aim: 'Both take writes, and only one can commit',
     credit: `${RAFT}, extended version, sections 5.1, 5.3 and 8. As there, a leader does not step down by itself`,
     cut: 'Worli leads term 1: every election starts a new term. A partition leaves it with one follower, and nothing tells it to step down.',
+    oneLeader: 'The leader is on the smaller side',
     elected:
       'The other three no longer hear Worli, so they elect BKC for term 2. Worli does not know. Now there are two leaders.',
+    twoAtOnce: 'Each side has a leader',
     writes:
       'Both leaders store a payment. Ravi’s reaches three of five, so it is committed: final. Asha’s reaches two, so she keeps waiting.',
+    oneCommits: 'Two leaders at once, but only one can commit',
     replaced:
       'After the repair Worli sees a higher term, steps down, and copies BKC. Asha’s payment is dropped. She was never told Paid, so no promise is broken.',
+    repaired: 'After the repair, the higher term wins',
     afterwards:
       'Raft can have two leaders at once, in different terms. The old one gets no majority for new writes, and steps down on seeing the higher term.',
-    oneLeader: 'The leader is on the smaller side',
-    twoAtOnce: 'Each side has a leader',
-    oneCommits: 'Two leaders at once, but only one can commit',
-    repaired: 'After the repair, the higher term wins',
   },
   'figure-8': {
     title: 'Raft’s figure 8',

@@ -79,18 +79,18 @@ export const hiLatn: typeof en = {
     aim: 'Write dono lete hain, commit ek hi kar sakta hai',
     credit: `${RAFT}, extended version, section 5.1, 5.3 aur 8. Paper ki tarah yahan bhi leader khud nahi hatta`,
     cut: 'Worli term 1 ka leader hai; har election se naya term shuru hota hai. Partition ke baad uske paas ek hi follower hai, aur usko hatne ko koi nahi kehta.',
+    oneLeader: 'Leader chhoti side mein reh gaya',
     elected:
       'Baaki teen ko Worli sunai nahi deta, toh woh term 2 ke liye BKC ko chunte hain. Worli ko iski khabar nahi. Ab do leaders hain.',
+    twoAtOnce: 'Dono sides ka apna leader hai',
     writes:
       'Dono leaders ek-ek payment likhte hain. Ravi ka teen replicas tak pahunchkar commit, yaani pakka, hota hai. Asha ka do tak pahuncha, isliye woh intezaar mein hai.',
+    oneCommits: 'Leaders do, par commit ek hi kar sakta hai',
     replaced:
       'Repair ke baad Worli bada term dekhkar hat jaata hai, aur BKC ka data leta hai. Asha ka payment hata diya jaata hai. Woh kabhi confirm nahi hua tha, isliye koi vaada nahi toota.',
+    repaired: 'Repair ke baad bada term jeetta hai',
     afterwards:
       'Raft mein alag terms ke do leaders ek saath ho sakte hain. Purane ko naye writes par majority nahi milti, aur bada term dekhte hi woh hat jaata hai.',
-    oneLeader: 'Leader chhoti side mein reh gaya',
-    twoAtOnce: 'Dono sides ka apna leader hai',
-    oneCommits: 'Leaders do, par commit ek hi kar sakta hai',
-    repaired: 'Repair ke baad bada term jeetta hai',
   },
   'figure-8': {
     title: 'Raft ka figure 8',

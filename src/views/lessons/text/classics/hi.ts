@@ -79,18 +79,18 @@ export const hi: typeof en = {
     aim: 'Write दोनों लेते हैं, commit एक ही कर सकता है',
     credit: `${RAFT}, extended version, section 5.1, 5.3 और 8। पेपर की तरह यहाँ भी leader ख़ुद नहीं हटता`,
     cut: 'वर्ली term 1 का leader है; हर election से नया term शुरू होता है। नेटवर्क कटने पर उसके पास एक ही follower है, और उसे हटने को कोई नहीं कहता।',
+    oneLeader: 'Leader छोटे हिस्से में रह गया',
     elected:
       'बाक़ी तीन को वर्ली सुनाई नहीं देता, तो वे term 2 के लिए BKC को चुनते हैं। वर्ली को इसकी ख़बर नहीं। अब दो leader हैं।',
+    twoAtOnce: 'दोनों हिस्सों का अपना leader है',
     writes:
       'दोनों leader एक-एक पेमेंट लिखते हैं। रवि का तीन replica तक पहुँचकर commit, यानी पक्का, होता है। आशा का दो तक पहुँचा, इसलिए वह इंतज़ार में है।',
+    oneCommits: 'Leader दो, पर commit एक ही कर सकता है',
     replaced:
       'रिपेयर के बाद वर्ली बड़ा term देखकर हट जाता है, और BKC का डेटा लेता है। आशा का पेमेंट हटा दिया जाता है। वह कभी कन्फ़र्म नहीं हुआ था, इसलिए कोई वादा नहीं टूटा।',
+    repaired: 'रिपेयर के बाद बड़ा term जीतता है',
     afterwards:
       'Raft में अलग term के दो leader एक साथ हो सकते हैं। पुराने को नए write पर majority नहीं मिलती, और बड़ा term देखते ही वह हट जाता है।',
-    oneLeader: 'Leader छोटे हिस्से में रह गया',
-    twoAtOnce: 'दोनों हिस्सों का अपना leader है',
-    oneCommits: 'Leader दो, पर commit एक ही कर सकता है',
-    repaired: 'रिपेयर के बाद बड़ा term जीतता है',
   },
   'figure-8': {
     title: 'Raft का figure 8',
