@@ -96,7 +96,7 @@ test('in a blog, the wheel passes over figures and a released embed, a mouse sti
   for (let index = 0; index <= EMBED; index++) {
     const frame = await frameInView(page, index);
     frames.push(frame);
-    const picture = frame.locator('.map-stage, .mechanism-frame').first();
+    const picture = frame.locator('.map-stage, .mechanism-frame, .figure').first();
     await picture.hover({ position: { x: 340, y: 150 } });
     const before = await scrolled(page);
     await page.mouse.wheel(0, 100);

@@ -214,13 +214,11 @@ for (const language of sampleLanguage('en')) {
           await look(say!);
         }
         if (!figure) continue;
-        if (bet) {
-          await page.locator('.lesson-options button').first().click();
-          await page.locator('.lesson-on').click();
-        }
+        if (bet) await page.locator('.lesson-options button').first().click();
+        if (bet ?? gate) await page.locator('.lesson-on').click();
         // Skip to the end of the lesson step, where its result is shown.
         if (bet && plays) await page.locator('.lesson-on.quiet').click();
-        await shown.locator('.figure').waitFor();
+        await shown.locator('.figure').waitFor({ timeout: 60_000 });
         await look(figure.say);
       }
       expect(found).toEqual([]);

@@ -90,7 +90,8 @@ function Total({ textContext, run, name }: LessonTextProps & { run: Run; name?: 
       <span>
         {name && `${name}: `}
         <b data-outcome={count > 1 ? 'failed' : count === 1 ? 'ok' : undefined}>
-          {text.taken({ amount: rupees(run.taken) })}, {text.times({ count })}
+          {count > 0 && `${text.taken({ amount: rupees(run.taken) })}, `}
+          {text.times({ count })}
         </b>{' '}
       </span>
     </p>

@@ -158,7 +158,7 @@ export const en = {
     aim: 'Timeouts, retries and idempotency',
     tap: 'Asha is about to pay ₹200 in the south. 15 ms after her tap the cables will break.',
     notTaken:
-      'No answer came: a timeout, which Asha sees as Pending. The south refuses only new requests. Ravi reads ₹600: nothing was taken.',
+      'No answer came: a timeout, which Asha sees as Pending. Ravi reads ₹600: nothing was taken.',
     later:
       'A new run: Asha’s ₹200 takes about 20 ms to the leader. The cables break after 40 ms. She will see Pending again.',
     twoRuns: 'Pending twice, two outcomes',
@@ -462,7 +462,7 @@ export const figures = {
     answerLost: 'answer lost',
     taken: (p: Amount) => `${p.amount} taken`,
     times: (p: { count: number }): string =>
-      ['not charged', 'charged once', 'charged twice'][p.count] ?? `charged ${p.count} times`,
+      ['Nothing taken', 'charged once', 'charged twice'][p.count] ?? `charged ${p.count} times`,
   },
   silence: {
     worlds: { crash: 'World 1: a crash', cut: 'World 2: a partition' },

@@ -163,7 +163,7 @@ export const hiLatn: LessonMessages = {
     aim: 'Timeout, retry aur idempotency',
     tap: 'Asha South se ₹200 bhejegi. Tap ke 15 ms baad cables kat jayengi.',
     notTaken:
-      'Asha ko jawab nahi mila: yahi timeout ya “Pending” hai. South ab naye payments mana karta hai. Ravi ko ₹600 dikhe, yaani paise nahi kate.',
+      'Asha ko jawab nahi mila: yahi timeout ya “Pending” hai. Ravi ko ₹600 dikhe, yaani paise nahi kate.',
     later:
       'Naya run: Asha ke ₹200 lagbhag 20 ms mein leader tak pahunchenge. Cables 40 ms par katengi. Phir “Pending” dikhega.',
     twoRuns: 'Dono baar Pending, par result alag',
@@ -464,7 +464,7 @@ export const figures: FigureMessages = {
     sameAnswer: 'wahi jawab',
     answerLost: 'jawab kho gaya',
     taken: (p) => `${p.amount} kate`,
-    times: (p) => ['ek baar bhi nahi', 'ek hi baar', 'do baar'][p.count] ?? `${p.count} baar`,
+    times: (p) => ['Paise nahi kate', 'ek hi baar', 'do baar'][p.count] ?? `${p.count} baar`,
   },
   silence: {
     worlds: { crash: 'Duniya 1: crash', cut: 'Duniya 2: partition' },

@@ -141,8 +141,7 @@ export const hi: LessonMessages = {
     title: 'पेंडिंग: दोबारा पेमेंट ठीक है?',
     aim: 'Timeout, retry और idempotency',
     tap: 'आशा साउथ से ₹200 भेजेगी। टैप के 15 ms बाद केबल कट जाएँगी।',
-    notTaken:
-      'आशा को जवाब नहीं मिला: यही timeout या “पेंडिंग” है। साउथ अब नए पेमेंट मना करता है। रवि को ₹600 दिखे, यानी पैसे नहीं कटे।',
+    notTaken: 'आशा को जवाब नहीं मिला: यही timeout या “पेंडिंग” है। रवि को ₹600 दिखे, यानी पैसे नहीं कटे।',
     later: 'नया रन: आशा के ₹200 क़रीब 20 ms में leader तक पहुँचेंगे। केबल 40 ms पर कटेंगी। फिर “पेंडिंग” दिखेगा।',
     twoRuns: 'दोनों बार पेंडिंग, पर नतीजे अलग',
     early: 'आशा का ₹200 का पेमेंट; 15 ms बाद partition',
@@ -411,7 +410,7 @@ export const figures: FigureMessages = {
     sameAnswer: 'वही जवाब',
     answerLost: 'जवाब खो गया',
     taken: (p) => `${p.amount} कटे`,
-    times: (p) => ['एक बार भी नहीं', 'एक ही बार', 'दो बार'][p.count] ?? `${p.count} बार`,
+    times: (p) => ['पैसे नहीं कटे', 'एक ही बार', 'दो बार'][p.count] ?? `${p.count} बार`,
   },
   silence: {
     worlds: { crash: 'दुनिया 1: क्रैश', cut: 'दुनिया 2: partition' },
