@@ -86,9 +86,9 @@ function listenForKeys({ app, screen }: Parts): void {
   /** Lazy-loads the key handler without blocking rendering. On failure, retries at the next key press. */
   async function loadKeyHandler(): Promise<void> {
     try {
-      const { attachKeys } = await import('./shell/keys/attach-keys.ts');
+      const { attachAccess } = await import('./shell/access/attach.ts');
       document.removeEventListener('keydown', holdKey);
-      attachKeys(app, screen, earlyKeys);
+      attachAccess({ app, screen }, earlyKeys);
     } catch {
       // Loading failed. Discard the buffered key presses, because a later retry would replay them much too late.
       earlyKeys.length = 0;

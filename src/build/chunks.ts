@@ -38,7 +38,7 @@ export const PAGE_CHUNKS: Group[] = [
   atStart('words', /^i18n\//),
   // The engine's index and d3 are imported at the start, but only the parts that are used belong there.
   atStart('first', /^(?!engine\/|node_modules\/d3|.*offline\.worker)/),
-  code('keys', /^shell\/keys\//),
+  code('keys', /^shell\/(keys|access)\//),
   code('names', /^i18n\/(datatypes|consistency)\//),
   ...text('page', /^i18n\/(page|grammar|datatypes|[\w-]+\.ts$)/),
   code('opening', /^(features\/opening|screen\/(verdict|toast)|kit\/popup|map\/render)\//),

@@ -3,6 +3,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { App } from '../app/state/app.ts';
 import type { PanelId } from '../app/state/state.ts';
 import { oneWayCutBlock, MODES } from '../engine/index.ts';
+import type { Scenario } from '../engine/index.ts';
 import { currentMode } from '../app/run/main-service.ts';
 import { MIDDLE, WHOLE, isWholeMap, panned, zoomedView } from '../map/render/view.ts';
 import type { MapViewTransform } from '../map/render/view.ts';
@@ -51,13 +52,16 @@ const changesView =
   };
 const closer = changesView((view) => zoomedView(view, MIDDLE, ZOOM), false);
 
+export function makeNamedCut({ store, actions }: App, cut: Scenario['cuts'][number]): void {
+  if (cut.oneWay) actions.intervene(oneWayCutBlock(store.getState().scenario, cut));
+  else actions.cut(cut.fibres, cut.where);
+}
+
 const cuts =
   (index: number): KeyHandler =>
-  ({ app: { store, actions } }) => {
-    const { scenario } = store.getState();
-    const cut = scenario.cuts[index];
-    if (cut?.oneWay) actions.intervene(oneWayCutBlock(scenario, cut));
-    else if (cut) actions.cut(cut.fibres, cut.where);
+  ({ app }) => {
+    const cut = app.store.getState().scenario.cuts[index];
+    if (cut) makeNamedCut(app, cut);
     return cut !== undefined;
   };
 

@@ -1,6 +1,7 @@
 import { useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { Button, QuietButton } from './buttons.tsx';
+import { ANNOUNCED } from './announced.ts';
 
 /** Copies the field's text. Falls back to `execCommand`, as plain HTTP and some frames lack the Clipboard API. */
 async function copiedFrom(field: HTMLInputElement): Promise<boolean> {
@@ -70,7 +71,7 @@ export function CopyField(props: {
         {props.extraButtons}
       </div>
       {/* Hide the status once the text changes, since the new text has not been copied. */}
-      <output>{status.of === text && status.how}</output>
+      <output {...ANNOUNCED}>{status.of === text && status.how}</output>
     </>
   );
 }

@@ -39,6 +39,8 @@ export interface Screen {
   readonly captionOverride: string | null;
   /** True while the user draws a cut on the map. The map must not move meanwhile. */
   readonly isDrawingCut: boolean;
+  /** The cables of the opening's cut that the user has chosen one by one. The last of them makes the cut. */
+  readonly markedCables: readonly string[];
   readonly faultSelection: FaultSelection;
   /** The host whose value label on the map is highlighted during a demo. */
   readonly highlightedHost: string | null;
@@ -101,6 +103,7 @@ export function createScreen(): StoreApi<Screen> {
     mapView: WHOLE,
     shownClients: ['', ''],
     isDrawingCut: false,
+    markedCables: [],
     faultSelection: { section: 'copy', host: null, fibre: null },
     highlightedHost: null,
     storyMap: null,

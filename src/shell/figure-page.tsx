@@ -5,6 +5,7 @@ import { readFigure } from '../app/figure/figure-run.ts';
 import { preferredLanguage } from '../app/persistence/browser-language.ts';
 import { fontsLoaded } from '../kit/fonts.ts';
 import { Figure, loadFigureHost } from '../screen/figure/figure.tsx';
+import { attachAnnouncer } from './access/announcer.ts';
 
 export async function showFigurePage(container: Element): Promise<void> {
   const { search, hash, href } = location;
@@ -27,5 +28,6 @@ export async function showFigurePage(container: Element): Promise<void> {
       <Figure host={host} address={search + hash} />
     </main>,
   );
+  attachAnnouncer();
   addEventListener('hashchange', () => location.reload());
 }

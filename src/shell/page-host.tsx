@@ -15,7 +15,7 @@ export function PageHost() {
   return (
     <>
       <LazyPanel key={page} load={loadOf(page)} />
-      <div aria-live="polite">{hasNotice && <Toast />}</div>
+      {hasNotice && <Toast />}
     </>
   );
 }

@@ -18,6 +18,12 @@ export const plainCaption = (main: string, secondLine: string | null = null): Ca
   secondLine,
 });
 
+/** A headline has no full stop on screen, but needs one to be spoken. */
+export const spokenCaption = ({ main, aside, secondLine }: CaptionText): string =>
+  [secondLine === null || /[.?।]$/.test(main) ? main : `${main}.`, aside, secondLine]
+    .filter(Boolean)
+    .join(' ');
+
 export function captionText(words: Messages, state: CaptionState): CaptionText {
   const { guided } = state;
   return guided?.script.captionText?.(words, guided, state) ?? freeText(words, state);

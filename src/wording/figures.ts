@@ -1,6 +1,7 @@
 import type { Availability, Scenario } from '../engine/index.ts';
+import { SECOND } from '../engine/internal.ts';
 import { focusOf, focusOptions } from '../app/run/focus.ts';
-import type { Metrics } from '../app/state/state.ts';
+import type { Metrics, State } from '../app/state/state.ts';
 import type { DashboardMessages } from '../i18n/dashboard/en.ts';
 
 /** A metric's rating, shown as a colour (`data-grade`), an icon and a word. `none` means no data yet. */
@@ -12,7 +13,7 @@ export const LEAST_FOR_P99 = 100;
 const BAD_BELOW = 0.25;
 
 /** Formats a share as a whole percentage, or with one decimal if rounding would wrongly give 0 or 100. */
-function sharePercentText(share: number): string {
+export function sharePercentText(share: number): string {
   const whole = Math.round(share * 100);
   if (whole === 100 && share < 1) return `${Math.floor(share * 1000) / 10}\u00a0%`;
   if (whole === 0 && share > 0) return `${Math.ceil(share * 1000) / 10}\u00a0%`;
@@ -42,3 +43,10 @@ export function behindLabel({ consistency }: DashboardMessages, scenario: Scenar
 
 export const isOverdrawn = (scenario: Scenario, { wentBelowZero }: Metrics): boolean =>
   wentBelowZero && focusOf(scenario).valueKind === 'rupees';
+
+/** Requests to a side that is cut off take a deadline to fail, so earlier figures would flatter it. */
+const FIGURES_AFTER = 3 * SECOND;
+
+/** False while the run plays through the first seconds after a fault or a repair. */
+export const hasFiguresYet = ({ playing, summary }: Pick<State, 'playing' | 'summary'>): boolean =>
+  !playing || summary.time - summary.faultsChangedAt >= FIGURES_AFTER;

@@ -37,6 +37,16 @@ describe('source and test files', () => {
   });
 });
 
+test('the announcer is the only polite live region of the app', () => {
+  const pattern = /aria-live=|role="(status|log)"|<output(?!\s+\{\.\.\.|[^>]*SILENT)/;
+  const components = sources.filter(
+    (file) => file.endsWith('.tsx') && named(file).startsWith('src'),
+  );
+  expect(components.filter((file) => pattern.test(readFileSync(file, 'utf8'))).map(named)).toEqual(
+    [],
+  );
+});
+
 // Stylesheets load on demand and stay, so such a clash shows only after both screens were visited.
 test('no two folders define the same CSS class', () => {
   const folders = new Map<string, Set<string>>();

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { fragmentOf, openFreePlay, openRun, runOf } from './run-by-link.ts';
+import { openRun, runOf } from './run-by-link.ts';
 import { axeViolations } from './steps/axe.ts';
 import { activate } from './steps/controls.ts';
 import { openCount } from './steps/dashboard.ts';
@@ -166,31 +166,3 @@ for (const language of sample(['Hinglish', 'हिन्दी'], (name) => name
     expect(found).toEqual([]);
   });
 }
-
-test('every Tab stop shows a focus indicator, and the Tab order follows the layout', async ({
-  page,
-}) => {
-  await openFreePlay(page, `./#${fragmentOf(runOf('ap'), 6_000_000)}`);
-  await page.locator('.lent-play').waitFor();
-  const stops: string[] = [];
-  for (let press = 0; press < 60; press++) {
-    await page.keyboard.press('Tab');
-    const stop = await page.evaluate(() => {
-      const at = document.activeElement;
-      if (!at || at === document.body) return null;
-      const drawn = at.querySelector('.map-focus-ring, .map-person-hit');
-      const ring = drawn ?? at.closest('label') ?? at;
-      const [own, outer] = [getComputedStyle(at), getComputedStyle(ring)];
-      const shown = [own, outer].some(
-        (style) =>
-          style.outlineStyle !== 'none' || style.boxShadow !== 'none' || style.stroke !== 'none',
-      );
-      const part = at.closest('.map, .side, .bar')?.classList[0] ?? 'elsewhere';
-      return `${part}${shown ? '' : ` hidden focus: ${at.outerHTML.slice(0, 120)}`}`;
-    });
-    if (stop === null) break;
-    if (stops.at(-1) !== stop) stops.push(stop);
-  }
-  // `elsewhere` identifies the banner that a share link shows. The banner comes first in the Tab order.
-  expect(stops).toEqual(['elsewhere', 'map', 'side', 'bar']);
-});

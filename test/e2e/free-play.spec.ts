@@ -114,7 +114,7 @@ test('the playground starts with its main controls alone, and each number lists 
   await expect(on.caption(visit)).toContainText(words.free.act);
   await expect(on.modeRadio(visit, 'cp')).toBeChecked();
   await expect(page.locator('footer.bar')).toBeVisible();
-  await expect(page.locator('main.stage > *:visible')).toHaveCount(3);
+  await expect(page.locator('main.stage > :not(.run-summary):visible')).toHaveCount(3);
   await expect(page.locator('main.stage > .side > *:visible')).toHaveCount(4);
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(page.locator('.toast')).toHaveCount(0);
@@ -124,17 +124,6 @@ test('the playground starts with its main controls alone, and each number lists 
 
   await crisis(visit);
   const [south, north] = [words.groups.south, words.groups.north];
-  await test.step('the partition is announced to screen readers', async () => {
-    const groups = MUMBAI_CUTS[0]!.groups
-      .toSorted((a, b) => a.hosts.length - b.hosts.length)
-      .map(({ hosts }) => ({
-        places: hosts.map((host) => placeName(words, host)),
-        replicaCount: hosts.length,
-        totalReplicas: 5,
-      }));
-    const aloud = words.live.cutOff({ cutName: words.cuts['island-city'], groups });
-    await expect(page.getByRole('status').filter({ hasText: aloud })).toHaveCount(1);
-  });
   await test.step('each side’s availability counts operations since the partition', async () => {
     await openCount(visit, `${south}: 0 of 1`);
     await expectRows(visit, [[asha, pays({ amount: 400 })]]);

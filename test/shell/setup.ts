@@ -13,6 +13,8 @@ installFeatures(FEATURES);
 configure({
   // Lazy chunks load slowly on a busy machine.
   asyncUtilTimeout: 60_000,
+  // The summary repeats the screen in words. Its own tests find it by role.
+  defaultIgnore: 'script, style, .run-summary *',
   // By default every attempt of a wait that fails prints the whole page into its error.
   getElementError: (message) =>
     Object.assign(new Error(message ?? ''), { name: 'TestingLibraryElementError' }),

@@ -6,7 +6,6 @@ import type { State } from '../../src/app/state/state.ts';
 import { initialState } from '../../src/app/run/initial.ts';
 import { NOTHING_SAVED } from '../../src/app/persistence/saved.ts';
 import { captionText } from '../../src/wording/caption-text.ts';
-import { liveText } from '../../src/screen/live/live.tsx';
 import { countryAtlasOf } from '../../src/map/components/country-atlas.ts';
 import { citySigns } from '../../src/map/components/city-signs.ts';
 import { mapModel } from '../../src/screen/map/map-model.ts';
@@ -190,7 +189,6 @@ test('the map is redrawn when only a replica’s role or lag has changed', () =>
 test('the map’s caption reports an isolated site that has no replica, even if all replicas are connected', () => {
   const { state, text } = pageOf(india, ['indore-mumbai']);
   expect(text).toBe('Indore is cut off. Whoever is there reaches no replica.');
-  expect(liveText(en, state)).toBe(text);
   for (const words of [hi, hiLatn]) {
     expect(captionText(words, state).secondLine).toContain(words.places.indore);
   }
@@ -211,7 +209,6 @@ describe('whether a side of a partition has a majority depends only on its votin
     expect(text).toMatch(
       /^Network partition: Mumbai, Kolkata, Chennai and Bengaluru are cut off\. That side must refuse/,
     );
-    expect(liveText(en, state)).toMatch(/^Mumbai, Kolkata, Chennai and Bengaluru cut off\./);
     const { sideLabels } = mapModel(en, { ...state, guided: ANY_LESSON }, [], false);
     expect(
       sideLabels.map(({ replicaCountText, statement }) => [replicaCountText, statement?.full]),

@@ -19,6 +19,7 @@ import type { AskMessages } from './text/en.ts';
 import { loadAskText } from './text/load.ts';
 import { Topics } from './topics.tsx';
 import { useQuery } from './use-query.ts';
+import { ANNOUNCED } from '../../kit/announced.ts';
 import './ask.css';
 
 const loadEntries = (language: Language) => library.load(language);
@@ -97,7 +98,7 @@ function Ask({ text }: { readonly text: AskMessages }) {
           onKeyDown={onKeyDown}
         />
       </div>
-      <output className="ask-status">
+      <output {...ANNOUNCED} className="ask-status">
         {!entries ? (
           query !== '' && text.loading
         ) : !found ? null : hits.length === 0 ? (

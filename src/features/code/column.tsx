@@ -23,6 +23,7 @@ import { loadCode } from './text/load.ts';
 import type { TextProps } from './text/load.ts';
 import { useWorkbench } from './use-workbench.ts';
 import { isTesting, problemOf } from './workbench.ts';
+import { isFocusLost } from '../../kit/focus.ts';
 import '../../screen/story/story.css';
 import './code.css';
 
@@ -150,7 +151,7 @@ function Heading({ text }: TextProps) {
   const { title } = useDestinationText('code');
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
-    if (document.activeElement === document.body) heading.current?.focus();
+    if (isFocusLost()) heading.current?.focus();
   }, []);
   const stage = stageOf(challenge);
   const save = (): void =>

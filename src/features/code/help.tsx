@@ -11,6 +11,7 @@ import type { Owner } from './interface.ts';
 import { starterOf } from './starter.ts';
 import type { TextProps } from './text/load.ts';
 import { useWorkbench } from './use-workbench.ts';
+import { ANNOUNCED } from '../../kit/announced.ts';
 
 export type HelpTopic = 'reference' | 'hints';
 
@@ -112,7 +113,7 @@ function Hints(
   };
   return (
     <>
-      <ol aria-live="polite">
+      <ol {...ANNOUNCED}>
         {hints.slice(0, shownCount).map((hint) => (
           <li key={hint}>{withCode(hint)}</li>
         ))}

@@ -11,6 +11,7 @@ import { showMap } from './show-map.ts';
 import type { TextProps } from './text/load.ts';
 import { useWorkbench } from './use-workbench.ts';
 import { failingRunOf } from './workbench.ts';
+import { ANNOUNCED, SILENT } from '../../kit/announced.ts';
 
 /** `onShow` is called before the map or the cause is shown, which the help may be covering. */
 type Props = TextProps & { readonly onShow: () => void };
@@ -31,9 +32,9 @@ export function TestResult({ text, onShow }: Props) {
   if (!challenge) return null;
   const isCurrent = testedSource === source;
   return (
-    <div ref={place} className="code-test" aria-live="polite">
+    <div ref={place} className="code-test" {...ANNOUNCED}>
       {(test?.kind === 'searching' || test?.kind === 'shrinking') && (
-        <label className="code-result" aria-live="off">
+        <label className="code-result" {...SILENT}>
           <progress value={test.share} />{' '}
           {test.kind === 'searching' ? text.test.searching(test) : text.test.shrinking}
         </label>

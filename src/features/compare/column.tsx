@@ -32,6 +32,7 @@ import { ComparisonResult, WindowLine } from './result.tsx';
 import { ComparisonModeSelect } from './mode-select.tsx';
 import { ComparedModeName, modeDetail } from './mode-name.tsx';
 import { offersQuorumGrid, settingsTabFor } from '../../screen/mode/mode.tsx';
+import { ANNOUNCED } from '../../kit/announced.ts';
 
 interface ColumnProps {
   readonly text: CompareMessages;
@@ -196,7 +197,7 @@ function PhoneLine({ phone }: { readonly phone: Phone }) {
             </b>
           )}
       {!isFlow && ticket && (
-        <output data-result={loss ? 'lost' : ticket.mark}>
+        <output {...ANNOUNCED} data-result={loss ? 'lost' : ticket.mark}>
           <span className="sr-only">{`${run}, ${name}: `}</span>
           <OutcomeMark kind={ticket.mark} />
           {ticket.headline}

@@ -16,6 +16,7 @@ import { ComparisonColumn } from './column.tsx';
 import { SystemTabs } from './system-tabs.tsx';
 import { useComparisonBack } from './use-comparison-back.ts';
 import { useArrival } from './use-arrival.ts';
+import { isFocusLost } from '../../kit/focus.ts';
 import './comparison-view.css';
 import './result.css';
 import './comparison-view-narrow.css';
@@ -47,7 +48,7 @@ export function ComparisonView({ text }: { readonly text: CompareMessages }) {
   const section = useRef<HTMLElement>(null);
   // The button that opened this view has moved into a menu.
   useEffect(() => {
-    if (document.activeElement === document.body && !app.store.getState().embedded)
+    if (isFocusLost() && !app.store.getState().embedded)
       section.current?.focus({ preventScroll: true });
   }, [app]);
   const onSelect = (index: number) => {

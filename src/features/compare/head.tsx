@@ -10,6 +10,7 @@ import { useComparedChoices } from '../../views/choices/controls.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { useAcrossRuns } from '../../views/compare/compared-apps.ts';
 import { headlineOf, systemNames, headlineInputs } from './headline.ts';
+import { ANNOUNCED } from '../../kit/announced.ts';
 
 /** Maximum number of side-by-side runs, including the main one. */
 const MAX_SYSTEMS = 3;
@@ -54,7 +55,7 @@ export function ComparisonHeader(props: {
   return (
     <header className="lanes-head">
       <h1 id="lanes-title">{text.title}</h1>
-      <p className="lanes-lead" data-headline={isHeadline ? '' : undefined}>
+      <p className="lanes-lead" {...ANNOUNCED} data-headline={isHeadline ? '' : undefined}>
         {caption ?? headline ?? text.means(differences)}
       </p>
       {children}

@@ -8,6 +8,7 @@ import { knownPlaces } from './draft/draft.ts';
 import { ownPlace, suggestedPlace, withPlace } from './draft/places.ts';
 import { useOptions } from './fields.tsx';
 import { AddButton } from './folds.tsx';
+import { ANNOUNCED } from '../../kit/announced.ts';
 
 const OWN = '';
 
@@ -50,7 +51,7 @@ export function AddPlace() {
           {text.skipDetails}
         </LinkButton>
       )}
-      <span className="sr-only" aria-live="polite">
+      <span className="sr-only" {...ANNOUNCED}>
         {added}
       </span>
     </div>

@@ -8,6 +8,7 @@ import { QuietButton } from '../../kit/buttons.tsx';
 import { FileButton } from '../../kit/inputs.tsx';
 import { scenarioContent } from '../../app/my-work/scenario-content.ts';
 import { useShell } from '../../kit/context.ts';
+import { ANNOUNCED } from '../../kit/announced.ts';
 
 const fileName = (name: unknown): string =>
   `${typeof name === 'string' && /^[\p{L}\p{N}][\p{L}\p{M}\p{N} _-]*$/u.test(name) ? name : 'scenario'}.json`;
@@ -27,7 +28,7 @@ export function Documents() {
   return (
     <div className="edit-documents">
       {reduced.length > 0 && (
-        <output>{text.reduced({ affectedFields: reduced.join(', ') })}</output>
+        <output {...ANNOUNCED}>{text.reduced({ affectedFields: reduced.join(', ') })}</output>
       )}
       <div className="panel-buttons">
         <QuietButton onClick={save}>{text.save}</QuietButton>

@@ -30,6 +30,7 @@ import { Button, LinkButton, QuietButton } from '../../kit/buttons.tsx';
 import { Services } from './service-part.tsx';
 import { Fibres, Hosts, Sites } from './topology-sections.tsx';
 import { Timeline } from './timeline-part.tsx';
+import { ANNOUNCED } from '../../kit/announced.ts';
 import './editor.css';
 
 const MOST_LISTED = 8;
@@ -159,7 +160,7 @@ function Footer({ refusal }: { readonly refusal: string | null }) {
           {refusal}
         </p>
       )}
-      <p className="edit-state" aria-live="polite">
+      <p className="edit-state" {...ANNOUNCED}>
         {isEmpty ? strings.lacks.place : state}
         {along.length > 0 && ` ${strings.wentToo({ alsoRemoved: list(along, words.and) })}`}
       </p>

@@ -21,6 +21,7 @@ import {
   shows,
 } from './map-frame.ts';
 import type { GeoBounds } from './map-frame.ts';
+import { ANNOUNCED } from '../../kit/announced.ts';
 
 /** `STEP` is how far an arrow key moves a site, in SVG units. With Shift, the step is multiplied by `FAR`. */
 const STEP = 4;
@@ -155,7 +156,9 @@ export function SiteMap() {
         })}
       </svg>
       <div className="edit-map-foot">
-        <output className="second">{announcement || text.map.hint}</output>
+        <output {...ANNOUNCED} className="second">
+          {announcement || text.map.hint}
+        </output>
         <LinkButton onClick={showAll}>{text.map.whole}</LinkButton>
       </div>
     </div>

@@ -7,6 +7,7 @@ import { LinkButton, RowButton } from '../../kit/buttons.tsx';
 import { useHistoryCheck } from '../../views/consistency/history-check-context.ts';
 import { FindingMark } from '../../views/consistency/marks.tsx';
 import { useLostFocus } from './use-lost-focus.ts';
+import { ANNOUNCED } from '../../kit/announced.ts';
 
 const ORDER = ['violated', 'broken', 'unknown', 'ok'] as const satisfies readonly HistoryFinding[];
 const ROWS = 20;
@@ -18,7 +19,7 @@ export function HistoryList() {
   if (n === 0) return null;
   return (
     <>
-      <p className="panel-lead" aria-live="polite">
+      <p className="panel-lead" {...ANNOUNCED}>
         {progress === null && text.headline(countByFinding)}
       </p>
       {ORDER.map((finding) => {

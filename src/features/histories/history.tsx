@@ -19,6 +19,7 @@ import { ModelChoice } from './model-choice.tsx';
 import { OperationSentences, Reasons } from '../../views/consistency/proof.tsx';
 import { InvariantResults } from '../../views/consistency/invariants.tsx';
 import { useLostFocus } from './use-lost-focus.ts';
+import { ANNOUNCED } from '../../kit/announced.ts';
 
 export function HistoryDetail({ history }: { readonly history: JudgedHistory }) {
   const context = useHistoryCheck();
@@ -36,7 +37,7 @@ export function HistoryDetail({ history }: { readonly history: JudgedHistory }) 
     <section className="judge-history">
       <div className="judge-verdict" data-finding={finding}>
         <FindingMark finding={finding} />
-        <p className="panel-lead" ref={lead} tabIndex={-1} aria-live="polite">
+        <p className="panel-lead" ref={lead} tabIndex={-1} {...ANNOUNCED}>
           {judged.kind === 'history' && judged.requestedModels && judged.unknownBecause === null
             ? verdictText(context.historyText, judged)
             : leadOf(text, history)}

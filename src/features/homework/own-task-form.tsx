@@ -16,6 +16,7 @@ import type { Measurements, OwnTaskProblem, TaskDraft, TeacherRun } from './own-
 import type { TextProps } from './props.ts';
 import { homeworkOf } from './state.ts';
 import { describeTask } from './task-text.ts';
+import { ANNOUNCED } from '../../kit/announced.ts';
 
 export function OwnTask(props: TextProps) {
   const { form: text } = props.text;
@@ -69,7 +70,7 @@ function TaskForm(props: TextProps & { readonly teacher: TeacherRun }) {
     status && status !== 'checking' ? (
       <p role="alert">{text.problems[status]}</p>
     ) : (
-      <output>{(status !== null || !measured) && text.checking}</output>
+      <output {...ANNOUNCED}>{(status !== null || !measured) && text.checking}</output>
     );
   if (!measured) return message;
 

@@ -14,6 +14,7 @@ import { useLessonTextContext, useLessons } from '../../views/lessons/kit.ts';
 import type { LessonTextProps } from '../../views/lessons/kit.ts';
 import { INTERVIEW } from '../../app/lesson/course/chapters.ts';
 import { markFinished } from '../../app/lesson/course/marks.ts';
+import { ANNOUNCED } from '../../kit/announced.ts';
 
 type QuestionId = keyof LearnMessages['interview']['questions'];
 
@@ -136,8 +137,8 @@ export function InterviewQuestion({
       <p role="timer" className="learn-clock">
         {left !== null && left > 0 && text.left({ secondsLeft: left })}
       </p>
-      <p aria-live="polite">{left === 0 && linkTerms(answer)}</p>
-      <div aria-live="polite" lang="en">
+      <p {...ANNOUNCED}>{left === 0 && linkTerms(answer)}</p>
+      <div {...ANNOUNCED} lang="en">
         {isEnglishShown && english && language !== 'en' && (
           <p>
             <b>{english[questionId][0]}</b> {english[questionId][1]}

@@ -8,6 +8,7 @@ import { usePanelChunk } from '../../kit/lazy.ts';
 import { isBackup, restoreBackup } from './backup.ts';
 import { openFile, openPastedLink } from './open.ts';
 import type { WorkItemOpener } from '../../kit/feature.ts';
+import { ANNOUNCED } from '../../kit/announced.ts';
 
 const MOST_NAMED = 10;
 
@@ -67,7 +68,7 @@ export function OpenOther({
       <FileButton accept=".json,.jsonc,.js,application/json" onFile={read}>
         {labels.file}
       </FileButton>
-      <output>{restored}</output>
+      <output {...ANNOUNCED}>{restored}</output>
       {message && <p role="alert">{message}</p>}
       <p className="second">
         {labels.fileMeans} {labels.stays}

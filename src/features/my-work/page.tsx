@@ -12,6 +12,7 @@ import { OpenOther } from './open-other.tsx';
 import { formOf, loadForms } from './open.ts';
 import { WorkRow } from './row.tsx';
 import { marksIn } from '../../app/lesson/course/backup.ts';
+import { ANNOUNCED } from '../../kit/announced.ts';
 import './my-work.css';
 
 function useItems(work: WorkLibrary): readonly WorkItem[] {
@@ -55,7 +56,7 @@ export function MyWork() {
       <div className="my-work">
         <div>
           <p className="second">{text.lead}</p>
-          <output ref={status} tabIndex={-1}>
+          <output {...ANNOUNCED} ref={status} tabIndex={-1}>
             {last && (
               <>
                 {text.deleted({ name: nameOf(text, last) })}{' '}

@@ -10,6 +10,7 @@ import { PlayTool, SpeedChip, Tool } from '../../screen/bar/bar.tsx';
 import { DOUBLE_SPEND } from '../../engine/internal.ts';
 import type { Prompt } from '../../app/player/script.ts';
 import { promptOf } from '../../app/player/guided.ts';
+import { TAKES_FOCUS } from '../../kit/focus.ts';
 import './opening.css';
 
 const loadHops: Load<ComponentType> = async () => (await import('./hop-caption.tsx')).HopCaption;
@@ -69,6 +70,7 @@ export function OpeningBar() {
         // `key` remounts the button, so that a press begun under one prompt cannot trigger the next prompt's action.
         <button
           key={prompt}
+          {...(prompt !== 'cut' && TAKES_FOCUS)}
           type="button"
           className={`button beat ${prompt === 'repair' ? 'call' : ''} ${elsewhere ? 'only-phone' : ''}`}
           onClick={({ detail }) => {

@@ -6,6 +6,7 @@ import { OutcomeMark } from '../../kit/icons/icons.tsx';
 import { DOUBLE_SPEND } from '../../engine/internal.ts';
 import { numberIn } from './readings.ts';
 import type { Guided } from '../../app/player/script.ts';
+import { ANNOUNCED } from '../../kit/announced.ts';
 import './opening-bet.css';
 
 type Option = boolean | number;
@@ -51,7 +52,7 @@ export function OpeningBet() {
   const isMarked = chosen !== null && correct !== null;
   return (
     <>
-      <output className="opening-mark">
+      <output {...ANNOUNCED} className="opening-mark">
         {isMarked && <OutcomeMark kind={chosen === correct ? 'paid' : 'failed'} />}
         {isMarked &&
           words.bets[chosen === correct ? 'right' : 'wrong']({

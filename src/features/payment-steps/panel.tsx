@@ -12,6 +12,7 @@ import { ReplicaGrid } from './replica-grid.tsx';
 import { stepsView } from './sentences.ts';
 import type { StepsText } from './text/en.ts';
 import { loadStepsText } from './text/load.ts';
+import { ANNOUNCED } from '../../kit/announced.ts';
 import './payment-steps.css';
 
 export function PaymentPanel() {
@@ -66,7 +67,7 @@ function Steps({ text, payment }: { readonly text: StepsText; readonly payment: 
   const reached = stops.filter(({ isReached }) => isReached).length;
   return (
     <div className="payment-steps">
-      <p className="payment-caption" aria-live="polite" aria-atomic="true">
+      <p className="payment-caption" {...ANNOUNCED}>
         <b>{headline}</b> {line} {!state.playing && !isLast && <span>{text.paused}</span>}
       </p>
       <ol className="payment-stops plain-list" aria-label={text.stopsLabel}>

@@ -10,6 +10,7 @@ import { lengthProblem, preview } from './publish.ts';
 import { StepList } from './step-list.tsx';
 import { useRecording } from './use-recording.ts';
 import type { Recording, RecordingProps } from './use-recording.ts';
+import { ANNOUNCED } from '../../kit/announced.ts';
 import '../../screen/story/story.css';
 import '../../views/story/steps.css';
 import './record.css';
@@ -77,7 +78,7 @@ function Editor({ recording }: RecordingProps) {
         </ToolButton>
       </div>
       <StepList recording={recording} />
-      <output className="record-next" data-problem={problem !== null}>
+      <output {...ANNOUNCED} className="record-next" data-problem={problem !== null}>
         {problem ?? next}
       </output>
     </div>

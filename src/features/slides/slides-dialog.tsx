@@ -3,6 +3,7 @@ import { Button, QuietButton } from '../../kit/buttons.tsx';
 import type { Slide } from './capture.ts';
 import { svgUrl } from './png.ts';
 import type { SlidesMessages } from './text/en.ts';
+import { ANNOUNCED } from '../../kit/announced.ts';
 import './slides-dialog.css';
 
 export type Status =
@@ -37,7 +38,7 @@ export function SlidesDialog(props: {
       onClose={onClose}
     >
       <div className="slides-head">
-        <output>
+        <output {...ANNOUNCED}>
           {status.kind === 'deck'
             ? text.pages({ pageCount: status.slides.length })
             : text[status.kind]}

@@ -22,6 +22,7 @@ import { HandoutBack } from './handout-back.tsx';
 import { useLessons } from '../../views/lessons/kit.ts';
 import type { LessonTextProps } from '../../views/lessons/kit.ts';
 import { PaperMap } from './paper-map.tsx';
+import { ANNOUNCED } from '../../kit/announced.ts';
 import './handout.css';
 
 const TASKS = 2;
@@ -109,7 +110,7 @@ export function Handout(
   );
   return (
     <>
-      <output>
+      <output {...ANNOUNCED}>
         {ready?.printRequest !== printRequest && printRequest.forTeacher && messages.working}
       </output>
       {paper}

@@ -12,6 +12,7 @@ import { Select } from '../../kit/inputs.tsx';
 import { leaveLayoutPage } from './layout-page.tsx';
 import { MeasurementProgress } from './progress.tsx';
 import type { Progress } from './use-measurement.ts';
+import { ANNOUNCED } from '../../kit/announced.ts';
 import './survival.css';
 
 interface SurvivalProps {
@@ -34,7 +35,7 @@ export function Survival(props: SurvivalProps) {
   return (
     <>
       <section className="survival" aria-label={props.label}>
-        <h3 aria-live="polite">{headline ?? (progress.running ? text.measuring : text.stopped)}</h3>
+        <h3 {...ANNOUNCED}>{headline ?? (progress.running ? text.measuring : text.stopped)}</h3>
         <p className="survival-reason">{reason}</p>
         {change && (
           <div className="survival-change">

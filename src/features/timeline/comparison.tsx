@@ -9,6 +9,7 @@ import { SORTS, sorted } from './differing.ts';
 import { useTimelineText } from '../../wording/time-kit.ts';
 import { branchDisplayName } from '../../wording/time-phrases.ts';
 import { LinkButton, QuietButton } from '../../kit/buttons.tsx';
+import { ANNOUNCED } from '../../kit/announced.ts';
 
 /** Operations listed per category: `MOST` at first, plus `MORE` for each click on "more". */
 const MOST = 6;
@@ -31,7 +32,7 @@ export function BranchComparison({ branchNodes }: { readonly branchNodes: readon
     compare([{ run: otherBranch.run, savedTunableSettings: [] }]);
   };
   return (
-    <section className="time-compared" aria-labelledby="time-compared" aria-live="polite">
+    <section className="time-compared" aria-labelledby="time-compared" {...ANNOUNCED}>
       <h3 id="time-compared">{comparison.title({ branchNumber })}</h3>
       <p className="second">{branchDisplayName(context, run, otherBranch)}</p>
       {travels.comparison ? (

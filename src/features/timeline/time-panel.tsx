@@ -29,6 +29,7 @@ import type { TimelineScale } from '../../views/timeline/scale.ts';
 import { TimeSlider } from '../../views/timeline/slider.tsx';
 import { StepRows } from './step-rows.tsx';
 import { useStepText } from '../../views/timeline/use-step-text.ts';
+import { ANNOUNCED } from '../../kit/announced.ts';
 import '../../views/timeline/timeline.css';
 
 export function TimePanel() {
@@ -142,7 +143,7 @@ function Now() {
           {text.returnTo({ time: cameFrom })}
         </LinkButton>
       )}
-      <output>
+      <output {...ANNOUNCED}>
         <span className="sr-only">{exactMoment(playhead)} </span>
         {stepText ?? (playhead < playedUntil ? text.past : text.edge)}
       </output>

@@ -11,6 +11,7 @@ import { PROTOCOL_UI } from '../../views/protocols/index.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { Button } from '../../kit/buttons.tsx';
 import { inOpening } from '../../app/player/guided.ts';
+import { SILENT } from '../../kit/announced.ts';
 
 export function UpstreamDefaultsSection({
   inspectorText,
@@ -29,7 +30,7 @@ export function UpstreamDefaultsSection({
   return (
     <section className="originals">
       <h3>{words.title}</h3>
-      <output>{on ? <b>{words.on}</b> : words.lead}</output>
+      <output {...SILENT}>{on ? <b>{words.on}</b> : words.lead}</output>
       {!opening && (
         <p className="originals-set">
           <Button onClick={() => actions.changeSettings([shippedChange(!on)])}>

@@ -88,6 +88,13 @@ export const en = {
     wrong: (p: OtherMode & { anomalies: string }) =>
       `${p.mode} would ${p.answers}, with ${p.anomalies}.`,
   },
+  trend: {
+    steady: (p: { now: string }) => `Steady at ${p.now}.`,
+    fallen: (p: { now: string; from: string }) => `Now ${p.now}, down from ${p.from}.`,
+    risen: (p: { now: string; from: string }) => `Now ${p.now}, up from ${p.from}.`,
+    between: (p: { now: string; least: string; most: string }) =>
+      `Now ${p.now}, after values from ${p.least} to ${p.most}.`,
+  },
   axis: { cut: 'cut', fault: 'fault', now: 'now' },
   showRequests: 'Show these requests',
   wholeRun: 'Count the whole run',

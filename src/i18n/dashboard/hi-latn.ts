@@ -82,6 +82,12 @@ export const hiLatn: DashboardMessages = {
     right: (p) => `${p.mode} hota toh ${p.answers}, aur kuch galat na hota.`,
     wrong: (p) => `${p.mode} hota toh ${p.answers}, ${p.anomalies} ke saath.`,
   },
+  trend: {
+    steady: (p) => `Lagaataar ${p.now}.`,
+    fallen: (p) => `${p.from} se girkar ab ${p.now}.`,
+    risen: (p) => `${p.from} se badhkar ab ${p.now}.`,
+    between: (p) => `Pehle ${p.least} aur ${p.most} ke beech, ab ${p.now}.`,
+  },
   axis: { cut: 'cut', fault: 'fault', now: 'abhi' },
   showRequests: 'Yeh requests dikhaiye',
   wholeRun: 'Poora run giniye',

@@ -81,6 +81,12 @@ export const hi: DashboardMessages = {
     right: (p) => `${p.mode} होता तो ${p.answers}, और कुछ ग़लत न होता।`,
     wrong: (p) => `${p.mode} होता तो ${p.answers}, ${p.anomalies} के साथ।`,
   },
+  trend: {
+    steady: (p) => `लगातार ${p.now}।`,
+    fallen: (p) => `${p.from} से गिरकर अब ${p.now}।`,
+    risen: (p) => `${p.from} से बढ़कर अब ${p.now}।`,
+    between: (p) => `पहले ${p.least} और ${p.most} के बीच, अब ${p.now}।`,
+  },
   axis: { cut: 'कट', fault: 'ख़राबी', now: 'अभी' },
   showRequests: 'ये रिक्वेस्ट दिखाइए',
   wholeRun: 'पूरा रन गिनिए',

@@ -7,7 +7,7 @@ export function useCover(covers: boolean): void {
   const page = useApp((state) => state.page);
   useEffect(() => {
     if (!covers) return undefined;
-    const below = [...document.querySelectorAll('.stage, .page, .striped, .lent')];
+    const below = [...document.querySelectorAll('.stage, .page, .striped, .lent, .skip-links')];
     const onKeyDown = ({ key, defaultPrevented, target }: KeyboardEvent): void => {
       // Escape closes a nested dialog first.
       const isNested = target instanceof Element && target.closest('dialog dialog') !== null;

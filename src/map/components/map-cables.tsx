@@ -6,6 +6,7 @@ import { cutUnit, pointOnCable, portion } from '../render/cable-curve.ts';
 import { pathOf } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
 import { AS_BUTTON } from './roles.ts';
+import { TAKES_FOCUS } from '../../kit/focus.ts';
 
 interface CableProps {
   readonly layout: MapLayout;
@@ -14,6 +15,7 @@ interface CableProps {
   /** Where the user's drag crosses this link, from 0 to 1000 along its length. Null if it does not cross. */
   readonly strokeCrossing: number | null;
   readonly onPick: (fibre: string) => void;
+  readonly isNextToCut: boolean;
 }
 
 export const SCISSORS =
@@ -114,7 +116,7 @@ const Lines = memo(function Lines({ layout, curve, cut, asked, medium }: LinesPr
   );
 });
 
-function Cable({ layout, curve, cable, strokeCrossing, onPick }: CableProps) {
+function Cable({ layout, curve, cable, strokeCrossing, onPick, isNextToCut }: CableProps) {
   const cut = strokeCrossing ?? (cable.state === 'cut' ? cable.cutPosition : null);
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter' && event.key !== ' ') return;
@@ -127,6 +129,7 @@ function Cable({ layout, curve, cable, strokeCrossing, onPick }: CableProps) {
     <g
       className={`map-cable map-cable-${state}`}
       {...AS_BUTTON}
+      {...(isNextToCut && TAKES_FOCUS)}
       aria-label={cable.label}
       data-fibre={cable.fibre}
       data-strain={cable.faultKeywords}
@@ -150,6 +153,7 @@ export function MapCables({
   strokeCrossings: ReadonlyMap<string, number>;
   onPick: (fibre: string) => void;
 }) {
+  const nextToCut = cables.find(({ state }) => state === 'asked');
   return layout.cables.map((curve) => {
     const cable = cables.find(({ fibre }) => fibre === curve.fibre);
     return (
@@ -161,6 +165,7 @@ export function MapCables({
           cable={cable}
           strokeCrossing={strokeCrossings.get(curve.fibre) ?? null}
           onPick={onPick}
+          isNextToCut={cable === nextToCut}
         />
       )
     );

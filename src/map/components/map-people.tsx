@@ -38,7 +38,7 @@ export function MapPeople({
         data-colour={side}
         data-carried={held ? '' : undefined}
         onKeyDown={(event) => {
-          if (event.key !== 'Enter' || !onEnter) return;
+          if ((event.key !== 'Enter' && event.key !== ' ') || !onEnter) return;
           // Enter opens a menu and focuses it. Stop this key press from also choosing a menu item.
           event.preventDefault();
           onEnter(client);

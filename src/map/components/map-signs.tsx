@@ -243,7 +243,7 @@ export function MapSigns({
         onFocus={() => onFocusHost(box.host)}
         onBlur={() => onFocusHost(null)}
         onKeyDown={(event) => {
-          if (event.key !== 'Enter') return;
+          if (event.key !== 'Enter' && event.key !== ' ') return;
           // Enter opens a menu and focuses it. Stop this key press from also choosing a menu item.
           event.preventDefault();
           onEnterHost?.(box.host);

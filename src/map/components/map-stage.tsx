@@ -36,6 +36,7 @@ import { useViewportSize } from './use-viewport-size.ts';
 import { useStroke } from './use-stroke.ts';
 import type { Stroke } from './use-stroke.ts';
 import { ResetZoomButton } from './reset-zoom-button.tsx';
+import { useArrowKeys } from './use-arrow-keys.ts';
 import './map.css';
 
 export interface MapStageProps {
@@ -59,6 +60,8 @@ export interface MapStageProps {
   /** Clients and places that take no part. If set, they and the racks of healthy cities are drawn only on demand. */
   readonly collapsibleItems?: CollapsibleItems | undefined;
   readonly resetZoomLabel?: string;
+  /** Says how to operate the map, while the keyboard's focus is on it. */
+  readonly keysHint?: string;
   /** Areas of the map covered by the page's overlays, in map pixels. */
   readonly reservedAreas?: readonly Rect[];
   /** Changing this value makes the canvas painter re-read its colours. */
@@ -266,8 +269,10 @@ export function MapStage(props: MapStageProps) {
       className={`map-stage map-${layout.kind}${reducedMotion ? ' map-still' : ''}`}
       role={props.role}
       aria-label={props.label}
+      aria-description={props.keysHint}
       data-drawing={stroke.isDrawingCut || undefined}
       data-carries={pinDrag.ready || undefined}
+      {...useArrowKeys(stage)}
       {...useMapGestures(stage, viewport, props, stroke, pinDrag)}
     >
       <span ref={probe} className="map-probe" />

@@ -1,2 +1,3 @@
-export const AS_BUTTON = { role: 'button', tabIndex: 0 } as const;
+/** `use-arrow-keys.ts` makes one of the map's buttons its Tab stop. */
+export const AS_BUTTON = { role: 'button', tabIndex: -1 } as const;
 export const AS_IMAGE = { role: 'img' } as const;

@@ -80,6 +80,12 @@ const wheelChange = (event: WheelEvent, at: Point, { width, height }: ViewportSi
   return (view) => zoomedView(view, at, factor);
 };
 
+/** True if part of the screen is out of view, as at a high zoom. The map may then be all that the wheel can be over. */
+function isInScrollingPage(map: Element): boolean {
+  const parts = [map.closest('main'), document.scrollingElement];
+  return parts.some((part) => part && part.scrollHeight > part.clientHeight + 1);
+}
+
 /** Handles the wheel on the map with a non-passive listener, so that it can stop the page from scrolling or zooming. */
 const useWheel = (
   stage: RefObject<HTMLElement | null>,
@@ -95,7 +101,7 @@ const useWheel = (
     const element = stage.current;
     if (!element || isFixed) return undefined;
     const onWheel = (event: WheelEvent): void => {
-      if (isInPage && !event.ctrlKey) return;
+      if (!event.ctrlKey && (isInPage || isInScrollingPage(element))) return;
       event.preventDefault();
       const { size, drawing, change } = latest.current;
       if (drawing) return;

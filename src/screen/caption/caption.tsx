@@ -1,13 +1,15 @@
-/** The large main caption, an ARIA live region. Its height is fixed so that nothing below it moves. */
+/** The large main caption. Its height is fixed so that nothing below it moves. */
 import { useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { useApp, useScreen, useShell } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { Slot } from '../../kit/slot.tsx';
 import { linkTerms } from '../../kit/terms.tsx';
-import { captionText, plainCaption } from '../../wording/caption-text.ts';
+import { captionText, plainCaption, spokenCaption } from '../../wording/caption-text.ts';
 import { useFlowCaption } from './use-flow-caption.ts';
 import { inOpening } from '../../app/player/guided.ts';
+import { announced } from '../../kit/announced.ts';
+
 import './caption.css';
 
 /** Characters that fit on one line as a headline, and on two lines as a sentence. */
@@ -39,8 +41,7 @@ export function Caption() {
       }
       data-prompt={text.secondLine === words.free.cutOne || undefined}
       data-told={opening && override !== null}
-      aria-live="polite"
-      aria-atomic="true"
+      {...announced({ text: spokenCaption(text) })}
     >
       <span className="caption-first">
         {linkTerms(unbroken(text.main))}

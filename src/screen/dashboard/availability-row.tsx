@@ -2,13 +2,19 @@ import type { ComponentProps, CSSProperties } from 'react';
 import type { Availability, Scenario } from '../../engine/index.ts';
 import { focusOf, focusOptions } from '../../app/run/focus.ts';
 import type { ShownOutcomes } from '../../worker/shared/metrics.ts';
+import type { Messages } from '../../i18n/en.ts';
 import { placeName } from '../../i18n/names.ts';
 import { answeredText, hasBacklog } from '../../i18n/scoreboard.ts';
 import { useMessages, useShell } from '../../kit/context.ts';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 import { systemMessage } from '../../views/choices/controls.ts';
 import { availabilitySteps } from '../../wording/chart-series.ts';
-import { availabilityGrade, availabilityText, sumAvailability } from '../../wording/figures.ts';
+import {
+  availabilityGrade,
+  availabilityText,
+  sharePercentText,
+  sumAvailability,
+} from '../../wording/figures.ts';
 import type { Grade } from '../../wording/figures.ts';
 import { outcomeGrade, availabilityByKind } from '../../wording/outcomes.ts';
 import { sideTitle } from '../../wording/sides.ts';
@@ -36,7 +42,8 @@ const MOST_PLACES = 3;
 
 type Side = ShownOutcomes['sides'][number];
 
-const lineOf = (side: Side | undefined): ChartLine => ({
+const lineOf = (words: Messages, scenario: Scenario, side: Side | undefined): ChartLine => ({
+  name: side && sideTitle(words, scenario, side),
   colour: side ? `var(--group-${side.sideColour})` : 'var(--act)',
   pointsOf: (run) => availabilitySteps(run.metrics, side?.id),
 });
@@ -52,6 +59,8 @@ export function AvailabilityRow({ view }: ViewProps) {
   const { sides } = view.outcomes;
   const service = useCountedService(view.scenario);
   const [first, ...others] = sides.toReversed();
+  const words = useMessages();
+  const line = (side: Side | undefined) => lineOf(words, view.scenario, side);
   return (
     <section className="live-row" data-row="availability" aria-label={rowName(view, text.term)}>
       <RowHeading glossaryTerm={text.term} gloss={text.gloss} />
@@ -66,7 +75,7 @@ export function AvailabilityRow({ view }: ViewProps) {
         {service && <span>{text.only({ service })}</span>}
       </p>
       {view.isScrubbed && (
-        <AvailabilityChart view={view} lines={[lineOf(first), ...others.map(lineOf)]} />
+        <AvailabilityChart view={view} lines={[line(first), ...others.map(line)]} />
       )}
     </section>
   );
@@ -78,7 +87,7 @@ function Lane({ view, side }: ViewProps & { readonly side?: Side }) {
   const { text, scenario, outcomes } = view;
   const share = side ?? outcomes.availability;
   const grade = outcomeGrade(outcomes, share);
-  const line = lineOf(side);
+  const line = lineOf(words, scenario, side);
   const byKind = availabilityByKind(view.metrics, outcomes, side);
   const isCompact = useBreakpoint('compact');
   // Without traffic a share stands for a handful of requests, so their number is shown too.
@@ -122,7 +131,17 @@ function AvailabilityChart({
   lines,
 }: Pick<ComponentProps<typeof RowChart>, 'view' | 'lines'>) {
   const label = view.text.availability.chart;
-  return <RowChart view={view} label={label} lines={lines} minScaleTop={1} isStepped isFirst />;
+  return (
+    <RowChart
+      view={view}
+      label={label}
+      lines={lines}
+      valueText={sharePercentText}
+      minScaleTop={1}
+      isStepped
+      isFirst
+    />
+  );
 }
 
 /** What the share of answered requests alone would hide. */

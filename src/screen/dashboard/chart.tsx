@@ -6,6 +6,7 @@ import { scaleLinear } from 'd3';
 import type { MouseEvent } from 'react';
 import { count } from '../../i18n/format.ts';
 import { useShell } from '../../kit/context.ts';
+import { trendText } from '../../wording/chart-trend.ts';
 import type { ChartPoint } from '../../wording/chart-series.ts';
 import { Chart, type Series } from '../../kit/chart/chart.tsx';
 import { ChartSlider } from './chart-slider.tsx';
@@ -16,6 +17,8 @@ type PointsOf = (run: WindowOutcomes) => readonly ChartPoint[];
 export interface ChartLine {
   readonly colour: string;
   readonly pointsOf: PointsOf;
+  /** Set if the chart has a line for each side. */
+  readonly name?: string | undefined;
 }
 
 interface ChartProps extends ViewProps {
@@ -24,6 +27,8 @@ interface ChartProps extends ViewProps {
   /** The top of the scale, unless a line goes higher. */
   readonly minScaleTop: number;
   readonly isStepped?: boolean;
+  /** Words a value for the chart's name. By default it is a count. */
+  readonly valueText?: (value: number) => string;
   /** For a count of anomalies: its line before the window. The ends of both lines are then labelled. */
   readonly earlierPointsOf?: PointsOf | undefined;
   /** Of the charts that time is dragged on, the first is the keyboard's slider. */
@@ -63,6 +68,10 @@ export function RowChart({ view, lines, earlierPointsOf, ...props }: ChartProps)
       return { points, colour: one.colour, marker: 'dot', markedPoints: points.slice(-1) };
     }),
   ];
+  const trends = drawn.map(({ own: points }, index) =>
+    trendText(view.text, points, props.valueText ?? count, lines[index]!.name),
+  );
+  const label = `${props.label}. ${trends.join(' ')}`.trim();
   const seek = ({ clientX, currentTarget }: MouseEvent): void => {
     const { left, width } = currentTarget.getBoundingClientRect();
     actions.seekAndPause(
@@ -73,7 +82,7 @@ export function RowChart({ view, lines, earlierPointsOf, ...props }: ChartProps)
     <div className="live-plot" style={{ color: colour }}>
       {/* Click-to-seek needs no key handler: keyboard users seek with the time slider. */}
       {/* oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions, jsx-a11y/prefer-tag-over-role */}
-      <div className="live-chart" role="img" aria-label={props.label} onClick={seek}>
+      <div className="live-chart" role="img" aria-label={label} onClick={seek}>
         <Chart
           width={100}
           height={100}

@@ -134,7 +134,7 @@ export function ConsistencyRow({ view }: ViewProps) {
     <section className="live-row" data-row="consistency" aria-label={rowName(view, term)}>
       <div className="live-figures">
         <RowHeading glossaryTerm={term} gloss={gloss} isNews={gloss !== strings.gloss} />
-        <p className="live-main" data-grade={grade} aria-live="polite">
+        <p className="live-main" data-grade={grade}>
           <GradeMark grade={grade} />
           {text}
         </p>

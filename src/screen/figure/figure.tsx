@@ -31,6 +31,7 @@ import { OpenLink } from './open-link.tsx';
 import { Picture } from './picture.tsx';
 import type { FigureMessages } from './text/en.ts';
 import { Verdicts } from './verdicts.tsx';
+import { ANNOUNCED, SILENT } from '../../kit/announced.ts';
 import './figure.css';
 
 /** What all figures of a document have in common. */
@@ -184,7 +185,7 @@ function Content(props: {
           </div>
           <p
             className="run-figure-line"
-            aria-live={hasTraffic(figure.app.store.getState()) ? 'off' : 'polite'}
+            {...(hasTraffic(figure.app.store.getState()) ? SILENT : ANNOUNCED)}
           >
             {line}
           </p>

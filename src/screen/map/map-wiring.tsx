@@ -29,6 +29,7 @@ import { sideTitle } from '../../wording/sides.ts';
 import { useFlowWords } from '../../wording/use-flows.ts';
 import { useReplicas } from '../../wording/use-replicas.ts';
 import { inOpening, promptOf, layoutStepOf } from '../../app/player/guided.ts';
+import { useAskedCut } from './use-asked-cut.ts';
 
 const loadHighlight = async () =>
   (await import('../../map/components/look-here.tsx')).highlightSign;
@@ -169,7 +170,10 @@ export function LiveMap({ runName, figure }: LiveMapProps) {
     (cut: readonly string[]) => previewGroups(state.scenario, cut),
     [state.scenario],
   );
-  const shown = faultLayers ? withFaults(model, faultLayers, state.scenario.fibres) : model;
+  const asked = useAskedCut();
+  const shown = asked.drawnOn(
+    faultLayers ? withFaults(model, faultLayers, state.scenario.fibres) : model,
+  );
   const label = mapLabel(words, state.scenario, atlas.projection === 'conic');
   const map = (
     <div className="map-place" ref={place} data-short={isPhoneLayout || undefined}>
@@ -182,6 +186,7 @@ export function LiveMap({ runName, figure }: LiveMapProps) {
         view={mapView}
         presenterScale={isPresenterView && runName !== undefined ? 'part' : isPresenterView}
         onView={(next) => screen.setState({ mapView: next })}
+        keysHint={words.map.keys}
         resetZoomLabel={words.map.wholeMap}
         // The map rereads its colours when this changes. Presenter view forces light colours.
         theme={`${state.theme} ${isPresenterView}`}
@@ -198,7 +203,7 @@ export function LiveMap({ runName, figure }: LiveMapProps) {
         onStrokeCancel={() => hold(false)}
         onStrokeEnd={(fibres, where) => {
           hold(false);
-          actions.cut(fibres, where);
+          asked.cutWith(fibres, where);
         }}
         layers={faultLayers ?? undefined}
         highlights={highlights}
@@ -206,7 +211,7 @@ export function LiveMap({ runName, figure }: LiveMapProps) {
         isInPage={state.embedded}
         isOutOfView={state.isOutOfView}
         {...(figure?.({ frameSource, model: shown }) ??
-          tapsOn({ app, screen, words, state, faultLayers, loadFaultLayers }))}
+          tapsOn({ app, screen, words, state, faultLayers, loadFaultLayers, asked }))}
       />
       {hasPolicy && !state.storyMap && policy && <policy.RecentPolicy />}
       {!inOpening(state) && !figure && <MapTools />}

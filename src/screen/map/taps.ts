@@ -6,6 +6,7 @@ import { fibreName } from '../../i18n/names.ts';
 import type { MapStageProps } from '../../map/components/map-stage.tsx';
 import type { FaultSelection, Screen } from '../../kit/screen.ts';
 import type { LoadedFaultLayers } from './use-fault-layers.ts';
+import type { useAskedCut } from './use-asked-cut.ts';
 import { hostAt } from '../../wording/client-location.ts';
 import { inOpening } from '../../app/player/guided.ts';
 
@@ -30,8 +31,9 @@ export function tapsOn(props: {
   /** Null until the code that draws and injects faults on the map has been lazy-loaded. */
   readonly faultLayers: LoadedFaultLayers | null;
   readonly loadFaultLayers: () => void;
+  readonly asked: ReturnType<typeof useAskedCut>;
 }): Taps {
-  const { screen, words, faultLayers } = props;
+  const { screen, words, faultLayers, asked } = props;
   const { actions } = props.app;
   const { panel, summary, notice } = props.state;
   const free = !inOpening(props.state);
@@ -75,7 +77,7 @@ export function tapsOn(props: {
       if (panel === 'break') aimAt({ section: 'copy', host });
     },
     cableAction: (fibre) => {
-      if (panel === 'break') return null;
+      if (panel === 'break' || asked.isAsked(fibre)) return null;
       const cable = words.theFibre({ fibre: fibreName(words, fibre) });
       const more = faultLayers && {
         secondaryActions: faultLayers.cableActions(fibre),
@@ -86,6 +88,7 @@ export function tapsOn(props: {
         : { label: words.map.repairCable({ cable }), run: () => actions.heal([fibre]), ...more };
     },
     onCable: (fibre) => {
+      if (asked.isAsked(fibre)) asked.mark(fibre);
       if (!free) return;
       reach();
       if (panel === 'break') aimAt({ section: 'cable', fibre });

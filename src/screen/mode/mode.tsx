@@ -24,6 +24,7 @@ import { offersLayouts } from '../../app/state/destinations.ts';
 import type { State } from '../../app/state/state.ts';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 import { isPlainScenario } from '../writes/shows-writes.ts';
+import { TAKES_FOCUS } from '../../kit/focus.ts';
 import './mode.css';
 
 const loadFocusSelector: Load<ComponentType> = async () =>
@@ -164,6 +165,7 @@ export function ModeToggle({ modes = MODES }: { readonly modes?: readonly Mode[]
             <input
               type="radio"
               name={name}
+              {...(calling && each === OPENING_SECOND_MODE && TAKES_FOCUS)}
               value={each}
               checked={each === mode}
               onChange={() => choose(each)}

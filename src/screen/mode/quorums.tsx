@@ -7,6 +7,7 @@ import { useApp, useMessages } from '../../kit/context.ts';
 import { useTuner } from './use-tunable.ts';
 import type { ModeSettingsEditor } from './use-tunable.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
+import { SILENT } from '../../kit/announced.ts';
 import './quorums.css';
 
 /** Says whether quorums overlap. Even if R + W > N, sloppy or region-local quorums may miss each other. */
@@ -69,7 +70,7 @@ function QuorumStepper({
   return (
     <fieldset className="quorum-stepper" data-field={field} aria-label={text.quorum[field]}>
       {button(-1, text.lower({ letter }), '−')}
-      <output data-named={isNamed || undefined}>
+      <output {...SILENT} data-named={isNamed || undefined}>
         <b>{isNamed ? String(values[field]).replace('_', '_\u200b') : `${letter}\u00a0${need}`}</b>{' '}
         <small>{text.purpose[field]({ total })}</small>
       </output>

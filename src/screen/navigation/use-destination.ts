@@ -34,8 +34,8 @@ export function useDestination(): PanelId {
   return learning || isOnCourse ? 'learn' : system ? 'systems' : 'playground';
 }
 
-/** Sets the document title, most specific part first, because tabs and the history list truncate titles. */
-export function useTitle(): void {
+/** The most specific part comes first, because tabs and the history list truncate titles. */
+export function useScreenName(): string {
   const { app, navigation: text } = useMessages();
   const destination = useDestination();
   const page = useApp((state) => state.page ?? (state.codeEditor && 'code'));
@@ -44,8 +44,11 @@ export function useTitle(): void {
   const subject = useScreen((state) => state.subject);
   const section = useDestinationText(page ?? destination).title;
   const what = page ? null : map ? text[map] : subject;
-  const title =
-    opening && !page ? app.title : [what, section, app.name].filter(Boolean).join(' · ');
+  return opening && !page ? app.title : [what, section, app.name].filter(Boolean).join(' · ');
+}
+
+export function useTitle(): void {
+  const title = useScreenName();
   useEffect(() => {
     document.title = title;
   }, [title]);

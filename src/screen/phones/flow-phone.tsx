@@ -4,11 +4,14 @@ import { useActions, useApp, useScreen, useShell } from '../../kit/context.ts';
 import { OutcomeMark } from '../../kit/icons/icons.tsx';
 import { checksText, ownerOf, paymentText, ticketOf } from '../../wording/flow-text.ts';
 import { useCoarseTime, useFlowWords } from '../../wording/use-flows.ts';
+import { isNarrated } from '../../app/player/guided.ts';
+import { SILENT, announced } from '../../kit/announced.ts';
 
 export function FlowResult({ client }: { readonly client: string }) {
   const flowContext = useFlowWords();
   const trail = useApp(({ summary }) => summary.flows?.trails[client]);
   const now = useCoarseTime();
+  const isTold = useApp(isNarrated);
   if (!flowContext) return null;
   if (!trail) return <span className="only-wide second">{flowContext.text.phone.idle}</span>;
   const { mark, headline, detail } = ticketOf(flowContext, trail);
@@ -16,10 +19,10 @@ export function FlowResult({ client }: { readonly client: string }) {
     <>
       <OutcomeMark kind={mark} />
       <p className="row-flow">
-        <output>
+        <output {...(isTold ? SILENT : announced({ order: 'action' }))}>
           <b>{headline}</b> <span>· {paymentText(flowContext, trail)}</span> <small>{detail}</small>
         </output>{' '}
-        {/* The countdown is outside the live region, so that screen readers do not announce every tick. */}
+        {/* The countdown is outside the result, which would otherwise never hold still to be announced. */}
         <small>{checksText(flowContext, trail, now)}</small>
       </p>
     </>

@@ -135,15 +135,7 @@ export function ResultAge({ phone: { lastOperation: last } }: { readonly phone: 
       ? ageText(words, last, state.playhead).replaceAll(' ', '\u00a0')
       : null,
   );
-  // The result is announced once, and not again every second.
-  return (
-    age && (
-      <small className="result-age" aria-live="off">
-        {' '}
-        {age}
-      </small>
-    )
-  );
+  return age && <small className="result-age"> {age}</small>;
 }
 
 export function Balance({

@@ -17,6 +17,7 @@ import {
   useDisplayedPhone,
 } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
+import { SILENT } from '../../kit/announced.ts';
 
 /**
  * A reply is flagged as stale only if it is at least this many µs old. Every reply is slightly stale, so without a
@@ -89,7 +90,7 @@ export function PhoneRow({ phone: known, index }: PhoneProps) {
       </div>
       <div className="row-result">
         {ticket && lastOperation && (
-          <output>
+          <output {...SILENT}>
             <OutcomeMark kind={ticket.mark} />
             <span>
               <span>

@@ -10,6 +10,8 @@ import type { PhoneProps } from './phone-parts.tsx';
 import { FlowRow, PhoneRow } from './phone-row.tsx';
 import { WalletPhone } from './wallet-phone.tsx';
 import { inOpening, promptedAmount } from '../../app/player/guided.ts';
+import { SILENT } from '../../kit/announced.ts';
+import { TAKES_FOCUS } from '../../kit/focus.ts';
 import './phones.css';
 import './phones-narrow.css';
 import './phone-row.css';
@@ -79,6 +81,7 @@ function PhoneCard({ phone }: PhoneProps) {
           <button
             type="button"
             className="button call only-wide"
+            {...TAKES_FOCUS}
             onClick={() => actions.proceed()}
             aria-label={words.phone.payLabel({ clientName, amount })}
           >
@@ -86,7 +89,7 @@ function PhoneCard({ phone }: PhoneProps) {
           </button>
         )}
         {ticket && (
-          <output className={isPrompted ? 'ticket only-phone' : 'ticket'}>
+          <output {...SILENT} className={isPrompted ? 'ticket only-phone' : 'ticket'}>
             <span className="ticket-stub">
               <OutcomeMark kind={ticket.mark} />
             </span>

@@ -18,6 +18,7 @@ import {
 import type { PhoneProps } from './phone-parts.tsx';
 import { BrokenGuarantee, Owner, stalenessText } from './phone-row.tsx';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
+import { SILENT } from '../../kit/announced.ts';
 
 export function WalletPhone({ phone: known, index }: PhoneProps) {
   const phone = useDisplayedPhone(known);
@@ -93,7 +94,7 @@ function Result(props: { readonly phone: Phone; readonly ticket: PhoneResultText
   // The point of a check is the balance that it got.
   const isCheck = mark === 'checked';
   return (
-    <output data-result={mark}>
+    <output {...SILENT} data-result={mark}>
       <OutcomeMark kind={mark} />
       <span className={isCheck ? 'sr-only' : undefined}>
         {headline}

@@ -11,6 +11,7 @@ import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { noticeText } from '../../wording/notice-text.ts';
 import { positionToast } from './position-toast.ts';
 import { useLazyNotice } from './use-lazy-notice.ts';
+import { announced } from '../../kit/announced.ts';
 
 /** Reading time in milliseconds: a fixed part plus a part per character. */
 const READING = { least: 5000, letter: 70 } as const;
@@ -78,7 +79,9 @@ function NoticeToast({ notice, text }: { readonly notice: Notice; readonly text:
         setFocused(relatedTarget instanceof Node && currentTarget.contains(relatedTarget))
       }
     >
-      <span className="toast-text">{text}</span>
+      <span className="toast-text" {...announced({ order: 'action' })}>
+        {text}
+      </span>
       <NoticeAction notice={notice} />
       <button
         type="button"

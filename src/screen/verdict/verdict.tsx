@@ -16,6 +16,7 @@ import {
 } from '../../wording/evidence.ts';
 import type { EvidenceContext } from '../../wording/evidence.ts';
 import { isRevealed } from '../../app/player/guided.ts';
+import { ANNOUNCED } from '../../kit/announced.ts';
 
 const STEPS_SHOWN = 3;
 
@@ -37,7 +38,7 @@ export function VerdictBoard() {
     <section className="board" data-verdict={kind} aria-label={words.verdict.label}>
       <div className="verdict">
         <TrackIcon kind={kind} />
-        <p className="verdict-line" aria-live="polite">
+        <p className="verdict-line" {...ANNOUNCED}>
           {text?.headline ?? plainHeadline(words, verdict, outcomes)}
         </p>
         <p className="verdict-small">

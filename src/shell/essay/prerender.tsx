@@ -18,6 +18,7 @@ import { QueryRunner } from '../../worker/run/queries.ts';
 import { serve } from '../../worker/run/serve.ts';
 import { isDrawn } from './drawn.ts';
 import { EssayPage } from './essay-page.tsx';
+import { SILENT } from '../../kit/announced.ts';
 
 /** The size of a figure's picture, in px, in the full column and on a phone. */
 const SIZES = { wide: { width: 678, height: 415 }, narrow: { width: 360, height: 289 } };
@@ -139,7 +140,7 @@ async function pageOf(language: Language) {
       renderFigure={(figure, id) => (
         <>
           {stills.get(id)}
-          <output className="essay-waiting">
+          <output {...SILENT} className="essay-waiting">
             <span>{host.dialText.gettingReady}</span>
           </output>
           <div className="essay-live" data-figure={JSON.stringify(figure)} />

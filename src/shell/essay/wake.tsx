@@ -8,6 +8,7 @@ import { loadFigureHost } from '../../screen/figure/figure.tsx';
 import type { FigureHost } from '../../screen/figure/figure.tsx';
 import { whenNear } from '../../screen/figure/when-near.ts';
 import { isDrawn } from './drawn.ts';
+import { attachAnnouncer } from '../access/announcer.ts';
 
 const CONTROLS = 'button, a, input';
 
@@ -62,6 +63,7 @@ export async function wakeFigures(): Promise<void> {
     loadFigureHost(language, browserFigurePorts(), '../'),
     loadStyles(),
   ]);
+  attachAnnouncer();
   const places = [...document.querySelectorAll<HTMLElement>('.essay-live')];
   const figures = places.map(({ dataset }) => JSON.parse(dataset['figure']!) as EssayFigure);
   for (const [index, live] of places.entries())

@@ -19,8 +19,8 @@ export function attachKeys(
   app: App,
   screen: StoreApi<Screen>,
   early?: readonly KeyboardEvent[],
+  pointed = watchPointerFocus(document),
 ): () => void {
-  const pointed = watchPointerFocus(document);
   let waiting = early && [...early];
   const release = (): void => {
     if (!waiting || !hasRun(app.store.getState())) return;
@@ -80,7 +80,7 @@ function handleKey(
     // Enter advances the opening, but not on key repeat or while a panel is open.
     if (event.repeat || !inOpening({ guided }) || panel !== null || target?.closest('dialog'))
       return false;
-    if (own('button, a, input, select, summary, [tabindex]')) return false;
+    if (own('button, a, input, select, summary, [tabindex]:not(.stage)')) return false;
     app.actions.proceed();
     return true;
   }

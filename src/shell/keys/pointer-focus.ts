@@ -1,10 +1,12 @@
 /** CSS selector for the controls whose clicks are tracked, so that a later Space does not activate them again. */
-const CONTROL = 'button, a, input, summary, label, [role=button], [tabindex]';
+const CONTROL = 'button, a, input, summary, label, [role=button], [tabindex]:not(.stage)';
 /** Keys that move focus. After one of them, the focused control counts as focused by keyboard. */
 const MOVES = new Set(['Tab', 'ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'Home', 'End']);
 
 export interface PointerFocus {
   readonly wasFocusedByPointer: (target: Element | null) => boolean;
+  /** For a control that takes the focus from one that was clicked. */
+  readonly add: (control: Element) => void;
   readonly stop: () => void;
 }
 
@@ -17,13 +19,15 @@ export function watchPointerFocus(root: Document): PointerFocus {
     for (const control of pointed) control.removeAttribute('data-pointed');
     pointed.clear();
   };
+  const add = (control: Element): void => {
+    pointed.add(control);
+    control.setAttribute('data-pointed', '');
+  };
   const onPointerDown = ({ target }: Event): void => {
     const control = target instanceof Element ? target.closest(CONTROL) : null;
     // Clicking a label focuses its control, so treat that control as the one pressed.
     const pressed = control instanceof HTMLLabelElement ? control.control : control;
-    if (!pressed) return;
-    pointed.add(pressed);
-    pressed.setAttribute('data-pointed', '');
+    if (pressed) add(pressed);
   };
   const onKeyDown = ({ key }: KeyboardEvent): void => {
     if (MOVES.has(key)) forget();
@@ -31,7 +35,11 @@ export function watchPointerFocus(root: Document): PointerFocus {
   root.addEventListener('pointerdown', onPointerDown, true);
   root.addEventListener('keydown', onKeyDown, true);
   return {
-    wasFocusedByPointer: (target) => [...pointed].some((control) => control.contains(target)),
+    wasFocusedByPointer: (target) =>
+      [...pointed].some(
+        (control) => control === target || (!control.matches('.stage') && control.contains(target)),
+      ),
+    add,
     stop: () => {
       root.removeEventListener('pointerdown', onPointerDown, true);
       root.removeEventListener('keydown', onKeyDown, true);

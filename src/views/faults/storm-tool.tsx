@@ -8,6 +8,7 @@ import { fibresUnder, stormRadius } from '../../map/render/fault-marks.ts';
 import { capital } from '../../wording/fault-text-context.ts';
 import type { FaultTextContext } from '../../wording/fault-text-context.ts';
 import { Button, QuietButton } from '../../kit/buttons.tsx';
+import { ANNOUNCED } from '../../kit/announced.ts';
 import './storm-tool.css';
 
 const STEPS: Readonly<Record<string, Point>> = {
@@ -118,7 +119,7 @@ export function StormTool({ layout, textContext, onHold, onBreak, onLeave }: Sto
         onClick={({ detail }) => detail === 0 && release()}
       />
       <div className="storm-bar">
-        <output>{capital(over)}</output>
+        <output {...ANNOUNCED}>{capital(over)}</output>
         <Button disabled={under.length === 0} onClick={release}>
           {weather.here}
         </Button>

@@ -6,6 +6,7 @@ import { useProgress } from './kit.ts';
 import type { LessonTextProps } from './kit.ts';
 import { readingName, readingText, lessonTextOf, wantedText } from './lesson-text.ts';
 import { Tick } from './tick.tsx';
+import { ANNOUNCED } from '../../kit/announced.ts';
 
 /** Every combination of the open exercise's settings, with the goals that it meets. */
 export function SettingsTable({ textContext: context }: LessonTextProps) {
@@ -24,7 +25,7 @@ export function SettingsTable({ textContext: context }: LessonTextProps) {
   const solvingCount = settingsOutcomes?.filter(({ solves }) => solves).length ?? 0;
   return (
     <>
-      <output className="panel-lead">
+      <output {...ANNOUNCED} className="panel-lead">
         {isSpaceTried(progress)
           ? text.tried({ settingCount: settingsOutcomes!.length, solvingCount })
           : text.trying}

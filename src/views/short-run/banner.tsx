@@ -9,6 +9,7 @@ import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { useLazy } from '../../kit/lazy.ts';
 import type { Load } from '../../kit/lazy.ts';
 import { linkTerms } from '../../kit/terms.tsx';
+import { ANNOUNCED } from '../../kit/announced.ts';
 import './banner.css';
 
 export interface ShortRunText {
@@ -56,8 +57,10 @@ export function ShortRunBanner(props: {
       data-compared={props.shortRun.beside ? '' : undefined}
     >
       <h2 id={titleId}>{text.title}</h2>
-      <p className="short-run-answer">{linkTerms(text.answer)}</p>
-      <p className="short-run-story">
+      <p className="short-run-answer" {...ANNOUNCED}>
+        {linkTerms(text.answer)}
+      </p>
+      <p className="short-run-story" {...ANNOUNCED}>
         {phase === 'changed' ? messages.changed : text.story}{' '}
         {phase === 'yours' && <span className="only-wide">{messages.yours}</span>}
       </p>

@@ -174,13 +174,6 @@ async function refusedBeats(context: OpeningContext): Promise<void> {
     }
     await expectSideLabel(context, 'south', 2, null);
     await expectSideLabel(context, 'north', 3, null);
-    const groups = [SOUTH, NORTH].map((hosts) => ({
-      places: hosts.map((host) => placeName(words, host)),
-      replicaCount: hosts.length,
-      totalReplicas: 5,
-    }));
-    const aloud = words.live.cutOff({ cutName: words.cuts['island-city'], groups });
-    await expect(page.getByRole('status').filter({ hasText: aloud })).toHaveCount(1);
     await actions.saw?.('parted');
   });
   await test.step('ask: the user is prompted to make Asha pay', async () => {

@@ -46,24 +46,35 @@ function speedUpFrames(): void {
 /** Plays the next pages up to three times as fast. For a test that waits for playback, and reads nothing fleeting. */
 export const speedUp = (page: Page): Promise<unknown> => page.addInitScript(speedUpFrames);
 
+/** The announcer repeats the screen's sentences after a delay, so `getByText` would find one or two by chance. */
+function muteAnnouncer(): void {
+  const { replaceChildren } = Element.prototype;
+  Element.prototype.replaceChildren = function (this: Element, ...nodes) {
+    replaceChildren.apply(this, this.matches('.announcer') ? [] : nodes);
+  };
+}
+
 interface Options {
   /** Turns on the data saver, so that the app simulates no other mode in the background, and preloads no panel. */
   readonly savesData: boolean;
   /** For tests that look at pixels. */
   readonly showsCanvas: boolean;
+  readonly hearsAnnouncer: boolean;
 }
 
 export const test = plain.extend<Options & { policyKept: void }>({
   savesData: [false, { option: true }],
   showsCanvas: [false, { option: true }],
+  hearsAnnouncer: [false, { option: true }],
   policyKept: [
-    async ({ browser, savesData, showsCanvas }, use) => {
+    async ({ browser, savesData, showsCanvas, hearsAnnouncer }, use) => {
       const broken: string[] = [];
       // No need to await: these commands reach the browser before the test's own.
       const watch = (context: BrowserContext): void => {
         void watchPolicy(context, broken);
         if (savesData) void context.addInitScript(saveData);
         if (!showsCanvas) void context.addInitScript(hideCanvas);
+        if (!hearsAnnouncer) void context.addInitScript(muteAnnouncer);
       };
       browser.on('context', watch);
       const earlier = new Set(browser.contexts());

@@ -36,7 +36,7 @@ it('the user can switch from CP to AP in the middle of a run, and undo the switc
   expect(ui.state().mode).toBe('cp');
   expect(selectedMode()).toMatch(/^AP/);
   const notice = await screen.findByText('The mode from now on: AP.');
-  expect(notice.closest('[role="status"], [aria-live]')).not.toBeNull();
+  expect(notice).toHaveAttribute('data-announced');
   // Uses the toolbar's Undo, because the toast's button disappears with the toast.
   fireEvent.click(
     screen.getAllByRole('button', { name: 'Undo' }).find((one) => !one.closest('.toast'))!,

@@ -4,6 +4,7 @@ import { useWorkbench } from '../use-workbench.ts';
 import { lineNow } from './layout.ts';
 import { stepDetails, stepTitle } from './sentences.ts';
 import type { Telling } from './sentences.ts';
+import { ANNOUNCED } from '../../../kit/announced.ts';
 
 /** With spaces at which a line can wrap. */
 const spaced = (json: string): string =>
@@ -31,7 +32,7 @@ export function Step(props: {
   };
   return (
     <div className="cause-step">
-      <p aria-live="polite">
+      <p {...ANNOUNCED}>
         <b>{title.text}</b> {linkTo(step.calls[0]?.line ?? title.line)}
       </p>
       {stepDetails(telling, step).map(({ text, line, kind }, index) => (

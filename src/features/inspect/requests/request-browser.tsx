@@ -11,6 +11,7 @@ import { RequestTable } from './request-table.tsx';
 import { useSelection } from './use-selection.ts';
 import { useVirtualRows } from './use-virtual-rows.ts';
 import type { ScrollPosition } from './use-virtual-rows.ts';
+import { isFocusLost } from '../../../kit/focus.ts';
 
 interface Props extends ViewProps {
   readonly proofText: ProofMessages;
@@ -36,7 +37,7 @@ export function RequestBrowser({
   const { row: selected, request, select } = useSelection(list, initialRow);
   // The button that changed the filter may have gone with the old list.
   useEffect(() => {
-    if (document.activeElement === document.body) table.current?.focus({ preventScroll: true });
+    if (isFocusLost()) table.current?.focus({ preventScroll: true });
   }, []);
   const choose = (wanted: number): void => {
     const row = Math.max(0, Math.min(wanted, list.total - 1));

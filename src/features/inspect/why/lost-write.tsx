@@ -11,6 +11,7 @@ import { amountAsked, changeVerb } from '../../../wording/phone-text.ts';
 import { isPayment, overwriteOf } from './proof/overwrite.ts';
 import { OverwritePicture, overwriteText } from './proof/overwrite-picture.tsx';
 import type { Periods } from './proof/separation.ts';
+import { ANNOUNCED } from '../../../kit/announced.ts';
 
 interface Props {
   readonly strings: ProofMessages;
@@ -45,7 +46,7 @@ export function LostWriteExplanation({ strings, evidence, periods, lost }: Props
   const { verdict } = evidence.words;
   return linkTerms(
     <>
-      <p className="panel-lead" aria-live="polite">
+      <p className="panel-lead" {...ANNOUNCED}>
         {verdict[isAtRisk ? 'atRisk' : 'lost']({ writerName, amount })}
       </p>
       <p>{drawn ? overwriteText(drawn) : lossCauseText(strings, evidence, lost)}</p>

@@ -27,6 +27,7 @@ import type { ViewProps } from '../view-props.ts';
 import { useExplained } from './use-explained.ts';
 import { loadInspect } from '../text/load.ts';
 import { inOpening } from '../../../app/player/guided.ts';
+import { ANNOUNCED } from '../../../kit/announced.ts';
 import './proof-view.css';
 
 interface EvidenceProps {
@@ -113,7 +114,7 @@ function Proof({
   );
   return linkTerms(
     <>
-      <p className="panel-lead" aria-live="polite">
+      <p className="panel-lead" {...ANNOUNCED}>
         {proof.headline}
       </p>
       <p>

@@ -11,6 +11,7 @@ import {
 } from '../../../views/lessons/lesson-text.ts';
 import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
+import { SILENT } from '../../../kit/announced.ts';
 
 /** Agreement among fewer runs says little. */
 const MIN_RUNS_SHOWN = 5;
@@ -89,8 +90,8 @@ export function BetResult({ textContext, progress, lesson, step }: StepProps) {
               {textContext.words.verdict.seeWhy}
             </button>
           </p>
-          {/* The results with other seeds. `aria-live` is off so that screen readers do not announce every update. */}
-          <p className="lesson-seeds" aria-live="off">
+          {/* The results with other seeds, which arrive one by one. */}
+          <p className="lesson-seeds" {...SILENT}>
             {otherSeedResults &&
               otherSeedResults.runs >= MIN_RUNS_SHOWN &&
               text.seeds(otherSeedResults)}

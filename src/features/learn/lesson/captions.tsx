@@ -15,6 +15,7 @@ import { Conclusion } from '../../../views/story/steps.tsx';
 import { BetResult } from './bet.tsx';
 import { contentOf, hasDial, placeOf } from './step.ts';
 import type { StepProps } from './step.ts';
+import { ANNOUNCED } from '../../../kit/announced.ts';
 
 const MAX_EARLIER_STEPS = 3;
 
@@ -87,7 +88,7 @@ export function StepCaption(props: StepProps) {
         <b className="story-number" aria-hidden="true">
           {placeOf(lesson, progress).index + 1}
         </b>
-        <div aria-live="polite" aria-atomic="true">
+        <div {...ANNOUNCED}>
           {/* The caption tells of actions that the map does not show yet. */}
           {progress.phase === 'waiting' && step.acts && (
             <p className="lesson-up-next">{text.upNext} </p>

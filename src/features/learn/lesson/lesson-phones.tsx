@@ -10,6 +10,7 @@ import type { LessonTextProps } from '../../../views/lessons/kit.ts';
 import { hasFlows } from '../../../wording/has-flows.ts';
 import { isPhoneButton } from './step.ts';
 import type { StepProps } from './step.ts';
+import { SILENT } from '../../../kit/announced.ts';
 
 /** The phones with all their buttons where an author's task allows them. Otherwise the last answer of each that has asked. */
 export function LessonPhones({ textContext, progress, lesson, step: { exercise } }: StepProps) {
@@ -61,7 +62,7 @@ function LastAnswer({
       <section aria-label={label} style={style} data-result={ticket?.mark}>
         <ClientBadge client={phone.client} />
         <b>{name}</b>{' '}
-        <output>
+        <output {...SILENT}>
           {ticket && (
             <>
               <OutcomeMark kind={ticket.mark} /> <b>{ticket.headline}</b>{' '}

@@ -18,6 +18,7 @@ import type { LessonTextContext } from '../../../views/lessons/lesson-text.ts';
 import type { CourseItem } from '../../../app/lesson/course/chapters.ts';
 import { itemOfLesson } from '../../../app/lesson/course-scenes.ts';
 import { useOnwardLabel } from '../../../views/course/use-onward-label.ts';
+import { isFocusLost } from '../../../kit/focus.ts';
 
 interface Press {
   readonly label: string;
@@ -73,7 +74,7 @@ export function MainButton({ textContext }: LessonTextProps) {
   const button = useRef<HTMLButtonElement>(null);
   // The control that had the focus may be gone, because the lesson moved on or a panel closed.
   useEffect(() => {
-    if (document.activeElement === document.body) button.current?.focus({ preventScroll: true });
+    if (isFocusLost()) button.current?.focus({ preventScroll: true });
   });
   if (isPresenterView || !(progress.lesson ?? progress.refusalReason)) return null;
   const { label, skipsTask } = pressOf(

@@ -12,6 +12,7 @@ import { useLessons } from '../../../views/lessons/kit.ts';
 import { Tick } from '../../../views/lessons/tick.tsx';
 import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
+import { ANNOUNCED } from '../../../kit/announced.ts';
 
 /** In the CAP proof exercise, says whether an execution violates consistency, availability or both. */
 function lostIn(
@@ -92,7 +93,7 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
         row('tells', messages.tells(asker), (valueSeen) =>
           valueSeen === null ? messages.refuses : words.outcome.sees({ valueSeen }),
         )}
-      <div aria-live="polite" aria-atomic="true">
+      <div {...ANNOUNCED}>
         <div className="lesson-worlds" hidden={!exercise}>
           {[messages.pays(payer), messages.paysNot(payer)].map((name, index) => (
             <WorldButton key={name} {...{ textContext, progress, name }} world={worlds?.[index]} />

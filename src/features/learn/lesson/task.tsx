@@ -21,6 +21,7 @@ import {
 } from '../../../views/lessons/lesson-text.ts';
 import { isPhoneButton, useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
+import { ANNOUNCED } from '../../../kit/announced.ts';
 
 const HINT_AFTER_MS = 60_000;
 /** Offer "Try all" only if there are at least this many combinations of settings. Fewer are quicker to try by hand. */
@@ -173,7 +174,7 @@ function Aids({
           <span aria-hidden="true">?</span>
         </button>
       </div>
-      <div className="lesson-aside" aria-live="polite">
+      <div className="lesson-aside" {...ANNOUNCED}>
         {open === 'hint' && isOpen && <p>{lessonTextOf(textContext, lesson, hint)}</p>}
         {open === 'means' &&
           readingsIn(goal).map((name) => (
@@ -246,7 +247,7 @@ function TaskStatus({ textContext, progress }: StepProps) {
   const foul = latestJudgement?.conduct.foul;
   const solvingCount = settingsOutcomes?.filter(({ solves }) => solves).length ?? 0;
   return (
-    <output className="lesson-standing" data-solved={solution !== null}>
+    <output {...ANNOUNCED} className="lesson-standing" data-solved={solution !== null}>
       {isChecking && text.checkingRun}
       {solution && progress.shownSolution && <b>{text.reachesGoal}</b>}
       {solution && !progress.shownSolution && (

@@ -16,6 +16,7 @@ import { Summary } from './summary.tsx';
 import { useProgress, useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
 import { opensPart } from '../../../views/systems/story-order.ts';
+import { ANNOUNCED } from '../../../kit/announced.ts';
 
 export function DemoColumn({ text }: StoryProps) {
   const { current, chapter, isPredicting, isAtSummary, isAtExercise, message, system, demo } =
@@ -51,7 +52,7 @@ export function DemoColumn({ text }: StoryProps) {
       )}
       {!isCompact && (
         <>
-          <div className="story-ending" aria-live="polite">
+          <div className="story-ending" {...ANNOUNCED}>
             {current && isAtEnd && !isCovered && <Ending text={text} {...current} />}
           </div>
           <NextButton text={text} />
@@ -85,7 +86,9 @@ function Steps({ text, demo, plan }: StoryProps & PlannedDemo) {
     return (
       <>
         <StepList label={text.steps} steps={steps} current={step} onSeek={seek} />
-        <output className="sr-only">{shown?.caption}</output>
+        <output {...ANNOUNCED} className="sr-only">
+          {shown?.caption}
+        </output>
       </>
     );
   const page = isOver ? steps.length : step;
@@ -94,7 +97,7 @@ function Steps({ text, demo, plan }: StoryProps & PlannedDemo) {
       previous={{ label: text.previousStep, onClick: page > 0 ? () => seek(page - 1) : undefined }}
       next={{ label: text.nextStep, onClick: isOver ? undefined : () => seek(page + 1) }}
     >
-      <div aria-live="polite" data-past={isBetweenSteps || undefined}>
+      <div {...ANNOUNCED} data-past={isBetweenSteps || undefined}>
         {isOver ? (
           <Ending
             text={text}

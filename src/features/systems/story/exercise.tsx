@@ -7,6 +7,7 @@ import { GradeMark } from '../../../views/meters/grade-mark.tsx';
 import { useExercise } from './use-exercise.ts';
 import { useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
+import { ANNOUNCED } from '../../../kit/announced.ts';
 import './exercise.css';
 
 export function ExercisePicture({ text }: StoryProps) {
@@ -61,7 +62,7 @@ export function ExerciseColumn({ text }: StoryProps) {
           );
         })}
       </fieldset>
-      <output className="exercise-outcome">
+      <output {...ANNOUNCED} className="exercise-outcome">
         {trial && (
           <>
             <b>{sentence(trial.passes ? 'pass' : 'fail')} </b>

@@ -26,6 +26,8 @@ import type { StoryProps } from './use-story.ts';
 import { isMain } from '../../../views/systems/story-order.ts';
 import { panelTitle } from '../../../kit/registry.ts';
 import { cableDelaysOf } from './cable-delays.ts';
+import { ANNOUNCED } from '../../../kit/announced.ts';
+import { isFocusLost } from '../../../kit/focus.ts';
 import '../../../screen/story/story.css';
 import './stage.css';
 
@@ -157,8 +159,7 @@ function useFocusAfter(place: string) {
   const element = useRef<HTMLDivElement>(null);
   const before = useRef(place);
   useEffect(() => {
-    if (before.current !== place && document.activeElement === document.body)
-      element.current?.focus({ preventScroll: true });
+    if (before.current !== place && isFocusLost()) element.current?.focus({ preventScroll: true });
     before.current = place;
   }, [place]);
   return element;
@@ -231,9 +232,9 @@ function Heading({ text }: StoryProps) {
           </button>
         )}
       </div>
-      <section aria-live="polite">{result && <PredictionResult text={text} {...result} />}</section>
+      <section {...ANNOUNCED}>{result && <PredictionResult text={text} {...result} />}</section>
       {(!isFree || (!demo && !isBorrowed)) && !isPredicting && !result && question && (
-        <h2 data-long={question.length > LONG_QUESTION || undefined}>
+        <h2 {...ANNOUNCED} data-long={question.length > LONG_QUESTION || undefined}>
           {question.split(/(?<=[.?।] )/).map((sentence, index) => (
             <Fragment key={index}>
               <span>{sentence.trim()}</span>{' '}

@@ -9,6 +9,7 @@ import { MeasurementProgress } from '../progress.tsx';
 import { createCache, useMeasurement } from '../use-measurement.ts';
 import { OpenButton } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
+import { ANNOUNCED } from '../../kit/announced.ts';
 
 const cache = createCache(GOALS.length);
 const UNTRIED = { runsTried: 0, counterexample: null, isOver: false };
@@ -47,7 +48,7 @@ export function BreakView(props: ViewProps & { readonly run: Run; readonly table
             </h3>
             {/* Screen readers announce only the final result, not each run's progress. */}
             {!isOver && <p>{headline}</p>}
-            <output>{isOver && headline}</output>
+            <output {...ANNOUNCED}>{isOver && headline}</output>
             {counterexample && (
               <>
                 <ul>

@@ -23,6 +23,7 @@ import { MeasurementProgress } from '../progress.tsx';
 import { createCache, useMeasurement } from '../use-measurement.ts';
 import { OpenButton } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
+import { ANNOUNCED } from '../../kit/announced.ts';
 
 const linked = (ids: readonly number[], text: ReactNode) => (
   <OperationsLink count={ids.length} ids={() => ids} fallback={text}>
@@ -110,7 +111,7 @@ export function IncidentView({ wording, operate, state }: ViewProps) {
           <QuietButton onClick={advise}>{strings.find}</QuietButton>
           <MeasurementProgress {...progress} />
           {advice && <AdviceList wording={wording} advice={advice} />}
-          <output className="second">
+          <output {...ANNOUNCED} className="second">
             {advice &&
               (advice.list.length > 0
                 ? strings.asOf({ simulatedUntil: moment(advice.before.at) })

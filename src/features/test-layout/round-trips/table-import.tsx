@@ -5,6 +5,7 @@ import { TAKEN_WHOLE, searchSites } from './state/decision-draft.ts';
 import type { Draft } from './state/decision-draft.ts';
 import { Checkbox } from '../../../kit/inputs.tsx';
 import { draft } from './state/draft.ts';
+import { ANNOUNCED } from '../../kit/announced.ts';
 
 interface Props extends Pick<Draft, 'table' | 'selectedSites'> {
   readonly text: DecideMessages;
@@ -61,7 +62,7 @@ function SitePicker({
         value={query}
         onChange={({ target }) => setQuery(target.value)}
       />
-      <small aria-live="polite">
+      <small {...ANNOUNCED}>
         {answers.matches({ matchCount: found.length, tickedCount: selectedSites.length })}
       </small>
       <div className="decide-ticks">

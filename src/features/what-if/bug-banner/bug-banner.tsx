@@ -8,6 +8,7 @@ import { useApp } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';
 import { useAcrossRuns, useComparedApps } from '../../../views/compare/compared-apps.ts';
 import { enabledBugsSentence } from '../../../wording/bug-text.ts';
+import { ANNOUNCED } from '../../../kit/announced.ts';
 import './bug-banner.css';
 
 const namesIn = (apps: readonly App[]): string =>
@@ -32,7 +33,7 @@ export function BugBanner() {
   };
   return (
     <>
-      <output className="sr-only">
+      <output {...ANNOUNCED} className="sr-only">
         {text && wasBroken && (names === '' ? text.isRight : enabledBugsSentence(text, bugs))}
       </output>
       {names !== '' && (

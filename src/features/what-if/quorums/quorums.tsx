@@ -16,6 +16,7 @@ import { useTuner } from '../../../screen/mode/use-tunable.ts';
 import type { ModeSettingsEditor } from '../../../screen/mode/use-tunable.ts';
 import { useTunableWords } from '../words.ts';
 import { linkTerms } from '../../../kit/terms.tsx';
+import { ANNOUNCED } from '../../../kit/announced.ts';
 import './quorums.css';
 
 export function Quorums() {
@@ -31,7 +32,7 @@ export function Quorums() {
     <div className="tunable">
       <OtherModeNote tuner={tuner} />
       <QuorumFields tuner={tuner} />
-      <p className="quorum-overlap" aria-live="polite">
+      <p className="quorum-overlap" {...ANNOUNCED}>
         {serial && !isSerial(values.read) && `${text.serial.writes[serial]} `}
         {isSerial(values.read) ? text.serial[values.read] : quorumOverlapText(text, quorumAnalysis)}
       </p>

@@ -14,6 +14,7 @@ import { useTagBoxes } from '../../../map/components/map-tags.tsx';
 import { stepperTags } from './stepper-tags.ts';
 import type { ReplicasText } from './text/en.ts';
 import { useAdoptLayout } from './use-layouts.ts';
+import { SILENT } from '../../../kit/announced.ts';
 
 const usePlaces = () => useApp(({ run }) => LAYOUT_MAPS.get(run.scenario))?.places ?? [];
 
@@ -60,7 +61,9 @@ function Stepper({
       onPointerDown={(event) => event.stopPropagation()}
     >
       {step(-1, text.remove({ place }), '−')}
-      <output aria-label={place}>{counts[index]}</output>
+      <output {...SILENT} aria-label={place}>
+        {counts[index]}
+      </output>
       {step(1, text.add({ place }), '+')}
       {isRefused && <small role="alert">{text.limits(LAYOUT_LIMITS)}</small>}
     </span>

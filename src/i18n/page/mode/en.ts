@@ -1,4 +1,4 @@
-import { list, wholeSeconds, plural } from '../../format.ts';
+import { wholeSeconds, plural } from '../../format.ts';
 import { modeLabelsIn } from '../../protocols/index.ts';
 import { cablesCut, inWords, isCutOff, noMajority, shareOf } from '../../grammar/en.ts';
 import type { QuorumShare } from '../../grammar/en.ts';
@@ -79,19 +79,6 @@ export const en = {
     otherLayouts: 'Change the replicas',
   },
   live: {
-    cutOff: (p: {
-      cutName: string;
-      groups: readonly { places: readonly string[]; replicaCount: number; totalReplicas: number }[];
-    }) =>
-      [
-        `${p.cutName} cut off.`,
-        ...p.groups.map(
-          (g, i) =>
-            `${list(g.places, 'and')}, ${g.replicaCount} of ${g.totalReplicas}${i === 0 ? ' replicas' : ''}.`,
-        ),
-      ].join(' '),
-    cutRerouted: (p: { cutCableCount: number }) =>
-      `${cablesCut(p.cutCableCount)}. Messages go round; nobody is cut off.`,
     someCut: 'The network',
   },
   tunable: {

@@ -1,11 +1,10 @@
-import { list, plural } from '../../format.ts';
+import { plural } from '../../format.ts';
 import { modeLabelsIn } from '../../protocols/index.ts';
 import { cablesCut, isApart, seconds, shareOf } from '../../grammar/hi-latn.ts';
 import type { ModeMessages } from './en.ts';
 
 /** Used in place of the name of the cut-off area when no side of the partition has a name. */
 const NETWORK = 'Network';
-const apart = (cut: string): string => (cut === NETWORK ? 'Network kat gaya hai.' : isApart(cut));
 
 const partition = (cut: string): string =>
   cut === NETWORK ? 'Network partition.' : `Network partition: ${isApart(cut)}`;
@@ -68,16 +67,6 @@ export const hiLatn: ModeMessages = {
     otherLayouts: 'Replicas badaliye',
   },
   live: {
-    cutOff: (p) =>
-      [
-        apart(p.cutName),
-        ...p.groups.map(
-          (g) =>
-            `${list(g.places, 'aur')}: ${g.totalReplicas} mein se ${plural(g.replicaCount, 'replica')}.`,
-        ),
-      ].join(' '),
-    cutRerouted: (p) =>
-      `${cablesCut(p.cutCableCount)}. Messages ghoom kar jaate hain; sab ab bhi jude hain.`,
     someCut: 'Network',
   },
   tunable: {

@@ -1,11 +1,9 @@
-import { list } from '../../format.ts';
 import { modeLabelsIn } from '../../protocols/index.ts';
 import { cablesCut, isApart, seconds, shareOf } from '../../grammar/hi.ts';
 import type { ModeMessages } from './en.ts';
 
 /** The Hindi word for "network", used as the sentence's subject when no side of the partition has a name. */
 const NETWORK = 'नेटवर्क';
-const apart = (cut: string): string => (cut === NETWORK ? 'नेटवर्क कट गया है।' : isApart(cut));
 
 const partition = (cut: string): string =>
   cut === NETWORK ? 'नेटवर्क कट गया है।' : `Network partition: ${isApart(cut)}`;
@@ -62,14 +60,6 @@ export const hi: ModeMessages = {
     otherLayouts: 'Replica बदलिए',
   },
   live: {
-    cutOff: (p) =>
-      [
-        apart(p.cutName),
-        ...p.groups.map(
-          (g) => `${list(g.places, 'और')}: ${g.totalReplicas} में से ${g.replicaCount} replica।`,
-        ),
-      ].join(' '),
-    cutRerouted: (p) => `${cablesCut(p.cutCableCount)}। मैसेज घूमकर जाते हैं; सब अब भी जुड़े हैं।`,
     someCut: NETWORK,
   },
   tunable: {

@@ -166,6 +166,7 @@ export const en = {
   },
   map: {
     wholeMap: 'Whole map',
+    keys: 'Arrow keys: the next replica, cable or client. Enter: act on it.',
     leader: 'leader',
     candidate: 'candidate',
     votes: 'votes',

@@ -93,6 +93,7 @@ export const hiLatn: PlaceMessages = {
   },
   map: {
     wholeMap: 'Poora map',
+    keys: 'Arrow keys se replica, cable ya client chuniye, phir Enter dabaiye.',
     leader: 'leader',
     candidate: 'candidate',
     votes: 'votes',

@@ -168,6 +168,7 @@ export const hi: PlaceMessages = {
   },
   map: {
     wholeMap: 'पूरा मैप',
+    keys: 'Arrow keys से replica, केबल या क्लाइंट चुनिए, फिर Enter दबाइए।',
     leader: 'leader',
     candidate: 'candidate',
     votes: 'वोट',

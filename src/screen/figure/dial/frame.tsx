@@ -5,6 +5,7 @@ import { runFragment } from '../../../app/figure/essay-runs.ts';
 import { GradeMark } from '../../../views/meters/grade-mark.tsx';
 import { OpenLink } from '../open-link.tsx';
 import type { Dial, Outcome } from './dial.ts';
+import { ANNOUNCED } from '../../../kit/announced.ts';
 
 export function Marked({ grade, text }: Outcome) {
   return (
@@ -30,7 +31,7 @@ export function Frame(props: {
   return (
     <div className="dial" data-dial={dial.id}>
       <div className="run-figure-picture">{props.children}</div>
-      <p className="run-figure-line" aria-live="polite">
+      <p className="run-figure-line" {...ANNOUNCED}>
         {props.line}
       </p>
       <div className="run-figure-foot">

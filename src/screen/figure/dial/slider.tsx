@@ -74,6 +74,8 @@ export function Slider(props: {
         <input
           ref={input}
           type="range"
+          // Right and Up raise the value, also where the picture grows to the left.
+          dir="ltr"
           max={values.length - 1}
           value={index}
           aria-label={props.label}

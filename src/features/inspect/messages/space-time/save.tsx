@@ -6,6 +6,7 @@ import { saveFile } from '../../../../kit/save-file.ts';
 import { useShell } from '../../../../kit/context.ts';
 import { QuietButton } from '../../../../kit/buttons.tsx';
 import type { DiagramProps, DiagramTextContext } from './text-context.ts';
+import { ANNOUNCED } from '../../../../kit/announced.ts';
 
 /** Maps host and client ids to display names, so that an exported trace is readable by itself. */
 function idNames({
@@ -45,7 +46,7 @@ export function Save({ textContext, diagram }: DiagramProps) {
           </QuietButton>
         ))}
       </div>
-      <output>{writing && save.writing}</output>
+      <output {...ANNOUNCED}>{writing && save.writing}</output>
       {failed && <p role="alert">{save.failed}</p>}
     </section>
   );

@@ -16,6 +16,7 @@ import { selectionKey, noteText, operationResultText } from './marks.ts';
 import { contentsText, endsText, deliveryText, shortText } from './message-text.ts';
 import { byId, endName, operationNameById } from './text-context.ts';
 import type { OperationsById, DiagramTextContext } from './text-context.ts';
+import { ANNOUNCED } from '../../../../kit/announced.ts';
 
 interface Props {
   readonly textContext: DiagramTextContext;
@@ -55,7 +56,7 @@ export function SelectedMarkDetails({
   }, [isHere, key]);
   return (
     <section className="st-told">
-      <p className="panel-lead" aria-live="polite" ref={lead}>
+      <p className="panel-lead" {...ANNOUNCED} ref={lead}>
         {details && leadText(props.textContext, details)}
       </p>
       {details && <Details {...props} details={details} />}

@@ -14,6 +14,7 @@ import { useCases, useReadings, useSystemText } from '../../../../views/systems/
 import { CaseTable } from './case-table.tsx';
 import { linkTerms } from '../../../../kit/terms.tsx';
 import { NumberField } from '../../../../kit/number-field.tsx';
+import { SILENT } from '../../../../kit/announced.ts';
 import './cases.css';
 
 /** True for the metric that totals all reconciliation discrepancies. The view shows it by default. */
@@ -122,7 +123,7 @@ function Price(props: {
         }}
         onInvalid={() => setValid(false)}
       />
-      <output htmlFor={id} aria-live="off">
+      <output htmlFor={id} {...SILENT}>
         {isValid
           ? `${count(caseCount)} × ₹${price} = ${rupees(Math.round(caseCount * price))}`
           : text.badRate}

@@ -1,0 +1,18 @@
+/** What components need to know of `shell/access/keep-focus.ts`, which moves the focus on when its control goes. */
+
+/** Marks the control that a step asks for. It takes the focus when it appears, if the focus has nowhere else to be. */
+export const TAKES_FOCUS = { 'data-takes-focus': '' } as const;
+
+export const isShown = (element: Element): boolean =>
+  element.closest('[hidden]') === null &&
+  (element.checkVisibility?.({ visibilityProperty: true }) ?? true);
+
+export const canHoldFocus = (element: Element): element is HTMLElement | SVGElement =>
+  element.isConnected &&
+  !element.matches(':disabled') &&
+  element.closest('[inert]') === null &&
+  isShown(element);
+
+/** True while no control has the focus: it is on the body, or waits on the part of the page where its control was. */
+export const isFocusLost = (): boolean =>
+  document.activeElement?.matches('body, [data-focus-waits]') ?? true;

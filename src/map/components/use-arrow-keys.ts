@@ -1,0 +1,52 @@
+/** The map is one Tab stop, and the arrow keys move among its replicas, cables and clients. */
+import { useLayoutEffect, useRef } from 'react';
+import type { FocusEvent, KeyboardEvent, RefObject } from 'react';
+
+const PARTS = ['.map-sign', '.map-cable', '.map-person'].map((part) => `${part}[role=button]`);
+const ANY_PART = PARTS.join();
+
+const STRIDES: Readonly<Record<string, number>> = {
+  ArrowRight: 1,
+  ArrowDown: 1,
+  ArrowLeft: -1,
+  ArrowUp: -1,
+};
+
+const partsOf = (stage: HTMLElement): SVGElement[] =>
+  PARTS.flatMap((part) => [...stage.querySelectorAll<SVGElement>(part)]);
+
+export function useArrowKeys(stage: RefObject<HTMLElement | null>) {
+  const stop = useRef<Element | null>(null);
+  /** After a press, the arrow keys stay the app's shortcuts, which a clicker sends too. */
+  const isByKeyboard = useRef(false);
+  const moveStop = (to: Element | null | undefined): void => {
+    if (!to || to === stop.current) return;
+    stop.current?.setAttribute('tabindex', '-1');
+    to.setAttribute('tabindex', '0');
+    stop.current = to;
+  };
+  useLayoutEffect(() => {
+    const element = stage.current;
+    if (!element || stop.current === document.activeElement) return;
+    const kept = stop.current?.isConnected ? stop.current : partsOf(element)[0];
+    moveStop(element.querySelector('[data-takes-focus]') ?? kept);
+  });
+  return {
+    onFocusCapture({ target }: FocusEvent<HTMLElement>): void {
+      if (!target.matches(ANY_PART)) return;
+      isByKeyboard.current = !target.matches('[data-pointed]');
+      moveStop(target);
+    },
+    onKeyDown(event: KeyboardEvent<HTMLElement>): void {
+      const { key, target, currentTarget } = event;
+      if (!isByKeyboard.current || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey)
+        return;
+      const parts = partsOf(currentTarget);
+      const at = parts.indexOf(target as SVGElement);
+      const to = key in STRIDES ? (at + STRIDES[key]!) % parts.length : { Home: 0, End: -1 }[key];
+      if (at < 0 || to === undefined) return;
+      event.preventDefault();
+      parts.at(to)?.focus();
+    },
+  };
+}

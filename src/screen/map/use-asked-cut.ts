@@ -1,0 +1,39 @@
+/** Lets the opening's cut be made one cable at a time, by keyboard or by taps, as well as by a drag. */
+import { useEffect } from 'react';
+import { promptOf } from '../../app/player/guided.ts';
+import type { State } from '../../app/state/state.ts';
+import { useApp, useScreen, useShell } from '../../kit/context.ts';
+import type { MapModel } from '../../map/render/map-model.ts';
+
+export const askedCut = (state: Pick<State, 'guided' | 'scenario'>) =>
+  promptOf(state) === 'cut' ? state.scenario.cuts[0] : undefined;
+
+export function useAskedCut() {
+  const { app, screen } = useShell();
+  const cut = useApp(askedCut);
+  const marked = useScreen((state) => state.markedCables);
+  useEffect(() => cut && (() => screen.setState({ markedCables: [] })), [cut, screen]);
+  const whereOn = (fibre: string): number => cut?.where?.[cut.fibres.indexOf(fibre)] ?? 500;
+  return {
+    isAsked: (fibre: string): boolean => cut?.fibres.includes(fibre) === true,
+    mark(fibre: string): void {
+      const markedCables = [...new Set([...marked, fibre])];
+      if (markedCables.length < cut!.fibres.length) screen.setState({ markedCables });
+      else app.actions.cut(cut!.fibres, cut!.where);
+    },
+    /** A drag completes what was marked. */
+    cutWith: (fibres: readonly string[], where: readonly number[]): void =>
+      app.actions.cut([...marked, ...fibres], [...marked.map(whereOn), ...where]),
+    drawnOn: (model: MapModel): MapModel =>
+      marked.length === 0
+        ? model
+        : {
+            ...model,
+            cables: model.cables.map((cable) =>
+              marked.includes(cable.fibre)
+                ? { ...cable, state: 'cut', cutPosition: whereOn(cable.fibre) }
+                : cable,
+            ),
+          },
+  };
+}

@@ -1,0 +1,150 @@
+/** The run in words, for those who cannot see the map and the charts. */
+import type { OperationRecord, Scenario } from '../../engine/index.ts';
+import { currentMode } from '../../app/run/main-service.ts';
+import type { State } from '../../app/state/state.ts';
+import type { DashboardMessages } from '../../i18n/dashboard/en.ts';
+import { upperFirst } from '../../i18n/datatypes/record.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { cutName, fibreName, personName, placeName } from '../../i18n/names.ts';
+import { cutOffName } from '../../wording/caption-facts.ts';
+import { modeWithLevelsText } from '../../wording/caption-text.ts';
+import { faultsInForce } from '../../wording/fault-sentences.ts';
+import { availabilityGrade, availabilityText } from '../../wording/figures.ts';
+import { anomalyParts, availabilityByKind, windowLabel } from '../../wording/outcomes.ts';
+import type { Verdicts } from '../../wording/outcomes.ts';
+import { amountAsked } from '../../wording/phone-text.ts';
+import type { PhoneResultText } from '../../wording/phone-text.ts';
+import { sideTitle } from '../../wording/sides.ts';
+import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
+import type { ShownOutcomes } from '../../worker/shared/metrics.ts';
+import type { SummaryText } from './text/en.ts';
+
+export interface SummaryWords {
+  readonly words: Messages;
+  readonly text: SummaryText;
+  readonly labels: DashboardMessages;
+}
+
+const MOST_LOSSES_NAMED = 5;
+
+const namesOf = (words: Messages, hosts: readonly string[]): string[] =>
+  hosts.map((host) => placeName(words, host));
+
+export const modeName = (words: Messages, state: State): string =>
+  modeWithLevelsText(words, state.scenario, currentMode(state));
+
+export const modeText = ({ words, text }: SummaryWords, state: State): string =>
+  text.mode({ mode: modeName(words, state), replicaCount: state.summary.replicaHosts.length });
+
+export function sidesText({ words, text }: SummaryWords, state: State): string {
+  const { scenario, summary } = state;
+  if (summary.groups.length < 2)
+    return text.together({ places: namesOf(words, summary.replicaHosts) });
+  const sides = summary.groups.map((group) =>
+    text.side({
+      name: sideTitle(words, scenario, group),
+      places: namesOf(words, group.hosts),
+      have: group.replicaCount,
+      total: group.totalReplicas,
+    }),
+  );
+  return [text.partition, ...sides].join(' ');
+}
+
+/** The leader, the cut cables and the other faults. */
+export function networkText({ words, text }: SummaryWords, state: State): string {
+  const { leader, cutPositions } = state.summary;
+  const cables = Object.keys(cutPositions).map((fibre) => fibreName(words, fibre));
+  return [
+    leader !== null && text.leader({ name: placeName(words, leader) }),
+    cables.length === 0 ? text.noneCut : text.cut({ cables }),
+    ...faultsInForce(words, state).map(({ kind, sentence }) => kind !== 'partition' && sentence),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** Which machines a named cut would cut off. */
+export function cutOffText({ words, text }: SummaryWords, cut: Scenario['cuts'][number]): string {
+  const [smallest] = cut.groups.toSorted((a, b) => a.hosts.length - b.hosts.length);
+  if (cut.groups.length !== 2 || !smallest?.hosts.length) return '';
+  const name = upperFirst(cutName(words, cut.id));
+  return text.region({ name, places: namesOf(words, smallest.hosts) });
+}
+
+function requestName(words: Messages, scenario: Scenario, request: OperationRecord): string {
+  const clientName = personName(words, scenario.clients[request.client]?.id ?? '');
+  if (request.op.f === 'read') return words.undone.check({ clientName });
+  const amount = amountAsked(request);
+  return amount === 0 ? clientName : words.undone.amount({ clientName, amount });
+}
+
+export const resultText = (
+  { words, text }: SummaryWords,
+  scenario: Scenario,
+  request: OperationRecord,
+  { headline, detail, refusedBy }: PhoneResultText,
+): string =>
+  text.result({
+    request: requestName(words, scenario, request),
+    result: [refusedBy ? upperFirst(refusedBy.full) : headline, detail].filter(Boolean).join(', '),
+  });
+
+/** The lost writes of the run, the user's own first. */
+export function lossesText({ words, text }: SummaryWords, { scenario, summary }: State): string {
+  if (summary.lostWrites.length === 0) return '';
+  const versions = new Set(summary.lostWrites.map(({ version }) => version));
+  const lost = summary.operations.filter(({ id }) => versions.has(id));
+  const writes = lost
+    .toSorted((a, b) => Number(b.byHand) - Number(a.byHand))
+    .slice(0, MOST_LOSSES_NAMED)
+    .map((write) => requestName(words, scenario, write));
+  return lost.length === 0 ? '' : text.lost({ writes, moreCount: lost.length - writes.length });
+}
+
+/** The dashboard's figures. `topic` changes with the situation, and not with every request that is counted. */
+export function figuresOf(
+  { words, text, labels }: SummaryWords,
+  state: State,
+  { consistency, brokenInvariant }: Verdicts,
+): { readonly sentence: string; readonly topic: string } {
+  const { scenario, summary, run, showWholeRun } = state;
+  const metrics = metricsOf(summary);
+  const outcomes = outcomesIn(metrics, showWholeRun);
+  const { availability: named } = labels;
+  const shareText = (side?: ShownOutcomes['sides'][number]): string => {
+    const share = side ?? outcomes.availability;
+    if (share.closed === 0) return outcomes.down > 0 ? named.allDown : named.noRequests;
+    const byKind = availabilityByKind(metrics, outcomes, side);
+    if (!byKind?.only) return availabilityText(share);
+    const [reads, writes] = [availabilityText(byKind.reads), availabilityText(byKind.writes)];
+    return named.byKind({ reads, writes });
+  };
+  const sides = outcomes.sides.toReversed();
+  const shares = sides.map((side) => `${sideTitle(words, scenario, side)} ${shareText(side)}`);
+  const availability = [
+    ...(sides.length > 0 ? shares : [shareText()]),
+    outcomes.down > 0 &&
+      `${named.notCounted}: ${words.outcomes.count.down({ count: outcomes.down })}`,
+  ];
+  const verdict = [
+    consistency.text,
+    brokenInvariant,
+    ...anomalyParts(words, outcomes).map((part) => part.text),
+  ];
+  const window = windowLabel(words, outcomes.window, showWholeRun);
+  const sentence = [
+    text.figure({
+      label: `${window}, ${named.term}`,
+      value: availability.filter(Boolean).join('; '),
+    }),
+    text.figure({ label: labels.consistency.term, value: verdict.filter(Boolean).join(', ') }),
+  ].join(' ');
+  const topic = JSON.stringify([
+    [named.term, currentMode(state), run.settings, run.seed, cutOffName(words, state)],
+    [outcomes.window.kind, outcomes.window.since, outcomes.window.until],
+    (sides.length > 0 ? sides : [outcomes.availability]).map(availabilityGrade),
+    [consistency.text, brokenInvariant],
+  ]);
+  return { sentence, topic };
+}

@@ -1,0 +1,206 @@
+/** The screen in words, to be read at leisure. It is drawn only while it has the keyboard's focus. */
+import { useShallow } from 'zustand/shallow';
+import {
+  inOpening,
+  isActionAwaited,
+  isInputLocked,
+  isNarrated,
+  isRevealed,
+} from '../../app/player/guided.ts';
+import type { Phone } from '../../app/state/state.ts';
+import { cutName } from '../../i18n/names.ts';
+import { announced } from '../../kit/announced.ts';
+import { QuietButton } from '../../kit/buttons.tsx';
+import { makeNamedCut } from '../../kit/commands.ts';
+import { Shell, useApp, useScreen, useShell } from '../../kit/context.ts';
+import { useVerdicts } from '../../views/meters/use-verdict.ts';
+import { hasFiguresYet } from '../../wording/figures.ts';
+import { hasFlows } from '../../wording/has-flows.ts';
+import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
+import { useLoss, useTicket } from '../phones/phone-parts.tsx';
+import {
+  cutOffText,
+  figuresOf,
+  lossesText,
+  modeName,
+  modeText,
+  networkText,
+  resultText,
+  sidesText,
+} from './sentences.ts';
+import type { SummaryWords } from './sentences.ts';
+import { hintText, passedCaptions } from './step-sentences.ts';
+import './summary.css';
+
+export interface SummaryProps {
+  readonly loaded: Omit<SummaryWords, 'words'>;
+}
+
+interface PartProps {
+  readonly wording: SummaryWords;
+}
+
+export function Summary({ loaded }: SummaryProps) {
+  const wording = { ...loaded, words: useShell().words };
+  const [isOpening, isTold, isPaused] = useApp(
+    useShallow((state) => [inOpening(state), isNarrated(state), !state.playing]),
+  );
+  return (
+    <section className="run-summary" aria-labelledby="run-summary-title" tabIndex={-1}>
+      <h2 id="run-summary-title">{loaded.text.title}</h2>
+      <Network wording={wording} isAnnounced={!isTold} />
+      {isOpening ? (
+        <OpeningStep wording={wording} />
+      ) : (
+        // A lesson or a demo has figures of its own, and keeps some back until it has asked for them.
+        !isTold && <Outcomes wording={wording} />
+      )}
+      {isPaused && !isTold && <p>{loaded.text.paused}</p>}
+      <NamedCuts wording={wording} />
+    </section>
+  );
+}
+
+function Network({ wording, isAnnounced }: PartProps & { readonly isAnnounced: boolean }) {
+  const [mode, sides, network, isPartition] = useApp(
+    useShallow((state) => [
+      isRevealed(state, 'mode') && modeText(wording, state),
+      sidesText(wording, state),
+      networkText(wording, state),
+      state.summary.groups.length > 1,
+    ]),
+  );
+  const isOpening = useApp(inOpening);
+  const mark = isAnnounced && announced({ order: 'action' });
+  return (
+    <>
+      {mode && <p {...(!isOpening && mark)}>{mode}</p>}
+      <p {...(isPartition && mark)}>{sides}</p>
+      <p>{network}</p>
+    </>
+  );
+}
+
+function OpeningStep({ wording }: PartProps) {
+  const marked = useScreen((screen) => screen.markedCables);
+  const [passed, hint, index, isVerdict] = useApp(
+    useShallow((state) =>
+      inOpening(state)
+        ? [
+            passedCaptions(wording, state),
+            hintText(wording, state, marked),
+            state.guided!.index,
+            state.guided!.step.id === 'verdict',
+          ]
+        : ['', '', 0, false],
+    ),
+  );
+  return (
+    <>
+      {passed.split('\n').map((caption) => (
+        <p key={caption} {...announced({ order: 'earlier' })}>
+          {caption}
+        </p>
+      ))}
+      {/* Every other caption tells of its payment itself. */}
+      {isVerdict && <Results wording={wording} order="earlier" />}
+      <p {...announced({ order: 'hint', topic: `${index} ${hint}` })}>{hint}</p>
+    </>
+  );
+}
+
+function Outcomes({ wording }: PartProps) {
+  const shell = useShell();
+  const isCompared = useApp(({ comparedRuns }) => comparedRuns).length > 0;
+  if (isCompared)
+    return [shell.app, ...shell.app.comparedApps()].map((app, index) => (
+      <Shell key={index} value={{ ...shell, app }}>
+        <Figures wording={wording} runNumber={index + 1} />
+      </Shell>
+    ));
+  return (
+    <>
+      <Results wording={wording} order="action" />
+      <Figures wording={wording} />
+      <Losses wording={wording} />
+    </>
+  );
+}
+
+type ResultProps = PartProps & { readonly order: 'action' | 'earlier' };
+
+function Results(props: ResultProps) {
+  const phones = useApp((state) => state.summary.phones);
+  // A payment in several steps has its own sentence, on its phone.
+  if (useApp(hasFlows)) return null;
+  return phones.map((phone) => <Result key={phone.client} phone={phone} {...props} />);
+}
+
+function Result({ wording, order, phone }: ResultProps & { readonly phone: Phone }) {
+  const scenario = useApp((state) => state.scenario);
+  const [loss, ticket] = [useLoss(phone), useTicket(phone)];
+  const { lastOperation: request } = phone;
+  if (!request?.byHand || !ticket) return null;
+  const sentence = resultText(wording, scenario, request, loss ?? ticket);
+  // A loss is announced with the others.
+  const isNews = request.outcome !== null && !loss;
+  return (
+    <p {...(isNews && announced({ order, topic: `${request.id} ${sentence}` }))}>{sentence}</p>
+  );
+}
+
+function Figures({ wording, runNumber }: PartProps & { readonly runNumber?: number }) {
+  const scenario = useApp((state) => state.scenario);
+  const metrics = useApp((state) => metricsOf(state.summary));
+  const isWholeRun = useApp((state) => state.showWholeRun);
+  const verdicts = useVerdicts(scenario, metrics, outcomesIn(metrics, isWholeRun));
+  const { sentence, topic, isReady, name } = useApp(
+    useShallow((state) => ({
+      ...figuresOf(wording, state, verdicts),
+      isReady: hasFiguresYet(state) && metrics.wholeRun.requests > 0,
+      name: runNumber ? `${modeName(wording.words, state)}: ` : '',
+    })),
+  );
+  return (
+    <p {...(isReady && announced({ order: 'figures', topic: `${runNumber} ${topic}` }))}>
+      {name}
+      {sentence}
+    </p>
+  );
+}
+
+function Losses({ wording }: PartProps) {
+  const { app } = useShell();
+  // Naming them takes a pass over all requests, so it waits for a change among the losses.
+  useApp(({ summary: { lostWrites } }) => `${lostWrites.length} ${lostWrites.at(-1)?.version}`);
+  const isAtRest = useApp(({ summary }) => summary.outcomes.window.until !== null);
+  const losses = lossesText(wording, app.store.getState());
+  return losses && <p {...(isAtRest && announced({ order: 'figures' }))}>{losses}</p>;
+}
+
+function NamedCuts({ wording }: PartProps) {
+  const { app, words } = useShell();
+  const cuts = useApp((state) => state.scenario.cuts);
+  const cutFibres = useApp(useShallow((state) => Object.keys(state.summary.cutPositions)));
+  const canCut = useApp(
+    (state) => !inOpening(state) && (!isInputLocked(state) || isActionAwaited(state)),
+  );
+  if (!canCut) return null;
+  return (
+    <div className="run-summary-cuts">
+      {cuts.map((cut) => {
+        const isCut = cut.oneWay ? undefined : cut.fibres.every((one) => cutFibres.includes(one));
+        return (
+          <QuietButton
+            key={cut.id}
+            aria-pressed={isCut}
+            title={cutOffText(wording, cut) || undefined}
+            onClick={() => (isCut ? app.actions.heal(cut.fibres) : makeNamedCut(app, cut))}
+          >
+            {wording.text.cutOff({ name: cutName(words, cut.id) })}
+          </QuietButton>
+        );
+      })}
+    </div>
+  );
+}

@@ -1,0 +1,17 @@
+/** Everything that serves the keyboard and screen readers. It loads after the first frame. */
+import type { ShellContext } from '../../kit/context.ts';
+import { attachKeys } from '../keys/attach-keys.ts';
+import { watchPointerFocus } from '../keys/pointer-focus.ts';
+import { attachAnnouncer } from './announcer.ts';
+import { keepFocus } from './keep-focus.ts';
+import { paceOf } from './run-pace.ts';
+
+export function attachAccess(
+  { app, screen }: Pick<ShellContext, 'app' | 'screen'>,
+  earlyKeys: readonly KeyboardEvent[],
+): void {
+  const pointer = watchPointerFocus(document);
+  attachKeys(app, screen, earlyKeys, pointer);
+  keepFocus(pointer);
+  attachAnnouncer(() => paceOf(app.store.getState()));
+}

@@ -1,0 +1,43 @@
+/** Attributes that can hide or disable a control, or change what is announced. */
+const ATTRIBUTES = [
+  'class',
+  'disabled',
+  'hidden',
+  'inert',
+  'open',
+  'data-step',
+  'data-takes-focus',
+  'data-announced',
+  'data-announced-topic',
+];
+
+export interface PageWatch {
+  /** Asks for one more call, although the page may not change. */
+  readonly again: () => void;
+  readonly stop: () => void;
+}
+
+/** Calls `look` after the page has changed, at most once in `intervalMs`. A page at rest costs nothing. */
+export function watchPage(intervalMs: number, look: () => void): PageWatch {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const again = (): void => {
+    timer ??= setTimeout(() => {
+      timer = undefined;
+      look();
+    }, intervalMs);
+  };
+  const observer = new MutationObserver(again);
+  observer.observe(document.body, {
+    subtree: true,
+    childList: true,
+    characterData: true,
+    attributeFilter: ATTRIBUTES,
+  });
+  return {
+    again,
+    stop: () => {
+      observer.disconnect();
+      clearTimeout(timer);
+    },
+  };
+}

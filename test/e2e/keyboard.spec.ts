@@ -1,0 +1,177 @@
+// Covers src/shell/access/attach.ts.
+import type { Page } from '@playwright/test';
+import { SeededRandom } from '../../src/engine/internal.ts';
+import { en } from '../../src/i18n/en.ts';
+import { en as summary } from '../../src/screen/summary/text/en.ts';
+import { sample, sized } from '../tiers.ts';
+import { fragmentOf, runOf, waitForFreePlay } from './run-by-link.ts';
+import { focusDefect, listen } from './steps/hearing.ts';
+import { expect, speedUp, test } from './steps/test.ts';
+import { lessonPlaceOf } from '../../src/app/lesson/lesson-steps.ts';
+import { NUMBERED } from '../../src/app/lesson/talks.ts';
+import { scenesOf } from '../../src/engine/index.ts';
+
+test.use({ hearsAnnouncer: true, savesData: true });
+
+const focused = (page: Page) => page.locator(':focus');
+
+async function press(page: Page, ...keys: readonly string[]): Promise<void> {
+  for (const key of keys) await page.keyboard.press(key);
+}
+
+/** Puts the next Tab at the top of the page. */
+const toTop = (page: Page) =>
+  page.evaluate(() => {
+    const top = Object.assign(document.createElement('span'), { tabIndex: -1 });
+    document.body.prepend(top);
+    top.focus();
+    top.addEventListener('blur', () => setTimeout(() => top.remove()));
+  });
+
+test('the opening is played to its end by keyboard, and then each act of the playground takes at most eight keys', async ({
+  page,
+}) => {
+  const heard = await listen(page);
+  const expectHeard = async (...parts: readonly (string | RegExp)[]): Promise<void> => {
+    const said: string[] = [];
+    await expect(async () => {
+      said.push(...(await heard()).map(({ text }) => text));
+      for (const part of parts) expect(said.join(' ')).toMatch(part);
+    }).toPass({ timeout: 30_000 });
+    expect(said.length, said.join('\n')).toBeLessThanOrEqual(2);
+  };
+  /** The focus must have come to the control by itself. */
+  const answer = async (name: string | RegExp, key = 'Enter'): Promise<void> => {
+    await expect(focused(page)).toHaveAccessibleName(name);
+    await press(page, key);
+  };
+  const { opening, buttons } = en;
+  await speedUp(page);
+  await page.goto('./');
+  await expectHeard('Ravi sees ₹500', opening.cut, 'press Enter on each cable');
+  await press(page, 'Tab');
+  await answer(summary.skip.step);
+  for (const left of [2, 1, 0]) {
+    await expect(page.locator('.map-cable-asked:focus')).toHaveCount(1);
+    await press(page, 'Enter');
+    await expect(page.locator('.map-cable-asked')).toHaveCount(left);
+  }
+  await expectHeard(
+    'South has 2 of 5 replicas: Nariman Point and Worli',
+    'Nothing crosses',
+    opening.ask,
+  );
+  await answer('Asha: pay ₹400');
+  await expectHeard('Refused: Nariman Point');
+  await answer(buttons.next);
+  await expectHeard('Ravi’s ₹300 is paid');
+  await answer(buttons.next);
+  await expectHeard(opening.rule);
+  await answer(/^AP/, 'Space');
+  await expectHeard('Asha’s ₹400: Paid', 'Ravi’s ₹300: Paid', opening.bothAcknowledged);
+  await answer(buttons.next);
+  await expectHeard(opening.repair);
+  await answer(buttons.repairCables);
+  await expectHeard('Asha’s ₹400 payment was confirmed, then overwritten');
+  await answer(buttons.next);
+  await answer(en.doors.learn, 'Tab');
+  await answer(en.doors.cap, 'Tab');
+  await answer(en.doors.free);
+  await waitForFreePlay(page);
+  await expect.poll(() => focusDefect(page)).toBeNull();
+  await expectHeard('Availability: 100');
+
+  await toTop(page);
+  await press(page, 'Tab', 'Enter', 'Tab');
+  await answer(summary.cutOff({ name: en.cuts['island-city'] }));
+  await expectHeard('South has 2 of 5', /North 100.%; South 0.%/, 'Consistency: Linearizable');
+  await toTop(page);
+  await press(page, 'Tab', 'Tab', 'Enter', 'ArrowRight', 'ArrowRight', 'ArrowLeft');
+  await expectHeard(/^(?!.*Tunable)Mode AP/, /North 100.%; South 100.%/);
+  await toTop(page);
+  await press(page, 'Tab', 'Tab', 'Tab', 'Enter');
+  await answer(en.bar.repairAll);
+  await expect(page.locator('.map-cable-cut')).toHaveCount(0);
+  await expect(focused(page)).toHaveAccessibleName(en.bar.undo);
+  await expect(page.locator('.map-stage [tabindex="0"]')).toHaveCount(1);
+  await expect(page.locator('[aria-live]:not([aria-live=off])')).toHaveCount(1);
+});
+
+const KEYS = [
+  ...Array.from({ length: 8 }, () => 'Tab'),
+  ...'Shift+Tab Shift+Tab Enter Enter Enter Space ArrowRight ArrowLeft ArrowDown Escape'.split(' '),
+];
+/** These lead out of the app: to another page, the file picker or the printer. */
+const LEAVES = /print|download|open a file|manual|save|export/i;
+
+const LESSON = NUMBERED[0]!;
+const { run, from } = scenesOf(LESSON)[0]!;
+
+const WALKS = [
+  { start: 'the playground', address: './?playground', size: [1280, 720], steps: sized(120, 700) },
+  {
+    start: 'the playground at 400 % zoom',
+    address: './?playground',
+    size: [320, 180],
+    steps: sized(40, 400),
+  },
+  { start: 'the opening', address: './', size: [1280, 720], steps: 300 },
+  {
+    start: 'a lesson',
+    address: `./#${fragmentOf(run, from, { lesson: lessonPlaceOf(LESSON, 0) })}`,
+    size: [1280, 720],
+    steps: 300,
+  },
+  {
+    start: 'a system',
+    address: `./#${fragmentOf(runOf('cp', { scenario: 'irctc', interventions: [] }), 0)}`,
+    size: [1280, 720],
+    steps: 300,
+  },
+] as const;
+
+for (const { start, address, size, steps } of sample(WALKS, (_, index) => index < 2))
+  test(`a random walk by keyboard from ${start} keeps the focus in view, and hears little and nothing untrue`, async ({
+    page,
+  }) => {
+    test.setTimeout(sized(120_000, 900_000));
+    const random = new SeededRandom(Number(process.env['TEST_SEED'] ?? 1));
+    const heard = await listen(page);
+    await page.setViewportSize({ width: size[0], height: size[1] });
+    await page.goto(address);
+    await page.locator('.skip-links').waitFor({ state: 'attached' });
+    const walked: string[] = [];
+    let sinceAction: string[] = [];
+    const trail = () => walked.slice(-12).join('\n');
+    await toTop(page);
+    for (let step = 0; step < steps; step++) {
+      const [name, leaves] = await page.evaluate(() => {
+        const at = document.activeElement!;
+        const text = (at.getAttribute('aria-label') ?? at.textContent).slice(0, 40);
+        return [text, at.matches('a[target], a[download], [type=file], select')] as const;
+      });
+      const drawn = step === 0 ? 'Tab' : random.oneOf(KEYS);
+      const key = /Enter|Space/.test(drawn) && (leaves || LEAVES.test(name)) ? 'Tab' : drawn;
+      walked.push(`${key} on "${name}"`);
+      await press(page, key);
+      const moves = key.endsWith('Tab');
+      // Past either end of the page, the focus is with the browser.
+      if (moves && (await focusDefect(page)) === 'lost') await press(page, key);
+      await expect
+        .poll(() => focusDefect(page), { message: trail(), intervals: [50], timeout: 8000 })
+        .toBeNull();
+      if (!moves) sinceAction = [];
+      // Some actions are given the time to be answered. Without this, the next key would cut every answer off.
+      if (!moves && random.chance(33))
+        await page
+          .waitForFunction('heard.length > 0', null, { timeout: 1200 })
+          .catch(() => undefined);
+      const news = await heard();
+      expect(
+        news.flatMap(({ untrue }) => untrue),
+        trail(),
+      ).toEqual([]);
+      sinceAction.push(...news.map(({ text }) => text));
+      expect(sinceAction.length, `${trail()}\n${sinceAction.join('\n')}`).toBeLessThanOrEqual(2);
+    }
+  });
