@@ -27,6 +27,7 @@ import { inOpening } from './app/player/guided.ts';
 import './shell/shell.css';
 import './shell/live-column.css';
 import './shell/landscape.css';
+import './shell/access.css';
 
 type Parts = Pick<ShellContext, 'app' | 'screen'>;
 

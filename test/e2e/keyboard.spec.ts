@@ -164,7 +164,7 @@ for (const { start, address, size, steps } of sample(WALKS, (_, index) => index 
       // Some actions are given the time to be answered. Without this, the next key would cut every answer off.
       if (!moves && random.chance(33))
         await page
-          .waitForFunction('heard.length > 0', null, { timeout: 1200 })
+          .waitForFunction(() => (window as unknown as { heard: unknown[] }).heard.length > 0, null, { timeout: 1200 })
           .catch(() => undefined);
       const news = await heard();
       expect(

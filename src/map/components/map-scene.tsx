@@ -88,7 +88,8 @@ export function MapScene(props: MapSceneProps) {
         })}
         <MapNodes layout={layout} dimmed={dimmed} signs={model.signs} />
         <MapPlaceNames layout={layout} places={model.places ?? []} labels={labels} />
-        <g ref={tagLayerRef} />
+        {/* React listens for focus on a portal's container, and Chromium would make that a Tab stop. */}
+        <g ref={tagLayerRef} tabIndex={-1} />
         {props.signOverlay}
         {drawn && <drawn.MapChips layout={layout} chips={model.sideLabels} labels={labels} />}
         {drawn && <drawn.MapCounters layout={layout} model={model} labels={labels} />}

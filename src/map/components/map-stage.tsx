@@ -238,7 +238,8 @@ export function MapStage(props: MapStageProps) {
   const model = joinedChips(props.model, viewport.layout);
   const cutBefore = cutPlaces(model.cables);
   const pick = (kind: PickedKind) => (id: string) => {
-    setPicked({ kind, id });
+    // A cable without a menu must not get one later, when the tap is long past.
+    setPicked(kind === 'cable' && !props.cableAction?.(id) ? null : { kind, id });
     if (kind === 'cable') props.onCable?.(id);
     else if (kind === 'person') props.onPerson?.(id);
     // Skip `onSign` for a label shared by several replicas: tapping that label opens a list of them.
