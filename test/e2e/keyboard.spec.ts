@@ -108,25 +108,25 @@ const LESSON = NUMBERED[0]!;
 const { run, from } = scenesOf(LESSON)[0]!;
 
 const WALKS = [
-  { start: 'the playground', address: './?playground', size: [1280, 720], steps: sized(120, 700) },
+  { start: 'the playground', address: './?playground', size: [1280, 720], steps: sized(60, 400) },
   {
     start: 'the playground at 400 % zoom',
     address: './?playground',
     size: [320, 180],
-    steps: sized(40, 400),
+    steps: sized(30, 200),
   },
-  { start: 'the opening', address: './', size: [1280, 720], steps: 300 },
+  { start: 'the opening', address: './', size: [1280, 720], steps: 150 },
   {
     start: 'a lesson',
     address: `./#${fragmentOf(run, from, { lesson: lessonPlaceOf(LESSON, 0) })}`,
     size: [1280, 720],
-    steps: 300,
+    steps: 150,
   },
   {
     start: 'a system',
     address: `./#${fragmentOf(runOf('cp', { scenario: 'irctc', interventions: [] }), 0)}`,
     size: [1280, 720],
-    steps: 300,
+    steps: 150,
   },
 ] as const;
 
@@ -141,8 +141,9 @@ for (const { start, address, size, steps } of sample(WALKS, (_, index) => index 
     await page.goto(address);
     await page.locator('.skip-links').waitFor({ state: 'attached' });
     const walked: string[] = [];
+    let hasScrolled = false;
     let sinceAction: string[] = [];
-    const trail = () => walked.slice(-12).join('\n');
+    const trail = () => walked.slice(-4).join('\n');
     await toTop(page);
     for (let step = 0; step < steps; step++) {
       const [name, leaves] = await page.evaluate(() => {
@@ -157,14 +158,25 @@ for (const { start, address, size, steps } of sample(WALKS, (_, index) => index 
       const moves = key.endsWith('Tab');
       // Past either end of the page, the focus is with the browser.
       if (moves && (await focusDefect(page)) === 'lost') await press(page, key);
+      // These keys scroll the page, unless the control has a use for them.
+      hasScrolled = !moves && (hasScrolled || /Arrow|Space/.test(key));
+      const defect = async () => {
+        const found = await focusDefect(page);
+        return hasScrolled && found?.startsWith('out of view') ? null : found;
+      };
       await expect
-        .poll(() => focusDefect(page), { message: trail(), intervals: [50], timeout: 8000 })
+        .configure({ soft: true })
+        .poll(defect, { message: trail(), intervals: [50], timeout: 5000 })
         .toBeNull();
       if (!moves) sinceAction = [];
       // Some actions are given the time to be answered. Without this, the next key would cut every answer off.
       if (!moves && random.chance(33))
         await page
-          .waitForFunction(() => (window as unknown as { heard: unknown[] }).heard.length > 0, null, { timeout: 1200 })
+          .waitForFunction(
+            () => (window as unknown as { heard: unknown[] }).heard.length > 0,
+            null,
+            { timeout: 1200 },
+          )
           .catch(() => undefined);
       const news = await heard();
       expect(

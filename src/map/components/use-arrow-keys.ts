@@ -17,6 +17,7 @@ const partsOf = (stage: HTMLElement): SVGElement[] =>
 
 export function useArrowKeys(stage: RefObject<HTMLElement | null>) {
   const stop = useRef<Element | null>(null);
+  const visited = useRef<Element | null>(null);
   /** After a press, the arrow keys stay the app's shortcuts, which a clicker sends too. */
   const isByKeyboard = useRef(false);
   const moveStop = (to: Element | null | undefined): void => {
@@ -28,13 +29,16 @@ export function useArrowKeys(stage: RefObject<HTMLElement | null>) {
   useLayoutEffect(() => {
     const element = stage.current;
     if (!element || stop.current === document.activeElement) return;
-    const kept = stop.current?.isConnected ? stop.current : partsOf(element)[0];
-    moveStop(element.querySelector('[data-takes-focus]') ?? kept);
+    const kept = visited.current?.isConnected ? visited.current : element.querySelector(PARTS[0]!);
+    moveStop(
+      element.querySelector('[data-takes-focus]') ?? kept ?? element.querySelector(ANY_PART),
+    );
   });
   return {
     onFocusCapture({ target }: FocusEvent<HTMLElement>): void {
       if (!target.matches(ANY_PART)) return;
       isByKeyboard.current = !target.matches('[data-pointed]');
+      visited.current = target;
       moveStop(target);
     },
     onKeyDown(event: KeyboardEvent<HTMLElement>): void {

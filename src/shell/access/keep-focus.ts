@@ -61,9 +61,16 @@ function waitingPlace({ ancestors }: Place): Focusable | undefined {
   return part;
 }
 
+/** Components focus without scrolling where their layout has room. At a high zoom it has none. */
+function bringIntoView(control: Element): void {
+  const { top, bottom } = control.getBoundingClientRect();
+  if (bottom <= 0 || top >= innerHeight) control.scrollIntoView?.({ block: 'nearest' });
+}
+
 export function keepFocus(pointer: PointerFocus): () => void {
   let place: Place | null = null;
   let isByPointer = false;
+  let isNew = false;
 
   function look(): void {
     // In a frame, the focus may be with the page around it.
@@ -75,6 +82,8 @@ export function keepFocus(pointer: PointerFocus): () => void {
       place = null;
       return;
     }
+    if (isNew && !isGone && !isByPointer) bringIntoView(control);
+    isNew = false;
     const wasAsked = asked.includes(control);
     const isSpent = control.matches('[data-focus-waits]') || (wasAsked && !control.matches(ASKED));
     if (!isGone && !isSpent) return;
@@ -98,6 +107,8 @@ export function keepFocus(pointer: PointerFocus): () => void {
     if (!control || control === document.body) return;
     place = placeOf(control);
     isByPointer = pointer.wasFocusedByPointer(control);
+    isNew = true;
+    watch.again();
   };
   document.addEventListener('focusin', notePlace, options);
   document.addEventListener('focusout', watch.again, options);

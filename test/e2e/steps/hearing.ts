@@ -93,7 +93,9 @@ export const focusDefect = (page: Page): Promise<string | null> =>
     if (!isInView) return defect('out of view');
     // Only a control needs a ring. A heading or a page that is given the focus is where reading starts.
     if (at.matches('[tabindex="-1"]:not([role]), dialog')) return null;
+    const active = document.getElementById(at.getAttribute('aria-activedescendant') ?? '');
     const rings = [
+      ...(active ? [active, ...active.querySelectorAll('*')] : []),
       at,
       drawn,
       ...at.querySelectorAll('.map-focus-ring, .map-person-hit, .map-hit'),
