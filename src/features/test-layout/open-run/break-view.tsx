@@ -9,7 +9,7 @@ import { MeasurementProgress } from '../progress.tsx';
 import { createCache, useMeasurement } from '../use-measurement.ts';
 import { OpenButton } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
-import { ANNOUNCED } from '../../kit/announced.ts';
+import { ANNOUNCED } from '../../../kit/announced.ts';
 
 const cache = createCache(GOALS.length);
 const UNTRIED = { runsTried: 0, counterexample: null, isOver: false };

@@ -23,7 +23,7 @@ import { MeasurementProgress } from '../progress.tsx';
 import { createCache, useMeasurement } from '../use-measurement.ts';
 import { OpenButton } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
-import { ANNOUNCED } from '../../kit/announced.ts';
+import { ANNOUNCED } from '../../../kit/announced.ts';
 
 const linked = (ids: readonly number[], text: ReactNode) => (
   <OperationsLink count={ids.length} ids={() => ids} fallback={text}>

@@ -5,7 +5,7 @@ import { TAKEN_WHOLE, searchSites } from './state/decision-draft.ts';
 import type { Draft } from './state/decision-draft.ts';
 import { Checkbox } from '../../../kit/inputs.tsx';
 import { draft } from './state/draft.ts';
-import { ANNOUNCED } from '../../kit/announced.ts';
+import { ANNOUNCED } from '../../../kit/announced.ts';
 
 interface Props extends Pick<Draft, 'table' | 'selectedSites'> {
   readonly text: DecideMessages;
