@@ -113,7 +113,8 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'valibot',
   ],
   'engine/lesson/': [
-    ...engine(...RUNS, 'checker', 'mechanism', 'reading', 'validation'),
+    ...engine(...RUNS, 'checker', 'kernel/ports.ts', 'mechanism', 'reading', 'validation'),
+    ...engine('protocol/modes.ts'),
     'valibot',
   ],
   'engine/lesson/library/': engine(...SCENARIO_DATA, 'lesson/scenes.ts', 'lesson/types.ts'),

@@ -43,7 +43,7 @@ export const hiLatn: RevisionMessages = {
     'retracted-loss': 'jis write ke upar agla write bana, usko khoya hua nahi gina jaata',
     'switch-ancestry': 'mode badalne ke baad khoye hue write aur violation sahi gine jaate hain',
     'seen-before-switch':
-      'Raft se mode badalne ke baad, agar client kisi write ko dekhkar use overwrite kare, to woh lost write nahi gina jaata',
+      'Raft se mode badalne ke baad, agar client kisi write ko dekhkar usko overwrite kare, toh woh lost write nahi gina jaata',
     'queued-once': 'link judne par koi message machine ki queue mein do baar nahi lagta',
     'same-value':
       'jin replicas ke paas ek hi value hai, woh converged gine jaate hain, chahe timestamps alag hon',

@@ -40,7 +40,7 @@ export const hi: RevisionMessages = {
     'retracted-loss': 'जिस write के आधार पर अगला write बना, उसे खोया हुआ नहीं गिना जाता',
     'switch-ancestry': 'Mode बदलने के बाद खोए हुए write और violation सही गिने जाते हैं',
     'seen-before-switch':
-      'Raft से mode बदलने के बाद, अगर client किसी write को देखकर उसे overwrite करे, तो वह lost write नहीं गिना जाता',
+      'Raft से mode बदलने के बाद, अगर क्लाइंट किसी write को देखकर उसे overwrite करे, तो वह lost write नहीं गिना जाता',
     'queued-once': 'लिंक जुड़ने पर कोई मैसेज मशीन की क़तार में दो बार नहीं लगता',
     'same-value': 'जिन replica के पास एक ही वैल्यू है, वे converged गिने जाते हैं, चाहे timestamp अलग हों',
   },

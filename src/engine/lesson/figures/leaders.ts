@@ -1,7 +1,6 @@
 /** The sides of the latest partition: who led each, and how far the payment made there has got. */
 import { hostOf, latestPartitionOf, replicasOf } from '../../mechanism/source.ts';
 import type { OperationId, Outcome } from '../../model.ts';
-import type { RaftInspection } from '../../protocol/raft/inspect.ts';
 import { paidBy } from '../../reading/debits.ts';
 import { leadersOf } from '../../simulation/leader.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
@@ -39,19 +38,21 @@ export function leadersBySide(seen: ObservedRun): Leaders {
   const repairedAt = partition?.until ?? null;
   const apart = repairedAt === null ? now : restarted(seen);
   if (repairedAt !== null) apart.runUntil(repairedAt - 1);
-  const stateOf = (simulation: Simulation, host: string): Partial<RaftInspection> =>
-    (simulation.inside(replicas.get(host)!.slot) as RaftInspection | undefined) ?? {};
-  const entryOf = (simulation: Simulation, host: string, id: OperationId) =>
-    stateOf(simulation, host).entries?.find((entry) => entry.id === id);
+  const slotOf = (host: string): number => replicas.get(host)!.slot;
+  /** Null unless the host's log holds the payment. */
+  const entryOf = ({ writes }: Simulation, host: string, id: OperationId) => {
+    if (!writes.covers(replicas.get(host)!.service)) return null;
+    const { log, committed } = writes.ofReplica(slotOf(host));
+    const index = log.first + log.entries.findIndex(({ request }) => request?.id === id);
+    return index >= log.first && index < log.length ? { isCommitted: index <= committed } : null;
+  };
 
   const payments = paymentsIn(seen)
     .filter(({ invokedAt }) => invokedAt >= (partition?.since ?? 0))
     .map((record) => {
       const { id, client, outcome } = record;
       const holders = [...replicas.keys()].filter((host) => entryOf(now, host, id));
-      const isCommitted = holders.some(
-        (host) => entryOf(now, host, id)!.index <= stateOf(now, host).commitIndex!,
-      );
+      const isCommitted = holders.some((host) => entryOf(now, host, id)!.isCommitted);
       const everHeld = [...replicas.keys()].filter(
         (host) => holders.includes(host) || entryOf(apart, host, id),
       );
@@ -71,7 +72,7 @@ export function leadersBySide(seen: ObservedRun): Leaders {
     const host = leadersOf(apart, service).find((one) => hosts.includes(one));
     return {
       leader: host
-        ? { host, term: stateOf(apart, host).term ?? 0, leads: leadersOf(now).includes(host) }
+        ? { host, term: apart.facts(slotOf(host))!.term, leads: leadersOf(now).includes(host) }
         : null,
       replicas: hosts
         .toSorted((a, b) => Number(b === host) - Number(a === host))

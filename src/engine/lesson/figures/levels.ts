@@ -1,5 +1,6 @@
 /** The run's payments, replayed under every R and W. */
 import { MAX_ROWS } from '../../mechanism/types.ts';
+import { MODE_PRESETS } from '../../protocol/modes.ts';
 import { paidBy } from '../../reading/debits.ts';
 import { withSettings } from '../exercise-rules.ts';
 import type { ObservedRun } from '../short-forms.ts';
@@ -15,8 +16,8 @@ export interface LevelsCell {
 export function levelsOf(seen: ObservedRun): LevelsCell[][] {
   const { simulation, service, key } = seen;
   const { length } = simulation.replicaHosts(service, key);
-  if (simulation.mode(service) !== 'tunable' || length > MAX_ROWS || !paymentsIn(seen)[0])
-    return [];
+  const isTuned = MODE_PRESETS[simulation.mode(service)].numbers === 'chosen';
+  if (!isTuned || length > MAX_ROWS || !paymentsIn(seen)[0]) return [];
   const cellOf = (read: number, write: number): LevelsCell => {
     const { settings } = withSettings(simulation.run, [
       { path: `services.${service}.read`, value: read },

@@ -14,10 +14,10 @@ type Run = DrawingProps<'tries'>['rows'][number];
 const idText = (id: number): string =>
   (Math.imul(id, 0x9e_37_79_b1) >>> 20).toString(16).toUpperCase().padStart(3, '0');
 
-function Id({ id, run }: { readonly id: number; readonly run: Run }) {
+function Id({ textContext, id, run }: LessonTextProps & { id: number; run: Run }) {
   return (
     <b className="tries-id" data-first={id === run.tries[0]!.id || undefined}>
-      id&nbsp;{idText(id)}{' '}
+      {textContext.text.figures.tries.id({ id: idText(id) })}{' '}
     </b>
   );
 }
@@ -39,7 +39,7 @@ function Try({ textContext, run, index }: LessonTextProps & { run: Run; index: n
     <li>
       <span className="tries-sent">
         <b>{(run.isRetried ? text.attempt : text.tap)({ number: index + 1 })}</b>{' '}
-        {run.isRetried && <Id id={id} run={run} />}
+        {run.isRetried && <Id {...{ textContext, id, run }} />}
       </span>
       <span className="tries-way">
         <small>{text.pay({ amount: rupees(amount) })} </small>
@@ -50,7 +50,7 @@ function Try({ textContext, run, index }: LessonTextProps & { run: Run; index: n
           <span>
             <small>{text.idsSeen}</small> {idsSeen.length === 0 && <small>{text.noIds} </small>}
             {idsSeen.map((one) => (
-              <Id key={one} id={one} run={run} />
+              <Id key={one} id={one} {...{ textContext, run }} />
             ))}
           </span>
         )}

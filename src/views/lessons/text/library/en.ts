@@ -449,6 +449,7 @@ export const figures = {
     tap: (p: { number: number }) => `Tap ${p.number}`,
     attempt: (p: { number: number }) => `Try ${p.number}`,
     pay: (p: Amount) => `pay ${p.amount}`,
+    id: (p: { id: string }) => `id ${p.id}`,
     idsSeen: 'Ids seen:',
     noIds: 'none',
     newId: 'New id',

@@ -452,6 +452,7 @@ export const figures: FigureMessages = {
     tap: (p) => `Tap ${p.number}`,
     attempt: (p) => `Try ${p.number}`,
     pay: (p) => `${p.amount} ka payment`,
+    id: (p) => `id ${p.id}`,
     idsSeen: 'Ab tak dekhi ids:',
     noIds: 'koi nahi',
     newId: 'Nayi id',

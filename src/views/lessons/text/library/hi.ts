@@ -398,6 +398,7 @@ export const figures: FigureMessages = {
     tap: (p) => `टैप ${p.number}`,
     attempt: (p) => `कोशिश ${p.number}`,
     pay: (p) => `${p.amount} का पेमेंट`,
+    id: (p) => `id ${p.id}`,
     idsSeen: 'अब तक देखी id:',
     noIds: 'कोई नहीं',
     newId: 'नई id',
