@@ -67,7 +67,7 @@ const EXERCISES: Record<string, (page: Page) => Promise<void>> = {
     await pay(page, 'Asha');
     await tap(page, 'Wait a little');
     await expect(page.getByText(/BKC has her payment/)).toBeVisible();
-    await tap(page, 'Cut off: South Mumbai');
+    await page.locator('.lesson-task').getByRole('button', { name: 'Cut off: South Mumbai' }).tap();
     await expect(page.getByText(/₹200 was taken/)).toBeVisible();
     await page
       .locator('.lesson-bar')

@@ -7,7 +7,7 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedRun } from '../short-forms.ts';
 import { paymentsIn, restarted } from './replay.ts';
 
-export interface LoggedPayment {
+interface LoggedPayment {
   readonly client: string;
   readonly amount: number;
   /** How many replicas have it in their logs now. */
@@ -16,7 +16,7 @@ export interface LoggedPayment {
   readonly outcome: Outcome | null;
 }
 
-export interface LeaderSide {
+interface LeaderSide {
   /** Who led it while the partition lasted. */
   readonly leader: { readonly host: string; readonly term: number; readonly leads: boolean } | null;
   /** The leader first. `log` has the payments that a replica holds, and those that it has discarded. */

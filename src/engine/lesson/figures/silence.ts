@@ -8,7 +8,7 @@ import { leaderOf, leadersOf } from '../../simulation/leader.ts';
 import type { ObservedRun } from '../short-forms.ts';
 import { paymentsIn, restarted } from './replay.ts';
 
-export interface SilentWorld {
+interface SilentWorld {
   readonly fault: 'crash' | 'cut';
   readonly faultAt: Micros;
   /** From the leader to the follower, until the timeout. */

@@ -6,7 +6,7 @@ import { leaderOf } from '../../simulation/leader.ts';
 import type { ObservedRun } from '../short-forms.ts';
 import { paymentsIn, restarted } from './replay.ts';
 
-export interface PaymentTry {
+interface PaymentTry {
   readonly id: OperationId;
   readonly amount: number;
   /** The ids in the leader's log when this try reached it. Null if it never did. */

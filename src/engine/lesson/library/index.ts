@@ -2,7 +2,8 @@
 import type { Lesson } from '../types.ts';
 import { boards, likes } from './data.ts';
 import { lock, quorum, sunny } from './tradeoffs.ts';
-import { alwaysLesson, pendingLesson, refuseLesson, introLesson } from './modes.ts';
+import { alwaysLesson, refuseLesson, introLesson } from './modes.ts';
+import { pendingLesson } from './pending.ts';
 import { beat, down } from './silence.ts';
 
 export const LESSONS: readonly Lesson[] = [
