@@ -51,22 +51,22 @@ export const linesIn = (svg: string): string[] =>
 export const textIn = (svg: string): string => squeezed(linesIn(svg).join(''));
 
 /** The texts under 24 px at 1280 by 720, by page. */
-export function smallTexts(page: Page, svgs: readonly string[]): Promise<string[]> {
-  return page.evaluate((all) => {
-    const host = document.body.appendChild(document.createElement('div'));
-    const shadow = host.attachShadow({ mode: 'open' });
-    const small = all.flatMap((svg, index) => {
-      shadow.innerHTML = svg;
-      return [...shadow.querySelectorAll('text')].flatMap((text) => {
+export async function smallTexts(page: Page, svgs: readonly string[]): Promise<string[]> {
+  // The app's own policy forbids parsing markup.
+  const blank = await page.context().newPage();
+  await blank.setContent(svgs.map((svg) => `<section>${svg}</section>`).join(''));
+  const small = await blank.locator('section').evaluateAll((sections) =>
+    sections.flatMap((section, index) =>
+      [...section.querySelectorAll('text')].flatMap((text) => {
         const { a, b } = text.getScreenCTM()!;
         const size = Number.parseFloat(getComputedStyle(text).fontSize) * Math.hypot(a, b);
         const isSmall = size < 23.95 && text.textContent.trim() !== '';
         return isSmall ? [`page ${index + 1}, ${size.toFixed(1)} px: ${text.textContent}`] : [];
-      });
-    });
-    host.remove();
-    return small;
-  }, svgs);
+      }),
+    ),
+  );
+  await blank.close();
+  return small;
 }
 
 /** Each piece of text that can be seen in these parts of the screen. */
