@@ -31,6 +31,6 @@ export const hiLatn: SummaryText = {
     left: (p) => `Kat gayi. Abhi baaki: ${list(p.cables, 'aur')}.`,
     press: (p) => `Aage badhne ke liye “${p.button}” dabaiye.`,
     mode: (p) => `Aage badhne ke liye Space dabakar ${p.mode} mode chuniye.`,
-    guess: (p) => `Chahein to pehle controls mein andaaza lagaiye: ${p.question}`,
+    guess: (p) => `Chahein toh pehle controls mein andaaza lagaiye: ${p.question}`,
   },
 };

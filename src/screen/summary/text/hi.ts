@@ -21,13 +21,13 @@ export const hi: SummaryText = {
   result: (p) => `${p.request}: ${p.result}।`,
   figure: (p) => `${p.label}: ${p.value}।`,
   lost: (p) =>
-    `कन्फ़र्म होने के बाद रिकॉर्ड खो गया: ${list(p.moreCount > 0 ? [...p.writes, `बाकी ${count(p.moreCount)}`] : p.writes, 'और')}।`,
+    `कन्फ़र्म होने के बाद रिकॉर्ड खो गया: ${list(p.moreCount > 0 ? [...p.writes, `बाक़ी ${count(p.moreCount)}`] : p.writes, 'और')}।`,
   paused: 'रन रुका हुआ है।',
   cutOff: (p) => `अलग कीजिए: ${p.name}`,
   hint: {
     cut: (p) =>
       `कीबोर्ड से, हर केबल पर Enter दबाइए: ${list(p.cables, 'और')}। पेज का पहला बटन, “${p.link}”, इन तक ले जाता है। या “${p.button}” दबाइए।`,
-    left: (p) => `कट गई। अभी बाकी: ${list(p.cables, 'और')}।`,
+    left: (p) => `कट गई। अभी बाक़ी: ${list(p.cables, 'और')}।`,
     press: (p) => `आगे बढ़ने के लिए “${p.button}” दबाइए।`,
     mode: (p) => `आगे बढ़ने के लिए Space दबाकर ${p.mode} mode चुनिए।`,
     guess: (p) => `चाहें तो पहले कंट्रोल में अंदाज़ा लगाइए: ${p.question}`,
