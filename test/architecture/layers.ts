@@ -216,7 +216,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'shell/': FEATURE,
   'shell/features.ts': ['kit/feature.ts', 'features/index.ts', 'features/*/feature.ts'],
   // The build runs the essay's figures without a browser.
-  'shell/essay/': [...FEATURE, 'worker/run/', 'happy-dom'],
+  'shell/essay/': [...FEATURE, 'shell/access/announcer.ts', 'worker/run/', 'happy-dom'],
   '*.tsx': [...FEATURE, 'shell/', 'worker/base/'],
   'main.tsx': ['start.tsx', 'kit/', 'shell/'],
 

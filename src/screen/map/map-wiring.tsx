@@ -122,6 +122,12 @@ function useMapModel(
   }, [words, state, replicas, short, atlas, flowContext, byKind]);
 }
 
+function PolicyChart() {
+  const hasPolicy = useApp(hasPolicyChart);
+  const policy = useLazy(hasPolicy ? loadPolicyChart : null);
+  return hasPolicy && policy && <policy.RecentPolicy />;
+}
+
 interface LiveMapProps {
   /** Names the run when several are shown side by side. */
   readonly runName?: string;
@@ -143,8 +149,6 @@ export function LiveMap({ runName, figure }: LiveMapProps) {
   const { reservedAreas, ...around } = useMapSurroundings(place, layoutStepOf(state));
   const isPhoneLayout = around.isPhoneLayout || figure !== undefined;
   const traffic = useLazy(useApp(hasTraffic) ? loadTraffic : null);
-  const hasPolicy = useApp(hasPolicyChart);
-  const policy = useLazy(hasPolicy ? loadPolicyChart : null);
   const atlas = useAtlas(state.scenario);
   const drawn = useFittedAtlas(atlas, state);
   const hold = (isDrawingCut: boolean): void => {
@@ -213,7 +217,7 @@ export function LiveMap({ runName, figure }: LiveMapProps) {
         {...(figure?.({ frameSource, model: shown }) ??
           tapsOn({ app, screen, words, state, faultLayers, loadFaultLayers, asked }))}
       />
-      {hasPolicy && !state.storyMap && policy && <policy.RecentPolicy />}
+      {!state.storyMap && <PolicyChart />}
       {!inOpening(state) && !figure && <MapTools />}
     </div>
   );

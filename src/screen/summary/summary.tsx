@@ -2,7 +2,7 @@
 import { useShallow } from 'zustand/shallow';
 import {
   inOpening,
-  isActionAwaited,
+  inLesson,
   isInputLocked,
   isNarrated,
   isRevealed,
@@ -182,9 +182,8 @@ function NamedCuts({ wording }: PartProps) {
   const { app, words } = useShell();
   const cuts = useApp((state) => state.scenario.cuts);
   const cutFibres = useApp(useShallow((state) => Object.keys(state.summary.cutPositions)));
-  const canCut = useApp(
-    (state) => !inOpening(state) && (!isInputLocked(state) || isActionAwaited(state)),
-  );
+  // The opening and a lesson offer their own controls.
+  const canCut = useApp((state) => !inOpening(state) && !inLesson(state) && !isInputLocked(state));
   if (!canCut) return null;
   return (
     <div className="run-summary-cuts">
