@@ -2,7 +2,7 @@ import { MUMBAI_CUTS, MUMBAI_FIBRES } from '../../src/engine/scenario/library/mu
 import { en as live } from '../../src/i18n/dashboard/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { factor, list } from '../../src/i18n/format.ts';
-import { fibreName, placeName, shortPlaceName } from '../../src/i18n/names.ts';
+import { fibreName, shortPlaceName } from '../../src/i18n/names.ts';
 import { en as panels } from '../../src/i18n/panels/en.ts';
 import { en as proof } from '../../src/i18n/proof/en.ts';
 import { activate, control, reach } from './steps/controls.ts';

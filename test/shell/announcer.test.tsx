@@ -9,8 +9,7 @@ import { sized } from '../tiers.ts';
 import { renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 
-const useOwnClock = () =>
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+const fakeClock = () => vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
 afterEach(() => vi.useRealTimers());
 
 function listen(pace?: () => RunPace): string[] {
@@ -27,7 +26,7 @@ const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
 const pressKey = () => fireEvent.keyDown(document.body, { key: 'Enter' });
 
 describe('the announcer @everyday', () => {
-  beforeEach(() => void useOwnClock());
+  beforeEach(() => void fakeClock());
 
   test('speaks all that an action changed at once, in order, and nothing that stayed', async () => {
     const page = (mode: string) => (
@@ -107,7 +106,7 @@ describe('in the playground', () => {
       ui.actions.play(true);
     });
     ui.settleAfter(({ summary }) => summary.time > 4_000_000);
-    useOwnClock();
+    fakeClock();
     const heard = listen(() => paceOf(ui.state()));
     /** Returns what is announced in the next `seconds`. */
     const watch = async (seconds: number): Promise<string[]> => {

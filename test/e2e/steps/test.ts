@@ -48,7 +48,7 @@ export const speedUp = (page: Page): Promise<unknown> => page.addInitScript(spee
 
 /** The announcer repeats the screen's sentences after a delay, so `getByText` would find one or two by chance. */
 function muteAnnouncer(): void {
-  const { replaceChildren } = Element.prototype;
+  const replaceChildren = Reflect.get(Element.prototype, 'replaceChildren');
   Element.prototype.replaceChildren = function (this: Element, ...nodes) {
     replaceChildren.apply(this, this.matches('.announcer') ? [] : nodes);
   };
