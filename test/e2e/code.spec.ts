@@ -78,7 +78,7 @@ test('a student fails a challenge, solves it, and hands in a link that holds the
   await expect(editor(teacher)).toContainText('node.reply(request, version)');
 });
 
-test('code that fails only the search shows its failing step, and can be handed in for an older task', async ({
+test('code that fails only the search shows its failing step, and can be handed in for an older task @prove', async ({
   page,
 }) => {
   await page.goto('/?code=survive-a-crash');
@@ -102,7 +102,9 @@ test('code that fails only the search shows its failing step, and can be handed 
   await expect(page.getByRole('row', { name: 'Meera' })).toContainText('Passed every run', SEARCH);
 });
 
-test('grading can be stopped, and continues from the grades that it has', async ({ page }) => {
+test('grading can be stopped, and continues from the grades that it has @prove', async ({
+  page,
+}) => {
   const names = ['Meera', 'Imran', 'Kabir', 'Asha', 'Ravi'];
   // Identical code would be tested only once.
   const rows = names.map((name) => {

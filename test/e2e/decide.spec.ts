@@ -101,7 +101,7 @@ test('the consistency-level advisor reads a pasted table, and waits for a missin
   });
 });
 
-test('on a phone, a result in the consistency-level advisor’s table opens its run, and Back returns to the table', async ({
+test('on a phone, a result in the consistency-level advisor’s table opens its run, and Back returns to the table @prove', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });

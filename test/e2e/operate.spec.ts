@@ -96,7 +96,7 @@ test('clicking a failed test in the list of fault injection tests opens that tes
   await expect(panel.getByRole('heading', { name: broken })).toBeVisible();
 });
 
-test('the automatic search for violations finds a race between two payments under QUORUM', async ({
+test('the automatic search for violations finds a race between two payments under QUORUM @prove', async ({
   page,
 }) => {
   const settings = [{ path: 'crowd.size', value: 10 }];
@@ -116,7 +116,7 @@ test('the automatic search for violations finds a race between two payments unde
   await expect(panel).toContainText(says.checklist.title);
 });
 
-test('a result opened while the battery runs leads back to it, with its rows kept', async ({
+test('a result opened while the battery runs leads back to it, with its rows kept @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('cp', { scenario: 'india', interventions: [] }), 2_000_000);
