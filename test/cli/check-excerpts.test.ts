@@ -136,3 +136,31 @@ test.each(['{:stats {:count 9}, :valid? :unknown}', '{"valid?": true, "stats": {
     });
   },
 );
+
+/** A history in JSON that starts at `index`, from operations that each follow the last. */
+const startingAt = (index: number, ...operations: readonly object[]): string =>
+  JSON.stringify(
+    operations
+      .flatMap((one) => ['invoke', 'ok'].map((type) => ({ process: 0, type, ...one })))
+      .map((event, at) => ({ ...event, index: index + at })),
+  );
+
+test('a key whose writes an excerpt lacks hides no violation on another key', async () => {
+  const on = (key: string, f: string, ...values: number[]) =>
+    values.map((value) => ({ key, f, value }));
+  const unshown = on('b', 'read', 7, 8);
+  const part = (seen: number) =>
+    startingAt(40, ...unshown, ...on('a', 'write', 1, 2), ...on('a', 'read', seen));
+  expect([(await check(part(1))).code, (await check(part(2))).code]).toEqual([1, 3]);
+});
+
+test('a late start does not excuse a value from thin air in a list that was read empty', async () => {
+  const steps = [
+    ['r', 'x', []],
+    ['append', 'x', 1],
+    ['r', 'x', [1, 99]],
+  ];
+  const part = (from: number) =>
+    startingAt(2, ...steps.slice(from).map((step) => ({ f: 'txn', value: [step] })));
+  expect([(await check(part(0))).code, (await check(part(1))).code]).toEqual([1, 3]);
+});

@@ -70,3 +70,9 @@ test.each(['6 ms (one way via VPN)', '12 (in seconds)', '12 (15)'])(
   (cell) =>
     expect(read(PLAIN.replace('12', cell))).toMatchObject({ problem: { kind: 'bad-cell' } }),
 );
+
+test('a site whose name starts with India’s code is no label to skip', () => {
+  const table = readRoundTripTable('IN-DC,SG-DC,60\nIN-DC,IN DC 2,9\nSG-DC,IN DC 2,70');
+  const result = table.ok ? roundTripsAmong(table.value, ['IN-DC', 'SG-DC', 'IN DC 2']) : table;
+  expect(result).toMatchObject({ value: { notes: [] } });
+});

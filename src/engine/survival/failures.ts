@@ -44,10 +44,10 @@ export function failuresOf(scenario: Scenario, family: FailureFamily): Failure[]
         if (!hosts[0] || !other.hosts[0]) return hosts[0] || other.hosts[0] ? [both] : [];
         return [both, { ...both, kind: 'one-way' }, { kind: 'one-way', sites: [other.id, id] }];
       });
-    return places
-      .toSpliced(nth, 1)
-      .flatMap((other) => other.hosts)
-      .map((machine) => ({ kind: 'lost-and-crashed', sites, machine }));
+    const others = places.toSpliced(nth, 1).flatMap((other) => other.hosts);
+    // Where one site has every replica, its loss is the worst that this family holds.
+    if (others.length === 0 && places.length > 1) return [{ kind: 'lost', sites }];
+    return others.map((machine) => ({ kind: 'lost-and-crashed', sites, machine }));
   });
   return family === 'link' ? [...ofSites, ...cablesOf(scenario)] : ofSites;
 }

@@ -162,10 +162,11 @@ export class HistoryBuilder {
   }
 
   /** Puts what happened before an excerpt in front of it. Returns undefined if the history is whole. */
-  private completeExcerpt(hasGaps: boolean, model: RecordedModel): BuiltHistory['excerpt'] {
+  private completeExcerpt(startsLate: boolean, model: RecordedModel): BuiltHistory['excerpt'] {
+    const hasGaps = this.sortByIndex();
     const isPart = this.extent === 'part' || this.earlyInvocations.size > 0;
-    const writes =
-      (isPart || hasGaps) && isTransactional(model) ? outsideWritesOf(this.events) : [];
+    const lacksWrites = (isPart || hasGaps || startsLate) && isTransactional(model);
+    const writes = lacksWrites ? outsideWritesOf(this.events, !isPart && !hasGaps) : [];
     if (!isPart && writes.length === 0) return undefined;
     const own = [...this.events.keys()];
     if (own.length + 2 * writes.length > RECORD_LIMITS.events)
@@ -257,7 +258,7 @@ export class HistoryBuilder {
     // Some tools count from 1. Whoever gives the initial state says that the history starts here.
     const startsLate =
       typeof this.firstIndex === 'number' && this.firstIndex > 1 && init === undefined;
-    let excerpt = this.completeExcerpt(this.sortByIndex() || startsLate, model);
+    let excerpt = this.completeExcerpt(startsLate, model);
     if (model === 'bank') this.events = withNamedBalances(this.events, this.lineNumbers);
     const events = this.events.map((event) => spelledOut(model, event));
     events.forEach((event, at) => this.check(model, event, at));

@@ -28,7 +28,7 @@ import {
   explainUnproven,
 } from './explain.ts';
 import type { Explanation } from './explain.ts';
-import { showsEveryWrite } from './excerpt.ts';
+import { showsEveryWrite, withShownKeysOnly } from './excerpt.ts';
 import { withFailedWrite } from './failed-writes.ts';
 import { futureReads, hasGuessedOperations, withoutDoubts } from './guesses.ts';
 import { judgementOf, withBestInitialState } from './judge.ts';
@@ -126,6 +126,8 @@ export function judgeRecord(record: ReadRecord, options: RecordOptions = {}): Ju
   const judged = { ...found, isolation, judgement: { ...found.judgement, operations } };
   const unknownBecause = doubtAbout(record, judged, options);
   if (unknownBecause === null) return judged;
+  const onOtherKey = unknownBecause === 'excerpt' && violationOnShownKey(record, judged, options);
+  if (onOtherKey) return onOtherKey;
   return {
     ...judged,
     unknownBecause,
@@ -140,6 +142,21 @@ export function judgeRecord(record: ReadRecord, options: RecordOptions = {}): Ju
     violationLine: null,
     warnings: unknownBecause === 'initial' ? judged.warnings : record.warnings,
   };
+}
+
+/** A key whose writes an excerpt lacks must not hide a violation on another key. */
+function violationOnShownKey(
+  record: HistoryRecord,
+  { judgement: { verdict, operations } }: JudgedRecord & { readonly kind: 'history' },
+  options: RecordOptions,
+): JudgedRecord | null {
+  const { model, events } = record.history;
+  if (verdict !== 'violated') return null;
+  const shown = withShownKeysOnly(model, events);
+  if (!showsEveryWrite(model, shown)) return null;
+  const judged = judgeRecord({ ...record, history: { ...record.history, events: shown } }, options);
+  if (judged.kind !== 'history' || judged.judgement.verdict !== 'violated') return null;
+  return { ...judged, judgement: { ...judged.judgement, operations } };
 }
 
 /** The reason, if there is one, why a verdict says more about how the file was read than about the system. */

@@ -4,8 +4,11 @@ import type { RecordedEvent } from '../../engine/index.ts';
 import { withWholeSteps } from './answers.ts';
 import { isTransaction } from './models.ts';
 
-/** An unanswered transaction for each value that is read but not written here, with the position of its reader. */
-export function outsideWritesOf(events: readonly RecordedEvent[]) {
+/**
+ * An unanswered transaction for each value that is read but not written here, with the position of its reader. If the
+ * history only `startsLate`, a key that is read empty is seen from its beginning, and gets none.
+ */
+export function outsideWritesOf(events: readonly RecordedEvent[], startsLate: boolean) {
   const stepsOf = ({ value }: RecordedEvent) => {
     const whole = withWholeSteps(value);
     return isTransaction(whole) ? whole : [];
@@ -16,13 +19,19 @@ export function outsideWritesOf(events: readonly RecordedEvent[]) {
       .flatMap(stepsOf)
       .flatMap(([f, key, value]) => (isRead(f) ? [] : JSON.stringify([key, value]))),
   );
+  const readsOf = (event: RecordedEvent) =>
+    event.type === 'ok' ? stepsOf(event).filter(([f]) => isRead(f)) : [];
+  const wholeKeys = new Set(
+    (startsLate ? events : [])
+      .flatMap(readsOf)
+      .flatMap(([, key, seen]) => (isEmpty(seen) ? [key] : [])),
+  );
   const writes: { readonly event: RecordedEvent; readonly reader: number }[] = [];
   for (const [reader, event] of events.entries()) {
-    const reads = event.type === 'ok' ? stepsOf(event).filter(([f]) => isRead(f)) : [];
-    for (const [, key, seen] of reads)
+    for (const [, key, seen] of readsOf(event))
       for (const one of [seen ?? []].flat()) {
         const name = JSON.stringify([key, one]);
-        if (known.has(name)) continue;
+        if (known.has(name) || wholeKeys.has(key)) continue;
         known.add(name);
         const value = [[Array.isArray(seen) ? 'append' : 'w', key, one]];
         const process = `outside-${writes.length + 1}`;
@@ -73,6 +82,19 @@ export function showsEveryWrite(model: string, events: readonly RecordedEvent[])
     return firstByKey.get(one.key) === name;
   };
   return REGISTERS.includes(model) && events.every(isExplained);
+}
+
+/** Registers are independent, so those that show every write can be judged alone. The others' operations become failures. */
+export function withShownKeysOnly(
+  model: string,
+  events: readonly RecordedEvent[],
+): RecordedEvent[] {
+  const isShown = new Map(
+    [...byKey(events)].map(([key, own]) => [key, showsEveryWrite(model, own)]),
+  );
+  return events.map((one) =>
+    one.type === 'invoke' || isShown.get(one.key) ? one : { ...one, type: 'fail' },
+  );
 }
 
 const isEmpty = (value: unknown): boolean =>

@@ -6,6 +6,7 @@ import {
   isInputLocked,
   isNarrated,
   isRevealed,
+  promptOf,
 } from '../../app/player/guided.ts';
 import type { Phone } from '../../app/state/state.ts';
 import { cutName } from '../../i18n/names.ts';
@@ -83,14 +84,16 @@ function Network({ wording, isAnnounced }: PartProps & { readonly isAnnounced: b
 
 function OpeningStep({ wording }: PartProps) {
   const marked = useScreen((screen) => screen.markedCables);
-  const [passed, hint, index, isVerdict] = useApp(
+  const [passed, hint, index, isSplitBrain] = useApp(
     useShallow((state) =>
       inOpening(state)
         ? [
             passedCaptions(wording, state),
             hintText(wording, state, marked),
             state.guided!.index,
-            state.guided!.step.id === 'verdict',
+            state.summary.verdict === 'violated' &&
+              promptOf(state) === 'next' &&
+              state.summary.groups.length > 1,
           ]
         : ['', '', 0, false],
     ),
@@ -103,7 +106,7 @@ function OpeningStep({ wording }: PartProps) {
         </p>
       ))}
       {/* Every other caption tells of its payment itself. */}
-      {isVerdict && <Results wording={wording} order="earlier" />}
+      {isSplitBrain && <Results wording={wording} order="earlier" />}
       <p {...announced({ order: 'hint', topic: `${index} ${hint}` })}>{hint}</p>
     </>
   );

@@ -239,3 +239,9 @@ test('data residency is not noted without an Indian site, and no change takes da
   const { decision } = resolved(fileOf({ Pune: [1, 2], Delhi: [1, 0], Dubai: [0, 2] }, 10));
   expect(planLayoutChange(decision, 'RAFT')!.decision.sites[2]!.replicas).toBe(0);
 });
+
+test('where one site has every replica, losing a site and a machine is no better than losing a site', () => {
+  const run = layout('RAFT', 'vvvc - -');
+  const family = 'site-and-machine';
+  expect(familyStatusOf([rowOf(run, family)], family)).toBe('missed');
+});
