@@ -48,13 +48,16 @@ test('the opening is played to its end by keyboard, and then each act of the pla
   const { opening, buttons } = en;
   await speedUp(page);
   await page.goto('./');
-  await expectHeard('Ravi sees ₹500', opening.cut, 'press Enter on each cable');
+  await expect
+    .poll(async () => (await heard()).map(({ text }) => text).join(' '))
+    .toContain('press Enter on each cable');
   await press(page, 'Tab');
   await answer(summary.skip.step);
   for (const left of [2, 1, 0]) {
     await expect(page.locator('.map-cable-asked:focus')).toHaveCount(1);
     await press(page, 'Enter');
     await expect(page.locator('.map-cable-asked')).toHaveCount(left);
+    if (left > 0) await expectHeard('Still to cut');
   }
   await expectHeard(
     'South has 2 of 5 replicas: Nariman Point and Worli',

@@ -70,7 +70,7 @@ export function OpeningBar() {
         // `key` remounts the button, so that a press begun under one prompt cannot trigger the next prompt's action.
         <button
           key={prompt}
-          {...(prompt !== 'cut' && TAKES_FOCUS)}
+          {...TAKES_FOCUS}
           type="button"
           className={`button beat ${prompt === 'repair' ? 'call' : ''} ${elsewhere ? 'only-phone' : ''}`}
           onClick={({ detail }) => {

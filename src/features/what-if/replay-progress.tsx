@@ -1,5 +1,6 @@
 import type { Replays } from './use-replays.ts';
 import { useTunableWords } from './words.ts';
+import { ANNOUNCED } from '../../kit/announced.ts';
 
 /** Keeps its room when the replays are done, so that nothing below it moves. */
 export function ReplayProgress({ progress, hasFailed }: Omit<Replays<unknown>, 'rows'>) {
@@ -7,7 +8,13 @@ export function ReplayProgress({ progress, hasFailed }: Omit<Replays<unknown>, '
   if (hasFailed) return <p role="alert">{whatIf.failed}</p>;
   return (
     <div className="what-if-progress">
-      {progress < 1 && <progress aria-label={whatIf.replaying} value={progress} />}
+      {progress < 1 ? (
+        <progress aria-label={whatIf.replaying} value={progress} />
+      ) : (
+        <span className="sr-only" {...ANNOUNCED}>
+          {whatIf.replayed}
+        </span>
+      )}
     </div>
   );
 }

@@ -3,21 +3,28 @@ import { useEffect } from 'react';
 import { promptOf } from '../../app/player/guided.ts';
 import type { State } from '../../app/state/state.ts';
 import { useApp, useScreen, useShell } from '../../kit/context.ts';
-import type { MapModel } from '../../map/render/map-model.ts';
+import { placeName } from '../../i18n/names.ts';
+import type { CableModel, MapModel } from '../../map/render/map-model.ts';
 
 export const askedCut = (state: Pick<State, 'guided' | 'scenario'>) =>
   promptOf(state) === 'cut' ? state.scenario.cuts[0] : undefined;
 
 export function useAskedCut() {
-  const { app, screen } = useShell();
+  const { app, screen, words } = useShell();
   const cut = useApp(askedCut);
   const marked = useScreen((state) => state.markedCables);
   useEffect(() => cut && (() => screen.setState({ markedCables: [] })), [cut, screen]);
   const whereOn = (fibre: string): number => cut?.where?.[cut.fibres.indexOf(fibre)] ?? 500;
+  const labelOf = ({ fibre, name }: CableModel): string => {
+    const { a, b } = app.store.getState().scenario.fibres.find(({ id }) => id === fibre)!;
+    const [fromPlace, toPlace] = [placeName(words, a), placeName(words, b)];
+    return words.map.cable({ name, fromPlace, toPlace, isCut: true });
+  };
   return {
     isAsked: (fibre: string): boolean => cut?.fibres.includes(fibre) === true,
     mark(fibre: string): void {
-      const markedCables = [...new Set([...marked, fibre])];
+      const others = marked.filter((one) => one !== fibre);
+      const markedCables = others.length < marked.length ? others : [...marked, fibre];
       if (markedCables.length < cut!.fibres.length) screen.setState({ markedCables });
       else app.actions.cut(cut!.fibres, cut!.where);
     },
@@ -31,7 +38,12 @@ export function useAskedCut() {
             ...model,
             cables: model.cables.map((cable) =>
               marked.includes(cable.fibre)
-                ? { ...cable, state: 'cut', cutPosition: whereOn(cable.fibre) }
+                ? {
+                    ...cable,
+                    state: 'cut',
+                    cutPosition: whereOn(cable.fibre),
+                    label: labelOf(cable),
+                  }
                 : cable,
             ),
           },

@@ -7,7 +7,7 @@ import { useApp, useMessages } from '../../kit/context.ts';
 import { useTuner } from './use-tunable.ts';
 import type { ModeSettingsEditor } from './use-tunable.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
-import { SILENT } from '../../kit/announced.ts';
+import { ANNOUNCED, SILENT } from '../../kit/announced.ts';
 import './quorums.css';
 
 /** Says whether quorums overlap. Even if R + W > N, sloppy or region-local quorums may miss each other. */
@@ -105,7 +105,7 @@ export function Quorums() {
       <QuorumStepper tuner={tuner} field="write" />
       <Overlap replicas={tuner.tunable.quorumAnalysis.copies} />
       <QuorumStepper tuner={tuner} field="read" />
-      <p className="quorums-overlap" data-grade={grade}>
+      <p className="quorums-overlap" {...ANNOUNCED} data-grade={grade}>
         <GradeMark grade={grade} />
         {text}
       </p>

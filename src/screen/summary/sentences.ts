@@ -6,7 +6,7 @@ import type { DashboardMessages } from '../../i18n/dashboard/en.ts';
 import { upperFirst } from '../../i18n/datatypes/record.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { cutName, fibreName, personName, placeName } from '../../i18n/names.ts';
-import { cutOffName } from '../../wording/caption-facts.ts';
+import { cutOffName, hasPlainWallets } from '../../wording/caption-facts.ts';
 import { modeWithLevelsText } from '../../wording/caption-text.ts';
 import { faultsInForce } from '../../wording/fault-sentences.ts';
 import { availabilityGrade, availabilityText } from '../../wording/figures.ts';
@@ -26,6 +26,8 @@ export interface SummaryWords {
 }
 
 const MOST_LOSSES_NAMED = 5;
+/** Of fewer requests, a percentage would sound like a finding. */
+const LEAST_FOR_SHARE = 5;
 
 const namesOf = (words: Messages, hosts: readonly string[]): string[] =>
   hosts.map((host) => placeName(words, host));
@@ -52,9 +54,15 @@ export function sidesText({ words, text }: SummaryWords, state: State): string {
 }
 
 /** The leader, the cut cables and the other faults. */
-export function networkText({ words, text }: SummaryWords, state: State): string {
+export function networkText(
+  { words, text }: SummaryWords,
+  state: State,
+  marked: readonly string[],
+): string {
   const { leader, cutPositions } = state.summary;
-  const cables = Object.keys(cutPositions).map((fibre) => fibreName(words, fibre));
+  const cables = [...new Set([...Object.keys(cutPositions), ...marked])].map((fibre) =>
+    fibreName(words, fibre),
+  );
   return [
     leader !== null && text.leader({ name: placeName(words, leader) }),
     cables.length === 0 ? text.noneCut : text.cut({ cables }),
@@ -90,6 +98,14 @@ export const resultText = (
     result: [refusedBy ? upperFirst(refusedBy.full) : headline, detail].filter(Boolean).join(', '),
   });
 
+/** What became of a payment that got no answer. The caption tells it only for a while. */
+export function fateText({ words }: SummaryWords, { scenario, summary }: State): string {
+  if (!summary.unansweredPayment || !hasPlainWallets(scenario)) return '';
+  const { operation, effect } = summary.unansweredPayment;
+  const clientName = personName(words, scenario.clients[operation.client]!.id);
+  return words.unanswered[effect.result]({ clientName, amount: amountAsked(operation) });
+}
+
 /** The lost writes of the run, the user's own first. */
 export function lossesText({ words, text }: SummaryWords, { scenario, summary }: State): string {
   if (summary.lostWrites.length === 0) return '';
@@ -115,6 +131,7 @@ export function figuresOf(
   const shareText = (side?: ShownOutcomes['sides'][number]): string => {
     const share = side ?? outcomes.availability;
     if (share.closed === 0) return outcomes.down > 0 ? named.allDown : named.noRequests;
+    if (share.closed < LEAST_FOR_SHARE) return words.outcomes.answered(share);
     const byKind = availabilityByKind(metrics, outcomes, side);
     if (!byKind?.only) return availabilityText(share);
     const [reads, writes] = [availabilityText(byKind.reads), availabilityText(byKind.writes)];

@@ -30,7 +30,7 @@ function promptText({ words, text }: SummaryWords, state: State, marked: readonl
   if (prompt === 'cut')
     return marked.length > 0
       ? hint.left({ cables })
-      : hint.cut({ cables, link: skip.step, button: buttons.cutForMe });
+      : `${hint.cut({ cables, link: skip.step, button: buttons.cutForMe })} ${words.map.keys}`;
   if (prompt === 'mode') return hint.mode({ mode: words.rules[OPENING_SECOND_MODE].technicalName });
   const [amount] = state.summary.phones.flatMap(
     ({ client }) => promptedAmount(state, client) ?? [],

@@ -21,6 +21,7 @@ import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
 import { useLoss, useTicket } from '../phones/phone-parts.tsx';
 import {
   cutOffText,
+  fateText,
   figuresOf,
   lossesText,
   modeName,
@@ -63,11 +64,12 @@ export function Summary({ loaded }: SummaryProps) {
 }
 
 function Network({ wording, isAnnounced }: PartProps & { readonly isAnnounced: boolean }) {
+  const marked = useScreen((screen) => screen.markedCables);
   const [mode, sides, network, isPartition] = useApp(
     useShallow((state) => [
       isRevealed(state, 'mode') && modeText(wording, state),
       sidesText(wording, state),
-      networkText(wording, state),
+      networkText(wording, state, marked),
       state.summary.groups.length > 1,
     ]),
   );
@@ -107,7 +109,9 @@ function OpeningStep({ wording }: PartProps) {
       ))}
       {/* Every other caption tells of its payment itself. */}
       {isSplitBrain && <Results wording={wording} order="earlier" />}
-      <p {...announced({ order: 'hint', topic: `${index} ${hint}` })}>{hint}</p>
+      <p {...announced({ order: 'hint', topic: hint && `step ${index} ${marked.length}` })}>
+        {hint}
+      </p>
     </>
   );
 }
@@ -115,6 +119,7 @@ function OpeningStep({ wording }: PartProps) {
 function Outcomes({ wording }: PartProps) {
   const shell = useShell();
   const isCompared = useApp(({ comparedRuns }) => comparedRuns).length > 0;
+  const fate = useApp((state) => fateText(wording, state));
   if (isCompared)
     return [shell.app, ...shell.app.comparedApps()].map((app, index) => (
       <Shell key={index} value={{ ...shell, app }}>
@@ -124,6 +129,7 @@ function Outcomes({ wording }: PartProps) {
   return (
     <>
       <Results wording={wording} order="action" />
+      {fate && <p>{fate}</p>}
       <Figures wording={wording} />
       <Losses wording={wording} />
     </>
@@ -145,8 +151,7 @@ function Result({ wording, order, phone }: ResultProps & { readonly phone: Phone
   const { lastOperation: request } = phone;
   if (!request?.byHand || !ticket) return null;
   const sentence = resultText(wording, scenario, request, loss ?? ticket);
-  // A loss is announced with the others.
-  const isNews = request.outcome !== null && !loss;
+  const isNews = request.outcome !== null;
   return (
     <p {...(isNews && announced({ order, topic: `${request.id} ${sentence}` }))}>{sentence}</p>
   );
@@ -187,9 +192,14 @@ function NamedCuts({ wording }: PartProps) {
   const cutFibres = useApp(useShallow((state) => Object.keys(state.summary.cutPositions)));
   // The opening and a lesson offer their own controls.
   const canCut = useApp((state) => !inOpening(state) && !inLesson(state) && !isInputLocked(state));
-  if (!canCut) return null;
+  const isUntouched = useApp(({ run, guided }) => run.interventions.length === 0 && !guided);
+  if (!canCut || cuts.length === 0) return null;
+  const { text } = wording;
   return (
     <div className="run-summary-cuts">
+      <p className="sr-only" {...(isUntouched && announced({ order: 'hint' }))}>
+        {text.hint.cuts({ link: text.skip.summary })}
+      </p>
       {cuts.map((cut) => {
         const isCut = cut.oneWay ? undefined : cut.fibres.every((one) => cutFibres.includes(one));
         return (

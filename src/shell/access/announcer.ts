@@ -6,9 +6,10 @@ import { watchPage } from './watch-page.ts';
 export interface RunPace {
   /**
    * `busy`: the screen does not show the run yet, as in a replay. `answering`: the user's request is under way.
-   * `unfolding`: a fault is too recent for its figures, or an election goes on.
+   * `unfolding`: a fault is too recent for its figures, or an election goes on. `narrating`: a script plays, and
+   * will stop by itself.
    */
-  readonly phase: 'busy' | 'answering' | 'unfolding' | 'settled';
+  readonly phase: 'busy' | 'answering' | 'unfolding' | 'narrating' | 'settled';
   /** Changes when a script moves on, which counts as an action. */
   readonly step?: number | undefined;
 }
@@ -94,6 +95,7 @@ export function attachAnnouncer(paceOf: () => RunPace = () => ({ phase: 'settled
     const sinceAction = now - actedAt;
     if (sinceAction < RESPONSE_MS) return true;
     if (spokenSinceAction === 0) return phase === 'answering' && sinceAction < MOST_WAIT_MS[phase];
+    if (phase === 'narrating') return true;
     if (now - spokenAt < PAUSES_MS[spokenSinceAction === 1 ? 0 : 1]) return true;
     return phase !== 'settled' && sinceAction < MOST_WAIT_MS.unfolding;
   }

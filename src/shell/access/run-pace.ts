@@ -9,8 +9,7 @@ function phaseOf(state: State): RunPace['phase'] {
   if (state.isSeeking || state.seekStatus !== null || state.rewinding || state.replayProgress)
     return 'busy';
   if (!playing) return 'settled';
-  // The opening's captions follow each other faster than they can be spoken, so they are told when it stops.
-  if (inOpening(state)) return promptOf(state) === null && panel === null ? 'busy' : 'settled';
+  if (inOpening(state)) return promptOf(state) === null && panel === null ? 'narrating' : 'settled';
   if (summary.phones.some(({ lastOperation: last }) => last?.byHand && last.outcome === null))
     return 'answering';
   return summary.election || !hasFiguresYet(state) ? 'unfolding' : 'settled';
@@ -18,5 +17,6 @@ function phaseOf(state: State): RunPace['phase'] {
 
 export const paceOf = (state: State): RunPace => ({
   phase: phaseOf(state),
-  step: state.guided?.stepGeneration,
+  // The opening's captions follow each other faster than they can be spoken, so only its stops count as steps.
+  step: inOpening(state) && promptOf(state) === null ? undefined : state.guided?.stepGeneration,
 });

@@ -30,7 +30,9 @@ export const en = {
   hint: {
     cut: (p: { cables: readonly string[]; link: string; button: string }) =>
       `By keyboard, press Enter on each cable: ${list(p.cables, 'and')}. The page’s first button, “${p.link}”, leads to them. Or press “${p.button}”.`,
-    left: (p: { cables: readonly string[] }) => `Cut. Still to cut: ${list(p.cables, 'and')}.`,
+    cuts: (p: { link: string }) =>
+      `By keyboard, cut with the summary’s buttons. The page’s first button, “${p.link}”, leads to them.`,
+    left: (p: { cables: readonly string[] }) => `Still to cut: ${list(p.cables, 'and')}.`,
     press: (p: { button: string }) => `To go on, press “${p.button}”.`,
     mode: (p: { mode: string }) => `To go on, choose the mode ${p.mode}, with Space.`,
     guess: (p: { question: string }) => `You may guess first, among the controls: ${p.question}`,

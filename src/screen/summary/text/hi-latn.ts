@@ -28,7 +28,9 @@ export const hiLatn: SummaryText = {
   hint: {
     cut: (p) =>
       `Keyboard se, har cable par Enter dabaiye: ${list(p.cables, 'aur')}. Page ka pehla button, “${p.link}”, in tak le jaata hai. Ya “${p.button}” dabaiye.`,
-    left: (p) => `Kat gayi. Abhi baaki: ${list(p.cables, 'aur')}.`,
+    cuts: (p) =>
+      `Keyboard se kaatne ke liye summary ke buttons dabaiye. Page ka pehla button, “${p.link}”, un tak le jaata hai.`,
+    left: (p) => `Abhi kaatna baaki hai: ${list(p.cables, 'aur')}.`,
     press: (p) => `Aage badhne ke liye “${p.button}” dabaiye.`,
     mode: (p) => `Aage badhne ke liye Space dabakar ${p.mode} mode chuniye.`,
     guess: (p) => `Chahein toh pehle controls mein andaaza lagaiye: ${p.question}`,

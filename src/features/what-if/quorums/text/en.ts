@@ -9,6 +9,7 @@ export const en = {
   whatIf: {
     tabs: { 'r-and-w': 'R and W', replicas: 'Replicas', safeguards: 'Safeguards', more: 'More' },
     replaying: 'Replaying your run',
+    replayed: 'The replays are done, and their results can be read.',
     failed: 'The replays stopped. Open this tab again to retry.',
   },
   tabs: {

@@ -11,6 +11,7 @@ export const hiLatn: TunableMessages = {
   whatIf: {
     tabs: { 'r-and-w': 'R aur W', replicas: 'Replicas', safeguards: 'Safeguards', more: 'Aur' },
     replaying: 'Aapka run dobara chal raha hai',
+    replayed: 'Replay poore hue. Ab unke nateeje padh sakte hain.',
     failed: 'Replay ruk gaya. Yeh tab dobara kholiye.',
   },
   tabs: {
