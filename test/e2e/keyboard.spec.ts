@@ -100,6 +100,23 @@ test('the opening is played to its end by keyboard, and then each act of the pla
   await expect(page.locator('[aria-live]:not([aria-live=off])')).toHaveCount(1);
 });
 
+test('forced colours keep the track and the outline of Pay, and at 400 % zoom the wheel over the map scrolls all bars away', async ({
+  page,
+}) => {
+  await page.emulateMedia({ forcedColors: 'active' });
+  await page.goto('./?playground');
+  await expect(page.getByRole('button', { name: 'Asha: pay' })).toHaveCSS(
+    'border-top-width',
+    '1px',
+  );
+  await expect(page.locator('.bar .time-shown')).toHaveCSS('background-color', 'rgb(0, 0, 0)');
+  await page.setViewportSize({ width: 320, height: 180 });
+  await page.mouse.move(160, 120);
+  await page.mouse.wheel(0, 100);
+  await expect(page.getByRole('banner')).not.toBeInViewport();
+  await expect(page.locator('.bar')).not.toBeInViewport();
+});
+
 const KEYS = [
   ...Array.from({ length: 8 }, () => 'Tab'),
   ...'Shift+Tab Shift+Tab Enter Enter Enter Space ArrowRight ArrowLeft ArrowDown Escape'.split(' '),

@@ -9,7 +9,7 @@ export const hi: TunableMessages = {
   whatIf: {
     tabs: { 'r-and-w': 'R और W', replicas: 'Replica', safeguards: 'Safeguard', more: 'और' },
     replaying: 'आपका रन दोबारा चल रहा है',
-    replayed: 'Replay पूरे हुए। अब उनके नतीजे पढ़ सकते हैं।',
+    replayed: 'रीप्ले पूरे हुए। अब उनके नतीजे पढ़ सकते हैं।',
     failed: 'रीप्ले रुक गया। यह टैब दोबारा खोलिए।',
   },
   tabs: {
