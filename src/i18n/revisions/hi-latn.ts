@@ -9,7 +9,7 @@ export const hiLatn: RevisionMessages = {
   sameSoFar: 'Is pal tak yeh pehle jaisa hi chala.',
   same: 'Yahan bhi bilkul waisa hi chala.',
   replayed: (p) =>
-    `Yahan phir chalaya: ${p.violationAt === null ? 'koi violation nahi' : `pehla violation ${moment(p.violationAt)} par`}` +
+    `Yahan dobara chalane par: ${p.violationAt === null ? 'koi violation nahi' : `pehla violation ${moment(p.violationAt)} par`}` +
     (p.violationAt === null && p.originalViolationAt === null
       ? ', pehle bhi nahi tha.'
       : ` (pehle ${p.originalViolationAt === null ? 'koi nahi' : `${moment(p.originalViolationAt)} par`} tha).`),

@@ -8,7 +8,7 @@ export const hi: RevisionMessages = {
   sameSoFar: 'इस पल तक यह पहले जैसा ही चला।',
   same: 'यहाँ भी बिल्कुल वैसा ही चला।',
   replayed: (p) =>
-    `यहाँ फिर चलाया: ${p.violationAt === null ? 'कोई violation नहीं' : `पहला violation ${moment(p.violationAt)} पर`}` +
+    `यहाँ दोबारा चलाने पर: ${p.violationAt === null ? 'कोई violation नहीं' : `पहला violation ${moment(p.violationAt)} पर`}` +
     (p.violationAt === null && p.originalViolationAt === null
       ? ', पहले भी नहीं था।'
       : ` (पहले ${p.originalViolationAt === null ? 'कोई नहीं' : `${moment(p.originalViolationAt)} पर`} था)।`),

@@ -17,7 +17,7 @@ export const hiLatn: CaptionMessages = {
     cannotReceive: (p) => `${p.names} ko messages nahi milte.`,
     isolated: (p) => `${p.names} ke messages na aate hain, na jaate.`,
     blockedAmong: (p) => `${p.names} ke beech kuch messages ruke hain.`,
-    stranded: (p) => `${p.names} se kisi replica tak pahunch nahi.`,
+    stranded: (p) => `${p.names} ka kisi replica se connection nahi.`,
     cutFromClients: (p) => `${p.names} tak clients nahi pahunchte.`,
     cut: (p) => `${plural(p.cableCount, 'cable kati hai', 'cables kati hain')}.`,
     storm: (p) => `${plural(p.cableCount, 'cable')} par toofan hai.`,
@@ -70,7 +70,7 @@ export const hiLatn: CaptionMessages = {
     cannotPay: (p) => `${p.sideName} mein read chalu, payment band.`,
     onlyReads: 'Reads chalu, payments band.',
     someOnlyRead: 'Kuch replicas par sirf reads chalenge.',
-    votedTwice: (p) => `Term ${p.term} mein ${p.name} ke do vote.`,
+    votedTwice: (p) => `Term ${p.term}: ${p.name} ne do vote diye.`,
     splitBrain: 'Ek se zyada leader hain.',
     down: (p) =>
       `${p.downCount === 1 ? 'Ek replica band hai' : `${p.downCount} replicas band hain`}.`,
@@ -113,7 +113,7 @@ export const hiLatn: CaptionMessages = {
     paid: (p) => `Jawab nahi, par ${p.clientName} ke ${rupees(p.amount)} kat gaye.`,
     dropped: (p) => `${p.clientName} ke ${rupees(p.amount)} nahi kate.`,
     open: (p) => `${p.clientName} ke ${rupees(p.amount)} ka faisla baaki hai.`,
-    uncounted: 'Yeh fault se pehle gaya tha, isliye ginti mein nahi hai.',
+    uncounted: 'Payment fault se pehle ka hai, isliye gina nahi gaya.',
     why: {
       committed: (p) =>
         `${p.host} ne commit kar diya, par jawab time par nahi pahuncha. Committed entry har election mein bachti hai.`,
@@ -124,18 +124,18 @@ export const hiLatn: CaptionMessages = {
         'Request timeout hui. Entry commit hui, par balance kam tha, toh payment decline hua.',
       'never-stored': 'Request timeout hui, aur kisi replica ne usko store nahi kiya.',
       outvoted: (p) =>
-        `Jawab nahi aaya. Entry ${p.names} ke paas thi; election ${p.host} ne uske bina jeeta, toh woh drop ho gayi.`,
+        `Jawab nahi aaya. Entry ${p.names} ke paas thi; ${p.host} uske bina election jeeta, toh entry drop ho gayi.`,
       overwritten: (p) =>
         `Jawab nahi aaya. Write ${p.names} ke paas tha, par ek naye write ne usko mita diya.`,
       inLog: (p) =>
         `Jawab nahi aaya. Entry ${p.names} ke paas hai; koi leader commit kare, tabhi gini jayegi.`,
       held: (p) =>
-        `Jawab nahi aaya. Write ${p.names} ke paas hai aur rollback nahi hoga: ya phailega, ya overwrite hoga.`,
+        `Jawab nahi aaya. Write ${p.names} ke paas hai aur rollback nahi hoga: ya toh phailega, ya overwrite hoga.`,
     },
   },
   caption: {
     contendedReads:
-      'Ek wallet ke SERIAL reads Paxos mein takrate hain. Saadharan reads ke liye R mein number chuniye.',
+      'Ek wallet ke SERIAL reads Paxos mein takrate hain. Normal reads nahi takrate: R mein number chuniye.',
     contendedWrites:
       'Ek wallet ke payments ek doosre ka Paxos round tod dete hain, aur deadline nikal jaati hai.',
     overloaded:
@@ -145,19 +145,19 @@ export const hiLatn: CaptionMessages = {
     someOnlyRead:
       'Network partition. Jahan sirf read quorum hai, wahan writes mana hain aur reads stale ho sakte hain.',
     otherWallets:
-      'Har taraf apna-apna jawab. Is run ka traffic doosre wallets par hai, jo map par nahi hain.',
+      'Har side akele jawab deti hai. Is run ka traffic doosre wallets par hai, jo map par nahi hain.',
     replicas: (p) => `${p.replicaCount} replicas`,
     unheard: (p) => `${p.sender} ke messages ${p.receiver} tak nahi pahunchte.`,
-    suspected: 'Replica ko jiske messages nahi milte, usko woh writes nahi bhejta.',
+    suspected: 'Jiske messages nahi aate, replica usko writes nahi bhejta.',
     unanswered: 'Kuch requests mana hui ya timeout hui.',
     wrong: 'Kuch jawab galat mile.',
     allUnanswered: 'Tab se kisi request ko jawab nahi mila.',
     onlyReplica:
-      'Replica ek hi hai, aur us tak pahunch nahi. Yeh CAP trade-off nahi hai: koi mode jawab nahi de pata.',
+      'Replica ek hi hai, aur usse connection nahi. Yeh CAP trade-off nahi hai: koi mode jawab nahi de pata.',
     unansweredAndWrong: 'Kuch mana ya timeout hui, kuch jawab galat mile.',
     lagGoesOn: 'Replication lag se anomalies ab bhi hoti hain.',
     paidFromStale: (p) =>
-      `${p.clientName} ke ${rupees(p.amount)} jis ${rupees(p.startBalance)} se kate, us balance mein ek confirm hua payment gina hi nahi tha.`,
+      `${p.clientName} ke ${rupees(p.amount)} us ${rupees(p.startBalance)} ke balance se kate, jismein ek confirmed payment gina hi nahi gaya tha.`,
     lostUpdate: (p) => `Lost update: ${p.explanation}`,
     overspent: (p) =>
       `Balance ${rupees(p.available)} tha, aur ${p.payments} kharch hue. Har payment confirm hua tha.`,
@@ -168,14 +168,14 @@ export const hiLatn: CaptionMessages = {
     rivals: (p) =>
       `Term ${p.term}: kisi ko ${p.need} votes na mile (split vote), toh agle timeout par naya term shuru hoga.`,
     vote: (p) =>
-      `Term ${p.term} ka election: majority ke liye ${p.need} votes chahiye, ab tak ${p.votes}.`,
+      `Term ${p.term} ka election: majority ke liye ${p.need} votes chahiye, ab tak ${p.votes} ${p.votes === 1 ? 'mila' : 'mile'}.`,
     elected: (p) =>
       `Isne ${p.need} votes se term ${p.term} jeeta. Iske followers phir jawab de sakte hain.`,
     votedTwice: (p) =>
       `${p.name} apna vote bhool gaya. Ab ${p.names} dono usko gin sakte hain, toh ek term mein do leader ban sakte hain.`,
     catchingUp: 'Replicas phir jud gaye hain, par abhi sabki value ek nahi hui.',
     lostByClock:
-      'Last write wins timestamp dekhta hai. Agar clock galat ho, toh purana write naye ko hara sakta hai.',
+      'Last write wins timestamp dekhta hai. Agar ghadi galat ho, toh purana write naye ko hara sakta hai.',
     lastWriteWins: 'Last write wins: sabse naye balance ne baaki balances ko mita diya.',
     toDownReplica: (p) =>
       `${p.isAdditional ? 'Iske alawa ' : ''}${plural(p.requestCount, 'request')} ko replica band mila.`,

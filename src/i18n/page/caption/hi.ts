@@ -16,7 +16,7 @@ export const hi: CaptionMessages = {
     cannotReceive: (p) => `${p.names} को मैसेज नहीं मिलते।`,
     isolated: (p) => `${p.names} के मैसेज न आते हैं, न जाते।`,
     blockedAmong: (p) => `${p.names} के बीच कुछ मैसेज रुके हैं।`,
-    stranded: (p) => `${p.names} से किसी replica तक पहुँच नहीं।`,
+    stranded: (p) => `${p.names} का किसी replica से संपर्क नहीं।`,
     cutFromClients: (p) => `${p.names} तक क्लाइंट नहीं पहुँचते।`,
     cut: (p) => `${inWords(p.cableCount)} केबल कटी ${p.cableCount === 1 ? 'है' : 'हैं'}।`,
     storm: (p) => `${inWords(p.cableCount)} केबल पर तूफ़ान है।`,
@@ -66,7 +66,7 @@ export const hi: CaptionMessages = {
     cannotPay: (p) => `${p.sideName} में read चालू, पेमेंट बंद।`,
     onlyReads: 'Read चालू, पेमेंट बंद।',
     someOnlyRead: 'कुछ replica पर सिर्फ़ read चलेंगे।',
-    votedTwice: (p) => `Term ${p.term} में ${p.name} के दो वोट।`,
+    votedTwice: (p) => `Term ${p.term}: ${p.name} ने दो वोट दिए।`,
     splitBrain: 'एक से ज़्यादा leader हैं।',
     down: (p) => `${inWords(p.downCount)} replica बंद ${p.downCount === 1 ? 'है' : 'हैं'}।`,
     restGoOn: (p) => `${inWords(p.downCount)} replica बंद, बाक़ी चल रहे हैं।`,
@@ -108,7 +108,7 @@ export const hi: CaptionMessages = {
     paid: (p) => `जवाब नहीं मिला, पर ${p.clientName} के ${rupees(p.amount)} कट गए।`,
     dropped: (p) => `${p.clientName} के ${rupees(p.amount)} नहीं कटे।`,
     open: (p) => `${p.clientName} के ${rupees(p.amount)} का फ़ैसला बाक़ी है।`,
-    uncounted: 'यह ख़राबी से पहले गया था, इसलिए गिनती में नहीं है।',
+    uncounted: 'पेमेंट ख़राबी से पहले का है, इसलिए गिना नहीं गया।',
     why: {
       committed: (p) =>
         `${p.host} ने commit कर दिया, पर जवाब समय पर नहीं पहुँचा। Commit हुई entry हर election में बचती है।`,
@@ -117,7 +117,7 @@ export const hi: CaptionMessages = {
       declined: 'रिक्वेस्ट timeout हुई। Entry commit हुई, पर बैलेंस कम था, इसलिए पेमेंट नहीं हुआ।',
       'never-stored': 'रिक्वेस्ट timeout हुई, और किसी replica ने उसे दर्ज नहीं किया।',
       outvoted: (p) =>
-        `जवाब नहीं आया। Entry ${p.names} के पास थी; election ${p.host} ने उसके बिना जीता, इसलिए वह हट गई।`,
+        `जवाब नहीं आया। Entry ${p.names} के पास थी; ${p.host} उसके बिना election जीता, इसलिए entry हट गई।`,
       overwritten: (p) => `जवाब नहीं आया। Write ${p.names} के पास था, पर एक नए write ने उसे मिटा दिया।`,
       inLog: (p) =>
         `जवाब नहीं आया। Entry ${p.names} के पास है; कोई leader commit करे, तभी वह गिनी जाएगी।`,
@@ -134,19 +134,19 @@ export const hi: CaptionMessages = {
       `Leader हर ${duration(p.heartbeat)} में heartbeat भेजता है, पर follower का timeout ${duration(p.minTimeout)} में ही हो सकता है।`,
     someOnlyRead:
       'Network partition: जहाँ सिर्फ़ read quorum है, वहाँ write मना हैं और read stale हो सकते हैं।',
-    otherWallets: 'हर तरफ़ अपना-अपना जवाब। इस रन का ट्रैफ़िक दूसरे वॉलेट पर है, जो मैप पर नहीं हैं।',
+    otherWallets: 'हर हिस्सा अकेले जवाब देता है। इस रन का ट्रैफ़िक दूसरे वॉलेट पर है, जो मैप पर नहीं हैं।',
     replicas: (p) => `${inWords(p.replicaCount)} replica`,
     unheard: (p) => `${p.sender} के मैसेज ${p.receiver} तक नहीं पहुँचते।`,
-    suspected: 'Replica को जिसके मैसेज नहीं मिलते, उसे वह write नहीं भेजता।',
+    suspected: 'जिसके मैसेज नहीं आते, replica उसे write नहीं भेजता।',
     unanswered: 'कुछ रिक्वेस्ट मना हुईं या timeout हुईं।',
     wrong: 'कुछ जवाब ग़लत मिले।',
     allUnanswered: 'तब से किसी रिक्वेस्ट को जवाब नहीं मिला।',
     onlyReplica:
-      'Replica एक ही है, और उस तक पहुँच नहीं। यह CAP trade-off नहीं है: कोई भी mode जवाब नहीं दे पाता।',
+      'Replica एक ही है, और उससे संपर्क नहीं। यह CAP trade-off नहीं है: कोई भी mode जवाब नहीं दे पाता।',
     unansweredAndWrong: 'कुछ मना या timeout हुईं, कुछ जवाब ग़लत मिले।',
     lagGoesOn: 'Replication lag से anomaly अब भी होती हैं।',
     paidFromStale: (p) =>
-      `${p.clientName} के ${rupees(p.amount)} जिस ${rupees(p.startBalance)} से कटे, उस बैलेंस में एक कन्फ़र्म हुआ पेमेंट गिना ही नहीं था।`,
+      `${p.clientName} के ${rupees(p.amount)} उस ${rupees(p.startBalance)} के बैलेंस से कटे, जिसमें एक कन्फ़र्म पेमेंट गिना ही नहीं गया था।`,
     lostUpdate: (p) => `Lost update हुआ: ${p.explanation}`,
     overspent: (p) =>
       `वॉलेट में ${rupees(p.available)} थे, और ${p.payments} ख़र्च हुए। हर पेमेंट कन्फ़र्म हुआ था।`,
@@ -157,7 +157,7 @@ export const hi: CaptionMessages = {
     rivals: (p) =>
       `Term ${p.term}: किसी को ${p.need} वोट न मिलें (split vote), तो अगले timeout पर नया term शुरू होगा।`,
     vote: (p) =>
-      `Term ${p.term} का election: majority के लिए ${p.need} वोट चाहिए, अब तक ${p.votes}।`,
+      `Term ${p.term} का election: majority के लिए ${p.need} वोट चाहिए, अब तक ${p.votes} ${p.votes === 1 ? 'मिला' : 'मिले'}।`,
     elected: (p) => `इसने ${p.need} वोट से term ${p.term} जीता। इसके follower फिर जवाब दे सकते हैं।`,
     votedTwice: (p) =>
       `${p.name} अपना वोट भूल गया। अब ${p.names} दोनों उसे गिन सकते हैं, इसलिए एक term में दो leader बन सकते हैं।`,

@@ -12,14 +12,14 @@ export const hiLatn: OpeningMessages = {
     agreePaid: (p) => `${p.payer} ne ${rupees(p.amount)} pay kiye. Sab replicas mel khaate hain.`,
     agreeNoAnswer: (p) => `${p.payer} ko abhi jawab nahi mila. Payment hua ya nahi, pata nahi.`,
     agreeRefused: (p) => `${p.payer} ka payment mana ho gaya. Paise nahi kate.`,
-    cut: 'South Mumbai ko alag kijiye. Teenon chamakti cables ke aar-paar line kheenchiye.',
+    cut: 'Ab South Mumbai ko alag kijiye. Teenon chamakti cables ke aar-paar line kheenchiye.',
     severed: 'Network kat gaya: yeh partition hai.',
     parted: (p) =>
       `Network kat gaya: yeh partition hai. ${inWords(p.totalReplicas)} mein se ${inWords(p.majoritySize).toLowerCase()} (majority) faisla le sakte hain, baaki ${inWords(p.minoritySize).toLowerCase()} nahi.`,
     partedNobody: (p) =>
       `Network kat gaya: yeh partition hai. ${inWords(p.totalReplicas)} ki majority kisi taraf nahi, isliye koi faisla nahi le sakta.`,
     partedLeaderLost: 'Leader minority mein reh gaya. Majority naya leader chunegi.',
-    ask: 'Ab south mein Asha ke phone se payment kijiye.',
+    ask: 'Ab South mein Asha ke phone se payment kijiye.',
     refused: (p) => `${p.place} ko majority nahi mili, isliye usne payment se mana kar diya.`,
     refusing: (p) => `${p.place} baaki replicas tak pahunchne ki koshish kar raha hai.`,
     refusedPending: (p) => `Timeout hua: ${p.place} ko time par majority nahi mili.`,
@@ -29,7 +29,8 @@ export const hiLatn: OpeningMessages = {
     engineersAp: '(Yeh AP mode hai: jawab zaroor.)',
     rule: 'Wahi partition, wahi taps. Agar database hamesha jawab de, toh kya hoga?',
     replay: 'Network wahi hai. Sirf mode badla hai.',
-    bothAcknowledged: 'Dono sides ne alag-alag haan keh di: split brain, ek violation.',
+    bothAcknowledged:
+      'Dono sides ne alag-alag haan keh di: yeh split brain hai, consistency ka violation.',
     repair: 'Ab cables repair kijiye.',
     repairing: 'Partition khatam hua. Replicas aapas mein hisaab mila rahe hain.',
     settled: (p) =>

@@ -29,7 +29,7 @@ export const hi: OpeningMessages = {
     engineersAp: '(यह AP mode है: जवाब ज़रूर।)',
     rule: 'वही partition, वही टैप। अगर डेटाबेस हमेशा जवाब दे, तो क्या होगा?',
     replay: 'नेटवर्क वही है। सिर्फ़ mode बदला है।',
-    bothAcknowledged: 'दोनों हिस्सों ने अलग-अलग हाँ कह दी: split brain, एक violation।',
+    bothAcknowledged: 'दोनों हिस्सों ने अलग-अलग हाँ कह दी: यह split brain है, consistency का violation।',
     repair: 'अब केबल रिपेयर कीजिए।',
     repairing: 'Partition ख़त्म हुआ। Replica आपस में हिसाब मिला रहे हैं।',
     settled: (p) =>

@@ -49,7 +49,7 @@ export const hiLatn: LegendMessages = {
     'one-way': 'Messages sirf is taraf jaate hain',
     block: 'Messages block hain (cross) ya ruke hain (do line)',
     request: 'Request; aapki wali badi dikhti hai',
-    copy: 'Doosre replica ko jaati write ki copy',
+    copy: 'Write ki copy, jo doosre replica ko ja rahi hai',
     vote: 'Vote ya heartbeat',
     answer: 'Jawab ya acknowledgement',
     lost: 'Message jo yahan kho gaya',

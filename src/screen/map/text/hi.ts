@@ -49,7 +49,7 @@ export const hi: LegendMessages = {
     'one-way': 'मैसेज सिर्फ़ इस तरफ़ जाते हैं',
     block: 'मैसेज ब्लॉक हैं (क्रॉस) या रुके हैं (दो लाइन)',
     request: 'रिक्वेस्ट; आपकी वाली बड़ी दिखती है',
-    copy: 'दूसरे replica को जाती write की कॉपी',
+    copy: 'Write की कॉपी, जो दूसरे replica को जा रही है',
     vote: 'वोट या heartbeat',
     answer: 'जवाब या acknowledgement',
     lost: 'मैसेज जो यहाँ खो गया',

@@ -10,12 +10,12 @@ export const hiLatn: SummaryText = {
     controls: 'Controls par jaiye',
     step: 'Is step ke control par jaiye',
   },
-  mode: (p) => `Mode ${p.mode}, ${plural(p.replicaCount, 'replica')} ke saath.`,
+  mode: (p) => `${p.mode} mode hai, aur ${plural(p.replicaCount, 'replica hai', 'replicas hain')}.`,
   leader: (p) => `${p.name} leader hai.`,
   together: (p) => `Koi partition nahi hai. Replicas: ${list(p.places, 'aur')}.`,
   partition: 'Network kat gaya hai.',
   side: (p) =>
-    `${p.name} ke paas ${p.total} mein se ${plural(p.have, 'replica')}: ${list(p.places, 'aur')}.`,
+    `${p.name} ke paas ${p.total} mein se ${plural(p.have, 'replica hai', 'replicas hain')}: ${list(p.places, 'aur')}.`,
   region: (p) => `${p.name} yaani ${list(p.places, 'aur')}.`,
   noneCut: 'Koi cable kati nahi hai.',
   cut: (p) => `Kati hui cables: ${list(p.cables, 'aur')}.`,
@@ -33,6 +33,6 @@ export const hiLatn: SummaryText = {
     left: (p) => `Abhi kaatna baaki hai: ${list(p.cables, 'aur')}.`,
     press: (p) => `Aage badhne ke liye “${p.button}” dabaiye.`,
     mode: (p) => `Aage badhne ke liye Space dabakar ${p.mode} mode chuniye.`,
-    guess: (p) => `Chahein toh pehle controls mein andaaza lagaiye: ${p.question}`,
+    guess: (p) => `Chahein toh pehle controls par jaakar andaaza lagaiye: ${p.question}`,
   },
 };

@@ -10,18 +10,20 @@ export const hi: SummaryText = {
     controls: 'कंट्रोल पर जाइए',
     step: 'इस स्टेप के कंट्रोल पर जाइए',
   },
-  mode: (p) => `Mode ${p.mode}, ${p.replicaCount} replica के साथ।`,
+  mode: (p) =>
+    `${p.mode} mode है, और ${p.replicaCount} replica ${p.replicaCount === 1 ? 'है' : 'हैं'}।`,
   leader: (p) => `${p.name} leader है।`,
-  together: (p) => `नेटवर्क जुड़ा हुआ है। Replica: ${list(p.places, 'और')}।`,
+  together: (p) => `कोई partition नहीं है। Replica: ${list(p.places, 'और')}।`,
   partition: 'नेटवर्क कट गया है।',
-  side: (p) => `${p.name} के पास ${p.total} में से ${p.have} replica: ${list(p.places, 'और')}।`,
+  side: (p) =>
+    `${p.name} के पास ${p.total} में से ${p.have} replica ${p.have === 1 ? 'है' : 'हैं'}: ${list(p.places, 'और')}।`,
   region: (p) => `${p.name} यानी ${list(p.places, 'और')}।`,
   noneCut: 'कोई केबल कटी नहीं है।',
   cut: (p) => `कटी हुई केबल: ${list(p.cables, 'और')}।`,
   result: (p) => `${p.request}: ${p.result}।`,
   figure: (p) => `${p.label}: ${p.value}।`,
   lost: (p) =>
-    `कन्फ़र्म होने के बाद रिकॉर्ड खो गया: ${list(p.moreCount > 0 ? [...p.writes, `बाक़ी ${count(p.moreCount)}`] : p.writes, 'और')}।`,
+    `कन्फ़र्म होने के बाद रिकॉर्ड खो गया: ${list(p.moreCount > 0 ? [...p.writes, `${count(p.moreCount)} अन्य`] : p.writes, 'और')}।`,
   paused: 'रन रुका हुआ है।',
   cutOff: (p) => `अलग कीजिए: ${p.name}`,
   hint: {
@@ -32,6 +34,6 @@ export const hi: SummaryText = {
     left: (p) => `अभी काटना बाक़ी है: ${list(p.cables, 'और')}।`,
     press: (p) => `आगे बढ़ने के लिए “${p.button}” दबाइए।`,
     mode: (p) => `आगे बढ़ने के लिए Space दबाकर ${p.mode} mode चुनिए।`,
-    guess: (p) => `चाहें तो पहले कंट्रोल में अंदाज़ा लगाइए: ${p.question}`,
+    guess: (p) => `चाहें तो पहले कंट्रोल पर जाकर अंदाज़ा लगाइए: ${p.question}`,
   },
 };

@@ -128,7 +128,7 @@ export const hiLatn: LessonUiMessages = {
     demoStart: 'Demo yahan se shuru hota hai. Har step map par chalega, phir aapke liye rukega.',
     solutionMeans: 'Link kholne par run dobara chalega aur dobara jaancha jayega.',
     endTalk: 'Talk khatam kijiye',
-    ourRun: 'Ab ek taiyaar run dekhiye',
+    ourRun: 'Ab aapke run ki jagah ek taiyaar run dekhiye',
   },
   bet: {
     justShow: 'Bas dikha dijiye',

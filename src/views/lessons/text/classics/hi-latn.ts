@@ -72,19 +72,19 @@ export const hiLatn: typeof en = {
     again:
       'Timeouts random hote hain, isliye dobara tie kam hi hota hai. Ek replica ka timer kaafi pehle khatam hota hai, aur woh term 2 jeet leta hai.',
     afterwards:
-      'Raft mein vote bantne se sirf der hoti hai, data nahi bigadta: naye term mein phir election hota hai. Random timeouts se vote baar-baar kam hi bantte hain.',
+      'Raft mein vote bantne se sirf der hoti hai, data nahi bigadta: naye term mein phir election hota hai. Random timeouts se aisa shayad hi baar-baar hota hai.',
   },
   'two-leaders': {
     title: 'Do leaders',
     aim: 'Write dono lete hain, commit ek hi kar sakta hai',
     credit: `${RAFT}, extended version, section 5.1, 5.3 aur 8. Paper ki tarah yahan bhi leader khud nahi hatta`,
-    cut: 'Worli term 1 ka leader hai; har election se naya term shuru hota hai. Partition ke baad uske paas ek hi follower hai, aur usko hatne ko koi nahi kehta.',
+    cut: 'Worli term 1 ka leader hai; har election se naya term shuru hota hai. Partition ke baad uske paas ek hi follower hai, aur koi usko hatne ko nahi kehta.',
     oneLeader: 'Leader chhoti side mein reh gaya',
     elected:
-      'Baaki teen ko Worli sunai nahi deta, toh woh term 2 ke liye BKC ko chunte hain. Worli ko iski khabar nahi. Ab do leaders hain.',
-    twoAtOnce: 'Dono sides ka apna leader hai',
+      'Baaki teen ko Worli ke messages nahi milte, toh woh term 2 ke liye BKC ko chunte hain. Worli ko iski khabar nahi. Ab do leaders hain.',
+    twoAtOnce: 'Dono sides ka apna-apna leader hai',
     writes:
-      'Dono leaders ek-ek payment likhte hain. Ravi ka teen replicas tak pahunchkar commit, yaani pakka, hota hai. Asha ka do tak pahuncha, isliye woh intezaar mein hai.',
+      'Dono leaders ek-ek payment likhte hain. Ravi ka payment teen replicas tak pahuncha, toh commit yaani pakka ho gaya. Asha ka do tak hi pahuncha, isliye woh intezaar mein hai.',
     oneCommits: 'Leaders do, par commit ek hi kar sakta hai',
     replaced:
       'Repair ke baad Worli bada term dekhkar hat jaata hai, aur BKC ka data leta hai. Asha ka payment hata diya jaata hai. Woh kabhi confirm nahi hua tha, isliye koi vaada nahi toota.',

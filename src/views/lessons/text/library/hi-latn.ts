@@ -24,7 +24,7 @@ export const hiLatn: LessonMessages = {
     twoCuts: 'Do sides mein se ek ke paas hamesha majority hogi. Teen sides banaiye.',
     noMajority: 'Kahin bhi teen replicas saath nahi hain, isliye ab kisi ka payment nahi ho sakta.',
     afterwards:
-      'Kate hue replica ko doosron ke writes ka pata nahi hota. Isliye bina majority CP mana karta hai: consistency ke liye availability chhodta hai.',
+      'Kate hue replica ko doosron ke writes ka pata nahi hota. Isliye majority ke bina CP mana karta hai: consistency ke liye availability chhodta hai.',
     stillMajority:
       '{largestSide} replicas ab bhi saath hain. Yeh majority payment le sakti hai. Inko bhi alag kijiye.',
   },
@@ -148,7 +148,7 @@ export const hiLatn: LessonMessages = {
     'say-how-old': 'Andaaza de, phir ruke',
     between: 'Intezaar aur andaaze ke beech bhi ek raasta hai.',
     thenWaits:
-      '10 s baad majority bhi rukti hai: write kahin bhi chhoot sakta hai. Badle mein jawab 10 s se purana nahi milta: bounded staleness.',
+      '10 s baad majority bhi rukti hai: write kisi bhi taraf chhoot sakta hai. Badle mein jawab 10 s se purana nahi milta: bounded staleness.',
     tooOld:
       'Jawab sabko milta hai, par woh aur purana hota jaata hai, aur kisi ko pata nahi chalta.',
     afterwards:
@@ -301,7 +301,7 @@ export const hiLatn: LessonMessages = {
     oneOrder: 'Kis mode mein ek leader saare payments ko line mein lagata hai?',
     inOrder: 'Payments baari-baari se hue, isliye doosre ko paise kam pade.',
     afterwards:
-      'Ab phir quorum. R + W > N balance nahi bachata: yahan dono payments ne likhne se pehle ₹600 padhe.',
+      'Ab quorum par lautte hain. R + W > N kaafi nahi: yahan dono payments ne likhne se pehle ₹600 padhe.',
     conditional:
       'Ilaaj hai conditional write: “balance ab bhi ₹600 ho, tabhi paise katein”. Pehli baari kiski hai, yeh majority tay karegi.',
     atomic:
@@ -316,7 +316,7 @@ export const hiLatn: LessonMessages = {
     stops:
       'Leader BKC apne followers ko batata rehta hai ki woh chalu hai: yahi heartbeat hai. Ab woh crash hoga. Phir Asha payment try karegi.',
     goesOn:
-      'Cable katti, tab bhi aisi hi chuppi hoti. Isliye followers timeout ke baad naya leader chunte hain, aur Asha ka payment ho jaata hai.',
+      'Agar cable katti, tab bhi aisi hi chuppi hoti. Isliye followers timeout ke baad naya leader chunte hain, aur Asha ka payment ho jaata hai.',
     deaf: 'Naya run: Nariman Point message bhej sakega, par usko koi message nahi milega. Yeh one-way partition hai. Asha wahin payment try karegi.',
     refuses:
       'Nariman Point mein ab bhi ₹600 hain, par leader ki heartbeat nahi aati. Isliye Asha ko mana hua: paise nahi kate.',
@@ -474,7 +474,7 @@ export const figures: FigureMessages = {
     fates: { crash: 'crash hua', cut: 'chalu hai' },
     silence: 'chuppi',
     timeout: 'timeout',
-    alike: (p) => `${p.name} ko dono mein ek jaisa sunai deta hai: woh fark nahi kar sakta.`,
+    alike: (p) => `${p.name} ke liye dono duniya ek jaisi hain: woh fark nahi bata sakta.`,
     reaches: (p) => `${p.total} mein se ${p.count} ab bhi jude hain:`,
     elected: (p) => `yeh majority ${p.name} ko chunti hai.`,
     nobodyElected: 'majority nahi, toh naya leader bhi nahi.',

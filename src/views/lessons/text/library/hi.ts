@@ -21,7 +21,7 @@ export const hi: LessonMessages = {
     twoCuts: 'दो हिस्सों में से एक के पास हमेशा majority होगी। तीन हिस्से बनाइए।',
     noMajority: 'किसी हिस्से में तीन replica नहीं बचे, इसलिए अब किसी का पेमेंट नहीं हो सकता।',
     afterwards:
-      'कटे हुए replica को दूसरों के write का पता नहीं होता। इसलिए बिना majority CP मना करता है: consistency के लिए availability छोड़ता है।',
+      'कटे हुए replica को दूसरों के write का पता नहीं होता। इसलिए majority के बिना CP मना करता है: consistency के लिए availability छोड़ता है।',
     stillMajority: '{largestSide} replica अब भी साथ हैं। यह majority पेमेंट ले सकती है। इन्हें भी अलग कीजिए।',
   },
   always: {
@@ -129,7 +129,7 @@ export const hi: LessonMessages = {
     'say-how-old': 'अंदाज़ा दे, फिर रुके',
     between: 'इंतज़ार और अंदाज़े के बीच भी एक रास्ता है।',
     thenWaits:
-      '10 s बाद majority भी रुकती है: write कहीं भी छूट सकता है। बदले में जवाब 10 s से पुराना नहीं मिलता: bounded staleness।',
+      '10 s बाद majority भी रुकती है: write किसी भी तरफ़ छूट सकता है। बदले में जवाब 10 s से पुराना नहीं मिलता: bounded staleness।',
     tooOld: 'जवाब सबको मिलता है, पर वह और पुराना होता जाता है, और किसी को पता नहीं चलता।',
     afterwards:
       'ये कट के पहले 10 s हैं। जवाब पुराना हो सकता है, तो बता दीजिए कि दूसरी तरफ़ की आख़िरी ख़बर कब आई।',
@@ -260,7 +260,7 @@ export const hi: LessonMessages = {
     onlyOne: 'आपकी बारी: दोनों पेमेंट वही हैं। Mode बदलिए, ताकि सिर्फ़ एक पेमेंट हो।',
     oneOrder: 'किस mode में एक leader सारे पेमेंट को क़तार में लगाता है?',
     inOrder: 'पेमेंट बारी-बारी से हुए, इसलिए दूसरे को पैसे कम पड़े।',
-    afterwards: 'अब फिर quorum। R + W > N बैलेंस नहीं बचाता: यहाँ दोनों पेमेंट ने लिखने से पहले ₹600 पढ़े।',
+    afterwards: 'अब quorum पर लौटते हैं। R + W > N काफ़ी नहीं: यहाँ दोनों पेमेंट ने लिखने से पहले ₹600 पढ़े।',
     conditional:
       'इलाज है conditional write, यानी शर्त वाला write: “बैलेंस अब भी ₹600 हो, तभी पैसे कटें”। पहली बारी majority तय करेगी।',
     atomic:
@@ -274,7 +274,7 @@ export const hi: LessonMessages = {
     stops:
       'Leader BKC अपने followers को बताता रहता है कि वह चालू है: यही heartbeat है। अब वह क्रैश होगा। फिर आशा पेमेंट करेगी।',
     goesOn:
-      'केबल कटती, तब भी ऐसी ही चुप्पी होती। इसलिए followers timeout के बाद नया leader चुनते हैं, और आशा का पेमेंट हो जाता है।',
+      'अगर केबल कटती, तब भी ऐसी ही चुप्पी होती। इसलिए followers timeout के बाद नया leader चुनते हैं, और आशा का पेमेंट हो जाता है।',
     deaf: 'नया रन: नरीमन पॉइंट मैसेज भेज सकेगा, पर उसे कोई मैसेज नहीं मिलेगा। यह one-way partition है। आशा वहीं पेमेंट की कोशिश करेगी।',
     refuses:
       'नरीमन पॉइंट में अब भी ₹600 हैं, पर leader की heartbeat नहीं आती। इसलिए आशा को मना हुआ: पैसे नहीं कटे।',
@@ -420,7 +420,7 @@ export const figures: FigureMessages = {
     fates: { crash: 'क्रैश हुआ', cut: 'चालू है' },
     silence: 'चुप्पी',
     timeout: 'timeout',
-    alike: (p) => `${p.name} को दोनों में एक जैसा सुनाई देता है: वह फ़र्क़ नहीं कर सकता।`,
+    alike: (p) => `${p.name} के लिए दोनों दुनिया एक जैसी हैं: वह फ़र्क़ नहीं बता सकता।`,
     reaches: (p) => `${p.total} में से ${p.count} अब भी जुड़े हैं:`,
     elected: (p) => `यह majority ${p.name} को चुनती है।`,
     nobodyElected: 'majority नहीं, तो नया leader भी नहीं।',
