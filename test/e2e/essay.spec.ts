@@ -228,11 +228,13 @@ test('every slider of the essay follows a finger and the keys, and lets a swipe 
   await expect(page.getByRole('slider')).toHaveCount(8);
   for (const slider of await page.getByRole('slider').all()) {
     await slider.press('Home');
-    await expect(slider).toHaveValue('0');
+    await slider.press('ArrowRight');
+    await expect(slider).toHaveValue('1');
+    await slider.press('Home');
     await slider.evaluate((input) => input.scrollIntoView({ block: 'center' }));
     const { x, y, width, height } = (await slider.boundingBox())!;
     const [middle, level, top] = [x + width / 2, y + height / 2, await scrolled()];
-    const upwards = await slider.evaluate((input) => (input.matches(':dir(rtl)') ? -1 : 1));
+    const upwards = await slider.evaluate((input) => (input.closest('[dir=rtl]') ? -1 : 1));
     const last = (await slider.getAttribute('max'))!;
     await swipe(middle, level, (upwards * width) / 2, 0);
     await expect(slider).toHaveValue(last);

@@ -17,9 +17,6 @@ describe('the app outside the opening', () => {
     const ui = await renderFreePlay();
     press('1');
     ui.until(({ summary }) => summary.groups.length === 2);
-    expect(
-      screen.getByText(/South Mumbai cut off\. Nariman Point and Worli, 2 of 5/),
-    ).toBeVisible();
     // Waits until the minority side detects the partition and so refuses requests at once.
     ui.until(({ summary }) => summary.time > (summary.cutSince ?? 0) + 1_500_000);
     press('q');

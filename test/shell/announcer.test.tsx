@@ -124,7 +124,7 @@ describe('in the playground', () => {
     };
     return { ui, watch, after };
   }
-  const cutSouth = () => screen.getByRole('button', { name: 'Cut off: South Mumbai' }).click();
+  const cutSouth = () => screen.getByRole('button', { name: 'South Mumbai: cut off' }).click();
 
   test('each side’s fate is told under each mode, and then which payments were lost', async () => {
     const { watch, after } = await open();

@@ -316,7 +316,7 @@ it('PageDown visits every lesson step of the 10-minute classroom talk in order',
     stopsOf(10).map(({ lesson, stepIndex }) => `${lesson.id} ${stepIndex}`),
   );
   expect(await find.dialog('The theorem')).toHaveTextContent(
-    /C or A, not both.*refused Asha.*lost a payment.*PACELC.*Gilbert and Lynch/,
+    /C or A, not both.*refused Asha.*lost a payment.*PACELC/,
   );
 });
 

@@ -26,7 +26,7 @@ export const en = {
   lost: (p: { writes: readonly string[]; moreCount: number }) =>
     `Confirmed, then lost: ${list(p.moreCount > 0 ? [...p.writes, `${count(p.moreCount)} more`] : p.writes, 'and')}.`,
   paused: 'The run is paused.',
-  cutOff: (p: { name: string }) => `Cut off: ${p.name}`,
+  cutOff: (p: { name: string }) => `${p.name}: cut off`,
   hint: {
     cut: (p: { cables: readonly string[]; link: string; button: string }) =>
       `By keyboard, press Enter on each cable: ${list(p.cables, 'and')}. The page’s first button, “${p.link}”, leads to them. Or press “${p.button}”.`,

@@ -24,7 +24,7 @@ export const hiLatn: SummaryText = {
   lost: (p) =>
     `Confirm hone ke baad record kho gaya: ${list(p.moreCount > 0 ? [...p.writes, `baaki ${count(p.moreCount)}`] : p.writes, 'aur')}.`,
   paused: 'Run ruka hua hai.',
-  cutOff: (p) => `Alag kijiye: ${p.name}`,
+  cutOff: (p) => `${p.name}: alag kijiye`,
   hint: {
     cut: (p) =>
       `Keyboard se, har cable par Enter dabaiye: ${list(p.cables, 'aur')}. Page ka pehla button, “${p.link}”, in tak le jaata hai. Ya “${p.button}” dabaiye.`,

@@ -25,7 +25,7 @@ export const hi: SummaryText = {
   lost: (p) =>
     `कन्फ़र्म होने के बाद रिकॉर्ड खो गया: ${list(p.moreCount > 0 ? [...p.writes, `${count(p.moreCount)} अन्य`] : p.writes, 'और')}।`,
   paused: 'रन रुका हुआ है।',
-  cutOff: (p) => `अलग कीजिए: ${p.name}`,
+  cutOff: (p) => `${p.name}: अलग कीजिए`,
   hint: {
     cut: (p) =>
       `कीबोर्ड से, हर केबल पर Enter दबाइए: ${list(p.cables, 'और')}। पेज का पहला बटन, “${p.link}”, इन तक ले जाता है। या “${p.button}” दबाइए।`,
