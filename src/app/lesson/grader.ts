@@ -63,8 +63,11 @@ export class Grader {
     else if (pauseAt(this.state, store.getState())) store.setState({ playing: true });
   }
 
+  /** A try whose payment is still under way has not gone wrong yet, so the hint leaves it. */
   beforeHint(): void {
-    if (isOffTrack(this.state)) this.startNewTry();
+    const { phones } = this.app.store.getState().summary;
+    const isUnderWay = phones.some(({ lastOperation }) => lastOperation?.outcome === null);
+    if (!isUnderWay && isOffTrack(this.state)) this.startNewTry();
   }
 
   private startNewTry(): void {

@@ -70,11 +70,12 @@ export function createFrameSource(
     // The opening and the systems' stories have not explained the protocol.
     const showsProtocol = !inOpening({ guided }) && demoIdOf({ guided }) === null;
     const isBusy = summary.flows !== undefined || summary.contributions !== undefined;
-    const isStudied =
-      (panel !== null && panelOf(panel) === 'inspect') ||
-      (inLesson({ guided }) && isVoted(state.mode));
+    const isInspected = panel !== null && panelOf(panel) === 'inspect';
+    const isStudied = isInspected || (inLesson({ guided }) && isVoted(state.mode));
+    // The built-in lessons do not teach the messages' names.
+    const isUntaught = typeof guided?.step.lessonPlace?.source === 'string' && !isInspected;
     const showsMessageNames =
-      showsProtocol && (playing ? !isSampled && !isBusy : !isSampled || isStudied);
+      showsProtocol && !isUntaught && (playing ? !isSampled && !isBusy : !isSampled || isStudied);
     if (!isSampled) sample.clear();
     const sampled = isSampled
       ? sample.advance(playedMs, { ...frame, flights }, scenario, summary, !playing)

@@ -1,4 +1,4 @@
-import { chapterNumberOf } from '../../app/lesson/course/chapters.ts';
+import { CHAPTERS, chapterNumberOf } from '../../app/lesson/course/chapters.ts';
 import type { CourseItem } from '../../app/lesson/course/chapters.ts';
 import { nextItem } from '../../app/lesson/course/marks.ts';
 import { useShell } from '../../kit/context.ts';
@@ -14,6 +14,9 @@ export function useOnwardLabel(): (ending: CourseItem) => string {
     const next = nextItem(app.storage, ending);
     if (!next) return text.toCourse;
     const number = chapterNumberOf(next);
-    return number === chapterNumberOf(ending) ? text.next[next.kind] : text.nextChapter({ number });
+    const isSameChapter =
+      number === chapterNumberOf(ending) ||
+      CHAPTERS[number - 1]!.optional.some(({ id }) => id === ending.id);
+    return isSameChapter ? text.next[next.kind] : text.nextChapter({ number });
   };
 }

@@ -120,10 +120,6 @@ test('a lesson diagram that compares two runs has one row per run', () => {
     'asha ok mumbai 100 cut delhi 500 ravi 500 stale',
     'asha - mumbai 500 cut delhi 500 ravi 500',
   ]);
-  expect(boxes(lessonOf('pending'), 2)).toEqual([
-    'asha unknown nariman-point 600 cut andheri 600 ravi 600',
-    'asha unknown nariman-point 600 cut andheri 400 ravi 400',
-  ]);
   expect(boxes(lessonOf('down'), 4)).toEqual([
     'asha failed nariman-point 600 out bkc 600 leader',
     'asha unknown nariman-point 600 in bkc 600 leader',
@@ -156,6 +152,13 @@ describe.each(SEEDS)('the figures that carry a step alone, with seed %i', (seed)
   test('a payment that is cut off on its way never reaches the leader', () => {
     expect(drawn('tries', seeded('pending'), 1).rows).toMatchObject([
       { isRetried: false, taken: 0, tries: [{ idsSeen: null, answer: 'unknown' }] },
+    ]);
+  });
+
+  test('a payment whose answer is cut off is Pending too, but debited', () => {
+    expect(drawn('tries', seeded('pending'), 2).rows).toMatchObject([
+      { taken: 0, tries: [{ answer: 'unknown' }] },
+      { taken: 200, tries: [{ answer: 'unknown' }] },
     ]);
   });
 

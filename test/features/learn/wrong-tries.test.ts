@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { lessonsOf } from '../../../src/app/lesson/lessons.ts';
 import { isDone } from '../../../src/app/lesson/progress.ts';
 import { builtInLesson } from '../../../src/app/lesson/talks.ts';
-import { isTryOver, missOf, noteOf, pauseAt } from '../../../src/app/lesson/tries.ts';
+import { isTryOver, missOf, noteOf, pauseAt, pausesIn } from '../../../src/app/lesson/tries.ts';
 import { LESSONS, LessonEvaluator, allMet, readingsIn } from '../../../src/engine/index.ts';
 import type { Lesson } from '../../../src/engine/index.ts';
 import { SeededRandom } from '../../../src/engine/internal.ts';
@@ -117,7 +117,16 @@ test.each(TASKS)(
       grader.beforeHint();
       if (!exercise.solution) grader.tryAllSettings();
       watch();
-      for (const name of HINTS[say]!.split(' ')) if (!isDone(grading())) move(name);
+      // Where time has stopped, the hint keeps the payment that is under way.
+      const passed = pauseAt(grading(), state())
+        ? pausesIn(grading(), state().run).filter(({ at }) => at <= state().playhead)
+        : [];
+      const payer =
+        passed.length > 0 &&
+        state().summary.phones.find(({ lastOperation }) => lastOperation?.outcome === null)!.client;
+      const left = HINTS[say]!.split(' ');
+      if (payer) left.splice(left.indexOf(payer), passed.length);
+      for (const name of left) if (!isDone(grading())) move(name);
       expect(
         isDone(grading()),
         `${drawn.join()}: ${JSON.stringify(grading().latestJudgement)}`,
@@ -163,5 +172,15 @@ test('a payment that failed before the third crash does not show that the majori
   move('2');
   expect([noteOf(grading())?.say, isDone(grading())]).toEqual(['nowPay', false]);
   move('asha');
+  expect(isDone(grading())).toBe(true);
+});
+
+test('a hint keeps a payment that is under way', () => {
+  const { grader, grading, begin, move, watch } = openTask(builtInLesson('pending')!, 3);
+  begin();
+  move('asha');
+  grader.beforeHint();
+  watch();
+  for (const name of ['wait', '0', 'repair', 'asha']) move(name);
   expect(isDone(grading())).toBe(true);
 });

@@ -50,6 +50,8 @@ const phoneRetries = (id: 'new' | 'same'): LessonStep => ({
   ...REPLY_LOST,
   again: true,
   gate: 'hand',
+  // The cut has been watched in slow motion already, and the point is in the figure that follows.
+  speed: 1,
   run: {
     settings: [
       { path: 'services.main.retry.id', value: id },
@@ -88,7 +90,7 @@ export const pendingLesson: Lesson = {
       acts: cutAfter(40),
       plays: ms(1500),
       holds: [PENDING],
-      figure: { kind: 'paths', say: 'twoRuns', runs: ['early', 'late'] },
+      figure: { kind: 'tries', say: 'twoRuns', runs: ['early', 'late'] },
       bet: {
         ask: 'whatDoesRaviSee',
         options: [

@@ -1,4 +1,5 @@
 import { CITY_ACCESS, cable, ms } from '../../scenario/common.ts';
+import { mumbai } from '../../scenario/library/mumbai.ts';
 import type { Scenario } from '../../scenario/types.ts';
 import type { Lesson } from '../types.ts';
 import {
@@ -21,6 +22,10 @@ const MAJORITY = ['worli', 'bkc', 'vashi'];
 
 const ASHAS_IS_DOWN = [`${ASHAS}.shows`, 'is', null] as const;
 
+const LEADERS_CABLES = mumbai.fibres
+  .filter(({ a, b }) => [a, b].includes('bkc'))
+  .map(({ id }) => id);
+
 export const down: Lesson = {
   version: 1,
   id: 'down',
@@ -29,12 +34,23 @@ export const down: Lesson = {
   steps: [
     {
       say: 'stops',
+      result: 'replaced',
+      holds: [paid('asha')],
       mechanism: null,
       gate: 'hand',
       acts: [at(0, { kind: 'crash', host: 'bkc' }), at(1200, lessonPayment('asha', 100))],
       plays: ms(1500),
     },
-    { say: 'goesOn', holds: [paid('asha')], figure: { kind: 'silence', say: 'whichOne' } },
+    {
+      say: 'cutOff',
+      result: 'goesOn',
+      again: true,
+      gate: 'hand',
+      acts: [at(0, cut(LEADERS_CABLES)), at(1200, lessonPayment('asha', 100))],
+      plays: ms(1500),
+      holds: [paid('asha')],
+      figure: { kind: 'silence', say: 'whichOne' },
+    },
     {
       say: 'deaf',
       again: true,

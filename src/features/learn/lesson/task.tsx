@@ -27,6 +27,18 @@ const HINT_AFTER_MS = 60_000;
 /** Offer "Try all" only if there are at least this many combinations of settings. Fewer are quicker to try by hand. */
 const WORTH_TRYING = 5;
 
+/** Where the task is to stop replicas and no cable may be cut, there are no sides to speak of. */
+function goalName(
+  { textContext, step }: Pick<StepProps, 'textContext' | 'step'>,
+  name: string,
+): string {
+  const { may } = step.exercise!;
+  const onlyStops = may?.includes('crash') && !may.includes('cut') && !may.includes('heal');
+  return name === 'largestSide' && onlyStops
+    ? textContext.text.task.running
+    : readingName(textContext, name);
+}
+
 export function LessonTask(props: StepProps) {
   const { textContext, progress, lesson, step } = props;
   const { task: text } = textContext.text;
@@ -35,11 +47,23 @@ export function LessonTask(props: StepProps) {
   const { goal, may, hands: maxInterventions, pauses, space = [] } = step.exercise!;
   const offers = (step.exercise!.offers ?? []).filter((one) => !isPhoneButton(lesson, one));
   const downHosts = useApp(({ summary }) => summary.downHosts);
-  /** The button that stopped a replica starts it again. */
-  const switched = (offer: LessonIntervention): LessonIntervention =>
-    offer.kind === 'crash' && downHosts.includes(offer.host) && (may?.includes('restart') ?? true)
+  const cuts = offers.filter((offer) => offer.kind === 'cut');
+  const isCut = useApp(
+    ({ summary }) =>
+      cuts.length === 1 && cuts[0]!.fibres.every((fibre) => fibre in summary.cutPositions),
+  );
+  /** The button that stopped a replica starts it again, and that of a task's only cut repairs it. */
+  const switched = (offer: LessonIntervention): LessonIntervention => {
+    if (offer.kind === 'cut' && isCut && (may?.includes('heal') ?? true))
+      return { kind: 'heal', fibres: offer.fibres };
+    return offer.kind === 'crash' &&
+      downHosts.includes(offer.host) &&
+      (may?.includes('restart') ?? true)
       ? { kind: 'restart', host: offer.host }
       : offer;
+  };
+  // Tunable speaks of R and W, so only a lesson that has used it offers it.
+  const isTunable = [lesson, ...lesson.steps].some(({ run }) => run?.mode === 'tunable');
   const { store } = useShell().app;
   const isPaused = useApp((state) => pauseAt(progress, state) !== undefined);
   const isOpen = !progress.solution && !progress.shownSolution;
@@ -65,7 +89,7 @@ export function LessonTask(props: StepProps) {
           {/* A built-in task asks only for a mode, and would refuse most other settings. */}
           {builtInLesson(lesson.id) === lesson ? (
             <div className="mode">
-              <ModeToggle />
+              <ModeToggle {...(!isTunable && { modes: ['cp', 'ap'] })} />
             </div>
           ) : (
             <ModeRow />
@@ -179,7 +203,7 @@ function Aids({
         {open === 'means' &&
           readingsIn(goal).map((name) => (
             <p key={name}>
-              <b>{readingName(textContext, name)}:</b> {readingMeans(textContext, name)}
+              <b>{goalName({ textContext, step }, name)}:</b> {readingMeans(textContext, name)}
             </p>
           ))}
       </div>
@@ -190,6 +214,7 @@ function Aids({
 function GoalLine({
   textContext,
   progress,
+  step,
   condition,
 }: StepProps & { readonly condition: Condition }) {
   const { task: text } = textContext.text;
@@ -203,7 +228,7 @@ function GoalLine({
     <li>
       <Tick status={met ? 'met' : 'open'} label={met ? text.met : text.open} />
       <span>
-        {readingName(textContext, name)}:{' '}
+        {goalName({ textContext, step }, name)}:{' '}
         <b>{value === null ? '–' : readingValueText(textContext, name, value)}</b>{' '}
         <small>({text.goal({ targetValue: wantedText(textContext, condition) })})</small>
       </span>

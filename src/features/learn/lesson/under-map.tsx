@@ -33,7 +33,11 @@ export function UnderMap(props: StepProps) {
     step.exercise !== undefined || (contentOf(props) === 'bet' && !isDiagram(props));
   if (!drawing && (!addsToMap || (isCompact && (hasControls || !mechanism)))) return null;
   return (
-    <div className="system-mechanism lesson-view" data-diagram={isDiagram(props) || undefined}>
+    <div
+      className="system-mechanism lesson-view"
+      data-diagram={isDiagram(props) || undefined}
+      data-crowded={(drawing && step.bet && step.figure?.kind === 'paths') || undefined}
+    >
       {drawing ? (
         <StepFigureView {...props} drawing={drawing} />
       ) : (

@@ -32,7 +32,7 @@ export const en = {
       notPromised: 'Not promised',
       noAnswers: 'No answers yet',
       soFar: 'Linearizable so far',
-      nothingToCheck: 'Nothing to check',
+      nothingToCheck: 'No answers to judge',
       broken: 'Invariant broken',
       alike: 'Same values',
       together: 'Replicas on one side',

@@ -25,6 +25,7 @@ function titleOf({ textContext, rows, side }: SideProps): string {
 function Tally({ textContext, replicaCount: total, side: { payment, replicas } }: SideProps) {
   const text = textContext.text.figures.leaders;
   const count = payment?.holders ?? replicas.length;
+  const across = count - replicas.length;
   const isMajority = count >= majorityOf(total);
   return (
     <p className="leaders-tally" data-outcome={isMajority ? 'ok' : 'failed'}>
@@ -33,7 +34,12 @@ function Tally({ textContext, replicaCount: total, side: { payment, replicas } }
           <i key={index} data-filled={index < count} />
         ))}
       </span>
-      <span>{(payment ? text.holders : text.together)({ count, total })}: </span>
+      <span>
+        {across > 0
+          ? text.holdersOnBothSides({ here: replicas.length, across })
+          : (payment ? text.holders : text.together)({ count, total })}
+        :{' '}
+      </span>
       <b>{isMajority ? text.majority : text.minority} </b>
     </p>
   );
@@ -58,12 +64,14 @@ function Side(props: SideProps) {
               {shortPlaceName(words, host)}
               {host === leader?.host && leader.leads && FLAG}{' '}
             </b>
-            {log.map(({ amount, state }, index) => (
-              <span key={index} className="leaders-entry" data-state={state}>
-                {rupees(amount)}
-                <span className="sr-only"> ({text.states[state]})</span>{' '}
-              </span>
-            ))}
+            <span className="leaders-log">
+              {log.map(({ amount, state }, index) => (
+                <span key={index} className="leaders-entry" data-state={state}>
+                  {text.entry({ amount: rupees(amount) })}
+                  <span className="sr-only"> ({text.states[state]})</span>{' '}
+                </span>
+              ))}
+            </span>
           </li>
         ))}
       </ul>

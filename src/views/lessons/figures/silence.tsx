@@ -34,7 +34,7 @@ function World(props: Props & { readonly world: Props['rows'][number] }) {
         </span>
         <span>
           <b className="figure-plate">{shortPlaceName(textContext.words, follower)}</b>{' '}
-          <small>{text.roles.follower} </small>
+          <small>{text.roles.follower({ count: props.replicaCount - silentCount })} </small>
         </span>
       </p>
       <div className="silence-plot">

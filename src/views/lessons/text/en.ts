@@ -133,7 +133,7 @@ export const en = {
     demoStart: 'The demo starts here. Each step plays on the map, then waits for you.',
     solutionMeans: 'Whoever opens it sees it played and judged again.',
     endTalk: 'End the talk',
-    ourRun: 'Our run, not yours',
+    ourRun: 'A prepared example',
   },
   bet: {
     justShow: 'Just show me',
@@ -147,6 +147,7 @@ export const en = {
       `The same in ${p.same} of ${p.runs} runs with other delays.`,
   },
   task: {
+    running: 'Replicas running',
     yours: 'Your turn.',
     checkingRun: 'Checking your run…',
     howToCut: 'To cut cables, drag across them or tap one.',

@@ -141,6 +141,7 @@ export const hiLatn: LessonUiMessages = {
     seeds: (p) => `Alag delays ke saath ${p.runs} baar chalaya, ${p.same} baar yahi hua.`,
   },
   task: {
+    running: 'Chalu replicas',
     yours: 'Aapki baari.',
     checkingRun: 'Aapka run jaancha ja raha hai…',
     howToCut: 'Cable kaatne ke liye uske aar-paar line kheenchiye ya tap kijiye.',

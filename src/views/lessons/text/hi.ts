@@ -115,6 +115,7 @@ export const hi: LessonUiMessages = {
     seeds: (p) => `अलग देरी के साथ ${p.runs} बार चलाया, ${p.same} बार यही हुआ।`,
   },
   task: {
+    running: 'चालू replica',
     yours: 'आपकी बारी।',
     checkingRun: 'आपका रन जाँचा जा रहा है…',
     howToCut: 'केबल काटने के लिए उसके आर-पार लाइन खींचिए या टैप कीजिए।',

@@ -90,7 +90,7 @@ export const en = {
       'After the repair Worli sees a higher term, steps down, and copies BKC. Asha’s payment is dropped. She was never told Paid, so no promise is broken.',
     repaired: 'After the repair, the higher term wins',
     afterwards:
-      'Raft can have two leaders at once, in different terms. The old one gets no majority for new writes, and steps down on seeing the higher term.',
+      'Raft, the protocol shown here, can have two leaders in different terms. The old one commits nothing new, and steps down at the higher term.',
   },
   'figure-8': {
     title: 'Raft’s figure 8',

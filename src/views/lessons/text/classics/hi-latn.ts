@@ -90,7 +90,7 @@ export const hiLatn: typeof en = {
       'Repair ke baad Worli bada term dekhkar hat jaata hai, aur BKC ka data leta hai. Asha ka payment hata diya jaata hai. Woh kabhi confirm nahi hua tha, isliye koi vaada nahi toota.',
     repaired: 'Repair ke baad bada term jeetta hai',
     afterwards:
-      'Raft mein alag terms ke do leaders ek saath ho sakte hain. Purane ko naye writes par majority nahi milti, aur bada term dekhte hi woh hat jaata hai.',
+      'Is protocol, Raft, mein alag terms ke do leaders ho sakte hain. Purana kuch naya commit nahi karta, aur bada term dekhkar hat jaata hai.',
   },
   'figure-8': {
     title: 'Raft ka figure 8',

@@ -161,9 +161,9 @@ export const en = {
       'No answer came: a timeout, which Asha sees as Pending. Ravi reads ₹600: nothing was taken.',
     later:
       'A new run: Asha’s ₹200 takes about 20 ms to the leader. The cables break after 40 ms. She will see Pending again.',
-    twoRuns: 'Pending twice, two outcomes',
-    early: 'Asha pays ₹200; partition after 15 ms',
-    late: 'Asha pays ₹200; partition after 40 ms',
+    twoRuns: 'Pending again, but the money is taken',
+    early: 'Cut after 15 ms',
+    late: 'Cut after 40 ms',
     whatDoesRaviSee: 'What will Ravi see?',
     rs600: '₹600, as before',
     rs400: '₹400',
@@ -171,7 +171,8 @@ export const en = {
     notFailed:
       'Pending is not a polite No. The leader got her payment, then a majority’s yes. By then the way back was cut.',
     notPaid: 'Pending is not a slow Yes. This payment never arrived.',
-    threeDecide: 'Ravi’s side has a majority, three of five replicas: enough to answer him.',
+    threeDecide:
+      'Pending is not a polite No: the leader took ₹200, and only its answer was lost. Ravi’s side is a majority, so he is answered.',
     twice: 'A new run. Your turn: make Asha pay twice for one ₹200 basket.',
     again:
       'Let Asha pay. Cut once her payment has reached BKC. After Pending, repair, and pay again.',
@@ -303,24 +304,25 @@ export const en = {
     stops:
       'BKC, the leader, keeps telling its followers that it is alive: heartbeats. It is about to crash. A second later Asha will try to pay.',
     goesOn:
-      'A cut would have sounded just like this crash: silence. So followers go by a timeout, elect a new leader, and Asha’s payment goes through.',
-    deaf: 'Next, a one-way partition: all replicas run, but Nariman Point will send and not receive. Asha will try to pay there.',
+      'BKC was alive this time, yet its followers heard the same silence. So they did the same: a timeout, then a new leader.',
+    deaf: 'A cut can also be one-way. Nariman Point will send, but hear nothing: to it, all the others will seem crashed. Asha pays there.',
     refuses:
-      'Nariman Point still holds ₹600, but misses the leader’s heartbeats. So Asha is refused: nothing was paid.',
+      'Nothing has crashed, but Nariman Point cannot know that: it hears only silence. Alone it is no majority, so Asha is refused.',
     sameSilence: 'Three replicas go silent. Crashed, or cut off?',
-    oneWay: 'One-way partition, in each direction',
-    cannotHear: 'Before: Asha’s replica hears nobody',
-    notHeard: 'Now: nobody hears Asha’s replica',
-    mute: 'Now the cables fail the other way: Nariman Point will hear, but nobody will hear it. Asha will try to pay there.',
+    oneWay: 'Nothing crashed: the cut is one-way',
+    cannotHear: 'Before: no heartbeats, so it refuses',
+    notHeard: 'Now: heartbeats arrive, so it tries',
+    mute: 'Now the other way: Nariman Point will hear heartbeats, but nobody will hear it. To the others, it will seem crashed. Asha pays there.',
     herPhone: 'What will her phone say?',
     failed: 'Refused, as before',
     pending: 'Pending',
     paid: 'Paid',
     believes:
-      'It still hears the leader, so it forwards her payment. That never arrives: a timeout.',
-    noYes: 'A yes has to come from a majority. The others never got the request.',
+      'Hearing heartbeats, her replica suspects nothing and forwards the payment. No answer comes. Crash or cut? It cannot tell, so: Pending.',
+    noYes:
+      'The leader never got her payment, so no answer comes. Crash or cut? Her replica cannot tell, so: Pending.',
     stopThem:
-      'Your turn: stop replicas until no majority is left. Then let Asha pay. The cables go on working.',
+      'The system goes on while a majority can talk. Your turn: stop replicas until no majority is left. Then let Asha pay.',
     twoNoHarm: 'Two do no harm. Stop three, then let her pay.',
     noMajority: 'No cable is cut, but no majority is running, so Asha’s payment is not confirmed.',
     serveBoth:
@@ -338,9 +340,13 @@ export const en = {
     needsMore:
       'Asha is still not served: this setting needs more replicas than the two that are running.',
     whichOne: 'The leader goes silent. Crashed, or cut off?',
-    reach: 'Asha’s replica hears no other',
+    reach: 'To Nariman Point, the other four seem crashed',
     ownReplica:
       'That is Asha’s own replica, so she cannot pay. But {largestSide} replicas are running: still a majority, which can take payments.',
+    replaced:
+      'The heartbeats stopped. After a short wait, the timeout, the other four elected a new leader. Asha’s payment went through.',
+    cutOff:
+      'Once more, but now BKC does not crash. It keeps running, and its cables are cut. Will its followers notice the difference?',
   },
   beat: {
     title: 'CAP theorem: try to beat it',
@@ -352,7 +358,7 @@ export const en = {
       'Second world: Asha does not pay. Delhi has heard the same in both worlds: nothing. To Delhi they are indistinguishable.',
     worlds: 'Two worlds that Delhi cannot tell apart',
     first: 'World 1: Asha pays ₹400',
-    second: 'World 2: Asha does not pay (on the map)',
+    second: 'World 2: Asha does not pay',
     youAnswer: 'Now you answer for both replicas, in any way you like.',
     canYou: 'Can you keep both C and A?',
     ifItWaits: 'Yes, if Delhi waits for the repair',
@@ -431,7 +437,7 @@ export const figures = {
     all: (): string => 'Every replica',
   },
   notes: { stale: 'stale', lost: 'lost', kept: 'kept', refused: 'refused', leader: 'leader' },
-  links: { cut: 'cut', out: 'only out', in: 'only in' },
+  links: { cut: 'cut', out: 'sends, cannot hear', in: 'hears, cannot send' },
   same: 'the same',
   replicas: 'Replicas',
   overlap: 'Quorums overlap',
@@ -467,14 +473,14 @@ export const figures = {
   },
   silence: {
     worlds: { crash: 'World 1: a crash', cut: 'World 2: a partition' },
-    roles: { leader: 'leader', follower: 'follower' },
+    roles: { leader: 'leader', follower: (p: { count: number }) => `1 of ${p.count} followers` },
     heartbeats: 'heartbeats',
     fates: { crash: 'crashed', cut: 'still running' },
     silence: 'silence',
     timeout: 'timeout',
     alike: (p: Named) =>
       `${p.name} hears the same in both worlds: it cannot tell a crash from a partition.`,
-    reaches: (p: Share) => `It still reaches ${p.count} of ${p.total}:`,
+    reaches: (p: Share) => `${p.count} of the ${p.total} replicas are left:`,
     elected: (p: Named) => `a majority, which elects ${p.name}.`,
     nobodyElected: 'no majority, so no new leader.',
   },
@@ -487,6 +493,9 @@ export const figures = {
     pays: (p: Named & Amount) => `${p.name} pays ${p.amount}`,
     together: (p: Share) => `${p.count} of ${p.total} replicas`,
     holders: (p: Share) => `${p.count} of ${p.total} have it`,
+    holdersOnBothSides: (p: { here: number; across: number }) =>
+      `${p.here} here and ${p.across} across have it`,
+    entry: (p: Amount) => `pays ${p.amount}`,
     majority: 'a majority',
     minority: 'no majority',
     states: { held: 'Not committed', committed: 'Committed', discarded: 'Dropped' },

@@ -166,9 +166,9 @@ export const hiLatn: LessonMessages = {
       'Asha ko jawab nahi mila: yahi timeout ya “Pending” hai. Ravi ko ₹600 dikhe, yaani paise nahi kate.',
     later:
       'Naya run: Asha ke ₹200 lagbhag 20 ms mein leader tak pahunchenge. Cables 40 ms par katengi. Phir “Pending” dikhega.',
-    twoRuns: 'Dono baar Pending, par result alag',
-    early: 'Asha ka ₹200 ka payment; 15 ms baad partition',
-    late: 'Asha ka ₹200 ka payment; 40 ms baad partition',
+    twoRuns: 'Phir Pending, par is baar paise kate',
+    early: '15 ms baad cut',
+    late: '40 ms baad cut',
     whatDoesRaviSee: 'Ravi ko kya dikhega?',
     rs600: '₹600, pehle ki tarah',
     rs400: '₹400',
@@ -177,7 +177,7 @@ export const hiLatn: LessonMessages = {
       'Pending ka matlab “nahi hua” nahi hai. BKC ne majority se poochkar paise kaate, par tab tak wapsi ki cable kat gayi.',
     notPaid: 'Pending ka matlab “der se haan” nahi hai. Yeh payment pahuncha hi nahi.',
     threeDecide:
-      'Ravi ki side ke paas majority hai, paanch mein se teen replicas: jawab ke liye itna kaafi hai.',
+      'Pending ka matlab “nahi hua” nahi hai: ₹200 kate, bas jawab kho gaya. Ravi ki side majority hai, toh usko jawab milta hai.',
     twice: 'Naya run: ₹200 ke ek hi saamaan ke liye Asha ke paise do baar katwaiye.',
     again:
       'Asha se payment karwaiye. Woh BKC pahunche, tab cables kaatiye. Pending ke baad repair karke dobara pay kijiye.',
@@ -316,24 +316,25 @@ export const hiLatn: LessonMessages = {
     stops:
       'Leader BKC apne followers ko batata rehta hai ki woh chalu hai: yahi heartbeat hai. Ab woh crash hoga. Phir Asha payment try karegi.',
     goesOn:
-      'Agar cable katti, tab bhi aisi hi chuppi hoti. Isliye followers timeout ke baad naya leader chunte hain, aur Asha ka payment ho jaata hai.',
-    deaf: 'Naya run: Nariman Point message bhej sakega, par usko koi message nahi milega. Yeh one-way partition hai. Asha wahin payment try karegi.',
+      'Is baar BKC chalu tha, par followers ko wahi chuppi mili. Isliye unhone wahi kiya: timeout, phir naya leader.',
+    deaf: 'Cut one-way bhi hota hai. Nariman Point bhej sakega, sun nahi sakega: usko baaki sab crashed lagenge. Asha wahin payment karegi.',
     refuses:
-      'Nariman Point mein ab bhi ₹600 hain, par leader ki heartbeat nahi aati. Isliye Asha ko mana hua: paise nahi kate.',
+      'Koi crash nahi hua, par Nariman Point ko sirf chuppi milti hai. Akela woh majority nahi hai, isliye Asha ko mana hua.',
     sameSilence: 'Teen replicas chup hain. Crash hue, ya kat gaye?',
-    oneWay: 'One-way partition ke do case',
-    cannotHear: 'Pehle: Asha ka replica kisi ko nahi sunta',
-    notHeard: 'Ab: Asha ke replica ko koi nahi sunta',
-    mute: 'Ab ulta hoga: Nariman Point ko messages milenge, par uske messages kisi tak nahi pahunchenge. Asha phir try karegi.',
+    oneWay: 'Koi crash nahi hua: cut one-way hai',
+    cannotHear: 'Pehle: heartbeat nahi aayi, toh mana kiya',
+    notHeard: 'Ab: heartbeat aati hai, toh try kiya',
+    mute: 'Ab ulta: Nariman Point heartbeats sunega, par usko koi nahi sunega. Baaki sab ko woh crashed lagega. Asha wahin payment karegi.',
     herPhone: 'Asha ke phone par kya aayega?',
     failed: 'Mana hoga, pehle ki tarah',
     pending: 'Pending',
     paid: 'Paid',
     believes:
-      'Usko leader sunai deta hai, toh woh payment aage bhejta hai. Payment pahunchta nahi, isliye timeout hota hai.',
-    noYes: 'Majority ki manzoori chahiye thi. Baaki replicas tak request pahunchi hi nahi.',
+      'Heartbeat aati hai, toh replica payment aage bhejta hai. Jawab nahi aata. Crash ya cut? Pata nahi, isliye Pending.',
+    noYes:
+      'Payment leader tak pahuncha hi nahi, toh jawab nahi aaya. Crash ya cut? Replica ko pata nahi, isliye Pending.',
     stopThem:
-      'Aapki baari: itne replicas band kijiye ki majority na bache. Phir Asha se payment karwaiye. Cables chalu rahengi.',
+      'Majority bachi ho, toh kaam chalta hai. Aapki baari: itne replicas band kijiye ki majority na bache. Phir Asha se payment karwaiye.',
     twoNoHarm:
       'Do band hone se kuch nahi bigadta. Teen band kijiye, phir Asha se payment karwaiye.',
     noMajority:
@@ -353,9 +354,13 @@ export const hiLatn: LessonMessages = {
     needsMore:
       'Asha ka payment ab bhi nahi hua: replicas do hi chalu hain, aur is setting ko zyada chahiye.',
     whichOne: 'Leader chup hai. Crash hua, ya kat gaya?',
-    reach: 'Asha ke replica tak koi message nahi aata',
+    reach: 'Nariman Point ko baaki chaar crashed lagte hain',
     ownReplica:
       'Yeh Asha ka apna replica hai, isliye woh payment nahi kar sakti. Par {largestSide} replicas ki majority chalu hai, aur payment le sakti hai.',
+    replaced:
+      'Heartbeats ruk gayi. Thode intezaar, yaani timeout, ke baad baaki chaar ne naya leader chuna. Asha ka payment ho gaya.',
+    cutOff:
+      'Ek baar aur, par ab BKC crash nahi hoga. Woh chalu rahega, bas uski cables katengi. Kya followers ko fark pata chalega?',
   },
   beat: {
     title: 'CAP theorem ko hara sakenge?',
@@ -368,7 +373,7 @@ export const hiLatn: LessonMessages = {
       'Doosri duniya mein Asha pay nahi karti. Delhi tak dono baar koi khabar nahi aayi, isliye usko dono duniya ek jaisi dikhti hain.',
     worlds: 'Do duniya, jo Delhi ko ek jaisi dikhti hain',
     first: 'Duniya 1: Asha ne ₹400 diye',
-    second: 'Duniya 2: Asha ne kuch nahi diya (map par)',
+    second: 'Duniya 2: Asha ne kuch nahi diya',
     youAnswer: 'Ab dono replicas ka jawab aapko dena hai, jaise chahein waise.',
     canYou: 'Kya C aur A dono bach sakte hain?',
     ifItWaits: 'Haan, agar Delhi repair tak ruke',
@@ -435,7 +440,7 @@ export const figures: FigureMessages = {
     all: () => 'Har replica',
   },
   notes: { stale: 'stale', lost: 'kho gaya', kept: 'bacha', refused: 'mana hua', leader: 'leader' },
-  links: { cut: 'kata', out: 'sirf bahar', in: 'sirf andar' },
+  links: { cut: 'kata', out: 'bhejta hai, sunta nahi', in: 'sunta hai, bhejta nahi' },
   same: 'ek jaisa',
   replicas: 'Replicas',
   overlap: 'Quorum overlap',
@@ -469,13 +474,13 @@ export const figures: FigureMessages = {
   },
   silence: {
     worlds: { crash: 'Duniya 1: crash', cut: 'Duniya 2: partition' },
-    roles: { leader: 'leader', follower: 'follower' },
+    roles: { leader: 'leader', follower: (p) => `${p.count} mein se 1 follower` },
     heartbeats: 'heartbeats',
     fates: { crash: 'crash hua', cut: 'chalu hai' },
     silence: 'chuppi',
     timeout: 'timeout',
     alike: (p) => `${p.name} ke liye dono duniya ek jaisi hain: woh fark nahi bata sakta.`,
-    reaches: (p) => `${p.total} mein se ${p.count} ab bhi jude hain:`,
+    reaches: (p) => `${p.total} mein se ${p.count} replicas bache:`,
     elected: (p) => `yeh majority ${p.name} ko chunti hai.`,
     nobodyElected: 'majority nahi, toh naya leader bhi nahi.',
   },
@@ -488,6 +493,8 @@ export const figures: FigureMessages = {
     pays: (p) => `${p.name} ke ${p.amount}`,
     together: (p) => `${p.total} mein se ${p.count} replicas`,
     holders: (p) => `${p.total} mein se ${p.count} ke paas`,
+    holdersOnBothSides: (p) => `${p.here} idhar, ${p.across} udhar ke paas`,
+    entry: (p) => `pay ${p.amount}`,
     majority: 'majority hai',
     minority: 'majority nahi',
     states: { held: 'Commit nahi hua', committed: 'Commit hua', discarded: 'Hata diya' },
