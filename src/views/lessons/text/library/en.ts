@@ -494,7 +494,7 @@ export const figures = {
     together: (p: Share) => `${p.count} of ${p.total} replicas`,
     holders: (p: Share) => `${p.count} of ${p.total} have it`,
     holdersOnBothSides: (p: { here: number; across: number }) =>
-      `${p.here} here and ${p.across} across have it`,
+      `${p.here} here + ${p.across} across`,
     entry: (p: Amount) => `pays ${p.amount}`,
     majority: 'a majority',
     minority: 'no majority',

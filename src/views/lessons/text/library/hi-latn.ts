@@ -493,7 +493,7 @@ export const figures: FigureMessages = {
     pays: (p) => `${p.name} ke ${p.amount}`,
     together: (p) => `${p.total} mein se ${p.count} replicas`,
     holders: (p) => `${p.total} mein se ${p.count} ke paas`,
-    holdersOnBothSides: (p) => `${p.here} idhar, ${p.across} udhar ke paas`,
+    holdersOnBothSides: (p) => `${p.here} idhar + ${p.across} udhar`,
     entry: (p) => `pay ${p.amount}`,
     majority: 'majority hai',
     minority: 'majority nahi',

@@ -440,7 +440,7 @@ export const figures: FigureMessages = {
     pays: (p) => `${p.name} के ${p.amount}`,
     together: (p) => `${p.total} में से ${p.count} replica`,
     holders: (p) => `${p.total} में से ${p.count} के पास`,
-    holdersOnBothSides: (p) => `${p.here} इधर, ${p.across} उधर के पास`,
+    holdersOnBothSides: (p) => `${p.here} इधर + ${p.across} उधर`,
     entry: (p) => `पेमेंट ${p.amount}`,
     majority: 'majority है',
     minority: 'majority नहीं',
