@@ -1,5 +1,4 @@
 import { CITY_ACCESS, cable, ms } from '../../scenario/common.ts';
-import { mumbai } from '../../scenario/library/mumbai.ts';
 import type { Scenario } from '../../scenario/types.ts';
 import type { Lesson } from '../types.ts';
 import {
@@ -22,9 +21,8 @@ const MAJORITY = ['worli', 'bkc', 'vashi'];
 
 const ASHAS_IS_DOWN = [`${ASHAS}.shows`, 'is', null] as const;
 
-const LEADERS_CABLES = mumbai.fibres
-  .filter(({ a, b }) => [a, b].includes('bkc'))
-  .map(({ id }) => id);
+/** Every cable of BKC, the leader. */
+const LEADERS_CABLES = ['mahim-causeway', 'dadar-sion-rail', 'western-line', 'sion-panvel-bridge'];
 
 export const down: Lesson = {
   version: 1,
