@@ -15,7 +15,6 @@ interface CableProps {
   /** Where the user's drag crosses this link, from 0 to 1000 along its length. Null if it does not cross. */
   readonly strokeCrossing: number | null;
   readonly onPick: (fibre: string) => void;
-  readonly isNextToCut: boolean;
 }
 
 export const SCISSORS =
@@ -116,7 +115,7 @@ const Lines = memo(function Lines({ layout, curve, cut, asked, medium }: LinesPr
   );
 });
 
-function Cable({ layout, curve, cable, strokeCrossing, onPick, isNextToCut }: CableProps) {
+function Cable({ layout, curve, cable, strokeCrossing, onPick }: CableProps) {
   const cut = strokeCrossing ?? (cable.state === 'cut' ? cable.cutPosition : null);
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter' && event.key !== ' ') return;
@@ -129,7 +128,7 @@ function Cable({ layout, curve, cable, strokeCrossing, onPick, isNextToCut }: Ca
     <g
       className={`map-cable map-cable-${state}`}
       {...AS_BUTTON}
-      {...(isNextToCut && TAKES_FOCUS)}
+      {...(cable.state === 'asked' && TAKES_FOCUS)}
       aria-label={cable.label}
       data-fibre={cable.fibre}
       data-strain={cable.faultKeywords}
@@ -153,7 +152,6 @@ export function MapCables({
   strokeCrossings: ReadonlyMap<string, number>;
   onPick: (fibre: string) => void;
 }) {
-  const nextToCut = cables.find(({ state }) => state === 'asked');
   return layout.cables.map((curve) => {
     const cable = cables.find(({ fibre }) => fibre === curve.fibre);
     return (
@@ -165,7 +163,6 @@ export function MapCables({
           cable={cable}
           strokeCrossing={strokeCrossings.get(curve.fibre) ?? null}
           onPick={onPick}
-          isNextToCut={cable === nextToCut}
         />
       )
     );

@@ -53,18 +53,20 @@ export function sidesText({ words, text }: SummaryWords, state: State): string {
   return [text.partition, ...sides].join(' ');
 }
 
-/** The leader, the cut cables and the other faults. */
+export const leaderText = ({ words, text }: SummaryWords, { summary: { leader } }: State): string =>
+  leader === null ? '' : text.leader({ name: placeName(words, leader) });
+
+/** The cut cables and the other faults. */
 export function networkText(
   { words, text }: SummaryWords,
   state: State,
   marked: readonly string[],
 ): string {
-  const { leader, cutPositions } = state.summary;
+  const { cutPositions } = state.summary;
   const cables = [...new Set([...Object.keys(cutPositions), ...marked])].map((fibre) =>
     fibreName(words, fibre),
   );
   return [
-    leader !== null && text.leader({ name: placeName(words, leader) }),
     cables.length === 0 ? text.noneCut : text.cut({ cables }),
     ...faultsInForce(words, state).map(({ kind, sentence }) => kind !== 'partition' && sentence),
   ]

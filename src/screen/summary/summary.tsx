@@ -23,6 +23,7 @@ import {
   cutOffText,
   fateText,
   figuresOf,
+  leaderText,
   lossesText,
   modeName,
   modeText,
@@ -65,12 +66,14 @@ export function Summary({ loaded }: SummaryProps) {
 
 function Network({ wording, isAnnounced }: PartProps & { readonly isAnnounced: boolean }) {
   const marked = useScreen((screen) => screen.markedCables);
-  const [mode, sides, network, isPartition] = useApp(
+  const [mode, sides, network, isPartition, leader, hasCrash] = useApp(
     useShallow((state) => [
       isRevealed(state, 'mode') && modeText(wording, state),
       sidesText(wording, state),
       networkText(wording, state, marked),
       state.summary.groups.length > 1,
+      leaderText(wording, state),
+      state.summary.downHosts.length > 0,
     ]),
   );
   const isOpening = useApp(inOpening);
@@ -80,6 +83,7 @@ function Network({ wording, isAnnounced }: PartProps & { readonly isAnnounced: b
       {mode && <p {...(!isOpening && mark)}>{mode}</p>}
       <p {...(isPartition && mark)}>{sides}</p>
       <p>{network}</p>
+      {leader && <p {...(hasCrash && isAnnounced && announced({ order: 'figures' }))}>{leader}</p>}
     </>
   );
 }
@@ -187,7 +191,7 @@ function Losses({ wording }: PartProps) {
 }
 
 function NamedCuts({ wording }: PartProps) {
-  const { app, words } = useShell();
+  const { app, words, system } = useShell();
   const cuts = useApp((state) => state.scenario.cuts);
   const cutFibres = useApp(useShallow((state) => Object.keys(state.summary.cutPositions)));
   // The opening and a lesson offer their own controls.
@@ -197,7 +201,7 @@ function NamedCuts({ wording }: PartProps) {
   const { text } = wording;
   return (
     <div className="run-summary-cuts">
-      <p className="sr-only" {...(isUntouched && announced({ order: 'hint' }))}>
+      <p className="sr-only" {...(isUntouched && !system && announced({ order: 'hint' }))}>
         {text.hint.cuts({ link: text.skip.summary })}
       </p>
       {cuts.map((cut) => {

@@ -91,7 +91,7 @@ export function keepFocus(pointer: PointerFocus): () => void {
     const wanted = all(isByPointer ? `button${ASKED}` : ASKED).filter(canHoldFocus);
     // The neighbour of a step's control is Pause, which a second Enter would press.
     const next =
-      wanted.find((one) => !asked.includes(one)) ??
+      (wasAsked ? wanted[0] : wanted.find((one) => !asked.includes(one))) ??
       (isGone && !wasAsked && !isByPointer ? neighbourOf(place) : undefined) ??
       (isGone ? waitingPlace(place) : undefined);
     if (!next) return;
