@@ -29,9 +29,11 @@ export function useArrowKeys(stage: RefObject<HTMLElement | null>) {
   useLayoutEffect(() => {
     const element = stage.current;
     if (!element || stop.current === document.activeElement) return;
-    const kept = visited.current?.isConnected ? visited.current : element.querySelector(PARTS[0]!);
+    const previous = visited.current?.isConnected
+      ? visited.current
+      : element.querySelector(PARTS[0]!);
     moveStop(
-      element.querySelector('[data-takes-focus]') ?? kept ?? element.querySelector(ANY_PART),
+      element.querySelector('[data-takes-focus]') ?? previous ?? element.querySelector(ANY_PART),
     );
   });
   return {

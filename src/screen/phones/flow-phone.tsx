@@ -11,7 +11,7 @@ export function FlowResult({ client }: { readonly client: string }) {
   const flowContext = useFlowWords();
   const trail = useApp(({ summary }) => summary.flows?.trails[client]);
   const now = useCoarseTime();
-  const isTold = useApp(isNarrated);
+  const isScripted = useApp(isNarrated);
   if (!flowContext) return null;
   if (!trail) return <span className="only-wide second">{flowContext.text.phone.idle}</span>;
   const { mark, headline, detail } = ticketOf(flowContext, trail);
@@ -19,7 +19,7 @@ export function FlowResult({ client }: { readonly client: string }) {
     <>
       <OutcomeMark kind={mark} />
       <p className="row-flow">
-        <output {...(isTold ? SILENT : announced({ order: 'action' }))}>
+        <output {...(isScripted ? SILENT : announced({ order: 'action' }))}>
           <b>{headline}</b> <span>· {paymentText(flowContext, trail)}</span> <small>{detail}</small>
         </output>{' '}
         {/* The countdown is outside the result, which would otherwise never hold still to be announced. */}

@@ -45,20 +45,20 @@ interface PartProps {
 
 export function Summary({ loaded }: SummaryProps) {
   const wording = { ...loaded, words: useShell().words };
-  const [isOpening, isTold, isPaused] = useApp(
+  const [isOpening, isScripted, isPaused] = useApp(
     useShallow((state) => [inOpening(state), isNarrated(state), !state.playing]),
   );
   return (
     <section className="run-summary" aria-labelledby="run-summary-title" tabIndex={-1}>
       <h2 id="run-summary-title">{loaded.text.title}</h2>
-      <Network wording={wording} isAnnounced={!isTold} />
+      <Network wording={wording} isAnnounced={!isScripted} />
       {isOpening ? (
         <OpeningStep wording={wording} />
       ) : (
         // A lesson or a demo has figures of its own, and keeps some back until it has asked for them.
-        !isTold && <Outcomes wording={wording} />
+        !isScripted && <Outcomes wording={wording} />
       )}
-      {isPaused && !isTold && <p>{loaded.text.paused}</p>}
+      {isPaused && !isScripted && <p>{loaded.text.paused}</p>}
       <NamedCuts wording={wording} />
     </section>
   );

@@ -14,7 +14,7 @@ export interface RunPace {
   readonly step?: number | undefined;
 }
 
-const LOOK_EVERY_MS = 200;
+const CHECK_EVERY_MS = 200;
 /** The response to an action waits for this much quiet, so that a second key press replaces it. */
 const RESPONSE_MS = 400;
 /** Other news must stand this long, which is longer than the tick of a counter. */
@@ -100,7 +100,7 @@ export function attachAnnouncer(paceOf: () => RunPace = () => ({ phase: 'settled
     return phase !== 'settled' && sinceAction < MOST_WAIT_MS.unfolding;
   }
 
-  function look(): void {
+  function check(): void {
     followDialogs(region);
     const pace = paceOf();
     if (pace.step !== step) noteAction();
@@ -127,7 +127,7 @@ export function attachAnnouncer(paceOf: () => RunPace = () => ({ phase: 'settled
     speak(region, lastSpoken);
   }
 
-  const watch = watchPage(LOOK_EVERY_MS, look);
+  const watch = watchPage(CHECK_EVERY_MS, check);
   const onAction = (event: Event): void => {
     if (!(event instanceof KeyboardEvent && ONLY_MOVES.has(event.key))) noteAction();
   };

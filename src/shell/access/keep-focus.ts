@@ -6,7 +6,7 @@ import { watchPage } from './watch-page.ts';
 type Focusable = HTMLElement | SVGElement;
 
 /** A component that moves the focus itself has done so by then. */
-const LOOK_EVERY_MS = 80;
+const CHECK_EVERY_MS = 80;
 const TAB_STOPS =
   ':is(a[href], button, input:not([type=radio]), :checked, select, textarea, summary, [tabindex]):not(option, [tabindex="-1"])';
 const ASKED = '[data-takes-focus]';
@@ -72,7 +72,7 @@ export function keepFocus(pointer: PointerFocus): () => void {
   let isByPointer = false;
   let isNew = false;
 
-  function look(): void {
+  function check(): void {
     // In a frame, the focus may be with the page around it.
     if (!place || !document.hasFocus()) return;
     const { control, asked } = place;
@@ -99,7 +99,7 @@ export function keepFocus(pointer: PointerFocus): () => void {
     next.focus({ preventScroll: isByPointer || next.matches('main') });
   }
 
-  const watch = watchPage(LOOK_EVERY_MS, look);
+  const watch = watchPage(CHECK_EVERY_MS, check);
   const listeners = new AbortController();
   const options = { capture: true, signal: listeners.signal };
   const notePlace = (): void => {

@@ -17,13 +17,13 @@ export interface PageWatch {
   readonly stop: () => void;
 }
 
-/** Calls `look` after the page has changed, at most once in `intervalMs`. A page at rest costs nothing. */
-export function watchPage(intervalMs: number, look: () => void): PageWatch {
+/** Calls `check` after the page has changed, at most once in `intervalMs`. A page at rest costs nothing. */
+export function watchPage(intervalMs: number, check: () => void): PageWatch {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const again = (): void => {
     timer ??= setTimeout(() => {
       timer = undefined;
-      look();
+      check();
     }, intervalMs);
   };
   const observer = new MutationObserver(again);
