@@ -71,6 +71,9 @@ test('the first lesson can be completed by keyboard alone', async ({ page }) => 
   await expect(text(page, 'The run says: Only Asha’s')).toBeVisible();
   await expect(text(page, 'The same in 20 of 20 runs with other delays.')).toBeVisible();
   await enter('Next');
+  // One Enter too many must not play the solution.
+  await expect(page.locator('.lesson-goal')).toBeFocused();
+  await page.keyboard.press('Enter');
   for (const side of ['South Mumbai', 'Navi Mumbai']) {
     await tabTo(page, `Cut off: ${side}`);
     await page.keyboard.press('Enter');

@@ -99,7 +99,7 @@ describe('the announcer @everyday', () => {
 describe('in the playground', () => {
   async function open() {
     const ui = await renderFreePlay();
-    await ui.eventually(() => screen.getByRole('region', { name: 'Summary' }));
+    await ui.eventually(() => screen.getByRole('region', { name: 'Screen summary' }));
     await ui.eventually(() => screen.getByRole('region', { name: 'Availability' }));
     act(() => {
       ui.actions.setTraffic('light');

@@ -4,8 +4,9 @@ import { stepOf } from '../../../app/lesson/progress.ts';
 import { useShell } from '../../../kit/context.ts';
 import { useLessons } from '../../../views/lessons/kit.ts';
 
-/** Elements that handle Enter themselves. */
-const CONTROLS = 'button, a, input, select, summary, [role=button], [tabindex="0"]';
+/** Elements that handle Enter themselves, and an unmet goal, where Enter would give the solution away unasked. */
+const CONTROLS =
+  'button, a, input, select, summary, [role=button], [tabindex="0"], .lesson-task:has([data-solved=false]) .lesson-goal';
 
 export function useLessonKeys(): void {
   const { app } = useShell();

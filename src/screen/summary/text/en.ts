@@ -1,7 +1,7 @@
 import { count, list, plural } from '../../../i18n/format.ts';
 
 export const en = {
-  title: 'Summary',
+  title: 'Screen summary',
   skip: {
     label: 'Shortcuts on this page',
     summary: 'Go to the summary',

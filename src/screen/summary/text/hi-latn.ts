@@ -2,7 +2,7 @@ import { count, list, plural } from '../../../i18n/format.ts';
 import type { SummaryText } from './en.ts';
 
 export const hiLatn: SummaryText = {
-  title: 'Summary',
+  title: 'Screen ki summary',
   skip: {
     label: 'Is page ke shortcuts',
     summary: 'Summary par jaiye',

@@ -2,7 +2,7 @@ import { count, list } from '../../../i18n/format.ts';
 import type { SummaryText } from './en.ts';
 
 export const hi: SummaryText = {
-  title: 'सारांश',
+  title: 'स्क्रीन का सारांश',
   skip: {
     label: 'इस पेज के शॉर्टकट',
     summary: 'सारांश पर जाइए',
