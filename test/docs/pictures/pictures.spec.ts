@@ -179,7 +179,7 @@ test('the app’s preview for chats', async ({ page }) => {
 test('a lesson’s bet', async ({ page }) => {
   await page.goto('./#pending-3');
   await expect(page.locator('.lesson[data-content=bet]')).toBeVisible();
-  await expect(page.locator('.system-mechanism')).toContainText(/\w/);
+  await expect(page.locator('.map-stage')).toContainText(/\w/);
   await save(page, 'lesson');
 });
 

@@ -333,7 +333,7 @@ export const en = {
     afterwards:
       'A timeout cannot tell a crashed replica from a slow or cut-off one. So a majority is counted of all replicas, silent ones included.',
     stillMajority:
-      '{largestSide} of five replicas are running: still a majority, which can take payments. Stop more.',
+      '{largestSide} of 5 replicas are running: still a majority, which can take payments. Stop more.',
     noLeaderYet:
       'No leader answered Asha just then. But {largestSide} replicas are running: still a majority. Stop more.',
     nowPay: 'No majority is left. Now let Asha try to pay.',

@@ -415,7 +415,7 @@ export const hiLatn: LessonMessages = {
     notGuessed:
       'Asha ke replica ko pata hai ki majority nahi hai. Consistency bachane ke liye woh mana kar deta hai.',
     otherRule:
-      'Wahi partition, ab AP mein: hamesha jawab. Dono ka payment hua, ₹500 mein se ₹700. Ek hi copy hoti toh aisa na hota, isliye yeh linearizable nahi.',
+      'Wahi partition, ab AP mein: hamesha jawab. Dono ka payment hua, ₹500 mein se ₹700. Ek copy par aisa na hota: yeh linearizable nahi.',
     repaired: 'AP mein ₹500 mein se ₹700 kharch hue. Ab cables repair hongi.',
     whatIsLeft: 'Kya bachega?',
     minus200: 'Minus ₹200',

@@ -362,7 +362,7 @@ export const hi: LessonMessages = {
     pending: 'पेंडिंग',
     notGuessed: 'आशा के replica को पता है कि majority नहीं है। Consistency बचाने के लिए वह मना कर देता है।',
     otherRule:
-      'वही partition, अब AP में: हमेशा जवाब। दोनों का पेमेंट हुआ, ₹500 में से ₹700। एक ही कॉपी होती तो ऐसा न होता, इसलिए यह linearizable नहीं है।',
+      'वही partition, अब AP में: हमेशा जवाब। दोनों का पेमेंट हुआ, ₹500 में से ₹700। एक कॉपी पर ऐसा न होता: यह linearizable नहीं है।',
     repaired: 'AP में ₹500 में से ₹700 ख़र्च हुए। अब केबल रिपेयर होंगी।',
     whatIsLeft: 'क्या बचेगा?',
     minus200: 'माइनस ₹200',
