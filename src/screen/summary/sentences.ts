@@ -101,7 +101,7 @@ export const resultText = (
   });
 
 /** What became of a payment that got no answer. The caption tells it only for a while. */
-export function fateText({ words }: SummaryWords, { scenario, summary }: State): string {
+export function unansweredText({ words }: SummaryWords, { scenario, summary }: State): string {
   if (!summary.unansweredPayment || !hasPlainWallets(scenario)) return '';
   const { operation, effect } = summary.unansweredPayment;
   const clientName = personName(words, scenario.clients[operation.client]!.id);

@@ -21,7 +21,7 @@ import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
 import { useLoss, useTicket } from '../phones/phone-parts.tsx';
 import {
   cutOffText,
-  fateText,
+  unansweredText,
   figuresOf,
   leaderText,
   lossesText,
@@ -123,7 +123,7 @@ function OpeningStep({ wording }: PartProps) {
 function Outcomes({ wording }: PartProps) {
   const shell = useShell();
   const isCompared = useApp(({ comparedRuns }) => comparedRuns).length > 0;
-  const fate = useApp((state) => fateText(wording, state));
+  const unanswered = useApp((state) => unansweredText(wording, state));
   if (isCompared)
     return [shell.app, ...shell.app.comparedApps()].map((app, index) => (
       <Shell key={index} value={{ ...shell, app }}>
@@ -133,7 +133,7 @@ function Outcomes({ wording }: PartProps) {
   return (
     <>
       <Results wording={wording} order="action" />
-      {fate && <p>{fate}</p>}
+      {unanswered && <p>{unanswered}</p>}
       <Figures wording={wording} />
       <Losses wording={wording} />
     </>

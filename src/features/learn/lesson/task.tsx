@@ -22,6 +22,7 @@ import {
 import { isPhoneButton, useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 import { ANNOUNCED } from '../../../kit/announced.ts';
+import { isTuned } from '../../../app/run/main-service.ts';
 
 const HINT_AFTER_MS = 60_000;
 /** Offer "Try all" only if there are at least this many combinations of settings. Fewer are quicker to try by hand. */
@@ -63,7 +64,7 @@ export function LessonTask(props: StepProps) {
       : offer;
   };
   // Tunable speaks of R and W, so only a lesson that has used it offers it.
-  const isTunable = [lesson, ...lesson.steps].some(({ run }) => run?.mode === 'tunable');
+  const isTunable = [lesson, ...lesson.steps].some(({ run }) => run && isTuned(run.mode));
   const { store } = useShell().app;
   const isPaused = useApp((state) => pauseAt(progress, state) !== undefined);
   const isOpen = !progress.solution && !progress.shownSolution;
