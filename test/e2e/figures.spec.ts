@@ -189,7 +189,12 @@ test('in a blog, every figure and a released embed work by keyboard alone', asyn
       target.evaluate((one) => document.hasFocus() && one === document.activeElement);
     for (let presses = 0; !(await isFocused()); presses++) {
       expect(presses).toBeLessThan(40);
-      await page.keyboard.press('Tab');
+      const isOnItsMap = await target.evaluate(
+        (one) =>
+          document.hasFocus() &&
+          !!one.closest('svg')?.parentElement!.matches('.map-stage:has(g:focus)'),
+      );
+      await page.keyboard.press(isOnItsMap ? 'ArrowRight' : 'Tab');
     }
     await page.keyboard.press('Enter');
   };

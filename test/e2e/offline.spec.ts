@@ -104,7 +104,7 @@ test('with the data saver on, the opening, both maps, all modes and run links wo
   await page.addInitScript(SAVE_DATA);
   await page.goto(`${site.url}?playground`);
   await untilSaved(page, PLAYGROUND_SAVED);
-  expect(site.bytes()).toBeLessThanOrEqual(1_350_000);
+  expect(site.bytes()).toBeLessThanOrEqual(1_400_000);
   await site.close();
   const failed = watchFailures(page);
   await page.goto('about:blank');

@@ -69,7 +69,8 @@ function freeze(box: Element): void {
     part.remove();
   for (const part of box.querySelectorAll('.run-figure-picture [tabindex]')) {
     part.removeAttribute('tabindex');
-    part.setAttribute('role', 'img');
+    if (part.hasAttribute('aria-label') || part.hasAttribute('role'))
+      part.setAttribute('role', 'img');
   }
   for (const layer of box.querySelectorAll('svg.map-layer'))
     layer.removeAttribute('preserveAspectRatio');
