@@ -125,7 +125,7 @@ test('with the data saver on, the opening, both maps, all modes and run links wo
   }
   await page.goto('about:blank');
   await page.goto(`${site.url}#${fragmentOf(runOf('ap'), 9_000_000)}`);
-  await expect(page.getByText('Not linearizable').first()).toBeVisible();
+  await expect(page.getByText('Not linearizable', { exact: true }).first()).toBeVisible();
   expect(failed).toEqual([]);
 });
 

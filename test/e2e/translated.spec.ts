@@ -43,7 +43,7 @@ test('in a translated page the figures stay current, and every destination works
   await translate(page);
   await on.modeRadioLabel(visit, 'ap').click();
   await page.keyboard.press('1');
-  await expect(page.getByText('Not linearizable')).toBeVisible();
+  await expect(page.getByText('Not linearizable', { exact: true })).toBeVisible();
   await on.modeRadioLabel(visit, 'cp').click();
   // The share and the verdict are text nodes beside an icon, which React updates in place.
   await expect(page.locator('.live-share[data-grade=bad] b')).toHaveText(/^\d{1,2}\s%$/);
