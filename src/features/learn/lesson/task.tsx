@@ -64,7 +64,7 @@ export function LessonTask(props: StepProps) {
       : offer;
   };
   // Tunable speaks of R and W, so only a lesson that has used it offers it.
-  const isTunable = [lesson, ...lesson.steps].some(({ run }) => run && isTuned(run.mode));
+  const isTunable = [lesson, ...lesson.steps].some(({ run }) => run?.mode && isTuned(run.mode));
   const { store } = useShell().app;
   const isPaused = useApp((state) => pauseAt(progress, state) !== undefined);
   const isOpen = !progress.solution && !progress.shownSolution;
