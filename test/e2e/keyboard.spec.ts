@@ -48,9 +48,13 @@ test('the opening is played to its end by keyboard, and then each act of the pla
   const { opening, buttons } = en;
   await speedUp(page);
   await page.goto('./');
-  await expect
-    .poll(async () => (await heard()).map(({ text }) => text).join(' '))
-    .toContain('press Enter on each cable');
+  // No action has been taken yet, so the limit of two announcements does not apply.
+  let narration = '';
+  await expect(async () => {
+    narration += (await heard()).map(({ text }) => text).join(' ');
+    for (const part of ['Ravi sees ₹500', opening.cut, 'press Enter on each cable'])
+      expect(narration).toContain(part);
+  }).toPass({ timeout: 30_000 });
   await press(page, 'Tab');
   await answer(summary.skip.step);
   for (const left of [2, 1, 0]) {

@@ -1,8 +1,9 @@
-import { oneWayCutBlock, LIMITS } from '../../engine/index.ts';
+import { LIMITS } from '../../engine/index.ts';
 import { crossingNow, losingNow, setIntervention } from '../../app/run/fault-settings.ts';
 import { duration } from '../../i18n/format.ts';
 import { amount, share } from '../../i18n/faults/amounts.ts';
 import { cutName, fibreName, placeName } from '../../i18n/names.ts';
+import { makeNamedCut } from '../../kit/commands.ts';
 import { useActions, useScreen, useShell } from '../../kit/context.ts';
 import { RadioTiles } from './radio-tiles.tsx';
 import { FaultButton } from './replica-section.tsx';
@@ -20,7 +21,7 @@ const WHOLE = 100;
 export function LinkFaultsSection({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
   const { textContext, summary, intervene } = faultPanel;
   const { text, words, scenario } = textContext;
-  const { screen } = useShell();
+  const { app, screen } = useShell();
   const actions = useActions();
   const faultSelection = useScreen((state) => state.faultSelection);
   const fibre = scenario.fibres.find(({ id }) => id === faultSelection.fibre) ?? scenario.fibres[0];
@@ -63,11 +64,7 @@ export function LinkFaultsSection({ faultPanel }: { readonly faultPanel: FaultPa
                   !cut.oneWay &&
                   cut.fibres.every((each) => summary.cutPositions[each] !== undefined)
                 }
-                onPress={() =>
-                  cut.oneWay
-                    ? actions.intervene(oneWayCutBlock(scenario, cut))
-                    : actions.cut(cut.fibres, cut.where)
-                }
+                onPress={() => makeNamedCut(app, cut)}
               />
             ))}
           </div>
