@@ -268,7 +268,7 @@ export const RELATED: Readonly<Partial<Record<Concept, readonly Concept[]>>> = {
   old: ['stale'],
   stale: ['read your writes'],
   conflict: ['last write wins', 'concurrent', 'crdt'],
-  concurrent: ['conflict'],
+  concurrent: ['conflict', 'split brain'],
   merge: ['last write wins', 'crdt', 'converge'],
   converge: ['merge', 'eventual consistency', 'anti entropy'],
   retry: ['idempotency'],
