@@ -69,6 +69,7 @@ it.each([
     1,
     /World 1: a crash.*crashed.*silence (\d+\sms).*World 2.*still running.*silence \1.*hears the same/,
   ],
+  ['down', 8, /Nariman Pt read\s*₹600.*Paid.*Andheri read\s*₹600.*Paid/],
   [
     'pending',
     6,

@@ -24,6 +24,15 @@ const ASHAS_IS_DOWN = [`${ASHAS}.shows`, 'is', null] as const;
 /** Every cable of BKC, the leader. */
 const LEADERS_CABLES = ['mahim-causeway', 'dadar-sion-rail', 'western-line', 'sion-panvel-bridge'];
 
+const BOTH_SIDES_PAY = {
+  acts: [
+    at(0, cut(ISLAND)),
+    at(1500, lessonPayment('asha', 400)),
+    at(1700, lessonPayment('ravi', 500)),
+  ],
+  plays: ms(2000),
+};
+
 export const down: Lesson = {
   version: 1,
   id: 'down',
@@ -134,7 +143,7 @@ export const down: Lesson = {
       },
     },
     {
-      say: 'afterwards',
+      say: 'onlyCutOff',
       ...replayed({
         acts: [at(0, cut(ISLAND)), at(1500, lessonPayment('asha', 100))],
         plays: ms(2000),
@@ -144,6 +153,12 @@ export const down: Lesson = {
         ['asha.says', 'is', 'failed'],
       ],
       figure: { kind: 'silence', say: 'sameSilence' },
+    },
+    {
+      say: 'afterwards',
+      ...replayed(BOTH_SIDES_PAY, { mode: 'ap' }),
+      holds: [paid('asha'), paid('ravi')],
+      figure: { kind: 'writes', say: 'bothGoOn' },
     },
   ],
 };

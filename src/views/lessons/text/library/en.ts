@@ -329,9 +329,12 @@ export const en = {
       'Three replicas are down. The cables work, but two replicas are no majority. Change the mode so that both are served.',
     otherRule: 'In one mode a replica asks nobody before it answers.',
     atAPrice:
-      'Both are served: two replicas still talk. Were the silent three only cut off, they could be spending the same money: split brain.',
+      'Both are served: under AP, two replicas need no majority. That is safe here, because the other three have really crashed.',
+    onlyCutOff:
+      'This time the silent three still run, behind a cut. To Nariman Point it looks like a crash. Without a majority, CP refuses Asha.',
     afterwards:
-      'A timeout cannot tell a crashed replica from a slow or cut-off one. So a majority is counted of all replicas, silent ones included.',
+      'A timeout cannot tell a crash from a partition. Unless a majority is required, both sides go on alone: split brain.',
+    bothGoOn: 'The same cut under AP: both sides spend the same ₹600',
     stillMajority:
       '{largestSide} of 5 replicas are running: still a majority, which can take payments. Stop more.',
     noLeaderYet:

@@ -343,9 +343,12 @@ export const hiLatn: LessonMessages = {
       'Teen replicas band hain. Cables chalu hain, par do replicas se majority nahi banti. Mode badaliye, taaki dono ka payment ho.',
     otherRule: 'Ek mode mein replica jawab dene se pehle kisi se nahi poochta.',
     atAPrice:
-      'Dono ka payment hua. Par teenon replicas chalu hote aur sirf cables kati hoti, toh split brain mein wahi paisa dobara kharch ho sakta tha.',
+      'Dono ka payment hua: AP mein majority nahi chahiye. Yahan koi khatra nahi, kyunki baaki teen replicas sach mein crash hue hain.',
+    onlyCutOff:
+      'Is baar teenon replicas chalu hain, bas kat gaye hain. Nariman Point ko yeh crash lagta hai. Majority nahi, toh Asha ka payment nahi hota.',
     afterwards:
-      'Timeout nahi batata ki replica crash hua, slow hai, ya kat gaya. Isliye majority kul replicas ki chahiye, sirf jawab dene walon ki nahi.',
+      'Timeout se pata nahi chalta ki crash hua ya partition. Replicas bina majority ke chalte rahein, toh dono taraf payment ho sakte hain: split brain.',
+    bothGoOn: 'Wahi cut, AP mein: dono taraf wahi ₹600 kharch hote hain',
     stillMajority:
       'Paanch mein se {largestSide} replicas chalu hain. Yeh majority payment le sakti hai. Aur band kijiye.',
     noLeaderYet:

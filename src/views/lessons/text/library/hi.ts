@@ -299,9 +299,12 @@ export const hi: LessonMessages = {
       'तीन replica बंद हैं। केबल चालू हैं, पर दो replica से majority नहीं बनती। Mode बदलिए, ताकि दोनों का पेमेंट हो।',
     otherRule: 'एक mode में replica जवाब देने से पहले किसी से नहीं पूछता।',
     atAPrice:
-      'दोनों का पेमेंट हुआ। पर तीनों replica चालू होते और सिर्फ़ केबल कटी होतीं, तो split brain में वही पैसा दोबारा ख़र्च हो सकता था।',
+      'दोनों का पेमेंट हुआ: AP में majority नहीं चाहिए। यहाँ कोई ख़तरा नहीं, क्योंकि बाक़ी तीन replica सच में क्रैश हुए हैं।',
+    onlyCutOff:
+      'इस बार तीनों replica चालू हैं, बस कट गए हैं। नरीमन पॉइंट को यह क्रैश लगता है। Majority नहीं, तो आशा का पेमेंट नहीं होता।',
     afterwards:
-      'Timeout नहीं बताता कि replica क्रैश हुआ, धीमा है, या कट गया। इसलिए majority कुल replica की चाहिए, सिर्फ़ जवाब देने वालों की नहीं।',
+      'Timeout से पता नहीं चलता कि क्रैश हुआ या partition। Replica बिना majority के चलते रहें, तो दोनों तरफ़ पेमेंट हो सकते हैं: split brain।',
+    bothGoOn: 'वही कट, AP में: दोनों तरफ़ वही ₹600 ख़र्च होते हैं',
     stillMajority: 'पाँच में से {largestSide} replica चालू हैं। यह majority पेमेंट ले सकती है। और बंद कीजिए।',
     noLeaderYet:
       'उस पल आशा को leader का जवाब नहीं मिला। पर {largestSide} replica की majority चालू है। और बंद कीजिए।',
