@@ -84,12 +84,14 @@ function Try({ textContext, run, index }: LessonTextProps & { run: Run; index: n
 function Total({ textContext, run, name }: LessonTextProps & { run: Run; name?: string | null }) {
   const text = textContext.text.figures.tries;
   const count = run.tries.filter(({ balance }) => balance !== null).length;
+  // One debit is not yet a success while the phone says Pending: its user may well pay again.
+  const isRight = count === 1 && run.tries.some(({ answer }) => answer === 'ok');
   return (
     <p className="tries-total">
-      {count > 0 && <Tick status={count === 1 ? 'met' : 'wrong'} />}
+      {(isRight || count > 1) && <Tick status={isRight ? 'met' : 'wrong'} />}
       <span>
         {name && `${name}: `}
-        <b data-outcome={count > 1 ? 'failed' : count === 1 ? 'ok' : undefined}>
+        <b data-outcome={count > 1 ? 'failed' : isRight ? 'ok' : undefined}>
           {count > 0 && `${text.taken({ amount: rupees(run.taken) })}, `}
           {text.times({ count })}
         </b>{' '}
