@@ -85,6 +85,7 @@ describe('a lesson’s prediction question', () => {
     expect(lessonMainButton()).toHaveTextContent('Just show me');
     press('1');
     expect(get.button('1 ₹600, as before')).toHaveAttribute('aria-pressed', 'true');
+    expect(screen.getByText(/^To go on, press Enter again/)).toHaveAttribute('data-announced');
     expect(ui.state().run.interventions).toHaveLength(3);
     press('Enter');
     ui.until(() => now().phase === 'done');

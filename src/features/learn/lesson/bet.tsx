@@ -1,23 +1,26 @@
 import { readingsIn } from '../../../engine/index.ts';
 import { builtInLesson } from '../../../app/lesson/talks.ts';
-import { useShell } from '../../../kit/context.ts';
+import { useApp, useShell } from '../../../kit/context.ts';
 import { linkTerms } from '../../../kit/terms.tsx';
 import { Tick } from '../../../views/lessons/tick.tsx';
 import {
   betQuestionText,
+  gateText,
   optionText,
   readingText,
   lessonTextOf,
 } from '../../../views/lessons/lesson-text.ts';
 import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
-import { SILENT } from '../../../kit/announced.ts';
+import { SILENT, announced } from '../../../kit/announced.ts';
 
 /** Agreement among fewer runs says little. */
 const MIN_RUNS_SHOWN = 5;
 
 export function BetOptions({ textContext, progress, lesson, step }: StepProps) {
   const { player } = useShell().app;
+  const scenario = useApp((state) => state.scenario);
+  const { bet: text } = textContext.text;
   const bet = step.bet!;
   return (
     <fieldset
@@ -38,6 +41,11 @@ export function BetOptions({ textContext, progress, lesson, step }: StepProps) {
           </button>
         ))}
       </div>
+      {progress.chosenOption !== null && (
+        <p className="sr-only" {...announced({ order: 'hint' })}>
+          {text.goOn({ button: step.gate ? gateText(textContext, scenario, step) : text.show })}
+        </p>
+      )}
     </fieldset>
   );
 }

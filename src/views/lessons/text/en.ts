@@ -138,6 +138,7 @@ export const en = {
   bet: {
     justShow: 'Just show me',
     show: 'Show the result',
+    goOn: (p: { button: string }) => `To go on, press Enter again, or “${p.button}”.`,
     youSaid: 'You said',
     answer: 'Answer',
     runResult: 'The run says',

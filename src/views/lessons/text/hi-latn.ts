@@ -133,6 +133,7 @@ export const hiLatn: LessonUiMessages = {
   bet: {
     justShow: 'Bas dikha dijiye',
     show: 'Nateeja dikhaiye',
+    goOn: (p) => `Aage badhne ke liye phir se Enter, ya “${p.button}” dabaiye.`,
     youSaid: 'Aapne kaha',
     answer: 'Jawab',
     runResult: 'Nateeja',

@@ -107,6 +107,7 @@ export const hi: LessonUiMessages = {
   bet: {
     justShow: 'बस दिखा दीजिए',
     show: 'नतीजा दिखाइए',
+    goOn: (p) => `आगे बढ़ने के लिए फिर से Enter, या “${p.button}” दबाइए।`,
     youSaid: 'आपने कहा',
     answer: 'जवाब',
     runResult: 'नतीजा',
