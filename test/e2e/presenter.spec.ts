@@ -175,7 +175,10 @@ test('a lesson, a system and the playground are each presented from Teach, by a 
   };
   await page.goto('/?teach');
   await present('A lesson', '8. R + W > N is not enough');
-  await pressUntil(page.getByText('The run says: Both are told “Paid”'));
+  await pressUntil(page.locator('.lesson-bet'));
+  // The bet's step plays to its end by itself. A further press could pass its result while that is being marked.
+  await page.keyboard.press('ArrowRight');
+  await expect(page.getByText('The run says: Both are told “Paid”')).toBeVisible();
   await stop();
   await present('A system', 'paytm');
   await expect(page.locator('.story-setting')).toBeVisible();
