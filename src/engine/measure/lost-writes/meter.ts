@@ -188,6 +188,12 @@ export class LostWrites {
       const key = keysToCheck[i]!;
       const version = protocol.held(state, key).id;
       const before = held.get(key);
+      // Under a log, every replica held every key. Now only the key's owners do.
+      if (leftLog && before !== undefined && !protocol.responsible(state, key)) {
+        held.delete(key);
+        this.suspectWithAncestors(before, history);
+        this.suspects.recheckKey(key);
+      }
       // A write by another service goes through Raft, so it cannot be lost.
       if (version === before || clientOf(version) >= CALLERS || !protocol.responsible(state, key))
         continue;
