@@ -40,7 +40,9 @@ function runsOn(hosts: readonly string[]): fc.Arbitrary<Run> {
   const service = fc.record({
     mode,
     raft: fc.constantFrom({}, { members: ['a'], shipEvery: { a: SECOND, b: SECOND } }),
+    quorum: fc.constantFrom('strict', 'sloppy'),
     dynamo: fc.record({
+      n: fc.constantFrom(hosts.length, Math.ceil(hosts.length / 2)),
       antiEntropyInterval: fc.constant(2 * SECOND),
       hintedHandoff: fc.boolean(),
       commitLog: fc.constantFrom('batch', 'periodic'),

@@ -15,10 +15,10 @@ export const PAYMENTS = 12;
 export const amountNumber = (nth: number): number => 4 ** nth;
 export const BALANCE = amountNumber(PAYMENTS);
 
-/** What one replica holds: the balance, and the id of the last blind write. */
+/** What the live replicas that store each key hold: their balances, and the ids of their last blind writes. */
 interface Held {
-  readonly balance: number;
-  readonly last: number;
+  readonly balances: readonly number[];
+  readonly lasts: readonly number[];
 }
 
 type Overwrite = readonly [write: number, replaced: number];
@@ -26,8 +26,10 @@ type Overwrite = readonly [write: number, replaced: number];
 export class Recount implements RunObserver {
   private readonly replicas: () => readonly ReplicaView[];
   /** What the live replicas held, after each thing that one of them did. */
-  private readonly moments: { at: number; held: Held[] }[] = [];
+  private readonly moments: { at: number; held: Held }[] = [];
   private readonly onCoordinators: Overwrite[] = [];
+  /** What the key's replicas held when a coordinator that does not store the key received a blind write. */
+  private readonly onOwners: Overwrite[] = [];
   private readonly logs: number[][] = [];
 
   constructor(replicas: () => readonly ReplicaView[]) {
@@ -37,18 +39,16 @@ export class Recount implements RunObserver {
   /** Without a log, a blind write is meant to overwrite what its coordinator holds. */
   invoked(_now: number, slot: number, { id, op }): void {
     const { protocol, state } = this.replicas()[slot]!;
-    if (op.f === 'write' && protocol.agreesBy === 'versions')
+    if (op.f !== 'write' || protocol.agreesBy !== 'versions') return;
+    if (protocol.responsible(state, op.key))
       this.onCoordinators.push([id, protocol.held(state, op.key).id]);
+    else for (const held of this.valuesOf(op.key)) this.onOwners.push([id, held.id]);
   }
 
   stepped(now: number): void {
-    const held = this.replicas()
-      .filter(({ state }) => state)
-      .map(({ protocol, state }) => ({
-        balance: protocol.held(state, PAID).data,
-        last: protocol.held(state, OVERWRITTEN).id,
-      }));
-    this.moments.push({ at: now, held });
+    const balances = this.valuesOf(PAID).map(({ data }) => data);
+    const lasts = this.valuesOf(OVERWRITTEN).map(({ id }) => id);
+    this.moments.push({ at: now, held: { balances, lasts } });
   }
 
   crashed(now: number): void {
@@ -67,8 +67,8 @@ export class Recount implements RunObserver {
   miscountsIn(simulation: Simulation): string[] {
     this.readLogs();
     const { history } = simulation;
-    const [last, ...others] = this.moments.at(-1)!.held;
-    if (others.some((one) => one.balance !== last.balance || one.last !== last.last))
+    const last = this.moments.at(-1)!.held;
+    if (new Set(last.balances).size > 1 || new Set(last.lasts).size > 1)
       return ['the replicas disagree'];
 
     const onReplicas = [...this.onCoordinators, ...overwritesInLogs(this.logs, history)];
@@ -76,9 +76,11 @@ export class Recount implements RunObserver {
     const { lostWrites } = simulation.measures();
     const confirmed = history.filter(({ op, outcome }) => op.f !== 'read' && outcome === 'ok');
 
+    // The recount does not know which replicas a coordinator could reach, so it accepts either verdict there.
+    const atMost = [...overwrites, ...this.onOwners];
     const missed = confirmed.filter(
       (write) =>
-        !includes(last, write, overwrites) && !lostWrites.some((one) => one.version === write.id),
+        !includes(last, write, atMost) && !lostWrites.some((one) => one.version === write.id),
     );
     const invented = lostWrites.filter(({ version, at, cause }) => {
       const write = confirmed.find(({ id }) => id === version);
@@ -87,9 +89,7 @@ export class Recount implements RunObserver {
       if (cause === 'rollback') return includes(last, write, onReplicas);
       // A payment that had read a lost one brings it back. A blind write cannot.
       if (write.op.key === PAID && includes(last, write, overwrites)) return true;
-      return !this.around(at).some((held) =>
-        held.every((one) => !includes(one, write, overwrites)),
-      );
+      return this.around(at).every((held) => includes(held, write, overwrites));
     });
     return [
       ...missed.map(({ id }) => `${id} is gone, but not counted`),
@@ -98,9 +98,15 @@ export class Recount implements RunObserver {
   }
 
   /** What the replicas held just before the microsecond `at`, and during it. */
-  private around(at: number): Held[][] {
+  private around(at: number): Held[] {
     const before = this.moments.findLast((one) => one.at < at)!;
     return [before, ...this.moments.filter((one) => one.at === at)].map(({ held }) => held);
+  }
+
+  private valuesOf(key: string) {
+    return this.replicas()
+      .filter(({ protocol, state }) => state && protocol.responsible(state, key))
+      .map(({ protocol, state }) => protocol.held(state, key));
   }
 
   private readLogs(): void {
@@ -114,8 +120,9 @@ export class Recount implements RunObserver {
 }
 
 function includes(held: Held, { id, op }: OperationRecord, overwrites: Overwrite[]): boolean {
-  if (op.key === PAID) return Math.floor((BALANCE - held.balance) / op.change.amount) % 4 > 0;
-  const builtOn = new Set([held.last]);
+  if (op.key === PAID)
+    return held.balances.some((one) => Math.floor((BALANCE - one) / op.change.amount) % 4 > 0);
+  const builtOn = new Set(held.lasts);
   for (const one of builtOn)
     for (const [write, replaced] of overwrites) if (write === one) builtOn.add(replaced);
   return builtOn.has(id);
