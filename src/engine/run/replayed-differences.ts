@@ -81,16 +81,18 @@ export function replayedDifferences(
   measured?: Pick<Measures, 'lostWrites' | 'retractedLosses' | 'pendingLosses'>,
 ): readonly EngineDifference[] {
   const until = Math.max(scenario.duration, playhead, ...run.interventions.map(({ at }) => at));
-  const differences = differencesSince(run.engineRevision, scenario, run.interventions).filter(
-    (name) => {
-      if (name === 'queued-once') return arrivesTwice(run, scenario, until);
-      const undo = UNDO[name];
-      return !undo || differs(run, scenario, until, undo);
-    },
-  );
-  if (run.engineRevision >= 7) return differences;
-  const replay = measured ? null : replayed(run, scenario, until, { measured: true });
+  const possible = differencesSince(run.engineRevision, scenario, run.interventions);
+  const needsLosses = run.engineRevision < 7 || possible.includes('hidden-loss');
+  const replay =
+    needsLosses && !measured ? replayed(run, scenario, until, { measured: true }) : null;
   const losses = measured ?? replay?.measures();
+  const differences = possible.filter((name) => {
+    if (name === 'hidden-loss') return losses?.lostWrites.length !== 0;
+    if (name === 'queued-once') return arrivesTwice(run, scenario, until);
+    const undo = UNDO[name];
+    return !undo || differs(run, scenario, until, undo);
+  });
+  if (run.engineRevision >= 7) return differences;
   const isLate = run.engineRevision < 6 && losses?.lostWrites.some((one) => one.afterLateHint);
   if (isLate) differences.push('late-hint-loss');
   const isLostBySwitch = losses?.lostWrites.some(({ cause }) => cause === 'mode-switch');

@@ -64,6 +64,17 @@ const retriesWithSameId = ({ scenario, services }: ReplayedRun): boolean =>
   scenario.clients.some(({ retries = 0 }) => retries > 0) ||
   services.some(({ settings }) => settings.retry?.id === 'same');
 
+function mayHideLoss(played: ReplayedRun): boolean {
+  const hasSwitch = played.interventions.some(({ kind }) => kind === 'switch');
+  return played.services
+    .filter((service) => !logged(played).includes(service))
+    .some(
+      ({ hosts, settings }) =>
+        retriesWithSameId(played) ||
+        (hasSwitch && (settings.dynamo?.n ?? hosts.length) < hosts.length),
+    );
+}
+
 const keysOf = ({ settings }: ResolvedService): readonly KeySettings[] =>
   Object.values(settings.keys ?? {});
 const hasKeys =
@@ -265,6 +276,8 @@ const DIFFERENCES = {
   'switch-ancestry': { sinceRevision: 7, affects: switchesAfterFault },
   /** Since revision 8, a blind write after a switch from Raft overwrites what its client had seen under Raft. */
   'seen-before-switch': { sinceRevision: 8, affects: leavesLogWithBlindWrites },
+  /** Since revision 8, a retry or a switch to fewer owners than hosts hides no loss. A replay narrows this down. */
+  'hidden-loss': { sinceRevision: 8, affects: mayHideLoss },
 } as const satisfies Record<
   string,
   { readonly sinceRevision: number; readonly affects: (played: ReplayedRun) => boolean }

@@ -41,6 +41,7 @@ export const en = {
     'late-hint-loss': 'a write that disappears after a late hint counts as lost',
     'retracted-loss': 'a write does not count as lost if a later write builds on it',
     'switch-ancestry': 'lost writes and violations are counted correctly after a switch of mode',
+    'hidden-loss': 'a write that a retry or a switch of mode erases counts as lost',
     'seen-before-switch':
       'after a switch from Raft, a write is not lost if a client that had seen it overwrites it',
     'queued-once': 'a repair no longer puts a message in a host’s queue twice',

@@ -42,6 +42,7 @@ export const hiLatn: RevisionMessages = {
     'late-hint-loss': 'der se pahunche hint ke baad mita write bhi khoya hua gina jaata hai',
     'retracted-loss': 'jis write ke upar agla write bana, usko khoya hua nahi gina jaata',
     'switch-ancestry': 'mode badalne ke baad khoye hue write aur violation sahi gine jaate hain',
+    'hidden-loss': 'retry ya mode badalne se mita write bhi lost write gina jaata hai',
     'seen-before-switch':
       'Raft se mode badalne ke baad, agar client kisi write ko dekhkar usko overwrite kare, toh woh lost write nahi gina jaata',
     'queued-once': 'link judne par koi message machine ki queue mein do baar nahi lagta',

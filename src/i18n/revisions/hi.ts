@@ -39,6 +39,7 @@ export const hi: RevisionMessages = {
     'late-hint-loss': 'देर से पहुँचे hint के बाद मिटा write भी खोया हुआ गिना जाता है',
     'retracted-loss': 'जिस write के आधार पर अगला write बना, उसे खोया हुआ नहीं गिना जाता',
     'switch-ancestry': 'Mode बदलने के बाद खोए हुए write और violation सही गिने जाते हैं',
+    'hidden-loss': 'retry या mode बदलने से मिटा write भी lost write गिना जाता है',
     'seen-before-switch':
       'Raft से mode बदलने के बाद, अगर क्लाइंट किसी write को देखकर उसे overwrite करे, तो वह lost write नहीं गिना जाता',
     'queued-once': 'लिंक जुड़ने पर कोई मैसेज मशीन की क़तार में दो बार नहीं लगता',

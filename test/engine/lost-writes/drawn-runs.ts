@@ -1,4 +1,4 @@
-/** Draws small runs with payments, blind writes, faults and switches of mode. Every fault ends by 16 s. */
+/** Draws small runs with payments, blind writes, retries, faults and switches of mode. Every fault ends by 16 s. */
 import * as fc from 'fast-check';
 import type { Run } from '../../../src/engine/index.ts';
 import { SECOND, blockage, ms, outage, partition, switchTo, update } from '../runs.ts';
@@ -52,6 +52,11 @@ function runsOn(hosts: readonly string[]): fc.Arbitrary<Run> {
   return fc
     .record({
       service,
+      retry: fc.constantFrom(
+        {},
+        { retries: 3, retryAfter: ms(25) },
+        { retries: 2, retryAfter: ms(150) },
+      ),
       seed: fc.integer({ min: 1, max: 1_000_000 }),
       payments: fc.array(fc.tuple(moment, host), { minLength: 1, maxLength: PAYMENTS }),
       faults: fc.array(fault, { minLength: 1, maxLength: 4 }),
@@ -65,6 +70,7 @@ function runsOn(hosts: readonly string[]): fc.Arbitrary<Run> {
         service: 'main',
         access: { kind: 'constant', micros: ms(1) },
         deadline: ms(400),
+        ...drawn.retry,
       });
       const workload = {
         kind: 'open-loop',

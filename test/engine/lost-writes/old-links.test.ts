@@ -20,6 +20,8 @@ test.each([
   ['update-under-way.txt', 7, 'if a later write builds on it'],
   ['switch-loses-concurrent-blind-writes.txt', 7, 'after a switch of mode'],
   ['switch-then-overwrite-own-write.txt', 8, 'a client that had seen it'],
+  ['retry-through-same-replica.txt', 8, 'a retry or a switch of mode erases'],
+  ['switch-to-owners-that-lack-it.txt', 8, 'a retry or a switch of mode erases'],
 ])('a link to %s warns only if it is older than revision %i', (name, mendedIn, warning) => {
   const { run } = readScript(name);
   const warningsOf = (engineRevision: number) =>

@@ -41,6 +41,8 @@ export class LostWrites {
   /** Lost writes that a late hint put back on a replica, where they may be all that keeps their ancestors. */
   private restored = new ByOperation<true>();
   private afterLateHint = new ByOperation<true>();
+  /** Writes that reached a coordinator again after a replica had stored them. */
+  private retried = new ByOperation<true>();
 
   constructor(world: World, holdings = new Holdings(world)) {
     this.world = world;
@@ -55,6 +57,7 @@ export class LostWrites {
     copy.switches = this.switches.clone();
     copy.restored = this.restored.clone();
     copy.afterLateHint = this.afterLateHint.clone();
+    copy.retried = this.retried.clone();
     return copy;
   }
 
@@ -96,17 +99,18 @@ export class LostWrites {
   }
 
   /**
-   * Call before a coordinator handles a write. A blind write, or a retry of a write that exists, is meant to overwrite
-   * the versions on the replicas `there`, so it counts as built on them.
+   * Call before a coordinator handles a write. A blind write is meant to overwrite the versions on the replicas `there`,
+   * so it counts as built on them.
    */
   onCoordinating({ id, op }: Request, there: readonly ReplicaView[]): void {
     const { ancestry } = this.holdings;
     this.losses.onCoordinated(id, op.key);
-    const isRetry = ancestry.hasAppeared(id);
-    if (op.f === 'write' || isRetry) {
+    if (op.f === 'write') {
       for (const view of there) ancestry.addParent(id, view.protocol.held(view.state!, op.key).id);
     }
-    if (isRetry) this.suspects.recheckKey(op.key);
+    if (!ancestry.hasAppeared(id)) return;
+    this.retried.set(id, true);
+    this.suspects.recheckKey(op.key);
   }
 
   /** Records what the client has now seen. A write may already be lost when it is confirmed. */
@@ -125,11 +129,14 @@ export class LostWrites {
 
   afterModeSwitch(now: Micros, index: number, agreesBy: AgreesBy, watched: LiveRunState): void {
     const service = { ...this.world.services[index]!, agreesBy };
-    if (!this.switches.after(now, service, watched, this.holdings, this.stamps)) return;
+    const logged = this.switches.after(now, service, watched, this.holdings, this.stamps);
+    if (!logged) return;
     // The service is followed only from now on, so catch up with what its clients have seen and its replicas hold.
     for (const record of this.world.overwrites ? watched.history.records : [])
       if (record.service === service.name) this.holdings.ancestry.recordAnswer(record);
     for (const slot of service.slots) this.afterReplicaStep(slot, watched, null);
+    // Only a key's owners hold it from now on, and their logs may have lacked its last writes.
+    for (const version of logged) this.suspectWithAncestors(version, watched.history);
   }
 
   onCrash(slot: Slot, history: History): void {
@@ -201,6 +208,10 @@ export class LostWrites {
       if (isNew) {
         newborn = appended(newborn, version);
         this.recordNewVersion(versionsOn(replica)(key), version);
+      } else if (this.retried.get(version)) {
+        // A retry through another coordinator reads anew, and writes a second value under the same id.
+        const seen = versionsOn(replica)(key)?.seen;
+        if (seen) ancestry.addParent(version, seen.id);
       }
       if (this.switches.hasAny) {
         const change = { replica, key, before, version, isNew, leftLog };

@@ -71,26 +71,29 @@ export class ModeSwitches {
     this.logs = logsOf(replicasOf(service, watched));
   }
 
-  /** Call once the replicas have converted their state. Returns true if the service was not followed until now. */
+  /**
+   * Call once the replicas have converted their state. If the service was not followed until now, returns each log's
+   * last write of each key, and otherwise null.
+   */
   after(
     at: Micros,
     { name, slots, agreesBy }: Service,
     { history, replicas: all }: LiveRunState,
     holdings: Holdings,
     stamps: Stamps,
-  ): boolean {
+  ): ReadonlySet<VersionId> | null {
     this.latest = new Map([...this.latest, [name, { at, agreesBy }]]);
     stamps.beginAnew();
-    const logged = learnLogs(holdings.ancestry, history, this.logs);
+    const { writes, lastWrites } = learnLogs(holdings.ancestry, history, this.logs);
     this.logs = [];
-    if (holdings.slotsOf({ service: name }).length > 0) return false;
+    if (holdings.slotsOf({ service: name }).length > 0) return null;
     holdings.follow(name, slots);
     const replicas = slots.map((slot) => all[slot]!);
-    for (const version of logged) holdings.ancestry.recordAppearance(version);
+    for (const version of writes) holdings.ancestry.recordAppearance(version);
     learnStamps(stamps, replicas);
     for (const replica of replicas.filter(({ up }) => !up))
       holdings.crashed.crashed(replica.slot, versionsOnDisk(replica, history));
-    return true;
+    return lastWrites;
   }
 
   /** Call at each step of a replica. True for its first since it gave up its log. */
@@ -130,9 +133,9 @@ const logsOf = (replicas: readonly ReplicaView[]): Logs =>
     group.map(operationsOf).toSorted((a, b) => b.length - a.length),
   );
 
-/** Makes each write descend from the previous write of its key in the log. Returns the writes, parents first. */
-function learnLogs(ancestry: Ancestry, history: History, logs: Logs): Set<VersionId> {
-  const writes = new Set<VersionId>();
+/** Makes each write descend from the previous write of its key in the log. `writes` has the parents first. */
+function learnLogs(ancestry: Ancestry, history: History, logs: Logs) {
+  const [writes, lastWrites] = [new Set<VersionId>(), new Set<VersionId>()];
   for (const log of logs) {
     const latest = new Map<Key, VersionId>();
     for (const id of log) {
@@ -147,8 +150,9 @@ function learnLogs(ancestry: Ancestry, history: History, logs: Logs): Set<Versio
       if (op.f === 'write') ancestry.addParent(id, parent);
       else ancestry.setBase(id, parent);
     }
+    for (const id of latest.values()) lastWrites.add(id);
   }
-  return writes;
+  return { writes, lastWrites };
 }
 
 /** Skips a paused replica: it has yet to convert its timestamps, so they are not comparable with the others'. */
