@@ -19,8 +19,8 @@ async function crowd(violationCount: number): Promise<RenderedApp> {
   return ui;
 }
 
-/** Plays a run with these interventions until `done` returns true, then opens the "See why" panel. */
-async function seeWhy(
+/** Plays a run with these interventions until `done` returns true. */
+async function played(
   mode: Mode,
   interventions: Intervention[],
   done: (summary: RunSummary) => boolean,
@@ -31,6 +31,11 @@ async function seeWhy(
   ui.until(({ run }) => run.mode === mode && run.interventions.length === interventions.length);
   ui.actions.play(true);
   ui.settleAfter(({ summary }) => done(summary));
+  return ui;
+}
+
+async function seeWhy(...run: Parameters<typeof played>) {
+  const ui = await played(...run);
   // The column offers See why only if there is an anomaly to explain.
   if (ui.state().summary.outcomes.anomalies > 0) click(/^See why/);
   else act(() => ui.actions.openPanel('why'));
@@ -104,6 +109,15 @@ describe('the “See why” panel, which explains a run’s linearizability verd
       /₹600.*South.*Asha pays ₹400.*₹200 left.*erased.*North.*Ravi pays ₹300.*₹300 left.*wins/,
     );
     expect(dialog).toHaveTextContent('Who lost the ₹400? Not Asha');
+  });
+
+  it('leads from one lost payment to the list of all', async () => {
+    const twice = [CUT, pay(ms(1600), 'asha', 100), pay(ms(1700), 'asha', 200)];
+    const interventions = [...twice, pay(ms(1800), 'ravi', 50), HEAL];
+    const ui = await played('ap', interventions, ({ lostWrites }) => lostWrites.length === 2);
+    click(/^See why/);
+    fireEvent.click(await screen.findByRole('button', { name: 'List all 2 lost writes' }));
+    expect(await listedRequests(ui)).toHaveLength(2);
   });
 
   it('says so if the payment that replaced the lost one had timed out', async () => {

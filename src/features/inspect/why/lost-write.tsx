@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import type { LostWrite } from '../../../engine/index.ts';
 import type { ProofMessages } from '../../../i18n/proof/en.ts';
-import { useApp } from '../../../kit/context.ts';
+import { useActions, useApp } from '../../../kit/context.ts';
 import { linkTerms } from '../../../kit/terms.tsx';
 import { outcomesIn } from '../../../worker/shared/metrics.ts';
 import { clientName } from '../../../wording/evidence.ts';
@@ -32,6 +32,20 @@ function lossCauseText(strings: ProofMessages, evidence: EvidenceContext, lost: 
     : strings.lostCause[lost.cause];
 }
 
+function AllLosses({ strings }: Pick<Props, 'strings'>) {
+  const { openPanel } = useActions();
+  const lostWrites = useApp(({ summary }) => summary.lostWrites);
+  if (lostWrites.length < 2) return null;
+  const ids = lostWrites.map(({ version }) => version);
+  return (
+    <p>
+      <button type="button" className="link" onClick={() => openPanel('operations', ids)}>
+        {strings.listLosses({ count: ids.length })}
+      </button>
+    </p>
+  );
+}
+
 export function LostWriteExplanation({ strings, evidence, periods, lost }: Props) {
   const isAtRisk = useApp(({ summary }) => {
     const { atRisk, lostWrite } = outcomesIn(summary, true);
@@ -52,6 +66,7 @@ export function LostWriteExplanation({ strings, evidence, periods, lost }: Props
       <p>{drawn ? overwriteText(drawn) : lossCauseText(strings, evidence, lost)}</p>
       {drawn && <OverwritePicture {...drawn} />}
       {whoLost && !isAtRisk && <p>{whoLost({ clientName: writerName, amount })}</p>}
+      {!isAtRisk && <AllLosses strings={strings} />}
     </>,
   );
 }
