@@ -52,7 +52,7 @@ export function ReplicaGrid(props: {
   return (
     <LogGrid
       label={text.gridLabel}
-      className="payment-grid"
+      className={`payment-grid ${hasLog ? '' : 'has-coordinator'}`}
       corner={<span className="sr-only">{text.replica}</span>}
       columns={[{ id: 'payment', width: 1, name: amount }]}
       rows={rows}
