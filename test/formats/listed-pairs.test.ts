@@ -40,6 +40,7 @@ test.each([
   ['|   | Goa | Agra |\n|-|-|-|\n| Pune | 12 ms # at night | 30 |\n| Goa | | 41 |', 'cell-remark'],
   [`${PLAIN}\nwithin one region,,2`, 'skipped'],
   [`intra-AZ,0.4\n${PLAIN}`, 'skipped'],
+  [`In region,2\n${PLAIN}`, 'skipped'],
   [
     'Pune to Goa: 12 ms\nPune to Agra: 30 ms\nGoa to Agra: 41 ms\nSame data centre: 1 ms',
     'skipped',

@@ -38,9 +38,9 @@ export const MAX_PLACES = 1000;
 
 const SUMMARY = /^(?:(?:grand|sub)?total|sum|average|avg|mean|median|min|max|notes?|comments?)$/;
 
-/** A bare "in" needs an article after it, since "IN-DC" is a site in India. */
+/** Before "DC", "site" and the like, "in" needs an article, since "IN-DC" is a site in India. */
 const WITHIN =
-  /^(?:(?:within|inside) .|(?:in(?= (?:the|an?|one|each|any|same) |-region)|intra|same|cross|inter|between)[- ]?(?:(?:the|an?|one|each|any|same|single) )*(?:region|(?:availability )?zone|az|dc|data ?cent(?:er|re)|site|city|rack)s?(?:$|[ :(]))/i;
+  /^(?:(?:within|inside) .|(?:in(?= (?:the|an?|one|each|any|same) |[- ]?(?:region|zone|az))|intra|same|cross|inter|between)[- ]?(?:(?:the|an?|one|each|any|same|single) )*(?:region|(?:availability )?zone|az|dc|data ?cent(?:er|re)|site|city|rack)s?(?:$|[ :(]))/i;
 
 /** True for a label such as "within one region" or "intra-AZ", which says where a time applies and names no site. */
 export const isScope = (name: string): boolean => WITHIN.test(name);
