@@ -1,6 +1,5 @@
 //
 import { describe, expect, it, vi } from 'vitest';
-import { OTHER_HAPPENINGS } from '../../src/engine/event-log/happenings.ts';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { LogEvent, Happening, Intervention, Mode, Run } from '../../src/engine/index.ts';
 import { CALL_NOTES, DYNAMO_NOTES, RAFT_NOTES } from '../trace/notes.ts';
@@ -102,6 +101,10 @@ const BLOCK_NOTES =
   'mined reorg confirmed read conflict proposed locked decided next-round equivocated'
     .split(' ')
     .map((kind) => `block-${kind}`);
+const OTHER_HAPPENINGS =
+  'cut healed switched died touched crashed restarted invoked answered contradiction write-lost reunited'.split(
+    ' ',
+  );
 const ALL = [
   ...BLOCK_NOTES,
   ...RAFT_NOTES,

@@ -57,22 +57,6 @@ export type Happening =
   | KernelFact
   | RunFinding;
 
-/** All non-protocol event kinds. A test checks that each has a translation. */
-export const OTHER_HAPPENINGS = [
-  'cut',
-  'healed',
-  'switched',
-  'died',
-  'touched',
-  'crashed',
-  'restarted',
-  'invoked',
-  'answered',
-  'contradiction',
-  'write-lost',
-  'reunited',
-] as const satisfies readonly (KernelFact | RunFinding)['kind'][];
-
 export interface LogEvent {
   readonly serial: number;
   readonly first: Micros;
