@@ -18,6 +18,8 @@ import type { Guided } from '../../src/app/player/script.ts';
 import { appAt, modelOf, show } from './paused-map.tsx';
 import { ANY_LESSON, openingAt } from '../app/guided.ts';
 import { guidedAt } from '../../src/app/player/guided.ts';
+import { installFeatures } from '../../src/kit/registry.ts';
+import { FEATURES } from '../../src/shell/features.ts';
 
 const CUT: Intervention = {
   kind: 'cut',
@@ -313,6 +315,16 @@ describe('under light traffic', () => {
     expect(new Set(dots.map(({ isDropped }) => isDropped))).toEqual(new Set([true, false]));
     expect(dots.filter(({ at }) => at.positionPerMille % 1000 === 0)).toEqual([]);
     expect(source()!.dots).toEqual(dots);
+  });
+
+  test('a lesson at rest shows messages beside Inspect, but not behind Share, which makes slides', () => {
+    installFeatures(FEATURES);
+    const guided = { ...ANY_LESSON, stopAt: 5e6 };
+    const hasMessages = [null, 'share', 'inspect'].map((panel) => {
+      const { app } = appAt('ap', { settings }, 5e6, { guided, panel, playing: false });
+      return createFrameSource(app, en)()!.dots.length > 0;
+    });
+    expect(hasMessages).toEqual([false, false, true]);
   });
 
   test('no sampled message sets out from a site whose replica is down', () => {

@@ -9,7 +9,7 @@ import { SAMPLED_FROM, dotsOf } from './dots.ts';
 import { MessageSample } from './message-sample.ts';
 import { ringsOf } from './rings.ts';
 import { isVoted } from '../../app/run/main-service.ts';
-import { panelOf } from '../../app/state/panels.ts';
+import { isModeless, panelOf } from '../../app/state/panels.ts';
 import { demoIdOf, inLesson, inOpening } from '../../app/player/guided.ts';
 
 /** Indexes the user's operations by id. Background operations get no label on the map, so they are skipped. */
@@ -82,11 +82,11 @@ export function createFrameSource(
       : [];
     // Votes serve no request. While the sample moves, it shows them.
     const exact = isSampled && playing ? flights.filter(({ serves }) => serves !== 0) : flights;
-    // A paused demo is a picture to be read, in which frozen messages would be unexplained marks.
+    // A paused demo is a picture to be read, or put on a slide. Only a panel beside it can explain frozen messages.
     const isAtRest = inLesson({ guided })
       ? frame.time === guided?.stopAt
       : !playing && demoIdOf({ guided }) !== null;
-    if (isAtRest && panel === null) return { dots: [], epoch: -1, isPaused: true };
+    if (isAtRest && !isModeless(panel)) return { dots: [], epoch: -1, isPaused: true };
     return {
       dots: dotsOf({
         frame: { ...frame, flights: exact },
