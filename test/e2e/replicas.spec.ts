@@ -13,7 +13,7 @@ const DELHI = { kind: 'cut', at, fibres: ['mumbai-delhi', 'delhi-bengaluru'], wh
 // The tab takes one press on a desktop and two on a phone.
 for (const [name, scenario, fault, layout, outcome, beside] of [
   ['one replica @prove', 'mumbai', CREEK, '1', 'the north'],
-  ['two with one dead @prove', 'mumbai', { kind: 'crash', at, host: 'andheri' }, '2', 'nobody'],
+  ['two with one dead @prove', 'mumbai', { kind: 'crash', at, host: 'worli' }, '2', 'nobody'],
   ['four split evenly @prove', 'mumbai', CREEK, '4', 'nobody'],
   ['3+3 with Delhi cut off, beside 2+2+1', 'india', DELHI, '3+3+0', 'nobody', '2+2+1'],
 ] as const) {
