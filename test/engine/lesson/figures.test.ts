@@ -15,6 +15,8 @@ import { loadLearn } from '../../../src/views/lessons/text/load.ts';
 import { sized } from '../../tiers.ts';
 
 const SEEDS = sized([7], [7, 1, 2, 3, 4]);
+/** Some lessons crash or cut off BKC by name, and need it to lead. */
+const SEEDS_THAT_ELECT_BKC = sized([7], [7, 5, 6, 14, 15]);
 
 function drawn<As extends FigureData['as']>(as: As, lesson: Lesson, step: number) {
   const { drawing } = markStep(lesson.steps[step]!, scenesOf(lesson)[step]!);
@@ -126,7 +128,7 @@ test('a lesson diagram that compares two runs has one row per run', () => {
   ]);
 });
 
-describe.each(SEEDS)('the figures that carry a step alone, with seed %i', (seed) => {
+describe.each(SEEDS_THAT_ELECT_BKC)('the figures that carry a step alone, with seed %i', (seed) => {
   const seeded = (id: string): Lesson => withSeed(lessonOf(id), seed);
 
   test('the leader debits a retry with a new id, and only answers one whose id it has seen', () => {
