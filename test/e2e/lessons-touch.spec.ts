@@ -124,8 +124,9 @@ for (const { lesson, step, stepIndex, name } of sample(STEPS, (one) => SAMPLE.in
     test(`a swipe makes the cut that ${name} asks for @touch-only`, async ({ page }) => {
       await open(page, 'waiting');
       if (bet) await page.locator('.lesson-options button').first().tap();
-      // No straight line crosses all three sides of a triangle.
-      await swipe(page, lesson.id === 'likes' ? asked.fibres.slice(0, 2) : asked.fibres);
+      // No straight line crosses all three sides of a triangle, or all four cables of BKC.
+      const isStraight = !['likes', 'down'].includes(lesson.id);
+      await swipe(page, isStraight ? asked.fibres : asked.fibres.slice(0, 2));
       await expect(page.locator('.map-cable-cut')).toHaveCount(asked.fibres.length);
     });
   if (exercise)
