@@ -28,8 +28,11 @@ export class Recount implements RunObserver {
   /** What the live replicas held, after each thing that one of them did. */
   private readonly moments: { at: number; held: Held }[] = [];
   private readonly onCoordinators: Overwrite[] = [];
-  /** What the key's replicas held when a coordinator that does not store the key received a blind write. */
-  private readonly onOwners: Overwrite[] = [];
+  /**
+   * What a blind write may have been meant to overwrite. The recount does not know which replicas a coordinator without
+   * the key could reach, nor whether a retry only sent the first attempt again.
+   */
+  private readonly possible: Overwrite[] = [];
   private readonly logs: number[][] = [];
 
   constructor(replicas: () => readonly ReplicaView[]) {
@@ -40,9 +43,11 @@ export class Recount implements RunObserver {
   invoked(_now: number, slot: number, { id, op }): void {
     const { protocol, state } = this.replicas()[slot]!;
     if (op.f !== 'write' || protocol.agreesBy !== 'versions') return;
-    if (protocol.responsible(state, op.key))
-      this.onCoordinators.push([id, protocol.held(state, op.key).id]);
-    else for (const held of this.valuesOf(op.key)) this.onOwners.push([id, held.id]);
+    const isRetry = this.onCoordinators.some(([write]) => write === id);
+    if (!protocol.responsible(state, op.key))
+      for (const held of this.valuesOf(op.key)) this.possible.push([id, held.id]);
+    else
+      (isRetry ? this.possible : this.onCoordinators).push([id, protocol.held(state, op.key).id]);
   }
 
   stepped(now: number): void {
@@ -76,8 +81,7 @@ export class Recount implements RunObserver {
     const { lostWrites } = simulation.measures();
     const confirmed = history.filter(({ op, outcome }) => op.f !== 'read' && outcome === 'ok');
 
-    // The recount does not know which replicas a coordinator could reach, so it accepts either verdict there.
-    const atMost = [...overwrites, ...this.onOwners];
+    const atMost = [...overwrites, ...this.possible];
     const missed = confirmed.filter(
       (write) =>
         !includes(last, write, atMost) && !lostWrites.some((one) => one.version === write.id),
