@@ -146,7 +146,7 @@ const proofMessages = (nouns: ValueNounsEn) => ({
   staleUpdate: (p: MissedWriteParams & { operationKind: Change; valueShown: number }) =>
     `${p.reader}’s ${nouns.nouns[p.operationKind]} started from ${nouns.formatAmount(p.valueShown)}, which leaves out ${nouns.changeByAuthor(p)}, already confirmed.`,
   picture: 'Who did what, in the order of time',
-  listLosses: (p: { count: number }) => `List all ${p.count} lost writes`,
+  listLosses: (p: { count: number }) => `List all ${p.count} lost writes of this run`,
   asTable: 'The same as a table',
   bar: {
     update: (p: {

@@ -114,7 +114,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
     staleUpdate: (p) =>
       `${p.reader} ka ${nouns.nouns[p.operationKind]} ${nouns.obliqueAmount(p.valueShown)} se shuru hua, jismein ${nouns.changeByAuthor(p)} ka hisaab nahi tha, jabki woh confirm ho chuka tha.`,
     picture: 'Kisne kya kiya, time ke order mein',
-    listLosses: (p) => `Saare ${p.count} lost writes dekhiye`,
+    listLosses: (p) => `Is run ke saare ${p.count} lost writes dekhiye`,
     asTable: 'Yahi table mein',
     bar: {
       update: (p) =>

@@ -111,7 +111,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
     staleUpdate: (p) =>
       `${p.reader} का ${nouns.nouns[p.operationKind]} ${nouns.obliqueAmount(p.valueShown)} से शुरू हुआ, जिसमें ${nouns.changeByAuthor(p)} का हिसाब नहीं था, जबकि वह कन्फ़र्म हो चुका था।`,
     picture: 'किसने क्या किया, समय के क्रम में',
-    listLosses: (p) => `सभी ${p.count} lost write देखिए`,
+    listLosses: (p) => `इस रन के सभी ${p.count} lost write देखिए`,
     asTable: 'यही टेबल में',
     bar: {
       update: (p) =>

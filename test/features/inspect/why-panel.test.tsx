@@ -116,7 +116,9 @@ describe('the “See why” panel, which explains a run’s linearizability verd
     const interventions = [...twice, pay(ms(1800), 'ravi', 50), HEAL];
     const ui = await played('ap', interventions, ({ lostWrites }) => lostWrites.length === 2);
     click(/^See why/);
-    fireEvent.click(await screen.findByRole('button', { name: 'List all 2 lost writes' }));
+    fireEvent.click(
+      await screen.findByRole('button', { name: 'List all 2 lost writes of this run' }),
+    );
     expect(await listedRequests(ui)).toHaveLength(2);
   });
 

@@ -329,7 +329,7 @@ export const en = {
       'Three replicas are down. The cables work, but two replicas are no majority. Change the mode so that both are served.',
     otherRule: 'In one mode a replica asks nobody before it answers.',
     atAPrice:
-      'Both are served: under AP, two replicas need no majority. That is safe here, because the other three have really crashed.',
+      'Both are served: under AP, two replicas need no majority. Here the other three have really crashed.',
     onlyCutOff:
       'This time the silent three still run, behind a cut. To Nariman Point it looks like a crash. Without a majority, CP refuses Asha.',
     afterwards:

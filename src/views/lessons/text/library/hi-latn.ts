@@ -343,7 +343,7 @@ export const hiLatn: LessonMessages = {
       'Teen replicas band hain. Cables chalu hain, par do replicas se majority nahi banti. Mode badaliye, taaki dono ka payment ho.',
     otherRule: 'Ek mode mein replica jawab dene se pehle kisi se nahi poochta.',
     atAPrice:
-      'Dono ka payment hua: AP mein majority nahi chahiye. Yahan koi khatra nahi, kyunki baaki teen replicas sach mein crash hue hain.',
+      'Dono ka payment hua: AP mein majority nahi chahiye. Yahan baaki teen replicas sach mein crash hue hain.',
     onlyCutOff:
       'Is baar teenon replicas chalu hain, bas kat gaye hain. Nariman Point ko yeh crash lagta hai. Majority nahi, toh Asha ka payment nahi hota.',
     afterwards:

@@ -297,8 +297,7 @@ export const hi: LessonMessages = {
     serveBoth:
       'तीन replica बंद हैं। केबल चालू हैं, पर दो replica से majority नहीं बनती। Mode बदलिए, ताकि दोनों का पेमेंट हो।',
     otherRule: 'एक mode में replica जवाब देने से पहले किसी से नहीं पूछता।',
-    atAPrice:
-      'दोनों का पेमेंट हुआ: AP में majority नहीं चाहिए। यहाँ कोई ख़तरा नहीं, क्योंकि बाक़ी तीन replica सच में क्रैश हुए हैं।',
+    atAPrice: 'दोनों का पेमेंट हुआ: AP में majority नहीं चाहिए। यहाँ बाक़ी तीन replica सच में क्रैश हुए हैं।',
     onlyCutOff:
       'इस बार तीनों replica चालू हैं, बस कट गए हैं। नरीमन पॉइंट को यह क्रैश लगता है। Majority नहीं, तो आशा का पेमेंट नहीं होता।',
     afterwards:
