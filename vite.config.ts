@@ -22,7 +22,7 @@ import { sized } from './test/tiers.ts';
 const APART = [
   'test/formats/link/link-cost.test.ts',
   'test/engine/swarm/{ages,members,switches}.test.ts',
-  'test/app/{back,journeys}.test.ts',
+  'test/app/{routes/browser-history,journeys}.test.ts',
 ];
 
 /** UI tests that mock modules, remove a feature, or need an untouched browser history. */

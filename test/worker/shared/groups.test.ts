@@ -1,0 +1,320 @@
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
+import { india } from '../../../src/engine/scenario/library/india.ts';
+import { quorumAnalysisOf } from '../../../src/engine/analysis/quorum-analysis.ts';
+import { scenarioProblems } from '../../../src/engine/scenario/schema.ts';
+import type {
+  ConsistencyLevelName,
+  Mode,
+  Scenario,
+  ServiceSettings,
+} from '../../../src/engine/index.ts';
+import { createSimulation } from '../../../src/engine/run/create.ts';
+import type { Group } from '../../../src/worker/shared/summary-types.ts';
+import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { ms, pay, runOf, simulated } from '../../engine/runs.ts';
+import { groupsIn, groupsOf, levelsOf, votesOf } from '../../../src/worker/shared/groups.ts';
+
+const cut = (id: string): string[] => mumbai.cuts.find((named) => named.id === id)?.fibres ?? [];
+
+function sidesIn(scenario: Scenario, fibres: readonly string[], mode?: Mode): Group[] {
+  const simulation = createSimulation(runOf({ scenario, ...(mode && { mode }) }));
+  return groupsIn(simulation, fibres);
+}
+
+test('each predefined partition produces exactly its two named sides', () => {
+  for (const named of mumbai.cuts) {
+    const groups = groupsOf(mumbai, named.fibres, 'cp');
+    expect(groups.map(({ name, hosts }) => ({ name, hosts: [...hosts].sort() }))).toEqual(
+      named.groups.map(({ name, hosts }) => ({ name, hosts: [...hosts].sort() })),
+    );
+  }
+});
+
+test('without a partition, all replicas form one group, which gets no availability label', () => {
+  expect(groupsOf(mumbai, [], 'cp')).toMatchObject([
+    { replicaCount: 5, totalReplicas: 5, ability: 'none' },
+  ]);
+  expect(groupsOf(mumbai, ['harbour'], 'ap')).toMatchObject([{ ability: 'none' }]);
+});
+
+test('the replica count on each side of a partition includes only the hosts that store the displayed key', () => {
+  const main = { ...mumbai.services['main']!, mode: 'tunable' as const, dynamo: { n: 3 } };
+  const simulation = createSimulation({
+    ...runOf({ scenario: { ...mumbai, services: { main } } }),
+    interventions: [{ kind: 'cut', at: 1, fibres: cut('island-city') }],
+  });
+  simulation.runUntil(10);
+  const { groups } = takeSummary(simulation);
+  const { copies } = quorumAnalysisOf(simulation.scenario, 'main', 'wallet');
+  expect(copies).toHaveLength(3);
+  for (const { hosts, replicaCount: here, totalReplicas } of groups) {
+    expect(totalReplicas).toBe(3);
+    expect(here).toBe(copies.filter(({ host }) => hosts.includes(host)).length);
+  }
+});
+
+test('coordinator-only hosts do not count as replicas', () => {
+  const main: ServiceSettings = { ...mumbai.services['main']!, dynamo: { coordinator: 'outside' } };
+  const scenario: Scenario = { ...mumbai, services: { main } };
+  const asked = new Set(mumbai.clients.map(({ host }) => host)).size;
+  const total = main.hosts.length - asked;
+  expect(asked).toBeGreaterThan(1);
+  expect(levelsOf(scenario, 'tunable').write).toMatchObject({
+    need: Math.floor(total / 2) + 1,
+    total,
+  });
+  const { kept, copies } = quorumAnalysisOf(scenario, 'main', 'wallet');
+  expect([kept.count, kept.most, copies.length]).toEqual([total, total, total]);
+});
+
+test('the consistency mode determines which sides of a partition can serve requests', () => {
+  const statements = (mode: 'cp' | 'ap' | 'tunable'): unknown =>
+    sidesIn(mumbai, cut('island-city'), mode).map((g) => [g.name, g.sideColour, g.ability]);
+  expect(statements('cp')).toEqual([
+    ['south', 1, 'cannot-decide'],
+    ['north', 2, 'can-decide'],
+  ]);
+  expect(statements('ap')).toEqual([
+    ['south', 1, 'answers-alone'],
+    ['north', 2, 'answers-alone'],
+  ]);
+  expect(statements('tunable')).toEqual([
+    ['south', 1, 'cannot-decide'],
+    ['north', 2, 'can-decide'],
+  ]);
+});
+
+test('in `tunable` mode, what each side of a partition can serve depends on the consistency levels', () => {
+  const main = { ...mumbai.services['main']!, read: 'ONE' as const, write: 'ONE' as const };
+  const weak = { ...mumbai, services: { main } };
+  const all = { ...mumbai, services: { main: { ...main, write: 'ALL' as const } } };
+  const statements = (scenario: typeof mumbai): string[] =>
+    sidesIn(scenario, cut('island-city'), 'tunable').map(({ ability }) => ability);
+  expect(statements(weak)).toEqual(['answers-alone', 'answers-alone']);
+  expect(statements(all)).toEqual(['only-checks', 'only-checks']);
+});
+
+test('under AP, the map’s label for each side of a partition depends on whether that side can reach the write quorum', () => {
+  const statements = (changes: Partial<ServiceSettings>): string[] => {
+    const main = { ...mumbai.services['main']!, ...changes };
+    const scenario = { ...mumbai, services: { main } };
+    return sidesIn(scenario, cut('island-city'), 'ap').map(({ ability }) => ability);
+  };
+  expect(statements({ write: 'TWO' })).toEqual(['answers-alone', 'answers-alone']);
+  expect(statements({ write: 'ALL' })).toEqual(['only-checks', 'only-checks']);
+  expect(statements({ write: 'QUORUM' })).toEqual(['only-checks', 'can-decide']);
+  // With N = 3, one side has a single replica of the key, so it reaches W = 2 only with a sloppy quorum.
+  const three = { write: 'TWO', dynamo: { n: 3 } } as const;
+  expect(statements(three)).toEqual(['answers-alone', 'answers-alone']);
+  expect(statements({ ...three, quorum: 'strict' })).toEqual(['can-decide', 'only-checks']);
+  expect(statements({ ...three, quorum: 'strict', write: 'ALL' })).toEqual([
+    'only-checks',
+    'only-checks',
+  ]);
+});
+
+test('under Raft, only the current voters count towards a partition side’s majority', () => {
+  const main: ServiceSettings = {
+    ...mumbai.services['main']!,
+    raft: { members: ['nariman-point', 'worli', 'vashi'] },
+  };
+  const scenario: Scenario = { ...mumbai, services: { main } };
+  const summarize = (groups: readonly Group[]): unknown =>
+    groups.map(({ name, ability, replicaCount, voterSets, hosts }) => [
+      name,
+      ability,
+      replicaCount,
+      votesOf(voterSets, hosts),
+    ]);
+  const island = cut('island-city');
+  expect(summarize(groupsOf(scenario, island, 'cp'))).toEqual([
+    ['south', 'can-decide', 2, { have: 2, total: 3 }],
+    ['north', 'cannot-decide', 3, { have: 1, total: 3 }],
+  ]);
+  const hosts = mumbai.hosts.map(({ id }) => id);
+  const simulation = createSimulation({
+    ...runOf({ scenario }),
+    interventions: [
+      { kind: 'members', at: 1_000_000, service: 'main', hosts },
+      { kind: 'cut', at: 2_000_000, fibres: island },
+    ],
+  });
+  simulation.runUntil(2_500_000);
+  expect(summarize(takeSummary(simulation).groups)).toEqual([
+    ['south', 'cannot-decide', 2, { have: 2, total: 5 }],
+    ['north', 'can-decide', 3, { have: 3, total: 5 }],
+  ]);
+});
+
+test('splitting five replicas into groups of 2, 2 and 1 leaves no side with a majority', () => {
+  const groups = groupsOf(mumbai, [...cut('island-city'), ...cut('navi-mumbai')], 'cp');
+  expect(groups.map(({ replicaCount }) => replicaCount)).toEqual([1, 2, 2]);
+  expect(new Set(groups.map(({ sideColour }) => sideColour)).size).toBe(3);
+  expect(groups.every(({ ability }) => ability === 'cannot-decide')).toBe(true);
+  expect(groups.map(({ name }) => name)).toContain('south');
+});
+
+test('two hosts are on the same side of a partition if and only if uncut links connect their sites', () => {
+  const ids = mumbai.fibres.map(({ id }) => id);
+  fc.assert(
+    fc.property(fc.subarray(ids), (fibres) => {
+      const groups = groupsOf(mumbai, fibres, 'cp');
+      expect(groups.flatMap(({ hosts }) => hosts).sort()).toEqual(
+        mumbai.hosts.map(({ id }) => id).sort(),
+      );
+      const groupOf = (host: string): number => groups.findIndex((g) => g.hosts.includes(host));
+      for (const fibre of mumbai.fibres) {
+        if (!fibres.includes(fibre.id)) expect(groupOf(fibre.a)).toBe(groupOf(fibre.b));
+      }
+      // Counts connected components by union-find, as the reference.
+      const edges = mumbai.fibres.filter(({ id }) => !fibres.includes(id));
+      const seen = new Map(mumbai.sites.map(({ id }) => [id, id]));
+      const root = (site: string): string => {
+        const up = seen.get(site) ?? site;
+        return up === site ? site : root(up);
+      };
+      let parts = mumbai.sites.length;
+      for (const { a, b } of edges) {
+        if (root(a) === root(b)) continue;
+        seen.set(root(a), root(b));
+        parts--;
+      }
+      expect(groups.length).toBe(parts);
+    }),
+  );
+});
+
+const under = (changes: Partial<ServiceSettings>): Scenario => ({
+  ...india,
+  services: { main: { ...india.services['main']!, mode: 'tunable', ...changes } },
+});
+const delhiOff = india.cuts[0]!.fibres;
+
+test.each([
+  ['ONE', 'answers-alone', 'answers-alone'],
+  ['LOCAL_ONE', 'answers-alone', 'answers-alone'],
+  ['LOCAL_QUORUM', 'answers-alone', 'answers-alone'],
+  ['THREE', 'answers-alone', 'answers-alone'],
+  ['QUORUM', 'cannot-decide', 'can-decide'],
+  ['EACH_QUORUM', 'cannot-decide', 'cannot-decide'],
+  ['ALL', 'cannot-decide', 'cannot-decide'],
+] as const)(
+  'with Delhi cut off at consistency level %s, Delhi’s side has the status `%s` and the other side has `%s`',
+  (level, delhi, others) => {
+    const scenario = under({ read: level, write: level });
+    expect(sidesIn(scenario, delhiOff).map(({ ability }) => ability)).toEqual([delhi, others]);
+  },
+);
+
+test('an isolated rack has no local quorum, but the rest of its city does', () => {
+  const scenario = under({ read: 'LOCAL_QUORUM', write: 'LOCAL_QUORUM' });
+  const groups = sidesIn(scenario, ['mumbai-3-link']);
+  expect(groups.map(({ name, ability }) => [name, ability])).toEqual([
+    ['one-rack', 'cannot-decide'],
+    ['other-racks', 'can-decide'],
+  ]);
+  // Cut off two of Mumbai's three racks. The larger side then has a local quorum in every city except Mumbai, so no
+  // single availability status applies to it.
+  const two = sidesIn(scenario, ['mumbai-2-link', 'mumbai-3-link']);
+  expect(two.at(-1)).toMatchObject({ replicaCount: 7, ability: 'none' });
+});
+
+test('a consistency level determines how many replicas must answer, and in which regions', () => {
+  const asks = (read: ConsistencyLevelName, write: ConsistencyLevelName) =>
+    levelsOf(under({ read, write }), 'tunable');
+  expect(asks('QUORUM', 'ALL')).toEqual({
+    read: { need: 5, total: 9, where: 'anywhere' },
+    write: { need: 9, total: 9, where: 'anywhere' },
+    standIns: false,
+  });
+  expect(asks('LOCAL_QUORUM', 'EACH_QUORUM')).toEqual({
+    read: { need: 2, total: 3, where: 'own-region' },
+    write: { need: 2, total: 3, where: 'every-region' },
+    standIns: false,
+  });
+  const three = under({ quorum: 'sloppy', dynamo: { perRegion: 1 } });
+  expect(levelsOf(three, 'tunable').standIns).toBe(true);
+  // With a single region, local levels count all replicas.
+  const main = { ...mumbai.services['main']!, read: 'LOCAL_QUORUM' as const };
+  expect(levelsOf({ ...mumbai, services: { main } }, 'tunable').read).toEqual({
+    need: 3,
+    total: 5,
+    where: 'anywhere',
+  });
+});
+
+test('for every consistency level, the predicted availability of a partition side matches the outcome of simulated payments', () => {
+  const level = fc.constantFrom<ConsistencyLevelName>(
+    'ONE',
+    'TWO',
+    'THREE',
+    'QUORUM',
+    'ALL',
+    'LOCAL_ONE',
+    'LOCAL_QUORUM',
+    'EACH_QUORUM',
+  );
+  const copies = fc.oneof(
+    fc.record({ perRegion: fc.integer({ min: 1, max: 3 }) }),
+    fc.record({ n: fc.integer({ min: 3, max: 9 }) }),
+  );
+  const [kabir] = india.clients;
+  const clients = india.hosts.map(({ id, site }) => ({
+    ...kabir!,
+    id: `at-${id}`,
+    host: id,
+    site,
+    deadline: ms(4000),
+    retries: 0,
+  }));
+  fc.assert(
+    fc.property(
+      level,
+      level,
+      fc.constantFrom('strict' as const, 'sloppy' as const),
+      copies,
+      fc.subarray(
+        india.fibres.map(({ id }) => id),
+        { minLength: 1, maxLength: 4 },
+      ),
+      (read, write, quorum, dynamo, fibres) => {
+        const scenario = { ...under({ read, write, quorum, dynamo }), clients };
+        if (scenarioProblems(scenario).length > 0) return;
+        const pays = clients.map(({ id }, i) => pay(ms(4000 + 600 * i), id, 1));
+        const run = runOf({ scenario, interventions: [{ kind: 'cut', at: 1, fibres }, ...pays] });
+        const simulation = simulated(run, ms(14_000));
+        const paid = (host: string): boolean =>
+          simulation.manualOperations.some(
+            ({ client, outcome }) => clients[client]!.host === host && outcome === 'ok',
+          );
+        const { groups } = takeSummary(simulation);
+        for (const { hosts, ability } of groups) {
+          const here = hosts.map(paid);
+          if (ability === 'can-decide' || ability === 'answers-alone') {
+            expect(here).not.toContain(false);
+          } else if (ability !== 'none') expect(here).not.toContain(true);
+        }
+        // If one side has a write quorum (`can-decide`), no other side may accept writes.
+        const deciding = groups.filter(({ ability }) => ability === 'can-decide');
+        const alone = groups.filter(({ ability }) => ability === 'answers-alone');
+        expect(deciding.length).toBeLessThan(2);
+        if (deciding.length === 1) expect(alone).toEqual([]);
+      },
+    ),
+    { numRuns: 15 },
+  );
+});
+
+test('partition sides get no availability label if the running protocol has an injected bug', () => {
+  const bug = 'majority-of-reachable';
+  const scenarioFor = (mode: 'cp' | 'ap'): Scenario => {
+    const main = { ...mumbai.services['main']!, mode, raft: { bug } } as const;
+    return { ...mumbai, services: { main } };
+  };
+  const claims = (mode: 'cp' | 'ap') =>
+    sidesIn(scenarioFor(mode), cut('island-city'), mode).map(({ ability }) => ability);
+  expect(claims('cp')).toEqual(['none', 'none']);
+  expect(claims('ap')).toEqual(['answers-alone', 'answers-alone']);
+});
