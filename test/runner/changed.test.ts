@@ -13,13 +13,13 @@ const filesOf = ({ vitest, browsers }): string[] =>
 
 test.each([
   ['src/engine/challenge/explore/moves.ts', 'test/engine/challenge/search.test.ts'],
-  ['src/views/mechanism/log/writes-view.tsx', 'test/screen/writes.test.tsx'],
+  ['src/views/mechanism/log/writes-view.tsx', 'test/screen/writes/writes.test.tsx'],
   ['src/worker/base/offline.worker.ts', 'test/e2e/offline.spec.ts'],
   ['src/cli/grade.ts', 'test/cli/grade.test.ts'],
   ['src/docs/layout.md', 'test/docs/pages.test.ts'],
   ['src/i18n/dashboard/hi.ts', 'test/architecture/hindi.test.ts'],
   ['test/trace/raft/election.txt', 'test/trace/raft.test.ts'],
-  ['test/shell/quiet-react.ts', 'test/kit/chart.test.tsx'],
+  ['test/shell/quiet-react.ts', 'test/kit/chart/chart.test.tsx'],
   ['package-lock.json', 'test/trace/raft.test.ts'],
 ])('a change to %s runs %s', (changed, file) => {
   expect(filesOf(planOf(changed))).toContain(file);

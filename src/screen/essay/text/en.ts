@@ -1,7 +1,7 @@
 /**
  * The essay. In a paragraph, `**bold**`, `[text](address)` and `{asha|Asha}`, which looks like that person or side on the
  * map. A paragraph that starts with `C: `, `A: ` or `P: ` is that letter's definition, and one with `> ` a
- * conclusion. test/screen/essay.test.ts checks every number against its figure's run.
+ * conclusion. test/screen/essay/essay.test.ts checks every number against its figure's run.
  */
 export const en = {
   title: 'Refuse, or answer?',

@@ -1,0 +1,537 @@
+/** Checks that the dashboard's figures and charts match the output of the CLI's `simulate --json`. */
+import { act, fireEvent, screen, within, waitFor } from '@testing-library/react';
+import { describe, expect, test, vi } from 'vitest';
+import type { RunReport } from '../../../src/cli/report.ts';
+import { simulate } from '../../../src/cli/simulate.ts';
+import { builtIn, createSimulation } from '../../../src/engine/index.ts';
+import type { Availability, Intervention, Mode, Run } from '../../../src/engine/index.ts';
+import { Alternatives } from '../../../src/app/compare/alternatives.ts';
+import { availabilitySteps, divergenceSteps } from '../../../src/wording/chart-series.ts';
+import { availabilityGrade, availabilityText } from '../../../src/wording/figures.ts';
+import { exactSeconds } from '../../../src/i18n/format.ts';
+import { measureMetrics } from '../../../src/worker/run/run-figures.ts';
+import { renderApp, renderFreePlay } from '../../shell/render-app.tsx';
+import type { RenderedApp } from '../../shell/render-app.tsx';
+import { ISLAND, ms, pay, runOf } from '../../shell/runs.ts';
+import { click, get, openBarMenu, openPhone } from '../../shell/user.ts';
+import { findInspect, listedRequests } from '../../features/inspect/inspect.ts';
+
+const TRAFFIC = [{ path: 'crowd.size', value: 12 }];
+const DELHI = builtIn('india')!.cuts[0]!.fibres;
+const NAMES: Record<string, string> = {
+  south: 'South',
+  north: 'North',
+  delhi: 'Delhi',
+  'mumbai-and-bengaluru': 'Mumbai and Bengaluru',
+};
+
+const cut = (fibres: readonly string[]): Intervention => ({
+  kind: 'cut',
+  at: ms(2500),
+  fibres: [...fibres],
+});
+
+function waitForPlayhead(ui: RenderedApp): void {
+  ui.until(
+    ({ seekStatus, rewinding, summary, playhead, otherMode }) =>
+      seekStatus === null &&
+      !rewinding &&
+      summary.time === playhead &&
+      otherMode?.metrics.time === playhead,
+  );
+  ui.settle();
+}
+
+async function pausedAt(until: number, run: Partial<Run>): Promise<RenderedApp> {
+  const ui = await renderApp({ free: true, device: { hardwareConcurrency: 2 } });
+  act(() => {
+    ui.actions.showRun(runOf({ settings: TRAFFIC, ...run }), ms(until));
+    ui.actions.play(false);
+  });
+  waitForPlayhead(ui);
+  return ui;
+}
+
+async function simulated(ui: RenderedApp, ...options: string[]): Promise<RunReport> {
+  const { fragment } = ui.actions.link({});
+  const until = `${exactSeconds(ui.state().playhead)}s`;
+  const printed = await simulate([`#${fragment}`, '--json', '--until', until, ...options]);
+  return JSON.parse(typeof printed === 'string' ? printed : printed.text) as RunReport;
+}
+
+const row = (name: string): HTMLElement => get.region(name);
+const plain = (element: Element): string => element.textContent.replaceAll('\u00a0', ' ');
+const figures = (name: string): string[] => within(row(name)).getAllByRole('button').map(plain);
+const texts = (name: string, selector: string): string[] =>
+  [...row(name).querySelectorAll(selector)].map(plain);
+const shares = (): string[] => texts('Availability', '.live-share');
+const otherSentence = (): string => plain(get.button(/^\w+ would /));
+const openOptions = (): void => click(/^(During|Whole run|So far)/);
+const lines = (name: string, style: string): string[] =>
+  [...row(name).querySelectorAll(`.chart-line${style}`)]
+    .map((line) => line.getAttribute('d')!)
+    .toSorted();
+const DASHED = '[data-style="other"]';
+const SOLID = ':not([data-style="other"])';
+
+const percent = (share: Availability): string => availabilityText(share).replace('\u00a0', ' ');
+const millis = (value: number | null): string =>
+  `${value! < 9.95 ? Math.round(value! * 10) / 10 : Math.round(value!)} ms`;
+const outOf = ({ answered, closed }: Availability): string => `${answered} of ${closed}`;
+type Counts = NonNullable<RunReport['outcomes']['latestFault']>;
+/** Availability on each side of the partition, in the dashboard's order (larger side first). */
+const sidesIn = ({ bySide }: Counts) =>
+  Object.entries(NAMES)
+    .flatMap(([id, name]) => (bySide[id] ? { name, ...bySide[id] } : []))
+    .toReversed();
+const sideFigures = (counts: Counts): string[] =>
+  sidesIn(counts).map((side) => `${percent(side)} ${side.name} ${outOf(side)}`);
+const inFault = async (ui: RenderedApp, ...options: string[]): Promise<Counts> =>
+  (await simulated(ui, ...options)).outcomes.latestFault!;
+
+describe.each([
+  ['mumbai', ISLAND],
+  ['india', DELHI],
+])('the dashboard during a partition in the %s scenario', (scenario, fibres) => {
+  test.each([
+    ['cp', 'ap'],
+    ['ap', 'cp'],
+    ['tunable', 'cp'],
+  ] as [Mode, Mode][])(
+    'its figures in mode %s match the CLI’s, and its dashed lines show mode %s for comparison',
+    async (mode, other) => {
+      const ui = await pausedAt(7321, { scenario, mode, interventions: [cut(fibres)] });
+      const ours = await inFault(ui);
+      expect(get.button(/^During the partition$/)).toBeVisible();
+      expect(sidesIn(ours)).toHaveLength(2);
+      expect(shares()).toEqual(sideFigures(ours));
+      expect(texts('Consistency', '.live-finding')).toEqual([
+        `${ours.anomalies || 'No'} anomalies in ${ours.availability.answered} answers`,
+      ]);
+      expect(texts('Consistency', '.live-main')).toEqual([ui.words.outcomes.verdict[ours.verdict]]);
+      // Tunable gives reads and payments apart; the grid's test recounts those.
+      expect(texts('Latency', 'p')[0]).toMatch(
+        mode === 'tunable' ? /^read \d+ ms, payment \d+ ms$/ : millis(ours.latencyMs.p50),
+      );
+      openOptions();
+      expect(plain(row('Live metrics')).includes('delays are stretched')).toBe(
+        scenario === 'mumbai',
+      );
+
+      const theirs = await inFault(ui, '--mode', other);
+      const silent = sidesIn(theirs).filter(({ answered }) => answered === 0);
+      expect([silent.length, theirs.anomalies > 0]).toEqual(
+        other === 'cp' ? [1, false] : [0, true],
+      );
+      expect(otherSentence()).toBe(
+        other === 'cp'
+          ? `CP would refuse ${scenario === 'mumbai' ? 'the south' : 'Delhi'}, and get nothing wrong.`
+          : `AP would answer everyone, with ${theirs.anomalies} anomalies.`,
+      );
+
+      const { run, playhead, otherMode } = ui.state();
+      const alone = createSimulation({ ...run, mode: other });
+      alone.runUntil(playhead);
+      expect(otherMode).toEqual({ mode: other, metrics: measureMetrics(alone) });
+      // The charts' dashed lines show the same run simulated in the comparison mode, `other`.
+      const charts = mode === 'tunable' ? ['Availability'] : ['Availability', 'Consistency'];
+      const dashed = charts.map((chart) => lines(chart, DASHED));
+      expect(dashed[0]).toHaveLength(2);
+      expect(dashed).not.toEqual(charts.map((chart) => lines(chart, SOLID)));
+      click(/^\w+ would /);
+      expect(get.radio(new RegExp(`^${other}`, 'i'))).toHaveFocus();
+      ui.until((state) => state.mode === other);
+      waitForPlayhead(ui);
+      expect(charts.map((chart) => lines(chart, SOLID))).toEqual(dashed);
+    },
+  );
+});
+
+test('before the first fault, the dashboard counts “So far” and draws no other mode', async () => {
+  await pausedAt(2400, { interventions: [cut(ISLAND)] });
+  expect(get.button('So far')).toBeVisible();
+  expect(document.querySelector(DASHED)).toBeNull();
+});
+
+test('after a repair the window stays, and the whole run can be chosen', async () => {
+  const interventions: Intervention[] = [
+    cut(ISLAND),
+    { kind: 'heal', at: ms(6500), fibres: ISLAND },
+  ];
+  const ui = await pausedAt(11_000, { mode: 'cp', interventions });
+  const { outcomes } = await simulated(ui);
+  expect(get.button('During the partition')).toBeVisible();
+  expect(shares()).toEqual(sideFigures(outcomes.latestFault!));
+  expect(texts('Availability', '[data-grade=bad]')).toEqual([expect.stringContaining('South')]);
+  openOptions();
+  fireEvent.click(screen.getByRole('checkbox', { name: 'Count the whole run' }));
+  expect(shares()).toEqual([`${percent(outcomes.availability)} ${outOf(outcomes.availability)}`]);
+  const theirs = await simulated(ui, '--mode', 'ap');
+  expect(otherSentence()).toContain(`with ${theirs.outcomes.anomalies} anomalies`);
+  fireEvent.keyDown(document.body, { key: 'Escape' });
+  expect(get.button('Whole run')).toHaveFocus();
+  expect(get.button('Whole run')).toHaveAttribute('aria-expanded', 'false');
+});
+
+const LIGHT = [{ path: 'traffic', value: 'light' }];
+
+test('a request that a crash interrupts is not drawn as an outage', () => {
+  const interventions: Intervention[] = [{ kind: 'crash', at: ms(6200), host: 'bkc' }];
+  const simulation = createSimulation(runOf({ mode: 'cp', settings: LIGHT, interventions }));
+  simulation.runUntil(ms(12_000));
+  const metrics = measureMetrics(simulation);
+  const lowest = Math.min(...availabilitySteps(metrics, undefined).map(({ value }) => value));
+  expect(metrics.wholeRun.availability.answered).toBeLessThan(metrics.wholeRun.availability.closed);
+  expect(lowest).toBe(1);
+});
+
+test('requests to a crashed replica are listed apart from availability', async () => {
+  const ui = await pausedAt(6000, {
+    mode: 'ap',
+    interventions: [{ kind: 'crash', at: ms(2000), host: 'vashi' }],
+  });
+  const { availability, down } = await inFault(ui);
+  expect(shares()).toEqual([`100 % ${outOf(availability)}`]);
+  expect(figures('Availability')).toEqual([`Not counted: ${down} to a replica that was down`]);
+});
+
+test('when a later fault stops the answers, the window starts again with it', async () => {
+  const interventions = Object.entries({ vashi: 2000, bkc: 9000, andheri: 9000 }).map(
+    ([host, at]): Intervention => ({ kind: 'crash', at: ms(at), host }),
+  );
+  await pausedAt(12_500, { interventions });
+  expect(shares()).toEqual([expect.stringMatching(/^0 % 0 of/)]);
+});
+
+test('when Raft serves reads locally, the dashboard says “Local reads may be stale”', async () => {
+  const ui = await renderApp({ free: true, device: { hardwareConcurrency: 2 } });
+  const run = runOf({ scenario: 'whatsapp' });
+  expect(
+    new Alternatives({
+      run,
+      savedTunableSettings: [],
+      focus: null,
+      switchedMode: null,
+    }).runForModeAt(0),
+  ).toBeNull();
+  act(() => ui.harness.app.actions.showRun(run, ms(2000)));
+  ui.until(({ scenario }) => scenario.name === 'whatsapp');
+  // The column is mounted anew when the system's page arrives.
+  await waitFor(() => expect(screen.getByText('Only Mumbai’s posts')).toBeVisible(), {
+    timeout: 20_000,
+  });
+  expect(row('Consistency')).toHaveTextContent('Local reads may be stale');
+});
+
+test('while a newly opened run is still being simulated, the dashboard already shows its site names', async () => {
+  const ui = await renderFreePlay({ lookMs: 2, mailsPerFrame: 4 });
+  const run = runOf({ scenario: 'india', settings: TRAFFIC, interventions: [cut(DELHI)] });
+  act(() => ui.actions.showRun(run, ms(30_000)));
+  ui.until(({ replayProgress }) => (replayProgress?.metrics.time ?? 0) > ms(3000));
+  const { scenario, replayProgress: replayed } = ui.state();
+  expect([scenario.name, replayed?.scenario.name]).toEqual(['mumbai', 'india']);
+  expect(document.querySelector('.live-lanes')).toHaveTextContent(/Bengaluru.*Delhi/);
+});
+
+test('after a switch to CP, the caption stops explaining earlier AP violations', async () => {
+  const interventions: Intervention[] = [
+    { kind: 'switch', at: ms(6000), service: 'main', mode: 'cp' },
+  ];
+  const ui = await renderApp({ free: true });
+  act(() => ui.actions.showRun(runOf({ mode: 'ap', settings: TRAFFIC, interventions }), ms(8000)));
+  ui.until(({ summary }) => summary.switchedMode === 'cp' && summary.violations.length > 0);
+  expect(document.querySelector('.caption')).toHaveTextContent(/Drag across cables to partition/);
+});
+
+test.each([
+  [0, 0, '–'],
+  [3, 19, '16 %'],
+  [3, 20, '15 %'],
+  [999, 1000, '99.9 %'],
+  [1, 1000, '0.1 %'],
+])('when %i of %i requests are answered, availability is shown as %s', (answered, closed, text) => {
+  expect(availabilityText({ answered, closed }).replace('\u00a0', ' ')).toBe(text);
+});
+
+test('availability is green only if every request was answered', () => {
+  const grades = [1000, 999, 0].map((answered) => availabilityGrade({ answered, closed: 1000 }));
+  expect(grades).toEqual(['good', 'partial', 'bad']);
+});
+
+test('each count opens its requests, and “See why” gives the parts that the anomalies add up from', async () => {
+  const ui = await pausedAt(6000, { mode: 'ap', interventions: [cut(ISLAND)] });
+  const { anomalies, bySide } = await inFault(ui);
+  for (const [name, total] of [
+    [/^South: \d+ of/, `${bySide['south']!.closed} requests · South`],
+    [/^\d+ anomalies$/, `${anomalies} anomalies`],
+  ] as const) {
+    openOptions();
+    click(name);
+    await ui.eventually(() => expect(screen.getByRole('dialog')).toHaveTextContent(total));
+    act(() => ui.actions.openPanel(null));
+  }
+  click('See why');
+  const why = await findInspect();
+  const parts = [...why.querySelectorAll('.proof-others button')].map(plain);
+  expect(parts.at(-1)).toMatch(/^\d+ other anomal/);
+  expect(parts.reduce((sum, part) => sum + Number.parseInt(part), 0)).toBe(anomalies);
+});
+
+test('latency matches the CLI’s p50 and p99, and opens exactly the answers that it is measured from', async () => {
+  const ui = await pausedAt(14_000, { mode: 'cp', interventions: [cut(ISLAND)] });
+  const { latencyMs, availability } = await inFault(ui);
+  expect(availability.answered).toBeLessThan(availability.closed);
+  openOptions();
+  const figure = get.button(/^Latency: /);
+  expect(plain(figure)).toBe(`Latency: p50 ${millis(latencyMs.p50)}, p99 ${millis(latencyMs.p99)}`);
+  fireEvent.click(figure);
+  await listedRequests(ui);
+  const [list, details] = [screen.getByRole('grid'), get.region('Selected request')];
+  expect(list).toHaveAttribute('aria-rowcount', String(availability.answered + 1));
+  const times = Array.from({ length: availability.answered }, (_, index) => {
+    fireEvent.keyDown(list, { key: index === 0 ? 'Home' : 'ArrowDown' });
+    return Number(/took ([\d.]+) ms · No anomaly found/.exec(plain(details))![1]);
+  }).toSorted((a, b) => a - b);
+  const percentile = (share: number): string => millis(times[Math.ceil(share * times.length) - 1]!);
+  expect([0.5, 0.99].map(percentile)).toEqual([latencyMs.p50, latencyMs.p99].map(millis));
+});
+
+test('without a partition, every place with the worst grade is named', async () => {
+  const pairs = ['worli', 'nariman-point'].flatMap((from) =>
+    ['bkc', 'andheri', 'vashi'].map((to): [string, string] => [from, to]),
+  );
+  await pausedAt(8000, { mode: 'cp', interventions: [{ kind: 'block', at: ms(2500), pairs }] });
+  expect(row('Availability')).toHaveTextContent(/Nariman Point 0.*Worli 0/);
+});
+
+test('after the repair, “See why” begins with the user’s own lost payment', async () => {
+  const heal = { kind: 'heal', at: ms(8000), fibres: ISLAND } as const;
+  const interventions = [cut(ISLAND), pay(ms(6930), 'asha', 400), pay(ms(7270), 'ravi', 300), heal];
+  const ui = await pausedAt(11_000, {
+    mode: 'ap',
+    settings: [{ path: 'traffic', value: 'light' }],
+    interventions,
+  });
+  expect(ui.state().summary.outcomes.example).toMatchObject({
+    outcome: 'lostWrite',
+    record: { byHand: true },
+  });
+  click('See why');
+  const why = await findInspect();
+  expect(why.querySelector('.panel-lead')).toHaveTextContent(/Asha|Ravi/);
+});
+
+test('a payment lost from before the sides changed is still pointed to, and explained', async () => {
+  const interventions: Intervention[] = [
+    cut(ISLAND),
+    pay(ms(4000), 'asha', 400),
+    pay(ms(4500), 'ravi', 100),
+    { kind: 'crash', at: ms(6000), host: 'vashi' },
+    { kind: 'heal', at: ms(8000), fibres: ISLAND },
+    { kind: 'restart', at: ms(8000), host: 'vashi' },
+  ];
+  const ui = await pausedAt(11_000, { mode: 'ap', settings: [], interventions });
+  expect(ui.state().summary).toMatchObject({
+    outcomes: { verdict: 'noAnswers' },
+    wholeRun: { lostWrite: 1 },
+  });
+  expect(row('Consistency')).toHaveTextContent('The run has anomalies outside this window.');
+  click('See why');
+  expect(await findInspect()).toHaveTextContent(/Asha.*₹400/);
+});
+
+test('the other mode is not said to answer every request while one side has only waited', async () => {
+  const interventions = [cut(ISLAND), pay(ms(2510), 'asha', 400), pay(ms(2510), 'ravi', 300)];
+  const run = { mode: 'ap', seed: 3, settings: [], interventions } as const;
+  const ui = await pausedAt(2750, run);
+  expect(ui.state().otherMode!.metrics.outcomes).toMatchObject({
+    availability: { answered: 1, closed: 1 },
+    waiting: 1,
+    overdue: 0,
+  });
+  expect(row('Live metrics')).not.toHaveTextContent('CP would');
+  act(() => ui.actions.seekAndPause(ms(6000)));
+  waitForPlayhead(ui);
+  // The south's only request timed out, so it is not called refused.
+  expect(otherSentence()).toMatch(/^CP would answer 50/);
+});
+
+test('“See why” explains the violation that the user caused, even if background traffic caused an earlier one', async () => {
+  const interventions = [cut(ISLAND), pay(ms(4000), 'asha', 400), pay(ms(4100), 'ravi', 300)];
+  const ui = await pausedAt(6000, { mode: 'ap', interventions });
+  expect(ui.state().summary.violations[0]!.time).toBeLessThan(ms(4000));
+  click('See why');
+  const why = await findInspect();
+  expect(why.querySelector('.panel-lead')).toHaveTextContent('₹700 was paid from ₹600.');
+});
+
+test.each([
+  ['cp', /Drag across cables to partition/],
+  ['ap', /^Replication lag causes stale reads/],
+  ['tunable', /^A quorum is not a lock/],
+] as const)(
+  'without a partition, the dashboard’s caption reports a healthy network or explains the violations: %s mode, %s',
+  async (mode, caption) => {
+    await pausedAt(8000, { mode });
+    expect(document.querySelector('.caption')).toHaveTextContent(caption);
+  },
+);
+
+test('clicking a chart seeks to that time without rescaling the time axis', async () => {
+  const ui = await pausedAt(12_000, { interventions: [cut(ISLAND)] });
+  const chart = within(row('Consistency')).getByRole('img');
+  vi.spyOn(chart, 'getBoundingClientRect').mockReturnValue(new DOMRect(100, 0, 200, 50));
+  for (const [clientX, at] of [
+    [150, 3750],
+    [250, 9250],
+  ] as const) {
+    fireEvent.click(chart, { clientX });
+    waitForPlayhead(ui);
+    expect(ui.state().playhead).toBe(ms(at));
+  }
+});
+
+test('in CP mode, unticking “Same run under AP” hides the dashboard’s comparison with AP mode', async () => {
+  const ui = await pausedAt(4500, { interventions: [cut(ISLAND)] });
+  openOptions();
+  click('The charts as a table');
+  const panel = await findInspect();
+  const third = (): string[] => [...get.row(/^3\ss/, panel).children].map(plain);
+  const { series, outcomes } = ui.state().summary;
+  const [south, north] = outcomes.sides.map(
+    ({ id }) => series.find(({ at }) => at === ms(3000))!.sides[id],
+  );
+  const own = `South 0/${south!.closed}, North ${north!.answered}/${north!.closed}`;
+  expect(third()[1]).toMatch(new RegExp(`^${own} AP: South (\\d+)/\\1,`));
+  expect(third()[2]).toMatch(/^0 AP: [1-9]/);
+  fireEvent.click(within(panel).getByRole('checkbox', { name: 'Same run under AP' }));
+  expect(third()[1]!.trim()).toBe(own);
+  expect(document.querySelector(DASHED)).toBeNull();
+});
+
+test('the dashboard does not compare a run with another mode if the run switches mode partway through', () => {
+  const otherModeUnder = (value: string) =>
+    new Alternatives({
+      run: runOf({ scenario: 'monsoon-2023', settings: [{ path: 'strategy', value }] }),
+      savedTunableSettings: [],
+      focus: null,
+      switchedMode: null,
+    }).runForModeAt(0)?.mode;
+  expect(['story', 'stay', 'hands-off'].map(otherModeUnder)).toEqual([undefined, undefined, 'ap']);
+});
+
+test('the lagging-replicas chart counts only the replicas of the service being viewed', () => {
+  const simulation = createSimulation(runOf({ scenario: 'merging' }));
+  simulation.runUntil(ms(14_000));
+  const metrics = measureMetrics(simulation);
+  const most = (service: string): number =>
+    Math.max(...divergenceSteps(metrics, service).map(({ value }) => value));
+  expect(Math.max(...metrics.samples.list.map(({ behind }) => behind))).toBeGreaterThan(3);
+  expect([most('likes'), most('seats')]).toEqual([3, 3]);
+});
+
+test('one press on “Both pay at once” makes overlapping quorums lose an update', async () => {
+  const ui = await renderFreePlay();
+  fireEvent.click(get.radio(/^Tunable/));
+  ui.settleAfter(({ mode, seekStatus }) => mode === 'tunable' && seekStatus === null);
+  openBarMenu();
+  click('Both pay at once');
+  ui.settleAfter(({ summary }) => summary.outcomes.lostWrite > 0);
+  expect(row('Consistency')).toHaveTextContent('2 anomalies');
+  expect(screen.getByText('Record lost')).toBeVisible();
+  expect(row('Consistency').querySelector('.live-main')).toHaveAttribute('data-grade', 'bad');
+});
+
+test('where traffic shares the wallet, a phone shows a balance only once it has asked', async () => {
+  const settings = [{ path: 'traffic', value: 'light' }];
+  await pausedAt(3000, { settings, interventions: [pay(ms(2100), 'asha', 400)] });
+  openPhone('Asha');
+  expect(get.button(/^Asha was told ₹8,5/)).toBeVisible();
+  expect(openPhone('Ravi')).toHaveTextContent('—not asked yet');
+});
+
+test('a phone whose only request was refused does not say that it has not asked', async () => {
+  await pausedAt(7000, {
+    settings: LIGHT,
+    interventions: [cut(ISLAND), pay(ms(6000), 'asha', 400)],
+  });
+  const phone = openPhone('Asha');
+  expect(phone).toHaveTextContent('Refused');
+  expect(phone).not.toHaveTextContent('not asked yet');
+});
+
+test('overdue requests and the first try stand beside availability, which is then not green', async () => {
+  const ui = await pausedAt(3000, { mode: 'ap' });
+  expect(texts('Availability', '.live-share[data-grade=good]')).toHaveLength(1);
+  const { summary } = ui.state();
+  const outcomes = {
+    ...summary.outcomes,
+    waiting: 9,
+    overdue: 7,
+    firstTry: { answered: 20, closed: 40 },
+  };
+  act(() => ui.harness.app.store.setState({ summary: { ...summary, outcomes } }));
+  expect(figures('Availability')).toEqual(['7 waiting past the deadline', '50 % at the first try']);
+  expect(texts('Availability', '.live-share[data-grade=partial]')).toHaveLength(1);
+});
+
+test('the other mode is not said to answer nobody while only the minority has asked', async () => {
+  const interventions = [cut(ISLAND), pay(ms(4000), 'asha', 400)];
+  await pausedAt(8000, { mode: 'ap', settings: [], interventions });
+  expect(otherSentence()).toBe('CP would answer none of these requests.');
+});
+
+test('the window’s menu links the three terms to the glossary', async () => {
+  await pausedAt(4000, { interventions: [cut(ISLAND)] });
+  openOptions();
+  for (const name of ['Availability', 'Consistency', 'Latency'])
+    expect(await screen.findByRole('link', { name })).toHaveAttribute(
+      'href',
+      expect.stringContaining(`=${name.toLowerCase()}`),
+    );
+});
+
+test('anomalies that come after the repair are named beside the curve and in the menu', async () => {
+  const interventions = [cut(ISLAND), { kind: 'heal' as const, at: ms(6000), fibres: ISLAND }];
+  const settings = [{ path: 'traffic', value: 'round' }];
+  const ui = await pausedAt(10_000, { mode: 'ap', settings, interventions });
+  const { anomalies, later } = await inFault(ui);
+  expect(later).toBeGreaterThan(0);
+  expect(texts('Consistency', '.live-finding')).toEqual([
+    `${anomalies} anomalies, ${ui.state().summary.outcomes.foundAfter} after the repair`,
+  ]);
+  openOptions();
+  get.button(`${anomalies} anomalies (${later} after the repair)`);
+});
+
+test('a side that answers reads but no writes says so in place of one share', async () => {
+  const levels = { read: 1, write: 3 };
+  const settings = Object.entries(levels).map(([field, value]) => ({
+    path: `services.main.${field}`,
+    value,
+  }));
+  await pausedAt(14_000, {
+    mode: 'tunable',
+    settings: [...TRAFFIC, ...settings],
+    interventions: [cut(ISLAND)],
+  });
+  expect(shares()).toEqual([
+    expect.stringMatching(/^100 % North/),
+    expect.stringMatching(/^Reads 100 %, writes 0 % South/),
+  ]);
+  expect(texts('Availability', '.live-notes')).toEqual(['']);
+});
+
+test('the right balance says why it is a range, and only when it is one', async () => {
+  const interventions: Intervention[] = [
+    cut(ISLAND),
+    pay(ms(3000), 'asha', 400),
+    pay(ms(4000), 'ravi', 100),
+    { kind: 'heal', at: ms(5000), fibres: [...ISLAND] },
+  ];
+  const ui = await pausedAt(8000, { mode: 'ap', settings: [], interventions });
+  expect(screen.getByText(/^Should be ₹[\d,]+$/)).not.toHaveAttribute('title');
+  const summary = { ...ui.state().summary, expectedBalance: { least: 70, most: 110 } };
+  act(() => ui.harness.app.store.setState({ summary }));
+  expect(screen.getByText('Should be ₹70–₹110').title).toContain('unknown outcome');
+});
