@@ -1,0 +1,79 @@
+import { expect, test } from 'vitest';
+import { createSimulation } from '../../../../src/engine/index.ts';
+import type { Scenario } from '../../../../src/engine/index.ts';
+import { MERGING } from '../../../../src/engine/systems/merging/index.ts';
+import { SYSTEMS } from '../../../../src/engine/systems/deprecated.ts';
+import { diagramClients } from '../../../../src/features/inspect/messages/space-time/diagram-store.ts';
+import { lifelinesOf } from '../../../../src/features/inspect/messages/space-time/lifelines.ts';
+import { logFocusFilter } from '../../../../src/features/inspect/messages/focus-filter.ts';
+import { slotsOf } from '../../../../src/wording/slots.ts';
+import { DiagramBuilder } from '../../../../src/worker/space-time/diagram-builder.ts';
+import { runOf, SECOND, simulated } from '../../../engine/runs.ts';
+
+const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
+const { scenario } = MERGING;
+const focusedOn = (service: string, key: string): Scenario => ({
+  ...scenario,
+  shown: { service, key },
+});
+
+test('the event log hides events of services and keys that are not being viewed, but still shows network cuts', () => {
+  const simulation = simulated(runOf({ scenario }), 10.5 * SECOND);
+  const visibleEvents = (shown: Scenario) => simulation.chronicle.flatMap(logFocusFilter(shown));
+  for (const [service, key] of [
+    ['likes', 'likes'],
+    ['shared', 'page'],
+  ] as const) {
+    const shown = focusedOn(service, key);
+    const lines = visibleEvents(shown);
+    const own = slotsOf(shown, service);
+    const keys = new Set(lines.flatMap(({ operations }) => operations.map(({ op }) => op.key)));
+    expect([...keys]).toEqual([key]);
+    expect(lines.every(({ slot }) => slot < 0 || own.includes(slot))).toBe(true);
+    expect(lines.some(({ happening }) => happening.kind === 'cut')).toBe(true);
+    expect(lines.length).toBeLessThan(simulation.chronicle.length);
+  }
+});
+
+test('the event log filters by key when one service stores several keys', () => {
+  const run = runOf(TRAINS.runs['cut-ap']!);
+  const simulation = simulated(run, 29 * SECOND);
+  const visibleKeys = (key: string): readonly string[] =>
+    simulation.chronicle
+      .flatMap(logFocusFilter({ ...simulation.scenario, shown: { service: 'boards', key } }))
+      .flatMap(({ operations }) => operations.map(({ op }) => op.key));
+  expect(new Set(visibleKeys('expected'))).toEqual(new Set(['expected']));
+  expect(new Set(visibleKeys('platform'))).toEqual(new Set(['platform']));
+});
+
+test('the space-time diagram shows only the replicas and clients of the service being viewed', () => {
+  const shown = focusedOn('seats', 'seats');
+  const clientIndices = diagramClients(shown);
+  expect(clientIndices.map((client) => shown.clients[client]!.service)).toEqual([
+    'seats',
+    'seats',
+    'seats',
+  ]);
+  const own = slotsOf(shown, 'seats');
+  const { lifelines } = lifelinesOf(shown, [], clientIndices, { from: 0, to: SECOND });
+  expect(lifelines.flatMap(({ endpoint, kind }) => (kind === 'copy' ? [endpoint] : []))).toEqual(
+    own,
+  );
+  const builder = new DiagramBuilder(runOf({ scenario }), { createSimulation, wallMs: () => 0 });
+  const filter = {
+    until: 13 * SECOND,
+    visibleDuration: SECOND,
+    clientIndices,
+    onlyEndpoint: null,
+    onlyOperation: 0,
+    hidesRepeats: false,
+    messageClasses: ['copy', 'repair', 'beat'] as const,
+    selectedItem: null,
+    focus: shown.shown!,
+  };
+  while (builder.simulateTowards(filter, 1) < filter.until);
+  const { messages, notes } = builder.build(filter);
+  expect(messages.length).toBeGreaterThan(50);
+  expect(messages.every(({ from, to }) => own.includes(from) && own.includes(to))).toBe(true);
+  expect(notes.every(({ slot }) => own.includes(slot))).toBe(true);
+});
