@@ -26,7 +26,7 @@ const isCode = (file) => /\.(tsx?|m?js)$/.test(file);
 const isListedBy = (test, file) =>
   isConfiguration(file) ||
   (test.startsWith('test/architecture/') && /^(src|test)\//.test(file)) ||
-  (test.startsWith('test/docs/') && file.endsWith('.md')) ||
+  (/^test\/(docs|build\/manual|cli\/reference)\//.test(test) && file.endsWith('.md')) ||
   (!isCode(file) && file.startsWith(test.replace(/[^/]+$/, '')));
 
 /** The browser tests' helpers import the whole page, so only what a spec itself names tells it from the others. */

@@ -43,7 +43,7 @@ const PROVE_VITEST = {
   fuzz: { paths: ['test/fuzz/'] },
   cli: { paths: ['test/cli/'] },
   etcd: { paths: ['test/etcd/'] },
-  manual: { paths: ['test/docs/'] },
+  manual: { paths: ['test/docs/', 'test/build/manual/', 'test/cli/reference/'] },
   // Catch-all part for all other tests, including folders added later.
   rest: { paths: ['test/', '*.pinned.test.ts'] },
 };
@@ -70,7 +70,7 @@ const VITEST = {
     paths: ['*.property.test.ts', 'test/engine/swarm/', 'test/fuzz/'],
   },
   formats: { paths: ['test/formats/', 'test/released/'] },
-  cli: { paths: ['test/cli/', 'test/docs/'] },
+  cli: { paths: ['test/cli/', 'test/docs/', 'test/build/manual/'] },
   features: { paths: ['test/features/'] },
   rest: { paths: ['test/'] },
 };

@@ -1,14 +1,14 @@
 // @everyday
 import { describe, expect, it } from 'vitest';
-import type { Problem } from '../../src/engine/index.ts';
-import { openText } from '../../src/app/persistence/documents.ts';
-import { firstRun } from '../../src/formats/scenario/run-file.ts';
-import { draftProblemText, refusalText } from '../../src/wording/problem-text.ts';
-import { loadEditor } from '../../src/i18n/editor/load.ts';
-import { loadProblems } from '../../src/i18n/problems/load.ts';
-import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
-import { fibreName } from '../../src/i18n/names.ts';
-import { RICH } from '../formats/link/rich.ts';
+import type { Problem } from '../../../src/engine/index.ts';
+import { openText } from '../../../src/app/persistence/documents.ts';
+import { firstRun } from '../../../src/formats/scenario/run-file.ts';
+import { draftProblemText, refusalText } from '../../../src/wording/problem-text.ts';
+import { loadEditor } from '../../../src/i18n/editor/load.ts';
+import { loadProblems } from '../../../src/i18n/problems/load.ts';
+import { LANGUAGE_CHOICES, loadWords } from '../../../src/i18n/load.ts';
+import { fibreName } from '../../../src/i18n/names.ts';
+import { RICH } from '../../formats/link/rich.ts';
 
 const all = await Promise.all(
   LANGUAGE_CHOICES.map(

@@ -1,18 +1,18 @@
 //
 import { describe, expect, it, vi } from 'vitest';
-import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
-import type { LogEvent, Happening, Intervention, Mode, Run } from '../../src/engine/index.ts';
-import { CALL_NOTES, DYNAMO_NOTES, RAFT_NOTES } from '../trace/notes.ts';
-import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { compareDefaults } from '../../src/app/run/as-shipped.ts';
-import { FEED_KINDS, feedKindOf } from '../../src/features/inspect/messages/kinds.ts';
-import type { TextContext } from '../../src/wording/parts.ts';
-import { placesOf } from '../../src/wording/places.ts';
-import { sentenceOf } from '../../src/wording/sentence.ts';
-import { PROTOCOL_UI } from '../../src/views/protocols/index.ts';
-import { loadInside } from '../../src/i18n/inspector/load.ts';
-import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
-import { runOf } from '../engine/runs.ts';
+import { createSimulation, ENGINE_REVISION } from '../../../src/engine/index.ts';
+import type { LogEvent, Happening, Intervention, Mode, Run } from '../../../src/engine/index.ts';
+import { CALL_NOTES, DYNAMO_NOTES, RAFT_NOTES } from '../../trace/notes.ts';
+import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
+import { compareDefaults } from '../../../src/app/run/as-shipped.ts';
+import { FEED_KINDS, feedKindOf } from '../../../src/features/inspect/messages/kinds.ts';
+import type { TextContext } from '../../../src/wording/parts.ts';
+import { placesOf } from '../../../src/wording/places.ts';
+import { sentenceOf } from '../../../src/wording/sentence.ts';
+import { PROTOCOL_UI } from '../../../src/views/protocols/index.ts';
+import { loadInside } from '../../../src/i18n/inspector/load.ts';
+import { LANGUAGE_CHOICES, loadWords } from '../../../src/i18n/load.ts';
+import { runOf } from '../../engine/runs.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 

@@ -1,7 +1,7 @@
 // @everyday
 import { describe, expect, it } from 'vitest';
-import { loadTime } from '../../src/i18n/timeline/load.ts';
-import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
+import { loadTime } from '../../../src/i18n/timeline/load.ts';
+import { LANGUAGE_CHOICES } from '../../../src/i18n/load.ts';
 
 const all = await Promise.all(
   LANGUAGE_CHOICES.map(async ({ id }) => [id, await loadTime(id)] as const),

@@ -8,10 +8,10 @@ import { citiesDraft, smallDraft } from '../../../src/features/editor/draft/draf
 import { loadProblems } from '../../../src/i18n/problems/load.ts';
 import { fileWarningText } from '../../../src/i18n/problems.ts';
 import { RICH } from '../../formats/link/rich.ts';
-import { constant } from '../scenarios.ts';
+import { constant } from '../../engine/scenarios.ts';
 import type { Fibre } from '../../../src/engine/scenario/types.ts';
 
-const FOLDER = new URL('../laboratory/scenarios/', import.meta.url);
+const FOLDER = new URL('../../engine/laboratory/scenarios/', import.meta.url);
 const published = readdirSync(FOLDER).map((name): Scenario => {
   const read = readRunFile(readFileSync(new URL(name, FOLDER), 'utf8'));
   const written = read.ok && writtenScenario(read.file.run);

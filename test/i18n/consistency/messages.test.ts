@@ -1,7 +1,7 @@
 // @everyday
 import { describe, expect, it } from 'vitest';
-import { loadJudge } from '../../src/i18n/consistency/load.ts';
-import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
+import { loadJudge } from '../../../src/i18n/consistency/load.ts';
+import { LANGUAGE_CHOICES } from '../../../src/i18n/load.ts';
 
 const all = await Promise.all(
   LANGUAGE_CHOICES.map(async ({ id }) => [id, await loadJudge(id)] as const),

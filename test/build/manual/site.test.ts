@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { manualFiles } from '../../src/build/manual/files.ts';
-import { sourcesIn } from '../../src/build/manual/plugin.ts';
-import { createFinder } from '../../src/build/manual/search/finder.ts';
-import { passagesOf } from '../../src/build/manual/search/passages.ts';
-import { reference } from '../../src/cli/reference/index.ts';
-import { root } from '../cli/command.ts';
+import { manualFiles } from '../../../src/build/manual/files.ts';
+import { sourcesIn } from '../../../src/build/manual/plugin.ts';
+import { createFinder } from '../../../src/build/manual/search/finder.ts';
+import { passagesOf } from '../../../src/build/manual/search/passages.ts';
+import { reference } from '../../../src/cli/reference/index.ts';
+import { root } from '../../cli/command.ts';
 
 const SOURCES = sourcesIn(root, reference());
 
@@ -42,7 +42,7 @@ test('the built manual has every page, only its own two scripts, and every file 
   );
 });
 
-test.each(['gone.md', '#gone', 'README.md#gone', '../README.md', 'gone.webp'])(
+test.each(['gone.md', '#gone', 'README.md#gone', '../../README.md', 'gone.webp'])(
   'the build refuses a link to %s',
   (href) => expect(() => manualWith(`[a](${href})`)).toThrow(href),
 );

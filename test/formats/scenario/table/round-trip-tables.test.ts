@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { en } from '../../../src/i18n/decide/en.ts';
-import { en as problems } from '../../../src/i18n/problems/en.ts';
-import { decisionProblemText } from '../../../src/formats/report/decision/text.ts';
-import { isDecisionText } from '../../../src/formats/scenario/decision-file.ts';
-import type { ResultWithNotes } from '../../../src/formats/scenario/decision-notes.ts';
+import { en } from '../../../../src/i18n/decide/en.ts';
+import { en as problems } from '../../../../src/i18n/problems/en.ts';
+import { decisionProblemText } from '../../../../src/formats/report/decision/text.ts';
+import { isDecisionText } from '../../../../src/formats/scenario/decision-file.ts';
+import type { ResultWithNotes } from '../../../../src/formats/scenario/decision-notes.ts';
 import {
   readRoundTripTable,
   roundTripsAmong,
-} from '../../../src/formats/scenario/round-trip-table.ts';
-import { roundTripIn } from '../../../src/formats/scenario/table/cell.ts';
-import { searchSites } from '../../../src/formats/scenario/table/sites.ts';
+} from '../../../../src/formats/scenario/round-trip-table.ts';
+import { roundTripIn } from '../../../../src/formats/scenario/table/cell.ts';
+import { searchSites } from '../../../../src/formats/scenario/table/sites.ts';
 
 function valueOf<T>(result: ResultWithNotes<T>): T {
   if (result.ok) return result.value;

@@ -1,22 +1,22 @@
 /** The advice claims no more than was tested. */
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import { planLayoutChange, recommend } from '../../../src/engine/internal.ts';
-import { remediesOf } from '../../../src/engine/decision/remedies.ts';
-import { layoutChangeText } from '../../../src/formats/report/decision/layout-change.ts';
-import { priceLines, rupeeLines } from '../../../src/formats/report/decision/parts.ts';
-import { settingsCaveats, settingsOf } from '../../../src/formats/report/decision/settings.ts';
-import type { MeasuredGrid } from '../../../src/formats/report/decision/text.ts';
+import { planLayoutChange, recommend } from '../../../../src/engine/internal.ts';
+import { remediesOf } from '../../../../src/engine/decision/remedies.ts';
+import { layoutChangeText } from '../../../../src/formats/report/decision/layout-change.ts';
+import { priceLines, rupeeLines } from '../../../../src/formats/report/decision/parts.ts';
+import { settingsCaveats, settingsOf } from '../../../../src/formats/report/decision/settings.ts';
+import type { MeasuredGrid } from '../../../../src/formats/report/decision/text.ts';
 import {
   neverText,
   recommendationText,
   stepNotes,
   stepRows,
-} from '../../../src/formats/report/decision/verdict.ts';
-import { timeoutsText } from '../../../src/formats/report/survival.ts';
-import { en } from '../../../src/i18n/decide/en.ts';
-import { changeBetween, fileOf, measured, planOf } from './measured.ts';
-import { decisionSummary } from '../../../src/formats/report/decision/summary.ts';
+} from '../../../../src/formats/report/decision/verdict.ts';
+import { timeoutsText } from '../../../../src/formats/report/survival.ts';
+import { en } from '../../../../src/i18n/decide/en.ts';
+import { changeBetween, fileOf, measured, planOf } from '../../../engine/decision/measured.ts';
+import { decisionSummary } from '../../../../src/formats/report/decision/summary.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 

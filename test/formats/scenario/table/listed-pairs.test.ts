@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import {
   readRoundTripTable,
   roundTripsAmong,
-} from '../../src/formats/scenario/round-trip-table.ts';
+} from '../../../../src/formats/scenario/round-trip-table.ts';
 
 function read(text: string) {
   const table = readRoundTripTable(text);

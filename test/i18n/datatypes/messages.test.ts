@@ -1,19 +1,19 @@
 // @everyday
 import { describe, expect, test } from 'vitest';
-import { valueNouns } from '../../src/i18n/datatypes/en.ts';
-import { wordsAbout } from '../../src/i18n/datatypes/page/index.ts';
-import type { ValueKind } from '../../src/i18n/datatypes/record.ts';
-import { loadInside } from '../../src/i18n/inspector/load.ts';
-import { loadCompareMessages } from '../../src/i18n/compare/load.ts';
-import { loadMeters } from '../../src/i18n/meters/load.ts';
-import { loadPanels } from '../../src/i18n/panels/load.ts';
-import { loadProof } from '../../src/i18n/proof/load.ts';
-import { loadPresenterMessages } from '../../src/features/teach/presenter/text/load.ts';
-import { loadShare } from '../../src/i18n/share/load.ts';
-import { loadSpaceTime } from '../../src/features/inspect/messages/space-time/text/load.ts';
-import { loadTime } from '../../src/i18n/timeline/load.ts';
-import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
-import type { Language } from '../../src/i18n/load.ts';
+import { valueNouns } from '../../../src/i18n/datatypes/en.ts';
+import { wordsAbout } from '../../../src/i18n/datatypes/page/index.ts';
+import type { ValueKind } from '../../../src/i18n/datatypes/record.ts';
+import { loadInside } from '../../../src/i18n/inspector/load.ts';
+import { loadCompareMessages } from '../../../src/i18n/compare/load.ts';
+import { loadMeters } from '../../../src/i18n/meters/load.ts';
+import { loadPanels } from '../../../src/i18n/panels/load.ts';
+import { loadProof } from '../../../src/i18n/proof/load.ts';
+import { loadPresenterMessages } from '../../../src/features/teach/presenter/text/load.ts';
+import { loadShare } from '../../../src/i18n/share/load.ts';
+import { loadSpaceTime } from '../../../src/features/inspect/messages/space-time/text/load.ts';
+import { loadTime } from '../../../src/i18n/timeline/load.ts';
+import { LANGUAGE_CHOICES, loadWords } from '../../../src/i18n/load.ts';
+import type { Language } from '../../../src/i18n/load.ts';
 
 const MONEY =
   /₹|rupee|\bpa(?:y|ys|id|ying|yments?)\b|balance|wallet|deposit|paise|पेमेंट|बैलेंस|वॉलेट|डिपॉज़िट|पैसे/iu;

@@ -1,8 +1,8 @@
 // @everyday
 import { describe, expect, it } from 'vitest';
-import { loadProof } from '../../src/i18n/proof/load.ts';
-import type { OperationLabel } from '../../src/i18n/proof/en.ts';
-import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
+import { loadProof } from '../../../src/i18n/proof/load.ts';
+import type { OperationLabel } from '../../../src/i18n/proof/en.ts';
+import { LANGUAGE_CHOICES } from '../../../src/i18n/load.ts';
 
 const all = await Promise.all(
   LANGUAGE_CHOICES.map(async ({ id }) => [id, await loadProof(id)] as const),
