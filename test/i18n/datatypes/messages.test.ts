@@ -24,7 +24,7 @@ const MONEY =
 const OF_MONEY =
   /^page\.(?:opening|bets|doors|bar\.bothPay)\b|^proof\.why\.returned$|^feed\.events\.calls\.acts\./;
 
-/** The parts of the map, caption and phones that only runs of plain wallets show; ui/run-caption.test.ts holds the caption to that. */
+/** The parts of the map, caption and phones that only runs of plain wallets show; wording/run-caption.test.ts holds the caption to that. */
 const OF_WALLETS =
   /^page\.(?:map\.paidHere|headline\.|miss\.noStop|unanswered\.|phone\.stepByStep|quorumSides\.|caption\.(?:contended|otherWallets|paidFromStale|overspent|lastWriteWins))|\.consistency\.(?:shouldBe|overspent)$|\.latency\.byKind$|^lanes\.payments\./;
 
