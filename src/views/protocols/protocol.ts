@@ -17,7 +17,7 @@ export interface SimulatedFeatures {
   readonly reference: string;
   readonly simulated: readonly string[];
   readonly leftOut: readonly string[];
-  /** Where the recordings of real databases differ from this model. */
+  /** What real databases did in the recordings, beside what this configuration does. */
   readonly recorded?: readonly string[];
 }
 

@@ -1,7 +1,7 @@
 import { count } from '../../format.ts';
 
 export const modelCard = {
-  lead: 'Each replica runs the protocol itself, message by message, in this page. Nothing below is a recording, and nothing is drawn that did not happen in the run.',
+  lead: 'Each replica runs the protocol itself, message by message, in this page. Nothing is drawn that did not happen in the run.',
   scenario: 'Scenario',
   service: (p: { id: string; protocol: string; replicaCount: number }) =>
     `Service “${p.id}”: ${p.protocol}, ${count(p.replicaCount)} replicas`,
@@ -48,10 +48,10 @@ export const modelCard = {
       forward: 'A follower forwards requests to the leader, where the paper redirects the client',
     },
     recorded: {
-      failover:
-        'Ours replaces a lost leader sooner. With its default timers, etcd took one to two seconds, and MongoDB, ZooKeeper and Redis took ten or more.',
+      failover: (p: { timeout: string }) =>
+        `With its default timers, etcd wrote again 1 to 2 s after its leader was cut off. MongoDB, ZooKeeper and Redis took more than 10 s. Here the election timeout is ${p.timeout}.`,
       refusal:
-        'Here a replica without a leader soon refuses. The clients of a cut-off etcd waited until their timeout, and did not learn whether a write had taken effect.',
+        'The clients of a cut-off etcd waited until their timeout, and did not learn whether a write had taken effect. Here a replica without a leader probes the others, and then refuses the write.',
     },
     leftOutWhen: {
       preVote: 'PreVote is switched off in this scenario',
@@ -113,10 +113,10 @@ export const modelCard = {
       cas: 'An update is a read-modify-write at one coordinator; it is not atomic, so two that race may both succeed',
     },
     recorded: {
-      detector:
-        'Cassandra took about 20 s to count a silent replica as down. Until then, the minority’s QUORUM requests timed out. The playground refuses them within a second.',
+      detector: (p: { timeout: string }) =>
+        `Cassandra took about 20 s to count a silent replica as down. Until then, the minority’s QUORUM requests timed out. Here the failure detector’s timeout is ${p.timeout}.`,
       speculation:
-        'In two recordings of three, Cassandra’s majority also failed QUORUM reads for about 6 s, because a slow read asks only one more replica. The playground is kinder: it asks all the others.',
+        'In one recording, Cassandra’s majority also failed QUORUM reads for about 6 s, because a slow read asks only one more replica. Hedged requests are kinder: they ask all the others.',
       readFirst:
         'Here every update reads first, so it needs R replicas as well as W. An insert into Cassandra only writes.',
     },

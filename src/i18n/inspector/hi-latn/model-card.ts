@@ -2,7 +2,7 @@ import { count } from '../../format.ts';
 import type { ModelCardWords } from '../en/model-card.ts';
 
 export const modelCard: ModelCardWords = {
-  lead: 'Har replica isi page mein khud protocol chalata hai, ek-ek message karke. Neeche kuch bhi recording nahi hai, aur jo run mein nahi hua woh dikhaya nahi jaata.',
+  lead: 'Har replica isi page mein khud protocol chalata hai, ek-ek message karke. Jo run mein nahi hua woh dikhaya nahi jaata.',
   scenario: 'Scenario',
   service: (p) => `Service “${p.id}”: ${p.protocol}, ${count(p.replicaCount)} replicas`,
   executed: 'Kya implement kiya hai',
@@ -48,10 +48,10 @@ export const modelCard: ModelCardWords = {
       forward: 'Follower request leader ko bhej deta hai; paper mein client dobara poochta hai',
     },
     recorded: {
-      failover:
-        'Hamara model naya leader jaldi chun leta hai. Default timers par etcd ko ek se do second lage; MongoDB, ZooKeeper aur Redis ko das ya usse zyada.',
+      failover: (p) =>
+        `Default timers par, leader katne ke 1 se 2 s baad etcd mein writes phir hone lage. MongoDB, ZooKeeper aur Redis ko 10 s se zyada lage. Yahan election timeout ${p.timeout} hai.`,
       refusal:
-        'Yahan bina leader wali replica jaldi mana kar deti hai. Kate hue etcd ke clients timeout tak ruke rahe, aur unko pata nahi chala ki write hua ya nahi.',
+        'Kate hue etcd ke clients timeout tak ruke rahe, aur unko pata nahi chala ki write hua ya nahi. Yahan jis replica ka leader nahi hai, woh pehle baaki sabko probe karta hai, phir write ko mana kar deta hai.',
     },
     leftOutWhen: {
       preVote: 'Is scenario mein PreVote band hai',
@@ -115,10 +115,10 @@ export const modelCard: ModelCardWords = {
       cas: 'Update ek coordinator par read-modify-write hai; yeh atomic nahi hai, isliye ek saath aaye do updates dono safal ho sakte hain',
     },
     recorded: {
-      detector:
-        'Cassandra ne chup replica ko down maanne mein lagbhag 20 s liye. Tab tak minority ki QUORUM requests timeout hoti rahin. Playground unko ek second ke andar mana kar deta hai.',
+      detector: (p) =>
+        `Cassandra ne chup replica ko down maanne mein lagbhag 20 s liye. Tab tak minority ki QUORUM requests timeout hoti rahin. Yahan failure detector ka timeout ${p.timeout} hai.`,
       speculation:
-        'Teen mein se do recordings mein Cassandra ki majority ke bhi lagbhag 6 s tak QUORUM reads fail hue, kyunki slow read sirf ek aur replica se poochta hai. Playground zyada naram hai: woh baaki sabse poochta hai.',
+        'Ek recording mein Cassandra ki majority ke bhi lagbhag 6 s tak QUORUM reads fail hue, kyunki slow read sirf ek aur replica se poochta hai. Hedged requests ek par nahi ruktin: woh baaki sabse poochti hain.',
       readFirst:
         'Yahan har update pehle read karta hai, isliye usko W ke saath R replicas bhi chahiye. Cassandra ka insert sirf write karta hai.',
     },

@@ -2,7 +2,7 @@ import { count } from '../../format.ts';
 import type { ModelCardWords } from '../en/model-card.ts';
 
 export const modelCard: ModelCardWords = {
-  lead: 'हर replica इसी पेज में ख़ुद प्रोटोकॉल चलाता है, एक-एक मैसेज करके। नीचे कुछ भी रिकॉर्डिंग नहीं है, और जो रन में नहीं हुआ वह दिखाया नहीं जाता।',
+  lead: 'हर replica इसी पेज में ख़ुद प्रोटोकॉल चलाता है, एक-एक मैसेज करके। जो रन में नहीं हुआ वह दिखाया नहीं जाता।',
   scenario: 'सिनेरियो',
   service: (p) => `सर्विस “${p.id}”: ${p.protocol}, ${count(p.replicaCount)} replica`,
   executed: 'क्या लागू किया है',
@@ -46,10 +46,10 @@ export const modelCard: ModelCardWords = {
       forward: 'Follower रिक्वेस्ट leader को भेज देता है; पेपर में क्लाइंट दोबारा पूछता है',
     },
     recorded: {
-      failover:
-        'हमारा मॉडल नया leader जल्दी चुन लेता है। डिफ़ॉल्ट टाइमर पर etcd को एक से दो सेकंड लगे; MongoDB, ZooKeeper और Redis को दस या उससे ज़्यादा।',
+      failover: (p) =>
+        `डिफ़ॉल्ट टाइमर पर, leader कटने के 1 से 2 s बाद etcd में write फिर होने लगे। MongoDB, ZooKeeper और Redis को 10 s से ज़्यादा लगे। यहाँ election timeout ${p.timeout} है।`,
       refusal:
-        'यहाँ बिना leader वाली replica जल्दी मना कर देती है। कटे हुए etcd के क्लाइंट timeout तक रुके रहे, और उन्हें पता नहीं चला कि write हुआ या नहीं।',
+        'कटे हुए etcd के क्लाइंट timeout तक रुके रहे, और उन्हें पता नहीं चला कि write हुआ या नहीं। यहाँ जिस replica का leader नहीं है, वह पहले बाक़ी सबको probe करता है, फिर write को मना कर देता है।',
     },
     leftOutWhen: {
       preVote: 'इस सिनेरियो में PreVote बंद है',
@@ -108,10 +108,10 @@ export const modelCard: ModelCardWords = {
       cas: 'अपडेट एक coordinator पर read-modify-write है; यह atomic नहीं है, इसलिए एक साथ आए दो अपडेट दोनों सफल हो सकते हैं',
     },
     recorded: {
-      detector:
-        'Cassandra ने चुप replica को बंद मानने में लगभग 20 s लिए। तब तक minority की QUORUM रिक्वेस्ट timeout होती रहीं। प्लेग्राउंड उन्हें एक सेकंड के अंदर मना कर देता है।',
+      detector: (p) =>
+        `Cassandra ने चुप replica को बंद मानने में लगभग 20 s लिए। तब तक minority की QUORUM रिक्वेस्ट timeout होती रहीं। यहाँ failure detector का timeout ${p.timeout} है।`,
       speculation:
-        'तीन में से दो रिकॉर्डिंग में Cassandra की majority के भी लगभग 6 s तक QUORUM read फ़ेल हुए, क्योंकि धीमा read सिर्फ़ एक और replica से पूछता है। प्लेग्राउंड ज़्यादा नरम है: वह बाक़ी सबसे पूछता है।',
+        'एक रिकॉर्डिंग में Cassandra की majority के भी लगभग 6 s तक QUORUM read फ़ेल हुए, क्योंकि धीमा read सिर्फ़ एक और replica से पूछता है। Hedged request एक पर नहीं रुकती: वह बाक़ी सबसे पूछती है।',
       readFirst:
         'यहाँ हर update पहले read करता है, इसलिए उसे W के साथ R replica भी चाहिए। Cassandra का insert सिर्फ़ write करता है।',
     },

@@ -9,7 +9,7 @@ function dynamoRuns(
   words: InsideMessages['modelCard']['dynamo'],
   config: DynamoConfig,
 ): SimulatedFeatures {
-  const { executed, leftOut, leftOutWhen } = words;
+  const { executed, leftOut, leftOutWhen, recorded } = words;
   const { readRepair, hintedHandoff, antiEntropyInterval, quorum, stamp } = config;
   const trees = antiEntropyInterval > 0;
   return {
@@ -33,7 +33,11 @@ function dynamoRuns(
       ...(stamp === 'client' ? [leftOutWhen.clientClock] : []),
       ...Object.values(leftOut),
     ],
-    recorded: Object.values(words.recorded),
+    recorded: [
+      recorded.detector({ timeout: duration(config.suspectAfter) }),
+      ...(config.hedgeAfter > 0 ? [recorded.speculation] : []),
+      recorded.readFirst,
+    ],
   };
 }
 

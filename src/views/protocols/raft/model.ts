@@ -6,9 +6,10 @@ import type { ProtocolUi, SimulatedFeatures } from '../protocol.ts';
 
 function raftRuns(
   words: InsideMessages['modelCard']['raft'],
-  { preVote, checkQuorum, snapshotAfter, reads, membership }: RaftConfig,
+  config: RaftConfig,
 ): SimulatedFeatures {
-  const { executed, leftOut, leftOutWhen } = words;
+  const { executed, leftOut, leftOutWhen, recorded } = words;
+  const { preVote, checkQuorum, snapshotAfter, reads, membership } = config;
   return {
     reference: words.follows,
     simulated: [
@@ -28,7 +29,10 @@ function raftRuns(
       ...(checkQuorum ? [] : [leftOutWhen.checkQuorum]),
       ...Object.values(leftOut),
     ],
-    recorded: Object.values(words.recorded),
+    recorded: [
+      recorded.failover({ timeout: span(config.electionTimeoutMin, config.electionTimeoutMax) }),
+      ...(config.requestTimeout > 0 ? [] : [recorded.refusal]),
+    ],
   };
 }
 
