@@ -67,7 +67,7 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
       const words = all[lesson.id]!;
       expect(words['answer'], answer.id).toBeTruthy();
       const file: Lesson = { ...lesson, words: { [language]: words } };
-      if (SCENES.includes(answer)) expect(parseLesson(file), answer.id).toMatchObject({ ok: true });
+      expect(parseLesson(file), answer.id).toMatchObject({ ok: true });
     }
   },
 );
