@@ -1,7 +1,8 @@
 /** Bundles all lesson-related messages into one lazy chunk. */
 import { en as card } from '../../../i18n/card/en.ts';
 import { en as classics, guided } from './classics/en.ts';
-import { figures, en as lessons } from './library/en.ts';
+import { en as lessons } from './library/en.ts';
+import { en as figures } from './figures/en.ts';
 import { en as around } from './en.ts';
 
 export const en = { ...around, ...card, lessons: { ...lessons, ...classics, ...guided }, figures };

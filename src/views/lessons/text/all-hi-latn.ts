@@ -1,7 +1,8 @@
 /** Bundles all lesson-related messages into one lazy chunk. */
 import { hiLatn as card } from '../../../i18n/card/hi-latn.ts';
 import { hiLatn as classics, guided } from './classics/hi-latn.ts';
-import { figures, hiLatn as lessons } from './library/hi-latn.ts';
+import { hiLatn as lessons } from './library/hi-latn.ts';
+import { hiLatn as figures } from './figures/hi-latn.ts';
 import { hiLatn as around } from './hi-latn.ts';
 
 export const hiLatn = {
