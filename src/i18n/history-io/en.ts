@@ -177,7 +177,7 @@ export const en = {
       `Stale reads: ${p.stale}. Dirty reads: ${p.dirty}. Lost writes: ${p.lost}.`,
     staleCount: (p: { stale: string }) => `Stale reads: ${p.stale}.`,
     converges: (p: { model: string }) =>
-      `Its replicas do converge. If the system guarantees only eventual consistency, as in Maelstrom’s workloads, check it as ${p.model} (--model ${p.model}).`,
+      `Its replicas converge as far as the final reads can tell: those show every addition that was acknowledged before them. If the system guarantees only eventual consistency, as in Maelstrom’s workloads, check it as ${p.model} (--model ${p.model}).`,
     unknown: {
       initial:
         'undecided, which is not a pass. It holds only if a value that is written later was also the initial one. Give the initial value with --init (--init null if there was none).',

@@ -161,7 +161,7 @@ export const hiLatn: RecordMessages = {
     counts: (p) => `Stale reads: ${p.stale}. Dirty reads: ${p.dirty}. Khoye hue writes: ${p.lost}.`,
     staleCount: (p) => `Stale reads mile: ${p.stale}.`,
     converges: (p) =>
-      `Iske replicas converge zaroor karte hain. Agar system sirf eventual consistency ki guarantee deta ho, jaise Maelstrom ke workloads mein, toh isko ${p.model} maankar jaanchiye (--model ${p.model}).`,
+      `Final reads ke hisaab se iske replicas converge karte hain: unse pehle confirm hua har add unmein dikhta hai. Agar system sirf eventual consistency ki guarantee deta ho, jaise Maelstrom ke workloads mein, toh isko ${p.model} maankar jaanchiye (--model ${p.model}).`,
     unknown: {
       initial:
         'faisla nahi hua. Isko pass mat samajhiye. History tabhi sahi hai jab baad mein likhi gayi value shuru se maujood thi. Initial value --init se dijiye (koi nahi thi toh --init null).',

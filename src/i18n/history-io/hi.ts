@@ -154,7 +154,7 @@ export const hi: RecordMessages = {
     counts: (p) => `Stale read: ${p.stale}। Dirty read: ${p.dirty}। खोए हुए write: ${p.lost}।`,
     staleCount: (p) => `Stale read मिले: ${p.stale}।`,
     converges: (p) =>
-      `इसके replica converge ज़रूर करते हैं। अगर सिस्टम सिर्फ़ eventual consistency की गारंटी देता हो, जैसे Maelstrom के वर्कलोड में, तो इसे ${p.model} मानकर जाँचिए (--model ${p.model})।`,
+      `Final read के हिसाब से इसके replica converge करते हैं: उनसे पहले पक्का हुआ हर add उनमें दिखता है। अगर सिस्टम सिर्फ़ eventual consistency की गारंटी देता हो, जैसे Maelstrom के वर्कलोड में, तो इसे ${p.model} मानकर जाँचिए (--model ${p.model})।`,
     unknown: {
       initial:
         'फ़ैसला नहीं हुआ। इसे पास मत समझिए। हिस्ट्री तभी सही है जब बाद में लिखी गई वैल्यू शुरू से मौजूद थी। शुरुआती वैल्यू --init से दीजिए (कोई नहीं थी तो --init null)।',
