@@ -136,7 +136,7 @@ export function startApp(container: HTMLElement): void {
   const screen = createScreen();
   app.start();
   // Service workers are missing over plain HTTP, and a sandboxed frame throws on access.
-  watchForNewerBuild().catch(() => undefined);
+  watchForNewerBuild(app).catch(() => undefined);
   watchForDeploy(app);
   listenForKeys({ app, screen });
   attachSounds(app);

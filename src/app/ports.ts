@@ -2,7 +2,7 @@ import type { OpenChannel } from '../worker/client/channel.ts';
 import type { NavigatorWithPower } from './compare/power-budget.ts';
 import type { LazyModule } from './lazy-module.ts';
 import type { Playground } from './state/destinations.ts';
-import type { ListableStorage, Storage } from './state/storage.ts';
+import type { ListableStorage } from './state/storage.ts';
 import type { State } from './state/state.ts';
 import type { LazyCode } from './lazy-code.ts';
 import type { Script } from './player/script.ts';
@@ -14,7 +14,7 @@ export interface AppPorts {
   /** Storage shared by all tabs. */
   readonly storage: ListableStorage;
   /** Per-tab storage that survives a reload. */
-  readonly tabStorage: Storage;
+  readonly tabStorage: ListableStorage;
   /** Calls `tick` on every animation frame with the elapsed ms. Returns a function that stops it. */
   readonly everyFrame: (tick: (elapsedMs: number) => void) => () => void;
   /** Reads the URL fragment (without '#') and replaces it without adding a history entry. */

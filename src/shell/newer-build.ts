@@ -11,13 +11,13 @@ const ACCEPTED = 'cap-local-update';
 /** Chromium holds a service worker back for 30 s if a request wakes its predecessor just as that stops. */
 const PATIENCE_MS = 1500;
 
-export async function watchForNewerBuild(): Promise<void> {
+export async function watchForNewerBuild({ tabStorage }: App): Promise<void> {
   const workers = navigator.serviceWorker;
   let { controller } = workers;
   const registration = await workers.ready;
   // This page is already of that worker's build.
-  const accepted = sessionStorage.getItem(ACCEPTED) && registration.waiting;
-  sessionStorage.removeItem(ACCEPTED);
+  const accepted = tabStorage.getItem(ACCEPTED) && registration.waiting;
+  tabStorage.removeItem(ACCEPTED);
   const reload = (): void => {
     const { waiting } = registration;
     if (!waiting) return location.reload();
@@ -28,7 +28,7 @@ export async function watchForNewerBuild(): Promise<void> {
     waiting.postMessage('activate', []);
     setTimeout(() => {
       if (waiting.state !== 'installed') return;
-      sessionStorage.setItem(ACCEPTED, '1');
+      tabStorage.setItem(ACCEPTED, '1');
       location.reload();
     }, PATIENCE_MS);
   };

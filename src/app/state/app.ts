@@ -2,7 +2,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { OpenTaskWorker } from '../../engine/internal.ts';
 import type { Frame } from '../../worker/shared/frame.ts';
-import type { Storage } from './storage.ts';
+import type { ListableStorage, Storage } from './storage.ts';
 import type { Actions, State } from './state.ts';
 import type { WorkLibrary } from './work.ts';
 import type { Player } from '../../app/player/player.ts';
@@ -16,7 +16,7 @@ export interface App {
   /** Storage that survives a reload. It may be blocked or full. */
   readonly storage: Storage;
   /** The same, for this tab alone. */
-  readonly tabStorage: Storage;
+  readonly tabStorage: ListableStorage;
   readonly work: WorkLibrary;
   readonly frame: () => Frame | null;
   /** Calls `listener` with each new frame, at most once per animation frame. Returns an unsubscribe function. */
