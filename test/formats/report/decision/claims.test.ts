@@ -101,7 +101,7 @@ test.each([
 
 test('etcd’s caveats give the figures of the manual', () => {
   const caveats = settingsCaveats(en, measured(plan(THREE, 700, { deadline: '5 s' })));
-  const manual = readFileSync('src/docs/models.md', 'utf8').replace(/\s+/g, ' ');
+  const manual = readFileSync('src/docs/decide-method.md', 'utf8').replace(/\s+/g, ' ');
   expect(caveats.join()).toMatch(/5000 ms and a heartbeat of 500 ms.* advises 7000 ms and 700 ms/);
   expect(manual).toMatch(/700 ms they are 5 s and 500 ms.{0,40} advises 7 s and 700 ms/);
   for (const figure of ['for about 11 s', 'in the first 5 s'])
