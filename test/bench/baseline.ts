@@ -14,7 +14,9 @@ export type Engine = typeof saturated & typeof unwatched;
 
 const BASELINE = 'eb23c059bc21df9246a4413c5c1e1035514ea9ca';
 
-export const NO_BASELINE = `needs git, tar and commit ${BASELINE.slice(0, 8)} in this clone`;
+export const needsCommit = (commit: string): string =>
+  `needs git, tar and commit ${commit} in this clone`;
+export const NO_BASELINE = needsCommit(BASELINE.slice(0, 8));
 
 /** Extracts the sources of a released commit into `folder`. False on failure. */
 export function checkOut(
@@ -52,16 +54,24 @@ async function bundleEngine(benchmarks: string, folder: string): Promise<Engine>
   return (await import(pathToFileURL(join(folder, 'dist', 'engine.mjs')).href)) as Engine;
 }
 
-export async function bothEngines(root: string): Promise<readonly [Engine, Engine] | null> {
+/** Calls `use` with a folder that holds all of `commit` and today's packages. Undefined if the clone lacks the commit. */
+export async function withCheckedOut<T>(
+  root: string,
+  commit: string,
+  use: (folder: string) => Promise<T>,
+): Promise<T | undefined> {
   const folder = mkdtempSync(join(tmpdir(), 'cap-local-baseline-'));
   try {
-    if (!checkOut(root, folder)) return null;
+    if (!checkOut(root, folder, ['.'], commit)) return undefined;
     symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');
-    return [
-      await bundleEngine(join(root, 'test/bench'), join(folder, 'today')),
-      await bundleEngine(join(folder, 'src/cli/bench'), join(folder, 'then')),
-    ];
+    return await use(folder);
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
+
+export const bothEngines = (root: string): Promise<readonly [Engine, Engine] | undefined> =>
+  withCheckedOut(root, BASELINE, async (folder) => [
+    await bundleEngine(join(root, 'test/bench'), join(folder, 'today')),
+    await bundleEngine(join(folder, 'src/cli/bench'), join(folder, 'then')),
+  ]);

@@ -83,7 +83,7 @@ export const BENCH_GOALS = {
   P31: goal('all layouts after a minute of light traffic', 'ms', 2000, 1000, 'less'),
   P32: goal('every safeguard’s row after a minute of light traffic', 's', 2, 1, 'less'),
   P33: goal('a try in Your turn after the demos, the slowest', 'ms', 500, 100, 'less'),
-  P34: goal('a frame on a slow phone through a partition, p95', 'ms', 50, 34, 'less'),
+  P34: goal('a frame on a low-tier phone through a partition, p95', 'ms', 34, 17, 'less'),
   P35: goal('a step of R or W after a minute of light traffic', 'ms', 150, 100, 'less'),
   P36: goal('from a key to the search’s painted results, p95', 'ms', 50, 25, 'less'),
   P37: goal('the first step of a story of a minute of light traffic', 'ms', 1000, 200, 'less'),

@@ -1,9 +1,8 @@
 /** Benchmark P30: how soon the page shows a table and advice for 3 + 3 + 3, and the final advice against a baseline. */
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DEFAULT_DECISION, FAILURE_FAMILIES } from '../../src/engine/internal.ts';
-import { checkOut } from './baseline.ts';
+import { needsCommit, withCheckedOut } from './baseline.ts';
 import { timed } from './decide.ts';
 import { NO_CHROMIUM, withBuiltPage } from './page.ts';
 import type { BuiltPage } from './page.ts';
@@ -35,11 +34,8 @@ async function secondsUntil({ browser, url }: BuiltPage, expressions: readonly s
   return seconds;
 }
 
-async function finalAdvice(root: string) {
-  const folder = mkdtempSync(join(tmpdir(), 'cap-local-survival-'));
-  try {
-    if (!checkOut(root, folder, ['.'], BASELINE)) return null;
-    symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');
+const finalAdvice = (root: string) =>
+  withCheckedOut(root, BASELINE, async (folder) => {
     const file = join(folder, 'decision.json');
     writeFileSync(file, JSON.stringify({ ...DEFAULT_DECISION, prices: {} }));
     const decideIn = (tree: string) => {
@@ -49,16 +45,13 @@ async function finalAdvice(root: string) {
     };
     const page = await withBuiltPage(folder, (built) => secondsUntil(built, [FINAL]));
     return { baselinePage: page![0]!, baseline: decideIn(folder), today: decideIn(root) };
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
-}
+  });
 
 export async function survivalTime(root: string): Promise<BenchRow> {
   const shown = await withBuiltPage(root, (page) => secondsUntil(page, [TABLE, ADVICE, FINAL]));
   if (shown === null) return notMeasured('P30', NO_CHROMIUM);
   const final = await finalAdvice(root);
-  if (!final) return notMeasured('P30', `needs git, tar and commit ${BASELINE} in this clone`);
+  if (!final) return notMeasured('P30', needsCommit(BASELINE));
   const { today, baseline, baselinePage } = final;
   const details = {
     firstAdviceSeconds: shown[1]!,
