@@ -19,7 +19,7 @@ import { isHopByHop } from './run/watched.ts';
 import { GAP_MS } from './run/pacing.ts';
 import type { AppPorts } from './ports.ts';
 import { Replays } from './replays.ts';
-import { HEAVY_RATE, drawingSlowdown, requestRate } from './run/drawing-pace.ts';
+import { HEAVY_RATE, JERKY_TICK_MS, drawingSlowdown, requestRate } from './run/drawing-pace.ts';
 import { RunSession } from './run/session.ts';
 import type { Actions, State } from './state/state.ts';
 import { isPlayground } from './state/destinations.ts';
@@ -75,13 +75,14 @@ class Application implements AppParts {
   prefersReducedMotion: boolean;
   private readonly idle: IdlePause;
   private sinceSaveMs = 0;
+  private sinceTickMs = 0;
   /** True if the run or play state has changed since the last save. */
   private hasUnsavedChanges = false;
   private isStarted = false;
   private readonly loop: FrameLoop;
 
   constructor(given: AppPorts) {
-    this.loop = new FrameLoop(given.everyFrame, this.tick, this.save);
+    this.loop = new FrameLoop(given.everyFrame, this.onAnimationFrame, this.save);
     const ports = this.loop.wokenBy(given);
     this.ports = ports;
     this.prefersReducedMotion = ports.reducedMotion;
@@ -155,21 +156,29 @@ class Application implements AppParts {
     this.replays.close();
   };
 
-  private readonly tick = (elapsedMs: number): void => {
+  private readonly onAnimationFrame = (elapsedMs: number): void => {
+    const { prefetch } = this.replays;
     // Skip this tick if the browser needs time to paint a newly selected run, or if the tab was hidden or stalled.
-    if (this.replays.prefetch?.yieldsToPaint() || elapsedMs > GAP_MS) return;
+    if (prefetch?.yieldsToPaint() || elapsedMs > GAP_MS) return;
+    prefetch?.budget.recordFrame(elapsedMs);
+    const { guided, run, playing, speed } = this.state;
+    // The pictures of a script or a system are its point, and keep their pace.
+    const isFree = !guided && isPlayground(run);
+    const isJerky = isFree && prefetch?.budget.isJerky === true;
+    const dueMs = (this.sinceTickMs += elapsedMs);
+    const mayWait = isJerky && playing && speed.multiplier >= 1 && !this.session.busy;
+    if (mayWait && dueMs < JERKY_TICK_MS) return;
+    this.sinceTickMs = 0;
+    const isHeavy = isFree && requestRate(this.session.client.simulationCost) > HEAVY_RATE;
+    this.tick(dueMs, drawingSlowdown(1 + this.state.comparedRuns.length, isHeavy, isJerky));
+  };
+
+  private tick(elapsedMs: number, slowdown: number): void {
     const limits = {
       ...this.player.limits(),
       ...this.comparisons?.limits(),
     };
     const isSuspended = limits.isSuspended || this.isDrawingCut || this.state.page !== null;
-    // The pictures of a script or a system are its point, and keep their pace.
-    const isFree = !this.state.guided && isPlayground(this.state.run);
-    const slowdown = drawingSlowdown(
-      1 + this.state.comparedRuns.length,
-      isFree && requestRate(this.session.client.simulationCost) > HEAVY_RATE,
-      isFree && this.replays.prefetch?.budget.isJerky === true,
-    );
     this.session.tick(elapsedMs, { ...limits, isSuspended, slowdown });
     this.comparisons?.tick(elapsedMs, slowdown);
     const isTiming = !this.isDrawingCut && this.player.tick(elapsedMs);
@@ -181,8 +190,8 @@ class Application implements AppParts {
     this.sinceSaveMs += elapsedMs;
     // When paused, delay saving until the run's trace hash is known, because the URL includes it.
     const isDue = this.hasUnsavedChanges && (this.state.playing || this.session.isUpToDate);
-    if (isDue || this.sinceSaveMs >= SAVE_EVERY_MS) this.save();
-  };
+    if (isDue || this.sinceSaveMs >= slowdown * SAVE_EVERY_MS) this.save();
+  }
 
   /** A worker that has gone silent is noticed only by counting frames. */
   private get awaitsWorker(): boolean {

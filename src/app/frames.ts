@@ -5,22 +5,22 @@ import type { State } from './state/state.ts';
 
 /** `tick` runs just after each frame is painted, so that React's work and the browser's layout are two short tasks. */
 export const everyFrame: AppPorts['everyFrame'] = (tick) => {
-  const { port1, port2 } = new MessageChannel();
-  let last: number | null = null;
-  port1.addEventListener('message', ({ data: now }: MessageEvent<number>) => {
+  let last: number | undefined;
+  let isStopped = false;
+  const afterPaint = (now: number): void => {
     // No frames fire in a hidden tab; the app ignores the resulting long gap.
     const elapsedMs = now - (last ?? now);
     last = now;
-    tick(elapsedMs);
-  });
-  port1.start();
+    if (!isStopped) tick(elapsedMs);
+  };
   let handle = requestAnimationFrame(function frame(now) {
     handle = requestAnimationFrame(frame);
-    port2.postMessage(now);
+    // A message would do too, but costs Chromium several times as much.
+    setTimeout(afterPaint, 0, now);
   });
   return () => {
     cancelAnimationFrame(handle);
-    port1.close();
+    isStopped = true;
   };
 };
 

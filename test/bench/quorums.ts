@@ -19,7 +19,7 @@ const STEPS = [
 ] as const;
 
 /** Each step is timed until the replayed run is painted, which is known by its trace hash. */
-async function timeSteps(built: BuiltPage) {
+async function timeSteps(built: BuiltPage, isHovered: boolean) {
   const run = partitioned(playground('mumbai', 'round', 'tunable'), 40 * SECOND, 120 * SECOND);
   const hashes = STEPS.map(([, levels]) => {
     const own = Object.entries(levels).map(([field, value]) => ({
@@ -34,11 +34,13 @@ async function timeSteps(built: BuiltPage) {
   const times: number[] = [];
   for (const [index, [name]] of STEPS.entries()) {
     const button = page.getByRole('button', { name });
-    await button.hover();
+    if (isHovered) await button.hover();
     await waitUntilIdle(page);
     await page.evaluate(timeNextClick(`.run-hash[value="${hashes[index]}"]`));
-    await page.mouse.down();
-    await page.mouse.up();
+    if (isHovered) {
+      await page.mouse.down();
+      await page.mouse.up();
+    } else await button.dispatchEvent('click');
     times.push(await page.evaluate<number>('window.opened'));
   }
   await page.close();
@@ -47,13 +49,15 @@ async function timeSteps(built: BuiltPage) {
 
 export async function quorumTimes(root: string): Promise<BenchRow> {
   const timed = await withBuiltPage(root, async (built) => ({
-    steps: await timeSteps(built),
+    steps: await timeSteps(built, true),
+    unexpected: await timeSteps(built, false),
     grid: await timeRows(built, playground('mumbai', 'round', 'tunable'), CELLS),
   }));
   if (timed === null) return notMeasured('P35', NO_CHROMIUM);
-  const { steps, grid } = timed;
+  const { steps, unexpected, grid } = timed;
   const details = {
     slowestStepMs: tenths(Math.max(...steps)),
+    notPrefetchedMs: tenths(median(unexpected)),
     nineCellsMs: grid.first,
     allCellsMs: grid.all,
     frameP95Ms: grid.frame,

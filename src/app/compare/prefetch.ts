@@ -1,6 +1,6 @@
 /**
  * Simulates the current run in the other consistency modes in background workers, so that switching mode is instant.
- * The dashboard also plots one of these modes for comparison.
+ * The dashboard also plots one of these modes for comparison. The other gives way to the state's `expectedRun`.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import { SECOND } from '../../engine/internal.ts';
@@ -59,7 +59,6 @@ export class ModePrefetcher {
   /** Prefetched runs that failed recently, with the time left until each is retried. */
   private failedRuns: { readonly run: Run; retryMs: number }[] = [];
   private paintFrames = 0;
-  private playhead = 0;
 
   constructor(
     store: StoreApi<State>,
@@ -72,7 +71,8 @@ export class ModePrefetcher {
     this.openChannel = openChannel;
     this.budget = new PowerBudget(device);
     session.switchToPrefetched = (checkpoint) => this.switchToPrefetched(checkpoint);
-    // Publish the prefetched metrics together with each store update, to avoid a second chart render.
+    // While the run plays, the other mode's metrics go with the run's own, so that the charts are drawn once.
+    session.alsoCommitted = () => this.news();
     store.subscribe(() => this.publish());
   }
 
@@ -82,14 +82,12 @@ export class ModePrefetcher {
   }
 
   tick(elapsedMs: number): void {
-    const { playhead, outgoingRun, checkpoint } = this.session;
-    this.budget.recordFrame(elapsedMs);
+    const { outgoingRun, checkpoint } = this.session;
     this.failedRuns = this.failedRuns.filter((one) => (one.retryMs -= elapsedMs) > 0);
     for (const { client } of this.runs) client.tick(elapsedMs);
     // Pause prefetching while the main run is loading.
     if (checkpoint && !outgoingRun) this.advanceRuns(elapsedMs);
-    if (playhead === this.playhead) this.publish();
-    this.playhead = playhead;
+    if (!this.store.getState().playing) this.publish();
   }
 
   get isWaiting(): boolean {
@@ -124,9 +122,11 @@ export class ModePrefetcher {
     );
     const wanted = Array.from({ length: ranks }, (_, rank) => rank).flatMap((rank) => {
       const isNeeded = rank < drawn;
-      const mayStart = isNeeded || (simulationCost.replayMs >= WORTH_MS && !budget.isOverloaded);
+      const expected = rank === 1 ? state.expectedRun : undefined;
+      const isWorthIt = expected !== undefined || simulationCost.replayMs >= WORTH_MS;
+      const mayStart = isNeeded || (isWorthIt && !budget.isOverloaded);
       if (!mayStart && this.runs.length <= rank) return [];
-      const run = this.alternativesOf(state.run).runForModeAt(rank)?.run;
+      const run = expected ?? this.alternativesOf(state.run).runForModeAt(rank)?.run;
       return run && !this.hasFailed(run) ? [{ run, isNeeded, mayStart }] : [];
     });
     // Reuse workers that are no longer needed, since their code is already compiled.
@@ -171,10 +171,15 @@ export class ModePrefetcher {
     return summary ? { mode: other.mode, metrics: metricsOf(summary) } : null;
   }
 
-  private publish(): void {
+  private news(): Pick<State, 'otherMode'> | undefined {
     const state = this.store.getState();
     const otherMode = this.otherMode(state);
-    if (otherMode?.metrics !== state.otherMode?.metrics) this.store.setState({ otherMode });
+    return otherMode?.metrics === state.otherMode?.metrics ? undefined : { otherMode };
+  }
+
+  private publish(): void {
+    const news = this.news();
+    if (news) this.store.setState(news);
   }
 
   /** Picks the background worker that should load `checkpoint` for display. Undefined if none is suitable. */

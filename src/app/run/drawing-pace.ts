@@ -14,3 +14,9 @@ export const requestRate = ({ operationCount, simulatedUntil }: SimulationCost):
  */
 export const drawingSlowdown = (runCount: number, isHeavy: boolean, isJerky: boolean): number =>
   Math.max((1 + 0.6 * (runCount - 1)) * (isHeavy ? 2.25 : 1), isJerky ? 1.9 : 1);
+
+/**
+ * On such a device a run at full speed advances in every third frame. The map then shows only sampled messages, which
+ * move on by themselves in the frames between.
+ */
+export const JERKY_TICK_MS = 45;

@@ -52,6 +52,8 @@ export class RunSession {
   mayEndSeek: ViewPorts['mayEndSeek'];
   /** Switches to a worker that has already prefetched this run. Returns false if there is none. */
   switchToPrefetched: ((checkpoint: RunCheckpoint) => boolean) | null = null;
+  /** State that changes together with the run's. Set by the prefetcher. */
+  alsoCommitted?: () => Partial<State> | undefined;
 
   /** `fresh` is the run to show as a last resort, if the current run and every other fallback crash. */
   constructor(
@@ -419,6 +421,7 @@ export class RunSession {
     const state = this.store.getState();
     this.store.setState({
       ...view.takeUpdates(),
+      ...this.alsoCommitted?.(),
       ...more,
       ...backAt(state, this.playhead),
       playhead: this.playhead,

@@ -26,6 +26,8 @@ export interface RunState {
   readonly summary: RunSummary;
   /** Metrics of this run replayed under another consistency mode; null if that is not simulated. */
   readonly otherMode: { readonly mode: Mode; readonly metrics: Metrics } | null;
+  /** The run that the control under the pointer or the focus would replay. It is prefetched if the device can afford it. */
+  readonly expectedRun?: Run | undefined;
   /**
    * Progress of a replay up to the playhead: the run's scenario and its metrics so far. Null if no replay is under way.
    */

@@ -28,7 +28,8 @@ interface PainterFrame {
   readonly isPaused?: boolean;
 }
 
-export type FrameSource = () => PainterFrame | null;
+/** Given the painter's clock `now`, in ms, a source may move its picture on between two of the run's frames. */
+export type FrameSource = (now?: number) => PainterFrame | null;
 
 /** Calls `listener` whenever the frame source may give another frame. Returns a function that stops it. */
 export type FollowFrames = (listener: () => void) => () => void;
@@ -168,7 +169,7 @@ const createPainter = (
   const paintDots = (now: number): void => {
     const { frameSource, layout, reducedMotion, occupiedAreas, cables } = latest.current;
     const cuts = cables.filter(({ state }) => state === 'cut');
-    const frame = frameSource?.() ?? null;
+    const frame = frameSource?.(now) ?? null;
     if (frame?.epoch !== epoch) {
       lostMessages.clear();
       names.clear();

@@ -20,6 +20,8 @@ const userOperationsById = (
 
 /** A paused run that moves on by more playing time than this was sought, not stepped. */
 const SEEK_MS = 500;
+/** A playing run counts as moving for this long after its last frame. */
+const MOVING_MS = 100;
 
 /** A frame source reads the run's frame and the store. */
 export const framesOf =
@@ -38,10 +40,11 @@ export function createFrameSource(
   let epoch = 0;
   let last = 0;
   let cuts = 0;
+  let [paintedAt, movedAt] = [0, -Infinity];
   let repairedAt = -1;
   let known = app.store.getState().summary.operations;
   let operations = userOperationsById(known);
-  return () => {
+  return (now) => {
     const frame = app.frame();
     if (!frame) return null;
     const state = app.store.getState();
@@ -50,6 +53,11 @@ export function createFrameSource(
     const isSampled = playbackSpeed >= SAMPLED_FROM;
     // Playing time, not wall time, so that the sample stands still with the run.
     const playedMs = Math.max(0, frame.time - last) / 1000 / playbackSpeed;
+    // A slow device gets fewer frames than it paints, so while the run moves, the sample follows the painter's clock.
+    const isSmooth = playing && now !== undefined && playedMs < SEEK_MS;
+    const sampleMs = isSmooth && now - movedAt < MOVING_MS ? now - paintedAt : playedMs;
+    paintedAt = now ?? 0;
+    if (playedMs > 0) movedAt = paintedAt;
     const cutNow = Object.keys(summary.cutPositions).length + summary.faults.blocked.length;
     // After a seek or a heal, clear the crosses that mark lost messages, or they would look like cut links.
     const isSought = frame.time < last || (!playing && playedMs > SEEK_MS);
@@ -78,7 +86,7 @@ export function createFrameSource(
       showsProtocol && !isUntaught && (playing ? !isSampled && !isBusy : !isSampled || isStudied);
     if (!isSampled) sample.clear();
     const sampled = isSampled
-      ? sample.advance(playedMs, { ...frame, flights }, scenario, summary, !playing)
+      ? sample.advance(sampleMs, { ...frame, flights }, scenario, summary, !playing)
       : [];
     // Votes serve no request. While the sample moves, it shows them.
     const exact = isSampled && playing ? flights.filter(({ serves }) => serves !== 0) : flights;

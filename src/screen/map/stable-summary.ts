@@ -1,41 +1,24 @@
 /** Serialises the parts of a run summary that the map shows. Summaries that serialise alike render the same map. */
 import type { RunSummary } from '../../app/state/state.ts';
 
-const mapKeyOf = ({
-  cutPositions,
-  groups,
-  recentRepair,
-  election,
-  ballots,
-  downHosts,
-  refusedByHost,
-  unansweredByHost,
-  startBalanceBySide,
-  phones,
-  faults,
-  quorumProgress,
-  displayValues,
-  readStatuses,
-  serviceSigns,
-  replication,
-}: RunSummary): string =>
+const mapKeyOf = (summary: RunSummary): string =>
   JSON.stringify([
-    cutPositions,
-    groups,
-    recentRepair,
-    election?.host,
-    ballots,
-    downHosts,
-    refusedByHost,
-    unansweredByHost,
-    startBalanceBySide,
-    phones.map(({ client }) => client),
-    faults,
-    quorumProgress,
-    displayValues,
-    readStatuses,
-    serviceSigns,
-    replication,
+    summary.cutPositions,
+    summary.groups,
+    summary.recentRepair,
+    summary.election?.host,
+    summary.ballots,
+    summary.downHosts,
+    summary.refusedByHost,
+    summary.unansweredByHost,
+    summary.startBalanceBySide,
+    summary.phones.map(({ client }) => client),
+    summary.faults,
+    summary.quorumProgress,
+    summary.displayValues,
+    summary.readStatuses,
+    summary.serviceSigns,
+    summary.replication,
   ]);
 
 /** Creates a memoized selector of the run summary. Its result changes only when something shown on the map changes. */

@@ -1,9 +1,11 @@
+import { useCallback } from 'react';
 import type { QuorumReplica } from '../../engine/index.ts';
 import { isSerial } from '../../engine/internal.ts';
 import { enabledBugs } from '../../app/run/fault-status.ts';
 import type { TunableService } from '../../app/run/tunable.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { useApp, useMessages } from '../../kit/context.ts';
+import { useExpectedRun } from './use-expected-run.ts';
 import { useTuner } from './use-tunable.ts';
 import type { ModeSettingsEditor } from './use-tunable.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
@@ -39,13 +41,39 @@ function overlapOf(
 
 const LETTERS = { write: 'W', read: 'R' } as const;
 
-function QuorumStepper({
-  tuner,
-  field,
-}: {
+interface StepperProps {
   readonly tuner: ModeSettingsEditor;
   readonly field: 'read' | 'write';
-}) {
+}
+
+interface StepProps extends StepperProps {
+  /** Null at the end of the range. */
+  readonly level: number | null;
+  readonly label: string;
+  readonly sign: string;
+}
+
+function StepButton({ tuner, field, level, label, sign }: StepProps) {
+  const expecting = useExpectedRun(
+    useCallback(
+      () => (level === null ? undefined : tuner.withLevel(field, level)),
+      [tuner, field, level],
+    ),
+  );
+  return (
+    <button
+      type="button"
+      aria-label={label}
+      aria-disabled={level === null}
+      onClick={() => level === null || tuner.setLevel(field, level)}
+      {...expecting}
+    >
+      {sign}
+    </button>
+  );
+}
+
+function QuorumStepper({ tuner, field }: StepperProps) {
   const { tunable: text } = useMessages();
   const { quorumAnalysis, values, origin } = tuner.tunable;
   const { need } = quorumAnalysis[field];
@@ -55,17 +83,8 @@ function QuorumStepper({
   const isNamed = typeof values[field] === 'string' && origin[field] !== 'rule';
   const button = (by: number, label: string, sign: string) => {
     const next = Math.max(1, Math.min(total, need + by));
-    const isAtLimit = next === need && !isNamed;
-    return (
-      <button
-        type="button"
-        aria-label={label}
-        aria-disabled={isAtLimit}
-        onClick={() => isAtLimit || tuner.setLevel(field, next)}
-      >
-        {sign}
-      </button>
-    );
+    const level = next === need && !isNamed ? null : next;
+    return <StepButton {...{ tuner, field, level, label, sign }} />;
   };
   return (
     <fieldset className="quorum-stepper" data-field={field} aria-label={text.quorum[field]}>

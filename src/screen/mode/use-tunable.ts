@@ -1,6 +1,7 @@
 /** State and setters for the quorum panel. Changing a setting replays the run with the same interventions. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
+import type { Run } from '../../engine/index.ts';
 import { presetChanges } from '../../app/run/presets.ts';
 import type { QuorumPreset } from '../../app/run/presets.ts';
 import {
@@ -12,6 +13,7 @@ import {
   tunableOf,
 } from '../../app/run/tunable.ts';
 import type { ModeValues, TunableService } from '../../app/run/tunable.ts';
+import { tuned } from '../../app/run/tuning.ts';
 import type { ModeField } from '../../app/run/tuning.ts';
 import { useActions, useApp } from '../../kit/context.ts';
 
@@ -19,6 +21,8 @@ export interface ModeSettingsEditor {
   readonly tunable: TunableService;
   readonly set: <F extends ModeField>(field: F, value: ModeValues[F]) => void;
   readonly setLevel: (field: 'read' | 'write', level: ModeValues['read']) => void;
+  /** The run that `setLevel` would replay. */
+  readonly withLevel: (field: 'read' | 'write', level: ModeValues['read']) => Run;
   readonly setReplicationFactor: (count: number) => void;
   readonly setClientTimeout: (field: 'deadline' | 'retries', value: number) => void;
   readonly applyPreset: (preset: QuorumPreset) => void;
@@ -39,6 +43,13 @@ export function useTuner(): ModeSettingsEditor | null {
           actions.changeSettings([changeOf(tunable, field, value)], tunable.editedMode),
         setLevel: (field, level) =>
           actions.changeSettings(levelChanges(tunable, field, level), tunable.editedMode),
+        withLevel: (field, level) =>
+          tuned(
+            { run, savedTunableSettings },
+            levelChanges(tunable, field, level),
+            tunable.editedMode,
+            shown,
+          ).run,
         setReplicationFactor: (count) =>
           actions.changeSettings(replicaCountChanges(tunable, count), tunable.editedMode),
         setClientTimeout: (field, value) =>

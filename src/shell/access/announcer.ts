@@ -84,11 +84,12 @@ export function attachAnnouncer(paceOf: () => RunPace = () => ({ phase: 'settled
       region.replaceChildren();
       lastSpoken = [];
     }
-    const shown = new Map(statements.filter(isOnScreen).map((one) => [one.topic, one]));
-    return [...shown.values()].flatMap((statement) => {
+    // Asking whether an element is on screen may lay out the page, so it is asked last.
+    const news = statements.flatMap((statement) => {
       const since = known.get(statement.topic)!;
-      return since === 'spoken' ? [] : [{ statement, age: now - since }];
+      return since === 'spoken' || !isOnScreen(statement) ? [] : { statement, age: now - since };
     });
+    return [...new Map(news.map((one) => [one.statement.topic, one])).values()];
   }
 
   function mustWait(phase: RunPace['phase'], now: number): boolean {

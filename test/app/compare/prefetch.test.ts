@@ -95,6 +95,44 @@ test('the figures follow less often on a device where each update costs frames, 
   expect(slowed).toBeLessThan(3);
 });
 
+test('on such a device the worker is asked for fewer frames, the run keeps its speed, and slow motion keeps every frame', () => {
+  const play = (updateMs: number, speed: number) => {
+    const { app, state, frame } = openAtRest({ lookMs: 0 });
+    app.actions.setScenarioField('crowd.size', 15);
+    app.actions.setSpeed(speed);
+    app.actions.play(true);
+    const cycle = [updateMs, ...Array(20).fill(16)];
+    const playCycles = (count: number) => {
+      for (let played = 0; played < count; played++) cycle.forEach((gapMs) => frame(gapMs));
+    };
+    playCycles(15);
+    const [from, times] = [app.frame()!.time, new Set<number>()];
+    app.onFrame(({ time }) => times.add(time));
+    playCycles(10);
+    expect(state().playing).toBe(true);
+    const playedMs = 10 * cycle.reduce((sum, gapMs) => sum + gapMs);
+    expect((app.frame()!.time - from) / ms(playedMs) / speed).toBeCloseTo(1, 1);
+    return times.size / (10 * cycle.length);
+  };
+  expect(play(16, 1)).toBeCloseTo(1, 1);
+  expect(play(67, 1)).toBeCloseTo(1 / 3, 1);
+  expect(play(67, 0.1)).toBeCloseTo(1, 1);
+});
+
+test('while the run plays, the other mode’s metrics arrive in the same update as its own', () => {
+  const { app, rest } = openAtRest({ lookMs: 0, besideFrames: 2 });
+  rest();
+  app.actions.setSpeed(1);
+  app.actions.play(true);
+  const isTogether: boolean[] = [];
+  app.store.subscribe((now, before) => {
+    if (now.otherMode !== before.otherMode) isTogether.push(now.playhead !== before.playhead);
+  });
+  rest(300);
+  expect(isTogether.length).toBeGreaterThan(3);
+  expect(isTogether).not.toContain(false);
+});
+
 describe('a mode whose run was simulated in advance (prefetched)', () => {
   test('appears instantly and gives the same state as simulating on demand', () => {
     const [prefetching, waiting] = [openAtRest(), openAtRest({ device: SAVING })];

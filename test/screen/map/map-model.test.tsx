@@ -334,6 +334,23 @@ describe('under light traffic', () => {
     expect(source()!.dots).toEqual(dots);
   });
 
+  test('sampled messages move on between two frames of a playing run, and stop soon after it does', () => {
+    const speed = { auto: false, multiplier: 1, reason: 'chosen' } as const;
+    const { app, simulation } = appAt('ap', { settings }, 3e6, { speed, playing: true });
+    let frame = takePicture(simulation);
+    const source = createFrameSource({ ...app, frame: () => frame }, en);
+    const placesAt = (now: number) => source(now)!.dots.map(({ at }) => at.positionPerMille);
+    for (let now = 0; now <= 480; now += 48) {
+      simulation.runUntil(3e6 + 1000 * now);
+      frame = takePicture(simulation);
+      placesAt(now);
+    }
+    const [first, second] = [placesAt(496), placesAt(512)];
+    expect(Math.abs(second[0]! - first[0]!)).toBeGreaterThan(7);
+    expect(Math.abs(second[0]! - first[0]!)).toBeLessThan(14);
+    expect(placesAt(900)).toEqual(second);
+  });
+
   test('a lesson at rest shows messages beside Inspect, but not behind Share, which makes slides', () => {
     installFeatures(FEATURES);
     const guided = { ...ANY_LESSON, stopAt: 5e6 };

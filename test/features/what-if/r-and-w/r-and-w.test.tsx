@@ -2,7 +2,7 @@ import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { en as text } from '../../../../src/features/what-if/r-and-w/text/en.ts';
 import { onLayout } from '../../../engine/layouts.ts';
-import { ISLAND, SECOND } from '../../../engine/runs.ts';
+import { ISLAND, SECOND, simulated } from '../../../engine/runs.ts';
 import { renderRun } from '../../../shell/render-app.tsx';
 import { click, find, get } from '../../../shell/user.ts';
 import { shownQuorum, stepTo } from '../what-if.ts';
@@ -12,7 +12,7 @@ const CUT = [{ kind: 'cut', at: 2 * SECOND, fibres: ISLAND }];
 const cell = (read, write) => get.button(new RegExp(`^R.${read}, W.${write}`));
 const quorums = () => [shownQuorum('R'), shownQuorum('W')];
 
-async function openTunable(interventions, levels = {}, scenario = 'mumbai') {
+async function openTunable(interventions, levels = {}, scenario = 'mumbai', device) {
   const { open, onPost } = watchReplays();
   const run = onLayout(null, { scenario, mode: 'tunable', interventions });
   const own = Object.entries(levels).map(([field, value]) => ({
@@ -21,6 +21,7 @@ async function openTunable(interventions, levels = {}, scenario = 'mumbai') {
   }));
   const ui = await renderRun({ ...run, settings: [...run.settings, ...own] }, 7 * SECOND, {
     onPost,
+    device,
   });
   await find.button('Raise W');
   return { ...ui, open };
@@ -51,6 +52,28 @@ test('a step of R or W replays the run, stops at 1 and at N, and Undo takes it b
   expect(quorums()).toEqual(['R 1', 'W 4']);
   expect(ui.open.size).toBe(0);
 });
+
+test.each([
+  ['the mouse', (button) => fireEvent.pointerEnter(button, { pointerType: 'mouse' })],
+  ['the focus', (button) => act(() => button.focus())],
+])(
+  'with %s on a stepper, each step is there at once, with the figures of its own run',
+  async (_, aim) => {
+    const ui = await openTunable(CUT, {}, 'mumbai', { hardwareConcurrency: 2 });
+    aim(get.button('Lower R'));
+    for (const read of ['R 2', 'R 1']) {
+      act(() => ui.harness.frames(200));
+      click('Lower R');
+      const { isSeeking, summary, run, playhead } = ui.state();
+      expect([isSeeking, shownQuorum('R')]).toEqual([false, read]);
+      expect(summary.traceHash).toBe(simulated(run, playhead).traceHash());
+    }
+    expect(ui.state().expectedRun).toBeUndefined();
+    // Another step than the expected one is simulated on demand.
+    click('Raise W');
+    expect(ui.state().isSeeking).toBe(true);
+  },
+);
 
 test('a stepper shows a named level, and a press makes it a number', async () => {
   const ui = await openTunable([], { read: 'LOCAL_QUORUM', write: 'ALL' }, 'india');
