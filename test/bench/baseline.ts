@@ -54,17 +54,17 @@ async function bundleEngine(benchmarks: string, folder: string): Promise<Engine>
   return (await import(pathToFileURL(join(folder, 'dist', 'engine.mjs')).href)) as Engine;
 }
 
-/** Calls `use` with a folder that holds all of `commit` and today's packages. Undefined if the clone lacks the commit. */
+/** Calls `work` with a folder that holds all of `commit` and today's packages. Undefined if the clone lacks the commit. */
 export async function withCheckedOut<T>(
   root: string,
   commit: string,
-  use: (folder: string) => Promise<T>,
+  work: (folder: string) => Promise<T>,
 ): Promise<T | undefined> {
   const folder = mkdtempSync(join(tmpdir(), 'cap-local-baseline-'));
   try {
     if (!checkOut(root, folder, ['.'], commit)) return undefined;
     symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');
-    return await use(folder);
+    return await work(folder);
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

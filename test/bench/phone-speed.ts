@@ -57,7 +57,8 @@ export async function bisectRate(indexAt: (rate: number) => Promise<number>) {
   let [low, high] = [1, (1.5 * unslowedIndex) / LOW_TIER_INDEX];
   let found = { rate: 1, index: unslowedIndex };
   const offBy = ({ index }: typeof found) => Math.abs(index - LOW_TIER_INDEX);
-  for (let step = 0; step < BISECTIONS_MAX && unslowedIndex > LOW_TIER_INDEX; step++) {
+  if (unslowedIndex <= LOW_TIER_INDEX) return { ...found, unslowedIndex };
+  for (let step = 0; step < BISECTIONS_MAX; step++) {
     // Chromium takes the rate in hundredths.
     const rate = Math.round(50 * (low + high)) / 100;
     const tried = { rate, index: await indexAt(rate) };

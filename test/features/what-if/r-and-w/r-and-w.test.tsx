@@ -55,12 +55,12 @@ test('a step of R or W replays the run, stops at 1 and at N, and Undo takes it b
 
 test.each([
   ['the mouse', (button) => fireEvent.pointerEnter(button, { pointerType: 'mouse' })],
-  ['the focus', (button) => act(() => button.focus())],
+  ['the focus', (button) => button.focus()],
 ])(
   'with %s on a stepper, each step is there at once, with the figures of its own run',
   async (_, aim) => {
     const ui = await openTunable(CUT, {}, 'mumbai', { hardwareConcurrency: 2 });
-    aim(get.button('Lower R'));
+    act(() => void aim(get.button('Lower R')));
     for (const read of ['R 2', 'R 1']) {
       act(() => ui.harness.frames(200));
       click('Lower R');
