@@ -1,10 +1,10 @@
 import { expect, test, vi } from 'vitest';
-import { NOTHING_SAVED } from '../../../src/app/persistence/saved.ts';
-import { initialState } from '../../../src/app/run/initial.ts';
-import { pressBoth } from '../../../src/kit/offered.ts';
-import { createScreen } from '../../../src/kit/screen.ts';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
-import { simulated } from '../../shell/runs.ts';
+import { NOTHING_SAVED } from '../../src/app/persistence/saved.ts';
+import { initialState } from '../../src/app/run/initial.ts';
+import { pressBoth } from '../../src/kit/offered.ts';
+import { createScreen } from '../../src/kit/screen.ts';
+import { takeSummary } from '../../src/worker/run/summary.ts';
+import { simulated } from '../shell/runs.ts';
 
 test('“Both pay at once” pays from the phones whose cards are on screen', () => {
   const initial = initialState(NOTHING_SAVED, false);
