@@ -74,9 +74,9 @@ export class PowerBudget {
     return isLow || device.connection?.saveData === true;
   }
 
-  /** True while the frame rate is low or jerky, which shows that the device is overloaded. */
+  /** True while the frame rate is low, which shows that the device is overloaded. */
   get isOverloaded(): boolean {
-    return this.averageFrameMs > SLOW_FRAME_MS || this.isJerky;
+    return this.averageFrameMs > SLOW_FRAME_MS;
   }
 
   /** True while long frames keep coming, even if the frames between them are quick. */

@@ -28,6 +28,8 @@ const UNDRAWN_SLOWDOWN = 3;
 const PAINT_FRAMES = 2;
 /** The delay before trying again to prefetch a run, after the code that it needs failed to download. */
 const RETRY_MS = 10_000;
+/** A mouse that stays on a control for less than this is only passing. */
+const DWELL_MS = 100;
 
 /** True if one run is on screen, with no opening and no fatal error. Only then are other modes prefetched. */
 const isOneRun = ({ guided, comparedRuns, fatalError }: State): boolean =>
@@ -59,6 +61,7 @@ export class ModePrefetcher {
   /** Prefetched runs that failed recently, with the time left until each is retried. */
   private failedRuns: { readonly run: Run; retryMs: number }[] = [];
   private paintFrames = 0;
+  private expectedMs = 0;
 
   constructor(
     store: StoreApi<State>,
@@ -120,13 +123,16 @@ export class ModePrefetcher {
       budget.affordableRuns(simulationCost.operationCount, rate),
       mayChoose(state) ? 2 : drawn,
     );
+    // Jerks are forgotten only as frames pass, and a paused page has none.
+    const isOverloaded = budget.isOverloaded || (state.playing && budget.isJerky);
+    const expected = this.expectedRun(state, isOverloaded, elapsedMs);
     const wanted = Array.from({ length: ranks }, (_, rank) => rank).flatMap((rank) => {
       const isNeeded = rank < drawn;
-      const expected = rank === 1 ? state.expectedRun : undefined;
-      const isWorthIt = expected !== undefined || simulationCost.replayMs >= WORTH_MS;
-      const mayStart = isNeeded || (isWorthIt && !budget.isOverloaded);
+      const instead = rank === 1 ? expected : undefined;
+      const isWorthIt = instead !== undefined || simulationCost.replayMs >= WORTH_MS;
+      const mayStart = isNeeded || (isWorthIt && !isOverloaded);
       if (!mayStart && this.runs.length <= rank) return [];
-      const run = expected ?? this.alternativesOf(state.run).runForModeAt(rank)?.run;
+      const run = instead ?? this.alternativesOf(state.run).runForModeAt(rank)?.run;
       return run && !this.hasFailed(run) ? [{ run, isNeeded, mayStart }] : [];
     });
     // Reuse workers that are no longer needed, since their code is already compiled.
@@ -150,9 +156,16 @@ export class ModePrefetcher {
       this.runs.push(one);
       one.follow(run, focus);
       one.client.slowdown = session.client.slowdown * (isNeeded ? 1 : UNDRAWN_SLOWDOWN);
-      if (isNeeded || !budget.isOverloaded) one.catchUp(session.playhead, stride, elapsedMs);
+      if (isNeeded || !isOverloaded) one.catchUp(session.playhead, stride, elapsedMs);
     }
     for (const { client } of spare) client.close();
+  }
+
+  /** The expected run, once it is worth the worker of a mode that is already prefetched. */
+  private expectedRun({ expectedRun }: State, isOverloaded: boolean, elapsedMs: number) {
+    this.expectedMs = expectedRun ? this.expectedMs + elapsedMs : 0;
+    const isBegun = expectedRun && this.runs.some((one) => one.hasLoaded(expectedRun));
+    return isBegun || (this.expectedMs >= DWELL_MS && !isOverloaded) ? expectedRun : undefined;
   }
 
   private hasFailed(run: Run): boolean {

@@ -16,7 +16,7 @@ export const drawingSlowdown = (runCount: number, isHeavy: boolean, isJerky: boo
   Math.max((1 + 0.6 * (runCount - 1)) * (isHeavy ? 2.25 : 1), isJerky ? 1.9 : 1);
 
 /**
- * On such a device a run at full speed advances in every third frame. The map then shows only sampled messages, which
- * move on by themselves in the frames between.
+ * On such a device a run at full speed advances in every third frame. The map's sampled messages move on by
+ * themselves in the frames between.
  */
 export const JERKY_TICK_MS = 45;

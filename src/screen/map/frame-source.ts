@@ -54,10 +54,10 @@ export function createFrameSource(
     // Playing time, not wall time, so that the sample stands still with the run.
     const playedMs = Math.max(0, frame.time - last) / 1000 / playbackSpeed;
     // A slow device gets fewer frames than it paints, so while the run moves, the sample follows the painter's clock.
+    if (playedMs > 0) movedAt = now ?? 0;
     const isSmooth = playing && now !== undefined && playedMs < SEEK_MS;
     const sampleMs = isSmooth && now - movedAt < MOVING_MS ? now - paintedAt : playedMs;
     paintedAt = now ?? 0;
-    if (playedMs > 0) movedAt = paintedAt;
     const cutNow = Object.keys(summary.cutPositions).length + summary.faults.blocked.length;
     // After a seek or a heal, clear the crosses that mark lost messages, or they would look like cut links.
     const isSought = frame.time < last || (!playing && playedMs > SEEK_MS);

@@ -4,8 +4,8 @@ import type { Run } from '../../engine/index.ts';
 import { useShell } from '../../kit/context.ts';
 
 /**
- * Returns the handlers for a button that replays `runOf()`. While the mouse or the focus is on it, that run is
- * prefetched. A finger gives no warning, but leaves the focus on the button for its next tap.
+ * Returns the handlers for a button that replays `runOf()`. That run is prefetched from when the mouse or the focus
+ * arrives until either leaves. A finger gives no warning, but some browsers leave the focus there for its next tap.
  */
 export function useExpectedRun(runOf: () => Run | undefined) {
   const { store } = useShell().app;

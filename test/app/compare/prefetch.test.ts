@@ -133,6 +133,35 @@ test('while the run plays, the other mode’s metrics arrive in the same update 
   expect(isTogether).not.toContain(false);
 });
 
+describe('an expected run', () => {
+  const expectedRun = { ...RUN, seed: RUN.seed + 1 };
+
+  test.each([
+    ['for a moment', 3, 16],
+    ['on an overloaded device', 20, 120],
+  ])('does not replace a prefetched mode if it is expected %s', (_, count, frameMs) => {
+    const { app, rest, frames, choose, begun } = openAtRest();
+    rest();
+    app.store.setState({ expectedRun });
+    frames(count, frameMs);
+    app.store.setState({ expectedRun: undefined });
+    expect(choose('tunable')).toBe(0);
+    expect(begun).toEqual(MODES);
+  });
+
+  test('is prefetched after a pause, although playback was jerky', () => {
+    const { app, rest, frames, begun } = openAtRest();
+    app.actions.play(true);
+    frames(30, 120);
+    app.actions.play(false);
+    rest(40);
+    begun.length = 0;
+    app.store.setState({ expectedRun });
+    rest();
+    expect(begun).toEqual(['cp']);
+  });
+});
+
 describe('a mode whose run was simulated in advance (prefetched)', () => {
   test('appears instantly and gives the same state as simulating on demand', () => {
     const [prefetching, waiting] = [openAtRest(), openAtRest({ device: SAVING })];
