@@ -14,10 +14,14 @@ export function advanceSimulation(
 ): void {
   const known = simulation.run.interventions.length;
   const due = interventions.slice(known);
-  due.length = due.findLastIndex((one) => startOf(one) <= target) + 1;
+  let count = due.findLastIndex((one) => startOf(one) <= target) + 1;
+  // Interventions of one instant are played together, so they all start when the first does.
+  const isJoined = (index: number): boolean => due[index]?.at === (due[index - 1]?.at ?? -1);
+  while (isJoined(count)) count++;
+  due.length = count;
   for (const [index, intervention] of due.entries()) {
     const before = earliestStartOf(due.slice(index)) - 1;
-    if (before > simulation.now) simulation.runUntil(before);
+    if (before > simulation.now && !isJoined(index)) simulation.runUntil(before);
     simulation.replay(intervention);
   }
   simulation.runUntil(target);

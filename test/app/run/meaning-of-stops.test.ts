@@ -151,6 +151,22 @@ test('an action in a replay that reached the stop sooner keeps the fault before 
   );
 });
 
+test('the worker moves a whole action to the stop, also a part of it that names no stop', () => {
+  const stopped = interrupted(PLAYGROUND, 3 * SECOND, 1);
+  const [{ at }] = stopped.interventions.slice(-1);
+  const interventions = [...stopped.interventions, { kind: 'pause', host: 'vashi', at }] as const;
+  const ap = { ...stopped, mode: 'ap', interventions } as const;
+  const whole = simulated(ap, 4 * SECOND);
+  const [crash, pause] = whole.resolution.hits;
+  expect(crash!.at).toBeLessThan(at);
+  expect(pause!.at).toBe(crash!.at);
+  const host = hostOf(ap);
+  const stepped = host.simulationAt(crash!.at - 1);
+  host.advance(stepped, 4 * SECOND);
+  for (const one of [stepped, host.simulationAt(4 * SECOND)])
+    expect(one.traceHash()).toBe(whole.traceHash());
+});
+
 test('Compare tells a timeout that was paid from one that was not', () => {
   const states = [0, 2].map((stop) =>
     stateAt(interrupted(PLAYGROUND, 3 * SECOND, stop), 7 * SECOND),
