@@ -31,9 +31,13 @@ export const shippedChange = (on: boolean): SettingChange => ({
   value: on || null,
 });
 
+const withShipped = (run: Run, on: boolean): Run => ({
+  ...run,
+  settings: [...run.settings, { path: AS_SHIPPED, value: on }],
+});
+
 function numbersOf(run: Run, on: boolean): readonly ServiceDefaults[] {
-  const settings = [...run.settings, { path: AS_SHIPPED, value: on }];
-  const resolved = resolveScenario({ ...run, settings });
+  const resolved = resolveScenario(withShipped(run, on));
   if (!resolved.ok) return [];
   const scenario = resolved.value;
   return scenarioModelCard(scenario).services.map((model) => {
@@ -49,7 +53,7 @@ function numbersOf(run: Run, on: boolean): readonly ServiceDefaults[] {
  */
 export function compareDefaults(run: Run): readonly DefaultsComparison[] {
   const shipped = numbersOf(run, true);
-  const own = asShippedExceptions(run);
+  const own = asShippedExceptions(withShipped(run, true));
   return numbersOf(run, false).flatMap((ours, i) => {
     const { id, mode } = ours.model;
     const theirs = shipped[i];
