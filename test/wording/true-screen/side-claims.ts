@@ -18,7 +18,7 @@ export function sidesCalled({ simulation: { scenario } }: Truth, sides: string[]
     'the west': (side: string[]) => -mean(side, 'lon'),
   }[name.toLowerCase()];
   if (compass) return sides.toSorted((a, b) => compass(b) - compass(a)).slice(0, 1);
-  if (name === 'Mumbai' && scenario.name === 'mumbai')
+  if (name === 'Mumbai' && scenario.sites.some(({ id }) => id === 'vashi'))
     return sides.filter((side) => side.every((host) => siteOf(host).id !== 'vashi'));
   if (/^one rack$/i.test(name)) return sides.filter((side) => side.length === 1);
   if (name === 'the other racks') return sides.filter((side) => side.length > 1);
