@@ -19,10 +19,8 @@ import { isHopByHop } from './run/watched.ts';
 import { GAP_MS } from './run/pacing.ts';
 import type { AppPorts } from './ports.ts';
 import { Replays } from './replays.ts';
-import { HEAVY_RATE, JERKY_TICK_MS, drawingSlowdown, requestRate } from './run/drawing-pace.ts';
 import { RunSession } from './run/session.ts';
 import type { Actions, State } from './state/state.ts';
-import { isPlayground } from './state/destinations.ts';
 import { Player } from './player/player.ts';
 import { inOpening, isScriptOver, currentLessonPlace } from './player/guided.ts';
 import { runActions } from './actions/run.ts';
@@ -161,16 +159,13 @@ class Application implements AppParts {
     // Skip this tick if the browser needs time to paint a newly selected run, or if the tab was hidden or stalled.
     if (prefetch?.yieldsToPaint() || elapsedMs > GAP_MS) return;
     prefetch?.budget.recordFrame(elapsedMs);
-    const { guided, run, playing, speed } = this.state;
-    // The pictures of a script or a system are its point, and keep their pace.
-    const isFree = !guided && isPlayground(run);
-    const isJerky = isFree && prefetch?.budget.isJerky === true;
+    const pace = this.lazyCode
+      .getIfLoaded()
+      ?.drawingPace(this.state, this.session, prefetch?.budget);
     const dueMs = (this.sinceTickMs += elapsedMs);
-    const mayWait = isJerky && playing && speed.multiplier >= 1 && !this.session.busy;
-    if (mayWait && dueMs < JERKY_TICK_MS) return;
+    if (pace && dueMs < pace.leastTickMs) return;
     this.sinceTickMs = 0;
-    const isHeavy = isFree && requestRate(this.session.client.simulationCost) > HEAVY_RATE;
-    this.tick(dueMs, drawingSlowdown(1 + this.state.comparedRuns.length, isHeavy, isJerky));
+    this.tick(dueMs, pace?.slowdown ?? 1);
   };
 
   private tick(elapsedMs: number, slowdown: number): void {

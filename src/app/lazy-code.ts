@@ -22,6 +22,7 @@ export { ComparisonRuns } from './compare/comparison-runs.ts';
 export { changeUndone, interventionNotice, undoneNotice } from './run/result-notices.ts';
 export { TimeMachine } from './time-machine.ts';
 export { offerOf, playbackStart } from './persistence/sharing.ts';
+export { drawingPace } from './run/drawing-pace.ts';
 export { standardCp } from './run/standard-cp.ts';
 export { switched, tuned } from './run/tuning.ts';
 
