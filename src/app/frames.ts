@@ -16,7 +16,7 @@ export const everyFrame: AppPorts['everyFrame'] = (tick) => {
   let handle = requestAnimationFrame(function frame(now) {
     handle = requestAnimationFrame(frame);
     // A message would do too, but costs Chromium several times as much.
-    setTimeout(afterPaint, 0, now);
+    setTimeout(() => afterPaint(now));
   });
   return () => {
     cancelAnimationFrame(handle);
