@@ -15,7 +15,7 @@ export const everyFrame: AppPorts['everyFrame'] = (tick) => {
   };
   let handle = requestAnimationFrame(function frame(now) {
     handle = requestAnimationFrame(frame);
-    // A message would do too, but costs Chromium several times as much.
+    // A timer set in an animation frame fires after that frame is painted.
     setTimeout(() => afterPaint(now));
   });
   return () => {

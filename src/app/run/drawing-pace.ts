@@ -19,8 +19,8 @@ const drawingSlowdown = (runCount: number, isHeavy: boolean, isJerky: boolean): 
   Math.max((1 + 0.6 * (runCount - 1)) * (isHeavy ? 2.25 : 1), isJerky ? 1.9 : 1);
 
 /**
- * On such a device a run at full speed advances in every third frame. The map's sampled messages move on by
- * themselves in the frames between.
+ * On a device that drops frames, a run at full speed advances at most this often: every third frame at 60 Hz. The
+ * map's sampled messages move on by themselves in the frames between.
  */
 const JERKY_TICK_MS = 45;
 

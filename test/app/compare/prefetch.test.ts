@@ -95,7 +95,7 @@ test('the figures follow less often on a device where each update costs frames, 
   expect(slowed).toBeLessThan(3);
 });
 
-test('on such a device the worker is asked for fewer frames, the run keeps its speed, and slow motion keeps every frame', () => {
+test('on a device that drops frames, the worker is asked for fewer frames, the run keeps its speed, and slow motion keeps every frame', () => {
   const play = (updateMs: number, speed: number) => {
     const { app, state, frame } = openAtRest({ lookMs: 0 });
     app.actions.setScenarioField('crowd.size', 15);
