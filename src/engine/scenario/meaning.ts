@@ -71,8 +71,17 @@ export function startOf({ at, meant }: Intervention): Micros {
   return meant?.ledBy ? Math.max(1, own - TRANSFER_TIME) : own;
 }
 
-export const earliestStartOf = (interventions: readonly Intervention[]): Micros =>
-  interventions.reduce((earliest, one) => Math.min(earliest, startOf(one)), Infinity);
+/**
+ * The earliest start of the interventions from index `from` on. Those of one instant are played together, so each
+ * starts no later than the first of them.
+ */
+export function earliestStartOf(interventions: readonly Intervention[], from: number): Micros {
+  let first = from;
+  while (first > 0 && interventions[first]?.at === interventions[first - 1]!.at) first--;
+  return interventions
+    .slice(first)
+    .reduce((earliest, one) => Math.min(earliest, startOf(one)), Infinity);
+}
 
 /** The latest time up to which a simulation of one list is also one of the other. Infinity if they are equal. */
 export function simulatedAlikeUntil(
@@ -81,7 +90,7 @@ export function simulatedAlikeUntil(
 ): Micros {
   const longer = a.length > b.length ? a : b;
   const first = longer.findIndex((_, i) => !isSameRunPart(a[i], b[i]));
-  return first < 0 ? Infinity : earliestStartOf([...a.slice(first), ...b.slice(first)]) - 1;
+  return first < 0 ? Infinity : Math.min(earliestStartOf(a, first), earliestStartOf(b, first)) - 1;
 }
 
 /** An intervention that a run could not play as it was meant. */

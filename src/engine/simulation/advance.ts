@@ -1,5 +1,5 @@
 import type { Micros } from '../model.ts';
-import { earliestStartOf, startOf } from '../scenario/meaning.ts';
+import { earliestStartOf } from '../scenario/meaning.ts';
 import type { Intervention } from '../scenario/types.ts';
 import type { Simulation } from './simulation.ts';
 
@@ -12,17 +12,11 @@ export function advanceSimulation(
   interventions: readonly Intervention[],
   target: Micros,
 ): void {
-  const known = simulation.run.interventions.length;
-  const due = interventions.slice(known);
-  let count = due.findLastIndex((one) => startOf(one) <= target) + 1;
-  // Interventions of one instant are played together, so they all start when the first does.
-  const isJoined = (index: number): boolean => due[index]?.at === (due[index - 1]?.at ?? -1);
-  while (isJoined(count)) count++;
-  due.length = count;
-  for (const [index, intervention] of due.entries()) {
-    const before = earliestStartOf(due.slice(index)) - 1;
-    if (before > simulation.now && !isJoined(index)) simulation.runUntil(before);
-    simulation.replay(intervention);
+  for (let next = simulation.run.interventions.length; next < interventions.length; next++) {
+    const start = earliestStartOf(interventions, next);
+    if (start > target) break;
+    if (start - 1 > simulation.now) simulation.runUntil(start - 1);
+    simulation.replay(interventions[next]!);
   }
   simulation.runUntil(target);
 }

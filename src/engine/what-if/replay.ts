@@ -45,12 +45,12 @@ const OPERATIONS_BETWEEN_COUNTS = 2500;
 /** The interventions that `simulation` needs to become `run`. Null if it differs otherwise, or has passed one of them. */
 export function interventionsToAdd(simulation: Simulation, run: Run): Intervention[] | null {
   const { length } = simulation.run.interventions;
-  const added = run.interventions.slice(length);
   const isSame = isSameRun(simulation.run, {
     ...run,
     interventions: run.interventions.slice(0, length),
   });
-  return isSame && earliestStartOf(added) > simulation.now ? added : null;
+  const canAdd = isSame && earliestStartOf(run.interventions, length) > simulation.now;
+  return canAdd ? run.interventions.slice(length) : null;
 }
 
 function started<Seen>(run: Run, watch: ReplayWatch<Seen>): Replay<Seen> {

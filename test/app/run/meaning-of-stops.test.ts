@@ -1,6 +1,7 @@
 /** A payment that is interrupted at one of its stops. */
 import { describe, expect, test } from 'vitest';
 import type { Run } from '../../../src/engine/index.ts';
+import { interventionsToAdd, simulatedAlikeUntil } from '../../../src/engine/internal.ts';
 import { SECOND, ms, pay, runOf, simulated } from '../../engine/runs.ts';
 import { sized } from '../../tiers.ts';
 import {
@@ -151,20 +152,36 @@ test('an action in a replay that reached the stop sooner keeps the fault before 
   );
 });
 
-test('the worker moves a whole action to the stop, also a part of it that names no stop', () => {
-  const stopped = interrupted(PLAYGROUND, 3 * SECOND, 1);
+describe('an action with a part that names no stop, in a replay that reaches the stop sooner', () => {
+  const END = 4 * SECOND;
+  const stopped = { ...interrupted(PLAYGROUND, 3 * SECOND, 1), mode: 'ap' } as const;
   const [{ at }] = stopped.interventions.slice(-1);
   const interventions = [...stopped.interventions, { kind: 'pause', host: 'vashi', at }] as const;
-  const ap = { ...stopped, mode: 'ap', interventions } as const;
-  const whole = simulated(ap, 4 * SECOND);
+  const run = { ...stopped, interventions };
+  const whole = simulated(run, END);
   const [crash, pause] = whole.resolution.hits;
-  expect(crash!.at).toBeLessThan(at);
-  expect(pause!.at).toBe(crash!.at);
-  const host = hostOf(ap);
-  const stepped = host.simulationAt(crash!.at - 1);
-  host.advance(stepped, 4 * SECOND);
-  for (const one of [stepped, host.simulationAt(4 * SECOND)])
-    expect(one.traceHash()).toBe(whole.traceHash());
+
+  test('moves to the stop as a whole', () => {
+    expect(crash!.at).toBeLessThan(at);
+    expect(pause!.at).toBe(crash!.at);
+  });
+
+  test('is played alike by the worker, in one step or in two', () => {
+    const host = hostOf(run);
+    const stepped = host.simulationAt(crash!.at - 1);
+    host.advance(stepped, END);
+    for (const one of [stepped, host.simulationAt(END)])
+      expect(one.traceHash()).toBe(whole.traceHash());
+  });
+
+  test('makes the run differ from the stop on when that part is added', () => {
+    expect(simulatedAlikeUntil(stopped.interventions, interventions)).toBeLessThan(crash!.at);
+  });
+
+  test('cannot be completed in a simulation that is past the stop', () => {
+    expect(interventionsToAdd(simulated(stopped, crash!.at), run)).toBeNull();
+    expect(interventionsToAdd(simulated(stopped, SECOND), run)).toEqual(interventions.slice(-1));
+  });
 });
 
 test('Compare tells a timeout that was paid from one that was not', () => {
