@@ -23,9 +23,9 @@ export const asShipped = {
   /** The label for a behaviour of the real system that the simulator describes but cannot reproduce. */
   notSimulated: 'not run here',
   flatters: {
-    this: 'Ours flatter this mode',
-    others: 'Ours flatter the other modes',
-    nobody: 'Ours flatter nobody',
+    this: 'Our defaults make this mode look better',
+    others: 'Our defaults make the other modes look better',
+    nobody: 'No mode gains',
   },
   names: {
     election: 'Election timeout; heartbeat',
