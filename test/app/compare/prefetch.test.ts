@@ -7,7 +7,7 @@ import type { NavigatorWithPower } from '../../../src/app/compare/power-budget.t
 import type { State } from '../../../src/app/state/state.ts';
 import { takeInspection } from '../../../src/worker/run/inspection.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
-import { ms, runOf, simulated, ISLAND } from '../../engine/runs.ts';
+import { ms, runOf, simulated, valueOf, ISLAND } from '../../engine/runs.ts';
 import { openAppHarness, isShown, fragmentOf } from '../app-harness.ts';
 import type { AppHarnessOptions } from '../app-harness.ts';
 
@@ -117,6 +117,20 @@ test('on a device that drops frames, the worker is asked for fewer frames, the r
   expect(play(16, 1)).toBeCloseTo(1, 1);
   expect(play(67, 1)).toBeCloseTo(1 / 3, 1);
   expect(play(67, 0.1)).toBeCloseTo(1, 1);
+});
+
+test.each([
+  ['3 s', 16, 3],
+  ['6 s on a device that drops frames', 67, 6],
+])('the address of a playing run falls behind by about %s', (_, updateMs, seconds) => {
+  const { app, address, frame } = openAtRest({ lookMs: 0 });
+  app.actions.setSpeed(1);
+  app.actions.play(true);
+  const lags = Array.from({ length: 60 }, () => {
+    [updateMs, ...Array(20).fill(16)].forEach((gapMs) => frame(gapMs));
+    return app.frame()!.time - valueOf(decodeLink(address.fragment)).playhead;
+  });
+  expect(Math.round(Math.max(...lags) / ms(1000))).toBe(seconds);
 });
 
 test('while the run plays, the other mode’s metrics arrive in the same update as its own', () => {
