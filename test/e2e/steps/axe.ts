@@ -25,6 +25,14 @@ async function settled(): Promise<void> {
   await Promise.allSettled(moving.map(({ finished }) => finished));
 }
 
+/** Axe measures only the visible part of a control that happens to be scrolled partly under a sticky bar. */
+async function isLargeOnceScrolledTo([selector]: readonly unknown[]): Promise<boolean> {
+  const control = document.querySelector(selector as string)!;
+  control.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+  const { violations } = await globalThis.axe.run(control, { runOnly: ['target-size'] });
+  return violations.length === 0;
+}
+
 export async function axeViolations(page: Page): Promise<string[]> {
   await injectAxe(page);
   const found: string[] = [];
@@ -48,6 +56,7 @@ export async function axeViolations(page: Page): Promise<string[]> {
       for (const { target, html } of nodes) {
         // Ignore a false positive: axe mistakes an off-screen `#1.…` share link for a skip link.
         if (id === 'skip-link' && html.includes('href="#1.')) continue;
+        if (id === 'target-size' && (await page.evaluate(isLargeOnceScrolledTo, target))) continue;
         found.push(`${colorScheme} ${impact} ${id}: ${target.join(' ')} ${html.slice(0, 160)}`);
       }
     }
