@@ -190,7 +190,11 @@ test('switching maps keeps the consistency mode and traffic level @prove', async
   await openFreePlay(page, `./#${fragmentOf(runOf('ap', { settings }), 3_000_000)}`);
   await (await reachControl({ page }, 'india')).press('Enter');
   await expect(sign(page, 'delhi')).toBeVisible();
-  const heavy = [{ path: 'traffic', value: 'heavy' }];
+  // Every new playground run has hedged requests.
+  const heavy = [
+    { path: 'hedgedRequests', value: true },
+    { path: 'traffic', value: 'heavy' },
+  ];
   const india = { scenario: 'india', mode: 'ap', settings: heavy, interventions: [] };
   expect((await readShareLink(page)).link.run).toMatchObject(india);
   await expect.poll(() => page.evaluate(() => history.state.above ?? 0)).toBe(0);
