@@ -25,12 +25,16 @@ async function settled(): Promise<void> {
   await Promise.allSettled(moving.map(({ finished }) => finished));
 }
 
-/** Axe measures only the visible part of a control that happens to be scrolled partly under a sticky bar. */
-async function isLargeOnceScrolledTo([selector]: readonly unknown[]): Promise<boolean> {
+/** Axe measures only what is visible of a control that is large enough, but scrolled partly under a sticky bar. */
+function isLargeAndUnderStickyBar([selector]: readonly unknown[]): boolean {
   const control = document.querySelector(selector as string)!;
-  control.scrollIntoView({ block: 'nearest', behavior: 'instant' });
-  const { violations } = await globalThis.axe.run(control, { runOnly: ['target-size'] });
-  return violations.length === 0;
+  const { left, top, bottom, width, height } = control.getBoundingClientRect();
+  const covers = [top + 1, bottom - 1].flatMap((y) =>
+    document.elementsFromPoint(left + width / 2, y),
+  );
+  const isBar = (one: Element) =>
+    getComputedStyle(one).position === 'sticky' && !one.contains(control);
+  return Math.min(width, height) >= 24 && covers.some(isBar);
 }
 
 export async function axeViolations(page: Page): Promise<string[]> {
@@ -56,7 +60,8 @@ export async function axeViolations(page: Page): Promise<string[]> {
       for (const { target, html } of nodes) {
         // Ignore a false positive: axe mistakes an off-screen `#1.…` share link for a skip link.
         if (id === 'skip-link' && html.includes('href="#1.')) continue;
-        if (id === 'target-size' && (await page.evaluate(isLargeOnceScrolledTo, target))) continue;
+        if (id === 'target-size' && (await page.evaluate(isLargeAndUnderStickyBar, target)))
+          continue;
         found.push(`${colorScheme} ${impact} ${id}: ${target.join(' ')} ${html.slice(0, 160)}`);
       }
     }
