@@ -54,7 +54,8 @@ export function stepsView(
   }
 
   const labelOf = (name: PaymentStop): string => {
-    if (name === 'told') return text.stops.told(facts);
+    if (name === 'told')
+      return outcome === 'unknown' ? text.stops.toldUnknown : text.stops.told(facts);
     if (name === 'first') return text.stops[hasLog ? 'leader' : 'first'];
     return text.stops[name === 'committed' ? committed : name];
   };

@@ -67,6 +67,15 @@ test('after a lost answer, Next stop reaches the timeout without slow motion', a
   expect(currentStop()).toBe(text.stops.timedOut);
 });
 
+test('a reply that leaves the result unknown is not shown as “is told”', async () => {
+  const ui = await stepping();
+  act(() => ui.actions.intervene({ kind: 'crash', host: 'andheri' }));
+  act(() => ui.actions.intervene({ kind: 'crash', host: 'vashi' }));
+  click(text.crashLeader);
+  ui.until(({ summary }) => summary.payment?.operation.outcome === 'unknown');
+  expect(currentStop()).toBe(text.stops.toldUnknown);
+});
+
 test('the table stays while a payment is in doubt, and goes once a repair has decided it', async () => {
   const ui = await stepping();
   act(() =>

@@ -39,6 +39,7 @@ export const en = {
     acknowledged: 'Enough have it',
     declined: 'Declined',
     timedOut: 'Timed out',
+    toldUnknown: 'Reply: unknown',
     told: (p: Payment) => `${p.clientName} is told`,
   },
   gridLabel: 'What each replica knows',

@@ -35,6 +35,7 @@ export const hiLatn: StepsText = {
     acknowledged: 'Quorum poora',
     declined: 'Decline hua',
     timedOut: 'Timeout hua',
+    toldUnknown: 'Jawab: pata nahi',
     told: (p) => `${p.clientName} ko jawab`,
   },
   gridLabel: 'Kis replica ko kya pata hai',

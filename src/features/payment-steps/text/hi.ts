@@ -33,6 +33,7 @@ export const hi: StepsText = {
     acknowledged: 'Quorum पूरा',
     declined: 'नामंज़ूर',
     timedOut: 'Timeout हुआ',
+    toldUnknown: 'जवाब: पता नहीं',
     told: (p) => `${p.clientName} को जवाब`,
   },
   gridLabel: 'किस replica को क्या पता है',
