@@ -167,6 +167,13 @@ export function outcomeClaims(truth: Truth, counted: ShownOutcomes): Claim[] {
       `${N} confirmed payments? (?:was|were) lost`,
       (count) => numberOf(count) === counted.lostWrite && counted.lostWrite <= lostWrites.length,
     ],
+    [
+      '(At the repair, only|Only) one balance could stay',
+      (start) =>
+        lostWrites.length > 0 &&
+        (start === 'Only' ||
+          truth.simulation.run.interventions.some(({ kind }) => kind === 'heal')),
+    ],
     // These are the sentences of See why, whose sums have tests of their own.
     [
       '.*₹.*|now no replica has its record|In the network partition, each side kept .*',

@@ -170,9 +170,7 @@ function* comparisonErrors(runs: readonly (readonly [State, Truth])[]) {
 
 function judge({ run, other, lastActionAt }: Play) {
   const playhead = lastActionAt + SETTLING + WATCHING;
-  const truthAfter = (one: Play['run']) =>
-    truthOf(simulated(one, playhead), lastActionAt + SETTLING);
-  const stateOf = ({ simulation }: Truth): State => ({
+  const stateOf = (simulation: Truth['simulation']): State => ({
     ...initialState(NOTHING_SAVED, false),
     guided: null,
     scenario: simulation.scenario,
@@ -181,8 +179,14 @@ function judge({ run, other, lastActionAt }: Play) {
     run: simulation.run,
     playhead,
   });
-  const [truth, otherTruth] = [truthAfter(run), truthAfter(other)];
-  const state = stateOf(truth);
+  const [simulation, otherSimulation] = [simulated(run, playhead), simulated(other, playhead)];
+  const state = stateOf(simulation);
+  const caption = runCaption(en, state).join(' ');
+  const settledAt = lastActionAt + SETTLING;
+  // Split votes can outlast the settling time. The caption then has to say how long no leader was there.
+  const electedAt = caption.includes('no leader took') ? simulation.moments.reelectedAt! : 0;
+  const truth = truthOf(simulation, Math.max(settledAt, electedAt));
+  const otherTruth = truthOf(otherSimulation, settledAt);
   const errors = [
     ...captionErrors(state, truth),
     ...mapErrors(state, truth),
@@ -190,10 +194,10 @@ function judge({ run, other, lastActionAt }: Play) {
     ...otherModeErrors(state, otherTruth),
     ...comparisonErrors([
       [state, truth],
-      [stateOf(otherTruth), otherTruth],
+      [stateOf(otherSimulation), otherTruth],
     ]),
   ];
-  return { errors, caption: runCaption(en, state).join(' '), hasFailures: !all(truth.settled) };
+  return { errors, caption, hasFailures: !all(truth.settled) };
 }
 
 const CASES = sized(100, 5000);

@@ -80,7 +80,9 @@ function owedIn(drawn: Drawn, isHedged: boolean) {
       (one) => !down.includes(one) && reached.has(siteOf(one)),
     );
     const needed = request.op.f === 'read' ? drawn.read : Math.max(drawn.read, drawn.write);
-    const isServed = live.includes(host) && reached.has(site) && live.length >= needed;
+    // After a cut, a client without a replica in its place asks the nearest one, even if that is down.
+    const isAskedUp = !down.includes(scenario.services['main']!.hosts[request.replica]!);
+    const isServed = live.includes(host) && isAskedUp && reached.has(site) && live.length >= needed;
     // A client in a place without a replica sends across the map, where a cut can destroy the request itself.
     const isRemote = drawn.counts[PLACES[drawn.scenario].indexOf(site)] === 0;
     const meetsCut =
