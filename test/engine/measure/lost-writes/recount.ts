@@ -34,6 +34,8 @@ export class Recount implements RunObserver {
    */
   private readonly possible: Overwrite[] = [];
   private readonly logs: number[][] = [];
+  /** The logs whenever a blind write was applied. One that a takeover cut off later had still overwritten another. */
+  private readonly earlierLogs: number[][] = [];
 
   constructor(replicas: () => readonly ReplicaView[]) {
     this.replicas = replicas;
@@ -53,6 +55,7 @@ export class Recount implements RunObserver {
   stepped(now: number): void {
     const balances = this.valuesOf(PAID).map(({ data }) => data);
     const lasts = this.valuesOf(OVERWRITTEN).map(({ id }) => id);
+    if (String(lasts) !== String(this.moments.at(-1)?.held.lasts)) this.readLogs(this.earlierLogs);
     this.moments.push({ at: now, held: { balances, lasts } });
   }
 
@@ -81,7 +84,11 @@ export class Recount implements RunObserver {
     const { lostWrites } = simulation.measures();
     const confirmed = history.filter(({ op, outcome }) => op.f !== 'read' && outcome === 'ok');
 
-    const atMost = [...overwrites, ...this.possible];
+    const atMost = [
+      ...overwrites,
+      ...this.possible,
+      ...overwritesInLogs(this.earlierLogs, history),
+    ];
     const missed = confirmed.filter(
       (write) =>
         !includes(last, write, atMost) && !lostWrites.some((one) => one.version === write.id),
@@ -113,12 +120,12 @@ export class Recount implements RunObserver {
       .map(({ protocol, state }) => protocol.held(state, key));
   }
 
-  private readLogs(): void {
+  private readLogs(into = this.logs): void {
     for (const replica of this.replicas().filter(({ outdated }) => !outdated)) {
       const { protocol, state } = replica;
       const inherited = state && protocol.inherited?.(state, OVERWRITTEN);
       const log = protocol.branches?.operations(replica, 0) ?? [];
-      this.logs.push([...(inherited ? [inherited] : []), ...log]);
+      into.push([...(inherited ? [inherited] : []), ...log]);
     }
   }
 }
