@@ -362,6 +362,8 @@ export interface Branches<T extends ProtocolTypes> {
   rank(replica: ReplicaStorage<T>): number;
   /** The client operation ids in this replica's log from index `from` on, in order, including those in a snapshot. */
   operations(replica: ReplicaStorage<T>, from: number): readonly OperationId[];
+  /** Those of them that this replica knows to have had no effect on its branch. */
+  rejected?(replica: ReplicaStorage<T>): readonly OperationId[];
 }
 
 export interface LogEntry {

@@ -75,9 +75,14 @@ function mayHideLoss(played: ReplayedRun): boolean {
     );
 }
 
+const mayTakeOver = (played: ReplayedRun): boolean =>
+  played.interventions.some(({ kind }) => kind === 'takeover') ||
+  logged(played).some(({ settings }) => settings.policy?.rules.some(({ takeover }) => takeover));
+
 /** True if a retry may reach a coordinator that does not know the first attempt. A replay narrows this down. */
 const mayRetryElsewhere = (played: ReplayedRun): boolean =>
-  logged(played).length < played.services.length && retriesWithSameId(played);
+  (logged(played).length < played.services.length || mayTakeOver(played)) &&
+  retriesWithSameId(played);
 
 const keysOf = ({ settings }: ResolvedService): readonly KeySettings[] =>
   Object.values(settings.keys ?? {});
@@ -282,17 +287,10 @@ const DIFFERENCES = {
   'seen-before-switch': { sinceRevision: 8, affects: leavesLogWithBlindWrites },
   /** Since revision 8, a retry or a switch to fewer owners than hosts hides no loss. A replay narrows this down. */
   'hidden-loss': { sinceRevision: 8, affects: mayHideLoss },
-  /** Since revision 9, each attempt of a retried payment is built only on what it read itself. */
+  /** Since revision 9, each attempt of a retried payment is built only on what it read, and counts only where it succeeded. */
   'retry-attempts': { sinceRevision: 9, affects: mayRetryElsewhere },
   /** Since revision 9, a takeover beside a primary that still leads adds no leaderless time. A replay narrows this down. */
-  'led-throughout': {
-    sinceRevision: 9,
-    affects: (played) =>
-      played.interventions.some(({ kind }) => kind === 'takeover') ||
-      logged(played).some(({ settings }) =>
-        settings.policy?.rules.some(({ takeover }) => takeover),
-      ),
-  },
+  'led-throughout': { sinceRevision: 9, affects: mayTakeOver },
 } as const satisfies Record<
   string,
   { readonly sinceRevision: number; readonly affects: (played: ReplayedRun) => boolean }

@@ -44,7 +44,8 @@ export function onLosingBranch(service: Service, watched: LiveRunState): Operati
 
 /**
  * Returns the writes to `service` since time `since` that were rolled back after its log forked. A write is rolled back
- * if no replica selected by `counted` has it. A write made by another service is reported as its client operation.
+ * if no replica selected by `counted` has it on a branch that accepted it. A write made by another service is reported
+ * as its client operation.
  */
 export function rolledBack(
   service: Service,
@@ -55,8 +56,13 @@ export function rolledBack(
   if (!hasForked(service, watched)) return [];
   const { history, calls } = watched;
   const surviving = new Set<number>();
-  for (const replica of counted(replicasOf(service, watched))) {
-    for (const id of replica.protocol.branches?.operations(replica, 0) ?? []) surviving.add(id);
+  const replicas = counted(replicasOf(service, watched));
+  for (const branch of new Set(replicas.map(branchOf))) {
+    const on = replicas.filter((replica) => branchOf(replica) === branch);
+    const rejected = new Set(on.flatMap((one) => one.protocol.branches?.rejected?.(one) ?? []));
+    for (const replica of on)
+      for (const id of replica.protocol.branches?.operations(replica, 0) ?? [])
+        if (!rejected.has(id)) surviving.add(id);
   }
   const isGone = (id: OperationId, to: string, askedAt: Micros): boolean =>
     to === service.name && askedAt >= since && !surviving.has(id);

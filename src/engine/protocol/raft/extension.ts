@@ -5,7 +5,14 @@ import { readsLocally } from './requests.ts';
 import { ship } from './shipping.ts';
 import { compact, onInstallSnapshot, sendSnapshot } from './snapshots.ts';
 import type { RaftExtension, RaftContext, RaftState, RaftTypes } from './state.ts';
-import { crossesEpochs, open, raftBranches, takeOver, withEpoch } from './takeover.ts';
+import {
+  crossesEpochs,
+  noteRejection,
+  open,
+  raftBranches,
+  takeOver,
+  withEpoch,
+} from './takeover.ts';
 import {
   advanceTransfer,
   beginTransfer,
@@ -52,6 +59,7 @@ export const raftExtension: RaftExtension = {
     ship(state, context);
   },
   onLogChanged: onStored,
+  onApplied: noteRejection,
   deliver: (state, context, from, message) => {
     if (message.kind === 'install-snapshot') onInstallSnapshot(state, context, from, message);
     else if (message.kind === 'read-index') onReadIndex(state, message.id, message.index);

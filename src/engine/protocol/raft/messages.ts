@@ -44,6 +44,8 @@ export interface Snapshot {
    * are stored in chunks, which successive snapshots share.
    */
   readonly operations: readonly (readonly OperationId[])[];
+  /** Likewise, those that the state machine has declined or refused. After a takeover, another branch may accept them. */
+  readonly rejected: Snapshot['operations'] | undefined;
 }
 
 /** Certifies that the log up to `index` has every write acknowledged before `time` (on the receiver's clock). */

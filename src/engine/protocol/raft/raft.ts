@@ -151,6 +151,7 @@ function boot(
     opening: false,
     invitedAt: {},
     compacted: snapshot?.operations ?? [],
+    rejected: snapshot?.rejected,
     fresh: journal.length === 0,
     term,
     votedFor,

@@ -225,8 +225,10 @@ export function applyCommitted(state: RaftState, context: RaftContext): void {
     let reply = knownReply(state, context, request);
     if (reply === null) {
       reply = context.machine.apply(state.machine, request, index, entry.term);
-      if (!context.machine.deduplicates?.(request))
+      if (!context.machine.deduplicates?.(request)) {
+        context.extension?.onApplied(state, request.id, reply);
         state.sessions.set(request.client, { id: request.id, reply });
+      }
     }
     if (state.role.kind !== 'leader') continue;
     const origin = state.role.writes.get(request.id);

@@ -16,18 +16,27 @@ import type { RaftContext, LeaderState, RaftState } from './state.ts';
 export const operationOf = (entry: RaftEntry | undefined): OperationId =>
   entry?.kind === 'command' ? entry.request.id : 0;
 
+/** Appends `ids` to a list of chunks. Merges chunks of like size, so that they stay few and are mostly shared. */
+export function withChunk(
+  earlier: Snapshot['operations'],
+  ids: readonly OperationId[],
+): Snapshot['operations'] {
+  const chunks = earlier.slice();
+  let added = ids;
+  while ((chunks.at(-1)?.length ?? Infinity) <= added.length) added = chunks.pop()!.concat(added);
+  return [...chunks, added];
+}
+
 /** The operation ids of the log entries up to `index`, in chunks that successive snapshots can share. */
 export function operationsUpTo(
   { compacted, log }: RaftState,
   index: number,
 ): Snapshot['operations'] {
-  const chunks = compacted.slice();
-  const from = chunks.reduce((count, { length }) => count + length, 0);
-  let added = Array.from({ length: index + 1 - from }, (_, at) =>
+  const from = compacted.reduce((count, { length }) => count + length, 0);
+  const added = Array.from({ length: index + 1 - from }, (_, at) =>
     operationOf(entryAt(log, from + at)),
   );
-  while ((chunks.at(-1)?.length ?? Infinity) <= added.length) added = chunks.pop()!.concat(added);
-  return [...chunks, added];
+  return withChunk(compacted, added);
 }
 
 /** Snapshots the applied state. Null only if an injected bug has removed applied entries from the log. */
@@ -45,6 +54,7 @@ export function takeSnapshot(state: RaftState, { config, machine }: RaftContext)
     sessions,
     epoch: state.epoch,
     operations: operationsUpTo(state, index),
+    rejected: state.rejected,
   };
 }
 
@@ -155,5 +165,6 @@ export function install(state: RaftState, context: RaftContext, snapshot: Snapsh
   state.configuration = configuration;
   state.settled = configuration;
   state.compacted = snapshot.operations;
+  state.rejected = snapshot.rejected;
   persistSnapshot(state, context, snapshot, true);
 }

@@ -129,6 +129,7 @@ export interface RaftState {
   invitedAt: Readonly<Record<ReplicaId, Micros>>;
   /** The operation ids of the log entries that the last snapshot replaced. */
   compacted: Snapshot['operations'];
+  rejected: Snapshot['rejected'];
   /** True if the journal was empty at boot. */
   readonly fresh: boolean;
   // Persistent state (Figure 2).
@@ -174,6 +175,8 @@ export interface RaftExtension {
   deliver(state: RaftState, context: RaftContext, from: ReplicaId, message: RaftMessage): void;
   /** Called after the log changes at or after index `from`, since the cluster configuration may have changed. */
   onLogChanged(state: RaftState, from: number): void;
+  /** Called when the state machine has applied an operation, and before its reply is kept for retries. */
+  onApplied(state: RaftState, id: OperationId, reply: Reply): void;
   /** Called when a follower needs entries that the leader has compacted. */
   sendSnapshot(state: RaftState, lead: LeaderState, context: RaftContext, to: ReplicaId): void;
 }

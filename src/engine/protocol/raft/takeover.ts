@@ -2,7 +2,7 @@
  * Forced takeover, like etcd's `--force-new-cluster` (not part of Raft). One replica starts a new epoch by committing
  * its whole log and naming new voters. The others roll back writes that it lacks.
  */
-import type { Branches, Input, Out, ReplicaId } from '../../model.ts';
+import type { Branches, Input, Out, ReplicaId, OperationId, Reply } from '../../model.ts';
 import { delegateOut } from '../delegate-out.ts';
 import { becomeLeader } from './election.ts';
 import { appendEntry, entriesFrom, lastIndex } from './log.ts';
@@ -17,6 +17,7 @@ import {
   operationsUpTo,
   snapshotMessage,
   takeSnapshot,
+  withChunk,
 } from './snapshots.ts';
 import { FOLLOWER, nextOrder, persistVote } from './state.ts';
 import type { RaftContext, RaftState, RaftTypes } from './state.ts';
@@ -181,4 +182,13 @@ export const raftBranches: Branches<RaftTypes> = {
     if (from >= state.log.first) return entriesFrom(state.log, from).map(operationOf);
     return operationsUpTo(state, lastIndex(state.log)).flat().slice(from);
   },
+  rejected: ({ state, journal }) =>
+    (
+      state ?? journal.findLast((record) => record.kind === 'snapshot')?.snapshot
+    )?.rejected?.flat() ?? [],
 };
+
+/** A retry can reach two branches, and be confirmed by one although the other rejects it. */
+export function noteRejection(state: RaftState, id: OperationId, { outcome }: Reply): void {
+  if (outcome !== 'ok') state.rejected = withChunk(state.rejected ?? [], [id]);
+}
