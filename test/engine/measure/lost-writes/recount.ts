@@ -26,7 +26,7 @@ type Overwrite = readonly [write: number, replaced: number];
 export class Recount implements RunObserver {
   private readonly replicas: () => readonly ReplicaView[];
   /** What the live replicas held, after each thing that one of them did. */
-  private readonly moments: { at: number; held: Held }[] = [];
+  private readonly moments: { at: number; held: Held; winning: Held }[] = [];
   private readonly onCoordinators: Overwrite[] = [];
   /**
    * What a blind write may have been meant to overwrite. The recount does not know which replicas a coordinator without
@@ -47,16 +47,19 @@ export class Recount implements RunObserver {
     if (op.f !== 'write' || protocol.agreesBy !== 'versions') return;
     const isRetry = this.onCoordinators.some(([write]) => write === id);
     if (!protocol.responsible(state, op.key))
-      for (const held of this.valuesOf(op.key)) this.possible.push([id, held.id]);
+      for (const held of valuesOf(this.replicas(), op.key)) this.possible.push([id, held.id]);
     else
       (isRetry ? this.possible : this.onCoordinators).push([id, protocol.held(state, op.key).id]);
   }
 
   stepped(now: number): void {
-    const balances = this.valuesOf(PAID).map(({ data }) => data);
-    const lasts = this.valuesOf(OVERWRITTEN).map(({ id }) => id);
-    if (String(lasts) !== String(this.moments.at(-1)?.held.lasts)) this.readLogs(this.earlierLogs);
-    this.moments.push({ at: now, held: { balances, lasts } });
+    const all = this.replicas();
+    const held = heldBy(all);
+    if (String(held.lasts) !== String(this.moments.at(-1)?.held.lasts))
+      this.readLogs(this.earlierLogs);
+    const ranks = all.map((one) => (one.outdated ? 0 : (one.protocol.branches?.rank(one) ?? 0)));
+    const winners = all.filter((_, slot) => ranks[slot] === Math.max(...ranks));
+    this.moments.push({ at: now, held, winning: heldBy(winners) });
   }
 
   crashed(now: number): void {
@@ -108,16 +111,10 @@ export class Recount implements RunObserver {
     ];
   }
 
-  /** What the replicas held just before the microsecond `at`, and during it. */
+  /** What the replicas held just before the microsecond `at`, and during it. Of a forked log, the winning branch counts. */
   private around(at: number): Held[] {
     const before = this.moments.findLast((one) => one.at < at)!;
-    return [before, ...this.moments.filter((one) => one.at === at)].map(({ held }) => held);
-  }
-
-  private valuesOf(key: string) {
-    return this.replicas()
-      .filter(({ protocol, state }) => state && protocol.responsible(state, key))
-      .map(({ protocol, state }) => protocol.held(state, key));
+    return [before, ...this.moments.filter((one) => one.at === at)].map(({ winning }) => winning);
   }
 
   private readLogs(into = this.logs): void {
@@ -129,6 +126,16 @@ export class Recount implements RunObserver {
     }
   }
 }
+
+const valuesOf = (replicas: readonly ReplicaView[], key: string) =>
+  replicas
+    .filter(({ protocol, state }) => state && protocol.responsible(state, key))
+    .map(({ protocol, state }) => protocol.held(state, key));
+
+const heldBy = (replicas: readonly ReplicaView[]): Held => ({
+  balances: valuesOf(replicas, PAID).map(({ data }) => data),
+  lasts: valuesOf(replicas, OVERWRITTEN).map(({ id }) => id),
+});
 
 function includes(held: Held, { id, op }: OperationRecord, overwrites: Overwrite[]): boolean {
   if (op.key === PAID)
