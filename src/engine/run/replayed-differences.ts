@@ -104,6 +104,10 @@ function promotesBesideLeader(run: Run, scenario: Scenario, until: Micros): bool
   return !replayed(run, scenario, until, { measured: false, observers }) || isSeen;
 }
 
+/** These changes find more lost writes, so a run without any is as it was. */
+const isAboutLosses = (name: EngineDifference): boolean =>
+  name === 'hidden-loss' || name === 'owners-lack-it';
+
 /**
  * The changes since the run's revision that affect it, up to its end or `playhead`, whichever is later. A caller that
  * has measured the run passes `measured`, which saves a replay.
@@ -116,12 +120,12 @@ export function replayedDifferences(
 ): readonly EngineDifference[] {
   const until = Math.max(scenario.duration, playhead, ...run.interventions.map(({ at }) => at));
   const possible = differencesSince(run.engineRevision, scenario, run.interventions);
-  const needsLosses = run.engineRevision < 7 || possible.includes('hidden-loss');
+  const needsLosses = run.engineRevision < 7 || possible.some(isAboutLosses);
   const replay =
     needsLosses && !measured ? replayed(run, scenario, until, { measured: true }) : null;
   const losses = measured ?? replay?.measures();
   const differences = possible.filter((name) => {
-    if (name === 'hidden-loss') return losses?.lostWrites.length !== 0;
+    if (isAboutLosses(name)) return losses?.lostWrites.length !== 0;
     if (name === 'queued-once') return arrivesTwice(run, scenario, until);
     if (name === 'retry-attempts') return isRetriedElsewhere(run, scenario, until);
     if (name === 'led-throughout') return promotesBesideLeader(run, scenario, until);

@@ -75,6 +75,16 @@ function mayHideLoss(played: ReplayedRun): boolean {
     );
 }
 
+/** True if a service that has switched before may switch from a log to fewer owners than hosts. */
+const returnsToFewerOwners = (played: ReplayedRun): boolean =>
+  played.services.some(
+    ({ id, hosts, settings }) =>
+      ((settings.dynamo?.n ?? hosts.length) < hosts.length ||
+        settings.dynamo?.perRegion !== undefined) &&
+      logged(played).some((one) => one.id === id) &&
+      played.interventions.filter((act) => act.kind === 'switch' && act.service === id).length > 1,
+  );
+
 const mayTakeOver = (played: ReplayedRun): boolean =>
   played.interventions.some(({ kind }) => kind === 'takeover') ||
   logged(played).some(({ settings }) => settings.policy?.rules.some(({ takeover }) => takeover));
@@ -291,6 +301,8 @@ const DIFFERENCES = {
   'retry-attempts': { sinceRevision: 9, affects: mayRetryElsewhere },
   /** Since revision 9, a takeover beside a primary that still leads adds no leaderless time. A replay narrows this down. */
   'led-throughout': { sinceRevision: 9, affects: mayTakeOver },
+  /** Since revision 9, a later switch from a log also loses what the key's owners lack. A replay narrows this down. */
+  'owners-lack-it': { sinceRevision: 9, affects: returnsToFewerOwners },
 } as const satisfies Record<
   string,
   { readonly sinceRevision: number; readonly affects: (played: ReplayedRun) => boolean }

@@ -70,22 +70,19 @@ export class ModeSwitches {
     this.logs = logsOf(replicasOf(service, watched));
   }
 
-  /**
-   * Call once the replicas have converted their state. If the service was not followed until now, returns each log's
-   * last write of each key, and otherwise null.
-   */
+  /** Call once the replicas have converted their state. Returns each log's last write of each key. */
   after(
     at: Micros,
     { name, slots, agreesBy }: Service,
     { history, replicas: all }: LiveRunState,
     holdings: Holdings,
     stamps: Stamps,
-  ): ReadonlySet<VersionId> | null {
+  ): ReadonlySet<VersionId> {
     this.latest = new Map([...this.latest, [name, { at, agreesBy }]]);
     stamps.beginAnew();
     const { writes, lastWrites } = learnLogs(holdings, history, this.logs);
     this.logs = [];
-    if (holdings.slotsOf({ service: name }).length > 0) return null;
+    if (holdings.slotsOf({ service: name }).length > 0) return lastWrites;
     holdings.follow(name, slots);
     const replicas = slots.map((slot) => all[slot]!);
     for (const version of writes) holdings.ancestry.recordAppearance(version);

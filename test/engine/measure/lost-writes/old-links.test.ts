@@ -24,6 +24,7 @@ test.each([
   ['switch-to-owners-that-lack-it.txt', 8, 'a retry or a switch of mode erases'],
   ['retry-on-an-equal-balance.txt', 9, 'retried through another coordinator'],
   ['retry-declined-by-the-winning-branch.txt', 9, 'retried through another coordinator'],
+  ['second-switch-to-owners-that-lack-it.txt', 9, 'after a second switch of mode'],
   ['switch-after-a-split-brain.txt', 9, 'does not count as leaderless'],
 ])('a link to %s warns only if it is older than revision %i', (name, mendedIn, warning) => {
   const { run } = readScript(name);
