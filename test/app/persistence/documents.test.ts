@@ -190,6 +190,8 @@ describe('opening a share link made with another revision of the simulation engi
       ...differencesSince(4, { ...mumbai, services: { main: { ...payments, raft }, bare } }, []),
     );
     all.push(...differencesSince(4, mumbai, [toAp]));
+    const few = { main: { ...mumbai.services['main']!, dynamo: { n: 3 } } };
+    all.push(...differencesSince(8, { ...mumbai, services: few }, [toAp, toAp]));
     all.push(
       ...differencesSince(6, mumbai, [
         { kind: 'takeover', at: 1, service: 'main', host: 'bkc' },
