@@ -18,6 +18,7 @@ const MEASURE_CHANGES: ReadonlySet<string> = new Set([
   'seen-before-switch',
   'retry-attempts',
   'led-throughout',
+  'rejected-retry',
   'owners-lack-it',
 ]);
 

@@ -87,6 +87,19 @@ function isRetriedElsewhere(run: Run, scenario: Scenario, until: Micros): boolea
   return !replayed(run, scenario, until, { measured: false, observers }) || isSeen;
 }
 
+/** True if a write that was sent more than once is rolled back. */
+function rollsBackRetry(run: Run, scenario: Scenario, until: Micros): boolean {
+  const attempts = new Map<OperationId, number>();
+  const observers = (): RunObserver[] => [
+    { invoked: (_, _slot, { id }) => void attempts.set(id, (attempts.get(id) ?? 0) + 1) },
+  ];
+  const replay = replayed(run, scenario, until, { measured: true, observers });
+  if (!replay || replay.now < until) return true;
+  return replay
+    .measures()
+    .lostWrites.some(({ cause, version }) => cause === 'rollback' && attempts.get(version)! > 1);
+}
+
 /** True if a replica is promoted while it or another one is leader. */
 function promotesBesideLeader(run: Run, scenario: Scenario, until: Micros): boolean {
   let isSeen = false;
@@ -128,6 +141,7 @@ export function replayedDifferences(
     if (isAboutLosses(name)) return losses?.lostWrites.length !== 0;
     if (name === 'queued-once') return arrivesTwice(run, scenario, until);
     if (name === 'retry-attempts') return isRetriedElsewhere(run, scenario, until);
+    if (name === 'rejected-retry') return rollsBackRetry(run, scenario, until);
     if (name === 'led-throughout') return promotesBesideLeader(run, scenario, until);
     const undo = UNDO[name];
     return !undo || differs(run, scenario, until, undo);

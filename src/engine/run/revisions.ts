@@ -91,8 +91,7 @@ const mayTakeOver = (played: ReplayedRun): boolean =>
 
 /** True if a retry may reach a coordinator that does not know the first attempt. A replay narrows this down. */
 const mayRetryElsewhere = (played: ReplayedRun): boolean =>
-  (logged(played).length < played.services.length || mayTakeOver(played)) &&
-  retriesWithSameId(played);
+  logged(played).length < played.services.length && retriesWithSameId(played);
 
 const keysOf = ({ settings }: ResolvedService): readonly KeySettings[] =>
   Object.values(settings.keys ?? {});
@@ -297,10 +296,15 @@ const DIFFERENCES = {
   'seen-before-switch': { sinceRevision: 8, affects: leavesLogWithBlindWrites },
   /** Since revision 8, a retry or a switch to fewer owners than hosts hides no loss. A replay narrows this down. */
   'hidden-loss': { sinceRevision: 8, affects: mayHideLoss },
-  /** Since revision 9, each attempt of a retried payment is built only on what it read, and counts only where it succeeded. */
+  /** Since revision 9, each attempt of a retried payment is built only on what it read itself. */
   'retry-attempts': { sinceRevision: 9, affects: mayRetryElsewhere },
   /** Since revision 9, a takeover beside a primary that still leads adds no leaderless time. A replay narrows this down. */
   'led-throughout': { sinceRevision: 9, affects: mayTakeOver },
+  /** Since revision 9, a retry without effect on the winning branch is lost. A replay narrows this down. */
+  'rejected-retry': {
+    sinceRevision: 9,
+    affects: (played) => mayTakeOver(played) && retriesWithSameId(played),
+  },
   /** Since revision 9, a later switch from a log also loses what the key's owners lack. A replay narrows this down. */
   'owners-lack-it': { sinceRevision: 9, affects: returnsToFewerOwners },
 } as const satisfies Record<

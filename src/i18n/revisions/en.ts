@@ -46,6 +46,8 @@ export const en = {
       'after a switch from Raft, a write is not lost if a client that had seen it overwrites it',
     'queued-once': 'a repair no longer puts a message in a host’s queue twice',
     'retry-attempts': 'a payment that is retried through another coordinator hides no lost write',
+    'rejected-retry':
+      'a confirmed retry counts as lost if it had no effect in the log that wins after a takeover',
     'owners-lack-it':
       'a write that a key’s owners lack after a second switch of mode counts as lost',
     'led-throughout': 'the time in which an old primary still leads does not count as leaderless',

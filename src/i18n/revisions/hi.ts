@@ -44,6 +44,8 @@ export const hi: RevisionMessages = {
       'Raft से mode बदलने के बाद, अगर क्लाइंट किसी write को देखकर उसे overwrite करे, तो वह lost write नहीं गिना जाता',
     'queued-once': 'लिंक जुड़ने पर कोई मैसेज मशीन की क़तार में दो बार नहीं लगता',
     'retry-attempts': 'दूसरे coordinator से दोबारा भेजे गए पेमेंट से कोई lost write नहीं छिपता',
+    'rejected-retry':
+      'takeover के बाद जो log जीतता है, उसमें पक्के हो चुके retry का असर नहीं हुआ, तो वह lost गिना जाता है',
     'owners-lack-it':
       'mode दूसरी बार बदलने पर जो write key रखने वाले replica के पास नहीं है, वह lost गिना जाता है',
     'led-throughout': 'जब तक पुराना primary leader है, वह समय बिना leader का नहीं गिना जाता',

@@ -192,6 +192,10 @@ describe('opening a share link made with another revision of the simulation engi
     all.push(...differencesSince(4, mumbai, [toAp]));
     const few = { main: { ...mumbai.services['main']!, dynamo: { n: 3 } } };
     all.push(...differencesSince(8, { ...mumbai, services: few }, [toAp, toAp]));
+    const retrying = { ...mumbai, clients: mumbai.clients.map((one) => ({ ...one, retries: 1 })) };
+    all.push(
+      ...differencesSince(8, retrying, [{ kind: 'takeover', at: 1, service: 'main', host: 'bkc' }]),
+    );
     all.push(
       ...differencesSince(6, mumbai, [
         { kind: 'takeover', at: 1, service: 'main', host: 'bkc' },

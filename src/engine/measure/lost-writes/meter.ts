@@ -130,17 +130,17 @@ export class LostWrites {
 
   afterModeSwitch(now: Micros, index: number, agreesBy: AgreesBy, watched: LiveRunState): void {
     const service = { ...this.world.services[index]!, agreesBy };
-    const wasFollowed = this.holdings.slotsOf({ service: service.name }).length > 0;
-    const logged = this.switches.after(now, service, watched, this.holdings, this.stamps);
+    const { holdings, stamps, switches } = this;
+    const { lastWrites, wasFollowed } = switches.after(now, service, watched, holdings, stamps);
     if (!wasFollowed) {
       // The service is followed only from now on, so catch up with what its clients have seen and its replicas hold.
       for (const record of this.world.overwrites ? watched.history.records : [])
         if (record.service === service.name)
-          this.holdings.ancestry.recordAnswer(record, this.holdings.attempts);
+          holdings.ancestry.recordAnswer(record, holdings.attempts);
       for (const slot of service.slots) this.afterReplicaStep(slot, watched, null);
     }
     // Only a key's owners hold it from now on, and their logs may have lacked its last writes.
-    for (const version of logged) this.suspectWithAncestors(version, watched.history);
+    for (const version of lastWrites) this.suspectWithAncestors(version, watched.history);
   }
 
   onCrash(slot: Slot, history: History): void {

@@ -70,26 +70,26 @@ export class ModeSwitches {
     this.logs = logsOf(replicasOf(service, watched));
   }
 
-  /** Call once the replicas have converted their state. Returns each log's last write of each key. */
+  /** Call once the replicas have converted their state. `lastWrites` has each log's last write of each key. */
   after(
     at: Micros,
     { name, slots, agreesBy }: Service,
     { history, replicas: all }: LiveRunState,
     holdings: Holdings,
     stamps: Stamps,
-  ): ReadonlySet<VersionId> {
+  ): { lastWrites: ReadonlySet<VersionId>; wasFollowed: boolean } {
     this.latest = new Map([...this.latest, [name, { at, agreesBy }]]);
     stamps.beginAnew();
     const { writes, lastWrites } = learnLogs(holdings, history, this.logs);
     this.logs = [];
-    if (holdings.slotsOf({ service: name }).length > 0) return lastWrites;
+    if (holdings.slotsOf({ service: name }).length > 0) return { lastWrites, wasFollowed: true };
     holdings.follow(name, slots);
     const replicas = slots.map((slot) => all[slot]!);
     for (const version of writes) holdings.ancestry.recordAppearance(version);
     learnStamps(stamps, replicas);
     for (const replica of replicas.filter(({ up }) => !up))
       holdings.crashed.crashed(replica.slot, versionsOnDisk(replica, history));
-    return lastWrites;
+    return { lastWrites, wasFollowed: false };
   }
 
   /** Call at each step of a replica. True for its first since it gave up its log. */

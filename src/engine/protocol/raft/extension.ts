@@ -7,9 +7,9 @@ import { compact, onInstallSnapshot, sendSnapshot } from './snapshots.ts';
 import type { RaftExtension, RaftContext, RaftState, RaftTypes } from './state.ts';
 import {
   crossesEpochs,
-  noteRejection,
   open,
   raftBranches,
+  recordRejection,
   takeOver,
   withEpoch,
 } from './takeover.ts';
@@ -59,7 +59,7 @@ export const raftExtension: RaftExtension = {
     ship(state, context);
   },
   onLogChanged: onStored,
-  onApplied: noteRejection,
+  onApplied: recordRejection,
   deliver: (state, context, from, message) => {
     if (message.kind === 'install-snapshot') onInstallSnapshot(state, context, from, message);
     else if (message.kind === 'read-index') onReadIndex(state, message.id, message.index);

@@ -225,11 +225,10 @@ export function applyCommitted(state: RaftState, context: RaftContext): void {
     let reply = knownReply(state, context, request);
     if (reply === null) {
       reply = context.machine.apply(state.machine, request, index, entry.term);
-      if (!context.machine.deduplicates?.(request)) {
-        context.extension?.onApplied(state, request.id, reply);
+      if (!context.machine.deduplicates?.(request))
         state.sessions.set(request.client, { id: request.id, reply });
-      }
     }
+    context.extension?.onApplied(state, context, request, reply);
     if (state.role.kind !== 'leader') continue;
     const origin = state.role.writes.get(request.id);
     if (origin === undefined) continue;

@@ -175,8 +175,8 @@ export interface RaftExtension {
   deliver(state: RaftState, context: RaftContext, from: ReplicaId, message: RaftMessage): void;
   /** Called after the log changes at or after index `from`, since the cluster configuration may have changed. */
   onLogChanged(state: RaftState, from: number): void;
-  /** Called when the state machine has applied an operation, and before its reply is kept for retries. */
-  onApplied(state: RaftState, id: OperationId, reply: Reply): void;
+  /** Called for the request at `lastApplied`, also if it was skipped as a duplicate. */
+  onApplied(state: RaftState, context: RaftContext, request: Request, reply: Reply): void;
   /** Called when a follower needs entries that the leader has compacted. */
   sendSnapshot(state: RaftState, lead: LeaderState, context: RaftContext, to: ReplicaId): void;
 }

@@ -2,7 +2,7 @@
  * Forced takeover, like etcd's `--force-new-cluster` (not part of Raft). One replica starts a new epoch by committing
  * its whole log and naming new voters. The others roll back writes that it lacks.
  */
-import type { Branches, Input, Out, ReplicaId, OperationId, Reply } from '../../model.ts';
+import type { Branches, Input, Out, ReplicaId, Reply, Request } from '../../model.ts';
 import { delegateOut } from '../delegate-out.ts';
 import { becomeLeader } from './election.ts';
 import { appendEntry, entriesFrom, lastIndex } from './log.ts';
@@ -188,7 +188,18 @@ export const raftBranches: Branches<RaftTypes> = {
     )?.rejected?.flat() ?? [],
 };
 
-/** A retry can reach two branches, and be confirmed by one although the other rejects it. */
-export function noteRejection(state: RaftState, id: OperationId, { outcome }: Reply): void {
-  if (outcome !== 'ok') state.rejected = withChunk(state.rejected ?? [], [id]);
+/** A retry can reach two branches, and be confirmed by one although it has no effect on the other. */
+export function recordRejection(
+  state: RaftState,
+  { config, machine }: RaftContext,
+  request: Request,
+  { outcome }: Reply,
+): void {
+  // Without sessions, each entry of a request is applied, and another one may succeed.
+  if (outcome === 'ok' || machine.deduplicates?.(request) || config.bug === 'no-dedupe') return;
+  // A request that is older than its client's latest is skipped. An earlier entry may have had its effect.
+  const isDuplicate =
+    outcome === 'unknown' &&
+    operationsUpTo(state, state.lastApplied - 1).some((chunk) => chunk.includes(request.id));
+  if (!isDuplicate) state.rejected = withChunk(state.rejected ?? [], [request.id]);
 }

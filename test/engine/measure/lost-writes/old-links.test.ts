@@ -23,7 +23,9 @@ test.each([
   ['retry-through-same-replica.txt', 8, 'a retry or a switch of mode erases'],
   ['switch-to-owners-that-lack-it.txt', 8, 'a retry or a switch of mode erases'],
   ['retry-on-an-equal-balance.txt', 9, 'retried through another coordinator'],
-  ['retry-declined-by-the-winning-branch.txt', 9, 'retried through another coordinator'],
+  ['retry-declined-by-the-winning-branch.txt', 9, 'no effect in the log that wins'],
+  ['retry-overtaken-on-the-winning-branch.txt', 9, 'no effect in the log that wins'],
+  ['retry-refused-by-the-winning-branch.txt', 9, 'no effect in the log that wins'],
   ['second-switch-to-owners-that-lack-it.txt', 9, 'after a second switch of mode'],
   ['switch-after-a-split-brain.txt', 9, 'does not count as leaderless'],
 ])('a link to %s warns only if it is older than revision %i', (name, mendedIn, warning) => {
