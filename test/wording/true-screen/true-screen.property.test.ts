@@ -179,12 +179,16 @@ function judge({ run, other, lastActionAt }: Play) {
     run: simulation.run,
     playhead,
   });
-  const [simulation, otherSimulation] = [simulated(run, playhead), simulated(other, playhead)];
+  const elections: number[] = [];
+  const noted = (now, _, { kind }) => void (kind === 'became-leader' && elections.push(now));
+  const simulation = simulated(run, playhead, { observers: () => [{ noted }] });
+  const otherSimulation = simulated(other, playhead);
   const state = stateOf(simulation);
   const caption = runCaption(en, state).join(' ');
   const settledAt = lastActionAt + SETTLING;
   // Split votes can outlast the settling time. The caption then has to say how long no leader was there.
-  const electedAt = caption.includes('no leader took') ? simulation.moments.reelectedAt! : 0;
+  const firstElection = elections.find((at) => at >= lastActionAt) ?? 0;
+  const electedAt = caption.includes('no leader took') ? firstElection : 0;
   const truth = truthOf(simulation, Math.max(settledAt, electedAt));
   const otherTruth = truthOf(otherSimulation, settledAt);
   const errors = [

@@ -75,7 +75,7 @@ export class Recount implements RunObserver {
   }
 
   /** Compares the meter's list with the recount, at the end of a run. Returns what is wrong with it. */
-  miscountsIn(simulation: Simulation): string[] {
+  miscountsIn(simulation: Simulation, lostWrites = simulation.measures().lostWrites): string[] {
     this.readLogs();
     const { history } = simulation;
     const last = this.moments.at(-1)!.held;
@@ -84,7 +84,6 @@ export class Recount implements RunObserver {
 
     const onReplicas = [...this.onCoordinators, ...overwritesInLogs(this.logs, history)];
     const overwrites = [...onReplicas, ...overwritesByClients(history)];
-    const { lostWrites } = simulation.measures();
     const confirmed = history.filter(({ op, outcome }) => op.f !== 'read' && outcome === 'ok');
 
     const atMost = [
