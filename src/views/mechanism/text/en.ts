@@ -183,7 +183,7 @@ export const en = {
       'no-op': 'no-op',
       declined: 'declined',
       waiting: 'waiting',
-      applied: 'applied, never confirmed',
+      applied: 'took effect, unconfirmed',
       discarded: 'discarded, unconfirmed',
       'at-risk': 'confirmed, at risk',
       lost: 'confirmed, then lost',
