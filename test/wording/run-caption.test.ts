@@ -358,3 +358,20 @@ test('no election is announced while the heartbeats of a leader that cannot rece
   );
   expect(line).toBe('BKC cannot receive. BKC has no quorum.');
 });
+
+test('reads are not said to go on once a slow cable has become too slow for them', () => {
+  const slow = (at: number, by: number) => ({
+    kind: 'set',
+    at: ms(at),
+    path: 'fibres.coast-road.extra',
+    value: ms(by),
+  });
+  const aroundBkc = ['mahim-causeway', 'dadar-sion-rail', 'western-line', 'sion-panvel-bridge'];
+  const at = play(
+    'tunable',
+    [slow(2000, 100), ...partition(aroundBkc, ms(3000), ms(20_000)), slow(8000, 800)],
+    { replicas: '1+1+2+0+2', read: 4, write: 6 },
+  );
+  expect(at(7900).headline).toBe(en.headline.onlyReads);
+  expect(at(13_000).headline).toBe(en.headline.nobodyAnswered);
+});
