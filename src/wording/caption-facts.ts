@@ -65,6 +65,18 @@ export const refusalsOf = (state: CaptionedRun) =>
 export const sinceLatestFault = ({ summary }: CaptionedRun): Availability =>
   sumAvailability(summary.series.filter(({ at }) => at >= summary.faultsChangedAt));
 
+/** True if many requests, and no answer, have followed the latest fault or a later change of a delay or a loss. */
+export function isOutageMeasured({ run, summary }: CaptionedRun): boolean {
+  const { series, faultsChangedAt } = summary;
+  const answeredAt = series.findLast(({ answered }) => answered > 0)?.at ?? -1;
+  const since =
+    answeredAt < faultsChangedAt
+      ? faultsChangedAt
+      : run.interventions.find(({ kind, at }) => kind === 'set' && at > answeredAt)?.at;
+  const after = series.filter(({ at }) => at >= (since ?? Infinity));
+  return sumAvailability(after).closed >= LEAST_FOR_OUTAGE;
+}
+
 export const namesOf = (words: Messages, hosts: readonly string[]): string =>
   list(
     hosts.map((host) => placeName(words, host)),

@@ -15,12 +15,12 @@ import { currentMode, hasLevels, isVoted } from '../app/run/main-service.ts';
 import { isPlayground } from '../app/state/destinations.ts';
 import { enabledBugs, isPredictable, mainService, votesOf } from '../worker/shared/groups.ts';
 import {
-  LEAST_FOR_OUTAGE,
   cutOffName,
   decidingSide,
   hasPlainWallets,
   namesOf,
   refusalsOf,
+  isOutageMeasured,
   sinceLatestFault,
   workingHosts,
   strandedText,
@@ -136,11 +136,10 @@ function roughLine(words: Messages, state: CaptionedRun): string {
 function combinedHeadline(words: Messages, state: CaptionedRun): string {
   const { headline } = words;
   const refusals = refusalsOf(state);
-  const { answered, closed } = sinceLatestFault(state);
   const partition = partitionCaption(words, state)?.[0];
   if (refusals.every((refused) => refused === 'all'))
     return partition ? headline.nobody : headline.nobodyAnswered;
-  if (answered === 0 && closed >= LEAST_FOR_OUTAGE) return headline.nobodyAnswered;
+  if (isOutageMeasured(state)) return headline.nobodyAnswered;
   if (refusals.every(Boolean)) return headline.onlyReads;
   if (partition) return partition;
   if (refusals.includes('all')) return headline.someCannotAnswer;

@@ -369,9 +369,14 @@ test('reads are not said to go on once a slow cable has become too slow for them
   const aroundBkc = ['mahim-causeway', 'dadar-sion-rail', 'western-line', 'sion-panvel-bridge'];
   const at = play(
     'tunable',
-    [slow(2000, 100), ...partition(aroundBkc, ms(3000), ms(20_000)), slow(8000, 800)],
+    [
+      slow(2000, 100),
+      ...partition(aroundBkc, ms(3000), ms(20_000)),
+      slow(8000, 800),
+      slow(13_050, 900),
+    ],
     { replicas: '1+1+2+0+2', read: 4, write: 6 },
   );
   expect(at(7900).headline).toBe(en.headline.onlyReads);
-  expect(at(13_000).headline).toBe(en.headline.nobodyAnswered);
+  for (const time of [13_000, 14_000]) expect(at(time).headline).toBe(en.headline.nobodyAnswered);
 });

@@ -121,12 +121,9 @@ function partitionOf(
 export class FaultTimeline {
   private readonly faultPeriods: readonly FaultPeriod[];
   private readonly downtimesByHost: readonly (readonly FaultSpan[])[];
-  /** When a fault began or ended, or a delay or a loss that was in force got another value. */
-  readonly changeTimes: readonly Micros[];
 
   constructor(scenario: Scenario, world: World, run: Run) {
-    const played = playedInterventions(scenario, run);
-    const spans = spansOf(scenario, played);
+    const spans = spansOf(scenario, playedInterventions(scenario, run));
     const edges = [...new Set(spans.flatMap(({ since, until }) => [since, until]))].sort(
       (a, b) => a - b,
     );
@@ -149,18 +146,12 @@ export class FaultTimeline {
       const until = edges[at + 1] ?? Infinity;
       return { since, until, faultKinds, partition, sidesKey, begun };
     });
-    this.changeTimes = [
-      ...edges,
-      ...played.flatMap((one) =>
-        one.kind === 'set' && changeOf(scenario, one)?.[2] ? one.at : [],
-      ),
-    ].sort((a, b) => a - b);
     this.downtimesByHost = scenario.hosts.map(({ id }) =>
       spans.filter((span) => span.target === id && isDowntime(span)),
     );
   }
 
-  get periodStarts(): Micros[] {
+  get faultChangeTimes(): Micros[] {
     return this.faultPeriods.map(({ since }) => since);
   }
 

@@ -44,7 +44,7 @@ export interface RunOutcomes<S = Side> {
   readonly medians: Readonly<Record<'outcomes' | 'wholeRun', MedianLatencies>>;
   readonly series: readonly OutcomeSecond[];
   readonly faultyStretches: readonly Stretch[];
-  /** The time of the latest fault, change of a fault's strength, or repair, or 0. */
+  /** The time of the latest fault or repair, or 0. */
   readonly faultsChangedAt: Micros;
   /** The availability of reads alone: in `outcomes`, on each of its sides by `id`, and in `wholeRun`. */
   readonly reads: {
@@ -125,7 +125,7 @@ export class OutcomeCounter {
     const own = named ? [named.since, named.until ?? Infinity] : [];
     if (this.seconds.name !== own.join())
       this.seconds = { name: own.join(), tally: new SecondsTally() };
-    const edges = [...this.faults.periodStarts, ...own].sort((a, b) => a - b);
+    const edges = [...this.faults.faultChangeTimes, ...own].sort((a, b) => a - b);
     const series = this.seconds.tally.read(judge, includesRequest, sideOf, edges);
     const isRun = window.kind === 'run';
     const outcomes = isRun ? wholeRun : this.count(scope, wholeRun.anomalies);
@@ -137,7 +137,7 @@ export class OutcomeCounter {
       medians: { outcomes: tally.medians(), wholeRun: this.wholeRun.medians() },
       series,
       faultyStretches: this.faults.faultyStretches(judge.source.now),
-      faultsChangedAt: this.faults.changeTimes.findLast((at) => at <= judge.source.now) ?? 0,
+      faultsChangedAt: this.faults.faultChangeTimes.findLast((at) => at <= judge.source.now) ?? 0,
       reads: {
         outcomes: readsOf(tally),
         sides: tally.reads.bySide(sideOf),
