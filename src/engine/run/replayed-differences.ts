@@ -141,7 +141,8 @@ export function replayedDifferences(
     if (isAboutLosses(name)) return losses?.lostWrites.length !== 0;
     if (name === 'queued-once') return arrivesTwice(run, scenario, until);
     if (name === 'retry-attempts') return isRetriedElsewhere(run, scenario, until);
-    if (name === 'rejected-retry') return rollsBackRetry(run, scenario, until);
+    if (name === 'rejected-retry')
+      return measured?.lostWrites.length !== 0 && rollsBackRetry(run, scenario, until);
     if (name === 'led-throughout') return promotesBesideLeader(run, scenario, until);
     const undo = UNDO[name];
     return !undo || differs(run, scenario, until, undo);

@@ -45,7 +45,7 @@ export const hi: RevisionMessages = {
     'queued-once': 'लिंक जुड़ने पर कोई मैसेज मशीन की क़तार में दो बार नहीं लगता',
     'retry-attempts': 'दूसरे coordinator से दोबारा भेजे गए पेमेंट से कोई lost write नहीं छिपता',
     'rejected-retry':
-      'takeover के बाद जो log जीतता है, उसमें पक्के हो चुके retry का असर नहीं हुआ, तो वह lost गिना जाता है',
+      'अगर takeover के बाद जीतने वाले log में किसी कन्फ़र्म retry का असर नहीं हुआ, तो वह write lost गिना जाता है',
     'owners-lack-it':
       'mode दूसरी बार बदलने पर जो write key रखने वाले replica के पास नहीं है, वह lost गिना जाता है',
     'led-throughout': 'जब तक पुराना primary leader है, वह समय बिना leader का नहीं गिना जाता',

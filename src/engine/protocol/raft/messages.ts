@@ -44,7 +44,7 @@ export interface Snapshot {
    * are stored in chunks, which successive snapshots share.
    */
   readonly operations: readonly (readonly OperationId[])[];
-  /** Likewise, those that were declined, refused or skipped as old. After a takeover, another branch may accept them. */
+  /** Likewise, those of the entries that were declined, refused or skipped as old. After a takeover, another branch may accept them. */
   readonly rejected: Snapshot['operations'] | undefined;
 }
 

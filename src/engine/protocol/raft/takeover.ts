@@ -2,7 +2,7 @@
  * Forced takeover, like etcd's `--force-new-cluster` (not part of Raft). One replica starts a new epoch by committing
  * its whole log and naming new voters. The others roll back writes that it lacks.
  */
-import type { Branches, Input, Out, ReplicaId, Reply, Request } from '../../model.ts';
+import type { Branches, Input, OperationId, Out, ReplicaId, Reply, Request } from '../../model.ts';
 import { delegateOut } from '../delegate-out.ts';
 import { becomeLeader } from './election.ts';
 import { appendEntry, entriesFrom, lastIndex } from './log.ts';
@@ -182,24 +182,27 @@ export const raftBranches: Branches<RaftTypes> = {
     if (from >= state.log.first) return entriesFrom(state.log, from).map(operationOf);
     return operationsUpTo(state, lastIndex(state.log)).flat().slice(from);
   },
-  rejected: ({ state, journal }) =>
-    (
-      state ?? journal.findLast((record) => record.kind === 'snapshot')?.snapshot
-    )?.rejected?.flat() ?? [],
+  // A request may have several entries. It had no effect only if none of those applied so far had any.
+  rejected({ state, journal }) {
+    const applied = state
+      ? { operations: operationsUpTo(state, state.lastApplied), rejected: state.rejected }
+      : journal.findLast((record) => record.kind === 'snapshot')?.snapshot;
+    if (!applied?.rejected) return [];
+    const effects = new Map<OperationId, number>();
+    for (const id of applied.rejected.flat()) effects.set(id, (effects.get(id) ?? 0) - 1);
+    for (const id of applied.operations.flat())
+      if (effects.has(id)) effects.set(id, effects.get(id)! + 1);
+    return [...effects.keys()].filter((id) => effects.get(id)! <= 0);
+  },
 };
 
 /** A retry can reach two branches, and be confirmed by one although it has no effect on the other. */
 export function recordRejection(
   state: RaftState,
-  { config, machine }: RaftContext,
+  { machine }: RaftContext,
   request: Request,
   { outcome }: Reply,
 ): void {
-  // Without sessions, each entry of a request is applied, and another one may succeed.
-  if (outcome === 'ok' || machine.deduplicates?.(request) || config.bug === 'no-dedupe') return;
-  // A request that is older than its client's latest is skipped. An earlier entry may have had its effect.
-  const isDuplicate =
-    outcome === 'unknown' &&
-    operationsUpTo(state, state.lastApplied - 1).some((chunk) => chunk.includes(request.id));
-  if (!isDuplicate) state.rejected = withChunk(state.rejected ?? [], [request.id]);
+  if (outcome !== 'ok' && !machine.deduplicates?.(request))
+    state.rejected = withChunk(state.rejected ?? [], [request.id]);
 }
