@@ -48,7 +48,7 @@ export const hiLatn: RevisionMessages = {
     'queued-once': 'link judne par koi message machine ki queue mein do baar nahi lagta',
     'retry-attempts': 'doosre coordinator se retry hue payment se koi lost write nahi chhupta',
     'rejected-retry':
-      'agar takeover ke baad jeetne wale log mein kisi confirmed retry ka asar nahi hua, toh woh write lost gina jaata hai',
+      'agar takeover ke baad jeetne wale Raft log mein kisi confirmed retry ka asar nahi hua, toh woh write lost gina jaata hai',
     'owners-lack-it':
       'mode doosri baar badalne par jo write key ke owners ke paas nahi hai, woh lost gina jaata hai',
     'led-throughout': 'jab tak purana primary leader hai, woh time bina leader ka nahi gina jaata',
