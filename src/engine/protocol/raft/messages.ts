@@ -44,7 +44,10 @@ export interface Snapshot {
    * are stored in chunks, which successive snapshots share.
    */
   readonly operations: readonly (readonly OperationId[])[];
-  /** Likewise, those of the entries that were declined, refused or skipped as old. After a takeover, another branch may accept them. */
+  /**
+   * The operation id of each entry that was declined, refused or skipped as old, also in chunks. After a takeover,
+   * another branch may accept the same operation.
+   */
   readonly rejected: Snapshot['operations'] | undefined;
 }
 

@@ -182,7 +182,7 @@ export const raftBranches: Branches<RaftTypes> = {
     if (from >= state.log.first) return entriesFrom(state.log, from).map(operationOf);
     return operationsUpTo(state, lastIndex(state.log)).flat().slice(from);
   },
-  // A request may have several entries. It had no effect only if none of those applied so far had any.
+  // A retried request may have several entries. It counts as rejected only if all that were applied were rejected.
   rejected({ state, journal }) {
     const applied = state
       ? { operations: operationsUpTo(state, state.lastApplied), rejected: state.rejected }
