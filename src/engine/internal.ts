@@ -334,3 +334,4 @@ export type {
   LanePair,
   Lanes,
 } from './checker/lanes.ts';
+export { spansOf } from './analysis/fault-timeline.ts';

@@ -77,10 +77,20 @@ function* falseSentences({ story, measured }: Telling) {
     const { kind, until, event } = stretch;
     const told = tell(wording, story, measured, index)!;
     const said = [told.headline, ...linesOf(told)];
+    if (stretch.skipped) {
+      const { at } = stretch.skipped;
+      const [, time, what] = /^Earlier, at ([\d.]+)\ss: (.*)/.exec(said.pop()!)!;
+      const done = end.run.interventions.filter((one) => one.at === at);
+      const before = truthAt(end.run, at);
+      if (Number(time) * SECOND !== at) yield `${time} s`;
+      if (done.every((one) => one.kind in wording.text.events))
+        yield* judgeCaption([what!], before, end.summary, eventClaims(before, done, undefined))
+          .untrue;
+    }
     const truth = truthAt(end.run, until);
     if (kind === 'start') {
       const skips = [
-        'This story skips (\\d) smaller events?',
+        'This story skips (\\d) other events?',
         (count: string) => Number(count) === story.skippedCount,
       ] as const;
       yield* judgeCaption(said, truth, end.summary, [skips, ...startClaims(truth, end.run)]).untrue;

@@ -1,7 +1,8 @@
-/** Finds the faults, repairs and changes of mode in a run, and chooses those that changed it most. */
+/** Finds the faults, repairs and changes of mode in a run, and chooses those that did most harm. */
 import type { Intervention, Micros } from '../../../engine/index.ts';
 import { SECOND } from '../../../engine/internal.ts';
 import type { RunSummary } from '../../../worker/shared/summary-types.ts';
+import type { Harm } from './harm.ts';
 
 export interface StoryEvent {
   readonly at: Micros;
@@ -66,19 +67,41 @@ const WEIGHTS: Partial<Record<Intervention['kind'], number>> = {
   pause: 0.2,
 };
 
-/** The `count` events after which the situation differed most from before, in the order of time. */
-export function weightiest(events: readonly StoryEvent[], summary: RunSummary, count: number) {
+/** How many failed requests one request of each kind counts as. */
+const GRAVITY: Record<Harm['kind'], number> = { failed: 1, wrong: 2, lost: 5 };
+
+/** The `count` events that did most harm, in the order of time. Of equals, those that changed the situation most. */
+export function weightiest(
+  events: readonly StoryEvent[],
+  summary: RunSummary,
+  harms: readonly Harm[],
+  count: number,
+) {
   const weighed = events.map((event, index) => {
     const before = situationIn(summary, events[index - 1]?.at ?? 0, event.at - 1);
-    // What gets worse explains the outcome, and so counts for more than what gets better.
-    const changes = situationIn(summary, event.at, event.until).map((now, at) =>
-      Math.max(now - before[at]!, (before[at]! - now) / 4),
-    );
+    const changes = situationIn(summary, event.at, event.until).map((now, at) => now - before[at]!);
     const own = Math.max(...event.actions.map(({ kind }) => WEIGHTS[kind] ?? 0));
-    // Without the last repair, the story would end on a map that it has not explained.
+    // What gets worse explains the outcome, and so counts for more than what gets better.
+    const change = changes.reduce((sum, one) => sum + Math.max(one, -one / 4), own);
+    // The last repair explains the map on which the story ends.
     const isEnding = event.repairsAll && event === events.at(-1);
-    return { event, weight: isEnding ? 10 : changes.reduce((sum, one) => sum + one, own) };
+    const worsening = Math.max(0.001, changes[0]! + changes[1]!);
+    return { event, harm: 0, change: isEnding ? 10 : change, worsening };
   });
-  const chosen = weighed.toSorted((a, b) => b.weight - a.weight).slice(0, count);
+  const latest = (time: Micros, fits: (action: Intervention) => boolean) =>
+    weighed.findLast(({ event }) => event.at <= time && event.actions.some(fits)) ?? [];
+  for (const { kind, count: requests, at, lostAt, faults } of harms) {
+    const causes = faults.flatMap(({ since }) => latest(since, (one) => !isRepair(one)));
+    // A write that a partition dooms is lost by the repair.
+    const repair = faults.some(({ until }) => until <= (lostAt ?? -1)) && latest(lostAt!, isRepair);
+    const cause = faults.length > 0 ? causes : latest(at, (one) => one.kind === 'switch');
+    const blamed = new Set([repair || cause].flat());
+    // Overlapping faults share the harm by how much worse each made things.
+    const total = [...blamed].reduce((sum, { worsening }) => sum + worsening, 0);
+    for (const one of blamed) one.harm += GRAVITY[kind] * requests * (one.worsening / total);
+  }
+  const chosen = weighed
+    .toSorted((a, b) => Math.round(b.harm) - Math.round(a.harm) || b.change - a.change)
+    .slice(0, count);
   return weighed.filter((one) => chosen.includes(one)).map(({ event }) => event);
 }

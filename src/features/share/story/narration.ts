@@ -123,7 +123,11 @@ function actionText(wording: Wording, end: State, actions: readonly Intervention
 }
 
 /** What happens at the start of an event's step. It is known before the step is measured. */
-export function eventText(wording: Wording, end: State, { event, hitsLeader }: Stretch): string {
+export function eventText(
+  wording: Wording,
+  end: State,
+  { event, hitsLeader }: Pick<Stretch, 'event' | 'hitsLeader'>,
+): string {
   const { words, text } = wording;
   if (!event) return text.events.election;
   const { actions, repairsAll } = event;
@@ -144,8 +148,9 @@ function situationOf(
 ): StepText {
   const { unansweredPayment: _, outcomes, expectedBalance: right, ...rest } = summary;
   const isRepaired = outcomes.window.until !== null;
-  // The phones stand below the caption, which can therefore tell of the fault instead of one payment.
-  const general = isRepaired ? outcomes : { ...outcomes, example: null };
+  // The phones stand below the caption, so it quotes a request only to say what this step's repair made of it.
+  const isOwnRepair = !!event && isRepaired && outcomes.window.until >= event.at;
+  const general = isOwnRepair ? outcomes : { ...outcomes, example: null };
   const [headline, line] = runCaption(words, {
     ...end,
     summary: { ...rest, outcomes: general },
@@ -226,11 +231,19 @@ export function tell(
   index: number,
 ): StepText | null {
   const stretch = story.stretches[index]!;
-  const { kind } = stretch;
+  const { kind, skipped } = stretch;
   if (kind === 'start') return startOf(wording, story);
-  if (kind === 'outcome') return outcomeOf(wording, story);
-  if (kind === 'event')
-    return measured[index - 1] ? situationOf(wording, story, stretch, measured[index - 1]!) : null;
+  const withSkipped = (step: StepText): StepText => {
+    if (!skipped) return step;
+    const event = eventText(wording, story.end, { event: skipped });
+    const line = wording.text.earlier({ time: moment(skipped.at), event });
+    return { ...step, lines: [...step.lines, line] };
+  };
+  if (kind === 'outcome') return withSkipped(outcomeOf(wording, story));
+  if (kind === 'event') {
+    const summary = measured[index - 1];
+    return summary ? withSkipped(situationOf(wording, story, stretch, summary)) : null;
+  }
   const ofOthers = measured.slice(index - 2);
   return ofOthers.length < story.others.length ? null : otherModesOf(wording, story, ofOthers);
 }

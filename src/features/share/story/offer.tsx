@@ -1,10 +1,9 @@
 /** The places that offer a run's story: the banner of a received link, the bar's menu, and Share. */
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { LESSON_LIMITS } from '../../../engine/index.ts';
 import type { App } from '../../../app/state/app.ts';
 import { hasPanel } from '../../../app/state/panels.ts';
-import type { RunSummary } from '../../../app/state/state.ts';
 import { QuietButton } from '../../../kit/buttons.tsx';
 import { useApp, useShell } from '../../../kit/context.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
@@ -14,10 +13,9 @@ import { Tool } from '../../../screen/bar/bar.tsx';
 import { hasStory } from '../has-story.ts';
 import { captioned } from './narration.ts';
 import * as stage from './stage.tsx';
-import { countedIn, failuresIn, lossesIn } from './counted.ts';
+import { bannerText } from './banner.ts';
 import { tellerOf, whenMeasured } from './teller.ts';
 import type { Telling } from './teller.ts';
-import type { StoryMessages } from './text/en.ts';
 import { loadCatalogues } from './step-text.ts';
 
 const loadStage = () => Promise.resolve(stage);
@@ -30,31 +28,20 @@ const playStory = (app: App): void =>
       : app.actions.dismissSharedBanner(true),
   );
 
-function bannerText({ banner, settings, results }: StoryMessages, summary: RunSummary) {
-  const counted = countedIn(summary);
-  const { faults } = (summary.wholeFault ?? summary.outcomes).window;
-  const kind = (['partition', 'crash'] as const).find((one) => faults.includes(one));
-  const [lost, { failed }, wrong] = [lossesIn(counted), failuresIn(counted), counted.anomalies];
-  const worst =
-    failed > 2 * wrong
-      ? results.failed({ count: failed, downCount: counted.down })
-      : wrong > 0 && (lost > 0 ? results.lost({ count: lost }) : results.wrong({ count: wrong }));
-  const setting = settings[kind ?? (faults.length > 0 ? 'fault' : 'none')];
-  return banner({ setting, result: worst || results.fine });
-}
-
 export function StoryIntro({ warning }: { readonly warning: string }) {
   const { app, words } = useShell();
   const text = useLazy(loadCatalogues)?.text;
-  const sentence = useApp(({ summary, isSeeking }) =>
-    text && !isSeeking ? bannerText(text, summary) : words.free.replayingMoment,
+  const summary = useApp((state) => (state.isSeeking ? null : state.summary));
+  const sentence = useMemo(
+    () => text && summary && bannerText(text, { ...app.store.getState(), summary }),
+    [app, text, summary],
   );
   useEffect(() => tellerOf(app).resume(loadStage), [app]);
   return (
     <>
       <p className="told-offer">
         <b className="told-shared">{text?.shared} </b>
-        {sentence} <b>{warning}</b>
+        {sentence ?? words.free.replayingMoment} <b>{warning}</b>
       </p>
       {text && (
         <>

@@ -1,5 +1,5 @@
 /** Words what a run came to: the worst that happened, and to whom. */
-import type { Micros, Scenario } from '../../../engine/index.ts';
+import type { Scenario } from '../../../engine/index.ts';
 import { SECOND } from '../../../engine/internal.ts';
 import type { State } from '../../../app/state/state.ts';
 import { moment } from '../../../i18n/format.ts';
@@ -13,6 +13,7 @@ import { anomalyText, windowLabel } from '../../../wording/outcomes.ts';
 import { amountAsked } from '../../../wording/phone-text.ts';
 import type { Story } from './plan.ts';
 import { countedIn, countsWholeRun, failuresIn, lossesIn } from './counted.ts';
+import { NOTICED } from './harm.ts';
 import type { StepText, Wording } from './step-text.ts';
 
 /** A phone has room for this many places. */
@@ -60,9 +61,6 @@ function failedOnlyInElection(
     !!endedAt && failing.every(({ at }) => at <= endedAt && at > endedAt - duration - 2 * SECOND)
   );
 }
-
-/** A partition has been noticed, and any election held, within this time. */
-const NOTICED: Micros = 3 * SECOND;
 
 /** Explains the few failures in the places that went on answering, if all of them came with the partition's start. */
 function earlyFailuresText(

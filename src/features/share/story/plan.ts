@@ -15,6 +15,7 @@ import type { Split } from '../../../views/proof/split.ts';
 import type { StoryMomentsInput } from '../../../worker/run/story-moments.ts';
 import { eventsOf, weightiest } from './events.ts';
 import type { StoryEvent } from './events.ts';
+import { harmsOf } from './harm.ts';
 import { countedIn, countsWholeRun, failuresIn, lossesIn } from './counted.ts';
 
 export interface Stretch {
@@ -26,6 +27,8 @@ export interface Stretch {
   readonly event?: StoryEvent;
   /** True if the event takes the leader away. */
   readonly hitsLeader?: boolean;
+  /** The event just before it, if that has no step. Without it, the map would have changed unexplained. */
+  readonly skipped?: StoryEvent | undefined;
 }
 
 export interface Story {
@@ -102,18 +105,29 @@ export function planStory(end: State, original?: Story): Story {
     (one) => one.kind !== 'transfer' || !resolution?.transfers.some(({ at }) => at === one.at),
   );
   const events = eventsOf(interventions, summary);
-  const chosen = weightiest(events, summary, MOST_EVENTS);
+  const chosen = weightiest(events, summary, harmsOf(end), MOST_EVENTS);
   const first = events[0]?.at ?? interventions[0]?.at ?? CURTAIN + 1;
   const start = Math.max(0, Math.min(time, first - 1));
   const stretches: Stretch[] = [{ kind: 'start', from: start, until: start }];
+  const skippedOf = (event?: StoryEvent) =>
+    chosen.some((one) => one === event) ? undefined : event;
   for (const event of chosen) {
+    const skipped = skippedOf(events[events.indexOf(event) - 1]);
     const from = Math.max(0, event.at - LEAD_IN);
     const [until = endOf(end, event), elected] =
       (chosen.length < MOST_EVENTS && electionIn(end, event)) || [];
-    stretches.push({ kind: 'event', from, until, event, hitsLeader: elected !== undefined });
+    stretches.push({
+      kind: 'event',
+      from,
+      until,
+      event,
+      skipped,
+      hitsLeader: elected !== undefined,
+    });
     if (elected) stretches.push({ kind: 'event', from: until, until: elected });
   }
-  stretches.push({ kind: 'outcome', from: chosen.length > 0 ? time : start, until: time });
+  const skipped = skippedOf(events.at(-1));
+  stretches.push({ kind: 'outcome', from: chosen.length > 0 ? time : start, until: time, skipped });
   // The modes have just been compared.
   const others = original ? [] : othersOf(end);
   if (others.length > 0) stretches.push({ kind: 'otherModes', from: time, until: time });

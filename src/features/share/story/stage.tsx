@@ -2,6 +2,7 @@
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import { isModeless } from '../../../app/state/panels.ts';
+import type { Phone } from '../../../app/state/state.ts';
 import { moment } from '../../../i18n/format.ts';
 import { isAcrossIndia } from '../../../wording/map-choice.ts';
 import { ANNOUNCED } from '../../../kit/announced.ts';
@@ -86,14 +87,22 @@ function EarlierSteps(props: Props) {
 function Step(props: Props) {
   const { wording, story, measured, index, progress, hasFailed } = props;
   const { text } = wording;
-  const { kind, until, event } = story.stretches[index]!;
+  const { kind, from, until, event } = story.stretches[index]!;
   const isLater = kind === 'event' && (!event || moment(event.at) !== moment(until));
   const narrated = useMemo(
     () => tell(wording, story, measured, index),
     [wording, story, measured, index],
   );
   const phones = useApp(({ summary }) => summary.phones);
-  const since = story.stretches[0]!.until;
+  const since = event?.at ?? from;
+  // A request belongs to the step in which it is sent, and to a later one only if its result changes there.
+  const isNews = ({ lastOperation: last }: Phone): boolean =>
+    !!last &&
+    (last.invokedAt >= since ||
+      (last.outcome !== null && last.finishedAt >= since) ||
+      story.end.summary.lostWrites.some(
+        ({ version, at }) => version === last.id && at >= since && at <= until,
+      ));
   return (
     <>
       <div className="told-said" aria-current="step" {...ANNOUNCED}>
@@ -125,7 +134,7 @@ function Step(props: Props) {
         {narrated?.note && <p>{narrated.note}</p>}
         {kind === 'event' &&
           phones
-            .filter(({ lastOperation }) => (lastOperation?.invokedAt ?? 0) > since)
+            .filter(isNews)
             .map((phone) => <LastAnswer key={phone.client} wording={wording} phone={phone} />)}
       </div>
     </>

@@ -86,6 +86,23 @@ it('tells a received link up to its lost payment, and then tells it in the other
   await begin(ui);
 });
 
+it('shows a refused payment in its own step alone', async () => {
+  const interventions = [
+    cut!,
+    pay(3 * SECOND, 'asha', 400),
+    heal!,
+    outage('vashi', 8 * SECOND, 0)[0]!,
+  ];
+  const ui = await receive({ run: runOf({ interventions }), playhead: 12 * SECOND });
+  const story = await begin(ui);
+  const shown: boolean[] = [];
+  for (let step = 0; step < 3; step++) {
+    await next(ui);
+    shown.push(story.textContent.includes('Asha pays ₹400'));
+  }
+  expect(shown).toEqual([true, false, false]);
+});
+
 it('a press while a step plays shows that step’s end, and only the next one goes on', async () => {
   const ui = await receive();
   await begin(ui);

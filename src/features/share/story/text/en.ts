@@ -20,7 +20,16 @@ export const en = {
     partition: 'A network partition hit a shared wallet',
     crash: 'A crash hit a shared wallet',
     fault: 'A fault hit a shared wallet',
+    partitions: 'Network partitions hit a shared wallet',
+    crashes: 'Crashes hit a shared wallet',
+    both: 'A network partition and a crash hit a shared wallet',
+    faults: 'Several faults hit a shared wallet',
     none: 'A shared wallet without a fault',
+  },
+  /** For a result that the faults caused only in part, or not at all. */
+  blame: {
+    some: (p: { result: string }) => `${p.result}, partly for other reasons`,
+    none: (p: { result: string }) => `${p.result}, but for other reasons`,
   },
   results: {
     lost: (p: { count: number }) => `${plural(p.count, 'payment')} lost`,
@@ -62,7 +71,8 @@ export const en = {
     changed: (p: InMode) => `The mode is ${p.mode}, so an answer can be wrong.`,
   },
   skipped: (p: { skippedCount: number }) =>
-    `This story skips ${plural(p.skippedCount, 'smaller event')}.`,
+    `This story skips ${plural(p.skippedCount, 'other event')}.`,
+  earlier: (p: Timed & { event: string }) => `Earlier, at ${p.time}: ${p.event}`,
   events: {
     cut: (p: Cables) => `${cables(p)} cut.`,
     heal: (p: Cables) => `${cables(p)} repaired.`,

@@ -10,7 +10,15 @@ export const hiLatn: StoryMessages = {
     partition: 'Shared wallet aur network partition',
     crash: 'Shared wallet aur crash',
     fault: 'Shared wallet aur fault',
+    partitions: 'Shared wallet aur kai network partitions',
+    crashes: 'Shared wallet aur kai crashes',
+    both: 'Shared wallet, ek network partition aur ek crash',
+    faults: 'Shared wallet aur kai faults',
     none: 'Shared wallet, bina kisi fault ke',
+  },
+  blame: {
+    some: (p) => `${p.result}, kuch doosri wajah se`,
+    none: (p) => `${p.result}, par wajah doosri thi`,
   },
   results: {
     lost: (p) => `${plural(p.count, 'payment')} gayab`,
@@ -51,8 +59,8 @@ export const hiLatn: StoryMessages = {
     levels: (p) => `Mode ${p.mode} hai (${p.levels}).`,
     changed: (p) => `Mode hai ${p.mode}, isliye jawab galat ho sakta hai.`,
   },
-  skipped: (p) =>
-    `Yahan ${plural(p.skippedCount, 'chhota event chhoda hai', 'chhote events chhode hain')}.`,
+  skipped: (p) => `Yahan ${plural(p.skippedCount, 'event chhoda hai', 'events chhode hain')}.`,
+  earlier: (p) => `Isse pehle, ${p.time} par: ${p.event}`,
   events: {
     cut: (p) => `${plural(p.cableCount, 'cable kat gayi', 'cables kat gayi')}.`,
     heal: (p) => `${plural(p.cableCount, 'cable jud gayi', 'cables jud gayi')}.`,

@@ -10,7 +10,15 @@ export const hi: StoryMessages = {
     partition: 'साझा वॉलेट और network partition',
     crash: 'साझा वॉलेट और क्रैश',
     fault: 'साझा वॉलेट और ख़राबी',
+    partitions: 'साझा वॉलेट और कई network partition',
+    crashes: 'साझा वॉलेट और कई क्रैश',
+    both: 'साझा वॉलेट, एक network partition और एक क्रैश',
+    faults: 'साझा वॉलेट और कई ख़राबियाँ',
     none: 'साझा वॉलेट, बिना किसी ख़राबी के',
+  },
+  blame: {
+    some: (p) => `${p.result}, कुछ दूसरी वजह से`,
+    none: (p) => `${p.result}, पर वजह दूसरी थी`,
   },
   results: {
     lost: (p) => `${count(p.count)} पेमेंट ग़ायब`,
@@ -49,7 +57,8 @@ export const hi: StoryMessages = {
     levels: (p) => `Mode ${p.mode} है (${p.levels})।`,
     changed: (p) => `Mode है ${p.mode}, इसलिए जवाब ग़लत हो सकता है।`,
   },
-  skipped: (p) => `यहाँ ${plural(p.skippedCount, 'छोटी घटना छोड़ी है', 'छोटी घटनाएँ छोड़ी हैं')}।`,
+  skipped: (p) => `यहाँ ${plural(p.skippedCount, 'घटना छोड़ी है', 'घटनाएँ छोड़ी हैं')}।`,
+  earlier: (p) => `इससे पहले, ${p.time} पर: ${p.event}`,
   events: {
     cut: (p) => `${plural(p.cableCount, 'केबल कट गई', 'केबल कट गईं')}।`,
     heal: (p) => `${plural(p.cableCount, 'केबल जुड़ गई', 'केबल जुड़ गईं')}।`,
