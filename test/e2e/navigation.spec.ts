@@ -40,14 +40,11 @@ function gate() {
   return { promise, resolve: resolvers[0]! };
 }
 
-for (const [language, width, height] of sample(
-  [
-    ['en', 1280, 720],
-    ['hi', 360, 640],
-    ['hi-Latn', 360, 640],
-  ] as const,
-  ([one]) => one === 'en',
-)) {
+for (const [language, width, height] of [
+  ['en', 1280, 720],
+  ['hi', 360, 640],
+  ['hi-Latn', 360, 640],
+] as const) {
   const { navigation, buttons } = CATALOGUES[language];
   const names = Object.assign(pageTitles(language), navigation);
   /** How to reach each screen. All but the opening start from the playground. */
@@ -73,8 +70,8 @@ for (const [language, width, height] of sample(
     Settings: (page) => on.openMenu({ page }, language),
   };
 
-  for (const [place, reach] of sample(Object.entries(places), ([one]) => one === 'the opening')) {
-    test(`the header leads to the playground, systems or lessons (from ${place}, ${language}, ${width} px)`, async ({
+  for (const [place, reach] of Object.entries(places)) {
+    test(`the header leads to the playground, systems or lessons (from ${place}, ${language}, ${width} px) @prove`, async ({
       page,
     }) => {
       await page.setViewportSize({ width, height });

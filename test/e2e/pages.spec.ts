@@ -1,8 +1,11 @@
 import type { Page } from '@playwright/test';
 import { addressOf } from '../../src/app/state/destinations.ts';
 import { released } from '../released/fixture.ts';
+import { followLink, runOf } from './run-by-link.ts';
 import { axeViolations } from './steps/axe.ts';
+import { coveredControls } from './steps/covered-controls.ts';
 import { presetLanguage, CATALOGUES } from './steps/languages.ts';
+import { openPanel } from './steps/open-panel.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 import { PAGE_RECORDS, pageTitles } from './steps/features.ts';
@@ -12,7 +15,7 @@ import { sample } from '../tiers.ts';
 
 test.use({ savesData: true, contextOptions: { reducedMotion: 'reduce' } });
 
-/** The tests start at `?tools`, to which only a phone's menu leads. */
+/** Only a phone's menu leads to `?tools`. */
 const OTHERS = PAGE_RECORDS.map(({ id }) => id).filter((id) => id !== 'tools');
 
 async function expectPage(page: Page, id: PanelId, language: Language = 'en'): Promise<void> {
@@ -44,6 +47,27 @@ test('a page survives a reload, and Back closes a sheet above a page, then retur
   }
 });
 
+const SIZES = [
+  { width: 360, height: 640 },
+  { width: 1024, height: 768 },
+  { width: 1280, height: 720 },
+];
+
+/** The controls that something covers at any of the sizes. The page then has its own size again. */
+async function coveredAtEverySize(page: Page): Promise<string[]> {
+  const own = page.viewportSize()!;
+  const found: string[] = [];
+  for (const size of [...SIZES.filter(({ width }) => width !== own.width), own]) {
+    await page.setViewportSize(size);
+    // Parts of the layout follow from measured sizes.
+    await page.evaluate(async () => {
+      for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
+    });
+    found.push(...(await coveredControls(page)).map((one) => `at ${size.width} px, ${one}`));
+  }
+  return found;
+}
+
 test('in Decide, Share gives the decision on screen', async ({ page }) => {
   await page.goto(`./?${new URLSearchParams(released('decision.link'))}`);
   const deadline = page.getByLabel(/^Deadline/);
@@ -66,25 +90,32 @@ for (const [language, width, height] of sample(
   ] as const,
   ([one]) => one === 'en',
 )) {
-  test(`every page has its address and title, passes axe and fits the width in ${language} at ${width} px`, async ({
+  test(`for a first visitor every page has its address, title and Share, passes axe, fits ${width} px, and covers no control at three sizes, in ${language}`, async ({
     page,
   }) => {
     test.slow();
     await page.setViewportSize({ width, height });
-    await presetLanguage(page, language, true);
-    await page.goto('./?tools');
-    await on.fullPage({ page }).waitFor();
-    const found: string[] = [];
+    await presetLanguage(page, language, false);
+    const { buttons, bar } = CATALOGUES[language];
+    await page.goto('./');
+    await on.button({ page }, buttons.skip).waitFor();
+    const found = await coveredAtEverySize(page);
     for (const id of ['tools', ...OTHERS] as const) {
-      if (id !== 'tools') await on.goTo({ page }, id);
+      await (id === 'tools' ? openPanel(page, id) : on.goTo({ page }, id));
       await expectPage(page, id, language);
+      await expect(page.getByRole('banner').getByRole('button', { name: bar.share })).toBeVisible();
       const tooWide = await page
         .locator('.page, .site-header')
         .evaluateAll((all) =>
           all.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.className),
         );
-      found.push(...[...tooWide, ...(await axeViolations(page))].map((one) => `${id}: ${one}`));
+      const defects = [tooWide, await axeViolations(page), await coveredAtEverySize(page)].flat();
+      found.push(...defects.map((one) => `${id}: ${one}`));
     }
+    await on.goTo({ page }, 'playground');
+    await followLink(page, runOf('ap'), 6_000_000, { title: 'Two answers', lock: 'play' });
+    await page.getByText('Two answers').waitFor();
+    found.push(...(await coveredAtEverySize(page)).map((one) => `a titled link: ${one}`));
     expect(found).toEqual([]);
   });
 }

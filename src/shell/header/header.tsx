@@ -10,7 +10,7 @@ import './header.css';
 
 export function Header() {
   const words = useMessages();
-  const opening = useApp(inOpening);
+  const opening = useApp((state) => !state.page && inOpening(state));
   const embedded = useApp((state) => state.embedded);
   const isPresenterView = useScreen((state) => state.isPresenterView);
   useTitle();
