@@ -13,15 +13,17 @@ function sittingAt(
   chapter: CourseChapter,
   seed: number,
   given: readonly Answer[],
+  pending?: string,
 ): SittingControl {
   const item = practiceItem(chapter.id);
   const control = createSitting(storage);
   control.start(drawChapterSet(chapter, seed), null);
   control.store.setState(given.reduce(withAnswer, control.store.getState()!));
   control.next();
+  control.choose(pending);
   control.store.subscribe((sitting) => {
-    const { answers, questions } = sitting!;
-    writeMark(storage, placeMark(item), JSON.stringify({ seed, answers }));
+    const { answers, chosen, questions } = sitting!;
+    writeMark(storage, placeMark(item), JSON.stringify({ seed, answers, chosen }));
     if (answers.length === questions.length) markFinished(storage, item);
   });
   return control;
@@ -36,8 +38,8 @@ export const storedChapterSitting = (
   chapter: CourseChapter,
 ): SittingControl | null =>
   orNull(() => {
-    const { seed, answers } = JSON.parse(
+    const { seed, answers, chosen } = JSON.parse(
       readMark(storage, placeMark(practiceItem(chapter.id))) ?? '',
     );
-    return Number.isInteger(seed) ? sittingAt(storage, chapter, seed, answers) : null;
+    return Number.isInteger(seed) ? sittingAt(storage, chapter, seed, answers, chosen) : null;
   });

@@ -31,7 +31,7 @@ import {
 } from './set.ts';
 import type { Kind, QuestionRef } from './set.ts';
 import { SittingView, Summary } from './sitting-view.tsx';
-import { sittingOf } from './sitting.ts';
+import { sittingOf } from './own-sitting.ts';
 import type { PracticeMessages } from './text/en.ts';
 import { loadPracticeText } from './text/load.ts';
 import { chapterIn } from '../../../app/lesson/course/chapters.ts';

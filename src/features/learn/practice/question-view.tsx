@@ -15,7 +15,7 @@ import type { Option, Question, Wording } from './question.ts';
 import { SceneView, usePlayback } from './scene-view.tsx';
 import { drawQuestion } from './set.ts';
 import type { QuestionRef } from './set.ts';
-import type { Answer, SittingControl } from './sitting.ts';
+import type { SittingControl } from './sitting.ts';
 import type { PracticeMessages } from './text/en.ts';
 
 /** Each option's readings. Null while they are being measured. */
@@ -38,9 +38,9 @@ export function QuestionView(props: {
   readonly runner: PageTaskRunner;
   readonly control: SittingControl;
   readonly asked: QuestionRef;
-  readonly answer: Answer | undefined;
+  readonly chosenId: string | undefined;
 }) {
-  const { text, asked, answer, control: sitting } = props;
+  const { text, asked, chosenId, control: sitting } = props;
   const { words } = useShell();
   const question = useMemo(() => drawQuestion(asked), [asked]);
   const wording: Wording = {
@@ -49,7 +49,7 @@ export function QuestionView(props: {
     placeOf: (host) => placeName(words, host),
   };
   const readings = useReadings(props.runner, question);
-  const [chosen, setChosen] = useState(question.options.find(({ id }) => id === answer?.option));
+  const chosen = question.options.find(({ id }) => id === chosenId);
   const [played, setPlayed] = useState(chosen);
   const playback = usePlayback((created) =>
     played ? created.showEnd(played.scene) : created.ask(firstSceneOf(question)),
@@ -66,7 +66,7 @@ export function QuestionView(props: {
     if (chosen && isJudged) sitting.answer({ option: chosen.id, isRight: chosen === right });
   }, [sitting, chosen, isJudged, right]);
   const play = (option: Option): void => {
-    setChosen(chosen ?? option);
+    if (!chosen) sitting.choose(option.id);
     setPlayed(option);
     playback.play(option.scene);
   };

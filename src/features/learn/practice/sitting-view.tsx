@@ -39,7 +39,11 @@ export function SittingView({
             <ToolIcon kind="close" />
           </ToolButton>
         </div>
-        <QuestionView key={index} {...{ text, runner, asked, control }} answer={answers[index]} />
+        <QuestionView
+          key={index}
+          {...{ text, runner, asked, control }}
+          chosenId={answers[index]?.option ?? sitting.chosen}
+        />
       </div>
     </Page>
   );

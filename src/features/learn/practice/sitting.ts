@@ -1,7 +1,6 @@
-/** The set that is being answered. It outlives the page, so that a learner can visit a lesson and come back. */
+/** A set of questions that is being answered. */
 import { createStore } from 'zustand/vanilla';
 import { recordAnswer } from '../../../app/lesson/practice-record.ts';
-import { perApp } from '../../../app/state/per-app.ts';
 import { retryOf, secondTryOf, topicOf } from './set.ts';
 import type { QuestionRef } from './set.ts';
 import type { Storage } from '../../../app/state/storage.ts';
@@ -19,6 +18,8 @@ export interface Sitting {
   /** The number of questions before the second tries. */
   readonly size: number;
   readonly answers: readonly Answer[];
+  /** The option chosen for the open question, until its run has judged it. */
+  readonly chosen?: string | undefined;
   /** Past the last question, the sitting is over. */
   readonly index: number;
   readonly isOnScreen: boolean;
@@ -33,6 +34,7 @@ export function withAnswer(sitting: Sitting, answer: Answer): Sitting {
   return {
     ...sitting,
     answers: [...answers, answer],
+    chosen: undefined,
     questions: comesBack ? [...questions, retry()] : questions,
   };
 }
@@ -48,9 +50,11 @@ export function createSitting(storage: Storage) {
         questions,
         size: questions.length,
         answers: [],
+        chosen: undefined,
         index: 0,
         isOnScreen: true,
       }),
+    choose: (chosen: string | undefined) => update({ chosen }),
     answer: (answer: Answer): void => {
       const { questions, answers, index } = store.getState()!;
       if (answers[index]) return;
@@ -64,5 +68,3 @@ export function createSitting(storage: Storage) {
 }
 
 export type SittingControl = ReturnType<typeof createSitting>;
-
-export const sittingOf = perApp(({ storage }) => createSitting(storage));

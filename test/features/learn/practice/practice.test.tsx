@@ -1,15 +1,16 @@
-import { act, screen, within } from '@testing-library/react';
+import { act, cleanup, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { dueKinds, recordAnswer } from '../../../../src/app/lesson/practice-record.ts';
 import { createWorkLibrary } from '../../../../src/app/my-work/library.ts';
 import { setNumberIn } from '../../../../src/features/learn/practice/set.ts';
 import type { Kind } from '../../../../src/features/learn/practice/set.ts';
-import { sittingOf } from '../../../../src/features/learn/practice/sitting.ts';
+import { sittingOf } from '../../../../src/features/learn/practice/own-sitting.ts';
 import { backupText, restoreBackup } from '../../../../src/features/my-work/backup.ts';
+import { openAppHarness } from '../../../app/app-harness.ts';
 import { fakeEngine } from '../../../ports/engine.ts';
 import { fakeStorage } from '../../../ports/storage.ts';
-import { renderApp } from '../../../shell/render-app.tsx';
+import { renderApp, renderAt } from '../../../shell/render-app.tsx';
 import { click, find, get } from '../../../shell/user.ts';
 import { stubTaskWorkers } from '../../../ports/task-workers.ts';
 
@@ -147,6 +148,43 @@ describe('a sitting', () => {
     const { sitting } = await openPractice('?practice=7', saved);
     click('Start ten questions');
     expect(sitting().questions[0]).toEqual({ kind: 'majority', seed: 7 });
+  });
+
+  test('keeps an answer whose run was left while it played', async () => {
+    const { sitting } = await ask('majority', 1);
+    click('Both');
+    click('Leave the questions');
+    click('Continue your set');
+    await frames(3);
+    await frames(3);
+    expect(page()).toContain('You said: Both');
+    expect(sitting().answers).toMatchObject([{ isRight: false }]);
+  });
+
+  test('goes on after a reload, and waits behind a link to another set', async () => {
+    const { ui, sitting } = await openPractice('?practice=7');
+    await start();
+    await answer(options()[0]!);
+    click('Next');
+    act(() => options()[1]!.click());
+    const before = sitting();
+    const reopen = async (query: string) => {
+      cleanup();
+      return (await renderAt(query, { tab: new Map(ui.harness.tab) })).harness.app;
+    };
+    expect(sittingOf(await reopen('?practice=7')).store.getState()).toEqual(before);
+    expect(page()).toContain('Question 2 of 10');
+    await reopen('?practice=8');
+    expect(page()).toMatch(/This is set 8\..*Continue your set/);
+  });
+
+  test.each([
+    '{',
+    'null',
+    '{"sitting":{"questions":[{"kind":"x","seed":1}],"answers":[],"index":0,"size":1}}',
+  ])('is not resumed from the damaged text %j', (text) => {
+    const { app } = openAppHarness({ tab: new Map([['cap-local-practice-set', text]]) });
+    expect(sittingOf(app).store.getState()).toBeNull();
   });
 
   test('can be left and continued', async () => {
