@@ -20,3 +20,6 @@ export const canHoldFocus = (element: Element): element is HTMLElement | SVGElem
 /** True while no control has the focus: it is on the body, or waits on the part of the page where its control was. */
 export const isFocusLost = (): boolean =>
   document.activeElement?.matches('body, [data-focus-waits]') ?? true;
+
+/** An attribute of the root element while the latest key was a clicker's, whose user is not moving the focus. */
+export const BY_CLICKER = 'data-by-clicker';

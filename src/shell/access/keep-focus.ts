@@ -1,5 +1,5 @@
 /** When the focused control is removed, hidden or disabled, moves the focus to what follows from it. */
-import { canHoldFocus } from '../../kit/focus.ts';
+import { BY_CLICKER, canHoldFocus } from '../../kit/focus.ts';
 import type { PointerFocus } from '../keys/pointer-focus.ts';
 import { watchPage } from './watch-page.ts';
 
@@ -87,17 +87,18 @@ export function keepFocus(pointer: PointerFocus): () => void {
     const wasAsked = asked.includes(control);
     const isSpent = control.matches('[data-focus-waits]') || (wasAsked && !control.matches(ASKED));
     if (!isGone && !isSpent) return;
+    const isPressed = isByPointer || document.documentElement.hasAttribute(BY_CLICKER);
     // After a press, arrow keys are a clicker's, so they must not land in a map or a group of radio buttons.
-    const wanted = all(isByPointer ? `button${ASKED}` : ASKED).filter(canHoldFocus);
-    const hasResult = !isByPointer && control.matches('[data-leads-to-result]');
+    const wanted = all(isPressed ? `button${ASKED}` : ASKED).filter(canHoldFocus);
+    const hasResult = !isPressed && control.matches('[data-leads-to-result]');
     // The neighbour of a step's control is Pause, which a second Enter would press.
     const next =
       (wasAsked ? wanted[0] : wanted.find((one) => !asked.includes(one))) ??
-      (isGone && !wasAsked && !isByPointer && !hasResult ? neighbourOf(place) : undefined) ??
+      (isGone && !wasAsked && !isPressed && !hasResult ? neighbourOf(place) : undefined) ??
       (isGone ? waitingPlace(place, hasResult ? all('[data-focus-result]') : []) : undefined);
     if (!next) return;
-    if (isByPointer) pointer.add(next);
-    next.focus({ preventScroll: isByPointer || next.matches('main') });
+    if (isPressed) pointer.add(next);
+    next.focus({ preventScroll: isPressed || next.matches('main') });
   }
 
   const watch = watchPage(CHECK_EVERY_MS, check);

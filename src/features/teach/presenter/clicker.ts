@@ -2,6 +2,7 @@
 import type { App } from '../../../app/state/app.ts';
 import { loadPresenterMessages } from './text/load.ts';
 import type { ShellContext } from '../../../kit/context.ts';
+import { BY_CLICKER } from '../../../kit/focus.ts';
 import { pressBack, pressNext } from './presenter-navigation.ts';
 import { inLesson, inOpening } from '../../../app/player/guided.ts';
 import type { State } from '../../../app/state/state.ts';
@@ -99,9 +100,11 @@ export function listenToClicker(shell: PresenterShell, leave: () => void): () =>
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
     const action = actionOf(event.key);
+    page.removeAttribute(BY_CLICKER);
     if (isBlank()) setBlanked(app, false);
     else if (!action || isTaken(event)) return;
     else if (!isEarly(event)) action();
+    page.setAttribute(BY_CLICKER, '');
     event.preventDefault();
     event.stopPropagation();
   };
@@ -113,6 +116,7 @@ export function listenToClicker(shell: PresenterShell, leave: () => void): () =>
   addEventListener('pointerdown', onPress, true);
   return () => {
     stopWatching();
+    page.removeAttribute(BY_CLICKER);
     removeEventListener('keydown', onKeyDown, true);
     removeEventListener('pointerdown', onPress, true);
     onPress();

@@ -1,6 +1,8 @@
-import { fireEvent, screen, waitFor } from '@testing-library/react';
-import { describe, expect, it, vi } from 'vitest';
+import { fireEvent, render, screen, waitFor } from '@testing-library/react';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { builtInSystem, loadText } from '../../../../src/engine/internal.ts';
+import { keepFocus } from '../../../../src/shell/access/keep-focus.ts';
+import { watchPointerFocus } from '../../../../src/shell/keys/pointer-focus.ts';
 import { renderApp, renderOpened } from '../../../shell/render-app.tsx';
 import type { RenderedApp } from '../../../shell/render-app.tsx';
 import { click, find, get, press } from '../../../shell/user.ts';
@@ -42,6 +44,23 @@ function walk(ui: RenderedApp): readonly string[] {
 }
 
 describe('presenter view, operated with a presentation remote’s keys', () => {
+  it('a press that removes the focused control does not hand the focus to the word beside it', async () => {
+    const pointer = watchPointerFocus(document);
+    onTestFinished(pointer.stop);
+    await enter(await renderApp({ free: true }));
+    const { container } = render(
+      <p>
+        <button type="button">Answer</button> <a href="?glossary=mode">mode</a>
+      </p>,
+    );
+    onTestFinished(keepFocus(pointer));
+    vi.spyOn(document, 'hasFocus').mockReturnValue(true);
+    get.button('Answer').focus();
+    press('PageUp');
+    container.querySelector('button')!.disabled = true;
+    await waitFor(() => expect(screen.getByRole('main')).toHaveFocus());
+  });
+
   it('PageDown advances through the scripted events in order, and a caption announces each one', async () => {
     const ui = await renderApp({ free: true });
     await enter(ui);
