@@ -12,6 +12,7 @@ import { SlideLayout } from './slide-layout.ts';
 import { SlidesDialog } from './slides-dialog.tsx';
 import type { Status } from './slides-dialog.tsx';
 import { loadSlidesMessages } from './text/load.ts';
+import { nextFrame } from './wait.ts';
 import '../../screen/presenter/presenter.css';
 import '../../screen/presenter/presenter-column.css';
 import './slide-layout.css';
@@ -73,6 +74,8 @@ export async function makeSlides(
   try {
     show({ kind: 'working' });
     pause();
+    // What follows holds up the page, so the dialog must be painted first.
+    await nextFrame().then(nextFrame);
     // A page hides the run, and Share stops the player.
     if (page !== null || format === 'print') actions.openPanel(null);
     startScript?.();

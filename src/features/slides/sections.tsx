@@ -1,9 +1,10 @@
 /** The buttons that make slides, in Share and on the Teach page. */
-import { useState } from 'react';
 import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
 import { TALKS, builtInLesson, stopsOf } from '../../app/lesson/talks.ts';
 import { inOpening } from '../../app/player/guided.ts';
 import { hasPanel } from '../../app/state/panels.ts';
+import { perApp } from '../../app/state/per-app.ts';
 import { LESSONS } from '../../engine/index.ts';
 import { CLASSIC_SCENES } from '../../engine/internal.ts';
 import { QuietButton } from '../../kit/buttons.tsx';
@@ -54,6 +55,9 @@ export function ShareSlides() {
   );
 }
 
+/** Empty for what is open, or else a lesson's id or a talk's minutes. It outlives the page, which making slides closes. */
+const subjectOf = perApp(() => createStore(() => ''));
+
 export function TeachSlides() {
   const shell = useShell();
   const text = useLazy(loadSlidesMessages);
@@ -61,8 +65,8 @@ export function TeachSlides() {
   const lessons = useLessons();
   const { lesson: open } = useProgress();
   const runTitle = useRunTitle();
-  /** Empty for what is open, or else a lesson's id or a talk's minutes. */
-  const [subject, setSubject] = useState('');
+  const choice = subjectOf(shell.app);
+  const subject = useStore(choice);
   if (!text || !context) return null;
   const start = (): void => {
     const lesson = builtInLesson(subject);
@@ -77,7 +81,7 @@ export function TeachSlides() {
     <PageSection title={text.title} hint={text.hint}>
       <label className="field">
         {text.subject}
-        <select value={subject} onChange={({ target }) => setSubject(target.value)}>
+        <select value={subject} onChange={({ target }) => choice.setState(target.value)}>
           <option value="">
             {text.current({ title: open ? titleOf(context, open) : runTitle })}
           </option>

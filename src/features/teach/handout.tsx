@@ -60,6 +60,7 @@ export function Handout(
     gradedResults: Marks | null;
     pageUrl: string;
   } | null>(null);
+  const [printed, setPrinted] = useState<typeof printRequest | null>(null);
   const bets = stops.filter((stop) => stepAt(stop).bet);
   const marked = useEffectEvent(async (): Promise<Marks | null> => {
     const lessons = [...new Set(bets.map(({ lesson }) => lesson))];
@@ -74,7 +75,10 @@ export function Handout(
   useEffect(() => {
     if (!ready || !hasDatabases) return;
     const codes = [...document.querySelectorAll<HTMLImageElement>('.handout img')];
-    void Promise.allSettled(codes.map((code) => code.decode())).then(() => print());
+    void Promise.allSettled(codes.map((code) => code.decode())).then(() => {
+      print();
+      setPrinted(ready.printRequest);
+    });
   }, [ready, hasDatabases]);
   const first = bets[0] ?? stops.at(-1)!;
   const paper = createPortal(
@@ -111,7 +115,11 @@ export function Handout(
   return (
     <>
       <output {...ANNOUNCED}>
-        {ready?.printRequest !== printRequest && printRequest.forTeacher && messages.working}
+        {printed !== printRequest && (
+          <>
+            <progress aria-hidden="true" /> {messages.working}
+          </>
+        )}
       </output>
       {paper}
     </>

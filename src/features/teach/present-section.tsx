@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { useStore } from 'zustand';
 import type { Lesson } from '../../engine/index.ts';
 import { CLASSIC_SCENES } from '../../engine/internal.ts';
 import { PageSection } from '../../kit/page.tsx';
@@ -19,6 +20,8 @@ import { usePageAddress } from '../../views/share/page-address.ts';
 import { ReachNote } from '../../views/share/reach-note.tsx';
 import { titleOf } from '../../views/lessons/lesson-text.ts';
 import type { LessonTextContext } from '../../views/lessons/lesson-text.ts';
+import { choicesOf } from './choices.ts';
+import type { Subject } from './choices.ts';
 import { Handout, Sheet } from './handout.tsx';
 import { inOpening } from '../../app/player/guided.ts';
 import { hasPanel } from '../../app/state/panels.ts';
@@ -28,8 +31,6 @@ import { isFinished } from '../../app/lesson/course/marks.ts';
 import { itemOfLesson } from '../../app/lesson/course-scenes.ts';
 import '../../views/lessons/learn.css';
 import './teach.css';
-
-type Subject = keyof LessonTextContext['text']['hall']['subjects'];
 
 const USUAL_TALK = 20;
 
@@ -77,18 +78,19 @@ export function PresentSection() {
   const isOpening = useApp(inOpening);
   const isPlayground = useApp((state) => playgroundOf(state) !== null);
   const open = isOpening ? 'opening' : isPlayground ? 'playground' : 'current';
-  const [chosen, choose] = useState<Subject | null>(talkMinutes > 0 ? 'talk' : null);
-  const subject = chosen ?? open;
-  const [minutes, setMinutes] = useState(talkMinutes || USUAL_TALK);
-  const [lessonId, setLessonId] = useState('');
-  const [system, setSystem] = useState<string | null>(null);
+  const choices = choicesOf(shell.app);
+  const chosen = useStore(choices);
+  const { minutes = talkMinutes || USUAL_TALK, subject: wanted = talkMinutes > 0 ? 'talk' : open } =
+    chosen;
+  // What is open may have got a choice of its own meanwhile.
+  const subject = wanted === 'current' ? open : wanted;
   const systems = useLazy(subject === 'system' ? loadSystemNames : null) ?? [];
   if (!context) return null;
   const { hall: text } = context.text;
   const series = subject === 'scene' ? CLASSIC_SCENES : NUMBERED;
-  const lesson = series.find(({ id }) => id === lessonId) ?? series[0]!;
+  const lesson = series.find(({ id }) => id === chosen.lessonId) ?? series[0]!;
   const isLesson = subject === 'lesson' || subject === 'scene';
-  const systemId = system ?? systems[0]?.[0] ?? '';
+  const systemId = chosen.systemId ?? systems[0]?.[0] ?? '';
   const present = (): void => startPresenting(shell, { subject, minutes, lesson, systemId });
   const tickOf = (item: CourseItem): string => (isFinished(shell.app.storage, item) ? ' ✓' : '');
   const openTitle = openLesson ? titleOf(context, openLesson) : runTitle;
@@ -96,7 +98,8 @@ export function PresentSection() {
   return (
     <PageSection title={text.present} hint={text.presentHint}>
       <Subjects
-        {...{ context, subject, choose }}
+        {...{ context, subject }}
+        choose={(one) => choices.setState({ subject: one })}
         openTitle={open === 'current' ? openTitle : null}
       />
       <div className="teach-start">
@@ -105,7 +108,7 @@ export function PresentSection() {
             aria-label={text.which.talk}
             value={minutes}
             options={TALKS.map((each) => [each, text.minutes({ minutes: each })])}
-            onChange={setMinutes}
+            onChange={(one) => choices.setState({ minutes: one })}
           />
         )}
         {isLesson && (
@@ -116,7 +119,7 @@ export function PresentSection() {
               each.id,
               `${index + 1}. ${titleOf(context, each)}${tickOf(itemOfLesson(each))}`,
             ])}
-            onChange={setLessonId}
+            onChange={(one) => choices.setState({ lessonId: one })}
           />
         )}
         {subject === 'system' && (
@@ -124,7 +127,7 @@ export function PresentSection() {
             aria-label={text.which.system}
             value={systemId}
             options={systems.map(([id, name]) => [id, `${name}${tickOf(systemItem(id))}`])}
-            onChange={setSystem}
+            onChange={(one) => choices.setState({ systemId: one })}
           />
         )}
         <Button disabled={subject === 'system' && systems.length === 0} onClick={present}>

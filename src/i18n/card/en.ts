@@ -235,7 +235,7 @@ export const en = {
     why: 'Why',
     tasks: 'Try it yourself',
     notes: 'Teacher’s notes',
-    working: 'Working out the answers …',
+    working: 'Preparing the pages …',
     answers: 'Answers, as the runs gave them',
     proof: (p: { seed: number; traceHash: string }) => `seed ${p.seed} · hash ${p.traceHash}`,
     failed: 'The answers could not be worked out on this device.',

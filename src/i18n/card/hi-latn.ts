@@ -247,7 +247,7 @@ export const hiLatn: CardMessages = {
     why: 'Kyun',
     tasks: 'Khud kijiye',
     notes: 'Teacher ki sheet',
-    working: 'Jawab nikaale ja rahe hain …',
+    working: 'Pages taiyaar ho rahe hain …',
     answers: 'Jawab, jaise runs mein aaye',
     proof: (p) => `seed ${p.seed} · hash ${p.traceHash}`,
     failed: 'Is device par jawab nikal nahi paye.',

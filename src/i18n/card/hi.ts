@@ -215,7 +215,7 @@ export const hi: CardMessages = {
     why: 'क्यों',
     tasks: 'ख़ुद कीजिए',
     notes: 'टीचर की शीट',
-    working: 'जवाब निकाले जा रहे हैं …',
+    working: 'पेज तैयार हो रहे हैं …',
     answers: 'जवाब, जैसे रन में आए',
     proof: (p) => `seed ${p.seed} · hash ${p.traceHash}`,
     failed: 'इस डिवाइस पर जवाब निकल नहीं पाए।',
