@@ -22,7 +22,7 @@ import { FailureButtons, TestResult } from './test-result.tsx';
 import { loadCode } from './text/load.ts';
 import type { TextProps } from './text/load.ts';
 import { useWorkbench } from './use-workbench.ts';
-import { isTesting, problemOf } from './workbench.ts';
+import { isTestProblem, isTesting, problemOf } from './workbench.ts';
 import { isFocusLost } from '../../kit/focus.ts';
 import '../../screen/story/story.css';
 import './code.css';
@@ -129,7 +129,7 @@ function OpenDraft({ text }: TextProps) {
                 {text.editor.goToLine}
               </LinkButton>
             )}
-            {severity === 'error' && state.test?.kind === 'error' && (
+            {severity === 'error' && isTestProblem(state) && (
               <FailureButtons text={text} onShow={uncover} />
             )}
           </p>

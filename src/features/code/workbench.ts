@@ -384,7 +384,15 @@ export function failingRunOf(test: WorkbenchState['test']): FailingRun | undefin
 }
 
 /** The error of a test stands until the code changes, also while its run is played. */
-export const problemOf = ({ problem, test, source, testedSource }: WorkbenchState) =>
-  problem ?? (test?.kind === 'error' && source === testedSource ? test.problem : null);
+const testProblemOf = ({ test, source, testedSource }: WorkbenchState) =>
+  test?.kind === 'error' && source === testedSource ? test.problem : null;
+
+export const problemOf = (state: WorkbenchState) => state.problem ?? testProblemOf(state);
+
+/** True if the error on screen is the one that the test met, so that the test's failing run is its cause. */
+export function isTestProblem(state: WorkbenchState): boolean {
+  const [shown, tested] = [problemOf(state), testProblemOf(state)];
+  return !!tested && shown?.cause === tested.cause && shown.line === tested.line;
+}
 
 export const workbenchOf = perApp((app) => new Workbench(app));

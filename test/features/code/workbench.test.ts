@@ -3,7 +3,12 @@ import { CHALLENGES, testChallenge, withProtocol } from '../../../src/engine/int
 import { loadSandbox } from '../../../src/engine/protocol/custom/load.ts';
 import { savedDrafts } from '../../../src/features/code/draft.ts';
 import { STARTER_COMMENTS, starterOf } from '../../../src/features/code/starter.ts';
-import { failingRunOf, problemOf, workbenchOf } from '../../../src/features/code/workbench.ts';
+import {
+  failingRunOf,
+  isTestProblem,
+  problemOf,
+  workbenchOf,
+} from '../../../src/features/code/workbench.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
 import { runOf } from '../../shell/runs.ts';
 
@@ -97,6 +102,19 @@ function onTimer(node) { node.missing(); }`;
   expect(problemOf(workbench.store.getState())?.cause).toBe('exception');
   workbench.edit(solution);
   expect(problemOf(workbench.store.getState())).toBeNull();
+});
+
+it('the cause of a test’s error is not offered for another error', async () => {
+  const { workbench } = open();
+  const source = `${solution}\nfunction onStart(node) { node.missing(); }`;
+  workbench.open({ source, challenge });
+  workbench.store.setState({ testedSource: source });
+  workbench['showProgress']([...testChallenge({ challenge, custom: { source } })].at(-1)!);
+  expect(isTestProblem(workbench.store.getState())).toBe(true);
+  workbench.edit(`${source} }`);
+  await workbench.check();
+  expect(problemOf(workbench.store.getState())).not.toBeNull();
+  expect(isTestProblem(workbench.store.getState())).toBe(false);
 });
 
 it('a failure puts its run on the map at the failing step, and leaves it there when its cause is closed', () => {
