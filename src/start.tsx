@@ -56,7 +56,7 @@ function render({ app, screen }: Parts, container: HTMLElement): void {
   async function switchLanguage(language: Language): Promise<void> {
     await applyLanguage(language).catch(() => {
       if (shown && app.store.getState().language === language) app.actions.setLanguage(shown);
-      app.store.setState({ notice: { key: 'notFetched', parameters: {} } });
+      app.store.setState({ notice: { key: 'notFetched', parameters: { language } } });
     });
   }
 

@@ -91,7 +91,9 @@ test('after one visit every page works offline, from a sub-path, in the readerâ€
   expect(failed).toEqual([]);
   await page.goto(`${site.url}?playground`);
   await on.chooseLanguage({ page }, 'hi-Latn');
-  await expect(page.getByText(hi.notices.notFetched)).toBeVisible();
+  await expect(
+    page.getByText(hiPanels.offline.otherLanguage({ language: 'Hinglish' })),
+  ).toBeVisible();
   expect(await page.evaluate(() => JSON.parse(localStorage['cap-local']).language)).toBe('hi');
   await page.goto(`${site.url}manual/install.html`);
   await expect(page.getByRole('heading', { name: 'Offline use' })).toBeVisible();

@@ -52,6 +52,8 @@ const panelMessages = (nouns: ValueNounsEn) => ({
       `The playground already works without a network. The rest takes ${p.size}.`,
     left: (p: { size: string }) => `${p.size} is not saved yet.`,
     failed: (p: { size: string }) => `The download stopped, and ${p.size} is not saved yet.`,
+    otherLanguage: (p: { language: string }) =>
+      `${p.language} is not saved on this device. Choose it once while you are online.`,
   },
   about: {
     title: 'About this run',

@@ -52,6 +52,8 @@ const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
     playground: (p) => `Playground abhi se bina network ke chalta hai. Baaki sab ${p.size} ka hai.`,
     left: (p) => `${p.size} save hona baaki hai.`,
     failed: (p) => `Download ruk gaya; ${p.size} save hona baaki hai.`,
+    otherLanguage: (p) =>
+      `${p.language} aapke device par save nahi hai. Online hone par isko ek baar chun lijiye.`,
   },
   about: {
     title: 'Is run ke baare mein',

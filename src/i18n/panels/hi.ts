@@ -52,6 +52,7 @@ const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
     playground: (p) => `प्लेग्राउंड अभी से बिना नेटवर्क के चलता है। बाक़ी सब ${p.size} का है।`,
     left: (p) => `${p.size} सेव होना बाक़ी है।`,
     failed: (p) => `डाउनलोड रुक गया; ${p.size} सेव होना बाक़ी है।`,
+    otherLanguage: (p) => `${p.language} इस डिवाइस पर सेव नहीं है। ऑनलाइन होने पर इसे एक बार चुन लीजिए।`,
   },
   about: {
     title: 'इस रन के बारे में',

@@ -2,6 +2,8 @@ import { useCallback, useState } from 'react';
 import type { Notice } from '../../app/state/state.ts';
 import { loadEditor } from '../../i18n/editor/load.ts';
 import { loadCompareMessages } from '../../i18n/compare/load.ts';
+import { LANGUAGE_CHOICES } from '../../i18n/load.ts';
+import { loadPanels } from '../../i18n/panels/load.ts';
 import { loadProblems } from '../../i18n/problems/load.ts';
 import { loadShare } from '../../i18n/share/load.ts';
 import { personName } from '../../i18n/names.ts';
@@ -16,6 +18,7 @@ type LazyText = string | null | undefined;
 export function useLazyNotice(notice: Notice | null): LazyText {
   const interventionText = useInterventionNotice(notice);
   const ofOpened = useOpened(notice);
+  const ofLanguage = useUnsavedLanguage(notice);
   // The "this shared run is read-only" notice reuses text already loaded for the shared-run banner.
   const lent = useLazy(notice?.key === 'locked' ? loadShare : null)?.lent;
   const words = useMessages();
@@ -27,7 +30,19 @@ export function useLazyNotice(notice: Notice | null): LazyText {
       clientName: personName(words, String(notice.parameters['client'])),
       waitingSystems: systems.split(' '),
     });
+  if (ofLanguage !== null) return ofLanguage;
   return lent?.refused ?? (interventionText === null ? ofOpened : interventionText);
+}
+
+/** The offline copy has one language, so the notice that another could not be fetched says how to get it. */
+function useUnsavedLanguage(notice: Notice | null): LazyText {
+  const wanted = notice?.key === 'notFetched' && notice.parameters['language'];
+  const language = LANGUAGE_CHOICES.find(({ id }) => id === wanted)?.name;
+  const [missing, setMissing] = useState(false);
+  const onMissing = useCallback(() => setMissing(true), []);
+  const text = useLazy(language ? loadPanels : null, onMissing);
+  if (!language) return null;
+  return text?.offline.otherLanguage({ language }) ?? (missing ? null : undefined);
 }
 
 function useInterventionNotice(notice: Notice | null): LazyText {
