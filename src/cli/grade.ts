@@ -1,19 +1,20 @@
 import { existsSync } from 'node:fs';
 import { batchesOf } from '../formats/homework/batches.ts';
 import {
-  VERDICTS,
   detailsText,
   gradedRows,
   identicalText,
+  readingNotes,
   resultsCsv,
   studentName,
   submissionsProblemText,
   taskProblemText,
+  verdictsFor,
 } from '../formats/homework/results.ts';
 import type { DescribeMiss, GradedRow } from '../formats/homework/results.ts';
 import { SUBMISSION_LIMITS, listTextOf, readSubmissions } from '../formats/homework/submissions.ts';
 import type { Submissions } from '../formats/homework/submissions.ts';
-import { leftOutOf, readTask, taskAddress } from '../formats/homework/task.ts';
+import { readTask } from '../formats/homework/task.ts';
 import type { HomeworkTask } from '../formats/homework/task.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { en } from '../i18n/homework/en.ts';
@@ -52,14 +53,16 @@ export const grade = defineCommand(
       submissions,
       answers.map((answer) => grades.get(answer)!),
     );
-    if (values.csv) return resultsCsv(text, submissions, rows, describe);
-    const leftOut = 'challenge' in task && leftOutOf(task);
-    const offer = leftOut
-      ? `${text.task.without[leftOut]} ${text.task.add[leftOut]}: ${taskAddress({ ...task, search: {} })}\n`
-      : '';
-    if (!values.json) return tableText(text, submissions, rows) + offer;
-    const headerLine = submissions.header?.line ?? null;
-    return `${JSON.stringify({ counts: Object.fromEntries(countsOf(rows)), headerLine, rows: rows.map(rowJson) })}\n`;
+    if (values.csv) {
+      // The CSV has no room for notes, and its "Identical to" uses the names.
+      if (submissions.nameColumns.length + submissions.skippedLines.length > 0)
+        process.stderr.write(`${readingNotes(text, submissions).join(' ')}\n`);
+      return resultsCsv(text, submissions, rows, describe);
+    }
+    if (!values.json) return tableText(text, submissions, rows);
+    const { header, skippedLines, nameColumns } = submissions;
+    const counts = Object.fromEntries(countsOf(rows));
+    return `${JSON.stringify({ counts, headerLine: header?.line ?? null, skippedLines, nameColumns, rows: rows.map(rowJson) })}\n`;
   },
 );
 
@@ -94,7 +97,7 @@ async function submissionsFrom(
 }
 
 const countsOf = (rows: readonly GradedRow[]) =>
-  VERDICTS.map(
+  verdictsFor(rows).map(
     (verdict) => [verdict, rows.filter((row) => row.verdict === verdict).length] as const,
   );
 
@@ -114,14 +117,16 @@ const rowJson = (row: GradedRow) => ({
 
 function tableText(
   text: HomeworkMessages,
-  { header }: Submissions,
+  submissions: Submissions,
   rows: readonly GradedRow[],
 ): string {
   const nameWidth = Math.min(
     NAME_WIDTH_MAX,
     Math.max(...rows.map((row) => studentName(text, row).length)),
   );
-  const verdictWidth = Math.max(...VERDICTS.map((verdict) => text.verdicts[verdict].length));
+  const verdictWidth = Math.max(
+    ...verdictsFor(rows).map((verdict) => text.verdicts[verdict].length),
+  );
   const lines = rows.map((row) => {
     const others = identicalText(text, row);
     return [
@@ -131,7 +136,5 @@ function tableText(
     ].join('  ');
   });
   const totals = countsOf(rows).map(([verdict, count]) => `${text.verdicts[verdict]}: ${count}`);
-  return [...lines, '', ...(header ? [text.links.header(header)] : []), totals.join(', '), ''].join(
-    '\n',
-  );
+  return [...lines, '', ...readingNotes(text, submissions), totals.join(', '), ''].join('\n');
 }

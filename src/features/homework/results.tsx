@@ -1,12 +1,13 @@
 import { useEffect, useState } from 'react';
 import {
-  VERDICTS,
   detailsText,
   identicalText,
+  readingNotes,
   resultsCsv,
   studentName,
+  verdictsFor,
 } from '../../formats/homework/results.ts';
-import type { DescribeMiss, GradedRow } from '../../formats/homework/results.ts';
+import type { DescribeMiss, GradedRow, HomeworkVerdict } from '../../formats/homework/results.ts';
 import { count } from '../../i18n/format.ts';
 import { QuietButton, ToggleButton } from '../../kit/buttons.tsx';
 import { PageSection } from '../../kit/page.tsx';
@@ -15,8 +16,7 @@ import { readingText } from '../../views/lessons/lesson-text.ts';
 import type { TextProps } from './props.ts';
 import type { Grading } from './state.ts';
 
-const FILTERS = ['all', ...VERDICTS, 'identical'] as const;
-type Filter = (typeof FILTERS)[number];
+type Filter = 'all' | HomeworkVerdict | 'identical';
 
 const passes = (filter: Filter) => (row: GradedRow) =>
   filter === 'identical' ? row.identical.length > 1 : filter === 'all' || filter === row.verdict;
@@ -46,10 +46,10 @@ export function Results({
     <PageSection
       id="homework-results"
       title={results.title}
-      hint={submissions.header ? text.links.header(submissions.header) : undefined}
+      hint={readingNotes(text, submissions).join(' ') || undefined}
     >
       <div className="panel-views homework-filters">
-        {FILTERS.map((one) => (
+        {(['all', ...verdictsFor(rows), 'identical'] as const).map((one) => (
           <ToggleButton key={one} aria-pressed={one === filter} onClick={() => setFilter(one)}>
             {filterNames[one]} <b>{count(rows.filter(passes(one)).length)}</b>
           </ToggleButton>

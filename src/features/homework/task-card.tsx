@@ -31,7 +31,7 @@ export function TaskCard(props: TextProps & { readonly task: HomeworkTask }) {
       </div>
       <div>
         <p>{text.task.send}</p>
-        {'challenge' in task && task.search && <p className="second">{text.task.searched}</p>}
+        {'challenge' in task && <p className="second">{text.task.searched}</p>}
         {leftOut && (
           <p className="second">
             {text.task.without[leftOut]}{' '}

@@ -13,7 +13,7 @@ import { decodeLink, encodeLink } from '../link/link.ts';
 import type { LinkContent } from '../link/link.ts';
 import type { GradeBatch } from './batches.ts';
 import { linksIn } from './submissions.ts';
-import { lessonOf, taskAddress, taskAt } from './task.ts';
+import { leftOutOf, lessonOf, taskAddress, taskAt } from './task.ts';
 import type { ExerciseTask, HomeworkTask } from './task.ts';
 
 export type GradeReason =
@@ -24,6 +24,7 @@ export type GradeReason =
   | 'tooManyActions'
   | 'otherRun'
   | 'testsPassed'
+  | 'failsFullTest'
   | 'testFailed'
   | 'codeError'
   | 'noCode'
@@ -60,7 +61,11 @@ function testCode(input: ChallengeInput): Grade {
   const result = [...testChallenge(input)].at(-1)!;
   if (result.kind === 'failed')
     return { reason: 'testFailed', failure: result.counterexample.kind };
-  return { reason: result.kind === 'passed' ? 'testsPassed' : 'codeError' };
+  if (result.kind !== 'passed') return { reason: 'codeError' };
+  if (!leftOutOf(input)) return { reason: 'testsPassed' };
+  // A reduced test passes wrong code. The student met the task as it was set, so the teacher decides.
+  const full = testCode({ ...input, search: {} });
+  return full.reason === 'testsPassed' ? full : { ...full, reason: 'failsFullTest' };
 }
 
 /** Yields each answer with its grade. */

@@ -8,7 +8,7 @@ import { SUBMISSION_LIMITS } from './submissions.ts';
 import type { Submission, Submissions, SubmissionsProblem } from './submissions.ts';
 import type { TaskProblem } from './task.ts';
 
-export const VERDICTS = ['solved', 'unsolved', 'broken', 'missing'] as const;
+const VERDICTS = ['solved', 'undecided', 'unsolved', 'broken', 'missing'] as const;
 export type HomeworkVerdict = (typeof VERDICTS)[number];
 
 const VERDICT_OF: Readonly<Record<GradeReason, HomeworkVerdict>> = {
@@ -19,6 +19,7 @@ const VERDICT_OF: Readonly<Record<GradeReason, HomeworkVerdict>> = {
   tooManyActions: 'unsolved',
   otherRun: 'unsolved',
   testsPassed: 'solved',
+  failsFullTest: 'undecided',
   testFailed: 'unsolved',
   codeError: 'unsolved',
   noCode: 'unsolved',
@@ -47,6 +48,23 @@ export function gradedRows({ rows }: Submissions, grades: readonly Grade[]): Gra
     groups.set(key, identical);
     return { ...row, ...grade, verdict: VERDICT_OF[grade.reason], identical };
   });
+}
+
+/** The verdicts to count. Only a task with a reduced test can be undecided, so that one is listed only if it occurs. */
+export const verdictsFor = (rows: readonly GradedRow[]): HomeworkVerdict[] =>
+  VERDICTS.filter((one) => one !== 'undecided' || rows.some(({ verdict }) => verdict === one));
+
+/** How the list was read: its header, the other lines that are no student's, and where the names came from. */
+export function readingNotes(
+  { links }: HomeworkMessages,
+  { header, skippedLines, nameColumns }: Submissions,
+): string[] {
+  const columns = nameColumns.map(({ number, heading }) => `“${heading.slice(0, 60)}” (${number})`);
+  return [
+    header && links.header(header),
+    skippedLines.length > 0 && links.skipped({ lines: skippedLines }),
+    columns.length > 0 && links.names({ columns }),
+  ].filter((note) => typeof note === 'string');
 }
 
 export const studentName = (text: HomeworkMessages, { name, line }: Submission): string =>

@@ -2,6 +2,7 @@
 import { dsvFormat } from 'd3-dsv';
 import { decoded } from '../scenario/decode.ts';
 import { delimitedText, lineCount } from './delimited.ts';
+import { IDENTITY, NAME, nameColumnsOf } from './name-columns.ts';
 
 export const SUBMISSION_LIMITS = {
   rows: 2000,
@@ -22,17 +23,23 @@ export interface Submissions {
   /** Lines above the header are its title, and are skipped. */
   readonly header: Row | null;
   readonly rows: readonly Submission[];
+  /** The lines below the header that are no student's. */
+  readonly skippedLines: readonly number[];
+  /** The columns from which the names were taken, if others could have been. */
+  readonly nameColumns: readonly Column[];
+}
+
+interface Column {
+  /** From 1. */
+  readonly number: number;
+  readonly heading: string;
 }
 
 export type SubmissionsProblem =
   | { readonly kind: 'tooLarge' | 'workbook' | 'noLinks' }
   | { readonly kind: 'quote' | 'longCell'; readonly line: number }
   | { readonly kind: 'severalSheets'; readonly names: string }
-  | {
-      readonly kind: 'whichColumn';
-      /** Numbered from 1. */
-      readonly columns: readonly { readonly number: number; readonly heading: string }[];
-    };
+  | { readonly kind: 'whichColumn'; readonly columns: readonly Column[] };
 
 type Result<Value = Submissions> =
   | { readonly ok: true; readonly value: Value }
@@ -44,6 +51,11 @@ interface Row {
   readonly line: number;
   readonly cells: readonly string[];
 }
+
+const columnAt = (header: Row | null, at: number): Column => ({
+  number: at + 1,
+  heading: header?.cells[at] ?? '',
+});
 
 const refused = (problem: SubmissionsProblem): Result => ({ ok: false, problem });
 
@@ -58,14 +70,6 @@ export const linksIn = (text: string): string[] => [
 const hasLink = (text: string): boolean => text.search(LINK) >= 0;
 const hasAddress = (text: string): boolean => hasLink(text) || text.includes('://');
 
-const NAME = /(?<![a-z])((first|last|full|sur|student)?names?|naam)(?![a-z])|(?<!\S)नाम(?!\S)/i;
-const IDENTITY = /(?<![a-z@.])(student|roll|e-?mail|username|id)(?![a-z@])|छात्र|रोल|ईमेल/i;
-const LAST_NAME = /(?<![a-z])(last ?name|surname|family name)|सरनेम|उपनाम/i;
-const FIRST_NAME = /(?<![a-z])(first|given|middle) ?name/i;
-/** Columns that a quiz adds for each question, in Google Forms and in Microsoft Forms. */
-const ABOUT_A_QUESTION = /\[(score|feedback)\]$|^(points|feedback) - /i;
-const NAME_OF_OTHER =
-  /(?<![a-z])(group|team|father|mother|parent|guardian|teacher|college|school|institute|course|class|project|file|user)(['’]?s)? name|name of (your |the )?(?!student|your |the )|(पिता|माता|कॉलेज|स्कूल|टीम) का नाम/i;
 /** Moodle writes a dash, or an empty paragraph, for no answer. */
 const isBlank = (cell: string): boolean =>
   /^[-–]?$/.test(cell.replace(/<\/?(p|br)\b[^<>]{0,99}>|&nbsp;/g, '').trim());
@@ -76,7 +80,9 @@ const tidy = (cell: string): string =>
     .normalize('NFC')
     .replace(/[\u200b\u00ad\u202a-\u202e\u2066-\u2069]/g, '')
     .replace(/[\s\p{Cc}]+/gu, ' ')
-    .trim();
+    .trim()
+    // The mark that keeps a spreadsheet from running a cell, which saved grades have too.
+    .replace(/^'(?=[=+\-@])/, '');
 
 function rowsOf(text: string, delimiter: string): Row[] {
   let nextLine = 1;
@@ -140,39 +146,49 @@ function linkColumnsOf(rows: readonly Row[]): number[] {
     .sort((a, b) => a - b);
 }
 
-/** The groups of columns that may hold a student's name, the likeliest first. */
-function nameColumnsOf(header: Row | null, linkColumn: number): number[][] {
-  const headings = header?.cells ?? [];
-  const matching = (word: RegExp): number[] =>
-    headings.flatMap((cell, at) =>
-      at !== linkColumn && word.test(cell) && !ABOUT_A_QUESTION.test(cell) ? at : [],
-    );
-  const [first, last] = [matching(FIRST_NAME), matching(LAST_NAME)];
-  const whole = matching(NAME).filter(
-    (at) => ![...first, ...last].includes(at) && !NAME_OF_OTHER.test(headings[at]!),
-  );
-  const parts = [
-    ...(first.length > 0 ? first : whole.slice(0, 1)),
-    ...last.filter((at) => !first.includes(at)),
-  ];
-  return [parts, ...whole.map((at) => [at]), matching(IDENTITY), matching(NAME)];
-}
-
-function nameReader(header: Row | null, linkColumn: number): (row: Row) => string {
-  const choices = nameColumnsOf(header, linkColumn);
+/** Reads each row's name, and notes the columns that it came from. */
+function nameReader(header: Row | null, linkColumn: number) {
+  const { choices, named, isCertain } = nameColumnsOf(header?.cells ?? [], linkColumn);
+  const used = new Set<number>();
   const withoutAddresses = (cells: readonly string[]): string =>
     cells
       .flatMap((cell) => cell.split(' '))
       .filter((word) => word !== '' && !hasAddress(word))
       .join(' ');
-  return ({ cells }) =>
-    choices
-      .map((columns) => withoutAddresses(columns.map((at) => cells[at] ?? '')))
-      .find(Boolean) ??
-    withoutAddresses(cells.length === 1 ? cells : cells.toSpliced(linkColumn, 1)).replace(
-      / ?[:–-]$/,
-      '',
-    );
+  const nameOf = ({ cells }: Row): string => {
+    const textOf = (columns: readonly number[]) =>
+      withoutAddresses(columns.map((at) => cells[at] ?? ''));
+    const choice = choices.find(textOf);
+    for (const at of choice ?? []) used.add(at);
+    if (choice) return textOf(choice);
+    const rest = [...cells.keys()].filter((at) => at !== linkColumn && !named.includes(at));
+    const isLine = cells.length === 1 && !named.includes(0);
+    return textOf(isLine ? [0] : choices.length > 0 ? [] : rest).replace(/ ?[:–-]$/, '');
+  };
+  const taken = (): Column[] =>
+    isCertain &&
+    named.every((at) => used.has(at)) &&
+    choices.filter((one) => used.has(one[0]!)).length < 2
+      ? []
+      : [...used].sort((a, b) => a - b).map((at) => columnAt(header, at));
+  return { nameOf, taken };
+}
+
+/** Qualtrics writes three headers: its own codes, the questions, and identifiers in JSON. */
+const isImportIds = ({ cells }: Row): boolean => cells[0]!.startsWith('{"ImportId"');
+
+/** The rows that Canvas and Moodle put among the students. */
+const NO_STUDENT = /^(points possible|(manual|automatic) posting|muted|(overall|group) average)$/i;
+
+/** True for a further header, such as a translation of the first, and for a tool's own rows. */
+function isNoStudent(row: Row, linkColumn: number): boolean {
+  const { cells } = row;
+  if (cells.some(hasAddress)) return false;
+  const isHeader =
+    OTHER_HEADING.test(cells[linkColumn] ?? '') &&
+    cells.some((cell, at) => at !== linkColumn && NAME.test(cell) && /^\D{1,30}$/.test(cell)) &&
+    !cells.some((cell) => /\d|@/.test(cell));
+  return isHeader || isImportIds(row) || NO_STUDENT.test(cells.find(Boolean)!);
 }
 
 /** The text of a class's file. The reader of workbooks is loaded only for one. */
@@ -207,19 +223,25 @@ export function readSubmissions(given: string, column?: string): Result {
   )
     return refused({ kind: 'tooLarge' });
 
-  const titled = headerWithLinkOf(all);
+  const titled = all[all.findIndex(isImportIds) - 1] ?? headerWithLinkOf(all);
   const linkColumns = linkColumnsOf(all.filter((row) => row !== titled));
   if (linkColumns.length === 0) return refused({ kind: 'noLinks' });
   const header = titled ?? headerOf(all, linkColumns[0]!);
-  const columns = linkColumns.map((at) => ({ number: at + 1, heading: header?.cells[at] ?? '' }));
+  const columns = linkColumns.map((at) => columnAt(header, at));
   const chosen = column === undefined ? linkColumns : columnsCalled(column, header, all);
   if (chosen.length !== 1) return refused({ kind: 'whichColumn', columns });
   const [linkColumn] = chosen as [number];
 
-  const nameOf = nameReader(header, linkColumn);
+  const { nameOf, taken } = nameReader(header, linkColumn);
   const headerText = header?.cells.join('\n');
-  const rows = all
-    .filter((row) => row.line > (header?.line ?? 0) && row.cells.join('\n') !== headerText)
+  const below = all.filter((row) => row.line > (header?.line ?? 0));
+  const skipped = new Set(
+    below.filter(
+      (row) => header && (row.cells.join('\n') === headerText || isNoStudent(row, linkColumn)),
+    ),
+  );
+  const rows = below
+    .filter((row) => !skipped.has(row))
     .map((row): Submission => {
       const own = row.cells[linkColumn] ?? '';
       // A comma typed in a name pushes the link into the next column.
@@ -227,7 +249,8 @@ export function readSubmissions(given: string, column?: string): Result {
       return { ...row, name: nameOf(row), answer: stray ?? (isBlank(own) ? '' : own) };
     });
   if (rows.length > SUBMISSION_LIMITS.rows) return refused({ kind: 'tooLarge' });
-  return { ok: true, value: { header, rows } };
+  const skippedLines = [...skipped].map(({ line }) => line);
+  return { ok: true, value: { header, rows, skippedLines, nameColumns: taken() } };
 }
 
 function columnsCalled(column: string, header: Row | null, rows: readonly Row[]): number[] {

@@ -18,9 +18,10 @@ export const en = {
     preview: 'Try it as a student',
     searched: 'Grading searches each solution for a failure, which can take a minute per student.',
     without: {
-      search: 'This link is graded by the fixed runs only, which miss many bugs.',
+      search:
+        'This link sets the fixed runs only. Code that passes them but fails the search is graded as undecided.',
       liveness:
-        'This link is graded without the test of liveness, so code that stops for good can pass.',
+        'This link sets no test of liveness. Code that fails only that test is graded as undecided.',
     },
     add: { search: 'Grade with the search too', liveness: 'Grade liveness too' },
     change: 'Another task',
@@ -78,6 +79,10 @@ export const en = {
     progress: (p: { done: number; total: number }) =>
       `Graded ${count(p.done)} of ${count(p.total)}`,
     header: (p: { line: number }) => `Line ${p.line} was read as the header.`,
+    skipped: (p: { lines: readonly number[] }) =>
+      `${p.lines.length === 1 ? 'Line' : 'Lines'} ${p.lines.join(', ')} named no student, and ${p.lines.length === 1 ? 'was' : 'were'} skipped.`,
+    names: (p: { columns: readonly string[] }) =>
+      `The students’ names were taken from the ${p.columns.length === 1 ? 'column' : 'columns'} ${p.columns.join(', ')}.`,
   },
   results: {
     title: 'Results',
@@ -97,6 +102,7 @@ export const en = {
   },
   verdicts: {
     solved: 'Solved',
+    undecided: 'Undecided',
     unsolved: 'Not solved',
     broken: 'Broken link',
     missing: 'No link',
@@ -110,6 +116,7 @@ export const en = {
       `${plural(p.count, 'action')}, more than the task allows`,
     otherRun: 'Not an attempt at this task: another map or seed',
     testsPassed: 'Passed every run of the test',
+    failsFullTest: 'Passed the reduced test that this task’s link sets, but failed the full test',
     testFailed: 'Failed the test',
     codeError: 'The code stops with an error',
     noCode: 'The link holds no code',

@@ -22,9 +22,9 @@ export const hiLatn: HomeworkMessages = {
       'Grading mein har solution mein galti search hoti hai, isliye ek student par ek minute lag sakta hai.',
     without: {
       search:
-        'Is link ke solutions sirf tay runs se check hote hain, jinmein kai bugs pakde nahi jaate.',
+        'Is link mein sirf tay runs hain. Jo code unmein pass ho par search mein fail, uska faisla aap par chhoda jaata hai.',
       liveness:
-        'Is link ke solutions mein liveness check nahi hoti, isliye hamesha ke liye atakne wala code bhi pass ho sakta hai.',
+        'Is link mein liveness ka test nahi hai. Jo code sirf usi mein fail ho, uska faisla aap par chhoda jaata hai.',
     },
     add: { search: 'Search se bhi check kijiye', liveness: 'Liveness bhi check kijiye' },
     change: 'Doosra task',
@@ -81,6 +81,9 @@ export const hiLatn: HomeworkMessages = {
     stop: 'Rokiye',
     progress: (p) => `${count(p.total)} mein se ${count(p.done)} check hue`,
     header: (p) => `Line ${p.line} ko header maana gaya.`,
+    skipped: (p) =>
+      `Line ${p.lines.join(', ')} mein koi student nahi tha, isliye grade nahi diya gaya.`,
+    names: (p) => `Students ke naam column ${p.columns.join(', ')} se liye gaye.`,
   },
   results: {
     title: 'Nateeje',
@@ -100,6 +103,7 @@ export const hiLatn: HomeworkMessages = {
   },
   verdicts: {
     solved: 'Solve hua',
+    undecided: 'Faisla nahi hua',
     unsolved: 'Solve nahi hua',
     broken: 'Link kharab',
     missing: 'Link nahi',
@@ -112,6 +116,7 @@ export const hiLatn: HomeworkMessages = {
     tooManyActions: (p) => `${count(p.count)} action, limit se zyada`,
     otherRun: 'Yeh is task ka run nahi hai: map ya seed alag hai',
     testsPassed: 'Test ke har run mein pass',
+    failsFullTest: 'Is task ke link wale chhote test mein pass, par poore test mein fail',
     testFailed: 'Test mein fail',
     codeError: 'Code error dekar ruk jaata hai',
     noCode: 'Link mein code nahi hai',

@@ -19,9 +19,9 @@ export const hi: HomeworkMessages = {
     preview: 'छात्र बनकर देखिए',
     searched: 'जाँचते समय हर हल में ग़लती खोजी जाती है, इसलिए एक छात्र पर एक मिनट लग सकता है।',
     without: {
-      search: 'इस लिंक के हल सिर्फ़ तय रन से जाँचे जाते हैं, जिनमें कई ग़लतियाँ पकड़ में नहीं आतीं।',
+      search: 'इस लिंक में सिर्फ़ तय रन हैं। जो कोड उनमें पास हो पर खोज में फ़ेल, उसका फ़ैसला आप पर छोड़ा जाता है।',
       liveness:
-        'इस लिंक के हल में liveness नहीं जाँची जाती, इसलिए हमेशा के लिए अटकने वाला कोड भी पास हो सकता है।',
+        'इस लिंक में liveness का टेस्ट नहीं है। जो कोड सिर्फ़ उसी में फ़ेल हो, उसका फ़ैसला आप पर छोड़ा जाता है।',
     },
     add: { search: 'खोज से भी जाँचिए', liveness: 'Liveness भी जाँचिए' },
     change: 'दूसरा काम',
@@ -76,6 +76,8 @@ export const hi: HomeworkMessages = {
     stop: 'रोकिए',
     progress: (p) => `${count(p.total)} में से ${count(p.done)} जाँचे गए`,
     header: (p) => `लाइन ${p.line} को हेडर माना गया।`,
+    skipped: (p) => `लाइन ${p.lines.join(', ')} में कोई छात्र नहीं था, इसलिए जाँच नहीं हुई।`,
+    names: (p) => `छात्रों के नाम कॉलम ${p.columns.join(', ')} से लिए गए।`,
   },
   results: {
     title: 'नतीजे',
@@ -95,6 +97,7 @@ export const hi: HomeworkMessages = {
   },
   verdicts: {
     solved: 'हल हुआ',
+    undecided: 'फ़ैसला नहीं हुआ',
     unsolved: 'हल नहीं हुआ',
     broken: 'लिंक ख़राब',
     missing: 'लिंक नहीं',
@@ -107,6 +110,7 @@ export const hi: HomeworkMessages = {
     tooManyActions: (p) => `${count(p.count)} ऐक्शन, सीमा से ज़्यादा`,
     otherRun: 'यह इस काम का रन नहीं है: मैप या seed अलग है',
     testsPassed: 'टेस्ट के हर रन में पास',
+    failsFullTest: 'इस लिंक वाले छोटे टेस्ट में पास, पर पूरे टेस्ट में फ़ेल',
     testFailed: 'टेस्ट में फ़ेल',
     codeError: 'कोड गड़बड़ी से रुक जाता है',
     noCode: 'लिंक में कोड नहीं है',

@@ -34,13 +34,13 @@ test('a stage of Raft is graded with the search, even if its link does not name 
   expect(taskAt('?code=raft-election')).toHaveProperty('search');
 });
 
-test('a bug that only the search reaches fails a new task, and still passes an old one', async () => {
+test('a bug that only the search reaches fails a new task, and leaves an old one undecided', async () => {
   await loadSandbox();
   // The fixed runs all have five replicas.
   const source = `${CHALLENGES[0].solution}\nfunction onStart(node) { if (node.majority === 2) throw 1; }`;
   const reasonUnder = (link: string) =>
     [...gradeBatch({ task: taskAt(link), answers: [answerWith(source)] })][0]![1].reason;
-  expect(reasonUnder('?code=always-answer')).toBe('testsPassed');
+  expect(reasonUnder('?code=always-answer')).toBe('failsFullTest');
   expect(reasonUnder('?code=always-answer&search=1')).toBe('codeError');
 });
 

@@ -88,3 +88,65 @@ test('a comma before a link in a sentence is not taken for the delimiter', () =>
     ['Ravi', '1.BBBB'],
   ]);
 });
+
+function listOf(text: string) {
+  const result = readSubmissions(text);
+  if (!result.ok) throw new Error(result.problem.kind);
+  return { ...result.value, names: result.value.rows.map(({ name }) => name) };
+}
+
+test.each([
+  ['Father’s First Name', 'Student Name'],
+  ['Mother Last Name', 'Name'],
+  ['guardian_name', 'student_name'],
+  ['FatherName', 'Full Name'],
+  ['Name (Parent)', 'Name (as in school records)'],
+  ['Name of Class Teacher', 'Name of the Candidate'],
+  ['Student’s father’s name', 'Name and class'],
+  ['College full name', 'What is your name?'],
+  ['School / College Name', 'Student'],
+  ['Warden Name', 'Name'],
+  ['Name', 'Student name'],
+  ['पिता का पहला नाम', 'छात्र का नाम'],
+  ['माता/पिता का नाम', 'नाम:'],
+  ['विद्यालय का नाम', 'विद्यार्थी का नाम'],
+  ['Pita ka naam', 'Aapka naam'],
+])('of the columns “%s” and “%s”, the second is the student, and is named', (other, own) => {
+  expect(listOf(`${other},${own},Link\nMohan,Asha,${A}`)).toMatchObject({
+    names: ['Asha'],
+    nameColumns: [{ number: 2, heading: own }],
+  });
+});
+
+test('a student without a name never gets a parent’s', () => {
+  const names = (head: string, row: string) => listOf(`${head},Link\n${row},${A}`).names;
+  expect(names('Roll No,Name,Father’s Name,Parent email', '7,,Mohan,m@example.org')).toEqual(['7']);
+  expect(names('Name,Father’s Name', ',Mohan')).toEqual(['']);
+  expect(names('Seat,Mother’s Name', 'B4,Uma')).toEqual(['B4']);
+  expect(names('Seat,Father', 'B4,Mohan')).toEqual(['B4']);
+  expect(names('First name,Surname,First name,Surname', 'Asha,Rao,Uma,Rao')).toEqual(['Asha Rao']);
+});
+
+test('a lone column that may be somebody else’s name is named', () => {
+  expect(listOf(`Warden name,Link\nMohan,${A}`).nameColumns).toMatchObject([{ number: 1 }]);
+});
+
+test('the only columns of names go without saying', () => {
+  expect(listOf(`Surname,First name,Email,Link\nRao,Asha,a@example.org,${A}`)).toMatchObject({
+    names: ['Asha Rao'],
+    nameColumns: [],
+  });
+});
+
+test.each([
+  [
+    'Qualtrics',
+    `RecipientLastName,Q1,Q2\nRecipient Last Name,Your name,Solve ${B}\n"{""ImportId"":""a""}",b,c\n,Asha,${A}`,
+    [3],
+  ],
+  ['Canvas', `Student,ID,Essay\n,,Manual Posting\n  Points Possible,,10\nAsha,5,${A}`, [2, 3]],
+  ['Moodle', `Last name,First name,Response 1\n,Asha,${A}\nOverall average,,`, [3]],
+  ['a bilingual sheet', `Name,Link\nनाम,लिंक\nAsha,${A}`, [2]],
+])('the extra rows of %s are no students, and are listed', (_, text, skippedLines) => {
+  expect(listOf(text)).toMatchObject({ names: ['Asha'], skippedLines });
+});
