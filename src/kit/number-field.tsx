@@ -26,7 +26,7 @@ export interface NumberFieldProps extends Omit<
   readonly onInvalid?: () => void;
 }
 
-type Problem = 'empty' | 'unread' | 'notWhole' | 'tooSmall' | 'tooLarge';
+type Problem = 'empty' | 'unread' | 'ambiguous' | 'notWhole' | 'tooSmall' | 'tooLarge';
 
 /** The text as typed, so that "16." is not rewritten to "16". */
 interface TypedNumber {
@@ -90,8 +90,9 @@ export function NumberField(props: NumberFieldProps) {
   }
   const report = (number: number | null) => (number === null ? onEmpty?.() : onChange(number));
   const enter = (text: string): void => {
-    const number = parseNumber(text, unit);
-    const problem = problemOf(text, number, props);
+    const read = parseNumber(text, unit);
+    const number = read === 'ambiguous' ? null : read;
+    const problem = read === 'ambiguous' ? read : problemOf(text, number, props);
     const before = draft ? draft.before : value;
     setDraft({ text, problem, before });
     if (!problem) report(number);

@@ -54,8 +54,19 @@ function withPoint(digits: string, unit: NumberUnit): string {
   return DECIMAL_COMMA.test(digits) ? digits.replace(',', '.') : digits;
 }
 
-/** Reads the whole text as a number of `unit`, as people type it: "₹1.2 lakh", or "2 s" for 2000 ms. Otherwise null. */
-export function parseNumber(typed: string, unit: NumberUnit): number | null {
+/** "12,00" is 12, or 1,200 with its comma misplaced, or 12,000 with a digit missing. */
+function isAmbiguous(digits: string, unit: NumberUnit): boolean {
+  const [, decimals] = /^[+-]?[1-9]\d*,(\d{2,3})$/.exec(digits) ?? [];
+  if (decimals === undefined || unit === 'percent' || GROUPED.test(digits)) return false;
+  // Times often have two decimals, but nobody writes them if they are zeros.
+  return unit === 'rupees' || unit === 'rate' || Number(decimals) === 0;
+}
+
+/**
+ * Reads the whole text as a number of `unit`, as people type it: "₹1.2 lakh", or "2 s" for 2000 ms. Null if it is none,
+ * and 'ambiguous' if its comma could mark decimals or thousands.
+ */
+export function parseNumber(typed: string, unit: NumberUnit): number | 'ambiguous' | null {
   const text = typed
     .normalize('NFKC')
     .toLowerCase()
@@ -69,6 +80,7 @@ export function parseNumber(typed: string, unit: NumberUnit): number | null {
   const size = sizesOf(unit).find(([words]) => new RegExp(`^(${words})$`).test(word))?.[1];
   const plain = withPoint(digits, unit);
   if (size === undefined || !PLAIN.test(plain)) return null;
+  if (size === 1 && isAmbiguous(digits, unit)) return 'ambiguous';
   // Rounded, because 1.1 lakh is not 110,000 in binary.
   const number = size === 1 ? Number(plain) : Number((Number(plain) * size).toPrecision(14));
   return Number.isFinite(number) ? number : null;

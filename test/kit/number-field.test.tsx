@@ -69,6 +69,8 @@ test.each<[string, number, NumberUnit?]>([
   ['−2', -2],
   ['1.5E-3', 0.0015],
   ['₹1.1 lakh', 110_000, 'rupees'],
+  ['1,25 lakh', 125_000, 'rupees'],
+  ['30,25', 30.25, 'ms'],
   ['Rs.500/-', 500, 'rupees'],
   ['२ करोड़ रुपये', 20_000_000, 'rupees'],
   ['2 Cr. rupaye', 20_000_000, 'rupees'],
@@ -96,6 +98,17 @@ test.each([
     expect(field()).toHaveAccessibleDescription(`${cause} ${says.inUse({ value: '3' })}`);
   },
 );
+
+test.each<[string, NumberUnit]>([
+  ['12,00', 'rupees'],
+  ['₹1,50', 'rupees'],
+  ['1200,000', 'rupees'],
+  ['25,00', 'rate'],
+  ['12,00', 'ms'],
+])('“%s” in a field of %s is asked about', (text, unit) => {
+  expect(type(text, { unit })).not.toHaveBeenCalled();
+  expect(field()).toHaveAccessibleDescription(`${says.ambiguous} ${says.inUse({ value: '3' })}`);
+});
 
 test('an optional field reports that it was emptied', () => {
   const onEmpty = vi.fn();
