@@ -96,7 +96,7 @@ test('`decide` exits with 1 if one site confirms payments alone, and ends with s
   );
   expect(stdout).toMatch(/Smallest change: .* 2, .* 2, New witness 1\. .*survives any one site/);
   expect(stdout).toMatch(
-    /lost for good: 7\sh.*\nNot modelled\n.*with the smallest change:\netcd:\n--heartbeat-interval=100 /s,
+    /lost for good: 7\sh.*\nNot modelled\n.*for a new cluster with the smallest change:\netcd:\n--heartbeat-interval=100 .*member add --learner/s,
   );
 });
 

@@ -9,6 +9,7 @@ export interface DecisionNote {
     | 'corner-or-site'
     | 'bad-cell'
     | 'ambiguous-cell'
+    | 'several-times'
     | 'cell-twice'
     | 'name-mismatch'
     | 'similar-names'

@@ -116,6 +116,21 @@ function withLabelledSitesMarked(rows: readonly Row[]): Row[] {
   }));
 }
 
+const unmarked = (text: string): string => text.replaceAll(AS_NAME, '');
+
+const withoutMarks = (read: LatencyEntries): LatencyEntries => ({
+  ...read,
+  entries: read.entries.map((entry) => ({
+    ...entry,
+    from: unmarked(entry.from),
+    to: unmarked(entry.to),
+    text: unmarked(entry.text),
+  })),
+  rowNames: read.rowNames.map(unmarked),
+  columnNames: read.columnNames.map(unmarked),
+  skippedNames: read.skippedNames.map(unmarked),
+});
+
 /** The label of a row such as `Within one region: 2 ms`. Undefined for any other row. */
 function scopeOf({ cells }: Row): string | undefined {
   const [label = '', ...others] = cells.filter(Boolean);
@@ -136,7 +151,7 @@ function tableOf(
   const marked = withNamesMarked(retained);
   const read = readPairs(marked) ?? readGrid(marked);
   if (!read.ok) return read;
-  const found = JSON.parse(JSON.stringify(read.value).replaceAll(AS_NAME, '')) as LatencyEntries;
+  const found = withoutMarks(read.value);
   const { entries, skippedNames, isGrid } = found;
   const unclear = entries.find(({ scale }) => scale.direction === 'unclear');
   if (unclear) return failed('which-direction', { line: unclear.position.line });

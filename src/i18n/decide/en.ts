@@ -37,6 +37,8 @@ export const en = {
     allPairs: 'Also run each pair of data centres apart',
     keys: 'Keys that the requests share (fewer means more conflicts)',
     hours: 'Hours a year',
+    hoursFor: (p: P<'hours'> & { siteCount: number; hostingCount: number }) =>
+      `These hours are for the layout before the change: ${p.siteCount} sites, ${p.hostingCount} with replicas. Each site and each pair keeps its share, so this layout has – ${p.hours}.`,
     inIndia: 'Data centres in India',
     keepInIndia: 'Keep replicas in India',
   },
@@ -254,8 +256,13 @@ export const en = {
   },
   settings: {
     title: 'Settings, as measured',
-    today: (p: P<'product'>) => `${p.product}, for today’s layout:`,
-    changed: (p: P<'product'>) => `${p.product}, with the smallest change:`,
+    today: (p: P<'product'>) => `${p.product}, for a new cluster with today’s layout:`,
+    changed: (p: P<'product'>) => `${p.product}, for a new cluster with the smallest change:`,
+    running: {
+      etcd: 'A running etcd ignores --initial-cluster. Add members one at a time: run etcdctl member add --learner, start the member with the settings that this prints, and run etcdctl member promote once it has caught up. Then drop any others, one at a time, with etcdctl member remove. See “Runtime reconfiguration” in etcd’s documentation.',
+      Cassandra:
+        'A running Cassandra needs ALTER KEYSPACE instead, once the new nodes have joined. That copies no data: run nodetool rebuild in a new data centre, and nodetool repair --full where the replication factor rose. Until they finish, reads can miss data. See “Adding a datacenter to a cluster” and “Updating the replication factor” in DataStax’s documentation.',
+    },
     none: 'None are given, because no level fits.',
     raftTimers: (p: { heartbeatMs: number; electionMs: number }) =>
       `Raft’s RTO rests on an election timeout of ${p.electionMs} ms and a heartbeat of ${p.heartbeatMs} ms.`,
@@ -335,6 +342,7 @@ export const en = {
     struck: (p: P<'level'>) => `${p.level} was struck out in step 1.`,
     assumed: 'assumed',
     yours: 'yours',
+    derived: 'derived for this layout',
     rbi: 'RBI, Harmonisation of Turn Around Time, 20 Sep 2019',
     prices: {
       margin: 'Margin of a request, ₹',
@@ -476,7 +484,9 @@ export const en = {
       `${p.a}–${p.b} is assumed: ${p.ms} ms, at 2.4 ms per 100 km.`,
     skipped: (p: P<'name'>) => `“${p.name}” is not taken for a data centre.`,
     'unread-time': (p: P<'line' | 'text'>) =>
-      `Line ${p.line}: the time in “${p.text}” was not read. Put each pair and its time on a line of its own.`,
+      `Line ${p.line}: the time in “${p.text}” was not read. Write each pair with one time, as in “A to B: 30 ms”, and delete other text that has times.`,
+    'several-times': (p: P<'line' | 'from' | 'to' | 'text'>) =>
+      `Line ${p.line}, ${p.from}–${p.to}: “${p.text}” holds several times. Keep one, such as the average.`,
   },
   cli: {
     badHours: (p: P<'given'>) => `--lost-hours is hours a year, from 0 to 8760, not "${p.given}".`,

@@ -32,6 +32,8 @@ export const hiLatn: DecideMessages = {
     allPairs: 'Data centres ki har jodi ka link tod kar bhi chalaiye',
     keys: 'Requests kitni keys par aati hain (kam keys, zyada conflicts)',
     hours: 'Saal mein kitne ghante',
+    hoursFor: (p) =>
+      `Yeh ghante badlaav se pehle ke layout ke hain: ${p.siteCount} sites, jinmein se ${p.hostingCount} mein replicas the. Har site aur har jodi ka hissa wahi rehta hai, isliye is layout mein hain – ${p.hours}.`,
     inIndia: 'India ke data centres',
     keepInIndia: 'Replicas India mein hi rakhiye',
   },
@@ -244,8 +246,13 @@ export const hiLatn: DecideMessages = {
   },
   settings: {
     title: 'Settings, jin se naapa gaya',
-    today: (p) => `${p.product}, abhi ke layout ke liye:`,
-    changed: (p) => `${p.product}, sabse chhote badlaav ke saath:`,
+    today: (p) => `${p.product}, abhi ke layout wale naye cluster ke liye:`,
+    changed: (p) => `${p.product}, sabse chhote badlaav wale naye cluster ke liye:`,
+    running: {
+      etcd: 'Chalta hua etcd --initial-cluster ko nahi padhta. Members ek-ek karke jodiye: etcdctl member add --learner chalaiye, jo settings woh print kare unse member start kijiye, aur uska data barabar ho jaane par etcdctl member promote chalaiye. Phir jo members nahi chahiye, unhein ek-ek karke etcdctl member remove se hataiye. etcd ke docs mein “Runtime reconfiguration” dekhiye.',
+      Cassandra:
+        'Chalte hue Cassandra mein iski jagah, naye nodes judne ke baad, ALTER KEYSPACE chalaiye. Usse data copy nahi hota: naye data centre mein nodetool rebuild chalaiye, aur jahan replication factor badha hai wahan nodetool repair --full. Inke poore hone tak reads mein data chhoot sakta hai. DataStax ke docs mein “Adding a datacenter to a cluster” aur “Updating the replication factor” dekhiye.',
+    },
     none: 'Koi level fit nahi hota, isliye settings nahi di gayi.',
     raftTimers: (p) =>
       `Raft ka RTO ${p.electionMs} ms ke election timeout aur ${p.heartbeatMs} ms ke heartbeat par naapa hai.`,
@@ -326,6 +333,7 @@ export const hiLatn: DecideMessages = {
     struck: (p) => `${p.level} step 1 mein bahar ho chuka hai.`,
     assumed: 'maana hua',
     yours: 'aapka diya hua',
+    derived: 'is layout ke hisaab se',
     rbi: 'RBI, Harmonisation of Turn Around Time, 20 Sep 2019',
     prices: {
       margin: 'Ek request ka margin, ₹',
@@ -466,7 +474,9 @@ export const hiLatn: DecideMessages = {
       `${p.a}–${p.b} maana hua hai: ${p.ms} ms, har 100 km par 2.4 ms ke hisaab se.`,
     skipped: (p) => `“${p.name}” ko data centre nahi maana gaya.`,
     'unread-time': (p) =>
-      `Line ${p.line}: “${p.text}” ka time padha nahi gaya. Har jodi aur uska time alag line par likhiye.`,
+      `Line ${p.line}: “${p.text}” ka time padha nahi gaya. Har jodi ke saath ek hi time likhiye, jaise “A to B: 30 ms”, aur time wala baaki text hata dijiye.`,
+    'several-times': (p) =>
+      `Line ${p.line}, ${p.from}–${p.to}: “${p.text}” mein kai time hain. Ek hi rakhiye, jaise average.`,
   },
   cli: {
     badHours: (p) => `--lost-hours saal ke ghante hain, 0 se 8760 tak; "${p.given}" nahi.`,

@@ -32,6 +32,8 @@ export const hi: DecideMessages = {
     allPairs: 'डेटा सेंटर की हर जोड़ी का लिंक तोड़कर भी चलाइए',
     keys: 'रिक्वेस्ट कितनी key पर आती हैं (कम key, ज़्यादा conflict)',
     hours: 'साल में कितने घंटे',
+    hoursFor: (p) =>
+      `ये घंटे बदलाव से पहले के layout के हैं: ${p.siteCount} साइट, जिनमें से ${p.hostingCount} में replica थे। हर साइट और हर जोड़ी का हिस्सा वही रहता है, इसलिए इस layout में हैं – ${p.hours}।`,
     inIndia: 'भारत के डेटा सेंटर',
     keepInIndia: 'Replica भारत में ही रखिए',
   },
@@ -230,8 +232,13 @@ export const hi: DecideMessages = {
   },
   settings: {
     title: 'सेटिंग, जिनसे नापा गया',
-    today: (p) => `${p.product}, अभी के layout के लिए:`,
-    changed: (p) => `${p.product}, सबसे छोटे बदलाव के साथ:`,
+    today: (p) => `${p.product}, अभी के layout वाले नए cluster के लिए:`,
+    changed: (p) => `${p.product}, सबसे छोटे बदलाव वाले नए cluster के लिए:`,
+    running: {
+      etcd: 'चलता हुआ etcd --initial-cluster को नहीं पढ़ता। Member एक-एक करके जोड़िए: etcdctl member add --learner चलाइए, उसकी बताई सेटिंग से member शुरू कीजिए, और उसका डेटा बराबर हो जाने पर etcdctl member promote चलाइए। फिर जो member नहीं चाहिए, उन्हें एक-एक करके etcdctl member remove से हटाइए। etcd के दस्तावेज़ में “Runtime reconfiguration” देखिए।',
+      Cassandra:
+        'चलते हुए Cassandra में इसकी जगह, नए node जुड़ने के बाद, ALTER KEYSPACE चलाइए। उससे डेटा कॉपी नहीं होता: नए डेटा सेंटर में nodetool rebuild चलाइए, और जहाँ replication factor बढ़ा है वहाँ nodetool repair --full। इनके पूरे होने तक read में डेटा छूट सकता है। DataStax के दस्तावेज़ में “Adding a datacenter to a cluster” और “Updating the replication factor” देखिए।',
+    },
     none: 'कोई level ठीक नहीं बैठता, इसलिए सेटिंग नहीं दी गईं।',
     raftTimers: (p) =>
       `Raft का RTO ${p.electionMs} ms के election timeout और ${p.heartbeatMs} ms के heartbeat पर नापा है।`,
@@ -309,6 +316,7 @@ export const hi: DecideMessages = {
     struck: (p) => `${p.level} पहले क़दम में बाहर हो चुका है।`,
     assumed: 'माना हुआ',
     yours: 'आपका दिया हुआ',
+    derived: 'इस layout के हिसाब से',
     rbi: 'RBI, Harmonisation of Turn Around Time, 20 सितंबर 2019',
     prices: {
       margin: 'एक रिक्वेस्ट का मुनाफ़ा, ₹',
@@ -438,7 +446,9 @@ export const hi: DecideMessages = {
     estimated: (p) => `${p.a}–${p.b} माना हुआ है: ${p.ms} ms, हर 100 km पर 2.4 ms के हिसाब से।`,
     skipped: (p) => `“${p.name}” को डेटा सेंटर नहीं माना गया।`,
     'unread-time': (p) =>
-      `लाइन ${p.line}: “${p.text}” का समय पढ़ा नहीं गया। हर जोड़ी और उसका समय अलग लाइन पर लिखिए।`,
+      `लाइन ${p.line}: “${p.text}” का समय पढ़ा नहीं गया। हर जोड़ी के साथ एक ही समय लिखिए, जैसे “A to B: 30 ms”, और समय वाला बाक़ी टेक्स्ट हटा दीजिए।`,
+    'several-times': (p) =>
+      `लाइन ${p.line}, ${p.from}–${p.to}: “${p.text}” में कई समय हैं। एक ही रखिए, जैसे औसत।`,
   },
   cli: {
     badHours: (p) => `--lost-hours साल के घंटे हैं, 0 से 8760 तक; "${p.given}" नहीं।`,

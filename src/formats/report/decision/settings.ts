@@ -185,7 +185,7 @@ export const settingsOf = (outcome: MeasuredGrid) =>
   layoutsOf(outcome).map(({ plan: { decision }, level, isChanged }) => {
     const parts = partsOf(decision, level);
     return {
-      product: level === 'RAFT' ? 'etcd' : 'Cassandra',
+      product: level === 'RAFT' ? ('etcd' as const) : ('Cassandra' as const),
       level,
       isChanged,
       lines: parts.flatMap(({ lines }) => lines),
@@ -211,6 +211,7 @@ export function settingsElements(text: DecideMessages, outcome: MeasuredGrid): R
         el('p.note', `${place}:`),
         el('div.settings', ...lines.map((line) => el('div', el('code', line)))),
       ]),
+      ...(isChanged ? [el('p', text.settings.running[product])] : []),
     ]),
     caveats.length > 0 ? bullets(caveats) : el('p.note', text.settings.none),
   ];

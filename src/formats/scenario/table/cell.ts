@@ -37,6 +37,8 @@ const PING_LABEL = /^(?:rtt |round-trip )?min\/avg\/max(?:\/\w+)? ?[=:] ?/i;
 const WINDOWS_PING = /^minimum = (\w+), maximum = (\w+), average = (\w+)$/i;
 /** Meant as a time, readable or not, so that `>300` is reported as a cell and not taken for a name. */
 const LIKE_A_TIME = /^(?:[>≥]=? ?\d|\d[\d.,]* ?(?:ms)? ?(?:[(/+?]|[-–] ?[\d.]+$))/i;
+/** A list of samples, as in `24.8, 26.2` or `24 ms and 26 ms`. */
+const SEVERAL = /^\d[\d.]* ?(?:m?s)?(?:[,;] | (?:and|or|&) )\d/i;
 /** A date, or a numbered name such as `1 (Mumbai)`. */
 const NOT_A_TIME = /^(?:\d\d?\/\d\d?\/20\d\d\b|20\d\d[-/]\d\d?\b|\d+ \(\p{Lu}\p{Ll})/u;
 
@@ -79,7 +81,8 @@ export function isTime(cell: string): boolean {
   if (SINGLE.test(cell)) return true;
   const text = bare(withoutRemark(plain(cell)).time);
   return (
-    !NOT_A_TIME.test(text) && [SINGLE, BOUND, RANGE, LIKE_A_TIME].some((form) => form.test(text))
+    !NOT_A_TIME.test(text) &&
+    [SINGLE, BOUND, RANGE, LIKE_A_TIME, SEVERAL].some((form) => form.test(text))
   );
 }
 
@@ -203,13 +206,14 @@ function numberIn(text: string, scale: LatencyNotation): Omit<CellTime, 'isOneWa
   return { ms: times.length <= 4 && min <= avg && avg <= max ? avg : NaN, form: 'summary' };
 }
 
-type Unreadable = 'bad-cell' | 'ambiguous-cell';
+type Unreadable = 'bad-cell' | 'ambiguous-cell' | 'several-times';
 
 /** Parses a cell as a round trip; null if none was measured. `1,200` is ambiguous: it could mean 1.2 or 1200. */
 export function timeIn(written: string, scale: LatencyNotation): CellTime | null | Unreadable {
   const cell = plain(written);
   if (NOT_MEASURED.test(cell) || isSelf(cell)) return null;
   if (cell.length > LONGEST_CELL) return 'bad-cell';
+  if (SEVERAL.test(cell)) return 'several-times';
   const { time: text, remark } = withoutRemark(cell);
   const time = numberIn(bare(text), scale);
   if (time.form !== 'summary' && /(?<!\d)[1-9],\d{3}(?![\de])/i.test(text)) return 'ambiguous-cell';

@@ -89,3 +89,22 @@ test.each([
   expect(table).toMatchObject({ value: { skippedNames: [] } });
   expect(table.ok && table.value.names.toSorted()).toEqual(['Agra', 'Goa', name]);
 });
+
+test.each([
+  '- Pune - Goa: 24.80, 26.20 [Avg: 25.5 ms]\n- Pune - Agra: 32.80, 32.20 [Avg: 32.5 ms]',
+  'Pune to Goa: 24 ms and 26 ms',
+  'Pune,Goa,"24, 26"',
+  '|  | Goa | Agra |\n|-|-|-|\n| Pune | 24; 26 | 30 |\n| Goa | | 41 |',
+])('a pair with several times is refused for that reason: %j', (text) => {
+  expect(read(text)).toMatchObject({
+    problem: { kind: 'several-times', parameters: { from: 'Pune', to: 'Goa' } },
+  });
+});
+
+test('a matrix of 650 places is refused with the limit on data centres', () => {
+  const names = Array.from({ length: 650 }, (_, i) => `p${i}`);
+  const text = [`,${names.join()}`, ...names.map((name) => name + ',9'.repeat(650))].join('\n');
+  expect(read(text)).toMatchObject({
+    problem: { kind: 'too-many-sites', parameters: { n: 650, limit: 16 } },
+  });
+}, 60_000);
