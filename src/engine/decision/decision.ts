@@ -81,6 +81,11 @@ export interface DecisionSite {
   readonly inIndia?: boolean;
 }
 
+export interface LayoutSize {
+  readonly sites: number;
+  readonly sitesWithReplicas: number;
+}
+
 export interface DecisionInput {
   readonly data: (typeof DECISION_DATA)[number];
   readonly deadline: Micros;
@@ -100,6 +105,8 @@ export interface DecisionInput {
   /** What must be survived. Absent means any one machine, as a preference rather than a requirement. */
   readonly survive?: FailureFamily;
   readonly hours: Readonly<Record<TroubleKind, number>>;
+  /** The size of the layout for which a file's `hours` were given. Those of a `DecisionInput` are derived from them. */
+  readonly hoursFor?: LayoutSize;
   readonly prices: Prices;
 }
 

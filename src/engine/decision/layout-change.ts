@@ -15,34 +15,10 @@ import { nearestFirst } from './recommend.ts';
 import type { Recommendation } from './recommend.ts';
 import { standingOf } from './standing.ts';
 import type { LevelRanking } from './standing.ts';
-import { hoursLeftFor } from './year.ts';
+import { hoursLeftFor, hoursOfLayout, layoutSizeOf } from './year.ts';
 
 /** The most seeds with which a change is tried, so that the search adds little to the grid's time. */
 export const LAYOUT_CHANGE_RUNS = 4;
-
-type Hours = DecisionInput['hours'];
-
-/**
- * The hours of the layout `after`, if those of the layout `before` are `hours`. Each site and each pair keeps the user's
- * own, since sharing the same total among more would look like a saving. Default hours stay as they are, or they would
- * count as the user's and rank the levels.
- */
-function hoursAfter(before: DecisionInput, after: DecisionInput['sites'], hours: Hours): Hours {
-  if (!isGiven({ ...before, hours }, 'hours')) return hours;
-  const hosting = (sites: typeof after) => sites.filter(({ replicas }) => replicas > 0).length;
-  const pairs = (sites: typeof after) => Math.max(1, (hosting(sites) * (hosting(sites) - 1)) / 2);
-  // Rounded, because the form shows them after the change is applied.
-  const grown = (kind: keyof Hours, countIn: (sites: typeof after) => number): number =>
-    countIn(after) === countIn(before.sites)
-      ? hours[kind]
-      : Number(((hours[kind] * countIn(after)) / countIn(before.sites)).toPrecision(4));
-  return {
-    ...hours,
-    off: grown('off', ({ length }) => length),
-    apart: grown('apart', pairs),
-    lost: grown('lost', hosting),
-  };
-}
 
 /** Adds an empty last site, as far from each site as that site's median neighbour with replicas. */
 function withWitness(decision: DecisionInput): DecisionInput {
@@ -107,8 +83,14 @@ export function planLayoutChange(
   const grown = used.includes(sites.length) ? withWitness(decision) : decision;
   const replicasOf = (i: number): number => sizes[used.indexOf(i)] ?? 0;
   const changed = grown.sites.map((site, i) => ({ ...site, replicas: replicasOf(i) }));
-  const hours = hoursAfter(decision, changed, decision.hours);
-  const layout = { ...grown, sites: changed, hours, levels: [level] };
+  const size = layoutSizeOf(sites);
+  const layout = {
+    ...grown,
+    sites: changed,
+    ...(isGiven(decision, 'hours') && { hoursFor: decision.hoursFor ?? size }),
+    hours: hoursOfLayout({ ...decision, sites: changed, hoursFor: size }),
+    levels: [level],
+  };
   const isDurable = data === 'merges' || soleHoldersOf(layout, level).length === 0;
   return isDurable && isWithinLimits(layout) ? planGrid(layout, () => isPriced) : null;
 }
@@ -166,7 +148,7 @@ export function layoutChangeOf(
   survival: SurvivalTable,
 ): LayoutChange {
   const { level } = plan.rows[0]!;
-  const { hours, levels, prices } = today.plan.decision;
+  const { hours, levels, prices, sites } = today.plan.decision;
   const before = today.cells[levels.indexOf(level)]!;
   const savingAt = (lost: number): Estimate =>
     difference(
@@ -176,7 +158,11 @@ export function layoutChangeOf(
           plan,
           level,
           row,
-          hoursAfter(today.plan.decision, plan.decision.sites, { ...hours, lost }),
+          hoursOfLayout({
+            ...plan.decision,
+            hours: { ...hours, lost },
+            hoursFor: layoutSizeOf(sites),
+          }),
         ),
       ),
     );

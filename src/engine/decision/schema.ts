@@ -48,6 +48,9 @@ const schema = v.strictObject({
   ownMachine: v.exactOptional(v.boolean()),
   survive: v.exactOptional(v.picklist(FAILURE_FAMILIES)),
   hours: numbers(USUAL.hours, 0, HOURS_A_YEAR),
+  hoursFor: v.exactOptional(
+    v.strictObject({ sites: integer(1, MOST.sites), sitesWithReplicas: integer(1, MOST.sites) }),
+  ),
   prices: numbers(USUAL.prices, 0, LIMITS.money),
 });
 

@@ -1,6 +1,6 @@
 /** Turns the grid's cells into a year, in which each failure lasts its assumed hours. */
-import { HOURS_A_YEAR, sumBy } from './decision.ts';
-import type { DecisionInput, TroubleKind } from './decision.ts';
+import { HOURS_A_YEAR, isGiven, sumBy } from './decision.ts';
+import type { DecisionInput, LayoutSize, TroubleKind } from './decision.ts';
 import { shareEstimate, weightedSum } from './estimate.ts';
 import type { Estimate } from './estimate.ts';
 import type { CellSummary, GridPlan } from './grid.ts';
@@ -16,6 +16,31 @@ export function columnHoursOf({ columns, decision }: GridPlan, hours = decision.
   );
   const failing = columns.map(({ kind }) => each[kind] ?? 0);
   return failing.with(0, Math.max(0, HOURS_A_YEAR - sumBy(failing, Number)));
+}
+
+export const layoutSizeOf = (sites: DecisionInput['sites']): LayoutSize => ({
+  sites: sites.length,
+  sitesWithReplicas: sites.filter(({ replicas }) => replicas > 0).length,
+});
+
+/**
+ * The hours of the decision's own sites, if its `hours` were given for a layout of the size `hoursFor`. Each site and each
+ * pair keeps its share, since sharing the same total among more would look like a saving. Default hours stay as they
+ * are, or they would count as the user's and rank the levels.
+ */
+export function hoursOfLayout(
+  decision: Omit<DecisionInput, 'roundTripsMs'>,
+): DecisionInput['hours'] {
+  const { hours, hoursFor, sites } = decision;
+  if (!hoursFor || !isGiven(decision, 'hours')) return hours;
+  const scaled = (given: number, countIn: (size: LayoutSize) => number): number =>
+    Number(((given * countIn(layoutSizeOf(sites))) / countIn(hoursFor)).toPrecision(12));
+  return {
+    ...hours,
+    off: scaled(hours.off, (size) => size.sites),
+    apart: scaled(hours.apart, ({ sitesWithReplicas: n }) => Math.max(1, (n * (n - 1)) / 2)),
+    lost: scaled(hours.lost, (size) => size.sitesWithReplicas),
+  };
 }
 
 /** The most hours that a year has left for one kind of failure. */

@@ -1,5 +1,5 @@
 /** Reads the input file for comparing consistency levels. A missing round-trip time is an error, not 0 ms. */
-import { LIMITS } from '../../engine/index.ts';
+import { LIMITS, isAlike } from '../../engine/index.ts';
 import {
   DECISION_LIMITS,
   DEFAULT_SITE,
@@ -7,6 +7,7 @@ import {
   LOCAL_ROUND_TRIP_MS,
 } from '../../engine/internal.ts';
 import { cityNamed, foldedName, parseDecisionFile, sumBy } from '../../engine/internal.ts';
+import { hoursOfLayout, layoutSizeOf } from '../../engine/internal.ts';
 import type { DecisionInput, DecisionFile } from '../../engine/internal.ts';
 import { DECISION_ALIASES } from './alias-tables.ts';
 import { readWithAliases } from './aliases.ts';
@@ -78,10 +79,12 @@ export function withTable(
     ...(file.sites.find((site) => foldedName(site.id) === foldedName(id)) ?? DEFAULT_SITE),
     id,
   }));
-  return { ok: true, value: { ...file, sites, roundTripsMs: read.value.matrix } };
+  // A table is another system, not a change of the earlier one.
+  const { hoursFor: _, ...rest } = file;
+  return { ok: true, value: { ...rest, sites, roundTripsMs: read.value.matrix } };
 }
 
-function problemOf({ sites, levels, roundTripsMs, hours }: DecisionFile) {
+function problemOf({ sites, levels, roundTripsMs }: DecisionFile) {
   const replicas = sumBy(sites, (site) => site.replicas);
   const names = sites.map(({ id }) => foldedName(id));
   const twice = sites.find((_, i) => names.indexOf(names[i]!) < i);
@@ -93,7 +96,6 @@ function problemOf({ sites, levels, roundTripsMs, hours }: DecisionFile) {
   if (sites.every(({ rate }) => rate === 0)) return failed('no-clients');
   if (levels.length === 0) return failed('no-levels');
   if (replicas < (levels.includes('THREE') ? 3 : 2)) return failed('too-few-replicas');
-  if (sumBy(Object.values(hours), Number) > HOURS_A_YEAR) return failed('too-many-hours');
   const isSquare =
     !roundTripsMs || [roundTripsMs, ...roundTripsMs].every(({ length }) => length === n);
   return isSquare ? null : failed('matrix-shape', { n });
@@ -144,7 +146,12 @@ export function resolveDecision(written: DecisionFile): ResultWithNotes<Resolved
   }
   const placed = withResidency({ ...rest, roundTripsMs, levels: [...new Set(rest.levels)] });
   if (!placed.ok) return placed;
-  const { decision } = placed.value;
+  const { hoursFor, ...own } = placed.value.decision;
+  const isDerived = hoursFor && !isAlike(hoursFor, layoutSizeOf(own.sites));
+  const decision = isDerived
+    ? { ...own, hoursFor, hours: hoursOfLayout({ ...own, hoursFor }) }
+    : own;
+  if (sumBy(Object.values(decision.hours), Number) > HOURS_A_YEAR) return failed('too-many-hours');
   warnings.push(...placed.value.warnings);
   const total = sumBy(decision.sites, ({ replicas }) => replicas);
   const [a, b] = decision.sites.filter(({ replicas }) => 2 * replicas === total);

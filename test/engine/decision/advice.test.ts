@@ -207,6 +207,7 @@ describe('a witness', () => {
     draft.edit(file);
     draft.applyChange(larger.plan.decision);
     expect(resolved(draft.store.getState().file).decision).toEqual(larger.plan.decision);
+    expect(draft.store.getState().file.hours).toEqual(file.hours);
     draft.removeSite(file.sites.length);
     expect(resolved(draft.store.getState().file).decision).toEqual(today.plan.decision);
   });

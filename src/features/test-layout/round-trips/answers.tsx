@@ -17,6 +17,7 @@ import type { Draft } from './state/decision-draft.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { Checkbox, Radio } from '../../../kit/inputs.tsx';
 import { draft } from './state/draft.ts';
+import { DerivedHours } from './derived-hours.tsx';
 import { DecisionField } from './number-field.tsx';
 import { RemovedSites } from './removed-sites.tsx';
 import { Residency } from './residency.tsx';
@@ -250,6 +251,7 @@ function More({ text, file, keyCount }: Props & { readonly keyCount: number | un
             onChange={(value) => draft.edit({ hours: { ...file.hours, [kind]: value } })}
           />
         ))}
+        <DerivedHours text={text} />
       </fieldset>
     </details>
   );

@@ -5,6 +5,7 @@ import { layoutChangeText } from '../../../formats/report/decision/layout-change
 import { hoursSource } from '../../../formats/report/decision/text.ts';
 import type { MeasuredGrid } from '../../../formats/report/decision/text.ts';
 import { draft } from './state/draft.ts';
+import { DerivedHours } from './derived-hours.tsx';
 import { DecisionField } from './number-field.tsx';
 
 export function LayoutChangeSection(props: {
@@ -33,6 +34,7 @@ export function LayoutChangeSection(props: {
           onChange={(lost) => draft.edit({ hours: { ...hours, lost } })}
         />
       )}
+      {isPriced && <DerivedHours text={text} />}
     </section>
   );
 }

@@ -24,14 +24,14 @@ function savingText(text: DecideMessages, { yearlySaving: { low, value, high } }
 }
 
 /** The hours of a lost site decide whether it pays, so the sentence gives the break-even rather than a refusal. */
-function paybackText(text: DecideMessages, { hours }: DecisionInput, change: LayoutChange): string {
+function paybackText(text: DecideMessages, today: DecisionInput, change: LayoutChange): string {
   const { yearlyCost, yearlySaving, paysFromLostHours: from } = change;
   if (yearlySaving.low > yearlyCost) return text.extra.pays;
   if (from === null) return text.extra.unpriced;
-  if (from <= hours.lost) return text.extra.unclear;
+  if (from <= today.hours.lost) return text.extra.unclear;
   return text.extra.paysFrom({
     hours: roughHours(text, from),
-    given: givenHours(text, hours, 'lost'),
+    given: givenHours(text, today, 'lost'),
   });
 }
 

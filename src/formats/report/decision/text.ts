@@ -117,8 +117,16 @@ export const hoursSource = (text: DecideMessages, hours: Hours, kind: keyof Hour
   sourceText(text, hours[kind] !== DEFAULT_DECISION.hours[kind]);
 
 /** As in "assumed: 3 h". */
-export const givenHours = (text: DecideMessages, hours: Hours, kind: keyof Hours): string =>
-  `${hoursSource(text, hours, kind)}: ${hoursText(text, hours[kind])}`;
+export function givenHours(
+  text: DecideMessages,
+  decision: DecisionInput,
+  kind: keyof Hours,
+): string {
+  const { hours, hoursFor } = decision;
+  const isDerived = hoursFor && kind !== 'slow' && kind !== 'storm';
+  const source = isDerived ? text.rupees.derived : hoursSource(text, hours, kind);
+  return `${source}: ${hoursText(text, hours[kind])}`;
+}
 
 /** Lists the hours of each kind of failure, and marks those that equal their default. */
 export const hoursList = (text: DecideMessages, hours: Hours): string =>

@@ -119,7 +119,7 @@ export function recommendationText(text: DecideMessages, outcome: MeasuredGrid):
   const { plan, recommendation } = outcome;
   const { verdict } = text;
   const { chosen, standings, tied, closestRival, mostAvailableUnsafe } = recommendation;
-  const { data, hours } = plan.decision;
+  const { data } = plan.decision;
   if (!chosen) return noFitText(text, outcome);
   const row = rowOf(outcome, chosen);
   const figures = ({ level, downHours, writeP99 }: LevelRanking) => ({
@@ -136,7 +136,7 @@ export function recommendationText(text: DecideMessages, outcome: MeasuredGrid):
         failure: text.troubles[closestRival.kind],
         isAbove: closestRival.more,
         hours: roughHours(text, closestRival.hours),
-        given: givenHours(text, hours, closestRival.kind),
+        given: givenHours(text, plan.decision, closestRival.kind),
       }),
     data === 'merges' &&
       chosen.level !== 'RAFT' &&

@@ -72,9 +72,6 @@ export function createDraft() {
     selectedSites: [],
     problem: null,
   }));
-  /** The assumptions that adding a witness replaced. They return with its removal, unless the user has changed them. */
-  let replaced: { witness: string; raised: DecisionFile['hours']; before: DecisionFile } | null =
-    null;
   const take = (
     read: ResultWithNotes<DecisionFile>,
     more: Partial<Draft> = { table: null },
@@ -120,23 +117,22 @@ export function createDraft() {
       edit({ sites, roundTripsMs: [...rows, sites.map(() => 'estimate')] });
       store.setState({ table: null });
     },
-    /** Takes the replicas and hours of `measured`, and any new site with the round trips that it was measured with. */
+    /** Takes the replicas of `measured`, and any new site with the round trips that it was measured with. */
     applyChange(measured: DecisionInput): void {
       const { file } = store.getState();
       const witness = measured.sites.at(-1)!;
       const sites = withReplicasOf(measured, file);
-      const { hours } = measured;
-      if (sites.some(({ id }) => id === witness.id)) return edit({ sites, hours });
+      const basis = measured.hoursFor && { hoursFor: measured.hoursFor };
+      if (sites.some(({ id }) => id === witness.id)) return edit({ sites, ...basis });
       const known = measured.roundTripsMs.at(-1)!;
       // A witness abroad that was left out has no measured round trip, but the file needs one.
       const trips = file.sites.map(
         ({ id }) => known[measured.sites.findIndex((site) => site.id === id)] ?? Math.max(...known),
       );
-      replaced = { witness: witness.id, raised: hours, before: file };
       edit({
         sites: [...sites, witness],
         roundTripsMs: [...matrixOf(file).map((row, i) => [...row, trips[i]!]), [...trips, null]],
-        hours,
+        ...basis,
         allPairs: measured.allPairs,
       });
       store.setState({ table: null });
@@ -144,12 +140,7 @@ export function createDraft() {
     removeSite(index: number): void {
       const { file } = store.getState();
       const roundTripsMs = matrixOf(file).map((row) => row.toSpliced(index, 1));
-      const before =
-        replaced?.witness === file.sites[index]?.id &&
-        replaced?.raised === file.hours &&
-        replaced?.before;
       edit({
-        ...(before && { hours: before.hours ?? {}, allPairs: before.allPairs ?? false }),
         sites: file.sites.toSpliced(index, 1),
         roundTripsMs: roundTripsMs.toSpliced(index, 1),
       });

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
+import { planLayoutChange } from '../../../../../src/engine/internal.ts';
+import { resolved } from '../../../../engine/decision/measured.ts';
 import {
   createDraft,
+  decisionText,
   shownRoundTrip,
 } from '../../../../../src/features/test-layout/round-trips/state/decision-draft.ts';
 
@@ -11,4 +14,20 @@ test('a typed round trip replaces both directions of a pasted table', () => {
   expect(shown()).toBe(21);
   draft.setRoundTrip(0, 1, 50);
   expect(shown()).toBe(50);
+});
+
+test('applying a witness and removing it, with reloads between, never changes the hours that were typed', () => {
+  const draft = createDraft();
+  const file = () => draft.store.getState().file;
+  const hours = { off: 4, apart: 2, slow: 1, storm: 0, lost: 8 };
+  draft.read('A,B,20');
+  draft.edit({ hours });
+  for (let round = 0; round < 2; round++) {
+    draft.applyChange(planLayoutChange(resolved(file()).decision, 'RAFT')!.decision);
+    draft.read(decisionText(file()));
+    expect(file().hours).toEqual(hours);
+    expect(resolved(file()).decision.hours).toEqual({ ...hours, off: 6, apart: 6, lost: 12 });
+    draft.removeSite(2);
+    expect([file().hours, resolved(file()).decision.hours]).toEqual([hours, hours]);
+  }
 });
