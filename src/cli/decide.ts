@@ -1,4 +1,4 @@
-/** The `decide` command recommends a consistency level. Exits with 1 if none qualifies. */
+/** The `decide` command recommends a consistency level. Exits with 1 if none qualifies, and with 3 if that is undecided. */
 import { dsvFormat } from 'd3-dsv';
 import {
   DECISION_DATA,
@@ -6,7 +6,7 @@ import {
   DECISION_RUNS,
   DEFAULT_DECISION,
 } from '../engine/internal.ts';
-import { FAILURE_FAMILIES, ceilingOf, goalStatusOf, hasOwnCosts } from '../engine/internal.ts';
+import { FAILURE_FAMILIES, ceilingOf, hasOwnCosts } from '../engine/internal.ts';
 import { measureDecision, planGrid } from '../engine/internal.ts';
 import type { DecisionFile } from '../engine/internal.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
@@ -15,6 +15,7 @@ import { hi } from '../i18n/decide/hi.ts';
 import { hiLatn } from '../i18n/decide/hi-latn.ts';
 import { decisionCsv, decisionData } from '../formats/report/decision/data.ts';
 import { siteLossWarnings } from '../formats/report/decision/caveats.ts';
+import { statusOf } from '../formats/report/decision/doubts.ts';
 import { decisionReport } from '../formats/report/decision/report.ts';
 import { decisionNoteText, decisionProblemText } from '../formats/report/decision/text.ts';
 import type { WordedNote } from '../formats/report/decision/text.ts';
@@ -44,6 +45,7 @@ import type { CommandResult } from './usage.ts';
 
 const TEXTS = { en, 'hi-Latn': hiLatn, hi };
 const RUNS_MAX = 1000;
+const EXIT_CODES = { met: 0, missed: 1, undecided: 3 };
 
 /** Splits a comma-separated list. A name that contains a comma is quoted, as in CSV. */
 const listOf = (text: string): string[] =>
@@ -148,8 +150,5 @@ async function runDecide({
       `${[...linesOf(el('div', report.pages)), '', report.subtitle].join('\n')}\n`,
     );
   };
-  const { chosen } = outcome.recommendation;
-  const isMet =
-    chosen && (!decision.survive || goalStatusOf(chosen.survival, decision.survive) === 'met');
-  return { text: printed(), exitCode: isMet ? 0 : 1, stderr: null };
+  return { text: printed(), exitCode: EXIT_CODES[statusOf(outcome, warnings)], stderr: null };
 }

@@ -147,7 +147,7 @@ export * from './decision/survival.ts';
 export * from './survival/table.ts';
 export * from './survival/by-site.ts';
 export { settingsText } from './survival/safer-settings.ts';
-export { servingSitesOf } from './decision/placement.ts';
+export { servingSitesOf, usesPaxos } from './decision/placement.ts';
 export type { Remedy } from './decision/remedies.ts';
 export type { ScenarioChange } from './survival/change.ts';
 export { overallStatusOf } from './requirement.ts';

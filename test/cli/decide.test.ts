@@ -123,6 +123,14 @@ test.each([
   expect([code, stderr]).toEqual([2, expect.stringContaining(reason)]);
 });
 
+test('`decide` exits with 3 if the traffic exceeds what the assumed machines serve', async () => {
+  const { stdout, code } = await decide('--levels', 'raft', '--replicas', '1', '--rate', '50000');
+  expect([code, stdout]).toEqual([
+    3,
+    expect.stringMatching(/^Undecided: .*\nCapacity is untested/),
+  ]);
+});
+
 test('a missed goal sets the exit code of `decide` only if it was asked for', async () => {
   const options = ['--levels', 'raft', '--replicas', '1', '--rate', '3'];
   expect((await decide(...options)).code).toBe(0);

@@ -83,5 +83,6 @@ export const DECIDE = {
   exitCodes: {
     0: 'A level meets every requirement',
     1: 'No level does on this layout, or none meets `--survive`',
+    3: 'Undecided: the best level may fit, but the input or the runs leave that open',
   },
 } as const satisfies CommandDefinition;

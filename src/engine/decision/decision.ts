@@ -69,6 +69,8 @@ export const DECISION_LIMITS = {
 
 /** Assumed round trip between two replicas of one data centre. */
 export const LOCAL_ROUND_TRIP_MS = 0.5;
+/** The longest plausible round trip within one site. */
+export const WITHIN_SITE_MS = 5;
 
 export interface DecisionSite {
   /** The data centre's name; it need not be a known city. */

@@ -1,10 +1,10 @@
 /** Reads a table of round-trip times in any of the forms that docs/formats.md lists. */
 import { LIMITS } from '../../engine/index.ts';
-import { DECISION_LIMITS, foldedName } from '../../engine/internal.ts';
+import { WITHIN_SITE_MS, DECISION_LIMITS, foldedName } from '../../engine/internal.ts';
 import { failed } from './decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from './decision-notes.ts';
 import { TOO_LONG } from './json.ts';
-import { WITHIN_SITE_MS, isName, isTime, timeIn } from './table/cell.ts';
+import { isName, isTime, timeIn } from './table/cell.ts';
 import { AS_NAME, isScope } from './table/entries.ts';
 import type { LatencyEntries, LatencyEntry, Row } from './table/entries.ts';
 import { readGrid } from './table/grid.ts';

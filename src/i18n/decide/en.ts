@@ -119,6 +119,15 @@ export const en = {
     p99: (p: P<'p99'>) => `Write p99: ${p.p99}.`,
     assumedCeiling:
       'Capacity is untested: your traffic exceeds our assumed machine, so describe yours.',
+    undecided: (p: P<'level'>) => `Undecided: these runs cannot tell whether ${p.level} fits`,
+    doubts: {
+      'at-ceiling':
+        'Your traffic is so near the ceiling that queues decide, and the runs have none. Measure the load, or use faster machines.',
+      'busier-keys':
+        'Your keys are busier than a run can make them, so Paxos would miss more deadlines than it did here.',
+      'rough-round-trips':
+        'Some round trips are only approximate, and longer ones could miss the deadline. Give one measured time for each pair.',
+    },
     runnerUp: {
       unsafe: (p: P<'level'>) => `${p.level} can lose writes.`,
       slow: (p: P<'level'>) => `${p.level} is too slow.`,

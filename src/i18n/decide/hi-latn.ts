@@ -33,7 +33,7 @@ export const hiLatn: DecideMessages = {
     keys: 'Requests kitni keys par aati hain (kam keys, zyada conflicts)',
     hours: 'Saal mein kitne ghante',
     hoursFor: (p) =>
-      `Yeh ghante badlaav se pehle ke layout ke hain: ${p.siteCount} sites, jinmein se ${p.hostingCount} mein replicas the. Har site aur har jodi ka hissa wahi rehta hai, isliye is layout mein hain – ${p.hours}.`,
+      `Yeh ghante badlaav se pehle ke layout ke hain: ${p.siteCount} sites, jinmein se ${p.hostingCount} mein replica tha. Har site aur har jodi ka hissa wahi rehta hai, isliye is layout mein hain – ${p.hours}.`,
     inIndia: 'India ke data centres',
     keepInIndia: 'Replicas India mein hi rakhiye',
   },
@@ -109,6 +109,16 @@ export const hiLatn: DecideMessages = {
     p99: (p) => `Write ka p99: ${p.p99}.`,
     assumedCeiling:
       'Capacity jaanchi nahi gayi: aapka traffic hamari maani hui machine se zyada hai, isliye apni machine bataiye.',
+    undecided: (p) =>
+      `Faisla nahi hua: in runs se pata nahi chalta ki ${p.level} fit hota hai ya nahi`,
+    doubts: {
+      'at-ceiling':
+        'Aapka traffic ceiling ke itna paas hai ki nateeja queues se tay hoga, aur runs mein queues nahi hain. Load naapiye, ya tez machines lijiye.',
+      'busier-keys':
+        'Aapki keys itni busy hain ki run mein waisa nahi ho sakta, isliye asal mein Paxos yahan se zyada baar deadline chookega.',
+      'rough-round-trips':
+        'Kuch round trips sirf andaaza hain, aur agar woh lambe nikle toh deadline chook sakti hai. Har jodi ka ek naapa hua time dijiye.',
+    },
     runnerUp: {
       unsafe: (p) => `${p.level} mein writes kho sakte hain.`,
       slow: (p) => `${p.level} bahut dheema hai.`,
@@ -251,7 +261,7 @@ export const hiLatn: DecideMessages = {
     running: {
       etcd: 'Chalta hua etcd --initial-cluster ko nahi padhta. Members ek-ek karke jodiye: etcdctl member add --learner chalaiye, jo settings woh print kare unse member start kijiye, aur uska data barabar ho jaane par etcdctl member promote chalaiye. Phir jo members nahi chahiye, unhein ek-ek karke etcdctl member remove se hataiye. etcd ke docs mein “Runtime reconfiguration” dekhiye.',
       Cassandra:
-        'Chalte hue Cassandra mein iski jagah, naye nodes judne ke baad, ALTER KEYSPACE chalaiye. Usse data copy nahi hota: naye data centre mein nodetool rebuild chalaiye, aur jahan replication factor badha hai wahan nodetool repair --full. Inke poore hone tak reads mein data chhoot sakta hai. DataStax ke docs mein “Adding a datacenter to a cluster” aur “Updating the replication factor” dekhiye.',
+        'Chalte hue Cassandra mein iski jagah, naye nodes judne ke baad, ALTER KEYSPACE chalaiye. Usse data copy nahi hota: naye data centre mein nodetool rebuild chalaiye, aur jahan replication factor badha hai wahan nodetool repair --full. Inke poore hone tak reads mein data chhoot sakta hai. DataStax ke docs mein data centre jodne aur replication factor badalne ke steps dekhiye.',
     },
     none: 'Koi level fit nahi hota, isliye settings nahi di gayi.',
     raftTimers: (p) =>
@@ -474,7 +484,7 @@ export const hiLatn: DecideMessages = {
       `${p.a}–${p.b} maana hua hai: ${p.ms} ms, har 100 km par 2.4 ms ke hisaab se.`,
     skipped: (p) => `“${p.name}” ko data centre nahi maana gaya.`,
     'unread-time': (p) =>
-      `Line ${p.line}: “${p.text}” ka time padha nahi gaya. Har jodi ke saath ek hi time likhiye, jaise “A to B: 30 ms”, aur time wala baaki text hata dijiye.`,
+      `Line ${p.line}: “${p.text}” ka time padha nahi gaya. Har jodi ke saath ek hi time likhiye, jaise “A se B: 30 ms”, aur time wala baaki text hata dijiye.`,
     'several-times': (p) =>
       `Line ${p.line}, ${p.from}–${p.to}: “${p.text}” mein kai time hain. Ek hi rakhiye, jaise average.`,
   },

@@ -116,13 +116,14 @@ function Decide({ text, gridText, problems }: DecideProps) {
             <Verdict
               text={text}
               grid={grid}
+              warnings={warnings}
               canPrint={printed !== null}
               goal={typed.survive ?? DEFAULT_GOAL}
             />
             <Warnings text={text} warnings={warnings} />
             <div className="survival-folds">
               <Fold title={text.steps.title}>
-                {advice && <Steps text={text} results={advice} />}
+                {advice && <Steps text={text} results={advice} warnings={warnings} />}
               </Fold>
               <Fold title={text.settings.title}>
                 {advice && <Settings text={text} results={advice} />}
@@ -177,12 +178,13 @@ function Verdict(props: {
   readonly grid: ReturnType<typeof useDecisionGrid>;
   readonly goal: FailureFamily;
   readonly canPrint: boolean;
+  readonly warnings: readonly WordedNote[];
 }) {
   const { text, grid, goal } = props;
   const { advice, firstTable } = grid.value!;
   const change = advice?.change;
   const summary = advice
-    ? decisionSummary(text, advice)
+    ? decisionSummary(text, advice, props.warnings)
     : {
         wording: survivalWordingOf(text, grid.plan!),
         title: text.survival.titleOf({ level: decisionLevelName(text, grid.plan!.rows[0]!.level) }),
@@ -205,8 +207,12 @@ interface Part {
   readonly results: MeasuredGrid | null;
 }
 
-function Steps({ text, results }: Part & { readonly results: MeasuredGrid }) {
-  const { layout, reasoning, requirements, details } = recommendationText(text, results);
+function Steps({
+  text,
+  results,
+  warnings,
+}: Part & { readonly results: MeasuredGrid; readonly warnings: readonly WordedNote[] }) {
+  const { layout, reasoning, requirements, details } = recommendationText(text, results, warnings);
   return (
     <>
       <p className="second">{`${basisOf(text, results.runs)}. ${layout}`}</p>

@@ -21,6 +21,7 @@ import { survivalJson } from '../survival.ts';
 import { siteOutcomesOf } from './by-site.ts';
 import { settingsOf } from './settings.ts';
 import { caveatsOf, siteLossWarnings } from './caveats.ts';
+import { doubtsOf, statusOf } from './doubts.ts';
 import type { MeasuredGrid, WordedNote } from './text.ts';
 
 /** Converts an infinite latency (an unanswered request) to null, since JSON has no Infinity. */
@@ -113,6 +114,11 @@ export function decisionData(outcome: MeasuredGrid, warnings: readonly WordedNot
     (recommendation.chosen ?? recommendation.leastUnsafe[0]!).level,
   );
   const { decision, rows, columns, leaderSite } = plan;
+  const best = recommendation.chosen?.level ?? null;
+  const isUndecided = statusOf(outcome, warnings) === 'undecided';
+  const doubts = doubtsOf(outcome, warnings).map((one) =>
+    typeof one === 'string' ? one : one.kind,
+  );
   return {
     sites: decision.sites,
     roundTripsMs: decision.roundTripsMs,
@@ -128,7 +134,8 @@ export function decisionData(outcome: MeasuredGrid, warnings: readonly WordedNot
       }),
     ),
     leader: decision.sites[leaderSite]!.id,
-    recommended: recommendation.chosen?.level ?? null,
+    recommended: isUndecided ? null : best,
+    undecided: isUndecided ? { level: best, because: [...new Set(doubts)] } : null,
     nearest: recommendation.leastUnsafe.map(({ level }) => level),
     levels: recommendation.standings.map((one, row) => levelData(plan, one, cells[row]!)),
     rupees: years.map((year) => ({

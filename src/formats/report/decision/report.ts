@@ -102,7 +102,11 @@ export function decisionReport(
   const { decision } = plan;
   const { report: messages, answers } = text;
   const names = decision.sites.map(({ id }) => siteName(text, id));
-  const { layout, reasoning, requirements, details } = recommendationText(text, outcome);
+  const { layout, reasoning, requirements, details } = recommendationText(
+    text,
+    outcome,
+    extras.warnings,
+  );
   const year = rupeeLines(text, outcome);
   const load = extras.load && loadLines(text, decision, extras.load);
   const notes = (isResidency: boolean) =>
@@ -171,7 +175,7 @@ export function decisionReport(
     // Let the browser place the later page breaks, because the table's length varies with the number of data centres.
     pages: [
       [
-        summaryElements(decisionSummary(text, outcome)),
+        summaryElements(decisionSummary(text, outcome, extras.warnings)),
         [text.survival.method, provenanceOf(text, extras.date)].map((note) => el('p.note', note)),
       ],
       [el('div.dense', first, second)],

@@ -13,11 +13,12 @@ import { cureText, layoutAction, machineCounts, noChangeText } from '../survival
 import { findingOf, sentenceOf } from '../survival.ts';
 import type { SurvivalSummary, SurvivalWording } from '../survival.ts';
 import { bySiteTable, changedWritesText } from './by-site.ts';
+import { undecidedText } from './doubts.ts';
 import { witnessTripsText } from './layout-change.ts';
 import { missesOf, requirementLines } from './requirements.ts';
 import { needsOrdinaryColumn } from './settings.ts';
 import { decisionLevelName, sentences, siteName, writeP99Text } from './text.ts';
-import type { MeasuredGrid } from './text.ts';
+import type { MeasuredGrid, WordedNote } from './text.ts';
 import { rowOf } from './verdict.ts';
 
 /** A scenario's first sites are the data centres, under shortened ids, with which their machines' ids begin. */
@@ -92,7 +93,11 @@ function changeText(text: DecideMessages, outcome: MeasuredGrid, shown: LevelRan
   );
 }
 
-export function decisionSummary(text: DecideMessages, outcome: MeasuredGrid): SurvivalSummary {
+export function decisionSummary(
+  text: DecideMessages,
+  outcome: MeasuredGrid,
+  warnings: readonly WordedNote[] = [],
+): SurvivalSummary {
   const { plan, recommendation } = outcome;
   const { decision } = plan;
   const { verdict, survival } = text;
@@ -109,19 +114,23 @@ export function decisionSummary(text: DecideMessages, outcome: MeasuredGrid): Su
       : status === 'missed' && decision.survive
         ? survival.missesGoal({ level, bad })
         : survival.but({ good: verdict.fits({ level }), bad });
+  const undecided = undecidedText(text, outcome, warnings);
   return {
     wording,
-    headline: sentences(
-      sentenceOf(wording, chosen ? advice : verdict.none),
-      chosen && hasLateP99(row[0]!) && sentenceOf(wording, verdict.lateP99),
-    ),
+    headline:
+      undecided?.headline ??
+      sentences(
+        sentenceOf(wording, chosen ? advice : verdict.none),
+        chosen && hasLateP99(row[0]!) && sentenceOf(wording, verdict.lateP99),
+      ),
     reason: sentences(
+      undecided?.reason,
       !chosen && verdict.nearest({ level }),
       !chosen && sentenceOf(wording, missesOf(requirementLines(text, plan, shown, row))),
       survival.layout({ sites: machineCounts(layoutOf(text, decision)) }),
       why,
       chosen && runnerUpText(text, outcome),
-      shown.exceedsAssumedCeiling && verdict.assumedCeiling,
+      !undecided && shown.exceedsAssumedCeiling && verdict.assumedCeiling,
       needsOrdinaryColumn(decision, shown.level) && text.settings.ordinaryColumn,
     ),
     change: changeText(text, outcome, shown),

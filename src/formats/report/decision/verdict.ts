@@ -10,13 +10,14 @@ import type { CellSummary, LevelRanking, Remedy } from '../../../engine/internal
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
 import { count, list, shortTime } from '../../../i18n/format.ts';
 import { STATUS_MARKS } from '../survival.ts';
+import { undecidedText } from './doubts.ts';
 import { guaranteeText, missesOf, requirementLines, requirementText } from './requirements.ts';
 import { hoursEstimate, rough, roughHours } from './rounding.ts';
 import { needsOrdinaryColumn } from './settings.ts';
 import { columnName, decisionLevelName, flooredPercent, hoursText } from './text.ts';
 import { givenHours, hoursList, machineSource } from './text.ts';
 import { sentences, siteName, siteNames, writeP99Text } from './text.ts';
-import type { MeasuredGrid } from './text.ts';
+import type { MeasuredGrid, WordedNote } from './text.ts';
 
 /** Above this share of a level's ceiling, queues add latency that the grid's runs do not have. */
 export const NEAR_CEILING = 0.7;
@@ -115,7 +116,11 @@ export function neverText(text: DecideMessages, { plan, recommendation }: Measur
   return sentences(text.never[decision.data], isCounter && text.isCounter);
 }
 
-export function recommendationText(text: DecideMessages, outcome: MeasuredGrid): VerdictText {
+export function recommendationText(
+  text: DecideMessages,
+  outcome: MeasuredGrid,
+  warnings: readonly WordedNote[] = [],
+): VerdictText {
   const { plan, recommendation } = outcome;
   const { verdict } = text;
   const { chosen, standings, tied, closestRival, mostAvailableUnsafe } = recommendation;
@@ -166,7 +171,9 @@ export function recommendationText(text: DecideMessages, outcome: MeasuredGrid):
   return {
     layout: layoutOf(text, outcome),
     requirements: requirementsOf(text, outcome, chosen),
-    reasoning: isOnly ? verdict.only : tied.length > 0 ? tie : verdict.mostAvailable,
+    reasoning:
+      undecidedText(text, outcome, warnings)?.headline ??
+      (isOnly ? verdict.only : tied.length > 0 ? tie : verdict.mostAvailable),
     details: [
       ...(costs ? [[verdict.costsLabel, costs] as const] : []),
       ...(changes || hasHours

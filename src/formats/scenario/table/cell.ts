@@ -18,8 +18,6 @@ export interface CellTime {
   readonly remark?: string;
 }
 
-/** The longest plausible round trip within one site. */
-export const WITHIN_SITE_MS = 5;
 const LONGEST_CELL = 100;
 
 const NOT_MEASURED = /^(?:[-\u2010-\u2015\u2212:]*|x|#?n\/?a|nan|null|none)$/i;

@@ -1,17 +1,8 @@
 /** Reads a matrix, whole or a triangle, with the sites' names in its first row and column. */
-import { cityNamed, foldedName } from '../../../engine/internal.ts';
+import { WITHIN_SITE_MS, cityNamed, foldedName } from '../../../engine/internal.ts';
 import { failed } from '../decision-notes.ts';
 import type { ResultWithNotes } from '../decision-notes.ts';
-import {
-  WITHIN_SITE_MS,
-  aboutTimes,
-  isName,
-  isPlainTime,
-  isSelf,
-  isTime,
-  roundTripIn,
-  scaleOf,
-} from './cell.ts';
+import { aboutTimes, isName, isPlainTime, isSelf, isTime, roundTripIn, scaleOf } from './cell.ts';
 import type { LatencyNotation } from './cell.ts';
 import { MAX_PLACES, isSummary } from './entries.ts';
 import type { LatencyEntries, LatencyEntry, Row } from './entries.ts';

@@ -1,8 +1,8 @@
 /** Decides which of a table's names mean the same site, and finds a site by any of them. */
-import { foldedName } from '../../../engine/internal.ts';
+import { WITHIN_SITE_MS, foldedName } from '../../../engine/internal.ts';
 import { failed } from '../decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from '../decision-notes.ts';
-import { WITHIN_SITE_MS, roundTripIn, wordsOf } from './cell.ts';
+import { roundTripIn, wordsOf } from './cell.ts';
 import { MAX_PLACES } from './entries.ts';
 import type { LatencyEntries, LatencyEntry } from './entries.ts';
 import { agree, isWithin, tagsOf } from './places.ts';
