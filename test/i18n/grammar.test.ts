@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import * as en from '../../src/i18n/grammar/en.ts';
 import * as hiLatn from '../../src/i18n/grammar/hi-latn.ts';
 import * as hi from '../../src/i18n/grammar/hi.ts';
+import { en as summary } from '../../src/screen/summary/text/en.ts';
 
 test.each([
   [en.cablesCut, 'A cable is cut', 'Two cables are cut'],
@@ -21,4 +22,15 @@ test.each([
   [hi.isApart, 'वरली और वाशी', 'वरली और वाशी बाक़ी से अलग हैं।'],
 ])('the verb agrees with the places that are cut off (%#)', (say, places, sentence) => {
   expect(say(places)).toBe(sentence);
+});
+
+test.each([
+  ['Delhi', 'Delhi has'],
+  ['Mumbai and Bengaluru', 'Mumbai and Bengaluru have'],
+  ['Other racks', 'Other racks have'],
+  ['All cities', 'All cities have'],
+])('the verb agrees with the side “%s”', (name, start) => {
+  expect(summary.side({ name, places: ['A'], have: 1, total: 3 })).toBe(
+    `${start} 1 of 3 replicas: A.`,
+  );
 });

@@ -34,6 +34,7 @@ export const en = {
     among: (p: { anomalyCount: number; answerCount: number }) =>
       `${p.anomalyCount === 0 ? 'No anomalies' : plural(p.anomalyCount, 'anomaly', 'anomalies')} in ${plural(p.answerCount, 'answer')}`,
     shouldBe: (p: { amount: string }) => `Should be ${p.amount}`,
+    range: (p: { from: string; to: string }) => `${p.from} to ${p.to}`,
     whyRange:
       'A range, because some requests have an unknown outcome: each may or may not have gone through.',
     overspent: (p: { amount: string }) => `Overspent by ${p.amount}`,

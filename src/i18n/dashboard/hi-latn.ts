@@ -30,6 +30,7 @@ export const hiLatn: DashboardMessages = {
     among: (p) =>
       `${count(p.answerCount)} jawab, ${p.anomalyCount === 0 ? 'koi anomaly nahi' : plural(p.anomalyCount, 'anomaly', 'anomalies')}`,
     shouldBe: (p) => `Sahi balance: ${p.amount}`,
+    range: (p) => `${p.from} se ${p.to} tak`,
     whyRange:
       'Yeh range hai, kyunki kuch requests ka nateeja pata nahi: woh poori hui bhi ho sakti hain, aur nahi bhi.',
     overspent: (p) => `${p.amount} zyada kharch hue`,

@@ -30,6 +30,7 @@ export const hi: DashboardMessages = {
     among: (p) =>
       `${plural(p.answerCount, 'जवाब', 'जवाबों')} में ${p.anomalyCount === 0 ? 'कोई anomaly नहीं' : plural(p.anomalyCount, 'anomaly', 'anomalies')}`,
     shouldBe: (p) => `सही बैलेंस: ${p.amount}`,
+    range: (p) => `${p.from} से ${p.to} तक`,
     whyRange: 'यह range है, क्योंकि कुछ रिक्वेस्ट का नतीजा पता नहीं: वे पूरी हुई भी हो सकती हैं, और नहीं भी।',
     overspent: (p) => `${p.amount} ज़्यादा ख़र्च हुए`,
     outside: 'इस अवधि के बाहर रन में anomalies हैं।',

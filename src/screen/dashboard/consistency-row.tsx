@@ -88,6 +88,9 @@ function balanceText(
 ): string {
   const range = (from: number, to: number) => [...new Set([from, to])].map(rupees).join('–');
   if (most < 0) return text.overspent({ amount: range(-most, -least) });
+  // Beside a minus sign, a dash would read as another.
+  if (least < 0)
+    return text.shouldBe({ amount: text.range({ from: rupees(least), to: rupees(most) }) });
   return text.shouldBe({ amount: range(least, most) });
 }
 

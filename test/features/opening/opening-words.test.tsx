@@ -62,7 +62,7 @@ describe('the opening', () => {
       'Refused: Nariman Point cannot reach a majority, so it will not guess. (This mode is CP: refuse rather than be wrong.)',
     );
     expect(said.get('decided')).toBe(
-      'Ravi’s ₹300 is paid: the north has three of five replicas, a majority.',
+      'Ravi’s ₹300 is paid in the north: three of five replicas, a majority.',
     );
     expect(said.get('rule')).toBe('Same partition, same taps. What if it always answered?');
     expect(said.get('replay')).toBe('Same network. Only the mode changed.');

@@ -534,4 +534,7 @@ test('the right balance says why it is a range, and only when it is one', async 
   const summary = { ...ui.state().summary, expectedBalance: { least: 70, most: 110 } };
   act(() => ui.harness.app.store.setState({ summary }));
   expect(screen.getByText('Should be ₹70–₹110').title).toContain('unknown outcome');
+  const expectedBalance = { least: -100, most: 300 };
+  act(() => ui.harness.app.store.setState({ summary: { ...summary, expectedBalance } }));
+  expect(screen.getByText('Should be -₹100 to ₹300')).toBeVisible();
 });

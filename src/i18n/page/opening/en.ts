@@ -34,7 +34,7 @@ export const en = {
       replicaCount: number;
       totalReplicas: number;
     }) =>
-      `${p.payer}’s ${rupees(p.amount)} is paid: ${p.side} has ${inWords(p.replicaCount).toLowerCase()} of ${inWords(p.totalReplicas).toLowerCase()} replicas, a majority.`,
+      `${p.payer}’s ${rupees(p.amount)} is paid in ${p.side}: ${inWords(p.replicaCount).toLowerCase()} of ${inWords(p.totalReplicas).toLowerCase()} replicas, a majority.`,
     engineersAp: '(This mode is AP: always answer.)',
     rule: 'Same partition, same taps. What if it always answered?',
     replay: 'Same network. Only the mode changed.',

@@ -1,5 +1,5 @@
 import { count, duration, plural } from '../../../../i18n/format.ts';
-import { inWords, ofReplicas } from '../../../../i18n/grammar/en.ts';
+import { inWords, isCutOff, ofReplicas } from '../../../../i18n/grammar/en.ts';
 import type { Can, Where } from '../../../../i18n/grammar/en.ts';
 
 /** How to word the overlap of the read and write quorums: all replicas, exactly n, or at least n. */
@@ -121,7 +121,7 @@ export const en = {
     'western-suburbs': 'If the western suburbs are cut off',
     'navi-mumbai': 'If Navi Mumbai is cut off',
   },
-  ifCutOther: (p: { cutName: string }) => `If ${p.cutName} is cut off`,
+  ifCutOther: (p: { cutName: string }) => `If ${isCutOff(p.cutName).slice(0, -1)}`,
   cutLine: (p: { conditionText: string; sideAbilitiesText: string }) =>
     `${p.conditionText}: ${p.sideAbilitiesText}.`,
   others: 'everybody else',
