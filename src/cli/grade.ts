@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { batchesOf } from '../formats/homework/batches.ts';
 import {
+  csvTooLargeText,
   detailsText,
   gradedRows,
   identicalText,
@@ -57,7 +58,9 @@ export const grade = defineCommand(
       // The CSV has no room for notes, and its "Identical to" uses the names.
       if (submissions.nameColumns.length + submissions.skippedLines.length > 0)
         process.stderr.write(`${readingNotes(text, submissions).join(' ')}\n`);
-      return resultsCsv(text, submissions, rows, describe);
+      const csv = resultsCsv(text, submissions, rows, describe);
+      if (csv === null) throw new UsageError(csvTooLargeText(text));
+      return csv;
     }
     if (!values.json) return tableText(text, submissions, rows);
     const { header, skippedLines, nameColumns } = submissions;

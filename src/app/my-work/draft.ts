@@ -41,7 +41,8 @@ export const problemsOf = (draft: Scenario): readonly Problem[] => scenarioProbl
 
 /** The draft as file content. It is indented, unless that would make the file too large to load again. */
 export function draftText(draft: Scenario): string {
-  const own = typeof draft.system === 'object' && systemOf(draft);
+  // A system file would leave out every demo that an error keeps from running.
+  const own = typeof draft.system === 'object' && problemsOf(draft).length === 0 && systemOf(draft);
   if (own) return systemText(own.record);
   const readable = `${JSON.stringify(draft, null, 2)}\n`;
   return readable.length <= LIMITS.text ? readable : JSON.stringify(draft);

@@ -6,6 +6,7 @@ import { Select } from '../../kit/inputs.tsx';
 import { useEditor } from './context.ts';
 import { knownPlaces } from './draft/draft.ts';
 import { ownPlace, suggestedPlace, withPlace } from './draft/places.ts';
+import { readAlike } from './draft/same-name.ts';
 import { useOptions } from './fields.tsx';
 import { AddButton } from './folds.tsx';
 import { ANNOUNCED } from '../../kit/announced.ts';
@@ -19,12 +20,13 @@ export function AddPlace() {
   const options = useOptions();
   const [picked, setPicked] = useState<string | null>(null);
   const [added, setAdded] = useState('');
-  const here = new Set(draft.sites.map(({ id }) => id));
-  const known = useMemo(() => knownPlaces(), []).filter(({ id }) => !here.has(id));
+  const isHere = (id: string) => draft.sites.some((site) => readAlike(site.id, id, words.places));
+  const known = useMemo(() => knownPlaces(), []).filter(({ id }) => !isHere(id));
   const chosen = picked ?? suggestedPlace(draft) ?? OWN;
   const add = () => {
     const site = known.find(({ id }) => id === chosen) ?? ownPlace(draft);
     editor.edit(null, (now) => withPlace(now, site));
+    if (editor.store.getState().refusedEdit) return;
     setAdded(text.map.added({ place: placeName(words, site.id) }));
     setPicked(null);
   };

@@ -93,7 +93,7 @@ function LoadedEditor({
             <p className="second">{text.lead}</p>
           </div>
         </div>
-        <Footer refusal={refusal?.draft === draft ? refusal.reason : null} />
+        <Footer openError={refusal?.draft === draft ? refusal.reason : null} />
         <FocusRequestedField />
       </Panel>
     </EditorContext>
@@ -128,7 +128,7 @@ function GeneralSection() {
   );
 }
 
-function Footer({ refusal }: { readonly refusal: string | null }) {
+function Footer({ openError }: { readonly openError: string | null }) {
   const words = useMessages();
   const actions = useActions();
   const { editor, draft, text: strings, textContext, problems: wrong, warnings } = useEditor();
@@ -147,6 +147,10 @@ function Footer({ refusal }: { readonly refusal: string | null }) {
   );
   const isEmpty = draft.sites.length === 0;
   const state = wrong.length === 0 ? strings.runs : strings.runsNot({ problemCount: wrong.length });
+  const limit = useEditing(({ refusedEdit }) => refusedEdit);
+  const refusal = limit
+    ? strings.notChanged({ reason: draftProblemText(textContext, draft, limit) })
+    : openError;
   const canUndo = useEditing(({ undoStack }) => undoStack.length > 0);
   const canRedo = useEditing(({ redoStack }) => redoStack.length > 0);
   const removedDependents = useEditing((editing) => editing.removedDependents);

@@ -161,13 +161,23 @@ export function NameField({
   readonly label?: string;
 }) {
   const { editor, draft, text } = useEditor();
+  const { places, people, fibres, cuts } = useMessages();
+  const shownAs = {
+    site: places,
+    host: places,
+    client: people,
+    fibre: fibres,
+    cut: cuts,
+    service: {},
+    wallet: {},
+  }[entity.kind];
   const path = namePath(draft, entity);
   const stray = useEditing(({ invalidNames }) =>
     invalidNames.find((each) => isSameEntity(each.entity, entity)),
   );
   const [typed, setTyped] = useState<string | null>(null);
   const commit = () => {
-    if (typed !== null) editor.rename(entity, typed);
+    if (typed !== null) editor.rename(entity, typed, shownAs);
     setTyped(null);
   };
   // The browser's Back removes the input without a blur event.

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { LESSON_LIMITS, LIMITS } from '../../engine/index.ts';
+import { LINK_LENGTH_MAX } from '../../formats/link/link.ts';
 import { Button, LinkButton } from '../../kit/buttons.tsx';
 import { useApp, useShell } from '../../kit/context.ts';
 import { startDetour } from '../../kit/detour.tsx';
@@ -68,7 +69,11 @@ function TaskForm(props: TextProps & { readonly teacher: TeacherRun }) {
   const { runner, measured, status, setStatus } = useTeacherReadings(teacher);
   const message =
     status && status !== 'checking' ? (
-      <p role="alert">{text.problems[status]}</p>
+      <p role="alert">
+        {status === 'tooLong'
+          ? text.problems.tooLong({ limit: LINK_LENGTH_MAX })
+          : text.problems[status]}
+      </p>
     ) : (
       <output {...ANNOUNCED}>{(status !== null || !measured) && text.checking}</output>
     );

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import {
+  csvTooLargeText,
   detailsText,
   identicalText,
   readingNotes,
@@ -29,6 +30,7 @@ export function Results({
 }: TextProps & Extract<Grading, { status: 'done' }>) {
   const { results } = text;
   const [filter, setFilter] = useState<Filter>('all');
+  const [isRefused, setRefused] = useState(false);
   useEffect(() => {
     const heading = document.getElementById('homework-results');
     heading?.focus();
@@ -36,11 +38,11 @@ export function Results({
   }, []);
   const describe: DescribeMiss = ({ condition: [name], value }) =>
     readingText(lessonText, name, { [name]: value });
-  const save = (): void =>
-    saveFile(
-      'grades.csv',
-      new Blob([resultsCsv(text, submissions, rows, describe)], { type: 'text/csv' }),
-    );
+  const save = (): void => {
+    const csv = resultsCsv(text, submissions, rows, describe);
+    if (csv === null) setRefused(true);
+    else saveFile('grades.csv', new Blob([csv], { type: 'text/csv' }));
+  };
   const filterNames = { ...text.verdicts, all: results.all, identical: results.identicalOnly };
   return (
     <PageSection
@@ -56,6 +58,7 @@ export function Results({
         ))}
         <QuietButton onClick={save}>{results.save}</QuietButton>
       </div>
+      {isRefused && <p role="alert">{csvTooLargeText(text)}</p>}
       <table className="homework-table" aria-labelledby="homework-results">
         <thead>
           <tr>

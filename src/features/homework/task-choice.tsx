@@ -4,6 +4,7 @@ import { textOfFile } from '../../app/persistence/documents.ts';
 import { hasPanel } from '../../app/state/panels.ts';
 import { taskProblemText } from '../../formats/homework/results.ts';
 import { challengeTasks, exercisesIn, readTask } from '../../formats/homework/task.ts';
+import { LINK_LENGTH_MAX } from '../../formats/link/link.ts';
 import { loadProblems } from '../../i18n/problems/load.ts';
 import { Button, ToggleButton } from '../../kit/buttons.tsx';
 import { useShell } from '../../kit/context.ts';
@@ -78,7 +79,7 @@ function EarlierTask(props: TextProps) {
     const read = readTask(given);
     if (!read.ok) setError(taskProblemText(text, problems, read.problem));
     else if (!homework.setTask(read.task, describeTask(props, read.task).title))
-      setError(text.form.problems.tooLong);
+      setError(text.form.problems.tooLong({ limit: LINK_LENGTH_MAX }));
   };
   return (
     <form

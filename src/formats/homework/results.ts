@@ -97,18 +97,19 @@ export function detailsText(text: HomeworkMessages, row: Grade, describe: Descri
     .join(' · ');
 }
 
-/** The teacher's own columns, followed by the results. */
+/** The teacher's own columns, followed by the results. Null if that is too large to be read as a list again. */
 export function resultsCsv(
   text: HomeworkMessages,
   { header }: Submissions,
   rows: readonly GradedRow[],
   describe: DescribeMiss,
-): string {
+): string | null {
   const { name, link, verdict, details, identical } = text.results;
   const length = Math.max(header?.cells.length ?? 0, ...rows.map(({ cells }) => cells.length));
   const padded = (cells: readonly string[]) => Array.from({ length }, (_, at) => cells[at] ?? '');
-  return csvOf([
-    [...(header ? padded(header.cells) : [name, link]), verdict, details, identical],
+  const head = [...(header ? padded(header.cells) : [name, link]), verdict, details, identical];
+  const csv = csvOf([
+    head,
     ...rows.map((row) => [
       ...(header ? padded(row.cells) : [row.name, row.answer]),
       text.verdicts[row.verdict],
@@ -116,7 +117,12 @@ export function resultsCsv(
       identicalText(text, row),
     ]),
   ]);
+  const { columns, bytes } = SUBMISSION_LIMITS;
+  return head.length <= columns && new TextEncoder().encode(csv).length <= bytes ? csv : null;
 }
+
+export const csvTooLargeText = (text: HomeworkMessages): string =>
+  `${text.problems.notSaved} ${submissionsProblemText(text, { kind: 'tooLarge' })}`;
 
 export function submissionsProblemText(
   { problems }: HomeworkMessages,

@@ -161,7 +161,11 @@ function nameReader(header: Row | null, linkColumn: number) {
     const choice = choices.find(textOf);
     for (const at of choice ?? []) used.add(at);
     if (choice) return textOf(choice);
-    const rest = [...cells.keys()].filter((at) => at !== linkColumn && !named.includes(at));
+    // Under a header, what follows the link is a remark or an earlier grade, unless nothing stands before it.
+    const end = header && linkColumn > 0 ? linkColumn : Infinity;
+    const rest = [...cells.keys()].filter(
+      (at) => at < end && at !== linkColumn && !named.includes(at),
+    );
     const isLine = cells.length === 1 && !named.includes(0);
     return textOf(isLine ? [0] : choices.length > 0 ? [] : rest).replace(/ ?[:–-]$/, '');
   };

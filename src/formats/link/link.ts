@@ -136,8 +136,7 @@ export function encodeLink(
 
   const text = JSON.stringify(tuple);
   const fragment = `1.${toBase64Url(compress(text, DICTIONARY_1))}`;
-  // `INFLATED_MAX` is in bytes, but the character count is close enough: ids are ASCII and free text is short.
-  const inflates = text.length <= INFLATED_MAX;
+  const inflates = new TextEncoder().encode(text).length <= INFLATED_MAX;
   if (inflates && fragment.length <= LINK_LENGTH_MAX) return { ok: true, value: fragment };
   return linkFailure('too-large', '', { limit: LINK_LENGTH_MAX });
 }

@@ -67,6 +67,7 @@ export const en = {
   open: 'Open a file',
   reduced: (p: { affectedFields: string }) =>
     `Some parts of this system name things that no longer exist. They are left out of: ${p.affectedFields}.`,
+  notChanged: (p: { reason: string }) => `That change was not made. ${p.reason}`,
   refused: (p: { reason: string }) =>
     `This file was not opened. ${p.reason} What you have here stays.`,
   /** Labels for interventions on a single message. */

@@ -64,6 +64,7 @@ export const hiLatn: EditorMessages = {
   open: 'File kholiye',
   reduced: (p) =>
     `Is system ke kuch hisson mein aisi cheezon ke naam hain jo ab nahi hain. Woh hisse inmein se hata diye jayenge: ${p.affectedFields}.`,
+  notChanged: (p) => `Yeh badlaav nahi kiya gaya. ${p.reason}`,
   refused: (p) => `Yeh file nahi khuli. ${p.reason} Yahan jo bana hai, woh waisa hi hai.`,
   messageActions: {
     label: 'Message ka kya karna hai',

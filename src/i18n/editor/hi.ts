@@ -63,6 +63,7 @@ export const hi: EditorMessages = {
   open: 'फ़ाइल खोलिए',
   reduced: (p) =>
     `इस सिस्टम के कुछ हिस्सों में ऐसी चीज़ों के नाम हैं जो अब नहीं हैं। वे हिस्से इनमें से हटा दिए जाएँगे: ${p.affectedFields}।`,
+  notChanged: (p) => `यह बदलाव नहीं किया गया। ${p.reason}`,
   refused: (p) => `यह फ़ाइल नहीं खुली। ${p.reason} यहाँ जो बना है, वह वैसा ही है।`,
   messageActions: {
     label: 'मैसेज का क्या करना है',

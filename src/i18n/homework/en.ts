@@ -63,7 +63,8 @@ export const en = {
       unsolved: 'Your own run does not reach this goal. Change the goal, or play on.',
       trivial: 'This goal is reached without doing anything. Make it harder, or add another.',
       tooManyActions: 'Your own run has more actions than you allow.',
-      tooLong: 'This run is too large for a link.',
+      tooLong: (p: { limit: number }) =>
+        `This is too large for a link, which holds at most ${count(p.limit)} characters.`,
       failed: 'Your run could not be replayed as a task.',
     },
   },
@@ -141,6 +142,7 @@ export const en = {
     whichColumn: 'Which column holds the links for this task?',
     quote: (p: { line: number }) =>
       `Line ${p.line}: a cell begins with a quotation mark, and does not end with one.`,
+    notSaved: 'The grades were not saved, since they add three columns.',
     tooLarge: (p: { maxRows: number; maxColumns: number; megabytes: number }) =>
       `The list is too large. The limits are ${count(p.maxRows)} students, ${p.maxColumns} columns and ${p.megabytes} MB.`,
     arguments: (p: { usageText: string }) => `Give a task and a file of links: ${p.usageText}`,

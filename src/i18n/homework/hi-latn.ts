@@ -66,7 +66,8 @@ export const hiLatn: HomeworkMessages = {
       trivial:
         'Yeh goal bina kuch kiye hi poora ho jaata hai. Isko mushkil banaiye, ya ek aur jodiye.',
       tooManyActions: 'Aapke apne run mein hi limit se zyada actions hain.',
-      tooLong: 'Yeh run link ke liye bahut bada hai.',
+      tooLong: (p) =>
+        `Yeh link ke liye bahut bada hai. Link mein zyada se zyada ${count(p.limit)} characters aate hain.`,
       failed: 'Aapka run task ki tarah nahi chal saka.',
     },
   },
@@ -141,6 +142,7 @@ export const hiLatn: HomeworkMessages = {
     whichColumn: 'Is task ke links kis column mein hain?',
     quote: (p) =>
       `Line ${p.line}: ek cell quote se shuru hota hai, par quote par khatam nahi hota.`,
+    notSaved: 'Grades save nahi hue, kyunki unse teen columns aur jud jaate hain.',
     tooLarge: (p) =>
       `List bahut badi hai. Limit ${count(p.maxRows)} students, ${p.maxColumns} columns aur ${p.megabytes} MB hai.`,
     arguments: (p) => `Ek task aur links ki ek file dijiye: ${p.usageText}`,

@@ -1,7 +1,9 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { citiesDraft } from '../../../src/features/editor/draft/draft.ts';
-import { withValue } from '../../../src/features/editor/draft/edits.ts';
+import { draftText } from '../../../src/app/my-work/draft.ts';
+import { hi } from '../../../src/i18n/page/places/hi.ts';
+import { citiesDraft, readDraft } from '../../../src/features/editor/draft/draft.ts';
+import { renameEntity, withValue } from '../../../src/features/editor/draft/edits.ts';
 import { en } from '../../../src/i18n/editor/en.ts';
 import { en as words } from '../../../src/i18n/en.ts';
 import { get } from '../../shell/user.ts';
@@ -49,4 +51,26 @@ it('the mode switch says why it cannot change a service that is not switchable',
   act(() => void ui.harness.until(({ scenario }) => scenario.name === 'three-cities'));
   expect(await screen.findByText(words.tunable.fixedMode)).toBeVisible();
   expect(screen.getByRole('group', { name: words.mode.ask })).toBeDisabled();
+});
+
+it('a place cannot be given a name that reads like another’s', async () => {
+  const { editor, draft } = await renderEditor();
+  act(() => editor.replace(citiesDraft()));
+  for (const name of ['Mumbai', 'MUMBAI', 'मुंबई']) {
+    act(() => editor.rename({ kind: 'site', id: 'delhi' }, name, hi.places));
+    expect(screen.getAllByText(new RegExp(`“${name}” is used twice`))).not.toHaveLength(0);
+  }
+  act(() => editor.rename({ kind: 'site', id: 'delhi' }, 'Delhi', hi.places));
+  expect(draft().sites.map(({ id }) => id)).toContain('Delhi');
+  const stored = renameEntity(citiesDraft(), 'site', 'delhi', 'Mumbai');
+  expect(await readDraft(new Blob([draftText(stored)]))).toEqual({ ok: true, draft: stored });
+});
+
+it('an edit past a limit is refused, with the limit', async () => {
+  const { editor, draft } = await renderEditor();
+  const before = draft();
+  const sites = Array.from({ length: 65 }, (_, i) => ({ ...before.sites[0]!, id: `p${i}` }));
+  act(() => editor.edit(null, (now) => ({ ...now, sites })));
+  expect(draft()).toBe(before);
+  expect(screen.getByRole('alert')).toHaveTextContent(/not made.*at most 64/);
 });

@@ -1,10 +1,17 @@
-import { draftText, systemField, unfinishedDraft } from '../../../app/my-work/draft.ts';
+import { draftText, problemsOf, systemField, unfinishedDraft } from '../../../app/my-work/draft.ts';
 import { openText, textOfFile } from '../../../app/persistence/documents.ts';
 import type { Notice, TextFile } from '../../../app/state/state.ts';
-import { BUILT_IN, builtIn, nameProblem } from '../../../engine/index.ts';
+import {
+  BUILT_IN,
+  LIMITS,
+  builtIn,
+  nameProblem,
+  unfinishedScenario,
+} from '../../../engine/index.ts';
 import type { Fibre, Problem, Scenario, Site } from '../../../engine/index.ts';
 import { CITY_NAMES, cityNamed, systemOf } from '../../../engine/internal.ts';
 import { encodeLink } from '../../../formats/link/link.ts';
+import { TOO_LONG } from '../../../formats/scenario/json.ts';
 import { scenarioWarnings, withoutUnitHint } from '../../../formats/scenario/warnings.ts';
 import type { ScenarioWarning } from '../../../formats/scenario/warnings.ts';
 import { en as placeText } from '../../../i18n/page/places/en.ts';
@@ -26,6 +33,13 @@ export const draftWarnings = (
   problems: readonly Problem[],
 ): readonly ScenarioWarning[] =>
   problems.length === 0 ? scenarioWarnings(draft).map(withoutUnitHint) : [];
+
+/** The limit because of which the draft could not be read again once saved, or null. Other errors may be saved. */
+export function exceededLimit(draft: Scenario): Problem | null {
+  if (JSON.stringify(draft).length > LIMITS.text) return TOO_LONG;
+  if (unfinishedScenario(draft)) return null;
+  return problemsOf(draft).find(({ kind }) => kind === 'too-large') ?? null;
+}
 
 /** A share link fragment that opens the draft at time 0; '' if the draft is too large or invalid. */
 export function draftLink(draft: Scenario): string {

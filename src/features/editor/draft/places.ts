@@ -7,6 +7,7 @@ import type { Place } from '../map-frame.ts';
 import { withFirstService } from './defaults.ts';
 import { defaultLink } from './draft.ts';
 import { freshId, withValue } from './edits.ts';
+import { readAlike } from './same-name.ts';
 
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ'.split('');
 const GRID = [0.5, 0.35, 0.65, 0.2, 0.8];
@@ -23,7 +24,7 @@ function freeSpot(draft: Scenario): Place {
 
 /** A place of the user's own. Its name is a letter, which reads the same in every language. */
 export function ownPlace(draft: Scenario, at = freeSpot(draft)): Site {
-  const letter = LETTERS.find((one) => !draft.sites.some(({ id }) => id === one));
+  const letter = LETTERS.find((one) => !draft.sites.some(({ id }) => readAlike(id, one)));
   return { id: letter ?? freshId(draft.sites, 'place'), ...at };
 }
 

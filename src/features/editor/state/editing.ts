@@ -8,12 +8,13 @@ import { syncCutSides } from '../draft/cuts.ts';
 import { syncDefaults } from '../draft/defaults.ts';
 import { isRunOf, itemForRun } from '../draft/draft-storage.ts';
 import { isSameEntity, applyValidNames, invalidNameProblem } from './names.ts';
-import type { DraftRevision, DraftEntity } from './names.ts';
+import type { DraftRevision, DraftEntity, InvalidName } from './names.ts';
+import type { ShownNames } from '../draft/same-name.ts';
 import { syncStrategyPaths } from '../draft/strategies.ts';
 import { LISTED, stillUnfolded, unfolding } from './unfolded.ts';
 import type { Listed, Unfolded, SectionExpansion } from './unfolded.ts';
 import { problemsOf, unfinishedDraft } from '../../../app/my-work/draft.ts';
-import { smallDraft } from '../draft/draft.ts';
+import { exceededLimit, smallDraft } from '../draft/draft.ts';
 import { isPlayground } from '../../../app/state/destinations.ts';
 import type { WorkDocument, WorkItem } from '../../../app/state/work.ts';
 import { scenarioContent } from '../../../app/my-work/scenario-content.ts';
@@ -32,6 +33,8 @@ export interface Editing extends DraftRevision, Unfolded {
   readonly activeField: string | null;
   /** Counts the dependent items that were deleted along with the item that the user last removed. */
   readonly removedDependents: RemovedCounts;
+  /** The limit that the last edit would have exceeded, so that it was not made. */
+  readonly refusedEdit: Problem | null;
   /** The draft that was last run. If it is the current draft, there are no unsaved edits. */
   readonly lastRunDraft: Scenario | null;
 }
@@ -49,7 +52,7 @@ export interface Editor extends Omit<SectionExpansion, 'collapseItems'> {
   /** Where the current draft is saved. */
   readonly document: () => WorkDocument;
   /** Renames an entity. An invalid name stays in its input and is reported as a problem. */
-  readonly rename: (thing: DraftEntity, to: string) => void;
+  readonly rename: (thing: DraftEntity, to: string, shownAs?: ShownNames) => void;
   readonly undo: () => void;
   readonly redo: () => void;
   /** Marks the draft as having been run, so that it counts as unedited. */
@@ -83,6 +86,7 @@ const withRevision = (
   ...page,
   activeField,
   removedDependents: {},
+  refusedEdit: null,
   expandedPaths: stillUnfolded(now.expandedPaths, now.draft, page.draft),
 });
 
@@ -94,11 +98,12 @@ function commit(now: Editing, field: string | null, page: DraftRevision): Editin
   return { ...withRevision(now, page, field), undoStack, redoStack: [] };
 }
 
-function renamed(now: DraftRevision, entity: DraftEntity, text: string): DraftRevision {
+function renamed(now: DraftRevision, typed: InvalidName): DraftRevision {
+  const { entity, text } = typed;
   const others = now.invalidNames.filter((stray) => !isSameEntity(stray.entity, entity));
   const invalidNames = others.length < now.invalidNames.length ? others : now.invalidNames;
   if (text === entity.id) return { ...now, invalidNames };
-  return applyValidNames({ ...now, invalidNames: [...others, { entity, text }] });
+  return applyValidNames({ ...now, invalidNames: [...others, typed] });
 }
 
 /**
@@ -129,6 +134,7 @@ function createEditor(app: App, running: Scenario): Editor {
     redoStack: [],
     activeField: null,
     removedDependents: {},
+    refusedEdit: null,
     lastRunDraft: running,
     expandedPaths: new Set(['sites']),
     pathToFocus: null,
@@ -140,11 +146,11 @@ function createEditor(app: App, running: Scenario): Editor {
       const draft = change(now.draft);
       if (draft === now.draft) return now;
       const { invalidNames } = now;
-      return commit(
-        now,
-        field,
-        applyValidNames({ draft: syncReferences(now.draft, draft), invalidNames }),
-      );
+      const next = applyValidNames({ draft: syncReferences(now.draft, draft), invalidNames });
+      const refusedEdit = exceededLimit(next.draft);
+      // The draft of a long run may start past a limit, and must be able to shrink.
+      if (refusedEdit && !exceededLimit(now.draft)) return { ...now, refusedEdit };
+      return commit(now, field, next);
     });
   return {
     ...opens,
@@ -162,10 +168,12 @@ function createEditor(app: App, running: Scenario): Editor {
       store.setState((now) => commit(now, null, { draft, invalidNames: [] }));
       collapseItems();
     },
-    rename: (thing, text) => {
+    rename: (thing, text, shownAs = {}) => {
       // Expanded sections are keyed by service name, so expand the section under its new name.
       if (thing.kind === 'service') opens.setExpanded(`services.${text}`, true);
-      store.setState((now) => commit(now, null, renamed(pageOf(now), thing, text)));
+      store.setState((now) =>
+        commit(now, null, renamed(pageOf(now), { entity: thing, text, shownAs })),
+      );
     },
     undo: () =>
       store.setState((now) => {

@@ -3,6 +3,8 @@ import type { Problem, Scenario } from '../../../engine/index.ts';
 import { withRenamedInSystem } from '../../../engine/internal.ts';
 import { LISTS, renameEntity } from '../draft/edits.ts';
 import type { EntityKind } from '../draft/edits.ts';
+import { readAlike } from '../draft/same-name.ts';
+import type { ShownNames } from '../draft/same-name.ts';
 import { withServiceName, withWalletName } from './services.ts';
 
 /** A named item that others can refer to. Wallet names are scoped to their service. */
@@ -67,14 +69,22 @@ export function withName(draft: Scenario, entity: DraftEntity, to: string): Scen
 export interface InvalidName {
   readonly entity: DraftEntity;
   readonly text: string;
+  /** The names under which the page shows the ids that it knows. */
+  readonly shownAs?: ShownNames;
 }
 
 /** Revalidates a name that the editor rejected. Returns null if the name is now valid or the entity was deleted. */
-export function invalidNameProblem(draft: Scenario, { entity, text }: InvalidName): Problem | null {
+export function invalidNameProblem(
+  draft: Scenario,
+  { entity, text, shownAs }: InvalidName,
+): Problem | null {
   const names = namesOf(draft, entity);
   if (!names.includes(entity.id)) return null;
   const path = namePath(draft, entity);
-  if (names.includes(text)) return { kind: 'duplicate', path, parameters: { id: text } };
+  const others = names.filter((id) => id !== entity.id);
+  const isShown = entity.kind !== 'wallet' && entity.kind !== 'service';
+  if (names.includes(text) || (isShown && others.some((id) => readAlike(id, text, shownAs))))
+    return { kind: 'duplicate', path, parameters: { id: text } };
   const of = entity.kind === 'wallet' ? 'key' : entity.kind === 'service' ? 'word' : 'id';
   const problem = nameProblem(text, of);
   return problem && { ...problem, path };

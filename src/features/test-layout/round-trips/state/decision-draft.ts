@@ -1,12 +1,13 @@
 /** Form state of the Decide panel, which compares consistency levels for the user's data centres. */
 import { createStore } from 'zustand/vanilla';
-import { LIMITS } from '../../../../engine/index.ts';
+import { LIMITS, isAlike } from '../../../../engine/index.ts';
 import type { Problem } from '../../../../engine/index.ts';
 import {
   DEFAULT_DECISION,
   DEFAULT_SITE,
   cityNamed,
   isInIndia,
+  parseDecisionFile,
 } from '../../../../engine/internal.ts';
 import type { DecisionFile, DecisionInput } from '../../../../engine/internal.ts';
 import {
@@ -72,15 +73,21 @@ export function createDraft() {
     selectedSites: [],
     problem: null,
   }));
+  /** The form is saved and shared as it is, so it takes nothing that a file could not hold. */
   const take = (
     read: ResultWithNotes<DecisionFile>,
     more: Partial<Draft> = { table: null },
-  ): void =>
-    store.setState(
-      read.ok ? { file: read.value, problem: null, ...more } : { problem: read.problem, ...more },
-    );
+  ): void => {
+    if (!read.ok) return store.setState({ problem: read.problem, ...more });
+    const checked = parseDecisionFile(read.value);
+    if (!checked.ok) return store.setState({ problem: checked.problem, ...more });
+    // Reading tidies names. The other fields keep their identity, by which an edit is told from an import.
+    const { sites } = checked.value;
+    const file = isAlike(sites, read.value.sites) ? read.value : { ...read.value, sites };
+    store.setState({ file, problem: null, ...more });
+  };
   const edit = (change: Partial<DecisionFile>): void =>
-    store.setState(({ file }) => ({ file: { ...file, ...change }, problem: null }));
+    take({ ok: true, value: { ...store.getState().file, ...change } }, {});
   const tick = (selectedSites: readonly string[], table = store.getState().table!): void =>
     take(withTable(store.getState().file, table, selectedSites), { table, selectedSites });
   const read = (text: string): void => {
