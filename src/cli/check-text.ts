@@ -1,6 +1,7 @@
 import type { Verdict } from '../engine/index.ts';
 import type { ExplainedRecordOperation, Explanation } from '../formats/history/explain.ts';
-import { recordVerdict, TRANSACTION_LEVELS } from '../formats/history/check.ts';
+import { recordVerdict } from '../formats/history/check.ts';
+import { TRANSACTION_LEVELS } from '../formats/history/judged.ts';
 import type { JudgedRecord } from '../formats/history/check.ts';
 import { count } from '../i18n/format.ts';
 import type { JudgeMessages } from '../i18n/consistency/en.ts';
@@ -12,6 +13,7 @@ import {
   noteSentences,
   recordProblemText,
   recordWarningText,
+  unreadableText,
 } from '../i18n/history-io/problem-text.ts';
 import { forTerminal } from './usage.ts';
 
@@ -48,6 +50,7 @@ function objectOf(judged: JudgedRecord, words: RecordMessages): object {
     steps,
     counts: judged.counts ?? {},
     ...(judged.requestedModels && { consistencyModels: judged.requestedModels }),
+    ...(judged.sortedBy && { sortedBy: judged.sortedBy }),
     ...(judged.inferredInitial && { assumed: judged.inferredInitial.value }),
     ...(judged.breaches.length > 0 && { breaches: judged.breaches.map(({ kind }) => kind) }),
     ...(judged.isolation && {
@@ -99,8 +102,7 @@ function linesOf(
   rules: JudgeMessages['rules'],
 ): string[] {
   const { id: historyId } = judged;
-  if (judged.kind === 'broken')
-    return [`${historyId}: ${recordProblemText(words, judged.problem)}`];
+  if (judged.kind === 'broken') return [unreadableText(words, judged)];
   const why = judged.explanation ? explanationSentences(words, judged.explanation) : [];
   const indented = why.map((sentence) => `  ${sentence}`);
   const messages = words.judged;
@@ -147,7 +149,7 @@ export function parseErrorSummary(
   const broken = judged.filter((one) => one.kind === 'broken');
   const [first] = broken;
   if (!first) return null;
-  const firstProblem = `${first.id}: ${recordProblemText(words, first.problem)}`;
+  const firstProblem = unreadableText(words, first);
   return cli.check.notRead({
     firstProblem,
     unreadableCount: count(broken.length),

@@ -35,6 +35,9 @@ async function runCheck({
     .map((name) =>
       choice(cli, '--consistency-models', name.trim().replace(/^:/, ''), ISOLATION_MODELS),
     );
+  const ignoredFields = values['ignore-fields']
+    ?.split(',')
+    .map((name) => name.trim().replace(/^:/, ''));
   const [path, ...others] = positionals;
   if (path === undefined) throw new UsageError(cli.usage.whatToCheck({ usageText }));
   if (others.length > 0)
@@ -51,6 +54,7 @@ async function runCheck({
     judged.push(
       judgeRecord(record, {
         checksCausal: model === 'causal',
+        ...(ignoredFields && { ignoredFields }),
         ...(requestedModels && { requestedModels }),
       }),
     );

@@ -71,7 +71,7 @@ describe('the `check` command with `--json`', () => {
     });
     expect(objects[3]).toEqual({ id: 'reads', rc: true, ra: true, cc: false });
     expect(exitCode).toBe(2);
-    expect(stderr).toMatch(/^1 of 4 histories cannot be read\. The first: all\.jsonl:2: Line 2: /);
+    expect(stderr).toMatch(/^1 of 4 histories cannot be read\. The first: all\.jsonl: Line 2: /);
   });
 
   test.each([

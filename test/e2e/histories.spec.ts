@@ -53,7 +53,7 @@ test('a history file dropped on the page gets a result per history, with a proof
   await expect(panel).toContainText('B is write 1 by process 0');
   await expect(panel).toContainText(/A must come after B, because .*; yet A must come before B/);
   await panel.getByRole('button', { name: strings.all }).click();
-  await expect(panel.getByRole('button', { name: 'three.jsonl:3' })).toContainText('Line 3: ');
+  await expect(panel.getByRole('button', { name: 'three.jsonl' })).toContainText('Line 3: ');
 
   // Focus returns to the entry that was opened, so keyboard navigation continues from there.
   await expect(panel.getByRole('button', { name: 'stale' })).toBeFocused();
@@ -101,6 +101,8 @@ test('the history checker names the bad line of a malformed file, and takes a da
       'nil.edn',
       '[0 :invoke :write 1]\n[0 :ok :write 1]\n[1 :invoke :read nil]\n[1 :ok :read nil]',
     );
+    await expect(panel).toContainText(strings.undecided['nil-reads']);
+    await panel.getByRole('button', { name: strings.options.nilIsUnknown }).press('Enter');
     await expect(panel.getByText(strings.verdicts.ok)).toBeVisible();
     await panel.getByLabel(strings.judgedAs).selectOption('register');
     await expect(panel.getByText(strings.verdicts.violated)).toBeVisible();

@@ -36,6 +36,11 @@ export const CHECK = {
       description: 'The initial value of every key',
       default: "the file's, or inferred from the operations",
     },
+    'ignore-fields': {
+      value: 'A,B',
+      description:
+        'Fields that the checker does not understand, and that do not change what an operation means. With any other, a history cannot pass',
+    },
     json: { description: 'Print one line of JSON for each history' },
   },
   examples: [

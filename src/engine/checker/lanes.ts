@@ -100,7 +100,8 @@ export function lanesOf(
     // A comparison that fails is an answer.
     const isAnswered = type === 'ok' || (type === 'fail' && f === 'cas' && !ended?.hasError);
     const state = index === unexplained ? 'violation' : markedState(marks, index, isAnswered);
-    const isFinal = events[call]!.isFinal ?? events[completions[index]!]?.isFinal;
+    const isFinal =
+      events[call]!.isFinal ?? events[completions[index]!]?.isFinal ?? marks.finals.has(index);
     if (isFinal && (state === 'answered' || state === 'silent')) continue;
     requests.push({ operation, from, to, stamps: [begun, ended], isAnswered, state });
     if (!isFinal) [start, end] = [Math.min(start, from), Math.max(end, isAnswered ? to : from)];

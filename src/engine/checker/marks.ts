@@ -23,6 +23,8 @@ export interface Marks {
   /** The indices of the operations that certainly deserve each mark, even where its count is absent. */
   readonly marked: Readonly<Record<Mark, ReadonlySet<number>>>;
   readonly counts: AnomalyCounts;
+  /** The indices of a set's final reads. */
+  readonly finals: ReadonlySet<number>;
 }
 
 type Marked = Record<Mark, Set<number>>;
@@ -31,19 +33,21 @@ type Marker = (
   operations: readonly RecordedOperation[],
   history: RecordedHistory,
   marked: Marked,
+  finalIndices: Set<number>,
 ) => readonly Mark[];
 
 export function marksOf(history: RecordedHistory): Marks {
   const operations = operationsOf(history.events);
   const marked: Marked = { stale: new Set(), dirty: new Set(), lost: new Set() };
   const marker = history.isUntimed ? undefined : MARKERS[history.model];
+  const finals = new Set<number>();
   let complete = marker && operations.length > 0 ? MARKS : [];
   for (const ofKey of marker ? byKey(operations).values() : []) {
-    const found = marker!(ofKey, history, marked);
+    const found = marker!(ofKey, history, marked, finals);
     complete = complete.filter((mark) => found.includes(mark));
   }
   const counts = Object.fromEntries(complete.map((mark) => [mark, marked[mark].size]));
-  return { operations, marked, counts };
+  return { operations, marked, counts, finals };
 }
 
 type Name = number | string;
@@ -64,7 +68,25 @@ function countBelow(ascending: ArrayLike<number>, bound: number): number {
   return low;
 }
 
-const markSet: Marker = (operations, { events }, marked) => {
+/**
+ * Those of the answered `reads` that are marked as final. If there are none, the last read is final, as in Jepsen, with
+ * the reads that overlap it, provided that they began after everything else had ended.
+ */
+function finalReads(
+  reads: readonly RecordedOperation[],
+  operations: readonly RecordedOperation[],
+  { events }: RecordedHistory,
+): readonly RecordedOperation[] {
+  const marked = reads.filter(({ call, end }) => events[call]!.isFinal ?? events[end]!.isFinal);
+  if (marked.length > 0) return marked;
+  // An operation whose outcome is unknown has no end. No read must show it, so only its call counts.
+  const rest = operations
+    .filter(({ f, type }) => f !== 'read' || type !== 'ok')
+    .reduce((latest, { call, end }) => Math.max(latest, end < Infinity ? end : call), -1);
+  return reads.filter(({ call, end }) => call > rest && end > reads.at(-1)!.call);
+}
+
+const markSet: Marker = (operations, history, marked, finalIndices) => {
   if (operations.some(({ f }) => f === 'remove')) return [];
   const reads = operations.filter(({ f, type }) => f === 'read' && type === 'ok');
   const additions = operations.filter(({ f }) => f !== 'read');
@@ -74,7 +96,8 @@ const markSet: Marker = (operations, { events }, marked) => {
     const earliest = confirmedAt.get(name) ?? Infinity;
     confirmedAt.set(name, type === 'ok' ? Math.min(earliest, end) : earliest);
   }
-  const finals = reads.filter(({ call, end }) => events[call]!.isFinal ?? events[end]!.isFinal);
+  const finals = finalReads(reads, operations, history);
+  for (const { index } of finals) finalIndices.add(index);
   if (finals.length === 0) {
     // Without a final read, a member is known to have survived only until the last read that shows it.
     const lastShownAt = new Map<Name, number>();

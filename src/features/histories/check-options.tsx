@@ -1,4 +1,4 @@
-/** The page's counterparts of `check --consistency-models`, `--init` and a confirming `--model`. */
+/** The page's counterparts of `check --consistency-models`, `--init`, `--ignore-fields` and a confirming `--model`. */
 import { useState } from 'react';
 import { ISOLATION_MODELS } from '../../engine/internal.ts';
 import type { JudgedHistory } from '../../app/jobs/history-check.ts';
@@ -7,7 +7,7 @@ import { Select } from '../../kit/inputs.tsx';
 import { useHistoryCheck } from '../../views/consistency/history-check-context.ts';
 
 export function CheckOptions({
-  history: { judged, choices },
+  history: { judged, choices, compatibleModels },
 }: {
   readonly history: JudgedHistory;
 }) {
@@ -17,10 +17,19 @@ export function CheckOptions({
   } = useHistoryCheck();
   const [init, setInit] = useState(choices.initialValue ?? '');
   const checked = judged.kind === 'history' ? judged : null;
+  const doubts = checked?.judgement.verdict === 'unknown' ? checked.warnings : [];
+  const doubtOf = (wanted: string) => doubts.find(({ kind }) => kind === wanted);
+  const nilModels = doubtOf('nil-reads')?.parameters;
+  const unread = checked?.unreadFields ?? [];
+  const ignoredFields = [...(choices.ignoredFields ?? []), ...unread];
+  const modelButton = (name: unknown, label: string) => {
+    const model = compatibleModels.find((each) => each === name);
+    return model && <QuietButton onClick={() => historyCheck.checkAs(model)}>{label}</QuietButton>;
+  };
   const needsInit =
     judged.kind === 'broken'
       ? judged.problem.kind === 'no-beginning'
-      : Boolean(checked?.inferredInitial);
+      : Boolean(checked?.inferredInitial ?? doubtOf('unknown-balances'));
   return (
     <>
       {checked?.isolation && (
@@ -33,8 +42,13 @@ export function CheckOptions({
           />
         </label>
       )}
-      {checked?.unknownBecause === 'guessed' && (
-        <QuietButton onClick={() => historyCheck.checkAs('kv-append')}>{text.confirm}</QuietButton>
+      {doubtOf('numbered-operations') && modelButton(checked?.judgement.model, text.confirm)}
+      {modelButton(nilModels?.['literal'], text.nilIsEmpty)}
+      {modelButton(nilModels?.['lenient'], text.nilIsUnknown)}
+      {unread.length > 0 && (
+        <QuietButton onClick={() => historyCheck.recheck({ ignoredFields })}>
+          {text.ignore({ fields: unread.join(', ') })}
+        </QuietButton>
       )}
       {(needsInit || choices.initialValue !== undefined) && (
         <form

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import type { HistoryFinding, JudgedHistory } from '../../app/jobs/history-check.ts';
-import { recordProblemText } from '../../i18n/history-io/problem-text.ts';
+import { recordProblemText, unreadableName } from '../../i18n/history-io/problem-text.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { LinkButton, RowButton } from '../../kit/buttons.tsx';
 import { useHistoryCheck } from '../../views/consistency/history-check-context.ts';
@@ -85,7 +85,7 @@ function Row({ history }: { readonly history: JudgedHistory }) {
       data-place={indexInFile}
       onClick={() => historyCheck.selectHistory(indexInFile)}
     >
-      <b>{judged.id}</b>
+      <b>{judged.kind === 'broken' ? unreadableName(judged) : judged.id}</b>
       <small>
         {judged.kind === 'history' &&
           text.operations({

@@ -8,7 +8,11 @@ import {
   placeText,
   verdictText,
 } from '../../i18n/history-io/judged-text.ts';
-import { noteSentences, recordProblemText } from '../../i18n/history-io/problem-text.ts';
+import {
+  noteSentences,
+  recordProblemText,
+  unreadableName,
+} from '../../i18n/history-io/problem-text.ts';
 import { RecordPicture } from './record-picture.tsx';
 import { CheckOptions } from './check-options.tsx';
 import { useHistoryCheck } from '../../views/consistency/history-check-context.ts';
@@ -96,7 +100,7 @@ function aboutText(
 ): string {
   const { id: historyId } = judged;
   if (judged.kind === 'broken')
-    return `${historyId}. ${recordProblemText(historyText, judged.problem)}`;
+    return `${unreadableName(judged)}. ${recordProblemText(historyText, judged.problem)}`;
   if (judged.kind === 'transactions') {
     return text.about({ historyId, historySummary: levelsText(historyText, judged.verdicts) });
   }
@@ -117,13 +121,22 @@ function aboutText(
   ].join(' ');
 }
 
+const DOUBTS: ReadonlySet<string | null> = new Set([
+  'initial',
+  'nil-reads',
+  'caveat',
+  'ambiguous',
+  'guessed',
+  'out-of-order',
+]);
+
 /** Shows which consistency models the history satisfies, or a progress note while they are still being checked. */
 function ModelResults({ history }: { readonly history: JudgedHistory }) {
   const { historyCheck, text } = useHistoryCheck();
   const { report: historyReport, reportProgress } = useStore(historyCheck.store);
   if (history.judged.kind === 'broken') return null;
-  // The other models' results would rest on the same doubtful initial value.
-  if (history.judged.kind === 'history' && history.judged.unknownBecause === 'initial') return null;
+  // The other models' results would rest on the same doubtful reading of the file.
+  if (history.judged.kind === 'history' && DOUBTS.has(history.judged.unknownBecause)) return null;
   if (!historyReport) return reportProgress && <CheckingModels />;
   const { modelReport, invariants } = historyReport;
   // For a history of transactions, isolation levels are reported instead of consistency models.

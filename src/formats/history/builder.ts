@@ -4,15 +4,18 @@ import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../engine
 import type { EventStamp, HistoryTiming } from '../../engine/internal.ts';
 import { compareAnswers, spelledOut, withWholeSteps } from './answers.ts';
 import { balancesOf, withNamedBalances } from './balances.ts';
-import { disorderOf, separateClients } from './event-order.ts';
+import { disorderOf, ordersBy, separateClients } from './event-order.ts';
 import type { SeparateClients } from './event-order.ts';
 import { outsideWritesOf, showsEarlierWrites, withEarliestInvocations } from './excerpt.ts';
 import { isIndependent, withSplitKeys } from './independent-keys.ts';
 import { initialCandidates } from './initial.ts';
 import type { InitialCandidates } from './initial.ts';
 import { RECORD_LIMITS } from './limits.ts';
+import { withLookalikesApart } from './lookalikes.ts';
 import {
   asRegister,
+  asTransaction,
+  hasRenamedTransactions,
   inferModel,
   isUnchecked,
   isTransaction,
@@ -22,9 +25,12 @@ import {
   OPERATIONS,
 } from './models.ts';
 import type { HistoryFormat } from './models.ts';
+import { keysReportedNotFound } from './not-found.ts';
 import { RecordError, inputExcerpt } from './problem.ts';
 import { checked, ordered } from './raw-event.ts';
 import type { RawEvent } from './raw-event.ts';
+import { inRecordedOrder, indexOf, isNemesis, momentOf } from './recorded-order.ts';
+import type { FileEvent, RecordedOrder } from './recorded-order.ts';
 import { isIndefinite, isNotFoundError } from './status.ts';
 import { Nemesis, stampOf } from './timing.ts';
 import { Warnings, warning } from './warnings.ts';
@@ -54,7 +60,9 @@ export interface BuiltHistory {
   readonly timing?: HistoryTiming;
   /** Each event's number among the file's client events. Null for one that was added to complete the history. */
   readonly eventNumbers: readonly (number | null)[];
-  /** Set if the file's times or indexes contradict its lines: the other orders that it may mean, as positions. */
+  /** Set if the events were taken in the order of this field, which is not that of the lines. */
+  readonly sortedBy?: RecordedOrder['sortedBy'];
+  /** Set if the file's times or indexes leave the order in doubt: the other orders that it may mean, as positions. */
   readonly disorder?: {
     readonly orders: readonly (readonly number[])[];
     readonly clients: SeparateClients | undefined;
@@ -73,6 +81,8 @@ interface EventOrigin {
   readonly number: number;
   readonly index: number | null;
   readonly stamp: EventStamp;
+  readonly moment: number | null;
+  readonly exactValue: unknown;
 }
 
 /** Jepsen event fields that do not affect an operation's meaning. */
@@ -80,13 +90,13 @@ const NEUTRAL = new Set(['index', 'time', 'node', 'side', 'final?']);
 /** Jepsen event fields that explain a `fail` or `info` completion. */
 const REASONS = new Set(['error', 'exception']);
 
-const WRITES = new Set(['write', 'put', 'append', 'cas', 'update', 'add']);
-
 /** Whether the text must be a whole history, may begin in the middle of one, or is known to be a part. */
 type HistoryExtent = 'whole' | 'either' | 'part';
 
 export class HistoryBuilder {
   readonly warnings = new Warnings();
+  /** The events in the file's order. They can be paired only once all are there, and in their true order. */
+  private readonly fileEvents: FileEvent[] = [];
   private events: RecordedEvent[] = [];
   lineNumbers: number[] = [];
   private origins: (EventOrigin | null)[] = [];
@@ -103,37 +113,39 @@ export class HistoryBuilder {
   private readonly invokers = new Set<number | string>();
   /** The error to throw if a process completes several operations, and no invocation ever follows. */
   private noInvocationError: RecordError | null = null;
-  private readonly extent: HistoryExtent;
+  extent: HistoryExtent;
   private readonly processes = new Set<number | string>();
   /** The positions of the invocations that were added because an excerpt begins after them. */
   private readonly earlyInvocations = new Set<number>();
   private nemesisCount = 0;
-  /** Jepsen's `:index` of the first event. */
-  private firstIndex: unknown;
 
   constructor(extent: HistoryExtent = 'whole') {
     this.extent = extent;
   }
 
+  /** How many client events were added. */
   get length(): number {
-    return this.events.length;
+    return this.clientEventCount;
   }
 
   add(raw: RawEvent, line: number): void {
-    if (this.length + this.nemesisCount === 0) this.firstIndex = raw.otherFields?.['index'];
     // Nemesis events are faults, not client operations.
-    if (raw.process === 'nemesis') {
-      this.nemesisCount++;
-      return this.nemesis.add(raw);
-    }
-    if (this.events.length === RECORD_LIMITS.events) {
+    const isFault = isNemesis(raw);
+    if ((isFault ? this.nemesisCount : this.clientEventCount) === RECORD_LIMITS.events) {
       throw new RecordError('too-many', line, { limit: RECORD_LIMITS.events });
     }
+    this.fileEvents.push({ raw, line, number: this.clientEventCount });
+    if (isFault) this.nemesisCount++;
+    else this.clientEventCount++;
+  }
+
+  private pair({ raw, line, number }: FileEvent): void {
+    if (isNemesis(raw)) return this.nemesis.add(raw);
     const open = this.pendingByProcess.get(raw.process as number | string);
-    const event = checked(raw, line, open?.event.f, this.length);
+    const event = checked(raw, line, open?.event.f, this.events.length);
     if (raw.key !== undefined && raw.key !== null) this.hasKeys = true;
     if (
-      this.length === 0 &&
+      this.events.length === 0 &&
       event.type !== 'invoke' &&
       isTransaction(withWholeSteps(event.value))
     ) {
@@ -150,7 +162,7 @@ export class HistoryBuilder {
       this.extent !== 'whole'
     ) {
       if (!isNew) this.noInvocationError ??= completesNothing(event, line);
-      this.earlyInvocations.add(this.length);
+      this.earlyInvocations.add(this.events.length);
       this.push({ ...event, type: 'invoke' }, line);
     } else if (event.type === 'invoke') {
       if (raw.process === undefined) throw new RecordError('missing', line, { field: 'process' });
@@ -159,21 +171,23 @@ export class HistoryBuilder {
     } else this.addCompletion(event, line, open);
     if (raw.otherFields) this.warnOfOtherFields(raw.otherFields, event, line);
     const isFinal = raw.otherFields?.['final?'] === true;
-    const { index, time = null } = raw.otherFields ?? {};
+    const { time = null } = raw.otherFields ?? {};
     const stamp = stampOf(raw);
     if (time !== null && stamp.time === null)
       this.warnings.add('unread-field', line, { field: 'time' });
     this.push(isFinal ? { ...event, isFinal } : event, line, {
-      number: this.clientEventCount++,
-      index: typeof index === 'number' ? index : null,
+      number,
+      index: indexOf(raw),
       stamp,
+      moment: momentOf(raw),
+      exactValue: raw.exactValue,
     });
   }
 
   /** The completions so far were of operations whose invocations the text leaves out. */
   private turnIntoExcerpt(error: RecordError): void {
     if (this.extent === 'whole') throw error;
-    for (let at = 0; at < this.length; at += 2) this.earlyInvocations.add(at);
+    for (let at = 0; at < this.events.length; at += 2) this.earlyInvocations.add(at);
     this.lateInvokeError = null;
   }
 
@@ -187,18 +201,16 @@ export class HistoryBuilder {
     this.timeoutIndexes = this.timeoutIndexes.map((at) => moved.get(at)!);
   }
 
-  /** Sorts quoted transactions by their `:index`. Returns true if the indexes show that others were left out. */
-  private sortByIndex(): boolean {
+  /** True if the indexes of quoted transactions show that others were left out. */
+  private hasIndexGaps(): boolean {
     const indexes = this.origins.flatMap((origin) => origin?.index ?? []);
     if (!this.lateInvokeError || indexes.length < this.clientEventCount) return false;
-    const sorted = [...indexes.keys()].sort((a, b) => indexes[a]! - indexes[b]!);
-    this.reorder(sorted.flatMap((at) => [2 * at, 2 * at + 1]));
-    return indexes[sorted.at(-1)!]! > this.length + this.nemesisCount;
+    return indexes.some((index) => index > this.events.length + this.nemesisCount);
   }
 
   /** Puts what happened before an excerpt in front of it. Returns undefined if the history is whole. */
   private completeExcerpt(startsLate: boolean, model: RecordedModel): BuiltHistory['excerpt'] {
-    const hasGaps = this.sortByIndex();
+    const hasGaps = this.hasIndexGaps();
     const isPart = this.extent === 'part' || this.earlyInvocations.size > 0;
     const lacksWrites = (isPart || hasGaps || startsLate) && isTransactional(model);
     const writes = lacksWrites ? outsideWritesOf(this.events, !isPart && !hasGaps) : [];
@@ -220,8 +232,13 @@ export class HistoryBuilder {
     return { outsideWrites: writes.length };
   }
 
-  /** Puts the events in the order of their times or indexes, unless they are only slightly out of it. */
-  private sortByStamps(): BuiltHistory['disorder'] {
+  /** Where the stamps leave the order in doubt, takes the likeliest one and returns the others. */
+  private otherOrders({ hasTies }: RecordedOrder): BuiltHistory['disorder'] {
+    if (hasTies && !this.lateInvokeError) {
+      const moments = this.origins.map((origin) => origin?.moment ?? null);
+      const orders = ordersBy(this.events, moments);
+      return { orders, clients: undefined, warning: warning('tied-times') };
+    }
     const times = () => this.origins.map((origin) => origin?.stamp.time ?? null);
     const indexes = this.origins.map((origin) => origin?.index ?? null);
     const found = this.lateInvokeError ? null : disorderOf(this.events, times(), indexes);
@@ -249,14 +266,15 @@ export class HistoryBuilder {
     { type, f }: RecordedEvent,
     line: number,
   ) {
-    if (type === 'fail' && isNotFoundError(others['error'])) this.notFoundIndexes.add(this.length);
+    if (type === 'fail' && isNotFoundError(others['error']))
+      this.notFoundIndexes.add(this.events.length);
     if (
       type === 'fail' &&
       f !== 'read' &&
       f !== 'get' &&
       isIndefinite(others['error'] ?? others['exception'])
     )
-      this.timeoutIndexes.push(this.length);
+      this.timeoutIndexes.push(this.events.length);
     for (const [field, value] of Object.entries(others)) {
       const isReason = REASONS.has(field) && (type === 'fail' || type === 'info');
       if (value === null || isReason || NEUTRAL.has(field)) continue;
@@ -297,34 +315,45 @@ export class HistoryBuilder {
 
   build(metadata: HistoryMetadata, origin: HistoryFormat, line: number): BuiltHistory {
     const { id, model: named, init, declaresModel } = metadata;
+    const order = inRecordedOrder(this.fileEvents.splice(0));
+    for (const event of order.events) this.pair(event);
     if (this.noInvocationError && this.invokers.size === 0) throw this.noInvocationError;
     if (this.events.length === 0 && !declaresModel) throw new RecordError('no-history', line);
-    if (metadata.independent ?? (!this.hasKeys && isIndependent(this.events))) {
-      this.events = withSplitKeys(this.events, this.lineNumbers);
-    }
+    const isKeyed = metadata.independent ?? (!this.hasKeys && isIndependent(this.events));
+    const split = (events: RecordedEvent[]) =>
+      isKeyed ? withSplitKeys(events, this.lineNumbers) : events;
+    const exact = this.exactEvents();
+    this.events = split(this.events);
     if (hasRenamedTransactions(this.events)) this.events = this.events.map(asTransaction);
     const register = asRegister(this.events, named);
     this.events = register?.events ?? this.events;
     const model = named ?? register?.model ?? inferModel(this.events, origin);
+    if (exact && Object.hasOwn(OPERATIONS[model], 'write'))
+      this.events = withLookalikesApart(this.events, split(exact));
     const isUntimed = this.lateInvokeError !== null;
     if (this.lateInvokeError && !isTransactional(model)) throw this.lateInvokeError;
     if (isUntimed) this.warnings.add('no-invocations', null);
     // Some tools count from 1. Whoever gives the initial state says that the history starts here.
-    const startsLate =
-      typeof this.firstIndex === 'number' && this.firstIndex > 1 && init === undefined;
+    const firstIndex = (order.events[0] && indexOf(order.events[0].raw)) ?? 0;
+    const startsLate = firstIndex > 1 && init === undefined;
     let excerpt = this.completeExcerpt(startsLate, model);
-    const disorder = this.sortByStamps();
+    const disorder = this.otherOrders(order);
     if (model === 'bank') this.events = withNamedBalances(this.events, this.lineNumbers);
     const events = this.events.map((event) => spelledOut(model, event));
     events.forEach((event, at) => this.check(model, event, at));
     compareAnswers(events, this.lineNumbers, this.warnings);
     if (!excerpt && startsLate && showsEarlierWrites(model, events)) {
       excerpt = { outsideWrites: 0 };
-      this.warnings.add('late-index', null, { n: String(this.firstIndex) });
+      this.warnings.add('late-index', null, { n: String(firstIndex) });
     }
     // For a register, `init: null` is a real initial value. For other models, it means "no initial value given".
     const hasInit = init !== undefined && (init !== null || misfitFirst(model, null) === null);
-    const absent = this.keysReportedNotFound();
+    const absent = keysReportedNotFound(
+      events,
+      this.notFoundIndexes,
+      this.lineNumbers,
+      this.warnings,
+    );
     const possible = hasInit ? [] : initialCandidates(model, events, absent, named !== undefined);
     if (possible.some(({ values }) => values.length === 0)) {
       throw new RecordError('no-beginning', line, { model });
@@ -348,36 +377,24 @@ export class HistoryBuilder {
       timeoutIndexes: this.timeoutIndexes,
       ...(excerpt && { excerpt }),
       eventNumbers: this.origins.map((origin) => origin?.number ?? null),
+      ...(order.sortedBy && { sortedBy: order.sortedBy }),
       ...(disorder && { disorder }),
       ...(stamps.some((stamp) => stamp && stamp.time !== null) && {
         timing: { stamps, faults: this.nemesis.spans },
       }),
-      warnings: this.warnings.all,
+      // Naming the model confirms what numbered operations mean.
+      warnings: this.warnings.all.filter(({ kind }) => !named || kind !== 'numbered-operations'),
     };
   }
 
-  /**
-   * Returns the keys that some operation reported as "not found". Also warns if such a key was known to exist: the
-   * checker ignores failed operations, so it cannot catch that contradiction.
-   */
-  private keysReportedNotFound(): ReadonlySet<string | null> {
-    const absent = new Set<string | null>();
-    if (this.notFoundIndexes.size === 0) return absent;
-    // `existing` maps each key known to exist to the evidence: a write or a read. `before` records, per process,
-    // whether its operation's key was already known to exist at invocation.
-    const existing = new Map<string | null, 'write' | 'read'>();
-    const before = new Map<number | string, 'write' | 'read' | undefined>();
-    this.events.forEach(({ process, type, f, key, value }, at) => {
-      if (type === 'invoke') before.set(process, existing.get(key));
-      if (type === 'ok' && WRITES.has(f)) existing.set(key, 'write');
-      const hasValue = (f === 'read' && value !== null) || (f === 'get' && Boolean(value));
-      if (type === 'ok' && hasValue && !existing.has(key)) existing.set(key, 'read');
-      if (!this.notFoundIndexes.has(at)) return;
-      absent.add(key);
-      const proof = before.get(process);
-      if (proof) this.warnings.add(`absent-after-${proof}`, this.lineNumbers[at]!);
+  /** The events with their values in exact form. Null if no value has one. */
+  private exactEvents(): RecordedEvent[] | null {
+    if (this.origins.every((origin) => origin?.exactValue === undefined)) return null;
+    return this.events.map((event, at) => {
+      // An invocation that an excerpt lacks was copied from the completion after it.
+      const { exactValue } = this.origins[at] ?? this.origins[at + 1]!;
+      return exactValue === undefined ? event : { ...event, value: ordered(exactValue) };
     });
-    return absent;
   }
 
   private check(model: RecordedModel, event: RecordedEvent, at: number): void {
@@ -405,16 +422,6 @@ function firstOf(beginnings: readonly InitialCandidates[]): unknown {
   if (beginnings.length === 1 && only!.key === null) return only!.values[0];
   return Object.fromEntries(beginnings.map(({ key, values }) => [String(key), values[0]]));
 }
-
-/** True if every operation is really a transaction, but is named `read` or `write` instead of `txn`. */
-const hasRenamedTransactions = (events: readonly RecordedEvent[]): boolean =>
-  events.every(
-    ({ type, f, value }) =>
-      (f === 'read' || f === 'write') &&
-      (isTransaction(value) || (type !== 'invoke' && type !== 'ok')),
-  );
-
-const asTransaction = (event: RecordedEvent): RecordedEvent => ({ ...event, f: 'txn' });
 
 const subject = ({ f, key }: RecordedEvent): string =>
   inputExcerpt(key === null ? f : `${f} ${key}`);

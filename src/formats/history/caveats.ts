@@ -1,8 +1,7 @@
-import { firstUnder, judgeConvergence, judgeLinearizable } from '../../engine/index.ts';
+import { firstUnder, judgeConvergence } from '../../engine/index.ts';
 import type {
   ConvergenceJudgement,
   Judgement,
-  JudgeOptions,
   RecordedEvent,
   RecordedHistory,
   RecordedModel,
@@ -13,7 +12,7 @@ import type { InitialCandidates } from './initial.ts';
 import { isTransaction, misfit } from './models.ts';
 import { inputExcerpt } from './problem.ts';
 import { warning, Warnings } from './warnings.ts';
-import type { RecordWarning } from './warnings.ts';
+import type { RecordWarning, RecordWarningKind } from './warnings.ts';
 
 /** True if any operation returned a result. Under `cas-strict`, a failed compare-and-set counts as one. */
 export const hasResults = ({ model, events }: RecordedHistory): boolean =>
@@ -64,28 +63,55 @@ export function timeoutWarnings(
 export function answerWarnings(
   history: RecordedHistory,
   judgement: Judgement | ConvergenceJudgement,
-  options: JudgeOptions,
 ): readonly RecordWarning[] {
-  if ('divergence' in judgement && judgement.why === 'behind') {
-    return [warning('behind', { processes: inputExcerpt(judgement.behind.join(', ')) })];
+  if ('divergence' in judgement && judgement.verdict === 'unknown') {
+    const { why, behind, unchecked: n } = judgement;
+    if (why === 'behind' && behind.length > 0)
+      return [warning('behind', { processes: inputExcerpt(behind.join(', ')) })];
+    return why === 'unsettled' && n > 0 ? [warning('unchecked', { n })] : [];
   }
   if (judgement.verdict !== 'ok') return [];
   if (!hasResults(history)) return [warning('no-answers')];
   const reads = history.events.filter(isRead);
-  const answers = reads.filter(({ type }) => type === 'ok');
-  if (reads.length > 0 && answers.length === 0) return [warning('no-reads')];
-  if ('divergence' in judgement) {
-    const { unchecked: n, isDiffering } = judgement;
-    return [
-      ...(n > 0 ? [warning('unchecked', { n })] : []),
-      ...(isDiffering ? [warning('final-reads-differ')] : []),
-    ];
-  }
-  if (history.model !== 'cas-jepsen' || answers.every(({ value }) => value !== null)) return [];
-  const literal = { ...history, model: 'cas-register' } as const;
-  const { verdict } = judgeLinearizable(literal, { ...options, explained: false });
-  return verdict === 'ok' ? [] : [warning('nil-reads')];
+  const sees = (event: RecordedEvent): boolean =>
+    event.type === 'ok' && (isRead(event) || event.f === 'cas' || event.f === 'update');
+  return reads.length > 0 && !history.events.some(sees) ? [warning('no-reads')] : [];
 }
+
+/** Whether each warning names something that could hide a violation. A history with such a warning never passes. */
+const MAY_HIDE_VIOLATION: Readonly<Record<RecordWarningKind, boolean | 'unless-declared'>> = {
+  'unread-field': true,
+  'unread-value': true,
+  'other-value': true,
+  'numbered-operations': true,
+  'absent-after-write': true,
+  'absent-after-read': true,
+  'unknown-balances': true,
+  'nil-reads': true,
+  'initial-of-other-key': true,
+  'initial-written-later': true,
+  'begins-late': true,
+  'late-index': true,
+  'outside-writes': true,
+  unchecked: true,
+  behind: true,
+  'not-registers': true,
+  // Such a history is linearizable, unless its answers were misread. A file that names its model is in our own format.
+  'no-answers': 'unless-declared',
+  'no-reads': 'unless-declared',
+  // The history is checked in each way that it can be read.
+  'unread-status': false,
+  'out-of-order': false,
+  'tied-times': false,
+  // Without invocations, only a model that ignores real time can pass.
+  'no-invocations': false,
+  // These come only with a violation.
+  'initial-rejected': false,
+  'timeout-as-fail': false,
+};
+
+export const mayHideViolation = ({ kind }: RecordWarning, declaresModel: boolean): boolean =>
+  MAY_HIDE_VIOLATION[kind] === 'unless-declared' ? !declaresModel : MAY_HIDE_VIOLATION[kind];
 
 const WEAKER: Partial<Record<RecordedModel, RecordedModel>> = {
   set: 'eventual-set',
@@ -96,6 +122,5 @@ const WEAKER: Partial<Record<RecordedModel, RecordedModel>> = {
 export function convergentModel(history: RecordedHistory): RecordedModel | null {
   const model = WEAKER[history.model];
   if (!model || history.events.some((event) => misfit(model, event) !== null)) return null;
-  const { verdict, isDiffering } = judgeConvergence({ ...history, model });
-  return verdict === 'ok' && !isDiffering ? model : null;
+  return judgeConvergence({ ...history, model }).verdict === 'ok' ? model : null;
 }

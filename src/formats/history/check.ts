@@ -8,29 +8,27 @@ import {
   transactionsOf,
 } from '../../engine/index.ts';
 import type {
-  DomainJudged,
   IsolationJudgement,
   ModelVerdict,
-  Judgement,
   JudgeOptions,
   RecordedHistory,
   RecordedModel,
   Verdict,
 } from '../../engine/index.ts';
 import { marksOf, needsRealTime } from '../../engine/internal.ts';
-import type { AnomalyCounts, IsolationModel } from '../../engine/internal.ts';
 import { divergenceKindOf, explainCausal, explainTransactions } from './explain.ts';
-import type { DivergenceKind, Explanation } from './explain.ts';
 import { withFilePlaces } from './file-places.ts';
 import { explanationOf } from './proof.ts';
 import { showsEveryWrite, withShownKeysOnly } from './excerpt.ts';
 import { withFailedWrite } from './failed-writes.ts';
-import { futureReads, hasGuessedOperations, withoutDoubts } from './guesses.ts';
+import { doubtfulInitialValues, hasGuessedOperations, withoutDoubts } from './guesses.ts';
 import { judgementOf, withBestInitialState } from './judge.ts';
 import type { AnyJudgement, RecordOptions } from './judge.ts';
+import { TRANSACTION_LEVELS } from './judged.ts';
+import type { FirstBreach, JudgedRecord, TransactionLevel } from './judged.ts';
 import { isUnchecked } from './models.ts';
+import { withLiteralNil } from './nil-reads.ts';
 import { RecordError } from './problem.ts';
-import type { RecordProblem } from './problem.ts';
 import { broken, inOtherOrders } from './record.ts';
 import type { ReadRecord } from './record.ts';
 import {
@@ -38,84 +36,59 @@ import {
   convergentModel,
   initialWarnings,
   hasResults,
+  mayHideViolation,
   timeoutWarnings,
 } from './caveats.ts';
-import { warning } from './warnings.ts';
-import type { RecordWarning } from './warnings.ts';
+import { unreadFieldOf, warning, withoutIgnored } from './warnings.ts';
 
-/** Read committed, read atomic and causal consistency, from weakest to strongest. */
-export const TRANSACTION_LEVELS = ['rc', 'ra', 'cc'] as const;
-type TransactionLevel = (typeof TRANSACTION_LEVELS)[number];
+export type { JudgedRecord };
 
-export type JudgedRecord = { readonly id: string; readonly line: number } & (
-  | {
-      readonly kind: 'history';
-      /** Why the verdict is unknown; null for other verdicts. */
-      readonly unknownBecause:
-        | ModelVerdict['why']
-        | 'merges'
-        | 'unanswered'
-        | 'ambiguous'
-        | 'initial'
-        | 'guessed'
-        | 'untimed'
-        | 'no-real-time'
-        | 'excerpt'
-        | 'out-of-order'
-        | 'unsettled'
-        | 'behind';
-      /** The initial state used for the check. `inferredInitial` is set only if it was inferred from the history. */
-      readonly init: unknown;
-      readonly inferredInitial: { readonly value: unknown } | null;
-      readonly judgement: Omit<Judgement, 'model'> & {
-        /** `causal` means the history was checked for causal consistency instead of linearizability. */
-        readonly model: Judgement['model'] | 'causal';
-      };
-      /** For transactional models: the anomalies found and the isolation level that still holds. */
-      readonly isolation: Pick<
-        IsolationJudgement,
-        'verdict' | 'anomalies' | 'holds' | 'isUnproven'
-      > | null;
-      /** If models were promised: those of them that the verdict is about. */
-      readonly requestedModels?: readonly IsolationModel[];
-      /** The first violation of each domain invariant, regardless of the consistency model. */
-      readonly breaches: readonly FirstBreach[];
-      /** Absent if the history can tell none of them. */
-      readonly counts?: AnomalyCounts;
-      readonly explanation: Explanation | null;
-      /** Line of the first violating event. Null if there is none or the history is on a single line. */
-      readonly violationLine: number | null;
-      /** The first violating event's number in the file. `firstBad` is its position in the history that was checked. */
-      readonly violationEvent?: number;
-      readonly divergenceKind?: DivergenceKind;
-      /**
-       * For a set or counter history not shown to be linearizable: the eventual consistency model that it satisfies
-       * instead. Otherwise null.
-       */
-      readonly satisfiedEventualModel: RecordedModel | null;
-      readonly warnings: readonly RecordWarning[];
-    }
-  | {
-      readonly kind: 'transactions';
-      readonly verdicts: Readonly<Record<TransactionLevel, Verdict>>;
-      /** Explains the violation. If several consistency levels fail, it covers the weakest one. */
-      readonly explanation: Explanation | null;
-    }
-  | { readonly kind: 'broken'; readonly problem: RecordProblem }
-);
-
-type FirstBreach = NonNullable<NonNullable<DomainJudged[keyof DomainJudged]>['first']>;
-
-export function judgeRecord(record: ReadRecord, options: RecordOptions = {}): JudgedRecord {
-  const judged = judgeAsRead(record, options);
-  if (judged.kind !== 'history' || record.kind !== 'history') return judged;
+export function judgeRecord(read: ReadRecord, options: RecordOptions = {}): JudgedRecord {
+  if (read.kind !== 'history') return judgeAsRead(read, options);
+  const record = { ...read, warnings: withoutIgnored(read.warnings, options.ignoredFields) };
+  const found = judgeAsRead(record, options);
+  if (found.kind !== 'history') return found;
+  const judged = found.judgement.verdict === 'ok' ? withoutExcuses(record, found, options) : found;
   const violationEvent = record.eventNumbers[judged.judgement.firstBad ?? -1] ?? null;
   return {
     ...judged,
     explanation: judged.explanation && withFilePlaces(judged.explanation, record),
     ...(violationEvent !== null && { violationEvent }),
+    ...(record.sortedBy && { sortedBy: record.sortedBy }),
   };
 }
+
+/** Turns a pass that rests on something unchecked into an undecided result. */
+function withoutExcuses(
+  record: HistoryRecord,
+  passed: JudgedHistory,
+  options: RecordOptions,
+): JudgedHistory {
+  const { counts: _, ...judged } = passed;
+  const undecided: JudgedHistory = {
+    ...judged,
+    judgement: { ...judged.judgement, verdict: 'unknown' },
+    isolation: judged.isolation && { verdict: 'unknown', anomalies: [] },
+  };
+  const literal = withLiteralNil(record);
+  if (literal && bareVerdict({ ...record, history: literal }, options) !== 'ok') {
+    const models = { lenient: record.history.model, literal: literal.model };
+    return {
+      ...undecided,
+      unknownBecause: 'nil-reads',
+      warnings: [...judged.warnings, warning('nil-reads', models)],
+      ...(!options.checksCausal && {
+        judgement: { ...undecided.judgement, model: literal.model },
+      }),
+    };
+  }
+  const isExcused = judged.warnings.some((one) => mayHideViolation(one, record.declaresModel));
+  if (!isExcused) return passed;
+  const unreadFields = [...new Set(judged.warnings.flatMap((one) => unreadFieldOf(one) ?? []))];
+  return { ...undecided, unknownBecause: 'caveat', unreadFields };
+}
+
+const INITIAL_DOUBTS: readonly string[] = ['initial-of-other-key', 'initial-written-later'];
 
 function judgeAsRead(record: ReadRecord, options: RecordOptions): JudgedRecord {
   if (record.kind === 'broken') return record;
@@ -137,7 +110,9 @@ function judgeAsRead(record: ReadRecord, options: RecordOptions): JudgedRecord {
       : found.isolation;
   const judged = { ...found, isolation, judgement: { ...found.judgement, operations } };
   const unknownBecause = doubtAbout(record, judged, options);
-  if (unknownBecause === null) return withCounts(record, judged);
+  // A pass has been shown not to depend on a doubtful initial value.
+  const settled = judged.warnings.filter(({ kind }) => !INITIAL_DOUBTS.includes(kind));
+  if (unknownBecause === null) return withCounts(record, { ...judged, warnings: settled });
   const onOtherKey = unknownBecause === 'excerpt' && violationOnShownKey(record, judged, options);
   if (onOtherKey) return onOtherKey;
   return {
@@ -167,18 +142,16 @@ function judgeAsRead(record: ReadRecord, options: RecordOptions): JudgedRecord {
   };
 }
 
-function withCounts(
-  { history, excerpt }: HistoryRecord,
-  judged: JudgedRecord & { readonly kind: 'history' },
-): JudgedRecord {
-  const { counts } = excerpt ? { counts: {} } : marksOf({ ...history, init: judged.init });
+function withCounts(record: HistoryRecord, judged: JudgedHistory): JudgedRecord {
+  if (record.excerpt) return judged;
+  const { counts } = marksOf({ ...(withLiteralNil(record) ?? record.history), init: judged.init });
   return Object.keys(counts).length > 0 ? { ...judged, counts } : judged;
 }
 
 /** A key whose writes an excerpt lacks must not hide a violation on another key. */
 function violationOnShownKey(
   record: HistoryRecord,
-  { judgement: { verdict, operations } }: JudgedRecord & { readonly kind: 'history' },
+  { judgement: { verdict, operations } }: JudgedHistory,
   options: RecordOptions,
 ): JudgedRecord | null {
   const { model, events } = record.history;
@@ -190,10 +163,13 @@ function violationOnShownKey(
   return { ...judged, judgement: { ...judged.judgement, operations } };
 }
 
+const bareVerdict = (record: ReadRecord, options: RecordOptions) =>
+  recordVerdict(judgeAsRead(record, { ...options, explained: false }));
+
 /** The reason, if there is one, why a verdict says more about how the file was read than about the system. */
 function doubtAbout(
   record: HistoryRecord,
-  { judgement: { verdict }, init }: JudgedRecord & { readonly kind: 'history' },
+  { judgement: { verdict }, init }: JudgedHistory,
   options: RecordOptions,
 ) {
   if (verdict === 'violated' && hasGuessedOperations(record)) return 'guessed';
@@ -202,18 +178,17 @@ function doubtAbout(
   const isShown =
     verdict === 'violated' && (isTransactional(model) || showsEveryWrite(model, events));
   if (record.excerpt && !isShown) return 'excerpt';
-  const verdictOf = (other: ReadRecord) =>
-    recordVerdict(judgeAsRead(other, { ...options, explained: false }));
-  const opposite = { ok: 'violated', violated: 'ok', unknown: null }[verdict];
-  if (opposite && inOtherOrders(record).some((other) => verdictOf(other) === opposite))
-    return 'out-of-order';
+  const verdictOf = (other: ReadRecord) => bareVerdict(other, options);
+  const disagrees = (other: ReadRecord): boolean =>
+    verdict === 'ok' ? verdictOf(other) !== 'ok' : verdictOf(other) === 'ok';
+  if (verdict !== 'unknown' && inOtherOrders(record).some(disagrees)) return 'out-of-order';
   if (verdict !== 'ok') return null;
   // If no operation has a result, the file may have been misparsed.
   if (!hasResults(record.history) && !record.declaresModel) return 'unanswered';
   if (isUntimed && !options.requestedModels && !options.checksCausal) return 'no-real-time';
   const holds = (other: ReadRecord): boolean => verdictOf(other) === 'ok';
-  if (record.withUnknownStatusesAsOk && !holds(record.withUnknownStatusesAsOk)) return 'ambiguous';
-  const doubts = futureReads(record, init);
+  if (record.otherReadings?.some((other) => !holds(other))) return 'ambiguous';
+  const doubts = doubtfulInitialValues(record, init);
   if (doubts.length === 0) return null;
   const history = { ...record.history, init: withoutDoubts(init, doubts) };
   return holds({ ...record, history, initialCandidates: [] }) ? null : 'initial';
@@ -275,7 +250,7 @@ function judgeHistory(record: HistoryRecord, options: RecordOptions): JudgedReco
       ...(verdict === 'violated'
         ? timeoutWarnings(record.timeoutIndexes, eventLines, explanation)
         : []),
-      ...answerWarnings(history, judgement, options),
+      ...answerWarnings(history, judgement),
     ],
   };
 }
@@ -325,6 +300,7 @@ const isolationOf = ({ verdict, anomalies, holds, isUnproven }: IsolationJudgeme
   ...(isUnproven && { isUnproven }),
 });
 
+type JudgedHistory = JudgedRecord & { readonly kind: 'history' };
 type HistoryRecord = ReadRecord & { readonly kind: 'history' };
 
 const EMPTY_AT_FIRST: ReadonlySet<RecordedModel> = new Set(['rw-register', 'list-append', 'mutex']);

@@ -6,10 +6,11 @@
 import { HistoryBuilder } from './builder.ts';
 import type { HistoryMetadata } from './builder.ts';
 import type { RawEvent } from './raw-event.ts';
-import { BareWord, EdnText, ednValue, ednKeyName, rejectSymbols } from './edn.ts';
+import { BareWord, EdnText, ExactForms, ednValue, ednKeyName, rejectSymbols } from './edn.ts';
 import type { Edn } from './edn.ts';
 import { isModel } from './models.ts';
 import { RecordError, inputExcerpt } from './problem.ts';
+import { isNemesis } from './recorded-order.ts';
 import { broken, buildRecord } from './record.ts';
 import type { HistoryParser, ReadOptions, ReadRecord } from './record.ts';
 
@@ -23,7 +24,8 @@ interface OpenHistory {
   readonly line: number;
   /** The history's opening bracket, or null if its events are not in a list. */
   readonly openingBracket: string | null;
-  readonly header: HistoryHeader;
+  header: HistoryHeader;
+  readonly exactForms: ExactForms;
   /** The history's first error. Parsing continues only to find where the history ends. */
   firstError: ReadRecord | null;
 }
@@ -73,6 +75,7 @@ export class EdnHistories implements HistoryParser {
         const { openingBracket, line } = this.current;
         throw new RecordError('unclosed', line, { opener: openingBracket });
       }
+      if (this.current) this.readLateHeader(this.current);
       if (this.current || this.historyCount === 0) records.push(this.finish());
       return false;
     }
@@ -93,7 +96,7 @@ export class EdnHistories implements HistoryParser {
     const line = this.text.lineNumber;
     const event = this.text.next();
     if (event === null) return false;
-    this.add(event.value, line);
+    this.add(event.value, event.source, line);
     return true;
   }
 
@@ -106,17 +109,30 @@ export class EdnHistories implements HistoryParser {
       line: this.text.lineNumber,
       openingBracket,
       header: Object.assign({}, ...header) as HistoryHeader,
+      exactForms: new ExactForms(),
       firstError: null,
     };
     return this.current;
   }
 
-  private add(event: Edn, line: number): void {
+  /** A file's only history may have its header on any line, since its lines may have been sorted or reversed. */
+  private readLateHeader(current: OpenHistory): void {
+    if (this.text.comments.length === 0) return;
+    const headers = this.text.comments.splice(0).map(headerOf);
+    const header = headers.find(({ id }) => id);
+    if (!header || current.header.id || current.openingBracket) return;
+    current.header = header;
+    current.builder.extent = 'whole';
+  }
+
+  private add(event: Edn, source: string, line: number): void {
     const current = this.current ?? this.begin(null);
-    this.text.comments.length = 0;
+    this.readLateHeader(current);
     if (current.firstError) return;
     try {
-      current.builder.add(rawEvent(event, line), line);
+      const raw = rawEvent(event, line);
+      const exact = isNemesis(raw) ? undefined : current.exactForms.of(raw.f, source);
+      current.builder.add(exact ? { ...raw, exactValue: rawEvent(exact, line).value } : raw, line);
     } catch (error) {
       // Mark only this history as failed, so that later histories in the file are still read. A history that is not
       // enclosed in brackets is the only one in its file, so in that case rethrow the error.

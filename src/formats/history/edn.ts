@@ -3,10 +3,12 @@
  * libraries report no positions and accept `[1 2)` or truncated input.
  *
  * Output is JSON-like: keywords, characters and map keys become strings, lists and sets become arrays, and tags
- * are dropped. Symbols become `BareWord`.
+ * are dropped. Symbols become `BareWord`. A set's elements are sorted, so that equal sets give equal arrays. The
+ * exact form of a value has a set, a string, a character and a floating-point number as a text in EDN's notation.
  */
 import { RECORD_LIMITS } from './limits.ts';
 import { RecordError, inputExcerpt } from './problem.ts';
+import { ordered } from './raw-event.ts';
 
 export type Edn =
   | null
@@ -73,8 +75,11 @@ export class EdnText {
   /** Top-level comments skipped by `next` or `peek`. History metadata is read from these. */
   readonly comments: string[] = [];
 
-  constructor(line = 1) {
+  private readonly isExact: boolean;
+
+  constructor(line = 1, isExact = false) {
     this.line = line;
+    this.isExact = isExact;
   }
 
   push(text: string): void {
@@ -136,9 +141,13 @@ export class EdnText {
     throw new RecordError('mismatched', this.lineNumber, { opener, closer, since });
   }
 
-  /** Returns the next value, or null if more input is needed. */
-  next(): { readonly value: Edn } | null {
-    return this.parseOrRewind(() => ({ value: this.readValue(0) }));
+  /** Returns the next value and its text, or null if more input is needed. */
+  next(): { readonly value: Edn; readonly source: string } | null {
+    const from = this.offset;
+    return this.parseOrRewind(() => ({
+      value: this.readValue(0),
+      source: this.text.slice(from, this.offset),
+    }));
   }
 
   /** Runs the parser function `read`. If the input ends too early, rewinds for a later retry and returns null. */
@@ -216,19 +225,22 @@ export class EdnText {
     }
     if (first === '{') return this.readMap(depth);
     if (first === '[' || first === '(') return this.readItems(depth);
-    if (first === '"') return this.string();
-    if (first === '\\') return this.readCharacter();
+    if (first === '"') return this.isExact ? `"${this.string()}"` : this.string();
+    if (first === '\\') return `${this.isExact ? '\\' : ''}${this.readCharacter()}`;
     if (first === '}' || first === ']' || first === ')') {
       throw new RecordError('unopened', this.lineAt(from), { closer: first });
     }
     if (this.text.startsWith('#{', from)) {
       this.offset++;
-      return this.readItems(depth);
+      const elements = sortedElements(this.readItems(depth));
+      return this.isExact ? `#{${elements.map(ednKeyName).join(' ')}}` : elements;
     }
     const token = this.match(TOKEN)!;
     if (this.offset === this.text.length && !this.ended) throw new NeedMoreInput();
     if (token.startsWith('#') && !token.startsWith('##')) return this.readValue(depth + 1);
     const known = atom(token);
+    if (this.isExact && typeof known === 'number' && /[.eEM]/.test(token))
+      return `${known}${Number.isInteger(known) ? '.0' : ''}${token.endsWith('M') ? 'M' : ''}`;
     return known === undefined ? this.throwBadToken(token, from) : known;
   }
 
@@ -352,7 +364,15 @@ function atom(token: string): Edn | undefined {
 
 export function ednKeyName(key: Edn): string {
   if (key instanceof BareWord) return key.word;
-  return typeof key === 'string' ? key : JSON.stringify(key);
+  return typeof key === 'string' ? key : JSON.stringify(ordered(key));
+}
+
+function sortedElements(elements: Edn[]): Edn[] {
+  if (elements.every((one) => typeof one === 'number')) return elements.sort((a, b) => a - b);
+  return elements
+    .map((element) => ({ element, name: JSON.stringify(ordered(element)) }))
+    .sort((a, b) => (a.name < b.name ? -1 : 1))
+    .map(({ element }) => element);
 }
 
 /** Parses a number. An integer outside the safe range is kept as a string of digits. */
@@ -391,4 +411,23 @@ export function ednValue(text: string, line: number): { value: Edn; rest: string
   reader.end();
   const value = reader.peek() === '' ? null : reader.next()!.value;
   return { value, rest: reader.rest.trim() };
+}
+
+/** Only a register's values are compared in exact form, and only a text with one of these signs has another. */
+const REGISTER_OPERATIONS: readonly unknown[] = ['read', 'write', 'cas', 'update', 'get', 'put'];
+const HAS_EXACT_FORM = /["\\]|#\{|\d[.eEM]/;
+
+/** Reads the values of one history's operations again, in exact form. */
+export class ExactForms {
+  private isRegister = true;
+
+  /** `source` must be known to parse. Undefined if its exact form is no different, or is not needed. */
+  of(f: unknown, source: string): Edn | undefined {
+    this.isRegister &&= f === undefined || REGISTER_OPERATIONS.includes(f);
+    if (!this.isRegister || !HAS_EXACT_FORM.test(source)) return undefined;
+    const reader = new EdnText(1, true);
+    reader.push(source);
+    reader.end();
+    return reader.next()?.value;
+  }
 }

@@ -1,5 +1,6 @@
-/** Compares the order of a file's lines with the order that its own times or indexes give. */
+/** Finds the orders that a file may mean, where its times or indexes give no single one, or contradict each other. */
 import type { RecordedEvent } from '../../engine/index.ts';
+import { backwardSteps } from './recorded-order.ts';
 
 type Stamps = readonly (number | null)[];
 type Process = RecordedEvent['process'];
@@ -12,19 +13,6 @@ export interface Disorder {
   readonly isSlight: boolean;
   /** The events' positions by their stamps. The two differ where stamps are equal: calls first, or returns first. */
   readonly orders: readonly [concurrent: readonly number[], strict: readonly number[]];
-}
-
-const SLIGHT = 0.001;
-
-function backwardSteps(stamps: Stamps) {
-  let [earliest, latest, largest, at] = [Infinity, -Infinity, 0, -1];
-  for (const [position, stamp] of stamps.entries()) {
-    if (stamp === null) continue;
-    if (stamp < latest && at < 0) at = position;
-    largest = Math.max(largest, latest - stamp);
-    [earliest, latest] = [Math.min(earliest, stamp), Math.max(latest, stamp)];
-  }
-  return at < 0 ? null : { at, isSlight: largest <= SLIGHT * (latest - earliest) };
 }
 
 /** Each process keeps its own order. So an event without a stamp, or with too early a one, follows its predecessor. */
@@ -41,6 +29,11 @@ function sorted(events: readonly RecordedEvent[], stamps: Stamps, areCallsFirst:
   });
   return [...events.keys()].sort((a, b) => compare(keys[a]!, keys[b]!));
 }
+
+export const ordersBy = (events: readonly RecordedEvent[], stamps: Stamps): Disorder['orders'] => [
+  sorted(events, stamps, true),
+  sorted(events, stamps, false),
+];
 
 export interface SeparateClients {
   /** Who made each event. */
@@ -69,7 +62,7 @@ export function separateClients(
   if (apart.every((event, at) => event === events[at])) return undefined;
   return {
     processes: apart.map(({ process }) => process),
-    orders: [sorted(apart, times, true), sorted(apart, times, false)],
+    orders: ordersBy(apart, times),
   };
 }
 
@@ -82,12 +75,10 @@ export function disorderOf(
   const [byTime, byIndex] = [backwardSteps(times), backwardSteps(indexes)];
   const isIndexed = !byIndex && indexes.some((index) => index !== null);
   if (byTime?.isSlight && isIndexed) return null;
-  const ordersBy = (stamps: Stamps) =>
-    [sorted(events, stamps, true), sorted(events, stamps, false)] as const;
-  if (byTime) return { field: 'time', ...byTime, orders: ordersBy(times) };
+  if (byTime) return { field: 'time', ...byTime, orders: ordersBy(events, times) };
   // Indexes that start again for each client say nothing against times that are in order.
   const given = indexes.filter((index) => index !== null);
   const isTimed = times.some((time) => time !== null);
   if (!byIndex || (isTimed && new Set(given).size < given.length)) return null;
-  return { field: 'index', at: byIndex.at, isSlight: false, orders: ordersBy(indexes) };
+  return { field: 'index', at: byIndex.at, isSlight: false, orders: ordersBy(events, indexes) };
 }

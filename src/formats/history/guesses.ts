@@ -3,14 +3,13 @@ import { firstUnder } from '../../engine/index.ts';
 import type { BuiltHistory } from './builder.ts';
 import type { SuspectInitialValue } from './initial.ts';
 
-/** The inferred initial values that may instead have been read from a later write. */
-export const futureReads = (
+/** The inferred initial values that may instead have been read from a later write, or from another key. */
+export const doubtfulInitialValues = (
   { initialCandidates }: BuiltHistory,
   init: unknown,
 ): readonly SuspectInitialValue[] =>
   initialCandidates
     .flatMap(({ suspectValues = [] }) => suspectValues)
-    .filter(({ isWrittenLater }) => isWrittenLater)
     .filter(({ key, value }) => JSON.stringify(firstUnder(init, key)) === JSON.stringify(value));
 
 /** The initial state with nil in place of the `doubts`. */

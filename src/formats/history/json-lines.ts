@@ -70,9 +70,9 @@ export class JsonLines implements HistoryParser {
   private porcupineRecord(history: PorcupineHistory): ReadRecord {
     try {
       const record = buildRecord(history.builder, this.options, 'jsonl', 1, history.finish());
-      const other = history.withUnknownStatusesAsOk();
-      if (record.kind !== 'history' || !other) return record;
-      return { ...record, withUnknownStatusesAsOk: this.porcupineRecord(other) };
+      const others = history.otherReadings();
+      if (record.kind !== 'history' || others.length === 0) return record;
+      return { ...record, otherReadings: others.map((other) => this.porcupineRecord(other)) };
     } catch (error) {
       return broken(error, this.options.name);
     }

@@ -22,6 +22,8 @@ export interface RecordOptions extends JudgeOptions {
   readonly checksCausal?: boolean;
   /** The models to judge transactions by, instead of strict serializability. */
   readonly requestedModels?: readonly IsolationModel[];
+  /** Fields that the checker does not understand, and that the user declares to have no bearing on the verdict. */
+  readonly ignoredFields?: readonly string[];
 }
 
 export type AnyJudgement =

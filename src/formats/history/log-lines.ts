@@ -4,12 +4,13 @@
  * skipped. A malformed event line is an error, because skipping it could change the verdict.
  */
 import { HistoryBuilder } from './builder.ts';
-import { ednValue, rejectSymbols } from './edn.ts';
+import { ExactForms, ednValue, rejectSymbols } from './edn.ts';
 import { RECORD_LIMITS } from './limits.ts';
 import { LineSplitter } from './lines.ts';
 import { RecordError, inputExcerpt } from './problem.ts';
 import { broken, buildRecord } from './record.ts';
 import type { HistoryParser, ReadOptions, ReadRecord } from './record.ts';
+import { timeInText } from './timing.ts';
 
 const EVENT = /(?:^|\s)(\d+|:nemesis)\s+:(invoke|ok|fail|info)\s+:([^\s:]+)(?:\s+(.*))?$/;
 /** Matches lines that look like Jepsen events, even if malformed. */
@@ -20,11 +21,13 @@ const LIKE_EVENT = /\bjepsen\.util\b.*?\s(?:\d+|:nemesis)\s+:/;
  */
 const PORCUPINES = /^INFO\s+jepsen\.util - /;
 const DATED = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d/;
+const LOGGED_AT = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:[+-]\d\d:?\d\d)?/;
 
 export class LogLines implements HistoryParser {
   private readonly options: ReadOptions;
   private readonly lines = new LineSplitter(RECORD_LIMITS.event);
   private readonly builder = new HistoryBuilder('either');
+  private readonly exactForms = new ExactForms();
   private line = 0;
   private firstError: ReadRecord | null = null;
   private hasTimestamps = false;
@@ -76,8 +79,10 @@ export class LogLines implements HistoryParser {
       type,
       f,
       value: rejectSymbols(value, line),
+      exactValue: this.exactForms.of(f, payload),
       key: null,
     };
-    this.builder.add({ ...event, otherFields }, line);
+    const loggedAt = timeInText(LOGGED_AT.exec(text.slice(0, found.index))?.[0] ?? '');
+    this.builder.add({ ...event, ...(!Number.isNaN(loggedAt) && { loggedAt }), otherFields }, line);
   }
 }

@@ -140,14 +140,18 @@ export type HistoryFormat = 'jsonl' | 'edn' | 'log';
 /** Infers the model from micro-operation names: Elle uses `r` and `w`, Knossos `read` and `write`. */
 function modelOfSteps(events: readonly RecordedEvent[]): RecordedModel {
   let model: RecordedModel = 'multi-register';
+  let [readsLists, writes] = [false, false];
   for (const event of events) {
     const steps = withWholeSteps(event.value);
     for (const [f, , value] of isTransaction(steps) ? steps : []) {
-      if (f === 'append' || Array.isArray(value)) return 'list-append';
+      if (f === 'append') return 'list-append';
       if (f === 'r' || f === 'w') model = 'rw-register';
+      readsLists ||= Array.isArray(value);
+      writes ||= f === 'w' || f === 'write';
     }
   }
-  return model;
+  // A register may hold a list, too.
+  return readsLists && !writes ? 'list-append' : model;
 }
 
 const REGISTER_NAMES: Readonly<Record<string, string>> = {
@@ -198,9 +202,21 @@ export function inferModel(events: readonly RecordedEvent[], origin: HistoryForm
   if (used.has('broadcast')) return 'eventual-set';
   const answers = events.filter(({ type, f }) => type === 'ok' && f === 'read');
   if (used.has('add')) return answers.some(({ value }) => isNumber(value)) ? 'counter' : 'set';
-  if (answers.some(({ value }) => isMap(value))) return 'bank';
+  // What is written is a register, whatever its values look like.
+  const isOnlyRead = !used.has('write') && !used.has('cas') && answers.length > 0;
+  if (isOnlyRead && answers.every(({ value }) => FITS.balances(value))) return 'bank';
   if (origin === 'log') return 'cas-strict';
-  // A nil read in an EDN history suggests Jepsen's register model, where nil means an unknown result.
+  // Knossos takes a read of nil to match anything. A violation stands in spite of that; a pass must not need it.
   const nil = origin === 'edn' && answers.some(({ value }) => value === null);
   return used.has('cas') || nil ? 'cas-jepsen' : 'register';
 }
+
+/** True if every operation is really a transaction, but is named `read` or `write` instead of `txn`. */
+export const hasRenamedTransactions = (events: readonly RecordedEvent[]): boolean =>
+  events.every(
+    ({ type, f, value }) =>
+      (f === 'read' || f === 'write') &&
+      (isTransaction(value) || (type !== 'invoke' && type !== 'ok')),
+  );
+
+export const asTransaction = (event: RecordedEvent): RecordedEvent => ({ ...event, f: 'txn' });

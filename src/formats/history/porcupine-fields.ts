@@ -102,6 +102,8 @@ export interface PorcupineResponse {
    * did in fact reply.
    */
   readonly alternativeStatus?: Status;
+  /** Set if the status is `unknown` only because its text is not recognised. */
+  readonly isUnread?: true;
 }
 
 /** For each boolean status field, the status meant by true and by false. */
@@ -144,7 +146,7 @@ function statedBy(name: string, value: unknown, reads: boolean): readonly Status
     const word = typeof value === 'string' ? statusOf(value) : null;
     return word ?? (name === 'status' ? httpStatusOf(text, reads) : null);
   };
-  const isError = isErrorField || isErrorText(text);
+  const isError = isErrorText(text);
   return [{ text: inputExcerpt(`${name} ${text}`), status: understood(), isBoolean, isError }];
 }
 
@@ -153,14 +155,14 @@ function outcomeOf(
   stated: readonly StatusField[],
   reads: boolean,
   { line, warnings }: PorcupinePlace,
-): Pick<PorcupineResponse, 'status' | 'alternativeStatus'> {
+): Pick<PorcupineResponse, 'status' | 'alternativeStatus' | 'isUnread'> {
   const status = CAUTION.find((each) => stated.some((one) => one.status === each)) ?? 'ok';
   const unread = stated.filter((one) => one.status === null && (status === 'ok' || !one.isBoolean));
   if (status === 'unknown' || unread.length === 0) return { status };
   for (const { text } of unread) warnings.add('unread-status', line, { status: text });
   const mayBeAnswered = status === 'ok' || (reads && status === 'absent');
   const isAmbiguous = mayBeAnswered && !unread.some(({ isError }) => isError);
-  return { status: 'unknown', ...(isAmbiguous && { alternativeStatus: status }) };
+  return { status: 'unknown', isUnread: true, ...(isAmbiguous && { alternativeStatus: status }) };
 }
 
 /** Parses an operation's result. Some recorders put the status at the top level, in `operationFields`. */

@@ -165,18 +165,23 @@ export class PorcupineHistory {
     return { independent: false, ...(isVersioned && { model: 'cas-strict', init: null }) };
   }
 
-  /**
-   * Returns a copy of the history in which unrecognized statuses count as replies, not timeouts. Null if all statuses
-   * are recognized.
-   */
-  withUnknownStatusesAsOk(): PorcupineHistory | null {
-    if (!this.operations.some(({ answer }) => answer.alternativeStatus)) return null;
-    const other = new PorcupineHistory(new HistoryBuilder());
-    for (const { answer, ...rest } of this.operations) {
-      const { alternativeStatus: status = answer.status, value, version } = answer;
-      other.operations.push({ ...rest, answer: { status, value, version } });
-    }
-    return other;
+  /** Copies of the history in which unrecognized statuses count as replies, and as failures, instead of timeouts. */
+  otherReadings(): PorcupineHistory[] {
+    const meanings = [
+      ({ alternativeStatus }: PorcupineResponse) => alternativeStatus,
+      ({ isUnread }: PorcupineResponse) => isUnread && ('fail' as const),
+    ];
+    return meanings
+      .filter((meaningOf) => this.operations.some(({ answer }) => meaningOf(answer)))
+      .map((meaningOf) => {
+        const other = new PorcupineHistory(new HistoryBuilder());
+        for (const { answer, ...rest } of this.operations) {
+          const { value, version } = answer;
+          const status = meaningOf(answer) ?? answer.status;
+          other.operations.push({ ...rest, answer: { status, value, version } });
+        }
+        return other;
+      });
   }
 
   private warnOfAssumptions(): void {

@@ -1,12 +1,37 @@
 /** Chooses the proof that suits a violation in a recorded history. */
-import { operationsOf } from '../../engine/index.ts';
-import type { RecordedHistory } from '../../engine/index.ts';
+import { firstUnder, operationsOf } from '../../engine/index.ts';
+import type { RecordedHistory, RecordedOperation } from '../../engine/index.ts';
 import { explainDivergence, explainHistory, explainUnproven, flawOfAnomaly } from './explain.ts';
 import type { Explanation } from './explain.ts';
 import type { AnyJudgement, RecordOptions } from './judge.ts';
 import { setProof } from './set-proof.ts';
 
 const SHORT_PROOF = 3;
+
+/** The proof, if the read that ends at `firstBad` shows an element that nobody had begun to add. */
+function inventedElement(
+  { init }: RecordedHistory,
+  operations: readonly RecordedOperation[],
+  firstBad: number | null,
+): Explanation | null {
+  const read = operations.find(
+    ({ f, type, end }) => end === firstBad && f === 'read' && type === 'ok',
+  );
+  if (!read) return null;
+  const added = operations
+    .filter(({ f, key, call }) => f === 'add' && key === read.key && call < read.end)
+    .map(({ asked }) => asked);
+  const first = [firstUnder(init, read.key) ?? []].flat();
+  const known = new Set([...first, ...added].map((one) => JSON.stringify(one)));
+  const value = (read.answered as readonly unknown[]).find(
+    (one) => !known.has(JSON.stringify(one)),
+  );
+  if (value === undefined) return null;
+  return explainDivergence(
+    { kind: 'unexpected', read: read.index, source: null, value },
+    operations,
+  );
+}
 
 export function explanationOf(
   history: RecordedHistory,
@@ -16,6 +41,8 @@ export function explanationOf(
   const operations = operationsOf(history.events);
   const { witness, firstBad } = judgement;
   if ('divergence' in judgement) return explainDivergence(judgement.divergence!, operations);
+  const invented = history.model === 'set' && inventedElement(history, operations, firstBad);
+  if (invented) return invented;
   const isLongSet =
     history.model === 'set' && (witness?.operations.length ?? Infinity) > SHORT_PROOF;
   const short =

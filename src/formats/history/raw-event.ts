@@ -11,6 +11,10 @@ export interface RawEvent {
   readonly value: unknown;
   /** Undefined if the format has no key field; the key may then be part of the value. */
   readonly key: unknown;
+  /** For EDN: the value in a form that keeps what JSON would lose. Absent if that is the value itself. */
+  readonly exactValue?: unknown;
+  /** When a log's line was written, in nanoseconds. It orders the events, but is not shown as their time. */
+  readonly loggedAt?: number;
   readonly otherFields?: Readonly<Record<string, unknown>>;
 }
 

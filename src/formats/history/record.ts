@@ -12,11 +12,8 @@ export type ReadRecord = { readonly id: string; readonly line: number } & (
       readonly kind: 'history';
       /** Source line of each event, or null if the history is on a single line. */
       readonly eventLines: readonly number[] | null;
-      /**
-       * An alternative version of this history, in which unrecognized statuses count as replies rather than timeouts.
-       * Set only if the file has such statuses.
-       */
-      readonly withUnknownStatusesAsOk?: ReadRecord;
+      /** If the file has statuses that are not recognized: the history under each other meaning that they may have. */
+      readonly otherReadings?: readonly ReadRecord[];
     })
   | { readonly kind: 'transactions'; readonly sessions: readonly (readonly SessionTransaction[])[] }
   | { readonly kind: 'broken'; readonly problem: RecordProblem }

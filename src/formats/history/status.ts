@@ -7,7 +7,10 @@ export type Status = 'ok' | 'fail' | 'absent' | 'mismatch' | 'unknown';
 /** The words for each status in history files, including those of MIT 6.5840's labs (ErrMaybe) and Maelstrom. */
 const WORDS: readonly (readonly [Status, RegExp])[] = [
   ['ok', /^(|ok|success(ful)?|succeeded|committed|nil|null|none|noerror)$/],
-  ['unknown', /timeout|timedout|deadline|^(err)?(maybe|unknown|indeterminate|info)$/],
+  [
+    'unknown',
+    /timeout|timedout|deadline|brokenpipe|connectionreset|^(err)?(maybe|unknown|indeterminate|info)$/,
+  ],
   ['absent', /^(err)?(nokey|nosuchkey|(key)?notfound|(key)?doesnotexist)$/],
   ['mismatch', /^(err)?version(mismatch)?$/],
   ['fail', /^(fail|failed|aborted|rejected)$/],

@@ -8,7 +8,7 @@ const CLOCK_TIME =
   /^(?:(\d{4}[-/]\d\d[-/]\d\d)[T ])?(\d\d:\d\d:\d\d)(?:[.,](\d+))? ?(?:Z|UTC|GMT|([+-]\d\d):?(\d\d)?(?: [A-Z]+)?)?$/;
 
 /** The parsers keep an integer beyond 2^53, such as nanoseconds since 1970, as text. A date becomes nanoseconds too. */
-function timeInText(text: string): number {
+export function timeInText(text: string): number {
   if (/^\d+(\.\d+)?$/.test(text)) return Number(text);
   const [, date = '1970-01-01', clock, fraction = '0', hours = '+00', minutes = '00'] =
     CLOCK_TIME.exec(text) ?? [];
@@ -17,7 +17,13 @@ function timeInText(text: string): number {
   return ms * 1e6 + Number(`0.${fraction}`) * 1e9;
 }
 
-function timeOf({ otherFields }: RawEvent): number | null {
+/** True for a time without a date, which starts again at midnight. */
+export function isTimeOfDay({ otherFields }: RawEvent): boolean {
+  const time = otherFields?.['time'];
+  return typeof time === 'string' && /^\d\d:/.test(time);
+}
+
+export function timeOf({ otherFields }: RawEvent): number | null {
   const given = otherFields?.['time'];
   const time = typeof given === 'string' ? timeInText(given) : given;
   return typeof time === 'number' && Number.isFinite(time) ? time : null;

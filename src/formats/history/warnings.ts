@@ -16,13 +16,13 @@ export type RecordWarningKind =
   | 'begins-late'
   | 'late-index'
   | 'out-of-order'
+  | 'tied-times'
   | 'outside-writes'
   | 'unknown-balances'
   | 'no-answers'
   | 'no-reads'
   | 'nil-reads'
   | 'unchecked'
-  | 'final-reads-differ'
   | 'not-registers'
   | 'behind';
 
@@ -41,7 +41,7 @@ export const warning = (
 ): RecordWarning => ({ kind, line, eventIndex: null, parameters });
 
 /** Maximum warnings per kind, since every line of a file could have a different error text. */
-const MOST = 10;
+const MOST_WARNINGS = 10;
 
 export class Warnings {
   readonly all: RecordWarning[] = [];
@@ -51,8 +51,28 @@ export class Warnings {
   add(kind: RecordWarningKind, line: number | null, parameters: RecordWarning['parameters'] = {}) {
     const subjects = this.subjects.get(kind) ?? new Set();
     const [subject = ''] = Object.values(parameters);
-    if (subjects.has(subject) || subjects.size === MOST) return;
+    // Every unread field is kept, since the user may declare the first ones harmless.
+    const isFull = subjects.size === MOST_WARNINGS && kind !== 'unread-field';
+    if (subjects.has(subject) || isFull) return;
     this.subjects.set(kind, subjects.add(subject));
     this.all.push(warning(kind, parameters, line));
   }
+}
+
+/** The field that the check did not read, if that is what the warning says. */
+export function unreadFieldOf({ kind, parameters }: RecordWarning): string | null {
+  if (kind === 'unread-field') return String(parameters['field']);
+  return kind === 'unread-value' || kind === 'other-value' ? 'value' : null;
+}
+
+export function withoutIgnored(
+  warnings: readonly RecordWarning[],
+  ignoredFields: readonly string[] = [],
+): readonly RecordWarning[] {
+  let fieldCount = 0;
+  return warnings.filter((one) => {
+    const field = unreadFieldOf(one);
+    if (field !== null && ignoredFields.includes(field)) return false;
+    return one.kind !== 'unread-field' || fieldCount++ < MOST_WARNINGS;
+  });
 }

@@ -97,10 +97,13 @@ export const en = {
       'Strong session serializability holds. Strict serializability is undecided: without invocations, real time cannot be checked.',
     excerpt: 'This is an excerpt, and it proves no violation by itself. Check the whole history.',
     'out-of-order':
-      'The order of the lines gives one verdict, and their times or indexes give the other. If these come from one clock, sort the events by them; if not, remove them and give the events in their true order.',
+      'The events can be ordered in more than one way, and the verdict depends on which. Give each event an index in their true order, and remove times that come from different clocks.',
     untimed: 'The promised model depends on real time, and the history has no invocations.',
     ambiguous:
-      'It holds if the statuses that are not understood mean “unanswered”, but not if they are answers.',
+      'It holds if the statuses that are not understood mean “unanswered”, but not if they are answers or failures.',
+    'nil-reads': 'It holds only by Knossos’s convention that a read of nil matches any value.',
+    caveat: 'No violation was found, but what the warnings name could hide one.',
+    'final-unanswered': 'A final read was not answered, so the replicas were not seen to agree.',
     behind:
       'The last reads after all additions differ: a replica may have caught up later, or never.',
     unanswered: 'No operation has an answer that could be checked.',
@@ -117,6 +120,9 @@ export const en = {
     init: 'Initial value',
     again: 'Check again',
     confirm: 'Yes, they are get, put and append',
+    nilIsEmpty: 'Nil means that there was no value',
+    nilIsUnknown: 'Nil matches any value, as in Knossos',
+    ignore: (p: { fields: string }) => `Check again, ignoring ${p.fields}`,
   },
   judgedAs: 'Judged as',
   guessed: 'The file does not name its data model. Its operations fit each one in this list.',
@@ -313,7 +319,7 @@ export const en = {
       counter: (p: InvariantBreachParams) =>
         `Violated: the answer was ${count(p.found)}; the nearest possible was ${count(p.expected)}`,
       unexpected: (p: InvariantBreachParams) =>
-        `Violated: “${p.subject}” came out, and nobody had put it in`,
+        `Violated: “${p.subject}” was seen, but nobody had added it`,
       duplicated: (p: InvariantBreachParams) =>
         `Violated: “${p.subject}” came out ${count(p.found)} times, and went in ${count(p.expected)}`,
       twice: (p: InvariantBreachParams) => `Violated: “${p.subject}” was given twice`,

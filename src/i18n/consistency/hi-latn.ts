@@ -76,11 +76,17 @@ export const hiLatn: JudgeMessages = {
     excerpt:
       'Yeh history ka ek hissa hai, aur akele isse koi violation saabit nahi hota. Poori history jaanchiye.',
     'out-of-order':
-      'Lines ke order se ek faisla nikalta hai, aur unke time ya index se ulta. Yeh ek hi clock ke hon toh events inse sort kijiye; na hon toh inko hatakar events asli order mein dijiye.',
+      'Events ke ek se zyada order ban sakte hain, aur faisla order ke saath badalta hai. Har event ko asli order mein index dijiye, aur alag-alag clocks ke time hata dijiye.',
     untimed:
       'Is model ki jaanch ke liye real time chahiye, aur history mein invocations nahi hain.',
     ambiguous:
-      'Jo status samajh nahi aaye, unka matlab “jawab nahi aaya” ho toh history sahi hai; woh jawab hon toh nahi.',
+      'Jo status samajh nahi aaye, unka matlab “jawab nahi aaya” ho toh history sahi hai; agar woh jawab ya failure hon toh nahi.',
+    'nil-reads':
+      'History tabhi sahi hai jab Knossos ki tarah nil wale read ko har value se match maana jaye.',
+    caveat:
+      'Koi violation nahi mila, par warnings mein batayi baaton ke peeche koi violation chhupa ho sakta hai.',
+    'final-unanswered':
+      'Ek final read ka jawab nahi aaya, isliye pata nahi ki saare replicas ek jaise hue ya nahi.',
     behind:
       'Saare adds ke baad bhi aakhri reads alag-alag hain: pata nahi peeche wala replica baad mein barabar aaya ya nahi.',
     unanswered: 'Kisi operation ka aisa jawab nahi hai jo jaancha ja sake.',
@@ -98,6 +104,9 @@ export const hiLatn: JudgeMessages = {
     init: 'Shuru ki value',
     again: 'Dobara jaanchiye',
     confirm: 'Haan, yeh get, put aur append hi hain',
+    nilIsEmpty: 'Nil ka matlab: koi value nahi thi',
+    nilIsUnknown: 'Nil har value se match kare, Knossos ki tarah',
+    ignore: (p) => `${p.fields} ko chhodkar dobara jaanchiye`,
   },
   judgedAs: 'Kya maan kar jaancha',
   guessed:
@@ -300,7 +309,7 @@ export const hiLatn: JudgeMessages = {
       duplicate: (p) => `Violation: “${p.subject}” do baar tha`,
       counter: (p) =>
         `Violation: jawab ${count(p.found)} tha; sabse paas ka sahi jawab ${count(p.expected)} hota`,
-      unexpected: (p) => `Violation: “${p.subject}” nikla, jabki kisi ne daala nahi tha`,
+      unexpected: (p) => `Violation: “${p.subject}” dikha, jabki usko kisi ne joda hi nahi tha`,
       duplicated: (p) =>
         `Violation: “${p.subject}” ${count(p.found)} baar nikla, daala ${count(p.expected)} baar tha`,
       twice: (p) => `Violation: “${p.subject}” do baar diya gaya`,

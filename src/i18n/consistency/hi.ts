@@ -73,9 +73,14 @@ export const hi: JudgeMessages = {
       'Strong session serializability सही है। Strict serializability तय नहीं हुई: invocation के बिना असली समय जाँचा नहीं जा सकता।',
     excerpt: 'यह हिस्ट्री का एक हिस्सा है, और अकेले इससे कोई violation साबित नहीं होता। पूरी हिस्ट्री जाँचिए।',
     'out-of-order':
-      'लाइनों के क्रम से एक फ़ैसला निकलता है, और उनके time या index से उलटा। ये एक ही घड़ी के हों तो इवेंट इनसे sort कीजिए; न हों तो इन्हें हटाकर इवेंट असली क्रम में दीजिए।',
+      'इवेंट के एक से ज़्यादा क्रम बन सकते हैं, और फ़ैसला क्रम के साथ बदलता है। हर इवेंट को असली क्रम में index दीजिए, और अलग-अलग घड़ियों के time हटा दीजिए।',
     untimed: 'इस मॉडल की जाँच के लिए असली समय चाहिए, और हिस्ट्री में invocation नहीं हैं।',
-    ambiguous: 'जो स्टेटस समझ नहीं आए, उनका मतलब “जवाब नहीं आया” हो तो हिस्ट्री सही है; वे जवाब हों तो नहीं।',
+    ambiguous:
+      'जो स्टेटस समझ नहीं आए, उनका मतलब “जवाब नहीं आया” हो तो हिस्ट्री सही है; अगर वे जवाब या failure हों तो नहीं।',
+    'nil-reads': 'हिस्ट्री तभी सही है जब Knossos की तरह nil वाले read को हर वैल्यू से मेल खाता माना जाए।',
+    caveat: 'कोई violation नहीं मिला, पर चेतावनियों में बताई बातों के पीछे कोई violation छिपा हो सकता है।',
+    'final-unanswered':
+      'एक final read का जवाब नहीं आया, इसलिए पता नहीं कि सारे replica एक जैसे हुए या नहीं।',
     behind:
       'सब कुछ जुड़ जाने के बाद भी आख़िरी read अलग-अलग हैं: पता नहीं पीछे वाला replica बाद में बराबर आया या नहीं।',
     unanswered: 'किसी ऑपरेशन का ऐसा जवाब नहीं है जो जाँचा जा सके।',
@@ -92,6 +97,9 @@ export const hi: JudgeMessages = {
     init: 'शुरुआती वैल्यू',
     again: 'दोबारा जाँचिए',
     confirm: 'हाँ, ये get, put और append ही हैं',
+    nilIsEmpty: 'Nil का मतलब: कोई वैल्यू नहीं थी',
+    nilIsUnknown: 'Nil हर वैल्यू से मेल खाए, Knossos की तरह',
+    ignore: (p) => `${p.fields} को छोड़कर दोबारा जाँचिए`,
   },
   judgedAs: 'क्या मानकर जाँचा',
   guessed: 'फ़ाइल में डेटा मॉडल का नाम नहीं है। इसके ऑपरेशन इस लिस्ट के हर मॉडल में बैठते हैं।',
@@ -283,7 +291,7 @@ export const hi: JudgeMessages = {
       duplicate: (p) => `Violation: “${p.subject}” दो बार था`,
       counter: (p) =>
         `Violation: जवाब ${count(p.found)} था; सबसे पास का सही जवाब ${count(p.expected)} होता`,
-      unexpected: (p) => `Violation: “${p.subject}” निकला, जबकि किसी ने डाला नहीं था`,
+      unexpected: (p) => `Violation: “${p.subject}” दिखा, जबकि उसे किसी ने जोड़ा ही नहीं था`,
       duplicated: (p) =>
         `Violation: “${p.subject}” ${count(p.found)} बार निकला, डाला ${count(p.expected)} बार था`,
       twice: (p) => `Violation: “${p.subject}” दो बार दिया गया`,

@@ -6,6 +6,7 @@ interface EarlierFilePosition {
 
 export const en = {
   line: (p: { line: string }) => `line ${p.line}`,
+  thisLine: 'this line',
   event: (p: { eventNumber: string }) => `event ${p.eventNumber}`,
   where: (p: { line: string; eventNumber: string | null }) =>
     p.eventNumber === null ? `Line ${p.line}` : `Line ${p.line}, event ${p.eventNumber}`,
@@ -91,7 +92,7 @@ export const en = {
     'begins-late': (p: { n: string }) =>
       `This is an excerpt. Operations without an invocation are taken to begin as early as they can: ${p.n}. A write that timed out before it could explain a violation.`,
     'absent-after-read':
-      'An operation failed because its key did not exist, after a read had returned a value of that key. Failures are not checked, so this may hide a lost write.',
+      'An operation failed because its key did not exist, after a read had returned a value of that key. Failures are not checked, so this may hide a lost write. Record it as a read of nil to have it checked.',
     'initial-rejected': (p: { what: string }) =>
       `${p.what} was seen before any write of it to that key. It counts as a violation, because the key was first read as nil or other keys had been given that value. If it is the initial value, give it with --init.`,
     'initial-of-other-key': (p: { what: string }) =>
@@ -100,26 +101,26 @@ export const en = {
       `${p.what} was taken for an initial value, but it is also written later. If it was not there at first, it was read from the future.`,
     'timeout-as-fail':
       'This operation timed out, yet is recorded as :fail, which means that it had no effect. If it may have taken effect, record it as :info and check again.',
-    'final-reads-differ':
-      'The final reads differ. Unanswered additions can explain that, but the replicas were not seen to agree.',
+    'tied-times':
+      'The lines are not in the order of time, and some calls and returns share a time. Both of their orders were checked.',
     'unread-field': (p: { field: string }) =>
-      `The field ${p.field} is not understood and was ignored. If it changes what an operation means, the verdict may be wrong.`,
+      `The field ${p.field} is not understood. If it does not change what an operation means, say so with --ignore-fields ${p.field}.`,
     'unread-status': (p: { status: string }) =>
-      `The status “${p.status}” is not understood. Such operations count as unanswered, which may hide a violation.`,
+      `The status “${p.status}” is not understood. The history passes only if it holds whatever that means. For an unknown outcome, write ErrMaybe.`,
     'numbered-operations':
-      'Operations are numbered. 0 was taken for get, 1 for put and 2 for append, as in Porcupine’s example; write the names to be sure.',
+      'Operations are numbered. 0 was taken for get, 1 for put and 2 for append, as in Porcupine’s example. Write the names, or confirm this by naming the model with --model.',
     'other-value': (p: { f: string; asked: string; answered: string }) =>
-      `${p.f} ${p.asked} is acknowledged with ${p.answered}. Only what was asked is checked.`,
+      `${p.f} ${p.asked} is acknowledged with ${p.answered}. Only what was asked is checked. If that is enough, say so with --ignore-fields value.`,
     'absent-after-write':
-      'An operation failed because its key did not exist, after a write to that key was acknowledged. Failures are not checked, so this may hide a lost write.',
+      'An operation failed because its key did not exist, after a write to that key was acknowledged. Failures are not checked, so this may hide a lost write. Record it as a read of nil to have it checked.',
     'no-invocations':
       'The history has no invocations. The order of each process is checked, real time is not.',
     'unknown-balances':
       'Too many transfers overlap the first read to tell the initial balances, so that read is taken to be right. Give them with --init to check it too.',
     'no-answers': 'No operation has an answer, so nothing was put to the test.',
     'no-reads': 'No read was answered, so little was put to the test.',
-    'nil-reads':
-      'Reads of nil count as unanswered, as in Jepsen. If nil means that the key was absent, they may be stale: check with --model cas-register.',
+    'nil-reads': (p: { lenient: string; literal: string }) =>
+      `If a read of nil means “no result”, choose that convention with --model ${p.lenient}. If it means that there was no value, check with --model ${p.literal}.`,
     unchecked: (p: { n: string }) =>
       `Acknowledged additions that no final read follows are not checked: ${p.n}.`,
     'not-registers': (p: { n: string }) =>
@@ -127,7 +128,7 @@ export const en = {
     behind: (p: { processes: string }) =>
       `The last read of these processes was still stale: ${p.processes}. Only later reads by others count as final; mark final reads with :final? true.`,
     'unread-value': (p: { f: string; found: string }) =>
-      `The value of ${p.f}, ${p.found}, is not checked. Only mutual exclusion is: not fencing tokens, owners or lock names.`,
+      `The value of ${p.f}, ${p.found}, is not checked. Only mutual exclusion is: not fencing tokens, owners or lock names. If that is enough, say so with --ignore-fields value.`,
   },
   expected: {
     name: 'a name or a number',
@@ -176,6 +177,8 @@ export const en = {
     counts: (p: { stale: string; dirty: string; lost: string }) =>
       `Stale reads: ${p.stale}. Dirty reads: ${p.dirty}. Lost writes: ${p.lost}.`,
     staleCount: (p: { stale: string }) => `Stale reads: ${p.stale}.`,
+    sorted: (p: { field: string }) =>
+      `The lines are out of order. The events were put in the order of their ${p.field}.`,
     converges: (p: { model: string }) =>
       `Its replicas converge as far as the final reads can tell: those show every addition that was acknowledged before them. If the system guarantees only eventual consistency, as in Maelstrom’s workloads, check it as ${p.model} (--model ${p.model}).`,
     unknown: {
@@ -188,11 +191,17 @@ export const en = {
       excerpt:
         'undecided, which is not a pass. This is an excerpt, and it proves no violation by itself. Check the whole history.',
       'out-of-order':
-        'undecided, which is not a pass. The order of the lines gives one verdict, and their times or indexes give the other. If these come from one clock, sort the events by them; if not, remove them and give the events in their true order.',
+        'undecided, which is not a pass. The events can be ordered in more than one way, and the verdict depends on which. Give each event an index in their true order, and remove times that come from different clocks.',
       untimed:
         'undecided, which is not a pass. The promised model depends on real time, and the history has no invocations.',
       ambiguous:
-        'undecided, which is not a pass. It holds if the statuses that are not understood mean “unanswered”, but not if they are answers.',
+        'undecided, which is not a pass. It holds if the statuses that are not understood mean “unanswered”, but not if they are answers or failures.',
+      'nil-reads':
+        'undecided, which is not a pass. It holds only by Knossos’s convention that a read of nil matches any value.',
+      caveat:
+        'undecided, which is not a pass. No violation was found, but what the warnings name could hide one.',
+      'final-unanswered':
+        'undecided, which is not a pass. A final read was not answered, so the replicas were not seen to agree.',
       behind:
         'undecided, which is not a pass. The last reads after all additions differ: a replica may have caught up later, or never.',
       unanswered:

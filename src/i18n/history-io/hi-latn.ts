@@ -2,6 +2,7 @@ import type { RecordMessages } from './en.ts';
 
 export const hiLatn: RecordMessages = {
   line: (p) => `line ${p.line}`,
+  thisLine: 'isi line',
   event: (p) => `event ${p.eventNumber}`,
   where: (p) =>
     p.eventNumber === null ? `Line ${p.line}` : `Line ${p.line}, event ${p.eventNumber}`,
@@ -82,7 +83,7 @@ export const hiLatn: RecordMessages = {
     'begins-late': (p) =>
       `Yeh history ka ek hissa hai. Jin operations ka invocation nahi hai, unko jaldi se jaldi shuru hua maana hai: ${p.n}. Isse pehle timeout hua koi write violation ki wajah ho sakta hai.`,
     'absent-after-read':
-      'Ek operation key na milne se fail hua, jabki ek read us key ki value dikha chuka tha. Fail hue operations jaanche nahi jaate, isliye koi khoya hua write chhup sakta hai.',
+      'Ek operation key na milne se fail hua, jabki ek read us key ki value dikha chuka tha. Fail hue operations jaanche nahi jaate, isliye koi khoya hua write chhup sakta hai. Jaanch ke liye isko nil wala read likhiye.',
     'initial-rejected': (p) =>
       `${p.what} us key par likhe jaane se pehle hi dikh gaya. Isko violation maana gaya, kyunki key ka pehla read nil tha ya yeh value doosri keys par likhi gayi thi. Agar yahi initial value hai, toh --init se dijiye.`,
     'initial-of-other-key': (p) =>
@@ -91,26 +92,26 @@ export const hiLatn: RecordMessages = {
       `${p.what} ko initial value maana gaya, par yahi value baad mein likhi bhi gayi hai. Agar yeh shuru mein nahi thi, toh likhe jaane se pehle hi padh li gayi.`,
     'timeout-as-fail':
       'Yeh operation timeout hua, phir bhi :fail likha hai, jiska matlab hai ki koi asar nahi hua. Agar asar ho sakta tha, toh :info likhkar dobara jaanchiye.',
-    'final-reads-differ':
-      'Aakhri reads alag-alag hain. Wajah bina jawab wale adds ho sakte hain, par replicas ek jaise nahi dikhe.',
+    'tied-times':
+      'Lines time ke order mein nahi hain, aur kuch calls aur returns ka time ek hi hai. Unke dono order jaanche gaye.',
     'unread-field': (p) =>
-      `Field ${p.field} samajh nahi aayi, isliye chhod di gayi. Agar usse operation ka matlab badalta ho, toh faisla galat ho sakta hai.`,
+      `Field ${p.field} samajh nahi aayi. Agar usse operation ka matlab nahi badalta, toh --ignore-fields ${p.field} dijiye.`,
     'unread-status': (p) =>
-      `Status “${p.status}” samajh nahi aaya. Aise operations bina jawab ke maane gaye, jisse koi violation chhup sakta hai.`,
+      `Status “${p.status}” samajh nahi aaya. History tabhi pass hogi jab woh iske har matlab mein sahi ho. Nateeja pata na ho toh ErrMaybe likhiye.`,
     'numbered-operations':
-      'Operations ke naam ki jagah number hain. Porcupine ke example ki tarah 0 ko get, 1 ko put aur 2 ko append maana gaya; pakka karne ke liye naam likhiye.',
+      'Operations ke naam ki jagah number hain. Porcupine ke example ki tarah 0 ko get, 1 ko put aur 2 ko append maana gaya. Naam likhiye, ya --model se model batakar isko confirm kijiye.',
     'other-value': (p) =>
-      `${p.f} ${p.asked} ke jawab mein ${p.answered} aaya. Jaanch sirf uski hui jo maanga gaya tha.`,
+      `${p.f} ${p.asked} ke jawab mein ${p.answered} aaya. Jaanch sirf uski hui jo maanga gaya tha. Agar itna kaafi hai, toh --ignore-fields value dijiye.`,
     'absent-after-write':
-      'Ek operation key na milne se fail hua, jabki us key ka write confirm ho chuka tha. Fail hue operations jaanche nahi jaate, isliye koi lost write chhup sakta hai.',
+      'Ek operation key na milne se fail hua, jabki us key ka write confirm ho chuka tha. Fail hue operations jaanche nahi jaate, isliye koi lost write chhup sakta hai. Jaanch ke liye isko nil wala read likhiye.',
     'no-invocations':
       'History mein invoke nahi hain. Har process ka apna order jaancha gaya, real-time order nahi.',
     'unknown-balances':
       'Pehle read ke dauran itne transfers khule hain ki shuruaati balance pata nahi chalte, isliye woh read sahi maana gaya. Agar usko bhi jaanchna ho, toh balance --init se dijiye.',
     'no-answers': 'Kisi operation ka jawab nahi hai, isliye kuch parkha nahi gaya.',
     'no-reads': 'Kisi read ka jawab nahi aaya, isliye bahut kam parkha gaya.',
-    'nil-reads':
-      'Jepsen ki tarah nil wale reads bina jawab ke maane gaye. Agar nil ka matlab hai ki key nahi thi, toh woh stale reads ho sakte hain: --model cas-register se jaanchiye.',
+    'nil-reads': (p) =>
+      `Agar nil wale read ka matlab “result nahi mila” hai, toh --model ${p.lenient} dijiye. Agar matlab hai ki koi value thi hi nahi, toh --model ${p.literal} se jaanchiye.`,
     unchecked: (p) =>
       `Confirm hue jin adds ke baad koi final read nahi hai, woh jaanche nahi gaye: ${p.n}.`,
     'not-registers': (p) =>
@@ -118,7 +119,7 @@ export const hiLatn: RecordMessages = {
     behind: (p) =>
       `In processes ka pichhla read abhi stale tha: ${p.processes}. Sirf doosre processes ke baad wale reads final maane gaye; final reads par :final? true likhiye.`,
     'unread-value': (p) =>
-      `${p.f} ki value ${p.found} jaanchi nahi gayi. Sirf mutual exclusion jaancha hai: fencing tokens, owner ya lock ka naam nahi.`,
+      `${p.f} ki value ${p.found} jaanchi nahi gayi. Sirf mutual exclusion jaancha hai: fencing tokens, owner ya lock ka naam nahi. Agar itna kaafi hai, toh --ignore-fields value dijiye.`,
   },
   expected: {
     name: 'naam ya number',
@@ -160,6 +161,8 @@ export const hiLatn: RecordMessages = {
     },
     counts: (p) => `Stale reads: ${p.stale}. Dirty reads: ${p.dirty}. Khoye hue writes: ${p.lost}.`,
     staleCount: (p) => `Stale reads mile: ${p.stale}.`,
+    sorted: (p) =>
+      `Lines order mein nahi hain. Events ko unke ${p.field} ke order mein lagaya gaya.`,
     converges: (p) =>
       `Final reads ke hisaab se iske replicas converge karte hain: unse pehle confirm hua har add unmein dikhta hai. Agar system sirf eventual consistency ki guarantee deta ho, jaise Maelstrom ke workloads mein, toh isko ${p.model} maankar jaanchiye (--model ${p.model}).`,
     unknown: {
@@ -172,11 +175,17 @@ export const hiLatn: RecordMessages = {
       excerpt:
         'tay nahi hua, aur yeh pass nahi hai. Yeh history ka ek hissa hai, aur akele isse koi violation saabit nahi hota. Poori history jaanchiye.',
       'out-of-order':
-        'tay nahi hua, aur yeh pass nahi hai. Lines ke order se ek faisla nikalta hai, aur unke time ya index se ulta. Yeh ek hi clock ke hon toh events inse sort kijiye; na hon toh inko hatakar events asli order mein dijiye.',
+        'faisla nahi hua. Isko pass mat samajhiye. Events ke ek se zyada order ban sakte hain, aur faisla order ke saath badalta hai. Har event ko asli order mein index dijiye, aur alag-alag clocks ke time hata dijiye.',
       untimed:
         'faisla nahi hua. Isko pass mat samajhiye. Is model ki jaanch ke liye real time chahiye, aur history mein invocations nahi hain.',
       ambiguous:
-        'faisla nahi hua. Isko pass mat samajhiye. Jo status samajh nahi aaye, unka matlab “jawab nahi aaya” ho toh history sahi hai; woh jawab hon toh nahi.',
+        'faisla nahi hua. Isko pass mat samajhiye. Jo status samajh nahi aaye, unka matlab “jawab nahi aaya” ho toh history sahi hai; agar woh jawab ya failure hon toh nahi.',
+      'nil-reads':
+        'faisla nahi hua. Isko pass mat samajhiye. History tabhi sahi hai jab Knossos ki tarah nil wale read ko har value se match maana jaye.',
+      caveat:
+        'faisla nahi hua. Isko pass mat samajhiye. Koi violation nahi mila, par warnings mein batayi baaton ke peeche koi violation chhupa ho sakta hai.',
+      'final-unanswered':
+        'faisla nahi hua. Isko pass mat samajhiye. Ek final read ka jawab nahi aaya, isliye pata nahi ki saare replicas ek jaise hue ya nahi.',
       behind:
         'faisla nahi hua. Isko pass mat samajhiye. Saare adds ke baad bhi aakhri reads alag-alag hain: pata nahi peeche wala replica baad mein barabar aaya ya nahi.',
       unanswered:

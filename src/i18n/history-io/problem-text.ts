@@ -14,14 +14,26 @@ export function recordProblemText(words: RecordMessages, problem: RecordProblemL
   const params = asTexts(parameters);
   // `since` is a second place in the file that some messages cite. Format it as a line or event number.
   const since = String(parameters['since']);
-  params['since'] =
-    eventIndex === null ? words.line({ line: since }) : words.event({ eventNumber: since });
+  const sinceLine = since === String(line) ? words.thisLine : words.line({ line: since });
+  params['since'] = eventIndex === null ? sinceLine : words.event({ eventNumber: since });
   const expected = params['expected'] ?? '';
   if (Object.hasOwn(words.expected, expected)) {
     params['expected'] = words.expected[expected as keyof RecordMessages['expected']];
   }
   return `${whereText(words, line, eventIndex)}: ${sentenceOf(words.problems[kind], params)}`;
 }
+
+interface UnreadableLike {
+  readonly id: string;
+  readonly problem: RecordProblemLike;
+}
+
+/** A history without an id is named by its file and line. Its problem says the line already. */
+export const unreadableName = ({ id, problem }: UnreadableLike): string =>
+  id.replace(new RegExp(`:${problem.line}$`), '');
+
+export const unreadableText = (words: RecordMessages, unreadable: UnreadableLike): string =>
+  `${unreadableName(unreadable)}: ${recordProblemText(words, unreadable.problem)}`;
 
 export interface RecordWarningLike extends Pick<RecordProblemLike, 'eventIndex' | 'parameters'> {
   readonly kind: keyof RecordMessages['warnings'];
@@ -39,12 +51,14 @@ export function noteSentences(
   words: RecordMessages,
   judged: {
     readonly counts?: AnomalyCounts;
+    readonly sortedBy?: string;
     readonly satisfiedEventualModel: string | null;
     readonly warnings: readonly RecordWarningLike[];
   },
 ): string[] {
-  const { satisfiedEventualModel: model, warnings } = judged;
+  const { satisfiedEventualModel: model, sortedBy: field, warnings } = judged;
   return [
+    ...(field ? [words.judged.sorted({ field })] : []),
     ...countSentences(words, judged.counts ?? {}),
     ...(model === null ? [] : [words.judged.converges({ model })]),
     ...warnings.map((warning) => words.warning({ text: recordWarningText(words, warning) })),

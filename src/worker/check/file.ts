@@ -65,7 +65,7 @@ class ProgressReporter {
 
 export async function judgeFile(question: FileQuestion, ports: JudgePorts): Promise<void> {
   const { file, name, choices, onlyIndex } = question;
-  const { model = null, initialValue, claimedIsolation } = choices;
+  const { model = null, initialValue, claimedIsolation, ignoredFields } = choices;
   const reader = new RecordReader({
     name,
     format: null,
@@ -80,6 +80,7 @@ export async function judgeFile(question: FileQuestion, ports: JudgePorts): Prom
       if (onlyIndex !== null && onlyIndex !== here) continue;
       const judged = judgeRecord(record, {
         progress: (share) => progress.report(share),
+        ...(ignoredFields && { ignoredFields }),
         ...(claimedIsolation && { requestedModels: [claimedIsolation] }),
       });
       const compatibleModels = record.kind === 'history' ? record.compatibleModels : [];

@@ -26,6 +26,7 @@ export interface CheckChoices {
   /** The initial value, as typed. */
   readonly initialValue?: string;
   readonly claimedIsolation?: IsolationModel | undefined;
+  readonly ignoredFields?: readonly string[];
 }
 
 export interface FileQuestion {

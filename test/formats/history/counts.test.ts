@@ -155,7 +155,10 @@ describe('the counts agree with a plain recount', () => {
               ({ f, from, to }) => f === 'write' && inPlaceBy(read.value) < from && to < read.from,
             ),
         ).length;
-        const { counts, judgement } = checked([op('write', 99, 50), ...operations], { init: -1 });
+        const { counts, judgement } = checked(
+          [op('write', 99, 50), op('read', 99, 51), ...operations],
+          { init: -1 },
+        );
         expect(counts).toEqual({ stale });
         if (stale > 0) expect(judgement.verdict).toBe('violated');
         found += stale;
@@ -169,13 +172,23 @@ describe('the counts agree with a plain recount', () => {
 test.each<[string, Operation[], object | undefined]>([
   [
     'a set without a final read, whose member turns up later',
-    [op('add', 1, 0), op('read', [], 1), op('read', [1], 2)],
+    [op('add', 1, 0), op('read', [], 1), op('read', [1], 2), op('add', 2, 3)],
     { stale: 1 },
   ],
   [
     'a set without a final read, whose member may be lost',
-    [op('add', 1, 0), op('read', [], 1)],
+    [op('add', 1, 0), op('read', [], 1), op('add', 2, 1.05)],
     undefined,
+  ],
+  [
+    'a set whose last read began after all else had ended',
+    [op('add', 1, 0), op('add', 2, 1, 'info'), op('add', 3, 2), op('read', [3], 3)],
+    { stale: 0, dirty: 0, lost: 1 },
+  ],
+  [
+    'a set whose last reads overlap each other',
+    [op('add', 1, 0), op('add', 2, 1), op('read', [2], 2), op('read', [], 2.05)],
+    { stale: 1, dirty: 0, lost: 1 },
   ],
   [
     'a set whose final read was not answered',
@@ -230,13 +243,16 @@ describe('lanes', () => {
     expect(checked(writes(types), { nemesis: CUT }).lanes!.pairs[0]!.outageMs).toBe(outageMs);
   });
 
-  test('show what became of each request, and end before a late final read', () => {
-    const adds = ['ok', 'info', 'ok', 'ok'].map((type, at) => op('add', at, at, type));
-    const { lanes } = checked([...adds, op('read', [0, 3], 100, 'ok', FINAL)], { nemesis: CUT });
-    expect(lanes).toMatchObject({ durationMs: 3100, faultMs: 2990 });
-    expect(statesOf(lanes!.pairs[0]!.writes)).toEqual(['answered', 'silent', 'lost', 'answered']);
-    expect(lanes!.pairs[0]!.writes).toMatchObject({ askedInFault: 3, answeredInFault: 2 });
-  });
+  test.each([FINAL, {}])(
+    'show what became of each request, and end before a late last read with %j',
+    (fields) => {
+      const adds = ['ok', 'info', 'ok', 'ok'].map((type, at) => op('add', at, at, type));
+      const { lanes } = checked([...adds, op('read', [0, 3], 100, 'ok', fields)], { nemesis: CUT });
+      expect(lanes).toMatchObject({ durationMs: 3100, faultMs: 2990 });
+      expect(statesOf(lanes!.pairs[0]!.writes)).toEqual(['answered', 'silent', 'lost', 'answered']);
+      expect(lanes!.pairs[0]!.writes).toMatchObject({ askedInFault: 3, answeredInFault: 2 });
+    },
+  );
 
   test.each([
     [

@@ -1,11 +1,15 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import type { RecordedHistory } from '../../../src/engine/index.ts';
 import { checkedText } from '../../../src/cli/check-text.ts';
 import { en as consistency } from '../../../src/i18n/consistency/en.ts';
 import { en } from '../../../src/i18n/history-io/en.ts';
-import { recordedFrom } from '../../engine/checker/random-histories.ts';
+import { judgeRecord, recordVerdict } from '../../../src/formats/history/check.ts';
+import { writeHistories } from '../../../src/formats/history/write.ts';
+import { MODELS, recordedFrom } from '../../engine/checker/random-histories.ts';
+import { forAll } from '../../for-all.ts';
 import { sized } from '../../tiers.ts';
-import { judged } from './history-files.ts';
+import { historyArbitrary, judged, read } from './history-files.ts';
 
 const linesOf = (events: readonly object[]): string =>
   events.map((event) => JSON.stringify(event)).join('\n');
@@ -32,15 +36,15 @@ test.each([
   ['time', (n: number) => `2027/01/04 10:00:0${n}`],
   ['time', (n: number) => `10:00:0${n}.250`],
   ['index', (n: number) => n],
-])('a stale read that only the field %s shows is undecided, with its line', (field, stamp) => {
+])('a stale read that only the field %s shows is a violation', (field, stamp) => {
   const text = joined(
     field,
     [1, 'write', 7, stamp(0), stamp(1)],
     [1, 'read', 7, stamp(4), stamp(5)],
     [2, 'write', 8, stamp(2), stamp(3)],
   );
-  expect(judged(text)).toMatchObject({ unknownBecause: 'out-of-order', explanation: null });
-  expect(printed(text)).toContain(`Line 5: This event’s ${field} is earlier`);
+  expect(printed(text)).toContain('a violation at event 3 (line 4)');
+  expect(printed(text)).toContain(`put in the order of their ${field}`);
 });
 
 test('times in two zones are compared as instants', () => {
@@ -49,7 +53,7 @@ test('times in two zones are compared as instants', () => {
     [1, 'write', 7, '2027-01-04T15:30:00+0530', '2027-01-04T15:30:01+0530'],
     [2, 'read', 7, '2027-01-04 10:00:02 UTC', '2027-01-04T02:00:03-08'],
   );
-  expect(judged(text).warnings.map(({ kind }) => kind)).not.toContain('out-of-order');
+  expect(judged(text).sortedBy).toBeUndefined();
 });
 
 test('a time that cannot be read is not ignored in silence', () => {
@@ -57,20 +61,68 @@ test('a time that cannot be read is not ignored in silence', () => {
   expect(printed(text)).toContain('Line 1: The field time is not understood');
 });
 
-test('a violation that only the order of lines shows is undecided', () => {
+test('a violation that only the order of lines shows is none', () => {
   const text = joined('time', [1, 'write', 7, 0, 1], [1, 'write', 8, 4, 5], [2, 'read', 7, 2, 3]);
-  expect(judged(text).unknownBecause).toBe('out-of-order');
+  expect(judged(text)).toMatchObject({ judgement: { verdict: 'ok' }, warnings: [] });
 });
 
 test.each([
-  ['hide a stale read', 7, 'unknown'],
-  ['show one that did not happen', 8, 'unknown'],
+  ['a call and a return share a time', [0, 1], [2, 3], [3, 4]],
+  [
+    'times without a date may cross midnight',
+    ['23:59:56', '23:59:57'],
+    ['23:59:58', '23:59:59'],
+    ['00:00:01', '00:00:02'],
+  ],
+] as const)('a verdict that depends on the order is undecided if %s', (_, first, second, last) => {
+  const rows: Parameters<typeof joined>[1][] = [
+    [1, 'write', 7, ...first],
+    [1, 'write', 8, ...second],
+    [2, 'read', 7, ...last],
+  ];
+  const [a, b, c] = typeof last[0] === 'number' ? [rows[2]!, rows[0]!, rows[1]!] : rows;
+  expect(judged(joined('time', a!, b!, c!), { init: 7 }).unknownBecause).toBe('out-of-order');
+});
+
+test('indexes that contradict the times leave a verdict that depends on them undecided', () => {
+  const text = joined('time', [1, 'write', 7, 0, 1], [1, 'write', 8, 4, 5], [2, 'read', 7, 2, 3]);
+  const indexed = linesOf(text.split('\n').map((line, index) => ({ ...JSON.parse(line), index })));
+  expect(judged(indexed).unknownBecause).toBe('out-of-order');
+  expect(printed(indexed)).toContain('Line 5: This event’s time is earlier');
+});
+
+test.each([
+  ['newest first', (lines: string[]) => lines.toReversed()],
+  ['rotated', (lines: string[]) => [...lines.slice(3), ...lines.slice(0, 3)]],
+])('a Jepsen log that is %s is put in the order of its lines’ times', (_, moved) => {
+  const events = [
+    '0 :invoke :write 1',
+    '0 :ok :write 1',
+    '0 :invoke :write 2',
+    '0 :ok :write 2',
+    '1 :invoke :read nil',
+    '1 :ok :read 2',
+  ];
+  // The first write ends in the millisecond in which it began.
+  const lines = events.map(
+    (event, at) =>
+      `INFO [2026-01-05 09:00:00,10${Math.max(at, 1)}] jepsen worker - jepsen.util ${event}`,
+  );
+  expect(judged(moved(lines).join('\n'))).toMatchObject({
+    judgement: { verdict: 'ok' },
+    sortedBy: 'time',
+  });
+});
+
+test.each([
+  ['hide a stale read', 7, 'violated'],
+  ['show one that did not happen', 8, 'ok'],
   ['read what nobody wrote', 9, 'violated'],
-])('two logs that both call their client 0, and %s', (_, read, verdict) => {
+])('two logs that both call their client 0, and %s', (_, seen, verdict) => {
   const text = joined(
     'time',
     [0, 'write', 7, 0, 3],
-    [0, 'read', read, 6, 7],
+    [0, 'read', seen, 6, 7],
     [0, 'write', 8, 4, 5],
   );
   expect(judged(text).judgement.verdict).toBe(verdict);
@@ -104,41 +156,43 @@ test('times that jitter under indexes in order change neither verdict nor warnin
   expect(judged(indexed)).toMatchObject({ judgement: { verdict: 'violated' }, warnings: [] });
 });
 
-test('a timed history, regrouped by client, never gets the opposite verdict', () => {
-  const seen = new Set<string>();
-  fc.assert(
-    fc.property(
-      fc.constantFrom(
-        'register',
-        'cas-register',
-        'set',
-        'queue',
-        'counter',
-        'list-append' as const,
-      ),
-      fc.array(fc.nat(999), { minLength: 40, maxLength: 120 }),
-      fc.constantFrom('time', 'index'),
-      (model, numbers, field) => {
-        const history = recordedFrom(model, numbers, { lies: 20 });
-        const verdictOf = (events: readonly object[]) =>
-          judged(linesOf(events), { model: history.model, init: history.init }).judgement.verdict;
-        const events = history.events.map((event, at) => ({
-          ...event,
-          key: undefined,
-          [field]: at,
-        }));
-        const verdict = verdictOf(events);
-        const found = verdictOf(events.toSorted((a, b) => Number(a.process) - Number(b.process)));
-        expect([verdict, 'unknown']).toContain(found);
-        if (verdict !== 'unknown') seen.add(`${verdict} ${found}`);
-      },
-    ),
-    { numRuns: sized(300, 20_000) },
+/** Simulated objects, which often pass, and arbitrary events of every model. */
+const histories = fc.oneof(
+  fc
+    .tuple(fc.constantFrom(...MODELS), fc.array(fc.nat(999), { minLength: 40, maxLength: 120 }))
+    .map(([model, numbers]) => recordedFrom(model, numbers, { lies: 20 })),
+  historyArbitrary,
+);
+
+const stamped = ({ events }: RecordedHistory, field: string): string[] =>
+  [{ process: 'nemesis', type: 'info', f: 'start' }, ...events].map((event, at) =>
+    JSON.stringify({ ...event, [field]: at }),
   );
-  expect([...seen].sort()).toEqual([
-    'ok ok',
-    'ok unknown',
-    'violated unknown',
-    'violated violated',
-  ]);
+const ednLines = (history: RecordedHistory): string[] =>
+  writeHistories([history], 'edn').trimEnd().split('\n');
+const inList = (lines: readonly string[]): string => `[\n${lines.join(',\n')}\n]`;
+const asFile = (lines: readonly string[]): string => lines.join('\n');
+
+test.each<[string, (history: RecordedHistory) => string[], typeof asFile]>([
+  ['JSON lines with indexes', (history) => stamped(history, 'index'), asFile],
+  ['JSON lines with times', (history) => stamped(history, 'time'), asFile],
+  ['a JSON list', (history) => stamped(history, 'index'), inList],
+  ['EDN with a header', ednLines, asFile],
+  ['an EDN list', (history) => ednLines(history).slice(1), inList],
+  ['an excerpt in EDN', (history) => ednLines(history).slice(4), asFile],
+])('shuffling the lines of %s changes no verdict', (_, linesIn, fileOf) => {
+  const seen = new Set<string>();
+  const shuffled = histories.chain((history) => {
+    const lines = linesIn(history);
+    return fc.tuple(fc.constant(history), fc.shuffledSubarray(lines, { minLength: lines.length }));
+  });
+  forAll(sized(120, 5000), shuffled, fc.boolean(), ([history, lines], isNamed) => {
+    const options = isNamed ? { model: history.model, init: history.init } : {};
+    const verdictsOf = (all: readonly string[]) =>
+      read(fileOf(all), options).map((one) => recordVerdict(judgeRecord(one, { maxSteps: 5000 })));
+    const verdicts = verdictsOf(linesIn(history));
+    expect(verdictsOf(lines)).toEqual(verdicts);
+    for (const verdict of verdicts) seen.add(verdict);
+  });
+  expect([...seen]).toEqual(expect.arrayContaining(['violated', 'unknown']));
 });

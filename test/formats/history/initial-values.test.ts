@@ -57,7 +57,8 @@ test('a linearizable register history passes without a declared initial value, o
   );
   forAll(RUNS, value, fc.array(act, { minLength: 1, maxLength: 60 }), (init, acts) => {
     const text = JSON.stringify({ id: 'a', events: record(init, acts) });
-    const verdict = text.includes('"ok"') ? 'ok' : 'unknown';
+    const isTested = /"ok","(read|cas)"/.test(text) || !text.includes('"read"');
+    const verdict = text.includes('"ok"') && isTested ? 'ok' : 'unknown';
     const [judged] = read(text).map((one) => judgeRecord(one));
     const isDoubted = judged?.kind === 'history' && judged.unknownBecause === 'initial';
     const isRewritten = acts.some(([, f, a, b]) => f !== 'read' && (f === 'cas' ? b : a) === init);
@@ -132,13 +133,10 @@ describe('inference of a key’s initial value from a history', () => {
     expect(verdictAndWarnings(table)).toEqual(['unknown', 'initial-of-other-key']);
   });
 
-  test('a read of nil is ignored with a warning if the data model treats nil as an unknown result', () => {
+  test('a read of nil is ignored only if a data model that treats it as an unknown result is named', () => {
     const [nil, two] = [reads('tea', 'nil'), reads('tea', '2')];
-    expect(verdictAndWarnings([...two, ...nil])).toEqual(['ok', 'nil-reads']);
-    expect(verdictAndWarnings([...nil, ...two], { model: 'cas-jepsen' })).toEqual([
-      'ok',
-      'nil-reads',
-    ]);
+    expect(verdictAndWarnings([...two, ...nil])).toEqual(['unknown', 'nil-reads']);
+    expect(verdictAndWarnings([...nil, ...two], { model: 'cas-jepsen' })).toEqual(['ok']);
     expect(verdictAndWarnings([...nil, ...two])).toEqual(['violated', 'initial-rejected']);
     expect(verdictAndWarnings([...two, ...nil], { model: 'register' })).toEqual(['violated']);
   });
@@ -173,9 +171,9 @@ describe('a bank history with many transfers pending at its first read', () => {
       ),
     );
 
-  test('is checked only from the first read onwards, with a warning that the initial balances are unknown', () => {
+  test('is undecided, since its initial balances are unknown', () => {
     expect(bank('{:a 37, :b 63}')).toMatchObject({
-      judgement: { verdict: 'ok' },
+      judgement: { verdict: 'unknown' },
       warnings: [{ kind: 'unknown-balances' }],
     });
   });

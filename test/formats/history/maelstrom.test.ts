@@ -25,26 +25,6 @@ test('a Maelstrom history is recognised as multi-key even if it has only writes,
   expect(judged(text).judgement.verdict).toBe('ok');
 });
 
-test.each([
-  ['nil-reads', ['1 invoke read [8 nil]', '1 ok read [8 nil]']],
-  [
-    'absent-after-write',
-    ['1 invoke read [8 nil]', '1 fail read [8 nil], :error [:key-does-not-exist "no"]'],
-  ],
-  ['other-value', ['1 invoke write [8 1]', '1 ok write [8 2]']],
-])(
-  'an anomaly that Jepsen would ignore produces a warning but does not fail the check: %s',
-  (kind, events) => {
-    const text = edn(
-      ...done(0, 'write', '[8 1]'),
-      ...events,
-      '2 invoke read [8 nil]',
-      '2 ok read [8 1]',
-    );
-    expect(judged(text)).toMatchObject({ judgement: { verdict: 'ok' }, warnings: [{ kind }] });
-  },
-);
-
 type Case = readonly [
   what: string,
   events: readonly (readonly string[])[],
@@ -86,9 +66,38 @@ const SETS: readonly Case[] = [
     [add(1, 'fail'), reads(1, '[1]')],
     ['violated', 'refused'],
   ],
-  ['an add after the last read', [add(1), reads(1, '[1]'), add(2)], ['ok', 'unchecked']],
-  ['the history ends while a replica is behind', [add(1), reads(1, '[]'), add(2)], ['unknown']],
-  ['a history without reads', [add(1)], ['unknown']],
+  ['an add after the last read', [add(1), reads(1, '[1]'), add(2)], ['unknown', 'unchecked']],
+  [
+    'the history ends while a replica is behind',
+    [add(1), reads(1, '[]'), add(2)],
+    ['unknown', 'unchecked'],
+  ],
+  ['a history without reads', [add(1)], ['unknown', 'unchecked']],
+  [
+    'final reads that differ by an unacknowledged add',
+    [add(1), add(2, 'info'), final(1, '[1]'), final(2, '[1 2]')],
+    ['unknown'],
+  ],
+  [
+    'a final read that times out',
+    [add(1), final(1, '[1]'), ['2 invoke read nil', '2 info read nil, :final? true']],
+    ['unknown'],
+  ],
+  [
+    'a final read that never ends',
+    [add(1), final(1, '[1]'), ['2 invoke read nil, :final? true']],
+    ['unknown'],
+  ],
+  [
+    'a last read that fails, where none is marked as final',
+    [add(1), reads(1, '[1]'), done(2, 'read', 'nil', 'fail')],
+    ['unknown'],
+  ],
+  [
+    'a final read that fails, and is answered when it is repeated',
+    [add(1), done(1, 'read', 'nil, :final? true', 'fail'), final(1, '[1]')],
+    ['ok'],
+  ],
 ];
 
 const COUNTERS: readonly Case[] = [
@@ -96,7 +105,7 @@ const COUNTERS: readonly Case[] = [
   [
     'an unacknowledged add that only one final read includes',
     [add(5), add(2, 'info'), final(1, 5), final(2, 7)],
-    ['ok', 'final-reads-differ'],
+    ['unknown'],
   ],
   [
     'a final read that includes half of an unacknowledged add',
@@ -188,4 +197,12 @@ test.each([
 test('a Maelstrom broadcast workload is checked as an eventually consistent set', () => {
   const text = edn(...done(0, 'broadcast', 3), ...reads(1, 'nil'), ...reads(1, '[3]'));
   expect(judged(text).judgement).toMatchObject({ model: 'eventual-set', verdict: 'ok' });
+});
+
+test('an element that nobody added is called so, and not lost', () => {
+  const text = edn(...add(1), ...reads(1, '[1 99]'), ...final(1, '[1]'));
+  const printed = checkedText([judged(text)], en, says.rules);
+  expect(printed).toContain('A shows 99, which nobody had added.');
+  expect(printed).toContain('“99” was seen, but nobody had added it');
+  expect(judged(text, { init: [99] }).breaches).toMatchObject([{ kind: 'lost', of: '99' }]);
 });

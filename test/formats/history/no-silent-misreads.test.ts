@@ -1,6 +1,6 @@
 /**
  * Checks that importers never silently misread an operation's status. Each test alters a status or adds a field, and
- * expects the correct verdict, an error or a warning.
+ * expects the correct verdict, an error, or a warning that excuses no wrong pass.
  */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -117,7 +117,7 @@ const FORMATS: readonly (readonly [string, readonly Change[], Write])[] = [
 ];
 
 test.each(FORMATS)(
-  'in a history written as %s, an unusual reply status never causes a wrong verdict without a warning',
+  'in a history written as %s, an unusual reply status never causes a wrong pass, or a wrong violation without a warning',
   (name, changes, write) => {
     const numbers = fc.array(fc.nat(1_000_000), { minLength: 40, maxLength: 120, size: 'max' });
     const found = new Set<string>();
@@ -132,8 +132,10 @@ test.each(FORMATS)(
       expect(records).toHaveLength(1);
       const [record] = records;
       if (record?.kind !== 'history') found.add('refused');
-      else if (record.warnings.some(({ kind }) => kind.startsWith('unread'))) found.add('warned');
-      else {
+      else if (record.warnings.length > 0) {
+        if (record.judgement.verdict === 'ok') expect(right).toBe('ok');
+        found.add('warned');
+      } else {
         expect(record.judgement.verdict).toBe(right);
         found.add(right);
       }

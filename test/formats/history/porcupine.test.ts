@@ -50,6 +50,7 @@ describe.each([
     [{ status: 'aborted' }, 'ok', 'violated'],
     [false, 'ok', 'violated'],
     [{ Err: 'ErrMaybe' }, 'ok', 'ok'],
+    [{ Ok: false, Err: 'broken pipe' }, 'ok', 'ok'],
     [{ Ok: false, Error: 'context deadline exceeded' }, 'ok', 'ok'],
   ])(
     'given a put with output %j, the verdict is %s if a later read misses the put, and %s if the read sees it',
@@ -82,25 +83,22 @@ describe.each([
   });
 
   test.each([
-    { Ok: false, Err: 'broken pipe' },
     { Success: false, Error: {} },
     { Status: 'failed', Error: 'no route to host' },
     { Ok: false, Status: 'lost' },
     { Status: 502 },
   ])(
-    'a put whose reply has an unrecognized error or status has an unknown outcome: %j',
+    'a put whose reply has an unrecognized error or status leaves the history undecided if a read needs it: %j',
     (output) => {
-      for (const Value of ['a', 'b']) {
-        expect(verdictAndWarnings(write(put('a'), put('b', output), get({ Value })))).toEqual([
-          'ok',
-          'unread-status',
-        ]);
-      }
+      const reading = (Value: string) =>
+        verdictAndWarnings(write(put('a'), put('b', output), get({ Value })));
+      expect(reading('a')).toEqual(['ok', 'unread-status']);
+      expect(reading('b')).toEqual(['unknown', 'unread-status']);
     },
   );
 
   test('a get with no value and an unrecognized error is treated as having an unknown outcome, not as a read of nothing', () => {
-    const lost = get({ Found: false, Err: 'broken pipe' });
+    const lost = get({ Found: false, Err: 'ErrBusy' });
     expect(verdictAndWarnings(write(put('a'), get({ Value: 'a' }), lost))).toEqual([
       'ok',
       'unread-status',
@@ -135,7 +133,7 @@ describe.each([
       judgement: { verdict: 'unknown' },
       unknownBecause: 'unanswered',
     });
-    expect(verdictAndWarnings(write(put('a'), get(lost)))).toEqual(['ok', 'no-reads']);
+    expect(verdictAndWarnings(write(put('a'), get(lost)))).toEqual(['unknown', 'no-reads']);
   });
 });
 

@@ -208,7 +208,7 @@ describe('JSON history input', () => {
   test('accepts Porcupine operations with Call and Return times', () => {
     const put = '{"ClientId":0,"Input":{"Op":"put","Key":"k","Value":"v"},"Call":5,"Return":9}';
     const get = (value: string, call: number): string =>
-      `{"ClientId":0,"Input":{"Op":0,"Key":"k"},"Call":${call},"Output":{"Value":"${value}"},"Return":20}`;
+      `{"ClientId":0,"Input":{"Op":"get","Key":"k"},"Call":${call},"Output":{"Value":"${value}"},"Return":20}`;
     expect(judged(`${put}\n${get('v', 10)}`).judgement.verdict).toBe('ok');
     expect(judged(`${put}\n${get('', 10)}`).judgement.verdict).toBe('violated');
     // If one operation returns exactly when another is called, they count as concurrent, even for the same client.
@@ -271,7 +271,7 @@ describe('history import edge cases', () => {
   test('reads Porcupine operations that have nanosecond timestamps', () => {
     const at = '171463891742300';
     const operation = (f: string, call: string, output: string, end: string): string =>
-      `{"ClientId":0,"Input":{"Op":"${f}","Key":"k","Value":"v"},"Call":${call},"Output":${output},"Return":${end}}`;
+      `{"ClientId":0,"Input":{"Op":"${f}","Key":"k","Value":"${f === 'put' ? 'v' : ''}"},"Call":${call},"Output":${output},"Return":${end}}`;
     const put = operation('put', `${at}0000`, '{}', `${at}0100`);
     const stale = operation('get', `${at}0140`, '{"Value":""}', `${at}0200`);
     expect(judged(`${put}\n${stale}`).judgement.verdict).toBe('violated');

@@ -48,14 +48,13 @@ describe('checking a history file', () => {
       '[0 :invoke :write 1]\n[0 :ok :write 1]\n[1 :invoke :read nil]\n[1 :ok :read nil]\n';
     judge.check(fileOf(nil, 'jepsen.edn'));
     const first = await until(judge, atRest);
-    expect(first.countByFinding.ok).toBe(1);
+    expect(first.countByFinding.unknown).toBe(1);
     expect(first.histories[0]?.compatibleModels).toContain('register');
     judge.selectHistory(0);
     judge.checkAs('register');
     expect(atRest(judge.store.getState())).toBe(false);
-    // The model inferred for a Jepsen file allows a read of nil after a write. The `register` model does not.
     const { countByFinding, histories } = await until(judge, atRest);
-    expect(countByFinding).toMatchObject({ ok: 0, violated: 1 });
+    expect(countByFinding).toMatchObject({ unknown: 0, violated: 1 });
     expect(histories[0]).toMatchObject({
       finding: 'violated',
       compatibleModels: first.histories[0]?.compatibleModels,

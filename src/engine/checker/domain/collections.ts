@@ -1,12 +1,14 @@
 /**
  * Checks grow-only sets and unique ids. Once an element is acknowledged or read, every later read must contain it. As
- * in Jepsen's set-full, a missing element is stale if it reappears, and lost if not.
+ * in Jepsen's set-full, a missing element is stale if it reappears, and lost if not. An element that nobody tried to
+ * add is unexpected.
  */
+import { firstUnder } from '../../history/recorded.ts';
 import type { RecordedOperation } from '../../history/recorded.ts';
 import { successfulOperations, invariant } from './invariant.ts';
 import type { Breach, InvariantJudgement } from './invariant.ts';
 
-type SetBreach = 'lost' | 'duplicate';
+type SetBreach = 'lost' | 'duplicate' | 'unexpected';
 
 export interface SetJudged extends InvariantJudgement<SetBreach> {
   /** The number of elements that had been acknowledged or read, but were temporarily missing from later reads. */
@@ -35,7 +37,7 @@ interface ReadResult {
 
 const idOf = ({ key }: RecordedOperation, value: unknown): string => JSON.stringify([key, value]);
 
-export function judgeSet(operations: readonly RecordedOperation[]): SetJudged {
+export function judgeSet(operations: readonly RecordedOperation[], init: unknown = []): SetJudged {
   const answers = successfulOperations(operations);
   const { elements, duplicates } = elementsOf(answers);
   const reads = new Map<string | null, ReadResult[]>();
@@ -51,7 +53,13 @@ export function judgeSet(operations: readonly RecordedOperation[]): SetJudged {
   const removed = new Set(
     operations.filter(({ f }) => f === 'remove').map((remove) => idOf(remove, remove.asked)),
   );
-  const required = [...elements.values()].filter(({ id }) => !removed.has(id));
+  const known = new Set(operations.flatMap((one) => (one.f === 'add' ? idOf(one, one.asked) : [])));
+  for (const [key, [first]] of reads)
+    for (const value of [firstUnder(init, key) ?? []].flat()) known.add(idOf(first!.read, value));
+  const unexpected = [...elements.values()]
+    .filter(({ id }) => !known.has(id))
+    .map((element) => breachOf('unexpected', element, element.firstSeenBy));
+  const required = [...elements.values()].filter(({ id }) => known.has(id) && !removed.has(id));
   const lost: Breach<SetBreach>[] = [];
   let [checked, stale] = [0, 0];
   for (const element of required) {
@@ -69,7 +77,11 @@ export function judgeSet(operations: readonly RecordedOperation[]): SetJudged {
     else stale++;
   }
   const neverRead = required.length - checked;
-  return { ...invariant(checked, [...lost, ...duplicates]), stale, neverRead };
+  return {
+    ...invariant(checked + unexpected.length, [...unexpected, ...lost, ...duplicates]),
+    stale,
+    neverRead,
+  };
 }
 
 function elementsOf(answers: readonly RecordedOperation[]) {

@@ -2,7 +2,8 @@
  * Checks eventually consistent sets and counters (as in Maelstrom). No read may show a value that was never added, and
  * final reads must show every add. If the history marks no read as final, a read counts as final if no other read
  * starts after it ends (as in Jepsen's set-full). If a process ends on a stale read that is not final, the verdict is
- * unknown, because its replica may still catch up.
+ * unknown, because its replica may still catch up. Replicas are said to converge only if the final reads come after
+ * every acknowledged add, are all answered, and agree.
  */
 import { byKey, firstUnder, operationsOf } from '../../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../../history/recorded.ts';
@@ -27,8 +28,11 @@ export interface ConvergenceBreach {
 }
 
 export interface ConvergenceJudgement extends Judgement {
-  /** Why the check is undecided: no read came after the last add (`unsettled`), or a replica lags (`behind`). */
-  readonly why?: 'unsettled' | 'behind';
+  /**
+   * Why the check is undecided: no read came after the last add (`unsettled`), a final read got no answer
+   * (`final-unanswered`), or a replica lags (`behind`).
+   */
+  readonly why?: 'unsettled' | 'final-unanswered' | 'behind';
   readonly divergence: ConvergenceBreach | null;
   /** The number of acknowledged adds that could not be checked, because no final read came after them. */
   readonly unchecked: number;
@@ -55,11 +59,12 @@ interface ConvergenceFindings {
 export function judgeConvergence(history: RecordedHistory): ConvergenceJudgement {
   const { model, init, events } = history;
   const operations = operationsOf(events);
-  const isMarked = ({ call, end }: RecordedOperation): boolean =>
-    events[call]!.isFinal === true || events[end]!.isFinal === true;
+  const markedCalls = finalCallsIn(events);
+  const isMarked = ({ call }: RecordedOperation): boolean => markedCalls.has(call);
   const found: ConvergenceBreach[] = [];
   const behind = new Set<number | string>();
   let [unchecked, isRead, isUnsettled, isDiffering] = [0, false, false, false];
+  let isUnanswered = false;
   for (const [key, own] of byKey(operations)) {
     const reads = own.filter(({ f, type }) => f === 'read' && type === 'ok');
     const adds = own.filter(({ f, type }) => f !== 'read' && type !== 'fail');
@@ -78,9 +83,14 @@ export function judgeConvergence(history: RecordedHistory): ConvergenceJudgement
       if (marked.length > 0 || operations[divergence.read]!.call > rest) found.push(divergence);
       else isUnsettled = true;
     }
-    const last = marked.length > 0 ? marked : reads;
-    const lastOfEach = [...new Map(last.map((read) => [read.process, read])).values()];
-    const atRest = lastOfEach.filter(({ call }) => call > rest);
+    const asked = own.filter(({ f }) => f === 'read');
+    const askedLast = asked.some(isMarked)
+      ? asked.filter(isMarked)
+      : asked.filter(({ call }) => call > rest);
+    isUnanswered ||= lastOfEach(askedLast).some(({ type }) => type !== 'ok');
+    const atRest = (marked.length > 0 ? marked : lastOfEach(reads)).filter(
+      ({ call }) => call > rest,
+    );
     for (const { read } of findings.staleReadBreaches(atRest))
       behind.add(operations[read]!.process);
     isDiffering ||= new Set(atRest.map(stateOf)).size > 1;
@@ -89,12 +99,16 @@ export function judgeConvergence(history: RecordedHistory): ConvergenceJudgement
   }
   const endOf = ({ read }: ConvergenceBreach): number => operations[read]!.end;
   const [divergence = null] = found.sort((a, b) => endOf(a) - endOf(b));
-  const why = isUnsettled || !isRead ? 'unsettled' : 'behind';
-  const isOpen = !divergence && (why === 'unsettled' || behind.size > 0);
+  const doubts = [
+    ['final-unanswered', isUnanswered],
+    ['unsettled', isUnsettled || !isRead || unchecked > 0],
+    ['behind', behind.size > 0 || isDiffering],
+  ] as const;
+  const why = divergence ? undefined : doubts.find(([, applies]) => applies)?.[0];
   return {
     model,
-    verdict: divergence ? 'violated' : isOpen ? 'unknown' : 'ok',
-    ...(isOpen && { why }),
+    verdict: divergence ? 'violated' : why ? 'unknown' : 'ok',
+    ...(why && { why }),
     operations: operations.length,
     firstBad: divergence && endOf(divergence),
     witness: null,
@@ -105,6 +119,20 @@ export function judgeConvergence(history: RecordedHistory): ConvergenceJudgement
     isDiffering,
   };
 }
+
+/** The calls of the operations that are marked as final, on either of their events. */
+function finalCallsIn(events: RecordedHistory['events']): ReadonlySet<number> {
+  const [calls, latestCall] = [new Set<number>(), new Map<number | string, number>()];
+  events.forEach(({ process, type, isFinal }, at) => {
+    if (type === 'invoke') latestCall.set(process, at);
+    if (isFinal) calls.add(latestCall.get(process)!);
+  });
+  return calls;
+}
+
+const lastOfEach = (reads: Operations): Operations => [
+  ...new Map(reads.map((read) => [read.process, read])).values(),
+];
 
 function stateOf({ answered }: RecordedOperation): string {
   const parts: readonly unknown[] = Array.isArray(answered) ? answered : [answered];

@@ -57,7 +57,7 @@ export function judgeRecordedDomain(
       init ?? successfulOperations(operations).find(({ f }) => f === 'read')?.answered ?? {};
     return { bank: judgeBank(first as Accounts, operations, options) };
   }
-  if (model === 'set') return { ...idResults, set: judgeSet(operations) };
+  if (model === 'set') return { ...idResults, set: judgeSet(operations, init) };
   if (model === 'queue' || model === 'unordered-queue') {
     return { queue: judgeQueue(init as readonly unknown[], operations) };
   }

@@ -35,7 +35,8 @@ test('the checker accepts a valid bank history, and reports a violation once a r
       expect(found.problem.kind).toBe('no-beginning');
       return;
     }
-    expect(verdictsOf(found)).toEqual(['ok']);
+    const isInferred = found.kind === 'history' && found.init !== null;
+    expect(verdictsOf(found)).toEqual([isInferred ? 'ok' : 'unknown']);
     // The checker infers the initial balances from the first read, so skip histories that have no successful read.
     if (!events.some(({ type, f }) => type === 'ok' && f === 'read')) return;
     seen++;
