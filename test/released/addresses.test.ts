@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { pageIn } from '../../src/app/state/destinations.ts';
 import { successorOf } from '../../src/app/state/panels.ts';
 import { DATABASE_IDS, QUESTION_IDS } from '../../src/engine/internal.ts';
+import { recordingAt } from '../../src/features/learn/databases/recordings.ts';
 import { installFeatures } from '../../src/kit/registry.ts';
 import { FEATURES } from '../../src/shell/features.ts';
 import { released } from './fixture.ts';
@@ -20,4 +21,9 @@ test.each(Object.entries<string>(pages))(
 test('every released `?question=ID` and `?databases=ID` still names one', () => {
   expect(QUESTION_IDS).toEqual(expect.arrayContaining(questions));
   expect(DATABASE_IDS).toEqual(expect.arrayContaining(databases));
+});
+
+test('every released address of a recording opens that recording', () => {
+  const { recordings } = JSON.parse(released('addresses.json', '92705343b'));
+  expect(recordings.map((id: string) => recordingAt(id)?.id)).toEqual(recordings);
 });

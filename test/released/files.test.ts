@@ -8,6 +8,9 @@ import { systemText } from '../../src/formats/scenario/system-file.ts';
 import { decodeDecision } from '../../src/formats/link/decision.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { readLessonText } from '../../src/app/lesson/links.ts';
+import { restoreBackup } from '../../src/features/my-work/backup.ts';
+import { createWorkLibrary } from '../../src/app/my-work/library.ts';
+import { fakeStorage } from '../ports/storage.ts';
 import { released } from './fixture.ts';
 
 test('a released system file opens whole, and runs with the trace hash that it had', () => {
@@ -36,4 +39,24 @@ test('a released recorded lesson opens whole, from its file and from its link, a
     expect(lesson.value).toMatchObject(JSON.parse(file));
     expect([...walkLesson(lesson.value)].map(({ right }) => right)).toEqual([[], [2], [], []]);
   }
+});
+
+test('a released run file and topology open whole, and the run has the hash of its link', () => {
+  const [run, topology] = ['run.json', 'topology.json'].map((name) => released(name, '92705343b'));
+  expect(readRunFile(topology!)).toMatchObject({
+    file: { run: { scenario: JSON.parse(topology!) } },
+  });
+  const read = readRunFile(run!);
+  if (!read.ok) throw new Error(JSON.stringify(read.problem));
+  expect({ ...read.file.run, playhead: read.file.playhead }).toEqual(JSON.parse(run!));
+  const simulation = createSimulation(read.file.run, { measured: false });
+  simulation.runUntil(read.file.playhead!);
+  expect(simulation.traceHash()).toBe(JSON.parse(released('links.json', '92705343b'))[2].traceHash);
+});
+
+test('a released Export everything is restored whole', async () => {
+  const [storage, text] = [fakeStorage(), released('my-work.json', '92705343b')];
+  const work = createWorkLibrary(storage);
+  await restoreBackup({ work, storage }, new Blob([text]));
+  expect(work.list()).toEqual(JSON.parse(text).items);
 });

@@ -20,9 +20,10 @@ import { released } from './fixture.ts';
 
 const file = (name: string): string => released(name, '1b45c7b0a');
 
-const LINKS = (['1b45c7b0a', '3ac960a0f', '9108219be', 'ea1cbd0e4', '9bbed7905'] as const).flatMap(
-  (release): { name: string; link: string; traceHash: string }[] =>
-    JSON.parse(released('links.json', release)),
+const LINKS = (
+  ['1b45c7b0a', '3ac960a0f', '9108219be', 'ea1cbd0e4', '9bbed7905', '92705343b'] as const
+).flatMap((release): { name: string; link: string; traceHash: string }[] =>
+  JSON.parse(released('links.json', release)),
 );
 
 function contentOf(link: string) {
