@@ -1,27 +1,24 @@
-/** Keeps the preferences and the user's own run in storage, for this tab and for the next one. */
+/** Keeps the preferences in storage, for this tab and for the next one. */
 import type { AppPorts } from './ports.ts';
 import {
   NOTHING_SAVED,
+  OWN_RUN_KEY,
   ownFirst,
   readRunText,
   readSaved,
   savedFrom,
   mergeSaved,
-  writeRunText,
   writeSaved,
 } from './persistence/saved.ts';
-import type { Saved, StoredRun } from './persistence/saved.ts';
+import type { Saved } from './persistence/saved.ts';
 import type { Storage } from './state/storage.ts';
 import type { State } from './state/state.ts';
 import type { WorkLibrary } from './state/work.ts';
 import { createWorkLibrary } from './my-work/library.ts';
 import { importReleasedDrafts } from './my-work/released-drafts.ts';
 
-function runIn(place: Storage, textPlace = place): StoredRun | null {
-  const { runId: id, fragment, playhead } = readSaved(place);
-  if (fragment === null) return null;
-  return { id, fragment, playhead, text: fragment === '' ? readRunText(textPlace) : '' };
-}
+const holdsRun = (place: Storage): boolean =>
+  readRunText(place, OWN_RUN_KEY) !== '' || readSaved(place).fragment !== null;
 
 export class Autosave {
   readonly saved: Saved;
@@ -32,8 +29,6 @@ export class Autosave {
   private readonly ports: Pick<AppPorts, 'storage' | 'tabStorage'>;
   /** The preferences that this tab last saved. */
   private lastSaved: Saved;
-  /** This tab's own run. It is held here too, since storage may be blocked or full. */
-  private tabRun: StoredRun | null;
 
   constructor(ports: Autosave['ports']) {
     this.ports = ports;
@@ -41,13 +36,12 @@ export class Autosave {
     this.work = createWorkLibrary(ports.storage);
     for (const place of [ports.storage, ports.tabStorage]) importReleasedDrafts(this.work, place);
     this.saved = this.lastSaved = readSaved(ports.storage);
-    this.tabRun = runIn(ports.tabStorage, this.storage);
-    this.isFirstVisit = this.saved === NOTHING_SAVED && !this.tabRun;
+    this.isFirstVisit = this.saved === NOTHING_SAVED && !this.hasRun;
   }
 
-  /** This tab's own run or, until it has shown one, that of the tab that was used last. */
-  get run(): StoredRun | null {
-    return this.tabRun ?? runIn(this.ports.storage);
+  /** True if storage holds a run of the user's own. */
+  get hasRun(): boolean {
+    return [this.ports.tabStorage, this.ports.storage].some(holdsRun);
   }
 
   savePreferences(state: State, openingSeen: boolean): void {
@@ -55,21 +49,5 @@ export class Autosave {
     const now = { ...this.lastSaved, ...savedFrom(state, openingSeen) };
     writeSaved(storage, mergeSaved(readSaved(storage), this.lastSaved, now));
     this.lastSaved = now;
-  }
-
-  /** Another tab's run is overwritten only if this tab's has changed or played on (`hasMoved`). */
-  saveRun(run: StoredRun | null, hasMoved: boolean): void {
-    const { storage, tabStorage } = this.ports;
-    const [before, shared] = [this.run, runIn(storage)];
-    const isOurs = shared?.fragment === before?.fragment && shared?.text === before?.text;
-    const { id: runId = 0, fragment = null, playhead = 0, text = '' } = run ?? {};
-    // Each place is written separately, since one may be full while the other is not.
-    for (const place of hasMoved || isOurs ? [storage, tabStorage] : [tabStorage]) {
-      writeSaved(place, { ...readSaved(place), runId, fragment, playhead });
-      const old = readRunText(place);
-      // A tab whose own storage is full depends on the shared text, so only its writer clears that.
-      if (old !== text && (text !== '' || old === this.tabRun?.text)) writeRunText(place, text);
-    }
-    this.tabRun = run;
   }
 }

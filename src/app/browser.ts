@@ -7,7 +7,7 @@ import { lazyModule } from './lazy-module.ts';
 import { NO_STORAGE } from './persistence/saved.ts';
 import type { ListableStorage } from './state/storage.ts';
 import { syncHistoryEntry } from './routes/browser-history.ts';
-import { addressPort, followHistory } from './routes/url-sync.ts';
+import { addressPort, followHistory, tidyAddress } from './routes/url-sync.ts';
 import { pageIn, playgroundIn } from './state/destinations.ts';
 
 /** Returns the browser's storage, or a stand-in if it is unavailable. Merely accessing the property can throw. */
@@ -23,6 +23,7 @@ function browserStorage(name: 'localStorage' | 'sessionStorage'): ListableStorag
 export function createBrowserApp(openingScript?: AppPorts['openingScript']): App {
   const motionQuery = window.matchMedia('(prefers-reduced-motion: reduce)');
   const lazyCode = lazyModule(() => import('./lazy-code.ts'));
+  const unknown = tidyAddress();
   syncHistoryEntry();
   const { search } = window.location;
   const embedded = new URLSearchParams(search).has('embed');
@@ -44,6 +45,7 @@ export function createBrowserApp(openingScript?: AppPorts['openingScript']): App
     panel: pageIn(search),
     playground: playgroundIn(search),
   });
+  if (unknown) app.store.setState({ notice: { key: 'address', parameters: { name: unknown } } });
   if (embedded) followVisibility(app.store, document.documentElement);
   motionQuery.addEventListener('change', () => app.actions.setReducedMotion(motionQuery.matches));
   followHistory(app, (then) => {

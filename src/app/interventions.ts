@@ -1,6 +1,6 @@
 /** Applies the user's interventions to the run in order, and shows a notice for each result. */
-import type { Change as Asked, InterventionRefusal, Replacement } from '../engine/index.ts';
-import type { UntimedIntervention } from '../worker/shared/messages.ts';
+import type { Change as Asked, Replacement } from '../engine/index.ts';
+import type { Refusal, UntimedIntervention } from '../worker/shared/messages.ts';
 import { lastUndoGroup } from '../worker/shared/undo-group.ts';
 import { CHANGES, isWaiting, focusOf } from './run/focus.ts';
 import { stormy } from './run/fault-status.ts';
@@ -38,7 +38,7 @@ export class InterventionController {
     this.pending = null;
   }
 
-  onRefused(refusal: InterventionRefusal): void {
+  onRefused(refusal: Refusal): void {
     const { pending } = this;
     const nothing = refusal.kind === 'changes-nothing';
     if (
@@ -52,7 +52,7 @@ export class InterventionController {
     this.reportRefusal(refusal);
   }
 
-  private reportRefusal(refusal: InterventionRefusal): void {
+  private reportRefusal(refusal: Refusal): void {
     const { pending } = this;
     this.pending = null;
     if (refusal.kind === 'changes-nothing' && pending?.intervention === null)
@@ -129,6 +129,8 @@ export class InterventionController {
   private submit(interventions: readonly UntimedIntervention[]): void {
     if (this.app.player.intercept(interventions[0]!)) return;
     if (!this.mayActNow(() => this.submit(interventions))) return;
+    const refusal = this.app.lazyCode.getIfLoaded()?.refusalOf(this.state.run, interventions);
+    if (refusal) return this.app.session.showNotice(refusal);
     // Hide the share link banner and any notice, since a notice's Undo button would now undo the wrong action.
     this.updateState({ notice: null, sharedRun: null });
     if (this.app.session.intervene(interventions)) this.pending = this.pendingOf(interventions[0]!);

@@ -1,19 +1,22 @@
 /** Lazy-loaded code that the opening does not need: share links, files, settings and validation. */
-import { LIMITS, resolveScenario } from '../engine/index.ts';
+import { LIMITS, parseRunOf, resolveScenario } from '../engine/index.ts';
 import type { Run } from '../engine/index.ts';
+import type { UntimedIntervention } from '../worker/shared/messages.ts';
+import type { Notice } from './state/state.ts';
 
-export { openFragment, openText, replayNotice, runFileText } from './persistence/documents.ts';
-export { isWorthKeeping, openStored } from './stored-runs.ts';
+export { openFragment, openText, replayNotice } from './persistence/documents.ts';
+export { savedRuns } from './saved-runs/saved-runs.ts';
+export { isWorthKeeping } from './saved-runs/stored-run.ts';
 export {
-  announceReturn,
   bringBack,
   dismissSharedBanner,
   offerUnfinishedLesson,
   openAndPlay,
   openEntry,
   openLink,
+  openRunItem,
   returnToOwn,
-  showStored,
+  reopenOwn,
 } from './open-link.ts';
 export { openAndSave } from './my-work/draft.ts';
 export { stepBack, stepBackTo, stepForth } from './state/changes.ts';
@@ -28,6 +31,18 @@ export { switched, tuned } from './run/tuning.ts';
 
 export function isRunnable(run: Run): boolean {
   return run.settings.length <= LIMITS.settings && resolveScenario(run).ok;
+}
+
+/** The refusal of interventions that no link or file could hold, such as too large an amount. */
+export function refusalOf(
+  { scenario, ...run }: Run,
+  untimed: readonly UntimedIntervention[],
+): Notice | null {
+  const interventions = untimed.map((one) => ({ ...one, at: 1 }));
+  const read = parseRunOf(scenario, { ...run, interventions });
+  if (read.ok) return null;
+  const { kind, path, parameters } = read.problem;
+  return { key: 'outOfLimits', parameters: { ...parameters, kind, field: path } };
 }
 
 export type LazyCode = typeof import('./lazy-code.ts');

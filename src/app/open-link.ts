@@ -1,26 +1,23 @@
 /** Opens a run from a link, a file, storage or the browser's history. Lazy-loaded, with the code that decodes them. */
-import { ENGINE_REVISION, isSameRun } from '../engine/index.ts';
+import { ENGINE_REVISION, isAlike, isSameRun } from '../engine/index.ts';
 import { SECOND, protocolSourcesIn } from '../engine/internal.ts';
+import { fragmentIn } from '../formats/link/address.ts';
 import type { LinkContent } from '../formats/link/link.ts';
 import { isOwnable } from './own-run.ts';
 import type { AppParts } from './parts.ts';
 import { openFragment } from './persistence/documents.ts';
 import type { OpenResult } from './persistence/documents.ts';
-import {
-  UNFINISHED_KEY,
-  VISIT_KEY,
-  readRunText,
-  readStoredRun,
-  writeRunText,
-} from './persistence/saved.ts';
-import type { StoredRun } from './persistence/saved.ts';
+import { UNFINISHED_KEY, readRunText, writeRunText } from './persistence/saved.ts';
 import { playbackStart, withLinkBranches } from './persistence/sharing.ts';
 import { readStoryPlace, writeStoryPlace } from './persistence/story-place.ts';
 import { inOpening, lessonPlaceholder } from './player/guided.ts';
 import { openOrHoldCode } from './run/held-code.ts';
+import { savedRuns } from './saved-runs/saved-runs.ts';
+import { isWorthKeeping, openStored, runOfItem } from './saved-runs/stored-run.ts';
+import type { StoredRun } from './saved-runs/stored-run.ts';
 import { hasPanel } from './state/panels.ts';
 import type { State } from './state/state.ts';
-import { isWorthKeeping, openStored } from './stored-runs.ts';
+import type { WorkItem } from './state/work.ts';
 
 /** Holds the received run whose banner still stands. */
 const UNREAD_KEY = 'cap-local-unread-link';
@@ -32,35 +29,35 @@ interface Arrival {
   readonly addsEntry?: boolean;
   /** The state in which the user left this run. */
   readonly left?: State | undefined;
+  /** Called once the run is on screen. A run that holds code waits for a press. */
+  readonly onShown?: () => void;
 }
 
 /** Opens what an entry of the browser's history holds. Returns false if that is nothing, or cannot be read. */
 export function openEntry(app: AppParts, fragment: string, id: number | null | undefined): boolean {
-  const { ownRun, ports } = app;
   if (id === undefined) return fragment !== '' && followLink(app, fragment, false);
-  // The entry may hold the user's run as it was before their later changes.
-  const own = [ownRun.stored, ownRun.replaced].find((one) => one?.id === id);
-  if (own && showStored(app, own)) return true;
-  if (fragment !== '') {
-    const [opened, unread] = [openFragment(fragment), readRunText(ports.tabStorage, UNREAD_KEY)];
-    const isInStory =
-      opened.ok && readStoryPlace(ports.tabStorage, opened.link.prefixHash) !== null;
-    const isOpen = open(app, opened, { ownRunId: id });
-    // The banner resumes a story that a reload has interrupted.
-    if (opened.ok && id === null && (isInStory || unread === JSON.stringify(opened.link.run)))
-      showBanner(app);
-    return isOpen;
-  }
-  const visit = id === null && readStoredRun(ports.tabStorage, VISIT_KEY);
-  const link = visit && openStored(visit);
-  if (link) openLinkValue(app, link);
-  return Boolean(link);
+  const { tabStorage } = app;
+  const stored = savedRuns(app).atEntry(fragment, id);
+  if (id !== null && stored && showStored(app, stored)) return true;
+  const whole = id === null && stored && openStored(stored);
+  if (!whole && fragment === '') return false;
+  const opened: OpenResult = whole ? { ok: true, link: whole } : openFragment(fragment);
+  if (!opened.ok) return open(app, opened, {});
+  const { link } = opened;
+  const isUnread =
+    readStoryPlace(tabStorage, link.prefixHash) !== null ||
+    readRunText(tabStorage, UNREAD_KEY) === JSON.stringify(link.run);
+  open(app, opened, { ownRunId: id, onShown: () => whole && savedRuns(app).opened(stored) });
+  // The banner resumes a story that a reload has interrupted.
+  if (id === null && isUnread) showBanner(app);
+  return true;
 }
 
 /** A link is a visit, under a banner, unless it is the very address of the user's own run. */
 function followLink(app: AppParts, fragment: string, addsEntry: boolean): boolean {
-  const own = app.autosave.run;
-  if (fragment !== '' && own?.fragment === fragment && showStored(app, own, addsEntry)) return true;
+  const { own } = savedRuns(app);
+  if (fragment !== '' && own?.fragment === fragmentIn(fragment) && showStored(app, own, addsEntry))
+    return true;
   const isOpen = open(app, openFragment(fragment), { addsEntry });
   if (!isOpen) return false;
   // A link that is followed anew opens at its own moment.
@@ -106,14 +103,14 @@ export function openLink(
 const WATCHED = 10 * SECOND;
 
 /** Says that the run is back, if the user has changed or watched it. */
-export function announceReturn({ linkRestore }: AppParts, stored: StoredRun): void {
+function announceReturn({ linkRestore }: AppParts, stored: StoredRun): void {
   if (stored.playhead >= WATCHED || isWorthKeeping(stored)) linkRestore.markRestored();
 }
 
 /** Returns to the user's own run, at its moment. Returns false if what is stored cannot be theirs. */
 export function returnToOwn(app: AppParts): boolean {
   const { ownRun } = app;
-  const { stored } = ownRun;
+  const stored = savedRuns(app).own;
   const link = stored && openStored(stored);
   if (!link || link.lesson || !isOwnable(link)) return false;
   const isRemembered = ownRun.lastShown?.ownRunId === stored.id;
@@ -122,30 +119,53 @@ export function returnToOwn(app: AppParts): boolean {
   return true;
 }
 
-export function bringBack(app: AppParts): void {
-  const { replaced } = app.ownRun;
-  if (replaced && showStored(app, replaced, true)) app.linkRestore.markRestored();
+/** Opens what the plain address stands for. Returns false if that is nothing, or cannot be read. */
+export function reopenOwn(app: AppParts): boolean {
+  const { own } = savedRuns(app);
+  if (!own || !showStored(app, own)) return false;
+  announceReturn(app, own);
+  return true;
 }
 
-export function showStored(app: AppParts, stored: StoredRun, addsEntry = false): boolean {
-  const { ownRun, autosave, store, opener } = app;
+export function bringBack(app: AppParts): void {
+  app.save();
+  const { earlier } = savedRuns(app);
+  if (earlier && showStored(app, earlier, true)) app.linkRestore.markRestored();
+}
+
+/** Opens a run of My work. A visit that the user has changed stays a visit. */
+export function openRunItem(app: AppParts, item: WorkItem): void {
+  showStored(app, runOfItem(item), true);
+}
+
+function showStored(app: AppParts, stored: StoredRun, addsEntry = false): boolean {
+  const { ownRun, store, opener } = app;
+  const runs = savedRuns(app);
+  const { own } = runs;
   const link = openStored(stored);
-  if (!link) return false;
   // Earlier releases saved whatever was on screen. That opens once, as a visit.
-  if ((link.lesson || !isOwnable(link)) && stored.id === autosave.run?.id)
-    autosave.saveRun(null, false);
+  if (!link || link.lesson || !isOwnable(link)) runs.forget(stored);
+  if (!link) runs.setAside(stored.text);
+  if (!link) return false;
   const isFirstRun = !opener.hasRun;
   if (!isFirstRun) store.setState({ notice: null });
-  const left = ownRun.lastShown?.ownRunId === stored.id ? ownRun.lastShown : undefined;
+  const isOwn = own?.text === stored.text;
+  // Another tab's version of this tab's run, and one that opens only in part, go on as runs of their own.
+  const isNew = link.isCutShort || (!isOwn && [0, own?.id].includes(stored.id));
+  const ownRunId = isNew ? ownRun.newId() : isOwn ? own.id : stored.id;
+  const left = ownRun.lastShown?.ownRunId === ownRunId ? ownRun.lastShown : undefined;
   const moment = left && {
     run: left.run,
     playhead: left.playhead,
     playing: left.playing,
     branches: [],
   };
-  openLinkValue(app, { ...link, ...moment }, { ownRunId: stored.id, addsEntry, left });
-  // Until it is saved, the address is still that of the visit, which a reload would open.
-  if (!isFirstRun) app.save();
+  const onShown = (): void => {
+    if (!link.isCutShort) runs.opened(stored);
+    // Until it is saved, the address is still that of the visit, which a reload would open.
+    if (!isFirstRun) app.save();
+  };
+  openLinkValue(app, { ...link, ...moment }, { ownRunId, addsEntry, left, onShown });
   return true;
 }
 
@@ -168,11 +188,13 @@ const topologyName = ({ scenario }: State['run']): string | null =>
 /** Opens a run from a file, as the user's own, and starts playing it. */
 export function openAndPlay(app: AppParts, opened: OpenResult): void {
   const { store, ownRun } = app;
-  const { lastShown } = ownRun;
-  const name = opened.ok ? topologyName(opened.link.run) : null;
-  // Each Run in the editor opens the topology again, and must not push out the run from before the first.
-  const isEdited = name !== null && lastShown && name === topologyName(lastShown.run);
-  const ownRunId = isEdited ? lastShown.ownRunId : ownRun.newId();
+  const shown = store.getState();
+  const run = opened.ok ? opened.link.run : null;
+  const name = run && topologyName(run);
+  // Each Run in the editor opens the topology again. The earlier ones become its branches, and not earlier runs.
+  const isEdited =
+    name !== null && name === topologyName(shown.run) && isAlike(run!.settings, shown.run.settings);
+  const ownRunId = (isEdited && shown.ownRunId) || ownRun.newId();
   if (!open(app, opened, { ownRunId, addsEntry: true }) || store.getState().notice?.heldCode)
     return;
   store.setState({ playing: true });
@@ -200,6 +222,7 @@ function openLinkValue(app: AppParts, link: LinkContent, arrival: Arrival = {}):
     if (arrival.addsEntry && opener.hasRun && !isAgain) actions.pushHistoryEntry();
     const id = link.lesson || !isOwnable(link) ? null : (arrival.ownRunId ?? null);
     ownRun.switchTo(id, () => showLink(app, link, id, arrival.left));
+    arrival.onShown?.();
   });
 }
 
@@ -213,7 +236,8 @@ function showLink(app: AppParts, link: LinkContent, id: number | null, left?: St
   // Use the current engine revision, even if another revision created the share link.
   const run = { ...link.run, engineRevision: ENGINE_REVISION };
   app.linkRestore.setPending(link, run);
-  const { savedTunableSettings = [], branches = opener.branchesFor(id) } = left ?? {};
+  const { savedTunableSettings = [] } = left ?? link;
+  const branches = left?.branches ?? opener.branchesFor(id);
   replays.replaceRun('run', { run, savedTunableSettings }, link.playhead, {
     savesBranch,
     hidesMetrics: true,

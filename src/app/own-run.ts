@@ -1,23 +1,11 @@
 /**
- * Decides whether the run on screen is the user's own or a visit, and saves each in its place. A visit never replaces
- * the user's own run unless it is adopted, and the run that it then replaces is kept.
+ * Decides whether the run on screen is the user's own or a visit. A visit never replaces the user's own run unless it is
+ * adopted. `saved-runs/` stores both.
  */
-import type { Run } from '../engine/index.ts';
 import { protocolSourceOf } from '../engine/internal.ts';
 import type { LinkContent } from '../formats/link/link.ts';
-import { createShareLink } from './actions/open.ts';
-import type { LazyCode } from './lazy-code.ts';
 import type { AppParts } from './parts.ts';
-import {
-  REPLACED_KEY,
-  UNFINISHED_KEY,
-  VISIT_KEY,
-  readRunText,
-  readStoredRun,
-  writeRunText,
-} from './persistence/saved.ts';
-import type { StoredRun } from './persistence/saved.ts';
-import { currentLessonPlace, inAnswer, inOpening } from './player/guided.ts';
+import { inOpening } from './player/guided.ts';
 import { isPlayground } from './state/destinations.ts';
 import type { State } from './state/state.ts';
 
@@ -31,25 +19,17 @@ export const isOwnable = ({ run, lock }: Pick<LinkContent, 'run' | 'lock'>): boo
 const canBeOwn = (state: State): boolean =>
   !state.guided && !state.codeEditor && !state.embedded && isOwnable(state);
 
-type Moment = Pick<State, 'run' | 'playhead' | 'comparedRuns'>;
-const isSameMoment = (a: Moment, b: Moment | null): boolean =>
-  a.run === b?.run && a.playhead === b.playhead && a.comparedRuns.length === b.comparedRuns.length;
-
 export class OwnRun {
   /** The state in which the user's own run was last on screen. It holds what a link lacks, such as the undo stack. */
   lastShown: State | null = null;
-  /** The run that the user's own has replaced. */
-  replaced: StoredRun | null;
+  /** True once the user has changed a visit that cannot become their own. */
+  isVisitChanged = false;
   private readonly app: AppParts;
-  /** What the stored run stands for. */
-  private lastSaved: Moment | null = null;
-  private readonly texts = new WeakMap<Run, string>();
+  private lastId = 0;
   private isSwitching = false;
 
   constructor(app: AppParts) {
     this.app = app;
-    this.replaced = readStoredRun(app.storage, REPLACED_KEY);
-    app.store.setState({ hasReplacedRun: this.replaced !== null });
     app.store.subscribe(() => {
       const state = app.store.getState();
       if (this.isSwitching || state.ownRunId === null) return;
@@ -62,105 +42,56 @@ export class OwnRun {
     return this.app.store.getState();
   }
 
-  /** The user's own run, as far as it was played. */
-  get stored(): StoredRun | null {
-    this.saveLastShown();
-    return this.app.autosave.run;
-  }
-
-  private saveLastShown(): void {
-    const { lastShown } = this;
-    const code = this.app.lazyCode.getIfLoaded();
-    if (code && lastShown && !isSameMoment(lastShown, this.lastSaved))
-      this.saveOwn(code, lastShown, code.offerOf(lastShown, lastShown.playhead, null, {}).fragment);
+  /** False if the user has never had a run of their own. */
+  get exists(): boolean {
+    return this.lastShown !== null || this.app.autosave.hasRun;
   }
 
   /** An id that no earlier run has. */
   newId(): number {
-    const known = [this.lastShown?.ownRunId, this.app.autosave.run?.id, this.replaced?.id];
-    return Math.max(Date.now(), ...known.map((id) => (id ?? 0) + 1));
+    return (this.lastId = Math.max(Date.now(), this.lastId + 1));
   }
 
   /** Has `load` put a run on screen: the user's own with this id, or a visit if it is null or the run cannot be theirs. */
   switchTo(id: number | null, load: () => void): void {
     const { store, lazyCode } = this.app;
-    const outgoing = this.stored;
+    const { lastShown, state } = this;
+    if (lastShown) lazyCode.whenLoaded((code) => code.savedRuns(this.app).saveLeft(lastShown));
+    if (state.ownRunId === null) lazyCode.getIfLoaded()?.savedRuns(this.app).leaveVisit(state);
+    this.isVisitChanged = false;
     this.isSwitching = true;
     try {
       load();
     } finally {
       this.isSwitching = false;
     }
-    const ownRunId = canBeOwn(this.state) ? id : null;
-    if (ownRunId !== null) {
-      const isBack = ownRunId === outgoing?.id;
-      // Merely returning to a run must not overwrite one that another tab has changed meanwhile.
-      this.lastSaved = isBack && this.state.playhead === outgoing.playhead ? this.state : null;
-      const code = lazyCode.getIfLoaded();
-      if (outgoing && !isBack && (code?.isWorthKeeping(outgoing, this.state) ?? true))
-        this.setReplaced(outgoing);
-      else if (ownRunId === this.replaced?.id) this.setReplaced(null);
-    }
-    store.setState({ ownRunId });
+    store.setState({ ownRunId: canBeOwn(this.state) ? id : null });
   }
 
   /** Makes the visit on screen the user's own run, if it can be. */
   adopt(): void {
-    if (this.isSwitching || this.state.ownRunId !== null || !canBeOwn(this.state)) return;
-    const { replaced } = this;
+    if (this.isSwitching || this.state.ownRunId !== null) return;
+    this.isVisitChanged = !canBeOwn(this.state);
+    if (this.isVisitChanged) return;
+    const code = this.app.lazyCode.getIfLoaded();
+    const own = code?.savedRuns(this.app).own;
     this.switchTo(this.newId(), () => undefined);
     const notice = { key: 'adopted', parameters: {}, action: 'bring-back' } as const;
-    this.app.store.setState({ sharedRun: null, ...(this.replaced !== replaced && { notice }) });
+    this.app.store.setState({
+      sharedRun: null,
+      ...(own && code.isWorthKeeping(own) && { notice }),
+    });
   }
 
-  private setReplaced(run: StoredRun | null): void {
-    this.replaced = run;
-    const { storage, tabStorage } = this.app.ports;
-    for (const place of [storage, tabStorage])
-      writeRunText(place, run ? JSON.stringify(run) : '', REPLACED_KEY);
-    this.app.store.setState({ hasReplacedRun: run !== null });
-  }
-
-  /** Saves what is on screen, in storage and in the address, so that a reload shows it again. */
   save(): void {
-    const { ports, opener, session } = this.app;
+    const { ports, opener } = this.app;
     const { state } = this;
-    const code = ports.lazyCode.getIfLoaded();
     if (this.isSwitching || !opener.hasRun) return;
-    // The user's own run may have left the screen since it was last saved.
-    if (state.ownRunId === null) this.saveLastShown();
+    const runs = ports.lazyCode.getIfLoaded()?.savedRuns(this.app);
+    if (state.ownRunId === null) runs?.saveLeft(this.lastShown);
     // The opening has no address.
     if (inOpening(state)) return;
-    if (!code) return void ports.lazyCode.load().catch(() => undefined);
-    const { fragment } = createShareLink(this.app, {});
-    const shown = { ...state, playhead: session.playhead };
-    if (state.ownRunId === null) this.saveVisit(code, shown, fragment);
-    else this.saveOwn(code, (this.lastShown = shown), fragment);
-    ports.address.write(fragment, state.ownRunId);
-  }
-
-  private toStored(code: LazyCode, state: State, fragment: string): StoredRun {
-    const { run, playhead, ownRunId } = state;
-    if (fragment === '' && !this.texts.has(run)) this.texts.set(run, code.runFileText(run));
-    const text = fragment === '' ? this.texts.get(run)! : '';
-    return { id: ownRunId ?? 0, fragment, playhead, text };
-  }
-
-  private saveOwn(code: LazyCode, state: State, fragment: string): void {
-    const hasMoved = !isSameMoment(state, this.lastSaved);
-    this.app.autosave.saveRun(this.toStored(code, state, fragment), hasMoved);
-    this.lastSaved = state;
-  }
-
-  /** The address holds a visit, unless that is too large for a link. */
-  private saveVisit(code: LazyCode, state: State, fragment: string): void {
-    const { storage, tabStorage } = this.app.ports;
-    const text = fragment === '' ? JSON.stringify(this.toStored(code, state, '')) : '';
-    if (text !== readRunText(tabStorage, VISIT_KEY)) writeRunText(tabStorage, text, VISIT_KEY);
-    // Making slides goes through a lesson in place of the learner.
-    const isStudied = !state.embedded && !inAnswer(state) && !this.app.player.isStepping;
-    if (!isStudied || !currentLessonPlace(state)) return;
-    const { index, script } = state.guided!;
-    writeRunText(storage, index < script.steps.length - 1 ? fragment : '', UNFINISHED_KEY);
+    if (runs) runs.save();
+    else void ports.lazyCode.load().catch(() => undefined);
   }
 }

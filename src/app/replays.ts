@@ -1,3 +1,4 @@
+import { isSameRun } from '../engine/index.ts';
 import type { Micros, Mode } from '../engine/index.ts';
 import type { RunChange, UndoStep, RunVersion } from './state/changes.ts';
 import { UNSHARED_RUN_STATE } from './run/initial.ts';
@@ -13,6 +14,9 @@ import type { AppParts } from './parts.ts';
 
 /** Maximum undo depth for changes to the whole run, such as its mode, settings or seed. Each entry holds a run. */
 const MOST_CHANGES = 200;
+
+/** Settings and seeds are tried many times in a row. Such a series leaves one branch behind: the run before it. */
+const isTrial = (kind?: RunChange['kind']): boolean => kind === 'numbers' || kind === 'seed';
 
 export class Replays {
   private readonly app: AppParts;
@@ -133,23 +137,23 @@ export class Replays {
       playedUntil: options.playedUntil ?? playhead,
       undone: [],
     };
+    const { undoHistory, branches, run: left } = this.state;
+    const last = undoHistory.done.at(-1);
+    const isAgain = isTrial(kind) && isTrial(last?.kind) && isSameRun(last!.after.run, left);
     const done = savesBranch
-      ? [
-          ...this.state.undoHistory.done.slice(1 - MOST_CHANGES),
-          { kind, before: this.version(), after },
-        ]
+      ? [...undoHistory.done.slice(1 - MOST_CHANGES), { kind, before: this.version(), after }]
       : [];
     store.setState({ savedTunableSettings, undoHistory: { done, undone: [] } });
-    session.load(run, playhead, { ...options, savesBranch });
+    session.load(run, playhead, { ...(isAgain && { branches }), ...options, savesBranch });
     if (savesBranch) this.app.ownRun.adopt();
   }
 
   private version(): RunVersion {
     const { playhead, checkpoint } = this.app.session;
-    const { run, savedTunableSettings, ownRunId } = this.state;
+    const { run, savedTunableSettings, ownRunId, branches } = this.state;
     const playedUntil = Math.max(playhead, checkpoint?.playedUntil ?? 0);
     const undone = checkpoint?.undone ?? [];
-    return { run, savedTunableSettings, ownRunId, playhead, playedUntil, undone };
+    return { run, savedTunableSettings, ownRunId, branches, playhead, playedUntil, undone };
   }
 
   /**
@@ -213,16 +217,15 @@ export class Replays {
       session.load(run, playhead, { savesBranch: true, playedUntil, undone, branches });
     };
     if (change.kind === 'run') {
-      const { ownRunId = null } = targetVersion;
-      const { lastShown } = ownRun;
-      const isBack = this.state.ownRunId === null && ownRunId === lastShown?.ownRunId;
+      const { ownRunId = null, branches } = targetVersion;
+      const isSame = ownRunId === this.state.ownRunId;
       ownRun.switchTo(ownRunId, () => {
         // Clear what a share link or lesson set for the old run, such as its title.
         player.stop();
         store.setState(UNSHARED_RUN_STATE);
-        load(isBack ? lastShown.branches : undefined);
+        load(isSame ? undefined : branches);
       });
-    } else load();
+    } else load(isTrial(change.kind) ? this.state.branches : undefined);
     save();
   }
 

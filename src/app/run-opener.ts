@@ -28,7 +28,7 @@ export class RunOpener {
   openFirstRun(): void {
     const { address, storage } = this.app.ports;
     const [fragment, ownRunId] = [address.read(), address.readOwnRunId?.()];
-    const nothingSaved = ownRunId === undefined && (!this.openingSeen || !this.app.ownRun.stored);
+    const nothingSaved = ownRunId === undefined && (!this.openingSeen || !this.app.ownRun.exists);
     if (fragment === '' && nothingSaved && !readRunText(storage, UNFINISHED_KEY)) this.begin(null);
     else {
       // Show a loading state until the code that decodes saved and shared runs has downloaded.
@@ -45,7 +45,6 @@ export class RunOpener {
     if (this.hasRun) return;
     const { ports, autosave, linkRestore, store } = this.app;
     const { panel = null, playground, embedded, languages = [] } = ports;
-    const stored = autosave.run;
     if (code?.openEntry(this.app, fragment, ownRunId)) {
       if (embedded || autosave.isFirstVisit) linkRestore.applyLanguage(embedded ? [] : languages);
       this.openingSeen = true;
@@ -55,11 +54,10 @@ export class RunOpener {
       this.playOpening(OPENING_SEED);
       // Starting the opening clears all notices, so restore any notice about an invalid share link.
       store.setState({ notice });
-    } else if (!playground && stored && code?.showStored(this.app, stored))
-      code.announceReturn(this.app, stored);
-    else {
+    } else if (playground || !code?.reopenOwn(this.app)) {
       // Following an address must not cost the user their run.
-      const isVisit = stored !== null && (code?.isWorthKeeping(stored) ?? true);
+      const stored = code?.savedRuns(this.app).own;
+      const isVisit = code ? stored && code.isWorthKeeping(stored) : autosave.hasRun;
       this.freePlay(playground ?? undefined, {}, isVisit ? null : undefined);
     }
     if (panel) store.setState({ panel });
@@ -69,13 +67,13 @@ export class RunOpener {
 
   /** Returns to the user's own run, at its moment, or starts one. */
   showOwn(): void {
-    if (!this.app.ownRun.stored) return this.freePlay();
+    if (!this.app.ownRun.exists) return this.freePlay();
     this.app.lazyCode.whenLoaded((code) => code.returnToOwn(this.app) || this.freePlay());
   }
 
-  /** A visit and the user's own run do not share their branches. */
+  /** Only the user's own run keeps its branches when it is loaded anew. */
   branchesFor(id: number | null): State['branches'] | undefined {
-    return id === null || this.state.ownRunId === null ? [] : undefined;
+    return id !== null && id === this.state.ownRunId ? undefined : [];
   }
 
   /** Ends what belongs to the run on screen, before another replaces it. */

@@ -1,6 +1,6 @@
 /** Timeline navigation: activity counts, stepping between events, and branches. Lazy-loaded. */
 import type { StoreApi } from 'zustand/vanilla';
-import { isSameRunPart, isSameExceptInterventions } from '../engine/index.ts';
+import { LIMITS, isSameRunPart, isSameExceptInterventions } from '../engine/index.ts';
 import type { Intervention, Micros, Run } from '../engine/index.ts';
 import type { RunQueryResult, StepQueryResult } from '../worker/shared/messages.ts';
 import { saveBranch } from '../worker/shared/branches.ts';
@@ -283,7 +283,9 @@ export class TimeMachine {
     const { run, shownUntil } = branch;
     const playhead = Math.min(session.playhead, shownUntil);
     store.setState({ playing: false, notice: null });
-    replays.replaceRun('run', { run, savedTunableSettings: [] }, playhead, {
+    const isSameMap = isSameRunPart(run.scenario, this.state.run.scenario);
+    const savedTunableSettings = isSameMap ? this.state.savedTunableSettings : [];
+    replays.replaceRun('run', { run, savedTunableSettings }, playhead, {
       playedUntil: shownUntil,
     });
     this.updateResults({ comparedBranchId: null });
@@ -357,6 +359,8 @@ export class TimeMachine {
   /** Adds an intervention, then seeks to its time or to the furthest time played, whichever is later. */
   private reapplyIntervention(intervention: Intervention): void {
     const { run, savedTunableSettings, playedUntil } = this.state;
+    if (run.interventions.length >= LIMITS.interventions)
+      return this.ports.session.showNotice({ key: 'too-many', parameters: {} });
     const interventions = [...run.interventions, intervention].toSorted((a, b) => a.at - b.at);
     const playhead = Math.max(playedUntil, intervention.at);
     this.ports.replays.replaceRun(

@@ -31,6 +31,7 @@ import { withTable } from '../formats/scenario/decision-file.ts';
 import { failed } from '../formats/scenario/decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from '../formats/scenario/decision-notes.ts';
 import { readRoundTripTable, tableNotes } from '../formats/scenario/round-trip-table.ts';
+import { queryIn } from '../formats/link/address.ts';
 import { decodeDecision, encodeDecision } from '../formats/link/decision.ts';
 import { withOverrides } from './decide-overrides.ts';
 import { defineCommand } from './define-command.ts';
@@ -61,8 +62,8 @@ function fileOf(
   words: CliWords,
   warnings: DecisionNote[],
 ): ResultWithNotes<DecisionFile> {
-  const link = /(?:^|[?&])decide=([^&#]*)/.exec(what)?.[1];
-  const text = link === undefined ? fileText(what, words) : decodeDecision(link);
+  const link = queryIn(what.includes('?') ? what : `?${what}`).get('decide');
+  const text = link === null ? fileText(what, words) : decodeDecision(link);
   if (text === null) return failed('bad-link');
   if (isDecisionText(text)) return sites ? failed('sites-of-file') : readDecisionFile(text);
   const table = readRoundTripTable(text);

@@ -7,7 +7,11 @@ import { gzipSync } from 'node:zlib';
 import { WORKER_POLICY } from '../build/content-policy.ts';
 import { contentTypeOf } from '../build/content-types.ts';
 import { NETWORK_PATH } from '../build/network-file.ts';
+import { readAddress } from '../formats/link/address.ts';
+import type { Address } from '../formats/link/address.ts';
 import type { Site } from './site.ts';
+
+const isOurs = ({ page, fragment }: Address): boolean => page === '/' && fragment !== null;
 
 const COMPRESSED = new Set(['.png', '.webp', '.woff2']);
 
@@ -64,6 +68,9 @@ export function pageServer(site: Site['files'], network: () => readonly string[]
       response.writeHead(405, { Allow: 'GET, HEAD' }).end();
     } else if (files.has(`${path}/index.html`)) {
       response.writeHead(301, { Location: `${path}/` }).end();
+    } else if (file === undefined && isOurs(readAddress(url))) {
+      // A mail filter has escaped the `#`, so the link arrived as a path.
+      response.writeHead(302, { Location: `/#${readAddress(url).fragment}` }).end();
     } else if (file === undefined) {
       response.writeHead(404, { 'Content-Type': 'text/plain' }).end('Not found\n');
     } else if (headers['if-none-match'] === file.headers.ETag) {

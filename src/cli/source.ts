@@ -14,6 +14,7 @@ import { BYTES_MAX, firstRun, lineOfField, readRunFile } from '../formats/scenar
 import type { RunFile } from '../formats/scenario/run-file.ts';
 import { textWarnings } from '../formats/scenario/text-warnings.ts';
 import { duplicateFieldWarnings } from '../formats/scenario/warnings.ts';
+import { readAddress } from '../formats/link/address.ts';
 import { decodeLink } from '../formats/link/link.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { fileWarningText } from '../i18n/problems.ts';
@@ -51,7 +52,8 @@ export function sourceRun(what: string, words: CliWords): Source {
   // Prefer an exact built-in name, then an existing file, then a built-in name in another letter case.
   const name = builtIn(what) || !existsSync(what) ? builtInName(what) : undefined;
   if (name !== undefined) return { run: firstRun(name), ...nowhere };
-  if (what.includes('#') || /^\d+\.[A-Za-z0-9_-]*$/.test(what)) {
+  const isLink = readAddress(what).fragment !== null || /^\d+\.(?!json)/.test(what);
+  if (isLink && !existsSync(what)) {
     const link = decodeLink(what);
     if (!link.ok) throw new UsageError(`${shortened(what)}: ${problemLine(words, link.problem)}`);
     const { run, playhead } = link.value;

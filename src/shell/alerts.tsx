@@ -11,7 +11,7 @@ export function AppAlerts() {
   const { app, words } = useShell();
   const hasWorkAlert = useStore(
     app.work.status,
-    ({ unsavedItems, conflictingItem }) => unsavedItems.length > 0 || conflictingItem !== null,
+    ({ unsavedItems, alerts }) => unsavedItems.length + alerts.length > 0,
   );
   const { failures } = useStore(failedParts);
   const { reload } = useStore(newerBuild);

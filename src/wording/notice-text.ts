@@ -40,6 +40,10 @@ export function noticeText(words: Messages, notice: Notice): string {
     case 'intervention':
     case 'systemOmitted':
     case 'protocolFailed':
+    case 'too-many':
+    case 'outOfLimits':
+    case 'cutShort':
+    case 'address':
       return notices.notFetched;
     case 'undone':
       return notices.undone({ actionName: undoneText(words, notice) });

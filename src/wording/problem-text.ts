@@ -1,3 +1,4 @@
+import { LIMITS } from '../engine/index.ts';
 import type { InterventionCause } from '../engine/internal.ts';
 import type { Scenario, Problem } from '../engine/index.ts';
 import type { Notice } from '../app/state/state.ts';
@@ -191,6 +192,16 @@ export function openedText(context: ProblemTextContext, notice: Notice): string 
   if (notice.problem) return protocolProblemText(problems, notice.problem);
   if (notice.key === 'otherRevision') return revisionText(problems.revisions, notice.parameters);
   if (notice.key === 'intervention') return interventionText(context, notice);
+  const limits = { interventions: count(LIMITS.interventions), minutes: LIMITS.played / 60e6 };
+  if (notice.key === 'too-many') return problems.tooManyInterventions(limits);
+  if (notice.key === 'cutShort') return problems.cutShort(limits);
+  if (notice.key === 'address')
+    return problems.address({ name: String(notice.parameters['name']) });
+  if (notice.key === 'outOfLimits') {
+    const { kind, field, ...parameters } = notice.parameters;
+    const problem = { kind: kind as Problem['kind'], path: String(field), parameters };
+    return problems.outOfLimits({ reason: describeProblem(context, problem, () => undefined) });
+  }
   if (notice.key === 'skipped') {
     const { count: n, client, at } = notice.parameters;
     const clientName = personName(context.words, String(client));

@@ -1,15 +1,18 @@
 // @vitest-environment happy-dom
-/** Drawn journeys through the app, against a model of whose run is on screen. */
+/** Drawn journeys through the app, against a model of whose run is on screen and one of what must not be lost. */
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { lessonsOf } from '../../src/app/lesson/lessons.ts';
+import { branchTree } from '../../src/app/run/branch-tree.ts';
 import { isChangedCp } from '../../src/app/run/main-service.ts';
 import type { App } from '../../src/app/state/app.ts';
+import type { WorkItem } from '../../src/app/state/work.ts';
 import type { State } from '../../src/app/state/state.ts';
-import { LESSONS, mumbai } from '../../src/engine/index.ts';
+import { LESSONS, LIMITS, isAlike, mumbai } from '../../src/engine/index.ts';
 import { CLASSIC_SCENES } from '../../src/engine/internal.ts';
 import { workbenchOf } from '../../src/features/code/workbench.ts';
 import { mumbaiRun, openSmallRun, pay } from '../../src/features/learn/glossary/small-runs.ts';
+import { formOf, loadForms } from '../../src/features/my-work/open.ts';
 import { openAnswer } from '../../src/views/questions/open.ts';
 import { openSystem } from '../../src/views/systems/open-system.ts';
 import { ISLAND, ms } from '../engine/runs.ts';
@@ -327,6 +330,246 @@ test('one’s own run changes only by one’s own action, a reload shows what wa
     }),
     { numRuns: sized(12, 300) },
   );
+});
+
+const forms = await loadForms();
+
+const keyOf = ({ scenario, mode = 'cp', settings, seed, interventions }: State['run']): string =>
+  JSON.stringify([scenario, mode, settings, seed, interventions.map(({ kind, at }) => [kind, at])]);
+
+const treeOf = ({ run, playedUntil, branches }: State) => branchTree(run, playedUntil, branches);
+
+/** The user's work: runs by their keys, and branches by their names. */
+class Work {
+  readonly local = new Map<string, string>();
+  readonly tabs: Tab[] = [];
+  readonly made = new Set<string>();
+  /** What the page has said is not saved, or goes at a limit. */
+  private readonly announced = new Set<WorkItem>();
+  names = 0;
+
+  get tab(): Tab {
+    return this.tabs.at(-1)!;
+  }
+
+  async openTab(address: string): Promise<void> {
+    this.tabs.push(new Tab(this.local));
+    this.tab.bringToFront();
+    await this.tab.open(address);
+  }
+
+  async press(action: (app: App, state: State) => void): Promise<void> {
+    action(this.tab.app, this.tab.state);
+    await this.tab.rest();
+    const { unsavedItems, alerts } = this.tab.app.work.status.getState();
+    for (const item of unsavedItems) this.announced.add(item);
+    for (const { item } of alerts) this.announced.add(item);
+  }
+
+  /** A change carries the run on, so its earlier state need not stay, unless the change was made in its past. */
+  async change(action: (app: App, state: State) => void): Promise<void> {
+    const { run, playhead } = this.tab.state;
+    await this.press(action);
+    const changed = this.tab.state.run;
+    const isReplayed = isAlike(changed.interventions, run.interventions);
+    if (isReplayed || run.interventions.every(({ at }) => at <= playhead))
+      this.made.delete(keyOf(run));
+    if (changed.interventions.length > 0) this.made.add(keyOf(changed));
+    await this.press(({ actions }, state) => actions.seekAndPause(state.playhead + ms(300)));
+  }
+
+  /** Opens all that a visitor on another day could: the plain address, the earlier run, My work, and their branches. */
+  async check(): Promise<void> {
+    await this.press(() => undefined);
+    const next = new Tab(new Map(this.local));
+    next.bringToFront();
+    await next.open('/');
+    const items = [...next.app.work.list(), ...this.announced];
+    const found = new Set<string | null>();
+    for (const open of [
+      () => undefined,
+      () => next.app.actions.bringBackRun(),
+      ...items.map((item) => () => formOf(forms, item.kind)?.open(next.app, item)),
+    ]) {
+      open();
+      for (const { run, name } of treeOf(next.state)) found.add(keyOf(run)).add(name);
+    }
+    next.close();
+    this.tab.bringToFront();
+    const lost = [...this.made].filter((one) => !found.has(one));
+    expect(
+      lost.map((one) => one.slice(0, 300)),
+      'lost work',
+    ).toEqual([]);
+  }
+}
+
+const step = (
+  name: string,
+  run: (work: Work) => Promise<void>,
+  check: (work: Work) => boolean = () => true,
+): fc.AsyncCommand<Work, null> => ({
+  toString: () => name,
+  check: (work) => check(work),
+  run: (work) => run(work).then(() => work.check()),
+});
+
+const cutOrRepair = CHANGES['cut or repair']!;
+const LEVELS = ['ONE', 'QUORUM', 'ALL'];
+
+async function tryLevels(work: Work): Promise<void> {
+  for (const read of LEVELS)
+    for (const write of LEVELS) {
+      const settings = Object.entries({ read, write }).map(([field, value]) => ({
+        path: `services.main.${field}`,
+        value,
+      }));
+      await work.change(({ actions }) => actions.changeSettings(settings, 'tunable'));
+    }
+}
+
+async function actInThePast(work: Work): Promise<void> {
+  await work.press(({ actions }, { run }) =>
+    actions.seekAndPause(run.interventions.at(-1)!.at - ms(7)),
+  );
+  await work.change(cutOrRepair);
+}
+
+const switchMap = (work: Work) =>
+  work.press(({ actions }, { run }) =>
+    actions.openPlayground(run.scenario === 'mumbai' ? 'india' : 'mumbai'),
+  );
+
+const isActedOn = ({ tab }: Work): boolean => tab.state.run.interventions.length > 0;
+
+const EDITS = [
+  ...Object.entries(CHANGES).map(([name, change]) => step(name, (work) => work.change(change))),
+  step('try every R and W', tryLevels),
+  step('rewind, and act there', actInThePast, isActedOn),
+  step('name the branch', async (work) => {
+    const name = `शाखा ${++work.names}`;
+    work.made.delete(treeOf(work.tab.state)[0]!.name!);
+    await work.press(({ actions }) =>
+      actions.requestTimeline({ kind: 'name', branch: null, name }),
+    );
+    work.made.add(name);
+  }),
+  step(
+    'open the last branch',
+    (work) =>
+      work.press(({ actions }, state) =>
+        actions.requestTimeline({ kind: 'open', branch: treeOf(state).at(-1)!.branchIds[0]! }),
+      ),
+    ({ tab }) => treeOf(tab.state).length > 1,
+  ),
+];
+
+const friendsLink = (amount: number): string =>
+  fragmentOf({ run: mumbaiRun('ap', [pay(1.2, 'asha', amount)]), playhead: ms(1500) });
+
+const TRAVELS = [
+  ...[100, 200].map((amount) =>
+    step(`follow a friend’s link (₹${amount}), and change it`, async (work) => {
+      await work.tab.open(`/#${friendsLink(amount)}`);
+      await work.change(cutOrRepair);
+    }),
+  ),
+  step('switch the map', switchMap),
+  step('play on', (work) =>
+    work.press(({ actions }, { playhead }) => actions.seekAndPause(playhead + ms(1000))),
+  ),
+  step('reload', ({ tab }) => tab.reload()),
+  step(
+    'Back',
+    ({ tab }) => tab.go(-1),
+    ({ tab }) => tab.index > 0,
+  ),
+  step('bring the earlier run back', (work) => work.press(({ actions }) => actions.bringBackRun())),
+  step(
+    'open a second tab',
+    (work) => work.openTab('/'),
+    ({ tabs }) => tabs.length === 1,
+  ),
+  ...[false, true].map((closes) =>
+    step(
+      closes ? 'close the tab' : 'switch the tab',
+      async (work) => {
+        if (closes) work.tabs.pop()!.close();
+        work.tabs.reverse();
+        work.tab.bringToFront();
+      },
+      ({ tabs }) => tabs.length === 2,
+    ),
+  ),
+];
+
+const LIMIT_STEPS = [
+  step('fill the storage', async ({ local }) => {
+    local.set = (key, value) => {
+      if (value.length > (local.get(key)?.length ?? 0))
+        throw new DOMException('full', 'QuotaExceededError');
+      return Map.prototype.set.call(local, key, value);
+    };
+  }),
+  step('act on a run that has all its interventions', async (work) => {
+    const interventions = Array.from({ length: LIMITS.interventions }, (_, i) => ({
+      kind: i % 2 === 0 ? 'cut' : 'heal',
+      at: ms(1100) + i * 100,
+      fibres: ['harbour'],
+    }));
+    const run = { ...mumbaiRun('cp', []), interventions, playhead: ms(1300) };
+    await work.press(({ actions }) => actions.openFile(JSON.stringify(run)));
+    await work.change(cutOrRepair);
+  }),
+  step('change eleven runs', async (work) => {
+    for (let i = 0; i < 11; i++) {
+      await switchMap(work);
+      await work.press(({ actions }, { playhead }) => actions.seekAndPause(playhead + ms(i)));
+      await work.change(cutOrRepair);
+    }
+  }),
+  step(
+    'make eighteen branches',
+    async (work) => {
+      for (let i = 0; i < 18 && isActedOn(work); i++) await actInThePast(work);
+    },
+    isActedOn,
+  ),
+];
+
+async function travel(steps: Iterable<fc.AsyncCommand<Work, null>>): Promise<void> {
+  const work = new Work();
+  await work.openTab('/?playground');
+  await work.press(({ actions }) => actions.seekAndPause(ms(1500)));
+  await work.change(cutOrRepair);
+  try {
+    await fc.asyncModelRun(() => ({ model: work, real: null }), steps);
+  } finally {
+    for (const tab of work.tabs) {
+      tab.bringToFront();
+      tab.close();
+    }
+  }
+}
+
+test('a run that the user changed can still be opened, unless the page said that it would go', async () => {
+  const drawn = [EDITS, EDITS, TRAVELS, TRAVELS, TRAVELS, LIMIT_STEPS].map((some) =>
+    fc.constantFrom(...some),
+  );
+  const journeys = fc.commands(drawn, { maxCommands: 16, size: 'max' });
+  await fc.assert(fc.asyncProperty(journeys, travel), { numRuns: sized(6, 150) });
+});
+
+test.each([
+  ['act on a run that has all its interventions', 'reload'],
+  ['open a second tab', 'rewind, and act there', 'close the tab', 'play on'],
+  ['follow a friend’s link (₹100), and change it', 'follow a friend’s link (₹200), and change it'],
+  ['name the branch', 'make eighteen branches', 'try every R and W', 'reload'],
+  ['fill the storage', 'cut or repair', 'switch the map'],
+  ['change eleven runs'],
+])('no work is lost in silence on the way: %s', (...names) => {
+  const all = [...EDITS, ...TRAVELS, ...LIMIT_STEPS];
+  return travel(names.map((name) => all.find((one) => one.toString() === name)!));
 });
 
 test('the plain address offers an unfinished lesson over one’s own run, until the offer is answered', async () => {

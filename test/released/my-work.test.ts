@@ -30,7 +30,7 @@ const forms = await loadForms();
 test.each(ITEMS)('a released $kind is listed as it was stored, and opens in its form', (item) => {
   const { app } = openAppHarness({ saved: new Map(ENTRIES) });
   onTestFinished(app.stop);
-  expect(app.work.list()).toHaveLength(7);
+  expect(app.work.list().filter(({ kind }) => kind !== 'run')).toHaveLength(7);
   expect(app.work.list()).toContainEqual(item);
   expect(formOf(forms, item.kind)!.open(app, item)).toBeNull();
 });

@@ -7,6 +7,7 @@ import { draft as decisionDraft } from '../../src/features/test-layout/round-tri
 import { readReleasedDraft } from '../../src/features/record/released-draft.ts';
 import { FinishedLessons } from '../../src/app/lesson/finished.ts';
 import { isChangedCp } from '../../src/app/run/main-service.ts';
+import { openStored, runOfItem } from '../../src/app/saved-runs/stored-run.ts';
 import { isShown, openAppHarness } from '../app/app-harness.ts';
 import { released } from './fixture.ts';
 
@@ -59,7 +60,7 @@ test('released drafts of a topology and of a lesson come back whole, and a finis
   const { app, state, stored, storage } = returnTo('storage.json');
   expect(editorOf(app).store.getState().draft).toMatchObject(stored('cap-local-draft'));
   const items = app.work.list().toSorted((a, b) => a.kind.localeCompare(b.kind));
-  expect(items.map(({ kind }) => kind)).toEqual(['demo', 'topology']);
+  expect(items.map(({ kind }) => kind)).toEqual(['demo', 'run', 'topology']);
   const { draft, source } = readReleasedDraft(items[0]!.text)!;
   expect(draft).toEqual(stored('cap-local-lesson').draft);
   expect(source?.run.interventions).toEqual(state.run.interventions);
@@ -113,3 +114,64 @@ test('a question’s run that a release saved is not called plain CP, and restor
   app.actions.undo();
   expect(state().run).toEqual(run);
 });
+
+interface Left {
+  readonly local: Record<string, string>;
+  readonly session: Record<string, string>;
+  readonly fragment: string;
+  readonly ownRunId: number | null;
+}
+const LEFT: Record<string, Left> = JSON.parse(released('storage.json', '92705343b'));
+const mapOf = (entries: Record<string, string>) => new Map(Object.entries(entries));
+
+function runIn(json: string) {
+  const link = decodeLink(JSON.parse(json).fragment);
+  return link.ok && link.value;
+}
+
+function reopen(name: string, isReload: boolean) {
+  const { local, session, fragment, ownRunId } = LEFT[name]!;
+  const tab = isReload && { tab: mapOf(session), fragment, ownRunId };
+  const harness = openAppHarness({ saved: mapOf(local), traffic: true, ...tab });
+  onTestFinished(harness.app.stop);
+  harness.until(isShown);
+  harness.frames(5);
+  return harness;
+}
+
+test.each([true, false])(
+  'a released run, the run that it replaced and its named branch all come back (in the same tab: %s)',
+  (isReload) => {
+    const { local } = LEFT['replaced run and left lesson']!;
+    const { app, state, until } = reopen('replaced run and left lesson', isReload);
+    if (isReload) app.actions.openPlayground();
+    else expect(state().notice?.parameters['fragment']).toBe(local['cap-local-left-lesson']);
+    expect(state().run).toEqual(runIn(local['cap-local']!).run);
+    app.actions.bringBackRun();
+    until(isShown);
+    const replaced = runIn(local['cap-local-replaced']!);
+    expect(state()).toMatchObject({ run: replaced.run, branches: replaced.branches });
+    expect(state().branches.map(({ name }) => name)).toContain('CP, दोनों ने दिया');
+    expect(app.work.list()).toHaveLength(2);
+  },
+);
+
+test('a released visit that was too large for a link comes back after a reload', () => {
+  const { text, playhead } = JSON.parse(LEFT['large visit']!.session['cap-local-visit']!);
+  const { engineRevision: _, ...run } = JSON.parse(text);
+  expect(reopen('large visit', true).state()).toMatchObject({ run, playhead, ownRunId: null });
+});
+
+test.each([true, false])(
+  'a released run with 1,001 interventions opens up to the limit, says so, and stays stored whole (in the same tab: %s)',
+  (isReload) => {
+    const { app, state } = reopen('1,001 interventions', isReload);
+    expect(state().run.interventions).toHaveLength(1000);
+    expect(state().notice?.key).toBe('cutShort');
+    app.save();
+    const whole = app.work
+      .list()
+      .find(({ text }) => text === LEFT['1,001 interventions']!.fragment);
+    expect(openStored(runOfItem(whole!))?.isCutShort).toBe(true);
+  },
+);

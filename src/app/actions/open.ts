@@ -32,6 +32,7 @@ export function openActions(app: AppParts) {
       ownRun.adopt();
     },
     bringBackRun: () => lazyCode.whenLoaded((code) => code.bringBack(app)),
+    openRunItem: (item) => lazyCode.whenLoaded((code) => code.openRunItem(app, item)),
     openEntry: (fragment, ownRunId) =>
       lazyCode.whenLoaded((code) => {
         const isOpen = code.openEntry(app, fragment, ownRunId);

@@ -1,4 +1,5 @@
 /** A figure's address: a link's fragment, and a query that says what to draw and which controls to offer. */
+import { queryIn } from '../../formats/link/address.ts';
 
 /** `scene` is whatever the lesson's step shows, and the map for a run. */
 const FIGURE_VIEWS = ['scene', 'map', 'mechanism', 'sequence'] as const;
@@ -33,7 +34,7 @@ export type FigureProblem =
   | { readonly kind: 'tooMany' };
 
 export function parseFigureQuery(search: string): FigureOptions | FigureProblem {
-  const query = new URLSearchParams(search);
+  const query = queryIn(search);
   const name = query.get('figure') || 'scene';
   const view = FIGURE_VIEWS.find((one) => one === name);
   if (!view) return { kind: 'unknown', text: `figure=${name}` };

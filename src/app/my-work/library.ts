@@ -31,13 +31,16 @@ export function wholeItem(data: unknown): WorkItem | null {
   return isWhole ? item : null;
 }
 
-const parseItem = (id: string, json: string | null) =>
-  wholeItem({ ...(JSON.parse(json ?? '') as object), id });
+function parseItem(id: string, text: string | null): WorkItem | null {
+  if (text === null) return null;
+  const item = orNull(() => wholeItem({ ...(JSON.parse(text) as object), id }));
+  return item ?? { ...newItem({ kind: 'damaged', title: '', text }), id, savedAt: 0 };
+}
 
 // `randomUUID` is missing over plain HTTP, as in a classroom.
 const newId = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-');
 
-const newItem = (content: WorkContent): WorkItem => ({
+export const newItem = (content: WorkContent): WorkItem => ({
   ...content,
   id: newId(),
   name: '',
@@ -46,7 +49,11 @@ const newItem = (content: WorkContent): WorkItem => ({
 });
 
 export function createWorkLibrary(storage: ListableStorage): WorkLibrary {
-  const status = createStore<WorkStatus>(() => ({ unsavedItems: [], conflictingItem: null }));
+  const status = createStore<WorkStatus>(() => ({
+    unsavedItems: [],
+    alerts: [],
+    hasSavedDocument: false,
+  }));
   /** Refused writes, each with the stored text that it was to replace. */
   const pending = new Map<string, { item: WorkItem; replaces: string | undefined }>();
   const stored = (id: string) => orNull(() => parseItem(id, storage.getItem(PREFIX + id)));
@@ -66,14 +73,15 @@ export function createWorkLibrary(storage: ListableStorage): WorkLibrary {
       return storage.getItem(PREFIX + item.id) !== null;
     });
     if (!isStored) pending.set(item.id, { item, replaces });
+    if (item.kind !== 'run') status.setState({ hasSavedDocument: true });
     publish();
     return item;
   }
 
   function writeCopy(item: WorkItem): WorkItem {
-    const conflictingItem = write({ ...item, id: newId(), isCopy: true });
-    status.setState({ conflictingItem });
-    return conflictingItem;
+    const copy = write({ ...item, id: newId(), isCopy: true });
+    status.setState({ alerts: [...status.getState().alerts, { kind: 'conflict', item: copy }] });
+    return copy;
   }
 
   function list(): WorkItem[] {
@@ -92,7 +100,7 @@ export function createWorkLibrary(storage: ListableStorage): WorkLibrary {
       id: () => last?.id ?? null,
       save(content) {
         const current = last && find(last.id);
-        if (!last || !current) last = write(newItem(content));
+        if (!last || !current || current.kind === 'damaged') last = write(newItem(content));
         else if (current.text === content.text) last = current;
         else {
           const next = { ...current, ...content, savedAt: Date.now() };

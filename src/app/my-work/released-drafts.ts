@@ -13,7 +13,7 @@ function lessonContent(text: string, storage: Storage): WorkContent {
   const { fragment, playhead } = readSaved(storage);
   const run = fragment
     ? { fragment }
-    : { run: orNull((): unknown => JSON.parse(readRunText(storage))), playhead };
+    : { run: orNull((): unknown => JSON.parse(readRunText(storage, 'cap-local-run'))), playhead };
   return {
     kind: 'demo',
     title: lesson.draft.title.trim(),

@@ -1,6 +1,7 @@
 import {
   differencesSince,
   ENGINE_REVISION,
+  LIMITS,
   resolveScenario,
   writtenScenario,
 } from '../../engine/index.ts';
@@ -17,7 +18,7 @@ import {
 import { BYTES_MAX, lineOfField, readRunFile } from '../../formats/scenario/run-file.ts';
 import type { RunFile } from '../../formats/scenario/run-file.ts';
 import { LINK_DEFAULTS, decodeLink } from '../../formats/link/link.ts';
-import type { LinkContent, LinkProblem } from '../../formats/link/link.ts';
+import type { LinkContent, LinkLimits, LinkProblem } from '../../formats/link/link.ts';
 import { CURTAIN } from '../run/first-run.ts';
 import { RUN_END } from '../run/pacing.ts';
 import type { Notice, State, TextFile } from '../state/state.ts';
@@ -71,20 +72,25 @@ function nameAt(data: unknown, path: string): string | null {
 /** The longest id that an error message will quote. Longer ids are left out of the message. */
 const NAME_LENGTH_MAX = 40;
 
-export function openFragment(fragment: string): OpenResult {
+export function openFragment(fragment: string, limits?: LinkLimits): OpenResult {
   const link = readShortFragment(fragment);
   if (link) return { ok: true, link };
-  const read = decodeLink(fragment);
-  if (!read.ok) return refusal('link', read.problem);
-  // Reject times past the end of the run: there is nothing to show, and the seek would never finish.
-  const { playhead, branches } = read.value;
-  const late = branches.findIndex((one) => Math.max(one.leftAt, one.shownUntil) > RUN_END);
-  if (playhead > RUN_END || late !== -1) {
-    const field = playhead > RUN_END ? 'playhead' : `branches.${late}`;
-    const parameters = { expected: `0 to ${RUN_END}` };
-    return refusal('link', { kind: 'out-of-range', field, parameters });
-  }
-  return { ok: true, link: read.value };
+  const read = decodeLink(fragment, { limits, cutsShort: true });
+  return read.ok ? { ok: true, link: upToLimits(read.value) } : refusal('link', read.problem);
+}
+
+/** Ends a run where the page does: at its last intervention within the limit, or after the longest time that it plays. */
+export function upToLimits(link: LinkContent): LinkContent {
+  const { run, isCutShort } = link;
+  const isFull = isCutShort && run.interventions.length === LIMITS.interventions;
+  const end = Math.min(RUN_END, isFull ? run.interventions.at(-1)!.at : Infinity);
+  const branches = link.branches.map((one) => ({
+    ...one,
+    leftAt: Math.min(one.leftAt, RUN_END),
+    shownUntil: Math.min(one.shownUntil, RUN_END),
+  }));
+  if (link.playhead <= end) return { ...link, branches };
+  return { ...link, branches, playhead: end, prefixHash: null, isCutShort: true };
 }
 
 export function openText(text: string): OpenResult {
@@ -108,12 +114,6 @@ export async function textOfFile(file: TextFile): Promise<string | OpenFailure> 
 
 export function runFileText(run: Run, playhead?: Micros): string {
   return JSON.stringify(playhead === undefined ? run : { ...run, playhead });
-}
-
-/** Restores a run that was saved as text. Returns null if it is no longer valid. */
-export function openSavedRun(text: string, playhead: Micros): LinkContent | null {
-  const opened = openText(text);
-  return opened.ok ? { ...opened.link, playhead: Math.min(playhead, RUN_END) } : null;
 }
 
 function asLink(file: RunFile): OpenResult {
@@ -162,6 +162,7 @@ const VERIFIED_SINCE = 5;
 
 /** Returns a notice if a share link's run may differ from this replay. Otherwise returns null. */
 export function replayNotice(link: LinkContent, state: State): Notice | null {
+  if (link.isCutShort) return { key: 'cutShort', parameters: {} };
   const { engineRevision } = link.run;
   const differs = link.prefixHash !== null && link.prefixHash !== state.summary.prefixHash;
   if (engineRevision === ENGINE_REVISION)

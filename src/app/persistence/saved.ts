@@ -1,5 +1,5 @@
 /**
- * State persisted in local storage: preferences, whether the opening was seen, and the run. Invalid data is ignored.
+ * State persisted in local storage: preferences, and whether the opening was seen. Invalid data is ignored.
  */
 import type { Micros } from '../../engine/index.ts';
 import type { Language } from '../../engine/internal.ts';
@@ -40,7 +40,7 @@ export interface Saved {
   readonly openingSeen: boolean;
   /** Chosen playback speed in simulated seconds per real second; null means Auto. */
   readonly speed: number | null;
-  /** The `ownRunId` of the run in `fragment`. */
+  /** The `ownRunId` of the run in `fragment`. Version 0.1.0 wrote these three, and `released-runs.ts` moves them. */
   readonly runId: number;
   /** The user's own run as a URL fragment: null if there is none, '' if it is too large and is stored separately. */
   readonly fragment: string | null;
@@ -48,19 +48,9 @@ export interface Saved {
   readonly playhead: Micros;
 }
 
-/** A run as it is stored. One that is too large for a link has '' as its `fragment`, and is in `text`. */
-export interface StoredRun {
-  readonly id: number;
-  readonly fragment: string;
-  readonly playhead: Micros;
-  readonly text: string;
-}
-
-export const REPLACED_KEY = 'cap-local-replaced';
-export const VISIT_KEY = 'cap-local-visit';
+export const OWN_RUN_KEY = 'cap-local-own-run';
 export const UNFINISHED_KEY = 'cap-local-left-lesson';
 const KEY = 'cap-local';
-const RUN_KEY = 'cap-local-run';
 const LONGEST = 32_000;
 const FASTEST = 100;
 const LANGUAGES: readonly unknown[] = ['en', 'hi-Latn', 'hi'] satisfies Language[];
@@ -82,7 +72,7 @@ export const NOTHING_SAVED: Saved = {
 const isSpeed = (value: unknown): value is number =>
   typeof value === 'number' && value > 0 && value <= FASTEST;
 
-const count = (value: unknown): number =>
+export const count = (value: unknown): number =>
   Number.isSafeInteger(value) ? Math.max(0, Number(value)) : 0;
 
 function parse(text: string): Record<string, unknown> {
@@ -119,12 +109,12 @@ export function writeSaved(storage: Storage, saved: Saved): void {
   try {
     storage.setItem(KEY, JSON.stringify(saved));
   } catch {
-    // Ignore full or blocked storage: the run is still in the URL and on screen.
+    // Ignore full or blocked storage: the choices still hold in this tab.
   }
 }
 
-/** The stored text of a run, by default of one that is too large for a share link; '' if there is none. */
-export function readRunText(storage: Storage, key = RUN_KEY): string {
+/** '' if there is none. */
+export function readRunText(storage: Storage, key: string): string {
   try {
     return storage.getItem(key) ?? '';
   } catch {
@@ -132,23 +122,15 @@ export function readRunText(storage: Storage, key = RUN_KEY): string {
   }
 }
 
-/** An empty string clears the stored run. */
-export function writeRunText(storage: Storage, text: string, key = RUN_KEY): void {
+/** An empty string clears the stored text. Returns false if storage is full or blocked. */
+export function writeRunText(storage: Storage, text: string, key: string): boolean {
   try {
     storage.setItem(key, text);
+    return true;
   } catch {
-    // Storage is full or blocked. Clear any older run, so that it is not restored by mistake.
+    // Clear any older text, so that it is not restored by mistake.
     if (text !== '') writeRunText(storage, '', key);
-  }
-}
-
-export function readStoredRun(storage: Storage, key: string): StoredRun | null {
-  try {
-    const { id, fragment, playhead, text } = parse(readRunText(storage, key));
-    if (typeof fragment !== 'string' || typeof text !== 'string') return null;
-    return { id: count(id), fragment, playhead: count(playhead), text };
-  } catch {
-    return null;
+    return false;
   }
 }
 

@@ -1,3 +1,4 @@
+import { readAddress } from '../../formats/link/address.ts';
 import type { App } from '../state/app.ts';
 import { pageIn, playgroundIn, addressOf } from '../state/destinations.ts';
 import type { AppPorts } from '../ports.ts';
@@ -24,6 +25,17 @@ function urlOf(page: PanelId | null, fragment = fragmentNow()): string {
   address.search = [...others, ...(own ? [own] : [])].join('&');
   address.hash = fragment;
   return address.href;
+}
+
+/** Takes out of the address what a chat or a mail has added. Returns a word in it that names nothing, if there is one. */
+export function tidyAddress(): string | undefined {
+  const { page, query, fragment } = readAddress(location.href);
+  const address = `${page}${query && `?${query}`}${fragment ? `#${fragment}` : ''}`;
+  history.replaceState(history.state, '', address);
+  // Other sites add parameters of their own, but each with a value.
+  return query
+    .split('&')
+    .find((part) => /^(?!embed$)[^=]+$/.test(part) && !pageIn(part) && !playgroundIn(part));
 }
 
 /** The app's access to the URL. When embedded it adds no history entries, since Back belongs to the host page. */

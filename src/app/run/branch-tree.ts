@@ -33,14 +33,16 @@ export function divergenceTime(a: Run, b: Run): Micros {
   return sameUntil(a.interventions, b.interventions);
 }
 
-type UnplacedBranch = Omit<BranchNode, 'forkPoint' | 'number'>;
+/** `number` is Infinity until one of its saved branches has one. */
+type UnplacedBranch = Omit<BranchNode, 'forkPoint'>;
 
 /**
- * True for a branch that is not worth listing: it has no name and no interventions, and the user left it by changing
+ * True for a branch that is not worth listing: it has no name, fixed number or interventions, and the user left it by changing
  * the scenario, mode, settings or seed.
  */
-const isTrial = ({ name, run }: Branch, next: Run): boolean =>
+const isTrial = ({ name, number, run }: Branch, next: Run): boolean =>
   name === null &&
+  number === undefined &&
   run.interventions.length === 0 &&
   SYSTEM.some((part) => !isSamePart(part, next, run));
 
@@ -54,21 +56,26 @@ function distinct(
   playedUntil: Micros,
   branches: readonly Branch[],
 ): readonly UnplacedBranch[] {
-  const lines: UnplacedBranch[] = [{ branchIds: [], name: null, run, playedUntil, onScreen: true }];
+  const lines: UnplacedBranch[] = [
+    { number: Infinity, branchIds: [], name: null, run, playedUntil, onScreen: true },
+  ];
   for (const [i, branch] of [...branches.entries()].toReversed()) {
     if (isTrial(branch, branches[i + 1]?.run ?? run)) continue;
-    const { id, name, shownUntil } = branch;
+    const { id, name, shownUntil, number = Infinity } = branch;
+    // An entry has one name, so a branch with another name stays apart.
+    const open = lines.filter((one) => name === null || [null, name].includes(one.name));
     // Find an entry in `lines` that this branch duplicates: an identical run if there is one, otherwise the oldest
     // entry that has this branch as a prefix.
     const line =
-      lines.find((one) => divergenceTime(one.run, branch.run) === Infinity) ??
-      lines
+      open.find((one) => divergenceTime(one.run, branch.run) === Infinity) ??
+      open
         .filter(
           (one) => shownUntil <= Math.min(divergenceTime(one.run, branch.run), one.playedUntil),
         )
         .toSorted(byAge)[0];
     if (!line) {
       lines.push({
+        number,
         branchIds: [id],
         name,
         run: branch.run,
@@ -79,13 +86,38 @@ function distinct(
     }
     lines[lines.indexOf(line)] = {
       ...line,
+      number: Math.min(line.number, number),
       branchIds: [...line.branchIds, id],
-      // Duplicate branches share one entry, which takes the name of the newest branch that has one.
       name: line.name ?? name,
       playedUntil: Math.max(line.playedUntil, shownUntil),
     };
   }
-  return lines;
+  const last = Math.max(0, ...branches.map(({ number = 0 }) => number));
+  const aged = lines.filter(({ number }) => number === Infinity).toSorted(byAge);
+  return lines.map((line) =>
+    aged.includes(line) ? { ...line, number: last + aged.indexOf(line) + 1 } : line,
+  );
+}
+
+/** The fewest saved branches that give the same list, oldest first, each with its number fixed. */
+export function listedBranches(
+  run: Run,
+  playedUntil: Micros,
+  branches: readonly Branch[],
+): readonly Branch[] {
+  const [shown, ...others] = distinct(run, playedUntil, branches);
+  const listed = others.map(({ branchIds, number, name, playedUntil: shownUntil }) => ({
+    ...branches.find(({ id }) => id === branchIds[0])!,
+    number,
+    name,
+    shownUntil,
+  }));
+  const { number, name } = shown!;
+  if (others.length === 0 && name === null) return [];
+  // This stands for the run on screen, and does not change as it plays.
+  const id = Math.max(...branches.map((one) => one.id)) + 1;
+  const own = { id, number, name, run, leftAt: 0, shownUntil: run.interventions.at(-1)?.at ?? 0 };
+  return [...listed, own].toSorted((a, b) => a.number - b.number);
 }
 
 /**
@@ -97,10 +129,7 @@ export function branchTree(
   playedUntil: Micros,
   branches: readonly Branch[],
 ): readonly BranchNode[] {
-  const lines = distinct(run, playedUntil, branches);
-  const aged = lines.toSorted(byAge);
-  const numbered = lines.map((line) => ({ ...line, number: aged.indexOf(line) + 1 }));
-  const [first, ...others] = numbered;
+  const [first, ...others] = distinct(run, playedUntil, branches);
   const placed: BranchNode[] = [{ ...first!, forkPoint: null }];
   const waiting = others.toSorted(
     (a, b) => divergenceTime(run, b.run) - divergenceTime(run, a.run),
@@ -122,7 +151,8 @@ export function otherBranches(
   const listed = distinct(run, playedUntil, branches).filter(({ onScreen }) => !onScreen);
   return branches.flatMap((branch) => {
     const line = listed.find((one) => one.branchIds[0] === branch.id);
-    return line ? [{ ...branch, name: line.name }] : [];
+    const { id, run: its, leftAt, shownUntil } = branch;
+    return line ? [{ id, name: line.name, run: its, leftAt, shownUntil }] : [];
   });
 }
 

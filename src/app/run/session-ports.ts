@@ -1,5 +1,5 @@
-import type { Micros, InterventionRefusal } from '../../engine/index.ts';
-import type { Lookahead, RunCheckpoint } from '../../worker/shared/messages.ts';
+import type { Micros } from '../../engine/index.ts';
+import type { Lookahead, Refusal, RunCheckpoint } from '../../worker/shared/messages.ts';
 
 /** Conditions that can slow or stop playback even when the user has not paused it. */
 export interface PlaybackLimits {
@@ -28,7 +28,7 @@ export interface LoadOptions {
 }
 
 export interface SessionListener {
-  readonly onRefusal: (refusal: InterventionRefusal) => void;
+  readonly onRefusal: (refusal: Refusal) => void;
   readonly onIntervened: () => void;
   /** Called when another run starts loading. Interventions still pending on the old run get no reply. */
   readonly onLoad: () => void;

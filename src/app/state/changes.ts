@@ -3,11 +3,13 @@
  * interventions.
  */
 import type { Intervention, Micros, Run } from '../../engine/index.ts';
+import type { Branch } from '../../worker/shared/summary-types.ts';
 
 export interface RunVersion {
   readonly run: Run;
   /** Null if the run was a visit. */
   readonly ownRunId?: number | null;
+  readonly branches?: readonly Branch[];
   /** The settings that the user chose in Tunable mode, saved while another mode is active. */
   readonly savedTunableSettings: Run['settings'];
   readonly playhead: Micros;

@@ -1,6 +1,7 @@
 import type { Micros, Run } from '../../engine/index.ts';
 import type { Lock } from '../../formats/link/link.ts';
 import type { PanelId } from './panels.ts';
+import type { WorkItem } from './work.ts';
 
 export type { LessonPlace } from '../../formats/link/link.ts';
 
@@ -61,6 +62,8 @@ export interface DocumentActions {
   readonly adoptRun: () => void;
   /** Swaps the user's own run for the one that it replaced. */
   readonly bringBackRun: () => void;
+  /** Opens a run of My work. */
+  readonly openRunItem: (item: WorkItem) => void;
   /** Replaces the current run with a lesson's run. Cannot be undone. */
   readonly showRun: (run: Run, playhead: Micros) => void;
   /** Visits a run, as an undoable change. */

@@ -9,6 +9,8 @@ export const WORK_KINDS = [
   'demo',
   'task',
   'protocol',
+  'run',
+  'damaged',
 ] as const;
 export type WorkKind = (typeof WORK_KINDS)[number];
 
@@ -17,6 +19,8 @@ export interface WorkContent {
   /** Taken from the content, and shown until the user gives a name. May be empty. */
   readonly title: string;
   readonly text: string;
+  /** For a run: its id, its address and its playhead. */
+  readonly place?: object;
 }
 
 export interface WorkItem extends WorkContent {
@@ -35,17 +39,27 @@ export interface WorkDocument {
   readonly save: (content: WorkContent) => void;
 }
 
+/** What the user must hear of: a copy that a conflict between two tabs made, damage, or what went at a limit. */
+export interface WorkAlert {
+  readonly kind: 'conflict' | 'damaged' | 'oldestRun' | 'oldestBranch';
+  readonly item: WorkItem;
+}
+
 export interface WorkStatus {
   /** Items that the storage refused. They last only as long as this tab. */
   readonly unsavedItems: readonly WorkItem[];
-  /** The copy that the latest conflict between two tabs made, until the user has seen it. */
-  readonly conflictingItem: WorkItem | null;
+  /** Each stays until the user has answered it. */
+  readonly alerts: readonly WorkAlert[];
+  /** True once this tab has saved anything but a run, which is saved unasked. */
+  readonly hasSavedDocument: boolean;
+  /** The text of the item that is the user's own run in this tab. */
+  readonly ownRunText?: string | undefined;
 }
 
 export interface WorkLibrary {
   /** Also notifies its listeners of every change that this tab makes to the list. */
   readonly status: StoreApi<WorkStatus>;
-  /** Newest first. */
+  /** Newest first. An entry that cannot be read is listed as damaged, with all of it as its text. */
   readonly list: () => readonly WorkItem[];
   /** Without an item, the first save creates one. */
   readonly open: (item?: WorkItem) => WorkDocument;

@@ -2,6 +2,7 @@
 import { mergePracticeRecord, practiceRecordIn } from '../../app/lesson/practice-record.ts';
 import { orNull, wholeItem } from '../../app/my-work/library.ts';
 import type { App } from '../../app/state/app.ts';
+import type { WorkItem } from '../../app/state/work.ts';
 import { decoded } from '../../formats/scenario/decode.ts';
 import { marksIn, mergeMarks } from '../../app/lesson/course/backup.ts';
 
@@ -11,18 +12,11 @@ const BACKUP_BYTES_MAX = 20_000_000;
 
 type Stores = Pick<App, 'work' | 'storage'>;
 
+export const itemsText = (items: readonly WorkItem[], progress = {}): string =>
+  JSON.stringify({ kind: KIND, version: 1, items, ...progress }, null, 2);
+
 export const backupText = ({ work, storage }: Stores): string =>
-  JSON.stringify(
-    {
-      kind: KIND,
-      version: 1,
-      items: work.list(),
-      practice: practiceRecordIn(storage),
-      course: marksIn(storage),
-    },
-    null,
-    2,
-  );
+  itemsText(work.list(), { practice: practiceRecordIn(storage), course: marksIn(storage) });
 
 /** Looks only at the start, so that any other file goes on to its own reader unread. */
 export async function isBackup(file: Blob): Promise<boolean> {

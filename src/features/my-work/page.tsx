@@ -1,13 +1,15 @@
 import { useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import { loadWork } from './text/load.ts';
 import { practiceRecordIn } from '../../app/lesson/practice-record.ts';
+import { EARLIER_RUNS_MAX } from '../../app/saved-runs/run-items.ts';
 import type { WorkItem, WorkLibrary } from '../../app/state/work.ts';
 import { LinkButton, QuietButton } from '../../kit/buttons.tsx';
 import { useShell } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';
 import { Panel } from '../../kit/panel/panel.tsx';
-import { nameOf } from './export.ts';
 import { Keeping } from './keeping.tsx';
+import { useNames } from './names.ts';
 import { OpenOther } from './open-other.tsx';
 import { formOf, loadForms } from './open.ts';
 import { WorkRow } from './row.tsx';
@@ -34,9 +36,11 @@ export function MyWork() {
   const forms = usePanelChunk(loadForms);
   const { app, words } = useShell();
   const items = useItems(app.work);
+  const ownText = useStore(app.work.status, ({ ownRunText }) => ownRunText);
   const [deleted, setDeleted] = useState<readonly WorkItem[]>([]);
   const status = useRef<HTMLOutputElement>(null);
-  if (!text || !forms) return null;
+  const nameOf = useNames(text, [...items, ...deleted]);
+  if (!text || !forms || !nameOf) return null;
   const last = deleted.at(-1);
   const hasProgress =
     Object.keys({ ...practiceRecordIn(app.storage), ...marksIn(app.storage) }).length > 0;
@@ -51,6 +55,23 @@ export function MyWork() {
     setDeleted(deleted.slice(0, -1));
     status.current?.focus();
   };
+  const runs = items.filter(({ kind }) => kind === 'run');
+  const documents = items.filter(({ kind }) => kind !== 'run');
+  const listOf = (label: string, listed: readonly WorkItem[]) =>
+    listed.length > 0 && (
+      <ul className="plain-list" aria-label={label}>
+        {listed.map((item) => (
+          <WorkRow
+            key={item.id}
+            {...{ text, item }}
+            name={nameOf(item)}
+            isCurrent={item.kind === 'run' && item.text === ownText}
+            form={formOf(forms, item.kind)}
+            onDelete={() => remove(item)}
+          />
+        ))}
+      </ul>
+    );
   return (
     <Panel title={text.title}>
       <div className="my-work">
@@ -59,26 +80,13 @@ export function MyWork() {
           <output {...ANNOUNCED} ref={status} tabIndex={-1}>
             {last && (
               <>
-                {text.deleted({ name: nameOf(text, last) })}{' '}
+                {text.deleted({ name: nameOf(last) })}{' '}
                 <LinkButton onClick={() => restore(last)}>{words.bar.undo}</LinkButton>
               </>
             )}
           </output>
-          {items.length === 0 ? (
-            <p className="work-empty">{text.empty}</p>
-          ) : (
-            <ul className="plain-list" aria-label={text.title}>
-              {items.map((item) => (
-                <WorkRow
-                  key={item.id}
-                  text={text}
-                  item={item}
-                  form={formOf(forms, item.kind)}
-                  onDelete={() => remove(item)}
-                />
-              ))}
-            </ul>
-          )}
+          {items.length === 0 && <p className="work-empty">{text.empty}</p>}
+          {listOf(text.title, documents)}
           <div className="work-new">
             {(['topology', 'decision', 'targets'] as const).map((kind) => {
               const form = formOf(forms, kind);
@@ -91,6 +99,13 @@ export function MyWork() {
               );
             })}
           </div>
+          {runs.length > 0 && (
+            <section className="work-runs">
+              <h3>{text.runs}</h3>
+              <p className="second">{text.runsLead({ limit: EARLIER_RUNS_MAX })}</p>
+              {listOf(text.runs, runs)}
+            </section>
+          )}
           {(items.length > 0 || hasProgress) && <Keeping text={text} />}
         </div>
         <OpenOther text={text} forms={forms} />

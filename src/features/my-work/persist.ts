@@ -7,7 +7,8 @@ export const askToPersist = (): Promise<boolean> =>
   (answer ??= Promise.resolve(navigator.storage?.persist?.() ?? false).catch(() => false));
 
 export function persistAtFirstSave({ app }: { readonly app: App }): void {
-  const stop = app.work.status.subscribe(() => {
+  const stop = app.work.status.subscribe(({ hasSavedDocument }) => {
+    if (!hasSavedDocument) return;
     stop();
     void askToPersist();
   });

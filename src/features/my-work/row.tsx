@@ -4,7 +4,7 @@ import type { WorkMessages } from './text/en.ts';
 import type { WorkItem } from '../../app/state/work.ts';
 import { Button, LinkButton } from '../../kit/buttons.tsx';
 import { useShell } from '../../kit/context.ts';
-import { exportItem, nameOf } from './export.ts';
+import { exportItem } from './export.ts';
 import type { OpenProblem, WorkItemOpener } from '../../kit/feature.ts';
 
 const NAME_LENGTH = 80;
@@ -17,11 +17,14 @@ function selectAll(input: HTMLInputElement | null): void {
 export function WorkRow(props: {
   readonly text: WorkMessages;
   readonly item: WorkItem;
+  readonly name: string;
+  /** True for the user's own run, which would be saved again at once if it were deleted. */
+  readonly isCurrent: boolean;
   /** Undefined if no feature edits this kind of item. */
   readonly form: WorkItemOpener | undefined;
   readonly onDelete: () => void;
 }) {
-  const { text, item, form } = props;
+  const { text, item, name, isCurrent, form } = props;
   const { app, language } = useShell();
   const isUnsaved = useStore(app.work.status, ({ unsavedItems }) =>
     unsavedItems.some(({ id }) => id === item.id),
@@ -29,11 +32,12 @@ export function WorkRow(props: {
   const [typed, setTyped] = useState<string | null>(null);
   const [problem, setProblem] = useState<OpenProblem | null>(null);
   const renameButton = useRef<HTMLButtonElement>(null);
-  const name = nameOf(text, item);
   const saved = new Date(item.savedAt).toLocaleString(language === 'hi' ? 'hi-IN' : 'en-IN', {
     dateStyle: 'medium',
     timeStyle: 'short',
   });
+  const isDamaged = item.kind === 'damaged';
+  const when = isUnsaved ? <b>{text.notSaved}</b> : isDamaged ? <b>{text.cannotOpen}</b> : saved;
   const labelled = (action: string) => ({ 'aria-label': `${action}: ${name}`, children: action });
   const endRename = (): void => {
     setTyped(null);
@@ -44,16 +48,22 @@ export function WorkRow(props: {
       <div className="work-name">
         <bdi>{name}</bdi>{' '}
         <small>
-          {text.kinds[item.kind]} · {isUnsaved ? <b>{text.notSaved}</b> : saved}
+          {isCurrent ? text.currentRun : text.kinds[item.kind]} · {when}
         </small>
       </div>
       <div className="work-actions">
         {form && (
           <Button {...labelled(text.open)} onClick={() => setProblem(form.open(app, item))} />
         )}
-        <LinkButton {...labelled(text.rename)} ref={renameButton} onClick={() => setTyped(name)} />
-        <LinkButton {...labelled(text.export)} onClick={() => exportItem(text, item)} />
-        <LinkButton {...labelled(text.delete)} onClick={props.onDelete} />
+        {!isDamaged && (
+          <LinkButton
+            {...labelled(text.rename)}
+            ref={renameButton}
+            onClick={() => setTyped(name)}
+          />
+        )}
+        <LinkButton {...labelled(text.export)} onClick={() => exportItem(name, item)} />
+        {!isCurrent && <LinkButton {...labelled(text.delete)} onClick={props.onDelete} />}
       </div>
       {typed !== null && (
         <form

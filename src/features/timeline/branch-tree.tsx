@@ -8,8 +8,8 @@ import { branchDisplayNames } from '../../wording/time-phrases.ts';
 import { LinkButton } from '../../kit/buttons.tsx';
 import type { TimelineScale } from '../../views/timeline/scale.ts';
 
-/** Only this many of the newest branches are drawn, to keep the tree readable. */
-const MAX_BRANCHES = 7;
+/** Only this many branches are drawn, to keep the tree readable. The list has all. */
+const DRAWN_MAX = 7;
 /** Row height in SVG units. A branch's line runs through the middle of its row. */
 const ROW = 100;
 const NAME_LENGTH = 60;
@@ -25,20 +25,19 @@ export function BranchTree({
   const { text } = context;
   const run = useApp((state) => state.run);
   const names = branchDisplayNames(context, run, branchNodes);
-  const shown = branchNodes.slice(0, MAX_BRANCHES);
   return (
     <section aria-labelledby="time-futures">
       <h3 id="time-futures">{text.branches}</h3>
       {branchNodes.length < 2 && <p className="second">{text.onlyOne}</p>}
-      <Tree branchNodes={shown} scale={scale} />
+      <Tree branchNodes={branchNodes.slice(0, DRAWN_MAX)} scale={scale} />
+      {branchNodes.length > DRAWN_MAX && (
+        <p className="second">{text.undrawn({ branchCount: branchNodes.length - DRAWN_MAX })}</p>
+      )}
       <ol className="plain-list time-futures">
-        {shown.map((future, i) => (
+        {branchNodes.map((future, i) => (
           <BranchRow key={future.number} node={future} name={names[i]!} />
         ))}
       </ol>
-      {branchNodes.length > MAX_BRANCHES && (
-        <p className="second">{text.older({ branchCount: branchNodes.length - MAX_BRANCHES })}</p>
-      )}
     </section>
   );
 }

@@ -3,6 +3,7 @@ import { LESSONS, parseLesson, scenesOf } from '../../engine/index.ts';
 import type { Lesson, Problem } from '../../engine/index.ts';
 import { CHALLENGES, CHALLENGE_RULES } from '../../engine/internal.ts';
 import type { ChallengeInput } from '../../engine/internal.ts';
+import { queryIn } from '../link/address.ts';
 import { decodeLink, encodeLink } from '../link/link.ts';
 import type { LessonPlace, LinkContent, LinkProblem } from '../link/link.ts';
 import { readShortFragment } from '../link/short-address.ts';
@@ -119,10 +120,11 @@ export function readTask(given: string): TaskResult {
     const lesson = readWithAliases(given, LESSON_ALIASES, parseLesson);
     return lesson.ok ? chosenExercise(lesson.value) : invalid(lesson.problem);
   }
-  const challenge = /[?&]code=([\w-]+)/.exec(text)?.[1];
-  if (challenge !== undefined)
-    return challengeCalled(challenge, Number(/[?&](?:amp;)?search=([12])\b/.exec(text)?.[1] ?? 0));
-  const short = readShortFragment(text.replace(/^[^#]*#/, ''));
+  const query = queryIn(text);
+  const challenge = query.get('code');
+  if (challenge)
+    return challengeCalled(challenge, Number(/^[12]$/.exec(query.get('search') ?? '')));
+  const short = readShortFragment(text);
   if (short) return taskAt(short.lesson);
   const link = decodeLink(text);
   if (!link.ok) return invalid(link.problem);

@@ -5,15 +5,17 @@
 import type { Language } from '../../engine/internal.ts';
 import { isSameRunPart } from '../../engine/index.ts';
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
+import { fragmentIn } from './address.ts';
 import { compress, decompress, fromBase64Url, toBase64Url } from './bytes.ts';
 import { DICTIONARY_1 } from './dictionary.ts';
 import { packLesson, readLesson } from './lesson.ts';
 import type { LessonPlace } from './lesson.ts';
-import { packBranches, packCompared, readBranches, readCompared } from './others.ts';
+import { BRANCHES_MAX, packBranches, packCompared, readBranches, readCompared } from './others.ts';
 import type { LinkBranch } from './others.ts';
 import { linkFailure } from './problem.ts';
 import type { LinkResult } from './problem.ts';
-import { focusableKeys, packRun, readRun } from './runs.ts';
+import { focusableKeys, packRun, packSettings, readRun, readSavedSettings } from './runs.ts';
+import type { RunReport } from './runs.ts';
 import { readNumber, readText } from './values.ts';
 
 export type { LessonPlace } from './lesson.ts';
@@ -47,6 +49,10 @@ export interface LinkContent {
   readonly lesson: LessonPlace | null;
   /** The challenge that the run's code was written for. */
   readonly challenge?: string;
+  /** The settings chosen under Tunable, while another mode is on. */
+  readonly savedTunableSettings?: Run['settings'];
+  /** Set if the link was opened only up to a limit. Not stored in the URL. */
+  readonly isCutShort?: true;
   /** Set if a run in the share link was migrated from an earlier engine revision. Not stored in the URL. */
   readonly migrated?: true;
 }
@@ -69,8 +75,29 @@ export type Encoded = LinkResult<string>;
 
 /** Maximum length of a share link, in characters. A larger scenario is offered as a file instead. */
 export const LINK_LENGTH_MAX = 16_000;
-/** Maximum decompressed size in bytes. */
-const INFLATED_MAX = 256_000;
+
+export interface LinkLimits {
+  /** In characters. */
+  readonly length: number;
+  /** The decompressed size, in bytes. */
+  readonly inflated: number;
+  readonly branches: number;
+}
+
+const IN_ADDRESS: LinkLimits = {
+  length: LINK_LENGTH_MAX,
+  inflated: 256_000,
+  branches: BRANCHES_MAX,
+};
+/** The browser's storage holds a run in the same format, with all its branches, and as large as the storage is. */
+export const IN_STORAGE: LinkLimits = { length: 5_000_000, inflated: 100_000_000, branches: 1000 };
+
+interface ReadOptions {
+  readonly limits?: LinkLimits | undefined;
+  /** Leaves out the interventions past the limit, in place of refusing the link. */
+  readonly cutsShort?: boolean;
+}
+
 const TUPLE_LENGTH_MAX = 64;
 
 const AT = {
@@ -93,6 +120,7 @@ const AT = {
   playing: 16,
   challenge: 17,
   meanings: 18,
+  savedTunableSettings: 19,
 } as const;
 
 /**
@@ -101,17 +129,20 @@ const AT = {
  */
 export function encodeLink(
   given: Pick<LinkContent, 'run' | 'playhead'> & Partial<LinkContent>,
+  limits = IN_ADDRESS,
 ): Encoded {
   const link: LinkContent = { ...LINK_DEFAULTS, ...given };
   const run = packRun(link.run);
   if (!run.ok) return run;
   const first = { run: link.run, packed: run.value };
-  const branches = packBranches(link.branches, first);
+  const branches = packBranches(link.branches, first, limits.branches);
   if (!branches.ok) return branches;
   const compare = packCompared(link.comparedRuns, first);
   if (!compare.ok) return compare;
   const title = readText('title', link.title ?? 0);
   if (!title.ok) return title;
+  const lesson = readLesson(packLesson(link.lesson));
+  if (!lesson.ok) return lesson;
 
   const fields: Record<keyof typeof AT, unknown> = {
     ...run.value,
@@ -129,26 +160,28 @@ export function encodeLink(
     title: title.value ?? 0,
     playing: link.playing ? 1 : 0,
     challenge: link.challenge ?? 0,
+    savedTunableSettings: packSettings(link.savedTunableSettings ?? []),
   };
+  const numbers = readNumbers((name) => fields[name]);
+  if (!numbers.ok) return numbers;
   const tuple: unknown[] = [];
   for (const [name, at] of Object.entries(AT)) tuple[at] = fields[name as keyof typeof AT];
   while (tuple.at(-1) === 0) tuple.pop();
 
   const text = JSON.stringify(tuple);
   const fragment = `1.${toBase64Url(compress(text, DICTIONARY_1))}`;
-  const inflates = new TextEncoder().encode(text).length <= INFLATED_MAX;
-  if (inflates && fragment.length <= LINK_LENGTH_MAX) return { ok: true, value: fragment };
-  return linkFailure('too-large', '', { limit: LINK_LENGTH_MAX });
+  const inflates = new TextEncoder().encode(text).length <= limits.inflated;
+  if (inflates && fragment.length <= limits.length) return { ok: true, value: fragment };
+  return linkFailure('too-large', '', { limit: limits.length });
 }
 
 /** Decodes a share link, given as a whole URL or as its fragment with or without the `#`. */
-export function decodeLink(text: string): Decoded {
-  if (text.length > LINK_LENGTH_MAX + 2_000) {
-    return linkFailure('too-large', '', { limit: LINK_LENGTH_MAX });
-  }
-  const fragment = text.trim().replace(/^[^#]*#/, '');
-  if (fragment.length > LINK_LENGTH_MAX)
-    return linkFailure('too-large', '', { limit: LINK_LENGTH_MAX });
+export function decodeLink(text: string, options: ReadOptions = {}): Decoded {
+  const { limits = IN_ADDRESS, cutsShort = false } = options;
+  const tooLong = linkFailure('too-large', '', { limit: limits.length });
+  if (text.length > limits.length + 2_000) return tooLong;
+  const fragment = fragmentIn(text);
+  if (fragment.length > limits.length) return tooLong;
   const parts = /^(\d{1,6})\.(.*)$/s.exec(fragment);
   if (parts === null) return linkFailure('not-a-link', '');
   const [, version, body] = parts;
@@ -156,9 +189,9 @@ export function decodeLink(text: string): Decoded {
 
   const bytes = fromBase64Url(body!);
   if (bytes === null) return linkFailure('damaged', '');
-  const inflated = decompress(bytes, DICTIONARY_1, INFLATED_MAX);
+  const inflated = decompress(bytes, DICTIONARY_1, limits.inflated);
   if (inflated === 'damaged') return linkFailure('damaged', '');
-  if (inflated === 'too-large') return linkFailure('too-large', '', { limit: INFLATED_MAX });
+  if (inflated === 'too-large') return linkFailure('too-large', '', { limit: limits.inflated });
   let tuple: unknown;
   try {
     tuple = JSON.parse(inflated.text);
@@ -166,10 +199,10 @@ export function decodeLink(text: string): Decoded {
     return linkFailure('damaged', '');
   }
   if (!Array.isArray(tuple) || tuple.length > TUPLE_LENGTH_MAX) return linkFailure('damaged', '');
-  return fromTuple(tuple);
+  return fromTuple(tuple, limits, cutsShort);
 }
 
-function fromTuple(tuple: readonly unknown[]): Decoded {
+function fromTuple(tuple: readonly unknown[], limits: LinkLimits, cutsShort: boolean): Decoded {
   const field = (name: keyof typeof AT): unknown => tuple[AT[name]] ?? 0;
   const packed = {
     scenario: tuple[AT.scenario],
@@ -184,14 +217,11 @@ function fromTuple(tuple: readonly unknown[]): Decoded {
   if (!numbers.ok) return numbers;
   const title = readText('title', field('title'));
   if (!title.ok) return title;
-  const found: { migrated?: true } = {};
-  const onMigrated = (): void => {
-    found.migrated = true;
-  };
-  const run = readRun(packed, onMigrated);
+  const report: RunReport = { cutsShort, found: {} };
+  const run = readRun(packed, report);
   if (!run.ok) return run;
-  const first = { run: run.value, packed, onMigrated };
-  const branches = readBranches(field('branches'), first);
+  const first = { run: run.value, packed, report };
+  const branches = readBranches(field('branches'), first, limits.branches);
   if (!branches.ok) return branches;
   const compare = readCompared(field('compare'), first);
   if (!compare.ok) return compare;
@@ -200,6 +230,8 @@ function fromTuple(tuple: readonly unknown[]): Decoded {
   if (!shown.ok) return shown;
   const lesson = readLesson(field('lesson'));
   if (!lesson.ok) return lesson;
+  const savedTunableSettings = readSavedSettings(field('savedTunableSettings'), run.value);
+  if (!savedTunableSettings.ok) return savedTunableSettings;
   const { playhead, prefixHash, firstContradiction, language, lock, playing } = numbers.value;
   const challenge = field('challenge');
   const value: LinkContent = {
@@ -216,7 +248,10 @@ function fromTuple(tuple: readonly unknown[]): Decoded {
     shown: keys[shown.value - 1] ?? null,
     lesson: lesson.value,
     ...(typeof challenge === 'string' && { challenge }),
-    ...found,
+    ...(savedTunableSettings.value.length > 0 && {
+      savedTunableSettings: savedTunableSettings.value,
+    }),
+    ...report.found,
   };
   return { ok: true, value };
 }

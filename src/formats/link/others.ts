@@ -1,14 +1,14 @@
 /**
  * Encodes a share link's saved branches and side-by-side runs as differences from its main run. Each is a tuple:
  * [number of shared interventions, remaining interventions, mode, settings, seed, scenario, meanings], with 0 for
- * unchanged. A branch's tuple starts with three more fields: [leftAt, shownUntil, name].
+ * unchanged. A branch's tuple starts with three more fields: [leftAt, shownUntil, name], and may end with its number.
  */
 import { isSameRunPart } from '../../engine/index.ts';
 import type { Micros, Run } from '../../engine/index.ts';
 import { linkFailure, prefixField } from './problem.ts';
 import type { LinkResult } from './problem.ts';
 import { packRun, readRun } from './runs.ts';
-import type { PackedRun } from './runs.ts';
+import type { PackedRun, RunReport } from './runs.ts';
 import { readNumber, readText } from './values.ts';
 
 export interface LinkBranch {
@@ -17,6 +17,8 @@ export interface LinkBranch {
   /** In simulated time: where the user left this branch (`leftAt`) and the furthest it played (`shownUntil`). */
   readonly leftAt: Micros;
   readonly shownUntil: Micros;
+  /** Its number in the list of branches. */
+  readonly number?: number;
 }
 
 /** The main run of a share link. Its other runs are encoded as differences from this one. */
@@ -26,7 +28,7 @@ export interface BaseRun {
 }
 
 interface DecodedBaseRun extends BaseRun {
-  readonly onMigrated: () => void;
+  readonly report: RunReport;
 }
 
 export const COMPARED_MAX = 2;
@@ -64,7 +66,11 @@ function packOther(run: Run, first: BaseRun): LinkResult<readonly unknown[]> {
 function readOther(fields: readonly unknown[], first: DecodedBaseRun): LinkResult<Run> {
   const [shared = 0, interventions = 0, mode = 0, settings = 0, seed = 0, scenario = 0] = fields;
   const known = first.run.interventions;
-  const prefixLength = readNumber('interventions', shared, known.length);
+  const prefixLength = readNumber(
+    'interventions',
+    shared,
+    first.report.found.isCutShort ? Infinity : known.length,
+  );
   if (!prefixLength.ok) return prefixLength;
   if (typeof seed !== 'number') return linkFailure('wrong-type', 'seed', { expected: 'whole' });
   const packed: PackedRun = {
@@ -77,7 +83,7 @@ function readOther(fields: readonly unknown[], first: DecodedBaseRun): LinkResul
     ...(scenario !== 0 && { scenario: typeof scenario === 'number' ? scenario - 1 : scenario }),
   };
   const validated = scenario === 0 ? first.run.scenario : undefined;
-  return readRun(packed, first.onMigrated, known.slice(0, prefixLength.value), validated);
+  return readRun(packed, first.report, known.slice(0, prefixLength.value), validated);
 }
 
 /** Encodes the side-by-side runs by how they differ from the main run. An empty list is encoded as 0. */
@@ -90,21 +96,26 @@ export function readCompared(field: unknown, first: DecodedBaseRun): LinkResult<
 }
 
 /** Encodes the saved branches as deltas from the main run; an empty list becomes 0. */
-export function packBranches(branches: readonly LinkBranch[], first: BaseRun): LinkResult<unknown> {
-  return packAll('branches', branches, BRANCHES_MAX, ({ run, name, leftAt, shownUntil }) => {
+export function packBranches(
+  branches: readonly LinkBranch[],
+  first: BaseRun,
+  limit: number,
+): LinkResult<unknown> {
+  return packAll('branches', branches, limit, ({ run, name, leftAt, shownUntil, number = 0 }) => {
     const text = readText('name', name ?? 0);
     if (!text.ok) return text;
     const packed = packOther(run, first);
     if (!packed.ok) return packed;
-    return { ok: true, value: [leftAt, shownUntil, text.value ?? 0, ...packed.value] };
+    return { ok: true, value: [leftAt, shownUntil, text.value ?? 0, ...packed.value, number] };
   });
 }
 
 export function readBranches(
   field: unknown,
   first: DecodedBaseRun,
+  limit: number,
 ): LinkResult<readonly LinkBranch[]> {
-  return readAll('branches', field, BRANCHES_MAX, ([left = 0, shown = 0, text = 0, ...fields]) => {
+  return readAll('branches', field, limit, ([left = 0, shown = 0, text = 0, ...fields]) => {
     const leftAt = readNumber('leftAt', left);
     if (!leftAt.ok) return leftAt;
     const shownUntil = readNumber('shownUntil', shown);
@@ -113,11 +124,14 @@ export function readBranches(
     if (!name.ok) return name;
     const run = readOther(fields, first);
     if (!run.ok) return run;
+    const number = readNumber('number', fields[7] ?? 0);
+    if (!number.ok) return number;
     const value = {
       name: name.value,
       run: run.value,
       leftAt: leftAt.value,
       shownUntil: shownUntil.value,
+      ...(number.value > 0 && { number: number.value }),
     };
     return { ok: true, value };
   });

@@ -1,4 +1,5 @@
 import {
+  LIMITS,
   MODES,
   BUILT_IN,
   checkRunReferences,
@@ -32,6 +33,12 @@ export interface PackedRun {
   /** What they mean (see meanings.ts), or the number 0. */
   readonly meanings: unknown;
   readonly engineRevision: unknown;
+}
+
+/** What reading the runs of one link may do, and what it has found. */
+export interface RunReport {
+  readonly cutsShort: boolean;
+  readonly found: { migrated?: true; isCutShort?: true };
 }
 
 /** Cache of resolved scenarios, keyed by content because runs from the worker are new objects each time. */
@@ -76,9 +83,14 @@ export function focusableKeys(run: Run): readonly NonNullable<Scenario['shown']>
 
 /** Packs a run for a share link, omitting its first `skip` interventions. Fails if the run is invalid. */
 export function packRun(run: Run, skip = 0): LinkResult<PackedRun> {
-  const scenario = scenarioOf(run);
+  if (run.interventions.length > LIMITS.interventions)
+    return linkFailure('too-large', 'interventions', { limit: LIMITS.interventions });
+  const own = run.interventions.slice(skip);
+  // What the reader would refuse is not written.
+  const valid = checked({ ...run, interventions: own });
+  const scenario = valid.ok ? scenarioOf(run) : valid;
   if (!scenario.ok) return scenario;
-  const [own, names] = [run.interventions.slice(skip), withAllMachines(scenario.value, run)];
+  const names = withAllMachines(scenario.value, run);
   const [interventions, meanings] = [packInterventions(own, names), packMeanings(own, names)];
   const [first] = run.settings;
   const isHedged = first?.path === HEDGED_REQUESTS && first.value === true;
@@ -87,13 +99,24 @@ export function packRun(run: Run, skip = 0): LinkResult<PackedRun> {
   const value: PackedRun = {
     scenario: scenarioField(run.scenario),
     mode: isHedged ? -2 - mode : mode,
-    settings: settings.length > 0 ? settings.map(({ path, value }) => [path, value]) : 0,
+    settings: packSettings(settings),
     seed: run.seed,
     interventions: interventions.length > 0 ? interventions : 0,
     meanings: meanings.length > 0 ? meanings : 0,
     engineRevision: run.engineRevision,
   };
   return { ok: true, value };
+}
+
+export const packSettings = (settings: Run['settings']): unknown =>
+  settings.length > 0 ? settings.map(({ path, value }) => [path, value]) : 0;
+
+/** Reads settings that are kept beside `run`, and not applied to it. */
+export function readSavedSettings(field: unknown, run: Run): LinkResult<Run['settings']> {
+  if (field === 0) return { ok: true, value: [] };
+  const { scenario, ...rest } = run;
+  const read = parseRunOf(scenario, { ...rest, interventions: [], settings: readSettings(field) });
+  return read.ok ? { ok: true, value: read.value.settings } : refusedRun(read.problem);
 }
 
 /** Encodes a built-in scenario as its index; a custom one stays inline. */
@@ -105,11 +128,11 @@ function scenarioField(scenario: Run['scenario']): number | Scenario {
 /** Decodes a run and prepends `prefix` to its interventions. `validated` is the run's scenario, if already parsed. */
 export function readRun(
   packed: PackedRun,
-  onMigrated: () => void,
+  report: RunReport,
   prefix: readonly Intervention[] = [],
   validated?: Run['scenario'],
 ): LinkResult<Run> {
-  const bare = readBare(packed, onMigrated, validated);
+  const bare = readBare(packed, report, validated);
   if (!bare.ok) return bare;
   const scenario = scenarioOf(bare.value);
   if (!scenario.ok) return scenario;
@@ -124,7 +147,10 @@ export function readRun(
   const meanings = packed.meanings === 0 ? [] : packed.meanings;
   const interventions = areIntegers(meanings) && withMeanings(plain, meanings, names);
   if (!interventions) return linkFailure('damaged', 'interventions');
-  return checked({ ...bare.value, interventions: [...prefix, ...interventions] });
+  const all = [...prefix, ...interventions];
+  if (report.cutsShort && all.splice(LIMITS.interventions).length > 0)
+    report.found.isCutShort = true;
+  return checked({ ...bare.value, interventions: all });
 }
 
 const areIntegers = (value: unknown): value is readonly number[] =>
@@ -140,7 +166,7 @@ function checked({ scenario, ...rest }: Run): LinkResult<Run> {
 /** Decodes a share link's run except for its interventions. Decoding those needs the resolved scenario. */
 function readBare(
   packed: PackedRun,
-  onMigrated: () => void,
+  report: RunReport,
   validated?: Run['scenario'],
 ): LinkResult<Run> {
   let { scenario } = packed;
@@ -169,7 +195,7 @@ function readBare(
     engineRevision: packed.engineRevision,
   };
   const whole = migratedRun(written);
-  if (whole !== written) onMigrated();
+  if (whole !== written) report.found.migrated = true;
   const { scenario: _, ...rest } = whole;
   const run = validated === undefined ? parseRun(whole) : parseRunOf(validated, rest);
   return run.ok ? run : refusedRun(run.problem);

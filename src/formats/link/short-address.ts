@@ -2,6 +2,7 @@
 import { LESSONS, scenesOf } from '../../engine/index.ts';
 import type { Lesson } from '../../engine/index.ts';
 import { CLASSIC_SCENES } from '../../engine/internal.ts';
+import { fragmentIn } from './address.ts';
 import { LINK_DEFAULTS } from './link.ts';
 import type { LinkContent } from './link.ts';
 
@@ -10,8 +11,8 @@ const BUILT_IN = [...LESSONS, ...CLASSIC_SCENES];
 export const shortFragmentOf = (lesson: Lesson, step: number): string | null =>
   BUILT_IN.includes(lesson) ? `${lesson.id}-${step + 1}` : null;
 
-export function readShortFragment(fragment: string): LinkContent | null {
-  const [, id, number] = /^([a-z][a-z\d-]*)-(\d+)$/.exec(fragment.toLowerCase()) ?? [];
+export function readShortFragment(address: string): LinkContent | null {
+  const [, id, number] = /^([a-z][a-z\d-]*)-(\d+)$/.exec(fragmentIn(address).toLowerCase()) ?? [];
   const lesson = BUILT_IN.find((one) => one.id === id);
   const step = Number(number) - 1;
   const scene = lesson && scenesOf(lesson)[step];

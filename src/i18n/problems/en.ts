@@ -273,6 +273,13 @@ export const en = {
     p.otherWarningCount === '0'
       ? `${p.firstWarning} “${p.editorLabel}” marks the field.`
       : `${p.firstWarning} “${p.editorLabel}” marks it, and ${p.otherWarningCount} more like it.`,
+  tooManyInterventions: (p: { interventions: string }) =>
+    `That was not done: a run holds at most ${p.interventions} faults and requests. Undo some, or start again.`,
+  outOfLimits: (p: { reason: string }) => `That was not done. ${p.reason}`,
+  cutShort: (p: { interventions: string; minutes: number }) =>
+    `This run opens only up to the limit: ${p.interventions} faults and requests, or ${p.minutes} minutes.`,
+  address: (p: { name: string }) =>
+    `The address asks for “${p.name}”, which does not exist here. Check that it was copied whole.`,
   /** The notice about skipped requests. `clientName` and `at` describe the first of them. */
   skipped: (p: { requestCount: number; clientName: string; time: string }) =>
     `${p.requestCount === 1 ? '1 request was skipped:' : `${p.requestCount} requests were skipped. The first:`} ${p.clientName}, at ${p.time}. A client waits for one answer at a time, so send requests later, or from other clients.`,

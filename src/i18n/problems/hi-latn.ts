@@ -238,6 +238,13 @@ export const hiLatn: ProblemMessages = {
     p.otherWarningCount === '0'
       ? `${p.firstWarning} “${p.editorLabel}” mein yeh field dikhega.`
       : `${p.firstWarning} “${p.editorLabel}” mein yeh dikhega; aise aur fields: ${p.otherWarningCount}.`,
+  tooManyInterventions: (p) =>
+    `Yeh nahi hua: ek run mein zyada se zyada ${p.interventions} faults aur requests aate hain. Kuch undo kijiye, ya phir se shuru kijiye.`,
+  outOfLimits: (p) => `Yeh nahi hua. ${p.reason}`,
+  cutShort: (p) =>
+    `Yeh run sirf limit tak khula hai: ${p.interventions} faults aur requests, ya ${p.minutes} minute.`,
+  address: (p) =>
+    `Address mein “${p.name}” likha hai, par yahan aisa kuch nahi hai. Dekh lijiye ki address poora copy hua hai.`,
   skipped: (p) =>
     `${p.requestCount === 1 ? '1 request nahi bheji gayi:' : `${p.requestCount} requests nahi bheji gayi. Pehli:`} ${p.clientName} ki, ${p.time} par. Client ek baar mein ek hi jawab ka wait karta hai, isliye requests baad mein bhejiye, ya doosre clients se.`,
   interventions: {

@@ -226,6 +226,12 @@ export const hi: ProblemMessages = {
     p.otherWarningCount === '0'
       ? `${p.firstWarning} “${p.editorLabel}” में यह फ़ील्ड दिखेगी।`
       : `${p.firstWarning} “${p.editorLabel}” में यह दिखेगी; ऐसी और फ़ील्ड: ${p.otherWarningCount}।`,
+  tooManyInterventions: (p) =>
+    `यह नहीं हुआ: एक रन में ज़्यादा से ज़्यादा ${p.interventions} ख़राबियाँ और रिक्वेस्ट आती हैं। कुछ को Undo कीजिए, या फिर से शुरू कीजिए।`,
+  outOfLimits: (p) => `यह नहीं हुआ। ${p.reason}`,
+  cutShort: (p) =>
+    `यह रन सिर्फ़ सीमा तक खुला है: ${p.interventions} ख़राबियाँ और रिक्वेस्ट, या ${p.minutes} मिनट।`,
+  address: (p) => `पते में “${p.name}” लिखा है, पर यहाँ ऐसा कुछ नहीं है। देख लीजिए कि पता पूरा कॉपी हुआ है।`,
   skipped: (p) =>
     `${p.requestCount === 1 ? '1 रिक्वेस्ट नहीं भेजी गई:' : `${p.requestCount} रिक्वेस्ट नहीं भेजी गईं। पहली:`} ${p.clientName} की, ${p.time} पर। क्लाइंट एक बार में एक ही जवाब का इंतज़ार करता है, इसलिए रिक्वेस्ट बाद में भेजिए, या दूसरे क्लाइंट से।`,
   interventions: {

@@ -97,6 +97,7 @@ const shareMessages = (nouns: ValueNounsEn) => ({
     jsonl: 'Save as JSON lines',
     edn: 'Save as EDN for Jepsen',
     failed: 'The browser could not make this file.',
+    tooLarge: 'A run file holds at most a million characters. Export this run from My work.',
   },
 
   engineers: {

@@ -96,6 +96,8 @@ const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
     jsonl: 'JSON lines mein save',
     edn: 'Jepsen ke EDN mein save',
     failed: 'Browser yeh file nahi bana paya.',
+    tooLarge:
+      'Run ki file mein das lakh characters hi aate hain. Is run ko “Mera kaam” se export kijiye.',
   },
 
   engineers: {

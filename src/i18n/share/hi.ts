@@ -92,6 +92,7 @@ const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
     jsonl: 'JSON lines में सेव',
     edn: 'Jepsen के EDN में सेव',
     failed: 'ब्राउज़र यह फ़ाइल नहीं बना पाया।',
+    tooLarge: 'रन की फ़ाइल में दस लाख अक्षर ही आते हैं। इस रन को “मेरा काम” से एक्सपोर्ट कीजिए।',
   },
 
   engineers: {

@@ -67,8 +67,8 @@ const timelineMessages = (nouns: ValueNounsEn) => ({
   renameNamed: (p: { branchName: string }) => `Give a name to: ${p.branchName}`,
   nameOf: 'Name of this branch',
   keep: 'Save',
-  older: (p: { branchCount: number }) =>
-    `${plural(p.branchCount, 'older branch', 'older branches')} not drawn`,
+  undrawn: (p: { branchCount: number }) =>
+    `${plural(p.branchCount, 'more branch is', 'more branches are')} in the list, but not drawn.`,
   /** Names a branch by how it differs from the current run. */
   called: {
     mode: (p: { mode: string }) => `${p.mode} mode`,

@@ -63,7 +63,7 @@ const timelineMessages = (nouns: ValueNounsHi): TimeMessages => ({
   renameNamed: (p) => `Isko naam dijiye: ${p.branchName}`,
   nameOf: 'Is branch ka naam',
   keep: 'Save kijiye',
-  older: (p) => `Purani branches, jo yahan nahi dikhti: ${count(p.branchCount)}`,
+  undrawn: (p) => `Aur branches, jo sirf neeche ki list mein hain: ${count(p.branchCount)}`,
   called: {
     mode: (p) => `${p.mode} mode`,
     numbers: 'Doosri settings',

@@ -62,7 +62,7 @@ const timelineMessages = (nouns: ValueNounsHi): TimeMessages => ({
   renameNamed: (p) => `इसे नाम दीजिए: ${p.branchName}`,
   nameOf: 'इस branch का नाम',
   keep: 'सेव कीजिए',
-  older: (p) => `पुरानी branch, जो यहाँ नहीं दिखतीं: ${count(p.branchCount)}`,
+  undrawn: (p) => `और branch, जो सिर्फ़ नीचे की लिस्ट में हैं: ${count(p.branchCount)}`,
   called: {
     mode: (p) => `${p.mode} mode`,
     numbers: 'दूसरी सेटिंग',

@@ -25,6 +25,7 @@ const PERSISTENT: ReadonlySet<Notice['key']> = new Set([
   'runFailed',
   'protocolFailed',
   'notFetched',
+  'cutShort',
 ]);
 
 /**

@@ -63,6 +63,10 @@ const OPENED: ReadonlySet<Notice['key']> = new Set([
   'intervention',
   'systemOmitted',
   'protocolFailed',
+  'too-many',
+  'outOfLimits',
+  'cutShort',
+  'address',
 ]);
 
 /** Loads the text for notices about an opened file, plus the editor's messages, which name the file's fields. */

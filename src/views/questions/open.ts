@@ -17,7 +17,10 @@ export function openAnswer(
 /** After a reload, the address's fragment restores the scene itself, at its step. */
 export function openAddressedQuestion(app: App, id: string): void {
   const answer = answerAt(id);
-  if (!answer) return setAddressedQuestion(null);
+  if (!answer) {
+    app.store.setState({ notice: { key: 'address', parameters: { name: id.slice(0, 40) } } });
+    return setAddressedQuestion(null);
+  }
   const lesson = lessonOfAnswer(answer);
   const link = decodeLink(location.hash.slice(1));
   if (!link.ok || link.value.lesson?.source !== lesson.id)

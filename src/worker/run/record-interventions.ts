@@ -1,12 +1,13 @@
 /** Adds the user's interventions to a copy of the run, each with what it means: the leader, or a stop of a payment. */
-import type { Intervention, InterventionRefusal, Micros, Simulation } from '../../engine/index.ts';
+import { LIMITS } from '../../engine/index.ts';
+import type { Intervention, Micros, Simulation } from '../../engine/index.ts';
 import {
   advanceSimulation,
   asPlayed,
   simulatedAlikeUntil,
   withMeaning,
 } from '../../engine/internal.ts';
-import type { PlayKind, UntimedIntervention } from '../shared/messages.ts';
+import type { PlayKind, Refusal, UntimedIntervention } from '../shared/messages.ts';
 
 export interface RunOnScreen {
   readonly displayed: Simulation;
@@ -21,7 +22,7 @@ export interface RunOnScreen {
 export type FollowUp = (changed: Simulation) => readonly UntimedIntervention[];
 
 type Recorded =
-  | { readonly refusal: InterventionRefusal }
+  | { readonly refusal: Refusal }
   | { readonly changed: Simulation; readonly alikeUntil: Micros };
 
 /** Schedules `requested` one microsecond after `now`, in place of whatever was listed later. */
@@ -38,7 +39,7 @@ export function recordInterventions(
   const changed = latestSimulationAt(alikeUntil).clone();
   advanceSimulation(changed, earlier, now);
   const scope = play && { service, isStepping: play === 'stepping' };
-  let refusal: InterventionRefusal | null = null;
+  let refusal: Refusal | null = null;
   for (const untimed of requested) {
     const refused = changed.intervene(withMeaning(changed, { ...untimed, at }, scope));
     refusal ??= refused;
@@ -46,6 +47,8 @@ export function recordInterventions(
   if (changed.run.interventions.length === earlier.length)
     return { refusal: refusal ?? { kind: 'changes-nothing' } };
   for (const untimed of followUp?.(changed) ?? []) changed.replay({ ...untimed, at });
+  if (changed.run.interventions.length > LIMITS.interventions)
+    return { refusal: { kind: 'too-many' } };
   return { changed, alikeUntil };
 }
 

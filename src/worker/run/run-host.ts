@@ -7,14 +7,7 @@ import {
   interventionNeedsFullEngine,
   sameUntil,
 } from '../../engine/index.ts';
-import type {
-  Intervention,
-  Micros,
-  InterventionRefusal,
-  Run,
-  Scenario,
-  Simulation,
-} from '../../engine/index.ts';
+import type { Intervention, Micros, Run, Scenario, Simulation } from '../../engine/index.ts';
 import { AHEAD } from '../shared/messages.ts';
 import { endedBy, saveBranch } from '../shared/branches.ts';
 import { encodeFrame } from '../shared/frame.ts';
@@ -34,6 +27,7 @@ import { recordInterventions } from './record-interventions.ts';
 import type { FollowUp, RunOnScreen } from './record-interventions.ts';
 import type {
   InterventionResult,
+  Refusal,
   SimulationCost,
   FrameAnswer,
   PlayKind,
@@ -404,7 +398,7 @@ export class RunHost {
     ]);
   }
 
-  private refused(refusal: InterventionRefusal): InterventionResult {
+  private refused(refusal: Refusal): InterventionResult {
     return { refusal, checkpoint: this.checkpoint };
   }
 

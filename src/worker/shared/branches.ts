@@ -8,9 +8,6 @@ import type { Intervention, Micros } from '../../engine/index.ts';
 import type { RunCheckpoint } from './messages.ts';
 import type { Branch } from './summary-types.ts';
 
-/** Maximum number of saved alternative runs (branches). The oldest are dropped first. */
-const MAX_BRANCHES = 64;
-
 /** Adds the current run to `branches`, or updates its entry. `leftAt` is the time the user left the run. */
 export function saveBranch(
   { branches, run, playedUntil }: RunCheckpoint,
@@ -26,7 +23,7 @@ export function saveBranch(
     return branches.with(known, longer);
   }
   const id = Math.max(0, ...branches.map((branch) => branch.id)) + 1;
-  return [...branches.slice(1 - MAX_BRANCHES), { id, name: null, run, leftAt, shownUntil }];
+  return [...branches, { id, name: null, run, leftAt, shownUntil }];
 }
 
 /** Finds the timeline branch that undo returns to: the one saved when the `newest` interventions were applied. */

@@ -199,9 +199,12 @@ export interface FrameAnswer {
   readonly lookahead: Lookahead;
 }
 
+/** `too-many`: the run has as many interventions as a link or a file can hold. */
+export type Refusal = InterventionRefusal | { kind: 'too-many' };
+
 /** The result of an intervention, undo or redo. If `refusal` is set, nothing changed. */
 export interface InterventionResult {
-  readonly refusal: InterventionRefusal | null;
+  readonly refusal: Refusal | null;
   readonly checkpoint: RunCheckpoint;
 }
 

@@ -29,8 +29,10 @@ import type { PaymentProgress, UnansweredPayment } from './payment.ts';
 
 /** A saved alternative run, created when the user intervenes at an earlier time, undoes or changes the mode. */
 export interface Branch {
-  /** Branches are numbered from 1, in order of creation. */
+  /** From 1, in order of creation. */
   readonly id: number;
+  /** Its number in the list, if that must outlast the branches before it. Otherwise the number follows from its age. */
+  readonly number?: number;
   /** The user's name for the branch. If null, the UI labels it by how it differs from the displayed run. */
   readonly name: string | null;
   readonly run: Run;

@@ -53,8 +53,10 @@ test('two tabs that edit one item make one copy, and a rename makes none', () =>
     theirs.save(content(`theirs ${round}`));
   }
   expect(titles(one)).toEqual(['mine 2', 'theirs 2']);
-  expect(one.status.getState().conflictingItem).toBeNull();
-  expect(other.status.getState().conflictingItem).toMatchObject({ name: 'Pune', isCopy: true });
+  expect(one.status.getState().alerts).toEqual([]);
+  expect(other.status.getState().alerts).toMatchObject([
+    { kind: 'conflict', item: { name: 'Pune', isCopy: true } },
+  ]);
 });
 
 test('a refused save is retried after a deletion, and spares what another tab saved meanwhile', () => {
@@ -71,7 +73,7 @@ test('a refused save is retried after a deletion, and spares what another tab sa
   expect(one.status.getState().unsavedItems).toEqual([]);
 });
 
-test('blocked storage reports work as unsaved, and damaged entries do not hide the others', () => {
+test('blocked storage reports work as unsaved, and damaged entries are listed after the others, with all their text', () => {
   const blocked = createWorkLibrary(NO_STORAGE);
   blocked.add(content('mine'));
   expect(blocked.status.getState().unsavedItems).toHaveLength(1);
@@ -79,7 +81,10 @@ test('blocked storage reports work as unsaved, and damaged entries do not hide t
     new Map(['{', 'null', '{"kind":"demo"}'].map((text, at) => [`cap-local-work-${at}`, text])),
   );
   one.add(content('mine'));
-  expect(titles(one)).toEqual(['mine']);
+  expect(one.list()).toMatchObject([
+    { title: 'mine' },
+    ...['{', 'null', '{"kind":"demo"}'].map((text) => ({ kind: 'damaged', text })),
+  ]);
 });
 
 test('released drafts stay until they have been moved, and do not return once deleted', () => {
@@ -121,7 +126,7 @@ test('editing, running and editing again changes one item', () => {
   app.actions.cut(['mumbai-delhi']);
   until(({ run }) => run.interventions.length === 1);
   editorOf(app).edit(null, (draft) => ({ ...draft, name: 'cut' }));
-  expect(titles(app.work)).toEqual(['cut']);
+  expect(app.work.list().filter(({ kind }) => kind !== 'run')).toMatchObject([{ title: 'cut' }]);
 });
 
 test('the sites that a pasted table replaces are not offered as removed', () => {

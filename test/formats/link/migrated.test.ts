@@ -9,7 +9,7 @@ import { readRunFile } from '../../../src/formats/scenario/run-file.ts';
 import { compress, toBase64Url } from '../../../src/formats/link/bytes.ts';
 import { DICTIONARY_1 } from '../../../src/formats/link/dictionary.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
-import { openSavedRun } from '../../../src/app/persistence/documents.ts';
+import { openStored } from '../../../src/app/saved-runs/stored-run.ts';
 import { CLI_WORDS } from '../../../src/i18n/cli/index.ts';
 import { revisionText } from '../../../src/i18n/revisions.ts';
 import { en } from '../../../src/i18n/revisions/en.ts';
@@ -41,6 +41,9 @@ function stockOf(run: Run): unknown {
   return scenario.ok ? scenario.value.services['main']!.keys!['stock'] : scenario.problem;
 }
 
+const openSaved = (run: Run) =>
+  openStored({ id: 1, fragment: '', playhead: 0, text: JSON.stringify(run) });
+
 const MERGED = { kind: 'shares', join: 'merge' };
 const CHOSEN = [{ path: 'strategy', value: 'other' }];
 
@@ -62,15 +65,12 @@ test.each<[string, Partial<Run>, object]>([
   (_, written, stock) => {
     const run = old(written);
     const [link, file] = [decodeLink(asLink(run)), readRunFile(JSON.stringify(run))];
-    const stored = openSavedRun(JSON.stringify(run), 0);
+    const stored = openSaved(run);
     for (const opened of [link.ok && link.value, file.ok && file.file, stored]) {
       expect(opened && [opened.migrated, stockOf(opened.run)]).toEqual([true, stock]);
     }
     const fresh = { ...run, engineRevision: ENGINE_REVISION };
-    expect([decodeLink(asLink(fresh)).ok, openSavedRun(JSON.stringify(fresh), 0)]).toEqual([
-      false,
-      null,
-    ]);
+    expect([decodeLink(asLink(fresh)).ok, openSaved(fresh)]).toEqual([false, null]);
   },
 );
 

@@ -4,7 +4,7 @@ export const en = {
   title: 'My work',
   lead: 'What you make is saved as you type, in this browser only. Export a file to keep it elsewhere.',
   empty:
-    'Nothing yet. Your topologies, system files, decisions, targets and demos will be listed here.',
+    'Nothing yet. Your runs, topologies, system files, decisions, targets and demos will be listed here.',
   kinds: {
     topology: 'Topology',
     system: 'System file',
@@ -13,7 +13,23 @@ export const en = {
     demo: 'Demo',
     task: 'Homework',
     protocol: 'Protocol',
+    run: 'Run',
+    damaged: 'Damaged item',
   },
+  runs: 'Runs',
+  runsLead: (p: { limit: number }) =>
+    `Your current run, and the last ${p.limit} before it. Rename one to keep it for good.`,
+  currentRun: 'Your current run',
+  runTitle: (p: { map: string; mode: string; faultCount: number; requestCount: number }) =>
+    `${p.map}, ${p.mode}: ${plural(p.faultCount, 'fault or repair', 'faults or repairs')}, ${plural(p.requestCount, 'request')}`,
+  cannotOpen: 'It cannot be opened, but you can export it',
+  foundDamaged: (p: { itemCount: number }) =>
+    `${plural(p.itemCount, 'saved item is', 'saved items are')} damaged, or from a newer version. My work keeps what is left.`,
+  oldestRun: (p: { name: string; itemCount: number; limit: number }) =>
+    `My work holds ${p.limit} earlier runs, so ${p.itemCount === 1 ? `the oldest goes: “${p.name}”` : `the ${p.itemCount} oldest go`}.`,
+  oldestBranch: (p: { name: string; itemCount: number; limit: number }) =>
+    `A run holds ${p.limit} branches, so ${p.itemCount === 1 ? `the oldest goes: “${p.name}”` : `the ${p.itemCount} oldest go`}.`,
+  keep: 'Keep in My work',
   create: { topology: 'New topology', decision: 'New decision', targets: 'New targets' },
   open: 'Open',
   rename: 'Rename',

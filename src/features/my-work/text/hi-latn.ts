@@ -5,7 +5,7 @@ export const hiLatn: WorkMessages = {
   title: 'Mera kaam',
   lead: 'Aapka kaam turant save hota hai, sirf isi browser mein. Kahin aur rakhna ho, toh file export kijiye.',
   empty:
-    'Abhi kuch nahi hai. Aapki topologies, system files, faisle, targets aur demos yahan dikhenge.',
+    'Abhi kuch nahi hai. Aapke runs, topologies, system files, faisle, targets aur demos yahan dikhenge.',
   kinds: {
     topology: 'Topology',
     system: 'System file',
@@ -14,7 +14,23 @@ export const hiLatn: WorkMessages = {
     demo: 'Demo',
     task: 'Homework',
     protocol: 'Protocol',
+    run: 'Run',
+    damaged: 'Kharab item',
   },
+  runs: 'Runs',
+  runsLead: (p) =>
+    `Aapka abhi wala run, aur usse pehle ke ${p.limit}. Kisi ko hamesha rakhna ho, toh uska naam badal dijiye.`,
+  currentRun: 'Aapka abhi wala run',
+  runTitle: (p) =>
+    `${p.map}, ${p.mode}: ${plural(p.faultCount, 'fault ya repair', 'faults ya repairs')}, ${plural(p.requestCount, 'request', 'requests')}`,
+  cannotOpen: 'Yeh khul nahi sakta, par export ho sakta hai',
+  foundDamaged: (p) =>
+    `${plural(p.itemCount, 'saved item kharab hai, ya naye version ka hai', 'saved items kharab hain, ya naye version ke hain')}. Jo bacha hai, woh “Mera kaam” mein hai.`,
+  oldestRun: (p) =>
+    `“Mera kaam” mein pichhle ${p.limit} runs hi rehte hain, isliye ${p.itemCount === 1 ? `sabse purana hat raha hai: “${p.name}”` : `sabse purane ${p.itemCount} hat rahe hain`}.`,
+  oldestBranch: (p) =>
+    `Ek run mein ${p.limit} branches hi rehti hain, isliye ${p.itemCount === 1 ? `sabse purani hat rahi hai: “${p.name}”` : `sabse purani ${p.itemCount} hat rahi hain`}.`,
+  keep: '“Mera kaam” mein rakhiye',
   create: { topology: 'Nayi topology', decision: 'Naya faisla', targets: 'Naye targets' },
   open: 'Kholiye',
   rename: 'Naam badaliye',

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { runFile } from '../../../app/jobs/run-file.ts';
 import { runFileText } from '../../../app/persistence/documents.ts';
+import { LIMITS } from '../../../engine/index.ts';
 import { exactSeconds } from '../../../i18n/format.ts';
 import { currentMode } from '../../../app/run/main-service.ts';
 import { modeWithLevelsText } from '../../../wording/caption-text.ts';
@@ -21,12 +22,14 @@ interface ExportOptionsProps {
   readonly open: boolean;
 }
 
-/** Returns `save`, which builds and downloads export files, and `failed`, which is true if the last export failed. */
+const TOO_LARGE = new RangeError('the run file could not be read back');
+
+/** Returns `save`, which builds and downloads export files, and `failed`, which says why the last export failed. */
 function useSaving() {
   const { app } = useShell();
-  const [failed, setFailed] = useState(false);
+  const [failed, setFailed] = useState<'failed' | 'tooLarge' | null>(null);
   const save = (ending: string, make: () => Promise<Blob | readonly Blob[]>) => () => {
-    setFailed(false);
+    setFailed(null);
     const { scenario, summary } = app.store.getState();
     const end = `at-${exactSeconds(summary.time)}s.${ending}`;
     make()
@@ -35,7 +38,7 @@ function useSaving() {
         else if (content instanceof Blob) saveFile(`${scenario.name}-${end}`, content);
         else content.forEach((one, i) => saveFile(`${scenario.name}-system-${i + 1}-${end}`, one));
       })
-      .catch(() => setFailed(true));
+      .catch((error) => setFailed(error === TOO_LARGE ? 'tooLarge' : 'failed'));
   };
   return { save, failed };
 }
@@ -60,9 +63,9 @@ export function ExportOptions({ text, open }: ExportOptionsProps) {
   };
   // Each compared run is saved to its own file, because a run file holds only one run.
   const run = async (): Promise<Blob | readonly Blob[]> => {
-    const files = states().map(
-      (state) => new Blob([runFileText(state.run, state.playhead)], { type: 'application/json' }),
-    );
+    const texts = states().map((state) => runFileText(state.run, state.playhead));
+    if (texts.some(({ length }) => length > LIMITS.text)) throw TOO_LARGE;
+    const files = texts.map((json) => new Blob([json], { type: 'application/json' }));
     return files.length === 1 ? files[0]! : files;
   };
   return (
@@ -70,7 +73,7 @@ export function ExportOptions({ text, open }: ExportOptionsProps) {
       <summary>
         <b>{keep.title}</b>
       </summary>
-      {failed && <p role="alert">{keep.failed}</p>}
+      {failed && <p role="alert">{keep[failed]}</p>}
       <Slot name="shareSlides" />
       <ExportGroup title={keep.numbers} description={keep.numbersMean({ time })}>
         <QuietButton onClick={save('csv', () => table('system', totals))}>

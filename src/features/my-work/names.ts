@@ -1,0 +1,59 @@
+/** What an item is called, until the user names it. */
+import { modeOfRun } from '../../app/run/branch-tree.ts';
+import { openStored, runOfItem } from '../../app/saved-runs/stored-run.ts';
+import { isPlayground } from '../../app/state/destinations.ts';
+import type { WorkItem } from '../../app/state/work.ts';
+import type { LinkContent } from '../../formats/link/link.ts';
+import { loadGallery } from '../../i18n/gallery/load.ts';
+import { useMessages } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
+import type { Load } from '../../kit/lazy.ts';
+import type { Texts } from '../../views/systems/load-system.ts';
+import type { WorkMessages } from './text/en.ts';
+
+/** The list is read anew at each change, and decoding a run takes milliseconds. */
+const decoded = new Map<string, LinkContent | null>();
+const DECODED_MAX = 64;
+
+function contentOf(item: WorkItem): LinkContent | null {
+  if (item.kind !== 'run') return null;
+  if (decoded.size > DECODED_MAX) decoded.clear();
+  if (!decoded.has(item.text)) decoded.set(item.text, openStored(runOfItem(item)));
+  return decoded.get(item.text)!;
+}
+
+const loadMaps: Load<Texts> = async (language) => (await loadGallery(language)).scenarios;
+const loadSystems: Load<Texts> = async (language) =>
+  (await import('../../views/systems/load-system.ts')).loadTexts(language);
+
+export type NameOf = (item: WorkItem) => string;
+
+/** Null until the names of the runs among `items` have loaded. */
+export function useNames(
+  text: WorkMessages | null | undefined,
+  items: readonly WorkItem[],
+): NameOf | null {
+  const words = useMessages();
+  const runs = items.flatMap((item) => contentOf(item)?.run ?? []);
+  const hasSystem = runs.some((run) => typeof run.scenario === 'string' && !isPlayground(run));
+  const maps = useLazy(loadMaps);
+  const systems = useLazy(hasSystem ? loadSystems : null);
+  if (!text || !maps) return null;
+  const titleOf = ({ run, title }: LinkContent): string => {
+    const { scenario, interventions } = run;
+    const requestCount = interventions.filter(({ kind }) => kind === 'invoke').length;
+    const map =
+      typeof scenario === 'string'
+        ? ((systems ?? maps)[scenario]?.['name'] ?? scenario)
+        : scenario.name;
+    const mode = words.rules[modeOfRun(run) ?? 'cp'].technicalName;
+    const faultCount = interventions.length - requestCount;
+    return text.runTitle({ map: title ?? map, mode, faultCount, requestCount });
+  };
+  return (item) => {
+    const content = contentOf(item);
+    const name =
+      item.name || (content ? titleOf(content) : item.title.trim()) || text.kinds[item.kind];
+    return item.isCopy ? text.copy({ name }) : name;
+  };
+}

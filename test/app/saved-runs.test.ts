@@ -1,0 +1,202 @@
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { branchTree } from '../../src/app/run/branch-tree.ts';
+import { BRANCHES_KEPT_MAX } from '../../src/app/saved-runs/branch-limit.ts';
+import { EARLIER_RUNS_MAX } from '../../src/app/saved-runs/run-items.ts';
+import { openStored, runOfItem } from '../../src/app/saved-runs/stored-run.ts';
+import { LIMITS } from '../../src/engine/index.ts';
+import { openSystem } from '../../src/views/systems/open-system.ts';
+import { ISLAND, ms, runOf } from '../engine/runs.ts';
+import { isShown, openAppHarness } from './app-harness.ts';
+import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
+
+type Actions = AppHarness['app']['actions'];
+
+function open(options: AppHarnessOptions = { search: '?playground' }) {
+  const harness = openAppHarness({ reducedMotion: true, ...options });
+  onTestFinished(harness.app.stop);
+  const press = (action: (actions: Actions) => void = () => undefined): void => {
+    action(harness.app.actions);
+    harness.app.actions.play(false);
+    harness.frames(3, 0);
+    harness.until(isShown);
+    harness.app.save();
+  };
+  press();
+  const tree = () => {
+    const { run, playedUntil, branches } = harness.state();
+    return branchTree(run, playedUntil, branches).toSorted((a, b) => a.number - b.number);
+  };
+  const reload = () => {
+    harness.app.stop();
+    return open({ saved: harness.saved, tab: harness.tab, ...harness.address });
+  };
+  const runs = () => harness.app.work.list().map((item) => openStored(runOfItem(item))?.run);
+  const alerts = () => harness.app.work.status.getState().alerts;
+  return { ...harness, press, tree, reload, runs, alerts };
+}
+type Page = ReturnType<typeof open>;
+
+function cutAt(page: Page, time: number): void {
+  page.press((actions) => actions.seekAndPause(ms(time)));
+  page.press((actions) => actions.cut(ISLAND));
+}
+const name = (page: Page, given: string) =>
+  page.press((actions) => actions.requestTimeline({ kind: 'name', branch: null, name: given }));
+const readAt = (value: string) => [{ path: 'services.main.read', value }];
+
+describe('earlier runs', () => {
+  test('a choice of mode or traffic alone is not listed, and a changed run is listed once', () => {
+    const page = open();
+    page.press((actions) => actions.setMode('ap'));
+    page.press((actions) => actions.setTraffic('heavy'));
+    expect(page.runs()).toEqual([]);
+    cutAt(page, 1200);
+    page.press((actions) => actions.pay('asha', 100));
+    expect(page.runs()).toEqual([page.state().run]);
+  });
+
+  test('the last ten are kept besides the named ones, and the page names the one that goes', () => {
+    const page = open();
+    const made = Array.from({ length: EARLIER_RUNS_MAX + 3 }, (_, i) => {
+      page.press((actions) => actions.openScenario('mumbai'));
+      cutAt(page, 1100 + i);
+      if (i === 0) page.app.work.rename(page.app.work.list()[0]!.id, 'first');
+      return page.state().run;
+    });
+    expect(page.runs()).toEqual(made.toSpliced(1, 1).toReversed());
+    expect(page.alerts().map(({ kind, item }) => [kind, openStored(runOfItem(item))?.run])).toEqual(
+      [['oldestRun', made[1]]],
+    );
+  });
+
+  test('opening the oldest of ten drops none', () => {
+    const page = open();
+    for (let i = 0; i <= EARLIER_RUNS_MAX; i++) {
+      page.press((actions) => actions.openScenario('mumbai'));
+      cutAt(page, 1100 + i);
+    }
+    const oldest = page.runs().at(-1);
+    page.press((actions) => actions.openRunItem(page.app.work.list().at(-1)!));
+    expect([page.state().run, page.runs().length, page.alerts()]).toEqual([oldest, 11, []]);
+  });
+
+  test('playing in one tab leaves the other’s change as the run that the next visit opens, and a change keeps both', () => {
+    const first = open();
+    cutAt(first, 1200);
+    const second = open({ saved: first.saved });
+    second.press((actions) => actions.setMode('ap'));
+    second.app.stop();
+    first.press((actions) => actions.seekAndPause(ms(3000)));
+    expect(open({ saved: new Map(first.saved) }).state().run).toEqual(second.state().run);
+    first.press((actions) => actions.reseed());
+    expect(first.runs()).toEqual([first.state().run, second.state().run]);
+  });
+
+  test('a system that the user has changed is listed, and opens as a visit', () => {
+    const page = open();
+    page.press(() => openSystem(page.app, 'bank'));
+    expect(page.runs()).toEqual([]);
+    page.press((actions) => actions.cut([page.state().scenario.fibres[0]!.id]));
+    const next = open({ saved: page.saved });
+    next.press((actions) => actions.openRunItem(next.app.work.list()[0]!));
+    expect(next.state()).toMatchObject({ run: page.state().run, ownRunId: null });
+  });
+});
+
+describe('damage', () => {
+  test.each([
+    ['is not JSON', (text: string) => text.slice(0, -9)],
+    ['has a broken link', (text: string) => text.replaceAll(/"1\.\w/g, '"1.!')],
+  ])('a stored run that %s is kept in My work, and reported once', (_, damage) => {
+    const page = open();
+    cutAt(page, 1200);
+    page.app.stop();
+    const damaged = damage(page.saved.get('cap-local-own-run')!);
+    page.saved.set('cap-local-own-run', damaged);
+    const next = open({ saved: page.saved });
+    const [{ kind, item }] = next.alerts();
+    expect([kind, damaged.includes(item.text)]).toEqual(['damaged', true]);
+    const later = next.reload();
+    expect(later.alerts()).toEqual([]);
+    expect(later.app.work.list()).toContainEqual(item);
+  });
+
+  test('a damaged item is reported once', () => {
+    const page = open({
+      search: '?playground',
+      saved: new Map([['cap-local-work-7', '{"kind":"de']]),
+    });
+    expect(page.alerts()).toMatchObject([{ kind: 'damaged', item: { text: '{"kind":"de' } }]);
+    expect(page.reload().alerts()).toEqual([]);
+  });
+});
+
+describe('branches', () => {
+  test('trying settings and seeds in a row, and undoing them, leaves one other branch', () => {
+    const page = open();
+    cutAt(page, 1200);
+    for (const level of ['ONE', 'ALL', 'QUORUM'])
+      page.press((actions) => actions.changeSettings(readAt(level), 'tunable'));
+    page.press((actions) => actions.reseed());
+    page.press((actions) => actions.undo());
+    expect(page.tree().map(({ run }) => run.mode)).toEqual([undefined, 'tunable']);
+  });
+
+  test('each keeps its number and name through a reload, the one on screen too', () => {
+    const page = open();
+    for (let i = 0; i < 20; i++) cutAt(page, 1500 - i);
+    page.press((actions) =>
+      actions.requestTimeline({ kind: 'open', branch: page.tree()[2]!.branchIds[0]! }),
+    );
+    name(page, 'third');
+    const listed = ({ tree }: Page) =>
+      tree().map(({ number, name, run, onScreen }) => ({ number, name, run, onScreen }));
+    expect(listed(page)[2]).toMatchObject({ number: 3, name: 'third', onScreen: true });
+    expect(listed(page.reload())).toEqual(listed(page));
+  });
+
+  test('past the limit the oldest unnamed one goes, the page names it, and the others keep their numbers', () => {
+    const page = open();
+    const made = Array.from({ length: BRANCHES_KEPT_MAX + 1 }, (_, i) => {
+      cutAt(page, 1500 - i);
+      if (i === 0) name(page, 'first');
+      return { number: i + 1, run: page.state().run };
+    });
+    expect(page.tree()).toMatchObject(made.toSpliced(1, 1));
+    expect(page.alerts().map(({ kind, item }) => [kind, openStored(runOfItem(item))?.run])).toEqual(
+      [['oldestBranch', made[1]!.run]],
+    );
+  });
+});
+
+test('a reload under another mode keeps the levels that were chosen under Tunable', () => {
+  const page = open();
+  page.press((actions) => actions.changeSettings(readAt('ALL'), 'tunable'));
+  page.press((actions) => actions.setMode('ap'));
+  const next = page.reload();
+  next.press((actions) => actions.setMode('tunable'));
+  expect(next.state().run.settings).toContainEqual(readAt('ALL')[0]);
+});
+
+test('an action that no link could hold is refused, and leaves the run as it was', () => {
+  const page = open();
+  page.press((actions) => actions.pay('asha', 2 ** 53));
+  expect(page.state()).toMatchObject({
+    notice: { key: 'outOfLimits' },
+    run: { interventions: [] },
+  });
+  const interventions = Array.from({ length: LIMITS.interventions - 1 }, (_, i) => ({
+    kind: i % 2 === 0 ? 'cut' : 'heal',
+    at: ms(1100) + i,
+    fibres: ['harbour'],
+  }));
+  page.press((actions) => actions.openFile(JSON.stringify({ ...runOf({}), interventions })));
+  for (const act of [
+    (actions: Actions) => actions.cut(['airoli']),
+    (actions: Actions) => actions.repairAll(),
+  ]) {
+    page.press(act);
+    expect(page.state().run.interventions).toHaveLength(LIMITS.interventions);
+  }
+  expect(page.state().notice?.key).toBe('too-many');
+});
