@@ -1,3 +1,4 @@
+import { isReload } from './routes/is-reload.ts';
 import { openWorker } from '../worker/client/channel.ts';
 import type { App } from './state/app.ts';
 import { createApp } from './create-app.ts';
@@ -36,9 +37,7 @@ export function createBrowserApp(openingScript?: AppPorts['openingScript']): App
     address: addressPort(() => app, embedded),
     reducedMotion: motionQuery.matches,
     languages: navigator.languages,
-    reloaded: performance
-      .getEntriesByType('navigation')
-      .some((entry) => 'type' in entry && entry.type === 'reload'),
+    reloaded: isReload(),
     lazyCode,
     device: navigator,
     embedded,

@@ -25,7 +25,7 @@ const VERDICT_MS = 1200;
 const READINGS_WAIT_MS = 1000;
 
 /** A point at which the user was waited for, and to which Back returns. */
-interface Checkpoint {
+export interface Checkpoint {
   readonly guided: Guided;
   readonly run: Run;
   readonly at: Micros;
@@ -34,11 +34,11 @@ interface Checkpoint {
 export class Player {
   /** Set while a program goes through the steps in place of the user. No step then moves on by itself. */
   isStepping = false;
+  checkpoints: Checkpoint[] = [];
   private readonly app: Pick<App, 'store' | 'actions'>;
   private readonly session: RunSession;
   /** True while the worker is busy, or changes to the run are queued for it. */
   private readonly isBusy: () => boolean;
-  private checkpoints: Checkpoint[] = [];
   private queuedCaptions: Step[] = [];
   private cleanups: (() => void)[] = [];
   private stepGeneration = 0;
@@ -353,7 +353,8 @@ export class Player {
       this.checkpoints.push({ guided, run: this.state.run, at: this.session.playhead });
   }
 
-  private restore(checkpoint: Checkpoint | undefined): void {
+  /** Returns to a checkpoint of the script that is playing. */
+  restore(checkpoint: Checkpoint | undefined): void {
     if (!checkpoint) return;
     const { guided, run, at } = checkpoint;
     this.leaveStep();

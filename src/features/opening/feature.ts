@@ -2,8 +2,10 @@ import type { Feature } from '../../kit/feature.ts';
 import { EndPlace } from './end-place.tsx';
 import { OpeningBar } from './opening-bar.tsx';
 import { openingScript } from './script.ts';
+import { watchPlace } from './watch-place.ts';
 
 export const feature: Feature = {
   slots: { openingBar: OpeningBar, mapDialog: EndPlace },
   provides: { openingScript },
+  onStart: ({ app }) => watchPlace(app),
 };
