@@ -20,9 +20,6 @@ export const layoutStepOf = (state: PlayerState): string =>
 export const demoIdOf = ({ guided }: PlayerState): string | null =>
   guided?.script.kind === 'demo' ? guided.script.id : null;
 
-export const isDemoPlaying = (state: PlayerState): boolean =>
-  demoIdOf(state) !== null && !isScriptOver(state);
-
 export const currentLessonPlace = ({ guided }: PlayerState): LessonPlace | null =>
   guided?.step.lessonPlace ?? null;
 
@@ -91,11 +88,3 @@ export function guidedAt(script: Script, index: number): Guided {
     stopAt: step.start?.at ?? null,
   };
 }
-
-/** Holds the place of a lesson that is not loaded yet, or cannot be played. */
-export const lessonPlaceholder = (lessonPlace: LessonPlace): Script => ({
-  kind: 'lesson',
-  id: 'placeholder',
-  inputMode: 'locked',
-  steps: [{ id: 'placeholder', prompt: 'answer', lessonPlace }],
-});

@@ -8,7 +8,9 @@ import { runDifference, divergenceTime } from '../../app/run/branch-tree.ts';
 import type { State } from '../../app/state/state.ts';
 import { useShell } from '../../kit/context.ts';
 import { interventionPhrases, type TimelineTextContext } from '../../wording/time-phrases.ts';
-import { isDemoPlaying } from '../../app/player/guided.ts';
+import { demoIdOf, isScriptOver } from '../../app/player/guided.ts';
+
+const isDemoPlaying = (state: State): boolean => demoIdOf(state) !== null && !isScriptOver(state);
 
 interface Fork {
   readonly at: Micros;

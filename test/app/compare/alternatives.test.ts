@@ -11,7 +11,7 @@ import { metricsOf } from '../../../src/worker/shared/metrics.ts';
 import { ms, runOf, simulated, ISLAND } from '../../engine/runs.ts';
 import { openAppHarness, isShown, fragmentOf } from '../app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from '../app-harness.ts';
-import { lessonPlaceholder } from '../../../src/app/player/guided.ts';
+import { lessonPlaceholder } from '../../../src/app/player/lesson-placeholder.ts';
 
 const AT = ms(5000);
 const LAPTOP = { hardwareConcurrency: 2 };
