@@ -18,6 +18,7 @@ export {
   returnToOwn,
   reopenOwn,
 } from './open-link.ts';
+export { openPlayground } from './playground.ts';
 export { openAndSave } from './my-work/draft.ts';
 export { stepBack, stepBackTo, stepForth } from './state/changes.ts';
 export { createPrefetcher } from './compare/prefetch.ts';

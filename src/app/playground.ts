@@ -16,29 +16,24 @@ const carriedFrom = (state: State): Partial<Run> => ({
   settings: [...STANDARD_SETTINGS, ...sameTraffic(state.run)],
 });
 
-/**
- * Returns a function that opens the playground. That function saves the current run in the browser history, so call it
- * only after the share link encoder has loaded.
- */
-export function playgroundOpener(
+/** Opens the playground. It is lazy-loaded with the link encoder, since it saves the run on screen in the browser's history. */
+export function openPlayground(
   { store, actions, opener }: AppParts,
-  wanted?: Playground,
-): () => void {
-  const panelAtPress = store.getState().panel;
-  return () => {
-    const state = store.getState();
-    const isVisit = state.ownRunId === null;
-    if (wanted) {
-      if (wanted !== playgroundOf(state)) opener.openScenario(wanted, carriedFrom(state));
-    } else if (isVisit) {
-      actions.pushHistoryEntry();
-      store.setState({ notice: null });
-      opener.showOwn();
-    }
-    // A topology of the user's own runs in the playground, so the way back from a page leads to it.
-    else if (!isPlayground(state.run) && state.page === null) opener.openScenario('mumbai');
-    // Close the open panel, unless the user opened it while the playground was loading.
-    actions.openPanel(state.panel === panelAtPress ? null : state.panel);
-    if (!isVisit && state.comparedRuns.length > 0) actions.compare([]);
-  };
+  wanted: Playground | undefined,
+  panelAtPress: State['panel'],
+): void {
+  const state = store.getState();
+  const isVisit = state.ownRunId === null;
+  if (wanted) {
+    if (wanted !== playgroundOf(state)) opener.openScenario(wanted, carriedFrom(state));
+  } else if (isVisit) {
+    actions.pushHistoryEntry();
+    store.setState({ notice: null });
+    opener.showOwn();
+  }
+  // A topology of the user's own runs in the playground, so the way back from a page leads to it.
+  else if (!isPlayground(state.run) && state.page === null) opener.openScenario('mumbai');
+  // Close the open panel, unless the user opened it while the playground was loading.
+  actions.openPanel(state.panel === panelAtPress ? null : state.panel);
+  if (!isVisit && state.comparedRuns.length > 0) actions.compare([]);
 }

@@ -1,6 +1,5 @@
 /** Actions that open another run, or share this one. */
 import { protocolSourcesIn } from '../../engine/internal.ts';
-import { playgroundOpener } from '../playground.ts';
 import type { ShareLinkOptions, ShareLinkResult, Actions } from '../state/state.ts';
 import type { AppParts } from '../parts.ts';
 
@@ -23,8 +22,10 @@ export function openActions(app: AppParts) {
         app.actions.openFile(JSON.stringify(scenario));
       else opener.openScenario(scenario.name, { scenario, settings: [] });
     },
-    // Wait for the lazy-loaded URL encoder, which is needed to save the current run in the browser history.
-    openPlayground: (map) => lazyCode.whenLoaded(playgroundOpener(app, map)),
+    openPlayground: (map) => {
+      const { panel } = store.getState();
+      lazyCode.whenLoaded((code) => code.openPlayground(app, map, panel));
+    },
     pushHistoryEntry: () => ports.address.pushEntry?.(),
     beginVisit: (map) => opener.openScenario(map, {}, null),
     adoptRun: () => {

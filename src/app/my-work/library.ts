@@ -38,7 +38,7 @@ function parseItem(id: string, text: string | null): WorkItem | null {
 }
 
 // `randomUUID` is missing over plain HTTP, as in a classroom.
-const newId = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-');
+export const newId = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-');
 
 export const newItem = (content: WorkContent): WorkItem => ({
   ...content,
@@ -110,18 +110,9 @@ export function createWorkLibrary(storage: ListableStorage): WorkLibrary {
     };
   }
 
-  function merge(items: readonly WorkItem[]): number {
-    const keyOf = ({ savedAt, text }: WorkItem) => `${savedAt} ${text}`;
-    const known = new Set(list().map(keyOf));
-    const added = items.filter((item) => !known.has(keyOf(item)));
-    for (const item of added) write(find(item.id) ? { ...item, id: newId(), isCopy: true } : item);
-    return added.length;
-  }
-
   return {
     status,
     list,
-    merge,
     open,
     add: (content) => list().find(({ text }) => text === content.text) ?? write(newItem(content)),
     rename(id, name) {

@@ -14,8 +14,8 @@ export interface StoryPlace {
   readonly ownRunId: number | null;
 }
 
-export const writeStoryPlace = (storage: Storage, place: StoryPlace | null) =>
-  writeRunText(storage, place ? JSON.stringify(place) : '', KEY);
+export const writeStoryPlace = (storage: Storage, place: StoryPlace | null): void =>
+  void writeRunText(storage, place ? JSON.stringify(place) : '', KEY);
 
 export const hasStoryPlace = (storage: Storage): boolean => readRunText(storage, KEY) !== '';
 

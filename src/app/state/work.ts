@@ -65,8 +65,6 @@ export interface WorkLibrary {
   readonly open: (item?: WorkItem) => WorkDocument;
   /** Returns the existing item if one has the same content. */
   readonly add: (content: WorkContent) => WorkItem;
-  /** Adds those that are not in the list, an older or newer version as a copy. Returns how many it added. */
-  readonly merge: (items: readonly WorkItem[]) => number;
   readonly rename: (id: string, name: string) => void;
   readonly remove: (id: string) => void;
   readonly restore: (item: WorkItem) => void;

@@ -1,6 +1,6 @@
 /** All of My work, and what the course and Practice remember, as one file. */
 import { mergePracticeRecord, practiceRecordIn } from '../../app/lesson/practice-record.ts';
-import { orNull, wholeItem } from '../../app/my-work/library.ts';
+import { newId, orNull, wholeItem } from '../../app/my-work/library.ts';
 import type { App } from '../../app/state/app.ts';
 import type { WorkItem } from '../../app/state/work.ts';
 import { decoded } from '../../formats/scenario/decode.ts';
@@ -32,6 +32,19 @@ interface Restored {
   readonly damaged: readonly number[];
 }
 
+/** Adds those that are not in the list, an older or newer version as a copy. Returns how many it added. */
+function merge(work: Stores['work'], items: readonly WorkItem[]): number {
+  const keyOf = ({ savedAt, text }: WorkItem) => `${savedAt} ${text}`;
+  const listed = work.list();
+  const [known, ids] = [new Set(listed.map(keyOf)), new Set(listed.map(({ id }) => id))];
+  const added = items.filter((item) => !known.has(keyOf(item)));
+  for (const item of added) {
+    work.restore(ids.has(item.id) ? { ...item, id: newId(), isCopy: true } : item);
+    ids.add(item.id);
+  }
+  return added.length;
+}
+
 /** Adds the file's items to the list, and replaces none. Null if the file as a whole cannot be read. */
 export async function restoreBackup(
   { work, storage }: Stores,
@@ -45,7 +58,7 @@ export async function restoreBackup(
   mergeMarks(storage, backup['course']);
   const items = backup['items'].map(wholeItem);
   const whole = items.filter((item) => item !== null);
-  const added = work.merge(whole);
+  const added = merge(work, whole);
   const damaged = items.flatMap((item, at) => (item ? [] : at + 1));
   return { added, known: whole.length - added, damaged };
 }

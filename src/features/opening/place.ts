@@ -65,7 +65,7 @@ export function keepPlace(app: App, hasBegun: boolean): void {
     const { guided, run, page, reducedMotion } = state;
     const hasPlace =
       inOpening(state) && !page && !isBeforeFirstPrompt(state) && !isScriptOver(state);
-    if (!hasPlace) return writeRunText(tabStorage, '', PLACE_KEY);
+    if (!hasPlace) return void writeRunText(tabStorage, '', PLACE_KEY);
     if (!guided?.prompt || guided.phase === 'playing') return;
     const checkpoints = [...player.checkpoints, { guided, run, at: guided.stopAt! }].map(toStored);
     writeRunText(
