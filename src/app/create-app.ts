@@ -33,7 +33,7 @@ import type { SessionListener } from './run/session-ports.ts';
 import type { AppParts } from './parts.ts';
 
 const SAVE_EVERY_MS = 3000;
-const IN_ADDRESS = ['run', 'comparedRuns', 'playing', 'ownRunId'] as const;
+const IN_ADDRESS = ['run', 'branches', 'comparedRuns', 'playing', 'ownRunId'] as const;
 
 /** The session lies below the controllers, so it reports to them through this. */
 const sessionListener = (app: AppParts): SessionListener => ({

@@ -21,6 +21,7 @@ export {
 export { openPlayground } from './playground.ts';
 export { openAndSave } from './my-work/draft.ts';
 export { stepBack, stepBackTo, stepForth } from './state/changes.ts';
+export { applyUndoStep } from './undo-step.ts';
 export { createPrefetcher } from './compare/prefetch.ts';
 export { ComparisonRuns } from './compare/comparison-runs.ts';
 export { changeUndone, interventionNotice, undoneNotice } from './run/result-notices.ts';

@@ -1,7 +1,6 @@
 import { isSameRun } from '../engine/index.ts';
 import type { Micros, Mode } from '../engine/index.ts';
-import type { RunChange, UndoStep, RunVersion } from './state/changes.ts';
-import { UNSHARED_RUN_STATE } from './run/initial.ts';
+import type { RunChange, RunVersion } from './state/changes.ts';
 import type { ModePrefetcher } from './compare/prefetch.ts';
 import { currentMode } from './run/main-service.ts';
 import { CURTAIN } from './run/first-run.ts';
@@ -16,7 +15,7 @@ import type { AppParts } from './parts.ts';
 const MOST_CHANGES = 200;
 
 /** Settings and seeds are tried many times in a row. Such a series leaves one branch behind: the run before it. */
-const isTrial = (kind?: RunChange['kind']): boolean => kind === 'numbers' || kind === 'seed';
+export const isTrial = (kind?: RunChange['kind']): boolean => kind === 'numbers' || kind === 'seed';
 
 export class Replays {
   private readonly app: AppParts;
@@ -153,7 +152,9 @@ export class Replays {
     const { run, savedTunableSettings, ownRunId, branches } = this.state;
     const playedUntil = Math.max(playhead, checkpoint?.playedUntil ?? 0);
     const undone = checkpoint?.undone ?? [];
-    return { run, savedTunableSettings, ownRunId, branches, playhead, playedUntil, undone };
+    // A link that is being opened has set its own title by now.
+    const title = ownRunId === null ? null : this.app.ownRun.lastShown!.title;
+    return { run, savedTunableSettings, ownRunId, title, branches, playhead, playedUntil, undone };
   }
 
   /**
@@ -189,11 +190,11 @@ export class Replays {
   undo(otherwise: () => void): void {
     if (this.state.undoHistory.done.length === 0) otherwise();
     else
-      this.whenCodeLoads(({ stepBack, changeUndone }) => {
+      this.whenCodeLoads(({ stepBack, applyUndoStep, changeUndone }) => {
         const step = stepBack(this.state.undoHistory, this.version());
         if (!step) otherwise();
         else {
-          this.applyUndoStep(step);
+          applyUndoStep(this.app, step);
           this.app.session.showNotice(changeUndone(step.change));
         }
       });
@@ -202,31 +203,11 @@ export class Replays {
   redo(otherwise: () => void): void {
     if (this.state.undoHistory.undone.length === 0) otherwise();
     else
-      this.whenCodeLoads(({ stepForth }) => {
+      this.whenCodeLoads(({ stepForth, applyUndoStep }) => {
         const step = stepForth(this.state.undoHistory, this.version());
-        if (step) this.applyUndoStep(step);
+        if (step) applyUndoStep(this.app, step);
         else otherwise();
       });
-  }
-
-  private applyUndoStep({ targetVersion, changes: undoHistory, change }: UndoStep): void {
-    const { store, session, player, ownRun, save } = this.app;
-    const { run, playhead, playedUntil, undone, savedTunableSettings } = targetVersion;
-    const load = (branches?: State['branches']): void => {
-      store.setState({ savedTunableSettings, undoHistory, notice: null });
-      session.load(run, playhead, { savesBranch: true, playedUntil, undone, branches });
-    };
-    if (change.kind === 'run') {
-      const { ownRunId = null, branches } = targetVersion;
-      const isSame = ownRunId === this.state.ownRunId;
-      ownRun.switchTo(ownRunId, () => {
-        // Clear what a share link or lesson set for the old run, such as its title.
-        player.stop();
-        store.setState(UNSHARED_RUN_STATE);
-        load(isSame ? undefined : branches);
-      });
-    } else load(isTrial(change.kind) ? this.state.branches : undefined);
-    save();
   }
 
   /** Cancels a pending load and returns to the previous run. If there is no previous run, calls `fresh` instead. */
@@ -236,9 +217,9 @@ export class Replays {
     const { run } = outgoingRun ?? {};
     if (!outgoingRun) session.cancelSeek();
     else if (run)
-      this.whenCodeLoads(({ stepBackTo }) => {
+      this.whenCodeLoads(({ stepBackTo, applyUndoStep }) => {
         const step = stepBackTo(run, this.state.undoHistory, this.version());
-        if (step) this.applyUndoStep(step);
+        if (step) applyUndoStep(this.app, step);
       });
     else {
       const after = this.version();

@@ -8,6 +8,7 @@ import type { Branch } from '../worker/shared/summary-types.ts';
 import { isNarrated } from './player/guided.ts';
 import type { PendingSeek } from './run/pending-seek.ts';
 import { branchTree, divergenceTime } from './run/branch-tree.ts';
+import type { OwnRun } from './own-run.ts';
 import type { Replays } from './replays.ts';
 import type { RunSession } from './run/session.ts';
 import { WantedReadings } from './run/wanted-readings.ts';
@@ -39,6 +40,7 @@ interface Parts {
   readonly store: StoreApi<State>;
   readonly session: RunSession;
   readonly replays: Replays;
+  readonly ownRun: OwnRun;
 }
 
 export class TimeMachine {
@@ -306,6 +308,7 @@ export class TimeMachine {
     session.setBranches(
       saved.map((branch) => (named.includes(branch.id) ? { ...branch, name } : branch)),
     );
+    this.ports.ownRun.adopt();
   }
 
   /** Compares the run with the selected branch at the playhead, throttled while playing. */

@@ -572,6 +572,22 @@ test.each([
   return travel(names.map((name) => all.find((one) => one.toString() === name)!));
 });
 
+test('an address opens as a chat passes it on, and one that names nothing says so', async () => {
+  const model = await startJourney();
+  const { tab } = model;
+  await tab.open('/?systems)');
+  expect(tab.state).toMatchObject({ page: 'systems' });
+  await tab.open(`/%23${RECEIVED}?utm_source=wa`);
+  expect(tab.state).toMatchObject({ ownRunId: null, playhead: ms(1500), run: { mode: 'ap' } });
+  for (const address of ['/?sytems', '/?question=sytems']) {
+    await tab.open(address);
+    expect(tab.state.notice).toEqual({ key: 'address', parameters: { name: 'sytems' } });
+  }
+  await tab.open('/?fbclid=1#nothing');
+  expect(tab.state.notice?.key).toBe('link');
+  finish(model);
+});
+
 test('the plain address offers an unfinished lesson over one’s own run, until the offer is answered', async () => {
   const model = await startJourney();
   const { tab } = model;

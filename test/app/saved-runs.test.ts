@@ -6,7 +6,8 @@ import { openStored, runOfItem } from '../../src/app/saved-runs/stored-run.ts';
 import { LIMITS } from '../../src/engine/index.ts';
 import { openSystem } from '../../src/views/systems/open-system.ts';
 import { ISLAND, ms, runOf } from '../engine/runs.ts';
-import { isShown, openAppHarness } from './app-harness.ts';
+import { released } from '../released/fixture.ts';
+import { fragmentOf, isShown, openAppHarness } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
 
 type Actions = AppHarness['app']['actions'];
@@ -90,6 +91,46 @@ describe('earlier runs', () => {
     expect(open({ saved: new Map(first.saved) }).state().run).toEqual(second.state().run);
     first.press((actions) => actions.reseed());
     expect(first.runs()).toEqual([first.state().run, second.state().run]);
+  });
+
+  test('undoing back into a run as it once was keeps what the run has become since', () => {
+    const page = open({ fragment: fragmentOf({ run: runOf({}), playhead: 0, title: 'Mine' }) });
+    cutAt(page, 1200);
+    const first = page.state().run;
+    page.press((actions) => actions.openPlayground('india'));
+    page.press((actions) => actions.bringBackRun());
+    cutAt(page, 1100);
+    name(page, 'later');
+    for (let i = 0; i < 3; i++) page.press((actions) => actions.undo());
+    expect(page.state()).toMatchObject({ run: first, title: 'Mine' });
+    const kept = page.app.work.list().map((item) => openStored(runOfItem(item))!);
+    expect(kept.flatMap(({ branches }) => branches.map(({ name }) => name))).toContain('later');
+  });
+
+  test('naming a branch of a received link keeps it', () => {
+    const page = open({ fragment: fragmentOf({ run: runOf({}), playhead: ms(1200) }) });
+    name(page, 'theirs');
+    expect(open({ saved: page.saved }).tree()).toMatchObject([{ name: 'theirs' }]);
+  });
+
+  test('with storage full, a reload keeps a change to a released run, and still reports it as unsaved', () => {
+    const { local, session } = JSON.parse(released('storage.json', '92705343b'))[
+      'replaced run and left lesson'
+    ];
+    const [saved, tab] = [local, session].map(
+      (entries) => new Map<string, string>(Object.entries(entries)),
+    );
+    saved!.set = () => {
+      throw new DOMException('full', 'QuotaExceededError');
+    };
+    const page = open({ saved, tab });
+    page.press((actions) => actions.pay('meera', 100));
+    const next = page.reload();
+    const unsaved = next.app.work.status.getState().unsavedItems;
+    expect(next.state().run).toEqual(page.state().run);
+    expect(unsaved.map((item) => openStored(runOfItem(item))?.run)).toContainEqual(
+      page.state().run,
+    );
   });
 
   test('a system that the user has changed is listed, and opens as a visit', () => {

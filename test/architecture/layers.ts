@@ -248,6 +248,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'build/content-policy.ts',
     'build/content-types.ts',
     'build/network-file.ts',
+    'formats/link/address.ts',
   ],
   // Only the repository's own entry point has the `bench` command.
   'cli/main.ts': ['cli/', '../test/bench/index.ts'],

@@ -99,6 +99,13 @@ test('`serve` listens only on the loopback interface and serves only the app’s
   expect(await statusOf(address, '/sw.js')).toBe(200);
 });
 
+test('sends a link whose # was escaped on to the page', async () => {
+  const { headers } = await fetch(new URL('/%23pending-4.', await started()), {
+    redirect: 'manual',
+  });
+  expect(headers.get('Location')).toBe('/#pending-4');
+});
+
 test('replies 304 when If-None-Match matches the file’s ETag', async () => {
   const address = await started();
   const headers = { 'If-None-Match': (await fetch(address)).headers.get('etag')! };

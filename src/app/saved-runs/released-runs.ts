@@ -35,7 +35,10 @@ export function importReleasedRuns(
   // The oldest releases gave the run no id, and 0 stands for a visit.
   const own = storedRunOf({ id: runId || 1, fragment, playhead, text: fragment ? '' : large });
   if (!own?.text) return null;
-  if (keep(own) && writeRunText(place, JSON.stringify(own), OWN_RUN_KEY)) {
+  // An import that failed for lack of space runs again, and must not replace a newer run.
+  const isMoved = (): boolean =>
+    readRunText(place, OWN_RUN_KEY) !== '' || writeRunText(place, JSON.stringify(own), OWN_RUN_KEY);
+  if (keep(own) && isMoved()) {
     writeSaved(place, { ...saved, fragment: NOTHING_SAVED.fragment });
     writeRunText(place, '', LARGE_RUN_KEY);
   }

@@ -38,6 +38,8 @@ class SavedRuns {
   private tabRun: StoredRun | null;
   /** By id, the text that this tab last opened or saved: the version that its next change replaces. */
   private readonly texts = new Map<number, string>();
+  /** The id of the run that was opened from storage, until it has been saved. */
+  private openedId: number | null = null;
   private readonly encoded = new WeakMap<State['run'], { parts: unknown[]; text: string }>();
 
   constructor(app: AppParts) {
@@ -47,7 +49,7 @@ class SavedRuns {
     const [inTab, shared] = [tabStorage, storage].map((place) =>
       importReleasedRuns(work, place, storage),
     );
-    this.tabRun = inTab ?? this.readOwn(tabStorage) ?? shared ?? null;
+    this.tabRun = this.readOwn(tabStorage) ?? inTab ?? (this.readOwn(storage) ? null : shared!);
     if (!ports.embedded) this.reportDamagedItems();
     work.status.setState({ ownRunText: this.lastOwn?.text });
     this.offerEarlier();
@@ -87,6 +89,7 @@ class SavedRuns {
   opened({ id, text }: StoredRun): void {
     const { ownRunId } = this.app.store.getState();
     this.texts.set(ownRunId ?? 0, text);
+    this.openedId = ownRunId;
     if (id === ownRunId) this.tabRun ??= this.lastOwn;
   }
 
@@ -159,6 +162,10 @@ class SavedRuns {
     };
     const [before, isChanged] = [this.lastOwn, this.texts.get(run.id) !== run.text];
     const isReplacing = before?.id !== run.id;
+    // Undo has returned to a run as it once was, which must not replace what the run has become since.
+    if (isReplacing && this.openedId !== run.id && this.texts.has(run.id))
+      this.texts.set(run.id, run.text);
+    this.openedId = null;
     if (isReplacing && before && isWorthKeeping(before)) keepRun(work, before, before.text);
     const isAdded = this.saveItem(run, hasWork(state), state.playing);
     // Playing is no change, so it never takes the place of a run that another tab has changed.
@@ -195,7 +202,9 @@ class SavedRuns {
     const isChanged = earlierText !== run.text;
     if (!isChanged && isPlaying) return false;
     const item = runItems(work).find(({ text }) => text === earlierText);
-    if (isChanged && (isWanted || item?.name)) return keepRun(work, run, earlierText);
+    // An unchanged run has no item if storage was full, or if another tab has changed the item.
+    if (isChanged ? isWanted || item?.name : isWanted && !item)
+      return keepRun(work, run, earlierText);
     if (item && isChanged) work.remove(item.id);
     else if (item && !isAlike(runOfItem(item), run))
       work.restore({ ...item, place: itemOfRun(run).place! });

@@ -9,6 +9,7 @@ export interface RunVersion {
   readonly run: Run;
   /** Null if the run was a visit. */
   readonly ownRunId?: number | null;
+  readonly title?: string | null;
   readonly branches?: readonly Branch[];
   /** The settings that the user chose in Tunable mode, saved while another mode is active. */
   readonly savedTunableSettings: Run['settings'];

@@ -43,8 +43,12 @@ export function CheckOptions({
         </label>
       )}
       {doubtOf('numbered-operations') && modelButton(checked?.judgement.model, text.confirm)}
-      {modelButton(nilModels?.['literal'], text.nilIsEmpty)}
-      {modelButton(nilModels?.['lenient'], text.nilIsUnknown)}
+      {nilModels && (
+        <div className="panel-buttons">
+          {modelButton(nilModels['literal'], text.nilIsEmpty)}
+          {modelButton(nilModels['lenient'], text.nilIsUnknown)}
+        </div>
+      )}
       {unread.length > 0 && (
         <QuietButton onClick={() => historyCheck.recheck({ ignoredFields })}>
           {text.ignore({ fields: unread.join(', ') })}

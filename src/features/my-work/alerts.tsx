@@ -6,7 +6,7 @@ import { Banner } from '../../kit/banner.tsx';
 import { BRANCHES_KEPT_MAX } from '../../app/saved-runs/branch-limit.ts';
 import { EARLIER_RUNS_MAX } from '../../app/saved-runs/run-items.ts';
 import type { WorkAlert, WorkItem } from '../../app/state/work.ts';
-import { useScreen, useShell } from '../../kit/context.ts';
+import { useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { exportItem } from './export.ts';
 import { useNames } from './names.ts';
@@ -21,7 +21,6 @@ const warningOf = ({ kind, id }: WorkItem): string => (kind === 'run' ? kind : i
 export function WorkAlerts() {
   const text = useLazy(loadWork);
   const { unsavedItems, alerts } = useStore(useShell().app.work.status);
-  const isPresenting = useScreen(({ isPresenterView }) => isPresenterView);
   const nameOf = useNames(text, [...unsavedItems, ...alerts.map(({ item }) => item)]);
   // A further edit makes a new object, so its warning returns.
   const [downloaded, setDownloaded] = useState<readonly WorkItem[]>([]);
@@ -50,8 +49,7 @@ export function WorkAlerts() {
       />
     );
   }
-  // These can wait until a talk is over.
-  if (!alerts[0] || isPresenting) return null;
+  if (!alerts[0]) return null;
   const alike = alerts.filter(({ kind }) => kind === alerts[0]!.kind);
   return <AlertBanner {...{ text, nameOf }} alerts={alike} />;
 }

@@ -3,6 +3,7 @@ import { modeOfRun } from '../../app/run/branch-tree.ts';
 import { openStored, runOfItem } from '../../app/saved-runs/stored-run.ts';
 import { isPlayground } from '../../app/state/destinations.ts';
 import type { WorkItem } from '../../app/state/work.ts';
+import type { Intervention } from '../../engine/index.ts';
 import type { LinkContent } from '../../formats/link/link.ts';
 import { loadGallery } from '../../i18n/gallery/load.ts';
 import { useMessages } from '../../kit/context.ts';
@@ -26,6 +27,18 @@ const loadMaps: Load<Texts> = async (language) => (await loadGallery(language)).
 const loadSystems: Load<Texts> = async (language) =>
   (await import('../../views/systems/load-system.ts')).loadTexts(language);
 
+const FAULTS: ReadonlySet<Intervention['kind']> = new Set([
+  'cut',
+  'crash',
+  'pause',
+  'block',
+  'hold',
+  'skew',
+  'set',
+  'storm',
+  'message',
+]);
+
 export type NameOf = (item: WorkItem) => string;
 
 /** Null until the names of the runs among `items` have loaded. */
@@ -39,7 +52,7 @@ export function useNames(
   const maps = useLazy(loadMaps);
   const systems = useLazy(hasSystem ? loadSystems : null);
   if (!text || !maps) return null;
-  const titleOf = ({ run, title }: LinkContent): string => {
+  const titleOf = ({ run, title, branches }: LinkContent): string => {
     const { scenario, interventions } = run;
     const requestCount = interventions.filter(({ kind }) => kind === 'invoke').length;
     const map =
@@ -47,8 +60,13 @@ export function useNames(
         ? ((systems ?? maps)[scenario]?.['name'] ?? scenario)
         : scenario.name;
     const mode = words.rules[modeOfRun(run) ?? 'cp'].technicalName;
-    const faultCount = interventions.length - requestCount;
-    return text.runTitle({ map: title ?? map, mode, faultCount, requestCount });
+    const faultCount = interventions.filter(({ kind }) => FAULTS.has(kind)).length;
+    const counts = [
+      faultCount > 0 && text.faults({ faultCount }),
+      requestCount > 0 && text.requests({ requestCount }),
+      branches.length > 1 && text.branches({ branchCount: branches.length }),
+    ].filter(Boolean);
+    return `${title ?? map}, ${mode}${counts.length > 0 ? `: ${counts.join(', ')}` : ''}`;
   };
   return (item) => {
     const content = contentOf(item);

@@ -7,7 +7,7 @@ import { fragmentIn, queryIn } from '../../formats/link/address.ts';
 import type { OpenProblem, WorkItemOpener } from '../../kit/feature.ts';
 import { installedFeatures } from '../../kit/registry.ts';
 
-/** A run opens on the map. Its file is read as any run file is. */
+/** A run opens on the map. Its file needs no reader of its own. */
 const RUN_FORM: WorkItemOpener = {
   kinds: ['run'],
   readFile: () => null,

@@ -48,7 +48,8 @@ export function WorkRow(props: {
       <div className="work-name">
         <bdi>{name}</bdi>{' '}
         <small>
-          {isCurrent ? text.currentRun : text.kinds[item.kind]} · {when}
+          {!isDamaged && `${isCurrent ? text.currentRun : text.kinds[item.kind]} · `}
+          {when}
         </small>
       </div>
       <div className="work-actions">

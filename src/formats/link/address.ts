@@ -1,7 +1,7 @@
 /** Reads an address as chat apps, mail and people pass it on. The page and the commands all read links through this. */
 
 /** What a sentence, a bracket or a chat app leaves after an address, also escaped. The last is Hindi's full stop. */
-const TRAILING = /(?:[\s.,;:!)\]>'"*।]|%(?:0A|0D|20|22|27|29|3E|5D|E0%A5%A4)){1,9}$/i;
+const TRAILING = /(?:[\s.,;:!)\]>'"*।”’…]|%(?:0[AD]|2[0279CE]|3E|5D|E0%A5%A4|E2%80%..)){1,9}$/i;
 /** A run's link, or the short address of a lesson's step. */
 const FRAGMENT = /^\d+\.[\w-]*|^[\w-]+/;
 /** Where a mail filter has escaped the `#` of either. */
@@ -18,7 +18,7 @@ export interface Address {
 
 export function readAddress(text: string): Address {
   const unescaped = text.includes('#') ? text : text.replace(ESCAPED_HASH, '#');
-  const [before = '', fragment] = unescaped.trim().split('#');
+  const [before = '', fragment] = unescaped.trim().split(/#+/);
   const [page = '', ...queries] = before.split('?');
   const parts = queries.flatMap((query) => query.split(/&(?:amp;)?/));
   return {

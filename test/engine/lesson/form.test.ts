@@ -137,13 +137,13 @@ describe('share links for lessons', () => {
     expect(fragment.length).toBeLessThan(LINK_CHARACTERS.lesson);
   });
 
-  test('decoding reports a share link as damaged if its lesson step is negative', () => {
+  test('a share link is not written if its lesson step is negative', () => {
     const link = encodeLink({
       run: runOf({}),
       playhead: 0,
       lesson: { source: 'pending', step: -1, talkMinutes: 0 },
     });
-    expect(link.ok && decodeLink(link.value)).toMatchObject({
+    expect(link).toMatchObject({
       problem: { kind: 'damaged', field: 'lesson' },
     });
   });

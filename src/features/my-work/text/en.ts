@@ -20,8 +20,9 @@ export const en = {
   runsLead: (p: { limit: number }) =>
     `Your current run, and the last ${p.limit} before it. Rename one to keep it for good.`,
   currentRun: 'Your current run',
-  runTitle: (p: { map: string; mode: string; faultCount: number; requestCount: number }) =>
-    `${p.map}, ${p.mode}: ${plural(p.faultCount, 'fault or repair', 'faults or repairs')}, ${plural(p.requestCount, 'request')}`,
+  faults: (p: { faultCount: number }) => plural(p.faultCount, 'fault'),
+  requests: (p: { requestCount: number }) => plural(p.requestCount, 'request'),
+  branches: (p: { branchCount: number }) => plural(p.branchCount, 'branch', 'branches'),
   cannotOpen: 'It cannot be opened, but you can export it',
   foundDamaged: (p: { itemCount: number }) =>
     `${plural(p.itemCount, 'saved item is', 'saved items are')} damaged, or from a newer version. My work keeps what is left.`,

@@ -21,8 +21,9 @@ export const hiLatn: WorkMessages = {
   runsLead: (p) =>
     `Aapka abhi wala run, aur usse pehle ke ${p.limit}. Kisi ko hamesha rakhna ho, toh uska naam badal dijiye.`,
   currentRun: 'Aapka abhi wala run',
-  runTitle: (p) =>
-    `${p.map}, ${p.mode}: ${plural(p.faultCount, 'fault ya repair', 'faults ya repairs')}, ${plural(p.requestCount, 'request', 'requests')}`,
+  faults: (p) => plural(p.faultCount, 'fault', 'faults'),
+  requests: (p) => plural(p.requestCount, 'request', 'requests'),
+  branches: (p) => plural(p.branchCount, 'branch', 'branches'),
   cannotOpen: 'Yeh khul nahi sakta, par export ho sakta hai',
   foundDamaged: (p) =>
     `${plural(p.itemCount, 'saved item kharab hai, ya naye version ka hai', 'saved items kharab hain, ya naye version ke hain')}. Jo bacha hai, woh “Mera kaam” mein hai.`,

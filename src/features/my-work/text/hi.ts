@@ -20,8 +20,9 @@ export const hi: WorkMessages = {
   runsLead: (p) =>
     `आपका अभी वाला रन, और उससे पहले के ${p.limit}। किसी को हमेशा रखना हो, तो उसका नाम बदल दीजिए।`,
   currentRun: 'आपका अभी वाला रन',
-  runTitle: (p) =>
-    `${p.map}, ${p.mode}: ${plural(p.faultCount, 'ख़राबी या मरम्मत', 'ख़राबियाँ या मरम्मतें')}, ${count(p.requestCount)} रिक्वेस्ट`,
+  faults: (p) => plural(p.faultCount, 'ख़राबी', 'ख़राबियाँ'),
+  requests: (p) => `${count(p.requestCount)} रिक्वेस्ट`,
+  branches: (p) => `${count(p.branchCount)} branch`,
   cannotOpen: 'यह खुल नहीं सकता, पर एक्सपोर्ट हो सकता है',
   foundDamaged: (p) =>
     `${plural(p.itemCount, 'सेव किया आइटम ख़राब है, या नए वर्ज़न का है', 'सेव किए आइटम ख़राब हैं, या नए वर्ज़न के हैं')}। जो बचा है, वह “मेरा काम” में है।`,
