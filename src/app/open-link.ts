@@ -56,9 +56,9 @@ export function openEntry(app: AppParts, fragment: string, id: number | null | u
 
 /** A link is a visit, under a banner, unless it is the very address of the user's own run. */
 function followLink(app: AppParts, fragment: string, addsEntry: boolean): boolean {
-  const { own } = savedRuns(app);
-  if (fragment !== '' && own?.fragment === fragmentIn(fragment) && showStored(app, own, addsEntry))
-    return true;
+  const runs = savedRuns(app);
+  const own = runs.isOwnAddress(fragmentIn(fragment)) && runs.own;
+  if (own && showStored(app, own, addsEntry)) return true;
   const isOpen = open(app, openFragment(fragment), { addsEntry });
   if (!isOpen) return false;
   // A link that is followed anew opens at its own moment.

@@ -2,6 +2,7 @@ import type { Run } from '../engine/index.ts';
 import { STANDARD_SETTINGS } from './run/initial.ts';
 import { currentMode } from './run/main-service.ts';
 import { sameTraffic } from './run/traffic.ts';
+import { changeableOf, hasWork } from './saved-runs/stored-run.ts';
 import { isPlayground, playgroundOf } from './state/destinations.ts';
 import type { Playground } from './state/destinations.ts';
 import type { State } from './state/state.ts';
@@ -25,7 +26,11 @@ export function openPlayground(
   const state = store.getState();
   const isVisit = state.ownRunId === null;
   if (wanted) {
-    if (wanted !== playgroundOf(state)) opener.openScenario(wanted, carriedFrom(state));
+    if (wanted !== playgroundOf(state)) {
+      opener.openScenario(wanted, carriedFrom(state));
+      if (!isVisit && hasWork(changeableOf(state)))
+        store.setState({ notice: { key: 'putAside', parameters: {}, action: 'bring-back' } });
+    }
   } else if (isVisit) {
     actions.pushHistoryEntry();
     store.setState({ notice: null });

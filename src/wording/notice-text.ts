@@ -44,6 +44,7 @@ export function noticeText(words: Messages, notice: Notice): string {
     case 'outOfLimits':
     case 'cutShort':
     case 'address':
+    case 'putAside':
       return notices.notFetched;
     case 'undone':
       return notices.undone({ actionName: undoneText(words, notice) });

@@ -194,6 +194,7 @@ export function openedText(context: ProblemTextContext, notice: Notice): string 
   if (notice.key === 'intervention') return interventionText(context, notice);
   const limits = { interventions: count(LIMITS.interventions), minutes: LIMITS.played / 60e6 };
   if (notice.key === 'too-many') return problems.tooManyInterventions(limits);
+  if (notice.key === 'putAside') return problems.putAside;
   if (notice.key === 'cutShort') return problems.cutShort(limits);
   if (notice.key === 'address')
     return problems.address({ name: String(notice.parameters['name']) });

@@ -572,6 +572,21 @@ test.each([
   return travel(names.map((name) => all.find((one) => one.toString() === name)!));
 });
 
+test('a reload that began just before a change was saved shows one’s own run with that change', async () => {
+  const model = await startJourney();
+  const { tab } = model;
+  const { url } = tab.entries[tab.index]!;
+  await press(model, (actions) => actions.setMode('ap'));
+  const own = screenOf(tab.state);
+  tab.close();
+  // Chromium reloads the earlier address, without the state of its entry.
+  tab.close = () => undefined;
+  Object.assign(tab.entries[tab.index]!, { url, state: null });
+  await tab.reload();
+  expect([screenOf(tab.state), tab.state.sharedRun ?? null]).toEqual([own, null]);
+  tab.app.stop();
+});
+
 test('an address opens as a chat passes it on, and one that names nothing says so', async () => {
   const model = await startJourney();
   const { tab } = model;

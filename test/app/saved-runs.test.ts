@@ -56,17 +56,18 @@ describe('earlier runs', () => {
     expect(page.runs()).toEqual([page.state().run]);
   });
 
-  test('the last ten are kept besides the named ones, and the page names the one that goes', () => {
+  test('the last ten are kept besides those with a name or a named branch, and the page names the one that goes', () => {
     const page = open();
-    const made = Array.from({ length: EARLIER_RUNS_MAX + 3 }, (_, i) => {
+    const made = Array.from({ length: EARLIER_RUNS_MAX + 4 }, (_, i) => {
       page.press((actions) => actions.openScenario('mumbai'));
       cutAt(page, 1100 + i);
       if (i === 0) page.app.work.rename(page.app.work.list()[0]!.id, 'first');
+      if (i === 1) name(page, 'second');
       return page.state().run;
     });
-    expect(page.runs()).toEqual(made.toSpliced(1, 1).toReversed());
+    expect(page.runs()).toEqual(made.toSpliced(2, 1).toReversed());
     expect(page.alerts().map(({ kind, item }) => [kind, openStored(runOfItem(item))?.run])).toEqual(
-      [['oldestRun', made[1]]],
+      [['oldestRun', made[2]]],
     );
   });
 
@@ -98,6 +99,7 @@ describe('earlier runs', () => {
     cutAt(page, 1200);
     const first = page.state().run;
     page.press((actions) => actions.openPlayground('india'));
+    expect(page.state().notice).toMatchObject({ key: 'putAside', action: 'bring-back' });
     page.press((actions) => actions.bringBackRun());
     cutAt(page, 1100);
     name(page, 'later');

@@ -1,9 +1,10 @@
 /** The runs among the items of My work. */
 import { newItem } from '../my-work/library.ts';
 import type { WorkAlert, WorkItem, WorkLibrary } from '../state/work.ts';
+import { openStored, runOfItem } from './stored-run.ts';
 import type { StoredRun } from './stored-run.ts';
 
-/** How many earlier runs are kept, besides those that the user has named. */
+/** How many earlier runs are kept, besides those that have a name or a named branch. */
 export const EARLIER_RUNS_MAX = 10;
 
 /** Newest first. */
@@ -34,13 +35,20 @@ export function keepRun(work: WorkLibrary, run: StoredRun, earlierText?: string)
   return !earlier;
 }
 
+const hasNamedBranch = (item: WorkItem): boolean =>
+  openStored(runOfItem(item))?.branches.some(({ name }) => name !== null) === true;
+
 /** Removes the unnamed runs past the limit, and says so. Those with a text in `inUse` do not count. */
 export function dropOldestRuns(work: WorkLibrary, inUse: readonly (string | undefined)[]): void {
   const earlier = runItems(work).filter(({ name, text }) => name === '' && !inUse.includes(text));
   const distinct = earlier.filter(
     (item) => item === earlier.find(({ text }) => text === item.text),
   );
-  const kept = distinct.slice(0, EARLIER_RUNS_MAX);
-  for (const item of earlier) if (!kept.includes(item)) work.remove(item.id);
-  alertOf(work, 'oldestRun', distinct.slice(EARLIER_RUNS_MAX));
+  // Reading every run takes time, so that waits until one may have to go.
+  const counted =
+    distinct.length > EARLIER_RUNS_MAX ? distinct.filter((one) => !hasNamedBranch(one)) : [];
+  const oldest = counted.slice(EARLIER_RUNS_MAX);
+  for (const item of earlier)
+    if (!distinct.includes(item) || oldest.includes(item)) work.remove(item.id);
+  alertOf(work, 'oldestRun', oldest);
 }

@@ -30,6 +30,9 @@ import type { StoredRun } from './stored-run.ts';
 const VISIT_KEY = 'cap-local-visit';
 /** Holds the ids of the damaged items that the user has been told of. */
 const DAMAGED_KEY = 'cap-local-damaged';
+/** Holds the last few addresses of the tab's own run. */
+const ADDRESSES_KEY = 'cap-local-own-addresses';
+const ADDRESSES_MAX = 4;
 const STORED = ['branches', 'comparedRuns', 'title', 'lock', 'savedTunableSettings'] as const;
 
 class SavedRuns {
@@ -83,6 +86,20 @@ class SavedRuns {
     );
     const exact = runs.find((run) => run.fragment === fragment);
     return exact ?? (ownRunId === null ? undefined : runs[0]);
+  }
+
+  /**
+   * True if `fragment` is the address of the user's own run. A reload takes the address that it began with, and Chromium
+   * forgets whose that was if the run is saved before the page has gone.
+   */
+  isOwnAddress(fragment: string): boolean {
+    const isReload = this.app.ports.reloaded === true && !this.app.opener.hasRun;
+    const addresses = [this.own?.fragment, ...(isReload ? this.ownAddresses : [])];
+    return fragment !== '' && addresses.includes(fragment);
+  }
+
+  private get ownAddresses(): string[] {
+    return readRunText(this.app.tabStorage, ADDRESSES_KEY).split(' ');
   }
 
   /** Records that the run on screen has come from `stored`. */
@@ -173,6 +190,8 @@ class SavedRuns {
     const json = JSON.stringify(run);
     for (const place of isShared ? [ports.storage, ports.tabStorage] : [ports.tabStorage])
       if (readRunText(place, OWN_RUN_KEY) !== json) writeRunText(place, json, OWN_RUN_KEY);
+    const addresses = new Set([fragment, ...(isReplacing ? [] : this.ownAddresses)]);
+    writeRunText(ports.tabStorage, [...addresses].slice(0, ADDRESSES_MAX).join(' '), ADDRESSES_KEY);
     this.tabRun = run;
     if (work.status.getState().ownRunText !== run.text)
       work.status.setState({ ownRunText: run.text });

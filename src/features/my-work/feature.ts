@@ -10,9 +10,9 @@ export const feature: Feature = {
       parent: 'tools',
       title: { en: 'My work', 'hi-Latn': 'Mera kaam', hi: 'मेरा काम' },
       hint: {
-        en: 'Saved topologies, decisions and demos; open a file',
-        'hi-Latn': 'Save ki hui topology, faisle aur demos; file kholiye',
-        hi: 'सेव की हुई topology, फ़ैसले और डेमो; फ़ाइल खोलिए',
+        en: 'Your runs, topologies and demos; open a file',
+        'hi-Latn': 'Aapke runs, topologies aur demos; file kholiye',
+        hi: 'आपके रन, topology और डेमो; फ़ाइल खोलिए',
       },
       load: async () => (await import('./page.tsx')).MyWork,
       formerIds: ['open'],

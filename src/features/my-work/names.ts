@@ -39,6 +39,9 @@ const FAULTS: ReadonlySet<Intervention['kind']> = new Set([
   'message',
 ]);
 
+/** A run's title quotes this many names of its branches. */
+const NAMES_MAX = 3;
+
 export type NameOf = (item: WorkItem) => string;
 
 /** Null until the names of the runs among `items` have loaded. */
@@ -65,6 +68,7 @@ export function useNames(
       faultCount > 0 && text.faults({ faultCount }),
       requestCount > 0 && text.requests({ requestCount }),
       branches.length > 1 && text.branches({ branchCount: branches.length }),
+      ...branches.flatMap(({ name }) => (name === null ? [] : `“${name}”`)).slice(0, NAMES_MAX),
     ].filter(Boolean);
     return `${title ?? map}, ${mode}${counts.length > 0 ? `: ${counts.join(', ')}` : ''}`;
   };

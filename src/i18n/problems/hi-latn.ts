@@ -238,6 +238,7 @@ export const hiLatn: ProblemMessages = {
     p.otherWarningCount === '0'
       ? `${p.firstWarning} “${p.editorLabel}” mein yeh field dikhega.`
       : `${p.firstWarning} “${p.editorLabel}” mein yeh dikhega; aise aur fields: ${p.otherWarningCount}.`,
+  putAside: 'Aapka pichhla run “Mera kaam” mein hai.',
   tooManyInterventions: (p) =>
     `Yeh nahi hua: ek run mein zyada se zyada ${p.interventions} faults aur requests aate hain. Kuch undo kijiye, ya phir se shuru kijiye.`,
   outOfLimits: (p) => `Yeh nahi hua. ${p.reason}`,

@@ -226,6 +226,7 @@ export const hi: ProblemMessages = {
     p.otherWarningCount === '0'
       ? `${p.firstWarning} “${p.editorLabel}” में यह फ़ील्ड दिखेगी।`
       : `${p.firstWarning} “${p.editorLabel}” में यह दिखेगी; ऐसी और फ़ील्ड: ${p.otherWarningCount}।`,
+  putAside: 'आपका पिछला रन “मेरा काम” में है।',
   tooManyInterventions: (p) =>
     `यह नहीं हुआ: एक रन में ज़्यादा से ज़्यादा ${p.interventions} ख़राबियाँ और रिक्वेस्ट आती हैं। कुछ को Undo कीजिए, या फिर से शुरू कीजिए।`,
   outOfLimits: (p) => `यह नहीं हुआ। ${p.reason}`,

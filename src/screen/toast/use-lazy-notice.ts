@@ -67,6 +67,7 @@ const OPENED: ReadonlySet<Notice['key']> = new Set([
   'outOfLimits',
   'cutShort',
   'address',
+  'putAside',
 ]);
 
 /** Loads the text for notices about an opened file, plus the editor's messages, which name the file's fields. */

@@ -18,7 +18,7 @@ export const en = {
   },
   runs: 'Runs',
   runsLead: (p: { limit: number }) =>
-    `Your current run, and the last ${p.limit} before it. Rename one to keep it for good.`,
+    `Your current run, and the last ${p.limit} before it. One that has a name, or a named branch, stays for good.`,
   currentRun: 'Your current run',
   faults: (p: { faultCount: number }) => plural(p.faultCount, 'fault'),
   requests: (p: { requestCount: number }) => plural(p.requestCount, 'request'),

@@ -19,7 +19,7 @@ export const hiLatn: WorkMessages = {
   },
   runs: 'Runs',
   runsLead: (p) =>
-    `Aapka abhi wala run, aur usse pehle ke ${p.limit}. Kisi ko hamesha rakhna ho, toh uska naam badal dijiye.`,
+    `Aapka abhi wala run, aur usse pehle ke ${p.limit}. Jis run ko, ya uski kisi branch ko, aapne naam diya hai, woh hamesha rehta hai.`,
   currentRun: 'Aapka abhi wala run',
   faults: (p) => plural(p.faultCount, 'fault', 'faults'),
   requests: (p) => plural(p.requestCount, 'request', 'requests'),

@@ -18,7 +18,7 @@ export const hi: WorkMessages = {
   },
   runs: 'रन',
   runsLead: (p) =>
-    `आपका अभी वाला रन, और उससे पहले के ${p.limit}। किसी को हमेशा रखना हो, तो उसका नाम बदल दीजिए।`,
+    `आपका अभी वाला रन, और उससे पहले के ${p.limit}। जिस रन को, या उसकी किसी branch को, आपने नाम दिया है, वह हमेशा रहता है।`,
   currentRun: 'आपका अभी वाला रन',
   faults: (p) => plural(p.faultCount, 'ख़राबी', 'ख़राबियाँ'),
   requests: (p) => `${count(p.requestCount)} रिक्वेस्ट`,
