@@ -7,7 +7,7 @@ const words = (pattern: string): RegExp =>
     'iu',
   );
 
-const STUDENT = `students?|candidate|participant|learner|applicant|pupil|child|vidyarthi|chh?atra
+const STUDENT = `students?|candidate|participant|learner|applicant|pupil|child|trainee|attendee|respondent|vidyarthi|chh?atra
   |छात्रा?|विद्यार्थी|परीक्षार्थी|अभ्यर्थी`;
 export const NAME = words('(?:first|last|full|sur|student)?names?|naam|नाम|उपनाम|सरनेम');
 export const IDENTITY = words(
@@ -19,16 +19,31 @@ const LAST_NAME = words('(?:last|family|sur) ?names?|सरनेम|उपन�
 const FULL_NAME = words('full ?name|poora|pura|पूरा');
 
 const OTHER_PERSON = words(
-  `(?:father|mother|parent|guardian|husband|spouse|teacher|faculty|instructor|professor|tutor|mentor|guide|partner)s?(?:name)?
-  |pita|mata|abhibhavak|shikshak|पिता(?:जी)?|माता(?:जी)?|माँ|पति|अभिभावक|संरक्षक|शिक्षक|शिक्षिका|अध्यापक|अध्यापिका`,
+  `(?:father|mother|parent|guardian|husband|spouse|teacher|faculty|instructor|professor|tutor|mentor|guide|partner
+  |dad|daddy|papa|pappa|mum|mummy|mom|mommy|mama|mamma|grand(?:father|mother|parent)|wife|brother|sister|sibling|uncle|aunt
+  |relative|carer|caregiver|nominee|friend|lecturer|prof|principal|hod|supervisor|advis[eo]r|coordinator|examiner)s?(?:name)?
+  |(?:son|daughter|care) of|[sdwc]/o|(?:pita|mata|guru)a?(?:ji)?|maa|pati|patni|walid|sanrakshak|adhyapak|adhyapika|shikshika
+  |पापा|मम्मी|मां|पत्नी|पालक|वालिद|पैरेंट|गार्जियन|टीचर|गुरु(?:जी)?|प्राध्यापक|प्राचार्य|प्रधानाचार्य|मार्गदर्शक
+  |abhibhaa?vak|shikshak|पिता(?:जी)?|माता(?:जी)?|माँ|पति|अभिभावक|संरक्षक|शिक्षक|शिक्षिका|अध्यापक|अध्यापिका`,
 );
 /** These rule out a name, but not an identifier: a "College ID" is the student's. */
 const THING = words(
   `(?:group|team|college|school|institute|institution|university|department|branch|course|class|section|project
-  |assignment|quiz|task|file|user)s?|vidyalaya|(?:महा|विश्व)?विद्यालय|क[ॉा]लेज|स्कूल|संस्थान|संस्था|टीम|समूह|कक्षा`,
+  |assignment|quiz|task|file|user|company|organi[sz]ation|hostel|subject|topic|exam|program(?:me)?|app|repo(?:sitory)?
+  |scenario|village|city|district)s?|(?:maha|vishwa)?vidyalaya?|pariyojana|परियोजना|प्रोजेक्ट|ग्रुप|विषय|विभाग|ग[ाँं]+व
+  |(?:महा|विश्व)?विद्यालय|क[ॉा]लेज|स्कूल|संस्थान|संस्था|टीम|समूह|कक्षा`,
 );
 /** What follows the subject of a heading, as in "Name (as in school records)" or "Name and class". */
 const ASIDE = /(?<=name|naam|नाम) ?(?:\( ?(?:as|in|with|same)|as|in|and|with|&|,)(?![a-z]).*/i;
+/** Says whose name is not wanted, as in "Name (not father's)". */
+const DENIAL = new RegExp(
+  `\\([^()]*${words("not|don['’]t|nahi?n?|नहीं").source}[^()]*\\)|[,;:–-] *(?:not|do not|don['’]t) .*`,
+  'giu',
+);
+/** Captures the owner in "Warden's name", "Name of the warden" and "Warden ka naam". */
+const OWNER =
+  /([\p{L}\p{M}]+)(?:['’]s (?:\w+ )?name| (?:k[ai]|का|की) (?:\S+ )?(?:naam|नाम))|name of (?:the |your )?(.+)/iu;
+const OF_WRITER = words(`${STUDENT}|your|aapka|apna|आपका|अपना`);
 /** Words that do not say whose name it is. */
 const NEUTRAL = new RegExp(
   words(
@@ -51,13 +66,26 @@ export interface NameColumns {
 
 export function nameColumnsOf(header: readonly string[], linkColumn: number): NameColumns {
   const all = header.flatMap((cell, at) => {
-    const heading = cell.replace(/(?<=[a-z])(?=[A-Z])|_/g, ' ').replace(ASIDE, '');
+    const heading = cell
+      .replace(/(?<=[a-z])(?=[A-Z])|_/g, ' ')
+      .replace(DENIAL, '')
+      .replace(ASIDE, '');
     return at === linkColumn || ABOUT_A_QUESTION.test(cell) ? [] : { at, heading };
   });
   type Columns = typeof all;
   const having = (word: RegExp, among: Columns) => among.filter((one) => word.test(one.heading));
   const lacking = (word: RegExp, among: Columns) => among.filter((one) => !word.test(one.heading));
-  const isPlain = ({ heading }: Columns[number]) => !/\p{L}/u.test(heading.replace(NEUTRAL, ''));
+  const isNeutral = (text: string) => !/\p{L}/u.test(text.replace(NEUTRAL, ''));
+  const isPlain = ({ heading }: Columns[number]) => isNeutral(heading);
+  const isOwn = ({ heading }: Columns[number]) => {
+    const subject = heading.replace(/\(.*\)/, '');
+    return isNeutral(OF_WRITER.test(subject) ? subject : heading);
+  };
+  const hasOtherOwner = ({ heading }: Columns[number]) => {
+    const owner = OWNER.exec(heading)?.slice(1).join('') ?? '';
+    return !isNeutral(owner) && !OF_STUDENT.test(owner);
+  };
+  const identity = lacking(OTHER_PERSON, having(IDENTITY, all));
 
   // Canvas heads its names "Student".
   const named = all.filter(
@@ -70,17 +98,23 @@ export function nameColumnsOf(header: readonly string[], linkColumn: number): Na
       some.findIndex(({ heading }) => heading === one.heading) === i,
   );
   // A word that we do not know may be another owner, as in "Warden name".
-  const own = possible.some(isPlain) ? possible.filter(isPlain) : possible;
+  const own = possible.some(isOwn)
+    ? possible.filter(isOwn)
+    : possible.filter((one) => identity.length === 0 || !hasOtherOwner(one));
   const last = having(LAST_NAME, own);
   const first = having(FIRST_NAME, lacking(LAST_NAME, own));
   const others = lacking(FIRST_NAME, lacking(LAST_NAME, own));
-  const whole = [...having(OF_STUDENT, others), ...lacking(OF_STUDENT, others)];
+  const whole = [
+    ...having(OF_STUDENT, others),
+    ...having(OF_WRITER, lacking(OF_STUDENT, others)),
+    ...lacking(OF_WRITER, others),
+  ];
   const parts = [...(first.length > 0 ? first : lacking(FULL_NAME, whole.slice(0, 1))), ...last];
   const wholes = whole.map((one) => [one]);
   const isComplete = last.length > 0 && parts.length > last.length;
   const groups = [
     ...(isComplete ? [parts, ...wholes] : [...wholes, parts]),
-    lacking(OTHER_PERSON, having(IDENTITY, all)),
+    identity.filter((one) => !hasOtherOwner(one)),
   ];
   return {
     choices: groups.filter(({ length }) => length > 0).map((group) => group.map(({ at }) => at)),

@@ -111,6 +111,12 @@ test.each([
   ['माता/पिता का नाम', 'नाम:'],
   ['विद्यालय का नाम', 'विद्यार्थी का नाम'],
   ['Pita ka naam', 'Aapka naam'],
+  ['Name', 'Student’s Name (not father’s)'],
+  ['Name', 'Student name - not your parent’s'],
+  ['Name', 'Name of Student (BLOCK LETTERS)'],
+  ['नाम', 'छात्र का नाम (पिता का नहीं)'],
+  ['Father’s name (not the student’s)', 'Name (do not write your team’s)'],
+  ['Name as per father’s Aadhaar', 'Your name'],
 ])('of the columns “%s” and “%s”, the second is the student, and is named', (other, own) => {
   expect(listOf(`${other},${own},Link\nMohan,Asha,${A}`)).toMatchObject({
     names: ['Asha'],
@@ -126,6 +132,36 @@ test('a student without a name never gets a parent’s', () => {
   expect(names('Seat,Father', 'B4,Mohan')).toEqual(['B4']);
   expect(names('First name,Surname,First name,Surname', 'Asha,Rao,Uma,Rao')).toEqual(['Asha Rao']);
 });
+
+test.each([
+  "Dad's name",
+  'Mum name',
+  'Papa ka naam',
+  'Mataji ka naam',
+  'Abhibhavak name',
+  'S/o name',
+  'मम्मी का नाम',
+  'टीचर का नाम',
+  'प्रोजेक्ट का नाम',
+  'Supervisor name',
+  'Subject name',
+  'Team name',
+  'Landlord’s full name',
+  'Name of the warden',
+  'Student’s coach’s name',
+  'Chacha ka naam',
+  'दादी का नाम',
+])('a student is shown by roll number rather than by “%s”', (other) => {
+  expect(listOf(`${other},Roll No,Link\nMohan,31,${A}`)).toMatchObject({
+    names: ['31'],
+    nameColumns: [{ number: 2 }],
+  });
+});
+
+test.each(['Preferred name', 'Name of the student in English', 'Trainee’s name'])(
+  '“%s” is taken rather than the roll number',
+  (own) => expect(listOf(`Roll No,${own},Link\n31,Asha,${A}`).names).toEqual(['Asha']),
+);
 
 test('a lone column that may be somebody else’s name is named', () => {
   expect(listOf(`Warden name,Link\nMohan,${A}`).nameColumns).toMatchObject([{ number: 1 }]);
