@@ -70,18 +70,22 @@ function countBelow(ascending: ArrayLike<number>, bound: number): number {
 
 /**
  * Those of the answered `reads` that are marked as final. If there are none, the last read is final, as in Jepsen, with
- * the reads that overlap it, provided that they began after everything else had ended.
+ * the reads that overlap it, provided that they began after every write had ended.
  */
 function finalReads(
   reads: readonly RecordedOperation[],
   operations: readonly RecordedOperation[],
   { events }: RecordedHistory,
 ): readonly RecordedOperation[] {
-  const marked = reads.filter(({ call, end }) => events[call]!.isFinal ?? events[end]!.isFinal);
+  const isMarked = ({ call, end }: RecordedOperation) =>
+    events[call]!.isFinal ?? events[end]?.isFinal;
+  const marked = reads.filter(isMarked);
   if (marked.length > 0) return marked;
   // An operation whose outcome is unknown has no end. No read must show it, so only its call counts.
   const rest = operations
-    .filter(({ f, type }) => f !== 'read' || type !== 'ok')
+
+    // A read changes nothing. But an unanswered one that is marked as final says that those before it are not.
+    .filter((one) => one.f !== 'read' || isMarked(one))
     .reduce((latest, { call, end }) => Math.max(latest, end < Infinity ? end : call), -1);
   return reads.filter(({ call, end }) => call > rest && end > reads.at(-1)!.call);
 }

@@ -185,6 +185,11 @@ test.each<[string, Operation[], object | undefined]>([
     [op('add', 1, 0), op('add', 2, 1, 'info'), op('add', 3, 2), op('read', [3], 3)],
     { stale: 0, dirty: 0, lost: 1 },
   ],
+  ...['fail', 'info'].map((type): [string, Operation[], object] => [
+    `a set whose last answered read is followed by one that ends in ${type}`,
+    [op('add', 1, 0), op('add', 2, 1), op('read', [1], 2), op('read', null, 3, type)],
+    { stale: 0, dirty: 0, lost: 1 },
+  ]),
   [
     'a set whose last reads overlap each other',
     [op('add', 1, 0), op('add', 2, 1), op('read', [2], 2), op('read', [], 2.05)],
