@@ -1,3 +1,4 @@
+import { notation, withEdnShown } from '../engine/internal.ts';
 import type { Verdict } from '../engine/index.ts';
 import type { ExplainedRecordOperation, Explanation } from '../formats/history/explain.ts';
 import { recordVerdict } from '../formats/history/check.ts';
@@ -51,6 +52,7 @@ function objectOf(judged: JudgedRecord, words: RecordMessages): object {
     counts: judged.counts ?? {},
     ...(judged.requestedModels && { consistencyModels: judged.requestedModels }),
     ...(judged.sortedBy && { sortedBy: judged.sortedBy }),
+    ...(judged.duplicates && { duplicates: judged.duplicates }),
     ...(judged.inferredInitial && { assumed: judged.inferredInitial.value }),
     ...(judged.breaches.length > 0 && { breaches: judged.breaches.map(({ kind }) => kind) }),
     ...(judged.isolation && {
@@ -115,7 +117,11 @@ function linesOf(
   const { model, operations } = judged.judgement;
   const verdict = verdictText(words, judged);
   const broken = judged.breaches.map(({ kind, of, found, expected }) =>
-    rules.breaches[kind]({ subject: of ?? '', found: found ?? 0, expected: expected ?? 0 }),
+    rules.breaches[kind]({
+      subject: withEdnShown(of ?? ''),
+      found: found ?? 0,
+      expected: expected ?? 0,
+    }),
   );
   indented.push(...broken.map((sentence) => `  ${forTerminal(sentence)}.`));
   indented.push(...noteSentences(words, judged).map((sentence) => `  ${forTerminal(sentence)}`));
@@ -125,7 +131,7 @@ function linesOf(
   }
   if (judged.inferredInitial !== null) {
     indented.unshift(
-      `  ${messages.assumed({ initialValue: JSON.stringify(judged.inferredInitial.value) })}`,
+      `  ${messages.assumed({ initialValue: notation(judged.inferredInitial.value) })}`,
     );
   }
   return [

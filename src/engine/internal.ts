@@ -323,6 +323,7 @@ export type { RunObserver } from './kernel/ports.ts';
 export * from './measurements.ts';
 export * from './task-cache.ts';
 export { MARKS, marksOf } from './checker/marks.ts';
+export { asEdn, notation, withEdnShown } from './history/notation.ts';
 export type { AnomalyCounts, Mark } from './checker/marks.ts';
 export { LANE_CELLS, lanesOf } from './checker/lanes.ts';
 export type {

@@ -1,4 +1,5 @@
 import { useStore } from 'zustand';
+import { notation } from '../../engine/internal.ts';
 import type { JudgedHistory, JudgedRecord } from '../../app/jobs/history-check.ts';
 import type { JudgeMessages } from '../../i18n/consistency/en.ts';
 import {
@@ -117,7 +118,7 @@ function aboutText(
     ...(unknownBecause === null ? [] : [text.undecided[unknownBecause]]),
     ...(inferredInitial === null
       ? []
-      : [historyText.judged.assumed({ initialValue: JSON.stringify(inferredInitial.value) })]),
+      : [historyText.judged.assumed({ initialValue: notation(inferredInitial.value) })]),
   ].join(' ');
 }
 

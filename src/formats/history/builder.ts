@@ -4,14 +4,14 @@ import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../engine
 import type { EventStamp, HistoryTiming } from '../../engine/internal.ts';
 import { compareAnswers, spelledOut, withWholeSteps } from './answers.ts';
 import { balancesOf, withNamedBalances } from './balances.ts';
-import { disorderOf, ordersBy, separateClients } from './event-order.ts';
+import { disorderOf, joinedLogs, ordersBy, separateClients } from './event-order.ts';
 import type { SeparateClients } from './event-order.ts';
 import { outsideWritesOf, showsEarlierWrites, withEarliestInvocations } from './excerpt.ts';
 import { isIndependent, withSplitKeys } from './independent-keys.ts';
 import { initialCandidates } from './initial.ts';
 import type { InitialCandidates } from './initial.ts';
 import { RECORD_LIMITS } from './limits.ts';
-import { withLookalikesApart } from './lookalikes.ts';
+import { exactEvents, withLookalikesApart } from './lookalikes.ts';
 import {
   asRegister,
   asTransaction,
@@ -62,10 +62,13 @@ export interface BuiltHistory {
   readonly eventNumbers: readonly (number | null)[];
   /** Set if the events were taken in the order of this field, which is not that of the lines. */
   readonly sortedBy?: RecordedOrder['sortedBy'];
+  readonly duplicates?: RecordedOrder['duplicates'];
   /** Set if the file's times or indexes leave the order in doubt: the other orders that it may mean, as positions. */
   readonly disorder?: {
     readonly orders: readonly (readonly number[])[];
     readonly clients: SeparateClients | undefined;
+    /** Set if nothing says how joined logs interleave: the positions of each one's events. */
+    readonly logs?: readonly (readonly number[])[] | undefined;
     readonly warning: RecordWarning;
   };
   readonly warnings: readonly RecordWarning[];
@@ -204,7 +207,7 @@ export class HistoryBuilder {
   /** True if the indexes of quoted transactions show that others were left out. */
   private hasIndexGaps(): boolean {
     const indexes = this.origins.flatMap((origin) => origin?.index ?? []);
-    if (!this.lateInvokeError || indexes.length < this.clientEventCount) return false;
+    if (!this.lateInvokeError || indexes.length < this.origins.filter(Boolean).length) return false;
     return indexes.some((index) => index > this.events.length + this.nemesisCount);
   }
 
@@ -250,9 +253,15 @@ export class HistoryBuilder {
     const [concurrent, strict] = orders;
     const moved = new Map(concurrent.map((from, to) => [from, to]));
     const others = [[...this.events.keys()], strict].map((one) => one.map((i) => moved.get(i)!));
+    const logs = times().includes(null) ? joinedLogs(this.events, indexes) : undefined;
     this.reorder(concurrent);
     this.warnings.all.push(notice);
-    return { orders: others, clients: clients(), warning: notice };
+    return {
+      orders: others,
+      clients: clients(),
+      logs: logs?.map((log) => log.map((i) => moved.get(i)!)),
+      warning: notice,
+    };
   }
 
   private push(event: RecordedEvent, line: number, origin: EventOrigin | null = null): void {
@@ -322,14 +331,13 @@ export class HistoryBuilder {
     const isKeyed = metadata.independent ?? (!this.hasKeys && isIndependent(this.events));
     const split = (events: RecordedEvent[]) =>
       isKeyed ? withSplitKeys(events, this.lineNumbers) : events;
-    const exact = this.exactEvents();
+    const exact = exactEvents(this.events, this.origins);
     this.events = split(this.events);
     if (hasRenamedTransactions(this.events)) this.events = this.events.map(asTransaction);
     const register = asRegister(this.events, named);
     this.events = register?.events ?? this.events;
     const model = named ?? register?.model ?? inferModel(this.events, origin);
-    if (exact && Object.hasOwn(OPERATIONS[model], 'write'))
-      this.events = withLookalikesApart(this.events, split(exact));
+    if (exact) this.events = withLookalikesApart(model, this.events, split(exact));
     const isUntimed = this.lateInvokeError !== null;
     if (this.lateInvokeError && !isTransactional(model)) throw this.lateInvokeError;
     if (isUntimed) this.warnings.add('no-invocations', null);
@@ -378,6 +386,7 @@ export class HistoryBuilder {
       ...(excerpt && { excerpt }),
       eventNumbers: this.origins.map((origin) => origin?.number ?? null),
       ...(order.sortedBy && { sortedBy: order.sortedBy }),
+      ...(order.duplicates && { duplicates: order.duplicates }),
       ...(disorder && { disorder }),
       ...(stamps.some((stamp) => stamp && stamp.time !== null) && {
         timing: { stamps, faults: this.nemesis.spans },
@@ -385,16 +394,6 @@ export class HistoryBuilder {
       // Naming the model confirms what numbered operations mean.
       warnings: this.warnings.all.filter(({ kind }) => !named || kind !== 'numbered-operations'),
     };
-  }
-
-  /** The events with their values in exact form. Null if no value has one. */
-  private exactEvents(): RecordedEvent[] | null {
-    if (this.origins.every((origin) => origin?.exactValue === undefined)) return null;
-    return this.events.map((event, at) => {
-      // An invocation that an excerpt lacks was copied from the completion after it.
-      const { exactValue } = this.origins[at] ?? this.origins[at + 1]!;
-      return exactValue === undefined ? event : { ...event, value: ordered(exactValue) };
-    });
   }
 
   private check(model: RecordedModel, event: RecordedEvent, at: number): void {

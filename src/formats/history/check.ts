@@ -29,7 +29,7 @@ import type { FirstBreach, JudgedRecord, TransactionLevel } from './judged.ts';
 import { isUnchecked } from './models.ts';
 import { withLiteralNil } from './nil-reads.ts';
 import { RecordError } from './problem.ts';
-import { broken, inOtherOrders } from './record.ts';
+import { broken, byEachLog, inOtherOrders } from './record.ts';
 import type { ReadRecord } from './record.ts';
 import {
   answerWarnings,
@@ -55,6 +55,7 @@ export function judgeRecord(read: ReadRecord, options: RecordOptions = {}): Judg
     explanation: judged.explanation && withFilePlaces(judged.explanation, record),
     ...(violationEvent !== null && { violationEvent }),
     ...(record.sortedBy && { sortedBy: record.sortedBy }),
+    ...(record.duplicates && { duplicates: record.duplicates }),
   };
 }
 
@@ -182,6 +183,8 @@ function doubtAbout(
   const disagrees = (other: ReadRecord): boolean =>
     verdict === 'ok' ? verdictOf(other) !== 'ok' : verdictOf(other) === 'ok';
   if (verdict !== 'unknown' && inOtherOrders(record).some(disagrees)) return 'out-of-order';
+  if (verdict === 'violated' && byEachLog(record)?.every((log) => verdictOf(log) !== 'violated'))
+    return 'out-of-order';
   if (verdict !== 'ok') return null;
   // If no operation has a result, the file may have been misparsed.
   if (!hasResults(record.history) && !record.declaresModel) return 'unanswered';

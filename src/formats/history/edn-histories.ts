@@ -131,7 +131,7 @@ export class EdnHistories implements HistoryParser {
     if (current.firstError) return;
     try {
       const raw = rawEvent(event, line);
-      const exact = isNemesis(raw) ? undefined : current.exactForms.of(raw.f, source);
+      const exact = isNemesis(raw) ? undefined : current.exactForms.of(raw.f, raw.value, source);
       current.builder.add(exact ? { ...raw, exactValue: rawEvent(exact, line).value } : raw, line);
     } catch (error) {
       // Mark only this history as failed, so that later histories in the file are still read. A history that is not

@@ -4,8 +4,10 @@
  *
  * Output is JSON-like: keywords, characters and map keys become strings, lists and sets become arrays, and tags
  * are dropped. Symbols become `BareWord`. A set's elements are sorted, so that equal sets give equal arrays. The
- * exact form of a value has a set, a string, a character and a floating-point number as a text in EDN's notation.
+ * exact form of a value has a string, a character and a floating-point number as a text in EDN's notation, and marks
+ * each set.
  */
+import { SET, characterText, exactText } from './exact-form.ts';
 import { RECORD_LIMITS } from './limits.ts';
 import { RecordError, inputExcerpt } from './problem.ts';
 import { ordered } from './raw-event.ts';
@@ -225,15 +227,16 @@ export class EdnText {
     }
     if (first === '{') return this.readMap(depth);
     if (first === '[' || first === '(') return this.readItems(depth);
-    if (first === '"') return this.isExact ? `"${this.string()}"` : this.string();
-    if (first === '\\') return `${this.isExact ? '\\' : ''}${this.readCharacter()}`;
+    if (first === '"') return this.isExact ? JSON.stringify(this.string()) : this.string();
+    if (first === '\\')
+      return this.isExact ? characterText(this.readCharacter()) : this.readCharacter();
     if (first === '}' || first === ']' || first === ')') {
       throw new RecordError('unopened', this.lineAt(from), { closer: first });
     }
     if (this.text.startsWith('#{', from)) {
       this.offset++;
       const elements = sortedElements(this.readItems(depth));
-      return this.isExact ? `#{${elements.map(ednKeyName).join(' ')}}` : elements;
+      return this.isExact ? { [SET]: elements } : elements;
     }
     const token = this.match(TOKEN)!;
     if (this.offset === this.text.length && !this.ended) throw new NeedMoreInput();
@@ -294,7 +297,7 @@ export class EdnText {
     let fields: Record<string, Edn> = {};
     while (!this.consumeClosingBracket(from, depth)) {
       const key = this.readValue(depth + 1);
-      const name = ednKeyName(key);
+      const name = this.isExact && typeof key === 'object' ? exactText(key) : ednKeyName(key);
       if (Object.hasOwn(fields, name)) {
         throw new RecordError('twice', this.lineAt(this.offset), { field: inputExcerpt(name) });
       }
@@ -413,18 +416,21 @@ export function ednValue(text: string, line: number): { value: Edn; rest: string
   return { value, rest: reader.rest.trim() };
 }
 
-/** Only a register's values are compared in exact form, and only a text with one of these signs has another. */
-const REGISTER_OPERATIONS: readonly unknown[] = ['read', 'write', 'cas', 'update', 'get', 'put'];
+const HAS_FLOAT = /\d[.eEM]/;
 const HAS_EXACT_FORM = /["\\]|#\{|\d[.eEM]/;
 
 /** Reads the values of one history's operations again, in exact form. */
 export class ExactForms {
-  private isRegister = true;
+  private isSet = false;
 
-  /** `source` must be known to parse. Undefined if its exact form is no different, or is not needed. */
-  of(f: unknown, source: string): Edn | undefined {
-    this.isRegister &&= f === undefined || REGISTER_OPERATIONS.includes(f);
-    if (!this.isRegister || !HAS_EXACT_FORM.test(source)) return undefined;
+  /** `source` must be known to parse, and to hold `value`. Undefined if its exact form is no different, or is not needed. */
+  of(f: unknown, value: unknown, source: string): Edn | undefined {
+    this.isSet ||= f === 'add' || f === 'broadcast';
+    // A set's reads are most of its history, and only their elements are compared.
+    const parts: readonly unknown[] =
+      this.isSet && f === 'read' && Array.isArray(value) ? value : [value];
+    const areNumbers = parts.every((part) => typeof part === 'number');
+    if (value === null || !(areNumbers ? HAS_FLOAT : HAS_EXACT_FORM).test(source)) return undefined;
     const reader = new EdnText(1, true);
     reader.push(source);
     reader.end();

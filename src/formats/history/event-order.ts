@@ -82,3 +82,53 @@ export function disorderOf(
   if (!byIndex || (isTimed && new Set(given).size < given.length)) return null;
   return { field: 'index', at: byIndex.at, isSlight: false, orders: ordersBy(events, indexes) };
 }
+
+/** Each log costs a further check. */
+const MOST_LOGS = 8;
+
+/**
+ * The positions of the events of the longest logs, where a log ends when the index falls. Undefined unless the indexes
+ * fail to say how the logs interleave, because two processes share one, or a process's own fall.
+ */
+export function joinedLogs(events: readonly RecordedEvent[], indexes: Stamps) {
+  const logs: number[][] = [];
+  const [owners, latest] = [new Map<number, Process>(), new Map<Process, number>()];
+  let [previous, isInDoubt] = [Infinity, false];
+  for (const [at, { process }] of events.entries()) {
+    const index = indexes[at] ?? null;
+    if (index === null) continue;
+    isInDoubt ||= (owners.get(index) ?? process) !== process;
+    isInDoubt ||= index < (latest.get(process) ?? index);
+    owners.set(index, process);
+    latest.set(process, index);
+    if (index < previous) logs.push([]);
+    logs.at(-1)!.push(at);
+    previous = index;
+  }
+  if (!isInDoubt || logs.length < 2) return undefined;
+  return logs.sort((a, b) => b.length - a.length).slice(0, MOST_LOGS);
+}
+
+/**
+ * One log's operations in their order. Every other operation may take effect at any time, or never, so a violation in
+ * this history is one however the logs interleave.
+ */
+export function withOthersPending(
+  events: readonly RecordedEvent[],
+  log: readonly number[],
+): RecordedEvent[] {
+  const open = new Map<Process, number>();
+  const own = new Set<number>();
+  for (const at of log) {
+    const { process, type } = events[at]!;
+    const call = open.get(process);
+    if (type === 'invoke') open.set(process, at);
+    else if (call !== undefined) own.add(call).add(at);
+  }
+  const others = events.flatMap((event, at) =>
+    event.type === 'invoke' && !own.has(at)
+      ? { ...event, process: `${event.process} at event ${at}` }
+      : [],
+  );
+  return [...others, ...log.filter((at) => own.has(at)).map((at) => events[at]!)];
+}

@@ -67,6 +67,8 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
       readonly satisfiedEventualModel: RecordedModel | null;
       /** Set if the events were taken in the order of this field, which is not that of the lines. */
       readonly sortedBy?: 'index' | 'time';
+      /** How many events were left out as copies of others, if any were. */
+      readonly duplicates?: number;
       /** The fields that were not understood, if they stand in the way of a pass. */
       readonly unreadFields?: readonly string[];
       readonly warnings: readonly RecordWarning[];

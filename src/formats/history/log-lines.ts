@@ -79,7 +79,7 @@ export class LogLines implements HistoryParser {
       type,
       f,
       value: rejectSymbols(value, line),
-      exactValue: this.exactForms.of(f, payload),
+      exactValue: this.exactForms.of(f, value, payload),
       key: null,
     };
     const loggedAt = timeInText(LOGGED_AT.exec(text.slice(0, found.index))?.[0] ?? '');

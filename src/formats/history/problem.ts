@@ -1,4 +1,5 @@
 /** Errors in history files, as a kind and parameters. The messages are in i18n/. */
+import { withEdnShown } from '../../engine/internal.ts';
 
 export type RecordProblemKind =
   | 'unknown-format'
@@ -71,7 +72,7 @@ export function inputExcerpt(value: unknown): string {
   const text =
     typeof value === 'string' && value.trim() !== ''
       ? value
-      : (JSON.stringify(value) ?? String(value));
+      : withEdnShown(JSON.stringify(value) ?? String(value));
   return text.length > 60 ? `${text.slice(0, 60)}…` : text;
 }
 

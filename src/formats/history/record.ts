@@ -1,5 +1,6 @@
 import type { RecordedModel } from '../../engine/index.ts';
 import type { BuiltHistory, HistoryBuilder, HistoryMetadata } from './builder.ts';
+import { withOthersPending } from './event-order.ts';
 import type { HistoryFormat } from './models.ts';
 import { RecordError } from './problem.ts';
 import type { RecordProblem } from './problem.ts';
@@ -80,6 +81,16 @@ export function inOtherOrders({
   const apart = clients?.processes.map((process, at) => ({ ...history.events[at]!, process }));
   return [...inOrders(history.events, disorder?.orders), ...inOrders(apart ?? [], clients?.orders)];
 }
+
+/** If nothing says how joined logs interleave: for each log, the history with only that log's order. */
+export const byEachLog = ({
+  disorder,
+  ...record
+}: ReadRecord & { readonly kind: 'history' }): ReadRecord[] | undefined =>
+  disorder?.logs?.map((log) => ({
+    ...record,
+    history: { ...record.history, events: withOthersPending(record.history.events, log) },
+  }));
 
 /** Parses an initial value as a user types it: JSON, EDN's `nil`, or else a text. */
 export function initialValueOf(text: string): unknown {

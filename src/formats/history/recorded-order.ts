@@ -1,4 +1,5 @@
 /** Puts a file's events in the order in which they happened, where their indexes or times say what that is. */
+import { ordered } from './raw-event.ts';
 import type { RawEvent } from './raw-event.ts';
 import { isTimeOfDay, timeOf } from './timing.ts';
 
@@ -15,6 +16,8 @@ export interface RecordedOrder {
   readonly sortedBy?: 'index' | 'time';
   /** True if a call and another process's return share a time, and the lines cannot say which came first. */
   readonly hasTies?: boolean;
+  /** How many events were left out as copies of others. */
+  readonly duplicates?: number;
 }
 
 const SLIGHT = 0.001;
@@ -43,11 +46,49 @@ export function backwardSteps(stamps: readonly (number | null)[]) {
   return at < 0 ? null : { at, isSlight: largest <= SLIGHT * (latest - earliest) };
 }
 
+const clientsOf = (events: readonly FileEvent[]): RawEvent[] =>
+  events.flatMap(({ raw }) => (isNemesis(raw) ? [] : raw));
+const areDistinct = (indexes: readonly (number | null)[]): boolean =>
+  !indexes.includes(null) && new Set(indexes).size === indexes.length;
+
 export function inRecordedOrder(events: readonly FileEvent[]): RecordedOrder {
-  const clients = events.flatMap(({ raw }) => (isNemesis(raw) ? [] : raw));
+  const once = withoutCopies(events);
+  const duplicates = events.length - once.length;
+  return { ...byStamps(once), ...(duplicates > 0 && { duplicates }) };
+}
+
+/**
+ * Rotated logs may overlap. But logs that each count from 0 may hold identical events by chance, and so may one tick of a
+ * clock. So identical events are taken for copies only if the history has a single order without them.
+ */
+function withoutCopies(events: readonly FileEvent[]): readonly FileEvent[] {
+  const byIndex = withoutIdentical(events, indexOf);
+  if (areDistinct(clientsOf(byIndex).map(indexOf))) return byIndex;
+  const times = clientsOf(events).map(momentOf);
+  if (times.includes(null)) return events;
+  const isNewestFirst = times[0]! > times.at(-1)! && !backwardSteps(times.toReversed());
+  const hasOrder = (some: readonly FileEvent[]): boolean =>
+    takeTurns(clientsOf(sortedBy(isNewestFirst ? some.toReversed() : some, momentOf)));
+  if (hasOrder(events)) return events;
+  const once = withoutIdentical(events, momentOf);
+  return hasOrder(once) ? once : events;
+}
+
+function withoutIdentical(events: readonly FileEvent[], stampOf: (raw: RawEvent) => number | null) {
+  const counts = new Map<number | null, number>();
+  for (const { raw } of events) counts.set(stampOf(raw), (counts.get(stampOf(raw)) ?? 0) + 1);
+  const seen = new Set<string>();
+  return events.filter(({ raw }) => {
+    if (stampOf(raw) === null || counts.get(stampOf(raw)) === 1) return true;
+    const { size } = seen;
+    return seen.add(JSON.stringify(ordered(raw))).size > size;
+  });
+}
+
+function byStamps(events: readonly FileEvent[]): RecordedOrder {
+  const clients = clientsOf(events);
   const indexes = clients.map(indexOf);
-  if (indexes.includes(null) || new Set(indexes).size < indexes.length)
-    return byTime(events, clients) ?? { events };
+  if (!areDistinct(indexes)) return byTime(events, clients) ?? { events };
   return {
     events: sortedBy(events, indexOf),
     ...(backwardSteps(indexes) && { sortedBy: 'index' }),
@@ -61,7 +102,7 @@ function byTime(events: readonly FileEvent[], clients: readonly RawEvent[]): Rec
   if (!disorder) return null;
   const isNewestFirst = backwardSteps(times.toReversed())?.isSlight ?? true;
   const sorted = sortedBy(isNewestFirst ? events.toReversed() : events, momentOf);
-  const own = sorted.flatMap(({ raw }) => (isNemesis(raw) ? [] : raw));
+  const own = clientsOf(sorted);
   const mayCrossMidnight =
     clients.some(isTimeOfDay) && momentOf(own.at(-1)!)! - momentOf(own[0]!)! > HALF_A_DAY;
   if (mayCrossMidnight || !takeTurns(own)) return null;

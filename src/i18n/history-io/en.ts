@@ -177,6 +177,8 @@ export const en = {
     counts: (p: { stale: string; dirty: string; lost: string }) =>
       `Stale reads: ${p.stale}. Dirty reads: ${p.dirty}. Lost writes: ${p.lost}.`,
     staleCount: (p: { stale: string }) => `Stale reads: ${p.stale}.`,
+    duplicates: (p: { n: string }) =>
+      `Identical events, as from logs that overlap, were counted once. Duplicates left out: ${p.n}.`,
     sorted: (p: { field: string }) =>
       `The lines are out of order. The events were put in the order of their ${p.field}.`,
     converges: (p: { model: string }) =>

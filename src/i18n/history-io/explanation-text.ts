@@ -1,3 +1,4 @@
+import { notation } from '../../engine/internal.ts';
 import { list } from '../format.ts';
 import type { RecordMessages } from './en.ts';
 
@@ -157,7 +158,6 @@ function becauseText({ explanation }: RecordMessages, because: OrderingEdge): st
   return explanation.because[why](edge);
 }
 
-const notation = (value: unknown): string => JSON.stringify(value) ?? 'null';
 const ASKS = new Set(['read', 'r', 'get', 'dequeue']);
 
 /** Formats an operation in history notation: `read x → 3`, `cas [0,1] (refused)`. */

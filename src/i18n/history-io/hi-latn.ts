@@ -161,6 +161,8 @@ export const hiLatn: RecordMessages = {
     },
     counts: (p) => `Stale reads: ${p.stale}. Dirty reads: ${p.dirty}. Khoye hue writes: ${p.lost}.`,
     staleCount: (p) => `Stale reads mile: ${p.stale}.`,
+    duplicates: (p) =>
+      `Logs overlap hone par ek hi event dobara aa jaata hai. Aise events ek hi baar gine gaye. Chhode gaye duplicates: ${p.n}.`,
     sorted: (p) =>
       `Lines order mein nahi hain. Events ko unke ${p.field} ke order mein lagaya gaya.`,
     converges: (p) =>

@@ -154,6 +154,8 @@ export const hi: RecordMessages = {
     },
     counts: (p) => `Stale read: ${p.stale}। Dirty read: ${p.dirty}। खोए हुए write: ${p.lost}।`,
     staleCount: (p) => `Stale read मिले: ${p.stale}।`,
+    duplicates: (p) =>
+      `लॉग overlap होने पर एक ही इवेंट दोबारा आ जाता है। ऐसे इवेंट एक ही बार गिने गए। छोड़े गए duplicate: ${p.n}।`,
     sorted: (p) => `लाइनें क्रम में नहीं हैं। इवेंट उनके ${p.field} के क्रम में लगाए गए।`,
     converges: (p) =>
       `Final read के हिसाब से इसके replica converge करते हैं: उनसे पहले पक्का हुआ हर add उनमें दिखता है। अगर सिस्टम सिर्फ़ eventual consistency की गारंटी देता हो, जैसे Maelstrom के वर्कलोड में, तो इसे ${p.model} मानकर जाँचिए (--model ${p.model})।`,

@@ -52,12 +52,14 @@ export function noteSentences(
   judged: {
     readonly counts?: AnomalyCounts;
     readonly sortedBy?: string;
+    readonly duplicates?: number;
     readonly satisfiedEventualModel: string | null;
     readonly warnings: readonly RecordWarningLike[];
   },
 ): string[] {
-  const { satisfiedEventualModel: model, sortedBy: field, warnings } = judged;
+  const { satisfiedEventualModel: model, sortedBy: field, duplicates, warnings } = judged;
   return [
+    ...(duplicates ? [words.judged.duplicates({ n: count(duplicates) })] : []),
     ...(field ? [words.judged.sorted({ field })] : []),
     ...countSentences(words, judged.counts ?? {}),
     ...(model === null ? [] : [words.judged.converges({ model })]),

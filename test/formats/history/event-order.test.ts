@@ -156,6 +156,78 @@ test('times that jitter under indexes in order change neither verdict nor warnin
   expect(judged(indexed)).toMatchObject({ judgement: { verdict: 'violated' }, warnings: [] });
 });
 
+const twoWrites = (field: string, lastRead: number): string[] =>
+  joined(
+    field,
+    [0, 'write', 1, 0, 1],
+    [1, 'read', 1, 2, 3],
+    [0, 'write', 2, 4, 5],
+    [1, 'read', lastRead, 6, 7],
+  ).split('\n');
+
+test.each([
+  ['index', '23456701 23'],
+  ['index', '012345 01 67'],
+  ['index', '34567 0123'],
+  ['index', '765432 3210'],
+  ['index', '0123 34567'],
+  ['time', '234567 0123'],
+  ['time', '34567 0123'],
+  ['time', '012345 234567'],
+])('events that overlapping logs repeat, with their %s, count once: %s', (field, layout) => {
+  const places = layout.match(/\d/g)!.map(Number);
+  const fileOf = (lastRead: number) =>
+    places.map((at) => twoWrites(field, lastRead)[at]).join('\n');
+  expect(judged(fileOf(2)).judgement).toMatchObject({ verdict: 'ok', operations: 4 });
+  expect(judged(fileOf(1)).judgement.verdict).toBe('violated');
+  expect(printed(fileOf(2))).toContain(`Duplicates left out: ${places.length - 8}.`);
+});
+
+test('logs that each count from 0 keep the events that are identical by chance', () => {
+  const text = joined(
+    'index',
+    [0, 'add', 1, 0, 1],
+    [0, 'add', 2, 2, 3],
+    [0, 'add', 1, 0, 1],
+    [0, 'read', 4, 2, 3],
+  );
+  expect(judged(text).judgement.operations).toBe(4);
+});
+
+test('an operation that is repeated within one tick of the clock is no copy', () => {
+  const text = joined('time', [0, 'add', 1, 5, 5], [0, 'add', 1, 5, 5], [0, 'read', 2, 6, 7]);
+  expect(judged(text).judgement).toMatchObject({ verdict: 'ok', operations: 3 });
+});
+
+test('rotated logs in which different events share an index show no violation', () => {
+  const text = joined(
+    'index',
+    [0, 'write', 2, 4, 5],
+    [1, 'read', 2, 6, 7],
+    [0, 'write', 1, 0, 1],
+    [1, 'read', 1, 2, 4],
+    [0, 'write', 3, 8, 9],
+    [1, 'read', 3, 10, 11],
+  );
+  expect(judged(text, { init: 0 }).judgement.verdict).not.toBe('violated');
+});
+
+test.each([
+  ['some interleaving explains', 3, 2, 'unknown'],
+  ['one log shows by itself', 1, 2, 'violated'],
+  ['is a value that nobody wrote', 3, 9, 'violated'],
+])('in logs that each count from 0, a violation that %s', (_, own, other, verdict) => {
+  const text = joined(
+    'index',
+    [0, 'write', 1, 0, 1],
+    [0, 'write', 2, 2, 3],
+    [0, 'write', 3, 4, 5],
+    [0, 'read', own, 6, 7],
+    [1, 'read', other, 0, 1],
+  );
+  expect(judged(text, { init: 0 }).judgement.verdict).toBe(verdict);
+});
+
 /** Simulated objects, which often pass, and arbitrary events of every model. */
 const histories = fc.oneof(
   fc

@@ -1,0 +1,25 @@
+/** The exact form of an EDN value, which keeps what JSON would lose. `EdnText` reads it. */
+
+/** The key of a set's elements in exact form. No keyword or string gives this name. */
+export const SET = '#{';
+
+/** The elements of a set in exact form. Undefined for any other value. */
+export const exactElements = (form: unknown): readonly unknown[] | undefined =>
+  (form as Readonly<Record<string, readonly unknown[]>> | null)?.[SET];
+
+/** Writes a value in exact form as EDN. Equal values give the same text. */
+export function exactText(form: unknown): string {
+  if (typeof form === 'string') return /^(?:["\\[{(]|#\{|[+-]?\d)/.test(form) ? form : `:${form}`;
+  if (typeof form !== 'object' || form === null)
+    return JSON.stringify(form)?.replace('null', 'nil') ?? 'nil';
+  if (Array.isArray(form)) return `[${form.map(exactText).join(' ')}]`;
+  const elements = exactElements(form);
+  if (elements) return `#{${elements.map(exactText).join(' ')}}`;
+  const fields = Object.entries(form).map(([key, of]) => `${exactText(key)} ${exactText(of)}`);
+  return `{${fields.sort().join(', ')}}`;
+}
+
+export const characterText = (character: string): string =>
+  /^\S$/u.test(character)
+    ? `\\${character}`
+    : `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
