@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { branchTree } from '../../src/app/run/branch-tree.ts';
-import { BRANCHES_KEPT_MAX } from '../../src/app/saved-runs/branch-limit.ts';
+import { LISTED_BRANCHES_MAX } from '../../src/app/saved-runs/branch-limit.ts';
 import { EARLIER_RUNS_MAX } from '../../src/app/saved-runs/run-items.ts';
 import { openStored, runOfItem } from '../../src/app/saved-runs/stored-run.ts';
 import { LIMITS } from '../../src/engine/index.ts';
@@ -200,7 +200,7 @@ describe('branches', () => {
 
   test('past the limit the oldest unnamed one goes, the page names it, and the others keep their numbers', () => {
     const page = open();
-    const made = Array.from({ length: BRANCHES_KEPT_MAX + 1 }, (_, i) => {
+    const made = Array.from({ length: LISTED_BRANCHES_MAX + 1 }, (_, i) => {
       cutAt(page, 1500 - i);
       if (i === 0) name(page, 'first');
       return { number: i + 1, run: page.state().run };

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { loadWork } from './text/load.ts';
 import { Banner } from '../../kit/banner.tsx';
-import { BRANCHES_KEPT_MAX } from '../../app/saved-runs/branch-limit.ts';
+import { LISTED_BRANCHES_MAX } from '../../app/saved-runs/branch-limit.ts';
 import { EARLIER_RUNS_MAX } from '../../app/saved-runs/run-items.ts';
 import type { WorkAlert, WorkItem } from '../../app/state/work.ts';
 import { useShell } from '../../kit/context.ts';
@@ -78,7 +78,7 @@ function AlertBanner(props: {
     const download = forEach(text.download, (item) => exportItem(nameOf(item), item));
     return <Banner message={text.foundDamaged(named)} action={download} onClose={close} />;
   }
-  const limit = kind === 'oldestRun' ? EARLIER_RUNS_MAX : BRANCHES_KEPT_MAX;
+  const limit = kind === 'oldestRun' ? EARLIER_RUNS_MAX : LISTED_BRANCHES_MAX;
   // A run that has a name is never dropped.
   const keep = forEach(text.keep, (item) => work.restore({ ...item, name: nameOf(item) }));
   return <Banner message={text[kind]({ ...named, limit })} action={keep} onClose={close} />;
