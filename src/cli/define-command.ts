@@ -35,20 +35,15 @@ export function defineCommand<Definition extends CommandDefinition>(
   const command = async (argv: readonly string[], invocation = NPM_RUN) => {
     const language = languageOf(argv);
     const words = CLI_WORDS[language];
-    const refuse = (text: string): void => {
-      if (!definition.ignoresUnknown) throw new UsageError(text);
-      process.stderr.write(`${words.warnings.line({ text })}\n`);
-    };
-    const bare = optionsWithoutValue(argv, options);
-    for (const option of bare) refuse(words.usage.wantsValue({ option }));
-    const complete = argv.filter((word) => !bare.includes(word));
-    const { values, operands, unknown } = parse(complete, options);
-    if (unknown[0] !== undefined) refuse(unknownOptionText(unknown[0], options, words));
-    if (!definition.ignoresUnknown)
-      choice(words, '--lang', String(values['lang'] ?? language), COMMON_OPTIONS.lang.choices);
+    const [bare] = optionsWithoutValue(argv, options);
+    if (bare !== undefined) throw new UsageError(words.usage.wantsValue({ option: bare }));
+    const { values, operands, unknown } = parse(argv, options);
+    if (unknown[0] !== undefined)
+      throw new UsageError(unknownOptionText(unknown[0], options, words));
+    choice(words, '--lang', String(values['lang'] ?? language), COMMON_OPTIONS.lang.choices);
     if (values['help']) return commandHelp(definition, invocation, words);
     if (!definition.argument && operands[0] !== undefined)
-      refuse(words.usage.stray({ givenArgument: operands[0] }));
+      throw new UsageError(words.usage.stray({ givenArgument: operands[0] }));
     return run({
       values: values as OptionValues<Definition['options']>,
       positionals: operands,

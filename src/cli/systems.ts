@@ -5,12 +5,11 @@ import {
   loadText,
   systemOf,
   textIn,
-  releasedUnit,
   runName,
   startingScenario,
 } from '../engine/internal.ts';
-import type { Borne, Claim } from '../engine/index.ts';
-import type { SystemRecord, SystemText } from '../engine/internal.ts';
+import type { Borne } from '../engine/index.ts';
+import type { Claim, NamedReading, SystemRecord, SystemText } from '../engine/internal.ts';
 import { systemText } from '../formats/scenario/system-file.ts';
 import { LINK_LANGUAGES } from '../formats/link/link.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
@@ -29,7 +28,9 @@ import { UsageError } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 
 /** One printed row: a claim that a system makes about a metric, and the measured result. */
-interface Row extends Pick<Claim, 'id' | 'run' | 'unit' | 'range'>, Borne {
+interface Row extends Pick<Claim, 'id' | 'range'>, Borne {
+  readonly run: string;
+  readonly unit: NamedReading['unit'];
   /** Claimed range for the mean of 100 or more runs, if the claim has one. */
   readonly meanRange?: Claim['mean'];
   readonly system: string;
@@ -110,9 +111,9 @@ async function runSystems(input: CommandInput<typeof SYSTEMS>): Promise<string |
       rows.push({
         system: name,
         id,
-        run: runName(system, claim),
+        run: runName(claim),
         says: text[`claim.${id}`] ?? labelOf(claim, text),
-        unit: releasedUnit(system.readings[claim.reading]!),
+        unit: system.readings[claim.reading]!.unit,
         range,
         ...(mean && { meanRange: mean }),
         runs,
@@ -128,10 +129,7 @@ async function runSystems(input: CommandInput<typeof SYSTEMS>): Promise<string |
 }
 
 /** Builds the default label for a system's claim: the metric's name, then the configuration in brackets. */
-function labelOf(
-  { reading, strategy, variant }: SystemRecord['claims'][number],
-  text: SystemText,
-): string {
+function labelOf({ reading, strategy, variant }: Claim, text: SystemText): string {
   const setup = [
     strategy && (text[`choice.${strategy}`] ?? strategy),
     variant && (text[`variant.${variant}`] ?? variant),
@@ -143,8 +141,10 @@ function labelOf(
 const rounded = (value: number): string =>
   new Intl.NumberFormat('en-IN', { maximumFractionDigits: 1 }).format(value);
 
-const PRINTED: Readonly<Record<Claim['unit'], (value: number) => string>> = {
+const PRINTED: Readonly<Record<Row['unit'], (value: number) => string>> = {
   count: rounded,
+  rupees: rounded,
+  metres: rounded,
   share: (value) => `${rounded(value * 100)} %`,
   // Use four decimals below 0.1 ms, which would otherwise print as 0.
   ms: (value) => `${Math.abs(value) < 0.1 ? Number(value.toFixed(4)) : rounded(value)} ms`,

@@ -209,7 +209,6 @@ export type { RaftEvidence } from './swarm/raft/evidence.ts';
 export { BREAKER, CHECKS } from './systems/upi/scenario.ts';
 export { borneOut } from './systems/borne-out.ts';
 export type { Borne } from './systems/borne-out.ts';
-export type { Try } from './systems/deprecated-story.ts';
 
 export { CLEARING_INTERVAL } from './datatypes/clearing/record.ts';
 export { FLOOR_LIMIT } from './datatypes/flow/tables.ts';
@@ -235,9 +234,3 @@ export type { SettingsOutcome, ProofExercise, StepResult } from './lesson/walk.t
 export type { BoxRow, FigureData, FigureBox, QuorumRow } from './lesson/figures.ts';
 export { isSound } from './lesson/cap-proof.ts';
 export type { ProofReplies, ProofWorld } from './lesson/cap-proof.ts';
-
-// Deprecated: kept for programs written against an earlier release.
-export { decide, isUnfinishedScenario, isWhole, storingHosts } from './run/deprecated.ts';
-export { SYSTEMS } from './systems/deprecated.ts';
-export type { Claim, Claimed, System } from './systems/deprecated.ts';
-export * from './deprecated.ts';

@@ -25,9 +25,8 @@ export { isMet } from './reading/conditions.ts';
 export { valueAt } from './scenario/assign.ts';
 export type { ScoreboardRow, View } from './systems/controls.ts';
 export { expandCrowd } from './scenario/crowd.ts';
-export { releasedUnit, runName } from './systems/deprecated.ts';
 export { BUILT_IN_SYSTEMS, builtInSystem } from './systems/index.ts';
-export { distinct, measureClaims, runOf } from './systems/runs.ts';
+export { distinct, measureClaims, runName, runOf } from './systems/runs.ts';
 export { borrowedSystem } from './systems/borrowed.ts';
 export {
   fileOf,

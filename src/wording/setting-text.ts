@@ -1,4 +1,4 @@
-import { BATCH, FLOOR_LIMIT } from '../engine/index.ts';
+import { CLEARING_INTERVAL, FLOOR_LIMIT } from '../engine/index.ts';
 import type { KeySettings, Scenario } from '../engine/index.ts';
 import { duration, rupees } from '../i18n/format.ts';
 
@@ -10,5 +10,8 @@ export function fillInSettings(sentence: string | undefined, { services }: Scena
       .find((keys) => keys.kind === kind);
   return sentence
     ?.replaceAll('$limit', rupees(Number(first('terminal')?.limit ?? FLOOR_LIMIT)))
-    .replaceAll('$batch', duration(first('clearing')?.every ?? BATCH).replace('.0', ''));
+    .replaceAll(
+      '$batch',
+      duration(first('clearing')?.every ?? CLEARING_INTERVAL).replace('.0', ''),
+    );
 }

@@ -46,12 +46,10 @@ const RELEASED_FIELDS = new Set([
   'ChangeContext.copies',
   'ClearedTransfer.fate',
   'CustomQuorumSystem.copies',
-  'DeprecatedNames.hands',
   'DynamoNote.kept',
   'Exercise.hands',
   'ExerciseConduct.hands',
   'Flight.fate',
-  'History.hands',
   'Inquiry.told',
   'KernelFact.deed',
   'Kind.told',
@@ -72,14 +70,11 @@ const RELEASED_FIELDS = new Set([
   'ServiceModel.copies',
   'SideAbility.copies',
   'SimulatedClients.room',
-  'Step.deed',
   'SwarmFailure.promise',
   'SwarmProperty.kept',
   'SwarmResult.promise',
   'SwitchSnapshots.copies',
-  'System.told',
   'Transit.fate',
-  'Try.look',
 ]);
 
 interface Node {

@@ -38,18 +38,12 @@ test.each([
   ['simulate mumbai --colour', /Unknown option "--colour"\.$/],
   ['simulate mumbai --history --json', '--history needs a value.'],
   ['simulate mumbai --json=true', '--json takes no value.'],
+  ['schema --sytem', 'Did you mean --system?'],
   ['swarm mumbai', 'Unexpected "mumbai"'],
   ['systems --list --demos', '--list does not go with --demos'],
 ])('`%s` is refused with: %s', async (line, message) => {
   const [name, ...rest] = line.split(' ');
   await expect(COMMANDS.get(name!)!(rest)).rejects.toThrow(message);
-});
-
-test('`schema` warns of an unknown option, and still exits with 0', async () => {
-  expect(await command(['schema', '--sytem'])).toMatchObject({
-    code: 0,
-    stderr: expect.stringContaining('Did you mean --system?'),
-  });
 });
 
 test('a misspelled command gets a suggestion', async () => {

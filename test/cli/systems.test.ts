@@ -13,7 +13,7 @@ test('the `systems` command prints the expected range and the measured value for
   const rows = JSON.parse(stdout) as readonly { readonly id: string; readonly holds: boolean }[];
   expect(rows.find(({ id }) => id === 'cut-cp-north-answered')).toMatchObject({
     system: 'trains',
-    run: 'cut-cp',
+    run: 'cut-wait',
     range: [0, 0],
     mean: 0,
     runs: 2,

@@ -1,5 +1,4 @@
-/** What releases gave their users to pass on: links, embeds, demos, homework and the package. */
-import { readFileSync } from 'node:fs';
+/** What releases gave their users to pass on: links, embeds, demos and homework. */
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { createSimulation, parseLesson, scenesOf, walkLesson } from '../../src/engine/index.ts';
@@ -102,11 +101,6 @@ test.each(['task', 'code'])(
     );
   },
 );
-
-test('the package keeps its released command and entry points', () => {
-  const now = readFileSync(new URL('../../package.json', import.meta.url), 'utf8');
-  expect(JSON.parse(now)).toMatchObject(JSON.parse(file('package-entries.json')));
-});
 
 test.each(sample(LINKS, oneIn(6)))(
   'a released link with $name opens at its moment, and any story that it has can be told',

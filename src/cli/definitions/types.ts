@@ -24,8 +24,6 @@ export interface CommandDefinition {
   readonly examples: readonly (readonly [purpose: string, commandArguments: string])[];
   /** The exit codes that mean more than success (0) or bad input (2). */
   readonly exitCodes?: Readonly<Record<number, string>>;
-  /** Warn of an unknown option or a stray argument, and go on. */
-  readonly ignoresUnknown?: boolean;
 }
 
 /** The options that were given, as typed. */

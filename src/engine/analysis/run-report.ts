@@ -64,7 +64,7 @@ type Outages = Pick<RunSnapshot, 'cuts' | 'replicas'> & {
   readonly faults: Pick<Faults, 'blocked' | 'held'>;
 };
 
-export function isFaultFree({ cuts, faults, replicas }: Outages): boolean {
+function isFaultFree({ cuts, faults, replicas }: Outages): boolean {
   return (
     cuts.every((place) => place < 0) &&
     faults.blocked.length + faults.held.length === 0 &&

@@ -28,11 +28,6 @@ export class History {
     return this.operations.items;
   }
 
-  /** @deprecated Use `manualOperations`. */
-  get hands(): readonly OperationRecord[] {
-    return this.manualOperations;
-  }
-
   /** The operations that interventions invoked, rather than workloads. */
   get manualOperations(): readonly OperationRecord[] {
     return this.manualPositions.map((position) => this.operations.at(position)!);

@@ -73,11 +73,6 @@ export class LessonEvaluator {
       before && this.previousRunner.simulateTo(before),
     );
   }
-
-  /** @deprecated Use `proofSetup`. */
-  stakes(scene: Scene): ProofSetup | null {
-    return this.proofSetup(scene);
-  }
 }
 
 export interface ProofExercise {

@@ -6,15 +6,10 @@ export interface KeySubset {
   readonly has: (key: Key) => boolean;
   /** If true, also includes operations that reached this service's keys through another service. */
   readonly hasFrontServices?: boolean;
-  /**
-   * @deprecated Use `hasFrontServices`. This has the same effect, and also adds the deprecated `bill` field to the
-   * measures.
-   */
-  readonly isBilled?: boolean;
 }
 
 export const isInSubset = (
-  { service, has, isBilled = false, hasFrontServices = isBilled }: KeySubset,
+  { service, has, hasFrontServices = false }: KeySubset,
   { op, service: asked }: Pick<OperationRecord, 'op' | 'service'>,
 ): boolean =>
   (asked === service || (hasFrontServices && op.key.startsWith(`${service}:`))) && has(op.key);

@@ -19,7 +19,7 @@ const METHODS: Readonly<Record<string, PaymentMethod>> = {
   orders: 'neft',
 };
 
-export interface Booked {
+interface Booked {
   readonly fate: 'taken' | 'refused' | 'open';
   /** When the payment's batch was settled, if the payment method uses batches. */
   readonly batch?: Micros;

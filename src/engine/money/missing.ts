@@ -1,11 +1,10 @@
 import type { RequestedChange, Kind } from '../datatypes/record.ts';
 import { onSurvivingBranch } from '../measure/branches.ts';
 import type { Measurer } from '../measure/measurer.ts';
+import type { Measures } from '../measure/measures.ts';
 import { measureKeySubset } from '../measure/key-subset.ts';
 import type { KeySubset } from '../measure/subset.ts';
 import type { Content } from '../model.ts';
-import { releasedBill } from './deprecated-bill.ts';
-import type { PartMeasures } from './deprecated-bill.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { kindsOf } from '../scenario/built-in-kinds.ts';
 
@@ -71,13 +70,13 @@ export const measuresIn = (
   simulation: RunSource & Pick<Simulation, 'now'>,
   measurer: Measurer,
   part: KeySubset,
-): PartMeasures => {
+): Measures => {
   const measures = measureKeySubset(measurer, simulation.now, part);
   const { services } = simulation.scenario;
   const kindOf = kindsOf(services[part.service]!);
   // Linearizability is not checked for CRDTs (`join`) or for data types that deduplicate operations (`told`).
   const isUnchecked =
-    (part.hasFrontServices ?? part.isBilled ?? false) &&
+    part.hasFrontServices &&
     Object.keys(services[part.service]!.initial).some(
       (key) => kindOf(key).join ?? kindOf(key).told,
     );
@@ -87,6 +86,5 @@ export const measuresIn = (
     ...measures,
     ...(merges && { lost: lostIn(simulation, part) }),
     ...(isUnchecked && { verdict: 'unknown' as const }),
-    ...(part.isBilled && { bill: releasedBill(simulation, part.service) }),
   };
 };

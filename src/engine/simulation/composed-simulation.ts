@@ -34,7 +34,6 @@ import type {
 } from '../protocol/record.ts';
 import { SimulatedClients } from '../workload/clients.ts';
 import { blocksByHost } from './blocks-by-host.ts';
-import { DeprecatedNames } from './deprecated-names.ts';
 import { activeFaultsOf } from './faults.ts';
 import type { Flows } from './flows.ts';
 import { protocolSetup } from '../scenario/protocol-setup.ts';
@@ -56,7 +55,7 @@ import { MeaningResolver } from './meaning-resolver.ts';
 import type { ResolverPort } from './meaning-resolver.ts';
 import { PaymentWatch } from './payment-watch.ts';
 
-export class ComposedSimulation extends DeprecatedNames implements Simulation {
+export class ComposedSimulation implements Simulation {
   readonly scenario: Scenario;
   private readonly kernel: Kernel;
   private readonly parts: EngineParts;
@@ -66,7 +65,6 @@ export class ComposedSimulation extends DeprecatedNames implements Simulation {
   private knownPlayed: Run | undefined;
 
   constructor(run: Run, scenario: Scenario, kernel: Kernel, parts: EngineParts) {
-    super();
     this.parts = parts;
     this.currentRun = run;
     this.scenario = scenario;

@@ -11,13 +11,12 @@ import type { History } from '../history/recorder.ts';
 import type { Rejections } from '../kernel/host-queue.ts';
 import type { Flight, ReplicaView, RunObserver } from '../kernel/ports.ts';
 import type { OfferedWork } from '../kernel/offered-work.ts';
-import type { PartMeasures } from '../money/deprecated-bill.ts';
+import type { Measures } from '../measure/measures.ts';
 import type { RequestSource } from '../measure/outcomes/judge.ts';
 import type { KeySubset } from '../measure/subset.ts';
 import type { Content, ClientId, Key, Micros, OperationId, ReplicaFacts, Value } from '../model.ts';
 import type { ReplicaBlocks } from '../protocol/blocks.ts';
 import type { ReplicaInspection, ReadWriteAbility } from '../protocol/record.ts';
-import type { DeprecatedNames } from './deprecated-names.ts';
 import type { InterventionWarning } from './intervention-warning.ts';
 import type { Flows } from './flows.ts';
 import type { ReplicaReadStatus } from './read-availability.ts';
@@ -99,7 +98,7 @@ export interface Congestion {
   readonly skipped: number;
 }
 
-export interface Simulation extends DeprecatedNames {
+export interface Simulation {
   readonly run: Run;
   /** Whom and when the interventions with a meaning have hit so far, where that is not as they are listed. */
   readonly resolution: Resolution;
@@ -164,7 +163,7 @@ export interface Simulation extends DeprecatedNames {
    * The run's metrics, limited to the keys in `part` if given. Message counts, samples and convergence always cover all
    * keys.
    */
-  measures(part?: KeySubset): PartMeasures;
+  measures(part?: KeySubset): Measures;
   session(client: ClientId): SessionStatus;
 
   /** The replicas of all services, by run-wide index (`Slot`). */

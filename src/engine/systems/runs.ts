@@ -45,6 +45,9 @@ export const runOf = (system: SystemRecord, setup: Setup, seed: number): Run => 
   engineRevision: ENGINE_REVISION,
 });
 
+export const runName = ({ variant, strategy }: Setup): string =>
+  [variant, strategy].filter(Boolean).join('-') || 'default';
+
 const POLLS_MAX = 10_000;
 
 /** Runs until the polled metric equals `poll.equals`. Returns false at the run's end or after `POLLS_MAX` polls. */
@@ -75,14 +78,14 @@ function crashLeader(
  * Returns how far to advance a simulation before passing it to `valueOf` to measure `claim` (an expected result). This
  * lets several claims share one simulation.
  */
-export function startOf(system: SystemRecord, claim: Claim): number {
+function startOf(system: SystemRecord, claim: Claim): number {
   const { at = Infinity } = claim;
   const fault = variantOf(system, claim).crashLeader;
   return typeof at === 'object' ? (fault?.from ?? 0) : Math.min(at, fault?.from ?? at);
 }
 
 /** Measures the metric that `claim` predicts; NaN if that is impossible. Does not advance the simulation `begun`. */
-export function valueOf(system: SystemRecord, claim: Claim, begun: Simulation): number {
+function valueOf(system: SystemRecord, claim: Claim, begun: Simulation): number {
   const { at = begun.scenario.duration } = claim;
   const fault = variantOf(system, claim).crashLeader;
   const run = fault || typeof at === 'object' ? begun.clone() : begun;

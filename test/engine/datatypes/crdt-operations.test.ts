@@ -1,11 +1,6 @@
 import { expect, test } from 'vitest';
-import {
-  SYSTEMS,
-  breaches,
-  missingIn,
-  parseRun,
-  parseScenario,
-} from '../../../src/engine/index.ts';
+import { breaches, missingIn, parseRun, parseScenario } from '../../../src/engine/index.ts';
+import { MERGING } from '../../../src/engine/systems/merging/index.ts';
 import type {
   Change,
   Intervention,
@@ -21,7 +16,7 @@ import { runText } from '../../../src/formats/history/run-histories.ts';
 import { read } from '../../formats/history/history-files.ts';
 import { ms, partition, runOf, simulated, switchTo, update } from '../runs.ts';
 
-const merging = SYSTEMS.find(({ scenario }) => scenario.name === 'merging')!.scenario;
+const merging = MERGING.scenario;
 const friends: Scenario = {
   ...merging,
   strategies: {},

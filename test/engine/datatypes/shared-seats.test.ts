@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { KINDS } from '../../../src/engine/datatypes/index.ts';
 import type { Kind } from '../../../src/engine/datatypes/record.ts';
-import { SYSTEMS } from '../../../src/engine/index.ts';
+import { MERGING } from '../../../src/engine/systems/merging/index.ts';
 import type { Run, Simulation } from '../../../src/engine/index.ts';
 import { composeSimulation } from '../../../src/engine/simulation/compose.ts';
 import { kindsAmong } from '../../../src/engine/scenario/kinds.ts';
@@ -12,7 +12,7 @@ import { ms, resolved, runOf } from '../runs.ts';
 import type { UntimedAction } from '../systems/paytm/random-runs.ts';
 import { sized } from '../../tiers.ts';
 
-const { scenario: merging } = SYSTEMS.find(({ scenario }) => scenario.name === 'merging')!;
+const { scenario: merging } = MERGING;
 const CABLES = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
 const PEOPLE = ['imran', 'priya', 'joseph'];
 /** For each host in `HOSTS`, the ids of the two network links to cut in order to isolate it. */

@@ -1,12 +1,10 @@
 import { expect, test } from 'vitest';
 import { MERGING } from '../../../src/engine/systems/merging/index.ts';
-import { SYSTEMS } from '../../../src/engine/systems/deprecated.ts';
+import { partitionedTrains } from '../systems/trains-run.ts';
 import { SECOND, simulated, simulationOf } from '../runs.ts';
 
-const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
-
 test('when a metric is filtered to all keys of the run’s only service, it equals the unfiltered metric', () => {
-  const simulation = simulationOf(TRAINS.runs['cut-ap']!);
+  const simulation = simulationOf(partitionedTrains('guess'));
   for (const seconds of [0, 25, 39, 45, 60]) {
     simulation.runUntil(seconds * SECOND);
     const all = simulation.measures();

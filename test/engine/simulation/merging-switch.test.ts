@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
-import { SYSTEMS, missingIn } from '../../../src/engine/index.ts';
+import { missingIn } from '../../../src/engine/index.ts';
+import { MERGING } from '../../../src/engine/systems/merging/index.ts';
 import type { Intervention, Mode, Run, Scenario, Simulation } from '../../../src/engine/index.ts';
 import { ms, simulationOf, switchTo, update } from '../runs.ts';
 
-const merging = SYSTEMS.find(({ scenario }) => scenario.name === 'merging')!.scenario;
+const merging = MERGING.scenario;
 const { hosts } = merging.services['shared']!;
 /** The id of the client attached to each of the three hosts, in the order of `hosts`. */
 const FRIENDS = ['meera', 'kabir', 'divya'];

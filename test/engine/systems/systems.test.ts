@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { SYSTEMS, borneOut, resolveScenario } from '../../../src/engine/index.ts';
-import { ENGINE_REVISION } from '../../../src/engine/index.ts';
+import { borneOut, resolveScenario } from '../../../src/engine/index.ts';
 import {
   BUILT_IN_SYSTEMS,
   distinct,
@@ -9,7 +8,6 @@ import {
 } from '../../../src/engine/internal.ts';
 import { runOf } from '../../../src/engine/systems/runs.ts';
 import { UPI } from '../../../src/engine/systems/upi/index.ts';
-import { simulated } from '../runs.ts';
 
 test('a metric may miss its expected range in 3 of 100 runs, but must always match an expected exact value', () => {
   const nearly = [...Array.from({ length: 97 }, () => 5), 11, 11, 11];
@@ -35,7 +33,7 @@ describe.each(BUILT_IN_SYSTEMS)('the $scenario.name system', (system) => {
     }
   });
 
-  const setups = distinct(claims).map((setup) => [runName(system, setup), setup] as const);
+  const setups = distinct(claims).map((setup) => [runName(setup), setup] as const);
 
   test.each(setups)('in the run %s, every metric is within its expected range', (_, setup) => {
     const values = measureClaims(system, setup, 7);
@@ -53,26 +51,3 @@ test('a system’s expected result fails its check if the fault that it depends 
   const system = { ...UPI, scenario: { ...UPI.scenario, duration: 3_500_000 }, claims: [claim] };
   expect(borneOut(claim, [...measureClaims(system, claim, 1).values()]).holds).toBe(false);
 });
-
-test.each([
-  ['trains', 'cut-ap'],
-  ['upi', 'two-phase'],
-])(
-  'the deprecated `SYSTEMS` export gives the same metrics as `BUILT_IN_SYSTEMS` (system %s, run %s)',
-  (name, run) => {
-    const position = SYSTEMS.findIndex(({ scenario }) => scenario.name === name);
-    const [{ runs, claims, unmeasured }, system] = [
-      SYSTEMS[position]!,
-      BUILT_IN_SYSTEMS[position]!,
-    ];
-    const values = claims
-      .filter((claim) => claim.run === run)
-      .map(({ id, at = system.scenario.duration, measure }) => {
-        const seeded = { ...runs[run]!, seed: 7, engineRevision: ENGINE_REVISION };
-        const simulation = simulated(seeded, at, { measured: !unmeasured });
-        return [id, measure(simulation)] as const;
-      });
-    const setup = system.claims.find((claim) => runName(system, claim) === run)!;
-    expect(new Map(values)).toEqual(measureClaims(system, setup, 7));
-  },
-);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../../src/engine/index.ts';
-import { SYSTEMS } from '../../../src/engine/systems/deprecated.ts';
+import { partitionedTrains } from '../../engine/systems/trains-run.ts';
 import { NOTHING_SAVED } from '../../../src/app/persistence/saved.ts';
 import { OPENING_SEED } from '../../../src/app/run/first-run.ts';
 import { initialState } from '../../../src/app/run/initial.ts';
@@ -14,18 +14,16 @@ import { builtInSystem, loadText, planDemo } from '../../../src/engine/internal.
 import { personInitial } from '../../../src/i18n/names.ts';
 import { takePicture } from '../../../src/worker/run/picture.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
-import { runOf, SECOND, simulated } from '../../engine/runs.ts';
+import { SECOND, simulated } from '../../engine/runs.ts';
 
-const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
-
-/** Returns each host's map label, `seconds` into the trains run `name`. The run has a partition from 20 s to 40 s. */
+/** Returns each host's map label, `seconds` into the trains' partitioned run. */
 async function signsAt(
-  name: string,
+  strategy: string,
   seconds: number,
   language: Language = 'en',
   story: Partial<MapState> = {},
 ) {
-  const run = runOf(TRAINS.runs[name]!);
+  const run = partitionedTrains(strategy);
   const simulation = simulated(run, seconds * SECOND);
   const { scenario } = simulation;
   const summary = takeSummary(simulation);
@@ -39,14 +37,14 @@ async function signsAt(
 test.each(LANGUAGE_CHOICES)(
   'in CP mode, a train departure board on the minority side shows “Wait” until the partition heals (language: $name)',
   async ({ id }) => {
-    const { borivali, andheri, dadar } = await signsAt('cut-cp', 30, id);
+    const { borivali, andheri, dadar } = await signsAt('wait', 30, id);
     const wait = { en: 'Wait', 'hi-Latn': 'Rukiye', hi: 'रुकिए' }[id];
     for (const sign of [borivali!, andheri!]) {
       expect(sign).toMatchObject({ value: wait, stale: false });
       expect(sign.ariaLabel).toContain(wait);
     }
     expect(dadar!.value).toMatch(/^\d+\s(min|मिनट)$/);
-    const repaired = await signsAt('cut-cp', 42, id);
+    const repaired = await signsAt('wait', 42, id);
     expect(repaired['borivali']!.value).toBe(repaired['dadar']!.value);
   },
 );
@@ -57,7 +55,7 @@ test.each([
 ])(
   'in a story, a board says that it refuses, and the leader has the story’s name (%s)',
   async (leaderName, flags) => {
-    const signs = await signsAt('cut-cp', 30, 'en', { storyMap: { clients: [], leaderName } });
+    const signs = await signsAt('wait', 30, 'en', { storyMap: { clients: [], leaderName } });
     expect(signs['borivali']!.value).toBe('Refuses');
     expect(Object.values(signs).flatMap((sign) => sign.leaderBadgeText ?? [])).toEqual(flags);
   },
@@ -70,25 +68,25 @@ test.each([
   [{ boards: [] }, 0],
 ])('a story’s map with %j names all five stations and shows %i values', async (options, count) => {
   const storyMap = { clients: [], leaderName: null, ...options };
-  const signs = Object.values(await signsAt('cut-ap', 1, 'en', { storyMap }));
+  const signs = Object.values(await signsAt('guess', 1, 'en', { storyMap }));
   expect(signs).toHaveLength(5);
   expect(signs.filter(({ detail }) => detail === 'value')).toHaveLength(count);
 });
 
 test('during a partition, a departure board shows a stale value, and under bounded staleness also shows its age', async () => {
-  const guess = await signsAt('cut-ap', 30);
+  const guess = await signsAt('guess', 30);
   expect(guess['borivali']).toMatchObject({ value: expect.stringMatching(/min$/), stale: true });
   expect(guess['borivali']).not.toHaveProperty('ageText');
-  const old = await signsAt('cut-dark', 27);
+  const old = await signsAt('say-how-old', 27);
   expect(old['borivali']!.ageText).toMatch(/^[67]\ss ago$/);
   expect(old['borivali']!.ariaLabel).toContain(old['borivali']!.ageText);
   // More than 10 s into the partition, the value exceeds the staleness bound and is not shown.
-  const dark = await signsAt('cut-dark', 32);
+  const dark = await signsAt('say-how-old', 32);
   expect(dark['borivali']!.value).toBe('Wait');
 });
 
 test('under bounded staleness, both sides of a partition answer locally until the bound is exceeded, then refuse', () => {
-  const run = runOf(TRAINS.runs['cut-dark']!);
+  const run = partitionedTrains('say-how-old');
   const simulation = createSimulation(run);
   const statementsAt = (seconds: number) => {
     simulation.runUntil(seconds * SECOND);

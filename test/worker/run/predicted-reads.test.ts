@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest';
 import { SECOND, simulated } from '../../engine/runs.ts';
-import { createSimulation, ENGINE_REVISION } from '../../../src/engine/index.ts';
+import { createSimulation } from '../../../src/engine/index.ts';
 import type { OperationRecord, Run } from '../../../src/engine/index.ts';
-import { SYSTEMS } from '../../../src/engine/systems/deprecated.ts';
+import { partitionedTrains } from '../../engine/systems/trains-run.ts';
 
-const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
 /**
  * A read is ignored if it is sent within this time of the partition's start or end, because the network may change
  * while the read is in flight.
@@ -12,17 +11,13 @@ const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
 const PATIENCE = SECOND;
 const TURNS = [20, 40].map((at) => at * SECOND);
 
-const runOf = (name: string): Run => ({
-  ...TRAINS.runs[name]!,
-  seed: 5,
-  engineRevision: ENGINE_REVISION,
-});
+const runOf = (strategy: string): Run => partitionedTrains(strategy, 5);
 const isLook = ({ op, outcome, invokedAt }: OperationRecord): boolean =>
   op.f === 'read' &&
   outcome !== null &&
   TURNS.every((turn) => invokedAt + PATIENCE < turn || invokedAt >= turn + PATIENCE);
 
-test.each(['cut-cp', 'cut-dark'])(
+test.each(['wait', 'say-how-old'])(
   'in the trains system, the predicted success and staleness of each read match the actual read (run %s)',
   (name) => {
     const run = runOf(name);

@@ -6,7 +6,7 @@ import type { Action, Ending, SystemStory, Demo } from '../story.ts';
 import type { Variant } from '../system.ts';
 import { APART, CITIES, SEATS } from './scenario.ts';
 
-/** The item and the lines that the deprecated summary looks for. */
+/** What two readings look for in the shared list and the shared page. */
 const ITEM = 'candles';
 const LINES = { meera: 'Meera brings sweets.', kabir: 'Kabir brings lamps.' } as const;
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createSimulation } from '../../../../src/engine/index.ts';
 import type { Scenario } from '../../../../src/engine/index.ts';
 import { MERGING } from '../../../../src/engine/systems/merging/index.ts';
-import { SYSTEMS } from '../../../../src/engine/systems/deprecated.ts';
+import { partitionedTrains } from '../../../engine/systems/trains-run.ts';
 import { diagramClients } from '../../../../src/features/inspect/messages/space-time/diagram-store.ts';
 import { lifelinesOf } from '../../../../src/features/inspect/messages/space-time/lifelines.ts';
 import { logFocusFilter } from '../../../../src/features/inspect/messages/focus-filter.ts';
@@ -10,7 +10,6 @@ import { slotsOf } from '../../../../src/wording/slots.ts';
 import { DiagramBuilder } from '../../../../src/worker/space-time/diagram-builder.ts';
 import { runOf, SECOND, simulated } from '../../../engine/runs.ts';
 
-const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
 const { scenario } = MERGING;
 const focusedOn = (service: string, key: string): Scenario => ({
   ...scenario,
@@ -36,7 +35,7 @@ test('the event log hides events of services and keys that are not being viewed,
 });
 
 test('the event log filters by key when one service stores several keys', () => {
-  const run = runOf(TRAINS.runs['cut-ap']!);
+  const run = partitionedTrains('guess');
   const simulation = simulated(run, 29 * SECOND);
   const visibleKeys = (key: string): readonly string[] =>
     simulation.chronicle

@@ -1,6 +1,5 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import {
-  SYSTEMS,
   modelReportOfRun,
   scenesOf,
   walkLesson,
@@ -19,7 +18,7 @@ import { GLOSSARY_TERMS, type Term } from '../../../../src/i18n/glossary-terms.t
 import { openAppHarness } from '../../../app/app-harness.ts';
 import { simulated } from '../../../shell/runs.ts';
 import { fakeLessonWorkers } from '../../../ports/task-workers.ts';
-import { builtInSystem, planDemo } from '../../../../src/engine/internal.ts';
+import { builtInSystem, evaluate, planDemo } from '../../../../src/engine/internal.ts';
 import { progressOf } from '../../../../src/app/lesson/progress.ts';
 
 /** Opens a glossary term's example run. A demo needs its page to play, so its planned end stands in for it. */
@@ -68,8 +67,10 @@ const noted = <Kind extends Happening['kind']>({ chronicle }: Simulation, kind: 
   chronicle
     .map(({ happening }) => happening)
     .filter((one): one is Extract<Happening, { kind: Kind }> => one.kind === kind);
-const numbers = (it: Simulation) =>
-  SYSTEMS.find(({ scenario }) => scenario.name === it.scenario.name)!.told(it);
+const reading = (it: Simulation, name: string) =>
+  evaluate(builtInSystem(it.scenario.name)!.readings[name]!, it).value!;
+const accounts = (it: Simulation) => [reading(it, 'meera-balance'), reading(it, 'divya-balance')];
+const tally = (it: Simulation) => it.flows!.payments()!.tally;
 const SOUTH = new Set(['nariman-point', 'worli']);
 /** For each partition side, whether the requests invoked between `from` and `to` seconds were answered. */
 function answered({ history, scenario }: Simulation, from: number, to: number) {
@@ -176,10 +177,13 @@ const CHECKS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof sho
     expect(at(8).measures().lostWrites).toMatchObject([{ data: 200, cause: 'concurrent-lww' }]);
   },
   crdt: ({ now }) => {
-    const { likes, ...signs } = numbers(now());
-    expect(now().measures().periods.length).toBeGreaterThan(2);
+    const simulation = now();
+    const [likes, ...signs] = ['ok', 'lost', 'lowest', 'highest'].map((name) =>
+      reading(simulation, `likes-${name}`),
+    );
+    expect(simulation.measures().periods.length).toBeGreaterThan(2);
     expect(likes).toBeGreaterThan(100);
-    expect(signs).toMatchObject({ lost: 0, lowest: likes, highest: likes });
+    expect(signs).toEqual([0, likes, likes]);
   },
   hintedHandoff: ({ at }) => {
     expect(noted(at(3.9), 'hint-stored')).not.toEqual([]);
@@ -230,24 +234,24 @@ const CHECKS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof sho
     const acts = noted(simulation, 'called').map(({ act }) => act);
     expect(acts).toEqual(expect.arrayContaining(['hold-to-take', 'hold-to-give']));
     expect(outcomes(simulation)).toEqual(['meera declined']);
-    const { meera, divya } = numbers(at(3));
-    expect(numbers(simulation)).toMatchObject({ meera, divya, made: 0 });
+    expect(accounts(simulation)).toEqual(accounts(at(3)));
+    expect(reading(simulation, 'money-created')).toBe(0);
   },
   saga: ({ now, at }) => {
     const acts = new Set(noted(now(), 'called').map(({ act }) => act));
     expect([...acts]).toEqual(['take', 'give', 'undo']);
-    const { meera, divya } = numbers(at(3));
-    expect(numbers(now())).toMatchObject({ meera, divya, returnedLate: 1 });
+    expect(accounts(now())).toEqual(accounts(at(3)));
+    expect(tally(now()).returnedLate).toBe(1);
   },
   idempotency: ({ now, at }) => {
     expect(noted(now(), 'called')).toContainEqual(
       expect.objectContaining({ act: 'give', again: true }),
     );
-    expect(numbers(now())['divya']).toBe(numbers(at(3))['divya']! + 300);
+    expect(reading(now(), 'divya-balance')).toBe(reading(at(3), 'divya-balance') + 300);
   },
   breaker: ({ now }) => {
     const simulation = now();
-    expect(numbers(simulation)['turnedAway']).toBeGreaterThan(0);
+    expect(tally(simulation).turnedAway).toBeGreaterThan(0);
     expect(noted(simulation, 'breaker')[0]?.state).toBe('open');
   },
   branch: ({ state, now }) => {

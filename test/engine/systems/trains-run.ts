@@ -1,0 +1,6 @@
+import { runOf } from '../../../src/engine/systems/runs.ts';
+import { TRAINS } from '../../../src/engine/systems/trains/index.ts';
+
+/** The trains' boards under a strategy, with a partition from 20 s to 40 s. */
+export const partitionedTrains = (strategy: string, seed = 7) =>
+  runOf(TRAINS, { variant: 'cut', strategy }, seed);
