@@ -91,11 +91,7 @@ export {
 } from './run/resolve.ts';
 export { TIME_TEXT, microsOf } from './validation/time-text.ts';
 export { UPSTREAM_DEFAULTS, ownNumbers } from './scenario/as-shipped.ts';
-export type {
-  NamedUpstreamDefault as Original,
-  UpstreamDefaultId,
-  OwnNumber,
-} from './scenario/as-shipped.ts';
+export type { NamedUpstreamDefault, UpstreamDefaultId, OwnNumber } from './scenario/as-shipped.ts';
 
 export { quorumAnalysisOf } from './analysis/quorum-analysis.ts';
 export type {
@@ -151,7 +147,7 @@ export type {
 } from './laboratory/experiment.ts';
 export { MAX_CUSTOM_REPLICAS, READ_AFTER, customExperiment } from './laboratory/custom-system.ts';
 export type { CustomQuorumSystem } from './laboratory/custom-system.ts';
-export type { Estimate, Statistic } from './laboratory/statistic.ts';
+export type { SampleEstimate, Statistic } from './laboratory/statistic.ts';
 export type { Subject } from './laboratory/subject.ts';
 export { firstElection } from './measure/first-election.ts';
 export { countOlderThanStated, readBack } from './measure/read-back.ts';
@@ -168,7 +164,7 @@ export {
   reindexCycle,
 } from './checker/contradiction.ts';
 export type { OrderCycle, Explained } from './checker/contradiction.ts';
-export type { JudgedEdge as Because } from './checker/judgement.ts';
+export type { JudgedEdge } from './checker/judgement.ts';
 export type { ModelProof } from './checker/weak/proof.ts';
 export { isTransactional, judgeIsolation } from './checker/transactional.ts';
 export type { IsolationJudgement } from './checker/transactional.ts';

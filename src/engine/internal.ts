@@ -50,7 +50,7 @@ export {
   chapterOf,
   chaptersOf,
   defaultColumns,
-  invariantsOf,
+  invariantRowsOf,
   readingsOfColumns,
   unmetCondition,
   viewOf,

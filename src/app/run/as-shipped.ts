@@ -8,7 +8,12 @@ import {
   resolveScenario,
   modePreset,
 } from '../../engine/index.ts';
-import type { Original, UpstreamDefaultId, Run, ServiceModel } from '../../engine/index.ts';
+import type {
+  NamedUpstreamDefault,
+  UpstreamDefaultId,
+  Run,
+  ServiceModel,
+} from '../../engine/index.ts';
 import type { SettingChange } from '../state/state.ts';
 
 export interface ServiceDefaults {
@@ -21,7 +26,7 @@ export interface DefaultsComparison {
   readonly serviceId: string;
   readonly ours: ServiceDefaults;
   readonly shipped: ServiceDefaults;
-  readonly originals: readonly Original[];
+  readonly originals: readonly NamedUpstreamDefault[];
   /** Options that the scenario sets explicitly, so that neither our default nor the real system's applies. */
   readonly setByScenario: readonly UpstreamDefaultId[];
 }

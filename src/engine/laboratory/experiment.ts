@@ -1,7 +1,7 @@
 import type { Scenario } from '../scenario/types.ts';
 import { simulateSeries } from './series.ts';
 import { estimate } from './statistic.ts';
-import type { Estimate, Statistic } from './statistic.ts';
+import type { SampleEstimate, Statistic } from './statistic.ts';
 import type { Subject } from './subject.ts';
 
 /** Values observed in one run, keyed by `scenario/series`. Times are in ms. */
@@ -23,7 +23,7 @@ export interface Published extends ExperimentRow {
 
 export interface Measured {
   readonly row: string;
-  readonly estimate: Estimate | null;
+  readonly estimate: SampleEstimate | null;
 }
 
 export interface Experiment {

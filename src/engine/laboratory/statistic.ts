@@ -7,7 +7,7 @@ export type Statistic =
   | { readonly kind: 'quantile'; readonly share: number }
   | { readonly kind: 'share'; readonly from: number; readonly below: number };
 
-export interface Estimate {
+export interface SampleEstimate {
   readonly value: number;
   /** Bounds of the confidence interval. */
   readonly low: number;
@@ -23,7 +23,7 @@ export function estimate(
   statistic: Statistic,
   ascending: Float64Array,
   deviations: number,
-): Estimate | null {
+): SampleEstimate | null {
   const count = ascending.length;
   if (count === 0) return null;
   switch (statistic.kind) {

@@ -102,7 +102,7 @@ export const allColumns = ({
 ];
 
 /** An invariant is about the whole run, whichever table states it. */
-export const invariantsOf = (system: SystemRecord): ScoreboardRow[] => [
+export const invariantRowsOf = (system: SystemRecord): ScoreboardRow[] => [
   ...new Map(
     allColumns(system)
       .filter(({ must }) => must)

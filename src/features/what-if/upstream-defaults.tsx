@@ -1,7 +1,7 @@
 /** Compares the simulator's defaults with etcd's and Cassandra's, and offers to switch to the real defaults. */
 import { useMemo } from 'react';
 import { compareDefaults, shippedChange } from '../../app/run/as-shipped.ts';
-import type { Original } from '../../engine/index.ts';
+import type { NamedUpstreamDefault } from '../../engine/index.ts';
 import type { DefaultsComparison } from '../../app/run/as-shipped.ts';
 import { isAsShipped } from '../../engine/index.ts';
 import { agreesOnBlocks } from '../../engine/internal.ts';
@@ -52,7 +52,7 @@ export function UpstreamDefaultsSection({
 }
 
 interface DefaultsRow {
-  readonly original: Original;
+  readonly original: NamedUpstreamDefault;
   readonly simulatorDefault: string | undefined;
   readonly upstreamDefault: string | undefined;
 }

@@ -2,7 +2,7 @@
 import { contradictionOf, reindexCycle } from '../../engine/index.ts';
 import type {
   AnomalyName,
-  Because,
+  JudgedEdge,
   OrderCycle,
   ConvergenceBreach,
   ReadAnomaly,
@@ -199,7 +199,10 @@ export function explainTransactions(
  * Simplifies a dependency cycle that is caused by a single stale read. The result says that the read must come both
  * after and before the write that it missed.
  */
-function asReaderCycle(cycle: readonly Because[], support: readonly Because[]): readonly Because[] {
+function asReaderCycle(
+  cycle: readonly JudgedEdge[],
+  support: readonly JudgedEdge[],
+): readonly JudgedEdge[] {
   const [old, ...others] = cycle.filter(({ reader }) => reader !== undefined);
   if (old === undefined || others.length > 0) return cycle;
   const { from, to, reader } = old;
@@ -210,7 +213,7 @@ function asReaderCycle(cycle: readonly Because[], support: readonly Because[]): 
 
 function explained(
   members: readonly number[],
-  edges: readonly Because[],
+  edges: readonly JudgedEdge[],
   blame: number,
   validResults: readonly unknown[],
   flaw: Explanation['flaw'],

@@ -1,11 +1,11 @@
-import { invariantsOf, readingsOfColumns, unmetCondition } from '../../engine/internal.ts';
+import { invariantRowsOf, readingsOfColumns, unmetCondition } from '../../engine/internal.ts';
 import { useShell } from '../../kit/context.ts';
 import { useReadings } from './system.ts';
 
 /** The readings that break one of the open system's invariants at the playhead. Null while they are being measured. */
 export function useBrokenInvariants(): readonly string[] | null {
   const record = useShell().system?.record;
-  const invariants = record ? invariantsOf(record) : [];
+  const invariants = record ? invariantRowsOf(record) : [];
   const values = useReadings(readingsOfColumns(invariants));
   return (
     values &&

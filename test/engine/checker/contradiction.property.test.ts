@@ -11,7 +11,7 @@ import type { HistoryEvent } from '../../../src/engine/history/history.ts';
 import { eventsOf } from '../../../src/engine/history/recorder.ts';
 import { INITIAL, LinearizabilityChecker } from '../../../src/engine/index.ts';
 import type {
-  Because,
+  JudgedEdge,
   OrderCycle,
   Mode,
   OperationRecord,
@@ -83,7 +83,7 @@ test('an ordering cycle is found if and only if the history is not linearizable'
   expect(Math.min(broken, whole)).toBeGreaterThan(100);
 });
 
-function isTrue({ from, to, why, reader, replaced }: Because, all: readonly OperationRecord[]) {
+function isTrue({ from, to, why, reader, replaced }: JudgedEdge, all: readonly OperationRecord[]) {
   const [a, b] = [all[from]!, all[to]!];
   const wrote = b.op.f !== 'read' && b.outcome !== 'declined';
   switch (why) {
@@ -195,7 +195,11 @@ test('the explanation of a linearizability violation begins with the operation t
 });
 
 test('if there are several ordering cycles, `contradictionOf` picks the one that contains the given operation', () => {
-  const step = (from: number, to: number, why: Because['why']): Because => ({ from, to, why });
+  const step = (from: number, to: number, why: JudgedEdge['why']): JudgedEdge => ({
+    from,
+    to,
+    why,
+  });
   const [past, old, seen] = [
     step(0, 1, 'real-time'),
     step(1, 2, 'overwrite'),

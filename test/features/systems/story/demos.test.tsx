@@ -8,7 +8,7 @@ import { OPENING_SEED } from '../../../../src/app/run/first-run.ts';
 import {
   BUILT_IN_SYSTEMS,
   chapterOf,
-  invariantsOf,
+  invariantRowsOf,
   isMet,
   loadText,
   pickReadings,
@@ -59,7 +59,7 @@ async function checkMoment(
   moment: DemoMoment,
 ): Promise<string> {
   const { columns } = chapterOf(system, demo.id)!;
-  const invariants = invariantsOf(system);
+  const invariants = invariantRowsOf(system);
   const template = moment.textKeys.map((key) => text[key]).join(' ');
   const values = await measureOnScreen(ui, system, [
     ...readingsInTemplate(template),

@@ -1,5 +1,5 @@
 import type {
-  Because,
+  JudgedEdge,
   OrderCycle,
   Explained,
   FoundViolation,
@@ -141,7 +141,7 @@ function explained({ operations }: EvidenceContext, violation: FoundViolation): 
 function reclassify(
   violation: FoundViolation,
   operations: readonly OperationRecord[],
-  [first, then]: readonly Because[],
+  [first, then]: readonly JudgedEdge[],
 ): FoundViolation {
   const [misled] = operations;
   const missed = first && operations[first.to];
@@ -172,7 +172,7 @@ function mustText(
   );
   const isNameOnly = involved.size === 2 && a.client !== b.client;
   const briefly: OperationLabeler = (operation) => ({ ...name(operation), isNameOnly });
-  const reasons = (steps: readonly Because[]): string[] =>
+  const reasons = (steps: readonly JudgedEdge[]): string[] =>
     steps.map((step) => reason(text, briefly, operations, step));
   return {
     after: text.must.after({
@@ -188,7 +188,7 @@ function reason(
   { because: text }: ProofMessages,
   name: OperationLabeler,
   operations: readonly OperationRecord[],
-  { from, to, why, reader }: Because,
+  { from, to, why, reader }: JudgedEdge,
 ): string {
   const [x, y] = [operations[from]!, operations[to]!];
   const [earlier, later] = [name(x), name(y)];
