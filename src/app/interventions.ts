@@ -1,5 +1,5 @@
 /** Applies the user's interventions to the run in order, and shows a notice for each result. */
-import type { Change as Asked, Replacement } from '../engine/index.ts';
+import type { Change as Asked, Replacement } from '../engine/internal.ts';
 import type { Refusal, UntimedIntervention } from '../worker/shared/messages.ts';
 import { lastUndoGroup } from '../worker/shared/undo-group.ts';
 import { CHANGES, isWaiting, focusOf } from './run/focus.ts';

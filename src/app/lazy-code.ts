@@ -1,6 +1,6 @@
 /** Lazy-loaded code that the opening does not need: share links, files, settings and validation. */
-import { LIMITS, parseRunOf, resolveScenario } from '../engine/index.ts';
-import type { Run } from '../engine/index.ts';
+import { LIMITS, parseRunOf, resolveScenario } from '../engine/internal.ts';
+import type { Run } from '../engine/internal.ts';
 import type { UntimedIntervention } from '../worker/shared/messages.ts';
 import type { Notice } from './state/state.ts';
 

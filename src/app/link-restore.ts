@@ -1,6 +1,6 @@
 /** After a shared link is opened, waits until its run reaches the saved time, then shows any notice about the link. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { Run } from '../engine/index.ts';
+import type { Run } from '../engine/internal.ts';
 import type { LinkContent } from '../formats/link/link.ts';
 import { preferredLanguage } from './persistence/browser-language.ts';
 import type { RunSession } from './run/session.ts';

@@ -1,6 +1,11 @@
 /** Opens a run from a link, a file, storage or the browser's history. Lazy-loaded, with the code that decodes them. */
-import { ENGINE_REVISION, isAlike, isSameRun } from '../engine/index.ts';
-import { SECOND, protocolSourcesIn } from '../engine/internal.ts';
+import {
+  ENGINE_REVISION,
+  isAlike,
+  isSameRun,
+  SECOND,
+  protocolSourcesIn,
+} from '../engine/internal.ts';
 import { fragmentIn } from '../formats/link/address.ts';
 import type { LinkContent } from '../formats/link/link.ts';
 import { isOwnable } from './own-run.ts';

@@ -1,4 +1,4 @@
-import type { Run } from '../engine/index.ts';
+import type { Run } from '../engine/internal.ts';
 import { STANDARD_SETTINGS } from './run/initial.ts';
 import { currentMode } from './run/main-service.ts';
 import { sameTraffic } from './run/traffic.ts';

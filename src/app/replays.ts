@@ -1,5 +1,5 @@
-import { isSameRun } from '../engine/index.ts';
-import type { Micros, Mode } from '../engine/index.ts';
+import { isSameRun } from '../engine/internal.ts';
+import type { Micros, Mode } from '../engine/internal.ts';
 import type { RunChange, RunVersion } from './state/changes.ts';
 import type { ModePrefetcher } from './compare/prefetch.ts';
 import { currentMode } from './run/main-service.ts';

@@ -1,5 +1,5 @@
 /** Chooses the first run, and starts new ones: the opening, the playground or a system. `open-link.ts` opens all others. */
-import type { Run } from '../engine/index.ts';
+import type { Run } from '../engine/internal.ts';
 import { UNFINISHED_KEY, readRunText } from './persistence/saved.ts';
 import { isOwnable } from './own-run.ts';
 import { freshStart } from './fresh.ts';

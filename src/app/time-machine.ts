@@ -1,7 +1,12 @@
 /** Timeline navigation: activity counts, stepping between events, and branches. Lazy-loaded. */
 import type { StoreApi } from 'zustand/vanilla';
-import { LIMITS, isSameRunPart, isSameExceptInterventions } from '../engine/index.ts';
-import type { Intervention, Micros, Run } from '../engine/index.ts';
+import {
+  LIMITS,
+  isSameRunPart,
+  isSameExceptInterventions,
+  withoutStop,
+} from '../engine/internal.ts';
+import type { Intervention, Micros, Run } from '../engine/internal.ts';
 import type { RunQueryResult, StepQueryResult } from '../worker/shared/messages.ts';
 import { saveBranch } from '../worker/shared/branches.ts';
 import type { Branch } from '../worker/shared/summary-types.ts';
@@ -13,7 +18,6 @@ import type { Replays } from './replays.ts';
 import type { RunSession } from './run/session.ts';
 import { WantedReadings } from './run/wanted-readings.ts';
 import type { State, TimelineResults, TimelineRequest } from './state/state.ts';
-import { withoutStop } from '../engine/internal.ts';
 
 const NOTHING: TimelineResults = {
   eventCounts: null,

@@ -1,4 +1,4 @@
-import type { Run } from '../engine/index.ts';
+import type { Run } from '../engine/internal.ts';
 import { readTrafficOff, writeTraffic } from './persistence/saved.ts';
 import { OPENING_SEED } from './run/first-run.ts';
 import { STANDARD_SETTINGS, blankRun } from './run/initial.ts';

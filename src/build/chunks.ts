@@ -36,7 +36,7 @@ const PLAYGROUND_FEATURES = 'playground|tools|share|compare|faults|settings|time
 export const PAGE_CHUNKS: Group[] = [
   atStart('react', /^node_modules\/(react|react-dom|scheduler)\//),
   atStart('words', /^i18n\//),
-  // The engine's index and d3 are imported at the start, but only the parts that are used belong there.
+  // The engine's entry and d3 are imported at the start, but only the parts that are used belong there.
   atStart('first', /^(?!engine\/|node_modules\/d3|.*offline\.worker)/),
   code('keys', /^shell\/(keys|access)\//),
   code('names', /^i18n\/(datatypes|consistency)\//),

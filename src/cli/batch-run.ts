@@ -1,8 +1,6 @@
 /** One run of `--runs N`, reduced to the numbers that the summary needs. */
-import { latencies, modeOf } from '../engine/index.ts';
-import type { Micros, Mode, Run } from '../engine/index.ts';
-import { simulationFor, valuesOf } from '../engine/internal.ts';
-import type { Readings } from '../engine/internal.ts';
+import { latencies, modeOf, simulationFor, valuesOf } from '../engine/internal.ts';
+import type { Micros, Mode, Run, Readings } from '../engine/internal.ts';
 import { droppedRequestsIn } from './findings.ts';
 import type { DroppedRequests } from './findings.ts';
 import { simulateRun } from './report.ts';

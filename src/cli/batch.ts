@@ -2,8 +2,8 @@
  * `--runs N`: runs seeds seed..seed+N-1 on all cores and summarises them. Results are sorted by seed before
  * aggregation, so the output does not depend on thread scheduling.
  */
-import { isAsShipped } from '../engine/index.ts';
-import type { Mode, Run } from '../engine/index.ts';
+import { isAsShipped } from '../engine/internal.ts';
+import type { Mode, Run } from '../engine/internal.ts';
 import type { BatchRunOptions, BatchRunResult } from './batch-run.ts';
 import type { DroppedRequests } from './findings.ts';
 import { summarise } from './statistics.ts';

@@ -1,4 +1,6 @@
 import {
+  modeOf,
+  modePreset,
   ASKED_OF_TEAM,
   DEFAULT_GOAL,
   FAILURE_FAMILIES,
@@ -13,14 +15,13 @@ import {
   whyUntested,
 } from '../engine/internal.ts';
 import type {
+  Scenario,
   AvailabilityVerdict,
   BatteryRun,
   ChecklistAnswer,
   ScenarioChange,
   Targets,
 } from '../engine/internal.ts';
-import { modeOf, modePreset } from '../engine/index.ts';
-import type { Scenario } from '../engine/index.ts';
 import { moment } from '../i18n/format.ts';
 import {
   answerText,

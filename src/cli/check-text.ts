@@ -1,5 +1,5 @@
 import { notation, withEdnShown } from '../engine/internal.ts';
-import type { Verdict } from '../engine/index.ts';
+import type { Verdict } from '../engine/internal.ts';
 import type { ExplainedRecordOperation, Explanation } from '../formats/history/explain.ts';
 import { recordVerdict } from '../formats/history/check.ts';
 import { TRANSACTION_LEVELS } from '../formats/history/judged.ts';

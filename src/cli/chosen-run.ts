@@ -4,16 +4,13 @@ import {
   resolveScenario,
   respelledRun,
   withPlainTimes,
-} from '../engine/index.ts';
-import type { Micros, Run, Scenario } from '../engine/index.ts';
-import {
   loadSandboxFor,
   systemOf,
   withProtocol,
   COMMON_READINGS,
   FAILOVER_READINGS,
 } from '../engine/internal.ts';
-import type { Readings } from '../engine/internal.ts';
+import type { Micros, Run, Scenario, Readings } from '../engine/internal.ts';
 import { RUN_ALIASES } from '../formats/scenario/alias-tables.ts';
 import { isBareNumber } from '../formats/scenario/warnings.ts';
 import { AliasResolver } from '../formats/scenario/aliases.ts';

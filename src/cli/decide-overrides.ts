@@ -1,6 +1,5 @@
 /** The options of `decide` that give what a table of round trips lacks. They also override a decision file. */
-import { microsOf } from '../engine/index.ts';
-import { DECISION_LIMITS as MOST, HOURS_A_YEAR } from '../engine/internal.ts';
+import { microsOf, DECISION_LIMITS as MOST, HOURS_A_YEAR } from '../engine/internal.ts';
 import type { DecisionFile } from '../engine/internal.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import type { DecideMessages } from '../i18n/decide/en.ts';

@@ -6,16 +6,18 @@ import {
   invariantsOf,
   isAsShipped,
   skippedIn,
-} from '../engine/index.ts';
+  FAILOVER_READINGS,
+  isAbandoned,
+  valuesOf,
+} from '../engine/internal.ts';
 import type {
   InvariantResult,
   Measures,
   Simulation,
   SpentCredit,
   SimulationOptions,
-} from '../engine/index.ts';
-import { FAILOVER_READINGS, isAbandoned, valuesOf } from '../engine/internal.ts';
-import type { InterventionWarning } from '../engine/internal.ts';
+  InterventionWarning,
+} from '../engine/internal.ts';
 
 export interface Findings {
   readonly invariants: readonly InvariantResult[];

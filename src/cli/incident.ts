@@ -1,6 +1,14 @@
 /** `simulate --incident`, plus helpers shared with the other commands that report on failures. */
-import { MODES, modeOf, strategyOf } from '../engine/index.ts';
-import { KPIS, TARGETS, adviceOf, alternativesTo, meetsTarget } from '../engine/internal.ts';
+import {
+  MODES,
+  modeOf,
+  strategyOf,
+  KPIS,
+  TARGETS,
+  adviceOf,
+  alternativesTo,
+  meetsTarget,
+} from '../engine/internal.ts';
 import type { Incident, Language } from '../engine/internal.ts';
 import { en } from '../i18n/operate/en.ts';
 import { hiLatn } from '../i18n/operate/hi-latn.ts';

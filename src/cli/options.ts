@@ -1,7 +1,6 @@
-import { MODES, matcher, microsOf } from '../engine/index.ts';
-import type { Micros, Mode, Run } from '../engine/index.ts';
+import { MODES, matcher, microsOf } from '../engine/internal.ts';
+import type { Micros, Mode, Run, Language, TargetPreset } from '../engine/internal.ts';
 import { LINK_LANGUAGES } from '../formats/link/link.ts';
-import type { Language, TargetPreset } from '../engine/internal.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import type { CommandInput } from './define-command.ts';
 import { TARGETS_OPTION } from './definitions/shared.ts';

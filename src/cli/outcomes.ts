@@ -1,7 +1,6 @@
 /** The `outcomes` of `simulate --json`. */
-import type { Simulation } from '../engine/index.ts';
 import { reportedOutcomes } from '../engine/internal.ts';
-import type { ReportedOutcomes } from '../engine/internal.ts';
+import type { Simulation, ReportedOutcomes } from '../engine/internal.ts';
 import { inMs } from './milliseconds.ts';
 
 function windowJson({ scenario }: Simulation, outcomes: ReportedOutcomes['wholeRun']) {

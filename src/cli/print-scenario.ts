@@ -1,7 +1,14 @@
-import { LIMITS, modeOf, parseScenario, strategyOf, writtenScenario } from '../engine/index.ts';
-import type { Run, Scenario } from '../engine/index.ts';
+import {
+  LIMITS,
+  modeOf,
+  parseScenario,
+  strategyOf,
+  writtenScenario,
+  playedInterventions,
+  resolvedRun,
+} from '../engine/internal.ts';
+import type { Run, Scenario } from '../engine/internal.ts';
 import { simulateRun } from './report.ts';
-import { playedInterventions, resolvedRun } from '../engine/internal.ts';
 
 export function scenarioText(run: Run): string {
   const written = writtenScenario(run);

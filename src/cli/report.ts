@@ -13,7 +13,9 @@ import {
   nearestRankQuantile,
   readBack,
   worstPlace,
-} from '../engine/index.ts';
+  valuesOf,
+  playedInterventions,
+} from '../engine/internal.ts';
 import type {
   Availability,
   CauseKind,
@@ -23,9 +25,8 @@ import type {
   Run,
   Simulation,
   Verdict,
-} from '../engine/index.ts';
-import { valuesOf, playedInterventions } from '../engine/internal.ts';
-import type { Readings } from '../engine/internal.ts';
+  Readings,
+} from '../engine/internal.ts';
 import type { ChromeTrace } from '../formats/history/chrome-trace.ts';
 import { encodeLink } from '../formats/link/link.ts';
 import { FindingsCollector } from './findings.ts';

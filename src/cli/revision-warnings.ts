@@ -1,6 +1,5 @@
 /** Says what has changed for a link or saved run of an earlier engine revision. */
-import { ENGINE_REVISION, resolveScenario } from '../engine/index.ts';
-import { replayedDifferences } from '../engine/internal.ts';
+import { ENGINE_REVISION, resolveScenario, replayedDifferences } from '../engine/internal.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { revisionText } from '../i18n/revisions.ts';
 import type { RunFile } from '../formats/scenario/run-file.ts';

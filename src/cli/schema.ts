@@ -1,6 +1,5 @@
 import { toJsonSchema } from '@valibot/to-json-schema';
-import { LIMITS, TIME_TEXT, scenarioSchema } from '../engine/index.ts';
-import { DEFAULTED_FIELDS } from '../engine/internal.ts';
+import { LIMITS, TIME_TEXT, scenarioSchema, DEFAULTED_FIELDS } from '../engine/internal.ts';
 import { SCENARIO_ALIASES } from '../formats/scenario/alias-tables.ts';
 import {
   schemaDescriptions,

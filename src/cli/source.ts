@@ -5,8 +5,8 @@ import {
   builtInName,
   ENGINE_REVISION,
   resolveScenario,
-} from '../engine/index.ts';
-import type { Micros, Problem, Run } from '../engine/index.ts';
+} from '../engine/internal.ts';
+import type { Micros, Problem, Run } from '../engine/internal.ts';
 import type { AsWritten } from '../formats/scenario/aliases.ts';
 import { decoded } from '../formats/scenario/decode.ts';
 import { TOO_LONG } from '../formats/scenario/json.ts';

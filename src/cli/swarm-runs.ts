@@ -1,8 +1,6 @@
 /** Runs random fault-injection simulations on all cores. Results do not depend on thread scheduling. */
-import { createSimulation, shrinkFailure } from '../engine/index.ts';
-import type { Micros, Profile, Run } from '../engine/index.ts';
-import { shrinkBrokenInvariant } from '../engine/internal.ts';
-import type { AssertedFailure, BrokenInvariant } from '../engine/internal.ts';
+import { createSimulation, shrinkFailure, shrinkBrokenInvariant } from '../engine/internal.ts';
+import type { Micros, Profile, Run, AssertedFailure, BrokenInvariant } from '../engine/internal.ts';
 import { encodeLink } from '../formats/link/link.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { createTaskRunner } from './tasks.ts';

@@ -1,6 +1,6 @@
 /** `swarm --table`: checks that random runs catch each injected bug, and pass without it. */
-import { BUGS, withoutBug } from '../engine/index.ts';
-import type { Bug } from '../engine/index.ts';
+import { BUGS, withoutBug } from '../engine/internal.ts';
+import type { Bug } from '../engine/internal.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { swarmOf } from './swarm-runs.ts';
 import type { CommandResult } from './usage.ts';

@@ -1,12 +1,15 @@
-import { DEFAULT_PROFILE, BUGS, SWARM_PROPERTIES, modesOf, withoutBug } from '../engine/index.ts';
-import type { Run, Scenario } from '../engine/index.ts';
 import {
+  DEFAULT_PROFILE,
+  BUGS,
+  SWARM_PROPERTIES,
+  modesOf,
+  withoutBug,
   SERIAL_PROFILE,
   counterexampleIn,
   customProfile,
   loadSandboxFor,
 } from '../engine/internal.ts';
-import type { Language } from '../engine/internal.ts';
+import type { Run, Scenario, Language } from '../engine/internal.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { breakScenario } from './break.ts';
 import { defineCommand } from './define-command.ts';

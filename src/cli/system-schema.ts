@@ -1,7 +1,6 @@
 /** `schema --system`: converts the validation schema of system files to JSON Schema. */
 import { toJsonSchema } from '@valibot/to-json-schema';
-import { TIME_TEXT } from '../engine/index.ts';
-import { ownScenario, systemSchema } from '../engine/internal.ts';
+import { TIME_TEXT, ownScenario, systemSchema } from '../engine/internal.ts';
 import { SYSTEM_ALIASES } from '../formats/scenario/alias-tables.ts';
 import { schemaField } from '../i18n/cli/schema.ts';
 import { systemMeans, systemTitle } from '../i18n/cli/system-schema.ts';

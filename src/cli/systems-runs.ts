@@ -1,8 +1,6 @@
 /** Simulates a system with many seeds on all cores. The result does not depend on thread scheduling. */
-import { borneOut } from '../engine/index.ts';
-import type { Borne } from '../engine/index.ts';
-import { distinct } from '../engine/internal.ts';
-import type { Claim, SystemRecord } from '../engine/internal.ts';
+import { borneOut, distinct } from '../engine/internal.ts';
+import type { Borne, Claim, SystemRecord } from '../engine/internal.ts';
 import { runTasks } from './tasks.ts';
 
 export interface EvaluatedClaim {

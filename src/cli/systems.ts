@@ -8,8 +8,7 @@ import {
   runName,
   startingScenario,
 } from '../engine/internal.ts';
-import type { Borne } from '../engine/index.ts';
-import type { Claim, NamedReading, SystemRecord, SystemText } from '../engine/internal.ts';
+import type { Borne, Claim, NamedReading, SystemRecord, SystemText } from '../engine/internal.ts';
 import { systemText } from '../formats/scenario/system-file.ts';
 import { LINK_LANGUAGES } from '../formats/link/link.ts';
 import type { CliWords } from '../i18n/cli/index.ts';

@@ -1,5 +1,5 @@
-import { overall } from '../engine/index.ts';
-import type { Scenario } from '../engine/index.ts';
+import { overall } from '../engine/internal.ts';
+import type { Scenario } from '../engine/internal.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { availabilityNotes, outcomeSum, windowName } from '../formats/report/outcomes.ts';
 import { differenceRows, findingRows, truncatedList, reasonRows } from './findings-text.ts';

@@ -1,4 +1,4 @@
-import type { Problem } from '../engine/index.ts';
+import type { Problem } from '../engine/internal.ts';
 import type { LinkProblem } from '../formats/link/link.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { problemText } from '../i18n/problems.ts';

@@ -4,8 +4,11 @@ import {
   resolveService,
   modePreset,
   writtenScenario,
-} from '../engine/index.ts';
-import type { Micros, Run, Scenario } from '../engine/index.ts';
+  absentFrom,
+  withoutAbsent,
+  settingsChangedByLayout,
+} from '../engine/internal.ts';
+import type { Micros, Run, Scenario } from '../engine/internal.ts';
 import { unusedFieldWarnings } from '../formats/scenario/unused-fields.ts';
 import { scenarioWarnings, withoutUnitHint } from '../formats/scenario/warnings.ts';
 import type { ScenarioWarning } from '../formats/scenario/warnings.ts';
@@ -16,7 +19,6 @@ import type { Findings } from './findings.ts';
 import type { SimulateOptions } from './options.ts';
 import type { Source, Warning } from './source.ts';
 import { forTerminal } from './usage.ts';
-import { absentFrom, withoutAbsent, settingsChangedByLayout } from '../engine/internal.ts';
 
 const MAX_LISTED_WARNINGS = 3;
 

@@ -351,7 +351,7 @@ export interface ProtocolInfo {
 }
 
 /** A replica's state or, if it is down (`state` is undefined), the journal that it will recover from. */
-export interface ReplicaStorage<T extends ProtocolTypes> {
+interface ReplicaStorage<T extends ProtocolTypes> {
   readonly state: T['State'] | undefined;
   readonly journal: readonly T['Record'][];
 }

@@ -1,7 +1,12 @@
 /** The names of counts. A system, lesson or view chooses which counts to show; what they are called is decided here. */
-import type { Availability } from '../engine/index.ts';
 import { resultsCountedBy } from '../engine/internal.ts';
-import type { Outcomes, Readings, RequestResult, SystemText } from '../engine/internal.ts';
+import type {
+  Availability,
+  Outcomes,
+  Readings,
+  RequestResult,
+  SystemText,
+} from '../engine/internal.ts';
 import { upperFirst } from './datatypes/record.ts';
 import { count as formatted, list } from './format.ts';
 import type { OutcomeMessages } from './page/outcomes/en.ts';

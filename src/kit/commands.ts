@@ -2,8 +2,8 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { App } from '../app/state/app.ts';
 import type { PanelId } from '../app/state/state.ts';
-import { oneWayCutBlock, MODES } from '../engine/index.ts';
-import type { Scenario } from '../engine/index.ts';
+import { oneWayCutBlock, MODES } from '../engine/internal.ts';
+import type { Scenario } from '../engine/internal.ts';
 import { currentMode } from '../app/run/main-service.ts';
 import { MIDDLE, WHOLE, isWholeMap, panned, zoomedView } from '../map/render/view.ts';
 import type { MapViewTransform } from '../map/render/view.ts';

@@ -1,8 +1,7 @@
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import type { StoreApi } from 'zustand/vanilla';
-import type { Run } from '../engine/index.ts';
-import type { SystemRecord, SystemText, Language } from '../engine/internal.ts';
+import type { Run, SystemRecord, SystemText, Language } from '../engine/internal.ts';
 import type { ShownRecord } from '../app/run/choices.ts';
 import type { App } from '../app/state/app.ts';
 import type { Actions, State } from '../app/state/state.ts';

@@ -7,7 +7,7 @@ import type { App } from '../app/state/app.ts';
 import type { PanelDescriptor, PanelId } from '../app/state/panels.ts';
 import type { State } from '../app/state/state.ts';
 import type { WorkContent, WorkItem, WorkKind } from '../app/state/work.ts';
-import type { Micros, Run, Scenario } from '../engine/index.ts';
+import type { Micros, Run, Scenario } from '../engine/internal.ts';
 import type { Language } from '../i18n/load.ts';
 import type { ShellContext } from './context.ts';
 import type { Load } from './lazy.ts';

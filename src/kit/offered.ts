@@ -1,4 +1,4 @@
-import type { Scenario } from '../engine/index.ts';
+import type { Scenario } from '../engine/internal.ts';
 import { CHANGES, focusOf } from '../app/run/focus.ts';
 import type { StoredValueKind } from '../app/run/focus.ts';
 import type { App } from '../app/state/app.ts';

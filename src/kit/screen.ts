@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react';
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import type { View } from '../engine/internal.ts';
-import type { Scenario } from '../engine/index.ts';
+import type { Scenario, View } from '../engine/internal.ts';
 import type { MapAtlas } from '../map/atlas/mumbai.ts';
 import { WHOLE } from '../map/render/view.ts';
 import type { MapViewTransform } from '../map/render/view.ts';

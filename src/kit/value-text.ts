@@ -1,4 +1,4 @@
-import type { DisplayValue } from '../engine/index.ts';
+import type { DisplayValue } from '../engine/internal.ts';
 import type { Messages } from '../i18n/en.ts';
 
 /** Formats a key's value: its list or text (`shown`) if that is non-empty, or else its number (`sees`). */

@@ -1,5 +1,4 @@
-import type { Happening } from '../engine/index.ts';
-import type { BlockNote } from '../engine/internal.ts';
+import type { Happening, BlockNote } from '../engine/internal.ts';
 import type { SentenceParts, TextContext } from './parts.ts';
 
 export const isBlockNote = (event: Happening): event is BlockNote =>

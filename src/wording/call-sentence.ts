@@ -1,4 +1,4 @@
-import type { CallNote } from '../engine/index.ts';
+import type { CallNote } from '../engine/internal.ts';
 import { nameOrId, placeName } from '../i18n/names.ts';
 import type { SentenceParts, TextContext } from './parts.ts';
 

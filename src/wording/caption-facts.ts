@@ -1,6 +1,6 @@
 /** What the captions of a run need to know about its faults and sides. */
-import type { Scenario, Availability } from '../engine/index.ts';
 import { agreesOnBlocks } from '../engine/internal.ts';
+import type { Scenario, Availability } from '../engine/internal.ts';
 import type { Messages } from '../i18n/en.ts';
 import { list } from '../i18n/format.ts';
 import { cutName, placeName } from '../i18n/names.ts';

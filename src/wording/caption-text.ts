@@ -1,5 +1,5 @@
 /** Chooses the caption that describes the run's current state. */
-import type { Mode, Scenario } from '../engine/index.ts';
+import type { Mode, Scenario } from '../engine/internal.ts';
 import { levelsOf } from '../worker/shared/groups.ts';
 import type { QuorumNeed } from '../worker/shared/groups.ts';
 import { isTuned } from '../app/run/main-service.ts';

@@ -1,6 +1,5 @@
 import { SECOND } from '../engine/internal.ts';
-import type { OutcomeSecond, Outcomes } from '../engine/internal.ts';
-import type { Availability, Micros } from '../engine/index.ts';
+import type { Availability, Micros, OutcomeSecond, Outcomes } from '../engine/internal.ts';
 import type { Metrics } from '../app/state/state.ts';
 import { availabilityGrade, sumAvailability } from './figures.ts';
 import { availabilityByKind } from './outcomes.ts';

@@ -1,9 +1,9 @@
-import type { ClientSettings, OperationRecord } from '../engine/index.ts';
+import { strandedSites } from '../engine/internal.ts';
+import type { ClientSettings, OperationRecord } from '../engine/internal.ts';
 import type { State } from '../app/state/state.ts';
 import type { Messages } from '../i18n/en.ts';
 import { homeName, placeName } from '../i18n/names.ts';
 import { livesAsDrawn } from './map-choice.ts';
-import { strandedSites } from '../engine/index.ts';
 
 /** Names a client's home: a neighbourhood for the opening's clients, otherwise the site's name. */
 export const homeOf = (words: Messages, client: ClientSettings): string =>

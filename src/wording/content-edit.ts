@@ -1,5 +1,5 @@
 /** Describes an operation that edits a list or a text, such as adding or removing an item. */
-import type { OperationRecord } from '../engine/index.ts';
+import type { OperationRecord } from '../engine/internal.ts';
 import type { ProofMessages } from '../i18n/proof/en.ts';
 
 export interface ContentEdit {

@@ -1,5 +1,5 @@
-import type { OperationRecord } from '../engine/index.ts';
 import { isServed } from '../engine/internal.ts';
+import type { OperationRecord } from '../engine/internal.ts';
 import type { State } from '../app/state/state.ts';
 import type { Messages } from '../i18n/en.ts';
 import { placeName } from '../i18n/names.ts';

@@ -1,5 +1,4 @@
-import type { LogEvent, DynamoNote } from '../engine/index.ts';
-import type { PaxosNote } from '../engine/internal.ts';
+import type { LogEvent, DynamoNote, PaxosNote } from '../engine/internal.ts';
 import type { SentenceParts, TextContext } from './parts.ts';
 
 export function dynamoSentence(

@@ -1,5 +1,5 @@
-import type { FoundViolation, OperationRecord, Scenario, Verdict } from '../engine/index.ts';
 import { isServed } from '../engine/internal.ts';
+import type { FoundViolation, OperationRecord, Scenario, Verdict } from '../engine/internal.ts';
 import type { ReplyCounts } from '../app/run/recounts.ts';
 import type { Messages } from '../i18n/en.ts';
 import { personName } from '../i18n/names.ts';

@@ -1,4 +1,4 @@
-import type { Scenario } from '../engine/index.ts';
+import type { Scenario } from '../engine/internal.ts';
 import type { FaultMessages } from '../i18n/faults/en.ts';
 import type { Messages } from '../i18n/en.ts';
 import { fibreName } from '../i18n/names.ts';

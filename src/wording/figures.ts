@@ -1,5 +1,5 @@
-import type { Availability, Scenario } from '../engine/index.ts';
 import { SECOND } from '../engine/internal.ts';
+import type { Availability, Scenario } from '../engine/internal.ts';
 import { focusOf, focusOptions } from '../app/run/focus.ts';
 import type { Metrics, State } from '../app/state/state.ts';
 import type { DashboardMessages } from '../i18n/dashboard/en.ts';

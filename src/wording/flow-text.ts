@@ -1,5 +1,5 @@
-import type { Key, Micros, Scenario } from '../engine/index.ts';
-import type { SystemText, Trail, TrailCall } from '../engine/internal.ts';
+import { isMajority } from '../engine/internal.ts';
+import type { Key, Micros, Scenario, SystemText, Trail, TrailCall } from '../engine/internal.ts';
 import { anyBroken } from '../app/run/fault-status.ts';
 import { focusOf } from '../app/run/focus.ts';
 import type { FlightFrame } from '../app/state/app.ts';
@@ -11,7 +11,6 @@ import { personName, placeName } from '../i18n/names.ts';
 import type { MarkKind } from '../kit/icons/icons.tsx';
 import type { PhoneResultText } from './phone-text.ts';
 import { fillInSettings } from './setting-text.ts';
-import { isMajority } from '../engine/internal.ts';
 
 export interface FlowWords {
   readonly words: Messages;

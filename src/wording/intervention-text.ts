@@ -1,4 +1,4 @@
-import type { Intervention } from '../engine/index.ts';
+import type { Intervention } from '../engine/internal.ts';
 import { settingOf } from '../app/run/fault-settings.ts';
 import type { Notice, UntimedIntervention } from '../app/state/state.ts';
 import { list } from '../i18n/format.ts';

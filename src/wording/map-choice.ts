@@ -1,6 +1,6 @@
 import { MUMBAI } from '../map/atlas/mumbai.ts';
 import type { LonLat, MapAtlas } from '../map/atlas/mumbai.ts';
-import type { ClientSettings, Scenario } from '../engine/index.ts';
+import type { ClientSettings, Scenario } from '../engine/internal.ts';
 
 /** Latitude limit in degrees; the Mercator projection diverges towards the poles. */
 const MOST_LATITUDE = 85;

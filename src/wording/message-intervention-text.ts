@@ -1,5 +1,5 @@
-import type { Intervention, MessageName } from '../engine/index.ts';
 import { runsUserCode } from '../engine/internal.ts';
+import type { Intervention, MessageName } from '../engine/internal.ts';
 import type { UntimedIntervention } from '../app/state/state.ts';
 import { personName } from '../i18n/names.ts';
 import type { FaultTextContext } from './fault-text-context.ts';

@@ -1,4 +1,4 @@
-import type { Mode } from '../engine/index.ts';
+import type { Mode } from '../engine/internal.ts';
 import type { Notice } from '../app/state/state.ts';
 import type { Messages } from '../i18n/en.ts';
 import { list } from '../i18n/format.ts';

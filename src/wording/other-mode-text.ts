@@ -1,15 +1,14 @@
 /** One sentence on what the same run gives under the other mode. */
-import type { Scenario, Mode } from '../engine/index.ts';
+import { modePreset, protocolSettingsOf, isSafeguardBug } from '../engine/internal.ts';
+import type { Scenario, Mode } from '../engine/internal.ts';
 import type { DashboardMessages } from '../i18n/dashboard/en.ts';
 import type { Messages } from '../i18n/en.ts';
 import type { Metrics, ShownOutcomes } from '../worker/shared/metrics.ts';
 import { availabilityText, sumAvailability } from './figures.ts';
 import { verdictsOf } from './outcomes.ts';
 import { sideId, sideName } from './sides.ts';
-import { modePreset, protocolSettingsOf } from '../engine/index.ts';
 import { mainService } from '../worker/shared/groups.ts';
 import { isVoted } from '../app/run/main-service.ts';
-import { isSafeguardBug } from '../engine/internal.ts';
 import { LEAST_FOR_OUTAGE } from './caption-facts.ts';
 
 interface MeasuredMode {

@@ -1,6 +1,12 @@
 /** Words and grades for the outcomes of a window, shared by every screen that shows a total. */
-import type { Availability, Scenario } from '../engine/index.ts';
-import type { JudgedRequest, OutcomeVerdict, OutcomeWindow, Outcomes } from '../engine/internal.ts';
+import type {
+  Availability,
+  Scenario,
+  JudgedRequest,
+  OutcomeVerdict,
+  OutcomeWindow,
+  Outcomes,
+} from '../engine/internal.ts';
 import type { Messages } from '../i18n/en.ts';
 import { windowLabel as plainWindowLabel } from '../formats/report/outcomes.ts';
 import { personName, shortPlaceName } from '../i18n/names.ts';

@@ -1,5 +1,5 @@
-import type { LogEvent, OperationId, OperationRecord, Scenario } from '../engine/index.ts';
 import { parentOperation } from '../engine/internal.ts';
+import type { LogEvent, OperationId, OperationRecord, Scenario } from '../engine/internal.ts';
 import type { Messages } from '../i18n/en.ts';
 import { list } from '../i18n/format.ts';
 import type { InsideMessages } from '../i18n/inspector/en/index.ts';

@@ -1,5 +1,4 @@
-import type { Happening } from '../engine/index.ts';
-import type { Ballot, PaxosNote } from '../engine/internal.ts';
+import type { Happening, Ballot, PaxosNote } from '../engine/internal.ts';
 import type { SentenceParts, TextContext } from './parts.ts';
 
 /** Formats a Paxos ballot as a sortable decimal: "2902.04" is number 2902 from the fourth replica. */

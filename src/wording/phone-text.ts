@@ -1,12 +1,12 @@
 /** The text in a client's panel that gives the result of its last operation. It says only what the client can know. */
+import { SECOND } from '../engine/internal.ts';
 import type {
   Change,
   Micros,
   OperationRecord,
   Replacement,
   DisplayValue,
-} from '../engine/index.ts';
-import { SECOND } from '../engine/internal.ts';
+} from '../engine/internal.ts';
 import { upperFirst } from '../i18n/datatypes/record.ts';
 import type { Messages } from '../i18n/en.ts';
 import { placeName, shortPlaceName } from '../i18n/names.ts';

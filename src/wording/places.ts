@@ -2,7 +2,7 @@
  * Looks up replicas' hosts and display names. A replica is named after its site, or after its host if the site has
  * several hosts.
  */
-import type { Scenario } from '../engine/index.ts';
+import type { Scenario } from '../engine/internal.ts';
 import type { Messages } from '../i18n/en.ts';
 import { placeName } from '../i18n/names.ts';
 

@@ -1,6 +1,5 @@
-import { LIMITS } from '../engine/index.ts';
-import type { InterventionCause } from '../engine/internal.ts';
-import type { Scenario, Problem } from '../engine/index.ts';
+import { LIMITS } from '../engine/internal.ts';
+import type { Scenario, Problem, InterventionCause } from '../engine/internal.ts';
 import type { Notice } from '../app/state/state.ts';
 import type { Messages } from '../i18n/en.ts';
 import { count, exactSeconds } from '../i18n/format.ts';

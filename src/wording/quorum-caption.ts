@@ -1,6 +1,5 @@
 /** What R and W do to a partition: who reads, who pays, and why. */
-import { resolveServiceInMode } from '../engine/index.ts';
-import { isSerial } from '../engine/internal.ts';
+import { resolveServiceInMode, isSerial } from '../engine/internal.ts';
 import { upperFirst } from '../i18n/datatypes/record.ts';
 import type { Messages } from '../i18n/en.ts';
 import { currentMode, hasNumbers } from '../app/run/main-service.ts';

@@ -1,5 +1,5 @@
 import { focusOf } from '../app/run/focus.ts';
-import type { RaftNote } from '../engine/index.ts';
+import type { RaftNote } from '../engine/internal.ts';
 import type { SentenceParts, TextContext } from './parts.ts';
 
 export function raftSentence(

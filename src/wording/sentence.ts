@@ -1,5 +1,5 @@
 /** Turns log events into sentences. An event kind without a sentence is a compile error. */
-import type { LogEvent, Mode, OperationId } from '../engine/index.ts';
+import type { LogEvent, Mode, OperationId } from '../engine/internal.ts';
 import { amountAsked, ticketText, changeVerb } from './phone-text.ts';
 import { evidenceContext, violationText } from './evidence.ts';
 import { blockSentence, isBlockNote } from './block-sentence.ts';

@@ -1,5 +1,5 @@
-import { CLEARING_INTERVAL, FLOOR_LIMIT } from '../engine/index.ts';
-import type { KeySettings, Scenario } from '../engine/index.ts';
+import { CLEARING_INTERVAL, FLOOR_LIMIT } from '../engine/internal.ts';
+import type { KeySettings, Scenario } from '../engine/internal.ts';
 import { duration, rupees } from '../i18n/format.ts';
 
 /** Replaces `$limit` in `sentence` with the card terminals' offline limit, and `$batch` with the clearing interval. */

@@ -1,10 +1,9 @@
-import { sidesOf } from '../engine/index.ts';
-import type { Scenario, Side } from '../engine/index.ts';
+import { sidesOf, isMajority } from '../engine/internal.ts';
+import type { Scenario, Side } from '../engine/internal.ts';
 import type { Messages } from '../i18n/en.ts';
 import { list } from '../i18n/format.ts';
 import { groupName, inGroupName, placeName } from '../i18n/names.ts';
 import { isAcrossIndia } from './map-choice.ts';
-import { isMajority } from '../engine/internal.ts';
 
 /**
  * Returns a function that gives a site's city. It gives the site's own id instead if the site has no hosts, or if the

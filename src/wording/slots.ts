@@ -1,5 +1,5 @@
 /** Returns the indices (slots) of a service's replicas among the replicas of all services. */
-import type { Scenario } from '../engine/index.ts';
+import type { Scenario } from '../engine/internal.ts';
 
 export function slotsOf({ services }: Scenario, service: string): readonly number[] {
   const before = Object.keys(services).indexOf(service);

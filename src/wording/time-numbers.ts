@@ -1,4 +1,4 @@
-import type { Run } from '../engine/index.ts';
+import type { Run } from '../engine/internal.ts';
 import { tunableValues } from '../app/run/numbers.ts';
 import { capital } from './fault-text-context.ts';
 import type { TimelineTextContext } from './time-phrases.ts';

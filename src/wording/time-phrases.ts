@@ -1,4 +1,4 @@
-import type { LogEvent, Intervention, Run } from '../engine/index.ts';
+import type { LogEvent, Intervention, Run } from '../engine/internal.ts';
 import { runDifference, modeOfRun } from '../app/run/branch-tree.ts';
 import type { BranchNode } from '../app/run/branch-tree.ts';
 import { isTuned } from '../app/run/main-service.ts';

@@ -1,4 +1,4 @@
-import type { Happening } from '../engine/index.ts';
+import type { Happening } from '../engine/internal.ts';
 import type { SentenceParts, TextContext } from './parts.ts';
 
 export function touchedSentence(

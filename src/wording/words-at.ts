@@ -1,5 +1,5 @@
 /** Adapts the editor's labels to a key's data type, such as a counter rather than a wallet. */
-import type { Scenario } from '../engine/index.ts';
+import type { Scenario } from '../engine/internal.ts';
 import { valueKindOfKey } from '../app/run/focus.ts';
 import type { StoredValueKind } from '../app/run/focus.ts';
 import type { EditorMessages } from '../i18n/editor/en.ts';

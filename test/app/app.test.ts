@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { LIMITS } from '../../src/engine/index.ts';
+import { LIMITS } from '../../src/engine/internal.ts';
 import { ISLAND, simulated, runOf } from '../engine/runs.ts';
 import { openAppHarness, freePlay, fragmentOf, linkOf } from './app-harness.ts';
 import type { AppHarness } from './app-harness.ts';

@@ -7,7 +7,7 @@ const engine = (...folders: string[]) => [
   'engine/quorum.ts',
   ...folders.map((folder) => `engine/${folder}${/(\.ts|\*)$/.test(folder) ? '' : '/'}`),
 ];
-const ENGINE = ['engine/index.ts', 'engine/internal.ts'];
+const ENGINE = ['engine/internal.ts'];
 const RUNS = ['history', 'measure', 'scenario', 'money', 'simulation', 'analysis', 'run'];
 const PARTS = ['checker', 'datatypes', 'history', 'kernel', 'measure', 'protocol', 'scenario'];
 const SCENARIO_DATA = ['scenario/common.ts', 'scenario/types.ts'];

@@ -1,6 +1,6 @@
 /** Benchmark P19: speedup over the released engine, for runs that measure only availability and latency. */
-import type { Run } from '../../src/engine/index.ts';
 import { COMMON_READINGS, simulationFor, valuesOf } from '../../src/engine/internal.ts';
+import type { Run } from '../../src/engine/internal.ts';
 import { NO_BASELINE, bothEngines } from './baseline.ts';
 import { interleaved, measuredRow, notMeasured } from './rows.ts';
 import type { BenchRow } from './rows.ts';

@@ -5,14 +5,15 @@
 import { readFileSync } from 'node:fs';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { judgeLinearizable, LinearizabilityChecker, operationId } from '../../src/engine/index.ts';
+import { judgeLinearizable, operationId } from '../../src/engine/internal.ts';
 import type {
   HistoryEvent,
   OperationId,
   RecordedEvent,
   RecordedHistory,
   RecordedModel,
-} from '../../src/engine/index.ts';
+} from '../../src/engine/internal.ts';
+import { LinearizabilityChecker } from '../../src/engine/checker/linearizability.ts';
 import { isLinearizablePlain } from '../engine/checker/search/plain-search.ts';
 import type { PlainModel } from '../engine/checker/search/plain-search.ts';
 import { recordedFrom } from '../engine/checker/random-histories.ts';

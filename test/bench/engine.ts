@@ -1,6 +1,7 @@
 /** Benchmarks of the whole engine after JIT warm-up: P1, P3, P5, P10, P12 and P14 in this folder's README. */
-import { MODES, DEFAULT_PROFILE, createSimulation, trySeed } from '../../src/engine/index.ts';
-import type { Run } from '../../src/engine/index.ts';
+import { MODES, DEFAULT_PROFILE, createSimulation } from '../../src/engine/internal.ts';
+import type { Run } from '../../src/engine/internal.ts';
+import { trySeed } from '../../src/engine/swarm/swarm.ts';
 import { NO_BASELINE, bothEngines } from './baseline.ts';
 import type { Engine } from './baseline.ts';
 import { holdOurs } from './queue.ts';

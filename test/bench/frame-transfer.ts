@@ -2,8 +2,8 @@
  * Benchmark P8: compares a transferred buffer with a structured clone for sending frames from the worker to the page.
  * Sends three frames at a time, as the side-by-side view does.
  */
-import { MODES, createSimulation } from '../../src/engine/index.ts';
-import type { Mode } from '../../src/engine/index.ts';
+import { MODES, createSimulation } from '../../src/engine/internal.ts';
+import type { Mode } from '../../src/engine/internal.ts';
 import { decodeFrame, encodeFrame } from '../../src/worker/shared/frame.ts';
 import type { Frame } from '../../src/worker/shared/frame.ts';
 import { takePicture } from '../../src/worker/run/picture.ts';

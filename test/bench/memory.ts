@@ -1,7 +1,7 @@
 /** Benchmark P16: heap size of the page and all its workers, after GC, at the end of the longest run. */
 import type { CDPSession, Page } from 'playwright';
-import { LIMITS } from '../../src/engine/index.ts';
-import type { Micros, Mode } from '../../src/engine/index.ts';
+import { LIMITS } from '../../src/engine/internal.ts';
+import type { Micros, Mode } from '../../src/engine/internal.ts';
 import { NO_CHROMIUM, withBuiltPage } from './page.ts';
 import type { BuiltPage } from './page.ts';
 import { waitUntilIdle, openLink, playground } from './playground.ts';

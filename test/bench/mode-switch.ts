@@ -4,9 +4,8 @@
  */
 import { SAVE_DATA } from './site.ts';
 import type { Page } from 'playwright';
-import { SECOND } from '../../src/engine/internal.ts';
-import { createSimulation } from '../../src/engine/index.ts';
-import type { Micros, Mode, Run } from '../../src/engine/index.ts';
+import { createSimulation, SECOND } from '../../src/engine/internal.ts';
+import type { Micros, Mode, Run } from '../../src/engine/internal.ts';
 import { NO_CHROMIUM, withBuiltPage } from './page.ts';
 import type { BuiltPage } from './page.ts';
 import {

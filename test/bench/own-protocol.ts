@@ -1,8 +1,9 @@
 /** Benchmarks P23 and P27: a user's protocol, in the sandbox. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ENGINE_REVISION, createSimulation } from '../../src/engine/index.ts';
 import {
+  ENGINE_REVISION,
+  createSimulation,
   TRAFFIC,
   loadSandboxFor,
   searchProtocol,

@@ -1,7 +1,6 @@
 import type { BrowserContextOptions, Page } from 'playwright';
-import { builtIn } from '../../src/engine/index.ts';
-import type { Micros, Mode, Run } from '../../src/engine/index.ts';
-import { TRAFFIC } from '../../src/engine/internal.ts';
+import { builtIn, TRAFFIC } from '../../src/engine/internal.ts';
+import type { Micros, Mode, Run } from '../../src/engine/internal.ts';
 import { encodeLink } from '../../src/formats/link/link.ts';
 import type { LinkContent } from '../../src/formats/link/link.ts';
 import type { BuiltPage } from './page.ts';

@@ -1,6 +1,5 @@
 /** Benchmark P35: a step of R or W, and the grid of them all, after a minute of light traffic. */
-import { createSimulation } from '../../src/engine/index.ts';
-import { SECOND } from '../../src/engine/internal.ts';
+import { createSimulation, SECOND } from '../../src/engine/internal.ts';
 import { NO_CHROMIUM, withBuiltPage } from './page.ts';
 import type { BuiltPage } from './page.ts';
 import { openLink, partitioned, playground, timeNextClick, waitUntilIdle } from './playground.ts';

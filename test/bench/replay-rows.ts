@@ -1,6 +1,6 @@
 /** Times the rows of a tab of "What if?", from the press that opens it, while the run plays. */
-import type { Run } from '../../src/engine/index.ts';
 import { SECOND } from '../../src/engine/internal.ts';
+import type { Run } from '../../src/engine/internal.ts';
 import type { BuiltPage } from './page.ts';
 import { openLink, partitioned, waitUntilIdle } from './playground.ts';
 import { median, tenths } from './rows.ts';

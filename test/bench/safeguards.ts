@@ -1,5 +1,5 @@
 /** Benchmark P32: from a press on the Safeguards tab until it has every row, in the slowest mode. */
-import { MODES, SECOND } from '../../src/engine/index.ts';
+import { MODES, SECOND } from '../../src/engine/internal.ts';
 import { en as sheet } from '../../src/features/what-if/quorums/text/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { NO_CHROMIUM, withBuiltPage } from './page.ts';

@@ -1,5 +1,5 @@
-import { builtIn, createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
-import type { Mode, Run, Scenario } from '../../src/engine/index.ts';
+import { builtIn, createSimulation, ENGINE_REVISION } from '../../src/engine/internal.ts';
+import type { Mode, Run, Scenario } from '../../src/engine/internal.ts';
 
 export function freshRun(scenario: Run['scenario'], mode: Mode): Run {
   return {

@@ -4,8 +4,8 @@
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { createSimulation, ENGINE_REVISION, LIMITS } from '../../src/engine/index.ts';
-import type { Micros, Run } from '../../src/engine/index.ts';
+import { createSimulation, ENGINE_REVISION, LIMITS } from '../../src/engine/internal.ts';
+import type { Micros, Run } from '../../src/engine/internal.ts';
 import { encodeFrame } from '../../src/worker/shared/frame.ts';
 import { takePicture } from '../../src/worker/run/picture.ts';
 import { RunHost, STRIDE } from '../../src/worker/run/run-host.ts';

@@ -1,8 +1,7 @@
 /** Benchmark P34: frame times on a low-tier phone through a partition in each mode, beside a released build. */
 import type { Page } from 'playwright';
-import { ENGINE_REVISION } from '../../src/engine/index.ts';
-import type { Mode } from '../../src/engine/index.ts';
-import { SECOND } from '../../src/engine/internal.ts';
+import { ENGINE_REVISION, SECOND } from '../../src/engine/internal.ts';
+import type { Mode } from '../../src/engine/internal.ts';
 import { needsCommit, withCheckedOut } from './baseline.ts';
 import { NO_CHROMIUM, withBuiltPage } from './page.ts';
 import type { BuiltPage } from './page.ts';

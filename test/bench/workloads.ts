@@ -3,7 +3,7 @@
  * point between invocation and completion. Values are unique where the model allows, and keys are retired after a
  * number of writes, as in Elle's workloads.
  */
-import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../src/engine/index.ts';
+import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../src/engine/internal.ts';
 
 export type JudgedModel = Exclude<RecordedModel, 'unchecked' | 'merging'>;
 

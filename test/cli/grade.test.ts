@@ -1,7 +1,6 @@
 import { csvParseRows } from 'd3-dsv';
 import { expect, test } from 'vitest';
-import { ENGINE_REVISION } from '../../src/engine/index.ts';
-import { CHALLENGES, withProtocol } from '../../src/engine/internal.ts';
+import { ENGINE_REVISION, CHALLENGES, withProtocol } from '../../src/engine/internal.ts';
 import { encodeLink } from '../../src/formats/link/link.ts';
 import { TASK, TASK_LINK, classOf, formCsv } from '../formats/homework/class.ts';
 import { EXPORTS, workbookOf } from '../formats/homework/exports.ts';

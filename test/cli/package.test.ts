@@ -174,7 +174,7 @@ describe.each(INSTALL_SOURCES)(
       );
     });
 
-    test('`cap-local/engine` has every export of the engine', async () => {
+    test('`cap-local/engine` has every export of the library’s entry', async () => {
       const code = `import('cap-local/engine').then((all) => console.log(Object.keys(all).join()))`;
       const names = (await shellOrThrow(`node -e "${code}"`, folder)).trim().split(',');
       expect(names.sort()).toEqual(Object.keys(engine).sort());

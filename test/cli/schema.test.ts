@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { scenarioJsonSchema } from '../../src/cli/schema.ts';
 import { systemJsonSchema } from '../../src/cli/system-schema.ts';
-import { BUILT_IN, LIMITS } from '../../src/engine/index.ts';
+import { BUILT_IN, LIMITS } from '../../src/engine/internal.ts';
 import { respelledScenario } from '../../src/engine/run/respell.ts';
 import { parseScenario } from '../../src/engine/scenario/schema.ts';
 import { schemaDescriptions, schemaTitles } from '../../src/i18n/cli/schema.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkedJson, checkedText } from '../../src/cli/check-text.ts';
 import { reportText } from '../../src/cli/text.ts';
-import { domainOfRun } from '../../src/engine/index.ts';
+import { domainOfRun } from '../../src/engine/internal.ts';
 import { recordVerdict, judgeRecord } from '../../src/formats/history/check.ts';
 import { runText } from '../../src/formats/history/run-histories.ts';
 import { CLI_WORDS } from '../../src/i18n/cli/index.ts';

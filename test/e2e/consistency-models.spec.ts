@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
-import { CONSISTENCY_MODELS, createSimulation } from '../../src/engine/index.ts';
-import type { ConsistencyModel, Run } from '../../src/engine/index.ts';
+import { CONSISTENCY_MODELS, createSimulation } from '../../src/engine/internal.ts';
+import type { ConsistencyModel, Run } from '../../src/engine/internal.ts';
 import { writeHistories } from '../../src/formats/history/write.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import { PINNED_HISTORIES, PINNED_RUNS } from '../engine/checker/ladder.ts';

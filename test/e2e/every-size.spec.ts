@@ -1,8 +1,8 @@
 /** Checks on small screens and with large fonts that no text or control overlaps, is clipped or is too small. */
 import type { Page } from '@playwright/test';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
-import type { Run } from '../../src/engine/index.ts';
 import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
+import type { Run } from '../../src/engine/internal.ts';
 import { pays, paytm } from '../../src/engine/systems/paytm/scenario.ts';
 import { panelIds } from '../../src/app/state/panels.ts';
 import type { LinkContent } from '../../src/formats/link/link.ts';

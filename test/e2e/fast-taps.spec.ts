@@ -2,8 +2,9 @@
 import type { Page } from '@playwright/test';
 import { fragmentOf } from '../../src/app/lesson/links.ts';
 import { OPENING_SEED } from '../../src/app/run/first-run.ts';
-import { LESSONS, scenesOf } from '../../src/engine/index.ts';
 import {
+  LESSONS,
+  scenesOf,
   BUILT_IN_SYSTEMS,
   CLASSIC_SCENES,
   chaptersOf,

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { check as commandCheck } from '../../src/cli/check.ts';
-import type { Mode } from '../../src/engine/index.ts';
+import type { Mode } from '../../src/engine/internal.ts';
 import { runText } from '../../src/formats/history/run-histories.ts';
 import type { WrittenFormat } from '../../src/formats/history/write.ts';
 import { en as share } from '../../src/i18n/share/en.ts';

@@ -1,6 +1,6 @@
 // Covers src/shell/access/attach.ts.
 import type { Page } from '@playwright/test';
-import { SeededRandom } from '../../src/engine/internal.ts';
+import { scenesOf, SeededRandom } from '../../src/engine/internal.ts';
 import { en } from '../../src/i18n/en.ts';
 import { en as summary } from '../../src/screen/summary/text/en.ts';
 import { sample, sized } from '../tiers.ts';
@@ -9,7 +9,6 @@ import { focusDefect, listen } from './steps/hearing.ts';
 import { expect, speedUp, test } from './steps/test.ts';
 import { lessonPlaceOf } from '../../src/app/lesson/lesson-steps.ts';
 import { NUMBERED } from '../../src/app/lesson/talks.ts';
-import { scenesOf } from '../../src/engine/index.ts';
 
 test.use({ hearsAnnouncer: true, savesData: true });
 

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { LESSONS } from '../../src/engine/index.ts';
+import { LESSONS } from '../../src/engine/internal.ts';
 import { ISLAND } from '../../src/engine/lesson/library/builders.ts';
 import { fragmentOf } from '../../src/app/lesson/links.ts';
 import { presetLanguage } from './steps/languages.ts';

@@ -1,5 +1,5 @@
 import type { Page, Route } from '@playwright/test';
-import { LESSONS } from '../../src/engine/index.ts';
+import { LESSONS } from '../../src/engine/internal.ts';
 import { dialAt } from '../../src/app/lesson/lesson-dials.ts';
 import { fragmentOf } from '../../src/app/lesson/links.ts';
 import { loadLearn } from '../../src/views/lessons/text/load.ts';

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import type { FrameLocator, Page } from '@playwright/test';
-import type { Intervention, Micros, Mode, Run } from '../../src/engine/index.ts';
+import type { Intervention, Micros, Mode, Run } from '../../src/engine/internal.ts';
 import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import type { LinkContent } from '../../src/formats/link/link.ts';
 import { ISLAND, pay, runOf as mumbaiRun, simulated } from '../engine/runs.ts';

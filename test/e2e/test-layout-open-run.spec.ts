@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import type { Intervention } from '../../src/engine/index.ts';
 import { countOutcomes, incidentIn } from '../../src/engine/internal.ts';
+import type { Intervention } from '../../src/engine/internal.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { NUMBER_FIELD } from '../../src/i18n/number-field.ts';
 import { en as says } from '../../src/i18n/operate/en.ts';

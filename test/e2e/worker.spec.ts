@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import type { Mode } from '../../src/engine/index.ts';
+import type { Mode } from '../../src/engine/internal.ts';
 import { expectHash, openRun, replayed, runOf, readShareLink } from './run-by-link.ts';
 import { activate } from './steps/controls.ts';
 import { dashboard } from './steps/dashboard.ts';

@@ -1,9 +1,17 @@
 /** The fuzzed parsers, with valid examples to corrupt. Any exception counts as a crash. */
 import { deflateSync, strToU8 } from 'fflate';
 import * as fc from 'fast-check';
-import { BUILT_IN, LIMITS, builtIn, createSimulation } from '../../src/engine/index.ts';
-import type { Run } from '../../src/engine/index.ts';
-import { loadText, runOf, systemOf, valuesOf } from '../../src/engine/internal.ts';
+import {
+  BUILT_IN,
+  LIMITS,
+  builtIn,
+  createSimulation,
+  loadText,
+  runOf,
+  systemOf,
+  valuesOf,
+} from '../../src/engine/internal.ts';
+import type { Run } from '../../src/engine/internal.ts';
 import type { SeededRandom } from '../../src/engine/swarm/dice.ts';
 import { drawRun } from '../../src/engine/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';

@@ -4,7 +4,7 @@ import { NOTHING_SAVED } from '../../src/app/persistence/saved.ts';
 import { initialState } from '../../src/app/run/initial.ts';
 import type { App } from '../../src/app/state/app.ts';
 import type { State } from '../../src/app/state/state.ts';
-import type { Mode, Run } from '../../src/engine/index.ts';
+import type { Mode, Run } from '../../src/engine/internal.ts';
 import { en } from '../../src/i18n/en.ts';
 import { loadWords } from '../../src/i18n/load.ts';
 import { Shell } from '../../src/kit/context.ts';

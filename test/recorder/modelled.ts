@@ -1,6 +1,6 @@
 /** The recorder's experiment, run on our own modes and written in the recorder's format. */
 import { readRunFile } from '../../src/formats/scenario/run-file.ts';
-import type { Mode, OperationRecord, Simulation } from '../../src/engine/index.ts';
+import type { Mode, OperationRecord, Simulation } from '../../src/engine/internal.ts';
 import { SECOND, check, ms, partition, simulated, update } from '../engine/runs.ts';
 import { CUT_MS, END_MS, REPAIR_MS, SIDES, TIMEOUT_MS, requestOf, TURN_MS } from './schedule.mjs';
 

@@ -3,8 +3,8 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, onTestFinished, test } from 'vitest';
-import { createSimulation, scenesOf, walkLesson } from '../../src/engine/index.ts';
-import type { Lesson } from '../../src/engine/index.ts';
+import { createSimulation, scenesOf, walkLesson } from '../../src/engine/internal.ts';
+import type { Lesson } from '../../src/engine/internal.ts';
 import { parseFigureQuery } from '../../src/app/figure/address.ts';
 import { FigureRun, readFigure } from '../../src/app/figure/figure-run.ts';
 import type { FigureContent, FigurePorts } from '../../src/app/figure/figure-run.ts';

@@ -1,7 +1,6 @@
 // @everyday
 import { expect, test } from 'vitest';
-import { createSimulation, parseLesson, walkLesson } from '../../src/engine/index.ts';
-import { systemOf } from '../../src/engine/internal.ts';
+import { createSimulation, parseLesson, walkLesson, systemOf } from '../../src/engine/internal.ts';
 import { readDecisionFile } from '../../src/formats/scenario/decision-file.ts';
 import { readRunFile } from '../../src/formats/scenario/run-file.ts';
 import { systemText } from '../../src/formats/scenario/system-file.ts';

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../src/engine/index.ts';
-import { replayedDifferences } from '../../src/engine/internal.ts';
+import { createSimulation, replayedDifferences } from '../../src/engine/internal.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { released } from './fixture.ts';
 

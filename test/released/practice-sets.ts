@@ -1,7 +1,7 @@
 /** What a practice question asks, without its wording. */
 import { createHash } from 'node:crypto';
-import type { Scenario } from '../../src/engine/index.ts';
 import { canonicalJson } from '../../src/engine/internal.ts';
+import type { Scenario } from '../../src/engine/internal.ts';
 import { measurementsOf } from '../../src/features/learn/practice/question.ts';
 import type { Question } from '../../src/features/learn/practice/question.ts';
 

@@ -1,6 +1,6 @@
 /** The sets that `?practice=NUMBER` named in release `3ac960a0f`, and what Practice stored. */
 import { expect, test } from 'vitest';
-import { LessonEvaluator } from '../../src/engine/index.ts';
+import { LessonEvaluator } from '../../src/engine/internal.ts';
 import { dueKinds, practiceRecordIn } from '../../src/app/lesson/practice-record.ts';
 import { measurementsOf, rightOptions } from '../../src/features/learn/practice/question.ts';
 import {

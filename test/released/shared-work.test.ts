@@ -1,8 +1,8 @@
 /** What releases gave their users to pass on: links, embeds, demos and homework. */
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { createSimulation, parseLesson, scenesOf, walkLesson } from '../../src/engine/index.ts';
-import type { Micros, Run } from '../../src/engine/index.ts';
+import { createSimulation, parseLesson, scenesOf, walkLesson } from '../../src/engine/internal.ts';
+import type { Micros, Run } from '../../src/engine/internal.ts';
 import { challengeOf } from '../../src/features/code/draft.ts';
 import { hasStory } from '../../src/features/share/has-story.ts';
 import { captioned } from '../../src/features/share/story/narration.ts';

@@ -1,6 +1,6 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { microsOf } from '../../src/engine/index.ts';
+import { microsOf } from '../../src/engine/internal.ts';
 import { openMenu, playThrough, renderApp, renderFreePlay } from '../shell/render-app.tsx';
 import type { RenderedApp } from '../shell/render-app.tsx';
 import { change, click, find, get, openPhone, press, textsOf } from '../shell/user.ts';

@@ -1,7 +1,12 @@
 /** Holds what a screen says about counts against a recount from the run's history and replicas. */
-import type { OperationRecord, Simulation } from '../../src/engine/index.ts';
 import { MechanismReader, PLACEHOLDER, resultsCountedBy } from '../../src/engine/internal.ts';
-import type { Mechanism, Readings, SystemText } from '../../src/engine/internal.ts';
+import type {
+  OperationRecord,
+  Simulation,
+  Mechanism,
+  Readings,
+  SystemText,
+} from '../../src/engine/internal.ts';
 import { evaluate } from '../../src/engine/reading/evaluate.ts';
 import { resultsOf } from '../../src/engine/reading/results.ts';
 import { createSimulation } from '../../src/engine/run/create.ts';

@@ -5,8 +5,10 @@ import { dialRuns } from '../../src/engine/dial/runs.ts';
 import { essayFigures } from '../../src/app/figure/essay-runs.ts';
 import { readFigure } from '../../src/app/figure/figure-run.ts';
 import { OPENING_SEED } from '../../src/app/run/first-run.ts';
-import { LESSONS, createSimulation, scenesOf } from '../../src/engine/index.ts';
 import {
+  LESSONS,
+  createSimulation,
+  scenesOf,
   BUILT_IN_SYSTEMS,
   CLASSIC_SCENES,
   PLACEHOLDER,

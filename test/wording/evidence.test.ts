@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { INITIAL } from '../../src/engine/index.ts';
-import type { LossReason, Run, Value } from '../../src/engine/index.ts';
+import { INITIAL } from '../../src/engine/internal.ts';
+import type { LossReason, Run, Value } from '../../src/engine/internal.ts';
 import { runProof } from '../../src/features/inspect/why/proof/run-proof.ts';
 import { evidenceContext, violationText } from '../../src/wording/evidence.ts';
 import { MeasureHarness } from '../engine/measure/harness.ts';

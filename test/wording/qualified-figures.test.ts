@@ -1,6 +1,6 @@
 /** What a verdict, a share or the other mode's sentence would hide without its qualifier. */
 import { expect, test } from 'vitest';
-import type { Intervention, Mode } from '../../src/engine/index.ts';
+import type { Intervention, Mode } from '../../src/engine/internal.ts';
 import { en as dashboard } from '../../src/i18n/dashboard/en.ts';
 import { en } from '../../src/i18n/en.ts';
 import { otherModeText } from '../../src/wording/other-mode-text.ts';

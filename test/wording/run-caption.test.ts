@@ -1,6 +1,6 @@
 // @everyday
 import { describe, expect, test } from 'vitest';
-import type { Intervention, Mode, Setting } from '../../src/engine/index.ts';
+import type { Intervention, Mode, Setting } from '../../src/engine/internal.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { en } from '../../src/i18n/en.ts';
 import { hiLatn } from '../../src/i18n/hi-latn.ts';

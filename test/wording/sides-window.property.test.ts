@@ -1,14 +1,19 @@
 /** The playground's window follows the sides, so its counts never contradict the map or the caption. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Intervention, Mode, Run, Simulation } from '../../src/engine/index.ts';
 import {
   countOutcomes,
   expectedBalance,
   listRequests,
   reportedOutcomes,
 } from '../../src/engine/internal.ts';
-import type { OutcomeScope } from '../../src/engine/internal.ts';
+import type {
+  Intervention,
+  Mode,
+  Run,
+  Simulation,
+  OutcomeScope,
+} from '../../src/engine/internal.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import {
   availabilitySteps,

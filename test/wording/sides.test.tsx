@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { builtIn, sidesOf } from '../../src/engine/index.ts';
+import { builtIn, sidesOf } from '../../src/engine/internal.ts';
 import { answeredRows } from '../../src/wording/counts.ts';
 import { sideTitle } from '../../src/wording/sides.ts';
 import { en } from '../../src/i18n/en.ts';

@@ -1,5 +1,5 @@
-import { MODES, isSameExceptInterventions, resolveScenario } from '../../engine/index.ts';
-import type { Mode, Run, Scenario } from '../../engine/index.ts';
+import { MODES, isSameExceptInterventions, resolveScenario } from '../../engine/internal.ts';
+import type { Mode, Run, Scenario } from '../../engine/internal.ts';
 import { focusOf, withFocus } from '../run/focus.ts';
 import type { Focus } from '../run/focus.ts';
 import { unswitched } from '../run/main-service.ts';

@@ -1,11 +1,10 @@
 /** Placeholder state for a run whose worker has not replied yet: its mode and settings, with no operations. */
-import { resolveScenario } from '../../engine/index.ts';
-import type { Micros, Run, Scenario } from '../../engine/index.ts';
+import { resolveScenario, playedInterventions } from '../../engine/internal.ts';
+import type { Micros, Run, Scenario } from '../../engine/internal.ts';
 import { mainService } from '../../worker/shared/groups.ts';
 import { initialSummary } from '../run/initial.ts';
 import { mainServiceOf } from '../run/main-service.ts';
 import type { State } from '../state/state.ts';
-import { playedInterventions } from '../../engine/internal.ts';
 
 /** The mode that the main service has switched to by `playhead`, or null if it is still in its starting mode. */
 function switchedModeAt(run: Run, scenario: Scenario, playhead: Micros): State['mode'] | null {

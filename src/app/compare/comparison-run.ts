@@ -1,8 +1,8 @@
 /** A side-by-side run, exposed to components as its own `App`. It follows the main run's playhead. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import { isSameExceptInterventions, isSameRun } from '../../engine/index.ts';
-import type { Micros, Run } from '../../engine/index.ts';
+import { isSameExceptInterventions, isSameRun } from '../../engine/internal.ts';
+import type { Micros, Run } from '../../engine/internal.ts';
 import type { OpenChannel } from '../../worker/client/channel.ts';
 import { mainService } from '../../worker/shared/groups.ts';
 import { checkpointOf } from '../../worker/shared/messages.ts';

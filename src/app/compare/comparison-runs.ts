@@ -1,6 +1,6 @@
 /** Manages side-by-side runs, which share their interventions and a playhead that waits for the slowest run. */
-import { isSameRun } from '../../engine/index.ts';
-import type { Micros, Run } from '../../engine/index.ts';
+import { isSameRun } from '../../engine/internal.ts';
+import type { Micros, Run } from '../../engine/internal.ts';
 import type { OpenChannel } from '../../worker/client/channel.ts';
 import type { UntimedIntervention, Lookahead } from '../../worker/shared/messages.ts';
 import type { App } from '../state/app.ts';

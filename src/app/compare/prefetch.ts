@@ -3,9 +3,8 @@
  * The dashboard also plots one of these modes for comparison. The other gives way to the state's `expectedRun`.
  */
 import type { StoreApi } from 'zustand/vanilla';
-import { SECOND } from '../../engine/internal.ts';
-import { isSameExceptInterventions } from '../../engine/index.ts';
-import type { Run } from '../../engine/index.ts';
+import { isSameExceptInterventions, SECOND } from '../../engine/internal.ts';
+import type { Run } from '../../engine/internal.ts';
 import type { OpenChannel } from '../../worker/client/channel.ts';
 import type { RunCheckpoint } from '../../worker/shared/messages.ts';
 import { metricsOf } from '../../worker/shared/metrics.ts';

@@ -1,5 +1,9 @@
-import { isSameExceptInterventions, isSameRun } from '../../engine/index.ts';
-import type { Micros, Run, Scenario } from '../../engine/index.ts';
+import {
+  isSameExceptInterventions,
+  isSameRun,
+  simulatedAlikeUntil,
+} from '../../engine/internal.ts';
+import type { Micros, Run, Scenario } from '../../engine/internal.ts';
 import { EngineClient } from '../../worker/client/client.ts';
 import { IGNORE_ALL } from '../../worker/client/listener.ts';
 import type { EngineListener } from '../../worker/client/listener.ts';
@@ -9,7 +13,6 @@ import type { RunFailure } from '../../worker/shared/messages.ts';
 import type { RunSummary } from '../../worker/shared/summary-types.ts';
 import { outcomesOf } from '../run/recounts.ts';
 import type { PrefetchedSnapshot, SummaryOfRun } from '../run/run-view.ts';
-import { simulatedAlikeUntil } from '../../engine/internal.ts';
 
 /**
  * Real time between updates of a prefetched run during playback. It is just over the 200 ms interval at which the

@@ -1,7 +1,6 @@
 /** Applies the main run's changes to a compared run. Each run keeps its own mode and service settings. */
-import { STRATEGY, isSameRunPart } from '../../engine/index.ts';
-import type { Intervention, Run } from '../../engine/index.ts';
-import { FIRST_LEADER, REPLICAS } from '../../engine/internal.ts';
+import { STRATEGY, isSameRunPart, FIRST_LEADER, REPLICAS } from '../../engine/internal.ts';
+import type { Intervention, Run } from '../../engine/internal.ts';
 
 type Settings = Run['settings'];
 

@@ -1,7 +1,6 @@
 /** The essay's figures: dials, and a map with an address that anybody's figure could have. */
-import { ENGINE_REVISION, mumbai } from '../../engine/index.ts';
-import type { Intervention, Micros, Mode, Run } from '../../engine/index.ts';
-import type { DialId } from '../../engine/internal.ts';
+import { ENGINE_REVISION, mumbai } from '../../engine/internal.ts';
+import type { Intervention, Micros, Mode, Run, DialId } from '../../engine/internal.ts';
 import { encodeLink } from '../../formats/link/link.ts';
 import { CURTAIN, OPENING_SEED, SCENARIO_OPENS_AT } from '../run/first-run.ts';
 import { figureQuery } from './address.ts';

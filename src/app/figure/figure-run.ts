@@ -1,8 +1,7 @@
 /** The app behind one figure. It stores nothing, leaves the address alone, and comes to rest by itself. */
 import { createStore } from 'zustand/vanilla';
-import { scenesOf } from '../../engine/index.ts';
-import type { Lesson, Micros, Mode, StepResult } from '../../engine/index.ts';
-import { protocolSourcesIn, playedInterventions } from '../../engine/internal.ts';
+import { scenesOf, protocolSourcesIn, playedInterventions } from '../../engine/internal.ts';
+import type { Lesson, Micros, Mode, StepResult } from '../../engine/internal.ts';
 import type { LinkContent } from '../../formats/link/link.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import { createApp } from '../create-app.ts';

@@ -1,5 +1,4 @@
-import type { Run, Scenario } from '../../engine/index.ts';
-import type { Mechanism } from '../../engine/internal.ts';
+import type { Run, Scenario, Mechanism } from '../../engine/internal.ts';
 import { focusOf } from '../run/focus.ts';
 import { typicalLatency } from '../run/pace.ts';
 

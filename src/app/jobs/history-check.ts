@@ -1,7 +1,7 @@
 /** Checks user-supplied history files in a worker. Closing the panel neither cancels a check nor discards results. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import type { RecordedModel } from '../../engine/index.ts';
+import type { RecordedModel } from '../../engine/internal.ts';
 import { decoded } from '../../formats/scenario/decode.ts';
 import { openJudge } from '../../worker/check/client.ts';
 import type { OpenJudge } from '../../worker/check/client.ts';

@@ -1,4 +1,4 @@
-import type { OperationRecord } from '../../engine/index.ts';
+import type { OperationRecord } from '../../engine/internal.ts';
 import { openJudge } from '../../worker/check/client.ts';
 import type { CheckerChannel, OpenJudge } from '../../worker/check/client.ts';
 import type { WrittenFormat } from '../../worker/check/messages.ts';

@@ -1,6 +1,6 @@
 /** The classic scenes as the course plays them: the same runs, with something to do or to predict. */
-import type { Condition, Lesson, LessonStep } from '../../engine/index.ts';
 import { CLASSIC_SCENES } from '../../engine/internal.ts';
+import type { Condition, Lesson, LessonStep } from '../../engine/internal.ts';
 import type { CourseItem } from './course/chapters.ts';
 
 const SUFFIX = '-guided';

@@ -1,4 +1,4 @@
-import type { Lesson } from '../../engine/index.ts';
+import type { Lesson } from '../../engine/internal.ts';
 import type { Storage } from '../state/storage.ts';
 import { NUMBERED, answerIn, builtInLesson } from './talks.ts';
 import type { LessonStepRef } from './talks.ts';

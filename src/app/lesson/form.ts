@@ -1,6 +1,6 @@
 /** Lesson helpers for the UI. None of them runs a simulation. */
-import { resolveScenario } from '../../engine/index.ts';
-import type { Run, Scenario } from '../../engine/index.ts';
+import { resolveScenario } from '../../engine/internal.ts';
+import type { Run, Scenario } from '../../engine/internal.ts';
 
 export function scenarioOf(run: Run): Scenario {
   const scenario = resolveScenario(run);

@@ -1,9 +1,7 @@
 /** Has workers grade the open lesson: its captions, its predictions and the learner's attempts at its exercises. */
 import { createStore } from 'zustand/vanilla';
-import { isAlike, isSound, scenesOf } from '../../engine/index.ts';
-import type { Lesson, ProofWorld, Run } from '../../engine/index.ts';
-import { solutionScene } from '../../engine/internal.ts';
-import type { OpenTaskWorker } from '../../engine/internal.ts';
+import { isAlike, isSound, scenesOf, solutionScene } from '../../engine/internal.ts';
+import type { Lesson, ProofWorld, Run, OpenTaskWorker } from '../../engine/internal.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import type { App } from '../state/app.ts';
 import { CLOSED, UNTRIED, stepOf } from './progress.ts';

@@ -1,6 +1,5 @@
 /** The steps of built-in lessons in which a dial takes the stage. Lesson files have no field for this. */
-import type { Lesson } from '../../engine/index.ts';
-import type { DialId } from '../../engine/internal.ts';
+import type { Lesson, DialId } from '../../engine/internal.ts';
 import { builtInLesson } from './talks.ts';
 
 /** By lesson and caption. */

@@ -1,8 +1,12 @@
 /** Compiles the steps of a lesson or a talk for the player. */
-import type { Lesson, LessonIntervention, LessonStep, Scene } from '../../engine/index.ts';
-import { isAlike } from '../../engine/index.ts';
-import { DIALS } from '../../engine/internal.ts';
-import type { Action } from '../../engine/internal.ts';
+import { isAlike, DIALS } from '../../engine/internal.ts';
+import type {
+  Lesson,
+  LessonIntervention,
+  LessonStep,
+  Scene,
+  Action,
+} from '../../engine/internal.ts';
 import type { Step } from '../player/script.ts';
 import type { LessonPlace } from '../state/state.ts';
 import { dialAt } from './lesson-dials.ts';

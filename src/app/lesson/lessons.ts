@@ -1,7 +1,6 @@
 /** Opens lessons and talks: hands their steps to the player, and has the grader follow. */
-import { isAlike, isSameRun, parseLesson, scenesOf } from '../../engine/index.ts';
-import type { Lesson, LessonStep, Parsed } from '../../engine/index.ts';
-import type { OpenTaskWorker } from '../../engine/internal.ts';
+import { isAlike, isSameRun, parseLesson, scenesOf } from '../../engine/internal.ts';
+import type { Lesson, LessonStep, Parsed, OpenTaskWorker } from '../../engine/internal.ts';
 import { openTaskWorker } from '../../worker/tasks/open-worker.ts';
 import { followAnswers } from './answer-address.ts';
 import { createDialTables } from './dial-tables.ts';

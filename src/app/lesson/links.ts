@@ -1,5 +1,5 @@
-import { parseLesson, scenesOf } from '../../engine/index.ts';
-import type { Lesson, Parsed } from '../../engine/index.ts';
+import { parseLesson, scenesOf } from '../../engine/internal.ts';
+import type { Lesson, Parsed } from '../../engine/internal.ts';
 import { LESSON_ALIASES } from '../../formats/scenario/alias-tables.ts';
 import { readWithAliases } from '../../formats/scenario/aliases.ts';
 import { encodeLink } from '../../formats/link/link.ts';

@@ -1,4 +1,4 @@
-import { settingCombinations } from '../../engine/index.ts';
+import { settingCombinations } from '../../engine/internal.ts';
 import type {
   SettingsOutcome,
   ExerciseConduct,
@@ -11,7 +11,7 @@ import type {
   Run,
   Scene,
   ProofWorld,
-} from '../../engine/index.ts';
+} from '../../engine/internal.ts';
 import type { Guided } from '../player/script.ts';
 
 export type UnplayableReason =

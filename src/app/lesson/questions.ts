@@ -1,5 +1,10 @@
-import type { Lesson, StepResult, LessonReadings, RunMoment } from '../../engine/index.ts';
-import type { OpenTaskWorker } from '../../engine/internal.ts';
+import type {
+  Lesson,
+  StepResult,
+  LessonReadings,
+  RunMoment,
+  OpenTaskWorker,
+} from '../../engine/internal.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 
 export async function gradeLessons(

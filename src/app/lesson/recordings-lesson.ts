@@ -1,5 +1,5 @@
-import { LESSONS } from '../../engine/index.ts';
-import type { Lesson } from '../../engine/index.ts';
+import { LESSONS } from '../../engine/internal.ts';
+import type { Lesson } from '../../engine/internal.ts';
 
 const { run, starts } = LESSONS.find(({ id }) => id === 'story')!;
 

@@ -1,6 +1,5 @@
-import { conductIn, isAlike, isReached, readingsFor } from '../../engine/index.ts';
-import type { Exercise, Scene } from '../../engine/index.ts';
-import type { OpenTaskWorker } from '../../engine/internal.ts';
+import { conductIn, isAlike, isReached, readingsFor } from '../../engine/internal.ts';
+import type { Exercise, Scene, OpenTaskWorker } from '../../engine/internal.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import type { App } from '../state/app.ts';
 import type { State } from '../state/state.ts';

@@ -1,8 +1,6 @@
 /** Plans for classroom presentations: the built-in lesson steps that each one covers, in order. */
-import { LESSONS } from '../../engine/index.ts';
-import type { Lesson } from '../../engine/index.ts';
-import { CLASSIC_SCENES, answerOf, lessonOfAnswer } from '../../engine/internal.ts';
-import type { Answer } from '../../engine/internal.ts';
+import { LESSONS, CLASSIC_SCENES, answerOf, lessonOfAnswer } from '../../engine/internal.ts';
+import type { Lesson, Answer } from '../../engine/internal.ts';
 import { COURSE_SCENES } from './course-scenes.ts';
 import { RECORDINGS_LESSON } from './recordings-lesson.ts';
 

@@ -1,6 +1,6 @@
 /** A learner's try at an exercise: where its time stops, why it failed, and when the next one begins. */
-import { allMet } from '../../engine/index.ts';
-import type { Exercise, LessonReadings, Micros, Run } from '../../engine/index.ts';
+import { allMet } from '../../engine/internal.ts';
+import type { Exercise, LessonReadings, Micros, Run } from '../../engine/internal.ts';
 import { stepOf } from './progress.ts';
 import type { Grading } from './progress.ts';
 import { builtInLesson } from './talks.ts';

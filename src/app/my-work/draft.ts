@@ -4,15 +4,13 @@ import {
   scenarioProblems,
   unfinishedScenario,
   writtenScenario,
-} from '../../engine/index.ts';
-import type { Problem, Run, Scenario } from '../../engine/index.ts';
-import {
   builtInSystem,
   systemFieldOf,
   systemOf,
   playedInterventions,
   playedRun,
 } from '../../engine/internal.ts';
+import type { Problem, Run, Scenario } from '../../engine/internal.ts';
 import { SCENARIO_ALIASES } from '../../formats/scenario/alias-tables.ts';
 import { readWithAliases } from '../../formats/scenario/aliases.ts';
 import { systemText } from '../../formats/scenario/system-file.ts';

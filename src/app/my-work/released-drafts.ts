@@ -1,5 +1,5 @@
 /** Earlier releases kept one draft of a topology and one of a lesson, each under a fixed key. */
-import type { Scenario } from '../../engine/index.ts';
+import type { Scenario } from '../../engine/internal.ts';
 import { readRunText, readSaved } from '../persistence/saved.ts';
 import type { Storage } from '../state/storage.ts';
 import type { WorkContent, WorkLibrary } from '../state/work.ts';

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../engine/index.ts';
+import type { Scenario } from '../../engine/internal.ts';
 import type { WorkContent } from '../state/work.ts';
 
 /** Stores the editor's draft as it is, since it may have errors that a file cannot hold. */

@@ -4,9 +4,9 @@ import {
   LIMITS,
   resolveScenario,
   writtenScenario,
-} from '../../engine/index.ts';
-import type { Micros, Problem, Run } from '../../engine/index.ts';
-import { replayedDifferences } from '../../engine/internal.ts';
+  replayedDifferences,
+} from '../../engine/internal.ts';
+import type { Micros, Problem, Run } from '../../engine/internal.ts';
 import { decoded } from '../../formats/scenario/decode.ts';
 import { textWarnings } from '../../formats/scenario/text-warnings.ts';
 import { unusedFieldWarnings } from '../../formats/scenario/unused-fields.ts';

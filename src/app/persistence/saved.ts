@@ -1,8 +1,7 @@
 /**
  * State persisted in local storage: preferences, and whether the opening was seen. Invalid data is ignored.
  */
-import type { Micros } from '../../engine/index.ts';
-import type { Language } from '../../engine/internal.ts';
+import type { Micros, Language } from '../../engine/internal.ts';
 import type { State, Theme, TrafficLevel } from '../state/state.ts';
 import type { ListableStorage, Storage } from '../state/storage.ts';
 

@@ -1,6 +1,11 @@
-import { BUILT_IN, ENGINE_REVISION, isSameRunPart } from '../../engine/index.ts';
-import type { Micros } from '../../engine/index.ts';
-import { protocolSourcesIn, playedInterventions } from '../../engine/internal.ts';
+import {
+  BUILT_IN,
+  ENGINE_REVISION,
+  isSameRunPart,
+  protocolSourcesIn,
+  playedInterventions,
+} from '../../engine/internal.ts';
+import type { Micros } from '../../engine/internal.ts';
 import { encodeLink } from '../../formats/link/link.ts';
 import type { LinkContent } from '../../formats/link/link.ts';
 import { BRANCHES_MAX } from '../../formats/link/others.ts';

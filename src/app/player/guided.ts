@@ -1,6 +1,5 @@
 /** What the rest of the app may ask about guided play. */
-import { allMet } from '../../engine/index.ts';
-import { ANSWER_PREFIX } from '../../engine/internal.ts';
+import { allMet, ANSWER_PREFIX } from '../../engine/internal.ts';
 import type { LessonPlace } from '../../formats/link/link.ts';
 import type { Control, Guided, PlayerState, Prompt, Script } from './script.ts';
 

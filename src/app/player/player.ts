@@ -1,8 +1,7 @@
 /** Takes each step of a script through its phases: waiting for the user, playing, and done. */
 import { shallow } from 'zustand/vanilla/shallow';
-import { allMet, isSameRun } from '../../engine/index.ts';
-import type { Micros, Run } from '../../engine/index.ts';
-import type { Action } from '../../engine/internal.ts';
+import { allMet, isSameRun } from '../../engine/internal.ts';
+import type { Micros, Run, Action } from '../../engine/internal.ts';
 import { leaveMoment } from '../run/moments.ts';
 import { REWIND_MS } from '../run/pacing.ts';
 import type { PlaybackLimits } from '../run/session-ports.ts';

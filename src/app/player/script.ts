@@ -1,6 +1,13 @@
 /** What the player plays. The opening, lessons, talks, demos and a link's story are each compiled to a script. */
-import type { Condition, Micros, Mode, Run, Scenario } from '../../engine/index.ts';
-import type { Action, ReadingValues } from '../../engine/internal.ts';
+import type {
+  Condition,
+  Micros,
+  Mode,
+  Run,
+  Scenario,
+  Action,
+  ReadingValues,
+} from '../../engine/internal.ts';
 import type { LessonPlace } from '../../formats/link/link.ts';
 import type { Notice, State } from '../state/state.ts';
 import type { Frame } from '../../worker/shared/frame.ts';

@@ -7,13 +7,13 @@ import {
   scenarioModelCard,
   resolveScenario,
   modePreset,
-} from '../../engine/index.ts';
+} from '../../engine/internal.ts';
 import type {
   NamedUpstreamDefault,
   UpstreamDefaultId,
   Run,
   ServiceModel,
-} from '../../engine/index.ts';
+} from '../../engine/internal.ts';
 import type { SettingChange } from '../state/state.ts';
 
 export interface ServiceDefaults {

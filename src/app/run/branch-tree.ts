@@ -1,6 +1,6 @@
 /** Arranges a run's branches as a tree. A branch that is a prefix of another is merged into it. */
-import { builtIn, isSameRunPart, sameUntil } from '../../engine/index.ts';
-import type { Intervention, Micros, Mode, Run } from '../../engine/index.ts';
+import { builtIn, isSameRunPart, sameUntil } from '../../engine/internal.ts';
+import type { Intervention, Micros, Mode, Run } from '../../engine/internal.ts';
 import { mainService } from '../../worker/shared/groups.ts';
 import type { Branch } from '../../worker/shared/summary-types.ts';
 

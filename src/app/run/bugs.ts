@@ -6,9 +6,6 @@ import {
   resolveScenario,
   modePreset,
   protocolSettingsOf,
-} from '../../engine/index.ts';
-import type { Bug, Mode, Run, Scenario, ServiceSettings } from '../../engine/index.ts';
-import {
   allowsSerial,
   isSafeguardBug,
   isScriptedBug,
@@ -17,7 +14,14 @@ import {
   safeguardsOf,
   serialLevelIn,
 } from '../../engine/internal.ts';
-import type { SafeguardState } from '../../engine/internal.ts';
+import type {
+  Bug,
+  Mode,
+  Run,
+  Scenario,
+  ServiceSettings,
+  SafeguardState,
+} from '../../engine/internal.ts';
 import { enabledBugs } from './fault-status.ts';
 import { mainServiceOf } from './main-service.ts';
 import type { SettingChange } from '../state/state.ts';

@@ -1,8 +1,6 @@
 /** Maps a system's option buttons and sliders to run settings, and infers the active option from those settings. */
-import { MODES, STRATEGY, isSameRunPart } from '../../engine/index.ts';
-import type { Mode, Scenario, Setting } from '../../engine/index.ts';
-import { valueAt, viewOf } from '../../engine/internal.ts';
-import type { SystemRecord, View } from '../../engine/internal.ts';
+import { MODES, STRATEGY, isSameRunPart, valueAt, viewOf } from '../../engine/internal.ts';
+import type { Mode, Scenario, Setting, SystemRecord, View } from '../../engine/internal.ts';
 import type { SettingChange, State } from '../state/state.ts';
 import { focusOf } from './focus.ts';
 import { currentMode } from './main-service.ts';

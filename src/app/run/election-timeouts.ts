@@ -1,6 +1,6 @@
 /** The change of settings that gives a run other election timeouts, and the same leader. */
-import type { Micros, Run } from '../../engine/index.ts';
 import { FIRST_LEADER } from '../../engine/internal.ts';
+import type { Micros, Run } from '../../engine/internal.ts';
 import type { SettingChange } from '../state/state.ts';
 
 const isElectionTimeout = (path: string): boolean => path.includes('.raft.electionTimeout');

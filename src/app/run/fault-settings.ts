@@ -1,5 +1,5 @@
-import { STORM_LOSS, STORM_SLOWER, parseSetPath, setPath } from '../../engine/index.ts';
-import type { SetTarget, SetWhat, Fibre, FibreFault, Micros } from '../../engine/index.ts';
+import { STORM_LOSS, STORM_SLOWER, parseSetPath, setPath } from '../../engine/internal.ts';
+import type { SetTarget, SetWhat, Fibre, FibreFault, Micros } from '../../engine/internal.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import { typicalLatency } from './pace.ts';
 

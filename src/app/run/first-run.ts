@@ -1,4 +1,4 @@
-import type { Micros } from '../../engine/index.ts';
+import type { Micros } from '../../engine/internal.ts';
 
 /** The opening's seed, chosen so that host `bkc` is the first leader and no request fails before the partition. */
 export const OPENING_SEED = 7;

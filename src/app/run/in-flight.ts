@@ -1,5 +1,5 @@
-import { kindOfMessage, nameOfMessage } from '../../engine/index.ts';
-import type { MessageAction, MessageName, Micros, Scenario } from '../../engine/index.ts';
+import { kindOfMessage, nameOfMessage } from '../../engine/internal.ts';
+import type { MessageAction, MessageName, Micros, Scenario } from '../../engine/internal.ts';
 import type { FlightFrame, Frame } from '../../worker/shared/frame.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 

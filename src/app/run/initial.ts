@@ -1,7 +1,12 @@
 /** The store's state before the worker first replies: an idle scenario with no faults. */
-import { ENGINE_REVISION, mumbai } from '../../engine/index.ts';
-import type { Mode, Run, Scenario, SessionStatus } from '../../engine/index.ts';
-import { HEDGED_REQUESTS, NO_COUNTS, WHOLE_RUN } from '../../engine/internal.ts';
+import {
+  ENGINE_REVISION,
+  mumbai,
+  HEDGED_REQUESTS,
+  NO_COUNTS,
+  WHOLE_RUN,
+} from '../../engine/internal.ts';
+import type { Mode, Run, Scenario, SessionStatus } from '../../engine/internal.ts';
 import { groupsOf, mainService } from '../../worker/shared/groups.ts';
 import { phoneKeyOf, focusOf } from '../../worker/shared/focus.ts';
 import type { RunCheckpoint } from '../../worker/shared/messages.ts';

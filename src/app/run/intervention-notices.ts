@@ -1,4 +1,4 @@
-import type { Intervention } from '../../engine/index.ts';
+import type { Intervention } from '../../engine/internal.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import type { Notice } from '../state/state.ts';
 

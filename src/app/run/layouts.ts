@@ -1,5 +1,4 @@
 /** The layouts that the page offers for a run, and the change of settings that adopts one. */
-import type { Run } from '../../engine/index.ts';
 import {
   FIRST_LEADER,
   REPLICAS,
@@ -8,7 +7,7 @@ import {
   isUsualLayout,
   layoutValue,
 } from '../../engine/internal.ts';
-import type { ReplicaLayout } from '../../engine/internal.ts';
+import type { Run, ReplicaLayout } from '../../engine/internal.ts';
 import { leaderUnderTimeouts } from './election-timeouts.ts';
 import type { SettingChange } from '../state/state.ts';
 

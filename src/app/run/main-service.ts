@@ -1,5 +1,5 @@
-import { resolveService, modePreset } from '../../engine/index.ts';
-import type { Mode, Run, Scenario, ServiceSettings } from '../../engine/index.ts';
+import { resolveService, modePreset } from '../../engine/internal.ts';
+import type { Mode, Run, Scenario, ServiceSettings } from '../../engine/internal.ts';
 import type { State } from '../state/state.ts';
 import { focusOf } from './focus.ts';
 import type { ModeField } from './tuning.ts';

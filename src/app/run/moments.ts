@@ -1,5 +1,5 @@
 import type { StoreApi } from 'zustand/vanilla';
-import type { Micros } from '../../engine/index.ts';
+import type { Micros } from '../../engine/internal.ts';
 import { slowMotionFactor } from './pace.ts';
 import type { RunSession } from './session.ts';
 import type { State } from '../state/state.ts';

@@ -1,5 +1,5 @@
-import { resolveScenario } from '../../engine/index.ts';
-import type { Run } from '../../engine/index.ts';
+import { resolveScenario } from '../../engine/internal.ts';
+import type { Run } from '../../engine/internal.ts';
 import { levelsOf } from '../../worker/shared/groups.ts';
 import { mainServiceOf } from './main-service.ts';
 

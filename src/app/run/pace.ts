@@ -2,9 +2,9 @@
  * Chooses the automatic playback speed. Playback slows for the user's operations and for elections. Without background traffic, it also
  * slows after a cut, repair or mode change, and fast-forwards while idle.
  */
-import type { Intervention, LatencySpec, Micros, Run, Scenario } from '../../engine/index.ts';
-import type { Lookahead } from '../../worker/shared/messages.ts';
 import { agreesOnBlocks, raftTiming } from '../../engine/internal.ts';
+import type { Intervention, LatencySpec, Micros, Run, Scenario } from '../../engine/internal.ts';
+import type { Lookahead } from '../../worker/shared/messages.ts';
 import { focusOf } from './focus.ts';
 import type { Speed } from '../state/state.ts';
 

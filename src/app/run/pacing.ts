@@ -1,5 +1,5 @@
-import { LIMITS } from '../../engine/index.ts';
-import type { Intervention, Micros, Run, Scenario } from '../../engine/index.ts';
+import { LIMITS } from '../../engine/internal.ts';
+import type { Intervention, Micros, Run, Scenario } from '../../engine/internal.ts';
 import type { Lookahead } from '../../worker/shared/messages.ts';
 import {
   STANDING,

@@ -2,7 +2,7 @@
  * Retries an intervention once if the worker dies before acknowledging it. The retry waits until the new worker has
  * simulated up to the intervention's time.
  */
-import type { Micros } from '../../engine/index.ts';
+import type { Micros } from '../../engine/internal.ts';
 
 interface PendingAction {
   readonly at: Micros;

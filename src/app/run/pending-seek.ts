@@ -1,5 +1,5 @@
 /** A seek in progress. State updates are held back until the seek ends, so that the screen stays consistent. */
-import type { Micros } from '../../engine/index.ts';
+import type { Micros } from '../../engine/internal.ts';
 import type { Metrics, State } from '../state/state.ts';
 
 /** A seek that takes longer than this shows a progress indicator. */

@@ -1,5 +1,5 @@
-import type { Run } from '../../engine/index.ts';
 import { playedRun } from '../../engine/internal.ts';
+import type { Run } from '../../engine/internal.ts';
 import type { State } from '../state/state.ts';
 
 const known = new WeakMap<Run, { readonly resolution: string; readonly played: Run }>();

@@ -2,7 +2,7 @@
  * Tunable mode's presets: consistency levels and a client deadline suited to each of four kinds of data. They assume
  * five replicas.
  */
-import type { Micros } from '../../engine/index.ts';
+import type { Micros } from '../../engine/internal.ts';
 import type { SettingChange } from '../state/state.ts';
 import { changeOf, clientTimeoutChanges } from './tunable.ts';
 import type { ModeValues, TunableService } from './tunable.ts';

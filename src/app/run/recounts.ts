@@ -1,6 +1,6 @@
 /** Incrementally computes the history statistics that the opening and the map need on every update. */
 import { isServed } from '../../engine/internal.ts';
-import type { OperationRecord } from '../../engine/index.ts';
+import type { OperationRecord } from '../../engine/internal.ts';
 import { RunningCount } from './running-count.ts';
 
 type Operations = readonly OperationRecord[];

@@ -1,5 +1,5 @@
 /** Builds the notice for a cut that reroutes traffic without causing a partition. */
-import type { Micros, Scenario } from '../../engine/index.ts';
+import type { Micros, Scenario } from '../../engine/internal.ts';
 import { groupsOf } from '../../worker/shared/groups.ts';
 import { typicalLatency } from './pace.ts';
 import type { Notice } from '../state/state.ts';

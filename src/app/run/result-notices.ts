@@ -1,4 +1,4 @@
-import type { Intervention, Scenario } from '../../engine/index.ts';
+import type { Intervention, Scenario } from '../../engine/internal.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import { lastUndoGroup } from '../../worker/shared/undo-group.ts';
 import { doneNotice } from './intervention-notices.ts';

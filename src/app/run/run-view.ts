@@ -2,7 +2,7 @@
 import { EngineClient } from '../../worker/client/client.ts';
 import type { EngineListener } from '../../worker/client/listener.ts';
 import type { OpenChannel } from '../../worker/client/channel.ts';
-import type { Micros, Run, Scenario } from '../../engine/index.ts';
+import type { Micros, Run, Scenario } from '../../engine/internal.ts';
 import type { Frame } from '../../worker/shared/frame.ts';
 import type { Lookahead, RunCheckpoint } from '../../worker/shared/messages.ts';
 import type { RunSummary, State } from '../state/state.ts';

@@ -2,7 +2,7 @@
  * Counts a growing history incrementally, visiting only new and unfinished operations. A full recount would scan up to
  * 300,000 operations five times a second, for only about 100 new ones.
  */
-import type { OperationRecord } from '../../engine/index.ts';
+import type { OperationRecord } from '../../engine/internal.ts';
 
 type Operations = readonly OperationRecord[];
 

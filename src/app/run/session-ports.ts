@@ -1,4 +1,4 @@
-import type { Micros } from '../../engine/index.ts';
+import type { Micros } from '../../engine/internal.ts';
 import type { Lookahead, Refusal, RunCheckpoint } from '../../worker/shared/messages.ts';
 
 /** Conditions that can slow or stop playback even when the user has not paused it. */

@@ -1,6 +1,6 @@
 /** Manages the run on screen: its checkpoint, playhead, speed and worker. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { Micros, Run, Scenario } from '../../engine/index.ts';
+import type { Micros, Run, Scenario, ProtocolProblem } from '../../engine/internal.ts';
 import { saveBranch } from '../../worker/shared/branches.ts';
 import type { EngineClient } from '../../worker/client/client.ts';
 import type { OpenChannel } from '../../worker/client/channel.ts';
@@ -28,7 +28,6 @@ import { checkpointState } from './checkpoint-state.ts';
 import { closedBy, watchedBy } from './watched.ts';
 import type { PendingSeek } from './pending-seek.ts';
 import { inLesson, isNarrated } from '../player/guided.ts';
-import type { ProtocolProblem } from '../../engine/internal.ts';
 import { nextPaymentStop, playKindOf } from './stepping.ts';
 
 /** Interval between periodic store updates: just over 200 ms, to stay under five per second. */

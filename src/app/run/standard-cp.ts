@@ -1,5 +1,5 @@
 /** Takes a run that has given up CP's promise back to standard Raft. */
-import type { Intervention, Run } from '../../engine/index.ts';
+import type { Intervention, Run } from '../../engine/internal.ts';
 
 /** `raft.start` only says which machine leads first. */
 const CHANGES_RAFT = /^services\.[^.]+\.raft(?!\.start\b)(\.|$)/;

@@ -1,6 +1,6 @@
 /** What stepping through a payment asks of playback and of the worker. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { Micros } from '../../engine/index.ts';
+import type { Micros } from '../../engine/internal.ts';
 import type { Lookahead, PlayKind } from '../../worker/shared/messages.ts';
 import { isScriptOver } from '../player/guided.ts';
 import type { State } from '../state/state.ts';

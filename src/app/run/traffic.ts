@@ -1,6 +1,6 @@
 /** Background traffic levels. The level is a run setting, so that share links and saved runs keep it. */
-import type { Run, Scenario } from '../../engine/index.ts';
 import { TRAFFIC, TRAFFIC_CROWDS, isTrafficName, trafficOf } from '../../engine/internal.ts';
+import type { Run, Scenario } from '../../engine/internal.ts';
 import { isPlayground } from '../state/destinations.ts';
 import type { SettingChange, TrafficLevel } from '../state/state.ts';
 

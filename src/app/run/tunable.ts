@@ -4,7 +4,9 @@ import {
   dynamoConfig,
   resolveScenario,
   resolveService,
-} from '../../engine/index.ts';
+  allowsSerial,
+  isSerial,
+} from '../../engine/internal.ts';
 import type {
   QuorumAnalysis,
   ConsistencyLevelName,
@@ -12,8 +14,7 @@ import type {
   Mode,
   Run,
   Scenario,
-} from '../../engine/index.ts';
-import { allowsSerial, isSerial } from '../../engine/internal.ts';
+} from '../../engine/internal.ts';
 import { withFocus } from './focus.ts';
 import { mainServiceOf } from './main-service.ts';
 import { REPLICA_COUNT_FIELDS, MODE_FIELDS, modeFieldPath, switched } from './tuning.ts';

@@ -2,8 +2,8 @@
  * Stores Tunable mode's quorum options in the run's settings, so that share links include them. In other modes, the
  * options are remembered but not applied.
  */
-import { resolveScenario } from '../../engine/index.ts';
-import type { Mode, Parsed, Run, Scenario } from '../../engine/index.ts';
+import { resolveScenario } from '../../engine/internal.ts';
+import type { Mode, Parsed, Run, Scenario } from '../../engine/internal.ts';
 import { enabledBugs } from './fault-status.ts';
 import { withFocus } from './focus.ts';
 import { isTuned, mainServiceOf, unswitched } from './main-service.ts';

@@ -1,13 +1,12 @@
 /** Builds the notices shown after an undo. Each names what was undone, so the user can spot an accidental undo. */
-import { amountOf } from '../../engine/index.ts';
-import type { Intervention } from '../../engine/index.ts';
+import { amountOf, replicasSettingOf } from '../../engine/internal.ts';
+import type { Intervention } from '../../engine/internal.ts';
 import type { RunChange } from '../state/changes.ts';
 import { needsFaultNotice } from './intervention-notices.ts';
 import type { VisibleInterventionKind } from './intervention-notices.ts';
 import type { Notice } from '../state/state.ts';
 import { crowdSize } from './traffic.ts';
 import { bugChangeBetween } from './tuning.ts';
-import { replicasSettingOf } from '../../engine/internal.ts';
 
 const REPAIR_KINDS: ReadonlySet<Intervention['kind']> = new Set([
   'heal',

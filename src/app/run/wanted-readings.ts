@@ -1,5 +1,5 @@
 /** Tracks the metrics that UI components subscribe to, and decides when to request them from the worker. */
-import type { Micros } from '../../engine/index.ts';
+import type { Micros } from '../../engine/internal.ts';
 import type { RunQuery } from '../../worker/shared/messages.ts';
 import type { State, TimelineRequest } from '../state/state.ts';
 

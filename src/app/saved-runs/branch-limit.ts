@@ -1,5 +1,5 @@
 /** Keeps the number of a run's branches within its limit. */
-import { isSameRunPart } from '../../engine/index.ts';
+import { isSameRunPart } from '../../engine/internal.ts';
 import type { AppParts } from '../parts.ts';
 import { divergenceTime, listedBranches } from '../run/branch-tree.ts';
 import type { Branch } from '../state/state.ts';

@@ -1,6 +1,6 @@
 /** A run as the browser stores it. */
-import { LIMITS, isAlike } from '../../engine/index.ts';
-import type { Micros, Run } from '../../engine/index.ts';
+import { LIMITS, isAlike } from '../../engine/internal.ts';
+import type { Micros, Run } from '../../engine/internal.ts';
 import { IN_STORAGE, encodeLink } from '../../formats/link/link.ts';
 import type { LinkContent } from '../../formats/link/link.ts';
 import { orNull } from '../my-work/library.ts';

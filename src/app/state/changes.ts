@@ -2,7 +2,7 @@
  * Undo and redo for changes to the whole run, such as a new mode or seed. They share one undo sequence with
  * interventions.
  */
-import type { Intervention, Micros, Run } from '../../engine/index.ts';
+import type { Intervention, Micros, Run } from '../../engine/internal.ts';
 import type { Branch } from '../../worker/shared/summary-types.ts';
 
 export interface RunVersion {

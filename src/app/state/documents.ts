@@ -1,4 +1,4 @@
-import type { Micros, Run } from '../../engine/index.ts';
+import type { Micros, Run } from '../../engine/internal.ts';
 import type { Lock } from '../../formats/link/link.ts';
 import type { PanelId } from './panels.ts';
 import type { WorkItem } from './work.ts';

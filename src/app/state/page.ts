@@ -1,10 +1,14 @@
-import type { FoundViolation, Micros, OperationRecord } from '../../engine/index.ts';
-import type { RequestFilter } from '../../engine/internal.ts';
+import type {
+  FoundViolation,
+  Micros,
+  OperationRecord,
+  RequestFilter,
+  ProtocolProblem,
+} from '../../engine/internal.ts';
 import type { LinkContent } from '../../formats/link/link.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import type { Feed, ServiceInspection } from '../../worker/shared/summary-types.ts';
 import type { PanelId } from './panels.ts';
-import type { ProtocolProblem } from '../../engine/internal.ts';
 
 export type { PanelId } from './panels.ts';
 

@@ -1,4 +1,4 @@
-import type { Change as Asked, Mode, Run, Scenario, Setting } from '../../engine/index.ts';
+import type { Change as Asked, Mode, Run, Scenario, Setting } from '../../engine/internal.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
 import type { RunSummary } from '../../worker/shared/summary-types.ts';

@@ -1,5 +1,10 @@
-import type { Intervention, Micros } from '../../engine/index.ts';
-import type { CaseGroup, MechanismSnapshot, RequestList } from '../../engine/internal.ts';
+import type {
+  Intervention,
+  Micros,
+  CaseGroup,
+  MechanismSnapshot,
+  RequestList,
+} from '../../engine/internal.ts';
 import type {
   Comparison,
   TimelineCounts,

@@ -1,9 +1,7 @@
-import { MODES } from '../../engine/index.ts';
-import { TARGETS } from '../../engine/internal.ts';
+import { MODES, TARGETS, DEFAULT_GOAL, FAILURE_FAMILIES } from '../../engine/internal.ts';
 import type { TargetPreset } from '../../engine/internal.ts';
 import { LINK_LANGUAGES } from '../../formats/link/link.ts';
 import type { OptionDefinitions } from './types.ts';
-import { DEFAULT_GOAL, FAILURE_FAMILIES } from '../../engine/internal.ts';
 
 /** Every command has these. */
 export const COMMON_OPTIONS = {

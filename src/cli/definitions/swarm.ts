@@ -1,5 +1,4 @@
-import { SWARM_PROPERTIES } from '../../engine/index.ts';
-import { BREAK_RUNS, GOALS } from '../../engine/internal.ts';
+import { SWARM_PROPERTIES, BREAK_RUNS, GOALS } from '../../engine/internal.ts';
 import { EFFORT_OPTION } from './challenge.ts';
 import { FROM_OPTION, JSON_OPTION, RUN_OPTIONS } from './shared.ts';
 import type { CommandDefinition } from './types.ts';

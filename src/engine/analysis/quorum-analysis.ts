@@ -19,7 +19,7 @@ import { resolveService } from '../scenario/presets.ts';
 import { sidesOf } from '../scenario/sides.ts';
 import type { ConsistencyLevelName, Scenario } from '../scenario/types.ts';
 
-export interface LevelRequirement {
+interface LevelRequirement {
   readonly need: number;
   readonly where: 'anywhere' | 'own-region' | 'every-region';
 }

@@ -13,7 +13,7 @@ import type { NakamotoNote } from '../protocol/nakamoto/messages.ts';
 import type { CallNote, RaftNote } from '../protocol/raft/messages.ts';
 import type { TendermintNote } from '../protocol/tendermint/messages.ts';
 
-export type KernelFact =
+type KernelFact =
   | { readonly kind: 'cut'; readonly fibre: number }
   | { readonly kind: 'healed'; readonly fibre: number }
   | { readonly kind: 'switched'; readonly service: number; readonly mode: string }
@@ -41,7 +41,7 @@ export type KernelFact =
   | { readonly kind: 'answered'; readonly id: OperationId };
 
 /** Global findings about the run, which no single replica could know. */
-export type RunFinding =
+type RunFinding =
   | { readonly kind: 'contradiction'; readonly violation: FoundViolation }
   | { readonly kind: 'write-lost'; readonly write: LostWrite }
   | { readonly kind: 'reunited' };

@@ -55,7 +55,7 @@ export interface RecordedHistory {
 
 type Table = Readonly<Record<string, unknown>>;
 
-export function tableOf(value: unknown): Table | null {
+function tableOf(value: unknown): Table | null {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
     ? (value as Table)
     : null;

@@ -18,7 +18,7 @@ export interface CustomQuorumSystem {
 export const MAX_CUSTOM_REPLICAS = 7;
 
 /** For each disk type, the delays in ms between a write's acknowledgement and the reads. Evenly spaced. */
-export const READ_AFTER: Readonly<Record<CustomQuorumSystem['disks'], readonly number[]>> = {
+const READ_AFTER: Readonly<Record<CustomQuorumSystem['disks'], readonly number[]>> = {
   ssd: [0, 0.5, 1, 1.5, 2, 2.5, 3, 3.5],
   disk: [0, 10, 20, 30, 40, 50, 60, 70],
 };

@@ -27,7 +27,6 @@ const draft = v.object({
   closing: text,
 });
 
-export type DraftGoal = v.InferOutput<typeof goal>;
 export type LessonDraft = v.InferOutput<typeof draft>;
 
 export const isLessonDraft = (value: unknown): value is LessonDraft => v.is(draft, value);

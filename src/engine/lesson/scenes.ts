@@ -11,7 +11,7 @@ export interface RunMoment {
   readonly shown: ShownData | null;
 }
 
-export type LessonPart = 'see' | 'bet' | 'do' | 'say';
+type LessonPart = 'see' | 'bet' | 'do' | 'say';
 
 /** One lesson step's run, including all interventions up to the end of the step. */
 export interface Scene extends RunMoment {

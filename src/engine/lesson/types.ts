@@ -179,7 +179,7 @@ export interface LessonStep {
  * A lesson's texts by key; `title` is the lesson's name. A step's text may contain a `{metric}` placeholder for any
  * metric that the step's `holds` conditions check.
  */
-export type LessonWords = Readonly<Record<string, string>>;
+type LessonWords = Readonly<Record<string, string>>;
 
 export interface Lesson {
   readonly version: 1;

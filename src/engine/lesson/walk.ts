@@ -75,7 +75,7 @@ export class LessonEvaluator {
   }
 }
 
-export interface ProofExercise {
+interface ProofExercise {
   /** Id of the paying client. `asker` is the client who then reads the balance. */
   readonly payer: string;
   readonly asker: string;

@@ -13,7 +13,7 @@ import { accountsAt, moneyIn, payersAt, paymentsAt, paymentsIn } from './money.t
 import type { Money, Posted } from './money.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 
-export interface PaymentTally {
+interface PaymentTally {
   /** Number of finished payments. `answered` counts those approved or declined in time. */
   readonly asked: number;
   readonly answered: number;
@@ -44,7 +44,7 @@ interface PendingPaymentStatus {
   readonly told: string | null;
 }
 
-export interface TrackedPayment extends Pick<
+interface TrackedPayment extends Pick<
   OperationRecord,
   'id' | 'invokedAt' | 'finishedAt' | 'outcome' | 'why'
 > {
@@ -70,7 +70,7 @@ export interface TrackedPayment extends Pick<
   readonly knownAt: Micros | null;
 }
 
-export interface BankView {
+interface BankView {
   readonly service: string;
   /** The account whose balance the map shows for this bank. */
   readonly account: Key;

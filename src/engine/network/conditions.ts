@@ -13,7 +13,7 @@ import type { Micros } from '../model.ts';
 
 export const STORM_SLOWER = 3;
 export const STORM_LOSS = 0.05;
-export const STORM_BANDWIDTH = 0.6;
+const STORM_BANDWIDTH = 0.6;
 /**
  * The length of the time slots in which a flapping link is up or down. Fixed slots give all protocols the same outages.
  */

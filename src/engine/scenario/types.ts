@@ -30,7 +30,7 @@ export type ClassLatencies = Partial<Record<LatencyClass, LatencySpec>>;
  * The end-to-end latency between two sites, used instead of the sum of their links' latencies. It scales up in
  * proportion when a cut forces a longer route.
  */
-export interface PathLatency {
+interface PathLatency {
   from: string;
   to: string;
   latency: LatencySpec;
@@ -155,7 +155,7 @@ export interface ClientSettings {
 export type ClientPlace = Pick<ClientSettings, 'site' | 'host' | 'routesAroundCuts'>;
 
 /** Makes a client read back each write made by `client`. `after` is the delay from ack to read. */
-export interface Follows {
+interface Follows {
   client: string;
   after: Micros;
 }

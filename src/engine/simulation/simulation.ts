@@ -56,7 +56,7 @@ export interface Faults {
   readonly messages?: MessageFaults;
 }
 
-export interface MessageFaults {
+interface MessageFaults {
   /** Messages held by an intervention, keyed by message id. */
   readonly held: Readonly<Record<number, MessageName>>;
   /** Times of interventions whose target message does not exist in this run. */
@@ -83,7 +83,7 @@ export interface HostFault {
 }
 
 /** The state of request queueing: which requests are waiting, refused or being retried. */
-export interface Congestion {
+interface Congestion {
   /** For each host, the requests that its full queue has refused. */
   readonly rejections: readonly Rejections[];
   /** For each host, the latest second in which it was asked for work. Valid until the simulation advances. */

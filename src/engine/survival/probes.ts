@@ -135,7 +135,11 @@ function layoutOf(scenario: Scenario): Scenario {
   return layout;
 }
 
-export function withProbes(given: Run) {
+export function withProbes(given: Run): {
+  run: Run & { scenario: Scenario };
+  probes: Probe[];
+  coversAllData: boolean;
+} {
   const calm = createSimulation(calmOf(given).run, { measured: false });
   const { scenario } = calm;
   const draft = layoutOf(scenario);

@@ -94,7 +94,7 @@ export function withTolerantLayout(
 const CABLES_MAX = 6;
 
 /** With one direct cable more, then two and so on, each as slow as today's route. Sites with the fewest come first. */
-export function withMoreCables(scenario: Scenario) {
+export function withMoreCables(scenario: Scenario): { scenario: Scenario; cables: string[][] }[] {
   const { distance } = reachUnder(scenario, []);
   const fibres = [...scenario.fibres];
   const used = domainsIn(scenario).filter(({ sites }) =>

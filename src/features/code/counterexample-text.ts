@@ -1,5 +1,10 @@
-import type { OperationRecord, Run, Scenario } from '../../engine/index.ts';
-import type { FailingRun, RaftViolation } from '../../engine/internal.ts';
+import type {
+  OperationRecord,
+  Run,
+  Scenario,
+  FailingRun,
+  RaftViolation,
+} from '../../engine/internal.ts';
 import type { Messages } from '../../i18n/en.ts';
 import type { FaultMessages } from '../../i18n/faults/en.ts';
 import { rupees } from '../../i18n/format.ts';

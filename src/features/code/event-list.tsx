@@ -1,4 +1,4 @@
-import type { OperationRecord } from '../../engine/index.ts';
+import type { OperationRecord } from '../../engine/internal.ts';
 import { fineMoment } from '../../i18n/format.ts';
 import type { RunEvent } from './counterexample-text.ts';
 

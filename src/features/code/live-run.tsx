@@ -1,8 +1,12 @@
 import { useEffect, useMemo } from 'react';
 import { currentMode } from '../../app/run/main-service.ts';
 import { hasOtherPayers } from '../../app/run/other-payers.ts';
-import { isSameRun, isSameRunPart } from '../../engine/index.ts';
-import { protocolSourcesIn, runsUserCode } from '../../engine/internal.ts';
+import {
+  isSameRun,
+  isSameRunPart,
+  protocolSourcesIn,
+  runsUserCode,
+} from '../../engine/internal.ts';
 import { LinkButton } from '../../kit/buttons.tsx';
 import { useApp, useShell } from '../../kit/context.ts';
 import { Phones } from '../../screen/phones/phones.tsx';

@@ -10,15 +10,18 @@ import type { App } from '../../app/state/app.ts';
 import { perApp } from '../../app/state/per-app.ts';
 import type { Notice } from '../../app/state/state.ts';
 import type { WorkDocument, WorkItem } from '../../app/state/work.ts';
-import { ENGINE_REVISION, isSameRun, resolveScenario } from '../../engine/index.ts';
-import type { Micros, Run } from '../../engine/index.ts';
 import {
+  ENGINE_REVISION,
+  isSameRun,
+  resolveScenario,
   findSourceProblem,
   findSourceWarnings,
   protocolSourceOf,
   withProtocol,
 } from '../../engine/internal.ts';
 import type {
+  Micros,
+  Run,
   ChallengeId,
   ChallengeProgress,
   Counterexample,

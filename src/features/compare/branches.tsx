@@ -1,4 +1,4 @@
-import type { Run } from '../../engine/index.ts';
+import type { Run } from '../../engine/internal.ts';
 import { divergenceTime } from '../../app/run/branch-tree.ts';
 import type { State } from '../../app/state/state.ts';
 import type { ComparedDifferences, CompareMessages } from '../../i18n/compare/en.ts';

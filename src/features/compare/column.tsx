@@ -1,6 +1,6 @@
 import { useId } from 'react';
 import type { ReactNode } from 'react';
-import { isAsShipped } from '../../engine/index.ts';
+import { isAsShipped } from '../../engine/internal.ts';
 import { overridden, currentMode } from '../../app/run/main-service.ts';
 import type { Phone } from '../../app/state/state.ts';
 import type { CompareMessages } from '../../i18n/compare/en.ts';

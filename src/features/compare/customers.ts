@@ -1,5 +1,5 @@
 /** What the customers of one run met with, in the window on screen. */
-import type { Micros, OperationRecord } from '../../engine/index.ts';
+import type { Micros, OperationRecord } from '../../engine/internal.ts';
 import { focusOf } from '../../app/run/focus.ts';
 import { userOperations } from '../../app/run/recounts.ts';
 import type { State } from '../../app/state/state.ts';

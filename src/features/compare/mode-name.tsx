@@ -1,5 +1,5 @@
-import type { Mode, Scenario } from '../../engine/index.ts';
 import { runsUserCode } from '../../engine/internal.ts';
+import type { Mode, Scenario } from '../../engine/internal.ts';
 import { levelsOf } from '../../worker/shared/groups.ts';
 import { isVoted, currentMode } from '../../app/run/main-service.ts';
 import type { Messages } from '../../i18n/en.ts';

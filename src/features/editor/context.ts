@@ -1,6 +1,6 @@
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
-import type { Scenario, Problem } from '../../engine/index.ts';
+import type { Scenario, Problem } from '../../engine/internal.ts';
 import type { ScenarioWarning } from '../../formats/scenario/warnings.ts';
 import type { Editing, Editor } from './state/editing.ts';
 import type { EditorMessages } from '../../i18n/editor/en.ts';

@@ -1,4 +1,4 @@
-import type { NamedCut } from '../../engine/index.ts';
+import type { NamedCut } from '../../engine/internal.ts';
 import { cutSides, newCut, withSideName } from './draft/cuts.ts';
 import type { CutSide } from './draft/cuts.ts';
 import { withValue, removeEntity } from './draft/edits.ts';

@@ -1,6 +1,6 @@
 import { useId } from 'react';
 import type { MouseEvent, ReactNode, SyntheticEvent } from 'react';
-import type { Scenario } from '../../engine/index.ts';
+import type { Scenario } from '../../engine/internal.ts';
 import { count } from '../../i18n/format.ts';
 import type { EditorMessages } from '../../i18n/editor/en.ts';
 import { useMessages } from '../../kit/context.ts';

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import type { LatencySpec } from '../../engine/index.ts';
+import { typicalOf } from '../../engine/internal.ts';
+import type { LatencySpec } from '../../engine/internal.ts';
 import { LATENCY_KINDS, latencyAs } from './state/latency.ts';
-import { typicalOf } from '../../engine/index.ts';
 import { count } from '../../i18n/format.ts';
 import { useEditor } from './context.ts';
 import { ChoiceField, EditorNumberField, useSet, useValue } from './fields.tsx';

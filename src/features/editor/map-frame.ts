@@ -1,5 +1,5 @@
-import { mumbai } from '../../engine/index.ts';
-import type { Scenario } from '../../engine/index.ts';
+import { mumbai } from '../../engine/internal.ts';
+import type { Scenario } from '../../engine/internal.ts';
 
 export interface GeoBounds {
   readonly west: number;

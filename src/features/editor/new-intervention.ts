@@ -1,6 +1,6 @@
-import { needsLog, setPath, modePreset } from '../../engine/index.ts';
+import { needsLog, setPath, modePreset } from '../../engine/internal.ts';
+import type { Intervention, Scenario } from '../../engine/internal.ts';
 import { datatypeActions } from './state/services.ts';
-import type { Intervention, Scenario } from '../../engine/index.ts';
 import { CHANGES, valueKindOfKey } from '../../app/run/focus.ts';
 
 export const EDITOR_INTERVENTION_KINDS = [

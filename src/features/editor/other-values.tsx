@@ -1,6 +1,6 @@
 /** Lists the values that a run, and so a verdict, depends on but that the form has no field for. */
-import { scenarioModelCard } from '../../engine/index.ts';
-import type { Scenario } from '../../engine/index.ts';
+import { scenarioModelCard } from '../../engine/internal.ts';
+import type { Scenario } from '../../engine/internal.ts';
 import { useEditor } from './context.ts';
 import { CollapsibleSection } from './folds.tsx';
 

@@ -1,4 +1,4 @@
-import type { ClientSettings, Workload } from '../../engine/index.ts';
+import type { ClientSettings, Workload } from '../../engine/internal.ts';
 import { freshId, removeEntity } from './draft/edits.ts';
 import { withServiceOf } from './state/services.ts';
 import { personName, placeName } from '../../i18n/names.ts';

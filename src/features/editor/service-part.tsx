@@ -1,9 +1,13 @@
-import type { ServiceSettings } from '../../engine/index.ts';
+import {
+  CONSISTENCY_LEVEL_NAMES,
+  modePreset,
+  SERVICE_MODES,
+  raftTiming,
+} from '../../engine/internal.ts';
+import type { ServiceSettings } from '../../engine/internal.ts';
 import { newService } from './draft/defaults.ts';
 import { freshId, withValue } from './draft/edits.ts';
 import { withHosts, withoutService, withoutWallet } from './state/services.ts';
-import { CONSISTENCY_LEVEL_NAMES, modePreset } from '../../engine/index.ts';
-import { SERVICE_MODES, raftTiming } from '../../engine/internal.ts';
 import { hasLevels } from '../../app/run/main-service.ts';
 import { useMessages } from '../../kit/context.ts';
 import { LinkButton } from '../../kit/buttons.tsx';

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import type { MouseEvent, PointerEvent } from 'react';
 import { MUMBAI } from '../../map/atlas/mumbai.ts';
 import type { LonLat } from '../../map/atlas/mumbai.ts';
-import type { Scenario } from '../../engine/index.ts';
+import type { Scenario } from '../../engine/internal.ts';
 import { withValue } from './draft/edits.ts';
 import { ownPlace, withPlace } from './draft/places.ts';
 import { placeName } from '../../i18n/names.ts';

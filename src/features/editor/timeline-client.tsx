@@ -1,4 +1,4 @@
-import type { Intervention, ServiceSettings } from '../../engine/index.ts';
+import type { Intervention, ServiceSettings } from '../../engine/internal.ts';
 import { withValue } from './draft/edits.ts';
 import {
   retargetRequest,

@@ -1,7 +1,6 @@
-import { SECOND } from '../../engine/internal.ts';
-import type { Intervention, SetWhat } from '../../engine/index.ts';
+import { parseSetPath, setPath, MODES, SECOND } from '../../engine/internal.ts';
+import type { Intervention, SetWhat } from '../../engine/internal.ts';
 import { withValue } from './draft/edits.ts';
-import { parseSetPath, setPath, MODES } from '../../engine/index.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { moment } from '../../i18n/format.ts';
 import type { EditorMessages } from '../../i18n/editor/en.ts';

@@ -1,6 +1,6 @@
-import type { Fibre, LatencySpec, Scenario } from '../../engine/index.ts';
+import { typicalOf } from '../../engine/internal.ts';
+import type { Fibre, LatencySpec, Scenario } from '../../engine/internal.ts';
 import { withValue, removeEntity } from './draft/edits.ts';
-import { typicalOf } from '../../engine/index.ts';
 import { defaultLink } from './draft/draft.ts';
 import { shortTime, span } from '../../i18n/format.ts';
 import type { EditorMessages } from '../../i18n/editor/en.ts';

@@ -1,4 +1,4 @@
-import { LIMITS } from '../../engine/index.ts';
+import { LIMITS } from '../../engine/internal.ts';
 import { crossingNow, losingNow, setIntervention } from '../../app/run/fault-settings.ts';
 import { duration } from '../../i18n/format.ts';
 import { amount, share } from '../../i18n/faults/amounts.ts';

@@ -1,6 +1,5 @@
 import { useState } from 'react';
-import { SECOND } from '../../engine/internal.ts';
-import { LIMITS, modePreset } from '../../engine/index.ts';
+import { LIMITS, modePreset, SECOND } from '../../engine/internal.ts';
 import { focusOf } from '../../app/run/focus.ts';
 import { setIntervention } from '../../app/run/fault-settings.ts';
 import { amount } from '../../i18n/faults/amounts.ts';

@@ -1,4 +1,4 @@
-import { LESSON_LIMITS } from '../../engine/index.ts';
+import { LESSON_LIMITS } from '../../engine/internal.ts';
 import { shortTime } from '../../i18n/format.ts';
 import { LinkButton } from '../../kit/buttons.tsx';
 import { Select } from '../../kit/inputs.tsx';

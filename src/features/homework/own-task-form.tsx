@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { LESSON_LIMITS, LIMITS } from '../../engine/index.ts';
+import { LESSON_LIMITS, LIMITS } from '../../engine/internal.ts';
 import { LINK_LENGTH_MAX } from '../../formats/link/link.ts';
 import { Button, LinkButton } from '../../kit/buttons.tsx';
 import { useApp, useShell } from '../../kit/context.ts';

@@ -8,16 +8,17 @@ import {
   isReached,
   parseLesson,
   readingOf,
-} from '../../engine/index.ts';
+  judgedMoments,
+  permissionFor,
+} from '../../engine/internal.ts';
 import type {
   Condition,
   LessonReadings,
   Micros,
   ReadingValue,
   Scenario,
-} from '../../engine/index.ts';
-import { judgedMoments, permissionFor } from '../../engine/internal.ts';
-import type { Language } from '../../engine/internal.ts';
+  Language,
+} from '../../engine/internal.ts';
 import { taskAddress } from '../../formats/homework/task.ts';
 import type { ExerciseTask } from '../../formats/homework/task.ts';
 import type { PageTaskRunner } from '../../worker/tasks/client.ts';

@@ -1,5 +1,5 @@
 /** Finds the operations counted by a metric, using the flag bits (`MARK`) that the engine set on them. */
-import { MARK } from '../../engine/index.ts';
+import { MARK } from '../../engine/internal.ts';
 import type { State } from '../../app/state/state.ts';
 
 type Summary = Pick<State['summary'], 'operations' | 'meters'>;

@@ -1,5 +1,4 @@
-import type { OperationRecord, Scenario } from '../../engine/index.ts';
-import type { JudgedRequest } from '../../engine/internal.ts';
+import type { OperationRecord, Scenario, JudgedRequest } from '../../engine/internal.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { exactMoment } from '../../i18n/format.ts';
 import { personName, shortPlaceName } from '../../i18n/names.ts';

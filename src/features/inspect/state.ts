@@ -1,6 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import type { Run } from '../../engine/index.ts';
-import type { JudgedRequest } from '../../engine/internal.ts';
+import type { Run, JudgedRequest } from '../../engine/internal.ts';
 import { perApp } from '../../app/state/per-app.ts';
 import type { InspectView } from '../../kit/feature.ts';
 

@@ -1,6 +1,6 @@
 /** Chart of the share of reads that see a write, by time since the write. The table below has the same data. */
 import { useRef } from 'react';
-import type { Measured, ExperimentRow } from '../../engine/index.ts';
+import type { Measured, ExperimentRow } from '../../engine/internal.ts';
 import type { LaboratoryMessages } from './text/en.ts';
 import { Chart } from '../../kit/chart/chart.tsx';
 import { ChartFigure, useChartWidth } from '../../kit/chart/figure.tsx';

@@ -1,4 +1,4 @@
-import type { Measured, Published } from '../../engine/index.ts';
+import type { Measured, Published } from '../../engine/internal.ts';
 
 const WIDTH = 132;
 const MIDDLE = WIDTH / 2;

@@ -2,9 +2,9 @@
 import { useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { EXPERIMENTS } from '../../engine/index.ts';
+import { EXPERIMENTS } from '../../engine/internal.ts';
+import type { Experiment } from '../../engine/internal.ts';
 import { CUSTOM_EXPERIMENT, fitting, laboratoryOf } from './state.ts';
-import type { Experiment } from '../../engine/index.ts';
 import type { Laboratory } from './state.ts';
 import { loadLaboratory } from './text/load.ts';
 import type { LaboratoryMessages } from './text/en.ts';

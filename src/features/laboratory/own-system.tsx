@@ -1,9 +1,9 @@
 /** An experiment with user-chosen N, R and W: how soon after a write do reads return it? */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { MAX_CUSTOM_REPLICAS, customExperiment } from '../../engine/index.ts';
+import { MAX_CUSTOM_REPLICAS, customExperiment } from '../../engine/internal.ts';
+import type { CustomQuorumSystem } from '../../engine/internal.ts';
 import { CUSTOM_EXPERIMENT } from './state.ts';
-import type { CustomQuorumSystem } from '../../engine/index.ts';
 import type { Laboratory } from './state.ts';
 import type { LaboratoryMessages } from './text/en.ts';
 import { Select } from '../../kit/inputs.tsx';

@@ -1,4 +1,4 @@
-import type { Measured, Published, ExperimentRow } from '../../engine/index.ts';
+import type { Measured, Published, ExperimentRow } from '../../engine/internal.ts';
 import type { LaboratoryMessages } from './text/en.ts';
 import { RowTable } from '../../kit/facts.tsx';
 import { Gauge } from './gauge.tsx';

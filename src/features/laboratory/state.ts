@@ -1,13 +1,13 @@
 /** Reproduces published experiments in a worker, one at a time. Results last until the page closes. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import { EXPERIMENTS, fitOf, customExperiment } from '../../engine/index.ts';
+import { EXPERIMENTS, fitOf, customExperiment } from '../../engine/internal.ts';
 import type {
   Experiment,
   ExperimentFit,
   Measured,
   CustomQuorumSystem,
-} from '../../engine/index.ts';
+} from '../../engine/internal.ts';
 import { perApp } from '../../app/state/per-app.ts';
 import { createTaskRunner, type PageTaskRunner } from '../../worker/tasks/client.ts';
 

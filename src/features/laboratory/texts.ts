@@ -1,4 +1,4 @@
-import type { ExperimentRow } from '../../engine/index.ts';
+import type { ExperimentRow } from '../../engine/internal.ts';
 import type { LaboratoryMessages } from './text/en.ts';
 
 type Shown = Pick<ExperimentRow, 'unit' | 'subject'>;

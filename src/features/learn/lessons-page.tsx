@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { Problem } from '../../engine/index.ts';
 import { CLASSIC_SCENES } from '../../engine/internal.ts';
+import type { Problem } from '../../engine/internal.ts';
 import { textOfFile } from '../../app/persistence/documents.ts';
 import { readLessonText } from '../../app/lesson/links.ts';
 import { loadProblems } from '../../i18n/problems/load.ts';

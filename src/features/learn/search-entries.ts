@@ -1,7 +1,12 @@
 /** Learn's content, as the search finds it. */
-import { LESSONS } from '../../engine/index.ts';
-import type { Lesson, LessonStep } from '../../engine/index.ts';
-import { CLASSIC_SCENES, DATABASES, DATABASE_IDS, DATABASE_MODELS } from '../../engine/internal.ts';
+import {
+  LESSONS,
+  CLASSIC_SCENES,
+  DATABASES,
+  DATABASE_IDS,
+  DATABASE_MODELS,
+} from '../../engine/internal.ts';
+import type { Lesson, LessonStep } from '../../engine/internal.ts';
 import { lessonsOf } from '../../app/lesson/lessons.ts';
 import { openPageAt } from '../../app/state/page-place.ts';
 import { loadJudge } from '../../i18n/consistency/load.ts';

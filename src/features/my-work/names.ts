@@ -3,7 +3,7 @@ import { modeOfRun } from '../../app/run/branch-tree.ts';
 import { openStored, runOfItem } from '../../app/saved-runs/stored-run.ts';
 import { isPlayground } from '../../app/state/destinations.ts';
 import type { WorkItem } from '../../app/state/work.ts';
-import type { Intervention } from '../../engine/index.ts';
+import type { Intervention } from '../../engine/internal.ts';
 import type { LinkContent } from '../../formats/link/link.ts';
 import { loadGallery } from '../../i18n/gallery/load.ts';
 import { useMessages } from '../../kit/context.ts';

@@ -1,8 +1,7 @@
 /** The opening's captions. They follow its readings, so they stay true under any seed. */
 import type { CaptionText, Guided } from '../../app/player/script.ts';
 import type { RunSummary, State } from '../../app/state/state.ts';
-import { allMet } from '../../engine/index.ts';
-import { DOUBLE_SPEND, isMajority } from '../../engine/internal.ts';
+import { allMet, DOUBLE_SPEND, isMajority } from '../../engine/internal.ts';
 import type { ReadingValues } from '../../engine/internal.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { inGroupName, personName, placeName } from '../../i18n/names.ts';

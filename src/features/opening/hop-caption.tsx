@@ -1,7 +1,7 @@
 /** Captions the opening one network hop at a time, skipping hops with nothing new to report. */
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { LogEvent } from '../../engine/index.ts';
+import type { LogEvent } from '../../engine/internal.ts';
 import type { State } from '../../app/state/state.ts';
 import { loadInside } from '../../i18n/inspector/load.ts';
 import type { InsideMessages } from '../../i18n/inspector/en/index.ts';

@@ -8,7 +8,7 @@ import { isReload } from '../../app/routes/is-reload.ts';
 import { OPENING_SEED } from '../../app/run/first-run.ts';
 import type { App } from '../../app/state/app.ts';
 import type { State } from '../../app/state/state.ts';
-import { ENGINE_REVISION, resolveScenario } from '../../engine/index.ts';
+import { ENGINE_REVISION, resolveScenario } from '../../engine/internal.ts';
 import { openingScript } from './script.ts';
 import { PLACE_KEY } from './watch-place.ts';
 

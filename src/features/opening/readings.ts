@@ -2,8 +2,7 @@
  * The opening's readings, under the names that lessons use. They are taken from the run's summary, because the code
  * that evaluates readings in the worker is not part of the first load.
  */
-import type { OperationRecord } from '../../engine/index.ts';
-import type { ReadingValues } from '../../engine/internal.ts';
+import type { OperationRecord, ReadingValues } from '../../engine/internal.ts';
 import type { Frame } from '../../app/state/app.ts';
 import type { State } from '../../app/state/state.ts';
 import { amountAsked } from '../../wording/phone-text.ts';

@@ -1,9 +1,8 @@
 import type { Script, Step } from '../../app/player/script.ts';
 import { CURTAIN, OPENING_SCENARIO } from '../../app/run/first-run.ts';
 import { blankRun } from '../../app/run/initial.ts';
-import { mumbai } from '../../engine/index.ts';
-import type { Condition, Scenario } from '../../engine/index.ts';
-import { DOUBLE_SPEND, lessonPayment, lessonRead } from '../../engine/internal.ts';
+import { mumbai, DOUBLE_SPEND, lessonPayment, lessonRead } from '../../engine/internal.ts';
+import type { Condition, Scenario } from '../../engine/internal.ts';
 import { groupsOf } from '../../worker/shared/groups.ts';
 import { FIRST_AMOUNT, openingCaption } from './captions.ts';
 import { openingReadings } from './readings.ts';

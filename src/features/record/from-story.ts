@@ -1,8 +1,6 @@
 /** Makes a demo of a run's story, so that its sender can reword it. */
-import { LESSON_LIMITS, isAlike } from '../../engine/index.ts';
-import type { Micros } from '../../engine/index.ts';
-import { SECOND, isPlayableDemo } from '../../engine/internal.ts';
-import type { RecordedDemo, RecordedStep } from '../../engine/internal.ts';
+import { LESSON_LIMITS, isAlike, SECOND, isPlayableDemo } from '../../engine/internal.ts';
+import type { Micros, RecordedDemo, RecordedStep } from '../../engine/internal.ts';
 import type { App } from '../../app/state/app.ts';
 import type { CaptionedStory } from '../../kit/feature.ts';
 import { recorderOf } from './recorder.ts';

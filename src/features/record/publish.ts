@@ -1,8 +1,6 @@
 /** Makes a lesson of the open demo. Nothing here waits for a simulation, so a link is never behind the form. */
-import { LESSON_LIMITS, parseLesson } from '../../engine/index.ts';
-import type { Lesson } from '../../engine/index.ts';
-import { lessonOfDemo } from '../../engine/internal.ts';
-import type { DemoQuestion } from '../../engine/internal.ts';
+import { LESSON_LIMITS, parseLesson, lessonOfDemo } from '../../engine/internal.ts';
+import type { Lesson, DemoQuestion } from '../../engine/internal.ts';
 import { lessonsOf } from '../../app/lesson/lessons.ts';
 import { problemText } from '../../i18n/problems.ts';
 import { commonActionName, stepName } from './step-name.ts';

@@ -1,4 +1,4 @@
-import { LESSON_LIMITS } from '../../engine/index.ts';
+import { LESSON_LIMITS } from '../../engine/internal.ts';
 import type { DemoQuestion } from '../../engine/internal.ts';
 import { IconButton } from './icon-button.tsx';
 import { TextBox } from './text-box.tsx';

@@ -3,10 +3,15 @@
  * still between steps, so an author writes each caption over the very moment at which readers will see it.
  */
 import { createStore } from 'zustand/vanilla';
-import { isAlike } from '../../engine/index.ts';
-import type { Intervention, Micros, Run, Scene } from '../../engine/index.ts';
-import { MAX_DRAFT_STEPS, isPlayableDemo, scenesOfDemo } from '../../engine/internal.ts';
-import type { RecordedDemo, RecordedStep } from '../../engine/internal.ts';
+import { isAlike, MAX_DRAFT_STEPS, isPlayableDemo, scenesOfDemo } from '../../engine/internal.ts';
+import type {
+  Intervention,
+  Micros,
+  Run,
+  Scene,
+  RecordedDemo,
+  RecordedStep,
+} from '../../engine/internal.ts';
 import { resumedItem, setResumed } from '../../app/my-work/resume.ts';
 import { UNSHARED_RUN_STATE } from '../../app/run/initial.ts';
 import type { App } from '../../app/state/app.ts';

@@ -9,10 +9,18 @@ import {
   isLessonDraft,
   isMet,
   readingOf,
-} from '../../engine/index.ts';
-import type { Condition, LessonDraft, Micros, ReadingValue, Run } from '../../engine/index.ts';
-import { scenesOfDemo } from '../../engine/internal.ts';
-import type { DemoQuestion, RecordedDemo, RecordedStep } from '../../engine/internal.ts';
+  scenesOfDemo,
+} from '../../engine/internal.ts';
+import type {
+  Condition,
+  LessonDraft,
+  Micros,
+  ReadingValue,
+  Run,
+  DemoQuestion,
+  RecordedDemo,
+  RecordedStep,
+} from '../../engine/internal.ts';
 import { scenarioOf } from '../../app/lesson/form.ts';
 import { lessonsOf } from '../../app/lesson/lessons.ts';
 import { readingsOf } from '../../app/lesson/questions.ts';

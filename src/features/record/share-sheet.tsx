@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
-import { LESSON_LIMITS } from '../../engine/index.ts';
-import type { Lesson } from '../../engine/index.ts';
+import { LESSON_LIMITS } from '../../engine/internal.ts';
+import type { Lesson } from '../../engine/internal.ts';
 import { fragmentOf } from '../../app/lesson/links.ts';
 import { isRecording } from '../../app/player/guided.ts';
 import { loadShare } from '../../i18n/share/load.ts';

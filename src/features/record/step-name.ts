@@ -1,5 +1,4 @@
-import type { LessonIntervention } from '../../engine/index.ts';
-import type { RecordedStep } from '../../engine/internal.ts';
+import type { LessonIntervention, RecordedStep } from '../../engine/internal.ts';
 import {
   lessonActionText,
   readingName,

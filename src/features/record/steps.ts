@@ -1,11 +1,14 @@
 /** Turns what was done to a run into the steps of a demo. */
-import { LESSON_LIMITS, isAlike } from '../../engine/index.ts';
-import type { Intervention, Micros, Run } from '../../engine/index.ts';
-import { MAX_DRAFT_STEPS } from '../../engine/internal.ts';
-import type { RecordedDemo, RecordedStep } from '../../engine/internal.ts';
+import { LESSON_LIMITS, isAlike, MAX_DRAFT_STEPS, withoutStop } from '../../engine/internal.ts';
+import type {
+  Intervention,
+  Micros,
+  Run,
+  RecordedDemo,
+  RecordedStep,
+} from '../../engine/internal.ts';
 import { SCENARIO_OPENS_AT } from '../../app/run/first-run.ts';
 import { RUN_END } from '../../app/run/pacing.ts';
-import { withoutStop } from '../../engine/internal.ts';
 
 /** Longer than a phone's deadline, so that the request has an outcome. */
 const REQUEST_DURATION: Micros = 1_200_000;

@@ -1,5 +1,5 @@
 import type { ComponentProps } from 'react';
-import { LESSON_LIMITS } from '../../engine/index.ts';
+import { LESSON_LIMITS } from '../../engine/internal.ts';
 import type { RecordMessages } from './text/en.ts';
 
 type Props = Omit<ComponentProps<'textarea'>, 'onChange'> & {

@@ -1,5 +1,5 @@
 import { useShallow } from 'zustand/shallow';
-import type { Intervention } from '../../engine/index.ts';
+import type { Intervention } from '../../engine/internal.ts';
 import { enabledBugs } from '../../app/run/fault-status.ts';
 import { needsFaultNotice } from '../../app/run/intervention-notices.ts';
 import type { VisibleInterventionKind } from '../../app/run/intervention-notices.ts';

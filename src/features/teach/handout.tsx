@@ -1,8 +1,8 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { createPortal } from 'react-dom';
-import type { Lesson, StepResult } from '../../engine/index.ts';
+import { readingsIn, scenesOf } from '../../engine/internal.ts';
+import type { Lesson, StepResult } from '../../engine/internal.ts';
 import { shortFragmentOf } from '../../formats/link/short-address.ts';
-import { readingsIn, scenesOf } from '../../engine/index.ts';
 import { fragmentOf } from '../../app/lesson/links.ts';
 import { gradeLessons } from '../../app/lesson/questions.ts';
 import { isForPairs, minutesOf, talkRows } from '../../app/lesson/talks.ts';

@@ -1,9 +1,9 @@
 /** A printable map of a lesson's replicas and links. Links that end up cut are dashed. */
-import type { Scene } from '../../engine/index.ts';
+import { playedInterventions } from '../../engine/internal.ts';
+import type { Scene } from '../../engine/internal.ts';
 import { scenarioOf } from '../../app/lesson/form.ts';
 import { personName, placeName } from '../../i18n/names.ts';
 import type { LessonTextProps } from '../../views/lessons/kit.ts';
-import { playedInterventions } from '../../engine/internal.ts';
 
 const [WIDTH, HEIGHT] = [300, 220];
 /** Margins for the labels of the outermost sites. */

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import type { Lesson } from '../../engine/index.ts';
 import { CLASSIC_SCENES } from '../../engine/internal.ts';
+import type { Lesson } from '../../engine/internal.ts';
 import { PageSection } from '../../kit/page.tsx';
 import { useRunTitle } from '../../views/choices/use-run-title.ts';
 import { lessonsOf } from '../../app/lesson/lessons.ts';

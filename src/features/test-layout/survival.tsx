@@ -1,9 +1,8 @@
 /** The first screen of Test a layout: a headline, the smallest change, and what the layout survives. */
 import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
-import type { Run } from '../../engine/index.ts';
 import { FAILURE_FAMILIES, SECOND } from '../../engine/internal.ts';
-import type { FailureFamily, FailureOutcome } from '../../engine/internal.ts';
+import type { Run, FailureFamily, FailureOutcome } from '../../engine/internal.ts';
 import { caseText, failureText, rowText, timeoutsText } from '../../formats/report/survival.ts';
 import type { SiteTable, SurvivalSummary } from '../../formats/report/survival.ts';
 import { Button, LinkButton, QuietButton } from '../../kit/buttons.tsx';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { FormEvent } from 'react';
-import type { Micros } from '../../engine/index.ts';
+import type { Micros } from '../../engine/internal.ts';
 import type { BranchNode } from '../../app/run/branch-tree.ts';
 import { useActions, useApp } from '../../kit/context.ts';
 import { useTimelineText } from '../../wording/time-kit.ts';

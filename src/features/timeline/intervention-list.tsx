@@ -1,7 +1,8 @@
 /** Lists the user's interventions. Each can be moved earlier or later to see how the outcome changes. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { Intervention, Micros, Run } from '../../engine/index.ts';
+import { AS_LISTED, asPlayed } from '../../engine/internal.ts';
+import type { Intervention, Micros, Run } from '../../engine/internal.ts';
 import { runDifference, divergenceTime } from '../../app/run/branch-tree.ts';
 import type { State } from '../../app/state/state.ts';
 import { duration, exactMoment } from '../../i18n/format.ts';
@@ -9,7 +10,6 @@ import { capital } from '../../wording/fault-text-context.ts';
 import { useActions, useApp } from '../../kit/context.ts';
 import { useTimelineText } from '../../wording/time-kit.ts';
 import { interventionPhrase } from '../../wording/time-phrases.ts';
-import { AS_LISTED, asPlayed } from '../../engine/internal.ts';
 
 const BY: Micros = 200_000;
 /** Maximum number of interventions listed, keeping the newest. */

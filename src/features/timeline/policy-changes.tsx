@@ -1,5 +1,5 @@
 /** Lists the latest changes made by a service's adaptive policy, with the signals that each replica observed. */
-import { lineOfNote } from '../../engine/index.ts';
+import { lineOfNote } from '../../engine/internal.ts';
 import { loadPolicyMessages } from '../../i18n/policy/load.ts';
 import { moment } from '../../i18n/format.ts';
 import { useActions, useApp } from '../../kit/context.ts';

@@ -1,7 +1,12 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { ModelCard, OperationRecord, ServiceModel, DelayRange } from '../../engine/index.ts';
-import { scenarioModelCard } from '../../engine/index.ts';
+import { scenarioModelCard } from '../../engine/internal.ts';
+import type {
+  ModelCard,
+  OperationRecord,
+  ServiceModel,
+  DelayRange,
+} from '../../engine/internal.ts';
 import { duration, span } from '../../i18n/format.ts';
 import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
 import { FactTable, TitledTable } from '../../kit/facts.tsx';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { Run } from '../../engine/index.ts';
+import type { Run } from '../../engine/internal.ts';
 import { mainServiceOf } from '../../app/run/main-service.ts';
 import type { CityMessages } from './text/en.ts';
 import { loadCity } from './text/load.ts';

@@ -1,7 +1,6 @@
 /** Switches the consistency mode mid-run, whereas the main mode selector replays the whole run. */
-import type { Mode } from '../../engine/index.ts';
-import { fitsPolicy, serialLevelIn } from '../../engine/internal.ts';
-import { MODES } from '../../engine/index.ts';
+import { MODES, fitsPolicy, serialLevelIn } from '../../engine/internal.ts';
+import type { Mode } from '../../engine/internal.ts';
 import { mainServiceOf, currentMode } from '../../app/run/main-service.ts';
 import { MODE_SWITCH_TEXT } from '../../i18n/protocols/mode-switch.ts';
 import { loadFaultMessages } from '../../i18n/faults/load.ts';

@@ -1,9 +1,8 @@
 /** The timeouts of Raft and of the clients. They are settings of the run, so a change replays it and a link keeps them. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { resolveScenario } from '../../engine/index.ts';
-import type { Micros, Run } from '../../engine/index.ts';
-import { raftTiming } from '../../engine/internal.ts';
+import { resolveScenario, raftTiming } from '../../engine/internal.ts';
+import type { Micros, Run } from '../../engine/internal.ts';
 import { timeoutChanges } from '../../app/run/election-timeouts.ts';
 import { tuned } from '../../app/run/tuning.ts';
 import { focusOf } from '../../app/run/focus.ts';

@@ -1,10 +1,9 @@
 /** Compares the simulator's defaults with etcd's and Cassandra's, and offers to switch to the real defaults. */
 import { useMemo } from 'react';
 import { compareDefaults, shippedChange } from '../../app/run/as-shipped.ts';
-import type { NamedUpstreamDefault } from '../../engine/index.ts';
+import { isAsShipped, agreesOnBlocks } from '../../engine/internal.ts';
+import type { NamedUpstreamDefault } from '../../engine/internal.ts';
 import type { DefaultsComparison } from '../../app/run/as-shipped.ts';
-import { isAsShipped } from '../../engine/index.ts';
-import { agreesOnBlocks } from '../../engine/internal.ts';
 import { list } from '../../i18n/format.ts';
 import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
 import { PROTOCOL_UI } from '../../views/protocols/index.ts';

@@ -1,4 +1,4 @@
-import type { RecordedEvent, RecordedModel } from '../../engine/index.ts';
+import type { RecordedEvent, RecordedModel } from '../../engine/internal.ts';
 import { RecordError, inputExcerpt } from './problem.ts';
 import type { Warnings } from './warnings.ts';
 

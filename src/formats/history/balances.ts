@@ -1,5 +1,5 @@
 /** Reads a bank's balances from a list, as older Jepsen tests and SQL clients record them. */
-import type { RecordedEvent } from '../../engine/index.ts';
+import type { RecordedEvent } from '../../engine/internal.ts';
 import { isMap } from './models.ts';
 import { RecordError, inputExcerpt } from './problem.ts';
 

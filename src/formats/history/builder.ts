@@ -1,6 +1,6 @@
 /** Builds a history event by event. A single malformed event makes the whole history invalid. */
-import { isTransactional } from '../../engine/index.ts';
-import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../engine/index.ts';
+import { isTransactional } from '../../engine/internal.ts';
+import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../engine/internal.ts';
 import type { EventStamp, HistoryTiming } from '../../engine/internal.ts';
 import { compareAnswers, spelledOut, withWholeSteps } from './answers.ts';
 import { balancesOf, withNamedBalances } from './balances.ts';

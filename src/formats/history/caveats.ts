@@ -1,4 +1,4 @@
-import { firstUnder, judgeConvergence } from '../../engine/index.ts';
+import { firstUnder, judgeConvergence } from '../../engine/internal.ts';
 import type {
   ConvergenceJudgement,
   Judgement,
@@ -6,7 +6,7 @@ import type {
   RecordedHistory,
   RecordedModel,
   Verdict,
-} from '../../engine/index.ts';
+} from '../../engine/internal.ts';
 import type { Explanation } from './explain.ts';
 import type { InitialCandidates } from './initial.ts';
 import { isTransaction, misfit } from './models.ts';

@@ -6,7 +6,9 @@ import {
   judgeTransactions,
   operationsOf,
   transactionsOf,
-} from '../../engine/index.ts';
+  marksOf,
+  needsRealTime,
+} from '../../engine/internal.ts';
 import type {
   IsolationJudgement,
   ModelVerdict,
@@ -14,8 +16,7 @@ import type {
   RecordedHistory,
   RecordedModel,
   Verdict,
-} from '../../engine/index.ts';
-import { marksOf, needsRealTime } from '../../engine/internal.ts';
+} from '../../engine/internal.ts';
 import { divergenceKindOf, explainCausal, explainTransactions } from './explain.ts';
 import { withFilePlaces } from './file-places.ts';
 import { explanationOf } from './proof.ts';

@@ -2,11 +2,16 @@
  * Exports a run as a Chrome trace for ui.perfetto.dev, in simulated microseconds. Events on one thread must not partly
  * overlap, so messages are async events and each fault has its own thread.
  */
-import type { Flight, Intervention, Micros, NoteRecord, Simulation } from '../../engine/index.ts';
+import { playedInterventions, resolvedRun } from '../../engine/internal.ts';
+import type {
+  Flight,
+  Intervention,
+  Micros,
+  NoteRecord,
+  Simulation,
+} from '../../engine/internal.ts';
 import { RunLog } from './run-log.ts';
 import type { LoggedMessage } from './run-log.ts';
-import { playedInterventions } from '../../engine/internal.ts';
-import { resolvedRun } from '../../engine/internal.ts';
 
 export interface TraceEvent {
   readonly name: string;

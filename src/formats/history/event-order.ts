@@ -1,5 +1,5 @@
 /** Finds the orders that a file may mean, where its times or indexes give no single one, or contradict each other. */
-import type { RecordedEvent } from '../../engine/index.ts';
+import type { RecordedEvent } from '../../engine/internal.ts';
 import { backwardSteps } from './recorded-order.ts';
 
 type Stamps = readonly (number | null)[];

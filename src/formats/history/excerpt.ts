@@ -1,6 +1,6 @@
 /** Completes a part of a history with the weakest assumptions about the rest, so that a violation in it is real. */
-import { byKey } from '../../engine/index.ts';
-import type { RecordedEvent } from '../../engine/index.ts';
+import { byKey } from '../../engine/internal.ts';
+import type { RecordedEvent } from '../../engine/internal.ts';
 import { withWholeSteps } from './answers.ts';
 import { isTransaction } from './models.ts';
 

@@ -1,5 +1,5 @@
 /** Explains a violation as Elle does (VLDB 2020): one operation must come both after and before another. */
-import { contradictionOf, reindexCycle } from '../../engine/index.ts';
+import { contradictionOf, reindexCycle } from '../../engine/internal.ts';
 import type {
   AnomalyName,
   JudgedEdge,
@@ -10,7 +10,7 @@ import type {
   RecordedOperation,
   WeakModelTransaction,
   Witness,
-} from '../../engine/index.ts';
+} from '../../engine/internal.ts';
 
 export interface ExplainedRecordOperation {
   readonly process: number | string;

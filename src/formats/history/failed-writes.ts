@@ -1,6 +1,6 @@
 /** Traces a value that nothing explains to a write that is recorded as failed. */
-import { firstUnder } from '../../engine/index.ts';
-import type { RecordedOperation } from '../../engine/index.ts';
+import { firstUnder } from '../../engine/internal.ts';
+import type { RecordedOperation } from '../../engine/internal.ts';
 import { operationDescriber } from './explain.ts';
 import type { ExplainedRecordOperation, Explanation } from './explain.ts';
 import { isTransaction } from './models.ts';

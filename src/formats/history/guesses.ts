@@ -1,5 +1,5 @@
 /** Finds the guesses about a file that are too doubtful to base a verdict on. */
-import { firstUnder } from '../../engine/index.ts';
+import { firstUnder } from '../../engine/internal.ts';
 import type { BuiltHistory } from './builder.ts';
 import type { SuspectInitialValue } from './initial.ts';
 

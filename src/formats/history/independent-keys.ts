@@ -1,5 +1,5 @@
 /** Jepsen's independent keys: a history whose every value is a [key, value] pair. */
-import type { RecordedEvent } from '../../engine/index.ts';
+import type { RecordedEvent } from '../../engine/internal.ts';
 import { RecordError, inputExcerpt } from './problem.ts';
 
 /** Splits `[7 [1 2]]` into key and value. Also accepts a cas written as `[7 1 2]`. */

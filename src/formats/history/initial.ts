@@ -1,5 +1,5 @@
-import { byKey, operationsOf } from '../../engine/index.ts';
-import type { RecordedEvent, RecordedModel } from '../../engine/index.ts';
+import { byKey, operationsOf } from '../../engine/internal.ts';
+import type { RecordedEvent, RecordedModel } from '../../engine/internal.ts';
 
 /** Maximum number of candidate initial values to check per key. */
 const POSSIBLE = 8;

@@ -6,16 +6,17 @@ import {
   judgeConvergence,
   judgeIsolation,
   judgeLinearizable,
-} from '../../engine/index.ts';
+  judgePromised,
+} from '../../engine/internal.ts';
 import type {
   ConvergenceJudgement,
   IsolationJudgement,
   Judgement,
   JudgeOptions,
   RecordedHistory,
-} from '../../engine/index.ts';
-import { judgePromised } from '../../engine/internal.ts';
-import type { IsolationModel, PromisedJudgement } from '../../engine/internal.ts';
+  IsolationModel,
+  PromisedJudgement,
+} from '../../engine/internal.ts';
 import type { BuiltHistory } from './builder.ts';
 
 export interface RecordOptions extends JudgeOptions {

@@ -6,8 +6,9 @@ import type {
   ModelVerdict,
   RecordedModel,
   Verdict,
-} from '../../engine/index.ts';
-import type { AnomalyCounts, IsolationModel } from '../../engine/internal.ts';
+  AnomalyCounts,
+  IsolationModel,
+} from '../../engine/internal.ts';
 import type { DivergenceKind, Explanation } from './explain.ts';
 import type { RecordProblem } from './problem.ts';
 import type { RecordWarning } from './warnings.ts';

@@ -2,8 +2,8 @@
  * EDN tells apart values that JSON writes alike: `#{1 2}` and `[1 2]`, `:a` and `"a"`, `1` and `1.0`. Where a history
  * holds both of such a pair, the one that JSON cannot write is kept as EDN, so that they are not taken for equal.
  */
-import type { RecordedEvent, RecordedModel } from '../../engine/index.ts';
 import { asEdn } from '../../engine/internal.ts';
+import type { RecordedEvent, RecordedModel } from '../../engine/internal.ts';
 import { ednValue } from './edn.ts';
 import { exactElements, exactText } from './exact-form.ts';
 import { ordered } from './raw-event.ts';

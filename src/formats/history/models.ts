@@ -2,7 +2,7 @@
  * Defines the operations and values that each data model allows, and infers the model of a history that does not
  * declare one.
  */
-import type { RecordedEvent, RecordedModel } from '../../engine/index.ts';
+import type { RecordedEvent, RecordedModel } from '../../engine/internal.ts';
 import { withWholeSteps } from './answers.ts';
 
 export type ValueShape =

@@ -2,7 +2,7 @@
  * In Knossos's models, a read of nil matches any value. That convention may be chosen, by naming such a model, but is
  * never assumed in a history's favour.
  */
-import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../engine/index.ts';
+import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../engine/internal.ts';
 import type { BuiltHistory } from './builder.ts';
 import { isTransaction } from './models.ts';
 

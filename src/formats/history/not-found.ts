@@ -1,4 +1,4 @@
-import type { RecordedEvent } from '../../engine/index.ts';
+import type { RecordedEvent } from '../../engine/internal.ts';
 import type { Warnings } from './warnings.ts';
 
 const WRITES = new Set(['write', 'put', 'append', 'cas', 'update', 'add']);

@@ -1,6 +1,6 @@
 /** Chooses the proof that suits a violation in a recorded history. */
-import { firstUnder, operationsOf } from '../../engine/index.ts';
-import type { RecordedHistory, RecordedOperation } from '../../engine/index.ts';
+import { firstUnder, operationsOf } from '../../engine/internal.ts';
+import type { RecordedHistory, RecordedOperation } from '../../engine/internal.ts';
 import { explainDivergence, explainHistory, explainUnproven, flawOfAnomaly } from './explain.ts';
 import type { Explanation } from './explain.ts';
 import type { AnyJudgement, RecordOptions } from './judge.ts';

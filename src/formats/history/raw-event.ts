@@ -1,5 +1,5 @@
 /** An event as a parser found it, and its validation. */
-import type { RecordedEvent } from '../../engine/index.ts';
+import type { RecordedEvent } from '../../engine/internal.ts';
 import { withWholeSteps } from './answers.ts';
 import { isTransaction } from './models.ts';
 import { RecordError, wrongType } from './problem.ts';

@@ -1,4 +1,4 @@
-import type { RecordedModel } from '../../engine/index.ts';
+import type { RecordedModel } from '../../engine/internal.ts';
 import type { BuiltHistory, HistoryBuilder, HistoryMetadata } from './builder.ts';
 import { withOthersPending } from './event-order.ts';
 import type { HistoryFormat } from './models.ts';

@@ -1,6 +1,5 @@
 /** Measures a recording of a real database, in the way that `check` and _Check a history_ measure any history. */
-import type { Verdict } from '../../engine/index.ts';
-import type { Lanes } from '../../engine/internal.ts';
+import type { Verdict, Lanes } from '../../engine/internal.ts';
 import { judgeRecord } from './check.ts';
 import { lanesOfRecord } from './lanes.ts';
 import { RecordReader } from './reader.ts';

@@ -3,15 +3,14 @@
  * read, version written]`. A declined update becomes a read. Keys that are not registers get a separate `unchecked`
  * history.
  */
-import { INITIAL, isRegisterAt, readResultOf } from '../../engine/index.ts';
+import { INITIAL, isRegisterAt, readResultOf, recordedEventsOf } from '../../engine/internal.ts';
 import type {
   Micros,
   OperationRecord,
   RecordedEvent,
   ServiceSettings,
   Simulation,
-} from '../../engine/index.ts';
-import { recordedEventsOf } from '../../engine/internal.ts';
+} from '../../engine/internal.ts';
 import { writeHistories } from './write.ts';
 import type { TimedHistory, WrittenFormat } from './write.ts';
 

@@ -1,7 +1,6 @@
 /** A simulation observer that logs protocol events and messages, in order, for a chosen time window. */
-import type { RunObserver } from '../../engine/internal.ts';
-import { followedBy, madeBy } from '../../engine/index.ts';
-import type { Flight, Micros, NoteRecord, Simulation } from '../../engine/index.ts';
+import { followedBy, madeBy } from '../../engine/internal.ts';
+import type { Flight, Micros, NoteRecord, Simulation, RunObserver } from '../../engine/internal.ts';
 
 export interface LoggedMessage {
   readonly flight: Flight;

@@ -2,8 +2,8 @@
  * Proves a violation in a set by the few elements that clash. A read depends on every addition that it shows, so a proof
  * over whole reads lists them all. If a set is linearizable, so is its restriction to any of its elements.
  */
-import { judgeLinearizable, operationsOf } from '../../engine/index.ts';
-import type { JudgeOptions, RecordedEvent, RecordedHistory } from '../../engine/index.ts';
+import { judgeLinearizable, operationsOf } from '../../engine/internal.ts';
+import type { JudgeOptions, RecordedEvent, RecordedHistory } from '../../engine/internal.ts';
 import { explainHistory, operationDescriber } from './explain.ts';
 import type { Explanation } from './explain.ts';
 

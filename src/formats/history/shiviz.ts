@@ -1,5 +1,5 @@
 /** Exports a run's messages and protocol events, with vector clocks, for the space-time visualizer ShiViz. */
-import type { Simulation } from '../../engine/index.ts';
+import type { Simulation } from '../../engine/internal.ts';
 import { reached } from './run-log.ts';
 import type { RunLog } from './run-log.ts';
 

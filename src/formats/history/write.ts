@@ -1,5 +1,5 @@
 import { isTransaction } from './models.ts';
-import type { Micros, RecordedEvent, RecordedHistory } from '../../engine/index.ts';
+import type { Micros, RecordedEvent, RecordedHistory } from '../../engine/internal.ts';
 
 export interface TimedHistory extends RecordedHistory {
   /** Time of each event. Jepsen's charts need these; checkers do not. */

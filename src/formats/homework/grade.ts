@@ -1,14 +1,22 @@
 /** Judges one handed-in answer against the teacher's task. It runs on a worker, for the page and for `grade`. */
-import { ENGINE_REVISION, conductIn, isAlike, isMet, scenesOf } from '../../engine/index.ts';
-import type { Condition, ReadingValue } from '../../engine/index.ts';
 import {
+  ENGINE_REVISION,
+  conductIn,
+  isAlike,
+  isMet,
+  scenesOf,
   CHALLENGES,
   canonicalJson,
   judgeAttempt,
   protocolSourceOf,
   testChallenge,
 } from '../../engine/internal.ts';
-import type { ChallengeInput, Counterexample } from '../../engine/internal.ts';
+import type {
+  Condition,
+  ReadingValue,
+  ChallengeInput,
+  Counterexample,
+} from '../../engine/internal.ts';
 import { decodeLink, encodeLink } from '../link/link.ts';
 import type { LinkContent } from '../link/link.ts';
 import type { GradeBatch } from './batches.ts';

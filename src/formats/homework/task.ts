@@ -1,8 +1,12 @@
 /** The task that a teacher sets. It travels as a link, and its file holds that link. */
-import { LESSONS, parseLesson, scenesOf } from '../../engine/index.ts';
-import type { Lesson, Problem } from '../../engine/index.ts';
-import { CHALLENGES, CHALLENGE_RULES } from '../../engine/internal.ts';
-import type { ChallengeInput } from '../../engine/internal.ts';
+import {
+  LESSONS,
+  parseLesson,
+  scenesOf,
+  CHALLENGES,
+  CHALLENGE_RULES,
+} from '../../engine/internal.ts';
+import type { Lesson, Problem, ChallengeInput } from '../../engine/internal.ts';
 import { queryIn } from '../link/address.ts';
 import { decodeLink, encodeLink } from '../link/link.ts';
 import type { LessonPlace, LinkContent, LinkProblem } from '../link/link.ts';

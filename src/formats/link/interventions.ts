@@ -23,7 +23,7 @@
  * In code 20, hosts and client are 1-based, with 0 for none. In code 22, a string is its length followed by its
  * UTF-16 units.
  */
-import { MODES, keyActForms, parseSetPath, setPath, SHARES } from '../../engine/index.ts';
+import { MODES, keyActForms, parseSetPath, setPath, SHARES } from '../../engine/internal.ts';
 import type {
   ClientRequest,
   ActionSpec,
@@ -33,7 +33,7 @@ import type {
   MessageName,
   Scenario,
   SetWhat,
-} from '../../engine/index.ts';
+} from '../../engine/internal.ts';
 import { PackedNumberReader } from './number-reader.ts';
 
 /**

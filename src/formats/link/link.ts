@@ -2,9 +2,8 @@
  * Encodes a run and a playhead as a URL fragment: `1.` + base64url(deflate(JSON tuple)). Tuple fields are append-only,
  * and every released version must stay decodable. Decoding never throws and does bounded work.
  */
-import type { Language } from '../../engine/internal.ts';
-import { isSameRunPart } from '../../engine/index.ts';
-import type { Micros, Run, Scenario } from '../../engine/index.ts';
+import { isSameRunPart } from '../../engine/internal.ts';
+import type { Micros, Run, Scenario, Language } from '../../engine/internal.ts';
 import { fragmentIn } from './address.ts';
 import { compress, decompress, fromBase64Url, toBase64Url } from './bytes.ts';
 import { DICTIONARY_1 } from './dictionary.ts';

@@ -7,9 +7,8 @@
  * - 2 ledBy: service, host
  * - 3 stop: client, time from the payment to the intervention, stop
  */
-import type { Intervention, Scenario } from '../../engine/index.ts';
 import { PAYMENT_STOPS } from '../../engine/internal.ts';
-import type { Meaning } from '../../engine/internal.ts';
+import type { Intervention, Scenario, Meaning } from '../../engine/internal.ts';
 import { PackedNumberReader } from './number-reader.ts';
 
 export function packMeanings(

@@ -3,8 +3,8 @@
  * [number of shared interventions, remaining interventions, mode, settings, seed, scenario, meanings], with 0 for
  * unchanged. A branch's tuple starts with three more fields: [leftAt, shownUntil, name], and may end with its number.
  */
-import { isSameRunPart } from '../../engine/index.ts';
-import type { Micros, Run } from '../../engine/index.ts';
+import { isSameRunPart } from '../../engine/internal.ts';
+import type { Micros, Run } from '../../engine/internal.ts';
 import { linkFailure, prefixField } from './problem.ts';
 import type { LinkResult } from './problem.ts';
 import { packRun, readRun } from './runs.ts';

@@ -1,5 +1,5 @@
 /** An error in encoding or decoding a share link. i18n/ has a message for each kind. */
-import type { Problem, ProblemKind } from '../../engine/index.ts';
+import type { Problem, ProblemKind } from '../../engine/internal.ts';
 
 export interface LinkProblem {
   readonly kind: ProblemKind | 'not-a-link' | 'unknown-version' | 'damaged';

@@ -8,12 +8,14 @@ import {
   parseRunOf,
   resolveScenario,
   cachedJson,
-} from '../../engine/index.ts';
-import type { Intervention, Run, Scenario } from '../../engine/index.ts';
+  HEDGED_REQUESTS,
+  absentFrom,
+  replicasSettingOf,
+} from '../../engine/internal.ts';
+import type { Intervention, Run, Scenario } from '../../engine/internal.ts';
 import { packInterventions, unpackInterventions } from './interventions.ts';
 import { linkFailure, refusedRun } from './problem.ts';
 import type { LinkResult } from './problem.ts';
-import { HEDGED_REQUESTS, absentFrom, replicasSettingOf } from '../../engine/internal.ts';
 import { packMeanings, withMeanings } from './meanings.ts';
 
 /** A run as encoded in a share link. The fields are typed `unknown` because decoded input is untrusted. */

@@ -1,7 +1,6 @@
 /** Short, typeable URL fragments for built-in lesson steps, such as `pending-4`. Steps count from 1. */
-import { LESSONS, scenesOf } from '../../engine/index.ts';
-import type { Lesson } from '../../engine/index.ts';
-import { CLASSIC_SCENES } from '../../engine/internal.ts';
+import { LESSONS, scenesOf, CLASSIC_SCENES } from '../../engine/internal.ts';
+import type { Lesson } from '../../engine/internal.ts';
 import { fragmentIn } from './address.ts';
 import { LINK_DEFAULTS } from './link.ts';
 import type { LinkContent } from './link.ts';

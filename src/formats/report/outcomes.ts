@@ -1,7 +1,6 @@
 /** The outcomes of a window in words, for the page, its exports and the command line. */
-import type { Micros } from '../../engine/index.ts';
 import { ANOMALY_OUTCOMES, UNANSWERED_OUTCOMES } from '../../engine/internal.ts';
-import type { OutcomeCounts, OutcomeWindow, Outcomes } from '../../engine/internal.ts';
+import type { Micros, OutcomeCounts, OutcomeWindow, Outcomes } from '../../engine/internal.ts';
 import { wholeSeconds } from '../../i18n/format.ts';
 import type { OutcomeMessages } from '../../i18n/page/outcomes/en.ts';
 

@@ -1,5 +1,5 @@
 /** The plain name of each obscurely named field of the file formats. docs/formats.md lists them for users. */
-import { matcher, readingOf } from '../../engine/index.ts';
+import { matcher, readingOf } from '../../engine/internal.ts';
 import { resolvePath } from './aliases.ts';
 import type { Aliases } from './aliases.ts';
 

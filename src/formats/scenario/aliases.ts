@@ -2,8 +2,8 @@
  * Lets a file use a plain name in place of a field's released name. Aliases are resolved as the file is read, so
  * validation, links and output see released names only. The names are listed in alias-tables.ts.
  */
-import type { Parsed, Problem } from '../../engine/index.ts';
 import { folded } from '../../engine/internal.ts';
+import type { Parsed, Problem } from '../../engine/internal.ts';
 import { readJson } from './json.ts';
 import type { ParsedJson } from './json.ts';
 

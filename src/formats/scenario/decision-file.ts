@@ -1,13 +1,18 @@
 /** Reads the input file for comparing consistency levels. A missing round-trip time is an error, not 0 ms. */
-import { LIMITS, isAlike } from '../../engine/index.ts';
 import {
+  LIMITS,
+  isAlike,
   DECISION_LIMITS,
   DEFAULT_SITE,
   HOURS_A_YEAR,
   LOCAL_ROUND_TRIP_MS,
+  cityNamed,
+  foldedName,
+  parseDecisionFile,
+  sumBy,
+  hoursOfLayout,
+  layoutSizeOf,
 } from '../../engine/internal.ts';
-import { cityNamed, foldedName, parseDecisionFile, sumBy } from '../../engine/internal.ts';
-import { hoursOfLayout, layoutSizeOf } from '../../engine/internal.ts';
 import type { DecisionInput, DecisionFile } from '../../engine/internal.ts';
 import { DECISION_ALIASES } from './alias-tables.ts';
 import { readWithAliases } from './aliases.ts';

@@ -1,4 +1,4 @@
-import type { Problem } from '../../engine/index.ts';
+import type { Problem } from '../../engine/internal.ts';
 
 /** An error or warning about the input of a consistency-level comparison. Its text is in i18n/decide/. */
 export interface DecisionNote {

@@ -1,8 +1,8 @@
 /** A JSON reader that accepts comments, trailing commas, code fences and Unicode spaces. Never throws. */
 import { getLocation, getNodeValue, parseTree } from 'jsonc-parser';
 import type { Node, ParseError } from 'jsonc-parser';
-import { LIMITS, matcher } from '../../engine/index.ts';
-import type { Parsed, Problem } from '../../engine/index.ts';
+import { LIMITS, matcher } from '../../engine/internal.ts';
+import type { Parsed, Problem } from '../../engine/internal.ts';
 import { firstSyntaxError } from './syntax-error.ts';
 import { STRING, strictTree } from './strict-tree.ts';
 

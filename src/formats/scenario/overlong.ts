@@ -1,7 +1,7 @@
 /** Rejects oversized lists with a quick JSON.parse, before the much slower full parse and validation. */
 import { visit } from 'jsonc-parser';
-import { LIMITS } from '../../engine/index.ts';
-import type { Problem } from '../../engine/index.ts';
+import { LIMITS } from '../../engine/internal.ts';
+import type { Problem } from '../../engine/internal.ts';
 
 /** The most items that a list in a scenario file may have. The lists in `NAMED` have their own, lower limits. */
 const LONGEST = LIMITS.timeline;

@@ -1,6 +1,5 @@
 /** Reads a table of round-trip times in any of the forms that docs/formats.md lists. */
-import { LIMITS } from '../../engine/index.ts';
-import { WITHIN_SITE_MS, DECISION_LIMITS, foldedName } from '../../engine/internal.ts';
+import { LIMITS, WITHIN_SITE_MS, DECISION_LIMITS, foldedName } from '../../engine/internal.ts';
 import { failed } from './decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from './decision-notes.ts';
 import { TOO_LONG } from './json.ts';

@@ -11,9 +11,6 @@ import {
   scenarioProblems,
   unfitSetting,
   withPlainTimes,
-} from '../../engine/index.ts';
-import type { Micros, Problem, Run } from '../../engine/index.ts';
-import {
   builtInSystem,
   BUILT_IN_SYSTEMS,
   fileOf,
@@ -23,6 +20,7 @@ import {
   scenarioCarrying,
   withoutVariant,
 } from '../../engine/internal.ts';
+import type { Micros, Problem, Run } from '../../engine/internal.ts';
 import { RUN_ALIASES, SCENARIO_ALIASES, aliasesOfSystem } from './alias-tables.ts';
 import { located, resolveAliases } from './aliases.ts';
 import type { Aliases, ResolvedJson } from './aliases.ts';

@@ -1,5 +1,4 @@
-import { LIMITS } from '../../engine/index.ts';
-import { writtenSystem } from '../../engine/internal.ts';
+import { LIMITS, writtenSystem } from '../../engine/internal.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
 
 const WIDTH = 100;

@@ -1,7 +1,6 @@
 /** Warnings about a system file's text: unused keys, and `$name` placeholders that are never filled in. */
-import { MODES } from '../../engine/index.ts';
-import type { Run, Scenario } from '../../engine/index.ts';
 import {
+  MODES,
   KINDS,
   expandCrowd,
   isSystem,
@@ -9,7 +8,7 @@ import {
   systemOf,
   valueKindOfKey,
 } from '../../engine/internal.ts';
-import type { SystemRecord } from '../../engine/internal.ts';
+import type { Run, Scenario, SystemRecord } from '../../engine/internal.ts';
 import type { ParsedJson } from './json.ts';
 import { adjustableFields } from './unused-fields.ts';
 import type { ScenarioWarning } from './warnings.ts';

@@ -1,13 +1,16 @@
 /** Warnings about fields that are valid, but have no effect beside the scenario's other settings. */
-import { AS_SHIPPED, MODES, modePreset, writtenScenario } from '../../engine/index.ts';
-import type { Run, Scenario } from '../../engine/index.ts';
 import {
+  AS_SHIPPED,
+  MODES,
+  modePreset,
+  writtenScenario,
   HEDGED_REQUESTS,
   isSerial,
   SERVICE_MODES,
   systemOf,
   playedInterventions,
 } from '../../engine/internal.ts';
+import type { Run, Scenario } from '../../engine/internal.ts';
 import type { ScenarioWarning } from './warnings.ts';
 
 type Service = Scenario['services'][string];

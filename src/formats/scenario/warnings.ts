@@ -1,6 +1,6 @@
 /** Warnings about valid but implausible values, usually unit errors, such as a link faster than light. */
-import { LIMITS, scenarioModelCard, delayRangeOf } from '../../engine/index.ts';
-import type { ClassLatencies, LatencySpec, Micros, Scenario, Site } from '../../engine/index.ts';
+import { LIMITS, scenarioModelCard, delayRangeOf } from '../../engine/internal.ts';
+import type { ClassLatencies, LatencySpec, Micros, Scenario, Site } from '../../engine/internal.ts';
 import type { ParsedJson } from './json.ts';
 
 export interface ScenarioWarning {

@@ -1,7 +1,7 @@
 /** Map layout for topologies with banks. Each bank is one node, offset from the city that it links to. */
 import { BANK_DRAWING } from '../atlas/india.ts';
 import type { MapAtlas } from '../atlas/mumbai.ts';
-import type { Scenario } from '../../engine/index.ts';
+import type { Scenario } from '../../engine/internal.ts';
 import type { SignedAtlas } from './use-atlas.ts';
 
 type Shape = 'wide' | 'phone' | 'low';

@@ -2,7 +2,7 @@
 import { polygonHull } from 'd3';
 import { ABROAD, BOWS, CITY_DRAWINGS, COUNTRY } from '../atlas/india.ts';
 import type { LonLat, MapAtlas } from '../atlas/mumbai.ts';
-import type { ClientSettings, Scenario } from '../../engine/index.ts';
+import type { ClientSettings, Scenario } from '../../engine/internal.ts';
 import { besideOf, isDiagram, nodesOf } from '../../wording/map-choice.ts';
 import { hasDrawnBanks, withBanks } from './bank-atlas.ts';
 import { citySigns } from './city-signs.ts';

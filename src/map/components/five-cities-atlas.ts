@@ -1,6 +1,6 @@
 /** Predefined map layout for the topology with one host in each of five cities. */
 import { FIVE_CITIES } from '../atlas/five-cities.ts';
-import type { Scenario } from '../../engine/index.ts';
+import type { Scenario } from '../../engine/internal.ts';
 import type { SignedAtlas } from './use-atlas.ts';
 
 export const hasFiveCities = ({ hosts }: Scenario): boolean =>

@@ -1,5 +1,5 @@
 /** The built-in Mumbai with several replicas in a place. As India's racks do, they stand beside it and share a label. */
-import type { Scenario } from '../../engine/index.ts';
+import type { Scenario } from '../../engine/internal.ts';
 import { besideOf, isDrawnTopology } from '../../wording/map-choice.ts';
 import { MUMBAI } from '../atlas/mumbai.ts';
 import { citySigns } from './city-signs.ts';

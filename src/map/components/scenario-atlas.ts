@@ -1,7 +1,7 @@
 /** Lays out a single-city scenario on the map of Mumbai. The built-in sites keep their predefined layout. */
 import { MUMBAI } from '../atlas/mumbai.ts';
 import type { LonLat, MapAtlas, SignSpot } from '../atlas/mumbai.ts';
-import type { ClientSettings, Scenario } from '../../engine/index.ts';
+import type { ClientSettings, Scenario } from '../../engine/internal.ts';
 import { besideOf, drawnRoute, isAtHome, nodesOf } from '../../wording/map-choice.ts';
 import { drawnNear } from './distant-hosts.ts';
 import type { DrawnHostPositions } from './distant-hosts.ts';

@@ -1,7 +1,7 @@
 /** Provides the scenario's atlas (map geometry and layout). All but the default atlas are lazy-loaded. */
 import { useEffect, useMemo, useState } from 'react';
 import { MUMBAI } from '../atlas/mumbai.ts';
-import type { Scenario } from '../../engine/index.ts';
+import type { Scenario } from '../../engine/internal.ts';
 import type { MapAtlas } from '../atlas/mumbai.ts';
 import type { SignModel } from '../render/map-model.ts';
 import type { Messages } from '../../i18n/en.ts';

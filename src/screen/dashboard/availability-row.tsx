@@ -1,5 +1,5 @@
 import type { ComponentProps, CSSProperties } from 'react';
-import type { Availability, Scenario } from '../../engine/index.ts';
+import type { Availability, Scenario } from '../../engine/internal.ts';
 import { focusOf, focusOptions } from '../../app/run/focus.ts';
 import type { ShownOutcomes } from '../../worker/shared/metrics.ts';
 import type { Messages } from '../../i18n/en.ts';

@@ -1,6 +1,6 @@
 /** A figure's buttons. None is ever removed or disabled under the keyboard's focus. */
 import type { ReactNode } from 'react';
-import type { Mode } from '../../engine/index.ts';
+import type { Mode } from '../../engine/internal.ts';
 import type { FigureControl } from '../../app/figure/address.ts';
 import { isAtRest } from '../../app/figure/figure-run.ts';
 import type { FigureRun } from '../../app/figure/figure-run.ts';

@@ -1,5 +1,5 @@
 import { answerIn } from '../../app/lesson/talks.ts';
-import type { Lesson } from '../../engine/index.ts';
+import type { Lesson } from '../../engine/internal.ts';
 import { loadLearn, loadLearnWithAnswers } from '../../views/lessons/text/load.ts';
 
 /** A figure fetches the answers' captions only if it plays one. */

@@ -1,5 +1,5 @@
 /** The one sentence under a figure's picture. */
-import type { LessonStep, OperationRecord, StepResult } from '../../engine/index.ts';
+import type { LessonStep, OperationRecord, StepResult } from '../../engine/internal.ts';
 import { hasTraffic } from '../../app/figure/figure-run.ts';
 import type { FigureRun } from '../../app/figure/figure-run.ts';
 import { anyBroken } from '../../app/run/fault-status.ts';

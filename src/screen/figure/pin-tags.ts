@@ -1,5 +1,5 @@
 /** What each phone was last told, beside its pin. */
-import type { OperationRecord } from '../../engine/index.ts';
+import type { OperationRecord } from '../../engine/internal.ts';
 import type { State } from '../../app/state/state.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { rupees } from '../../i18n/format.ts';

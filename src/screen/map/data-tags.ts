@@ -1,5 +1,5 @@
 /** Badges beside the map's replica labels: partial sums, overdrafts, overdue calls, circuit breakers, money in flight. */
-import type { Scenario } from '../../engine/index.ts';
+import type { Scenario } from '../../engine/internal.ts';
 import { focusOf } from '../../app/run/focus.ts';
 import type { RunSummary } from '../../app/state/state.ts';
 import type { SignModel, Tone } from '../../map/render/map-model.ts';

@@ -1,5 +1,5 @@
 /** Converts a frame's messages into dots for the painter. Runs every frame, so it allocates little. */
-import type { OperationRecord, Scenario } from '../../engine/index.ts';
+import type { OperationRecord, Scenario } from '../../engine/internal.ts';
 import type { DotModel } from '../../map/render/map-model.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { MESSAGE_NAMES } from '../../i18n/message-names.ts';

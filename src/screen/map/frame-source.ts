@@ -1,5 +1,5 @@
 /** Supplies a simulation frame to the map's canvas on each animation frame, reading the store without subscribing. */
-import type { OperationRecord } from '../../engine/index.ts';
+import type { OperationRecord } from '../../engine/internal.ts';
 import { userOperations } from '../../app/run/recounts.ts';
 import type { App, FlightFrame } from '../../app/state/app.ts';
 import type { Messages } from '../../i18n/en.ts';

@@ -1,5 +1,5 @@
-import type { Scenario } from '../../engine/index.ts';
 import { agreesOnBlocks } from '../../engine/internal.ts';
+import type { Scenario } from '../../engine/internal.ts';
 import type { ReplicaFrame } from '../../app/state/app.ts';
 import { focusOf } from '../../app/run/focus.ts';
 import { groupsOf, mainService } from '../../worker/shared/groups.ts';

@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import { isDrawnTopology } from '../../wording/map-choice.ts';
 import { useShallow } from 'zustand/shallow';
-import type { Scenario } from '../../engine/index.ts';
+import type { Scenario } from '../../engine/internal.ts';
 import type { State } from '../../app/state/state.ts';
 import type { MapModel, StrokePreview } from '../../map/render/map-model.ts';
 import type { Messages } from '../../i18n/en.ts';

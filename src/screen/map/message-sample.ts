@@ -2,7 +2,7 @@
  * At normal speed a message crosses its link within a frame or two. This keeps a sample of the run's messages, one for
  * each link and direction, and replays each one's hop slowly enough to follow.
  */
-import type { Scenario } from '../../engine/index.ts';
+import type { Scenario } from '../../engine/internal.ts';
 import { RECEIVER_OFFSET } from '../../map/render/fault-marks.ts';
 import type { DotModel } from '../../map/render/map-model.ts';
 import type { FlightFrame, Frame } from '../../app/state/app.ts';

@@ -1,5 +1,5 @@
 /** Adapts a host's map label to the service it runs, e.g. to show unfinished payments or an account's owner. */
-import type { Scenario } from '../../engine/index.ts';
+import type { Scenario } from '../../engine/internal.ts';
 import { shardsOf, focusOf } from '../../app/run/focus.ts';
 import type { RunSummary } from '../../app/state/state.ts';
 import { connectedComponents } from '../../map/render/groups.ts';

@@ -1,5 +1,5 @@
 /** What the map says about the sides of a partition: the colours of their value labels, and their own labels. */
-import type { Scenario } from '../../engine/index.ts';
+import type { Scenario } from '../../engine/internal.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { rupees } from '../../i18n/format.ts';
 import type { ChipModel, SignModel, LabelVariants } from '../../map/render/map-model.ts';

@@ -1,9 +1,9 @@
 /** Draws the background clients and request queues. Only this part of the map re-renders on every worker update. */
 import { useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
-import type { OperationRecord, Scenario } from '../../engine/index.ts';
-import { isAbout, focusOf, focusOptions } from '../../app/run/focus.ts';
 import { isServed, trafficOf } from '../../engine/internal.ts';
+import type { OperationRecord, Scenario } from '../../engine/internal.ts';
+import { isAbout, focusOf, focusOptions } from '../../app/run/focus.ts';
 import { RunningCount } from '../../app/run/running-count.ts';
 import type { State } from '../../app/state/state.ts';
 import { crowdSpots, type ClientOutcome } from '../../map/render/crowd.ts';

@@ -1,8 +1,8 @@
 import { createElement, useId } from 'react';
 import type { ComponentType } from 'react';
-import type { Mode } from '../../engine/index.ts';
+import { MODES } from '../../engine/internal.ts';
+import type { Mode } from '../../engine/internal.ts';
 import { focusOptions } from '../../app/run/focus.ts';
-import { MODES } from '../../engine/index.ts';
 import {
   OPENING_SECOND_MODE,
   hasLevels,

@@ -1,6 +1,6 @@
 import { useCallback } from 'react';
-import type { QuorumReplica } from '../../engine/index.ts';
 import { isSerial } from '../../engine/internal.ts';
+import type { QuorumReplica } from '../../engine/internal.ts';
 import { enabledBugs } from '../../app/run/fault-status.ts';
 import type { TunableService } from '../../app/run/tunable.ts';
 import type { Messages } from '../../i18n/en.ts';

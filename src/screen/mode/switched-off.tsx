@@ -5,7 +5,7 @@ import { switchedOff, withoutText } from '../../wording/safeguards.ts';
 import { isChangedCp } from '../../app/run/main-service.ts';
 import { standardCp } from '../../app/run/standard-cp.ts';
 import { isOwnable } from '../../app/own-run.ts';
-import { isSameRun } from '../../engine/index.ts';
+import { isSameRun } from '../../engine/internal.ts';
 
 /** Without this note, the harm of a missing safeguard, of local reads or of a forced failover would be taken for a property of the mode. */
 export function SwitchedOff() {

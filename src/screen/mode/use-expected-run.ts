@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { PointerEvent } from 'react';
-import type { Run } from '../../engine/index.ts';
+import type { Run } from '../../engine/internal.ts';
 import { useShell } from '../../kit/context.ts';
 
 /**

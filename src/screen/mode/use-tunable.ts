@@ -1,7 +1,7 @@
 /** State and setters for the quorum panel. Changing a setting replays the run with the same interventions. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { Run } from '../../engine/index.ts';
+import type { Run } from '../../engine/internal.ts';
 import { presetChanges } from '../../app/run/presets.ts';
 import type { QuorumPreset } from '../../app/run/presets.ts';
 import {

@@ -1,5 +1,5 @@
 import { useId, useRef, type SubmitEvent, useState } from 'react';
-import type { DisplayValue } from '../../engine/index.ts';
+import type { DisplayValue } from '../../engine/internal.ts';
 import { isWaiting } from '../../app/run/focus.ts';
 import { OWN_ACTS } from '../../i18n/datatypes/own-acts.ts';
 import { useActions, useApp, useShell, useMessages } from '../../kit/context.ts';

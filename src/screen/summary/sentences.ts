@@ -1,5 +1,5 @@
 /** The run in words, for those who cannot see the map and the charts. */
-import type { OperationRecord, Scenario } from '../../engine/index.ts';
+import type { OperationRecord, Scenario } from '../../engine/internal.ts';
 import { currentMode } from '../../app/run/main-service.ts';
 import type { State } from '../../app/state/state.ts';
 import type { DashboardMessages } from '../../i18n/dashboard/en.ts';

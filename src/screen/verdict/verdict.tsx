@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { OperationRecord, Verdict as EngineVerdict } from '../../engine/index.ts';
+import type { OperationRecord, Verdict as EngineVerdict } from '../../engine/internal.ts';
 import { outcomesOf } from '../../app/run/recounts.ts';
 import { ToolIcon, TrackIcon } from '../../kit/icons/icons.tsx';
 import type { Track } from '../../kit/icons/icons.tsx';

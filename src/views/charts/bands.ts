@@ -1,5 +1,5 @@
-import type { Intervention, Micros, Run, Scenario } from '../../engine/index.ts';
 import { playedInterventions } from '../../engine/internal.ts';
+import type { Intervention, Micros, Run, Scenario } from '../../engine/internal.ts';
 
 const BAND_KINDS = ['cut', 'down', 'paused', 'blocked', 'held', 'storm', 'slow', 'skew'] as const;
 type BandKind = (typeof BAND_KINDS)[number];

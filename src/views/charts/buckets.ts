@@ -1,6 +1,6 @@
 /** Divides a run's time into columns of whole seconds. All charts use the same columns, so they line up. */
 import { SECOND } from '../../engine/internal.ts';
-import type { Micros, OperationRecord } from '../../engine/index.ts';
+import type { Micros, OperationRecord } from '../../engine/internal.ts';
 
 const COLUMNS_MAX = 60;
 /** The minimum column count, so that a run that has just started is not drawn as one wide column. */

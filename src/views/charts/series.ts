@@ -1,5 +1,5 @@
-import type { Measures, OperationRecord } from '../../engine/index.ts';
 import { isServed } from '../../engine/internal.ts';
+import type { Measures, OperationRecord } from '../../engine/internal.ts';
 import { closedByColumn, columnAt, quantileOf } from './buckets.ts';
 import type { TimeBuckets } from './buckets.ts';
 

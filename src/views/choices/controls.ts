@@ -1,6 +1,12 @@
 import { useEffect, useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { Mode } from '../../engine/index.ts';
+import {
+  layoutName,
+  replicaLayoutOf,
+  replicaTotal,
+  isSafeguardBug,
+} from '../../engine/internal.ts';
+import type { Mode } from '../../engine/internal.ts';
 import {
   changesTo,
   comparedChoices,
@@ -18,12 +24,6 @@ import { toggleSideBySide } from '../compare/side-by-side.ts';
 import { recomputedOn } from '../../kit/recomputed-on.ts';
 import { modeWithLevelsText } from '../../wording/caption-text.ts';
 import { useComparedApps } from '../compare/compared-apps.ts';
-import {
-  layoutName,
-  replicaLayoutOf,
-  replicaTotal,
-  isSafeguardBug,
-} from '../../engine/internal.ts';
 import { enabledBugs } from '../../app/run/fault-status.ts';
 import { mainService } from '../../worker/shared/groups.ts';
 import { switchedOff, withoutText } from '../../wording/safeguards.ts';

@@ -1,4 +1,4 @@
-import type { OperationRecord } from '../../engine/index.ts';
+import type { OperationRecord } from '../../engine/internal.ts';
 import type { ExplainedModelResult } from '../../app/jobs/consistency-models.ts';
 import { letter } from '../../i18n/history-io/explanation-text.ts';
 import { OperationTable } from '../operations/operations.tsx';

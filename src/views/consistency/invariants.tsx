@@ -1,4 +1,4 @@
-import type { OperationRecord } from '../../engine/index.ts';
+import type { OperationRecord } from '../../engine/internal.ts';
 import type { InvariantReport } from '../../app/jobs/consistency-models.ts';
 import type { JudgeMessages } from '../../i18n/consistency/en.ts';
 import { OperationTable } from '../operations/operations.tsx';

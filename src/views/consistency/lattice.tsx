@@ -1,6 +1,6 @@
 /** Diagram of which consistency model implies which. Decorative: the adjacent list has the same results. */
-import { CONSISTENCY_MODELS, WEAKER } from '../../engine/index.ts';
-import type { ConsistencyModel } from '../../engine/index.ts';
+import { CONSISTENCY_MODELS, WEAKER } from '../../engine/internal.ts';
+import type { ConsistencyModel } from '../../engine/internal.ts';
 import type { ExplainedModelReport } from '../../app/jobs/consistency-models.ts';
 import { useHistoryCheck } from './history-check-context.ts';
 import { StandingShape } from './marks.tsx';

@@ -2,8 +2,8 @@
  * Lists the result for each consistency model, strongest first. Models are grouped by how much availability they allow
  * during a partition.
  */
-import type { Micros, OperationRecord } from '../../engine/index.ts';
-import { CONSISTENCY_MODELS, UNDER_CUT } from '../../engine/index.ts';
+import { CONSISTENCY_MODELS, UNDER_CUT } from '../../engine/internal.ts';
+import type { Micros, OperationRecord } from '../../engine/internal.ts';
 import type { ExplainedModelReport } from '../../app/jobs/consistency-models.ts';
 import type { JudgeMessages } from '../../i18n/consistency/en.ts';
 import { useHistoryCheck } from './history-check-context.ts';

@@ -1,4 +1,4 @@
-import { oneWayCutBlock } from '../../engine/index.ts';
+import { oneWayCutBlock } from '../../engine/internal.ts';
 import type { RunSummary } from '../../app/state/state.ts';
 import { cutUnit, pointOnCable } from '../../map/render/cable-curve.ts';
 import type { CableCurve } from '../../map/render/cable-curve.ts';

@@ -1,7 +1,6 @@
-import type { Micros } from '../../engine/index.ts';
+import type { Micros, OperationRecord } from '../../engine/internal.ts';
 import { messageOf, messageIntervention } from '../../app/run/in-flight.ts';
 import type { App, FlightFrame, Frame } from '../../app/state/app.ts';
-import type { OperationRecord } from '../../engine/index.ts';
 import type { MapAction } from '../../map/components/picked-button.tsx';
 import { messageText } from '../../wording/message-intervention-text.ts';
 import { amountAsked } from '../../wording/phone-text.ts';

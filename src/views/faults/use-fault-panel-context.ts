@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { HostFault } from '../../engine/index.ts';
+import type { HostFault } from '../../engine/internal.ts';
 import type { State, UntimedIntervention } from '../../app/state/state.ts';
 import type { ReplicaFrame } from '../../app/state/app.ts';
 import type { FaultMessages } from '../../i18n/faults/en.ts';

@@ -6,7 +6,7 @@ import type {
   Lesson,
   LessonStep,
   QuorumRow,
-} from '../../engine/index.ts';
+} from '../../engine/internal.ts';
 import { count, duration, exactMoment, rupees } from '../../i18n/format.ts';
 import { personName, shortPlaceName } from '../../i18n/names.ts';
 import { builtInLesson } from '../../app/lesson/talks.ts';

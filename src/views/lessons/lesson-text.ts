@@ -1,3 +1,4 @@
+import { LESSON_READINGS, isNamed, readingOf, readingsIn } from '../../engine/internal.ts';
 import type {
   Bet,
   BetOption,
@@ -8,10 +9,9 @@ import type {
   ReadingValue,
   LessonReadings,
   Scenario,
-} from '../../engine/index.ts';
-import { LESSON_READINGS, isNamed, readingOf, readingsIn } from '../../engine/index.ts';
+  Language,
+} from '../../engine/internal.ts';
 import { builtInLesson } from '../../app/lesson/talks.ts';
-import type { Language } from '../../engine/internal.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { count, duration, list } from '../../i18n/format.ts';
 import type { LearnMessages } from './text/all-en.ts';

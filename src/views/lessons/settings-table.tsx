@@ -1,5 +1,5 @@
-import type { SettingsOutcome } from '../../engine/index.ts';
-import { isMet } from '../../engine/index.ts';
+import { isMet } from '../../engine/internal.ts';
+import type { SettingsOutcome } from '../../engine/internal.ts';
 import { isSpaceTried, stepOf } from '../../app/lesson/progress.ts';
 import { useActions } from '../../kit/context.ts';
 import { useProgress } from './kit.ts';

@@ -1,7 +1,7 @@
 /** The one drawing of logs side by side: a row for each replica, and a column for each entry or run of entries. */
 import { useId } from 'react';
 import type { CSSProperties, ReactNode, Ref } from 'react';
-import type { OperationId } from '../../engine/index.ts';
+import type { OperationId } from '../../engine/internal.ts';
 import { Cell } from './cell.tsx';
 import type { CellLook } from './cell.tsx';
 import { useCursor } from './use-cursor.ts';

@@ -1,6 +1,5 @@
 /** Lays out a payment's completed and upcoming calls to other services as a strip of boxes. */
-import type { Micros, Scenario } from '../../engine/index.ts';
-import type { FlowTable, Trail } from '../../engine/internal.ts';
+import type { Micros, Scenario, FlowTable, Trail } from '../../engine/internal.ts';
 import { placeName } from '../../i18n/names.ts';
 import type { MarkKind } from '../../kit/icons/icons.tsx';
 import { callName, callState } from '../../wording/flow-text.ts';

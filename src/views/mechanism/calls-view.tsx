@@ -1,6 +1,5 @@
 /** The lanes view where clients ask a flow: the phone's lane, and one for each call with its commit or compensation. */
-import type { Micros } from '../../engine/index.ts';
-import type { Trail, TrailCall } from '../../engine/internal.ts';
+import type { Micros, Trail, TrailCall } from '../../engine/internal.ts';
 import { rupees, shortTime } from '../../i18n/format.ts';
 import { personName } from '../../i18n/names.ts';
 import { useApp } from '../../kit/context.ts';

@@ -1,5 +1,4 @@
-import type { Scenario } from '../../engine/index.ts';
-import type { Mechanism } from '../../engine/internal.ts';
+import type { Scenario, Mechanism } from '../../engine/internal.ts';
 import { focusOf } from '../../worker/shared/focus.ts';
 
 /** The view for a run whose system names none. */

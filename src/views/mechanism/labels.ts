@@ -1,6 +1,5 @@
 /** Puts values and requests into words, for all views. */
-import type { Scenario } from '../../engine/index.ts';
-import type { ResultCounts, ShownRequest, ShownValue } from '../../engine/internal.ts';
+import type { Scenario, ResultCounts, ShownRequest, ShownValue } from '../../engine/internal.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { count, rupees } from '../../i18n/format.ts';
 import { personName } from '../../i18n/names.ts';

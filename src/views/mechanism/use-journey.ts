@@ -1,6 +1,5 @@
 import { useMemo } from 'react';
-import type { Micros, OperationRecord } from '../../engine/index.ts';
-import type { TrackSettings } from '../../engine/internal.ts';
+import type { Micros, OperationRecord, TrackSettings } from '../../engine/internal.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 import { trackLength, trackPosition } from '../systems/track-position.ts';
 

@@ -1,6 +1,6 @@
-import type { Micros, Run, Scenario } from '../../engine/index.ts';
-import type { RunSummary } from '../../app/state/state.ts';
 import { playedInterventions } from '../../engine/internal.ts';
+import type { Micros, Run, Scenario } from '../../engine/internal.ts';
+import type { RunSummary } from '../../app/state/state.ts';
 import { playedRunOf } from '../../app/run/played.ts';
 
 const REPAIR_KINDS = ['heal', 'restart', 'unblock', 'release', 'resume'] as const;

@@ -1,5 +1,5 @@
 /** What the screen and the exported metrics both cover. */
-import type { Scenario, SessionStatus } from '../../engine/index.ts';
+import type { Scenario, SessionStatus } from '../../engine/internal.ts';
 import { focusOf, focusOptions } from '../../app/run/focus.ts';
 
 export const DISPLAYED_GUARANTEES = [

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../engine/index.ts';
+import type { Scenario } from '../../engine/internal.ts';
 import { currentMode, isVoted } from '../../app/run/main-service.ts';
 import { useApp, useMessages } from '../../kit/context.ts';
 import { useBrokenInvariants } from '../systems/invariants.ts';

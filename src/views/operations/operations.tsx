@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import type { OperationRecord } from '../../engine/index.ts';
+import type { OperationRecord } from '../../engine/internal.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { loadProof } from '../../i18n/proof/load.ts';
 import type { ProofMessages } from '../../i18n/proof/en.ts';

@@ -1,7 +1,7 @@
 /** Charts each region's share of unanswered requests, and when each policy rule was active at each replica. */
 import { useShallow } from 'zustand/shallow';
-import type { Micros } from '../../engine/index.ts';
 import { SECOND } from '../../engine/internal.ts';
+import type { Micros } from '../../engine/internal.ts';
 import { loadPolicyMessages } from '../../i18n/policy/load.ts';
 import { wholeSeconds } from '../../i18n/format.ts';
 import { placeName } from '../../i18n/names.ts';

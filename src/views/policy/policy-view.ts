@@ -1,8 +1,6 @@
 /** View model of the displayed service's adaptive policy, for the map and the timeline. */
-import { resolveServiceInMode } from '../../engine/index.ts';
-import type { Micros } from '../../engine/index.ts';
-import { SECOND, activeRules, isServed } from '../../engine/internal.ts';
-import type { PolicyChange, RuleInForce, SystemText } from '../../engine/internal.ts';
+import { resolveServiceInMode, SECOND, activeRules, isServed } from '../../engine/internal.ts';
+import type { Micros, PolicyChange, RuleInForce, SystemText } from '../../engine/internal.ts';
 import { focusOf } from '../../app/run/focus.ts';
 import { currentMode, isVoted } from '../../app/run/main-service.ts';
 import type { State } from '../../app/state/state.ts';

@@ -1,11 +1,11 @@
 /** Explains why a client missed a write, using only the cause that the engine recorded. */
+import { modeAt, serialLevelIn } from '../../engine/internal.ts';
 import type {
   FoundViolation,
   Intervention,
   NamedCut,
   OperationRecord,
-} from '../../engine/index.ts';
-import { modeAt, serialLevelIn } from '../../engine/internal.ts';
+} from '../../engine/internal.ts';
 import type { ProofMessages } from '../../i18n/proof/en.ts';
 import { fibreName, placeName } from '../../i18n/names.ts';
 import { clientName } from '../../wording/evidence.ts';

@@ -1,7 +1,11 @@
 /** Chooses what See why explains: the request that the user chose, or else what the caption announces. */
-import { explainAmong } from '../../engine/index.ts';
-import type { FoundViolation, LostWrite, OperationRecord } from '../../engine/index.ts';
-import type { JudgedRequest } from '../../engine/internal.ts';
+import { explainAmong } from '../../engine/internal.ts';
+import type {
+  FoundViolation,
+  LostWrite,
+  OperationRecord,
+  JudgedRequest,
+} from '../../engine/internal.ts';
 import type { RunSummary } from '../../app/state/state.ts';
 import { outcomesIn } from '../../worker/shared/metrics.ts';
 import type { CaptionedRun } from '../../wording/caption-facts.ts';

@@ -1,5 +1,5 @@
 /** Traces a payment that last write wins discarded, and the balance that replaced it, back to the last balance they share. */
-import type { LostWrite, OperationRecord } from '../../engine/index.ts';
+import type { LostWrite, OperationRecord } from '../../engine/internal.ts';
 import type { EvidenceContext } from '../../wording/evidence.ts';
 import { changeVerb } from '../../wording/phone-text.ts';
 import { separation } from './separation.ts';

@@ -1,4 +1,4 @@
-import type { Micros, OperationRecord, Scenario } from '../../engine/index.ts';
+import type { Micros, OperationRecord, Scenario } from '../../engine/internal.ts';
 import type { ShownPeriod } from '../../worker/shared/metrics.ts';
 import { askedHost } from '../../wording/client-location.ts';
 

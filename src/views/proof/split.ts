@@ -1,5 +1,5 @@
 /** Traces an answer given during a partition, and the other side's balance, back to the last balance that they share. */
-import type { LostWrite, OperationRecord } from '../../engine/index.ts';
+import type { LostWrite, OperationRecord } from '../../engine/internal.ts';
 import { askedHost } from '../../wording/client-location.ts';
 import type { EvidenceContext } from '../../wording/evidence.ts';
 import { amountAsked } from '../../wording/phone-text.ts';

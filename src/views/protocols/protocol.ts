@@ -1,6 +1,6 @@
 /** The interface for protocol-specific UI. Each protocol has one folder, named as in the engine. */
 import type { ComponentType } from 'react';
-import type { ReplicaInspection, ServiceModel, UpstreamDefaultId } from '../../engine/index.ts';
+import type { ReplicaInspection, ServiceModel, UpstreamDefaultId } from '../../engine/internal.ts';
 import type { ServiceDefaults } from '../../app/run/as-shipped.ts';
 import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
 import type { Fact } from '../../kit/facts.tsx';

@@ -1,5 +1,5 @@
 import { useId, useState } from 'react';
-import type { Lesson } from '../../engine/index.ts';
+import type { Lesson } from '../../engine/internal.ts';
 import { figureQuery } from '../../app/figure/address.ts';
 import type { ShareMessages } from '../../i18n/share/en.ts';
 import { useMessages } from '../../kit/context.ts';

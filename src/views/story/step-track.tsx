@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
 import { scaleLinear } from 'd3';
-import type { Micros } from '../../engine/index.ts';
+import type { Micros } from '../../engine/internal.ts';
 import './step-track.css';
 
 const POSITIONS = 100;

@@ -1,5 +1,5 @@
 /** Fits the map to a story: what takes no part in it is not drawn, and leaves its room to the rest. */
-import type { Scenario } from '../../engine/index.ts';
+import type { Scenario } from '../../engine/internal.ts';
 import type { MapAtlas } from '../../map/atlas/mumbai.ts';
 import { cornersOf } from '../../map/components/scenario-atlas.ts';
 

@@ -1,10 +1,8 @@
 /** Compiles a planned demo to a script: one step for the way to each of its moments, and one for its ending. */
 import type { Script, Step } from '../../app/player/script.ts';
 import type { App } from '../../app/state/app.ts';
-import { isSameRun } from '../../engine/index.ts';
-import type { Micros, Run } from '../../engine/index.ts';
-import { SECOND } from '../../engine/internal.ts';
-import type { DemoMoment, DemoPlan, Demo } from '../../engine/internal.ts';
+import { isSameRun, SECOND } from '../../engine/internal.ts';
+import type { Micros, Run, DemoMoment, DemoPlan, Demo } from '../../engine/internal.ts';
 import type { State } from '../../app/state/state.ts';
 
 export interface PlannedDemo {

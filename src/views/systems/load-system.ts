@@ -1,5 +1,4 @@
 /** Finds the system that a scenario belongs to. Loaded on demand, because it imports every built-in system. */
-import type { Run } from '../../engine/index.ts';
 import {
   BUILT_IN_SYSTEMS,
   borrowedSystem,
@@ -9,7 +8,7 @@ import {
   textIn,
   withoutVariant,
 } from '../../engine/internal.ts';
-import type { SystemText } from '../../engine/internal.ts';
+import type { Run, SystemText } from '../../engine/internal.ts';
 import { loadGallery } from '../../i18n/gallery/load.ts';
 import { loadWords } from '../../i18n/load.ts';
 import { withCountNames } from '../../i18n/scoreboard.ts';

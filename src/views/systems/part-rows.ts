@@ -1,5 +1,4 @@
-import { resolveScenario } from '../../engine/index.ts';
-import { chapterOf, playableRun } from '../../engine/internal.ts';
+import { resolveScenario, chapterOf, playableRun } from '../../engine/internal.ts';
 import type { DemoInput } from '../../engine/internal.ts';
 import { focusOf } from '../../app/run/focus.ts';
 import { verdictRows } from '../../wording/outcomes.ts';

@@ -1,5 +1,4 @@
-import type { Micros } from '../../engine/index.ts';
-import type { SystemRecord } from '../../engine/internal.ts';
+import type { Micros, SystemRecord } from '../../engine/internal.ts';
 import { moment } from '../../i18n/format.ts';
 
 const twoDigits = (value: number): string => String(value).padStart(2, '0');

@@ -2,8 +2,10 @@
 import { createStore } from 'zustand/vanilla';
 import type { App } from '../../app/state/app.ts';
 import { perApp } from '../../app/state/per-app.ts';
-import { isAlike, isSameRun, resolveScenario } from '../../engine/index.ts';
 import {
+  isAlike,
+  isSameRun,
+  resolveScenario,
   chapterOf,
   freeRunOf,
   isSameRunPart,

@@ -1,5 +1,4 @@
-import type { Scenario } from '../../engine/index.ts';
-import type { SystemRecord, TrackSettings } from '../../engine/internal.ts';
+import type { Scenario, SystemRecord, TrackSettings } from '../../engine/internal.ts';
 
 const METRES_PER_DEGREE = 111_200;
 

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Run } from '../../engine/index.ts';
 import { isSameRunPart } from '../../engine/internal.ts';
+import type { Run } from '../../engine/internal.ts';
 import { demoIdOf } from '../../app/player/guided.ts';
 import { OPENING_SCENARIO } from '../../app/run/first-run.ts';
 import type { Notice } from '../../app/state/state.ts';

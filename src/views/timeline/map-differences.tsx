@@ -1,5 +1,5 @@
 /** Map layer that shows, next to each replica, its value in the compared branch if that differs. */
-import type { Micros } from '../../engine/index.ts';
+import type { Micros } from '../../engine/internal.ts';
 import type { HighlightLayers } from '../../map/components/map-stage.tsx';
 import { MapTags } from '../../map/components/map-tags.tsx';
 import type { MapLayout } from '../../map/render/layout.ts';

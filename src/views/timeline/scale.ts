@@ -1,5 +1,5 @@
 /** Maps simulated time to timeline positions. Idle periods can be collapsed, so that brief requests stay visible. */
-import type { Micros } from '../../engine/index.ts';
+import type { Micros } from '../../engine/internal.ts';
 import type { State } from '../../app/state/state.ts';
 import { timeScale } from '../../map/render/space-time.ts';
 import type { AxisStretch } from '../../map/render/space-time.ts';

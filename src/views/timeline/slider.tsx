@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent, PointerEvent, ReactNode, RefObject } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { Micros } from '../../engine/index.ts';
+import type { Micros } from '../../engine/internal.ts';
 import type { TimeMessages } from '../../i18n/timeline/en.ts';
 import { useActions, useApp, useShell } from '../../kit/context.ts';
 import { FARTHEST } from './scale.ts';

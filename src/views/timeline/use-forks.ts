@@ -3,7 +3,7 @@
  * that the new branch lacks.
  */
 import { useEffect } from 'react';
-import type { Intervention, Micros } from '../../engine/index.ts';
+import type { Intervention, Micros } from '../../engine/internal.ts';
 import { runDifference, divergenceTime } from '../../app/run/branch-tree.ts';
 import type { State } from '../../app/state/state.ts';
 import { useShell } from '../../kit/context.ts';

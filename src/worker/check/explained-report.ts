@@ -5,7 +5,8 @@ import {
   modelReportOfTransactions,
   operationsOf,
   transactionsOf,
-} from '../../engine/index.ts';
+  valueRulesIn,
+} from '../../engine/internal.ts';
 import type {
   ConsistencyModel,
   ReplicaConvergence,
@@ -15,13 +16,12 @@ import type {
   RecordedOperation,
   ModelResult,
   Scenario,
-} from '../../engine/index.ts';
+} from '../../engine/internal.ts';
 import { explainCausal, explainTransactions } from '../../formats/history/explain.ts';
 import type { Explanation } from '../../formats/history/explain.ts';
 import type { JudgedRecord } from '../../formats/history/check.ts';
 import { isUnchecked } from '../../formats/history/models.ts';
 import type { ReadRecord } from '../../formats/history/record.ts';
-import { valueRulesIn } from '../../engine/internal.ts';
 
 export interface ExplainedModelResult extends Omit<ModelResult, 'proof'> {
   readonly explanation: Explanation | null;

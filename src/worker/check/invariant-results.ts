@@ -1,5 +1,5 @@
-import { domainOfRun, judgeRecordedDomain, operationsOf } from '../../engine/index.ts';
-import type { DomainJudged, RecordedHistory, Simulation, Verdict } from '../../engine/index.ts';
+import { domainOfRun, judgeRecordedDomain, operationsOf } from '../../engine/internal.ts';
+import type { DomainJudged, RecordedHistory, Simulation, Verdict } from '../../engine/internal.ts';
 import { operationDescriber } from '../../formats/history/explain.ts';
 import type { ExplainedRecordOperation } from '../../formats/history/explain.ts';
 

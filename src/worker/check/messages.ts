@@ -6,8 +6,9 @@ import type {
   Run,
   Scenario,
   Verdict,
-} from '../../engine/index.ts';
-import type { IsolationModel, Lanes } from '../../engine/internal.ts';
+  IsolationModel,
+  Lanes,
+} from '../../engine/internal.ts';
 import type { Explanation } from '../../formats/history/explain.ts';
 import type { JudgedRecord } from '../../formats/history/check.ts';
 import type { WrittenFormat } from '../../formats/history/write.ts';

@@ -1,4 +1,4 @@
-import type { OperationRecord } from '../../engine/index.ts';
+import type { OperationRecord } from '../../engine/internal.ts';
 import { runText } from '../../formats/history/run-histories.ts';
 import { judgeFile } from './file.ts';
 import type { JudgePorts } from './file.ts';

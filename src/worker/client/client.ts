@@ -1,7 +1,6 @@
 /** Main-thread client of the engine worker. It requests frames one by one, and restarts a dead or silent worker. */
-import type { Micros, Run, Scenario } from '../../engine/index.ts';
 import { protocolSourcesIn } from '../../engine/internal.ts';
-import type { OpenTaskWorker } from '../../engine/internal.ts';
+import type { Micros, Run, Scenario, OpenTaskWorker } from '../../engine/internal.ts';
 import type { Branch } from '../shared/summary-types.ts';
 import { AHEAD } from '../shared/messages.ts';
 import { FeedReceiver } from '../shared/feed-delta.ts';

@@ -1,4 +1,4 @@
-import type { Micros, Scenario } from '../../engine/index.ts';
+import type { Micros, Scenario, ProtocolProblem } from '../../engine/internal.ts';
 import type { Frame } from '../shared/frame.ts';
 import type {
   InterventionResult,
@@ -8,7 +8,6 @@ import type {
 } from '../shared/messages.ts';
 import type { Metrics } from '../shared/metrics.ts';
 import type { Feed, ServiceInspection, RunSummary } from '../shared/summary-types.ts';
-import type { ProtocolProblem } from '../../engine/internal.ts';
 
 export interface EngineListener {
   readonly onLoaded: (scenario: Scenario) => void;

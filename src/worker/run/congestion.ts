@@ -1,5 +1,5 @@
-import type { Simulation } from '../../engine/index.ts';
 import { SECOND } from '../../engine/internal.ts';
+import type { Simulation } from '../../engine/internal.ts';
 import type { RunSummary } from '../shared/summary-types.ts';
 
 /** Overload data for the map. Empty unless a queue rejected a request, a client is retrying or a waiting room is used. */

@@ -8,8 +8,8 @@ import type {
   ComparedRunState,
   BranchDifferences,
 } from '../shared/messages.ts';
-import type { OperationId, OperationRecord, Simulation } from '../../engine/index.ts';
 import { countOutcomes, playedInterventions } from '../../engine/internal.ts';
+import type { OperationId, OperationRecord, Simulation } from '../../engine/internal.ts';
 import { groupsIn } from '../shared/groups.ts';
 import { shownKey } from './picture.ts';
 

@@ -1,8 +1,12 @@
 /** Reads the stage of a Raft election from the replicas' state. */
-import { modePreset } from '../../engine/index.ts';
-import type { Micros, RaftInspection, Simulation } from '../../engine/index.ts';
-import { raftTiming, majorityOf } from '../../engine/internal.ts';
-import type { CustomInspection, LeaderlessGap } from '../../engine/internal.ts';
+import { modePreset, raftTiming, majorityOf } from '../../engine/internal.ts';
+import type {
+  Micros,
+  RaftInspection,
+  Simulation,
+  CustomInspection,
+  LeaderlessGap,
+} from '../../engine/internal.ts';
 import { focusOf } from '../shared/focus.ts';
 import { hasVoterMajority, votesOf } from '../shared/groups.ts';
 import type { Lookahead } from '../shared/messages.ts';

@@ -1,2 +1,2 @@
 /** Lazy chunk with what the first run does not need: the scenario validation schema and Dynamo. */
-export { createSimulation } from '../../engine/index.ts';
+export { createSimulation } from '../../engine/internal.ts';

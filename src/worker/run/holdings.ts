@@ -1,8 +1,13 @@
 /** Computes extra details for each host on the map, such as the host's contribution to a counter. */
 import { SECOND } from '../../engine/internal.ts';
+import type {
+  Key,
+  OperationRecord,
+  Scenario,
+  Simulation,
+  FlowsSeen,
+} from '../../engine/internal.ts';
 import type { ServiceSign, Holdings } from '../shared/summary-types.ts';
-import type { Key, OperationRecord, Scenario, Simulation } from '../../engine/index.ts';
-import type { FlowsSeen } from '../../engine/internal.ts';
 import { isFlow, shardsOf, valueKindOfKey } from '../shared/focus.ts';
 import type { Focus } from '../shared/focus.ts';
 

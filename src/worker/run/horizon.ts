@@ -2,7 +2,7 @@
  * Records the upcoming times at which automatic playback should slow down: user operations and their messages, leader
  * changes and planned interventions.
  */
-import type { Intervention, Micros, OperationId, Simulation } from '../../engine/index.ts';
+import type { Intervention, Micros, OperationId, Simulation } from '../../engine/internal.ts';
 import type { Lookahead } from '../shared/messages.ts';
 import { electionOutlook } from './election.ts';
 import { userOperationMap, servesUserOperation } from './picture.ts';

@@ -1,4 +1,4 @@
-import type { OperationId, OperationRecord, Simulation } from '../../engine/index.ts';
+import type { OperationId, OperationRecord, Simulation } from '../../engine/internal.ts';
 import { focusOf } from '../shared/focus.ts';
 import type { ServiceInspection } from '../shared/summary-types.ts';
 

@@ -1,5 +1,5 @@
 /** Keyframes are a bounded set of periodic simulation clones, so that a seek replays only a short stretch. */
-import type { Micros, Simulation } from '../../engine/index.ts';
+import type { Micros, Simulation } from '../../engine/internal.ts';
 
 interface Keyframe {
   readonly time: Micros;

@@ -1,5 +1,4 @@
 /** Measures the user's run on each of several layouts, as the dashboard would. */
-import type { Micros, Run, Simulation } from '../../engine/index.ts';
 import {
   Replayer,
   beforeFaults,
@@ -8,7 +7,14 @@ import {
   leaderOf,
   replayRows,
 } from '../../engine/internal.ts';
-import type { EscapedFault, MissedMeaning, Replay } from '../../engine/internal.ts';
+import type {
+  Micros,
+  Run,
+  Simulation,
+  EscapedFault,
+  MissedMeaning,
+  Replay,
+} from '../../engine/internal.ts';
 import { measureMetrics } from './run-figures.ts';
 import type { ShownOutcomes, ShownPeriod } from '../shared/metrics.ts';
 import { focusOf } from '../shared/focus.ts';

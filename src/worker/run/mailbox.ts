@@ -4,9 +4,10 @@ import {
   interventionNeedsFullEngine,
   plainParts,
   plainRaft,
-} from '../../engine/index.ts';
-import type { Run, Simulation } from '../../engine/index.ts';
-import { loadSandboxFor, needsSandbox } from '../../engine/internal.ts';
+  loadSandboxFor,
+  needsSandbox,
+} from '../../engine/internal.ts';
+import type { Run, Simulation } from '../../engine/internal.ts';
 import type { FromWorker, ToWorker } from '../shared/messages.ts';
 import { serve } from './serve.ts';
 import type { ServePorts } from './serve.ts';

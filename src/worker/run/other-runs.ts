@@ -1,5 +1,4 @@
 /** Some metrics need the run repeated with another mode or other settings. This file caches those reruns. */
-import type { Simulation } from '../../engine/index.ts';
 import {
   isObserved,
   isOfOtherRun,
@@ -7,7 +6,7 @@ import {
   otherRun,
   simulationFor,
 } from '../../engine/internal.ts';
-import type { OtherRuns, Reading } from '../../engine/internal.ts';
+import type { Simulation, OtherRuns, Reading } from '../../engine/internal.ts';
 import { STRIDE } from './run-host.ts';
 
 type Measurement = Parameters<OtherRuns>[0];

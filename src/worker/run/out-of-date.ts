@@ -1,5 +1,5 @@
 /** Measures how stale a client's last seen value is. The simulator knows this; the client does not. */
-import { INITIAL } from '../../engine/index.ts';
+import { INITIAL } from '../../engine/internal.ts';
 import type {
   Key,
   Micros,
@@ -7,7 +7,7 @@ import type {
   Simulation,
   Value,
   VersionId,
-} from '../../engine/index.ts';
+} from '../../engine/internal.ts';
 import type { Focus } from '../shared/focus.ts';
 import { livingVersions, missedBy } from './versions.ts';
 

@@ -1,4 +1,4 @@
-import type { Measures, OperationRecord, Simulation } from '../../engine/index.ts';
+import type { Measures, OperationRecord, Simulation } from '../../engine/internal.ts';
 import type { Focus } from '../shared/focus.ts';
 import type { Group, RunSummary } from '../shared/summary-types.ts';
 

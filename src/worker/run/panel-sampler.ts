@@ -1,5 +1,5 @@
 /** Samples the displayed simulation for an open panel, at most five times a second. */
-import type { Micros, Simulation } from '../../engine/index.ts';
+import type { Micros, Simulation } from '../../engine/internal.ts';
 
 const SAMPLE_EVERY_MS = 200;
 

@@ -1,6 +1,6 @@
 /** Follows the user's latest payment, for the stops on screen and for the caption. */
-import type { Micros, OperationRecord, Simulation } from '../../engine/index.ts';
 import { PaymentWatch, effectOf } from '../../engine/internal.ts';
+import type { Micros, OperationRecord, Simulation } from '../../engine/internal.ts';
 import type { Focus } from '../shared/focus.ts';
 import type { Lookahead } from '../shared/messages.ts';
 import type { PaymentProgress } from '../shared/payment.ts';

@@ -1,4 +1,4 @@
-import { INITIAL, isRelayed, sidesOf } from '../../engine/index.ts';
+import { INITIAL, isRelayed, sidesOf, raftTiming } from '../../engine/internal.ts';
 import type {
   Flight,
   Key,
@@ -9,8 +9,7 @@ import type {
   Scenario,
   Simulation,
   Value,
-} from '../../engine/index.ts';
-import { raftTiming } from '../../engine/internal.ts';
+} from '../../engine/internal.ts';
 import { messageKind } from '../shared/frame.ts';
 import type { FlightFrame, Frame, ReplicaFrame, Weight } from '../shared/frame.ts';
 import { focusOf } from '../shared/focus.ts';

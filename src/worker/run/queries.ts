@@ -1,6 +1,9 @@
 /** Answers the timeline's queries (event counts, next or previous event, branch comparison) in time slices. */
 import { MechanismReader, casesOf, evaluate, listRequests } from '../../engine/internal.ts';
 import type {
+  Micros,
+  Run,
+  Simulation,
   CaseGroup,
   MechanismQuery,
   MechanismSnapshot,
@@ -8,7 +11,6 @@ import type {
   RequestList,
   RequestQuery,
 } from '../../engine/internal.ts';
-import type { Micros, Run, Simulation } from '../../engine/index.ts';
 import { differences } from './differences.ts';
 import { scopeOf } from './run-figures.ts';
 import { createSimulation } from './full-engine.ts';

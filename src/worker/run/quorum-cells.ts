@@ -1,7 +1,6 @@
 /** Measures the user's run under each R and W, as the dashboard would. */
-import type { Availability, Micros, Run, Simulation } from '../../engine/index.ts';
 import { Replayer, beforeFaults, replayRows } from '../../engine/internal.ts';
-import type { Replay } from '../../engine/internal.ts';
+import type { Availability, Micros, Run, Simulation, Replay } from '../../engine/internal.ts';
 import { focusOf } from '../shared/focus.ts';
 import { outcomesIn, readsIn, mediansIn } from '../shared/metrics.ts';
 import type { Figures, ShownOutcomes } from '../shared/metrics.ts';

@@ -1,6 +1,6 @@
 /** Who is up, and who hears whom. */
-import type { Simulation } from '../../engine/index.ts';
 import { siteComponents } from '../../engine/internal.ts';
+import type { Simulation } from '../../engine/internal.ts';
 
 export interface Reach {
   /** The hosts that have crashed or are paused. */

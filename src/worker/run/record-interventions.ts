@@ -1,12 +1,12 @@
 /** Adds the user's interventions to a copy of the run, each with what it means: the leader, or a stop of a payment. */
-import { LIMITS } from '../../engine/index.ts';
-import type { Intervention, Micros, Simulation } from '../../engine/index.ts';
 import {
+  LIMITS,
   advanceSimulation,
   asPlayed,
   simulatedAlikeUntil,
   withMeaning,
 } from '../../engine/internal.ts';
+import type { Intervention, Micros, Simulation } from '../../engine/internal.ts';
 import type { PlayKind, Refusal, UntimedIntervention } from '../shared/messages.ts';
 
 export interface RunOnScreen {

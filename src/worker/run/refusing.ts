@@ -1,6 +1,6 @@
 /** Finds the replicas that cannot answer, because they reach no quorum or because of a policy. */
-import type { ReadWriteAbility, Simulation } from '../../engine/index.ts';
 import { ruleOf } from '../../engine/internal.ts';
+import type { ReadWriteAbility, Simulation } from '../../engine/internal.ts';
 import type { Focus } from '../shared/focus.ts';
 import { hasVoterMajority, enabledBugs } from '../shared/groups.ts';
 import type { Situation } from '../shared/situation.ts';

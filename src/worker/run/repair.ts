@@ -1,6 +1,6 @@
 /** Tells the map what became of each side's writes when the latest partition was repaired. */
-import type { Measures, Micros, Scenario, Simulation } from '../../engine/index.ts';
 import { lostWritesIn } from '../../engine/internal.ts';
+import type { Measures, Micros, Scenario, Simulation } from '../../engine/internal.ts';
 import { focusOf } from '../shared/focus.ts';
 import { groupsIn } from '../shared/groups.ts';
 import type { RunSummary } from '../shared/summary-types.ts';

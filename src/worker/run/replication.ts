@@ -1,5 +1,5 @@
-import type { Simulation } from '../../engine/index.ts';
 import { branchOf, lagOf, rivalPrimaries } from '../../engine/internal.ts';
+import type { Simulation } from '../../engine/internal.ts';
 import type { Focus } from '../shared/focus.ts';
 import type { ReplicationRole, RunSummary } from '../shared/summary-types.ts';
 

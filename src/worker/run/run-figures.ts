@@ -1,7 +1,6 @@
 /** Takes the figures of the data on display from a simulation. */
-import type { Measures, Scenario, Simulation } from '../../engine/index.ts';
 import { breaches, countOutcomes, promisesLinearizability } from '../../engine/internal.ts';
-import type { OutcomeScope } from '../../engine/internal.ts';
+import type { Measures, Scenario, Simulation, OutcomeScope } from '../../engine/internal.ts';
 import { focusOf, measuredPart } from '../shared/focus.ts';
 import { metricsFrom, shownPeriods } from '../shared/metrics.ts';
 import type { Figures, Metrics } from '../shared/metrics.ts';

@@ -6,8 +6,12 @@ import {
   isSameExceptInterventions,
   interventionNeedsFullEngine,
   sameUntil,
-} from '../../engine/index.ts';
-import type { Intervention, Micros, Run, Scenario, Simulation } from '../../engine/index.ts';
+  advanceSimulation,
+  remainingRepairs,
+  repairInterventions,
+  simulatedAlikeUntil,
+} from '../../engine/internal.ts';
+import type { Intervention, Micros, Run, Scenario, Simulation } from '../../engine/internal.ts';
 import { AHEAD } from '../shared/messages.ts';
 import { endedBy, saveBranch } from '../shared/branches.ts';
 import { encodeFrame } from '../shared/frame.ts';
@@ -16,12 +20,6 @@ import { takeInspection } from './inspection.ts';
 import { Keyframes } from './keyframes.ts';
 import { PanelSampler } from './panel-sampler.ts';
 import { focusOf, withFocus } from '../shared/focus.ts';
-import {
-  advanceSimulation,
-  remainingRepairs,
-  repairInterventions,
-  simulatedAlikeUntil,
-} from '../../engine/internal.ts';
 import { nextStopOf } from './payment.ts';
 import { recordInterventions } from './record-interventions.ts';
 import type { FollowUp, RunOnScreen } from './record-interventions.ts';

@@ -1,6 +1,6 @@
 /** Reads from the run itself, with no replay, which safeguard has acted since the latest fault began. */
-import { modePreset } from '../../engine/index.ts';
-import type { DynamoInspection, Simulation } from '../../engine/index.ts';
+import { modePreset } from '../../engine/internal.ts';
+import type { DynamoInspection, Simulation } from '../../engine/internal.ts';
 import type { RunSummary } from '../shared/summary-types.ts';
 
 export function safeguardAtWork(

@@ -1,7 +1,6 @@
 /** Handles the engine worker's messages, and simulates ahead while idle. Independent of the Worker API. */
-import type { Run, Simulation } from '../../engine/index.ts';
 import { ProtocolError } from '../../engine/internal.ts';
-import type { TaskReply } from '../../engine/internal.ts';
+import type { Run, Simulation, TaskReply } from '../../engine/internal.ts';
 import { FeedSender } from '../shared/feed-delta.ts';
 import type {
   InterventionResult,

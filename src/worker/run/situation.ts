@@ -1,7 +1,5 @@
-import { amountOf } from '../../engine/index.ts';
-import type { Micros, Simulation } from '../../engine/index.ts';
-import { expectedBalance, isSerial } from '../../engine/internal.ts';
-import type { OutcomeScope } from '../../engine/internal.ts';
+import { amountOf, expectedBalance, isSerial } from '../../engine/internal.ts';
+import type { Micros, Simulation, OutcomeScope } from '../../engine/internal.ts';
 import type { Focus } from '../shared/focus.ts';
 import type { Situation } from '../shared/situation.ts';
 import type { Group } from '../shared/summary-types.ts';

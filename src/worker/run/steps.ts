@@ -1,7 +1,7 @@
 /** Finds the event times that the timeline's Next and Previous buttons jump between. */
 import type { StepKind, Stride } from '../shared/messages.ts';
-import type { Intervention, Micros, Simulation } from '../../engine/index.ts';
 import { playedInterventions } from '../../engine/internal.ts';
+import type { Intervention, Micros, Simulation } from '../../engine/internal.ts';
 
 export type Steps = Readonly<Record<Stride, readonly Micros[]>>;
 

@@ -1,7 +1,6 @@
 /** Summarizes the moments that a run's story tells, and its end under the other modes. */
-import type { Micros, Run, Scenario } from '../../engine/index.ts';
 import { Replayer, during } from '../../engine/internal.ts';
-import type { ReplayUpdate, ReplayWatch } from '../../engine/internal.ts';
+import type { Micros, Run, Scenario, ReplayUpdate, ReplayWatch } from '../../engine/internal.ts';
 import { withFocus } from '../shared/focus.ts';
 import type { RunSummary } from '../shared/summary-types.ts';
 import { takeSummary } from './summary.ts';

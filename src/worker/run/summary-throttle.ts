@@ -1,5 +1,5 @@
 /** Limits run summaries sent to the UI to five a second, or one a second if only details like the trace hash change. */
-import type { Micros, Scenario, Simulation } from '../../engine/index.ts';
+import type { Micros, Scenario, Simulation } from '../../engine/internal.ts';
 import { measuredPart } from '../shared/focus.ts';
 import type { RunSummary } from '../shared/summary-types.ts';
 import { summaryKey, takeSummary } from './summary.ts';

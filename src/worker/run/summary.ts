@@ -1,5 +1,15 @@
-import { SECOND, outcomeOf, playedInterventions } from '../../engine/internal.ts';
-import type { OutcomeScope } from '../../engine/internal.ts';
+import {
+  asOf,
+  skippedIn,
+  SECOND,
+  outcomeOf,
+  playedInterventions,
+  blockTreeOf,
+  AS_LISTED,
+  escapedFault,
+  leaderOf,
+  replicasSettingOf,
+} from '../../engine/internal.ts';
 import type {
   ClientId,
   ClientSettings,
@@ -9,11 +19,10 @@ import type {
   Scenario,
   Simulation,
   Value,
-} from '../../engine/index.ts';
-import { asOf, skippedIn } from '../../engine/index.ts';
+  OutcomeScope,
+} from '../../engine/internal.ts';
 import { groupsIn, mainService } from '../shared/groups.ts';
 import { safeguardAtWork } from './safeguard-at-work.ts';
-import { blockTreeOf } from '../../engine/internal.ts';
 import { congestionOf } from './congestion.ts';
 import { situationOf } from './situation.ts';
 import { holdingsOf } from './holdings.ts';
@@ -26,7 +35,6 @@ import { outOfDate } from './out-of-date.ts';
 import { repairedSidesOf } from './repair.ts';
 import { replicationOf } from './replication.ts';
 import { paidFromOf } from './paid-from.ts';
-import { AS_LISTED, escapedFault, leaderOf, replicasSettingOf } from '../../engine/internal.ts';
 import { paymentOf } from './payment.ts';
 
 function reportedValue(record: OperationRecord): Value | null {

@@ -1,7 +1,6 @@
 /** Measures the user's run under each of several election timeouts: for how long it had no leader. */
-import type { Micros, Run } from '../../engine/index.ts';
 import { Replayer, replayRows } from '../../engine/internal.ts';
-import type { ReplayWatch } from '../../engine/internal.ts';
+import type { Micros, Run, ReplayWatch } from '../../engine/internal.ts';
 import { leaderlessGapOf } from './election.ts';
 
 const WATCH: ReplayWatch<object> = {

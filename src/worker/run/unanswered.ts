@@ -1,5 +1,5 @@
-import type { Micros, OperationRecord, Simulation } from '../../engine/index.ts';
 import { isServed, LAYOUT_MAPS, SECOND } from '../../engine/internal.ts';
+import type { Micros, OperationRecord, Simulation } from '../../engine/internal.ts';
 import type { Focus } from '../shared/focus.ts';
 import type { RunSummary } from '../shared/summary-types.ts';
 import { leaderlessGapOf } from './election.ts';

@@ -1,7 +1,6 @@
 /** Decides which values the UI marks as stale: those that do not derive from the latest acknowledged writes. */
-import type { Key, OperationRecord, Simulation, VersionId } from '../../engine/index.ts';
-import { INITIAL } from '../../engine/index.ts';
-import { agreesOnBlocks } from '../../engine/internal.ts';
+import { INITIAL, agreesOnBlocks } from '../../engine/internal.ts';
+import type { Key, OperationRecord, Simulation, VersionId } from '../../engine/internal.ts';
 
 /** Progress of an incremental scan of the history. Operations before index `from` are already processed. */
 interface KnownVersions {

@@ -3,8 +3,8 @@ import {
   isSameExceptInterventions,
   isSameRun,
   sameUntil,
-} from '../../engine/index.ts';
-import type { Intervention, Micros } from '../../engine/index.ts';
+} from '../../engine/internal.ts';
+import type { Intervention, Micros } from '../../engine/internal.ts';
 import type { RunCheckpoint } from './messages.ts';
 import type { Branch } from './summary-types.ts';
 

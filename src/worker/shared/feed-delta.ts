@@ -1,5 +1,5 @@
 /** Delta encoding of the event log: the worker sends only new lines and those whose repeat count grew. */
-import type { LogEvent } from '../../engine/index.ts';
+import type { LogEvent } from '../../engine/internal.ts';
 import type { Feed } from './summary-types.ts';
 
 export interface FeedDelta {

@@ -1,13 +1,13 @@
 /** The "focus" is the data on display: one service, and its keys that hold one kind of value (e.g. wallets). */
+import { keyGroupOf, valueKindOfKey } from '../../engine/internal.ts';
 import type {
   ClientSettings,
   Key,
   OperationRecord,
   Scenario,
   ServiceSettings,
-} from '../../engine/index.ts';
-import { keyGroupOf, valueKindOfKey } from '../../engine/internal.ts';
-import type { StoredValueKind } from '../../engine/internal.ts';
+  StoredValueKind,
+} from '../../engine/internal.ts';
 
 export { valueKindOfKey };
 export type { StoredValueKind };

@@ -2,7 +2,7 @@
  * Packs a map frame into a transferable Float64Array of integers: a header (time, prefixHash, replica and message
  * counts), then the fields of each replica and each message. `VOID` means no value.
  */
-import type { MessageClass, Micros, OperationId, ReplicaFacts } from '../../engine/index.ts';
+import type { MessageClass, Micros, OperationId, ReplicaFacts } from '../../engine/internal.ts';
 
 export type Weight = 'hero' | 'related' | 'background';
 

@@ -3,7 +3,9 @@ import {
   protocolSettingsOf,
   resolveServiceInMode,
   sidesOf,
-} from '../../engine/index.ts';
+  majorityOf,
+  isMajority,
+} from '../../engine/internal.ts';
 import type {
   ConsistencyLevelName,
   Mode,
@@ -12,11 +14,10 @@ import type {
   ServiceSettings,
   Side,
   Simulation,
-} from '../../engine/index.ts';
+} from '../../engine/internal.ts';
 import { shardsOf, focusOf } from './focus.ts';
 import type { Focus } from './focus.ts';
 import type { Group } from './summary-types.ts';
-import { majorityOf, isMajority } from '../../engine/internal.ts';
 
 export const mainService = (scenario: Scenario): ServiceSettings => focusOf(scenario).settings;
 

@@ -8,13 +8,17 @@ import type {
   Scenario,
   OperationRecord,
   Outcome,
-} from '../../engine/index.ts';
-import type { CaseGroup, MechanismSnapshot, RequestList } from '../../engine/internal.ts';
+  CaseGroup,
+  MechanismSnapshot,
+  RequestList,
+  ProtocolProblem,
+  TaskReply,
+  TaskRequest,
+} from '../../engine/internal.ts';
 import type { Branch, ServiceInspection, RunSummary } from './summary-types.ts';
 import type { FeedDelta } from './feed-delta.ts';
 import type { Metrics } from './metrics.ts';
 import type { SummaryDelta } from './summary-delta.ts';
-import type { ProtocolProblem, TaskReply, TaskRequest } from '../../engine/internal.ts';
 
 export type RunId = number;
 

@@ -1,4 +1,4 @@
-import { namedPeriods } from '../../engine/index.ts';
+import { namedPeriods } from '../../engine/internal.ts';
 import type {
   Measures,
   Micros,
@@ -6,8 +6,9 @@ import type {
   NamedSide,
   Scenario,
   Availability,
-} from '../../engine/index.ts';
-import type { Outcomes, RunOutcomes } from '../../engine/internal.ts';
+  Outcomes,
+  RunOutcomes,
+} from '../../engine/internal.ts';
 import { patternsOf } from './groups.ts';
 import type { Group, RunSummary } from './summary-types.ts';
 import type { StockSales } from './sold.ts';

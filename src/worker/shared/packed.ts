@@ -2,8 +2,8 @@
  * Packs operation records into a Float64Array, which is several times faster than structured cloning. Values common to
  * many records are sent only once.
  */
-import { unboxed } from '../../engine/index.ts';
-import type { Operation, OperationRecord, Reply, Value } from '../../engine/index.ts';
+import { unboxed } from '../../engine/internal.ts';
+import type { Operation, OperationRecord, Reply, Value } from '../../engine/internal.ts';
 
 /** A piece of an operation record that cannot be packed as numbers: its service name, operation or reply. */
 type Part = string | Operation | Reply;

@@ -1,5 +1,4 @@
-import type { Micros, OperationRecord } from '../../engine/index.ts';
-import type { PaymentEffect, PaymentStop } from '../../engine/internal.ts';
+import type { Micros, OperationRecord, PaymentEffect, PaymentStop } from '../../engine/internal.ts';
 
 /** How far one payment has come. */
 export interface PaymentProgress {

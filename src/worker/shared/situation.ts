@@ -1,5 +1,4 @@
-import type { Micros, Simulation } from '../../engine/index.ts';
-import type { AmountRange, LeaderlessGap } from '../../engine/internal.ts';
+import type { Micros, Simulation, AmountRange, LeaderlessGap } from '../../engine/internal.ts';
 
 /** The votes that a candidate has, and the majority that it needs. */
 export interface Ballot {

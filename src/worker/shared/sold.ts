@@ -1,4 +1,4 @@
-import type { OperationRecord, Scenario } from '../../engine/index.ts';
+import type { OperationRecord, Scenario } from '../../engine/internal.ts';
 import { focusOf } from './focus.ts';
 
 export interface StockSales {

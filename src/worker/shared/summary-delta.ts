@@ -1,6 +1,11 @@
 /** Delta encoding of run summaries: their long lists mostly grow, so the worker sends only changed items. */
-import type { FoundViolation, LostWrite, OperationRecord, Run } from '../../engine/index.ts';
-import type { OutcomeSecond } from '../../engine/internal.ts';
+import type {
+  FoundViolation,
+  LostWrite,
+  OperationRecord,
+  Run,
+  OutcomeSecond,
+} from '../../engine/internal.ts';
 import { Packer, Unpacker } from './packed.ts';
 import type { PackedRecords } from './packed.ts';
 import type { RunSummary } from './summary-types.ts';

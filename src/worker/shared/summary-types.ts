@@ -1,5 +1,3 @@
-import type { ReplicationLag } from '../../engine/internal.ts';
-import type { StoredValueKind } from './focus.ts';
 import type {
   DisplayValue,
   LogEvent,
@@ -18,13 +16,17 @@ import type {
   SessionStatus,
   Simulation,
   Verdict,
-} from '../../engine/index.ts';
-import type { InterventionWarning } from '../../engine/internal.ts';
-import type { FlowsSeen, PolicyChange, BlockTree } from '../../engine/internal.ts';
+  ReplicationLag,
+  InterventionWarning,
+  FlowsSeen,
+  PolicyChange,
+  BlockTree,
+  Resolution,
+} from '../../engine/internal.ts';
+import type { StoredValueKind } from './focus.ts';
 import type { Figures } from './metrics.ts';
 import type { Situation } from './situation.ts';
 import type { StockSales } from './sold.ts';
-import type { Resolution } from '../../engine/internal.ts';
 import type { PaymentProgress, UnansweredPayment } from './payment.ts';
 
 /** A saved alternative run, created when the user intervenes at an earlier time, undoes or changes the mode. */

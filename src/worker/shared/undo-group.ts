@@ -1,4 +1,4 @@
-import type { Micros } from '../../engine/index.ts';
+import type { Micros } from '../../engine/internal.ts';
 
 /** Returns the last intervention and those made at the same time, which undo and redo treat as one step. */
 export function lastUndoGroup<T extends { readonly at: Micros }>(

@@ -1,5 +1,5 @@
-import { lineOfNote } from '../../engine/index.ts';
-import type { Micros, OperationRecord, Simulation } from '../../engine/index.ts';
+import { lineOfNote, playedInterventions } from '../../engine/internal.ts';
+import type { Micros, OperationRecord, Simulation } from '../../engine/internal.ts';
 import { reached } from '../../formats/history/run-log.ts';
 import type { LoggedMessage, RunLog } from '../../formats/history/run-log.ts';
 import { selectMessages, selectionSince } from './select-messages.ts';
@@ -19,7 +19,6 @@ import { chooseNotes, matchesNoteName, momentsOf } from './notes.ts';
 import { diagramMessageDetails, toDiagramMessage } from './message-details.ts';
 import { REACH, stretchesOf } from './time.ts';
 import type { Busy } from './time.ts';
-import { playedInterventions } from '../../engine/internal.ts';
 
 /** Builds the space-time diagram of `simulation`, using its `log`. The simulation must have reached `filter.until`. */
 export function buildDiagram(log: RunLog, simulation: Simulation, filter: DiagramFilter): Diagram {

@@ -2,7 +2,7 @@
  * Finds an event's causal past and future (Lamport's happens-before, 1978). One pass per direction suffices, because
  * the kernel's event order respects causality.
  */
-import type { Endpoint, Micros } from '../../engine/index.ts';
+import type { Endpoint, Micros } from '../../engine/internal.ts';
 
 /** An event: its index in the global event order, and its time. */
 export interface EventPosition {

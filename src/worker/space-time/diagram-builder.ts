@@ -1,8 +1,11 @@
 /** Replays a run and logs its recent messages for the space-time diagram. Also runs in Node. */
-import { isSameExceptInterventions } from '../../engine/index.ts';
-import type { Micros, Run, Simulation, SimulationOptions } from '../../engine/index.ts';
+import {
+  isSameExceptInterventions,
+  advanceSimulation,
+  simulatedAlikeUntil,
+} from '../../engine/internal.ts';
+import type { Micros, Run, Simulation, SimulationOptions } from '../../engine/internal.ts';
 import { RunLog } from '../../formats/history/run-log.ts';
-import { advanceSimulation, simulatedAlikeUntil } from '../../engine/internal.ts';
 import { Keyframes } from '../run/keyframes.ts';
 import type { DiagramFilter, Diagram } from './messages.ts';
 import { REACH } from './time.ts';

@@ -1,5 +1,4 @@
-import { createSimulation } from '../../engine/index.ts';
-import { loadSandboxFor } from '../../engine/internal.ts';
+import { createSimulation, loadSandboxFor } from '../../engine/internal.ts';
 import type { ToDiagramWorker } from './messages.ts';
 import { serveDiagramWorker } from './serve.ts';
 import { createLater } from '../base/later.ts';

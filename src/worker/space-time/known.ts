@@ -1,4 +1,5 @@
 /** Shows the message log and simulation as they were at a given time. Operations that finished later appear pending. */
+import { operationsIn } from '../../engine/internal.ts';
 import type {
   Flight,
   Micros,
@@ -6,8 +7,7 @@ import type {
   OperationRecord,
   Scenario,
   Simulation,
-} from '../../engine/index.ts';
-import { operationsIn } from '../../engine/index.ts';
+} from '../../engine/internal.ts';
 import type { LoggedNote, LoggedMessage, RunLog } from '../../formats/history/run-log.ts';
 import { isAbout, focusOf } from '../shared/focus.ts';
 

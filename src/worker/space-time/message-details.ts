@@ -1,7 +1,12 @@
-import { beginningOf } from '../../engine/index.ts';
-import type { DynamoTimer, OperationId, RaftTimer } from '../../engine/index.ts';
-import { hedgeTimersOf } from '../../engine/internal.ts';
-import type { NakamotoTimer, PolicyTimer, TendermintTimer } from '../../engine/internal.ts';
+import { beginningOf, hedgeTimersOf } from '../../engine/internal.ts';
+import type {
+  DynamoTimer,
+  OperationId,
+  RaftTimer,
+  NakamotoTimer,
+  PolicyTimer,
+  TendermintTimer,
+} from '../../engine/internal.ts';
 import type { LoggedMessage } from '../../formats/history/run-log.ts';
 import { diagramClassOf } from './select-messages.ts';
 import type { RecordedRun } from './known.ts';

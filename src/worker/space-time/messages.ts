@@ -14,8 +14,6 @@ import type {
   Request,
   Run,
   Scenario,
-} from '../../engine/index.ts';
-import type {
   CustomMessage,
   HealthCheck,
   NakamotoMessage,

@@ -1,6 +1,12 @@
-import { lineOfNote, operationsIn } from '../../engine/index.ts';
-import type { LogEvent, DynamoNote, MessageClass, Micros, RaftNote } from '../../engine/index.ts';
-import type { BlockNote } from '../../engine/internal.ts';
+import { lineOfNote, operationsIn } from '../../engine/internal.ts';
+import type {
+  LogEvent,
+  DynamoNote,
+  MessageClass,
+  Micros,
+  RaftNote,
+  BlockNote,
+} from '../../engine/internal.ts';
 import type { LoggedNote } from '../../formats/history/run-log.ts';
 import { AGAIN_WITHIN, isOwn } from './select-messages.ts';
 import type { RecordedRun } from './known.ts';

@@ -1,6 +1,6 @@
 /** Selects the messages that the space-time diagram draws, and counts those omitted. */
-import { clientOf } from '../../engine/index.ts';
-import type { Flight, MessageClass, Micros, OperationId } from '../../engine/index.ts';
+import { clientOf } from '../../engine/internal.ts';
+import type { Flight, MessageClass, Micros, OperationId } from '../../engine/internal.ts';
 import type { LoggedMessage } from '../../formats/history/run-log.ts';
 import type { RecordedRun } from './known.ts';
 import type { OmittedMessageCounts, DiagramFilter } from './messages.ts';

@@ -1,5 +1,5 @@
 /** The diagram worker's message handling, independent of the Worker API. It answers only the latest request. */
-import type { Run } from '../../engine/index.ts';
+import type { Run } from '../../engine/internal.ts';
 import { ChromeTrace } from '../../formats/history/chrome-trace.ts';
 import { shivizLog } from '../../formats/history/shiviz.ts';
 import type { FromDiagramWorker, DiagramFilter, ToDiagramWorker } from './messages.ts';

@@ -1,5 +1,5 @@
 /** Lays out the space-time diagram's time axis. Idle periods are collapsed, so related events fit on screen. */
-import type { Micros } from '../../engine/index.ts';
+import type { Micros } from '../../engine/internal.ts';
 
 /** The longest time span that the diagram looks back over, even if the run was idle. */
 export const REACH: Micros = 60_000_000;

@@ -1,5 +1,10 @@
-import { EXPERIMENTS, estimateRows, customExperiment, runExperiment } from '../../engine/index.ts';
-import type { CustomQuorumSystem, ExperimentSample, Measured } from '../../engine/index.ts';
+import {
+  EXPERIMENTS,
+  estimateRows,
+  customExperiment,
+  runExperiment,
+} from '../../engine/internal.ts';
+import type { CustomQuorumSystem, ExperimentSample, Measured } from '../../engine/internal.ts';
 
 const REPORT_EVERY_MS = 250;
 /** Progress reports are costly. After each, wait at least this many times as long as it took to compute. */

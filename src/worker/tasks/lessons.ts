@@ -1,5 +1,5 @@
-import { markStep, scenesOf, trySpace, withSeed } from '../../engine/index.ts';
-import type { Lesson, RunMoment } from '../../engine/index.ts';
+import { markStep, scenesOf, trySpace, withSeed } from '../../engine/internal.ts';
+import type { Lesson, RunMoment } from '../../engine/internal.ts';
 
 /** Number of other random seeds on which the answer to a lesson's prediction question is rechecked. */
 const SEEDS = 20;

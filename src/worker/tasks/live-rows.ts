@@ -1,6 +1,5 @@
-import type { Micros, Run, Simulation } from '../../engine/index.ts';
 import { sharedRuns, simulationFor, valuesOf } from '../../engine/internal.ts';
-import type { OtherRuns, Readings } from '../../engine/internal.ts';
+import type { Micros, Run, Simulation, OtherRuns, Readings } from '../../engine/internal.ts';
 
 export interface LiveRowsInput {
   readonly runs: readonly Run[];

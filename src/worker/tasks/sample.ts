@@ -1,6 +1,5 @@
-import type { Micros, Run } from '../../engine/index.ts';
 import { simulationFor, valuesOf } from '../../engine/internal.ts';
-import type { Readings } from '../../engine/internal.ts';
+import type { Micros, Run, Readings } from '../../engine/internal.ts';
 
 /** A run, and the metrics to measure in it at each of `times`, which must be ascending. */
 export interface Sample {

@@ -1,5 +1,11 @@
-import { LessonEvaluator, walkLesson } from '../../engine/index.ts';
-import { SHARED_TASKS, measureDial, measureTrial, planDemo } from '../../engine/internal.ts';
+import {
+  LessonEvaluator,
+  walkLesson,
+  SHARED_TASKS,
+  measureDial,
+  measureTrial,
+  planDemo,
+} from '../../engine/internal.ts';
 import type { DemoInput, DialId, TaskTable, TrialInput } from '../../engine/internal.ts';
 import { gradeAnswer, gradeBatch } from '../../formats/homework/grade.ts';
 import type { GradeInput } from '../../formats/homework/grade.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { Mode, Run, Scenario } from '../../../src/engine/index.ts';
+import { createSimulation } from '../../../src/engine/internal.ts';
+import type { Mode, Run, Scenario } from '../../../src/engine/internal.ts';
 import type { LinkContent } from '../../../src/formats/link/link.ts';
 import { withFocus, focusOptions } from '../../../src/app/run/focus.ts';
 import { currentMode } from '../../../src/app/run/main-service.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { Mode, Run } from '../../../src/engine/index.ts';
+import { createSimulation } from '../../../src/engine/internal.ts';
+import type { Mode, Run } from '../../../src/engine/internal.ts';
 import type { UntimedIntervention } from '../../../src/app/state/state.ts';
 import { ISLAND, simulated, SECOND } from '../../engine/runs.ts';
 import { openAppHarness } from '../app-harness.ts';

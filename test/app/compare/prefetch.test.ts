@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { MODES, createSimulation } from '../../../src/engine/index.ts';
-import type { Mode, Simulation } from '../../../src/engine/index.ts';
+import { MODES, createSimulation } from '../../../src/engine/internal.ts';
+import type { Mode, Simulation } from '../../../src/engine/internal.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
 import { PowerBudget } from '../../../src/app/compare/power-budget.ts';
 import type { NavigatorWithPower } from '../../../src/app/compare/power-budget.ts';

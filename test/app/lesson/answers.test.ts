@@ -5,8 +5,8 @@ import { UNFINISHED_KEY } from '../../../src/app/persistence/saved.ts';
 import { currentLessonPlace } from '../../../src/app/player/guided.ts';
 import { addressedQuestion } from '../../../src/app/lesson/answer-address.ts';
 import type { State } from '../../../src/app/state/state.ts';
-import { BUGS } from '../../../src/engine/index.ts';
 import {
+  BUGS,
   ANSWERS,
   DATABASES,
   DATABASE_IDS,

@@ -4,9 +4,14 @@ import { lessonsOf } from '../../../src/app/lesson/lessons.ts';
 import { isDone } from '../../../src/app/lesson/progress.ts';
 import { builtInLesson } from '../../../src/app/lesson/talks.ts';
 import { isTryOver, missOf, noteOf, pauseAt, pausesIn } from '../../../src/app/lesson/tries.ts';
-import { LESSONS, LessonEvaluator, allMet, readingsIn } from '../../../src/engine/index.ts';
-import type { Lesson } from '../../../src/engine/index.ts';
-import { SeededRandom } from '../../../src/engine/internal.ts';
+import {
+  LESSONS,
+  LessonEvaluator,
+  allMet,
+  readingsIn,
+  SeededRandom,
+} from '../../../src/engine/internal.ts';
+import type { Lesson } from '../../../src/engine/internal.ts';
 import { isShown, openAppHarness } from '../../app/app-harness.ts';
 import { fakeTaskWorkers } from '../../ports/task-workers.ts';
 import { sized } from '../../tiers.ts';

@@ -1,7 +1,8 @@
 import { describe, expect, test, vi } from 'vitest';
 import { LIMITS } from '../../../src/engine/validation/limits.ts';
-import { differencesSince, ENGINE_REVISION } from '../../../src/engine/index.ts';
-import type { EngineDifference, Intervention, Mode, Run } from '../../../src/engine/index.ts';
+import { differencesSince, ENGINE_REVISION } from '../../../src/engine/internal.ts';
+import type { Intervention, Mode, Run } from '../../../src/engine/internal.ts';
+import type { EngineDifference } from '../../../src/engine/run/revisions.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { encodeLink } from '../../../src/formats/link/link.ts';
 import { openText } from '../../../src/app/persistence/documents.ts';

@@ -1,8 +1,12 @@
 import { expect, it } from 'vitest';
-import { ENGINE_REVISION, resolveScenario, writtenScenario } from '../../../src/engine/index.ts';
-import type { Mode, Run, Setting } from '../../../src/engine/index.ts';
-import { BUILT_IN_SYSTEMS, borrowedSystem } from '../../../src/engine/internal.ts';
-import type { SystemRecord } from '../../../src/engine/internal.ts';
+import {
+  ENGINE_REVISION,
+  resolveScenario,
+  writtenScenario,
+  BUILT_IN_SYSTEMS,
+  borrowedSystem,
+} from '../../../src/engine/internal.ts';
+import type { Mode, Run, Setting, SystemRecord } from '../../../src/engine/internal.ts';
 import {
   changesTo,
   choicesInView,

@@ -4,9 +4,14 @@ import { describe, expect, test } from 'vitest';
 import { timeoutChanges } from '../../../src/app/run/election-timeouts.ts';
 import { layoutChanges, offeredLayouts } from '../../../src/app/run/layouts.ts';
 import { tuned } from '../../../src/app/run/tuning.ts';
-import { parseRun, resolveScenario } from '../../../src/engine/index.ts';
-import type { Run } from '../../../src/engine/index.ts';
-import { leaderOf, replicaLayoutOf, resolvedRun } from '../../../src/engine/internal.ts';
+import {
+  parseRun,
+  resolveScenario,
+  leaderOf,
+  replicaLayoutOf,
+  resolvedRun,
+} from '../../../src/engine/internal.ts';
+import type { Run } from '../../../src/engine/internal.ts';
 import { createLayoutMeasurer } from '../../../src/worker/run/layout-rows.ts';
 import { createTimeoutMeasurer } from '../../../src/worker/run/timeout-rows.ts';
 import { sized } from '../../tiers.ts';

@@ -1,7 +1,7 @@
 /** A payment that is interrupted at one of its stops. */
 import { describe, expect, test } from 'vitest';
-import type { Run } from '../../../src/engine/index.ts';
 import { interventionsToAdd, simulatedAlikeUntil } from '../../../src/engine/internal.ts';
+import type { Run } from '../../../src/engine/internal.ts';
 import { SECOND, ms, pay, runOf, simulated } from '../../engine/runs.ts';
 import { sized } from '../../tiers.ts';
 import {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { Mode } from '../../../src/engine/index.ts';
+import { createSimulation } from '../../../src/engine/internal.ts';
+import type { Mode } from '../../../src/engine/internal.ts';
 import { userOperations, outcomesOf } from '../../../src/app/run/recounts.ts';
 import { operationsWithReplies } from '../../../src/wording/evidence.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';

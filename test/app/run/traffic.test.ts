@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { LIMITS, resolveScenario } from '../../../src/engine/index.ts';
-import type { Run } from '../../../src/engine/index.ts';
+import { LIMITS, resolveScenario } from '../../../src/engine/internal.ts';
+import type { Run } from '../../../src/engine/internal.ts';
 import { IDLE_PAUSE_MS } from '../../../src/app/idle-pause.ts';
 import { openFragment } from '../../../src/app/lazy-code.ts';
 import { STANDARD_SETTINGS, blankRun } from '../../../src/app/run/initial.ts';

@@ -1,9 +1,8 @@
 /** Tests that the app restores its state after a worker dies or hangs, and gives up if that repeats. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { Simulation } from '../../../src/engine/index.ts';
-import { withProtocol } from '../../../src/engine/internal.ts';
+import { createSimulation, withProtocol } from '../../../src/engine/internal.ts';
+import type { Simulation } from '../../../src/engine/internal.ts';
 import { loadSandbox } from '../../../src/engine/protocol/custom/load.ts';
 import type { UntimedIntervention } from '../../../src/worker/shared/messages.ts';
 import { example } from '../../engine/protocol/custom/protocols.ts';

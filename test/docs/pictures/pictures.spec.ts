@@ -4,7 +4,7 @@ import { expect, test } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import sharp from 'sharp';
 import { STARTER } from '../../../src/cli/system-starter.ts';
-import type { RaftInspection } from '../../../src/engine/index.ts';
+import type { RaftInspection } from '../../../src/engine/internal.ts';
 import { MUMBAI_CUTS } from '../../../src/engine/scenario/library/mumbai.ts';
 import { en as decide } from '../../../src/i18n/decide/en.ts';
 import { en as words } from '../../../src/i18n/en.ts';

@@ -1,7 +1,7 @@
 /** Twenty runs that together exercise the whole engine, for comparing hashes across browsers. */
 import { readFileSync, readdirSync } from 'node:fs';
-import { ENGINE_REVISION } from '../../../src/engine/index.ts';
-import type { Mode, Run, Scenario } from '../../../src/engine/index.ts';
+import { ENGINE_REVISION } from '../../../src/engine/internal.ts';
+import type { Mode, Run, Scenario } from '../../../src/engine/internal.ts';
 import { drawRun } from '../../../src/engine/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../../src/engine/swarm/profile.ts';
 

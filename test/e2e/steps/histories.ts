@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
-import { CONSISTENCY_MODELS } from '../../../src/engine/index.ts';
-import type { ConsistencyModel } from '../../../src/engine/index.ts';
+import { CONSISTENCY_MODELS } from '../../../src/engine/internal.ts';
+import type { ConsistencyModel } from '../../../src/engine/internal.ts';
 import { en as judgeEn } from '../../../src/i18n/consistency/en.ts';
 import type { JudgeMessages } from '../../../src/i18n/consistency/en.ts';
 import { hiLatn as judgeHiLatn } from '../../../src/i18n/consistency/hi-latn.ts';

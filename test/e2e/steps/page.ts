@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import { MUMBAI_FIBRES } from '../../../src/engine/scenario/library/mumbai.ts';
-import type { Mode } from '../../../src/engine/index.ts';
+import type { Mode } from '../../../src/engine/internal.ts';
 import { TRAFFIC_KEY } from '../../../src/app/persistence/saved.ts';
 import type { Messages } from '../../../src/i18n/en.ts';
 import { rupees } from '../../../src/i18n/format.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { casesOf, evaluate } from '../../../src/engine/internal.ts';
+import type { Intervention, Run, Scenario } from '../../../src/engine/internal.ts';
 import { findingWarnings } from '../../../src/cli/findings-text.ts';
 import { reportText } from '../../../src/cli/text.ts';
-import type { Intervention, Run, Scenario } from '../../../src/engine/index.ts';
 import { CLI_WORDS } from '../../../src/i18n/cli/index.ts';
 import { ms, switchTo } from '../runs.ts';
 import { changes, pays, reads, reported, triangle } from '../small.ts';

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { mumbai, scenarioModelCard, plainRaft } from '../../../src/engine/index.ts';
+import { mumbai, scenarioModelCard, plainRaft } from '../../../src/engine/internal.ts';
 import type {
   Flight,
   Intervention,
   LatencySpec,
-  Observer,
   Run,
   Scenario,
-} from '../../../src/engine/index.ts';
+} from '../../../src/engine/internal.ts';
+import type { Observer } from '../../../src/engine/kernel/ports.ts';
 import { runOf } from '../runs.ts';
 import { resolved, simulationOf } from '../runs.ts';
 

@@ -1,7 +1,12 @@
 /** Recounts outcomes from the workloads' schedules, the history, the checkers' reports and the kernel's faults. */
-import { MARK, createSimulation, isRegisterAt, skippedIn } from '../../../src/engine/index.ts';
-import type { Micros, OperationRecord, Run, Simulation } from '../../../src/engine/index.ts';
-import type { RequestOutcome } from '../../../src/engine/internal.ts';
+import { MARK, createSimulation, isRegisterAt, skippedIn } from '../../../src/engine/internal.ts';
+import type {
+  Micros,
+  OperationRecord,
+  Run,
+  Simulation,
+  RequestOutcome,
+} from '../../../src/engine/internal.ts';
 import { KeyedRandom } from '../../../src/engine/kernel/random.ts';
 import { firstArrival, nextArrival } from '../../../src/engine/workload/schedule.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { MODES, nearestRankQuantile } from '../../../src/engine/index.ts';
-import type { Run, Simulation } from '../../../src/engine/index.ts';
 import {
+  MODES,
+  nearestRankQuantile,
   ANOMALY_OUTCOMES,
   BUILT_IN_SYSTEMS,
   REQUEST_OUTCOMES,
@@ -11,7 +11,7 @@ import {
   listRequests,
   runOf,
 } from '../../../src/engine/internal.ts';
-import type { Outcomes, RunOutcomes } from '../../../src/engine/internal.ts';
+import type { Run, Simulation, Outcomes, RunOutcomes } from '../../../src/engine/internal.ts';
 import { OutcomeCounter } from '../../../src/engine/analysis/outcomes.ts';
 import { SeededRandom } from '../../../src/engine/swarm/dice.ts';
 import { drawRun } from '../../../src/engine/swarm/draw.ts';

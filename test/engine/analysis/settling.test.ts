@@ -1,12 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import type { Intervention, Mode, Scenario } from '../../../src/engine/internal.ts';
 import { modelReportOfRun } from '../../../src/engine/index.ts';
-import type {
-  DynamoScenarioSettings,
-  Intervention,
-  Mode,
-  Scenario,
-} from '../../../src/engine/index.ts';
+import type { DynamoScenarioSettings } from '../../../src/engine/protocol/dynamo/settings-schema.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { ISLAND, ms, pay, simulated } from '../runs.ts';
 import { forAll } from '../../for-all.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { BUGS } from '../../../src/engine/index.ts';
-import type { Scene } from '../../../src/engine/index.ts';
+import { BUGS } from '../../../src/engine/internal.ts';
+import type { Scene } from '../../../src/engine/internal.ts';
 import { isScriptedBug } from '../../../src/engine/answers/bugs.ts';
 import { lessonAt, played, runsOf } from './played.ts';
 import { captionAt } from '../../app/run/free-play.ts';

@@ -1,9 +1,7 @@
 import { counterAt, countOutcomes } from '../../../src/engine/analysis/outcomes.ts';
 import { pays } from '../../../src/engine/answers/acts.ts';
-import { scenesOf } from '../../../src/engine/index.ts';
-import type { Lesson, Micros, Run, Scene } from '../../../src/engine/index.ts';
-import { answerAt, answerIdOf, lessonOfAnswer } from '../../../src/engine/internal.ts';
-import type { SafeguardId } from '../../../src/engine/internal.ts';
+import { scenesOf, answerAt, answerIdOf, lessonOfAnswer } from '../../../src/engine/internal.ts';
+import type { Lesson, Micros, Run, Scene, SafeguardId } from '../../../src/engine/internal.ts';
 import { withSeed } from '../../../src/engine/lesson/scenes.ts';
 import { createSimulation } from '../../../src/engine/run/create.ts';
 

@@ -1,7 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { parseLesson, scenesOf, walkLesson } from '../../../src/engine/index.ts';
-import type { Lesson, LessonStep, Run, Scene } from '../../../src/engine/index.ts';
-import { ANSWERS, lessonOfAnswer, sceneNamed } from '../../../src/engine/internal.ts';
+import {
+  parseLesson,
+  scenesOf,
+  walkLesson,
+  ANSWERS,
+  lessonOfAnswer,
+  sceneNamed,
+} from '../../../src/engine/internal.ts';
+import type { Lesson, LessonStep, Run, Scene } from '../../../src/engine/internal.ts';
 import { withSeed } from '../../../src/engine/lesson/scenes.ts';
 import { markStep } from '../../../src/engine/lesson/walk.ts';
 import { loadLearnWithAnswers } from '../../../src/views/lessons/text/load.ts';

@@ -9,7 +9,7 @@ import { imported } from '../../../src/engine/checker/imported.ts';
 import { orderingCycleOf } from '../../../src/engine/checker/search/cycle.ts';
 import type { HistoryEvent } from '../../../src/engine/history/history.ts';
 import { eventsOf } from '../../../src/engine/history/recorder.ts';
-import { INITIAL, LinearizabilityChecker } from '../../../src/engine/index.ts';
+import { INITIAL } from '../../../src/engine/internal.ts';
 import type {
   JudgedEdge,
   OrderCycle,
@@ -17,7 +17,8 @@ import type {
   OperationRecord,
   RecordedOperation,
   Simulation,
-} from '../../../src/engine/index.ts';
+} from '../../../src/engine/internal.ts';
+import { LinearizabilityChecker } from '../../../src/engine/checker/linearizability.ts';
 import { simulated } from '../runs.ts';
 import { historyFrom, linearizable } from './oracle.ts';
 import { historyOf } from '../history/history-records.ts';

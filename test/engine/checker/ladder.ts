@@ -1,11 +1,11 @@
 /** Example runs and histories that tell each consistency model apart from the next weaker one. */
-import { ENGINE_REVISION } from '../../../src/engine/index.ts';
+import { ENGINE_REVISION } from '../../../src/engine/internal.ts';
 import type {
   ConsistencyModel,
   Intervention,
   RecordedHistory,
   Run,
-} from '../../../src/engine/index.ts';
+} from '../../../src/engine/internal.ts';
 import { ISLAND, check, ms, pay } from '../runs.ts';
 import { litmus } from './litmus.ts';
 

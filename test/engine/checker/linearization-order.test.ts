@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Mode, OperationRecord, Run } from '../../../src/engine/index.ts';
+import type { Mode, OperationRecord, Run } from '../../../src/engine/internal.ts';
 import { linearizationOf } from '../../../src/features/inspect/why/proof/linearization.ts';
 import { ISLAND, check, ms, pay, runOf, simulated } from '../runs.ts';
 import { sized } from '../../tiers.ts';

@@ -7,8 +7,8 @@ import {
   judgeLinearizable,
   judgeRecorded,
   modelReportOfRecorded,
-} from '../../../src/engine/index.ts';
-import type { ConsistencyModel, RecordedHistory, Verdict } from '../../../src/engine/index.ts';
+} from '../../../src/engine/internal.ts';
+import type { ConsistencyModel, RecordedHistory, Verdict } from '../../../src/engine/internal.ts';
 import { drawn } from '../history/ascii-histories.ts';
 import { litmus } from './litmus.ts';
 import { eventsOfRows } from '../history/history-rows.ts';

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { breaches, missingIn, parseRun, parseScenario } from '../../../src/engine/index.ts';
-import { MERGING } from '../../../src/engine/systems/merging/index.ts';
+import { breaches, parseRun, parseScenario } from '../../../src/engine/internal.ts';
 import type {
   Change,
   Intervention,
@@ -9,7 +8,9 @@ import type {
   Run,
   Scenario,
   Simulation,
-} from '../../../src/engine/index.ts';
+} from '../../../src/engine/internal.ts';
+import { missingIn } from '../../../src/engine/money/missing.ts';
+import { MERGING } from '../../../src/engine/systems/merging/index.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import { judgeRecord, recordVerdict } from '../../../src/formats/history/check.ts';
 import { runText } from '../../../src/formats/history/run-histories.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { measureLoad } from '../../../src/engine/decision/load.ts';
 import { measureFailures } from '../../../src/engine/decision/measure.ts';
-import { createSimulation, resolveScenario } from '../../../src/engine/index.ts';
-import * as engine from '../../../src/engine/internal.ts';
+import { createSimulation, resolveScenario } from '../../../src/engine/internal.ts';
 import type { DecisionInput, DecisionLevel, GridPlan } from '../../../src/engine/internal.ts';
+import * as engine from '../../../src/engine/internal.ts';
 import { branchesOf } from '../../../src/engine/reading/branches.ts';
 import { simulated } from '../runs.ts';
 import { sized } from '../../tiers.ts';

@@ -5,7 +5,11 @@
  * [--]    write 1
  * [--]  update 2 → [1, 2]
  */
-import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../../src/engine/index.ts';
+import type {
+  RecordedEvent,
+  RecordedHistory,
+  RecordedModel,
+} from '../../../src/engine/internal.ts';
 
 const OPERATION = /^( *)\[(-*)([\]x?]) *(\w+) ?(.*?)(?: ?→ (.*))?$/;
 const TYPES = { ']': 'ok', x: 'fail', '?': 'info' } as const;

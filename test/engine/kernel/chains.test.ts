@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import { beginningOf, clientOf, followedBy, madeBy } from '../../../src/engine/index.ts';
-import type { DynamoTimer, Flight, Mode, Observer, RaftTimer } from '../../../src/engine/index.ts';
+import { beginningOf, clientOf, followedBy, madeBy } from '../../../src/engine/internal.ts';
+import type { DynamoTimer, Flight, Mode, RaftTimer } from '../../../src/engine/internal.ts';
+import type { Observer } from '../../../src/engine/kernel/ports.ts';
 import { runOf, simulated } from '../runs.ts';
 
 const TIMERS: readonly (RaftTimer | DynamoTimer)[] = [

@@ -1,15 +1,16 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { createSimulation, nameOfMessage, messagesInFlight } from '../../../src/engine/index.ts';
+import { createSimulation, nameOfMessage } from '../../../src/engine/internal.ts';
 import type {
   Flight,
   Intervention,
   MessageAction,
   Mode,
-  Observer,
   Run,
   Simulation,
-} from '../../../src/engine/index.ts';
+} from '../../../src/engine/internal.ts';
+import type { Observer } from '../../../src/engine/kernel/ports.ts';
+import { messagesInFlight } from '../../../src/engine/simulation/message-name.ts';
 import { drawRun } from '../../../src/engine/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../../src/engine/swarm/profile.ts';
 import { decodeLink, encodeLink, LINK_DEFAULTS } from '../../../src/formats/link/link.ts';

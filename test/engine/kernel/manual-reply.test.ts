@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { createSimulation, resolveScenario } from '../../../src/engine/index.ts';
-import type { Intervention, Mode, Run } from '../../../src/engine/index.ts';
+import { createSimulation, resolveScenario } from '../../../src/engine/internal.ts';
+import type { Intervention, Mode, Run } from '../../../src/engine/internal.ts';
 import { forAll } from '../../for-all.ts';
 import { check, ms, pay, runOf, simulated } from '../runs.ts';
 import { sized } from '../../tiers.ts';

@@ -5,13 +5,13 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { setImmediate as others } from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
-import { EXPERIMENTS, fitOf, estimateRows, runExperiment } from '../../../src/engine/index.ts';
+import { EXPERIMENTS, fitOf, estimateRows, runExperiment } from '../../../src/engine/internal.ts';
 import type {
   Experiment,
   Published,
   ExperimentSample,
   Scenario,
-} from '../../../src/engine/index.ts';
+} from '../../../src/engine/internal.ts';
 import { parseScenario } from '../../../src/engine/scenario/schema.ts';
 import { valueOf } from '../runs.ts';
 import { sample } from '../../tiers.ts';

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { simulateRun } from '../../../src/cli/report.ts';
-import { fitOf, estimateRows, runExperiment } from '../../../src/engine/index.ts';
-import type { Experiment, LatencySpec, Published, Scenario } from '../../../src/engine/index.ts';
+import { fitOf, estimateRows, runExperiment } from '../../../src/engine/internal.ts';
+import type { Experiment, LatencySpec, Published, Scenario } from '../../../src/engine/internal.ts';
 import { sampleDelay } from '../../../src/engine/kernel/delay.ts';
 import { quorumSystem } from '../../../src/engine/laboratory/quorum-system.ts';
 import { parseScenario } from '../../../src/engine/scenario/schema.ts';

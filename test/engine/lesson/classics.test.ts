@@ -7,10 +7,16 @@ import {
   scenesOf,
   walkLesson,
   withSeed,
-  wordsOf,
-} from '../../../src/engine/index.ts';
-import type { Lesson, Micros, RaftInspection, Run, Simulation } from '../../../src/engine/index.ts';
-import { CLASSIC_SCENES } from '../../../src/engine/internal.ts';
+  CLASSIC_SCENES,
+} from '../../../src/engine/internal.ts';
+import type {
+  Lesson,
+  Micros,
+  RaftInspection,
+  Run,
+  Simulation,
+} from '../../../src/engine/internal.ts';
+import { wordsOf } from '../../../src/engine/lesson/schema.ts';
 import { LINK_LANGUAGES } from '../../../src/formats/link/link.ts';
 import { readShortFragment } from '../../../src/formats/link/short-address.ts';
 import { loadLearn } from '../../../src/views/lessons/text/load.ts';

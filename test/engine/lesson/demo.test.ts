@@ -1,7 +1,11 @@
 // @everyday
 import { expect, test } from 'vitest';
-import { parseLesson, walkLesson } from '../../../src/engine/index.ts';
-import { lessonOfDemo, parseRecordedDemo } from '../../../src/engine/internal.ts';
+import {
+  parseLesson,
+  walkLesson,
+  lessonOfDemo,
+  parseRecordedDemo,
+} from '../../../src/engine/internal.ts';
 
 const title = { caption: 'Monday', interventions: [], duration: 0 };
 const question = { text: 'Who?', options: [{ label: 'Asha' }, { label: 'Ravi' }], answer: 1 };

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Lesson } from '../../../src/engine/index.ts';
+import type { Lesson } from '../../../src/engine/internal.ts';
 import { readLessonText } from '../../../src/app/lesson/links.ts';
 
 const DOCS = join(import.meta.dirname, '../../../src/docs');

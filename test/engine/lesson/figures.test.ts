@@ -7,8 +7,8 @@ import {
   parseLesson,
   scenesOf,
   withSeed,
-} from '../../../src/engine/index.ts';
-import type { FigureData, FigureBox, Lesson, LessonStep } from '../../../src/engine/index.ts';
+} from '../../../src/engine/internal.ts';
+import type { FigureData, FigureBox, Lesson, LessonStep } from '../../../src/engine/internal.ts';
 import { FIGURES } from '../../../src/engine/lesson/types.ts';
 import { builtInLesson } from '../../../src/app/lesson/talks.ts';
 import { loadLearn } from '../../../src/views/lessons/text/load.ts';

@@ -9,8 +9,8 @@ import {
   scenesOf,
   walkLesson,
   withSeed,
-} from '../../../src/engine/index.ts';
-import type { Condition, Intervention, Lesson, Run } from '../../../src/engine/index.ts';
+} from '../../../src/engine/internal.ts';
+import type { Condition, Intervention, Lesson, Run } from '../../../src/engine/internal.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import { fragmentOf, readLessonText } from '../../../src/app/lesson/links.ts';
 import { ISLAND, ms, pay, runOf } from '../runs.ts';

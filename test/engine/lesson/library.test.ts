@@ -14,10 +14,10 @@ import {
   trySpace,
   walkLesson,
   withSeed,
-  wordsOf,
-} from '../../../src/engine/index.ts';
-import type { Lesson } from '../../../src/engine/index.ts';
-import { solutionScene } from '../../../src/engine/internal.ts';
+  solutionScene,
+} from '../../../src/engine/internal.ts';
+import type { Lesson } from '../../../src/engine/internal.ts';
+import { wordsOf } from '../../../src/engine/lesson/schema.ts';
 import { LINK_LANGUAGES, decodeLink } from '../../../src/formats/link/link.ts';
 import { SHEET, TALKS, builtInLesson, minutesOf, stopsOf } from '../../../src/app/lesson/talks.ts';
 import { loadLearn } from '../../../src/views/lessons/text/load.ts';

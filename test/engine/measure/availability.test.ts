@@ -1,6 +1,6 @@
 /** Majority availability: a request must succeed if it can reach a majority of Raft voters or of its key's replicas. */
 import { describe, expect, test } from 'vitest';
-import type { Intervention, Scenario, ServiceSettings } from '../../../src/engine/index.ts';
+import type { Intervention, Scenario, ServiceSettings } from '../../../src/engine/internal.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { check, ISLAND, ms, pay, simulated } from '../runs.ts';
 

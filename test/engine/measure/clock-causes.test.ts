@@ -1,10 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type {
-  Intervention,
-  RaftScenarioSettings,
-  Scenario,
-  ServiceSettings,
-} from '../../../src/engine/index.ts';
+import type { Intervention, Scenario, ServiceSettings } from '../../../src/engine/internal.ts';
+import type { RaftScenarioSettings } from '../../../src/engine/protocol/raft/settings-schema.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { check, ms, pay, simulated, SECOND } from '../runs.ts';
 

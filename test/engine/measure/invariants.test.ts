@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { breaches } from '../../../src/engine/index.ts';
-import type { Mode } from '../../../src/engine/index.ts';
+import { breaches } from '../../../src/engine/internal.ts';
+import type { Mode } from '../../../src/engine/internal.ts';
 import { simulated } from '../runs.ts';
 
 const CUT_OFF = 20_000_000;

@@ -1,7 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { mumbai, parseScenario } from '../../../src/engine/index.ts';
-import type { Intervention, Mode, Run } from '../../../src/engine/index.ts';
-import { countOutcomes, listRequests, reportedOutcomes } from '../../../src/engine/internal.ts';
+import {
+  mumbai,
+  parseScenario,
+  countOutcomes,
+  listRequests,
+  reportedOutcomes,
+} from '../../../src/engine/internal.ts';
+import type { Intervention, Mode, Run } from '../../../src/engine/internal.ts';
 import { ISLAND, SECOND, check, ms, outage, partition, pay, simulated, update } from '../runs.ts';
 
 const CUT = partition(ISLAND, ms(2000), ms(6000));

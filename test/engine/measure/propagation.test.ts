@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { operationId } from '../../../src/engine/index.ts';
+import { operationId } from '../../../src/engine/internal.ts';
 import type { Flight } from '../../../src/engine/kernel/ports.ts';
 import { Propagation } from '../../../src/engine/measure/propagation.ts';
 

@@ -9,7 +9,7 @@ import { createSimulation } from '../../../src/engine/run/create.ts';
 import type { Simulation } from '../../../src/engine/simulation/simulation.ts';
 import type { Intervention, Run } from '../../../src/engine/scenario/types.ts';
 import { forAll } from '../../for-all.ts';
-import type { Mode } from '../../../src/engine/index.ts';
+import type { Mode } from '../../../src/engine/internal.ts';
 
 const base = (mode: NonNullable<Run['mode']>, seed: number): Run =>
   runOf({ scenario: 'mumbai-island-cut', mode, seed });

@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
-import { latestPartition, namedPeriods } from '../../../src/engine/index.ts';
-import type { Intervention, OperationRecord, Run, Simulation } from '../../../src/engine/index.ts';
+import { latestPartition, namedPeriods } from '../../../src/engine/internal.ts';
+import type {
+  Intervention,
+  OperationRecord,
+  Run,
+  Simulation,
+} from '../../../src/engine/internal.ts';
 import { ISLAND, ms, pay, runOf } from '../../shell/runs.ts';
 import { simulated } from '../runs.ts';
 

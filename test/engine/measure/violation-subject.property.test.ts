@@ -2,7 +2,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { eventsOf } from '../../../src/engine/history/recorder.ts';
-import { INITIAL, LinearizabilityChecker } from '../../../src/engine/index.ts';
+import { INITIAL } from '../../../src/engine/internal.ts';
+import { LinearizabilityChecker } from '../../../src/engine/checker/linearizability.ts';
 import { readerOf } from '../../../src/engine/measure/violation-subject.ts';
 import { historyOf } from '../history/history-records.ts';
 import { forAll } from '../../for-all.ts';

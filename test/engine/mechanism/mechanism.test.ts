@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { Intervention, Run } from '../../../src/engine/index.ts';
 import { MechanismReader, builtInSystem, evaluate } from '../../../src/engine/internal.ts';
-import type { Mechanism, MechanismSnapshot } from '../../../src/engine/internal.ts';
+import type {
+  Intervention,
+  Run,
+  Mechanism,
+  MechanismSnapshot,
+} from '../../../src/engine/internal.ts';
 import { MUMBAI_CABLES } from '../../../src/engine/systems/bank/scenario.ts';
 import { orderBy } from '../../../src/engine/systems/microservices/scenario.ts';
 import { runOf } from '../../../src/engine/systems/runs.ts';

@@ -1,8 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { createSimulation, parseLesson, scenesOf } from '../../../src/engine/index.ts';
-import type { Micros, Run, Simulation } from '../../../src/engine/index.ts';
-import { CLASSIC_SCENES, MechanismReader } from '../../../src/engine/internal.ts';
-import type { Mechanism, SequenceSnapshot, TermsSnapshot } from '../../../src/engine/internal.ts';
+import {
+  createSimulation,
+  parseLesson,
+  scenesOf,
+  CLASSIC_SCENES,
+  MechanismReader,
+} from '../../../src/engine/internal.ts';
+import type {
+  Micros,
+  Run,
+  Simulation,
+  Mechanism,
+  SequenceSnapshot,
+  TermsSnapshot,
+} from '../../../src/engine/internal.ts';
 import { NORTH_TO_SOUTH } from '../../../src/engine/lesson/classics/builders.ts';
 import { mechanismAt } from '../../../src/app/lesson/lesson-steps.ts';
 import { focusOf } from '../../../src/worker/shared/focus.ts';

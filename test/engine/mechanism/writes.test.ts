@@ -1,8 +1,14 @@
 import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import type { Intervention, Mode, Run, Simulation } from '../../../src/engine/index.ts';
 import { MechanismReader, lostWritesIn } from '../../../src/engine/internal.ts';
-import type { CellState, WritesSnapshot } from '../../../src/engine/internal.ts';
+import type {
+  Intervention,
+  Mode,
+  Run,
+  Simulation,
+  CellState,
+  WritesSnapshot,
+} from '../../../src/engine/internal.ts';
 import { ByOperation } from '../../../src/engine/history/by-operation.ts';
 import { ChunkedList } from '../../../src/engine/history/chunked-list.ts';
 import type { Observer, ReplicaView } from '../../../src/engine/kernel/ports.ts';

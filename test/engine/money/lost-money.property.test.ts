@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { outage, pay, SECOND, simulated } from '../runs.ts';
-import { amountOf, createSimulation, mumbai } from '../../../src/engine/index.ts';
-import type { Intervention, Run } from '../../../src/engine/index.ts';
+import { amountOf, createSimulation, mumbai } from '../../../src/engine/internal.ts';
+import type { Intervention, Run } from '../../../src/engine/internal.ts';
 
 const WALLET = 'wallet';
 const FIBRES = mumbai.fibres.map(({ id }) => id);

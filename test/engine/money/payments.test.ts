@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { runOf, SECOND, simulated, update } from '../runs.ts';
-import { parseScenario } from '../../../src/engine/index.ts';
-import type { Intervention, Scenario, Setting, Simulation } from '../../../src/engine/index.ts';
+import { parseScenario } from '../../../src/engine/internal.ts';
+import type { Intervention, Scenario, Setting, Simulation } from '../../../src/engine/internal.ts';
 import { parentOperation } from '../../../src/engine/model.ts';
 import { moneyIn, openIn } from '../../../src/engine/money/money.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';

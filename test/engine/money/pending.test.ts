@@ -2,24 +2,23 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { blockage, check, outage, partition, runOf, SECOND, update } from '../runs.ts';
 import {
-  CHECKS,
   oneWayCutBlock,
   createSimulation,
   parseScenario,
   resolveScenario,
-} from '../../../src/engine/index.ts';
+} from '../../../src/engine/internal.ts';
 import type {
   Intervention,
   Run,
   Scenario,
   Setting,
   Simulation,
-} from '../../../src/engine/index.ts';
+} from '../../../src/engine/internal.ts';
+import { CHECKS, ANSWERS_LOST, upi } from '../../../src/engine/systems/upi/scenario.ts';
 import { moneyIn, openIn, paymentsIn } from '../../../src/engine/money/money.ts';
 import { PAYMENT_PROPERTIES } from '../../../src/engine/swarm/raft/payment-properties.ts';
 import type { SwarmConditions, SwarmObservation } from '../../../src/engine/swarm/property.ts';
 import { upiEvening } from '../../../src/engine/systems/upi-evening/scenario.ts';
-import { ANSWERS_LOST, upi } from '../../../src/engine/systems/upi/scenario.ts';
 import { forAll } from '../../for-all.ts';
 import { sized } from '../../tiers.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { Flight, Run, Scenario } from '../../../src/engine/index.ts';
+import { createSimulation } from '../../../src/engine/internal.ts';
+import type { Flight, Run, Scenario } from '../../../src/engine/internal.ts';
 import type { RaftMessage } from '../../../src/engine/protocol/raft/messages.ts';
 import { bytes } from '../../../src/engine/protocol/raft/wire.ts';
 import { parseScenario } from '../../../src/engine/scenario/schema.ts';

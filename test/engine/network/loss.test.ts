@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { overall } from '../../../src/engine/index.ts';
-import type { Measures, Mode, Scenario } from '../../../src/engine/index.ts';
+import { overall } from '../../../src/engine/internal.ts';
+import type { Measures, Mode, Scenario } from '../../../src/engine/internal.ts';
 import { simulated } from '../runs.ts';
 import { clientAt, constant, openLoop, scenarioFrom } from '../scenarios.ts';
 

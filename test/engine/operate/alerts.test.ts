@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
-import { DEFAULT_PROFILE } from '../../../src/engine/index.ts';
-import type { Run } from '../../../src/engine/index.ts';
-import { THRESHOLDS, Watch, incidentOf } from '../../../src/engine/internal.ts';
-import type { AlertName, Incident } from '../../../src/engine/internal.ts';
+import { DEFAULT_PROFILE, THRESHOLDS, Watch, incidentOf } from '../../../src/engine/internal.ts';
+import type { Run, AlertName, Incident } from '../../../src/engine/internal.ts';
 import { drawRun } from '../../../src/engine/swarm/draw.ts';
 import { ISLAND, SECOND, ms, runOf, simulated } from '../runs.ts';
 import { RECOUNTED, recount } from './recount.ts';

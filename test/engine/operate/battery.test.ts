@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { wordingIn } from '../../../src/cli/incident.ts';
-import { BUILT_IN } from '../../../src/engine/index.ts';
-import type { Run } from '../../../src/engine/index.ts';
 import {
+  BUILT_IN,
   BATTERY_TESTS,
   TARGETS,
   batteryRunsOf,
@@ -10,6 +9,7 @@ import {
   incidentIn,
   testsOf,
 } from '../../../src/engine/internal.ts';
+import type { Run } from '../../../src/engine/internal.ts';
 import { planBattery } from '../../../src/engine/operate/battery.ts';
 import { batteryRunText } from '../../../src/formats/report/operate/wording.ts';
 import { linkTo } from '../../../src/formats/link/link-to.ts';

@@ -1,8 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { sidesOf, strandedSites } from '../../../src/engine/index.ts';
-import type { Run, Scenario } from '../../../src/engine/index.ts';
-import { OUTAGE, incidentIn } from '../../../src/engine/internal.ts';
-import type { BreakFinding, BreakGoal } from '../../../src/engine/internal.ts';
+import { sidesOf, strandedSites, OUTAGE, incidentIn } from '../../../src/engine/internal.ts';
+import type { Run, Scenario, BreakFinding, BreakGoal } from '../../../src/engine/internal.ts';
 import { searchForBreak } from '../../../src/engine/operate/break.ts';
 import { en } from '../../../src/i18n/operate/en.ts';
 import { findingLines } from '../../../src/formats/report/operate/wording.ts';

@@ -2,9 +2,14 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { wordingIn } from '../../../src/cli/incident.ts';
-import type { Intervention, Run, Scenario } from '../../../src/engine/index.ts';
 import { adviceOf, alternativesTo, incidentIn, isServed } from '../../../src/engine/internal.ts';
-import type { ImpactCause, RunObserver } from '../../../src/engine/internal.ts';
+import type {
+  Intervention,
+  Run,
+  Scenario,
+  ImpactCause,
+  RunObserver,
+} from '../../../src/engine/internal.ts';
 import { adviceText } from '../../../src/formats/report/operate/wording.ts';
 import { readRunFile } from '../../../src/formats/scenario/run-file.ts';
 import { forAll } from '../../for-all.ts';

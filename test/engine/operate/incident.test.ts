@@ -1,14 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { BUGS, createSimulation, resolveScenario, trySeed } from '../../../src/engine/index.ts';
-import type { Intervention, Mode, Run, Scenario } from '../../../src/engine/index.ts';
 import {
+  BUGS,
+  createSimulation,
+  resolveScenario,
   Watch,
   adviceOf,
   alternativesTo,
   incidentIn,
   isServed,
 } from '../../../src/engine/internal.ts';
-import type { Incident } from '../../../src/engine/internal.ts';
+import type { Intervention, Mode, Run, Scenario, Incident } from '../../../src/engine/internal.ts';
+import { trySeed } from '../../../src/engine/swarm/swarm.ts';
 import { createIncidentReporter } from '../../../src/worker/tasks/live-incident.ts';
 import { THRESHOLDS } from '../../../src/engine/operate/targets.ts';
 import { ISLAND, SECOND, check, ms, pay, runOf, simulated } from '../runs.ts';

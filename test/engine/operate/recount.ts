@@ -1,7 +1,12 @@
 /** Independently recomputes a run's alerts from replica state, as src/docs/measures.md defines them. */
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { OperationRecord, Run, Simulation } from '../../../src/engine/index.ts';
-import type { AlertName, Thresholds } from '../../../src/engine/internal.ts';
+import { createSimulation } from '../../../src/engine/internal.ts';
+import type {
+  OperationRecord,
+  Run,
+  Simulation,
+  AlertName,
+  Thresholds,
+} from '../../../src/engine/internal.ts';
 import type { Flight, Observer, ReplicaView } from '../../../src/engine/kernel/ports.ts';
 import type { DynamoState } from '../../../src/engine/protocol/dynamo/types.ts';
 import type { RaftState } from '../../../src/engine/protocol/raft/state.ts';

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Run } from '../../../src/engine/index.ts';
 import { TARGETS, batteryRunsOf, checklistOf, incidentIn } from '../../../src/engine/internal.ts';
-import type { Targets } from '../../../src/engine/internal.ts';
+import type { Run, Targets } from '../../../src/engine/internal.ts';
 import { planBattery } from '../../../src/engine/operate/battery.ts';
 import { measureFamily } from '../../../src/engine/survival/measure.ts';
 import { SECOND } from '../runs.ts';

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { wordingIn } from '../../../src/cli/incident.ts';
-import type { Intervention, Run, Simulation } from '../../../src/engine/index.ts';
 import {
   FAILOVER_READINGS,
   THRESHOLDS,
@@ -12,7 +11,13 @@ import {
   isServed,
   valuesOf,
 } from '../../../src/engine/internal.ts';
-import type { AlertName, Incident } from '../../../src/engine/internal.ts';
+import type {
+  Intervention,
+  Run,
+  Simulation,
+  AlertName,
+  Incident,
+} from '../../../src/engine/internal.ts';
 import { SERVICE_MODES } from '../../../src/engine/protocol/modes.ts';
 import { SeededRandom } from '../../../src/engine/swarm/dice.ts';
 import { summaryOf } from '../../../src/formats/report/operate/incident-report.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { incidentJson, wordingIn } from '../../../src/cli/incident.ts';
-import type { Run } from '../../../src/engine/index.ts';
 import { TARGETS, adviceOf, incidentIn } from '../../../src/engine/internal.ts';
+import type { Run } from '../../../src/engine/internal.ts';
 import { kpiCell, summaryOf } from '../../../src/formats/report/operate/incident-report.ts';
 import { ISLAND, SECOND, runOf, simulated, update } from '../runs.ts';
 

@@ -6,10 +6,10 @@ import {
   scenarioModelCard,
   mumbai,
   UPSTREAM_DEFAULTS,
-  ownNumbers,
   resolveScenario,
-} from '../../../src/engine/index.ts';
-import type { Mode, Run, Scenario, ServiceSettings } from '../../../src/engine/index.ts';
+} from '../../../src/engine/internal.ts';
+import type { Mode, Run, Scenario, ServiceSettings } from '../../../src/engine/internal.ts';
+import { ownNumbers } from '../../../src/engine/scenario/as-shipped.ts';
 import { check, ISLAND, ms, pay, resolved, runOf, simulated } from '../runs.ts';
 
 const AS_SHIPPED = { path: 'asShipped', value: true } as const;

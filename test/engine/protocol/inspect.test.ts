@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { lineOfNote } from '../../../src/engine/index.ts';
+import { lineOfNote } from '../../../src/engine/internal.ts';
 import type {
   DynamoInspection,
   Mode,
   RaftInspection,
   Simulation,
-} from '../../../src/engine/index.ts';
+} from '../../../src/engine/internal.ts';
 import { inspectDynamo } from '../../../src/engine/protocol/dynamo/inspect.ts';
 import { inspectRaft } from '../../../src/engine/protocol/raft/inspect.ts';
 import * as bareDynamo from '../../trace/dynamo/cluster.ts';

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { createSimulation } from '../../../src/engine/index.ts';
-import { judgeSystem, writtenSystem } from '../../../src/engine/internal.ts';
+import { createSimulation, judgeSystem, writtenSystem } from '../../../src/engine/internal.ts';
 import { evaluate } from '../../../src/engine/reading/evaluate.ts';
 import { DELIVERY } from '../../../src/engine/systems/delivery/index.ts';
 import { runOf } from '../../../src/engine/systems/runs.ts';

@@ -1,5 +1,5 @@
-import { ENGINE_REVISION, MODES, SECOND } from '../../../src/engine/index.ts';
-import type { Intervention, Run } from '../../../src/engine/index.ts';
+import { ENGINE_REVISION, MODES, SECOND } from '../../../src/engine/internal.ts';
+import type { Intervention, Run } from '../../../src/engine/internal.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { SeededRandom } from '../../../src/engine/swarm/dice.ts';
 

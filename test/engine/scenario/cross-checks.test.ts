@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { builtIn, parseScenario } from '../../../src/engine/index.ts';
-import type { ProblemKind, Scenario } from '../../../src/engine/index.ts';
+import { builtIn, parseScenario } from '../../../src/engine/internal.ts';
+import type { ProblemKind, Scenario } from '../../../src/engine/internal.ts';
 import { openLoop } from '../scenarios.ts';
 
 const ACCESS = { kind: 'constant', micros: 1000 } as const;

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import { syncComparedRun } from '../../../src/app/compare/sync-run.ts';
 import { draftFromRun } from '../../../src/app/my-work/draft.ts';
-import { resolveScenario } from '../../../src/engine/index.ts';
-import { escapedFault } from '../../../src/engine/internal.ts';
+import { resolveScenario, escapedFault } from '../../../src/engine/internal.ts';
 import { packRun } from '../../../src/formats/link/runs.ts';
 import { command } from '../../cli/command.ts';
 import { PLACES, onLayout } from '../layouts.ts';

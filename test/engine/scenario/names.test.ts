@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { builtIn, nameProblem, parseScenario } from '../../../src/engine/index.ts';
+import { builtIn, nameProblem, parseScenario } from '../../../src/engine/internal.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import { problemsOf } from '../../../src/app/my-work/draft.ts';
 import { firstRun } from '../../../src/formats/scenario/run-file.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { builtIn, resolveScenario } from '../../../src/engine/index.ts';
-import type { Setting } from '../../../src/engine/index.ts';
+import { builtIn, resolveScenario } from '../../../src/engine/internal.ts';
+import type { Setting } from '../../../src/engine/internal.ts';
 import { focusOf } from '../../../src/worker/shared/focus.ts';
 import { SECOND, ms, runOf, simulated } from '../runs.ts';
 

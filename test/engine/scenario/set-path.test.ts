@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { simulate } from '../../../src/cli/simulate.ts';
 import { simulateRun } from '../../../src/cli/report.ts';
-import { resolveScenario, respelledRun } from '../../../src/engine/index.ts';
-import type { Run, Scenario, Setting } from '../../../src/engine/index.ts';
+import { resolveScenario, respelledRun } from '../../../src/engine/internal.ts';
+import type { Run, Scenario, Setting } from '../../../src/engine/internal.ts';
 import type { TimelineEntry } from '../../../src/engine/scenario/types.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import { renameInStrategies } from '../../../src/features/editor/draft/strategies.ts';

@@ -4,8 +4,8 @@ import {
   resolveScenario,
   scenarioProblems,
   writtenScenario,
-} from '../../../src/engine/index.ts';
-import type { Run, Setting } from '../../../src/engine/index.ts';
+} from '../../../src/engine/internal.ts';
+import type { Run, Setting } from '../../../src/engine/internal.ts';
 import { merging } from '../../../src/engine/systems/merging/scenario.ts';
 import { trains } from '../../../src/engine/systems/trains/scenario.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';

@@ -1,8 +1,8 @@
 import { array, assert, integer, property } from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { runOf, SECOND, simulated } from '../runs.ts';
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { Mode, Run, Simulation } from '../../../src/engine/index.ts';
+import { createSimulation } from '../../../src/engine/internal.ts';
+import type { Mode, Run, Simulation } from '../../../src/engine/internal.ts';
 import { drawsAndRequests } from '../draws.ts';
 
 const MODES: readonly Mode[] = ['cp', 'ap', 'tunable'];

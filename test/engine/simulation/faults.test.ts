@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bothWays, runOf, SECOND, simulated } from '../runs.ts';
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { Intervention, Mode, Run, Simulation } from '../../../src/engine/index.ts';
+import { createSimulation } from '../../../src/engine/internal.ts';
+import type { Intervention, Mode, Run, Simulation } from '../../../src/engine/internal.ts';
 import { MUMBAI_FIBRES, MUMBAI_SITES } from '../../../src/engine/scenario/library/mumbai.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import { forAll } from '../../for-all.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { interventionWarningsOf } from '../../../src/cli/warnings.ts';
-import type { Intervention, ServiceSettings } from '../../../src/engine/index.ts';
+import type { Intervention, ServiceSettings } from '../../../src/engine/internal.ts';
 import { CLI_WORDS } from '../../../src/i18n/cli/index.ts';
 import { ms, outage, partition, simulated, switchTo } from '../runs.ts';
 import { HOSTS, isolation, pays, reported, triangle } from '../small.ts';

@@ -3,9 +3,12 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { layoutChanges, offeredLayouts } from '../../../src/app/run/layouts.ts';
 import { tuned } from '../../../src/app/run/tuning.ts';
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { Run, Simulation } from '../../../src/engine/index.ts';
-import { repairInterventions, replicaLayoutOf } from '../../../src/engine/internal.ts';
+import {
+  createSimulation,
+  repairInterventions,
+  replicaLayoutOf,
+} from '../../../src/engine/internal.ts';
+import type { Run, Simulation } from '../../../src/engine/internal.ts';
 import { createLayoutMeasurer } from '../../../src/worker/run/layout-rows.ts';
 import { ISLAND, SECOND, ms, pay, simulated, valueOf } from '../runs.ts';
 import {

@@ -1,7 +1,13 @@
 import { expect, test } from 'vitest';
-import { missingIn } from '../../../src/engine/index.ts';
+import type {
+  Intervention,
+  Mode,
+  Run,
+  Scenario,
+  Simulation,
+} from '../../../src/engine/internal.ts';
+import { missingIn } from '../../../src/engine/money/missing.ts';
 import { MERGING } from '../../../src/engine/systems/merging/index.ts';
-import type { Intervention, Mode, Run, Scenario, Simulation } from '../../../src/engine/index.ts';
 import { ms, simulationOf, switchTo, update } from '../runs.ts';
 
 const merging = MERGING.scenario;

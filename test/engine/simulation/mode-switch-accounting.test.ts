@@ -4,8 +4,8 @@
  */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { amountOf, createSimulation } from '../../../src/engine/index.ts';
-import type { Intervention, Mode, Simulation } from '../../../src/engine/index.ts';
+import { amountOf, createSimulation } from '../../../src/engine/internal.ts';
+import type { Intervention, Mode, Simulation } from '../../../src/engine/internal.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { check, ISLAND, ms, outage, partition, pay, runOf, simulated, switchTo } from '../runs.ts';
 import { forAll } from '../../for-all.ts';

@@ -1,14 +1,14 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { composeSimulation, createSimulation } from '../../../src/engine/index.ts';
+import { composeSimulation, createSimulation } from '../../../src/engine/internal.ts';
 import type {
   Intervention,
   Mode,
-  Observer,
   OperationRecord,
   Run,
   Simulation,
-} from '../../../src/engine/index.ts';
+} from '../../../src/engine/internal.ts';
+import type { Observer } from '../../../src/engine/kernel/ports.ts';
 import type { DynamoState } from '../../../src/engine/protocol/dynamo/types.ts';
 import type { RaftState } from '../../../src/engine/protocol/raft/state.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';

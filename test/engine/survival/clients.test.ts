@@ -1,5 +1,4 @@
 import { expect, test, vi } from 'vitest';
-import type { Run } from '../../../src/engine/index.ts';
 import {
   adviceOf,
   alternativesTo,
@@ -8,7 +7,7 @@ import {
   layoutChangesFor,
   planLayoutChange,
 } from '../../../src/engine/internal.ts';
-import type { FailureFamily } from '../../../src/engine/internal.ts';
+import type { Run, FailureFamily } from '../../../src/engine/internal.ts';
 import { searchForBreak } from '../../../src/engine/operate/break.ts';
 import { findChange } from '../../../src/engine/survival/change.ts';
 import { measureFamily } from '../../../src/engine/survival/measure.ts';

@@ -1,7 +1,7 @@
 /** Writes a layout as a scenario for the battery. Its sites are `s0`, `s1`…, and their machines `s0-1`, `s0-2`… */
 import { firstRun } from '../../../src/formats/scenario/run-file.ts';
-import type { Run, Scenario } from '../../../src/engine/index.ts';
 import { survivalTasks } from '../../../src/engine/internal.ts';
+import type { Run, Scenario } from '../../../src/engine/internal.ts';
 import { measureFamily } from '../../../src/engine/survival/measure.ts';
 import { shop } from '../operate/shop.ts';
 import { SECOND, ms } from '../runs.ts';

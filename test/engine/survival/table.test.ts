@@ -1,5 +1,4 @@
 import { describe, expect, test, vi } from 'vitest';
-import type { Run } from '../../../src/engine/index.ts';
 import {
   goalStatusOf,
   planLayoutChange,
@@ -7,7 +6,7 @@ import {
   survivalSubjectOf,
   survivalTasks,
 } from '../../../src/engine/internal.ts';
-import type { FailureFamily } from '../../../src/engine/internal.ts';
+import type { Run, FailureFamily } from '../../../src/engine/internal.ts';
 import { findChange } from '../../../src/engine/survival/change.ts';
 import { measureFamily } from '../../../src/engine/survival/measure.ts';
 import { rupeeLines } from '../../../src/formats/report/decision/parts.ts';

@@ -4,9 +4,9 @@ import {
   DEFAULT_PROFILE,
   createSimulation,
   scenarioProblems,
-  trySeed,
-} from '../../../src/engine/index.ts';
-import type { Mode } from '../../../src/engine/index.ts';
+} from '../../../src/engine/internal.ts';
+import type { Mode } from '../../../src/engine/internal.ts';
+import { trySeed } from '../../../src/engine/swarm/swarm.ts';
 import { nakamotoProtocol } from '../../../src/engine/protocol/nakamoto/nakamoto.ts';
 import { tendermintProtocol } from '../../../src/engine/protocol/tendermint/tendermint.ts';
 import { replayChain } from '../../../src/engine/swarm/blocks.ts';

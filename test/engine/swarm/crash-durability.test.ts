@@ -9,7 +9,7 @@ import type {
   Run,
   Scenario,
   Simulation,
-} from '../../../src/engine/index.ts';
+} from '../../../src/engine/internal.ts';
 import type { Observer } from '../../../src/engine/kernel/ports.ts';
 import { uniformInteger, KeyedRandom, purpose } from '../../../src/engine/kernel/random.ts';
 import { ordinalOf } from '../../../src/engine/model.ts';

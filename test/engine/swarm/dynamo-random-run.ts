@@ -1,7 +1,7 @@
 /** A random Dynamo run. At REPAIRED_AT all faults heal and clients stop, leaving time to converge. */
 import { SECOND, simulated } from '../runs.ts';
 import { mix32 } from '../../../src/engine/causality/hash.ts';
-import type { DynamoScenarioSettings } from '../../../src/engine/index.ts';
+import type { DynamoScenarioSettings } from '../../../src/engine/protocol/dynamo/settings-schema.ts';
 import { mumbaiIslandCut } from '../../../src/engine/scenario/library/mumbai-island-cut.ts';
 import type { Simulation } from '../../../src/engine/simulation/simulation.ts';
 import type { Intervention, Scenario } from '../../../src/engine/scenario/types.ts';

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import type { DynamoScenarioSettings } from '../../../src/engine/index.ts';
+import type { DynamoScenarioSettings } from '../../../src/engine/protocol/dynamo/settings-schema.ts';
 import { parseRun, scenarioProblems } from '../../../src/engine/scenario/schema.ts';
 import type { ConsistencyLevelName, Scenario } from '../../../src/engine/scenario/types.ts';
 import { BUGS } from '../../../src/engine/swarm/bugs.ts';

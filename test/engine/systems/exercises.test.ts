@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { OPENING_SEED } from '../../../src/app/run/first-run.ts';
-import { resolveScenario } from '../../../src/engine/index.ts';
 import {
+  resolveScenario,
   BUILT_IN_SYSTEMS,
   builtInSystem,
   freeRunOf,

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { resolveScenario } from '../../../src/engine/index.ts';
-import type { Run, Scenario } from '../../../src/engine/index.ts';
 import {
+  resolveScenario,
   BUILT_IN_SYSTEMS,
   loadText,
   systemOf,
   textIn,
   withoutVariant,
 } from '../../../src/engine/internal.ts';
+import type { Run, Scenario } from '../../../src/engine/internal.ts';
 import { firstRun } from '../../../src/formats/scenario/run-file.ts';
 import { systemText } from '../../../src/formats/scenario/system-file.ts';
 import { playableRun } from '../../../src/engine/systems/playable-run.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { resolveScenario } from '../../../src/engine/index.ts';
 import {
+  resolveScenario,
   BUILT_IN_SYSTEMS,
   TOPICS,
   allColumns,

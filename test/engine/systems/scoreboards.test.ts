@@ -1,8 +1,13 @@
 import { expect, it } from 'vitest';
 import { SECOND } from '../runs.ts';
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { OperationRecord, Simulation } from '../../../src/engine/index.ts';
-import { BUILT_IN_SYSTEMS, casesOf, evaluate, runOf } from '../../../src/engine/internal.ts';
+import {
+  createSimulation,
+  BUILT_IN_SYSTEMS,
+  casesOf,
+  evaluate,
+  runOf,
+} from '../../../src/engine/internal.ts';
+import type { OperationRecord, Simulation } from '../../../src/engine/internal.ts';
 import { CASES_MAX } from '../../../src/engine/reading/cases.ts';
 import { isRegisterAt } from '../../../src/engine/scenario/key-operations.ts';
 import type { Setup } from '../../../src/engine/systems/system.ts';

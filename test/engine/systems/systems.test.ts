@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { borneOut, resolveScenario } from '../../../src/engine/index.ts';
 import {
+  borneOut,
+  resolveScenario,
   BUILT_IN_SYSTEMS,
   distinct,
   measureClaims,

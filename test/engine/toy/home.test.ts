@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { composeSimulation, overall } from '../../../src/engine/index.ts';
-import type { Intervention, Mode, Run, Simulation } from '../../../src/engine/index.ts';
+import { composeSimulation, overall } from '../../../src/engine/internal.ts';
+import type { Intervention, Mode, Run, Simulation } from '../../../src/engine/internal.ts';
 import { MODE_PRESETS } from '../../../src/engine/protocol/modes.ts';
 import { fullEngineParts } from '../../../src/engine/simulation/parts.ts';
 import type { FullEngineParts } from '../../../src/engine/simulation/plain-parts.ts';

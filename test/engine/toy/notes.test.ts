@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { composeSimulation } from '../../../src/engine/index.ts';
-import type { Intervention, Mode, Run, Simulation } from '../../../src/engine/index.ts';
+import { composeSimulation } from '../../../src/engine/internal.ts';
+import type { Intervention, Mode, Run, Simulation } from '../../../src/engine/internal.ts';
 import { kindsAmong } from '../../../src/engine/scenario/kinds.ts';
 import { fullEngineParts } from '../../../src/engine/simulation/parts.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { builtIn } from '../../../src/engine/index.ts';
-import type { Intervention, Mode, Run } from '../../../src/engine/index.ts';
+import { builtIn } from '../../../src/engine/internal.ts';
+import type { Intervention, Mode, Run } from '../../../src/engine/internal.ts';
 import { initialSummary } from '../../../src/app/run/initial.ts';
 import { headlineOf } from '../../../src/features/compare/headline.ts';
 import { loadCompareMessages } from '../../../src/i18n/compare/load.ts';

@@ -1,6 +1,6 @@
 import { act, fireEvent, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { BUILT_IN, needsLog } from '../../../src/engine/index.ts';
+import { BUILT_IN, needsLog } from '../../../src/engine/internal.ts';
 import { removeEntity } from '../../../src/features/editor/draft/edits.ts';
 import { problemsOf } from '../../../src/app/my-work/draft.ts';
 import {

@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MUMBAI } from '../../../src/map/atlas/mumbai.ts';
-import type { MessageName } from '../../../src/engine/index.ts';
+import type { MessageName } from '../../../src/engine/internal.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { groupHostPairs } from '../../../src/features/faults/group-pairs.ts';
 import { interventionStatusText } from '../../../src/wording/intervention-text.ts';

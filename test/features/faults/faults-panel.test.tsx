@@ -2,7 +2,7 @@ import { fireEvent, waitFor, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { loadWords } from '../../../src/i18n/load.ts';
 import { mapModel } from '../../../src/screen/map/map-model.ts';
-import type { Faults } from '../../../src/engine/index.ts';
+import type { Faults } from '../../../src/engine/internal.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
 import { share } from '../../../src/i18n/faults/amounts.ts';
 import { renderFreePlay } from '../../shell/render-app.tsx';

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
-import { builtIn, scenesOf } from '../../../src/engine/index.ts';
-import type { Intervention, Mode } from '../../../src/engine/index.ts';
-import { SECOND } from '../../../src/engine/internal.ts';
+import { builtIn, scenesOf, SECOND } from '../../../src/engine/internal.ts';
+import type { Intervention, Mode } from '../../../src/engine/internal.ts';
 import {
   EMPTY_DRAFT,
   judgedSample,

@@ -1,6 +1,6 @@
 import { act, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import type { Change } from '../../../src/engine/index.ts';
+import type { Change } from '../../../src/engine/internal.ts';
 import { renderStage } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
 import { click } from '../../shell/user.ts';

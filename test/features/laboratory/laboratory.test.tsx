@@ -1,6 +1,6 @@
 import { act, fireEvent, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { EXPERIMENTS, customExperiment } from '../../../src/engine/index.ts';
+import { EXPERIMENTS, customExperiment } from '../../../src/engine/internal.ts';
 import { laboratoryOf } from '../../../src/features/laboratory/state.ts';
 import { printedText, subjectText } from '../../../src/features/laboratory/texts.ts';
 import { measureExperiment } from '../../../src/worker/tasks/experiment.ts';

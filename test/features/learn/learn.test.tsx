@@ -1,6 +1,6 @@
 import { act, screen } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import type { Lesson } from '../../../src/engine/index.ts';
+import type { Lesson } from '../../../src/engine/internal.ts';
 import { FinishedLessons } from '../../../src/app/lesson/finished.ts';
 import { en as course } from '../../../src/views/course/text/en.ts';
 import { NUMBERED, builtInLesson, stopsOf } from '../../../src/app/lesson/talks.ts';

@@ -1,8 +1,7 @@
 import { act, fireEvent } from '@testing-library/react';
 import { vi } from 'vitest';
-import type { Lesson } from '../../../src/engine/index.ts';
+import type { Lesson, Language } from '../../../src/engine/internal.ts';
 import { lessonsOf } from '../../../src/app/lesson/lessons.ts';
-import type { Language } from '../../../src/engine/internal.ts';
 import { loadLearn } from '../../../src/views/lessons/text/load.ts';
 import type { AppHarness } from '../../app/app-harness.ts';
 import { renderApp } from '../../shell/render-app.tsx';

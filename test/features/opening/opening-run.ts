@@ -1,5 +1,5 @@
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { Intervention, Mode, Run } from '../../../src/engine/index.ts';
+import { createSimulation } from '../../../src/engine/internal.ts';
+import type { Intervention, Mode, Run } from '../../../src/engine/internal.ts';
 import type { RunCheckpoint } from '../../../src/worker/shared/messages.ts';
 import { ISLAND, pay, runOf } from '../../engine/runs.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';

@@ -1,7 +1,7 @@
 import { act, screen } from '@testing-library/react';
 import { expect, it, onTestFinished } from 'vitest';
 import { currentLessonPlace } from '../../../src/app/player/guided.ts';
-import { scenesOf } from '../../../src/engine/index.ts';
+import { scenesOf } from '../../../src/engine/internal.ts';
 import type { Language } from '../../../src/engine/internal.ts';
 import { feature } from '../../../src/features/questions/feature.ts';
 import { en } from '../../../src/i18n/questions/en.ts';

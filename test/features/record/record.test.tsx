@@ -1,7 +1,7 @@
 import { act, fireEvent, screen, waitFor } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { parseLesson, scenesOf, walkLesson } from '../../../src/engine/index.ts';
-import type { Lesson } from '../../../src/engine/index.ts';
+import { parseLesson, scenesOf, walkLesson } from '../../../src/engine/internal.ts';
+import type { Lesson } from '../../../src/engine/internal.ts';
 import { isRecording } from '../../../src/app/player/guided.ts';
 import { readDemo } from '../../../src/features/record/demo-file.ts';
 import { recorderOf } from '../../../src/features/record/recorder.ts';

@@ -1,8 +1,7 @@
 /** Reads and drives a system's page. Queries go by selector, because those by role are too slow to poll. */
 import { act, fireEvent, waitFor } from '@testing-library/react';
 import { expect } from 'vitest';
-import type { Micros } from '../../../src/engine/index.ts';
-import type { DemoPlan } from '../../../src/engine/internal.ts';
+import type { Micros, DemoPlan } from '../../../src/engine/internal.ts';
 import { storyOf } from '../../../src/views/systems/story.ts';
 import { isShown } from '../../app/app-harness.ts';
 import type { RenderedApp } from '../../shell/render-app.tsx';

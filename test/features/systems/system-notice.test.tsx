@@ -1,8 +1,7 @@
 import { screen } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
-import { mumbai } from '../../../src/engine/index.ts';
-import type { Scenario } from '../../../src/engine/index.ts';
-import type { Language } from '../../../src/engine/internal.ts';
+import { mumbai } from '../../../src/engine/internal.ts';
+import type { Scenario, Language } from '../../../src/engine/internal.ts';
 import { firstRun } from '../../../src/formats/scenario/run-file.ts';
 import { encodeLink } from '../../../src/formats/link/link.ts';
 import { openText } from '../../../src/app/persistence/documents.ts';

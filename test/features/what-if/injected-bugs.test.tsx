@@ -1,7 +1,7 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { BUGS, builtIn, type Run } from '../../../src/engine/index.ts';
-import { isSafeguardBug } from '../../../src/engine/internal.ts';
+import { BUGS, builtIn, isSafeguardBug } from '../../../src/engine/internal.ts';
+import type { Run } from '../../../src/engine/internal.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
 import { en as words } from '../../../src/i18n/en.ts';
 import { LiveMap } from '../../../src/screen/map/map-wiring.tsx';

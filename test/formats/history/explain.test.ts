@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { operationsOf } from '../../../src/engine/index.ts';
-import type { Witness } from '../../../src/engine/index.ts';
+import { operationsOf } from '../../../src/engine/internal.ts';
+import type { Witness } from '../../../src/engine/internal.ts';
 import { explainHistory, explainUnproven } from '../../../src/formats/history/explain.ts';
 import { judgeRecord } from '../../../src/formats/history/check.ts';
 import { loadRecords } from '../../../src/i18n/history-io/load.ts';

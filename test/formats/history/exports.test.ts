@@ -10,8 +10,8 @@ import {
   MODES,
   resolveScenario,
   STRATEGY,
-} from '../../../src/engine/index.ts';
-import type { Intervention, Run, Simulation } from '../../../src/engine/index.ts';
+} from '../../../src/engine/internal.ts';
+import type { Intervention, Run, Simulation } from '../../../src/engine/internal.ts';
 import { judgeRecord } from '../../../src/formats/history/check.ts';
 import { runText } from '../../../src/formats/history/run-histories.ts';
 import { explainedReportOfRun } from '../../../src/worker/check/explained-report.ts';

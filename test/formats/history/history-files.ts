@@ -1,5 +1,9 @@
 import * as fc from 'fast-check';
-import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../../src/engine/index.ts';
+import type {
+  RecordedEvent,
+  RecordedHistory,
+  RecordedModel,
+} from '../../../src/engine/internal.ts';
 import { judgeRecord } from '../../../src/formats/history/check.ts';
 import type { JudgedRecord } from '../../../src/formats/history/check.ts';
 import { RecordReader } from '../../../src/formats/history/reader.ts';

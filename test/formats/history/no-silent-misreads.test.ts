@@ -4,8 +4,8 @@
  */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { operationsOf } from '../../../src/engine/index.ts';
-import type { RecordedEvent } from '../../../src/engine/index.ts';
+import { operationsOf } from '../../../src/engine/internal.ts';
+import type { RecordedEvent } from '../../../src/engine/internal.ts';
 import { judgeRecord } from '../../../src/formats/history/check.ts';
 import { isLinearizablePlain } from '../../engine/checker/search/plain-search.ts';
 import { recordedFrom } from '../../engine/checker/random-histories.ts';

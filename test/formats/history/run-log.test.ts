@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { Flight, Observer, Run } from '../../../src/engine/index.ts';
+import { createSimulation } from '../../../src/engine/internal.ts';
+import type { Flight, Run } from '../../../src/engine/internal.ts';
+import type { Observer } from '../../../src/engine/kernel/ports.ts';
 import { RunLog } from '../../../src/formats/history/run-log.ts';
 import { runWith } from '../../features/opening/opening-run.ts';
 

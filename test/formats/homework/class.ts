@@ -1,7 +1,6 @@
 /** A task and a class's answers, whose verdicts follow from how each was made. */
-import { builtIn, scenesOf } from '../../../src/engine/index.ts';
-import type { Exercise, Intervention, Lesson, Run } from '../../../src/engine/index.ts';
-import { SECOND, TRAFFIC } from '../../../src/engine/internal.ts';
+import { builtIn, scenesOf, SECOND, TRAFFIC } from '../../../src/engine/internal.ts';
+import type { Exercise, Intervention, Lesson, Run } from '../../../src/engine/internal.ts';
 import type { GradeReason } from '../../../src/formats/homework/grade.ts';
 import type { HomeworkVerdict } from '../../../src/formats/homework/results.ts';
 import { taskAddress } from '../../../src/formats/homework/task.ts';

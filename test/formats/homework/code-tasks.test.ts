@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { loadSandbox } from '../../../src/engine/index.ts';
 import { CHALLENGES } from '../../../src/engine/internal.ts';
+import { loadSandbox } from '../../../src/engine/index.ts';
 import { batchesOf } from '../../../src/formats/homework/batches.ts';
 import { gradeBatch } from '../../../src/formats/homework/grade.ts';
 import {

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { LESSON_LIMITS, parseLesson } from '../../../src/engine/index.ts';
+import { LESSON_LIMITS, parseLesson } from '../../../src/engine/internal.ts';
 import { gradedRows, resultsCsv } from '../../../src/formats/homework/results.ts';
 import { SUBMISSION_LIMITS, readSubmissions } from '../../../src/formats/homework/submissions.ts';
 import {

@@ -6,8 +6,7 @@ import { aliasTable } from '../../../src/cli/reference/aliases.ts';
 import { readLessonText } from '../../../src/app/lesson/links.ts';
 import { openText } from '../../../src/app/persistence/documents.ts';
 import { simulate } from '../../../src/cli/simulate.ts';
-import { mumbai } from '../../../src/engine/index.ts';
-import { DEFAULT_DECISION } from '../../../src/engine/internal.ts';
+import { mumbai, DEFAULT_DECISION } from '../../../src/engine/internal.ts';
 import {
   DECISION_ALIASES,
   LESSON_ALIASES,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LIMITS, mumbai } from '../../../src/engine/index.ts';
+import { LIMITS, mumbai } from '../../../src/engine/internal.ts';
 import { overlongList } from '../../../src/formats/scenario/overlong.ts';
 import { readRunFile } from '../../../src/formats/scenario/run-file.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { BUILT_IN, LIMITS, mumbai, parseScenario } from '../../../src/engine/index.ts';
-import type { Scenario } from '../../../src/engine/index.ts';
+import { BUILT_IN, LIMITS, mumbai, parseScenario } from '../../../src/engine/internal.ts';
+import type { Scenario } from '../../../src/engine/internal.ts';
 import { decoded } from '../../../src/formats/scenario/decode.ts';
 import { readJson } from '../../../src/formats/scenario/json.ts';
 import { readRunFile } from '../../../src/formats/scenario/run-file.ts';

@@ -1,7 +1,7 @@
 //
 import { describe, expect, it, vi } from 'vitest';
-import { createSimulation, ENGINE_REVISION } from '../../../src/engine/index.ts';
-import type { LogEvent, Happening, Intervention, Mode, Run } from '../../../src/engine/index.ts';
+import { createSimulation, ENGINE_REVISION } from '../../../src/engine/internal.ts';
+import type { LogEvent, Happening, Intervention, Mode, Run } from '../../../src/engine/internal.ts';
 import { CALL_NOTES, DYNAMO_NOTES, RAFT_NOTES } from '../../trace/notes.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { compareDefaults } from '../../../src/app/run/as-shipped.ts';

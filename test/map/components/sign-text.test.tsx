@@ -1,6 +1,6 @@
 import { render } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import type { DisplayValue } from '../../../src/engine/index.ts';
+import type { DisplayValue } from '../../../src/engine/internal.ts';
 import { MUMBAI } from '../../../src/map/atlas/mumbai.ts';
 import { displayValueText, signText } from '../../../src/kit/value-text.ts';
 import { MapStage } from '../../../src/map/components/map-stage.tsx';

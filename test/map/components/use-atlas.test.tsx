@@ -1,7 +1,7 @@
 import { renderHook, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { Mode } from '../../../src/engine/index.ts';
+import { createSimulation } from '../../../src/engine/internal.ts';
+import type { Mode } from '../../../src/engine/internal.ts';
 import { useAtlas } from '../../../src/map/components/use-atlas.ts';
 import { runOf } from '../../engine/runs.ts';
 

@@ -12,16 +12,25 @@ import { NOTHING_SAVED } from '../../../src/app/persistence/saved.ts';
 import { guidedAt } from '../../../src/app/player/guided.ts';
 import { OPENING_SEED } from '../../../src/app/run/first-run.ts';
 import { initialState } from '../../../src/app/run/initial.ts';
-import { LESSONS, createSimulation, resolveScenario, scenesOf } from '../../../src/engine/index.ts';
-import type { Intervention, Lesson, Run, Scenario, Simulation } from '../../../src/engine/index.ts';
 import {
+  LESSONS,
+  createSimulation,
+  resolveScenario,
+  scenesOf,
   BUILT_IN_SYSTEMS,
   CLASSIC_SCENES,
   loadText,
   planDemo,
   replicaLayoutOf,
 } from '../../../src/engine/internal.ts';
-import type { SystemText } from '../../../src/engine/internal.ts';
+import type {
+  Intervention,
+  Lesson,
+  Run,
+  Scenario,
+  Simulation,
+  SystemText,
+} from '../../../src/engine/internal.ts';
 import { lessonAtlas, storyAtlas } from '../../../src/views/story/story-atlas.ts';
 import { loadBlockWords } from '../../../src/i18n/blocks/load.ts';
 import { wordsAbout } from '../../../src/i18n/datatypes/page/index.ts';

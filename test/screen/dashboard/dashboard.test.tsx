@@ -3,8 +3,8 @@ import { act, fireEvent, screen, within, waitFor } from '@testing-library/react'
 import { describe, expect, test, vi } from 'vitest';
 import type { RunReport } from '../../../src/cli/report.ts';
 import { simulate } from '../../../src/cli/simulate.ts';
-import { builtIn, createSimulation } from '../../../src/engine/index.ts';
-import type { Availability, Intervention, Mode, Run } from '../../../src/engine/index.ts';
+import { builtIn, createSimulation } from '../../../src/engine/internal.ts';
+import type { Availability, Intervention, Mode, Run } from '../../../src/engine/internal.ts';
 import { Alternatives } from '../../../src/app/compare/alternatives.ts';
 import { availabilitySteps, divergenceSteps } from '../../../src/wording/chart-series.ts';
 import { availabilityGrade, availabilityText } from '../../../src/wording/figures.ts';

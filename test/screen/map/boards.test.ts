@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../../src/engine/index.ts';
+import {
+  createSimulation,
+  builtInSystem,
+  loadText,
+  planDemo,
+} from '../../../src/engine/internal.ts';
 import { partitionedTrains } from '../../engine/systems/trains-run.ts';
 import { NOTHING_SAVED } from '../../../src/app/persistence/saved.ts';
 import { OPENING_SEED } from '../../../src/app/run/first-run.ts';
@@ -10,7 +15,6 @@ import type { MapState } from '../../../src/screen/map/map-model.ts';
 import { wordsAbout } from '../../../src/i18n/datatypes/page/index.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../../src/i18n/load.ts';
 import type { Language } from '../../../src/i18n/load.ts';
-import { builtInSystem, loadText, planDemo } from '../../../src/engine/internal.ts';
 import { personInitial } from '../../../src/i18n/names.ts';
 import { takePicture } from '../../../src/worker/run/picture.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';

@@ -1,6 +1,7 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { describe, expect, test, vi } from 'vitest';
-import type { Intervention, Mode } from '../../../src/engine/index.ts';
+import { scenesOf } from '../../../src/engine/internal.ts';
+import type { Intervention, Mode } from '../../../src/engine/internal.ts';
 import type { SignModel } from '../../../src/map/render/map-model.ts';
 import { builtInLesson } from '../../../src/app/lesson/talks.ts';
 import { createFrameSource } from '../../../src/screen/map/frame-source.ts';
@@ -12,7 +13,6 @@ import { LANGUAGE_CHOICES } from '../../../src/i18n/load.ts';
 import { takePicture } from '../../../src/worker/run/picture.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { find, get, press } from '../../shell/user.ts';
-import { scenesOf } from '../../../src/engine/index.ts';
 import { compileLessonStep } from '../../../src/app/lesson/lesson-steps.ts';
 import type { Guided } from '../../../src/app/player/script.ts';
 import { appAt, modelOf, show } from '../../map/paused-map.tsx';

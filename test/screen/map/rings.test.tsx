@@ -1,7 +1,7 @@
 import { screen } from '@testing-library/react';
 import { describe, expect, test } from 'vitest';
 import type { State } from '../../../src/app/state/state.ts';
-import type { Intervention, RaftInspection } from '../../../src/engine/index.ts';
+import type { Intervention, RaftInspection } from '../../../src/engine/internal.ts';
 import { en } from '../../../src/i18n/en.ts';
 import { createFrameSource } from '../../../src/screen/map/frame-source.ts';
 import { ringsOf } from '../../../src/screen/map/rings.ts';

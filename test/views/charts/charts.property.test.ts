@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SECOND, simulated } from '../../engine/runs.ts';
-import { createSimulation, ENGINE_REVISION } from '../../../src/engine/index.ts';
-import type { Intervention, Mode, Run } from '../../../src/engine/index.ts';
+import { createSimulation, ENGINE_REVISION } from '../../../src/engine/internal.ts';
+import type { Intervention, Mode, Run } from '../../../src/engine/internal.ts';
 import { bandsOf } from '../../../src/views/charts/bands.ts';
 import { closedByColumn, columnAt, columnsOf } from '../../../src/views/charts/buckets.ts';
 import { faultStripRows, plotOf } from '../../../src/features/inspect/metrics/charts/plot.ts';

@@ -1,14 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { act, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import type { Intervention } from '../../../src/engine/index.ts';
 import {
   BUILT_IN_SYSTEMS,
   builtInSystem,
   loadText,
   mechanismTextKeys,
 } from '../../../src/engine/internal.ts';
-import type { Mechanism } from '../../../src/engine/internal.ts';
+import type { Intervention, Mechanism } from '../../../src/engine/internal.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { scenarioCarrying } from '../../../src/engine/systems/carried.ts';
 import { defaultMechanism } from '../../../src/views/mechanism/default-mechanism.ts';

@@ -2,7 +2,7 @@
 import { cleanup, render } from '@testing-library/react';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Intervention, Mode, OperationRecord } from '../../../src/engine/index.ts';
+import type { Intervention, Mode, OperationRecord } from '../../../src/engine/internal.ts';
 import { MUMBAI_CUTS } from '../../../src/engine/scenario/library/mumbai.ts';
 import { explainedIn, splitIn } from '../../../src/views/proof/explained.ts';
 import { explainOverwrite, explainSplit } from '../../../src/views/proof/balances.ts';

@@ -1,7 +1,7 @@
 /** Over drawn runs, See why explains what the caption announces, in a sentence and a picture that agree. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Intervention, Mode } from '../../../src/engine/index.ts';
+import type { Intervention, Mode } from '../../../src/engine/internal.ts';
 import { explainedIn } from '../../../src/views/proof/explained.ts';
 import { overwriteOf } from '../../../src/views/proof/overwrite.ts';
 import { runProof } from '../../../src/features/inspect/why/proof/run-proof.ts';

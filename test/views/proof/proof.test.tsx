@@ -1,7 +1,7 @@
 import { render, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import { judgeLinearizable } from '../../../src/engine/index.ts';
-import type { FoundViolation, OperationRecord, Simulation } from '../../../src/engine/index.ts';
+import { judgeLinearizable } from '../../../src/engine/internal.ts';
+import type { FoundViolation, OperationRecord, Simulation } from '../../../src/engine/internal.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { judgeRecord } from '../../../src/formats/history/check.ts';
 import { runHistories } from '../../../src/formats/history/run-histories.ts';

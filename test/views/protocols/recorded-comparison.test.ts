@@ -1,8 +1,8 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { resolveScenario, scenarioModelCard } from '../../../src/engine/index.ts';
-import type { Mode } from '../../../src/engine/index.ts';
+import { resolveScenario, scenarioModelCard } from '../../../src/engine/internal.ts';
+import type { Mode } from '../../../src/engine/internal.ts';
 import { duration, span } from '../../../src/i18n/format.ts';
 import { loadInside } from '../../../src/i18n/inspector/load.ts';
 import { PROTOCOL_UI } from '../../../src/views/protocols/index.ts';

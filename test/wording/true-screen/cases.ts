@@ -1,6 +1,6 @@
 /** Random free play: a layout, a mode, R and W, and up to four faults or repairs. */
 import * as fc from 'fast-check';
-import type { Intervention, Mode, Run, Scenario, Setting } from '../../../src/engine/index.ts';
+import type { Intervention, Mode, Run, Scenario, Setting } from '../../../src/engine/internal.ts';
 import { SECOND, ms, runOf, simulationOf } from '../../engine/runs.ts';
 
 const perPlace = (places: number) =>

@@ -1,8 +1,8 @@
 /** Whatever run a link holds, its story is short and true, ends where the link does, and makes a demo of that run. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Micros, Run } from '../../../src/engine/index.ts';
 import { scenesOfDemo } from '../../../src/engine/internal.ts';
+import type { Micros, Run } from '../../../src/engine/internal.ts';
 import { demoOfStory } from '../../../src/features/record/from-story.ts';
 import { hasStory } from '../../../src/features/share/has-story.ts';
 import { countedIn, countsWholeRun } from '../../../src/features/share/story/counted.ts';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { createSimulation, operationId } from '../../../src/engine/index.ts';
-import type { OperationRecord, Run } from '../../../src/engine/index.ts';
+import { createSimulation, operationId } from '../../../src/engine/internal.ts';
+import type { OperationRecord, Run } from '../../../src/engine/internal.ts';
 import { differences, differingOperations } from '../../../src/worker/run/differences.ts';
 import type { ComparedOutcome } from '../../../src/worker/shared/messages.ts';
 import type { HistoryPrefix } from '../../../src/worker/run/differences.ts';

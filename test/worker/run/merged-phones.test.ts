@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SECOND, simulated } from '../../engine/runs.ts';
-import type { ChangeFields, Intervention, Run, Scenario } from '../../../src/engine/index.ts';
+import type { ChangeFields, Intervention, Run, Scenario } from '../../../src/engine/internal.ts';
 import { merging } from '../../../src/engine/systems/merging/scenario.ts';
 import { trains } from '../../../src/engine/systems/trains/scenario.ts';
 import { takePicture } from '../../../src/worker/run/picture.ts';

@@ -1,9 +1,7 @@
 import { expect, it } from 'vitest';
 import { SECOND } from '../../engine/runs.ts';
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { Run, Simulation } from '../../../src/engine/index.ts';
-import { builtInSystem, evaluate, runOf } from '../../../src/engine/internal.ts';
-import type { Reading } from '../../../src/engine/internal.ts';
+import { createSimulation, builtInSystem, evaluate, runOf } from '../../../src/engine/internal.ts';
+import type { Run, Simulation, Reading } from '../../../src/engine/internal.ts';
 import { playableRun } from '../../../src/engine/systems/playable-run.ts';
 import { OtherRunCache } from '../../../src/worker/run/other-runs.ts';
 

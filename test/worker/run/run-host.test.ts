@@ -5,8 +5,8 @@ import {
   createSimulation,
   plainParts,
   plainRaft,
-} from '../../../src/engine/index.ts';
-import type { Run } from '../../../src/engine/index.ts';
+} from '../../../src/engine/internal.ts';
+import type { Run } from '../../../src/engine/internal.ts';
 import { decodeFrame } from '../../../src/worker/shared/frame.ts';
 import type { UntimedIntervention } from '../../../src/worker/shared/messages.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';

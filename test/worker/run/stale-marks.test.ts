@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { Mode } from '../../../src/engine/index.ts';
+import { createSimulation } from '../../../src/engine/internal.ts';
+import type { Mode } from '../../../src/engine/internal.ts';
 import { takePicture } from '../../../src/worker/run/picture.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { ISLAND, pay, runOf, SECOND, simulated } from '../../engine/runs.ts';

@@ -1,6 +1,6 @@
 /** Checks a 200-client run's metrics by recomputing each one from the operation history. */
 import { expect, test } from 'vitest';
-import type { Mode, OperationRecord, Simulation } from '../../../src/engine/index.ts';
+import type { Mode, OperationRecord, Simulation } from '../../../src/engine/internal.ts';
 import { LinearizabilityChecker } from '../../../src/engine/checker/linearizability.ts';
 import { eventsOf } from '../../../src/engine/history/recorder.ts';
 import { answeredRows, sinceCut } from '../../../src/wording/counts.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { builtIn } from '../../../src/engine/index.ts';
-import type { Scenario, ServiceSettings } from '../../../src/engine/index.ts';
+import { builtIn } from '../../../src/engine/internal.ts';
+import type { Scenario, ServiceSettings } from '../../../src/engine/internal.ts';
 import { levelsOf } from '../../../src/worker/shared/groups.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { runOf, simulated } from '../../engine/runs.ts';

@@ -1,8 +1,13 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { EVENT_LOG_LINES } from '../../../src/engine/event-log/event-log.ts';
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { DynamoInspection, LogEvent, Intervention, Run } from '../../../src/engine/index.ts';
+import { createSimulation } from '../../../src/engine/internal.ts';
+import type {
+  DynamoInspection,
+  LogEvent,
+  Intervention,
+  Run,
+} from '../../../src/engine/internal.ts';
 import { FeedReceiver, FeedSender } from '../../../src/worker/shared/feed-delta.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
 import { simulated } from '../../engine/runs.ts';

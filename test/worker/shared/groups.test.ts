@@ -9,7 +9,7 @@ import type {
   Mode,
   Scenario,
   ServiceSettings,
-} from '../../../src/engine/index.ts';
+} from '../../../src/engine/internal.ts';
 import { createSimulation } from '../../../src/engine/run/create.ts';
 import type { Group } from '../../../src/worker/shared/summary-types.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';

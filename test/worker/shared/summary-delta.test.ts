@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { createSimulation, MARK } from '../../../src/engine/index.ts';
+import { createSimulation, MARK } from '../../../src/engine/internal.ts';
 import type {
   FoundViolation,
   Intervention,
@@ -8,7 +8,7 @@ import type {
   OperationRecord,
   Reply,
   Simulation,
-} from '../../../src/engine/index.ts';
+} from '../../../src/engine/internal.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { initialSummary } from '../../../src/app/run/initial.ts';
 import { NUMBERS, Packer, Unpacker } from '../../../src/worker/shared/packed.ts';

@@ -106,7 +106,7 @@ export const CHECKS = {
 } as const satisfies Record<string, Checks>;
 
 /** The circuit breaker opens after five consecutive timeouts. It allows a trial request 5 s after the last timeout. */
-export const BREAKER = { after: 5, pause: 5 * SECOND } as const;
+const BREAKER = { after: 5, pause: 5 * SECOND } as const;
 
 const within = (path: string, values: Readonly<Record<string, number>>): Setting[] =>
   Object.entries(values).map(([name, value]) => ({ path: `services.${path}.${name}`, value }));

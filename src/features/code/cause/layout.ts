@@ -1,6 +1,11 @@
 /** Reads a failing run: its steps and stops in the order of time, and what became of their messages. */
-import type { Micros, Scenario } from '../../../engine/index.ts';
-import type { CauseMessage, CauseStep, FailingRun } from '../../../engine/internal.ts';
+import type {
+  Micros,
+  Scenario,
+  CauseMessage,
+  CauseStep,
+  FailingRun,
+} from '../../../engine/internal.ts';
 
 /** No message takes this long unless it was held back, or its receiver was paused. */
 const DELAYED: Micros = 100_000;

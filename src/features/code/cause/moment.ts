@@ -1,6 +1,11 @@
 /** All replicas as they are after one step of a failing run. */
-import type { Micros, Scenario } from '../../../engine/index.ts';
-import type { CauseStep, FailingRun, SequenceSnapshot } from '../../../engine/internal.ts';
+import type {
+  Micros,
+  Scenario,
+  CauseStep,
+  FailingRun,
+  SequenceSnapshot,
+} from '../../../engine/internal.ts';
 import { lostIn } from './layout.ts';
 
 /** The lanes show this long before the step, and long enough after it for its messages to arrive. */

@@ -1,6 +1,6 @@
 /** A debugger for a failing run. The map, the logs and the lanes all show the step that it is at. */
 import { useRef } from 'react';
-import type { Scenario } from '../../../engine/index.ts';
+import type { Scenario } from '../../../engine/internal.ts';
 import { loadFaultMessages } from '../../../i18n/faults/load.ts';
 import { fineMoment } from '../../../i18n/format.ts';
 import { LinkButton, QuietButton, ToolButton } from '../../../kit/buttons.tsx';

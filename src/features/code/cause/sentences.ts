@@ -1,7 +1,8 @@
 /** A failure and each step of its run in words, for the page and the command line. */
-import type { OperationRecord, Scenario } from '../../../engine/index.ts';
 import { timeLimitsOf } from '../../../engine/internal.ts';
 import type {
+  OperationRecord,
+  Scenario,
   CauseMessage,
   CauseStep,
   Counterexample,

@@ -1,5 +1,5 @@
-import { sidesOf } from '../../../engine/index.ts';
-import type { NamedCut, Scenario } from '../../../engine/index.ts';
+import { sidesOf } from '../../../engine/internal.ts';
+import type { NamedCut, Scenario } from '../../../engine/internal.ts';
 
 type Group = NamedCut['groups'][number];
 

@@ -1,13 +1,12 @@
 /** What makes a bare map a playground: a service with three modes, traffic, two phones and a cut. */
-import { mumbai, sidesOf } from '../../../engine/index.ts';
+import { mumbai, sidesOf, TRAFFIC_CROWDS } from '../../../engine/internal.ts';
 import type {
   ClientSettings,
   NamedCut,
   Scenario,
   ServiceSettings,
   Site,
-} from '../../../engine/index.ts';
-import { TRAFFIC_CROWDS } from '../../../engine/internal.ts';
+} from '../../../engine/internal.ts';
 import { distance, sitesWithCoordinates } from '../map-frame.ts';
 
 export const newService = (hosts: string[]): ServiceSettings => ({

@@ -4,8 +4,8 @@ import { openText } from '../../../app/persistence/documents.ts';
 import type { App } from '../../../app/state/app.ts';
 import { isPlayground } from '../../../app/state/destinations.ts';
 import type { WorkItem } from '../../../app/state/work.ts';
-import { isSameRunPart } from '../../../engine/index.ts';
-import type { Run, Scenario } from '../../../engine/index.ts';
+import { isSameRunPart } from '../../../engine/internal.ts';
+import type { Run, Scenario } from '../../../engine/internal.ts';
 
 /** True if the run was started from this draft, whatever was done to the run since. */
 export function isRunOf({ scenario }: Run, draft: Scenario | null): boolean {

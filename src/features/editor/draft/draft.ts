@@ -7,9 +7,11 @@ import {
   builtIn,
   nameProblem,
   unfinishedScenario,
-} from '../../../engine/index.ts';
-import type { Fibre, Problem, Scenario, Site } from '../../../engine/index.ts';
-import { CITY_NAMES, cityNamed, systemOf } from '../../../engine/internal.ts';
+  CITY_NAMES,
+  cityNamed,
+  systemOf,
+} from '../../../engine/internal.ts';
+import type { Fibre, Problem, Scenario, Site } from '../../../engine/internal.ts';
 import { encodeLink } from '../../../formats/link/link.ts';
 import { TOO_LONG } from '../../../formats/scenario/json.ts';
 import { scenarioWarnings, withoutUnitHint } from '../../../formats/scenario/warnings.ts';

@@ -1,7 +1,6 @@
 /** Edits to a draft scenario, each returning a copy. Renaming or removing an item also updates what names it. */
-import { withRenamedInSystem } from '../../../engine/internal.ts';
-import { parseSetPath, setPath } from '../../../engine/index.ts';
-import type { ClientSettings, Intervention, NamedCut, Scenario } from '../../../engine/index.ts';
+import { parseSetPath, setPath, withRenamedInSystem } from '../../../engine/internal.ts';
+import type { ClientSettings, Intervention, NamedCut, Scenario } from '../../../engine/internal.ts';
 import { renameHostsInService } from './service-hosts.ts';
 import { fitStrategiesToHosts } from './strategy-hosts.ts';
 import { keepPrefixTargets, renameInStrategies } from './strategies.ts';

@@ -1,7 +1,6 @@
 import { draftFromRun } from '../../../app/my-work/draft.ts';
-import { resolveScenario } from '../../../engine/index.ts';
-import type { Run, Scenario } from '../../../engine/index.ts';
-import { resolvedRun, runsUserCode } from '../../../engine/internal.ts';
+import { resolveScenario, resolvedRun, runsUserCode } from '../../../engine/internal.ts';
+import type { Run, Scenario } from '../../../engine/internal.ts';
 
 /** The run as a draft whose faults hit what they hit in the run. A user's protocol cannot be simulated on the page. */
 export function draftOfRun(run: Run): Scenario | null {

@@ -1,7 +1,7 @@
 /** Adds a place to a draft, with its replica and its cables. */
 import { REPLICA_COUNT_FIELDS } from '../../../app/run/tuning.ts';
-import { mumbai } from '../../../engine/index.ts';
-import type { Fibre, NamedCut, Scenario, Site } from '../../../engine/index.ts';
+import { mumbai } from '../../../engine/internal.ts';
+import type { Fibre, NamedCut, Scenario, Site } from '../../../engine/internal.ts';
 import { distance, frameAround, MAP, placeAt, sitesWithCoordinates } from '../map-frame.ts';
 import type { Place } from '../map-frame.ts';
 import { withFirstService } from './defaults.ts';

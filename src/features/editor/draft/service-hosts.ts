@@ -1,5 +1,5 @@
 /** Updates the host names in a service's settings when hosts are renamed or removed. */
-import type { ServiceSettings } from '../../../engine/index.ts';
+import type { ServiceSettings } from '../../../engine/internal.ts';
 import type { Rename } from './strategies.ts';
 
 type Rule = NonNullable<ServiceSettings['policy']>['rules'][number];

@@ -1,6 +1,6 @@
 /** Updates a draft's strategies when an entity such as a host is renamed or removed. */
-import { MODES } from '../../../engine/index.ts';
-import type { Scenario, Setting } from '../../../engine/index.ts';
+import { MODES } from '../../../engine/internal.ts';
+import type { Scenario, Setting } from '../../../engine/internal.ts';
 import { KEYED_BY_HOST } from './service-hosts.ts';
 
 /** Maps an id to its new id, or to null if the entity was removed. */

@@ -2,7 +2,7 @@
  * Updates a scenario's strategies (named sets of settings) so that they stay valid after hosts are removed from a
  * service.
  */
-import type { Scenario, Setting } from '../../../engine/index.ts';
+import type { Scenario, Setting } from '../../../engine/internal.ts';
 import { matchesId, renameInSetting, mapStrategySettings } from './strategies.ts';
 
 function hostsUnder(draft: Scenario, all: readonly Setting[], service: string): readonly string[] {

@@ -2,8 +2,7 @@
  * Editor helpers for payment addresses. An address has the form `bank:customer` and identifies a payee. It is used as a
  * key both in the bank's service and in the payment switch.
  */
-import type { Intervention, KeySettings, Scenario } from '../../../engine/index.ts';
-import type { FlowTable } from '../../../engine/internal.ts';
+import type { Intervention, KeySettings, Scenario, FlowTable } from '../../../engine/internal.ts';
 
 /**
  * Lists the services that share `key` with service `id`, including `id` itself. A key is shared only if it is a payment

@@ -1,8 +1,8 @@
 /** The editor's store: the draft and its undo history. It is persisted, so closing the panel or tab loses nothing. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import type { Scenario, Problem } from '../../../engine/index.ts';
 import { replicasSettingOf } from '../../../engine/internal.ts';
+import type { Scenario, Problem } from '../../../engine/internal.ts';
 import type { App } from '../../../app/state/app.ts';
 import { syncCutSides } from '../draft/cuts.ts';
 import { syncDefaults } from '../draft/defaults.ts';

@@ -1,5 +1,5 @@
-import { LIMITS, typicalOf } from '../../../engine/index.ts';
-import type { LatencySpec, Micros } from '../../../engine/index.ts';
+import { LIMITS, typicalOf } from '../../../engine/internal.ts';
+import type { LatencySpec, Micros } from '../../../engine/internal.ts';
 
 export const LATENCY_KINDS = [
   'constant',

@@ -1,6 +1,5 @@
-import { nameProblem } from '../../../engine/index.ts';
-import type { Problem, Scenario } from '../../../engine/index.ts';
-import { withRenamedInSystem } from '../../../engine/internal.ts';
+import { nameProblem, withRenamedInSystem } from '../../../engine/internal.ts';
+import type { Problem, Scenario } from '../../../engine/internal.ts';
 import { LISTS, renameEntity } from '../draft/edits.ts';
 import type { EntityKind } from '../draft/edits.ts';
 import { readAlike } from '../draft/same-name.ts';

@@ -1,5 +1,5 @@
 /** Pure functions that edit a draft scenario's services and reassign clients that lose a host or wallet. */
-import { keyActForms, checkChange } from '../../../engine/index.ts';
+import { keyActForms, checkChange } from '../../../engine/internal.ts';
 import type {
   ClientRequest,
   ClientSettings,
@@ -7,7 +7,7 @@ import type {
   Scenario,
   ServiceSettings,
   Workload,
-} from '../../../engine/index.ts';
+} from '../../../engine/internal.ts';
 import { follower } from '../draft/edits.ts';
 import { keepersOf, limitsNaming, withCalls, withPayees } from './addresses.ts';
 import { renameHostsInService } from '../draft/service-hosts.ts';

@@ -1,5 +1,5 @@
 import type { StoreApi } from 'zustand/vanilla';
-import type { Scenario } from '../../../engine/index.ts';
+import type { Scenario } from '../../../engine/internal.ts';
 import { LISTS } from '../draft/edits.ts';
 
 export interface Unfolded {

@@ -1,5 +1,5 @@
 /** Filters log events to the service and key being viewed. Network events always pass. */
-import type { LogEvent, Scenario } from '../../../engine/index.ts';
+import type { LogEvent, Scenario } from '../../../engine/internal.ts';
 import { isAbout, focusOf, focusOptions } from '../../../app/run/focus.ts';
 import { isMultiReplicaEvent } from './kinds.ts';
 import { slotsOf } from '../../../wording/slots.ts';

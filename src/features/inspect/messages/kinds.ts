@@ -1,4 +1,4 @@
-import type { LogEvent, Happening, Scenario } from '../../../engine/index.ts';
+import type { LogEvent, Happening, Scenario } from '../../../engine/internal.ts';
 import type { Places } from '../../../wording/places.ts';
 
 export const FEED_KINDS = ['votes', 'copies', 'answers', 'repairs', 'faults', 'verdicts'] as const;

@@ -1,5 +1,5 @@
 import { Fragment } from 'react';
-import type { OperationRecord } from '../../../engine/index.ts';
+import type { OperationRecord } from '../../../engine/internal.ts';
 import { markedIds } from '../marked.ts';
 import type { RunSummary } from '../../../app/state/state.ts';
 import { placeName } from '../../../i18n/names.ts';

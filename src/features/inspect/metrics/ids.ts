@@ -1,4 +1,4 @@
-import type { OperationRecord } from '../../../engine/index.ts';
+import type { OperationRecord } from '../../../engine/internal.ts';
 
 export const idsOf = (operations: readonly OperationRecord[]): number[] =>
   operations.map(({ id }) => id);

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { OperationRecord } from '../../../engine/index.ts';
+import type { OperationRecord } from '../../../engine/internal.ts';
 import type { RunSummary } from '../../../app/state/state.ts';
 import { count, duration } from '../../../i18n/format.ts';
 import type { MeterMessages } from '../../../i18n/meters/en.ts';

@@ -1,4 +1,4 @@
-import type { Run, Scenario } from '../../../engine/index.ts';
+import type { Run, Scenario } from '../../../engine/internal.ts';
 import type { RunSummary } from '../../../app/state/state.ts';
 import type { MeterMessages } from '../../../i18n/meters/en.ts';
 import { placeName } from '../../../i18n/names.ts';

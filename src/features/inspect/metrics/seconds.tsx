@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
-import type { Scenario } from '../../../engine/index.ts';
-import type { OutcomeSecond } from '../../../engine/internal.ts';
+import { SECOND } from '../../../engine/internal.ts';
+import type { Scenario, OutcomeSecond } from '../../../engine/internal.ts';
 import { focusOf } from '../../../app/run/focus.ts';
 import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
 import type { Metrics } from '../../../app/state/state.ts';
@@ -14,7 +14,6 @@ import { useModeName } from '../../../views/choices/controls.ts';
 import { RowTable } from '../../../kit/facts.tsx';
 import { usePanelChunk } from '../../../kit/lazy.ts';
 import { OtherModeSwitch } from '../../../views/compare/other-mode-switch.tsx';
-import { SECOND } from '../../../engine/internal.ts';
 import { behindLabel } from '../../../wording/figures.ts';
 import { sideTitle } from '../../../wording/sides.ts';
 import { NumberButton, QuietButton } from '../../../kit/buttons.tsx';

@@ -1,5 +1,4 @@
-import type { Scenario } from '../../../engine/index.ts';
-import type { Trail } from '../../../engine/internal.ts';
+import type { Scenario, Trail } from '../../../engine/internal.ts';
 import { enabledBugs } from '../../../app/run/fault-status.ts';
 import { count, moment } from '../../../i18n/format.ts';
 import { placeName } from '../../../i18n/names.ts';

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { OperationRecord } from '../../../engine/index.ts';
+import type { OperationRecord } from '../../../engine/internal.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import type { ProofMessages } from '../../../i18n/proof/en.ts';
 import { useApp, useMessages } from '../../../kit/context.ts';

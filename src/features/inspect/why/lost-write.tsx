@@ -1,6 +1,6 @@
 /** Explains a write that was confirmed and then lost. */
 import { useMemo } from 'react';
-import type { LostWrite } from '../../../engine/index.ts';
+import type { LostWrite } from '../../../engine/internal.ts';
 import type { ProofMessages } from '../../../i18n/proof/en.ts';
 import { useActions, useApp } from '../../../kit/context.ts';
 import { linkTerms } from '../../../kit/terms.tsx';

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { FoundViolation, Intervention } from '../../../engine/index.ts';
+import type { FoundViolation, Intervention } from '../../../engine/internal.ts';
 import { focusOf } from '../../../app/run/focus.ts';
 import { outcomesIn } from '../../../worker/shared/metrics.ts';
 import { loadProof } from '../../../i18n/proof/load.ts';

@@ -1,12 +1,12 @@
 /** Periodically checks the current run against every consistency model, in a worker. */
-import { convergenceStatusOf } from '../../../engine/index.ts';
+import { convergenceStatusOf } from '../../../engine/internal.ts';
 import type {
   ReplicaConvergence,
   Micros,
   Mode,
   OperationRecord,
   Scenario,
-} from '../../../engine/index.ts';
+} from '../../../engine/internal.ts';
 import { openJudge } from '../../../worker/check/client.ts';
 import type { OpenJudge } from '../../../worker/check/client.ts';
 import type { HistoryReport } from '../../../worker/check/messages.ts';

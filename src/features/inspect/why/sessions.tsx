@@ -1,6 +1,6 @@
 /** Shows whether each of the four session guarantees held, was violated or was never tested, per client. */
 import { useEffect, useMemo, useRef } from 'react';
-import type { SessionStatus } from '../../../engine/index.ts';
+import type { SessionStatus } from '../../../engine/internal.ts';
 import type { Phone } from '../../../app/state/state.ts';
 import { loadMeters } from '../../../i18n/meters/load.ts';
 import type { MeterMessages } from '../../../i18n/meters/en.ts';

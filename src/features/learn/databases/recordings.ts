@@ -1,8 +1,8 @@
 /** The recordings of real databases in `public/recordings/`, as the build measured them. */
 import measured from 'virtual:recordings';
-import type { Verdict } from '../../../engine/index.ts';
 import { DATABASES, DATABASE_IDS, DATABASE_MODELS } from '../../../engine/internal.ts';
 import type {
+  Verdict,
   DatabaseId,
   DatabaseModelId,
   LanePair,

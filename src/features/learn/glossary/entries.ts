@@ -1,5 +1,5 @@
 /** Language-independent glossary data: each term's name, source and example run. */
-import type { Intervention } from '../../../engine/index.ts';
+import type { Intervention } from '../../../engine/internal.ts';
 import { mumbaiRun, pay, read, secondsToMicros } from './small-runs.ts';
 import type { Term } from '../../../i18n/glossary-terms.ts';
 import type { GlossaryExample } from './examples.ts';

@@ -1,6 +1,6 @@
 /** Short scripted example runs for the glossary. The helpers take times in seconds. */
-import { ENGINE_REVISION } from '../../../engine/index.ts';
-import type { Intervention, Micros, Mode, Run } from '../../../engine/index.ts';
+import { ENGINE_REVISION } from '../../../engine/internal.ts';
+import type { Intervention, Micros, Mode, Run } from '../../../engine/internal.ts';
 import { encodeLink } from '../../../formats/link/link.ts';
 import type { LinkBranch } from '../../../formats/link/link.ts';
 import type { App } from '../../../app/state/app.ts';

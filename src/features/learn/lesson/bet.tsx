@@ -1,4 +1,4 @@
-import { readingsIn } from '../../../engine/index.ts';
+import { readingsIn } from '../../../engine/internal.ts';
 import { builtInLesson } from '../../../app/lesson/talks.ts';
 import { useApp, useShell } from '../../../kit/context.ts';
 import { linkTerms } from '../../../kit/terms.tsx';

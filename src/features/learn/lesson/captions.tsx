@@ -1,4 +1,4 @@
-import { readingsIn } from '../../../engine/index.ts';
+import { readingsIn } from '../../../engine/internal.ts';
 import { builtInLesson } from '../../../app/lesson/talks.ts';
 import { noteOf, pauseAt } from '../../../app/lesson/tries.ts';
 import { useApp } from '../../../kit/context.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
-import type { Scenario } from '../../../engine/index.ts';
 import { CLASSIC_SCENES } from '../../../engine/internal.ts';
+import type { Scenario } from '../../../engine/internal.ts';
 import {
   isDone,
   isHomework,

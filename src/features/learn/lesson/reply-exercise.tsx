@@ -3,8 +3,8 @@
  * executions: one with a payment and one without.
  */
 import { useState } from 'react';
-import type { ProofReplies, ProofWorld } from '../../../engine/index.ts';
-import { isSound } from '../../../engine/index.ts';
+import { isSound } from '../../../engine/internal.ts';
+import type { ProofReplies, ProofWorld } from '../../../engine/internal.ts';
 import { list } from '../../../i18n/format.ts';
 import { personName, placeName } from '../../../i18n/names.ts';
 import { useApp } from '../../../kit/context.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
-import type { Lesson, LessonIntervention, LessonStep } from '../../../engine/index.ts';
+import type { Lesson, LessonIntervention, LessonStep } from '../../../engine/internal.ts';
 import { dialAt } from '../../../app/lesson/lesson-dials.ts';
 import { mechanismAt, showsDiagram } from '../../../app/lesson/lesson-steps.ts';
 import type { LessonProgress } from '../../../app/lesson/progress.ts';

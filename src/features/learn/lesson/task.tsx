@@ -1,7 +1,12 @@
 import { useEffect, useState } from 'react';
-import type { Condition, Dimension, LessonIntervention } from '../../../engine/index.ts';
-import { settingCombinations, isAlike, isMet, readingsIn } from '../../../engine/index.ts';
-import { valueAt } from '../../../engine/internal.ts';
+import {
+  settingCombinations,
+  isAlike,
+  isMet,
+  readingsIn,
+  valueAt,
+} from '../../../engine/internal.ts';
+import type { Condition, Dimension, LessonIntervention } from '../../../engine/internal.ts';
 import { builtInLesson } from '../../../app/lesson/talks.ts';
 import { isHomework, isSpaceTried } from '../../../app/lesson/progress.ts';
 import { isTryOver, pauseAt } from '../../../app/lesson/tries.ts';

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { mumbai } from '../../../engine/index.ts';
+import { mumbai } from '../../../engine/internal.ts';
 import { dueKinds, practiceRecordIn } from '../../../app/lesson/practice-record.ts';
 import { loadWords } from '../../../i18n/load.ts';
 import type { Language } from '../../../i18n/load.ts';

@@ -1,7 +1,6 @@
 /** A question names no right option: each option says what a run must show, and the runs decide. */
-import { allMet, readingsIn } from '../../../engine/index.ts';
-import type { Condition } from '../../../engine/index.ts';
-import type { ReadingValues, SeededRandom } from '../../../engine/internal.ts';
+import { allMet, readingsIn } from '../../../engine/internal.ts';
+import type { Condition, ReadingValues, SeededRandom } from '../../../engine/internal.ts';
 import { endOf, runOf } from './scene.ts';
 import type { Person, Scene } from './scene.ts';
 import type { PracticeMessages } from './text/en.ts';

@@ -1,6 +1,6 @@
 /** A question's picture: the mode, the map, and what each person has been told. */
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import type { OperationRecord } from '../../../engine/index.ts';
+import type { OperationRecord } from '../../../engine/internal.ts';
 import { browserFigurePorts } from '../../../app/figure/browser-ports.ts';
 import type { State } from '../../../app/state/state.ts';
 import { rupees } from '../../../i18n/format.ts';

@@ -1,8 +1,12 @@
 /** What a question draws: Mumbai's five replicas, their sides, the mode, and where Asha and Ravi are. */
-import { ENGINE_REVISION, mumbai, sidesOf } from '../../../engine/index.ts';
-import type { Intervention, KeySettings, Micros, Run } from '../../../engine/index.ts';
-import type { SeededRandom } from '../../../engine/internal.ts';
-import { majorityOf } from '../../../engine/internal.ts';
+import { ENGINE_REVISION, mumbai, sidesOf, majorityOf } from '../../../engine/internal.ts';
+import type {
+  Intervention,
+  KeySettings,
+  Micros,
+  Run,
+  SeededRandom,
+} from '../../../engine/internal.ts';
 
 export const PEOPLE = ['asha', 'ravi'] as const;
 export type Person = (typeof PEOPLE)[number];

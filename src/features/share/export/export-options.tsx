@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { runFile } from '../../../app/jobs/run-file.ts';
 import { runFileText } from '../../../app/persistence/documents.ts';
-import { LIMITS } from '../../../engine/index.ts';
+import { LIMITS } from '../../../engine/internal.ts';
 import { exactSeconds } from '../../../i18n/format.ts';
 import { currentMode } from '../../../app/run/main-service.ts';
 import { modeWithLevelsText } from '../../../wording/caption-text.ts';

@@ -4,7 +4,7 @@
  */
 import type { ComponentType } from 'react';
 import type { Language } from '../../../i18n/load.ts';
-import { isAsShipped } from '../../../engine/index.ts';
+import { isAsShipped } from '../../../engine/internal.ts';
 import { useApp, useShell } from '../../../kit/context.ts';
 import { preload, useLazy } from '../../../kit/lazy.ts';
 import { loadShare } from '../../../i18n/share/load.ts';

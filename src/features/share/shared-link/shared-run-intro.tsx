@@ -1,11 +1,11 @@
-import type { Run } from '../../../engine/index.ts';
+import { playedInterventions, playedRun } from '../../../engine/internal.ts';
+import type { Run } from '../../../engine/internal.ts';
 import { mainService } from '../../../worker/shared/groups.ts';
 import type { ShareMessages } from '../../../i18n/share/en.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { useActions, useApp, useMessages } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';
 import { hasStory, loadStoryOffer } from '../has-story.ts';
-import { playedInterventions, playedRun } from '../../../engine/internal.ts';
 import { upperFirst } from '../../../i18n/datatypes/record.ts';
 import { switchedOff, withoutText } from '../../../wording/safeguards.ts';
 

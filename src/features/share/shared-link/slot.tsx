@@ -3,7 +3,7 @@ import type { ComponentType } from 'react';
 import { useApp } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';
 import type { Load } from '../../../kit/lazy.ts';
-import { isAsShipped } from '../../../engine/index.ts';
+import { isAsShipped } from '../../../engine/internal.ts';
 
 const loadCode = () => import('./shared-link-banner.tsx');
 const loadSharedLink: Load<ComponentType> = async (language) =>

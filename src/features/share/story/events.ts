@@ -1,6 +1,6 @@
 /** Finds the faults, repairs and changes of mode in a run, and chooses those that did most harm. */
-import type { Intervention, Micros } from '../../../engine/index.ts';
 import { SECOND } from '../../../engine/internal.ts';
+import type { Intervention, Micros } from '../../../engine/internal.ts';
 import type { RunSummary } from '../../../worker/shared/summary-types.ts';
 import type { Harm } from './harm.ts';
 

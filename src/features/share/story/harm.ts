@@ -1,7 +1,6 @@
 /** Lists the harm in a run, each with the faults that can have done it. */
-import type { FoundViolation, LostWrite, Micros } from '../../../engine/index.ts';
 import { SECOND, playedInterventions, spansOf } from '../../../engine/internal.ts';
-import type { WindowFault } from '../../../engine/internal.ts';
+import type { FoundViolation, LostWrite, Micros, WindowFault } from '../../../engine/internal.ts';
 import { playedRunOf } from '../../../app/run/played.ts';
 import type { State } from '../../../app/state/state.ts';
 

@@ -1,5 +1,5 @@
 /** Words the steps of a story. An event's step says what the run's own caption would at that moment. */
-import type { Intervention, Mode } from '../../../engine/index.ts';
+import type { Intervention, Mode } from '../../../engine/internal.ts';
 import { focusOf } from '../../../app/run/focus.ts';
 import { isChangedCp, isTuned, isVoted, overridden } from '../../../app/run/main-service.ts';
 import type { RunSummary, State } from '../../../app/state/state.ts';

@@ -1,7 +1,7 @@
 /** The places that offer a run's story: the banner of a received link, the bar's menu, and Share. */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { LESSON_LIMITS } from '../../../engine/index.ts';
+import { LESSON_LIMITS } from '../../../engine/internal.ts';
 import type { App } from '../../../app/state/app.ts';
 import { hasPanel } from '../../../app/state/panels.ts';
 import { QuietButton } from '../../../kit/buttons.tsx';

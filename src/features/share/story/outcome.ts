@@ -1,6 +1,6 @@
 /** Words what a run came to: the worst that happened, and to whom. */
-import type { Scenario } from '../../../engine/index.ts';
 import { SECOND } from '../../../engine/internal.ts';
+import type { Scenario } from '../../../engine/internal.ts';
 import type { State } from '../../../app/state/state.ts';
 import { moment } from '../../../i18n/format.ts';
 import { placeName } from '../../../i18n/names.ts';

@@ -1,6 +1,6 @@
 /** Divides a run, up to the moment on screen, into the steps of its story. It simulates nothing. */
-import type { Micros } from '../../../engine/index.ts';
 import { SECOND, playedInterventions } from '../../../engine/internal.ts';
+import type { Micros } from '../../../engine/internal.ts';
 import { Alternatives } from '../../../app/compare/alternatives.ts';
 import type { Alternative } from '../../../app/compare/alternatives.ts';
 import { CURTAIN } from '../../../app/run/first-run.ts';

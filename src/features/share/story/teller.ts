@@ -1,8 +1,7 @@
 /** Plays the story of the run on screen, while the run's worker measures the moments that it tells. */
 import { createStore } from 'zustand/vanilla';
-import { isSameRun } from '../../../engine/index.ts';
-import type { Micros } from '../../../engine/index.ts';
-import { SECOND, TaskRunner } from '../../../engine/internal.ts';
+import { isSameRun, SECOND, TaskRunner } from '../../../engine/internal.ts';
+import type { Micros } from '../../../engine/internal.ts';
 import {
   hasStoryPlace,
   readStoryPlace,

@@ -1,7 +1,7 @@
 /** Lists the operator decisions scripted in the scenario. Disabling or rescheduling one replays the run. */
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { Micros } from '../../../engine/index.ts';
 import { pickReadings, readingsInTemplate, withResultParts } from '../../../engine/internal.ts';
+import type { Micros } from '../../../engine/internal.ts';
 import { changeDecision, decisionsOf, resetDecisions } from './decisions.ts';
 import type { Decision } from './decisions.ts';
 import { duration, wholeSeconds } from '../../../i18n/format.ts';

@@ -1,6 +1,6 @@
 /** Operator decisions: scripted timeline entries attributed to a fictional person. The user can disable or move them. */
-import { writtenScenario } from '../../../engine/index.ts';
-import type { Micros, Run, Scenario } from '../../../engine/index.ts';
+import { writtenScenario } from '../../../engine/internal.ts';
+import type { Micros, Run, Scenario } from '../../../engine/internal.ts';
 import type { SettingChange } from '../../../app/state/state.ts';
 
 export type Decision = Scenario['timeline'][number] & { readonly id: string; readonly by: string };

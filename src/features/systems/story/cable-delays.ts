@@ -1,8 +1,6 @@
-import { delayRangeOf } from '../../../engine/index.ts';
-import type { Scenario } from '../../../engine/index.ts';
+import { delayRangeOf, mainDemos } from '../../../engine/internal.ts';
+import type { Scenario, SystemRecord } from '../../../engine/internal.ts';
 import type { StoryMessages } from './text/en.ts';
-import { mainDemos } from '../../../engine/internal.ts';
-import type { SystemRecord } from '../../../engine/internal.ts';
 
 /** Several times the delay across India. A cable's length on the map would not suggest it. */
 const SLOW_MS = 100;

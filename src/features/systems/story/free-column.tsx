@@ -3,8 +3,7 @@ import { useMemo } from 'react';
 import { changesTo, choicesInView } from '../../../app/run/choices.ts';
 import type { Control } from '../../../app/run/choices.ts';
 import { tuned } from '../../../app/run/tuning.ts';
-import { resolveScenario } from '../../../engine/index.ts';
-import { pickReadings, readingsOfColumns } from '../../../engine/internal.ts';
+import { resolveScenario, pickReadings, readingsOfColumns } from '../../../engine/internal.ts';
 import { useApp, useShell } from '../../../kit/context.ts';
 import {
   choose,

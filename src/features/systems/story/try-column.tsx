@@ -1,9 +1,13 @@
 /** Try it yourself: the demo's table and phones, and its fault for the user to start. */
 import { useEffect, useMemo } from 'react';
-import { isAlike, oneWayCutBlock } from '../../../engine/index.ts';
-import type { Scenario } from '../../../engine/index.ts';
-import { freeRunOf, pickReadings, readingsOfColumns } from '../../../engine/internal.ts';
-import type { FreeRun } from '../../../engine/internal.ts';
+import {
+  isAlike,
+  oneWayCutBlock,
+  freeRunOf,
+  pickReadings,
+  readingsOfColumns,
+} from '../../../engine/internal.ts';
+import type { Scenario, FreeRun } from '../../../engine/internal.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { cutName, placeName } from '../../../i18n/names.ts';
 import { Button, QuietButton } from '../../../kit/buttons.tsx';

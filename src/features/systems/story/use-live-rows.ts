@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react';
-import type { Run } from '../../../engine/index.ts';
 import { withResultParts } from '../../../engine/internal.ts';
-import type { Readings } from '../../../engine/internal.ts';
+import type { Run, Readings } from '../../../engine/internal.ts';
 import type { SystemReadingValues } from '../../../i18n/readings.ts';
 import { useShell } from '../../../kit/context.ts';
 import { createTaskRunner } from '../../../worker/tasks/client.ts';

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
-import type { Micros } from '../../../engine/index.ts';
 import { SECOND, chapterOf } from '../../../engine/internal.ts';
+import type { Micros } from '../../../engine/internal.ts';
 import { moment, shortTime } from '../../../i18n/format.ts';
 import { useApp, useShell } from '../../../kit/context.ts';
 import { systemMessage } from '../../../views/choices/controls.ts';

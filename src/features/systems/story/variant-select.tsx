@@ -1,5 +1,4 @@
-import { STRATEGY, isSameRun } from '../../../engine/index.ts';
-import { playableRun } from '../../../engine/internal.ts';
+import { STRATEGY, isSameRun, playableRun } from '../../../engine/internal.ts';
 import { useApp, useShell } from '../../../kit/context.ts';
 import { useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';

@@ -5,7 +5,7 @@
 import { createStore } from 'zustand/vanilla';
 import { wasCut } from '../../../app/run/fault-status.ts';
 import { isTuned, isVoted, currentMode } from '../../../app/run/main-service.ts';
-import type { Micros } from '../../../engine/index.ts';
+import type { Micros } from '../../../engine/internal.ts';
 import type { State } from '../../../app/state/state.ts';
 import type { LatencyComparison } from './text/price/en.ts';
 import type { ShellContext } from '../../../kit/context.ts';

@@ -3,9 +3,8 @@
  * repair, the opening, then the systems.
  */
 import { anyBroken } from '../../../app/run/fault-status.ts';
-import type { Mode } from '../../../engine/index.ts';
-import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
-import { MODES } from '../../../engine/index.ts';
+import { MODES, BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
+import type { Mode } from '../../../engine/internal.ts';
 import { OPENING_SECOND_MODE, currentMode } from '../../../app/run/main-service.ts';
 import { focusOf } from '../../../app/run/focus.ts';
 import type { State } from '../../../app/state/state.ts';

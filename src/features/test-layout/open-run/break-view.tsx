@@ -1,7 +1,6 @@
 import { useCallback } from 'react';
 import { BREAK_RUNS, GOALS, OUTAGE } from '../../../engine/internal.ts';
-import type { Run } from '../../../engine/index.ts';
-import type { Need, SurvivalTable } from '../../../engine/internal.ts';
+import type { Run, Need, SurvivalTable } from '../../../engine/internal.ts';
 import { duration } from '../../../i18n/format.ts';
 import { findingLines } from '../../../formats/report/operate/wording.ts';
 import { useActions } from '../../../kit/context.ts';

@@ -1,4 +1,4 @@
-import type { Micros, Run } from '../../../engine/index.ts';
+import type { Micros, Run } from '../../../engine/internal.ts';
 import type { Wording } from '../../../formats/report/operate/wording.ts';
 import type { Operate, OperateState } from './state.ts';
 import { useShell } from '../../../kit/context.ts';

@@ -1,10 +1,9 @@
 /** What the incident report and the test of the open run remember while they are closed. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import { isSameRunPart } from '../../../engine/index.ts';
-import type { Run } from '../../../engine/index.ts';
-import { DEFAULT_GOAL, TARGETS, THRESHOLDS } from '../../../engine/internal.ts';
+import { isSameRunPart, DEFAULT_GOAL, TARGETS, THRESHOLDS } from '../../../engine/internal.ts';
 import type {
+  Run,
   Rerun,
   FailureFamily,
   Incident,

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { MODES } from '../../../engine/index.ts';
+import { MODES } from '../../../engine/internal.ts';
 import { fibreName, personName } from '../../../i18n/names.ts';
 import type { OperateMessages } from '../../../i18n/operate/en.ts';
 import type { Wording } from '../../../formats/report/operate/wording.ts';

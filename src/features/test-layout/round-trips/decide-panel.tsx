@@ -1,9 +1,14 @@
 /** The consistency-level advisor: the recommendation and what it survives, with its inputs and details folded. */
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { DEFAULT_GOAL, DEFAULT_PRICES, hasOwnCosts, realKeysOf } from '../../../engine/internal.ts';
+import {
+  LIMITS,
+  DEFAULT_GOAL,
+  DEFAULT_PRICES,
+  hasOwnCosts,
+  realKeysOf,
+} from '../../../engine/internal.ts';
 import type { DecisionFile, FailureFamily, Prices } from '../../../engine/internal.ts';
-import { LIMITS } from '../../../engine/index.ts';
 import { loadDecide } from '../../../i18n/decide/load.ts';
 import { loadGrid } from '../../../views/grid/text/load.ts';
 import { loadProblems } from '../../../i18n/problems/load.ts';

@@ -1,9 +1,9 @@
 /** Tunable mode's settings: N, consistency levels and their consequences. A change replays the run. */
 import { hasPolicy, isSerial } from '../../../engine/internal.ts';
+import type { QuorumAnalysis } from '../../../engine/internal.ts';
 import { focusOf } from '../../../app/run/focus.ts';
 import { hasLevels } from '../../../app/run/main-service.ts';
 import type { MouseEvent } from 'react';
-import type { QuorumAnalysis } from '../../../engine/index.ts';
 import { useActions, useApp, useMessages } from '../../../kit/context.ts';
 import { QuietButton } from '../../../kit/buttons.tsx';
 import { QuorumFields } from './fields.tsx';

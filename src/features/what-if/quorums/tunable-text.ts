@@ -3,7 +3,7 @@ import type {
   CutAbility,
   HostGroupAbility,
   SideAbility,
-} from '../../../engine/index.ts';
+} from '../../../engine/internal.ts';
 import type { ModeValues } from '../../../app/run/tunable.ts';
 import type { ModeField } from '../../../app/run/tuning.ts';
 import type { Can } from '../../../i18n/grammar/en.ts';

@@ -1,5 +1,5 @@
 /** What the grid says of one cell, and of them all. */
-import type { Scenario } from '../../../engine/index.ts';
+import type { Scenario } from '../../../engine/internal.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { shortTime } from '../../../i18n/format.ts';
 import type { QuorumSizes } from '../../../views/quorum-grid/quorum-grid.tsx';

@@ -1,5 +1,5 @@
 import type { ComponentProps } from 'react';
-import type { Availability } from '../../../engine/index.ts';
+import type { Availability } from '../../../engine/internal.ts';
 import { GradeMark } from '../../../views/meters/grade-mark.tsx';
 import type { QuorumCell } from '../../../worker/run/quorum-cells.ts';
 import { hasBoth, medianText } from './cell-text.ts';

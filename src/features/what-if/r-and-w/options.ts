@@ -3,8 +3,8 @@ import { changeOf } from '../../../app/run/tunable.ts';
 import type { TunableService } from '../../../app/run/tunable.ts';
 import { tuned } from '../../../app/run/tuning.ts';
 import type { SettingChange } from '../../../app/state/state.ts';
-import type { Run } from '../../../engine/index.ts';
 import { isSerial, majorityOf } from '../../../engine/internal.ts';
+import type { Run } from '../../../engine/internal.ts';
 import type { QuorumSizes } from '../../../views/quorum-grid/quorum-grid.tsx';
 
 /** Every size up to five replicas, and above that the five that people choose. */

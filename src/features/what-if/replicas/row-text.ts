@@ -1,5 +1,5 @@
-import type { Scenario } from '../../../engine/index.ts';
 import { settingsChangedByLayout } from '../../../engine/internal.ts';
+import type { Scenario } from '../../../engine/internal.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { sideId, sideName } from '../../../wording/sides.ts';

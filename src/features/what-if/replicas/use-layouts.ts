@@ -1,15 +1,14 @@
 import { useMemo } from 'react';
 import { layoutChanges, offeredLayouts } from '../../../app/run/layouts.ts';
 import { tuned } from '../../../app/run/tuning.ts';
-import { resolveScenario } from '../../../engine/index.ts';
-import type { Run, Scenario } from '../../../engine/index.ts';
 import {
+  resolveScenario,
   layoutName,
   layoutValue,
   replicaLayoutOf,
   replicasSettingOf,
 } from '../../../engine/internal.ts';
-import type { ReplicaLayout } from '../../../engine/internal.ts';
+import type { Run, Scenario, ReplicaLayout } from '../../../engine/internal.ts';
 import { useApp, useShell } from '../../../kit/context.ts';
 
 export interface LayoutOption {

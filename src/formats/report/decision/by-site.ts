@@ -1,7 +1,12 @@
 /** Each site's outcome under a level: its share of the traffic, its write latency, and the failures that stop it. */
-import type { Scenario } from '../../../engine/index.ts';
 import { SERVED, stopsOf, totalRateOf, worstLeaderFor } from '../../../engine/internal.ts';
-import type { CellSummary, GridPlan, LevelRanking, SiteStop } from '../../../engine/internal.ts';
+import type {
+  Scenario,
+  CellSummary,
+  GridPlan,
+  LevelRanking,
+  SiteStop,
+} from '../../../engine/internal.ts';
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
 import { shareText, siteList } from '../survival.ts';
 import type { SiteTable, SurvivalWording } from '../survival.ts';

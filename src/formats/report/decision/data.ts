@@ -1,7 +1,6 @@
 /** Exports the results of a consistency-level comparison (a `Decision`) as JSON and CSV. */
-import { ENGINE_REVISION } from '../../../engine/index.ts';
-import type { Scenario } from '../../../engine/index.ts';
 import {
+  ENGINE_REVISION,
   DEFAULT_GOAL,
   goalStatusOf,
   dynamoTimersOf,
@@ -9,6 +8,7 @@ import {
   yearCostsOf,
 } from '../../../engine/internal.ts';
 import type {
+  Scenario,
   CellSummary,
   Estimate,
   LayoutChange,

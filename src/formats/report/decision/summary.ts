@@ -6,8 +6,7 @@ import {
   hasLateP99,
   layoutChangesFor,
 } from '../../../engine/internal.ts';
-import type { DecisionInput, GridPlan, LevelRanking } from '../../../engine/internal.ts';
-import type { Scenario } from '../../../engine/index.ts';
+import type { Scenario, DecisionInput, GridPlan, LevelRanking } from '../../../engine/internal.ts';
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
 import { cureText, layoutAction, machineCounts, noChangeText } from '../survival-change.ts';
 import { findingOf, sentenceOf } from '../survival.ts';

@@ -1,7 +1,6 @@
 /** Text and figures for the consistency-level comparison, shared by the UI, the report and the CLI. */
-import { ENGINE_REVISION } from '../../../engine/index.ts';
-import type { Problem } from '../../../engine/index.ts';
 import {
+  ENGINE_REVISION,
   DECISION_RUNS,
   DEFAULT_DECISION,
   SERVED,
@@ -10,12 +9,11 @@ import {
   isGiven,
 } from '../../../engine/internal.ts';
 import type {
+  Problem,
   CellSummary,
   DecisionInput,
   DecisionLevel,
   GridCells,
-} from '../../../engine/internal.ts';
-import type {
   LayoutChange,
   GridColumn,
   GridPlan,

@@ -1,7 +1,6 @@
 /** Text about incidents, fault test suites and fault searches, shared by the UI and the CLI. */
-import { parseSetPath } from '../../../engine/index.ts';
-import type { Intervention } from '../../../engine/index.ts';
 import {
+  parseSetPath,
   KPIS,
   isAboutSafety,
   liveShareOf,
@@ -10,9 +9,19 @@ import {
   whyUntested,
   worstSiteOf,
 } from '../../../engine/internal.ts';
-import type { Advice, BatteryPlan, BatteryRun, BreakProgress } from '../../../engine/internal.ts';
-import type { ChecklistAnswer, BreakGoal, HostSuspicion } from '../../../engine/internal.ts';
-import type { Incident, KpiName, Targets } from '../../../engine/internal.ts';
+import type {
+  Intervention,
+  Advice,
+  BatteryPlan,
+  BatteryRun,
+  BreakProgress,
+  ChecklistAnswer,
+  BreakGoal,
+  HostSuspicion,
+  Incident,
+  KpiName,
+  Targets,
+} from '../../../engine/internal.ts';
 import { count, duration, list, moment } from '../../../i18n/format.ts';
 import { nameOrId } from '../../../i18n/names.ts';
 import type { OperateMessages } from '../../../i18n/operate/en.ts';

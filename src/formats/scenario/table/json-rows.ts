@@ -1,5 +1,5 @@
 /** Finds the round trips in a JSON document, at any depth, and lays them out as rows. */
-import { LIMITS } from '../../../engine/index.ts';
+import { LIMITS } from '../../../engine/internal.ts';
 import { failed } from '../decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from '../decision-notes.ts';
 import { readJson } from '../json.ts';

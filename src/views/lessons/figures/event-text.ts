@@ -1,6 +1,6 @@
 /** The words of a table of events. */
-import type { Intervention } from '../../../engine/index.ts';
 import type {
+  Intervention,
   ElectionEvent,
   ReplicaPart,
   RequestEvent,

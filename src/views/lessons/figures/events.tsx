@@ -1,9 +1,8 @@
 /** A column for each replica and a row for each event, so that runs can be read, and compared, from top to bottom. */
 import { Fragment } from 'react';
 import type { CSSProperties } from 'react';
-import type { LessonStep } from '../../../engine/index.ts';
 import { eventsShown } from '../../../engine/internal.ts';
-import type { ReplicaPart, RunEvent, RunEvents } from '../../../engine/internal.ts';
+import type { LessonStep, ReplicaPart, RunEvent, RunEvents } from '../../../engine/internal.ts';
 import { rupees } from '../../../i18n/format.ts';
 import { personInitial, personName, shortPlaceName } from '../../../i18n/names.ts';
 import { FLAG } from '../../log-grid/cell.tsx';

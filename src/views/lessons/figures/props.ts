@@ -1,4 +1,4 @@
-import type { FigureData } from '../../../engine/index.ts';
+import type { FigureData } from '../../../engine/internal.ts';
 import type { LessonTextProps } from '../kit.ts';
 
 export type DrawingProps<As extends FigureData['as']> = LessonTextProps &

@@ -1,6 +1,5 @@
 /** Arranges a snapshot's rows, columns and labels for drawing. */
-import type { Scenario } from '../../../engine/index.ts';
-import type { LogCell, WriteColumn, WritesSnapshot } from '../../../engine/internal.ts';
+import type { Scenario, LogCell, WriteColumn, WritesSnapshot } from '../../../engine/internal.ts';
 import { latitudeOf } from '../labels.ts';
 
 /** With more rows than this, the neighbours of one region share a name. */

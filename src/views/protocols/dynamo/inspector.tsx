@@ -2,7 +2,7 @@ import type {
   DynamoInspection,
   ReplicaInspection,
   InspectedVersion,
-} from '../../../engine/index.ts';
+} from '../../../engine/internal.ts';
 import { fineMoment } from '../../../i18n/format.ts';
 import { operationName } from '../../../wording/parts.ts';
 import { FactTable, RowTable, TitledTable } from '../../../kit/facts.tsx';

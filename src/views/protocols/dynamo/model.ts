@@ -1,5 +1,5 @@
-import type { DynamoConfig, ServiceModel } from '../../../engine/index.ts';
 import { isSerial } from '../../../engine/internal.ts';
+import type { DynamoConfig, ServiceModel } from '../../../engine/internal.ts';
 import { count, duration } from '../../../i18n/format.ts';
 import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
 import type { Fact } from '../../../kit/facts.tsx';

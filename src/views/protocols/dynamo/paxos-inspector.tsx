@@ -1,5 +1,5 @@
 /** Inspector sections for Paxos: what a replica has promised and accepted, and what it is proposing. */
-import type { DynamoInspection } from '../../../engine/index.ts';
+import type { DynamoInspection } from '../../../engine/internal.ts';
 import { TitledTable } from '../../../kit/facts.tsx';
 import { operationName } from '../../../wording/parts.ts';
 import { ballotNumber, ballotText } from '../../../wording/paxos-sentence.ts';

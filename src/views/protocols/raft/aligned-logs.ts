@@ -1,5 +1,5 @@
 /** Aligns all replicas' Raft logs by index. A cell conflicts if replicas hold different terms there (Raft §5.3). */
-import type { RaftInspection, InspectedEntry } from '../../../engine/index.ts';
+import type { RaftInspection, InspectedEntry } from '../../../engine/internal.ts';
 
 export type CellState = 'committed' | 'uncommitted' | 'conflicting' | 'missing';
 

@@ -1,5 +1,9 @@
 import { useState } from 'react';
-import type { ReplicaInspection, RaftInspection, InspectedEntry } from '../../../engine/index.ts';
+import type {
+  ReplicaInspection,
+  RaftInspection,
+  InspectedEntry,
+} from '../../../engine/internal.ts';
 import { operationName } from '../../../wording/parts.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { FactTable, RowTable, TitledTable } from '../../../kit/facts.tsx';

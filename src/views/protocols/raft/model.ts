@@ -1,4 +1,4 @@
-import type { RaftConfig } from '../../../engine/index.ts';
+import type { RaftConfig } from '../../../engine/internal.ts';
 import { duration, span } from '../../../i18n/format.ts';
 import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
 import type { Fact } from '../../../kit/facts.tsx';

@@ -25,10 +25,12 @@ import {
   scenesOf,
   walkLesson,
   withSeed,
-  wordsOf,
-} from '../../../../src/engine/index.ts';
-import type { Lesson } from '../../../../src/engine/index.ts';
-import { CLASSIC_SCENES, builtInSystem, mainDemos } from '../../../../src/engine/internal.ts';
+  CLASSIC_SCENES,
+  builtInSystem,
+  mainDemos,
+} from '../../../../src/engine/internal.ts';
+import type { Lesson } from '../../../../src/engine/internal.ts';
+import { wordsOf } from '../../../../src/engine/lesson/schema.ts';
 import {
   newChapterSitting,
   storedChapterSitting,

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { judgeDomain } from '../../../../src/engine/checker/domain/judge.ts';
 import { imported } from '../../../../src/engine/checker/imported.ts';
 import { History } from '../../../../src/engine/history/recorder.ts';
-import { domainOfRun } from '../../../../src/engine/index.ts';
-import type { Operation, Simulation } from '../../../../src/engine/index.ts';
+import { domainOfRun } from '../../../../src/engine/internal.ts';
+import type { Operation, Simulation } from '../../../../src/engine/internal.ts';
 import { ISLAND, ms, pay, simulated } from '../../runs.ts';
 import { litmus } from '../litmus.ts';
 

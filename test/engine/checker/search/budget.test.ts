@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import { judgeLinearizable, LinearizabilityJudge } from '../../../../src/engine/index.ts';
-import type { RecordedEvent, RecordedHistory } from '../../../../src/engine/index.ts';
+import { judgeLinearizable } from '../../../../src/engine/internal.ts';
+import type { RecordedEvent, RecordedHistory } from '../../../../src/engine/internal.ts';
+import { LinearizabilityJudge } from '../../../../src/engine/checker/search/judge.ts';
 import { litmus } from '../litmus.ts';
 import { recordedFrom } from '../random-histories.ts';
 

@@ -1,8 +1,8 @@
 // @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { isTransactional, judgeLinearizable } from '../../../../src/engine/index.ts';
-import type { RecordedModel } from '../../../../src/engine/index.ts';
+import { isTransactional, judgeLinearizable } from '../../../../src/engine/internal.ts';
+import type { RecordedModel } from '../../../../src/engine/internal.ts';
 import { isLinearizablePlain } from './plain-search.ts';
 import type { PlainModel } from './plain-search.ts';
 import { MODELS, recordedFrom } from '../random-histories.ts';

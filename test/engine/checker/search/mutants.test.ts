@@ -1,11 +1,11 @@
 /** Histories that would expose typical checker bugs. Each test imitates a bug by altering the checker's input. */
 import { describe, expect, test } from 'vitest';
-import { judgeLinearizable, operationsOf } from '../../../../src/engine/index.ts';
+import { judgeLinearizable, operationsOf } from '../../../../src/engine/internal.ts';
 import type {
   RecordedEvent,
   RecordedHistory,
   RecordedModel,
-} from '../../../../src/engine/index.ts';
+} from '../../../../src/engine/internal.ts';
 import { didRead, didWrite, eventsOfRows } from '../../history/history-rows.ts';
 import type { Row } from '../../history/history-rows.ts';
 import { drawn } from '../../history/ascii-histories.ts';

@@ -9,12 +9,12 @@ import {
   judgeIsolation,
   judgeLinearizable,
   operationsOf,
-} from '../../../../src/engine/index.ts';
+} from '../../../../src/engine/internal.ts';
 import type {
   RecordedEvent,
   RecordedHistory,
   RecordedOperation,
-} from '../../../../src/engine/index.ts';
+} from '../../../../src/engine/internal.ts';
 import { isLinearizablePlain } from './plain-search.ts';
 import type { PlainModel } from './plain-search.ts';
 import { MODELS, recordedFrom } from '../random-histories.ts';

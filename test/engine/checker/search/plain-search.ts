@@ -1,5 +1,5 @@
 /** Independent reference linearizability checker: Wing & Gong search with Lowe's memoization. */
-import type { RecordedEvent, RecordedModel } from '../../../../src/engine/index.ts';
+import type { RecordedEvent, RecordedModel } from '../../../../src/engine/internal.ts';
 
 /** An operation's result and the model's next state. Null means that the operation is refused and changes nothing. */
 type Reaction = readonly [answer: unknown, state: unknown] | null;

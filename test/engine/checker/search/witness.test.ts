@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { judgeLinearizable } from '../../../../src/engine/index.ts';
-import type { RecordedHistory, Witness } from '../../../../src/engine/index.ts';
+import { judgeLinearizable } from '../../../../src/engine/internal.ts';
+import type { RecordedHistory, Witness } from '../../../../src/engine/internal.ts';
 import { drawn } from '../../history/ascii-histories.ts';
 import { litmus } from '../litmus.ts';
 

@@ -2,16 +2,19 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { historyOf, JUDGED_MODELS } from '../../../bench/workloads.ts';
 import { judgePromised } from '../../../../src/engine/checker/promised-models.ts';
-import { strongestDespite, weaker } from '../../../../src/engine/checker/serial/anomalies.ts';
-import { transactionOf } from '../../../../src/engine/checker/steps.ts';
-import type { RecordedTransaction } from '../../../../src/engine/checker/steps.ts';
 import {
-  ISOLATION,
   judgeIsolation,
   judgeLinearizable,
   operationsOf,
-} from '../../../../src/engine/index.ts';
-import type { RecordedEvent } from '../../../../src/engine/index.ts';
+} from '../../../../src/engine/internal.ts';
+import type { RecordedEvent } from '../../../../src/engine/internal.ts';
+import {
+  ISOLATION,
+  strongestDespite,
+  weaker,
+} from '../../../../src/engine/checker/serial/anomalies.ts';
+import { transactionOf } from '../../../../src/engine/checker/steps.ts';
+import type { RecordedTransaction } from '../../../../src/engine/checker/steps.ts';
 import { writeHistories } from '../../../../src/formats/history/write.ts';
 import { judged } from '../../../formats/history/history-files.ts';
 import { recordedFrom } from '../random-histories.ts';

@@ -7,12 +7,12 @@ import {
   modelReportOf,
   modelReportOfRecorded,
   transactionsOf,
-} from '../../../../src/engine/index.ts';
+} from '../../../../src/engine/internal.ts';
 import type {
   ConsistencyModel,
   ModelProof,
   RecordedHistory,
-} from '../../../../src/engine/index.ts';
+} from '../../../../src/engine/internal.ts';
 import { asciiHistory, drawn } from '../../history/ascii-histories.ts';
 import { litmus } from '../litmus.ts';
 

@@ -4,14 +4,14 @@ import { paymentsOf } from '../../../../src/engine/datatypes/flow/record.ts';
 import type { FlowStage, FlowTable } from '../../../../src/engine/datatypes/flow/table.ts';
 import * as named from '../../../../src/engine/datatypes/flow/tables.ts';
 import { KINDS } from '../../../../src/engine/datatypes/index.ts';
-import { parseScenario, respelledRun } from '../../../../src/engine/index.ts';
+import { parseScenario, respelledRun } from '../../../../src/engine/internal.ts';
 import type {
   Change,
   Intervention,
   KeySettings,
   Run,
   Scenario,
-} from '../../../../src/engine/index.ts';
+} from '../../../../src/engine/internal.ts';
 import { assign } from '../../../../src/engine/scenario/assign.ts';
 import { checkFlow } from '../../../../src/engine/scenario/references/flows.ts';
 import type { ServiceSettings } from '../../../../src/engine/scenario/types.ts';

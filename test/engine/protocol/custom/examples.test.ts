@@ -4,10 +4,11 @@ import {
   BUILT_IN,
   DEFAULT_PROFILE,
   modelReportOf,
-  modelReportOfRun,
-  trySeed,
-} from '../../../../src/engine/index.ts';
-import { customProfile, valueRulesIn } from '../../../../src/engine/internal.ts';
+  customProfile,
+  valueRulesIn,
+} from '../../../../src/engine/internal.ts';
+import { modelReportOfRun } from '../../../../src/engine/index.ts';
+import { trySeed } from '../../../../src/engine/swarm/swarm.ts';
 import { loadSandbox } from '../../../../src/engine/protocol/custom/load.ts';
 import { drawRun } from '../../../../src/engine/swarm/draw.ts';
 import { LINK_DEFAULTS, decodeLink, encodeLink } from '../../../../src/formats/link/link.ts';

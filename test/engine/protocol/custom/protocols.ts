@@ -1,7 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { ENGINE_REVISION, createSimulation } from '../../../../src/engine/index.ts';
-import type { Run } from '../../../../src/engine/index.ts';
-import { withProtocol } from '../../../../src/engine/internal.ts';
+import {
+  ENGINE_REVISION,
+  createSimulation,
+  withProtocol,
+} from '../../../../src/engine/internal.ts';
+import type { Run } from '../../../../src/engine/internal.ts';
 
 export const example = (name: string): string =>
   readFileSync(new URL(`../../../../src/docs/protocols/${name}.js`, import.meta.url), 'utf8');

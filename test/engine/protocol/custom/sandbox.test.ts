@@ -1,7 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
-import type { Run } from '../../../../src/engine/index.ts';
 import { ProtocolError } from '../../../../src/engine/internal.ts';
-import type { CustomInspection } from '../../../../src/engine/internal.ts';
+import type { Run, CustomInspection } from '../../../../src/engine/internal.ts';
 import { loadSandbox } from '../../../../src/engine/protocol/custom/load.ts';
 import { example, runOf, simulate } from './protocols.ts';
 

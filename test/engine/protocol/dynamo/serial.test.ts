@@ -4,8 +4,8 @@ import {
   createSimulation,
   quorumAnalysisOf,
   resolveScenario,
-} from '../../../../src/engine/index.ts';
-import type { Intervention, Run } from '../../../../src/engine/index.ts';
+} from '../../../../src/engine/internal.ts';
+import type { Intervention, Run } from '../../../../src/engine/internal.ts';
 import { checkRunReferences } from '../../../../src/engine/scenario/references/check.ts';
 import { ISLAND, check, ms, pay, runOf, simulated, switchTo } from '../../runs.ts';
 

@@ -1,11 +1,8 @@
 import { expect, test } from 'vitest';
 import { check, pay, SECOND, simulated } from '../../runs.ts';
-import { asOf, parseScenario } from '../../../../src/engine/index.ts';
-import type {
-  DynamoScenarioSettings,
-  Intervention,
-  Scenario,
-} from '../../../../src/engine/index.ts';
+import { asOf, parseScenario } from '../../../../src/engine/internal.ts';
+import type { Intervention, Scenario } from '../../../../src/engine/internal.ts';
+import type { DynamoScenarioSettings } from '../../../../src/engine/protocol/dynamo/settings-schema.ts';
 import { clientAt, constant, scenarioFrom } from '../../scenarios.ts';
 
 const MS = 1000;

@@ -4,8 +4,8 @@ import {
   composeSimulation,
   createSimulation,
   scenarioProblems,
-} from '../../../../src/engine/index.ts';
-import type { Intervention, Scenario, Simulation } from '../../../../src/engine/index.ts';
+} from '../../../../src/engine/internal.ts';
+import type { Intervention, Scenario, Simulation } from '../../../../src/engine/internal.ts';
 import { evaluate } from '../../../../src/engine/reading/evaluate.ts';
 import { MEMPOOL_MAX } from '../../../../src/engine/protocol/state-machine/blocks.ts';
 import { fullEngineParts } from '../../../../src/engine/simulation/parts.ts';

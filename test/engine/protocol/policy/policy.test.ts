@@ -3,9 +3,10 @@ import {
   ENGINE_REVISION,
   createSimulation,
   resolveScenario,
-} from '../../../../src/engine/index.ts';
-import type { Intervention, Run, Scenario, Simulation } from '../../../../src/engine/index.ts';
-import { evaluate, ruleOf } from '../../../../src/engine/internal.ts';
+  evaluate,
+  ruleOf,
+} from '../../../../src/engine/internal.ts';
+import type { Intervention, Run, Scenario, Simulation } from '../../../../src/engine/internal.ts';
 import { invariantsOf } from '../../../../src/engine/run/invariants.ts';
 import { cable, ms } from '../../../../src/engine/scenario/common.ts';
 import type {

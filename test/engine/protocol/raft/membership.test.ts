@@ -1,9 +1,6 @@
 import { expect, test } from 'vitest';
-import type {
-  Intervention,
-  RaftScenarioSettings,
-  Simulation,
-} from '../../../../src/engine/index.ts';
+import type { Intervention, Simulation } from '../../../../src/engine/internal.ts';
+import type { RaftScenarioSettings } from '../../../../src/engine/protocol/raft/settings-schema.ts';
 import type { RaftState } from '../../../../src/engine/protocol/raft/state.ts';
 import { mumbai } from '../../../../src/engine/scenario/library/mumbai.ts';
 import { ISLAND, ms, outcomes, pay, simulated } from '../../runs.ts';

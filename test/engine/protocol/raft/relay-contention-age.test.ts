@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { revisionWarnings } from '../../../../src/cli/revision-warnings.ts';
 import { replayedDifferences } from '../../../../src/engine/internal.ts';
-import type { Intervention, ServiceSettings, Simulation } from '../../../../src/engine/index.ts';
+import type { Intervention, ServiceSettings, Simulation } from '../../../../src/engine/internal.ts';
 import { CLI_WORDS } from '../../../../src/i18n/cli/index.ts';
 import { ms, outage, outcomes, simulated } from '../../runs.ts';
 import { changes, HOSTS, isolation, pays, reads, triangle } from '../../small.ts';

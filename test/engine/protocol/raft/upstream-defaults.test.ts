@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { differencesSince, resolveScenario } from '../../../../src/engine/index.ts';
-import type { Intervention, Scenario } from '../../../../src/engine/index.ts';
+import { differencesSince, resolveScenario } from '../../../../src/engine/internal.ts';
+import type { Intervention, Scenario } from '../../../../src/engine/internal.ts';
 import type { RaftScenarioSettings } from '../../../../src/engine/protocol/raft/settings-schema.ts';
 import { ms, runOf } from '../../runs.ts';
 import { changes, isolation, pays, reads, reported, triangle } from '../../small.ts';

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { LESSONS } from '../../../../src/engine/index.ts';
 import {
+  LESSONS,
   BUILT_IN_SYSTEMS,
   CLASSIC_SCENES,
   DATABASES,

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { draftFromRun, problemsOf } from '../../../../src/app/my-work/draft.ts';
-import { sidesOf } from '../../../../src/engine/index.ts';
-import type { Scenario } from '../../../../src/engine/index.ts';
+import { sidesOf } from '../../../../src/engine/internal.ts';
+import type { Scenario } from '../../../../src/engine/internal.ts';
 import { syncCutSides } from '../../../../src/features/editor/draft/cuts.ts';
 import { syncDefaults } from '../../../../src/features/editor/draft/defaults.ts';
 import {

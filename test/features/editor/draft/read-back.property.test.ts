@@ -2,9 +2,8 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { draftText, problemsOf, unfinishedDraft } from '../../../../src/app/my-work/draft.ts';
 import { scenarioContent } from '../../../../src/app/my-work/scenario-content.ts';
-import { LIMITS } from '../../../../src/engine/index.ts';
-import type { Scenario } from '../../../../src/engine/index.ts';
-import { builtInSystem, scenarioCarrying } from '../../../../src/engine/internal.ts';
+import { LIMITS, builtInSystem, scenarioCarrying } from '../../../../src/engine/internal.ts';
+import type { Scenario } from '../../../../src/engine/internal.ts';
 import {
   citiesDraft,
   exceededLimit,

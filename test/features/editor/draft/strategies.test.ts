@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { builtIn, writtenScenario } from '../../../../src/engine/index.ts';
-import type { Scenario, Setting } from '../../../../src/engine/index.ts';
+import { builtIn, writtenScenario } from '../../../../src/engine/internal.ts';
+import type { Scenario, Setting } from '../../../../src/engine/internal.ts';
 import { merging as played } from '../../../../src/engine/systems/merging/scenario.ts';
 import { problemsOf } from '../../../../src/app/my-work/draft.ts';
 import { builtInDraft } from '../../../../src/features/editor/draft/draft.ts';

@@ -1,6 +1,6 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import type { Intervention, Mode, Setting } from '../../../../src/engine/index.ts';
+import type { Intervention, Mode, Setting } from '../../../../src/engine/internal.ts';
 import type { RunSummary } from '../../../../src/app/state/state.ts';
 import { renderApp } from '../../../shell/render-app.tsx';
 import type { RenderedApp } from '../../../shell/render-app.tsx';

@@ -5,7 +5,7 @@ import type {
   OperationRecord,
   Run,
   Simulation,
-} from '../../../../src/engine/index.ts';
+} from '../../../../src/engine/internal.ts';
 import { captionText } from '../../../../src/wording/caption-text.ts';
 import { takeSummary } from '../../../../src/worker/run/summary.ts';
 import { whyText } from '../../../../src/views/operations/operations.tsx';

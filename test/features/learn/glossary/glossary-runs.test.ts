@@ -1,12 +1,13 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import {
-  modelReportOfRun,
   scenesOf,
   walkLesson,
-  type Happening,
-  type RaftInspection,
-  type Simulation,
-} from '../../../../src/engine/index.ts';
+  builtInSystem,
+  evaluate,
+  planDemo,
+} from '../../../../src/engine/internal.ts';
+import type { Happening, RaftInspection, Simulation } from '../../../../src/engine/internal.ts';
+import { modelReportOfRun } from '../../../../src/engine/index.ts';
 import { lessonsOf } from '../../../../src/app/lesson/lessons.ts';
 import { enabledBugs } from '../../../../src/app/run/fault-status.ts';
 import { secondsToMicros } from '../../../../src/features/learn/glossary/small-runs.ts';
@@ -18,7 +19,6 @@ import { GLOSSARY_TERMS, type Term } from '../../../../src/i18n/glossary-terms.t
 import { openAppHarness } from '../../../app/app-harness.ts';
 import { simulated } from '../../../shell/runs.ts';
 import { fakeLessonWorkers } from '../../../ports/task-workers.ts';
-import { builtInSystem, evaluate, planDemo } from '../../../../src/engine/internal.ts';
 import { progressOf } from '../../../../src/app/lesson/progress.ts';
 
 /** Opens a glossary term's example run. A demo needs its page to play, so its planned end stands in for it. */

@@ -1,11 +1,11 @@
 import { act, screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { describe, expect, it, vi } from 'vitest';
-import { LESSONS, mumbai } from '../../../../src/engine/index.ts';
+import { LESSONS, mumbai } from '../../../../src/engine/internal.ts';
+import type { Language } from '../../../../src/engine/internal.ts';
 import { lessonsOf } from '../../../../src/app/lesson/lessons.ts';
 import { builtInLesson } from '../../../../src/app/lesson/talks.ts';
 import { currentLessonPlace } from '../../../../src/app/player/guided.ts';
-import type { Language } from '../../../../src/engine/internal.ts';
 import { ENTRIES } from '../../../../src/features/learn/glossary/entries.ts';
 import { en as says } from '../../../../src/features/learn/glossary/text/en.ts';
 import { GLOSSARY_TERMS, findTerms } from '../../../../src/i18n/glossary-terms.ts';

@@ -1,7 +1,7 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { LESSONS, LessonEvaluator, allMet, readingsIn } from '../../../../src/engine/index.ts';
-import type { Lesson } from '../../../../src/engine/index.ts';
+import { LESSONS, LessonEvaluator, allMet, readingsIn } from '../../../../src/engine/internal.ts';
+import type { Lesson } from '../../../../src/engine/internal.ts';
 import { dialAt } from '../../../../src/app/lesson/lesson-dials.ts';
 import { builtInLesson } from '../../../../src/app/lesson/talks.ts';
 import solutions from '../../../engine/lesson/solutions.json' with { type: 'json' };

@@ -1,6 +1,6 @@
 import { act, cleanup, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import { LESSONS } from '../../../../src/engine/index.ts';
+import { LESSONS } from '../../../../src/engine/internal.ts';
 import { LINK_LANGUAGES, encodeLink } from '../../../../src/formats/link/link.ts';
 import { fragmentOf } from '../../../../src/app/lesson/links.ts';
 import { isRevealed } from '../../../../src/app/player/guided.ts';

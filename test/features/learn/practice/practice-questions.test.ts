@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { LessonEvaluator } from '../../../../src/engine/index.ts';
-import type { Run, Scenario } from '../../../../src/engine/index.ts';
+import { LessonEvaluator } from '../../../../src/engine/internal.ts';
+import type { Run, Scenario } from '../../../../src/engine/internal.ts';
 import { NUMBERED } from '../../../../src/app/lesson/talks.ts';
 import { measurementsOf, rightOptions } from '../../../../src/features/learn/practice/question.ts';
 import type { Option, Wording } from '../../../../src/features/learn/practice/question.ts';

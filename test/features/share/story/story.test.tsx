@@ -1,7 +1,7 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
-import { parseLesson, scenesOf } from '../../../../src/engine/index.ts';
-import type { Run } from '../../../../src/engine/index.ts';
+import { parseLesson, scenesOf } from '../../../../src/engine/internal.ts';
+import type { Run } from '../../../../src/engine/internal.ts';
 import { en as record } from '../../../../src/features/record/text/en.ts';
 import { tellerOf } from '../../../../src/features/share/story/teller.ts';
 import { en as text } from '../../../../src/features/share/story/text/en.ts';

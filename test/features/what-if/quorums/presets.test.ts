@@ -1,8 +1,8 @@
 /** Simulates each quorum preset of the Tunable mode and checks that it behaves as its description says. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { amountOf, mumbai } from '../../../../src/engine/index.ts';
-import type { Intervention } from '../../../../src/engine/index.ts';
+import { amountOf, mumbai } from '../../../../src/engine/internal.ts';
+import type { Intervention } from '../../../../src/engine/internal.ts';
 import { isPresetInForce, presetChanges, presetsFor } from '../../../../src/app/run/presets.ts';
 import { tunableOf } from '../../../../src/app/run/tunable.ts';
 import { tuned } from '../../../../src/app/run/tuning.ts';

@@ -1,7 +1,7 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { currentLessonPlace } from '../../../../src/app/player/guided.ts';
-import { SECOND } from '../../../../src/engine/index.ts';
+import { SECOND } from '../../../../src/engine/internal.ts';
 import type { SafeguardId } from '../../../../src/engine/internal.ts';
 import { en as text } from '../../../../src/features/what-if/safeguards/text/en.ts';
 import { en as bugs } from '../../../../src/i18n/bugs/en.ts';

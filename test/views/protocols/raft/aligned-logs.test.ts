@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { RaftInspection } from '../../../../src/engine/index.ts';
+import type { RaftInspection } from '../../../../src/engine/internal.ts';
 import {
   alignedLogs,
   firstColumn,

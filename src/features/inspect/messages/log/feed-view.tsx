@@ -1,6 +1,6 @@
 import { memo, useMemo, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { LogEvent } from '../../../../engine/index.ts';
+import type { LogEvent } from '../../../../engine/internal.ts';
 import type { Feed } from '../../../../app/state/state.ts';
 import { count, fineMoment } from '../../../../i18n/format.ts';
 import type { InsideMessages } from '../../../../i18n/inspector/en/index.ts';

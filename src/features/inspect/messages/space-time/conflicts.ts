@@ -1,5 +1,5 @@
 /** Finds the diagram's conflicting operations, and the undelivered message that caused each conflict. */
-import type { FoundViolation, Micros, OperationRecord } from '../../../../engine/index.ts';
+import type { FoundViolation, Micros, OperationRecord } from '../../../../engine/internal.ts';
 import type { Diagram } from './diagram-store.ts';
 import { BEFORE_LINE } from '../../../../map/render/space-time.ts';
 import type { MessageArrow } from '../../../../map/render/space-time.ts';

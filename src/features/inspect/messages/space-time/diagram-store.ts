@@ -1,6 +1,7 @@
 /** Store for the space-time diagram. It has its own worker, so a slow diagram does not slow the run. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
+import { playedInterventions } from '../../../../engine/internal.ts';
 import type {
   FoundViolation,
   MessageClass,
@@ -8,7 +9,7 @@ import type {
   OperationId,
   Run,
   Scenario,
-} from '../../../../engine/index.ts';
+} from '../../../../engine/internal.ts';
 import { mainService } from '../../../../worker/shared/groups.ts';
 import { focusOf, focusOptions } from '../../../../worker/shared/focus.ts';
 import { openDiagramWorker } from '../../../../worker/space-time/client.ts';
@@ -24,7 +25,6 @@ import type { App } from '../../../../app/state/app.ts';
 import { hasSameScenario } from '../../../../app/compare/sync-run.ts';
 import type { State } from '../../../../app/state/state.ts';
 import { perApp } from '../../../../app/state/per-app.ts';
-import { playedInterventions } from '../../../../engine/internal.ts';
 
 export type * from '../../../../worker/space-time/messages.ts';
 

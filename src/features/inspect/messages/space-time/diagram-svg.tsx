@@ -3,7 +3,7 @@
  * get a slider and a table instead.
  */
 import { memo, useMemo } from 'react';
-import type { MessageClass } from '../../../../engine/index.ts';
+import type { MessageClass } from '../../../../engine/internal.ts';
 import type { CausalHighlight } from './diagram-store.ts';
 import { freePlace, slantPath } from '../../../../map/render/space-time.ts';
 import type { TimeScale } from '../../../../map/render/space-time.ts';

@@ -1,5 +1,5 @@
 /** Candidate labels for an operation's bar, longest first. The diagram uses the first that fits. */
-import type { OperationRecord } from '../../../../engine/index.ts';
+import type { OperationRecord } from '../../../../engine/internal.ts';
 import { rupees } from '../../../../i18n/format.ts';
 import { amountAsked, balanceInReply, ticketText } from '../../../../wording/phone-text.ts';
 import type { DiagramTextContext } from './text-context.ts';

@@ -2,7 +2,7 @@
  * Orders the lifelines of the space-time diagram. Replicas that can reach each other are adjacent, so that a partition
  * can be drawn as one band between two lifelines. Clients go on the outer edges.
  */
-import type { Intervention, Micros, Scenario } from '../../../../engine/index.ts';
+import type { Intervention, Micros, Scenario } from '../../../../engine/internal.ts';
 import { groupsOf, mainService } from '../../../../worker/shared/groups.ts';
 import { focusOf } from '../../../../app/run/focus.ts';
 import { slotsOf } from '../../../../wording/slots.ts';

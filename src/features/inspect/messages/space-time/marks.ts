@@ -1,4 +1,4 @@
-import type { OperationRecord } from '../../../../engine/index.ts';
+import type { OperationRecord } from '../../../../engine/internal.ts';
 import type { DiagramSelection, Diagram, DiagramMessage, DiagramNote } from './diagram-store.ts';
 import {
   distanceTo,

@@ -4,8 +4,6 @@ import type {
   RaftMessage,
   ReplyMessage,
   Request,
-} from '../../../../engine/index.ts';
-import type {
   HealthCheck,
   NakamotoMessage,
   PaxosMessage,

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
 import type { ReactNode } from 'react';
-import type { MessageClass } from '../../../../engine/index.ts';
+import type { MessageClass } from '../../../../engine/internal.ts';
 import { SPAN_MAX, SPAN_MIN, lastScene, diagramStoreOf } from './diagram-store.ts';
 import type { DiagramStore } from './diagram-store.ts';
 import { loadInside } from '../../../../i18n/inspector/load.ts';

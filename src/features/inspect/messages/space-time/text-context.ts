@@ -1,4 +1,4 @@
-import type { OperationRecord } from '../../../../engine/index.ts';
+import type { OperationRecord } from '../../../../engine/internal.ts';
 import { list } from '../../../../i18n/format.ts';
 import type { SpaceTimeMessages } from './text/en.ts';
 import { personName, placeName, shortPlaceName } from '../../../../i18n/names.ts';

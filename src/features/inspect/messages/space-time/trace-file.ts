@@ -1,4 +1,4 @@
-import type { Micros } from '../../../../engine/index.ts';
+import type { Micros } from '../../../../engine/internal.ts';
 import { openDiagramWorker } from '../../../../worker/space-time/client.ts';
 import type { OpenDiagramWorker, DiagramChannel } from '../../../../worker/space-time/client.ts';
 import type { TraceFormat, TraceNames } from '../../../../worker/space-time/messages.ts';

@@ -1,4 +1,4 @@
-import type { Measures } from '../../../../engine/index.ts';
+import type { Measures } from '../../../../engine/internal.ts';
 import { ChartFrame } from './frame.tsx';
 import type { SharedChartState } from './frame.tsx';
 import { divergenceSeries, messagesOf } from '../../../../views/charts/series.ts';

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react';
-import type { OperationRecord } from '../../../../engine/index.ts';
+import type { OperationRecord } from '../../../../engine/internal.ts';
 import type { MeterMessages } from '../../../../i18n/meters/en.ts';
 import { RowTable } from '../../../../kit/facts.tsx';
 import { LinkButton, NumberButton } from '../../../../kit/buttons.tsx';

@@ -2,7 +2,7 @@
  * Finds a valid sequential order for a linearizable history. Operations that depend on each other are linked into
  * chains, and the chains are then sorted by time.
  */
-import type { OperationRecord } from '../../../../engine/index.ts';
+import type { OperationRecord } from '../../../../engine/internal.ts';
 import { operationsWithReplies } from '../../../../wording/evidence.ts';
 
 interface OperationChain {

@@ -1,6 +1,6 @@
 /** Shown for CRDT data instead of a linearizability verdict: convergence, lost writes and recent operations. */
 import { useMemo } from 'react';
-import type { OperationRecord } from '../../../../engine/index.ts';
+import type { OperationRecord } from '../../../../engine/internal.ts';
 import { loadProof } from '../../../../i18n/proof/load.ts';
 import type { ProofMessages } from '../../../../i18n/proof/en.ts';
 import { useApp, useMessages } from '../../../../kit/context.ts';

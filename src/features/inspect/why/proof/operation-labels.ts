@@ -1,5 +1,5 @@
 /** Labels a proof's operations by client, adding the amount or time where needed to tell them apart. */
-import type { OperationRecord } from '../../../../engine/index.ts';
+import type { OperationRecord } from '../../../../engine/internal.ts';
 import type { OperationLabel } from '../../../../i18n/proof/en.ts';
 import { amountAsked, changeVerb } from '../../../../wording/phone-text.ts';
 import { clientName } from '../../../../wording/evidence.ts';

@@ -3,7 +3,7 @@ import type {
   FoundViolation,
   Intervention,
   OperationRecord,
-} from '../../../../engine/index.ts';
+} from '../../../../engine/internal.ts';
 import type { ProofMessages } from '../../../../i18n/proof/en.ts';
 import { amountAsked, balanceInReply, changeVerb } from '../../../../wording/phone-text.ts';
 import { clientName } from '../../../../wording/evidence.ts';

@@ -1,3 +1,4 @@
+import { explainAmong, explainViolation, reindexCycle } from '../../../../engine/internal.ts';
 import type {
   JudgedEdge,
   OrderCycle,
@@ -5,8 +6,7 @@ import type {
   FoundViolation,
   Intervention,
   OperationRecord,
-} from '../../../../engine/index.ts';
-import { explainAmong, explainViolation, reindexCycle } from '../../../../engine/index.ts';
+} from '../../../../engine/internal.ts';
 import type { ProofMessages } from '../../../../i18n/proof/en.ts';
 import { clientName, evidenceContext, violationText } from '../../../../wording/evidence.ts';
 import { amountAsked, changeVerb } from '../../../../wording/phone-text.ts';

@@ -1,6 +1,6 @@
 /** Closes the panel and jumps to the moment that caused a violation. Playback later resumes where it left off. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { FoundViolation } from '../../../../engine/index.ts';
+import type { FoundViolation } from '../../../../engine/internal.ts';
 import type { App } from '../../../../app/state/app.ts';
 import { WHOLE } from '../../../../map/render/view.ts';
 import type { Screen } from '../../../../kit/screen.ts';

@@ -1,5 +1,5 @@
 /** Says which reply would have kept the history linearizable, if that is certain. */
-import type { FoundViolation, OperationRecord } from '../../../../engine/index.ts';
+import type { FoundViolation, OperationRecord } from '../../../../engine/internal.ts';
 import type { ProofMessages } from '../../../../i18n/proof/en.ts';
 import { clientName, dataOf } from '../../../../wording/evidence.ts';
 import type { EvidenceContext } from '../../../../wording/evidence.ts';

@@ -1,5 +1,5 @@
 /** The learner chooses a setting. Every option has its own run, and the right one meets the stated requirement. */
-import type { Condition } from '../../../../engine/index.ts';
+import type { Condition } from '../../../../engine/internal.ts';
 import type { Draw } from '../question.ts';
 import { HOSTS, MAJORITY, PEOPLE, drawLayout, isSplit, sizeOf } from '../scene.ts';
 import type { Scene } from '../scene.ts';

@@ -1,6 +1,5 @@
 /** What several kinds of question have in common. */
-import type { Condition } from '../../../../engine/index.ts';
-import type { SeededRandom } from '../../../../engine/internal.ts';
+import type { Condition, SeededRandom } from '../../../../engine/internal.ts';
 import { rupees } from '../../../../i18n/format.ts';
 import { shuffled } from '../question.ts';
 import type { Option, Wording } from '../question.ts';

@@ -1,15 +1,15 @@
 /** Form state of the Decide panel, which compares consistency levels for the user's data centres. */
 import { createStore } from 'zustand/vanilla';
-import { LIMITS, isAlike } from '../../../../engine/index.ts';
-import type { Problem } from '../../../../engine/index.ts';
 import {
+  LIMITS,
+  isAlike,
   DEFAULT_DECISION,
   DEFAULT_SITE,
   cityNamed,
   isInIndia,
   parseDecisionFile,
 } from '../../../../engine/internal.ts';
-import type { DecisionFile, DecisionInput } from '../../../../engine/internal.ts';
+import type { Problem, DecisionFile, DecisionInput } from '../../../../engine/internal.ts';
 import {
   isDecisionText,
   readDecisionFile,

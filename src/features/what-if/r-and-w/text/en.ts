@@ -1,4 +1,4 @@
-import type { Availability } from '../../../../engine/index.ts';
+import type { Availability } from '../../../../engine/internal.ts';
 import { count, plural } from '../../../../i18n/format.ts';
 
 type Count = { count: number };

@@ -1,0 +1,38 @@
+/** This folder's part of ../internal.ts. */
+export { spansOf } from './fault-timeline.ts';
+export { lostWritesIn } from './lost-writes.ts';
+export {
+  delayRangeOf,
+  scenarioModelCard,
+  type DelayRange,
+  type ModelCard,
+  type ServiceModel,
+} from './model-card.ts';
+export {
+  countOutcomes,
+  expectedBalance,
+  outcomeOf,
+  reportedOutcomes,
+  type OutcomeScope,
+  type ReportedOutcomes,
+  type RunOutcomes,
+} from './outcomes.ts';
+export { effectOf, type PaymentEffect } from './payment-effect.ts';
+export { promisesLinearizability } from './promises-linearizability.ts';
+export {
+  quorumAnalysisOf,
+  type CutAbility,
+  type HostGroupAbility,
+  type QuorumAnalysis,
+  type QuorumReplica,
+  type SideAbility,
+} from './quorum-analysis.ts';
+export {
+  listRequests,
+  type ListedRequest,
+  type RequestList,
+  type RequestQuery,
+} from './request-list.ts';
+export { convergenceStatusOf, domainOfRun, valueRulesIn } from './run-report.ts';
+export { skippedIn } from './skipped.ts';
+export { typicalOf } from './typical.ts';

@@ -1,0 +1,49 @@
+/** This folder's part of ../internal.ts. */
+export { judgeAttempt, judgedMoments } from './attempt.ts';
+export { isSound, type ProofReplies, type ProofWorld } from './cap-proof.ts';
+export { CLASSIC_SCENES } from './classics/index.ts';
+export {
+  MAX_DRAFT_STEPS,
+  isPlayableDemo,
+  lessonOfDemo,
+  parseRecordedDemo,
+  scenesOfDemo,
+  type DemoQuestion,
+  type RecordedDemo,
+  type RecordedStep,
+} from './demo.ts';
+export { isLessonDraft, type LessonDraft } from './draft.ts';
+export {
+  canonicalJson,
+  conductIn,
+  isAlike,
+  permissionFor,
+  settingCombinations,
+  type ExerciseConduct,
+} from './exercise-rules.ts';
+export type { BoxRow, FigureBox, FigureData, QuorumRow } from './figures.ts';
+export { eventsShown } from './figures/events/shown.ts';
+export type {
+  ElectionEvent,
+  ReplicaPart,
+  RequestEvent,
+  RunEvent,
+  RunEvents,
+} from './figures/events/types.ts';
+export { isReached, readingsFor } from './goals.ts';
+export { lessonPayment, lessonRead } from './library/builders.ts';
+export { DOUBLE_SPEND } from './library/double-spend.ts';
+export { LESSONS } from './library/index.ts';
+export { LESSON_READINGS, readingOf } from './reading-names.ts';
+export { scenesOf, solutionScene, withSeed, type RunMoment, type Scene } from './scenes.ts';
+export { parseLesson } from './schema.ts';
+export { LESSON_LIMITS } from './types.ts';
+export type * from './types.ts';
+export {
+  LessonEvaluator,
+  markStep,
+  trySpace,
+  walkLesson,
+  type SettingsOutcome,
+  type StepResult,
+} from './walk.ts';

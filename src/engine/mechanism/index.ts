@@ -1,0 +1,24 @@
+/** This folder's part of ../internal.ts. */
+export { blockTreeOf, type BlockTree, type TreeBlock } from './block-tree.ts';
+export type { ChainSnapshot } from './chain.ts';
+export type { LanesSnapshot, RequestLane } from './lanes.ts';
+export type { Load, LoadResult, LoadSnapshot } from './load.ts';
+export type { CountSnapshot } from './log/count.ts';
+export type { TermsSnapshot } from './log/terms.ts';
+export type { CellState, LogCell, LogColumn, WriteColumn } from './log/types.ts';
+export type { WritesSnapshot } from './log/writes.ts';
+export type { OrderSnapshot } from './order.ts';
+export type { QueuePlace, QueueSnapshot } from './queue.ts';
+export { MechanismReader, type MechanismQuery, type MechanismSnapshot } from './reader.ts';
+export type {
+  SequenceArrow,
+  SequenceDiagram,
+  SequenceRow,
+  SequenceSnapshot,
+} from './sequence/types.ts';
+export type { ShownRequest, ShownValue } from './source.ts';
+export type { SpreadSnapshot } from './spread.ts';
+export { mechanismTextKeys, mechanismTextPrefix } from './text-keys.ts';
+export type { LanesMechanism, Mechanism } from './types.ts';
+export type { ValueSide, ValuesSnapshot } from './values.ts';
+export type { Wait, WaitsSnapshot } from './waits.ts';
