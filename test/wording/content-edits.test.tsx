@@ -79,7 +79,13 @@ test('in a shared document, successive insertions by one client appear in the or
     answered(ui, 'meera');
   }
   await waitFor(() => expect(meera).toHaveTextContent('दीये and sweets'));
-  send(meera, 'What to write next', 'x'.repeat(2000));
+  send(meera, 'What to write next', 'x'.repeat(201));
+  await screen.findByText(/^That was not done\..* 200/);
+  for (let i = 0; i < 3; i++) {
+    send(meera, 'What to write next', 'x'.repeat(200));
+    ui.settle();
+    answered(ui, 'meera');
+  }
   ui.until(({ summary }) =>
     summary.phones.some(({ lastOperation }) => lastOperation?.why === 'size-limit'),
   );

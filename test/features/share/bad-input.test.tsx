@@ -64,7 +64,7 @@ const BAD_LINKS: readonly (readonly [name: string, fragment: string, says: RegEx
   ],
   [
     'a playback position over the limit',
-    deflated([0, 0, 0, 7, 0, 2 ** 53 - 1, ENGINE_REVISION]),
+    deflated([0, 0, 0, 7, 0, 2 ** 53, ENGINE_REVISION]),
     /playhead/,
   ],
   [
