@@ -16,7 +16,7 @@ export const MODE_PRESETS = {
 } satisfies Record<string, ModePreset>;
 export type Mode = keyof typeof MODE_PRESETS;
 /**
- * The modes that a run can choose or switch to, in display order. Append only: share links refer to them by position.
+ * The modes that a run can choose or switch to, in display order. A new one must also join `formats/link/modes.ts`.
  */
 export const MODES = Object.keys(SWITCHABLE) as readonly Mode[];
 /** All modes, including those that a service can start in but not switch to. */

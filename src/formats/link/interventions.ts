@@ -23,7 +23,7 @@
  * In code 20, hosts and client are 1-based, with 0 for none. In code 22, a string is its length followed by its
  * UTF-16 units.
  */
-import { MODES, keyActForms, parseSetPath, setPath, SHARES } from '../../engine/internal.ts';
+import { keyActForms, parseSetPath, setPath, SHARES } from '../../engine/internal.ts';
 import type {
   ClientRequest,
   ActionSpec,
@@ -34,6 +34,7 @@ import type {
   Scenario,
   SetWhat,
 } from '../../engine/internal.ts';
+import { LINK_MODES } from './modes.ts';
 import { PackedNumberReader } from './number-reader.ts';
 
 /**
@@ -100,7 +101,7 @@ function pack(intervention: Intervention, scenario: Scenario): number[] {
       return [kind === 'takeover' ? 24 : 25, ...where, delay, hosts.length, ...hosts.map(hostAt)];
     }
     case 'switch':
-      return [19, serviceAt(intervention.service), MODES.indexOf(intervention.mode)];
+      return [19, serviceAt(intervention.service), LINK_MODES.indexOf(intervention.mode)];
     case 'message':
       return packMessage(intervention, scenario, hostAt);
     case 'answer': {
@@ -264,7 +265,7 @@ function unpack(
     }
     case 19: {
       const service = Object.keys(scenario.services)[reader.next()];
-      const mode = MODES[reader.next()];
+      const mode = LINK_MODES[reader.next()];
       return service && mode ? { kind: 'switch', at, service, mode } : null;
     }
     case 20:

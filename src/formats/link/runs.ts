@@ -1,6 +1,5 @@
 import {
   LIMITS,
-  MODES,
   BUILT_IN,
   checkRunReferences,
   migratedRun,
@@ -14,6 +13,7 @@ import {
 } from '../../engine/internal.ts';
 import type { Intervention, Run, Scenario } from '../../engine/internal.ts';
 import { packInterventions, unpackInterventions } from './interventions.ts';
+import { LINK_MODES } from './modes.ts';
 import { linkFailure, refusedRun } from './problem.ts';
 import type { LinkResult } from './problem.ts';
 import { packMeanings, withMeanings } from './meanings.ts';
@@ -23,7 +23,7 @@ export interface PackedRun {
   /** An index into the built-in scenarios, or an inline scenario. */
   readonly scenario: unknown;
   /**
-   * Index into `MODES` plus one; 0 means the scenario's own mode. If the run's first setting is `hedgedRequests=true`, as
+   * Index into `LINK_MODES` plus one; 0 means the scenario's own mode. If the run's first setting is `hedgedRequests=true`, as
    * in every new playground run, that setting is left out and this is -2 minus the usual number, which stays negative when others.ts adds 1.
    */
   readonly mode: unknown;
@@ -97,7 +97,7 @@ export function packRun(run: Run, skip = 0): LinkResult<PackedRun> {
   const [first] = run.settings;
   const isHedged = first?.path === HEDGED_REQUESTS && first.value === true;
   const settings = run.settings.slice(isHedged ? 1 : 0);
-  const mode = run.mode === undefined ? 0 : MODES.indexOf(run.mode) + 1;
+  const mode = run.mode === undefined ? 0 : LINK_MODES.indexOf(run.mode) + 1;
   const value: PackedRun = {
     scenario: scenarioField(run.scenario),
     mode: isHedged ? -2 - mode : mode,
@@ -185,7 +185,7 @@ function readBare(
   const isHedged = typeof packed.mode === 'number' && packed.mode <= -2;
   if (isHedged) settings.unshift({ path: HEDGED_REQUESTS, value: true });
   const code = isHedged ? -2 - packed.mode : packed.mode;
-  const mode = typeof code === 'number' && code !== 0 ? MODES[code - 1] : undefined;
+  const mode = typeof code === 'number' && code !== 0 ? LINK_MODES[code - 1] : undefined;
   if (code !== 0 && mode === undefined)
     return linkFailure('unknown-reference', 'mode', { what: 'mode' });
   const written = {
