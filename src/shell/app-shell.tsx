@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { Header } from './header/header.tsx';
 import { PageHost } from './page-host.tsx';
-import { PanelHost } from '../screen/panels.tsx';
+import { PanelHost } from '../screen/panel-host.tsx';
 import { useFocusedShell } from '../views/systems/about.ts';
 import { Shell, type ShellContext } from '../kit/context.ts';
 import { useWithSystem } from '../views/systems/with-system.ts';

@@ -1,7 +1,7 @@
 import type { State } from '../app/state/state.ts';
 import { useApp } from '../kit/context.ts';
 import { LazyPanel } from '../kit/panel/lazy-panel.tsx';
-import { loadOf } from '../screen/panels.tsx';
+import { loadOf } from '../screen/panel-host.tsx';
 import { Toast } from '../screen/toast/toast.tsx';
 
 /** A notice that is about the run waits until the run is on screen again. */

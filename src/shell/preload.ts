@@ -8,7 +8,7 @@ import { loadQuorums } from '../screen/mode/mode.tsx';
 import { notices } from '../screen/toast/toast.tsx';
 import { verdictBoard } from '../screen/verdict/verdict-place.tsx';
 import { allPanels } from '../kit/registry.ts';
-import { loadOf } from '../screen/panels.tsx';
+import { loadOf } from '../screen/panel-host.tsx';
 import { loadPanels } from '../i18n/panels/load.ts';
 import { loadProof } from '../i18n/proof/load.ts';
 import { loadShare } from '../i18n/share/load.ts';

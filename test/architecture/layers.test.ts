@@ -50,7 +50,7 @@ test.each([
   ['features/learn/a.ts', '../teach/b.ts'],
   ['features/learn/a.ts', '../../shell/b.ts'],
   ['features/learn/a.ts', '../index.ts'],
-  ['screen/panels.tsx', '../shell/features.ts'],
+  ['screen/panel-host.tsx', '../shell/features.ts'],
   ['shell/a.ts', '../features/learn/b.ts'],
   ['app/a.ts', '../kit/b.ts'],
   ['kit/a.ts', '../features/learn/b.ts'],

@@ -3,7 +3,7 @@ import { act, screen } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { panelIds, panelOf, registerPanels } from '../../src/app/state/panels.ts';
 import { renderApp } from './render-app.tsx';
-import { loadOf } from '../../src/screen/panels.tsx';
+import { loadOf } from '../../src/screen/panel-host.tsx';
 
 const ids = panelIds();
 

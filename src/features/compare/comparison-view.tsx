@@ -4,7 +4,7 @@ import { useShallow } from 'zustand/shallow';
 import type { App } from '../../app/state/app.ts';
 import { isModeless } from '../../app/state/panels.ts';
 import type { CompareMessages } from '../../i18n/compare/en.ts';
-import { PanelHost } from '../../screen/panels.tsx';
+import { PanelHost } from '../../screen/panel-host.tsx';
 import { Shell, useApp, useShell } from '../../kit/context.ts';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 import { useAcrossRuns } from '../../views/compare/compared-apps.ts';

@@ -62,7 +62,7 @@ export const feature: Feature = {
     { id: 'cells', load: async () => (await import('./sheets/all.ts')).CellsPanel },
   ],
   slots: { dialog: TermPlace },
-  provides: { loadLessonStage: () => import('./lesson/lesson.tsx') },
+  provides: { loadLessonStage: () => import('./lesson/lesson-column.tsx') },
   loadSearchEntries: async (language) =>
     (await import('./search-entries.ts')).searchEntries(language),
 };

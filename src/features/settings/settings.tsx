@@ -6,7 +6,7 @@ import { RowButton } from '../../kit/buttons.tsx';
 import { Checkbox, Radio } from '../../kit/inputs.tsx';
 import { usePanelWords } from '../../views/panel-words.tsx';
 import { Panel } from '../../kit/panel/panel.tsx';
-import { DestinationMenu } from '../../screen/navigation/destinations.tsx';
+import { DestinationMenu } from '../../screen/navigation/destination-links.tsx';
 import { ManualLink } from '../../screen/navigation/manual-link.tsx';
 import { panelTitle } from '../../kit/registry.ts';
 import { OfflineRow } from './offline-row.tsx';

@@ -9,7 +9,7 @@ import { usePanelChunk } from '../../kit/lazy.ts';
 import { PolicyChanges } from './policy-changes.tsx';
 import { PolicyChart } from '../../views/policy/policy-chart.tsx';
 import { BranchComparison } from './comparison.tsx';
-import { BranchTree } from './branch-tree.tsx';
+import { BranchTree } from './branch-list.tsx';
 import { TimelineInterventions } from './intervention-list.tsx';
 import {
   TimeWords,

@@ -1,6 +1,6 @@
 import { Page } from '../../kit/page.tsx';
 import { useShell } from '../../kit/context.ts';
-import { DescribedLink } from '../../screen/navigation/destinations.tsx';
+import { DescribedLink } from '../../screen/navigation/destination-links.tsx';
 import { ManualLink } from '../../screen/navigation/manual-link.tsx';
 import { pagesUnder, panelTitle } from '../../kit/registry.ts';
 

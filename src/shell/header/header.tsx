@@ -1,7 +1,7 @@
 import { useApp, useScreen, useMessages } from '../../kit/context.ts';
 import { LanguageChips } from '../../kit/language-chips.tsx';
 import { LanguageMenu, SkipButton } from '../../screen/top/top.tsx';
-import { Destinations } from '../../screen/navigation/destinations.tsx';
+import { Destinations } from '../../screen/navigation/destination-links.tsx';
 import { PageTools } from '../../screen/navigation/page-tools.tsx';
 import { SearchLink } from '../../screen/navigation/search-link.tsx';
 import { useTitle } from '../../screen/navigation/use-destination.ts';

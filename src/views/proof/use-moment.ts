@@ -10,10 +10,13 @@ export interface ShownMoment {
   readonly text: ProofMessages;
 }
 
-type Kit = Pick<ShownMoment, 'text'> & typeof import('./moment.tsx');
+type Kit = Pick<ShownMoment, 'text'> & typeof import('./violation-highlight.tsx');
 
 export const loadMoment: Load<Kit> = async (language) => {
-  const [text, parts] = await Promise.all([loadProof(language), import('./moment.tsx')]);
+  const [text, parts] = await Promise.all([
+    loadProof(language),
+    import('./violation-highlight.tsx'),
+  ]);
   return { text, ...parts };
 };
 

@@ -19,8 +19,8 @@ import { roughTime } from '../../../views/lanes/lanes.tsx';
 import { LearnPage } from '../learn-page.tsx';
 import { Documented } from './documented.tsx';
 import { RecordingsPicture } from './picture.tsx';
-import { LeaderChoice, usePlace } from './place.tsx';
-import type { Place } from './place.tsx';
+import { LeaderChoice, usePlace } from './place-controls.tsx';
+import type { Place } from './place-controls.tsx';
 import { RecordingPage } from './recording-page.tsx';
 import {
   RECORDED_SETTINGS,

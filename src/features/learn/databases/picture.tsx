@@ -4,7 +4,7 @@ import type { CSSProperties } from 'react';
 import { DATABASES } from '../../../engine/internal.ts';
 import type { LanePair } from '../../../engine/internal.ts';
 import { CutAxis, LaneLegend, LaneNames, LanePairView } from '../../../views/lanes/lanes.tsx';
-import { PlaceLink } from './place.tsx';
+import { PlaceLink } from './place-controls.tsx';
 import { SIDES, recordingOf, sideOf } from './recordings.ts';
 import type { RecordedSetting, Side } from './recordings.ts';
 import { glossOf, labelOf, shareOf, shortFinding, toneOf } from './sentences.ts';

@@ -9,7 +9,7 @@ import { Conclusion, StepList, StepPager } from '../../../views/story/steps.tsx'
 import { seekStep } from '../../../views/systems/demo-script.ts';
 import type { PlannedDemo } from '../../../views/systems/demo-script.ts';
 import { DemoTable } from './demo-table.tsx';
-import { ExerciseColumn } from './exercise.tsx';
+import { ExerciseColumn } from './exercise-column.tsx';
 import { NextButton } from './next-button.tsx';
 import { PredictionOptions } from './prediction.tsx';
 import { Summary } from './summary.tsx';

@@ -13,7 +13,7 @@ import { rowsOfPart } from '../../../views/systems/part-rows.ts';
 import { LATEST_QUESTION, actorsOf } from '../../../views/systems/story.ts';
 import { Countdown } from './countdown.tsx';
 import { DemoColumn } from './demo-column.tsx';
-import { ExercisePicture } from './exercise.tsx';
+import { ExercisePicture } from './exercise-column.tsx';
 import { TryColumn } from './try-column.tsx';
 import { FreeColumn } from './free-column.tsx';
 import { LiveLine } from '../../../screen/story/live-line.tsx';
