@@ -81,11 +81,13 @@ test('in a shared document, successive insertions by one client appear in the or
   await waitFor(() => expect(meera).toHaveTextContent('दीये and sweets'));
   send(meera, 'What to write next', 'x'.repeat(201));
   await screen.findByText(/^That was not done\..* 200/);
-  for (let i = 0; i < 3; i++) {
-    send(meera, 'What to write next', 'x'.repeat(200));
+  expect(within(meera).getByLabelText('What to write next')).toHaveValue('x'.repeat(201));
+  for (let i = 0; i < 2; i++) {
+    send(meera, 'What to write next', 'x'.repeat(199));
     ui.settle();
     answered(ui, 'meera');
   }
+  send(meera, 'What to write next', 'x'.repeat(199));
   ui.until(({ summary }) =>
     summary.phones.some(({ lastOperation }) => lastOperation?.why === 'size-limit'),
   );

@@ -163,7 +163,7 @@ function Field(props: {
   readonly client: string;
   readonly field: React.RefObject<HTMLInputElement | null>;
 }) {
-  const { language, valueKind } = useShell();
+  const { app, language, valueKind } = useShell();
   const actions = useActions();
   const { client, field } = props;
   const phone = usePhone(client);
@@ -180,8 +180,9 @@ function Field(props: {
       ? { name: 'add', fields: { item: written } }
       : { name: 'write', fields: { text: `${written} ` } };
     actions.change(client, { kind: 'act', ...change });
-    // Keep the typed text if the client could not send it because it is still waiting for a reply.
-    if (!phone || !isWaiting(phone)) form.reset();
+    // Keep the typed text if it was not sent: it is too long, or the client is still waiting for a reply.
+    const isRefused = app.store.getState().notice?.key === 'outOfLimits';
+    if (!isRefused && (!phone || !isWaiting(phone))) form.reset();
   };
   return (
     <form onSubmit={send}>
