@@ -230,5 +230,24 @@ export function historyOf(model: JudgedModel, workload: HistoryWorkload): Record
       client.done = { isLost, answer: isLost && store.randomBelow(2) === 0 ? null : open.apply() };
     }
   }
-  return { id: model, model, init, events };
+  if (!model.startsWith('eventual-')) return { id: model, model, init, events };
+  // Replicas are shown to converge only by last reads that are all answered, and that agree.
+  const finalReads = [...new Set(events.map(({ key }) => key!))].flatMap((key) =>
+    [null, store.get(key, init)].map((value, at): RecordedEvent => ({
+      process: 'final',
+      type: at ? 'ok' : 'invoke',
+      f: 'read',
+      key,
+      value,
+    })),
+  );
+  const lastAdd = new Map(
+    events.flatMap(({ f, type, key }, at) => (f === 'add' && type === 'ok' ? [[key, at]] : [])),
+  );
+  const isLate = new Map<RecordedEvent['process'], boolean>();
+  const earlier = events.filter(({ process, type, f, key }, at) => {
+    if (type === 'invoke') isLate.set(process, f === 'read' && at > (lastAdd.get(key) ?? -1));
+    return !isLate.get(process);
+  });
+  return { id: model, model, init, events: [...earlier, ...finalReads] };
 }

@@ -161,7 +161,7 @@ export function encodeLink(
     challenge: link.challenge ?? 0,
     savedTunableSettings: packSettings(link.savedTunableSettings ?? []),
   };
-  const numbers = readNumbers((name) => fields[name]);
+  const numbers = readNumbers((name) => fields[name] ?? 0);
   if (!numbers.ok) return numbers;
   const tuple: unknown[] = [];
   for (const [name, at] of Object.entries(AT)) tuple[at] = fields[name as keyof typeof AT];
