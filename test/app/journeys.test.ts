@@ -566,6 +566,7 @@ test.each([
   ['name the branch', 'make eighteen branches', 'try every R and W', 'reload'],
   ['fill the storage', 'cut or repair', 'switch the map'],
   ['change eleven runs'],
+  ['follow a friend’s link (₹100), and change it', 'try every R and W'],
 ])('no work is lost in silence on the way: %s', (...names) => {
   const all = [...EDITS, ...TRAVELS, ...LIMIT_STEPS];
   return travel(names.map((name) => all.find((one) => one.toString() === name)!));

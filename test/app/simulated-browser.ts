@@ -128,7 +128,8 @@ export class Tab {
       if (inLesson(this.state)) lessonsOf(this.app);
       await vi.dynamicImportSettled();
       this.app.store.setState({ playing: false });
-      for (let i = 0; i < 3; i++) this.engine.frame(0);
+      // Only the rewind of a run without traffic needs time to pass.
+      for (let i = 0; i < 3; i++) this.engine.frame(this.state.rewinding ? 100 : 0);
       calm = isShown(this.state) ? calm + 1 : 0;
     }
     this.app.save();
