@@ -20,6 +20,7 @@ import { sized } from './test/tiers.ts';
 
 /** Tests that mock modules and therefore need isolation from other test files. */
 const APART = [
+  'test/content/systems/registration.test.ts',
   'test/formats/link/link-cost.test.ts',
   'test/engine/swarm/{ages,members,switches}.test.ts',
   'test/app/{routes/browser-history,journeys}.test.ts',

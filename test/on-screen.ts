@@ -1,5 +1,5 @@
 /** What a screen should say, from the catalogues and from the run, so that a test repeats neither a label nor a number. */
-import type { Micros, Run } from '../src/engine/index.ts';
+import type { Micros, Run } from '../src/library.ts';
 import { measureMetrics } from '../src/worker/run/run-figures.ts';
 import { simulated } from './engine/runs.ts';
 

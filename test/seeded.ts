@@ -1,8 +1,9 @@
 /**
  * Seeds the property tests, so that failures reproduce. `npm run prove` draws a fresh seed, and prints it. Also switches
- * on the engine's assertions, so that a test stops at the step that breaks an invariant.
+ * on the engine's assertions, so that a test stops at the step that breaks an invariant, and registers the systems.
  */
 import * as fc from 'fast-check';
+import '../src/content/systems/index.ts';
 import { setAssertions } from '../src/engine/run/assertions.ts';
 
 fc.configureGlobal({ seed: Number(process.env['TEST_SEED'] ?? 1) });

@@ -36,8 +36,8 @@ const PLAYGROUND_FEATURES = 'playground|tools|share|compare|faults|settings|time
 export const PAGE_CHUNKS: Group[] = [
   atStart('react', /^node_modules\/(react|react-dom|scheduler)\//),
   atStart('words', /^i18n\//),
-  // The engine's entry and d3 are imported at the start, but only the parts that are used belong there.
-  atStart('first', /^(?!engine\/|node_modules\/d3|.*offline\.worker)/),
+  // The engine's entry, the content and d3 are imported at the start, but only the parts that are used belong there.
+  atStart('first', /^(?!engine\/|content\/|node_modules\/d3|.*offline\.worker)/),
   code('keys', /^shell\/(keys|access)\//),
   code('names', /^i18n\/(datatypes|consistency)\//),
   ...text('page', /^i18n\/(page|grammar|datatypes|[\w-]+\.ts$)/),
@@ -46,28 +46,28 @@ export const PAGE_CHUNKS: Group[] = [
   code(
     'playground',
     new RegExp(
-      `^(kit/(?!hindi-font)|map/(?!atlas|components/(country|bank)-atlas)|wording|i18n/questions|shell/sound|screen/(?!essay|figure)|views/(?!lessons)|features/(${PLAYGROUND_FEATURES})/(?!story/))`,
+      `^(kit/(?!hindi-font)|map/(?!atlas|components/(country|bank)-atlas)|wording|content/answers/text|shell/sound|screen/(?!essay|figure)|views/(?!lessons)|features/(${PLAYGROUND_FEATURES})/(?!story/))`,
     ),
   ),
   code('story', /^features\/share\/story\//),
   ...text(
     'playground',
     new RegExp(
-      `^(i18n/(?!decide|editor|history-io|homework|operate|survival|challenges|gallery|card)|views/(?!lessons)|screen/(map|summary)/|features/(inspect|${PLAYGROUND_FEATURES})/)`,
+      `^(i18n/(?!decide|editor|history-io|homework|operate|survival|challenges|gallery|card)|content/answers|views/(?!lessons)|screen/(map|summary)/|features/(inspect|${PLAYGROUND_FEATURES})/)`,
     ),
   ),
   code('country-atlas', /^map\//),
   code('figures', /^(app|screen|shell)\/figure/),
   ...text('figures', /^screen\/figure\//),
   code('systems', /^features\/systems\//),
-  ...text('systems', /^(engine\/systems|features\/systems|i18n\/gallery)\//),
+  ...text('systems', /^(content\/systems|features\/systems|i18n\/gallery)\//),
   code('inspect', /^features\/inspect\//),
   code(
     'learn',
     /^(views\/lessons|(screen|shell)\/essay|features\/(learn(?!\/lesson\/)|teach|record))\//,
   ),
   code('lesson', /^features\/learn\//),
-  ...text('learn', /^(views\/lessons|features\/(learn|teach|record)|screen\/essay)\//),
+  ...text('learn', /^(content|views\/lessons|features\/(learn|teach|record)|screen\/essay)\//),
   code('ask', /^features\/(ask|questions)\//),
   ...text('ask', /^features\/ask\//),
   code('tools', /^features\/(?!code|slides)/),

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, posix } from 'node:path';
 import { bundle } from './bundle.mjs';
 
-const ENTRIES = { installed: 'src/cli/installed.ts', 'engine/index': 'src/engine/index.ts' };
+const ENTRIES = { installed: 'src/cli/installed.ts', 'engine/index': 'src/library.ts' };
 
 /**
  * The command and the library share one copy of the engine. The command's other code is a chunk too: its entry awaits
@@ -14,7 +14,7 @@ const CHUNKS = {
   chunkFileNames: 'chunks/[name].mjs',
   codeSplitting: {
     groups: [
-      { name: 'engine', test: /[\\/]src[\\/]engine[\\/]/ },
+      { name: 'engine', test: /[\\/]src[\\/](engine|content|library)\b/ },
       { name: 'command', test: (id) => !id.endsWith('installed.ts') },
     ],
   },
@@ -40,17 +40,16 @@ export async function buildPackage(root, folder) {
 }
 
 function emitDeclarations(root, folder) {
-  const options =
-    '-p src/engine --rootDir src/engine --noEmit false --noCheck --emitDeclarationOnly';
+  const options = '-p src/engine --rootDir src --noEmit false --noCheck --emitDeclarationOnly';
   const command = ['node_modules/typescript/bin/tsc', ...options.split(' '), '--outDir', folder];
   execFileSync(process.execPath, command, { cwd: root, stdio: 'inherit' });
 }
 
 const IMPORTED = /(?<=(?:from |import[ (])['"])(?:valibot|\.[^'"]*\.ts)(?=['"])/g;
 
-/** Copies the declarations that index.d.ts reaches, with their imports written as Node resolves them. */
+/** Copies the declarations that library.d.ts reaches, with their imports written as Node resolves them. */
 function copyImportedDeclarations(from, to) {
-  const files = new Set(['index.d.ts']);
+  const files = new Set(['library.d.ts']);
   for (const file of files) {
     const here = posix.dirname(file);
     const text = readFileSync(join(from, file), 'utf8').replaceAll(IMPORTED, (name) => {

@@ -13,6 +13,7 @@ const cache = join(root, 'node_modules', '.cache', 'cap-local');
 /** The folders that the CLI imports from. Changes elsewhere do not trigger a rebuild. */
 const FOLDERS = [
   'src/app/run',
+  'src/content',
   'src/engine',
   'src/features/code',
   'src/formats',
@@ -25,6 +26,7 @@ const FOLDERS = [
 ];
 const OTHERS = [
   'package-lock.json',
+  'src/library.ts',
   'test/find-browsers.mjs',
   'test/histories/files.ts',
   'test/limits.ts',

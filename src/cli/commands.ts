@@ -1,3 +1,4 @@
+import '../content/systems/index.ts';
 import { battery } from './battery.ts';
 import { challenge } from './challenge.ts';
 import { check } from './check.ts';

@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
-import { BUILT_IN, builtInSystem, expandCrowd } from '../engine/internal.ts';
+import { BUILT_IN } from '../content/systems/index.ts';
+import { builtInSystem, expandCrowd } from '../engine/internal.ts';
 import type { Scenario } from '../engine/internal.ts';
 import { ChromeTrace } from '../formats/history/chrome-trace.ts';
 import { runText } from '../formats/history/run-histories.ts';

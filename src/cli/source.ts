@@ -1,11 +1,6 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import {
-  BUILT_IN,
-  builtIn,
-  builtInName,
-  ENGINE_REVISION,
-  resolveScenario,
-} from '../engine/internal.ts';
+import { BUILT_IN } from '../content/systems/index.ts';
+import { builtIn, builtInName, ENGINE_REVISION, resolveScenario } from '../engine/internal.ts';
 import type { Micros, Problem, Run } from '../engine/internal.ts';
 import type { AsWritten } from '../formats/scenario/aliases.ts';
 import { decoded } from '../formats/scenario/decode.ts';

@@ -1,13 +1,7 @@
 import { existsSync } from 'node:fs';
-import {
-  loadSandboxFor,
-  BUILT_IN_SYSTEMS,
-  loadText,
-  systemOf,
-  textIn,
-  runName,
-  startingScenario,
-} from '../engine/internal.ts';
+import { BUILT_IN_SYSTEMS } from '../content/systems/index.ts';
+import { loadText } from '../content/systems/load-text.ts';
+import { loadSandboxFor, systemOf, textIn, runName, startingScenario } from '../engine/internal.ts';
 import type { Borne, Claim, NamedReading, SystemRecord, SystemText } from '../engine/internal.ts';
 import { systemText } from '../formats/scenario/system-file.ts';
 import { LINK_LANGUAGES } from '../formats/link/link.ts';

@@ -1,23 +1,5 @@
 /** The engine as the page and the command line import it. Unlike the library (index.ts), it may change at any time. */
 export * from './analysis/index.ts';
-export { isScriptedBug, safeguardsOffFor } from './answers/bugs.ts';
-export { DATABASE_MODELS, type DatabaseModelId } from './answers/database-models.ts';
-export { DATABASES, DATABASE_IDS, type DatabaseId } from './answers/databases.ts';
-export {
-  ANSWERS,
-  answerAt,
-  answerIdOf,
-  answerOf,
-  lessonIdOf,
-  lessonOfAnswer,
-  sceneNamed,
-  secondsOfAnswer,
-  type Answer,
-  type AnswerSubject,
-  type SceneId,
-} from './answers/list.ts';
-export { ANSWER_PREFIX } from './answers/prefix.ts';
-export { QUESTION_IDS, type QuestionId } from './answers/questions.ts';
 export type { CauseMessage, CauseStep } from './challenge/cause/types.ts';
 export { CHALLENGES, type ChallengeId } from './challenge/challenges.ts';
 export { counterexampleIn } from './challenge/counterexample-in.ts';
@@ -57,16 +39,7 @@ export type { LevelRanking } from './decision/standing.ts';
 export * from './decision/survival.ts';
 export * from './decision/timers.ts';
 export * from './decision/year.ts';
-export {
-  DIALS,
-  dialAxes,
-  dialKey,
-  type AnyDialPosition,
-  type DialId,
-  type DialPosition,
-} from './dial/dials.ts';
 export type { DialRequest, DialResult } from './dial/measure.ts';
-export { measureDial, type DialTable } from './dial/runs.ts';
 export type * from './event-log/happenings.ts';
 export { lineOfNote, operationsIn } from './event-log/note-line.ts';
 export type { PolicyChange } from './event-log/policy-log.ts';
@@ -182,7 +155,7 @@ export {
 } from './reading/results.ts';
 export type { NamedReading, Reading, Readings } from './reading/types.ts';
 export { overallStatusOf, type RequirementStatus } from './requirement.ts';
-export { BUILT_IN, builtIn } from './run/built-in.ts';
+export { builtIn, builtInSystem } from './run/built-in.ts';
 export { createSimulation } from './run/create.ts';
 export { invariantsOf, type InvariantResult } from './run/invariants.ts';
 export { migratedRun } from './run/migrate.ts';
@@ -268,7 +241,6 @@ export type { ScoreboardRow, View } from './systems/controls.ts';
 export { planDemo, type DemoInput, type DemoMoment, type DemoPlan } from './systems/demo-plan.ts';
 export { measureTrial, type Trial, type TrialInput } from './systems/exercise.ts';
 export { freeRunOf, type FreeRun } from './systems/free-run.ts';
-export { BUILT_IN_SYSTEMS, builtInSystem } from './systems/index.ts';
 export { playableRun } from './systems/playable-run.ts';
 export { distinct, measureClaims, runName, runOf } from './systems/runs.ts';
 export {
@@ -295,7 +267,6 @@ export {
 } from './systems/system.ts';
 export {
   PLACEHOLDER,
-  loadText,
   readingsInTemplate,
   textIn,
   type Language,

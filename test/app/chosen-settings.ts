@@ -1,5 +1,5 @@
 import { STANDARD_SETTINGS } from '../../src/app/run/initial.ts';
-import type { Run } from '../../src/engine/index.ts';
+import type { Run } from '../../src/library.ts';
 
 /** A run's settings, without those that every new playground run has. */
 export const chosenSettings = ({ settings }: Run): Run['settings'] =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mumbai } from '../../src/engine/index.ts';
+import { mumbai } from '../../src/library.ts';
 import { runDifference, branchTree, modeOfRun } from '../../src/app/run/branch-tree.ts';
 import type { State } from '../../src/app/state/state.ts';
 import { ISLAND, simulated } from '../engine/runs.ts';

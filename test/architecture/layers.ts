@@ -7,7 +7,7 @@ const engine = (...folders: string[]) => [
   'engine/quorum.ts',
   ...folders.map((folder) => `engine/${folder}${/(\.ts|\*)$/.test(folder) ? '' : '/'}`),
 ];
-const ENGINE = ['engine/internal.ts'];
+const ENGINE = ['engine/internal.ts', 'content/'];
 const RUNS = ['history', 'measure', 'scenario', 'money', 'simulation', 'analysis', 'run'];
 const PARTS = ['checker', 'datatypes', 'history', 'kernel', 'measure', 'protocol', 'scenario'];
 const SCENARIO_DATA = ['scenario/common.ts', 'scenario/types.ts'];
@@ -95,8 +95,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'engine/analysis/': engine(...PARTS, 'simulation'),
   'engine/run/': [...engine(...PARTS, ...RUNS, 'validation'), 'valibot'],
   'engine/what-if/': engine(...RUNS, 'kernel/no-trace.ts', 'kernel/ports.ts'),
-  // A run may name a system's scenario, so this list reads the systems' data.
-  'engine/run/built-in.ts': engine('scenario', 'systems/index.ts', 'systems/system.ts'),
+  'engine/run/built-in.ts': engine('scenario', 'systems/system.ts'),
   'engine/reading/': [...engine(...RUNS, 'datatypes', 'validation'), 'valibot'],
   'engine/mechanism/': [
     ...engine(...RUNS, 'datatypes', 'kernel/ports.ts', 'reading', 'validation'),
@@ -117,8 +116,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     ...engine('protocol/modes.ts', 'protocol/raft/messages.ts', 'protocol/dynamo/notes.ts'),
     'valibot',
   ],
-  'engine/lesson/library/': engine(...SCENARIO_DATA, 'lesson/scenes.ts', 'lesson/types.ts'),
-  'engine/dial/': engine(...RUNS, 'lesson', 'mechanism', 'reading'),
+  'engine/dial/': engine(...RUNS, 'mechanism', 'reading'),
   'engine/systems/': [
     ...engine(...RUNS, 'datatypes', 'mechanism', 'protocol/modes.ts', 'reading', 'validation'),
     'valibot',
@@ -131,7 +129,6 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'protocol/safeguard.ts',
     'protocol/*/safeguards.ts',
   ),
-  'engine/answers/': engine('scenario', 'safeguards', 'lesson'),
   'engine/operate/': engine(
     ...RUNS,
     'survival',
@@ -166,6 +163,19 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     ...engine('checker/search/judge.ts'),
     'engine/swarm/*.ts',
   ],
+
+  // The content is data. It imports the engine's formats file by file, and runs nothing but the dials.
+  'content/systems/': [
+    ...engine('scenario', 'systems', 'reading', 'mechanism/types.ts', 'datatypes/flow/table.ts'),
+    ...engine('run/built-in.ts', 'simulation/repair-all.ts'),
+  ],
+  ...ordered(
+    'content',
+    ['lessons', 'classics', 'answers', 'dials'],
+    engine('scenario', 'safeguards', 'dial', 'lesson/scenes.ts', 'lesson/types.ts'),
+  ),
+  'content/answers/text/': ['content/answers/', 'i18n/'],
+  'library.ts': ['engine/', 'content/systems/index.ts'],
 
   'map/atlas/': [],
   'i18n/': ENGINE,

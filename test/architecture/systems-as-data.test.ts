@@ -1,6 +1,6 @@
 import { parseSync } from 'vite';
 import { expect, test } from 'vitest';
-import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
+import { BUILT_IN_SYSTEMS } from '../../src/content/systems/index.ts';
 import { SOURCE_FILES, isCatalogue } from './texts.ts';
 
 const SYSTEMS = new Set<unknown>(BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name));
@@ -36,7 +36,8 @@ function offencesIn(file: string, code: string): string[] {
     // A property such as `{ system: 'upi' }` is allowed: it only links to a system.
     const isLink = parent?.type === 'Property' && source(parent['key']) === 'system';
     const isCompared = (a: Node, b: Node): boolean => NAME.test(source(a)) && isText(b);
-    if (typeof text === 'string' && /engine\/systems\//.test(text)) found.push(`imports ${text}`);
+    if (typeof text === 'string' && /content\/systems\/[^/]+\//.test(text))
+      found.push(`imports ${text}`);
     if (SYSTEMS.has(text) && !isLink && !HOMONYMS.has(`${file} ${String(text)}`))
       found.push(`names ${String(text)}`);
     const key = node.type === 'Property' && !node['shorthand'] && (node['key'] as Node)['name'];
@@ -70,9 +71,9 @@ test('no UI, store or worker file has code specific to one system', () => {
 });
 
 test.each([
-  "import { CUT } from '../../engine/systems/paytm/scenario.ts';",
-  "export { TRAINS } from '../engine/systems/trains/index.ts';",
-  'const late = import(`../engine/systems/${name}/index.ts`);',
+  "import { CUT } from '../../content/systems/paytm/scenario.ts';",
+  "export { TRAINS } from '../content/systems/trains/index.ts';",
+  'const late = import(`../content/systems/${name}/index.ts`);',
   "const shown = scenario.name === 'mine';",
   "const shown = 'india' !== state.run.scenario;",
   "const shown = scenario.name.startsWith('up');",

@@ -9,7 +9,8 @@ export const SOURCE_FILES = readdirSync(SOURCES, { recursive: true, encoding: 'u
   .map((file) => [file.replaceAll('\\', '/'), readFileSync(join(SOURCES, file), 'utf8')] as const);
 
 /** True for the shared catalogues, and for those that lie beside their components. */
-export const isCatalogue = (file: string): boolean => /^i18n\/|^(?!engine).*\/text\//.test(file);
+export const isCatalogue = (file: string): boolean =>
+  /^i18n\/|^(?!content\/systems).*\/text\//.test(file);
 
 interface Node {
   readonly type?: string;

@@ -1,5 +1,5 @@
 /** Benchmark P33: from a press on an exercise's option until its outcome is painted, after skipping through the demos. */
-import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
+import { BUILT_IN_SYSTEMS } from '../../src/content/systems/index.ts';
 import { NO_CHROMIUM, withBuiltPage } from './page.ts';
 import type { BuiltPage } from './page.ts';
 import { timeNextClick } from './playground.ts';

@@ -1,6 +1,6 @@
 /** Benchmark P7: frame times in Chromium for a busy, partitioned run, alone and side by side. */
-import { createSimulation } from '../../src/engine/index.ts';
-import type { Run } from '../../src/engine/index.ts';
+import { createSimulation } from '../../src/library.ts';
+import type { Run } from '../../src/library.ts';
 import { measureImport } from './import.ts';
 import type { ImportTimings } from './import.ts';
 import { NO_CHROMIUM, withBuiltPage } from './page.ts';

@@ -1,6 +1,6 @@
 /** Part of benchmark P7: checking a 20,000-line history must cause no long task on the main thread. */
-import { createSimulation } from '../../src/engine/index.ts';
-import type { Run } from '../../src/engine/index.ts';
+import { createSimulation } from '../../src/library.ts';
+import type { Run } from '../../src/library.ts';
 import { runHistories } from '../../src/formats/history/run-histories.ts';
 import { writeHistories } from '../../src/formats/history/write.ts';
 import { en as says } from '../../src/i18n/consistency/en.ts';

@@ -1,5 +1,5 @@
 /** Benchmark P22: from a press on a system's card until its question, map and mechanism view are painted. */
-import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
+import { BUILT_IN_SYSTEMS } from '../../src/content/systems/index.ts';
 import { NO_CHROMIUM, withBuiltPage } from './page.ts';
 import type { BuiltPage } from './page.ts';
 import { timeNextClick } from './playground.ts';

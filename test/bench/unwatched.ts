@@ -1,5 +1,5 @@
-import { createSimulation } from '../../src/engine/index.ts';
-import type { Run, Simulation } from '../../src/engine/index.ts';
+import { createSimulation } from '../../src/library.ts';
+import type { Run, Simulation } from '../../src/library.ts';
 import { History } from '../../src/engine/history/recorder.ts';
 import { NoTrace } from '../../src/engine/kernel/no-trace.ts';
 

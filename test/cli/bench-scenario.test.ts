@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { freshRun, runToEnd, saturated } from '../bench/saturated.ts';
 import { runUnwatched } from '../bench/unwatched.ts';
-import { parseScenario } from '../../src/engine/index.ts';
+import { parseScenario } from '../../src/library.ts';
 import { Trace } from '../../src/engine/kernel/trace.ts';
 
 test('the benchmark scenario of a fully loaded cluster passes validation', () => {

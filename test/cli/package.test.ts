@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { simulateRun } from '../../src/cli/report.ts';
-import * as engine from '../../src/engine/index.ts';
+import * as engine from '../../src/library.ts';
 import { PAGES, blocksOf, commandsOf, pageAt } from '../docs/pages.ts';
 import { root } from './command.ts';
 import { copySources, shellOrThrow, withServer, shell } from './shell.ts';

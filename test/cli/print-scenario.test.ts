@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { RunReport } from '../../src/cli/report.ts';
 import { simulate } from '../../src/cli/simulate.ts';
 import type { CommandResult } from '../../src/cli/usage.ts';
-import { BUILT_IN, builtIn } from '../../src/engine/index.ts';
+import { BUILT_IN, builtIn } from '../../src/library.ts';
 import { ms, pay, runOf } from '../engine/runs.ts';
 import { scratchFolder } from './scratch.ts';
 import { oneIn, sample } from '../tiers.ts';

@@ -3,7 +3,7 @@ import type { RunReport } from '../../src/cli/report.ts';
 import { simulate } from '../../src/cli/simulate.ts';
 import { UsageError } from '../../src/cli/usage.ts';
 import type { CommandResult } from '../../src/cli/usage.ts';
-import type { Scenario } from '../../src/engine/index.ts';
+import type { Scenario } from '../../src/library.ts';
 import { encodeLink } from '../../src/formats/link/link.ts';
 import { runFileText } from '../../src/app/persistence/documents.ts';
 import { ISLAND, pay, runOf } from '../engine/runs.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { BatchReport } from '../../src/cli/batch.ts';
 import type { RunReport } from '../../src/cli/report.ts';
-import { BUILT_IN } from '../../src/engine/index.ts';
+import { BUILT_IN } from '../../src/library.ts';
 import { command, commandProcess, commandJson, root } from './command.ts';
 import { scratchFolder } from './scratch.ts';
 import { runs } from './many-runs.ts';

@@ -13,7 +13,7 @@ test('the library exports exactly the values and types that the manual lists', (
   const listed = codeSpansOf(firstColumns).map((code) => code.replace(/\(.*/, ''));
 
   // The source is parsed, since types leave no trace in an imported module.
-  const entry = join(root, 'src/engine/index.ts');
+  const entry = join(root, 'src/library.ts');
   const exported = parseSync(entry, readFileSync(entry, 'utf8'))
     .module.staticExports.flatMap(({ entries }) => entries)
     .map(({ exportName }) => exportName.name ?? '*');

@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { CHAPTERS, PATH, nameOf } from '../../src/app/lesson/course/chapters.ts';
 import { en as systems } from '../../src/features/systems/story/text/en.ts';
-import { text as monsoon } from '../../src/engine/systems/monsoon-2023/text/en.ts';
+import { text as monsoon } from '../../src/content/systems/monsoon-2023/text/en.ts';
 import { en as practice } from '../../src/features/learn/practice/text/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { en as course } from '../../src/views/course/text/en.ts';

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import type { Micros, Run, Scenario } from '../../src/engine/index.ts';
+import type { Micros, Run, Scenario } from '../../src/library.ts';
 import { parseScenario } from '../../src/engine/scenario/schema.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { firstRun } from '../../src/formats/scenario/run-file.ts';

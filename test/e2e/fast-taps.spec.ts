@@ -2,16 +2,11 @@
 import type { Page } from '@playwright/test';
 import { fragmentOf } from '../../src/app/lesson/links.ts';
 import { OPENING_SEED } from '../../src/app/run/first-run.ts';
-import {
-  LESSONS,
-  scenesOf,
-  BUILT_IN_SYSTEMS,
-  CLASSIC_SCENES,
-  chaptersOf,
-  mainDemos,
-  loadText,
-  planDemo,
-} from '../../src/engine/internal.ts';
+import { CLASSIC_SCENES } from '../../src/content/classics/index.ts';
+import { LESSONS } from '../../src/content/lessons/index.ts';
+import { BUILT_IN_SYSTEMS } from '../../src/content/systems/index.ts';
+import { loadText } from '../../src/content/systems/load-text.ts';
+import { scenesOf, chaptersOf, mainDemos, planDemo } from '../../src/engine/internal.ts';
 import { en } from '../../src/i18n/page/outcomes/en.ts';
 import { cellOf, filled } from '../../src/i18n/readings.ts';
 import { presetLanguage } from './steps/languages.ts';

@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test';
 import { INDIA_CUTS, INDIA_HOSTS } from '../../src/engine/scenario/library/india.ts';
-import type { Run } from '../../src/engine/index.ts';
+import type { Run } from '../../src/library.ts';
 import { en as city } from '../../src/features/what-if/text/en.ts';
 import { en as hands } from '../../src/i18n/faults/en.ts';
 import { rupees } from '../../src/i18n/format.ts';

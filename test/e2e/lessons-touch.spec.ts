@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
-import { LESSONS } from '../../src/engine/internal.ts';
-import { ISLAND } from '../../src/engine/lesson/library/builders.ts';
+import { LESSONS } from '../../src/content/lessons/index.ts';
+import { ISLAND } from '../../src/content/lessons/builders.ts';
 import { fragmentOf } from '../../src/app/lesson/links.ts';
 import { presetLanguage } from './steps/languages.ts';
 import { draw, finger, lineAcross } from './steps/strokes.ts';

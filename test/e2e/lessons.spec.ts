@@ -1,9 +1,9 @@
 import type { Page, Route } from '@playwright/test';
-import { LESSONS } from '../../src/engine/internal.ts';
+import { LESSONS } from '../../src/content/lessons/index.ts';
 import { dialAt } from '../../src/app/lesson/lesson-dials.ts';
 import { fragmentOf } from '../../src/app/lesson/links.ts';
 import { loadLearn } from '../../src/views/lessons/text/load.ts';
-import solutions from '../engine/lesson/solutions.json' with { type: 'json' };
+import solutions from '../content/lessons/solutions.json' with { type: 'json' };
 import { axeViolations } from './steps/axe.ts';
 import { presetLanguage, sampleLanguage } from './steps/languages.ts';
 import { layoutDefects } from './steps/layout-defects.ts';

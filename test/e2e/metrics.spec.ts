@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { en as words } from '../../src/i18n/en.ts';
 import { en as meters } from '../../src/i18n/meters/en.ts';
-import type { Intervention, Run } from '../../src/engine/index.ts';
+import type { Intervention, Run } from '../../src/library.ts';
 import { openRun, pay, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { activate, control, reach } from './steps/controls.ts';

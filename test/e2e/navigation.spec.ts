@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
 import { en as story } from '../../src/features/share/story/text/en.ts';
-import { text as trains } from '../../src/engine/systems/trains/text/en.ts';
-import { text as trainsHiLatn } from '../../src/engine/systems/trains/text/hi-latn.ts';
-import { text as trainsHi } from '../../src/engine/systems/trains/text/hi.ts';
+import { text as trains } from '../../src/content/systems/trains/text/en.ts';
+import { text as trainsHiLatn } from '../../src/content/systems/trains/text/hi-latn.ts';
+import { text as trainsHi } from '../../src/content/systems/trains/text/hi.ts';
 import { en as gallery } from '../../src/i18n/gallery/en.ts';
-import { en as questions } from '../../src/i18n/questions/en.ts';
+import { en as questions } from '../../src/content/answers/text/questions/en.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import {
   fragmentOf,

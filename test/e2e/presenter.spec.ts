@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { dialAt } from '../../src/app/lesson/lesson-dials.ts';
 import { stopsOf } from '../../src/app/lesson/talks.ts';
-import { DIALS } from '../../src/engine/internal.ts';
+import { DIALS } from '../../src/content/dials/dials.ts';
 import { loadLearn } from '../../src/views/lessons/text/load.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { fragmentOf, runOf } from './run-by-link.ts';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { CLASSIC_SCENES } from '../../src/engine/internal.ts';
-import { en } from '../../src/views/lessons/text/classics/en.ts';
+import { CLASSIC_SCENES } from '../../src/content/classics/index.ts';
+import { en } from '../../src/content/classics/text/en.ts';
 import { axeViolations } from './steps/axe.ts';
 import { presetLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';

@@ -3,7 +3,7 @@ import { lessonPlaceOf } from '../../src/app/lesson/lesson-steps.ts';
 import { NUMBERED, TALKS, stopsOf, talkRows } from '../../src/app/lesson/talks.ts';
 import { scenesOf } from '../../src/engine/internal.ts';
 import type { Lesson } from '../../src/engine/internal.ts';
-import { text as irctc } from '../../src/engine/systems/irctc/text/en.ts';
+import { text as irctc } from '../../src/content/systems/irctc/text/en.ts';
 import { loadRecord } from '../../src/features/record/text/load.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import { en as learn } from '../../src/views/lessons/text/all-en.ts';

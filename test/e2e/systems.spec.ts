@@ -1,6 +1,8 @@
 /** Plays every demo of every system to its end, at laptop and phone size. */
 import type { Page } from '@playwright/test';
-import { BUILT_IN_SYSTEMS, mainDemos, loadText } from '../../src/engine/internal.ts';
+import { BUILT_IN_SYSTEMS } from '../../src/content/systems/index.ts';
+import { loadText } from '../../src/content/systems/load-text.ts';
+import { mainDemos } from '../../src/engine/internal.ts';
 import type { Demo } from '../../src/engine/internal.ts';
 import { en as story } from '../../src/features/systems/story/text/en.ts';
 import { expectAccessible } from './steps/axe.ts';
@@ -148,7 +150,7 @@ test('on a phone, a story goes step by step, its table unfolds, and a reload res
   page,
 }) => {
   await speedUp(page);
-  const { text } = await import('../../src/engine/systems/irctc/text/en.ts');
+  const { text } = await import('../../src/content/systems/irctc/text/en.ts');
   await page.setViewportSize(PHONE);
   const fetched = page.waitForResponse(/\/systems\.en-[^/]*\.js/);
   await page.goto('./?systems');

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { ENGINE_REVISION } from '../../src/engine/index.ts';
+import { ENGINE_REVISION } from '../../src/library.ts';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import { HALF_DONE_WRITE } from '../../src/features/what-if/quorums/pinned.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import type { Intervention, Run } from '../../src/engine/index.ts';
+import type { Intervention, Run } from '../../src/library.ts';
 import { rupees } from '../../src/i18n/format.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import { fibreName, personName, placeName } from '../../src/i18n/names.ts';

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { Run } from '../../src/engine/index.ts';
+import type { Run } from '../../src/library.ts';
 import type { RecordedDraw } from '../../src/engine/kernel/random.ts';
 import { simulated } from './runs.ts';
 

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import type { Run } from '../../src/engine/index.ts';
+import type { Run } from '../../src/library.ts';
 import { runOf } from './runs.ts';
 
 export const PLACES = {

@@ -1,5 +1,5 @@
-import { createSimulation, ENGINE_REVISION, resolveScenario } from '../../src/engine/index.ts';
-import type { Intervention, Run, Simulation, SimulationOptions } from '../../src/engine/index.ts';
+import { createSimulation, ENGINE_REVISION, resolveScenario } from '../../src/library.ts';
+import type { Intervention, Run, Simulation, SimulationOptions } from '../../src/library.ts';
 import type { Change } from '../../src/engine/model.ts';
 import type { Mode, Scenario } from '../../src/engine/scenario/types.ts';
 

@@ -1,5 +1,5 @@
 import { simulateRun } from '../../src/cli/report.ts';
-import type { Intervention, Run, Scenario } from '../../src/engine/index.ts';
+import type { Intervention, Run, Scenario } from '../../src/library.ts';
 import type { ServiceSettings } from '../../src/engine/scenario/types.ts';
 import { bothWays, check, ms, runOf, update } from './runs.ts';
 import { clientAt, constant, scenarioFrom } from './scenarios.ts';

@@ -1,12 +1,12 @@
 /** The fuzzed parsers, with valid examples to corrupt. Any exception counts as a crash. */
 import { deflateSync, strToU8 } from 'fflate';
 import * as fc from 'fast-check';
+import { BUILT_IN } from '../../src/content/systems/index.ts';
+import { loadText } from '../../src/content/systems/load-text.ts';
 import {
-  BUILT_IN,
   LIMITS,
   builtIn,
   createSimulation,
-  loadText,
   runOf,
   systemOf,
   valuesOf,
@@ -15,8 +15,8 @@ import type { Run } from '../../src/engine/internal.ts';
 import type { SeededRandom } from '../../src/engine/swarm/dice.ts';
 import { drawRun } from '../../src/engine/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
-import { TRAINS } from '../../src/engine/systems/trains/index.ts';
-import { UPI } from '../../src/engine/systems/upi/index.ts';
+import { TRAINS } from '../../src/content/systems/trains/index.ts';
+import { UPI } from '../../src/content/systems/upi/index.ts';
 import { readJson } from '../../src/formats/scenario/json.ts';
 import { systemText } from '../../src/formats/scenario/system-file.ts';
 import { judgeRecord, recordVerdict } from '../../src/formats/history/check.ts';

@@ -1,5 +1,5 @@
 /** The engine's workers and the animation frames, on this thread and on the test's clock. */
-import { createSimulation } from '../../src/engine/index.ts';
+import { createSimulation } from '../../src/library.ts';
 import type { OpenChannel } from '../../src/worker/client/channel.ts';
 import type { FromWorker, ToWorker } from '../../src/worker/shared/messages.ts';
 import { openMailbox } from '../../src/worker/run/mailbox.ts';

@@ -1,5 +1,5 @@
 /** The workers that check histories and draw diagrams, on this thread. Messages are cloned, as `postMessage` does. */
-import { createSimulation } from '../../src/engine/index.ts';
+import { createSimulation } from '../../src/library.ts';
 import { serveJudge } from '../../src/worker/check/serve.ts';
 import { serveDiagramWorker } from '../../src/worker/space-time/serve.ts';
 

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { pageIn } from '../../src/app/state/destinations.ts';
 import { successorOf } from '../../src/app/state/panels.ts';
-import { DATABASE_IDS, QUESTION_IDS } from '../../src/engine/internal.ts';
+import { DATABASE_IDS } from '../../src/content/answers/databases.ts';
+import { QUESTION_IDS } from '../../src/content/answers/questions.ts';
 import { recordingAt } from '../../src/features/learn/databases/recordings.ts';
 import { installFeatures } from '../../src/kit/registry.ts';
 import { FEATURES } from '../../src/shell/features.ts';

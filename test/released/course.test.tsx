@@ -4,7 +4,7 @@ import { screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { PATH } from '../../src/app/lesson/course/chapters.ts';
 import { en } from '../../src/views/course/text/en.ts';
-import { en as lessons } from '../../src/views/lessons/text/library/en.ts';
+import { en as lessons } from '../../src/content/lessons/text/en.ts';
 import { renderAt } from '../shell/render-app.tsx';
 
 const SEEN = { 'cap-local-finished-likes': '1' };

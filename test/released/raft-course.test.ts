@@ -1,7 +1,7 @@
 /** The tasks that release `3ac960a0f` set for the stages of Raft, and the links that students handed in. */
 import { describe, expect, test } from 'vitest';
 import type { ChallengeInput } from '../../src/engine/internal.ts';
-import { loadSandbox } from '../../src/engine/index.ts';
+import { loadSandbox } from '../../src/library.ts';
 import { challengeOf } from '../../src/features/code/draft.ts';
 import { gradeAnswer } from '../../src/formats/homework/grade.ts';
 import type { Grade } from '../../src/formats/homework/grade.ts';

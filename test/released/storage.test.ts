@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { LESSONS } from '../../src/engine/internal.ts';
+import { LESSONS } from '../../src/content/lessons/index.ts';
 import { openPastedLink, loadForms } from '../../src/features/my-work/open.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { editorOf } from '../../src/features/editor/state/editing.ts';

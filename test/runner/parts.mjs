@@ -27,11 +27,18 @@ const PROVE_VITEST = {
   },
   'swarm-shipping': { paths: ['test/engine/swarm/shipping.'] },
   'swarm-protocols': { paths: ['test/engine/swarm/'] },
-  engine: { paths: ['test/engine/'] },
+  engine: { paths: ['test/engine/', 'test/content/'] },
   'search-bugs': { paths: ['test/engine/challenge/search-rate.'] },
   'search-alarms': { paths: ['test/engine/challenge/false-alarms.'] },
-  'operate-and-lessons': { paths: ['test/engine/operate/', 'test/engine/lesson/'] },
-  payments: { paths: ['test/engine/systems/paytm/', 'test/engine/systems/systems.'] },
+  'operate-and-lessons': {
+    paths: [
+      'test/engine/operate/',
+      'test/engine/lesson/',
+      'test/content/lessons/',
+      'test/content/classics/',
+    ],
+  },
+  payments: { paths: ['test/content/systems/paytm/', 'test/content/systems/systems.'] },
   ...byTitle(['*.paper.test.ts'], 'pbs-', 'papers-staleness', 'papers'),
   properties: {
     paths: [
@@ -62,7 +69,7 @@ const PROVE_BROWSERS = {
 
 /** The parts of `npm test`, with or without `--remaining`. */
 const VITEST = {
-  engine: { paths: ['test/engine/'] },
+  engine: { paths: ['test/engine/', 'test/content/'] },
   papers: {
     paths: ['*.paper.test.ts', '*.pinned.test.ts', 'test/trace/'],
   },

@@ -1,21 +1,21 @@
 /** Every count on screen has the scoreboard's name and the run's value. Talks consist of these lessons and demos. */
 import { describe, expect, test } from 'vitest';
-import { DIALS } from '../../src/engine/dial/dials.ts';
-import { dialRuns } from '../../src/engine/dial/runs.ts';
+import { DIALS } from '../../src/content/dials/dials.ts';
+import { dialRuns } from '../../src/content/dials/runs.ts';
 import { essayFigures } from '../../src/app/figure/essay-runs.ts';
 import { readFigure } from '../../src/app/figure/figure-run.ts';
 import { OPENING_SEED } from '../../src/app/run/first-run.ts';
+import { CLASSIC_SCENES } from '../../src/content/classics/index.ts';
+import { LESSONS } from '../../src/content/lessons/index.ts';
+import { BUILT_IN_SYSTEMS } from '../../src/content/systems/index.ts';
+import { loadText } from '../../src/content/systems/load-text.ts';
 import {
-  LESSONS,
   createSimulation,
   scenesOf,
-  BUILT_IN_SYSTEMS,
-  CLASSIC_SCENES,
   PLACEHOLDER,
   builtInSystem,
   chaptersOf,
   listRequests,
-  loadText,
   planDemo,
   resultsCountedBy,
 } from '../../src/engine/internal.ts';

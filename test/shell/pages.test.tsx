@@ -1,7 +1,7 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
+import { BUILT_IN_SYSTEMS } from '../../src/content/systems/index.ts';
 import { PICTURES } from '../../src/features/systems/pictures.tsx';
 import { en as editorText } from '../../src/i18n/editor/en.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';

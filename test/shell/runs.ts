@@ -1,4 +1,4 @@
-import type { Simulation } from '../../src/engine/index.ts';
+import type { Simulation } from '../../src/library.ts';
 import { runProof } from '../../src/features/inspect/why/proof/run-proof.ts';
 import type { RunProof } from '../../src/features/inspect/why/proof/run-proof.ts';
 import { evidenceContext } from '../../src/wording/evidence.ts';

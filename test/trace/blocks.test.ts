@@ -1,8 +1,8 @@
 // @everyday
 /** Golden traces of the blockchain protocols. Run `vitest -u` to rewrite them, then review the diff. */
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../src/engine/index.ts';
-import { ledgers } from '../../src/engine/systems/ledgers/scenario.ts';
+import { createSimulation } from '../../src/library.ts';
+import { ledgers } from '../../src/content/systems/ledgers/scenario.ts';
 import { SECOND, check, ms, pay, runOf } from '../engine/runs.ts';
 
 const [cut, heal] = ledgers.timeline;

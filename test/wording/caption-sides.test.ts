@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Scenario } from '../../src/engine/index.ts';
+import type { Scenario } from '../../src/library.ts';
 import { india } from '../../src/engine/scenario/library/india.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import type { State } from '../../src/app/state/state.ts';

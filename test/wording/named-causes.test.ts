@@ -1,6 +1,6 @@
 /** The playground's words for what happened, against what the run shows. */
 import { expect, test } from 'vitest';
-import type { Run } from '../../src/engine/index.ts';
+import type { Run } from '../../src/library.ts';
 import { en } from '../../src/i18n/en.ts';
 import { windowLabel } from '../../src/wording/outcomes.ts';
 import { ISLAND, SECOND, check, pay, runOf, simulated } from '../engine/runs.ts';

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../src/engine/index.ts';
+import type { Scenario } from '../../src/library.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 
 /** Hashes `n` to a pseudo-random number, used to make the large scenario hard to compress. */

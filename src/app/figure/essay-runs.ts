@@ -1,6 +1,7 @@
 /** The essay's figures: dials, and a map with an address that anybody's figure could have. */
 import { ENGINE_REVISION, mumbai } from '../../engine/internal.ts';
-import type { Intervention, Micros, Mode, Run, DialId } from '../../engine/internal.ts';
+import type { DialId } from '../../content/dials/dials.ts';
+import type { Intervention, Micros, Mode, Run } from '../../engine/internal.ts';
 import { encodeLink } from '../../formats/link/link.ts';
 import { CURTAIN, OPENING_SEED, SCENARIO_OPENS_AT } from '../run/first-run.ts';
 import { figureQuery } from './address.ts';

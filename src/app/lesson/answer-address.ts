@@ -1,4 +1,4 @@
-import { answerOf } from '../../engine/internal.ts';
+import { answerOf } from '../../content/answers/list.ts';
 import { currentLessonPlace } from '../player/guided.ts';
 import type { App } from '../state/app.ts';
 

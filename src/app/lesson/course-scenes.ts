@@ -1,5 +1,5 @@
 /** The classic scenes as the course plays them: the same runs, with something to do or to predict. */
-import { CLASSIC_SCENES } from '../../engine/internal.ts';
+import { CLASSIC_SCENES } from '../../content/classics/index.ts';
 import type { Condition, Lesson, LessonStep } from '../../engine/internal.ts';
 import type { CourseItem } from './course/chapters.ts';
 

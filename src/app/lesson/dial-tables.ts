@@ -1,5 +1,7 @@
 /** Has every position of a dial measured in advance, so that a move only looks its runs up. */
-import type { DialId, DialTable, OpenTaskWorker } from '../../engine/internal.ts';
+import type { DialId } from '../../content/dials/dials.ts';
+import type { DialTable } from '../../content/dials/runs.ts';
+import type { OpenTaskWorker } from '../../engine/internal.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import { openTaskWorker } from '../../worker/tasks/open-worker.ts';
 

@@ -1,5 +1,6 @@
 /** The steps of built-in lessons in which a dial takes the stage. Lesson files have no field for this. */
-import type { Lesson, DialId } from '../../engine/internal.ts';
+import type { DialId } from '../../content/dials/dials.ts';
+import type { Lesson } from '../../engine/internal.ts';
 import { builtInLesson } from './talks.ts';
 
 /** By lesson and caption. */

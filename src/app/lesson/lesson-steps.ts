@@ -1,5 +1,6 @@
 /** Compiles the steps of a lesson or a talk for the player. */
-import { isAlike, DIALS } from '../../engine/internal.ts';
+import { DIALS } from '../../content/dials/dials.ts';
+import { isAlike } from '../../engine/internal.ts';
 import type {
   Lesson,
   LessonIntervention,

@@ -1,4 +1,4 @@
-import { LESSONS } from '../../engine/internal.ts';
+import { LESSONS } from '../../content/lessons/index.ts';
 import type { Lesson } from '../../engine/internal.ts';
 
 const { run, starts } = LESSONS.find(({ id }) => id === 'story')!;

@@ -1,6 +1,9 @@
 /** Plans for classroom presentations: the built-in lesson steps that each one covers, in order. */
-import { LESSONS, CLASSIC_SCENES, answerOf, lessonOfAnswer } from '../../engine/internal.ts';
-import type { Lesson, Answer } from '../../engine/internal.ts';
+import { answerOf, lessonOfAnswer } from '../../content/answers/list.ts';
+import { CLASSIC_SCENES } from '../../content/classics/index.ts';
+import { LESSONS } from '../../content/lessons/index.ts';
+import type { Answer } from '../../content/answers/list.ts';
+import type { Lesson } from '../../engine/internal.ts';
 import { COURSE_SCENES } from './course-scenes.ts';
 import { RECORDINGS_LESSON } from './recordings-lesson.ts';
 

@@ -1,5 +1,5 @@
+import { BUILT_IN } from '../../content/systems/index.ts';
 import {
-  BUILT_IN,
   ENGINE_REVISION,
   isSameRunPart,
   protocolSourcesIn,

@@ -1,4 +1,5 @@
 /** Lists injectable bugs and builds the setting changes that enable or disable them. */
+import { isScriptedBug, safeguardsOffFor } from '../../content/answers/bugs.ts';
 import {
   BUGS,
   MODES,
@@ -8,9 +9,7 @@ import {
   protocolSettingsOf,
   allowsSerial,
   isSafeguardBug,
-  isScriptedBug,
   isSerial,
-  safeguardsOffFor,
   safeguardsOf,
   serialLevelIn,
 } from '../../engine/internal.ts';

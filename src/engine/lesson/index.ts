@@ -1,7 +1,6 @@
 /** This folder's part of ../internal.ts. */
 export { judgeAttempt, judgedMoments } from './attempt.ts';
 export { isSound, type ProofReplies, type ProofWorld } from './cap-proof.ts';
-export { CLASSIC_SCENES } from './classics/index.ts';
 export {
   MAX_DRAFT_STEPS,
   isPlayableDemo,
@@ -31,9 +30,6 @@ export type {
   RunEvents,
 } from './figures/events/types.ts';
 export { isReached, readingsFor } from './goals.ts';
-export { lessonPayment, lessonRead } from './library/builders.ts';
-export { DOUBLE_SPEND } from './library/double-spend.ts';
-export { LESSONS } from './library/index.ts';
 export { LESSON_READINGS, readingOf } from './reading-names.ts';
 export { scenesOf, solutionScene, withSeed, type RunMoment, type Scene } from './scenes.ts';
 export { parseLesson } from './schema.ts';

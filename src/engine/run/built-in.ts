@@ -1,21 +1,38 @@
-/** The built-in scenarios. Append only: share links refer to them by position. */
-import { BUILT_IN_SYSTEMS } from '../systems/index.ts';
+/** What a run or a file can refer to by name: the playground's scenarios, and the systems that were registered. */
 import { startingScenario } from '../systems/system.ts';
+import type { SystemRecord } from '../systems/system.ts';
 import type { Scenario } from '../scenario/types.ts';
 import { indiaDcCut } from '../scenario/library/india-dc-cut.ts';
 import { india } from '../scenario/library/india.ts';
 import { mumbaiIslandCut } from '../scenario/library/mumbai-island-cut.ts';
 import { mumbai } from '../scenario/library/mumbai.ts';
 
-export const BUILT_IN: readonly Scenario[] = [
-  mumbai,
-  mumbaiIslandCut,
-  india,
-  indiaDcCut,
-  ...BUILT_IN_SYSTEMS.map(startingScenario),
-];
+const PLAYGROUND = [mumbai, mumbaiIslandCut, india, indiaDcCut];
+
+let registered: { systems: readonly SystemRecord[]; scenarios: readonly Scenario[] } | undefined;
+
+/** Returns all built-in scenarios, in the order in which links number them. */
+export function registerSystems(systems: readonly SystemRecord[]): readonly Scenario[] {
+  registered = { systems, scenarios: [...PLAYGROUND, ...systems.map(startingScenario)] };
+  return registered.scenarios;
+}
+
+/** An empty list instead of the error would make a good link or file look as if it named an unknown system. */
+function registry() {
+  if (registered) return registered;
+  throw new Error('No systems are registered. Import src/content/systems/index.ts first.');
+}
+
+export const builtInScenarios = (): readonly Scenario[] => registry().scenarios;
+
+export const builtInSystems = (): readonly SystemRecord[] => registry().systems;
 
 /** Looks up a built-in scenario. The result is shared, so clone it before modifying it. */
 export function builtIn(name: string): Scenario | undefined {
-  return BUILT_IN.find((scenario) => scenario.name === name);
+  const isNamed = (scenario: Scenario) => scenario.name === name;
+  // The opening runs before the systems have been downloaded.
+  return PLAYGROUND.find(isNamed) ?? builtInScenarios().find(isNamed);
 }
+
+export const builtInSystem = (name: string): SystemRecord | undefined =>
+  builtInSystems().find(({ scenario }) => scenario.name === name);

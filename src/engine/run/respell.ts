@@ -14,7 +14,7 @@ import {
 } from '../validation/spelling.ts';
 import type { UnknownFields } from '../validation/spelling.ts';
 import { SERVICE_MODES } from '../protocol/modes.ts';
-import { BUILT_IN, builtIn } from './built-in.ts';
+import { builtIn, builtInScenarios } from './built-in.ts';
 import { withDefaults } from '../scenario/defaults.ts';
 import { AS_SHIPPED, HEDGED_REQUESTS } from '../scenario/presets.ts';
 import { TRAFFIC } from '../scenario/traffic.ts';
@@ -161,4 +161,4 @@ export function respelledRun(data: unknown): unknown {
 }
 
 export const builtInName = (text: string): string | undefined =>
-  matcher(BUILT_IN.map(({ name }) => name))(text);
+  matcher(builtInScenarios().map(({ name }) => name))(text);

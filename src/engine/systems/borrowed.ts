@@ -4,7 +4,7 @@ import { resolveScenario } from '../run/resolve.ts';
 import type { Scenario, ServiceSettings } from '../scenario/types.ts';
 import { systemOf } from './carried.ts';
 import type { Carried } from './carried.ts';
-import { BUILT_IN_SYSTEMS } from './index.ts';
+import { builtInSystems } from '../run/built-in.ts';
 import { runOf } from './runs.ts';
 import type { SystemRecord } from './system.ts';
 
@@ -41,9 +41,9 @@ function withStrategies(known: SystemRecord, scenario: Scenario): Scenario {
 export function borrowedSystem(
   scenario: Scenario,
 ): (Carried & { readonly hasStory: boolean }) | undefined {
-  const [known] = BUILT_IN_SYSTEMS.filter((one) => shareService(one.scenario, scenario)).toSorted(
-    (a, b) => distance(a.scenario, scenario) - distance(b.scenario, scenario),
-  );
+  const [known] = builtInSystems()
+    .filter((one) => shareService(one.scenario, scenario))
+    .toSorted((a, b) => distance(a.scenario, scenario) - distance(b.scenario, scenario));
   if (!known) return undefined;
   const { name, strategies = {}, services } = known.scenario;
   const found = systemOf({ ...withStrategies(known, scenario), system: name });

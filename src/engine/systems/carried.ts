@@ -4,7 +4,7 @@ import { isFields } from '../validation/spelling.ts';
 import type { UnknownFields } from '../validation/spelling.ts';
 import type { Run, Scenario } from '../scenario/types.ts';
 import { parseScenario } from '../scenario/schema.ts';
-import { builtInSystem } from './index.ts';
+import { builtInSystem } from '../run/built-in.ts';
 import { judgeSystem } from './schema.ts';
 import { SetupResolver } from './setup-resolver.ts';
 import { startingScenario } from './system.ts';

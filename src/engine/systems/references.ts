@@ -17,7 +17,7 @@ import type { ScenarioFocus, Run, Scenario, Setting } from '../scenario/types.ts
 import { DEFAULT_CHOICE } from './controls.ts';
 import type { Controls, ScoreboardRow } from './controls.ts';
 import { exerciseProblems } from './exercise-references.ts';
-import { BUILT_IN_SYSTEMS } from './index.ts';
+import { builtInSystems } from '../run/built-in.ts';
 import { allIds } from './known-ids.ts';
 import { among, at, below, idsOf, listed, unique } from './reference-checks.ts';
 import type { Found } from './reference-checks.ts';
@@ -29,7 +29,7 @@ import type { Poll, Setup, SystemRecord, Variant } from './system.ts';
 import { readingsInTemplate } from './text.ts';
 import { trackProblems } from './track-references.ts';
 
-const builtInNames = (): string[] => BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name);
+const builtInNames = (): string[] => builtInSystems().map(({ scenario }) => scenario.name);
 
 class ReferenceChecker {
   private readonly system: SystemRecord;

@@ -12,13 +12,6 @@ export const PLACEHOLDER = /\{([^{}|]+)(?:\|([^{}|]*)\|([^{}|]*)|\|(named))?\}/g
 export const readingsInTemplate = (template: string): string[] =>
   [...template.matchAll(PLACEHOLDER)].map(([, name]) => name!);
 
-/** Rejects if there is no such built-in system. */
-export async function loadText(name: string, language: Language): Promise<SystemText> {
-  const file = language.toLowerCase();
-  const { text } = (await import(`./${name}/text/${file}.ts`)) as { text: SystemText };
-  return text;
-}
-
 /** Fallback order for a missing translation. */
 const FALLBACKS: readonly Language[] = ['en', 'hi-Latn', 'hi'];
 

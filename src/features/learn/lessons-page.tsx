@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { CLASSIC_SCENES } from '../../engine/internal.ts';
+import { CLASSIC_SCENES } from '../../content/classics/index.ts';
 import type { Problem } from '../../engine/internal.ts';
 import { textOfFile } from '../../app/persistence/documents.ts';
 import { readLessonText } from '../../app/lesson/links.ts';

@@ -1,11 +1,8 @@
 /** Learn's content, as the search finds it. */
-import {
-  LESSONS,
-  CLASSIC_SCENES,
-  DATABASES,
-  DATABASE_IDS,
-  DATABASE_MODELS,
-} from '../../engine/internal.ts';
+import { DATABASE_MODELS } from '../../content/answers/database-models.ts';
+import { DATABASES, DATABASE_IDS } from '../../content/answers/databases.ts';
+import { CLASSIC_SCENES } from '../../content/classics/index.ts';
+import { LESSONS } from '../../content/lessons/index.ts';
 import type { Lesson, LessonStep } from '../../engine/internal.ts';
 import { lessonsOf } from '../../app/lesson/lessons.ts';
 import { openPageAt } from '../../app/state/page-place.ts';

@@ -1,7 +1,8 @@
 /** The opening's captions. They follow its readings, so they stay true under any seed. */
 import type { CaptionText, Guided } from '../../app/player/script.ts';
 import type { RunSummary, State } from '../../app/state/state.ts';
-import { allMet, DOUBLE_SPEND, isMajority } from '../../engine/internal.ts';
+import { DOUBLE_SPEND } from '../../content/lessons/double-spend.ts';
+import { allMet, isMajority } from '../../engine/internal.ts';
 import type { ReadingValues } from '../../engine/internal.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { inGroupName, personName, placeName } from '../../i18n/names.ts';

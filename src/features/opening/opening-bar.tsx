@@ -7,7 +7,7 @@ import { ModeIcon } from '../../kit/icons/icons.tsx';
 import { useActions, useApp, useScreen, useMessages } from '../../kit/context.ts';
 import { useLazy, type Load } from '../../kit/lazy.ts';
 import { PlayTool, SpeedChip, Tool } from '../../screen/bar/bar.tsx';
-import { DOUBLE_SPEND } from '../../engine/internal.ts';
+import { DOUBLE_SPEND } from '../../content/lessons/double-spend.ts';
 import type { Prompt } from '../../app/player/script.ts';
 import { promptOf } from '../../app/player/guided.ts';
 import { TAKES_FOCUS } from '../../kit/focus.ts';

@@ -3,7 +3,7 @@ import type { Messages } from '../../i18n/en.ts';
 import { rupees } from '../../i18n/format.ts';
 import { useApp, useMessages, useShell } from '../../kit/context.ts';
 import { OutcomeMark } from '../../kit/icons/icons.tsx';
-import { DOUBLE_SPEND } from '../../engine/internal.ts';
+import { DOUBLE_SPEND } from '../../content/lessons/double-spend.ts';
 import { numberIn } from './readings.ts';
 import type { Guided } from '../../app/player/script.ts';
 import { ANNOUNCED } from '../../kit/announced.ts';

@@ -1,7 +1,9 @@
 import type { Script, Step } from '../../app/player/script.ts';
 import { CURTAIN, OPENING_SCENARIO } from '../../app/run/first-run.ts';
 import { blankRun } from '../../app/run/initial.ts';
-import { mumbai, DOUBLE_SPEND, lessonPayment, lessonRead } from '../../engine/internal.ts';
+import { lessonPayment, lessonRead } from '../../content/lessons/builders.ts';
+import { DOUBLE_SPEND } from '../../content/lessons/double-spend.ts';
+import { mumbai } from '../../engine/internal.ts';
 import type { Condition, Scenario } from '../../engine/internal.ts';
 import { groupsOf } from '../../worker/shared/groups.ts';
 import { FIRST_AMOUNT, openingCaption } from './captions.ts';

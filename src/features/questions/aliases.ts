@@ -1,4 +1,4 @@
-import type { QuestionId } from '../../engine/internal.ts';
+import type { QuestionId } from '../../content/answers/questions.ts';
 
 /** The field's other names for each question's subject. Technical terms are English in every language. */
 // prettier-ignore

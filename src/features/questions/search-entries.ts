@@ -1,6 +1,7 @@
-import { QUESTION_IDS, secondsOfAnswer } from '../../engine/internal.ts';
+import { secondsOfAnswer } from '../../content/answers/list.ts';
+import { QUESTION_IDS } from '../../content/answers/questions.ts';
 import type { Language } from '../../i18n/load.ts';
-import { loadQuestions } from '../../i18n/questions/load.ts';
+import { loadQuestions } from '../../content/answers/text/questions/load.ts';
 import type { SearchEntry } from '../../kit/search-entry.ts';
 import { openAnswer } from '../../views/questions/open.ts';
 import { ALIASES } from './aliases.ts';

@@ -1,5 +1,5 @@
 /** The systems and their demos, as the search finds them. */
-import { BUILT_IN_SYSTEMS } from '../../engine/internal.ts';
+import { BUILT_IN_SYSTEMS } from '../../content/systems/index.ts';
 import type { Language } from '../../i18n/load.ts';
 import { withoutPlaceholders } from '../../kit/search-entry.ts';
 import type { SearchEntry } from '../../kit/search-entry.ts';

@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
-import { BUILT_IN_SYSTEMS, TOPICS, withoutVariant } from '../../engine/internal.ts';
+import { BUILT_IN_SYSTEMS } from '../../content/systems/index.ts';
+import { TOPICS, withoutVariant } from '../../engine/internal.ts';
 import type { Topic } from '../../engine/internal.ts';
 import { loadGallery } from '../../i18n/gallery/load.ts';
 import type { GalleryMessages } from '../../i18n/gallery/en.ts';

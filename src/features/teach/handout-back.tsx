@@ -1,4 +1,4 @@
-import { DATABASES, DATABASE_IDS } from '../../engine/internal.ts';
+import { DATABASES, DATABASE_IDS } from '../../content/answers/databases.ts';
 import type { DatabaseMessages } from '../../i18n/databases/en.ts';
 import { CapLetters, TermList } from '../../views/lessons/definitions.tsx';
 import type { LessonTextProps } from '../../views/lessons/kit.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { CLASSIC_SCENES } from '../../engine/internal.ts';
+import { CLASSIC_SCENES } from '../../content/classics/index.ts';
 import type { Lesson } from '../../engine/internal.ts';
 import { PageSection } from '../../kit/page.tsx';
 import { useRunTitle } from '../../views/choices/use-run-title.ts';

@@ -1,6 +1,6 @@
 import { Fragment, useId, useMemo } from 'react';
 import type { ReactNode } from 'react';
-import { isScriptedBug } from '../../engine/internal.ts';
+import { isScriptedBug } from '../../content/answers/bugs.ts';
 import { enableBugChanges, injectedBugGroups, paxosSetupFor } from '../../app/run/bugs.ts';
 import type { InjectedBugGroup, InjectedBugName } from '../../app/run/bugs.ts';
 import { list } from '../../i18n/format.ts';

@@ -1,11 +1,12 @@
 /** The safeguards, and the bugs that have a scene, as the search finds them. */
-import { isScriptedBug, secondsOfAnswer } from '../../engine/internal.ts';
+import { isScriptedBug } from '../../content/answers/bugs.ts';
+import { secondsOfAnswer } from '../../content/answers/list.ts';
 import type { SafeguardId } from '../../engine/internal.ts';
 import { loadBugMessages } from '../../i18n/bugs/load.ts';
 import { upperFirst } from '../../i18n/datatypes/record.ts';
 import type { Language } from '../../i18n/load.ts';
 import { SAFEGUARD_NAMES } from '../../i18n/safeguard-names.ts';
-import { loadScenes } from '../../i18n/scenes/load.ts';
+import { loadScenes } from '../../content/answers/text/scenes/load.ts';
 import type { SearchEntry } from '../../kit/search-entry.ts';
 import { openAnswer } from '../../views/questions/open.ts';
 import { loadSafeguards } from './safeguards/text/load.ts';

@@ -1,11 +1,6 @@
 /** The task that a teacher sets. It travels as a link, and its file holds that link. */
-import {
-  LESSONS,
-  parseLesson,
-  scenesOf,
-  CHALLENGES,
-  CHALLENGE_RULES,
-} from '../../engine/internal.ts';
+import { LESSONS } from '../../content/lessons/index.ts';
+import { parseLesson, scenesOf, CHALLENGES, CHALLENGE_RULES } from '../../engine/internal.ts';
 import type { Lesson, Problem, ChallengeInput } from '../../engine/internal.ts';
 import { queryIn } from '../link/address.ts';
 import { decodeLink, encodeLink } from '../link/link.ts';

@@ -1,6 +1,6 @@
+import { BUILT_IN } from '../../content/systems/index.ts';
 import {
   LIMITS,
-  BUILT_IN,
   checkRunReferences,
   migratedRun,
   parseRun,

@@ -1,5 +1,7 @@
 /** Short, typeable URL fragments for built-in lesson steps, such as `pending-4`. Steps count from 1. */
-import { LESSONS, scenesOf, CLASSIC_SCENES } from '../../engine/internal.ts';
+import { CLASSIC_SCENES } from '../../content/classics/index.ts';
+import { LESSONS } from '../../content/lessons/index.ts';
+import { scenesOf } from '../../engine/internal.ts';
 import type { Lesson } from '../../engine/internal.ts';
 import { fragmentIn } from './address.ts';
 import { LINK_DEFAULTS } from './link.ts';

@@ -1,4 +1,5 @@
 /** Parses scenario, system and saved-run files for both the app and the CLI. Every error has a line number. */
+import { BUILT_IN_SYSTEMS } from '../../content/systems/index.ts';
 import {
   ENGINE_REVISION,
   LIMITS,
@@ -12,7 +13,6 @@ import {
   unfitSetting,
   withPlainTimes,
   builtInSystem,
-  BUILT_IN_SYSTEMS,
   fileOf,
   isSystem,
   judgeSystem,

@@ -1,10 +1,14 @@
 /** Renders the essay's pages for the build. Each still is the live figure itself, run here until it stands still. */
 import { measured } from './dom.ts';
+import '../../content/systems/index.ts';
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { renderToStaticMarkup } from 'react-dom/server';
-import { createSimulation, DIALS, measureDial } from '../../engine/internal.ts';
-import type { DialId, DialTable } from '../../engine/internal.ts';
+import { DIALS } from '../../content/dials/dials.ts';
+import { measureDial } from '../../content/dials/runs.ts';
+import { createSimulation } from '../../engine/internal.ts';
+import type { DialId } from '../../content/dials/dials.ts';
+import type { DialTable } from '../../content/dials/runs.ts';
 import { essayFigures } from '../../app/figure/essay-runs.ts';
 import type { FigurePorts } from '../../app/figure/figure-run.ts';
 import type { Language } from '../../i18n/load.ts';

@@ -1,8 +1,8 @@
 import { setAddressedQuestion } from '../../app/lesson/answer-address.ts';
 import { lessonsOf } from '../../app/lesson/lessons.ts';
 import type { App } from '../../app/state/app.ts';
-import { answerAt, answerIdOf, lessonOfAnswer } from '../../engine/internal.ts';
-import type { AnswerSubject } from '../../engine/internal.ts';
+import { answerAt, answerIdOf, lessonOfAnswer } from '../../content/answers/list.ts';
+import type { AnswerSubject } from '../../content/answers/list.ts';
 import { decodeLink } from '../../formats/link/link.ts';
 import type { ShellContext } from '../../kit/context.ts';
 

@@ -1,9 +1,9 @@
 /** Finds the system that a scenario belongs to. Loaded on demand, because it imports every built-in system. */
+import { BUILT_IN_SYSTEMS } from '../../content/systems/index.ts';
+import { loadText } from '../../content/systems/load-text.ts';
 import {
-  BUILT_IN_SYSTEMS,
   borrowedSystem,
   builtInSystem,
-  loadText,
   readCarriedSystem,
   textIn,
   withoutVariant,

@@ -1,3 +1,4 @@
+import '../../content/systems/index.ts';
 import { createSimulation, loadSandboxFor } from '../../engine/internal.ts';
 import type { ToDiagramWorker } from './messages.ts';
 import { serveDiagramWorker } from './serve.ts';

@@ -1,12 +1,13 @@
+import { measureDial } from '../../content/dials/runs.ts';
 import {
   LessonEvaluator,
   walkLesson,
   SHARED_TASKS,
-  measureDial,
   measureTrial,
   planDemo,
 } from '../../engine/internal.ts';
-import type { DemoInput, DialId, TaskTable, TrialInput } from '../../engine/internal.ts';
+import type { DialId } from '../../content/dials/dials.ts';
+import type { DemoInput, TaskTable, TrialInput } from '../../engine/internal.ts';
 import { gradeAnswer, gradeBatch } from '../../formats/homework/grade.ts';
 import type { GradeInput } from '../../formats/homework/grade.ts';
 import { measureExperiment } from './experiment.ts';

@@ -1,3 +1,4 @@
+import '../../content/systems/index.ts';
 import { serveTask } from '../../engine/internal.ts';
 import type { TaskRequest } from '../../engine/internal.ts';
 import { createTasks } from './tasks.ts';

@@ -5,18 +5,17 @@ import { UNFINISHED_KEY } from '../../../src/app/persistence/saved.ts';
 import { currentLessonPlace } from '../../../src/app/player/guided.ts';
 import { addressedQuestion } from '../../../src/app/lesson/answer-address.ts';
 import type { State } from '../../../src/app/state/state.ts';
+import { isScriptedBug } from '../../../src/content/answers/bugs.ts';
+import { DATABASE_MODELS } from '../../../src/content/answers/database-models.ts';
+import { DATABASES, DATABASE_IDS } from '../../../src/content/answers/databases.ts';
 import {
-  BUGS,
   ANSWERS,
-  DATABASES,
-  DATABASE_IDS,
-  DATABASE_MODELS,
-  QUESTION_IDS,
-  isScriptedBug,
   lessonIdOf,
   lessonOfAnswer,
   secondsOfAnswer,
-} from '../../../src/engine/internal.ts';
+} from '../../../src/content/answers/list.ts';
+import { QUESTION_IDS } from '../../../src/content/answers/questions.ts';
+import { BUGS } from '../../../src/engine/internal.ts';
 import { SAFEGUARDS } from '../../../src/engine/safeguards/list.ts';
 import { openAddressedQuestion, openAnswer } from '../../../src/views/questions/open.ts';
 import { fakeLessonWorkers } from '../../ports/task-workers.ts';

@@ -4,13 +4,8 @@ import { lessonsOf } from '../../../src/app/lesson/lessons.ts';
 import { isDone } from '../../../src/app/lesson/progress.ts';
 import { builtInLesson } from '../../../src/app/lesson/talks.ts';
 import { isTryOver, missOf, noteOf, pauseAt, pausesIn } from '../../../src/app/lesson/tries.ts';
-import {
-  LESSONS,
-  LessonEvaluator,
-  allMet,
-  readingsIn,
-  SeededRandom,
-} from '../../../src/engine/internal.ts';
+import { LESSONS } from '../../../src/content/lessons/index.ts';
+import { LessonEvaluator, allMet, readingsIn, SeededRandom } from '../../../src/engine/internal.ts';
 import type { Lesson } from '../../../src/engine/internal.ts';
 import { isShown, openAppHarness } from '../../app/app-harness.ts';
 import { fakeTaskWorkers } from '../../ports/task-workers.ts';

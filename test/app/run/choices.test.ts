@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
+import { BUILT_IN_SYSTEMS } from '../../../src/content/systems/index.ts';
 import {
   ENGINE_REVISION,
   resolveScenario,
   writtenScenario,
-  BUILT_IN_SYSTEMS,
   borrowedSystem,
 } from '../../../src/engine/internal.ts';
 import type { Mode, Run, Setting, SystemRecord } from '../../../src/engine/internal.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { Intervention, Run, Simulation } from '../../../src/engine/index.ts';
+import { createSimulation } from '../../../src/library.ts';
+import type { Intervention, Run, Simulation } from '../../../src/library.ts';
 import { ISLAND, ms, runOf } from '../../shell/runs.ts';
 import { fragmentOf, openAppHarness, freePlay } from '../app-harness.ts';
 import type { AppHarness } from '../app-harness.ts';

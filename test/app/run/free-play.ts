@@ -2,8 +2,8 @@
 import { NOTHING_SAVED } from '../../../src/app/persistence/saved.ts';
 import { initialState } from '../../../src/app/run/initial.ts';
 import type { State } from '../../../src/app/state/state.ts';
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { Run } from '../../../src/engine/index.ts';
+import { createSimulation } from '../../../src/library.ts';
+import type { Run } from '../../../src/library.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import { en } from '../../../src/i18n/en.ts';
 import { runCaption } from '../../../src/wording/run-caption.ts';

@@ -1,7 +1,7 @@
 // @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Intervention } from '../../../src/engine/index.ts';
+import type { Intervention } from '../../../src/library.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { STANDING, slowMotionFactor, lastChange, nextPace } from '../../../src/app/run/pace.ts';
 import type { Pace, PaceInput } from '../../../src/app/run/pace.ts';

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { launch } from 'puppeteer-core';
-import type { Run } from '../../../src/engine/index.ts';
+import type { Run } from '../../../src/library.ts';
 import { CHROMIUM_ARGUMENTS, findChromium, findFirefox, findWebKit } from '../../find-browsers.mjs';
 
 export interface BrowserDriver {

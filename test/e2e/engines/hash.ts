@@ -1,5 +1,5 @@
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { Run } from '../../../src/engine/index.ts';
+import { createSimulation } from '../../../src/library.ts';
+import type { Run } from '../../../src/library.ts';
 
 export function hashOf(run: Run): string {
   const simulation = createSimulation(run);

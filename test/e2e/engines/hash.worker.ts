@@ -1,4 +1,4 @@
-import type { Run } from '../../../src/engine/index.ts';
+import type { Run } from '../../../src/library.ts';
 import { hashOf } from './hash.ts';
 
 declare const self: Worker;

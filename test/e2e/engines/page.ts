@@ -1,4 +1,4 @@
-import type { Run } from '../../../src/engine/index.ts';
+import type { Run } from '../../../src/library.ts';
 
 const worker = new Worker(new URL('./hash.worker.ts', import.meta.url), { type: 'module' });
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import { BUILT_IN_SYSTEMS } from '../../../src/content/systems/index.ts';
 import {
   MODES,
   nearestRankQuantile,
   ANOMALY_OUTCOMES,
-  BUILT_IN_SYSTEMS,
   REQUEST_OUTCOMES,
   SECOND,
   UNANSWERED_OUTCOMES,

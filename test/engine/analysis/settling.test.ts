@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Intervention, Mode, Scenario } from '../../../src/engine/internal.ts';
-import { modelReportOfRun } from '../../../src/engine/index.ts';
+import { modelReportOfRun } from '../../../src/library.ts';
 import type { DynamoScenarioSettings } from '../../../src/engine/protocol/dynamo/settings-schema.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { ISLAND, ms, pay, simulated } from '../runs.ts';

@@ -9,7 +9,7 @@ import {
   modelReportOfRecorded,
 } from '../../../src/engine/internal.ts';
 import type { ConsistencyModel, ModelReport } from '../../../src/engine/internal.ts';
-import { modelReportOfRun } from '../../../src/engine/index.ts';
+import { modelReportOfRun } from '../../../src/library.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import { litmus } from './litmus.ts';
 import { PINNED_HISTORIES, PINNED_RUNS } from './ladder.ts';

@@ -1,4 +1,4 @@
-import type { RecordedEvent, RecordedHistory } from '../../../src/engine/index.ts';
+import type { RecordedEvent, RecordedHistory } from '../../../src/library.ts';
 import { react } from './search/plain-search.ts';
 import type { PlainModel } from './search/plain-search.ts';
 

@@ -10,7 +10,7 @@ import type {
   Simulation,
 } from '../../../src/engine/internal.ts';
 import { missingIn } from '../../../src/engine/money/missing.ts';
-import { MERGING } from '../../../src/engine/systems/merging/index.ts';
+import { MERGING } from '../../../src/content/systems/merging/index.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import { judgeRecord, recordVerdict } from '../../../src/formats/history/check.ts';
 import { runText } from '../../../src/formats/history/run-histories.ts';

@@ -1,4 +1,4 @@
-import type { RecordedEvent } from '../../../src/engine/index.ts';
+import type { RecordedEvent } from '../../../src/library.ts';
 
 export type Row = readonly [
   process: RecordedEvent['process'],

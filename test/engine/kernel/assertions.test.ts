@@ -1,7 +1,7 @@
 /** Plants a fault for each invariant that the kernel, Raft, Dynamo and the count of lost writes assert. */
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { Intervention, Run } from '../../../src/engine/index.ts';
+import type { Intervention, Run } from '../../../src/library.ts';
 import { DeliveryFilter } from '../../../src/engine/kernel/delivery-filter.ts';
 import { EventQueue } from '../../../src/engine/kernel/event-queue.ts';
 import { Replica } from '../../../src/engine/kernel/replica.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { Run } from '../../../src/engine/index.ts';
+import { createSimulation } from '../../../src/library.ts';
+import type { Run } from '../../../src/library.ts';
 import type { Observer } from '../../../src/engine/kernel/ports.ts';
 import { drawRun } from '../../../src/engine/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../../src/engine/swarm/profile.ts';

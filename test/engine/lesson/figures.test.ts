@@ -1,7 +1,7 @@
 // @everyday
 import { describe, expect, test } from 'vitest';
+import { LESSONS } from '../../../src/content/lessons/index.ts';
 import {
-  LESSONS,
   LessonEvaluator,
   markStep,
   parseLesson,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Intervention, Simulation } from '../../../src/engine/index.ts';
+import type { Intervention, Simulation } from '../../../src/library.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { bothWays, check, simulated, update } from '../runs.ts';
 

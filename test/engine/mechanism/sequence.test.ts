@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { CLASSIC_SCENES } from '../../../src/content/classics/index.ts';
 import {
   createSimulation,
   parseLesson,
   scenesOf,
-  CLASSIC_SCENES,
   MechanismReader,
 } from '../../../src/engine/internal.ts';
 import type {
@@ -14,7 +14,7 @@ import type {
   SequenceSnapshot,
   TermsSnapshot,
 } from '../../../src/engine/internal.ts';
-import { NORTH_TO_SOUTH } from '../../../src/engine/lesson/classics/builders.ts';
+import { NORTH_TO_SOUTH } from '../../../src/content/classics/builders.ts';
 import { mechanismAt } from '../../../src/app/lesson/lesson-steps.ts';
 import { focusOf } from '../../../src/worker/shared/focus.ts';
 

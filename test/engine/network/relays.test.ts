@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Scenario } from '../../../src/engine/index.ts';
+import type { Scenario } from '../../../src/library.ts';
 import { ms, pay, simulated } from '../runs.ts';
 import { clientAt, scenarioFrom } from '../scenarios.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { wordingIn } from '../../../src/cli/incident.ts';
+import { BUILT_IN } from '../../../src/content/systems/index.ts';
 import {
-  BUILT_IN,
   BATTERY_TESTS,
   TARGETS,
   batteryRunsOf,

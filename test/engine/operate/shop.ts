@@ -1,5 +1,5 @@
 /** A small scenario for the tests of outages and of the battery: a replica and a client in each city. */
-import type { Intervention, Run, Scenario } from '../../../src/engine/index.ts';
+import type { Intervention, Run, Scenario } from '../../../src/library.ts';
 import { SECOND, ms, runOf } from '../runs.ts';
 
 export const CITIES = ['pune', 'nagpur', 'nashik', 'surat', 'indore'];

@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from 'vitest';
+import { BUILT_IN } from '../../../src/content/systems/index.ts';
 import {
-  BUILT_IN,
   builtIn,
   asShippedExceptions,
   scenarioModelCard,

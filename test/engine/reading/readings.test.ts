@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { runOf as testRun, pay, SECOND, simulated } from '../runs.ts';
-import type { OperationRecord, Run, Simulation } from '../../../src/engine/index.ts';
+import type { OperationRecord, Run, Simulation } from '../../../src/library.ts';
 import { evaluate, simulationFor } from '../../../src/engine/reading/evaluate.ts';
 import type { Filter, Reading } from '../../../src/engine/reading/types.ts';
-import { MERGING } from '../../../src/engine/systems/merging/index.ts';
-import { PAYTM } from '../../../src/engine/systems/paytm/index.ts';
+import { MERGING } from '../../../src/content/systems/merging/index.ts';
+import { PAYTM } from '../../../src/content/systems/paytm/index.ts';
 import { runOf } from '../../../src/engine/systems/runs.ts';
-import { TRAINS } from '../../../src/engine/systems/trains/index.ts';
-import { UPI_EVENING } from '../../../src/engine/systems/upi-evening/index.ts';
-import { UPI } from '../../../src/engine/systems/upi/index.ts';
+import { TRAINS } from '../../../src/content/systems/trains/index.ts';
+import { UPI_EVENING } from '../../../src/content/systems/upi-evening/index.ts';
+import { UPI } from '../../../src/content/systems/upi/index.ts';
 
 type Test = (one: OperationRecord) => boolean;
 

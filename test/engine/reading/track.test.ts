@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { createSimulation, judgeSystem, writtenSystem } from '../../../src/engine/internal.ts';
 import { evaluate } from '../../../src/engine/reading/evaluate.ts';
-import { DELIVERY } from '../../../src/engine/systems/delivery/index.ts';
+import { DELIVERY } from '../../../src/content/systems/delivery/index.ts';
 import { runOf } from '../../../src/engine/systems/runs.ts';
 import { trackLength, trackPosition } from '../../../src/views/systems/track-position.ts';
 import { SECOND } from '../runs.ts';

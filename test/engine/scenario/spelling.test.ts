@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { BUILT_IN, builtIn, mumbai, respelledScenario } from '../../../src/engine/index.ts';
-import type { Problem, Run } from '../../../src/engine/index.ts';
+import { BUILT_IN, builtIn, mumbai, respelledScenario } from '../../../src/library.ts';
+import type { Problem, Run } from '../../../src/library.ts';
 import { readRunFile } from '../../../src/formats/scenario/run-file.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import { pay, runOf } from '../runs.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { runOf, SECOND, simulated } from '../runs.ts';
-import type { Scenario } from '../../../src/engine/index.ts';
+import type { Scenario } from '../../../src/library.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { clientAt, constant, openLoop } from '../scenarios.ts';
 

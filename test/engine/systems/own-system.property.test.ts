@@ -1,13 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import {
-  resolveScenario,
-  BUILT_IN_SYSTEMS,
-  loadText,
-  systemOf,
-  textIn,
-  withoutVariant,
-} from '../../../src/engine/internal.ts';
+import { BUILT_IN_SYSTEMS } from '../../../src/content/systems/index.ts';
+import { loadText } from '../../../src/content/systems/load-text.ts';
+import { resolveScenario, systemOf, textIn, withoutVariant } from '../../../src/engine/internal.ts';
 import type { Run, Scenario } from '../../../src/engine/internal.ts';
 import { firstRun } from '../../../src/formats/scenario/run-file.ts';
 import { systemText } from '../../../src/formats/scenario/system-file.ts';
@@ -26,7 +21,7 @@ import {
 import { simulated } from '../runs.ts';
 
 const FILE = readFileSync(
-  new URL('../../../src/engine/systems/cricket.json', import.meta.url),
+  new URL('../../../src/content/systems/cricket.json', import.meta.url),
   'utf8',
 );
 

@@ -4,7 +4,7 @@ import { en as says } from '../../../src/i18n/compare/en.ts';
 import { en as mistakes } from '../../../src/i18n/bugs/en.ts';
 import { en as room } from '../../../src/features/teach/presenter/text/en.ts';
 import { shortTime } from '../../../src/i18n/format.ts';
-import { builtIn } from '../../../src/engine/index.ts';
+import { builtIn } from '../../../src/library.ts';
 import { levelsInForce } from '../../../src/wording/caption-text.ts';
 import { numbersIn, outcomesAt } from '../../on-screen.ts';
 import { renderApp } from '../../shell/render-app.tsx';

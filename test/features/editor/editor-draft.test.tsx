@@ -1,6 +1,6 @@
 import { act } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import type { Scenario } from '../../../src/engine/index.ts';
+import type { Scenario } from '../../../src/library.ts';
 import { unfinishedDraft } from '../../../src/app/my-work/draft.ts';
 import { editorOf } from '../../../src/features/editor/state/editing.ts';
 import type { Storage } from '../../../src/app/state/storage.ts';

@@ -1,5 +1,5 @@
 import { act, fireEvent, within } from '@testing-library/react';
-import type { Scenario } from '../../../src/engine/index.ts';
+import type { Scenario } from '../../../src/library.ts';
 import { editorOf } from '../../../src/features/editor/state/editing.ts';
 import { en } from '../../../src/i18n/editor/en.ts';
 import type { RenderedApp } from '../../shell/render-app.tsx';

@@ -1,6 +1,7 @@
 import { act, fireEvent, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { BUILT_IN, needsLog } from '../../../src/engine/internal.ts';
+import { BUILT_IN } from '../../../src/content/systems/index.ts';
+import { needsLog } from '../../../src/engine/internal.ts';
 import { removeEntity } from '../../../src/features/editor/draft/edits.ts';
 import { problemsOf } from '../../../src/app/my-work/draft.ts';
 import {
@@ -10,7 +11,7 @@ import {
 } from '../../../src/features/editor/new-intervention.ts';
 import { frameAround, placeAt, pointOf, shows } from '../../../src/features/editor/map-frame.ts';
 import { en } from '../../../src/i18n/editor/en.ts';
-import { merging as MERGING } from '../../../src/engine/systems/merging/scenario.ts';
+import { merging as MERGING } from '../../../src/content/systems/merging/scenario.ts';
 import { RICH } from '../../formats/link/rich.ts';
 import { renderEditor, unfold } from './editor-harness.tsx';
 import { change, click, get } from '../../shell/user.ts';

@@ -4,11 +4,11 @@ import { currentLessonPlace } from '../../../src/app/player/guided.ts';
 import { scenesOf } from '../../../src/engine/internal.ts';
 import type { Language } from '../../../src/engine/internal.ts';
 import { feature } from '../../../src/features/questions/feature.ts';
-import { en } from '../../../src/i18n/questions/en.ts';
-import { loadQuestions } from '../../../src/i18n/questions/load.ts';
-import { en as scenes } from '../../../src/i18n/scenes/en.ts';
+import { en } from '../../../src/content/answers/text/questions/en.ts';
+import { loadQuestions } from '../../../src/content/answers/text/questions/load.ts';
+import { en as scenes } from '../../../src/content/answers/text/scenes/en.ts';
 import { en as share } from '../../../src/i18n/share/en.ts';
-import { lessonAt } from '../../engine/answers/played.ts';
+import { lessonAt } from '../../content/answers/played.ts';
 import { click } from '../../shell/user.ts';
 import { renderLessonApp } from '../learn/render-lesson.ts';
 

@@ -1,7 +1,7 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { deflateSync, strToU8 } from 'fflate';
 import { expect, it } from 'vitest';
-import { ENGINE_REVISION } from '../../../src/engine/index.ts';
+import { ENGINE_REVISION } from '../../../src/library.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { toBase64Url } from '../../../src/formats/link/bytes.ts';
 import { LINK_LENGTH_MAX } from '../../../src/formats/link/link.ts';

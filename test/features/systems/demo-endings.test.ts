@@ -1,12 +1,9 @@
 /** Plans every demo of the built-in systems, without the page. demos.test.tsx compares plans with the screen. */
 import { describe, expect, it } from 'vitest';
 import { OPENING_SEED } from '../../../src/app/run/first-run.ts';
-import {
-  BUILT_IN_SYSTEMS,
-  loadText,
-  planDemo,
-  readingsInTemplate,
-} from '../../../src/engine/internal.ts';
+import { BUILT_IN_SYSTEMS } from '../../../src/content/systems/index.ts';
+import { loadText } from '../../../src/content/systems/load-text.ts';
+import { planDemo, readingsInTemplate } from '../../../src/engine/internal.ts';
 import type { SystemRecord } from '../../../src/engine/internal.ts';
 import { en } from '../../../src/i18n/page/outcomes/en.ts';
 import { filled } from '../../../src/i18n/readings.ts';

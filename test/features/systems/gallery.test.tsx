@@ -2,7 +2,7 @@ import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { en as gallery } from '../../../src/i18n/gallery/en.ts';
-import { loadText } from '../../../src/engine/internal.ts';
+import { loadText } from '../../../src/content/systems/load-text.ts';
 import { renderApp, renderStage } from '../../shell/render-app.tsx';
 import { find, get } from '../../shell/user.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { BUILT_IN_SYSTEMS } from '../../../src/engine/internal.ts';
+import { BUILT_IN_SYSTEMS } from '../../../src/content/systems/index.ts';
 import { en } from '../../../src/screen/essay/text/en.ts';
 import { INTERVIEW_DEMOS, INTERVIEW_SYSTEMS } from '../../../src/features/learn/interview-page.tsx';
 

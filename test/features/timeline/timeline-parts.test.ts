@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { builtIn } from '../../../src/engine/index.ts';
-import type { OperationRecord } from '../../../src/engine/index.ts';
+import { builtIn } from '../../../src/library.ts';
+import type { OperationRecord } from '../../../src/library.ts';
 import { branchTree } from '../../../src/app/run/branch-tree.ts';
 import type { OperationDifference } from '../../../src/app/state/state.ts';
 import { paired, sorted } from '../../../src/features/timeline/differing.ts';

@@ -1,6 +1,6 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import type { Intervention } from '../../../src/engine/index.ts';
+import type { Intervention } from '../../../src/library.ts';
 import { totals } from '../../../src/features/share/export/metrics.ts';
 import { en as lanes } from '../../../src/i18n/compare/en.ts';
 import { en as meters } from '../../../src/i18n/meters/en.ts';

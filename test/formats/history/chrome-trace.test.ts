@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { Run, Simulation } from '../../../src/engine/index.ts';
+import { createSimulation } from '../../../src/library.ts';
+import type { Run, Simulation } from '../../../src/library.ts';
 import { ChromeTrace } from '../../../src/formats/history/chrome-trace.ts';
 import { check, ms, pay, runOf, simulated, simulationOf } from '../../engine/runs.ts';
 import { breachesOf } from './trace-format.ts';

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { RecordedHistory } from '../../../src/engine/index.ts';
+import type { RecordedHistory } from '../../../src/library.ts';
 import { checkedText } from '../../../src/cli/check-text.ts';
 import { en as consistency } from '../../../src/i18n/consistency/en.ts';
 import { en } from '../../../src/i18n/history-io/en.ts';

@@ -2,8 +2,8 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { partition, SECOND } from '../../engine/runs.ts';
 import { simulateRun } from '../../../src/cli/report.ts';
+import { BUILT_IN } from '../../../src/content/systems/index.ts';
 import {
-  BUILT_IN,
   createSimulation,
   ENGINE_REVISION,
   INITIAL,

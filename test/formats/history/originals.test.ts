@@ -1,7 +1,7 @@
 /** Tests that recorded histories keep their verdicts when the importer has to infer their model and initial value. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { RecordedHistory } from '../../../src/engine/index.ts';
+import type { RecordedHistory } from '../../../src/library.ts';
 import { judgeRecord } from '../../../src/formats/history/check.ts';
 import { writeHistories } from '../../../src/formats/history/write.ts';
 import { read, readOne } from './history-files.ts';

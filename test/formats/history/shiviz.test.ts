@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createSimulation, mumbai } from '../../../src/engine/index.ts';
+import { createSimulation, mumbai } from '../../../src/library.ts';
 import { RunLog } from '../../../src/formats/history/run-log.ts';
 import { SHIVIZ_PARSER, shivizLog } from '../../../src/formats/history/shiviz.ts';
 import { ms, pay, runOf, simulated } from '../../engine/runs.ts';

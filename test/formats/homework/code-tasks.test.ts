@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { CHALLENGES } from '../../../src/engine/internal.ts';
-import { loadSandbox } from '../../../src/engine/index.ts';
+import { loadSandbox } from '../../../src/library.ts';
 import { batchesOf } from '../../../src/formats/homework/batches.ts';
 import { gradeBatch } from '../../../src/formats/homework/grade.ts';
 import {

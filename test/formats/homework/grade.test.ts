@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SECOND } from '../../../src/engine/internal.ts';
 import { gradeAnswer } from '../../../src/formats/homework/grade.ts';
 import { readTask, taskFileText } from '../../../src/formats/homework/task.ts';
-import solutions from '../../engine/lesson/solutions.json' with { type: 'json' };
+import solutions from '../../content/lessons/solutions.json' with { type: 'json' };
 import { TASK, TASK_LINK, classOf, heal, linkOf, pay, solutionAt } from './class.ts';
 
 const grade = (answer: string) => gradeAnswer({ task: TASK, answer });

@@ -1,7 +1,8 @@
 /** Tests corrupted scenario files: each rejection must name the field and leave the current run as is. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { BUILT_IN, LIMITS, resolveScenario } from '../../../src/engine/internal.ts';
+import { BUILT_IN } from '../../../src/content/systems/index.ts';
+import { LIMITS, resolveScenario } from '../../../src/engine/internal.ts';
 import { parseScenario, scenarioProblems } from '../../../src/engine/scenario/schema.ts';
 import { openText } from '../../../src/app/persistence/documents.ts';
 import { SCENARIO_ALIASES } from '../../../src/formats/scenario/alias-tables.ts';

@@ -4,8 +4,8 @@
  */
 import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
-import { mumbai } from '../../../src/engine/index.ts';
-import type { Run, Scenario } from '../../../src/engine/index.ts';
+import { mumbai } from '../../../src/library.ts';
+import type { Run, Scenario } from '../../../src/library.ts';
 import { BRANCHES_MAX, COMPARED_MAX } from '../../../src/formats/link/others.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import type { LinkContent } from '../../../src/formats/link/link.ts';

@@ -1,5 +1,5 @@
 /** A scenario that uses every field of the schema. */
-import type { Intervention, Scenario } from '../../../src/engine/index.ts';
+import type { Intervention, Scenario } from '../../../src/library.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 
 const constant = (micros: number) => ({ kind: 'constant' as const, micros });

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { BUILT_IN, LIMITS, mumbai, parseScenario } from '../../../src/engine/internal.ts';
+import { BUILT_IN } from '../../../src/content/systems/index.ts';
+import { LIMITS, mumbai, parseScenario } from '../../../src/engine/internal.ts';
 import type { Scenario } from '../../../src/engine/internal.ts';
 import { decoded } from '../../../src/formats/scenario/decode.ts';
 import { readJson } from '../../../src/formats/scenario/json.ts';

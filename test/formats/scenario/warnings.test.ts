@@ -1,6 +1,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { BUILT_IN, builtIn, writtenScenario } from '../../../src/engine/internal.ts';
+import { BUILT_IN } from '../../../src/content/systems/index.ts';
+import { builtIn, writtenScenario } from '../../../src/engine/internal.ts';
 import type { Scenario } from '../../../src/engine/internal.ts';
 import { scenarioWarnings } from '../../../src/formats/scenario/warnings.ts';
 import { readRunFile } from '../../../src/formats/scenario/run-file.ts';

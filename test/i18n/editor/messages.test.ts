@@ -1,6 +1,6 @@
 // @everyday
 import { describe, expect, it } from 'vitest';
-import type { Problem } from '../../../src/engine/index.ts';
+import type { Problem } from '../../../src/library.ts';
 import { openText } from '../../../src/app/persistence/documents.ts';
 import { firstRun } from '../../../src/formats/scenario/run-file.ts';
 import { draftProblemText, refusalText } from '../../../src/wording/problem-text.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { MUMBAI } from '../../../src/map/atlas/mumbai.ts';
 import { india } from '../../../src/engine/scenario/library/india.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
-import type { Scenario } from '../../../src/engine/index.ts';
+import type { Scenario } from '../../../src/library.ts';
 import { isAroundMumbai, isDrawnTopology } from '../../../src/wording/map-choice.ts';
 import { atlasOf } from '../../../src/map/components/scenario-atlas.ts';
 import { mapModel } from '../../../src/screen/map/map-model.ts';

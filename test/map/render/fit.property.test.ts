@@ -1,7 +1,7 @@
 // @everyday
 import { describe, expect, test } from 'vitest';
 import { BANK_DRAWING } from '../../../src/map/atlas/india.ts';
-import { builtIn } from '../../../src/engine/index.ts';
+import { builtIn } from '../../../src/library.ts';
 import { MUMBAI } from '../../../src/map/atlas/mumbai.ts';
 import { INDIA_CUTS, india } from '../../../src/engine/scenario/library/india.ts';
 import { countryAtlasOf } from '../../../src/map/components/country-atlas.ts';

@@ -12,14 +12,14 @@ import { NOTHING_SAVED } from '../../../src/app/persistence/saved.ts';
 import { guidedAt } from '../../../src/app/player/guided.ts';
 import { OPENING_SEED } from '../../../src/app/run/first-run.ts';
 import { initialState } from '../../../src/app/run/initial.ts';
+import { CLASSIC_SCENES } from '../../../src/content/classics/index.ts';
+import { LESSONS } from '../../../src/content/lessons/index.ts';
+import { BUILT_IN_SYSTEMS } from '../../../src/content/systems/index.ts';
+import { loadText } from '../../../src/content/systems/load-text.ts';
 import {
-  LESSONS,
   createSimulation,
   resolveScenario,
   scenesOf,
-  BUILT_IN_SYSTEMS,
-  CLASSIC_SCENES,
-  loadText,
   planDemo,
   replicaLayoutOf,
 } from '../../../src/engine/internal.ts';

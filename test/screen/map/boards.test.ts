@@ -1,10 +1,6 @@
 import { expect, test } from 'vitest';
-import {
-  createSimulation,
-  builtInSystem,
-  loadText,
-  planDemo,
-} from '../../../src/engine/internal.ts';
+import { loadText } from '../../../src/content/systems/load-text.ts';
+import { createSimulation, builtInSystem, planDemo } from '../../../src/engine/internal.ts';
 import { partitionedTrains } from '../../engine/systems/trains-run.ts';
 import { NOTHING_SAVED } from '../../../src/app/persistence/saved.ts';
 import { OPENING_SEED } from '../../../src/app/run/first-run.ts';

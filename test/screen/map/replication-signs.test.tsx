@@ -1,10 +1,10 @@
 /** Tests the map's labels and caption for Raft with many learners (the `edge` scenario). */
 import { renderHook } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import type { Intervention } from '../../../src/engine/index.ts';
+import type { Intervention } from '../../../src/library.ts';
 import { createSimulation } from '../../../src/engine/run/create.ts';
-import { MUMBAI_CABLES, secondSite } from '../../../src/engine/systems/bank/scenario.ts';
-import { EDGE_OFF, edge } from '../../../src/engine/systems/edge/scenario.ts';
+import { MUMBAI_CABLES, secondSite } from '../../../src/content/systems/bank/scenario.ts';
+import { EDGE_OFF, edge } from '../../../src/content/systems/edge/scenario.ts';
 import { en } from '../../../src/i18n/en.ts';
 import { hiLatn } from '../../../src/i18n/hi-latn.ts';
 import { hi } from '../../../src/i18n/hi.ts';

@@ -1,6 +1,6 @@
 import { act, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import type { Run } from '../../../src/engine/index.ts';
+import type { Run } from '../../../src/library.ts';
 import { isShown } from '../../app/app-harness.ts';
 import { ms, runOf } from '../../engine/runs.ts';
 import { renderRun } from '../../shell/render-app.tsx';

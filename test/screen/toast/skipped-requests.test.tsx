@@ -1,6 +1,6 @@
 import { fireEvent, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import type { Intervention } from '../../../src/engine/index.ts';
+import type { Intervention } from '../../../src/library.ts';
 import { ms } from '../../engine/runs.ts';
 import { pays, reads, triangle } from '../../engine/small.ts';
 import { renderFreePlay } from '../../shell/render-app.tsx';

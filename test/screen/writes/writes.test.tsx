@@ -1,6 +1,6 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { afterEach, expect, test, vi } from 'vitest';
-import type { Run } from '../../../src/engine/index.ts';
+import type { Run } from '../../../src/library.ts';
 import { BREAKPOINTS } from '../../../src/kit/breakpoints.ts';
 import { MechanismPlace } from '../../../src/screen/map/mechanism-place.tsx';
 import { ISLAND, SECOND, check, ms, partition, pay, runOf } from '../../engine/runs.ts';

@@ -1,13 +1,13 @@
 import { act, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { SECOND, pay, runOf, simulated } from '../../engine/runs.ts';
-import type { Intervention } from '../../../src/engine/index.ts';
+import type { Intervention } from '../../../src/library.ts';
 import {
   BYZANTINE,
   LONGER_PARTITION,
   MAJORITY,
   ONLY_THROUGH_MUMBAI,
-} from '../../../src/engine/systems/ledgers/scenario.ts';
+} from '../../../src/content/systems/ledgers/scenario.ts';
 import { OPENING_SEED } from '../../../src/app/run/first-run.ts';
 import { blockLanes } from '../../../src/views/mechanism/block-lanes.ts';
 import { blockTags } from '../../../src/screen/map/block-tags.ts';

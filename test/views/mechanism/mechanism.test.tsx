@@ -1,12 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { act, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import {
-  BUILT_IN_SYSTEMS,
-  builtInSystem,
-  loadText,
-  mechanismTextKeys,
-} from '../../../src/engine/internal.ts';
+import { BUILT_IN_SYSTEMS } from '../../../src/content/systems/index.ts';
+import { loadText } from '../../../src/content/systems/load-text.ts';
+import { builtInSystem, mechanismTextKeys } from '../../../src/engine/internal.ts';
 import type { Intervention, Mechanism } from '../../../src/engine/internal.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { scenarioCarrying } from '../../../src/engine/systems/carried.ts';

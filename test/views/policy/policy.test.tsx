@@ -1,7 +1,7 @@
 import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import { FROM_DELHI } from '../../../src/engine/systems/adaptive/scenario.ts';
+import { FROM_DELHI } from '../../../src/content/systems/adaptive/scenario.ts';
 import { LiveMap } from '../../../src/screen/map/map-wiring.tsx';
 import { renderStage } from '../../shell/render-app.tsx';
 import { ms } from '../../shell/runs.ts';

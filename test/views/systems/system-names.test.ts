@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { trains } from '../../../src/engine/systems/trains/scenario.ts';
+import { trains } from '../../../src/content/systems/trains/scenario.ts';
 import { wordsAbout } from '../../../src/i18n/datatypes/page/index.ts';
 import { loadWords } from '../../../src/i18n/load.ts';
 import {

@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { State } from '../../../src/app/state/state.ts';
-import type { Intervention, Micros, Run } from '../../../src/engine/index.ts';
+import type { Intervention, Micros, Run } from '../../../src/library.ts';
 import { bannerText } from '../../../src/features/share/story/banner.ts';
 import { harmsOf } from '../../../src/features/share/story/harm.ts';
 import { planStory } from '../../../src/features/share/story/plan.ts';

@@ -1,5 +1,5 @@
 /** What the sentences that only a story has claim. */
-import type { Intervention, Run } from '../../../src/engine/index.ts';
+import type { Intervention, Run } from '../../../src/library.ts';
 import { en } from '../../../src/i18n/en.ts';
 import { personInitial, personName, placeName } from '../../../src/i18n/names.ts';
 import type { ShownOutcomes } from '../../../src/worker/shared/metrics.ts';

@@ -1,5 +1,5 @@
 /** What is true of a run, from its interventions and its history. It shares no code with the screen. */
-import type { Intervention, Simulation } from '../../../src/engine/index.ts';
+import type { Intervention, Simulation } from '../../../src/library.ts';
 
 const REPAIRED: Record<string, string> = {
   heal: 'cut',

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { Intervention, Run } from '../../../src/engine/index.ts';
+import { createSimulation } from '../../../src/library.ts';
+import type { Intervention, Run } from '../../../src/library.ts';
 import { EngineClient } from '../../../src/worker/client/client.ts';
 import { IGNORE_ALL } from '../../../src/worker/client/listener.ts';
 import type { EngineListener } from '../../../src/worker/client/listener.ts';

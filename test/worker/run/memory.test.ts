@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Simulation } from '../../../src/engine/index.ts';
+import type { Simulation } from '../../../src/library.ts';
 import { EngineClient } from '../../../src/worker/client/client.ts';
 import { IGNORE_ALL } from '../../../src/worker/client/listener.ts';
 import { Keyframes } from '../../../src/worker/run/keyframes.ts';

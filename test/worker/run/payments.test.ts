@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SECOND, runOf } from '../../engine/runs.ts';
-import { upi } from '../../../src/engine/systems/upi/scenario.ts';
+import { upi } from '../../../src/content/systems/upi/scenario.ts';
 import { hostOf } from '../../features/opening/opening-run.ts';
 
 const ADDRESS = 'bank-mumbai:meera';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { SECOND, simulated } from '../../engine/runs.ts';
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { OperationRecord, Run } from '../../../src/engine/index.ts';
+import { createSimulation } from '../../../src/library.ts';
+import type { OperationRecord, Run } from '../../../src/library.ts';
 import { partitionedTrains } from '../../engine/systems/trains-run.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { builtIn, createSimulation } from '../../../src/engine/index.ts';
-import type { Run } from '../../../src/engine/index.ts';
+import { builtIn, createSimulation } from '../../../src/library.ts';
+import type { Run } from '../../../src/library.ts';
 import { advanceSimulation } from '../../../src/engine/simulation/advance.ts';
 import type { RunQueryResult, Stride } from '../../../src/worker/shared/messages.ts';
 import { takePicture } from '../../../src/worker/run/picture.ts';

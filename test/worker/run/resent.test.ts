@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../../src/engine/index.ts';
+import { createSimulation } from '../../../src/library.ts';
 import { RunLog } from '../../../src/formats/history/run-log.ts';
 import { takePicture } from '../../../src/worker/run/picture.ts';
 import { logViewAt } from '../../../src/worker/space-time/known.ts';

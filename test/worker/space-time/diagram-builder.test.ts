@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { createSimulation } from '../../../src/engine/index.ts';
-import type { Run } from '../../../src/engine/index.ts';
+import { createSimulation } from '../../../src/library.ts';
+import type { Run } from '../../../src/library.ts';
 import { MOST_DRAWN } from '../../../src/worker/space-time/select-messages.ts';
 import type { DiagramFilter, Diagram } from '../../../src/worker/space-time/messages.ts';
 import {

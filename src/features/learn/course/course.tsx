@@ -12,7 +12,7 @@ import type { CourseChapter, CourseItem } from '../../../app/lesson/course/chapt
 import { isFinished, nextItem, placeIn } from '../../../app/lesson/course/marks.ts';
 import { openItem } from '../../../app/lesson/course/navigation.ts';
 import { builtInLesson } from '../../../app/lesson/talks.ts';
-import { loadText } from '../../../engine/internal.ts';
+import { loadText } from '../../../content/systems/load-text.ts';
 import { loadShare } from '../../../i18n/share/load.ts';
 import { LinkButton } from '../../../kit/buttons.tsx';
 import { useShell } from '../../../kit/context.ts';

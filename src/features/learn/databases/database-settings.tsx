@@ -1,5 +1,6 @@
-import { DATABASES, DATABASE_MODELS } from '../../../engine/internal.ts';
-import type { DatabaseId } from '../../../engine/internal.ts';
+import { DATABASE_MODELS } from '../../../content/answers/database-models.ts';
+import { DATABASES } from '../../../content/answers/databases.ts';
+import type { DatabaseId } from '../../../content/answers/databases.ts';
 import type { DatabaseMessages } from '../../../i18n/databases/en.ts';
 import { Button } from '../../../kit/buttons.tsx';
 import { useShell } from '../../../kit/context.ts';

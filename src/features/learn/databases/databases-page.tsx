@@ -7,7 +7,7 @@ import { REAL_DATABASES } from '../../../app/lesson/course/chapters.ts';
 import { isLatest, markFinished } from '../../../app/lesson/course/marks.ts';
 import { continueCourse } from '../../../app/lesson/course/navigation.ts';
 import { placeOn } from '../../../app/state/page-place.ts';
-import { DATABASES } from '../../../engine/internal.ts';
+import { DATABASES } from '../../../content/answers/databases.ts';
 import { list } from '../../../i18n/format.ts';
 import { Button } from '../../../kit/buttons.tsx';
 import { useShell } from '../../../kit/context.ts';

@@ -1,7 +1,7 @@
 /** The databases that were not recorded, one open at a time. */
 import { useEffect, useRef } from 'react';
-import { DATABASES } from '../../../engine/internal.ts';
-import type { DatabaseId } from '../../../engine/internal.ts';
+import { DATABASES } from '../../../content/answers/databases.ts';
+import type { DatabaseId } from '../../../content/answers/databases.ts';
 import type { DatabaseMessages } from '../../../i18n/databases/en.ts';
 import { linkTerms } from '../../../kit/terms.tsx';
 import { DatabaseSettings } from './database-settings.tsx';

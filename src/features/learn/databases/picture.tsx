@@ -1,7 +1,7 @@
 /** The recordings side by side: a row for each setting, with the minority's lanes beside the majority's. */
 import { Fragment } from 'react';
 import type { CSSProperties } from 'react';
-import { DATABASES } from '../../../engine/internal.ts';
+import { DATABASES } from '../../../content/answers/databases.ts';
 import type { LanePair } from '../../../engine/internal.ts';
 import { CutAxis, LaneLegend, LaneNames, LanePairView } from '../../../views/lanes/lanes.tsx';
 import { PlaceLink } from './place-controls.tsx';

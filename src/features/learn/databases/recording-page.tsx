@@ -1,6 +1,6 @@
 /** One recording: its lanes, what they show, and the way to the model that explains it. */
 import { useEffect, useRef } from 'react';
-import { DATABASES } from '../../../engine/internal.ts';
+import { DATABASES } from '../../../content/answers/databases.ts';
 import { ANNOUNCED } from '../../../kit/announced.ts';
 import { Button } from '../../../kit/buttons.tsx';
 import { useShell } from '../../../kit/context.ts';

@@ -1,14 +1,10 @@
 /** The recordings of real databases in `public/recordings/`, as the build measured them. */
 import measured from 'virtual:recordings';
-import { DATABASES, DATABASE_IDS, DATABASE_MODELS } from '../../../engine/internal.ts';
-import type {
-  Verdict,
-  DatabaseId,
-  DatabaseModelId,
-  LanePair,
-  Lanes,
-  Mark,
-} from '../../../engine/internal.ts';
+import { DATABASE_MODELS } from '../../../content/answers/database-models.ts';
+import { DATABASES, DATABASE_IDS } from '../../../content/answers/databases.ts';
+import type { DatabaseModelId } from '../../../content/answers/database-models.ts';
+import type { DatabaseId } from '../../../content/answers/databases.ts';
+import type { Verdict, LanePair, Lanes, Mark } from '../../../engine/internal.ts';
 
 export const SIDES = ['minority', 'majority'] as const;
 export type Side = (typeof SIDES)[number];

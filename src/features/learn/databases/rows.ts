@@ -1,5 +1,6 @@
-import { DATABASES } from '../../../engine/internal.ts';
-import type { DatabaseId, DatabaseModelId } from '../../../engine/internal.ts';
+import { DATABASES } from '../../../content/answers/databases.ts';
+import type { DatabaseModelId } from '../../../content/answers/database-models.ts';
+import type { DatabaseId } from '../../../content/answers/databases.ts';
 import type { DatabaseMessages } from '../../../i18n/databases/en.ts';
 
 export interface SettingRow {

@@ -1,5 +1,6 @@
 /** Words a recording. Each sentence is chosen by its figures, so a new recording needs no new words. */
-import { DATABASES, MARKS } from '../../../engine/internal.ts';
+import { DATABASES } from '../../../content/answers/databases.ts';
+import { MARKS } from '../../../engine/internal.ts';
 import type { Lane } from '../../../engine/internal.ts';
 import { roughTime } from '../../../views/lanes/lanes.tsx';
 import { SIDES, isPromisedLinearizable, recordingOf, sideOf, worstMark } from './recordings.ts';

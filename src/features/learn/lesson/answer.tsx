@@ -1,6 +1,6 @@
 /** What an answer's scene has beyond a lesson: the answer under its title, and a way on. */
 import { answerIn, builtInLesson } from '../../../app/lesson/talks.ts';
-import { sceneNamed } from '../../../engine/internal.ts';
+import { sceneNamed } from '../../../content/answers/list.ts';
 import { ANNOUNCED } from '../../../kit/announced.ts';
 import { LinkButton } from '../../../kit/buttons.tsx';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { CLASSIC_SCENES } from '../../../engine/internal.ts';
+import { CLASSIC_SCENES } from '../../../content/classics/index.ts';
 import type { Scenario } from '../../../engine/internal.ts';
 import {
   isDone,

@@ -1,5 +1,5 @@
 /** Preloads the system page's code and messages while the gallery is open, so that a system opens at once. */
-import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
+import { BUILT_IN_SYSTEMS } from '../../../content/systems/index.ts';
 import { focusOf } from '../../../app/run/focus.ts';
 import type { ShellContext } from '../../../kit/context.ts';
 import { preload } from '../../../kit/lazy.ts';

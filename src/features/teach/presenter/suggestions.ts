@@ -3,7 +3,8 @@
  * repair, the opening, then the systems.
  */
 import { anyBroken } from '../../../app/run/fault-status.ts';
-import { MODES, BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
+import { BUILT_IN_SYSTEMS } from '../../../content/systems/index.ts';
+import { MODES } from '../../../engine/internal.ts';
 import type { Mode } from '../../../engine/internal.ts';
 import { OPENING_SECOND_MODE, currentMode } from '../../../app/run/main-service.ts';
 import { focusOf } from '../../../app/run/focus.ts';

@@ -1,4 +1,4 @@
-import { dialAxes } from '../../../engine/internal.ts';
+import { dialAxes } from '../../../content/dials/dials.ts';
 import type { DialResult } from '../../../engine/internal.ts';
 import type { Dial, Outcome } from './dial.ts';
 import { Marked } from './frame.tsx';

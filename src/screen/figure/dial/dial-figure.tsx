@@ -1,8 +1,9 @@
 /** A figure with a control for a value of its run. It fills a `.run-figure`. */
 import { useEffect, useState } from 'react';
 import type { ComponentType } from 'react';
-import { DIALS, dialKey } from '../../../engine/internal.ts';
-import type { AnyDialPosition, DialId, DialTable } from '../../../engine/internal.ts';
+import { DIALS, dialKey } from '../../../content/dials/dials.ts';
+import type { AnyDialPosition, DialId } from '../../../content/dials/dials.ts';
+import type { DialTable } from '../../../content/dials/runs.ts';
 import { keepTrying } from '../../../kit/retry.ts';
 import type { Dial, ViewProps } from './dial.ts';
 import { Distance } from './distance-view.tsx';

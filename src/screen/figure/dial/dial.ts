@@ -1,10 +1,6 @@
 /** What a dial's view is given. All of it belongs to one position, so no picture can mix two. */
-import type {
-  AnyDialPosition,
-  DialId,
-  DialPosition,
-  DialResult,
-} from '../../../engine/internal.ts';
+import type { AnyDialPosition, DialId, DialPosition } from '../../../content/dials/dials.ts';
+import type { DialResult } from '../../../engine/internal.ts';
 import type { Grade } from '../../../wording/figures.ts';
 import type { DialHost } from './host.ts';
 

@@ -1,5 +1,5 @@
 /** The cables are stretched under both protocols at once. The charts are the track. */
-import { DIALS } from '../../../engine/internal.ts';
+import { DIALS } from '../../../content/dials/dials.ts';
 import type { DialResult } from '../../../engine/internal.ts';
 import { shortTime } from '../../../i18n/format.ts';
 import { percent } from './dial.ts';

@@ -1,5 +1,5 @@
 /** W and R are dragged over the replicas from opposite ends. The grid is the track of both. */
-import { DIALS } from '../../../engine/internal.ts';
+import { DIALS } from '../../../content/dials/dials.ts';
 import { rupees } from '../../../i18n/format.ts';
 import { GradeMark } from '../../../views/meters/grade-mark.tsx';
 import { QuorumGrid } from '../../../views/quorum-grid/quorum-grid.tsx';

@@ -1,5 +1,5 @@
 /** The reader is the cut-off replica of Gilbert and Lynch's proof, and must give one reply in both runs. */
-import { DIALS } from '../../../engine/internal.ts';
+import { DIALS } from '../../../content/dials/dials.ts';
 import type { DialResult } from '../../../engine/internal.ts';
 import { rupees } from '../../../i18n/format.ts';
 import { Choice } from './choice.tsx';

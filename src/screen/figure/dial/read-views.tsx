@@ -1,5 +1,5 @@
 /** The dials in which a read is dragged along the time axis. */
-import { dialAxes } from '../../../engine/internal.ts';
+import { dialAxes } from '../../../content/dials/dials.ts';
 import type { DialRequest } from '../../../engine/internal.ts';
 import { duration, rupees } from '../../../i18n/format.ts';
 import { personName } from '../../../i18n/names.ts';

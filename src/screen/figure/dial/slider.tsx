@@ -1,7 +1,7 @@
 /** An axis that is dragged. Its track shows the measured outcome of every value. */
 import { useRef } from 'react';
 import type { ReactNode } from 'react';
-import { dialAxes } from '../../../engine/internal.ts';
+import { dialAxes } from '../../../content/dials/dials.ts';
 import type { DialResult } from '../../../engine/internal.ts';
 import { percent } from './dial.ts';
 import type { Dial, Outcome } from './dial.ts';

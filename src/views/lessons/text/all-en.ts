@@ -1,7 +1,7 @@
 /** Bundles all lesson-related messages into one lazy chunk. */
 import { en as card } from '../../../i18n/card/en.ts';
-import { en as classics, guided } from './classics/en.ts';
-import { en as lessons } from './library/en.ts';
+import { en as classics, guided } from '../../../content/classics/text/en.ts';
+import { en as lessons } from '../../../content/lessons/text/en.ts';
 import { en as figures } from './figures/en.ts';
 import { en as around } from './en.ts';
 

@@ -1,7 +1,7 @@
 /** Bundles all lesson-related messages into one lazy chunk. */
 import { hiLatn as card } from '../../../i18n/card/hi-latn.ts';
-import { hiLatn as classics, guided } from './classics/hi-latn.ts';
-import { hiLatn as lessons } from './library/hi-latn.ts';
+import { hiLatn as classics, guided } from '../../../content/classics/text/hi-latn.ts';
+import { hiLatn as lessons } from '../../../content/lessons/text/hi-latn.ts';
 import { hiLatn as figures } from './figures/hi-latn.ts';
 import { hiLatn as around } from './hi-latn.ts';
 

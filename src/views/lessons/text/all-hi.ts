@@ -1,7 +1,7 @@
 /** Bundles all lesson-related messages into one lazy chunk. */
 import { hi as card } from '../../../i18n/card/hi.ts';
-import { hi as classics, guided } from './classics/hi.ts';
-import { hi as lessons } from './library/hi.ts';
+import { hi as classics, guided } from '../../../content/classics/text/hi.ts';
+import { hi as lessons } from '../../../content/lessons/text/hi.ts';
 import { hi as figures } from './figures/hi.ts';
 import { hi as around } from './hi.ts';
 

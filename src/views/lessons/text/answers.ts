@@ -1,19 +1,16 @@
 /** Gathers the words of each answer's scene from the catalogues of its subject, its captions and its lesson. */
-import {
-  ANSWERS,
-  DATABASES,
-  DATABASE_MODELS,
-  lessonIdOf,
-  sceneNamed,
-} from '../../../engine/internal.ts';
-import type { Answer, DatabaseModelId, SceneId } from '../../../engine/internal.ts';
+import { DATABASE_MODELS } from '../../../content/answers/database-models.ts';
+import { DATABASES } from '../../../content/answers/databases.ts';
+import { ANSWERS, lessonIdOf, sceneNamed } from '../../../content/answers/list.ts';
+import type { DatabaseModelId } from '../../../content/answers/database-models.ts';
+import type { Answer, SceneId } from '../../../content/answers/list.ts';
 import { loadBugMessages } from '../../../i18n/bugs/load.ts';
 import { loadDatabases } from '../../../i18n/databases/load.ts';
 import { upperFirst } from '../../../i18n/datatypes/record.ts';
 import type { Language } from '../../../i18n/load.ts';
-import { loadQuestions } from '../../../i18n/questions/load.ts';
+import { loadQuestions } from '../../../content/answers/text/questions/load.ts';
 import { SAFEGUARD_NAMES } from '../../../i18n/safeguard-names.ts';
-import { loadScenes } from '../../../i18n/scenes/load.ts';
+import { loadScenes } from '../../../content/answers/text/scenes/load.ts';
 import type { LearnMessages } from './all-en.ts';
 
 type Words = Readonly<Record<string, string>>;

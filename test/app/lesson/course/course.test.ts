@@ -20,12 +20,12 @@ import {
 import { COURSE_SCENES, guidedId } from '../../../../src/app/lesson/course-scenes.ts';
 import { practiceRecordIn, recordAnswer } from '../../../../src/app/lesson/practice-record.ts';
 import { NUMBERED, builtInLesson } from '../../../../src/app/lesson/talks.ts';
+import { CLASSIC_SCENES } from '../../../../src/content/classics/index.ts';
 import {
   LessonEvaluator,
   scenesOf,
   walkLesson,
   withSeed,
-  CLASSIC_SCENES,
   builtInSystem,
   mainDemos,
 } from '../../../../src/engine/internal.ts';

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { RecordedEvent, RecordedHistory } from '../../../../src/engine/index.ts';
+import type { RecordedEvent, RecordedHistory } from '../../../../src/library.ts';
 import { judgeRecord } from '../../../../src/formats/history/check.ts';
 import type { JudgedRecord } from '../../../../src/formats/history/check.ts';
 import { read } from '../../../formats/history/history-files.ts';

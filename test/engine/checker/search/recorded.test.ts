@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { judgeLinearizable } from '../../../../src/engine/index.ts';
-import type { RecordedEvent, RecordedHistory } from '../../../../src/engine/index.ts';
+import { judgeLinearizable } from '../../../../src/library.ts';
+import type { RecordedEvent, RecordedHistory } from '../../../../src/library.ts';
 import type { Row } from '../../history/history-rows.ts';
 import { OWN_HISTORIES, hasHistory, historyFile } from '../../../histories/files.ts';
 

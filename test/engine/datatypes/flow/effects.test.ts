@@ -1,11 +1,11 @@
 /** Tests that metrics and call traces show which of a saga's calls took effect on other services. */
 import { expect, test } from 'vitest';
 import { simulateRun } from '../../../../src/cli/report.ts';
-import { parseScenario } from '../../../../src/engine/index.ts';
-import type { Intervention, Run, Simulation } from '../../../../src/engine/index.ts';
+import { parseScenario } from '../../../../src/library.ts';
+import type { Intervention, Run, Simulation } from '../../../../src/library.ts';
 import { evaluate } from '../../../../src/engine/reading/evaluate.ts';
 import type { Filter } from '../../../../src/engine/reading/types.ts';
-import { microservices } from '../../../../src/engine/systems/microservices/scenario.ts';
+import { microservices } from '../../../../src/content/systems/microservices/scenario.ts';
 import { ms, partition, runOf, simulated } from '../../runs.ts';
 
 const scenario = {

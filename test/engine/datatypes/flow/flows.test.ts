@@ -19,7 +19,7 @@ import { problemText } from '../../../../src/i18n/problems.ts';
 import { en } from '../../../../src/i18n/problems/en.ts';
 import { hiLatn } from '../../../../src/i18n/problems/hi-latn.ts';
 import { hi } from '../../../../src/i18n/problems/hi.ts';
-import { threeCityScenario } from '../../systems/paytm/random-runs.ts';
+import { threeCityScenario } from '../../../content/systems/paytm/random-runs.ts';
 import { blockage, ms, partition, runOf, update } from '../../runs.ts';
 
 const [ASHA, RAVI] = ['near:asha', 'far:ravi'];

@@ -1,9 +1,9 @@
 /** Runs two systems' sagas under random faults, checking only stored values and client replies. */
 import { describe, expect, test } from 'vitest';
-import type { Intervention, Scenario, Simulation } from '../../../../src/engine/index.ts';
+import type { Intervention, Scenario, Simulation } from '../../../../src/library.ts';
 import { parentOperation } from '../../../../src/engine/model.ts';
-import { flipkart } from '../../../../src/engine/systems/flipkart/scenario.ts';
-import { microservices } from '../../../../src/engine/systems/microservices/scenario.ts';
+import { flipkart } from '../../../../src/content/systems/flipkart/scenario.ts';
+import { microservices } from '../../../../src/content/systems/microservices/scenario.ts';
 import { blockage, ms, outage, partition, SECOND, simulationOf } from '../../runs.ts';
 import { sized } from '../../../tiers.ts';
 

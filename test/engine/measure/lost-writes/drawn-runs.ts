@@ -1,6 +1,6 @@
 /** Draws small runs with payments, blind writes, retries (also through another replica), faults and switches of mode. Every fault ends by 16 s. */
 import * as fc from 'fast-check';
-import type { Run } from '../../../../src/engine/index.ts';
+import type { Run } from '../../../../src/library.ts';
 import { SECOND, blockage, ms, outage, partition, switchTo, update } from '../../runs.ts';
 import { runOf } from '../../protocol/raft/shipping-sites.ts';
 import { BALANCE, OVERWRITTEN, PAID, PAYMENTS, amountNumber } from './recount.ts';

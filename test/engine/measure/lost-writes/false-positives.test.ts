@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { createSimulation, modelReportOfRun } from '../../../../src/engine/index.ts';
-import type { Intervention } from '../../../../src/engine/index.ts';
+import { createSimulation, modelReportOfRun } from '../../../../src/library.ts';
+import type { Intervention } from '../../../../src/library.ts';
 import { india } from '../../../../src/engine/scenario/library/india.ts';
 import { mumbai } from '../../../../src/engine/scenario/library/mumbai.ts';
 import { drawRun } from '../../../../src/engine/swarm/draw.ts';

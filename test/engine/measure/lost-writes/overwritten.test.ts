@@ -1,7 +1,7 @@
 /** Tests when an overwritten write counts as lost: only if a partition kept the second writer from seeing it. */
 import { expect, test } from 'vitest';
 import { SECOND, simulationOf, update } from '../../runs.ts';
-import type { Intervention } from '../../../../src/engine/index.ts';
+import type { Intervention } from '../../../../src/library.ts';
 
 const announces = (at: number, client: string, amount: number): Intervention =>
   update(at * SECOND, client, 'platform', { kind: 'set', amount });

@@ -6,7 +6,7 @@
  */
 import type { OperationRecord } from '../../../../src/engine/history/history.ts';
 import type { ReplicaView, RunObserver } from '../../../../src/engine/kernel/ports.ts';
-import type { Simulation } from '../../../../src/engine/index.ts';
+import type { Simulation } from '../../../../src/library.ts';
 
 export const PAID = 'x';
 export const OVERWRITTEN = 'y';

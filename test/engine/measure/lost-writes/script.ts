@@ -14,7 +14,7 @@
  * `taken` is what the first live replica's balance lacks. A lost write is named by its amount.
  */
 import { readFileSync } from 'node:fs';
-import type { Intervention, Run, Scenario, Simulation } from '../../../../src/engine/index.ts';
+import type { Intervention, Run, Scenario, Simulation } from '../../../../src/library.ts';
 import { SECOND, resolved, runOf, switchTo, update } from '../../runs.ts';
 import { runOf as parsedRun, sites } from '../../protocol/raft/shipping-sites.ts';
 

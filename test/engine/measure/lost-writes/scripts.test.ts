@@ -2,7 +2,7 @@
 /** Each script in scripts/ is a run whose lost writes were once miscounted. script.ts describes the format. */
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../../../src/engine/index.ts';
+import { createSimulation } from '../../../../src/library.ts';
 import { SCRIPTS, readScript, stateOf } from './script.ts';
 
 test.each(readdirSync(SCRIPTS))('the lost writes are as %s expects', (name) => {

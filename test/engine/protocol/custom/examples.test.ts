@@ -1,13 +1,13 @@
 import { beforeAll, expect, test } from 'vitest';
+import { BUILT_IN } from '../../../../src/content/systems/index.ts';
 import {
   BUGS,
-  BUILT_IN,
   DEFAULT_PROFILE,
   modelReportOf,
   customProfile,
   valueRulesIn,
 } from '../../../../src/engine/internal.ts';
-import { modelReportOfRun } from '../../../../src/engine/index.ts';
+import { modelReportOfRun } from '../../../../src/library.ts';
 import { trySeed } from '../../../../src/engine/swarm/swarm.ts';
 import { loadSandbox } from '../../../../src/engine/protocol/custom/load.ts';
 import { drawRun } from '../../../../src/engine/swarm/draw.ts';

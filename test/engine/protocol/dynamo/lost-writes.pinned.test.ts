@@ -1,8 +1,8 @@
 // @everyday
 /** Checks the incremental lost-write metric against values recorded from a naive full recheck, less writes that returned. */
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../../../src/engine/index.ts';
-import type { Run } from '../../../../src/engine/index.ts';
+import { createSimulation } from '../../../../src/library.ts';
+import type { Run } from '../../../../src/library.ts';
 
 function lost(run: Pick<Run, 'scenario' | 'mode' | 'interventions'>) {
   const settings = [

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Intervention, Simulation } from '../../../../src/engine/index.ts';
+import type { Intervention, Simulation } from '../../../../src/library.ts';
 import { ms } from '../../runs.ts';
 import { isolation, pays, reported, triangle } from '../../small.ts';
 

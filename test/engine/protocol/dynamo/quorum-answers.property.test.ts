@@ -2,8 +2,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { STANDARD_SETTINGS } from '../../../../src/app/run/initial.ts';
-import { builtIn } from '../../../../src/engine/index.ts';
-import type { Intervention, Run, Scenario, Simulation } from '../../../../src/engine/index.ts';
+import { builtIn } from '../../../../src/library.ts';
+import type { Intervention, Run, Scenario, Simulation } from '../../../../src/library.ts';
 import { decodeLink, encodeLink } from '../../../../src/formats/link/link.ts';
 import { PLACES, drawnCounts, onLayout } from '../../layouts.ts';
 import { SECOND, ms, resolved, simulated, valueOf } from '../../runs.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Intervention, Run, Scenario } from '../../../../src/engine/index.ts';
+import type { Intervention, Run, Scenario } from '../../../../src/library.ts';
 import { evaluate } from '../../../../src/engine/reading/evaluate.ts';
 import type { Reading } from '../../../../src/engine/reading/types.ts';
 import { parseScenario } from '../../../../src/engine/scenario/schema.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { entriesFrom } from '../../../../src/engine/protocol/raft/log.ts';
 import type { RaftState } from '../../../../src/engine/protocol/raft/state.ts';
-import type { Intervention, Scenario, Simulation } from '../../../../src/engine/index.ts';
+import type { Intervention, Scenario, Simulation } from '../../../../src/library.ts';
 import { outage, simulated } from '../../runs.ts';
 import { clientAt, constant, openLoop, scenarioFrom } from '../../scenarios.ts';
 

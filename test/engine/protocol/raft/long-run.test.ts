@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { runOf, SECOND } from '../../runs.ts';
-import { createSimulation } from '../../../../src/engine/index.ts';
-import type { Run, Simulation } from '../../../../src/engine/index.ts';
+import { createSimulation } from '../../../../src/library.ts';
+import type { Run, Simulation } from '../../../../src/library.ts';
 import type { RaftState } from '../../../../src/engine/protocol/raft/state.ts';
 import { mumbai } from '../../../../src/engine/scenario/library/mumbai.ts';
 import { openLoop } from '../../scenarios.ts';

@@ -1,5 +1,5 @@
 /** Three sites 14 ms apart. Clients at `a` and `b` pay one rupee at a time from one wallet, or read it. */
-import { parseScenario } from '../../../../src/engine/index.ts';
+import { parseScenario } from '../../../../src/library.ts';
 import { ENGINE_REVISION } from '../../../../src/engine/scenario/types.ts';
 import type { Run } from '../../../../src/engine/scenario/types.ts';
 

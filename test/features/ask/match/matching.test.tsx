@@ -1,13 +1,10 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import {
-  LESSONS,
-  BUILT_IN_SYSTEMS,
-  CLASSIC_SCENES,
-  DATABASES,
-  DATABASE_IDS,
-  QUESTION_IDS,
-  loadText,
-} from '../../../../src/engine/internal.ts';
+import { DATABASES, DATABASE_IDS } from '../../../../src/content/answers/databases.ts';
+import { QUESTION_IDS } from '../../../../src/content/answers/questions.ts';
+import { CLASSIC_SCENES } from '../../../../src/content/classics/index.ts';
+import { LESSONS } from '../../../../src/content/lessons/index.ts';
+import { BUILT_IN_SYSTEMS } from '../../../../src/content/systems/index.ts';
+import { loadText } from '../../../../src/content/systems/load-text.ts';
 import { library } from '../../../../src/features/ask/library.ts';
 import { CONCEPTS } from '../../../../src/features/ask/match/concepts.ts';
 import { SearchIndex } from '../../../../src/features/ask/match/search-index.ts';
@@ -24,7 +21,7 @@ import { MODEL_TERMS } from '../../../../src/i18n/consistency/terms.ts';
 import { GLOSSARY_TERMS } from '../../../../src/i18n/glossary-terms.ts';
 import { LANGUAGE_CHOICES } from '../../../../src/i18n/load.ts';
 import type { Language } from '../../../../src/i18n/load.ts';
-import { loadQuestions } from '../../../../src/i18n/questions/load.ts';
+import { loadQuestions } from '../../../../src/content/answers/text/questions/load.ts';
 import { SAFEGUARD_NAMES } from '../../../../src/i18n/safeguard-names.ts';
 import { installFeatures } from '../../../../src/kit/registry.ts';
 import { loadEssayText } from '../../../../src/screen/essay/text/load.ts';

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { BUILT_IN, typicalOf } from '../../../../src/engine/internal.ts';
+import { BUILT_IN } from '../../../../src/content/systems/index.ts';
+import { typicalOf } from '../../../../src/engine/internal.ts';
 import type { Run, Scenario } from '../../../../src/engine/internal.ts';
 import { hi as placeNames } from '../../../../src/i18n/page/places/hi.ts';
 import { draftFromRun, draftText, problemsOf } from '../../../../src/app/my-work/draft.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { builtIn, writtenScenario } from '../../../../src/engine/internal.ts';
 import type { Scenario, Setting } from '../../../../src/engine/internal.ts';
-import { merging as played } from '../../../../src/engine/systems/merging/scenario.ts';
+import { merging as played } from '../../../../src/content/systems/merging/scenario.ts';
 import { problemsOf } from '../../../../src/app/my-work/draft.ts';
 import { builtInDraft } from '../../../../src/features/editor/draft/draft.ts';
 import { firstRun } from '../../../../src/formats/scenario/run-file.ts';

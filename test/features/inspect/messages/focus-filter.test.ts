@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../../../src/engine/index.ts';
-import type { Scenario } from '../../../../src/engine/index.ts';
-import { MERGING } from '../../../../src/engine/systems/merging/index.ts';
+import { createSimulation } from '../../../../src/library.ts';
+import type { Scenario } from '../../../../src/library.ts';
+import { MERGING } from '../../../../src/content/systems/merging/index.ts';
 import { partitionedTrains } from '../../../engine/systems/trains-run.ts';
 import { diagramClients } from '../../../../src/features/inspect/messages/space-time/diagram-store.ts';
 import { lifelinesOf } from '../../../../src/features/inspect/messages/space-time/lifelines.ts';

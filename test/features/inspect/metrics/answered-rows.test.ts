@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Intervention } from '../../../../src/engine/index.ts';
-import { merging } from '../../../../src/engine/systems/merging/scenario.ts';
+import type { Intervention } from '../../../../src/library.ts';
+import { merging } from '../../../../src/content/systems/merging/scenario.ts';
 import { answeredRows } from '../../../../src/wording/counts.ts';
 import { takeSummary } from '../../../../src/worker/run/summary.ts';
 import { en } from '../../../../src/i18n/en.ts';

@@ -6,7 +6,7 @@ import { isFinished } from '../../../../src/app/lesson/course/marks.ts';
 import { openItem } from '../../../../src/app/lesson/course/navigation.ts';
 import { RECORDINGS_LESSON } from '../../../../src/app/lesson/recordings-lesson.ts';
 import { openPageAt } from '../../../../src/app/state/page-place.ts';
-import { DATABASES } from '../../../../src/engine/internal.ts';
+import { DATABASES } from '../../../../src/content/answers/databases.ts';
 import { shareContent } from '../../../../src/features/learn/databases/databases-page.tsx';
 import {
   RECORDED_SETTINGS,

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { check } from '../../../../src/cli/check.ts';
-import { DATABASES } from '../../../../src/engine/internal.ts';
+import { DATABASES } from '../../../../src/content/answers/databases.ts';
 import {
   RECORDED_SETTINGS,
   RECORDINGS,

@@ -7,7 +7,7 @@ import {
   planDemo,
 } from '../../../../src/engine/internal.ts';
 import type { Happening, RaftInspection, Simulation } from '../../../../src/engine/internal.ts';
-import { modelReportOfRun } from '../../../../src/engine/index.ts';
+import { modelReportOfRun } from '../../../../src/library.ts';
 import { lessonsOf } from '../../../../src/app/lesson/lessons.ts';
 import { enabledBugs } from '../../../../src/app/run/fault-status.ts';
 import { secondsToMicros } from '../../../../src/features/learn/glossary/small-runs.ts';

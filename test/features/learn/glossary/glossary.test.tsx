@@ -1,7 +1,8 @@
 import { act, screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { describe, expect, it, vi } from 'vitest';
-import { LESSONS, mumbai } from '../../../../src/engine/internal.ts';
+import { LESSONS } from '../../../../src/content/lessons/index.ts';
+import { mumbai } from '../../../../src/engine/internal.ts';
 import type { Language } from '../../../../src/engine/internal.ts';
 import { lessonsOf } from '../../../../src/app/lesson/lessons.ts';
 import { builtInLesson } from '../../../../src/app/lesson/talks.ts';

@@ -1,10 +1,11 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { LESSONS, LessonEvaluator, allMet, readingsIn } from '../../../../src/engine/internal.ts';
+import { LESSONS } from '../../../../src/content/lessons/index.ts';
+import { LessonEvaluator, allMet, readingsIn } from '../../../../src/engine/internal.ts';
 import type { Lesson } from '../../../../src/engine/internal.ts';
 import { dialAt } from '../../../../src/app/lesson/lesson-dials.ts';
 import { builtInLesson } from '../../../../src/app/lesson/talks.ts';
-import solutions from '../../../engine/lesson/solutions.json' with { type: 'json' };
+import solutions from '../../../content/lessons/solutions.json' with { type: 'json' };
 import { click, find, get } from '../../../shell/user.ts';
 import { lessonMainButton, renderLessonApp } from '../render-lesson.ts';
 import { sample } from '../../../tiers.ts';

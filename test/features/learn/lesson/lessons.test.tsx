@@ -1,6 +1,6 @@
 import { act, cleanup, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import { LESSONS } from '../../../../src/engine/internal.ts';
+import { LESSONS } from '../../../../src/content/lessons/index.ts';
 import { LINK_LANGUAGES, encodeLink } from '../../../../src/formats/link/link.ts';
 import { fragmentOf } from '../../../../src/app/lesson/links.ts';
 import { isRevealed } from '../../../../src/app/player/guided.ts';
@@ -9,7 +9,7 @@ import { INTERVIEW_DEMOS } from '../../../../src/features/learn/interview-page.t
 import { loadLearn } from '../../../../src/views/lessons/text/load.ts';
 
 import { EXAMPLE, lessonOf } from '../../../engine/lesson/example.ts';
-import solutions from '../../../engine/lesson/solutions.json' with { type: 'json' };
+import solutions from '../../../content/lessons/solutions.json' with { type: 'json' };
 import { lessonMainButton, renderLessonApp } from '../render-lesson.ts';
 import { ISLAND, ms, pay, runOf } from '../../../shell/runs.ts';
 import { click, find, get } from '../../../shell/user.ts';

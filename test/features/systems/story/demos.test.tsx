@@ -5,12 +5,12 @@
 import { act } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { OPENING_SEED } from '../../../../src/app/run/first-run.ts';
+import { BUILT_IN_SYSTEMS } from '../../../../src/content/systems/index.ts';
+import { loadText } from '../../../../src/content/systems/load-text.ts';
 import {
-  BUILT_IN_SYSTEMS,
   chapterOf,
   invariantRowsOf,
   isMet,
-  loadText,
   pickReadings,
   readingsInTemplate,
   withResultParts,

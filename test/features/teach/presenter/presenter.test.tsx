@@ -1,6 +1,7 @@
 import { fireEvent, render, screen, waitFor } from '@testing-library/react';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { builtInSystem, loadText } from '../../../../src/engine/internal.ts';
+import { loadText } from '../../../../src/content/systems/load-text.ts';
+import { builtInSystem } from '../../../../src/engine/internal.ts';
 import { keepFocus } from '../../../../src/shell/access/keep-focus.ts';
 import { watchPointerFocus } from '../../../../src/shell/keys/pointer-focus.ts';
 import { renderApp, renderOpened } from '../../../shell/render-app.tsx';

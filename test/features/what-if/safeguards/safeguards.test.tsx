@@ -5,7 +5,7 @@ import { SECOND } from '../../../../src/engine/internal.ts';
 import type { SafeguardId } from '../../../../src/engine/internal.ts';
 import { en as text } from '../../../../src/features/what-if/safeguards/text/en.ts';
 import { en as bugs } from '../../../../src/i18n/bugs/en.ts';
-import { safeguardRuns } from '../../../engine/answers/played.ts';
+import { safeguardRuns } from '../../../content/answers/played.ts';
 import { renderRun } from '../../../shell/render-app.tsx';
 import type { RenderedApp } from '../../../shell/render-app.tsx';
 import { click, find } from '../../../shell/user.ts';

@@ -2,7 +2,7 @@ import { fireEvent, render, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { createDialTables } from '../../../../src/app/lesson/dial-tables.ts';
 import { readFigure } from '../../../../src/app/figure/figure-run.ts';
-import { DIALS, dialKey } from '../../../../src/engine/dial/dials.ts';
+import { DIALS, dialKey } from '../../../../src/content/dials/dials.ts';
 import { DialFigure } from '../../../../src/screen/figure/dial/dial-figure.tsx';
 import { loadDialTexts } from '../../../../src/screen/figure/dial/host.ts';
 import { simulated } from '../../../engine/runs.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { mumbai } from '../../../../../src/engine/index.ts';
-import type { Intervention } from '../../../../../src/engine/index.ts';
+import { mumbai } from '../../../../../src/library.ts';
+import type { Intervention } from '../../../../../src/library.ts';
 import { lifelinesOf } from '../../../../../src/features/inspect/messages/space-time/lifelines.ts';
 import type { LifelineLayout } from '../../../../../src/features/inspect/messages/space-time/lifelines.ts';
 import { ISLAND, ms } from '../../../../engine/runs.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { builtIn, createSimulation } from '../../../../../src/engine/index.ts';
-import type { Intervention, Run } from '../../../../../src/engine/index.ts';
+import { builtIn, createSimulation } from '../../../../../src/library.ts';
+import type { Intervention, Run } from '../../../../../src/library.ts';
 import { RunLog } from '../../../../../src/formats/history/run-log.ts';
 import type { DiagramMessageDetails } from '../../../../../src/features/inspect/messages/space-time/diagram-store.ts';
 import { placesOf } from '../../../../../src/wording/places.ts';

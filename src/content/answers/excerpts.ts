@@ -1,0 +1,246 @@
+/** Scenes that are steps of a lesson, played without its bets and tasks. */
+import { CLASSIC_SCENES } from '../classics/index.ts';
+import { LESSONS } from '../lessons/index.ts';
+import { scenesOf } from '../../engine/lesson/scenes.ts';
+import type { Condition, EventDetail, Lesson, LessonStep } from '../../engine/lesson/types.ts';
+import {
+  LINEARIZABLE,
+  LOST,
+  VIOLATED,
+  atLeast,
+  storedAt,
+  is,
+  leads,
+  paid,
+  unanswered,
+} from './claims.ts';
+import { pacedOver } from './script.ts';
+
+/** A step's number, and what it has in place of its own caption, conditions or picture. */
+type Picked = readonly [
+  number: number,
+  changes?: Pick<LessonStep, 'say' | 'holds'> & { readonly figure?: LessonStep['figure'] | null },
+];
+
+export interface Excerpt {
+  /** The lesson that it is taken from. */
+  readonly deeper: string;
+  readonly names?: readonly string[];
+  readonly picks: readonly Picked[];
+}
+
+const holds = (...all: Condition[]) => ({ holds: all });
+const events = (shows: EventDetail[], ...runs: string[]) => ({
+  figure: { kind: 'events', say: runs.at(-1) ?? 'run1', shows, ...(runs[0] && { runs }) } as const,
+});
+const BOTH = ['run1', 'run2'];
+
+const TWO_LEADERS = [2, holds(is('leaders', 2), is('worli.term', 1), is('bkc.term', 2))] as const;
+const ONE_COMMITS = [
+  3,
+  holds(is('leaders', 2), storedAt('asha', 2), storedAt('ravi', 3), paid('ravi')),
+] as const;
+const BOTH_PAID = holds(is('paid', 2), VIOLATED);
+
+export const EXCERPTS = {
+  cutOff: {
+    names: ['CP'],
+    deeper: 'refuse',
+    picks: [
+      [3, holds(is('largestSide', 4), is('andheri.shows', 'bkc.shows'))],
+      [
+        4,
+        {
+          say: 'aSide',
+          ...events(['faults', 'verdict']),
+          ...holds(unanswered('ravi'), paid('asha'), LINEARIZABLE),
+        },
+      ],
+    ],
+  },
+  fault: {
+    deeper: 'refuse',
+    picks: [
+      [1, holds(is('largestSide', 5))],
+      [3, holds(is('largestSide', 4), is('andheri.shows', 'bkc.shows'))],
+    ],
+  },
+  choice: {
+    deeper: 'story',
+    names: ['CP', 'AP'],
+    picks: [
+      [2, holds(is('largestSide', 3))],
+      [
+        3,
+        {
+          say: 'step2',
+          ...events(['verdict']),
+          ...holds(unanswered('asha'), paid('ravi'), LINEARIZABLE),
+        },
+      ],
+      [4, { ...events(['verdict'], ...BOTH), ...BOTH_PAID }],
+    ],
+  },
+  latency: {
+    deeper: 'sunny',
+    picks: [
+      [1, holds(['write.p50Ms', '<=', 9])],
+      [3, holds(atLeast('dearerMs', 40), LINEARIZABLE)],
+    ],
+  },
+  twoLeaders: {
+    deeper: 'two-leaders',
+    picks: [[1, holds(leads('worli'), is('largestSide', 3))], TWO_LEADERS, ONE_COMMITS],
+  },
+  stepsDown: {
+    deeper: 'two-leaders',
+    picks: [
+      TWO_LEADERS,
+      ONE_COMMITS,
+      [4, holds(is('leaders', 1), is('worli.term', 2), unanswered('asha'), is('agree', true))],
+    ],
+  },
+  splitVote: {
+    deeper: 'split-vote',
+    picks: [
+      [1, holds(is('andheri.term', 1), is('worli.term', 1))],
+      [
+        2,
+        holds(
+          is('leaders', 0),
+          atLeast('andheri.refusedVotes', 1),
+          atLeast('worli.refusedVotes', 1),
+        ),
+      ],
+    ],
+  },
+  elected: {
+    deeper: 'election',
+    picks: [
+      [1, holds(leads('bkc'))],
+      [2, holds(is('leaders', 0))],
+      [3, holds(is('leaders', 0), is('vashi.term', 2))],
+      [4, holds(leads('vashi'))],
+    ],
+  },
+  olderTerm: {
+    deeper: 'figure-8',
+    picks: [
+      [1, holds(is('S1.term', 2), is('S2.lastIndex', 2), is('S3.lastIndex', 1))],
+      [2, holds(leads('S5'), is('S5.term', 3))],
+      [3, holds(leads('S1'), is('S1.term', 4), is('S3.lastIndex', 2))],
+      [4, holds(leads('S5'), is('S5.term', 5))],
+    ],
+  },
+  staleFollower: { deeper: 'match-result', picks: [[1], [2], [3]] },
+  catchesUp: { deeper: 'match-result', picks: [[1], [2], [3], [4]] },
+  overlap: {
+    deeper: 'lock',
+    picks: [
+      [1, { figure: null, ...holds(paid('asha')) }],
+      [2, { say: 'step2', figure: { kind: 'quorums', say: 'inTurn' } }],
+    ],
+  },
+  backInTime: { deeper: 'strict-quorum', picks: [[1], [2], [3]] },
+  race: {
+    deeper: 'lock',
+    picks: [
+      [3, { figure: null, ...holds(is('paid', 2)) }],
+      [5, { say: 'noLock', ...BOTH_PAID }],
+    ],
+  },
+  conditionalWrite: {
+    deeper: 'lock',
+    names: ['QUORUM', 'Paxos'],
+    picks: [
+      [3, { say: 'noLock', ...events(['verdict']), ...BOTH_PAID }],
+      [
+        6,
+        {
+          ...events(['verdict'], ...BOTH),
+          ...holds(is('paid', 1), is('waiting', 0), LINEARIZABLE),
+        },
+      ],
+    ],
+  },
+  laterWins: {
+    deeper: 'always',
+    names: ['Last write wins'],
+    picks: [
+      [2, holds(is('paid', 2), is('agree', false))],
+      [
+        4,
+        {
+          say: 'step2',
+          ...events(['faults', 'stamps', 'end']),
+          ...holds(LOST, is('worli.shows', 200)),
+        },
+      ],
+    ],
+  },
+  merged: {
+    deeper: 'likes',
+    picks: [
+      [1, { say: 'step1', ...holds(is('agree', false)) }],
+      [3, { say: 'keptApart', ...holds(is('agree', true), is('lost', 0)) }],
+    ],
+  },
+  timedOut: {
+    deeper: 'pending',
+    picks: [
+      [
+        1,
+        {
+          say: 'notTaken',
+          figure: { kind: 'tries', say: 'oneTap' },
+          ...holds(unanswered('asha'), is('ravi.sees', 600)),
+        },
+      ],
+      [
+        3,
+        {
+          say: 'step2',
+          ...holds(unanswered('asha'), is('ravi.sees', 400), is('before.ravi.sees', 600)),
+        },
+      ],
+    ],
+  },
+  retried: {
+    deeper: 'pending',
+    picks: [
+      [6, { say: 'step1' }],
+      [7, { say: 'step2' }],
+    ],
+  },
+} as const satisfies Readonly<Record<string, Excerpt>>;
+
+export function lessonOfExcerpt(id: string, { deeper, picks }: Excerpt): Lesson {
+  const lesson = [...LESSONS, ...CLASSIC_SCENES].find((one) => one.id === deeper)!;
+  const scenes = scenesOf(lesson);
+  const steps = picks.map(([number, changes], index): LessonStep => {
+    const { say, holds: conditions, figure } = { ...lesson.steps[number - 1]!, ...changes };
+    const {
+      run: { scenario, mode, seed, settings, interventions },
+      from,
+      until,
+      shown,
+    } = scenes[number - 1]!;
+    const mechanism = lesson.steps
+      .slice(0, number)
+      .findLast((one) => 'mechanism' in one)?.mechanism;
+    return {
+      say: say!,
+      // The steps that are left out have acted too, so each step brings its whole run.
+      again: true,
+      run: { scenario, ...(mode && { mode }), seed, settings, interventions },
+      starts: from,
+      ...(shown && { shown }),
+      ...pacedOver(until - from),
+      holds: conditions!,
+      mechanism: mechanism && ['sequence', 'terms'].includes(mechanism.view) ? mechanism : null,
+      ...(figure && { figure }),
+      ...(index === picks.length - 1 && { decisive: true }),
+    };
+  });
+  return { ...lesson, id, steps };
+}

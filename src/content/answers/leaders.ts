@@ -1,0 +1,374 @@
+/** Scenes about majorities, elections and reads from a log. */
+import { NORTH_TO_SOUTH } from '../classics/builders.ts';
+import { SECOND } from '../../engine/model.ts';
+import {
+  NARIMAN_POINT,
+  SOUTH,
+  apart,
+  cables,
+  checks,
+  crash,
+  creek,
+  electionTimers,
+  micros,
+  moves,
+  pays,
+  promotes,
+  restart,
+  slowDisk,
+} from './acts.ts';
+import {
+  LINEARIZABLE,
+  LOST,
+  STALE,
+  atLeast,
+  atMost,
+  storedAt,
+  is,
+  leads,
+  paid,
+  sees,
+  unanswered,
+} from './claims.ts';
+import { again, onMap, step } from './script.ts';
+import type { SceneScript } from './script.ts';
+
+/** Asynchronous replication: the only voter commits alone, and the others follow its log. */
+const ALONE = { 'raft.members': [NARIMAN_POINT] };
+const SLOW_LEADER = {
+  ...electionTimers({ bkc: 0.2, andheri: 0.3 }, 0.6),
+  'raft.diskStallsLeader': true,
+};
+/** BKC leads from the start, and Andheri is the first to miss it. */
+const timeouts = (least: number) => ({
+  ...electionTimers({ andheri: least }, 2 * least),
+  'raft.start.bkc.elapsed': micros(2 * least),
+});
+const votes = {
+  view: 'sequence',
+  by: 'vote',
+  from: micros(1.69),
+  span: micros(0.11),
+  rows: NORTH_TO_SOUTH,
+} as const;
+const forwarding = {
+  view: 'sequence',
+  from: micros(1.99),
+  span: micros(0.12),
+  rows: ['asha', NARIMAN_POINT, 'bkc', 'worli', 'andheri'],
+} as const;
+
+export const LEADER_SCENES = {
+  'majority-enough': {
+    service: electionTimers({ [NARIMAN_POINT]: 0.2, bkc: 0.4 }, 1),
+    shows: ['faults', 'elections'],
+    deeper: 'refuse',
+    steps: [
+      step(
+        1.3,
+        [crash(0.9, 'andheri', 'vashi'), pays(1, 'asha')],
+        paid('asha'),
+        storedAt('asha', 3),
+      ),
+      step(
+        2.3,
+        [crash(1.35, ...SOUTH), restart(1.35, 'andheri', 'vashi'), checks(2.1, 'ravi')],
+        leads('bkc'),
+        sees('ravi', 500),
+      ),
+    ],
+  },
+  'election-restriction': {
+    service: electionTimers({ [NARIMAN_POINT]: 0.2, andheri: 0.4, bkc: 0.65 }, 1),
+    off: ['preVote'],
+    shows: ['faults', 'elections', 'defeats', 'logs'],
+    deeper: 'election',
+    steps: [
+      onMap(1.25, [crash(0.9, 'andheri'), pays(1, 'asha')], paid('asha'), storedAt('asha', 4)),
+      {
+        mechanism: votes,
+        ...step(
+          1.8,
+          [crash(1.3, NARIMAN_POINT), restart(1.3, 'andheri')],
+          is('andheri.refusedVotes', 3),
+          is('andheri.lastIndex', 1),
+          is('bkc.lastIndex', 2),
+          is('leaders', 0),
+        ),
+      },
+      step(2.1, [], leads('bkc'), is('lost', 0)),
+    ],
+  },
+  'committed-entry': {
+    service: electionTimers({ [NARIMAN_POINT]: 0.2, andheri: 0.4 }, 1),
+    shows: ['faults', 'elections', 'values'],
+    deeper: 'election',
+    steps: [
+      onMap(
+        1.2,
+        [
+          pays(1, 'asha'),
+          { kind: 'crash', at: micros(1.05), host: NARIMAN_POINT, losesMessages: true },
+        ],
+        paid('asha'),
+        is('andheri.shows', 600),
+        is('worli.shows', 600),
+      ),
+      step(1.95, [checks(1.8, 'ravi')], leads('andheri'), sees('ravi', 500)),
+    ],
+  },
+  'uncommitted-entry': {
+    service: electionTimers({ [NARIMAN_POINT]: 0.2, worli: 0.4 }, 1),
+    shows: ['elections'],
+    deeper: 'figure-8',
+    steps: [
+      onMap(
+        1.15,
+        [creek('cut', 0.99), pays(1, 'asha'), crash(1.05, NARIMAN_POINT), creek('heal', 1.1)],
+        storedAt('asha', 2),
+      ),
+      step(2.2, [checks(2.05, 'ravi')], leads('worli'), unanswered('asha'), sees('ravi', 500)),
+      again(
+        { service: electionTimers({ [NARIMAN_POINT]: 0.2, andheri: 0.4 }, 1) },
+        leads('andheri'),
+        unanswered('asha'),
+        sees('ravi', 600),
+      ),
+    ],
+  },
+  'odd-count': {
+    leader: 'andheri',
+    settings: { replicas: 4 },
+    shows: ['faults'],
+    deeper: 'refuse',
+    steps: [
+      onMap(2.55, [creek('cut', 2)], is('largestSide', 2)),
+      step(2.8, [pays(2.6, 'asha'), pays(2.6, 'ravi')], unanswered('asha'), unanswered('ravi')),
+      again({ settings: { replicas: 3 } }, paid('ravi'), storedAt('ravi', 2)),
+    ],
+  },
+  'two-sites': {
+    leader: 'andheri',
+    settings: { replicas: 4 },
+    shows: ['faults'],
+    deeper: 'down',
+    steps: [
+      step(2.9, [crash(2, ...SOUTH), pays(2.7, 'ravi')], is('largestSide', 2), unanswered('ravi')),
+      again({ settings: { replicas: 5 } }, paid('ravi'), storedAt('ravi', 3)),
+    ],
+  },
+  'more-replicas': {
+    leader: NARIMAN_POINT,
+    settings: { replicas: 3 },
+    shows: ['times'],
+    deeper: 'sunny',
+    steps: [
+      step(2.15, [pays(2, 'asha')], paid('asha'), atLeast('asha.waitedMs', 48)),
+      again({ settings: { replicas: 5 } }, paid('asha'), atMost('asha.waitedMs', 47)),
+    ],
+  },
+  'lost-quorum': {
+    leader: 'bkc',
+    shows: ['faults'],
+    deeper: 'down',
+    steps: [
+      step(
+        2.8,
+        [crash(2, 'bkc', 'vashi', 'worli'), pays(2.6, 'asha'), checks(2.6, 'ravi')],
+        unanswered('asha'),
+        sees('ravi', null),
+      ),
+      again({ service: { 'raft.reads': 'local' } }, unanswered('asha'), sees('ravi', 600)),
+    ],
+  },
+  'force-new-leader': {
+    leader: NARIMAN_POINT,
+    shows: ['faults'],
+    deeper: 'down',
+    steps: [
+      step(
+        2.3,
+        [crash(2, 'andheri', 'vashi'), pays(2.1, 'asha')],
+        paid('asha'),
+        storedAt('asha', 3),
+      ),
+      step(
+        3.2,
+        [crash(2.4, 'bkc', ...SOUTH), restart(2.4, 'andheri', 'vashi'), checks(3, 'ravi')],
+        is('leaders', 0),
+        sees('ravi', null),
+      ),
+      step(
+        3.8,
+        [promotes('takeover', 3.3, 'andheri'), checks(3.6, 'ravi')],
+        leads('andheri'),
+        sees('ravi', 600),
+        STALE,
+      ),
+    ],
+  },
+  'failover-loss': {
+    service: ALONE,
+    shows: ['faults', 'end'],
+    deeper: 'two-leaders',
+    steps: [
+      step(
+        2.4,
+        [cables('cut', 2, NARIMAN_POINT), pays(2.2, 'asha', 400)],
+        paid('asha'),
+        storedAt('asha', 1),
+      ),
+      onMap(2.9, [promotes('takeover', 2.5, 'bkc')], leads('bkc'), is('bkc.shows', 600)),
+      step(3.6, [cables('heal', 3, NARIMAN_POINT)], LOST, is(`${NARIMAN_POINT}.shows`, 600)),
+    ],
+  },
+  relational: {
+    leader: NARIMAN_POINT,
+    shows: ['faults', 'verdict'],
+    deeper: 'beat',
+    steps: [
+      step(
+        3.4,
+        [cables('cut', 2, NARIMAN_POINT), pays(2.8, 'asha'), checks(3.2, 'ravi')],
+        unanswered('asha'),
+        LINEARIZABLE,
+      ),
+      again(
+        { service: { ...ALONE, 'raft.reads': 'local' } },
+        paid('asha'),
+        storedAt('asha', 1),
+        sees('ravi', 600),
+        STALE,
+      ),
+    ],
+  },
+  'during-election': {
+    leader: 'bkc',
+    shows: ['faults', 'elections', 'times'],
+    deeper: 'election',
+    steps: [
+      onMap(2.15, [crash(2, 'bkc'), pays(2.02, 'asha')], is('leaders', 0), is('paid', 0)),
+      step(
+        3.3,
+        [pays(3.1, 'ravi')],
+        unanswered('asha'),
+        paid('ravi'),
+        atLeast('electedAfterMs', 150),
+        atMost('electedAfterMs', 1000),
+      ),
+    ],
+  },
+  'election-timeout': {
+    service: timeouts(0.2),
+    shows: ['faults', 'elections', 'defeats', 'times'],
+    deeper: 'election',
+    steps: [
+      step(3, [crash(2, 'bkc')], is('leaders', 1), atMost('electedAfterMs', 600)),
+      again(
+        { service: timeouts(2), until: 4.5 },
+        is('leaders', 1),
+        atLeast('electedAfterMs', 1900),
+      ),
+      again({ service: timeouts(0.01), acts: [] }, is('leaders', 0), atLeast('andheri.term', 10)),
+    ],
+  },
+  'follower-write': {
+    leader: 'bkc',
+    shows: [],
+    deeper: 'sunny',
+    steps: [
+      {
+        ...step(2.03, [pays(2, 'asha')], leads('bkc'), storedAt('asha', 1), is('paid', 0)),
+        mechanism: forwarding,
+      },
+      { ...step(2.11, [], leads('bkc'), paid('asha')), mechanism: forwarding },
+    ],
+  },
+  'leader-transfer': {
+    leader: 'vashi',
+    shows: ['faults', 'elections', 'times'],
+    deeper: 'election',
+    steps: [
+      step(
+        3.2,
+        [crash(2, 'vashi'), pays(2.1, 'asha')],
+        unanswered('asha'),
+        atLeast('electedAfterMs', 150),
+      ),
+      again(
+        { acts: [promotes('transfer', 2, 'bkc'), pays(2.1, 'asha')] },
+        leads('bkc'),
+        paid('asha'),
+        atMost('electedAfterMs', 140),
+      ),
+    ],
+  },
+  'slow-disk': {
+    service: SLOW_LEADER,
+    shows: ['faults', 'elections'],
+    deeper: 'down',
+    steps: [
+      onMap(1.3, [slowDisk(1, 'bkc', 2), pays(1.1, 'asha')], leads('bkc'), is('largestSide', 5)),
+      step(1.8, [], leads('andheri'), is('largestSide', 5)),
+    ],
+  },
+  'crashed-or-slow': {
+    service: electionTimers({ bkc: 0.2, andheri: 0.3 }, 0.6),
+    shows: ['faults', 'elections', 'times'],
+    deeper: 'down',
+    steps: [
+      step(1.6, [crash(1, 'bkc')], leads('andheri'), is('bkc.shows', null)),
+      again({ acts: [cables('cut', 1, 'bkc')] }, leads('andheri'), is('bkc.shows', 600)),
+    ],
+  },
+  'partial-partition': {
+    leader: 'bkc',
+    shows: ['faults', 'elections', 'defeats'],
+    deeper: 'two-leaders',
+    steps: [
+      step(2.7, [apart(2, 'bkc', ...SOUTH)], leads('bkc'), atLeast('worli.refusedVotes', 2)),
+      step(2.9, [pays(2.75, 'ravi')], leads('bkc'), paid('ravi'), storedAt('ravi', 3)),
+    ],
+  },
+  'reads-in-log': {
+    service: electionTimers({ bkc: 0.2 }, 0.6),
+    shows: ['logs'],
+    deeper: 'sunny',
+    steps: [
+      step(1.3, [checks(1, 'ravi'), pays(1.15, 'asha')], paid('asha'), is('bkc.lastIndex', 2)),
+      step(
+        1.7,
+        [checks(1.35, 'ravi'), checks(1.5, 'asha')],
+        sees('ravi', 500),
+        sees('asha', 500),
+        is('bkc.lastIndex', 2),
+      ),
+    ],
+  },
+  'lagging-follower': {
+    service: { ...electionTimers({ [NARIMAN_POINT]: 0.2 }, 0.4), 'raft.reads': 'local' },
+    shows: [],
+    deeper: 'match-result',
+    steps: [
+      step(1.058, [pays(1, 'asha'), checks(1.05, 'asha')], paid('asha'), sees('asha', 500)),
+      step(1.2, [moves(1.06, 'asha', 'andheri'), checks(1.065, 'asha')], sees('asha', 600), STALE),
+      again({ service: { 'raft.session': true } }, sees('asha', 500), LINEARIZABLE),
+    ],
+  },
+  'knows-stale': {
+    leader: 'bkc',
+    service: { 'raft.reads': 'local', 'raft.maxAge': SECOND, 'raft.whenStale': 'refuse' },
+    shows: ['faults'],
+    deeper: 'boards',
+    steps: [
+      step(
+        2.6,
+        [cables('cut', 2, 'andheri'), pays(2.2, 'asha'), checks(2.5, 'ravi')],
+        paid('asha'),
+        sees('ravi', 600),
+        STALE,
+      ),
+      step(3.5, [checks(3.3, 'ravi')], sees('ravi', null)),
+    ],
+  },
+} as const satisfies Readonly<Record<string, SceneScript>>;

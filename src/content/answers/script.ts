@@ -1,0 +1,116 @@
+/** The short form in which a scene on Mumbai is written, and the lesson that it stands for. Times are in seconds. */
+import type { Condition, EventDetail, Lesson, LessonStep } from '../../engine/lesson/types.ts';
+import type { Micros } from '../../engine/model.ts';
+import type { SafeguardId } from '../../engine/safeguards/list.ts';
+import { withSafeguards } from '../../engine/safeguards/switch.ts';
+import { ENGINE_REVISION } from '../../engine/scenario/types.ts';
+import type { Intervention, Mode, Run, Setting } from '../../engine/scenario/types.ts';
+import { SERVICE, micros, promotes } from './acts.ts';
+
+type Settings = Readonly<Record<string, Setting['value']>>;
+type Acts = readonly (Intervention | readonly Intervention[])[];
+
+export interface Setup {
+  readonly mode?: Mode;
+  /** By their paths below the wallet's service, such as `raft.reads`. */
+  readonly service?: Settings;
+  /** By their paths in the scenario. */
+  readonly settings?: Settings;
+  readonly off?: readonly SafeguardId[];
+}
+
+export interface StepScript {
+  readonly acts?: Acts;
+  readonly until?: number;
+  /** Plays the scene once more with these changes. Without `acts` or `until`, it has those of the first run. */
+  readonly again?: Setup;
+  readonly holds: readonly Condition[];
+  /** In place of the table of events. With null, the step stays on the map. */
+  readonly mechanism?: LessonStep['mechanism'];
+}
+
+export interface SceneScript extends Setup {
+  /** It is made the leader at second 1, so the scene should begin at 2. */
+  readonly leader?: string;
+  /** What the table of events has besides the requests. */
+  readonly shows: readonly EventDetail[];
+  /** The names of its runs, if they are terms that stay English in every language. */
+  readonly names?: readonly string[];
+  /** The id of the lesson that goes deeper. */
+  readonly deeper: string;
+  readonly steps: readonly StepScript[];
+}
+
+export const step = (until: number, acts: Acts, ...holds: Condition[]): StepScript => ({
+  until,
+  acts,
+  holds,
+});
+
+export const onMap: typeof step = (...all) => ({ ...step(...all), mechanism: null });
+
+export const again = (
+  { acts, until, ...change }: Setup & Pick<StepScript, 'acts' | 'until'>,
+  ...holds: Condition[]
+): StepScript => ({ again: change, holds, ...(acts && { acts }), ...(until && { until }) });
+
+/** A scene opens this long before its first fault or request, so that the healthy state is seen. */
+const LEAD_IN: Micros = 100_000;
+/** The real time for which a step plays. */
+const STEP_SECONDS = 3;
+
+export const pacedOver = (plays: Micros): Pick<LessonStep, 'plays' | 'speed'> =>
+  plays > 0 ? { plays, speed: plays / micros(STEP_SECONDS) } : {};
+
+function runOf(script: SceneScript, change: Setup = {}): Lesson['run'] {
+  const pathsOf = ({ settings, service = {} }: Setup) => ({
+    ...settings,
+    ...Object.fromEntries(
+      Object.entries(service).map(([field, value]) => [`services.${SERVICE}.${field}`, value]),
+    ),
+  });
+  const all = Object.entries({ ...pathsOf(script), ...pathsOf(change) });
+  const mode = change.mode ?? script.mode ?? 'cp';
+  const interventions = script.leader ? [promotes('transfer', 1, script.leader)] : [];
+  const written = { scenario: 'mumbai', mode, seed: 1, interventions };
+  const run: Run = {
+    ...written,
+    settings: all.map(([path, value]) => ({ path, value })),
+    engineRevision: ENGINE_REVISION,
+  };
+  const off = [...(script.off ?? []), ...(change.off ?? [])];
+  return { ...written, settings: withSafeguards(run, { service: SERVICE }, off, false).settings };
+}
+
+/** Its captions have the keys `step1` and so on, and its runs `run1` and so on. */
+export function lessonOfScript(id: string, script: SceneScript): Lesson {
+  const firstRun = script.steps.filter((one) => !one.again);
+  const firstActs = firstRun.flatMap(({ acts = [] }) => acts.flat());
+  const starts = Math.min(...firstActs.map(({ at }) => at)) - LEAD_IN;
+  const steps = script.steps.map((one, index): LessonStep => {
+    const { holds, mechanism, until = firstRun.at(-1)!.until! } = one;
+    const from = one.again || index === 0 ? starts : micros(script.steps[index - 1]!.until!);
+    const runCount = 1 + script.steps.slice(0, index + 1).filter((each) => each.again).length;
+    const runs = Array.from({ length: runCount }, (_, run) => `run${run + 1}`);
+    const figure = {
+      kind: 'events',
+      say: runs.at(-1)!,
+      since: starts,
+      shows: script.shows,
+    } as const;
+    return {
+      say: `step${index + 1}`,
+      ...(one.again && { again: true, run: runOf(script, one.again) }),
+      acts: (one.acts?.flat() ?? firstActs).map(({ at, ...act }) => ({
+        ...act,
+        after: Math.max(0, at - from - 1),
+      })),
+      ...pacedOver(micros(until) - from),
+      holds,
+      mechanism: mechanism ?? null,
+      ...(mechanism === undefined && { figure: { ...figure, ...(runCount > 1 && { runs }) } }),
+      ...(index === script.steps.length - 1 && { decisive: true }),
+    };
+  });
+  return { version: 1, id, run: runOf(script), starts, steps };
+}

@@ -1,0 +1,53 @@
+/** Ongaro and Ousterhout (2014), sections 5.1 and 5.3: a leader that is cut off stays one, but commits nothing. */
+import { ms } from '../../engine/scenario/common.ts';
+import { ISLAND, SEED, at, cut, heal, lessonPayment, paid } from '../lessons/builders.ts';
+import type { Lesson } from '../../engine/lesson/types.ts';
+import { TIMES_OUT_FIRST, lasting, raftInMumbai } from './builders.ts';
+
+const scenario = raftInMumbai('two-leaders', {
+  start: {
+    worli: TIMES_OUT_FIRST,
+    // The captions name the north's leader.
+    bkc: { timeout: ms(200) },
+    andheri: { timeout: ms(300) },
+    vashi: { timeout: ms(300) },
+  },
+});
+
+export const twoLeaders: Lesson = {
+  version: 1,
+  id: 'two-leaders',
+  run: { scenario, seed: SEED },
+  starts: ms(1000),
+  steps: [
+    {
+      say: 'cut',
+      mechanism: null,
+      acts: [at(0, cut(ISLAND))],
+      ...lasting(100, 2),
+      figure: { kind: 'leaders', say: 'oneLeader' },
+    },
+    { say: 'elected', ...lasting(350, 4), figure: { kind: 'leaders', say: 'twoAtOnce' } },
+    {
+      say: 'writes',
+      acts: [at(0, lessonPayment('asha', 400)), at(20, lessonPayment('ravi', 300))],
+      ...lasting(250, 5),
+      figure: { kind: 'leaders', say: 'oneCommits' },
+      decisive: true,
+      holds: [paid('ravi'), ['waiting', 'is', 1]],
+    },
+    {
+      say: 'replaced',
+      acts: [at(0, heal(ISLAND))],
+      ...lasting(500, 5),
+      figure: { kind: 'leaders', say: 'repaired' },
+      decisive: true,
+      holds: [
+        ['asha.says', 'in', ['failed', 'unknown']],
+        ['lost', 'is', 0],
+        ['agree', 'is', true],
+      ],
+    },
+    { say: 'afterwards', figure: { kind: 'leaders', say: 'repaired' } },
+  ],
+};
