@@ -1,6 +1,6 @@
 import { createReadStream, statSync } from 'node:fs';
 import { ISOLATION_MODELS } from '../engine/internal.ts';
-import { StreamingDecoder } from '../formats/scenario/decode.ts';
+import { decodedStream } from '../formats/scenario/decode.ts';
 import { judgeRecord, recordVerdict } from '../formats/history/check.ts';
 import type { JudgedRecord } from '../formats/history/check.ts';
 import { MODELS } from '../formats/history/models.ts';
@@ -15,7 +15,7 @@ import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
 import { CHECK } from './definitions/check.ts';
 import { choice } from './options.ts';
-import { STDIN, inputName } from './standard-input.ts';
+import { STDIN, inputName, readError } from './input.ts';
 import { UsageError, showProgress } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 
@@ -76,25 +76,16 @@ async function* recordsOf(
   const reader = new RecordReader(options);
   try {
     const file =
-      path === STDIN.argument
+      path === STDIN
         ? null
         : { size: statSync(path).size, stream: createReadStream(path, { highWaterMark: 2 ** 20 }) };
-    const decoder = new StreamingDecoder();
-    for await (const piece of file?.stream ?? process.stdin) {
-      yield* reader.push(decoder.push(piece as Uint8Array));
+    for await (const text of decodedStream(file?.stream ?? process.stdin)) {
+      yield* reader.push(text);
       if (file?.size) showProgress(`${Math.floor((file.stream.bytesRead / file.size) * 100)} %`);
     }
-    yield* reader.push(decoder.end());
     showProgress();
   } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    // Rethrow an error without a `code`: it is a bug, not a file system error.
-    if (code === undefined) throw error;
-    throw new UsageError(
-      code === 'ENOENT'
-        ? words.usage.noFile({ path })
-        : words.usage.cannotRead({ path, reason: code }),
-    );
+    throw readError(error, path, words);
   }
   yield* reader.end();
 }

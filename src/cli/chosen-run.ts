@@ -38,7 +38,7 @@ export async function chosenRun(
   options: SimulateOptions,
   words: CliWords,
 ): Promise<ChosenRun> {
-  const loaded = sourceRun(what, words);
+  const loaded = await sourceRun(what, words);
   const resolver = new AliasResolver(RUN_ALIASES);
   const { settings } = resolver.resolve({ settings: options.settings }) as Pick<Run, 'settings'>;
   const source: Source = {
@@ -55,7 +55,7 @@ export async function chosenRun(
   const { mode, ...given } =
     protocolPath === null
       ? source.run
-      : withProtocol(source.run, protocolSource(protocolPath, words));
+      : withProtocol(source.run, await protocolSource(protocolPath, words));
   // Precedence of the consistency mode: `--mode`, then `--strategy`, then the loaded run's own mode.
   const requestedMode = options.mode ?? (options.strategy === null ? mode : undefined);
   const typed: Run = {

@@ -1,5 +1,5 @@
 /** The `decide` command recommends a consistency level. Exits with 1 if none qualifies, and with 3 if that is undecided. */
-import { dsvFormat } from 'd3-dsv';
+import Papa from 'papaparse';
 import {
   DECISION_DATA,
   DECISION_LEVELS,
@@ -38,8 +38,7 @@ import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
 import { DECIDE } from './definitions/decide.ts';
 import { choice, integerOption } from './options.ts';
-import { fileText } from './source.ts';
-import { inputName } from './standard-input.ts';
+import { fileText, inputName } from './input.ts';
 import { measured, runTasks } from './tasks.ts';
 import { UsageError, forTerminal } from './usage.ts';
 import type { CommandResult } from './usage.ts';
@@ -50,20 +49,19 @@ const EXIT_CODES = { met: 0, missed: 1, undecided: 3 };
 
 /** Splits a comma-separated list. A name that contains a comma is quoted, as in CSV. */
 const listOf = (text: string): string[] =>
-  dsvFormat(',')
-    .parseRows(text.replace(/,\s+"/g, ',"'))
-    .flat()
+  Papa.parse<string[]>(text.replace(/,\s+"/g, ',"'), { delimiter: ',' })
+    .data.flat()
     .map((one) => one.trim())
     .filter(Boolean);
 
-function fileOf(
+async function fileOf(
   what: string,
   sites: readonly string[] | undefined,
   words: CliWords,
   warnings: DecisionNote[],
-): ResultWithNotes<DecisionFile> {
+): Promise<ResultWithNotes<DecisionFile>> {
   const link = queryIn(what.includes('?') ? what : `?${what}`).get('decide');
-  const text = link === null ? fileText(what, words) : decodeDecision(link);
+  const text = link === null ? await fileText(what, words) : decodeDecision(link);
   if (text === null) return failed('bad-link');
   if (isDecisionText(text)) return sites ? failed('sites-of-file') : readDecisionFile(text);
   const table = readRoundTripTable(text);
@@ -100,7 +98,7 @@ async function runDecide({
   const skipped: DecisionNote[] = [];
   const { sites, data, levels, survive } = values;
   const given: DecisionFile = {
-    ...valueOf(fileOf(what, sites === undefined ? undefined : listOf(sites), words, skipped)),
+    ...valueOf(await fileOf(what, sites === undefined ? undefined : listOf(sites), words, skipped)),
     ...(data !== undefined && { data: choice(words, '--data', data, DECISION_DATA) }),
     ...(survive !== undefined && {
       survive: choice(words, '--survive', survive, FAILURE_FAMILIES),

@@ -24,8 +24,8 @@ import { hiLatn } from '../i18n/homework/hi-latn.ts';
 import { hi } from '../i18n/homework/hi.ts';
 import { defineCommand } from './define-command.ts';
 import { GRADE } from './definitions/grade.ts';
-import { fileBytes, fileText, shortened } from './source.ts';
-import { inputName } from './standard-input.ts';
+import { fileBytes, fileText, inputName } from './input.ts';
+import { shortened } from './source.ts';
 import { runTasks } from './tasks.ts';
 import { UsageError, forTerminal, showProgress } from './usage.ts';
 
@@ -41,7 +41,7 @@ export const grade = defineCommand(
     const text = TEXT[language];
     if (positionals.length !== 2) throw new UsageError(text.problems.arguments({ usageText }));
     if (values.csv && values.json) throw new UsageError(text.problems.oneFormat);
-    const task = taskFrom(positionals[0]!, text, words);
+    const task = await taskFrom(positionals[0]!, text, words);
     const submissions = await submissionsFrom(positionals[1]!, values.column, text, words);
     const answers = submissions.rows.map(({ answer }) => answer);
     const total = new Set(answers).size;
@@ -69,9 +69,13 @@ export const grade = defineCommand(
   },
 );
 
-function taskFrom(argument: string, text: HomeworkMessages, words: CliWords): HomeworkTask {
+async function taskFrom(
+  argument: string,
+  text: HomeworkMessages,
+  words: CliWords,
+): Promise<HomeworkTask> {
   const isLink = !existsSync(argument) && /[#?]|^\d+\.[\w-]+$|^[a-z]+-\d+$/i.test(argument);
-  const read = readTask(isLink ? argument : fileText(argument, words));
+  const read = readTask(isLink ? argument : await fileText(argument, words));
   if (read.ok) return read.task;
   const problem = forTerminal(taskProblemText(text, words.problems, read.problem));
   throw new UsageError(`${isLink ? shortened(argument) : inputName(argument)}: ${problem}`);
@@ -87,7 +91,7 @@ async function submissionsFrom(
     bytes: SUBMISSION_LIMITS.bytes,
     message: submissionsProblemText(text, { kind: 'tooLarge' }),
   };
-  const list = await listTextOf(fileBytes(path, words, undefined, limit));
+  const list = await listTextOf(await fileBytes(path, words, undefined, limit));
   const read = list.ok ? readSubmissions(list.value, column) : list;
   if (read.ok) return read.value;
   const { problem } = read;

@@ -1,11 +1,9 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { BUILT_IN } from '../content/systems/index.ts';
 import { builtIn, builtInName, ENGINE_REVISION, resolveScenario } from '../engine/internal.ts';
 import type { Micros, Problem, Run } from '../engine/internal.ts';
 import type { AsWritten } from '../formats/scenario/aliases.ts';
-import { decoded } from '../formats/scenario/decode.ts';
-import { TOO_LONG } from '../formats/scenario/json.ts';
-import { BYTES_MAX, firstRun, lineOfField, readRunFile } from '../formats/scenario/run-file.ts';
+import { firstRun, lineOfField, readRunFile } from '../formats/scenario/run-file.ts';
 import type { RunFile } from '../formats/scenario/run-file.ts';
 import { textWarnings } from '../formats/scenario/text-warnings.ts';
 import { duplicateFieldWarnings } from '../formats/scenario/warnings.ts';
@@ -14,7 +12,7 @@ import { decodeLink } from '../formats/link/link.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { fileWarningText } from '../i18n/problems.ts';
 import { revisionWarnings } from './revision-warnings.ts';
-import { STDIN, inputName, readStandardInput } from './standard-input.ts';
+import { fileText, inputName } from './input.ts';
 import { withSuggestion } from './suggest.ts';
 import { UsageError, forTerminal, problemLine } from './usage.ts';
 
@@ -36,7 +34,7 @@ export interface Source {
   readonly lacksUnit: RunFile['lacksUnit'];
 }
 
-export function sourceRun(what: string, words: CliWords): Source {
+export async function sourceRun(what: string, words: CliWords): Promise<Source> {
   const nowhere: Omit<Source, 'run'> = {
     savedPlayhead: 0,
     warnings: [],
@@ -85,11 +83,10 @@ function invalidFileError(path: string, words: CliWords, problems: readonly Prob
   return new UsageError(first, others);
 }
 
-export function fileRun(path: string, words: CliWords): Source {
-  const text = fileText(path, words, () => {
-    const names = BUILT_IN.map(({ name }) => name);
-    return withSuggestion(words.usage.nothingCalled({ givenArgument: path }), path, names, words);
-  });
+export async function fileRun(path: string, words: CliWords): Promise<Source> {
+  const names = BUILT_IN.map(({ name }) => name);
+  const missing = words.usage.nothingCalled({ givenArgument: path });
+  const text = await fileText(path, words, withSuggestion(missing, path, names, words));
   const read = readRunFile(text);
   if (read.ok) return sourceOf(path, words, read.file);
   throw invalidFileError(path, words, [read.problem, ...(read.otherProblems ?? [])]);
@@ -138,30 +135,4 @@ function placeIn(
   if (line === undefined) return [];
   const where = { line: String(line), column: String(column) };
   return [column === undefined ? problems.line(where) : problems.column(where)];
-}
-
-export const fileText = (...given: Parameters<typeof fileBytes>): string =>
-  decoded(fileBytes(...given));
-
-export function fileBytes(
-  path: string,
-  words: CliWords,
-  missingText = () => words.usage.noFile({ path }),
-
-  limit = { bytes: BYTES_MAX, message: problemLine(words, TOO_LONG) },
-): Uint8Array {
-  try {
-    if (path === STDIN.argument) {
-      const bytes = readStandardInput(limit.bytes);
-      if (bytes) return bytes;
-    } else if (statSync(path).size <= limit.bytes) return readFileSync(path);
-  } catch (error) {
-    const reason = (error as NodeJS.ErrnoException).code;
-    throw new UsageError(
-      reason === 'ENOENT'
-        ? missingText()
-        : words.usage.cannotRead({ path, reason: reason ?? words.unknownReason }),
-    );
-  }
-  throw new UsageError(`${inputName(path)}: ${limit.message}`);
 }

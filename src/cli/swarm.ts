@@ -71,7 +71,7 @@ async function runSwarm({
   if (file && values.search) {
     const search = { seed: firstSeed, effort: effortOption(words, values.effort) };
     return testProtocol(
-      { custom: { source: protocolSource(file, words) }, search },
+      { custom: { source: await protocolSource(file, words) }, search },
       language,
       json,
     );
@@ -99,7 +99,7 @@ async function runSwarm({
   const modes = protocol ? modesOf(protocol) : aimed.modes;
   const onlyProperty = injectBug ? bug.promise : undefined;
   const request = {
-    profile: file ? customProfile(protocolSource(file, words)) : { ...aimed, modes },
+    profile: file ? customProfile(await protocolSource(file, words)) : { ...aimed, modes },
     firstSeed,
     runs,
     onlyProperty,

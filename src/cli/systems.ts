@@ -12,7 +12,7 @@ import type { CommandInput } from './define-command.ts';
 import { SYSTEMS, CLAIM_RUNS } from './definitions/systems.ts';
 import { choice, seedOptions } from './options.ts';
 import { fileRun } from './source.ts';
-import { STDIN, inputName } from './standard-input.ts';
+import { STDIN, inputName } from './input.ts';
 import { systemList } from './system-list.ts';
 import { demoTranscript } from './system-demos.ts';
 import { STARTER } from './system-starter.ts';
@@ -51,8 +51,8 @@ async function runSystems(input: CommandInput<typeof SYSTEMS>): Promise<string |
   const isFile =
     what !== undefined &&
     !names.includes(what) &&
-    (what === STDIN.argument || existsSync(what) || /[./\\]/.test(what));
-  const file = isFile ? fileRun(what, words) : null;
+    (what === STDIN || existsSync(what) || /[./\\]/.test(what));
+  const file = isFile ? await fileRun(what, words) : null;
   const own = file && systemOf(file.run.scenario);
   if (file && !own) throw new UsageError(words.usage.noClaims({ path: inputName(what!) }));
   const requestedName = file || what === undefined ? null : choice(words, 'systems', what, names);

@@ -179,15 +179,15 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
 
   'map/atlas/': [],
   'i18n/': ENGINE,
-  'formats/report/': [...ENGINE, 'i18n/'],
-  'formats/link/': [...ENGINE, 'fflate'],
+  'formats/report/': [...ENGINE, 'i18n/', 'papaparse'],
+  'formats/link/': [...ENGINE, 'fflate', '@scure/base'],
   'formats/history/': [...ENGINE, 'jsonc-parser'],
-  'formats/scenario/': [...ENGINE, 'jsonc-parser', 'd3-dsv'],
+  'formats/scenario/': [...ENGINE, 'jsonc-parser', 'papaparse', 'chardet', '@exodus/bytes/'],
   'formats/homework/': [
     ...ENGINE,
     'formats/',
     'i18n/',
-    'd3-dsv',
+    'papaparse',
     'fflate',
     'read-excel-file/universal',
   ],
@@ -217,6 +217,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'views/protocols/*/': [...VIEWS, 'views/protocols/*.ts', 'views/log-grid/'],
   'screen/': FEATURE,
   'features/code/': [...FEATURE, ...APP, 'docs/protocols/', '@codemirror/', '@lezer/highlight'],
+  'features/slides/': [...FEATURE, ...APP, '@scure/base'],
   'features/ask/': [...FEATURE, ...APP, 'minisearch'],
   'features/learn/': [...FEATURE, ...APP, 'formats/homework/', 'virtual:recordings'],
   // Features never import each other. What two of them need moves down.
@@ -240,7 +241,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'build/offline.ts': ['node:', 'vite', 'build/', 'worker/shared/offline.ts'],
   'build/recordings.ts': ['node:', 'vite', 'vitest/config'],
   'build/': ['node:', 'vite', '@vitejs/plugin-react'],
-  'cli/': [...CLI, '@valibot/to-json-schema', 'commander', 'd3-dsv', 'leven'],
+  'cli/': [...CLI, '@valibot/to-json-schema', 'commander', 'papaparse', 'leven'],
   // A failure is told in the page's own sentences.
   'cli/protocol-test-text.ts': [
     ...CLI,

@@ -34,6 +34,19 @@ const HALF = GOOD.slice(0, 50);
 const SESSIONS =
   '{"id":"reads","sessions":[[[["w","x",1]],[["w","x",2]]],[[["r","x",2]],[["r","x",1]]]]}';
 
+test('a history is read as UTF-8 or by its byte order mark, and other letters are refused', async () => {
+  const text = STALE.replace('"init":0', '"init":"é"').replace('"read",0', '"read","é"');
+  const inEncoding = (mark: string, encoding: BufferEncoding) =>
+    checked(put('letters.jsonl', Buffer.from(mark + text, encoding)));
+  const plain = await inEncoding('', 'utf8');
+  expect(plain.exitCode).toBe(1);
+  expect(await inEncoding('\uFEFF', 'utf16le')).toMatchObject({ exitCode: 1, stderr: null });
+  expect(await inEncoding('', 'latin1')).toMatchObject({
+    exitCode: 2,
+    stderr: expect.stringMatching(/Line 1.*Save the file as UTF-8/),
+  });
+});
+
 describe('the `check` command with `--json`', () => {
   test('prints one object per history in file order, and continues past an unreadable one', async () => {
     const { objects, exitCode, stderr } = await checked(

@@ -1,4 +1,4 @@
-import { csvParseRows } from 'd3-dsv';
+import Papa from 'papaparse';
 import { expect, test } from 'vitest';
 import { ENGINE_REVISION, CHALLENGES, withProtocol } from '../../src/engine/internal.ts';
 import { encodeLink } from '../../src/formats/link/link.ts';
@@ -61,7 +61,7 @@ test('--csv keeps the teacher’s columns, and writes no formula', async () => {
   const names = ['=1+1', '@SUM(A1)', '+91 98', ' -2+3'];
   const file = put('formulas.csv', formCsv(names.map((name) => ({ ...copied, name }))));
   const { stdout } = await command(['grade', put('lesson.json', TASK.source), file, '--csv']);
-  const table = csvParseRows(stdout);
+  const table = Papa.parse<string[]>(stdout, { skipEmptyLines: true }).data;
   expect(table[1]!.slice(1)).toEqual([
     "'=1+1",
     copied.answer,

@@ -22,7 +22,7 @@ import { mutantsOf, withSwitches } from './mutants.mjs';
 const FOLDERS = ['protocol', 'checker'];
 const TESTS = [
   'test/{engine,content,trace}/**/+([^.]){,.paper,.pinned}.test.ts',
-  'test/formats/scenario/{decision-file,overlong,run-file,warnings,table/round-trip-tables}.test.ts',
+  'test/formats/scenario/{decision-file,run-file,warnings,table/round-trip-tables}.test.ts',
   'test/formats/report/decision/claims.test.ts',
   'test/features/editor/draft/strategies.test.ts',
   // Of the property tests, only those that exercise a protocol or a checker directly.

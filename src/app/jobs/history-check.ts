@@ -213,7 +213,7 @@ const BEGINNING = 4096;
 /** Handles a file dropped on the page: opens a scenario, system or run, and checks anything else as a history. */
 export async function openDroppedFile(app: App, file: File): Promise<void> {
   const beginning = /\.json[c5]?$/i.test(file.name)
-    ? decoded(new Uint8Array(await file.slice(0, BEGINNING).arrayBuffer()))
+    ? await decoded(new Uint8Array(await file.slice(0, BEGINNING).arrayBuffer()))
     : '';
   if (/(?:^|[{,])\s*["“']?(?:scenario|sites|scoreboard|readings)["”']?\s*:/m.test(beginning)) {
     app.actions.openPanel(null);

@@ -106,7 +106,7 @@ export async function openTextFile(file: TextFile): Promise<OpenResult> {
 export async function textOfFile(file: TextFile): Promise<string | OpenFailure> {
   if (file.size > BYTES_MAX) return refusal('file', TOO_LONG);
   try {
-    return decoded(new Uint8Array(await file.arrayBuffer()));
+    return await decoded(new Uint8Array(await file.arrayBuffer()));
   } catch {
     return refusal('file', { kind: 'damaged', field: '', parameters: {} });
   }

@@ -20,7 +20,7 @@ export const backupText = ({ work, storage }: Stores): string =>
 
 /** Looks only at the start, so that any other file goes on to its own reader unread. */
 export async function isBackup(file: Blob): Promise<boolean> {
-  const start = decoded(new Uint8Array(await file.slice(0, 400).arrayBuffer()));
+  const start = await decoded(new Uint8Array(await file.slice(0, 400).arrayBuffer()));
   return new RegExp(`"kind"\\s*:\\s*"${KIND}"`).test(start);
 }
 
@@ -51,7 +51,7 @@ export async function restoreBackup(
   file: Blob,
 ): Promise<Restored | null> {
   if (file.size > BACKUP_BYTES_MAX) return null;
-  const text = decoded(new Uint8Array(await file.arrayBuffer()));
+  const text = await decoded(new Uint8Array(await file.arrayBuffer()));
   const backup = orNull(() => JSON.parse(text) as Record<string, unknown>);
   if (backup?.['version'] !== 1 || !Array.isArray(backup['items'])) return null;
   mergePracticeRecord(storage, backup['practice']);

@@ -144,6 +144,9 @@ export class HistoryBuilder {
 
   private pair({ raw, line, number }: FileEvent): void {
     if (isNemesis(raw)) return this.nemesis.add(raw);
+    // Letters that could not be decoded all look alike, so different values would pass for equal.
+    if (JSON.stringify([raw.key, raw.value]).includes('\uFFFD'))
+      throw new RecordError('not-utf-8', line);
     const open = this.pendingByProcess.get(raw.process as number | string);
     const event = checked(raw, line, open?.event.f, this.events.length);
     if (raw.key !== undefined && raw.key !== null) this.hasKeys = true;

@@ -5,6 +5,7 @@ export type RecordProblemKind =
   | 'unknown-format'
   | 'no-history'
   | 'no-beginning'
+  | 'not-utf-8'
   | 'not-json'
   | 'breaks-off'
   | 'spread'

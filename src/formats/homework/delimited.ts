@@ -1,9 +1,7 @@
 /** Splits a class's list into cells. The delimiter is chosen only after quotes are read, as cells hold sentences. */
-import { dsvFormat } from 'd3-dsv';
+import { csvRows } from '../scenario/csv-rows.ts';
 
 const DELIMITERS = ['\t', ';', ',', '|'];
-
-export const lineCount = (text: string): number => text.split('\n').length;
 
 /** People type a space after the comma, which would hide an opening quote. */
 const withoutPadding = (text: string, delimiter: string): string =>
@@ -11,19 +9,6 @@ const withoutPadding = (text: string, delimiter: string): string =>
     new RegExp(`(?<![^${delimiter}\\n]) +(?=")|(?<=") +(?![^${delimiter}\\n])`, 'g'),
     '',
   );
-
-/** An unclosed quote would swallow the students below it. This is a loop because a pattern overflows the stack. */
-function lineOfStrayQuote(text: string, delimiter: string): number | null {
-  const isEdge = (at: number): boolean => [undefined, '\n', delimiter].includes(text[at]);
-  for (let at = text.indexOf('"'); at >= 0; at = text.indexOf('"', at + 1)) {
-    if (!isEdge(at - 1)) continue;
-    let end = text.indexOf('"', at + 1);
-    while (end >= 0 && text[end + 1] === '"') end = text.indexOf('"', end + 2);
-    if (end < 0 || !isEdge(end + 1)) return lineCount(text.slice(0, at));
-    at = end;
-  }
-  return null;
-}
 
 /** The share of the rows that have the commonest number of cells, if that is more than one. */
 function evennessOf(rows: readonly (readonly string[])[]): number {
@@ -51,8 +36,8 @@ function isolatesLinks(
   );
 }
 
-/** Enough rows to tell the delimiter by, however many empty lines a file has. */
-const ROWS_JUDGED = 5000;
+/** Enough lines to tell the delimiter by, however many empty lines a file has. */
+const LINES_JUDGED = 5000;
 
 /** Returns the text without padding, with the delimiter that gives links their own cells, or else the most even table. */
 export function delimitedText(
@@ -63,15 +48,16 @@ export function delimitedText(
   const marks = declared && DELIMITERS.includes(declared) ? [declared] : DELIMITERS;
   const ways = marks.map((delimiter) => {
     const text = withoutPadding(lines, delimiter);
-    const sample = dsvFormat(delimiter).parseRows(text, (cells, at) =>
-      at < ROWS_JUDGED ? cells : null,
+    const rows = csvRows(text, delimiter, (row) =>
+      row.line <= LINES_JUDGED || row.hasStrayQuote ? row : null,
     );
+    const sample = rows.map(({ cells }) => cells);
     return {
       delimiter,
       text,
       isolates: Number(isolatesLinks(sample, delimiter, hasLink)),
       evenness: evennessOf(sample),
-      strayLine: lineOfStrayQuote(text, delimiter),
+      strayLine: rows.find((row) => row.hasStrayQuote)?.line ?? null,
     };
   });
   const isStray = (way: (typeof ways)[number]): number => Number(way.strayLine !== null);

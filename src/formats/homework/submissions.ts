@@ -1,7 +1,7 @@
 /** Reads a class's links from a workbook, a spreadsheet's CSV, from pasted cells, or from lines of a name and a link. */
-import { dsvFormat } from 'd3-dsv';
+import { csvRows } from '../scenario/csv-rows.ts';
 import { decoded } from '../scenario/decode.ts';
-import { delimitedText, lineCount } from './delimited.ts';
+import { delimitedText } from './delimited.ts';
 import { IDENTITY, NAME, nameColumnsOf } from './name-columns.ts';
 
 export const SUBMISSION_LIMITS = {
@@ -85,10 +85,7 @@ const tidy = (cell: string): string =>
     .replace(/^'(?=[=+\-@])/, '');
 
 function rowsOf(text: string, delimiter: string): Row[] {
-  let nextLine = 1;
-  return dsvFormat(delimiter).parseRows(text, (written) => {
-    const line = nextLine;
-    nextLine += lineCount(written.join(''));
+  return csvRows(text, delimiter, ({ line, cells: written }) => {
     // A cell beyond the limit is left as it is, to be refused.
     const cells = written.map((cell) => (cell.length > SUBMISSION_LIMITS.cell ? cell : tidy(cell)));
     while (cells.at(-1) === '') cells.pop();
@@ -198,7 +195,7 @@ function isNoStudent(row: Row, linkColumn: number): boolean {
 /** The text of a class's file. The reader of workbooks is loaded only for one. */
 export async function listTextOf(bytes: Uint8Array): Promise<ListText> {
   if (String.fromCharCode(...bytes.subarray(0, 4)) !== 'PK\u0003\u0004')
-    return { ok: true, value: decoded(bytes) };
+    return { ok: true, value: await decoded(bytes) };
   const { workbookText } = await import('./workbook.ts');
   return workbookText(bytes);
 }

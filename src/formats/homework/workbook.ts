@@ -1,6 +1,6 @@
 /** Turns an .xlsx workbook, as Microsoft Forms and Moodle give it, into the CSV that `readSubmissions` takes. */
-import { csvFormatRows } from 'd3-dsv';
 import { strFromU8, unzipSync, zipSync } from 'fflate';
+import Papa from 'papaparse';
 import readWorkbook from 'read-excel-file/universal';
 import { linksIn } from './submissions.ts';
 import type { ListText } from './submissions.ts';
@@ -47,7 +47,7 @@ export async function workbookText(bytes: Uint8Array): Promise<ListText> {
     const sheets = (await readWorkbook(stored))
       .map(({ sheet, data }) => ({
         sheet,
-        text: csvFormatRows(data.map((row) => row.map(textOf))),
+        text: Papa.unparse(data.map((row) => row.map(textOf))),
       }))
       .filter(({ text }) => linksIn(text).length > 0);
     if (sheets.length <= 1) return { ok: true, value: sheets[0]?.text ?? '' };

@@ -1,8 +1,6 @@
 /** Compression and base64url encoding for URL fragments, with size limits. */
+import { base64urlnopad } from '@scure/base';
 import { Inflate, deflateSync, strFromU8, strToU8 } from 'fflate';
-
-const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
-const VALUE = new Map(Array.from(ALPHABET, (letter, value) => [letter, value]));
 
 /**
  * Data is inflated this many bytes at a time, with a size check after each chunk. Chunks are small because inflating
@@ -10,37 +8,15 @@ const VALUE = new Map(Array.from(ALPHABET, (letter, value) => [letter, value]));
  */
 const STEP = 1024;
 
-export function toBase64Url(bytes: Uint8Array): string {
-  let text = '';
-  let held = 0;
-  let bits = 0;
-  for (const byte of bytes) {
-    held = ((held << 8) | byte) & 0xffff;
-    bits += 8;
-    while (bits >= 6) {
-      bits -= 6;
-      text += ALPHABET[(held >> bits) & 63]!;
-    }
-  }
-  return bits > 0 ? text + ALPHABET[(held << (6 - bits)) & 63]! : text;
-}
+export const toBase64Url = (bytes: Uint8Array): string => base64urlnopad.encode(bytes);
 
-/** Returns null if the text has a character outside the base64url alphabet. */
+/** Null if the text is not base64url. */
 export function fromBase64Url(text: string): Uint8Array | null {
-  const bytes = new Uint8Array(Math.floor((text.length * 3) / 4));
-  let held = 0;
-  let bits = 0;
-  let count = 0;
-  for (const letter of text) {
-    const value = VALUE.get(letter);
-    if (value === undefined) return null;
-    held = ((held << 6) | value) & 0xffff;
-    bits += 6;
-    if (bits < 8) continue;
-    bits -= 8;
-    bytes[count++] = (held >> bits) & 255;
+  try {
+    return base64urlnopad.decode(text);
+  } catch {
+    return null;
   }
-  return bytes;
 }
 
 /** `dictionary` is a preset deflate dictionary, which the decoder must also use. */

@@ -1,20 +1,10 @@
 /** Writes tables as RFC 4180 CSV. */
+import Papa from 'papaparse';
 
 export type CsvCell = string | number | null;
 
 /** Rows of cells. The first row holds the column names. */
 export type Table = readonly (readonly CsvCell[])[];
-
-/** Matches text that a spreadsheet would run as a formula. Names in a shared run are untrusted. */
-const FORMULA = /^[=+\-@\t\r]/;
-
-function cellText(cell: CsvCell): string {
-  if (cell === null) return '';
-  if (typeof cell === 'number') return String(cell);
-  const text = FORMULA.test(cell) ? `'${cell}` : cell;
-  // Spreadsheets may also split at semicolons and tabs, which would make a formula of the end of `a;=1+1`.
-  return /[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
-}
 
 /**
  * Merges the runs' tables, adding a first column (`heading`) that names each row's run. A single table is unchanged.
@@ -35,5 +25,11 @@ export function mergeTables(
 
 /** Serialises a table, with a byte order mark so that spreadsheets detect UTF-8. */
 export function csvOf(rows: Table): string {
-  return `\uFEFF${rows.map((row) => `${row.map(cellText).join(',')}\r\n`).join('')}`;
+  const text = Papa.unparse([...rows], {
+    // Names in a shared run are untrusted, and a spreadsheet would run one that looks like a formula.
+    escapeFormulae: true,
+    // Spreadsheets may also split at semicolons and tabs, which would make a formula of the end of `a;=1+1`.
+    quotes: (cell) => /[;\t]/.test(String(cell)),
+  });
+  return `\uFEFF${text}\r\n`;
 }

@@ -4,7 +4,6 @@ import type { Node, ParseError } from 'jsonc-parser';
 import { LIMITS, matcher } from '../../engine/internal.ts';
 import type { Parsed, Problem } from '../../engine/internal.ts';
 import { firstSyntaxError } from './syntax-error.ts';
-import { STRING, strictTree } from './strict-tree.ts';
 
 export interface ParsedJson {
   readonly value: unknown;
@@ -30,7 +29,7 @@ export function readJson(written: string): Parsed<ParsedJson> {
     return refused({ kind: 'too-large', path, parameters });
   }
   const errors: ParseError[] = [];
-  const root = strictTree(text) ?? parseTree(text, errors, { allowTrailingComma: true });
+  const root = parseTree(text, errors, { allowTrailingComma: true });
   const syntaxError = firstSyntaxError(text, errors);
   if (!root || syntaxError) {
     const { why, found, offset } = syntaxError ?? { why: 'empty', found: '', offset: 0 };
@@ -62,6 +61,8 @@ function unfenced(text: string): string {
 
 /** Harmless text that the parser would reject: `#` comments and non-standard whitespace. */
 const IGNORED = String.raw`(?:#.*|[^\S \r\n]|[\u200B\uFEFF])+`;
+/** A quoted string, which may be unterminated. */
+const STRING = String.raw`"[^"\\\r\n]*(?:\\.[^"\\\r\n]*)*"?`;
 const COMMENT = String.raw`//.*|/\*[^]*?(?:\*/|$)`;
 /** Finds brackets and `IGNORED` text. Also matches whole strings and comments, to skip what is inside them. */
 const MARK = new RegExp(String.raw`${STRING}|${COMMENT}|([{[])|([}\]])|(${IGNORED})`, 'g');

@@ -26,7 +26,6 @@ import { located, resolveAliases } from './aliases.ts';
 import type { Aliases, ResolvedJson } from './aliases.ts';
 import { readJson, TOO_LONG } from './json.ts';
 import type { ParsedJson } from './json.ts';
-import { overlongList } from './overlong.ts';
 import { isBareNumber } from './warnings.ts';
 
 export interface RunFile {
@@ -56,8 +55,6 @@ export const BYTES_MAX = 2 * LIMITS.text + 2;
 
 export function readRunFile(text: string): ReadRunFile {
   if (text.length > LIMITS.text) return { ok: false, problem: TOO_LONG };
-  const overlong = overlongList(text);
-  if (overlong) return { ok: false, problem: overlong };
   const written = readJson(text);
   const read = written.ok ? resolveAliases(written.value, aliasesOf(written.value)) : written;
   if (!read.ok) return read;

@@ -18,6 +18,7 @@ export const en = {
       `A ${p.model} needs its initial balances, and nobody read them before money moved. Give them as "init", such as {"asha": 500}.`,
     'not-json': (p: { text: string }) =>
       `“${p.text}” is not JSON. Each line must be one whole history or one event.`,
+    'not-utf-8': 'A key or value has letters that are not UTF-8. Save the file as UTF-8.',
     'breaks-off': 'The text breaks off here. Part of the file is missing. Copy it again.',
     spread:
       'This JSON is spread over several lines, and is incomplete. Copy it again, or write each history on a line of its own, as “jq -c .” does.',

@@ -14,6 +14,8 @@ export const hiLatn: RecordMessages = {
       `${p.model} ke liye shuruaati balance pata hone chahiye, aur paisa chalne se pehle kisi ne unko padha nahi. Unko "init" mein likhiye, jaise {"asha": 500}.`,
     'not-json': (p) =>
       `“${p.text}” JSON nahi hai. Har line mein ek poori history ya ek event hona chahiye.`,
+    'not-utf-8':
+      'Kisi key ya value ke akshar UTF-8 mein nahi hain. File ko UTF-8 mein save kijiye.',
     'breaks-off': 'Text yahin toot jaata hai. File adhoori hai: usko dobara copy kijiye.',
     spread:
       'Yeh JSON kai lines mein phaila hai aur poora nahi hai. Phir se copy kijiye, ya har history ek hi line mein likhiye, jaise “jq -c .” karta hai.',

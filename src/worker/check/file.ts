@@ -1,5 +1,5 @@
 /** Checks the histories in a file of any size, by streaming it and discarding each history once checked. */
-import { StreamingDecoder } from '../../formats/scenario/decode.ts';
+import { decodedStream } from '../../formats/scenario/decode.ts';
 import { recordVerdict, judgeRecord } from '../../formats/history/check.ts';
 import { lanesOfRecord } from '../../formats/history/lanes.ts';
 import { RecordReader } from '../../formats/history/reader.ts';
@@ -102,8 +102,9 @@ export async function judgeFile(question: FileQuestion, ports: JudgePorts): Prom
       });
     }
   };
+  const pieces = piecesOf(file, (share) => (progress.fractionRead = share));
   try {
-    for await (const text of piecesOf(file, (share) => (progress.fractionRead = share))) {
+    for await (const text of decodedStream(pieces)) {
       judge(reader.push(text));
       progress.report(0);
       if (onlyIndex !== null && place > onlyIndex) break;
@@ -118,12 +119,10 @@ export async function judgeFile(question: FileQuestion, ports: JudgePorts): Prom
   }
 }
 
-async function* piecesOf(file: Blob, reads: (share: number) => void): AsyncGenerator<string> {
-  const decoder = new StreamingDecoder();
+async function* piecesOf(file: Blob, reads: (share: number) => void): AsyncGenerator<Uint8Array> {
   for (let from = 0; from < file.size; from += PIECE) {
     const bytes = await file.slice(from, from + PIECE).arrayBuffer();
     reads(Math.min(1, (from + PIECE) / file.size));
-    yield decoder.push(new Uint8Array(bytes));
+    yield new Uint8Array(bytes);
   }
-  yield decoder.end();
 }

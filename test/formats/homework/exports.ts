@@ -1,6 +1,6 @@
 /** A class's list in the layouts of three tools' exports, with links inside sentences and on later lines. */
-import { csvFormatRows, dsvFormat } from 'd3-dsv';
 import { strToU8, zipSync } from 'fflate';
+import Papa from 'papaparse';
 import { TASK_LINK } from './class.ts';
 
 type Student = { readonly name: string; readonly answer: string };
@@ -121,12 +121,12 @@ const allQuoted = (sheet: Sheet): string =>
 
 export const EXPORTS: Record<string, (students: readonly Student[]) => string | Uint8Array> = {
   'a Google Forms quiz': (all) => allQuoted(googleQuiz(all)),
-  'its sheet as CSV': (all) => csvFormatRows(rows(googleQuiz(all))),
-  'its cells, copied': (all) => dsvFormat('\t').formatRows(rows(googleQuiz(all))),
+  'its sheet as CSV': (all) => Papa.unparse(rows(googleQuiz(all))),
+  'its cells, copied': (all) => Papa.unparse(rows(googleQuiz(all)), { delimiter: '\t' }),
   'a Microsoft Forms workbook': (all) => workbookOf([['Notes']], microsoftQuiz(all)),
   'that workbook as Excel’s CSV with semicolons': (all) =>
-    dsvFormat(';').formatRows(rows(microsoftQuiz(all))),
-  'a Moodle quiz’s responses': (all) => `\uFEFF${csvFormatRows(rows(moodleQuiz(all)))}`,
+    Papa.unparse(rows(microsoftQuiz(all)), { delimiter: ';' }),
+  'a Moodle quiz’s responses': (all) => `\uFEFF${Papa.unparse(rows(moodleQuiz(all)))}`,
   'the same as a workbook': (all) => workbookOf(moodleQuiz(all)),
-  'a Moodle grading worksheet': (all) => csvFormatRows(rows(moodleAssignment(all))),
+  'a Moodle grading worksheet': (all) => Papa.unparse(rows(moodleAssignment(all))),
 };

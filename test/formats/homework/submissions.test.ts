@@ -1,9 +1,12 @@
+import { windows1252fromString } from '@exodus/bytes/single-byte.js';
 import { expect, test } from 'vitest';
 import {
   SUBMISSION_LIMITS,
   linksIn,
+  listTextOf,
   readSubmissions,
 } from '../../../src/formats/homework/submissions.ts';
+import { linkOf, solutionAt } from './class.ts';
 
 const [A, B] = ['https://example.org/#1.AAAA', 'https://example.org/#1.BBBB'];
 
@@ -31,6 +34,32 @@ test.each(
 )('a list with %s reads the same', (_, text) => {
   expect(read(text)).toEqual([['Meera'], ['Asha Rao', '1.AAAA'], ['Ravi', '1.BBBB']]);
 });
+
+const UNICODE = {
+  'UTF-8': (text: string) => Buffer.from(text),
+  'UTF-8 with a byte order mark': (text: string) => Buffer.from(`\uFEFF${text}`),
+  'UTF-16 with a byte order mark': (text: string) => Buffer.from(`\uFEFF${text}`, 'utf16le'),
+  'UTF-16LE': (text: string) => Buffer.from(text, 'utf16le'),
+  'UTF-16BE': (text: string) => Buffer.from(text, 'utf16le').swap16(),
+};
+
+test.each([
+  ...['José', 'Zoë D’Souza', 'François Noël', 'Müller', 'João Gonçalves'].map(
+    (name) => [name, { ...UNICODE, 'Windows-1252': windows1252fromString }] as const,
+  ),
+  ...['आशा', 'रवि कुमार'].map((name) => [name, UNICODE] as const),
+])(
+  'a short or long list with %s reads alike in each encoding that can hold it',
+  async (name, all) => {
+    const link = linkOf(solutionAt(2_000_000));
+    for (const others of [0, 1, 30])
+      for (const header of ['', 'Name,Link\r\n'])
+        for (const [encoding, encode] of Object.entries(all)) {
+          const text = `${header}${name},${link}\r\n${`Asha Rao,${link}\r\n`.repeat(others)}`;
+          expect(await listTextOf(encode(text)), encoding).toEqual({ ok: true, value: text });
+        }
+  },
+);
 
 test('of two columns of links, the user chooses one', () => {
   const text = `Name,Week 1,Week 2\nAsha,${A},${B}\nRavi,${A},`;

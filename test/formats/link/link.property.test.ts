@@ -7,7 +7,7 @@ import { parseRun } from '../../../src/engine/scenario/schema.ts';
 import { resolveScenario } from '../../../src/engine/run/resolve.ts';
 import { ENGINE_REVISION } from '../../../src/engine/scenario/types.ts';
 import type { Intervention, Run, Scenario } from '../../../src/engine/scenario/types.ts';
-import { fromBase64Url, toBase64Url } from '../../../src/formats/link/bytes.ts';
+import { toBase64Url } from '../../../src/formats/link/bytes.ts';
 import { MODES } from '../../../src/engine/protocol/modes.ts';
 import { LINK_MODES } from '../../../src/formats/link/modes.ts';
 import { BRANCHES_MAX, COMPARED_MAX } from '../../../src/formats/link/others.ts';
@@ -196,15 +196,6 @@ function busy(count: number): LinkContent {
 
 test('every mode that a run can choose has a position in links', () => {
   expect(LINK_MODES).toEqual(expect.arrayContaining([...MODES]));
-});
-
-test('base64url round-trips any bytes using only URL-safe characters', () => {
-  forAll(fc.uint8Array({ maxLength: 300 }), (bytes) => {
-    const text = toBase64Url(bytes);
-    expect(text).toMatch(/^[A-Za-z0-9_-]*$/);
-    expect(fromBase64Url(text)).toEqual(bytes);
-    expect(text).toBe(Buffer.from(bytes).toString('base64url'));
-  });
 });
 
 describe('encoding and decoding a share link', () => {

@@ -104,13 +104,13 @@ test.each([
   expect(revisionText(en, harness.state().notice!.parameters)).toContain(en.migrated);
 });
 
-test('the `simulate` command warns that a share link or run file from an older engine was migrated', () => {
+test('the `simulate` command warns that a share link or run file from an older engine was migrated', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'cap-migrated-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'run.json');
   writeFileSync(file, JSON.stringify(old({ scenario: SHARES })));
   for (const what of [RELEASED, file]) {
-    const { run, warnings } = sourceRun(what, CLI_WORDS.en);
+    const { run, warnings } = await sourceRun(what, CLI_WORDS.en);
     expect(resolveScenario(run).ok).toBe(true);
     expect(warnings.map(({ text }) => text)).toEqual([
       `Made with an older engine. ${en.migrated} New since then: ${en.differences['limits-fail']}.`,

@@ -28,8 +28,8 @@ const utf16 = (text: string, isLittle: boolean): Uint8Array => {
 const windows = (text: string): Uint8Array =>
   Uint8Array.from(text, (letter) => (letter === '–' ? 0x96 : letter.charCodeAt(0)));
 
-function scenarioIn(bytes: Uint8Array): unknown {
-  const read = readRunFile(decoded(bytes));
+async function scenarioIn(bytes: Uint8Array): Promise<unknown> {
+  const read = readRunFile(await decoded(bytes));
   return read.ok ? read.file.run.scenario : read.problem;
 }
 
@@ -54,8 +54,8 @@ describe('the encoding and formatting of a scenario file', () => {
     ['with a `$schema` field', utf8(CLEAN.replace('{', '{"$schema":"x.json",'))],
   ])(
     'the parsed scenario does not depend on how the file is encoded or formatted: %s',
-    (_, bytes) => {
-      expect(scenarioIn(bytes)).toEqual(NOTED);
+    async (_, bytes) => {
+      expect(await scenarioIn(bytes)).toEqual(NOTED);
     },
   );
 });

@@ -1,7 +1,5 @@
 /** Embeds the page's fonts in an exported image. */
-
-const inBase64 = (bytes: Uint8Array): string =>
-  btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+import { base64 } from '@scure/base';
 
 /** The page's @font-face rules. Throws if a stylesheet is cross-origin. */
 function faces(): readonly CSSFontFaceRule[] {
@@ -18,7 +16,7 @@ export async function embeddedFontsStyle(families: string): Promise<string> {
     if (url === undefined || !families.includes(family)) return '';
     const response = await fetch(new URL(url, parentStyleSheet?.href ?? location.href));
     if (!response.ok) throw new Error(`no font at ${url}`);
-    const data = inBase64(new Uint8Array(await response.arrayBuffer()));
+    const data = base64.encode(new Uint8Array(await response.arrayBuffer()));
     const descriptors = ['font-weight', 'unicode-range'].map(
       (name) => `${name}:${style.getPropertyValue(name)};`,
     );

@@ -1,5 +1,5 @@
 /** Splits a table's text into rows of cells, whatever separates them. */
-import { dsvFormat } from 'd3-dsv';
+import { csvRows } from '../csv-rows.ts';
 import type { ResultWithNotes } from '../decision-notes.ts';
 import { isName, isTime } from './cell.ts';
 import type { Row } from './entries.ts';
@@ -18,14 +18,8 @@ export const tidied = (cell: string): string =>
     .replace(/^(\*\*|__|`)(.+)\1$/, '$2')
     .replace(/(?<=.) ?[([]ms[)\]]$/i, '');
 
-function delimited(text: string, delimiter: string): Row[] {
-  let line = 1;
-  return dsvFormat(delimiter).parseRows(text, (cells) => {
-    const row = { cells: cells.map(tidied), line };
-    line += cells.join('').split('\n').length;
-    return row;
-  });
-}
+const delimited = (text: string, delimiter: string): Row[] =>
+  csvRows(text, delimiter, ({ cells, line }) => ({ cells: cells.map(tidied), line }));
 
 const split = (text: string, between: RegExp): Row[] =>
   text.split('\n').map((line, i) => ({

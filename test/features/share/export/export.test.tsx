@@ -1,4 +1,5 @@
 import { screen, within } from '@testing-library/react';
+import Papa from 'papaparse';
 import { expect, it } from 'vitest';
 import { csvOf, mergeTables } from '../../../../src/formats/report/csv.ts';
 import { renderPlayed } from '../../../shell/render-app.tsx';
@@ -7,16 +8,8 @@ import { DOUBLE_SPEND, ISLAND, check, ms, pay, runOf } from '../../../shell/runs
 import { click, download, get, textsOf } from '../../../shell/user.ts';
 import { findInspect, listedRequests } from '../../inspect/inspect.ts';
 
-function readCsv(text: string): string[][] {
-  const cells = /(?:^|,|\r\n)(?:"((?:[^"]|"")*)"|([^",\r\n]*))/g;
-  const rows: string[][] = [];
-  for (const [found, quoted, plain] of text.replace(/^\uFEFF/, '').matchAll(cells)) {
-    const cell = quoted?.replaceAll('""', '"') ?? plain ?? '';
-    if (found.startsWith(',')) rows.at(-1)!.push(cell);
-    else rows.push([cell]);
-  }
-  return rows.filter((row) => row.join('') !== '');
-}
+const readCsv = (text: string): string[][] =>
+  Papa.parse<string[]>(text, { delimiter: ',', skipEmptyLines: 'greedy' }).data;
 
 /** Plays an AP run with a partition, payments on both sides and a repair, so every metric has data. */
 function playConflictingRun(): Promise<RenderedApp> {
