@@ -165,6 +165,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   ],
 
   // The content is data. It imports the engine's formats file by file, and runs nothing but the dials.
+  'content/chapters.ts': [],
   'content/systems/': [
     ...engine('scenario', 'systems', 'reading', 'mechanism/types.ts', 'datatypes/flow/table.ts'),
     ...engine('run/built-in.ts', 'simulation/repair-all.ts'),
@@ -172,7 +173,10 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   ...ordered(
     'content',
     ['lessons', 'classics', 'answers', 'dials'],
-    engine('scenario', 'safeguards', 'dial', 'lesson/scenes.ts', 'lesson/types.ts'),
+    [
+      ...engine('scenario', 'safeguards', 'dial', 'lesson/scenes.ts', 'lesson/types.ts'),
+      'content/chapters.ts',
+    ],
   ),
   'content/answers/text/': ['content/answers/', 'i18n/'],
   'library.ts': ['engine/', 'content/systems/index.ts'],

@@ -1,6 +1,6 @@
 /** The course on a phone, by its main button. */
 import type { Page } from '@playwright/test';
-import { CHAPTERS, PATH, nameOf } from '../../src/app/lesson/course/chapters.ts';
+import { CHAPTERS, PATH, nameOf } from '../../src/content/chapters.ts';
 import { en as systems } from '../../src/features/systems/story/text/en.ts';
 import { text as monsoon } from '../../src/content/systems/monsoon-2023/text/en.ts';
 import { en as practice } from '../../src/features/learn/practice/text/en.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { mergeMarks } from '../../src/app/lesson/course/backup.ts';
-import { PATH, chapterIn } from '../../src/app/lesson/course/chapters.ts';
+import { PATH, chapterIn } from '../../src/content/chapters.ts';
 import { isFinished, nextItem, placeIn } from '../../src/app/lesson/course/marks.ts';
 import { released } from './fixture.ts';
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { PATH } from '../../src/app/lesson/course/chapters.ts';
+import { PATH } from '../../src/content/chapters.ts';
 import { en } from '../../src/views/course/text/en.ts';
 import { en as lessons } from '../../src/content/lessons/text/en.ts';
 import { renderAt } from '../shell/render-app.tsx';

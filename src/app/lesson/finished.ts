@@ -3,7 +3,7 @@ import type { Storage } from '../state/storage.ts';
 import { NUMBERED, answerIn, builtInLesson } from './talks.ts';
 import type { LessonStepRef } from './talks.ts';
 import { isFinished, markFinished, markPlace, readMark, writeMark } from './course/marks.ts';
-import { itemOfLesson } from './course-scenes.ts';
+import { itemOfLesson } from '../../content/classics/guided.ts';
 
 export const solvedMark = ({ lesson, stepIndex }: LessonStepRef): string =>
   `solved-${lesson.id}-${stepIndex}`;

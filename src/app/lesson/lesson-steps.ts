@@ -11,7 +11,7 @@ import type {
 import type { Step } from '../player/script.ts';
 import type { LessonPlace } from '../state/state.ts';
 import { dialAt } from './lesson-dials.ts';
-import { RECORDINGS_LESSON } from './recordings-lesson.ts';
+import { RECORDINGS_LESSON } from '../../content/lessons/recordings.ts';
 import { builtInLesson, stopBeside } from './talks.ts';
 import type { LessonStepRef } from './talks.ts';
 

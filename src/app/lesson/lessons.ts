@@ -19,10 +19,10 @@ import type { LessonStepRef } from './talks.ts';
 import { pauseAt, pausesIn } from './tries.ts';
 import { inLesson, currentLessonPlace } from '../player/guided.ts';
 import { lessonPlaceholder } from '../player/lesson-placeholder.ts';
-import type { CourseItem } from './course/chapters.ts';
+import type { CourseItem } from '../../content/chapters.ts';
 import { placeIn } from './course/marks.ts';
 import { continueCourse, rememberOrigin, visitOf } from './course/navigation.ts';
-import { guidedId, itemOfLesson } from './course-scenes.ts';
+import { guidedId, itemOfLesson } from '../../content/classics/guided.ts';
 
 export function lessonAt({ source }: LessonPlace): Parsed<Lesson> {
   if (typeof source !== 'string') return parseLesson(source);

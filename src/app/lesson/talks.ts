@@ -4,8 +4,8 @@ import { CLASSIC_SCENES } from '../../content/classics/index.ts';
 import { LESSONS } from '../../content/lessons/index.ts';
 import type { Answer } from '../../content/answers/list.ts';
 import type { Lesson } from '../../engine/internal.ts';
-import { COURSE_SCENES } from './course-scenes.ts';
-import { RECORDINGS_LESSON } from './recordings-lesson.ts';
+import { COURSE_SCENES } from '../../content/classics/guided.ts';
+import { RECORDINGS_LESSON } from '../../content/lessons/recordings.ts';
 
 export const TALKS = [10, 20, 45] as const;
 

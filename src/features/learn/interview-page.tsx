@@ -12,7 +12,7 @@ import { openSystem } from '../../views/systems/open-system.ts';
 import { SystemLinks } from './system-links.tsx';
 import { useLessonTextContext, useLessons } from '../../views/lessons/kit.ts';
 import type { LessonTextProps } from '../../views/lessons/kit.ts';
-import { INTERVIEW } from '../../app/lesson/course/chapters.ts';
+import { INTERVIEW } from '../../content/chapters.ts';
 import { markFinished } from '../../app/lesson/course/marks.ts';
 import { ANNOUNCED } from '../../kit/announced.ts';
 

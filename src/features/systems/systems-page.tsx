@@ -13,7 +13,7 @@ import type { Texts } from '../../views/systems/load-system.ts';
 import { openSystem } from '../../views/systems/open-system.ts';
 import { PICTURES } from './pictures.tsx';
 import { inOpening } from '../../app/player/guided.ts';
-import { systemItem } from '../../app/lesson/course/chapters.ts';
+import { systemItem } from '../../content/chapters.ts';
 import { isFinished } from '../../app/lesson/course/marks.ts';
 import './gallery.css';
 

@@ -25,10 +25,10 @@ import type { Subject } from './choices.ts';
 import { Handout, Sheet } from './handout.tsx';
 import { inOpening } from '../../app/player/guided.ts';
 import { hasPanel } from '../../app/state/panels.ts';
-import { systemItem } from '../../app/lesson/course/chapters.ts';
-import type { CourseItem } from '../../app/lesson/course/chapters.ts';
+import { systemItem } from '../../content/chapters.ts';
+import type { CourseItem } from '../../content/chapters.ts';
 import { isFinished } from '../../app/lesson/course/marks.ts';
-import { itemOfLesson } from '../../app/lesson/course-scenes.ts';
+import { itemOfLesson } from '../../content/classics/guided.ts';
 import '../../views/lessons/learn.css';
 import './teach.css';
 

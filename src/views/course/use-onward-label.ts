@@ -1,5 +1,5 @@
-import { CHAPTERS, chapterNumberOf } from '../../app/lesson/course/chapters.ts';
-import type { CourseItem } from '../../app/lesson/course/chapters.ts';
+import { CHAPTERS, chapterNumberOf } from '../../content/chapters.ts';
+import type { CourseItem } from '../../content/chapters.ts';
 import { nextItem } from '../../app/lesson/course/marks.ts';
 import { useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';

@@ -24,8 +24,8 @@ import { demoAfter, opensPart, predictionBefore } from './story-order.ts';
 import { CLOSED } from './story-state.ts';
 import type { StoryState } from './story-state.ts';
 import { Trials } from '../../app/jobs/trials.ts';
-import { systemItem } from '../../app/lesson/course/chapters.ts';
-import type { CourseItem } from '../../app/lesson/course/chapters.ts';
+import { systemItem } from '../../content/chapters.ts';
+import type { CourseItem } from '../../content/chapters.ts';
 import { isLatest, markFinished, markPlace, placeIn } from '../../app/lesson/course/marks.ts';
 import { visitOf } from '../../app/lesson/course/navigation.ts';
 

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { dialAt } from '../../../src/app/lesson/lesson-dials.ts';
+import { CHAPTERS, nameOf } from '../../../src/content/chapters.ts';
+import { CLASSIC_SCENES } from '../../../src/content/classics/index.ts';
 import { LESSONS } from '../../../src/content/lessons/index.ts';
 import {
   LessonEvaluator,
@@ -19,7 +21,14 @@ import {
 import type { Lesson } from '../../../src/engine/internal.ts';
 import { wordsOf } from '../../../src/engine/lesson/schema.ts';
 import { LINK_LANGUAGES, decodeLink } from '../../../src/formats/link/link.ts';
-import { SHEET, TALKS, builtInLesson, minutesOf, stopsOf } from '../../../src/app/lesson/talks.ts';
+import {
+  NUMBERED,
+  SHEET,
+  TALKS,
+  builtInLesson,
+  minutesOf,
+  stopsOf,
+} from '../../../src/app/lesson/talks.ts';
 import { loadLearn } from '../../../src/views/lessons/text/load.ts';
 import { sized } from '../../tiers.ts';
 
@@ -70,12 +79,10 @@ describe.each(LESSONS)('the built-in lesson $id', (lesson) => {
       const solved = steps.filter(
         ({ exercise, marked }) => exercise && allMet(exercise.goal, marked.readings),
       );
-      expect({ seed, right, untrue, solved }).toEqual({
-        seed,
-        right: RIGHT[lesson.id],
-        untrue: [],
-        solved: [],
-      });
+      expect({ seed, untrue, solved }).toEqual({ seed, untrue: [], solved: [] });
+      expect(right, `the right options on seed ${seed}, against RIGHT in this file`).toEqual(
+        RIGHT[lesson.id] ?? [],
+      );
     }
   });
 
@@ -83,7 +90,14 @@ describe.each(LESSONS)('the built-in lesson $id', (lesson) => {
     'passes the validation for user-written lessons, in the language %s',
     async (language) => {
       const all: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
-      const words = all[lesson.id]!;
+      const words = all[lesson.id] ?? {};
+      const missing = ['title', 'aim', ...lesson.steps.flatMap(wordsOf)].filter(
+        (key) => !words[key],
+      );
+      expect(
+        missing,
+        `keys missing from src/content/lessons/text/${language.toLowerCase()}.ts`,
+      ).toEqual([]);
       const written = { ...lesson, words: { [language]: words } };
       expect(parseLesson(JSON.parse(JSON.stringify(written)))).toEqual({
         ok: true,
@@ -93,7 +107,8 @@ describe.each(LESSONS)('the built-in lesson $id', (lesson) => {
         ...wordsOf(step),
         ...(step.exercise?.space?.flatMap(({ values }) => values) ?? []),
       ]);
-      expect(Object.keys(words).filter((key) => !used.includes(key))).toEqual(['title', 'aim']);
+      const unused = Object.keys(words).filter((key) => !['title', 'aim', ...used].includes(key));
+      expect(unused, 'texts that no step uses').toEqual([]);
       expect(
         Object.values(words).filter((text) => text.split(/\s+/).length > WORDS.lessonText),
       ).toEqual([]);
@@ -105,11 +120,21 @@ describe.each(LESSONS)('the built-in lesson $id', (lesson) => {
   );
 });
 
+test('the chapters in src/content/chapters.ts hold every lesson and scene once, and one system each', () => {
+  const all = CHAPTERS.flatMap(({ items, optional }) => [...items, ...optional]);
+  const played = all.filter(({ kind }) => kind === 'lesson' || kind === 'scene');
+  expect(played.map(nameOf).toSorted()).toEqual(
+    [...NUMBERED, ...CLASSIC_SCENES].map(({ id }) => id).toSorted(),
+  );
+  for (const { items } of CHAPTERS)
+    expect(items.filter(({ kind }) => kind === 'system')).toHaveLength(1);
+});
+
 test('the position of an option does not give a bet away', () => {
   const positions = LESSONS.flatMap(({ id, steps }) =>
     steps
       .flatMap(({ bet }) => bet ?? [])
-      .map(({ options }, index) => options.findIndex(({ say }) => say === RIGHT[id]![index])),
+      .map(({ options }, index) => options.findIndex(({ say }) => say === RIGHT[id]?.[index])),
   );
   for (const position of [0, 1, 2])
     expect(positions.filter((one) => one === position).length / positions.length).toBeGreaterThan(
@@ -149,7 +174,9 @@ describe('the exercises of the built-in lessons', () => {
     const all = LESSONS.flatMap(({ id, steps }) =>
       steps.flatMap((one) => (one.exercise ? `${id} ${one.say}` : [])),
     );
-    expect(all.filter((name) => !UNSOLVABLE.includes(name))).toEqual(Object.keys(solutions));
+    expect(Object.keys(solutions).toSorted(), 'the keys of solutions.json').toEqual(
+      all.filter((name) => !UNSOLVABLE.includes(name)).toSorted(),
+    );
   });
 
   test.each(Object.entries(solutions))(

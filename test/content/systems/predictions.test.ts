@@ -14,7 +14,7 @@ import {
 } from '../../../src/engine/internal.ts';
 import type { SystemRecord } from '../../../src/engine/internal.ts';
 import { sized } from '../../tiers.ts';
-import { PATH } from '../../../src/app/lesson/course/chapters.ts';
+import { PATH } from '../../../src/content/chapters.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
 import { fragmentOf } from '../../app/app-harness.ts';
 

@@ -10,7 +10,7 @@ import { inLesson } from '../../../src/app/player/guided.ts';
 
 const lastStepOf = (lesson: Lesson) => lesson.steps.length - 1;
 import { BLOCKED_STORAGE } from '../../ports/storage.ts';
-import { PATH } from '../../../src/app/lesson/course/chapters.ts';
+import { PATH } from '../../../src/content/chapters.ts';
 
 describe('the lessons of the course', () => {
   const [first, second, third] = NUMBERED as [Lesson, Lesson, Lesson];

@@ -3,7 +3,7 @@ import { solvedMark } from '../finished.ts';
 import { NUMBERED } from '../talks.ts';
 import { BUILT_IN_NAMES } from '../../run/systems.ts';
 import type { Storage } from '../../state/storage.ts';
-import { CHAPTERS, PATH, systemItem } from './chapters.ts';
+import { CHAPTERS, PATH, systemItem } from '../../../content/chapters.ts';
 import { LATEST_MARK, finishedMark, placeMark, readMark, writeMark } from './marks.ts';
 
 const LONGEST_MARK = 1000;

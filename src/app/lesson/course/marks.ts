@@ -2,8 +2,8 @@
 import { practiceRecordIn } from '../practice-record.ts';
 import { orNull } from '../../my-work/library.ts';
 import type { Storage } from '../../state/storage.ts';
-import { CHAPTERS, PATH, indexOnPath, nameOf } from './chapters.ts';
-import type { CourseItem } from './chapters.ts';
+import { CHAPTERS, PATH, indexOnPath, nameOf } from '../../../content/chapters.ts';
+import type { CourseItem } from '../../../content/chapters.ts';
 
 /** Marks that a full or blocked storage refused. They last until the page closes. */
 const unsaved = new WeakMap<Storage, Map<string, string>>();

@@ -4,8 +4,8 @@ import { openPageAt } from '../../state/page-place.ts';
 import type { App } from '../../state/app.ts';
 import type { PanelId } from '../../state/panels.ts';
 import { perApp } from '../../state/per-app.ts';
-import { chapterNumberOf, indexOnPath, nameOf } from './chapters.ts';
-import type { CourseItem } from './chapters.ts';
+import { chapterNumberOf, indexOnPath, nameOf } from '../../../content/chapters.ts';
+import type { CourseItem } from '../../../content/chapters.ts';
 import { LATEST_MARK, nextItem, writeMark } from './marks.ts';
 
 interface Visit {

@@ -7,8 +7,8 @@ import {
   chapterNumberOf,
   indexOnPath,
   nameOf,
-} from '../../../app/lesson/course/chapters.ts';
-import type { CourseChapter, CourseItem } from '../../../app/lesson/course/chapters.ts';
+} from '../../../content/chapters.ts';
+import type { CourseChapter, CourseItem } from '../../../content/chapters.ts';
 import { isFinished, nextItem, placeIn } from '../../../app/lesson/course/marks.ts';
 import { openItem } from '../../../app/lesson/course/navigation.ts';
 import { builtInLesson } from '../../../app/lesson/talks.ts';

@@ -3,7 +3,7 @@
  * opens a recording, and `?databases=kafka` a database that has none.
  */
 import { useEffect, useRef } from 'react';
-import { REAL_DATABASES } from '../../../app/lesson/course/chapters.ts';
+import { REAL_DATABASES } from '../../../content/chapters.ts';
 import { isLatest, markFinished } from '../../../app/lesson/course/marks.ts';
 import { continueCourse } from '../../../app/lesson/course/navigation.ts';
 import { placeOn } from '../../../app/state/page-place.ts';

@@ -1,7 +1,7 @@
 /** What the page shows: the picture with the leader on one side, a recording, or an open database below the picture. */
 import { useEffect, useReducer } from 'react';
 import type { ReactNode } from 'react';
-import { REAL_DATABASES } from '../../../app/lesson/course/chapters.ts';
+import { REAL_DATABASES } from '../../../content/chapters.ts';
 import { markFinished } from '../../../app/lesson/course/marks.ts';
 import { visitPage } from '../../../app/routes/browser-history.ts';
 import { placeOn, setPlaceOn } from '../../../app/state/page-place.ts';

@@ -31,7 +31,7 @@ import { UnderMap } from './under-map.tsx';
 import { useLessonKeys } from './use-lesson-keys.ts';
 import { useStoryMap } from './use-story-map.ts';
 import { TALK_END, answerIn, builtInLesson } from '../../../app/lesson/talks.ts';
-import { RECORDINGS_LESSON } from '../../../app/lesson/recordings-lesson.ts';
+import { RECORDINGS_LESSON } from '../../../content/lessons/recordings.ts';
 import { TalkPicture } from '../databases/talk-picture.tsx';
 import { TalkEnd } from './talk-end.tsx';
 import '../../../screen/story/story.css';

@@ -15,8 +15,8 @@ import { useLessons, useProgress } from '../../../views/lessons/kit.ts';
 import type { LessonTextProps } from '../../../views/lessons/kit.ts';
 import { gateText } from '../../../views/lessons/lesson-text.ts';
 import type { LessonTextContext } from '../../../views/lessons/lesson-text.ts';
-import type { CourseItem } from '../../../app/lesson/course/chapters.ts';
-import { itemOfLesson } from '../../../app/lesson/course-scenes.ts';
+import type { CourseItem } from '../../../content/chapters.ts';
+import { itemOfLesson } from '../../../content/classics/guided.ts';
 import { useOnwardLabel } from '../../../views/course/use-onward-label.ts';
 import { isFocusLost } from '../../../kit/focus.ts';
 

@@ -1,8 +1,8 @@
 /** The end of a chapter: its questions, then the score and what to remember. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { chapterNumberOf, practiceItem } from '../../../app/lesson/course/chapters.ts';
-import type { CourseChapter } from '../../../app/lesson/course/chapters.ts';
+import { chapterNumberOf, practiceItem } from '../../../content/chapters.ts';
+import type { CourseChapter } from '../../../content/chapters.ts';
 import { isFinished } from '../../../app/lesson/course/marks.ts';
 import { continueCourse } from '../../../app/lesson/course/navigation.ts';
 import { Button, QuietButton } from '../../../kit/buttons.tsx';

@@ -1,6 +1,6 @@
 /** A chapter's three questions. Their seed and answers are stored, so that a reload goes on at the next one. */
-import { practiceItem } from '../../../app/lesson/course/chapters.ts';
-import type { CourseChapter } from '../../../app/lesson/course/chapters.ts';
+import { practiceItem } from '../../../content/chapters.ts';
+import type { CourseChapter } from '../../../content/chapters.ts';
 import { markFinished, placeMark, readMark, writeMark } from '../../../app/lesson/course/marks.ts';
 import { orNull } from '../../../app/my-work/library.ts';
 import type { Storage } from '../../../app/state/storage.ts';

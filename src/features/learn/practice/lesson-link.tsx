@@ -3,7 +3,7 @@ import { NavigationLink } from '../../../screen/navigation/link.tsx';
 import { useLessonTextContext, useLessons } from '../../../views/lessons/kit.ts';
 import { titleOf } from '../../../views/lessons/lesson-text.ts';
 import type { PracticeMessages } from './text/en.ts';
-import { chapterNumberOf } from '../../../app/lesson/course/chapters.ts';
+import { chapterNumberOf } from '../../../content/chapters.ts';
 
 const chapterOf = (id: string): number => chapterNumberOf({ kind: 'lesson', id });
 

@@ -34,7 +34,7 @@ import { SittingView, Summary } from './sitting-view.tsx';
 import { sittingOf } from './own-sitting.ts';
 import type { PracticeMessages } from './text/en.ts';
 import { loadPracticeText } from './text/load.ts';
-import { chapterIn } from '../../../app/lesson/course/chapters.ts';
+import { chapterIn } from '../../../content/chapters.ts';
 import { visitOf } from '../../../app/lesson/course/navigation.ts';
 import { ChapterQuestions } from './chapter-questions.tsx';
 import '../../../views/share/share.css';

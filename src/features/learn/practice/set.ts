@@ -7,7 +7,7 @@ import { clock, merge, repair } from './kinds/repair.ts';
 import { retry, timeout } from './kinds/timeouts.ts';
 import { firstSceneOf, shuffled } from './question.ts';
 import type { Draw, Question } from './question.ts';
-import type { CourseChapter } from '../../../app/lesson/course/chapters.ts';
+import type { CourseChapter } from '../../../content/chapters.ts';
 import { PEOPLE, sizeOf } from './scene.ts';
 
 /** In the order in which a learner's own set asks them: the first lessons first. A new kind can go anywhere. */

@@ -10,7 +10,7 @@ import { useOrigin, useProgress, useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
 import type { Load } from '../../../kit/lazy.ts';
 import type { Texts } from '../../../views/systems/load-system.ts';
-import { systemItem } from '../../../app/lesson/course/chapters.ts';
+import { systemItem } from '../../../content/chapters.ts';
 import { isFinished } from '../../../app/lesson/course/marks.ts';
 import { continueCourse } from '../../../app/lesson/course/navigation.ts';
 import type { Storage } from '../../../app/state/storage.ts';

@@ -10,7 +10,7 @@ import { storyTime } from '../../../views/systems/story-clock.ts';
 import { storyOf } from '../../../views/systems/story.ts';
 import type { StoryMessages } from './text/en.ts';
 import { demoAfter, predictionBefore } from '../../../views/systems/story-order.ts';
-import { systemItem } from '../../../app/lesson/course/chapters.ts';
+import { systemItem } from '../../../content/chapters.ts';
 import { isLatest } from '../../../app/lesson/course/marks.ts';
 import { visitOf } from '../../../app/lesson/course/navigation.ts';
 import { hasPanel } from '../../../app/state/panels.ts';

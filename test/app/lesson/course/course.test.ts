@@ -5,11 +5,10 @@ import {
   PATH,
   chapterIn,
   chapterNumberOf,
-  nameOf,
   practiceItem,
   systemItem,
-} from '../../../../src/app/lesson/course/chapters.ts';
-import type { CourseItem } from '../../../../src/app/lesson/course/chapters.ts';
+} from '../../../../src/content/chapters.ts';
+import type { CourseItem } from '../../../../src/content/chapters.ts';
 import {
   isFinished,
   markFinished,
@@ -17,10 +16,9 @@ import {
   nextItem,
   placeIn,
 } from '../../../../src/app/lesson/course/marks.ts';
-import { COURSE_SCENES, guidedId } from '../../../../src/app/lesson/course-scenes.ts';
+import { COURSE_SCENES, guidedId } from '../../../../src/content/classics/guided.ts';
 import { practiceRecordIn, recordAnswer } from '../../../../src/app/lesson/practice-record.ts';
-import { NUMBERED, builtInLesson } from '../../../../src/app/lesson/talks.ts';
-import { CLASSIC_SCENES } from '../../../../src/content/classics/index.ts';
+import { builtInLesson } from '../../../../src/app/lesson/talks.ts';
 import {
   LessonEvaluator,
   scenesOf,
@@ -65,16 +63,6 @@ function storageOf(entries: Record<string, string> = {}) {
     setItem: (key: string, value: string) => void saved.set(key, value),
   };
 }
-
-test('the chapters hold every lesson and scene once, and one system each', () => {
-  const all = CHAPTERS.flatMap(({ items, optional }) => [...items, ...optional]);
-  const played = all.filter(({ kind }) => kind === 'lesson' || kind === 'scene');
-  expect(played.map(nameOf).toSorted()).toEqual(
-    [...NUMBERED, ...CLASSIC_SCENES].map(({ id }) => id).toSorted(),
-  );
-  for (const { items } of CHAPTERS)
-    expect(items.filter(({ kind }) => kind === 'system')).toHaveLength(1);
-});
 
 describe('presses of Next', () => {
   /** `n` is a press, and `!` a prediction or an action. A step that moves on by itself is counted as a press too. */

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { act, screen, within } from '@testing-library/react';
 import { afterEach, expect, test, vi } from 'vitest';
-import { REAL_DATABASES } from '../../../../src/app/lesson/course/chapters.ts';
+import { REAL_DATABASES } from '../../../../src/content/chapters.ts';
 import { isFinished } from '../../../../src/app/lesson/course/marks.ts';
 import { openItem } from '../../../../src/app/lesson/course/navigation.ts';
-import { RECORDINGS_LESSON } from '../../../../src/app/lesson/recordings-lesson.ts';
+import { RECORDINGS_LESSON } from '../../../../src/content/lessons/recordings.ts';
 import { openPageAt } from '../../../../src/app/state/page-place.ts';
 import { DATABASES } from '../../../../src/content/answers/databases.ts';
 import { shareContent } from '../../../../src/features/learn/databases/databases-page.tsx';

@@ -1,5 +1,5 @@
-import { LESSONS } from '../../content/lessons/index.ts';
-import type { Lesson } from '../../engine/internal.ts';
+import { LESSONS } from './index.ts';
+import type { Lesson } from '../../engine/lesson/types.ts';
 
 const { run, starts } = LESSONS.find(({ id }) => id === 'story')!;
 

@@ -1,7 +1,7 @@
 /** The classic scenes as the course plays them: the same runs, with something to do or to predict. */
-import { CLASSIC_SCENES } from '../../content/classics/index.ts';
-import type { Condition, Lesson, LessonStep } from '../../engine/internal.ts';
-import type { CourseItem } from './course/chapters.ts';
+import { CLASSIC_SCENES } from './index.ts';
+import type { Condition, Lesson, LessonStep } from '../../engine/lesson/types.ts';
+import type { CourseItem } from '../chapters.ts';
 
 const SUFFIX = '-guided';
 const ACTION = { gate: 'hand' } as const;
