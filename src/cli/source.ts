@@ -11,7 +11,6 @@ import { readAddress } from '../formats/link/address.ts';
 import { decodeLink } from '../formats/link/link.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { fileWarningText } from '../i18n/problems.ts';
-import { revisionWarnings } from './revision-warnings.ts';
 import { fileText, inputName } from './input.ts';
 import { withSuggestion } from './suggest.ts';
 import { UsageError, forTerminal, problemLine } from './usage.ts';
@@ -50,18 +49,18 @@ export async function sourceRun(what: string, words: CliWords): Promise<Source> 
     const link = decodeLink(what);
     if (!link.ok) throw new UsageError(`${shortened(what)}: ${problemLine(words, link.problem)}`);
     const { run, playhead } = link.value;
-    const warnings = revisionWarnings(link.value, words).map(unplaced);
     return {
       ...nowhere,
       run: { ...run, engineRevision: ENGINE_REVISION },
       savedPlayhead: playhead,
-      warnings,
+      warnings: revisionWarnings(run, words),
     };
   }
   return fileRun(what, words);
 }
 
-const unplaced = (text: string): Warning => ({ text, location: '' });
+const revisionWarnings = ({ engineRevision }: Run, { problems }: CliWords): Warning[] =>
+  engineRevision < ENGINE_REVISION ? [{ text: problems.olderEngine, location: '' }] : [];
 
 export function shortened(link: string): string {
   const shown = 40;
@@ -99,7 +98,7 @@ function sourceOf(path: string, words: CliWords, file: RunFile): Source {
     run: { ...run, engineRevision: ENGINE_REVISION },
     savedPlayhead: playhead ?? endOfInterventions(run),
     warnings: [
-      ...revisionWarnings(file, words).map(unplaced),
+      ...revisionWarnings(run, words),
       ...[...duplicateFieldWarnings(json), ...textWarnings(run, json).map(json.asWritten)].map(
         (warning) => ({
           text: `${warning.path}: ${forTerminal(fileWarningText(words.problems, warning))}`,

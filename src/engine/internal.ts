@@ -159,7 +159,6 @@ export { builtIn, builtInSystem } from './run/built-in.ts';
 export { createSimulation } from './run/create.ts';
 export { invariantsOf, type InvariantResult } from './run/invariants.ts';
 export { migratedRun } from './run/migrate.ts';
-export { replayedDifferences } from './run/replayed-differences.ts';
 export {
   asShippedExceptions,
   resolveScenario,
@@ -169,7 +168,6 @@ export {
 } from './run/resolve.ts';
 export { resolvedRun } from './run/resolved.ts';
 export { builtInName, respelledRun, respelledScenario } from './run/respell.ts';
-export { differencesSince } from './run/revisions.ts';
 export { loadSandboxFor, needsSandbox } from './run/sandbox.ts';
 export { excessOf, worstFirst, type SafeguardHarm } from './safeguards/harm.ts';
 export {

@@ -35,7 +35,8 @@ export function noticeText(words: Messages, notice: Notice): string {
     // These notices have lazy-loaded text. Show a generic message if it could not be loaded.
     case 'link':
     case 'file':
-    case 'otherRevision':
+    case 'olderEngine':
+    case 'newerEngine':
     case 'skipped':
     case 'intervention':
     case 'systemOmitted':

@@ -12,7 +12,6 @@ import {
   exactTime,
   problemText,
 } from '../i18n/problems.ts';
-import { revisionText } from '../i18n/revisions.ts';
 import type { Amount, WarningLike } from '../i18n/problems.ts';
 import { shownIn, unitOf } from './units.ts';
 import { wordsAt } from './words-at.ts';
@@ -186,10 +185,21 @@ function interventionText(context: ProblemTextContext, { parameters }: Notice): 
   return withOthers(context, text, Number(others));
 }
 
+function newerEngineText({ problems }: ProblemTextContext, { parameters }: Notice): string {
+  const { made, same, replayed } = problems.newerEngine;
+  if (parameters['same'] === 1) return `${made} ${same}`;
+  const at = (name: string) => (name in parameters ? Number(parameters[name]) : null);
+  return `${made} ${replayed({ violationAt: at('now'), originalViolationAt: at('was') })}`;
+}
+
 export function openedText(context: ProblemTextContext, notice: Notice): string {
   const { problems, text: editorText } = context;
   if (notice.problem) return protocolProblemText(problems, notice.problem);
-  if (notice.key === 'otherRevision') return revisionText(problems.revisions, notice.parameters);
+  if (notice.key === 'olderEngine') {
+    if (!('kind' in notice.parameters)) return problems.olderEngine;
+    return `${problems.olderEngine} ${openedText(context, { ...notice, key: 'file' })}`;
+  }
+  if (notice.key === 'newerEngine') return newerEngineText(context, notice);
   if (notice.key === 'intervention') return interventionText(context, notice);
   const limits = { interventions: count(LIMITS.interventions), minutes: LIMITS.played / 60e6 };
   if (notice.key === 'too-many') return problems.tooManyInterventions(limits);

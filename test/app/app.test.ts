@@ -258,7 +258,7 @@ describe('opening a run from a share link, a file or the autosave', () => {
     expect(noticeFor(link)).toBeNull();
     expect(noticeFor({ ...link, prefixHash: 1 })).toBe('hashDiffers');
     const newer = { ...link, run: { ...link.run, engineRevision: 99 } };
-    expect(noticeFor(newer)).toBe('otherRevision');
+    expect(noticeFor(newer)).toBe('newerEngine');
   });
 
   test('opening an invalid share link or file shows a notice and keeps the current run', () => {

@@ -5,8 +5,9 @@ import { describe, expect, test } from 'vitest';
 import { withGenerated } from '../../src/build/manual/files.ts';
 import { reference } from '../../src/cli/reference/index.ts';
 import { simulateRun } from '../../src/cli/report.ts';
+import { ENGINE_REVISION } from '../../src/engine/internal.ts';
 import { readRunFile } from '../../src/formats/scenario/run-file.ts';
-import { decodeLink } from '../../src/formats/link/link.ts';
+import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import { OPENING_SEED } from '../../src/app/run/first-run.ts';
 import { withLightTraffic } from '../../src/app/run/traffic.ts';
 import { command, root } from '../cli/command.ts';
@@ -131,3 +132,13 @@ test.each(['cp', 'ap', 'tunable'] as const)(
     expect(readme.text).toContain(`${fault.requests} requests`);
   },
 );
+
+test('the example links are of the current engine revision, so that they open without a warning', () => {
+  const links = PAGES.flatMap(({ text }) => text.match(/\b1\.[\w-]{20,}/g) ?? []);
+  expect(links).not.toEqual([]);
+  for (const link of links) {
+    const { run, ...rest } = valueOf(decodeLink(link));
+    const current = { ...rest, run: { ...run, engineRevision: ENGINE_REVISION } };
+    expect(link).toBe(valueOf(encodeLink(current)));
+  }
+});

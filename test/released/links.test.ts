@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createSimulation, replayedDifferences } from '../../src/engine/internal.ts';
+import { createSimulation } from '../../src/engine/internal.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { released } from './fixture.ts';
 
@@ -7,16 +7,9 @@ import { released } from './fixture.ts';
 const LINKS: { scenario: string; strategy?: string; link: string; traceHash: string }[] =
   JSON.parse(released('links.json'));
 
-const CHANGES: Record<string, string[]> = {
-  // This link counted six likes as lost that the final count includes.
-  'merging later-wins': ['retracted-loss'],
-  // This one counted 6 ms as leaderless before a takeover, while the old leader led.
-  'migration stop-and-copy': ['led-throughout'],
-};
-
 test.each(LINKS.map((one) => [one.scenario, one.strategy ?? 'default', one] as const))(
   'the released link to %s (%s) replays with the trace hash that it had',
-  (scenario, strategy, { link, traceHash }) => {
+  (scenario, _, { link, traceHash }) => {
     const decoded = decodeLink(link);
     if (!decoded.ok) throw new Error(decoded.problem.kind);
     const { run, playhead, prefixHash } = decoded.value;
@@ -24,7 +17,5 @@ test.each(LINKS.map((one) => [one.scenario, one.strategy ?? 'default', one] as c
     const simulation = createSimulation(run, { measured: false });
     simulation.runUntil(playhead);
     expect([simulation.traceHash(), simulation.prefixHash()]).toEqual([traceHash, prefixHash]);
-    const changes = CHANGES[`${scenario} ${strategy}`] ?? [];
-    expect(replayedDifferences(run, simulation.scenario, playhead)).toEqual(changes);
   },
 );

@@ -1,10 +1,8 @@
 import {
-  differencesSince,
   ENGINE_REVISION,
   LIMITS,
   resolveScenario,
   writtenScenario,
-  replayedDifferences,
 } from '../../engine/internal.ts';
 import type { Micros, Problem, Run } from '../../engine/internal.ts';
 import { decoded } from '../../formats/scenario/decode.ts';
@@ -33,7 +31,7 @@ export type OpenResult =
   | {
       readonly ok: true;
       readonly link: LinkContent;
-      /** A warning to show with the opened file: it has implausible values, or it was converted from an older format. */
+      /** A warning to show with the opened file, such as one about an implausible value. */
       readonly warning?: Notice;
     }
   | OpenFailure;
@@ -117,7 +115,7 @@ export function runFileText(run: Run, playhead?: Micros): string {
 }
 
 function asLink(file: RunFile): OpenResult {
-  const { run, playhead, json, migrated } = file;
+  const { run, playhead, json } = file;
   const scenario = resolveScenario(run);
   if (!scenario.ok) {
     const { problem } = scenario;
@@ -133,13 +131,7 @@ function asLink(file: RunFile): OpenResult {
     ...LINK_DEFAULTS,
     run,
     playhead: Math.min(playhead ?? last, RUN_END),
-    ...(migrated && { migrated }),
   };
-  if (migrated) {
-    const since = differencesSince(run.engineRevision, scenario.value, run.interventions);
-    const parameters = { migrated: 1, differences: since.join(' ') };
-    return { ok: true, link, warning: { key: 'otherRevision', parameters } };
-  }
   const written = writtenScenario(run);
   const [first, ...others] = [
     ...duplicateFieldWarnings(json),
@@ -152,38 +144,35 @@ function asLink(file: RunFile): OpenResult {
       file.lacksUnit(one.path) ? one : withoutUnitHint(one),
     ),
   ].map(json.asWritten);
-  if (!first) return { ok: true, link };
-  const parameters = { ...first.parameters, kind: first.kind, others: others.length };
-  return { ok: true, link, warning: { key: 'file', parameters } };
+  const parameters = first && { ...first.parameters, kind: first.kind, others: others.length };
+  if (run.engineRevision < ENGINE_REVISION)
+    return { ok: true, link, warning: olderEngineNotice(parameters) };
+  return { ok: true, link, ...(parameters && { warning: { key: 'file', parameters } }) };
 }
 
-/** Links of this revision are replayed by the tests, so a run that no listed change affects is known to be the same. */
-const VERIFIED_SINCE = 5;
+/** One notice shows at a time, so this one also carries a file's own warning. */
+const olderEngineNotice = (fileWarning: Notice['parameters'] = {}): Notice => ({
+  key: 'olderEngine',
+  parameters: fileWarning,
+  action: 'changelog',
+});
 
 /** Returns a notice if a share link's run may differ from this replay. Otherwise returns null. */
 export function replayNotice(link: LinkContent, state: State): Notice | null {
   if (link.isCutShort) return { key: 'cutShort', parameters: {} };
   const { engineRevision } = link.run;
-  const differs = link.prefixHash !== null && link.prefixHash !== state.summary.prefixHash;
+  if (engineRevision < ENGINE_REVISION)
+    return state.notice?.key === 'olderEngine' ? state.notice : olderEngineNotice();
+  const isSame = link.prefixHash === state.summary.prefixHash;
   if (engineRevision === ENGINE_REVISION)
-    return differs ? { key: 'hashDiffers', parameters: {} } : null;
-  const differences = replayedDifferences(link.run, state.scenario, link.playhead, {
-    ...state.summary.meters,
-    lostWrites: state.summary.lostWrites,
-  });
-  const isVerified = engineRevision >= VERIFIED_SINCE && engineRevision < ENGINE_REVISION;
-  if (isVerified && !differs && differences.length === 0) return null;
+    return isSame || link.prefixHash === null ? null : { key: 'hashDiffers', parameters: {} };
   // Time of the first violation in this replay (`now`) and in the link sender's run (`was`), if any.
   const now = state.summary.violations[0]?.time;
   const was = link.firstContradiction;
   return {
-    key: 'otherRevision',
+    key: 'newerEngine',
     parameters: {
-      newer: engineRevision > ENGINE_REVISION ? 1 : 0,
-      same: link.prefixHash === state.summary.prefixHash ? 1 : 0,
-      differences: differences.join(' '),
-      ...(link.playhead < state.scenario.duration && { unfinished: 1 }),
-      ...(link.migrated && { migrated: 1 }),
+      same: isSame ? 1 : 0,
       ...(now === undefined ? {} : { now }),
       ...(was === null ? {} : { was }),
     },

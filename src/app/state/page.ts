@@ -24,7 +24,8 @@ export interface Notice {
     | 'cut-for-me'
     | 'run-code'
     | 'bring-back'
-    | 'continue';
+    | 'continue'
+    | 'changelog';
   readonly fibre?: string;
   /** The intervention that the notice describes, if any. */
   readonly intervention?: UntimedIntervention;

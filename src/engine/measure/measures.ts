@@ -61,8 +61,6 @@ export interface LostWrite {
   readonly replacedBy: VersionId;
   readonly at: Micros;
   readonly cause: 'concurrent-lww' | 'skew' | 'mode-switch' | 'crash' | 'rollback';
-  /** Set if its last copy was a lost write that a late hint had restored. Engine revisions before 6 missed these. */
-  readonly afterLateHint?: true;
 }
 
 export interface Availability {
@@ -218,10 +216,6 @@ export interface Measures extends Partial<CrdtMeasures> {
   /** Successful reads in the last 10 simulated seconds, and how many of them were fresh. */
   readonly freshness: { readonly fresh: number; readonly reads: number };
   readonly lostWrites: readonly LostWrite[];
-  /** How often a replaced write of any key returned with an update that had read it. Absent if none did. */
-  readonly retractedLosses?: number;
-  /** Replaced writes of any key that do not count as lost yet, because an update is under way. Absent if none. */
-  readonly pendingLosses?: number;
   /** Time spent in split brain (several primaries at once). Absent until a replica has forced a takeover. */
   readonly splitBrains?: SplitBrains;
   readonly marks: Uint8Array;

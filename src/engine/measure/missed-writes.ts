@@ -72,13 +72,8 @@ export class MissedWrites {
     return this.lostWrites.losses;
   }
 
-  measures(): Pick<Measures, 'splitBrains' | 'retractedLosses' | 'pendingLosses'> {
-    const { retractions, pending } = this.losses;
-    return {
-      ...(this.splitBrains && { splitBrains: this.splitBrains }),
-      ...(retractions > 0 && { retractedLosses: retractions }),
-      ...(pending > 0 && { pendingLosses: pending }),
-    };
+  measures(): Pick<Measures, 'splitBrains'> {
+    return this.splitBrains ? { splitBrains: this.splitBrains } : {};
   }
 
   allLost(watched: LiveRunState): readonly LostWrite[] {

@@ -153,10 +153,6 @@ export interface ProtocolRecord<Settings extends object = object>
   readonly settings: v.GenericSchema<unknown, Settings>;
   readonly check: (setup: ProtocolSetup, path: string) => ValidationFailure | null;
   readonly originals: readonly UpstreamDefault[];
-  /** For each bug fix listed in run/revisions.ts, a test of whether that fix changes how a given service runs. */
-  readonly corrected?: Readonly<
-    Record<string, (setup: ProtocolSetup, duration: Micros) => boolean>
-  >;
   readonly heartbeat: (setup: ProtocolSetup) => Micros;
   /**
    * Upper bounds on the number of messages per heartbeat and per request, used to reject overly busy scenarios. The

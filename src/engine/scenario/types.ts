@@ -11,7 +11,7 @@ import type { KeySettings } from './key-schema.ts';
 
 export type { KeySettings, LatencySpec, ConsistencyLevelName, Mode };
 
-/** Incremented whenever an engine change alters the outcome of an existing run. See revisions.ts. */
+/** Raised whenever the outcome of an existing run changes. See "Raising the revision" in ../README.md. */
 export const ENGINE_REVISION = 9;
 
 /**

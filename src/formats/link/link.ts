@@ -52,8 +52,6 @@ export interface LinkContent {
   readonly savedTunableSettings?: Run['settings'];
   /** Set if the link was opened only up to a limit. Not stored in the URL. */
   readonly isCutShort?: true;
-  /** Set if a run in the share link was migrated from an earlier engine revision. Not stored in the URL. */
-  readonly migrated?: true;
 }
 
 export const LINK_DEFAULTS: Omit<LinkContent, 'run' | 'playhead'> = {

@@ -40,7 +40,7 @@ export interface PackedRun {
 /** What reading the runs of one link may do, and what it has found. */
 export interface RunReport {
   readonly cutsShort: boolean;
-  readonly found: { migrated?: true; isCutShort?: true };
+  readonly found: { isCutShort?: true };
 }
 
 /** Cache of resolved scenarios, keyed by content because runs from the worker are new objects each time. */
@@ -134,7 +134,7 @@ export function readRun(
   prefix: readonly Intervention[] = [],
   validated?: Run['scenario'],
 ): LinkResult<Run> {
-  const bare = readBare(packed, report, validated);
+  const bare = readBare(packed, validated);
   if (!bare.ok) return bare;
   const scenario = scenarioOf(bare.value);
   if (!scenario.ok) return scenario;
@@ -166,11 +166,7 @@ function checked({ scenario, ...rest }: Run): LinkResult<Run> {
 }
 
 /** Decodes a share link's run except for its interventions. Decoding those needs the resolved scenario. */
-function readBare(
-  packed: PackedRun,
-  report: RunReport,
-  validated?: Run['scenario'],
-): LinkResult<Run> {
+function readBare(packed: PackedRun, validated?: Run['scenario']): LinkResult<Run> {
   let { scenario } = packed;
   if (typeof scenario === 'number') {
     const id = scenario;
@@ -197,7 +193,6 @@ function readBare(
     engineRevision: packed.engineRevision,
   };
   const whole = migratedRun(written);
-  if (whole !== written) report.found.migrated = true;
   const { scenario: _, ...rest } = whole;
   const run = validated === undefined ? parseRun(whole) : parseRunOf(validated, rest);
   return run.ok ? run : refusedRun(run.problem);

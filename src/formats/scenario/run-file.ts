@@ -36,8 +36,6 @@ export interface RunFile {
   readonly json: ResolvedJson;
   /** True if the file gives the scenario's field at `path` as a number without a unit. */
   readonly lacksUnit: (path: string) => boolean;
-  /** Set if the run was migrated from an earlier engine revision. */
-  readonly migrated?: true;
 }
 
 export type ReadRunFile =
@@ -73,8 +71,7 @@ export function readRunFile(text: string): ReadRunFile {
     const carried = carriedProblems(run.value, isRun(json) ? 'scenario.system' : 'system');
     if (carried.length > 0) return refusal(json, carried);
     const file: RunFile = { run: withPlainTimes(run.value), playhead, json, lacksUnit };
-    const isMigrated = migratedRun(json.value) !== json.value;
-    return { ok: true, file: isMigrated ? { ...file, migrated: true } : file };
+    return { ok: true, file };
   }
   const others = problemsIn(json).filter(({ path }) => path !== run.problem.path);
   return refusal(json, [run.problem, ...others]);

@@ -1,4 +1,4 @@
-import { en as revisions } from '../revisions/en.ts';
+import { moment } from '../format.ts';
 
 /** Ends an error message with the suggestion `suggestedValue`, or with a full stop if that is ''. */
 const isIt = ({ suggestedValue }: { readonly suggestedValue: string }): string =>
@@ -308,7 +308,17 @@ export const en = {
       `“${p.interventionKind}” at ${p.time} stopped the service: ${p.hosts} went down or out of reach before the change was complete, and the new voters have no quorum. The former voters are healthy, but Raft cannot safely go back to them. Bring ${p.hosts} back, or force a takeover.`,
   },
   moreWarnings: (p: { warningCount: string }) => `Other such warnings: ${p.warningCount}.`,
-  revisions,
+  olderEngine: 'The engine has changed since this run was made, so its figures may differ.',
+  newerEngine: {
+    made: 'Made with a newer engine.',
+    same: 'Here it runs exactly as it did.',
+    /** Each is the first violation's time in microseconds, or null if there is none. */
+    replayed: (p: { violationAt: number | null; originalViolationAt: number | null }) =>
+      `Replayed here: ${p.violationAt === null ? 'no violation' : `first violation at ${moment(p.violationAt)}`}` +
+      (p.violationAt === null && p.originalViolationAt === null
+        ? ', as before.'
+        : ` (was ${p.originalViolationAt === null ? 'none' : moment(p.originalViolationAt)}).`),
+  },
   'not-a-link': 'It does not look like a link of ours.',
   'unknown-version': 'It was made by a newer version of this page.',
   damaged: 'It arrived damaged or cut short.',

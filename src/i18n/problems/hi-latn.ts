@@ -1,4 +1,4 @@
-import { hiLatn as revisions } from '../revisions/hi-latn.ts';
+import { moment } from '../format.ts';
 import type { ProblemMessages } from './en.ts';
 
 const isIt = ({ suggestedValue }: { readonly suggestedValue: string }): string =>
@@ -271,7 +271,17 @@ export const hiLatn: ProblemMessages = {
       `${p.time} par “${p.interventionKind}” se service ruk gayi: change poora hone se pehle ${p.hosts} se sampark toot gaya, aur naye voters ka quorum nahi banta. Purane voters theek hain, par un par lautna Raft mein safe nahi hai. ${p.hosts} ko phir se jodiye, ya takeover kijiye.`,
   },
   moreWarnings: (p) => `Aisi aur warnings: ${p.warningCount}.`,
-  revisions,
+  olderEngine:
+    'Yeh run banne ke baad engine badal gaya hai, isliye iske numbers alag aa sakte hain.',
+  newerEngine: {
+    made: 'Yeh run naye engine se bana tha.',
+    same: 'Yahan bhi bilkul waisa hi chala.',
+    replayed: (p) =>
+      `Yahan dobara chalane par: ${p.violationAt === null ? 'koi violation nahi' : `pehla violation ${moment(p.violationAt)} par`}` +
+      (p.violationAt === null && p.originalViolationAt === null
+        ? ', pehle bhi nahi tha.'
+        : ` (pehle ${p.originalViolationAt === null ? 'koi nahi' : `${moment(p.originalViolationAt)} par`} tha).`),
+  },
   'not-a-link': 'Yeh hamara link nahi lagta.',
   'unknown-version': 'Yeh is page ke naye version se bana hai.',
   damaged: 'Yeh kharab ya adhoora pahuncha hai.',

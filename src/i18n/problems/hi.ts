@@ -1,4 +1,4 @@
-import { hi as revisions } from '../revisions/hi.ts';
+import { moment } from '../format.ts';
 import type { ProblemMessages } from './en.ts';
 
 const isIt = ({ suggestedValue }: { readonly suggestedValue: string }): string =>
@@ -258,7 +258,16 @@ export const hi: ProblemMessages = {
       `${p.time} पर “${p.interventionKind}” से सर्विस रुक गई: बदलाव पूरा होने से पहले ${p.hosts} से संपर्क टूट गया, और नए voter quorum नहीं बना पाते। पुराने voter ठीक हैं, पर उन पर लौटना Raft में सुरक्षित नहीं है। ${p.hosts} को वापस लाइए, या takeover कीजिए।`,
   },
   moreWarnings: (p) => `ऐसी और चेतावनियाँ: ${p.warningCount}।`,
-  revisions,
+  olderEngine: 'यह रन बनने के बाद इंजन बदल गया है, इसलिए इसके आँकड़े अलग आ सकते हैं।',
+  newerEngine: {
+    made: 'यह रन नए इंजन से बना था।',
+    same: 'यहाँ भी बिल्कुल वैसा ही चला।',
+    replayed: (p) =>
+      `यहाँ दोबारा चलाने पर: ${p.violationAt === null ? 'कोई violation नहीं' : `पहला violation ${moment(p.violationAt)} पर`}` +
+      (p.violationAt === null && p.originalViolationAt === null
+        ? ', पहले भी नहीं था।'
+        : ` (पहले ${p.originalViolationAt === null ? 'कोई नहीं' : `${moment(p.originalViolationAt)} पर`} था)।`),
+  },
   'not-a-link': 'यह हमारा लिंक नहीं लगता।',
   'unknown-version': 'यह इस पेज के नए version से बना है।',
   damaged: 'यह ख़राब या अधूरा पहुँचा है।',

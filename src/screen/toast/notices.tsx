@@ -9,6 +9,7 @@ import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { useMoment } from '../../views/proof/use-moment.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { noticeText } from '../../wording/notice-text.ts';
+import { ChangelogLink } from '../navigation/manual-link.tsx';
 import { positionToast } from './position-toast.ts';
 import { useLazyNotice } from './use-lazy-notice.ts';
 import { announced } from '../../kit/announced.ts';
@@ -157,6 +158,8 @@ function NoticeAction({ notice }: { readonly notice: Notice }) {
           {words.buttons.cutForMe}
         </button>
       );
+    case 'changelog':
+      return <ChangelogLink className="toast-action" />;
     case undefined:
       return null;
   }

@@ -58,7 +58,8 @@ function useInterventionNotice(notice: Notice | null): LazyText {
 const OPENED: ReadonlySet<Notice['key']> = new Set([
   'link',
   'file',
-  'otherRevision',
+  'olderEngine',
+  'newerEngine',
   'skipped',
   'intervention',
   'systemOmitted',

@@ -1,16 +1,15 @@
 import { describe, expect, test, vi } from 'vitest';
 import { LIMITS } from '../../../src/engine/validation/limits.ts';
-import { differencesSince, ENGINE_REVISION } from '../../../src/engine/internal.ts';
-import type { Intervention, Mode, Run } from '../../../src/engine/internal.ts';
-import type { EngineDifference } from '../../../src/engine/run/revisions.ts';
+import { ENGINE_REVISION } from '../../../src/engine/internal.ts';
+import type { Run } from '../../../src/engine/internal.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { encodeLink } from '../../../src/formats/link/link.ts';
 import { openText } from '../../../src/app/persistence/documents.ts';
-import { revisionText } from '../../../src/i18n/revisions.ts';
-import { en } from '../../../src/i18n/revisions/en.ts';
-import { readScript } from '../../engine/measure/lost-writes/script.ts';
-import { check, ISLAND, ms, pay, runOf, simulated } from '../../engine/runs.ts';
-import { RICH } from '../../formats/link/rich.ts';
+import { en as editorText } from '../../../src/i18n/editor/en.ts';
+import { en as words } from '../../../src/i18n/en.ts';
+import { en as problems } from '../../../src/i18n/problems/en.ts';
+import { openedText } from '../../../src/wording/problem-text.ts';
+import { ISLAND, ms, pay, runOf, simulated } from '../../engine/runs.ts';
 import { LARGE } from '../../worker/large.ts';
 import { openAppHarness, fragmentOf, linkOf } from '../app-harness.ts';
 import type { AppHarness } from '../app-harness.ts';
@@ -140,151 +139,45 @@ describe('opening a share link made with another revision of the simulation engi
     atRest(harness);
     return harness;
   }
-  const noticeFor = (...parameters: Parameters<typeof opened>): string => {
-    const { notice } = opened(...parameters).state();
-    return notice?.key === 'otherRevision' ? revisionText(en, notice.parameters) : '';
-  };
+  const noticeOf = (harness: AppHarness): string =>
+    openedText({ words, text: editorText, problems }, harness.state().notice!);
   const newer = ENGINE_REVISION + 1;
-  const toAp = { kind: 'switch', at: ms(2000), service: 'main', mode: 'ap' } as const;
 
-  test('a notice compares when the first violation occurs in the replay and in the sender’s original run', () => {
-    expect(noticeFor(violated, newer, ms(14_100))).toBe(
-      'Made with a newer engine. Replayed here: first violation at 2.7\u00a0s (was 14.1\u00a0s).',
-    );
-    expect(noticeFor(violated, newer, null)).toBe(
-      'Made with a newer engine. Replayed here: first violation at 2.7\u00a0s (was none).',
-    );
-    expect(noticeFor(clean, newer, ms(14_100))).toBe(
-      'Made with a newer engine. Replayed here: no violation (was 14.1\u00a0s).',
-    );
-    expect(noticeFor(clean, newer, null)).toBe(
-      'Made with a newer engine. Replayed here: no violation, as before.',
-    );
-  });
-
-  test('the app has a message to describe every known difference between engine revisions', () => {
-    const messages: Readonly<Record<EngineDifference, string>> = en.differences;
-    const all = ['cp', 'tunable'].flatMap((mode) => {
-      const dynamo = { hintWindow: ms(1000), handOffAt: 'interval' as const };
-      const services = { main: { ...mumbai.services['main']!, dynamo, mode: mode as Mode } };
-      return differencesSince(1, { ...RICH, services }, []);
-    });
-    const alone = { ...mumbai.services['main']!, hosts: ['worli'] };
-    all.push(...differencesSince(1, { ...mumbai, services: { main: alone } }, []));
-    const keys = { wallet: { kind: 'ledger', join: 'merge', limit: 'share' } } as const;
-    const merging = {
-      ...mumbai.services['main']!,
-      mode: 'ap',
-      keys,
-      dynamo: { stamp: 'client' },
-    } as const;
-    const many = Array.from({ length: 1001 }, (_, i) => pay(ms(i), 'asha', 1));
-    all.push(...differencesSince(4, { ...RICH, services: { main: merging } }, many));
-    const payments = { ...alone, keys: { wallet: { kind: 'two-phase' } } } as const;
-    const raft = { stickyLeader: true, breaker: { after: 1, pause: ms(1000) } };
-    const bare = { ...alone, mode: 'ap', dynamo: { bareClock: true } } as const;
-    all.push(
-      ...differencesSince(4, { ...mumbai, services: { main: { ...payments, raft }, bare } }, []),
-    );
-    all.push(...differencesSince(4, mumbai, [toAp]));
-    const few = { main: { ...mumbai.services['main']!, dynamo: { n: 3 } } };
-    all.push(...differencesSince(8, { ...mumbai, services: few }, [toAp, toAp]));
-    const retrying = { ...mumbai, clients: mumbai.clients.map((one) => ({ ...one, retries: 1 })) };
-    all.push(
-      ...differencesSince(8, retrying, [{ kind: 'takeover', at: 1, service: 'main', host: 'bkc' }]),
-    );
-    all.push(
-      ...differencesSince(6, mumbai, [
-        { kind: 'takeover', at: 1, service: 'main', host: 'bkc' },
-        toAp,
-      ]),
-    );
-    const acts: Intervention[] = [
-      pay(1, 'asha', 1),
-      check(2, 'ravi'),
-      { kind: 'crash', at: 3, host: 'bkc' },
-    ];
-    for (const change of [
-      { mode: 'longest-chain' as const },
-      { mode: 'tunable' as const, dynamo: { partialAccept: 'unknown' as const } },
-      { hosts: ['worli'], raft: { age: true } },
-    ]) {
-      const main = { ...mumbai.services['main']!, ...change };
-      all.push(...differencesSince(5, { ...mumbai, services: { main } }, acts));
-    }
-    expect(differencesSince(4, mumbai, many)).toEqual([]);
-    expect(new Set([...all, 'late-hint-loss', 'retracted-loss', 'seen-before-switch'])).toEqual(
-      new Set(Object.keys(messages)),
-    );
-  });
-
-  test('a run of revision 5 that loses a write after a late hint opens with a notice that says so', () => {
-    const run = { ...readScript('late-hint.txt').run, engineRevision: 5 };
-    const harness = openAppHarness({ fragment: fragmentOf({ run, playhead: ms(30_000) }) });
-    atRest(harness);
-    expect(harness.state().notice).toMatchObject({ parameters: { differences: 'late-hint-loss' } });
-  });
-
-  test('a run of revision 5 that no change affects opens without a notice', () => {
-    const harness = openAppHarness({});
-    const link = { playhead: ms(3500), prefixHash: simulated(clean, ms(3500)).prefixHash() };
-    harness.app.actions.openLink(fragmentOf({ run: { ...clean, engineRevision: 5 }, ...link }));
-    atRest(harness);
-    expect(harness.state().summary.prefixHash).toBe(link.prefixHash);
-    expect(harness.state().notice).toBeNull();
-  });
-
-  test('a change that may show only after the link’s moment is named although the hashes match', () => {
-    expect(revisionText(en, { same: 1, unfinished: 1, differences: 'transaction-relay' })).toMatch(
-      /Up to this moment it runs as it did\. New since then: longest-chain replicas relay/,
-    );
-  });
-
-  test('lists only the engine changes that affect this run', () => {
-    const storm = { kind: 'storm', at: ms(1700), fibres: ISLAND, duration: ms(500) } as const;
-    const quorums = runOf({ mode: 'tunable', interventions: [storm, ...interventions] });
-    expect(noticeFor(quorums, 2, null)).toMatch(
-      /^Made with an older engine\. Replayed here: .* New since then: reads ask the nearest replicas; read repair finishes before a read is answered; a message that a cable loses is retransmitted\.$/,
-    );
-    expect(noticeFor(clean, 2, null)).toBe(
-      'Made with an older engine. Replayed here: no violation, as before.',
-    );
-  });
-
-  test('the app says that the run is identical if its trace hash matches the one in the share link', () => {
-    const harness = openAppHarness({});
-    const simulation = simulated(clean, ms(3500));
-    const link = { playhead: ms(3500), prefixHash: simulation.prefixHash() };
-    harness.app.actions.openLink(fragmentOf({ run: { ...clean, engineRevision: 2 }, ...link }));
-    atRest(harness);
-    const { notice } = harness.state();
-    expect(notice && revisionText(en, notice.parameters)).toBe(
-      'Made with an older engine. Here it runs exactly as it did.',
-    );
-  });
-
-  test('a change to a measure is listed even if the run is identical, and other changes are not', () => {
-    const storm = { kind: 'storm', at: ms(1700), fibres: ISLAND, duration: ms(500) } as const;
-    const differences = differencesSince(2, mumbai, [storm, toAp]);
-    expect(differences).toContain('sent-again');
-    expect(revisionText(en, { same: 1, differences: differences.join(' ') })).toBe(
-      `Made with an older engine. Here it runs exactly as it did. New since then: ${en.differences['same-value']}.`,
+  test.each([
+    [violated, ms(14_100), 'first violation at 2.7\u00a0s (was 14.1\u00a0s).'],
+    [violated, null, 'first violation at 2.7\u00a0s (was none).'],
+    [clean, ms(14_100), 'no violation (was 14.1\u00a0s).'],
+    [clean, null, 'no violation, as before.'],
+  ])('the notice for a newer engine compares the first violations: case %#', (run, was, text) => {
+    expect(noticeOf(opened(run, newer, was))).toBe(
+      `Made with a newer engine. Replayed here: ${text}`,
     );
   });
 
   test.each([
-    { id: 'same', isListed: true },
-    { id: 'new', isListed: false },
-  ] as const)(
-    'for a moved client whose service retries with id $id, the convergence change is listed: $isListed',
-    ({ id, isListed }) => {
-      const retry = { backoff: [ms(1000)], id };
-      const main = { ...mumbai.services['main']!, mode: 'ap', retry } as const;
-      const move = { kind: 'move', at: ms(2500), client: 'asha', host: 'bkc' } as const;
-      const differences = differencesSince(4, { ...mumbai, services: { main } }, [move]);
-      expect(differences.includes('same-value')).toBe(isListed);
-    },
-  );
+    [newer, 'Made with a newer engine. Here it runs exactly as it did.'],
+    // The hash does not cover measures, which may have changed.
+    [ENGINE_REVISION - 1, problems.olderEngine],
+  ])('a link of revision %i has a notice although its hash matches', (engineRevision, text) => {
+    const link = { playhead: ms(3500), prefixHash: simulated(clean, ms(3500)).prefixHash() };
+    const harness = openAppHarness({
+      fragment: fragmentOf({ run: { ...clean, engineRevision }, ...link }),
+    });
+    atRest(harness);
+    expect(noticeOf(harness)).toBe(text);
+  });
+
+  test('a file of an older engine has the notice, and keeps its own warning', () => {
+    const harness = freePlay();
+    const file = JSON.stringify({ ...clean, engineRevision: 2 });
+    const noticeFor = (text: string): string => {
+      harness.app.actions.openFile(text);
+      harness.until(({ notice }) => notice?.key === 'olderEngine');
+      return noticeOf(harness);
+    };
+    expect(noticeFor(file)).toBe(problems.olderEngine);
+    expect(noticeFor(file.replace('{', '{"seed":99,'))).toMatch(/may differ\. .*seed/);
+  });
 
   test('the opened run, and any link shared from it, is stamped with the current engine revision', () => {
     const harness = opened(violated, newer, null);

@@ -8,7 +8,7 @@ import { LINK_LENGTH_MAX } from '../../../src/formats/link/link.ts';
 import { en as editor } from '../../../src/i18n/editor/en.ts';
 import { en as problems } from '../../../src/i18n/problems/en.ts';
 import { fragmentOf } from '../../app/app-harness.ts';
-import { ISLAND, pay, runOf, simulated } from '../../engine/runs.ts';
+import { ISLAND, pay, runOf } from '../../engine/runs.ts';
 import { anyOf } from '../../on-screen.ts';
 import { renderAt, renderRun } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
@@ -162,18 +162,13 @@ it('a file that can be corrected opens in the editor, which names the field and 
   expect(ui.state().run).toEqual(run);
 });
 
-it('a link from a newer engine says when its first violation was, and when it is here', async () => {
-  const run = { ...RUN, engineRevision: ENGINE_REVISION + 1 };
-  const originalViolationAt = 3_100_000;
-  const ui = await renderAt(
-    `#${fragmentOf({ run, playhead: MOMENT, prefixHash: 1, firstContradiction: originalViolationAt })}`,
-  );
-  const violationAt = simulated(RUN, MOMENT).measures().violations[0]!.time;
-  const { made, replayed } = problems.revisions;
-  await expectToast(
-    ui,
-    made({ isNewerEngine: true }),
-    replayed({ violationAt, originalViolationAt }),
+it('a link from an older engine says that figures may differ, and leads to the changelog', async () => {
+  const run = { ...RUN, engineRevision: ENGINE_REVISION - 1 };
+  const ui = await renderAt(`#${fragmentOf({ run, playhead: MOMENT })}`);
+  await expectToast(ui, problems.olderEngine);
+  expect(screen.getByRole('link', { name: 'What changed' })).toHaveAttribute(
+    'href',
+    'manual/changelog.html#changes-in-results',
   );
 });
 

@@ -11,11 +11,8 @@ import { DICTIONARY_1 } from '../../../src/formats/link/dictionary.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
 import { openStored } from '../../../src/app/saved-runs/stored-run.ts';
 import { CLI_WORDS } from '../../../src/i18n/cli/index.ts';
-import { revisionText } from '../../../src/i18n/revisions.ts';
-import { en } from '../../../src/i18n/revisions/en.ts';
 import { runOf } from '../../engine/runs.ts';
 import { triangle } from '../../engine/small.ts';
-import { openAppHarness } from '../../app/app-harness.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -67,7 +64,7 @@ test.each<[string, Partial<Run>, object]>([
     const [link, file] = [decodeLink(asLink(run)), readRunFile(JSON.stringify(run))];
     const stored = openSaved(run);
     for (const opened of [link.ok && link.value, file.ok && file.file, stored]) {
-      expect(opened && [opened.migrated, stockOf(opened.run)]).toEqual([true, stock]);
+      expect(opened && stockOf(opened.run)).toEqual(stock);
     }
     const fresh = { ...run, engineRevision: ENGINE_REVISION };
     expect([decodeLink(asLink(fresh)).ok, openSaved(fresh)]).toEqual([false, null]);
@@ -81,30 +78,18 @@ test('a scenario file with an outdated setting fails validation instead of being
 test('a run from an older engine is left unchanged if it needs no migration', () => {
   const run = old({ scenario: COUNTER });
   const link = decodeLink(asLink(run));
-  expect(link.ok && [link.value.migrated, link.value.run.settings]).toEqual([undefined, []]);
+  expect(link.ok && link.value.run.settings).toEqual([]);
   expect(link.ok && link.value.run.scenario).toEqual(COUNTER);
 });
 
 test('a share link from an older engine has its side-by-side comparison runs migrated too', () => {
   const compared = [[0, 0, 0, [[`${STOCK}.kind`, 'shares']]]];
   const link = decodeLink(linkOf([COUNTER, 0, 0, 1, 0, 0, 4, 0, 0, 0, compared]));
-  const { migrated, comparedRuns = [] } = link.ok ? link.value : {};
-  expect([migrated, comparedRuns.map(stockOf)]).toEqual([true, [MERGED]]);
+  const { comparedRuns = [] } = link.ok ? link.value : {};
+  expect(comparedRuns.map(stockOf)).toEqual([MERGED]);
 });
 
-test.each([
-  ['share link', 'openLink', RELEASED],
-  ['run file', 'openFile', JSON.stringify(old({ scenario: SHARES }))],
-] as const)('opening a %s from an older engine shows a migration notice', (_, open, text) => {
-  const harness = openAppHarness({});
-  harness.app.actions.skipOpening();
-  harness.frame();
-  harness.app.actions[open](text);
-  harness.until(({ notice }) => notice?.key === 'otherRevision');
-  expect(revisionText(en, harness.state().notice!.parameters)).toContain(en.migrated);
-});
-
-test('the `simulate` command warns that a share link or run file from an older engine was migrated', async () => {
+test('the `simulate` command migrates a share link or run file from an older engine, and warns that figures may differ', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'cap-migrated-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'run.json');
@@ -112,8 +97,6 @@ test('the `simulate` command warns that a share link or run file from an older e
   for (const what of [RELEASED, file]) {
     const { run, warnings } = await sourceRun(what, CLI_WORDS.en);
     expect(resolveScenario(run).ok).toBe(true);
-    expect(warnings.map(({ text }) => text)).toEqual([
-      `Made with an older engine. ${en.migrated} New since then: ${en.differences['limits-fail']}.`,
-    ]);
+    expect(warnings.map(({ text }) => text)).toEqual([CLI_WORDS.en.problems.olderEngine]);
   }
 });

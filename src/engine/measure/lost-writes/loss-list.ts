@@ -9,7 +9,7 @@ import type { Key, OperationId, Request, VersionId } from '../../model.ts';
 import type { LostWrite } from '../measures.ts';
 
 export class LossList {
-  retractions = 0;
+  private retractions = 0;
   private reported = new ChunkedList<LostWrite>();
   private firstReports = new ChunkedList<LostWrite>();
   private retractedAfterReport = new ByOperation<true>();
@@ -26,10 +26,6 @@ export class LossList {
 
   get hasEverHadLoss(): boolean {
     return this.reported.length + this.unreported.length > 0;
-  }
-
-  get pending(): number {
-    return this.unreported.filter(({ loss }) => this.stands(loss)).length;
   }
 
   get current(): readonly LostWrite[] {

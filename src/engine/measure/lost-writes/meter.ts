@@ -40,7 +40,6 @@ export class LostWrites {
   private switches = new ModeSwitches();
   /** Lost writes that a late hint put back on a replica, where they may be all that keeps their ancestors. */
   private restored = new ByOperation<true>();
-  private afterLateHint = new ByOperation<true>();
   /** For each write that has reached a coordinator: whether it did so more than once. */
   private retried = new ByOperation<boolean>();
 
@@ -56,7 +55,6 @@ export class LostWrites {
     copy.stamps = this.stamps.clone();
     copy.switches = this.switches.clone();
     copy.restored = this.restored.clone();
-    copy.afterLateHint = this.afterLateHint.clone();
     copy.retried = this.retried.clone();
     return copy;
   }
@@ -272,7 +270,7 @@ export class LostWrites {
     if (verdict === 'kept') return;
     meterAssertions.active?.losing(this, evidence.watched, write);
     const loss = describeLoss(write, now, evidence, this.switches.timeOf(write.service), causes);
-    this.losses.add(this.afterLateHint.get(write.id) ? { ...loss, afterLateHint: true } : loss);
+    this.losses.add(loss);
   }
 
   /** The version under which the ancestry knows a stored value. A retry that read something else gets a new one. */
@@ -314,7 +312,6 @@ export class LostWrites {
       if (seen.has(v) || !write || (isLost && !wasRestored) || holdings.includeAttempt(write, v))
         continue;
       seen.add(v);
-      if (wasRestored && !suspects.has(id, write.op.key)) this.afterLateHint.set(id, true);
       if (!isLost && this.canBeLost(write)) suspects.add(id, write.op.key);
       ahead.push(...holdings.ancestry.parentsOf(v));
     }

@@ -4,7 +4,6 @@ import { ageHere, tracksStaleness } from './staleness-bounds.ts';
 import { dynamoProtocol as protocol } from './dynamo.ts';
 import { inherit } from './inherit.ts';
 import { inspectDynamo } from './inspect.ts';
-import type { ConsistencyLevel } from './levels.ts';
 import { merges } from './crdt-versions.ts';
 import { DYNAMO_MODES } from './modes.ts';
 import { DYNAMO_UPSTREAM_DEFAULTS } from './upstream-defaults.ts';
@@ -43,32 +42,6 @@ function ownersOf(setup: ProtocolSetup, key: string): readonly number[] {
   return everywhere ? [...setup.hosts.keys()] : walkUnder(resolveDynamoConfig(setup), key).owners;
 }
 
-/** True if some reads or writes go only to the nearest remote replicas, instead of to all. */
-function picksNearestReplicas(setup: ProtocolSetup): boolean {
-  const { n, perRegion, readFanout, writeFanout, read, write, outside } =
-    resolveDynamoConfig(setup);
-  const atHome = n === setup.hosts.length && perRegion === null && outside.length === 0;
-  const isOne = (level: ConsistencyLevel): boolean => ['ONE', 'LOCAL_ONE', 1].includes(level);
-  const some = [
-    ...(readFanout === 'quorum' ? [read] : []),
-    ...(writeFanout === 'quorum' ? [write] : []),
-  ];
-  return some.some((level) => !atHome || !isOne(level));
-}
-
-const corrected: ProtocolRecord['corrected'] = {
-  'nearest-copies': picksNearestReplicas,
-  'kept-notes': ({ settings }, duration) =>
-    ((settings as DynamoScenarioSettings).hintWindow ?? Infinity) < duration,
-  'notes-in-turn': ({ settings }) => (settings as DynamoScenarioSettings).handOffAt === 'interval',
-  'paxos-contention': ({ settings }) =>
-    (settings as DynamoScenarioSettings).partialAccept === 'unknown',
-  'bare-clock': ({ settings }) => {
-    const { bareClock, stamp } = settings as DynamoScenarioSettings;
-    return bareClock === true && stamp !== 'client';
-  },
-};
-
 export const dynamo = {
   name: protocol.name,
   agreesBy: protocol.agreesBy,
@@ -76,7 +49,6 @@ export const dynamo = {
   settings: dynamoSettingsSchema,
   check: checkDynamo,
   originals: DYNAMO_UPSTREAM_DEFAULTS,
-  corrected,
   build: (setup) => {
     const config = resolveDynamoConfig(setup);
     const syncInterval = resolveSyncInterval(setup);

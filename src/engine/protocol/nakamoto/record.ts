@@ -96,7 +96,6 @@ export const nakamoto = {
       : unknown('service-host', unknownHost, `${service}.nakamoto.hashPower.${unknownHost}`);
   },
   originals: [],
-  corrected: { 'transaction-relay': ({ hosts }) => hosts.length > 1 },
   build: (setup) => ({ protocol, configs: configsOf(setup), syncInterval: 0 }),
   inside: (state) => inspect(state as NakamotoState),
   blocks: (state) => blocksOf(state as NakamotoState),

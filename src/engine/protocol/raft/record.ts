@@ -96,14 +96,6 @@ export const raft = {
   settings: raftSettingsSchema,
   check: checkRaft,
   originals: RAFT_UPSTREAM_DEFAULTS,
-  corrected: {
-    'like-etcd': (setup) => {
-      const { stickyLeader, diskStallsLeader, requestTimeout } = resolveRaftConfig(setup);
-      return stickyLeader || diskStallsLeader || requestTimeout > 0;
-    },
-    'sole-voter-age': ({ settings }) => statesAge(settings),
-    'one-trial': (setup) => resolveRaftConfig(setup).breaker !== undefined,
-  },
   age: statedAge,
   readsAlone: (setup) => resolveRaftConfig(setup).reads === 'local',
   heartbeat: (setup) => resolveRaftConfig(setup).heartbeat,

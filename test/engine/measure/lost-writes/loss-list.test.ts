@@ -18,8 +18,8 @@ test('a loss is pending until an update of its key ends, in each clone separatel
   const losses = lostDuringUpdateOf('wallet');
   const copy = losses.clone();
   losses.onEnded(UPDATE);
-  expect([losses.pending, losses.current]).toEqual([0, [lossAt(1)]]);
-  expect([copy.pending, copy.current]).toEqual([1, []]);
+  expect(losses.current).toEqual([lossAt(1)]);
+  expect(copy.current).toEqual([]);
 });
 
 test.each([
@@ -30,7 +30,7 @@ test.each([
   (_, key, loggedAt) => {
     const original = lostDuringUpdateOf(key);
     original.retract(WRITE);
-    expect([original.pending, original.current]).toEqual([0, []]);
+    expect(original.current).toEqual([]);
     const losses = original.clone();
     losses.add(lossAt(2));
     losses.onEnded(UPDATE);

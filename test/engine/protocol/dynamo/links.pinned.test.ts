@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../../../src/engine/run/create.ts';
 import { parseRun } from '../../../../src/engine/scenario/schema.ts';
+import { ENGINE_REVISION } from '../../../../src/engine/scenario/types.ts';
 import { LINK_DEFAULTS, decodeLink, encodeLink } from '../../../../src/formats/link/link.ts';
 import { HALF_DONE_WRITE } from '../../../../src/features/what-if/quorums/pinned.ts';
 
@@ -14,7 +15,7 @@ const SOON = 250_000;
 
 test('the share link that demonstrates a partial write opens its run shortly before the first violation', () => {
   const text = readFileSync(new URL('half-done-write.json', import.meta.url), 'utf8');
-  const run = parseRun(JSON.parse(text));
+  const run = parseRun({ ...JSON.parse(text), engineRevision: ENGINE_REVISION });
   if (!run.ok) throw new Error(`${run.problem.kind} at ${run.problem.path}`);
   expect(run.value.scenario).toMatchObject({ name: 'half-done-write' });
   const simulation = createSimulation(run.value);

@@ -1,14 +1,7 @@
-/** The protocol changes of engine revision 6, and the old runs that name them. */
 import { describe, expect, test } from 'vitest';
-import { revisionWarnings } from '../../../../src/cli/revision-warnings.ts';
-import { replayedDifferences } from '../../../../src/engine/internal.ts';
 import type { Intervention, ServiceSettings, Simulation } from '../../../../src/engine/internal.ts';
-import { CLI_WORDS } from '../../../../src/i18n/cli/index.ts';
 import { ms, outage, outcomes, simulated } from '../../runs.ts';
 import { changes, HOSTS, isolation, pays, reads, triangle } from '../../small.ts';
-
-const differences = ({ scenario, run }: Simulation) =>
-  replayedDifferences({ ...run, engineRevision: 5 }, scenario, 0);
 
 describe('transaction relay', () => {
   const scenario = triangle({
@@ -24,10 +17,6 @@ describe('transaction relay', () => {
     const simulation = simulated({ scenario, interventions: [...faults, pays(1000, 'north', 7)] });
     expect(outcomes(simulation)).toEqual(['ok']);
     expect(HOSTS.map((_, slot) => simulation.held(slot, 'stock')?.data)).toEqual([893, 893, 893]);
-    const saved = { run: { ...simulation.run, engineRevision: 5 }, playhead: null };
-    expect(revisionWarnings(saved, CLI_WORDS.en)).toEqual([
-      expect.stringContaining('relay and rebroadcast'),
-    ]);
   });
 
   test('a declined double spend leaves every mempool, so a later deposit does not revive it', () => {
@@ -37,7 +26,6 @@ describe('transaction relay', () => {
       interventions: [pays(1000, 'north', 600), pays(1000, 'east', 600), deposit],
     });
     expect(simulation.held(2, 'stock')?.data).toBe(1200);
-    expect(differences(simulation)).toEqual([]);
   });
 
   test('Tendermint decides a payment of a replica that reaches only one other', () => {
@@ -73,8 +61,7 @@ describe('Paxos under contention', () => {
     notes.filter(({ note }) => note.kind === kind && Reflect.get(note, 'operation') === id);
 
   test('by default every request is answered', () => {
-    const { simulation, unknown } = contended({});
-    expect([unknown, differences(simulation)]).toEqual([[], []]);
+    expect(contended({}).unknown).toEqual([]);
   });
 
   test('as shipped, a loser waits at most 99 ms, and tries no ballot after 1 s', () => {
@@ -94,7 +81,6 @@ describe('Paxos under contention', () => {
     for (const { id } of unknown)
       expect(notesOf(simulation, id, 'paxos-lost').at(-1)?.note).toMatchObject({ isPartial: true });
     expect(simulation.measures().violations).toHaveLength(0);
-    expect(differences(simulation)).toEqual(['paxos-contention']);
   });
 });
 
@@ -121,15 +107,11 @@ describe('the age of a leader’s data', () => {
       { reply: { outcome: 'ok', age: 0 } },
       { why: 'too-old' },
     ]);
-    // This takeover is beside a leader, which revision 9 measures differently.
-    const more = acts[0]?.kind === 'takeover' ? ['led-throughout'] : [];
-    expect(differences(simulation)).toEqual(['sole-voter-age', ...more]);
   });
 
   test('grows again once there is a second voter', () => {
     expect(
       outcomes(read(['north'], { kind: 'members', ...change, hosts: ['north', 'east'] })),
     ).toEqual(['failed', 'failed']);
-    expect(differences(read(HOSTS))).toEqual([]);
   });
 });

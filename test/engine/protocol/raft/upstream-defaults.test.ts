@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { differencesSince, resolveScenario } from '../../../../src/engine/internal.ts';
 import type { Intervention, Scenario } from '../../../../src/engine/internal.ts';
 import type { RaftScenarioSettings } from '../../../../src/engine/protocol/raft/settings-schema.ts';
-import { ms, runOf } from '../../runs.ts';
+import { ms } from '../../runs.ts';
 import { changes, isolation, pays, reads, reported, triangle } from '../../small.ts';
 
 const SHIPPED = { settings: [{ path: 'asShipped', value: true }] };
@@ -89,9 +88,6 @@ test('with Cassandra’s defaults, a later write from a coordinator with a slow 
   ];
   const last = (more = {}) => reported(scenario, acts, more).simulation.history.at(-1)!.seen!.data;
   expect([last(SHIPPED), last()]).toEqual([1, 2]);
-  const shipped = resolveScenario(runOf({ scenario, ...SHIPPED }));
-  expect(shipped.ok && differencesSince(4, shipped.value, acts)).toEqual(['bare-clock']);
-  expect(differencesSince(4, scenario, acts)).toEqual([]);
 });
 
 test('a local read on the minority side returns stale data, and the report blames the partition', () => {
