@@ -30,13 +30,12 @@ import { openActions } from './actions/open.ts';
 import { panelActions } from './actions/panel.ts';
 import { RunOpener } from './run-opener.ts';
 import type { SessionListener } from './run/session-ports.ts';
-import type { AppParts } from './parts.ts';
 
 const SAVE_EVERY_MS = 3000;
 const IN_ADDRESS = ['run', 'branches', 'comparedRuns', 'playing', 'ownRunId'] as const;
 
 /** The session lies below the controllers, so it reports to them through this. */
-const sessionListener = (app: AppParts): SessionListener => ({
+const sessionListener = (app: Application): SessionListener => ({
   onRefusal: (refusal) => app.interventions.onRefused(refusal),
   onIntervened: () => {
     app.ownRun.adopt();
@@ -52,7 +51,8 @@ const sessionListener = (app: AppParts): SessionListener => ({
   },
 });
 
-class Application implements AppParts {
+/** Components see only `App`. Each controller picks the parts that it uses, and can reach no others. */
+export class Application implements App {
   readonly store: StoreApi<State>;
   readonly actions: Actions;
   readonly player: Player;
@@ -68,8 +68,10 @@ class Application implements AppParts {
   readonly linkRestore: LinkRestore;
   readonly autosave: Autosave;
   readonly lazyCode: LazyCodeLoader;
+  /** Null until runs are first compared, since their code loads on demand. */
   comparisons: ComparisonRuns | null = null;
   isDrawingCut = false;
+  /** The system's setting. The opening may override it in the store while it plays hop by hop. */
   prefersReducedMotion: boolean;
   private readonly idle: IdlePause;
   private sinceSaveMs = 0;

@@ -8,21 +8,26 @@ import { nothingNotice } from './run/intervention-notices.ts';
 import type { State } from './state/state.ts';
 import type { SubmittedIntervention } from './run/result-notices.ts';
 import { isScriptOver, isInputPrompted } from './player/guided.ts';
-import type { AppParts } from './parts.ts';
+import type { Application } from './create-app.ts';
 import { playedRunOf } from './run/played.ts';
+
+type Parts = Pick<
+  Application,
+  'store' | 'session' | 'player' | 'replays' | 'comparisons' | 'lazyCode'
+>;
 
 type Request = Pick<UntimedIntervention & { kind: 'invoke' }, 'client' | 'act'>;
 
 const perMille = (where: number): number => Math.min(1000, Math.max(0, Math.round(where)));
 
 export class InterventionController {
-  private readonly app: AppParts;
+  private readonly app: Parts;
   /** The last intervention sent to the worker and not yet answered. */
   private pending: SubmittedIntervention | null = null;
   /** The payment that the user last asked to step through. It may have to wait for the worker. */
   private steppedAct: Request['act'] | null = null;
 
-  constructor(app: AppParts) {
+  constructor(app: Parts) {
     this.app = app;
   }
 

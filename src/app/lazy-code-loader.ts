@@ -1,11 +1,13 @@
 /** Runs callbacks that need the lazy-loaded code: at once if it is loaded, otherwise after the download. */
 import type { LazyCode } from './lazy-code.ts';
-import type { AppParts } from './parts.ts';
+import type { Application } from './create-app.ts';
+
+type Parts = Pick<Application, 'ports' | 'session'>;
 
 export class LazyCodeLoader {
-  private readonly app: AppParts;
+  private readonly app: Parts;
 
-  constructor(app: AppParts) {
+  constructor(app: Parts) {
     this.app = app;
   }
 

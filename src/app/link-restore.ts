@@ -7,12 +7,13 @@ import type { RunSession } from './run/session.ts';
 import type { State } from './state/state.ts';
 import { InterventionNotices } from './intervention-notices.ts';
 import { SkippedRequests } from './skipped-requests.ts';
-import type { AppParts } from './parts.ts';
+import type { Application } from './create-app.ts';
+import type { LazyCodeLoader } from './lazy-code-loader.ts';
 
 export class LinkRestore {
   private readonly store: StoreApi<State>;
   private readonly session: RunSession;
-  private readonly lazyCode: AppParts['lazyCode'];
+  private readonly lazyCode: LazyCodeLoader;
   private readonly skipped: SkippedRequests;
   private readonly interventions: InterventionNotices;
   /** The share link being opened, and the run created from it. */
@@ -20,7 +21,7 @@ export class LinkRestore {
   /** True if the run being loaded is the user's own, restored after a page reload. */
   private isReload = false;
 
-  constructor({ store, session, lazyCode }: AppParts) {
+  constructor({ store, session, lazyCode }: Pick<Application, 'store' | 'session' | 'lazyCode'>) {
     this.store = store;
     this.session = session;
     this.lazyCode = lazyCode;

@@ -9,7 +9,8 @@ import {
 import { fragmentIn } from '../formats/link/address.ts';
 import type { LinkContent } from '../formats/link/link.ts';
 import { isOwnable } from './own-run.ts';
-import type { AppParts } from './parts.ts';
+import type { Application } from './create-app.ts';
+import type { SavedRunsParts } from './saved-runs/saved-runs.ts';
 import { openFragment } from './persistence/documents.ts';
 import type { OpenResult } from './persistence/documents.ts';
 import { UNFINISHED_KEY, readRunText, writeRunText } from './persistence/saved.ts';
@@ -24,6 +25,9 @@ import type { StoredRun } from './saved-runs/stored-run.ts';
 import { hasPanel } from './state/panels.ts';
 import type { State } from './state/state.ts';
 import type { WorkItem } from './state/work.ts';
+
+export type LinkParts = SavedRunsParts &
+  Pick<Application, 'actions' | 'linkRestore' | 'replays' | 'save'>;
 
 /** Holds the received run whose banner still stands. */
 const UNREAD_KEY = 'cap-local-unread-link';
@@ -40,7 +44,11 @@ interface Arrival {
 }
 
 /** Opens what an entry of the browser's history holds. Returns false if that is nothing, or cannot be read. */
-export function openEntry(app: AppParts, fragment: string, id: number | null | undefined): boolean {
+export function openEntry(
+  app: LinkParts,
+  fragment: string,
+  id: number | null | undefined,
+): boolean {
   if (id === undefined) return fragment !== '' && followLink(app, fragment, false);
   const { tabStorage } = app;
   const stored = savedRuns(app).atEntry(fragment, id);
@@ -60,7 +68,7 @@ export function openEntry(app: AppParts, fragment: string, id: number | null | u
 }
 
 /** A link is a visit, under a banner, unless it is the very address of the user's own run. */
-function followLink(app: AppParts, fragment: string, addsEntry: boolean): boolean {
+function followLink(app: LinkParts, fragment: string, addsEntry: boolean): boolean {
   const runs = savedRuns(app);
   const own = runs.isOwnAddress(fragmentIn(fragment)) && runs.own;
   if (own && showStored(app, own, addsEntry)) return true;
@@ -73,7 +81,7 @@ function followLink(app: AppParts, fragment: string, addsEntry: boolean): boolea
 }
 
 /** A reload or Back shows the banner again, until it has been closed or its story has been left. */
-function showBanner({ linkRestore, store, ports }: AppParts): void {
+function showBanner({ linkRestore, store, ports }: LinkParts): void {
   linkRestore.markShared();
   const { sharedRun } = store.getState();
   if (!sharedRun) return;
@@ -85,13 +93,13 @@ function showBanner({ linkRestore, store, ports }: AppParts): void {
   });
 }
 
-export function dismissSharedBanner({ store, session }: AppParts, play: boolean): void {
+export function dismissSharedBanner({ store, session }: LinkParts, play: boolean): void {
   if (play) session.seek(playbackStart(store.getState()));
   store.setState({ sharedRun: null, ...(play && { playing: true }) });
 }
 
 export function openLink(
-  app: AppParts,
+  app: LinkParts,
   fragment: string,
   story?: string,
   panel?: State['panel'],
@@ -109,12 +117,12 @@ export function openLink(
 const WATCHED = 10 * SECOND;
 
 /** Says that the run is back, if the user has changed or watched it. */
-function announceReturn({ linkRestore }: AppParts, stored: StoredRun): void {
+function announceReturn({ linkRestore }: LinkParts, stored: StoredRun): void {
   if (stored.playhead >= WATCHED || isWorthKeeping(stored)) linkRestore.markRestored();
 }
 
 /** Returns to the user's own run, at its moment. Returns false if what is stored cannot be theirs. */
-export function returnToOwn(app: AppParts): boolean {
+export function returnToOwn(app: LinkParts): boolean {
   const { ownRun } = app;
   const stored = savedRuns(app).own;
   const link = stored && openStored(stored);
@@ -126,25 +134,25 @@ export function returnToOwn(app: AppParts): boolean {
 }
 
 /** Opens what the plain address stands for. Returns false if that is nothing, or cannot be read. */
-export function reopenOwn(app: AppParts): boolean {
+export function reopenOwn(app: LinkParts): boolean {
   const { own } = savedRuns(app);
   if (!own || !showStored(app, own)) return false;
   announceReturn(app, own);
   return true;
 }
 
-export function bringBack(app: AppParts): void {
+export function bringBack(app: LinkParts): void {
   app.save();
   const { earlier } = savedRuns(app);
   if (earlier && showStored(app, earlier, true)) app.linkRestore.markRestored();
 }
 
 /** Opens a run of My work. A visit that the user has changed stays a visit. */
-export function openRunItem(app: AppParts, item: WorkItem): void {
+export function openRunItem(app: LinkParts, item: WorkItem): void {
   showStored(app, runOfItem(item), true);
 }
 
-function showStored(app: AppParts, stored: StoredRun, addsEntry = false): boolean {
+function showStored(app: LinkParts, stored: StoredRun, addsEntry = false): boolean {
   const { ownRun, store, opener } = app;
   const runs = savedRuns(app);
   const { own } = runs;
@@ -176,7 +184,7 @@ function showStored(app: AppParts, stored: StoredRun, addsEntry = false): boolea
 }
 
 /** The offer stands until the user takes it, closes it or does something else. */
-export function offerUnfinishedLesson({ store, ports }: AppParts): void {
+export function offerUnfinishedLesson({ store, ports }: LinkParts): void {
   const fragment = readRunText(ports.storage, UNFINISHED_KEY);
   if (fragment === '' || store.getState().notice) return;
   const notice = { key: 'unfinished', parameters: { fragment }, action: 'continue' } as const;
@@ -192,7 +200,7 @@ const topologyName = ({ scenario }: State['run']): string | null =>
   typeof scenario === 'string' ? null : scenario.name;
 
 /** Opens a run from a file, as the user's own, and starts playing it. */
-export function openAndPlay(app: AppParts, opened: OpenResult): void {
+export function openAndPlay(app: LinkParts, opened: OpenResult): void {
   const { store, ownRun } = app;
   const shown = store.getState();
   const run = opened.ok ? opened.link.run : null;
@@ -207,14 +215,14 @@ export function openAndPlay(app: AppParts, opened: OpenResult): void {
   if (opened.ok && opened.warning) store.setState({ notice: opened.warning });
 }
 
-function open(app: AppParts, opened: OpenResult, arrival: Arrival): boolean {
+function open(app: LinkParts, opened: OpenResult, arrival: Arrival): boolean {
   app.store.setState({ notice: opened.ok ? null : opened.notice });
   if (opened.ok) openLinkValue(app, opened.link, arrival);
   return opened.ok;
 }
 
 /** A link that holds code opens only on a press. */
-function openLinkValue(app: AppParts, link: LinkContent, arrival: Arrival = {}): void {
+function openLinkValue(app: LinkParts, link: LinkContent, arrival: Arrival = {}): void {
   const { ownRun, actions, opener, store } = app;
   if (!opener.hasRun && protocolSourcesIn(link).length > 0) opener.showOwn();
   openOrHoldCode(app, link, () => {
@@ -232,7 +240,7 @@ function openLinkValue(app: AppParts, link: LinkContent, arrival: Arrival = {}):
   });
 }
 
-function showLink(app: AppParts, link: LinkContent, id: number | null, left?: State): void {
+function showLink(app: LinkParts, link: LinkContent, id: number | null, left?: State): void {
   const { store, replays, session, opener } = app;
   const savesBranch = !inOpening(store.getState());
   opener.clearStage();

@@ -4,10 +4,13 @@
  */
 import { protocolSourceOf } from '../engine/internal.ts';
 import type { LinkContent } from '../formats/link/link.ts';
-import type { AppParts } from './parts.ts';
+import type { Application } from './create-app.ts';
+import type { SavedRunsParts } from './saved-runs/saved-runs.ts';
 import { inOpening } from './player/guided.ts';
 import { isPlayground } from './state/destinations.ts';
 import type { State } from './state/state.ts';
+
+type Parts = SavedRunsParts & Pick<Application, 'autosave'>;
 
 /** A system, a user's protocol and a read-only link are always visits. */
 export const isOwnable = ({ run, lock }: Pick<LinkContent, 'run' | 'lock'>): boolean =>
@@ -24,11 +27,11 @@ export class OwnRun {
   lastShown: State | null = null;
   /** True once the user has changed a visit that cannot become their own. */
   isVisitChanged = false;
-  private readonly app: AppParts;
+  private readonly app: Parts;
   private lastId = 0;
   private isSwitching = false;
 
-  constructor(app: AppParts) {
+  constructor(app: Parts) {
     this.app = app;
     app.store.subscribe(() => {
       const state = app.store.getState();

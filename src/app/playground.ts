@@ -6,7 +6,7 @@ import { changeableOf, hasWork } from './saved-runs/stored-run.ts';
 import { isPlayground, playgroundOf } from './state/destinations.ts';
 import type { Playground } from './state/destinations.ts';
 import type { State } from './state/state.ts';
-import type { AppParts } from './parts.ts';
+import type { Application } from './create-app.ts';
 
 /**
  * Returns what carries over when the user switches maps in free play: the mode and the background traffic settings. N,
@@ -19,7 +19,7 @@ const carriedFrom = (state: State): Partial<Run> => ({
 
 /** Opens the playground. It is lazy-loaded with the link encoder, since it saves the run on screen in the browser's history. */
 export function openPlayground(
-  { store, actions, opener }: AppParts,
+  { store, actions, opener }: Pick<Application, 'store' | 'actions' | 'opener'>,
   wanted: Playground | undefined,
   panelAtPress: State['panel'],
 ): void {

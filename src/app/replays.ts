@@ -9,7 +9,20 @@ import type { LoadOptions } from './run/session-ports.ts';
 import type { State, SettingChange as Setting, Switched } from './state/state.ts';
 import type { LazyCode } from './lazy-code.ts';
 import { inOpening, isInputPrompted } from './player/guided.ts';
-import type { AppParts } from './parts.ts';
+import type { Application } from './create-app.ts';
+
+type Parts = Pick<
+  Application,
+  | 'store'
+  | 'session'
+  | 'player'
+  | 'opener'
+  | 'ownRun'
+  | 'comparisons'
+  | 'lazyCode'
+  | 'ports'
+  | 'save'
+>;
 
 /** Maximum undo depth for changes to the whole run, such as its mode, settings or seed. Each entry holds a run. */
 const MOST_CHANGES = 200;
@@ -18,7 +31,7 @@ const MOST_CHANGES = 200;
 export const isTrial = (kind?: RunChange['kind']): boolean => kind === 'numbers' || kind === 'seed';
 
 export class Replays {
-  private readonly app: AppParts;
+  private readonly app: Parts;
   /** A FIFO queue of changes to the run, such as a new mode, that must wait until the worker is free. */
   private queuedChanges: (() => void)[] = [];
   /** Incremented when the run is replaced, to discard late callbacks for the previous run. */
@@ -28,7 +41,7 @@ export class Replays {
   /** Simulates the run in other modes in the background. Undefined until its code has loaded. */
   prefetch: ModePrefetcher | undefined;
 
-  constructor(app: AppParts) {
+  constructor(app: Parts) {
     this.app = app;
   }
 

@@ -8,15 +8,18 @@ import { OPENING_SCENARIO, OPENING_SEED } from './run/first-run.ts';
 import type { State } from './state/state.ts';
 import type { LazyCode } from './lazy-code.ts';
 import { inOpening } from './player/guided.ts';
-import type { AppParts } from './parts.ts';
+import type { Application } from './create-app.ts';
+import type { LinkParts } from './open-link.ts';
+
+type Parts = LinkParts & Pick<Application, 'autosave' | 'prefersReducedMotion'>;
 
 export class RunOpener {
-  private readonly app: AppParts;
+  private readonly app: Parts;
   openingSeen: boolean;
   /** True once a run has been chosen, from saved state, a share link or a user action. */
   hasRun = false;
 
-  constructor(app: AppParts) {
+  constructor(app: Parts) {
     this.app = app;
     this.openingSeen = app.autosave.saved.openingSeen;
   }

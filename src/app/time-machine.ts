@@ -40,7 +40,7 @@ const WAITS_FOR_INTERVENTION: ReadonlySet<TimelineRequest['kind']> = new Set([
   'again',
 ]);
 
-interface Parts {
+export interface TimeMachineParts {
   readonly store: StoreApi<State>;
   readonly session: RunSession;
   readonly replays: Replays;
@@ -48,7 +48,7 @@ interface Parts {
 }
 
 export class TimeMachine {
-  private readonly ports: Parts;
+  private readonly ports: TimeMachineParts;
   /** Queue of requests to step to the next or previous event. The first is in flight. */
   private stepQueue: (TimelineRequest & { kind: 'step' })[] = [];
   /** Id of the latest request to step to another event. Replies to earlier requests are ignored. */
@@ -71,7 +71,7 @@ export class TimeMachine {
   /** The playback position at which the run was last compared with another branch, or -1 if it has not been. */
   private branchComparedAt: Micros = -1;
 
-  constructor(parts: Parts) {
+  constructor(parts: TimeMachineParts) {
     this.ports = parts;
     parts.session.onQueryResult = (found) => this.onQueryResult(found);
     parts.session.mayEndSeek = (seek, time) => this.mayEndSeek(seek, time);

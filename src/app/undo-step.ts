@@ -1,15 +1,16 @@
 /** Shows the run that an undo or a redo leads to. Lazy-loaded. */
-import type { AppParts } from './parts.ts';
+import type { Application } from './create-app.ts';
 import { isTrial } from './replays.ts';
 import { UNSHARED_RUN_STATE } from './run/initial.ts';
 import type { UndoStep } from './state/changes.ts';
 import type { State } from './state/state.ts';
 
+type Parts = Pick<Application, 'store' | 'session' | 'player' | 'ownRun' | 'save'>;
+
 export function applyUndoStep(
-  app: AppParts,
+  { store, session, player, ownRun, save }: Parts,
   { targetVersion, changes: undoHistory, change }: UndoStep,
 ): void {
-  const { store, session, player, ownRun, save } = app;
   const { run, playhead, playedUntil, undone, savedTunableSettings } = targetVersion;
   const load = (branches?: State['branches']): void => {
     store.setState({ savedTunableSettings, undoHistory, notice: null });

@@ -1,10 +1,13 @@
 /** Actions that open another run, or share this one. */
 import { protocolSourcesIn } from '../../engine/internal.ts';
 import type { ShareLinkOptions, ShareLinkResult, Actions } from '../state/state.ts';
-import type { AppParts } from '../parts.ts';
+import type { Application } from '../create-app.ts';
+import type { LinkParts } from '../open-link.ts';
+
+type Parts = LinkParts & Pick<Application, 'prefersReducedMotion'>;
 
 export function createShareLink(
-  { store, session, lazyCode }: AppParts,
+  { store, session, lazyCode }: Pick<Application, 'store' | 'session' | 'lazyCode'>,
   options: ShareLinkOptions,
 ): ShareLinkResult {
   const { playhead, traceHash } = session;
@@ -12,7 +15,7 @@ export function createShareLink(
   return link ?? { fragment: '', omittedBranchCount: 0 };
 }
 
-export function openActions(app: AppParts) {
+export function openActions(app: Parts) {
   const { store, opener, ownRun, lazyCode, ports } = app;
   return {
     openScenario: (scenario) => {

@@ -1,9 +1,8 @@
 /** Actions that open panels and dismiss notices. */
 import type { Actions } from '../state/state.ts';
-import type { AppParts } from '../parts.ts';
+import type { Application } from '../create-app.ts';
 
-export function panelActions(app: AppParts) {
-  const { store, lazyCode } = app;
+export function panelActions({ store, lazyCode }: Pick<Application, 'store' | 'lazyCode'>) {
   return {
     inspect: (inspectedHost) => store.setState({ panel: 'inspector', inspectedHost }),
     openPanel: (panel, operations) => {

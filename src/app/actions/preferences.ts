@@ -1,7 +1,9 @@
-import type { AppParts } from '../parts.ts';
+import type { Application } from '../create-app.ts';
 import type { PreferenceActions, Preferences } from '../state/state.ts';
 
-export function preferenceActions(app: AppParts): PreferenceActions {
+type Parts = Pick<Application, 'store' | 'player' | 'save' | 'prefersReducedMotion'>;
+
+export function preferenceActions(app: Parts): PreferenceActions {
   const { store, player } = app;
   const set = (preferences: Partial<Preferences>): void => {
     store.setState(preferences);

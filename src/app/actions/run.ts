@@ -3,9 +3,23 @@ import { protocolSourceOf } from '../../engine/internal.ts';
 import type { Actions } from '../state/state.ts';
 import { inLesson } from '../player/guided.ts';
 import { chooseTraffic } from '../traffic-choice.ts';
-import type { AppParts } from '../parts.ts';
+import type { Application } from '../create-app.ts';
+import type { App } from '../state/app.ts';
 
-export function runActions(app: AppParts) {
+type Parts = App &
+  Pick<
+    Application,
+    | 'session'
+    | 'opener'
+    | 'ownRun'
+    | 'replays'
+    | 'linkRestore'
+    | 'lazyCode'
+    | 'ports'
+    | 'comparisons'
+  >;
+
+export function runActions(app: Parts) {
   const { store, session, opener, replays, linkRestore, lazyCode, ports } = app;
   return {
     setMode: (mode) => replays.setMode(mode),

@@ -3,8 +3,11 @@ import { leaveMoment, stepBy } from '../run/moments.ts';
 import type { Actions, TimelineRequest } from '../state/state.ts';
 import { inOpening } from '../player/guided.ts';
 import type { LazyCode } from '../lazy-code.ts';
-import type { AppParts } from '../parts.ts';
-import type { TimeMachine } from '../time-machine.ts';
+import type { Application } from '../create-app.ts';
+import type { TimeMachine, TimeMachineParts } from '../time-machine.ts';
+
+type Parts = TimeMachineParts &
+  Pick<Application, 'player' | 'replays' | 'lazyCode' | 'isDrawingCut'>;
 
 /** A view makes these requests only once, so they must outlast a change of run. */
 const SUBSCRIPTIONS: ReadonlySet<TimelineRequest['kind']> = new Set([
@@ -13,7 +16,7 @@ const SUBSCRIPTIONS: ReadonlySet<TimelineRequest['kind']> = new Set([
   'no-marks',
 ]);
 
-export function timeActions(app: AppParts) {
+export function timeActions(app: Parts) {
   const { store, session, player, replays } = app;
   let timeMachine: TimeMachine | undefined;
   return {

@@ -1,6 +1,6 @@
 /** Keeps the number of a run's branches within its limit. */
 import { isSameRunPart } from '../../engine/internal.ts';
-import type { AppParts } from '../parts.ts';
+import type { Application } from '../create-app.ts';
 import { divergenceTime, listedBranches } from '../run/branch-tree.ts';
 import type { Branch } from '../state/state.ts';
 import { alertOf, itemOfRun } from './run-items.ts';
@@ -10,7 +10,11 @@ import { storedText } from './stored-run.ts';
 export const LISTED_BRANCHES_MAX = 64;
 
 /** Drops first those that only repeat another's actions, then the oldest, and named ones last. It says so for these two. */
-export function limitBranches({ store, session, work }: AppParts): void {
+export function limitBranches({
+  store,
+  session,
+  work,
+}: Pick<Application, 'store' | 'session' | 'work'>): void {
   const { run, playedUntil, branches } = store.getState();
   if (branches.length < LISTED_BRANCHES_MAX || session.intervening) return;
   const listed = [...listedBranches(run, playedUntil, branches)];

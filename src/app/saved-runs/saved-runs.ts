@@ -5,11 +5,10 @@
 import { isAlike } from '../../engine/internal.ts';
 import { createShareLink } from '../actions/open.ts';
 import { newItem } from '../my-work/library.ts';
-import type { AppParts } from '../parts.ts';
+import type { Application } from '../create-app.ts';
 import { OWN_RUN_KEY, UNFINISHED_KEY, readRunText, writeRunText } from '../persistence/saved.ts';
 import { offerOf } from '../persistence/sharing.ts';
 import { currentLessonPlace, inAnswer } from '../player/guided.ts';
-import type { App } from '../state/app.ts';
 import { perApp } from '../state/per-app.ts';
 import type { State } from '../state/state.ts';
 import type { Storage } from '../state/storage.ts';
@@ -27,6 +26,19 @@ import {
 } from './stored-run.ts';
 import type { StoredRun } from './stored-run.ts';
 
+export type SavedRunsParts = Pick<
+  Application,
+  | 'store'
+  | 'session'
+  | 'player'
+  | 'opener'
+  | 'ownRun'
+  | 'lazyCode'
+  | 'ports'
+  | 'tabStorage'
+  | 'work'
+>;
+
 const VISIT_KEY = 'cap-local-visit';
 /** Holds the ids of the damaged items that the user has been told of. */
 const DAMAGED_KEY = 'cap-local-damaged';
@@ -36,7 +48,7 @@ const ADDRESSES_MAX = 4;
 const STORED = ['branches', 'comparedRuns', 'title', 'lock', 'savedTunableSettings'] as const;
 
 class SavedRuns {
-  private readonly app: AppParts;
+  private readonly app: SavedRunsParts;
   /** This tab's own run. It is held here too, since storage may be blocked or full. */
   private tabRun: StoredRun | null;
   /** By id, the text that this tab last opened or saved: the version that its next change replaces. */
@@ -45,7 +57,7 @@ class SavedRuns {
   private openedId: number | null = null;
   private readonly encoded = new WeakMap<State['run'], { parts: unknown[]; text: string }>();
 
-  constructor(app: AppParts) {
+  constructor(app: SavedRunsParts) {
     this.app = app;
     const { work, store, ports } = app;
     const { storage, tabStorage } = ports;
@@ -260,4 +272,4 @@ class SavedRuns {
   }
 }
 
-export const savedRuns = perApp((app: App) => new SavedRuns(app as AppParts));
+export const savedRuns = perApp((app: SavedRunsParts) => new SavedRuns(app));
