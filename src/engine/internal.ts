@@ -107,7 +107,7 @@ export type { DynamoNote, PaxosNote } from './protocol/dynamo/notes.ts';
 export type { Ballot } from './protocol/dynamo/paxos/ballot.ts';
 export type { PaxosMessage } from './protocol/dynamo/paxos/types.ts';
 export type { DynamoConfig, DynamoMessage, DynamoTimer } from './protocol/dynamo/types.ts';
-export { MODES, SERVICE_MODES } from './protocol/modes.ts';
+export { MODES, SERVICE_MODES, type SwitchableMode } from './protocol/modes.ts';
 export type { NakamotoMessage, NakamotoTimer } from './protocol/nakamoto/messages.ts';
 export type { NakamotoConfig } from './protocol/nakamoto/nakamoto.ts';
 export type { NakamotoInspection } from './protocol/nakamoto/record.ts';

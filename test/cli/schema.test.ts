@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { scenarioJsonSchema } from '../../src/cli/schema.ts';
 import { systemJsonSchema } from '../../src/cli/system-schema.ts';
 import { BUILT_IN } from '../../src/content/systems/index.ts';
-import { LIMITS } from '../../src/engine/internal.ts';
+import { LIMITS, MODES } from '../../src/engine/internal.ts';
 import { respelledScenario } from '../../src/engine/run/respell.ts';
 import { parseScenario } from '../../src/engine/scenario/schema.ts';
 import { schemaDescriptions, schemaTitles } from '../../src/i18n/cli/schema.ts';
@@ -133,4 +133,9 @@ test('the JSON Schema agrees with the engine’s validator, except on errors tha
         expect(kind, field).toMatch(beyond);
     }
   });
+});
+
+test.each(MODES)('the descriptions in i18n/cli/schema.ts name the mode %s', (mode) => {
+  for (const field of ['mode', 'timeline[].mode'])
+    expect(schemaDescriptions[field]).toContain(mode);
 });

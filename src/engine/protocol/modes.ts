@@ -15,9 +15,8 @@ export const MODE_PRESETS = {
   ...CUSTOM_MODES,
 } satisfies Record<string, ModePreset>;
 export type Mode = keyof typeof MODE_PRESETS;
-/**
- * The modes that a run can choose or switch to, in display order. A new one must also join `formats/link/modes.ts`.
- */
+export type SwitchableMode = keyof typeof SWITCHABLE;
+/** The modes that a run can choose or switch to, in display order. */
 export const MODES = Object.keys(SWITCHABLE) as readonly Mode[];
 /** All modes, including those that a service can start in but not switch to. */
 export const SERVICE_MODES = Object.keys(MODE_PRESETS) as readonly Mode[];

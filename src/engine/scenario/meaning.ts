@@ -3,7 +3,6 @@ import type { Micros } from '../model.ts';
 import { isSameRunPart } from './same.ts';
 import type { Intervention, PaymentStop, PlainIntervention, Run } from './types.ts';
 
-/** Links refer to these by position. */
 export const PAYMENT_STOPS = [
   'first',
   'second',

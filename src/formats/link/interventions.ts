@@ -28,14 +28,11 @@ import type {
   ClientRequest,
   ActionSpec,
   Intervention,
-  MessageClass,
-  MessageAction,
   MessageName,
   Scenario,
-  SetWhat,
 } from '../../engine/internal.ts';
-import { LINK_MODES } from './modes.ts';
 import { PackedNumberReader } from './number-reader.ts';
+import { LINK_MODES, MESSAGE_ACTIONS, MESSAGE_CLASSES, SET_KINDS } from './tables.ts';
 
 /**
  * Encodes interventions as numbers for a share link. `scenario` must be resolved, so that their ids can be looked up.
@@ -115,9 +112,6 @@ function pack(intervention: Intervention, scenario: Scenario): number[] {
 
 const HOST_CODES = { restart: 4, pause: 12, resume: 13 } as const;
 const PAIR_KINDS = ['block', 'unblock', 'hold', 'release'] as const;
-const SET_KINDS: readonly SetWhat[] = ['loss', 'extra', 'disk', 'rate'];
-const MESSAGE_ACTIONS: readonly MessageAction[] = ['drop', 'double', 'hold', 'release'];
-const CLASSES: readonly MessageClass[] = ['request', 'copy', 'vote', 'answer', 'beat', 'repair'];
 
 function packSet(
   { path, value }: Extract<Intervention, { kind: 'set' }>,
@@ -142,7 +136,7 @@ function packMessage(
   return [
     20,
     MESSAGE_ACTIONS.indexOf(action),
-    CLASSES.indexOf(messageClass),
+    MESSAGE_CLASSES.indexOf(messageClass),
     ...(between ? between.map((id) => hostAt(id) + 1) : [0, 0]),
     relayed ? 1 : 0,
     serves ? clients.findIndex(({ id }) => id === serves.client) + 1 : 0,
@@ -309,7 +303,7 @@ function unpackMessage(
   scenario: Scenario,
 ): Intervention | null {
   const action = MESSAGE_ACTIONS[reader.next()];
-  const messageClass = CLASSES[reader.next()];
+  const messageClass = MESSAGE_CLASSES[reader.next()];
   const ends = reader.nextNumbers(2);
   const relayed = reader.next() === 1;
   const client = reader.next();

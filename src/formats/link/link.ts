@@ -15,13 +15,13 @@ import { linkFailure } from './problem.ts';
 import type { LinkResult } from './problem.ts';
 import { focusableKeys, packRun, packSettings, readRun, readSavedSettings } from './runs.ts';
 import type { RunReport } from './runs.ts';
+import { LINK_LANGUAGES } from './tables.ts';
 import { readNumber, readText } from './values.ts';
 
 export type { LessonPlace } from './lesson.ts';
 export type { LinkBranch } from './others.ts';
 export type { LinkProblem } from './problem.ts';
-
-export const LINK_LANGUAGES = ['en', 'hi-Latn', 'hi'] as const;
+export { LINK_LANGUAGES };
 
 /** Restrictions on a share link's recipient: `none`, or `play` (may only play and compare runs). */
 const LOCKS = ['none', 'play'] as const;

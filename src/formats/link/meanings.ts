@@ -7,9 +7,9 @@
  * - 2 ledBy: service, host
  * - 3 stop: client, time from the payment to the intervention, stop
  */
-import { PAYMENT_STOPS } from '../../engine/internal.ts';
 import type { Intervention, Scenario, Meaning } from '../../engine/internal.ts';
 import { PackedNumberReader } from './number-reader.ts';
+import { LINK_STOPS } from './tables.ts';
 
 export function packMeanings(
   interventions: readonly Intervention[],
@@ -25,7 +25,7 @@ export function packMeanings(
         3,
         clients.findIndex(({ id }) => id === stop.client),
         at - stop.paidAt,
-        PAYMENT_STOPS.indexOf(stop.name),
+        LINK_STOPS.indexOf(stop.name),
       ],
     ].flatMap((numbers) => (numbers ? [index, ...numbers] : [])),
   );
@@ -64,7 +64,7 @@ function unpack(
       return { ledBy: { service: reader.idOf(services), host: reader.idOf(hosts) } };
     case 3: {
       const [client, paidAt] = [reader.idOf(clients), at - reader.next()];
-      const name = PAYMENT_STOPS[reader.next()];
+      const name = LINK_STOPS[reader.next()];
       return name ? { stop: { client, paidAt, name } } : null;
     }
     default:

@@ -13,7 +13,7 @@ import {
 } from '../../engine/internal.ts';
 import type { Intervention, Run, Scenario } from '../../engine/internal.ts';
 import { packInterventions, unpackInterventions } from './interventions.ts';
-import { LINK_MODES } from './modes.ts';
+import { LINK_MODES } from './tables.ts';
 import { linkFailure, refusedRun } from './problem.ts';
 import type { LinkResult } from './problem.ts';
 import { packMeanings, withMeanings } from './meanings.ts';

@@ -1,4 +1,4 @@
-import type { Language } from '../../engine/internal.ts';
+import type { Language, Mode } from '../../engine/internal.ts';
 import { customNames } from './custom.ts';
 import { dynamoNames } from './dynamo.ts';
 import { nakamotoNames } from './nakamoto.ts';
@@ -6,14 +6,14 @@ import { raftNames } from './raft.ts';
 import type { ModeLabels } from './record.ts';
 import { tendermintNames } from './tendermint.ts';
 
-const MODE_LABELS = {
+const MODE_LABELS: Record<Mode, Readonly<Record<Language, ModeLabels>>> = {
   ...raftNames,
   ...dynamoNames,
   ...nakamotoNames,
   ...tendermintNames,
   ...customNames,
 };
-type Called = Readonly<Record<keyof typeof MODE_LABELS, ModeLabels>>;
+type Called = Readonly<Record<Mode, ModeLabels>>;
 
 export const modeLabelsIn = (language: Language): Called =>
   Object.fromEntries(

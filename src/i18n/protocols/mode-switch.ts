@@ -1,8 +1,5 @@
 /** Describes the replicas' starting state after a mid-run switch to each mode. Loaded only with the switch panel. */
-import type { Language } from '../../engine/internal.ts';
-import type { modeLabelsIn } from './index.ts';
-
-type Mode = keyof ReturnType<typeof modeLabelsIn>;
+import type { Language, Mode, SwitchableMode } from '../../engine/internal.ts';
 
 export const MODE_SWITCH_TEXT: Partial<Record<Mode, Readonly<Record<Language, string>>>> = {
   cp: {
@@ -21,4 +18,4 @@ export const MODE_SWITCH_TEXT: Partial<Record<Mode, Readonly<Record<Language, st
     'hi-Latn': 'Read R replicas ka wait karega, write W ka.',
     hi: 'Read, R replica का इंतज़ार करेगा और write, W का।',
   },
-};
+} satisfies Record<SwitchableMode, unknown>;

@@ -1,5 +1,6 @@
 /** Decorative icons, always shown beside text. States differ by shape, not only by colour. */
 import type { ReactNode } from 'react';
+import type { SwitchableMode } from '../../engine/internal.ts';
 
 interface Box {
   readonly width: number;
@@ -165,7 +166,7 @@ const MODE_ICONS: Readonly<Record<string, ReactNode>> = {
       <rect x="17.5" y="8" width="5" height="12" />
     </g>
   ),
-};
+} satisfies Record<SwitchableMode, ReactNode>;
 
 export function ModeIcon({ mode }: { readonly mode: string }) {
   return (

@@ -55,7 +55,7 @@ export function ModeRow() {
     <div className="mode">
       {!opening && <ModeHeader />}
       <div className="mode-choice">
-        <ModeToggle modes={opening ? MODES.slice(0, 2) : MODES} />
+        <ModeToggle modes={opening ? ['cp', OPENING_SECOND_MODE] : MODES} />
         {!opening && <SettingsButton iconOnly={isCompact} />}
       </div>
       {isFixed && <p className="mode-overridden">{tunable.fixedMode}</p>}

@@ -2,14 +2,14 @@ import * as fc from 'fast-check';
 import { deflateSync } from 'fflate';
 import { readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import type { Kind } from '../../../src/engine/datatypes/record.ts';
+import { KINDS } from '../../../src/engine/datatypes/index.ts';
 import { builtIn } from '../../../src/engine/run/built-in.ts';
 import { parseRun } from '../../../src/engine/scenario/schema.ts';
 import { resolveScenario } from '../../../src/engine/run/resolve.ts';
 import { ENGINE_REVISION } from '../../../src/engine/scenario/types.ts';
 import type { Intervention, Run, Scenario } from '../../../src/engine/scenario/types.ts';
 import { toBase64Url } from '../../../src/formats/link/bytes.ts';
-import { MODES } from '../../../src/engine/protocol/modes.ts';
-import { LINK_MODES } from '../../../src/formats/link/modes.ts';
 import { BRANCHES_MAX, COMPARED_MAX } from '../../../src/formats/link/others.ts';
 import {
   LINK_LENGTH_MAX,
@@ -194,8 +194,25 @@ function busy(count: number): LinkContent {
   };
 }
 
-test('every mode that a run can choose has a position in links', () => {
-  expect(LINK_MODES).toEqual(expect.arrayContaining([...MODES]));
+test('operations and their fields keep the positions by which links name them: add new ones at the end', () => {
+  const operations = Object.entries<Kind>(KINDS).flatMap(([kind, { acts = [] }]) =>
+    acts.map(
+      ({ name, fields }, at) =>
+        `${kind} ${at}: ${name}(${fields.map((one) => one.name).join(', ')})`,
+    ),
+  );
+  expect(operations.toSorted()).toMatchInlineSnapshot(`
+    [
+      "payments 0: pay-to(to, amount)",
+      "saga 0: pay-to(to, amount)",
+      "set 0: add(item)",
+      "set 1: remove(item)",
+      "text 0: insert(at, text)",
+      "text 1: remove(at, count)",
+      "text 2: write(text)",
+      "two-phase 0: pay-to(to, amount)",
+    ]
+  `);
 });
 
 describe('encoding and decoding a share link', () => {

@@ -1,0 +1,39 @@
+/**
+ * The numbers by which links name things that are defined elsewhere, so that those can be reordered freely. The
+ * compiler asks for each new member here. Give it the next number, and never change a released one.
+ */
+import type {
+  Language,
+  MessageAction,
+  MessageClass,
+  Mode,
+  PaymentStop,
+  SetWhat,
+  SwitchableMode,
+} from '../../engine/internal.ts';
+
+/** Lists the members, each at its number. */
+function table<Member extends string>(numbers: Record<Member, number>): readonly Member[] {
+  const members: Member[] = [];
+  for (const member of Object.keys(numbers) as Member[]) members[numbers[member]] = member;
+  return members;
+}
+
+export const LINK_MODES: readonly Mode[] = table<SwitchableMode>({ cp: 0, ap: 1, tunable: 2 });
+
+export const LINK_LANGUAGES = table<Language>({ en: 0, 'hi-Latn': 1, hi: 2 });
+
+export const SET_KINDS = table<SetWhat>({ loss: 0, extra: 1, disk: 2, rate: 3 });
+
+export const MESSAGE_ACTIONS = table<MessageAction>({ drop: 0, double: 1, hold: 2, release: 3 });
+
+export const MESSAGE_CLASSES = table<MessageClass>({
+  request: 0,
+  copy: 1,
+  vote: 2,
+  answer: 3,
+  beat: 4,
+  repair: 5,
+});
+
+export const LINK_STOPS = table<PaymentStop>({ first: 0, second: 1, committed: 2, told: 3 });
