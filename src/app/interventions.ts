@@ -16,7 +16,7 @@ type Parts = Pick<
   'store' | 'session' | 'player' | 'replays' | 'comparisons' | 'lazyCode'
 >;
 
-type Request = Pick<UntimedIntervention & { kind: 'invoke' }, 'client' | 'act'>;
+type Request = Pick<UntimedIntervention & { kind: 'invoke' }, 'client' | 'request'>;
 
 const perMille = (where: number): number => Math.min(1000, Math.max(0, Math.round(where)));
 
@@ -25,7 +25,7 @@ export class InterventionController {
   /** The last intervention sent to the worker and not yet answered. */
   private pending: SubmittedIntervention | null = null;
   /** The payment that the user last asked to step through. It may have to wait for the worker. */
-  private steppedAct: Request['act'] | null = null;
+  private steppedAct: Request['request'] | null = null;
 
   constructor(app: Parts) {
     this.app = app;
@@ -79,7 +79,7 @@ export class InterventionController {
       this.updateState({ playing: true });
     const { run, scenario } = this.state;
     if (pending.intervention?.kind === 'invoke') {
-      const isStepped = pending.intervention.act === this.steppedAct;
+      const isStepped = pending.intervention.request === this.steppedAct;
       this.updateState({ steppedPaymentAt: isStepped ? run.interventions.at(-1)!.at : null });
     }
     const stormParameters = this.stormParameters();
@@ -106,17 +106,17 @@ export class InterventionController {
     const key = this.keyOf(client);
     if (key === undefined) return;
     this.steppedAct = { kind: 'change', key, change: { kind: 'pay', amount } };
-    this.invoke({ client, act: this.steppedAct });
+    this.invoke({ client, request: this.steppedAct });
   };
 
   readonly changeValue = (client: string, change: Asked | Replacement): void => {
     const key = this.keyOf(client);
-    if (key !== undefined) this.invoke({ client, act: { kind: 'change', key, change } });
+    if (key !== undefined) this.invoke({ client, request: { kind: 'change', key, change } });
   };
 
   readonly readValue = (client: string): void => {
     const key = this.keyOf(client);
-    if (key !== undefined) this.invoke({ client, act: { kind: 'check', key } });
+    if (key !== undefined) this.invoke({ client, request: { kind: 'check', key } });
   };
 
   readonly payTogether = (payments: readonly { client: string; amount: number }[]): void => {
@@ -124,7 +124,7 @@ export class InterventionController {
       const key = this.keyOf(client);
       return key === undefined
         ? []
-        : [{ client, act: { kind: 'change', key, change: { kind: 'pay', amount } } }];
+        : [{ client, request: { kind: 'change', key, change: { kind: 'pay', amount } } }];
     });
     this.invoke(...requests);
   };

@@ -1,6 +1,7 @@
 import {
   AS_SHIPPED,
   STRATEGY,
+  migratedRun,
   resolveScenario,
   respelledRun,
   withPlainTimes,
@@ -11,9 +12,7 @@ import {
   FAILOVER_READINGS,
 } from '../engine/internal.ts';
 import type { Micros, Run, Scenario, Readings } from '../engine/internal.ts';
-import { RUN_ALIASES } from '../formats/scenario/alias-tables.ts';
 import { isBareNumber } from '../formats/scenario/warnings.ts';
-import { AliasResolver } from '../formats/scenario/aliases.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { choice } from './options.ts';
 import type { SimulateOptions } from './options.ts';
@@ -39,11 +38,9 @@ export async function chosenRun(
   words: CliWords,
 ): Promise<ChosenRun> {
   const loaded = await sourceRun(what, words);
-  const resolver = new AliasResolver(RUN_ALIASES);
-  const { settings } = resolver.resolve({ settings: options.settings }) as Pick<Run, 'settings'>;
+  const { settings } = migratedRun({ settings: options.settings });
   const source: Source = {
     ...loaded,
-    asWritten: (problem) => resolver.asWritten(loaded.asWritten(problem)),
     lacksUnit: (path) => {
       const set = settings.findLast((one) => `${path}.`.startsWith(`${one.path}.`));
       return set
@@ -73,9 +70,7 @@ export async function chosenRun(
   const scenario = resolveScenario(run);
   if (!scenario.ok) {
     const { problem } = scenario;
-    throw new UsageError(
-      `${source.locationOf(run, problem.path)}${problemLine(words, source.asWritten(problem))}`,
-    );
+    throw new UsageError(`${source.locationOf(run, problem.path)}${problemLine(words, problem)}`);
   }
   await loadSandboxFor(run);
   // A saved run may extend past the scenario's duration; simulate up to the saved time.

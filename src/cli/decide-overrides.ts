@@ -54,7 +54,7 @@ export function withOverrides(
   const lostHours = values['lost-hours'];
   return {
     ...file,
-    ...(lostHours !== undefined && { hours: { ...file.hours, lost: lostHoursOf(lostHours) } }),
+    ...(lostHours !== undefined && { hours: { ...file.hours, siteLost: lostHoursOf(lostHours) } }),
     sites: file.sites.map((site, i) => ({ ...site, rate: rates[i]!, replicas: replicas[i]! })),
     ...(values.deadline !== undefined && { deadline: deadlineOf(values.deadline) }),
     ...(machineRate !== undefined && {

@@ -118,7 +118,7 @@ async function runDecide({
   // Print the warnings before starting the simulations, which may take minutes.
   warnings.forEach(warn);
   const hasCosts = [values.costs, values.json, values.csv, hasOwnCosts(decision)].some(Boolean);
-  const plan = planGrid(decision, (kind) => hasCosts || kind !== 'lost');
+  const plan = planGrid(decision, (kind) => hasCosts || kind !== 'siteLost');
   const outcome = await measured(
     (need) => measureDecision(need, plan, runs).results!,
     (done, of) => text.cli.progress({ done: String(done), of: String(of) }),

@@ -135,10 +135,10 @@ function reasonsOf({ history }: Simulation): Findings['reasons'] {
 }
 
 const skippedOf = (simulation: Simulation): readonly SkippedRequest[] =>
-  skippedIn(simulation).map(({ client, at, act }) => {
-    const change = act.kind === 'change' ? act.change : act;
+  skippedIn(simulation).map(({ client, at, request: asked }) => {
+    const change = asked.kind === 'change' ? asked.change : asked;
     const request = change.kind === 'act' ? change.name : change.kind;
-    return { client, atMs: at / 1000, request, key: act.key };
+    return { client, atMs: at / 1000, request, key: asked.key };
   });
 
 function fullKeysOf({ history }: Simulation): readonly FullKey[] {

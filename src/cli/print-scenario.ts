@@ -26,18 +26,18 @@ export function scenarioText(run: Run): string {
 }
 
 /**
- * Updates each invariant's `promisedIn`, the list of consistency modes that guarantee it. Adds or removes the run's
+ * Updates each invariant's `guaranteedIn`, the list of consistency modes that guarantee it. Adds or removes the run's
  * mode, depending on whether the invariant is still guaranteed with the run's settings.
  */
 function withPromisesOf(run: Run, scenario: Scenario): Scenario {
   if (!scenario.invariants) return scenario;
   const mode = modeOf(scenario);
   const atStart = simulateRun(run, 1).report.invariants;
-  const invariants = scenario.invariants.map(({ promisedIn, ...invariant }, i) => ({
+  const invariants = scenario.invariants.map(({ guaranteedIn, ...invariant }, i) => ({
     ...invariant,
-    promisedIn: atStart[i]!.promised
-      ? [...new Set([...promisedIn, mode])]
-      : promisedIn.filter((name) => name !== mode),
+    guaranteedIn: atStart[i]!.promised
+      ? [...new Set([...guaranteedIn, mode])]
+      : guaranteedIn.filter((name) => name !== mode),
   }));
   return { ...scenario, invariants };
 }
@@ -45,7 +45,7 @@ function withPromisesOf(run: Run, scenario: Scenario): Scenario {
 function withoutStrategies({ strategies = {}, ...scenario }: Scenario): Scenario {
   const invariants = scenario.invariants?.map((invariant) => ({
     ...invariant,
-    promisedIn: invariant.promisedIn.filter((name) => !Object.hasOwn(strategies, name)),
+    guaranteedIn: invariant.guaranteedIn.filter((name) => !Object.hasOwn(strategies, name)),
   }));
   return { ...scenario, ...(invariants && { invariants }) };
 }

@@ -1,5 +1,5 @@
 import { valueDescriptions } from '../i18n/cli/schema-values.ts';
-import type { SchemaNode } from './schema-aliases.ts';
+import type { SchemaNode } from './schema-node.ts';
 
 /** A line for each value that the field allows, to follow its description. JSON Schema has no keyword for that. */
 export function valueLines(path: string, field: SchemaNode): string {

@@ -1,6 +1,5 @@
 import { toJsonSchema } from '@valibot/to-json-schema';
 import { LIMITS, TIME_TEXT, scenarioSchema, DEFAULTED_FIELDS } from '../engine/internal.ts';
-import { SCENARIO_ALIASES } from '../formats/scenario/alias-tables.ts';
 import {
   schemaDescriptions,
   schemaField,
@@ -10,7 +9,6 @@ import {
   schemaTitle,
   schemaTitles,
 } from '../i18n/cli/schema.ts';
-import { withAliases } from './schema-aliases.ts';
 import { valueLines } from './schema-values.ts';
 
 type Node = Record<string, unknown>;
@@ -27,7 +25,7 @@ export function scenarioJsonSchema(): string {
     ignoreActions: ['check', 'finite'],
   }) as Node;
   const latency = ($defs as Record<string, Node>)[LATENCY.numbered]!;
-  const whole = withAliases(annotated(root, ''), SCENARIO_ALIASES);
+  const whole = annotated(root, '');
   const described = {
     $schema,
     title: schemaTitle,

@@ -2,7 +2,6 @@ import { existsSync } from 'node:fs';
 import { BUILT_IN } from '../content/systems/index.ts';
 import { builtIn, builtInName, ENGINE_REVISION, resolveScenario } from '../engine/internal.ts';
 import type { Micros, Problem, Run } from '../engine/internal.ts';
-import type { AsWritten } from '../formats/scenario/aliases.ts';
 import { firstRun, lineOfField, readRunFile } from '../formats/scenario/run-file.ts';
 import type { RunFile } from '../formats/scenario/run-file.ts';
 import { textWarnings } from '../formats/scenario/text-warnings.ts';
@@ -29,7 +28,6 @@ export interface Source {
   readonly savedPlayhead: Micros;
   /** Returns the location prefix ("my.json, line 31: ") of the field at `path`; empty if not in a file. */
   readonly locationOf: (run: Run, path: string) => string;
-  readonly asWritten: AsWritten;
   readonly lacksUnit: RunFile['lacksUnit'];
 }
 
@@ -38,7 +36,6 @@ export async function sourceRun(what: string, words: CliWords): Promise<Source> 
     savedPlayhead: 0,
     warnings: [],
     locationOf: () => '',
-    asWritten: (problem) => problem,
     lacksUnit: () => false,
   };
   // Prefer an exact built-in name, then an existing file, then a built-in name in another letter case.
@@ -99,14 +96,11 @@ function sourceOf(path: string, words: CliWords, file: RunFile): Source {
     savedPlayhead: playhead ?? endOfInterventions(run),
     warnings: [
       ...revisionWarnings(run, words),
-      ...[...duplicateFieldWarnings(json), ...textWarnings(run, json).map(json.asWritten)].map(
-        (warning) => ({
-          text: `${warning.path}: ${forTerminal(fileWarningText(words.problems, warning))}`,
-          location: `${place({ line: json.lineOf(warning.path) })}: `,
-        }),
-      ),
+      ...[...duplicateFieldWarnings(json), ...textWarnings(run, json)].map((warning) => ({
+        text: `${warning.path}: ${forTerminal(fileWarningText(words.problems, warning))}`,
+        location: `${place({ line: json.lineOf(warning.path) })}: `,
+      })),
     ],
-    asWritten: json.asWritten,
     lacksUnit: file.lacksUnit,
     locationOf: (now, field) => {
       const line = lineOfField(file, now, field);

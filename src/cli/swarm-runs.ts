@@ -14,9 +14,9 @@ export interface SwarmResult {
   /** The failing run with the lowest seed. `link` is a share link to it, shrunk to the faults that matter. */
   readonly firstFailure: {
     readonly seed: number;
-    readonly promise: string;
+    readonly property: string;
     readonly link: string | null;
-    /** Set if the engine broke one of its own invariants, which `promise` then names. */
+    /** Set if the engine broke one of its own invariants, which `property` then names. */
     readonly assertion?: BrokenInvariant;
   } | null;
 }
@@ -79,7 +79,7 @@ export async function swarmOf(
     firstFailure: failure
       ? {
           seed: failure.seed,
-          promise: failure.promise,
+          property: failure.property,
           link: shrunk && linkOf(shrunk.run, shrunk.at),
           ...(failure.assertion && { assertion: failure.assertion }),
         }

@@ -8,7 +8,7 @@ import type { CommandResult } from './usage.ts';
 interface Row {
   readonly name: Bug['name'];
   readonly protocol: Bug['protocol'];
-  readonly promise: string;
+  readonly property: string;
   /** The first seed that violates the property (null if none), and the number of seeds tried. */
   readonly seed: number | null;
   readonly tried: number;
@@ -35,7 +35,7 @@ export async function bugTable(
 }
 
 async function rowOf(bug: Bug, firstSeed: number, runs: number): Promise<Row> {
-  const { name, protocol, promise: property, profile } = bug;
+  const { name, protocol, property, profile } = bug;
   const search = await swarmOf(
     { profile, firstSeed, runs, onlyProperty: property, linksFirstFailure: false },
     true,
@@ -52,7 +52,7 @@ async function rowOf(bug: Bug, firstSeed: number, runs: number): Promise<Row> {
   return {
     name,
     protocol,
-    promise: property,
+    property,
     seed,
     tried: search.runs,
     sound: { runs: clean.runs, broken },
@@ -60,10 +60,10 @@ async function rowOf(bug: Bug, firstSeed: number, runs: number): Promise<Row> {
 }
 
 const NAME_WIDTH = Math.max(...BUGS.map(({ name }) => name.length));
-const PROPERTY_WIDTH = Math.max(...BUGS.map(({ promise: property }) => property.length));
+const PROPERTY_WIDTH = Math.max(...BUGS.map(({ property }) => property.length));
 
 function line(row: Row, { swarm: messages }: CliWords): string {
-  const { name, promise: property, seed, tried } = row;
+  const { name, property, seed, tried } = row;
   const found =
     seed === null ? messages.never({ runCount: tried }) : messages.found({ seed, runCount: tried });
   const without = messages.without({

@@ -97,7 +97,7 @@ async function runSwarm({
   const usual = values.serial ? SERIAL_PROFILE : DEFAULT_PROFILE;
   const aimed = injectBug ? bug.profile : withoutBug(bug?.profile ?? usual);
   const modes = protocol ? modesOf(protocol) : aimed.modes;
-  const onlyProperty = injectBug ? bug.promise : undefined;
+  const onlyProperty = injectBug ? bug.property : undefined;
   const request = {
     profile: file ? customProfile(await protocolSource(file, words)) : { ...aimed, modes },
     firstSeed,
@@ -145,7 +145,7 @@ interface Listed {
 }
 
 const bugs = ({ bugs: mistakes }: CliWords) =>
-  BUGS.map(({ name, protocol, promise: property }) => ({
+  BUGS.map(({ name, protocol, property }) => ({
     name,
     protocol,
     promise: property,
@@ -180,7 +180,7 @@ function formatResult(result: SwarmResult, details: readonly string[], words: Cl
     }),
   ];
   if (firstFailure) {
-    const { seed, promise: property, link, assertion } = firstFailure;
+    const { seed, property, link, assertion } = firstFailure;
     const violationText = mistakes.promises[property as keyof typeof mistakes.promises];
     lines.push(
       ...(assertion

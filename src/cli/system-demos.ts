@@ -30,21 +30,21 @@ export function demoTranscript(
     const table = [['', ...columns.map(({ reading }) => text[`reading.${reading}`] ?? reading)]];
     for (const demo of demos) {
       const { steps, end, missedStep } = planDemo({ ...input, demo });
-      const title = text[`try.${demo.id}`] ?? demo.id;
+      const title = text[`demo.${demo.id}`] ?? demo.id;
       isComplete &&= missedStep === null;
       lines.push(
         '',
         `  ${title} (${demo.id})`,
         ...steps.map((step) => lineAt(step, step.textKeys)),
         missedStep === null
-          ? lineAt(end, [`try.${demo.id}.rule`, ...end.textKeys])
+          ? lineAt(end, [`demo.${demo.id}.rule`, ...end.textKeys])
           : `  ${words.systems.missedStep({ step: String(missedStep + 1) })} ${JSON.stringify(demo.steps[missedStep]!.when)}`,
       );
       const prediction = predictionAnsweredBy(system, demo);
       if (prediction) {
         const right = rightOption(prediction, end.values);
         const options = prediction.options.map(
-          ({ say }, index) => `    ${index === right ? '✓' : '·'} ${text[say] ?? say}`,
+          ({ caption }, index) => `    ${index === right ? '✓' : '·'} ${text[caption] ?? caption}`,
         );
         lines.push(`  ${text[prediction.ask] ?? prediction.ask}`, ...options);
       }

@@ -1,6 +1,6 @@
 import { schemaDescriptions } from '../i18n/cli/schema.ts';
 import { readingDescriptions, systemDescriptions } from '../i18n/cli/system-schema.ts';
-import type { SchemaNode } from './schema-aliases.ts';
+import type { SchemaNode } from './schema-node.ts';
 import { valueLines } from './schema-values.ts';
 
 /** A demo's action and a variant's timeline entry have the fields of a scenario's timeline entry. */

@@ -1,10 +1,8 @@
 /** `schema --system`: converts the validation schema of system files to JSON Schema. */
 import { toJsonSchema } from '@valibot/to-json-schema';
 import { TIME_TEXT, ownScenario, systemSchema } from '../engine/internal.ts';
-import { SYSTEM_ALIASES } from '../formats/scenario/alias-tables.ts';
 import { schemaField } from '../i18n/cli/schema.ts';
 import { systemMeans, systemTitle } from '../i18n/cli/system-schema.ts';
-import { withAliases } from './schema-aliases.ts';
 import { scenarioJsonSchema } from './schema.ts';
 import { withDescriptions } from './system-descriptions.ts';
 
@@ -113,5 +111,5 @@ export function systemJsonSchema(): string {
     properties: { $schema: schemaField, ...(properties as Node) },
     $defs: definitions,
   };
-  return `${JSON.stringify(withAliases(described, SYSTEM_ALIASES))}\n`;
+  return `${JSON.stringify(described)}\n`;
 }

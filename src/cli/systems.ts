@@ -28,7 +28,7 @@ interface Row extends Pick<Claim, 'id' | 'range'>, Borne {
   readonly meanRange?: Claim['mean'];
   readonly system: string;
   readonly runs: number;
-  readonly says: string;
+  readonly text: string;
 }
 
 export const systems = defineCommand(SYSTEMS, (input) =>
@@ -105,7 +105,7 @@ async function runSystems(input: CommandInput<typeof SYSTEMS>): Promise<string |
         system: name,
         id,
         run: runName(claim),
-        says: text[`claim.${id}`] ?? labelOf(claim, text),
+        text: text[`claim.${id}`] ?? labelOf(claim, text),
         unit: system.readings[claim.reading]!.unit,
         range,
         ...(mean && { meanRange: mean }),
@@ -162,7 +162,7 @@ function formatRows(rows: readonly Row[], { systems: messages }: CliWords): stri
         low && high
           ? `, ${messages.onAverage({ range: messages.range({ min: low, max: high }) })}`
           : '';
-      return `${row.holds ? messages.holds : messages.fails}  ${row.system}: ${row.says}\n    ${messages.claimed({ range })}${mean}; ${measured}\n`;
+      return `${row.holds ? messages.holds : messages.fails}  ${row.system}: ${row.text}\n    ${messages.claimed({ range })}${mean}; ${measured}\n`;
     })
     .join('');
 }

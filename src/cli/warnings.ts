@@ -34,9 +34,7 @@ export function warningsOf(
   // Give a line number only if the scenario file causes the warning, not if a command-line option does.
   const own = new Set(scenarioWarningsIn(source.run).map(({ path }) => path));
   const listed = scenarioWarnings.slice(0, MAX_LISTED_WARNINGS).map((warning) => {
-    const written = source.asWritten(
-      source.lacksUnit(warning.path) ? warning : withoutUnitHint(warning),
-    );
+    const written = source.lacksUnit(warning.path) ? warning : withoutUnitHint(warning);
     return {
       text: `${written.path}: ${forTerminal(fileWarningText(words.problems, written))}`,
       location: own.has(warning.path) ? source.locationOf(run, warning.path) : '',

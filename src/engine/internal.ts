@@ -158,7 +158,16 @@ export { overallStatusOf, type RequirementStatus } from './requirement.ts';
 export { builtIn, builtInSystem } from './run/built-in.ts';
 export { createSimulation } from './run/create.ts';
 export { invariantsOf, type InvariantResult } from './run/invariants.ts';
-export { migratedRun } from './run/migrate.ts';
+export {
+  migratedDecision,
+  migratedLesson,
+  migratedRun,
+  migratedScenario,
+  migratedSystem,
+  type Migration,
+  type Renaming,
+} from './migrations/index.ts';
+export { parseLessonDraft, type LessonDraft } from './migrations/lesson-draft.ts';
 export {
   asShippedExceptions,
   resolveScenario,

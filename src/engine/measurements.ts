@@ -26,7 +26,7 @@ const subjectsOf = ({ decision }: GridPlan) =>
 
 /** Lost sites are tasks of their own, so that asking for costs later repeats no run. */
 function cellsOf(need: Need, plan: GridPlan, runs: number): GridCells | null {
-  const usual = plan.columns.filter(({ kind }) => kind !== 'lost').length;
+  const usual = plan.columns.filter(({ kind }) => kind !== 'siteLost').length;
   const tasks = plan.rows.flatMap(({ run, interventionsByColumn: all }) =>
     Array.from({ length: runs }).flatMap((_, i) =>
       [all.slice(0, usual), all.slice(usual)]
@@ -62,7 +62,7 @@ function withRecommended(need: Need, { plan }: Today, change: LayoutChange, runs
  * runs on all of the grid's seeds, so that applying it shows the figures that were promised.
  */
 function changeOf(need: Need, today: Today, runs: number) {
-  const isPriced = today.plan.columns.some(({ kind }) => kind === 'lost');
+  const isPriced = today.plan.columns.some(({ kind }) => kind === 'siteLost');
   let first: LayoutChange | undefined;
   for (const plan of layoutChangesFor(today.plan.decision, today.recommendation, isPriced)) {
     const table = tablesOf(need, subjectsOf(plan))[0]!;

@@ -63,7 +63,7 @@ export function dynamoSentence(
     case 'superseded':
       return text.superseded({
         ...parts.loggingReplicas,
-        winningVersion: parts.versionName(note.kept),
+        winningVersion: parts.versionName(note.winner),
         discardedVersion: parts.versionName(note.dropped),
       });
     case 'anti-entropy-round':

@@ -31,7 +31,7 @@ type MessageIntervention = Extract<
 export function messageInterventionText(
   context: FaultTextContext,
   status: 'done' | 'nothing' | 'undone',
-  { deed: action, message, duration }: MessageIntervention,
+  { action, message, duration }: MessageIntervention,
 ): string {
   const messageName = messageText(context, message);
   const { done, nothing, undone } = context.text;

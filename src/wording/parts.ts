@@ -111,7 +111,7 @@ export class SentenceParts {
   }
 }
 
-export type EventOfKind<K extends LogEvent['happening']['kind']> = Extract<
-  LogEvent['happening'],
+export type EventOfKind<K extends LogEvent['event']['kind']> = Extract<
+  LogEvent['event'],
   { kind: K }
 >;

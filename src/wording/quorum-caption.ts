@@ -42,7 +42,7 @@ function plainQuorums(state: CaptionedRun) {
     hasPlainWallets(scenario) &&
     isPredictable(scenario, mode) &&
     !service.policy &&
-    service.dynamo?.darkAfter === undefined;
+    service.dynamo?.maxAge === undefined;
   if (!isDecidedByLevels) return null;
   const { read, write, standIns } = levelsOf(scenario, mode);
   const isPlain =

@@ -265,7 +265,7 @@ function leaderlessCaption(
       sideCount > 2 ? free.apParts({ sideCount }) : twoSides,
     ];
   }
-  if (dynamo?.darkAfter !== undefined) return [headline.partition, free.tooStale];
+  if (dynamo?.maxAge !== undefined) return [headline.partition, free.tooStale];
   if (refusals.every((refused) => refused === 'all')) {
     if (agreesOnBlocks(mode)) return [headline.nobody, free.everySideWaits];
     const lost = lostQuorum(state);

@@ -18,7 +18,7 @@ export function sentenceOf(context: TextContext, line: LogEvent): string {
   const { events: text } = context.inspectorText.feed;
   const parts = new SentenceParts(context, line);
   const place = parts.placeName;
-  const { happening: note } = line;
+  const { event: note } = line;
   if (isPaxosNote(note)) return paxosSentence(context, parts, note);
   if (isBlockNote(note)) return blockSentence(context, parts, note);
   switch (note.kind) {

@@ -41,9 +41,9 @@ export function interventionPhrase(
   if (intervention.kind !== 'invoke')
     return interventionStatusText(faultContext, 'undone', intervention) ?? words.undone.other;
   const clientName = personName(words, intervention.client);
-  return intervention.act.kind === 'check'
+  return intervention.request.kind === 'check'
     ? words.undone.check({ clientName })
-    : words.undone.amount({ clientName, amount: amountIn(intervention.act.change) });
+    : words.undone.amount({ clientName, amount: amountIn(intervention.request.change) });
 }
 
 /** Maximum number of log sentences shown for one instant; the first ones are the most informative. */
@@ -155,7 +155,7 @@ function interventionDifference(
 
 /** Describes a log event. If the event cuts or heals a predefined partition, uses that partition's name. */
 function lineText({ eventLogContext, faultContext }: TimelineTextContext, line: LogEvent): string {
-  const { kind } = line.happening;
+  const { kind } = line.event;
   if (kind === 'cut' || kind === 'healed') {
     const cables = cutNamed(
       faultContext,
@@ -173,7 +173,7 @@ export function steppedText(
   interventions: readonly Intervention[],
 ): string {
   // Dropped messages already show as crosses on the map, so mention them only if nothing else happened.
-  const telling = lines.filter(({ happening: note }) => note.kind !== 'died');
+  const telling = lines.filter(({ event: note }) => note.kind !== 'died');
   const sentences = (telling.length > 0 ? telling : lines).map((line) => lineText(context, line));
   const done = interventions
     .filter((intervention) => intervention.at === at)

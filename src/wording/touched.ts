@@ -4,7 +4,7 @@ import type { SentenceParts, TextContext } from './parts.ts';
 export function touchedSentence(
   { inspectorText }: TextContext,
   parts: SentenceParts,
-  { deed: action, messageClass, serves }: Extract<Happening, { readonly kind: 'touched' }>,
+  { action, messageClass, serves }: Extract<Happening, { readonly kind: 'touched' }>,
 ): string {
   const { touched, messages, background } = inspectorText.feed.events;
   const messageName =

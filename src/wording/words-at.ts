@@ -6,13 +6,16 @@ import type { EditorMessages } from '../i18n/editor/en.ts';
 
 function valueKindAt({ services, clients, timeline }: Scenario, path: string): StoredValueKind {
   const [list, item = '', , named] = path.split('.');
-  const act = list === 'timeline' ? timeline[Number(item)] : undefined;
+  const intervention = list === 'timeline' ? timeline[Number(item)] : undefined;
   const client =
     list === 'clients'
       ? clients[Number(item)]
-      : clients.find(({ id }) => act?.kind === 'invoke' && id === act.client);
+      : clients.find(({ id }) => intervention?.kind === 'invoke' && id === intervention.client);
   const service = services[client?.service ?? item];
-  const asked = act?.kind === 'invoke' ? act.act.key : (client?.workload?.keys[0] ?? client?.key);
+  const asked =
+    intervention?.kind === 'invoke'
+      ? intervention.request.key
+      : (client?.workload?.keys[0] ?? client?.key);
   const key = client ? asked : (named ?? Object.keys(service?.initial ?? {})[0]);
   return service && key !== undefined ? valueKindOfKey(service, key) : 'rupees';
 }

@@ -169,7 +169,9 @@ const RECEIVED = fragmentOf({
 });
 const [LESSON] = LESSONS;
 const EXERCISE = LESSONS.flatMap((lesson) =>
-  lesson.steps.flatMap(({ exercise }, stepIndex) => (exercise?.may ? { lesson, stepIndex } : [])),
+  lesson.steps.flatMap(({ exercise }, stepIndex) =>
+    exercise?.allowed ? { lesson, stepIndex } : [],
+  ),
 )[0]!;
 
 const VISITS: [string, Shown['kind'], (app: App) => void][] = [

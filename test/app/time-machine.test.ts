@@ -37,9 +37,9 @@ test('stepping back along the timeline jumps to the previous violation or fault'
   actions.requestTimeline({ kind: 'step', stride: 'contradiction', direction: -1 });
   settle(harness);
   expect(harness.state().playhead).toBe(summary.violations[0]!.time);
-  expect(
-    harness.state().timelineResults?.lastStep?.lines.map(({ happening }) => happening.kind),
-  ).toContain('contradiction');
+  expect(harness.state().timelineResults?.lastStep?.lines.map(({ event }) => event.kind)).toContain(
+    'contradiction',
+  );
   actions.requestTimeline({ kind: 'step', stride: 'fault', direction: -1 });
   settle(harness);
   expect(harness.state().playhead).toBe(run.interventions[0]!.at);

@@ -216,7 +216,7 @@ const INFINITIVE =
   /^(?:\S+ ){0,6}(?!(?:bina|[mb]ana|[cg]huna|gina|suna|apna|[jk]?itna|purana|tulna|mahina|saalana|बिना|मना|बना|चुना|गिना|सुना|अपना|[जक]ितना|इतना|पुराना|तुलना|सालाना|घटना)$)\S+(?:na|ना)$/iu;
 /** Where an infinitive is a noun: it names a strategy, an event, a goal or an option in a list, and asks for nothing. */
 const NAMES_OF_THINGS = [
-  /^content\/systems\/.* (try|choice|call|chapter)\./,
+  /^content\/systems\/.* (demo|choice|call|chapter)\./,
   /^i18n\/(editor|proof|survival|operate|decide|gallery|meters|inspector|homework)\//,
   /^features\/code\//,
   / undone\./,

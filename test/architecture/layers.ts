@@ -84,7 +84,17 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   ],
   // The format knows nothing of a running simulation.
   'engine/scenario/': [
-    ...engine('datatypes', 'kernel', 'measure', 'protocol', 'validation', 'workload'),
+    ...engine('datatypes', 'kernel', 'measure', 'protocol', 'validation', 'workload', 'migrations'),
+    'valibot',
+  ],
+  'engine/migrations/': [
+    ...engine(
+      'validation',
+      'run/built-in.ts',
+      'scenario/strategies.ts',
+      'lesson/reading-names.ts',
+      'lesson/types.ts',
+    ),
     'valibot',
   ],
   'engine/scenario/layout/': engine('scenario', 'validation', 'network/nearest.ts'),
@@ -93,7 +103,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'engine/money/': engine(...PARTS, 'simulation/simulation.ts', 'simulation/flows.ts'),
   'engine/simulation/': engine(...PARTS, 'event-log', 'network', 'workload', 'money'),
   'engine/analysis/': engine(...PARTS, 'simulation'),
-  'engine/run/': [...engine(...PARTS, ...RUNS, 'validation'), 'valibot'],
+  'engine/run/': [...engine(...PARTS, ...RUNS, 'validation', 'migrations'), 'valibot'],
   'engine/what-if/': engine(...RUNS, 'kernel/no-trace.ts', 'kernel/ports.ts'),
   'engine/run/built-in.ts': engine('scenario', 'systems/system.ts'),
   'engine/reading/': [...engine(...RUNS, 'datatypes', 'validation'), 'valibot'],
@@ -112,6 +122,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'valibot',
   ],
   'engine/lesson/': [
+    'engine/migrations/',
     ...engine(...RUNS, 'checker', 'kernel/ports.ts', 'mechanism', 'reading', 'validation'),
     ...engine('protocol/modes.ts', 'protocol/raft/messages.ts', 'protocol/dynamo/notes.ts'),
     'valibot',

@@ -38,45 +38,6 @@ const STANDARD_SENSES = new Map([
   ['handsOff', /big-billion-days/],
 ]);
 
-/** Fields of engine exports, files and JSON output, and of the types that must match them. */
-const RELEASED_FIELDS = new Set([
-  'ACTS.fate',
-  'Booked.fate',
-  'Bug.promise',
-  'ChangeContext.copies',
-  'ClearedTransfer.fate',
-  'CustomQuorumSystem.copies',
-  'DynamoNote.kept',
-  'Exercise.hands',
-  'ExerciseConduct.hands',
-  'Flight.fate',
-  'Inquiry.told',
-  'KernelFact.deed',
-  'Kind.told',
-  'LogEvent.happening',
-  'MessagePath.fate',
-  'ModeSwitchContext.copies',
-  'ModelReportOptions.copies',
-  'PendingPaymentStatus.told',
-  'Posting.fate',
-  'QuorumAnalysis.copies',
-  'QuorumAnalysis.kept',
-  'ReachablePeers.copies',
-  'PlainIntervention.deed',
-  'Reconciliation.told',
-  'ResolvedMessageIntervention.deed',
-  'Row.promise',
-  'Row.says',
-  'ServiceModel.copies',
-  'SideAbility.copies',
-  'SimulatedClients.room',
-  'SwarmFailure.promise',
-  'SwarmProperty.kept',
-  'SwarmResult.promise',
-  'SwitchSnapshots.copies',
-  'Transit.fate',
-]);
-
 interface Node {
   readonly type?: string;
   readonly name?: string;
@@ -121,14 +82,12 @@ function unclearNames(file: string, code: string): { name: string; use: string }
   return found;
 }
 
-test('only released fields keep a name that needs a translation', () => {
+test('no declaration has a name that needs a translation', () => {
   const suspect = new RegExp([...BANNED_WORDS.keys(), ...BANNED_NAMES.keys()].join('|'), 'i');
   const found = SOURCE_FILES.filter(([, code]) => suspect.test(code)).flatMap(([file, code]) =>
     unclearNames(file, code).map((finding) => ({ file, ...finding })),
   );
-  const unreleased = found.filter(({ name }) => !RELEASED_FIELDS.has(name));
-  expect(unreleased.map(({ file, name, use }) => `${file}: ${name} → ${use}`)).toEqual([]);
-  expect(new Set(found.map(({ name }) => name))).toEqual(RELEASED_FIELDS);
+  expect(found.map(({ file, name, use }) => `${file}: ${name} → ${use}`)).toEqual([]);
 }, 60_000);
 
 test.each([

@@ -52,7 +52,7 @@ function ownFile(
     cuts: [],
     timeline: [
       { kind: 'cut', at: '2 s', fibres: ['from-pune', 'from-nashik'] },
-      { kind: 'invoke', at: '4 s', client: 'pune', act: { kind: 'check', key: 'cash' } },
+      { kind: 'invoke', at: '4 s', client: 'pune', request: { kind: 'check', key: 'cash' } },
       ...events,
     ],
   };

@@ -18,8 +18,8 @@ test('`simulate --protocol` gives the engine’s hash, also for a file saved on 
 
 test('`swarm --protocol` finds gossip not linearizable, with a link that replays', async () => {
   const { code, stdout } = await command(['swarm', '--protocol', GOSSIP, '--runs', '1', '--json']);
-  const { promise, link } = JSON.parse(stdout).firstFailure;
-  expect([code, promise]).toEqual([1, 'linearizable']);
+  const { property, link } = JSON.parse(stdout).firstFailure;
+  expect([code, property]).toEqual([1, 'linearizable']);
   expect((await command(['simulate', link, '--json'])).stdout).toContain('"violated"');
 });
 

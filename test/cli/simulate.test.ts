@@ -124,7 +124,7 @@ describe('the `simulate` command with a single run', () => {
     expect(shipped.availability.overall!).toBeLessThan(ours.availability.overall! - 0.02);
     const linked = await commandJson<RunReport>('simulate', shipped.link!);
     expect(timeless(linked)).toEqual(timeless(shipped));
-    const own = ['--set', 'services.main.dynamo.stamp=coordinator'];
+    const own = ['--set', 'services.main.dynamo.timestampSource=coordinator'];
     const { stdout, stderr } = await command([...CUT, '--mode', 'ap', '--as-shipped', ...own]);
     expect(stderr).toBe('');
     expect(stdout).toMatch(/^defaults +as etcd.* but its own services\.main\.dynamo\.stamp$/m);

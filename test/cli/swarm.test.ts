@@ -21,13 +21,13 @@ test('the `swarm` fuzzer finds no violation and exits with 0 when no bug is inje
 
 test('`swarm` reports an injected bug with a share link that reproduces the violation', async () => {
   const { code, stdout } = await command(['swarm', '--bug', 'quorum-of-reachable', '--json']);
-  const found = JSON.parse(stdout) as { firstFailure: { promise: string; link: string } };
+  const found = JSON.parse(stdout) as { firstFailure: { property: string; link: string } };
   expect(found).toMatchObject({ safetyViolations: 1, livenessFailures: 0 });
-  const { promise, link } = found.firstFailure;
-  expect(promise).toBe('quorum-reads-are-fresh');
+  const { property, link } = found.firstFailure;
+  expect(property).toBe('quorum-reads-are-fresh');
   const decoded = decodeLink(link);
   if (!decoded.ok) throw new Error(decoded.problem.kind);
-  expect(firstViolatedProperty(decoded.value.run as SwarmRun, promise)).not.toBeNull();
+  expect(firstViolatedProperty(decoded.value.run as SwarmRun, property)).not.toBeNull();
   expect(code).toBe(1);
 });
 
@@ -38,7 +38,7 @@ test('swarm --table reports the seed that exposes an injected bug', async () => 
     {
       name: 'hint-for-wrong-copy',
       protocol: 'dynamo',
-      promise: 'copies-agree',
+      property: 'copies-agree',
       seed: 1,
       tried: 1,
       sound: { runs: 4, broken: 0 },

@@ -35,7 +35,7 @@ const validate = new Ajv2020({ strict: true, strictTypes: false, strictTuples: f
 const STORY: Partial<typeof TRAINS> = {
   scoreboard: [{ reading: 'reads' }],
   chapters: [{ id: 'cut', columns: [{ reading: 'reads', goal: ['reads', '>=', 1] }] }],
-  tries: [
+  demos: [
     {
       id: 'wait',
       from: 0,
@@ -44,15 +44,15 @@ const STORY: Partial<typeof TRAINS> = {
         { after: 0, action: { kind: 'cut', fibres: ['dadar-andheri'] } },
         {
           after: 300_000,
-          action: { kind: 'invoke', client: 'kabir', act: { kind: 'check', key: 'expected' } },
-          say: 'name',
+          action: { kind: 'invoke', client: 'kabir', request: { kind: 'check', key: 'expected' } },
+          caption: 'name',
         },
       ],
     },
     { id: 'guess', from: 0, steps: [{ when: [['reads', '>=', 1]] }] },
     { id: 'say-how-old', from: 0, steps: [{ action: { kind: 'strategy', name: 'say-how-old' } }] },
   ],
-  endings: [{ if: [['reads', 'is', 0]], say: 'name' }],
+  endings: [{ if: [['reads', 'is', 0]], caption: 'name' }],
   preview: { variant: 'cut' },
 };
 
@@ -87,17 +87,17 @@ test.each(
 
 test('the published system schema equals the output of `schema --system`', async () => {
   expect((await command(['schema', '--system'])).stdout).toBe(published('system'));
-  for (const path of ['tries.0.steps.0.action.kind', 'readings.reads.measure', 'scenario.duration'])
+  for (const path of ['demos.0.steps.0.action.kind', 'readings.reads.measure', 'scenario.duration'])
     expect(validate(JSON.parse(edited({ [path]: 'wrong' }, STORY))), path).toBe(false);
 });
 
 test.each([
   ['scenario.version', true],
   ['scenario.detectionDelay', true],
-  ['tries.0.from', true],
+  ['demos.0.from', true],
   ['readings.reads.unit', true],
   ['scenario.sites', false],
-  ['tries.0.steps', false],
+  ['demos.0.steps', false],
 ])(
   'the published schema and the reader agree on whether %s may be left out',
   (path, isOptional) => {
@@ -114,11 +114,11 @@ test('--print includes a system’s text in the selected language, or in all thr
 });
 
 test('reports all unknown names in a system file at once, each with its line and the valid choices', () => {
-  const text = edited({ 'tries.0.host': 'pune', 'text.en': { ...TEXT, 'end.mixed': '{runs}' } });
+  const text = edited({ 'demos.0.host': 'pune', 'text.en': { ...TEXT, 'end.mixed': '{runs}' } });
   const lineOf = (part: string) => text.split('\n').findIndex((line) => line.includes(part)) + 1;
   const hosts = TRAINS.scenario.hosts.map(({ id }) => id).join(', ');
   expect(readSystemFile(text)).toMatchObject({
-    problem: { path: 'tries.0.host', parameters: { line: lineOf('pune'), choices: hosts } },
+    problem: { path: 'demos.0.host', parameters: { line: lineOf('pune'), choices: hosts } },
     otherProblems: [
       { path: 'text.en.end.mixed', parameters: { line: lineOf('{runs}'), id: 'runs' } },
     ],
@@ -151,19 +151,19 @@ test.each<[string, string, Record<string, unknown>]>([
     'choices.0': 'pray',
     'scoreboard.0.reading': 'runs',
     'views.0.key': 'runs',
-    'tries.0.view.service': 'runs',
-    'tries.0.steps.0.action.fibres.0': 'rope',
-    'tries.0.steps.1.action.client': 'nobody',
-    'tries.0.steps.1.action.act.key': 'runs',
-    'tries.0.steps.1.say': 'toString',
-    'tries.2.steps.0.action.name': 'pray',
+    'demos.0.view.service': 'runs',
+    'demos.0.steps.0.action.fibres.0': 'rope',
+    'demos.0.steps.1.action.client': 'nobody',
+    'demos.0.steps.1.action.request.key': 'runs',
+    'demos.0.steps.1.caption': 'toString',
+    'demos.2.steps.0.action.name': 'pray',
     'endings.0.if.0.0': 'runs',
     'endings.0.if.0.2': 'runs',
     'chapters.0.columns.0.goal.0': 'runs',
-    'tries.1.chapter': 'flood',
-    'tries.1.strategy': 'pray',
-    'tries.1.variant': 'flood',
-    'tries.1.steps.0.when.0.0': 'runs',
+    'demos.1.chapter': 'flood',
+    'demos.1.strategy': 'pray',
+    'demos.1.variant': 'flood',
+    'demos.1.steps.0.when.0.0': 'runs',
     'preview.variant': 'flood',
     'readings.reads.stage': 'debit',
     'text.en.name': '{constructor}',
@@ -197,7 +197,7 @@ test.each<[string, string, Record<string, unknown>]>([
     'endings.0.if.0.2',
     { 'readings.ok': { ...OK, unit: 'count' }, 'endings.0.if.0.2': 'ok' },
   ],
-  ['contradicts', 'tries.0.steps.1.after', { 'tries.0.steps.0.after': '1 s' }],
+  ['contradicts', 'demos.0.steps.1.after', { 'demos.0.steps.0.after': '1 s' }],
   ['too-large', 'text.en.name', { 'text.en.name': 'x'.repeat(601) }],
   ['out-of-range', 'text.en.name', { 'text.en.name': '\u001b[2J' }],
   ['out-of-range', 'text.en.name', { 'text.en.name': 'a\u202eb' }],

@@ -95,7 +95,7 @@ test('a system and a chapter’s questions keep their place, and lead on to the 
   page,
 }) => {
   test.slow();
-  const question = page.getByRole('group', { name: monsoon['try.last-write.prediction'] });
+  const question = page.getByRole('group', { name: monsoon['demo.last-write.prediction'] });
   await page.goto('./?learn=chapter-2');
   await page.getByRole('button', { name: monsoon['name'] }).tap();
   await expect(on.button({ page }, systems.toPrediction)).toBeVisible();

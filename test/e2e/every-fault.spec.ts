@@ -37,7 +37,7 @@ INPUT_METHODS.forEach((way, turn) => {
   }) => {
     await openRun(
       page,
-      runOf('ap', { interventions: INITIAL_FAULTS.map((act) => ({ ...act })) }),
+      runOf('ap', { interventions: INITIAL_FAULTS.map((intervention) => ({ ...intervention })) }),
       START,
     );
     const user = new UserDriver(page, way);

@@ -104,7 +104,11 @@ const LISTED: Run = runOf('ap', {
     kind: 'invoke',
     at: 1_000_001 + i * 200_000,
     client: 'meera',
-    act: { kind: 'change', key: 'list', change: { kind: 'act', name: 'add', fields: { item } } },
+    request: {
+      kind: 'change',
+      key: 'list',
+      change: { kind: 'act', name: 'add', fields: { item } },
+    },
   })),
 });
 
@@ -112,7 +116,7 @@ const paying = (at: number, client: string, key: string): Run['interventions'][n
   kind: 'invoke',
   at,
   client,
-  act: {
+  request: {
     kind: 'change',
     key,
     change: { kind: 'act', name: 'pay-to', fields: { to: 'bank-bengaluru:divya', amount: 300 } },

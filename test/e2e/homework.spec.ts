@@ -24,11 +24,11 @@ test('a teacher sets a task, a student solves it, and the teacher grades the lin
   await goal.selectOption('largestSide');
   await button(page, 'Make the link').click();
   await expect(page.getByRole('alert')).toContainText('without doing anything');
-  await goal.selectOption('ravi.says');
+  await goal.selectOption('ravi.outcome');
   await button(page, 'Make the link').click();
   await expect(page.getByRole('alert')).toContainText('does not reach this goal');
   await expectAccessible(page);
-  await goal.selectOption('asha.says');
+  await goal.selectOption('asha.outcome');
   await button(page, 'Make the link').click();
   const taskLink = await page.getByRole('textbox', { name: /^Link/ }).inputValue();
 

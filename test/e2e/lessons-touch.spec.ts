@@ -107,19 +107,19 @@ const STEPS = LESSONS.flatMap((lesson) =>
     lesson,
     step,
     stepIndex,
-    name: `${lesson.id} ${step.say}`,
+    name: `${lesson.id} ${step.caption}`,
   })),
 );
 
 for (const { lesson, step, stepIndex, name } of sample(STEPS, (one) => SAMPLE.includes(one.name))) {
-  const { gate, acts, bet, exercise } = step;
+  const { gate, interventions, bet, exercise } = step;
   const open = async (page: Page, phase: string): Promise<void> => {
     await presetLanguage(page, 'en', true);
     await page.goto(`/#${fragmentOf({ lesson, stepIndex })}`);
     await page.locator(`.stage:not([data-blank]) .lesson[data-phase=${phase}]`).waitFor();
     await page.locator('.map-sign').first().waitFor();
   };
-  const asked = gate && acts?.[0];
+  const asked = gate && interventions?.[0];
   if (asked && asked.kind === 'cut')
     test(`a swipe makes the cut that ${name} asks for @touch-only`, async ({ page }) => {
       await open(page, 'waiting');

@@ -197,7 +197,7 @@ for (const language of sampleLanguage('en')) {
       };
       await presetLanguage(page, language, true);
       for (const [stepIndex, step] of lesson.steps.entries()) {
-        const { bet, exercise, figure, gate, plays, result, say } = step;
+        const { bet, exercise, figure, gate, duration, result, caption: say } = step;
         const dial = dialAt(lesson, stepIndex);
         if (!bet && !exercise && !figure && !dial) continue;
         // A step that waits for nothing plays at once, and its result replaces its caption.
@@ -220,9 +220,9 @@ for (const language of sampleLanguage('en')) {
         if (bet) await page.locator('.lesson-options button').first().click();
         if (bet ?? gate) await page.locator('.lesson-on').click();
         // Skip to the end of the lesson step, where its result is shown.
-        if (bet && plays) await page.locator('.lesson-on.quiet').click();
+        if (bet && duration) await page.locator('.lesson-on.quiet').click();
         await shown.locator('.figure').waitFor({ timeout: 60_000 });
-        await look(figure.say);
+        await look(figure.title);
       }
       expect(found).toEqual([]);
     });

@@ -58,7 +58,7 @@ const ROAMING: Intervention[] = [
   }),
   pay(2_600_001, 'asha', 100),
   { kind: 'move', at: 4_000_001, client: 'asha', host: 'bkc' },
-  { kind: 'invoke', at: 4_500_001, client: 'asha', act: { kind: 'check', key: 'wallet' } },
+  { kind: 'invoke', at: 4_500_001, client: 'asha', request: { kind: 'check', key: 'wallet' } },
 ];
 
 test('a client whose read-your-writes guarantee is violated shows a button that opens the evidence', async ({

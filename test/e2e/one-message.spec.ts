@@ -20,7 +20,9 @@ async function paying(page: Page): Promise<void> {
 async function expectReplay(page: Page, actions: readonly string[]): Promise<void> {
   const shared = await readShareLink(page);
   const { interventions } = shared.link.run;
-  const acts = interventions.flatMap((act) => (act.kind === 'message' ? [act.deed] : []));
+  const acts = interventions.flatMap((intervention) =>
+    intervention.kind === 'message' ? [intervention.action] : [],
+  );
   expect(acts).toEqual(actions);
   expect(shared.link.prefixHash).toBe(replayed(shared.link.run, shared.link.playhead).prefixHash());
 }

@@ -130,7 +130,7 @@ test('the 20-minute presentation can be run from start to end with a presentatio
       await expect.poll(() => figure.ariaSnapshot()).not.toBe(before);
       await isAt(index + 1);
     }
-    if (exercise?.answers) {
+    if (exercise?.capProof) {
       await expect(page.locator('.lesson-desk')).toContainText(
         desk.tried({ triedCount: 0, combinationCount: 6 }),
         { timeout: 60_000 },

@@ -45,8 +45,8 @@ test('a clicker plays every classic scene from Teach, and each picture shows its
   const texts: Record<string, Record<string, string>> = en;
   for (const { id, steps, map = true } of CLASSIC_SCENES) {
     const pictures = [...PICTURES[id]!];
-    for (const { say, decisive } of steps) {
-      await expect(page.locator('.lesson-caption')).toHaveText(texts[id]![say!]!);
+    for (const { caption, decisive } of steps) {
+      await expect(page.locator('.lesson-caption')).toHaveText(texts[id]![caption!]!);
       await skipPlaying(page);
       await expect(page.locator('.map-stage')).toHaveCount(map ? 1 : 0);
       if (decisive) await expect(page.getByRole('figure')).toContainText(pictures.shift()!);

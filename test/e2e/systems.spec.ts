@@ -107,8 +107,8 @@ for (const system of sample(BUILT_IN_SYSTEMS, ({ scenario }) => scenario.name ==
       await expect(page.getByRole('radio', { checked: true })).toHaveValue(id, { timeout: 60_000 });
       await page.getByRole('list', { name: story.steps }).getByRole('button').last().click();
       await activate({ page }, 'play');
-      const possible = [...endings, ...(system.endings ?? [])].map(({ say }) =>
-        pattern(text[say]!),
+      const possible = [...endings, ...(system.endings ?? [])].map(({ caption }) =>
+        pattern(text[caption]!),
       );
       await expect(ending).toHaveText(new RegExp(possible.join('|')), { timeout: 60_000 });
       await expect(control({ page }, 'play')).toBeVisible();
@@ -161,14 +161,14 @@ test('on a phone, a story goes step by step, its table unfolds, and a reload res
   await on.button({ page }, story.toPrediction).click();
   await expectAccessible(page);
   await on.button({ page }, story.skipPrediction).click();
-  await expect(page.getByText(text['try.later.rule'])).toBeInViewport({ timeout: 60_000 });
+  await expect(page.getByText(text['demo.later.rule'])).toBeInViewport({ timeout: 60_000 });
   await on.button({ page }, story.previousStep).click();
-  await expect(page.getByText(text['try.later.3'])).toBeInViewport();
+  await expect(page.getByText(text['demo.later.3'])).toBeInViewport();
   await on.button({ page }, story.position({ strategyNumber: 1, strategyCount: 3 })).click();
-  await expect(page.getByRole('radio', { name: text['try.plain'] })).toBeInViewport();
+  await expect(page.getByRole('radio', { name: text['demo.plain'] })).toBeInViewport();
   await expectAccessible(page);
   await page.reload();
-  await expect(page.getByText(text['try.later.3'])).toBeInViewport();
+  await expect(page.getByText(text['demo.later.3'])).toBeInViewport();
 });
 
 for (const { scenario } of BUILT_IN_SYSTEMS)

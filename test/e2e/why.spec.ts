@@ -36,7 +36,7 @@ const look: Intervention = {
   kind: 'invoke',
   at: 2_000_000,
   client: 'ravi',
-  act: { kind: 'check', key: 'wallet' },
+  request: { kind: 'check', key: 'wallet' },
 };
 
 /** Asha pays before the replicas detect a partition, so her write is sent but lost. Ravi's read is then stale. */

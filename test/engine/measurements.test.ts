@@ -11,7 +11,10 @@ test(
     /** Each batch of tasks, and whether there was advice while it ran. */
     const batchesOf = (isPriced: boolean, more = {}) => {
       const { decision } = resolved(fileOf({ A: [1, 1], B: [1, 1], C: [1, 1] }, 10, more));
-      const plan = planGrid(decision, (kind) => kind === 'slow' || (isPriced && kind === 'lost'));
+      const plan = planGrid(
+        decision,
+        (kind) => kind === 'slow' || (isPriced && kind === 'siteLost'),
+      );
       for (const batches = []; ;) {
         const { value, next } = evaluate((need) => measureDecision(need, plan, 5, true));
         if (!next) return batches;

@@ -21,7 +21,7 @@ export function runOf(changes: Partial<Run>): Run {
 type Update = Change | { kind: 'set'; amount: number };
 
 export function update(at: number, client: string, key: string, change: Update) {
-  return { kind: 'invoke', at, client, act: { kind: 'change', key, change } } as const;
+  return { kind: 'invoke', at, client, request: { kind: 'change', key, change } } as const;
 }
 
 export function pay(at: number, client: string, amount: number): Intervention {
@@ -29,7 +29,7 @@ export function pay(at: number, client: string, amount: number): Intervention {
 }
 
 export function check(at: number, client: string, key = 'wallet'): Intervention {
-  return { kind: 'invoke', at, client, act: { kind: 'check', key } };
+  return { kind: 'invoke', at, client, request: { kind: 'check', key } };
 }
 
 export function switchTo(mode: Mode, at: number, service = 'main'): Intervention {

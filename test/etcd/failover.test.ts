@@ -47,8 +47,12 @@ function simulatedFailoverMs(run: Run, seed: number): number {
   // Each seed kills the leader at another point between two heartbeats.
   const at = 5 * SECOND + seed * 7919;
   const probes = Array.from({ length: 6000 / PROBE_MS }, (_, i): Intervention => {
-    const act = { kind: 'change', key: phone.key!, change: { kind: 'pay', amount: 1 } } as const;
-    return { kind: 'invoke', at: at + (i + 1) * PROBE_MS * 1000, client: phone.id, act };
+    const request = {
+      kind: 'change',
+      key: phone.key!,
+      change: { kind: 'pay', amount: 1 },
+    } as const;
+    return { kind: 'invoke', at: at + (i + 1) * PROBE_MS * 1000, client: phone.id, request };
   });
   const interventions: Intervention[] = [{ kind: 'crash', at, host: leader }, ...probes];
   const simulation = createSimulation(

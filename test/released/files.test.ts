@@ -1,6 +1,16 @@
 // @everyday
 import { expect, test } from 'vitest';
-import { createSimulation, parseLesson, walkLesson, systemOf } from '../../src/engine/internal.ts';
+import {
+  createSimulation,
+  migratedDecision,
+  migratedLesson,
+  migratedRun,
+  migratedScenario,
+  migratedSystem,
+  parseLesson,
+  walkLesson,
+  systemOf,
+} from '../../src/engine/internal.ts';
 import { readDecisionFile } from '../../src/formats/scenario/decision-file.ts';
 import { readRunFile } from '../../src/formats/scenario/run-file.ts';
 import { systemText } from '../../src/formats/scenario/system-file.ts';
@@ -17,7 +27,9 @@ test('a released system file opens whole, and runs with the trace hash that it h
   const read = readRunFile(text);
   if (!read.ok) throw new Error(JSON.stringify(read.problem));
   const { run } = read.file;
-  expect(JSON.parse(systemText(systemOf(run.scenario)!.record))).toMatchObject(JSON.parse(text));
+  expect(JSON.parse(systemText(systemOf(run.scenario)!.record))).toMatchObject(
+    migratedSystem(JSON.parse(text)),
+  );
   const simulation = createSimulation(run);
   simulation.runUntil(20_000_000);
   expect(simulation.traceHash()).toBe('6faf0b62849b5d73');
@@ -26,7 +38,7 @@ test('a released system file opens whole, and runs with the trace hash that it h
 test('a released decision opens whole, from its file and from its link', () => {
   const file = released('decision.json');
   const linked = decodeDecision(new URLSearchParams(released('decision.link')).get('decide')!)!;
-  const value = { ...JSON.parse(file), deadline: 800_000 };
+  const value = { ...migratedDecision(JSON.parse(file)), deadline: 800_000 };
   for (const text of [file, linked]) expect(readDecisionFile(text)).toMatchObject({ value });
 });
 
@@ -35,7 +47,7 @@ test('a released recorded lesson opens whole, from its file and from its link, a
   const link = decodeLink(released('lesson.link').slice(1));
   for (const lesson of [readLessonText(file), parseLesson(link.ok && link.value.lesson?.source)]) {
     if (!lesson.ok) throw new Error(JSON.stringify(lesson.problem));
-    expect(lesson.value).toMatchObject(JSON.parse(file));
+    expect(lesson.value).toMatchObject(migratedLesson(JSON.parse(file)));
     expect([...walkLesson(lesson.value)].map(({ right }) => right)).toEqual([[], [2], [], []]);
   }
 });
@@ -43,11 +55,11 @@ test('a released recorded lesson opens whole, from its file and from its link, a
 test('a released run file and topology open whole, and the run has the hash of its link', () => {
   const [run, topology] = ['run.json', 'topology.json'].map((name) => released(name, '92705343b'));
   expect(readRunFile(topology!)).toMatchObject({
-    file: { run: { scenario: JSON.parse(topology!) } },
+    file: { run: { scenario: migratedScenario(JSON.parse(topology!)) } },
   });
   const read = readRunFile(run!);
   if (!read.ok) throw new Error(JSON.stringify(read.problem));
-  expect({ ...read.file.run, playhead: read.file.playhead }).toEqual(JSON.parse(run!));
+  expect({ ...read.file.run, playhead: read.file.playhead }).toEqual(migratedRun(JSON.parse(run!)));
   const simulation = createSimulation(read.file.run, { measured: false });
   simulation.runUntil(read.file.playhead!);
   expect(simulation.traceHash()).toBe(JSON.parse(released('links.json', '92705343b'))[2].traceHash);

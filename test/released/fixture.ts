@@ -12,3 +12,22 @@ type Release =
 /** Reads a file that a release wrote. These files stand for users' data, so they are never updated. */
 export const released = (name: string, release: Release = 'edbeb77c'): string =>
   readFileSync(new URL(`${release}/${name}`, import.meta.url), 'utf8').trim();
+
+const NEW_NAMES = {
+  '\\.says"': '.outcome"',
+  '\\.sees"': '.lastRead"',
+  '\\.told"': '.confirmed"',
+  '\\.taken"': '.debited"',
+  '\\.shows"': '.value"',
+  '"deciding"': '"readableReplicas"',
+  '"contradictions"': '"violations"',
+};
+
+/** A release's results, as they are printed today. */
+export const withNewNames = (json: string) =>
+  JSON.parse(
+    Object.entries(NEW_NAMES).reduce(
+      (text, [old, name]) => text.replace(new RegExp(old, 'g'), name),
+      json,
+    ),
+  );

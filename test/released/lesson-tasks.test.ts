@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { gradeAnswer } from '../../src/formats/homework/grade.ts';
 import { readTask } from '../../src/formats/homework/task.ts';
-import { released } from './fixture.ts';
+import { released, withNewNames } from './fixture.ts';
 
 const TASKS: { name: string; link: string; answers: { link: string; grade: object }[] }[] =
-  JSON.parse(released('lesson-tasks.json', '9108219be'));
+  withNewNames(released('lesson-tasks.json', '9108219be'));
 
 test.each(TASKS)(
   'released answers to $name pass and fail as they did',

@@ -11,6 +11,11 @@ import { readDemo } from '../../src/features/record/demo-file.ts';
 import { readTask } from '../../src/formats/homework/task.ts';
 import { readDecisionFile } from '../../src/formats/scenario/decision-file.ts';
 import { openAppHarness } from '../app/app-harness.ts';
+import {
+  migratedDecision,
+  migratedDemo,
+  migratedScenario,
+} from '../../src/engine/migrations/index.ts';
 import { released } from './fixture.ts';
 
 const ENTRIES = Object.entries<string>(JSON.parse(released('storage.json', '1b45c7b0a')));
@@ -36,18 +41,18 @@ test.each(ITEMS)('a released $kind is listed as it was stored, and opens in its 
 });
 
 test.each([
-  ['topology', unfinishedDraft],
-  ['system', unfinishedDraft],
-  ['targets', readTargets],
-  ['demo', readDemo],
-  ['protocol', readDraft],
-] as const)('a released %s is read with every field', (kind, read) => {
-  expect(read(textOf(kind))).toMatchObject(contentOf(kind));
+  ['topology', unfinishedDraft, migratedScenario],
+  ['system', unfinishedDraft, migratedScenario],
+  ['targets', readTargets, Object],
+  ['demo', readDemo, migratedDemo],
+  ['protocol', readDraft, Object],
+] as const)('a released %s is read with every field', (kind, read, migrated) => {
+  expect(read(textOf(kind))).toMatchObject(migrated(contentOf(kind)));
 });
 
 test('a released decision is read with every field', () => {
   expect(readDecisionFile(textOf('decision'))).toMatchObject({
-    value: { ...contentOf('decision'), deadline: 1_000_000 },
+    value: { ...migratedDecision(contentOf('decision')), deadline: 1_000_000 },
   });
 });
 

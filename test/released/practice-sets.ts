@@ -16,5 +16,13 @@ export function hashOfQuestions(questions: readonly Question[]): string {
       until,
     ]),
   );
-  return createHash('sha256').update(canonicalJson(runs)).digest('hex').slice(0, 8);
+  // The release hashed these fields under the names that they had then.
+  const asReleased = JSON.stringify(runs)
+    .replaceAll('"request":', '"act":')
+    .replaceAll('"rawTimestamps":', '"bareClock":')
+    .replaceAll('"timestampSource":', '"stamp":');
+  return createHash('sha256')
+    .update(canonicalJson(JSON.parse(asReleased)))
+    .digest('hex')
+    .slice(0, 8);
 }

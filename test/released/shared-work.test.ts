@@ -15,7 +15,7 @@ import type { CaptionedStory } from '../../src/kit/feature.ts';
 import { isShown, openAppHarness } from '../app/app-harness.ts';
 import { commandJson } from '../cli/command.ts';
 import { oneIn, sample } from '../tiers.ts';
-import { released } from './fixture.ts';
+import { released, withNewNames } from './fixture.ts';
 
 const file = (name: string): string => released(name, '1b45c7b0a');
 
@@ -72,7 +72,7 @@ test('a released embed opens at its moment, with its title, its lock and its has
 test('a released demo keeps its captions, the answer to its question and the hash of every step', () => {
   const lesson = parseLesson(contentOf(file('demo.link')).lesson?.source);
   if (!lesson.ok) throw new Error(JSON.stringify(lesson.problem));
-  expect(Object.values(lesson.value.words!.en!)).toEqual([
+  expect(Object.values(lesson.value.text!.en!)).toEqual([
     'Who can pay? कौन?',
     'The south is cut off.',
     'Both pay.',
@@ -97,7 +97,7 @@ test.each(['task', 'code'])(
   async (kind) => {
     const table = fileURLToPath(new URL(`1b45c7b0a/${kind}-class.csv`, import.meta.url));
     expect(await commandJson('grade', file(`${kind}.link`), table)).toMatchObject(
-      JSON.parse(file(`${kind}-grades.json`)),
+      withNewNames(file(`${kind}-grades.json`)),
     );
   },
 );

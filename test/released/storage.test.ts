@@ -9,7 +9,8 @@ import { FinishedLessons } from '../../src/app/lesson/finished.ts';
 import { isChangedCp } from '../../src/app/run/main-service.ts';
 import { openStored, runOfItem } from '../../src/app/saved-runs/stored-run.ts';
 import { isShown, openAppHarness } from '../app/app-harness.ts';
-import { released } from './fixture.ts';
+import { migratedRun, migratedScenario } from '../../src/engine/migrations/index.ts';
+import { released, withNewNames } from './fixture.ts';
 
 const forms = await loadForms();
 
@@ -58,11 +59,17 @@ test('a released link to a decision opens when it is pasted into My work', () =>
 
 test('released drafts of a topology and of a lesson come back whole, and a finished lesson stays finished', () => {
   const { app, state, stored, storage } = returnTo('storage.json');
-  expect(editorOf(app).store.getState().draft).toMatchObject(stored('cap-local-draft'));
+  expect(editorOf(app).store.getState().draft).toMatchObject(
+    migratedScenario(stored('cap-local-draft')),
+  );
   const items = app.work.list().toSorted((a, b) => a.kind.localeCompare(b.kind));
   expect(items.map(({ kind }) => kind)).toEqual(['demo', 'run', 'topology']);
   const { draft, source } = readReleasedDraft(items[0]!.text)!;
-  expect(draft).toEqual(stored('cap-local-lesson').draft);
+  const leavesOf = (data: unknown): unknown[] =>
+    typeof data === 'object' && data ? Object.values(data).flatMap(leavesOf) : [data];
+  expect(leavesOf(draft)).toEqual(
+    leavesOf(withNewNames(JSON.stringify(stored('cap-local-lesson').draft))),
+  );
   expect(source?.run.interventions).toEqual(state.run.interventions);
   const finished = new FinishedLessons(storage);
   expect(LESSONS.filter((one) => finished.has(one)).map(({ id }) => id)).toEqual(['pending']);
@@ -70,7 +77,7 @@ test('released drafts of a topology and of a lesson come back whole, and a finis
 
 test('a released run that was too large for a link comes back whole', () => {
   const { state, stored } = returnTo('storage-large-run.json');
-  const { engineRevision: _, ...run } = stored('cap-local-run');
+  const { engineRevision: _, ...run } = migratedRun(stored('cap-local-run'));
   expect(state.run).toMatchObject(run);
 });
 
@@ -158,7 +165,7 @@ test.each([true, false])(
 
 test('a released visit that was too large for a link comes back after a reload', () => {
   const { text, playhead } = JSON.parse(LEFT['large visit']!.session['cap-local-visit']!);
-  const { engineRevision: _, ...run } = JSON.parse(text);
+  const { engineRevision: _, ...run } = migratedRun(JSON.parse(text));
   expect(reopen('large visit', true).state()).toMatchObject({ run, playhead, ownRunId: null });
 });
 

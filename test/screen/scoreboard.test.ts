@@ -44,7 +44,7 @@ const sourceOf = (system) => ({ system, scenario: system.scenario.name, seed: OP
 /** Plays a demo, and returns what disagrees and the scales that its picture had. */
 function played(system, { columns }, demo, texts) {
   const plan = planDemo({ ...sourceOf(system), demo, text: texts[0][1] });
-  const ending = { ...plan.end, textKeys: [`try.${demo.id}.rule`, ...plan.end.textKeys] };
+  const ending = { ...plan.end, textKeys: [`demo.${demo.id}.rule`, ...plan.end.textKeys] };
   const mechanism = demo.mechanism ?? system.mechanism;
   const table = { readings: system.readings, columns: columns.map(({ reading }) => reading) };
   const [found, scales] = [[], []];
@@ -110,7 +110,7 @@ describe('in the systems', { timeout: 300_000 }, () => {
   test.each([
     ['trains', { 'reading.blank-boards': 'Timed out' }, /“timed out” shows 5\d/],
     ['trains', { 'end.wait': '{blank-boards} got no answer.' }, /does not say 5\d refused/],
-    ['bank', { 'try.split-brain.2': '{lost} are lost.' }, /does not say 2\d\d atRisk/],
+    ['bank', { 'demo.split-brain.2': '{lost} are lost.' }, /does not say 2\d\d atRisk/],
   ])('a wrong label in %s is found: %j', async (name, planted, finding) => {
     const system = builtInSystem(name);
     const part = chaptersOf(system).at(-1);
@@ -134,7 +134,7 @@ describe('in the systems', { timeout: 300_000 }, () => {
 /** The run, the readings and the picture at one step of a demo, counted from 1. */
 function stepOf(name, id, step) {
   const system = builtInSystem(name);
-  const demo = system.tries.find((one) => one.id === id);
+  const demo = system.demos.find((one) => one.id === id);
   const { run, at, values } = planDemo({ ...sourceOf(system), demo, text: {} }).steps[step - 1];
   const simulation = createSimulation(run, { chronicle: false });
   simulation.runUntil(at);

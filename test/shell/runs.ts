@@ -34,6 +34,6 @@ export function violationProofs(
 ): RunProof[] {
   const { scenario, history, run } = simulation;
   const all = evidenceContext(words, scenario, history);
-  const acts = [...scenario.timeline, ...run.interventions];
-  return simulation.measures().violations.map((one) => runProof(text, all, one, acts));
+  const interventions = [...scenario.timeline, ...run.interventions];
+  return simulation.measures().violations.map((one) => runProof(text, all, one, interventions));
 }

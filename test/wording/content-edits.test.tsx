@@ -63,8 +63,8 @@ test('a list item removed during a partition is removed on all replicas after th
   act(() => ui.actions.heal(fibres));
   ui.until(() => new Set(signs(ui)).size === 1);
   expect(signs(ui)!.join()).not.toContain('marigolds');
-  const acts = ui.state().run.interventions.filter(({ kind }) => kind === 'invoke');
-  expect(acts).toHaveLength(3);
+  const interventions = ui.state().run.interventions.filter(({ kind }) => kind === 'invoke');
+  expect(interventions).toHaveLength(3);
   click(ui.words.bar.undo);
   ui.settle();
   expect(ui.state().run.interventions.some(({ kind }) => kind === 'heal')).toBe(false);

@@ -25,7 +25,11 @@ import { numbersIn } from '../on-screen.ts';
 import { CHARACTERS } from '../limits.ts';
 
 /** Plays Mumbai under light traffic. The result gives the caption at each of a series of times, in milliseconds. */
-function play(mode: Mode, acts: Intervention[], fields: Record<string, string | number> = {}) {
+function play(
+  mode: Mode,
+  interventions: Intervention[],
+  fields: Record<string, string | number> = {},
+) {
   const settings = Object.entries(fields).map(([field, value]) => ({
     path: field === 'replicas' ? field : `services.main.${field}`,
     value,
@@ -33,7 +37,7 @@ function play(mode: Mode, acts: Intervention[], fields: Record<string, string | 
   const run = runOf({
     mode,
     settings: [{ path: 'traffic', value: 'light' }, ...settings],
-    interventions: acts.toSorted((a, b) => a.at - b.at),
+    interventions: interventions.toSorted((a, b) => a.at - b.at),
   });
   const simulation = simulationOf(run);
   return (at: number, showWholeRun = false) => {
@@ -81,11 +85,11 @@ describe.each([
   ],
   ['the leader’s crash', outage('bkc', FROM, TO), 'One replica failed; the rest go on.'],
   ['a one-way fault', ONE_WAY, 'Messages get through one way.'],
-])('%s', (_, acts, during) => {
+])('%s', (_, interventions, during) => {
   test.each(['cp', 'ap', 'tunable'] as const)(
     'is named under %s, and after the repair so is its cost',
     (mode) => {
-      const at = play(mode, acts);
+      const at = play(mode, interventions);
       expect(at(11_000).headline).toBe(typeof during === 'string' ? during : during[mode]);
       const { headline, line, outcomes } = at(16_000);
       const { lostWrite, availability } = outcomes;
@@ -115,8 +119,8 @@ test('after a crash, the caption counts the requests that went to the crashed re
 test.each<['disk' | 'skew', Intervention]>([
   ['disk', { kind: 'set', at: FROM, path: 'hosts.worli.disk', value: ms(500) }],
   ['skew', { kind: 'skew', at: FROM, host: 'worli', offset: ms(500) }],
-])('a fault of a working host is named while it lasts: %s', (fault, act) => {
-  const at = play('cp', [act]);
+])('a fault of a working host is named while it lasts: %s', (fault, intervention) => {
+  const at = play('cp', [intervention]);
   expect(at(7000).headline).toBe(en.headline[fault]);
 });
 
@@ -165,20 +169,22 @@ test('timeouts at SERIAL are put down to contention, and plain reads end it', ()
 });
 
 test('crashes count against a side’s quorum', () => {
-  const acts = [...PARTITION, ...outage('vashi', FROM, TO)];
-  expect(play('tunable', acts)(8000).headline).toBe(en.headline.nobody);
-  expect(play('tunable', acts, { read: 1 })(8000).headline).toBe(en.headline.onlyReads);
+  const interventions = [...PARTITION, ...outage('vashi', FROM, TO)];
+  expect(play('tunable', interventions)(8000).headline).toBe(en.headline.nobody);
+  expect(play('tunable', interventions, { read: 1 })(8000).headline).toBe(en.headline.onlyReads);
   expect(play('tunable', PARTITION, { read: 1 })(8000).headline).toBe(
     'The south reads, but cannot pay.',
   );
 });
 
 test('a side whose only replica has crashed is not said to lack a quorum', () => {
-  const acts = [
+  const interventions = [
     ...partition([...ISLAND, 'western-line', 'airoli'], FROM, TO),
     ...outage('andheri', FROM, TO),
   ];
-  expect(play('tunable', acts, { read: 2, write: 1 })(8000).headline).toBe(en.headline.partition);
+  expect(play('tunable', interventions, { read: 2, write: 1 })(8000).headline).toBe(
+    en.headline.partition,
+  );
 });
 
 const crash = (host: string) => outage(host, FROM, TO);
@@ -217,8 +223,8 @@ test.each<[string, Intervention[], Record<string, number>]>([
     PARTITION,
     { replicas: 4 },
   ],
-])('the caption names every cause: %s', (expected, acts, fields) => {
-  const { headline, line } = play('cp', acts, fields)(11_000);
+])('the caption names every cause: %s', (expected, interventions, fields) => {
+  const { headline, line } = play('cp', interventions, fields)(11_000);
   expect(`${headline} ${line}`).toBe(expected);
 });
 

@@ -12,10 +12,10 @@ const pays = (client: string) =>
   ({
     kind: 'invoke',
     client,
-    act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount: 100 } },
+    request: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount: 100 } },
   }) as const;
 const reads = (client: string) =>
-  ({ kind: 'invoke', client, act: { kind: 'check', key: 'wallet' } }) as const;
+  ({ kind: 'invoke', client, request: { kind: 'check', key: 'wallet' } }) as const;
 
 const { fibres, where } = mumbai.cuts[0]!;
 const CUT: Intervention = { kind: 'cut', at: CURTAIN, fibres, where: where! };

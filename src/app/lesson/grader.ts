@@ -40,7 +40,7 @@ export class Grader {
   judgeAttempt(): void {
     const { app, openWorker, store } = this;
     const { exercise } = stepOf(this.state)!;
-    if (!exercise || exercise.answers) return this.tryOtherSeeds();
+    if (!exercise || exercise.capProof) return this.tryOtherSeeds();
     const scene = this.state.scenes[this.state.stepIndex]!;
     this.stopStepTasks.push(
       referee({
@@ -91,7 +91,7 @@ export class Grader {
         worlds.every((one) => isSound(one) === one.pays),
       );
       this.tryProofAnswer(Math.max(0, guess));
-    } else if (exercise.space && !settingsOutcomes) {
+    } else if (exercise.settings && !settingsOutcomes) {
       this.tryAllSettings();
       // A clicker closes the table again. On a phone it would cover the main button.
       if (this.app.store.getState().isPresenterPaced && !this.app.player.isStepping)

@@ -14,5 +14,5 @@ const STEPS: Readonly<Record<string, DialId>> = {
 
 export const dialAt = (lesson: Lesson, stepIndex: number): DialId | undefined =>
   builtInLesson(lesson.id) === lesson
-    ? STEPS[`${lesson.id}/${lesson.steps[stepIndex]?.say}`]
+    ? STEPS[`${lesson.id}/${lesson.steps[stepIndex]?.caption}`]
     : undefined;

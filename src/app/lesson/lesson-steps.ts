@@ -36,11 +36,13 @@ export const showsDiagram = (lesson: Lesson, stepIndex: number): boolean =>
 
 /** True if the step only shows text and leaves the run unchanged. */
 export const isRemark = (step: LessonStep): boolean =>
-  !(step.plays || step.again || step.run || step.bet || step.exercise || step.starts);
+  !(step.duration || step.restart || step.run || step.bet || step.exercise || step.startsAt);
 
 /** True if this step starts automatically once the learner has done what the previous step asked for. */
 const followsAtOnce = (step: LessonStep): boolean =>
-  step.gate ? !(step.again || step.run || step.bet) : isRemark(step) && step.holds !== undefined;
+  step.gate
+    ? !(step.restart || step.run || step.bet)
+    : isRemark(step) && step.assertions !== undefined;
 
 /** One stroke cannot always cross every cable of a partition, so some of them stand for all. */
 function isAsked(asked: LessonIntervention, action: Action): boolean {
@@ -49,7 +51,7 @@ function isAsked(asked: LessonIntervention, action: Action): boolean {
   if ('fibres' in asked && 'fibres' in action)
     return action.fibres.every((fibre) => asked.fibres.includes(fibre));
   if (asked.kind === 'invoke' && action.kind === 'invoke')
-    return action.client === asked.client && action.act.kind === asked.act.kind;
+    return action.client === asked.client && action.request.kind === asked.request.kind;
   return isAlike({ ...action, after: 0 }, { ...asked, after: 0 });
 }
 
@@ -66,14 +68,23 @@ export function compileLessonStep(
   talkMinutes: number,
 ): Step {
   const { lesson, stepIndex: index } = stop;
-  const { say, result, gate, acts, bet, exercise, again, run: changes } = lesson.steps[index]!;
+  const {
+    caption,
+    result,
+    gate,
+    interventions,
+    bet,
+    exercise,
+    restart,
+    run: changes,
+  } = lesson.steps[index]!;
   // The result of such a step is on screen as soon as its run has loaded.
-  const isReplay = changes !== undefined && !again && !exercise && until === from;
+  const isReplay = changes !== undefined && !restart && !exercise && until === from;
   const id = `${lesson.id}/${index}`;
-  const isExercise = exercise !== undefined && !exercise.answers;
+  const isExercise = exercise !== undefined && !exercise.capProof;
   const next = stopBeside(stop, talkMinutes, 1);
   const following = lesson.steps[index + 1];
-  const precedesBet = following?.bet && !following.again;
+  const precedesBet = following?.bet && !following.restart;
   const dial = dialAt(lesson, index);
   const leadsOn =
     gate &&
@@ -88,13 +99,13 @@ export function compileLessonStep(
     lessonPlace: lessonPlaceOf(lesson, index, talkMinutes),
     start: { run, at: from },
     ...(gate && { prompt: 'next' }),
-    ...(gate && acts?.[0] && gateFor(acts[0])),
+    ...(gate && interventions?.[0] && gateFor(interventions[0])),
     ...(bet && { prompt: 'answer', question: id }),
     ...(bet && isReplay && before && { promptOver: { run: before.run, at: from } }),
     ...((until > from || isReplay) && { until: { at: until } }),
     pauseMs: leadsOn ? 0 : Infinity,
     isVerdict: !exercise && (bet !== undefined || result !== undefined || part === 'say'),
-    ...(say !== undefined && { caption: say }),
+    ...(caption !== undefined && { caption }),
     // Refusals would give away a coming question about this run. A result's caption may be about them, though.
     ...(!result && precedesBet && { reveals: ['mode', 'verdict'] }),
     // A cut-off leader still takes entries into its log, which the map would call refusing.

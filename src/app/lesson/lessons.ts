@@ -34,7 +34,7 @@ export function lessonAt({ source }: LessonPlace): Parsed<Lesson> {
 
 /** True if the lesson step needs playback. False for an exercise that allows nothing but a mode change. */
 const needsTime = ({ exercise }: LessonStep): boolean =>
-  exercise?.may?.some((free) => free !== 'rule') ?? true;
+  exercise?.allowed?.some((free) => free !== 'changeMode') ?? true;
 
 /** A step that the talk leaves out is played alone, so that the talk takes over again at its next step. */
 function stopsAround(stop: LessonStepRef, talkMinutes: number): readonly LessonStepRef[] {
@@ -212,7 +212,7 @@ class Lessons {
     const { lesson, stepIndex, solution } = this.grader.store.getState();
     const written = next.lesson.steps[next.stepIndex]!;
     const isOffScript = solution !== null || next.stepIndex > stepIndex + 1;
-    return next.lesson === lesson && isOffScript && isRemark(written) && !written.holds;
+    return next.lesson === lesson && isOffScript && isRemark(written) && !written.assertions;
   }
 
   private goBeyond(edge: LessonStepRef, talkMinutes: number, direction: 1 | -1): void {
@@ -266,9 +266,9 @@ class Lessons {
     this.open(
       { lesson, stepIndex },
       place.talkMinutes,
-      !!exercise && !exercise.answers && isChanged,
+      !!exercise && !exercise.capProof && isChanged,
     );
-    if (exercise?.answers) this.grader.answerFromLink = run;
+    if (exercise?.capProof) this.grader.answerFromLink = run;
   }
 
   private showRefusal(): void {

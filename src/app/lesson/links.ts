@@ -1,7 +1,6 @@
-import { parseLesson, scenesOf } from '../../engine/internal.ts';
+import { migratedLesson, parseLesson, scenesOf } from '../../engine/internal.ts';
 import type { Lesson, Parsed } from '../../engine/internal.ts';
-import { LESSON_ALIASES } from '../../formats/scenario/alias-tables.ts';
-import { readWithAliases } from '../../formats/scenario/aliases.ts';
+import { readMigrated } from '../../formats/scenario/migrated-json.ts';
 import { encodeLink } from '../../formats/link/link.ts';
 import { lessonPlaceOf } from './lesson-steps.ts';
 import type { StepAttempt } from './progress.ts';
@@ -22,5 +21,5 @@ export function fragmentOf(
 
 /** Parses a lesson file. Comments and trailing commas are allowed, as in scenario files. */
 export function readLessonText(text: string): Parsed<Lesson> {
-  return readWithAliases(text, LESSON_ALIASES, parseLesson);
+  return readMigrated(text, migratedLesson, parseLesson);
 }

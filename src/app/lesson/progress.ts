@@ -86,7 +86,7 @@ export const stepOf = ({ lesson, stepIndex }: Grading): LessonStep | undefined =
 
 export const isSpaceTried = (progress: Grading): boolean =>
   progress.settingsOutcomes?.length ===
-  settingCombinations(stepOf(progress)?.exercise?.space ?? []).length;
+  settingCombinations(stepOf(progress)?.exercise?.settings ?? []).length;
 
 /** True if the exercise is solved, or every option has been tried without a solution. */
 export function isDone(progress: Grading): boolean {
@@ -101,14 +101,14 @@ export function isDone(progress: Grading): boolean {
 
 /** A lesson of nothing but one exercise, which is what a teacher's own task is. */
 export const isHomework = ({ steps }: Lesson): boolean =>
-  steps.length === 1 && steps[0]!.exercise !== undefined && !steps[0]!.exercise.answers;
+  steps.length === 1 && steps[0]!.exercise !== undefined && !steps[0]!.exercise.capProof;
 
 /** True while going on would leave an exercise without its answer. Homework never gives one away. */
 export function owesAnswer(progress: Grading): boolean {
   const { lesson, shownSolution, settingsOutcomes } = progress;
   const exercise = stepOf(progress)?.exercise;
   if (!exercise || shownSolution || isDone(progress) || isHomework(lesson!)) return false;
-  return !!(exercise.solution || exercise.answers || (exercise.space && !settingsOutcomes));
+  return !!(exercise.solution || exercise.capProof || (exercise.settings && !settingsOutcomes));
 }
 
 /** The learner's solution, unless the one on screen is the lesson's. */

@@ -50,8 +50,9 @@ export function referee({
           const solves =
             playhead >= scene.until && !conduct.foul && isReached(exercise.goal, readings);
           if (solution?.run !== run) solution = solves ? { run, playhead } : null;
-          hasChosen ||= !conduct.foul && conduct.hands === 0 && !isAlike(run, scene.run);
-          const isTried = playhead >= scene.until && (hasChosen || conduct.hands > 0);
+          hasChosen ||=
+            !conduct.foul && conduct.interventionCount === 0 && !isAlike(run, scene.run);
+          const isTried = playhead >= scene.until && (hasChosen || conduct.interventionCount > 0);
           onJudged({ latestJudgement: { readings, conduct, isTried }, solution });
         },
         onDone: () => {

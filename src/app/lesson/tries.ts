@@ -14,12 +14,12 @@ export function withoutEarlyAnswer(
   run: Run,
   readings: LessonReadings,
 ): LessonReadings {
-  const task = builtInLesson('down')!.steps.find(({ say }) => say === 'stopThem')!;
+  const task = builtInLesson('down')!.steps.find(({ caption }) => caption === 'stopThem')!;
   if (exercise !== task.exercise) return readings;
   const last = run.interventions.findLast(
     (one) => one.kind === 'crash' || (one.kind === 'invoke' && one.client === 'asha'),
   );
-  return last?.kind === 'crash' ? { ...readings, 'asha.says': null } : readings;
+  return last?.kind === 'crash' ? { ...readings, 'asha.outcome': null } : readings;
 }
 
 /** Why the run on screen falls short of the goal. */
@@ -42,7 +42,11 @@ export const isTryOver = (grading: Grading): boolean => missOf(grading)?.ends ==
 export function isOffTrack(grading: Grading): boolean {
   const conduct = grading.latestJudgement?.conduct;
   if (!stepOf(grading)?.exercise?.misses || !conduct) return false;
-  return conduct.foul !== null || isTryOver(grading) || (conduct.hands > 0 && !noteOf(grading));
+  return (
+    conduct.foul !== null ||
+    isTryOver(grading) ||
+    (conduct.interventionCount > 0 && !noteOf(grading))
+  );
 }
 
 /** The exercise's pauses that apply to `run`, with their times. */
@@ -51,11 +55,11 @@ export function pausesIn(grading: Grading, run: Run) {
   if (!pauses || grading.shownSolution) return [];
   const { until } = grading.scenes[grading.stepIndex]!;
   const [first, second] = run.interventions.filter(
-    (one) => one.at > until && !(one.kind === 'invoke' && one.act.kind === 'check'),
+    (one) => one.at > until && !(one.kind === 'invoke' && one.request.kind === 'check'),
   );
   if (first?.kind !== 'invoke' || second) return [];
-  return pauses.flatMap(({ client, after, say }) =>
-    client === first.client ? { at: first.at + after, say } : [],
+  return pauses.flatMap(({ client, after, caption }) =>
+    client === first.client ? { at: first.at + after, caption } : [],
   );
 }
 

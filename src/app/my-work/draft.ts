@@ -1,6 +1,7 @@
 /** Reads and writes a draft: a topology or system as My work keeps it, which may have errors. */
 import {
   LIMITS,
+  migratedScenario,
   scenarioProblems,
   unfinishedScenario,
   writtenScenario,
@@ -11,8 +12,7 @@ import {
   playedRun,
 } from '../../engine/internal.ts';
 import type { Problem, Run, Scenario } from '../../engine/internal.ts';
-import { SCENARIO_ALIASES } from '../../formats/scenario/alias-tables.ts';
-import { readWithAliases } from '../../formats/scenario/aliases.ts';
+import { readMigrated } from '../../formats/scenario/migrated-json.ts';
 import { systemText } from '../../formats/scenario/system-file.ts';
 import { openTextFile } from '../persistence/documents.ts';
 import type { OpenResult } from '../persistence/documents.ts';
@@ -49,7 +49,7 @@ export function draftText(draft: Scenario): string {
 /** Parses a saved draft, allowing validation errors. Returns null if the text is not a draft. */
 export function unfinishedDraft(text: string): Scenario | null {
   if (text.length > LIMITS.text) return null;
-  const read = readWithAliases(text, SCENARIO_ALIASES, (value) => ({ ok: true, value }));
+  const read = readMigrated(text, migratedScenario, (value) => ({ ok: true, value }));
   if (!read.ok) return null;
   // An emptied number field (NaN) is saved as null, which a scenario never contains otherwise.
   const filled = (_: string, value: unknown): unknown => value ?? Number.NaN;

@@ -121,7 +121,7 @@ function asLink(file: RunFile): OpenResult {
     const { problem } = scenario;
     const line = lineOfField(file, run, problem.path);
     const parameters = { ...problem.parameters, ...(line !== null && { line }) };
-    return refusal('file', json.asWritten({ ...problem, parameters }), json.value);
+    return refusal('file', { ...problem, parameters }, json.value);
   }
   const last = run.interventions.reduce(
     (end, intervention) => Math.max(end, intervention.at),
@@ -143,7 +143,7 @@ function asLink(file: RunFile): OpenResult {
     ...(written.ok ? scenarioWarnings(written.value) : []).map((one) =>
       file.lacksUnit(one.path) ? one : withoutUnitHint(one),
     ),
-  ].map(json.asWritten);
+  ];
   const parameters = first && { ...first.parameters, kind: first.kind, others: others.length };
   if (run.engineRevision < ENGINE_REVISION)
     return { ok: true, link, warning: olderEngineNotice(parameters) };

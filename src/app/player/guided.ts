@@ -53,9 +53,9 @@ export const isBeforeFirstPrompt = ({ guided }: PlayerState): boolean =>
 /** The amount that the prompt asks this client to pay. */
 export function promptedAmount({ guided }: PlayerState, client: string): number | null {
   const action = guided?.prompt === 'pay' ? guided.step.actions?.[0] : undefined;
-  if (action?.kind !== 'invoke' || action.client !== client || action.act.kind !== 'change')
+  if (action?.kind !== 'invoke' || action.client !== client || action.request.kind !== 'change')
     return null;
-  return action.act.change.kind === 'pay' ? action.act.change.amount : null;
+  return action.request.change.kind === 'pay' ? action.request.change.amount : null;
 }
 
 const IN_FREE_PLAY: readonly Control[] = ['mode', 'verdict', 'refusals'];

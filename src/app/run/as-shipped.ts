@@ -48,7 +48,7 @@ function numbersOf(run: Run, on: boolean): readonly ServiceDefaults[] {
   return scenarioModelCard(scenario).services.map((model) => {
     if (modePreset(model.mode).numbers === 'none') return { model, quorums: null };
     const [key = ''] = Object.keys(scenario.services[model.id]?.initial ?? {});
-    const { copies: replicas, read, write } = quorumAnalysisOf(scenario, model.id, key);
+    const { replicas, read, write } = quorumAnalysisOf(scenario, model.id, key);
     return { model, quorums: { n: replicas.length, read: read.need, write: write.need } };
   });
 }

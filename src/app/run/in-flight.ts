@@ -23,5 +23,5 @@ export function messageIntervention(
   duration?: Micros,
 ): UntimedIntervention {
   const message = nameOfMessage(scenario, flight, inFlightMessages(frame));
-  return { kind: 'message', deed: action, message, ...(duration !== undefined && { duration }) };
+  return { kind: 'message', action, message, ...(duration !== undefined && { duration }) };
 }

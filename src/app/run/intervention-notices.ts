@@ -7,8 +7,9 @@ export type VisibleInterventionKind = 'cut' | 'heal' | 'invoke';
 const SHOWN: readonly string[] = ['cut', 'heal', 'invoke'] satisfies VisibleInterventionKind[];
 
 export const needsFaultNotice = <Act extends UntimedIntervention | Intervention>(
-  act: Act,
-): act is Exclude<Act, { readonly kind: VisibleInterventionKind }> => !SHOWN.includes(act.kind);
+  intervention: Act,
+): intervention is Exclude<Act, { readonly kind: VisibleInterventionKind }> =>
+  !SHOWN.includes(intervention.kind);
 
 /** The notice that confirms an intervention and offers Undo, or null if the effect is already visible on screen. */
 export const doneNotice = (intervention: UntimedIntervention): Notice | null =>

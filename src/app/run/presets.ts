@@ -29,7 +29,7 @@ const PRESETS: readonly QuorumPreset[] = [
  * needs the SERIAL level.
  */
 export function presetsFor({
-  quorumAnalysis: { kept: factor },
+  quorumAnalysis: { replicationFactor: factor },
   levels,
 }: TunableService): QuorumPreset[] {
   if (factor.where !== 'anywhere' || factor.most < REPLICAS) return [];
@@ -49,7 +49,7 @@ export const isPresetInForce = (
   { read, write, deadline }: QuorumPreset,
 ): boolean =>
   mode === editedMode &&
-  quorumAnalysis.kept.count === REPLICAS &&
+  quorumAnalysis.replicationFactor.count === REPLICAS &&
   values.read === read &&
   values.write === write &&
   values.quorum === 'strict' &&

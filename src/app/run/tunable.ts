@@ -28,7 +28,7 @@ export interface ModeValues {
   readonly readRepair: 'off' | 'async' | 'blocking';
   readonly 'dynamo.hintedHandoff': boolean;
   readonly 'dynamo.antiEntropyInterval': Micros;
-  readonly 'dynamo.stamp': 'coordinator' | 'client';
+  readonly 'dynamo.timestampSource': 'coordinator' | 'client';
 }
 
 /**
@@ -127,7 +127,10 @@ function withService(
 function valuesOf(scenario: Scenario, id: string): ModeValues {
   const service = resolveService(id, scenario.services[id]!);
   const { read, write, quorum, readRepair } = service;
-  const { hintedHandoff, antiEntropyInterval, stamp } = dynamoConfig([0], service.settings.dynamo);
+  const { hintedHandoff, antiEntropyInterval, timestampSource } = dynamoConfig(
+    [0],
+    service.settings.dynamo,
+  );
   return {
     read,
     write,
@@ -135,7 +138,7 @@ function valuesOf(scenario: Scenario, id: string): ModeValues {
     readRepair,
     'dynamo.hintedHandoff': hintedHandoff,
     'dynamo.antiEntropyInterval': antiEntropyInterval,
-    'dynamo.stamp': stamp,
+    'dynamo.timestampSource': timestampSource,
   };
 }
 
@@ -144,7 +147,7 @@ function phoneKey(scenario: Scenario, service: string): string {
   return phone?.key ?? Object.keys(scenario.services[service]?.initial ?? {})[0] ?? '';
 }
 
-const replicaCountField = ({ kept: factor }: QuorumAnalysis): ReplicaCountField =>
+const replicaCountField = ({ replicationFactor: factor }: QuorumAnalysis): ReplicaCountField =>
   factor.where === 'anywhere' ? 'dynamo.n' : 'dynamo.perRegion';
 
 const WHEREVER: readonly ConsistencyLevelName[] = [
@@ -165,7 +168,7 @@ const NUMBERS: Partial<Record<ConsistencyLevelName | number, number>> = { TWO: 2
 
 /** The consistency levels to offer: those that these replicas and regions allow, plus any already selected. */
 function levelsFor(
-  { copies: replicas }: QuorumAnalysis,
+  { replicas }: QuorumAnalysis,
   inForce: readonly (ConsistencyLevelName | number)[],
 ): ConsistencyLevelName[] {
   const regions = new Set(replicas.map(({ region }) => region)).size;
@@ -241,7 +244,7 @@ export function replicaCountChanges(
   { serviceId, values, quorumAnalysis }: TunableService,
   count: number,
 ): SettingChange[] {
-  const { kept: factor, copies: replicas } = quorumAnalysis;
+  const { replicationFactor: factor, replicas } = quorumAnalysis;
   const all = (replicas.length / factor.count) * count;
   const tooMany = (['read', 'write'] as const).filter((field) => {
     const asked = values[field];

@@ -19,7 +19,7 @@ export const MODE_FIELDS = [
   'readRepair',
   'dynamo.hintedHandoff',
   'dynamo.antiEntropyInterval',
-  'dynamo.stamp',
+  'dynamo.timestampSource',
 ] as const;
 export type ModeField = (typeof MODE_FIELDS)[number];
 

@@ -52,8 +52,8 @@ function about(
 ): Record<string, string | number> {
   if (intervention.kind !== 'invoke')
     return { kind: intervention.kind, fibres: intervention.fibres.join(' ') };
-  if (intervention.act.kind === 'check') return { kind: 'check', client: intervention.client };
-  const { change } = intervention.act;
+  if (intervention.request.kind === 'check') return { kind: 'check', client: intervention.client };
+  const { change } = intervention.request;
   const kind = change.kind === 'pay' ? 'pay' : 'add';
   return { kind, client: intervention.client, amount: amountOf(change) };
 }

@@ -63,7 +63,7 @@ export const DECIDE = {
       value: 'N',
       description:
         'Hours a year with a site lost: once in five years for two days is 9.6. It prices a witness',
-      default: DEFAULT_DECISION.hours.lost,
+      default: DEFAULT_DECISION.hours.siteLost,
     },
     'keep-in-india': { description: 'Put replicas only in India; a site abroad keeps its clients' },
     'all-pairs': {

@@ -1,5 +1,5 @@
 /** Turns a JSON Schema into the manual's field tables. */
-import type { SchemaNode } from '../schema-aliases.ts';
+import type { SchemaNode } from '../schema-node.ts';
 import { code, table } from './markdown.ts';
 import { alternatives, valuesOf } from './values.ts';
 import type { Definitions } from './values.ts';

@@ -1,8 +1,7 @@
 /** The generated parts of the manual, as Markdown. The manual's build bundles and runs this file. */
-import type { SchemaNode } from '../schema-aliases.ts';
+import type { SchemaNode } from '../schema-node.ts';
 import { scenarioJsonSchema } from '../schema.ts';
 import { systemJsonSchema } from '../system-schema.ts';
-import { aliasTable } from './aliases.ts';
 import { commandReference } from './commands.ts';
 import { fieldTables, linkTo } from './fields.ts';
 import type { Outline } from './fields.ts';
@@ -73,6 +72,5 @@ export function reference(): Record<string, string> {
       fieldTables(scenario.$defs.latency, { sections: { '': 'Latencies' } }),
     ].join('\n\n'),
     system: fieldTables(JSON.parse(systemJsonSchema()) as SchemaNode, SYSTEM),
-    aliases: aliasTable(),
   };
 }

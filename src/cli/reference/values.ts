@@ -1,5 +1,5 @@
 /** Says in a few words which values a JSON Schema allows. */
-import type { SchemaNode } from '../schema-aliases.ts';
+import type { SchemaNode } from '../schema-node.ts';
 import { code } from './markdown.ts';
 
 export type Definitions = Readonly<Record<string, SchemaNode>>;

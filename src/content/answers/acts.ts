@@ -32,14 +32,14 @@ export const pays = (time: number, client: string, amount = 100): Intervention =
   kind: 'invoke',
   at: micros(time),
   client,
-  act: { kind: 'change', key, change: { kind: 'pay', amount } },
+  request: { kind: 'change', key, change: { kind: 'pay', amount } },
 });
 
 export const checks = (time: number, client: string): Intervention => ({
   kind: 'invoke',
   at: micros(time),
   client,
-  act: { kind: 'check', key },
+  request: { kind: 'check', key },
 });
 
 /** From then on, `client` asks `host`. */

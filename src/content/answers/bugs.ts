@@ -27,8 +27,8 @@ import type { SceneScript } from './script.ts';
 
 const FOLLOWERS = HOSTS.filter((host) => host !== NARIMAN_POINT);
 
-const withBug = (path: string, bug: string, ...holds: Condition[]) =>
-  again({ service: { [path]: bug } }, ...holds);
+const withBug = (path: string, bug: string, ...assertions: Condition[]) =>
+  again({ service: { [path]: bug } }, ...assertions);
 
 export const BUG_SCENES = {
   'vote-not-persisted': {

@@ -29,10 +29,10 @@ const REFUSES = [paid('ravi'), sees('asha', null), unanswered('asha')];
 const READS_ONLY = [paid('ravi'), sees('asha', 600), STALE, unanswered('asha')];
 
 const LEADER_CUT_OFF = { leader: NARIMAN_POINT, shows: ['faults'], deeper: 'refuse' } as const;
-const cutOff = (...holds: Condition[]) => [CUT, step(5.7, REQUESTS, ...holds)];
-const afterRace = (...holds: Condition[]) => [
+const cutOff = (...assertions: Condition[]) => [CUT, step(5.7, REQUESTS, ...assertions)];
+const afterRace = (...assertions: Condition[]) => [
   step(1.9, [pays(1, 'asha', 50), pays(1, 'ravi', 20)], is('paid', 2)),
-  step(4.8, [creek('cut', 2), REQUESTS], ...REFUSES, ...holds),
+  step(4.8, [creek('cut', 2), REQUESTS], ...REFUSES, ...assertions),
 ];
 
 /** Asynchronous replication: the only voter commits alone, and the others follow its log. */
@@ -97,7 +97,7 @@ export const DATABASE_MODELS = {
           [FAILOVER, REQUESTS, creek('heal', 5.5)],
           is('paid', 2),
           LOST,
-          is('worli.shows', 500),
+          is('worli.value', 500),
         ),
       ],
     },
@@ -115,7 +115,7 @@ export const DATABASE_MODELS = {
         step(
           7.7,
           [FAILOVER, REQUESTS, everyoneVotes(5), pays(6, 'asha', 50), creek('heal', 6.5)],
-          is('asha.told', 200),
+          is('asha.confirmed', 200),
           unanswered('asha'),
           LOST,
         ),
@@ -132,7 +132,7 @@ export const DATABASE_MODELS = {
       deeper: 'always',
       steps: [
         CUT,
-        step(6.7, [REQUESTS, creek('heal', 5.5)], is('paid', 2), LOST, is('andheri.shows', 400)),
+        step(6.7, [REQUESTS, creek('heal', 5.5)], is('paid', 2), LOST, is('andheri.value', 400)),
       ],
     },
   },

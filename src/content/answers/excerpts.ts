@@ -19,7 +19,9 @@ import { pacedOver } from './script.ts';
 /** A step's number, and what it has in place of its own caption, conditions or picture. */
 type Picked = readonly [
   number: number,
-  changes?: Pick<LessonStep, 'say' | 'holds'> & { readonly figure?: LessonStep['figure'] | null },
+  changes?: Pick<LessonStep, 'caption' | 'assertions'> & {
+    readonly figure?: LessonStep['figure'] | null;
+  },
 ];
 
 export interface Excerpt {
@@ -29,31 +31,36 @@ export interface Excerpt {
   readonly picks: readonly Picked[];
 }
 
-const holds = (...all: Condition[]) => ({ holds: all });
+const asserts = (...assertions: Condition[]) => ({ assertions });
 const events = (shows: EventDetail[], ...runs: string[]) => ({
-  figure: { kind: 'events', say: runs.at(-1) ?? 'run1', shows, ...(runs[0] && { runs }) } as const,
+  figure: {
+    kind: 'events',
+    title: runs.at(-1) ?? 'run1',
+    shows,
+    ...(runs[0] && { runs }),
+  } as const,
 });
 const BOTH = ['run1', 'run2'];
 
-const TWO_LEADERS = [2, holds(is('leaders', 2), is('worli.term', 1), is('bkc.term', 2))] as const;
+const TWO_LEADERS = [2, asserts(is('leaders', 2), is('worli.term', 1), is('bkc.term', 2))] as const;
 const ONE_COMMITS = [
   3,
-  holds(is('leaders', 2), storedAt('asha', 2), storedAt('ravi', 3), paid('ravi')),
+  asserts(is('leaders', 2), storedAt('asha', 2), storedAt('ravi', 3), paid('ravi')),
 ] as const;
-const BOTH_PAID = holds(is('paid', 2), VIOLATED);
+const BOTH_PAID = asserts(is('paid', 2), VIOLATED);
 
 export const EXCERPTS = {
   cutOff: {
     names: ['CP'],
     deeper: 'refuse',
     picks: [
-      [3, holds(is('largestSide', 4), is('andheri.shows', 'bkc.shows'))],
+      [3, asserts(is('largestSide', 4), is('andheri.value', 'bkc.value'))],
       [
         4,
         {
-          say: 'aSide',
+          caption: 'aSide',
           ...events(['faults', 'verdict']),
-          ...holds(unanswered('ravi'), paid('asha'), LINEARIZABLE),
+          ...asserts(unanswered('ravi'), paid('asha'), LINEARIZABLE),
         },
       ],
     ],
@@ -61,21 +68,21 @@ export const EXCERPTS = {
   fault: {
     deeper: 'refuse',
     picks: [
-      [1, holds(is('largestSide', 5))],
-      [3, holds(is('largestSide', 4), is('andheri.shows', 'bkc.shows'))],
+      [1, asserts(is('largestSide', 5))],
+      [3, asserts(is('largestSide', 4), is('andheri.value', 'bkc.value'))],
     ],
   },
   choice: {
     deeper: 'story',
     names: ['CP', 'AP'],
     picks: [
-      [2, holds(is('largestSide', 3))],
+      [2, asserts(is('largestSide', 3))],
       [
         3,
         {
-          say: 'step2',
+          caption: 'step2',
           ...events(['verdict']),
-          ...holds(unanswered('asha'), paid('ravi'), LINEARIZABLE),
+          ...asserts(unanswered('asha'), paid('ravi'), LINEARIZABLE),
         },
       ],
       [4, { ...events(['verdict'], ...BOTH), ...BOTH_PAID }],
@@ -84,29 +91,29 @@ export const EXCERPTS = {
   latency: {
     deeper: 'sunny',
     picks: [
-      [1, holds(['write.p50Ms', '<=', 9])],
-      [3, holds(atLeast('dearerMs', 40), LINEARIZABLE)],
+      [1, asserts(['write.p50Ms', '<=', 9])],
+      [3, asserts(atLeast('extraWriteMs', 40), LINEARIZABLE)],
     ],
   },
   twoLeaders: {
     deeper: 'two-leaders',
-    picks: [[1, holds(leads('worli'), is('largestSide', 3))], TWO_LEADERS, ONE_COMMITS],
+    picks: [[1, asserts(leads('worli'), is('largestSide', 3))], TWO_LEADERS, ONE_COMMITS],
   },
   stepsDown: {
     deeper: 'two-leaders',
     picks: [
       TWO_LEADERS,
       ONE_COMMITS,
-      [4, holds(is('leaders', 1), is('worli.term', 2), unanswered('asha'), is('agree', true))],
+      [4, asserts(is('leaders', 1), is('worli.term', 2), unanswered('asha'), is('agree', true))],
     ],
   },
   splitVote: {
     deeper: 'split-vote',
     picks: [
-      [1, holds(is('andheri.term', 1), is('worli.term', 1))],
+      [1, asserts(is('andheri.term', 1), is('worli.term', 1))],
       [
         2,
-        holds(
+        asserts(
           is('leaders', 0),
           atLeast('andheri.refusedVotes', 1),
           atLeast('worli.refusedVotes', 1),
@@ -117,19 +124,19 @@ export const EXCERPTS = {
   elected: {
     deeper: 'election',
     picks: [
-      [1, holds(leads('bkc'))],
-      [2, holds(is('leaders', 0))],
-      [3, holds(is('leaders', 0), is('vashi.term', 2))],
-      [4, holds(leads('vashi'))],
+      [1, asserts(leads('bkc'))],
+      [2, asserts(is('leaders', 0))],
+      [3, asserts(is('leaders', 0), is('vashi.term', 2))],
+      [4, asserts(leads('vashi'))],
     ],
   },
   olderTerm: {
     deeper: 'figure-8',
     picks: [
-      [1, holds(is('S1.term', 2), is('S2.lastIndex', 2), is('S3.lastIndex', 1))],
-      [2, holds(leads('S5'), is('S5.term', 3))],
-      [3, holds(leads('S1'), is('S1.term', 4), is('S3.lastIndex', 2))],
-      [4, holds(leads('S5'), is('S5.term', 5))],
+      [1, asserts(is('S1.term', 2), is('S2.lastIndex', 2), is('S3.lastIndex', 1))],
+      [2, asserts(leads('S5'), is('S5.term', 3))],
+      [3, asserts(leads('S1'), is('S1.term', 4), is('S3.lastIndex', 2))],
+      [4, asserts(leads('S5'), is('S5.term', 5))],
     ],
   },
   staleFollower: { deeper: 'match-result', picks: [[1], [2], [3]] },
@@ -137,28 +144,28 @@ export const EXCERPTS = {
   overlap: {
     deeper: 'lock',
     picks: [
-      [1, { figure: null, ...holds(paid('asha')) }],
-      [2, { say: 'step2', figure: { kind: 'quorums', say: 'inTurn' } }],
+      [1, { figure: null, ...asserts(paid('asha')) }],
+      [2, { caption: 'step2', figure: { kind: 'quorums', title: 'inTurn' } }],
     ],
   },
   backInTime: { deeper: 'strict-quorum', picks: [[1], [2], [3]] },
   race: {
     deeper: 'lock',
     picks: [
-      [3, { figure: null, ...holds(is('paid', 2)) }],
-      [5, { say: 'noLock', ...BOTH_PAID }],
+      [3, { figure: null, ...asserts(is('paid', 2)) }],
+      [5, { caption: 'noLock', ...BOTH_PAID }],
     ],
   },
   conditionalWrite: {
     deeper: 'lock',
     names: ['QUORUM', 'Paxos'],
     picks: [
-      [3, { say: 'noLock', ...events(['verdict']), ...BOTH_PAID }],
+      [3, { caption: 'noLock', ...events(['verdict']), ...BOTH_PAID }],
       [
         6,
         {
           ...events(['verdict'], ...BOTH),
-          ...holds(is('paid', 1), is('waiting', 0), LINEARIZABLE),
+          ...asserts(is('paid', 1), is('waiting', 0), LINEARIZABLE),
         },
       ],
     ],
@@ -167,13 +174,13 @@ export const EXCERPTS = {
     deeper: 'always',
     names: ['Last write wins'],
     picks: [
-      [2, holds(is('paid', 2), is('agree', false))],
+      [2, asserts(is('paid', 2), is('agree', false))],
       [
         4,
         {
-          say: 'step2',
+          caption: 'step2',
           ...events(['faults', 'stamps', 'end']),
-          ...holds(LOST, is('worli.shows', 200)),
+          ...asserts(LOST, is('worli.value', 200)),
         },
       ],
     ],
@@ -181,8 +188,8 @@ export const EXCERPTS = {
   merged: {
     deeper: 'likes',
     picks: [
-      [1, { say: 'step1', ...holds(is('agree', false)) }],
-      [3, { say: 'keptApart', ...holds(is('agree', true), is('lost', 0)) }],
+      [1, { caption: 'step1', ...asserts(is('agree', false)) }],
+      [3, { caption: 'keptApart', ...asserts(is('agree', true), is('lost', 0)) }],
     ],
   },
   timedOut: {
@@ -191,16 +198,16 @@ export const EXCERPTS = {
       [
         1,
         {
-          say: 'notTaken',
-          figure: { kind: 'tries', say: 'oneTap' },
-          ...holds(unanswered('asha'), is('ravi.sees', 600)),
+          caption: 'notTaken',
+          figure: { kind: 'tries', title: 'oneTap' },
+          ...asserts(unanswered('asha'), is('ravi.lastRead', 600)),
         },
       ],
       [
         3,
         {
-          say: 'step2',
-          ...holds(unanswered('asha'), is('ravi.sees', 400), is('before.ravi.sees', 600)),
+          caption: 'step2',
+          ...asserts(unanswered('asha'), is('ravi.lastRead', 400), is('before.ravi.lastRead', 600)),
         },
       ],
     ],
@@ -208,8 +215,8 @@ export const EXCERPTS = {
   retried: {
     deeper: 'pending',
     picks: [
-      [6, { say: 'step1' }],
-      [7, { say: 'step2' }],
+      [6, { caption: 'step1' }],
+      [7, { caption: 'step2' }],
     ],
   },
 } as const satisfies Readonly<Record<string, Excerpt>>;
@@ -218,7 +225,11 @@ export function lessonOfExcerpt(id: string, { deeper, picks }: Excerpt): Lesson 
   const lesson = [...LESSONS, ...CLASSIC_SCENES].find((one) => one.id === deeper)!;
   const scenes = scenesOf(lesson);
   const steps = picks.map(([number, changes], index): LessonStep => {
-    const { say, holds: conditions, figure } = { ...lesson.steps[number - 1]!, ...changes };
+    const {
+      caption,
+      assertions: conditions,
+      figure,
+    } = { ...lesson.steps[number - 1]!, ...changes };
     const {
       run: { scenario, mode, seed, settings, interventions },
       from,
@@ -229,14 +240,14 @@ export function lessonOfExcerpt(id: string, { deeper, picks }: Excerpt): Lesson 
       .slice(0, number)
       .findLast((one) => 'mechanism' in one)?.mechanism;
     return {
-      say: say!,
+      caption: caption!,
       // The steps that are left out have acted too, so each step brings its whole run.
-      again: true,
+      restart: true,
       run: { scenario, ...(mode && { mode }), seed, settings, interventions },
-      starts: from,
+      startsAt: from,
       ...(shown && { shown }),
       ...pacedOver(until - from),
-      holds: conditions!,
+      assertions: conditions!,
       mechanism: mechanism && ['sequence', 'terms'].includes(mechanism.view) ? mechanism : null,
       ...(figure && { figure }),
       ...(index === picks.length - 1 && { decisive: true }),

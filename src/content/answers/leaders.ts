@@ -111,8 +111,8 @@ export const LEADER_SCENES = {
           { kind: 'crash', at: micros(1.05), host: NARIMAN_POINT, losesMessages: true },
         ],
         paid('asha'),
-        is('andheri.shows', 600),
-        is('worli.shows', 600),
+        is('andheri.value', 600),
+        is('worli.value', 600),
       ),
       step(1.95, [checks(1.8, 'ravi')], leads('andheri'), sees('ravi', 500)),
     ],
@@ -218,8 +218,8 @@ export const LEADER_SCENES = {
         paid('asha'),
         storedAt('asha', 1),
       ),
-      onMap(2.9, [promotes('takeover', 2.5, 'bkc')], leads('bkc'), is('bkc.shows', 600)),
-      step(3.6, [cables('heal', 3, NARIMAN_POINT)], LOST, is(`${NARIMAN_POINT}.shows`, 600)),
+      onMap(2.9, [promotes('takeover', 2.5, 'bkc')], leads('bkc'), is('bkc.value', 600)),
+      step(3.6, [cables('heal', 3, NARIMAN_POINT)], LOST, is(`${NARIMAN_POINT}.value`, 600)),
     ],
   },
   relational: {
@@ -269,7 +269,11 @@ export const LEADER_SCENES = {
         is('leaders', 1),
         atLeast('electedAfterMs', 1900),
       ),
-      again({ service: timeouts(0.01), acts: [] }, is('leaders', 0), atLeast('andheri.term', 10)),
+      again(
+        { service: timeouts(0.01), interventions: [] },
+        is('leaders', 0),
+        atLeast('andheri.term', 10),
+      ),
     ],
   },
   'follower-write': {
@@ -296,7 +300,7 @@ export const LEADER_SCENES = {
         atLeast('electedAfterMs', 150),
       ),
       again(
-        { acts: [promotes('transfer', 2, 'bkc'), pays(2.1, 'asha')] },
+        { interventions: [promotes('transfer', 2, 'bkc'), pays(2.1, 'asha')] },
         leads('bkc'),
         paid('asha'),
         atMost('electedAfterMs', 140),
@@ -317,8 +321,8 @@ export const LEADER_SCENES = {
     shows: ['faults', 'elections', 'times'],
     deeper: 'down',
     steps: [
-      step(1.6, [crash(1, 'bkc')], leads('andheri'), is('bkc.shows', null)),
-      again({ acts: [cables('cut', 1, 'bkc')] }, leads('andheri'), is('bkc.shows', 600)),
+      step(1.6, [crash(1, 'bkc')], leads('andheri'), is('bkc.value', null)),
+      again({ interventions: [cables('cut', 1, 'bkc')] }, leads('andheri'), is('bkc.value', 600)),
     ],
   },
   'partial-partition': {

@@ -94,6 +94,6 @@ export function lessonOfAnswer(one: Answer): Lesson {
 export function secondsOfAnswer(subject: AnswerSubject): number {
   const { steps } = lessonOfAnswer(answerAt(answerIdOf(subject))!);
   return Math.round(
-    steps.reduce((sum, { plays = 0, speed = 1 }) => sum + plays / speed / SECOND, 0),
+    steps.reduce((sum, { duration = 0, speed = 1 }) => sum + duration / speed / SECOND, 0),
   );
 }

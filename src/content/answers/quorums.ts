@@ -41,7 +41,7 @@ export const QUORUM_SCENES = {
     shows: ['faults'],
     deeper: 'boards',
     steps: [
-      step(2.1, [crash(1, 'andheri'), pays(1.8, 'asha')], paid('asha'), is('andheri.shows', null)),
+      step(2.1, [crash(1, 'andheri'), pays(1.8, 'asha')], paid('asha'), is('andheri.value', null)),
       step(2.3, [restart(2.2, 'andheri'), checks(2.205, 'ravi')], sees('ravi', 600), STALE),
       again({ service: { read: 'QUORUM' } }, sees('ravi', 500)),
     ],
@@ -63,7 +63,7 @@ export const QUORUM_SCENES = {
         2.6,
         [crash(1.4, 'andheri'), restart(1.7, 'andheri'), cables('heal', 1.7, 'andheri')],
         is('lost', 1),
-        is('andheri.shows', 600),
+        is('andheri.value', 600),
         is('agree', true),
       ),
     ],

@@ -14,7 +14,8 @@ export const MISSED_PAYMENT = [
   cables('heal', 4, 'andheri'),
 ];
 
-const without = (id: SafeguardId, ...holds: Condition[]) => again({ off: [id] }, ...holds);
+const without = (id: SafeguardId, ...assertions: Condition[]) =>
+  again({ off: [id] }, ...assertions);
 
 export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
   preVote: {
@@ -82,9 +83,9 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
         ],
         is('paid', 2),
         is('lost', 0),
-        is('andheri.shows', 300),
+        is('andheri.value', 300),
       ),
-      without('raisedTimestamps', is('paid', 2), is('lostToClock', 1), is('andheri.shows', 500)),
+      without('raisedTimestamps', is('paid', 2), is('lostToClock', 1), is('andheri.value', 500)),
     ],
   },
   readRepair: {

@@ -8,7 +8,7 @@ import type { Intervention, Mode, Run, Setting } from '../../engine/scenario/typ
 import { SERVICE, micros, promotes } from './acts.ts';
 
 type Settings = Readonly<Record<string, Setting['value']>>;
-type Acts = readonly (Intervention | readonly Intervention[])[];
+type Interventions = readonly (Intervention | readonly Intervention[])[];
 
 export interface Setup {
   readonly mode?: Mode;
@@ -20,11 +20,11 @@ export interface Setup {
 }
 
 export interface StepScript {
-  readonly acts?: Acts;
+  readonly interventions?: Interventions;
   readonly until?: number;
-  /** Plays the scene once more with these changes. Without `acts` or `until`, it has those of the first run. */
-  readonly again?: Setup;
-  readonly holds: readonly Condition[];
+  /** Plays the scene once more with these changes. Without `interventions` or `until`, it has those of the first run. */
+  readonly restart?: Setup;
+  readonly assertions: readonly Condition[];
   /** In place of the table of events. With null, the step stays on the map. */
   readonly mechanism?: LessonStep['mechanism'];
 }
@@ -41,26 +41,35 @@ export interface SceneScript extends Setup {
   readonly steps: readonly StepScript[];
 }
 
-export const step = (until: number, acts: Acts, ...holds: Condition[]): StepScript => ({
+export const step = (
+  until: number,
+  interventions: Interventions,
+  ...assertions: Condition[]
+): StepScript => ({
   until,
-  acts,
-  holds,
+  interventions,
+  assertions,
 });
 
 export const onMap: typeof step = (...all) => ({ ...step(...all), mechanism: null });
 
 export const again = (
-  { acts, until, ...change }: Setup & Pick<StepScript, 'acts' | 'until'>,
-  ...holds: Condition[]
-): StepScript => ({ again: change, holds, ...(acts && { acts }), ...(until && { until }) });
+  { interventions, until, ...change }: Setup & Pick<StepScript, 'interventions' | 'until'>,
+  ...assertions: Condition[]
+): StepScript => ({
+  restart: change,
+  assertions,
+  ...(interventions && { interventions }),
+  ...(until && { until }),
+});
 
 /** A scene opens this long before its first fault or request, so that the healthy state is seen. */
 const LEAD_IN: Micros = 100_000;
 /** The real time for which a step plays. */
 const STEP_SECONDS = 3;
 
-export const pacedOver = (plays: Micros): Pick<LessonStep, 'plays' | 'speed'> =>
-  plays > 0 ? { plays, speed: plays / micros(STEP_SECONDS) } : {};
+export const pacedOver = (duration: Micros): Pick<LessonStep, 'duration' | 'speed'> =>
+  duration > 0 ? { duration, speed: duration / micros(STEP_SECONDS) } : {};
 
 function runOf(script: SceneScript, change: Setup = {}): Lesson['run'] {
   const pathsOf = ({ settings, service = {} }: Setup) => ({
@@ -84,33 +93,33 @@ function runOf(script: SceneScript, change: Setup = {}): Lesson['run'] {
 
 /** Its captions have the keys `step1` and so on, and its runs `run1` and so on. */
 export function lessonOfScript(id: string, script: SceneScript): Lesson {
-  const firstRun = script.steps.filter((one) => !one.again);
-  const firstActs = firstRun.flatMap(({ acts = [] }) => acts.flat());
-  const starts = Math.min(...firstActs.map(({ at }) => at)) - LEAD_IN;
+  const firstRun = script.steps.filter((one) => !one.restart);
+  const firstInterventions = firstRun.flatMap(({ interventions = [] }) => interventions.flat());
+  const startsAt = Math.min(...firstInterventions.map(({ at }) => at)) - LEAD_IN;
   const steps = script.steps.map((one, index): LessonStep => {
-    const { holds, mechanism, until = firstRun.at(-1)!.until! } = one;
-    const from = one.again || index === 0 ? starts : micros(script.steps[index - 1]!.until!);
-    const runCount = 1 + script.steps.slice(0, index + 1).filter((each) => each.again).length;
+    const { assertions, mechanism, until = firstRun.at(-1)!.until! } = one;
+    const from = one.restart || index === 0 ? startsAt : micros(script.steps[index - 1]!.until!);
+    const runCount = 1 + script.steps.slice(0, index + 1).filter((each) => each.restart).length;
     const runs = Array.from({ length: runCount }, (_, run) => `run${run + 1}`);
     const figure = {
       kind: 'events',
-      say: runs.at(-1)!,
-      since: starts,
+      title: runs.at(-1)!,
+      since: startsAt,
       shows: script.shows,
     } as const;
     return {
-      say: `step${index + 1}`,
-      ...(one.again && { again: true, run: runOf(script, one.again) }),
-      acts: (one.acts?.flat() ?? firstActs).map(({ at, ...act }) => ({
+      caption: `step${index + 1}`,
+      ...(one.restart && { restart: true, run: runOf(script, one.restart) }),
+      interventions: (one.interventions?.flat() ?? firstInterventions).map(({ at, ...act }) => ({
         ...act,
         after: Math.max(0, at - from - 1),
       })),
       ...pacedOver(micros(until) - from),
-      holds,
+      assertions,
       mechanism: mechanism ?? null,
       ...(mechanism === undefined && { figure: { ...figure, ...(runCount > 1 && { runs }) } }),
       ...(index === script.steps.length - 1 && { decisive: true }),
     };
   });
-  return { version: 1, id, run: runOf(script), starts, steps };
+  return { version: 1, id, run: runOf(script), startsAt, steps };
 }

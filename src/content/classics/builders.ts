@@ -4,8 +4,11 @@ import type { Fibre, Scenario, Site } from '../../engine/scenario/types.ts';
 import type { LessonIntervention, LessonStep } from '../../engine/lesson/types.ts';
 
 /** A step's duration, and the speed at which playing it takes `seconds`. */
-export const lasting = (millis: number, seconds: number): Pick<LessonStep, 'plays' | 'speed'> => ({
-  plays: ms(millis),
+export const lasting = (
+  millis: number,
+  seconds: number,
+): Pick<LessonStep, 'duration' | 'speed'> => ({
+  duration: ms(millis),
   speed: millis / 1000 / seconds,
 });
 
@@ -20,13 +23,13 @@ export const register = (unit?: 'score') => ({
 export const write = (client: string, amount: number): LessonIntervention => ({
   kind: 'invoke',
   client,
-  act: { kind: 'change', key: KEY, change: { kind: 'set', amount } },
+  request: { kind: 'change', key: KEY, change: { kind: 'set', amount } },
 });
 
 export const read = (client: string): LessonIntervention => ({
   kind: 'invoke',
   client,
-  act: { kind: 'check', key: KEY },
+  request: { kind: 'check', key: KEY },
 });
 
 export const client = (id: string, host: string, accessMillis: number) => ({

@@ -12,13 +12,17 @@ export const election: Lesson = {
   version: 1,
   id: 'election',
   run: { scenario: raftInMumbai('election', { start: { bkc: TIMES_OUT_FIRST } }), seed: SEED },
-  starts: ms(1000),
+  startsAt: ms(1000),
   steps: [
-    { say: 'heartbeats', mechanism: votes(1000, 360), ...lasting(100, 3) },
-    { say: 'crash', acts: [at(0, { kind: 'crash', host: 'bkc' })], ...lasting(170, 4) },
-    { say: 'candidate', ...lasting(33, 3) },
-    { say: 'majority', mechanism: votes(1275, 75), ...lasting(36, 3), decisive: true },
-    { say: 'afterwards' },
+    { caption: 'heartbeats', mechanism: votes(1000, 360), ...lasting(100, 3) },
+    {
+      caption: 'crash',
+      interventions: [at(0, { kind: 'crash', host: 'bkc' })],
+      ...lasting(170, 4),
+    },
+    { caption: 'candidate', ...lasting(33, 3) },
+    { caption: 'majority', mechanism: votes(1275, 75), ...lasting(36, 3), decisive: true },
+    { caption: 'afterwards' },
   ],
 };
 
@@ -32,11 +36,11 @@ export const splitVote: Lesson = {
     seed: SEED,
     interventions: [{ kind: 'crash', at: 1, host: 'bkc' }],
   },
-  starts: 1,
+  startsAt: 1,
   steps: [
-    { say: 'two', mechanism: votes(0, 100), ...lasting(10, 1.5) },
-    { say: 'split', ...lasting(85, 5), decisive: true },
-    { say: 'again', mechanism: votes(0, 280), ...lasting(150, 5) },
-    { say: 'afterwards' },
+    { caption: 'two', mechanism: votes(0, 100), ...lasting(10, 1.5) },
+    { caption: 'split', ...lasting(85, 5), decisive: true },
+    { caption: 'again', mechanism: votes(0, 280), ...lasting(150, 5) },
+    { caption: 'afterwards' },
   ],
 };

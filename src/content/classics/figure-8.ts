@@ -70,17 +70,20 @@ export const figure8: Lesson = {
       { ...restart('S2'), at: ms(96) },
     ],
   },
-  starts: ms(260),
+  startsAt: ms(260),
   steps: [
     {
-      say: 'a',
+      caption: 'a',
       mechanism: { view: 'terms', moments: [ms(330), ms(630), ms(1125)] },
-      acts: [at(35, block('S1', 'S3', 'S4', 'S5')), at(65, unblock('S1', 'S3', 'S4', 'S5'))],
+      interventions: [
+        at(35, block('S1', 'S3', 'S4', 'S5')),
+        at(65, unblock('S1', 'S3', 'S4', 'S5')),
+      ],
       ...lasting(70, 3),
     },
     {
-      say: 'b',
-      acts: [
+      caption: 'b',
+      interventions: [
         at(0, crash('S1')),
         at(275, block('S5', 'S2', 'S3', 'S4')),
         at(295, unblock('S5', 'S2', 'S3', 'S4')),
@@ -88,8 +91,8 @@ export const figure8: Lesson = {
       ...lasting(300, 4),
     },
     {
-      say: 'c',
-      acts: [
+      caption: 'c',
+      interventions: [
         at(0, crash('S5')),
         at(10, restart('S1')),
         at(425, block('S1', 'S2', 'S4')),
@@ -100,12 +103,12 @@ export const figure8: Lesson = {
       ...lasting(495, 5),
     },
     {
-      say: 'd',
-      acts: [at(0, crash('S1')), at(10, restart('S5')), at(625, restart('S1'))],
+      caption: 'd',
+      interventions: [at(0, crash('S1')), at(10, restart('S5')), at(625, restart('S1'))],
       ...lasting(665, 6),
       decisive: true,
     },
-    { say: 'rule' },
-    { say: 'afterwards' },
+    { caption: 'rule' },
+    { caption: 'afterwards' },
   ],
 };

@@ -4,27 +4,27 @@ import type { Condition, Lesson, LessonStep } from '../../engine/lesson/types.ts
 import type { CourseItem } from '../chapters.ts';
 
 const SUFFIX = '-guided';
-const ACTION = { gate: 'hand' } as const;
+const ACTION = { gate: 'press' } as const;
 
 /** The step's own caption tells the outcome, so it becomes the result. */
 const prediction = (
   result: string,
   options: Record<string, Condition[]>,
-  ask = 'ask',
+  question = 'ask',
 ): LessonStep => ({
-  say: `${result}Before`,
+  caption: `${result}Before`,
   result,
-  bet: { ask, options: Object.entries(options).map(([say, all]) => ({ say, if: all })) },
+  bet: { question, options: Object.entries(options).map(([label, all]) => ({ label, if: all })) },
 });
 
-const bobSees = (value: number | null): Condition[] => [['bob.sees', 'is', value]];
+const bobSees = (value: number | null): Condition[] => [['bob.lastRead', 'is', value]];
 const REGISTER = { zero: bobSees(0), one: bobSees(1), nothing: bobSees(null) };
 
 /** The diagram shows what Bob's replicas hold, so the learner also has to judge his read. */
 const judgedRead = (newest: number): Record<string, Condition[]> => ({
-  fresh: [...bobSees(newest), ['contradictions', 'is', 0]],
-  allowed: [...bobSees(0), ['contradictions', 'is', 0]],
-  violation: [...bobSees(0), ['contradictions', '>=', 1]],
+  fresh: [...bobSees(newest), ['violations', 'is', 0]],
+  allowed: [...bobSees(0), ['violations', 'is', 0]],
+  violation: [...bobSees(0), ['violations', '>=', 1]],
 });
 
 /** By scene, and by the step's caption. */
@@ -33,15 +33,15 @@ const CHANGES: Readonly<Record<string, Readonly<Record<string, LessonStep>>>> = 
     bob: prediction('bob', judgedRead(10)),
     tooLate: prediction(
       'tooLate',
-      { staysOld: [['replica-3.shows', 'is', 0]], catchesUp: [['replica-3.shows', 'is', 10]] },
+      { staysOld: [['replica-3.value', 'is', 0]], catchesUp: [['replica-3.value', 'is', 10]] },
       'askLater',
     ),
   },
   election: {
     crash: ACTION,
     majority: prediction('majority', {
-      needsAll: [['deciding', 'is', 0]],
-      needsMost: [['deciding', '>=', 3]],
+      needsAll: [['readableReplicas', 'is', 0]],
+      needsMost: [['readableReplicas', '>=', 3]],
     }),
   },
   'two-leaders': {
@@ -51,7 +51,7 @@ const CHANGES: Readonly<Record<string, Readonly<Record<string, LessonStep>>>> = 
       neither: [['paid', 'is', 0]],
       ravi: [
         ['paid', 'is', 1],
-        ['ravi.says', 'is', 'ok'],
+        ['ravi.outcome', 'is', 'ok'],
       ],
     }),
     replaced: ACTION,
@@ -69,7 +69,7 @@ export const COURSE_SCENES: readonly Lesson[] = CLASSIC_SCENES.filter(({ id }) =
   (scene) => ({
     ...scene,
     id: guidedId(scene.id),
-    steps: scene.steps.map((step) => ({ ...step, ...CHANGES[scene.id]![step.say!] })),
+    steps: scene.steps.map((step) => ({ ...step, ...CHANGES[scene.id]![step.caption!] })),
   }),
 );
 

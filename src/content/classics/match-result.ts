@@ -41,44 +41,44 @@ export const matchResult: Lesson = {
   id: 'match-result',
   map: false,
   run: { scenario, seed: SEED },
-  starts: ms(1100),
+  startsAt: ms(1100),
   steps: [
     {
-      say: 'whistle',
+      caption: 'whistle',
       mechanism: {
         view: 'sequence',
         from: ms(1100),
         span: ms(410),
         rows: ['referee', ...HOSTS, 'alice', 'bob'],
       },
-      acts: [
+      interventions: [
         at(0, { kind: 'set', path: 'fibres.replica-1-replica-3.extra', value: ms(300) }),
         at(20, write('referee', ONE_NIL)),
       ],
       ...lasting(115, 4),
-      holds: [
-        ['referee.says', 'is', 'ok'],
-        ['replica-2.shows', 'is', ONE_NIL],
-        ['replica-3.shows', 'is', 0],
+      assertions: [
+        ['referee.outcome', 'is', 'ok'],
+        ['replica-2.value', 'is', ONE_NIL],
+        ['replica-3.value', 'is', 0],
       ],
     },
     {
-      say: 'alice',
-      acts: [at(20, read('alice'))],
+      caption: 'alice',
+      interventions: [at(20, read('alice'))],
       ...lasting(75, 2.5),
-      holds: [['alice.sees', 'is', ONE_NIL]],
+      assertions: [['alice.lastRead', 'is', ONE_NIL]],
     },
     {
-      say: 'bob',
-      acts: [at(20, read('bob'))],
+      caption: 'bob',
+      interventions: [at(20, read('bob'))],
       ...lasting(80, 2.5),
       decisive: true,
-      holds: [
-        ['bob.sees', 'is', 0],
-        ['contradictions', '>=', 1],
+      assertions: [
+        ['bob.lastRead', 'is', 0],
+        ['violations', '>=', 1],
       ],
     },
-    { say: 'tooLate', ...lasting(140, 2.5), holds: [['replica-3.shows', 'is', ONE_NIL]] },
-    { say: 'afterwards' },
+    { caption: 'tooLate', ...lasting(140, 2.5), assertions: [['replica-3.value', 'is', ONE_NIL]] },
+    { caption: 'afterwards' },
   ],
 };

@@ -23,10 +23,10 @@ export const proof: Lesson = {
   id: 'proof',
   map: false,
   run: { scenario, seed: SEED },
-  starts: ms(1000),
+  startsAt: ms(1000),
   steps: [
     {
-      say: 'cut',
+      caption: 'cut',
       mechanism: {
         view: 'sequence',
         from: ms(1000),
@@ -34,28 +34,28 @@ export const proof: Lesson = {
         rows: ['writer', 'G1', 'G2', 'bob'],
         without: 'writer',
       },
-      acts: [at(0, cut(['G1-G2']))],
+      interventions: [at(0, cut(['G1-G2']))],
       ...lasting(20, 1),
     },
     {
-      say: 'write',
-      acts: [at(5, write('writer', 1))],
+      caption: 'write',
+      interventions: [at(5, write('writer', 1))],
       ...lasting(65, 3),
-      holds: [
-        ['writer.says', 'is', 'ok'],
-        ['G2.shows', 'is', 0],
+      assertions: [
+        ['writer.outcome', 'is', 'ok'],
+        ['G2.value', 'is', 0],
       ],
     },
     {
-      say: 'read',
-      acts: [at(15, read('bob'))],
+      caption: 'read',
+      interventions: [at(15, read('bob'))],
       ...lasting(85, 3),
       decisive: true,
-      holds: [
-        ['bob.sees', 'is', 0],
-        ['contradictions', '>=', 1],
+      assertions: [
+        ['bob.lastRead', 'is', 0],
+        ['violations', '>=', 1],
       ],
     },
-    { say: 'theorem' },
+    { caption: 'theorem' },
   ],
 };

@@ -55,61 +55,61 @@ export const strictQuorum: Lesson = {
   id: 'strict-quorum',
   map: false,
   run: { scenario, seed: SEED },
-  starts: ms(1000),
+  startsAt: ms(1000),
   steps: [
     {
-      say: 'write',
+      caption: 'write',
       mechanism: {
         view: 'sequence',
         from: ms(1000),
         span: ms(340),
         rows: ['writer', ...REPLICAS, 'alice', 'bob'],
       },
-      acts: slowWrite,
+      interventions: slowWrite,
       ...lasting(60, 2.5),
-      holds: [
-        ['replica-1.shows', 'is', 1],
-        ['replica-2.shows', 'is', 0],
-        ['replica-3.shows', 'is', 0],
+      assertions: [
+        ['replica-1.value', 'is', 1],
+        ['replica-2.value', 'is', 0],
+        ['replica-3.value', 'is', 0],
       ],
     },
     {
-      say: 'alice',
-      acts: [at(10, read('alice'))],
+      caption: 'alice',
+      interventions: [at(10, read('alice'))],
       ...lasting(100, 3),
-      holds: [['alice.sees', 'is', 1]],
+      assertions: [['alice.lastRead', 'is', 1]],
     },
     {
-      say: 'bob',
-      acts: [at(20, read('bob'))],
+      caption: 'bob',
+      interventions: [at(20, read('bob'))],
       ...lasting(120, 3),
       decisive: true,
-      holds: [
-        ['bob.sees', 'is', 0],
-        ['contradictions', '>=', 1],
+      assertions: [
+        ['bob.lastRead', 'is', 0],
+        ['violations', '>=', 1],
       ],
     },
     {
-      say: 'writeBack',
-      again: true,
+      caption: 'writeBack',
+      restart: true,
       run: { settings: [{ path: 'services.main.readRepair', value: 'blocking' }] },
-      acts: [...slowWrite, at(70, read('alice'))],
+      interventions: [...slowWrite, at(70, read('alice'))],
       ...lasting(160, 5),
-      holds: [
-        ['alice.sees', 'is', 1],
-        ['replica-2.shows', 'is', 1],
+      assertions: [
+        ['alice.lastRead', 'is', 1],
+        ['replica-2.value', 'is', 1],
       ],
     },
     {
-      say: 'bobAgain',
-      acts: [at(20, read('bob'))],
+      caption: 'bobAgain',
+      interventions: [at(20, read('bob'))],
       ...lasting(120, 3),
       decisive: true,
-      holds: [
-        ['bob.sees', 'is', 1],
-        ['contradictions', 'is', 0],
+      assertions: [
+        ['bob.lastRead', 'is', 1],
+        ['violations', 'is', 0],
       ],
     },
-    { say: 'afterwards' },
+    { caption: 'afterwards' },
   ],
 };

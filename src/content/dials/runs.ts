@@ -30,7 +30,7 @@ import {
 /** Stages runs on one network. Times count from `STARTS`, by which Raft has a leader. */
 const on =
   (scenario: Run['scenario'], mode: Mode, service: Record<string, Setting['value']> = {}) =>
-  (millis: number, ...acts: TimedLessonIntervention[]): DialRun => ({
+  (millis: number, ...interventions: TimedLessonIntervention[]): DialRun => ({
     run: {
       scenario,
       mode,
@@ -41,7 +41,7 @@ const on =
       })),
       interventions: scheduled(
         STARTS,
-        acts.toSorted((a, b) => a.after - b.after),
+        interventions.toSorted((a, b) => a.after - b.after),
       ),
       engineRevision: ENGINE_REVISION,
     },
@@ -83,25 +83,29 @@ const RUNS: { [Id in DialId]: (position: DialPosition<Id>) => DialRun[] } = {
 
   payments({ mode, cables, ravi, asha }) {
     const stage = on('mumbai', mode);
-    const acts = [
+    const interventions = [
       at(0, cut(ISLAND)),
       at(600, paysOrReads('ravi', ravi)),
       at(800, paysOrReads('asha', asha)),
     ];
-    return [cables === 'cut' ? stage(1000, ...acts) : stage(2000, ...acts, at(1100, heal(ISLAND)))];
+    return [
+      cables === 'cut'
+        ? stage(1000, ...interventions)
+        : stage(2000, ...interventions, at(1100, heal(ISLAND))),
+    ];
   },
 
   proof({ reply }) {
-    const tells = typeof reply === 'number' && { tells: reply };
-    const acts = [
+    const answer = typeof reply === 'number' && { replyValue: reply };
+    const interventions = [
       at(0, cut([TWO_COPIES.fibres[0]!.id])),
-      ...(reply === 'none' ? [] : [at(70, { kind: 'answer', client: 'asha', ...tells })]),
+      ...(reply === 'none' ? [] : [at(70, { kind: 'answer', client: 'asha', ...answer })]),
       at(70, ASHA_READS),
     ];
     // Until the reader has replied, the runs stop just before the read arrives.
     const end = reply === 'none' ? 81.9 : 110;
     const stage = on(TWO_COPIES, 'ap');
-    return [stage(end, ...acts), stage(end, ...acts, at(36, RAVI_PAYS))];
+    return [stage(end, ...interventions), stage(end, ...interventions, at(36, RAVI_PAYS))];
   },
 
   // Raft with one voter is a primary that replicates asynchronously.

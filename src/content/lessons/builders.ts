@@ -24,12 +24,12 @@ export const at = (millis: number, intervention: LessonIntervention): TimedLesso
 export const lessonPayment = (client: string, amount: number): LessonIntervention => ({
   kind: 'invoke',
   client,
-  act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount } },
+  request: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount } },
 });
 export const lessonRead = (client: string, key = 'wallet'): LessonIntervention => ({
   kind: 'invoke',
   client,
-  act: { kind: 'check', key },
+  request: { kind: 'check', key },
 });
 export const cut = (fibres: string[]): LessonIntervention => ({ kind: 'cut', fibres });
 export const heal = (fibres: string[]): LessonIntervention => ({ kind: 'heal', fibres });
@@ -41,9 +41,9 @@ export const inMumbai = (mode: NonNullable<LessonRun['mode']>, ...settings: Sett
   seed: SEED,
 });
 
-export const paid = (client: string): Condition => [`${client}.says`, 'is', 'ok'];
+export const paid = (client: string): Condition => [`${client}.outcome`, 'is', 'ok'];
 export const unanswered = (client: string): Condition => [
-  `${client}.says`,
+  `${client}.outcome`,
   'in',
   ['failed', 'unknown'],
 ];
@@ -54,10 +54,10 @@ export const LANES = { view: 'lanes', manual: true, span: ms(200) } as const;
 
 /** A step over a finished run of its own, so that a conclusion has its evidence whatever the learner did before. */
 export const replayed = (
-  { acts, plays = 0 }: Pick<LessonStep, 'acts' | 'plays'>,
+  { interventions, duration = 0 }: Pick<LessonStep, 'interventions' | 'duration'>,
   run: LessonStep['run'] = {},
 ): LessonStep => ({
-  again: true,
-  starts: STARTS + plays,
-  run: { ...run, interventions: scheduled(STARTS, acts) },
+  restart: true,
+  startsAt: STARTS + duration,
+  run: { ...run, interventions: scheduled(STARTS, interventions) },
 });

@@ -19,70 +19,70 @@ import { DOUBLE_SPEND } from './double-spend.ts';
 const ANDHERI = ['western-line', 'airoli'];
 const NAVI = ['harbour', 'sion-panvel-bridge', 'airoli'];
 
-const REACH = { kind: 'reach', say: 'reach' } as const;
+const REACH = { kind: 'reach', title: 'reach' } as const;
 
 const THREE_SIDES = {
-  acts: [
+  interventions: [
     at(0, cut(ISLAND)),
     at(500, cut(ANDHERI)),
     at(1700, lessonPayment('asha', 100)),
     at(1800, lessonPayment('ravi', 300)),
   ],
-  plays: ms(2100),
+  duration: ms(2100),
 };
 
 export const refuseLesson: Lesson = {
   version: 1,
   id: 'refuse',
   run: inMumbai('cp'),
-  starts: STARTS,
+  startsAt: STARTS,
   steps: [
     {
-      say: 'five',
+      caption: 'five',
       mechanism: null,
-      gate: 'hand',
-      acts: [at(0, lessonPayment('asha', 100))],
-      plays: ms(200),
-      holds: [paid('asha')],
+      gate: 'press',
+      interventions: [at(0, lessonPayment('asha', 100))],
+      duration: ms(200),
+      assertions: [paid('asha')],
     },
-    { say: 'agreed', holds: [paid('asha')], figure: REACH },
+    { caption: 'agreed', assertions: [paid('asha')], figure: REACH },
     {
-      say: 'cutOff',
-      acts: [at(0, cut(ANDHERI))],
-      plays: ms(1200),
-      holds: [['largestSide', 'is', 4]],
+      caption: 'cutOff',
+      interventions: [at(0, cut(ANDHERI))],
+      duration: ms(1200),
+      assertions: [['largestSide', 'is', 4]],
     },
     {
-      say: 'bothTry',
-      acts: [at(0, lessonPayment('ravi', 300)), at(100, lessonPayment('asha', 100))],
-      plays: ms(400),
+      caption: 'bothTry',
+      interventions: [at(0, lessonPayment('ravi', 300)), at(100, lessonPayment('asha', 100))],
+      duration: ms(400),
       figure: REACH,
       bet: {
-        ask: 'whoIsPaid',
+        question: 'whoIsPaid',
         options: [
-          { say: 'ashaOnly', if: [paid('asha'), unanswered('ravi')], why: 'aSide' },
-          { say: 'both', if: [paid('asha'), paid('ravi')], reply: 'twoYeses' },
-          { say: 'nobody', if: [unanswered('asha'), unanswered('ravi')], reply: 'aSide' },
+          { label: 'ashaOnly', if: [paid('asha'), unanswered('ravi')], explanation: 'aSide' },
+          { label: 'both', if: [paid('asha'), paid('ravi')], feedback: 'twoYeses' },
+          { label: 'nobody', if: [unanswered('asha'), unanswered('ravi')], feedback: 'aSide' },
         ],
       },
     },
     {
-      say: 'noSide',
-      again: true,
+      caption: 'noSide',
+      restart: true,
       exercise: {
         goal: [['largestSide', '<=', 2]],
-        may: ['cut', 'heal', 'asha', 'ravi'],
+        allowed: ['cut', 'heal', 'asha', 'ravi'],
         hint: 'twoCuts',
         solution: THREE_SIDES,
-        notes: [{ if: [['largestSide', '<=', 2]], say: 'noMajority' }],
-        misses: [{ if: [['largestSide', '>=', 3]], say: 'stillMajority' }],
-        offers: [cut(ISLAND), cut(ANDHERI), cut(NAVI)],
+        notes: [{ if: [['largestSide', '<=', 2]], caption: 'noMajority' }],
+        misses: [{ if: [['largestSide', '>=', 3]], caption: 'stillMajority' }],
+        buttons: [cut(ISLAND), cut(ANDHERI), cut(NAVI)],
       },
     },
     {
-      say: 'afterwards',
+      caption: 'afterwards',
       ...replayed(THREE_SIDES),
-      holds: [['largestSide', '<=', 2], unanswered('asha'), unanswered('ravi')],
+      assertions: [['largestSide', '<=', 2], unanswered('asha'), unanswered('ravi')],
       figure: REACH,
     },
   ],
@@ -93,7 +93,7 @@ const LOSES = ['lost', '>=', 1] as const;
 const shows = (rupees: number) =>
   [
     ['agree', 'is', true],
-    ['bkc.shows', 'is', rupees],
+    ['bkc.value', 'is', rupees],
   ] as const;
 
 const PAY_AND_REPAIR = [
@@ -102,13 +102,13 @@ const PAY_AND_REPAIR = [
   at(1500, heal(ISLAND)),
 ];
 const BOTH_PAY = [lessonPayment('asha', 400), lessonPayment('ravi', 300)];
-const LOST_PAYMENT = { acts: [at(0, cut(ISLAND)), ...PAY_AND_REPAIR], plays: ms(4500) };
+const LOST_PAYMENT = { interventions: [at(0, cut(ISLAND)), ...PAY_AND_REPAIR], duration: ms(4500) };
 const CLOCK_AHEAD = { kind: 'skew', host: 'nariman-point', offset: ms(120_000) } as const;
 
 const ONE_PAID = ['paid', 'is', 1] as const;
-const HEARD = { say: 'heard', ends: true } as const;
+const HEARD = { caption: 'heard', ends: true } as const;
 const NO_CONFLICT = [
-  { ...HEARD, if: [ONE_PAID, ['nariman-point.shows', 'is', 'andheri.shows']] },
+  { ...HEARD, if: [ONE_PAID, ['nariman-point.value', 'is', 'andheri.value']] },
   {
     ...HEARD,
     if: [
@@ -123,111 +123,115 @@ export const alwaysLesson: Lesson = {
   version: 1,
   id: 'always',
   run: inMumbai('ap', FIVE_HUNDRED),
-  starts: STARTS,
+  startsAt: STARTS,
   steps: [
     {
-      say: 'otherRule',
+      caption: 'otherRule',
       mechanism: null,
-      gate: 'hand',
-      acts: [at(0, cut(ISLAND))],
-      plays: ms(500),
+      gate: 'press',
+      interventions: [at(0, cut(ISLAND))],
+      duration: ms(500),
     },
     {
-      say: 'bothPay',
+      caption: 'bothPay',
       mechanism: VALUES,
-      gate: 'hand',
-      acts: [at(0, lessonPayment('asha', 400)), at(50, lessonPayment('ravi', 300))],
-      plays: ms(200),
+      gate: 'press',
+      interventions: [at(0, lessonPayment('asha', 400)), at(50, lessonPayment('ravi', 300))],
+      duration: ms(200),
     },
     {
-      say: 'bothPaid',
-      holds: [paid('asha'), paid('ravi')],
+      caption: 'bothPaid',
+      assertions: [paid('asha'), paid('ravi')],
     },
     {
-      say: 'repaired',
-      gate: 'hand',
-      acts: [at(0, heal(ISLAND))],
-      plays: ms(3000),
+      caption: 'repaired',
+      gate: 'press',
+      interventions: [at(0, heal(ISLAND))],
+      duration: ms(3000),
       bet: {
-        ask: 'whatIsLeft',
+        question: 'whatIsLeft',
         options: [
-          { say: 'minus200', if: shows(-200), reply: 'noList' },
-          { say: 'rs100', if: shows(100), reply: 'noFirst' },
-          { say: 'rs200', if: shows(200), why: 'newest' },
-          { say: 'error', if: [['agree', 'is', false]], reply: 'silently' },
+          { label: 'minus200', if: shows(-200), feedback: 'noList' },
+          { label: 'rs100', if: shows(100), feedback: 'noFirst' },
+          { label: 'rs200', if: shows(200), explanation: 'newest' },
+          { label: 'error', if: [['agree', 'is', false]], feedback: 'silently' },
         ],
       },
     },
     {
-      say: 'loseOne',
+      caption: 'loseOne',
       mechanism: null,
-      again: true,
+      restart: true,
       exercise: {
         goal: [LOSES],
-        may: ['cut', 'heal', 'asha', 'ravi'],
+        allowed: ['cut', 'heal', 'asha', 'ravi'],
         hint: 'cutPayRepair',
         solution: LOST_PAYMENT,
-        notes: [{ if: [LOSES], say: 'overwritten' }],
+        notes: [{ if: [LOSES], caption: 'overwritten' }],
         misses: [
           ...NO_CONFLICT,
-          { if: [ONE_PAID], say: 'onlyOne' },
+          { if: [ONE_PAID], caption: 'onlyOne' },
           {
             if: [
               ['paid', '>=', 2],
               ['largestSide', '<=', 4],
             ],
-            say: 'notMet',
+            caption: 'notMet',
           },
         ],
-        offers: [cut(ISLAND), ...BOTH_PAY],
+        buttons: [cut(ISLAND), ...BOTH_PAY],
       },
     },
     {
-      say: 'withoutCut',
+      caption: 'withoutCut',
       mechanism: LANES,
-      again: true,
+      restart: true,
       exercise: {
         goal: [LOSES],
-        may: ['asha', 'ravi'],
+        allowed: ['asha', 'ravi'],
         hint: 'quickly',
         solution: {
-          acts: [at(0, lessonPayment('asha', 400)), at(10, lessonPayment('ravi', 300))],
-          plays: ms(500),
+          interventions: [at(0, lessonPayment('asha', 400)), at(10, lessonPayment('ravi', 300))],
+          duration: ms(500),
         },
-        notes: [{ if: [LOSES], say: 'inTransit' }],
+        notes: [{ if: [LOSES], caption: 'inTransit' }],
         misses: NO_CONFLICT,
-        pauses: ['asha', 'ravi'].map((client) => ({ client, after: ms(10), say: 'onItsWay' })),
-        offers: BOTH_PAY,
+        pauses: ['asha', 'ravi'].map((client) => ({ client, after: ms(10), caption: 'onItsWay' })),
+        buttons: BOTH_PAY,
       },
     },
     {
-      say: 'earlierWins',
+      caption: 'earlierWins',
       mechanism: VALUES,
-      again: true,
-      acts: [at(0, cut(ISLAND))],
-      plays: ms(300),
+      restart: true,
+      interventions: [at(0, cut(ISLAND))],
+      duration: ms(300),
       exercise: {
         goal: [['lostToClock', '>=', 1]],
-        may: ['cut', 'heal', 'skew', 'asha', 'ravi'],
+        allowed: ['cut', 'heal', 'skew', 'asha', 'ravi'],
         hint: 'clockAhead',
-        solution: { acts: [at(0, CLOCK_AHEAD), ...PAY_AND_REPAIR], plays: ms(4500) },
-        notes: [{ if: [['lostToClock', '>=', 1]], say: 'lookedNewer' }],
+        solution: { interventions: [at(0, CLOCK_AHEAD), ...PAY_AND_REPAIR], duration: ms(4500) },
+        notes: [{ if: [['lostToClock', '>=', 1]], caption: 'lookedNewer' }],
         misses: [
-          { if: [LOSES], say: 'laterWon', ends: true },
+          { if: [LOSES], caption: 'laterWon', ends: true },
           ...NO_CONFLICT,
           {
             if: [
               ['paid', 'is', 0],
               ['largestSide', 'is', 5],
             ],
-            say: 'repairedEarly',
+            caption: 'repairedEarly',
             ends: true,
           },
         ],
-        offers: [CLOCK_AHEAD, ...BOTH_PAY],
+        buttons: [CLOCK_AHEAD, ...BOTH_PAY],
       },
     },
-    { say: 'afterwards', ...replayed(LOST_PAYMENT), holds: [paid('asha'), paid('ravi'), LOSES] },
+    {
+      caption: 'afterwards',
+      ...replayed(LOST_PAYMENT),
+      assertions: [paid('asha'), paid('ravi'), LOSES],
+    },
   ],
 };
 
@@ -236,58 +240,58 @@ export const introLesson: Lesson = {
   version: 1,
   id: 'story',
   run: inMumbai('cp', FIVE_HUNDRED),
-  starts: STARTS,
+  startsAt: STARTS,
   steps: [
-    { say: 'wallet', mechanism: null },
+    { caption: 'wallet', mechanism: null },
     {
-      say: 'southOff',
-      gate: 'hand',
-      acts: [at(0, cut(DOUBLE_SPEND.cutFibres))],
-      plays: ms(1200),
+      caption: 'southOff',
+      gate: 'press',
+      interventions: [at(0, cut(DOUBLE_SPEND.cutFibres))],
+      duration: ms(1200),
       bet: {
-        ask: 'whoCanPay',
+        question: 'whoCanPay',
         options: [
-          { say: 'nobody', if: [['deciding', 'is', 0]], reply: 'threeGoOn' },
-          { say: 'north', if: [['deciding', 'is', 3]], why: 'threeGoOn' },
-          { say: 'everybody', if: [['deciding', 'is', 5]], reply: 'twoCannot' },
+          { label: 'nobody', if: [['readableReplicas', 'is', 0]], feedback: 'threeGoOn' },
+          { label: 'north', if: [['readableReplicas', 'is', 3]], explanation: 'threeGoOn' },
+          { label: 'everybody', if: [['readableReplicas', 'is', 5]], feedback: 'twoCannot' },
         ],
       },
     },
     {
-      say: 'shePays',
-      gate: 'hand',
-      acts: [at(0, DOUBLE_SPEND.minorityPays), at(100, DOUBLE_SPEND.majorityPays)],
-      plays: ms(400),
+      caption: 'shePays',
+      gate: 'press',
+      interventions: [at(0, DOUBLE_SPEND.minorityPays), at(100, DOUBLE_SPEND.majorityPays)],
+      duration: ms(400),
       figure: REACH,
       bet: {
-        ask: 'isPaid',
+        question: 'isPaid',
         options: [
-          { say: 'yes', if: [paid('asha')], reply: 'notGuessed' },
-          { say: 'no', if: [DOUBLE_SPEND.minorityRefused], why: 'notGuessed' },
-          { say: 'pending', if: [['asha.says', 'is', 'unknown']], reply: 'notGuessed' },
+          { label: 'yes', if: [paid('asha')], feedback: 'notGuessed' },
+          { label: 'no', if: [DOUBLE_SPEND.minorityRefused], explanation: 'notGuessed' },
+          { label: 'pending', if: [['asha.outcome', 'is', 'unknown']], feedback: 'notGuessed' },
         ],
       },
     },
     {
-      say: 'otherRule',
+      caption: 'otherRule',
       mechanism: VALUES,
       run: { mode: DOUBLE_SPEND.secondMode },
-      holds: [paid('asha'), paid('ravi')],
+      assertions: [paid('asha'), paid('ravi')],
     },
     {
-      say: 'repaired',
-      gate: 'hand',
-      acts: [at(0, heal(DOUBLE_SPEND.cutFibres))],
-      plays: ms(3000),
+      caption: 'repaired',
+      gate: 'press',
+      interventions: [at(0, heal(DOUBLE_SPEND.cutFibres))],
+      duration: ms(3000),
       bet: {
-        ask: 'whatIsLeft',
+        question: 'whatIsLeft',
         options: [
-          { say: 'rs200', if: shows(200), why: 'receipt' },
-          { say: 'rs100', if: shows(100), reply: 'receipt' },
-          { say: 'minus200', if: shows(-200), reply: 'receipt' },
+          { label: 'rs200', if: shows(200), explanation: 'receipt' },
+          { label: 'rs100', if: shows(100), feedback: 'receipt' },
+          { label: 'minus200', if: shows(-200), feedback: 'receipt' },
         ],
       },
     },
-    { say: 'afterwards', holds: [paid('asha'), paid('ravi'), LOSES] },
+    { caption: 'afterwards', assertions: [paid('asha'), paid('ravi'), LOSES] },
   ],
 };

@@ -19,37 +19,37 @@ const cutAfter = (millis: number) => [
   at(millis, cut(ISLAND)),
   at(1200, lessonRead('ravi')),
 ];
-const PENDING = ['asha.says', 'is', 'unknown'] as const;
+const PENDING = ['asha.outcome', 'is', 'unknown'] as const;
 
 const PAYS_TWICE = {
-  acts: [
+  interventions: [
     at(0, lessonPayment('asha', 200)),
     at(40, cut(ISLAND)),
     at(1500, heal(ISLAND)),
     at(3000, lessonPayment('asha', 200)),
   ],
-  plays: ms(3500),
+  duration: ms(3500),
 };
 const DEBITED_TWICE = [
-  ['asha.taken', 'is', 400],
-  ['asha.told', 'is', 200],
+  ['asha.debited', 'is', 400],
+  ['asha.confirmed', 'is', 200],
 ] as const;
 
 const DEBITED_ONCE = [
-  ['asha.taken', 'is', 200],
-  ['asha.told', 'is', 0],
+  ['asha.debited', 'is', 200],
+  ['asha.confirmed', 'is', 0],
 ] as const;
 const PAID_ONCE = [
-  ['asha.taken', 'is', 200],
-  ['asha.told', 'is', 200],
+  ['asha.debited', 'is', 200],
+  ['asha.confirmed', 'is', 200],
 ] as const;
 
 /** Asha taps once. Her phone sends the payment again by itself, after the repair. */
-const REPLY_LOST = { acts: PAYS_TWICE.acts.slice(0, -1), plays: ms(4000) };
+const REPLY_LOST = { interventions: PAYS_TWICE.interventions.slice(0, -1), duration: ms(4000) };
 const phoneRetries = (id: 'new' | 'same'): LessonStep => ({
   ...REPLY_LOST,
-  again: true,
-  gate: 'hand',
+  restart: true,
+  gate: 'press',
   // The cut has been watched in slow motion already, and the point is in the figure that follows.
   speed: 1,
   run: {
@@ -61,94 +61,107 @@ const phoneRetries = (id: 'new' | 'same'): LessonStep => ({
   },
 });
 
-const BOTH_RETRIES = { kind: 'tries', say: 'withSameId', runs: ['newIdRun', 'sameIdRun'] } as const;
+const BOTH_RETRIES = {
+  kind: 'tries',
+  title: 'withSameId',
+  runs: ['newIdRun', 'sameIdRun'],
+} as const;
 
 export const pendingLesson: Lesson = {
   version: 1,
   id: 'pending',
   run: inMumbai('cp'),
-  starts: STARTS,
+  startsAt: STARTS,
   steps: [
     {
-      say: 'tap',
+      caption: 'tap',
       mechanism: null,
       // The payment is due just before the cut, so the fault's window would leave it out.
       shown: { service: 'main', key: 'wallet', window: { since: 0 } },
-      gate: 'hand',
-      acts: cutAfter(15),
-      plays: ms(1500),
+      gate: 'press',
+      interventions: cutAfter(15),
+      duration: ms(1500),
     },
     {
-      say: 'notTaken',
-      holds: [PENDING, ['ravi.sees', 'is', 600]],
-      figure: { kind: 'tries', say: 'oneTap' },
+      caption: 'notTaken',
+      assertions: [PENDING, ['ravi.lastRead', 'is', 600]],
+      figure: { kind: 'tries', title: 'oneTap' },
     },
     {
-      say: 'later',
-      again: true,
-      gate: 'hand',
-      acts: cutAfter(40),
-      plays: ms(1500),
-      holds: [PENDING],
-      figure: { kind: 'tries', say: 'twoRuns', runs: ['early', 'late'] },
+      caption: 'later',
+      restart: true,
+      gate: 'press',
+      interventions: cutAfter(40),
+      duration: ms(1500),
+      assertions: [PENDING],
+      figure: { kind: 'tries', title: 'twoRuns', runs: ['early', 'late'] },
       bet: {
-        ask: 'whatDoesRaviSee',
+        question: 'whatDoesRaviSee',
         options: [
-          { say: 'rs600', if: [['ravi.sees', 'is', 600]], reply: 'notFailed' },
-          { say: 'rs400', if: [['ravi.sees', 'is', 400]], reply: 'notPaid', why: 'notFailed' },
-          { say: 'nothing', if: [['ravi.sees', 'is', null]], reply: 'threeDecide' },
+          { label: 'rs600', if: [['ravi.lastRead', 'is', 600]], feedback: 'notFailed' },
+          {
+            label: 'rs400',
+            if: [['ravi.lastRead', 'is', 400]],
+            feedback: 'notPaid',
+            explanation: 'notFailed',
+          },
+          { label: 'nothing', if: [['ravi.lastRead', 'is', null]], feedback: 'threeDecide' },
         ],
       },
     },
     {
-      say: 'twice',
-      again: true,
+      caption: 'twice',
+      restart: true,
       exercise: {
         goal: DEBITED_TWICE,
-        may: ['asha', 'ravi', 'cut', 'heal'],
+        allowed: ['asha', 'ravi', 'cut', 'heal'],
         hint: 'again',
         solution: PAYS_TWICE,
-        notes: [{ if: [paid('asha'), ...DEBITED_TWICE], say: 'debitedTwice' }],
+        notes: [{ if: [paid('asha'), ...DEBITED_TWICE], caption: 'debitedTwice' }],
         misses: [
-          { if: [['ravi.taken', '>=', 1]], say: 'raviPaid', ends: true },
-          { if: [['asha.says', 'is', null]], say: 'payFirst', ends: true },
-          { if: [unanswered('asha'), ['asha.taken', 'is', 0]], say: 'tooEarly', ends: true },
-          { if: [paid('asha'), ['asha.taken', 'is', 'asha.told']], say: 'tooLate', ends: true },
-          { if: [PENDING, ...DEBITED_ONCE], say: 'justRight' },
-          { if: [['asha.says', 'is', 'failed'], ...DEBITED_ONCE], say: 'retryRefused' },
-          { if: [['asha.taken', '>=', 'asha.told']], say: 'otherSums', ends: true },
+          { if: [['ravi.debited', '>=', 1]], caption: 'raviPaid', ends: true },
+          { if: [['asha.outcome', 'is', null]], caption: 'payFirst', ends: true },
+          { if: [unanswered('asha'), ['asha.debited', 'is', 0]], caption: 'tooEarly', ends: true },
+          {
+            if: [paid('asha'), ['asha.debited', 'is', 'asha.confirmed']],
+            caption: 'tooLate',
+            ends: true,
+          },
+          { if: [PENDING, ...DEBITED_ONCE], caption: 'justRight' },
+          { if: [['asha.outcome', 'is', 'failed'], ...DEBITED_ONCE], caption: 'retryRefused' },
+          { if: [['asha.debited', '>=', 'asha.confirmed']], caption: 'otherSums', ends: true },
         ],
         pauses: [
-          { client: 'asha', after: ms(10), say: 'onItsWay' },
-          { client: 'asha', after: ms(40), say: 'atLeader' },
+          { client: 'asha', after: ms(10), caption: 'onItsWay' },
+          { client: 'asha', after: ms(40), caption: 'atLeader' },
         ],
-        offers: [cut(ISLAND), lessonPayment('asha', 200), lessonPayment('ravi', 200)],
+        buttons: [cut(ISLAND), lessonPayment('asha', 200), lessonPayment('ravi', 200)],
       },
     },
     {
-      say: 'afterwards',
+      caption: 'afterwards',
       ...replayed(PAYS_TWICE),
-      holds: DEBITED_TWICE,
-      figure: { kind: 'tries', say: 'twoTaps' },
+      assertions: DEBITED_TWICE,
+      figure: { kind: 'tries', title: 'twoTaps' },
     },
     {
-      say: 'newId',
+      caption: 'newId',
       result: 'newIdPaid',
       ...phoneRetries('new'),
-      holds: DEBITED_TWICE,
-      figure: { kind: 'tries', say: 'withNewId' },
+      assertions: DEBITED_TWICE,
+      figure: { kind: 'tries', title: 'withNewId' },
     },
     {
-      say: 'sameId',
+      caption: 'sameId',
       result: 'sameIdPaid',
       ...phoneRetries('same'),
-      holds: PAID_ONCE,
+      assertions: PAID_ONCE,
       figure: BOTH_RETRIES,
     },
     {
-      say: 'idempotent',
+      caption: 'idempotent',
       ...replayed(REPLY_LOST),
-      holds: PAID_ONCE,
+      assertions: PAID_ONCE,
       comparesWith: 5,
       figure: BOTH_RETRIES,
     },

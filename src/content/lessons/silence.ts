@@ -19,111 +19,111 @@ const ASHAS = 'nariman-point';
 const OTHERS = ['worli', 'bkc', 'andheri', 'vashi'];
 const MAJORITY = ['worli', 'bkc', 'vashi'];
 
-const ASHAS_IS_DOWN = [`${ASHAS}.shows`, 'is', null] as const;
+const ASHAS_IS_DOWN = [`${ASHAS}.value`, 'is', null] as const;
 
 /** Every cable of BKC, the leader. */
 const LEADERS_CABLES = ['mahim-causeway', 'dadar-sion-rail', 'western-line', 'sion-panvel-bridge'];
 
 const BOTH_SIDES_PAY = {
-  acts: [
+  interventions: [
     at(0, cut(ISLAND)),
     at(1500, lessonPayment('asha', 400)),
     at(1700, lessonPayment('ravi', 500)),
   ],
-  plays: ms(2000),
+  duration: ms(2000),
 };
 
 export const down: Lesson = {
   version: 1,
   id: 'down',
   run: inMumbai('cp'),
-  starts: STARTS,
+  startsAt: STARTS,
   steps: [
     {
-      say: 'stops',
+      caption: 'stops',
       result: 'replaced',
-      holds: [paid('asha')],
+      assertions: [paid('asha')],
       mechanism: null,
-      gate: 'hand',
-      acts: [at(0, { kind: 'crash', host: 'bkc' }), at(1200, lessonPayment('asha', 100))],
-      plays: ms(1500),
+      gate: 'press',
+      interventions: [at(0, { kind: 'crash', host: 'bkc' }), at(1200, lessonPayment('asha', 100))],
+      duration: ms(1500),
     },
     {
-      say: 'cutOff',
+      caption: 'cutOff',
       result: 'goesOn',
-      again: true,
-      gate: 'hand',
-      acts: [at(0, cut(LEADERS_CABLES)), at(1200, lessonPayment('asha', 100))],
-      plays: ms(1500),
-      holds: [paid('asha')],
-      figure: { kind: 'silence', say: 'whichOne' },
+      restart: true,
+      gate: 'press',
+      interventions: [at(0, cut(LEADERS_CABLES)), at(1200, lessonPayment('asha', 100))],
+      duration: ms(1500),
+      assertions: [paid('asha')],
+      figure: { kind: 'silence', title: 'whichOne' },
     },
     {
-      say: 'deaf',
-      again: true,
-      gate: 'hand',
-      acts: [
+      caption: 'deaf',
+      restart: true,
+      gate: 'press',
+      interventions: [
         at(0, { kind: 'block', pairs: OTHERS.map((host) => [host, ASHAS]) }),
         at(1200, lessonPayment('asha', 100)),
       ],
-      plays: ms(1500),
+      duration: ms(1500),
     },
     {
-      say: 'refuses',
-      holds: [['asha.says', 'is', 'failed']],
-      figure: { kind: 'reach', say: 'reach' },
+      caption: 'refuses',
+      assertions: [['asha.outcome', 'is', 'failed']],
+      figure: { kind: 'reach', title: 'reach' },
     },
     {
-      say: 'mute',
-      again: true,
-      gate: 'hand',
-      acts: [
+      caption: 'mute',
+      restart: true,
+      gate: 'press',
+      interventions: [
         at(0, { kind: 'block', pairs: OTHERS.map((host) => [ASHAS, host]) }),
         at(1200, lessonPayment('asha', 100)),
       ],
-      plays: ms(2300),
-      figure: { kind: 'paths', say: 'oneWay', runs: ['cannotHear', 'notHeard'] },
+      duration: ms(2300),
+      figure: { kind: 'paths', title: 'oneWay', runs: ['cannotHear', 'notHeard'] },
       bet: {
-        ask: 'herPhone',
+        question: 'herPhone',
         options: [
-          { say: 'pending', if: [['asha.says', 'is', 'unknown']], why: 'believes' },
-          { say: 'failed', if: [['asha.says', 'is', 'failed']], reply: 'believes' },
-          { say: 'paid', if: [paid('asha')], reply: 'noYes' },
+          { label: 'pending', if: [['asha.outcome', 'is', 'unknown']], explanation: 'believes' },
+          { label: 'failed', if: [['asha.outcome', 'is', 'failed']], feedback: 'believes' },
+          { label: 'paid', if: [paid('asha')], feedback: 'noYes' },
         ],
       },
     },
     {
-      say: 'stopThem',
-      again: true,
+      caption: 'stopThem',
+      restart: true,
       exercise: {
         goal: [['largestSide', '<=', 2], unanswered('asha')],
-        may: ['crash', 'restart', 'asha', 'ravi'],
+        allowed: ['crash', 'restart', 'asha', 'ravi'],
         hint: 'twoNoHarm',
         solution: {
-          acts: [
+          interventions: [
             ...MAJORITY.map((host, index) => at(300 * index, { kind: 'crash', host })),
             at(1800, lessonPayment('asha', 100)),
           ],
-          plays: ms(2100),
+          duration: ms(2100),
         },
-        notes: [{ if: [['largestSide', '<=', 2], unanswered('asha')], say: 'noMajority' }],
+        notes: [{ if: [['largestSide', '<=', 2], unanswered('asha')], caption: 'noMajority' }],
         misses: [
-          { if: [['largestSide', '>=', 3], ASHAS_IS_DOWN], say: 'ownReplica' },
-          { if: [['largestSide', '>=', 3], unanswered('asha')], say: 'noLeaderYet' },
-          { if: [['largestSide', '>=', 3]], say: 'stillMajority' },
-          { if: [['largestSide', '<=', 2]], say: 'nowPay' },
+          { if: [['largestSide', '>=', 3], ASHAS_IS_DOWN], caption: 'ownReplica' },
+          { if: [['largestSide', '>=', 3], unanswered('asha')], caption: 'noLeaderYet' },
+          { if: [['largestSide', '>=', 3]], caption: 'stillMajority' },
+          { if: [['largestSide', '<=', 2]], caption: 'nowPay' },
         ],
         // Stopping Asha's own replica fails her payment too, but leaves a majority.
-        offers: [
+        buttons: [
           ...[...MAJORITY, ASHAS].map((host) => ({ kind: 'crash', host }) as const),
           lessonPayment('asha', 100),
         ],
       },
     },
     {
-      say: 'serveBoth',
-      again: true,
-      starts: ms(2500),
+      caption: 'serveBoth',
+      restart: true,
+      startsAt: ms(2500),
       run: {
         interventions: MAJORITY.map((host) => ({
           kind: 'crash',
@@ -131,34 +131,34 @@ export const down: Lesson = {
           host,
         })),
       },
-      acts: [at(0, lessonPayment('asha', 100)), at(200, lessonPayment('ravi', 300))],
-      plays: ms(500),
+      interventions: [at(0, lessonPayment('asha', 100)), at(200, lessonPayment('ravi', 300))],
+      duration: ms(500),
       exercise: {
         goal: [paid('asha'), paid('ravi')],
-        may: ['rule'],
+        allowed: ['changeMode'],
         hint: 'otherRule',
         solution: { mode: 'ap' },
-        notes: [{ if: [paid('asha'), paid('ravi')], say: 'atAPrice' }],
-        misses: [{ if: [unanswered('asha')], say: 'needsMore' }],
+        notes: [{ if: [paid('asha'), paid('ravi')], caption: 'atAPrice' }],
+        misses: [{ if: [unanswered('asha')], caption: 'needsMore' }],
       },
     },
     {
-      say: 'onlyCutOff',
+      caption: 'onlyCutOff',
       ...replayed({
-        acts: [at(0, cut(ISLAND)), at(1500, lessonPayment('asha', 100))],
-        plays: ms(2000),
+        interventions: [at(0, cut(ISLAND)), at(1500, lessonPayment('asha', 100))],
+        duration: ms(2000),
       }),
-      holds: [
+      assertions: [
         ['largestSide', 'is', 3],
-        ['asha.says', 'is', 'failed'],
+        ['asha.outcome', 'is', 'failed'],
       ],
-      figure: { kind: 'silence', say: 'sameSilence' },
+      figure: { kind: 'silence', title: 'sameSilence' },
     },
     {
-      say: 'afterwards',
+      caption: 'afterwards',
       ...replayed(BOTH_SIDES_PAY, { mode: 'ap' }),
-      holds: [paid('asha'), paid('ravi')],
-      figure: { kind: 'writes', say: 'bothGoOn' },
+      assertions: [paid('asha'), paid('ravi')],
+      figure: { kind: 'writes', title: 'bothGoOn' },
     },
   ],
 };
@@ -196,60 +196,69 @@ const twoCities: Scenario = {
   timeline: [],
 };
 
-const SOME = ['faultless', '>=', 1] as const;
+const SOME = ['correctPairs', '>=', 1] as const;
 
-const WORLDS = { kind: 'paths', say: 'worlds', runs: ['first', 'second'] } as const;
+const WORLDS = { kind: 'paths', title: 'worlds', runs: ['first', 'second'] } as const;
 
 export const beat: Lesson = {
   version: 1,
   id: 'beat',
   run: { scenario: twoCities, seed: SEED },
-  starts: STARTS,
+  startsAt: STARTS,
   steps: [
     {
-      say: 'twoMachines',
+      caption: 'twoMachines',
       mechanism: null,
-      gate: 'hand',
-      acts: [at(0, cut(CABLE))],
-      plays: ms(100),
+      gate: 'press',
+      interventions: [at(0, cut(CABLE))],
+      duration: ms(100),
     },
     {
-      say: 'shePays',
+      caption: 'shePays',
       result: 'toldOld',
-      holds: [paid('asha'), ['ravi.sees', 'is', 500]],
-      gate: 'hand',
-      acts: [at(0, lessonPayment('asha', 400)), at(100, lessonRead('ravi'))],
-      plays: ms(200),
+      assertions: [paid('asha'), ['ravi.lastRead', 'is', 500]],
+      gate: 'press',
+      interventions: [at(0, lessonPayment('asha', 400)), at(100, lessonRead('ravi'))],
+      duration: ms(200),
     },
     {
-      say: 'secondWorld',
+      caption: 'secondWorld',
       result: 'sheDoesNot',
-      again: true,
-      acts: [at(0, cut(CABLE)), at(200, lessonRead('ravi'))],
-      plays: ms(300),
-      holds: [['delhi.shows', 'is', 'before.delhi.shows']],
+      restart: true,
+      interventions: [at(0, cut(CABLE)), at(200, lessonRead('ravi'))],
+      duration: ms(300),
+      assertions: [['delhi.value', 'is', 'before.delhi.value']],
       figure: WORLDS,
     },
     {
-      say: 'youAnswer',
+      caption: 'youAnswer',
       figure: WORLDS,
       bet: {
-        ask: 'canYou',
+        question: 'canYou',
         options: [
-          { say: 'ifItWaits', if: [SOME, ['largestSide', '>=', 2]], reply: 'asLongAs' },
-          { say: 'ifIGuess', if: [SOME, ['largestSide', '<=', 1]], reply: 'bothWorlds' },
-          { say: 'no', if: [['faultless', 'is', 0]], why: 'bothWorlds' },
+          { label: 'ifItWaits', if: [SOME, ['largestSide', '>=', 2]], feedback: 'asLongAs' },
+          { label: 'ifIGuess', if: [SOME, ['largestSide', '<=', 1]], feedback: 'bothWorlds' },
+          { label: 'no', if: [['correctPairs', 'is', 0]], explanation: 'bothWorlds' },
         ],
       },
     },
-    { say: 'choose', exercise: { goal: [SOME], may: [], answers: true } },
+    { caption: 'choose', exercise: { goal: [SOME], allowed: [], capProof: true } },
     {
-      say: 'afterwards',
+      caption: 'afterwards',
       ...replayed({
-        acts: [at(0, cut(CABLE)), at(100, lessonPayment('asha', 400)), at(200, lessonRead('ravi'))],
-        plays: ms(300),
+        interventions: [
+          at(0, cut(CABLE)),
+          at(100, lessonPayment('asha', 400)),
+          at(200, lessonRead('ravi')),
+        ],
+        duration: ms(300),
       }),
-      holds: [paid('asha'), ['ravi.sees', 'is', 500], ['stale', 'is', 1], ['faultless', 'is', 0]],
+      assertions: [
+        paid('asha'),
+        ['ravi.lastRead', 'is', 500],
+        ['stale', 'is', 1],
+        ['correctPairs', 'is', 0],
+      ],
     },
   ],
 };

@@ -14,9 +14,9 @@ import {
   unanswered,
 } from './builders.ts';
 
-const LINEARIZABLE = ['contradictions', 'is', 0] as const;
+const LINEARIZABLE = ['violations', 'is', 0] as const;
 
-const LATENCY = { kind: 'latency', say: 'latency', runs: ['ap', 'cp'] } as const;
+const LATENCY = { kind: 'latency', title: 'latency', runs: ['ap', 'cp'] } as const;
 
 /** They stop early, so that the followers have caught up with the leader when the step ends. */
 const CUSTOMERS = [
@@ -28,67 +28,67 @@ export const sunny: Lesson = {
   version: 1,
   id: 'sunny',
   run: inMumbai('ap', ...CUSTOMERS),
-  starts: STARTS,
+  startsAt: STARTS,
   steps: [
     {
-      say: 'noCut',
+      caption: 'noCut',
       mechanism: null,
       shown: { service: 'main', key: 'family-1' },
-      plays: ms(6000),
+      duration: ms(6000),
     },
-    { say: 'atOnce', holds: [['write.p50Ms', '<=', 9]] },
+    { caption: 'atOnce', assertions: [['write.p50Ms', '<=', 9]] },
     {
-      say: 'asksFirst',
-      again: true,
+      caption: 'asksFirst',
+      restart: true,
       run: { mode: 'cp' },
-      plays: ms(6000),
-      holds: [['agree', 'is', true]],
+      duration: ms(6000),
+      assertions: [['agree', 'is', true]],
       figure: LATENCY,
       bet: {
-        ask: 'howLong',
+        question: 'howLong',
         options: [
-          { say: 'asBefore', if: [['write.p50Ms', '<=', 9]], reply: 'thereAndBack' },
+          { label: 'asBefore', if: [['write.p50Ms', '<=', 9]], feedback: 'thereAndBack' },
           {
-            say: 'oneJourney',
+            label: 'oneJourney',
             if: [
               ['write.p50Ms', '>=', 10],
               ['write.p50Ms', '<=', 50],
             ],
-            reply: 'twoJourneys',
+            feedback: 'twoJourneys',
           },
-          { say: 'more', if: [['write.p50Ms', '>=', 51]], why: 'twoJourneys' },
+          { label: 'more', if: [['write.p50Ms', '>=', 51]], explanation: 'twoJourneys' },
         ],
       },
     },
-    { say: 'price', holds: [['dearerMs', '>=', 1]] },
+    { caption: 'price', assertions: [['extraWriteMs', '>=', 1]] },
     {
-      say: 'otherPrice',
-      holds: [['before.contradictions', '>=', 1], ['before.lost', '>=', 1], LINEARIZABLE],
+      caption: 'otherPrice',
+      assertions: [['before.violations', '>=', 1], ['before.lost', '>=', 1], LINEARIZABLE],
     },
     {
-      say: 'quicker',
+      caption: 'quicker',
       mechanism: { ...LANES, span: ms(100) },
-      again: true,
+      restart: true,
       run: { settings: [] },
       shown: { service: 'main', key: 'wallet' },
       exercise: {
         goal: [paid('asha'), ['asha.waitedMs', '<=', 50]],
-        may: ['asha', 'ravi', 'move'],
+        allowed: ['asha', 'ravi', 'move'],
         hint: 'toTheLeader',
-        notes: [{ if: [paid('asha'), ['asha.waitedMs', '<=', 50]], say: 'oneTrip' }],
+        notes: [{ if: [paid('asha'), ['asha.waitedMs', '<=', 50]], caption: 'oneTrip' }],
         misses: [
-          { if: [['ravi.told', '>=', 1]], say: 'raviPaid', ends: true },
-          { if: [paid('asha'), ['asha.waitedMs', '>=', 51]], say: 'tooSlow', ends: true },
-          { if: [['asha.says', 'is', 'declined']], say: 'spent', ends: true },
+          { if: [['ravi.confirmed', '>=', 1]], caption: 'raviPaid', ends: true },
+          { if: [paid('asha'), ['asha.waitedMs', '>=', 51]], caption: 'tooSlow', ends: true },
+          { if: [['asha.outcome', 'is', 'declined']], caption: 'spent', ends: true },
         ],
         solution: {
-          acts: [
+          interventions: [
             at(0, { kind: 'move', client: 'asha', host: 'bkc' }),
             at(300, lessonPayment('asha', 400)),
           ],
-          plays: ms(600),
+          duration: ms(600),
         },
-        offers: [
+        buttons: [
           ...['worli', 'bkc', 'vashi'].map(
             (host) => ({ kind: 'move', client: 'asha', host }) as const,
           ),
@@ -97,11 +97,11 @@ export const sunny: Lesson = {
       },
     },
     {
-      say: 'afterwards',
-      ...replayed({ plays: ms(6000) }, { settings: CUSTOMERS }),
+      caption: 'afterwards',
+      ...replayed({ duration: ms(6000) }, { settings: CUSTOMERS }),
       shown: { service: 'main', key: 'family-1' },
       comparesWith: 1,
-      holds: [['dearerMs', '>=', 1], LINEARIZABLE],
+      assertions: [['extraWriteMs', '>=', 1], LINEARIZABLE],
     },
   ],
 };
@@ -113,77 +113,87 @@ const levels = (write: number, read: number) => [
 ];
 const QUORUM_SIZES = [1, 2, 3, 4, 5];
 const W_AND_R = [
-  { say: 'w', path: WRITE, values: QUORUM_SIZES },
-  { say: 'r', path: READ, values: QUORUM_SIZES },
+  { label: 'w', path: WRITE, values: QUORUM_SIZES },
+  { label: 'r', path: READ, values: QUORUM_SIZES },
 ];
 
-const OUT_OF_REACH = { if: [unanswered('asha')], say: 'outOfReach' };
+const OUT_OF_REACH = { if: [unanswered('asha')], caption: 'outOfReach' };
 
 export const quorum: Lesson = {
   version: 1,
   id: 'quorum',
   run: inMumbai('tunable', ...levels(3, 3)),
-  starts: STARTS,
+  startsAt: STARTS,
   steps: [
-    { say: 'wAndR', mechanism: null, gate: 'hand', acts: [at(0, cut(ISLAND))], plays: ms(1200) },
     {
-      say: 'threeAndThree',
-      gate: 'hand',
-      acts: [at(0, lessonPayment('asha', 400)), at(150, lessonPayment('ravi', 300))],
-      plays: ms(400),
+      caption: 'wAndR',
+      mechanism: null,
+      gate: 'press',
+      interventions: [at(0, cut(ISLAND))],
+      duration: ms(1200),
     },
     {
-      say: 'southRefused',
-      holds: [unanswered('asha'), paid('ravi')],
-      figure: { kind: 'reach', say: 'reachThree' },
+      caption: 'threeAndThree',
+      gate: 'press',
+      interventions: [at(0, lessonPayment('asha', 400)), at(150, lessonPayment('ravi', 300))],
+      duration: ms(400),
     },
     {
-      say: 'oneAndFive',
-      again: true,
-      starts: ms(2200),
+      caption: 'southRefused',
+      assertions: [unanswered('asha'), paid('ravi')],
+      figure: { kind: 'reach', title: 'reachThree' },
+    },
+    {
+      caption: 'oneAndFive',
+      restart: true,
+      startsAt: ms(2200),
       run: {
         settings: levels(1, 5),
         interventions: [{ kind: 'cut', at: STARTS, fibres: ISLAND }],
       },
-      acts: [at(0, lessonPayment('asha', 400)), at(150, lessonPayment('ravi', 300))],
-      plays: ms(400),
-      figure: { kind: 'reach', say: 'reachFive' },
+      interventions: [at(0, lessonPayment('asha', 400)), at(150, lessonPayment('ravi', 300))],
+      duration: ms(400),
+      figure: { kind: 'reach', title: 'reachFive' },
       bet: {
-        ask: 'whoCanPay',
+        question: 'whoCanPay',
         options: [
-          { say: 'nobody', if: [unanswered('asha'), unanswered('ravi')], why: 'mostNotAll' },
-          { say: 'north', if: [unanswered('asha'), paid('ravi')], reply: 'mostNotAll' },
-          { say: 'everybody', if: [paid('asha'), paid('ravi')], reply: 'readsFirst' },
+          {
+            label: 'nobody',
+            if: [unanswered('asha'), unanswered('ravi')],
+            explanation: 'mostNotAll',
+          },
+          { label: 'north', if: [unanswered('asha'), paid('ravi')], feedback: 'mostNotAll' },
+          { label: 'everybody', if: [paid('asha'), paid('ravi')], feedback: 'readsFirst' },
         ],
       },
     },
     {
-      say: 'paySouth',
+      caption: 'paySouth',
       exercise: {
         goal: [paid('asha')],
-        may: [],
+        allowed: [],
         hint: 'twoCopies',
         solution: { settings: levels(2, 2) },
-        notes: [{ if: [paid('asha'), paid('ravi')], say: 'overspent' }],
+        notes: [{ if: [paid('asha'), paid('ravi')], caption: 'overspent' }],
         misses: [OUT_OF_REACH],
-        space: W_AND_R,
+        settings: W_AND_R,
       },
     },
     {
-      say: 'andRight',
+      caption: 'andRight',
       run: { settings: levels(2, 2) },
       exercise: {
         goal: [paid('asha'), LINEARIZABLE],
-        may: [],
+        allowed: [],
         hint: 'tryAll',
-        misses: [OUT_OF_REACH, { if: [paid('asha'), paid('ravi')], say: 'overspent' }],
-        space: W_AND_R,
+        misses: [OUT_OF_REACH, { if: [paid('asha'), paid('ravi')], caption: 'overspent' }],
+        settings: W_AND_R,
       },
     },
     {
-      say: 'afterwards',
-      holds: [paid('asha'), paid('ravi'), ['agree', 'is', false]],
-      figure: { kind: 'levels', say: 'everySetting' },
+      caption: 'afterwards',
+      assertions: [paid('asha'), paid('ravi'), ['agree', 'is', false]],
+      figure: { kind: 'levels', title: 'everySetting' },
     },
   ],
 };
@@ -200,71 +210,75 @@ export const lock: Lesson = {
   version: 1,
   id: 'lock',
   run: inMumbai('tunable', ...levels(3, 3)),
-  starts: STARTS,
+  startsAt: STARTS,
   steps: [
     {
-      say: 'overlap',
+      caption: 'overlap',
       mechanism: null,
-      gate: 'hand',
-      acts: [at(0, lessonPayment('asha', 100)), at(120, lessonRead('ravi'))],
-      plays: ms(300),
-      figure: { kind: 'quorums', say: 'inTurn' },
+      gate: 'press',
+      interventions: [at(0, lessonPayment('asha', 100)), at(120, lessonRead('ravi'))],
+      duration: ms(300),
+      figure: { kind: 'quorums', title: 'inTurn' },
     },
     {
-      say: 'seesNewest',
-      holds: [['ravi.sees', 'is', 500]],
+      caption: 'seesNewest',
+      assertions: [['ravi.lastRead', 'is', 500]],
     },
     {
-      say: 'sameInstant',
-      again: true,
-      gate: 'hand',
-      acts: AT_ONCE,
-      plays: ms(400),
-      figure: { kind: 'quorums', say: 'atOnce' },
+      caption: 'sameInstant',
+      restart: true,
+      gate: 'press',
+      interventions: AT_ONCE,
+      duration: ms(400),
+      figure: { kind: 'quorums', title: 'atOnce' },
       bet: {
-        ask: 'whatTold',
+        question: 'whatTold',
         options: [
           {
-            say: 'oneDeclined',
+            label: 'oneDeclined',
             if: [
               ['paid', 'is', 1],
-              ['asha.says', 'in', ['ok', 'declined']],
-              ['ravi.says', 'in', ['ok', 'declined']],
+              ['asha.outcome', 'in', ['ok', 'declined']],
+              ['ravi.outcome', 'in', ['ok', 'declined']],
             ],
-            reply: 'notWrittenYet',
+            feedback: 'notWrittenYet',
           },
-          { say: 'oneWaits', if: [['waiting', '>=', 1]], reply: 'noLock' },
-          { say: 'bothPaid', if: [['paid', 'is', 2]], why: 'noLock' },
+          { label: 'oneWaits', if: [['waiting', '>=', 1]], feedback: 'noLock' },
+          { label: 'bothPaid', if: [['paid', 'is', 2]], explanation: 'noLock' },
         ],
       },
     },
     {
-      say: 'onlyOne',
+      caption: 'onlyOne',
       exercise: {
         goal: [['paid', 'is', 1], LINEARIZABLE],
-        may: ['rule'],
+        allowed: ['changeMode'],
         hint: 'oneOrder',
         solution: { mode: 'cp' },
-        notes: [{ if: [['paid', 'is', 1], LINEARIZABLE], say: 'inOrder' }],
-        misses: [{ if: [['paid', 'is', 2]], say: 'noTurns' }],
+        notes: [{ if: [['paid', 'is', 1], LINEARIZABLE], caption: 'inOrder' }],
+        misses: [{ if: [['paid', 'is', 2]], caption: 'noTurns' }],
       },
     },
-    { say: 'afterwards', holds: [['paid', 'is', 2]], figure: { kind: 'quorums', say: 'atOnce' } },
     {
-      say: 'conditional',
-      mechanism: LANES,
-      again: true,
-      run: { mode: 'tunable', settings: SERIAL },
-      gate: 'hand',
-      acts: AT_ONCE,
-      plays: ms(2000),
+      caption: 'afterwards',
+      assertions: [['paid', 'is', 2]],
+      figure: { kind: 'quorums', title: 'atOnce' },
     },
     {
-      say: 'atomic',
-      holds: [
+      caption: 'conditional',
+      mechanism: LANES,
+      restart: true,
+      run: { mode: 'tunable', settings: SERIAL },
+      gate: 'press',
+      interventions: AT_ONCE,
+      duration: ms(2000),
+    },
+    {
+      caption: 'atomic',
+      assertions: [
         ['paid', 'is', 1],
-        ['asha.says', 'in', ['ok', 'declined']],
-        ['ravi.says', 'in', ['ok', 'declined']],
+        ['asha.outcome', 'in', ['ok', 'declined']],
+        ['ravi.outcome', 'in', ['ok', 'declined']],
         ['asha.waitedMs', '>=', 1],
         ['ravi.waitedMs', '>=', 1],
         LINEARIZABLE,

@@ -12,7 +12,7 @@ import type { LatencySpec, Mode, Scenario } from '../scenario/types.ts';
 export interface ServiceModel {
   readonly id: string;
   readonly mode: Mode;
-  readonly copies: number;
+  readonly replicaCount: number;
   readonly protocol: string;
   /** The first replica's configuration. The others differ only in initial state. */
   readonly config: object;
@@ -49,7 +49,7 @@ export function scenarioModelCard(scenario: Scenario): ModelCard {
     const { configs, syncInterval } = protocolNamed(fullEngineParts, protocol).build(
       protocolSetup(service, scenario),
     );
-    return { id, mode, copies: hosts.length, protocol, config: configs[0]!, syncInterval };
+    return { id, mode, replicaCount: hosts.length, protocol, config: configs[0]!, syncInterval };
   });
   const deadlines = scenario.clients.map(({ deadline }) => ({ least: deadline, most: deadline }));
   const disks = scenario.hosts.flatMap(({ disk }) => (disk ? [delayRangeOf(disk)] : []));

@@ -25,10 +25,10 @@ export function promisesLinearizability(
   // A chain that one replica can extend alone may fork.
   if (agreesBy === 'blocks')
     return !simulation.abilities(service, key, settings.hosts.slice(0, 1))?.[0]?.write;
-  const { bareClock, stamp, commitLog } = settings.dynamo ?? {};
+  const { rawTimestamps, timestampSource, commitLog } = settings.dynamo ?? {};
   // A lone replica orders every request, unless its clock can run backwards or a crash can lose a write.
   if (settings.hosts.length === 1)
-    return !bareClock && stamp !== 'client' && commitLog !== 'periodic';
+    return !rawTimestamps && timestampSource !== 'client' && commitLog !== 'periodic';
   // Overlapping quorums are not enough: it takes Paxos, for reads too.
   const { read, write } = resolveServiceInMode(service, settings, mode);
   return read === 'SERIAL' && write === 'SERIAL';

@@ -41,10 +41,10 @@ export interface HostGroupAbility {
 export interface SideAbility {
   readonly name: string;
   /**
-   * `copies` counts the key's replicas on this side of the partition. `standIns` counts the side's other hosts, which a
+   * `replicaCount` counts the key's replicas on this side of the partition. `standIns` counts the side's other hosts, which a
    * sloppy quorum can use in place of unreachable replicas.
    */
-  readonly copies: number;
+  readonly replicaCount: number;
   readonly standIns: number;
   readonly parts: readonly HostGroupAbility[];
 }
@@ -65,8 +65,8 @@ interface ReplicationFactor {
 }
 
 export interface QuorumAnalysis {
-  readonly kept: ReplicationFactor;
-  readonly copies: readonly QuorumReplica[];
+  readonly replicationFactor: ReplicationFactor;
+  readonly replicas: readonly QuorumReplica[];
   readonly write: LevelRequirement;
   readonly read: LevelRequirement;
   /** The fewest replicas that any write quorum and read quorum share. Not guaranteed with a sloppy quorum. */
@@ -90,8 +90,8 @@ export function quorumAnalysisOf(scenario: Scenario, id: string, key: Key): Quor
   const { write, read, shared, sharedAtHome } = leastSharing(config, preferenceList);
   const of = { config, preferenceList, hosts: service.hosts };
   return {
-    kept: replicationFactorOf(config),
-    copies: quorumReplicasOf(of, write, read),
+    replicationFactor: replicationFactorOf(config),
+    replicas: quorumReplicasOf(of, write, read),
     write: levelRequirementOf(config.write, write),
     read: levelRequirementOf(config.read, read),
     shared,
@@ -102,7 +102,7 @@ export function quorumAnalysisOf(scenario: Scenario, id: string, key: Key): Quor
       sides: sidesOf(scenario, cut.fibres)
         .map((side) => sideAbility(of, side.name, side.hosts))
         .filter(({ parts }) => parts.length > 0)
-        .sort((a, b) => a.copies - b.copies),
+        .sort((a, b) => a.replicaCount - b.replicaCount),
     })),
   };
 }
@@ -191,7 +191,7 @@ function sideAbility(
   const idle = config.quorum === 'sloppy' ? here.length - replicaCount : 0;
   return {
     name,
-    copies: replicaCount,
+    replicaCount,
     standIns: Math.min(idle, preferenceList.owners.length - replicaCount),
     parts,
   };

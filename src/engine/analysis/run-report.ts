@@ -26,7 +26,7 @@ export function modelReportOfRun(
 ): ModelReport {
   const convergence = convergenceStatusOf(simulation, simulation.measures());
   const valueRules = valueRulesIn(simulation.scenario);
-  return modelReportOf(simulation.history, { copies: convergence, valueRules, ...options });
+  return modelReportOf(simulation.history, { convergence, valueRules, ...options });
 }
 
 export function domainOfRun({

@@ -57,14 +57,14 @@ function repairsOf(simulation: Simulation, { members }: Calm): Intervention[] {
     },
     { kind: 'release', at, pairs: pairs.filter((pair) => isIn(faults.held, pair)) },
   ] as const;
-  const flights = simulation.flights(0).filter(({ fate }) => fate !== 'died');
+  const flights = simulation.flights(0).filter(({ status }) => status !== 'died');
   const releases = flights
     .filter(({ id }) => faults.messages?.held[id])
     .toSorted((a, b) => b.id - a.id)
     .map((flight): Intervention => ({
       kind: 'message',
       at,
-      deed: 'release',
+      action: 'release',
       message: nameAmong(scenario, flight, flights),
     }));
   return [...releases, ...onPairs.filter((one) => one.pairs.length > 0)];
@@ -81,8 +81,8 @@ function askMembers(simulation: Simulation, { members, change }: Calm): void {
       ({ host }, at) => host === scenario.hosts[member]!.id && !busy.has(at),
     );
     if (!client || !change) continue;
-    const act = { kind: 'change', key: KEY, change: { kind: change, amount: 1 } } as const;
-    simulation.replay({ kind: 'invoke', at: now + 1, client: client.id, act });
+    const request = { kind: 'change', key: KEY, change: { kind: change, amount: 1 } } as const;
+    simulation.replay({ kind: 'invoke', at: now + 1, client: client.id, request });
   }
 }
 

@@ -106,7 +106,7 @@ export const keepsOwnWrites: Goal = ({ history }) => {
 /** Reads agree once the last repair and the last write lie `GRACE` back. */
 export const converges: Goal = ({ run, history, scenario }) => {
   const changes = run.interventions.filter(
-    (one) => one.kind !== 'invoke' || one.act.kind !== 'check',
+    (one) => one.kind !== 'invoke' || one.request.kind !== 'check',
   );
   const quietFrom = (changes.at(-1)?.at ?? 0) + timeLimitsOf(scenario).grace;
   const [first, ...later] = history.filter(({ invokedAt, seen }) => seen && invokedAt >= quietFrom);

@@ -81,7 +81,7 @@ export function searchScenario(replicas: 3 | 5, duration: Micros): Scenario {
 }
 
 const request = (at: Micros, host: string, act: ClientRequest): Step => [
-  { kind: 'invoke', at, client: clientAt(host), act },
+  { kind: 'invoke', at, client: clientAt(host), request: act },
 ];
 const read = (at: Micros, host: string): Step => request(at, host, { kind: 'check', key: KEY });
 const change = (at: Micros, host: string, kind: 'pay' | 'set', amount: number): Step =>

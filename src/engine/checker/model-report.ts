@@ -67,7 +67,7 @@ export interface ModelReport {
 
 export interface ModelReportOptions {
   /** Observed replica state. Without it, convergence is judged from the final reads. */
-  readonly copies?: ReplicaConvergence;
+  readonly convergence?: ReplicaConvergence;
   /** Staleness bounds. The default, 10 writes and 5 s, is Azure Cosmos DB's tightest for one region. */
   readonly bounds?: Bounds;
   /** The most steps that the search for a sequential order may take. A step appends one operation to the order. */
@@ -140,7 +140,7 @@ export function modelReportOfTransactions(
 
 function judged(
   records: readonly OperationRecord[],
-  { copies: replicas, bounds = BOUNDS, budget, valueRules }: ModelReportOptions,
+  { convergence: replicas, bounds = BOUNDS, budget, valueRules }: ModelReportOptions,
   undecided: number,
   offline: Judgement | null,
 ): ModelReport {

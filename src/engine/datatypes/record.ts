@@ -42,7 +42,7 @@ export interface ChangeContext {
    */
   readonly replica: ReplicaId;
   /** The number of replicas. Absent if the change is applied from a replicated log, such as Raft's. */
-  readonly copies?: number;
+  readonly replicaCount?: number;
   readonly id?: OperationId;
   /** `client` is the client that made the request. `shown` is the content that it last saw for this key, if known. */
   readonly client?: ClientId;
@@ -58,7 +58,7 @@ export interface ChangeContext {
 
 export interface ReachablePeers {
   readonly replica: ReplicaId;
-  readonly copies: number;
+  readonly replicaCount: number;
   readonly heard: readonly ReplicaId[];
 }
 
@@ -72,7 +72,7 @@ interface KindOptions {
 
 export interface ModeSwitchContext {
   readonly replica: ReplicaId;
-  readonly copies: number;
+  readonly replicaCount: number;
   /** Time of the consistency mode switch. Equal on all replicas, so it identifies the switch. */
   readonly since: Micros;
   /** After the switch, replicas either share a replicated `log` or apply changes independently (`versions`). */
@@ -192,7 +192,11 @@ export interface Kind {
    * Looks up the stored result of operation `id`, or null if there is none yet. Defined only by data types that
    * deduplicate operations themselves, which requires a replicated log.
    */
-  readonly told?: (content: Content, id: OperationId, change: Change) => ChangeResult | null;
+  readonly storedResult?: (
+    content: Content,
+    id: OperationId,
+    change: Change,
+  ) => ChangeResult | null;
   /** Builds a change that cancels operation `id` before it arrives. Null if it has already arrived. */
   readonly callOff?: (content: Content, id: OperationId) => Change | null;
   /** Returns the change to apply in place of `change` if the rate limit is exceeded. Null if `change` is exempt. */

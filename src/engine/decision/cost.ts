@@ -111,24 +111,29 @@ function breakEvenOf(gapAt: (hours: number) => Estimate, most: number): YearCost
   if (!more && !(first.high < 0 && last.low > 0)) return null;
   const zero = (bound: keyof Estimate) => (most * first[bound]) / (first[bound] - last[bound]);
   const ends = [zero('low'), zero('high')];
-  return { kind: 'off', hours: zero('value'), more, range: [Math.min(...ends), Math.max(...ends)] };
+  return {
+    kind: 'siteIsolated',
+    hours: zero('value'),
+    more,
+    range: [Math.min(...ends), Math.max(...ends)],
+  };
 }
 
 export function yearCostsOf(plan: GridPlan, cells: GridCells, against: DecisionLevel): YearCost[] {
   const { decision, rows } = plan;
   const { hours } = decision;
   const machines = machineCostOf(decision);
-  const losses = (row: number, off = hours.off) =>
-    yearLossesOf(plan, rows[row]!.level, cells[row]!, { ...hours, off });
+  const losses = (row: number, siteIsolated = hours.siteIsolated) =>
+    yearLossesOf(plan, rows[row]!.level, cells[row]!, { ...hours, siteIsolated });
   const baseline = rows.findIndex(({ level }) => level === against);
   const theirs = totalOf(losses(baseline));
   return rows.map(({ level }, row) => {
     const costs = losses(row);
     const own = totalOf(costs);
     const ranking = isCheaper(own, theirs) ? 'cheaper' : isCheaper(theirs, own) ? 'dearer' : null;
-    const gapAt = (off: number) =>
-      difference(totalOf(losses(row, off)), totalOf(losses(baseline, off)));
-    const breakEven = ranking && breakEvenOf(gapAt, hoursLeftFor(hours, 'off'));
+    const gapAt = (siteIsolated: number) =>
+      difference(totalOf(losses(row, siteIsolated)), totalOf(losses(baseline, siteIsolated)));
+    const breakEven = ranking && breakEvenOf(gapAt, hoursLeftFor(hours, 'siteIsolated'));
     const total = weightedSum([own, exactly(machines)]);
     return { level, ...costs, machines, total, ranking, breakEven };
   });

@@ -21,15 +21,21 @@ export type DecisionLevel = (typeof DECISION_LEVELS)[number];
 
 export const DECISION_DATA = ['money', 'stock', 'merges'] as const;
 
-export type FailureKind = 'none' | 'off' | 'apart' | 'slow' | 'storm' | 'lost';
+export type FailureKind =
+  | 'none'
+  | 'siteIsolated'
+  | 'pairPartitioned'
+  | 'slow'
+  | 'storm'
+  | 'siteLost';
 export type TroubleKind = Exclude<FailureKind, 'none'>;
 
 /**
- * Assumed hours per year of each kind of failure. Partitions (`off`: one data centre is isolated; `apart`: two cannot
- * reach each other) total 5 hours, or two to three 10-minute outages a month. A data centre that is `lost` for good
+ * Assumed hours per year of each kind of failure. Partitions
+ * total 5 hours, or two to three 10-minute outages a month. A data centre that is lost for good
  * is too rare to have usual hours.
  */
-const DEFAULT_HOURS = { off: 3, apart: 2, slow: 10, storm: 5, lost: 0 };
+const DEFAULT_HOURS = { siteIsolated: 3, pairPartitioned: 2, slow: 10, storm: 5, siteLost: 0 };
 export const HOURS_A_YEAR = 8760;
 
 /**

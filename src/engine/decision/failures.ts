@@ -15,22 +15,31 @@ export interface GridColumn {
   readonly affectedSites: readonly number[];
 }
 
+/** `decide --json` prints the ids. */
+const ID_PREFIXES: Partial<Record<FailureKind, string>> = {
+  siteIsolated: 'off',
+  pairPartitioned: 'apart',
+  siteLost: 'lost',
+};
+
 export function columnsOf(decision: DecisionInput): GridColumn[] {
   const all = [...decision.sites.keys()];
   const hosting = all.filter((i) => decision.sites[i]!.replicas > 0);
   const column = (kind: FailureKind, ...affectedSites: number[]): GridColumn => ({
-    id: [kind, ...affectedSites.map((i) => decision.sites[i]!.id)].join(':'),
+    id: [ID_PREFIXES[kind] ?? kind, ...affectedSites.map((i) => decision.sites[i]!.id)].join(':'),
     kind,
     affectedSites,
   });
-  const pairs = hosting.flatMap((a, i) => hosting.slice(i + 1).map((b) => column('apart', a, b)));
+  const pairs = hosting.flatMap((a, i) =>
+    hosting.slice(i + 1).map((b) => column('pairPartitioned', a, b)),
+  );
   return [
     column('none'),
-    ...all.map((i) => column('off', i)),
+    ...all.map((i) => column('siteIsolated', i)),
     ...(hasPairs(decision) ? pairs : []),
     column('slow'),
     column('storm'),
-    ...hosting.map((i) => column('lost', i)),
+    ...hosting.map((i) => column('siteLost', i)),
   ];
 }
 
@@ -46,9 +55,9 @@ export function interventionsOf(
   switch (kind) {
     case 'none':
       return [];
-    case 'off':
+    case 'siteIsolated':
       return cutOff(scenario, [place], FAILURE_SPAN);
-    case 'apart':
+    case 'pairPartitioned':
       return apart(place, places[affectedSites[1]!]!, FAILURE_SPAN);
     case 'slow': {
       const path = `fibres.${scenario.fibres.find(({ a }) => a === place.hosts[0])!.id}.extra`;
@@ -63,7 +72,7 @@ export function interventionsOf(
       );
       return [{ kind: 'storm', at: from, fibres: long.map(({ id }) => id), duration: to - from }];
     }
-    case 'lost':
+    case 'siteLost':
       return [
         ...cutOff(scenario, [place], FAILURE_SPAN).filter((one) => one.kind === 'cut'),
         ...place.hosts.map((host): Intervention => ({ kind: 'crash', at: DESTROYED_AT, host })),

@@ -150,9 +150,9 @@ export function layoutChangeOf(
   const { level } = plan.rows[0]!;
   const { hours, levels, prices, sites } = today.plan.decision;
   const before = today.cells[levels.indexOf(level)]!;
-  const savingAt = (lost: number): Estimate =>
+  const savingAt = (siteLost: number): Estimate =>
     difference(
-      totalOf(yearLossesOf(today.plan, level, before, { ...hours, lost })),
+      totalOf(yearLossesOf(today.plan, level, before, { ...hours, siteLost })),
       totalOf(
         yearLossesOf(
           plan,
@@ -160,7 +160,7 @@ export function layoutChangeOf(
           row,
           hoursOfLayout({
             ...plan.decision,
-            hours: { ...hours, lost },
+            hours: { ...hours, siteLost },
             hoursFor: layoutSizeOf(sites),
           }),
         ),
@@ -180,10 +180,11 @@ export function layoutChangeOf(
     isCure: !standing.ruledOutBecause && isCureOf(known, survival, plan.decision.survive),
     returnOnCost:
       isGiven(plan.decision, 'prices') && yearlyCost > 0
-        ? savingAt(hours.lost).value / yearlyCost - 1
+        ? savingAt(hours.siteLost).value / yearlyCost - 1
         : null,
     yearlyCost,
-    yearlySaving: savingAt(hours.lost),
-    paysFromLostHours: perHour > 0 && lostHours < hoursLeftFor(hours, 'lost') ? lostHours : null,
+    yearlySaving: savingAt(hours.siteLost),
+    paysFromLostHours:
+      perHour > 0 && lostHours < hoursLeftFor(hours, 'siteLost') ? lostHours : null,
   };
 }

@@ -5,7 +5,13 @@ import { shareEstimate, weightedSum } from './estimate.ts';
 import type { Estimate } from './estimate.ts';
 import type { CellSummary, GridPlan } from './grid.ts';
 
-export const TROUBLES: readonly TroubleKind[] = ['off', 'apart', 'slow', 'storm', 'lost'];
+export const TROUBLES: readonly TroubleKind[] = [
+  'siteIsolated',
+  'pairPartitioned',
+  'slow',
+  'storm',
+  'siteLost',
+];
 
 /**
  * The hours a year of each column. A kind's columns share its hours equally, and the rest of the year has no failure.
@@ -37,9 +43,11 @@ export function hoursOfLayout(
     Number(((given * countIn(layoutSizeOf(sites))) / countIn(hoursFor)).toPrecision(12));
   return {
     ...hours,
-    off: scaled(hours.off, (size) => size.sites),
-    apart: scaled(hours.apart, ({ sitesWithReplicas: n }) => Math.max(1, (n * (n - 1)) / 2)),
-    lost: scaled(hours.lost, (size) => size.sitesWithReplicas),
+    siteIsolated: scaled(hours.siteIsolated, (size) => size.sites),
+    pairPartitioned: scaled(hours.pairPartitioned, ({ sitesWithReplicas: n }) =>
+      Math.max(1, (n * (n - 1)) / 2),
+    ),
+    siteLost: scaled(hours.siteLost, (size) => size.sitesWithReplicas),
   };
 }
 

@@ -105,7 +105,7 @@ export class EventLog implements Observer {
   touched(now: Micros, action: InterceptAction, { id, messageClass, from, serves }: Flight): void {
     this.add(now, from < 0 ? NOWHERE : from, {
       kind: 'touched',
-      deed: action,
+      action,
       messageClass,
       serves,
     });
@@ -301,7 +301,7 @@ export class EventLog implements Observer {
       last: lastAt,
       count: repeatCount,
       slot,
-      happening: event,
+      event,
       all: listedIds,
       operations,
     };

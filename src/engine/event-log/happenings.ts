@@ -31,7 +31,7 @@ type KernelFact =
   /** The user intervened on a single message. */
   | {
       readonly kind: 'touched';
-      readonly deed: InterceptAction;
+      readonly action: InterceptAction;
       readonly messageClass: MessageClass;
       readonly serves: OperationId;
     }
@@ -65,7 +65,7 @@ export interface LogEvent {
   readonly count: number;
   /** The replica where the event happened; -1 for none, or for several (listed in `all`). */
   readonly slot: Slot;
-  readonly happening: Happening;
+  readonly event: Happening;
   /** If this log line merges several events, the indices of all the links or replicas involved. */
   readonly all: readonly number[];
   /** The operations that this log entry mentions, as they were when it was logged. */
@@ -171,7 +171,7 @@ const LOG_POLICIES: {
   'hint-handed-off': { joins: (a, b) => a.owner === b.owner },
   'no-hint': { names: version, lists: owner },
   'read-repaired': { names: version, lists: ({ replicas }) => replicas },
-  superseded: { names: ({ kept, dropped }) => [kept, dropped], chorus: true },
+  superseded: { names: ({ winner, dropped }) => [winner, dropped], chorus: true },
   'anti-entropy-round': { chorus: true },
   'anti-entropy-found-difference': { joins: peer },
   suspected: { lists: replica },

@@ -21,7 +21,7 @@ export function lineOfNote(
     last: time,
     count: 1,
     slot,
-    happening: event,
+    event,
     all: chorus ? [slot] : (lists?.(event) ?? []),
     operations: [...ids].flatMap((id) => (id === 0 ? [] : (recordOf(id) ?? []))),
   };

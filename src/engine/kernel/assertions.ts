@@ -32,9 +32,10 @@ export const createKernelAssertions = (
   sent({ kind, sentAt, dueAt }) {
     if (!(dueAt > sentAt)) fail('a-message-takes-time', { kind, dueAt });
   },
-  delivering({ id, kind, to, fate }) {
+  delivering({ id, kind, to, status }) {
     at(to);
-    if (fate === 'delivered' || fate === 'died') fail('a-message-ends-once', { id, kind, fate });
+    if (status === 'delivered' || status === 'died')
+      fail('a-message-ends-once', { id, kind, status });
   },
   stepping({ slot, up, paused }) {
     at(slot);

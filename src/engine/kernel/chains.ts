@@ -18,7 +18,7 @@ export function madeBy(flight: Flight): string {
 
 /** The id of the step (a replica's handling of one input) that this message triggers at its receiver. */
 export function followedBy(flight: Flight): string {
-  const { from, to, cause, depth, index, classIndex, fate: status } = flight as Transit;
+  const { from, to, cause, depth, index, classIndex, status } = flight as Transit;
   const own = status === 'died' ? index : mixHash(mixHash(index, from), classIndex);
   return nameOfStep(to, cause, depth + 1, own);
 }

@@ -109,7 +109,7 @@ export class DeliveryFilter {
   }
 
   private wait(transit: Transit, why: 'held' | 'paused'): void {
-    transit.fate = 'waiting';
+    transit.status = 'waiting';
     for (const observer of this.core.subscribers.waiting) {
       observer.waiting(this.core.now, transit, why);
     }

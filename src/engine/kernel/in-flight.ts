@@ -36,7 +36,7 @@ export class InFlight {
   /** Lists, in send order, the messages that are in flight, are waiting, or were lost in the last `recent` µs. */
   list(now: Micros, recent: Micros, waiting: readonly Transit[]): readonly Flight[] {
     const flights: Transit[] = [...waiting];
-    for (const transit of this.places) if (transit?.fate === 'flying') flights.push(transit);
+    for (const transit of this.places) if (transit?.status === 'flying') flights.push(transit);
     const since = now - recent;
     for (const row of [...this.lossBatches, this.recentLosses]) {
       // Each batch is sorted by loss time, so skip the batch if its last message was lost before `since`.

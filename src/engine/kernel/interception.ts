@@ -34,7 +34,7 @@ export interface InterceptionPort {
 export type InterceptionFor = (port: InterceptionPort) => Interception;
 
 /** Only append to this list, because its indices are part of the trace hash. */
-const MESSAGE_ACTIONS: readonly ResolvedMessageIntervention['deed'][] = [
+const MESSAGE_ACTIONS: readonly ResolvedMessageIntervention['action'][] = [
   'drop',
   'double',
   'hold',
@@ -105,8 +105,8 @@ export class Interception {
     if (act.kind === 'answer') return this.manualReply.wouldChange(act);
     const transit = this.find(act);
     if (!transit) return false;
-    if (act.deed === 'hold') return !this.holds(transit);
-    return act.deed !== 'release' || this.holds(transit);
+    if (act.action === 'hold') return !this.holds(transit);
+    return act.action !== 'release' || this.holds(transit);
   }
 
   apply(act: ResolvedMessageIntervention | ResolvedAnswerIntervention): void {
@@ -114,14 +114,14 @@ export class Interception {
     const { core, clients } = this.port;
     const transit = this.find(act);
     core.traced(TRACED.message, transit?.id ?? -1);
-    core.trace.integer(MESSAGE_ACTIONS.indexOf(act.deed));
+    core.trace.integer(MESSAGE_ACTIONS.indexOf(act.action));
     if (transit) return this.handle(act, transit);
     // A timed hold expired (`isOwn`) after its message had gone. Stop here, so as not to cancel a newer hold.
     if (act.isOwn) return;
-    if (act.deed === 'release') {
+    if (act.action === 'release') {
       // A release cancels any hold that is still waiting for the message to be sent.
       this.awaitingTarget = this.awaitingTarget.filter(
-        (hold) => hold.deed !== 'hold' || !isSame(hold, act),
+        (hold) => hold.action !== 'hold' || !isSame(hold, act),
       );
     } else if (act.serves === 0 || clients.isOver(act.serves)) {
       this.unmatchedInterventionTimes = [...this.unmatchedInterventionTimes, act.at];
@@ -140,7 +140,7 @@ export class Interception {
     if (act) {
       this.awaitingTarget = this.awaitingTarget.filter((one) => one !== act);
       this.handle(act, transit);
-      if (transit.fate === 'died') return true;
+      if (transit.status === 'died') return true;
     }
     if (!this.holds(transit)) return this.discardIfDuplicate(transit);
     this.wait(transit);
@@ -149,8 +149,9 @@ export class Interception {
 
   private handle(act: ResolvedMessageIntervention, transit: Transit): void {
     const { core } = this.port;
-    for (const observer of core.subscribers.touched) observer.touched(core.now, act.deed, transit);
-    switch (act.deed) {
+    for (const observer of core.subscribers.touched)
+      observer.touched(core.now, act.action, transit);
+    switch (act.action) {
       case 'drop':
         return this.drop(transit);
       case 'double':
@@ -190,7 +191,7 @@ export class Interception {
     const until = this.port.core.now + act.duration;
     this.releaseTimes = new Map([...this.releaseTimes, [transit.id, until]]);
     if (until < Infinity) {
-      this.port.plan({ ...act, deed: 'release', at: until, nth: transit.id, isOwn: true });
+      this.port.plan({ ...act, action: 'release', at: until, nth: transit.id, isOwn: true });
     }
     // If the message is already waiting for another reason, move it to the list of held messages.
     if (this.removeFromHeld(transit)) this.wait(transit);
@@ -201,7 +202,7 @@ export class Interception {
     if (isOwn && this.releaseTimes.get(transit.id) !== at) return;
     this.releaseTimes = new Map([...this.releaseTimes].filter(([id]) => id !== transit.id));
     if (!this.removeFromHeld(transit)) return;
-    transit.fate = 'flying';
+    transit.status = 'flying';
     transit.dueAt = this.port.core.now;
     if (!this.discardIfDuplicate(transit) && !this.manualReply.tryAnswer(transit))
       this.port.arrive(transit);
@@ -221,13 +222,13 @@ export class Interception {
 
   private wait(transit: Transit): void {
     const { core } = this.port;
-    transit.fate = 'waiting';
+    transit.status = 'waiting';
     this.held = [...this.held, transit];
     for (const observer of core.subscribers.waiting) observer.waiting(core.now, transit, 'held');
   }
 
   private removeFromHeld(transit: Transit): boolean {
-    if (transit.fate !== 'waiting') return false;
+    if (transit.status !== 'waiting') return false;
     this.held = this.held.filter((one) => one !== transit);
     this.port.gate.withdraw(transit);
     return true;
@@ -236,7 +237,7 @@ export class Interception {
   private find(act: ResolvedMessageIntervention): Transit | undefined {
     const { core, mail, gate } = this.port;
     const flying = mail.inFlight.places.filter(
-      (one): one is Transit => one?.fate === 'flying' && one.sentAt <= core.now,
+      (one): one is Transit => one?.status === 'flying' && one.sentAt <= core.now,
     );
     const all = [...flying, ...gate.waiting, ...this.held];
     if (act.isOwn) return all.find(({ id }) => id === act.nth);

@@ -371,8 +371,8 @@ export class Kernel implements ClientOut {
         return this.interception?.apply(intervention);
       case 'invoke':
         core.traced(TRACED.invoke, intervention.client);
-        core.trace.deeply(intervention.act);
-        return this.clients.act(core.now, intervention.client, intervention.act, this);
+        core.trace.deeply(intervention.request);
+        return this.clients.act(core.now, intervention.client, intervention.request, this);
     }
   }
 

@@ -19,14 +19,14 @@ export class ManualReply {
     this.pendingReplies = original?.pendingReplies ?? new Map();
   }
 
-  wouldChange({ client, tells: replyValue }: ResolvedAnswerIntervention): boolean {
-    return this.pendingReplies.get(client)?.tells !== replyValue;
+  wouldChange({ client, replyValue }: ResolvedAnswerIntervention): boolean {
+    return this.pendingReplies.get(client)?.replyValue !== replyValue;
   }
 
   apply(act: ResolvedAnswerIntervention): void {
     const { core } = this.port;
     core.traced(TRACED.answer, act.client);
-    core.trace.deeply([act.tells]);
+    core.trace.deeply([act.replyValue]);
     this.pendingReplies = new Map([...this.pendingReplies, [act.client, act]]);
   }
 
@@ -36,7 +36,7 @@ export class ManualReply {
     const { core, mail, replicas } = this.port;
     const request = transit.payload as Request;
     const replica = replicas[transit.to]!;
-    const replyValue = this.pendingReplies.get(request.client)?.tells;
+    const replyValue = this.pendingReplies.get(request.client)?.replyValue;
     const fits = replyValue === null || (replyValue !== undefined && request.op.f === 'read');
     if (!fits || !replica.up || replica.paused) return false;
     this.pendingReplies = new Map(
@@ -55,7 +55,7 @@ export class ManualReply {
   }
 
   /**
-   * Builds the reply that the user chose: the value `tells`, or a refusal if `tells` is null. Reuses the id of an
+   * Builds the reply that the user chose: the value `replyValue`, or a refusal if `replyValue` is null. Reuses the id of an
    * existing version with that value, if any, because the checkers compare version ids and not values.
    */
   private replyTo({ id, op }: Request, receiver: Replica, replyValue: number | null): Reply {
@@ -70,7 +70,7 @@ export class ManualReply {
   }
 
   /**
-   * Searches past operations for the latest version of `key` with the value `tells`. Looks only at the service that
+   * Searches past operations for the latest version of `key` with the value `replyValue`. Looks only at the service that
    * received operation `asking`.
    */
   private latestVersionWithValue(

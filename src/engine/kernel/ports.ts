@@ -41,7 +41,7 @@ export type LossReason = 'cut' | 'loss' | 'resent' | 'down' | 'overload' | 'bloc
 export type InterceptAction = 'drop' | 'double' | 'hold' | 'release';
 
 /**
- * A message, from when it is sent until it is delivered or lost. Only the network changes `route`, `dueAt` and `fate`.
+ * A message, from when it is sent until it is delivered or lost. Only the network changes `route`, `dueAt` and `status`.
  */
 export interface Flight {
   readonly id: number;
@@ -61,7 +61,7 @@ export interface Flight {
   readonly route: readonly Leg[];
   dueAt: Micros;
   /** `waiting` means that the message has arrived but is held by a fault, or the receiving host is paused. */
-  fate: 'flying' | 'waiting' | 'delivered' | 'died';
+  status: 'flying' | 'waiting' | 'delivered' | 'died';
   /** How the message was lost. `fibre` is the link (-1 at an endpoint); `where` is 0 to 1000 along it. */
   death: {
     readonly at: Micros;

@@ -308,7 +308,7 @@ export class Replicas implements HostPort {
   }
 
   private receiveDeferred(transit: Transit): void {
-    transit.fate = 'flying';
+    transit.status = 'flying';
     transit.dueAt = this.core.now;
     this.receive(transit);
   }

@@ -142,7 +142,7 @@ export type ResolvedIntervention =
       readonly kind: 'invoke';
       readonly at: Micros;
       readonly client: ClientId;
-      readonly act: unknown;
+      readonly request: unknown;
     }
   | ResolvedMessageIntervention
   | ResolvedAnswerIntervention;
@@ -152,13 +152,13 @@ export interface ResolvedAnswerIntervention {
   readonly at: Micros;
   readonly client: ClientId;
   /** The value, chosen by the user, that the client's next read returns. If null, the client's next request fails. */
-  readonly tells: number | null;
+  readonly replyValue: number | null;
 }
 
 export interface ResolvedMessageIntervention {
   readonly kind: 'message';
   readonly at: Micros;
-  readonly deed: InterceptAction;
+  readonly action: InterceptAction;
   readonly messageClass: MessageClass;
   /** Sending and receiving host; null for a message between a client and a replica. */
   readonly hosts: HostPair | null;

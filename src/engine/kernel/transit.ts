@@ -92,7 +92,7 @@ export class Transit implements Flight {
   dueAt: Micros = 0;
   /** How the message will be lost if the network stays as it is; null if it will arrive. */
   doom: DeathRecord | null = null;
-  fate: Flight['fate'] = 'flying';
+  status: Flight['status'] = 'flying';
   death: DeathRecord | null = null;
   /**
    * The time of this message's current delivery event. Queued events with any other time are left over from
@@ -187,7 +187,7 @@ export class Transit implements Flight {
     copy.course = this.course;
     copy.dueAt = this.dueAt;
     copy.doom = this.doom;
-    copy.fate = this.fate;
+    copy.status = this.status;
     copy.death = this.death;
     copy.queuedAt = this.queuedAt;
     copy.queued = this.queued;

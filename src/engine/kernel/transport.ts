@@ -94,7 +94,7 @@ export class Transport implements StreamPort {
   ring(place: number): Transit | null {
     const transit = this.inFlight.places[place]!;
     transit.queued--;
-    const isDue = transit.fate === 'flying' && transit.queuedAt === this.core.now;
+    const isDue = transit.status === 'flying' && transit.queuedAt === this.core.now;
     if (isDue && transit.arrivalEvents === 0 && this.streams?.defers(transit, place)) return null;
     const counts = isDue && ++transit.arrivalEvents === 1;
     const { doom } = transit;
@@ -106,7 +106,7 @@ export class Transport implements StreamPort {
   /** Marks a message as delivered. `numbers` are the message's fields to include in the trace hash. */
   deliver(transit: Transit, numbers: readonly number[] | null = null): void {
     kernelAssertions.active?.delivering(transit);
-    transit.fate = 'delivered';
+    transit.status = 'delivered';
     this.delivered++;
     this.core.ended(TRACED.delivered, transit, numbers);
     this.core.delivered(transit);
@@ -133,7 +133,7 @@ export class Transport implements StreamPort {
     const { now } = this.core;
     const { places } = this.inFlight;
     const gone = places.flatMap((transit, place) => {
-      if (transit?.fate !== 'flying') return [];
+      if (transit?.status !== 'flying') return [];
       // A message that the crashed replica already sent can still arrive, but is not resent if lost (`abandoned`).
       if (transit.from === slot) transit.abandoned = true;
       const isDue = transit.from === slot && (losesMessages || transit.sentAt > now);
@@ -202,7 +202,7 @@ export class Transport implements StreamPort {
    */
   private updateInFlight(): void {
     this.inFlight.places.forEach((transit, place) => {
-      if (transit?.fate !== 'flying' || transit.endsAt === transit.queuedAt) return;
+      if (transit?.status !== 'flying' || transit.endsAt === transit.queuedAt) return;
       if (transit.doom && transit.endsAt === this.core.now) this.die(transit, transit.doom);
       else this.enqueue(transit, place);
     });
@@ -226,7 +226,7 @@ export class Transport implements StreamPort {
   }
 
   private recordLoss(transit: Transit, death: DeathRecord): void {
-    transit.fate = 'died';
+    transit.status = 'died';
     transit.death = death;
     this.lost++;
     this.core.ended(TRACED.died, transit, null);

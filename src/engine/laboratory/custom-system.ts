@@ -8,8 +8,8 @@ import { quorumSystem } from './quorum-system.ts';
 
 export interface CustomQuorumSystem {
   /** Replication factor N: 1 to `MAX_CUSTOM_REPLICAS`. */
-  readonly copies: number;
-  /** Read and write quorum sizes R and W: 1 to `copies`. */
+  readonly replicaCount: number;
+  /** Read and write quorum sizes R and W: 1 to `replicaCount`. */
   readonly read: number;
   readonly write: number;
   readonly disks: 'ssd' | 'disk';
@@ -27,7 +27,7 @@ const SHARE = 0.99;
 
 /** Builds an experiment for a user-defined quorum system. It has no published values to compare with. */
 export function customExperiment({
-  copies: replicaCount,
+  replicaCount,
   read: readQuorum,
   write: writeQuorum,
   disks,

@@ -16,7 +16,7 @@ const act = (client: string, at: number): Intervention => ({
   kind: 'invoke',
   at,
   client,
-  act: { kind: 'change', key: 'wallet', change: { kind: 'add', amount: 1 } },
+  request: { kind: 'change', key: 'wallet', change: { kind: 'add', amount: 1 } },
 });
 
 const CITIES = ['mumbai', 'delhi'];

@@ -25,7 +25,7 @@ export interface ProofReplies {
   /** In the CAP proof exercise, whether the replica that gets the payment accepts it or refuses it. */
   readonly confirms: boolean;
   /** The balance returned by the replica that is cut off from the payment, or null if it refuses the read. */
-  readonly tells: number | null;
+  readonly replyValue: number | null;
 }
 
 export interface ProofWorld {
@@ -40,12 +40,12 @@ export interface ProofWorld {
 
 /** Returns the run's first scripted payment, its amount, and the first read after it. Null if there is no such pair. */
 export function findProofRequests({ interventions }: Run) {
-  const asked = interventions.filter((act) => act.kind === 'invoke');
+  const asked = interventions.filter((intervention) => intervention.kind === 'invoke');
   for (const payment of asked) {
-    const { act, at } = payment;
-    if (act.kind !== 'change' || act.change.kind !== 'pay') continue;
-    const check = asked.find((one) => one.act.kind === 'check' && one.at > at);
-    return check ? { payment, check, amount: act.change.amount } : null;
+    const { request, at } = payment;
+    if (request.kind !== 'change' || request.change.kind !== 'pay') continue;
+    const check = asked.find((one) => one.request.kind === 'check' && one.at > at);
+    return check ? { payment, check, amount: request.change.amount } : null;
   }
   return null;
 }
@@ -60,7 +60,7 @@ export function proofSetupIn(simulation: Simulation): ProofSetup | null {
   if (!asked) return null;
   const { payment, check, amount } = asked;
   const { service } = scenario.clients.find(({ id }) => id === check.client)!;
-  const { data } = simulation.initialContent(service, check.act.key);
+  const { data } = simulation.initialContent(service, check.request.key);
   if (data === null || !holdsOnlyNumbers(scenario.services[service]!)) return null;
   return { run, until, payment, check, balances: [data, data - amount] };
 }
@@ -70,17 +70,17 @@ function worldOf(
   answers: ProofReplies,
   pays: boolean,
 ) {
-  const answer = ({ at, client }: Invocation, tells: number | null): Intervention => ({
+  const answer = ({ at, client }: Invocation, replyValue: number | null): Intervention => ({
     kind: 'answer',
     at,
     client,
-    ...(tells !== null && { tells }),
+    ...(replyValue !== null && { replyValue }),
   });
-  const interventions = given.interventions.flatMap((act) => {
-    if (act === check) return [answer(check, answers.tells), act];
-    if (act !== payment) return [act];
+  const interventions = given.interventions.flatMap((intervention) => {
+    if (intervention === check) return [answer(check, answers.replyValue), intervention];
+    if (intervention !== payment) return [intervention];
     if (!pays) return [];
-    return answers.confirms ? [act] : [answer(payment, null), act];
+    return answers.confirms ? [intervention] : [answer(payment, null), intervention];
   });
   const run = { ...given, interventions };
   const simulation = createSimulation(run);
@@ -114,7 +114,9 @@ export interface ProofAttempt {
  */
 export const checkAllProofReplies = (setup: ProofSetup): readonly ProofAttempt[] =>
   [true, false]
-    .flatMap((confirms) => [...setup.balances, null].map((tells) => ({ confirms, tells })))
+    .flatMap((confirms) =>
+      [...setup.balances, null].map((replyValue) => ({ confirms, replyValue })),
+    )
     .map((answers) => ({
       answers,
       worlds: [true, false].map((pays) => worldOf(setup, answers, pays)),

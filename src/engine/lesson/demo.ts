@@ -1,5 +1,6 @@
 /** A demo as its author edits it. Steps hold their own texts and no absolute times, so that they can be reordered. */
 import * as v from 'valibot';
+import { migratedDemo } from '../migrations/index.ts';
 import type { Micros } from '../model.ts';
 import { parseScenario } from '../scenario/schema.ts';
 import type { ShownData } from '../scenario/types.ts';
@@ -15,6 +16,7 @@ import { LESSON_FIELDS } from './schema.ts';
 import { LESSON_LIMITS } from './types.ts';
 import type {
   Bet,
+  BetOption,
   Condition,
   Lesson,
   LessonRun,
@@ -53,22 +55,26 @@ export interface RecordedDemo {
 /** `nameOf` gives the text that stands over a step until its result, or '' to let the reader's page name the action. */
 export function lessonOfDemo(
   demo: RecordedDemo,
-  language: keyof NonNullable<Lesson['words']>,
+  language: keyof NonNullable<Lesson['text']>,
   nameOf: (step: RecordedStep, index: number) => string,
 ): Lesson {
   const words: Record<string, string> = {};
   let count = 0;
-  const textField = (field: string, text = '', key = `t${count++}`) => {
+  const textField = (
+    field: keyof LessonStep | keyof Bet | keyof BetOption,
+    text = '',
+    key = `t${count++}`,
+  ) => {
     if (text.trim() === '') return {};
     words[key] = text.trim();
     return { [field]: key };
   };
   const betOf = ({ text, options, answer }: DemoQuestion): Bet => ({
-    ...textField('ask', text),
+    ...textField('question', text),
     options: options.map(({ label, feedback }, index) => ({
       if: [],
-      ...textField('say', label),
-      ...textField(index === answer ? 'why' : 'reply', feedback),
+      ...textField('label', label),
+      ...textField(index === answer ? 'explanation' : 'feedback', feedback),
     })),
     ...(answer !== null && { answer }),
   });
@@ -78,22 +84,22 @@ export function lessonOfDemo(
     const name = nameOf(step, index).slice(0, LESSON_LIMITS.text);
     if (index === 0)
       return {
-        ...textField('say', caption.trim() || name, 'title'),
+        ...textField('caption', caption.trim() || name, 'title'),
         ...(demo.shown && { shown: demo.shown }),
       };
     if (goal) {
       clock = demo.startsAt;
-      return { ...textField('say', caption), again: true, exercise: { goal } };
+      return { ...textField('caption', caption), restart: true, exercise: { goal } };
     }
-    const starts = clock + delay;
-    clock = starts + duration;
+    const startsAt = clock + delay;
+    clock = startsAt + duration;
     return {
-      ...textField('say', name),
+      ...textField('caption', name),
       ...textField('result', caption),
       ...(run && { run }),
-      ...(delay > 0 && { starts }),
-      ...(interventions.length > 0 && { acts: interventions }),
-      ...(duration > 0 && { plays: duration }),
+      ...(delay > 0 && { startsAt }),
+      ...(interventions.length > 0 && { interventions }),
+      ...(duration > 0 && { duration }),
       ...(question && { bet: betOf(question) }),
     };
   });
@@ -101,9 +107,9 @@ export function lessonOfDemo(
     version: 1,
     id: 'demo',
     run: demo.run,
-    starts: demo.startsAt,
+    startsAt: demo.startsAt,
     steps,
-    words: { [language]: words },
+    text: { [language]: words },
   };
 }
 
@@ -153,7 +159,7 @@ const demoSchema = v.object({
 
 /** Null unless `data` is a demo whose steps can all be played. Its questions may be unfinished. */
 export function parseRecordedDemo(data: unknown): RecordedDemo | null {
-  const shape = parseShape(demoSchema, data);
+  const shape = parseShape(demoSchema, migratedDemo(data));
   if (!shape.ok) return null;
   for (const { run } of [shape.value, ...shape.value.steps]) {
     if (typeof run?.scenario !== 'object') continue;

@@ -8,7 +8,7 @@ type Foul = 'not-free' | 'too-many';
 
 export interface ExerciseConduct {
   /** Number of the learner's interventions. Simultaneous ones count as one. */
-  readonly hands: number;
+  readonly interventionCount: number;
   readonly foul: Foul | null;
 }
 
@@ -27,43 +27,43 @@ export const canonicalJson = (part: unknown): string =>
 export const isAlike = (a: unknown, b: unknown): boolean =>
   isSameRunPart(a, b) || canonicalJson(a) === canonicalJson(b);
 
-export const permissionFor = (act: LessonIntervention): string =>
-  act.kind === 'invoke' ? act.client : act.kind;
+export const permissionFor = (intervention: LessonIntervention): string =>
+  intervention.kind === 'invoke' ? intervention.client : intervention.kind;
 
 const valuesOf = (settings: readonly Setting[]) =>
   new Map(settings.map(({ path, value }) => [path, value]));
 
 /** Checks that the learner's `run` changes only what the exercise allows. `set` is the exercise's starting run. */
 export function conductIn(
-  { may, hands, space = [] }: Exercise,
+  { allowed, maxInterventions, settings = [] }: Exercise,
   set: Run,
   run: Run,
 ): ExerciseConduct {
-  const isFree = (what: string): boolean => may?.includes(what) ?? true;
+  const isFree = (what: string): boolean => allowed?.includes(what) ?? true;
   const given = new Set(set.interventions.map(canonicalJson));
-  const own = run.interventions.filter((act) => !given.has(canonicalJson(act)));
+  const own = run.interventions.filter((intervention) => !given.has(canonicalJson(intervention)));
   const scripted = run.interventions.map(canonicalJson).filter((act) => given.has(act));
   const [was, is] = [valuesOf(set.settings), valuesOf(run.settings)];
   const isChoice = (path: string): boolean =>
-    space.some((one) => one.path === path && one.values.some((value) => value === is.get(path)));
+    settings.some((one) => one.path === path && one.values.some((value) => value === is.get(path)));
   const isAllowed =
     isAlike(set.scenario, run.scenario) &&
     set.seed === run.seed &&
-    (set.mode === run.mode || isFree('rule')) &&
+    (set.mode === run.mode || isFree('changeMode')) &&
     isAlike(scripted.toSorted(), set.interventions.map(canonicalJson).toSorted()) &&
-    own.every((act) => isFree(permissionFor(act))) &&
+    own.every((intervention) => isFree(permissionFor(intervention))) &&
     [...was.keys(), ...is.keys()].every(
       (path) =>
         isSameRunPart(was.get(path), is.get(path)) ||
         isChoice(path) ||
-        (isFree('rule') && MODE_SETTING_PATH.test(path)),
+        (isFree('changeMode') && MODE_SETTING_PATH.test(path)),
     );
   const made = new Set(own.map(({ at }) => at)).size;
-  const foul = made > (hands ?? Infinity) ? 'too-many' : null;
-  return { hands: made, foul: isAllowed ? foul : 'not-free' };
+  const foul = made > (maxInterventions ?? Infinity) ? 'too-many' : null;
+  return { interventionCount: made, foul: isAllowed ? foul : 'not-free' };
 }
 
-/** Every combination of the values of the settings in `space`. The last setting varies fastest. */
+/** Every combination of the values of the settings in `settings`. The last setting varies fastest. */
 export const settingCombinations = (space: readonly Dimension[]): readonly (readonly Setting[])[] =>
   space.reduce<readonly (readonly Setting[])[]>(
     (cells, { path, values }) =>

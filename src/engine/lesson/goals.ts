@@ -6,8 +6,12 @@ const askedBy = ({ goal, notes = [], misses = [] }: Exercise): readonly Conditio
   ...[...notes, ...misses].flatMap((note) => note.if),
 ];
 
-export const conditionsOf = ({ holds = [], bet, exercise }: LessonStep): readonly Condition[] => [
-  ...holds,
+export const conditionsOf = ({
+  assertions = [],
+  bet,
+  exercise,
+}: LessonStep): readonly Condition[] => [
+  ...assertions,
   ...(bet?.options.flatMap((option) => option.if) ?? []),
   ...(exercise ? askedBy(exercise) : []),
 ];

@@ -11,7 +11,6 @@ export {
   type RecordedDemo,
   type RecordedStep,
 } from './demo.ts';
-export { isLessonDraft, type LessonDraft } from './draft.ts';
 export {
   canonicalJson,
   conductIn,

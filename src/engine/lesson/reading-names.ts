@@ -5,13 +5,13 @@ import type { Scenario } from '../scenario/types.ts';
 export type ReadingUnit = 'outcome' | 'held' | 'count' | 'percent' | 'ms' | 'truth';
 
 export const LESSON_READINGS = {
-  says: { of: 'client', unit: 'outcome' },
-  sees: { of: 'client', unit: 'held' },
-  told: { of: 'client', unit: 'held' },
-  taken: { of: 'client', unit: 'held' },
+  outcome: { of: 'client', unit: 'outcome' },
+  lastRead: { of: 'client', unit: 'held' },
+  confirmed: { of: 'client', unit: 'held' },
+  debited: { of: 'client', unit: 'held' },
   waitedMs: { of: 'client', unit: 'ms' },
   copies: { of: 'client', unit: 'count' },
-  shows: { of: 'host', unit: 'held' },
+  value: { of: 'host', unit: 'held' },
   missed: { of: 'host', unit: 'count' },
   leads: { of: 'host', unit: 'truth' },
   term: { of: 'host', unit: 'count' },
@@ -20,10 +20,10 @@ export const LESSON_READINGS = {
   answered: { of: 'site', unit: 'percent' },
   sold: { of: 'site', unit: 'count' },
   largestSide: { of: 'run', unit: 'count' },
-  deciding: { of: 'run', unit: 'count' },
+  readableReplicas: { of: 'run', unit: 'count' },
   leaders: { of: 'run', unit: 'count' },
   electedAfterMs: { of: 'run', unit: 'ms' },
-  contradictions: { of: 'run', unit: 'count' },
+  violations: { of: 'run', unit: 'count' },
   stale: { of: 'run', unit: 'count' },
   oldestMs: { of: 'run', unit: 'ms' },
   lost: { of: 'run', unit: 'count' },
@@ -35,9 +35,9 @@ export const LESSON_READINGS = {
   oversold: { of: 'run', unit: 'count' },
   'write.p50Ms': { of: 'run', unit: 'ms' },
   'read.p50Ms': { of: 'run', unit: 'ms' },
-  dearerMs: { of: 'run', unit: 'ms' },
-  faultless: { of: 'run', unit: 'count' },
-  broken: { of: 'promise', unit: 'count' },
+  extraWriteMs: { of: 'run', unit: 'ms' },
+  correctPairs: { of: 'run', unit: 'count' },
+  broken: { of: 'invariant', unit: 'count' },
 } as const satisfies Record<string, { readonly of: string; readonly unit: ReadingUnit }>;
 
 export type ReadingKind = keyof typeof LESSON_READINGS;
@@ -61,13 +61,13 @@ export function readingOf(name: string): LessonReading | null {
   const [first = '', second = '', ...more] = own.split('.');
   if (more.length > 0) return null;
   if (first === 'broken') return { kind: first, subject: second, before };
-  const isOwned = isKind(second) && !['run', 'promise'].includes(LESSON_READINGS[second].of);
+  const isOwned = isKind(second) && !['run', 'invariant'].includes(LESSON_READINGS[second].of);
   return isOwned ? { kind: second, subject: first, before } : null;
 }
 
 export function isReadable({ kind, subject }: LessonReading, scenario: Scenario): boolean {
   const { of } = LESSON_READINGS[kind];
   if (of === 'run') return true;
-  if (of === 'promise') return INVARIANTS.some((name) => name === subject);
+  if (of === 'invariant') return INVARIANTS.some((name) => name === subject);
   return scenario[`${of}s`].some(({ id }) => id === subject);
 }

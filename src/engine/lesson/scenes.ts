@@ -38,8 +38,8 @@ function runOf(written: LessonRun, acts: readonly Intervention[]): Run {
 /** Adds 1 µs, because an intervention must be later than the simulation's current time. */
 export const scheduled = (
   from: Micros,
-  acts: readonly TimedLessonIntervention[] = [],
-): Intervention[] => acts.map(({ after, ...act }) => ({ ...act, at: from + after + 1 }));
+  interventions: readonly TimedLessonIntervention[] = [],
+): Intervention[] => interventions.map(({ after, ...act }) => ({ ...act, at: from + after + 1 }));
 
 function partOf(step: LessonStep, isLast: boolean, before: LessonPart): LessonPart {
   if (step.bet) return 'bet';
@@ -51,22 +51,25 @@ function partOf(step: LessonStep, isLast: boolean, before: LessonPart): LessonPa
 export function scenesOf(lesson: Lesson): readonly Scene[] {
   const scenes: Scene[] = [];
   let written = lesson.run;
-  let acts: readonly Intervention[] = [];
+  let interventions: readonly Intervention[] = [];
   for (const [index, step] of lesson.steps.entries()) {
     const last = scenes.at(-1);
-    const from = step.starts ?? (step.again || !last ? lesson.starts : last.until);
-    acts = [...(step.again ? [] : acts), ...scheduled(from, step.acts)];
+    const from = step.startsAt ?? (step.restart || !last ? lesson.startsAt : last.until);
+    interventions = [
+      ...(step.restart ? [] : interventions),
+      ...scheduled(from, step.interventions),
+    ];
     written = { ...written, ...step.run };
     const other = scenes[step.comparesWith ?? index - 1];
     const left = other && { run: other.run, until: other.until, shown: other.shown };
     scenes.push({
-      run: runOf(written, acts),
+      run: runOf(written, interventions),
       from,
-      until: from + (step.plays ?? 0),
+      until: from + (step.duration ?? 0),
       shown: step.shown ?? last?.shown ?? null,
       part: partOf(step, index === lesson.steps.length - 1, last?.part ?? 'see'),
       before:
-        (step.again || step.run || step.comparesWith !== undefined ? left : last?.before) ?? null,
+        (step.restart || step.run || step.comparesWith !== undefined ? left : last?.before) ?? null,
       ...(step.figure?.runs?.length === 3 && other?.before && { earliest: other.before }),
     });
   }
@@ -76,13 +79,13 @@ export function scenesOf(lesson: Lesson): readonly Scene[] {
 /** The exercise's scene as its solution changes it. A change of mode or settings replays the step from its start. */
 export function solutionScene({ solution }: Exercise, scene: Scene): Scene | null {
   if (!solution) return null;
-  const { mode, settings, acts, plays = 0 } = solution;
+  const { mode, settings, interventions, duration = 0 } = solution;
   const changed = { ...withSettings(scene.run, settings ?? []), ...(mode && { mode }) };
   return {
     ...scene,
-    run: runOf(changed, scheduled(scene.until, acts)),
+    run: runOf(changed, scheduled(scene.until, interventions)),
     from: mode || settings ? scene.from : scene.until,
-    until: scene.until + plays,
+    until: scene.until + duration,
   };
 }
 

@@ -12,6 +12,7 @@ import type { Intervention, Scenario } from '../scenario/types.ts';
 import { OUTCOMES, readingsIn } from '../reading/conditions.ts';
 import { idsIn } from '../reading/schema.ts';
 import { mechanismProblems, mechanismSchema } from '../mechanism/schema.ts';
+import { migratedLesson } from '../migrations/index.ts';
 import { conditionsOf } from './goals.ts';
 import { isReadable, readingOf } from './reading-names.ts';
 import { conductIn, settingCombinations, permissionFor, withSettings } from './exercise-rules.ts';
@@ -28,7 +29,7 @@ const ALLOWABLE_KINDS = interventions.options
   .flatMap(({ entries: { kind } }) => ('literal' in kind ? [kind.literal] : kind.options))
   .filter((kind) => kind !== 'invoke');
 
-const may = v.exactOptional;
+const optional = v.exactOptional;
 const time = micros(0, LIMITS.played);
 const value = v.union([
   v.pipe(v.number(), v.finite('number')),
@@ -53,7 +54,7 @@ const conditions = listSchema(condition, MOST.conditions, 1);
 
 /** An intervention without a time. The engine's schema requires one, so a dummy time is added to validate. */
 const untimedIntervention = v.pipe(
-  v.looseObject({ at: may(v.never()) }),
+  v.looseObject({ at: optional(v.never()) }),
   v.transform((fields): unknown => ({ ...fields, at: 1 })),
   intervention,
   v.transform((act: Intervention) => {
@@ -65,89 +66,100 @@ const untimedIntervention = v.pipe(
 const run = {
   // An inline scenario is validated separately, because a union would hide its specific errors behind a generic one.
   scenario: v.union([word, v.looseObject({})]),
-  mode: may(mode),
-  settings: may(listSchema(setting, LIMITS.settings)),
+  mode: optional(mode),
+  settings: optional(listSchema(setting, LIMITS.settings)),
   seed: integer(0, Number.MAX_SAFE_INTEGER),
-  interventions: may(listSchema(intervention, MOST.acts)),
+  interventions: optional(listSchema(intervention, MOST.interventions)),
 };
 
-const runChange = v.strictObject({ ...run, scenario: may(run.scenario), seed: may(run.seed) });
+const runChange = v.strictObject({
+  ...run,
+  scenario: optional(run.scenario),
+  seed: optional(run.seed),
+});
 
 /** The parts that a demo's draft shares with a lesson. */
 export const LESSON_FIELDS = { time, conditions, untimedIntervention, run, runChange };
 
 const option = v.strictObject({
-  say: may(word),
-  if: may(listSchema(condition, MOST.conditions), []),
-  reply: may(word),
-  why: may(word),
+  label: optional(word),
+  if: optional(listSchema(condition, MOST.conditions), []),
+  feedback: optional(word),
+  explanation: optional(word),
 });
 
 const dimension = v.strictObject({
-  say: word,
+  label: word,
   path: shortTextSchema,
   values: listSchema(v.union([word, integer(0, LIMITS.money)]), MOST.values, 1),
 });
 
-const timedActs = may(listSchema(v.looseObject({ after: time }), MOST.acts));
+const timedInterventions = optional(listSchema(v.looseObject({ after: time }), MOST.interventions));
 
 const exercise = v.strictObject({
   goal: conditions,
-  may: may(listSchema(id, LIMITS.clients)),
-  hands: may(integer(0, LIMITS.interventions)),
-  hint: may(word),
-  solution: may(
-    v.strictObject({ mode: run.mode, settings: run.settings, acts: timedActs, plays: may(time) }),
+  allowed: optional(listSchema(id, LIMITS.clients)),
+  maxInterventions: optional(integer(0, LIMITS.interventions)),
+  hint: optional(word),
+  solution: optional(
+    v.strictObject({
+      mode: run.mode,
+      settings: run.settings,
+      interventions: timedInterventions,
+      duration: optional(time),
+    }),
   ),
-  notes: may(listSchema(v.strictObject({ if: conditions, say: word }), MOST.notes)),
-  misses: may(
+  notes: optional(listSchema(v.strictObject({ if: conditions, caption: word }), MOST.notes)),
+  misses: optional(
     listSchema(
-      v.strictObject({ if: conditions, say: word, ends: may(v.literal(true)) }),
+      v.strictObject({ if: conditions, caption: word, ends: optional(v.literal(true)) }),
       MOST.misses,
     ),
   ),
-  pauses: may(listSchema(v.strictObject({ client: id, after: time, say: word }), MOST.notes)),
-  offers: may(listSchema(untimedIntervention, MOST.offers)),
-  space: may(listSchema(dimension, MOST.dimensions)),
-  answers: may(v.literal(true)),
+  pauses: optional(
+    listSchema(v.strictObject({ client: id, after: time, caption: word }), MOST.notes),
+  ),
+  buttons: optional(listSchema(untimedIntervention, MOST.buttons)),
+  settings: optional(listSchema(dimension, MOST.dimensions)),
+  capProof: optional(v.literal(true)),
 });
 
 const step = v.strictObject({
-  say: may(word),
-  result: may(word),
-  large: may(v.literal(true)),
-  again: may(v.literal(true)),
-  run: may(runChange),
-  starts: may(time),
-  shown: may(shownData),
-  gate: may(v.literal('hand')),
-  acts: timedActs,
-  plays: may(time),
-  speed: may(v.pipe(v.number(), v.minValue(0.001), v.maxValue(16))),
-  decisive: may(v.literal(true)),
-  holds: may(conditions),
-  figure: may(
+  caption: optional(word),
+  result: optional(word),
+  large: optional(v.literal(true)),
+  restart: optional(v.literal(true)),
+  run: optional(runChange),
+  startsAt: optional(time),
+  shown: optional(shownData),
+  gate: optional(v.literal('press')),
+  interventions: timedInterventions,
+  duration: optional(time),
+  speed: optional(v.pipe(v.number(), v.minValue(0.001), v.maxValue(16))),
+  decisive: optional(v.literal(true)),
+  assertions: optional(conditions),
+  figure: optional(
     v.strictObject({
       kind: v.picklist(FIGURES),
-      say: word,
-      runs: may(listSchema(word, 3, 2)),
-      since: may(time),
-      shows: may(listSchema(v.picklist(EVENT_DETAILS), EVENT_DETAILS.length)),
+      title: word,
+      runs: optional(listSchema(word, 3, 2)),
+      since: optional(time),
+      shows: optional(listSchema(v.picklist(EVENT_DETAILS), EVENT_DETAILS.length)),
     }),
   ),
-  bet: may(
+  bet: optional(
     v.strictObject({
-      ask: may(word),
+      question: optional(word),
       options: listSchema(option, MOST.options, 2),
-      answer: may(integer(0, MOST.options - 1)),
+      answer: optional(integer(0, MOST.options - 1)),
     }),
   ),
-  mechanism: may(v.nullable(mechanismSchema)),
-  comparesWith: may(integer(0, MOST.steps - 1)),
-  exercise: may(exercise),
+  mechanism: optional(v.nullable(mechanismSchema)),
+  comparesWith: optional(integer(0, MOST.steps - 1)),
+  exercise: optional(exercise),
 });
 
-const words = may(
+const words = optional(
   v.pipe(v.record(word, v.pipe(v.string(), v.maxLength(MOST.text))), v.maxEntries(MOST.words)),
 );
 
@@ -155,10 +167,10 @@ const lessonSchema = v.strictObject({
   version: v.literal(1),
   id: word,
   run: v.strictObject(run),
-  starts: time,
-  map: may(v.boolean()),
+  startsAt: time,
+  map: optional(v.boolean()),
   steps: listSchema(step, MOST.steps, 1),
-  words: may(v.strictObject({ en: words, 'hi-Latn': words, hi: words })),
+  text: optional(v.strictObject({ en: words, 'hi-Latn': words, hi: words })),
 });
 
 const within = (part: string, { kind, path, parameters }: Problem): ValidationFailure =>
@@ -173,71 +185,84 @@ function completed(shape: v.InferOutput<typeof lessonSchema>): Parsed<Lesson> {
     written.scenario = { ...scenario.value };
   }
   const lists = shape.steps.flatMap((one, index) => [
-    { path: `steps.${index}`, acts: one.acts },
-    { path: `steps.${index}.exercise.solution`, acts: one.exercise?.solution?.acts },
+    { path: `steps.${index}`, interventions: one.interventions },
+    {
+      path: `steps.${index}.exercise.solution`,
+      interventions: one.exercise?.solution?.interventions,
+    },
   ]);
-  for (const { path, acts = [] } of lists) {
-    for (const [position, { after, ...fields }] of acts.entries()) {
+  for (const { path, interventions = [] } of lists) {
+    for (const [position, { after, ...fields }] of interventions.entries()) {
       const act = parseShape(untimedIntervention, fields);
-      if (!act.ok) return within(`${path}.acts.${position}`, act.problem);
-      acts[position] = { after, ...act.value };
+      if (!act.ok) return within(`${path}.interventions.${position}`, act.problem);
+      interventions[position] = { after, ...act.value };
     }
   }
   return passed(shape as unknown as Lesson);
 }
 
-export const wordsOf = ({ say, result, figure, bet, exercise }: LessonStep): readonly string[] =>
+export const wordsOf = ({
+  caption,
+  result,
+  figure,
+  bet,
+  exercise,
+}: LessonStep): readonly string[] =>
   [
-    say,
+    caption,
     result,
-    figure?.say,
+    figure?.title,
     ...(figure?.runs ?? []),
-    bet?.ask,
-    ...(bet?.options.flatMap((one) => [one.say, one.reply, one.why]) ?? []),
+    bet?.question,
+    ...(bet?.options.flatMap((one) => [one.label, one.feedback, one.explanation]) ?? []),
     exercise?.hint,
-    ...[exercise?.notes, exercise?.misses, exercise?.pauses, exercise?.space].flatMap((list = []) =>
-      list.map((one) => one.say),
+    ...[exercise?.notes, exercise?.misses, exercise?.pauses].flatMap((list = []) =>
+      list.map((one) => one.caption),
     ),
+    ...(exercise?.settings ?? []).map((one) => one.label),
   ].filter((name) => name !== undefined);
 
 /** Either the run judges every option, or the author words them all and names the answer. */
-function checkBet({ ask, options, answer }: Bet): ValidationFailure | null {
-  for (const [index, { say, if: tests }] of options.entries()) {
+function checkBet({ question, options, answer }: Bet): ValidationFailure | null {
+  for (const [index, { label, if: tests }] of options.entries()) {
     const path = `bet.options.${index}`;
     if (answer === undefined) {
       if (tests.length === 0) return refused('missing', `${path}.if`);
     } else if (tests.length > 0) return refused('contradicts', `${path}.if`, either('bet.answer'));
-    else if (say === undefined) return refused('missing', `${path}.say`);
+    else if (label === undefined) return refused('missing', `${path}.label`);
   }
   if (answer === undefined) return null;
-  if (ask === undefined) return refused('missing', 'bet.ask');
+  if (question === undefined) return refused('missing', 'bet.question');
   const parameters = { expected: `<=${options.length - 1}`, received: String(answer) };
   return answer < options.length ? null : refused('out-of-range', 'bet.answer', parameters);
 }
 
 function checkFields(
-  { acts = [], plays = 0, ...step }: LessonStep,
+  { interventions = [], duration = 0, ...step }: LessonStep,
   scene: Scene,
 ): ValidationFailure | null {
   if (step.bet && step.exercise) return refused('contradicts', 'bet', either('exercise'));
   if (step.figure && step.exercise) return refused('contradicts', 'figure', either('exercise'));
-  if (step.figure?.runs && !scene.before) return refused('missing', 'again');
+  if (step.figure?.runs && !scene.before) return refused('missing', 'restart');
   if (step.figure?.runs?.length === 3 && (step.figure.kind !== 'events' || !scene.earliest))
     return refused('out-of-range', 'figure.runs', { expected: '2', received: '3' });
-  if (step.gate && acts.length === 0) return refused('missing', 'acts');
-  return checkTimes({ acts, plays }, scene.from);
+  if (step.gate && interventions.length === 0) return refused('missing', 'interventions');
+  return checkTimes({ interventions, duration }, scene.from);
 }
 
 function checkTimes(
-  { acts = [], plays = 0 }: Pick<LessonStep, 'acts' | 'plays'>,
+  { interventions = [], duration = 0 }: Pick<LessonStep, 'interventions' | 'duration'>,
   from: number,
 ): ValidationFailure | null {
-  const late = acts.findIndex(({ after }) => after >= plays);
+  const late = interventions.findIndex(({ after }) => after >= duration);
   if (late >= 0)
-    return refused('contradicts', `acts.${late}.after`, { with: 'plays', how: 'above' });
-  if (from + plays <= LIMITS.played) return null;
+    return refused('contradicts', `interventions.${late}.after`, {
+      with: 'duration',
+      how: 'above',
+    });
+  if (from + duration <= LIMITS.played) return null;
   const expected = `<=${LIMITS.played - from} µs`;
-  return refused('out-of-range', 'plays', { expected, received: String(plays) });
+  return refused('out-of-range', 'duration', { expected, received: String(duration) });
 }
 
 const either = (other: string) => ({ with: other, how: 'either' });
@@ -269,21 +294,21 @@ function checkFree(
   scene: Scene,
   { clients }: Scenario,
 ): ValidationFailure | null {
-  const { may: free, offers = [], pauses = [], answers } = exercise ?? {};
+  const { allowed: free, buttons = [], pauses = [], capProof } = exercise ?? {};
   const stray = pauses.find(({ client }) => !clients.some((one) => one.id === client));
   if (stray) return unknown('client', stray.client, 'exercise.pauses');
-  const names = ['rule', ...ALLOWABLE_KINDS, ...clients.map((client) => client.id)];
+  const names = ['changeMode', ...ALLOWABLE_KINDS, ...clients.map((client) => client.id)];
   const unknownName = free?.find((name) => !names.includes(name));
   if (unknownName !== undefined) {
     const expected = names.slice(0, 1 + ALLOWABLE_KINDS.length + 2).join(' | ');
     const parameters = { expected, received: unknownName };
-    return refused('out-of-range', 'exercise.may', parameters);
+    return refused('out-of-range', 'exercise.allowed', parameters);
   }
-  const barred = offers.findIndex((act) => free && !free.includes(permissionFor(act)));
+  const barred = buttons.findIndex((act) => free && !free.includes(permissionFor(act)));
   if (barred >= 0)
-    return refused('contradicts', `exercise.offers.${barred}`, either('exercise.may'));
+    return refused('contradicts', `exercise.buttons.${barred}`, either('exercise.allowed'));
   const hasStakes = [scene, scene.before].some((one) => one && findProofRequests(one.run));
-  return answers && !hasStakes ? refused('missing', 'acts') : null;
+  return capProof && !hasStakes ? refused('missing', 'interventions') : null;
 }
 
 /**
@@ -291,9 +316,9 @@ function checkFree(
  * combination of settings.
  */
 function checkRuns({ exercise }: LessonStep, { run: own, until }: Scene): Parsed<Scenario> {
-  const offered = (exercise?.offers ?? []).map((act) => ({ ...act, at: until + 1 }));
+  const offered = (exercise?.buttons ?? []).map((act) => ({ ...act, at: until + 1 }));
   const whole = { ...own, interventions: [...own.interventions, ...offered] };
-  const cells = exercise?.space ? settingCombinations(exercise.space) : [];
+  const cells = exercise?.settings ? settingCombinations(exercise.settings) : [];
   const unfit = cells.map((cell) => resolveScenario(withSettings(own, cell))).find(({ ok }) => !ok);
   return unfit ?? resolveScenario(whole);
 }
@@ -302,14 +327,18 @@ function checkRuns({ exercise }: LessonStep, { run: own, until }: Scene): Parsed
 function checkSolution({ exercise }: LessonStep, scene: Scene): ValidationFailure | null {
   if (!exercise?.solution) return null;
   const path = 'exercise.solution';
-  if (exercise.answers) return refused('contradicts', path, either('exercise.answers'));
+  if (exercise.capProof) return refused('contradicts', path, either('exercise.capProof'));
   const solved = solutionScene(exercise, scene)!.run;
   const checked = checkTimes(exercise.solution, scene.until) ?? resolveScenario(solved);
   if (!checked.ok) return within(path, checked.problem);
   const { foul } = conductIn(exercise, scene.run, solved);
   return (
     foul &&
-    refused('contradicts', path, either(foul === 'too-many' ? 'exercise.hands' : 'exercise.may'))
+    refused(
+      'contradicts',
+      path,
+      either(foul === 'too-many' ? 'exercise.maxInterventions' : 'exercise.allowed'),
+    )
   );
 }
 
@@ -320,9 +349,12 @@ function checkStep(
 ): ValidationFailure | null {
   const [scene, last] = [scenes[index]!, scenes[index - 1]];
   const step = lesson.steps[index]!;
-  // Only a step that restarts the run (`again`) may start before the previous step's end.
-  if (!step.again && scene.from < (last?.until ?? 0))
-    return refused('contradicts', 'starts', { with: `steps.${index - 1}.plays`, how: 'below' });
+  // Only a step that restarts the run (`restart`) may start before the previous step's end.
+  if (!step.restart && scene.from < (last?.until ?? 0))
+    return refused('contradicts', 'startsAt', {
+      with: `steps.${index - 1}.duration`,
+      how: 'below',
+    });
   if ((step.comparesWith ?? -1) >= index)
     return refused('out-of-range', 'comparesWith', {
       expected: `<${index}`,
@@ -332,7 +364,7 @@ function checkStep(
   if (unfit) return unfit;
   const scenario = checkRuns(step, scene);
   if (!scenario.ok) return scenario;
-  const said = Object.values(lesson.words ?? {});
+  const said = Object.values(lesson.text ?? {});
   const unsaid = wordsOf(step).find((name) => !said.some((all) => Object.hasOwn(all, name)));
   return unsaid === undefined
     ? (checkNames(step, scene, scenario.value) ??
@@ -343,7 +375,7 @@ function checkStep(
 
 /** Validates a lesson's structure. Checking its answers takes a simulation, which `walkLesson` does. */
 export function parseLesson(data: unknown): Parsed<Lesson> {
-  const shape = parseShape(lessonSchema, data);
+  const shape = parseShape(lessonSchema, migratedLesson(data));
   const lesson = shape.ok ? completed(shape.value) : shape;
   if (!lesson.ok) return lesson;
   const scenes = scenesOf(lesson.value);

@@ -57,11 +57,11 @@ const MEDIAN = { measure: 'latency', percentile: 50 } as const;
 
 /** Builds a metric from a shorthand. For example, `delhi.answered` calls `answered(context, 'delhi')`. */
 const SHORT_FORMS = {
-  sees: (_, client) => ({ measure: 'lastRead', client }),
-  told: (_, client) => ({ measure: 'amount', client, ...PAID }),
-  taken: ({ service, key }, client) => ({ measure: 'debited', service, key, client }),
+  lastRead: (_, client) => ({ measure: 'lastRead', client }),
+  confirmed: (_, client) => ({ measure: 'amount', client, ...PAID }),
+  debited: ({ service, key }, client) => ({ measure: 'debited', service, key, client }),
   waitedMs: (_, client) => ({ measure: 'lastLatency', client, operation: 'write' }),
-  shows: ({ service, key }, host) => ({ measure: 'displayed', service, key, host }),
+  value: ({ service, key }, host) => ({ measure: 'displayed', service, key, host }),
   missed: ({ service, key }, host) => ({ measure: 'missedWrites', service, key, host }),
   answered: (seen, site) => ({
     measure: 'availability',
@@ -71,8 +71,8 @@ const SHORT_FORMS = {
   }),
   sold: ({ service }, site) => ({ measure: 'amount', service, site, ...PAID }),
   largestSide: ({ service }) => ({ measure: 'largestSide', service }),
-  deciding: ({ service, key }) => ({ measure: 'readable', service, key }),
-  contradictions: ({ service }) => ({ measure: 'violatingAnswers', service }),
+  readableReplicas: ({ service, key }) => ({ measure: 'readable', service, key }),
+  violations: ({ service }) => ({ measure: 'violatingAnswers', service }),
   stale: ({ service }) => ({ measure: 'staleReads', service }),
   oldestMs: ({ service }) => ({ measure: 'staleness', service }),
   lost: ({ service }) => ({
@@ -119,17 +119,17 @@ function read(
   if (isShortForm(kind)) return valueOf(kind, seen, id);
   if (isReplicaReading(kind)) return REPLICA_READINGS[kind](seen, id);
   switch (kind) {
-    case 'says':
+    case 'outcome':
       return (
         selectOperations(simulation, { client: id, operation: 'write' }).at(-1)?.outcome ?? null
       );
     case 'agree':
       return measures.agree;
-    case 'dearerMs': {
+    case 'extraWriteMs': {
       const [now, then] = [valueOf('write.p50Ms', seen), left && valueOf('write.p50Ms', left)];
       return now === null || then === null ? null : now - then;
     }
-    case 'faultless': {
+    case 'correctPairs': {
       const stakes = stakesOf(seen, left);
       return stakes && countSoundReplies(stakes, isWhole());
     }

@@ -17,21 +17,21 @@ export type TimedLessonIntervention = LessonIntervention & { readonly after: Mic
 
 export interface BetOption {
   /** Translation key of the option's label. If absent, a label is generated from the first condition. */
-  readonly say?: string;
+  readonly label?: string;
   /** The option is correct if all these conditions hold at the end of the step. Empty if the bet has an `answer`. */
   readonly if: readonly Condition[];
   /** Translation key of the feedback shown if the learner picks this option and it is wrong. */
-  readonly reply?: string;
+  readonly feedback?: string;
   /**
    * Translation key of the explanation shown if this option is correct. A learner who picked a wrong option sees the
-   * wrong option's `reply` instead, if it has one.
+   * wrong option's `feedback` instead, if it has one.
    */
-  readonly why?: string;
+  readonly explanation?: string;
 }
 
 export interface Bet {
   /** Translation key of the prediction question. Defaults to the name of the first metric that the options test. */
-  readonly ask?: string;
+  readonly question?: string;
   readonly options: readonly BetOption[];
   /** Index of the right option, if the options are the author's own words, which no run can judge. */
   readonly answer?: number;
@@ -39,21 +39,21 @@ export interface Bet {
 
 /** A setting whose value the learner chooses in an exercise. The app can also try all values automatically. */
 export interface Dimension {
-  readonly say: string;
+  readonly label: string;
   readonly path: string;
   readonly values: readonly (string | number)[];
 }
 
 /** One way to reach an exercise's goal. Its times count from the end of the step. */
 interface ExerciseSolution extends Partial<Pick<Run, 'mode' | 'settings'>> {
-  readonly acts?: readonly TimedLessonIntervention[];
-  readonly plays?: Micros;
+  readonly interventions?: readonly TimedLessonIntervention[];
+  readonly duration?: Micros;
 }
 
 /** Why a try has not reached the goal. Its text may name the metrics of its conditions. */
 interface Miss {
   readonly if: readonly Condition[];
-  readonly say: string;
+  readonly caption: string;
   /** The goal is out of reach, so the learner's next action starts from the exercise's own run. */
   readonly ends?: true;
 }
@@ -62,32 +62,32 @@ interface Miss {
 interface Pause {
   readonly client: string;
   readonly after: Micros;
-  readonly say: string;
+  readonly caption: string;
 }
 
 export interface Exercise {
   readonly goal: readonly Condition[];
   /**
-   * What the learner may use in the exercise. Each item is an intervention kind, a client id, or 'rule', which allows
+   * What the learner may use in the exercise. Each item is an intervention kind, a client id, or 'changeMode', which allows
    * changing the consistency mode. If absent, everything is allowed.
    */
-  readonly may?: readonly string[];
+  readonly allowed?: readonly string[];
   /** The maximum number of interventions that the learner may make. */
-  readonly hands?: number;
+  readonly maxInterventions?: number;
   readonly hint?: string;
   readonly solution?: ExerciseSolution;
   /** Alternative captions for the step. The first whose conditions hold in the learner's run is shown. */
-  readonly notes?: readonly { readonly if: readonly Condition[]; readonly say: string }[];
+  readonly notes?: readonly { readonly if: readonly Condition[]; readonly caption: string }[];
   /** Like `notes`, but only once the learner has tried something and no request is open. */
   readonly misses?: readonly Miss[];
   readonly pauses?: readonly Pause[];
   /** Interventions for which the exercise shows a button, so that the learner can apply them with one click. */
-  readonly offers?: readonly LessonIntervention[];
-  readonly space?: readonly Dimension[];
+  readonly buttons?: readonly LessonIntervention[];
+  readonly settings?: readonly Dimension[];
   /**
    * True for the CAP proof exercise, where the learner picks the replies of two partitioned replicas (cap-proof.ts).
    */
-  readonly answers?: true;
+  readonly capProof?: true;
 }
 
 /** The run that a lesson uses. Its `interventions` set the scene before the lesson's first step. */
@@ -129,7 +129,7 @@ export type EventDetail = (typeof EVENT_DETAILS)[number];
 export interface LessonFigure {
   readonly kind: FigureKind;
   /** Translation key of the diagram's title. */
-  readonly say: string;
+  readonly title: string;
   /** For a diagram that compares the previous run with the current one: the translation keys of the runs' names. */
   readonly runs?: readonly string[];
   /** For `events`: the time from which they are drawn, and what is drawn besides the requests. */
@@ -139,33 +139,33 @@ export interface LessonFigure {
 
 export interface LessonStep {
   /** Translation key of the caption. If absent, a caption is generated from the lesson step's interventions. */
-  readonly say?: string;
-  /** Translation key of the caption that replaces `say` once the step has played. */
+  readonly caption?: string;
+  /** Translation key of the caption that replaces `caption` once the step has played. */
   readonly result?: string;
   /** If set, the step's caption is shown in the largest font size that fits. */
   readonly large?: true;
   /** Restarts the run from time zero with the same seed. */
-  readonly again?: true;
+  readonly restart?: true;
   /**
    * Changes the run's configuration from this step on. Earlier steps' interventions are replayed with the new
-   * configuration, unless `again` is set.
+   * configuration, unless `restart` is set.
    */
   readonly run?: Partial<LessonRun>;
-  /** This step's simulated start time. Default: the previous step's end, or the lesson's start if `again` is set. */
-  readonly starts?: Micros;
+  /** This step's simulated start time. Default: the previous step's end, or the lesson's start if `restart` is set. */
+  readonly startsAt?: Micros;
   /** The service and key to display and measure from this lesson step on. */
   readonly shown?: ShownData;
   /** Pauses the simulation until the learner triggers the step's first intervention. */
-  readonly gate?: 'hand';
-  readonly acts?: readonly TimedLessonIntervention[];
+  readonly gate?: 'press';
+  readonly interventions?: readonly TimedLessonIntervention[];
   /** The step's duration in simulated time. */
-  readonly plays?: Micros;
+  readonly duration?: Micros;
   /** Simulated seconds per real second. If absent, playback chooses its own speed. */
   readonly speed?: number;
   /** Marks a step that ends at the moment which the lesson is about. */
   readonly decisive?: true;
   /** Conditions that must hold at the end of the step for its caption to be true. */
-  readonly holds?: readonly Condition[];
+  readonly assertions?: readonly Condition[];
   readonly figure?: LessonFigure;
   /** The view under the map, from this step on; null for none. A `figure` takes its place once its step has played. */
   readonly mechanism?: Mechanism | null;
@@ -177,7 +177,7 @@ export interface LessonStep {
 
 /**
  * A lesson's texts by key; `title` is the lesson's name. A step's text may contain a `{metric}` placeholder for any
- * metric that the step's `holds` conditions check.
+ * metric that the step's `assertions` check.
  */
 type LessonWords = Readonly<Record<string, string>>;
 
@@ -185,20 +185,20 @@ export interface Lesson {
   readonly version: 1;
   readonly id: string;
   readonly run: LessonRun;
-  readonly starts: Micros;
+  readonly startsAt: Micros;
   /** False for a lesson that is not about places. A step's `mechanism` then takes the map's room. */
   readonly map?: boolean;
   readonly steps: readonly LessonStep[];
   /** Texts by language. Built-in lessons keep theirs in the app's translation catalogues. */
-  readonly words?: Readonly<Partial<Record<'en' | 'hi-Latn' | 'hi', LessonWords>>>;
+  readonly text?: Readonly<Partial<Record<'en' | 'hi-Latn' | 'hi', LessonWords>>>;
 }
 
 export const LESSON_LIMITS = {
   steps: 24,
-  acts: 32,
+  interventions: 32,
   options: 4,
   conditions: 6,
-  offers: 6,
+  buttons: 6,
   notes: 6,
   misses: 8,
   dimensions: 2,

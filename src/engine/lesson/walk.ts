@@ -45,7 +45,7 @@ export class LessonEvaluator {
 
   /** Evaluates the named metrics. The previous run, `before`, is simulated only if a metric needs it. */
   read(names: readonly string[], moment: RunMoment, before: RunMoment | null): LessonReadings {
-    const compares = names.some((name) => /^(before\.|dearerMs|faultless)/.test(name));
+    const compares = names.some((name) => /^(before\.|extraWriteMs|faultless)/.test(name));
     const seen = this.currentRunner.simulateTo(moment);
     return readAll(names, seen, before && compares ? this.previousRunner.simulateTo(before) : null);
   }
@@ -84,7 +84,7 @@ interface ProofExercise {
 
 export interface StepResult {
   readonly readings: LessonReadings;
-  /** True if the run meets the step's `holds` conditions, which check that its caption is accurate. */
+  /** True if the run meets the step's `assertions`, which check that its caption is accurate. */
   readonly holds: boolean;
   /** Indices of the correct answers to the step's prediction question: exactly one in a valid lesson. */
   readonly right: readonly number[];
@@ -109,13 +109,13 @@ export function markStep(
   const { options = [], answer } = step.bet ?? {};
   return {
     readings,
-    holds: allMet(step.holds ?? [], readings),
+    holds: allMet(step.assertions ?? [], readings),
     right:
       answer === undefined
         ? options.flatMap((option, index) => (allMet(option.if, readings) ? [index] : []))
         : [answer],
     hash: evaluator.hashAt(scene),
-    desk: step.exercise?.answers ? proofExerciseOf(evaluator.proofSetup(scene)) : null,
+    desk: step.exercise?.capProof ? proofExerciseOf(evaluator.proofSetup(scene)) : null,
     drawing: step.figure ? evaluator.drawing(step.figure.kind, scene, !!step.figure.runs) : null,
   };
 }
@@ -133,7 +133,7 @@ export interface SettingsOutcome {
 }
 
 export function* trySpace(
-  { goal, space = [] }: Exercise,
+  { goal, settings: space = [] }: Exercise,
   scene: Scene,
 ): Generator<SettingsOutcome> {
   const evaluator = new LessonEvaluator();

@@ -102,7 +102,7 @@ function lanesOf(source: MechanismSource, mechanism: LoadMechanism, { from, step
     if (one.why === 'breaker-open') return 'breaker';
     const inquiry = result === 'timedOut' && flows?.inquiry(one.id);
     if (!inquiry) return result;
-    return inquiry.told === null ? 'pending' : 'late';
+    return inquiry.outcome === null ? 'pending' : 'late';
   };
   const taken = new Set<number>();
   return (mechanism.lanes ?? [null]).map((lane) => {

@@ -105,7 +105,7 @@ export function queueOf(source: MechanismSource, mechanism: QueueMechanism): Que
     if (one.outcome === 'failed') return one.why === 'breaker-open' ? 'breaker' : 'refused';
     if (one.outcome !== 'unknown') return resultOf(one) === 'stale' ? 'stale' : one.outcome;
     const inquiry = flows?.inquiry(one.id);
-    return inquiry ? (inquiry.told === null ? 'pending' : 'late') : 'timedOut';
+    return inquiry ? (inquiry.outcome === null ? 'pending' : 'late') : 'timedOut';
   };
   const isSelected = scenario.clients.map(
     (one) =>

@@ -114,5 +114,5 @@ export function* mechanismProblems(
   yield* problemsOf(system, ids, 'mechanism');
   yield* problemsOf(exercise, ids, 'exercise.mechanism');
   for (const [at, demo] of (system.tries ?? []).entries())
-    yield* problemsOf(demo, ids, `tries.${at}.mechanism`);
+    yield* problemsOf(demo, ids, `demos.${at}.mechanism`);
 }

@@ -96,9 +96,7 @@ function heldIn(simulation: Simulation, { service, key }: MechanismSource): Held
         const timestamp =
           isLeaderless && !join ? protocol.versionOf?.(state!, key)?.stamp[0] : undefined;
         const replicaCount = simulation.scenario.services[service]!.hosts.length;
-        const share = isLeaderless
-          ? shareOf?.(value, { replica: id, copies: replicaCount })
-          : undefined;
+        const share = isLeaderless ? shareOf?.(value, { replica: id, replicaCount }) : undefined;
         return [[host, { ...value, timestamp, share, clockOffset }] as const];
       },
     ),

@@ -20,12 +20,12 @@ const METHODS: Readonly<Record<string, PaymentMethod>> = {
 };
 
 interface Booked {
-  readonly fate: 'taken' | 'refused' | 'open';
+  readonly status: 'taken' | 'refused' | 'open';
   /** When the payment's batch was settled, if the payment method uses batches. */
   readonly batch?: Micros;
 }
 
-const POSTING_STATUSES: Readonly<Record<string, Booked['fate']>> = {
+const POSTING_STATUSES: Readonly<Record<string, Booked['status']>> = {
   done: 'taken',
   queued: 'open',
 };
@@ -81,12 +81,12 @@ export function convergedContent(
 
 function bookedIn(method: PaymentMethod, content: Content): AccountBook['postings'] {
   if (method === 'wallet')
-    return new Map(ledgerOf(content).entries.map(({ id }) => [id, { fate: 'taken' }]));
+    return new Map(ledgerOf(content).entries.map(({ id }) => [id, { status: 'taken' }]));
   const { postings } = method === 'card' ? accountOf(content) : clearingOf(content);
   return new Map(
-    postings.map(({ id, fate: status, ...more }): [OperationId, Booked] => [
+    postings.map(({ id, status, ...more }): [OperationId, Booked] => [
       parentOperation(id),
-      { ...more, fate: POSTING_STATUSES[status] ?? 'refused' },
+      { ...more, status: POSTING_STATUSES[status] ?? 'refused' },
     ]),
   );
 }

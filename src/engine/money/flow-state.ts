@@ -33,7 +33,7 @@ function inLedger(content: Content, call: OperationId): CallEffect {
 
 /** The effect that one call of a multi-step payment had on the account whose state is `content`. */
 function inAccount(content: Content, call: OperationId): CallEffect {
-  const { fate: status = 'none', repeats } =
+  const { status = 'none', repeats } =
     accountOf(content).postings?.find(({ id }) => id === call) ?? {};
   return { effect: status === 'busy' ? 'refused' : status, ...(repeats && { repeats }) };
 }

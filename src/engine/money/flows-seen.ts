@@ -125,7 +125,7 @@ function trailOf(
     to,
     amount,
     heard: answer ? { stage: stageIn(answer.content, id), at: answer.at } : null,
-    lateReply: inquiry?.told ?? null,
+    lateReply: inquiry?.outcome ?? null,
     nextCheckAt: inquiry?.nextAt ?? null,
     stage,
     calls,
@@ -172,8 +172,8 @@ function inFlightOf(
       const content = read.newest(callee, key);
       if (!content) return NO_MONEY;
       sum += first - (content.data ?? 0);
-      for (const { fate, amount } of accountOf(content).postings)
-        if (fate === 'held' && amount < 0) held -= amount;
+      for (const { status, amount } of accountOf(content).postings)
+        if (status === 'held' && amount < 0) held -= amount;
     }
   }
   // Once the payee's bank has committed, the payer's hold covers that credit.
@@ -199,7 +199,7 @@ export function flowsSeen(simulation: Simulation, flows: Flows, service: string)
       callers.has(one.service) && one.op.f === 'update' && read.tableOf(one.service, one.op.key),
   );
   const late = asked.filter(({ outcome }) => outcome === 'unknown');
-  const pending = late.filter(({ id }) => flows.inquiry(id)?.told === null);
+  const pending = late.filter(({ id }) => flows.inquiry(id)?.outcome === null);
   const latest = new Map(
     asked.filter(({ byHand: isManual }) => isManual).map((one) => [one.client, one]),
   );

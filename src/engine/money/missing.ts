@@ -74,11 +74,11 @@ export const measuresIn = (
   const measures = measureKeySubset(measurer, simulation.now, part);
   const { services } = simulation.scenario;
   const kindOf = kindsOf(services[part.service]!);
-  // Linearizability is not checked for CRDTs (`join`) or for data types that deduplicate operations (`told`).
+  // Linearizability is not checked for CRDTs (`join`) or for data types that deduplicate operations (`storedResult`).
   const isUnchecked =
     part.hasFrontServices &&
     Object.keys(services[part.service]!.initial).some(
-      (key) => kindOf(key).join ?? kindOf(key).told,
+      (key) => kindOf(key).join ?? kindOf(key).storedResult,
     );
   // `measures.unlike` is defined only if the scenario has CRDT keys.
   const merges = measures.unlike !== undefined;

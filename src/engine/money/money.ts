@@ -101,11 +101,11 @@ function upToDateLeader(
 }
 
 const counts = (take: Posting | undefined): boolean =>
-  take?.fate === 'done' || take?.fate === 'held';
+  take?.status === 'done' || take?.status === 'held';
 
 /** True if a debit was applied and then refunded. A debit cancelled before it arrived has `amount` 0. */
 const isReturned = (take: Posting | undefined): boolean =>
-  take?.fate === 'undone' && take.amount !== 0;
+  take?.status === 'undone' && take.amount !== 0;
 
 type LedgerReplicaOf = (service: number) => LedgerReplica | undefined;
 
@@ -175,15 +175,15 @@ export function moneyBy(
       if (rupees > 0) spentCredits.push({ account: key, rupees, balance: account.balance });
       for (const posting of account.postings) {
         postings.set(posting.id, posting);
-        if (posting.fate === 'held') holders.set(posting.id, bank);
+        if (posting.status === 'held') holders.set(posting.id, bank);
       }
     }
   }
   const posted = (payment: OperationId): Posted => ({
     taken: counts(postings.get(stepId(payment, 0))),
-    given: postings.get(stepId(payment, 1))?.fate === 'done',
+    given: postings.get(stepId(payment, 1))?.status === 'done',
     returned: isReturned(postings.get(stepId(payment, 0))),
-    cancelled: postings.get(stepId(payment, 1))?.fate === 'undone',
+    cancelled: postings.get(stepId(payment, 1))?.status === 'undone',
     ready: [0, 1].flatMap((step) => holders.get(stepId(payment, step)) ?? []),
   });
   const destinationOf = destinations(scenario, callerOf);
@@ -191,7 +191,7 @@ export function moneyBy(
   /** For each payment, the money that has been debited but not yet credited. */
   const owed = new Map<OperationId, number>();
   for (const posting of postings.values()) {
-    const { id, amount, fate: status } = posting;
+    const { id, amount, status } = posting;
     if (amount < 0 ? counts(posting) : status === 'done')
       owed.set(parentOperation(id), (owed.get(parentOperation(id)) ?? 0) - amount);
   }

@@ -41,7 +41,7 @@ interface PendingPaymentStatus {
   readonly nextAt: Micros | null;
   /** The latest reply to a status check, and its time. `stage` is null if the service did not know the payment. */
   readonly last: { readonly stage: Stage | null; readonly at: Micros } | null;
-  readonly told: string | null;
+  readonly outcome: string | null;
 }
 
 interface TrackedPayment extends Pick<
@@ -103,7 +103,7 @@ const lastAnswerAt = (hops: readonly ServiceCallHop[]): Micros =>
   Math.max(0, ...hops.map(({ answer }) => answer?.at ?? 0));
 
 const isPending = (flows: FlowQueries, id: OperationId): boolean =>
-  flows.inquiry(id)?.told === null;
+  flows.inquiry(id)?.outcome === null;
 
 const needsBank = (record: OperationRecord, bank: string): boolean =>
   [record.op.key, String(paymentFieldsOf(record)?.['to'])].some(
@@ -154,10 +154,10 @@ function tallyOf(
 function pendingStatusOf(flows: FlowQueries, id: OperationId): PendingPaymentStatus | null {
   const inquiry = flows.inquiry(id);
   if (!inquiry) return null;
-  const { checks, nextAt, seen, told: recordedOutcome } = inquiry;
+  const { checks, nextAt, seen, outcome: recordedOutcome } = inquiry;
   const stage =
     (seen && paymentsOf<Stage>(seen.content).find((one) => one.id === id)?.stage) ?? null;
-  return { checks, nextAt, last: seen && { stage, at: seen.at }, told: recordedOutcome };
+  return { checks, nextAt, last: seen && { stage, at: seen.at }, outcome: recordedOutcome };
 }
 
 function trackLastPayment(

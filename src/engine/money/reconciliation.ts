@@ -42,7 +42,7 @@ export interface Conflict {
 export interface Reconciliation {
   readonly conflicts: readonly Conflict[];
   /** Total of the acknowledged payments, in rupees. */
-  readonly told: number;
+  readonly confirmed: number;
   /** Total debits in rupees, excluding any amount by which an account was overdrawn. */
   readonly covered: number;
 }
@@ -65,7 +65,7 @@ function discrepancyOf(
   one: OperationRecord,
   { postings, mayStillBePosted, batchInterval = Infinity }: AccountBook,
 ): Discrepancy | null {
-  const { fate: status, batch = 0 } = postings.get(one.id) ?? {};
+  const { status, batch = 0 } = postings.get(one.id) ?? {};
   const [operations, rupees] = [[one], paymentAmountOf(one)];
   if (one.outcome !== 'ok')
     return status === 'taken' ? { kind: 'untold', operations, rupees: -rupees } : null;
@@ -80,7 +80,7 @@ function discrepancyOf(
 const floorOf = (first: number): number => Math.min(0, first);
 
 function belowZero({ clientUpdates, postings, initialBalance }: AccountBook): Discrepancy | null {
-  const taken = clientUpdates.filter(({ id }) => postings.get(id)?.fate === 'taken');
+  const taken = clientUpdates.filter(({ id }) => postings.get(id)?.status === 'taken');
   const left = initialBalance - sum(taken.map(paymentAmountOf));
   const short = floorOf(initialBalance) - left;
   if (short <= 0) return null;
@@ -123,7 +123,7 @@ export function reconcile(
   );
   return {
     conflicts: conflicts.sort((a, b) => rank(a) - rank(b) || a.payments[0]!.at - b.payments[0]!.at),
-    told: sum(answered.map(paymentAmountOf)),
+    confirmed: sum(answered.map(paymentAmountOf)),
     covered: sum(
       books.map(
         ({ initialBalance, balance }) =>

@@ -141,7 +141,7 @@ export class FibreNetwork implements Network {
     this.clearFastPaths();
     // Scan all messages in flight: cuts are too rare to justify an index by link.
     for (const transit of flying) {
-      if (transit?.fate !== 'flying') continue;
+      if (transit?.status !== 'flying') continue;
       const leg = transit.route.find((each) => each.fibre === fibre && now < each.exit);
       if (!leg) continue;
       if (leg.enter <= now) transit.doom = deathOn(leg, now, 'cut');
@@ -156,7 +156,7 @@ export class FibreNetwork implements Network {
     this.changedAt[fibre] = now;
     this.clearFastPaths();
     for (const transit of flying) {
-      if (transit?.fate === 'flying' && transit.doom?.fibre === fibre) {
+      if (transit?.status === 'flying' && transit.doom?.fibre === fibre) {
         this.predictDrop(transit, now, draws);
       }
     }
@@ -206,7 +206,7 @@ export class FibreNetwork implements Network {
     this.pathCache = new Array<LinkPath>(this.table.length);
     this.clearFastPaths();
     for (const transit of flying) {
-      if (transit?.fate === 'flying') this.reroute(transit, now, draws);
+      if (transit?.status === 'flying') this.reroute(transit, now, draws);
     }
   }
 
@@ -271,7 +271,7 @@ export class FibreNetwork implements Network {
   private recomputeArrivals(now: Micros, fibre: number, flying: Flying, draws: KeyedRandom): void {
     this.clearFastPaths();
     for (const transit of flying) {
-      if (transit?.fate !== 'flying') continue;
+      if (transit?.status !== 'flying') continue;
       const first = transit.route.findIndex((leg) => leg.fibre === fibre && leg.enter >= now);
       if (first < 0) continue;
       let time = transit.route[first]!.enter;

@@ -120,11 +120,11 @@ export class Connectivity implements RunObserver {
     this.reroute(now);
   }
 
-  intervening(act: ResolvedIntervention): void {
-    if (act.kind !== 'set' || act.what !== 'loss') return;
-    if (act.value === 1) this.deadLinks.add(act.index);
-    else if (!this.deadLinks.delete(act.index)) return;
-    this.reroute(act.at);
+  intervening(intervention: ResolvedIntervention): void {
+    if (intervention.kind !== 'set' || intervention.what !== 'loss') return;
+    if (intervention.value === 1) this.deadLinks.add(intervention.index);
+    else if (!this.deadLinks.delete(intervention.index)) return;
+    this.reroute(intervention.at);
   }
 
   pairChanged(now: Micros, fault: PairFault, pair: HostPair, on: boolean): void {

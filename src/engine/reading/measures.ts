@@ -136,7 +136,7 @@ export function discrepancies(
 
 function posted(run: Simulation, filter: Filter): Operations {
   const taken = booksIn(run).flatMap(({ postings }) =>
-    [...postings].flatMap(([id, { fate }]) => (fate === 'taken' ? [id] : [])),
+    [...postings].flatMap(([id, { status }]) => (status === 'taken' ? [id] : [])),
   );
   return among(run, filter, taken);
 }
@@ -279,17 +279,17 @@ export const MEASURES: {
     counted(selectOperations(run, filter).filter(flowStateOf(run).isOpen)),
   pending(run, filter) {
     const { flows } = run;
-    return counted(finished(run, filter).filter(({ id }) => flows?.inquiry(id)?.told === null));
+    return counted(finished(run, filter).filter(({ id }) => flows?.inquiry(id)?.outcome === null));
   },
   resolutionTime(run, filter) {
     const last = finished(run, filter).at(-1);
     const inquiry = last && run.flows?.inquiry(last.id);
-    const knownAt = inquiry?.told ? inquiry.seen!.at : (last?.finishedAt ?? NaN);
+    const knownAt = inquiry?.outcome ? inquiry.seen!.at : (last?.finishedAt ?? NaN);
     return longest(last ? [last] : [], ({ invokedAt }) => knownAt - invokedAt);
   },
   notificationDelay(run, filter) {
     const { flows } = run;
-    const resolved = selectOperations(run, filter).filter(({ id }) => flows?.inquiry(id)?.told);
+    const resolved = selectOperations(run, filter).filter(({ id }) => flows?.inquiry(id)?.outcome);
     return longest(resolved, ({ id, finishedAt }) => {
       const endedAt = Math.max(finishedAt, ...flows!.way(id).map(({ answer }) => answer?.at ?? 0));
       return Math.max(0, flows!.inquiry(id)!.seen!.at - endedAt);

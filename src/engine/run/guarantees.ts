@@ -36,7 +36,8 @@ interface RunSoFar {
 /** Every consistency mode that the service has run in up to `now`. */
 function modesOfService({ run, scenario, now }: RunSoFar, service: string): readonly Mode[] {
   const switches = playedInterventions(scenario, run).filter(
-    (act) => act.kind === 'switch' && act.service === service && act.at <= now,
+    (intervention) =>
+      intervention.kind === 'switch' && intervention.service === service && intervention.at <= now,
   );
   return [0, ...switches.map(({ at }) => at)].map((at) =>
     modeAt(scenario, run.interventions, service, at),
@@ -120,7 +121,7 @@ const SURVIVE_ROLLBACK: ReadonlySet<InvariantName> = new Set([
 export const wasTakenOver = ({ replicas = [] }: Pick<RunSoFar, 'replicas'>): boolean =>
   replicas.some((replica) => replica.protocol.wanted && branchOf(replica) > 0);
 
-export function isPromised({ name, promisedIn }: ScenarioInvariant, played: RunSoFar): boolean {
+export function isPromised({ name, guaranteedIn }: ScenarioInvariant, played: RunSoFar): boolean {
   const { run, scenario } = played;
   const written = typeof run.scenario === 'string' ? builtIn(run.scenario)! : run.scenario;
   const ids = Object.keys(scenario.services);
@@ -129,7 +130,7 @@ export function isPromised({ name, promisedIn }: ScenarioInvariant, played: RunS
   // A forced failover voids the guarantee if the user triggered it, but not if the scenario scripted it.
   if (isVoid && run.interventions.some(({ kind, at }) => kind === 'takeover' && at <= played.now))
     return false;
-  const byStrategy = strategyOf(run) !== null && promisedIn.includes(strategy);
+  const byStrategy = strategyOf(run) !== null && guaranteedIn.includes(strategy);
   if (byStrategy && isInForce(played, written, strategy)) {
     const chosen = writtenScenario({ ...run, settings: [{ path: STRATEGY, value: strategy }] });
     if (chosen.ok && !ids.some((id) => isUndermined(name, chosen.value, played, id))) return true;
@@ -140,7 +141,7 @@ export function isPromised({ name, promisedIn }: ScenarioInvariant, played: RunS
   });
   return (
     !isVoid &&
-    [modeOf(scenario), ...changed].every((mode) => promisedIn.includes(mode)) &&
+    [modeOf(scenario), ...changed].every((mode) => guaranteedIn.includes(mode)) &&
     !ids.some((id) => isUndermined(name, written, played, id))
   );
 }

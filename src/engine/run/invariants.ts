@@ -26,7 +26,7 @@ function registersBelowZero({ history, scenario }: Simulation): number {
     const {
       name: kind,
       join,
-      told: recordedOutcome,
+      storedResult: recordedOutcome,
     } = kindsOf(scenario.services[service]!)(op.key);
     if (!join && !recordedOutcome && kind !== KINDS.board.name) lowest.set(name, value);
   }

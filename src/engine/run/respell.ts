@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { KINDS } from '../datatypes/index.ts';
 import type { Kind } from '../datatypes/record.ts';
+import { migratedScenario } from '../migrations/index.ts';
 import { LIMITS } from '../validation/limits.ts';
 import {
   isFields,
@@ -49,7 +50,7 @@ function referencesOf(scenario: UnknownFields): References {
       ['start', 'onOk', 'onDeclined', 'onOverload', 'onTimeout', 'onExceeded', 'onCancel'],
       flows.flatMap((flow) => namesIn(flow['stages'])),
     ],
-    [['promisedIn'], [...SERVICE_MODES, ...namesIn(scenario['strategies'])]],
+    [['guaranteedIn'], [...SERVICE_MODES, ...namesIn(scenario['strategies'])]],
   ];
   return new Map(
     declared.flatMap(([fields, names]) => {
@@ -127,7 +128,9 @@ const respelledSettings = (
  * Converts a hand-typed scenario to canonical spelling and fills in its defaults, without validating it. `data` must
  * not nest deeper than `LIMITS.depth`.
  */
-export function respelledScenario(data: unknown): unknown {
+export const respelledScenario = (data: unknown): unknown => completed(migratedScenario(data));
+
+function completed(data: unknown): unknown {
   const shaped = respelled(scenarioSchema, data);
   if (!isFields(shaped)) return shaped;
   // Defaults follow references, and add ids that other references may name.
@@ -147,7 +150,7 @@ export function respelledRun(data: unknown): unknown {
   if (!isFields(data)) return data;
   const { scenario: written, ...rest } = data;
   const name = typeof written === 'string' ? builtInName(written) : undefined;
-  const scenario = fieldsIn(name === undefined ? respelledScenario(written) : builtIn(name));
+  const scenario = fieldsIn(name === undefined ? completed(written) : builtIn(name));
   const references = referencesOf(scenario);
   const run = mapFields(
     respelled(runSchema, rest) as UnknownFields,

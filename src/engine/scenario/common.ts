@@ -28,7 +28,7 @@ export const NO_CROWD: Crowd = {
 };
 
 export const DEFAULT_INVARIANTS: ScenarioInvariant[] = [
-  { name: 'linearizable', promisedIn: ['cp'] },
-  { name: 'no-double-spend', promisedIn: ['cp'] },
-  { name: 'converged', promisedIn: ['cp', 'ap', 'tunable'] },
+  { name: 'linearizable', guaranteedIn: ['cp'] },
+  { name: 'no-double-spend', guaranteedIn: ['cp'] },
+  { name: 'converged', guaranteedIn: ['cp', 'ap', 'tunable'] },
 ];

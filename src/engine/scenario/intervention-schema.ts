@@ -35,7 +35,7 @@ const change = v.variant('kind', [
   v.strictObject({ kind: v.literal('set'), amount: rupees }),
 ]);
 
-const act: v.GenericSchema<unknown, ClientRequest> = v.variant('kind', [
+const request: v.GenericSchema<unknown, ClientRequest> = v.variant('kind', [
   v.strictObject({ kind: v.literal('check'), key }),
   v.strictObject({ kind: v.literal('change'), key, change }),
 ]);
@@ -50,7 +50,7 @@ export const interventions = v.variant('kind', [
     losesMessages: v.exactOptional(v.literal(true)),
   }),
   v.strictObject({ kind: v.literal('restart'), at, host: id }),
-  v.strictObject({ kind: v.literal('invoke'), at, client: id, act }),
+  v.strictObject({ kind: v.literal('invoke'), at, client: id, request }),
   v.strictObject({
     kind: v.picklist(['block', 'unblock', 'hold', 'release']),
     at,
@@ -77,7 +77,7 @@ export const interventions = v.variant('kind', [
   v.strictObject({
     kind: v.literal('message'),
     at,
-    deed: v.picklist(['drop', 'double', 'hold', 'release']),
+    action: v.picklist(['drop', 'double', 'hold', 'release']),
     message: v.strictObject({
       class: v.picklist(['request', 'copy', 'vote', 'answer', 'beat', 'repair']),
       between: v.exactOptional(v.strictTuple([id, id])),
@@ -89,7 +89,12 @@ export const interventions = v.variant('kind', [
     }),
     duration: v.exactOptional(at),
   }),
-  v.strictObject({ kind: v.literal('answer'), at, client: id, tells: v.exactOptional(rupees) }),
+  v.strictObject({
+    kind: v.literal('answer'),
+    at,
+    client: id,
+    replyValue: v.exactOptional(rupees),
+  }),
 ]);
 
 true satisfies Same<v.InferOutput<typeof interventions>, PlainIntervention>;

@@ -26,7 +26,7 @@ const refusesWrites = (service: ServiceSettings, key: Key): boolean =>
  * deduplicate operations itself.
  */
 export const isRegisterAt = (service: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
-  !mergesAt(service, key) && kindsOf(service)(key).told === undefined;
+  !mergesAt(service, key) && kindsOf(service)(key).storedResult === undefined;
 
 export function readResultOf(
   service: Pick<ServiceSettings, 'keys'>,
@@ -45,7 +45,7 @@ export function payeesOf(service: ServiceSettings): readonly Key[] {
 
 /** True if any key's data type stores the result of each operation, which requires a replicated log such as Raft's. */
 export const needsLog = (service: ServiceSettings): boolean =>
-  Object.keys(service.initial).some((key) => kindsOf(service)(key).told !== undefined);
+  Object.keys(service.initial).some((key) => kindsOf(service)(key).storedResult !== undefined);
 
 /** True if all keys hold plain numbers, which is so when the service declares no data types in `keys`. */
 export const holdsOnlyNumbers = ({ keys = {} }: Pick<ServiceSettings, 'keys'>): boolean =>
@@ -70,7 +70,7 @@ export function checkChange(
   }
   const replaces = only !== undefined || (change.kind === 'set' && refusesWrites(service, key));
   // True for a data type that only other services may change, not clients.
-  const isClosed = acts.length === 0 && !only && kindsOf(service)(key).told !== undefined;
+  const isClosed = acts.length === 0 && !only && kindsOf(service)(key).storedResult !== undefined;
   if (!isAct && acts.length === 0 && !replaces && !isClosed) return null;
   const received = isAct ? change.name : change.kind;
   const parameters = { expected: isClosed ? 'check' : names.join(' | '), received };
@@ -91,9 +91,11 @@ export function refusedBy(
   const service = services[name];
   if (!service) return null;
   if (asked.kind === 'answer')
-    return asked.tells === undefined || holdsOnlyNumbers(service) ? null : name;
-  const { act } = asked;
-  return act.kind === 'change' && checkChange(service, act.key, act.change, '') ? act.key : null;
+    return asked.replyValue === undefined || holdsOnlyNumbers(service) ? null : name;
+  const { request } = asked;
+  return request.kind === 'change' && checkChange(service, request.key, request.change, '')
+    ? request.key
+    : null;
 }
 
 function checkFields(

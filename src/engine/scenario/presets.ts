@@ -98,9 +98,10 @@ export function modeAt(
   now: Micros,
 ): Mode {
   let [mode, since] = [services[service]!.mode, 0];
-  for (const act of [...timeline, ...interventions]) {
-    if (act.kind !== 'switch' || act.service !== service) continue;
-    if (act.at >= since && act.at <= now) [mode, since] = [act.mode, act.at];
+  for (const intervention of [...timeline, ...interventions]) {
+    if (intervention.kind !== 'switch' || intervention.service !== service) continue;
+    if (intervention.at >= since && intervention.at <= now)
+      [mode, since] = [intervention.mode, intervention.at];
   }
   return mode;
 }

@@ -1,5 +1,6 @@
 /** The valibot schemas of scenarios and runs. They check shape and ranges; references.ts checks the rest. */
 import * as v from 'valibot';
+import { migratedRun, migratedScenario } from '../migrations/index.ts';
 import {
   id,
   integer,
@@ -114,7 +115,7 @@ const service = v.strictObject({
       first: timer,
       pause: micros(LIMITS.checkPauseMin, LIMITS.timer),
       growth: integer(1, 10),
-      most: integer(1, LIMITS.checks),
+      maxChecks: integer(1, LIMITS.checks),
     }),
   ),
   retry: v.exactOptional(retry),
@@ -190,7 +191,7 @@ const namedCut = v.strictObject({
 
 const invariant = v.strictObject({
   name: v.picklist(INVARIANTS),
-  promisedIn: listSchema(v.union([mode, id]), SERVICE_MODES.length + LIMITS.strategies),
+  guaranteedIn: listSchema(v.union([mode, id]), SERVICE_MODES.length + LIMITS.strategies),
   note: v.exactOptional(shortTextSchema),
 });
 
@@ -217,7 +218,7 @@ export const scenarioSchema = v.strictObject({
   sites: listSchema(site, LIMITS.sites, 1),
   fibres: listSchema(fibre, LIMITS.fibres),
   paths: v.exactOptional(listSchema(path, LIMITS.sites * LIMITS.sites)),
-  remoteExtra: v.exactOptional(micros(0, LIMITS.latency)),
+  crossRegionDelay: v.exactOptional(micros(0, LIMITS.latency)),
   hosts: listSchema(host, LIMITS.hosts, 1),
   services: v.pipe(v.record(word, service), v.minEntries(1, 'some'), v.maxEntries(LIMITS.services)),
   clients: listSchema(client, LIMITS.clients),
@@ -263,7 +264,10 @@ export function parseChosen(data: unknown): Parsed<Scenario> {
   return checkReferences(shape.value) ?? shape;
 }
 
-export function parseScenario(data: unknown): Parsed<Scenario> {
+export const parseScenario = (data: unknown): Parsed<Scenario> =>
+  parseMigrated(migratedScenario(data));
+
+function parseMigrated(data: unknown): Parsed<Scenario> {
   const parsed = parseChosen(data);
   return parsed.ok ? (checkStrategies(parsed.value, parseChosen) ?? parsed) : parsed;
 }
@@ -284,11 +288,12 @@ export function unfinishedScenario(data: unknown): Scenario | null {
 }
 
 /** Validates a run given as plain data. Does not check that a named built-in scenario exists. */
-export function parseRun(data: unknown): Parsed<Run> {
+export function parseRun(written: unknown): Parsed<Run> {
+  const data = migratedRun(written);
   // Validate an inline scenario separately, since the schema's union type would hide its specific errors.
   const own = (data as { readonly scenario?: unknown } | null | undefined)?.scenario;
   if (typeof own === 'object' && own !== null) {
-    const scenario = parseScenario(own);
+    const scenario = parseMigrated(own);
     if (!scenario.ok) {
       const { kind, path, parameters } = scenario.problem;
       return refused(kind, path === '' ? 'scenario' : `scenario.${path}`, parameters);

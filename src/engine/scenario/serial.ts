@@ -15,4 +15,6 @@ export function serialLevelIn(
 
 /** True if the service can use Paxos (the SERIAL levels): it has neither CRDTs nor staleness bounds. */
 export const allowsSerial = (service: ServiceSettings): boolean =>
-  !mergesAny(service) && service.dynamo?.age !== true && service.dynamo?.darkAfter === undefined;
+  !mergesAny(service) &&
+  service.dynamo?.reportsStaleness !== true &&
+  service.dynamo?.maxAge === undefined;

@@ -48,7 +48,9 @@ function withoutStrategies(scenario: Scenario): Scenario {
   const { strategies, invariants, system: _, ...rest } = scenario;
   const remaining = invariants?.map((each) => ({
     ...each,
-    promisedIn: each.promisedIn.filter((guarantor) => !Object.hasOwn(strategies ?? {}, guarantor)),
+    guaranteedIn: each.guaranteedIn.filter(
+      (guarantor) => !Object.hasOwn(strategies ?? {}, guarantor),
+    ),
   }));
   return { ...rest, ...(remaining && { invariants: remaining }) };
 }

@@ -117,7 +117,7 @@ export interface Checks {
   /** The factor by which the pause between two status polls grows after each poll. */
   growth: number;
   /** Maximum number of times that a client polls for the status of one pending payment. */
-  most: number;
+  maxChecks: number;
 }
 
 /** A client, driven either by the user or a script, or by a generated `workload`. */
@@ -250,7 +250,7 @@ export interface Scenario {
   /** Overrides the one-way latency between given sites. Other pairs use the latencies of their links. */
   paths?: PathLatency[];
   /** Extra latency of every link between two regions, in microseconds. */
-  remoteExtra?: Micros;
+  crossRegionDelay?: Micros;
   hosts: Host[];
   services: Record<string, ServiceSettings>;
   clients: ClientSettings[];
@@ -289,10 +289,10 @@ export interface Setting {
   value: string | number | boolean | (string | number)[];
 }
 
-/** An invariant to check in every run. It must hold only in the modes and strategies named in `promisedIn`. */
+/** An invariant to check in every run. It must hold only in the modes and strategies named in `guaranteedIn`. */
 export interface ScenarioInvariant {
   name: InvariantName;
-  promisedIn: string[];
+  guaranteedIn: string[];
   note?: string;
 }
 
@@ -330,7 +330,7 @@ export type PlainIntervention =
   /** Messages on their way survive their sender's crash, unless it `losesMessages`. */
   | { kind: 'crash'; at: Micros; host: string; losesMessages?: true }
   | { kind: 'restart'; at: Micros; host: string }
-  | { kind: 'invoke'; at: Micros; client: string; act: ClientRequest }
+  | { kind: 'invoke'; at: Micros; client: string; request: ClientRequest }
   /**
    * Faults on messages from one host to another; client traffic is unaffected. `block` drops messages as they arrive.
    * `hold` queues them until `release` delivers them in arrival order.
@@ -375,8 +375,8 @@ export type PlainIntervention =
    * recovers. Pending reads fail; other pending operations get an unknown outcome.
    */
   | { kind: 'switch'; at: Micros; service: string; mode: Mode }
-  /** Fakes a reply: the client's next read returns `tells`. Without `tells`, the client's next request fails. */
-  | { kind: 'answer'; at: Micros; client: string; tells?: number }
+  /** Fakes a reply: the client's next read returns `replyValue`. Without `replyValue`, the client's next request fails. */
+  | { kind: 'answer'; at: Micros; client: string; replyValue?: number }
   /**
    * Drops, duplicates, holds or releases one message. A dropped message is not retransmitted. If the message has not
    * been sent yet, the fault applies when it is sent, provided that the client still awaits a reply.
@@ -384,7 +384,7 @@ export type PlainIntervention =
   | {
       kind: 'message';
       at: Micros;
-      deed: MessageAction;
+      action: MessageAction;
       message: MessageName;
       /** How long a `hold` lasts. Undefined means until released. */
       duration?: Micros;

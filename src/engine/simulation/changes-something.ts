@@ -8,55 +8,55 @@ import type { Mode } from '../scenario/types.ts';
 type Of<K extends ResolvedIntervention['kind']> = Extract<ResolvedIntervention, { kind: K }>;
 
 export function changesSomething(
-  act: ResolvedIntervention,
+  intervention: ResolvedIntervention,
   kernel: Kernel,
   clients: SimulatedClients,
   modeOf: (service: number) => Mode,
 ): boolean {
-  switch (act.kind) {
+  switch (intervention.kind) {
     case 'cut':
-      return act.fibres.some((fibre) => kernel.cuts[fibre]! < 0);
+      return intervention.fibres.some((fibre) => kernel.cuts[fibre]! < 0);
     case 'heal':
-      return act.fibres.some((fibre) => kernel.cuts[fibre]! >= 0);
+      return intervention.fibres.some((fibre) => kernel.cuts[fibre]! >= 0);
     case 'block':
     case 'unblock':
-      return changesPairs(kernel, act, 'block', act.kind === 'block');
+      return changesPairs(kernel, intervention, 'block', intervention.kind === 'block');
     case 'hold':
     case 'release':
-      return changesPairs(kernel, act, 'hold', act.kind === 'hold');
+      return changesPairs(kernel, intervention, 'hold', intervention.kind === 'hold');
     case 'crash':
     case 'restart':
     case 'pause':
     case 'resume':
     case 'skew':
-      return changesHost(act, kernel);
+      return changesHost(intervention, kernel);
     case 'set':
-      return act.value !== settingOf(kernel, clients, act);
+      return intervention.value !== settingOf(kernel, clients, intervention);
     case 'storm':
-      return act.fibres.some((fibre) => {
+      return intervention.fibres.some((fibre) => {
         const { stormUntil } = kernel.fibre(fibre);
-        return stormUntil === null || stormUntil < act.at + act.duration;
+        return stormUntil === null || stormUntil < intervention.at + intervention.duration;
       });
     case 'move':
-      return clients.slotOf(act.client) !== act.slot;
+      return clients.slotOf(intervention.client) !== intervention.slot;
     case 'members':
       return kernel.replicas.some(
         ({ service, protocol, state }) =>
-          service === act.service &&
+          service === intervention.service &&
           protocol.wanted !== undefined &&
           state !== undefined &&
-          String(protocol.wanted(state)) !== String(act.members),
+          String(protocol.wanted(state)) !== String(intervention.members),
       );
     case 'takeover':
     case 'transfer':
-      return changesLeader(act, kernel);
+      return changesLeader(intervention, kernel);
     case 'switch':
-      return act.mode !== modeOf(act.service);
+      return intervention.mode !== modeOf(intervention.service);
     case 'message':
     case 'answer':
-      return kernel.touched?.changes(act) ?? false;
+      return kernel.touched?.changes(intervention) ?? false;
     case 'invoke':
-      return clients.acceptsRequest(act.client);
+      return clients.acceptsRequest(intervention.client);
   }
 }
 
@@ -86,13 +86,13 @@ function changesPairs(
 }
 
 function changesHost(
-  act: Of<'crash' | 'restart' | 'pause' | 'resume' | 'skew'>,
+  intervention: Of<'crash' | 'restart' | 'pause' | 'resume' | 'skew'>,
   kernel: Kernel,
 ): boolean {
-  const replicas = kernel.replicas.filter(({ host }) => host === act.host);
+  const replicas = kernel.replicas.filter(({ host }) => host === intervention.host);
   const up = replicas.some((replica) => replica.up);
   const paused = replicas.some((replica) => replica.paused);
-  switch (act.kind) {
+  switch (intervention.kind) {
     case 'crash':
       return up;
     case 'restart':
@@ -102,12 +102,12 @@ function changesHost(
     case 'resume':
       return paused;
     case 'skew':
-      return replicas.some(({ clockOffset }) => clockOffset !== act.offset);
+      return replicas.some(({ clockOffset }) => clockOffset !== intervention.offset);
   }
 }
 
 function settingOf(kernel: Kernel, clients: SimulatedClients, { what, index }: Of<'set'>): number {
-  if (what === 'rate') return clients.room.rate;
+  if (what === 'rate') return clients.waitingRoom.rate;
   if (what === 'disk') return kernel.host(index).diskExtra;
   return kernel.fibre(index)[what];
 }

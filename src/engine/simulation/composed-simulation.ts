@@ -143,13 +143,16 @@ export class ComposedSimulation implements Simulation {
     return this.kernel.queues;
   }
   get congestion(): Simulation['congestion'] {
-    const { room, retrying, skipped } = this.clients;
-    const { rate, waiting, clients: waitingClients } = room;
+    const { waitingRoom, retrying, skipped } = this.clients;
+    const { rate, waiting, clients: waitingClients } = waitingRoom;
     return { ...this.kernel.intake, rate, waiting, waitingClients, retrying, skipped };
   }
   get requests(): Simulation['requests'] {
-    const [{ history, log, room, firstTries }, measurer] = [this.clients, this.requireMeasurer()];
-    const queued = room.tickets.filter((ticket) => typeof ticket !== 'number');
+    const [{ history, log, waitingRoom, firstTries }, measurer] = [
+      this.clients,
+      this.requireMeasurer(),
+    ];
+    const queued = waitingRoom.tickets.filter((ticket) => typeof ticket !== 'number');
     return { history, log, queued, firstTries, measurer, lostWrites: measurer.lostWrites };
   }
   firstTry(id: OperationId): OperationId | undefined {

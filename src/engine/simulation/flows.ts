@@ -42,7 +42,8 @@ function conductOf(service: ServiceSettings): PollingPolicy {
   return {
     schedule: service.checks,
     recordsWriteIds: (key) => kindOf(key).calls !== undefined,
-    recordedOutcome: (key, content, id, change) => kindOf(key).told?.(content, id, change) ?? null,
+    recordedOutcome: (key, content, id, change) =>
+      kindOf(key).storedResult?.(content, id, change) ?? null,
     cancellationOf: (key, content, id) => kindOf(key).callOff?.(content, id) ?? null,
   };
 }

@@ -29,31 +29,33 @@ type Diagnosis = readonly [cause: InterventionCause, hosts?: readonly number[]];
 
 const hostsOf = (replicas: readonly ReplicaView[]): number[] => replicas.map(({ host }) => host);
 
-function whyIneffective(act: ResolvedIntervention, kernel: Kernel): Diagnosis {
-  if ('service' in act && act.kind !== 'switch') {
-    const replicas = replicasOf(kernel, act.service);
+function whyIneffective(intervention: ResolvedIntervention, kernel: Kernel): Diagnosis {
+  if ('service' in intervention && intervention.kind !== 'switch') {
+    const replicas = replicasOf(kernel, intervention.service);
     if (!replicas.some(({ protocol, outdated }) => protocol.wanted && !outdated))
       return ['not-raft'];
-    if (act.kind === 'takeover') return ['not-running', [replicas[act.to]!.host]];
+    if (intervention.kind === 'takeover') return ['not-running', [replicas[intervention.to]!.host]];
     if (!replicas.some(({ up }) => up)) return ['not-running', hostsOf(replicas)];
-    if (act.kind === 'transfer' && !replicas.some(isLeader)) return ['no-leader'];
+    if (intervention.kind === 'transfer' && !replicas.some(isLeader)) return ['no-leader'];
   }
   if (
-    'host' in act &&
-    act.kind === 'pause' &&
-    kernel.replicas.some(({ host, up }) => host === act.host && !up)
+    'host' in intervention &&
+    intervention.kind === 'pause' &&
+    kernel.replicas.some(({ host, up }) => host === intervention.host && !up)
   )
-    return ['not-running', [act.host]];
-  return [REPAIRS.has(act.kind) ? 'nothing-to-undo' : 'already-so'];
+    return ['not-running', [intervention.host]];
+  return [REPAIRS.has(intervention.kind) ? 'nothing-to-undo' : 'already-so'];
 }
 
 /** The hosts without a replica, if the intervention can act on no others. */
-function emptyHosts(act: ResolvedIntervention, { replicas }: Kernel): readonly number[] {
+function emptyHosts(intervention: ResolvedIntervention, { replicas }: Kernel): readonly number[] {
   const isEmpty = (index: number): boolean => !replicas.some(({ host }) => host === index);
-  if ('host' in act) return [act.host].filter(isEmpty);
-  if (act.kind === 'set' && act.what === 'disk') return [act.index].filter(isEmpty);
-  if (!('pairs' in act) || !act.pairs.every((pair) => pair.some(isEmpty))) return [];
-  return [...new Set(act.pairs.flat())].filter(isEmpty);
+  if ('host' in intervention) return [intervention.host].filter(isEmpty);
+  if (intervention.kind === 'set' && intervention.what === 'disk')
+    return [intervention.index].filter(isEmpty);
+  if (!('pairs' in intervention) || !intervention.pairs.every((pair) => pair.some(isEmpty)))
+    return [];
+  return [...new Set(intervention.pairs.flat())].filter(isEmpty);
 }
 
 export interface MonitoredRun {
@@ -100,31 +102,33 @@ export class InterventionMonitor implements Observer {
       ),
       ...this.interventionsAwaitingMessage
         .filter(({ at }) => missed.has(at))
-        .map((act) => this.warning(act, ['no-message'])),
+        .map((intervention) => this.warning(intervention, ['no-message'])),
     ].sort((a, b) => a.at - b.at);
   }
 
-  intervening(act: ResolvedIntervention): void {
+  intervening(intervention: ResolvedIntervention): void {
     // Requests that are never sent have a report of their own (skipped.ts).
-    if (act.kind === 'invoke' || (act.kind === 'message' && act.isOwn)) return;
+    if (intervention.kind === 'invoke' || (intervention.kind === 'message' && intervention.isOwn))
+      return;
     const { kernel, modes } = this;
     this.reviewVoterChanges();
-    const empty = emptyHosts(act, kernel);
-    if (empty.length > 0) this.finalizedWarnings.push(this.warning(act, ['no-replica', empty]));
+    const empty = emptyHosts(intervention, kernel);
+    if (empty.length > 0)
+      this.finalizedWarnings.push(this.warning(intervention, ['no-replica', empty]));
     else if (
       changesSomething(
-        act,
+        intervention,
         kernel,
         kernel.clients as SimulatedClients,
         (service) => modes[service]!,
       )
     )
-      this.trackVoterChange(act);
-    else if (act.kind === 'message' && act.deed !== 'release')
-      this.interventionsAwaitingMessage.push(act);
+      this.trackVoterChange(intervention);
+    else if (intervention.kind === 'message' && intervention.action !== 'release')
+      this.interventionsAwaitingMessage.push(intervention);
     // A release also cancels a hold that still waits for its message.
-    else if (act.kind !== 'message' || !kernel.touched?.any)
-      this.finalizedWarnings.push(this.warning(act, whyIneffective(act, kernel)));
+    else if (intervention.kind !== 'message' || !kernel.touched?.any)
+      this.finalizedWarnings.push(this.warning(intervention, whyIneffective(intervention, kernel)));
   }
 
   noted(_now: Micros, slot: Slot, note: { readonly kind: string; readonly step?: string }): void {
@@ -143,17 +147,18 @@ export class InterventionMonitor implements Observer {
     this.pendingVoterChanges.delete(service);
   }
 
-  private trackVoterChange(act: ResolvedIntervention): void {
-    if (!('service' in act)) return;
-    const replaced = this.pendingVoterChanges.get(act.service);
+  private trackVoterChange(intervention: ResolvedIntervention): void {
+    if (!('service' in intervention)) return;
+    const replaced = this.pendingVoterChanges.get(intervention.service);
     const overdue = replaced && this.overdue(replaced);
     if (overdue) this.finalizedWarnings.push(overdue);
-    this.pendingVoterChanges.delete(act.service);
-    if (act.kind === 'switch') this.modes[act.service] = act.mode as Mode;
-    else if (act.kind !== 'takeover')
-      this.pendingVoterChanges.set(act.service, {
-        request: act,
-        previousVoters: votersOf(replicasOf(this.kernel, act.service)),
+    this.pendingVoterChanges.delete(intervention.service);
+    if (intervention.kind === 'switch')
+      this.modes[intervention.service] = intervention.mode as Mode;
+    else if (intervention.kind !== 'takeover')
+      this.pendingVoterChanges.set(intervention.service, {
+        request: intervention,
+        previousVoters: votersOf(replicasOf(this.kernel, intervention.service)),
       });
   }
 
@@ -179,12 +184,15 @@ export class InterventionMonitor implements Observer {
     return isOverdue ? this.warning(change.request, ['unfinished']) : null;
   }
 
-  private warning(act: ResolvedIntervention, [cause, hosts = []]: Diagnosis): InterventionWarning {
+  private warning(
+    intervention: ResolvedIntervention,
+    [cause, hosts = []]: Diagnosis,
+  ): InterventionWarning {
     const { scenario, timeline } = this.run;
-    const entry = timeline.indexOf(act);
+    const entry = timeline.indexOf(intervention);
     return {
-      kind: act.kind,
-      at: act.at,
+      kind: intervention.kind,
+      at: intervention.at,
       ...(entry >= 0 && { entry }),
       cause,
       hosts: hosts.map((host) => scenario.hosts[host]!.id),

@@ -21,7 +21,7 @@ interface Running {
 export const messagesInFlight = (running: Running): readonly InFlightMessage[] =>
   running
     .flights(0)
-    .filter(({ fate: status, sentAt }) => status !== 'died' && sentAt <= running.now)
+    .filter(({ status, sentAt }) => status !== 'died' && sentAt <= running.now)
     .map((flight) => {
       const { id, from, to, messageClass, serves } = flight;
       return { id, from, to, messageClass, serves, relayed: isRelayed(flight, running.replicas) };

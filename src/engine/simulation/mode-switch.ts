@@ -53,7 +53,7 @@ export const modeSwitch: ModeSwitch = (parts, service, scenario, draw, at) => {
     if (before === service.protocol) return entering.again && withPolicy(entering.again);
     const previousSetup = protocolSetup(service, scenario, { protocol: before, draw, kindOf });
     const versions = protocolNamed(parts, before).leave(was, previousSetup);
-    const moving = { replica: was.id, copies: now.hosts.length, since: at, to };
+    const moving = { replica: was.id, replicaCount: now.hosts.length, since: at, to };
     return withPolicy(entering.from(was.id, migrateVersions(versions, now, moving)));
   };
 };

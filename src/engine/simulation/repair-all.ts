@@ -35,7 +35,7 @@ export function repairInterventions(
   if (blocked.length > 0) repairs.push({ kind: 'unblock', pairs: pairs(blocked) });
   if (held.length > 0) repairs.push({ kind: 'release', pairs: pairs(held) });
   for (const message of Object.values(faults.messages?.held ?? {}))
-    repairs.push({ kind: 'message', deed: 'release', message });
+    repairs.push({ kind: 'message', action: 'release', message });
   for (const [host, { paused, clockOffset, diskExtra }] of Object.entries(faults.hosts)) {
     const usual = scenario.hosts.find(({ id }) => id === host)?.clockOffset ?? 0;
     if (paused) repairs.push({ kind: 'resume', host });

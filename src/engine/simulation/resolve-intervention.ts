@@ -55,66 +55,88 @@ function serviceWith({ services }: Scenario, id: string, named: readonly string[
 
 function resolve(
   scenario: Scenario,
-  act: Intervention,
+  intervention: Intervention,
   switching: Switching,
 ): ResolvedIntervention {
-  const { at } = act;
+  const { at } = intervention;
   const fibre = (id: string): number => position(scenario.fibres, id);
   const host = (id: string): number => position(scenario.hosts, id);
-  switch (act.kind) {
+  switch (intervention.kind) {
     case 'cut': {
-      const fibres = act.fibres.map(fibre);
-      return { kind: 'cut', at, fibres, ...(act.where && { where: act.where }) };
+      const fibres = intervention.fibres.map(fibre);
+      return { kind: 'cut', at, fibres, ...(intervention.where && { where: intervention.where }) };
     }
     case 'heal':
-      return { kind: 'heal', at, fibres: act.fibres.map(fibre) };
+      return { kind: 'heal', at, fibres: intervention.fibres.map(fibre) };
     case 'crash': {
-      const { losesMessages } = act;
-      return { kind: 'crash', at, host: host(act.host), ...(losesMessages && { losesMessages }) };
+      const { losesMessages } = intervention;
+      return {
+        kind: 'crash',
+        at,
+        host: host(intervention.host),
+        ...(losesMessages && { losesMessages }),
+      };
     }
     case 'restart':
     case 'pause':
     case 'resume':
-      return { kind: act.kind, at, host: host(act.host) };
+      return { kind: intervention.kind, at, host: host(intervention.host) };
     case 'invoke':
-      return { kind: 'invoke', at, client: position(scenario.clients, act.client), act: act.act };
+      return {
+        kind: 'invoke',
+        at,
+        client: position(scenario.clients, intervention.client),
+        request: intervention.request,
+      };
     case 'block':
     case 'unblock':
     case 'hold':
     case 'release': {
-      const pairs = act.pairs.map(([from, to]): HostPair => [host(from), host(to)]);
-      return { kind: act.kind, at, pairs };
+      const pairs = intervention.pairs.map(([from, to]): HostPair => [host(from), host(to)]);
+      return { kind: intervention.kind, at, pairs };
     }
     case 'skew':
-      return { kind: 'skew', at, host: host(act.host), offset: act.offset };
+      return { kind: 'skew', at, host: host(intervention.host), offset: intervention.offset };
     case 'set':
-      return resolveSet(scenario, act);
+      return resolveSet(scenario, intervention);
     case 'storm':
-      return { kind: 'storm', at, fibres: act.fibres.map(fibre), duration: act.duration };
+      return {
+        kind: 'storm',
+        at,
+        fibres: intervention.fibres.map(fibre),
+        duration: intervention.duration,
+      };
     case 'move':
-      return resolveMove(scenario, act);
+      return resolveMove(scenario, intervention);
     case 'message':
-      return resolveMessage(scenario, act);
+      return resolveMessage(scenario, intervention);
     case 'answer': {
-      const client = position(scenario.clients, act.client);
-      return { kind: 'answer', at, client, tells: act.tells ?? null };
+      const client = position(scenario.clients, intervention.client);
+      return { kind: 'answer', at, client, replyValue: intervention.replyValue ?? null };
     }
     case 'takeover':
     case 'transfer': {
-      const voters = [act.host, ...(act.hosts ?? [])];
-      const { service, all } = serviceWith(scenario, act.service, voters);
-      const members = act.hosts ? replicasOn(all, voters) : null;
-      const delay = (act.kind === 'takeover' && act.delay) || 0;
-      return { kind: act.kind, at, service, to: all.indexOf(act.host), members, delay };
+      const voters = [intervention.host, ...(intervention.hosts ?? [])];
+      const { service, all } = serviceWith(scenario, intervention.service, voters);
+      const members = intervention.hosts ? replicasOn(all, voters) : null;
+      const delay = (intervention.kind === 'takeover' && intervention.delay) || 0;
+      return {
+        kind: intervention.kind,
+        at,
+        service,
+        to: all.indexOf(intervention.host),
+        members,
+        delay,
+      };
     }
     case 'members': {
-      const { service, all } = serviceWith(scenario, act.service, act.hosts);
-      return { kind: 'members', at, service, members: replicasOn(all, act.hosts) };
+      const { service, all } = serviceWith(scenario, intervention.service, intervention.hosts);
+      return { kind: 'members', at, service, members: replicasOn(all, intervention.hosts) };
     }
     case 'switch': {
-      const { service } = serviceWith(scenario, act.service);
-      const next = switching(act.service, act.mode, at);
-      return { kind: 'switch', at, service, mode: act.mode, ...next };
+      const { service } = serviceWith(scenario, intervention.service);
+      const next = switching(intervention.service, intervention.mode, at);
+      return { kind: 'switch', at, service, mode: intervention.mode, ...next };
     }
   }
 }
@@ -133,13 +155,13 @@ function resolveSet(
 
 function resolveMessage(
   { hosts, clients }: Scenario,
-  { at, deed: action, message, duration = Infinity }: Extract<Intervention, { kind: 'message' }>,
+  { at, action, message, duration = Infinity }: Extract<Intervention, { kind: 'message' }>,
 ): ResolvedIntervention {
   const { class: messageClass, between, relayed = false, serves, nth = 0 } = message;
   return {
     kind: 'message',
     at,
-    deed: action,
+    action,
     messageClass,
     hosts: between ? [position(hosts, between[0]), position(hosts, between[1])] : null,
     relayed,

@@ -49,7 +49,8 @@ function mergingIn(
       ),
     );
   const apart = keysWhere(
-    ({ join, told: recordedOutcome }) => join !== undefined || recordedOutcome !== undefined,
+    ({ join, storedResult: recordedOutcome }) =>
+      join !== undefined || recordedOutcome !== undefined,
   );
   if (apart.size === 0) return { merges: null };
   return {
@@ -106,7 +107,7 @@ function networkOf(
   siteIndex: (id: string) => number,
   services: readonly ServiceSpec[],
 ): NetworkSpec {
-  const { sites, detectionDelay, remoteExtra } = scenario;
+  const { sites, detectionDelay, crossRegionDelay } = scenario;
   const regionOf = (site: string): string => sites[siteIndex(site)]!.region ?? '';
   const fibres = scenario.fibres.map(
     ({ a, b, latency, reverse, classes, loss, duplication, capacity }) => ({
@@ -118,7 +119,8 @@ function networkOf(
       ...(classes && { classes }),
       ...(duplication !== undefined && { duplication }),
       ...(capacity !== undefined && { capacity }),
-      ...(remoteExtra !== undefined && regionOf(a) !== regionOf(b) && { remote: remoteExtra }),
+      ...(crossRegionDelay !== undefined &&
+        regionOf(a) !== regionOf(b) && { remote: crossRegionDelay }),
     }),
   );
   const paths = (scenario.paths ?? []).map((path) => ({

@@ -13,7 +13,7 @@ export function valueRulesOf(
     const kindOf = parts.kindsOf(settings);
     for (const [key, initial] of Object.entries(balances)) {
       const kind = kindOf(key);
-      if (kind.join || kind.told || kind.initial(initial).is !== undefined) continue;
+      if (kind.join || kind.storedResult || kind.initial(initial).is !== undefined) continue;
       const change: ValueRules['change'] = (seen, asked) =>
         kind.change(seen, asked, { replica: 0 });
       rules.set(id, key, { initial, change });

@@ -83,10 +83,10 @@ export function phoneRequestOf(
       kind: 'invoke',
       at,
       client,
-      act: { kind: 'change', key, change },
+      request: { kind: 'change', key, change },
     }))
     .find((one) => refusedBy(scenario, one) === null);
-  return write ?? { kind: 'invoke', at, client, act: { kind: 'check', key } };
+  return write ?? { kind: 'invoke', at, client, request: { kind: 'check', key } };
 }
 
 /** The earliest time for generated faults: 1 s before the first client workload starts, rounded down to a second. */

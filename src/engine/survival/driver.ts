@@ -131,7 +131,7 @@ export class ProbeDriver {
       const client = probe.client.id;
       const last = this.lastWriteOf(probe);
       if (last?.outcome === null) return [];
-      const request = { kind: 'invoke', at, client, act: probe.write } as const;
+      const request = { kind: 'invoke', at, client, request: probe.write } as const;
       if (last ? wentThrough(last) : !probe.isStandIn) return [request];
       const usable = this.usableBy(probe);
       const [host] = usable;
@@ -145,7 +145,7 @@ export class ProbeDriver {
       if (last?.invokedAt !== at) continue;
       const serves = { client: probe.client.id, operation: ordinalOf(last.id) };
       const message = { class: 'request', serves } as const;
-      this.apply([{ kind: 'message', at: this.simulation.now + 1, deed: 'drop', message }]);
+      this.apply([{ kind: 'message', at: this.simulation.now + 1, action: 'drop', message }]);
     }
   }
 }

@@ -95,7 +95,7 @@ function skippedIn(simulation: Simulation): OperationRecord[] {
   const confirmed = confirmedIn(simulation);
   return clients.flatMap(({ service, key }, index) => {
     const kind = key !== undefined && kindsOf(services[service]!)(key);
-    if (!kind || kind.join || kind.calls || kind.told) return [];
+    if (!kind || kind.join || kind.calls || kind.storedResult) return [];
     const own = confirmed.filter(({ client }) => client === index);
     return own.flatMap(({ seen }, nth) => {
       const base = own.findIndex(({ id }) => id === seen?.id);

@@ -171,10 +171,10 @@ export function withProbes(given: Run): {
         const id = `probe-${probes.length + 1}`;
         const client = { ...origin.client, id, key, access: NO_DELAY, stationary: true };
         const request = phoneRequestOf({ ...draft, clients: [client] }, client, 1, true);
-        if (request.kind !== 'invoke' || request.act.kind !== 'change') continue;
-        const change = adds ? ({ kind: 'add', amount: 1 } as const) : request.act.change;
+        if (request.kind !== 'invoke' || request.request.kind !== 'change') continue;
+        const change = adds ? ({ kind: 'add', amount: 1 } as const) : request.request.change;
         if (change.kind === 'pay' && key !== model) initial[key] = BALANCE;
-        const write = { ...request.act, change };
+        const write = { ...request.request, change };
         probes.push({
           ...origin,
           client,

@@ -43,7 +43,7 @@ export function trySeedAsserted(
   const { assertion } = outcome;
   // Drawing the faults may itself simulate the run, and would break the invariant again.
   const run = withAssertions(false, () => drawRun(seed, profile));
-  return { seed, promise: assertion.invariant, kind: 'safety', run, assertion };
+  return { seed, property: assertion.invariant, kind: 'safety', run, assertion };
 }
 
 /** Removes faults for as long as the run still breaks the same invariant, and no later than before. */

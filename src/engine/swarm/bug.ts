@@ -9,7 +9,7 @@ export interface Bug {
   readonly name: RaftBug | LedgerBug | DynamoBug | TendermintBug;
   readonly protocol: string;
   /** Name of a property that the bug violates; it may violate others too. */
-  readonly promise: string;
+  readonly property: string;
   /** The CRDT data type that a run must use for this bug to appear, if there is one. */
   readonly kind?: KeySettings['kind'];
   /** Constraints on the random runs that look for this bug. They never fix the seed or the fault schedule. */

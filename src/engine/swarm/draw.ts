@@ -201,7 +201,7 @@ function drawDynamo(dice: SeededRandom, hosts: number): DynamoScenarioSettings {
     n: dice.between(Math.min(2, hosts), hosts),
     hintedHandoff: dice.chance(80),
     antiEntropyInterval: dice.oneOf([0, SECOND / 4, SECOND]),
-    stamp: dice.oneOf(['coordinator', 'coordinator', 'client']),
+    timestampSource: dice.oneOf(['coordinator', 'coordinator', 'client']),
   };
 }
 
@@ -249,7 +249,7 @@ function merged(scenario: Scenario, dice: SeededRandom): Scenario {
     const { blind: _, removeShare: __, ...pays } = workload!;
     return { ...client, workload: { ...pays, keys: ['red'], change: dice.oneOf(['pay', 'add']) } };
   });
-  const acts = drawCrdtEdits(
+  const interventions = drawCrdtEdits(
     dice,
     clients.map(({ id }) => id),
     REPAIRED_AT,
@@ -258,7 +258,7 @@ function merged(scenario: Scenario, dice: SeededRandom): Scenario {
     ...scenario,
     services: { main: { ...main!, initial: { red: BALANCE, green: 0, blue: 0 }, keys } },
     clients,
-    timeline: [...scenario.timeline, ...acts].toSorted((a, b) => a.at - b.at),
+    timeline: [...scenario.timeline, ...interventions].toSorted((a, b) => a.at - b.at),
   };
 }
 

@@ -175,7 +175,7 @@ export function drawMessageFaults(
     const message: MessageName = { ...dice.oneOf(candidates), serves };
     const action = dice.oneOf(['double', 'double', 'hold', 'drop'] as const);
     const duration = dice.between(1, 3000) * MS;
-    return { kind: 'message', at, deed: action, message, ...(action === 'hold' && { duration }) };
+    return { kind: 'message', at, action, message, ...(action === 'hold' && { duration }) };
   });
 }
 
@@ -187,24 +187,24 @@ export function drawCrdtEdits(
   clients: readonly string[],
   until: number,
 ): Intervention[] {
-  const acts: Intervention[] = [];
+  const interventions: Intervention[] = [];
   for (let at = 1000 * MS; at < until; at += dice.between(1, 1000) * MS) {
     const item = dice.oneOf(ITEMS);
     const place = dice.integerBelow(20);
     const [key, name, fields] = dice.oneOf([
       ['green', 'add', { item }],
       // The suffix makes this item unique, so none of the random `remove` operations can delete it.
-      ['green', 'add', { item: `${item} ${acts.length}` }],
+      ['green', 'add', { item: `${item} ${interventions.length}` }],
       ['green', 'remove', { item }],
       ['blue', 'write', { text: item }],
       ['blue', 'insert', { at: place, text: item.slice(0, 2) }],
       ['blue', 'remove', { at: place, count: 1 }],
     ] as const);
     const change = { kind: 'act', name, fields } as const;
-    const act = { kind: 'change', key, change } as const;
-    acts.push({ kind: 'invoke', at, client: dice.oneOf(clients), act });
+    const request = { kind: 'change', key, change } as const;
+    interventions.push({ kind: 'invoke', at, client: dice.oneOf(clients), request });
   }
-  return acts;
+  return interventions;
 }
 
 /** Repairs every fault except clock skew. The system must recover even with skewed clocks. */

@@ -46,7 +46,7 @@ export function withNemesis(
       simulation.runUntil(Math.min(simulation.nextAt(), until));
     const at = simulation.now + 1;
     if (at >= end) break;
-    for (const act of partition(dice, hosts, at)) simulation.replay(act);
+    for (const intervention of partition(dice, hosts, at)) simulation.replay(intervention);
   }
   return [...run.scenario.timeline, ...simulation.run.interventions].sort((a, b) => a.at - b.at);
 }

@@ -1,4 +1,4 @@
-/** Properties checked on random runs. `given` says whether a property applies, and `kept` whether it holds. */
+/** Properties checked on random runs. `given` says whether a property applies, and `holds` whether it holds. */
 import type { ResolvedService } from '../scenario/presets.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { Intervention, Scenario } from '../scenario/types.ts';
@@ -24,7 +24,7 @@ export interface SwarmProperty {
   /** Safety must hold throughout; liveness must hold once all faults are repaired. */
   readonly kind: 'safety' | 'liveness';
   readonly given: (conditions: SwarmConditions) => boolean;
-  readonly kept: (seen: SwarmObservation, conditions: SwarmConditions) => boolean;
+  readonly holds: (seen: SwarmObservation, conditions: SwarmConditions) => boolean;
   /** Set if the property applies to runs with CRDTs instead of registers. */
   readonly merging?: true;
   /** Set if the property is for payments that span several services. */

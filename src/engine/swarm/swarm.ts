@@ -16,7 +16,7 @@ import { shrinkList } from './shrink.ts';
 
 export interface SwarmFailure {
   readonly seed: number;
-  readonly promise: string;
+  readonly property: string;
   readonly kind: SwarmProperty['kind'];
   readonly run: SwarmRun;
 }
@@ -31,7 +31,7 @@ export function firstViolatedProperty(
   seen.simulation.runUntil(until ?? run.scenario.duration);
   const { properties, conditions } = applicableProperties(run.scenario);
   const asked = properties.filter(({ name }) => only === undefined || name === only);
-  return asked.find((property) => !property.kept(seen, conditions)) ?? null;
+  return asked.find((property) => !property.holds(seen, conditions)) ?? null;
 }
 
 function observeRun(run: SwarmRun): SwarmObservation {
@@ -59,14 +59,14 @@ export interface SwarmViolation {
 }
 
 /** Finds when the property was first violated, to within 20 ms. For liveness, that is the recovery deadline. */
-export function locateViolation({ run, promise: property, kind }: SwarmFailure): SwarmViolation {
+export function locateViolation({ run, property, kind }: SwarmFailure): SwarmViolation {
   const { properties, conditions } = applicableProperties(run.scenario);
   const asked = properties.find(({ name }) => name === property);
   if (kind === 'liveness' || !asked) return { at: RECOVERED_AT, evidence: null };
   const seen = observeRun(run);
   let at = 0;
   do seen.simulation.runUntil((at += STEP));
-  while (at < run.scenario.duration && asked.kept(seen, conditions));
+  while (at < run.scenario.duration && asked.holds(seen, conditions));
   return { at, evidence: evidenceOf(seen, property) };
 }
 
@@ -74,7 +74,7 @@ export function locateViolation({ run, promise: property, kind }: SwarmFailure):
 export function trySeed(seed: number, profile: Profile, only?: string): SwarmFailure | null {
   const run = drawRun(seed, profile);
   const broken = firstViolatedProperty(run, only);
-  return broken && { seed, promise: broken.name, kind: broken.kind, run };
+  return broken && { seed, property: broken.name, kind: broken.kind, run };
 }
 
 const TRIES = 200;
@@ -84,7 +84,7 @@ const TRIES = 200;
  * no later than before.
  */
 export function shrinkFailure(failure: SwarmFailure, most = TRIES): SwarmRun {
-  const { promise: property, run, kind } = failure;
+  const { property, run, kind } = failure;
   const { at: brokenAt } = locateViolation(failure);
   const until = kind === 'liveness' ? run.scenario.duration : brokenAt;
   const stillFails = (fewer: SwarmRun): boolean =>

@@ -51,7 +51,7 @@ export function borrowedSystem(
   const hasStory =
     scenario.name === name && Object.keys(strategies).every((id) => scenario.strategies?.[id]);
   const {
-    tries: _,
+    demos: _,
     endings: __,
     prediction: ___,
     predictions: _asked,

@@ -29,7 +29,7 @@ export const defaultColumns = (system: SystemRecord, view?: View): readonly Scor
 
 /** The chapters that have demos. A system that lists none gets one for each scoreboard that its demos use. */
 export function chaptersOf(system: SystemRecord): ChapterWithDemos[] {
-  const { chapters = [], tries = [], views = [] } = system;
+  const { chapters = [], demos: tries = [], views = [] } = system;
   if (chapters.length > 0)
     return chapters
       .map((chapter) => ({
@@ -62,7 +62,7 @@ export function predictionAnsweredBy(
   const id = prediction?.demo ?? chaptersOf(system)[0]?.demos[0]?.id;
   if (prediction && id === demo.id) return { ...prediction, ask: 'prediction' };
   const own = predictions.find((one) => one.demo === demo.id);
-  return own && { ...own, ask: `try.${demo.id}.prediction` };
+  return own && { ...own, ask: `demo.${demo.id}.prediction` };
 }
 
 /** The demos on the way to the summary, in order. There is always one, if the system has any. */

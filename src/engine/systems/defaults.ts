@@ -64,6 +64,6 @@ export const withSystemDefaults = (system: UnknownFields): UnknownFields =>
       readings: fillEach(system['readings'], (reading) =>
         filled(reading, { unit: unitOf(reading) }),
       ),
-      tries: fillEach(system['tries'], (one) => filled(one, { from: '2 s' })),
+      demos: fillEach(system['demos'], (one) => filled(one, { from: '2 s' })),
     },
   );

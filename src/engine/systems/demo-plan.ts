@@ -80,7 +80,7 @@ class DemoPlanner {
 
   plan(): DemoPlan {
     const { system, demo, text } = this.input;
-    const lead = `try.${demo.id}.see`;
+    const lead = `demo.${demo.id}.see`;
     if (Object.hasOwn(text, lead)) this.due.push({ key: lead, notBefore: this.now });
     const missed = demo.steps.findIndex((step) => !this.fire(step));
     const isTimed = demo.steps.every(({ when, wait }) => (when ?? wait) === undefined);
@@ -105,10 +105,10 @@ class DemoPlanner {
       const names = [
         ...this.columns,
         ...this.endingReadings,
-        ...this.quotedBy(`try.${demo.id}.see`),
-        ...demo.steps.flatMap(({ when = [], say = '' }) => [
+        ...this.quotedBy(`demo.${demo.id}.see`),
+        ...demo.steps.flatMap(({ when = [], caption = '' }) => [
           ...readingsIn(when),
-          ...this.quotedBy(say),
+          ...this.quotedBy(caption),
         ]),
       ];
       this.current = simulationFor(this.setup, Object.values(pickReadings(system.readings, names)));
@@ -124,7 +124,7 @@ class DemoPlanner {
     const { options = [] } = predictionAnsweredBy(system, demo) ?? {};
     return [
       ...readingsForEndings(fallback, demo, text),
-      ...this.quotedBy(`try.${demo.id}.rule`),
+      ...this.quotedBy(`demo.${demo.id}.rule`),
       ...this.quotedBy('answer'),
       ...readingsIn(options.flatMap((option) => option.if)),
     ];
@@ -136,16 +136,16 @@ class DemoPlanner {
   }
 
   /** Returns false if the step's conditions never hold. */
-  private fire({ after = 0, wait = 0, when, action, say, pause }: DemoStep): boolean {
+  private fire({ after = 0, wait = 0, when, action, caption, pause }: DemoStep): boolean {
     this.advance(Math.max(this.now + wait, this.input.demo.from + after));
     if (when && !this.waitFor(when)) return false;
     if (action) this.perform(action);
-    if (say !== undefined || pause) {
+    if (caption !== undefined || pause) {
       const key =
-        say ??
+        caption ??
         this.due.at(-1)?.key ??
         this.moments.at(-1)?.textKeys[0] ??
-        `try.${this.input.demo.id}`;
+        `demo.${this.input.demo.id}`;
       const request = action?.kind === 'invoke' && { client: action.client };
       const latest = this.current?.run.interventions.at(-1)?.at ?? 0;
       this.due.push({ key, notBefore: Math.max(this.now, latest), ...request });

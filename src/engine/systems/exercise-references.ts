@@ -12,11 +12,11 @@ export function* exerciseProblems(
   resolver: SetupResolver,
   variants: readonly string[],
 ): Found {
-  const { exercise, tries = [], readings } = system;
+  const { exercise, demos = [], readings } = system;
   if (!exercise) return;
   const { options, price, timeline = [] } = exercise;
   const strategies = Object.keys(system.scenario.strategies ?? {});
-  yield tries.length === 0 && fieldConflict('exercise', 'together', 'tries');
+  yield demos.length === 0 && fieldConflict('exercise', 'together', 'demos');
   yield among('reading', price, Object.keys(readings), 'exercise.price');
   yield* unique(idsOf(options), (i) => `exercise.options.${i}.id`);
   for (const [i, one] of timeline.entries())

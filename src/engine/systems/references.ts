@@ -138,7 +138,7 @@ class ReferenceChecker {
     const keys = Object.values(this.system.text ?? {}).flatMap((text) => Object.keys(text));
     if (key === undefined || keys.includes(key)) return null;
     const alike = keys.filter((one) => one.split('.')[0] === key.split('.')[0]);
-    return among('text', key, [...new Set(alike.length > 0 ? alike : keys)], `${path}.say`);
+    return among('text', key, [...new Set(alike.length > 0 ? alike : keys)], `${path}.caption`);
   }
 
   private *checkControls(controls: Controls, path = ''): Found {
@@ -166,32 +166,32 @@ class ReferenceChecker {
     for (const [i, ending] of (endings ?? []).entries()) {
       for (const [j, one] of (ending.if ?? []).entries())
         yield this.checkCondition(one, `${path}.${i}.if.${j}`);
-      yield this.checkTextKey(ending.say, `${path}.${i}`);
+      yield this.checkTextKey(ending.caption, `${path}.${i}`);
     }
   }
 
   private *checkFurther(): Found {
-    const { further, chapters = [], tries = [] } = this.system;
+    const { further, chapters = [], demos = [] } = this.system;
     for (const [i, id] of (further?.chapters ?? []).entries())
       yield among('chapter', id, idsOf(chapters), `further.chapters.${i}`);
     for (const [i, id] of (further?.demos ?? []).entries())
-      yield among('demo', id, idsOf(tries), `further.demos.${i}`);
+      yield among('demo', id, idsOf(demos), `further.demos.${i}`);
   }
 
   private *checkPrediction(): Found {
-    const { prediction, predictions = [], tries = [] } = this.system;
+    const { prediction, predictions = [], demos = [] } = this.system;
     yield* unique(
       predictions.map(({ demo }) => demo),
       (i) => `predictions.${i}.demo`,
     );
     for (const [i, { demo, options }] of predictions.entries()) {
-      yield among('demo', demo, idsOf(tries), `predictions.${i}.demo`);
+      yield among('demo', demo, idsOf(demos), `predictions.${i}.demo`);
       yield* this.checkEndings(options, `predictions.${i}.options`);
     }
     if (!prediction) return;
-    yield tries.length === 0
-      ? fieldConflict('prediction', 'together', 'tries')
-      : among('demo', prediction.demo, idsOf(tries), 'prediction.demo');
+    yield demos.length === 0
+      ? fieldConflict('prediction', 'together', 'demos')
+      : among('demo', prediction.demo, idsOf(demos), 'prediction.demo');
     yield* this.checkEndings(prediction.options, 'prediction.options');
   }
 
@@ -208,23 +208,23 @@ class ReferenceChecker {
   }
 
   private *checkDemos(): Found {
-    const { tries = [], chapters = [] } = this.system;
+    const { demos = [], chapters = [] } = this.system;
     yield* unique(idsOf(chapters), (i) => `chapters.${i}.id`);
     for (const [i, { columns }] of chapters.entries())
       yield* this.checkColumns(columns, `chapters.${i}.columns`);
-    yield* unique(idsOf(tries), (i) => `tries.${i}.id`);
-    for (const [i, demo] of tries.entries()) {
+    yield* unique(idsOf(demos), (i) => `demos.${i}.id`);
+    for (const [i, demo] of demos.entries()) {
       const { view, host, chapter, variant, endings } = demo;
-      yield view && this.checkView(view, `tries.${i}.view`);
-      yield among('host', host, idsOf(this.scenarios[0]!.hosts), `tries.${i}.host`);
-      yield* this.checkMap(demo, `tries.${i}.`);
-      yield among('chapter', chapter, idsOf(chapters), `tries.${i}.chapter`);
+      yield view && this.checkView(view, `demos.${i}.view`);
+      yield among('host', host, idsOf(this.scenarios[0]!.hosts), `demos.${i}.host`);
+      yield* this.checkMap(demo, `demos.${i}.`);
+      yield among('chapter', chapter, idsOf(chapters), `demos.${i}.chapter`);
       const problem =
-        among('variant', variant, this.playableVariants, `tries.${i}.variant`) ||
-        this.checkSetup(demo, `tries.${i}`);
+        among('variant', variant, this.playableVariants, `demos.${i}.variant`) ||
+        this.checkSetup(demo, `demos.${i}`);
       yield problem;
-      if (!problem && !this.unsound.has(variant)) yield* this.checkSteps(demo, `tries.${i}.steps`);
-      yield* this.checkEndings(endings, `tries.${i}.endings`);
+      if (!problem && !this.unsound.has(variant)) yield* this.checkSteps(demo, `demos.${i}.steps`);
+      yield* this.checkEndings(endings, `demos.${i}.endings`);
     }
   }
 
@@ -233,13 +233,13 @@ class ReferenceChecker {
     const scenario = this.resolve(demo);
     if (!scenario.ok) return;
     const state = { run: runOf(this.system, demo, 1), scenario: scenario.value, variant };
-    for (const [i, { after = Infinity, when = [], action, say }] of steps.entries()) {
+    for (const [i, { after = Infinity, when = [], action, caption }] of steps.entries()) {
       const step = `${path}.${i}`;
       if (after < (steps[i - 1]?.after ?? 0))
         yield fieldConflict(`${step}.after`, 'below', `${path}.${i - 1}.after`);
       for (const [j, one] of when.entries()) yield this.checkCondition(one, `${step}.when.${j}`);
       yield action && this.checkAction(action, state, `${step}.action`);
-      yield this.checkTextKey(say, step);
+      yield this.checkTextKey(caption, step);
     }
   }
 

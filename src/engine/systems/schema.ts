@@ -45,7 +45,7 @@ const MOST = {
   claims: 128,
   chapters: 8,
   columns: 4,
-  tries: 16,
+  demos: 16,
   steps: 64,
   endings: 32,
   conditions: 8,
@@ -126,7 +126,7 @@ const endings = optional(
   listSchema(
     fieldsOf<Ending>({
       if: optional(listSchema(condition, MOST.conditions)),
-      say: textKey,
+      caption: textKey,
       continues: yes,
     }),
     MOST.endings,
@@ -135,7 +135,7 @@ const endings = optional(
 
 const option = fieldsOf<Prediction['options'][number]>({
   if: listSchema(condition, MOST.conditions, 1),
-  say: textKey,
+  caption: textKey,
 });
 const prediction = fieldsOf<Prediction>({
   demo: optional(word),
@@ -169,7 +169,7 @@ const step = fieldsOf<DemoStep>({
   wait: optional(played),
   when: optional(listSchema(condition, MOST.conditions, 1)),
   action: optional(action),
-  say: optional(textKey),
+  caption: optional(textKey),
   pause: yes,
 });
 const mapIds = optional(listSchema(id, LIMITS.hosts));
@@ -263,27 +263,27 @@ export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
   mechanism: optional(mechanismSchema),
   boards: mapIds,
   omit: mapIds,
-  tries: optional(listSchema(demoSchema, MOST.tries)),
+  demos: optional(listSchema(demoSchema, MOST.demos)),
   endings,
   prediction: optional(prediction),
   predictions: optional(
     listSchema(
       fieldsOf<Required<Prediction>>({ demo: word, options: listSchema(option, MOST.options, 2) }),
-      MOST.tries,
+      MOST.demos,
     ),
   ),
   exercise: optional(exercise),
   further: optional(
     fieldsOf<Required<SystemRecord>['further']>({
-      chapters: optional(listSchema(word, MOST.tries)),
-      demos: optional(listSchema(word, MOST.tries)),
+      chapters: optional(listSchema(word, MOST.demos)),
+      demos: optional(listSchema(word, MOST.demos)),
     }),
   ),
   nextSystem: optional(word),
   readings: optional(named(namedReading, MOST.readings), {}),
   variants: optional(named(variant, MOST.variants), {}),
   grid: optional(grid),
-  teaches: optional(v.picklist(TOPICS)),
+  topic: optional(v.picklist(TOPICS)),
   preview: optional(fieldsOf<Setup>(setup)),
   claims: optional(listSchema(claim, MOST.claims), []),
   text: optional(

@@ -31,15 +31,15 @@ export interface DemoStep {
   /** What this demo step does. Absent if the step only narrates an event that the scenario itself schedules. */
   readonly action?: Action;
   /** The key of the caption that is shown once this step has had its effect. */
-  readonly say?: string;
+  readonly caption?: string;
   /** Stops here as at a captioned step, under the previous caption. Presenter view waits for a press. */
   readonly pause?: true;
 }
 
-/** A sentence of a run's closing summary, shown if all the conditions hold. `say` is its text key. */
+/** A sentence of a run's closing summary, shown if all the conditions hold. `caption` is its text key. */
 export interface Ending {
   readonly if?: readonly Condition[];
-  readonly say: string;
+  readonly caption: string;
   /** If set, the summary continues after this sentence with the next `Ending` whose conditions hold. */
   readonly continues?: true;
 }
@@ -80,8 +80,8 @@ export interface Chapter {
 export interface Prediction {
   /** The demo whose run answers it. Default: the first. */
   readonly demo?: string;
-  /** An option is right if its conditions hold at the end of that demo. `say` is its text key. */
-  readonly options: readonly { readonly if: readonly Condition[]; readonly say: string }[];
+  /** An option is right if its conditions hold at the end of that demo. `caption` is its text key. */
+  readonly options: readonly { readonly if: readonly Condition[]; readonly caption: string }[];
 }
 
 /** A value of an exercise's control. Its label is the text `exercise.option.ID`. */
@@ -105,7 +105,7 @@ export interface Exercise {
 export interface SystemStory {
   readonly exercise?: Exercise;
   readonly prediction?: Prediction;
-  /** Questions that are each asked just before their own demo, in the words of the text `try.DEMO.prediction`. */
+  /** Questions that are each asked just before their own demo, in the words of the text `demo.DEMO.prediction`. */
   readonly predictions?: readonly Required<Prediction>[];
   /** The ids of the chapters and demos that the story leaves out, and its summary offers. */
   readonly further?: { readonly chapters?: readonly string[]; readonly demos?: readonly string[] };
@@ -118,26 +118,29 @@ export interface SystemStory {
   readonly omit?: readonly string[];
   /** Shows a fictional clock that starts at midnight and advances one hour per `hour` of simulated time. */
   readonly clock?: { readonly hour: Micros };
-  readonly tries?: readonly Demo[];
+  readonly demos?: readonly Demo[];
   /** Closing sentences. The first whose conditions match is shown as the run's summary. */
   readonly endings?: readonly Ending[];
 }
 
 /** A captioned step that fires once all the conditions hold. */
-export const on = (say: string, ...when: Condition[]): DemoStep => ({ when, say });
+export const on = (caption: string, ...when: Condition[]): DemoStep => ({ when, caption });
 
 /** The options are worded by the texts `prediction.1`, `prediction.2` and so on. */
 export const predict = (demo: string, ...options: Condition[][]): Prediction => ({
   demo,
-  options: options.map((conditions, index) => ({ if: conditions, say: `prediction.${index + 1}` })),
+  options: options.map((conditions, index) => ({
+    if: conditions,
+    caption: `prediction.${index + 1}`,
+  })),
 });
 
-/** The options are worded by the texts `try.DEMO.prediction.1` and so on. */
+/** The options are worded by the texts `demo.DEMO.prediction.1` and so on. */
 export const askBefore = (demo: string, ...options: Condition[][]): Required<Prediction> => ({
   demo,
   options: predict(demo, ...options).options.map((one) => ({
     ...one,
-    say: `try.${demo}.${one.say}`,
+    caption: `demo.${demo}.${one.caption}`,
   })),
 });
 
@@ -160,7 +163,7 @@ export function endingOf(
     .map((endings = []) => endings.filter((ending) => allMet(ending.if ?? [], values)))
     .find((endings) => endings.length > 0);
   const last = holding?.findIndex(({ continues }) => !continues) ?? -1;
-  return holding?.slice(0, last < 0 ? undefined : last + 1).map(({ say }) => say) ?? [];
+  return holding?.slice(0, last < 0 ? undefined : last + 1).map(({ caption }) => caption) ?? [];
 }
 
 /** The index of the one option that `values` bear out, or null if none or several do. */
@@ -179,5 +182,5 @@ export const readingsForEndings = (
 ): string[] =>
   [...(demo?.endings ?? []), ...(story.endings ?? [])].flatMap((ending) => [
     ...readingsOfConditions(ending.if ?? []),
-    ...readingsInTemplate(text[ending.say] ?? ''),
+    ...readingsInTemplate(text[ending.caption] ?? ''),
   ]);

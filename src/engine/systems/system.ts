@@ -94,7 +94,7 @@ export type Topic = (typeof TOPICS)[number];
 /** A system, as plain JSON so that it can be printed, edited and opened again. docs/system-fields.md describes each field. */
 export interface SystemRecord extends SystemStory, Controls {
   readonly scenario: Scenario;
-  readonly teaches?: Topic;
+  readonly topic?: Topic;
   readonly variants: Readonly<Record<string, Variant>>;
   readonly readings: Readings;
   readonly claims: readonly Claim[];

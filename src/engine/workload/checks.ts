@@ -23,7 +23,7 @@ export interface CheckSchedule {
   readonly first: Micros;
   readonly pause: Micros;
   readonly growth: number;
-  readonly most: number;
+  readonly maxChecks: number;
 }
 
 export interface PollingPolicy {
@@ -52,7 +52,7 @@ export interface Inquiry {
   /** The key's content in the reply to the last status poll, and when that reply arrived. */
   readonly seen: { readonly content: Content; readonly at: Micros } | null;
   /** The write's outcome, or null while it is pending. */
-  readonly told: string | null;
+  readonly outcome: string | null;
 }
 
 /** Added to the client number in a status poll's operation id, so that poll ids cannot clash with other ids. */
@@ -146,7 +146,7 @@ export class CheckingClients extends SimulatedClients {
     const nextAt = schedule ? now + schedule.first : null;
     const all = [
       ...this.unknownWritesByClient[client]!,
-      { id, checks: 0, nextAt, pause: 0, seen: null, told: null },
+      { id, checks: 0, nextAt, pause: 0, seen: null, outcome: null },
     ];
     const checking = all.filter((one) => one.nextAt !== null);
     this.unknownWritesByClient[client] = all;
@@ -158,12 +158,12 @@ export class CheckingClients extends SimulatedClients {
     const inquiry = this.inquiry(id)!;
     if (inquiry.nextAt !== now) return;
     const { client, op } = this.history.operation(id)!;
-    const { pause, growth, most } = this.pollingPolicies[client]!.schedule!;
+    const { pause, growth, maxChecks } = this.pollingPolicies[client]!.schedule!;
     this.sendPoll(idOf(id, inquiry.checks % CALL_OFF), { f: 'read', key: op.key }, inquiry, out);
     this.recentPollTimes[client] = [...recent(this.recentPollTimes[client]!, now), now];
     const checks = inquiry.checks + 1;
     const wait = checks === 1 ? pause : inquiry.pause * growth;
-    const nextAt = checks < most ? now + wait : null;
+    const nextAt = checks < maxChecks ? now + wait : null;
     this.replace({ ...inquiry, checks, nextAt, pause: wait });
     if (nextAt !== null) out.setAlarm(client, nextAt, -ordinalOf(id) - 1);
   }
@@ -175,13 +175,13 @@ export class CheckingClients extends SimulatedClients {
     const policy = this.pollingPolicies[client]!;
     let isCalledOff = false;
     for (const inquiry of this.unknownWritesByClient[client]!) {
-      if (inquiry.told !== null) continue;
+      if (inquiry.outcome !== null) continue;
       const { id } = inquiry;
       const { op } = this.history.operation(id)!;
       if (op.f !== 'update' || op.key !== asked.key) continue;
       const recordedOutcome = policy.recordedOutcome(op.key, content, id, op.change);
       const nextAt = recordedOutcome === null ? inquiry.nextAt : null;
-      this.replace({ ...inquiry, seen: { content, at: now }, told: recordedOutcome, nextAt });
+      this.replace({ ...inquiry, seen: { content, at: now }, outcome: recordedOutcome, nextAt });
       // Send at most one cancellation per call. Its reply calls `onStatusReply` again, which cancels the next pending write.
       const change = policy.schedule && policy.cancellationOf(op.key, content, id);
       if (!change || isCalledOff) continue;
@@ -198,14 +198,14 @@ export class CheckingClients extends SimulatedClients {
   private resumePolling(
     now: Micros,
     client: ClientId,
-    { pause, most }: CheckSchedule,
+    { pause, maxChecks }: CheckSchedule,
     out: ClientOut,
   ): void {
     const pending = this.unknownWritesByClient[client]!.filter(
-      ({ told: recordedOutcome }) => recordedOutcome === null,
+      ({ outcome: recordedOutcome }) => recordedOutcome === null,
     );
     if (pending.filter(({ nextAt }) => nextAt !== null).length >= AT_ONCE) return;
-    const resting = pending.findLast(({ nextAt, checks }) => nextAt === null && checks < most);
+    const resting = pending.findLast(({ nextAt, checks }) => nextAt === null && checks < maxChecks);
     if (!resting) return;
     this.replace({ ...resting, nextAt: now + pause });
     out.setAlarm(client, now + pause, -ordinalOf(resting.id) - 1);

@@ -41,7 +41,7 @@ export class SimulatedClients implements ClientPort {
   readonly configs: readonly ClientConfig[];
   readonly history: History;
   readonly log: RequestLog;
-  readonly room: WaitingRoom<QueuedRequest>;
+  readonly waitingRoom: WaitingRoom<QueuedRequest>;
   /** Maps the operation id of each attempt at a retried request to the id of the first attempt. */
   readonly firstTries: ByOperation<OperationId>;
   /** Number of workload requests skipped because their client was still retrying an earlier one. */
@@ -58,7 +58,7 @@ export class SimulatedClients implements ClientPort {
     this.configs = configs;
     this.history = history;
     this.log = new RequestLog(original?.log);
-    this.room = original?.room.clone() ?? new WaitingRoom();
+    this.waitingRoom = original?.waitingRoom.clone() ?? new WaitingRoom();
     this.skipped = original?.skipped ?? 0;
     this.firstTries = original?.firstTries.clone() ?? new ByOperation();
     this.followers =
@@ -85,7 +85,7 @@ export class SimulatedClients implements ClientPort {
   }
 
   setAdmissionRate(now: Micros, rate: number, out: ClientOut): void {
-    this.room.rate = rate;
+    this.waitingRoom.rate = rate;
     this.admit(now, out);
   }
 
@@ -235,8 +235,8 @@ export class SimulatedClients implements ClientPort {
       return;
     }
     const open = this.recordInvocation(now, client, manualOperation(act as ManualRequest), true);
-    if (!this.room.isInUse) return this.startAttempt(now, client, open, out);
-    this.room.enter(client, open.id);
+    if (!this.waitingRoom.isInUse) return this.startAttempt(now, client, open, out);
+    this.waitingRoom.enter(client, open.id);
     this.admit(now, out);
   }
 
@@ -247,7 +247,7 @@ export class SimulatedClients implements ClientPort {
 
   /** True if the client can take a user's request: it is idle and has no request in the waiting room (`room`). */
   acceptsRequest(client: ClientId): boolean {
-    return !this.isBusy(client) && !this.room.clients.includes(client);
+    return !this.isBusy(client) && !this.waitingRoom.clients.includes(client);
   }
 
   /**
@@ -255,8 +255,8 @@ export class SimulatedClients implements ClientPort {
    * its pending request to send this one. If it has a `retry` policy, it skips this one instead.
    */
   private request(now: Micros, client: ClientId, op: Operation, out: ClientOut): void {
-    if (this.room.isInUse) {
-      this.room.enter(client, this.unsent(now, client, op));
+    if (this.waitingRoom.isInUse) {
+      this.waitingRoom.enter(client, this.unsent(now, client, op));
       return this.admit(now, out);
     }
     if (this.config(client).retry?.backoff.length && this.isBusy(client)) {
@@ -276,7 +276,7 @@ export class SimulatedClients implements ClientPort {
   }
 
   private admit(now: Micros, out: ClientOut): void {
-    const at = this.room.admit(
+    const at = this.waitingRoom.admit(
       now,
       (client, ticket) => typeof ticket === 'number' || !this.isBusy(client),
       (client, ticket) => {

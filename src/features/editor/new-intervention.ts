@@ -30,9 +30,9 @@ export type EditorInterventionKind = (typeof EDITOR_INTERVENTION_KINDS)[number];
 
 function leftCut({ timeline }: Scenario): string[] {
   const cut = new Set<string>();
-  for (const act of timeline.toSorted((a, b) => a.at - b.at)) {
-    if (act.kind === 'cut') for (const id of act.fibres) cut.add(id);
-    if (act.kind === 'heal') for (const id of act.fibres) cut.delete(id);
+  for (const intervention of timeline.toSorted((a, b) => a.at - b.at)) {
+    if (intervention.kind === 'cut') for (const id of intervention.fibres) cut.add(id);
+    if (intervention.kind === 'heal') for (const id of intervention.fibres) cut.delete(id);
   }
   return [...cut];
 }
@@ -142,7 +142,7 @@ function defaultClientIntervention(
   if (kind === 'message') {
     // By default, drop the reply to the client's first request, whenever that request is sent.
     const answer = { class: 'answer' as const, serves: { client: phone.id, operation: 0 } };
-    return { kind, at, deed: 'drop', message: answer };
+    return { kind, at, action: 'drop', message: answer };
   }
   const key = phone.key ?? Object.keys(service.initial)[0];
   if (key === undefined) return null;
@@ -152,5 +152,5 @@ function defaultClientIntervention(
   const intervention = change
     ? { kind: 'change' as const, key, change: { kind: change, amount: 100 } }
     : { kind: 'check' as const, key };
-  return { kind, at, client: phone.id, act: intervention };
+  return { kind, at, client: phone.id, request: intervention };
 }

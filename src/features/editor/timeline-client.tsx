@@ -24,9 +24,9 @@ import {
 type Of<K extends Intervention['kind']> = Extract<Intervention, { kind: K }>;
 
 /** The kind of request. 'act' is an operation specific to the key's data type. */
-export function requestKindOf({ act }: Of<'invoke'>): 'check' | 'pay' | 'add' | 'set' | 'act' {
-  if (act.kind === 'check') return 'check';
-  return act.change.kind === 'act' ? 'act' : requestVerb(act.change);
+export function requestKindOf({ request }: Of<'invoke'>): 'check' | 'pay' | 'add' | 'set' | 'act' {
+  if (request.kind === 'check') return 'check';
+  return request.change.kind === 'act' ? 'act' : requestVerb(request.change);
 }
 
 export function ClientInterventionFields({
@@ -62,10 +62,15 @@ export function ClientInterventionFields({
         />
       )}
       {intervention.kind === 'invoke' && service && (
-        <RequestFields path={`${path}.act`} intervention={intervention} service={service} />
+        <RequestFields path={`${path}.request`} intervention={intervention} service={service} />
       )}
       {intervention.kind === 'answer' && (
-        <EditorNumberField optional path={`${path}.tells`} label={text.fields.tells} unit="none" />
+        <EditorNumberField
+          optional
+          path={`${path}.replyValue`}
+          label={text.fields.tells}
+          unit="none"
+        />
       )}
     </>
   );
@@ -79,8 +84,8 @@ function RequestFields(props: {
   const { path, intervention, service } = props;
   const text = useMessagesAt(path);
   const set = useSet();
-  const { key } = intervention.act;
-  const change = intervention.act.kind === 'change' ? intervention.act.change : null;
+  const { key } = intervention.request;
+  const change = intervention.request.kind === 'change' ? intervention.request.change : null;
   const amounts = change !== null && change.kind !== 'act';
   const keys = plainOptions(Object.keys(service.initial));
   const forms = datatypeActions(service, key);
@@ -118,7 +123,7 @@ function RequestFields(props: {
         path={`${path}.key`}
         label={text.fields.key}
         options={keys}
-        onChoose={(next) => set(path, retargetRequest(service, intervention.act, next))}
+        onChoose={(next) => set(path, retargetRequest(service, intervention.request, next))}
       />
       {amounts && (
         <EditorNumberField path={`${path}.change.amount`} label={text.fields.amount} unit="none" />

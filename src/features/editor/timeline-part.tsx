@@ -40,18 +40,18 @@ export function Timeline() {
   return (
     <CollapsibleSection name="timeline" itemCount={draft.timeline.length}>
       {draft.timeline.length === 0 && <p>{text.empty}</p>}
-      {draft.timeline.map((act, i) => (
+      {draft.timeline.map((intervention, i) => (
         <CollapsibleItem
           key={i}
           path={`timeline.${i}`}
           title={text.moment({
-            time: Number.isFinite(act.at) ? moment(act.at) : '?',
-            actionText: text.acts[act.kind],
+            time: Number.isFinite(intervention.at) ? moment(intervention.at) : '?',
+            actionText: text.acts[intervention.kind],
           })}
-          detail={detailOf(words, wordsAt(text, draft, `timeline.${i}`), act)}
+          detail={detailOf(words, wordsAt(text, draft, `timeline.${i}`), intervention)}
           removeFrom={(now) => withValue(now, ['timeline', i], undefined)}
         >
-          <InterventionFields index={i} intervention={act} />
+          <InterventionFields index={i} intervention={intervention} />
         </CollapsibleItem>
       ))}
       <AddButton
@@ -167,7 +167,7 @@ function KindFields({
     case 'message':
       return (
         <ChoiceField
-          path={`${path}.deed`}
+          path={`${path}.action`}
           label={text.messageActions.label}
           options={MESSAGE_ACTIONS.map((action) => [action, text.messageActions[action]])}
         />

@@ -134,7 +134,7 @@ export function Fibres() {
         );
       })}
       <AddButton label={text.add.fibre} lacks={!ends && 'twoPlaces'} onAdd={add} />
-      {(draft.paths ?? draft.remoteExtra) !== undefined && (
+      {(draft.paths ?? draft.crossRegionDelay) !== undefined && (
         <p className="second">{text.furtherSettings}</p>
       )}
     </CollapsibleSection>

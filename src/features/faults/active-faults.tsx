@@ -146,7 +146,7 @@ function ofMessages({ textContext, summary }: FaultPanelContext): ActiveFault[] 
     key: `message ${id}`,
     description: text.held({ messageName: messageText(textContext, message) }),
     repairButtonLabel: text.release,
-    endIntervention: { kind: 'message', deed: 'release', message },
+    endIntervention: { kind: 'message', action: 'release', message },
   }));
 }
 

@@ -67,20 +67,20 @@ const phonesOf = (scenario: Scenario): string[] => {
 function goalReadings(scenario: Scenario): string[] {
   const { settings, valueKind } = focusOf(scenario);
   const ofPhone = [
-    'says',
-    'sees',
-    ...(valueKind === 'rupees' ? ['told', 'taken', 'waitedMs'] : []),
+    'outcome',
+    'lastRead',
+    ...(valueKind === 'rupees' ? ['confirmed', 'debited', 'waitedMs'] : []),
   ];
   return [
     'lost',
     'stale',
-    'contradictions',
+    'violations',
     'agree',
     'largestSide',
-    'deciding',
+    'readableReplicas',
     'write.p50Ms',
     ...phonesOf(scenario).flatMap((id) => ofPhone.map((kind) => `${id}.${kind}`)),
-    ...settings.hosts.map((host) => `${host}.shows`),
+    ...settings.hosts.map((host) => `${host}.value`),
   ];
 }
 
@@ -145,7 +145,7 @@ export const judgedSample = ({ own }: Measurements, goals: readonly GoalDraft[])
 /** The goal of doing as well as the teacher. */
 function goalAt(reading: string, measured: LessonReadings): GoalDraft {
   const value = measured[reading] ?? valuesOf(reading)?.[0] ?? 0;
-  if (['lost', 'stale', 'contradictions'].includes(reading) && value !== 0)
+  if (['lost', 'stale', 'violations'].includes(reading) && value !== 0)
     return { reading, comparison: '>=', value };
   return { reading, comparison: /^(largestSide|deciding)$|Ms$/.test(reading) ? '<=' : 'is', value };
 }
@@ -180,33 +180,33 @@ function lessonFrom(teacher: TeacherRun, draft: TaskDraft, language: Language, t
     phones: phonesOf(scenario),
     cuts: ['cut', 'heal'],
     crashes: ['crash', 'restart'],
-    mode: ['rule'],
+    mode: ['changeMode'],
   };
   const [instruction, hint] = [draft.instruction.trim(), draft.hint.trim()];
   const exercise = {
     goal: draft.goals?.map(conditionOf),
-    may: [
+    allowed: [
       ...new Set([
         ...draft.permissions.flatMap((one) => names[one]),
         ...interventions.map(permissionFor),
       ]),
     ],
-    ...(draft.maxActions !== null && { hands: draft.maxActions }),
+    ...(draft.maxActions !== null && { maxInterventions: draft.maxActions }),
     ...(hint && { hint: 'hint' }),
   };
   return {
     version: 1,
     id: 'homework',
     run: start,
-    starts: startOf(teacher),
+    startsAt: startOf(teacher),
     steps: [
       {
-        ...(instruction && { say: 'task' }),
+        ...(instruction && { caption: 'task' }),
         ...(scenario.shown && { shown: shownIn(scenario) }),
         exercise,
       },
     ],
-    words: {
+    text: {
       [language]: { title, ...(instruction && { task: instruction }), ...(hint && { hint }) },
     },
   };

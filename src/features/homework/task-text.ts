@@ -14,11 +14,11 @@ export function describeTask({ text, lessonText }: TextProps, task: HomeworkTask
     };
   }
   const lesson = lessonOf(task);
-  const { say, exercise } = lesson.steps[task.step]!;
+  const { caption, exercise } = lesson.steps[task.step]!;
   const goal = exercise!.goal
     .map((one) => `${readingName(lessonText, one[0])}: ${wantedText(lessonText, one)}`)
     .join(' · ');
-  const instruction = lessonTextOf(lessonText, lesson, say);
+  const instruction = lessonTextOf(lessonText, lesson, caption);
   // A caption's placeholders are filled in only while the lesson plays.
   const title = instruction === null || /\{[\w.-]+\}/.test(instruction) ? goal : instruction;
   return { title, goal, origin: titleOf(lessonText, lesson) };

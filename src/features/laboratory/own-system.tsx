@@ -11,7 +11,7 @@ import { FreshnessCurve } from './curve.tsx';
 import { Results } from './results.tsx';
 import { Running } from './running.tsx';
 
-const USUAL: CustomQuorumSystem = { copies: 3, read: 1, write: 1, disks: 'disk' };
+const USUAL: CustomQuorumSystem = { replicaCount: 3, read: 1, write: 1, disks: 'disk' };
 
 const upTo = (most: number): readonly number[] => Array.from({ length: most }, (_, i) => i + 1);
 
@@ -32,16 +32,16 @@ export function OwnSystemPart(props: {
     return laboratory.stop;
   }, [laboratory]);
   const { published } = useMemo(() => customExperiment(system), [system]);
-  const { copies: replicas } = system;
+  const { replicaCount: replicas } = system;
   const change = (part: Partial<CustomQuorumSystem>) => {
     const next = { ...system, ...part };
     const { read, write } = next;
-    const within = (asked: number): number => Math.min(asked, next.copies);
+    const within = (asked: number): number => Math.min(asked, next.replicaCount);
     const chosen = { ...next, read: within(read), write: within(write) };
     setSystem(chosen);
     laboratory.measure(chosen);
   };
-  const number = (field: 'copies' | 'read' | 'write', most: number) => (
+  const number = (field: 'replicaCount' | 'read' | 'write', most: number) => (
     <label className="field">
       {own[field]}
       <Select
@@ -56,7 +56,7 @@ export function OwnSystemPart(props: {
     <>
       <p>{own.text}</p>
       <div className="lab-fields">
-        {number('copies', MAX_CUSTOM_REPLICAS)}
+        {number('replicaCount', MAX_CUSTOM_REPLICAS)}
         {number('write', replicas)}
         {number('read', replicas)}
         <label className="field">

@@ -20,7 +20,7 @@ type QuestionId = keyof LearnMessages['interview']['questions'];
 
 /** For each interview question, the system or the lesson step that demonstrates its answer. */
 export const INTERVIEW_DEMOS: Readonly<
-  Record<QuestionId, readonly [lesson: string, say: string] | { readonly system: string }>
+  Record<QuestionId, readonly [lesson: string, caption: string] | { readonly system: string }>
 > = {
   example: ['boards', 'line'],
   shop: { system: 'flipkart' },
@@ -117,11 +117,11 @@ export function InterviewQuestion({
   }, [app, left, endsChapter, isAddressed]);
   const [question, answer] = text.questions[questionId];
   const demo = INTERVIEW_DEMOS[questionId];
-  const [id, say] = 'system' in demo ? [demo.system] : demo;
+  const [id, key] = 'system' in demo ? [demo.system] : demo;
   const lesson = builtInLesson(id);
   const show = (): void => {
     if (lesson)
-      lessons.start({ lesson, stepIndex: lesson.steps.findIndex((one) => one.say === say) });
+      lessons.start({ lesson, stepIndex: lesson.steps.findIndex((one) => one.caption === key) });
     else openSystem(app, id);
   };
   return (

@@ -38,9 +38,9 @@ const LESSON_ALIASES: Readonly<Record<string, readonly string[]>> = {
 /** The keys of what a step teaches. A bet's options are left out, since most are false. */
 const taughtIn = ({ result, bet, exercise }: LessonStep): (string | undefined)[] => [
   result,
-  bet?.ask,
-  ...(bet?.options.flatMap(({ why, reply }) => [why, reply]) ?? []),
-  ...(exercise?.notes?.map(({ say }) => say) ?? []),
+  bet?.question,
+  ...(bet?.options.flatMap(({ explanation, feedback }) => [explanation, feedback]) ?? []),
+  ...(exercise?.notes?.map(({ caption }) => caption) ?? []),
 ];
 
 function lessonEntry(kind: 'lesson' | 'scene', lesson: Lesson, texts: Texts): SearchEntry {
@@ -59,7 +59,7 @@ function lessonEntry(kind: 'lesson' | 'scene', lesson: Lesson, texts: Texts): Se
     open: openAt(0),
     parts: lesson.steps.map((step, index) => ({
       step: index + 1,
-      summary: textOf(step.say),
+      summary: textOf(step.caption),
       text: taughtIn(step).map(textOf),
       open: openAt(index),
     })),

@@ -47,8 +47,8 @@ export function openingCaption(
 
 function agreeText(words: Messages, readings: ReadingValues): string {
   const { opening } = words;
-  const outcome = readings['asha.says'] ?? null;
-  const valueSeen = numberIn(readings, 'ravi.sees');
+  const outcome = readings['asha.outcome'] ?? null;
+  const valueSeen = numberIn(readings, 'ravi.lastRead');
   const payment = { payer: personName(words, 'asha'), amount: FIRST_AMOUNT };
   if (outcome === null) return opening.agreePays(payment);
   if (outcome === 'unknown') return opening.agreeNoAnswer(payment);
@@ -85,7 +85,7 @@ function refusedText(words: Messages, readings: ReadingValues, run: ShownRun): C
   if (!allMet([DOUBLE_SPEND.minorityRefused], readings))
     return plainCaption(opening.refusing({ place }));
   const side = run.summary.groups.find(({ hosts }) => hosts.includes(hostOf('ravi')));
-  if (side && readings['ravi.says'] === 'ok') {
+  if (side && readings['ravi.outcome'] === 'ok') {
     const payment = { payer: personName(words, 'ravi'), amount: DOUBLE_SPEND.amounts.ravi };
     const where = {
       side: inGroupName(words, side.name),
@@ -94,7 +94,7 @@ function refusedText(words: Messages, readings: ReadingValues, run: ShownRun): C
     };
     return plainCaption(opening.decided({ ...payment, ...where }));
   }
-  const refusal = readings['asha.says'] === 'unknown' ? opening.refusedPending : opening.refused;
+  const refusal = readings['asha.outcome'] === 'unknown' ? opening.refusedPending : opening.refused;
   return { ...plainCaption(refusal({ place })), aside: opening.engineersCp };
 }
 

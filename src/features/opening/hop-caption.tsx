@@ -19,7 +19,7 @@ const SKIP_DELAY_MS = 250;
 function latestUserEvent({ eventLog, run, playhead }: State): LogEvent | null {
   const since = run.interventions.findLast(({ at }) => at <= playhead)?.at ?? 0;
   const lines = eventLog?.lines.filter(
-    ({ last, happening: note, operations }) =>
+    ({ last, event: note, operations }) =>
       last >= since && note.kind !== 'died' && operations.some(({ byHand }) => byHand),
   );
   return lines?.toSorted((a, b) => a.last - b.last).at(-1) ?? null;

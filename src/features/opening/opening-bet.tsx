@@ -24,10 +24,10 @@ function betAt({ step, phase, readings }: Guided): Bet | null {
   const isOpen = phase === 'waiting' || step.id === 'verdict';
   if (step.question === 'paid') {
     // A payment that timed out may have happened, so neither answer is right.
-    const correct = readings['asha.says'] === 'failed' ? false : null;
+    const correct = readings['asha.outcome'] === 'failed' ? false : null;
     return { question: 'paid', isOpen, options: [true, false], correct };
   }
-  const balance = numberIn(readings, 'ravi.sees');
+  const balance = numberIn(readings, 'ravi.lastRead');
   if (step.question !== 'left' || balance === null) return null;
   const { asha, ravi } = DOUBLE_SPEND.amounts;
   return {

@@ -24,9 +24,9 @@ export function openingReadings(
   const isWhole = groups.length < 2;
   const balances = [...new Set(replicas.map(({ value }) => value))];
   return {
-    'asha.says': payment?.outcome ?? null,
-    'ravi.says': latest('ravi', 'update')?.outcome ?? null,
-    'ravi.sees': latest('ravi', 'read')?.seen?.data ?? null,
+    'asha.outcome': payment?.outcome ?? null,
+    'ravi.outcome': latest('ravi', 'update')?.outcome ?? null,
+    'ravi.lastRead': latest('ravi', 'read')?.seen?.data ?? null,
     waiting: operations.filter(({ outcome }) => outcome === null).length,
     largestSide: Math.max(...groups.map(({ replicaCount }) => replicaCount)),
     // Lessons have no names for the rest.

@@ -13,7 +13,7 @@ const { minorityPays, minorityRefused, majorityPays, secondMode } = DOUBLE_SPEND
 const { fibres, where } = mumbai.cuts[0]!;
 
 const NOBODY_WAITS: Condition = ['waiting', 'is', 0];
-const RAVI_ANSWERED: Condition = ['ravi.says', 'in', ['ok', 'declined', 'failed', 'unknown']];
+const RAVI_ANSWERED: Condition = ['ravi.outcome', 'in', ['ok', 'declined', 'failed', 'unknown']];
 
 /** True if the cut leaves Asha with two replicas and Ravi with the majority, as the captions say. */
 function makesTwoSides(scenario: Scenario, cutFibres: readonly string[]): boolean {
@@ -92,7 +92,7 @@ const LATER_STEPS: readonly Step[] = [
     prompt: 'pay',
     actions: [minorityPays],
     accept: (action) =>
-      action.kind === 'invoke' && action.client === 'asha' && action.act.kind === 'change',
+      action.kind === 'invoke' && action.client === 'asha' && action.request.kind === 'change',
     caption: 'ask',
     question: 'paid',
     reveals: [],

@@ -35,7 +35,7 @@ export function demoOfStory({
     const first = steps.length;
     const due = interventions.filter(({ at }) => at > clock && at <= until);
     while (due.length > 0) {
-      const acts = due.splice(0, LESSON_LIMITS.acts);
+      const acts = due.splice(0, LESSON_LIMITS.interventions);
       const step = stepOfInterventions(acts);
       // An action takes effect one microsecond after its step begins.
       const start = acts[0]!.at - 1;

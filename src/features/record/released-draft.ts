@@ -6,7 +6,7 @@ import {
   LESSON_READINGS,
   MODES,
   OUTCOMES,
-  isLessonDraft,
+  parseLessonDraft,
   isMet,
   readingOf,
   scenesOfDemo,
@@ -40,15 +40,21 @@ interface Source {
   readonly playhead: Micros;
 }
 
-type DraftBet = NonNullable<LessonDraft['acts'][string]['bet']>;
+type DraftBet = NonNullable<LessonDraft['steps'][string]['bet']>;
 
 const OPTIONS = 3;
 
 /** `source` is null if the draft's run is neither saved with it nor on screen. */
 export function readReleasedDraft(text: string, onScreen?: Source) {
-  const { of, draft, run, playhead, fragment } =
-    orNull(() => JSON.parse(text) as Record<string, unknown>) ?? {};
-  if (typeof of !== 'string' || !isLessonDraft(draft)) return null;
+  const {
+    of,
+    draft: written,
+    run,
+    playhead,
+    fragment,
+  } = orNull(() => JSON.parse(text) as Record<string, unknown>) ?? {};
+  const draft = parseLessonDraft(written);
+  if (typeof of !== 'string' || !draft) return null;
   const saved =
     typeof fragment === 'string'
       ? openFragment(fragment)
@@ -81,7 +87,7 @@ function variantsOf(run: Run): readonly Run[] {
   return [run, ...modeRuns, ...cuts];
 }
 
-/** The first of `values` is the answer. A draft keys its replies by these conditions, so they must not change. */
+/** The first of `values` is the answer. A draft keys its feedback by these conditions, so they must not change. */
 function optionsOf(reading: string, values: readonly ReadingValue[]): readonly Condition[] {
   const [own = null] = values;
   const { unit } = LESSON_READINGS[readingOf(reading)!.kind];
@@ -102,14 +108,14 @@ function optionsOf(reading: string, values: readonly ReadingValue[]): readonly C
 
 function questionOf(
   context: LessonTextContext,
-  { reading, ask, replies }: DraftBet,
+  { reading, question, feedback: feedbackByOption }: DraftBet,
   values: readonly ReadingValue[],
 ): DemoQuestion {
   const conditions = optionsOf(reading, values);
   return {
-    text: ask.trim() || `${readingName(context, reading)}?`,
+    text: question.trim() || `${readingName(context, reading)}?`,
     options: conditions.map((condition) => {
-      const feedback = replies[condition.join()];
+      const feedback = feedbackByOption[condition.join()];
       return { label: wantedText(context, condition), ...(feedback && { feedback }) };
     }),
     answer: conditions.findIndex((condition) => isMet(condition, { [reading]: values[0] ?? null })),
@@ -118,7 +124,7 @@ function questionOf(
 
 export async function demoOfDraft(
   app: App,
-  { title, acts, task, closing }: LessonDraft,
+  { title, steps: written, task, closing }: LessonDraft,
   { run, playhead }: Source,
 ): Promise<RecordedDemo> {
   const { language } = app.store.getState();
@@ -133,20 +139,22 @@ export async function demoOfDraft(
     const results = await readingsOf(lessonsOf(app).grader.openWorker, [reading], moments);
     return results.map((readings) => readings[reading] ?? null);
   };
-  const demo = demoOfRun(run, undefined, (at) => Boolean(acts[at]?.say.trim() || acts[at]?.bet));
+  const demo = demoOfRun(run, undefined, (at) =>
+    Boolean(written[at]?.caption.trim() || written[at]?.bet),
+  );
   const steps: RecordedStep[] = [{ ...EMPTY_STEP, caption: title }];
   for (const { from, until } of scenesOfDemo(demo).slice(1)) {
-    const { say = '', bet } = acts[from + 1] ?? {};
+    const { caption = '', bet } = written[from + 1] ?? {};
     const question =
       bet && questionOf(context, bet, await measure(bet.reading, variantsOf(run), until));
-    steps.push({ ...demo.steps[steps.length]!, caption: say, ...(question && { question }) });
+    steps.push({ ...demo.steps[steps.length]!, caption, ...(question && { question }) });
   }
   const goal: Condition[] = [];
   for (const { reading, is, to } of task?.goals ?? []) {
     const [value = null] = to === undefined ? await measure(reading, [run], playhead + 1) : [to];
     goal.push([reading, is, value]);
   }
-  if (task) steps.push({ ...EMPTY_STEP, caption: task.say, ...(goal.length > 0 && { goal }) });
+  if (task) steps.push({ ...EMPTY_STEP, caption: task.caption, ...(goal.length > 0 && { goal }) });
   if (closing.trim() !== '') steps.push({ ...EMPTY_STEP, caption: closing });
   return { ...demo, steps };
 }

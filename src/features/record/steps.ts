@@ -73,7 +73,7 @@ export function joined(first: RecordedStep, second: RecordedStep): RecordedStep 
     [first, second].every((step) => step.interventions.length > 0) &&
     !(first.question && second.question) &&
     caption.length <= LESSON_LIMITS.text &&
-    interventions.length <= LESSON_LIMITS.acts;
+    interventions.length <= LESSON_LIMITS.interventions;
   const duration = offset + second.duration;
   return fits
     ? { ...first, caption, interventions, duration, ...(question && { question }) }

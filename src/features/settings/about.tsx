@@ -142,7 +142,7 @@ function interventionLine(
     return text[intervention.kind]({ time, cableNames: list(cables, words.and) });
   }
   const clientName = personName(words, intervention.client);
-  if (intervention.act.kind === 'check') return text.check({ time, clientName });
-  const { change } = intervention.act;
+  if (intervention.request.kind === 'check') return text.check({ time, clientName });
+  const { change } = intervention.request;
   return text[requestVerb(change)]({ time, clientName, amount: amountIn(change) });
 }

@@ -9,7 +9,7 @@ import { storyOf } from '../../views/systems/story.ts';
 
 export async function searchEntries(language: Language): Promise<SearchEntry[]> {
   const texts = await loadTexts(language);
-  return BUILT_IN_SYSTEMS.map(({ scenario: { name }, tries = [] }) => {
+  return BUILT_IN_SYSTEMS.map(({ scenario: { name }, demos = [] }) => {
     const textOf = (key: string): string => withoutPlaceholders(texts[name]![key] ?? '');
     return {
       kind: 'system',
@@ -18,9 +18,9 @@ export async function searchEntries(language: Language): Promise<SearchEntry[]> 
       summary: textOf('question'),
       text: ['summary', 'answer', 'cap'].map(textOf),
       open: ({ app }) => openSystem(app, name),
-      parts: tries.map(({ id }) => ({
-        summary: [textOf(`try.${id}`), textOf(`try.${id}.rule`)].filter(Boolean).join(': '),
-        text: [textOf(`try.${id}.gloss`)],
+      parts: demos.map(({ id }) => ({
+        summary: [textOf(`demo.${id}`), textOf(`demo.${id}.rule`)].filter(Boolean).join(': '),
+        text: [textOf(`demo.${id}.gloss`)],
         open: (shell) => storyOf(shell).openDemo(name, id),
       })),
     };

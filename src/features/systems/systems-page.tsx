@@ -19,7 +19,7 @@ import './gallery.css';
 
 const GROUPS = TOPICS.map((topic) => ({
   topic,
-  names: BUILT_IN_SYSTEMS.filter(({ teaches }) => teaches === topic).map(
+  names: BUILT_IN_SYSTEMS.filter((system) => system.topic === topic).map(
     ({ scenario }) => scenario.name,
   ),
 })).filter(({ names }) => names.length > 0);

@@ -135,7 +135,7 @@ function Task({
   const fragment = short ?? fragmentOf(stop);
   const address = `${pageUrl}#${fragment}`;
   const text =
-    lessonTextOf(textContext, stop.lesson, stepAt(stop).say) ?? textContext.text.task.yours;
+    lessonTextOf(textContext, stop.lesson, stepAt(stop).caption) ?? textContext.text.task.yours;
   return (
     <figure>
       {pageUrl && fragment !== '' && address.length <= QR_MAX_LENGTH && (
@@ -172,7 +172,7 @@ function Bets({
       <tbody>
         {bets.map((stop, index) => {
           const { lesson } = stop;
-          const { say, bet } = stepAt(stop);
+          const { caption, bet } = stepAt(stop);
           return (
             <tr key={index}>
               <th scope="row">
@@ -180,7 +180,7 @@ function Bets({
                 {index > 0 &&
                   bets[index - 1]!.lesson !== lesson &&
                   `${titleOf(textContext, lesson)}: `}
-                {lessonTextOf(textContext, lesson, say)}{' '}
+                {lessonTextOf(textContext, lesson, caption)}{' '}
                 <b>{betQuestionText(textContext, lesson, bet!)}</b>
               </th>
               <td>
@@ -224,7 +224,7 @@ function Answers({
             </small>
             {option && (
               <p>
-                {lessonTextOf(textContext, lesson, option.why)}{' '}
+                {lessonTextOf(textContext, lesson, option.explanation)}{' '}
                 {readingsIn(option.if)
                   .map((name) => readingText(textContext, name, readings))
                   .join(' · ')}

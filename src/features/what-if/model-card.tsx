@@ -77,7 +77,7 @@ function Service({
         {words.service({
           id: service.id,
           protocol: rules[service.mode].protocolName,
-          replicaCount: service.copies,
+          replicaCount: service.replicaCount,
         })}{' '}
         <small>({rules[service.mode].technicalName})</small>
       </h3>

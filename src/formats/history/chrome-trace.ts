@@ -182,7 +182,7 @@ function message(
   nameOf: Namer,
   { flight, endedAt, causedBy }: LoggedMessage,
 ): TraceEvent[] {
-  const { id, sentAt, serves, fate: status, death } = flight;
+  const { id, sentAt, serves, status, death } = flight;
   // Skip a lost message that is still waiting to be resent. Its `sentAt` is the time of that future resend.
   if (sentAt > now) return [];
   const same = { name: nameOf(flight), cat: 'message', id, pid: PROCESS.messages, tid: 0 };
@@ -211,7 +211,7 @@ function arrows(
     return at;
   };
   const drawn = loggedMessages.flatMap(({ flight, endedAt }): TraceEvent[] => {
-    const { id, from, to, sentAt, fate: status, messageClass } = flight;
+    const { id, from, to, sentAt, status, messageClass } = flight;
     if (status !== 'delivered' || messageClass === 'beat' || endedAt > now) return [];
     const same = { name: nameOf(flight), cat: 'arrow', id };
     return [

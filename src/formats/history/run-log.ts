@@ -24,7 +24,7 @@ export interface LoggedNote extends NoteRecord {
 type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
 
 /** True if the message reached its receiver, even if the receiver was down or overloaded and rejected it. */
-export const reached = ({ flight: { fate: status, death } }: LoggedMessage): boolean =>
+export const reached = ({ flight: { status, death } }: LoggedMessage): boolean =>
   status === 'delivered' || death?.why === 'down' || death?.why === 'overload';
 
 /** Logs a run's messages and events. Do not run a clone of a logged simulation: it writes to the same log. */
@@ -48,7 +48,7 @@ export class RunLog implements RunObserver {
     this.nextOrder = 0;
     this.unprocessedDelivery = null;
     this.since = simulation.now;
-    for (const flight of simulation.flights(0)) if (flight.fate !== 'died') this.sent(flight);
+    for (const flight of simulation.flights(0)) if (flight.status !== 'died') this.sent(flight);
   }
 
   sent(flight: Flight): void {

@@ -16,6 +16,7 @@ import type {
   ReadingValue,
   ChallengeInput,
   Counterexample,
+  Exercise,
 } from '../../engine/internal.ts';
 import { decodeLink, encodeLink } from '../link/link.ts';
 import type { LinkContent } from '../link/link.ts';
@@ -125,12 +126,12 @@ function gradeCode(task: ChallengeInput, link: LinkContent, test: TestCode): Gra
 /** What decides an attempt, without the task's wording. */
 function rulesOf(task: ExerciseTask) {
   const lesson = lessonOf(task);
-  const { goal, may, hands, space } = lesson.steps[task.step]!.exercise!;
-  const exercise = {
+  const { goal, allowed, maxInterventions, settings } = lesson.steps[task.step]!.exercise!;
+  const exercise: Exercise = {
     goal,
-    ...(may && { may }),
-    ...(hands !== undefined && { hands }),
-    ...(space && { space }),
+    ...(allowed && { allowed }),
+    ...(maxInterventions !== undefined && { maxInterventions }),
+    ...(settings && { settings }),
   };
   return { exercise, scene: scenesOf(lesson)[task.step]! };
 }
@@ -144,7 +145,7 @@ function gradeExercise(task: ExerciseTask, link: LinkContent): Grade {
   if (run.seed !== scene.run.seed || !isAlike(run.scenario, scene.run.scenario))
     return { reason: 'otherRun', isTaskChanged };
 
-  const { hands: actions, foul } = conductIn(exercise, scene.run, run);
+  const { interventionCount: actions, foul } = conductIn(exercise, scene.run, run);
   const isUntouched = isAlike(run, scene.run);
   const gradeAt = (playhead: number, reason: GradeReason): Grade => {
     const address = taskAddress(task, { run: link.run, playhead });

@@ -1,13 +1,18 @@
 /** The task that a teacher sets. It travels as a link, and its file holds that link. */
 import { LESSONS } from '../../content/lessons/index.ts';
-import { parseLesson, scenesOf, CHALLENGES, CHALLENGE_RULES } from '../../engine/internal.ts';
+import {
+  migratedLesson,
+  parseLesson,
+  scenesOf,
+  CHALLENGES,
+  CHALLENGE_RULES,
+} from '../../engine/internal.ts';
 import type { Lesson, Problem, ChallengeInput } from '../../engine/internal.ts';
 import { queryIn } from '../link/address.ts';
 import { decodeLink, encodeLink } from '../link/link.ts';
 import type { LessonPlace, LinkContent, LinkProblem } from '../link/link.ts';
 import { readShortFragment } from '../link/short-address.ts';
-import { LESSON_ALIASES } from '../scenario/alias-tables.ts';
-import { readWithAliases } from '../scenario/aliases.ts';
+import { readMigrated } from '../scenario/migrated-json.ts';
 
 export interface ExerciseTask {
   /** A built-in lesson's id, or a whole lesson. */
@@ -68,7 +73,7 @@ export const lessonOf = ({ source }: Pick<ExerciseTask, 'source'>): Lesson =>
 /** The CAP proof is left out: it is done when every answer has been tried, which no link shows. */
 export const exercisesIn = (source: ExerciseTask['source']): ExerciseTask[] =>
   lessonOf({ source }).steps.flatMap(({ exercise }, step) =>
-    exercise && !exercise.answers ? [{ source, step }] : [],
+    exercise && !exercise.capProof ? [{ source, step }] : [],
   );
 
 function chosenExercise(source: ExerciseTask['source'], step?: number): TaskResult<ExerciseTask> {
@@ -116,7 +121,7 @@ export function readTaskFile(text: string): { title: string; link: string } | nu
 export function readTask(given: string): TaskResult {
   const text = (readTaskFile(given)?.link ?? given).trim();
   if (text.includes('{')) {
-    const lesson = readWithAliases(given, LESSON_ALIASES, parseLesson);
+    const lesson = readMigrated(given, migratedLesson, parseLesson);
     return lesson.ok ? chosenExercise(lesson.value) : invalid(lesson.problem);
   }
   const query = queryIn(text);

@@ -102,8 +102,8 @@ function pack(intervention: Intervention, scenario: Scenario): number[] {
     case 'message':
       return packMessage(intervention, scenario, hostAt);
     case 'answer': {
-      const { client, tells } = intervention;
-      return [23, clientAt(client), ...(tells === undefined ? [0] : [1, tells])];
+      const { client, replyValue } = intervention;
+      return [23, clientAt(client), ...(replyValue === undefined ? [0] : [1, replyValue])];
     }
     case 'invoke':
       return packInvoke(intervention, scenario);
@@ -128,7 +128,7 @@ function packSet(
 }
 
 function packMessage(
-  { deed: action, message, duration = 0 }: Extract<Intervention, { kind: 'message' }>,
+  { action, message, duration = 0 }: Extract<Intervention, { kind: 'message' }>,
   { clients }: Scenario,
   hostAt: (id: string) => number,
 ): number[] {
@@ -149,15 +149,15 @@ function packMessage(
 const CHANGE_CODES = { pay: 6, add: 7, set: 21 } as const;
 
 function packInvoke(
-  { client: id, act }: Extract<Intervention, { kind: 'invoke' }>,
+  { client: id, request }: Extract<Intervention, { kind: 'invoke' }>,
   scenario: Scenario,
 ): number[] {
   const client = scenario.clients.findIndex((candidate) => candidate.id === id);
-  const key = keysOf(scenario, client).indexOf(act.key);
-  if (act.kind === 'check') return [5, client, key];
-  const { change } = act;
+  const key = keysOf(scenario, client).indexOf(request.key);
+  if (request.kind === 'check') return [5, client, key];
+  const { change } = request;
   if (change.kind === 'act') {
-    const acts = actsAt(scenario, client, act.key);
+    const acts = actsAt(scenario, client, request.key);
     const position = acts.findIndex(({ name }) => name === change.name);
     const fields = acts[position]!.fields.flatMap(({ name }) => packField(change.fields[name]!));
     return [22, client, key, position, ...fields];
@@ -267,9 +267,9 @@ function unpack(
 
     case 23: {
       const client = reader.idOf(clients);
-      const [tells, ...more] = reader.nextNumbers(reader.next());
+      const [replyValue, ...more] = reader.nextNumbers(reader.next());
       if (more.length > 0) return null;
-      return { kind: 'answer', at, client, ...(tells !== undefined && { tells }) };
+      return { kind: 'answer', at, client, ...(replyValue !== undefined && { replyValue }) };
     }
     case 24:
     case 25:
@@ -322,7 +322,7 @@ function unpackMessage(
     ...(whose !== undefined && { serves: { client: whose, operation } }),
     ...(nth > 0 && { nth }),
   };
-  return { kind: 'message', at, deed: action, message, ...(duration > 0 && { duration }) };
+  return { kind: 'message', at, action, message, ...(duration > 0 && { duration }) };
 }
 
 function unpackInvoke(
@@ -335,7 +335,12 @@ function unpackInvoke(
   const client = scenario.clients[position]?.id;
   const key = keysOf(scenario, position)[reader.next()];
   if (client === undefined || key === undefined) return null;
-  const invoke = (act: ClientRequest): Intervention => ({ kind: 'invoke', at, client, act });
+  const invoke = (request: ClientRequest): Intervention => ({
+    kind: 'invoke',
+    at,
+    client,
+    request,
+  });
   if (code === 5) return invoke({ kind: 'check', key });
   if (code !== 22) {
     const kind = code === 6 ? 'pay' : code === 7 ? 'add' : 'set';

@@ -117,7 +117,8 @@ export const packSettings = (settings: Run['settings']): unknown =>
 export function readSavedSettings(field: unknown, run: Run): LinkResult<Run['settings']> {
   if (field === 0) return { ok: true, value: [] };
   const { scenario, ...rest } = run;
-  const read = parseRunOf(scenario, { ...rest, interventions: [], settings: readSettings(field) });
+  const { settings } = migratedRun({ settings: readSettings(field) });
+  const read = parseRunOf(scenario, { ...rest, interventions: [], settings });
   return read.ok ? { ok: true, value: read.value.settings } : refusedRun(read.problem);
 }
 

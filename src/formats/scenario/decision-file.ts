@@ -8,14 +8,14 @@ import {
   LOCAL_ROUND_TRIP_MS,
   cityNamed,
   foldedName,
+  migratedDecision,
   parseDecisionFile,
   sumBy,
   hoursOfLayout,
   layoutSizeOf,
 } from '../../engine/internal.ts';
 import type { DecisionInput, DecisionFile } from '../../engine/internal.ts';
-import { DECISION_ALIASES } from './alias-tables.ts';
-import { readWithAliases } from './aliases.ts';
+import { readMigrated } from './migrated-json.ts';
 import { failed } from './decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from './decision-notes.ts';
 import { TOO_LONG } from './json.ts';
@@ -56,7 +56,7 @@ export const isDecisionText = (text: string): boolean =>
 
 export function readDecisionFile(text: string): ResultWithNotes<DecisionFile> {
   if (text.length > LIMITS.text) return { ok: false, problem: TOO_LONG };
-  return readWithAliases(text, DECISION_ALIASES, parseDecisionFile);
+  return readMigrated(text, migratedDecision, parseDecisionFile);
 }
 
 /** Serializes the file as JSON, with one line per data centre and per row of round trips. */

@@ -4,6 +4,8 @@ import {
   ENGINE_REVISION,
   LIMITS,
   migratedRun,
+  migratedScenario,
+  migratedSystem,
   parseRun,
   parseScenario,
   resolveScenario,
@@ -20,10 +22,8 @@ import {
   scenarioCarrying,
   withoutVariant,
 } from '../../engine/internal.ts';
-import type { Micros, Problem, Run } from '../../engine/internal.ts';
-import { RUN_ALIASES, SCENARIO_ALIASES, aliasesOfSystem } from './alias-tables.ts';
-import { located, resolveAliases } from './aliases.ts';
-import type { Aliases, ResolvedJson } from './aliases.ts';
+import type { Micros, Migration, Problem, Run } from '../../engine/internal.ts';
+import { migratedJson, withLine } from './migrated-json.ts';
 import { readJson, TOO_LONG } from './json.ts';
 import type { ParsedJson } from './json.ts';
 import { isBareNumber } from './warnings.ts';
@@ -33,7 +33,7 @@ export interface RunFile {
   /** The playhead position when the run was saved, or null if the file has none. */
   readonly playhead: Micros | null;
   /** The file's JSON, with spellings normalized. */
-  readonly json: ResolvedJson;
+  readonly json: ParsedJson;
   /** True if the file gives the scenario's field at `path` as a number without a unit. */
   readonly lacksUnit: (path: string) => boolean;
 }
@@ -54,17 +54,16 @@ export const BYTES_MAX = 2 * LIMITS.text + 2;
 export function readRunFile(text: string): ReadRunFile {
   if (text.length > LIMITS.text) return { ok: false, problem: TOO_LONG };
   const written = readJson(text);
-  const read = written.ok ? resolveAliases(written.value, aliasesOf(written.value)) : written;
-  if (!read.ok) return read;
+  if (!written.ok) return written;
+  const read = migratedJson(written.value, migrationOf(written.value));
   // Drop `$schema`, which only code editors use.
-  const whole = without('$schema', read.value.value);
+  const whole = without('$schema', read.value);
   const lacksUnit = (path: string): boolean =>
     isBareNumber(whole, path) || isBareNumber(whole, `scenario.${path}`);
-  if (isSystem(whole))
-    return readSystem({ ...read.value, value: respelledSystem(whole) }, lacksUnit);
+  if (isSystem(whole)) return readSystem({ ...read, value: respelledSystem(whole) }, lacksUnit);
   const playhead = playheadOf(whole);
   const { json, run } = parseLeniently({
-    ...read.value,
+    ...read,
     value: playhead === null ? whole : without('playhead', whole),
   });
   if (run.ok) {
@@ -77,17 +76,17 @@ export function readRunFile(text: string): ReadRunFile {
   return refusal(json, [run.problem, ...others]);
 }
 
-function aliasesOf(json: ParsedJson): Aliases {
-  if (isSystem(json.value)) return aliasesOfSystem(json.value as object);
-  return isRun(json) ? RUN_ALIASES : SCENARIO_ALIASES;
+function migrationOf(json: ParsedJson): Migration {
+  if (isSystem(json.value)) return migratedSystem;
+  return isRun(json) ? migratedRun : migratedScenario;
 }
 
-function refusal(json: ResolvedJson, problems: readonly Problem[]): ReadRunFile {
-  const [problem, ...otherProblems] = problems.map((one) => located(json, one));
+function refusal(json: ParsedJson, problems: readonly Problem[]): ReadRunFile {
+  const [problem, ...otherProblems] = problems.map((one) => withLine(json, one));
   return { ok: false, problem: problem!, otherProblems, data: json.value };
 }
 
-function readSystem(json: ResolvedJson, lacksUnit: RunFile['lacksUnit']): ReadRunFile {
+function readSystem(json: ParsedJson, lacksUnit: RunFile['lacksUnit']): ReadRunFile {
   const { system, problems } = judgeSystem(json.value);
   if (!system) return refusal(json, problems);
   return {
@@ -122,9 +121,8 @@ export const firstRun = (scenario: Run['scenario']): Run => ({
 });
 
 /** Parses the file strictly. If that fails, normalizes its spellings and tries again. */
-function parseLeniently(written: ResolvedJson) {
-  const parse = (json: ParsedJson) =>
-    isRun(json) ? parseRun(migratedRun(json.value)) : freshRun(json);
+function parseLeniently(written: ParsedJson) {
+  const parse = (json: ParsedJson) => (isRun(json) ? parseRun(json.value) : freshRun(json));
   const run = parse(written);
   if (run.ok && isResolvable(run.value)) return { json: written, run };
   const value = (isRun(written) ? respelledRun : respelledScenario)(written.value);
@@ -143,7 +141,7 @@ const isResolvable = (run: Run): boolean =>
 /** All problems in the file's scenario, with paths relative to the file. Other fields are not checked. */
 function problemsIn(json: ParsedJson): readonly Problem[] {
   if (!isRun(json)) return isGroup(json.value) ? scenarioProblems(json.value) : [];
-  const { scenario } = migratedRun(json.value) as { readonly scenario: unknown };
+  const { scenario } = json.value as { readonly scenario: unknown };
   if (!isGroup(scenario)) return [];
   return scenarioProblems(scenario).map((problem) => ({
     ...problem,

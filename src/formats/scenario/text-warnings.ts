@@ -58,7 +58,7 @@ function keysOfScenario({ scenario, variants }: SystemRecord): string[] {
 }
 
 function keysOfRecord(record: SystemRecord): string[] {
-  const { tries = [], views = [], predictions = [], variants, claims, readings, exercise } = record;
+  const { demos = [], views = [], predictions = [], variants, claims, readings, exercise } = record;
   const sliders = [record, ...views].flatMap((one) => one.sliders ?? []);
   const places = [
     ...idsOf(record.scenario.hosts),
@@ -66,22 +66,22 @@ function keysOfRecord(record: SystemRecord): string[] {
     ...record.scenario.cuts.flatMap(({ groups }) => groups.map(({ name }) => name)),
   ];
   const sayings = [
-    ...tries.flatMap(({ steps }) => steps),
-    ...[record, ...tries].flatMap(({ endings = [] }) => endings),
+    ...demos.flatMap(({ steps }) => steps),
+    ...[record, ...demos].flatMap(({ endings = [] }) => endings),
     ...(record.prediction?.options ?? []),
     ...predictions.flatMap(({ options }) => options),
   ];
   return [
     ...(record.prediction ? ['prediction'] : []),
-    ...predictions.map(({ demo }) => `try.${demo}.prediction`),
-    ...sayings.flatMap(({ say }) => say ?? []),
-    ...keysOf('try', idsOf(tries), 'see', 'gloss', 'next', 'rule'),
+    ...predictions.map(({ demo }) => `demo.${demo}.prediction`),
+    ...sayings.flatMap(({ caption }) => caption ?? []),
+    ...keysOf('demo', idsOf(demos), 'see', 'gloss', 'next', 'rule'),
     ...keysOf('chapter', idsOf(record.chapters), 'question', 'setting'),
     ...(exercise
       ? keysOf('exercise', ['question', 'control', 'outcome', 'price', 'pass', 'fail', 'answer'])
       : []),
     ...keysOf('exercise.option', idsOf(exercise?.options)),
-    ...[record, ...tries, ...(exercise ? [exercise] : [])].flatMap(({ mechanism }) =>
+    ...[record, ...demos, ...(exercise ? [exercise] : [])].flatMap(({ mechanism }) =>
       mechanism ? mechanismTextKeys(mechanism, places) : [],
     ),
     ...keysOf('slider', idsOf(sliders)),
@@ -108,13 +108,13 @@ function missingParts(record: SystemRecord): ReadonlyMap<string, string> {
   const { views = [], grid, scenario, text = {} } = record;
   const written = new Set(Object.values(text).flatMap((sentences) => Object.keys(sentences)));
   const offered = [record, ...views].flatMap(({ choices = [] }) => choices);
-  const demonstrated = (record.tries ?? [])
+  const demonstrated = (record.demos ?? [])
     .flatMap(({ steps }) => steps)
     .flatMap(({ action }) => {
       if (action?.kind === 'strategy') return [action.name];
       return action?.kind === 'compare' ? action.strategy : [];
     });
-  const claimed = [...record.claims, ...(record.tries ?? [])].flatMap(
+  const claimed = [...record.claims, ...(record.demos ?? [])].flatMap(
     ({ strategy }) => strategy ?? [],
   );
   const named = new Set([...offered, ...demonstrated, ...claimed, ...(grid?.rows ?? []), ...MODES]);

@@ -35,9 +35,9 @@ const check = (
   );
 
 /** A protocol's settings count only if the service can come to run that protocol. */
-function protocolRules(id: string, service: Service, acts: Run['interventions']): Rule[] {
-  const switches = acts.flatMap((act) =>
-    act.kind === 'switch' && act.service === id ? act.mode : [],
+function protocolRules(id: string, service: Service, interventions: Run['interventions']): Rule[] {
+  const switches = interventions.flatMap((intervention) =>
+    intervention.kind === 'switch' && intervention.service === id ? intervention.mode : [],
   );
   const reachable = [service.mode, ...(service.switchable ? MODES : []), ...switches];
   return [...new Set(SERVICE_MODES.map((mode) => modePreset(mode).protocol))].map((protocol) => {
@@ -53,13 +53,18 @@ function protocolRules(id: string, service: Service, acts: Run['interventions'])
   });
 }
 
-function inService(id: string, service: Service, acts: Run['interventions']): ScenarioWarning[] {
+function inService(
+  id: string,
+  service: Service,
+  interventions: Run['interventions'],
+): ScenarioWarning[] {
   const { raft = {}, dynamo = {}, tendermint = {}, read, write } = service;
   const path = `services.${id}.`;
   const changesVoters =
-    service.policy !== undefined || acts.some((act) => 'service' in act && act.service === id);
+    service.policy !== undefined ||
+    interventions.some((intervention) => 'service' in intervention && intervention.service === id);
   return [
-    ...check(path, service, protocolRules(id, service, acts)),
+    ...check(path, service, protocolRules(id, service, interventions)),
     ...check(`${path}raft.`, raft, [
       [raft.reads !== 'lease', ['driftBound'], 'needs-setting', 'reads: lease'],
       [raft.checkQuorum === false, ['stickyLeader'], 'overridden', 'checkQuorum: false'],
@@ -80,10 +85,10 @@ function inService(id: string, service: Service, acts: Run['interventions']): Sc
         'commitLog: periodic',
       ],
       [
-        dynamo.commitLog === 'periodic' && Boolean(dynamo.age || dynamo.darkAfter),
+        dynamo.commitLog === 'periodic' && Boolean(dynamo.reportsStaleness || dynamo.maxAge),
         ['commitLog'],
         'overridden',
-        'age / darkAfter',
+        'age / maxAge',
       ],
       [
         !isSerial(write),
@@ -92,7 +97,12 @@ function inService(id: string, service: Service, acts: Run['interventions']): Sc
         'write: SERIAL / LOCAL_SERIAL',
       ],
       [isSerial(read) && isSerial(write), ['hedgeAfter'], 'overridden', `write: ${write}`],
-      [isSerial(write), ['stamp', 'bareClock', 'writeFanout'], 'overridden', `write: ${write}`],
+      [
+        isSerial(write),
+        ['timestampSource', 'rawTimestamps', 'writeFanout'],
+        'overridden',
+        `write: ${write}`,
+      ],
       [
         isSerial(read),
         ['readTimeout', 'readFanout', 'speculativeRetry'],
@@ -203,13 +213,15 @@ export function unusedFieldWarnings(run: Run): readonly ScenarioWarning[] {
   });
   if (!written.ok) return [];
   const scenario = written.value;
-  const acts = playedInterventions(scenario, run);
+  const interventions = playedInterventions(scenario, run);
   const regions = new Set(scenario.sites.map(({ region }) => region));
   const warnings = [
-    ...check('', scenario, [[regions.size === 1, ['remoteExtra'], 'needs-setting', 'region']]),
+    ...check('', scenario, [[regions.size === 1, ['crossRegionDelay'], 'needs-setting', 'region']]),
     ...withoutRegions(scenario),
     ...inHosts(scenario),
-    ...Object.entries(scenario.services).flatMap(([id, service]) => inService(id, service, acts)),
+    ...Object.entries(scenario.services).flatMap(([id, service]) =>
+      inService(id, service, interventions),
+    ),
     ...inClients(scenario),
   ];
   if (warnings.length === 0) return [];

@@ -113,12 +113,12 @@ function tooFar(scenario: Scenario): ScenarioWarning[] {
 }
 
 function tooFast(scenario: Scenario): ScenarioWarning[] {
-  const { sites, fibres, paths = [], remoteExtra = 0 } = scenario;
+  const { sites, fibres, paths = [], crossRegionDelay = 0 } = scenario;
   const siteOf = new Map(sites.map((site) => [site.id, site]));
   const warn = (a: string, b: string, path: string, latencies: Latencies): ScenarioWarning[] => {
     const [from, to] = [siteOf.get(a)!, siteOf.get(b)!];
     const km = greatCircleKm(from, to);
-    const extra = from.region === to.region ? 0 : remoteExtra;
+    const extra = from.region === to.region ? 0 : crossRegionDelay;
     const least = Math.round(km * MICROS_PER_KM);
     const field = latencies
       .flatMap(([name, latency]) => (latency ? leastFields(latency, `${path}.${name}`) : []))
@@ -257,14 +257,14 @@ function inVain({ timeline, clients, crowd, duration }: Scenario): ScenarioWarni
 
 function healsEarly({ timeline }: Scenario): ScenarioWarning[] {
   const firstCut = new Map<string, Micros>();
-  for (const { at, fibres } of timeline.filter((act) => act.kind === 'cut')) {
+  for (const { at, fibres } of timeline.filter((intervention) => intervention.kind === 'cut')) {
     for (const fibre of fibres) firstCut.set(fibre, Math.min(at, firstCut.get(fibre) ?? at));
   }
-  return timeline.flatMap((act, index): ScenarioWarning[] => {
-    if (act.kind !== 'heal') return [];
-    const early = act.fibres
+  return timeline.flatMap((intervention, index): ScenarioWarning[] => {
+    if (intervention.kind !== 'heal') return [];
+    const early = intervention.fibres
       .map((fibre) => ({ fibre, given: firstCut.get(fibre) ?? 0 }))
-      .find(({ given }) => given > act.at);
+      .find(({ given }) => given > intervention.at);
     if (!early) return [];
     return [{ kind: 'heals-early', path: `timeline.${index}.at`, parameters: early }];
   });

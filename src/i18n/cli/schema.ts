@@ -35,7 +35,7 @@ export const schemaTitles: Readonly<Record<string, string>> = {
   'cuts[]': 'Named network partition',
   'cuts[].groups[]': 'Side of a named partition',
   'timeline[]': 'Intervention: a fault or a request',
-  'timeline[].act': 'A client’s request',
+  'timeline[].request': 'A client’s request',
   'invariants[]': 'Invariant',
   latency: 'One-way latency',
   'latency.parts[]': 'Part of a mixture',
@@ -83,7 +83,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   paths: 'One-way latency of whole routes, by pair of places, in place of the sum over the cables.',
   from: 'Id of the place where the route begins.',
   to: 'Id of the place where the route ends.',
-  remoteExtra: 'Added to every crossing of a cable that joins two regions.',
+  crossRegionDelay: 'Added to every crossing of a cable that joins two regions.',
   hosts:
     'The machines that run replicas, each at a place. The replicas on one machine share its disk and queue, and fail together.',
   'timeline[].hosts': 'Ids of the machines that vote from now on.',
@@ -176,7 +176,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   preVote:
     'PreVote: whether a replica checks that it could win before it raises its term. Default: true.',
   checkQuorum: 'CheckQuorum: whether a leader that hears no majority steps down. Default: true.',
-  gather:
+  leaderSearchTimeout:
     'How long a replica without a leader looks for one before it answers no-leader. Default 100 ms. Set it above three round trips if a transfer is to refuse no request.',
   stickyLeader:
     'With checkQuorum: whether a replica that hears its leader ignores vote requests. Default: false.',
@@ -250,7 +250,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   readTimeout: 'A coordinator gives up on answers after this. Default 5 s.',
   suspectAfter:
     'Failure detector: a replica that is silent for this long is suspected to be down. Default 300 ms.',
-  stamp: 'Whose clock gives a write its timestamp. Default: the coordinator’s.',
+  timestampSource: 'Whose clock gives a write its timestamp. Default: the coordinator’s.',
   contentionBackoff:
     'Paxos: the longest random wait after losing to a higher ballot. Default: exponential backoff.',
   contentionTimeout: 'Paxos: no new ballot is tried this long after the request arrived.',
@@ -258,7 +258,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
     'Paxos: if only a minority accepts a proposal, the coordinator tries again (retry, the default) or answers unknown.',
   localUpdates:
     'Whether an update of data that merges reads only its coordinator’s replica. Default: false.',
-  bareClock:
+  rawTimestamps:
     'Whether a coordinator stamps by its clock alone, as in Cassandra, so that a slow clock loses its write. By default it stamps above every version that it holds or has read.',
   coordinator:
     'any-replica (the default): the machine a client asks, a replica of the key or not. member: a replica of the key. outside: like any-replica, but machines that clients ask store no data.',
@@ -272,8 +272,9 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   commitLog:
     'batch: acknowledged means synced. periodic: a crash may lose what was acknowledged. Default: batch, which reportsStaleness and maxAge also force.',
   commitLogInterval: 'How long a periodic commit log lets records wait. Default 10 s.',
-  age: 'Answers state a bound on their staleness. Under Dynamo every machine then keeps every key; Raft needs local reads. An answer of age A reflects every write confirmed more than A before the read began. A slow clock understates it; an offset does not. Default: false.',
-  darkAfter:
+  reportsStaleness:
+    'Answers state a bound on their staleness. Under Dynamo every machine then keeps every key; Raft needs local reads. An answer of age A reflects every write confirmed more than A before the read began. A slow clock understates it; an offset does not. Default: false.',
+  'services.*.dynamo.maxAge':
     'Bounded staleness: a replica refuses requests when its data may be older than this. Every machine must keep every key.',
   bug: 'An injected bug, by the name that `swarm --list-bugs` gives it.',
   clients: 'Clients: phones, which the user operates, and clients with a workload.',
@@ -364,7 +365,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   'services.*.checks.first': 'From Pending to the first check.',
   'services.*.checks.pause': 'From the first check to the second.',
   'services.*.checks.growth': 'Each further pause is so many times the one before.',
-  'services.*.checks.most': 'Most status checks for one payment.',
+  'services.*.checks.maxChecks': 'Most status checks for one payment.',
   'services.*.raft.limits':
     'Rate limit of a switch: payments a second that it lets in, by a bank that they need.',
   'services.*.raft.capacity':
@@ -403,10 +404,10 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   by: 'Who or what decided it, such as operator or rain. It has no effect on the run. The page lists such entries under Decisions.',
   off: 'Whether the entry is left out of the run.',
   client: 'Id of a client.',
-  act: 'A read (check) or a write (change) of a key.',
+  'timeline[].request': 'A read (check) or a write (change) of a key.',
   change:
     'A payment, an addition, a number that replaces what was there, or what else the kind takes.',
-  'timeline[].act.change.name':
+  'timeline[].request.change.name':
     'An operation of the kind of data. set: add, remove. text: insert, remove, write.',
   fields:
     'The operation’s arguments. set: item. text: text; at, a place in what its client saw last; count.',
@@ -419,7 +420,8 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
     'How long the storm lasts, or a message is held; absent of a message: until its release.',
   losesMessages:
     'If true, the messages that the crashed host has sent are lost on their way. Otherwise they still arrive.',
-  deed: 'drop: it is lost where it is. double: it is duplicated. hold: it waits at its receiver. release: it is let go.',
+  action:
+    'drop: it is lost where it is. double: it is duplicated. hold: it waits at its receiver. release: it is let go.',
   message:
     'One message, by what it is for. If it is not on its way then, it is met when it comes, while its client waits.',
   'timeline[].message.class': 'The class of the message, such as a vote or a heartbeat.',
@@ -430,13 +432,13 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   'timeline[].message.serves.client': 'Id of the client that invoked the operation.',
   operation: 'The number of the operation among that client’s, counted from 0.',
   nth: 'Which of several alike that are on their way, in the order in which they left. Default 0.',
-  tells:
+  replyValue:
     'The number that the client’s next read returns, in its machine’s place. Absent: its next request is refused. It needs a service without keys. A number that no replica holds and no client was told counts as invented.',
   invariants:
     'Invariants, and the modes or strategies that guarantee them. A scenario with accounts always measures money-conserved, which is guaranteed until a takeover, and not-below-zero, which is guaranteed unless there is a saga.',
   'invariants[].name': 'The invariant to check. Each is described by what breaches it.',
   'cuts[].groups[].name': 'Id of the side’s name.',
-  promisedIn:
+  guaranteedIn:
     'Modes and strategies that guarantee it. A switch of mode, a takeover, a policy, local reads or an overriding setting can end the guarantee. A strategy keeps it through the scenario’s own takeovers. A run reports promised only if the guarantee applied throughout.',
   strategies:
     'Lists of settings, by name. `--strategy`, or a run’s setting `strategy`, chooses one. It is applied first, then the run’s mode, then its other settings.',

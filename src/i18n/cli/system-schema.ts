@@ -22,7 +22,7 @@ export const systemDescriptions: Readonly<Record<string, string>> = {
     'Ids of the machines or cities whose signs show a value during a demo. The others show only their name.',
   omit: 'Ids of the places and cables that the map leaves out during a demo. They are still simulated.',
   track: 'A client that travels between two sites and writes the time, and one that watches it.',
-  tries:
+  demos:
     'Demonstrations that the page plays by itself. Each fills a row of the table. A demo that uses when or wait ends on its last step, and any other 5 s later. Its variant may not have crashLeader.',
   endings: 'The first whose conditions hold sums up the run.',
   prediction: 'A question about how a demo ends, asked first. Its wording is the text prediction.',
@@ -50,14 +50,14 @@ export const systemDescriptions: Readonly<Record<string, string>> = {
   'further.chapters': 'Ids of whole chapters.',
   'further.demos': 'Ids of single demos.',
   'options[].if': 'Conditions on readings that all hold at the demo’s end if this option is right.',
-  'options[].say': 'The text key of the option.',
+  'options[].caption': 'The text key of the option.',
   nextSystem: 'The name of the built-in system that the summary leads on to. Default: the gallery.',
   readings:
     'Numbers of a run, by name. Each has a measure and filters, or an op over up to 32 measures. Durations are in milliseconds, and the value is null if there is nothing to measure.',
   variants:
     'Changes to the scenario, by name, for claims and the grid. They are applied before the strategy.',
   grid: 'Its columns are the variants that All controls offers.',
-  teaches: 'The group of the gallery that lists a built-in system.',
+  topic: 'The group of the gallery that lists a built-in system.',
   preview: 'A typical run of the system. The page does not use it.',
   claims: 'Ranges in which readings must lie.',
   text: 'Sentences by language and key. {name} stands for the value of a reading.',
@@ -118,17 +118,17 @@ export const systemDescriptions: Readonly<Record<string, string>> = {
   'mechanism.moments': 'Earlier times, each of which keeps a panel of the logs.',
   'lanes[].id': 'The lane’s name. Its label is the text mechanism.lane.ID.',
 
-  'tries[].id': 'The demo’s name. Its row in the table has the text demo.ID.',
-  'tries[].chapter': 'Id of the demo’s chapter. Default: the first.',
-  'tries[].from': 'The time of the run at which the demo starts. Default 2 s.',
-  'tries[].view': 'The service and key that the map shows during the demo.',
+  'demos[].id': 'The demo’s name. Its row in the table has the text demo.ID.',
+  'demos[].chapter': 'Id of the demo’s chapter. Default: the first.',
+  'demos[].from': 'The time of the run at which the demo starts. Default 2 s.',
+  'demos[].view': 'The service and key that the map shows during the demo.',
   'view.service': 'Id of the service that the map shows.',
   'view.key': 'The key that the map shows.',
-  'tries[].host': 'Id of the machine that the map points at.',
-  'tries[].mechanism': 'The view under the map during this demo, in place of the system’s.',
-  'tries[].steps':
+  'demos[].host': 'Id of the machine that the map points at.',
+  'demos[].mechanism': 'The view under the map during this demo, in place of the system’s.',
+  'demos[].steps':
     'What happens, in order. A step fires as soon as its after, wait and when all allow.',
-  'tries[].endings':
+  'demos[].endings':
     'Sentences that sum up this demo. If none applies, the system’s endings are used.',
   'steps[].after': 'The least time since the start of the demo.',
   'steps[].wait': 'The least time since the previous step.',
@@ -136,14 +136,14 @@ export const systemDescriptions: Readonly<Record<string, string>> = {
     'Conditions on readings that must all hold, such as [["refused", ">=", 1]]. They are checked every 1 to 100 ms, so prefer >= to is. If they do not hold within the scenario’s duration, the demo ends.',
   'steps[].action':
     'What the step does: a timeline entry without its time, or repair, mode, strategy, settings, compare or speed. A strategy action takes a name, compare a strategy to add to the table, and speed a factor.',
-  'steps[].say': 'The text key of the caption, which appears once the step has had its effect.',
+  'steps[].caption': 'The text key of the caption, which appears once the step has had its effect.',
   'steps[].pause': 'Presenter view waits at this step even if it has no caption.',
   'action.name': 'The name of the strategy to switch to.',
   'action.strategy': 'The strategy under which the same run is added to the table.',
   'action.factor': 'The playback speed: simulated seconds for each real second.',
   'endings[].if':
     'Conditions on readings that must all hold, such as [["lost", ">=", 1]]. Absent: the ending always applies. They cannot compare with a reading named ok, declined, failed or unknown.',
-  'endings[].say': 'The text key of the ending’s sentence.',
+  'endings[].caption': 'The text key of the ending’s sentence.',
   'endings[].continues': 'Also shows the next ending that applies.',
 
   'variants.*.only': 'Keeps only some services, and their clients at some places.',

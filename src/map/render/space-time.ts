@@ -156,7 +156,7 @@ export interface MessagePath {
   readonly sentAt: number;
   readonly dueAt: number;
   readonly endedAt: number;
-  readonly fate: 'flying' | 'waiting' | 'delivered' | 'died';
+  readonly status: 'flying' | 'waiting' | 'delivered' | 'died';
   readonly isDroppedAtReceiver: boolean;
 }
 
@@ -172,7 +172,7 @@ export function slantOf(
   [y1, y2, cutY]: readonly [from: number, to: number, cutY: number | null],
   until: number,
 ): MessageArrow {
-  const { sentAt, dueAt, endedAt, fate: delivery, isDroppedAtReceiver } = message;
+  const { sentAt, dueAt, endedAt, status: delivery, isDroppedAtReceiver } = message;
   const [x1, down] = [scale.x(sentAt), Math.sign(y2 - y1)];
   const share = Math.min(1, (Math.min(endedAt, until) - sentAt) / Math.max(1, dueAt - sentAt));
   if (delivery === 'died') {

@@ -88,7 +88,7 @@ export function stepLine(
   },
 ): string {
   const option = isDone && !step.result ? step.bet?.options[result?.right[0] ?? -1] : undefined;
-  const reason = lessonTextOf(context, lesson!, option?.why);
+  const reason = lessonTextOf(context, lesson!, option?.explanation);
   const caption = stepText(
     context,
     { lesson: lesson!, step, scenario, isDone },

@@ -190,7 +190,7 @@ function refusalAt(state: MapState, host: string, slot: number) {
   const { dynamo, raft } = focusOf(state.scenario).settings;
   const { readStatuses, refusedByHost, unansweredByHost } = state.summary;
   const isTooStale =
-    (dynamo?.darkAfter ?? raft?.maxAge) !== undefined && readStatuses?.[slot] === null;
+    (dynamo?.maxAge ?? raft?.maxAge) !== undefined && readStatuses?.[slot] === null;
   const lacks = isRevealed(state, 'refusals') ? refusedByHost?.[host] : undefined;
   const fails =
     isRevealed(state, 'refusals') && lacks !== 'writes' ? unansweredByHost?.[host] : undefined;

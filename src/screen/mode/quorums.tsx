@@ -18,7 +18,7 @@ function overlapOf(
   { quorumAnalysis, values }: TunableService,
   hasBug: boolean,
 ) {
-  const { shared, standIns, read, write, copies: replicas } = quorumAnalysis;
+  const { shared, standIns, read, write, replicas } = quorumAnalysis;
   const sizes = { write: write.need, read: read.need, total: replicas.length };
   if (values.write === 'SERIAL' && !isSerial(values.read) && !hasBug)
     return shared > 0
@@ -77,7 +77,7 @@ function QuorumStepper({ tuner, field }: StepperProps) {
   const { tunable: text } = useMessages();
   const { quorumAnalysis, values, origin } = tuner.tunable;
   const { need } = quorumAnalysis[field];
-  const total = quorumAnalysis.copies.length;
+  const total = quorumAnalysis.replicas.length;
   const letter = LETTERS[field];
   // The mode's own QUORUM is nobody's choice of a level, and its number says more.
   const isNamed = typeof values[field] === 'string' && origin[field] !== 'rule';
@@ -122,7 +122,7 @@ export function Quorums() {
   return (
     <>
       <QuorumStepper tuner={tuner} field="write" />
-      <Overlap replicas={tuner.tunable.quorumAnalysis.copies} />
+      <Overlap replicas={tuner.tunable.quorumAnalysis.replicas} />
       <QuorumStepper tuner={tuner} field="read" />
       <p className="quorums-overlap" {...ANNOUNCED} data-grade={grade}>
         <GradeMark grade={grade} />

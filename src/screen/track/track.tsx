@@ -97,7 +97,7 @@ function TrackPhones(props: Props) {
             className="button quiet"
             aria-label={words.phone.checkLabel({ clientName })}
             onClick={() =>
-              intervene({ kind: 'invoke', client: track.watcher, act: { kind: 'check', key } })
+              intervene({ kind: 'invoke', client: track.watcher, request: { kind: 'check', key } })
             }
           >
             {words.phone.check}

@@ -35,7 +35,7 @@ export function StepFigureView({
       {/* Each of a table's runs has its name above it. */}
       <figcaption className={drawing.as === 'events' && runs.length > 0 ? 'sr-only' : undefined}>
         {linkTerms(
-          lessonTextOf(textContext, lesson, step.figure?.say),
+          lessonTextOf(textContext, lesson, step.figure?.title),
           isBuiltIn && drawing.as !== 'events',
         )}
       </figcaption>

@@ -31,11 +31,11 @@ export function lessonTextOf(
 ): string | null {
   if (key === undefined) return null;
   const ours: Readonly<Record<string, Readonly<Record<string, string>>>> = context.text.lessons;
-  const { words = {} } = lesson;
+  const { text = {} } = lesson;
   const all =
     builtInLesson(lesson.id) === lesson
       ? [ours[lesson.id]]
-      : [words[context.language], ...Object.values(words)];
+      : [text[context.language], ...Object.values(text)];
   return all.find((texts) => texts && Object.hasOwn(texts, key))?.[key] ?? null;
 }
 
@@ -98,10 +98,11 @@ export function wantedText(context: LessonTextContext, [name, is, to]: Condition
 }
 
 export const optionText = (context: LessonTextContext, lesson: Lesson, option: BetOption): string =>
-  lessonTextOf(context, lesson, option.say) ?? wantedText(context, option.if[0]!);
+  lessonTextOf(context, lesson, option.label) ?? wantedText(context, option.if[0]!);
 
 export const betQuestionText = (context: LessonTextContext, lesson: Lesson, bet: Bet): string =>
-  lessonTextOf(context, lesson, bet.ask) ?? `${readingName(context, bet.options[0]!.if[0]![0])}?`;
+  lessonTextOf(context, lesson, bet.question) ??
+  `${readingName(context, bet.options[0]!.if[0]![0])}?`;
 
 export function lessonActionText(
   { words, text }: LessonTextContext,
@@ -111,8 +112,8 @@ export function lessonActionText(
   const { actions: actionText } = text;
   if (action.kind === 'invoke') {
     const name = personName(words, action.client);
-    if (action.act.kind === 'check') return actionText.checks({ name });
-    const { change } = action.act;
+    if (action.request.kind === 'check') return actionText.checks({ name });
+    const { change } = action.request;
     if (change.kind !== 'pay') return actionText.other;
     return actionText.pays({ name, amount: words.outcome.sees({ valueSeen: change.amount }) });
   }
@@ -145,10 +146,10 @@ export const replayText = (
 export function gateText(
   context: LessonTextContext,
   scenario: Scenario,
-  { acts: interventions = [] }: LessonStep,
+  { interventions = [] }: LessonStep,
 ): string {
   const payments = interventions.filter(
-    (intervention) => intervention.kind === 'invoke' && intervention.act.kind === 'change',
+    (intervention) => intervention.kind === 'invoke' && intervention.request.kind === 'change',
   );
   const areBoth = payments.length === 2 && interventions.length === 2;
   return areBoth
@@ -167,16 +168,16 @@ export function stepText(
   }: { lesson: Lesson; step: LessonStep; scenario: Scenario; isDone?: boolean },
   readings: LessonReadings | null,
 ): string {
-  const written = lessonTextOf(context, lesson, (isDone && step.result) || step.say);
+  const written = lessonTextOf(context, lesson, (isDone && step.result) || step.caption);
   if (written === null) {
-    const acts = step.acts
+    const acts = step.interventions
       ?.map((intervention) => lessonActionText(context, scenario, intervention))
       .join(' · ');
     if (step.exercise) return context.text.task.yours;
     return acts ?? (step.run ? replayText(context, step.run) : '');
   }
   return written.replaceAll(/\{([^{}]+)\}/g, (whole, name: string) => {
-    if (!readingsIn(step.holds ?? []).includes(name)) return whole;
+    if (!readingsIn(step.assertions ?? []).includes(name)) return whole;
     return readings ? readingValueText(context, name, readings[name] ?? null) : '…';
   });
 }

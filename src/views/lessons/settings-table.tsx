@@ -12,7 +12,7 @@ import { ANNOUNCED } from '../../kit/announced.ts';
 export function SettingsTable({ textContext: context }: LessonTextProps) {
   const actions = useActions();
   const progress = useProgress();
-  const { goal = [], space = [] } = stepOf(progress)?.exercise ?? {};
+  const { goal = [], settings: space = [] } = stepOf(progress)?.exercise ?? {};
   const { lesson, settingsOutcomes } = progress;
   if (!lesson) return null;
   const { task: text } = context.text;
@@ -20,7 +20,7 @@ export function SettingsTable({ textContext: context }: LessonTextProps) {
     lessonTextOf(context, lesson, String(key)) ?? String(key);
   const nameOf = ({ settings }: SettingsOutcome): string =>
     settings
-      .map(({ value }, index) => `${labelOf(space[index]!.say)}\u00a0${labelOf(value)}`)
+      .map(({ value }, index) => `${labelOf(space[index]!.label)}\u00a0${labelOf(value)}`)
       .join(' ');
   const solvingCount = settingsOutcomes?.filter(({ solves }) => solves).length ?? 0;
   return (

@@ -39,7 +39,7 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
           .some(({ path }) => path.endsWith('.writesTime'));
       return [
         valueKind,
-        settings.dynamo?.darkAfter !== undefined,
+        settings.dynamo?.maxAge !== undefined,
         `${service}.${key}`,
         isTime,
       ] as const;

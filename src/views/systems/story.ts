@@ -115,7 +115,7 @@ class Story {
     const { requested } = this;
     this.requested = null;
     const demo =
-      requested?.system === run.scenario && system.tries?.find(({ id }) => id === requested.demoId);
+      requested?.system === run.scenario && system.demos?.find(({ id }) => id === requested.demoId);
     if (demo) this.play(demo);
   }
 
@@ -272,7 +272,7 @@ class Story {
     }
     if (isAtQuestion && latest) {
       const { system } = source!;
-      const previous = system.tries!.find((one) => demoAfter(system, one)?.id === latest.id);
+      const previous = system.demos!.find((one) => demoAfter(system, one)?.id === latest.id);
       if (previous) this.play(previous);
       return true;
     }
@@ -362,7 +362,7 @@ class Story {
     const mayMatch = (demo: Demo): boolean =>
       isAlike(setup, playableRun(source.system, source, demo)) ||
       demo.steps.some(({ action }) => action?.kind === 'mode');
-    search((source.system.tries ?? []).filter(mayMatch));
+    search((source.system.demos ?? []).filter(mayMatch));
   }
 
   private start(planned: PlannedDemo, asksFirst: boolean): void {

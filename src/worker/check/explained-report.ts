@@ -56,7 +56,7 @@ export function explainedReportOfRun(
       end: finishedIndex < 0 ? Infinity : finishedIndex,
     }),
   );
-  const options = { copies: convergence, valueRules: valueRulesIn(scenario) };
+  const options = { convergence, valueRules: valueRulesIn(scenario) };
   const report = withExplanations(modelReportOf(history, options), (proof) =>
     explainCausal(proof, operations),
   );

@@ -149,6 +149,6 @@ export function electionOutlook(simulation: Simulation): Pick<Lookahead, 'electi
     phase !== 'waiting' &&
     simulation
       .flights(0)
-      .some(({ fate: delivery, kind }) => delivery === 'flying' && kind.includes('vote'));
+      .some(({ status: delivery, kind }) => delivery === 'flying' && kind.includes('vote'));
   return { election: isVoting ? 'voting' : 'waiting' };
 }

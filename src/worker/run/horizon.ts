@@ -93,7 +93,7 @@ export class Horizon {
       ...electionOutlook(shown),
       userOperationOpen: [...userOps.values()].some((record) => record.outcome === null),
       userMessageInFlight: flights.some(
-        (f) => f.fate === 'flying' && servesUserOperation(f, userOps),
+        (f) => f.status === 'flying' && servesUserOperation(f, userOps),
       ),
       nextMoment: this.next(shown.now),
       nextUserMoment: this.nextUserMoment(shown.now),

@@ -23,8 +23,8 @@ export function safeguardAtWork(
   const { numbers, agreesBy } = modePreset(simulation.mode(service!));
 
   if (numbers !== 'none' && kinds.includes('skew')) {
-    const { bareClock, stamp } = scenario.services[service!]!.dynamo ?? {};
-    if (bareClock === true || stamp === 'client') return {};
+    const { rawTimestamps, timestampSource } = scenario.services[service!]!.dynamo ?? {};
+    if (rawTimestamps === true || timestampSource === 'client') return {};
     const raiser = replicas.find(
       ({ slot }) =>
         ((simulation.inside(slot) as DynamoInspection | undefined)?.raisedStamp ?? 0) > since,

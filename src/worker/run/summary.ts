@@ -107,8 +107,8 @@ function looksOf(
   { service, key, isDepartureBoard, settings }: Focus,
 ): Pick<RunSummary, 'readStatuses'> {
   const isAged =
-    settings.dynamo?.age === true ||
-    settings.raft?.age === true ||
+    settings.dynamo?.reportsStaleness === true ||
+    settings.raft?.reportsStaleness === true ||
     settings.raft?.maxAge !== undefined;
   if (!isDepartureBoard && !isAged) return {};
   const readStatuses = simulation

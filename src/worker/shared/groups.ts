@@ -169,7 +169,7 @@ function withinStalenessBound(
   const { service, key, settings } = focus;
   const abilities = simulation.abilities(service, key, hosts);
   if (!abilities) return withLocalReads(simulation, focus, hosts);
-  if (settings.dynamo?.darkAfter === undefined) return abilities;
+  if (settings.dynamo?.maxAge === undefined) return abilities;
   const { scenario, replicas } = simulation;
   const index = Object.keys(scenario.services).indexOf(service);
   const statuses = simulation.readStatuses(service, key);

@@ -96,7 +96,7 @@ function onItsWay(loggedMessage: LoggedMessage, until: Micros): LoggedMessage {
     route: now.route,
     dueAt: now.dueAt,
     payload: now.payload,
-    fate: loggedMessage.heldAtReceiverSince <= until ? 'waiting' : 'flying',
+    status: loggedMessage.heldAtReceiverSince <= until ? 'waiting' : 'flying',
     death: null,
   };
   return { ...loggedMessage, flight: known, endOrder: Infinity, endedAt: Infinity };

@@ -49,7 +49,7 @@ export function toDiagramMessage(
   { flight, endedAt }: LoggedMessage,
   highlight: CausalHighlight = null,
 ): DiagramMessage {
-  const { id, from, to, kind, serves, sentAt, dueAt, fate: delivery, death } = flight;
+  const { id, from, to, kind, serves, sentAt, dueAt, status: delivery, death } = flight;
   const fields = {
     id,
     from,
@@ -59,7 +59,7 @@ export function toDiagramMessage(
     serves,
     sentAt,
     dueAt,
-    fate: delivery,
+    status: delivery,
   };
   return {
     ...fields,

@@ -76,7 +76,7 @@ export type CausalHighlight = 'own' | 'past' | 'future' | null;
 
 export interface DiagramMessage extends Pick<
   Flight,
-  'id' | 'from' | 'to' | 'kind' | 'messageClass' | 'serves' | 'sentAt' | 'dueAt' | 'fate'
+  'id' | 'from' | 'to' | 'kind' | 'messageClass' | 'serves' | 'sentAt' | 'dueAt' | 'status'
 > {
   /** Time of delivery or drop; Infinity while in flight. */
   readonly endedAt: Micros;

@@ -136,7 +136,7 @@ export function momentsOf(selected: readonly SelectedNote[], from: Micros): read
 }
 
 function withLine(lines: readonly LogEvent[], line: LogEvent): readonly LogEvent[] {
-  const text = (one: LogEvent): string => JSON.stringify(one.happening);
+  const text = (one: LogEvent): string => JSON.stringify(one.event);
   const same = lines.findIndex((one) => text(one) === text(line));
   if (same < 0) return [...lines, line];
   return lines.map((one, at) => (at === same ? { ...one, count: one.count + 1 } : one));

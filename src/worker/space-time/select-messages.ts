@@ -105,8 +105,8 @@ function isRepeat(
 ): boolean {
   if (diagramClassOf(flight) === 'beat' || flight.sentAt - before.sentAt > AGAIN_WITHIN)
     return false;
-  const same = flight.fate === 'flying' || flight.death?.why === before.death?.why;
+  const same = flight.status === 'flying' || flight.death?.why === before.death?.why;
   // Be stricter if the message serves a client shown in the diagram (`own`): it is a repeat only if it is not a request
   // and the previous message was dropped.
-  return same && (!own || (before.fate === 'died' && flight.messageClass !== 'request'));
+  return same && (!own || (before.status === 'died' && flight.messageClass !== 'request'));
 }

@@ -75,7 +75,9 @@ function expectInterventions(
   harness: AppHarness,
   kinds: readonly (readonly UntimedIntervention['kind'][])[],
 ): void {
-  expect(interventionsOf(harness).map((acts) => acts.map(({ kind }) => kind))).toEqual(kinds);
+  expect(
+    interventionsOf(harness).map((interventions) => interventions.map(({ kind }) => kind)),
+  ).toEqual(kinds);
 }
 
 /**

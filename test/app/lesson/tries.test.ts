@@ -40,22 +40,22 @@ function openTask(lesson: Lesson, stepIndex: number) {
   const lessons = lessonsOf(app, open);
   const { grader } = lessons;
   const grading = grader.store.getState;
-  const { may = [], offers = [], space = [], pauses } = lesson.steps[stepIndex]!.exercise!;
+  const { allowed = [], buttons = [], settings = [], pauses } = lesson.steps[stepIndex]!.exercise!;
   const moves = new Map<string, () => void>();
-  for (const [index, offer] of offers.entries())
+  for (const [index, offer] of buttons.entries())
     moves.set(String(index), () => actions.intervene(offer));
-  for (const { say, path, values } of space)
+  for (const { label, path, values } of settings)
     for (const value of values)
-      moves.set(`${say}=${value}`, () => actions.changeSettings([{ path, value }]));
-  if (may.includes('rule'))
+      moves.set(`${label}=${value}`, () => actions.changeSettings([{ path, value }]));
+  if (allowed.includes('changeMode'))
     for (const mode of ['cp', 'ap', 'tunable'] as const)
       moves.set(mode, () => actions.setMode(mode));
-  if (may.includes('asha')) {
+  if (allowed.includes('asha')) {
     moves.set('asha', () => actions.pay('asha', AMOUNTS[lesson.id] ?? 400));
     moves.set('ravi', () => actions.pay('ravi', 300));
     moves.set('check', () => actions.read('ravi'));
   }
-  if (may.includes('heal')) moves.set('repair', actions.repairAll);
+  if (allowed.includes('heal')) moves.set('repair', actions.repairAll);
   if (pauses) moves.set('wait', () => app.store.setState({ playing: true }));
 
   const watch = (): void => {
@@ -82,14 +82,14 @@ function openTask(lesson: Lesson, stepIndex: number) {
 
 // The proof's exercise has no hint, and lessons.test.tsx tries all of its answers.
 const TASKS = LESSONS.flatMap((lesson) =>
-  lesson.steps.flatMap(({ say = '', exercise }, index) =>
-    exercise?.hint ? { lesson, say, exercise, index } : [],
+  lesson.steps.flatMap(({ caption = '', exercise }, index) =>
+    exercise?.hint ? { lesson, caption, exercise, index } : [],
   ),
 );
 
 test.each(TASKS)(
-  'the hint solves $say after any moves, and each failed try gets a reason',
-  ({ lesson, say, exercise, index }) => {
+  'the hint solves $caption after any moves, and each failed try gets a reason',
+  ({ lesson, caption, exercise, index }) => {
     const { state, grader, grading, names, begin, move, watch } = openTask(lesson, index);
     for (let seed = 1; seed <= sized(2, 12); seed++) {
       const random = new SeededRandom(seed, index);
@@ -103,8 +103,8 @@ test.each(TASKS)(
         // Until somebody has paid, and the sides have met again, the learner is still setting the try up.
         const isSettingUp =
           readings['paid'] === 0 ||
-          (say === 'quicker' && readings['asha.says'] === null) ||
-          (say === 'earlierWins' && readings['largestSide'] !== 5);
+          (caption === 'quicker' && readings['asha.outcome'] === null) ||
+          (caption === 'earlierWins' && readings['largestSide'] !== 5);
         const miss = missOf(grading());
         if (!miss && (!isTried || isSettingUp || pauseAt(grading(), state()))) continue;
         expect(miss, `${name} of ${drawn.join()}: ${JSON.stringify(readings)}`).toBeDefined();
@@ -124,7 +124,7 @@ test.each(TASKS)(
       const payer =
         passed.length > 0 &&
         state().summary.phones.find(({ lastOperation }) => lastOperation?.outcome === null)!.client;
-      const left = HINTS[say]!.split(' ');
+      const left = HINTS[caption]!.split(' ');
       if (payer) left.splice(left.indexOf(payer), passed.length);
       for (const name of left) if (!isDone(grading())) move(name);
       expect(
@@ -148,7 +148,7 @@ test.each([
     const { grading, begin, move } = openTask(builtInLesson(id)!, index);
     begin();
     for (const name of wrong.split(' ')) move(name);
-    expect([noteOf(grading())?.say, isTryOver(grading())]).toEqual([reason, true]);
+    expect([noteOf(grading())?.caption, isTryOver(grading())]).toEqual([reason, true]);
     for (const name of right.split(' ')) move(name);
     expect(isDone(grading())).toBe(true);
   },
@@ -159,7 +159,7 @@ test('stopping Asha’s own replica fails her payment, but does not solve the ta
   begin();
   move('3');
   move('asha');
-  expect([noteOf(grading())?.say, isDone(grading())]).toEqual(['ownReplica', false]);
+  expect([noteOf(grading())?.caption, isDone(grading())]).toEqual(['ownReplica', false]);
 });
 
 test('a payment that failed before the third crash does not show that the majority is gone', () => {
@@ -168,9 +168,9 @@ test('a payment that failed before the third crash does not show that the majori
   move('0');
   moves.get('1')!();
   move('asha');
-  expect(noteOf(grading())?.say).toBe('noLeaderYet');
+  expect(noteOf(grading())?.caption).toBe('noLeaderYet');
   move('2');
-  expect([noteOf(grading())?.say, isDone(grading())]).toEqual(['nowPay', false]);
+  expect([noteOf(grading())?.caption, isDone(grading())]).toEqual(['nowPay', false]);
   move('asha');
   expect(isDone(grading())).toBe(true);
 });

@@ -31,7 +31,7 @@ test('a step ends when its condition holds, at the same time at any frame rate a
   const pay: Step = {
     id: 'pay',
     actions: [lessonPayment('asha', 100)],
-    until: { conditions: [['asha.says', 'is', 'ok']], checkInterval: 20_000 },
+    until: { conditions: [['asha.outcome', 'is', 'ok']], checkInterval: 20_000 },
   };
   const ends = [30, 200, 100].map((frameMs) => {
     const { until, state, player } = playing([LOAD, pay, END], {}, frameMs);
@@ -40,7 +40,7 @@ test('a step ends when its condition holds, at the same time at any frame rate a
       return isScriptOver(now);
     });
     const { stopAt, readings } = state().guided!;
-    expect(readings['asha.says']).toBe('ok');
+    expect(readings['asha.outcome']).toBe('ok');
     return stopAt;
   });
   expect(new Set(ends).size).toBe(1);

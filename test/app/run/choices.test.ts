@@ -104,7 +104,7 @@ it('a system’s slider shows no selection if none of its positions matches the 
   const record = recordOf('upi');
   const run = runOf(record, {
     'services.switch.checks.first': 7000,
-    'services.switch.checks.most': 5,
+    'services.switch.checks.maxChecks': 5,
     'services.switch.checks.pause': 900_000,
   });
   expect(chosen(record, run)[1]).toBeUndefined();
@@ -183,7 +183,7 @@ it.each([
     if (!written.ok) throw new Error(written.problem.kind);
     const { strategies: _, invariants: __, ...copy } = { ...written.value, name: 'mine' };
     const borrowed = borrowedSystem(copy)!;
-    expect([borrowed.builtIn, borrowed.record.tries]).toEqual([name, undefined]);
+    expect([borrowed.builtIn, borrowed.record.demos]).toEqual([name, undefined]);
     const record = { ...borrowed.record, original };
     const run = { ...runOf(record, {}), scenario: copy };
     expect(chosen(record, run).join(' ')).toBe(expected);

@@ -13,10 +13,11 @@ function failing(simulation: Simulation, end: number, poisonedAt = Infinity): Si
       if (time >= end || time > poison + ms(500)) throw new Error('out of order');
       return simulation.runUntil(time);
     },
-    intervene: (act: Intervention) => {
-      const isPoison = act.kind === 'invoke' && JSON.stringify(act.act).includes('13');
-      if (isPoison) poison = act.at;
-      return simulation.intervene(act);
+    intervene: (intervention: Intervention) => {
+      const isPoison =
+        intervention.kind === 'invoke' && JSON.stringify(intervention.request).includes('13');
+      if (isPoison) poison = intervention.at;
+      return simulation.intervene(intervention);
     },
     clone: () => failing(simulation.clone(), end, poison),
   };

@@ -111,15 +111,15 @@ test('a playback speed that the user chose is never adjusted automatically', () 
 });
 
 test('`lastChange` returns the time of the most recent link cut or heal, and ignores client operations', () => {
-  const acts: Intervention[] = [
+  const interventions: Intervention[] = [
     { kind: 'cut', at: 10, fibres: ['harbour'] },
-    { kind: 'invoke', at: 20, client: 'asha', act: { kind: 'check', key: 'wallet' } },
+    { kind: 'invoke', at: 20, client: 'asha', request: { kind: 'check', key: 'wallet' } },
     { kind: 'heal', at: 30, fibres: ['harbour'] },
   ];
 
-  expect(lastChange(acts, 25)).toBe(10);
-  expect(lastChange(acts, 30)).toBe(30);
-  expect(lastChange(acts, 5)).toBeNull();
+  expect(lastChange(interventions, 25)).toBe(10);
+  expect(lastChange(interventions, 30)).toBe(30);
+  expect(lastChange(interventions, 5)).toBeNull();
 });
 
 test('playback fast-forwards through idle periods only when there is no background traffic', () => {

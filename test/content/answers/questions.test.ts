@@ -18,9 +18,14 @@ import { SEEDS, lessonAt, played, runsOf } from './played.ts';
 type Setup = Pick<SceneScript, 'mode' | 'service' | 'settings' | 'leader'>;
 
 /** On each seed, until every request has ended. */
-const playedWith = (setup: Setup, ...acts: (Intervention | Intervention[])[]) =>
+const playedWith = (setup: Setup, ...interventions: (Intervention | Intervention[])[]) =>
   SEEDS.map((seed) => {
-    const lesson = lessonOfScript('', { ...setup, shows: [], deeper: '', steps: [step(5, acts)] });
+    const lesson = lessonOfScript('', {
+      ...setup,
+      shows: [],
+      deeper: '',
+      steps: [step(5, interventions)],
+    });
     return played(runsOf(lesson, seed)[0]!.run, micros(5));
   });
 const toldWith: (...all: Parameters<typeof playedWith>) => string[] = (...all) => [
@@ -37,9 +42,9 @@ test('four replicas survive one failure, just as three do, and two survive none'
 });
 
 test('QUORUM needs two of three, and ALL fails as soon as one is down', () => {
-  const acts = [crash(1, 'andheri'), pays(1.8, 'asha')];
-  expect(toldWith({ mode: 'tunable', settings: { replicas: 3 } }, ...acts)).toEqual(PAID);
-  expect(toldWith({ mode: 'tunable', service: { write: 'ALL' } }, ...acts)).toEqual([
+  const interventions = [crash(1, 'andheri'), pays(1.8, 'asha')];
+  expect(toldWith({ mode: 'tunable', settings: { replicas: 3 } }, ...interventions)).toEqual(PAID);
+  expect(toldWith({ mode: 'tunable', service: { write: 'ALL' } }, ...interventions)).toEqual([
     'asha refused',
   ]);
 });
@@ -56,8 +61,12 @@ test('a forced leader and an old one that is only cut off both take writes', () 
 });
 
 test('the followers in a leader’s majority need not reach each other', () => {
-  const acts = [crash(2, 'andheri', 'vashi'), apart(2, 'worli', NARIMAN_POINT), pays(3, 'asha')];
-  expect(toldWith({ leader: 'bkc' }, ...acts)).toEqual(PAID);
+  const interventions = [
+    crash(2, 'andheri', 'vashi'),
+    apart(2, 'worli', NARIMAN_POINT),
+    pays(3, 'asha'),
+  ];
+  expect(toldWith({ leader: 'bkc' }, ...interventions)).toEqual(PAID);
 });
 
 test('a slow leader is replaced just as a crashed one is', () => {

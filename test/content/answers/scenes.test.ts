@@ -12,7 +12,7 @@ const SCENES = ANSWERS.filter(
   (one, index) => ANSWERS.findIndex(({ scene }) => scene === one.scene) === index,
 );
 const holdsIn = (step: LessonStep, scene: Scene, change: Partial<Run>): boolean =>
-  markStep({ holds: step.holds! }, { ...scene, run: { ...scene.run, ...change } }).holds;
+  markStep({ assertions: step.assertions! }, { ...scene, run: { ...scene.run, ...change } }).holds;
 
 describe.each(SCENES)('the scene $scene', (answer) => {
   const lesson = lessonOfAnswer(answer);
@@ -20,9 +20,9 @@ describe.each(SCENES)('the scene $scene', (answer) => {
 
   test('has two to four steps, each with conditions that hold, and nothing to bet on or to do', () => {
     expect(lesson.steps.length).toBeOneOf([2, 3, 4]);
-    for (const { bet, exercise, gate, holds = [] } of lesson.steps) {
+    for (const { bet, exercise, gate, assertions = [] } of lesson.steps) {
       expect(bet ?? exercise ?? gate).toBeUndefined();
-      expect(holds).not.toEqual([]);
+      expect(assertions).not.toEqual([]);
     }
     // The lessons' own tests say on which other seeds their steps hold.
     const others = isExcerpt ? [] : sized([2], [2, 3, 4, 5]).map((seed) => withSeed(lesson, seed));
@@ -32,7 +32,9 @@ describe.each(SCENES)('the scene $scene', (answer) => {
       ).toEqual([]);
   });
 
-  const contrasts = lesson.steps.flatMap(({ again }, index) => (again && !isExcerpt ? index : []));
+  const contrasts = lesson.steps.flatMap(({ restart }, index) =>
+    restart && !isExcerpt ? index : [],
+  );
   test.each(contrasts)('step %i and the one before it each fail in the other’s run', (index) => {
     const [before, after] = scenesOf(lesson).slice(index - 1) as [Scene, Scene];
     expect(holdsIn(lesson.steps[index]!, after, before.run)).toBe(false);
@@ -66,7 +68,7 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
       const lesson = lessonOfAnswer(answer);
       const words = all[lesson.id]!;
       expect(words['answer'], answer.id).toBeTruthy();
-      const file: Lesson = { ...lesson, words: { [language]: words } };
+      const file: Lesson = { ...lesson, text: { [language]: words } };
       expect(parseLesson(file), answer.id).toMatchObject({ ok: true });
     }
   },

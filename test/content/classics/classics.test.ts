@@ -189,7 +189,7 @@ describe.each(CLASSIC_SCENES)('the scene $id', (lesson) => {
 
   test.each(LINK_LANGUAGES)('is a valid lesson file with a credit, in %s', async (language) => {
     const all: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
-    const written = { ...lesson, words: { [language]: all[lesson.id]! } };
+    const written = { ...lesson, text: { [language]: all[lesson.id]! } };
     expect(parseLesson(JSON.parse(JSON.stringify(written)))).toEqual({ ok: true, value: written });
     const keys = ['title', 'aim', 'credit', ...lesson.steps.flatMap(wordsOf)];
     expect(Object.keys(all[lesson.id]!)).toEqual([...new Set(keys)]);
@@ -294,7 +294,7 @@ test.each(LINK_LANGUAGES)(
     for (const { id, steps } of CLASSIC_SCENES.filter((one) =>
       /term \d/.test(Object.values(all[one.id]!).join()),
     ))
-      expect(all[id]![steps[0]!.say!], id).toMatch(
+      expect(all[id]![steps[0]!.caption!], id).toMatch(
         /term\b.*(election|चुनाव)|(election|चुनाव).*term\b/i,
       );
   },

@@ -73,7 +73,7 @@ describe.each(LESSONS)('the built-in lesson $id', (lesson) => {
         marked,
       }));
       const right = steps.flatMap(({ bet, marked }) =>
-        marked.right.map((i) => bet!.options[i]!.say),
+        marked.right.map((i) => bet!.options[i]!.label),
       );
       const untrue = steps.filter(({ marked }) => !marked.holds);
       const solved = steps.filter(
@@ -98,23 +98,23 @@ describe.each(LESSONS)('the built-in lesson $id', (lesson) => {
         missing,
         `keys missing from src/content/lessons/text/${language.toLowerCase()}.ts`,
       ).toEqual([]);
-      const written = { ...lesson, words: { [language]: words } };
+      const written = { ...lesson, text: { [language]: words } };
       expect(parseLesson(JSON.parse(JSON.stringify(written)))).toEqual({
         ok: true,
         value: written,
       });
       const used = lesson.steps.flatMap((step) => [
         ...wordsOf(step),
-        ...(step.exercise?.space?.flatMap(({ values }) => values) ?? []),
+        ...(step.exercise?.settings?.flatMap(({ values }) => values) ?? []),
       ]);
       const unused = Object.keys(words).filter((key) => !['title', 'aim', ...used].includes(key));
       expect(unused, 'texts that no step uses').toEqual([]);
       expect(
         Object.values(words).filter((text) => text.split(/\s+/).length > WORDS.lessonText),
       ).toEqual([]);
-      for (const { say = '', holds = [] } of lesson.steps) {
-        const filled = [...words[say]!.matchAll(/\{(.+?)\}/g)].map(([, name]) => name);
-        expect(readingsIn(holds)).toEqual(expect.arrayContaining(filled));
+      for (const { caption = '', assertions = [] } of lesson.steps) {
+        const filled = [...words[caption]!.matchAll(/\{(.+?)\}/g)].map(([, name]) => name);
+        expect(readingsIn(assertions)).toEqual(expect.arrayContaining(filled));
       }
     },
   );
@@ -134,7 +134,7 @@ test('the position of an option does not give a bet away', () => {
   const positions = LESSONS.flatMap(({ id, steps }) =>
     steps
       .flatMap(({ bet }) => bet ?? [])
-      .map(({ options }, index) => options.findIndex(({ say }) => say === RIGHT[id]?.[index])),
+      .map(({ options }, index) => options.findIndex(({ label }) => label === RIGHT[id]?.[index])),
   );
   for (const position of [0, 1, 2])
     expect(positions.filter((one) => one === position).length / positions.length).toBeGreaterThan(
@@ -146,7 +146,9 @@ test.each(LESSONS)(
   'the conclusion of the lesson $id asserts something that is untrue before anything has happened',
   (lesson) => {
     // A dial has runs of its own, so a step that only shows one says nothing of the lesson's.
-    const last = lesson.steps.findLastIndex(({ holds }, index) => holds ?? !dialAt(lesson, index));
+    const last = lesson.steps.findLastIndex(
+      ({ assertions }, index) => assertions ?? !dialAt(lesson, index),
+    );
     const scene = scenesOf(lesson)[last]!;
     expect(markStep(lesson.steps[last]!, { ...scene, until: 1 }).holds).toBe(false);
   },
@@ -154,8 +156,8 @@ test.each(LESSONS)(
 
 describe('the exercises of the built-in lessons', () => {
   const solvable = LESSONS.flatMap((lesson) =>
-    lesson.steps.flatMap(({ say, exercise }, index) =>
-      exercise ? { name: `${lesson.id} ${say}`, lesson, exercise, index } : [],
+    lesson.steps.flatMap(({ caption, exercise }, index) =>
+      exercise ? { name: `${lesson.id} ${caption}`, lesson, exercise, index } : [],
     ),
   ).filter(({ name }) => !UNSOLVABLE.includes(name));
 
@@ -172,7 +174,7 @@ describe('the exercises of the built-in lessons', () => {
 
   test('every exercise has a recorded solution, unless it is deliberately unsolvable', () => {
     const all = LESSONS.flatMap(({ id, steps }) =>
-      steps.flatMap((one) => (one.exercise ? `${id} ${one.say}` : [])),
+      steps.flatMap((one) => (one.exercise ? `${id} ${one.caption}` : [])),
     );
     expect(Object.keys(solutions).toSorted(), 'the keys of solutions.json').toEqual(
       all.filter((name) => !UNSOLVABLE.includes(name)).toSorted(),
@@ -186,9 +188,9 @@ describe('the exercises of the built-in lessons', () => {
       if (!link.ok) throw new Error(link.problem.kind);
       const { run, playhead, lesson: place } = link.value;
       const lesson = builtInLesson(place!.source as string)!;
-      const { say, exercise } = lesson.steps[place!.step]!;
+      const { caption, exercise } = lesson.steps[place!.step]!;
       const scene = scenesOf(lesson)[place!.step]!;
-      expect(`${lesson.id} ${say}`).toBe(name);
+      expect(`${lesson.id} ${caption}`).toBe(name);
       const readings = new LessonEvaluator().read(
         readingsIn(exercise!.goal),
         { ...scene, run, until: playhead },
@@ -205,20 +207,20 @@ describe('the exercises of the built-in lessons', () => {
   test('bounded staleness stops the majority too, and in return no read is over 10 s stale', () => {
     const boards = builtInLesson('boards')!;
     const solved = solutionScene(boards.steps[4]!.exercise!, scenesOf(boards)[4]!)!;
-    const names = ['dadar.shows', 'oldestMs'];
+    const names = ['dadar.value', 'oldestMs'];
     const readings = new LessonEvaluator().read(names, solved, null);
-    expect(readings['dadar.shows']).toBeNull();
+    expect(readings['dadar.value']).toBeNull();
     expect(readings['oldestMs']).toBeGreaterThan(0);
     expect(readings['oldestMs']).toBeLessThanOrEqual(10_000);
   });
 
   test('in the quorum lesson, every choice of W and R that keeps the minority side available causes violations', () => {
     const quorum = builtInLesson('quorum')!;
-    const step = quorum.steps.findIndex(({ say }) => say === 'andRight');
+    const step = quorum.steps.findIndex(({ caption }) => caption === 'andRight');
     const cells = [...trySpace(quorum.steps[step]!.exercise!, scenesOf(quorum)[step]!)];
-    const answering = cells.filter(({ readings }) => readings['asha.says'] === 'ok');
+    const answering = cells.filter(({ readings }) => readings['asha.outcome'] === 'ok');
     expect(cells).toHaveLength(25);
-    expect(answering.map(({ readings }) => readings['contradictions'])).toEqual([2, 2, 2, 2]);
+    expect(answering.map(({ readings }) => readings['violations'])).toEqual([2, 2, 2, 2]);
     expect(cells.filter(({ solves }) => solves)).toEqual([]);
   });
 });
@@ -230,7 +232,7 @@ describe('the lesson that challenges the learner to beat the CAP theorem', () =>
     const { judged } = [...walkLesson(beat)].find(({ desk }) => desk)!.desk!;
     const lost = judged.map(({ answers, worlds }) => [
       answers.confirms,
-      answers.tells,
+      answers.replyValue,
       ...worlds.map(({ oneStory, refused }) => [...(oneStory ? [] : ['C']), ...refused].join(' ')),
     ]);
     expect(lost).toEqual([
@@ -246,11 +248,11 @@ describe('the lesson that challenges the learner to beat the CAP theorem', () =>
   test('the quiz’s answer comes from the simulation, so it changes when the partition is removed', () => {
     const steps = beat.steps.map((step) => ({
       ...step,
-      acts: step.acts?.filter(({ kind }) => kind !== 'cut') ?? [],
+      interventions: step.interventions?.filter(({ kind }) => kind !== 'cut') ?? [],
     }));
     const asked = beat.steps.findIndex(({ bet }) => bet);
     const { right } = [...walkLesson({ ...beat, steps })][asked]!;
-    expect(right.map((i) => beat.steps[asked]!.bet!.options[i]!.say)).toEqual(['ifItWaits']);
+    expect(right.map((i) => beat.steps[asked]!.bet!.options[i]!.label)).toEqual(['ifItWaits']);
   });
 });
 

@@ -128,7 +128,7 @@ test.each([
 test.each(BUILT_IN_SYSTEMS)(
   'every demo of $scenario.name is handed over without a scripted fault, and offers one',
   (system) => {
-    for (const demo of system.tries!) {
+    for (const demo of system.demos!) {
       const { run, fault } = freeRunOf(system, { scenario: system.scenario.name, seed: 1 }, demo);
       const scenario = resolveScenario({ ...run, interventions: [{ ...fault, at: SECOND }] });
       expect(scenario.ok, demo.id).toBe(true);

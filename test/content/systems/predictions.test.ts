@@ -29,7 +29,12 @@ describe.each(BUILT_IN_SYSTEMS)('the prediction of $scenario.name', (system) => 
     const { demo, options } = system.prediction!;
     expect(demo).toBe(firstDemo(system).id);
     expect(Object.keys(await loadText(name, 'en'))).toEqual(
-      expect.arrayContaining(['prediction', 'cap', 'answer', ...options.map(({ say }) => say)]),
+      expect.arrayContaining([
+        'prediction',
+        'cap',
+        'answer',
+        ...options.map(({ caption }) => caption),
+      ]),
     );
   });
 
@@ -62,7 +67,7 @@ describe.each(BUILT_IN_SYSTEMS)('the story of $scenario.name', (system) => {
       'asks before $id, with the same one right answer on every seed',
       async (demo) => {
         const prediction = predictionAnsweredBy(system, demo)!;
-        const keys = [prediction.ask, ...prediction.options.map(({ say }) => say)];
+        const keys = [prediction.ask, ...prediction.options.map(({ caption }) => caption)];
         expect(Object.keys(await loadText(name, 'en'))).toEqual(expect.arrayContaining(keys));
         const right = (ON_PATH.includes(name) ? [OPENING_SEED, 1, 2, 3, 4] : SEEDS).map((seed) => {
           const { end, missedStep } = planDemo({ system, demo, text: {}, scenario: name, seed });
@@ -85,12 +90,12 @@ test('following the next system visits them all', () => {
 });
 
 test('no option is right if the run bears out none, or several', () => {
-  const options = [1, 2].map((least) => ({ if: [['n', '>=', least] as const], say: 'option' }));
+  const options = [1, 2].map((least) => ({ if: [['n', '>=', least] as const], caption: 'option' }));
   expect([0, 1, 2].map((n) => rightOption({ options }, { n }))).toEqual([null, 0, null]);
 });
 
 test('a file is refused if its prediction or next system names something that is not there', () => {
-  const option = { if: [['luck', 'is', 0]], say: 'option' };
+  const option = { if: [['luck', 'is', 0]], caption: 'option' };
   const prediction = { demo: 'gone', options: [option, option] };
   const file = {
     version: 1,

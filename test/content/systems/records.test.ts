@@ -19,11 +19,11 @@ import { withCountNames } from '../../../src/i18n/scoreboard.ts';
 import { runOf } from '../../engine/runs.ts';
 
 function missingIn(system: SystemRecord, text: SystemText): string[] {
-  const { scenario, tries = [], views = [], grid } = system;
+  const { scenario, demos = [], views = [], grid } = system;
   const scoreboard = allColumns(system);
   const choices = [system, ...views].flatMap((one) => one.choices ?? []);
-  const endings = [system, ...tries].flatMap((one) => one.endings ?? []);
-  const steps = tries.flatMap((one) => one.steps);
+  const endings = [system, ...demos].flatMap((one) => one.endings ?? []);
+  const steps = demos.flatMap((one) => one.steps);
   const keys = Object.keys(withCountNames(en, system.readings, text));
   const after = (prefix: string): string[] =>
     keys.filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length));
@@ -40,12 +40,12 @@ function missingIn(system: SystemRecord, text: SystemText): string[] {
       [
         'name',
         'about',
-        ...tries.flatMap(({ id }) => [
-          `try.${id}`,
-          `try.${id}.${'question' in text ? 'rule' : 'see'}`,
+        ...demos.flatMap(({ id }) => [
+          `demo.${id}`,
+          `demo.${id}.${'question' in text ? 'rule' : 'see'}`,
         ]),
         ...(system.chapters?.[1] ? system.chapters.map(({ id }) => `chapter.${id}`) : []),
-        ...[...steps, ...endings].flatMap(({ say }) => say ?? []),
+        ...[...steps, ...endings].flatMap(({ caption }) => caption ?? []),
         ...after('said.').map((n) => `measured.${n}`),
         ...scoreboard.map(({ reading }) => `reading.${reading}`),
       ],
@@ -72,10 +72,10 @@ function missingIn(system: SystemRecord, text: SystemText): string[] {
       ],
       Object.keys(scenario.strategies ?? {}),
     ],
-    ['host', tries.flatMap(({ host }) => host ?? []), hosts.map(({ id }) => id)],
+    ['host', demos.flatMap(({ host }) => host ?? []), hosts.map(({ id }) => id)],
     [
       'view',
-      [...views, ...tries.flatMap(({ view }) => view ?? [])].map(
+      [...views, ...demos.flatMap(({ view }) => view ?? [])].map(
         ({ service, key }) => `${service}/${key}`,
       ),
       Object.entries(services).flatMap(([id, { initial }]) =>
@@ -107,8 +107,8 @@ describe.each(BUILT_IN_SYSTEMS)('the built-in system $scenario.name', (system) =
     expect(JSON.parse(JSON.stringify(system))).toStrictEqual(system);
   });
 
-  test('has a `teaches` field that names one of the gallery’s topics', () => {
-    expect(TOPICS).toContain(system.teaches);
+  test('has a `topic` field that names one of the gallery’s topics', () => {
+    expect(TOPICS).toContain(system.topic);
   });
 
   test.each(['hi-Latn', 'hi'] as const)(
@@ -150,7 +150,7 @@ describe.each(BUILT_IN_SYSTEMS)('the built-in system $scenario.name', (system) =
   test('tells its story in Hindi and Hinglish without the clipped forms of a headline', async () => {
     for (const language of ['hi-Latn', 'hi'] as const) {
       const story = Object.entries(await loadText(name, language)).filter(([key]) =>
-        /^(say\.|end\.|try\..*\.(\d|rule)$)|question$/.test(key),
+        /^(say\.|end\.|demo\..*\.(\d|rule)$)|question$/.test(key),
       );
       expect(story.filter(([, sentence]) => CLIPPED.test(sentence))).toEqual([]);
     }
@@ -158,10 +158,12 @@ describe.each(BUILT_IN_SYSTEMS)('the built-in system $scenario.name', (system) =
 
   test('ends a demo that has a rule on at most two numbers', async () => {
     const text = await loadText(name, 'en');
-    const endings = (system.tries ?? [])
-      .filter(({ id }) => `try.${id}.rule` in text)
+    const endings = (system.demos ?? [])
+      .filter(({ id }) => `demo.${id}.rule` in text)
       .flatMap((demo) => demo.endings ?? []);
-    expect(endings.filter(({ say }) => readingsInTemplate(text[say]!).length > 2)).toEqual([]);
+    expect(endings.filter(({ caption }) => readingsInTemplate(text[caption]!).length > 2)).toEqual(
+      [],
+    );
   });
 });
 
@@ -171,11 +173,11 @@ test('validating a system reports references to hosts, keys, metrics and texts t
     from: 0,
     host: 'moon',
     view: { service: 'boards', key: 'price' },
-    steps: [{ after: 0, action: { kind: 'strategy', name: 'pray' }, say: 'try.wait.9' }],
-    endings: [{ if: [['luck', 'is', 0]], say: 'end.mixed' }],
+    steps: [{ after: 0, action: { kind: 'strategy', name: 'pray' }, caption: 'demo.wait.9' }],
+    endings: [{ if: [['luck', 'is', 0]], caption: 'end.mixed' }],
   };
   const text = { ...(await loadText('trains', 'en')), why: '{fate}', 'claim.gone': 'Gone' };
-  expect(missingIn({ ...TRAINS, tries: [planted] }, text)).toEqual([
+  expect(missingIn({ ...TRAINS, demos: [planted] }, text)).toEqual([
     'text try.wait.9',
     'reading fate',
     'reading luck',
@@ -188,15 +190,15 @@ test('validating a system reports references to hosts, keys, metrics and texts t
 
 describe('the message shown at the end of a system’s run', () => {
   const endings = [
-    { if: [['n', '>=', 2]], say: 'many', continues: true },
-    { if: [['n', '>=', 1]], say: 'some' },
-    { say: 'none' },
+    { if: [['n', '>=', 2]], caption: 'many', continues: true },
+    { if: [['n', '>=', 1]], caption: 'some' },
+    { caption: 'none' },
   ] as const;
   const tried: Demo = {
     id: 'a',
     from: 0,
     steps: [],
-    endings: [{ if: [['n', 'is', 1]], say: 'own' }],
+    endings: [{ if: [['n', 'is', 1]], caption: 'own' }],
   };
 
   test.each([

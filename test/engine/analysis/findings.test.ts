@@ -60,7 +60,7 @@ describe('the invariant that payments neither create nor destroy money', () => {
     const first = leader.scenario.hosts[host]!.id;
     const all = ['mumbai', 'hyderabad', 'chennai'].map((city) => `switch-${city}`);
     const others = all.filter((id) => id !== first);
-    const acts: Intervention[] = [
+    const interventions: Intervention[] = [
       { kind: 'hold', at: ms(2900), pairs: pairs([first]) },
       { kind: 'block', at: ms(2900), pairs: pairs(others) },
       sends(3000, KABIR, MEERA, 70),
@@ -69,11 +69,11 @@ describe('the invariant that payments neither create nor destroy money', () => {
       { kind: 'release', at: ms(40_000), pairs: pairs([first]) },
     ];
     const bug = { settings: [{ path: 'services.bank-delhi.raft.bug', value: 'forgets-undos' }] };
-    expect(reported('upi', acts, bug, 45_000).report.money).toMatchObject({
+    expect(reported('upi', interventions, bug, 45_000).report.money).toMatchObject({
       onTheWay: 0,
       made: -70,
     });
-    expect(reported('upi', acts, {}, 45_000).report.money).toMatchObject({
+    expect(reported('upi', interventions, {}, 45_000).report.money).toMatchObject({
       onAccounts: 15_000,
       made: 0,
     });
@@ -87,14 +87,14 @@ describe('the invariant that payments neither create nor destroy money', () => {
     (amount, spentCredits) => {
       // The reply to the credit is lost, so the saga cancels the credit. The payee spends the money before the
       // cancellation arrives.
-      const acts: Intervention[] = [
+      const interventions: Intervention[] = [
         ...lostAnswer,
         { kind: 'cut', at: ms(5000), fibres: ['bank-delhi-line'] },
         bankToSwitch('unblock', 6000, 'delhi'),
         { kind: 'heal', at: ms(25_000), fibres: ['bank-delhi-line'] },
         sends(27_000, KABIR, MEERA, amount),
       ];
-      const { report, simulation } = reported('upi', acts, under('saga'), 60_000);
+      const { report, simulation } = reported('upi', interventions, under('saga'), 60_000);
       expect(report.money).toMatchObject({ made: 0, spentCredits });
       const spent = { measure: 'cancelledCreditSpent' } as const;
       expect(evaluate(spent, simulation).value).toBe(spentCredits[0]?.rupees ?? 0);
@@ -138,10 +138,10 @@ describe('the invariants in a run report', () => {
         vote: [{ path: 'services.main.mode', value: 'cp' }],
       },
       invariants: [
-        { name: 'converged', promisedIn: ['ap', 'cp'] },
-        { name: 'nothing-lost', promisedIn: ['ap', 'cp'] },
-        { name: 'not-below-zero', promisedIn: ['cp', 'split'] },
-        { name: 'no-double-spend', promisedIn: ['vote'] },
+        { name: 'converged', guaranteedIn: ['ap', 'cp'] },
+        { name: 'nothing-lost', guaranteedIn: ['ap', 'cp'] },
+        { name: 'not-below-zero', guaranteedIn: ['cp', 'split'] },
+        { name: 'no-double-spend', guaranteedIn: ['vote'] },
       ],
     },
   );
@@ -173,8 +173,8 @@ describe('the invariants in a run report', () => {
     ['with a CP preset overridden to AP mode', { ...under('vote'), mode: 'ap' }, [], ALWAYS],
   ])(
     'an invariant is marked as guaranteed only if the run’s mode and settings ensure it throughout: %s',
-    (_, run, acts, expected) => {
-      const { invariants } = reported(scenario, acts, run).report;
+    (_, run, interventions, expected) => {
+      const { invariants } = reported(scenario, interventions, run).report;
       expect(invariants.filter(({ promised }) => promised).map(({ name }) => name)).toEqual(
         expected,
       );
@@ -184,7 +184,7 @@ describe('the invariants in a run report', () => {
   test('the `not-below-zero` invariant reports the amount by which a wallet is overdrawn', () => {
     const wallet = triangle(
       { mode: 'cp' },
-      { invariants: [{ name: 'not-below-zero', promisedIn: [] }] },
+      { invariants: [{ name: 'not-below-zero', guaranteedIn: [] }] },
     );
     const { report } = reported(wallet, [changes(1000, 'east', { kind: 'add', amount: -950 })]);
     expect(report.invariants[0]!.breaches).toBe(50);
@@ -192,13 +192,13 @@ describe('the invariants in a run report', () => {
 });
 
 test('the run report lists each request that was skipped because its client was still waiting for a reply', () => {
-  const acts = [
+  const interventions = [
     pays(1000, 'east', 1),
     reads(1000, 'east'),
     pays(1001, 'east', 2),
     reads(1001, 'west'),
   ];
-  const { report } = reported(triangle({ mode: 'cp' }), acts);
+  const { report } = reported(triangle({ mode: 'cp' }), interventions);
   expect(report.operations.invoked).toBe(2);
   expect(report.skipped).toEqual([
     { client: 'east', atMs: 1000, request: 'check', key: 'stock' },

@@ -97,8 +97,8 @@ describe('violations of eventual consistency', () => {
     const keys = Array.from({ length: 24 }, (_, i) => `wallet-${i}`);
     const change = { kind: 'pay', amount: 1 } as const;
     const asked = keys.map((key, i): Intervention => {
-      const act = { kind: 'change', key, change } as const;
-      return { kind: 'invoke', at: ms(2500 + 100 * i), client: 'asha', act };
+      const request = { kind: 'change', key, change } as const;
+      return { kind: 'invoke', at: ms(2500 + 100 * i), client: 'asha', request };
     });
     const timeline = [during[0]!, ...asked, heal];
     const initial = Object.fromEntries(keys.map((key) => [key, 100]));

@@ -187,10 +187,10 @@ test.each([
   const seen = { duplicates: false, requests: false, down: 0, stopped: 0 };
   const note = ({ run: { interventions } }) => {
     let [down, paused] = [0, 0];
-    for (const { kind, deed } of interventions.toSorted((a, b) => a.at - b.at)) {
+    for (const { kind, action } of interventions.toSorted((a, b) => a.at - b.at)) {
       down += { crash: 1, restart: -1 }[kind] ?? 0;
       paused += { pause: 1, resume: -1 }[kind] ?? 0;
-      seen.duplicates ||= deed === 'double';
+      seen.duplicates ||= action === 'double';
       seen.requests ||= kind === 'invoke';
       seen.down = Math.max(seen.down, down);
       seen.stopped = Math.max(seen.stopped, down + paused);

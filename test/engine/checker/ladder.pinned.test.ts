@@ -54,10 +54,10 @@ test.each(PINNED_HISTORIES)(
 
 test('diverged replicas violate eventual consistency only once they have had time to converge', () => {
   const { records } = imported(litmus('A w x 1'))!;
-  const copies = { due: false, converged: false, forgotten: [] };
-  const early = modelReportOf(records, { copies });
+  const convergence = { due: false, converged: false, forgotten: [] };
+  const early = modelReportOf(records, { convergence });
   expect(early.rungs.eventual).toMatchObject({ verdict: 'unknown', why: 'unsettled' });
-  const over = modelReportOf(records, { copies: { ...copies, due: true } });
+  const over = modelReportOf(records, { convergence: { ...convergence, due: true } });
   expect(over.rungs.eventual).toMatchObject({ verdict: 'violated', basis: 'state' });
 });
 

@@ -75,12 +75,12 @@ describe('the linearization order that is shown to the user', () => {
   it.each<Mode>(['cp', 'ap', 'tunable'])(
     'is valid for two clients without faults, in mode %s',
     (mode) => {
-      const acts = [
+      const interventions = [
         pay(ms(1200), 'asha', 100),
         pay(ms(2200), 'ravi', 600),
         check(ms(3200), 'asha'),
       ];
-      expect(holds(runOf({ mode, interventions: acts }), ms(5000))).toBe(3);
+      expect(holds(runOf({ mode, interventions }), ms(5000))).toBe(3);
     },
   );
 });

@@ -45,8 +45,11 @@ function shown(simulation: Simulation, key: string): (readonly string[])[] {
 const runWith = (scenario: Partial<Scenario>, interventions: Intervention[], mode?: Mode): Run =>
   runOf({ scenario: { ...friends, ...scenario }, ...(mode && { mode }), seed: 5, interventions });
 
-const played = (scenario: Partial<Scenario>, until: number, acts: Intervention[]): Simulation =>
-  simulated(runWith(scenario, acts), until);
+const played = (
+  scenario: Partial<Scenario>,
+  until: number,
+  interventions: Intervention[],
+): Simulation => simulated(runWith(scenario, interventions), until);
 
 const everywhere = (items: readonly string[]) => HOSTS.map(() => items);
 
@@ -87,7 +90,7 @@ test('a client can read a list item at one replica and remove it at another, and
 test('a removal from a text CRDT deletes the characters that the client saw, even after an insert has shifted them', () => {
   const simulation = played({ timeline: [] }, ms(5000), [
     act(ms(1000), 'kabir', 'page', 'write', { text: 'दीये and sweets\nlamps' }),
-    { kind: 'invoke', at: ms(2000), client: 'meera', act: { kind: 'check', key: 'page' } },
+    { kind: 'invoke', at: ms(2000), client: 'meera', request: { kind: 'check', key: 'page' } },
     act(ms(3000), 'kabir', 'page', 'insert', { at: 0, text: 'For us: ' }),
     act(ms(4000), 'meera', 'page', 'remove', { at: 2, count: 4 }),
   ]);
@@ -95,16 +98,16 @@ test('a removal from a text CRDT deletes the characters that the client saw, eve
 });
 
 test('CRDT operations round-trip through a share link', () => {
-  const acts = [
+  const interventions = [
     act(ms(1000), 'kabir', 'page', 'write', { text: 'दीये, 1' }),
     act(ms(2000), 'kabir', 'page', 'insert', { at: 0, text: '👩‍👩‍👧' }),
     act(ms(3000), 'lata', 'page', 'remove', { at: 1, count: 2 }),
     act(ms(4000), 'lata', 'list', 'remove', { item: 'lamps' }),
   ];
-  const run = runWith({}, acts);
+  const run = runWith({}, interventions);
   const link = encodeLink({ run, playhead: 0 });
   const read = link.ok ? decodeLink(link.value) : link;
-  expect(read).toMatchObject({ ok: true, value: { run: { interventions: acts } } });
+  expect(read).toMatchObject({ ok: true, value: { run: { interventions } } });
   const refusedFor = (...given: Parameters<typeof act>) => {
     const parsed = parseRun(runWith({}, [act(...given)]));
     return parsed.ok ? null : [parsed.problem.kind, parsed.problem.path.replace(/^.*act\./, '')];
@@ -128,7 +131,7 @@ test('CRDT operations round-trip through a share link', () => {
     'change.fields.by',
   ]);
   const pays = { kind: 'change', key: 'list', change: { kind: 'pay', amount: 5 } } as const;
-  expect(parseRun(runWith({}, [{ kind: 'invoke', at: 1, client: 'lata', act: pays }])).ok).toBe(
+  expect(parseRun(runWith({}, [{ kind: 'invoke', at: 1, client: 'lata', request: pays }])).ok).toBe(
     false,
   );
 });
@@ -196,8 +199,8 @@ test('an exported history marks CRDT keys as unchecked and still includes the re
   const pays = { kind: 'change', key: 'till', change: { kind: 'pay', amount: 5 } } as const;
   const simulation = played(scenario, ms(4000), [
     act(ms(1000), 'meera', 'list', 'add', { item: 'diyas' }),
-    { kind: 'invoke', at: ms(2000), client: 'kabir', act: pays },
-    { kind: 'invoke', at: ms(3000), client: 'kabir', act: { kind: 'check', key: 'list' } },
+    { kind: 'invoke', at: ms(2000), client: 'kabir', request: pays },
+    { kind: 'invoke', at: ms(3000), client: 'kabir', request: { kind: 'check', key: 'list' } },
   ]);
   for (const format of ['jsonl', 'edn'] as const) {
     const text = runText(simulation, format);
@@ -231,9 +234,9 @@ test('validation rejects a background workload that overwrites a CRDT or writes 
   expect(refusedWith({ keys: ['list'] }, 'shared')).toBe('clients.0.workload.readShare');
   expect(refusedWith({ keys: ['list'], readShare: 1 }, 'shared')).toBeNull();
   const sets = { kind: 'change', key: 'seats', change: { kind: 'set', amount: 5 } } as const;
-  const timeline = [{ kind: 'invoke', at: 1, client: buyer!.id, act: sets }];
+  const timeline = [{ kind: 'invoke', at: 1, client: buyer!.id, request: sets }];
   const parsed = parseScenario({ ...merging, timeline });
-  expect(parsed.ok ? null : parsed.problem.path).toBe('timeline.0.act.change.kind');
+  expect(parsed.ok ? null : parsed.problem.path).toBe('timeline.0.request.change.kind');
 });
 
 test('each data type accepts only the merge rules and units that apply to it', () => {

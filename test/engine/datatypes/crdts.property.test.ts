@@ -257,7 +257,7 @@ describe('counting how many acknowledged characters a text CRDT has lost', () =>
 
 test('inventory that is divided into per-replica quotas is never oversold, under any merges', () => {
   const { change, initial, join } = KINDS.shares;
-  const copies = CITIES;
+  const replicaCount = CITIES;
   forAll(stepLists, (steps) => {
     const held = Array.from({ length: CITIES }, () => initial(10));
     let sold = 0;
@@ -267,7 +267,7 @@ test('inventory that is divided into per-replica quotas is never oversold, under
         continue;
       }
       const amount = 1 + (draw % 3);
-      const next = change(held[replica]!, { kind: 'pay', amount }, { replica, copies });
+      const next = change(held[replica]!, { kind: 'pay', amount }, { replica, replicaCount });
       if (next) sold += amount;
       held[replica] = next ?? held[replica]!;
     }

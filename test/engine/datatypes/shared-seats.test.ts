@@ -27,7 +27,7 @@ const SEATS = 90;
 const buy = (client: string, amount: number): UntimedAction => ({
   kind: 'invoke',
   client,
-  act: { kind: 'change', key: 'seats', change: { kind: 'pay', amount } },
+  request: { kind: 'change', key: 'seats', change: { kind: 'pay', amount } },
 });
 
 function runWith(mode: 'cp' | 'ap', seed: number): Run {
@@ -84,10 +84,10 @@ const switched = (mode: 'cp' | 'ap' | null): UntimedAction[] =>
 
 function play(run: Simulation, phases: readonly Phase[]): void {
   let at = 1000;
-  const go = (act: UntimedAction, pause: number): void => {
+  const go = (intervention: UntimedAction, pause: number): void => {
     at += pause;
     run.runUntil(ms(at) - 1);
-    run.intervene({ ...act, at: ms(at) });
+    run.intervene({ ...intervention, at: ms(at) });
   };
   for (const { cut, mode, first, down, buys } of phases) {
     const around: UntimedAction[] = cut
@@ -96,10 +96,10 @@ function play(run: Simulation, phases: readonly Phase[]): void {
           { kind: 'cut', fibres: cut },
         ]
       : [];
-    for (const act of first === 'cut'
+    for (const intervention of first === 'cut'
       ? [...around, ...switched(mode)]
       : [...switched(mode), ...around])
-      go(act, 500);
+      go(intervention, 500);
     if (down) go({ kind: 'crash', host: down }, 500);
     // Allow time for a leader to be elected and for replicas to exchange state.
     at += 3000;
@@ -141,7 +141,8 @@ test.each<[string, Kind]>([
 
 test('after a switch to CP in a partition, the majority can sell all seats except the isolated replica’s quota', () => {
   const run = started(runWith('ap', 5), KINDS.shares);
-  const go = (at: number, act: UntimedAction) => run.replay({ ...act, at: ms(at) });
+  const go = (at: number, intervention: UntimedAction) =>
+    run.replay({ ...intervention, at: ms(at) });
   const [, , around] = AROUND;
   go(1000, { kind: 'cut', fibres: around! });
   go(2000, { kind: 'switch', service: 'seats', mode: 'cp' });

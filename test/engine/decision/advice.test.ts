@@ -43,10 +43,10 @@ const reasons = (grid: MeasuredGrid) =>
 
 describe('hours unanswered', () => {
   test('are summed for each city before the worst is taken', () => {
-    const grid = measured(plan({ ...THREE, B: [1, 5] }, 20, { hours: { off: 6, apart: 9 } }), [
-      'off',
-      'apart',
-    ]);
+    const grid = measured(
+      plan({ ...THREE, B: [1, 5] }, 20, { hours: { siteIsolated: 6, pairPartitioned: 9 } }),
+      ['siteIsolated', 'pairPartitioned'],
+    );
     expect(grid.recommendation.chosen).toMatchObject({
       downHoursByCity: [5, 2, 5],
       downHours: { value: 5 },
@@ -56,7 +56,7 @@ describe('hours unanswered', () => {
   test('count in full for a level that stops writes everywhere, though it answers reads', () => {
     const grid = measured(
       plan(THREE, 12, { data: 'merges', levels: ['EACH_QUORUM', 'TWO'], hours: { storm: 1 } }),
-      ['off'],
+      ['siteIsolated'],
     );
     expect(grid.recommendation.standings.map(({ downHours }) => downHours.value)).toEqual([3, 1]);
     expect(grid.recommendation.chosen?.level).toBe('TWO');
@@ -140,7 +140,7 @@ describe('a site that is lost for good', () => {
         data: 'stock',
         levels: ['LOCAL_SERIAL', 'RAFT'],
       }),
-      ['lost'],
+      ['siteLost'],
     );
     const [local, raft] = decisionData(grid, []).levels;
     expect(reasons(grid)).toEqual(['site-loss', null]);
@@ -156,7 +156,7 @@ describe('a site that is lost for good', () => {
   });
 
   test('leaves no level that fits if it holds the majority', () => {
-    const grid = measured(plan({ A: [2, 5], B: [1, 3] }, 18), ['lost']);
+    const grid = measured(plan({ A: [2, 5], B: [1, 3] }, 18), ['siteLost']);
     expect(verdictOf(grid)).toMatch(
       /cut off or lost +✕\sStops everywhere +Only after repair +✕\sUp to the last/,
     );
@@ -188,9 +188,14 @@ describe('a witness', () => {
   });
 
   test('is measured and offered for two sites, with its cost and its saving', () => {
-    const file = fileOf({ A: [1, 100], B: [1, 100] }, 16, { hours: { off: 4, apart: 0 } });
-    const today = measured(planOf(file), ['off', 'lost']);
-    const larger = measured(planLayoutChange(today.plan.decision, 'RAFT')!, ['off', 'lost']);
+    const file = fileOf({ A: [1, 100], B: [1, 100] }, 16, {
+      hours: { siteIsolated: 4, pairPartitioned: 0 },
+    });
+    const today = measured(planOf(file), ['siteIsolated', 'siteLost']);
+    const larger = measured(planLayoutChange(today.plan.decision, 'RAFT')!, [
+      'siteIsolated',
+      'siteLost',
+    ]);
     const change = changeBetween(today, larger);
     // Each city is spared the other's 2 hours, at 100 requests a second and ₹1 for each.
     expect(change).toMatchObject({
@@ -213,8 +218,13 @@ describe('a witness', () => {
   });
 
   test('is said to raise losses if it takes the majority from the busy site', () => {
-    const today = measured(plan({ A: [2, 100], B: [1, 5] }, 16, { hours: { off: 4 } }), ['off']);
-    const larger = measured(planLayoutChange(today.plan.decision, 'RAFT')!, ['off', 'lost']);
+    const today = measured(plan({ A: [2, 100], B: [1, 5] }, 16, { hours: { siteIsolated: 4 } }), [
+      'siteIsolated',
+    ]);
+    const larger = measured(planLayoutChange(today.plan.decision, 'RAFT')!, [
+      'siteIsolated',
+      'siteLost',
+    ]);
     const change = changeBetween(today, larger);
     // A stops for 2 hours and B is spared them: 95 requests a second more, at ₹1 each.
     const { result } = layoutChangeText(en, { ...today, change })!;
@@ -224,9 +234,9 @@ describe('a witness', () => {
 
   test('pays for itself from the hours of a lost site that it names', () => {
     const at = (lost: number) => {
-      const file = fileOf({ A: [1, 3], B: [1, 3] }, 16, { hours: { lost } });
-      const today = measured(planOf(file), ['lost']);
-      const larger = measured(planLayoutChange(today.plan.decision, 'RAFT')!, ['lost']);
+      const file = fileOf({ A: [1, 3], B: [1, 3] }, 16, { hours: { siteLost: lost } });
+      const today = measured(planOf(file), ['siteLost']);
+      const larger = measured(planLayoutChange(today.plan.decision, 'RAFT')!, ['siteLost']);
       return { ...today, change: changeBetween(today, larger) };
     };
     const never = at(0);
@@ -238,8 +248,8 @@ describe('a witness', () => {
   });
 
   test('is not called a cure if the level then misses its deadline', () => {
-    const today = measured(plan({ A: [2, 4], B: [1, 0] }, 60, { deadline: '30 ms' }), ['lost']);
-    const larger = measured(planLayoutChange(today.plan.decision, 'RAFT')!, ['lost']);
+    const today = measured(plan({ A: [2, 4], B: [1, 0] }, 60, { deadline: '30 ms' }), ['siteLost']);
+    const larger = measured(planLayoutChange(today.plan.decision, 'RAFT')!, ['siteLost']);
     const grid = { ...today, change: changeBetween(today, larger) };
     expect(verdictOf(grid)).toMatch(/without success.*Misses the deadline/);
     expect(settingsOf(grid)).toEqual([]);
@@ -279,7 +289,7 @@ describe('a witness', () => {
   });
 
   test('is not offered where a majority already outlives any site', () => {
-    expect(verdictOf(measured(plan(THREE, 16), ['lost']))).toContain(
+    expect(verdictOf(measured(plan(THREE, 16), ['siteLost']))).toContain(
       en.survival.change.needless({ goal: en.survival.survived.machine }),
     );
   });
@@ -317,7 +327,7 @@ test('Cassandra’s settings give the replication map, the levels and the timeou
 
 describe('the report', () => {
   test('counts the cities that are down beside the worst city’s percentage', () => {
-    const grid = measured(plan(THREE, 10, { levels: ['QUORUM', 'ALL'] }), ['off']);
+    const grid = measured(plan(THREE, 10, { levels: ['QUORUM', 'ALL'] }), ['siteIsolated']);
     expect(grid.cells.map((row) => cellFigures(en, grid.plan, row[1]!).slice(0, 2))).toEqual([
       ['0%', '1 city down'],
       ['0%', 'all down'],
@@ -325,7 +335,7 @@ describe('the report', () => {
   });
 
   test('does not colour a cell as good if it answers everything but loses writes', () => {
-    const cell = measured(plan(THREE, 90, { levels: ['ONE'] }), ['off']).cells[0]![1]!;
+    const cell = measured(plan(THREE, 90, { levels: ['ONE'] }), ['siteIsolated']).cells[0]![1]!;
     expect(cell.availability).toBe(1);
     expect([cell, { ...cell, lostWrites: 0, doubledWrites: 0 }].map(toneOf)).toEqual([
       'bad',
@@ -356,7 +366,7 @@ describe('the report', () => {
   });
 
   test('does not present the only level that fits as a winner on hours', () => {
-    expect(verdictOf(measured(plan(THREE, 10, { hours: { off: 1 } })))).toContain(
+    expect(verdictOf(measured(plan(THREE, 10, { hours: { siteIsolated: 1 } })))).toContain(
       en.verdict.noRival,
     );
   });
@@ -384,7 +394,7 @@ describe('costs', () => {
   test('have two significant figures and a range, and a run that happened to lose nothing ranks nothing', () => {
     const grid = measured(
       plan(THREE, 2, { levels: ['RAFT', 'LOCAL_ONE'], prices: { machineMonth: 1 } }),
-      ['off'],
+      ['siteIsolated'],
     );
     expect(grid.cells[1]![0]!.lostWrites).toBe(0);
     expect(decisionData(grid, []).rupees[1]).toMatchObject({ ranking: null, breakEven: null });
@@ -401,7 +411,7 @@ test('the advice for data that merges names its stale reads', () => {
       data: 'merges',
       levels: ['LOCAL_QUORUM', 'QUORUM', 'RAFT'],
     }),
-    ['off'],
+    ['siteIsolated'],
   );
   expect(grid.cells.map((row) => row.some(({ staleReads }) => staleReads > 0))).toEqual([
     true,
@@ -426,7 +436,7 @@ describe('data residency', () => {
   });
 
   test('can keep replicas in India, so that clients abroad pay the round trip', () => {
-    const grid = measured(plan(sites, 90, { keepInIndia: true }), ['off']);
+    const grid = measured(plan(sites, 90, { keepInIndia: true }), ['siteIsolated']);
     expect(grid.plan.decision.sites.map(({ replicas }) => replicas)).toEqual([2, 1, 0]);
     expect(grid.cells[0]![0]!.sites[2]!.writeMs.p50).toBeCloseTo(90, 0);
     expect(grid.recommendation.standings[0]!.downHoursByCity).toEqual([0, null, 2]);

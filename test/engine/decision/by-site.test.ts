@@ -121,7 +121,7 @@ test('finished results stay while the runs for costs and exports are made', () =
     }
   };
   valuesOf(null);
-  const values = valuesOf(planGrid(decision, (kind) => kind === 'lost'));
+  const values = valuesOf(planGrid(decision, (kind) => kind === 'siteLost'));
   expect(new Set(values.map(({ results }) => results?.runs))).toEqual(new Set([5]));
   expect([values[0]!.priced, values.at(-1)!.priced?.runs]).toEqual([null, 5]);
 });

@@ -24,7 +24,7 @@ test.each(drawn(sized(6, 200), 3))(
   { timeout: 300_000 },
   (nth, file) => {
     const levels = ['RAFT', RIVALS[nth % RIVALS.length]!] as const;
-    const today = measured(planOf({ ...file, levels, keys: 400 }), ['lost'], nth + 1);
+    const today = measured(planOf({ ...file, levels, keys: 400 }), ['siteLost'], nth + 1);
     const { plan, cells, recommendation } = today;
     const { chosen } = recommendation;
     const where = JSON.stringify(file);
@@ -55,7 +55,7 @@ test.each(drawn(sized(6, 200), 3))(
     expect(weaknessesOf(proposed, level), where).toEqual({ losing: 0, stopping: 0 });
     const isThirdSite = lacksSite && plan.decision.sites.length === 2 && level !== 'TWO';
     expect(proposed.decision.sites.length > plan.decision.sites.length, where).toBe(isThirdSite);
-    const after = measured(proposed, ['lost'], nth + 1);
+    const after = measured(proposed, ['siteLost'], nth + 1);
     expect(changeBetween(today, after).isCure, where).toBe(true);
   },
 );

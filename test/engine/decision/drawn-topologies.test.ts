@@ -23,7 +23,7 @@ test.each(drawn(sized(4, 200), 1))(
     const whole = planOf({ ...file, levels: [level], keys: 400 });
     const { plan, cells, recommendation } = measured(
       whole,
-      ['off', 'apart', 'lost'],
+      ['siteIsolated', 'pairPartitioned', 'siteLost'],
       nth + 1,
       false,
     );
@@ -59,7 +59,7 @@ test.each(drawn(sized(4, 200), 1))(
           hours[city]! +=
             HOURS[column.kind]! / columns.filter(({ kind }) => kind === column.kind).length;
       }
-      if (column.kind !== 'lost') continue;
+      if (column.kind !== 'siteLost') continue;
       const lost = column.affectedSites[0]!;
       const loses = losesWrites(decision, level, lost, leaderSite);
       expect(sitesWithUnreplicatedWrites.includes(lost), where).toBe(loses);
@@ -77,8 +77,8 @@ test.each(drawn(sized(1, 12), 2))(
     const advice = (given: DecisionFile) => {
       const plan = planOf({ ...given, levels: ['RAFT', 'SERIAL'] });
       const { chosen, standings } = measured(plan, [
-        'off',
-        'apart',
+        'siteIsolated',
+        'pairPartitioned',
         'slow',
         'storm',
       ]).recommendation;

@@ -147,7 +147,7 @@ describe(
 
     test('the cost of an outage includes refused payments: refusing 10 a second for an hour costs ₹36,000', () => {
       expect(
-        engine.hourCostOf(plan, 'RAFT', 'off', cell('RAFT', 'off:Delhi')).refused.value,
+        engine.hourCostOf(plan, 'RAFT', 'siteIsolated', cell('RAFT', 'off:Delhi')).refused.value,
       ).toBeCloseTo(36_000);
     });
 
@@ -187,7 +187,10 @@ describe(
       }));
       const cells = grid().with(3, [{ ...calm!, sites }, ...others]);
       const costs = (off: number) => {
-        const decision = decisionWith({ prices, hours: { ...DEFAULT_DECISION.hours, off } });
+        const decision = decisionWith({
+          prices,
+          hours: { ...DEFAULT_DECISION.hours, siteIsolated: off },
+        });
         return engine.yearCostsOf({ ...plan, decision }, cells, 'RAFT');
       };
       const { hours, more } = costs(3)[3]!.breakEven!;

@@ -46,7 +46,7 @@ export function measured(
   whole: GridPlan,
   kinds: readonly FailureKind[] = [],
   seed = 1,
-  hasTables = kinds.includes('lost'),
+  hasTables = kinds.includes('siteLost'),
 ) {
   const isWanted = (_: unknown, i: number) => i === 0 || kinds.includes(whole.columns[i]!.kind);
   const plan = {

@@ -71,16 +71,24 @@ test('over drawn layouts, Apply shows the promised hours, latency, saving and le
 }, 900_000);
 
 test('a change that moves a replica keeps its promise on all seeds, and shows its saving', () => {
-  const more = { hours: { lost: 8 }, prices: { margin: 5 } };
+  const more = { hours: { siteLost: 8 }, prices: { margin: 5 } };
   const file = fileOf({ Pune: [2, 3], Goa: [1, 1], Indore: [0, 0] }, 20, more);
   const offer = applied(file, sized(5, DECISION_RUNS))!;
   expectKept(offer);
-  expect(offer.after.plan.decision.hours).toMatchObject({ off: 3, apart: 6, lost: 12 });
+  expect(offer.after.plan.decision.hours).toMatchObject({
+    siteIsolated: 3,
+    pairPartitioned: 6,
+    siteLost: 12,
+  });
   expect(layoutChangeText(en, offer.before)!.result).toMatch(/no more machines\. .* saves ₹/);
 }, 300_000);
 
 test('a change after which another level is advised says so', () => {
-  const more = { data: 'merges', levels: ['LOCAL_QUORUM', 'QUORUM'], hours: { off: 0, lost: 5 } };
+  const more = {
+    data: 'merges',
+    levels: ['LOCAL_QUORUM', 'QUORUM'],
+    hours: { siteIsolated: 0, siteLost: 5 },
+  };
   const offer = applied(fileOf({ A: [1, 2], B: [1, 2] }, 20, more), 1)!;
   expectKept(offer);
   const other = { ...offer.before, change: { ...offer.change, recommended: 'ONE' as const } };

@@ -19,8 +19,8 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a +
 function networkUnder({ sites, roundTripsMs }: Topology, { kind, affectedSites: hit }: Failure) {
   const trip = (a: number, b: number): number => {
     const ends = [a, b].filter((site) => hit.includes(site)).length;
-    if (a === b) return kind === 'lost' && ends > 0 ? Infinity : 0;
-    return ends >= (kind === 'apart' ? 2 : 1) ? Infinity : roundTripsMs[a]![b]!;
+    if (a === b) return kind === 'siteLost' && ends > 0 ? Infinity : 0;
+    return ends >= (kind === 'pairPartitioned' ? 2 : 1) ? Infinity : roundTripsMs[a]![b]!;
   };
   const nth = (from: number, n: number): number =>
     sites
@@ -79,10 +79,11 @@ export const losesWrites = (
   leader: number,
 ): boolean =>
   topology.sites[site]!.rate > 0 &&
-  predict(topology, level, { kind: 'off', affectedSites: [site] }, leader)[0]![site]![1] < Infinity;
+  predict(topology, level, { kind: 'siteIsolated', affectedSites: [site] }, leader)[0]![site]![1] <
+    Infinity;
 
 /** True if every other site can still write when `site` is lost. */
 export const outlives = (topology: Topology, level: string, site: number): boolean =>
-  predict(topology, level, { kind: 'lost', affectedSites: [site] }, site).every((one) =>
+  predict(topology, level, { kind: 'siteLost', affectedSites: [site] }, site).every((one) =>
     one.every(([, write], i) => i === site || write < Infinity),
   );

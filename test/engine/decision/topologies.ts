@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { fileOf } from './measured.ts';
 
-export const HOURS: Record<string, number> = { off: 6, apart: 4, lost: 12 };
+export const HOURS: Record<string, number> = { siteIsolated: 6, pairPartitioned: 4, siteLost: 12 };
 
 /** Two to five sites of uneven size, some of them witnesses. Round trips need not obey the triangle inequality. */
 const topologies = fc

@@ -81,7 +81,7 @@ describe('the kernel', () => {
       'a-message-ends-once',
       () =>
         vi.spyOn(DeliveryFilter.prototype, 'admits').mockImplementationOnce((transit) => {
-          transit.fate = 'died';
+          transit.status = 'died';
           return true;
         }),
     ],

@@ -96,7 +96,7 @@ test('a paused host defers messages and timers, and handles them in order on res
   expect(kernel.replicas[1]).toMatchObject({ up: true, paused: true });
   expect(kernel.replicas[1]!.state).toMatchObject({ steps: 1 });
   expect(kernel.host(1).waiting).toBe(2);
-  expect(kernel.flights(0).map(({ fate }) => fate)).toEqual(['waiting', 'waiting']);
+  expect(kernel.flights(0).map(({ status }) => status)).toEqual(['waiting', 'waiting']);
 });
 
 test('on resume, a queued message can reset or cancel a timer that expired during the pause', () => {
@@ -122,7 +122,7 @@ test('a request to a paused host waits, and fails if the host then crashes', () 
     kind: 'invoke',
     at: 200,
     client: 0,
-    act: { slot: 1, id: 7 },
+    request: { slot: 1, id: 7 },
   };
   const { kernel, clients, watcher } = runKernel(499, two([], [pause(100), ask, crash(500, 1)]));
   expect(clients.lines).toEqual(['200 0 acts']);
@@ -269,20 +269,25 @@ test('under random faults, every sent message is delivered, dropped or waiting',
     at.map((when) => cut(when, 0)),
     fc.record({ kind: fc.constant('heal'), at, fibres: fc.constant([0]) }),
   );
-  forAll(300, fc.array(act, { maxLength: 14 }), fc.integer({ min: 1, max: 3000 }), (acts, when) => {
-    const { kernel, watcher } = runKernel(when, two(instants, acts));
-    const fork = kernel.clone();
-    kernel.runUntil(20_000);
-    fork.runUntil(20_000);
-    expect(fork.traceHash()).toBe(kernel.traceHash());
-    const { sent, delivered, lost } = kernel.messages;
-    const waiting = kernel.flights(0);
-    expect(sent).toBe(delivered + lost + waiting.length);
-    const isHeld = kernel.pairs('hold').length > 0 || kernel.replicas[1]!.paused;
-    expect(waiting.every(({ fate }) => fate === 'waiting')).toBe(true);
-    if (!isHeld) expect(waiting).toEqual([]);
-    expect(new Set(watcher.flights.map(({ id }) => id)).size).toBe(sent);
-  });
+  forAll(
+    300,
+    fc.array(act, { maxLength: 14 }),
+    fc.integer({ min: 1, max: 3000 }),
+    (interventions, when) => {
+      const { kernel, watcher } = runKernel(when, two(instants, interventions));
+      const fork = kernel.clone();
+      kernel.runUntil(20_000);
+      fork.runUntil(20_000);
+      expect(fork.traceHash()).toBe(kernel.traceHash());
+      const { sent, delivered, lost } = kernel.messages;
+      const waiting = kernel.flights(0);
+      expect(sent).toBe(delivered + lost + waiting.length);
+      const isHeld = kernel.pairs('hold').length > 0 || kernel.replicas[1]!.paused;
+      expect(waiting.every(({ status }) => status === 'waiting')).toBe(true);
+      if (!isHeld) expect(waiting).toEqual([]);
+      expect(new Set(watcher.flights.map(({ id }) => id)).size).toBe(sent);
+    },
+  );
 });
 
 test('after a pause, messages already in service or queued are handled before newer ones', () => {

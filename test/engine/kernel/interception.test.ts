@@ -30,7 +30,7 @@ const REQUEST = { class: 'request', serves: ASHA } as const;
 const act = (at: number, action: MessageAction, message: MessageAct['message']): MessageAct => ({
   kind: 'message',
   at,
-  deed: action,
+  action,
   message,
 });
 
@@ -119,7 +119,7 @@ describe.each<Mode>(['cp', 'ap'])(
       expect(Object.values(simulation.faults.messages!.held)).toEqual([message]);
       const again = act(simulation.now + 1, 'hold', message);
       expect(simulation.intervene(again)).toEqual({ kind: 'changes-nothing' });
-      expect(simulation.intervene({ ...again, deed: 'release' })).toBeNull();
+      expect(simulation.intervene({ ...again, action: 'release' })).toBeNull();
       simulation.runUntil(again.at);
       expect(firstOperation(simulation)).toMatchObject({ outcome: 'ok', finishedAt: again.at });
       expect(simulation.faults.messages).toBeUndefined();
@@ -173,7 +173,7 @@ test('a message sent before a mode switch is discarded, and so is its duplicate'
   const run = runOf({ mode: 'ap', interventions: [PAYMENT] });
   const simulation = createSimulation(run, { observers: () => [observer] });
   const copies = (): Flight[] =>
-    simulation.flights(0).filter(({ kind, fate }) => kind === 'copy' && fate === 'flying');
+    simulation.flights(0).filter(({ kind, status }) => kind === 'copy' && status === 'flying');
   while (copies().length === 0) simulation.runUntil(simulation.now + ms(1));
   const all = messagesInFlight(simulation);
   const copy = all.find(({ id }) => id === copies()[0]!.id)!;
@@ -205,8 +205,8 @@ describe('an intervention that drops one message, when replayed in the other con
   test('a drop recorded under CP has no effect under AP, where the reply arrives before the time of the drop', () => {
     const quick = again('cp', 'reply');
     expect(firstOperation(quick).outcome).toBe('ok');
-    const acts = quick.run.interventions.filter(({ kind }) => kind === 'message');
-    expect(quick.faults.messages).toEqual({ held: {}, inVain: acts.map(({ at }) => at) });
+    const interventions = quick.run.interventions.filter(({ kind }) => kind === 'message');
+    expect(quick.faults.messages).toEqual({ held: {}, inVain: interventions.map(({ at }) => at) });
   });
 
   test('dropping a request forwarded to the Raft leader has no effect when the run is replayed in leaderless AP mode', () => {

@@ -81,7 +81,7 @@ test('a reply to a client waits for the disk sync, like any other message', () =
     acts: [act],
     disk: DISK,
     clientSites: [0],
-    interventions: [{ kind: 'invoke', at: 100, client: 0, act: { slot: 0, id: 5 } }],
+    interventions: [{ kind: 'invoke', at: 100, client: 0, request: { slot: 0, id: 5 } }],
   });
   expect(clients.lines.at(-1)).toBe('620 0 hears ok  to 5');
 });
@@ -341,12 +341,12 @@ test('interventions run in list order, before other events of the same microseco
     clientSites: [0],
     interventions: [
       cut(200, 0, 300),
-      { kind: 'invoke', at: 100, client: 0, act: { slot: 0, id: 1 } },
+      { kind: 'invoke', at: 100, client: 0, request: { slot: 0, id: 1 } },
       crash(200, 0),
     ],
   });
   // An intervention added mid-run comes after the scenario's own interventions for the same time.
-  kernel.intervene({ kind: 'invoke', at: 200, client: 0, act: { slot: 0, id: 2 } });
+  kernel.intervene({ kind: 'invoke', at: 200, client: 0, request: { slot: 0, id: 2 } });
   kernel.intervene(restart(200, 0));
   expect(kernel.nextAt()).toBe(200);
   kernel.runUntil(200);
@@ -381,7 +381,7 @@ test('a client’s timer fires at the requested time', () => {
   const { kernel, clients } = runKernel(699, {
     acts: [idle],
     clientSites: [0],
-    interventions: [{ kind: 'invoke', at: 100, client: 0, act: { slot: 0, id: 0, at: 700 } }],
+    interventions: [{ kind: 'invoke', at: 100, client: 0, request: { slot: 0, id: 0, at: 700 } }],
   });
   expect(clients.lines).toEqual(['100 0 acts']);
   kernel.runUntil(700);

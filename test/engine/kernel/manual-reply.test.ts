@@ -8,11 +8,11 @@ import { sized } from '../../tiers.ts';
 
 const PAYS = pay(ms(1100), 'asha', 100);
 const checks = (at: number): Intervention => check(ms(at), 'asha');
-const answer = (tells?: number): Intervention => ({
+const answer = (replyValue?: number): Intervention => ({
   kind: 'answer',
   at: ms(1000),
   client: 'asha',
-  ...(tells !== undefined && { tells }),
+  ...(replyValue !== undefined && { replyValue }),
 });
 const runWith = (interventions: Intervention[], mode: Mode = 'cp'): Run =>
   runOf({ mode, interventions });
@@ -79,7 +79,7 @@ test('a cloned simulation keeps the same trace hash and metrics as the original 
         kind: fc.constant('answer'),
         at: fc.integer({ min: 1, max: ms(3000) }),
         client: fc.constantFrom('crowd-1', 'crowd-2', 'crowd-3'),
-        tells: fc.constantFrom(600, 500, -1),
+        replyValue: fc.constantFrom(600, 500, -1),
       },
       { requiredKeys: ['kind', 'at', 'client'] },
     ),

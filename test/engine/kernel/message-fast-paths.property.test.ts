@@ -60,7 +60,7 @@ function checkNumbers(run: Run, until: number): string[] {
   return [...covered].toSorted();
 }
 
-const AGES = [{ path: 'services.main.dynamo.age', value: true }];
+const AGES = [{ path: 'services.main.dynamo.reportsStaleness', value: true }];
 
 test.each([
   ['cp', [], ['append-entries', 'append-entries-reply']],

@@ -61,7 +61,7 @@ const intervention: fc.Arbitrary<ResolvedIntervention> = fc.oneof(
   fc.tuple(when, fc.nat(2)).map(([at, host]) => crash(at, host)),
   fc.tuple(when, fc.nat(2)).map(([at, host]) => restart(at, host)),
   fc.tuple(when, fc.nat(2), fc.nat(1000)).map(([at, slot, id]): ResolvedIntervention => {
-    return { kind: 'invoke', at, client: id % 2, act: { slot, id: id + 1 } };
+    return { kind: 'invoke', at, client: id % 2, request: { slot, id: id + 1 } };
   }),
 );
 
@@ -90,7 +90,7 @@ function finish(kernel: Kernel): unknown {
   kernel.runUntil(END);
   const { events, messages, cuts, replicas } = kernel;
   const journals = replicas.map(({ journal, synced, state }) => [journal, synced, state]);
-  const flights = kernel.flights(1000).map(({ id, fate, dueAt }) => [id, fate, dueAt]);
+  const flights = kernel.flights(1000).map(({ id, status, dueAt }) => [id, status, dueAt]);
   return [kernel.traceHash(), kernel.prefixHash(), events, messages, cuts, journals, flights];
 }
 

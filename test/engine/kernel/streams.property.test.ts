@@ -131,7 +131,7 @@ test('a lost client request is retransmitted and answered', () => {
     out.respond(input.request.id, { outcome: 'ok', answeredBy: [] });
   };
   const stage: Partial<KernelSetup> = { clientSites: [1], acts: [answer], hostSites: [0] };
-  const ask = { kind: 'invoke', at: 1000, client: 0, act: { slot: 0, id: 7 } } as const;
+  const ask = { kind: 'invoke', at: 1000, client: 0, request: { slot: 0, id: 7 } } as const;
   const { clients, kernel } = startKernel({
     sites: 2,
     fibres: [[0, 1, 1000]],

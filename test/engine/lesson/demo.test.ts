@@ -21,13 +21,16 @@ test('the answer of an author’s own question is the one they marked', () => {
   expect([...walkLesson(lesson)].map(({ right }) => right)).toEqual([[], [1]]);
 });
 
-const worded = { say: 'title' };
+const worded = { label: 'title' };
 test.each([
-  ['answer', { ask: 'title', options: [worded, worded], answer: 2 }],
-  ['ask', { options: [worded, worded], answer: 0 }],
-  ['options.0.if', { ask: 'title', options: [worded, worded] }],
-  ['options.1.say', { ask: 'title', options: [worded, {}], answer: 0 }],
-  ['options.1.if', { ask: 'title', options: [worded, { if: [['lost', 'is', 0]] }], answer: 0 }],
+  ['answer', { question: 'title', options: [worded, worded], answer: 2 }],
+  ['question', { options: [worded, worded], answer: 0 }],
+  ['options.0.if', { question: 'title', options: [worded, worded] }],
+  ['options.1.label', { question: 'title', options: [worded, {}], answer: 0 }],
+  [
+    'options.1.if',
+    { question: 'title', options: [worded, { if: [['lost', 'is', 0]] }], answer: 0 },
+  ],
 ])('a bet with a wrong or missing %s is refused', (field, bet) => {
   expect(parseLesson({ ...lesson, steps: [{ bet }] })).toMatchObject({
     problem: { path: `steps.0.bet.${field}` },

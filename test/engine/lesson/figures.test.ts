@@ -27,7 +27,7 @@ function drawn<As extends FigureData['as']>(as: As, lesson: Lesson, step: number
 const lessonOf = (id: string): Lesson => builtInLesson(id)!;
 const withFigure = (lesson: Lesson, kind: (typeof FIGURES)[number]): Lesson => ({
   ...lesson,
-  steps: lesson.steps.map((step) => ({ ...step, figure: { kind, say: 'title' } })),
+  steps: lesson.steps.map((step) => ({ ...step, figure: { kind, title: 'title' } })),
 });
 const numberOf = ({ value }: FigureBox) => (typeof value === 'object' ? value?.data : value);
 const boxes = (lesson: Lesson, step: number): string[] =>
@@ -46,7 +46,7 @@ const grid = (lesson: Lesson, step: number) =>
 describe.each(SEEDS)('the diagrams in lessons, with seed %i', (seed) => {
   test('after a partition heals, every replica’s like counter equals the sum of the three cities’ separate counts', () => {
     const likes = withSeed(lessonOf('likes'), seed);
-    const shows = ['mumbai', 'delhi', 'bengaluru'].map((city) => `${city}-1.shows`);
+    const shows = ['mumbai', 'delhi', 'bengaluru'].map((city) => `${city}-1.value`);
     const reader = new LessonEvaluator();
     const [apart, merged] = [1, 2].map((step) =>
       Object.values(reader.read(shows, scenesOf(likes)[step]!, null)),
@@ -66,7 +66,7 @@ describe.each(SEEDS)('the diagrams in lessons, with seed %i', (seed) => {
     expect(ap!.p50).toBeLessThan(5000);
     expect(cp!.p50).toBeGreaterThan(50_000);
     expect([ap!.violations > 0, cp!.violations]).toEqual([true, 0]);
-    const shows = ['nariman-point', 'worli', 'bkc', 'andheri', 'vashi'].map((id) => `${id}.shows`);
+    const shows = ['nariman-point', 'worli', 'bkc', 'andheri', 'vashi'].map((id) => `${id}.value`);
     const balances = Object.values(new LessonEvaluator().read(shows, scenesOf(sunny)[2]!, null));
     expect([...new Set(balances)]).toEqual([expect.any(Number)]);
   });
@@ -212,23 +212,23 @@ describe('figures in a lesson file', () => {
   const written = (step: LessonStep): Lesson => ({
     ...lessonOf('refuse'),
     steps: [step],
-    words: { en: { title: 'Title' } },
+    text: { en: { title: 'Title' } },
   });
 
   test.each(FIGURES)('a figure of kind %s can be drawn for a run with no operations', (kind) => {
-    const lesson = written({ figure: { kind, say: 'title' } });
+    const lesson = written({ figure: { kind, title: 'title' } });
     expect(parseLesson(lesson).ok).toBe(true);
     const { drawing } = markStep(lesson.steps[0]!, scenesOf(lesson)[0]!);
     expect(drawing!.rows.length).toBeLessThan(2);
   });
 
   test.each([
-    ['steps.0.figure.kind', { figure: { kind: 'pie', say: 'title' } }],
-    ['steps.0', { figure: { kind: 'sum', say: 'unwritten' } }],
-    ['steps.0.again', { figure: { kind: 'paths', say: 'title', runs: ['title', 'title'] } }],
+    ['steps.0.figure.kind', { figure: { kind: 'pie', title: 'title' } }],
+    ['steps.0', { figure: { kind: 'sum', title: 'unwritten' } }],
+    ['steps.0.restart', { figure: { kind: 'paths', title: 'title', runs: ['title', 'title'] } }],
     [
       'steps.0.figure',
-      { figure: { kind: 'sum', say: 'title' }, exercise: { goal: [['paid', 'is', 1]] } },
+      { figure: { kind: 'sum', title: 'title' }, exercise: { goal: [['paid', 'is', 1]] } },
     ],
   ])(
     'the lesson parser rejects an invalid figure and reports where the error is: %s',
@@ -248,10 +248,10 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
     // A step shows one text of each group, depending on the option that the learner chooses.
     const groups = LESSONS.slice(0, 8).flatMap(({ id, steps }) =>
       steps
-        .flatMap(({ say, figure, bet }) => [
-          [say],
-          [figure?.say],
-          bet?.options.map(({ reply, why }) => why ?? reply) ?? [say],
+        .flatMap(({ caption, figure, bet }) => [
+          [caption],
+          [figure?.title],
+          bet?.options.map(({ feedback, explanation }) => explanation ?? feedback) ?? [caption],
         ])
         .map((keys) => keys.map((key) => words[id]![key ?? '']?.toLowerCase())),
     );
@@ -272,11 +272,11 @@ test.each(['reach', 'quorums'] as const)(
       kind: 'crash',
       host,
     }));
-    const [payment] = refuse.steps[0]!.acts!;
+    const [payment] = refuse.steps[0]!.interventions!;
     const step = {
-      acts: [...crashes, payment],
-      plays: 2_000_000,
-      figure: { kind, say: 'reach' },
+      interventions: [...crashes, payment],
+      duration: 2_000_000,
+      figure: { kind, title: 'reach' },
     } as LessonStep;
     expect(grid({ ...refuse, steps: [step] }, 0)).toEqual([
       expect.stringMatching(/^asha reached 3: 2 /),

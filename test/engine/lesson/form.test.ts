@@ -14,7 +14,6 @@ import type { Condition, Intervention, Lesson, Run } from '../../../src/engine/i
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import { fragmentOf, readLessonText } from '../../../src/app/lesson/links.ts';
 import { ISLAND, ms, pay, runOf } from '../runs.ts';
-import { READING_ALIASES } from '../../../src/formats/scenario/alias-tables.ts';
 import { EXAMPLE, PAGE, lessonOf } from './example.ts';
 import { sized } from '../../tiers.ts';
 import { LINK_CHARACTERS } from '../../limits.ts';
@@ -30,9 +29,7 @@ describe('the lesson documentation', () => {
 
   test('names every metric that a lesson can use', () => {
     expect(
-      Object.keys(LESSON_READINGS)
-        .map((kind) => [...READING_ALIASES].find(([, name]) => name === kind)?.[0] ?? kind)
-        .filter((kind) => !new RegExp(`[\`.]${kind}[\`.]`).test(PAGE)),
+      Object.keys(LESSON_READINGS).filter((kind) => !new RegExp(`[\`.]${kind}[\`.]`).test(PAGE)),
     ).toEqual([]);
   });
 });
@@ -56,7 +53,7 @@ describe('the correct answer to a lesson’s prediction question is computed fro
   test('no option is marked correct if changed settings lead to an outcome that the question does not offer', () => {
     const settings = [{ path: 'services.main.initial.wallet', value: 1000 }];
     const marks = [...walkLesson({ ...example, run: { ...example.run, settings } })];
-    expect(marks[2]).toMatchObject({ right: [], readings: { 'ravi.sees': 800 } });
+    expect(marks[2]).toMatchObject({ right: [], readings: { 'ravi.lastRead': 800 } });
     expect(marks[1]!.holds).toBe(false);
   });
 });
@@ -155,13 +152,15 @@ test.each<[Condition, boolean]>([
   [['lost', '<=', 1], false],
   [['lost', '<=', 'stale'], true],
   [['lost', 'is', 'stale'], false],
-  [['asha.sees', '<=', 5], false],
-  [['asha.sees', 'is', null], true],
-  [['asha.says', 'in', ['failed', 'unknown']], false],
+  [['asha.lastRead', '<=', 5], false],
+  [['asha.lastRead', 'is', null], true],
+  [['asha.outcome', 'in', ['failed', 'unknown']], false],
 ])(
   'a lesson’s condition compares a metric with constants or with another metric: %j is %s',
   (condition, met) => {
-    expect(isMet(condition, { lost: 2, stale: 3, 'asha.says': 'ok', 'asha.sees': null })).toBe(met);
+    expect(
+      isMet(condition, { lost: 2, stale: 3, 'asha.outcome': 'ok', 'asha.lastRead': null }),
+    ).toBe(met);
   },
 );
 
@@ -176,7 +175,7 @@ describe('the metrics that a lesson reads from its run', () => {
         null,
       ),
     );
-  const BOOKS = ['asha.told', 'asha.taken', 'ravi.told', 'ravi.taken'];
+  const BOOKS = ['asha.confirmed', 'asha.debited', 'ravi.confirmed', 'ravi.debited'];
   const hers = pay(ms(1000), 'asha', 200);
 
   test.each([
@@ -213,7 +212,7 @@ describe('the metrics that a lesson reads from its run', () => {
       'paid',
       'broken.no-double-spend',
       'andheri.sold',
-      'worli.shows',
+      'worli.value',
     ];
     expect(read(names, { mode: 'ap', interventions })).toEqual([
       200, 0, 300, 300, 1, 0, 2, 1, 300, 300,

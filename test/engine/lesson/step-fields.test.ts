@@ -18,7 +18,7 @@ const solvedBy = (solution: object) => ({
 });
 
 test('a lesson file writes a solution with the field names and units of a step', () => {
-  const solution = { acts: [{ ...cut, after: 10_000 }], plays: 1_000_000 };
+  const solution = { interventions: [{ ...cut, after: 10_000 }], duration: 1_000_000 };
   expect(read(solvedBy({ interventions: [cut], duration: '1 s' }))).toMatchObject({
     value: { steps: [{ exercise: { solution } }] },
   });

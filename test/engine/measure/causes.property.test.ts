@@ -46,7 +46,7 @@ const dynamoRuns = fc
       { path: 'services.main.quorum', value: rest.quorum },
       { path: 'services.main.readRepair', value: rest.readRepair },
       { path: 'services.main.dynamo.hintWindow', value: rest.hintWindow },
-      { path: 'services.main.dynamo.stamp', value: rest.stamp },
+      { path: 'services.main.dynamo.timestampSource', value: rest.stamp },
       ...MUMBAI_FIBRES.map(({ id }) => ({ path: `fibres.${id}.loss`, value: loss })),
     ];
     const interventions = crashes.flatMap(({ host, at }) => outage(host, at, at + 3 * SECOND));
@@ -117,7 +117,7 @@ test('violations are attributed to clock skew when a clock is an hour ahead', ()
       ),
     },
     mode: 'ap',
-    settings: [{ path: 'services.main.dynamo.stamp', value: 'client' }],
+    settings: [{ path: 'services.main.dynamo.timestampSource', value: 'client' }],
   });
   const simulation = simulated(run, 10 * SECOND);
   const kinds = simulation.measures().violations.map(({ cause }) => cause.kind);

@@ -110,7 +110,7 @@ describe('last-writer-wins with correct and with skewed clocks', () => {
     mode: 'tunable',
     read: 'QUORUM',
     write: 'QUORUM',
-    dynamo: { stamp: 'client' },
+    dynamo: { timestampSource: 'client' },
   };
   const asked = [
     pay(ms(4000), 'ravi', 100),

@@ -19,7 +19,11 @@ const pairs = (kind: PairKind, ms: number, ...list: [string, string][]): Interve
 const allOf = (host: string): [string, string][] =>
   HOSTS.filter((other) => other !== host).flatMap((other) => bothWays(host, other));
 
-function play(until: number, acts: readonly Intervention[], antiEntropyMs = 0): Simulation {
+function play(
+  until: number,
+  interventions: readonly Intervention[],
+  antiEntropyMs = 0,
+): Simulation {
   return simulated(
     {
       mode: 'ap',
@@ -28,7 +32,7 @@ function play(until: number, acts: readonly Intervention[], antiEntropyMs = 0): 
         { path: 'services.main.dynamo.antiEntropyInterval', value: antiEntropyMs * MS },
       ],
       seed: 1,
-      interventions: acts.toSorted((a, b) => a.at - b.at),
+      interventions: interventions.toSorted((a, b) => a.at - b.at),
     },
     until * MS,
   );
@@ -67,14 +71,14 @@ test('a stale read on an isolated host is blamed on the isolation, even if the m
 });
 
 test('when the user holds back a replication message, the resulting stale read is attributed to that delay', () => {
-  const acts = [
+  const interventions = [
     pairs('hold', 1900, ['nariman-point', 'andheri']),
     pay(2000, 'asha'),
     checks(2300, 'ravi'),
     pairs('release', 2600, ['nariman-point', 'andheri']),
     checks(2800, 'ravi'),
   ];
-  const simulation = play(3500, acts);
+  const simulation = play(3500, interventions);
   const cause = causeOf(simulation) as { lag: number };
   expect(cause).toMatchObject({ kind: 'lag', waited: 'held' });
   // `lag` runs from when the write first reached a replica (by 2,050 ms) to the stale read's reply (about 2,302 ms).

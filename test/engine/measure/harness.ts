@@ -200,7 +200,7 @@ export class MeasureHarness {
       sentAt: this.now,
       route: [],
       dueAt: this.now + micros,
-      fate: 'flying',
+      status: 'flying',
       death: null,
       payload,
     };
@@ -210,13 +210,13 @@ export class MeasureHarness {
 
   deliver(flight: Flight): void {
     this.now = Math.max(this.now, flight.dueAt);
-    flight.fate = 'delivered';
+    flight.status = 'delivered';
     this.measurer.delivered(flight);
     this.take(flight.to, flight.payload as HeldVersion);
   }
 
   die(flight: Flight, why: LossReason, fibre = -1): void {
-    flight.fate = 'died';
+    flight.status = 'died';
     flight.death = { at: ++this.now, why, fibre, where: 500 };
     this.measurer.died(flight);
   }

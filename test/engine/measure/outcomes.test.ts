@@ -47,7 +47,7 @@ describe('the outcome of a request', () => {
 
   test('a write that lost to an older one is an anomaly before anybody reads it', () => {
     const skew = { kind: 'skew', at: ms(2500), host: 'nariman-point', offset: SECOND } as const;
-    const acts = [
+    const interventions = [
       ...CUT,
       // A stale read from before the fault must not change the window's verdict.
       pay(ms(1000), 'asha', 1),
@@ -57,13 +57,19 @@ describe('the outcome of a request', () => {
       sets(3100, 'ravi', 2),
       check(ms(13_000), 'ravi'),
     ];
-    expect(at(12, 'ap', acts).outcomes).toMatchObject({ lostWrite: 1, verdict: 'lostWrite' });
-    expect(at(14, 'ap', acts).outcomes).toMatchObject({ staleRead: 1, verdict: 'notLinearizable' });
+    expect(at(12, 'ap', interventions).outcomes).toMatchObject({
+      lostWrite: 1,
+      verdict: 'lostWrite',
+    });
+    expect(at(14, 'ap', interventions).outcomes).toMatchObject({
+      staleRead: 1,
+      verdict: 'notLinearizable',
+    });
   });
 
   test('requests to a crashed replica stand apart from availability', () => {
-    const acts = [...outage('nariman-point', ms(2000), ms(9000)), ...BOTH_PAY];
-    expect(at(8, 'ap', acts).outcomes).toMatchObject({
+    const interventions = [...outage('nariman-point', ms(2000), ms(9000)), ...BOTH_PAY];
+    expect(at(8, 'ap', interventions).outcomes).toMatchObject({
       requests: 2,
       down: 1,
       availability: { answered: 1, closed: 1 },
@@ -76,14 +82,14 @@ describe('the outcome of a request', () => {
       retry: { id: 'same' as const, backoff: [10 * SECOND] },
     };
     const run = { scenario: { ...mumbai, services: { main } } };
-    const acts = [...CUT, ...BOTH_PAY, check(ms(3500), 'asha')];
-    expect(at(5, 'cp', acts, run).outcomes).toMatchObject({
+    const interventions = [...CUT, ...BOTH_PAY, check(ms(3500), 'asha')];
+    expect(at(5, 'cp', interventions, run).outcomes).toMatchObject({
       notSent: 1,
       waiting: 1,
       overdue: 1,
       availability: { answered: 1, closed: 2 },
     });
-    expect(at(25, 'cp', acts, run).outcomes).toMatchObject({
+    expect(at(25, 'cp', interventions, run).outcomes).toMatchObject({
       waiting: 0,
       availability: { answered: 2, closed: 3 },
       firstTry: { answered: 1 },
@@ -93,19 +99,19 @@ describe('the outcome of a request', () => {
 
 describe('the window', () => {
   test('spans overlapping faults, stays after the repair, and gives way to the next fault', () => {
-    const acts = [
+    const interventions = [
       ...CUT,
       ...outage('vashi', ms(5000), ms(7000)),
       ...outage('bkc', ms(9000), ms(11_000)),
     ];
-    expect([1, 6.5, 8, 10].map((seconds) => at(seconds, 'cp', acts).outcomes.window)).toMatchObject(
-      [
-        { kind: 'run' },
-        { since: ms(2000), until: null, faults: ['partition', 'crash'] },
-        { since: ms(2000), until: ms(7000) },
-        { since: ms(9000), until: null, faults: ['crash'] },
-      ],
-    );
+    expect(
+      [1, 6.5, 8, 10].map((seconds) => at(seconds, 'cp', interventions).outcomes.window),
+    ).toMatchObject([
+      { kind: 'run' },
+      { since: ms(2000), until: null, faults: ['partition', 'crash'] },
+      { since: ms(2000), until: ms(7000) },
+      { since: ms(9000), until: null, faults: ['crash'] },
+    ]);
   });
 
   test('takes in a later stale read that the partition caused, but not one that lag caused', () => {
@@ -123,23 +129,27 @@ describe('the window', () => {
   });
 
   test('takes in a payment made just after the repair, on a balance that the other side overwrites', () => {
-    const acts = [
+    const interventions = [
       ...CUT,
       pay(ms(3000), 'asha', 1),
       pay(ms(6001), 'asha', 2),
       pay(ms(6008), 'ravi', 3),
     ];
-    expect(at(12, 'ap', acts).outcomes).toMatchObject({ lostWrite: 2, otherAnomaly: 1, later: 2 });
+    expect(at(12, 'ap', interventions).outcomes).toMatchObject({
+      lostWrite: 2,
+      otherAnomaly: 1,
+      later: 2,
+    });
   });
 
   test('neither quotes a race from before the fault nor calls the run linearizable', () => {
-    const acts = [
+    const interventions = [
       pay(ms(1000), 'asha', 1),
       check(ms(1010), 'ravi'),
       ...CUT,
       check(ms(3000), 'ravi'),
     ];
-    expect(at(4, 'ap', acts).outcomes).toMatchObject({
+    expect(at(4, 'ap', interventions).outcomes).toMatchObject({
       example: null,
       verdict: 'noAnomaly',
       sides: [{ name: 'north' }],

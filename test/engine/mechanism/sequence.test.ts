@@ -21,10 +21,10 @@ import { focusOf } from '../../../src/worker/shared/focus.ts';
 /** Like the worker, this tells a replayed simulation of each intervention only once it is due. */
 function watch(run: Run, mechanism: Mechanism) {
   const advance = (simulation: Simulation, time: Micros): Simulation => {
-    for (const act of run.interventions) {
-      if (act.at <= simulation.now || act.at > time) continue;
-      simulation.runUntil(act.at - 1);
-      simulation.replay(act);
+    for (const intervention of run.interventions) {
+      if (intervention.at <= simulation.now || intervention.at > time) continue;
+      simulation.runUntil(intervention.at - 1);
+      simulation.replay(intervention);
     }
     simulation.runUntil(time);
     return simulation;

@@ -110,11 +110,11 @@ test('validation rejects a payment coordinator in AP mode, an unknown bank and a
     'services.switch.initial.bank-pune:anil',
   );
   const toNobody = structuredClone(pays);
-  Object.assign(toNobody.act, {
+  Object.assign(toNobody.request, {
     change: { kind: 'act', name: 'pay-to', fields: { to: 'bank-pune:anil', amount: 1 } },
   });
   expect(refused(({ timeline }) => timeline.push(toNobody))).toBe(
-    'timeline.0.act.change.fields.to',
+    'timeline.0.request.change.fields.to',
   );
 });
 
@@ -127,13 +127,13 @@ test('the engine refuses to switch the payment coordinator to AP mode, or to loa
   const purse = structuredClone(upi);
   purse.services['switch']!.initial['purse'] = 100;
   const toPurse = structuredClone(pays);
-  Object.assign(toPurse.act, {
+  Object.assign(toPurse.request, {
     change: { kind: 'act', name: 'pay-to', fields: { to: 'purse', amount: 1 } },
   });
   purse.timeline.push(toPurse);
   expect(parseScenario(purse)).toMatchObject({
     ok: false,
-    problem: { path: 'timeline.0.act.change.fields.to' },
+    problem: { path: 'timeline.0.request.change.fields.to' },
   });
 });
 

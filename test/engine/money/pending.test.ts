@@ -96,8 +96,8 @@ describe('a client with a pending payment', () => {
 
   test('cancels the payment if the coordinator has not received it, so that a late delivery has no effect', () => {
     const [hold, release] = [
-      { kind: 'message', at: s(3.0005), deed: 'hold' },
-      { kind: 'message', at: s(30), deed: 'release' },
+      { kind: 'message', at: s(3.0005), action: 'hold' },
+      { kind: 'message', at: s(30), action: 'release' },
     ] as const;
     const message = { class: 'request', serves: { client: 'meera', operation: 0 } } as const;
     const run = begun([pay(3), { ...hold, message }, { ...release, message }]);
@@ -133,9 +133,15 @@ describe('a client with a pending payment', () => {
 });
 
 test('a circuit breaker reopens after a failed trial request, and closes after a successful one', () => {
-  const acts = [cut(2), pay(3), pay(10, 'kabir'), pay(11, 'kabir', 'meera'), pay(15, 'kabir')];
+  const interventions = [
+    cut(2),
+    pay(3),
+    pay(10, 'kabir'),
+    pay(11, 'kabir', 'meera'),
+    pay(15, 'kabir'),
+  ];
   const settings = within('switch.raft.breaker', { after: 1, pause: s(5) });
-  const run = begun([...acts, heal(22), pay(40, 'kabir')], settings);
+  const run = begun([...interventions, heal(22), pay(40, 'kabir')], settings);
   const states = [8, 10.5, 15.5, 21.5, 41].map((time) => at(run, time).banks.at(-1)!.breaker);
   expect(states).toEqual(['closed', 'open', 'half-open', 'open', 'closed']);
   const [, turnedAway, elsewhere] = run.history;
@@ -212,8 +218,8 @@ test('under random faults, balances plus money in transit are conserved at all t
   );
   const someTroubles = fc.array(trouble, { minLength: 2, maxLength: 6 });
   forAll(sized(6, 300), flow, someTroubles, (kind, troubles) => {
-    const acts = [...pays, ...troubles.flat()].toSorted((a, b) => a.at - b.at);
-    const run = begun(acts, [{ path: 'services.switch.keys.bank-.kind', value: kind }]);
+    const interventions = [...pays, ...troubles.flat()].toSorted((a, b) => a.at - b.at);
+    const run = begun(interventions, [{ path: 'services.switch.keys.bank-.kind', value: kind }]);
     for (let now = s(1); now <= s(60); now += s(0.05)) {
       run.runUntil(now);
       expect(moneyIn(run)?.made ?? 0).toBe(0);
@@ -230,7 +236,7 @@ describe('the payment properties that the randomized (swarm) tests check', () =>
       { simulation } as SwarmObservation,
       { scenario: upi } as SwarmConditions,
     ];
-    return PAYMENT_PROPERTIES.filter(({ kept }) => !kept(seen, knobs)).map(({ name }) => name);
+    return PAYMENT_PROPERTIES.filter(({ holds }) => !holds(seen, knobs)).map(({ name }) => name);
   };
 
   test('all of the properties hold when a payment is left pending by a partition and completes after it heals', () => {

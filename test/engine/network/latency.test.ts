@@ -77,8 +77,8 @@ test('a latency set from one site to another replaces the sum of the link latenc
   expect(between(seen, 'ab')).toEqual([10_000]);
 });
 
-test('the `remoteExtra` delay is added to every message between regions', () => {
-  const scenario = row({ remoteExtra: 75_000 });
+test('the `crossRegionDelay` delay is added to every message between regions', () => {
+  const scenario = row({ crossRegionDelay: 75_000 });
   scenario.sites[2]!.region = 'abroad';
   const seen = times(scenario);
   expect(between(seen, 'ab')).toEqual([10_000]);
@@ -156,7 +156,7 @@ test('a link can duplicate a message between replicas, and each copy gets its ow
     clients: [clientAt('a', { id: 'phone', host: 'c', deadline: 900_000 })],
     services: { main: { mode: 'tunable', hosts: ['a', 'b', 'c'], initial: { wallet: 1 } } },
     timeline: [
-      { kind: 'invoke', at: 1_000_000, client: 'phone', act: { kind: 'check', key: 'wallet' } },
+      { kind: 'invoke', at: 1_000_000, client: 'phone', request: { kind: 'check', key: 'wallet' } },
     ],
   });
   scenario.fibres = scenario.fibres.map((fibre) => ({

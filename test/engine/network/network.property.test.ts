@@ -8,11 +8,11 @@ import { forAll } from '../../for-all.ts';
 
 function fates(setup: KernelSetup): Record<string, string> {
   const { watcher } = runKernel(10_000_000, setup);
-  const fate = ({ kind, fate, death, dueAt }: Flight): [string, string] => [
+  const fate = ({ kind, status, death, dueAt }: Flight): [string, string] => [
     kind,
     death
       ? `${death.at} ${death.why} on ${death.fibre} at ${death.where}`
-      : `${dueAt} ${fate} over ${watcher.flights
+      : `${dueAt} ${status} over ${watcher.flights
           .find((each) => each.kind === kind)!
           .route.map((leg) => leg.fibre)
           .join(' ')}`,
@@ -219,7 +219,7 @@ test('when the replica is remote, a request and its reply cross both the clientâ
     ...line([], []),
     acts: [idle, idle, answer],
     clientSites: [0],
-    interventions: [{ kind: 'invoke', at: 100, client: 0, act: { slot: 2, id: 77 } }],
+    interventions: [{ kind: 'invoke', at: 100, client: 0, request: { slot: 2, id: 77 } }],
   });
   expect(clients.lines).toEqual(['100 0 acts', '4120 0 hears ok  to 77']);
   expect(watcher.flights).toMatchObject([
@@ -247,7 +247,10 @@ test('a request to a crashed replica fails with the reason `replica-down`', () =
   const { clients, watcher } = runKernel(10_000, {
     ...line([], []),
     clientSites: [0],
-    interventions: [crash(50, 0), { kind: 'invoke', at: 100, client: 0, act: { slot: 0, id: 77 } }],
+    interventions: [
+      crash(50, 0),
+      { kind: 'invoke', at: 100, client: 0, request: { slot: 0, id: 77 } },
+    ],
   });
   expect(clients.lines).toEqual(['100 0 acts', '120 0 hears failed replica-down to 77']);
   expect(watcher.lines).toContain('110 request dies of down on -1 at -1');
@@ -269,7 +272,7 @@ test('`kernel.cuts` reports where along each link it is cut, or -1 if the link i
 
 test('kernel.flights(n) also lists the messages dropped in the last n Âµs', () => {
   const { kernel } = runKernel(1000, line([100], [cut(600, 0)]));
-  expect(kernel.flights(400).map(({ fate }) => fate)).toEqual(['died']);
+  expect(kernel.flights(400).map(({ status }) => status)).toEqual(['died']);
   expect(kernel.flights(399)).toEqual([]);
 });
 

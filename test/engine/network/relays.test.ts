@@ -30,7 +30,7 @@ const SCENARIO = scenarioFrom({
   timeline: [
     pay(ms(1000), 'far', 100),
     pay(ms(1020), 'near', 1),
-    { kind: 'invoke', at: ms(1800), client: 'near', act: { kind: 'check', key: 'wallet' } },
+    { kind: 'invoke', at: ms(1800), client: 'near', request: { kind: 'check', key: 'wallet' } },
   ],
 });
 const COMMON = { hosts: ['a', 'b', 'c'], initial: { wallet: 600 } };

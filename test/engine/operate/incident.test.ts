@@ -104,7 +104,7 @@ describe('the root-cause analysis in the incident report', () => {
       'a clock that is behind',
       planted('ap', [{ kind: 'skew', at, host: HOST, offset: -60 * SECOND }], {
         ...CROWD,
-        'services.main.dynamo.bareClock': true,
+        'services.main.dynamo.rawTimestamps': true,
       }),
       'chosen-availability',
       'lost-write',

@@ -37,7 +37,7 @@ const AP: Shop = { service: { mode: 'ap' } };
 describe.each(BATTERY_TESTS)('the test %s', (name) => {
   const distant: Shop = {
     latency: ms(40),
-    more: { invariants: [{ name: 'linearizable', promisedIn: ['cp', 'ap'] }] },
+    more: { invariants: [{ name: 'linearizable', guaranteedIn: ['cp', 'ap'] }] },
   };
 
   test('fails Raft between distant cities for availability only', () => {

@@ -116,7 +116,7 @@ test.each<Mode>(['cp', 'ap'])(
     let compared = 0;
     for (const { time, slot, note } of simulation.notes) {
       const logged = simulation.chronicle.find(
-        ({ first, count, happening }) => first === time && count === 1 && happening === note,
+        ({ first, count, event }) => first === time && count === 1 && event === note,
       );
       if (!logged) continue;
       const line = lineOfNote({ time, slot, note }, recordOf);

@@ -23,7 +23,7 @@ function crowded(size: number, parts: Partial<Run> = {}): Run {
 
 const INTERVENTIONS: Intervention[] = [
   pay(2_000_000, 'asha', 100),
-  { kind: 'invoke', at: 3_000_000, client: 'ravi', act: { kind: 'check', key: 'wallet' } },
+  { kind: 'invoke', at: 3_000_000, client: 'ravi', request: { kind: 'check', key: 'wallet' } },
 ];
 
 describe('the effect of background clients (a `crowd`) on existing clients', () => {

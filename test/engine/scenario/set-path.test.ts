@@ -56,7 +56,7 @@ describe('a scripted scenario event that has an id', () => {
   const scripted: Scenario = {
     ...having({ ...toCp, id: 'to-cp', by: 'operator' }),
     strategies: { 'hands-off': [{ path: 'timeline.to-cp.off', value: true }] },
-    invariants: [{ name: 'converged', promisedIn: ['hands-off'] }],
+    invariants: [{ name: 'converged', guaranteedIn: ['hands-off'] }],
   };
 
   test('the id lets the event be switched off, and otherwise changes nothing', () => {
@@ -114,7 +114,7 @@ describe('a setting whose value is a list', () => {
         { path: MEMBERS, value },
       ],
     },
-    invariants: [{ name: 'linearizable', promisedIn: ['few'] }],
+    invariants: [{ name: 'linearizable', guaranteedIn: ['few'] }],
   });
 
   test('can set the Raft voters, so that only the voters’ side of a partition stays available', () => {
@@ -162,7 +162,7 @@ describe('resolving concurrent writes by keeping the greatest value (`join: grea
       writes(3000, 'a', 2),
       { kind: 'heal', at: ms(4000), fibres: A_OFF },
     ],
-    invariants: [{ name: 'nothing-lost', promisedIn: [] }],
+    invariants: [{ name: 'nothing-lost', guaranteedIn: [] }],
   };
 
   test('keeps the greater of two concurrent writes, whereas last-write-wins keeps the later', () => {

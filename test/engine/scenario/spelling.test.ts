@@ -93,8 +93,8 @@ test('parsing normalizes operation names and numeric strings without altering fr
   const upi = builtIn('upi')!;
   const [payer, payee] = upi.clients;
   const paying = (name: string, fields: object) => {
-    const act = { kind: 'change', key: payer!.key, change: { kind: 'act', name, fields } };
-    return { ...upi, timeline: [{ kind: 'invoke', at: 5000, client: payer!.id, act }] };
+    const request = { kind: 'change', key: payer!.key, change: { kind: 'act', name, fields } };
+    return { ...upi, timeline: [{ kind: 'invoke', at: 5000, client: payer!.id, request }] };
   };
   expect(opened(paying('Pay-To', { To: payee!.key!.toUpperCase(), amount: '40' }))).toEqual(
     opened(paying('pay-to', { to: payee!.key, amount: 40 })),

@@ -12,7 +12,7 @@ import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import { resolved, runOf } from '../runs.ts';
 
 const choose = (value: string): Setting => ({ path: 'strategy', value });
-const OLD = 'services.boards.dynamo.darkAfter';
+const OLD = 'services.boards.dynamo.maxAge';
 
 const runWith = (settings: Setting[], more: Partial<Run> = {}): Run =>
   runOf({ scenario: trains, seed: 1, settings, ...more });
@@ -23,7 +23,7 @@ function boardsOf(settings: Setting[], more?: Partial<Run>) {
 }
 
 test('if a run’s settings select several strategies (named presets of settings), only the last one applies', () => {
-  const dynamo = { age: true, darkAfter: 10_000_000 };
+  const dynamo = { reportsStaleness: true, maxAge: 10_000_000 };
   expect(boardsOf([choose('wait')])).toEqual({ mode: 'cp' });
   expect(boardsOf([choose('wait'), choose('say-how-old')])).toEqual({ mode: 'ap', dynamo });
   expect(boardsOf([choose('say-how-old'), choose('guess')])).toEqual({ mode: 'ap' });
@@ -31,12 +31,12 @@ test('if a run’s settings select several strategies (named presets of settings
 
 test('a run’s own mode and settings override those of its preset', () => {
   expect(boardsOf([choose('guess')], { mode: 'tunable' }).mode).toBe('tunable');
-  const dynamo = { age: true, darkAfter: 5_000_000 };
+  const dynamo = { reportsStaleness: true, maxAge: 5_000_000 };
   const own = { path: OLD, value: 5_000_000 };
   expect(boardsOf([own, choose('say-how-old')])).toEqual({ mode: 'ap', dynamo });
   // The `asShipped` option fills in the real systems' default settings. It must not override the preset's values.
   const shipped = [{ path: 'asShipped', value: true }, choose('say-how-old')];
-  expect(boardsOf(shipped).dynamo).toMatchObject({ age: true, darkAfter: 10_000_000 });
+  expect(boardsOf(shipped).dynamo).toMatchObject({ reportsStaleness: true, maxAge: 10_000_000 });
 });
 
 test('every strategy of the trains scenario is valid', () => {

@@ -47,9 +47,9 @@ describe.each(MODES)('interventions, such as faults, in mode %s', (mode) => {
   test('applying interventions live gives the same run as scripting them in advance', () => {
     const scripted = createSimulation(run(mode));
     const live = createSimulation(run(mode, []));
-    for (const act of MIXED_FAULTS) {
-      live.runUntil(act.at - 1);
-      expect(live.intervene(act), `${act.kind} at ${act.at}`).toBeNull();
+    for (const intervention of MIXED_FAULTS) {
+      live.runUntil(intervention.at - 1);
+      expect(live.intervene(intervention), `${intervention.kind} at ${intervention.at}`).toBeNull();
     }
     expect(live.run.interventions).toEqual(MIXED_FAULTS);
     expect(ended(live, 15 * SECOND)).toBe(ended(scripted, 15 * SECOND));
@@ -76,7 +76,9 @@ describe.each(MODES)('interventions, such as faults, in mode %s', (mode) => {
     const once = MIXED_FAULTS.filter(
       ({ kind }) => !['release', 'unblock', 'resume', 'restart'].includes(kind),
     );
-    const hashes = once.map((act) => ended(createSimulation(run(mode, [act])), 9 * SECOND));
+    const hashes = once.map((intervention) =>
+      ended(createSimulation(run(mode, [intervention])), 9 * SECOND),
+    );
     expect(new Set([calm, ...hashes]).size).toBe(once.length + 1);
   });
 });
@@ -111,10 +113,12 @@ test('the simulation rejects any intervention that would change nothing', () => 
   const simulation = createSimulation(run('ap', []));
   const at = 6 * SECOND;
   simulation.runUntil(at - 1);
-  const refused = (act: Intervention): void =>
-    expect(simulation.intervene(act), act.kind).toEqual({ kind: 'changes-nothing' });
-  const done = (act: Intervention): void => {
-    expect(simulation.intervene(act), act.kind).toBeNull();
+  const refused = (intervention: Intervention): void =>
+    expect(simulation.intervene(intervention), intervention.kind).toEqual({
+      kind: 'changes-nothing',
+    });
+  const done = (intervention: Intervention): void => {
+    expect(simulation.intervene(intervention), intervention.kind).toBeNull();
     simulation.runUntil(simulation.now + 1);
   };
   const pairs: [string, string][] = [['bkc', 'worli']];
@@ -210,27 +214,34 @@ const anything: fc.Arbitrary<Intervention> = fc.oneof(
 const schedules = fc.array(anything, { minLength: 4, maxLength: 14 });
 
 test('a run with random faults ends with the same hash when it is cloned, and when it is replayed from its share link', () => {
-  forAll(RUNS, fc.constantFrom(...MODES), schedules, fc.nat(1000), at, (mode, acts, seed, when) => {
-    const ordered = acts.toSorted((a, b) => a.at - b.at);
-    const faultyRun = run(mode, ordered, seed);
-    const straight = simulated(faultyRun, when);
-    const fork = straight.clone();
-    const hash = ended(straight, 15 * SECOND);
-    expect(ended(fork, 15 * SECOND)).toBe(hash);
-    expect(fork.measures()).toEqual(straight.measures());
-    const link = encodeLink({ run: faultyRun, playhead: 0 });
-    if (!link.ok) throw new Error(link.problem.kind);
-    const decoded = decodeLink(link.value);
-    if (!decoded.ok) throw new Error(decoded.problem.kind);
-    expect(ended(createSimulation(decoded.value.run), 15 * SECOND)).toBe(hash);
-    const { sent, delivered, lost } = straight.messages;
-    expect(sent).toBe(delivered + lost + straight.flights(0).filter((f) => !f.death).length);
-  });
+  forAll(
+    RUNS,
+    fc.constantFrom(...MODES),
+    schedules,
+    fc.nat(1000),
+    at,
+    (mode, interventions, seed, when) => {
+      const ordered = interventions.toSorted((a, b) => a.at - b.at);
+      const faultyRun = run(mode, ordered, seed);
+      const straight = simulated(faultyRun, when);
+      const fork = straight.clone();
+      const hash = ended(straight, 15 * SECOND);
+      expect(ended(fork, 15 * SECOND)).toBe(hash);
+      expect(fork.measures()).toEqual(straight.measures());
+      const link = encodeLink({ run: faultyRun, playhead: 0 });
+      if (!link.ok) throw new Error(link.problem.kind);
+      const decoded = decodeLink(link.value);
+      if (!decoded.ok) throw new Error(decoded.problem.kind);
+      expect(ended(createSimulation(decoded.value.run), 15 * SECOND)).toBe(hash);
+      const { sent, delivered, lost } = straight.messages;
+      expect(sent).toBe(delivered + lost + straight.flights(0).filter((f) => !f.death).length);
+    },
+  );
 });
 
 test('Raft stays linearizable under random faults', () => {
-  forAll(RUNS * 3, schedules, fc.nat(1000), (acts, seed) => {
-    const ordered = acts.toSorted((a, b) => a.at - b.at);
+  forAll(RUNS * 3, schedules, fc.nat(1000), (interventions, seed) => {
+    const ordered = interventions.toSorted((a, b) => a.at - b.at);
     const simulation = simulated(run('cp', ordered, seed), 18 * SECOND);
     expect(simulation.measures().verdict).not.toBe('violated');
   });

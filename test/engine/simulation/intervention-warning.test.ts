@@ -23,7 +23,7 @@ const members = (...hosts: string[]): Intervention => ({
 const dropAnswer: Intervention = {
   kind: 'message',
   at,
-  deed: 'drop',
+  action: 'drop',
   message: { class: 'answer', serves: { client: 'east', operation: 0 } },
 };
 

@@ -107,7 +107,7 @@ test('when seats are split into per-replica shares, a switch to CP and back neve
   const run = started('seats', 'ap', 5, [{ path: 'strategy', value: 'shared-out' }]);
   const buy = (at: number, client: string, amount: number): Intervention => {
     const change = { kind: 'pay', amount } as const;
-    return { kind: 'invoke', at, client, act: { kind: 'change', key: 'seats', change } };
+    return { kind: 'invoke', at, client, request: { kind: 'change', key: 'seats', change } };
   };
   run.replay(buy(ms(1000), 'imran', 30));
   run.replay(to(ms(4000), 'cp', 'seats'));

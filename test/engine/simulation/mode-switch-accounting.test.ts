@@ -59,8 +59,8 @@ test('under random mode switches and faults, every acknowledged payment is eithe
   });
 }, 900_000);
 
-const simulationOf = (first: Mode, acts: Intervention[]): Simulation =>
-  createSimulation(runOf({ mode: first, interventions: acts }));
+const simulationOf = (first: Mode, interventions: Intervention[]): Simulation =>
+  createSimulation(runOf({ mode: first, interventions }));
 const cut: Intervention = { kind: 'cut', at: ms(2000), fibres: ISLAND };
 const heal: Intervention = { kind: 'heal', at: ms(8000), fibres: ISLAND };
 
@@ -98,17 +98,21 @@ test('a write conflict across a partition is blamed on the partition, even if th
 });
 
 test('the consistency verdict since a mode switch ignores violations that involve operations from before the switch', () => {
-  const acts = [
+  const interventions = [
     cut,
     pay(ms(3000), 'ravi', 60),
     switchTo('ap', ms(4000)),
     pay(ms(5000), 'asha', 50),
   ];
-  const one = simulationOf('cp', acts);
+  const one = simulationOf('cp', interventions);
   one.runUntil(ms(7000));
   // The whole run is not linearizable, but the part after the mode switch (`epoch`) is.
   expect(one.measures()).toMatchObject({ verdict: 'violated', epoch: { verdict: 'ok' } });
-  const two = simulationOf('cp', [...acts, pay(ms(6000), 'ravi', 1), check(ms(6500), 'asha')]);
+  const two = simulationOf('cp', [
+    ...interventions,
+    pay(ms(6000), 'ravi', 1),
+    check(ms(6500), 'asha'),
+  ]);
   two.runUntil(ms(7000));
   const { epoch, violations } = two.measures();
   expect(epoch).toMatchObject({ since: ms(4000), verdict: 'violated', violations: 1 });

@@ -51,13 +51,11 @@ describe('a mode switch while a minority of the replicas (South Mumbai) is cut o
     expect(balances(simulation)).toEqual([450, 450, 500, 500, 500]);
     simulation.runUntil(ms(12_000));
     expect(balances(simulation)).toEqual(same(450));
-    const switchEvents = simulation.chronicle.filter(
-      ({ happening }) => happening.kind === 'switched',
-    );
+    const switchEvents = simulation.chronicle.filter(({ event }) => event.kind === 'switched');
     expect(switchEvents).toMatchObject([{ first: ms(4000), count: 1, happening: { mode: 'ap' } }]);
   });
 
-  const acts = [
+  const interventions = [
     pay(ms(1000), 'asha', 100),
     cut(ms(2000)),
     pay(ms(3000), 'asha', 50),
@@ -67,7 +65,7 @@ describe('a mode switch while a minority of the replicas (South Mumbai) is cut o
   ];
 
   test('switching from AP to CP makes the minority unavailable without discarding its acknowledged writes', () => {
-    const simulation = played('ap', ms(7000), [...acts, heal(ms(8000))]);
+    const simulation = played('ap', ms(7000), [...interventions, heal(ms(8000))]);
     expect(outcomes(simulation)).toEqual(['ok', 'ok', 'failed', 'ok']);
     expect(simulation.history.at(-1)!.seen?.data).toBe(500);
     expect(balances(simulation)).toEqual([450, 450, 500, 500, 500]);
@@ -78,7 +76,7 @@ describe('a mode switch while a minority of the replicas (South Mumbai) is cut o
 
   test('after a switch from AP to CP, the majority side’s later write wins over the minority side’s earlier write', () => {
     const north = pay(ms(7000), 'ravi', 30);
-    const simulation = played('ap', ms(12_000), [...acts, north, heal(ms(8000))]);
+    const simulation = played('ap', ms(12_000), [...interventions, north, heal(ms(8000))]);
     expect(balances(simulation)).toEqual(same(470));
   });
 
@@ -213,7 +211,7 @@ test('a mid-run switch between AP and tunable mode changes the quorum sizes and 
 });
 
 describe('a switch to AP during a partition, when custom quorums are too large for the minority side', () => {
-  const acts = [
+  const interventions = [
     cut(ms(2000)),
     pay(ms(3000), 'asha', 50),
     switchTo('ap', ms(4000)),
@@ -221,7 +219,7 @@ describe('a switch to AP during a partition, when custom quorums are too large f
     check(ms(6000), 'asha'),
   ];
   const settings = ['read', 'write'].map((level) => ({ path: `services.main.${level}`, value: 3 }));
-  const after = (mode: Mode) => simulated({ ...runWith(mode, acts), settings }, ms(7000));
+  const after = (mode: Mode) => simulated({ ...runWith(mode, interventions), settings }, ms(7000));
 
   test('makes the minority side available if the run began in tunable mode, because the quorums are reset', () => {
     const simulation = after('tunable');
@@ -295,11 +293,11 @@ describe('switching the consistency mode mid-run', () => {
       const interventions = acts.toSorted((a, b) => a.at - b.at);
       const run = runOf({ mode, seed, interventions });
       const straight = simulated(run, ms(8000));
-      const earlier = interventions.filter((act) => act.at <= at);
+      const earlier = interventions.filter((intervention) => intervention.at <= at);
       const forked = createSimulation({ ...run, interventions: earlier });
       forked.runUntil(at);
       const clone = forked.clone();
-      for (const act of interventions.slice(earlier.length)) clone.replay(act);
+      for (const intervention of interventions.slice(earlier.length)) clone.replay(intervention);
       forked.runUntil(ms(7000));
       clone.runUntil(ms(8000));
       expect(clone.traceHash()).toBe(straight.traceHash());
@@ -373,8 +371,8 @@ describe('switching the consistency mode mid-run', () => {
     // would learn of the commit when it relayed the reply.
     if (leader !== 0 || outcome !== 'ok') return null;
     const gone = finishedAt + 1;
-    const acts = [payment, crash(gone, 'nariman-point'), switchTo('ap', gone)];
-    const simulation = composedOf(runWith('cp', acts, seed), parts);
+    const interventions = [payment, crash(gone, 'nariman-point'), switchTo('ap', gone)];
+    const simulation = composedOf(runWith('cp', interventions, seed), parts);
     simulation.runUntil(ms(6000));
     return new Set(balances(simulation, ALL.slice(1)));
   }

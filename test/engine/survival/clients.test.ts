@@ -127,9 +127,9 @@ test('the change is sought for a level that it can cure', () => {
 });
 
 test('a change’s return counts its machines and its running cost', () => {
-  const more = { hours: { off: 4 }, prices: { changeYear: 420_000 } };
-  const today = measured(planOf(fileOf({ A: [1, 100], B: [1, 100] }, 16, more)), ['off']);
-  const larger = measured(planLayoutChange(today.plan.decision, 'RAFT')!, ['off']);
+  const more = { hours: { siteIsolated: 4 }, prices: { changeYear: 420_000 } };
+  const today = measured(planOf(fileOf({ A: [1, 100], B: [1, 100] }, 16, more)), ['siteIsolated']);
+  const larger = measured(planLayoutChange(today.plan.decision, 'RAFT')!, ['siteIsolated']);
   // It saves 2 hours of 200 requests a second at ₹1, and its one machine costs ₹3,00,000.
   expect(changeBetween(today, larger).returnOnCost).toBeCloseTo(1);
 });
@@ -223,9 +223,9 @@ test('a replica moves to the application’s site before a witness is added, who
   const change = findChange({ run, table: tableOf(run), goal: 'site', timing })!;
   expect(Object.fromEntries(change.table[0]!.layout)).toEqual({ s0: 1, s1: 1, s2: 1 });
   const file = fileOf({ A: [1, 2], B: [1, 0], C: [0, 2] }, 10, { survive: 'site' });
-  const today = measured(planOf(file), ['lost']);
+  const today = measured(planOf(file), ['siteLost']);
   const [near, far] = layoutChangesFor(today.plan.decision, today.recommendation).map((plan) =>
-    decisionSummary(en, { ...today, change: changeBetween(today, measured(plan, ['lost'])) }),
+    decisionSummary(en, { ...today, change: changeBetween(today, measured(plan, ['siteLost'])) }),
   );
   expect(near!.headline).toMatch(/^Raft misses the goal: /);
   expect(near!.change).toContain('add 1 replica in C.');

@@ -176,7 +176,7 @@ test.each(
     const layout = { ...drawn, cables: meshOf(drawn.sites.length) };
     const { level, sites } = layout;
     const rates = sites.map(({ home }, i) => (home === null ? 0 : weights[i]!));
-    const grid = measured(planFor(layout, rates, { keys: 1e6 }), ['lost'], nth + 1);
+    const grid = measured(planFor(layout, rates, { keys: 1e6 }), ['siteLost'], nth + 1);
     const table = grid.tables[0]!;
     const { bySite, siteLoss } = decisionData(grid, []).levels[0]!;
     const where = JSON.stringify([layout, rates]);

@@ -175,10 +175,12 @@ describe('Decide', () => {
 
   test('ranks by hours and prices only if the user gives them', () => {
     const given = (more: object) =>
-      measured(plan(THREE, 10, { levels: ['RAFT', 'SERIAL'], keys: 400, ...more }), ['apart']);
+      measured(plan(THREE, 10, { levels: ['RAFT', 'SERIAL'], keys: 400, ...more }), [
+        'pairPartitioned',
+      ]);
     const assumed = given({});
     expect(assumed.recommendation.chosen!.level).toBe('RAFT');
     expect(rupeeLines(en, assumed).notes[0]).toBe(en.rupees.unranked);
-    expect(given({ hours: { apart: 3 } }).recommendation.chosen!.level).toBe('SERIAL');
+    expect(given({ hours: { pairPartitioned: 3 } }).recommendation.chosen!.level).toBe('SERIAL');
   });
 });

@@ -24,13 +24,13 @@ const AGED: Profile = {
   weather: { cut: 20, crash: 30, loss: 10 },
   disk: 8000,
   places: PLACES,
-  dynamo: { n: PLACES, age: true },
+  dynamo: { n: PLACES, reportsStaleness: true },
 };
 
 const broken = (): (string | undefined)[] =>
   Array.from({ length: SEEDS }, (_, i) => trySeed(i + 1, AGED))
     .filter((caught) => caught !== null)
-    .map(({ promise }) => promise);
+    .map(({ property }) => property);
 
 test(`no correctness property is violated in ${SEEDS} random Dynamo runs in which reads report their staleness`, () => {
   bug.on = false;

@@ -29,7 +29,7 @@ test.each([
   (mode, count) => {
     const failures = seeds(count).flatMap((seed) => {
       const caught = trySeed(seed, profileOf(mode));
-      return caught ? `${seed} ${caught.promise}` : [];
+      return caught ? `${seed} ${caught.property}` : [];
     });
     expect(failures).toEqual([]);
   },

@@ -25,7 +25,7 @@ test('a random run that breaks an invariant fails with its place and stack, and 
   const failure = withAssertions(false, () => trySeedAsserted(3, PROFILE))!;
   expect(failure).toMatchObject({
     seed: 3,
-    promise: 'term-never-goes-back',
+    property: 'term-never-goes-back',
     kind: 'safety',
     assertion: {
       facts: { seed: 3, service: 'main', replica: expect.any(Number) as number },
@@ -42,7 +42,7 @@ test('a random run that breaks an invariant fails with its place and stack, and 
 test('a random run whose lost writes are miscounted fails, and still does with fewer faults', () => {
   vi.spyOn(Suspects.prototype, 'add').mockReturnValue();
   const failure = withAssertions(false, () => trySeedAsserted(3, { ...PROFILE, modes: ['ap'] }))!;
-  expect(failure.promise).toBe('a-replaced-write-is-accounted-for');
+  expect(failure.property).toBe('a-replaced-write-is-accounted-for');
   const { run } = shrinkBrokenInvariant(failure.run, failure.assertion!);
   expect(run.scenario.timeline.length).toBeLessThan(failure.run.scenario.timeline.length);
 });

@@ -25,7 +25,7 @@ function knobs({ oneOf, below }: Dice, replicas: number): Partial<DynamoConfig> 
     quorum: oneOf(['strict', 'sloppy']),
     readRepair: oneOf(['off', 'async', 'blocking']),
     readFanout: oneOf(['all', 'quorum']),
-    stamp: oneOf(['coordinator', 'client']),
+    timestampSource: oneOf(['coordinator', 'client']),
     initial: { wallet: 600, savings: 9000 },
   };
 }

@@ -24,7 +24,7 @@ function leaders(simulation: Simulation): number[] {
 
 function invoke(simulation: Simulation, client: string, what: ClientRequest): OperationRecord {
   const at = simulation.now + 1;
-  expect(simulation.intervene({ kind: 'invoke', at, client, act: what })).toBeNull();
+  expect(simulation.intervene({ kind: 'invoke', at, client, request: what })).toBeNull();
   simulation.runUntil(at + 1100 * MS);
   return simulation.history.at(-1)!;
 }
@@ -68,7 +68,7 @@ test.each(SEEDS)(
     const asked = simulation
       .flights(2000 * MS)
       .filter(({ serves, kind }) => serves === refused.id && kind === 'pre-vote');
-    expect(asked.map(({ fate, death }) => [fate, death?.why])).toEqual([
+    expect(asked.map(({ status, death }) => [status, death?.why])).toEqual([
       ['died', 'cut'],
       ['died', 'cut'],
       ['died', 'cut'],

@@ -176,7 +176,7 @@ describe('Raft with random leadership transfers and no forced takeover', () => {
     plant(simulation, tamper);
     simulation.runUntil(END);
     const { properties, conditions } = applicableProperties(run.scenario);
-    const broken = properties.filter(({ kept }) => !kept({ simulation, invariants }, conditions));
+    const broken = properties.filter(({ holds }) => !holds({ simulation, invariants }, conditions));
     return { broken: broken.map(({ name }) => name), handovers };
   }
 
@@ -260,7 +260,7 @@ describe('Raft reads served from a replica’s local state, in random runs', () 
   /** Raft read settings for a seed. Every fourth run has no staleness bound, and only reports each read's age. */
   const settingsOf = (seed: number) => ({
     session: seed % 5 > 0,
-    ...(seed % 4 === 0 ? { age: true } : { maxAge: boundOf(seed) }),
+    ...(seed % 4 === 0 ? { reportsStaleness: true } : { maxAge: boundOf(seed) }),
   });
 
   test(

@@ -67,25 +67,25 @@ const QUICK = [
 test(`no correctness property is violated in ${SEEDS} random runs @prove`, () => {
   for (let seed = 1; seed <= SEEDS; seed++) {
     const caught = trySeed(seed, DEFAULT_PROFILE);
-    expect([seed, caught?.promise]).toEqual([seed, undefined]);
+    expect([seed, caught?.property]).toEqual([seed, undefined]);
   }
 });
 
 test(`${MERGED} random runs with CRDT lists, texts and counters violate no correctness property`, () => {
   for (let seed = 1; seed <= MERGED; seed++) {
-    expect([seed, trySeed(seed, MERGING)?.promise]).toEqual([seed, undefined]);
+    expect([seed, trySeed(seed, MERGING)?.property]).toEqual([seed, undefined]);
   }
 });
 
 test(`money is conserved and no payment stays pending in ${PAID} random runs with interbank payments`, () => {
   for (let seed = 1; seed <= PAID; seed++) {
-    expect([seed, trySeed(seed, PAYMENT_PROFILE)?.promise]).toEqual([seed, undefined]);
+    expect([seed, trySeed(seed, PAYMENT_PROFILE)?.property]).toEqual([seed, undefined]);
   }
 });
 
 test(`${SERIAL} random runs at consistency level SERIAL are linearizable and answer every client once faults heal`, () => {
   for (let seed = 1; seed <= SERIAL; seed++) {
-    expect([seed, trySeed(seed, SERIAL_PROFILE)?.promise]).toEqual([seed, undefined]);
+    expect([seed, trySeed(seed, SERIAL_PROFILE)?.property]).toEqual([seed, undefined]);
   }
 });
 
@@ -98,7 +98,7 @@ test('randomly generated runs at consistency level SERIAL are valid and exercise
     expect(names).toEqual(expect.arrayContaining(['serial-is-linearizable', 'answers-again']));
     const simulation = simulated(run, run.scenario.duration);
     expect(simulation.history.at(-1)!.invokedAt).toBeGreaterThan(RECOVERED_AT);
-    for (const { happening } of simulation.chronicle) seen.add(happening.kind);
+    for (const { event } of simulation.chronicle) seen.add(event.kind);
   }
   expect([...seen]).toEqual(
     expect.arrayContaining(['paxos-lost', 'paxos-finishing', 'paxos-recognised']),
@@ -115,12 +115,12 @@ test('the random run generator makes valid runs that together exercise every cor
     expect(drawRun(seed, profile)).toEqual(run);
     for (const { name } of applicableProperties(run.scenario).properties) given.add(name);
   }
-  // Random runs never enable Dynamo's `age` option (reads report their staleness), so add a run that does.
+  // Random runs never enable Dynamo's `reportsStaleness` option (reads report their staleness), so add a run that does.
   const aged = drawRun(1, {
     ...DEFAULT_PROFILE,
     modes: ['ap'],
     places: 3,
-    dynamo: { n: 3, age: true },
+    dynamo: { n: 3, reportsStaleness: true },
   });
   for (const { scenario } of [
     aged,
@@ -163,9 +163,9 @@ const SOUGHT = sample(BUGS, ({ name }) => QUICK.includes(name));
 
 test.each(SOUGHT.map((bug) => [bug.name, bug] as const))(
   'random runs find %s',
-  (_, { profile, promise }) => {
+  (_, { profile, property }) => {
     const seeds = Array.from({ length: MAX_SEEDS }, (_, index) => index + 1);
-    expect(seeds.some((seed) => trySeed(seed, profile, promise) !== null)).toBe(true);
+    expect(seeds.some((seed) => trySeed(seed, profile, property) !== null)).toBe(true);
   },
 );
 
@@ -181,18 +181,18 @@ test('shrinking a failing random run leaves a minimal set of faults that still v
   const repairedAt = timeline.at(-1)!.at;
   const faults = timeline.filter(({ at }) => at < repairedAt);
   expect(faults.length).toBeLessThan(caught.run.scenario.timeline.length);
-  expect(firstViolatedProperty({ ...run, scenario }, caught.promise, until)).not.toBeNull();
+  expect(firstViolatedProperty({ ...run, scenario }, caught.property, until)).not.toBeNull();
   for (const spared of faults) {
     const fewer = { ...scenario, timeline: timeline.filter((fault) => fault !== spared) };
-    expect(firstViolatedProperty({ ...run, scenario: fewer }, caught.promise, until)).toBeNull();
+    expect(firstViolatedProperty({ ...run, scenario: fewer }, caught.property, until)).toBeNull();
   }
 });
 
 test('when a payment is applied twice, the violation’s evidence names a replica whose balance is too low', () => {
-  const { profile, promise } = BUGS.find(({ name }) => name === 'no-dedupe')!;
+  const { profile, property } = BUGS.find(({ name }) => name === 'no-dedupe')!;
   let seed = 1;
-  let caught = trySeed(seed, profile, promise);
-  while (!caught && seed < 50) caught = trySeed(++seed, profile, promise);
+  let caught = trySeed(seed, profile, property);
+  while (!caught && seed < 50) caught = trySeed(++seed, profile, property);
   const { evidence, at } = locateViolation(caught!);
   if (evidence?.kind !== 'taken-twice') throw new Error('nothing was taken twice');
   const { host, key, held, right } = evidence;

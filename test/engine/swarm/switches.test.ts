@@ -31,7 +31,7 @@ vi.setConfig({ testTimeout: 3_000_000 });
 const SEEDS = sized(40, 2000);
 const ALL = Array.from({ length: SEEDS }, (_, i) => i);
 const violatedProperty = (i: number): string | undefined =>
-  trySeed(i + 1, { ...DEFAULT_PROFILE, switches: 1 + (i % 3) })?.promise;
+  trySeed(i + 1, { ...DEFAULT_PROFILE, switches: 1 + (i % 3) })?.property;
 
 test(`${SEEDS} random runs that switch consistency mode mid-run violate no correctness property`, () => {
   injectedBug.on = false;

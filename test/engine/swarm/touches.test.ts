@@ -15,7 +15,7 @@ const MESSAGE_FAULTS: Profile = { ...DEFAULT_PROFILE, touches: 200 };
 
 test(`no correctness property is violated in ${SEEDS} random runs, each with 200 faults that target a single message`, () => {
   const caught = Array.from({ length: SEEDS }, (_, i) => trySeed(i + 1, MESSAGE_FAULTS));
-  expect(caught.flatMap((one) => (one ? [[one.seed, one.promise]] : []))).toEqual([]);
+  expect(caught.flatMap((one) => (one ? [[one.seed, one.property]] : []))).toEqual([]);
   const simulation = simulated(drawRun(1, MESSAGE_FAULTS), 45_000_000);
   // More than 30 of the 200 faults must affect a message. `inVain` lists the faults that matched no message.
   expect(simulation.faults.messages?.inVain.length).toBeLessThan(170);

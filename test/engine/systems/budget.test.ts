@@ -24,24 +24,24 @@ const triesOf = (action: (step: number) => object) =>
 const switching = triesOf((step) => ({ kind: 'mode', mode: step % 2 ? 'cp' : 'ap' }));
 
 test('validating a system resolves each distinct configuration only once, however many demo steps use it', () => {
-  expect(systemOf({ ...mumbai, system: { tries: switching } })?.record.tries).toHaveLength(16);
+  expect(systemOf({ ...mumbai, system: { demos: switching } })?.record.demos).toHaveLength(16);
   expect(resolutions()).toBe(3);
 });
 
 test('validating a system builds each distinct scenario only once, even when it drops an invalid demo', () => {
-  const tries = switching.with(0, { ...switching[0]!, host: 'nowhere' } as (typeof switching)[0]);
-  expect(systemOf({ ...mumbai, system: { tries } })?.record.tries).toHaveLength(15);
+  const demos = switching.with(0, { ...switching[0]!, host: 'nowhere' } as (typeof switching)[0]);
+  expect(systemOf({ ...mumbai, system: { demos } })?.record.demos).toHaveLength(15);
   expect(resolutions()).toBe(3);
 });
 
 test('validation rejects a system with more than 128 distinct configurations, and resolves only the first 128', () => {
-  const tries = triesOf((step) => ({
+  const demos = triesOf((step) => ({
     kind: 'settings',
     settings: [{ path: 'detectionDelay', value: 1000 * (step + 1) }],
   }));
-  expect(systemOf({ ...mumbai, system: { tries } })).toBeUndefined();
+  expect(systemOf({ ...mumbai, system: { demos } })).toBeUndefined();
   expect(resolutions()).toBe(128);
-  expect(judgeSystem(fileOf(mumbai, { tries })).problems).toEqual([
+  expect(judgeSystem(fileOf(mumbai, { demos })).problems).toEqual([
     { kind: 'too-large', path: '', parameters: { limit: 128, of: 'setups' } },
   ]);
 });

@@ -81,9 +81,9 @@ test.each([
 ] as const)('a system’s demos are updated when a $what is renamed', (thing) => {
   const draft = withName(DRAFT, thing, 'other');
   expect(reducedIn(draft)).toEqual([]);
-  const { tries } = recordIn(openText(draftText(draft)))!;
-  expect(tries).toHaveLength(RECORD.tries!.length);
-  expect(JSON.stringify(tries)).toContain('other');
+  const { demos } = recordIn(openText(draftText(draft)))!;
+  expect(demos).toHaveLength(RECORD.demos!.length);
+  expect(JSON.stringify(demos)).toContain('other');
 });
 
 test.each([
@@ -96,7 +96,7 @@ test.each([
     const draft = removeEntity(whole, 'client', 'kabir');
     expect(reducedIn(draft)).toEqual(reduced);
     const record = recordIn(openText(draftText(draft)))!;
-    expect(record.tries).toEqual([]);
+    expect(record.demos).toEqual([]);
     expect(record.scoreboard).toHaveLength(4);
   },
 );

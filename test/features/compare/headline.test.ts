@@ -99,8 +99,8 @@ test('the headline does not say that everyone was answered while one side waits'
   // Raft's minority holds a request for a while, unless it has already missed its leader.
   const interventions = [
     CUT,
-    { kind: 'invoke', at: 3.001 * SECOND, client: 'asha', act: READ },
-    { kind: 'invoke', at: 3.002 * SECOND, client: 'ravi', act: READ },
+    { kind: 'invoke', at: 3.001 * SECOND, client: 'asha', request: READ },
+    { kind: 'invoke', at: 3.002 * SECOND, client: 'ravi', request: READ },
   ];
   const systems = played(['cp', 'ap'], 3.12, { ...WALLET, interventions });
   expect(systems[0]!.summary.outcomes.hasWaitingSide).toBe(true);

@@ -314,7 +314,7 @@ it('the editor for a scripted request offers only the operations and fields that
   expect(within(panel).queryByLabelText(en.fields.amount)).toBeNull();
   const fields = () => {
     const line = now();
-    return line?.kind === 'invoke' && line.act.kind === 'change' ? line.act.change : null;
+    return line?.kind === 'invoke' && line.request.kind === 'change' ? line.request.change : null;
   };
   change(field(en.ownFields.text), 'lamps');
   expect(fields()).toEqual({ kind: 'act', name: 'add', fields: { item: 'lamps' } });

@@ -76,11 +76,11 @@ const INTERVENTIONS: readonly UntimedIntervention[] = [
   { kind: 'transfer', service: 'main', host: 'vashi' },
   { kind: 'takeover', service: 'main', host: 'vashi' },
   { kind: 'switch', service: 'main', mode: 'ap' },
-  { kind: 'answer', client: 'ravi', tells: 100 },
-  ...(['drop', 'double', 'hold', 'release'] as const).flatMap((deed) =>
-    MESSAGES.map((message): UntimedIntervention => ({ kind: 'message', deed, message })),
+  { kind: 'answer', client: 'ravi', replyValue: 100 },
+  ...(['drop', 'double', 'hold', 'release'] as const).flatMap((action) =>
+    MESSAGES.map((message): UntimedIntervention => ({ kind: 'message', action, message })),
   ),
-  { kind: 'message', deed: 'hold', message: MESSAGES[0]!, duration: 1_000_000 },
+  { kind: 'message', action: 'hold', message: MESSAGES[0]!, duration: 1_000_000 },
 ];
 
 describe.each(contexts)(

@@ -129,7 +129,10 @@ test('clicking overlapping messages on the map asks which message is meant', asy
   fireEvent.click(copies[1]!);
   click('Drop it', get.group(name));
   harness.settle();
-  expect(harness.state().run.interventions.at(-1)).toMatchObject({ kind: 'message', deed: 'drop' });
+  expect(harness.state().run.interventions.at(-1)).toMatchObject({
+    kind: 'message',
+    action: 'drop',
+  });
 });
 
 test('clicking a message on the map offers to drop, hold or duplicate it', async () => {
@@ -141,7 +144,10 @@ test('clicking a message on the map offers to drop, hold or duplicate it', async
   expect(textsOf(buttons)).toEqual(['Drop it', 'Hold it back', 'Duplicate it']);
   fireEvent.click(buttons[0]!);
   settle();
-  expect(harness.state().run.interventions.at(-1)).toMatchObject({ kind: 'message', deed: 'drop' });
+  expect(harness.state().run.interventions.at(-1)).toMatchObject({
+    kind: 'message',
+    action: 'drop',
+  });
   act(() => {
     app.actions.setMode('ap');
     app.actions.play(true);

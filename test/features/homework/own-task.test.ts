@@ -23,9 +23,9 @@ const teacherOf = (mode: Mode, interventions: Intervention[]) => ({
 });
 
 it.each([
-  ['one payment', 'cp', [pay('asha', 2 * SECOND)], 'asha.says'],
+  ['one payment', 'cp', [pay('asha', 2 * SECOND)], 'asha.outcome'],
   ['a cut that is repaired', 'cp', [cut, heal(4 * SECOND)], 'largestSide'],
-  ['a refused payment', 'cp', REPAIRED, 'asha.says'],
+  ['a refused payment', 'cp', REPAIRED, 'asha.outcome'],
   ['a lost payment', 'ap', REPAIRED, 'lost'],
 ] as const)('the goal proposed after %s is accepted', async (_, mode, interventions, reading) => {
   const teacher = teacherOf(mode, [...interventions]);

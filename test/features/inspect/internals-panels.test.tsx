@@ -189,8 +189,12 @@ describe('the “Model and limits” panel', () => {
     const settings = get.table(/Timeouts/, card);
     expect(get.row(/^W, the write quorum/, settings)).toHaveTextContent('QUORUM');
     expect(card).toHaveTextContent('The coordinator timestamps a write by its clock');
-    act(() => ui.actions.changeSettings([{ path: 'services.main.dynamo.stamp', value: 'client' }]));
-    ui.until(({ scenario }) => scenario.services['main']?.dynamo?.stamp === 'client');
+    act(() =>
+      ui.actions.changeSettings([
+        { path: 'services.main.dynamo.timestampSource', value: 'client' },
+      ]),
+    );
+    ui.until(({ scenario }) => scenario.services['main']?.dynamo?.timestampSource === 'client');
     expect(card).toHaveTextContent('The client timestamps a write by its wall clock alone');
     expect(card).toHaveTextContent('A client has no clock of its own here');
     expect(card).not.toHaveTextContent('The coordinator timestamps a write by its clock');

@@ -78,8 +78,8 @@ it('the experiments panel measures a quorum system with the user’s chosen N an
     change(screen.getByLabelText(label), value);
   };
   choose(says.own.write, '3');
-  choose(says.own.copies, '2');
-  const system = { copies: 2, read: 1, write: 2, disks: 'disk' } as const;
+  choose(says.own.replicaCount, '2');
+  const system = { replicaCount: 2, read: 1, write: 2, disks: 'disk' } as const;
   expect(bench.requests.at(-1)).toEqual({ name: 'experiment', input: system });
   expect(bench.closed()).toBe(2);
   act(() => ui.actions.openPanel(null));
@@ -89,7 +89,7 @@ it('the experiments panel measures a quorum system with the user’s chosen N an
 
 it('in a custom quorum experiment, reads are always fresh when R + W > N and often stale when R = W = 1', () => {
   const freshAt = (read: number, write: number): number => {
-    const experiment = { copies: 3, read, write, disks: 'disk' } as const;
+    const experiment = { replicaCount: 3, read, write, disks: 'disk' } as const;
     const [first] = measureExperiment(experiment);
     const at = customExperiment(experiment).published.findIndex(({ row }) => row === 'fresh-0');
     return first!.measured[at]!.estimate!.value;

@@ -22,7 +22,8 @@ function captions(ui: RenderedApp): Map<string, string> {
   const note = (state: State): void => {
     if (!stepIdOf(state)) return;
     const { main, aside, secondLine } = captionText(ui.words, state);
-    const decided = stepIdOf(state) === 'refused' && state.guided?.readings['ravi.says'] === 'ok';
+    const decided =
+      stepIdOf(state) === 'refused' && state.guided?.readings['ravi.outcome'] === 'ok';
     said.set(decided ? 'decided' : stepIdOf(state)!, aside === null ? main : `${main} ${aside}`);
     if (stepIdOf(state) === 'agree') said.set('agree', `${main}${secondLine}`);
   };
@@ -160,16 +161,16 @@ describe('the opening’s questions that ask the user to predict an outcome', ()
     expect(promptOf(ui.state())).toBe('pay');
     goOn('refused');
     expect(screen.queryByRole('group', { name: 'Will it be paid?' })).toBeNull();
-    ui.until(({ guided }) => guided?.readings['asha.says'] === 'failed');
+    ui.until(({ guided }) => guided?.readings['asha.outcome'] === 'failed');
     await screen.findByText('You said: Yes. The run says: No.');
     const guided = ui.state().guided!;
-    const readings = { ...guided.readings, 'asha.says': 'unknown' };
+    const readings = { ...guided.readings, 'asha.outcome': 'unknown' };
     act(() => ui.harness.app.store.setState({ guided: { ...guided, readings } }));
     expect(screen.queryByText(/The run says/)).toBeNull();
     act(() => ui.harness.app.store.setState({ guided }));
     ui.until((state) => promptOf(state) === 'next');
     act(() => ui.actions.proceed());
-    ui.until(({ guided: now }) => now?.readings['ravi.says'] === 'ok');
+    ui.until(({ guided: now }) => now?.readings['ravi.outcome'] === 'ok');
     expect(screen.queryByText(/The run says/)).toBeNull();
     goOn('verdict');
     await bet('Left in the end?', '₹200');

@@ -121,8 +121,8 @@ describe('the opening, played with its fixed random seed', () => {
     expect(balances(harness.state())).toEqual({ asha: 500, ravi: 500 });
     expect(readingsOf(harness.state())).toMatchObject({
       leaderBeforeCut: 'bkc',
-      'asha.says': 'ok',
-      'ravi.sees': 500,
+      'asha.outcome': 'ok',
+      'ravi.lastRead': 500,
     });
 
     const gate = harness.state().playhead;
@@ -144,7 +144,7 @@ describe('the opening, played with its fixed random seed', () => {
     let gathered = 0;
     screen += harness.until((state) => {
       gathered = Math.max(gathered, state.summary.quorumProgress?.have ?? 0);
-      return readingsOf(state)['asha.says'] === 'failed';
+      return readingsOf(state)['asha.outcome'] === 'failed';
     });
     expect(gathered).toBe(2);
     expect(paymentsOf(harness.state())[1]).toMatchObject({
@@ -160,7 +160,7 @@ describe('the opening, played with its fixed random seed', () => {
     expect(balances(harness.state())).toEqual({ asha: 500, ravi: 500 });
 
     readOn('refused');
-    expect(readingsOf(harness.state())['ravi.says']).toBeNull();
+    expect(readingsOf(harness.state())['ravi.outcome']).toBeNull();
     readOn('refused');
     screen += harness.until(asks('mode'));
     expect(paymentsOf(harness.state())[2]).toMatchObject({ outcome: 'ok', data: 200 });
@@ -423,17 +423,17 @@ test(`the opening shows a CP run without violations and an AP run with a double 
     seeds.add(harness.state().run.seed);
     const stepsInCp = playThrough(harness, asks('mode'));
     const inCp = harness.state();
-    expect(readingsOf(inCp)['asha.says']).not.toBe('ok');
+    expect(readingsOf(inCp)['asha.outcome']).not.toBe('ok');
     expect(inCp.summary.verdict).toBe('ok');
-    if (leaderSideOf(inCp) === 'north' && readingsOf(inCp)['ravi.says'] === 'ok') exact++;
+    if (leaderSideOf(inCp) === 'north' && readingsOf(inCp)['ravi.outcome'] === 'ok') exact++;
     expect([...stepsInCp, ...playThrough(harness).slice(1)]).toEqual(STEP_IDS);
     const readings = readingsOf(harness.state());
     const { summary } = harness.state();
     expect(summary.verdict).toBe('violated');
     expect(summary.violations[0]).toMatchObject({ kind: 'fork', cause: { kind: 'cut' } });
     expect(readings).toMatchObject({
-      'asha.says': 'ok',
-      'ravi.says': 'ok',
+      'asha.outcome': 'ok',
+      'ravi.outcome': 'ok',
       agreedBalance: signs(harness)[0],
     });
     expect(readings['lostWrite.client'] !== null).toBe(summary.lostWrites.length > 0);

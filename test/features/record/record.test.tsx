@@ -150,9 +150,9 @@ it('there is no link until the question is whole, and then it holds the last key
   fireEvent.click(screen.getByLabelText('Option 3: Correct'));
   click('Remove option 1');
   write('Option 2', 'उत्तर');
-  const { steps, words } = await sharedLesson();
-  const { ask, options, answer } = steps[1]!.bet!;
-  expect([ask!, options[answer!]!.say!].map((key) => words!.en![key])).toEqual([
+  const { steps, text } = await sharedLesson();
+  const { question, options, answer } = steps[1]!.bet!;
+  expect([question!, options[answer!]!.label!].map((key) => text!.en![key])).toEqual([
     '<b>Who</b> answers? {x}',
     'उत्तर',
   ]);
@@ -202,10 +202,10 @@ it('a released draft opens with its texts, question, reply and task, and makes t
   const old = releasedLesson as unknown as Lesson;
   const runsOf = (one: Lesson) => scenesOf(one).map(({ run, from }) => ({ run, from }));
   expect(runsOf(lesson).slice(1)).toEqual(runsOf(old));
-  const words = lesson.words!.en!;
-  expect(Object.values(words)).toEqual(expect.arrayContaining(Object.values(old.words!.en!)));
+  const words = lesson.text!.en!;
+  expect(Object.values(words)).toEqual(expect.arrayContaining(Object.values(old.text!.en!)));
   const { options, answer } = lesson.steps[2]!.bet!;
-  expect(words[options[answer!]!.say!]).toBe('Paid');
-  expect(words[options[1]!.reply!]).toBe('He has three of five.');
+  expect(words[options[answer!]!.label!]).toBe('Paid');
+  expect(words[options[1]!.feedback!]).toBe('He has three of five.');
   expect(lesson.steps[3]).toEqual(old.steps[2]);
 });

@@ -24,7 +24,7 @@ it('every file in `endings/` is named after a built-in system', () => {
 
 for (const system of BUILT_IN_SYSTEMS)
   describe(`system ${system.scenario.name}:`, () => {
-    const { scenario, tries: demos = [] } = system;
+    const { scenario, demos = [] } = system;
     const expected = ENDINGS[fileOf(system)] ?? {};
 
     it('`endings/` lists exactly its demos', () => {
@@ -41,8 +41,8 @@ for (const system of BUILT_IN_SYSTEMS)
           expect(
             plan.steps
               .flatMap(({ textKeys }) => textKeys)
-              .filter((key) => key !== `try.${demo.id}.see`),
-          ).toEqual(demo.steps.flatMap(({ say }) => say ?? []));
+              .filter((key) => key !== `demo.${demo.id}.see`),
+          ).toEqual(demo.steps.flatMap(({ caption }) => caption ?? []));
           const sentences = [...plan.steps, plan.end].map(({ textKeys, values }) => {
             const template = textKeys.map((key) => text[key]).join(' ');
             const names = readingsInTemplate(template);

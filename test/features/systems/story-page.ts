@@ -23,7 +23,7 @@ export const currentPlan = ({ shell }: RenderedApp): DemoPlan | undefined =>
 export async function startDemo(ui: RenderedApp, id: string): Promise<DemoPlan> {
   const story = storyOf(ui.shell);
   const { system } = story.store.getState().source!;
-  await act(async () => story.play(system.tries!.find((demo) => demo.id === id)!));
+  await act(async () => story.play(system.demos!.find((demo) => demo.id === id)!));
   await waitFor(() => expect(ui.state().guided?.script.id).toBe(id));
   act(() => ui.actions.play(false));
   ui.until(isShown);

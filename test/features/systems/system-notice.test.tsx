@@ -7,17 +7,17 @@ import { encodeLink } from '../../../src/formats/link/link.ts';
 import { openText } from '../../../src/app/persistence/documents.ts';
 import { renderApp } from '../../shell/render-app.tsx';
 
-const tries = [{ id: 'visit', from: 0, host: 'atlantis', steps: [{ after: 0 }] }];
+const demos = [{ id: 'visit', from: 0, host: 'atlantis', steps: [{ after: 0 }] }];
 const readings = { constructor: { measure: 'moneyCreated' } };
 
 it.each<[Language, NonNullable<Scenario['system']>, RegExp]>([
   [
     'en',
-    { tries },
-    /left out: tries\.visit\. .*tries\.0\.host: there is no host called “atlantis”/,
+    { demos },
+    /left out: demos\.visit\. .*demos\.0\.host: there is no host called “atlantis”/,
   ],
-  ['hi-Latn', { tries }, /chhod diye gaye: tries\.visit\. .*atlantis/],
-  ['hi', { tries }, /छोड़ दिए गए: tries\.visit। .*atlantis/],
+  ['hi-Latn', { demos }, /chhod diye gaye: demos\.visit\. .*atlantis/],
+  ['hi', { demos }, /छोड़ दिए गए: demos\.visit। .*atlantis/],
   ['en', { variantOf: 'tram' }, /without its system.*variantOf: there is no system called “tram”/],
   ['en', { variantOf: { version: 1 } }, /without its system.*variantOf\.name is missing/],
   ['en', { readings }, /left out: readings\.constructor\. .*a name other than constructor/],

@@ -54,7 +54,7 @@ describe.each(['cp', 'ap'] as const)('exporting a Chrome trace of a run in %s mo
 
   test('the trace has a flow arrow for every delivered message except heartbeats', () => {
     const arrived = [...trace.log.loggedMessages].filter(
-      ({ flight }) => flight.fate === 'delivered' && flight.messageClass !== 'beat',
+      ({ flight }) => flight.status === 'delivered' && flight.messageClass !== 'beat',
     );
     const actual = events
       .filter(({ ph }) => ph === 's' || ph === 'f')

@@ -112,12 +112,12 @@ test('the export tests cover every built-in scenario, every mode and every verdi
 test('when UPI payments are made one after another, checking their exported history reports no lost update', () => {
   const fields = { to: 'bank-mumbai:meera', amount: 40 };
   const change = { kind: 'act', name: 'pay-to', fields } as const;
-  const act = { kind: 'change', key: 'bank-bengaluru:divya', change } as const;
+  const request = { kind: 'change', key: 'bank-bengaluru:divya', change } as const;
   const interventions = [2, 3, 4].map((at): Intervention => ({
     kind: 'invoke',
     at: at * SECOND,
     client: 'divya',
-    act,
+    request,
   }));
   const simulation = createSimulation({ ...PLAIN, scenario: 'upi', interventions });
   simulation.runUntil(6 * SECOND);

@@ -7,20 +7,20 @@ import { taskAddress } from '../../../src/formats/homework/task.ts';
 
 const EXERCISE: Exercise = {
   goal: [
-    ['asha.says', 'in', ['failed', 'unknown']],
-    ['ravi.says', 'is', 'ok'],
+    ['asha.outcome', 'in', ['failed', 'unknown']],
+    ['ravi.outcome', 'is', 'ok'],
   ],
-  may: ['cut', 'heal', 'asha', 'ravi'],
-  hands: 5,
+  allowed: ['cut', 'heal', 'asha', 'ravi'],
+  maxInterventions: 5,
 };
 
 const lessonWith = (exercise: Exercise): Lesson => ({
   version: 1,
   id: 'homework',
   run: { scenario: 'mumbai', mode: 'cp', seed: 7, settings: [{ path: TRAFFIC, value: 'light' }] },
-  starts: SECOND,
-  steps: [{ say: 'task', exercise }],
-  words: { en: { title: 'Homework', task: 'Let Ravi pay while Asha cannot.' } },
+  startsAt: SECOND,
+  steps: [{ caption: 'task', exercise }],
+  text: { en: { title: 'Homework', task: 'Let Ravi pay while Asha cannot.' } },
 });
 
 export const TASK = { source: lessonWith(EXERCISE), step: 0 };
@@ -37,7 +37,7 @@ export const pay = (client: string, at: number): Intervention => ({
   kind: 'invoke',
   at,
   client,
-  act: { kind: 'change', key, change: { kind: 'pay', amount: 10 } },
+  request: { kind: 'change', key, change: { kind: 'pay', amount: 10 } },
 });
 /** Cuts Asha off from the majority. Then both pay. */
 export const solutionAt = (at: number): Intervention[] => [

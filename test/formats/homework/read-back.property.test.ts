@@ -37,9 +37,9 @@ function ownTask(wordCount: number, textAt: (at: number) => string): HomeworkTas
     version: 1,
     id: 'homework',
     run: { scenario: 'mumbai', mode: 'ap', seed: 1, settings: [] },
-    starts: 0,
-    steps: [{ exercise: { goal: [['lost', '>=', 1]], may: ['asha', 'cut'] } }],
-    words: { en: words, 'hi-Latn': words, hi: words },
+    startsAt: 0,
+    steps: [{ exercise: { goal: [['lost', '>=', 1]], allowed: ['asha', 'cut'] } }],
+    text: { en: words, 'hi-Latn': words, hi: words },
   });
   if (!lesson.ok) throw new Error(JSON.stringify(lesson.problem));
   return { source: lesson.value, step: 0 };

@@ -5,8 +5,6 @@ import { BUILT_IN } from '../../../src/content/systems/index.ts';
 import { LIMITS, resolveScenario } from '../../../src/engine/internal.ts';
 import { parseScenario, scenarioProblems } from '../../../src/engine/scenario/schema.ts';
 import { openText } from '../../../src/app/persistence/documents.ts';
-import { SCENARIO_ALIASES } from '../../../src/formats/scenario/alias-tables.ts';
-import { resolvePath } from '../../../src/formats/scenario/aliases.ts';
 import { refusalText } from '../../../src/wording/problem-text.ts';
 import { en as says } from '../../../src/i18n/editor/en.ts';
 import { en } from '../../../src/i18n/en.ts';
@@ -144,9 +142,7 @@ test(`among ${FILES.toLocaleString('en')} corrupted scenario files, the error fo
       const { kind, field, why, line } = opened.notice.parameters;
       if (kind !== 'too-large') expect(line).toBeGreaterThan(0);
       if (at !== null && SHAPE.has(String(kind))) {
-        // A missing field is named by its alias, as in the manual.
-        const named = resolvePath(SCENARIO_ALIASES, String(field));
-        expect(related(named, at), `${kind} ${field}, damaged at ${at}`).toBe(true);
+        expect(related(String(field), at), `${kind} ${field}, damaged at ${at}`).toBe(true);
       }
       harness.app.actions.openFile(text);
       const { notice, run, scenario, fatalError, summary } = harness.state();
@@ -319,10 +315,10 @@ describe('opening an invalid scenario file', () => {
       depth === 0
         ? '{"kind":"constant","micros":1}'
         : `{"kind":"mixture","parts":[{"weight":1,"of":${deep(depth - 1)}}]}`;
-    const text = JSON.stringify({ ...RICH, remoteExtra: '@' }).replace('"@"', deep(2_000));
+    const text = JSON.stringify({ ...RICH, crossRegionDelay: '@' }).replace('"@"', deep(2_000));
     const opened = openText(text);
     expect(opened).toMatchObject({ ok: false, notice: { parameters: { kind: 'too-large' } } });
-    expect(opened.ok ? '' : opened.notice.parameters['field']).toMatch(/^remoteExtra\./);
+    expect(opened.ok ? '' : opened.notice.parameters['field']).toMatch(/^crossRegionDelay\./);
     expect(text.length).toBeLessThan(LIMITS.text);
   });
 

@@ -30,7 +30,7 @@ const time = fc.integer({ min: 1, max: 60_000_000 });
 const someFibres = fc.uniqueArray(fc.constantFrom(...fibres), { minLength: 1, maxLength: 7 });
 const host = fc.constantFrom(...hosts);
 const amount = fc.integer({ min: 1, max: 10_000 });
-const act = fc.oneof(
+const request = fc.oneof(
   fc.constant({ kind: 'check' as const, key: 'wallet' }),
   fc.record({
     kind: fc.constant('change'),
@@ -62,7 +62,7 @@ const intervention: fc.Arbitrary<Intervention> = fc
       kind: fc.constant('invoke'),
       at: time,
       client: fc.constantFrom('asha', 'ravi'),
-      act,
+      request,
     }),
     fc.record({
       kind: fc.constantFrom('block', 'unblock', 'hold', 'release'),
@@ -108,7 +108,7 @@ const intervention: fc.Arbitrary<Intervention> = fc
       mode: fc.constantFrom('cp', 'ap', 'tunable'),
     }),
     fc
-      .tuple(time, fc.constantFrom({}, { tells: 0 }, { tells: -5 }))
+      .tuple(time, fc.constantFrom({}, { replyValue: 0 }, { replyValue: -5 }))
       .map(([at, answer]) => ({ kind: 'answer' as const, at, client: 'ravi', ...answer })),
     fc.record({
       kind: fc.constant('move'),

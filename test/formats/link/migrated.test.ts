@@ -1,3 +1,4 @@
+import { parseLesson, scenesOf } from '../../../src/engine/internal.ts';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -71,8 +72,12 @@ test.each<[string, Partial<Run>, object]>([
   },
 );
 
-test('a scenario file with an outdated setting fails validation instead of being migrated', () => {
-  expect(readRunFile(JSON.stringify(SHARES))).toMatchObject({ problem: { path: `${STOCK}.join` } });
+test('a scenario file with an outdated setting is migrated, as is a lesson’s', () => {
+  const read = readRunFile(JSON.stringify(SHARES));
+  expect(read.ok && stockOf(read.file.run)).toEqual(MERGED);
+  const run = { scenario: COUNTER, seed: 1, settings: [set('kind', 'shares')] };
+  const lesson = parseLesson({ version: 1, id: 'own', run, startsAt: 0, steps: [{}] });
+  expect(lesson.ok && stockOf(scenesOf(lesson.value)[0]!.run)).toEqual(MERGED);
 });
 
 test('a run from an older engine is left unchanged if it needs no migration', () => {

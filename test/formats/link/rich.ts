@@ -25,16 +25,16 @@ const TIMELINE: Intervention[] = [
     kind: 'invoke',
     at: 3_200_000,
     client: 'asha',
-    act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount: 100 } },
+    request: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount: 100 } },
   },
-  { kind: 'invoke', at: 3_300_000, client: 'ravi', act: { kind: 'check', key: 'wallet' } },
+  { kind: 'invoke', at: 3_300_000, client: 'ravi', request: { kind: 'check', key: 'wallet' } },
 ];
 
 export const RICH: Scenario = {
   ...mumbai,
   name: 'rich',
   strategies: { cautious: [{ path: 'services.main.read', value: 'ALL' }] },
-  remoteExtra: 1000,
+  crossRegionDelay: 1000,
   sites: mumbai.sites.map((site, i) => ({ ...site, region: i < 2 ? 'south' : 'north' })),
   fibres: mumbai.fibres.map((fibre, i) => ({
     ...fibre,

@@ -238,7 +238,7 @@ describe('the input file for comparing consistency levels (a decision file)', ()
     [{ sites: [{ id: 'mumbai' }] }, 'At least two'],
     [{ sites: Array.from({ length: 17 }, (_, i) => ({ id: `s${i}` })) }, /sites.*16/],
     [{ levels: ['QUORUMM'] }, /line 13.*QUORUMM/],
-    [{ hours: { off: 8000, storm: 800 } }, 'more than a year'],
+    [{ hours: { siteIsolated: 8000, storm: 800 } }, 'more than a year'],
   ])(
     'loading an invalid decision file throws an error that says what is wrong: %j',
     (more, message) => {

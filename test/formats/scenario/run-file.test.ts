@@ -14,7 +14,7 @@ import { isSmall, sized } from '../../tiers.ts';
 /** Contains non-ASCII characters, whose bytes differ between encodings. */
 const NOTED: Scenario = {
   ...RICH,
-  invariants: [{ name: 'converged', promisedIn: ['ap'], note: 'São Paulo – Málaga' }],
+  invariants: [{ name: 'converged', guaranteedIn: ['ap'], note: 'São Paulo – Málaga' }],
 };
 const CLEAN = JSON.stringify(NOTED, null, 2);
 

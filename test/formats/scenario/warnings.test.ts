@@ -106,7 +106,7 @@ test('there is no faster-than-light warning if a regional or site-to-site delay 
   const regions = cities((draft) => {
     draft.fibres[0]!.latency = constant(15);
     draft.sites.forEach((site) => (site.region = site.id));
-    draft.remoteExtra = 20_000;
+    draft.crossRegionDelay = 20_000;
   });
   expect(scenarioWarnings(regions)).toEqual([]);
   const own = cities((draft) => {

@@ -69,7 +69,7 @@ const ANY = {
   messageClass: 'copy',
   rule: { id: 'all', read: 'ONE', refuse: true, members: [0] },
   seen: { load: 40, late: 0.2, silent: [1] },
-  deed: 'drop',
+  action: 'drop',
   serves: 0,
   lost: 2,
   violation: { kind: 'order', operations: [], versions: [], blame: 0, cause: { kind: 'lag' } },
@@ -84,14 +84,14 @@ const REASONS: Readonly<Record<string, readonly string[]>> = {
 };
 
 function sample(kind: string, why: string): LogEvent {
-  const happening = { ...ANY, kind, why } as unknown as Happening;
+  const event = { ...ANY, kind, why } as unknown as Happening;
   return {
     serial: 1,
     first: 1,
     last: 2,
     count: 2,
     slot: 0,
-    happening,
+    event,
     all: [1, 2],
     operations: [],
   };

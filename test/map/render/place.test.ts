@@ -303,7 +303,7 @@ describe('no box on the map covers another or a replica, and each is nearest to 
 
   for (const [turn, system] of BUILT_IN_SYSTEMS.entries()) {
     const isCrowded = ({ id }: { id: string }) => CROWDED.includes(`${system.scenario.name} ${id}`);
-    test.each(sample(system.tries ?? [], (demo, index) => index === 0 || isCrowded(demo)))(
+    test.each(sample(system.demos ?? [], (demo, index) => index === 0 || isCrowded(demo)))(
       `in the system ${system.scenario.name}, demo $id`,
       async (whole) => {
         // Simulating takes most of the time, so CI stops early.

@@ -76,7 +76,7 @@ describe('a message line in the space-time diagram', () => {
     sentAt: 100_000,
     dueAt: 200_000,
     endedAt: 200_000,
-    fate: 'delivered',
+    status: 'delivered',
     isDroppedAtReceiver: false,
   };
   const slant = (change: Partial<MessagePath>, until = SPAN, cutY: number | null = null) =>
@@ -87,18 +87,18 @@ describe('a message line in the space-time diagram', () => {
   });
 
   test('the line of a message in flight is drawn only up to the current time', () => {
-    const flying = { fate: 'flying', endedAt: Infinity } as const;
+    const flying = { status: 'flying', endedAt: Infinity } as const;
     expect(slant(flying, 150_000)).toMatchObject({ x2: 250, y2: 100, end: 'flies' });
   });
 
   test('the line reaches the receiver at the message’s arrival time, even if the message then waits or is handled later', () => {
-    const waiting = { fate: 'waiting', endedAt: Infinity } as const;
+    const waiting = { status: 'waiting', endedAt: Infinity } as const;
     expect(slant(waiting, 390_000)).toMatchObject({ x2: 300, y2: 150, end: 'waits' });
     expect(slant({ endedAt: 300_000 })).toMatchObject({ x2: 300, y2: 150, end: 'arrives' });
   });
 
   test('the line of a dropped message ends where the message was lost', () => {
-    const died = { fate: 'died', endedAt: 110_000 } as const;
+    const died = { status: 'died', endedAt: 110_000 } as const;
     expect(slant(died, SPAN, 90)).toMatchObject({ y2: 90, end: 'dies' });
     expect(slant(died)).toMatchObject({ y2: 70, end: 'dies' });
     const refused = slant({ ...died, endedAt: 200_000, isDroppedAtReceiver: true });

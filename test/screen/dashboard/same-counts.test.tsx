@@ -118,8 +118,12 @@ test.each([
 );
 
 test('a number opens its requests, each with what was wrong and what was expected', async () => {
-  const acts = [pay(ms(3000), 'asha', 400), check(ms(3500), 'ravi'), pay(ms(4000), 'ravi', 300)];
-  const ui = await paused({ mode: 'ap', interventions: [CUT!, ...acts, HEAL!] });
+  const interventions = [
+    pay(ms(3000), 'asha', 400),
+    check(ms(3500), 'ravi'),
+    pay(ms(4000), 'ravi', 300),
+  ];
+  const ui = await paused({ mode: 'ap', interventions: [CUT!, ...interventions, HEAL!] });
   click(/^During the/);
   click(/^\d anomalies/);
   const rows = await listedRequests(ui);

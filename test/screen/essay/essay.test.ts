@@ -61,19 +61,19 @@ function proseOf({ sections }: EssayText, id: Id): string {
 
 /** For each section, every number of its prose in order, measured. "One" is left out, being mostly a pronoun. */
 const MEASURED: Record<Id, (figure: Figure) => unknown[]> = {
-  'one-copy': ({ initial, read }) => [initial, read('ravi.told')],
-  copies: ({ read }) => [read('asha.sees')],
+  'one-copy': ({ initial, read }) => [initial, read('ravi.confirmed')],
+  copies: ({ read }) => [read('asha.lastRead')],
   'the-cut': ({ cables, replicas, read }) => [
     replicas,
     cables,
     read('largestSide'),
     replicas - Number(read('largestSide')),
   ],
-  'refuse-or-answer': ({ read }) => [read('asha.sees')],
+  'refuse-or-answer': ({ read }) => [read('asha.lastRead')],
   proof: ({ replicas, initial }) => [
     replicas,
     initial,
-    figureOf('proof', {}, 1).read('ravi.told'),
+    figureOf('proof', {}, 1).read('ravi.confirmed'),
     dialRuns('proof', { reply: 'none' }).length,
   ],
   'no-ca': () => [],
@@ -82,8 +82,8 @@ const MEASURED: Record<Id, (figure: Figure) => unknown[]> = {
     service.dynamo!.n,
     service.write,
     service.read,
-    read('asha.sees'),
-    read('meera.sees'),
+    read('asha.lastRead'),
+    read('meera.lastRead'),
   ],
   latency: () => [
     ...new Set(DIALS.distance.stops.map((stop) => figureOf('latency', stop).read('ravi.waitedMs'))),
@@ -102,7 +102,7 @@ describe('the numbers of the essay', () => {
   test('outside the sections are only the slogan’s and the preview’s', () => {
     const { sections: _, preview, ...rest } = en;
     const { read } = figureOf('refuse-or-answer');
-    expect(numbersIn(preview)).toEqual([read('worli.shows'), read('bkc.shows')]);
+    expect(numbersIn(preview)).toEqual([read('worli.value'), read('bkc.value')]);
     expect(numbersIn(JSON.stringify(rest).replace('pick two', ''))).toEqual([]);
   });
 
@@ -125,15 +125,15 @@ describe('what the essay says of a run', () => {
     ] as const) {
       const { history, read, cables } = figureOf(id);
       expect(history[0]!.finishedAt).toBeLessThan(history[1]!.invokedAt);
-      expect([cables, isLinearizable(read('contradictions'))]).toEqual([0, linearizable]);
+      expect([cables, isLinearizable(read('violations'))]).toEqual([0, linearizable]);
     }
   });
 
   test('holds for the cut: the north takes the payment, and the south either refuses or is stale', () => {
-    expect(figureOf('the-cut').read('ravi.says')).toBe('ok');
+    expect(figureOf('the-cut').read('ravi.outcome')).toBe('ok');
     expect(figureOf('the-cut').history.map(({ outcome }) => outcome)).toEqual(['ok', 'failed']);
     const { under } = figureOf('refuse-or-answer');
-    expect([under('cp', 'asha.sees'), under('cp', 'contradictions')]).toEqual([null, 0]);
+    expect([under('cp', 'asha.lastRead'), under('cp', 'violations')]).toEqual([null, 0]);
     expect(under('ap', 'stale')).toBe(1);
   });
 

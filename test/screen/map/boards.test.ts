@@ -134,7 +134,7 @@ test.each([
   ['majority', ['hyderabad']],
 ])('in the bank’s demo %s, of two primaries only %j look able to confirm', async (id, able) => {
   const system = builtInSystem('bank')!;
-  const demo = system.tries!.find((one) => one.id === id)!;
+  const demo = system.demos!.find((one) => one.id === id)!;
   const text = await loadText('bank', 'en');
   const { run, at } = planDemo({ system, demo, text, scenario: 'bank', seed: OPENING_SEED })
     .steps[1]!;

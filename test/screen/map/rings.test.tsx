@@ -142,7 +142,7 @@ describe.each([
           kind: 'invoke',
           at: 6e6,
           client,
-          act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount: 400 } },
+          request: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount: 400 } },
         },
       ];
       const start = appAt('cp', { scenario, settings, interventions }, 6e6);

@@ -118,7 +118,7 @@ export function record(of: DynamoRecord): string {
   return `hints-removed for=n${of.owner} ${of.ids.map(id).join(',')}`;
 }
 
-const OPERATIONS = new Set(['operation', 'version', 'versions', 'kept', 'dropped', 'read']);
+const OPERATIONS = new Set(['operation', 'version', 'versions', 'winner', 'dropped', 'read']);
 const REPLICAS = new Set(['asked', 'by', 'answered', 'replicas', 'owner', 'peer', 'replica']);
 
 export function note({ kind, ...parameters }: DynamoNote): string {

@@ -80,16 +80,16 @@ it('on a small map, the badge of a Byzantine replica names its city', () => {
 });
 
 it('the blockchain view has a separate row for each isolated group of replicas, and omits the Byzantine replica', () => {
-  const acts = [
+  const interventions = [
     { ...ONLY_THROUGH_MUMBAI, at: 1 } as Intervention,
     pay(SECOND, 'kabir', 400),
     pay(SECOND, 'divya', 300),
   ];
-  expect(lanesAt(5, [VOTES, BYZANTINE], acts).lanes).toMatchObject([
+  expect(lanesAt(5, [VOTES, BYZANTINE], interventions).lanes).toMatchObject([
     { hosts: DELHI, tally: { have: 4, need: 5 } },
     { hosts: { length: 3 }, tally: { have: 4, need: 5 } },
   ]);
-  const { trunk, lanes } = lanesAt(5, [VOTES, BYZANTINE, MAJORITY], acts);
+  const { trunk, lanes } = lanesAt(5, [VOTES, BYZANTINE, MAJORITY], interventions);
   expect([trunk.length, ...lanes.map(({ blocks }) => blocks[0]?.height)]).toEqual([1, 1, 1]);
 });
 

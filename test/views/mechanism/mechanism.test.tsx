@@ -138,7 +138,7 @@ it('every built-in system names a mechanism, and has no text for one that it nev
       ...Object.keys(services),
       ...cuts.flatMap(({ groups }) => groups.map((side) => side.name)),
     ];
-    const shown = [system, ...(system.tries ?? [])].flatMap(({ mechanism }) =>
+    const shown = [system, ...(system.demos ?? [])].flatMap(({ mechanism }) =>
       mechanism ? mechanismTextKeys(mechanism, places) : [],
     );
     const written = Object.keys(await loadText(name, 'en')).filter((key) =>

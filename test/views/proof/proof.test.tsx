@@ -71,8 +71,8 @@ const proofOf = (
   violation: FoundViolation,
 ) => {
   const { scenario, run, history } = simulation;
-  const acts = [...scenario.timeline, ...run.interventions];
-  return runProof(text, evidenceContext(words, scenario, history), violation, acts);
+  const interventions = [...scenario.timeline, ...run.interventions];
+  return runProof(text, evidenceContext(words, scenario, history), violation, interventions);
 };
 
 describe('the diagram that proves a linearizability violation in a simulated run', () => {

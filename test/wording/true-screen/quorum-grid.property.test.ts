@@ -29,7 +29,7 @@ import { all, faultsAfter, networkUnder, truthOf } from './truth.ts';
 /** Measures the grid at each of `times` in turn, as it does when it follows a playing run. */
 function gridOf(run, ...times) {
   const tunable = tunableOf(run, []);
-  const replicaCount = tunable.quorumAnalysis.copies.length;
+  const replicaCount = tunable.quorumAnalysis.replicas.length;
   const settings = nearestFirst(offeredSizes(replicaCount), { read: 1, write: 1 });
   const runs = settings.map((sizes) => runWith(run, tunable, sizes));
   const measure = createQuorumMeasurer();

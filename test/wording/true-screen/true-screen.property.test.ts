@@ -99,8 +99,8 @@ function* otherModeErrors({ scenario, summary }: State, { simulation, requests }
   const sent = requests.filter(
     ({ invokedAt }) => invokedAt >= since && invokedAt < (until ?? Infinity),
   );
-  const acts = simulation.run.interventions;
-  const then = networkUnder(simulation, faultsAfter(acts.filter(({ at }) => at <= since)));
+  const interventions = simulation.run.interventions;
+  const then = networkUnder(simulation, faultsAfter(interventions.filter(({ at }) => at <= since)));
   // A paused replica may still answer once it resumes.
   const counted = line.includes('at live replicas')
     ? sent.filter(({ host, isAnswered }) => isAnswered || then.up.includes(host))

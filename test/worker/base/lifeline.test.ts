@@ -24,7 +24,7 @@ test('an experiment reports a failure when its worker is killed, but not when th
   const now = () => ({ now: store.getState().runningId, broke: store.getState().hasFailed });
   measure('levels');
   await browser.settle();
-  measure({ copies: 3, read: 1, write: 1, disks: 'disk' });
+  measure({ replicaCount: 3, read: 1, write: 1, disks: 'disk' });
   await browser.settle();
   expect(now()).toEqual({ now: 'own', broke: false });
   expect(alive()).toEqual([false, true]);

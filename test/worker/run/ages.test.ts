@@ -5,7 +5,7 @@ import { trains } from '../../../src/content/systems/trains/scenario.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 
 const looks = (at: number) =>
-  ({ kind: 'invoke', at, client: 'kabir', act: { kind: 'check', key: 'expected' } }) as const;
+  ({ kind: 'invoke', at, client: 'kabir', request: { kind: 'check', key: 'expected' } }) as const;
 
 /** Returns the state of the client Kabir after each of his reads, at 15, 27 and 38 s. A partition starts at 20 s. */
 function phonesUnder(strategy: string) {

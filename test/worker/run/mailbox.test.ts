@@ -91,7 +91,11 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
 
     hear(load(1, plain));
     hear(
-      intervene(1000, { kind: 'invoke', client: 'asha', act: { kind: 'check', key: 'wallet' } }),
+      intervene(1000, {
+        kind: 'invoke',
+        client: 'asha',
+        request: { kind: 'check', key: 'wallet' },
+      }),
     );
     expect(fetches()).toBe(0);
     hear(intervene(1000, { kind: 'cut', fibres: ['harbour'] }));
@@ -121,14 +125,14 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
 
   describe('a Raft-only run that switches mode', () => {
     const at = 1_500_001;
-    const act: Intervention = { kind: 'switch', at, service: 'main', mode: 'ap' };
+    const intervention: Intervention = { kind: 'switch', at, service: 'main', mode: 'ap' };
     const question = { runId: 1, requestId: 1, time: at };
-    const withRedo = { ...checkpointAt(plain), undone: [[act]] };
+    const withRedo = { ...checkpointAt(plain), undone: [[intervention]] };
 
     test('the full engine is loaded when an `adopt` message adds a mode switch to the run’s interventions', async () => {
       const { hear, said, settle } = opened();
       hear(load(1, plain));
-      hear({ type: 'adopt', ...question, interventions: [act] });
+      hear({ type: 'adopt', ...question, interventions: [intervention] });
       await settle('comes');
       hear(frame(1));
       expect(said()).toEqual(['loaded 1', 'fetching 1', 'intervened 1', 'frame 1']);
@@ -146,7 +150,12 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
     test('resuming from a checkpoint that contains a mode switch loads the full engine', async () => {
       const { hear, said, settle } = opened();
       hear(load(0, plain));
-      hear({ type: 'load', runId: 1, from: 0, checkpoint: checkpointAt(runWith('cp', [act])) });
+      hear({
+        type: 'load',
+        runId: 1,
+        from: 0,
+        checkpoint: checkpointAt(runWith('cp', [intervention])),
+      });
       await settle('comes');
       hear({ ...frame(1), time: at });
       expect(said()).toEqual(['loaded 0', 'fetching 1', 'loaded 1', 'frame 1']);

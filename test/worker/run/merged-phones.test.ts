@@ -13,7 +13,7 @@ const act = (at: number, client: string, key: string, name: string, fields: Chan
     kind: 'invoke',
     at: at * SECOND,
     client,
-    act: { kind: 'change', key, change: { kind: 'act', name, fields } },
+    request: { kind: 'change', key, change: { kind: 'act', name, fields } },
   }) as const;
 
 const friends: Scenario = {
@@ -67,7 +67,7 @@ test('the UI shows the outcome of a client’s last request only if that request
     kind: 'invoke',
     at: 3 * SECOND,
     client: 'announcer',
-    act: { kind: 'change', key: 'platform', change: { kind: 'set', amount: 2 } },
+    request: { kind: 'change', key: 'platform', change: { kind: 'set', amount: 2 } },
   };
   const platform = at(trains, 3.5, 'platform', [said]).phone('announcer');
   expect(platform).toMatchObject({ balance: 2, lastOperation: { outcome: 'ok' } });

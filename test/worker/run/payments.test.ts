@@ -8,8 +8,8 @@ const ADDRESS = 'bank-mumbai:meera';
 test('in the UPI payments system, only the replicas of the payment coordinator service display a list of payments', () => {
   const fields = { to: 'bank-bengaluru:divya', amount: 300 };
   const change = { kind: 'act', name: 'pay-to', fields } as const;
-  const act = { kind: 'change', key: ADDRESS, change } as const;
-  const interventions = [{ kind: 'invoke', at: SECOND, client: 'meera', act } as const];
+  const request = { kind: 'change', key: ADDRESS, change } as const;
+  const interventions = [{ kind: 'invoke', at: SECOND, client: 'meera', request } as const];
   const host = hostOf(runOf({ scenario: upi, seed: 1, interventions }));
   host.simulateAhead(50);
   const { summary } = host.frame(2 * SECOND, Infinity);

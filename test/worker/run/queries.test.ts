@@ -79,7 +79,7 @@ test('the search for the next event finds a distant event without blocking the w
   const { found, longest } = searched(run, 1_000_000);
   const straight = simulated(run, at);
   const lines = straight.chronicle.filter(({ last }) => last === at);
-  expect(lines.map(({ happening }) => happening.kind)).toContain('crashed');
+  expect(lines.map(({ event }) => event.kind)).toContain('crashed');
   expect(found).toEqual({
     kind: 'step',
     requestId: 1,

@@ -42,7 +42,7 @@ test('a lost message is marked where it was lost and reappears only when retrans
   expect(flying).toMatchObject([{ id: again.id, fibre }]);
 
   const events = simulation.chronicle.filter(
-    ({ happening }) => happening.kind === 'died' && happening.why === 'resent',
+    ({ event }) => event.kind === 'died' && event.why === 'resent',
   );
   expect(events.length).toBeGreaterThan(0);
 
@@ -50,7 +50,7 @@ test('a lost message is marked where it was lost and reappears only when retrans
   const fates = (until: number): unknown[] =>
     logViewAt(log, simulation, until)
       .messages.filter(({ flight }) => isSame(flight) && flight.kind === 'copy')
-      .map(({ flight }) => [flight.sentAt, flight.fate]);
+      .map(({ flight }) => [flight.sentAt, flight.status]);
   const first = lost.sentAt;
   expect(fates(first + 1)).toEqual([[first, 'flying']]);
   expect(fates(leaves - 1)).toEqual([[first, 'died']]);

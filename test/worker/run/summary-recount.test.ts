@@ -24,7 +24,7 @@ function crowded(mode: Mode) {
         kind: 'invoke' as const,
         at: CUT_AT + after * SECOND,
         client: 'asha',
-        act: { kind: 'check' as const, key: 'wallet' },
+        request: { kind: 'check' as const, key: 'wallet' },
       })),
     ],
   });

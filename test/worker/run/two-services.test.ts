@@ -24,7 +24,7 @@ test('the run summary includes the clients and operations of a second wallet ser
   const pay = { kind: 'change', key: 'nest', change: { kind: 'pay', amount: 200 } } as const;
   const run = runOf({
     scenario,
-    interventions: [{ kind: 'invoke', at: 1_500_000, client: 'zoya', act: pay }],
+    interventions: [{ kind: 'invoke', at: 1_500_000, client: 'zoya', request: pay }],
   });
   const simulation = simulated(run, 3_000_000);
   const { phones, operations } = takeSummary(simulation);

@@ -65,8 +65,8 @@ describe.each(['cp', 'ap', 'tunable'] as const)('the event log in %s mode', (mod
     const simulation = createSimulation(runWith(mode), { notes: true });
     simulation.runUntil(3_900_000);
     const counts = new Map<string, number>();
-    for (const { happening, count } of simulation.chronicle) {
-      counts.set(happening.kind, (counts.get(happening.kind) ?? 0) + count);
+    for (const { event, count } of simulation.chronicle) {
+      counts.set(event.kind, (counts.get(event.kind) ?? 0) + count);
     }
     for (const { note } of simulation.notes) {
       const left = (counts.get(note.kind) ?? 0) - 1;

@@ -47,11 +47,11 @@ test('the replica count on each side of a partition includes only the hosts that
   });
   simulation.runUntil(10);
   const { groups } = takeSummary(simulation);
-  const { copies } = quorumAnalysisOf(simulation.scenario, 'main', 'wallet');
-  expect(copies).toHaveLength(3);
+  const { replicas } = quorumAnalysisOf(simulation.scenario, 'main', 'wallet');
+  expect(replicas).toHaveLength(3);
   for (const { hosts, replicaCount: here, totalReplicas } of groups) {
     expect(totalReplicas).toBe(3);
-    expect(here).toBe(copies.filter(({ host }) => hosts.includes(host)).length);
+    expect(here).toBe(replicas.filter(({ host }) => hosts.includes(host)).length);
   }
 });
 
@@ -65,8 +65,12 @@ test('coordinator-only hosts do not count as replicas', () => {
     need: Math.floor(total / 2) + 1,
     total,
   });
-  const { kept, copies } = quorumAnalysisOf(scenario, 'main', 'wallet');
-  expect([kept.count, kept.most, copies.length]).toEqual([total, total, total]);
+  const { replicationFactor, replicas } = quorumAnalysisOf(scenario, 'main', 'wallet');
+  expect([replicationFactor.count, replicationFactor.most, replicas.length]).toEqual([
+    total,
+    total,
+    total,
+  ]);
 });
 
 test('the consistency mode determines which sides of a partition can serve requests', () => {

@@ -33,7 +33,7 @@ function buildDiagram(builder: DiagramBuilder, filter: Partial<DiagramFilter>): 
 /** Normalises a diagram for comparison by removing in-flight messages' arrival times, which rerouting can change. */
 const told = (diagram: Diagram): unknown => ({
   ...diagram,
-  messages: diagram.messages.map(({ dueAt, ...rest }) => [rest, rest.fate === 'flying' || dueAt]),
+  messages: diagram.messages.map(({ dueAt, ...rest }) => [rest, rest.status === 'flying' || dueAt]),
 });
 
 const fresh = (run: Run, filter: Partial<DiagramFilter>): Diagram =>

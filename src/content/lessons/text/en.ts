@@ -114,7 +114,7 @@ export const en = {
     oversold:
       'Now the cities sell a train’s 90 seats this way: {mumbai.sold}+{delhi.sold}+{bengaluru.sold} sold, {oversold} too many. Let all three sell, but no seat twice.',
     emptySeats:
-      'The boards count the whole train: {bengaluru-1.shows} left, all in Bengaluru’s share. Mumbai and Delhi turned buyers away: escrow’s price.',
+      'The boards count the whole train: {bengaluru-1.value} left, all in Bengaluru’s share. Mumbai and Delhi turned buyers away: escrow’s price.',
     sum: 'Each city’s likes, added up',
   },
   boards: {
@@ -184,20 +184,20 @@ export const en = {
     debitedTwice: 'Asha was told Paid once, but the Pending payment was debited too.',
     afterwards:
       'The payment that timed out was debited, and so was the fresh tap. Counting a repeated payment only once is idempotency.',
-    raviPaid: 'That {ravi.taken} was Ravi’s payment. It is Asha who must pay twice.',
+    raviPaid: 'That {ravi.debited} was Ravi’s payment. It is Asha who must pay twice.',
     payFirst: 'Asha has not paid, so there is no answer to lose. Begin with her payment.',
     retryRefused:
       'Her retry was refused: her replica could not reach a leader. Pay again a moment after the repair.',
     otherSums:
-      '{asha.taken} was taken, and {asha.told} confirmed. It takes two payments of ₹200: one Pending, one Paid.',
+      '{asha.debited} was taken, and {asha.confirmed} confirmed. It takes two payments of ₹200: one Pending, one Paid.',
     onItsWay: 'Time has stopped. Her payment is on its way to the leader, BKC. Cut now, or wait?',
     atLeader: 'Time has stopped. BKC has her payment, and has not answered yet. Cut now, or wait?',
     newId:
       'Every payment carries an id. The same cut again, but now her phone retries by itself, with a new id.',
-    newIdPaid: 'A new id looks like a new payment: one tap, and {asha.taken} was taken.',
+    newIdPaid: 'A new id looks like a new payment: one tap, and {asha.debited} was taken.',
     sameId: 'Once more. This time the retry keeps the same id, its idempotency key.',
     sameIdPaid:
-      'The leader knew the id, and only repeated its answer: {asha.taken} was taken. A fresh tap would still be a new payment.',
+      'The leader knew the id, and only repeated its answer: {asha.debited} was taken. A fresh tap would still be a new payment.',
     idempotent:
       'A timeout means unknown, not failed. Retry with the same idempotency key: a server that remembers it applies the request only once.',
     oneTap: 'The cables break before her payment arrives',

@@ -118,7 +118,7 @@ export const hiLatn: LessonMessages = {
     oversold:
       'Ab isi tarah ek train ki 90 seats: biki {mumbai.sold}+{delhi.sold}+{bengaluru.sold}, yaani {oversold} zyada. Teenon shehar bechein, par koi seat do baar na bike.',
     emptySeats:
-      'Boards par poori train ki seats hain: {bengaluru-1.shows} bachi, sab Bengaluru ke hisse ki. Mumbai aur Delhi ne customers lautaye: yahi escrow ki keemat hai.',
+      'Boards par poori train ki seats hain: {bengaluru-1.value} bachi, sab Bengaluru ke hisse ki. Mumbai aur Delhi ne customers lautaye: yahi escrow ki keemat hai.',
     sum: 'Teenon shehron ke likes ka jod',
   },
   boards: {
@@ -190,22 +190,22 @@ export const hiLatn: LessonMessages = {
     debitedTwice: 'Asha ko ek hi payment confirm dikha, par Pending wale ke paise bhi kate.',
     afterwards:
       'Timeout wale payment ke paise bhi kate, aur naye tap ke bhi. Dohraye payment ko ek hi baar ginna idempotency hai.',
-    raviPaid: 'Yeh {ravi.taken} toh Ravi ne diye. Paise do baar Asha ke katne chahiye.',
+    raviPaid: 'Yeh {ravi.debited} toh Ravi ne diye. Paise do baar Asha ke katne chahiye.',
     payFirst: 'Asha ne pay hi nahi kiya, toh jawab kaise khoyega? Uske payment se shuru kijiye.',
     retryRefused:
       'Retry mana hua: Asha ka replica leader tak nahi pahuncha. Repair ke thoda baad phir pay kijiye.',
     otherSums:
-      '{asha.taken} kate, aur {asha.told} confirm hue. ₹200 ke do payments chahiye: ek Pending, ek Paid.',
+      '{asha.debited} kate, aur {asha.confirmed} confirm hue. ₹200 ke do payments chahiye: ek Pending, ek Paid.',
     onItsWay:
       'Time ruka hai. Payment abhi leader BKC ke raaste mein hai. Abhi kaatenge, ya rukenge?',
     atLeader:
       'Time ruka hai. Payment BKC pahunch gaya, jawab abhi nahi aaya. Abhi kaatenge, ya rukenge?',
     newId:
       'Har payment ki ek id hoti hai. Cut wahi hai, par ab phone khud retry karega, nayi id se.',
-    newIdPaid: 'Nayi id ko leader ne naya payment maana: tap ek tha, par {asha.taken} kate.',
+    newIdPaid: 'Nayi id ko leader ne naya payment maana: tap ek tha, par {asha.debited} kate.',
     sameId: 'Is baar retry mein wahi purani id jayegi. Isko idempotency key kehte hain.',
     sameIdPaid:
-      'Leader ne id pehchaankar sirf jawab dohraya: {asha.taken} hi kate. Naya tap ab bhi naya payment hoga.',
+      'Leader ne id pehchaankar sirf jawab dohraya: {asha.debited} hi kate. Naya tap ab bhi naya payment hoga.',
     idempotent:
       'Timeout ka matlab “pata nahi” hai, “fail” nahi. Usi idempotency key se retry kijiye: key yaad rakhne wala server kaam dobara nahi karta.',
     oneTap: 'Payment pahunchne se pehle cables kat gayi',

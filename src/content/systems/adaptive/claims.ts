@@ -75,7 +75,7 @@ const pays = (client: string, amount: number, at: number): Intervention => ({
   kind: 'invoke',
   at,
   client,
-  act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount } },
+  request: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount } },
 });
 
 export const VARIANTS: Readonly<Record<string, Variant>> = {

@@ -6,7 +6,7 @@ import { LOAD, STORY, STORY_READINGS } from './story.ts';
 
 export const ADAPTIVE: SystemRecord = {
   scenario: adaptive,
-  teaches: 'operations',
+  topic: 'operations',
   mechanism: LOAD,
   variants: VARIANTS,
   readings: { ...READINGS, ...STORY_READINGS },

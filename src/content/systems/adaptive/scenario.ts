@@ -94,8 +94,8 @@ export const adaptive: Scenario = {
   ],
   cuts: [...india.cuts, { ...india.cuts[0]!, id: 'delhi-unheard', oneWay: true }],
   invariants: [
-    { name: 'no-double-spend', promisedIn: ['cp'] },
-    { name: 'converged', promisedIn: ['tunable'] },
+    { name: 'no-double-spend', guaranteedIn: ['cp'] },
+    { name: 'converged', guaranteedIn: ['tunable'] },
   ],
   strategies: {
     'by-load': strategy(['peak', 'busy']),

@@ -25,13 +25,13 @@ const demo = (id: string, strategy: string, steps: readonly DemoStep[]) => ({
   id,
   strategy,
   steps: lasting(ms(10_000), steps),
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 
 export const LOAD: Mechanism = { view: 'load', large: true };
 
 const peak = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
-  ...demo(id, strategy, [{ wait: ms(400), say: `try.${id}.1` }, ...steps]),
+  ...demo(id, strategy, [{ wait: ms(400), caption: `demo.${id}.1` }, ...steps]),
   variant: 'peak',
   from: 0,
   mechanism: { ...LOAD, id },
@@ -40,7 +40,7 @@ const peak = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
 /** The caption waits until the picture has requests to show. */
 const DELHI_UNHEARD: DemoStep[] = [
   { action: { kind: 'block', pairs: FROM_DELHI } },
-  { wait: ms(300), say: 'say.one-way' },
+  { wait: ms(300), caption: 'say.one-way' },
 ];
 const oneWay = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   ...demo(id, strategy, [...DELHI_UNHEARD, ...steps]),
@@ -102,27 +102,27 @@ export const STORY: SystemStory = {
     { id: 'peak', columns: ['unanswered', 'stale'].map(ideallyZero) },
     { id: 'one-way', columns: ['unanswered-in-fault', 'stale'].map(ideallyZero) },
   ],
-  tries: [
-    peak('quorum', 'quorum', on('try.quorum.2', ['unanswered', '>=', 100])),
-    peak('one', 'one', on('try.one.2', ['stale', '>=', 1])),
+  demos: [
+    peak('quorum', 'quorum', on('demo.quorum.2', ['unanswered', '>=', 100])),
+    peak('one', 'one', on('demo.one.2', ['stale', '>=', 1])),
     peak(
       'peak',
       'by-load',
-      on('try.peak.2', ['mumbai-changes', '>=', 3]),
-      on('try.peak.3', ['mumbai-lately', 'is', 1], ['delhi-changes', 'is', 0]),
+      on('demo.peak.2', ['mumbai-changes', '>=', 3]),
+      on('demo.peak.3', ['mumbai-lately', 'is', 1], ['delhi-changes', 'is', 0]),
     ),
     oneWay(
       'blind',
       'by-silence',
-      on('try.blind.2', ['changes', '>=', 6]),
-      on('try.blind.3', ['delhi-unanswered', '>=', 100], ['delhi-changes', 'is', 0]),
+      on('demo.blind.2', ['changes', '>=', 6]),
+      on('demo.blind.3', ['delhi-unanswered', '>=', 100], ['delhi-changes', 'is', 0]),
     ),
     oneWay(
       'late',
       'by-lateness',
-      on('try.late.2', ['delhi-changes', '>=', 3]),
-      on('try.late.3', ['delhi-lately', 'is', 1], ['stale', '>=', 10]),
+      on('demo.late.2', ['delhi-changes', '>=', 3]),
+      on('demo.late.3', ['delhi-lately', 'is', 1], ['stale', '>=', 10]),
     ),
   ],
-  endings: [{ if: [['changes', '>=', 1]], say: 'end.changes' }, { say: 'end.no-change' }],
+  endings: [{ if: [['changes', '>=', 1]], caption: 'end.changes' }, { caption: 'end.no-change' }],
 };

@@ -6,7 +6,7 @@ import { STORY, STORY_READINGS } from './story.ts';
 
 export const BANK: SystemRecord = {
   scenario: secondSite,
-  teaches: 'operations',
+  topic: 'operations',
   mechanism: { view: 'log' },
   variants: VARIANTS,
   readings: { ...READINGS, ...STORY_READINGS },

@@ -85,7 +85,7 @@ export const secondSite: Scenario = {
         electionTimeoutMax: ms(800),
         checkQuorum: true,
         // How long a replica without a leader holds requests before failing them. 250 ms covers a planned switchover.
-        gather: ms(250),
+        leaderSearchTimeout: ms(250),
       },
       policy: {
         off: false,
@@ -117,7 +117,7 @@ export const secondSite: Scenario = {
   ],
   cuts: [{ id: 'mumbai-alone', fibres: MUMBAI_CABLES, groups: [] }],
   timeline: [],
-  invariants: [...DEFAULT_INVARIANTS, { name: 'nothing-lost', promisedIn: ['sync', 'majority'] }],
+  invariants: [...DEFAULT_INVARIANTS, { name: 'nothing-lost', guaranteedIn: ['sync', 'majority'] }],
   strategies: {
     async: [set('raft.members', ['mumbai'])],
     sync: SYNCHRONOUS,

@@ -19,7 +19,7 @@ export const STORY_READINGS: Readings = {
 const pays = (client: string): Action => ({
   kind: 'invoke',
   client,
-  act: { kind: 'change', key: JOINT, change: { kind: 'pay', amount: 500 } },
+  request: { kind: 'change', key: JOINT, change: { kind: 'pay', amount: 500 } },
 });
 
 const demo = (id: string, strategy: string, steps: DemoStep[]): Demo => ({
@@ -27,26 +27,26 @@ const demo = (id: string, strategy: string, steps: DemoStep[]): Demo => ({
   strategy,
   from: FROM,
   steps,
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 
 const failover = (id: string): Demo =>
   demo(id, id, [
     { after: ms(300), action: pays('asha') },
     // A follower applies a payment only when it hears that it is committed.
-    { after: FAULT - ms(10), say: `try.${id}.1` },
-    { after: FAULT, action: { kind: 'crash', host: 'mumbai' }, say: 'say.crash' },
-    on(`try.${id}.3`, ['reopened', '>=', 20]),
+    { after: FAULT - ms(10), caption: `demo.${id}.1` },
+    { after: FAULT, action: { kind: 'crash', host: 'mumbai' }, caption: 'say.crash' },
+    on(`demo.${id}.3`, ['reopened', '>=', 20]),
   ]);
 
 const partition = (id: string, strategy: string, ...more: DemoStep[]): Demo => ({
   ...demo(id, strategy, [
-    { after: FAULT, action: { kind: 'cut', fibres: MUMBAI_CABLES }, say: 'say.cut' },
-    on(`try.${id}.2`, ['reopened', '>=', 1]),
+    { after: FAULT, action: { kind: 'cut', fibres: MUMBAI_CABLES }, caption: 'say.cut' },
+    on(`demo.${id}.2`, ['reopened', '>=', 1]),
     { after: 10 * SECOND, action: pays('asha') },
     { wait: ms(500), action: pays('ravi') },
     // By now a follower's board shows Ravi's payment too.
-    { wait: ms(300), say: `try.${id}.3` },
+    { wait: ms(300), caption: `demo.${id}.3` },
     ...more,
   ]),
   chapter: 'cut',
@@ -91,7 +91,7 @@ export const STORY: SystemStory = {
       ],
     },
   ],
-  tries: [
+  demos: [
     failover('async'),
     failover('sync'),
     partition(

@@ -6,7 +6,7 @@ import { STORY, STORY_READINGS } from './story.ts';
 
 export const BIG_BILLION_DAYS: SystemRecord = {
   scenario: bigBillionDays,
-  teaches: 'overload',
+  topic: 'overload',
   mechanism: { view: 'queue' },
   variants: VARIANTS,
   readings: { ...READINGS, ...SCOREBOARD_READINGS, ...STORY_READINGS },

@@ -35,7 +35,7 @@ const rush = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   view: { service: 'stock', key: 'deal' },
   mechanism: { view: 'queue', id, total: 4500 },
   steps: lasting(ms(40_000), steps),
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 
 const retry = (id: string, requestId: 'new' | 'same', result: DemoStep): Demo => ({
@@ -46,11 +46,11 @@ const retry = (id: string, requestId: 'new' | 'same', result: DemoStep): Demo =>
   view: { service: 'pay', key: 'account-1' },
   mechanism: { view: 'queue', id: 'retry', repeatedDebits: true, total: 1400 },
   steps: [
-    { action: { kind: 'settings', settings: tapAgain(requestId) }, say: 'say.pay' },
+    { action: { kind: 'settings', settings: tapAgain(requestId) }, caption: 'say.pay' },
     on('say.untold', ['untold', '>=', 10]),
     { ...result, after: ms(10_000) },
   ],
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 
 export const STORY: SystemStory = {
@@ -83,36 +83,40 @@ export const STORY: SystemStory = {
       columns: [{ reading: 'paid' }, mustBeZero('charged-twice'), ideallyZero('untold')],
     },
   ],
-  tries: [
+  demos: [
     rush(
       'hands-off',
       'hands-off',
-      { say: 'try.hands-off.1' },
-      on('try.hands-off.2', ['buyers-unanswered', '>=', 100]),
-      on('try.hands-off.3', ['buyers-timed-out', '>=', 500]),
+      { caption: 'demo.hands-off.1' },
+      on('demo.hands-off.2', ['buyers-unanswered', '>=', 100]),
+      on('demo.hands-off.3', ['buyers-timed-out', '>=', 500]),
     ),
     rush(
       'stock',
       'story',
-      { ...atOpening('stock-to-ap'), say: 'try.stock.1' },
-      on('try.stock.2', ['promised', '>=', 1000], ['left', '>=', 1600]),
-      on('try.stock.3', ['oversold', '>=', 1]),
+      { ...atOpening('stock-to-ap'), caption: 'demo.stock.1' },
+      on('demo.stock.2', ['promised', '>=', 1000], ['left', '>=', 1600]),
+      on('demo.stock.3', ['oversold', '>=', 1]),
     ),
     rush(
       'room-first',
       'room-first',
-      { ...atOpening('room'), say: 'try.room-first.1' },
-      on('try.room-first.2', ['promised', '>=', 300]),
-      on('try.room-first.3', ['buyers-waiting', '>=', 2000]),
+      { ...atOpening('room'), caption: 'demo.room-first.1' },
+      on('demo.room-first.2', ['promised', '>=', 300]),
+      on('demo.room-first.3', ['buyers-waiting', '>=', 2000]),
     ),
-    retry('again', 'new', on('try.again.3', ['charged-twice', '>=', 10])),
-    retry('same-id', 'same', on('try.same-id.3', ['untold', '>=', 30], ['charged-twice', 'is', 0])),
+    retry('again', 'new', on('demo.again.3', ['charged-twice', '>=', 10])),
+    retry(
+      'same-id',
+      'same',
+      on('demo.same-id.3', ['untold', '>=', 30], ['charged-twice', 'is', 0]),
+    ),
   ],
   endings: [
-    { if: [['oversold', '>=', 1]], say: 'end.oversold', continues: true },
-    { if: [['charged-twice', '>=', 1]], say: 'end.twice' },
-    { if: [['waiting', '>=', 1]], say: 'end.waiting' },
-    { if: [['untold', '>=', 1]], say: 'end.untold' },
-    { say: 'end.calm' },
+    { if: [['oversold', '>=', 1]], caption: 'end.oversold', continues: true },
+    { if: [['charged-twice', '>=', 1]], caption: 'end.twice' },
+    { if: [['waiting', '>=', 1]], caption: 'end.waiting' },
+    { if: [['untold', '>=', 1]], caption: 'end.untold' },
+    { caption: 'end.calm' },
   ],
 };

@@ -6,7 +6,7 @@ import { ORDER, STORY, STORY_READINGS } from './story.ts';
 
 export const CASSANDRA_INDIA: SystemRecord = {
   scenario: cassandraIndia,
-  teaches: 'conflicts',
+  topic: 'conflicts',
   mechanism: ORDER,
   variants: VARIANTS,
   readings: { ...READINGS, ...STORY_READINGS },

@@ -116,7 +116,7 @@ export const writes = (
 ): Untimed<Scenario['timeline'][number]> => ({
   kind: 'invoke',
   client,
-  act: { kind: 'change', key: 'wallet', change: { kind, amount } },
+  request: { kind: 'change', key: 'wallet', change: { kind, amount } },
 });
 
 // Drop the generated background clients (`crowd`), since `customers` replaces them.
@@ -131,9 +131,9 @@ export const cassandraIndia: Scenario = {
   clients: [...india.clients, ...customers],
   cuts: CUTS,
   invariants: [
-    { name: 'linearizable', promisedIn: ['cp', 'serial'] },
-    { name: 'no-double-spend', promisedIn: ['cp', 'serial'] },
-    { name: 'converged', promisedIn: ['cp', 'ap', 'tunable'] },
+    { name: 'linearizable', guaranteedIn: ['cp', 'serial'] },
+    { name: 'no-double-spend', guaranteedIn: ['cp', 'serial'] },
+    { name: 'converged', guaranteedIn: ['cp', 'ap', 'tunable'] },
   ],
   strategies,
 };

@@ -35,7 +35,7 @@ const BOTH_PAID: Condition = ['paid', '>=', 700];
 const bothPay = (wait: number): DemoStep[] => [
   { wait, action: writes('meera', 'pay', 400) },
   { wait: 0, action: writes('kabir', 'pay', 300) },
-  { wait: ms(1), say: 'say.both-pay' },
+  { wait: ms(1), caption: 'say.both-pay' },
 ];
 
 /** The level is explained after `firstRound`, when the picture has a round to show. */
@@ -43,8 +43,8 @@ const race = (strategy: string, firstRound: number, ...steps: DemoStep[]): Demo 
   id: strategy,
   strategy,
   from: ms(1000),
-  steps: [...bothPay(ms(20)), { wait: firstRound, say: `try.${strategy}.1` }, ...steps],
-  endings: [{ say: `end.${strategy}` }],
+  steps: [...bothPay(ms(20)), { wait: firstRound, caption: `demo.${strategy}.1` }, ...steps],
+  endings: [{ caption: `end.${strategy}` }],
 });
 
 const withDelhiCutOff = (strategy: string, ...result: Condition[]): Demo => ({
@@ -55,11 +55,11 @@ const withDelhiCutOff = (strategy: string, ...result: Condition[]): Demo => ({
   strategy,
   from: ms(1000),
   steps: [
-    { action: { kind: 'cut', fibres: fibresOf('delhi-off') }, say: `try.cut-${strategy}.1` },
+    { action: { kind: 'cut', fibres: fibresOf('delhi-off') }, caption: `demo.cut-${strategy}.1` },
     ...bothPay(ms(1000)),
-    { wait: ms(500), ...on(`try.cut-${strategy}.3`, ...result) },
+    { wait: ms(500), ...on(`demo.cut-${strategy}.3`, ...result) },
   ],
-  endings: [{ say: `end.cut-${strategy}` }],
+  endings: [{ caption: `end.cut-${strategy}` }],
 });
 
 const BALANCE = [{ reading: 'paid' }, mustBeZero('double-spends')];
@@ -104,13 +104,13 @@ export const STORY: SystemStory = {
     },
     { id: 'cut', columns: [...BALANCE, ideallyZero('unanswered')] },
   ],
-  tries: [
-    race('quorum', ms(46), on('try.quorum.3', BOTH_PAID), {
+  demos: [
+    race('quorum', ms(46), on('demo.quorum.3', BOTH_PAID), {
       wait: ms(200),
       ...on('say.overwritten', ['never-debited', '>=', 1]),
     }),
-    race('serial', ms(46), on('try.serial.3', ONE_PAID, ['declined', '>=', 1])),
-    race('local-serial', ms(3), on('try.local-serial.3', BOTH_PAID), {
+    race('serial', ms(46), on('demo.serial.3', ONE_PAID, ['declined', '>=', 1])),
+    race('local-serial', ms(3), on('demo.local-serial.3', BOTH_PAID), {
       wait: ms(200),
       ...on('say.overwritten', ['never-debited', '>=', 1]),
     }),

@@ -6,7 +6,7 @@ import { STORY, STORY_READINGS, STORY_VARIANTS } from './story.ts';
 
 export const DELIVERY: SystemRecord = {
   scenario: delivery,
-  teaches: 'staleness',
+  topic: 'staleness',
   mechanism: { view: 'values' },
   track: TRACK,
   variants: { ...VARIANTS, ...STORY_VARIANTS },

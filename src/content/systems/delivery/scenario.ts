@@ -94,7 +94,7 @@ export const STORM = {
   duration: ms(100_000),
 } satisfies Intervention;
 
-const BARE_CLOCK = 'services.positions.dynamo.bareClock';
+const BARE_CLOCK = 'services.positions.dynamo.rawTimestamps';
 
 export const delivery: Scenario = {
   version: 1,
@@ -110,13 +110,13 @@ export const delivery: Scenario = {
       hosts: PLACES,
       initial: Object.fromEntries(RIDES.map(({ key }) => [key, 0])),
       keys: { ride: { kind: 'board' } },
-      dynamo: { bareClock: true },
+      dynamo: { rawTimestamps: true },
     },
   },
   clients: RIDES.flatMap(({ rider, customer }) => [rider, customer]),
   cuts: [{ id: 'western-suburbs', fibres, groups: [] }],
   timeline: [HANDOVER],
-  invariants: [{ name: 'linearizable', promisedIn: ['cp'] }],
+  invariants: [{ name: 'linearizable', guaranteedIn: ['cp'] }],
   strategies: {
     clock: [{ path: BARE_CLOCK, value: true }],
     logical: [{ path: BARE_CLOCK, value: false }],

@@ -43,11 +43,11 @@ const partition = (id: string, strategy: string, symptom: string): Demo => ({
   variant: 'one-ride',
   from: ms(12_000),
   steps: [
-    { action: cut, say: 'say.cut' },
-    on(`try.${id}.2`, [symptom, '>=', 2]),
-    on(`try.${id}.3`, ['reads-in-cut', '>=', 10]),
+    { action: cut, caption: 'say.cut' },
+    on(`demo.${id}.2`, [symptom, '>=', 2]),
+    on(`demo.${id}.3`, ['reads-in-cut', '>=', 10]),
   ],
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 
 /** Has the same faults as the `partition` variant. */
@@ -62,13 +62,13 @@ const skewedClock = (id: string): Demo => ({
     {
       after: SKEW.at - CUT.at,
       action: { kind: 'skew', host: SKEW.host, offset: SKEW.offset },
-      say: 'say.skew',
+      caption: 'say.skew',
     },
-    { after: HANDOVER.at - CUT.at, ...on(`try.${id}.2`, ['behind-now', '<=', 40]) },
+    { after: HANDOVER.at - CUT.at, ...on(`demo.${id}.2`, ['behind-now', '<=', 40]) },
     { after: HEAL.at - CUT.at, action: { kind: 'repair' } },
-    on(`try.${id}.3`, ['reads-after-repair', '>=', 2]),
+    on(`demo.${id}.3`, ['reads-after-repair', '>=', 2]),
   ],
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 
 const BEHIND = { reading: 'behind-now', goal: ['behind-now', '<=', 40] } as const;
@@ -103,16 +103,16 @@ export const STORY: SystemStory = {
       ],
     },
   ],
-  tries: [
+  demos: [
     partition('stale', 'clock', 'stale-reads'),
     partition('refuse', 'majority', 'refused'),
     skewedClock('clock'),
     skewedClock('sequence'),
   ],
   endings: [
-    { if: [['back', '>=', 1]], say: 'end.back' },
-    { if: [['refused', '>=', 1]], say: 'end.refused' },
-    { if: [['worst', '>=', 0]], say: 'end.answered' },
-    { say: 'end.no-reads' },
+    { if: [['back', '>=', 1]], caption: 'end.back' },
+    { if: [['refused', '>=', 1]], caption: 'end.refused' },
+    { if: [['worst', '>=', 0]], caption: 'end.answered' },
+    { caption: 'end.no-reads' },
   ],
 };

@@ -6,7 +6,7 @@ import { STORY, STORY_READINGS, STORY_VARIANTS } from './story.ts';
 
 export const EDGE: SystemRecord = {
   scenario: edge,
-  teaches: 'staleness',
+  topic: 'staleness',
   mechanism: {
     view: 'lanes',
     service: '*',

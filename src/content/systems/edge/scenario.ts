@@ -139,7 +139,7 @@ export const SLOW_CLOCK: Setting = { path: 'hosts.ahmedabad.clockDrift', value: 
 export const pays = (client: string, amount: number): Untimed<Intervention> => ({
   kind: 'invoke',
   client,
-  act: { kind: 'change', key: WALLET.key, change: { kind: 'pay', amount } },
+  request: { kind: 'change', key: WALLET.key, change: { kind: 'pay', amount } },
 });
 
 export const edge: Scenario = {
@@ -159,7 +159,7 @@ export const edge: Scenario = {
   services: {
     ...Object.fromEntries(WALLETS),
     pages: {
-      ...logIn(CLOUD.id, { price: 500 }, { age: true }),
+      ...logIn(CLOUD.id, { price: 500 }, { reportsStaleness: true }),
       keys: { price: { kind: 'board' } },
     },
     likes: {
@@ -182,6 +182,6 @@ export const edge: Scenario = {
   ],
   cuts: [EDGE_OFF, REGION_OFF, CLOUD_OFF],
   timeline: [],
-  invariants: [{ name: 'no-double-spend', promisedIn: ['home'] }],
+  invariants: [{ name: 'no-double-spend', guaranteedIn: ['home'] }],
   strategies: { home: onWallets('mode', 'cp'), everywhere: onWallets('mode', 'ap') },
 };

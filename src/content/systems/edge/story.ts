@@ -57,7 +57,7 @@ const START = {
 } as const;
 const CUT: DemoStep = { after: ms(1000), action: { kind: 'cut', fibres: EDGE_OFF.fibres } };
 const ASHA_READS: DemoStep = {
-  action: { kind: 'invoke', client: 'asha', act: { kind: 'check', key: WALLET.key } },
+  action: { kind: 'invoke', client: 'asha', request: { kind: 'check', key: WALLET.key } },
 };
 
 /** Asha reads before the cut, and 3 s and 8 s into it: on either side of the 5 s bound. */
@@ -66,14 +66,14 @@ const reads = (id: string, variant: string, soon: string, ...result: Condition[]
   variant,
   ...START,
   steps: [
-    { ...ASHA_READS, say: `try.${id}.1` },
+    { ...ASHA_READS, caption: `demo.${id}.1` },
     CUT,
-    { after: ms(2000), action: pays('ravi', 400), say: 'say.cut' },
-    { ...ASHA_READS, after: ms(4000), say: soon },
+    { after: ms(2000), action: pays('ravi', 400), caption: 'say.cut' },
+    { ...ASHA_READS, after: ms(4000), caption: soon },
     { ...ASHA_READS, after: ms(9000) },
-    { when: result, say: `try.${id}.4` },
+    { when: result, caption: `demo.${id}.4` },
   ],
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 
 const payments = (strategy: string, result: Condition): Demo => ({
@@ -84,14 +84,14 @@ const payments = (strategy: string, result: Condition): Demo => ({
   ...START,
   mechanism: { view: 'values', id: 'paying' },
   steps: [
-    { ...CUT, say: `try.${strategy}.1` },
+    { ...CUT, caption: `demo.${strategy}.1` },
     { after: ms(3000), action: pays('ravi', 400) },
     // By now Mumbai's board shows the payment too.
-    { after: ms(3500), say: `try.${strategy}.2` },
+    { after: ms(3500), caption: `demo.${strategy}.2` },
     { after: ms(7000), action: pays('asha', 300) },
-    { when: [result], say: `try.${strategy}.3` },
+    { when: [result], caption: `demo.${strategy}.3` },
   ],
-  endings: [{ say: `end.${strategy}` }],
+  endings: [{ caption: `end.${strategy}` }],
 });
 
 export const STORY: SystemStory = {
@@ -121,9 +121,9 @@ export const STORY: SystemStory = {
       columns: [{ reading: 'pay-time' }, mustBeZero('overspent'), ideallyZero('refused')],
     },
   ],
-  tries: [
+  demos: [
     reads('cached', 'phones-cached', 'say.stale', ['stale', '>=', 2]),
-    reads('exact', 'phones-exact', 'try.exact.3', ['refused', '>=', 2]),
+    reads('exact', 'phones-exact', 'demo.exact.3', ['refused', '>=', 2]),
     reads('edge-off', 'phones', 'say.stale', ['stale', '>=', 1], ['refused', '>=', 1]),
     payments('everywhere', ['overspent', '>=', 1]),
     payments('home', ['refused', '>=', 1]),

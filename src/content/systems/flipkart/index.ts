@@ -6,7 +6,7 @@ import { STORY, STORY_READINGS } from './story.ts';
 
 export const FLIPKART: SystemRecord = {
   scenario: flipkart,
-  teaches: 'transactions',
+  topic: 'transactions',
   mechanism: { view: 'lanes' },
   variants: { ...VARIANTS, cash: { settings: ALL_CASH, timeline: [] } },
   readings: { ...READINGS, ...STORY_READINGS },

@@ -163,7 +163,7 @@ const asks = (client: string, change: Change | Replacement) =>
   ({
     kind: 'invoke',
     client,
-    act: { kind: 'change', key: PHONES.find(({ id }) => id === client)!.key!, change },
+    request: { kind: 'change', key: PHONES.find(({ id }) => id === client)!.key!, change },
   }) as const;
 export const buys = (client: string) => asks(client, { kind: 'pay', amount: PRICE });
 export const edits = (client: string, name: 'add' | 'remove', item: string) =>

@@ -28,18 +28,18 @@ const sale = (id: string, setup: readonly DemoStep[], during: DemoStep): Demo =>
   mechanism: { view: 'values', id: 'stock' },
   steps: [
     ...setup,
-    { action: cut, say: `try.${id}.1` },
+    { action: cut, caption: `demo.${id}.1` },
     during,
     { when: [['buyers-done', 'is', 150]] },
     { wait: ms(500), action: repair },
     on(
-      `try.${id}.3`,
+      `demo.${id}.3`,
       ['unfinished', 'is', 0],
       ['left-in-hyderabad', 'is', 'left'],
       ['left-in-mumbai', 'is', 'left'],
     ),
   ],
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 
 const cart = (id: string, cartsWithLamp: number): Demo => ({
@@ -53,12 +53,12 @@ const cart = (id: string, cartsWithLamp: number): Demo => ({
     { wait: ms(500), action: cut },
     { wait: ms(1), action: edits('asha-cart', 'add', 'lamp') },
     // By now Mumbai's board has the lamp too.
-    { wait: ms(300), say: 'say.lamp' },
-    { wait: ms(700), action: edits('ravi-cart', 'remove', 'toaster'), say: 'say.toaster' },
+    { wait: ms(300), caption: 'say.lamp' },
+    { wait: ms(700), action: edits('ravi-cart', 'remove', 'toaster'), caption: 'say.toaster' },
     { wait: ms(1000), action: repair },
-    on(`try.${id}.3`, ['carts-with-toaster', 'is', 0], ['carts-with-lamp', 'is', cartsWithLamp]),
+    on(`demo.${id}.3`, ['carts-with-toaster', 'is', 0], ['carts-with-lamp', 'is', cartsWithLamp]),
   ],
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 
 const PREDICTION = predict('ap', [['sold', '<=', 59]], [['sold', 'is', 60]], [['sold', '>=', 61]]);
@@ -72,16 +72,16 @@ export const STORY: SystemStory = {
     { id: 'stock', columns: [{ reading: 'sold' }, mustBeZero('oversold'), ideallyZero('refused')] },
     { id: 'cart', columns: [mustBeZero('cart-lost'), { reading: 'time-apart' }] },
   ],
-  tries: [
+  demos: [
     sale('ap', [UNDER_AP], BOTH_SELL),
-    sale('cp', [], on('try.cp.2', ['refused-in-hyderabad', '>=', 10])),
+    sale('cp', [], on('demo.cp.2', ['refused-in-hyderabad', '>=', 10])),
     { ...cart('cart', 0), strategy: 'cart-lww' },
     cart('cart-merge', 3),
   ],
   endings: [
-    { if: [['oversold', '>=', 1]], say: 'end.oversold' },
-    { if: [['sales-missed', '>=', 1]], say: 'end.missed' },
-    { if: [['refused', '>=', 1]], say: 'end.refused' },
-    { say: 'end.sold' },
+    { if: [['oversold', '>=', 1]], caption: 'end.oversold' },
+    { if: [['sales-missed', '>=', 1]], caption: 'end.missed' },
+    { if: [['refused', '>=', 1]], caption: 'end.refused' },
+    { caption: 'end.sold' },
   ],
 };

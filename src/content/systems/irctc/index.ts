@@ -6,7 +6,7 @@ import { STORY, STORY_READINGS } from './story.ts';
 
 export const IRCTC: SystemRecord = {
   scenario: irctc,
-  teaches: 'overload',
+  topic: 'overload',
   mechanism: { view: 'queue', service: '*' },
   variants: VARIANTS,
   readings: { ...READINGS, ...STORY_READINGS },

@@ -130,7 +130,7 @@ export const irctc: Scenario = {
     { id: 'cut', off: true, kind: 'cut', at: ms(4000), fibres: MUMBAI_CABLES },
     { id: 'repair', off: true, kind: 'heal', at: REPAIR, fibres: MUMBAI_CABLES },
   ],
-  invariants: [{ name: 'not-below-zero', promisedIn: ['cp'] }],
+  invariants: [{ name: 'not-below-zero', guaranteedIn: ['cp'] }],
   strategies: {
     plain: [{ path: 'waitingRoom.rate', value: 0 }],
     room: [{ path: 'waitingRoom.rate', value: 25 }],

@@ -26,8 +26,8 @@ const rush = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   from: TEN_O_CLOCK,
   // The mechanism view draws each city's share.
   boards: strategy === 'split' ? [] : ['delhi'],
-  steps: [{ say: `try.${id}.1` }, ...steps],
-  endings: [{ say: `end.${id}` }],
+  steps: [{ caption: `demo.${id}.1` }, ...steps],
+  endings: [{ caption: `end.${id}` }],
 });
 
 const withMumbaiCutOff = (demo: Demo): Demo => ({
@@ -68,46 +68,46 @@ export const STORY: SystemStory = {
       columns: [mustBeZero('sold-twice'), ideallyZero('empty'), ideallyZero('gave-up')],
     },
   ],
-  tries: [
+  demos: [
     rush(
       'later',
       'later',
-      on('try.later.2', ['sold-twice', '>=', 1]),
-      on('try.later.3', ALL_ANSWERED, ['delhi-copy', 'is', 'merged-copies']),
+      on('demo.later.2', ['sold-twice', '>=', 1]),
+      on('demo.later.3', ALL_ANSWERED, ['delhi-copy', 'is', 'merged-copies']),
     ),
-    rush('quota', 'split', on('try.quota.2', SOLD_OUT), on('try.quota.3', ALL_ANSWERED)),
+    rush('quota', 'split', on('demo.quota.2', SOLD_OUT), on('demo.quota.3', ALL_ANSWERED)),
     rush(
       'plain',
       'plain',
-      on('try.plain.2', ['retried', '>=', 40]),
+      on('demo.plain.2', ['retried', '>=', 40]),
       NEARLY_DONE,
-      on('try.plain.3', ALL_ANSWERED),
+      on('demo.plain.3', ALL_ANSWERED),
     ),
     rush(
       'room',
       'room',
-      on('try.room.2', FULL, ['in-room', '>=', 1]),
+      on('demo.room.2', FULL, ['in-room', '>=', 1]),
       NEARLY_DONE,
-      on('try.room.3', ALL_ANSWERED),
+      on('demo.room.3', ALL_ANSWERED),
     ),
     ...[
       rush(
         'cut-later',
         'later',
-        on('try.cut-later.2', ['sold-twice', '>=', 1]),
-        on('try.cut-later.3', ALL_ANSWERED),
+        on('demo.cut-later.2', ['sold-twice', '>=', 1]),
+        on('demo.cut-later.3', ALL_ANSWERED),
       ),
       rush(
         'cut',
         'plain',
-        on('try.cut.2', FULL, ['mumbai-retrying', '>=', 1]),
-        on('try.cut.3', ['gave-up', '>=', 72]),
+        on('demo.cut.2', FULL, ['mumbai-retrying', '>=', 1]),
+        on('demo.cut.3', ['gave-up', '>=', 72]),
       ),
       rush(
         'split',
         'split',
-        on('try.split.2', ['mumbai-confirmed', '>=', 15]),
-        on('try.quota.3', ALL_ANSWERED),
+        on('demo.split.2', ['mumbai-confirmed', '>=', 15]),
+        on('demo.quota.3', ALL_ANSWERED),
       ),
     ].map(withMumbaiCutOff),
   ],

@@ -6,7 +6,7 @@ import { STORY, STORY_READINGS, STORY_VARIANTS } from './story.ts';
 
 export const LEDGERS: SystemRecord = {
   scenario: ledgers,
-  teaches: 'partitions',
+  topic: 'partitions',
   mechanism: { view: 'log', large: true, hosts: ['delhi-1', 'mumbai-1', 'bengaluru-1'] },
   variants: { ...VARIANTS, ...STORY_VARIANTS },
   readings: { ...READINGS, ...STORY_READINGS },

@@ -53,7 +53,7 @@ type Action = Untimed<Scenario['timeline'][number]>;
 export const pays = (who: string, amount: number): Action => ({
   kind: 'invoke',
   client: who,
-  act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount } },
+  request: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount } },
 });
 
 export const DELHI_OFF = ['mumbai-delhi', 'delhi-bengaluru'];
@@ -133,10 +133,10 @@ export const ledgers: Scenario = {
     { kind: 'heal', at: REPAIRED_AT, fibres: DELHI_OFF, id: 'repair' },
   ],
   invariants: [
-    { name: 'linearizable', promisedIn: ['cp', 'bft'] },
-    { name: 'no-double-spend', promisedIn: ['cp', 'bft'] },
-    { name: 'nothing-lost', promisedIn: ['cp', 'bft'] },
-    { name: 'converged', promisedIn: ['cp', 'bft', 'longest-chain'] },
+    { name: 'linearizable', guaranteedIn: ['cp', 'bft'] },
+    { name: 'no-double-spend', guaranteedIn: ['cp', 'bft'] },
+    { name: 'nothing-lost', guaranteedIn: ['cp', 'bft'] },
+    { name: 'converged', guaranteedIn: ['cp', 'bft', 'longest-chain'] },
   ],
   strategies: { chain: mode('longest-chain'), votes: mode('bft'), bank: mode('cp') },
 };

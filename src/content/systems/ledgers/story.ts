@@ -68,21 +68,21 @@ const bothPay =
     steps: [
       { action: fault },
       // At the moment of the cut, the picture has no block yet.
-      { wait: chapter === 'cut' ? ms(2900) : 0, say: `try.${id}.1` },
+      { wait: chapter === 'cut' ? ms(2900) : 0, caption: `demo.${id}.1` },
       { wait: ms(100), action: pays('kabir', 400) },
       { wait: 0, action: pays('divya', 300) },
       ...steps,
     ],
-    endings: [{ say: `end.${id}` }],
+    endings: [{ caption: `end.${id}` }],
   });
 const cutOff = bothPay({ kind: 'cut', fibres: DELHI_OFF }, 'cut');
 const withLiar = bothPay(ONLY_THROUGH_MUMBAI, 'liar');
 
-const SENT: DemoStep = { wait: ms(1), say: 'say.both-pay' };
-const bothPaid = (say: string): DemoStep => on(say, ['phones-paid', '>=', 700]);
-const bothWait = (say: string): DemoStep => ({
+const SENT: DemoStep = { wait: ms(1), caption: 'say.both-pay' };
+const bothPaid = (caption: string): DemoStep => on(caption, ['phones-paid', '>=', 700]);
+const bothWait = (caption: string): DemoStep => ({
   wait: ms(20_000),
-  ...on(say, ['waiting', '>=', 2]),
+  ...on(caption, ['waiting', '>=', 2]),
 });
 const FORK_DISCARDED: DemoStep[] = [
   { wait: ms(1000), action: { kind: 'repair' } },
@@ -132,15 +132,15 @@ export const STORY: SystemStory = {
       columns: [{ reading: 'phones-paid' }, mustBeZero('double-spends'), ideallyZero('unserved')],
     },
   ],
-  tries: [
-    cutOff('chain', 'chain', 'phones', bothPaid('try.chain.2'), ...FORK_DISCARDED),
-    cutOff('deeper', 'chain', 'phones-deeper', bothPaid('try.deeper.2'), ...FORK_DISCARDED),
-    cutOff('votes', 'votes', 'phones', bothWait('try.votes.3')),
+  demos: [
+    cutOff('chain', 'chain', 'phones', bothPaid('demo.chain.2'), ...FORK_DISCARDED),
+    cutOff('deeper', 'chain', 'phones-deeper', bothPaid('demo.deeper.2'), ...FORK_DISCARDED),
+    cutOff('votes', 'votes', 'phones', bothWait('demo.votes.3')),
     cutOff('bank', 'bank', 'phones-raft', SENT, {
       wait: ms(1000),
-      ...on('try.bank.3', ['south-paid', '>=', 1], ['waiting', 'is', 0]),
+      ...on('demo.bank.3', ['south-paid', '>=', 1], ['waiting', 'is', 0]),
     }),
-    withLiar('majority', 'votes', 'phones-majority', bothPaid('try.majority.3')),
-    withLiar('byzantine', 'votes', 'phones-byzantine', bothWait('try.byzantine.3')),
+    withLiar('majority', 'votes', 'phones-majority', bothPaid('demo.majority.3')),
+    withLiar('byzantine', 'votes', 'phones-byzantine', bothWait('demo.byzantine.3')),
   ],
 };

@@ -7,7 +7,7 @@ import { STORY, STORY_READINGS, STORY_VARIANTS } from './story.ts';
 
 export const MERGING: SystemRecord = {
   scenario: merging,
-  teaches: 'conflicts',
+  topic: 'conflicts',
   mechanism: { view: 'values' },
   variants: {
     likes: { only: { service: 'likes' } },

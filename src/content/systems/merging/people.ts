@@ -30,7 +30,7 @@ const act = (
   kind: 'invoke',
   at,
   client,
-  act: { kind: 'change', key, change: { kind: 'act', name, fields } },
+  request: { kind: 'change', key, change: { kind: 'act', name, fields } },
 });
 
 const HEADING = 'Diwali: ';
@@ -59,7 +59,7 @@ const ALIKE: readonly Intervention[] = [
   act(ms(15_500), 'meera', 'list', 'remove', { item: 'sweets' }),
   act(ms(20_000), 'kabir', 'list', 'add', { item: 'diyas' }),
   act(ms(20_000), 'divya', 'list', 'add', { item: 'lamps' }),
-  { kind: 'invoke', at: LATER, client: 'lata', act: { kind: 'check', key: 'list' } },
+  { kind: 'invoke', at: LATER, client: 'lata', request: { kind: 'check', key: 'list' } },
   act(LATER + ms(1000), 'lata', 'list', 'add', { item: 'rangoli' }),
 ];
 

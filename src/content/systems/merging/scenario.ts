@@ -72,10 +72,10 @@ const byHand = (names: readonly string[], key: string): ClientSettings[] =>
     key,
   }));
 
-export const timelineWith = (acts: readonly Intervention[]): Intervention[] => [
+export const timelineWith = (interventions: readonly Intervention[]): Intervention[] => [
   { kind: 'cut', at: CUT.from, fibres: APART },
   { kind: 'heal', at: CUT.to, fibres: APART },
-  ...acts,
+  ...interventions,
 ];
 
 const strategies: NonNullable<Scenario['strategies']> = {
@@ -132,10 +132,10 @@ export const merging: Scenario = {
   timeline: timelineWith(ACTS),
   strategies,
   invariants: [
-    { name: 'converged', promisedIn: ['cp', 'ap', 'tunable'] },
-    { name: 'same-knowledge-same-answer', promisedIn: ['ap', 'tunable'] },
-    { name: 'nothing-lost', promisedIn: ['ap', 'tunable'] },
+    { name: 'converged', guaranteedIn: ['cp', 'ap', 'tunable'] },
+    { name: 'same-knowledge-same-answer', guaranteedIn: ['ap', 'tunable'] },
+    { name: 'nothing-lost', guaranteedIn: ['ap', 'tunable'] },
     // No mode guarantees this invariant, since the seat counter can be oversold.
-    { name: 'not-below-zero', promisedIn: [] },
+    { name: 'not-below-zero', guaranteedIn: [] },
   ],
 };

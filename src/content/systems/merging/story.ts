@@ -60,18 +60,18 @@ const apart = (id: string, key: 'likes' | 'seats', effect: string): Demo => ({
   from: ms(key === 'likes' ? 700 : 11_500),
   view: { service: key, key },
   steps: [
-    { action: cut, say: `try.${id}.1` },
-    { wait: ms(3200), ...on(`try.${id}.2`, [effect, '>=', 1]) },
+    { action: cut, caption: `demo.${id}.1` },
+    { wait: ms(3200), ...on(`demo.${id}.2`, [effect, '>=', 1]) },
     { wait: ms(500), action: { kind: 'repair' } },
-    { wait: ms(2500), ...on(`try.${id}.3`, ['convergence', '>=', 0]) },
+    { wait: ms(2500), ...on(`demo.${id}.3`, ['convergence', '>=', 0]) },
   ],
   ...(key === 'seats' && { mechanism: { view: 'values', id: key } }),
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 
 const SEAT_ENDINGS: readonly Ending[] = [
-  { if: [['seats-oversold', '>=', 1]], say: 'end.oversold' },
-  { if: [['seats-sold', '>=', 1]], say: 'end.sold' },
+  { if: [['seats-oversold', '>=', 1]], caption: 'end.oversold' },
+  { if: [['seats-sold', '>=', 1]], caption: 'end.sold' },
 ];
 
 export const STORY: SystemStory = {
@@ -98,7 +98,7 @@ export const STORY: SystemStory = {
     },
     { id: 'seats', columns: [mustBeZero('seats-oversold'), ideallyZero('seats-empty')] },
   ],
-  tries: [
+  demos: [
     { ...apart('later-wins', 'likes', 'likes-ok'), strategy: 'later-wins' },
     { ...apart('majority', 'likes', 'likes-refused'), variant: 'burst-cp' },
     apart('together', 'likes', 'likes-ok'),
@@ -106,8 +106,8 @@ export const STORY: SystemStory = {
     { ...apart('shared-out', 'seats', 'buyers-refused'), strategy: 'shared-out', boards: [] },
   ],
   endings: [
-    { if: [['likes-lost', 'is', 0]], say: 'end.likes', continues: true },
-    { if: [['likes-lost', '>=', 1]], say: 'end.likes-lost', continues: true },
+    { if: [['likes-lost', 'is', 0]], caption: 'end.likes', continues: true },
+    { if: [['likes-lost', '>=', 1]], caption: 'end.likes-lost', continues: true },
     ...SEAT_ENDINGS,
   ],
 };

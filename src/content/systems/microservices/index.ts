@@ -6,7 +6,7 @@ import { STORY, STORY_READINGS } from './story.ts';
 
 export const MICROSERVICES: SystemRecord = {
   scenario: microservices,
-  teaches: 'transactions',
+  topic: 'transactions',
   mechanism: { view: 'lanes' },
   variants: VARIANTS,
   readings: { ...READINGS, ...STORY_READINGS },

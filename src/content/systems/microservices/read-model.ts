@@ -18,9 +18,9 @@ const ORDER_AND_LOOK = DINERS.flatMap((client, i): Intervention[] => {
       kind: 'invoke',
       at,
       client,
-      act: { kind: 'change', key, change: { kind: 'add', amount: 1 } },
+      request: { kind: 'change', key, change: { kind: 'add', amount: 1 } },
     },
-    { kind: 'invoke', at: at + ms(500), client, act: { kind: 'check', key } },
+    { kind: 'invoke', at: at + ms(500), client, request: { kind: 'check', key } },
   ];
 });
 

@@ -22,7 +22,7 @@ export const orderBy = (client: string) =>
   ({
     kind: 'invoke',
     client,
-    act: { kind: 'change', key: keyOf(client), change: { kind: 'pay', amount: PRICE } },
+    request: { kind: 'change', key: keyOf(client), change: { kind: 'pay', amount: PRICE } },
   }) as const;
 
 /** Never retries: the call times out before the first retry is due. */

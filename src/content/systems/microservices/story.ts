@@ -32,7 +32,7 @@ const demo = (id: string, steps: DemoStep[]): Demo => ({
   from: BUSY,
   view: { service: 'desk', key: keyOf('meera') },
   steps,
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 
 /** Meera's order reaches the kitchen after 5 s, in the middle of a cut. */
@@ -40,19 +40,19 @@ const kitchenOff = (id: string): Demo =>
   demo(id, [
     { action: orderBy('meera') },
     { when: [['meera-paid', '>=', 1]] },
-    { wait: ms(100), say: 'say.ordered' },
+    { wait: ms(100), caption: 'say.ordered' },
     { after: ms(3000), action: { kind: 'cut', fibres: lineOf('kitchen') } },
-    { after: ms(6200), say: `try.${id}.2` },
+    { after: ms(6200), caption: `demo.${id}.2` },
     { after: ms(8000), action: { kind: 'repair' } },
-    { ...on(`try.${id}.3`, ['meera-unfinished', 'is', 0]), wait: ms(1500) },
+    { ...on(`demo.${id}.3`, ['meera-unfinished', 'is', 0]), wait: ms(1500) },
   ]);
 
 const coldStart = (id: string): Demo => ({
   ...demo(id, [
-    { after: ms(100), say: 'say.cold' },
-    { after: ms(1100), say: `try.${id}.2` },
+    { after: ms(100), caption: 'say.cold' },
+    { after: ms(1100), caption: `demo.${id}.2` },
     { when: [['meera-paid', '>=', 1]] },
-    { wait: ms(200), say: `try.${id}.3` },
+    { wait: ms(200), caption: `demo.${id}.3` },
   ]),
   chapter: 'cold-start',
   variant: 'cold-start',
@@ -67,11 +67,11 @@ const list = (id: string, symptom: string): Demo => ({
   view: { service: 'orders', key: keyOf('meera') },
   mechanism: { view: 'log', id: 'list' },
   steps: [
-    { after: ms(50), say: `try.${id}.1` },
-    on(`try.${id}.2`, [symptom, '>=', 1]),
-    on(`try.${id}.3`, ['lists', 'is', LOOKS]),
+    { after: ms(50), caption: `demo.${id}.1` },
+    on(`demo.${id}.2`, [symptom, '>=', 1]),
+    on(`demo.${id}.3`, ['lists', 'is', LOOKS]),
   ],
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 
 export const STORY: SystemStory = {
@@ -95,7 +95,7 @@ export const STORY: SystemStory = {
     { id: 'list', columns: [ideallyZero('stale-lists'), ideallyZero('forwarded')] },
     { id: 'cold-start', columns: [mustBeZero('done-twice'), { reading: 'meera-paid' }] },
   ],
-  tries: [
+  demos: [
     { ...kitchenOff('dual-write'), strategy: 'dual-write' },
     kitchenOff('outbox'),
     list('read-model', 'stale-lists'),

@@ -6,7 +6,7 @@ import { STORY, STORY_READINGS } from './story.ts';
 
 export const MIGRATION: SystemRecord = {
   scenario: migration,
-  teaches: 'operations',
+  topic: 'operations',
   mechanism: { view: 'log', hosts: ['mumbai', 'hyderabad'] },
   variants: VARIANTS,
   readings: { ...READINGS, ...STORY_READINGS },

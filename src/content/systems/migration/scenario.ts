@@ -149,7 +149,7 @@ export const migration: Scenario = {
         shipEvery: Object.fromEntries(NEW.map((id) => [id, ms(500)])),
         ...ELECTIONS,
         // How long a request may wait for a Raft leader. It covers the handover of leadership to the new hosts.
-        gather: ms(300),
+        leaderSearchTimeout: ms(300),
       },
     },
   },
@@ -177,7 +177,7 @@ export const migration: Scenario = {
     .toSorted((a, b) => a.at - b.at),
   invariants: [
     ...DEFAULT_INVARIANTS,
-    { name: 'nothing-lost', promisedIn: ['log-shipping', 'in-place'] },
+    { name: 'nothing-lost', guaranteedIn: ['log-shipping', 'in-place'] },
   ],
   strategies: {
     'log-shipping': follow('log-shipping'),

@@ -16,7 +16,7 @@ export const STORY_READINGS: Readings = {
 const pays: Action = {
   kind: 'invoke',
   client: 'asha',
-  act: { kind: 'change', key: walletOf('asha'), change: { kind: 'pay', amount: 500 } },
+  request: { kind: 'change', key: walletOf('asha'), change: { kind: 'pay', amount: 500 } },
 };
 
 const FROM = 2 * SECOND;
@@ -27,12 +27,12 @@ const demo = (id: string, steps: DemoStep[]): Demo => ({
   id,
   from: FROM,
   steps,
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 
 /** The link to the new database is cut from 3 s to 13 s. */
 const copying = (id: string, ...steps: DemoStep[]): Demo => ({
-  ...demo(id, [{ say: `try.${id}.1` }, ...steps]),
+  ...demo(id, [{ caption: `demo.${id}.1` }, ...steps]),
   strategy: id,
   variant: 'cut-and-move',
 });
@@ -80,12 +80,12 @@ export const STORY: SystemStory = {
     },
     { id: 'phases', columns: ['failed-payments', 'failed-reads', 'stale'].map(ideallyZero) },
   ],
-  tries: [
+  demos: [
     {
       ...copying(
         'dual-writes',
-        { ...at(8 * SECOND), action: pays, say: 'try.dual-writes.2' },
-        { ...at(MOVE), ...on('try.dual-writes.3', ['lost', '>=', 1], ['unfinished', 'is', 0]) },
+        { ...at(8 * SECOND), action: pays, caption: 'demo.dual-writes.2' },
+        { ...at(MOVE), ...on('demo.dual-writes.3', ['lost', '>=', 1], ['unfinished', 'is', 0]) },
       ),
       view: { service: 'app', key: walletOf('asha') },
       mechanism: { view: 'log', id: 'dual', hosts: ['mumbai', 'hyderabad'] },
@@ -93,29 +93,29 @@ export const STORY: SystemStory = {
     copying(
       'stop-and-copy',
       { ...at(8 * SECOND), action: pays },
-      on('try.stop-and-copy.2', ['unanswered', '>=', 60]),
-      on('try.stop-and-copy.3', ['reopened', '>=', 60]),
+      on('demo.stop-and-copy.2', ['unanswered', '>=', 60]),
+      on('demo.stop-and-copy.3', ['reopened', '>=', 60]),
     ),
     {
       ...copying(
         'log-shipping',
-        { ...at(8 * SECOND), action: pays, say: 'try.log-shipping.2' },
-        on('try.log-shipping.3', ['moved', '>=', 60]),
+        { ...at(8 * SECOND), action: pays, caption: 'demo.log-shipping.2' },
+        on('demo.log-shipping.3', ['moved', '>=', 60]),
       ),
       mechanism: { view: 'log', hosts: ['mumbai', 'hyderabad'], catchUp: true },
     },
     switching(
       'slow',
       'at-once-slow',
-      { ...at(PHASE + ms(600)), say: 'try.slow.1' },
-      { ...at(2 * PHASE + 2 * SECOND), ...on('try.slow.2', ['failed-payments', '>=', 10]) },
+      { ...at(PHASE + ms(600)), caption: 'demo.slow.1' },
+      { ...at(2 * PHASE + 2 * SECOND), ...on('demo.slow.2', ['failed-payments', '>=', 10]) },
     ),
     switching(
       'reads-first',
       'reads-first-slow',
-      { ...at(PHASE + ms(300)), say: 'try.reads-first.1' },
-      on('try.reads-first.2', ['failed-reads', '>=', 10]),
-      { ...at(2 * PHASE + 2 * SECOND), say: 'try.reads-first.3' },
+      { ...at(PHASE + ms(300)), caption: 'demo.reads-first.1' },
+      on('demo.reads-first.2', ['failed-reads', '>=', 10]),
+      { ...at(2 * PHASE + 2 * SECOND), caption: 'demo.reads-first.3' },
     ),
   ],
 };

@@ -6,7 +6,7 @@ import { STORY, STORY_READINGS, STORY_VARIANTS } from './story.ts';
 
 export const MONSOON: SystemRecord = {
   scenario: monsoon,
-  teaches: 'operations',
+  topic: 'operations',
   mechanism: { view: 'log', hosts: ['bkc', 'andheri'] },
   variants: STORY_VARIANTS,
   readings: { ...READINGS, ...SCOREBOARD_READINGS, ...STORY_READINGS },

@@ -133,7 +133,7 @@ export const monsoon: Scenario = {
   ],
   invariants: [
     ...DEFAULT_INVARIANTS,
-    { name: 'nothing-lost', promisedIn: ['hands-off', 'forward'] },
+    { name: 'nothing-lost', guaranteedIn: ['hands-off', 'forward'] },
   ],
   strategies: {
     story: decisions(false),

@@ -54,14 +54,14 @@ export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
 
 const STATUS = { cooked: 1, delivered: 3 };
 
-const marks = (client: string, amount: number, say: string): DemoStep => ({
+const marks = (client: string, amount: number, caption: string): DemoStep => ({
   wait: ms(1500),
   action: {
     kind: 'invoke',
     client,
-    act: { kind: 'change', key: ORDER.key, change: { kind: 'add', amount } },
+    request: { kind: 'change', key: ORDER.key, change: { kind: 'add', amount } },
   },
-  say,
+  caption,
 });
 
 /** The rider marks the order as delivered in Andheri. Later the kitchen, on the other side, marks it as cooked. */
@@ -80,20 +80,20 @@ const oneOrder = (
   steps: [
     ...setup,
     { action: { kind: 'cut', fibres: ['western-line', 'airoli'] } },
-    marks('ravi', STATUS.delivered, `try.${id}.1`),
+    marks('ravi', STATUS.delivered, `demo.${id}.1`),
     marks('asha', STATUS.cooked, 'say.cooked'),
     { wait: ms(1500), action: { kind: 'repair' } },
-    { wait: ms(1500), ...on(`try.${id}.3`, REPLICAS_AGREE, ...result) },
+    { wait: ms(1500), ...on(`demo.${id}.3`, REPLICAS_AGREE, ...result) },
   ],
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 
 const START = 3.8;
 
 /** A step that waits for this hour of the story's clock, and then for its conditions. */
-const at = (time: number, say: string, ...when: Condition[]): DemoStep => ({
+const at = (time: number, caption: string, ...when: Condition[]): DemoStep => ({
   after: Math.round(hour(time - START)),
-  ...on(say, ...when),
+  ...on(caption, ...when),
 });
 
 const night = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
@@ -114,7 +114,7 @@ const night = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
     ],
   },
   steps,
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 
 const SERVED: Condition = ['andheri-served', '>=', 1];
@@ -151,7 +151,7 @@ export const STORY: SystemStory = {
       ],
     },
   ],
-  tries: [
+  demos: [
     oneOrder('refuse', 'hands-off', [['status', 'is', STATUS.cooked], NONE_LOST]),
     oneOrder('last-write', 'stay', [['status', 'is', STATUS.cooked], LOST], {
       action: { kind: 'mode', mode: 'ap' },
@@ -182,12 +182,12 @@ export const STORY: SystemStory = {
         ['orders-lost', '>=', 1],
         ['answers-gained', '>=', 1],
       ],
-      say: 'end.traded',
+      caption: 'end.traded',
     },
-    { if: [['orders-lost', '>=', 1]], say: 'end.lost' },
-    { if: [['violations', '>=', 1]], say: 'end.diverged' },
-    { if: [['answers-gained', '>=', 1]], say: 'end.gained' },
-    { if: [['andheri-unanswered', '>=', 1]], say: 'end.refused' },
-    { say: 'end.calm' },
+    { if: [['orders-lost', '>=', 1]], caption: 'end.lost' },
+    { if: [['violations', '>=', 1]], caption: 'end.diverged' },
+    { if: [['answers-gained', '>=', 1]], caption: 'end.gained' },
+    { if: [['andheri-unanswered', '>=', 1]], caption: 'end.refused' },
+    { caption: 'end.calm' },
   ],
 };

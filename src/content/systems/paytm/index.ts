@@ -6,7 +6,7 @@ import { STORY, STORY_READINGS, STORY_VARIANTS } from './story.ts';
 
 export const PAYTM: SystemRecord = {
   scenario: paytm,
-  teaches: 'conflicts',
+  topic: 'conflicts',
   mechanism: { view: 'values' },
   // Runs only the wallet service, since wallet settings do not affect cards or bank transfers.
   variants: { wallet: { only: { service: 'wallet' } }, ...STORY_VARIANTS },

@@ -157,7 +157,7 @@ export const pays = (client: string, amount: number) =>
   ({
     kind: 'invoke',
     client,
-    act: {
+    request: {
       kind: 'change',
       key: PHONES.find(({ id }) => id === client)!.key!,
       change: { kind: 'pay', amount },
@@ -223,8 +223,8 @@ export const paytm: Scenario = {
     majority: [{ path: 'services.wallet.mode', value: 'cp' }],
   },
   invariants: [
-    { name: 'converged', promisedIn: ['cp', 'ap', 'tunable'] },
-    { name: 'nothing-lost', promisedIn: ['cp', 'shared-out'] },
-    { name: 'not-below-zero', promisedIn: ['cp', 'shared-out'] },
+    { name: 'converged', guaranteedIn: ['cp', 'ap', 'tunable'] },
+    { name: 'nothing-lost', guaranteedIn: ['cp', 'shared-out'] },
+    { name: 'not-below-zero', guaranteedIn: ['cp', 'shared-out'] },
   ],
 };

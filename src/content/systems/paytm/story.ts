@@ -67,10 +67,10 @@ const repair: Action = { kind: 'repair' };
 const ELECTION = ms(2000);
 
 const WALLET_ENDINGS: readonly Ending[] = [
-  { if: [['wallet-requests', 'is', 0]], say: 'end.no-payments', continues: true },
-  { if: [['wallet-requests', '>=', 1]], say: 'end.answered', continues: true },
-  { if: [['overdrafts', '>=', 1]], say: 'end.overdrafts', continues: true },
-  { if: [['lost-rupees', '>=', 1]], say: 'end.lost', continues: true },
+  { if: [['wallet-requests', 'is', 0]], caption: 'end.no-payments', continues: true },
+  { if: [['wallet-requests', '>=', 1]], caption: 'end.answered', continues: true },
+  { if: [['overdrafts', '>=', 1]], caption: 'end.overdrafts', continues: true },
+  { if: [['lost-rupees', '>=', 1]], caption: 'end.lost', continues: true },
 ];
 
 const bothPay = (id: string): Demo => ({
@@ -78,13 +78,13 @@ const bothPay = (id: string): Demo => ({
   from: ELECTION,
   view: { service: 'wallet', key: WALLET },
   steps: [
-    { action: cut, say: `try.${id}.1` },
+    { action: cut, caption: `demo.${id}.1` },
     { wait: ELECTION, action: pays('divya', 200) },
-    { wait: ms(500), action: pays('kabir', 200), say: `try.${id}.2` },
+    { wait: ms(500), action: pays('kabir', 200), caption: `demo.${id}.2` },
     { wait: ms(1000), when: [['family-requests', '>=', 2]], action: repair },
-    { wait: ms(1000), ...on(`try.${id}.3`, ['convergence', '>=', 0]) },
+    { wait: ms(1000), ...on(`demo.${id}.3`, ['convergence', '>=', 0]) },
   ],
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 
 const throughBank = (id: string, view: NonNullable<Demo['view']>, price: string): Demo => ({
@@ -96,8 +96,8 @@ const throughBank = (id: string, view: NonNullable<Demo['view']>, price: string)
   mechanism: { view: 'values', id },
   steps: [
     { action: cut },
-    { wait: ELECTION, action: pays(`divya-${id}`, 400), say: `try.${id}.1` },
-    { after: KABIR_ORDERS - BANK_CUT, action: pays(`kabir-${id}`, 300), say: `try.${id}.2` },
+    { wait: ELECTION, action: pays(`divya-${id}`, 400), caption: `demo.${id}.1` },
+    { after: KABIR_ORDERS - BANK_CUT, action: pays(`kabir-${id}`, 300), caption: `demo.${id}.2` },
     { wait: ms(4000), action: repair },
     {
       when: [
@@ -105,9 +105,9 @@ const throughBank = (id: string, view: NonNullable<Demo['view']>, price: string)
         ['neft-unposted', 'is', 0],
       ],
     },
-    { wait: ms(id === 'card' ? 1000 : 1), say: `try.${id}.3` },
+    { wait: ms(id === 'card' ? 1000 : 1), caption: `demo.${id}.3` },
   ],
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 
 export const STORY: SystemStory = {
@@ -141,7 +141,7 @@ export const STORY: SystemStory = {
       columns: [mustBeZero('family-card-declined-rupees'), ideallyZero('order-wait')],
     },
   ],
-  tries: [
+  demos: [
     bothPay('both'),
     ...['later-wins', 'shared-out', 'majority'].map((strategy) => ({
       ...bothPay(strategy),
@@ -150,5 +150,5 @@ export const STORY: SystemStory = {
     throughBank('card', { service: 'cards', key: CARD }, 'family-card-declined-rupees'),
     throughBank('neft', { service: 'neft', key: ACCOUNT }, 'order-wait'),
   ],
-  endings: [...WALLET_ENDINGS, { if: [['minority-requests', '>=', 1]], say: 'end.minority' }],
+  endings: [...WALLET_ENDINGS, { if: [['minority-requests', '>=', 1]], caption: 'end.minority' }],
 };

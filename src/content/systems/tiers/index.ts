@@ -6,7 +6,7 @@ import { SPREAD, STORY, STORY_READINGS } from './story.ts';
 
 export const NETWORK_TIERS: SystemRecord = {
   scenario: tiers,
-  teaches: 'partitions',
+  topic: 'partitions',
   mechanism: SPREAD,
   variants: VARIANTS,
   readings: { ...READINGS, ...STORY_READINGS },

@@ -178,7 +178,7 @@ export const tiers: Scenario = {
   ],
   cuts: [cutOff('village', 'village', ['village']), cutOff('town', 'inland', ['town', 'village'])],
   timeline: FLOODS.map((entry) => ({ ...entry, off: true })),
-  invariants: [{ name: 'converged', promisedIn: ['tunable'] }],
+  invariants: [{ name: 'converged', guaranteedIn: ['tunable'] }],
   strategies: {
     quorum: level('QUORUM'),
     one: level('ONE'),

@@ -44,11 +44,11 @@ const dry = (id: string, ...steps: DemoStep[]): Demo => ({
   from: START + 2 * SECOND,
   steps: [
     // By now the village's first price has reached every board.
-    { after: ms(3500), say: `try.${id}.1` },
+    { after: ms(3500), caption: `demo.${id}.1` },
     ...steps,
-    { after: 28 * SECOND, when: [['metro-answers', '>=', 1]], say: `try.${id}.3` },
+    { after: 28 * SECOND, when: [['metro-answers', '>=', 1]], caption: `demo.${id}.3` },
   ],
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 
 const monsoon = (strategy: string, firstCut: string, secondCut: string): Demo => {
@@ -61,11 +61,11 @@ const monsoon = (strategy: string, firstCut: string, secondCut: string): Demo =>
     mechanism: { view: 'lanes', id: 'monsoon', by: 'time', lanes, from: RAIN },
     from: VILLAGE_CUT - SECOND,
     steps: [
-      { say: `try.${id}.1` },
-      { ...on(`try.${id}.2`, [firstCut, '>=', 5]), after: 5 * SECOND },
-      { ...on(`try.${id}.3`, [secondCut, '>=', 5]), after: REPAIR - VILLAGE_CUT - SECOND },
+      { caption: `demo.${id}.1` },
+      { ...on(`demo.${id}.2`, [firstCut, '>=', 5]), after: 5 * SECOND },
+      { ...on(`demo.${id}.3`, [secondCut, '>=', 5]), after: REPAIR - VILLAGE_CUT - SECOND },
     ],
-    endings: [{ say: `end.${id}` }],
+    endings: [{ caption: `end.${id}` }],
   };
 };
 
@@ -77,8 +77,8 @@ const grow = (id: string, ...steps: DemoStep[]): Demo => ({
   boards: [],
   mechanism: { view: 'lanes', id: 'grow', by: 'time', lanes, from: GROWTH.early - 2 * SECOND },
   from: GROWTH.early,
-  steps: steps.map((step, at) => ({ ...step, say: `try.${id}.${at + 1}` })),
-  endings: [{ say: `end.${id}` }],
+  steps: steps.map((step, at) => ({ ...step, caption: `demo.${id}.${at + 1}` })),
+  endings: [{ caption: `end.${id}` }],
 });
 const sinceGrowth = (at: number): DemoStep => ({ after: at - GROWTH.early });
 const FLOOD_ENDS = sinceGrowth(FLOOD.to - ms(100));
@@ -155,9 +155,9 @@ export const STORY: SystemStory = {
       ],
     },
   ],
-  tries: [
-    dry('quorum', { wait: SECOND, ...on('try.quorum.2', ['metro-answers', '>=', 8]) }),
-    dry('one', { wait: SECOND, ...on('try.one.2', ['stale', '>=', 1]) }),
+  demos: [
+    dry('quorum', { wait: SECOND, ...on('demo.quorum.2', ['metro-answers', '>=', 8]) }),
+    dry('one', { wait: SECOND, ...on('demo.one.2', ['stale', '>=', 1]) }),
     dry('by-tier'),
     monsoon('quorum', 'village-unanswered', 'metro-unanswered'),
     monsoon('by-tier', 'metro-stale-in-floods', 'metro-unanswered'),

@@ -10,12 +10,12 @@ const announce = (at: number, client: string, platform: number): Intervention =>
   kind: 'invoke',
   at: ms(at),
   client,
-  act: { kind: 'change', key: 'platform', change: { kind: 'set', amount: platform } },
+  request: { kind: 'change', key: 'platform', change: { kind: 'set', amount: platform } },
 });
 
 export const TRAINS: SystemRecord = {
   scenario: trains,
-  teaches: 'partitions',
+  topic: 'partitions',
   mechanism: { view: 'values' },
   variants: {
     whole: { timeline: [] },
@@ -27,7 +27,9 @@ export const TRAINS: SystemRecord = {
         announce(32_000, 'station-master', 6),
       ],
     },
-    control: { timeline: trains.timeline.map((act) => ({ ...act, fibres: [CONTROL] })) },
+    control: {
+      timeline: trains.timeline.map((intervention) => ({ ...intervention, fibres: [CONTROL] })),
+    },
     ...STORY_VARIANTS,
   },
   readings: { ...READINGS, ...STORY_READINGS, ...SCOREBOARD_READINGS },

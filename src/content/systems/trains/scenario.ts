@@ -83,8 +83,8 @@ const strategies: NonNullable<Scenario['strategies']> = {
   guess: [{ path: MODE, value: 'ap' }],
   'say-how-old': [
     { path: MODE, value: 'ap' },
-    { path: 'services.boards.dynamo.age', value: true },
-    { path: 'services.boards.dynamo.darkAfter', value: ms(10_000) },
+    { path: 'services.boards.dynamo.reportsStaleness', value: true },
+    { path: 'services.boards.dynamo.maxAge', value: ms(10_000) },
   ],
 };
 
@@ -136,9 +136,9 @@ export const trains: Scenario = {
     { kind: 'heal', at: ms(40_000), fibres: [NORTH] },
   ],
   invariants: [
-    { name: 'linearizable', promisedIn: ['cp'] },
-    { name: 'converged', promisedIn: ['cp', 'ap', 'tunable'] },
-    { name: 'no-older-than-told', promisedIn: ['say-how-old'] },
+    { name: 'linearizable', guaranteedIn: ['cp'] },
+    { name: 'converged', guaranteedIn: ['cp', 'ap', 'tunable'] },
+    { name: 'no-older-than-told', guaranteedIn: ['say-how-old'] },
   ],
   strategies,
 };

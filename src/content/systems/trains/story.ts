@@ -31,11 +31,11 @@ export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
 };
 
 const key = 'expected';
-const kabirReads: Action = { kind: 'invoke', client: 'kabir', act: { kind: 'check', key } };
+const kabirReads: Action = { kind: 'invoke', client: 'kabir', request: { kind: 'check', key } };
 const announceDelay: Action = {
   kind: 'invoke',
   client: announcer.id,
-  act: { kind: 'change', key, change: { kind: 'set', amount: 15 } },
+  request: { kind: 'change', key, change: { kind: 'set', amount: 15 } },
 };
 
 const lateTrain = (id: string, when: NonNullable<DemoStep['when']>): Demo => ({
@@ -46,13 +46,13 @@ const lateTrain = (id: string, when: NonNullable<DemoStep['when']>): Demo => ({
   view: { service: 'boards', key },
   host: 'borivali',
   steps: [
-    { action: { kind: 'cut', fibres: [NORTH] }, say: `try.${id}.1` },
+    { action: { kind: 'cut', fibres: [NORTH] }, caption: `demo.${id}.1` },
     // The south may have to elect a leader first.
-    { wait: ms(2000), action: announceDelay, say: `try.${id}.2` },
+    { wait: ms(2000), action: announceDelay, caption: `demo.${id}.2` },
     // Every row ends at the same time, past the staleness bound of 10 s.
-    { after: ms(16_000), when, action: kabirReads, say: `try.${id}.3` },
+    { after: ms(16_000), when, action: kabirReads, caption: `demo.${id}.3` },
   ],
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 
 export const STORY: SystemStory = {
@@ -71,15 +71,15 @@ export const STORY: SystemStory = {
   nextSystem: 'delivery',
   boards: ['borivali', 'mumbai-central'],
   chapters: [{ id: 'late', columns: ['stale-reads', 'blank-boards'].map(ideallyZero) }],
-  tries: [
+  demos: [
     lateTrain('guess', [['minority-stale-reads', '>=', 1]]),
     lateTrain('wait', [['minority-reads-refused', '>=', 1]]),
     lateTrain('say-how-old', [['minority-reads-refused', '>=', 1]]),
   ],
   endings: [
-    { if: [['minority-reads', 'is', 0]], say: 'end.no-reads' },
-    { if: [['minority-reads-ok', 'is', 0]], say: 'end.unavailable' },
-    { if: [['minority-reads-refused', 'is', 0]], say: 'end.available' },
-    { say: 'end.mixed' },
+    { if: [['minority-reads', 'is', 0]], caption: 'end.no-reads' },
+    { if: [['minority-reads-ok', 'is', 0]], caption: 'end.unavailable' },
+    { if: [['minority-reads-refused', 'is', 0]], caption: 'end.available' },
+    { caption: 'end.mixed' },
   ],
 };

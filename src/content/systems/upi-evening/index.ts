@@ -10,7 +10,7 @@ const { pairs } = oneWayCutBlock(upiEvening, ANSWERS_LOST);
 
 export const UPI_EVENING: SystemRecord = {
   scenario: upiEvening,
-  teaches: 'overload',
+  topic: 'overload',
   mechanism: LOAD,
   variants: {
     whole: { timeline: [] },

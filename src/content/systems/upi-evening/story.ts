@@ -54,10 +54,10 @@ const outage = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   from: CUT.from,
   view: MEERA,
   steps: lasting(CUT.to - CUT.from - ms(100), steps),
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 /** By now the first payments hang. */
-const CUT_OFF = { after: ms(3000), say: 'say.cut' };
+const CUT_OFF = { after: ms(3000), caption: 'say.cut' };
 
 export const STORY: SystemStory = {
   exercise: {
@@ -90,42 +90,42 @@ export const STORY: SystemStory = {
       columns: ['bystanders-refused', 'pending-now', 'refused-by-breaker'].map(ideallyZero),
     },
   ],
-  tries: [
+  demos: [
     outage(
       'storm',
       'storm',
       CUT_OFF,
-      on('try.storm.2', ['pending', '>=', 10]),
-      on('try.storm.3', ['bystanders-refused', '>=', 1]),
+      on('demo.storm.2', ['pending', '>=', 10]),
+      on('demo.storm.3', ['bystanders-refused', '>=', 1]),
     ),
     outage(
       'backoff',
       'growing',
       CUT_OFF,
-      on('try.backoff.2', ['pending', '>=', 10]),
-      on('try.backoff.3', ['pending', '>=', 80], ['refused-by-overload', 'is', 0]),
+      on('demo.backoff.2', ['pending', '>=', 10]),
+      on('demo.backoff.3', ['pending', '>=', 80], ['refused-by-overload', 'is', 0]),
     ),
     outage(
       'storm-breaker',
       'breaker',
       { action: { kind: 'settings', settings: upi.strategies!['growing']! } },
       CUT_OFF,
-      on('try.storm-breaker.2', ['refused-by-breaker', '>=', 10]),
-      on('try.storm-breaker.3', ['pending', '>=', 25]),
+      on('demo.storm-breaker.2', ['refused-by-breaker', '>=', 10]),
+      on('demo.storm-breaker.3', ['pending', '>=', 25]),
     ),
   ],
   endings: [
-    { if: [['timed-out', 'is', 0]], say: 'end.none-pending', continues: true },
+    { if: [['timed-out', 'is', 0]], caption: 'end.none-pending', continues: true },
     {
       if: [
         ['timed-out', '>=', 1],
         ['last-resolved-at', 'is', null],
       ],
-      say: 'end.pending',
+      caption: 'end.pending',
       continues: true,
     },
-    { if: [['last-resolved-at', '>=', 0]], say: 'end.resolved', continues: true },
+    { if: [['last-resolved-at', '>=', 0]], caption: 'end.resolved', continues: true },
     ...MONEY_ENDINGS,
-    { if: [['pending', '>=', 1]], say: 'end.still-pending' },
+    { if: [['pending', '>=', 1]], caption: 'end.still-pending' },
   ],
 };

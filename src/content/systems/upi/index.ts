@@ -25,7 +25,7 @@ const crashLeader = {
 
 export const UPI: SystemRecord = {
   scenario: upi,
-  teaches: 'transactions',
+  topic: 'transactions',
   mechanism: { view: 'lanes' },
   variants: {
     cut: { timeline: [{ kind: 'cut', at: PAID_AT - 1, fibres: BANK_LINE }, payment] },

@@ -99,10 +99,10 @@ const accountsAt = (city: BankCity, customers: Customers, balance: number) =>
 export const CHECKS = {
   // UPI's operator (NPCI) reportedly allows three polls, the first 90 s after the payment starts (April 2025 circular).
   // We assume the others come at 180 s and 360 s. `first` counts from the payment's timeout.
-  rule: { first: 90 * SECOND - DEADLINE, pause: 90 * SECOND, growth: 2, most: 3 },
-  growing: { first: SECOND, pause: 2 * SECOND, growth: 2, most: 12 },
+  rule: { first: 90 * SECOND - DEADLINE, pause: 90 * SECOND, growth: 2, maxChecks: 3 },
+  growing: { first: SECOND, pause: 2 * SECOND, growth: 2, maxChecks: 12 },
   // Aggressive polling without backoff, as banks did in the UPI outage of 12 April 2025 (per NPCI's report).
-  storm: { first: ms(500), pause: ms(500), growth: 1, most: 1000 },
+  storm: { first: ms(500), pause: ms(500), growth: 1, maxChecks: 1000 },
 } as const satisfies Record<string, Checks>;
 
 /** The circuit breaker opens after five consecutive timeouts. It allows a trial request 5 s after the last timeout. */

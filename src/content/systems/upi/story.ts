@@ -14,7 +14,7 @@ export const pays = (client: Friend, payee: Friend) =>
   ({
     kind: 'invoke',
     client,
-    act: {
+    request: {
       kind: 'change',
       key: accountOf(client),
       change: { kind: 'act', name: 'pay-to', fields: { to: accountOf(payee), amount: 300 } },
@@ -56,9 +56,9 @@ export const STORY_READINGS: Readings = {
  * total is then unknown.
  */
 export const MONEY_ENDINGS: readonly Ending[] = [
-  { if: [['money-created', 'is', 0]], say: 'end.money-conserved', continues: true },
-  { if: [['money-created', '>=', 1]], say: 'end.money-created', continues: true },
-  { if: [['money-lost', '>=', 1]], say: 'end.money-lost', continues: true },
+  { if: [['money-created', 'is', 0]], caption: 'end.money-conserved', continues: true },
+  { if: [['money-created', '>=', 1]], caption: 'end.money-created', continues: true },
+  { if: [['money-lost', '>=', 1]], caption: 'end.money-lost', continues: true },
 ];
 
 export const MEERA = { service: 'switch', key: accountOf('meera') };
@@ -73,7 +73,7 @@ const payment = (id: string, ...steps: DemoStep[]): Demo => ({
     { action: pays('meera', 'divya') },
     ...steps,
   ],
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 const REPAIR: DemoStep = { wait: ms(4000), action: { kind: 'repair' } };
 const DEBITED = on('say.debited', ['in-transit', '>=', 1]);
@@ -99,21 +99,21 @@ export const STORY: SystemStory = {
       ],
     },
   ],
-  tries: [
+  demos: [
     payment(
       'pending',
       DEBITED,
       CREDITED,
-      on('try.pending.3', ['pending-now', '>=', 1]),
+      on('demo.pending.3', ['pending-now', '>=', 1]),
       REPAIR,
-      on('try.pending.4', ['pending-now', 'is', 0]),
+      on('demo.pending.4', ['pending-now', 'is', 0]),
     ),
     {
       ...payment(
         'hasty',
         DEBITED,
         CREDITED,
-        on('try.hasty.3', ['payments', '>=', 1], ['unfinished', 'is', 0]),
+        on('demo.hasty.3', ['payments', '>=', 1], ['unfinished', 'is', 0]),
       ),
       strategy: 'hasty',
     },
@@ -121,27 +121,27 @@ export const STORY: SystemStory = {
       ...payment(
         'returned',
         CREDITED,
-        on('try.returned.2', ['divya-received', 'is', 0]),
+        on('demo.returned.2', ['divya-received', 'is', 0]),
         { when: [['pending-now', '>=', 1]] },
         REPAIR,
-        on('try.returned.3', ['pending-now', 'is', 0]),
+        on('demo.returned.3', ['pending-now', 'is', 0]),
       ),
       strategy: 'saga',
     },
     {
       ...payment(
         'two-phase',
-        on('try.two-phase.1', ['prepared', 'is', 2]),
-        { ...on('try.two-phase.2', ['prepared', 'is', 2]), wait: ms(1000) },
-        on('try.two-phase.3', ['payments', '>=', 1], ['prepared', 'is', 0]),
+        on('demo.two-phase.1', ['prepared', 'is', 2]),
+        { ...on('demo.two-phase.2', ['prepared', 'is', 2]), wait: ms(1000) },
+        on('demo.two-phase.3', ['payments', '>=', 1], ['prepared', 'is', 0]),
       ),
       strategy: 'two-phase',
     },
   ],
   endings: [
-    { if: [['payments', 'is', 0]], say: 'end.no-payments' },
-    { say: 'end.payments', continues: true },
-    { say: 'end.balances', continues: true },
+    { if: [['payments', 'is', 0]], caption: 'end.no-payments' },
+    { caption: 'end.payments', continues: true },
+    { caption: 'end.balances', continues: true },
     ...MONEY_ENDINGS,
   ],
 };

@@ -16,7 +16,7 @@ const leader = (host: string) => ({
 
 export const WHATIF: SystemRecord = {
   scenario: whatif,
-  teaches: 'partitions',
+  topic: 'partitions',
   mechanism: WAITS,
   variants: {
     cp: {},

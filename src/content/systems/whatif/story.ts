@@ -54,16 +54,16 @@ export const WAITS: Mechanism = {
 const DELHI_UNANSWERED: Condition = ['delhi-unanswered', '>=', 20];
 
 /** Every demo ends 5 s into the storm, so that the rows' counts compare. */
-const storm = (id: string, setup: Setup, effect: Condition, say = `try.${id}.3`): Demo => ({
+const storm = (id: string, setup: Setup, effect: Condition, caption = `demo.${id}.3`): Demo => ({
   id,
   ...setup,
   from: ms(9500),
   steps: [
-    { say: `try.${id}.1` },
-    { when: [['since-cut', '>=', 400]], say: 'say.storm' },
-    { after: ms(5500), when: [effect], say },
+    { caption: `demo.${id}.1` },
+    { when: [['since-cut', '>=', 400]], caption: 'say.storm' },
+    { after: ms(5500), when: [effect], caption },
   ],
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 const cp = (strategy: string): Setup => ({ strategy, variant: 'storm-mumbai' });
 
@@ -112,7 +112,7 @@ export const STORY: SystemStory = {
     },
     { id: 'links', columns: [ideallyZero('delhi-in-storm'), ideallyZero('south-in-storm')] },
   ],
-  tries: [
+  demos: [
     storm('today', cp('today'), DELHI_UNANSWERED, 'say.refuses'),
     storm('radio', cp('radio'), DELHI_UNANSWERED, 'say.refuses'),
     storm('no-delay', cp('nothing'), DELHI_UNANSWERED, 'say.refuses'),
@@ -129,15 +129,15 @@ export const STORY: SystemStory = {
     })),
   ],
   endings: [
-    { if: [['violations', '>=', 1]], say: 'end.violations' },
+    { if: [['violations', '>=', 1]], caption: 'end.violations' },
     {
       if: [
         ['south-unanswered', '>=', 'delhi-unanswered'],
         ['south-unanswered', '>=', 20],
       ],
-      say: 'end.south',
+      caption: 'end.south',
     },
-    { if: [['delhi-unanswered', '>=', 1]], say: 'end.refused' },
-    { say: 'end.answered' },
+    { if: [['delhi-unanswered', '>=', 1]], caption: 'end.refused' },
+    { caption: 'end.answered' },
   ],
 };

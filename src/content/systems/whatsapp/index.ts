@@ -6,7 +6,7 @@ import { STORY, STORY_READINGS, STORY_VARIANTS } from './story.ts';
 
 export const WHATSAPP: SystemRecord = {
   scenario: whatsapp,
-  teaches: 'staleness',
+  topic: 'staleness',
   mechanism: { view: 'log', key: 'posts-asha', hosts: ['mumbai', 'kolkata', 'guwahati'] },
   variants: { ...VARIANTS, ...STORY_VARIANTS },
   readings: { ...READINGS, ...STORY_READINGS },

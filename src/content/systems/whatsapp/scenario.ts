@@ -147,7 +147,7 @@ export const whatsapp: Scenario = {
   ],
   cuts: [MUMBAI_OFF, cutOff('east-off', 'east', ['kolkata', 'guwahati']), BACKBONE],
   timeline: [],
-  invariants: [{ name: 'linearizable', promisedIn: ['majority'] }],
+  invariants: [{ name: 'linearizable', guaranteedIn: ['majority'] }],
   strategies: {
     eventual: onAll('raft.session', false),
     session: onAll('raft.session', true),

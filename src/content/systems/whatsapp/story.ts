@@ -29,9 +29,13 @@ const { key } = ASHA;
 const posts: Action = {
   kind: 'invoke',
   client: 'asha',
-  act: { kind: 'change', key, change: { kind: 'add', amount: 1 } },
+  request: { kind: 'change', key, change: { kind: 'add', amount: 1 } },
 };
-const reads = (client: string): Action => ({ kind: 'invoke', client, act: { kind: 'check', key } });
+const reads = (client: string): Action => ({
+  kind: 'invoke',
+  client,
+  request: { kind: 'check', key },
+});
 const travels: Action = { kind: 'move', client: 'asha', host: 'kolkata' };
 
 const journey = (id: string, strategy: string): Demo => ({
@@ -40,12 +44,12 @@ const journey = (id: string, strategy: string): Demo => ({
   variant: 'quiet',
   from,
   steps: [
-    { action: posts, say: `try.${id}.1` },
+    { action: posts, caption: `demo.${id}.1` },
     { wait, action: travels },
-    { wait, action: reads('asha'), say: `try.${id}.2` },
-    { wait, action: reads('ravi'), say: `try.${id}.3` },
+    { wait, action: reads('asha'), caption: `demo.${id}.2` },
+    { wait, action: reads('ravi'), caption: `demo.${id}.3` },
   ],
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 
 const outage = (id: string, variant: string): Demo => ({
@@ -56,13 +60,13 @@ const outage = (id: string, variant: string): Demo => ({
   from,
   mechanism: { view: 'lanes', id, manual: true, span: ms(150) },
   steps: [
-    { action: { kind: 'cut', fibres: BACKBONE.fibres }, say: `try.${id}.1` },
+    { action: { kind: 'cut', fibres: BACKBONE.fibres }, caption: `demo.${id}.1` },
     { wait: ms(2500), action: posts },
-    { wait, action: reads('ravi'), say: `try.${id}.2` },
+    { wait, action: reads('ravi'), caption: `demo.${id}.2` },
     { wait, action: travels },
-    { wait, action: reads('asha'), say: `try.${id}.3` },
+    { wait, action: reads('asha'), caption: `demo.${id}.3` },
   ],
-  endings: [{ say: `end.${id}` }],
+  endings: [{ caption: `end.${id}` }],
 });
 
 export const STORY: SystemStory = {
@@ -95,7 +99,7 @@ export const STORY: SystemStory = {
     },
     { id: 'outage', columns: [ideallyZero('unanswered'), ideallyZero('friend-missing')] },
   ],
-  tries: [
+  demos: [
     journey('vanishes', 'eventual'),
     journey('session', 'session'),
     { ...journey('majority', 'majority'), mechanism: { view: 'log', key } },
@@ -103,10 +107,10 @@ export const STORY: SystemStory = {
     outage('routes-stay', 'quiet'),
   ],
   endings: [
-    { if: [['withdrawn', '>=', 1]], say: 'end.withdrawn' },
-    { if: [['missing', '>=', 1]], say: 'end.missing' },
-    { if: [['own-refused', '>=', 1]], say: 'end.refused' },
-    { if: [['asha-latency', '>=', 0]], say: 'end.seen' },
-    { say: 'end.none-missing' },
+    { if: [['withdrawn', '>=', 1]], caption: 'end.withdrawn' },
+    { if: [['missing', '>=', 1]], caption: 'end.missing' },
+    { if: [['own-refused', '>=', 1]], caption: 'end.refused' },
+    { if: [['asha-latency', '>=', 0]], caption: 'end.seen' },
+    { caption: 'end.none-missing' },
   ],
 };

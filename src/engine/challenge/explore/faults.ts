@@ -100,15 +100,15 @@ export class Faults {
     this.add({ kind, at: this.soon, host }, { kind: ENDS[kind], at: this.backAt[replica], host });
   }
 
-  invoke(client: string, act: ClientRequest): void {
-    this.add({ kind: 'invoke', at: this.soon, client, act });
+  invoke(client: string, request: ClientRequest): void {
+    this.add({ kind: 'invoke', at: this.soon, client, request });
   }
 
   /** The messages between replicas that are on their way, oldest first, with their kinds. */
   inFlight(): { flight: Flight; kind: string }[] {
     return this.simulation
       .flights(0)
-      .filter(({ from, to, fate }) => from >= 0 && to >= 0 && from !== to && fate === 'flying')
+      .filter(({ from, to, status }) => from >= 0 && to >= 0 && from !== to && status === 'flying')
       .sort((a, b) => a.id - b.id)
       .map((flight) => ({ flight, kind: this.shapeOf(flight).kind }));
   }
@@ -151,7 +151,7 @@ export class Faults {
   /** Intervenes on the messages that filters have chosen. Call before the simulation advances. */
   carryOut(): void {
     if (this.planned.size === 0) return;
-    const flights = this.simulation.flights(0).filter(({ fate }) => fate !== 'died');
+    const flights = this.simulation.flights(0).filter(({ status }) => status !== 'died');
     // A message is named by its place among its like, so the later ones go first.
     for (const [id, planned] of [...this.planned].sort(([a], [b]) => b - a)) {
       const flight = flights.find((one) => one.id === id);
@@ -185,7 +185,7 @@ export class Faults {
     this.add({
       kind: 'message',
       at: this.soon,
-      deed: action,
+      action,
       message,
       ...(duration && { duration }),
     });

@@ -16,7 +16,7 @@ export interface Posting {
   readonly id: OperationId;
   /** Change to the balance in rupees; negative for a debit. */
   readonly amount: number;
-  readonly fate: PostingStatus;
+  readonly status: PostingStatus;
   /** How many times a retry wrongly applied this debit or credit again. An undo does not reverse these. */
   readonly repeats?: number;
 }
@@ -39,7 +39,7 @@ const postingOf = ({ postings }: Account, id: OperationId): Posting | undefined 
 function post(account: Account, posting: Posting): Account {
   const was = postingOf(account, posting.id);
   const counts = (one: Posting | undefined): number =>
-    one && (one.fate === 'done' || (one.fate === 'held' && one.amount < 0)) ? one.amount : 0;
+    one && (one.status === 'done' || (one.status === 'held' && one.amount < 0)) ? one.amount : 0;
   return {
     balance: account.balance + counts(posting) - counts(was),
     postings: was
@@ -48,12 +48,13 @@ function post(account: Account, posting: Posting): Account {
   };
 }
 
-const ACTS: Readonly<Record<string, { readonly sign: 1 | -1; readonly fate: 'done' | 'held' }>> = {
-  take: { sign: -1, fate: 'done' },
-  give: { sign: 1, fate: 'done' },
-  'hold-to-take': { sign: -1, fate: 'held' },
-  'hold-to-give': { sign: 1, fate: 'held' },
-};
+const ACTS: Readonly<Record<string, { readonly sign: 1 | -1; readonly status: 'done' | 'held' }>> =
+  {
+    take: { sign: -1, status: 'done' },
+    give: { sign: 1, status: 'done' },
+    'hold-to-take': { sign: -1, status: 'held' },
+    'hold-to-give': { sign: 1, status: 'held' },
+  };
 
 const DECLINE = { kind: 'act', name: 'decline', fields: {} } as const;
 
@@ -66,24 +67,24 @@ function change(seen: Content, request: Change, { id = 0 }: ChangeContext): Cont
     const isSettled = request.name === 'settle';
     // `settle` commits a debit or credit only if it is reserved (`held`). `undo` is always recorded, because it may
     // arrive before the debit or credit that it cancels.
-    if (isSettled && posting?.fate !== 'held') return seen;
+    if (isSettled && posting?.status !== 'held') return seen;
     const known = posting ?? { id: Number(of), amount: 0 };
-    return contentOf(post(account, { ...known, fate: isSettled ? 'done' : 'undone' }));
+    return contentOf(post(account, { ...known, status: isSettled ? 'done' : 'undone' }));
   }
   if (request.name === DECLINE.name)
     return postingOf(account, id)
       ? seen
-      : contentOf(post(account, { id, amount: 0, fate: 'busy' }));
+      : contentOf(post(account, { id, amount: 0, status: 'busy' }));
   const act = ACTS[request.name];
   if (!act || postingOf(account, id)) return act ? seen : null;
   const amount = act.sign * Number(request.fields['amount']);
-  const status = amount < 0 && account.balance + amount < 0 ? 'refused' : act.fate;
-  return contentOf(post(account, { id, amount, fate: status }));
+  const status = amount < 0 && account.balance + amount < 0 ? 'refused' : act.status;
+  return contentOf(post(account, { id, amount, status }));
 }
 
 function resultOf(content: Content, id: OperationId, request: Change): ChangeResult {
   const settles = actionFieldsOf(request, 'settle') ?? actionFieldsOf(request, 'undo');
-  const status = postingOf(accountOf(content), settles ? Number(settles['of']) : id)?.fate;
+  const status = postingOf(accountOf(content), settles ? Number(settles['of']) : id)?.status;
   if (actionFieldsOf(request, 'undo')) return 'ok';
   if (status === 'busy') return 'overload';
   return status === 'done' || (status === 'held' && !settles) ? 'ok' : 'insufficient';
@@ -93,7 +94,7 @@ function resultOf(content: Content, id: OperationId, request: Change): ChangeRes
 const repeating: Kind['change'] = (seen, request, at) => {
   const account = accountOf(seen);
   const first = postingOf(account, at.id ?? 0);
-  if (first?.fate !== 'done' || account.balance + first.amount < 0)
+  if (first?.status !== 'done' || account.balance + first.amount < 0)
     return change(seen, request, at);
   const { postings } = post(account, { ...first, repeats: (first.repeats ?? 0) + 1 });
   return contentOf({ balance: account.balance + first.amount, postings });
@@ -124,7 +125,7 @@ export const account: Kind = {
   serves: [...Object.keys(ACTS), 'settle', 'undo'],
   initial: (written) => contentOf({ balance: written, postings: [] }),
   change,
-  told: resultOf,
+  storedResult: resultOf,
   under: ({ idempotent }) => (idempotent === false ? { change: repeating } : {}),
   // An overloaded bank may decline a new debit or credit, but never a request to settle or undo an earlier one.
   decline: (request) => (request.kind === 'act' && ACTS[request.name] ? DECLINE : null),
@@ -135,8 +136,8 @@ export const account: Kind = {
 export function spentOfCancelled({ postings }: Account, opening: number): number {
   let [balance, cancelled, spent] = [opening, 0, 0];
   for (const posting of postings) {
-    if (posting.fate === 'undone' && posting.amount > 0) cancelled += posting.amount;
-    if (posting.fate !== 'done') continue;
+    if (posting.status === 'undone' && posting.amount > 0) cancelled += posting.amount;
+    if (posting.status !== 'done') continue;
     balance += posting.amount;
     if (posting.amount < 0) spent = Math.max(spent, Math.min(cancelled, -balance));
   }

@@ -11,7 +11,7 @@ interface ClearedTransfer {
   readonly id: OperationId;
   /** Change to the balance in rupees; always negative. */
   readonly amount: number;
-  readonly fate: 'queued' | 'done' | 'refused';
+  readonly status: 'queued' | 'done' | 'refused';
   /** When the batch containing this transfer was settled, by the clearing centre's clock. */
   readonly batch?: Micros;
 }
@@ -35,18 +35,17 @@ const contentOf = (clearing: Clearing): Content => ({
 function settled({ balance: before, postings: all }: Clearing, batch: Micros): Clearing {
   let balance = before;
   const postings = all.map((posting): ClearedTransfer => {
-    if (posting.fate !== 'queued') return posting;
+    if (posting.status !== 'queued') return posting;
     const isCovered = balance + posting.amount >= 0;
     if (isCovered) balance += posting.amount;
-    return { ...posting, fate: isCovered ? 'done' : 'refused', batch };
+    return { ...posting, status: isCovered ? 'done' : 'refused', batch };
   });
   return { balance, postings };
 }
 
 const batches = (every: Micros): NonNullable<Kind['batches']> => ({
   every,
-  first: (content) =>
-    clearingOf(content).postings.find(({ fate: status }) => status === 'queued')?.id,
+  first: (content) => clearingOf(content).postings.find(({ status }) => status === 'queued')?.id,
 });
 
 export const clearing: Kind = {
@@ -61,12 +60,12 @@ export const clearing: Kind = {
     const order = actionFieldsOf(request, 'order');
     if (!order) return null;
     if (postings.some((posting) => posting.id === id)) return seen;
-    const queued = { id, amount: -Number(order['amount']), fate: 'queued' } as const;
+    const queued = { id, amount: -Number(order['amount']), status: 'queued' } as const;
     return contentOf({ balance, postings: [...postings, queued] });
   },
-  told: (content, id, request) => {
+  storedResult: (content, id, request) => {
     if (actionFieldsOf(request, 'batch')) return 'ok';
-    const status = clearingOf(content).postings.find((posting) => posting.id === id)?.fate;
+    const status = clearingOf(content).postings.find((posting) => posting.id === id)?.status;
     if (status === 'refused') return 'insufficient';
     return status === 'done' ? 'ok' : null;
   },

@@ -22,7 +22,7 @@ import type { PnCounter } from './state.ts';
 /** Counter snapshots that replicas exchange after a consistency mode switch, to learn how much stock is left. */
 interface SwitchSnapshots extends PnCounter {
   readonly since: ModeSwitchContext['since'];
-  readonly copies: number;
+  readonly replicaCount: number;
   readonly of: readonly ReplicaId[];
 }
 
@@ -36,8 +36,7 @@ interface Shared extends CounterState {
 
 const sharedOf = (content: Content): Shared => counterStateOf(content);
 
-const isWhole = ({ of, copies: replicaCount }: SwitchSnapshots): boolean =>
-  of.length === replicaCount;
+const isWhole = ({ of, replicaCount }: SwitchSnapshots): boolean => of.length === replicaCount;
 
 /** The stock that a replica may sell without coordination. */
 function partOf(state: Shared, replica: ReplicaId, replicaCount: number): number {
@@ -61,10 +60,10 @@ function commonIn(state: Shared): number {
   // The replicas' shares of the stock are computed from the snapshots in `versions`. If any is missing, the shares are
   // unknown, so sell nothing.
   if (versions && !isWhole(versions)) return 0;
-  const unheard = Array.from({ length: log.copies }, (_, replicaId) => replicaId).filter(
+  const unheard = Array.from({ length: log.replicaCount }, (_, replicaId) => replicaId).filter(
     (replicaId) => !log.of.includes(replicaId),
   );
-  return unheard.reduce((sum, replicaId) => sum - partOf(state, replicaId, log.copies), left);
+  return unheard.reduce((sum, replicaId) => sum - partOf(state, replicaId, log.replicaCount), left);
 }
 
 /** Merges two sets of replica snapshots. If they come from different mode switches, keeps only the newer set. */
@@ -79,13 +78,13 @@ function joined(
 
 function withSnapshot(
   state: Shared,
-  { to, replica, since, copies: replicaCount }: ModeSwitchContext,
+  { to, replica, since, replicaCount }: ModeSwitchContext,
 ): Shared {
   const { up, down } = state;
-  return { ...state, [to]: { since, copies: replicaCount, of: [replica], up, down } };
+  return { ...state, [to]: { since, replicaCount, of: [replica], up, down } };
 }
 
-const mayTake = (content: Content, { replica, copies: replicaCount }: ChangeContext): number => {
+const mayTake = (content: Content, { replica, replicaCount }: ChangeContext): number => {
   const state = sharedOf(content);
   return replicaCount === undefined ? commonIn(state) : partOf(state, replica, replicaCount);
 };
@@ -119,7 +118,7 @@ export const shares: Kind = {
  */
 function levelled(
   content: Content,
-  { replica, copies: replicaCount, heard }: ReachablePeers,
+  { replica, replicaCount, heard }: ReachablePeers,
 ): Content | null {
   const state = sharedOf(content);
   const own = partOf(state, replica, replicaCount);

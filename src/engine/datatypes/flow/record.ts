@@ -181,7 +181,7 @@ function flowKind(name: string, table: FlowTable): Kind {
     initial: () => contentOf(table, []),
     change: (seen, asked, { id = 0 }) => change(table, seen, asked, id),
     limited: () => sizeLimit(MOST),
-    told: (content, id, asked) => {
+    storedResult: (content, id, asked) => {
       if (asked.kind === 'act' && asked.name !== 'pay-to') return 'ok';
       const payment = paymentIn(content, id);
       const reply = (payment && stages[payment.stage]!.reply) ?? null;

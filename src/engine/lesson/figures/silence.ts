@@ -98,7 +98,10 @@ export function silenceOf(seen: ObservedRun): Silence | null {
     const heartbeats = run.flights
       .filter(({ from, to }) => from === sender && to === receiver)
       .filter((one) => one.kind === 'append-entries' && one.sentAt < timeoutAt)
-      .map(({ sentAt, fate, dueAt }) => ({ sentAt, heardAt: fate === 'delivered' ? dueAt : null }));
+      .map(({ sentAt, status, dueAt }) => ({
+        sentAt,
+        heardAt: status === 'delivered' ? dueAt : null,
+      }));
     const heardCount = 1 + heartbeats.findLastIndex(({ heardAt }) => heardAt !== null);
     return {
       fault: kind === 'crash' ? 'crash' : 'cut',

@@ -42,7 +42,7 @@ export function arrowsOf(
       from: rowOf(flight.from),
       to: rowOf(flight.to),
       sentAt: flight.sentAt,
-      endsAt: flight.fate === 'waiting' ? simulation.now + 1 : (flight.death?.at ?? flight.dueAt),
+      endsAt: flight.status === 'waiting' ? simulation.now + 1 : (flight.death?.at ?? flight.dueAt),
       lost:
         flight.death && (['down', 'overload'].includes(flight.death.why) ? 'there' : 'onTheWay'),
       kind: by === 'vote' ? kindOfVote(flight) : kindOfRequest(simulation, flight),
@@ -102,11 +102,11 @@ function diagramOf(
 function inputsOf({ simulation, flights }: Recording, host: string): string {
   const { scenario, replicas, now } = simulation;
   const received = [...flights.values()].filter(
-    ({ to, death, fate, dueAt }) =>
+    ({ to, death, status, dueAt }) =>
       to >= 0 &&
       scenario.hosts[replicas[to]!.host]!.id === host &&
       !death &&
-      fate !== 'waiting' &&
+      status !== 'waiting' &&
       dueAt <= now,
   );
   return received

@@ -35,7 +35,7 @@ export function createDynamoAssertions(fail: FailAssertion) {
 
     stamped(step: DynamoStep, read: DynamoVersion | null, stamp: Stamp): void {
       // These settings take the clock as it is, so that skew can lose a write.
-      if (!read || step.config.bareClock || step.config.stamp === 'client') return;
+      if (!read || step.config.rawTimestamps || step.config.timestampSource === 'client') return;
       if (compareStamps(stamp, read.stamp) > 0) return;
       broken(step, 'a-write-is-newer-than-its-read', { key: read.key, read: read.stamp, stamp });
     },

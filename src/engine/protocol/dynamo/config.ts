@@ -25,8 +25,8 @@ const DEFAULTS = {
   readTimeout: 5 * SECOND,
   heartbeat: SECOND / 10,
   suspectAfter: (3 * SECOND) / 10,
-  stamp: 'coordinator',
-  bareClock: false,
+  timestampSource: 'coordinator',
+  rawTimestamps: false,
   readFanout: 'quorum',
   writeFanout: 'all',
   salt: 0,
@@ -35,8 +35,8 @@ const DEFAULTS = {
   speculativeRetry: 0,
   hedgeAfter: 0,
   commitLog: 'batch',
-  age: false,
-  darkAfter: Infinity,
+  reportsStaleness: false,
+  maxAge: Infinity,
 } as const satisfies Omit<DynamoConfig, 'members' | 'regions' | 'n'>;
 
 function withInjectedBug({ kindOf, bug }: Pick<DynamoConfig, 'kindOf' | 'bug'>): KindOf {

@@ -223,7 +223,7 @@ function conclude(
   readIsAnswered(step, id, startedAt);
   cancelHedge(step, id);
   const age = atFirst + step.monotonicNow - startedAt;
-  if (age > step.config.darkAfter) {
+  if (age > step.config.maxAge) {
     return step.out.respond(id, { outcome: 'failed', why: 'too-old', answeredBy: readFrom });
   }
   // Injected bug: timestamp the update with the request's time, which may precede the version that it read.
@@ -233,7 +233,10 @@ function conclude(
     case 'read': {
       step.out.note({ kind: 'acknowledged', operation: id, key: op.key, by: readFrom });
       const reply = { outcome: 'ok', seen, answeredBy: readFrom } as const;
-      return step.out.respond(id, step.config.age && age < Infinity ? { ...reply, age } : reply);
+      return step.out.respond(
+        id,
+        step.config.reportsStaleness && age < Infinity ? { ...reply, age } : reply,
+      );
     }
     case 'update': {
       const made = merges(newest)

@@ -43,7 +43,7 @@ function changeContext(
   { state, config, now }: DynamoStep,
   { id, client, shown }: Request,
 ): ChangeContext {
-  const at = { id, replica: state.self, copies: config.members.length, client, now };
+  const at = { id, replica: state.self, replicaCount: config.members.length, client, now };
   return shown ? { ...at, shown } : at;
 }
 
@@ -88,7 +88,7 @@ export function mergingVersion(
 
 /**
  * Returns a write's timestamp, later than any that this replica has issued. To withstand clock skew it is also later
- * than the key's known versions, unless `bareClock` or `stamp: 'client'` is set.
+ * than the key's known versions, unless `rawTimestamps` or `stamp: 'client'` is set.
  */
 function nextStamp(
   { state, config, now }: DynamoStep,
@@ -96,9 +96,9 @@ function nextStamp(
   base: DynamoVersion | null,
 ): Stamp {
   const own = Math.max(now, state.lastStamp + 1);
-  if (config.stamp === 'client' || config.bareClock) {
+  if (config.timestampSource === 'client' || config.rawTimestamps) {
     state.lastStamp = own;
-    return [unboxed(own), config.stamp === 'client' ? request.client : state.self];
+    return [unboxed(own), config.timestampSource === 'client' ? request.client : state.self];
   }
   const held = stored(state, config, request.op.key).stamp[0];
   state.lastStamp = Math.max(own, held + 1, (base?.stamp[0] ?? 0) + 1);

@@ -98,7 +98,7 @@ export type DynamoNote =
   | {
       readonly kind: 'superseded';
       readonly key: Key;
-      readonly kept: VersionId;
+      readonly winner: VersionId;
       readonly dropped: VersionId;
     }
   | { readonly kind: 'anti-entropy-round'; readonly peer: ReplicaId }

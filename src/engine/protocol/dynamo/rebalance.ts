@@ -25,7 +25,7 @@ function rebalanced(
   const { tend } = config.kindOf(key);
   if (!tend || !merges(version)) return null;
   const heard = walkOf(ring, key).owners.filter((peer) => peer !== self && isAlive(state, peer));
-  const content = tend(value, { replica: self, copies: config.members.length, heard });
+  const content = tend(value, { replica: self, replicaCount: config.members.length, heard });
   if (!content) return null;
   state.lastStamp = Math.max(now, state.lastStamp + 1, stamp[0] + 1);
   // Rebalancing is not a client operation, so the new version keeps the previous version's id.

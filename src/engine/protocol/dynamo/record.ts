@@ -68,8 +68,8 @@ export const dynamo = {
     const config = resolveDynamoConfig(setup);
     if (!tracksStaleness(config)) return undefined;
     const age = ageHere({ state: state as DynamoState, monotonicNow });
-    if (age > config.darkAfter) return null;
-    return config.age && age < Infinity ? age : undefined;
+    if (age > config.maxAge) return null;
+    return config.reportsStaleness && age < Infinity ? age : undefined;
   },
   heartbeat: (setup) => resolveDynamoConfig(setup).heartbeat,
   settles: (setup) => convergenceBound(resolveDynamoConfig(setup)),

@@ -39,11 +39,11 @@ export function resolveDynamoConfig(setup: ProtocolSetup): DynamoConfig {
  * staleness bounds assume that no acknowledged write is lost.
  */
 function resolveCommitLog({
-  age,
-  darkAfter,
+  reportsStaleness,
+  maxAge,
   commitLog = 'batch',
 }: DynamoScenarioSettings): DynamoConfig['commitLog'] {
-  return age === true || darkAfter !== undefined ? 'batch' : commitLog;
+  return reportsStaleness === true || maxAge !== undefined ? 'batch' : commitLog;
 }
 
 /** The default of Cassandra's commitlog_sync_period. */

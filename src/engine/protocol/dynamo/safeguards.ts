@@ -11,13 +11,13 @@ const isOne = (level: string | number): boolean => [1, 'ONE', 'LOCAL_ONE'].inclu
 export const DYNAMO_SAFEGUARDS = [
   {
     id: 'raisedTimestamps',
-    isOn: ({ bareClock, stamp }, { write }) =>
-      isSerial(write) ? null : bareClock !== true && stamp !== 'client',
-    on: ({ bareClock, stamp }) => ({
-      ...(bareClock && { 'dynamo.bareClock': false }),
-      ...(stamp === 'client' && { 'dynamo.stamp': 'coordinator' }),
+    isOn: ({ rawTimestamps, timestampSource }, { write }) =>
+      isSerial(write) ? null : rawTimestamps !== true && timestampSource !== 'client',
+    on: ({ rawTimestamps, timestampSource }) => ({
+      ...(rawTimestamps && { 'dynamo.rawTimestamps': false }),
+      ...(timestampSource === 'client' && { 'dynamo.timestampSource': 'coordinator' }),
     }),
-    off: () => ({ 'dynamo.bareClock': true }),
+    off: () => ({ 'dynamo.rawTimestamps': true }),
     upstream: { whose, lacks: 'clock' },
   },
   {

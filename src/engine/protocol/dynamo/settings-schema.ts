@@ -30,12 +30,12 @@ export interface DynamoScenarioSettings {
   /** A replica that is silent for this long is suspected to be down. */
   suspectAfter?: Micros;
   heartbeat?: Micros;
-  stamp?: 'coordinator' | 'client';
+  timestampSource?: 'coordinator' | 'client';
   /**
    * If true, a coordinator timestamps a write from its clock alone. The new write can then lose to a version with a
    * later timestamp that the coordinator already stores.
    */
-  bareClock?: boolean;
+  rawTimestamps?: boolean;
   /** If true, an update of a CRDT reads only its coordinator's replica, as a counter's does in Cassandra. */
   localUpdates?: boolean;
   /**
@@ -64,9 +64,9 @@ export interface DynamoScenarioSettings {
    * If true, each reply says how stale its data can be at most. This requires every replica to store every key, and
    * makes replicas sync to disk before each acknowledgement.
    */
-  age?: boolean;
+  reportsStaleness?: boolean;
   /** A replica refuses reads and updates if its data may be older than this. Absent means no limit. */
-  darkAfter?: Micros;
+  maxAge?: Micros;
   /** Paxos: a proposer that loses waits a random time up to this. Absent: exponential backoff, in round trips. */
   contentionBackoff?: Micros;
   /** Paxos: no new ballot is tried this long after the request arrived. Absent: only `writeTimeout` ends it. */
@@ -94,9 +94,9 @@ export const dynamoSettingsSchema = v.strictObject({
   readTimeout: v.exactOptional(timer),
   suspectAfter: v.exactOptional(timer),
   heartbeat: v.exactOptional(timer),
-  stamp: v.exactOptional(v.picklist(['coordinator', 'client'])),
+  timestampSource: v.exactOptional(v.picklist(['coordinator', 'client'])),
   localUpdates: v.exactOptional(v.boolean()),
-  bareClock: v.exactOptional(v.boolean()),
+  rawTimestamps: v.exactOptional(v.boolean()),
   coordinator: v.exactOptional(v.picklist(['member', 'any-replica', 'outside'])),
   speculativeRetry: v.exactOptional(v.union([timerOrOff, percentile], 'patience')),
   hedgeAfter: v.exactOptional(timerOrOff),
@@ -104,8 +104,8 @@ export const dynamoSettingsSchema = v.strictObject({
   writeFanout: v.exactOptional(fanout),
   commitLog: v.exactOptional(v.picklist(['batch', 'periodic'])),
   commitLogInterval: v.exactOptional(timer),
-  age: v.exactOptional(v.boolean()),
-  darkAfter: v.exactOptional(timer),
+  reportsStaleness: v.exactOptional(v.boolean()),
+  maxAge: v.exactOptional(timer),
   contentionBackoff: v.exactOptional(timer),
   contentionTimeout: v.exactOptional(timer),
   partialAccept: v.exactOptional(v.picklist(['retry', 'unknown'])),
@@ -114,10 +114,12 @@ export const dynamoSettingsSchema = v.strictObject({
 
 true satisfies Same<v.InferOutput<typeof dynamoSettingsSchema>, DynamoScenarioSettings>;
 
-/** The staleness settings (`age`, `darkAfter`) work only if every host stores every key. Rejects them otherwise. */
+/** The staleness settings (`reportsStaleness`, `maxAge`) work only if every host stores every key. Rejects them otherwise. */
 function checkAges({ settings, hosts }: ProtocolSetup, path: string): ValidationFailure | null {
-  const { age, darkAfter, n, perRegion, coordinator } = settings as DynamoScenarioSettings;
-  const boundSetting = age === true ? 'age' : darkAfter !== undefined && 'darkAfter';
+  const { reportsStaleness, maxAge, n, perRegion, coordinator } =
+    settings as DynamoScenarioSettings;
+  const boundSetting =
+    reportsStaleness === true ? 'reportsStaleness' : maxAge !== undefined && 'maxAge';
   const partialSetting =
     (perRegion !== undefined && 'perRegion') ||
     (n !== undefined && n < hosts.length && 'n') ||

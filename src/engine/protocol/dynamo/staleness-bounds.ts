@@ -15,8 +15,8 @@ import type {
 /** A time before all writes. */
 export const NEVER: Micros = -Infinity;
 
-export const tracksStaleness = ({ age, darkAfter }: DynamoConfig): boolean =>
-  age || darkAfter < Infinity;
+export const tracksStaleness = ({ reportsStaleness, maxAge }: DynamoConfig): boolean =>
+  reportsStaleness || maxAge < Infinity;
 
 export function trackUndelivered(
   { state, config, monotonicNow }: DynamoStep,

@@ -83,7 +83,7 @@ export function apply(step: DynamoStep, version: DynamoVersion, blindly = false)
   const sameId = current.value.id === version.value.id;
   // Report a concurrent version that last-write-wins discards, but only the first time it is seen.
   if (!knew && !sameId && !dominates(winner.vector, dropped.vector)) {
-    out.note({ kind: 'superseded', key, kept: winner.value.id, dropped: dropped.value.id });
+    out.note({ kind: 'superseded', key, winner: winner.value.id, dropped: dropped.value.id });
   }
 }
 

@@ -59,9 +59,9 @@ export interface DynamoConfig {
    * How writes are timestamped. `coordinator`: later than any timestamp that the coordinator stores for the key.
    * `client`: from the coordinator's clock alone, with ties broken by client id.
    */
-  readonly stamp: 'coordinator' | 'client';
+  readonly timestampSource: 'coordinator' | 'client';
   /** If true, writes get the coordinator's clock time even when a stored timestamp is later, as in Cassandra. */
-  readonly bareClock: boolean;
+  readonly rawTimestamps: boolean;
   readonly localUpdates?: boolean;
   /** How Paxos handles contention; see `DynamoScenarioSettings`. */
   readonly contentionBackoff?: Micros;
@@ -85,9 +85,9 @@ export interface DynamoConfig {
   /** `batch`: sync to disk before acknowledging. `periodic`: sync later. */
   readonly commitLog: 'batch' | 'periodic';
   /** If true, replies state an upper bound on their staleness. */
-  readonly age: boolean;
+  readonly reportsStaleness: boolean;
   /** A replica refuses reads and updates if its data may be older than this. Infinity means no limit. */
-  readonly darkAfter: Micros;
+  readonly maxAge: Micros;
   readonly bug?: DynamoBug;
 }
 

@@ -83,7 +83,7 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
     modes: ['ap', 'tunable'],
     whose: 'cassandra',
     flatters: 'this',
-    sets: { own: { stamp: 'client' } },
+    sets: { own: { timestampSource: 'client' } },
   },
   {
     // Cassandra timestamps writes with the node's clock, ignoring stored timestamps (ClientState.getTimestamp).
@@ -91,7 +91,7 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
     modes: ['ap', 'tunable'],
     whose: 'cassandra',
     flatters: 'this',
-    sets: { own: { bareClock: true } },
+    sets: { own: { rawTimestamps: true } },
   },
   {
     // Cassandra runs anti-entropy only on `nodetool repair`, so disable it here. Dynamo (§4.7) runs it automatically.
@@ -154,9 +154,9 @@ function threeReplicas(
   setup: ProtocolSetup,
   where: 'in all' | 'in each region',
 ): DynamoScenarioSettings | null {
-  const { n, perRegion, age, darkAfter } = setup.settings as DynamoScenarioSettings;
-  // Bounded staleness (`age`, `darkAfter`) needs every host to store every key, so do not limit the replica count.
-  if (age === true || darkAfter !== undefined) return null;
+  const { n, perRegion, reportsStaleness, maxAge } = setup.settings as DynamoScenarioSettings;
+  // Bounded staleness (`reportsStaleness`, `maxAge`) needs every host to store every key, so do not limit the replica count.
+  if (reportsStaleness === true || maxAge !== undefined) return null;
   // If the scenario already sets a replica count (`n` or `perRegion`, never both), keep it.
   if (n !== undefined) return { n };
   if (perRegion !== undefined) return { perRegion };

@@ -14,7 +14,10 @@ import type { FreshnessMark, RaftMessage } from './messages.ts';
 import type { RaftScenarioSettings } from './settings-schema.ts';
 import type { LeaderState, RaftState, RaftTypes } from './state.ts';
 
-type ReadSettings = Pick<RaftScenarioSettings, 'maxAge' | 'age' | 'session' | 'whenStale'>;
+type ReadSettings = Pick<
+  RaftScenarioSettings,
+  'maxAge' | 'reportsStaleness' | 'session' | 'whenStale'
+>;
 
 /** The leader's record of a follower's clock, used to bound the staleness of that follower's reads. */
 interface FollowerClock {
@@ -39,8 +42,8 @@ const UNHEARD: FollowerClock = {
   mark: null,
 };
 
-export const statesAge = ({ age, maxAge }: ReadSettings): boolean =>
-  age === true || maxAge !== undefined;
+export const statesAge = ({ reportsStaleness, maxAge }: ReadSettings): boolean =>
+  reportsStaleness === true || maxAge !== undefined;
 
 /** Upper bound on the staleness of the replica's data; Infinity if none is known yet. */
 export const ageOf = (state: object, now: Micros): Micros =>

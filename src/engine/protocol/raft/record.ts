@@ -37,7 +37,7 @@ function withInjectedBug({ kindOf, settings }: ProtocolSetup): KindOf {
   if (bug === undefined) return kindOf;
   return (key) => {
     const kind = kindOf(key);
-    const override = kind.told && kind.mistakes?.[bug];
+    const override = kind.storedResult && kind.mistakes?.[bug];
     return override ? { ...kind, ...override } : kind;
   };
 }
@@ -49,7 +49,7 @@ function build(setup: ProtocolSetup): BuiltProtocol {
   const kindOf = withInjectedBug(setup);
   const kinds = Object.keys(initial).map(kindOf);
   const built = plain.build(setup);
-  if (!kinds.some(({ told: recordedOutcome }) => recordedOutcome)) return built;
+  if (!kinds.some(({ storedResult: recordedOutcome }) => recordedOutcome)) return built;
   const machine = createIdempotentMachine(registersFor({ ...setup, kindOf }, 0), kindOf);
   const { capacity, limits } = setup.settings as RaftScenarioSettings;
   const remembering = createRaft(machine, raftExtension);

@@ -57,9 +57,10 @@ function serve(
 
 function hold(state: RaftState, context: RaftContext, request: Request): void {
   const { config, now, out } = context;
-  state.held.set(request.id, { request, until: now + config.gather });
-  if (state.held.size === 1) out.setTimer('gather', config.gather, config.gather);
-  const open = state.asking.round > 0 && now - state.asking.at < config.gather;
+  state.held.set(request.id, { request, until: now + config.leaderSearchTimeout });
+  if (state.held.size === 1)
+    out.setTimer('gather', config.leaderSearchTimeout, config.leaderSearchTimeout);
+  const open = state.asking.round > 0 && now - state.asking.at < config.leaderSearchTimeout;
   if (!open) probePeers(state, context, request.id);
 }
 
@@ -122,7 +123,7 @@ export function onGatherTimeout(state: RaftState, { config, now, out }: RaftCont
       gathered: probeResult(state),
     });
   }
-  const wait = Math.min(next - now, config.gather);
+  const wait = Math.min(next - now, config.leaderSearchTimeout);
   if (state.held.size > 0) out.setTimer('gather', wait, wait);
 }
 

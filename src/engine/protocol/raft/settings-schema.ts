@@ -20,7 +20,7 @@ export interface RaftScenarioSettings {
   preVote?: boolean;
   checkQuorum?: boolean;
   /** How long a replica that knows of no leader probes its peers before telling the client `no-leader`. */
-  gather?: Micros; // Default: 100 ms.
+  leaderSearchTimeout?: Micros; // Default: 100 ms.
   /** With `checkQuorum`, a replica that hears from its leader ignores vote requests and keeps its term. */
   stickyLeader?: boolean;
   /** If true, a leader stops sending, even heartbeats, while an fsync lasts longer than the heartbeat interval. */
@@ -44,8 +44,8 @@ export interface RaftScenarioSettings {
    */
   reads?: 'read-index' | 'lease' | 'follower' | 'local';
   /** With local reads: if true, replies include an upper bound on their staleness. */
-  age?: boolean;
-  /** With local reads: a replica serves a read only if its data is at most this stale. Implies `age: true`. */
+  reportsStaleness?: boolean;
+  /** With local reads: a replica serves a read only if its data is at most this stale. Implies `reportsStaleness: true`. */
   maxAge?: Micros;
   /** With local reads: if true, guarantees read-your-writes and monotonic reads. */
   session?: boolean;
@@ -88,7 +88,7 @@ export const raftSettingsSchema = v.strictObject({
   heartbeat: v.exactOptional(timer),
   preVote: v.exactOptional(v.boolean()),
   checkQuorum: v.exactOptional(v.boolean()),
-  gather: v.exactOptional(timer),
+  leaderSearchTimeout: v.exactOptional(timer),
   stickyLeader: v.exactOptional(v.boolean()),
   diskStallsLeader: v.exactOptional(v.boolean()),
   requestTimeout: v.exactOptional(timerOrOff),
@@ -107,7 +107,7 @@ export const raftSettingsSchema = v.strictObject({
   snapshotAfter: v.exactOptional(integer(1, LIMITS.operations)),
   maxEntries: v.exactOptional(integer(1, 1000)),
   reads: v.exactOptional(v.picklist(['read-index', 'lease', 'follower', 'local'])),
-  age: v.exactOptional(v.boolean()),
+  reportsStaleness: v.exactOptional(v.boolean()),
   maxAge: v.exactOptional(timer),
   session: v.exactOptional(v.boolean()),
   whenStale: v.exactOptional(v.picklist(['forward', 'refuse'])),
@@ -125,7 +125,9 @@ true satisfies Same<v.InferOutput<typeof raftSettingsSchema>, RaftScenarioSettin
 
 function checkLocalReads(settings: RaftScenarioSettings, path: string): ValidationFailure | null {
   if (settings.reads === 'local') return null;
-  const field = (['age', 'maxAge', 'session', 'whenStale'] as const).find((name) => settings[name]);
+  const field = (['reportsStaleness', 'maxAge', 'session', 'whenStale'] as const).find(
+    (name) => settings[name],
+  );
   return field ? fieldConflict(`${path}.${field}`, 'not-local', `${path}.reads`) : null;
 }
 

@@ -20,7 +20,7 @@ export interface RaftSettings {
   /** If true, a leader steps down when it hears from no majority for an election timeout (dissertation 6.2). */
   checkQuorum?: boolean;
   /** How long a replica without a leader probes its peers before it replies `no-leader`. */
-  gather?: Micros;
+  leaderSearchTimeout?: Micros;
   /**
    * With `checkQuorum` also on, a replica ignores vote requests while it hears from its leader (dissertation 4.2.3).
    */
@@ -65,12 +65,12 @@ export interface RaftConfig {
   readonly heartbeat: Micros;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
-  readonly gather: Micros;
+  readonly leaderSearchTimeout: Micros;
   readonly stickyLeader: boolean;
   readonly diskStallsLeader: boolean;
   /**
    * How long a request waits for a leader. If 0, it waits only while the replica probes its peers, which takes at most
-   * `gather`.
+   * `leaderSearchTimeout`.
    */
   readonly requestTimeout: Micros;
   readonly snapshotAfter: number;
@@ -109,7 +109,7 @@ export function raftConfig(members: readonly ReplicaId[], settings: RaftSettings
     heartbeat,
     preVote: settings.preVote ?? true,
     checkQuorum: settings.checkQuorum ?? true,
-    gather: settings.gather ?? 100_000,
+    leaderSearchTimeout: settings.leaderSearchTimeout ?? 100_000,
     stickyLeader: settings.stickyLeader ?? false,
     diskStallsLeader: settings.diskStallsLeader ?? false,
     requestTimeout: settings.requestTimeout ?? 0,

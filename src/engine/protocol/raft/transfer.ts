@@ -89,7 +89,8 @@ export function holdForSuccessor(
   request: Request,
 ): void {
   held.set(request.id, { request, until: now + 2 * config.electionTimeoutMax });
-  if (held.size === 1) out.setTimer('gather', config.gather, config.gather);
+  if (held.size === 1)
+    out.setTimer('gather', config.leaderSearchTimeout, config.leaderSearchTimeout);
 }
 
 /**

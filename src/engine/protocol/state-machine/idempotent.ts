@@ -22,7 +22,7 @@ export function recordedReply(
   { id, key, change }: { readonly id: number; readonly key: Key; readonly change: Change },
 ): Reply | null {
   const { data = null, is } = reply;
-  const result = kindOf(key).told?.({ data, ...(is !== undefined && { is }) }, id, change);
+  const result = kindOf(key).storedResult?.({ data, ...(is !== undefined && { is }) }, id, change);
   if (result === null || result === undefined) return null;
   if (result === 'ok') return reply;
   const isFailure = result === 'partition-limit' || result === 'timed-out';
@@ -38,11 +38,12 @@ export function createIdempotentMachine<S extends object>(
   return {
     initial: () => holding(registers.initial()),
     deduplicates: (request) =>
-      kindOf(request.op.key).told !== undefined || registers.deduplicates?.(request) === true,
+      kindOf(request.op.key).storedResult !== undefined ||
+      registers.deduplicates?.(request) === true,
     apply(state, request: Request, index, term) {
       const reply = registers.apply(innerOf(state), request, index, term);
       const { id, op } = request;
-      if (op.f !== 'update' || reply.outcome !== 'ok' || !kindOf(op.key).told) return reply;
+      if (op.f !== 'update' || reply.outcome !== 'ok' || !kindOf(op.key).storedResult) return reply;
       const { key, change } = op;
       const { calls, batches } = kindOf(key);
       if ((calls || batches) && !state.changedKeys.includes(key))

@@ -118,10 +118,14 @@ function checkPaths(scenario: Scenario, names: ScenarioIds): ValidationFailure |
 
 function checkInvariants({ invariants = [], strategies = {} }: Scenario): ValidationFailure | null {
   const guarantors = new Set<string>([...SERVICE_MODES, ...Object.keys(strategies)]);
-  for (const [index, { promisedIn }] of invariants.entries()) {
-    const unknownAt = promisedIn.findIndex((guarantor) => !guarantors.has(guarantor));
+  for (const [index, { guaranteedIn }] of invariants.entries()) {
+    const unknownAt = guaranteedIn.findIndex((guarantor) => !guarantors.has(guarantor));
     if (unknownAt < 0) continue;
-    return unknown('mode', promisedIn[unknownAt]!, `invariants.${index}.promisedIn.${unknownAt}`);
+    return unknown(
+      'mode',
+      guaranteedIn[unknownAt]!,
+      `invariants.${index}.guaranteedIn.${unknownAt}`,
+    );
   }
   return null;
 }

@@ -25,50 +25,52 @@ export function checkInterventions(
 }
 
 function checkIntervention(
-  act: Intervention,
+  intervention: Intervention,
   path: string,
   scenario: Scenario,
   names: ScenarioIds,
 ): ValidationFailure | null {
-  switch (act.kind) {
+  switch (intervention.kind) {
     case 'cut':
-      if (act.where && act.where.length !== act.fibres.length) {
+      if (intervention.where && intervention.where.length !== intervention.fibres.length) {
         return fieldConflict(`${path}.where`, 'lengths', `${path}.fibres`);
       }
-      return checkIds(act.fibres, names.fibres, 'fibre', `${path}.fibres`);
+      return checkIds(intervention.fibres, names.fibres, 'fibre', `${path}.fibres`);
     case 'heal':
     case 'storm':
-      return checkIds(act.fibres, names.fibres, 'fibre', `${path}.fibres`);
+      return checkIds(intervention.fibres, names.fibres, 'fibre', `${path}.fibres`);
     case 'crash':
     case 'restart':
     case 'pause':
     case 'resume':
     case 'skew':
-      return names.hosts.has(act.host) ? null : unknown('host', act.host, `${path}.host`);
+      return names.hosts.has(intervention.host)
+        ? null
+        : unknown('host', intervention.host, `${path}.host`);
     case 'block':
     case 'unblock':
     case 'hold':
     case 'release':
-      return checkPairs(act.pairs, names, `${path}.pairs`);
+      return checkPairs(intervention.pairs, names, `${path}.pairs`);
     case 'set':
-      return checkSet(act, names, path);
+      return checkSet(intervention, names, path);
     case 'members':
     case 'takeover':
     case 'transfer': {
-      const all = scenario.services[act.service]?.hosts;
-      if (!all) return unknown('service', act.service, `${path}.service`);
-      if (act.kind !== 'members' && !all.includes(act.host))
-        return unknown('service-host', act.host, `${path}.host`);
-      return checkIds(act.hosts ?? [], new Set(all), 'service-host', `${path}.hosts`);
+      const all = scenario.services[intervention.service]?.hosts;
+      if (!all) return unknown('service', intervention.service, `${path}.service`);
+      if (intervention.kind !== 'members' && !all.includes(intervention.host))
+        return unknown('service-host', intervention.host, `${path}.host`);
+      return checkIds(intervention.hosts ?? [], new Set(all), 'service-host', `${path}.hosts`);
     }
     case 'switch':
-      return checkSwitch(scenario, act, path);
+      return checkSwitch(scenario, intervention, path);
     case 'message':
-      return checkMessage(act.message, `${path}.message`, names);
+      return checkMessage(intervention.message, `${path}.message`, names);
     case 'move':
     case 'invoke':
     case 'answer':
-      return checkClientAct(act, path, scenario, names);
+      return checkClientAct(intervention, path, scenario, names);
   }
 }
 
@@ -122,29 +124,29 @@ function checkSet(
 }
 
 function checkClientAct(
-  act: Extract<Intervention, { kind: 'invoke' | 'move' | 'answer' }>,
+  intervention: Extract<Intervention, { kind: 'invoke' | 'move' | 'answer' }>,
   path: string,
   scenario: Scenario,
   names: ScenarioIds,
 ): ValidationFailure | null {
-  const client = names.clients.get(act.client);
-  if (client === undefined) return unknown('client', act.client, `${path}.client`);
+  const client = names.clients.get(intervention.client);
+  if (client === undefined) return unknown('client', intervention.client, `${path}.client`);
   const service = scenario.services[client.service];
-  if (act.kind === 'move') {
-    return service?.hosts.includes(act.host)
+  if (intervention.kind === 'move') {
+    return service?.hosts.includes(intervention.host)
       ? null
-      : unknown('service-host', act.host, `${path}.host`);
+      : unknown('service-host', intervention.host, `${path}.host`);
   }
-  if (act.kind === 'answer') {
-    return act.tells === undefined || (service && holdsOnlyNumbers(service))
+  if (intervention.kind === 'answer') {
+    return intervention.replyValue === undefined || (service && holdsOnlyNumbers(service))
       ? null
-      : fieldConflict(`${path}.tells`, 'either', `services.${client.service}.keys`);
+      : fieldConflict(`${path}.replyValue`, 'either', `services.${client.service}.keys`);
   }
-  const asked = act.act;
+  const asked = intervention.request;
   if (!service || !Object.hasOwn(service.initial, asked.key))
-    return unknown('key', asked.key, `${path}.act.key`);
+    return unknown('key', asked.key, `${path}.request.key`);
   if (asked.kind === 'check') return null;
-  return checkChange(service, asked.key, asked.change, `${path}.act.change`);
+  return checkChange(service, asked.key, asked.change, `${path}.request.change`);
 }
 
 /** If `value` is invalid, returns an error code naming what was expected; otherwise null. */

@@ -14,12 +14,14 @@ type KindAt = (service: string, key: string) => Kind | undefined;
 function checkCallees(id: string, { initial, keys = {} }: ServiceSettings, kindAt: KindAt) {
   const payers = Object.keys(initial).filter((key) => kindAt(id, key)!.flow);
   // Find a payer whose account cannot take part in payments. The account's data type must record the outcome of each
-  // operation (`told`) and support every action that a payment calls.
+  // operation (`storedResult`) and support every action that a payment calls.
   const invalid = payers.find((payer) => {
     const { name, flow } = kindAt(id, payer)!;
     const home = kindAt(bankOf(payer), payer);
     const acts = Object.values(flow!.calls).map(({ act }) => act);
-    return name !== 'flow' && !(home?.told && acts.every((act) => home.serves?.includes(act)));
+    return (
+      name !== 'flow' && !(home?.storedResult && acts.every((act) => home.serves?.includes(act)))
+    );
   });
   if (invalid !== undefined) return unknown('key', invalid, `services.${id}.initial.${invalid}`);
   for (const [group, { flow }] of Object.entries(keys)) {
@@ -43,7 +45,7 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Validat
   const kindAt: KindAt = (id, key) =>
     kinds.has(id) && Object.hasOwn(services[id]!.initial, key) ? kinds.get(id)!(key) : undefined;
   for (const [id, service] of Object.entries(services)) {
-    const remembers = Object.keys(service.initial).filter((key) => kindAt(id, key)?.told);
+    const remembers = Object.keys(service.initial).filter((key) => kindAt(id, key)?.storedResult);
     if (remembers.length === 0) continue;
     const path = `services.${id}`;
     // Applying each change exactly once requires a replicated log, so the service's mode must use one and must not be

@@ -9,9 +9,9 @@ const given = (): boolean => true;
 export const CUSTOM_PROPERTIES = [
   safety('linearizable', {
     given,
-    kept: ({ simulation }) => simulation.measures().verdict === 'ok',
+    holds: ({ simulation }) => simulation.measures().verdict === 'ok',
   }),
-  liveness('answers-again', { given, kept: answeredAfterRecovery }),
+  liveness('answers-again', { given, holds: answeredAfterRecovery }),
 ];
 
 /** Clients do not retry, so that a protocol needs no sessions to pass. */

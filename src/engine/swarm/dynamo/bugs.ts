@@ -9,7 +9,7 @@ import type { Profile } from '../profile.ts';
 const dynamo = (name: DynamoBug, property: string, overrides: BugProfileOverrides = {}): Bug => ({
   name,
   protocol: 'dynamo',
-  promise: property,
+  property,
   profile: {
     ...DEFAULT_PROFILE,
     switches: 0,
@@ -85,7 +85,7 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
   }),
   dynamo('stamp-of-send-time', 'changes-replace-what-they-saw', {
     ...QUORUMS,
-    dynamo: { stamp: 'coordinator' },
+    dynamo: { timestampSource: 'coordinator' },
     weather: { skew: 10 },
     clocks: true,
   }),
@@ -129,7 +129,7 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
     gap: SECOND / 8,
   }),
   dynamo('debts-not-counted', 'no-older-than-told', {
-    dynamo: { age: true, n: 4 },
+    dynamo: { reportsStaleness: true, n: 4 },
     places: 4,
     service: { read: 'ONE', write: 'ONE' },
     weather: { cut: 30, loss: 20 },

@@ -206,14 +206,14 @@ function isLinearizable({ simulation }: SwarmObservation): boolean {
 const { safety, liveness } = propertiesFor('dynamo');
 
 export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
-  safety('serial-is-linearizable', { given: hasOnePaxos, kept: isLinearizable }),
+  safety('serial-is-linearizable', { given: hasOnePaxos, holds: isLinearizable }),
   safety('quorum-reads-are-fresh', {
     given: (conditions) =>
       quorumsMeet(conditions) &&
       noSkew(conditions) &&
       noRetries(conditions) &&
       dynamoSettings(conditions).commitLog !== 'periodic',
-    kept: ({ simulation }) => simulation.measures().staleReads === 0,
+    holds: ({ simulation }) => simulation.measures().staleReads === 0,
   }),
   safety('reads-never-go-back', {
     // This property holds if any two read quorums intersect and a read repairs its whole quorum before replying.
@@ -221,17 +221,17 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
       quorumsIntersect(conditions, 'reads', 'reads') &&
       conditions.service.readRepair === 'blocking' &&
       dynamoSettings(conditions).commitLog !== 'periodic',
-    kept: neverWentBack,
+    holds: neverWentBack,
   }),
   safety('changes-replace-what-they-saw', {
     // Clock skew is allowed, because the coordinator timestamps each write later than the version that it read.
     given: (conditions) =>
       quorumsMeet(conditions) &&
       noRetries(conditions) &&
-      dynamoSettings(conditions).stamp !== 'client' &&
-      dynamoSettings(conditions).bareClock !== true &&
+      dynamoSettings(conditions).timestampSource !== 'client' &&
+      dynamoSettings(conditions).rawTimestamps !== true &&
       dynamoSettings(conditions).commitLog !== 'periodic',
-    kept: replacedWhatTheySaw,
+    holds: replacedWhatTheySaw,
   }),
   safety('own-writes-stay', {
     // This property needs each client to be served by its local replica. So it is checked only in AP mode, with the key
@@ -241,46 +241,46 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
       quorumsOf(conditions).owners.length === conditions.service.hosts.length &&
       !conditions.faults.has('crash') &&
       noSkew(conditions),
-    kept: ownWritesStayed,
+    holds: ownWritesStayed,
   }),
-  safety('refused-had-no-effect', { given: noResends, kept: refusedHadNoEffect }),
+  safety('refused-had-no-effect', { given: noResends, holds: refusedHadNoEffect }),
   safety('changes-happen-once', {
     // Writes are applied at most once only if retries are deduplicated: by Paxos, or by a fixed coordinator in a run
     // without crashes.
     given: (conditions) =>
       hasOnePaxos(conditions) ||
       (!conditions.faults.has('crash') && dynamoSettings(conditions).coordinator !== 'member'),
-    kept: tookEffectOnce,
+    holds: tookEffectOnce,
   }),
   safety('no-older-than-told', {
     // Exclude clock drift, because a slow clock underestimates staleness. Clock offsets are harmless.
     given: (conditions) =>
-      dynamoSettings(conditions).age === true &&
+      dynamoSettings(conditions).reportsStaleness === true &&
       conditions.scenario.hosts.every(({ clockDrift = 0 }) => clockDrift === 0),
-    kept: withinReportedStaleness,
+    holds: withinReportedStaleness,
   }),
   safety('same-knowledge-same-answer', {
     merging: true,
     given: () => true,
-    kept: ({ simulation }) => !simulation.measures().unlike,
+    holds: ({ simulation }) => !simulation.measures().unlike,
   }),
   liveness('nothing-lost', {
     given: (conditions) => mergesAny(conditions.service.settings) && repairs(conditions),
-    kept: ({ simulation }) => missingIn(simulation) === 0,
+    holds: ({ simulation }) => missingIn(simulation) === 0,
   }),
   liveness('copies-agree', {
     given: repairs,
     afterSwitch: true,
-    kept: ({ simulation }) => simulation.measures().convergedAt !== null,
+    holds: ({ simulation }) => simulation.measures().convergedAt !== null,
   }),
   liveness('hints-drain', {
     given: (conditions) => dynamoSettings(conditions).hintedHandoff !== false,
     afterSwitch: true,
-    kept: ({ simulation }) => simulation.measures().hints.length === 0,
+    holds: ({ simulation }) => simulation.measures().hints.length === 0,
   }),
   liveness('answers-again', {
     given: canBeMet,
     afterSwitch: true,
-    kept: answeredAfterRecovery,
+    holds: answeredAfterRecovery,
   }),
 ];

@@ -44,7 +44,7 @@ export function observeNakamoto(
  */
 const UNSETTLED = 8;
 
-const shareAPrefix: SwarmProperty['kept'] = ({ simulation }) => {
+const shareAPrefix: SwarmProperty['holds'] = ({ simulation }) => {
   const chains = [...simulation.blocks('main').values()].map(({ chain }) => chain);
   const height = Math.max(0, ...chains.map(({ length }) => length - 1 - UNSETTLED));
   return new Set(chains.map((chain) => chain[height]?.id)).size === 1;
@@ -53,8 +53,8 @@ const shareAPrefix: SwarmProperty['kept'] = ({ simulation }) => {
 const property = (
   name: string,
   kind: SwarmProperty['kind'],
-  holds: SwarmProperty['kept'] = ({ broken }) => !broken.has(name),
-): SwarmProperty => ({ name, protocol: 'nakamoto', kind, given: () => true, kept: holds });
+  holds: SwarmProperty['holds'] = ({ broken }) => !broken.has(name),
+): SwarmProperty => ({ name, protocol: 'nakamoto', kind, given: () => true, holds });
 
 export const NAKAMOTO_PROPERTIES: readonly SwarmProperty[] = [
   property('spent-once-in-a-chain', 'safety'),

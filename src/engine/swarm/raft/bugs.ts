@@ -8,7 +8,7 @@ import { DEFAULT_PROFILE } from '../profile.ts';
 const raft = (name: RaftBug, property: string, overrides: BugProfileOverrides = {}): Bug => ({
   name,
   protocol: 'raft',
-  promise: property,
+  property,
   profile: {
     ...DEFAULT_PROFILE,
     switches: 0,

@@ -7,8 +7,8 @@ import type { SeededRandom } from '../dice.ts';
 const BALANCE = 10_000;
 const BANKS = ['bank-red', 'bank-blue'] as const;
 const FLOWS = ['payments', 'saga', 'two-phase'] as const;
-/** The schedule for polling a payment's status. The poll limit (`most`) is high enough for the whole run. */
-const CHECKS = { first: 8 * SECOND, pause: 5 * SECOND, growth: 1, most: 100 };
+/** The schedule for polling a payment's status. The poll limit (`maxChecks`) is high enough for the whole run. */
+const CHECKS = { first: 8 * SECOND, pause: 5 * SECOND, growth: 1, maxChecks: 100 };
 /** Time allowed for payments to finish: the longest retry backoff, plus the work that follows. */
 const TO_THE_END = 80 * SECOND;
 

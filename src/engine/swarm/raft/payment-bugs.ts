@@ -26,7 +26,7 @@ const payments = (
   name,
   kind,
   protocol: 'raft',
-  promise: property,
+  property,
   profile: { ...PAYMENT_PROFILE, ...overrides, raft: { ...overrides.raft, bug: name } },
 });
 

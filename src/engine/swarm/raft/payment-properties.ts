@@ -11,7 +11,7 @@ export const isPaying = ({ services }: Pick<Scenario, 'services'>): boolean =>
 
 /** Whether the client finally sees the payment as paid; null if the outcome is still unknown. */
 function reportedPaid({ flows }: Simulation, { id, outcome }: OperationRecord): boolean | null {
-  const reported = outcome === 'unknown' ? (flows?.inquiry(id)?.told ?? null) : outcome;
+  const reported = outcome === 'unknown' ? (flows?.inquiry(id)?.outcome ?? null) : outcome;
   return reported === null ? null : reported === 'ok';
 }
 
@@ -46,7 +46,7 @@ const atTheEnd = (name: string, holds: (simulation: Simulation) => boolean): Swa
   kind: 'liveness',
   paying: true,
   given: () => true,
-  kept: ({ simulation }, { scenario }) => simulation.now < scenario.duration || holds(simulation),
+  holds: ({ simulation }, { scenario }) => simulation.now < scenario.duration || holds(simulation),
 });
 
 export const PAYMENT_PROPERTIES: readonly SwarmProperty[] = [

@@ -16,7 +16,7 @@ const invariant = (name: string, called: RaftInvariantName): SwarmProperty => ({
   kind: 'safety',
   given: always,
   afterSwitch: true,
-  kept: ({ invariants }) => !invariants.broken.some((broken) => broken.invariant === called),
+  holds: ({ invariants }) => !invariants.broken.some((broken) => broken.invariant === called),
 });
 
 /** Reference model: the balances after applying each command once, skipping retries and abandoned requests. */
@@ -119,16 +119,16 @@ export const RAFT_PROPERTIES: readonly SwarmProperty[] = [
     given: leasesHold,
     afterSwitch: true,
     // Checks linearizability only for the operations since the last protocol switch.
-    kept: ({ simulation }) => simulation.measures().underRule === 'ok',
+    holds: ({ simulation }) => simulation.measures().underRule === 'ok',
   }),
-  safety('exactly-once', { given: always, kept: appliedOnce }),
+  safety('exactly-once', { given: always, holds: appliedOnce }),
   liveness('elects-and-commits', {
     given: disksKeepUp,
     afterSwitch: true,
-    kept: answeredAfterRecovery,
+    holds: answeredAfterRecovery,
   }),
   liveness('members-change', {
     given: (conditions) => conditions.faults.has('members') && disksKeepUp(conditions),
-    kept: membershipChangeCompleted,
+    holds: membershipChangeCompleted,
   }),
 ];

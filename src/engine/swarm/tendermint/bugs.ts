@@ -6,7 +6,7 @@ import { DEFAULT_PROFILE } from '../profile.ts';
 const tendermint = (name: TendermintBug, overrides: BugProfileOverrides): Bug => ({
   name,
   protocol: 'tendermint',
-  promise: 'one-block-a-height',
+  property: 'one-block-a-height',
   profile: {
     ...DEFAULT_PROFILE,
     modes: ['bft'],

@@ -61,8 +61,8 @@ const fewAreByzantine = ({ service: { hosts, settings } }: SwarmConditions): boo
 const property = (
   name: string,
   kind: SwarmProperty['kind'],
-  holds: SwarmProperty['kept'] = ({ broken }) => !broken.has(name),
-): SwarmProperty => ({ name, protocol: 'tendermint', kind, given: fewAreByzantine, kept: holds });
+  holds: SwarmProperty['holds'] = ({ broken }) => !broken.has(name),
+): SwarmProperty => ({ name, protocol: 'tendermint', kind, given: fewAreByzantine, holds });
 
 export const TENDERMINT_PROPERTIES: readonly SwarmProperty[] = [
   property('one-block-a-height', 'safety'),

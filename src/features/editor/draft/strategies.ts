@@ -46,7 +46,7 @@ export function mapStrategySettings(
   const rules = new Set<string>([...MODES, ...left.map(([name]) => name)]);
   const invariants = draft.invariants?.map((each) => ({
     ...each,
-    promisedIn: each.promisedIn.filter(
+    guaranteedIn: each.guaranteedIn.filter(
       (invariant) => rules.has(invariant) || !Object.hasOwn(strategies, invariant),
     ),
   }));

@@ -26,11 +26,11 @@ export function withPayees(draft: Scenario, now: (payee: string) => string): Sce
     return { ...client, workload: { ...workload, payees: workload.payees.map(now) } };
   });
   const timeline = draft.timeline.map((step): Intervention => {
-    if (step.kind !== 'invoke' || step.act.kind !== 'change') return step;
-    const { change } = step.act;
+    if (step.kind !== 'invoke' || step.request.kind !== 'change') return step;
+    const { change } = step.request;
     if (change.kind !== 'act' || change.name !== 'pay-to') return step;
     const fields = { ...change.fields, to: now(String(change.fields['to'])) };
-    return { ...step, act: { ...step.act, change: { ...change, fields } } };
+    return { ...step, request: { ...step.request, change: { ...change, fields } } };
   });
   return { ...draft, clients, timeline };
 }

@@ -29,10 +29,14 @@ export function repairServiceReferences(draft: Scenario, id: string): Scenario {
     users.add(client.id);
     return fittedClient(client, service);
   });
-  const timeline = draft.timeline.flatMap((act): Intervention[] => {
-    if (act.kind === 'members' && act.service === id) return fittedMembers(act, service);
-    if ('host' in act && 'service' in act && act.service === id) return fittedLeader(act, service);
-    return 'client' in act && users.has(act.client) ? fittedAct(act, service) : [act];
+  const timeline = draft.timeline.flatMap((intervention): Intervention[] => {
+    if (intervention.kind === 'members' && intervention.service === id)
+      return fittedMembers(intervention, service);
+    if ('host' in intervention && 'service' in intervention && intervention.service === id)
+      return fittedLeader(intervention, service);
+    return 'client' in intervention && users.has(intervention.client)
+      ? fittedAct(intervention, service)
+      : [intervention];
   });
   const { shown, ...rest } = draft;
   const keepsFocus = shown && (shown.service !== id || Object.hasOwn(service.initial, shown.key));
@@ -101,11 +105,11 @@ export const blankAction = (
 /** Points a request at another key. A write that the key does not support becomes a read. */
 export function retargetRequest(
   service: ServiceSettings,
-  act: ClientRequest,
+  request: ClientRequest,
   key: string,
 ): ClientRequest {
-  const isTaken = act.kind === 'check' || !checkChange(service, key, act.change, '');
-  return isTaken ? { ...act, key } : { kind: 'check', key };
+  const isTaken = request.kind === 'check' || !checkChange(service, key, request.change, '');
+  return isTaken ? { ...request, key } : { kind: 'check', key };
 }
 
 function fittedAct(
@@ -115,11 +119,11 @@ function fittedAct(
   if (intervention.kind === 'move')
     return service.hosts.includes(intervention.host) ? [intervention] : [];
   if (intervention.kind === 'answer') return [intervention];
-  const { key: asked } = intervention.act;
+  const { key: asked } = intervention.request;
   const key = Object.hasOwn(service.initial, asked) ? asked : Object.keys(service.initial)[0];
   return key === undefined
     ? []
-    : [{ ...intervention, act: retargetRequest(service, intervention.act, key) }];
+    : [{ ...intervention, request: retargetRequest(service, intervention.request, key) }];
 }
 
 function fittedMembers(
@@ -190,10 +194,13 @@ function withKeyName(draft: Scenario, id: string, from: string, to: string): Sce
     };
   });
   const users = new Set(clients.flatMap((client) => (client.service === id ? [client.id] : [])));
-  const timeline = draft.timeline.map((act): Intervention =>
-    act.kind === 'invoke' && users.has(act.client)
-      ? { ...act, act: { ...act.act, key: now(act.act.key) } }
-      : act,
+  const timeline = draft.timeline.map((intervention): Intervention =>
+    intervention.kind === 'invoke' && users.has(intervention.client)
+      ? {
+          ...intervention,
+          request: { ...intervention.request, key: now(intervention.request.key) },
+        }
+      : intervention,
   );
   const service = withKinds(settings, initial, { from, to });
   const { shown } = draft;
@@ -262,8 +269,10 @@ export function withServiceName(before: Scenario, from: string, to: string): Sce
     clients: draft.clients.map((client) =>
       client.service === from ? { ...client, service: to } : client,
     ),
-    timeline: draft.timeline.map((act) =>
-      'service' in act && act.service === from ? { ...act, service: to } : act,
+    timeline: draft.timeline.map((intervention) =>
+      'service' in intervention && intervention.service === from
+        ? { ...intervention, service: to }
+        : intervention,
     ),
     ...(crowd?.service === from && { crowd: { ...crowd, service: to } }),
     ...(shown?.service === from && { shown: { ...shown, service: to } }),
@@ -294,7 +303,9 @@ export function withoutService(draft: Scenario, gone: string): Scenario {
   const { crowd } = draft;
   const { service: _service, ...anybody } = crowd ?? {};
   const left = crowd?.service === gone && { crowd: anybody as typeof crowd };
-  const timeline = draft.timeline.filter((act) => !('service' in act) || act.service !== gone);
+  const timeline = draft.timeline.filter(
+    (intervention) => !('service' in intervention) || intervention.service !== gone,
+  );
   const keepsFocus = shown && shown.service !== gone && { shown };
   return repairServiceReferences(
     { ...rest, services, clients, timeline, ...left, ...keepsFocus },

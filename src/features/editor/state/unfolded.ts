@@ -15,7 +15,7 @@ const SECTIONS: Readonly<Record<string, string>> = {
   detectionDelay: 'whole',
   transport: 'whole',
   paths: 'fibres',
-  remoteExtra: 'fibres',
+  crossRegionDelay: 'fibres',
   crowd: 'clients',
 };
 

@@ -13,7 +13,7 @@ export function logFocusFilter(scenario: Scenario): LogFilter {
   const own = slotsOf(scenario, focus.service);
   const service = Object.keys(scenario.services).indexOf(focus.service);
   return (line) => {
-    const { happening: note, slot, all, operations } = line;
+    const { event: note, slot, all, operations } = line;
     if (note.kind === 'switched' && note.service !== service) return [];
     if (operations.length > 0 && !operations.some(concerns)) return [];
     if (slot >= 0) return own.includes(slot) ? [line] : [];

@@ -89,15 +89,15 @@ const MULTI_REPLICA_KINDS: ReadonlySet<Happening['kind']> = new Set([
   'anti-entropy-round',
 ]);
 
-export const isMultiReplicaEvent = ({ happening: note }: LogEvent): boolean =>
+export const isMultiReplicaEvent = ({ event: note }: LogEvent): boolean =>
   MULTI_REPLICA_KINDS.has(note.kind);
-export const feedKindOf = (line: LogEvent): FeedKind => KIND_OF[line.happening.kind];
+export const feedKindOf = (line: LogEvent): FeedKind => KIND_OF[line.event.kind];
 
 /**
  * The repeat count to show beside an event-log line. It is 1 if the text already covers every occurrence, e.g. by
  * listing all affected replicas.
  */
-export function repeatsOf({ count, all, happening: note }: LogEvent): number {
+export function repeatsOf({ count, all, event: note }: LogEvent): number {
   return note.kind === 'gathering' || count <= all.length ? 1 : count;
 }
 
@@ -108,7 +108,7 @@ export function concerns(
   places: Places,
   scenario: Scenario,
 ): boolean {
-  const { happening: note, slot, all } = line;
+  const { event: note, slot, all } = line;
   if (slot >= 0) return places.hostOfSlot(slot) === host;
   if (isMultiReplicaEvent(line)) return all.some((one) => places.hostOfSlot(one) === host);
   if (note.kind !== 'cut' && note.kind !== 'healed' && note.kind !== 'died') {

@@ -101,7 +101,7 @@ export const en = {
     title: 'Your own N, R and W',
     text: 'Before you build it: how soon after a write are reads fresh? This is not the system on the map: its replicas are in one data centre, with the latencies that LinkedIn measured.',
     range: 'Below each number is its 95 % confidence interval.',
-    copies: 'Replicas per key',
+    replicaCount: 'Replicas per key',
     read: 'Read quorum',
     write: 'Write quorum',
     disks: 'Disks',

@@ -90,7 +90,7 @@ export const hiLatn: LaboratoryMessages = {
     title: 'Aapke apne N, R aur W',
     text: 'Banane se pehle dekhiye: write ke kitni der baad reads fresh milte hain? Yeh map wala system nahi hai: iske replicas ek hi data centre mein hain, aur latency LinkedIn ki naapi hui hai.',
     range: 'Har number ke neeche uska 95 % confidence interval hai.',
-    copies: 'Har key ke replicas',
+    replicaCount: 'Har key ke replicas',
     read: 'Read quorum',
     write: 'Write quorum',
     disks: 'Disk',

@@ -88,7 +88,7 @@ export const hi: LaboratoryMessages = {
     title: 'आपके अपने N, R और W',
     text: 'बनाने से पहले देखिए: write के कितनी देर बाद read fresh मिलते हैं? यह मैप वाला सिस्टम नहीं है: इसके replica एक ही डेटा सेंटर में हैं, और latency LinkedIn की नापी हुई है।',
     range: 'हर नंबर के नीचे उसका 95 % confidence interval है।',
-    copies: 'हर key के replica',
+    replicaCount: 'हर key के replica',
     read: 'Read quorum',
     write: 'Write quorum',
     disks: 'डिस्क',

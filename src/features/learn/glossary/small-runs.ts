@@ -38,13 +38,13 @@ export const pay = (at: number, client: string, amount: number): Intervention =>
   kind: 'invoke',
   at: secondsToMicros(at),
   client,
-  act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount } },
+  request: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount } },
 });
 export const read = (at: number, client: string): Intervention => ({
   kind: 'invoke',
   at: secondsToMicros(at),
   client,
-  act: { kind: 'check', key: 'wallet' },
+  request: { kind: 'check', key: 'wallet' },
 });
 
 /** Plays a short example run with `caption` over the map. Adds a history entry, so Back returns to the previous run. */

@@ -70,7 +70,7 @@ export function BetResult({ textContext, progress, lesson, step }: StepProps) {
   const reply = lessonTextOf(
     textContext,
     lesson,
-    (own === right ? undefined : own?.reply) ?? right.why,
+    (own === right ? undefined : own?.feedback) ?? right.explanation,
   );
   return (
     <div className="lesson-result">

@@ -26,7 +26,7 @@ export function EarlierSteps({ textContext, progress, lesson }: StepProps) {
   const { stepIndex: current, stepResults, talkMinutes } = progress;
   const first = lesson.steps.findLastIndex(
     (step, index) =>
-      index <= current && (step.again ?? step.run ?? lesson.steps[index - 1]?.exercise),
+      index <= current && (step.restart ?? step.run ?? lesson.steps[index - 1]?.exercise),
   );
   const earlier = [...placeOf(lesson, progress).stops.entries()]
     .filter(
@@ -63,25 +63,25 @@ export function StepCaption(props: StepProps) {
   const content = contentOf(props);
   const isDone = progress.phase === 'done';
   const note = noteOf(progress);
-  const pause = useApp((state) => pauseAt(progress, state)?.say);
+  const pause = useApp((state) => pauseAt(progress, state)?.caption);
   const isBuiltIn = builtInLesson(lesson.id) === lesson;
   const replacesTry =
-    isBuiltIn && lesson.steps[stepIndex - 1]?.exercise && step.holds && !hasDial(props);
+    isBuiltIn && lesson.steps[stepIndex - 1]?.exercise && step.assertions && !hasDial(props);
   // A recorded demo opens with its title, which the heading already shows.
-  const isTitle = step.say === 'title' && lesson.id === 'demo';
+  const isTitle = step.caption === 'title' && lesson.id === 'demo';
   const caption = linkTerms(
     (isTitle ? text.demoStart : null) ??
       lessonTextOf(textContext, lesson, pause) ??
       (note &&
         stepText(
           textContext,
-          { lesson, step: { say: note.say, holds: note.if }, scenario },
+          { lesson, step: { caption: note.caption, assertions: note.if }, scenario },
           latestJudgement!.readings,
         )) ??
       stepText(textContext, { lesson, step, scenario, isDone }, result?.readings ?? null),
     isBuiltIn,
   );
-  const evidence = readingsIn(step.holds ?? []);
+  const evidence = readingsIn(step.assertions ?? []);
   return (
     <>
       <div className="lesson-said" aria-current="step" data-large={step.large}>
@@ -90,7 +90,7 @@ export function StepCaption(props: StepProps) {
         </b>
         <div {...ANNOUNCED}>
           {/* The caption tells of actions that the map does not show yet. */}
-          {progress.phase === 'waiting' && step.acts && (
+          {progress.phase === 'waiting' && step.interventions && (
             <p className="lesson-up-next">{text.upNext} </p>
           )}
           {replacesTry && (

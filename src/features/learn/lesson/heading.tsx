@@ -42,7 +42,7 @@ export function LessonHeading(props: StepProps) {
   const hasMode =
     !system &&
     !answerIn(lesson) &&
-    !step.exercise?.answers &&
+    !step.exercise?.capProof &&
     !showsDiagram(lesson, progress.stepIndex) &&
     !dialAt(lesson, progress.stepIndex);
   return (

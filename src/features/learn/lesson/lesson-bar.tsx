@@ -90,13 +90,13 @@ function TaskTools({
   const actions = useActions();
   const isBroken = useApp(({ summary }) => anyBroken(summary));
   const isChanged = useApp(({ undoHistory }) => undoHistory.done.length > 0);
-  const may = stepOf(progress)?.exercise?.may;
+  const may = stepOf(progress)?.exercise?.allowed;
   return (
     <>
       <Tool
         icon="undo"
         label={words.bar.undo}
-        disabled={!isChanged && !progress.latestJudgement?.conduct.hands}
+        disabled={!isChanged && !progress.latestJudgement?.conduct.interventionCount}
         onClick={actions.undo}
       />
       {(may?.includes('heal') ?? true) && (

@@ -49,7 +49,7 @@ export function LessonCorner() {
   const isForPairs =
     progress.talkMinutes > 0 &&
     exercise !== undefined &&
-    !exercise.answers &&
+    !exercise.capProof &&
     !progress.shownSolution;
   const code = useLazy(isForPairs ? loadCode : null);
   return isForPairs && context && code && createElement(code, { textContext: context });
@@ -138,7 +138,7 @@ function Figures(props: StepProps) {
   const comparesRuns =
     step.figure?.runs !== undefined ||
     step.figure?.kind === 'latency' ||
-    step.exercise?.answers === true;
+    step.exercise?.capProof === true;
   return hasRequests && !answerIn(props.lesson) && !comparesRuns && !isDiagram(props) ? (
     <LiveLine key={progress.stepGeneration} opensByDefault={false} />
   ) : (
@@ -182,10 +182,12 @@ function usePhones({ lesson, stepIndex }: LessonProgress): void {
   }, [screen]);
   useEffect(() => {
     const asked = (lesson?.steps.slice(0, stepIndex + 1) ?? [])
-      .flatMap(({ acts: interventions = [] }) => interventions)
+      .flatMap(({ interventions = [] }) => interventions)
       .flatMap((intervention) => (intervention.kind === 'invoke' ? [intervention] : []));
-    const amounts = asked.flatMap(({ client, act }) =>
-      act.kind === 'change' && act.change.kind === 'pay' ? [[client, act.change.amount]] : [],
+    const amounts = asked.flatMap(({ client, request }) =>
+      request.kind === 'change' && request.change.kind === 'pay'
+        ? [[client, request.change.amount]]
+        : [],
     );
     const used = clients.filter((client) =>
       asked.some((intervention) => intervention.client === client),

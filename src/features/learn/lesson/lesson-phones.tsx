@@ -20,17 +20,17 @@ export function LessonPhones({ textContext, progress, lesson, step: { exercise }
   const isAllowed =
     exercise &&
     builtInLesson(lesson.id) !== lesson &&
-    phones.some(({ client }) => exercise.may?.includes(client) ?? true);
+    phones.some(({ client }) => exercise.allowed?.includes(client) ?? true);
   if (isFlow || (isAllowed && !progress.shownSolution)) return <Phones />;
-  const offers = progress.shownSolution ? [] : (exercise?.offers ?? []);
+  const offers = progress.shownSolution ? [] : (exercise?.buttons ?? []);
   const amountFor = (client: string): number | undefined =>
     offers.flatMap((offer) =>
       offer.kind === 'invoke' &&
       offer.client === client &&
       isPhoneButton(lesson, offer) &&
-      offer.act.kind === 'change' &&
-      offer.act.change.kind === 'pay'
-        ? offer.act.change.amount
+      offer.request.kind === 'change' &&
+      offer.request.change.kind === 'pay'
+        ? offer.request.change.amount
         : [],
     )[0];
   return (

@@ -45,8 +45,10 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
     place: placeName(words, clients.find((client) => client.id === id)?.host ?? ''),
   });
   const [payer, asker] = [about(exercise?.payer), about(exercise?.asker)];
-  const positionOf = ({ confirms, tells }: Partial<ProofReplies>): number =>
-    judged.findIndex(({ answers }) => answers.confirms === confirms && answers.tells === tells);
+  const positionOf = ({ confirms, replyValue }: Partial<ProofReplies>): number =>
+    judged.findIndex(
+      ({ answers }) => answers.confirms === confirms && answers.replyValue === replyValue,
+    );
   const give = (answer: Partial<ProofReplies>): void => {
     const next = { ...given, ...answer };
     setBegun(next);
@@ -90,7 +92,7 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
           yes ? words.outcome.paid : messages.refuses,
         )}
       {exercise &&
-        row('tells', messages.tells(asker), (valueSeen) =>
+        row('replyValue', messages.tells(asker), (valueSeen) =>
           valueSeen === null ? messages.refuses : words.outcome.sees({ valueSeen }),
         )}
       <div {...ANNOUNCED}>

@@ -16,15 +16,15 @@ export interface StepProps extends LessonTextProps {
 /** What the column is about at this moment. */
 export function contentOf({ step, progress: { phase, scenes, stepIndex } }: StepProps) {
   if (step.bet && phase !== 'playing') return phase === 'waiting' ? 'bet' : 'result';
-  if (step.exercise && phase === 'done') return step.exercise.answers ? 'proof' : 'task';
-  return scenes[stepIndex]?.part === 'say' && !step.plays && !step.result
+  if (step.exercise && phase === 'done') return step.exercise.capProof ? 'proof' : 'task';
+  return scenes[stepIndex]?.part === 'say' && !step.duration && !step.result
     ? 'conclusion'
     : 'caption';
 }
 
 /** An excerpt loads its run again at every step, but that is a new run only if time goes back. */
 export function isNewRun({ lesson, scenes, stepIndex }: LessonProgress): boolean {
-  if (!lesson?.steps[stepIndex]?.again) return false;
+  if (!lesson?.steps[stepIndex]?.restart) return false;
   return !answerIn(lesson) || scenes[stepIndex]!.from < (scenes[stepIndex - 1]?.until ?? 0);
 }
 

@@ -38,8 +38,9 @@ function goalName(
   { textContext, step }: Pick<StepProps, 'textContext' | 'step'>,
   name: string,
 ): string {
-  const { may } = step.exercise!;
-  const onlyStops = may?.includes('crash') && !may.includes('cut') && !may.includes('heal');
+  const { allowed } = step.exercise!;
+  const onlyStops =
+    allowed?.includes('crash') && !allowed.includes('cut') && !allowed.includes('heal');
   return name === 'largestSide' && onlyStops
     ? textContext.text.task.running
     : readingName(textContext, name);
@@ -50,8 +51,8 @@ export function LessonTask(props: StepProps) {
   const { task: text } = textContext.text;
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);
-  const { goal, may, hands: maxInterventions, pauses, space = [] } = step.exercise!;
-  const offers = (step.exercise!.offers ?? []).filter((one) => !isPhoneButton(lesson, one));
+  const { goal, allowed, maxInterventions, pauses, settings = [] } = step.exercise!;
+  const offers = (step.exercise!.buttons ?? []).filter((one) => !isPhoneButton(lesson, one));
   const downHosts = useApp(({ summary }) => summary.downHosts);
   const cuts = offers.filter((offer) => offer.kind === 'cut');
   const isCut = useApp(
@@ -60,11 +61,11 @@ export function LessonTask(props: StepProps) {
   );
   /** The button that stopped a replica starts it again, and that of a task's only cut repairs it. */
   const switched = (offer: LessonIntervention): LessonIntervention => {
-    if (offer.kind === 'cut' && isCut && (may?.includes('heal') ?? true))
+    if (offer.kind === 'cut' && isCut && (allowed?.includes('heal') ?? true))
       return { kind: 'heal', fibres: offer.fibres };
     return offer.kind === 'crash' &&
       downHosts.includes(offer.host) &&
-      (may?.includes('restart') ?? true)
+      (allowed?.includes('restart') ?? true)
       ? { kind: 'restart', host: offer.host }
       : offer;
   };
@@ -82,7 +83,7 @@ export function LessonTask(props: StepProps) {
         {maxInterventions !== undefined && (
           <li>
             {text.actionCount({
-              usedActions: progress.latestJudgement?.conduct.hands ?? 0,
+              usedActions: progress.latestJudgement?.conduct.interventionCount ?? 0,
               maxActions: maxInterventions,
             })}
           </li>
@@ -90,7 +91,7 @@ export function LessonTask(props: StepProps) {
       </ul>
       {progress.shownSolution && <SolutionActions {...props} />}
       <TaskStatus {...props} />
-      {(may?.includes('rule') ?? true) && (
+      {(allowed?.includes('changeMode') ?? true) && (
         <fieldset disabled={progress.shownSolution !== null}>
           {/* A built-in task asks only for a mode, and would refuse most other settings. */}
           {builtInLesson(lesson.id) === lesson ? (
@@ -102,7 +103,7 @@ export function LessonTask(props: StepProps) {
           )}
         </fieldset>
       )}
-      {space.map((dimension) => (
+      {settings.map((dimension) => (
         <Choice key={dimension.path} {...props} dimension={dimension} />
       ))}
       {(offers.length > 0 || pauses) && isOpen && (
@@ -139,7 +140,7 @@ export function LessonTask(props: StepProps) {
 function TaskNotes({ textContext, lesson, step }: StepProps) {
   const { task: text } = textContext.text;
   const othersPay = useApp(hasOtherPayers);
-  const mayCut = step.exercise!.may?.includes('cut') ?? true;
+  const mayCut = step.exercise!.allowed?.includes('cut') ?? true;
   return (
     (mayCut || othersPay) && (
       <p className={`lesson-notes ${isHomework(lesson) ? '' : 'only-wide'}`} data-slide="omit">
@@ -159,7 +160,7 @@ function Aids({
   const { task: text } = textContext.text;
   const { player, actions } = useShell().app;
   const { grader } = useLessons();
-  const { goal, hint, solution, space = [] } = step.exercise!;
+  const { goal, hint, solution, settings: space = [] } = step.exercise!;
   const [open, setOpen] = useState<'hint' | 'means' | null>(null);
   useEffect(() => {
     const timer = setTimeout(() => setOpen((now) => now ?? 'hint'), HINT_AFTER_MS);
@@ -245,13 +246,13 @@ function GoalLine({
 /** The actions of the solution that is playing, each highlighted as it happens. */
 function SolutionActions({ textContext, progress, step }: StepProps) {
   const scenario = useApp((state) => state.scenario);
-  const { acts = [] } = step.exercise!.solution!;
+  const { interventions = [] } = step.exercise!.solution!;
   const { until } = progress.scenes[progress.stepIndex]!;
-  const inOrder = acts.toSorted((a, b) => a.after - b.after);
+  const inOrder = interventions.toSorted((a, b) => a.after - b.after);
   const doneCount = useApp(
-    ({ playhead }) => acts.filter(({ after }) => until + after < playhead).length,
+    ({ playhead }) => interventions.filter(({ after }) => until + after < playhead).length,
   );
-  if (acts.length === 0) return null;
+  if (interventions.length === 0) return null;
   return (
     <ol className="lesson-solution" aria-label={textContext.text.task.solution}>
       {inOrder.map((action, index) => (
@@ -306,12 +307,12 @@ function Choice({
   dimension,
 }: StepProps & { readonly dimension: Dimension }) {
   const actions = useActions();
-  const { path, values, say } = dimension;
+  const { path, values, label } = dimension;
   const now = useApp(
     ({ run, scenario }) =>
       run.settings.findLast((setting) => setting.path === path)?.value ?? valueAt(scenario, path),
   );
-  const name = lessonTextOf(textContext, lesson, say) ?? say;
+  const name = lessonTextOf(textContext, lesson, label) ?? label;
   return (
     <fieldset
       className="lesson-choice"

@@ -13,12 +13,12 @@ export function useStoryMap({ lesson, scenes, stepIndex }: LessonProgress): void
   const isCompact = useBreakpoint('compact');
   useLayoutEffect(() => {
     const exercise = lesson?.steps[stepIndex]?.exercise;
-    const isOpenEnded = exercise && !exercise.solution && exercise.may?.length !== 0;
+    const isOpenEnded = exercise && !exercise.solution && exercise.allowed?.length !== 0;
     if (!lesson || isOpenEnded) return undefined;
     const actors = scenes.flatMap(({ run }) =>
       run.interventions.flatMap((one) => ('client' in one ? one.client : [])),
     );
-    const clients = [...new Set([...actors, ...(exercise?.may ?? [])])];
+    const clients = [...new Set([...actors, ...(exercise?.allowed ?? [])])];
     // Where nobody reads or writes, the replicas' values say nothing.
     const boards = clients.length === 0 && showsDiagram(lesson, stepIndex) ? [] : undefined;
     // An author's lesson may be about a place without a replica.

@@ -134,7 +134,7 @@ function interventionsOf(scene: Scene): Intervention[] {
       kind: 'invoke',
       at: startOf(acts, index) + 1,
       client: act.by,
-      act:
+      request:
         act.kind === 'read'
           ? { kind: 'check', key: KEY }
           : { kind: 'change', key: KEY, change: { kind: act.kind, amount: act.amount } },

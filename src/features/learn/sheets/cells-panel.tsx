@@ -8,8 +8,8 @@ import { NoLesson } from './no-lesson.ts';
 export function CellsPanel() {
   const context = useLessonTextContext();
   const { grader } = useLessons();
-  const { space = [] } = stepOf(useProgress())?.exercise ?? {};
-  const hasSpace = space.length > 0;
+  const { settings = [] } = stepOf(useProgress())?.exercise ?? {};
+  const hasSpace = settings.length > 0;
   useEffect(() => {
     if (hasSpace) grader.tryAllSettings();
   }, [grader, hasSpace]);

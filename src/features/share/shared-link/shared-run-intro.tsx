@@ -21,7 +21,7 @@ function PlainIntro({ run, text, warning }: Props & { readonly warning: string }
   const resolution = useApp(({ summary }) => summary.resolution);
   const interventions = playedInterventions(scenario, playedRun(run, resolution));
   const paymentCount = interventions.filter(
-    (intervention) => intervention.kind === 'invoke' && intervention.act.kind === 'change',
+    (intervention) => intervention.kind === 'invoke' && intervention.request.kind === 'change',
   ).length;
   const hasPartition = interventions.some(({ kind }) => kind === 'cut');
   const replicaCount = mainService(scenario).hosts.length;

@@ -107,7 +107,7 @@ function Steps({ text, demo, plan }: StoryProps & PlannedDemo) {
           />
         ) : (
           <>
-            <small>{shown ? `${shown.name}:` : `${message(`try.${demo.id}`) ?? ''} …`}</small>{' '}
+            <small>{shown ? `${shown.name}:` : `${message(`demo.${demo.id}`) ?? ''} …`}</small>{' '}
             <b className="story-caption">{shown?.caption}</b>
           </>
         )}
@@ -126,7 +126,7 @@ function Ending({
   const sentences = useSentences();
   if (plan.missedStep !== null)
     return <Conclusion headline={undefined}>{text.missedStep}</Conclusion>;
-  const headline = sentences({ ...plan.end, textKeys: [`try.${demo.id}.rule`] });
+  const headline = sentences({ ...plan.end, textKeys: [`demo.${demo.id}.rule`] });
   if (fallback && !headline && !sentences(plan.end)) return fallback;
   return <Conclusion headline={headline}>{linkTerms(sentences(plan.end))}</Conclusion>;
 }

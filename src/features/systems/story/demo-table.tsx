@@ -16,9 +16,9 @@ export function demoLabel(
   message: (key: string) => string | undefined,
   { id, strategy }: Demo,
 ) {
-  const gloss = message(`try.${id}.gloss`);
+  const gloss = message(`demo.${id}.gloss`);
   return {
-    name: message(`try.${id}`) ?? message(`choice.${strategy}`) ?? id,
+    name: message(`demo.${id}`) ?? message(`choice.${strategy}`) ?? id,
     gloss: gloss === 'AP' || gloss === 'CP' ? text[gloss] : gloss,
   };
 }

@@ -75,11 +75,11 @@ function ChoiceTable({ text, choices }: StoryProps & { readonly choices: Control
   const rows = choices.options.map((option): StrategyRow => {
     const index = others.findIndex((other) => other.option === option);
     const label = labelOf(shell, choices, option);
-    const demo = system.tries?.find(({ strategy }) => strategy === option.id);
+    const demo = system.demos?.find(({ strategy }) => strategy === option.id);
     return {
       id: option.id,
       ...label,
-      name: message(`choice.${option.id}`) ?? message(`try.${demo?.id}`) ?? label.name,
+      name: message(`choice.${option.id}`) ?? message(`demo.${demo?.id}`) ?? label.name,
       isCurrent: option === chosen,
       result:
         index < 0 || measured === 'failed'

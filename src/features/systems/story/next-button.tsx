@@ -68,14 +68,14 @@ export function NextButton({ text }: StoryProps) {
     }
     if (isAtSummary) return text.yourTurn;
     if (!next) return text.toSummary;
-    const invitation = message(`try.${next.id}.next`);
+    const invitation = message(`demo.${next.id}.next`);
     if (!current)
       return prediction && !isPredicting
         ? text.toPrediction
         : (!place.latest && invitation) || text.show;
     return text.next({
       title:
-        invitation ?? message(`try.${next.id}`) ?? message(`choice.${next.strategy}`) ?? next.id,
+        invitation ?? message(`demo.${next.id}`) ?? message(`choice.${next.strategy}`) ?? next.id,
     });
   };
   const press = (): void => {

@@ -16,14 +16,14 @@ export function PredictionOptions({ text }: StoryProps) {
   return (
     <fieldset ref={group} tabIndex={-1} className="story-prediction">
       <legend>{message(ask) ?? text.prediction}</legend>
-      {options.map(({ say }, index) => (
+      {options.map(({ caption }, index) => (
         <button
           key={index}
           type="button"
           aria-pressed={predicted[ask] === index}
           onClick={() => story.predict(index)}
         >
-          <b>{index + 1}</b> {message(say) ?? say}
+          <b>{index + 1}</b> {message(caption) ?? caption}
         </button>
       ))}
     </fieldset>
@@ -49,7 +49,8 @@ export function PredictionResult(
 ) {
   const { text, options, right, predicted } = props;
   const { message } = useStory();
-  const wording = (index: number): string => message(options[index]!.say) ?? options[index]!.say;
+  const wording = (index: number): string =>
+    message(options[index]!.caption) ?? options[index]!.caption;
   const isRight = right !== null && predicted === right;
   return (
     <div className="story-predicted">

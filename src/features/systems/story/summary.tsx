@@ -35,7 +35,7 @@ export function Summary({ text }: StoryProps) {
     current!.plan.end.values,
   );
   const offerOf = ({ id, titleKey }: (typeof chapters)[number], first: Demo): string => {
-    if (!opensPart(system, first)) return message(`try.${first.id}`) ?? first.id;
+    if (!opensPart(system, first)) return message(`demo.${first.id}`) ?? first.id;
     // There is room for one part's question, which says more than its title.
     return (further.length === 1 && message(`chapter.${id}.question`)) || message(titleKey) || id;
   };

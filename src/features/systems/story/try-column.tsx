@@ -102,7 +102,7 @@ export function TryColumn({ text }: StoryProps) {
   const strategies = useMemo(
     () =>
       source!.system
-        .tries!.filter(({ id }) => ids.split(',').includes(id))
+        .demos!.filter(({ id }) => ids.split(',').includes(id))
         .map((demo) => ({ demo, ...freeRunOf(source!.system, source!, demo) })),
     [source, ids],
   );

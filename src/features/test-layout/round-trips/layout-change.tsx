@@ -27,11 +27,11 @@ export function LayoutChangeSection(props: {
       {isPriced && (
         <DecisionField
           label={text.extra.lostHours}
-          hint={hoursSource(text, hours, 'lost')}
+          hint={hoursSource(text, hours, 'siteLost')}
           unit="h"
-          value={hours.lost}
+          value={hours.siteLost}
           range={[0, HOURS_A_YEAR]}
-          onChange={(lost) => draft.edit({ hours: { ...hours, lost } })}
+          onChange={(siteLost) => draft.edit({ hours: { ...hours, siteLost } })}
         />
       )}
       {isPriced && <DerivedHours text={text} />}

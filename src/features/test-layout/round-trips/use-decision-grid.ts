@@ -45,7 +45,7 @@ export function useDecisionGrid(typed: DecisionFile, unread: Draft['problem'], i
   const problem = unread ?? (resolved.ok ? null : resolved.problem);
   const decision = resolved.ok && !unread ? resolved.value.decision : null;
   const plan = useMemo(
-    () => decision && planGrid(decision, (kind) => kind !== 'lost' || hasOwnCosts(decision)),
+    () => decision && planGrid(decision, (kind) => kind !== 'siteLost' || hasOwnCosts(decision)),
     [decision],
   );
   const whole = useMemo(() => decision && isPriced && planGrid(decision), [decision, isPriced]);

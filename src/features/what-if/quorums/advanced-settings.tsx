@@ -48,7 +48,7 @@ export function AdvancedQuorumSettings({ tuner }: { readonly tuner: ModeSettings
   const text = useTunableWords();
   const { values, quorumAnalysis } = tuner.tunable;
   const idle = values.quorum === 'sloppy' && !quorumAnalysis.standIns;
-  const isBare = useApp(({ scenario }) => mainService(scenario).dynamo?.bareClock === true);
+  const isBare = useApp(({ scenario }) => mainService(scenario).dynamo?.rawTimestamps === true);
   const serial = isSerial(values.write);
   return (
     <>
@@ -80,13 +80,13 @@ export function AdvancedQuorumSettings({ tuner }: { readonly tuner: ModeSettings
       {!serial && (
         <Choice
           tuner={tuner}
-          field="dynamo.stamp"
+          field="dynamo.timestampSource"
           label={text.stamp}
           glossaryTerm={text.stampTerm}
           options={(['coordinator', 'client'] as const).map((kind) => [kind, text.stamps[kind]])}
         >
-          {(values['dynamo.stamp'] === 'client' || !isBare) && (
-            <p className="second">{text.stampMeans[values['dynamo.stamp']]}</p>
+          {(values['dynamo.timestampSource'] === 'client' || !isBare) && (
+            <p className="second">{text.stampMeans[values['dynamo.timestampSource']]}</p>
           )}
         </Choice>
       )}

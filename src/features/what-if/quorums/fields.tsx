@@ -13,7 +13,7 @@ const upTo = (most: number): number[] => Array.from({ length: most }, (_, index)
 export function QuorumFields({ tuner }: { readonly tuner: ModeSettingsEditor }) {
   const text = useTunableWords();
   const { quorumAnalysis, shownKey } = tuner.tunable;
-  const { count, most, where } = quorumAnalysis.kept;
+  const { count, most, where } = quorumAnalysis.replicationFactor;
   return (
     <>
       <div className="quorum-fields">

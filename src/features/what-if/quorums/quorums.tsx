@@ -84,7 +84,7 @@ function CounterexampleLink({ quorumsOverlap }: { readonly quorumsOverlap: boole
 function WhileCut({ quorumAnalysis }: { readonly quorumAnalysis: QuorumAnalysis }) {
   const words = useMessages();
   const text = useTunableWords();
-  const { cuts, copies: replicas, write, read } = quorumAnalysis;
+  const { cuts, replicas, write, read } = quorumAnalysis;
   return (
     <>
       <h3>

@@ -16,7 +16,7 @@ import { DIRECTIONS } from '../../../wording/sides.ts';
 export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalysis): string {
   const writeQuorum = text.waits(agreement.write);
   const readQuorum = text.asks(agreement.read);
-  const { shared: overlapSize, sharedAtHome, standIns, copies: replicas } = agreement;
+  const { shared: overlapSize, sharedAtHome, standIns, replicas } = agreement;
   if (sharedAtHome === 0) return text.misses({ writeQuorum, readQuorum });
   if (standIns) return text.standInsMiss({ writeQuorum, readQuorum });
   if (overlapSize === 0)
@@ -52,7 +52,7 @@ function sideName(
       words.and,
     );
   }
-  const { copies: replicaCount, standIns: fallbackCount } = side;
+  const { replicaCount, standIns: fallbackCount } = side;
   const name = all ? text.others : groupName(words, isLone(side) ? part.hosts[0]! : side.name);
   return text.side({ sideName: name, replicaCount, totalReplicas, fallbackCount });
 }
@@ -129,7 +129,7 @@ export function quorumSettingText(
       return text[`${values.quorum}Term`];
     case 'readRepair':
       return text.repairs[values.readRepair];
-    case 'dynamo.stamp':
+    case 'dynamo.timestampSource':
       return text.stamps[values[field]];
   }
 }

@@ -60,8 +60,8 @@ function Grid({ text, tunable }: { readonly text: GridText; readonly tunable: Tu
   const words = useMessages();
   const { changeSettings } = useActions();
   const scenario = useApp((state) => state.scenario);
-  const { copies, standIns } = tunable.quorumAnalysis;
-  const replicaCount = copies.length;
+  const { replicas, standIns } = tunable.quorumAnalysis;
+  const replicaCount = replicas.length;
   const sizes = useMemo(() => offeredSizes(replicaCount), [replicaCount]);
   const { cellAt, nearest, measured, status } = useCells(tunable, sizes);
   const [focused, setFocused] = useState<QuorumSizes | null>(null);

@@ -62,7 +62,7 @@ function levelData(plan: GridPlan, standing: LevelRanking, row: readonly CellSum
     ceiling: { requests: maxRequestsPerSecond, writes: maxRequestsPerSecond / 2 },
     siteLoss: row.flatMap(({ destroyedWrites }, i) => {
       const site = columns[i]!.affectedSites[0]!;
-      if (columns[i]!.kind !== 'lost') return [];
+      if (columns[i]!.kind !== 'siteLost') return [];
       const { id } = (rows[0]!.run.scenario as Scenario).sites[site]!;
       const loss = standing.survival
         .flatMap(({ outcomes }) => outcomes)

@@ -28,10 +28,10 @@ function paybackText(text: DecideMessages, today: DecisionInput, change: LayoutC
   const { yearlyCost, yearlySaving, paysFromLostHours: from } = change;
   if (yearlySaving.low > yearlyCost) return text.extra.pays;
   if (from === null) return text.extra.unpriced;
-  if (from <= today.hours.lost) return text.extra.unclear;
+  if (from <= today.hours.siteLost) return text.extra.unclear;
   return text.extra.paysFrom({
     hours: roughHours(text, from),
-    given: givenHours(text, today, 'lost'),
+    given: givenHours(text, today, 'siteLost'),
   });
 }
 

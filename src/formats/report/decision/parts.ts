@@ -64,7 +64,7 @@ export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }
           level: ranking === 'dearer' ? name : decisionLevelName(text, chosen.level),
           isAbove: breakEven.more === (ranking === 'dearer'),
           hours: roughHours(text, breakEven.hours),
-          given: givenHours(text, plan.decision, 'off'),
+          given: givenHours(text, plan.decision, 'siteIsolated'),
         }),
       from !== to && rupees.breakEvenRange({ from, to }),
       standings[i]!.ruledOutBecause

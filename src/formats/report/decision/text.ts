@@ -152,7 +152,7 @@ export const writeP99Text = (
 
 /** The columns that are shown. Those of a lost data centre serve only the costs and the exports. */
 export const columnsIn = ({ columns }: GridPlan): number[] =>
-  [...columns.keys()].filter((i) => columns[i]!.kind !== 'lost');
+  [...columns.keys()].filter((i) => columns[i]!.kind !== 'siteLost');
 
 /**
  * Formats a cell's availability, p99 write latency, lost writes and, for data that merges, stale reads. If some cities
@@ -200,7 +200,7 @@ export function gridNotes(
     decision.levels.includes('RAFT') &&
       text.grid.leader({ name: siteName(text, decision.sites[leaderSite]!.id) }),
     !hasPairs(decision) && text.grid.noPairs,
-    columns.some(({ kind }) => kind === 'apart') &&
+    columns.some(({ kind }) => kind === 'pairPartitioned') &&
       decision.sites.some(({ replicas }) => replicas === 0) &&
       text.grid.replicaPairs,
   ]

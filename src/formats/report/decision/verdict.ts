@@ -44,7 +44,7 @@ function fitText(text: DecideMessages, outcome: MeasuredGrid, standing: LevelRan
 
 function staleText(text: DecideMessages, { plan }: MeasuredGrid, row: readonly CellSummary[]) {
   const shares = row.map(({ staleReads, answeredReads }, i) =>
-    plan.columns[i]!.kind === 'lost' ? 0 : staleReads / (answeredReads || 1),
+    plan.columns[i]!.kind === 'siteLost' ? 0 : staleReads / (answeredReads || 1),
   );
   const worst = shares.indexOf(Math.max(...shares));
   const figure = (i: number): string =>

@@ -95,7 +95,7 @@ export const modelCard = {
       detector: 'Failure detection is local: each replica judges for itself who is alive (§4.8.3)',
       lww: 'Last write wins (LWW), as in Cassandra: the newest timestamp wins, and the other write is discarded',
       stamp: {
-        bareClock:
+        rawTimestamps:
           'The coordinator timestamps a write by its wall clock alone: if that is behind, the write loses even to the stored version',
         coordinator:
           'The coordinator timestamps a write by its clock, and later than every version of the key it knows. With clock skew the write still replaces those versions, but may beat a later write of another replica, or lose to an earlier one',

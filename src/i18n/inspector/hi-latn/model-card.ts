@@ -95,7 +95,7 @@ export const modelCard: ModelCardWords = {
       detector: 'Failure detection: kaun chalu hai, yeh har replica khud tay karta hai (§4.8.3)',
       lww: 'Last write wins (LWW), Cassandra ki tarah: sabse naya timestamp jeetta hai, doosra write hata diya jaata hai',
       stamp: {
-        bareClock:
+        rawTimestamps:
           'Coordinator sirf apni ghadi se timestamp lagata hai: agar ghadi peeche ho, toh write pehle se rakhe version se bhi haar jaata hai',
         coordinator:
           'Coordinator apni ghadi se timestamp lagata hai, par key ke har jaane hue version se baad ka. Clock skew ho, tab bhi write un versions ki jagah le leta hai; par woh doosre replica ke baad wale write se jeet sakta hai, ya pehle wale se haar sakta hai',

@@ -90,7 +90,7 @@ export const modelCard: ModelCardWords = {
       detector: 'Failure detection: कौन चालू है, यह हर replica ख़ुद तय करता है (§4.8.3)',
       lww: 'Last write wins (LWW), Cassandra की तरह: सबसे नया timestamp जीतता है, दूसरा write हटा दिया जाता है',
       stamp: {
-        bareClock:
+        rawTimestamps:
           'Coordinator सिर्फ़ अपनी घड़ी से timestamp लगाता है: अगर घड़ी पीछे हो, तो write पहले से रखे वर्ज़न से भी हार जाता है',
         coordinator:
           'Coordinator अपनी घड़ी से timestamp लगाता है, पर key के हर जाने हुए वर्ज़न से बाद का। Clock skew हो, तब भी write उन वर्ज़न की जगह ले लेता है; पर वह दूसरे replica के बाद वाले write से जीत सकता है, या पहले वाले से हार सकता है',

@@ -4,18 +4,18 @@ interface Named {
 
 /** Label and explanation of each lesson metric. `name` is the client, site or invariant measured. */
 const readings = {
-  says: [(p: Named) => `${p.name}’s payment`, 'What the phone was told of its last payment.'],
-  sees: [(p: Named) => `${p.name} sees`, 'What the phone’s last check returned.'],
-  told: [
+  outcome: [(p: Named) => `${p.name}’s payment`, 'What the phone was told of its last payment.'],
+  lastRead: [(p: Named) => `${p.name} sees`, 'What the phone’s last check returned.'],
+  confirmed: [
     (p: Named) => `Confirmed to ${p.name}`,
     'All payments for which this phone was told: Paid.',
   ],
-  taken: [
+  debited: [
     (p: Named) => `Taken for ${p.name}`,
     'This phone’s payments that are in the newest balance, confirmed or not.',
   ],
   waitedMs: [(p: Named) => `${p.name} waited`, 'From the tap to the answer, for the last payment.'],
-  shows: [(p: Named) => `${p.name} shows`, 'The value that this replica shows on the map.'],
+  value: [(p: Named) => `${p.name} shows`, 'The value that this replica shows on the map.'],
   missed: [
     (p: Named) => `Updates that ${p.name} lacks`,
     'Writes that were requested after the one it shows.',
@@ -29,11 +29,11 @@ const readings = {
     () => 'Replicas on the largest side',
     'Working replicas that still reach each other.',
   ],
-  deciding: [
+  readableReplicas: [
     () => 'Replicas that can answer',
     'Working replicas that reach the quorum their mode needs.',
   ],
-  contradictions: [
+  violations: [
     () => 'Answers in violations',
     'Answers that no single order of operations explains.',
   ],
@@ -70,8 +70,8 @@ const readings = {
     () => 'Read latency (p50)',
     'The median time from tap to answer, of all answered reads.',
   ],
-  dearerMs: [() => 'Extra write latency', 'This run’s p50, less the p50 of the run before.'],
-  faultless: [
+  extraWriteMs: [() => 'Extra write latency', 'This run’s p50, less the p50 of the run before.'],
+  correctPairs: [
     () => 'Answers that keep C and A',
     'Of all six pairs of answers, those that are consistent and available in both worlds.',
   ],

@@ -2,18 +2,18 @@ import type { LessonUiMessages } from './en.ts';
 
 export const hiLatn: LessonUiMessages = {
   readings: {
-    says: [(p) => `${p.name} ka phone`, 'Phone ko aakhri payment ka kya jawab mila.'],
-    sees: [(p) => `${p.name} ko dikha`, 'Phone ke aakhri balance check mein kya aaya.'],
-    told: [
+    outcome: [(p) => `${p.name} ka phone`, 'Phone ko aakhri payment ka kya jawab mila.'],
+    lastRead: [(p) => `${p.name} ko dikha`, 'Phone ke aakhri balance check mein kya aaya.'],
+    confirmed: [
       (p) => `${p.name} ko confirm dikha`,
       'Woh saare payments jin par is phone ko Paid dikha.',
     ],
-    taken: [
+    debited: [
       (p) => `${p.name} ke paise kate`,
       'Is phone ke woh payments jo sabse naye balance mein hain, confirm hon ya na hon.',
     ],
     waitedMs: [(p) => `${p.name} ka wait`, 'Aakhri payment mein tap se jawab tak ka time.'],
-    shows: [(p) => `${p.name} mein`, 'Map par yeh replica abhi jo value dikha raha hai.'],
+    value: [(p) => `${p.name} mein`, 'Map par yeh replica abhi jo value dikha raha hai.'],
     missed: [
       (p) => `${p.name} se chhoote updates`,
       'Jo value dikh rahi hai, uske baad bheje gaye writes.',
@@ -27,11 +27,11 @@ export const hiLatn: LessonUiMessages = {
       () => 'Sabse badi side ke replicas',
       'Chalu replicas jo ab bhi aapas mein jude hain.',
     ],
-    deciding: [
+    readableReplicas: [
       () => 'Jawab de sakne wale replicas',
       'Chalu replicas jo apne mode ke quorum tak pahunchte hain.',
     ],
-    contradictions: [
+    violations: [
       () => 'Galat jawab',
       'Violation wale jawab, jo operations ke kisi ek order mein nahi baithte.',
     ],
@@ -74,8 +74,8 @@ export const hiLatn: LessonUiMessages = {
       () => 'Read latency (p50)',
       'Jawab paane wale reads mein tap se jawab tak ka median time.',
     ],
-    dearerMs: [() => 'Extra write latency', 'Is run ka p50, minus pichhle run ka p50.'],
-    faultless: [
+    extraWriteMs: [() => 'Extra write latency', 'Is run ka p50, minus pichhle run ka p50.'],
+    correctPairs: [
       () => 'C aur A dono wale jawab',
       'Jawabon ki chhe jodiyon mein se woh, jo dono duniya mein consistent bhi hain aur available bhi.',
     ],

@@ -10,7 +10,7 @@ function dynamoRuns(
   config: DynamoConfig,
 ): SimulatedFeatures {
   const { executed, leftOut, leftOutWhen, recorded } = words;
-  const { readRepair, hintedHandoff, antiEntropyInterval, quorum, stamp } = config;
+  const { readRepair, hintedHandoff, antiEntropyInterval, quorum, timestampSource } = config;
   const trees = antiEntropyInterval > 0;
   return {
     reference: words.follows,
@@ -24,13 +24,17 @@ function dynamoRuns(
       ...(trees ? [executed.merkle] : []),
       executed.detector,
       executed.lww,
-      executed.stamp[stamp === 'coordinator' && config.bareClock ? 'bareClock' : stamp],
+      executed.stamp[
+        timestampSource === 'coordinator' && config.rawTimestamps
+          ? 'rawTimestamps'
+          : timestampSource
+      ],
     ],
     leftOut: [
       ...(hintedHandoff ? [] : [leftOutWhen.hints]),
       ...(readRepair === 'off' ? [leftOutWhen.repair] : []),
       ...(trees ? [] : [leftOutWhen.antiEntropy]),
-      ...(stamp === 'client' ? [leftOutWhen.clientClock] : []),
+      ...(timestampSource === 'client' ? [leftOutWhen.clientClock] : []),
       ...Object.values(leftOut),
     ],
     recorded: [
@@ -98,7 +102,7 @@ function dynamoFacts(
     [settings.hintInterval, duration(config.hintInterval)],
     [settings.hintWindow, duration(config.hintWindow)],
     [settings.antiEntropy, antiEntropyInterval === 0 ? card.off : duration(antiEntropyInterval)],
-    [settings.stamp, settings.stamps[config.stamp]],
+    [settings.stamp, settings.stamps[config.timestampSource]],
     [asShipped.names.log, asShipped.values.log({ syncInterval })],
   ];
 }
@@ -129,8 +133,8 @@ export const dynamoModel: Omit<ProtocolUi, 'Inspector'> = {
       detector: duration(config.suspectAfter),
       speculation: speculative(modelCard, config.speculativeRetry),
       log: values.log({ syncInterval: model.syncInterval }),
-      stamp: values.stamp[config.stamp],
-      clock: values.clock[config.bareClock ? 'bare' : 'raised'],
+      stamp: values.stamp[config.timestampSource],
+      clock: values.clock[config.rawTimestamps ? 'bare' : 'raised'],
       trees: values.trees({ interval: config.antiEntropyInterval }),
       hints: values.hints[config.handOffAt]({ interval: config.hintInterval }),
       backoff: values.backoff({ maxBackoff: config.contentionBackoff }),

@@ -42,7 +42,7 @@ function raftFacts(card: InsideMessages['modelCard'], config: RaftConfig): Fact[
   return [
     [settings.election, span(config.electionTimeoutMin, config.electionTimeoutMax)],
     [settings.heartbeat, duration(config.heartbeat)],
-    [settings.gather, duration(config.gather)],
+    [settings.gather, duration(config.leaderSearchTimeout)],
     [settings.preVote, set(config.preVote)],
     [settings.checkQuorum, set(config.checkQuorum)],
   ];
@@ -64,7 +64,7 @@ export const raftModel: Omit<ProtocolUi, 'Inspector'> = {
       leaderless:
         config.requestTimeout > 0
           ? values.leaderless.waits({ timeout: config.requestTimeout })
-          : values.leaderless.refused({ timeout: config.gather }),
+          : values.leaderless.refused({ timeout: config.leaderSearchTimeout }),
       votes: values.votes[config.stickyLeader && config.checkQuorum ? 'ignored' : 'heeded'],
       disk: values.disk[config.diskStallsLeader ? 'replaced' : 'stays'],
       retries: values.retries[whose],

@@ -211,9 +211,11 @@ describe('validation of wallet, card and NEFT settings', () => {
     'validation rejects an operation that the key’s data type does not support: client %s, operation `%s`',
     (client, kind) => {
       const key = base.clients.find(({ id }) => id === client)!.key!;
-      const act = { kind: 'change', key, change: { kind, amount: 5 } } as const;
-      const timeline = [{ kind: 'invoke', at: 1000, client, act } as const];
-      expect(faultOf({ ...base, timeline }, 'name', 'small')).toBe('timeline.0.act.change.kind');
+      const request = { kind: 'change', key, change: { kind, amount: 5 } } as const;
+      const timeline = [{ kind: 'invoke', at: 1000, client, request } as const];
+      expect(faultOf({ ...base, timeline }, 'name', 'small')).toBe(
+        'timeline.0.request.change.kind',
+      );
     },
   );
 });

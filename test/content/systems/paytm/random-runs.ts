@@ -144,7 +144,7 @@ export function startWithFaults(
 ): Simulation {
   const { seed, loss, transport, disk, troubles, switches } = plan;
   const base = threeCityScenario(services);
-  const acts = troubles.flatMap(([[breaks, mends], at, lasts]): Intervention[] => [
+  const interventions = troubles.flatMap(([[breaks, mends], at, lasts]): Intervention[] => [
     { ...breaks, at: ms(at) },
     { ...mends, at: Math.min(CALM, ms(at + lasts)) },
   ]);
@@ -171,7 +171,7 @@ export function startWithFaults(
       const pays = { keys: [client.key!], readShare: 0, payMin: 20, payMax: 150 };
       return { ...client, workload: { kind: 'open-loop', ...times, ...pays } };
     }),
-    timeline: [...acts, ...switched, ...dry],
+    timeline: [...interventions, ...switched, ...dry],
   };
   return started(scenario, seed, kinds);
 }
@@ -210,7 +210,7 @@ export function script(run: Simulation) {
     act(at, {
       kind: 'invoke',
       client,
-      act: { kind: 'change', key, change: { kind: 'pay', amount } },
+      request: { kind: 'change', key, change: { kind: 'pay', amount } },
     });
   };
   const answers = (at: number): string[] => {

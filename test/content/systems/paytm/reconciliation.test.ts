@@ -40,7 +40,8 @@ function difference(run: Simulation): number {
 const addsUp = (run: Simulation): boolean => {
   const bill = reconcile(run);
   return (
-    rupeesOf(bill.conflicts) === bill.told - bill.covered && bill.told === acknowledgedRupees(run)
+    rupeesOf(bill.conflicts) === bill.confirmed - bill.covered &&
+    bill.confirmed === acknowledgedRupees(run)
   );
 };
 

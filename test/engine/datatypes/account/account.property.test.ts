@@ -55,7 +55,9 @@ test('a repeated debit or credit changes nothing and gets the same reply', () =>
       const twice = after(repeated, once);
       expect(twice).toEqual(once);
       for (const { id, change } of postings)
-        expect(account.told!(twice, id, change)).toBe(account.told!(once, id, change));
+        expect(account.storedResult!(twice, id, change)).toBe(
+          account.storedResult!(once, id, change),
+        );
     },
   );
   fc.assert(property);
@@ -77,7 +79,7 @@ test('an overdraft is declined, and so is its retry', () => {
   const take = act('take', { amount: BALANCE + 1 });
   const content = account.change(start, take, { replica: 0, id: 1 })!;
   expect(content.data).toBe(BALANCE);
-  expect(account.told!(content, 1, take)).toBe('insufficient');
+  expect(account.storedResult!(content, 1, take)).toBe('insufficient');
   const richer = after(
     [
       { id: 2, change: act('give', { amount: 50 }) },
@@ -86,7 +88,7 @@ test('an overdraft is declined, and so is its retry', () => {
     content,
   );
   expect(richer.data).toBe(BALANCE + 50);
-  expect(account.told!(richer, 1, take)).toBe('insufficient');
+  expect(account.storedResult!(richer, 1, take)).toBe('insufficient');
 });
 
 test('reserving a debit lowers the balance at once, but reserving a credit raises it only on settlement', () => {

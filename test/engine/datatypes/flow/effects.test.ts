@@ -17,11 +17,11 @@ const scenario = {
 /** `client` orders food at 1 s, and the saga calls the kitchen at 6 s. Client Kabir's dish is sold out. */
 function order(client: string, strategy: string | null, ...faults: Intervention[]): Run {
   const change = { kind: 'pay', amount: 200 } as const;
-  const act = { kind: 'change', key: `pay:${client}`, change } as const;
+  const request = { kind: 'change', key: `pay:${client}`, change } as const;
   return runOf({
     scenario,
     settings: strategy ? [{ path: 'strategy', value: strategy }] : [],
-    interventions: [{ kind: 'invoke', at: ms(1000), client, act }, ...faults],
+    interventions: [{ kind: 'invoke', at: ms(1000), client, request }, ...faults],
   });
 }
 const off = (callee: string) => partition([`${callee}-line`], ms(3000), ms(8000));

@@ -34,8 +34,8 @@ test('during a partition, a payment over the spending limit fails and lowers ava
 });
 
 test('a ledger enforces its spending limit even when there is no partition', () => {
-  const acts = [pays(1000, 'north', 251), pays(2000, 'north', 250)];
-  const { answers } = reported(merged({ kind: 'ledger', limit: 250 }), acts);
+  const interventions = [pays(1000, 'north', 251), pays(2000, 'north', 250)];
+  const { answers } = reported(merged({ kind: 'ledger', limit: 250 }), interventions);
   expect(answers).toEqual(['failed partition-limit', 'ok']);
 });
 

@@ -75,7 +75,7 @@ test.each(['gossip', 'primary-backup'])('the map claims no quorum for %s.js', (n
 test.each(sized([1], [1, 251, 501, 751]))('raft.js passes drawn runs from seed %d', (first) => {
   const profile = customProfile(example('raft'));
   for (let seed = first; seed < first + sized(2, 250); seed++)
-    expect(trySeed(seed, profile)?.promise, `seed ${seed}`).toBeUndefined();
+    expect(trySeed(seed, profile)?.property, `seed ${seed}`).toBeUndefined();
 });
 
 test('raft.js loses no write, although it applies several in one event', () => {

@@ -35,16 +35,16 @@ test.each(['ledger', 'counter'] as const)(
 test('with client-side timestamps, a client that moves to another replica loses none of its changes', () => {
   const scenario = triangle({
     keys: { stock: { kind: 'ledger', join: 'merge' } },
-    dynamo: { stamp: 'client' },
+    dynamo: { timestampSource: 'client' },
   });
-  const acts: Intervention[] = [
+  const interventions: Intervention[] = [
     isolation('block', 500, 'north'),
     pays(1000, 'north', 100),
     { kind: 'move', at: ms(1500), client: 'north', host: 'east' },
     pays(2000, 'north', 7),
     isolation('unblock', 3000, 'north'),
   ];
-  const { simulation, answers } = reported(scenario, acts);
+  const { simulation, answers } = reported(scenario, interventions);
   expect(answers).toEqual(['ok', 'ok']);
   expect(held(simulation)).toEqual([793, 793, 793]);
 });

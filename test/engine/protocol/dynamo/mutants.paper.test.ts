@@ -165,7 +165,12 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
   },
 
   'debts-not-counted': (given) => {
-    const alone = { read: 'ONE', write: 'ONE', antiEntropyInterval: 0, age: true } as const;
+    const alone = {
+      read: 'ONE',
+      write: 'ONE',
+      antiEntropyInterval: 0,
+      reportsStaleness: true,
+    } as const;
     const nodes = new Cluster(3, { ...given, ...alone });
     nodes.run(SECOND);
     nodes.invoke(0, write(500));

@@ -102,8 +102,8 @@ test.each(cases)(
         const check = { kind: 'check', key: 'wallet' } as const;
         const pay = { kind: 'pay', amount: 10 } as const;
         const change = { kind: 'change', key: 'wallet', change: pay } as const;
-        simulation.intervene({ kind: 'invoke', at, client: id, act: check });
-        simulation.intervene({ kind: 'invoke', at: at + 2 * SECOND, client: id, act: change });
+        simulation.intervene({ kind: 'invoke', at, client: id, request: check });
+        simulation.intervene({ kind: 'invoke', at: at + 2 * SECOND, client: id, request: change });
       });
       simulation.runUntil(8 * SECOND);
       expect(simulation.history).toHaveLength(2 * centres);

@@ -126,7 +126,10 @@ test('a write gets a later timestamp than the version that its coordinator read,
 });
 
 test('as in Cassandra, with client timestamps, a write from a client with a slow clock loses to the stored value', () => {
-  const nodes = new Cluster(2, { read: 'ONE', write: 'ONE', stamp: 'client' }, [0, -10 * SECOND]);
+  const nodes = new Cluster(2, { read: 'ONE', write: 'ONE', timestampSource: 'client' }, [
+    0,
+    -10 * SECOND,
+  ]);
   nodes.perform(0, write(500));
   const later = nodes.perform(1, write(400));
   expect(nodes.replies.get(later)?.outcome).toBe('ok');
@@ -141,7 +144,7 @@ test('equal timestamps are tie-broken by replica id, identically on every replic
 });
 
 test('two writes by one coordinator at the same instant get different timestamps', () => {
-  const nodes = new Cluster(1, { stamp: 'client' });
+  const nodes = new Cluster(1, { timestampSource: 'client' });
   for (const key of ['wallet', 'bonus']) nodes.invoke(0, write(1, key));
   const stamps = dynamoProtocol.versions(nodes.state(0)).map(({ stamp }) => String(stamp));
   expect(new Set(stamps).size).toBe(2);

@@ -30,8 +30,8 @@ test.each([
   [{ write: 2 }, 'serial-mixed'],
   [{ read: 'LOCAL_SERIAL' }, 'serial-mixed'],
   [{ quorum: 'sloppy' }, 'serial-sloppy'],
-  [{ 'dynamo.age': true }, 'serial-age'],
-  [{ 'dynamo.darkAfter': ms(1000) }, 'serial-age'],
+  [{ 'dynamo.reportsStaleness': true }, 'serial-age'],
+  [{ 'dynamo.maxAge': ms(1000) }, 'serial-age'],
 ])(
   'validation rejects a setting that conflicts with the SERIAL consistency level: %j (error: %s)',
   (fields, how) => {

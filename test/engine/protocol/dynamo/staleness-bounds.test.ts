@@ -41,7 +41,9 @@ const CUT: Intervention[] = [
 ];
 
 test('a read’s reported staleness is near zero while connected, and grows during a partition', () => {
-  const reads = played(scenarioWith({ age: true }, CUT)).filter(({ op }) => op.f === 'read');
+  const reads = played(scenarioWith({ reportsStaleness: true }, CUT)).filter(
+    ({ op }) => op.f === 'read',
+  );
   const ages = reads.map((read) => (read.invokedAt - asOf(read)!) / SECOND);
   // While connected, the staleness (in s) is at most one heartbeat interval plus one round trip.
   for (const i of [0, 1, 4]) expect(ages[i]).toBeLessThan(0.15);
@@ -50,9 +52,9 @@ test('a read’s reported staleness is near zero while connected, and grows duri
   expect(reads.map(({ seen }) => seen?.data)).toEqual([600, 600, 600, 600, 500]);
 });
 
-test('reads and payments fail once a replica’s staleness may exceed the `darkAfter` limit', () => {
+test('reads and payments fail once a replica’s staleness may exceed the `maxAge` limit', () => {
   const timeline = [...CUT, pay(12 * SECOND, 'c', 100)];
-  const there = played(scenarioWith({ darkAfter: 5 * SECOND }, timeline)).filter(
+  const there = played(scenarioWith({ maxAge: 5 * SECOND }, timeline)).filter(
     ({ client }) => client === 2,
   );
   expect(there.map(({ outcome }) => outcome)).toEqual(['ok', 'ok', 'ok', 'failed', 'failed', 'ok']);
@@ -66,7 +68,7 @@ test('clock skew does not change the reported age of a read', () => {
     { kind: 'skew', at: 2 * SECOND, host: 'c', offset: -60 * SECOND },
   ];
   const agesOf = (timeline: Intervention[]) =>
-    played(scenarioWith({ age: true }, timeline)).map(asOf);
+    played(scenarioWith({ reportsStaleness: true }, timeline)).map(asOf);
   expect(agesOf([...skewed, ...CUT])).toEqual(agesOf(CUT));
 });
 
@@ -82,7 +84,7 @@ test('a read does not understate its staleness when its replica missed a write w
     check(5 * SECOND, 'c'),
   ];
   const slow = { disk: constant(300 * MS) };
-  const alone = { age: true, antiEntropyInterval: 0 };
+  const alone = { reportsStaleness: true, antiEntropyInterval: 0 };
   const [, first, second] = played(scenarioWith(alone, timeline, slow));
   const isOlder = second!.seen!.id !== first!.seen!.id;
   expect(isOlder && asOf(second!)! > first!.finishedAt).toBe(false);
@@ -90,9 +92,9 @@ test('a read does not understate its staleness when its replica missed a write w
 
 test('validation rejects bounded staleness unless every host stores every key', () => {
   for (const sparing of [{ n: 2 }, { perRegion: 1 }, { coordinator: 'outside' }] as const) {
-    const { clients, ...rest } = scenarioWith({ darkAfter: SECOND, ...sparing }, []);
+    const { clients, ...rest } = scenarioWith({ maxAge: SECOND, ...sparing }, []);
     const parsed = parseScenario({ ...rest, clients: clients.slice(0, 1) });
     expect(parsed).toMatchObject({ ok: false, problem: { kind: 'contradicts' } });
   }
-  expect(parseScenario(scenarioWith({ age: true, n: 3 }, [])).ok).toBe(true);
+  expect(parseScenario(scenarioWith({ reportsStaleness: true, n: 3 }, [])).ok).toBe(true);
 });

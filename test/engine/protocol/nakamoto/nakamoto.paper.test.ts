@@ -142,8 +142,10 @@ test('a miner finds its blocks at the same times with and without a partition', 
 
 describe('Nakamoto consensus after a partition', () => {
   const UNEVEN = { hashPower: { large: 3 }, confirmations: 2 };
-  const apart = (...acts: Intervention[]) =>
-    createSimulation(runOf({ scenario: twoMiners(UNEVEN, [cut(1), ...acts, heal(100 * SECOND)]) }));
+  const apart = (...interventions: Intervention[]) =>
+    createSimulation(
+      runOf({ scenario: twoMiners(UNEVEN, [cut(1), ...interventions, heal(100 * SECOND)]) }),
+    );
 
   test('the longer chain wins, and the payment that conflicts with it is undone', () => {
     const run = apart(pay(SECOND, 'small', 400), pay(SECOND, 'large', 300));
@@ -186,8 +188,8 @@ describe('Nakamoto consensus after a partition', () => {
     expect(lostIn(run)).toEqual([run.manualOperations[0]!.id]);
     run.replay({ kind: 'crash', at, host: 'small' });
     run.replay({ kind: 'restart', at: 112 * SECOND, host: 'small' });
-    const act = { kind: 'change', key: 'wallet', change } as const;
-    run.replay({ kind: 'invoke', at: 115 * SECOND, client: 'large', act });
+    const request = { kind: 'change', key: 'wallet', change } as const;
+    run.replay({ kind: 'invoke', at: 115 * SECOND, client: 'large', request });
     run.replay({ kind: 'crash', at: 140 * SECOND, host: 'small' });
     run.replay({ kind: 'restart', at: 141 * SECOND, host: 'small' });
     run.runUntil(200 * SECOND);

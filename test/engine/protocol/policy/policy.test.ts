@@ -319,7 +319,7 @@ describe('a policy that changes the consistency level of one replica during a ru
       ),
       invariants: (['linearizable', 'converged'] as const).map((name) => ({
         name,
-        promisedIn: ['tunable'],
+        guaranteedIn: ['tunable'],
       })),
     };
     const promised = (rule: string) => {

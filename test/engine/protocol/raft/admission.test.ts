@@ -32,7 +32,7 @@ function retrying(id: 'same' | 'new', service: Partial<ServiceSettings> = {}): S
 const dropAnswer: Intervention = {
   kind: 'message',
   at: ms(2000) + 1,
-  deed: 'drop',
+  action: 'drop',
   message: { class: 'answer', serves: { client: 'north', operation: 0 } },
 };
 const crash = (at: number): Intervention => ({ kind: 'crash', at: ms(at), host: 'north' });

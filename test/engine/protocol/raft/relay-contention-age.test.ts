@@ -101,8 +101,8 @@ describe('the age of a leader’s data', () => {
     ['from the start', ['north'], []],
     ['after a change of members', HOSTS, [{ kind: 'members', ...change, hosts: ['north'] }]],
     ['after a takeover', HOSTS, [{ kind: 'takeover', ...change, host: 'north' }]],
-  ])('is 0 for the only voter %s, and not for its learner', (_, members, acts) => {
-    const simulation = read(members, ...acts);
+  ])('is 0 for the only voter %s, and not for its learner', (_, members, interventions) => {
+    const simulation = read(members, ...interventions);
     expect(simulation.history).toMatchObject([
       { reply: { outcome: 'ok', age: 0 } },
       { why: 'too-old' },

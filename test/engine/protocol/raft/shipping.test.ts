@@ -38,7 +38,7 @@ const asks = (at: number, client: string, change?: 'pay') => ({
   kind: 'invoke',
   at,
   client,
-  act: change
+  request: change
     ? { kind: 'change', key: 'x', change: { kind: change, amount: 1 } }
     : { kind: 'check', key: 'x' },
 });
@@ -186,7 +186,7 @@ describe('a forced takeover, in which a replica claims Raft leadership without a
   test('voids the linearizability and no-lost-writes guarantees, but not convergence', () => {
     const invariants = ['linearizable', 'nothing-lost', 'converged'].map((name) => ({
       name,
-      promisedIn: ['cp'],
+      guaranteedIn: ['cp'],
     }));
     const promised = (timeline: object[]) => {
       const simulation = played(ASYNC, timeline, 6 * S, { invariants });
@@ -262,7 +262,7 @@ describe('a planned transfer of Raft leadership', () => {
     'a planned leadership transfer (%s) loses no write and fails no request',
     (_, raft, more, voters) => {
       const timeline = [transfer(2 * S, 'a'), transfer(4500 * MS, 'b', more)];
-      const simulation = played({ ...raft, gather: 300 * MS }, timeline, 4700 * MS);
+      const simulation = played({ ...raft, leaderSearchTimeout: 300 * MS }, timeline, 4700 * MS);
       expect(leaders(simulation)).toEqual(['b']);
       simulation.runUntil(12 * S);
       expect(simulation.deciders('main', 'x', ['a', 'b', 'c'])).toEqual([voters]);
@@ -290,7 +290,7 @@ describe('reads that a Raft replica serves from its local state', () => {
     played({ ...ASYNC, reads: 'local', ...settings }, [cut(4100 * MS)], 12 * S, more);
 
   test('without a staleness bound, reads at a partitioned learner succeed and report their staleness', () => {
-    const simulation = local({ age: true });
+    const simulation = local({ reportsStaleness: true });
     expect(value(simulation, 'unanswered', reads)).toBe(0);
     expect(value(simulation, 'age', { ...reads, from: 2 * S, to: 4 * S })).toBeLessThan(1250);
     expect(value(simulation, 'age', reads)).toBeGreaterThan(6000);

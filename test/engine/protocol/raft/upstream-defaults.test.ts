@@ -17,11 +17,15 @@ const waited = ({ simulation }: ReturnType<typeof reported>): number[] =>
   );
 
 test('a follower that loses contact with only the leader cannot force an election: the other followers ignore its vote requests', () => {
-  const acts = [isolation('block', 2500, 'west', ['north']), ...steadily('east')];
-  const shipped = reported(raft({ preVote: false }), acts, SHIPPED).report;
+  const interventions = [isolation('block', 2500, 'west', ['north']), ...steadily('east')];
+  const shipped = reported(raft({ preVote: false }), interventions, SHIPPED).report;
   expect(shipped.availability.overall).toBe(1);
   expect(shipped.metrics).toMatchObject({ 'raft.leaderChanges': 0, 'raft.leaderlessMs': 0 });
-  const heeding = reported(raft({ preVote: false, stickyLeader: false }), acts, SHIPPED).report;
+  const heeding = reported(
+    raft({ preVote: false, stickyLeader: false }),
+    interventions,
+    SHIPPED,
+  ).report;
   expect(heeding.metrics['raft.leaderChanges']).toBeGreaterThan(0);
 });
 
@@ -49,8 +53,12 @@ describe('with etcd’s defaults, a request sent to a replica that is cut off fr
   test.each(['west', 'north'])(
     'the request times out after 7 s, whether or not it was forwarded to the old leader (host: %s)',
     (host) => {
-      const acts = [isolation('block', 3000, host), pays(3100, host, 5), reads(11_000, host)];
-      const run = reported(raft(), acts, SHIPPED);
+      const interventions = [
+        isolation('block', 3000, host),
+        pays(3100, host, 5),
+        reads(11_000, host),
+      ];
+      const run = reported(raft(), interventions, SHIPPED);
       expect(run.answers).toEqual(['unknown stepped-down', 'failed no-leader']);
       expect(waited(run)).toEqual([7, 7]);
       expect(run.report.notAsShipped).toEqual(['retries']);
@@ -79,21 +87,26 @@ describe('with etcd’s defaults, a request sent to a replica that is cut off fr
 });
 
 test('with Cassandra’s defaults, a later write from a coordinator with a slow clock is lost', () => {
-  const scenario = triangle({ mode: 'tunable', dynamo: { stamp: 'coordinator' } });
-  const acts: Intervention[] = [
+  const scenario = triangle({ mode: 'tunable', dynamo: { timestampSource: 'coordinator' } });
+  const interventions: Intervention[] = [
     { kind: 'skew', at: ms(500), host: 'west', offset: ms(-2000) },
     changes(5000, 'north', { kind: 'set', amount: 1 }),
     changes(5500, 'west', { kind: 'set', amount: 2 }),
     reads(7000, 'east'),
   ];
-  const last = (more = {}) => reported(scenario, acts, more).simulation.history.at(-1)!.seen!.data;
+  const last = (more = {}) =>
+    reported(scenario, interventions, more).simulation.history.at(-1)!.seen!.data;
   expect([last(SHIPPED), last()]).toEqual([1, 2]);
 });
 
 test('a local read on the minority side returns stale data, and the report blames the partition', () => {
-  const invariants = [{ name: 'linearizable' as const, promisedIn: ['cp'] }];
-  const acts = [isolation('block', 2000, 'west'), pays(3000, 'east', 100), reads(5000, 'west')];
-  const { simulation, report } = reported(raft({ reads: 'local' }, { invariants }), acts);
+  const invariants = [{ name: 'linearizable' as const, guaranteedIn: ['cp'] }];
+  const interventions = [
+    isolation('block', 2000, 'west'),
+    pays(3000, 'east', 100),
+    reads(5000, 'west'),
+  ];
+  const { simulation, report } = reported(raft({ reads: 'local' }, { invariants }), interventions);
   expect(simulation.history[1]).toMatchObject({ outcome: 'ok', seen: { data: 900 } });
   expect(report.consistency).toMatchObject({
     staleReads: 1,
@@ -103,7 +116,8 @@ test('a local read on the minority side returns stale data, and the report blame
 });
 
 describe('leadership metrics', () => {
-  const metricsOf = (acts: Intervention[]) => reported(raft(), acts).report.metrics;
+  const metricsOf = (interventions: Intervention[]) =>
+    reported(raft(), interventions).report.metrics;
 
   test.each<Intervention>([
     { kind: 'crash', at: ms(4000), host: 'north' },

@@ -138,10 +138,10 @@ test('isolating one rack affects only the requests sent to it', () => {
 });
 
 test('clients in the three data centre cities and in Indore all pay from the same wallet', () => {
-  const acts: Intervention[] = india.clients.map(({ id }, index) =>
+  const interventions: Intervention[] = india.clients.map(({ id }, index) =>
     pay((index + 2) * SECOND, id, 100),
   );
-  const { history } = played(run('cp', 'one-rack', { settings: [], interventions: acts }));
+  const { history } = played(run('cp', 'one-rack', { settings: [], interventions }));
   expect(history.map(placeOf)).toEqual(['mumbai', 'delhi', 'bengaluru', 'indore']);
   expect(history.map(({ data }) => data)).toEqual([500, 400, 300, 200]);
 });

@@ -125,7 +125,7 @@ test('removing a key, service or client also removes it from every strategy (a n
   const bare = withoutService(two, 'boards');
   expect(problemsOf(bare)).toEqual([]);
   expect(bare).not.toHaveProperty('strategies');
-  expect(bare.invariants?.flatMap(({ promisedIn }) => promisedIn)).not.toContain('say-how-old');
+  expect(bare.invariants?.flatMap(({ guaranteedIn }) => guaranteedIn)).not.toContain('say-how-old');
 });
 
 test('an index in a setting path such as `clients.2.deadline` is updated when an edit shifts that list item', () => {
@@ -148,9 +148,11 @@ test('an index in a setting path such as `clients.2.deadline` is updated when an
   const own = paths(draft);
   expect(own).toEqual(draft.strategies!['later']!.map(({ path }) => path));
   expect(paths(removeEntity(draft, 'client', 'meera'))[0]).toBe(`clients.${client - 1}.deadline`);
-  const [first, ...acts] = draft.timeline;
-  expect(paths({ ...draft, timeline: acts })[1]).toBe(`timeline.${act - 1}.at`);
-  expect(paths({ ...draft, timeline: [...acts, first!] })[1]).toBe(`timeline.${act - 1}.at`);
+  const [first, ...interventions] = draft.timeline;
+  expect(paths({ ...draft, timeline: interventions })[1]).toBe(`timeline.${act - 1}.at`);
+  expect(paths({ ...draft, timeline: [...interventions, first!] })[1]).toBe(
+    `timeline.${act - 1}.at`,
+  );
   const later = draft.timeline.map((each, at) => (at === act ? { ...each, at: 41_000_000 } : each));
   expect(paths({ ...draft, timeline: later })).toEqual(own);
   expect(paths({ ...draft, timeline: draft.timeline.toSpliced(act, 1) })).toEqual([own[0], own[2]]);

@@ -29,7 +29,7 @@ test('the event log hides events of services and keys that are not being viewed,
     const keys = new Set(lines.flatMap(({ operations }) => operations.map(({ op }) => op.key)));
     expect([...keys]).toEqual([key]);
     expect(lines.every(({ slot }) => slot < 0 || own.includes(slot))).toBe(true);
-    expect(lines.some(({ happening }) => happening.kind === 'cut')).toBe(true);
+    expect(lines.some(({ event }) => event.kind === 'cut')).toBe(true);
     expect(lines.length).toBeLessThan(simulation.chronicle.length);
   }
 });

@@ -59,7 +59,7 @@ test('the availability table counts a client without a local replica on the part
     kind: 'invoke',
     at: 2 * SECOND,
     client,
-    act: { kind: 'check', key: 'list' },
+    request: { kind: 'check', key: 'list' },
   });
   const scenario = {
     ...merging,

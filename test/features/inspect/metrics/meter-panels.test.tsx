@@ -187,7 +187,7 @@ describe('the Metrics panel', () => {
       check(ms(3000), 'asha'),
       { kind: 'move', at: ms(4000), client: 'asha', host: 'bkc' } as const,
       check(ms(4500), 'asha'),
-    ].map((act) => JSON.parse(JSON.stringify(act)));
+    ].map((intervention) => JSON.parse(JSON.stringify(intervention)));
     const ui = await renderPlayed(runOf({ mode: 'ap', interventions }), ms(5500));
     const name = 'A session guarantee was violated';
     expect(within(openPhone('Ravi')).queryByRole('button', { name })).toBeNull();

@@ -149,8 +149,8 @@ test('the opening’s caption says whether its first payment was refused or is s
 });
 
 test('after the opening, the caption reports each kind of fault and whether a majority remains', () => {
-  const said = (mode: Mode, acts: readonly Intervention[], until = ms(2600)): string => {
-    const run = runOf({ mode, interventions: [...acts] });
+  const said = (mode: Mode, interventions: readonly Intervention[], until = ms(2600)): string => {
+    const run = runOf({ mode, interventions: [...interventions] });
     const simulation = simulated(run, until);
     const state = {
       guided: null,

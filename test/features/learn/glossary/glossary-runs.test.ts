@@ -36,7 +36,7 @@ function open(term: Term) {
   let state = harness.state();
   if ('demoId' in example) {
     const system = builtInSystem(state.scenario.name)!;
-    const demo = system.tries!.find(({ id }) => id === example.demoId)!;
+    const demo = system.demos!.find(({ id }) => id === example.demoId)!;
     const { end } = planDemo({ ...state.run, system, demo, text: {} });
     state = { ...state, run: end.run, playhead: end.at };
   }
@@ -65,7 +65,7 @@ const rafts = (it: Simulation) =>
 const leaders = (it: Simulation) => rafts(it).filter(({ role }) => role === 'leader');
 const noted = <Kind extends Happening['kind']>({ chronicle }: Simulation, kind: Kind) =>
   chronicle
-    .map(({ happening }) => happening)
+    .map(({ event }) => event)
     .filter((one): one is Extract<Happening, { kind: Kind }> => one.kind === kind);
 const reading = (it: Simulation, name: string) =>
   evaluate(builtInSystem(it.scenario.name)!.readings[name]!, it).value!;

@@ -154,10 +154,10 @@ describe('a glossary term in the UI', () => {
     const { lessons: lessonTexts } = await loadLearn('en');
     // Finds a lesson step that contains a glossary term and does not advance simulated time.
     const [stop] = LESSONS.flatMap((lesson) =>
-      lesson.steps.flatMap(({ say, plays, bet, exercise }, stepIndex) => {
-        const text = (lessonTexts as Record<string, Record<string, string>>)[lesson.id]![say!]!;
+      lesson.steps.flatMap(({ caption, duration, bet, exercise }, stepIndex) => {
+        const text = (lessonTexts as Record<string, Record<string, string>>)[lesson.id]![caption!]!;
         const isLast = stepIndex === lesson.steps.length - 1;
-        return plays || bet || exercise || isLast || findTerms(text).length === 0
+        return duration || bet || exercise || isLast || findTerms(text).length === 0
           ? []
           : [{ lesson, stepIndex }];
       }),
@@ -175,7 +175,12 @@ describe('a glossary term in the UI', () => {
   it('does not link to the glossary when it appears in a user-authored lesson', async () => {
     const { run, lessons } = await openPage();
     const words = { en: { own: 'Each replica has a quorum.' } };
-    const lesson = { ...builtInLesson('refuse')!, id: 'own', steps: [{ say: 'own' }], words };
+    const lesson = {
+      ...builtInLesson('refuse')!,
+      id: 'own',
+      steps: [{ caption: 'own' }],
+      text: words,
+    };
     await run(() => lessons.start({ lesson, stepIndex: 0 }));
     expect(document.querySelector('.lesson-caption')!.innerHTML).toBe(words.en.own);
   });

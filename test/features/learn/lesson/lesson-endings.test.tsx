@@ -15,16 +15,16 @@ type LessonApp = Awaited<ReturnType<typeof renderLessonApp>>;
 /** Judges the caption by the run and the moment that are on screen, whatever the lesson meant to show. */
 function expectEvidence({ ui, now }: LessonApp): void {
   const { lesson, stepIndex, scenes } = now();
-  const { holds = [] } = lesson!.steps[stepIndex]!;
+  const { assertions = [] } = lesson!.steps[stepIndex]!;
   const { run, summary } = ui.state();
   const { shown, before } = scenes[stepIndex]!;
   const readings = new LessonEvaluator().read(
-    readingsIn(holds),
+    readingsIn(assertions),
     { run, until: summary.time, shown },
     before,
   );
-  expect(holds).not.toEqual([]);
-  expect(allMet(holds, readings), JSON.stringify(readings)).toBe(true);
+  expect(assertions).not.toEqual([]);
+  expect(allMet(assertions, readings), JSON.stringify(readings)).toBe(true);
 }
 
 async function press({ settle }: LessonApp): Promise<void> {
@@ -47,8 +47,8 @@ async function walkToEnd(page: LessonApp, lesson: Lesson): Promise<void> {
   for (let presses = 0; presses < 20 && page.now().stepIndex < lesson.steps.length - 1; presses++) {
     page.skip();
     await page.settle();
-    const { exercise, say } = lesson.steps[page.now().stepIndex]!;
-    if (say === 'afterwards') expectEvidence(page);
+    const { exercise, caption } = lesson.steps[page.now().stepIndex]!;
+    if (caption === 'afterwards') expectEvidence(page);
     if (exercise?.solution && !page.now().solution) await showSolution(page);
     if (page.now().stepIndex < lesson.steps.length - 1) await press(page);
   }
@@ -60,7 +60,7 @@ async function walkToEnd(page: LessonApp, lesson: Lesson): Promise<void> {
   const rows = within(screen.getByRole('table', { name: 'In the run on the map' })).getAllByRole(
     'row',
   );
-  expect(rows).toHaveLength(readingsIn(lesson.steps.at(-1)!.holds!).length);
+  expect(rows).toHaveLength(readingsIn(lesson.steps.at(-1)!.assertions!).length);
 }
 
 // The likes take as long as all other lessons together.

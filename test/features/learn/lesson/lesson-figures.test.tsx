@@ -94,7 +94,7 @@ it('a lesson shows the replicas’ values under its map only once a partition ha
   const always = builtInLesson('always')!;
   const steps = [
     { mechanism: { view: 'values' } } as const,
-    { acts: always.steps[0]!.acts!, plays: 500_000 },
+    { interventions: always.steps[0]!.interventions!, duration: 500_000 },
   ];
   const lesson = { ...always, steps };
   await start(lesson, 0);

@@ -36,26 +36,26 @@ describe('stepping through a lesson and choosing every answer option', () => {
       await start(lesson);
       const heard = new Set<string>();
       const hear = () => {
-        heard.add(now().lesson!.steps[now().stepIndex]!.say!);
+        heard.add(now().lesson!.steps[now().stepIndex]!.caption!);
         expect(said()).not.toMatch(/[{}…]/);
         expect(said()).not.toContain(text.lesson.otherwise);
       };
       while (now().lesson === lesson && ui.state().panel === null) {
         const { stepIndex, phase } = now();
-        const { bet, say } = lesson.steps[stepIndex]!;
-        expect(said()).toContain(words[say!]!.split('{')[0]);
+        const { bet, caption } = lesson.steps[stepIndex]!;
+        expect(said()).toContain(words[caption!]!.split('{')[0]);
         hear();
         for (const [index, option] of (bet?.options ?? []).entries()) {
           if (index > 0) await start(lesson, stepIndex);
-          const group = get.group(words[bet!.ask!]!);
-          click(`${index + 1} ${words[option.say!]}`, group);
+          const group = get.group(words[bet!.question!]!);
+          click(`${index + 1} ${words[option.label!]}`, group);
           fireEvent.click(lessonMainButton());
           skip();
           const [right] = now().stepResults[stepIndex]!.right;
-          expect(said()).toContain(words[bet!.ask!]);
-          expect(said()).toContain(`${text.bet.runResult}: ${words[bet!.options[right!]!.say!]}`);
-          expect(said()).toContain(index === right ? text.bet.right : words[option.reply!]);
-          if (index === right) expect(said()).toContain(words[option.why!]);
+          expect(said()).toContain(words[bet!.question!]);
+          expect(said()).toContain(`${text.bet.runResult}: ${words[bet!.options[right!]!.label!]}`);
+          expect(said()).toContain(index === right ? text.bet.right : words[option.feedback!]);
+          if (index === right) expect(said()).toContain(words[option.explanation!]);
           hear();
         }
         if (!bet && phase === 'waiting') fireEvent.click(lessonMainButton());
@@ -70,7 +70,7 @@ describe('stepping through a lesson and choosing every answer option', () => {
         if (now().stepIndex === stepIndex) fireEvent.click(lessonMainButton());
         await settle();
       }
-      expect([...heard]).toEqual(lesson.steps.map(({ say }) => say));
+      expect([...heard]).toEqual(lesson.steps.map(({ caption }) => caption));
     },
   );
 });
@@ -153,7 +153,7 @@ describe('a lesson exercise', () => {
     const fragment = fragmentOf({ lesson: pending, stepIndex: 3 }, { run, playhead: ms(1570) });
     const { now } = await renderLessonApp({ fragment });
     expect(now().latestJudgement).toMatchObject({
-      readings: { 'asha.taken': 400, 'asha.told': 200 },
+      readings: { 'asha.debited': 400, 'asha.confirmed': 200 },
       conduct: { foul: null },
     });
     expect(screen.queryByText('Solved.')).toBeNull();
@@ -402,7 +402,7 @@ it('a practice interview question hides its answer until requested', async () =>
   for (const [id, say] of Object.values(INTERVIEW_DEMOS).flatMap((demo) =>
     'system' in demo ? [] : [demo],
   ))
-    expect(builtInLesson(id)!.steps.map((step) => step.say)).toContain(say);
+    expect(builtInLesson(id)!.steps.map((step) => step.caption)).toContain(say);
   act(() => ui.actions.openPanel('interview'));
   const [question, answer] = text.interview.questions.timeout;
   const part = within((await screen.findByText(question!)).closest('details')!);

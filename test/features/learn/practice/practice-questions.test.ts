@@ -47,13 +47,14 @@ function arithmeticOf({ scenario, interventions }: Run) {
   const level = (given: unknown) =>
     mode === 'ap' ? 1 : mode === 'cp' ? (n + 1) / 2 : Number(given);
   const [r, w] = [level(read), level(write)];
-  const requests = all('invoke').map(({ client, act, at }) => {
+  const requests = all('invoke').map(({ client, request, at }) => {
     const { host } =
       all('move').find((one) => one.client === client) ?? clients.find(({ id }) => id === client)!;
     const side = sideOf(host);
-    const amount = act.kind === 'change' && 'amount' in act.change ? act.change.amount : 0;
+    const amount =
+      request.kind === 'change' && 'amount' in request.change ? request.change.amount : 0;
     const stamp = at + (all('skew').find((one) => one.host === host)?.offset ?? 0);
-    const ok = side.length >= (act.kind === 'check' ? r : Math.max(r, w));
+    const ok = side.length >= (request.kind === 'check' ? r : Math.max(r, w));
     return { client, host, side, amount, at, stamp, ok };
   });
   const [first, second = first] = requests as [(typeof requests)[0], (typeof requests)[0]?];

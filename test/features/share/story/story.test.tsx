@@ -252,7 +252,7 @@ it('an improvised run becomes the link of a reworded demo in five presses', asyn
   const link = decodeLink(copy.mock.lastCall![0].split('#')[1]!);
   const lesson = parseLesson(link.ok && link.value.lesson?.source);
   if (!lesson.ok) throw new Error(lesson.problem.path);
-  const captions = Object.values(lesson.value.words!.en!).join(' ');
+  const captions = Object.values(lesson.value.text!.en!).join(' ');
   expect(captions).toContain('Worli is on its own');
   expect(captions).toContain(text.lost({ lostCount: 1 }));
   const scenes = scenesOf(lesson.value);

@@ -84,7 +84,7 @@ async function checkMoment(
 
 for (const system of BUILT_IN_SYSTEMS)
   describe(`system ${system.scenario.name}:`, () => {
-    const { scenario, tries: demos = [] } = system;
+    const { scenario, demos = [] } = system;
 
     for (const demo of sample(demos, (_, index) => index === 0))
       it.each(SEEDS)(`every step of ${demo.id} agrees with the screen (seed %i)`, async (seed) => {

@@ -176,7 +176,7 @@ it('in presenter view, PageDown steps through the opening and then through the s
   await screen.findByRole('heading', { name: text['question']! });
   press('PageDown');
   await screen.findByRole('group', { name: text['prediction']! });
-  for (const { id } of builtInSystem('trains')!.tries!) {
+  for (const { id } of builtInSystem('trains')!.demos!) {
     press('PageDown');
     await waitFor(() => expect(ui.state().guided?.script.id).toBe(id));
     for (const [index, { at }] of currentPlan(ui)!.steps.entries()) {
@@ -184,7 +184,7 @@ it('in presenter view, PageDown steps through the opening and then through the s
       ui.settleAfter(({ guided }) => guided?.prompt === 'next');
       expect(ui.state().playhead).toBe(at);
     }
-    expect(textAt('.story-conclusion strong')).toEqual([text[`try.${id}.rule`]]);
+    expect(textAt('.story-conclusion strong')).toEqual([text[`demo.${id}.rule`]]);
   }
   press('PageDown');
   await screen.findByRole('region', { name: 'Summary' });

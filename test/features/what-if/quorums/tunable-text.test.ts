@@ -32,7 +32,7 @@ async function panelText(topology: Scenario, setting: Partial<Setting>, language
   return {
     agreement,
     sharing: quorumOverlapText(text, agreement),
-    cuts: agreement.cuts.map((cut) => cutText(words, text, cut, agreement.copies.length)),
+    cuts: agreement.cuts.map((cut) => cutText(words, text, cut, agreement.replicas.length)),
   };
 }
 

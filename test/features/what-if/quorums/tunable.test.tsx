@@ -132,7 +132,7 @@ describe('the quorum settings panel', () => {
     expect(numberOf('Write quorum (W)')).toHaveValue('QUORUM');
     fireEvent.click(get.radio('The coordinator’s', dialog));
     expect(dialog).not.toHaveTextContent('Ours: The coordinator’s.');
-    expect(settingsOf(ui)).toMatchObject({ 'services.main.dynamo.stamp': 'coordinator' });
+    expect(settingsOf(ui)).toMatchObject({ 'services.main.dynamo.timestampSource': 'coordinator' });
   });
 
   it('sets the replica count per region in a multi-region scenario', async () => {
@@ -199,7 +199,7 @@ describe('the quorum settings panel', () => {
     const set = {
       'services.main.quorum': 'sloppy',
       'services.main.readRepair': 'async',
-      'services.main.dynamo.stamp': 'client',
+      'services.main.dynamo.timestampSource': 'client',
       'clients.asha.deadline': 250_000,
       'clients.ravi.deadline': 250_000,
       'clients.asha.retries': 1,

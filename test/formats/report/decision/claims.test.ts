@@ -29,7 +29,7 @@ test('a lost site that leaves a slow quorum is said to make writes late, not to 
     [10, 0, 200],
     [10, 200, 0],
   ];
-  const grid = measured(plan(THREE, 0, { roundTripsMs, deadline: '150 ms' }), ['lost']);
+  const grid = measured(plan(THREE, 0, { roundTripsMs, deadline: '150 ms' }), ['siteLost']);
   expect(decisionSummary(en, grid).headline).toBe(
     'Raft fits, but one machine down makes writes miss the deadline everywhere.',
   );
@@ -119,13 +119,13 @@ test('only a figure that equals its default is called assumed', () => {
 
 test('advice that no hours of failure would change says so in a whole sentence', () => {
   const grid = measured(
-    plan(THREE, 10, { levels: ['RAFT', 'SERIAL'], keys: 400, hours: { off: 1 } }),
+    plan(THREE, 10, { levels: ['RAFT', 'SERIAL'], keys: 400, hours: { siteIsolated: 1 } }),
   );
   expect(recommendationText(en, grid).details.at(-1)![1]).toMatch(/^The advice stays the same if/);
 });
 
 function raftChangeText(today: MeasuredGrid): string {
-  const larger = measured(planLayoutChange(today.plan.decision, 'RAFT')!, ['lost']);
+  const larger = measured(planLayoutChange(today.plan.decision, 'RAFT')!, ['siteLost']);
   const change = changeBetween(today, larger);
   const grid = { ...today, change };
   return `${decisionSummary(en, grid).change} ${layoutChangeText(en, grid)!.result}`;
@@ -133,7 +133,7 @@ function raftChangeText(today: MeasuredGrid): string {
 
 test('a level over capacity is nearer than an unsafe one, is not priced, and is given the same traffic', () => {
   const more = { ownMachine: true, data: 'stock', levels: ['RAFT', 'EACH_QUORUM'] };
-  const grid = measured(plan({ A: [3, 1600], B: [3, 30] }, 16, more), ['lost']);
+  const grid = measured(plan({ A: [3, 1600], B: [3, 30] }, 16, more), ['siteLost']);
   expect(grid.recommendation.leastUnsafe.map(({ level }) => level)).toEqual(more.levels);
   expect(raftChangeText(grid)).toMatch(/^[^₹]*without success[^₹]*$/);
   expect(rupeeLines(en, grid).rows.map((row) => row.join().includes('₹'))).toEqual([false, true]);
@@ -157,7 +157,7 @@ test('a city that is marked down is charged its unanswered share of the hours, a
 test('a break-even names the level that becomes cheaper, one threshold, and then its noise', () => {
   const grid = measured(
     plan(THREE, 20, { levels: ['RAFT', 'LOCAL_ONE'], prices: { machineMonth: 1 } }),
-    ['off'],
+    ['siteIsolated'],
   );
   // Enough lost writes with no failure that LOCAL_ONE costs more than Raft beyond the noise.
   const row = grid.cells[1]!.map((cell) => ({
@@ -170,7 +170,7 @@ test('a break-even names the level that becomes cheaper, one threshold, and then
 });
 
 test('a change that a requirement needs is given its cost and its saving, but no payback', () => {
-  const result = raftChangeText(measured(plan({ A: [3, 5], B: [1, 2] }, 16), ['lost']));
+  const result = raftChangeText(measured(plan({ A: [3, 5], B: [1, 2] }, 16), ['siteLost']));
   expect(result).toMatch(/needed .*: no confirmed write lost with a site\. .* costs ₹3,00,000/);
   expect(result).toMatch(/saves/);
   expect(result).not.toMatch(/pays/);

@@ -274,8 +274,8 @@ export const en = {
       'The cut comes a little later. Asha sees the same timeout, but this time the money was taken.',
     ],
     retried: [
-      'Asha’s answer is lost, and her phone retries with a new id. That looks like a new payment: {asha.taken} is taken.',
-      'With the same id, the leader only repeats its answer: {asha.taken} is taken.',
+      'Asha’s answer is lost, and her phone retries with a new id. That looks like a new payment: {asha.debited} is taken.',
+      'With the same id, the leader only repeats its answer: {asha.debited} is taken.',
     ],
   },
 };

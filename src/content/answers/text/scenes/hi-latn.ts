@@ -279,8 +279,8 @@ export const hiLatn: SceneMessages = {
       'Cable thodi der se katti hai. Asha ko wahi timeout dikhta hai, par is baar paise kat gaye.',
     ],
     retried: [
-      'Asha ka jawab kho jaata hai, aur phone nayi id se retry karta hai. Woh naya payment lagta hai: {asha.taken} katte hain.',
-      'Id wahi ho, toh leader sirf apna jawab dohrata hai: {asha.taken} katte hain.',
+      'Asha ka jawab kho jaata hai, aur phone nayi id se retry karta hai. Woh naya payment lagta hai: {asha.debited} katte hain.',
+      'Id wahi ho, toh leader sirf apna jawab dohrata hai: {asha.debited} katte hain.',
     ],
   },
 };

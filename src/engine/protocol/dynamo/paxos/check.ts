@@ -16,8 +16,9 @@ export function checkPaxos(setup: ProtocolSetup, path: string): ValidationFailur
   if (quorum === 'sloppy') return fieldConflict(field, 'serial-sloppy', `${path}.quorum`);
   if (Object.keys(initial).some((key) => kindOf(key).join))
     return fieldConflict(field, 'serial-merging', `${path}.keys`);
-  const { age, darkAfter } = setup.settings as DynamoScenarioSettings;
-  if (age === true) return fieldConflict(field, 'serial-age', `${path}.dynamo.age`);
-  if (darkAfter === undefined) return null;
-  return fieldConflict(field, 'serial-age', `${path}.dynamo.darkAfter`);
+  const { reportsStaleness, maxAge } = setup.settings as DynamoScenarioSettings;
+  if (reportsStaleness === true)
+    return fieldConflict(field, 'serial-age', `${path}.dynamo.reportsStaleness`);
+  if (maxAge === undefined) return null;
+  return fieldConflict(field, 'serial-age', `${path}.dynamo.maxAge`);
 }

@@ -177,7 +177,7 @@ const Line = memo(function FeedLine({
   const kind = feedKindOf(line);
   const repeats = repeatsOf(line);
   return (
-    <li className={`feed-line feed-${kind} feed-is-${line.happening.kind}`}>
+    <li className={`feed-line feed-${kind} feed-is-${line.event.kind}`}>
       <button
         type="button"
         onClick={() => {

@@ -285,7 +285,7 @@ function Notes({ layout }: Pick<DiagramLayerProps, 'layout'>) {
     <g className="st-notes" data-dimmed={dimmed || undefined}>
       {notes.map(({ note, x, y }) => {
         const key = `${note.time} ${note.slot}`;
-        return note.lines.some(({ happening: event }) => event.kind === 'became-leader') ? (
+        return note.lines.some(({ event }) => event.kind === 'became-leader') ? (
           <path
             key={key}
             className="st-flag"

@@ -43,7 +43,7 @@ export const lineText = (
 
 export function shortDeliveryText(
   { text }: DiagramTextContext,
-  { fate: delivery, drop }: DiagramMessage,
+  { status: delivery, drop }: DiagramMessage,
 ): string {
   return text.shortDelivery[delivery === 'died' ? (drop?.why ?? 'loss') : delivery];
 }
@@ -52,7 +52,7 @@ export function deliveryText(context: DiagramTextContext, message: DiagramMessag
   const { delivery } = context.text;
   const { sentAt, dueAt, endedAt, drop } = message;
   const receiver = endName(context, message.to);
-  switch (message.fate) {
+  switch (message.status) {
     case 'flying':
       return delivery.flying({ dueAt });
     case 'waiting':

@@ -54,7 +54,7 @@ export const quorum: Draw = (random) => {
     options: whoOptions('requestOptions', { setting, layout, initial, acts }, (person, succeeds) =>
       person === payer
         ? (succeeds ? confirmed : refused)(payer)
-        : [`${reader}.sees`, 'is', succeeds ? initial : null],
+        : [`${reader}.lastRead`, 'is', succeeds ? initial : null],
     ),
     story: ({ text, nameOf }) =>
       text.quorum.story({ reader: nameOf(reader), payer: nameOf(payer) }),

@@ -35,7 +35,7 @@ export const survive: Draw = (random) => {
       const { read, write } = settings.find((one) => one === scene.setting)!;
       const outcome = readings['stale'] ? 'stale' : 'safe';
       return [
-        text.survive[readings[`${payer}.says`] === 'ok' ? outcome : 'refused']({
+        text.survive[readings[`${payer}.outcome`] === 'ok' ? outcome : 'refused']({
           payer: nameOf(payer),
           reader: nameOf(reader),
           need: Math.max(read, write),
@@ -102,14 +102,14 @@ export const product: Draw = (random) => {
     story: ({ text }) => text.product[id].story,
     prompt: ({ text }) => text.product.prompt,
     whyRight: ({ text }) => text.product[id].whyRight,
-    measures: ['asha.says', 'asha.told', 'ravi.told', 'bkc.shows'],
+    measures: ['asha.outcome', 'asha.confirmed', 'ravi.confirmed', 'bkc.value'],
     why: ({ text, nameOf }, readings, { setting }) => [
       setting === CP
-        ? text.product[id].cp({ who: nameOf(readings['asha.says'] === 'ok' ? 'ravi' : 'asha') })
+        ? text.product[id].cp({ who: nameOf(readings['asha.outcome'] === 'ok' ? 'ravi' : 'asha') })
         : text.product[id].ap({
             initial: rest.initial,
-            spent: Number(readings['asha.told']) + Number(readings['ravi.told']),
-            left: Number(readings['bkc.shows']),
+            spent: Number(readings['asha.confirmed']) + Number(readings['ravi.confirmed']),
+            left: Number(readings['bkc.value']),
           }),
     ],
   };

@@ -19,7 +19,7 @@ export const read: Draw = (random) => {
   const [setting, fits] = random.oneOf(cases);
   const layout = drawLayout(random, (one) => one.sides.length === 2 && fits(one));
   const scene = { setting, layout, initial, acts: [pays(payer, amount), reads(reader)] };
-  const seen = `${reader}.sees`;
+  const seen = `${reader}.lastRead`;
   return {
     lesson: setting === AP ? 'boards' : 'refuse',
     options: [
@@ -38,9 +38,9 @@ export const read: Draw = (random) => {
     story: ({ text, nameOf }) =>
       text.read.story({ payer: nameOf(payer), reader: nameOf(reader), amount }),
     prompt: ({ text, nameOf }) => text.read.prompt({ reader: nameOf(reader) }),
-    measures: ['stale', `${payer}.says`],
+    measures: ['stale', `${payer}.outcome`],
     why: ({ text, nameOf }, readings) => {
-      const isPaid = readings[`${payer}.says`] === 'ok';
+      const isPaid = readings[`${payer}.outcome`] === 'ok';
       const answer = readings['stale'] ? 'stale' : isPaid ? 'fresh' : 'unpaid';
       return [
         text.read[readings[seen] === null ? 'refused' : answer]({

@@ -13,13 +13,13 @@ export const QUORUMS = [1, 2, 3, 4, 5].flatMap((read, _, all) =>
   all.map((write) => ({ mode: 'tunable' as const, read, write })),
 );
 
-export const confirmed = (person: Person): Condition => [`${person}.says`, 'is', 'ok'];
-export const refused = (person: Person): Condition => [`${person}.says`, 'is', 'failed'];
+export const confirmed = (person: Person): Condition => [`${person}.outcome`, 'is', 'ok'];
+export const refused = (person: Person): Condition => [`${person}.outcome`, 'is', 'failed'];
 
 /** Every replica ends with this value. */
 export const settlesAt = (value: number): Condition[] => [
   ['agree', 'is', true],
-  ['bkc.shows', 'is', value],
+  ['bkc.value', 'is', value],
 ];
 
 export const pays = (by: Person, amount: number) => ({ kind: 'pay', by, amount }) as const;

@@ -48,13 +48,13 @@ export const repair: Draw = (random) => {
     ],
     story: (wording) => wording.text.repair.story(named(wording, wallet)),
     prompt: ({ text }) => text.repair.prompt,
-    measures: ['paid', `${first}.says`],
+    measures: ['paid', `${first}.outcome`],
     why: (wording, readings) => {
       const { repair: text } = wording.text;
-      const left = Number(readings['bkc.shows']);
+      const left = Number(readings['bkc.value']);
       if (readings['lost']) return [text.overwritten({ ...named(wording, wallet), left })];
       if (readings['paid'] === 2) return [text.builtOn({ ...named(wording, wallet), left })];
-      const payer = wording.nameOf(readings[`${first}.says`] === 'ok' ? second : first);
+      const payer = wording.nameOf(readings[`${first}.outcome`] === 'ok' ? second : first);
       return [text.refused({ payer })];
     },
   };
@@ -130,7 +130,7 @@ export const merge: Draw = (random) => {
     why: (wording, readings) => [
       wording.text.merge[readings['lost'] ? 'overwritten' : 'added']({
         ...likes(wording),
-        count: Number(readings['bkc.shows']),
+        count: Number(readings['bkc.value']),
       }),
     ],
   };

@@ -31,7 +31,7 @@ function drawInterrupted(random: SeededRandom, how: Pick<Scene, 'cutAfter' | 're
     id: String(times),
     label: ({ text }) => text.timeout.debits[times]!,
     scene,
-    if: [[`${payer}.taken`, 'is', times * amount]],
+    if: [[`${payer}.debited`, 'is', times * amount]],
   });
   return { payer, amount, debited };
 }

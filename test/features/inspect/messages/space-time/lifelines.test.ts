@@ -9,8 +9,8 @@ const fibresOf = (id: string): string[] => mumbai.cuts.find((cut) => cut.id === 
 const [SUBURBS, NAVI] = [fibresOf('western-suburbs'), fibresOf('navi-mumbai')];
 const ALL = { from: 0, to: ms(10_000) };
 
-const linesBy = (acts: readonly Intervention[], span = ALL): LifelineLayout =>
-  lifelinesOf(mumbai, acts, [0, 1], span);
+const linesBy = (interventions: readonly Intervention[], span = ALL): LifelineLayout =>
+  lifelinesOf(mumbai, interventions, [0, 1], span);
 const namesOf = ({ lifelines }: LifelineLayout): string[] =>
   lifelines.map(
     ({ endpoint }) => (endpoint < 0 ? mumbai.clients[-1 - endpoint]! : mumbai.hosts[endpoint]!).id,
@@ -48,12 +48,12 @@ describe('lifelines in the space-time diagram', () => {
   });
 
   test('a partition is not drawn if it healed before the visible time range', () => {
-    const acts: Intervention[] = [
+    const interventions: Intervention[] = [
       { kind: 'cut', at: ms(1000), fibres: ISLAND },
       { kind: 'heal', at: ms(2000), fibres: ISLAND },
     ];
-    expect(linesBy(acts, { from: ms(2500), to: ms(3000) }).partitions).toEqual([]);
-    expect(linesBy(acts, { from: ms(1500), to: ms(3000) }).partitions).toHaveLength(1);
+    expect(linesBy(interventions, { from: ms(2500), to: ms(3000) }).partitions).toEqual([]);
+    expect(linesBy(interventions, { from: ms(1500), to: ms(3000) }).partitions).toHaveLength(1);
   });
 
   test('a replica’s lifeline marks the periods when the replica was down or paused', () => {

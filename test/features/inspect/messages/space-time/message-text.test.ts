@@ -45,8 +45,8 @@ function sampleMessages(run: Run, until = ms(14_000)): DiagramMessageDetails[] {
   const known = logViewAt(log, simulation, simulation.now);
   const counts = new Map<string, number>();
   return known.messages.flatMap((loggedMessage) => {
-    const { kind, fate, messageClass, death } = loggedMessage.flight;
-    const key = [kind, fate, messageClass, death?.why].join('/');
+    const { kind, status, messageClass, death } = loggedMessage.flight;
+    const key = [kind, status, messageClass, death?.why].join('/');
     const count = (counts.get(key) ?? 0) + 1;
     counts.set(key, count);
     return count > 4

@@ -19,14 +19,19 @@ test('a typed round trip replaces both directions of a pasted table', () => {
 test('applying a witness and removing it, with reloads between, never changes the hours that were typed', () => {
   const draft = createDraft();
   const file = () => draft.store.getState().file;
-  const hours = { off: 4, apart: 2, slow: 1, storm: 0, lost: 8 };
+  const hours = { siteIsolated: 4, pairPartitioned: 2, slow: 1, storm: 0, siteLost: 8 };
   draft.read('A,B,20');
   draft.edit({ hours });
   for (let round = 0; round < 2; round++) {
     draft.applyChange(planLayoutChange(resolved(file()).decision, 'RAFT')!.decision);
     draft.read(decisionText(file()));
     expect(file().hours).toEqual(hours);
-    expect(resolved(file()).decision.hours).toEqual({ ...hours, off: 6, apart: 6, lost: 12 });
+    expect(resolved(file()).decision.hours).toEqual({
+      ...hours,
+      siteIsolated: 6,
+      pairPartitioned: 6,
+      siteLost: 12,
+    });
     draft.removeSite(2);
     expect([file().hours, resolved(file()).decision.hours]).toEqual([hours, hours]);
   }

@@ -35,7 +35,9 @@ const action = fc.oneof<fc.Arbitrary<Action>[]>(
   upTo(DECISION_LIMITS.deadline).map(
     (time) => (draft) => draft.edit({ deadline: Math.round(time) }),
   ),
-  upTo(8760).map((off) => (draft) => draft.edit({ hours: { ...fileOf(draft).hours, off } })),
+  upTo(8760).map(
+    (off) => (draft) => draft.edit({ hours: { ...fileOf(draft).hours, siteIsolated: off } }),
+  ),
   upTo(1e12).map((margin) => (draft) => draft.edit({ prices: { ...DEFAULT_PRICES, margin } })),
   fc.constant((draft) => draft.edit({ levels: [] })),
 );

@@ -1,8 +1,5 @@
-/**
- * Upgrades runs saved before engine revision 5. Since that revision, a `shares` key (a total split among the replicas)
- * may not use last-write-wins.
- */
-import { builtIn } from './built-in.ts';
+/** Since engine revision 5, a `shares` key (a total split among the replicas) may not use last-write-wins. */
+import { builtIn } from '../run/built-in.ts';
 import { STRATEGY } from '../scenario/strategies.ts';
 import { isFields, fieldsIn } from '../validation/spelling.ts';
 import type { UnknownFields } from '../validation/spelling.ts';
@@ -13,13 +10,13 @@ type Fields = UnknownFields;
 /** The `kind` (data type) and `join` (conflict resolution) of each group of keys, by its settings path. */
 type Groups = ReadonlyMap<string, Fields>;
 
-/** Upgrades an unvalidated run from an older engine revision. Returns the same object if nothing changes. */
-export function migratedRun<Written>(written: Written): Written {
+/** Returns the same object if nothing changes. */
+export function runWithMergedShares<Written>(written: Written): Written {
   const { engineRevision, scenario: given, settings } = fieldsIn(written);
   if (typeof engineRevision !== 'number' || engineRevision >= SHARES_MERGE_SINCE) return written;
   if (!Array.isArray(settings)) return written;
   const old = fieldsIn(typeof given === 'string' ? builtIn(given) : given);
-  const scenario = migratedScenario(old);
+  const scenario = scenarioWithMergedShares(old);
   const chosen = settings.map(fieldsIn).findLast(({ path }) => path === STRATEGY)?.['value'];
   const before = (of: Fields): Groups =>
     applied(groupsOf(of), fieldsIn(of['strategies'])[String(chosen)]);
@@ -28,7 +25,29 @@ export function migratedRun<Written>(written: Written): Written {
   return { ...written, scenario: scenario === old ? given : scenario, settings: all };
 }
 
-function migratedScenario(old: Fields): Fields {
+/** A lesson names no revision. A step's run inherits the lesson's scenario. */
+export function lessonWithMergedShares<Written>(written: Written): Written {
+  const { run, steps } = fieldsIn(written);
+  if (!Array.isArray(steps)) return written;
+  const migrate = (part: unknown): unknown => {
+    const own = fieldsIn(part)['run'];
+    if (!isFields(own)) return part;
+    const old = { scenario: fieldsIn(run)['scenario'], settings: [], ...own, engineRevision: 1 };
+    const { scenario, settings } = runWithMergedShares(old);
+    const changes = {
+      ...('scenario' in own && scenario !== old.scenario && { scenario }),
+      ...(settings !== old.settings && { settings }),
+    };
+    return Object.keys(changes).length > 0
+      ? { ...fieldsIn(part), run: { ...own, ...changes } }
+      : part;
+  };
+  return { ...(migrate(written) as Written), steps: steps.map(migrate) };
+}
+
+/** A scenario names no revision, but none that is valid today is changed. */
+export function scenarioWithMergedShares<Written>(written: Written): Written {
+  const old = fieldsIn(written);
   const services = mapped(old['services'], (service) => {
     const { keys } = fieldsIn(service);
     const merged = mapped(keys, (group) =>
@@ -38,8 +57,8 @@ function migratedScenario(old: Fields): Fields {
   });
   const [was, is] = [groupsOf(old), groupsOf({ services })];
   const strategies = mapped(old['strategies'], (settings) => withJoins(settings, was, is));
-  if (services === old['services'] && strategies === old['strategies']) return old;
-  return { ...old, services, ...(strategies !== undefined && { strategies }) };
+  if (services === old['services'] && strategies === old['strategies']) return written;
+  return { ...written, services, ...(strategies !== undefined && { strategies }) };
 }
 
 /** Maps an object's values. Returns the same object if none changes. */
