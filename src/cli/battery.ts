@@ -3,7 +3,6 @@ import {
   modePreset,
   ASKED_OF_TEAM,
   DEFAULT_GOAL,
-  FAILURE_FAMILIES,
   TARGETS,
   goalStatusOf,
   losesWrites,
@@ -46,9 +45,8 @@ import { incidentJson, setupOf, wordingIn } from './incident.ts';
 import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
 import { BATTERY } from './definitions/battery.ts';
-import { choice, optionsFrom } from './options.ts';
 import { measured } from './tasks.ts';
-import { UsageError, forTerminal } from './usage.ts';
+import { forTerminal } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 import { inMs } from './milliseconds.ts';
 
@@ -126,24 +124,13 @@ export const battery = defineCommand(BATTERY, runBattery);
 async function runBattery({
   values,
   positionals,
+  language,
   words: cli,
-  usageText,
 }: CommandInput<typeof BATTERY>): Promise<string | CommandResult> {
-  const { html, ...others } = values;
-  const options = optionsFrom(others, cli);
-  if (html && options.json)
-    throw new UsageError(cli.usage.notBoth({ option: '--html', otherOption: '--json' }));
-  const goal = choice(cli, '--survive', values.survive ?? DEFAULT_GOAL, FAILURE_FAMILIES);
-  const [what, second] = positionals;
-  if (what === undefined) throw new UsageError(cli.usage.whatToTest({ usageText }));
-  if (second !== undefined)
-    throw new UsageError(cli.usage.oneScenario({ givenArgument: positionals.join(', ') }));
-  const required = (values.require ?? [])
-    .flatMap((list) => list.trim().split(/\s*,\s*/))
-    .map((name) => choice(cli, '--require', name, BATTERY.options.require.choices));
-  const targets = TARGETS[options.targets];
-  const chosen = await chosenRun(what, options, cli);
-  const w = wordingIn(options.language);
+  const { html, survive: goal = DEFAULT_GOAL, require: required = [] } = values;
+  const targets = TARGETS[values.targets ?? BATTERY.options.targets.default];
+  const chosen = await chosenRun(positionals[0]!, values, cli);
+  const w = wordingIn(language);
   const { battery: messages } = w.messages;
   const found = await measured(
     (need) => measureBattery(need, chosen.run, goal).result!,
@@ -199,9 +186,9 @@ async function runBattery({
   ];
   const report = () =>
     html
-      ? htmlOf(batteryReport(w, found, { language: options.language, subtitle, targets }))
+      ? htmlOf(batteryReport(w, found, { language, subtitle, targets }))
       : forTerminal(`${lines().join('\n')}\n`);
-  const result = options.json ? json() : report();
+  const result = values.json ? json() : report();
   const isBroken = all.some(({ verdict }) => verdict === 'broken');
   const exitCode = isBroken || unmet.size > 0 ? 1 : 0;
   return { ...printed(result, chosen.warnings, [], cli), exitCode };

@@ -1,11 +1,11 @@
 /** `swarm --scenario`: finds the fewest faults that cause a violation, lost write or outage in a scenario. */
 import { BREAK_RUNS, GOALS, survivalTasks } from '../engine/internal.ts';
-import type { CliWords } from '../i18n/cli/index.ts';
+import type { Language } from '../engine/internal.ts';
+import { CLI_WORDS } from '../i18n/cli/index.ts';
 import { findingLines } from '../formats/report/operate/wording.ts';
 import { linkTo } from '../formats/link/link-to.ts';
 import { chosenRun, printed } from './chosen-run.ts';
 import { incidentJson, setupOf, wordingIn } from './incident.ts';
-import { choice, optionsFrom, seedOptions } from './options.ts';
 import type { SWARM } from './definitions/swarm.ts';
 import type { OptionValues } from './definitions/types.ts';
 import { brokenInvariantLines } from './swarm-runs.ts';
@@ -17,13 +17,13 @@ import { inMs } from './milliseconds.ts';
 export async function breakScenario(
   what: string,
   values: OptionValues<typeof SWARM.options>,
-  cli: CliWords,
+  language: Language,
 ): Promise<CommandResult> {
-  const options = optionsFrom(values, cli);
-  const { runs: maxRuns, from: firstSeed } = seedOptions(cli, values, BREAK_RUNS);
-  const goals = values.goal === undefined ? GOALS : [choice(cli, '--goal', values.goal, GOALS)];
-  const chosen = await chosenRun(what, options, cli);
-  const w = wordingIn(options.language);
+  const cli = CLI_WORDS[language];
+  const { runs: maxRuns = BREAK_RUNS, from: firstSeed = 1 } = values;
+  const goals = values.goal === undefined ? GOALS : [values.goal];
+  const chosen = await chosenRun(what, values, cli);
+  const w = wordingIn(language);
   const rows = goals.includes('lost-write') ? survivalTasks({ run: chosen.run }) : [];
   const table = (await runTasks('survival', rows)).flat();
   const progress = await runTasks(
@@ -38,7 +38,7 @@ export async function breakScenario(
     const last = progress[at]!.at(-1)!;
     if ('assertion' in last) {
       const { assertion } = last;
-      const report = options.json
+      const report = values.json
         ? { scenario, findings: [], assertion }
         : [...brokenInvariantLines(assertion, cli), ''].join('\n');
       return { ...printed(report, chosen.warnings, [], cli), exitCode: 1 };
@@ -79,6 +79,6 @@ export async function breakScenario(
   const isFailure = results.some(
     ({ goal, counterexample }) => counterexample && (goal !== 'outage' || goals.length === 1),
   );
-  const result = options.json ? { scenario, findings } : forTerminal(text);
+  const result = values.json ? { scenario, findings } : forTerminal(text);
   return { ...printed(result, chosen.warnings, [], cli), exitCode: isFailure ? 1 : 0 };
 }

@@ -1,5 +1,4 @@
 import { createReadStream, statSync } from 'node:fs';
-import { ISOLATION_MODELS } from '../engine/internal.ts';
 import { decodedStream } from '../formats/scenario/decode.ts';
 import { judgeRecord, recordVerdict } from '../formats/history/check.ts';
 import type { JudgedRecord } from '../formats/history/check.ts';
@@ -14,9 +13,8 @@ import { checkedJson, checkedText, parseErrorSummary } from './check-text.ts';
 import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
 import { CHECK } from './definitions/check.ts';
-import { choice } from './options.ts';
 import { STDIN, inputName, readError } from './input.ts';
-import { UsageError, showProgress } from './usage.ts';
+import { showProgress } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 
 export const check = defineCommand(CHECK, runCheck);
@@ -26,23 +24,10 @@ async function runCheck({
   positionals,
   language,
   words: cli,
-  usageText,
 }: CommandInput<typeof CHECK>): Promise<string | CommandResult> {
-  const format = choice(cli, '--format', values.format ?? 'auto', CHECK.options.format.choices);
-  const model = choice(cli, '--model', values.model ?? 'auto', CHECK.options.model.choices);
-  const requestedModels = values['consistency-models']
-    ?.split(',')
-    .map((name) =>
-      choice(cli, '--consistency-models', name.trim().replace(/^:/, ''), ISOLATION_MODELS),
-    );
-  const ignoredFields = values['ignore-fields']
-    ?.split(',')
-    .map((name) => name.trim().replace(/^:/, ''));
-  const [path, ...others] = positionals;
-  if (path === undefined) throw new UsageError(cli.usage.whatToCheck({ usageText }));
-  if (others.length > 0)
-    throw new UsageError(cli.usage.oneFile({ givenArgument: positionals.join(', ') }));
-
+  const { format = 'auto', model } = values;
+  const { 'consistency-models': requestedModels, 'ignore-fields': ignoredFields } = values;
+  const path = positionals[0]!;
   const judged: JudgedRecord[] = [];
   const options: ReadOptions = {
     name: inputName(path).split(/[/\\]/).at(-1)!,

@@ -14,14 +14,18 @@ import {
 import type { Micros, Run, Scenario, Readings } from '../engine/internal.ts';
 import { isBareNumber } from '../formats/scenario/warnings.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
-import { choice } from './options.ts';
-import type { SimulateOptions } from './options.ts';
+import type { SIMULATE } from './definitions/simulate.ts';
+import type { OptionValues } from './definitions/types.ts';
+import { choice, setting, until } from './options.ts';
 import { sourceRun } from './source.ts';
 import type { Source, Warning } from './source.ts';
 import { UsageError, problemLine } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 import { warningsOf } from './warnings.ts';
 import { protocolSource } from './protocol-file.ts';
+
+/** The options of `simulate`, some of which other commands share. */
+export type SimulateOptions = OptionValues<typeof SIMULATE.options>;
 
 export interface ChosenRun {
   readonly run: Run;
@@ -37,8 +41,11 @@ export async function chosenRun(
   options: SimulateOptions,
   words: CliWords,
 ): Promise<ChosenRun> {
+  const { protocol: protocolPath, seed, strategy } = options;
+  const typedSettings = (options.set ?? []).map((text) => setting(words, text));
+  const chosenEnd = options.until === undefined ? null : until(words, options.until);
   const loaded = await sourceRun(what, words);
-  const { settings } = migratedRun({ settings: options.settings });
+  const { settings } = migratedRun({ settings: typedSettings });
   const source: Source = {
     ...loaded,
     lacksUnit: (path) => {
@@ -48,21 +55,20 @@ export async function chosenRun(
         : loaded.lacksUnit(path);
     },
   };
-  const { protocolPath } = options;
   const { mode, ...given } =
-    protocolPath === null
+    protocolPath === undefined
       ? source.run
       : withProtocol(source.run, await protocolSource(protocolPath, words));
   // Precedence of the consistency mode: `--mode`, then `--strategy`, then the loaded run's own mode.
-  const requestedMode = options.mode ?? (options.strategy === null ? mode : undefined);
+  const requestedMode = options.mode ?? (strategy === undefined ? mode : undefined);
   const typed: Run = {
     ...given,
     ...(requestedMode !== undefined && { mode: requestedMode }),
-    ...(options.seed === null ? {} : { seed: options.seed }),
+    ...(seed !== undefined && { seed }),
     settings: [
       ...given.settings,
-      ...(options.strategy === null ? [] : [{ path: STRATEGY, value: options.strategy }]),
-      ...(options.asShipped ? [{ path: AS_SHIPPED, value: true }] : []),
+      ...(strategy === undefined ? [] : [{ path: STRATEGY, value: strategy }]),
+      ...(options['as-shipped'] ? [{ path: AS_SHIPPED, value: true }] : []),
       ...settings,
     ],
   };
@@ -74,7 +80,7 @@ export async function chosenRun(
   }
   await loadSandboxFor(run);
   // A saved run may extend past the scenario's duration; simulate up to the saved time.
-  const endTime = options.until ?? Math.max(scenario.value.duration, source.savedPlayhead);
+  const endTime = chosenEnd ?? Math.max(scenario.value.duration, source.savedPlayhead);
   const warnings = warningsOf(run, scenario.value, endTime, options, source, words);
   const all = {
     ...COMMON_READINGS,

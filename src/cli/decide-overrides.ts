@@ -59,10 +59,7 @@ export function withOverrides(
     ...(values.deadline !== undefined && { deadline: deadlineOf(values.deadline) }),
     ...(machineRate !== undefined && {
       ownMachine: true,
-      machine: {
-        ...file.machine,
-        rate: integerOption(words, '--machine-rate', machineRate, 1, MOST.rate),
-      },
+      machine: { ...file.machine, rate: machineRate },
     }),
     ...(values['keep-in-india'] && { keepInIndia: true }),
   };

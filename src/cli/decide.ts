@@ -1,13 +1,13 @@
 /** The `decide` command recommends a consistency level. Exits with 1 if none qualifies, and with 3 if that is undecided. */
 import Papa from 'papaparse';
 import {
-  DECISION_DATA,
-  DECISION_LEVELS,
   DECISION_RUNS,
   DEFAULT_DECISION,
+  ceilingOf,
+  hasOwnCosts,
+  measureDecision,
+  planGrid,
 } from '../engine/internal.ts';
-import { FAILURE_FAMILIES, ceilingOf, hasOwnCosts } from '../engine/internal.ts';
-import { measureDecision, planGrid } from '../engine/internal.ts';
 import type { DecisionFile } from '../engine/internal.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { en } from '../i18n/decide/en.ts';
@@ -37,14 +37,12 @@ import { withOverrides } from './decide-overrides.ts';
 import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
 import { DECIDE } from './definitions/decide.ts';
-import { choice, integerOption } from './options.ts';
 import { fileText, inputName } from './input.ts';
 import { measured, runTasks } from './tasks.ts';
 import { UsageError, forTerminal } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 
 const TEXTS = { en, 'hi-Latn': hiLatn, hi };
-const RUNS_MAX = 1000;
 const EXIT_CODES = { met: 0, missed: 1, undecided: 3 };
 
 /** Splits a comma-separated list. A name that contains a comma is quoted, as in CSV. */
@@ -78,17 +76,9 @@ async function runDecide({
   positionals,
   language,
   words,
-  usageText,
 }: CommandInput<typeof DECIDE>): Promise<string | CommandResult> {
   const text = TEXTS[language];
-  const [what, another] = positionals;
-  if (what === undefined || another !== undefined)
-    throw new UsageError(text.cli.whatToDecide({ usage: usageText }));
-  if ([values.json, values.csv, values.html].filter(Boolean).length > 1)
-    throw new UsageError(text.cli.oneFormat);
-  if (values.load && values.csv)
-    throw new UsageError(words.usage.notBoth({ option: '--load', otherOption: '--csv' }));
-  const runs = integerOption(words, '--runs', values.runs ?? String(DECISION_RUNS), 1, RUNS_MAX);
+  const what = positionals[0]!;
   const valueOf = <T>(read: ResultWithNotes<T>): T => {
     if (read.ok) return read.value;
     const advice = read.problem.kind === 'too-many-sites' ? ` ${text.cli.useSites}` : '';
@@ -96,16 +86,12 @@ async function runDecide({
     throw new UsageError(forTerminal(`${inputName(what).slice(0, 200)}: ${problem}${advice}`));
   };
   const skipped: DecisionNote[] = [];
-  const { sites, data, levels, survive } = values;
+  const { sites, data, levels, survive, runs = DECISION_RUNS } = values;
   const given: DecisionFile = {
     ...valueOf(await fileOf(what, sites === undefined ? undefined : listOf(sites), words, skipped)),
-    ...(data !== undefined && { data: choice(words, '--data', data, DECISION_DATA) }),
-    ...(survive !== undefined && {
-      survive: choice(words, '--survive', survive, FAILURE_FAMILIES),
-    }),
-    ...(levels !== undefined && {
-      levels: listOf(levels).map((level) => choice(words, '--levels', level, DECISION_LEVELS)),
-    }),
+    ...(data && { data }),
+    ...(survive && { survive }),
+    ...(levels && { levels: [...levels] }),
     ...(values['all-pairs'] && { allPairs: true }),
   };
   const file = withOverrides(given, values, words, text);

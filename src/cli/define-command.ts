@@ -1,28 +1,30 @@
-import { Command } from 'commander';
+import { InvalidArgumentError, Option } from 'commander';
+import type { Command } from 'commander';
 import type { Language } from '../engine/internal.ts';
 import { CLI_WORDS } from '../i18n/cli/index.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
-import { COMMON_OPTIONS } from './definitions/shared.ts';
-import type { CommandDefinition, OptionDefinitions, OptionValues } from './definitions/types.ts';
-import { commandHelp, flagsOf, usageOf } from './help.ts';
-import { choice, languageOf } from './options.ts';
-import { withSuggestion } from './suggest.ts';
-import { NPM_RUN, UsageError } from './usage.ts';
+import { COMMON_EXIT_CODES, LANGUAGE_OPTION } from './definitions/shared.ts';
+import type { CommandDefinition, OptionDefinition, OptionValues } from './definitions/types.ts';
+import { exampleText, flagsOf, optionText, plain } from './help.ts';
+import { choice, integerOption } from './options.ts';
+import { newCommand, parsed } from './parser.ts';
+import type { Call } from './parser.ts';
+import { NPM_RUN } from './usage.ts';
 import type { CommandPrefix, CommandResult } from './usage.ts';
 
 export interface CommandInput<Definition extends CommandDefinition> {
   readonly values: OptionValues<Definition['options']>;
+  /** Commander has checked that the required ones are there, and no others. */
   readonly positionals: readonly string[];
   readonly language: Language;
   readonly words: CliWords;
-  /** One line on how to call the command, for error messages. */
-  readonly usageText: string;
 }
 
 export interface CliCommand {
   /** Resolves to the text for stdout; rejects with a `UsageError` for bad input. */
   (argv: readonly string[], invocation?: CommandPrefix): Promise<string | CommandResult>;
   readonly definition: CommandDefinition;
+  readonly commandFor: (call: Call) => Command;
 }
 
 export function defineCommand<Definition extends CommandDefinition>(
@@ -31,56 +33,61 @@ export function defineCommand<Definition extends CommandDefinition>(
     input: CommandInput<Definition>,
   ) => string | CommandResult | Promise<string | CommandResult>,
 ): CliCommand {
-  const options: OptionDefinitions = { ...definition.options, ...COMMON_OPTIONS };
-  const command = async (argv: readonly string[], invocation = NPM_RUN) => {
-    const language = languageOf(argv);
-    const words = CLI_WORDS[language];
-    const [bare] = optionsWithoutValue(argv, options);
-    if (bare !== undefined) throw new UsageError(words.usage.wantsValue({ option: bare }));
-    const { values, operands, unknown } = parse(argv, options);
-    if (unknown[0] !== undefined)
-      throw new UsageError(unknownOptionText(unknown[0], options, words));
-    choice(words, '--lang', String(values['lang'] ?? language), COMMON_OPTIONS.lang.choices);
-    if (values['help']) return commandHelp(definition, invocation, words);
-    if (!definition.argument && operands[0] !== undefined)
-      throw new UsageError(words.usage.stray({ givenArgument: operands[0] }));
-    return run({
-      values: values as OptionValues<Definition['options']>,
-      positionals: operands,
-      language,
-      words,
-      usageText: `${usageOf(definition, invocation)}; ${words.usage.seeHelp}`,
-    });
-  };
-  return Object.assign(command, { definition });
-}
-
-function parse(argv: readonly string[], options: OptionDefinitions) {
-  const parser = new Command().helpOption(false);
-  const values: Record<string, string | boolean | string[]> = {};
-  for (const [name, option] of Object.entries(options)) {
-    parser.option(flagsOf(name, option)).on(`option:${name}`, (value?: string) => {
-      if (option.multiple) ((values[name] ??= []) as string[]).push(value!);
-      else values[name] = value ?? true;
+  function commandFor(call: Call): Command {
+    const { language } = call;
+    const command = described(definition, call);
+    return command.action(async () => {
+      const given = command.options
+        .map((option) => [option.name(), command.getOptionValue(option.attributeName())])
+        .filter(([, value]) => value !== undefined);
+      const values = Object.fromEntries(given) as OptionValues<Definition['options']>;
+      call.finish(
+        await run({ values, positionals: command.args, language, words: CLI_WORDS[language] }),
+      );
     });
   }
-  return { values, ...parser.parseOptions([...argv]) };
+  const call = (argv: readonly string[], invocation = NPM_RUN) =>
+    parsed(commandFor, argv, invocation);
+  return Object.assign(call, { definition, commandFor });
 }
 
-/** Commander takes any next word as the value, so `--history --json` would write a file called "--json". */
-function optionsWithoutValue(argv: readonly string[], options: OptionDefinitions): string[] {
-  const words = argv.includes('--') ? argv.slice(0, argv.indexOf('--')) : argv;
-  return words.filter((word, at) => {
-    const next = words[at + 1];
-    const takesValue = word.startsWith('--') && options[word.slice(2)]?.value !== undefined;
-    return takesValue && (next === undefined || /^-\D/.test(next));
+function described(definition: CommandDefinition, call: Call): Command {
+  const { name, argument, secondArgument, details, options, examples, exitCodes } = definition;
+  const words = CLI_WORDS[call.language];
+  const command = newCommand(name, call)
+    .summary(words.commands[name])
+    .description(plain([words.commands[name], details].filter(Boolean).join('\n\n')));
+  for (const one of [argument, secondArgument])
+    if (one) command.argument(one.name, plain(one.description));
+  for (const [flag, option] of Object.entries({ ...options, lang: LANGUAGE_OPTION }))
+    command.addOption(optionOf(flag, option, words));
+  const help = command.createHelp();
+  const codes = Object.entries({ ...COMMON_EXIT_CODES, ...exitCodes }).map(([code, meaning]) =>
+    help.formatItem(code, 1, plain(meaning), help),
+  );
+  const shown = examples.map((example) => exampleText(call.invocation(name), example));
+  return command.addHelpText(
+    'after',
+    ['', words.help.examples, ...shown, '', words.help.exitCodes, ...codes].join('\n'),
+  );
+}
+
+export function optionOf(name: string, definition: OptionDefinition, words: CliWords): Option {
+  const { value, choices, range, list, multiple, conflicts = [] } = definition;
+  const option = new Option(flagsOf(name, definition), plain(optionText(definition)));
+  option.conflicts(conflicts.map((other) => new Option(`--${other}`).attributeName()));
+  if (!value) return option;
+  const itemOf = (text: string) => {
+    if (range) return integerOption(words, `--${name}`, text, ...range);
+    return choices ? choice(words, `--${name}`, text, choices) : text;
+  };
+  return option.argParser<unknown>((text, earlier = []) => {
+    // Commander takes any next word as the value, so `--history --json` would write a file called "--json".
+    if (text.startsWith('--'))
+      throw new InvalidArgumentError(words.usage.wantsValue({ option: `--${name}` }));
+    if (!list && !multiple) return itemOf(text);
+    // Jepsen's names are keywords, which people copy with their colon.
+    const items = list ? text.split(',').map((one) => one.trim().replace(/^:/, '')) : [text];
+    return [...(multiple ? (earlier as unknown[]) : []), ...items.map(itemOf)];
   });
-}
-
-function unknownOptionText(typed: string, options: OptionDefinitions, words: CliWords): string {
-  const option = typed.split('=')[0]!;
-  const known = Object.keys(options).map((name) => `--${name}`);
-  return known.includes(option)
-    ? words.usage.wantsNoValue({ option })
-    : withSuggestion(words.usage.unknownOption({ option }), option, known, words);
 }

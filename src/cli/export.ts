@@ -15,9 +15,8 @@ function isSafeToWrite(folder: string, names: readonly string[]): boolean {
 }
 
 export const exportCommand = (pageFolder: string): CliCommand =>
-  defineCommand(EXPORT, ({ values, positionals: [folder, stray], words, usageText }) => {
-    if (!folder) throw new UsageError(`${words.site.noFolder} ${usageText}`);
-    if (stray !== undefined) throw new UsageError(words.usage.stray({ givenArgument: stray }));
+  defineCommand(EXPORT, ({ values, positionals: [folder], words }) => {
+    if (!folder) throw new UsageError(words.site.noFolder);
     const { files, publicUrl } = readSite(pageFolder, values['public-url'], words);
     try {
       if (!isSafeToWrite(folder, [...files.keys()]))

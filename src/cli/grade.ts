@@ -35,39 +35,32 @@ const NAME_WIDTH_MAX = 32;
 
 const describe: DescribeMiss = ({ condition: [name], value }) => `${name} = ${value}`;
 
-export const grade = defineCommand(
-  GRADE,
-  async ({ values, positionals, language, words, usageText }) => {
-    const text = TEXT[language];
-    if (positionals.length !== 2) throw new UsageError(text.problems.arguments({ usageText }));
-    if (values.csv && values.json) throw new UsageError(text.problems.oneFormat);
-    const task = await taskFrom(positionals[0]!, text, words);
-    const submissions = await submissionsFrom(positionals[1]!, values.column, text, words);
-    const answers = submissions.rows.map(({ answer }) => answer);
-    const total = new Set(answers).size;
-    const progress = (done: number): string => text.links.progress({ done, total });
-    showProgress(progress(0));
-    const grades = new Map(
-      (await runTasks('gradeBatch', batchesOf(task, answers), progress)).flat(),
-    );
-    const rows = gradedRows(
-      submissions,
-      answers.map((answer) => grades.get(answer)!),
-    );
-    if (values.csv) {
-      // The CSV has no room for notes, and its "Identical to" uses the names.
-      if (submissions.nameColumns.length + submissions.skippedLines.length > 0)
-        process.stderr.write(`${readingNotes(text, submissions).join(' ')}\n`);
-      const csv = resultsCsv(text, submissions, rows, describe);
-      if (csv === null) throw new UsageError(csvTooLargeText(text));
-      return csv;
-    }
-    if (!values.json) return tableText(text, submissions, rows);
-    const { header, skippedLines, nameColumns } = submissions;
-    const counts = Object.fromEntries(countsOf(rows));
-    return `${JSON.stringify({ counts, headerLine: header?.line ?? null, skippedLines, nameColumns, rows: rows.map(rowJson) })}\n`;
-  },
-);
+export const grade = defineCommand(GRADE, async ({ values, positionals, language, words }) => {
+  const text = TEXT[language];
+  const task = await taskFrom(positionals[0]!, text, words);
+  const submissions = await submissionsFrom(positionals[1]!, values.column, text, words);
+  const answers = submissions.rows.map(({ answer }) => answer);
+  const total = new Set(answers).size;
+  const progress = (done: number): string => text.links.progress({ done, total });
+  showProgress(progress(0));
+  const grades = new Map((await runTasks('gradeBatch', batchesOf(task, answers), progress)).flat());
+  const rows = gradedRows(
+    submissions,
+    answers.map((answer) => grades.get(answer)!),
+  );
+  if (values.csv) {
+    // The CSV has no room for notes, and its "Identical to" uses the names.
+    if (submissions.nameColumns.length + submissions.skippedLines.length > 0)
+      process.stderr.write(`${readingNotes(text, submissions).join(' ')}\n`);
+    const csv = resultsCsv(text, submissions, rows, describe);
+    if (csv === null) throw new UsageError(csvTooLargeText(text));
+    return csv;
+  }
+  if (!values.json) return tableText(text, submissions, rows);
+  const { header, skippedLines, nameColumns } = submissions;
+  const counts = Object.fromEntries(countsOf(rows));
+  return `${JSON.stringify({ counts, headerLine: header?.line ?? null, skippedLines, nameColumns, rows: rows.map(rowJson) })}\n`;
+});
 
 async function taskFrom(
   argument: string,

@@ -19,8 +19,8 @@ import { KPI_NAMES, incidentReport } from '../formats/report/operate/incident-re
 import type { Wording } from '../formats/report/operate/wording.ts';
 import { plainTextOf } from '../formats/report/plain-text.ts';
 import { linkTo } from '../formats/link/link-to.ts';
-import type { ChosenRun } from './chosen-run.ts';
-import type { SimulateOptions } from './options.ts';
+import type { ChosenRun, SimulateOptions } from './chosen-run.ts';
+import { TARGETS_OPTION } from './definitions/shared.ts';
 import { inMs } from './milliseconds.ts';
 import type { RunReport } from './report.ts';
 import { runTasks } from './tasks.ts';
@@ -119,9 +119,10 @@ export async function incidentOutput(
   chosen: ChosenRun,
   options: SimulateOptions,
   report: RunReport,
+  language: Language,
 ) {
   const { run, scenario, endTime: until } = chosen;
-  const w = wordingIn(options.language);
+  const w = wordingIn(language);
   const [[incident]] = (await runTasks('incident', [{ run, until }])) as [[Incident]];
   const { unansweredOrInconsistent } = incident;
   const others = unansweredOrInconsistent > 0 ? alternativesTo(run, scenario) : [];
@@ -131,7 +132,7 @@ export async function incidentOutput(
     (finishedRuns) => w.messages.battery.progress({ finishedRuns, totalRuns: others.length }),
   );
   const list = adviceOf(incident, others, reruns.flat());
-  const targets = TARGETS[options.targets];
+  const targets = TARGETS[options.targets ?? TARGETS_OPTION.default];
   if (options.json) {
     const missed = KPI_NAMES.filter(
       (name) => meetsTarget(name, incident.kpis[name], targets) === false,
@@ -146,7 +147,7 @@ export async function incidentOutput(
     };
   }
   const printable = incidentReport(w, {
-    language: options.language,
+    language,
     system: scenario.name,
     setupName: setupOf(w, chosen),
     seed: run.seed,

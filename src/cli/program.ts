@@ -3,12 +3,15 @@ import { join } from 'node:path';
 import { ProtocolError } from '../engine/internal.ts';
 import { protocolProblemText } from '../i18n/protocol-problem.ts';
 import { CLI_WORDS } from '../i18n/cli/index.ts';
+import { optionOf } from './define-command.ts';
 import type { CliCommand } from './define-command.ts';
-import { programHelp } from './help.ts';
+import { LANGUAGE_OPTION } from './definitions/shared.ts';
+import { exampleText } from './help.ts';
 import { languageOf } from './options.ts';
-import { withSuggestion } from './suggest.ts';
+import { newCommand, parsed } from './parser.ts';
+import type { Call } from './parser.ts';
 import { UsageError } from './usage.ts';
-import type { CommandPrefix, CommandResult } from './usage.ts';
+import type { CommandPrefix } from './usage.ts';
 
 interface Program {
   readonly commands: readonly CliCommand[];
@@ -18,30 +21,30 @@ interface Program {
   readonly root: string;
 }
 
-const isCommandName = (word?: string): word is string =>
-  word !== undefined && !word.startsWith('-');
+function programCommand({ commands, root }: Program, call: Call) {
+  const words = CLI_WORDS[call.language];
+  const examples = commands
+    .slice(0, 3)
+    .map(({ definition: { name, examples } }) => exampleText(call.invocation(name), examples[0]!));
+  const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const program = newCommand('<command>', call)
+    .usage('[options]')
+    .description(words.help.about)
+    .enablePositionalOptions()
+    .version(version, '-v, --version', 'Print the version')
+    .addOption(optionOf('lang', LANGUAGE_OPTION, words))
+    .helpCommand('help [command]', words.help.ofCommand)
+    .addHelpText('after', ['', words.help.examples, ...examples].join('\n'));
+  for (const { commandFor } of commands) program.addCommand(commandFor(call));
+  return program;
+}
 
-async function dispatch(
-  program: Program,
-  argv: readonly string[],
-): Promise<string | CommandResult> {
-  const { commands, defaultCommand, invocation, root } = program;
-  const words = CLI_WORDS[languageOf(argv)];
-  const definitions = commands.map(({ definition }) => definition);
-  const [first, ...rest] = argv;
-  if (first === 'help') return dispatch(program, [...rest, '--help']);
-  if (!isCommandName(first)) {
-    if (argv.includes('--help') || argv.includes('-h'))
-      return programHelp(definitions, invocation, words);
-    if (first === '--version' || first === '-v')
-      return `${JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).version}\n`;
-    if (defaultCommand) return dispatch(program, [defaultCommand, ...argv]);
-  }
-  const command = commands.find(({ definition }) => definition.name === first);
-  if (command) return command(rest, invocation);
-  const names = [...definitions.map(({ name }) => name), 'help'];
-  const message = words.usage.noCommand({ command: first ?? '', validNames: names.join(', ') });
-  throw new UsageError(withSuggestion(message, first ?? '', [...names, '--version'], words));
+/** Commander's own default command would take a misspelled command for an argument. */
+function withCommand(argv: readonly string[], defaultCommand = '--help'): readonly string[] {
+  const [first = '-', ...rest] = argv;
+  if (first === 'help') return [...rest, '--help'];
+  const isForProgram = argv.some((word) => ['-h', '--help', '-v', '--version'].includes(word));
+  return first.startsWith('-') && !isForProgram ? [defaultCommand, ...argv] : argv;
 }
 
 function exitOnClosedPipe(error: NodeJS.ErrnoException): void {
@@ -57,7 +60,11 @@ export async function runProgram(program: Program, argv: readonly string[]): Pro
   // One process may run several commands, and needs the listener once.
   process.stdout.off('error', exitOnClosedPipe).on('error', exitOnClosedPipe);
   try {
-    const result = await dispatch(program, argv);
+    const result = await parsed(
+      (call) => programCommand(program, call),
+      withCommand(argv, program.defaultCommand),
+      program.invocation,
+    );
     if (typeof result === 'string') {
       process.stdout.write(result);
       return 0;

@@ -9,7 +9,6 @@ import type { CliCommand } from './define-command.ts';
 import { SERVE } from './definitions/serve.ts';
 import { isLoopback, listensEverywhere, networkAddresses, ownUrl } from './network.ts';
 import type { Interfaces, NetworkAddress } from './network.ts';
-import { integerOption } from './options.ts';
 import { pageServer } from './page-server.ts';
 import { readSite } from './site.ts';
 import { UsageError } from './usage.ts';
@@ -19,13 +18,7 @@ export function serveCommand(
   interfaces: () => Interfaces = networkInterfaces,
 ): CliCommand {
   return defineCommand(SERVE, async ({ values, words }) => {
-    const port = integerOption(
-      words,
-      '--port',
-      values.port ?? SERVE.options.port.default,
-      0,
-      65_535,
-    );
+    const port = values.port ?? SERVE.options.port.default;
     const host = values.host ?? SERVE.options.host.default;
     // Node treats an empty host as all interfaces; an unset shell variable must not expose the server.
     if (host === '') throw new UsageError(words.usage.wantsValue({ option: '--host' }));

@@ -6,14 +6,12 @@ import { ChromeTrace } from '../formats/history/chrome-trace.ts';
 import { runText } from '../formats/history/run-histories.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { chosenRun, json, printed } from './chosen-run.ts';
-import type { ChosenRun } from './chosen-run.ts';
+import type { ChosenRun, SimulateOptions } from './chosen-run.ts';
 import { incidentOutput } from './incident.ts';
 import { findingWarnings } from './findings-text.ts';
 import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
 import { SIMULATE } from './definitions/simulate.ts';
-import { simulateOptions } from './options.ts';
-import type { SimulateOptions } from './options.ts';
 import { simulateBatch } from './batch.ts';
 import { scenarioText } from './print-scenario.ts';
 import { simulateRun } from './report.ts';
@@ -25,21 +23,30 @@ import { abandonedWarnings, interventionWarningsOf } from './warnings.ts';
 
 export const simulate = defineCommand(SIMULATE, simulateOrList);
 
-async function simulateOrList(
-  input: CommandInput<typeof SIMULATE>,
-): Promise<string | CommandResult> {
-  const options = simulateOptions(input);
-  const cli = input.words;
-  if (options.source === null) {
+async function simulateOrList({
+  values: options,
+  positionals: [source],
+  language,
+  words: cli,
+}: CommandInput<typeof SIMULATE>): Promise<string | CommandResult> {
+  const lone = (['html', 'targets'] as const).find((name) => name in options && !options.incident);
+  if (lone)
+    throw new UsageError(cli.usage.needs({ option: `--${lone}`, otherOption: '--incident' }));
+  if (source === undefined) {
+    if (!options.list) throw new UsageError(cli.usage.whatToSimulate);
     const all = BUILT_IN.map((one) => (builtInSystem(one.name) ? expandCrowd(one) : one));
     return options.json ? json(all.map(listed)) : listText(all, cli);
   }
-  const chosen = await chosenRun(options.source, options, cli);
+  const chosen = await chosenRun(source, options, cli);
   const { run, endTime, readings, warnings } = chosen;
-  if (options.printScenario) return printed(scenarioText(run), warnings, [], cli);
-  if (options.runs !== null) {
-    const question = { until: endTime, readings, readingsOnly: options.readings !== null };
-    const { report: many, warnings: remarks } = await simulateBatch(run, question, options.runs);
+  if (options['print-scenario']) return printed(scenarioText(run), warnings, [], cli);
+  if (options.runs ?? options.readings) {
+    const question = { until: endTime, readings, readingsOnly: 'readings' in options };
+    const { report: many, warnings: remarks } = await simulateBatch(
+      run,
+      question,
+      options.runs ?? 1,
+    );
     const ofRuns = remarks.flatMap(({ seed, runs, ...found }) =>
       [
         ...interventionWarningsOf(found, chosen, cli).map(({ text }) => text),
@@ -50,7 +57,7 @@ async function simulateOrList(
       ),
     );
     return printed(
-      options.json ? many : batchText(many, cli, options.readings && Object.keys(readings)),
+      options.json ? many : batchText(many, cli, options.readings ? Object.keys(readings) : null),
       warnings,
       ofRuns,
       cli,
@@ -58,7 +65,7 @@ async function simulateOrList(
   }
   const report = simulateOne(chosen, options, cli);
   const result = options.incident
-    ? await incidentOutput(chosen, options, report)
+    ? await incidentOutput(chosen, options, report, language)
     : options.json
       ? report
       : reportText(report, cli);
@@ -84,19 +91,19 @@ function simulateOne(
   options: SimulateOptions,
   words: CliWords,
 ): RunReport {
-  const trace = options.tracePath === null ? null : new ChromeTrace();
+  const trace = options.trace === undefined ? null : new ChromeTrace();
   const { simulation, report } = simulateRun(run, endTime, trace, readings);
-  if (options.historyPath !== null) {
-    const format = options.historyPath.endsWith('.edn') ? 'edn' : 'jsonl';
+  if (options.history !== undefined) {
+    const format = options.history.endsWith('.edn') ? 'edn' : 'jsonl';
     write(
       words,
       '--history',
-      options.historyPath,
-      runText(simulation, format, options.exportsPaymentsAsUpdates),
+      options.history,
+      runText(simulation, format, options.updates ?? false),
     );
   }
-  if (trace && options.tracePath !== null)
-    write(words, '--trace', options.tracePath, trace.text(simulation));
+  if (trace && options.trace !== undefined)
+    write(words, '--trace', options.trace, trace.text(simulation));
   return report;
 }
 

@@ -14,8 +14,8 @@ import type { CliWords } from '../i18n/cli/index.ts';
 import { breakScenario } from './break.ts';
 import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
-import { SWARM, SWARM_PROTOCOLS, SWARM_RUNS, TABLE_RUNS } from './definitions/swarm.ts';
-import { choice, seedOptions } from './options.ts';
+import { DRAWING, SWARM, SWARM_PROTOCOLS, SWARM_RUNS, TABLE_RUNS } from './definitions/swarm.ts';
+import { choice } from './options.ts';
 import { linkLines } from './link-lines.ts';
 import { brokenInvariantLines, swarmOf } from './swarm-runs.ts';
 import type { SwarmResult } from './swarm-runs.ts';
@@ -26,18 +26,6 @@ import { protocolSource } from './protocol-file.ts';
 import { failureLines } from './protocol-test-text.ts';
 import { effortOption, testProtocol } from './protocol-test.ts';
 
-const RUNS_MAX = 10_000_000;
-/** Options that apply only to randomly generated systems, not to one given with `--scenario`. */
-const DRAWING = [
-  'protocol',
-  'serial',
-  'bug',
-  'sound',
-  'all',
-  'table',
-  'list-bugs',
-  'list-promises',
-];
 const BUG_NAMES = BUGS.map(({ name }) => name);
 
 export const swarm = defineCommand(SWARM, runSwarm);
@@ -49,25 +37,21 @@ async function runSwarm({
 }: CommandInput<typeof SWARM>): Promise<string | CommandResult> {
   const isGiven = (name: string): boolean => name in values;
   const file = /[./\\]|^-$/.test(values.protocol ?? '') ? values.protocol : undefined;
-  if (values.scenario !== undefined || file) {
-    const other = DRAWING.find((name) => isGiven(name) && !(file && name === 'protocol'));
-    const option = file ? `--protocol ${file}` : '--scenario';
+  if (file) {
+    const other = DRAWING.find(isGiven);
+    const option = `--protocol ${file}`;
     if (other) throw new UsageError(words.usage.notBoth({ option, otherOption: `--${other}` }));
-  }
+  } else if (isGiven('scenario') && isGiven('protocol'))
+    throw new UsageError(words.usage.notBoth({ option: '--scenario', otherOption: '--protocol' }));
   checkSearchOptions(values, file, words);
-  if (values.scenario !== undefined) return breakScenario(values.scenario, values, words);
+  if (values.scenario !== undefined) return breakScenario(values.scenario, values, language);
   const lone = ['goal', 'mode', 'strategy', 'set', 'as-shipped'].find(isGiven);
   if (lone)
     throw new UsageError(words.usage.needs({ option: `--${lone}`, otherOption: '--scenario' }));
   const json = values.json ?? false;
   if (values['list-bugs']) return listed(bugs(words), json);
   if (values['list-promises']) return listed(properties(words), json);
-  const { runs, from: firstSeed } = seedOptions(
-    words,
-    values,
-    values.table ? TABLE_RUNS : SWARM_RUNS,
-    RUNS_MAX,
-  );
+  const { runs = values.table ? TABLE_RUNS : SWARM_RUNS, from: firstSeed = 1 } = values;
   if (file && values.search) {
     const search = { seed: firstSeed, effort: effortOption(words, values.effort) };
     return testProtocol(
@@ -83,9 +67,6 @@ async function runSwarm({
   if (bug && protocol && bug.protocol !== protocol) {
     throw new UsageError(words.swarm.otherProtocol({ bug: bug.name, protocol: bug.protocol }));
   }
-  const clash = (['protocol', 'bug', 'table'] as const).find((name) => values[name] !== undefined);
-  if (values.serial && clash)
-    throw new UsageError(words.swarm.serialAlone({ option: `--${clash}` }));
   if (values.table) {
     const bugs = BUGS.filter(
       (each) => (!bug || each === bug) && (!protocol || each.protocol === protocol),
@@ -116,7 +97,7 @@ async function runSwarm({
 }
 
 function checkSearchOptions(
-  { search, effort, runs }: CommandInput<typeof SWARM>['values'],
+  { search, effort }: CommandInput<typeof SWARM>['values'],
   file: string | undefined,
   { usage }: CliWords,
 ): void {
@@ -124,8 +105,6 @@ function checkSearchOptions(
     throw new UsageError(usage.needs({ option: '--effort', otherOption: '--search' }));
   if (search && !file)
     throw new UsageError(usage.needs({ option: '--search', otherOption: '--protocol FILE.js' }));
-  if (search && runs !== undefined)
-    throw new UsageError(usage.notBoth({ option: '--search', otherOption: '--runs' }));
 }
 
 /** Empty if the run is linearizable, and only failed to recover. */

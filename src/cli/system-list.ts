@@ -8,8 +8,7 @@ import { UsageError, forTerminal } from './usage.ts';
 /** The output of `systems --list`. */
 export async function systemList(input: CommandInput<typeof SYSTEMS>): Promise<string> {
   const { values, positionals, language, words } = input;
-  const other = Object.keys(values).find((name) => !['list', 'json', 'lang'].includes(name));
-  const otherOption = other ? `--${other}` : positionals[0];
+  const [otherOption] = positionals;
   if (otherOption) throw new UsageError(words.usage.notBoth({ option: '--list', otherOption }));
   const rows = await Promise.all(
     BUILT_IN_SYSTEMS.map(async ({ scenario: { name, strategies = {} } }) => ({

@@ -10,7 +10,7 @@ import { withCountNames } from '../i18n/scoreboard.ts';
 import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
 import { SYSTEMS, CLAIM_RUNS } from './definitions/systems.ts';
-import { choice, seedOptions } from './options.ts';
+import { choice } from './options.ts';
 import { fileRun } from './source.ts';
 import { STDIN, inputName } from './input.ts';
 import { systemList } from './system-list.ts';
@@ -37,17 +37,12 @@ export const systems = defineCommand(SYSTEMS, (input) =>
 
 async function runSystems(input: CommandInput<typeof SYSTEMS>): Promise<string | CommandResult> {
   const { values, positionals, language, words } = input;
-  if (positionals.length > 1)
-    throw new UsageError(words.usage.oneScenario({ givenArgument: positionals.join(', ') }));
-  if (
-    [values.starter, values.demos, values.print ?? values.json].filter(Boolean).length > 1 ||
-    (values.starter && positionals.length > 0)
-  )
-    throw new UsageError(words.systems.oneJob);
-  if (values.starter) return STARTER;
-  const { runs, from } = seedOptions(words, values, values.demos ? 1 : CLAIM_RUNS);
-  const names = BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name);
   const [what] = positionals;
+  if (values.starter && what !== undefined)
+    throw new UsageError(words.usage.notBoth({ option: '--starter', otherOption: what }));
+  if (values.starter) return STARTER;
+  const { runs = values.demos ? 1 : CLAIM_RUNS, from = 1 } = values;
+  const names = BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name);
   const isFile =
     what !== undefined &&
     !names.includes(what) &&
@@ -70,8 +65,7 @@ async function runSystems(input: CommandInput<typeof SYSTEMS>): Promise<string |
     isBuiltIn ? loadText(own?.builtIn ?? scenario.name, one) : textIn(text, one);
   if (values['all-languages'] && !values.print) throw new UsageError(words.usage.printsSystem);
   if (values.print) {
-    if (what === undefined || (values.runs ?? values.from) !== undefined)
-      throw new UsageError(words.usage.printsSystem);
+    if (what === undefined) throw new UsageError(words.usage.printsSystem);
     const languages = values['all-languages'] ? LINK_LANGUAGES : [language];
     const texts = languages.map(async (one) => [one, await textOf(chosen[0]!, one)] as const);
     const text = chosen[0]!.text ?? (isBuiltIn ? Object.fromEntries(await Promise.all(texts)) : {});

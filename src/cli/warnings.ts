@@ -16,7 +16,7 @@ import type { CliWords } from '../i18n/cli/index.ts';
 import { count, exactSeconds } from '../i18n/format.ts';
 import { fileWarningText, interventionWarningText } from '../i18n/problems.ts';
 import type { Findings } from './findings.ts';
-import type { SimulateOptions } from './options.ts';
+import type { SimulateOptions } from './chosen-run.ts';
 import type { Source, Warning } from './source.ts';
 import { forTerminal } from './usage.ts';
 
@@ -46,7 +46,7 @@ export function warningsOf(
     ...modeIgnored(run, options, words),
     ...changedByLayout(run, scenario, words),
     ...leftOut(run, scenario, end, words),
-    ...(options.printScenario && run.seed !== 1
+    ...(options['print-scenario'] && run.seed !== 1
       ? [words.warnings.seedNotPrinted({ seed: String(run.seed) })]
       : []),
     ...sharesIgnored(scenario, words),
@@ -91,20 +91,20 @@ const LEVELS = ['read', 'write', 'quorum', 'readRepair'] as const;
 
 function modeIgnored(
   run: Run,
-  { mode, settings }: SimulateOptions,
+  { mode, set = [] }: SimulateOptions,
   { warnings }: CliWords,
 ): string[] {
   // Warn only about consistency levels that the scenario sets. `--as-shipped` also sets some, so turn it off.
   const ours = [...run.settings, { path: AS_SHIPPED, value: false }];
   const written = writtenScenario({ ...run, settings: ours });
-  if (mode === null || !written.ok) return [];
+  if (mode === undefined || !written.ok) return [];
   const scenario = written.value;
   const services = Object.entries(scenario.services).filter(([, { switchable }]) => switchable);
   if (services.length === 0) {
     return modeOf(scenario) === mode ? [] : [warnings.notSwitchable({ mode })];
   }
   if (modePreset(mode).numbers === 'none') return [];
-  const byOption = new Set(settings.map(({ path }) => path));
+  const byOption = new Set(set.map((text) => text.split('=')[0]));
   const explicitLevels = services.flatMap(([id, service]) => {
     const { hosts, initial } = service;
     const [own, preset] = [service, { mode, hosts, initial }].map((each) =>

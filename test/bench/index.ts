@@ -1,8 +1,7 @@
 /** The `bench` command. Most benchmarks report a ratio of timings, taken in alternating rounds to even out noise. */
-import { CLI_WORDS } from '../../src/i18n/cli/index.ts';
 import { defineCommand } from '../../src/cli/define-command.ts';
 import { JSON_OPTION } from '../../src/cli/definitions/shared.ts';
-import { UsageError, showProgress } from '../../src/cli/usage.ts';
+import { showProgress } from '../../src/cli/usage.ts';
 import { batchSpeed } from './batch.ts';
 import { offlineCost } from './checks.ts';
 import { browserRate } from './browser.ts';
@@ -89,14 +88,20 @@ const NAMES = Object.keys(BENCH_GOALS) as RowName[];
 const BENCH = {
   name: 'bench',
   options: {
-    only: { value: 'A,B', description: 'The benchmarks to run', choices: NAMES, default: 'all' },
+    only: {
+      value: 'A,B',
+      description: 'The benchmarks to run',
+      choices: NAMES,
+      list: true,
+      default: 'all',
+    },
     json: JSON_OPTION,
   },
   examples: [['Measure the engine', '--only P1,P3']],
 } as const;
 
 export const benchCommand = (root: string) =>
-  defineCommand(BENCH, ({ values }) => bench(rowNames(values.only), values.json ?? false, root));
+  defineCommand(BENCH, ({ values }) => bench(values.only ?? NAMES, values.json ?? false, root));
 
 async function bench(only: readonly RowName[], json: boolean, root: string): Promise<string> {
   const rows: Partial<Record<RowName, BenchRow>> = {};
@@ -109,16 +114,6 @@ async function bench(only: readonly RowName[], json: boolean, root: string): Pro
     (json ? process.stderr : process.stdout).write(line(name, rows[name]));
   }
   return json ? `${JSON.stringify(rows)}\n` : '';
-}
-
-function rowNames(list: string | undefined): RowName[] {
-  const selected = list?.split(',') ?? NAMES;
-  const unknownName = selected.find((name) => !Object.hasOwn(BENCH_GOALS, name));
-  if (unknownName !== undefined) {
-    const validNames = NAMES.join(', ');
-    throw new UsageError(CLI_WORDS.en.usage.rows({ validNames, givenArgument: unknownName }));
-  }
-  return selected as RowName[];
 }
 
 function line(name: RowName, row: BenchRow): string {

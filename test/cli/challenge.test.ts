@@ -35,11 +35,11 @@ test('an error in the code exits with 2, and names its line', async () => {
 });
 
 test.each([
-  [['challenge', 'converge'], 'a challenge and a file'],
+  [['challenge', 'converge'], "missing required argument 'FILE.js'"],
   [['challenge', 'convrge', LOCAL], 'Did you mean converge?'],
   [['challenge', 'converge', LOCAL, '--effort', '0'], 'from 0.01 to 100'],
   [['swarm', '--search'], '--search needs --protocol'],
-  [['swarm', '--protocol', LOCAL, '--search', '--runs', '2'], 'does not go with --runs'],
+  [['swarm', '--protocol', LOCAL, '--search', '--runs', '2'], "cannot be used with option '--runs"],
 ])('bad input exits with 2: %#', async (line, message) => {
   expect(await command(line)).toMatchObject({ code: 2, stderr: expect.stringContaining(message) });
 });

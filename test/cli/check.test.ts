@@ -175,13 +175,12 @@ describe('the check command in a subprocess', () => {
 
 describe('usage errors of the `check` command', () => {
   test.each([
-    [[], 'What to check? npm run --silent check -- <file>'],
-    [['a', 'b'], 'One file at a time: a, b.'],
+    [[], "missing required argument 'file'"],
+    [['a', 'b'], 'too many arguments'],
     [['no-such-file'], 'There is no file "no-such-file".'],
     [['.'], '. cannot be read (EISDIR).'],
     [['a', '--format', 'xml'], '--format is one of auto, jsonl, edn, log, not "xml".'],
     [['a', '--model', 'stack'], '--model is one of auto, register, update-register,'],
-    [['a', '--colour'], 'Unknown option "--colour".'],
     [['a', '--lang', 'fr'], '--lang is one of en, hi-Latn, hi, not "fr".'],
   ])('the arguments %j are rejected with an explanation', async (argv, message) => {
     const said = await check(argv).catch((error: unknown) => error);

@@ -47,13 +47,13 @@ test('the HTML report of `decide` escapes markup in site names, and gives a comm
 test('`decide --csv` escapes spreadsheet formulas, and exits with 1 if no consistency level qualifies', async () => {
   const { stdout, code } = await decide('--levels', 'LOCAL_QUORUM', '--csv');
   expect(code).toBe(1);
-  expect(stdout).toContain("LOCAL_QUORUM,none,'=1+1,1,");
+  expect(stdout).toContain(`LOCAL_QUORUM,none,"'=1+1",1,`);
 });
 
 test('`decide` rejects --load combined with --csv', async () => {
   const { stdout, stderr, code } = await decide('--load', '--csv');
   expect([stdout, code]).toEqual(['', 2]);
-  expect(stderr).toMatch(/--load.*--csv/);
+  expect(stderr).toMatch(/--csv.*--load/);
 });
 
 test('`decide` exits with 2 and names the two sites if their round-trip time is missing', async () => {

@@ -111,7 +111,7 @@ test('a challenge is graded by its test, whichever challenge the link names', as
 });
 
 test.each([
-  ['a missing argument', () => [TASK_LINK], 'a task and a file of links'],
+  ['a missing argument', () => [TASK_LINK], "missing required argument 'links.csv'"],
   ['a file past the limit', () => [TASK_LINK, put('big.csv', 'x'.repeat(8_000_001))], '8 MB'],
   [
     'a huge cell of quotes',

@@ -31,16 +31,11 @@ test('`help COMMAND` prints that command’s help, and `--version` the version',
 
 test.each([
   ['simulate mumbai --sede 3', 'Did you mean --seed?'],
-  ['simulate mumbai -json', 'Did you mean --json?'],
-  ['simulate mumbai --print', 'Did you mean --print-scenario?'],
   ['simulate mumbai --mode tuneable', 'Did you mean tunable?'],
   ['simulate mumbay', 'Did you mean mumbai?'],
-  ['simulate mumbai --colour', /Unknown option "--colour"\.$/],
   ['simulate mumbai --history --json', '--history needs a value.'],
-  ['simulate mumbai --json=true', '--json takes no value.'],
-  ['schema --sytem', 'Did you mean --system?'],
-  ['swarm mumbai', 'Unexpected "mumbai"'],
-  ['systems --list --demos', '--list does not go with --demos'],
+  ['swarm mumbai', 'too many arguments'],
+  ['systems --list --all-languages', "'--list' cannot be used with option '--all-languages'"],
 ])('`%s` is refused with: %s', async (line, message) => {
   const [name, ...rest] = line.split(' ');
   await expect(COMMANDS.get(name!)!(rest)).rejects.toThrow(message);

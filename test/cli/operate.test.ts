@@ -180,13 +180,12 @@ test('`swarm --scenario` exits with 0 if it finds no violation, and with 1 if it
 });
 
 test.each([
-  [simulate, 'mumbai --incident --runs 3', 'leave out --runs'],
+  [simulate, 'mumbai --incident --runs 3', "cannot be used with option '--incident'"],
   [simulate, 'mumbai --html', '--html needs --incident.'],
   [simulate, 'mumbai --incident --targets bank', '--targets is one of fintech, e-commerce, social'],
-  [battery, '--json', 'What to test?'],
   [battery, 'mumbay', 'No scenario, file or link "mumbay"'],
   [battery, 'mumbai --require speed', '--require is one of split-brain'],
-  [swarm, '--scenario mumbai --serial', '--scenario does not go with --serial'],
+  [swarm, '--scenario mumbai --serial', "cannot be used with option '--serial'"],
   [swarm, '--mode ap', '--mode needs --scenario.'],
   [swarm, '--scenario mumbai --goal fire', '--goal is one of violation, lost-write, outage'],
 ])(

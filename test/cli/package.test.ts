@@ -206,7 +206,7 @@ describe.each(INSTALL_SOURCES)(
       expect(await shellOrThrow(`${direct} --version`, folder)).toBe(`${version}\n`);
       expect(await shell(`${direct} check`, folder, { npm_command: 'exec' })).toMatchObject({
         code: 2,
-        stderr: expect.stringContaining('What to check? npx cap-local check <file>'),
+        stderr: expect.stringContaining("missing required argument 'file'"),
       });
     });
   },

@@ -53,7 +53,7 @@ test('--print-scenario keeps a scenario’s strategies (named presets of setting
 
 test('rejects --runs combined with --print-scenario', async () => {
   await expect(output('mumbai', '--print-scenario', '--runs', '3')).rejects.toThrow(
-    'leave out --runs',
+    "cannot be used with option '--runs",
   );
 });
 

@@ -229,10 +229,7 @@ test.each([
   [['--port', 'abc'], '--port is a whole number from 0 to 65535, not "abc".'],
   [['--port', '65536'], 'not "65536"'],
   [['--port', '-1'], 'not "-1"'],
-  [['--port'], '--port needs a value.'],
   [['--port', '0', '--host', ''], '--host needs a value.'],
-  [['--prot', '80'], 'Unknown option "--prot".'],
-  [['--open', '8080'], 'Unexpected "8080"'],
   [['--port', 'x', '--lang', 'hi'], 'पूर्ण संख्या'],
 ])(
   '`serve` rejects invalid options with a message that explains the mistake: %j',

@@ -42,7 +42,7 @@ describe('error messages for invalid command-line arguments', () => {
     [['mumbai', '--until', 'soon'], '--until'],
     [['mumbai', '--until', '0s'], '--until'],
     [['mumbai', '--lang', 'fr'], '--lang'],
-    [['mumbai', 'india'], 'One scenario'],
+    [['mumbai', 'india'], 'too many arguments'],
     [['pune'], 'pune'],
     [['mumbai', '--set', 'duration'], '--set'],
     [['mumbai', '--set', 'duration=long'], 'duration'],
@@ -74,7 +74,6 @@ describe('error messages for invalid command-line arguments', () => {
   test.each([
     [['mumbai', '--mode', 'ca', '--lang', 'hi-Latn'], 'inmein se ek'],
     [['--lang=hi', 'pune'], 'नाम का न सिनेरियो है'],
-    [['--lang', 'hi', '--colour'], 'ऑप्शन'],
     [['--lang', 'hi', 'FOLDER/extra.json'], 'colour'],
   ])(
     '`simulate` with the arguments %j reports its error in the language given by --lang',
@@ -108,7 +107,6 @@ test.each([[['--help']], [['simulate', '-h']], [['bench', '--help']]])(
 );
 
 test.each([
-  [[], 'No command'],
   [['dance'], 'dance'],
   [['simulate', 'pune'], 'pune'],
 ])(

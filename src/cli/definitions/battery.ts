@@ -27,10 +27,11 @@ export const BATTERY = {
       value: 'NAME,...',
       description: 'Fail if one of these tests or questions is missed or untested',
       choices: [...BATTERY_TESTS, ...ASKED_OF_RUNS],
+      list: true,
       multiple: true,
     },
     json: JSON_OPTION,
-    html: { description: 'Print the report as a web page' },
+    html: { description: 'Print the report as a web page', conflicts: ['json'] },
   },
   examples: [
     ['Test Raft in Mumbai, and insist that it recovers', 'mumbai --mode cp --require recovery'],

@@ -17,7 +17,12 @@ export const CHALLENGE = {
   details:
     'Like Test on the page, it plays the fixed runs and then searches for a failure, which can take a minute. The same code, seed and effort always get the same result. A pass says what it covered; a failure prints the shrunk run, the steps that caused it, and a link.',
   options: {
-    seed: { value: 'SEED', description: 'Another seed searches other runs', default: 1 },
+    seed: {
+      value: 'SEED',
+      description: 'Another seed searches other runs',
+      default: 1,
+      range: [0, 2 ** 32 - 1],
+    },
     effort: EFFORT_OPTION,
     json: JSON_OPTION,
   },

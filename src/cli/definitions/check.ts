@@ -30,6 +30,7 @@ export const CHECK = {
       value: 'A,B',
       description: 'For transactions: report only the anomalies that these models forbid',
       choices: ISOLATION_MODELS,
+      list: true,
     },
     init: {
       value: 'VALUE',
@@ -40,6 +41,7 @@ export const CHECK = {
       value: 'A,B',
       description:
         'Fields that the checker does not understand, and that do not change what an operation means. With any other, a history cannot pass',
+      list: true,
     },
     json: { description: 'Print one line of JSON for each history' },
   },

@@ -35,6 +35,7 @@ export const DECIDE = {
       description:
         'The consistency levels to compare. `RAFT` has one leader. The others are Cassandra’s: `SERIAL` is Paxos, the rest say how many replicas must answer, and `LOCAL_` counts only the client’s site',
       choices: DECISION_LEVELS,
+      list: true,
       default: DEFAULT_DECISION.levels.join(','),
     },
     survive: SURVIVE_OPTION,
@@ -58,6 +59,7 @@ export const DECIDE = {
       description:
         'The requests a second that one machine serves alone when half busy. Capacity rules a level out only if you give it',
       default: DEFAULT_DECISION.machine.rate,
+      range: [1, DECISION_LIMITS.rate],
     },
     'lost-hours': {
       value: 'N',
@@ -71,10 +73,15 @@ export const DECIDE = {
     },
     costs: { description: 'Print costs, even from assumed prices' },
     load: { description: 'Also measure how much load each level can carry' },
-    runs: { value: 'N', description: 'Seeds for each level and failure', default: DECISION_RUNS },
+    runs: {
+      value: 'N',
+      description: 'Seeds for each level and failure',
+      default: DECISION_RUNS,
+      range: [1, 1000],
+    },
     json: JSON_OPTION,
-    csv: { description: 'Print the measurements as CSV' },
-    html: { description: 'Print the report as a web page' },
+    csv: { description: 'Print the measurements as CSV', conflicts: ['json', 'html', 'load'] },
+    html: { description: 'Print the report as a web page', conflicts: ['json'] },
   },
   examples: [
     ['Choose a level for payments', 'round-trips.csv --data money --deadline 500ms'],

@@ -19,7 +19,10 @@ export const GRADE = {
       description: 'The heading of the column of links, or its number from 1',
       default: 'the only one with links',
     },
-    csv: { description: 'Print the table as CSV, with the results in three more columns' },
+    csv: {
+      description: 'Print the table as CSV, with the results in three more columns',
+      conflicts: ['json'],
+    },
     json: JSON_OPTION,
   },
   examples: [

@@ -7,7 +7,12 @@ export const SERVE = {
     '`cap-local` without a command does the same. Browsers keep saved work by address, so another port starts afresh.',
   // The address of `npm start`, so that the page finds the same browser storage.
   options: {
-    port: { value: 'N', description: 'The port; 0 takes any free one', default: '4173' },
+    port: {
+      value: 'N',
+      description: 'The port; 0 takes any free one',
+      default: 4173,
+      range: [0, 65_535],
+    },
     host: {
       value: 'ADDRESS',
       description: 'The address to listen on; `0.0.0.0` also serves the local network',

@@ -3,18 +3,15 @@ import type { TargetPreset } from '../../engine/internal.ts';
 import { LINK_LANGUAGES } from '../../formats/link/link.ts';
 import type { OptionDefinitions } from './types.ts';
 
-/** Every command has these. */
-export const COMMON_OPTIONS = {
-  lang: {
-    value: 'LANGUAGE',
-    description: 'The language of results and messages; `hi-Latn` is Hinglish',
-    choices: LINK_LANGUAGES,
-    default: 'en',
-  },
-  help: { short: 'h', description: 'Show the help' },
-} as const satisfies OptionDefinitions;
+export const LANGUAGE_OPTION = {
+  value: 'LANGUAGE',
+  description:
+    'The language of results and messages; `hi-Latn` is Hinglish. A wrong call is explained in English',
+  choices: LINK_LANGUAGES,
+  default: 'en',
+};
 
-export const VERSION_OPTION = { short: 'v', description: 'Print the version' };
+export const HELP_OPTION = { short: 'h', description: 'Show the help' };
 
 export const COMMON_EXIT_CODES = { 0: 'Success', 2: 'Bad input; standard error names the problem' };
 
@@ -24,16 +21,25 @@ export const SEED_OPTION = {
   value: 'N',
   description: 'The random seed; the same seed gives the same run',
   default: '1, or that of the saved run or link',
-};
+  range: [0, Number.MAX_SAFE_INTEGER],
+} as const;
 
-export const FROM_OPTION = { value: 'SEED', description: 'The seed of the first run', default: 1 };
+export const RUNS_MAX = 100_000;
+export const SWARM_RUNS_MAX = 10_000_000;
+
+export const FROM_OPTION = {
+  value: 'SEED',
+  description: 'The seed of the first run',
+  default: 1,
+  range: [0, Number.MAX_SAFE_INTEGER - SWARM_RUNS_MAX],
+} as const;
 
 export const TARGETS_OPTION = {
   value: 'NAME',
   description: 'The targets for availability and consistency to judge by',
   choices: Object.keys(TARGETS) as TargetPreset[],
   default: 'fintech',
-};
+} as const;
 
 export const SCENARIO_ARGUMENT = {
   name: '<scenario>',
@@ -52,6 +58,7 @@ export const RUN_OPTIONS = {
   protocol: {
     value: 'FILE.js',
     description: 'Run your own protocol, written in JavaScript, in place of a mode',
+    conflicts: ['mode'],
   },
   strategy: {
     value: 'NAME',

@@ -1,5 +1,6 @@
 import {
   JSON_OPTION,
+  RUNS_MAX,
   RUN_OPTIONS,
   SCENARIO_ARGUMENT,
   SEED_OPTION,
@@ -7,9 +8,11 @@ import {
 } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
 
+const ONE_RUN = ['history', 'trace', 'incident'];
+
 export const SIMULATE = {
   name: 'simulate',
-  argument: SCENARIO_ARGUMENT,
+  argument: { ...SCENARIO_ARGUMENT, name: '[scenario]' },
   details:
     "Prints availability, latency and the checkers' verdicts. Faults come from the scenario's `timeline`: to add your own, edit the output of `--print-scenario`.",
   options: {
@@ -25,12 +28,16 @@ export const SIMULATE = {
       value: 'N',
       description:
         'Run N consecutive seeds on all cores, and print the distribution of every number',
+      range: [1, RUNS_MAX],
+      conflicts: ONE_RUN,
     },
     readings: {
       value: 'NAME,...',
       description:
         'Measure only these metrics, which makes `--runs` faster. Every scenario has `availability`, `p50`, `p99`, `longestOutage`, `lostWrites`, `recoveryPoint` and `splitBrainTime`',
+      list: true,
       multiple: true,
+      conflicts: ONE_RUN,
     },
     history: {
       value: 'FILE',
@@ -49,11 +56,12 @@ export const SIMULATE = {
       description:
         'Print an incident report: what failed, for whom, why, and what would have helped',
     },
-    html: { description: 'With `--incident`: print the report as a web page' },
+    html: { description: 'With `--incident`: print the report as a web page', conflicts: ['json'] },
     targets: { ...TARGETS_OPTION, description: 'With `--incident`: the targets to judge by' },
     'print-scenario': {
       description:
         'Print the scenario as a file to edit, with the mode, strategy and settings applied, and run nothing',
+      conflicts: ['runs', 'readings', 'until', ...ONE_RUN],
     },
     json: JSON_OPTION,
   },

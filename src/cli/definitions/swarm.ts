@@ -1,6 +1,6 @@
 import { SWARM_PROPERTIES, BREAK_RUNS, GOALS } from '../../engine/internal.ts';
 import { EFFORT_OPTION } from './challenge.ts';
-import { FROM_OPTION, JSON_OPTION, RUN_OPTIONS } from './shared.ts';
+import { FROM_OPTION, JSON_OPTION, RUN_OPTIONS, SWARM_RUNS_MAX } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
 
 export const SWARM_RUNS = 1000;
@@ -8,6 +8,9 @@ export const SWARM_RUNS = 1000;
 export const TABLE_RUNS = 2000;
 
 export const SWARM_PROTOCOLS = [...new Set(SWARM_PROPERTIES.map(({ protocol }) => protocol))];
+
+/** The options that apply only to randomly generated systems. */
+export const DRAWING = ['serial', 'bug', 'sound', 'all', 'table', 'list-bugs', 'list-promises'];
 
 export const SWARM = {
   name: 'swarm',
@@ -18,9 +21,13 @@ export const SWARM = {
       value: 'N',
       description: 'How many seeds to try',
       default: `${SWARM_RUNS}; ${TABLE_RUNS} with \`--table\`; ${BREAK_RUNS} for each goal with \`--scenario\``,
+      range: [1, SWARM_RUNS_MAX],
     },
     from: FROM_OPTION,
-    serial: { description: 'Test only contended conditional writes (Paxos)' },
+    serial: {
+      description: 'Test only contended conditional writes (Paxos)',
+      conflicts: ['protocol', 'bug', 'table'],
+    },
     bug: { value: 'NAME', description: 'Inject a well-known bug, and stop at the first failure' },
     all: { description: 'With `--bug`: go on after the first failure' },
     sound: { description: 'With `--bug`: run the same faults without the bug' },
@@ -31,6 +38,7 @@ export const SWARM = {
       value: 'SCENARIO',
       description:
         'Search for the fewest faults that break this one system: a name, file, link or `-`, as for `simulate`',
+      conflicts: DRAWING,
     },
     goal: {
       value: 'GOAL',
@@ -43,10 +51,12 @@ export const SWARM = {
       value: 'NAME',
       description: `Test only this protocol: ${SWARM_PROTOCOLS.join(', ')}, or your own as \`FILE.js\`, which must be linearizable and answer again after the repair`,
       default: 'raft and dynamo',
+      conflicts: ['mode'],
     },
     search: {
       description:
         'With `--protocol FILE.js`: in place of random runs, use the search of `challenge` with every kind of fault. It checks only safety, and `--from` is its seed',
+      conflicts: ['runs'],
     },
     effort: { ...EFFORT_OPTION, description: 'With `--search`: search this many times as long' },
     json: JSON_OPTION,

@@ -1,4 +1,4 @@
-import { FROM_OPTION, JSON_OPTION } from './shared.ts';
+import { FROM_OPTION, JSON_OPTION, RUNS_MAX } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
 
 export const CLAIM_RUNS = 20;
@@ -13,19 +13,30 @@ export const SYSTEMS = {
   details:
     'A system is a scenario with a story, demos and claims. A claim gives the range in which a metric should lie.',
   options: {
-    list: { description: 'List the built-in systems, with their strategies' },
+    list: {
+      description: 'List the built-in systems, with their strategies',
+      conflicts: ['runs', 'from', 'demos', 'starter', 'print', 'all-languages'],
+    },
     runs: {
       value: 'N',
       description: 'How many seeds to measure',
       default: `${CLAIM_RUNS}; 1 with \`--demos\``,
+      range: [1, RUNS_MAX],
     },
     from: FROM_OPTION,
     demos: {
       description:
         'Play the demos, and print their steps and tables; ✗ marks a broken invariant, and ! a missed goal',
+      conflicts: ['print', 'json'],
     },
-    starter: { description: 'Print a short system file from which to begin your own' },
-    print: { description: 'Print the named system as a file, and run nothing' },
+    starter: {
+      description: 'Print a short system file from which to begin your own',
+      conflicts: ['demos', 'print', 'json'],
+    },
+    print: {
+      description: 'Print the named system as a file, and run nothing',
+      conflicts: ['runs', 'from'],
+    },
     'all-languages': { description: 'With `--print`: include the text in all three languages' },
     json: JSON_OPTION,
   },

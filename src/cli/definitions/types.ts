@@ -8,7 +8,13 @@ export interface OptionDefinition {
   /** Shown in the help. The command applies it, since it must know whether the option was given. */
   readonly default?: string | number;
   readonly choices?: readonly string[];
+  /** The least and the greatest value of a whole number. */
+  readonly range?: readonly [min: number, max: number];
+  /** The value is a list, separated by commas. */
+  readonly list?: boolean;
   readonly multiple?: boolean;
+  /** The options that may not be given with this one. */
+  readonly conflicts?: readonly string[];
 }
 
 export type OptionDefinitions = Readonly<Record<string, OptionDefinition>>;
@@ -26,11 +32,17 @@ export interface CommandDefinition {
   readonly exitCodes?: Readonly<Record<number, string>>;
 }
 
-/** The options that were given, as typed. */
-export type OptionValues<Options extends OptionDefinitions> = {
-  readonly [Name in keyof Options]?: Options[Name] extends { multiple: true }
-    ? readonly string[]
-    : Options[Name] extends { value: string }
+type Item<Option> = Option extends { choices: readonly (infer Choice)[] }
+  ? Choice
+  : Option extends { range: unknown }
+    ? number
+    : Option extends { value: string }
       ? string
       : boolean;
-} & { readonly lang?: string };
+
+/** The options that were given. */
+export type OptionValues<Options extends OptionDefinitions> = {
+  readonly [Name in keyof Options]?: Options[Name] extends { multiple: true } | { list: true }
+    ? readonly Item<Options[Name]>[]
+    : Item<Options[Name]>;
+};

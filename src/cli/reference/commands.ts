@@ -10,7 +10,7 @@ import { SERVE } from '../definitions/serve.ts';
 import { SIMULATE } from '../definitions/simulate.ts';
 import { SWARM } from '../definitions/swarm.ts';
 import { SYSTEMS } from '../definitions/systems.ts';
-import { COMMON_OPTIONS } from '../definitions/shared.ts';
+import { HELP_OPTION, LANGUAGE_OPTION } from '../definitions/shared.ts';
 import type { CommandDefinition, OptionDefinitions } from '../definitions/types.ts';
 import { flagsOf, optionText } from '../help.ts';
 
@@ -64,6 +64,9 @@ function section({
 }
 
 export const commandReference = (): string =>
-  ['Every command takes:\n', ...optionLines(COMMON_OPTIONS), '', ...DEFINITIONS.map(section)].join(
-    '\n',
-  );
+  [
+    'Every command takes:\n',
+    ...optionLines({ lang: LANGUAGE_OPTION, help: HELP_OPTION }),
+    '',
+    ...DEFINITIONS.map(section),
+  ].join('\n');

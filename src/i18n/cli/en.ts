@@ -1,29 +1,16 @@
 export const en = {
   unknownReason: 'unknown reason',
   usage: {
-    noCommand: (p: { command: string; validNames: string }) =>
-      `No command "${p.command}"; there are ${p.validNames}.`,
-    oneScenario: (p: { givenArgument: string }) => `One scenario at a time: ${p.givenArgument}.`,
-    whatToSimulate: (p: { usageText: string }) => `What to simulate? ${p.usageText}`,
-    incidentOfOneRun: '--incident reports on one run: leave out --runs and --readings.',
+    whatToSimulate:
+      'What to simulate? Name a scenario, a file or a link; --list shows the built-in scenarios.',
+    printsSystem: '--print takes one system: name it. --all-languages needs --print.',
     needs: (p: { option: string; otherOption: string }) => `${p.option} needs ${p.otherOption}.`,
     notBoth: (p: { option: string; otherOption: string }) =>
       `${p.option} does not go with ${p.otherOption}: leave one out.`,
-    whatToTest: (p: { usageText: string }) => `What to test? ${p.usageText}`,
-    recordsOneRun: '--history and --trace record one run: leave out --runs.',
-    conflictsWithPrintScenario: (p: { option: string }) =>
-      `--print-scenario runs nothing: leave out ${p.option}.`,
-    printsSystem:
-      '--print takes one system, and runs nothing: name it, and leave out --runs and --from.',
     noClaims: (p: { path: string }) =>
       `${p.path} has no claims to measure; simulate --json prints its readings.`,
-    unknownOption: (p: { option: string }) => `Unknown option "${p.option}".`,
-    stray: (p: { givenArgument: string }) =>
-      `Unexpected "${p.givenArgument}"; --help shows how to call it.`,
     didYouMean: (p: { name: string }) => `Did you mean ${p.name}?`,
-    seeHelp: '--help has the options and examples.',
     wantsValue: (p: { option: string }) => `${p.option} needs a value.`,
-    wantsNoValue: (p: { option: string }) => `${p.option} takes no value.`,
     oneOf: (p: { option: string; allowedValues: string; givenArgument: string }) =>
       `${p.option} is one of ${p.allowedValues}, not "${p.givenArgument}".`,
     whole: (p: { option: string; min: string; max: string; givenArgument: string }) =>
@@ -31,13 +18,9 @@ export const en = {
     until: (p: { givenArgument: string }) =>
       `--until is a time such as 60s or 500ms, at most 86400s, not "${p.givenArgument}".`,
     setting: (p: { givenArgument: string }) => `--set is path=value, not "${p.givenArgument}".`,
-    rows: (p: { validNames: string; givenArgument: string }) =>
-      `--only names rows of ${p.validNames}, not "${p.givenArgument}".`,
     cannotWrite: (p: { option: string; path: string; reason: string }) =>
       `${p.option} cannot write ${p.path} (${p.reason}).`,
     cannotRead: (p: { path: string; reason: string }) => `${p.path} cannot be read (${p.reason}).`,
-    whatToCheck: (p: { usageText: string }) => `What to check? ${p.usageText}`,
-    oneFile: (p: { givenArgument: string }) => `One file at a time: ${p.givenArgument}.`,
     noFile: (p: { path: string }) => `There is no file "${p.path}".`,
     nothingCalled: (p: { givenArgument: string }) =>
       `No scenario, file or link "${p.givenArgument}"; simulate --list shows the built-in scenarios.`,
@@ -124,7 +107,6 @@ export const en = {
         : `${p.unreadableCount} of ${p.historyCount} histories cannot be read. The first: ${p.firstProblem}`,
   },
   challenge: {
-    arguments: (p: { usageText: string }) => `Give a challenge and a file of code: ${p.usageText}`,
     effort: (p: { min: string; max: string; givenArgument: string }) =>
       `--effort is a number from ${p.min} to ${p.max}, not "${p.givenArgument}".`,
     run: 'The shrunk run:',
@@ -142,7 +124,6 @@ export const en = {
       `Seed ${p.seed} breaks ${p.invariantName}. What should have held: ${p.violationText}`,
     assertion: (p: { seed: string; invariantName: string }) =>
       `Seed ${p.seed} breaks ${p.invariantName}, an invariant of the simulator itself. This is a bug in CAP Local.`,
-    serialAlone: (p: { option: string }) => `--serial draws its own runs: leave out ${p.option}.`,
     otherProtocol: (p: { bug: string; protocol: string }) =>
       `${p.bug} is a bug of ${p.protocol}: leave out --protocol.`,
     found: (p: { seed: number; runCount: number }) =>
@@ -157,8 +138,6 @@ export const en = {
   },
   systems: {
     missedStep: (p: { step: string }) => `Step ${p.step} never fired:`,
-    oneJob:
-      'Give only one of --starter, --demos and --print. --starter takes no name, and neither it nor --demos takes --json.',
     holds: 'ok ',
     fails: 'NOT',
     range: (p: { min: string; max: string }) => `${p.min} to ${p.max}`,

@@ -3,26 +3,16 @@ import type { CliMessages } from './en.ts';
 export const hiLatn: CliMessages = {
   unknownReason: 'wajah pata nahi',
   usage: {
-    noCommand: (p) => `"${p.command}" naam ka koi command nahi hai; yeh hain: ${p.validNames}.`,
-    oneScenario: (p) => `Ek baar mein ek hi scenario: ${p.givenArgument}.`,
-    whatToSimulate: (p) => `Kya simulate karna hai? ${p.usageText}`,
-    incidentOfOneRun: '--incident ek hi run ki report deta hai: --runs aur --readings hata dijiye.',
+    whatToSimulate:
+      'Kya simulate karna hai? Scenario, file ya link bataiye; built-in scenarios --list se dikhte hain.',
+    printsSystem:
+      '--print ek system leta hai: uska naam bataiye. --all-languages ke saath --print chahiye.',
     needs: (p) => `${p.option} ke saath ${p.otherOption} bhi dijiye.`,
     notBoth: (p) => `${p.option} aur ${p.otherOption} saath nahi chalte: ek hata dijiye.`,
-    whatToTest: (p) => `Kya test karna hai? ${p.usageText}`,
-    recordsOneRun: '--history aur --trace ek hi run record karte hain: --runs hata dijiye.',
-    conflictsWithPrintScenario: (p) =>
-      `--print-scenario se kuch chalta nahi hai: ${p.option} hata dijiye.`,
-    printsSystem:
-      '--print ek system print karta hai, kuch chalata nahi: system ka naam dijiye, aur --runs ya --from mat lagaiye.',
     noClaims: (p) =>
       `${p.path} mein jaanchne ke liye koi claim nahi hai; iski readings simulate --json se milengi.`,
-    unknownOption: (p) => `"${p.option}" naam ka koi option nahi hai.`,
-    stray: (p) => `"${p.givenArgument}" samajh nahi aaya; chalane ka tareeka --help mein hai.`,
     didYouMean: (p) => `Kya aapka matlab ${p.name} tha?`,
-    seeHelp: 'options aur examples --help mein hain.',
     wantsValue: (p) => `${p.option} ke saath value bhi dijiye.`,
-    wantsNoValue: (p) => `${p.option} koi value nahi leta.`,
     oneOf: (p) =>
       `${p.option} inmein se ek hota hai: ${p.allowedValues}; "${p.givenArgument}" nahi.`,
     whole: (p) =>
@@ -30,11 +20,8 @@ export const hiLatn: CliMessages = {
     until: (p) =>
       `--until ek time hai, jaise 60s ya 500ms, zyada se zyada 86400s; "${p.givenArgument}" nahi.`,
     setting: (p) => `--set ka roop path=value hai, "${p.givenArgument}" nahi.`,
-    rows: (p) => `--only mein rows ke naam aate hain: ${p.validNames}; "${p.givenArgument}" nahi.`,
     cannotWrite: (p) => `${p.option} ${p.path} mein likh nahi paya (${p.reason}).`,
     cannotRead: (p) => `${p.path} padha nahi ja saka (${p.reason}).`,
-    whatToCheck: (p) => `Kya check karna hai? ${p.usageText}`,
-    oneFile: (p) => `Ek baar mein ek hi file: ${p.givenArgument}.`,
     noFile: (p) => `"${p.path}" naam ki koi file nahi hai.`,
     nothingCalled: (p) =>
       `"${p.givenArgument}" naam ka na scenario hai, na file, na link; simulate --list se built-in scenarios dekhiye.`,
@@ -116,7 +103,6 @@ export const hiLatn: CliMessages = {
         : `Jo histories padhi nahi ja saki: ${p.historyCount} mein se ${p.unreadableCount}. Pehli: ${p.firstProblem}`,
   },
   challenge: {
-    arguments: (p) => `Ek challenge aur code ki file dijiye: ${p.usageText}`,
     effort: (p) =>
       `--effort mein ${p.min} se ${p.max} tak ka number dijiye, "${p.givenArgument}" nahi.`,
     run: 'Chhota kiya hua run:',
@@ -129,7 +115,6 @@ export const hiLatn: CliMessages = {
       `Seed ${p.seed} par ${p.invariantName} toot gaya. Hona yeh chahiye tha: ${p.violationText}`,
     assertion: (p) =>
       `Seed ${p.seed} par simulator ka apna invariant ${p.invariantName} toot gaya. Yeh CAP Local ka bug hai.`,
-    serialAlone: (p) => `--serial apne runs khud banata hai: ${p.option} hata dijiye.`,
     otherProtocol: (p) => `${p.bug} ${p.protocol} ka bug hai: --protocol hata dijiye.`,
     found: (p) => `seed ${p.seed} par mila, ${p.runCount} baar chalane par`,
     never: (p) => `${p.runCount} baar chalaya, nahi mila`,
@@ -142,8 +127,6 @@ export const hiLatn: CliMessages = {
   },
   systems: {
     missedStep: (p) => `Step ${p.step} ki shart kabhi poori nahi hui:`,
-    oneJob:
-      '--starter, --demos aur --print mein se ek hi dijiye. --starter ke saath naam nahi chalta, aur --starter ya --demos ke saath --json nahi.',
     holds: 'ok  ',
     fails: 'NAHI',
     range: (p) => `${p.min} se ${p.max}`,

@@ -3,36 +3,23 @@ import type { CliMessages } from './en.ts';
 export const hi: CliMessages = {
   unknownReason: 'वजह पता नहीं',
   usage: {
-    noCommand: (p) => `"${p.command}" नाम की कोई कमांड नहीं है; ये हैं: ${p.validNames}।`,
-    oneScenario: (p) => `एक बार में एक ही सिनेरियो: ${p.givenArgument}।`,
-    whatToSimulate: (p) => `क्या सिमुलेट करना है? ${p.usageText}`,
-    incidentOfOneRun: '--incident एक ही रन की रिपोर्ट देता है: --runs और --readings हटा दीजिए।',
+    whatToSimulate:
+      'क्या सिमुलेट करना है? सिनेरियो, फ़ाइल या लिंक बताइए; बने-बनाए सिनेरियो --list से दिखते हैं।',
+    printsSystem: '--print एक सिस्टम लेता है: उसका नाम बताइए। --all-languages के साथ --print चाहिए।',
     needs: (p) => `${p.option} के साथ ${p.otherOption} भी दीजिए।`,
     notBoth: (p) => `${p.option} और ${p.otherOption} साथ नहीं चलते: एक हटा दीजिए।`,
-    whatToTest: (p) => `क्या टेस्ट करना है? ${p.usageText}`,
-    recordsOneRun: '--history और --trace एक ही रन रिकॉर्ड करते हैं: --runs हटा दीजिए।',
-    conflictsWithPrintScenario: (p) => `--print-scenario से कुछ चलता नहीं है: ${p.option} हटा दीजिए।`,
-    printsSystem:
-      '--print एक सिस्टम प्रिंट करता है, कुछ चलाता नहीं: सिस्टम का नाम दीजिए, और --runs या --from मत लगाइए।',
     noClaims: (p) =>
       `${p.path} में जाँचने के लिए कोई claim नहीं है; इसकी readings simulate --json से मिलेंगी।`,
-    unknownOption: (p) => `"${p.option}" नाम का कोई ऑप्शन नहीं है।`,
-    stray: (p) => `"${p.givenArgument}" समझ नहीं आया; चलाने का तरीक़ा --help में है।`,
     didYouMean: (p) => `क्या आपका मतलब ${p.name} था?`,
-    seeHelp: 'ऑप्शन और उदाहरण --help में हैं।',
     wantsValue: (p) => `${p.option} के साथ वैल्यू भी दीजिए।`,
-    wantsNoValue: (p) => `${p.option} कोई वैल्यू नहीं लेता।`,
     oneOf: (p) => `${p.option} इनमें से एक होता है: ${p.allowedValues}; "${p.givenArgument}" नहीं।`,
     whole: (p) =>
       `${p.option}: ${p.min} से ${p.max} तक की पूर्ण संख्या होती है, "${p.givenArgument}" नहीं।`,
     until: (p) =>
       `--until एक समय है, जैसे 60s या 500ms, ज़्यादा से ज़्यादा 86400s; "${p.givenArgument}" नहीं।`,
     setting: (p) => `--set का रूप path=value है, "${p.givenArgument}" नहीं।`,
-    rows: (p) => `--only में पंक्तियों के नाम आते हैं: ${p.validNames}; "${p.givenArgument}" नहीं।`,
     cannotWrite: (p) => `${p.option} ${p.path} में लिख नहीं पाया (${p.reason})।`,
     cannotRead: (p) => `${p.path} पढ़ी नहीं जा सकी (${p.reason})।`,
-    whatToCheck: (p) => `क्या जाँचना है? ${p.usageText}`,
-    oneFile: (p) => `एक बार में एक ही फ़ाइल: ${p.givenArgument}।`,
     noFile: (p) => `"${p.path}" नाम की कोई फ़ाइल नहीं है।`,
     nothingCalled: (p) =>
       `"${p.givenArgument}" नाम का न सिनेरियो है, न फ़ाइल, न लिंक; simulate --list से बने-बनाए सिनेरियो देखिए।`,
@@ -101,7 +88,6 @@ export const hi: CliMessages = {
         : `जो हिस्ट्री पढ़ी नहीं जा सकी: ${p.historyCount} में से ${p.unreadableCount}। पहली: ${p.firstProblem}`,
   },
   challenge: {
-    arguments: (p) => `एक चुनौती और कोड की फ़ाइल दीजिए: ${p.usageText}`,
     effort: (p) => `--effort में ${p.min} से ${p.max} तक की संख्या दीजिए, "${p.givenArgument}" नहीं।`,
     run: 'छोटा किया हुआ रन:',
     cause: (p) => `वजह (${p.total} में से ${p.count} स्टेप):`,
@@ -113,7 +99,6 @@ export const hi: CliMessages = {
       `Seed ${p.seed} पर ${p.invariantName} टूट गया। होना यह चाहिए था: ${p.violationText}`,
     assertion: (p) =>
       `Seed ${p.seed} पर सिमुलेटर का अपना invariant ${p.invariantName} टूट गया। यह CAP Local का bug है।`,
-    serialAlone: (p) => `--serial अपने रन ख़ुद बनाता है: ${p.option} हटा दीजिए।`,
     otherProtocol: (p) => `${p.bug} ${p.protocol} का bug है: --protocol हटा दीजिए।`,
     found: (p) => `seed ${p.seed} पर मिला, ${p.runCount} बार चलाने पर`,
     never: (p) => `${p.runCount} बार चलाया, नहीं मिला`,
@@ -126,8 +111,6 @@ export const hi: CliMessages = {
   },
   systems: {
     missedStep: (p) => `स्टेप ${p.step} की शर्त कभी पूरी नहीं हुई:`,
-    oneJob:
-      '--starter, --demos और --print में से एक ही दीजिए। --starter के साथ नाम नहीं चलता, और --starter या --demos के साथ --json नहीं।',
     holds: 'ठीक',
     fails: 'नहीं',
     range: (p) => `${p.min} से ${p.max}`,

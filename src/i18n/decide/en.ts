@@ -499,9 +499,6 @@ export const en = {
   },
   cli: {
     badHours: (p: P<'given'>) => `--lost-hours is hours a year, from 0 to 8760, not "${p.given}".`,
-    whatToDecide: (p: P<'usage'>) =>
-      `Name one decision file, table of round trips or link: ${p.usage}`,
-    oneFormat: 'Give only one of --json, --csv and --html.',
     useSites: 'Name them with --sites "A,B,C".',
     perSite: (p: P<'option' | 'given' | 'names'>) =>
       `${p.option} takes one number for all sites, or one each for ${p.names}, without thousands separators; not "${p.given}".`,

@@ -490,8 +490,6 @@ export const hiLatn: DecideMessages = {
   },
   cli: {
     badHours: (p) => `--lost-hours saal ke ghante hain, 0 se 8760 tak; "${p.given}" nahi.`,
-    whatToDecide: (p) => `Ek decision file, round trips ki table ya link bataiye: ${p.usage}`,
-    oneFormat: '--json, --csv aur --html mein se sirf ek dijiye.',
     useSites: 'Unke naam --sites "A,B,C" se bataiye.',
     perSite: (p) =>
       `${p.option} mein sab sites ke liye ek number dijiye, ya ${p.names} ke liye ek-ek, bina hazaar ke comma ke; "${p.given}" nahi.`,

@@ -461,8 +461,6 @@ export const hi: DecideMessages = {
   },
   cli: {
     badHours: (p) => `--lost-hours साल के घंटे हैं, 0 से 8760 तक; "${p.given}" नहीं।`,
-    whatToDecide: (p) => `एक फ़ैसले की फ़ाइल, round trip की टेबल या लिंक बताइए: ${p.usage}`,
-    oneFormat: '--json, --csv और --html में से सिर्फ़ एक दीजिए।',
     useSites: 'उनके नाम --sites "A,B,C" से बताइए।',
     perSite: (p) =>
       `${p.option} में सब साइट के लिए एक संख्या दीजिए, या ${p.names} के लिए एक-एक, बिना हज़ार के कॉमा के; "${p.given}" नहीं।`,

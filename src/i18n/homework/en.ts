@@ -145,8 +145,6 @@ export const en = {
     notSaved: 'The grades were not saved, since they add three columns.',
     tooLarge: (p: { maxRows: number; maxColumns: number; megabytes: number }) =>
       `The list is too large. The limits are ${count(p.maxRows)} students, ${p.maxColumns} columns and ${p.megabytes} MB.`,
-    arguments: (p: { usageText: string }) => `Give a task and a file of links: ${p.usageText}`,
-    oneFormat: 'Give either --csv or --json.',
     unreadable: 'The file could not be read.',
     failed: 'Grading stopped with an error. Try again.',
   },

@@ -145,8 +145,6 @@ export const hiLatn: HomeworkMessages = {
     notSaved: 'Grades save nahi hue, kyunki unse teen columns aur jud jaate hain.',
     tooLarge: (p) =>
       `List bahut badi hai. Limit ${count(p.maxRows)} students, ${p.maxColumns} columns aur ${p.megabytes} MB hai.`,
-    arguments: (p) => `Ek task aur links ki ek file dijiye: ${p.usageText}`,
-    oneFormat: '--csv aur --json mein se ek hi dijiye.',
     unreadable: 'File padhi nahi ja saki.',
     failed: 'Checking ek error se ruk gayi. Phir se koshish kijiye.',
   },

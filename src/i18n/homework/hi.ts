@@ -134,8 +134,6 @@ export const hi: HomeworkMessages = {
     notSaved: 'नतीजे सेव नहीं हुए, क्योंकि उनसे तीन कॉलम और जुड़ जाते हैं।',
     tooLarge: (p) =>
       `सूची बहुत बड़ी है। सीमा ${count(p.maxRows)} छात्र, ${p.maxColumns} कॉलम और ${p.megabytes} MB है।`,
-    arguments: (p) => `एक काम और लिंक की एक फ़ाइल दीजिए: ${p.usageText}`,
-    oneFormat: '--csv और --json में से एक ही दीजिए।',
     unreadable: 'फ़ाइल पढ़ी नहीं जा सकी।',
     failed: 'जाँच एक गड़बड़ी से रुक गई। फिर से कोशिश कीजिए।',
   },
