@@ -1,3 +1,5 @@
+import { mean, quantileSorted } from 'd3-array';
+
 export interface Summary {
   count: number;
   mean: number;
@@ -14,22 +16,14 @@ export interface Summary {
   max: number;
 }
 
-/** Interpolates linearly between the two nearest ranks. `sorted` must be ascending and non-empty. */
-export function interpolatedQuantile(sorted: ArrayLike<number>, share: number): number {
-  const rank = (sorted.length - 1) * share;
-  const below = Math.floor(rank);
-  const low = sorted[below]!;
-  const high = sorted[Math.min(below + 1, sorted.length - 1)]!;
-  return low + (high - low) * (rank - below);
-}
-
+/** Quantiles across runs interpolate between the two nearest ranks. */
 export function summarise(values: readonly number[]): Summary | null {
   if (values.length === 0) return null;
-  const sorted = Float64Array.from(values).sort();
-  const at = (share: number): number => interpolatedQuantile(sorted, share);
+  const sorted = values.toSorted((a, b) => a - b);
+  const at = (share: number): number => quantileSorted(sorted, share)!;
   return {
     count: sorted.length,
-    mean: sorted.reduce((sum, value) => sum + value, 0) / sorted.length,
+    mean: mean(sorted)!,
     min: sorted[0]!,
     p1: at(0.01),
     p5: at(0.05),

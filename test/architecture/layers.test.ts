@@ -3,7 +3,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { LAYERS } from './layers.ts';
+import { ANYWHERE, LAYERS } from './layers.ts';
 
 const root = fileURLToPath(new URL('../../src/', import.meta.url));
 const IMPORT =
@@ -16,7 +16,9 @@ function forbidden(file: string, text: string): string[] {
   const [own] = Object.keys(LAYERS)
     .filter((key) => covered(key, file))
     .toSorted((a, b) => covered(b, file)!.length - covered(a, file)!.length);
-  const allowed = own ? [covered(own, file)!, own.replace(/.*\*\/$/, '$'), ...LAYERS[own]!] : [];
+  const allowed = own
+    ? [covered(own, file)!, own.replace(/.*\*\/$/, '$'), ...LAYERS[own]!, ...ANYWHERE]
+    : [];
   return [...text.matchAll(IMPORT)]
     .map(([, path = '']) => (path.startsWith('.') ? posix.join(posix.dirname(file), path) : path))
     .filter((path) => !allowed.some((entry) => covered(entry, path)))

@@ -41,6 +41,9 @@ const VIEWS = [...UI, 'kit/', 'wording/', 'map/'];
 const FEATURE = [...VIEWS, 'views/', 'screen/'];
 const CLI = [...ENGINE, 'formats/', 'i18n/', 'node:'];
 
+/** Pure functions of arrays, which every layer may import. */
+export const ANYWHERE = ['d3-array'];
+
 export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'engine/model.ts': [],
   'engine/quorum.ts': [],

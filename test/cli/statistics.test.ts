@@ -1,16 +1,5 @@
-import * as fc from 'fast-check';
-import { quantileSorted } from 'd3';
 import { expect, test } from 'vitest';
-import { numericLeaves, interpolatedQuantile, summarise } from '../../src/cli/statistics.ts';
-import { forAll } from '../for-all.ts';
-
-test('quantile matches d3’s quantileSorted', () => {
-  const numbers = fc.array(fc.integer(), { minLength: 1, maxLength: 50 });
-  forAll(numbers, fc.double({ min: 0, max: 1, noNaN: true }), (values, share) => {
-    const sorted = values.toSorted((a, b) => a - b);
-    expect(interpolatedQuantile(sorted, share)).toBeCloseTo(quantileSorted(sorted, share)!, 6);
-  });
-});
+import { numericLeaves, summarise } from '../../src/cli/statistics.ts';
 
 test('a summary gives the count, minimum, median and maximum of a list of numbers, and is null for an empty list', () => {
   expect(summarise([10, 9, 100])).toMatchObject({ count: 3, min: 9, p50: 10, max: 100 });

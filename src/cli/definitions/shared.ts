@@ -6,7 +6,7 @@ import type { OptionDefinitions } from './types.ts';
 export const LANGUAGE_OPTION = {
   value: 'LANGUAGE',
   description:
-    'The language of results and messages; `hi-Latn` is Hinglish. A wrong call is explained in English',
+    'The language of results and messages; `hi-Latn` is Hinglish. Errors in the command line itself may be in English',
   choices: LINK_LANGUAGES,
   default: 'en',
 };

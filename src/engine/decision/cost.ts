@@ -1,7 +1,7 @@
 /**
  * Estimates costs in rupees: prices the simulated refusals, lost writes and timeouts, scaled to the real request rate.
  */
-import { sumBy } from './decision.ts';
+import { sum } from 'd3-array';
 import type { DecisionInput, DecisionLevel, FailureKind } from './decision.ts';
 import { difference, exactly, shareEstimate, twoFigures, weightedSum } from './estimate.ts';
 import type { Estimate } from './estimate.ts';
@@ -71,7 +71,7 @@ export const totalOf = ({ refused, lost, late }: OutcomeCosts): Estimate =>
   weightedSum([refused, lost, late]);
 
 export const machineCostOf = ({ prices, sites }: DecisionInput): number =>
-  12 * prices.machineMonth * sumBy(sites, ({ replicas }) => replicas);
+  12 * prices.machineMonth * sum(sites, ({ replicas }) => replicas);
 
 /** What a level's outcomes cost in a year, without its machines. */
 export function yearLossesOf(

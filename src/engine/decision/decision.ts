@@ -1,4 +1,5 @@
 /** Input for choosing a consistency level (a "decision"): the user's data centres, traffic and kind of data. */
+import { sum } from 'd3-array';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import type { FailureFamily } from '../survival/table.ts';
@@ -161,10 +162,7 @@ export const GRID_RUN_END = 25 * SECOND;
 export const FIRST_LOOK_RUNS = 4;
 export const DECISION_RUNS = 20;
 
-export const sumBy = <T>(items: readonly T[], value: (item: T, index: number) => number): number =>
-  items.reduce((sum, item, index) => sum + value(item, index), 0);
-
-export const totalRateOf = ({ sites }: DecisionInput): number => sumBy(sites, ({ rate }) => rate);
+export const totalRateOf = ({ sites }: DecisionInput): number => sum(sites, ({ rate }) => rate);
 
 /** True if the user gave these figures. A saved file lists the defaults too, so only a difference from them tells. */
 export const isGiven = (

@@ -1,5 +1,5 @@
 /** Measured values with their sampling error. */
-import { sumBy } from './decision.ts';
+import { sum } from 'd3-array';
 
 /** A value, and the range in which further runs would probably put it. */
 export interface Estimate {
@@ -12,9 +12,9 @@ export const exactly = (value: number): Estimate => ({ low: value, value, high: 
 
 /** Weights must not be negative. The bounds add up in full: cells share their seeds, so their errors do not cancel. */
 export function weightedSum(parts: readonly Estimate[], weights?: readonly number[]): Estimate {
-  const sum = (bound: keyof Estimate) =>
-    sumBy(parts, (part, i) => part[bound] * (weights?.[i] ?? 1));
-  return { low: sum('low'), value: sum('value'), high: sum('high') };
+  const total = (bound: keyof Estimate) =>
+    sum(parts, (part, i) => part[bound] * (weights?.[i] ?? 1));
+  return { low: total('low'), value: total('value'), high: total('high') };
 }
 
 export const difference = (a: Estimate, b: Estimate): Estimate => ({
@@ -41,8 +41,8 @@ export function shareEstimate(value: number, samples: number, byChance: boolean)
  * `shares` differ by more than independent requests would.
  */
 export function designEffectOf(shares: readonly number[], samplesPerRun: number): number {
-  const mean = sumBy(shares, Number) / shares.length;
+  const mean = sum(shares, Number) / shares.length;
   if (shares.length < 2 || mean === 0 || mean === 1) return 1;
-  const variance = sumBy(shares, (share) => (share - mean) * (share - mean)) / (shares.length - 1);
+  const variance = sum(shares, (share) => (share - mean) * (share - mean)) / (shares.length - 1);
   return Math.max(1, (variance * samplesPerRun) / (mean * (1 - mean)));
 }

@@ -1,7 +1,8 @@
 /** The grid of consistency levels (rows) by failures (columns): plans each cell's runs and aggregates them. */
+import { sum } from 'd3-array';
 import { nearestRankQuantile } from '../measure/latency.ts';
 import type { Intervention, Run, Scenario } from '../scenario/types.ts';
-import { SERVED, sumBy, totalRateOf } from './decision.ts';
+import { SERVED, totalRateOf } from './decision.ts';
 import type { DecisionInput, DecisionLevel, FailureKind } from './decision.ts';
 import type { GridTask, RunFigures, SiteFigures } from './measure.ts';
 import { designEffectOf } from './estimate.ts';
@@ -124,7 +125,7 @@ export function percentilesOf(ms: readonly number[]): Percentiles {
 }
 
 const countsOf = (parts: readonly Counts[]): Counts =>
-  Object.fromEntries(COUNTS.map((name) => [name, sumBy(parts, (one) => one[name])])) as Counts;
+  Object.fromEntries(COUNTS.map((name) => [name, sum(parts, (one) => one[name])])) as Counts;
 
 const answeredShare = (ms: readonly number[]): number | null =>
   ms.length === 0 ? null : ms.filter(Number.isFinite).length / ms.length;
@@ -146,7 +147,7 @@ function availabilityOf(figures: readonly SiteFigures[]) {
 export function summariseCell(runs: readonly RunFigures[]): CellSummary {
   const sites = runs[0]!.sites.map((_, site): SiteSummary => {
     const figures = runs.map((run) => run.sites[site]!);
-    const requests = sumBy(figures, ({ readMs, writeMs }) => readMs.length + writeMs.length);
+    const requests = sum(figures, ({ readMs, writeMs }) => readMs.length + writeMs.length);
     const byRun = figures.flatMap((one) => availabilityOf([one]).availability ?? []);
     return {
       ...countsOf(figures),
@@ -154,7 +155,7 @@ export function summariseCell(runs: readonly RunFigures[]): CellSummary {
       requests,
       designEffect: designEffectOf(byRun, requests / runs.length),
       messagesPerRequest: figures[0]!.messagesPerRequest.map(
-        (__, i) => sumBy(figures, ({ messagesPerRequest }) => messagesPerRequest[i]!) / runs.length,
+        (__, i) => sum(figures, ({ messagesPerRequest }) => messagesPerRequest[i]!) / runs.length,
       ),
       readMs: percentilesOf(figures.flatMap(({ readMs }) => readMs)),
       writeMs: percentilesOf(figures.flatMap(({ writeMs }) => writeMs)),
@@ -168,14 +169,14 @@ export function summariseCell(runs: readonly RunFigures[]): CellSummary {
   const counts = countsOf(sites);
   return {
     ...counts,
-    lostWrites: counts.lostWrites + sumBy(runs, ({ lostMerges }) => lostMerges),
+    lostWrites: counts.lostWrites + sum(runs, ({ lostMerges }) => lostMerges),
     runs: runs.length,
     sites,
     worstSite,
     availability: shares[worstSite]!,
     availabilityRange: [Math.min(...byRun), Math.max(...byRun)],
     writeP99: Math.max(...sites.map(({ writeMs }) => writeMs.p99 ?? 0)),
-    messagesPerRequest: sumBy(runs, ({ messages }) => messages) / counts.requestsDuringFailure,
+    messagesPerRequest: sum(runs, ({ messages }) => messages) / counts.requestsDuringFailure,
     worstRun: harm.indexOf(Math.max(...harm)),
   };
 }

@@ -1,10 +1,11 @@
 /** The smallest change of layout with which a level survives more, and what it costs and saves. */
+import { sum } from 'd3-array';
 import { distanceToNewSite, isCureOf, tolerantSizesOf } from '../survival/layouts.ts';
 import { DEFAULT_GOAL, goalStatusOf } from '../survival/table.ts';
 import type { SurvivalTable } from '../survival/table.ts';
 import { foldedName, isInIndia } from './cities.ts';
 import { machineCostOf, totalOf, yearLossesOf } from './cost.ts';
-import { DECISION_LIMITS, HOURS_A_YEAR, LOCAL_ROUND_TRIP_MS, isGiven, sumBy } from './decision.ts';
+import { DECISION_LIMITS, HOURS_A_YEAR, LOCAL_ROUND_TRIP_MS, isGiven } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
 import { difference } from './estimate.ts';
 import type { Estimate } from './estimate.ts';
@@ -60,8 +61,8 @@ function spareSitesOf(decision: DecisionInput): number[] {
 
 const isWithinLimits = ({ sites, hours }: DecisionInput): boolean =>
   sites.length <= DECISION_LIMITS.sites &&
-  sumBy(sites, ({ replicas }) => replicas + 1) <= DECISION_LIMITS.nodes &&
-  sumBy(Object.values(hours), Number) <= HOURS_A_YEAR;
+  sum(sites, ({ replicas }) => replicas + 1) <= DECISION_LIMITS.nodes &&
+  sum(Object.values(hours), Number) <= HOURS_A_YEAR;
 
 /** Plans `level` on the changed layout, which takes `spares` in order before a new site. Null if it needs no change, or if none would help it. */
 export function planLayoutChange(

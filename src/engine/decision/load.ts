@@ -1,10 +1,11 @@
 /** Finds the highest write rate at which a consistency level answers 99% of writes in time. */
+import { sum } from 'd3-array';
 import { isServed } from '../measure/availability.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { createSimulation } from '../run/create.ts';
 import { resolveScenario } from '../run/resolve.ts';
-import { serviceMicrosOf, sumBy } from './decision.ts';
+import { serviceMicrosOf } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
 import { percentilesOf } from './grid.ts';
 import { latencyMsOf } from './measure.ts';
@@ -41,11 +42,11 @@ export interface LoadPoint {
 /** Simulates a consistency level at `offered` writes per second. Null if that exceeds the simulator's limits. */
 function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number): LoadPoint | null {
   const { sites, deadline } = decision;
-  const total = sumBy(sites, ({ rate }) => rate);
+  const total = sum(sites, ({ rate }) => rate);
   // Spread the load over as many clients as the limit allows; with only a few, requests would arrive in bursts.
   const maxClients = Math.min(CLIENTS_MAX, 2 * offered * Math.max(1, deadline / SECOND));
   const coordinators = homeSitesOf(decision).map((home) => sites[home]!.replicas);
-  const spare = maxClients - sumBy(coordinators, Number);
+  const spare = maxClients - sum(coordinators, Number);
   const traffic = sites.map(({ rate }, i) => {
     const replicas = coordinators[i]!;
     const clients = replicas * (1 + Math.max(0, Math.floor((spare * rate) / total / replicas)));

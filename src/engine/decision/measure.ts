@@ -2,6 +2,7 @@
  * Measures one consistency level and seed under several failures. Uses only the history and the replicas' final state,
  * because the observers behind `Simulation.measures` would double the cost of a run.
  */
+import { sum } from 'd3-array';
 import { LinearizabilityChecker } from '../checker/linearizability.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { eventsOf } from '../history/recorder.ts';
@@ -15,7 +16,7 @@ import { createSimulation } from '../run/create.ts';
 import { lostIn } from '../money/missing.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { Intervention, Run, Scenario } from '../scenario/types.ts';
-import { FAILURE_SPAN, GRID_RUN_END, SETTLED_AT, sumBy } from './decision.ts';
+import { FAILURE_SPAN, GRID_RUN_END, SETTLED_AT } from './decision.ts';
 import { replicaSitesOf } from './scenario.ts';
 import { MessageTally, isDuring } from './tally.ts';
 
@@ -141,7 +142,7 @@ function workOf(
   const weights = new Map(
     requests.map((one) => [one.id, 0.5 / (isRead(one) ? reads : requests.length - reads)]),
   );
-  return requestsByReplica.map((ids) => sumBy(ids, (id) => weights.get(id) ?? 0));
+  return requestsByReplica.map((ids) => sum(ids, (id) => weights.get(id) ?? 0));
 }
 
 /** Leaves time for two elections, as far as that leaves requests to count. RTO measures the election itself. */

@@ -1,5 +1,5 @@
 /** Where clients, leaders and quorums are, by arithmetic on the data centres alone. */
-import { sumBy } from './decision.ts';
+import { sum } from 'd3-array';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
 import { replicasNeededBy } from '../survival/layouts.ts';
 
@@ -45,7 +45,7 @@ export function leaderSiteOf(decision: DecisionInput): number {
       .flatMap(({ replicas }, i) => Array.from({ length: replicas }, () => trips[leader]![i]!))
       .toSorted((a, b) => a - b);
     const majority = toReplicas[Math.floor(toReplicas.length / 2)]!;
-    return sumBy(order, (i) => sites[i]!.rate * (majority + trips[leader]![homes[i]!]!));
+    return sum(order, (i) => sites[i]!.rate * (majority + trips[leader]![homes[i]!]!));
   };
   return servingSitesOf(decision).toSorted((a, b) => meanFrom(a) - meanFrom(b))[0]!;
 }
@@ -61,7 +61,7 @@ export function isConflictFree(decision: DecisionInput, level: DecisionLevel): b
 const neededBy = ({ sites }: DecisionInput, level: DecisionLevel): number =>
   replicasNeededBy(
     level,
-    sumBy(sites, ({ replicas }) => replicas),
+    sum(sites, ({ replicas }) => replicas),
   );
 
 /** The data centres that can confirm a write which no other one holds. Losing one of them loses such writes. */

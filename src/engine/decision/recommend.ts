@@ -1,7 +1,8 @@
 /** Recommends a consistency level: of those that fit, the one that meets the goal, survives most and is quickest. */
+import { sum } from 'd3-array';
 import { goalStatusOf, passCountOf } from '../survival/table.ts';
 import type { FailureFamily, SurvivalTable } from '../survival/table.ts';
-import { isGiven, sumBy } from './decision.ts';
+import { isGiven } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
 import type { GridCells, GridPlan } from './grid.ts';
 import { standingOf } from './standing.ts';
@@ -50,7 +51,7 @@ function bestOf(decision: DecisionInput, fitting: readonly LevelRanking[]): Leve
 
 /** Counts the missed requirements. One that must never be missed outweighs those that speed or machines can meet. */
 export const missedBy = ({ requirements }: LevelRanking): number =>
-  sumBy(
+  sum(
     requirements.filter(({ status }) => status === 'missed'),
     ({ id }) => (id === 'deadline' || id === 'capacity' ? 1 : requirements.length),
   );

@@ -1,9 +1,10 @@
 /** Assesses each consistency level from its row of the grid, and strikes out those that do not fit. */
+import { sum } from 'd3-array';
 import { SECOND } from '../model.ts';
 import type { Requirement } from '../requirement.ts';
 import type { Scenario } from '../scenario/types.ts';
 import type { SurvivalTable } from '../survival/table.ts';
-import { SERVED, isGiven, serviceMicrosOf, sumBy, totalRateOf } from './decision.ts';
+import { SERVED, isGiven, serviceMicrosOf, totalRateOf } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
 import type { Estimate } from './estimate.ts';
 import type { CellSummary, GridPlan } from './grid.ts';
@@ -53,7 +54,7 @@ export interface LevelRanking {
 /** Weights each city's messages by its real rate, because the sample overstates quiet cities. */
 function capacityOf(decision: DecisionInput, { sites }: CellSummary): number {
   const messagesASecond = sites[0]!.messagesPerRequest.map((_, replica) =>
-    sumBy(
+    sum(
       sites,
       ({ messagesPerRequest }, i) => messagesPerRequest[replica]! * decision.sites[i]!.rate,
     ),
@@ -105,9 +106,9 @@ export function standingOf(
 ): LevelRanking {
   const { decision } = plan;
   const calm = row[0]!;
-  const lostWrites = sumBy(row, (cell) => cell.lostWrites);
-  const doubledWrites = sumBy(row, (cell) => cell.doubledWrites);
-  const conflicts = lostWrites - sumBy(row, (cell) => cell.destroyedWrites) + doubledWrites;
+  const lostWrites = sum(row, (cell) => cell.lostWrites);
+  const doubledWrites = sum(row, (cell) => cell.doubledWrites);
+  const conflicts = lostWrites - sum(row, (cell) => cell.destroyedWrites) + doubledWrites;
   const found = shortfallOf(plan, level, calm);
   const exceedsAssumedCeiling = found === 'over-capacity' && !isGiven(decision, 'machine');
   const shortfall = exceedsAssumedCeiling ? null : found;
@@ -134,7 +135,7 @@ export function standingOf(
         : ['durability', soleHolders.length > 0 ? 'site-loss' : null],
     ]),
     shortfall,
-    runs: sumBy(row, (cell) => cell.runs),
+    runs: sum(row, (cell) => cell.runs),
     lostWrites,
     doubledWrites,
     sitesWithUnreplicatedWrites: soleHolders,

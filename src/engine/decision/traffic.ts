@@ -1,8 +1,9 @@
 /** The sample of the user's traffic that the grid's runs simulate. */
+import { sum } from 'd3-array';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { LIMITS } from '../validation/limits.ts';
-import { sumBy, totalRateOf } from './decision.ts';
+import { totalRateOf } from './decision.ts';
 import type { DecisionInput } from './decision.ts';
 import { homeSitesOf } from './placement.ts';
 
@@ -27,7 +28,7 @@ export interface Traffic {
 }
 
 export const rateOf = (traffic: readonly Traffic[]): number =>
-  sumBy(
+  sum(
     traffic,
     ({ clientCount, meanRequestInterval }) => (clientCount * SECOND) / meanRequestInterval,
   );

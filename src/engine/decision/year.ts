@@ -1,5 +1,6 @@
 /** Turns the grid's cells into a year, in which each failure lasts its assumed hours. */
-import { HOURS_A_YEAR, isGiven, sumBy } from './decision.ts';
+import { sum } from 'd3-array';
+import { HOURS_A_YEAR, isGiven } from './decision.ts';
 import type { DecisionInput, LayoutSize, TroubleKind } from './decision.ts';
 import { shareEstimate, weightedSum } from './estimate.ts';
 import type { Estimate } from './estimate.ts';
@@ -21,7 +22,7 @@ export function columnHoursOf({ columns, decision }: GridPlan, hours = decision.
     TROUBLES.map((kind) => [kind, hours[kind] / columns.filter((one) => one.kind === kind).length]),
   );
   const failing = columns.map(({ kind }) => each[kind] ?? 0);
-  return failing.with(0, Math.max(0, HOURS_A_YEAR - sumBy(failing, Number)));
+  return failing.with(0, Math.max(0, HOURS_A_YEAR - sum(failing, Number)));
 }
 
 export const layoutSizeOf = (sites: DecisionInput['sites']): LayoutSize => ({
@@ -53,7 +54,7 @@ export function hoursOfLayout(
 
 /** The most hours that a year has left for one kind of failure. */
 export const hoursLeftFor = (hours: DecisionInput['hours'], kind: TroubleKind): number =>
-  HOURS_A_YEAR - sumBy(TROUBLES, (other) => (other === kind ? 0 : hours[other]));
+  HOURS_A_YEAR - sum(TROUBLES, (other) => (other === kind ? 0 : hours[other]));
 
 /** For each city, its unanswered share of each column. A city without clients has 0. */
 export const unansweredOf = (row: readonly CellSummary[]): Estimate[][] =>

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import type { RequestedChange, Kind } from '../datatypes/record.ts';
 import { onSurvivingBranch } from '../measure/branches.ts';
 import type { Measurer } from '../measure/measurer.ts';
@@ -46,8 +47,6 @@ function lacking(
     });
   });
 }
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
 
 /**
  * Counts the acknowledged CRDT updates missing from replicas. For each key, only the replica that misses the most is

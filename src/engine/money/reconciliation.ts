@@ -1,4 +1,5 @@
 /** Finds payments whose reply to the client disagrees with the accounts, and by how much. */
+import { sum } from 'd3-array';
 import { paymentsOf } from '../datatypes/flow/record.ts';
 import { ledgerOf } from '../datatypes/ledger/record.ts';
 import type { OperationRecord } from '../history/history.ts';
@@ -54,8 +55,6 @@ export function paymentAmountOf({ op }: OperationRecord): number {
   if (op.f !== 'update' || op.change.kind === 'act') return 0;
   return op.change.kind === 'pay' ? op.change.amount : -op.change.amount;
 }
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
 
 type Discrepancy = Omit<Conflict, 'way' | 'key' | 'payments'> & {
   operations: readonly OperationRecord[];

@@ -1,4 +1,5 @@
 /** Breaks a metric down into "cases": the operations or accounts behind it, each with an amount. */
+import { sum } from 'd3-array';
 import { actionFieldsOf } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { isServed } from '../measure/availability.ts';
@@ -7,7 +8,7 @@ import { paymentAmountOf } from '../money/reconciliation.ts';
 import { moneyIn, openIn } from '../money/money.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { evaluate, isOfOtherRun, measurementsIn } from './evaluate.ts';
-import { CONFLICTS, discrepancies, storedAt, sum } from './measures.ts';
+import { CONFLICTS, discrepancies, storedAt } from './measures.ts';
 import { selectOperations } from './select.ts';
 import type { DiscrepancyFilter, Reading } from './types.ts';
 

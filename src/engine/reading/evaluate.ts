@@ -1,9 +1,10 @@
 /** Evaluates a metric (`Reading`) at a simulation's current time, giving its value and the operations behind it. */
+import { sum } from 'd3-array';
 import type { Micros } from '../model.ts';
 import { createSimulation } from '../run/create.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { Run } from '../scenario/types.ts';
-import { MEASURES, OBSERVED, sum } from './measures.ts';
+import { MEASURES, OBSERVED } from './measures.ts';
 import type { Measurement, Operand, OtherRun, Reading, Readings, ReadingResult } from './types.ts';
 import { otherRun } from './other-run.ts';
 

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { KINDS } from '../datatypes/index.ts';
 import { asOf } from '../history/as-of.ts';
 import type { OperationRecord } from '../history/history.ts';
@@ -30,8 +31,6 @@ import type { MeasureParameters, ReplicaFilter, ReadingResult } from './types.ts
 type Operations = readonly OperationRecord[];
 
 const kindsOf = kindsAmong(KINDS);
-
-export const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
 const result = (value: number | null, operations: Operations = []): ReadingResult => ({
   value,

@@ -1,4 +1,5 @@
 /** Counts replicas to find the nearest layout that could survive more. Only its measured table makes it a cure. */
+import { sum } from 'd3-array';
 import { majorityOf } from '../quorum.ts';
 import { familiesOfGoal, gainsOver, goalStatusOf, passCountOf } from './table.ts';
 import type { FailureFamily, SurvivalTable } from './table.ts';
@@ -16,7 +17,6 @@ type Level = string | number;
 type Sizes = readonly number[];
 
 const VOTERS_MAX = 9;
-const sum = (numbers: Sizes): number => numbers.reduce((a, b) => a + b, 0);
 const isLocal = (level: Level): boolean => String(level).startsWith('LOCAL_');
 
 /** The fewest of `all` replicas that one site needs to confirm a write alone. */

@@ -1,4 +1,5 @@
 /** Reads the input file for comparing consistency levels. A missing round-trip time is an error, not 0 ms. */
+import { sum } from 'd3-array';
 import {
   LIMITS,
   isAlike,
@@ -10,7 +11,6 @@ import {
   foldedName,
   migratedDecision,
   parseDecisionFile,
-  sumBy,
   hoursOfLayout,
   layoutSizeOf,
 } from '../../engine/internal.ts';
@@ -90,7 +90,7 @@ export function withTable(
 }
 
 function problemOf({ sites, levels, roundTripsMs }: DecisionFile) {
-  const replicas = sumBy(sites, (site) => site.replicas);
+  const replicas = sum(sites, (site) => site.replicas);
   const names = sites.map(({ id }) => foldedName(id));
   const twice = sites.find((_, i) => names.indexOf(names[i]!) < i);
   const n = sites.length;
@@ -156,9 +156,9 @@ export function resolveDecision(written: DecisionFile): ResultWithNotes<Resolved
   const decision = isDerived
     ? { ...own, hoursFor, hours: hoursOfLayout({ ...own, hoursFor }) }
     : own;
-  if (sumBy(Object.values(decision.hours), Number) > HOURS_A_YEAR) return failed('too-many-hours');
+  if (sum(Object.values(decision.hours), Number) > HOURS_A_YEAR) return failed('too-many-hours');
   warnings.push(...placed.value.warnings);
-  const total = sumBy(decision.sites, ({ replicas }) => replicas);
+  const total = sum(decision.sites, ({ replicas }) => replicas);
   const [a, b] = decision.sites.filter(({ replicas }) => 2 * replicas === total);
   if (a && decision.levels.some((level) => /^(RAFT|SERIAL|QUORUM)$/.test(level)))
     warnings.push({ kind: 'even-split', parameters: { a: a.id, ...(b && { b: b.id }), total } });

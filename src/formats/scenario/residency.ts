@@ -1,5 +1,6 @@
 /** Data residency: notes payment data that would leave India, and keeps the replicas there on request. */
-import { isInIndia, sumBy } from '../../engine/internal.ts';
+import { sum } from 'd3-array';
+import { isInIndia } from '../../engine/internal.ts';
 import type { DecisionInput } from '../../engine/internal.ts';
 import { failed } from './decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from './decision-notes.ts';
@@ -23,9 +24,9 @@ export function withResidency(decision: DecisionInput): ResultWithNotes<{
     .filter(stays)
     .map((site) => (abroad.includes(site) ? { ...site, replicas: 0 } : site));
   if (!isMixed || sites.length < 2) return failed('too-few-in-india', parameters);
-  if (levels.includes('THREE') && sumBy(sites, ({ replicas }) => replicas) < 3)
+  if (levels.includes('THREE') && sum(sites, ({ replicas }) => replicas) < 3)
     return failed('too-few-replicas');
-  if (sumBy(sites, ({ replicas }) => replicas) < 2) return failed('too-few-in-india', parameters);
+  if (sum(sites, ({ replicas }) => replicas) < 2) return failed('too-few-in-india', parameters);
   const roundTripsMs = decision.roundTripsMs.filter(stays).map((row) => row.filter(stays));
   const warnings = [{ kind: 'replicas-in-india' as const, parameters }];
   return { ok: true, value: { decision: { ...decision, sites, roundTripsMs }, warnings } };

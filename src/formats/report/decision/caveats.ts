@@ -1,5 +1,6 @@
+import { sum } from 'd3-array';
 import { DECISION_RUNS, goalStatusOf, hasPairs, isGiven } from '../../../engine/internal.ts';
-import { hasLateP99, raftTimersOf, sumBy, totalRateOf } from '../../../engine/internal.ts';
+import { hasLateP99, raftTimersOf, totalRateOf } from '../../../engine/internal.ts';
 import { failoverOf } from '../survival.ts';
 import { ETCD_MEMBERS_MAX, needsOrdinaryColumn, usesCounters } from './settings.ts';
 import { NEAR_CEILING, rowOf } from './verdict.ts';
@@ -42,7 +43,7 @@ export function caveatsOf(outcome: MeasuredGrid) {
     'depends-on-leader': cases.some(({ leader }) => leader),
     'short-election': level === 'RAFT' && advisedMs > electionMs,
     'many-members':
-      level === 'RAFT' && sumBy(decision.sites, (one) => one.replicas) > ETCD_MEMBERS_MAX,
+      level === 'RAFT' && sum(decision.sites, (one) => one.replicas) > ETCD_MEMBERS_MAX,
     'other-key-rate': plan.keyRateRatio !== 1,
     'pairs-not-run': !hasPairs(decision),
     'few-runs': runs < DECISION_RUNS,

@@ -1,5 +1,6 @@
 /** The settings for etcd or Cassandra, and for an application's client, with which the recommended level was measured. */
-import { dynamoTimersOf, raftTimersOf, servingSitesOf, sumBy } from '../../../engine/internal.ts';
+import { sum } from 'd3-array';
+import { dynamoTimersOf, raftTimersOf, servingSitesOf } from '../../../engine/internal.ts';
 import type { DecisionInput, DecisionLevel, GridPlan } from '../../../engine/internal.ts';
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
 import { bullets, el } from '../report.ts';
@@ -119,7 +120,7 @@ function etcdCaveats(text: DecideMessages, plan: GridPlan) {
       settings.raftTimers(timers),
       timers.advisedMs > timers.electionMs && settings.shortElection(timers),
     ),
-    sumBy(plan.decision.sites, (site) => site.replicas) > ETCD_MEMBERS_MAX && settings.manyMembers,
+    sum(plan.decision.sites, (site) => site.replicas) > ETCD_MEMBERS_MAX && settings.manyMembers,
   ];
 }
 

@@ -1,4 +1,5 @@
 /** Fits a long log into its width: a numbered box for each entry while they fit, and then a wide cell for each run. */
+import { sum } from 'd3-array';
 import type { LogCell, LogColumn } from '../../../engine/internal.ts';
 
 /** A log of so few entries leaves its width to the words beside it. */
@@ -9,10 +10,8 @@ const BOX = 3;
 /** `before` counts the entries to its left. */
 type Placed = LogColumn & { readonly before: number };
 
-const sumOf = (numbers: readonly number[]) => numbers.reduce((sum, one) => sum + one, 0);
-
 export const writesIn = (columns: readonly LogColumn[]): number =>
-  sumOf(columns.map(({ count }) => count));
+  sum(columns.map(({ count }) => count));
 
 export const isLoss = ({ cells }: LogColumn): boolean =>
   cells.some((cell) => cell?.state === 'lost' || cell?.state === 'at-risk');
@@ -44,7 +43,7 @@ export function placeRuns(
   let total = 0;
   const placed = given.map((one) => ({ ...one, before: (total += one.count) - one.count }));
   const isShort = total <= SHORT_LOG;
-  const boxes = sumOf(given.map((one, at) => needOf(one, at + 1, false)));
+  const boxes = sum(given.map((one, at) => needOf(one, at + 1, false)));
   const hasRuns = !isShort && (total > given.length || boxes > availableWidth);
   const isWide = isShort || hasRuns;
   const isAlike = (a: Placed, b: Placed, row: number) =>
@@ -78,5 +77,5 @@ export function placeRuns(
         () => cell && { cell, count, span: run.length, number: hasRuns ? count : at + 1 },
       );
     });
-  return { columns, widths, used: sumOf(widths), isShort, isWide, hasRuns, runsIn };
+  return { columns, widths, used: sum(widths), isShort, isWide, hasRuns, runsIn };
 }
