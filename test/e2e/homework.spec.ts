@@ -111,7 +111,7 @@ test('a dropped CSV is graded, filtered and saved, and its names stay text', asy
   const download = page.waitForEvent('download');
   await button(page, 'Save as CSV').click();
   expect(readFileSync(await (await download).path(), 'utf8')).toContain(
-    `,'=1+1,${students[4]!.answer},Not solved,`,
+    `,"'=1+1",${students[4]!.answer},Not solved,`,
   );
 });
 
