@@ -35,7 +35,7 @@ test('the upi-evening scenario gives the same trace hash and pending payment cou
   const run = runOf('cp', { scenario: 'upi-evening', interventions: [] });
   const there = replayed(run, 100_000_000);
   await openRun(page, run, 100_000_000);
-  const { pending } = there.flows!.payments()!.tally;
+  const pending = there.flows!.seen('switch').pending.length;
   await expect(page.locator('.mechanism')).toContainText(`${pending} Pending`);
   await expectHash(page, there.traceHash());
 });

@@ -31,16 +31,13 @@ function keysWhere(service: ServiceSettings, is: (kind: Kind) => boolean): reado
 /** The keys of a service that are bank accounts. */
 export const accountsAt = (service: ServiceSettings): readonly Key[] =>
   keysWhere(service, ({ name, unit }) => name === KINDS.account.name && !unit);
-export const payersAt = (service: ServiceSettings): readonly Key[] =>
+const payersAt = (service: ServiceSettings): readonly Key[] =>
   keysWhere(service, ({ name }) => SWITCHES.includes(name));
 
-export interface Posted {
+interface Posted {
   /** True if the payer's account was debited, or the amount is on hold. */
   readonly taken: boolean;
   readonly given: boolean;
-  /** `returned`: the payer was refunded. `cancelled`: the payee's bank undid or refused the credit. */
-  readonly returned: boolean;
-  readonly cancelled: boolean;
   /** In two-phase commit, the banks that have prepared and are waiting for the decision. */
   readonly ready: readonly string[];
 }
@@ -102,10 +99,6 @@ function upToDateLeader(
 
 const counts = (take: Posting | undefined): boolean =>
   take?.status === 'done' || take?.status === 'held';
-
-/** True if a debit was applied and then refunded. A debit cancelled before it arrived has `amount` 0. */
-const isReturned = (take: Posting | undefined): boolean =>
-  take?.status === 'undone' && take.amount !== 0;
 
 type LedgerReplicaOf = (service: number) => LedgerReplica | undefined;
 
@@ -182,8 +175,6 @@ export function moneyBy(
   const posted = (payment: OperationId): Posted => ({
     taken: counts(postings.get(stepId(payment, 0))),
     given: postings.get(stepId(payment, 1))?.status === 'done',
-    returned: isReturned(postings.get(stepId(payment, 0))),
-    cancelled: postings.get(stepId(payment, 1))?.status === 'undone',
     ready: [0, 1].flatMap((step) => holders.get(stepId(payment, step)) ?? []),
   });
   const destinationOf = destinations(scenario, callerOf);
@@ -202,7 +193,7 @@ export function moneyBy(
   return { onAccounts, atFirst, onTheWay, paidOut, made, spentCredits, posted, change };
 }
 
-export function paymentsAt(
+function paymentsAt(
   { protocol, state }: LedgerReplica,
   payers: readonly Key[],
 ): readonly Payment<SwitchStage>[] {

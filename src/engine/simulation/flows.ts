@@ -13,8 +13,6 @@ import type { SimulatedClients } from '../workload/clients.ts';
 import { payeesOf } from '../scenario/key-operations.ts';
 import { flowsSeen } from '../money/flows-seen.ts';
 import type { FlowsSeen } from '../money/flows-seen.ts';
-import { paymentsViewOf } from '../money/payments-view.ts';
-import type { PaymentsView } from '../money/payments-view.ts';
 import type { Simulation } from './simulation.ts';
 import type { Scenario, ServiceSettings } from '../scenario/types.ts';
 import { kindsOf } from '../scenario/built-in-kinds.ts';
@@ -31,8 +29,6 @@ export interface Flows {
   /** The clients that sent a status check in the last second, listed once per check. */
   readonly checking: () => readonly ClientId[];
   readonly seen: (service: string) => FlowsSeen;
-  /** Returns the state of interbank payments and the total money. Null without an interbank service. */
-  readonly payments: () => PaymentsView | null;
 }
 
 const RECORDS: Readonly<Record<string, RunningRecord>> = PROTOCOLS;
@@ -84,7 +80,6 @@ export function flowsOf(simulation: Simulation, kernel: Kernel): Flows | null {
     },
     checking: () => clients.recentlyPollingClients(simulation.now),
     seen: (service) => flowsSeen(simulation, flows, service),
-    payments: () => paymentsViewOf(simulation, flows),
   };
   return flows;
 }

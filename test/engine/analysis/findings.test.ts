@@ -101,7 +101,6 @@ describe('the invariant that payments neither create nor destroy money', () => {
       expect(casesOf(spent, simulation).flatMap(({ listedCases }) => listedCases)).toMatchObject(
         spentCredits.map(({ account, rupees }) => ({ key: account, amount: rupees })),
       );
-      expect(simulation.flows!.payments()!.money!.spentCredits).toEqual(spentCredits);
       const breaches = amount - 5000;
       expect(report.invariants).toContainEqual({
         name: 'not-below-zero',

@@ -15,6 +15,7 @@ import type {
   Simulation,
 } from '../../../src/engine/internal.ts';
 import { CHECKS, ANSWERS_LOST, upi } from '../../../src/content/systems/upi/scenario.ts';
+import { isServed } from '../../../src/engine/measure/availability.ts';
 import { moneyIn, openIn, paymentsIn } from '../../../src/engine/money/money.ts';
 import { PAYMENT_PROPERTIES } from '../../../src/engine/swarm/raft/payment-properties.ts';
 import type { SwarmConditions, SwarmObservation } from '../../../src/engine/swarm/property.ts';
@@ -57,7 +58,7 @@ const begun = (...run: Parameters<typeof runWith>): Simulation =>
 
 function at(simulation: Simulation, seconds: number) {
   simulation.runUntil(s(seconds));
-  return simulation.flows!.payments()!;
+  return simulation.flows!.seen('switch');
 }
 
 const { checks: _, ...unasked } = upi.services['switch']!;
@@ -66,31 +67,38 @@ const withoutChecks: Scenario = { ...upi, services: { ...upi.services, switch: u
 describe('a client with a pending payment', () => {
   test('learns the outcome only after the payment coordinator knows it', () => {
     const run = begun([cut(2), pay(3), heal(30)]);
-    expect(at(run, 18.5).phones['meera']).toMatchObject({
-      outcome: 'unknown',
-      learned: { last: null, nextAt: s(19) },
+    expect(at(run, 18.5).trails['meera']).toMatchObject({
+      operation: { outcome: 'unknown' },
+      heard: null,
+      nextCheckAt: s(19),
     });
-    expect(at(run, 20).phones['meera']).toMatchObject({
-      learned: { checks: 1, last: { stage: 'deemed' }, told: null, nextAt: s(21) },
-      posted: { taken: true, given: false },
+    expect(at(run, 20).trails['meera']).toMatchObject({
+      heard: { stage: 'deemed' },
+      lateReply: null,
+      nextCheckAt: s(21),
     });
+    const { id } = run.history[0]!;
+    expect(moneyIn(run)!.posted(id)).toMatchObject({ taken: true, given: false });
     // The coordinator learns the outcome at 44 s, but the client does not poll again until 49 s.
-    const known = at(run, 46).phones['meera']!;
-    expect(known).toMatchObject({ stage: 'paid', learned: { told: null, nextAt: s(49) } });
-    expect(Math.floor(known.knownAt! / SECOND)).toBe(44);
-    expect(known.way.map(({ act, attempts }) => [act, attempts])).toEqual([
+    const known = at(run, 46).trails['meera']!;
+    expect(known).toMatchObject({ stage: 'paid', lateReply: null, nextCheckAt: s(49) });
+    expect(Math.floor(known.calls[1]!.answer!.at / SECOND)).toBe(44);
+    expect(known.calls.map(({ act, attempts }) => [act, attempts])).toEqual([
       ['take', 1],
       ['give', 4],
     ]);
-    const { phones, tally } = at(run, 60);
-    expect(phones['meera']!.learned).toMatchObject({ told: 'ok', checks: 5, nextAt: null });
-    expect(tally).toMatchObject({ werePending: 1, pending: 0, paidLate: 1, returnedLate: 0 });
+    expect(at(run, 60)).toMatchObject({
+      trails: { meera: { lateReply: 'ok', nextCheckAt: null } },
+      pending: [],
+      endedLate: { ok: 1, other: 0 },
+    });
+    expect(run.flows!.inquiry(id)!.checks).toBe(5);
     expect(run.history).toHaveLength(1);
   });
 
   test('polls the payment’s status 90, 180 and 360 s after paying, then stops, under the UPI network’s schedule', () => {
     const run = begun([cut(2), pay(3)], within('switch.checks', CHECKS.rule));
-    const next = [20, 94, 184, 364].map((time) => at(run, time).phones['meera']!.learned!.nextAt);
+    const next = [20, 94, 184, 364].map((time) => at(run, time).trails['meera']!.nextCheckAt);
     expect(next).toEqual([s(93), s(183), s(363), null]);
   });
 
@@ -101,17 +109,17 @@ describe('a client with a pending payment', () => {
     ] as const;
     const message = { class: 'request', serves: { client: 'meera', operation: 0 } } as const;
     const run = begun([pay(3), { ...hold, message }, { ...release, message }]);
-    expect(at(run, 25).phones['meera']!.learned).toMatchObject({ told: 'returned' });
+    expect(at(run, 25).trails['meera']!.lateReply).toBe('returned');
     const late = at(run, 40);
-    expect(late.phones['meera']).toMatchObject({ stage: 'dropped', way: [] });
+    expect(late.trails['meera']).toMatchObject({ stage: 'dropped', calls: [] });
     expect(moneyIn(run)!.change(ADDRESS.meera)).toBe(0);
   });
 
   test('learns the outcome from a manual status check if automatic checks are off', () => {
     const status = check(s(50), 'meera', ADDRESS.meera);
     const run = begun([cut(2), pay(3), heal(20), status], [], withoutChecks);
-    expect(at(run, 49).tally.pending).toBe(1);
-    expect(at(run, 51).tally.pending).toBe(0);
+    expect(at(run, 49).pending).toHaveLength(1);
+    expect(at(run, 51).pending).toHaveLength(0);
   });
 
   test('still learns the outcome of its oldest payment by polling, after several newer payments have finished', () => {
@@ -119,8 +127,8 @@ describe('a client with a pending payment', () => {
     const newer = [3.5, 4, 4.5, 5].map((time) => pay(time, 'meera', 'kabir'));
     const settings = within('switch.checks', { first: s(3) });
     const run = begun([cut(2), pay(3), ...newer, heal(12)], settings, impatient);
-    expect(at(run, 11).tally).toMatchObject({ werePending: 5, pending: 1 });
-    expect(at(run, 40).tally).toMatchObject({ pending: 0, paidLate: 5 });
+    expect(at(run, 11).pending).toHaveLength(1);
+    expect(at(run, 40)).toMatchObject({ pending: [], endedLate: { ok: 5 } });
   });
 
   test('behaves identically in a clone of the simulation', () => {
@@ -142,7 +150,7 @@ test('a circuit breaker reopens after a failed trial request, and closes after a
   ];
   const settings = within('switch.raft.breaker', { after: 1, pause: s(5) });
   const run = begun([...interventions, heal(22), pay(40, 'kabir')], settings);
-  const states = [8, 10.5, 15.5, 21.5, 41].map((time) => at(run, time).banks.at(-1)!.breaker);
+  const states = [8, 10.5, 15.5, 21.5, 41].map((time) => at(run, time).links.at(-1)!.breaker);
   expect(states).toEqual(['closed', 'open', 'half-open', 'open', 'closed']);
   const [, turnedAway, elsewhere] = run.history;
   expect(turnedAway).toMatchObject({ outcome: 'failed', why: 'breaker-open' });
@@ -155,17 +163,20 @@ test('a circuit breaker reopens after a failed trial request, and closes after a
 test('a half-open circuit breaker rejects a second trial request while the first is still pending', () => {
   const settings = within('switch.raft.breaker', { after: 1, pause: s(1) });
   const run = begun([cut(2), pay(3), pay(11, 'kabir'), pay(13, 'divya', 'meera')], settings);
-  expect(at(run, 14).banks.at(-1)!.breaker).toBe('half-open');
+  expect(at(run, 14).links.at(-1)!.breaker).toBe('half-open');
   expect(run.history.map(({ why }) => why)).toEqual([undefined, undefined, 'breaker-open']);
   expect(run.history[1]!.outcome).toBeNull();
 });
 
 test('when retries flood one bank, a circuit breaker raises the availability of payments between other banks', () => {
   const [without, guarded] = ['storm', 'storm-breaker'].map((value) => {
-    const { bank, asked, answered } = at(begun([], [{ path: 'strategy', value }], upiEvening), 110)
-      .tally.bystanders!;
-    expect(bank).toBe('bank-bengaluru');
-    return answered / asked;
+    const run = begun([], [{ path: 'strategy', value }], upiEvening);
+    run.runUntil(s(110));
+    const isSilent = (id: number) => run.flows!.way(id).some(({ silentAt }) => silentAt !== null);
+    const others = run.history
+      .slice(run.history.findIndex(({ id }) => isSilent(id)))
+      .filter(({ op, outcome }) => outcome && !JSON.stringify(op).includes('bank-bengaluru'));
+    return others.filter(isServed).length / others.length;
   });
   expect(guarded).toBeGreaterThan(without! + 0.1);
 });
@@ -176,7 +187,10 @@ describe('a bank that can process one debit or credit per second', () => {
 
   test('the bank declines a second credit within the same second, and the payer’s debit is refunded', () => {
     const run = begun(both, slow);
-    expect(at(run, 6).phones['kabir']).toMatchObject({ why: 'returned', stage: 'returned' });
+    expect(at(run, 6).trails['kabir']).toMatchObject({
+      operation: { why: 'returned' },
+      stage: 'returned',
+    });
     expect(run.flows!.way(run.history[1]!.id).map(({ act }) => act)).toEqual([
       'take',
       'give',
@@ -187,12 +201,19 @@ describe('a bank that can process one debit or credit per second', () => {
 
   test('a payment is refused as `overload` when the coordinator is at its limit of concurrent calls to the bank', () => {
     const run = begun(both, [...slow, ...within('switch.raft.limits', { 'bank-bengaluru': 1 })]);
-    expect(at(run, 6).phones['kabir']).toMatchObject({ why: 'overload', stage: null, way: [] });
+    expect(at(run, 6).trails['kabir']).toMatchObject({
+      operation: { why: 'overload' },
+      stage: null,
+      calls: [],
+    });
   });
 
   test('a debit over the bank’s rate limit is declined with the reason `returned`, not for insufficient funds', () => {
     const run = begun([pay(3), pay(3.4, 'divya', 'kabir')], slow);
-    expect(at(run, 6).phones['divya']).toMatchObject({ why: 'returned', stage: 'dropped' });
+    expect(at(run, 6).trails['divya']).toMatchObject({
+      operation: { why: 'returned' },
+      stage: 'dropped',
+    });
   });
 });
 
@@ -262,8 +283,8 @@ describe('the payment properties that the randomized (swarm) tests check', () =>
 test('the simulator tracks a bank’s debit and refund of a payment even when the bank’s replies are lost', () => {
   const { pairs } = oneWayCutBlock(upi, ANSWERS_LOST);
   const run = begun([{ kind: 'block', at: s(2), pairs }, pay(3, 'divya', 'meera')]);
-  expect(at(run, 5).phones['divya']!.posted).toMatchObject({ taken: true, returned: false });
-  expect(at(run, 25).phones['divya']!.posted).toMatchObject({ taken: false, returned: true });
+  const changes = [5, 25].map((time) => at(run, time) && moneyIn(run)!.change(ADDRESS.divya));
+  expect(changes).toEqual([-300, 0]);
 });
 
 test('validation rejects a concurrency limit for an unknown service, and a rate limit on a card issuer', () => {

@@ -70,7 +70,6 @@ const noted = <Kind extends Happening['kind']>({ chronicle }: Simulation, kind: 
 const reading = (it: Simulation, name: string) =>
   evaluate(builtInSystem(it.scenario.name)!.readings[name]!, it).value!;
 const accounts = (it: Simulation) => [reading(it, 'meera-balance'), reading(it, 'divya-balance')];
-const tally = (it: Simulation) => it.flows!.payments()!.tally;
 const SOUTH = new Set(['nariman-point', 'worli']);
 /** For each partition side, whether the requests invoked between `from` and `to` seconds were answered. */
 function answered({ history, scenario }: Simulation, from: number, to: number) {
@@ -241,7 +240,7 @@ const CHECKS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof sho
     const acts = new Set(noted(now(), 'called').map(({ act }) => act));
     expect([...acts]).toEqual(['take', 'give', 'undo']);
     expect(accounts(now())).toEqual(accounts(at(3)));
-    expect(tally(now()).returnedLate).toBe(1);
+    expect(now().flows!.seen('switch').endedLate.other).toBe(1);
   },
   idempotency: ({ now, at }) => {
     expect(noted(now(), 'called')).toContainEqual(
@@ -251,7 +250,7 @@ const CHECKS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof sho
   },
   breaker: ({ now }) => {
     const simulation = now();
-    expect(tally(simulation).turnedAway).toBeGreaterThan(0);
+    expect(simulation.history.map(({ why }) => why)).toContain('breaker-open');
     expect(noted(simulation, 'breaker')[0]?.state).toBe('open');
   },
   branch: ({ state, now }) => {
