@@ -297,7 +297,7 @@ export { SHARED_TASKS } from './tasks.ts';
 export { isSerial } from './validation/level.ts';
 export { LIMITS } from './validation/limits.ts';
 export type { Parsed, Problem, ProblemKind } from './validation/problem.ts';
-export { folded, matcher } from './validation/spelling.ts';
+export { matcher } from './validation/spelling.ts';
 export { TIME_TEXT, microsOf } from './validation/time-text.ts';
 export { escapedFault, type EscapedFault } from './what-if/escaped-faults.ts';
 export { remainingRepairs } from './what-if/remaining-repairs.ts';

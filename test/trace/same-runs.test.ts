@@ -23,7 +23,7 @@ function digestOf(seed: number): string {
   const clone = simulation.clone();
   clone.runUntil(UNTIL);
   // Leave out the chart data: it is derived from the history, which is hashed, and has its own tests.
-  const measures = { ...clone.measures(), periods: undefined, seconds: undefined };
+  const measures = { ...clone.measures(), periods: undefined };
   const serialized = JSON.stringify([clone.traceHash(), clone.history, measures]);
   return createHash('sha256').update(serialized).digest('hex').slice(0, 16);
 }

@@ -9,7 +9,6 @@ import type { RunSession } from '../run/session.ts';
 import { isHopByHop } from '../run/watched.ts';
 import type { App } from '../state/app.ts';
 import type { State } from '../state/state.ts';
-import { dueCaption } from './caption-queue.ts';
 import { stopOnArrival, turnDial } from './dial-stops.ts';
 import { guidedAt, isActionAwaited, isInputPrompted, isNarrated } from './guided.ts';
 import { waitsForPress } from './waits-for-press.ts';
@@ -38,7 +37,6 @@ export class Player {
   private readonly session: RunSession;
   /** True while the worker is busy, or changes to the run are queued for it. */
   private readonly isBusy: () => boolean;
-  private queuedCaptions: Step[] = [];
   private cleanups: (() => void)[] = [];
   private stepGeneration = 0;
   /** Real time since the step's conditions first held. */
@@ -189,8 +187,7 @@ export class Player {
     const { read = () => guided.readings } = guided.script;
     const readings = isUpToDate && frame ? read(this.state, frame, guided.readings) : null;
     const isNew = readings && JSON.stringify(readings) !== JSON.stringify(guided.readings);
-    const caption = dueCaption(this.queuedCaptions, this.state, guided.caption);
-    this.update({ caption, ...(isNew && { readings }) });
+    this.update(isNew ? { readings } : {});
 
     const { conditions, at = 0 } = guided.step.until ?? {};
     const isMet = !conditions || (readings !== null && allMet(conditions, readings));
@@ -222,10 +219,9 @@ export class Player {
     const { start } = step;
     this.leaveStep();
     const stepGeneration = this.stepGeneration;
-    if (step.caption !== undefined) this.queuedCaptions.push(step);
     // A press made before a step that waits for one must not skip it unseen.
     if (step.prompt || (step.pauseMs === Infinity && !step.until)) this.hasPendingPress = false;
-    const caption = dueCaption(this.queuedCaptions, this.state, start ? null : entered.caption);
+    const caption = step.caption ?? (start ? null : entered.caption);
     const stopAt = keptRun ? this.session.playhead : (start?.at ?? entered.stopAt);
     const phase = step.prompt && !keptRun ? 'waiting' : 'playing';
     const isVerdictUnread = step.isVerdict === true;
@@ -415,7 +411,6 @@ export class Player {
 
   private forgetProgress(): void {
     this.checkpoints = [];
-    this.queuedCaptions = [];
     this.hasPendingPress = false;
   }
 

@@ -76,8 +76,6 @@ export interface Step {
   readonly isVerdict?: boolean;
   /** A key into the script's text. Without it, the previous caption stays. */
   readonly caption?: string;
-  /** Holds the caption back until it is true. Later steps act on time meanwhile, but their captions queue behind it. */
-  readonly captionWhen?: (state: State) => boolean;
   /** The id of a prediction. Adjacent steps with the same question share the user's answer. */
   readonly question?: string;
   /** Defaults to what free play shows. */

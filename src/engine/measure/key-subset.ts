@@ -70,7 +70,7 @@ export function measureKeySubset(measurer: Measurer, now: Micros, part: KeySubse
       unknown: ended('unknown') + ended(null),
     },
     byPlace: all.byPlace.map((_, place) => countOf(closed.filter((one) => one.place === place))),
-    ...subsetSeries(measurer.world, all.periods, closed, violations),
+    ...subsetSeries(measurer.world, all.periods, closed),
     formal: {
       total: countOf(own.filter(has('total'))),
       sticky: countOf(own.filter(has('sticky'))),

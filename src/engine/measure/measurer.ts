@@ -373,7 +373,6 @@ export class Measurer implements Observer {
     // Mutate `violation`: the checker no longer needs it, and in V8 this is faster than a spread copy.
     const found = Object.assign(violation, { cause });
     this.violations.push(underRule ? found : { ...found, inherited: true });
-    this.series.violated(event.time);
     if (!underRule) return;
     const { since, switched, violations } = this.epoch;
     this.epoch = { since, switched, verdict: 'violated', violations: violations + 1 };

@@ -83,14 +83,6 @@ export interface Period {
   readonly byPlace: readonly Availability[];
 }
 
-export interface SecondSummary {
-  readonly at: Micros;
-  readonly violations: number;
-  readonly writeP50: Micros | null;
-  /** This second's request counts, split by partition side and by period of unchanged connectivity. */
-  readonly requests: readonly (Availability & { readonly period: number; readonly side: number })[];
-}
-
 /**
  * Per-operation flag bits. `total`, `sticky` and `majority` mean that the operation counts towards that availability
  * metric. `stale` marks a stale read, and `session` a session guarantee violation.
@@ -182,8 +174,6 @@ export interface Measures extends Partial<CrdtMeasures> {
   readonly byPlace: readonly Availability[];
   /** The run so far, split into periods in which the same sites can reach each other. The last is the current one. */
   readonly periods: readonly Period[];
-  /** Per-second summaries, only for seconds in which an operation ended. The last may be incomplete. */
-  readonly seconds: readonly SecondSummary[];
   /**
    * Availability under three definitions. `total` counts requests that reached a live replica, `sticky` those whose
    * client's own replica is live, and `majority` those that reached a live replica connected to a majority.

@@ -1,23 +1,14 @@
-import { SECOND } from '../model.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
 import { isServed } from './availability.ts';
-import { nearestRankQuantile } from './latency.ts';
-import type { Measures, Period, SecondSummary } from './measures.ts';
+import type { Measures, Period } from './measures.ts';
 import { siteComponents } from './world.ts';
 import type { World } from './world.ts';
 
 interface RequestCount {
   answered: number;
   closed: number;
-}
-
-interface OpenSecond {
-  readonly at: Micros;
-  violations: number;
-  readonly writeLatencies: Micros[];
-  readonly requests: (RequestCount & { readonly period: number; readonly side: number })[];
 }
 
 /** The current period of unchanged connectivity. Each side of a partition is identified by its lowest site index. */
@@ -31,14 +22,8 @@ interface OpenPeriod {
     readonly hasReplicas: boolean;
   })[];
   readonly byPlace: readonly RequestCount[];
+  hasRequests: boolean;
 }
-
-const openSecond = (at: Micros): OpenSecond => ({
-  at,
-  violations: 0,
-  writeLatencies: [],
-  requests: [],
-});
 
 const shallowCopies = <T extends object>(list: readonly T[]): T[] =>
   list.map((one) => ({ ...one }));
@@ -46,11 +31,6 @@ const shallowCopies = <T extends object>(list: readonly T[]): T[] =>
 function count(into: RequestCount, yes: boolean): void {
   into.closed++;
   if (yes) into.answered++;
-}
-
-function closedSecond({ at, violations, writeLatencies, requests }: OpenSecond): SecondSummary {
-  const writeP50 = nearestRankQuantile(new Float64Array(writeLatencies).sort(), 0.5);
-  return { at, violations, writeP50, requests: shallowCopies(requests) };
 }
 
 function closedPeriod(
@@ -64,25 +44,16 @@ function closedPeriod(
 export class SeriesMeter {
   private readonly world: World;
   private readonly periods: ChunkedList<Period>;
-  private readonly seconds: ChunkedList<SecondSummary>;
   private period: OpenPeriod;
-  private second: OpenSecond;
 
   constructor(world: World, original?: SeriesMeter) {
     this.world = world;
     this.periods = original?.periods.clone() ?? new ChunkedList();
-    this.seconds = original?.seconds.clone() ?? new ChunkedList();
     const period = original?.period ?? this.openPeriod(0, [], siteComponents(world, new Set()));
-    const second = original?.second ?? openSecond(0);
     this.period = {
       ...period,
       sides: shallowCopies(period.sides),
       byPlace: shallowCopies(period.byPlace),
-    };
-    this.second = {
-      ...second,
-      writeLatencies: second.writeLatencies.slice(),
-      requests: shallowCopies(second.requests),
     };
   }
 
@@ -96,38 +67,21 @@ export class SeriesMeter {
     const sideOf = siteComponents(this.world, fibres);
     if (sideOf.every((side, site) => side === this.period.sideOf[site])) return;
     // Simultaneous cuts should start only one period, so discard a period that began just now and has no requests.
-    const isEmpty = !this.second.requests.some(({ period }) => period === this.periods.length);
-    if (this.period.since < now || !isEmpty) this.periods.push(closedPeriod(this.period, now));
+    if (this.period.since < now || this.period.hasRequests)
+      this.periods.push(closedPeriod(this.period, now));
     this.period = this.openPeriod(now, [...fibres], sideOf);
   }
 
   finished(record: OperationRecord): void {
-    const { finishedAt, invokedAt, outcome, op } = record;
-    const { requests, writeLatencies } = this.secondAt(finishedAt);
+    this.period.hasRequests = true;
+    if (record.invokedAt < this.period.since) return;
     const yes = isServed(record);
-    const side = this.sideOf(record);
-    const period = this.periods.length;
-    if (invokedAt >= this.period.since) {
-      count(side, yes);
-      count(this.period.byPlace[record.place]!, yes);
-    }
-    let own = requests.find((one) => one.side === side.id && one.period === period);
-    if (!own) requests.push((own = { period, side: side.id, answered: 0, closed: 0 }));
-    count(own, yes);
-    if (outcome === 'ok' && op.f !== 'read') writeLatencies.push(finishedAt - invokedAt);
+    count(this.sideOf(record), yes);
+    count(this.period.byPlace[record.place]!, yes);
   }
 
-  violated(at: Micros): void {
-    this.secondAt(at).violations++;
-  }
-
-  measures(): Pick<Measures, 'periods' | 'seconds'> {
-    const { periods, seconds, period, second } = this;
-    return {
-      periods: [...periods.items, closedPeriod(period, null)],
-      seconds:
-        second.requests.length > 0 ? [...seconds.items, closedSecond(second)] : seconds.items,
-    };
+  measures(): Pick<Measures, 'periods'> {
+    return { periods: [...this.periods.items, closedPeriod(this.period, null)] };
   }
 
   private openPeriod(since: Micros, cutFibres: number[], sideOf: readonly number[]): OpenPeriod {
@@ -141,6 +95,7 @@ export class SeriesMeter {
       sideOf,
       sides,
       byPlace: sideOf.map(() => ({ answered: 0, closed: 0 })),
+      hasRequests: false,
     };
   }
 
@@ -156,25 +111,15 @@ export class SeriesMeter {
     const slot = this.world.services.find(({ name }) => name === service)?.slots[replica];
     return own.hasReplicas && slot !== undefined ? at(this.world.slots[slot]!.site) : own;
   }
-
-  private secondAt(time: Micros): OpenSecond {
-    if (time >= this.second.at + SECOND) {
-      if (this.second.requests.length > 0) this.seconds.push(closedSecond(this.second));
-      this.second = openSecond(time - (time % SECOND));
-    }
-    return this.second;
-  }
 }
 
-/** Recomputes the per-period and per-second counts for a subset of the operations and violations. */
+/** Recomputes the counts of each period for a subset of the operations. */
 export function subsetSeries(
   world: World,
   periods: readonly Period[],
   closed: readonly OperationRecord[],
-  violations: readonly { readonly blame: number }[],
-): Pick<Measures, 'periods' | 'seconds'> {
+): Pick<Measures, 'periods'> {
   const meter = new SeriesMeter(world);
-  const blamed = new Set(violations.map(({ blame }) => blame));
   let next = 0;
   const beginUntil = (time: Micros): void => {
     for (; next < periods.length && periods[next]!.since <= time; next++)
@@ -183,7 +128,6 @@ export function subsetSeries(
   for (const record of closed.toSorted((a, b) => a.finishedIndex - b.finishedIndex)) {
     beginUntil(record.finishedAt);
     meter.finished(record);
-    if (blamed.has(record.id)) meter.violated(record.finishedAt);
   }
   beginUntil(Infinity);
   return meter.measures();

@@ -144,8 +144,8 @@ export class ComposedSimulation implements Simulation {
   }
   get congestion(): Simulation['congestion'] {
     const { waitingRoom, retrying, skipped } = this.clients;
-    const { rate, waiting, clients: waitingClients } = waitingRoom;
-    return { ...this.kernel.intake, rate, waiting, waitingClients, retrying, skipped };
+    const { rate, waiting } = waitingRoom;
+    return { ...this.kernel.intake, rate, waiting, retrying, skipped };
   }
   get requests(): Simulation['requests'] {
     const [{ history, log, waitingRoom, firstTries }, measurer] = [

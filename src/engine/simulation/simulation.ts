@@ -91,7 +91,6 @@ interface Congestion {
   /** Requests per second that the waiting room lets through; 0 means no limit. */
   readonly rate: number;
   readonly waiting: number;
-  readonly waitingClients: readonly ClientId[];
   /** The clients that are still retrying a request whose first attempt went unanswered. */
   readonly retrying: readonly ClientId[];
   /** Number of workload requests skipped because their client was still retrying an earlier one. */

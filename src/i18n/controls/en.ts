@@ -3,7 +3,6 @@ import { count, moment, rupees } from '../format.ts';
 export const en = {
   views: 'What replicas and phones show',
   sliders: {
-    open: 'Settings',
     lead: 'Change something, and the run is replayed.',
     compare: 'Compare side by side',
   },

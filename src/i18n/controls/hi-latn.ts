@@ -4,7 +4,6 @@ import type { ControlMessages } from './en.ts';
 export const hiLatn: ControlMessages = {
   views: 'Replicas aur phones par kya dikhe',
   sliders: {
-    open: 'Settings',
     lead: 'Kuch badaliye, run phir se chalega.',
     compare: 'Aamne-saamne compare kijiye',
   },

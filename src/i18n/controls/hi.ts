@@ -4,7 +4,6 @@ import type { ControlMessages } from './en.ts';
 export const hi: ControlMessages = {
   views: 'Replica और फ़ोन पर क्या दिखे',
   sliders: {
-    open: 'सेटिंग',
     lead: 'कुछ बदलिए, रन फिर से चलेगा।',
     compare: 'आमने-सामने तुलना कीजिए',
   },

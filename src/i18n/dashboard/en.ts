@@ -18,8 +18,6 @@ export const en = {
     notCounted: 'Not counted',
     places: (p: { placeCount: number }) => `${count(p.placeCount)} places`,
     allDown: 'no working replica was asked',
-    grades: { good: 'available', partial: 'degraded', bad: 'unavailable' },
-    all: 'All clients',
     noRequests: 'no requests yet',
     only: (p: { service: string }) => `Only ${p.service}`,
     chart: 'Chart: share of requests answered over time',

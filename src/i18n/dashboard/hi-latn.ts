@@ -14,8 +14,6 @@ export const hiLatn: DashboardMessages = {
     notCounted: 'Ginti se bahar',
     places: (p) => `${count(p.placeCount)} jagah`,
     allDown: 'kisi chalu replica se nahi poocha',
-    grades: { good: 'available', partial: 'degraded', bad: 'unavailable' },
-    all: 'Sab clients',
     noRequests: 'abhi koi request nahi',
     only: (p) => `Sirf ${p.service}`,
     chart: 'Chart: kab kitni requests ka jawab mila',

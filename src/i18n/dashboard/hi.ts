@@ -14,8 +14,6 @@ export const hi: DashboardMessages = {
     notCounted: 'गिनती से बाहर',
     places: (p) => `${count(p.placeCount)} जगह`,
     allDown: 'किसी चालू replica से नहीं पूछा',
-    grades: { good: 'चालू', partial: 'आंशिक', bad: 'ठप' },
-    all: 'सब क्लाइंट',
     noRequests: 'अभी कोई रिक्वेस्ट नहीं',
     only: (p) => `सिर्फ़ ${p.service}`,
     chart: 'चार्ट: कब कितनी रिक्वेस्ट का जवाब मिला',

@@ -1,4 +1,4 @@
-import { area, curveLinear, curveStepAfter, line } from 'd3';
+import { curveLinear, curveStepAfter, line } from 'd3';
 import type { ReactNode } from 'react';
 import { spread } from './layout.ts';
 import type { Axis, ChartLayout } from './layout.ts';
@@ -25,7 +25,6 @@ export interface Series {
   readonly dashes?: string | undefined;
   /** The line's `data-style`, for a stylesheet. */
   readonly lineStyle?: string;
-  readonly isFilled?: boolean;
   readonly marker?: keyof typeof MARKERS;
   /** By default all points of a short series; of a long one, the last and those that no line reaches. */
   readonly markedPoints?: readonly Point[];
@@ -70,7 +69,6 @@ export function Chart({
   const bottom = y.scale.range()[0]!;
   const curve = isStepped ? curveStepAfter : curveLinear;
   const linePath = line(xOf, yOf).defined(hasValue).curve(curve).digits(1);
-  const areaPath = area(xOf, bottom, yOf).defined(hasValue).curve(curve).digits(1);
   const labels = series.flatMap(({ label, points }) => {
     const end = label === undefined ? undefined : points.findLast(hasValue);
     return end ? { label, end } : [];
@@ -88,17 +86,6 @@ export function Chart({
     >
       {children}
       <Axes x={x} y={y} />
-      {series.map(
-        ({ points, isFilled, colour }, i) =>
-          isFilled && (
-            <path
-              key={i}
-              className="chart-area"
-              style={{ color: colour }}
-              d={areaPath(points) ?? ''}
-            />
-          ),
-      )}
       {series.map(({ points, colour, dashes, lineStyle, marker, markedPoints }, i) => (
         <g key={i} style={{ color: colour }}>
           <path

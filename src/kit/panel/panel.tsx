@@ -15,7 +15,6 @@ import './panel.css';
 export interface PanelProps {
   readonly title: string;
   readonly children: ReactNode;
-  readonly hasBackButton?: boolean;
 }
 
 /** Replaces the sheet as the frame of the panels below it. */

@@ -82,7 +82,6 @@ export interface MapStageProps {
   /** Text of the tooltip shown while the user drags across links to cut them. Null hides the tooltip. */
   readonly cutTooltip?: (preview: StrokePreview) => readonly BubblePart[] | null;
   readonly onStrokeStart?: () => void;
-  readonly onStrokePreview?: (preview: StrokePreview) => void;
   /**
    * Called when the user finishes dragging across links to cut them. `fibres` lists the crossed links and is never
    * empty. `where` gives each crossing point, from 0 at the link's end `a` to 1000 at its other end.
@@ -102,7 +101,6 @@ export interface MapStageProps {
   readonly personAction?: (client: string) => MapAction | null;
   readonly onPerson?: (client: string) => void;
   readonly onMoveClient?: ((client: string, host: string) => void) | undefined;
-  readonly onHostFocus?: (host: string | null) => void;
   readonly layers?: MapLayers | undefined;
   /** HTML controls above the map, which get their places through `useTagBoxes`. */
   readonly controls?: ReactNode;
@@ -132,10 +130,9 @@ export interface MapLayers {
 }
 
 const strokeCallbacks = (
-  { onStrokePreview, onStrokeEnd, onStrokeCancel }: MapStageProps,
+  { onStrokeEnd, onStrokeCancel }: MapStageProps,
   preview: (marks: readonly CableCutMark[]) => StrokePreview,
 ) => ({
-  onMarks: (marks: readonly CableCutMark[]): void => onStrokePreview?.(preview(marks)),
   onEnd: (marks: readonly CableCutMark[]): void => {
     const { fibres, cutPositions } = preview(marks);
     onStrokeEnd?.(fibres, cutPositions);
@@ -285,10 +282,7 @@ export function MapStage(props: MapStageProps) {
           dimmed={unreachable(layout, focused, new Set(cutBefore.keys()), layers?.blockedPeersOf)}
           cutTooltip={stroke.isDrawingCut ? (props.cutTooltip?.(shown) ?? null) : null}
           onPick={pick('cable')}
-          onFocusHost={(host) => {
-            setFocused(host);
-            props.onHostFocus?.(host);
-          }}
+          onFocusHost={setFocused}
           onEnterHost={props.isInPage && !onSign ? undefined : pick('sign')}
           draggedPin={pinDrag.draggedPin}
           onEnterPerson={props.onMoveClient && pick('person')}

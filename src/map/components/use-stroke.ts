@@ -19,7 +19,6 @@ interface StrokeOptions {
   readonly layout: MapLayout;
   readonly uncutCables: readonly CableCurve[];
   readonly onStart: () => void;
-  readonly onMarks: (marks: readonly CableCutMark[]) => void;
   readonly onEnd: (marks: readonly CableCutMark[]) => void;
   readonly onCancel: () => void;
   readonly onTap: (fibre: string) => void;
@@ -112,7 +111,6 @@ export const useStroke = (options: StrokeOptions): Stroke => {
     if (sameMarks(shown.current, next)) return;
     shown.current = next;
     setMarks(next);
-    options.onMarks(next);
   };
   const finish = (): void => {
     press.current = null;

@@ -2,18 +2,13 @@ import type { Control } from '../../app/run/choices.ts';
 import { useShell } from '../../kit/context.ts';
 import { choose, labelOf, useOptionInForce } from './controls.ts';
 
-export function OptionSelect(props: {
-  readonly control: Control;
-  readonly label?: string;
-  readonly describedBy?: string;
-}) {
+export function OptionSelect(props: { readonly control: Control; readonly label?: string }) {
   const { control, label } = props;
   const shell = useShell();
   const chosen = useOptionInForce(control);
   return (
     <select
       aria-label={label}
-      aria-describedby={props.describedBy}
       title={chosen && labelOf(shell, control, chosen).gloss}
       value={chosen?.id ?? ''}
       onChange={({ target }) =>

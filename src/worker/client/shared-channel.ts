@@ -8,7 +8,6 @@ const IDS_PER_CLIENT = 2 ** 24;
 interface Client {
   readonly onMessage: (message: FromWorker) => void;
   readonly died: () => void;
-  readonly runIds: Set<RunId>;
 }
 
 /** The worker starts with the first client and ends with the last. If it dies, every client is told. */
@@ -39,7 +38,7 @@ export function sharedChannel(open: OpenChannel): OpenChannel {
     const own = (worker ??= open(route, onDeath));
     const base = (nextBase += IDS_PER_CLIENT);
     const runIds = new Set<RunId>();
-    clients.set(base, { onMessage, died, runIds });
+    clients.set(base, { onMessage, died });
     return {
       post: (message, transfer) => {
         const runId = base + message.runId;

@@ -233,7 +233,6 @@ export function takeSummary(
     freshness,
     epoch,
     periods: _periods,
-    seconds: _seconds,
     underRule: _,
     ...measures
   } = measured;

@@ -13,8 +13,6 @@ import { isAbout, focusOf } from '../shared/focus.ts';
 
 export interface RecordedRun {
   readonly until: Micros;
-  /** `loggedMessages` includes every message that was delivered or lost after this time. Earlier ones may be missing. */
-  readonly completeSince: Micros;
   /** Ordered by send time. */
   readonly messages: readonly LoggedMessage[];
   readonly messageById: (id: number) => LoggedMessage | undefined;
@@ -36,7 +34,6 @@ export function logViewAt(log: RunLog, simulation: Simulation, until: Micros): R
   let byId: Map<number, LoggedMessage> | null = null;
   return {
     until,
-    completeSince: log.since,
     messages,
     messageById: (id) => {
       byId ??= new Map(messages.map((loggedMessage) => [loggedMessage.flight.id, loggedMessage]));

@@ -69,42 +69,15 @@ test('clients that are cut off from every replica count as a separate side of th
   expect(sides[0]!.answered).toBe(sides[0]!.closed);
 });
 
-test.each(['cp', 'ap', 'tunable'] as const)(
-  'in mode %s, each second of the time series counts the operations that ended in that second',
-  (mode) => {
-    const simulation = played({ mode, interventions: [cut(2500, ISLAND)] }, 6400);
-    const { seconds, violations } = simulation.measures();
-    expect(seconds.map(({ at }) => at / 1e6)).toEqual([1, 2, 3, 4, 5, 6]);
-    for (const { at, requests, ...second } of seconds) {
-      const isIn = (time: number): boolean => time >= at && time < at + ms(1000);
-      const ended = simulation.history.filter((one) => one.outcome && isIn(one.finishedAt));
-      const took = ended
-        .filter(({ outcome, op }) => outcome === 'ok' && op.f !== 'read')
-        .map((one) => one.finishedAt - one.invokedAt)
-        .toSorted((a, b) => a - b);
-      expect({
-        ...second,
-        answered: requests.reduce((sum, { answered }) => sum + answered, 0),
-        closed: requests.reduce((sum, { closed }) => sum + closed, 0),
-      }).toEqual({
-        ...countOf(ended),
-        violations: violations.filter(({ time }) => isIn(time)).length,
-        writeP50: took[Math.ceil(took.length / 2) - 1] ?? null,
-      });
-    }
-  },
-);
-
-test('a cloned simulation’s per-second metrics are independent of the original’s', () => {
+test('a cloned simulation’s periods are independent of the original’s', () => {
   const run = { mode: 'ap', interventions: [cut(2500, ISLAND)] } satisfies Partial<Run>;
   const simulation = played(run, 3400);
-  const before = structuredClone(simulation.measures().seconds);
+  const before = structuredClone(simulation.measures().periods);
   const clone = simulation.clone();
   clone.runUntil(ms(6000));
-  expect(simulation.measures().seconds).toEqual(before);
-  const { periods, seconds } = played(run, 6000).measures();
-  expect(clone.measures()).toMatchObject({ periods, seconds });
+  expect(simulation.measures().periods).toEqual(before);
+  const { periods } = played(run, 6000).measures();
+  expect(clone.measures()).toMatchObject({ periods });
   const part = clone.measures({ service: 'main', has: () => true });
-  expect(part).toMatchObject({ periods, seconds });
-  expect(clone.measures({ service: 'main', has: () => false }).seconds).toEqual([]);
+  expect(part).toMatchObject({ periods });
 });

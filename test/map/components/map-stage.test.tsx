@@ -68,14 +68,14 @@ test('the map exposes replicas and network links as labelled buttons, and client
 
 test('dragging across three network links on the map previews the partition and then cuts exactly those links', () => {
   const onStrokeStart = vi.fn();
-  const onStrokePreview = vi.fn();
+  const cutTooltip = vi.fn((_: any) => null);
   const onStrokeEnd = vi.fn();
-  show({ onStrokeStart, onStrokePreview, onStrokeEnd });
+  show({ onStrokeStart, cutTooltip, onStrokeEnd });
 
   drag(islandLine);
   expect(onStrokeStart).toHaveBeenCalledTimes(1);
   expect(onStrokeEnd).not.toHaveBeenCalled();
-  const last = onStrokePreview.mock.lastCall?.[0];
+  const last = cutTooltip.mock.lastCall?.[0];
   expect(last.fibres.toSorted()).toEqual(ISLAND.toSorted());
   expect(last.groups.map(({ hosts }: { hosts: string[] }) => hosts)).toEqual([
     ['nariman-point', 'worli'],
@@ -222,8 +222,7 @@ test('a network link on the map can be cut by keyboard: Enter shows its Cut butt
 });
 
 test('focusing a replica dims exactly the replicas that it cannot reach', () => {
-  const onHostFocus = vi.fn();
-  show({ model: modelWith(CUT), onHostFocus });
+  show({ model: modelWith(CUT) });
   const faded = (): string[] =>
     Object.entries(NAMES)
       .filter(([, name]) => get.button(`${name} has 600 rupees`).classList.contains('map-dimmed'))
@@ -231,7 +230,6 @@ test('focusing a replica dims exactly the replicas that it cannot reach', () => 
   expect(faded()).toEqual([]);
 
   fireEvent.focus(get.button('Worli has 600 rupees'));
-  expect(onHostFocus).toHaveBeenLastCalledWith('worli');
   expect(faded()).toEqual(['bkc', 'andheri', 'vashi']);
 
   fireEvent.blur(get.button('Worli has 600 rupees'));

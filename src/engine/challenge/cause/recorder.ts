@@ -120,7 +120,6 @@ export class StepRecorder implements RunObserver {
       timers: [...state.timers.keys()],
       answered: [],
       declared: state.declared && (declared as CauseStep['declared']),
-      declaredBefore: this.steps.findLast((one) => one.replica === replica)?.declared ?? null,
     });
     const writers = (this.writers[replica] ??= new Writers());
     this.writersBefore.push(writers.steps);

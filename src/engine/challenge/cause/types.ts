@@ -46,8 +46,6 @@ export interface CauseStep {
   readonly answered: OperationId[];
   /** The replica after the step, if the code exports `raftState`. */
   readonly declared: Omit<DeclaredState, 'missing' | 'texts'> | null;
-  /** The same before the step. Null at the replica's first. */
-  readonly declaredBefore: CauseStep['declared'];
 }
 
 /** The few steps that led to a failure. */

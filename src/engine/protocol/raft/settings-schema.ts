@@ -17,11 +17,13 @@ export interface RaftScenarioSettings {
   electionTimeoutMin?: Micros; // Default: 150 ms.
   electionTimeoutMax?: Micros; // Default: 300 ms.
   heartbeat?: Micros; // Default: 50 ms.
+  /** Pre-Vote (dissertation 9.6): a replica checks that it could win before incrementing its term. */
   preVote?: boolean;
+  /** A leader steps down when it hears from no majority for an election timeout (dissertation 6.2). */
   checkQuorum?: boolean;
   /** How long a replica that knows of no leader probes its peers before telling the client `no-leader`. */
   leaderSearchTimeout?: Micros; // Default: 100 ms.
-  /** With `checkQuorum`, a replica that hears from its leader ignores vote requests and keeps its term. */
+  /** With `checkQuorum`, a replica that hears from its leader ignores vote requests and keeps its term (4.2.3). */
   stickyLeader?: boolean;
   /** If true, a leader stops sending, even heartbeats, while an fsync lasts longer than the heartbeat interval. */
   diskStallsLeader?: boolean;
@@ -36,7 +38,7 @@ export interface RaftScenarioSettings {
   /** The most entries in one AppendEntries message. */
   maxEntries?: number; // Default: 64.
   /**
-   * How reads are served.
+   * How reads are served (dissertation 6.4, 6.4.1).
    * `read-index`: the leader confirms its majority first.
    * `lease`: the leader replies at once while its lease is valid by its own clock.
    * `follower`: a follower gets a read index from the leader and replies itself.
@@ -57,7 +59,7 @@ export interface RaftScenarioSettings {
   driftBound?: number; // Default: 10,000 (1%).
   /** Hosts of the initial voters. Default: all. The others are learners and can be added later. */
   members?: string[];
-  /** How voters are changed: all at once by joint consensus, or one at a time. */
+  /** How voters are changed: all at once by joint consensus (§6), or one at a time (dissertation 4.1). */
   membership?: 'joint' | 'single-server';
   /**
    * Circuit breaker: once a service times out `after` times in a row, requests that need it are refused for the

@@ -3,45 +3,15 @@ import { raftTiming } from './timing.ts';
 import type { Micros, ReplicaId } from '../../model.ts';
 import type { BreakerSettings } from './breakers.ts';
 import type { LedgerBug, RaftBug } from './bugs.ts';
+import type { RaftScenarioSettings } from './settings-schema.ts';
 
-/** How reads are served (dissertation 6.4, 6.4.1). `local` skips the leadership check, so it may be stale. */
-type Reads = 'read-index' | 'lease' | 'follower' | 'local';
-
-/** How voters are changed: all at once by joint consensus (§6), or one at a time (dissertation 4.1). */
-type Membership = 'joint' | 'single-server';
-
-/** A Raft service's optional settings. Times are in microseconds. */
-export interface RaftSettings {
-  electionTimeoutMin?: Micros;
-  electionTimeoutMax?: Micros;
-  heartbeat?: Micros;
-  /** Enables Pre-Vote (dissertation 9.6): a replica checks that it could win before incrementing its term. */
-  preVote?: boolean;
-  /** If true, a leader steps down when it hears from no majority for an election timeout (dissertation 6.2). */
-  checkQuorum?: boolean;
-  /** How long a replica without a leader probes its peers before it replies `no-leader`. */
-  leaderSearchTimeout?: Micros;
-  /**
-   * With `checkQuorum` also on, a replica ignores vote requests while it hears from its leader (dissertation 4.2.3).
-   */
-  stickyLeader?: boolean;
-  /** If true, a leader sends no messages while it waits for an fsync that has outlasted a heartbeat interval. */
-  diskStallsLeader?: boolean;
-  /** How long a request waits for a leader before it is refused (queueing.ts). */
-  requestTimeout?: Micros;
-  /** Once the log holds this many applied entries, the replica compacts its older half. */
-  snapshotAfter?: number;
-  /** The most entries in one AppendEntries message. The rest follow after the acknowledgement. */
-  maxEntries?: number;
-  reads?: Reads;
-  /** The clock drift that leases tolerate, in microseconds per second. */
-  driftBound?: number;
-  /** The initial voters. Default: all replicas. */
+export interface RaftSettings extends RaftScenarioSettings {
+  /** The initial voters, which a scenario names by host. Default: all replicas. */
   voters?: readonly ReplicaId[];
-  membership?: Membership;
-  breaker?: BreakerSettings;
-  bug?: RaftBug | LedgerBug;
 }
+
+type Reads = NonNullable<RaftSettings['reads']>;
+type Membership = NonNullable<RaftSettings['membership']>;
 
 /** A replica's state at its first start, for reproducing published experiments. */
 export interface RaftInitialState {

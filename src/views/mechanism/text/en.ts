@@ -219,7 +219,6 @@ export const en = {
     onHold: (amount: string) => `${amount} held out of the balance, not debited`,
     notCredited: (amount: string) => `${amount} debited, and not credited`,
     notDebited: (amount: string) => `${amount} credited, and debited from nobody`,
-    replicas: (n: number) => plural(n, 'replica'),
     heard: (n: number, of: number) => `${n} of ${of} answered`,
     newest: 'instead of',
     got: 'read',

@@ -222,7 +222,6 @@ export const hiLatn: MechanismMessages = {
     onHold: (amount) => `${amount} balance se alag roke hain, kate nahi`,
     notCredited: (amount) => `${amount} kate, par jama nahi hue`,
     notDebited: (amount) => `${amount} jama hue, par kisi ke account se nahi kate`,
-    replicas: (n) => plural(n, 'replica'),
     heard: (n, of) => `${of} mein se ${n} jawab`,
     newest: '· sahi tha',
     got: 'mila',

@@ -212,7 +212,6 @@ export const hi: MechanismMessages = {
     onHold: (amount) => `${amount} बैलेंस से अलग रोके हैं, कटे नहीं`,
     notCredited: (amount) => `${amount} कटे, पर जमा नहीं हुए`,
     notDebited: (amount) => `${amount} जमा हुए, पर किसी के खाते से नहीं कटे`,
-    replicas: (n) => plural(n, 'replica'),
     heard: (n, of) => `${of} में से ${n} जवाब`,
     newest: '· सही था',
     got: 'मिला',

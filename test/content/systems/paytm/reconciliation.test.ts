@@ -92,7 +92,7 @@ test('without faults, reconciliation finds no conflicts in a CP wallet', () => {
   run.runUntil(SETTLED);
   expect(reconcile(run)).toEqual({
     conflicts: [],
-    told: acknowledgedRupees(run),
+    confirmed: acknowledgedRupees(run),
     covered: acknowledgedRupees(run),
   });
   expect(acknowledgedRupees(run)).toBeGreaterThan(BALANCE - 150);
@@ -138,7 +138,7 @@ test('reconciliation reports no conflict for a wallet that starts with a negativ
   const { pay, answers } = script(run);
   pay(100, 'wallet-a', 50);
   expect(answers(1000)).toEqual(['insufficient']);
-  expect(reconcile(run)).toEqual({ conflicts: [], told: 0, covered: 0 });
+  expect(reconcile(run)).toEqual({ conflicts: [], confirmed: 0, covered: 0 });
 });
 
 test('reconciling the Paytm system lists each conflict with the client, site and time of the payments involved', () => {
