@@ -15,12 +15,11 @@ export { SECOND, type Micros } from './engine/model.ts';
 export { loadSandbox } from './engine/protocol/custom/load.ts';
 export { ProtocolError, type ProtocolProblem } from './engine/protocol/custom/problem.ts';
 export { builtIn } from './engine/run/built-in.ts';
-export { createSimulation } from './engine/run/library.ts';
+export { createSimulation, parseRun, parseScenario } from './engine/run/library.ts';
 export { resolveScenario } from './engine/run/resolve.ts';
 export { respelledScenario } from './engine/run/respell.ts';
 export { withProtocol } from './engine/scenario/custom-protocol.ts';
 export { mumbai } from './engine/scenario/library/mumbai.ts';
-export { parseRun, parseScenario } from './engine/scenario/schema.ts';
 export {
   ENGINE_REVISION,
   type Intervention,

@@ -127,7 +127,9 @@ describe('the `simulate` command with a single run', () => {
     const own = ['--set', 'services.main.dynamo.timestampSource=coordinator'];
     const { stdout, stderr } = await command([...CUT, '--mode', 'ap', '--as-shipped', ...own]);
     expect(stderr).toBe('');
-    expect(stdout).toMatch(/^defaults +as etcd.* but its own services\.main\.dynamo\.stamp$/m);
+    expect(stdout).toMatch(
+      /^defaults +as etcd.* but its own services\.main\.dynamo\.timestampSource$/m,
+    );
   });
 
   test('--strategy applies a strategy and includes it in the share link', async () => {

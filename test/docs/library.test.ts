@@ -4,7 +4,9 @@ import { join } from 'node:path';
 import { parseSync } from 'vite';
 import { expect, test } from 'vitest';
 import { root } from '../cli/command.ts';
-import { codeSpansOf, pageAt } from './pages.ts';
+import * as library from '../../src/library.ts';
+import { readRunFile } from '../../src/formats/scenario/run-file.ts';
+import { blocksOf, codeSpansOf, pageAt } from './pages.ts';
 
 test('the library exports exactly the values and types that the manual lists', () => {
   const { text } = pageAt('src/docs/api.md');
@@ -19,4 +21,22 @@ test('the library exports exactly the values and types that the manual lists', (
     .map(({ exportName }) => exportName.name ?? '*');
 
   expect(exported.toSorted()).toEqual(listed.toSorted());
+});
+
+test('the manual’s scenario, with each timeline that it shows, runs in the library as it does from a file', () => {
+  const [base, ...changes] = blocksOf(pageAt('src/docs/scenarios.md').text, 'json').map((block) =>
+    JSON.parse(block),
+  );
+  const timelines = changes.filter(({ services }) => !services);
+  expect(timelines).not.toEqual([]);
+  for (const written of [{}, ...timelines].map((change) => ({ ...base, ...change }))) {
+    const [parsed, read] = [library.parseScenario(written), readRunFile(JSON.stringify(written))];
+    if (!parsed.ok || !read.ok) throw new Error(JSON.stringify([parsed, read]));
+    const [hash, fromFile] = [parsed.value, read.file.run.scenario].map((scenario) => {
+      const simulation = library.createSimulation({ ...read.file.run, scenario });
+      simulation.runUntil(parsed.value.duration);
+      return simulation.traceHash();
+    });
+    expect(hash).toBe(fromFile);
+  }
 });

@@ -42,7 +42,7 @@ export function conductIn(
   const isFree = (what: string): boolean => allowed?.includes(what) ?? true;
   const given = new Set(set.interventions.map(canonicalJson));
   const own = run.interventions.filter((intervention) => !given.has(canonicalJson(intervention)));
-  const scripted = run.interventions.map(canonicalJson).filter((act) => given.has(act));
+  const scripted = run.interventions.map(canonicalJson).filter((one) => given.has(one));
   const [was, is] = [valuesOf(set.settings), valuesOf(run.settings)];
   const isChoice = (path: string): boolean =>
     settings.some((one) => one.path === path && one.values.some((value) => value === is.get(path)));

@@ -39,7 +39,7 @@ function runOf(written: LessonRun, acts: readonly Intervention[]): Run {
 export const scheduled = (
   from: Micros,
   interventions: readonly TimedLessonIntervention[] = [],
-): Intervention[] => interventions.map(({ after, ...act }) => ({ ...act, at: from + after + 1 }));
+): Intervention[] => interventions.map(({ after, ...one }) => ({ ...one, at: from + after + 1 }));
 
 function partOf(step: LessonStep, isLast: boolean, before: LessonPart): LessonPart {
   if (step.bet) return 'bet';

@@ -57,8 +57,8 @@ const untimedIntervention = v.pipe(
   v.looseObject({ at: optional(v.never()) }),
   v.transform((fields): unknown => ({ ...fields, at: 1 })),
   intervention,
-  v.transform((act: Intervention) => {
-    const { at: _, ...rest } = act;
+  v.transform((timed: Intervention) => {
+    const { at: _, ...rest } = timed;
     return rest;
   }),
 );
@@ -193,9 +193,9 @@ function completed(shape: v.InferOutput<typeof lessonSchema>): Parsed<Lesson> {
   ]);
   for (const { path, interventions = [] } of lists) {
     for (const [position, { after, ...fields }] of interventions.entries()) {
-      const act = parseShape(untimedIntervention, fields);
-      if (!act.ok) return within(`${path}.interventions.${position}`, act.problem);
-      interventions[position] = { after, ...act.value };
+      const read = parseShape(untimedIntervention, fields);
+      if (!read.ok) return within(`${path}.interventions.${position}`, read.problem);
+      interventions[position] = { after, ...read.value };
     }
   }
   return passed(shape as unknown as Lesson);
@@ -304,7 +304,7 @@ function checkFree(
     const parameters = { expected, received: unknownName };
     return refused('out-of-range', 'exercise.allowed', parameters);
   }
-  const barred = buttons.findIndex((act) => free && !free.includes(permissionFor(act)));
+  const barred = buttons.findIndex((one) => free && !free.includes(permissionFor(one)));
   if (barred >= 0)
     return refused('contradicts', `exercise.buttons.${barred}`, either('exercise.allowed'));
   const hasStakes = [scene, scene.before].some((one) => one && findProofRequests(one.run));
@@ -316,7 +316,7 @@ function checkFree(
  * combination of settings.
  */
 function checkRuns({ exercise }: LessonStep, { run: own, until }: Scene): Parsed<Scenario> {
-  const offered = (exercise?.buttons ?? []).map((act) => ({ ...act, at: until + 1 }));
+  const offered = (exercise?.buttons ?? []).map((one) => ({ ...one, at: until + 1 }));
   const whole = { ...own, interventions: [...own.interventions, ...offered] };
   const cells = exercise?.settings ? settingCombinations(exercise.settings) : [];
   const unfit = cells.map((cell) => resolveScenario(withSettings(own, cell))).find(({ ok }) => !ok);

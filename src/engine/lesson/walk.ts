@@ -45,7 +45,7 @@ export class LessonEvaluator {
 
   /** Evaluates the named metrics. The previous run, `before`, is simulated only if a metric needs it. */
   read(names: readonly string[], moment: RunMoment, before: RunMoment | null): LessonReadings {
-    const compares = names.some((name) => /^(before\.|extraWriteMs|faultless)/.test(name));
+    const compares = names.some((name) => /^(before\.|extraWriteMs|correctPairs)/.test(name));
     const seen = this.currentRunner.simulateTo(moment);
     return readAll(names, seen, before && compares ? this.previousRunner.simulateTo(before) : null);
   }

@@ -147,7 +147,11 @@ function goalAt(reading: string, measured: LessonReadings): GoalDraft {
   const value = measured[reading] ?? valuesOf(reading)?.[0] ?? 0;
   if (['lost', 'stale', 'violations'].includes(reading) && value !== 0)
     return { reading, comparison: '>=', value };
-  return { reading, comparison: /^(largestSide|deciding)$|Ms$/.test(reading) ? '<=' : 'is', value };
+  return {
+    reading,
+    comparison: /^(largestSide|readableReplicas)$|Ms$/.test(reading) ? '<=' : 'is',
+    value,
+  };
 }
 
 /** Goals on this reading that the teacher's run reaches and an idle one does not, from its latest moment back. */

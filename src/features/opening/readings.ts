@@ -30,7 +30,7 @@ export function openingReadings(
     waiting: operations.filter(({ outcome }) => outcome === null).length,
     largestSide: Math.max(...groups.map(({ replicaCount }) => replicaCount)),
     // Lessons have no names for the rest.
-    violations: summary.violations.length,
+    violationCount: summary.violations.length,
     leaderBeforeCut: isWhole ? summary.leader : (previous['leaderBeforeCut'] ?? null),
     agreedBalance: isWhole && summary.agree && balances.length === 1 ? balances[0]! : null,
     'lostWrite.client': clientOf(lostWrite)?.id ?? null,

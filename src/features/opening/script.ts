@@ -129,7 +129,7 @@ const LATER_STEPS: readonly Step[] = [
   },
   {
     id: 'verdict',
-    until: { conditions: [['violations', '>=', 1]] },
+    until: { conditions: [['violationCount', '>=', 1]] },
     pauseMs: Infinity,
     caption: 'verdict',
     question: 'left',

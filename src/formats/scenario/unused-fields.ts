@@ -88,7 +88,7 @@ function inService(
         dynamo.commitLog === 'periodic' && Boolean(dynamo.reportsStaleness || dynamo.maxAge),
         ['commitLog'],
         'overridden',
-        'age / maxAge',
+        'reportsStaleness / maxAge',
       ],
       [
         !isSerial(write),

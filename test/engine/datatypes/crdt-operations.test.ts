@@ -110,7 +110,9 @@ test('CRDT operations round-trip through a share link', () => {
   expect(read).toMatchObject({ ok: true, value: { run: { interventions } } });
   const refusedFor = (...given: Parameters<typeof act>) => {
     const parsed = parseRun(runWith({}, [act(...given)]));
-    return parsed.ok ? null : [parsed.problem.kind, parsed.problem.path.replace(/^.*act\./, '')];
+    return parsed.ok
+      ? null
+      : [parsed.problem.kind, parsed.problem.path.replace(/^.*request\./, '')];
   };
   expect(refusedFor(1, 'lata', 'list', 'remove', { item: 'x' })).toBeNull();
   expect(refusedFor(1, 'lata', 'list', 'write', { text: 'x' })).toEqual([

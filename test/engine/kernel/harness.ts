@@ -104,7 +104,7 @@ export class LoggingObserver implements Observer {
   }
 }
 
-/** Passive test clients. An `invoke` intervention with `act: { slot, id }` sends read request `id` to replica `slot`. */
+/** Passive test clients. An `invoke` intervention with `request: { slot, id }` sends read request `id` to replica `slot`. */
 export class ScriptedClients implements ClientPort {
   readonly lines: string[];
 

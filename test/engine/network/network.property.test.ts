@@ -45,7 +45,7 @@ const triangle = network(3, [
 
 test('a message takes the shortest route and records when it enters and exits each link', () => {
   const { kernel, watcher } = runKernel(1500, line([100], []));
-  expect(kernel.flights(0)[0]).toMatchObject({ sentAt: 100, dueAt: 2100, fate: 'flying' });
+  expect(kernel.flights(0)[0]).toMatchObject({ sentAt: 100, dueAt: 2100, status: 'flying' });
   expect(kernel.flights(0)[0]!.route).toEqual([
     { fibre: 0, forward: true, enter: 100, exit: 1100 },
     { fibre: 1, forward: true, enter: 1100, exit: 2100 },

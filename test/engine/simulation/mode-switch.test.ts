@@ -52,7 +52,7 @@ describe('a mode switch while a minority of the replicas (South Mumbai) is cut o
     simulation.runUntil(ms(12_000));
     expect(balances(simulation)).toEqual(same(450));
     const switchEvents = simulation.chronicle.filter(({ event }) => event.kind === 'switched');
-    expect(switchEvents).toMatchObject([{ first: ms(4000), count: 1, happening: { mode: 'ap' } }]);
+    expect(switchEvents).toMatchObject([{ first: ms(4000), count: 1, event: { mode: 'ap' } }]);
   });
 
   const interventions = [

@@ -322,7 +322,7 @@ it('the editor for a scripted request offers only the operations and fields that
   expect(problemsOf(draft())).toHaveLength(1);
   // The key "page" holds text, which does not support `add`. Selecting it must reset the request to a read.
   change(field(en.forValueKind('list').fields.key), 'page');
-  expect(now()).toMatchObject({ act: { kind: 'check', key: 'page' } });
+  expect(now()).toMatchObject({ request: { kind: 'check', key: 'page' } });
   expect(problemsOf(draft())).toEqual([]);
   change(field(en.fields.change), 'act:insert');
   change(field(en.ownFields.place), '4');
@@ -334,7 +334,7 @@ it('the editor for a scripted request offers only the operations and fields that
   expect(asks()).toEqual(['check', 'pay', 'add']);
   change(field(en.fields.change), 'add');
   change(field(en.forValueKind('likes').fields.amount), '3');
-  expect(now()).toMatchObject({ act: { key: 'likes', change: { kind: 'add', amount: 3 } } });
+  expect(now()).toMatchObject({ request: { key: 'likes', change: { kind: 'add', amount: 3 } } });
   expect(problemsOf(draft())).toEqual([]);
 });
 

@@ -1,4 +1,5 @@
 import { act, fireEvent, screen, waitFor } from '@testing-library/react';
+import { migratedLesson } from '../../../src/engine/migrations/index.ts';
 import { expect, it } from 'vitest';
 import { parseLesson, scenesOf, walkLesson } from '../../../src/engine/internal.ts';
 import type { Lesson } from '../../../src/engine/internal.ts';
@@ -199,7 +200,7 @@ it('a released draft opens with its texts, question, reply and task, and makes t
     get.button('Share demo');
   });
   const lesson = await sharedLesson();
-  const old = releasedLesson as unknown as Lesson;
+  const old = migratedLesson(releasedLesson) as unknown as Lesson;
   const runsOf = (one: Lesson) => scenesOf(one).map(({ run, from }) => ({ run, from }));
   expect(runsOf(lesson).slice(1)).toEqual(runsOf(old));
   const words = lesson.text!.en!;

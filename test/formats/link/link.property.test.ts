@@ -1,4 +1,5 @@
 import * as fc from 'fast-check';
+import { migratedRun } from '../../../src/engine/migrations/index.ts';
 import { deflateSync } from 'fflate';
 import { readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -310,9 +311,16 @@ describe('share links from earlier releases', () => {
       const { compare: comparedRuns = [], ...recorded } = JSON.parse(
         readFileSync(new URL(name.replace('.link', '.json'), folder), 'utf8'),
       );
+      const branches = recorded.branches?.map((one) => ({ ...one, run: migratedRun(one.run) }));
       expect(decodeLink(fragment)).toEqual({
         ok: true,
-        value: { ...LINK_DEFAULTS, ...recorded, comparedRuns },
+        value: {
+          ...LINK_DEFAULTS,
+          ...recorded,
+          run: migratedRun(recorded.run),
+          ...(branches && { branches }),
+          comparedRuns: comparedRuns.map((run) => migratedRun(run)),
+        },
       });
     },
   );

@@ -34,7 +34,7 @@ import './stage.css';
 /** More characters than two lines hold at the full size. */
 const LONG_QUESTION = 75;
 
-const STORY_TEXT_KEY = /^(question|setting|answer|chapter|try|say|end)\b/;
+const STORY_TEXT_KEY = /^(question|setting|answer|chapter|demo|say|end)\b/;
 
 /** The story's own word for the leader, or else `term` if its sentences use that. */
 function leaderNameIn(text: Readonly<Record<string, string>>, term: string): string | null {

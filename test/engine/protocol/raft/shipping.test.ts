@@ -404,7 +404,7 @@ test('a share link preserves leadership transfers and takeovers, with and withou
 });
 
 test.each([
-  ['age', true],
+  ['reportsStaleness', true],
   ['maxAge', S],
   ['session', true],
   ['whenStale', 'refuse'],

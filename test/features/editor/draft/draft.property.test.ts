@@ -214,7 +214,7 @@ test('when a host or wallet is removed from a draft scenario, its clients move t
   const other = withValue(paid, ['services', 'main', 'initial', 'purse'], 50);
   const moved = withoutWallet(other, 'main', 'wallet');
   expect(moved.clients.map(({ key }) => key)).toEqual(['purse', 'purse']);
-  expect(moved.timeline).toMatchObject([{ client: 'asha', act: { key: 'purse' } }]);
+  expect(moved.timeline).toMatchObject([{ client: 'asha', request: { key: 'purse' } }]);
 });
 
 test('the sides of a predefined partition keep their names when a host is added to the scenario', () => {

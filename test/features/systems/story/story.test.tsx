@@ -273,7 +273,7 @@ it('a released system file tells its story, and a request’s caption waits for 
 
 it('a step with `pause` and no caption stops the demo under the caption before it', async () => {
   const file = JSON.parse(readFileSync('test/released/edbeb77c/system.json', 'utf8'));
-  file.demos[0].steps.push({ after: 12 * SECOND, pause: true });
+  file.tries[0].steps.push({ after: 12 * SECOND, pause: true });
   const { steps } = await startDemo(await openFile(JSON.stringify(file)), 'async');
   expect(steps.at(-1)).toMatchObject({
     at: 17 * SECOND,
