@@ -40,9 +40,10 @@ function programCommand({ commands, root }: Program, call: Call) {
 }
 
 /** Commander's own default command would take a misspelled command for an argument. */
-function withCommand(argv: readonly string[], defaultCommand = '--help'): readonly string[] {
+function withCommand(argv: readonly string[], defaultCommand?: string): readonly string[] {
   const [first = '-', ...rest] = argv;
   if (first === 'help') return [...rest, '--help'];
+  if (defaultCommand === undefined) return argv.length > 0 ? argv : ['--help'];
   const isForProgram = argv.some((word) => ['-h', '--help', '-v', '--version'].includes(word));
   return first.startsWith('-') && !isForProgram ? [defaultCommand, ...argv] : argv;
 }

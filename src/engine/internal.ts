@@ -69,6 +69,7 @@ export {
 } from './laboratory/experiment.ts';
 export { EXPERIMENTS } from './laboratory/experiments.ts';
 export * from './lesson/index.ts';
+export { firstWhere } from './bisect.ts';
 export { isServed, overall, worstPlace } from './measure/availability.ts';
 export { branchOf } from './measure/branches.ts';
 export { firstElection } from './measure/first-election.ts';

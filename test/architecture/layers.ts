@@ -5,6 +5,7 @@
 const engine = (...folders: string[]) => [
   'engine/model.ts',
   'engine/quorum.ts',
+  'engine/bisect.ts',
   ...folders.map((folder) => `engine/${folder}${/(\.ts|\*)$/.test(folder) ? '' : '/'}`),
 ];
 const ENGINE = ['engine/internal.ts', 'content/'];

@@ -119,3 +119,10 @@ test.each([
     [own.stdout, own.stderr].map(untimed),
   );
 });
+
+test('an option before the command is refused, and never passes as a request for help', async () => {
+  expect(await command(['--json', 'check', 'history.jsonl'])).toMatchObject({
+    code: 2,
+    stdout: '',
+  });
+});

@@ -2,6 +2,7 @@
  * Marks the stale reads, dirty reads and lost writes of a recorded history. A verdict names only the first violation;
  * marks show how many there were, and when.
  */
+import { bisectLeft } from 'd3-array';
 import { byKey, firstUnder, operationsOf } from '../history/recorded.ts';
 import type { RecordedHistory, RecordedOperation } from '../history/recorded.ts';
 
@@ -56,17 +57,6 @@ const nameOf = (value: unknown): Name =>
   typeof value === 'number' ? value : JSON.stringify(value);
 const membersOf = ({ answered }: RecordedOperation): Name[] =>
   (answered as readonly unknown[]).map(nameOf);
-
-/** How many of the ascending numbers are less than `bound`. */
-function countBelow(ascending: ArrayLike<number>, bound: number): number {
-  let [low, high] = [0, ascending.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (ascending[middle]! < bound) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
 
 /**
  * Those of the answered `reads` that are marked as final. If there are none, the last read is final, as in Jepsen, with
@@ -151,7 +141,7 @@ function readsLacking(
       span.lastCountedIn = call;
       shown++;
     }
-    return shown < countBelow(starts, call) - countBelow(ends, call);
+    return shown < bisectLeft(starts, call) - bisectLeft(ends, call);
   });
 }
 
@@ -182,7 +172,7 @@ const markRegister: Marker = (operations, { model, init }, marked) => {
   for (const { call } of confirmed) latestCalls.push(Math.max(latestCalls.at(-1)!, call));
   for (const { index, answered, call } of reads) {
     const since = inPlaceBy.get(nameOf(answered)) ?? Infinity;
-    if (since < latestCalls[countBelow(ends, call)]!) marked.stale.add(index);
+    if (since < latestCalls[bisectLeft(ends, call)]!) marked.stale.add(index);
   }
   return ['stale'];
 };

@@ -2,6 +2,7 @@
  * Measures read staleness from the returned values alone, so that modes are comparable. A read is stale if another
  * write began after its value was written, and ended before the read began.
  */
+import { firstWhere } from '../bisect.ts';
 import { ByKey } from '../history/by-key.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
 import type { HistoryEvent, OperationRecord } from '../history/history.ts';
@@ -39,12 +40,11 @@ export class StalenessMeter {
     const writes = this.writes.get(read.service, read.op.key);
     if (!writes || !read.seen) return undefined;
     // Writes are listed in order of completion. Find how many had ended when the read began.
-    let ended = 0;
-    for (let high = writes.length; ended < high;) {
-      const middle = (ended + high) >> 1;
-      if (writes.at(middle)!.finishedIndex < read.invokedIndex) ended = middle + 1;
-      else high = middle;
-    }
+    let ended = firstWhere(
+      0,
+      writes.length,
+      (at) => writes.at(at)!.finishedIndex >= read.invokedIndex,
+    );
     const finish = finishOf(read.seen.id, lookup);
     while (ended-- > 0) if (writes.at(ended)!.invokedIndex > finish) return writes.at(ended);
     return undefined;

@@ -1,3 +1,4 @@
+import { firstWhere } from '../bisect.ts';
 import { operationsOf } from '../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../history/recorded.ts';
 import { blindWriteAnomaly } from './blind-writes.ts';
@@ -149,7 +150,7 @@ function firstBadOf(
 ): number | null {
   const { events, isUntimed } = history;
   if (isUntimed || operations.length > MOST_TO_DATE) return null;
-  const firstBad = firstOf(events.length, (until) => {
+  const firstBad = firstWhere(0, events.length - 1, (until) => {
     const known = operationsUntil(operations, until).map(transactionOf);
     return hasAnomaly(known, recordsOf(history, known));
   });
@@ -168,14 +169,4 @@ export function witnessOf({ operations, edges }: Anomaly): Witness | null {
     blame: operations.at(-1)!,
     fine: [],
   };
-}
-
-function firstOf(length: number, holds: (at: number) => boolean): number {
-  let [before, at] = [-1, length - 1];
-  while (at - before > 1) {
-    const middle = (before + at) >> 1;
-    if (holds(middle)) at = middle;
-    else before = middle;
-  }
-  return at;
 }

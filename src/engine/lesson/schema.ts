@@ -370,7 +370,7 @@ function checkStep(
     ? (checkNames(step, scene, scenario.value) ??
         checkFree(step, scene, scenario.value) ??
         checkSolution(step, scene))
-    : unknown('words', unsaid, '');
+    : unknown('text', unsaid, '');
 }
 
 /** Validates a lesson's structure. Checking its answers takes a simulation, which `walkLesson` does. */

@@ -1,4 +1,5 @@
 /** Exact quantiles of a growing list. Sorts lazily: each query merges in the values added since the last one. */
+import { firstWhere } from '../bisect.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
 import { nearestRank, nearestRankQuantile } from './latency.ts';
 
@@ -25,12 +26,8 @@ export class ExactQuantiles {
     if (own.length + others.length === 0) return null;
     const rank = nearestRank(own.length + others.length, share);
     // Finds how many of the `rank` smallest values are this list's.
-    let [low, high] = [Math.max(0, rank - others.length), Math.min(rank, own.length)];
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (own[middle]! < others[rank - middle - 1]!) low = middle + 1;
-      else high = middle;
-    }
+    const [least, most] = [Math.max(0, rank - others.length), Math.min(rank, own.length)];
+    const low = firstWhere(least, most, (at) => own[at]! >= others[rank - at - 1]!);
     return Math.max(own[low - 1] ?? -Infinity, others[rank - low - 1] ?? -Infinity);
   }
 

@@ -1,4 +1,5 @@
 /** Tells a stalled system from a slow one, by the latency of the same run without its faults. */
+import { group } from 'd3-array';
 import { isServed } from '../measure/availability.ts';
 import { nearestRankQuantile } from '../measure/latency.ts';
 import type { AnyRequest } from '../measure/outcomes/judge.ts';
@@ -8,7 +9,7 @@ import { createSimulation } from '../run/create.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { Run } from '../scenario/types.ts';
 import { calmOf } from '../survival/calm.ts';
-import { groupBy, originOf } from './demand.ts';
+import { originOf } from './demand.ts';
 
 const P99_TIMES = 3;
 
@@ -62,7 +63,7 @@ export class Baseline {
         simulation.runUntil(simulation.now + SECOND);
     const answers = sent().filter((one) => isServed(one) && one.finishedAt <= one.deadline);
     return new Map(
-      Array.from(groupBy(answers, originOf), ([origin, own]) => {
+      Array.from(group(answers, originOf), ([origin, own]) => {
         const latencies = Float64Array.from(own, (one) => one.finishedAt - one.invokedAt).sort();
         return [origin, nearestRankQuantile(latencies, 0.99)!];
       }),

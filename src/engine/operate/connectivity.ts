@@ -1,4 +1,5 @@
 /** Records the true state of the network and replicas, to judge whether suspicions and refusals were justified. */
+import { firstWhere } from '../bisect.ts';
 import type { HostPair, PairFault } from '../kernel/pairs.ts';
 import type { RunObserver, ReplicaView, Slot } from '../kernel/ports.ts';
 import type { ResolvedIntervention } from '../kernel/spec.ts';
@@ -29,13 +30,7 @@ export function lastAtOrBefore<T>(
   time: Micros,
   timeOf: (item: T) => Micros,
 ): number {
-  let [low, high] = [0, items.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (timeOf(items[middle]!) <= time) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
+  return firstWhere(0, items.length, (at) => timeOf(items[at]!) > time) - 1;
 }
 
 const LEADERSHIP_NOTES = new Set(['became-leader', 'stepped-down', 'changed-members', 'took-over']);

@@ -71,13 +71,3 @@ export const isLate = ({ state, failedOrOverdueAt }: DueRequest): boolean =>
 
 /** Requests from one site to one service are monitored together, so that answers elsewhere hide no outage. */
 export const originOf = ({ place, service }: AnyRequest): string => `${place} ${service}`;
-
-export function groupBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key) {
-  const groups = new Map<Key, Item[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (!groups.has(key)) groups.set(key, []);
-    groups.get(key)!.push(item);
-  }
-  return groups;
-}

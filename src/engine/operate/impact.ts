@@ -1,10 +1,11 @@
 /** Groups the requests that went wrong by cause and by site. */
+import { group } from 'd3-array';
 import { isSent } from '../measure/outcomes/judge.ts';
 import type { Micros, OperationId } from '../model.ts';
 import type { WrongAnswer } from './anomalies.ts';
 import { INCIDENT_CLASSES, UNANSWERED } from './classes.ts';
 import type { AnswerAnomaly, IncidentClass, UnansweredReason } from './classes.ts';
-import { groupBy, isLate, isSkipped } from './demand.ts';
+import { isLate, isSkipped } from './demand.ts';
 import type { DueRequest } from './demand.ts';
 import { longestDowntime } from './downtime.ts';
 import { duringStall } from './stalls.ts';
@@ -111,7 +112,7 @@ export function impactOf(
   wrong: WrongAnswers,
 ): Impact {
   const causes = causesOf(watch, due, wrong);
-  const byPlace = groupBy(due, ({ request }) => request.place);
+  const byPlace = group(due, ({ request }) => request.place);
   const isInStall = duringStall(stalls);
   const sites = watch.simulation.scenario.sites
     .map(({ id: site }, place): SiteImpact => {

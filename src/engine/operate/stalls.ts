@@ -1,8 +1,9 @@
 /** Finds the periods in which a site had requests due and got no answer at all. */
+import { group } from 'd3-array';
 import type { Micros } from '../model.ts';
 import type { Baseline } from './baseline.ts';
 import { lastAtOrBefore } from './connectivity.ts';
-import { groupBy, originOf } from './demand.ts';
+import { originOf } from './demand.ts';
 import type { DueRequest } from './demand.ts';
 
 export interface Stall {
@@ -66,13 +67,13 @@ function stallsAtSite(requests: readonly DueRequest[], limits: Limits, least: Mi
 
 /** The stalls that lasted `least` or their site's limit, in the order of their start. */
 export const stallsOf = (requests: readonly DueRequest[], limits: Limits, least: Micros): Stall[] =>
-  [...groupBy(requests, ({ request }) => originOf(request)).values()]
+  [...group(requests, ({ request }) => originOf(request)).values()]
     .flatMap((own) => stallsAtSite(own, limits, least))
     .sort((a, b) => a.since - b.since);
 
 /** Returns a test of whether a request waited during a stall of its site. */
 export function duringStall(stalls: readonly Stall[]): (one: DueRequest) => boolean {
-  const byOrigin = groupBy(stalls, ({ request }) => originOf(request));
+  const byOrigin = group(stalls, ({ request }) => originOf(request));
   return ({ request, dueAt, settledAt }) => {
     const own = byOrigin.get(originOf(request)) ?? [];
     const latest = own[lastAtOrBefore(own, settledAt - 1, ({ since }) => since)];

@@ -1,4 +1,5 @@
 /** Open-loop arrivals. A client's i-th operation depends only on (client, i), so every mode gets the same workload. */
+import { firstWhere } from '../bisect.ts';
 import { uniformInteger } from '../kernel/random.ts';
 import type { ClientId, Key, Micros, Operation } from '../model.ts';
 
@@ -83,14 +84,8 @@ function pick({ keys, weights }: OpenLoop, draw: number): number {
   let total = 0;
   if (!sums) summed.set(weights, (sums = weights.map((weight) => (total += weight))));
   const drawn = Math.floor(draw * sums[sums.length - 1]!);
-  // Binary search for the first prefix sum above `drawn`. The last sum always qualifies.
-  let low = 0;
-  for (let high = sums.length - 1; low < high;) {
-    const middle = (low + high) >> 1;
-    if (sums[middle]! > drawn) high = middle;
-    else low = middle + 1;
-  }
-  return low;
+  // The last sum is always above `drawn`.
+  return firstWhere(0, sums.length - 1, (at) => sums[at]! > drawn);
 }
 
 const summed = new WeakMap<readonly number[], readonly number[]>();

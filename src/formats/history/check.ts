@@ -1,4 +1,5 @@
 import {
+  firstWhere,
   isTransactional,
   judgeLinearizable,
   judgeRecorded,
@@ -365,15 +366,8 @@ const lineOf = (lines: readonly number[] | null, event: number | null): number |
   lines === null || event === null ? null : lines[event]!;
 
 /** Binary-searches the history's prefixes for the first event after which `holds` is false. */
-function firstBad(events: number, holds: (until: number) => boolean): number {
-  let [good, bad] = [0, events];
-  while (bad - good > 1) {
-    const middle = (good + bad) >> 1;
-    if (holds(middle)) good = middle;
-    else bad = middle;
-  }
-  return bad - 1;
-}
+const firstBad = (events: number, holds: (until: number) => boolean): number =>
+  firstWhere(1, events, (until) => !holds(until)) - 1;
 
 export function recordVerdict(judged: JudgedRecord): Verdict | 'broken' {
   if (judged.kind === 'broken') return 'broken';

@@ -10,10 +10,11 @@ const STEP = 1024;
 
 export const toBase64Url = (bytes: Uint8Array): string => base64urlnopad.encode(bytes);
 
-/** Null if the text is not base64url. */
+/** Null if the text is not base64url. Spare bits are dropped, since a chat may have stuck `_` or a word to a link. */
 export function fromBase64Url(text: string): Uint8Array | null {
   try {
-    return base64urlnopad.decode(text);
+    const whole = text.padEnd(4 * Math.ceil(text.length / 4), 'A');
+    return base64urlnopad.decode(whole).subarray(0, Math.floor((text.length * 3) / 4));
   } catch {
     return null;
   }

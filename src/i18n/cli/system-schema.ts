@@ -3,7 +3,7 @@ export const systemTitle = 'CAP Local system, version 1';
 export const systemMeans =
   'A scenario with its readings, claims, controls, demos and text. Only version and scenario are required. References are checked when the file is opened. Outside the scenario, names must be spelled exactly. A system may use 128 different combinations of variant, strategy, mode and settings.';
 
-/** Keyed by the end of a field's path, under its released name. The longest match wins. */
+/** Keyed by the end of a field's path. The longest match wins. */
 export const systemDescriptions: Readonly<Record<string, string>> = {
   version: 'The version of the format.',
   scenario: 'The topology, services, clients and strategies.',

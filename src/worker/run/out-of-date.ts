@@ -1,5 +1,5 @@
 /** Measures how stale a client's last seen value is. The simulator knows this; the client does not. */
-import { INITIAL } from '../../engine/internal.ts';
+import { firstWhere, INITIAL } from '../../engine/internal.ts';
 import type {
   Key,
   Micros,
@@ -57,13 +57,7 @@ function notMergedSince(
  * is missed, all later ones are too.
  */
 function firstOf<T>(all: readonly T[], isMissed: (one: T) => boolean): T {
-  let [from, to] = [0, all.length - 1];
-  while (from < to) {
-    const middle = (from + to) >> 1;
-    if (isMissed(all[middle]!)) to = middle;
-    else from = middle + 1;
-  }
-  return all[from]!;
+  return all[firstWhere(0, all.length - 1, (at) => isMissed(all[at]!))]!;
 }
 
 /**

@@ -1,4 +1,5 @@
 /** Finds the event times that the timeline's Next and Previous buttons jump between. */
+import { bisectLeft } from 'd3-array';
 import type { StepKind, Stride } from '../shared/messages.ts';
 import { playedInterventions } from '../../engine/internal.ts';
 import type { Intervention, Micros, Simulation } from '../../engine/internal.ts';
@@ -100,16 +101,6 @@ export function nextStep(
   return nearest;
 }
 
-function before(time: Micros, moments: readonly Micros[]): number {
-  let [low, high] = [0, moments.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (moments[middle]! < time) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
 /**
  * Counts the events of each kind in each interval between consecutive `edges`, up to `until`. All times must be
  * ascending.
@@ -120,7 +111,7 @@ export function stepCounts(
   until: Micros,
 ): Readonly<Record<StepKind, readonly number[]>> {
   const count = (moments: readonly Micros[]): number[] => {
-    const upTo = edges.map((edge) => before(Math.min(edge, Math.floor(until) + 1), moments));
+    const upTo = edges.map((edge) => bisectLeft(moments, Math.min(edge, Math.floor(until) + 1)));
     return upTo.slice(1).map((sum, column) => sum - upTo[column]!);
   };
   return {

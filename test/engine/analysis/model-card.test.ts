@@ -47,7 +47,7 @@ test.each(['mumbai', 'india'])(
 
 test('the summary of modelling assumptions reflects the run’s mode and settings', () => {
   expect(scenarioModelCard(scenarioOf({ mode: 'cp' }))).toMatchObject({
-    services: [{ protocol: 'raft', copies: 5, config: { electionTimeoutMin: 150_000 } }],
+    services: [{ protocol: 'raft', replicaCount: 5, config: { electionTimeoutMin: 150_000 } }],
     loss: 0,
     fromEpisode: true,
     disk: null,
@@ -58,7 +58,7 @@ test('the summary of modelling assumptions reflects the run’s mode and setting
     { path: 'clients.asha.deadline', value: 200_000 },
   ];
   expect(scenarioModelCard(scenarioOf({ mode: 'ap', settings }))).toMatchObject({
-    services: [{ protocol: 'dynamo', copies: 5, config: { n: 3, read: 'ONE' } }],
+    services: [{ protocol: 'dynamo', replicaCount: 5, config: { n: 3, read: 'ONE' } }],
     loss: 0.25,
     deadline: { least: 200_000, most: mumbai.clients[1]!.deadline },
     fromEpisode: false,

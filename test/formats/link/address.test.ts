@@ -64,3 +64,7 @@ test('an escaped # among the words of a search is not taken for a link', () => {
     fragmentIn(link),
   ]);
 });
+
+test.each(['_', '-', 'ok', 'thanks'])('a link with %s stuck to its end still opens', (end) => {
+  expect(decodeLink(link + end)).toEqual(decodeLink(link));
+});

@@ -2,6 +2,7 @@
  * Sequential specifications of collections. Two states count as equal if they differ only in values that no operation
  * observed.
  */
+import { bisectLeft } from 'd3-array';
 import { firstUnder } from '../../history/recorded.ts';
 import type { RecordedOperation } from '../../history/recorded.ts';
 
@@ -34,15 +35,8 @@ export function appendable(init: unknown, operations: Operations): SequentialSpe
     .filter((operation) => isGet(operation) && operation.type === 'ok')
     .map(({ answered }) => answered as string)
     .sort();
-  const leadsOn = (text: string): boolean => {
-    let [low, high] = [0, answers.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (answers[middle]! < text) low = middle + 1;
-      else high = middle;
-    }
-    return answers[low]?.startsWith(text) === true;
-  };
+  const leadsOn = (text: string): boolean =>
+    answers[bisectLeft(answers, text)]?.startsWith(text) === true;
   return {
     initialState: init as string,
     isReadOnly: isGet,

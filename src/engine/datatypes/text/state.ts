@@ -3,6 +3,7 @@
  * interleave. Characters form a tree: a new one becomes its predecessor's right child or, if that place is taken, its
  * successor's left child. Removed characters stay as tombstones.
  */
+import { firstWhere } from '../../bisect.ts';
 import type { ClientId, ReplicaId } from '../../model.ts';
 import { byTag, isTag } from '../record.ts';
 import type { ChangeTag } from '../record.ts';
@@ -22,12 +23,7 @@ export interface TextCharacter {
 export type TextCharacters = readonly TextCharacter[];
 
 function indexOf(letters: TextCharacters, tag: ChangeTag): number {
-  let [from, to] = [0, letters.length];
-  while (from < to) {
-    const middle = (from + to) >> 1;
-    if (byTag(letters[middle]!.tag, tag) < 0) from = middle + 1;
-    else to = middle;
-  }
+  const from = firstWhere(0, letters.length, (at) => byTag(letters[at]!.tag, tag) >= 0);
   const found = letters[from];
   return found && isTag(found.tag, tag) ? from : -1;
 }

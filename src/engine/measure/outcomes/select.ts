@@ -1,3 +1,4 @@
+import { firstWhere } from '../../bisect.ts';
 import { RequestCursor } from './cursor.ts';
 import { isAnomaly, isAnswer, isSent } from './judge.ts';
 import type { AnyRequest, RequestJudge } from './judge.ts';
@@ -100,13 +101,8 @@ export class RequestSelection {
   }
 
   private positionOf(request: AnyRequest): number {
-    let [low, high] = [0, this.settled.length];
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (this.compare(this.settled[middle]!, request) < 0) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    const { settled } = this;
+    return firstWhere(0, settled.length, (at) => this.compare(settled[at]!, request) >= 0);
   }
 }
 

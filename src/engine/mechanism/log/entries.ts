@@ -2,7 +2,8 @@
 import type { ReplicaView } from '../../kernel/ports.ts';
 import type { LogEntry, ReplicaLog } from '../../model.ts';
 import type { Simulation, WriteMark } from '../../simulation/simulation.ts';
-import { firstWhere, latestOf } from './search.ts';
+import { firstWhere } from '../../bisect.ts';
+import { latestOf } from './search.ts';
 import type { CellState, Holding, Inserted, LossOf, WriteSequence } from './types.ts';
 
 /** How far from its estimated index a request's entry is looked for. */

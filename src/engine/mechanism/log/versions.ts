@@ -1,7 +1,7 @@
 /** The writes of a service without a log. A replica has a write if its data is that version, or was built on it. */
 import type { ReplicaView } from '../../kernel/ports.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import { firstWhere } from './search.ts';
+import { firstWhere } from '../../bisect.ts';
 import type { CellState, Inserted, LossOf, WriteSequence } from './types.ts';
 
 export function versionsOf(

@@ -108,7 +108,7 @@ test('under SERIAL only the majority side of a partition answers, as the quorum 
   expect(outcomes(run)).toEqual(['failed', 'ok']);
   const { cuts } = quorumAnalysisOf(createSimulation(run).scenario, 'main', 'wallet');
   expect(cuts.find(({ id }) => id === 'island-city')!.sides).toMatchObject([
-    { copies: 2, parts: [{ powers: { read: false, write: false } }] },
-    { copies: 3, parts: [{ powers: { read: true, write: true } }] },
+    { replicaCount: 2, parts: [{ powers: { read: false, write: false } }] },
+    { replicaCount: 3, parts: [{ powers: { read: true, write: true } }] },
   ]);
 });
