@@ -68,7 +68,7 @@ test('the map exposes replicas and network links as labelled buttons, and client
 
 test('dragging across three network links on the map previews the partition and then cuts exactly those links', () => {
   const onStrokeStart = vi.fn();
-  const cutTooltip = vi.fn((_: any) => null);
+  const cutTooltip = vi.fn().mockReturnValue(null);
   const onStrokeEnd = vi.fn();
   show({ onStrokeStart, cutTooltip, onStrokeEnd });
 
