@@ -145,6 +145,7 @@ class Lessons {
         this.goBeyond(stops.at(direction > 0 ? -1 : 0)!, talkMinutes, direction),
       onExit: this.onExit,
     };
+    if (this.app.store.getState().comparedRuns.length > 0) this.app.actions.compare([]);
     this.app.player.play(this.script, indexOfStop(stops, stop), keepRun);
   }
 

@@ -42,6 +42,7 @@ export const inMumbai = (mode: NonNullable<LessonRun['mode']>, ...settings: Sett
 });
 
 export const paid = (client: string): Condition => [`${client}.outcome`, 'is', 'ok'];
+/** Like `paid`, it is about the client's last write. For a read, use `lastRead`. */
 export const unanswered = (client: string): Condition => [
   `${client}.outcome`,
   'in',

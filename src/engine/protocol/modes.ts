@@ -6,7 +6,9 @@ import { RAFT_MODES } from './raft/modes.ts';
 import type { ModePreset } from './record.ts';
 import { TENDERMINT_MODES } from './tendermint/modes.ts';
 
-const SWITCHABLE = { ...RAFT_MODES, ...DYNAMO_MODES };
+// A run is compared with the first other mode, so further Raft modes come after AP.
+const { cp, ...FURTHER_RAFT_MODES } = RAFT_MODES;
+const SWITCHABLE = { cp, ...DYNAMO_MODES, ...FURTHER_RAFT_MODES };
 
 export const MODE_PRESETS = {
   ...SWITCHABLE,

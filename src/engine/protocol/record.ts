@@ -38,6 +38,8 @@ export interface ModePreset extends Levels, Pick<ProtocolInfo, 'agreesBy'> {
   readonly numbers: 'none' | 'fixed' | 'chosen';
   /** Set if the user wrote the protocol, so that nothing is known about its quorums or what it will answer. */
   readonly isUserCode?: true;
+  /** Defaults for the protocol's own settings, such as `{ reads: 'local' }` for Raft. */
+  readonly settings?: object;
 }
 
 /** The service configuration that a protocol needs to build its replicas. */

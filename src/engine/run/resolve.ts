@@ -11,12 +11,12 @@ import { crowdService, expandCrowd } from '../scenario/crowd.ts';
 import { expandPayees } from '../scenario/payees.ts';
 import { builtIn } from './built-in.ts';
 import { applyMode, deepCopy, withMode } from '../simulation/plain.ts';
-import { AS_SHIPPED, HEDGED_REQUESTS, isAsShipped } from '../scenario/presets.ts';
+import { AS_SHIPPED, HEDGED_REQUESTS, isAsShipped, modePreset } from '../scenario/presets.ts';
 import { checkRunReferences } from '../scenario/references/check.ts';
 import { parseChosen } from '../scenario/schema.ts';
 import { STRATEGY, dropStrandedMoves, settingsOfStrategy } from '../scenario/strategies.ts';
 import { TRAFFIC, TRAFFIC_CROWDS, isTrafficName, trafficOf } from '../scenario/traffic.ts';
-import type { Crowd, Run, Scenario, Setting } from '../scenario/types.ts';
+import type { Crowd, Run, Scenario, Setting, ServiceSettings } from '../scenario/types.ts';
 import { PROTOCOL, applyProtocol, protocolSourceOf } from '../scenario/custom-protocol.ts';
 import { applyLayout } from '../scenario/layout/apply.ts';
 import { isUsualLayout, replicaLayoutOf } from '../scenario/layout/counts.ts';
@@ -33,8 +33,18 @@ export function resolveScenario(run: Run): Parsed<Scenario> {
   const scenario = writtenScenario(run);
   if (!scenario.ok) return scenario;
   const timeline = scenario.value.timeline.filter(({ off }) => !off);
-  const expanded = expandPayees(expandCrowd({ ...scenario.value, timeline }));
+  const services = Object.fromEntries(
+    Object.entries(scenario.value.services).map(([id, one]) => [id, withModeSettings(one)]),
+  );
+  const expanded = expandPayees(expandCrowd({ ...scenario.value, services, timeline }));
   return checkRunReferences(run, expanded) ?? passed(expanded);
+}
+
+/** Captions and guarantees read a service's settings, so they must find its mode's there. A saved file leaves them out. */
+function withModeSettings(service: ServiceSettings): ServiceSettings {
+  const { protocol, settings } = modePreset(service.mode);
+  const own = service[protocol as keyof ProtocolSettings];
+  return settings ? { ...service, [protocol]: { ...settings, ...own } } : service;
 }
 
 /**

@@ -62,7 +62,7 @@ export {
   runsUserCode,
 } from './presets.ts';
 export { checkRunReferences } from './references/check.ts';
-export { fitsPolicy, hasPolicy } from './references/policies.ts';
+export { canSwitchMidRun, fitsPolicy, hasPolicy } from './references/policies.ts';
 export {
   cachedJson,
   isSameExceptInterventions,

@@ -1,5 +1,5 @@
 /** Switches the consistency mode mid-run, whereas the main mode selector replays the whole run. */
-import { MODES, fitsPolicy, serialLevelIn } from '../../engine/internal.ts';
+import { MODES, canSwitchMidRun, fitsPolicy, serialLevelIn } from '../../engine/internal.ts';
 import type { Mode } from '../../engine/internal.ts';
 import { mainServiceOf, currentMode } from '../../app/run/main-service.ts';
 import { MODE_SWITCH_TEXT } from '../../i18n/protocols/mode-switch.ts';
@@ -30,7 +30,7 @@ export function SwitchMode() {
   return linkTerms(
     <>
       <p>{text.lead}</p>
-      {MODES.filter((mode) => mode !== now).map((mode) => (
+      {MODES.filter((mode) => mode !== now && canSwitchMidRun(now, mode)).map((mode) => (
         <RowButton
           key={mode}
           className="switch-to"

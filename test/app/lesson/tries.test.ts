@@ -184,3 +184,15 @@ test('a hint keeps a payment that is under way', () => {
   for (const name of ['wait', '0', 'repair', 'asha']) move(name);
   expect(isDone(grading())).toBe(true);
 });
+
+test('a lesson that is opened beside a comparison ends it, so that its caption has room', () => {
+  const { app, state, until } = openAppHarness({ reducedMotion: true });
+  onTestFinished(app.stop);
+  app.actions.openPlayground();
+  until(isShown);
+  app.actions.compare([{ run: { ...state().run, mode: 'ap' }, savedTunableSettings: [] }]);
+  until(({ comparedRuns }) => comparedRuns.length === 1);
+  const lessons = lessonsOf(app, fakeTaskWorkers(['lessonSteps']).open);
+  lessons.start({ lesson: builtInLesson('always')!, stepIndex: 0 });
+  expect(state().comparedRuns).toEqual([]);
+});

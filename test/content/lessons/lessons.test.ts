@@ -80,9 +80,13 @@ describe.each(LESSONS)('the built-in lesson $id', (lesson) => {
         ({ exercise, marked }) => exercise && allMet(exercise.goal, marked.readings),
       );
       expect({ seed, untrue, solved }).toEqual({ seed, untrue: [], solved: [] });
-      expect(right, `the right options on seed ${seed}, against RIGHT in this file`).toEqual(
-        RIGHT[lesson.id] ?? [],
+      const readings = JSON.stringify(
+        steps.flatMap(({ bet, marked }) => (bet ? marked.readings : [])),
       );
+      expect(
+        right,
+        `the right options on seed ${seed} by ${readings}, against RIGHT in this file`,
+      ).toEqual(RIGHT[lesson.id] ?? []);
     }
   });
 

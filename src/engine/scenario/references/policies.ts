@@ -25,6 +25,10 @@ function conflictOf(rule: PolicyRule, service: ServiceSettings, mode: Mode) {
   return null;
 }
 
+/** A replica keeps its protocol's settings for the whole run, so a mode that has its own must be there from the start. */
+export const canSwitchMidRun = (from: Mode, to: Mode): boolean =>
+  modePreset(from).settings === modePreset(to).settings;
+
 export const fitsPolicy = (service: ServiceSettings, mode: Mode): boolean =>
   activeRules(service.policy).every((rule) => !conflictOf(rule, service, mode));
 
@@ -38,6 +42,8 @@ export function checkPolicyMode(
   mode: Mode,
   modePath: string,
 ): ValidationFailure | null {
+  if (!canSwitchMidRun(service.mode, mode))
+    return fieldConflict(modePath, 'either', `${path}.mode`);
   for (const rule of activeRules(service.policy)) {
     const conflict = conflictOf(rule, service, mode);
     if (!conflict) continue;
