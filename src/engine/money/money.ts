@@ -1,4 +1,5 @@
 /** Tracks where all the money is, by reconciling the banks' account entries with the payment coordinator's records. */
+import { greatest } from 'd3-array';
 import { KINDS } from '../datatypes/index.ts';
 import { accountOf, spentOfCancelled } from '../datatypes/account/record.ts';
 import type { Posting } from '../datatypes/account/record.ts';
@@ -76,10 +77,7 @@ function furthestReplica(
   replicas: readonly ReplicaView[],
   service: number,
 ): ReplicaView | undefined {
-  return running(replicas, service).reduce<ReplicaView | undefined>(
-    (best, one) => (best && lastAppliedOf(best) >= lastAppliedOf(one) ? best : one),
-    undefined,
-  );
+  return greatest(running(replicas, service), lastAppliedOf);
 }
 
 /**

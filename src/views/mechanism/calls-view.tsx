@@ -1,4 +1,5 @@
 /** The lanes view where clients ask a flow: the phone's lane, and one for each call with its commit or compensation. */
+import { sum } from 'd3-array';
 import type { Micros, Trail, TrailCall } from '../../engine/internal.ts';
 import { rupees, shortTime } from '../../i18n/format.ts';
 import { personName } from '../../i18n/names.ts';
@@ -35,10 +36,7 @@ function timingOf({ operation, calls, heard, lateReply }: Trail, now: Micros) {
   );
   const times = [invokedAt, answeredAt, ...[...spans.values()].flat()].toSorted((a, b) => a - b);
   const lengthTo = (time: Micros) =>
-    times.reduce(
-      (sum, one, at) => sum + (at > 0 && one <= time ? Math.cbrt(one - times[at - 1]!) : 0),
-      0,
-    );
+    sum(times, (one, at) => (at > 0 && one <= time ? Math.cbrt(one - times[at - 1]!) : 0));
   const share = (time: Micros) => lengthTo(time) / (lengthTo(Infinity) || 1);
   return {
     phone: { from: 0, to: share(answeredAt) },

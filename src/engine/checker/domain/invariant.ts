@@ -2,6 +2,7 @@
  * Result types for application invariants, which are checked from the history alone under any consistency model.
  * Results refer to operations by history index and contain no display text.
  */
+import { greatest } from 'd3-array';
 import type { RecordedOperation } from '../../history/recorded.ts';
 import type { Verdict } from '../verdict.ts';
 
@@ -39,10 +40,7 @@ export function invariant<Kind extends string>(
     checked,
     breaches: breaches.length,
     first: breaches[0] ?? null,
-    worst: breaches.reduce<Breach<Kind> | null>(
-      (worst, each) => (worst && off(worst) >= off(each) ? worst : each),
-      null,
-    ),
+    worst: greatest(breaches, (each) => off(each)) ?? null,
   };
 }
 

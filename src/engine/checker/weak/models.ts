@@ -1,4 +1,5 @@
 /** Checks a history against the weak consistency models, one independent part of it at a time. */
+import { sum } from 'd3-array';
 import { Graph, path } from './cycle.ts';
 import type { EdgeCycle } from './cycle.ts';
 import { SessionDependencies, NOBODY } from './dependencies.ts';
@@ -56,10 +57,7 @@ export class WeakModels {
       const order = isTooLarge ? null : causality(dependencies);
       return { positions, transactions: own, dependencies, order };
     });
-    this.ambiguousReadCount = this.parts.reduce(
-      (sum, part) => sum + part.dependencies.ambiguousReadCount,
-      0,
-    );
+    this.ambiguousReadCount = sum(this.parts, (part) => part.dependencies.ambiguousReadCount);
   }
 
   proofOfFlaw(): ModelProof | null {

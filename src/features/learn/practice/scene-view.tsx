@@ -1,4 +1,5 @@
 /** A question's picture: the mode, the map, and what each person has been told. */
+import { sum } from 'd3-array';
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { OperationRecord } from '../../../engine/internal.ts';
 import { browserFigurePorts } from '../../../app/figure/browser-ports.ts';
@@ -203,10 +204,8 @@ function replyOf(
 
 /** The sum of the confirmed payments or likes among `acts`. */
 const confirmedSum = (summary: State['summary'], acts: readonly Act[]): number =>
-  acts.reduce(
-    (sum, act) =>
-      sum + (act.kind !== 'read' && requestOf(summary, act.by)?.outcome === 'ok' ? act.amount : 0),
-    0,
+  sum(acts, (act) =>
+    act.kind !== 'read' && requestOf(summary, act.by)?.outcome === 'ok' ? act.amount : 0,
   );
 
 /** How many running replicas a person reaches or, after the repair, what that side held before it. */

@@ -1,4 +1,5 @@
 /** Reads computed CSS values. */
+import { sum } from 'd3-array';
 import type { Attributes } from './markup.ts';
 
 interface Paint {
@@ -54,10 +55,7 @@ export const argumentsOf = (call: string): string[] =>
 /** Resolves a length, a percentage of `whole`, or a `calc()` that adds the two. */
 export function pixels(value: string, whole = 0): number {
   const terms = value.replaceAll(' ', '').matchAll(/(-?[\d.]+(?:e[-+]?\d+)?)(%?)/g);
-  return [...terms].reduce(
-    (sum, [, amount, percent]) => sum + Number(amount) * (percent ? whole / 100 : 1),
-    0,
-  );
+  return sum([...terms], ([, amount, percent]) => Number(amount) * (percent ? whole / 100 : 1));
 }
 
 /** `rotate`, `scale` and `transform` as one matrix, about the element's origin. */

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { useCallback } from 'react';
 import { BREAK_RUNS, GOALS, OUTAGE } from '../../../engine/internal.ts';
 import type { Run, Need, SurvivalTable } from '../../../engine/internal.ts';
@@ -25,10 +26,7 @@ export function BreakView(props: ViewProps & { readonly run: Run; readonly table
     [run, table],
   );
   const { value: goals, progress: search } = useMeasurement(cache, measure);
-  const done = goals.reduce(
-    (sum, { runsTried, isOver }) => sum + (isOver ? BREAK_RUNS : runsTried),
-    0,
-  );
+  const done = sum(goals, ({ runsTried, isOver }) => (isOver ? BREAK_RUNS : runsTried));
   return (
     <>
       <p className="second">{text.lead}</p>
