@@ -152,7 +152,10 @@ describe('applying real databases’ defaults (`asShipped`) when some settings a
 
   it('`asShipped` keeps a value that the user set on a built-in scenario', () => {
     const settings = [{ path: 'services.main.dynamo.n', value: 4 }];
-    expect(shipped({ mode: 'tunable', settings })).toMatchObject({ n: 4, timestampSource: 'client' });
+    expect(shipped({ mode: 'tunable', settings })).toMatchObject({
+      n: 4,
+      timestampSource: 'client',
+    });
   });
 
   it('Cassandra’s defaults do not override the read and write levels that the user set in tunable mode', () => {
