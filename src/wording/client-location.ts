@@ -1,4 +1,4 @@
-import { strandedSites } from '../engine/internal.ts';
+import { sideAt } from '../engine/internal.ts';
 import type { ClientSettings, OperationRecord } from '../engine/internal.ts';
 import type { State } from '../app/state/state.ts';
 import type { Messages } from '../i18n/en.ts';
@@ -62,16 +62,14 @@ export const hostInUse = (
   scenario.clients.find(({ id }) => id === client)?.host ??
   '';
 
-/** The side of the partition that a client's replica is on. Undefined if there is none, or the client is cut off from it. */
+/** The side of the partition that a site is on. Undefined if there is no partition, or no host on that side. */
+export const sideOfSite = (
+  { scenario, summary: { groups, cutPositions } }: Pick<State, 'scenario' | 'summary'>,
+  site = '',
+) => (groups.length > 1 ? sideAt(scenario, Object.keys(cutPositions), groups, site) : undefined);
+
 export function sideOfClient(state: Pick<State, 'scenario' | 'summary'>, client: string) {
-  const { scenario, summary } = state;
-  if (summary.groups.length < 2) return undefined;
-  const who = scenario.clients.find(({ id }) => id === client);
-  const isStranded =
-    who?.routesAroundCuts &&
-    !summary.faults.moved[client] &&
-    strandedSites(scenario, Object.keys(summary.cutPositions)).includes(who.site);
-  return summary.groups.find(
-    ({ hosts }) => !isStranded && hosts.includes(hostInUse(state, client)),
-  );
+  const { hosts, clients } = state.scenario;
+  const movedTo = hosts.find(({ id }) => id === state.summary.faults.moved[client]);
+  return sideOfSite(state, (movedTo ?? clients.find(({ id }) => id === client))?.site);
 }

@@ -6,7 +6,7 @@ import { placeName } from '../i18n/names.ts';
 import type { MarkKind } from '../kit/icons/icons.tsx';
 import { rivalsAmong } from './evidence.ts';
 import { cityIn, hasTornCities, sideTitle } from './sides.ts';
-import { askedHost, homeOf } from './client-location.ts';
+import { homeOf, sideOfSite } from './client-location.ts';
 
 export interface AnsweredRow {
   readonly id: string;
@@ -16,7 +16,7 @@ export interface AnsweredRow {
   readonly operations: readonly OperationRecord[];
 }
 
-type RowFor = (asked: Pick<OperationRecord, 'place' | 'service' | 'replica'>) => string | undefined;
+type RowFor = (asked: Pick<OperationRecord, 'place'>) => string | undefined;
 type MeterState = Pick<State, 'scenario' | 'summary'>;
 
 /** Returns the finished operations that were invoked since links were cut, or all finished ones if none is cut. */
@@ -43,8 +43,8 @@ export function answeredRows(words: Messages, state: MeterState): readonly Answe
     return { id, name, answered, finishedCount: operations.length, operations };
   };
   if (groups.length > 1 && !hasTornCities(scenario)) {
-    const sideOf = new Map(groups.flatMap(({ name, hosts }) => hosts.map((host) => [host, name])));
-    const side: RowFor = (one) => sideOf.get(askedHost(scenario, one));
+    const names = scenario.sites.map(({ id }) => sideOfSite(state, id)?.name);
+    const side: RowFor = ({ place }) => names[place];
     return groups.map((group) => rowOf(group.name, sideTitle(words, scenario, group), side));
   }
   // One row per city: count each request under the city that its client was in when it was sent.

@@ -110,12 +110,7 @@ function partitionOf(
   const sides = sidesWithIds(scenario, cut);
   if (sides.length < 2) return undefined;
   const component = siteComponents(world, new Set(cut));
-  const hosting = new Set(world.slots.map(({ site }) => component[site]));
-  // A client that is cut off from every replica has a side of its own.
-  return {
-    sides,
-    sideOf: (place, site) => component[hosting.has(component[place]) ? site : place]!,
-  };
+  return { sides, sideOf: (place) => component[place]! };
 }
 
 export class FaultTimeline {

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { ChunkedList } from '../history/chunked-list.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
@@ -17,10 +18,6 @@ interface OpenPeriod {
   readonly cutFibres: readonly number[];
   /** For each site, the id of the side of the partition that it is on. */
   readonly sideOf: readonly number[];
-  readonly sides: readonly (RequestCount & {
-    readonly id: number;
-    readonly hasReplicas: boolean;
-  })[];
   readonly byPlace: readonly RequestCount[];
   hasRequests: boolean;
 }
@@ -28,17 +25,21 @@ interface OpenPeriod {
 const shallowCopies = <T extends object>(list: readonly T[]): T[] =>
   list.map((one) => ({ ...one }));
 
-function count(into: RequestCount, yes: boolean): void {
-  into.closed++;
-  if (yes) into.answered++;
-}
-
+/** A request counts for the side that its client is on, so a side's count is the sum over its sites. */
 function closedPeriod(
-  { since, cutFibres, sides, byPlace }: OpenPeriod,
+  { since, cutFibres, sideOf, byPlace }: OpenPeriod,
   until: Micros | null,
 ): Period {
-  const counts = sides.map(({ id, answered, closed }) => ({ id, answered, closed }));
-  return { since, until, cut: cutFibres, sides: counts, byPlace: shallowCopies(byPlace) };
+  const sides = [...new Set(sideOf)].map((id) => {
+    const own = byPlace.filter((_, site) => sideOf[site] === id);
+    return { id, answered: sum(own, (one) => one.answered), closed: sum(own, (one) => one.closed) };
+  });
+  return { since, until, cut: cutFibres, sides, byPlace: shallowCopies(byPlace) };
+}
+
+function openPeriod(since: Micros, cutFibres: number[], sideOf: readonly number[]): OpenPeriod {
+  const byPlace = sideOf.map(() => ({ answered: 0, closed: 0 }));
+  return { since, cutFibres, sideOf, byPlace, hasRequests: false };
 }
 
 export class SeriesMeter {
@@ -49,12 +50,8 @@ export class SeriesMeter {
   constructor(world: World, original?: SeriesMeter) {
     this.world = world;
     this.periods = original?.periods.clone() ?? new ChunkedList();
-    const period = original?.period ?? this.openPeriod(0, [], siteComponents(world, new Set()));
-    this.period = {
-      ...period,
-      sides: shallowCopies(period.sides),
-      byPlace: shallowCopies(period.byPlace),
-    };
+    const period = original?.period ?? openPeriod(0, [], siteComponents(world, new Set()));
+    this.period = { ...period, byPlace: shallowCopies(period.byPlace) };
   }
 
   clone(): SeriesMeter {
@@ -69,47 +66,19 @@ export class SeriesMeter {
     // Simultaneous cuts should start only one period, so discard a period that began just now and has no requests.
     if (this.period.since < now || this.period.hasRequests)
       this.periods.push(closedPeriod(this.period, now));
-    this.period = this.openPeriod(now, [...fibres], sideOf);
+    this.period = openPeriod(now, [...fibres], sideOf);
   }
 
   finished(record: OperationRecord): void {
     this.period.hasRequests = true;
     if (record.invokedAt < this.period.since) return;
-    const yes = isServed(record);
-    count(this.sideOf(record), yes);
-    count(this.period.byPlace[record.place]!, yes);
+    const count = this.period.byPlace[record.place]!;
+    count.closed++;
+    if (isServed(record)) count.answered++;
   }
 
   measures(): Pick<Measures, 'periods'> {
     return { periods: [...this.periods.items, closedPeriod(this.period, null)] };
-  }
-
-  private openPeriod(since: Micros, cutFibres: number[], sideOf: readonly number[]): OpenPeriod {
-    const sides = [...new Set(sideOf)].map((id) => {
-      const hasReplicas = this.world.slots.some(({ site }) => sideOf[site] === id);
-      return { id, hasReplicas, answered: 0, closed: 0 };
-    });
-    return {
-      since,
-      cutFibres,
-      sideOf,
-      sides,
-      byPlace: sideOf.map(() => ({ answered: 0, closed: 0 })),
-      hasRequests: false,
-    };
-  }
-
-  /**
-   * Picks the side of the partition whose availability this operation counts towards. That is the side of the replica
-   * that was contacted, or the client's own side if that side has no replicas.
-   */
-  private sideOf({ place, service, replica }: OperationRecord): OpenPeriod['sides'][number] {
-    const { sides, sideOf } = this.period;
-    if (sides.length === 1) return sides[0]!;
-    const at = (site: number) => sides.find(({ id }) => id === sideOf[site])!;
-    const own = at(place);
-    const slot = this.world.services.find(({ name }) => name === service)?.slots[replica];
-    return own.hasReplicas && slot !== undefined ? at(this.world.slots[slot]!.site) : own;
   }
 }
 

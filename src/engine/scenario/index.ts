@@ -85,8 +85,8 @@ export { SHARES, parseSetPath, setPath, type SetTarget, type SetWhat } from './s
 export {
   latestPartition,
   namedPeriods,
+  sideAt,
   sidesOf,
-  strandedSites,
   type NamedPeriod,
   type NamedSide,
   type Side,

@@ -94,19 +94,16 @@ export function sidesOf(scenario: Scenario, cut: readonly string[]): Side[] {
   }));
 }
 
-/** Finds the client-only sites (those with no host) where cutting the links in `cut` disconnects a client. */
-export function strandedSites(scenario: Scenario, cut: readonly string[]): readonly string[] {
+/** Which of `sides` a site is on. A client is on its site's side, whichever replica it asks. None if no host is there. */
+export function sideAt<S extends Side>(
+  scenario: Scenario,
+  cut: readonly string[],
+  sides: readonly S[],
+  site: string,
+): S | undefined {
   const component = componentsOf(scenario, new Set(cut));
-  const siteOf = new Map(scenario.hosts.map(({ id, site }) => [id, site]));
-  const hosted = new Set(siteOf.values());
-  const stranded = scenario.clients.filter(
-    ({ site, host, service, routesAroundCuts }) =>
-      !hosted.has(site) &&
-      (routesAroundCuts ? scenario.services[service]!.hosts : [host]).every(
-        (id) => component.get(site) !== component.get(siteOf.get(id) ?? site),
-      ),
-  );
-  return [...new Set(stranded.map(({ site }) => site))];
+  const near = scenario.hosts.find((host) => component.get(host.site) === component.get(site));
+  return near && sides.find(({ hosts }) => hosts.includes(near.id));
 }
 
 /** A partition side with its request counts. A side with no hosts holds only cut-off clients. */

@@ -6,7 +6,7 @@ import type { State } from '../../app/state/state.ts';
 import { UNANSWERED } from '../../i18n/scoreboard.ts';
 import type { NamedResult } from '../../i18n/scoreboard.ts';
 import { LEAST_FOR_OUTAGE, hasPlainWallets } from '../../wording/caption-facts.ts';
-import { askedHost } from '../../wording/client-location.ts';
+import { sideOfSite } from '../../wording/client-location.ts';
 import { amountAsked, changeVerb } from '../../wording/phone-text.ts';
 import { outcomesIn } from '../../worker/shared/metrics.ts';
 import type { ShownOutcomes } from '../../worker/shared/metrics.ts';
@@ -43,11 +43,9 @@ const sumOf = (payments: readonly OperationRecord[]): number =>
 const overlap = (a: OperationRecord, b: OperationRecord): boolean =>
   a.invokedIndex < b.finishedIndex && b.invokedIndex < a.finishedIndex;
 
-function areApart({ scenario, summary }: MeasuredRun, payments: readonly OperationRecord[]) {
-  const since: Micros = summary.periods.at(-1)?.since ?? 0;
-  const sides = payments.map((payment) =>
-    summary.groups.find(({ hosts }) => hosts.includes(askedHost(scenario, payment))),
-  );
+function areApart(run: MeasuredRun, payments: readonly OperationRecord[]) {
+  const since: Micros = run.summary.periods.at(-1)?.since ?? 0;
+  const sides = payments.map(({ place }) => sideOfSite(run, run.scenario.sites[place]!.id));
   return new Set(sides).size > 1 && payments.every(({ invokedAt }) => invokedAt >= since);
 }
 

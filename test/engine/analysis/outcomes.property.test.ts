@@ -63,7 +63,7 @@ function expectDetails(
   counted: RunOutcomes['outcomes'],
   due: readonly Recounted[],
 ): void {
-  const { clients, services } = simulation.scenario;
+  const { clients, sites, hosts: machines } = simulation.scenario;
   const kept = among(due, 'correct', 'unchecked', 'staleRead', 'otherAnomaly').map(
     ({ record }) => record!,
   );
@@ -75,10 +75,11 @@ function expectDetails(
     const atOnce = answers.filter(({ id }) => simulation.firstTry(id) === undefined);
     expect((counted.firstTry ?? counted.availability).answered).toBe(atOnce.length);
   }
-  if (counted.sides.some(({ hosts }) => hosts.length === 0)) return;
-  const asked = answers.map(({ service, replica }) => services[service]!.hosts[replica]!);
+  // A client is on the side of any host at its own site.
+  const near = answers.map(({ place }) => machines.find(({ site }) => site === sites[place]!.id));
+  if (near.includes(undefined)) return;
   for (const { hosts, answered } of counted.sides)
-    expect(answered).toBe(asked.filter((host) => hosts.includes(host)).length);
+    expect(answered).toBe(near.filter((host) => hosts.includes(host!.id)).length);
 }
 
 function expectRecount(observed: ObservedRun): void {

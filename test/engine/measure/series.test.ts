@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { latestPartition, namedPeriods } from '../../../src/engine/internal.ts';
+import { countOutcomes, latestPartition, namedPeriods } from '../../../src/engine/internal.ts';
 import type {
   Intervention,
   OperationRecord,
@@ -67,6 +67,25 @@ test('clients that are cut off from every replica count as a separate side of th
   const { sides } = periodsOf(played({ scenario: 'india', interventions }, 4000)).at(-1)!;
   expect(sides[1]).toMatchObject({ name: 'indore', hosts: [], answered: 0, closed: 1 });
   expect(sides[0]!.answered).toBe(sides[0]!.closed);
+});
+
+test('a request counts for the side of its client, although the replica that it asks is on the other', () => {
+  const interventions = [cut(4000, ['mumbai-delhi', 'mumbai-chennai'])];
+  const simulation = simulated(runOf({ scenario: 'irctc', interventions }), ms(30_000));
+  const from = (isMumbai: boolean) =>
+    countOf(
+      simulation.history.filter(
+        ({ place, outcome }) =>
+          outcome && (simulation.scenario.sites[place]!.id === 'mumbai') === isMumbai,
+      ),
+    );
+  const sides = [
+    { name: 'other-centres', ...from(false) },
+    { name: 'mumbai', ...from(true), answered: 0 },
+  ];
+  expect(from(true).closed).toBeGreaterThan(20);
+  expect(periodsOf(simulation).at(-1)!.sides).toMatchObject(sides);
+  expect(countOutcomes(simulation).outcomes.sides).toMatchObject(sides);
 });
 
 test('a cloned simulation’s periods are independent of the original’s', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { sidesOf, strandedSites, OUTAGE, incidentIn } from '../../../src/engine/internal.ts';
+import { sideAt, sidesOf, OUTAGE, incidentIn } from '../../../src/engine/internal.ts';
 import type { Run, Scenario, BreakFinding, BreakGoal } from '../../../src/engine/internal.ts';
 import { searchForBreak } from '../../../src/engine/operate/break.ts';
 import { en } from '../../../src/i18n/operate/en.ts';
@@ -22,12 +22,10 @@ function replayed(found: BreakFinding | null) {
 /** Brute force: the fewest link cuts that leave some client unable to reach a majority. */
 function fewestLinks(scenario: Scenario): number {
   const silences = (cut: string[]): boolean =>
-    strandedSites(scenario, cut).length > 0 ||
-    sidesOf(scenario, cut).some(
-      ({ hosts }) =>
-        2 * hosts.length <= scenario.hosts.length &&
-        scenario.clients.some(({ host }) => hosts.includes(host)),
-    );
+    scenario.clients.some(({ site }) => {
+      const { hosts = [] } = sideAt(scenario, cut, sidesOf(scenario, cut), site) ?? {};
+      return 2 * hosts.length <= scenario.hosts.length;
+    });
   let sets: string[][] = [[]];
   while (!sets.some(silences))
     sets = sets.flatMap((set) => scenario.fibres.map(({ id }) => [...set, id]));
