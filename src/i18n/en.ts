@@ -1,4 +1,6 @@
 /** The app's main English messages, which define the type of the translations. `catalogues.ts` lists the rest. */
+import type { OperationRecord } from '../engine/internal.ts';
+import type { Subject } from './datatypes/record.ts';
 import { en as places } from './page/places/en.ts';
 import { en as navigation } from './page/navigation/en.ts';
 import { en as opening } from './page/opening/en.ts';
@@ -20,4 +22,11 @@ export const en = {
 };
 
 /** The type of every language's catalogue, so that a missing key or parameter does not compile. */
-export type Messages = typeof en;
+export type Messages = typeof en & {
+  /** What they have been reworded for. */
+  readonly subject?: Subject;
+  /** In a scenario with several kinds of data: the messages for the data that a request is about. */
+  readonly about?: (request: Pick<OperationRecord, 'service' | 'op'>) => Messages;
+  /** For a key that runs flows: what the client was told, once it has a reply. */
+  readonly flowReply?: (request: OperationRecord) => { headline: string; detail: string };
+};

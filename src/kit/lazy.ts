@@ -1,31 +1,32 @@
 import { useEffect, useState } from 'react';
-import type { ValueKind } from '../i18n/datatypes/record.ts';
+import type { Subject } from '../i18n/datatypes/record.ts';
 import type { Language } from '../i18n/load.ts';
 import { useShell } from './context.ts';
 import { keepTrying } from './retry.ts';
 
 /** Loads a lazy chunk. The function itself is the cache key, so its identity must be stable. */
-export type Load<Part> = (language: Language, valueKind?: ValueKind) => Promise<Part>;
+export type Load<Part> = (language: Language, subject?: Subject) => Promise<Part>;
 
 /** Cache of loaded chunks, so that a reopened panel renders immediately. */
 const fetched = new Map<Load<unknown>, Map<string, unknown>>();
 
-/** A lazy-loaded module is cached per language and kind of value (e.g. rupees), as its text depends on both. */
-const cacheKey = (language: Language, valueKind: ValueKind): string => `${language} ${valueKind}`;
+/** A lazy-loaded module is cached per language and subject (e.g. rupees), as its text depends on both. */
+const cacheKey = (language: Language, subject: Subject): string =>
+  JSON.stringify([language, subject]);
 
-function known<Part>(load: Load<Part>, language: Language, valueKind: ValueKind): Part | null {
-  return (fetched.get(load)?.get(cacheKey(language, valueKind)) as Part | undefined) ?? null;
+function known<Part>(load: Load<Part>, language: Language, subject: Subject): Part | null {
+  return (fetched.get(load)?.get(cacheKey(language, subject)) as Part | undefined) ?? null;
 }
 
 /** Loads and caches a chunk. A failed load is retried on the next call. */
 export async function preload<Part>(
   load: Load<Part>,
   language: Language,
-  valueKind: ValueKind = 'rupees',
+  subject: Subject = 'rupees',
 ): Promise<Part> {
-  const part = known(load, language, valueKind) ?? (await load(language, valueKind));
+  const part = known(load, language, subject) ?? (await load(language, subject));
   const others = fetched.get(load) ?? new Map<string, unknown>();
-  fetched.set(load, others.set(cacheKey(language, valueKind), part));
+  fetched.set(load, others.set(cacheKey(language, subject), part));
   return part;
 }
 
@@ -39,14 +40,15 @@ export function useLazy<Part>(
   onMissing?: (attempt: number) => void,
   attempt = 0,
 ): Part | null {
-  const { language, valueKind = 'rupees' } = useShell();
-  const [part, setPart] = useState(() => load && known(load, language, valueKind));
+  const { language, words, valueKind = 'rupees' } = useShell();
+  const subject = words.subject ?? valueKind;
+  const [part, setPart] = useState(() => load && known(load, language, subject));
   useEffect(() => {
     if (!load) return undefined;
     let wanted = true;
     const stop = keepTrying(async () => {
       try {
-        const loaded = await preload(load, language, valueKind);
+        const loaded = await preload(load, language, subject);
         if (wanted) setPart(() => loaded);
       } catch (error) {
         if (!onMissing) throw error;
@@ -57,7 +59,7 @@ export function useLazy<Part>(
       wanted = false;
       stop();
     };
-  }, [load, language, valueKind, onMissing, attempt]);
+  }, [load, language, subject, onMissing, attempt]);
   return part;
 }
 

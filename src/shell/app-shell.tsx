@@ -6,7 +6,6 @@ import { PanelHost } from '../screen/panel-host.tsx';
 import { useFocusedShell } from '../views/systems/about.ts';
 import { Shell, type ShellContext } from '../kit/context.ts';
 import { useWithSystem } from '../views/systems/with-system.ts';
-import { useNames } from '../views/systems/names.ts';
 import { AppAlerts } from './alerts.tsx';
 import { DetourBanner } from '../kit/detour.tsx';
 import { Guard } from '../kit/guard.tsx';
@@ -41,7 +40,7 @@ export function AppShell(props: AppShellProps) {
 
 function Page(props: AppShellProps) {
   const { map } = props;
-  const shell = useNames(useFocusedShell(useWithSystem(props.shell)));
+  const shell = useFocusedShell(useWithSystem(props.shell));
   const showsRun = useStore(shell.app.store, ({ page }) => page === null);
   return (
     <Shell value={shell}>

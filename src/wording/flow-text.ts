@@ -33,11 +33,15 @@ export function ownerOf(
   return ids.map((id) => personName(words, id)).join(' + ');
 }
 
-const payerOf = ({ words, scenario }: FlowWords, { operation }: Trail): string =>
+/** What a client knows of its payment. */
+type HeardPayment = Pick<Trail, 'operation' | 'table' | 'heard' | 'lateReply' | 'amount'> &
+  Partial<Pick<Trail, 'to'>>;
+
+const payerOf = ({ words, scenario }: FlowWords, { operation }: HeardPayment): string =>
   personName(words, scenario.clients[operation.client]?.id ?? '');
 
 /** Returns the system's text for `key`, with `$payer`, `$payee`, `$source`, `$target` and `$amount` filled in. */
-function sentence(flowContext: FlowWords, key: string, trail: Trail): string | undefined {
+function sentence(flowContext: FlowWords, key: string, trail: HeardPayment): string | undefined {
   const { operation, to = operation.op.key, amount } = trail;
   const serviceOf = (address: Key) => placeName(flowContext.words, address.split(':')[0]!);
   const values: Readonly<Record<string, string>> = {
@@ -64,7 +68,7 @@ export const trailName = (flowContext: FlowWords, trail: Trail): string =>
   `${payerOf(flowContext, trail)}: ${paymentText(flowContext, trail)}`;
 
 /** Returns a payment's status as its client sees it, based only on the replies that the client received. */
-export function ticketOf(flowContext: FlowWords, trail: Trail): Omit<PhoneResultText, 'refusedBy'> {
+export function ticketOf(flowContext: FlowWords, trail: HeardPayment): Omit<PhoneResultText, 'refusedBy'> {
   const { phone } = flowContext.text;
   const { outcome: usual } = flowContext.words;
   const { operation, table, heard, lateReply } = trail;

@@ -4,7 +4,7 @@ import type { Messages } from '../i18n/en.ts';
 import { list } from '../i18n/format.ts';
 import type { InsideMessages } from '../i18n/inspector/en/index.ts';
 import { fibreName, personName } from '../i18n/names.ts';
-import { amountAsked, changeVerb } from './phone-text.ts';
+import { amountAsked, changeVerb, wordsOf } from './phone-text.ts';
 import type { Places } from './places.ts';
 
 export interface TextContext {
@@ -18,9 +18,15 @@ export function nameOfClient({ words, scenario }: TextContext, record: Operation
   return personName(words, scenario.clients[record.client]?.id ?? '');
 }
 
+/** The event log's sentences for the data that `record` is about. */
+export function feedOf({ words, inspectorText }: TextContext, record: OperationRecord) {
+  const { subject } = wordsOf(words, record);
+  return subject ? inspectorText.feedAbout(subject) : inspectorText.feed;
+}
+
 /** Names an operation, e.g. "Asha's payment of Rs 400". */
 export function operationName(context: TextContext, record: OperationRecord): string {
-  const { whose } = context.inspectorText.feed;
+  const { whose } = feedOf(context, record);
   const clientName = nameOfClient(context, record);
   const amount = amountAsked(record);
   if (record.op.f === 'read') return whose.check({ clientName });

@@ -1,5 +1,5 @@
 /** The text in a client's panel that gives the result of its last operation. It says only what the client can know. */
-import { SECOND } from '../engine/internal.ts';
+import { SECOND, isServed } from '../engine/internal.ts';
 import type {
   Change,
   Micros,
@@ -29,6 +29,10 @@ export const amountIn = (change: Change | Replacement): number =>
 export const changeVerb = (change: Change): 'pay' | 'add' =>
   change.kind === 'pay' || (change.kind === 'act' && amountIn(change) > 0) ? 'pay' : 'add';
 
+/** The messages for the data that a request is about, which need not be the data on display. */
+export const wordsOf = (words: Messages, request: Pick<OperationRecord, 'service' | 'op'>) =>
+  words.about?.(request) ?? words;
+
 export const requestVerb = (change: Change | Replacement): 'pay' | 'add' | 'set' =>
   change.kind === 'set' ? 'set' : changeVerb(change);
 
@@ -38,11 +42,14 @@ export function amountAsked({ op }: Pick<OperationRecord, 'op'>): number {
   return op.f === 'read' ? 0 : (op.data ?? 0);
 }
 
+/** A request's label on the map. */
+export function requestLabel(words: Messages, request: OperationRecord): string {
+  const { map } = wordsOf(words, request);
+  return request.op.f === 'read' ? map.check : map.request({ amount: amountAsked(request) });
+}
+
 /** Returns the balance reported in an operation's reply, or null if the reply has none. */
 export function balanceInReply(operation: OperationRecord): number | null {
-  // A key named `<service>:<key>` that holds a list is a log of forwarded payments. Such a log has no balance.
-  const { op, reply, seen } = operation;
-  if (op.key.includes(':') && Array.isArray(reply?.is ?? seen?.is)) return null;
   if (operation.outcome === 'ok' && operation.op.f !== 'read') return operation.data ?? null;
   return operation.seen?.data ?? null;
 }
@@ -82,11 +89,12 @@ const refusal = (words: Messages, host: string): PhoneResultText['refusedBy'] =>
  * non-numeric data.
  */
 export function ticketText(
-  words: Messages,
+  page: Messages,
   operation: OperationRecord,
   host: string,
   shown: DisplayValue | null = null,
 ): PhoneResultText {
+  const words = wordsOf(page, operation);
   const { outcome: text } = words;
   const pays = operation.op.f !== 'read';
   const balance = balanceInReply(operation);
@@ -101,6 +109,9 @@ export function ticketText(
     detail,
     refusedBy,
   });
+  // A flow's key holds its payments, and no balance.
+  if (words.flowReply && isServed(operation))
+    return { ...ticket('checked', '', ''), ...words.flowReply(operation) };
   switch (operation.outcome) {
     case null:
       return ticket(

@@ -5,7 +5,7 @@ import { evidenceContext, violationText } from './evidence.ts';
 import { blockSentence, isBlockNote } from './block-sentence.ts';
 import { callSentence } from './call-sentence.ts';
 import { dynamoSentence } from './dynamo-sentence.ts';
-import { SentenceParts, nameOfClient } from './parts.ts';
+import { feedOf, SentenceParts, nameOfClient } from './parts.ts';
 import type { EventOfKind, TextContext } from './parts.ts';
 import { isPaxosNote, paxosSentence } from './paxos-sentence.ts';
 import { policySentence } from './policy-sentence.ts';
@@ -94,7 +94,7 @@ export function sentenceOf(context: TextContext, line: LogEvent): string {
     case 'write-lost': {
       const { version, cause } = note.write;
       const record = parts.operationRecord(version);
-      return text['write-lost']({
+      return (record ? feedOf(context, record).events : text)['write-lost']({
         clientName: record ? nameOfClient(context, record) : '',
         amount: record ? amountAsked(record) : (note.write.data ?? 0),
         cause: context.inspectorText.feed.lostCause[cause],
@@ -137,10 +137,10 @@ function invokedSentence(
   parts: SentenceParts,
   id: OperationId,
 ): string {
-  const { invoked } = context.inspectorText.feed.events;
   const record = parts.operationRecord(id);
   const place = parts.placeName;
   if (!record) return context.inspectorText.feed.whose.unnamed;
+  const { invoked } = feedOf(context, record).events;
   const clientName = nameOfClient(context, record);
   const amount = amountAsked(record);
   const crowd = !record.byHand && line.count > 1;

@@ -17,6 +17,7 @@ export interface RequestQuery extends RequestFilter {
 }
 
 export interface ListedRequest extends JudgedRequest {
+  readonly service: string;
   /** The index of the client's site, and the id of its side in the window's latest partition. */
   readonly siteIndex: number;
   readonly sideId: number | undefined;
@@ -69,6 +70,7 @@ export function listRequests(
     offset: first,
     requests: found.slice(first, first + limit).map((one) => ({
       ...judge.describe(one, isSent(one) ? one.outcome === null : isOfWaiting(figure)),
+      service: one.service,
       siteIndex: one.place,
       sideId: sideOf(one),
       staleness: isSent(one) ? measurer.staleness(one.id) : undefined,

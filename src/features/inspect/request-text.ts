@@ -105,6 +105,6 @@ export function answerText(words: Messages, scenario: Scenario, { record }: Judg
   if (!record?.outcome) return '';
   const { headline, detail } = ticketText(words, record, askedHost(scenario, record));
   return record.outcome === 'ok' && record.op.f === 'read'
-    ? detail
+    ? detail || headline
     : [headline, detail].filter(Boolean).join(': ');
 }

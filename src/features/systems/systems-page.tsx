@@ -34,15 +34,15 @@ function goTo(topic: Topic): void {
 }
 
 export function SystemsPage() {
-  const { app, words, language } = useShell();
+  const { app, language } = useShell();
   const text = usePanelChunk(loadGallery);
   const systems = usePanelChunk(loadTexts);
   // The user is likely to open a system next.
   useEffect(() => {
     void import('./story/fetch-system.ts')
-      .then(({ fetchSystem }) => fetchSystem({ words, language }))
+      .then(({ fetchSystem }) => fetchSystem(language))
       .catch(() => undefined);
-  }, [words, language]);
+  }, [language]);
   if (!text || !systems) return null;
   const topics = (
     <nav className="page-tabs" aria-label={text.goToTopic}>

@@ -1,7 +1,7 @@
 import { list } from '../format.ts';
 import { en as rows } from '../dashboard/en.ts';
-import { valueNouns, money } from '../datatypes/en.ts';
-import type { ValueKind } from '../datatypes/record.ts';
+import { nounsOf, money } from '../datatypes/en.ts';
+import type { Subject } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 
 export interface ComparedDifferences {
@@ -95,5 +95,6 @@ const compareMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type CompareMessages = ReturnType<typeof compareMessages>;
-export const forValueKind = (name: ValueKind): CompareMessages => compareMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): CompareMessages =>
+  compareMessages(nounsOf(subject));
 export const en = forValueKind('rupees');

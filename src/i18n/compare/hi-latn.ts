@@ -1,8 +1,8 @@
 import { list } from '../format.ts';
 import { hiLatn as rows } from '../dashboard/hi-latn.ts';
 import type { ComparedDifferences, CompareMessages } from './en.ts';
-import { valueNouns } from '../datatypes/hi-latn.ts';
-import type { ValueKind } from '../datatypes/record.ts';
+import { nounsOf } from '../datatypes/hi-latn.ts';
+import type { Subject } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 function differOf({ systems, interventions, seeds }: ComparedDifferences): string {
@@ -63,5 +63,6 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
   broke: 'Is system se engine ruk gaya, isko dikhaya nahi ja sakta. Doosra mode chuniye.',
 });
 
-export const forValueKind = (name: ValueKind): CompareMessages => compareMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): CompareMessages =>
+  compareMessages(nounsOf(subject));
 export const hiLatn = forValueKind('rupees');

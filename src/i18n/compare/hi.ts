@@ -1,8 +1,8 @@
 import { list } from '../format.ts';
 import { hi as rows } from '../dashboard/hi.ts';
 import type { ComparedDifferences, CompareMessages } from './en.ts';
-import { valueNouns } from '../datatypes/hi.ts';
-import type { ValueKind } from '../datatypes/record.ts';
+import { nounsOf } from '../datatypes/hi.ts';
+import type { Subject } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 function differOf({ systems, interventions, seeds }: ComparedDifferences): string {
@@ -61,5 +61,6 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
   broke: 'इस सिस्टम से इंजन रुक गया, इसे दिखाया नहीं जा सकता। दूसरा mode चुनिए।',
 });
 
-export const forValueKind = (name: ValueKind): CompareMessages => compareMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): CompareMessages =>
+  compareMessages(nounsOf(subject));
 export const hi = forValueKind('rupees');

@@ -1,6 +1,8 @@
 import { count, rupees, plural } from '../format.ts';
 import { scoreText } from './record.ts';
-import type { ByChange, ValueNouns, ValueKind } from './record.ts';
+import type { ByChange, Subject, ValueNouns, ValueKind } from './record.ts';
+import { readSubject } from './terms.ts';
+import type { Terms } from './terms.ts';
 
 export interface ValueNounsEn extends ValueNouns {
   /** Verb phrases for a change: "pay ₹400", "pays ₹400", "paid ₹400". */
@@ -64,40 +66,56 @@ export const money: ValueNounsEn = {
   initialValue: (n) => `The wallet had ${rupees(n)}.`,
 };
 
-function other(
-  formatAmount: ValueNouns['formatAmount'],
-  [changeSingular, changePlural, recordNoun, promptVerb]: readonly [string, string, string, string],
-  of: Partial<ByChange<Verb>> = {},
-): ValueNounsEn {
-  return {
-    formatAmount,
-    changeSingular,
-    changePlural,
-    recordNoun,
-    ...verbs(formatAmount, { pay: TAKE, add: ADD, write: SET, ...of }),
-    nouns: { pay: changeSingular, add: changeSingular, write: changeSingular, check: 'read' },
-    nounWithArticle: `${/^[aeiou]/.test(changeSingular) ? 'an' : 'a'} ${changeSingular}`,
-    changeName: (_, n) =>
-      changeSingular === 'like' && n === 1
-        ? changeSingular
-        : `${changeSingular} of ${formatAmount(n)}`,
-    successText: 'Done',
-    valueNoun: 'the latest',
-    writeVerb: promptVerb.toLowerCase(),
-    usualChange: of.write ? 'write' : of.pay ? 'pay' : 'add',
-    promptVerb,
-    valueAfter: (n) => `now ${formatAmount(n)}`,
-    changeByAuthor: ({ clientName }) => `${clientName}’s ${changeSingular}`,
-    initialValue: (n) => `It began with ${formatAmount(n)}.`,
-  };
-}
+type Names = readonly [singular: string, plural: string, record: string, prompt: string];
 
-const announced = (sum: ValueNouns['formatAmount']): ValueNounsEn =>
-  other(sum, ['announcement', 'announcements', 'board', 'Announce'], { write: ANNOUNCE });
+const other =
+  (usual: ValueNouns['formatAmount'], names: Names, of: Partial<ByChange<Verb>> = {}) =>
+  ({ formatAmount = usual, buttonLabel, ...terms }: Terms): ValueNounsEn => {
+    const { changeSingular = names[0], changePlural = names[1] } = terms;
+    const isRenamed = changeSingular !== names[0];
+    const promptVerb = isRenamed ? 'Write' : names[3];
+    const own = isRenamed && of.write ? { pay: SET, add: SET } : of;
+    // An edit of a list or a text has no amount.
+    const isEdit = names[2] === 'list' || names[2] === 'text';
+    return {
+      formatAmount,
+      changeSingular,
+      changePlural,
+      recordNoun: names[2],
+      ...verbs(formatAmount, { pay: TAKE, add: ADD, write: SET, ...own }),
+      ...(isEdit && { infinitive: () => `change the ${names[2]}` }),
+      ...(buttonLabel && {
+        infinitive: (_, n) => buttonLabel(n).replace(/^./, (first) => first.toLowerCase()),
+      }),
+      nouns: { pay: changeSingular, add: changeSingular, write: changeSingular, check: 'read' },
+      nounWithArticle: `${/^[aeiou]/.test(changeSingular) ? 'an' : 'a'} ${changeSingular}`,
+      changeName(_, n) {
+        if (isRenamed && of.write) return `${changeSingular} (${formatAmount(n)})`;
+        const isBare = isRenamed || isEdit || (changeSingular === 'like' && n === 1);
+        return isBare ? changeSingular : `${changeSingular} of ${formatAmount(n)}`;
+      },
+      successText: 'Done',
+      valueNoun: 'the latest',
+      writeVerb: promptVerb.toLowerCase(),
+      usualChange: of.write ? 'write' : of.pay ? 'pay' : 'add',
+      promptVerb,
+      valueAfter: (n) => `now ${formatAmount(n)}`,
+      changeByAuthor: ({ clientName }) => `${clientName}’s ${changeSingular}`,
+      initialValue: (n) => `It began with ${formatAmount(n)}.`,
+    };
+  };
+
+/** A board takes any change as its new value. */
+const announced = (sum: ValueNouns['formatAmount']) =>
+  other(sum, ['announcement', 'announcements', 'board', 'Announce'], {
+    pay: ANNOUNCE,
+    add: ANNOUNCE,
+    write: ANNOUNCE,
+  });
 const of = (one: string, many: string) => (n: number) => plural(n, one, many);
 
-export const valueNouns: Readonly<Record<ValueKind, ValueNounsEn>> = {
-  rupees: money,
+const NOUNS: Readonly<Record<ValueKind, (terms: Terms) => ValueNounsEn>> = {
+  rupees: () => money,
   minutes: announced(of('minute', 'minutes')),
   score: announced(scoreText),
   platform: announced((n) => (n === 0 ? 'no platform' : `platform ${count(n)}`)),
@@ -113,3 +131,8 @@ export const valueNouns: Readonly<Record<ValueKind, ValueNounsEn>> = {
   list: other(of('item', 'items'), ['write', 'writes', 'list', 'Add']),
   text: other(of('letter', 'letters'), ['write', 'writes', 'text', 'Write']),
 };
+
+export function nounsOf(subject: Subject): ValueNounsEn {
+  const [kind, terms] = readSubject(subject);
+  return NOUNS[kind](terms);
+}

@@ -5,7 +5,9 @@
 import { count, rupees, plural } from '../format.ts';
 import type { ValueNounsHi } from './hi.ts';
 import { scoreText } from './record.ts';
-import type { ValueNouns, ValueKind } from './record.ts';
+import type { Subject, ValueNouns, ValueKind } from './record.ts';
+import { readSubject } from './terms.ts';
+import type { Terms } from './terms.ts';
 
 export const money: ValueNounsHi = {
   formatAmount: rupees,
@@ -25,40 +27,44 @@ export const money: ValueNounsHi = {
   actionNoun: 'pay',
 };
 
-function other(
-  formatAmount: ValueNouns['formatAmount'],
-  [changeSingular, recordNoun, valueNoun]: readonly [string, string, string],
-): ValueNounsHi {
-  const changePlural = `${changeSingular}s`;
-  const changeName = (_: unknown, n: number) =>
-    changeSingular === 'like' && n === 1
-      ? changeSingular
-      : `${formatAmount(n)} ka ${changeSingular}`;
-  return {
-    formatAmount,
-    changeSingular,
-    changePlural,
-    recordNoun,
-    changeName,
-    attemptName: (f, n) => `${changeName(f, n)} karne ki koshish`,
-    nouns: { pay: changeSingular, add: changeSingular, write: changeSingular, check: 'read' },
-    obliqueAmount: formatAmount,
-    changeByAuthor: ({ clientName }) => `${clientName} ke ${changeSingular}`,
-    valueAfter: (n) => `ab ${formatAmount(n)}`,
-    initialValue: (n) => `Shuru mein: ${formatAmount(n)}.`,
-    valueNoun,
-    readName: 'dekha',
-    successText: 'Ho gaya',
-    actionNoun: changeSingular,
+const other =
+  (
+    usual: ValueNouns['formatAmount'],
+    [noun, recordNoun, valueNoun]: readonly [string, string, string],
+  ) =>
+  (terms: Terms): ValueNounsHi => {
+    const { formatAmount = usual, changeSingular = noun, changePlural = `${noun}s` } = terms;
+    const changeName = (_: unknown, n: number) => {
+      if (changeSingular !== noun)
+        return recordNoun === 'board' ? `${changeSingular} (${formatAmount(n)})` : changeSingular;
+      const isBare = ['list', 'page'].includes(recordNoun) || (noun === 'like' && n === 1);
+      return isBare ? noun : `${formatAmount(n)} ka ${noun}`;
+    };
+    return {
+      formatAmount,
+      changeSingular,
+      changePlural,
+      recordNoun,
+      changeName,
+      attemptName: (f, n) => `${changeName(f, n)} karne ki koshish`,
+      nouns: { pay: changeSingular, add: changeSingular, write: changeSingular, check: 'read' },
+      obliqueAmount: formatAmount,
+      changeByAuthor: ({ clientName }) => `${clientName} ke ${changeSingular}`,
+      valueAfter: (n) => `ab ${formatAmount(n)}`,
+      initialValue: (n) => `Shuru mein: ${formatAmount(n)}.`,
+      valueNoun,
+      readName: 'dekha',
+      successText: 'Ho gaya',
+      actionNoun: changeSingular,
+    };
   };
-}
 
-const announced = (sum: ValueNouns['formatAmount']): ValueNounsHi =>
+const announced = (sum: ValueNouns['formatAmount']) =>
   other(sum, ['announcement', 'board', 'board']);
 const of = (one: string) => (n: number) => plural(n, one);
 
-export const valueNouns: Readonly<Record<ValueKind, ValueNounsHi>> = {
-  rupees: money,
+const NOUNS: Readonly<Record<ValueKind, (terms: Terms) => ValueNounsHi>> = {
+  rupees: () => money,
   minutes: announced(of('minute')),
   score: announced(scoreText),
   platform: announced((n) => (n === 0 ? 'platform tay nahi' : `platform ${count(n)}`)),
@@ -70,3 +76,8 @@ export const valueNouns: Readonly<Record<ValueKind, ValueNounsHi>> = {
   list: other((n) => plural(n, 'cheez', 'cheezein'), ['write', 'list', 'haal']),
   text: other((n) => plural(n, 'letter'), ['write', 'page', 'haal']),
 };
+
+export function nounsOf(subject: Subject): ValueNounsHi {
+  const [kind, terms] = readSubject(subject);
+  return NOUNS[kind](terms);
+}

@@ -1,7 +1,9 @@
 /** Hindi nouns for each kind of value. All nouns for a change are masculine, so one sentence template fits them all. */
 import { count, rupees, plural } from '../format.ts';
 import { scoreText } from './record.ts';
-import type { ByChange, ValueNouns, ValueKind } from './record.ts';
+import type { ByChange, Subject, ValueNouns, ValueKind } from './record.ts';
+import { readSubject } from './terms.ts';
+import type { Terms } from './terms.ts';
 
 export interface ValueNounsHi extends ValueNouns {
   /**
@@ -47,39 +49,44 @@ export const money: ValueNounsHi = {
   actionNoun: 'पेमेंट',
 };
 
-function other(
-  formatAmount: ValueNouns['formatAmount'],
-  [changeSingular, recordNoun, valueNoun]: readonly [string, string, string],
-  obliqueAmount = formatAmount,
-): ValueNounsHi {
-  const changeName = (_: unknown, n: number) =>
-    changeSingular === 'लाइक' && n === 1
-      ? changeSingular
-      : `${obliqueAmount(n)} का ${changeSingular}`;
-  return {
-    formatAmount,
-    changeSingular,
-    changePlural: changeSingular,
-    recordNoun,
-    changeName,
-    attemptName: (f, n) => `${changeName(f, n)} करने की कोशिश`,
-    nouns: { pay: changeSingular, add: changeSingular, write: changeSingular, check: 'read' },
-    obliqueAmount,
-    changeByAuthor: ({ clientName }) => `${clientName} के ${changeSingular}`,
-    valueAfter: (n) => `अब ${formatAmount(n)}`,
-    initialValue: (n) => `शुरू में: ${formatAmount(n)}।`,
-    valueNoun,
-    readName: 'देखा',
-    successText: 'हो गया',
-    actionNoun: changeSingular,
+const other =
+  (
+    usual: ValueNouns['formatAmount'],
+    [noun, recordNoun, valueNoun]: readonly [string, string, string],
+    oblique = usual,
+  ) =>
+  (terms: Terms): ValueNounsHi => {
+    const { formatAmount = usual, changeSingular = noun, changePlural = noun } = terms;
+    const obliqueAmount = terms.formatAmount ?? oblique;
+    const changeName = (_: unknown, n: number) => {
+      if (changeSingular !== noun)
+        return recordNoun === 'बोर्ड' ? `${changeSingular} (${formatAmount(n)})` : changeSingular;
+      const isBare = ['लिस्ट', 'पेज'].includes(recordNoun) || (noun === 'लाइक' && n === 1);
+      return isBare ? noun : `${obliqueAmount(n)} का ${noun}`;
+    };
+    return {
+      formatAmount,
+      changeSingular,
+      changePlural,
+      recordNoun,
+      changeName,
+      attemptName: (f, n) => `${changeName(f, n)} करने की कोशिश`,
+      nouns: { pay: changeSingular, add: changeSingular, write: changeSingular, check: 'read' },
+      obliqueAmount,
+      changeByAuthor: ({ clientName }) => `${clientName} के ${changeSingular}`,
+      valueAfter: (n) => `अब ${formatAmount(n)}`,
+      initialValue: (n) => `शुरू में: ${formatAmount(n)}।`,
+      valueNoun,
+      readName: 'देखा',
+      successText: 'हो गया',
+      actionNoun: changeSingular,
+    };
   };
-}
 
-const announced = (sum: ValueNouns['formatAmount']): ValueNounsHi =>
-  other(sum, ['अनाउंसमेंट', 'बोर्ड', 'बोर्ड']);
+const announced = (sum: ValueNouns['formatAmount']) => other(sum, ['अनाउंसमेंट', 'बोर्ड', 'बोर्ड']);
 
-export const valueNouns: Readonly<Record<ValueKind, ValueNounsHi>> = {
-  rupees: money,
+const NOUNS: Readonly<Record<ValueKind, (terms: Terms) => ValueNounsHi>> = {
+  rupees: () => money,
   minutes: announced((n) => `${count(n)} मिनट`),
   score: announced(scoreText),
   platform: announced((n) => (n === 0 ? 'प्लेटफ़ॉर्म तय नहीं' : `प्लेटफ़ॉर्म ${count(n)}`)),
@@ -103,3 +110,8 @@ export const valueNouns: Readonly<Record<ValueKind, ValueNounsHi>> = {
     (n) => plural(n, 'अक्षर', 'अक्षरों'),
   ),
 };
+
+export function nounsOf(subject: Subject): ValueNounsHi {
+  const [kind, terms] = readSubject(subject);
+  return NOUNS[kind](terms);
+}

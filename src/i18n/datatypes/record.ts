@@ -14,6 +14,20 @@ export type ValueKind =
   | 'list'
   | 'text';
 
+/**
+ * A system's own words for one kind of its data. `#` stands for the number, and `one|other` gives the singular and the
+ * plural. Three or more forms name the values from 0 up, and the last also stands for all others.
+ */
+export type TermTemplates = Readonly<
+  Partial<Record<'value' | 'write' | 'read' | 'noun', string | undefined>> & {
+    /** Formats the number that replaces `#` in the `value` template. */
+    format?: ((n: number) => string) | undefined;
+  }
+>;
+
+/** What a text is about: a kind of value, with a system's own words for it if it has any. */
+export type Subject = ValueKind | (TermTemplates & { readonly kind: ValueKind });
+
 /** A `T` for each kind of write that a client can request. */
 export type ByChange<T> = Readonly<Record<'pay' | 'add' | 'write', T>>;
 

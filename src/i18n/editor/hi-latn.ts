@@ -1,4 +1,4 @@
-import { valueNouns } from '../datatypes/hi-latn.ts';
+import { nounsOf } from '../datatypes/hi-latn.ts';
 import { upperFirst } from '../datatypes/record.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import { count, plural } from '../format.ts';
@@ -19,7 +19,7 @@ const UNITS: Readonly<Record<ValueKind, string>> = {
 };
 
 const ofKept: EditorMessages['forValueKind'] = (name) => {
-  const { recordNoun } = valueNouns[name];
+  const { recordNoun } = nounsOf(name);
   const unit = UNITS[name];
   return {
     fields: {

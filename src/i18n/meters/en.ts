@@ -1,6 +1,6 @@
 import { count, duration, exactMoment, list, moment, plural } from '../format.ts';
-import { valueNouns, money } from '../datatypes/en.ts';
-import type { ValueKind } from '../datatypes/record.ts';
+import { nounsOf, money } from '../datatypes/en.ts';
+import type { Subject } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 
 const meterMessages = (nouns: ValueNounsEn) => ({
@@ -205,5 +205,5 @@ const meterMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type MeterMessages = ReturnType<typeof meterMessages>;
-export const forValueKind = (name: ValueKind): MeterMessages => meterMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): MeterMessages => meterMessages(nounsOf(subject));
 export const en = forValueKind('rupees');

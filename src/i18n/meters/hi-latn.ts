@@ -1,7 +1,7 @@
 import { count, duration, exactMoment, list, moment, plural } from '../format.ts';
 import type { MeterMessages } from './en.ts';
-import { valueNouns, money } from '../datatypes/hi-latn.ts';
-import type { ValueKind } from '../datatypes/record.ts';
+import { nounsOf, money } from '../datatypes/hi-latn.ts';
+import type { Subject } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
@@ -179,5 +179,5 @@ const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
   },
 });
 
-export const forValueKind = (name: ValueKind): MeterMessages => meterMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): MeterMessages => meterMessages(nounsOf(subject));
 export const hiLatn = forValueKind('rupees');

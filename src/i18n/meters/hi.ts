@@ -1,7 +1,7 @@
 import { count, duration, exactMoment, list, moment } from '../format.ts';
 import type { MeterMessages } from './en.ts';
-import { valueNouns } from '../datatypes/hi.ts';
-import type { ValueKind } from '../datatypes/record.ts';
+import { nounsOf } from '../datatypes/hi.ts';
+import type { Subject } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
@@ -177,5 +177,5 @@ const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
   },
 });
 
-export const forValueKind = (name: ValueKind): MeterMessages => meterMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): MeterMessages => meterMessages(nounsOf(subject));
 export const hi = forValueKind('rupees');

@@ -1,6 +1,6 @@
 import { exactSeconds, moment } from '../format.ts';
-import { valueNouns, money } from '../datatypes/en.ts';
-import type { ValueKind } from '../datatypes/record.ts';
+import { nounsOf, money } from '../datatypes/en.ts';
+import type { Subject } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 
 const panelMessages = (nouns: ValueNounsEn) => ({
@@ -137,5 +137,5 @@ const panelMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type PanelMessages = ReturnType<typeof panelMessages>;
-export const forValueKind = (name: ValueKind): PanelMessages => panelMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): PanelMessages => panelMessages(nounsOf(subject));
 export const en = forValueKind('rupees');

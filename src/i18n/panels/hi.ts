@@ -1,7 +1,7 @@
 import { exactSeconds, moment } from '../format.ts';
 import type { PanelMessages } from './en.ts';
-import { valueNouns, money } from '../datatypes/hi.ts';
-import type { ValueKind } from '../datatypes/record.ts';
+import { nounsOf, money } from '../datatypes/hi.ts';
+import type { Subject } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
@@ -129,5 +129,5 @@ const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
   },
 });
 
-export const forValueKind = (name: ValueKind): PanelMessages => panelMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): PanelMessages => panelMessages(nounsOf(subject));
 export const hi = forValueKind('rupees');

@@ -1,6 +1,6 @@
 import { count, duration, exactMoment, list, moment, plural, rupees } from '../format.ts';
-import { valueNouns, money } from '../datatypes/en.ts';
-import type { ValueKind } from '../datatypes/record.ts';
+import { nounsOf, money } from '../datatypes/en.ts';
+import type { Subject } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 import type { ByChange } from '../datatypes/record.ts';
 import { lostCause } from '../inspector/lost-cause/en.ts';
@@ -340,5 +340,5 @@ const proofMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type ProofMessages = ReturnType<typeof proofMessages>;
-export const forValueKind = (name: ValueKind): ProofMessages => proofMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): ProofMessages => proofMessages(nounsOf(subject));
 export const en = forValueKind('rupees');

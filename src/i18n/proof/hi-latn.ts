@@ -1,8 +1,8 @@
 import { count, duration, exactMoment, list, moment, plural, rupees } from '../format.ts';
 import type { OperationLabel, ProofMessages } from './en.ts';
 import { lostCause } from '../inspector/lost-cause/hi-latn.ts';
-import { valueNouns, money } from '../datatypes/hi-latn.ts';
-import type { ValueKind } from '../datatypes/record.ts';
+import { nounsOf, money } from '../datatypes/hi-latn.ts';
+import type { Subject } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 import { requests } from './requests/hi-latn.ts';
 
@@ -271,5 +271,5 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
   };
 };
 
-export const forValueKind = (name: ValueKind): ProofMessages => proofMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): ProofMessages => proofMessages(nounsOf(subject));
 export const hiLatn = forValueKind('rupees');

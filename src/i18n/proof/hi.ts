@@ -1,8 +1,8 @@
 import { count, duration, exactMoment, list, moment, rupees } from '../format.ts';
 import type { OperationLabel, ProofMessages } from './en.ts';
 import { lostCause } from '../inspector/lost-cause/hi.ts';
-import { valueNouns, money } from '../datatypes/hi.ts';
-import type { ValueKind } from '../datatypes/record.ts';
+import { nounsOf, money } from '../datatypes/hi.ts';
+import type { Subject } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 import { requests } from './requests/hi.ts';
 
@@ -260,5 +260,5 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
   };
 };
 
-export const forValueKind = (name: ValueKind): ProofMessages => proofMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): ProofMessages => proofMessages(nounsOf(subject));
 export const hi = forValueKind('rupees');

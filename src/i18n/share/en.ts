@@ -1,6 +1,6 @@
 import { count, list, moment, wholeSeconds, plural } from '../format.ts';
-import { valueNouns } from '../datatypes/en.ts';
-import type { ValueKind } from '../datatypes/record.ts';
+import { nounsOf } from '../datatypes/en.ts';
+import type { Subject } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 
 const shareMessages = (nouns: ValueNounsEn) => ({
@@ -143,5 +143,5 @@ const shareMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type ShareMessages = ReturnType<typeof shareMessages>;
-export const forValueKind = (name: ValueKind): ShareMessages => shareMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): ShareMessages => shareMessages(nounsOf(subject));
 export const en = forValueKind('rupees');

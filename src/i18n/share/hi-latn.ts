@@ -1,7 +1,7 @@
 import { count, list, moment, wholeSeconds, plural } from '../format.ts';
 import type { ShareMessages } from './en.ts';
-import { valueNouns } from '../datatypes/hi-latn.ts';
-import type { ValueKind } from '../datatypes/record.ts';
+import { nounsOf } from '../datatypes/hi-latn.ts';
+import type { Subject } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
@@ -130,5 +130,5 @@ const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
   },
 });
 
-export const forValueKind = (name: ValueKind): ShareMessages => shareMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): ShareMessages => shareMessages(nounsOf(subject));
 export const hiLatn = forValueKind('rupees');

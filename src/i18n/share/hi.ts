@@ -1,7 +1,7 @@
 import { count, list, moment, wholeSeconds } from '../format.ts';
 import type { ShareMessages } from './en.ts';
-import { valueNouns } from '../datatypes/hi.ts';
-import type { ValueKind } from '../datatypes/record.ts';
+import { nounsOf } from '../datatypes/hi.ts';
+import type { Subject } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
@@ -122,5 +122,5 @@ const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
   },
 });
 
-export const forValueKind = (name: ValueKind): ShareMessages => shareMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): ShareMessages => shareMessages(nounsOf(subject));
 export const hi = forValueKind('rupees');

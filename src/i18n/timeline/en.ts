@@ -1,6 +1,6 @@
 import { count, duration, exactMoment, list, moment, plural } from '../format.ts';
-import { valueNouns } from '../datatypes/en.ts';
-import type { ValueKind } from '../datatypes/record.ts';
+import { nounsOf } from '../datatypes/en.ts';
+import type { Subject } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 
 export type OutcomeWord = 'ok' | 'declined' | 'failed' | 'unknown' | 'lost' | 'open' | 'absent';
@@ -154,5 +154,5 @@ const timelineMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type TimeMessages = ReturnType<typeof timelineMessages>;
-export const forValueKind = (name: ValueKind): TimeMessages => timelineMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): TimeMessages => timelineMessages(nounsOf(subject));
 export const en = forValueKind('rupees');

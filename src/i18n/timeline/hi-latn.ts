@@ -1,7 +1,7 @@
 import { count, duration, exactMoment, list, moment, plural } from '../format.ts';
 import type { TimeMessages } from './en.ts';
-import { valueNouns, money } from '../datatypes/hi-latn.ts';
-import type { ValueKind } from '../datatypes/record.ts';
+import { nounsOf, money } from '../datatypes/hi-latn.ts';
+import type { Subject } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 const timelineMessages = (nouns: ValueNounsHi): TimeMessages => ({
@@ -140,5 +140,5 @@ const timelineMessages = (nouns: ValueNounsHi): TimeMessages => ({
   later: (p) => `${p.intervention}: ${duration(p.timeShift)} baad mein`,
 });
 
-export const forValueKind = (name: ValueKind): TimeMessages => timelineMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): TimeMessages => timelineMessages(nounsOf(subject));
 export const hiLatn = forValueKind('rupees');

@@ -1,7 +1,7 @@
 import { count, duration, exactMoment, list, moment } from '../format.ts';
 import type { TimeMessages } from './en.ts';
-import { valueNouns } from '../datatypes/hi.ts';
-import type { ValueKind } from '../datatypes/record.ts';
+import { nounsOf } from '../datatypes/hi.ts';
+import type { Subject } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 const timelineMessages = (nouns: ValueNounsHi): TimeMessages => ({
@@ -137,5 +137,5 @@ const timelineMessages = (nouns: ValueNounsHi): TimeMessages => ({
   later: (p) => `${p.intervention}: ${duration(p.timeShift)} बाद में`,
 });
 
-export const forValueKind = (name: ValueKind): TimeMessages => timelineMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): TimeMessages => timelineMessages(nounsOf(subject));
 export const hi = forValueKind('rupees');

@@ -19,7 +19,6 @@ import { drawnPlates } from '../../map/components/lazy-parts.tsx';
 import { lessonTextOf } from '../../views/lessons/lesson-text.ts';
 import { textLoaderOf } from './lesson-text.ts';
 import { useFocusedShell } from '../../views/systems/about.ts';
-import { useNames } from '../../views/systems/names.ts';
 import { useWithSystem } from '../../views/systems/with-system.ts';
 import { Guard } from '../../kit/guard.tsx';
 import { RunControls, StepControls } from './controls.tsx';
@@ -108,7 +107,7 @@ function Running({ host, options, content }: RunningProps) {
     () => ({ app: figure.app, words, language, screen, isFigure: true }),
     [figure, words, language, screen],
   );
-  const shell = useNames(useFocusedShell(useWithSystem(plain)));
+  const shell = useFocusedShell(useWithSystem(plain));
   return (
     <div className="run-figure" ref={box}>
       <Shell value={shell}>

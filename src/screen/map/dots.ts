@@ -4,7 +4,7 @@ import type { DotModel } from '../../map/render/map-model.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { MESSAGE_NAMES } from '../../i18n/message-names.ts';
 import type { FlightFrame, Frame } from '../../app/state/app.ts';
-import { amountAsked } from '../../wording/phone-text.ts';
+import { requestLabel } from '../../wording/phone-text.ts';
 
 /** At this playback speed and above, heartbeats and background traffic are too fast to follow, and are sampled. */
 export const SAMPLED_FROM = 0.2;
@@ -95,7 +95,5 @@ function labelOf(
   operation: OperationRecord | undefined,
   words: Messages,
 ): string | null {
-  if (!operation || flight.messageClass !== 'request') return null;
-  const amount = amountAsked(operation);
-  return amount === 0 ? words.map.check : words.map.request({ amount });
+  return operation && flight.messageClass === 'request' ? requestLabel(words, operation) : null;
 }

@@ -4,7 +4,7 @@ import { shardsOf, focusOf } from '../../app/run/focus.ts';
 import type { RunSummary } from '../../app/state/state.ts';
 import { connectedComponents } from '../../map/render/groups.ts';
 import type { ChipModel, SignModel } from '../../map/render/map-model.ts';
-import { termsOf } from '../../i18n/datatypes/page/terms.ts';
+import { termsOf } from '../../i18n/datatypes/terms.ts';
 import { count, rupees } from '../../i18n/format.ts';
 import { placeName, shortPlaceName } from '../../i18n/names.ts';
 import { ownerOf } from '../../wording/flow-text.ts';

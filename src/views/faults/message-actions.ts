@@ -3,7 +3,7 @@ import { messageOf, messageIntervention } from '../../app/run/in-flight.ts';
 import type { App, FlightFrame, Frame } from '../../app/state/app.ts';
 import type { MapAction } from '../../map/components/picked-button.tsx';
 import { messageText } from '../../wording/message-intervention-text.ts';
-import { amountAsked } from '../../wording/phone-text.ts';
+import { requestLabel } from '../../wording/phone-text.ts';
 import { capital } from '../../wording/fault-text-context.ts';
 import type { FaultTextContext } from '../../wording/fault-text-context.ts';
 
@@ -16,12 +16,10 @@ export function flightText(
   flight: FlightFrame,
   operations: readonly OperationRecord[],
 ): string {
-  const { map } = context.words;
   const text = capital(messageText(context, messageOf(context.scenario, flight)));
   const asked = operations.find(({ id }) => id === flight.serves);
   if (!asked) return text;
-  const amount = amountAsked(asked);
-  return `${text} · ${amount === 0 ? map.check : map.request({ amount })}`;
+  return `${text} · ${requestLabel(context.words, asked)}`;
 }
 
 export function messageActions(

@@ -7,7 +7,7 @@ import { OutcomeMark } from '../../kit/icons/icons.tsx';
 import { operationMarkKind } from '../../wording/counts.ts';
 import { askedHost } from '../../wording/client-location.ts';
 import { contentEditOf } from '../../wording/content-edit.ts';
-import { amountAsked, ticketText } from '../../wording/phone-text.ts';
+import { amountAsked, changeVerb, ticketText, wordsOf } from '../../wording/phone-text.ts';
 import { useApp, useMessages } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { evidenceContext, clientName } from '../../wording/evidence.ts';
@@ -63,6 +63,7 @@ export function OperationTable({
           {operations.slice(earlier).map((operation) => {
             const host = askedHost(scenario, operation);
             const reply = ticketText(words, operation, host);
+            const start = startText(words, operation);
             const role = roles?.get(operation.id);
             const why = text && whyText(words, text, operation, host);
             return (
@@ -73,9 +74,7 @@ export function OperationTable({
                 </th>
                 <td>
                   {askedText(words, text, operation)}
-                  {operation.op.f === 'update' && operation.seen?.data != null && (
-                    <small>{words.operations.saw({ valueSeen: operation.seen.data })}</small>
-                  )}
+                  {start && <small>{start}</small>}
                   {role && <small className="role">{role.text}</small>}
                 </td>
                 <td>
@@ -107,17 +106,21 @@ export function OperationTable({
 export function askedText(
   words: Messages,
   text: ProofMessages | null,
-  one: Pick<OperationRecord, 'op'>,
+  one: Pick<OperationRecord, 'service' | 'op'>,
 ): string {
   const own = contentEditOf(one);
   if (own) return text?.acts[own.editKind].to(own) ?? own.editedContent;
-  const amount = amountAsked(one);
-  if (one.op.f === 'read') return words.operations.check;
-  if (one.op.f === 'update' && one.op.change.kind === 'pay')
-    return words.operations.pay({ amount });
-  return one.op.f === 'update'
-    ? words.operations.add({ amount })
-    : words.operations.write({ amount });
+  const { operations } = wordsOf(words, one);
+  if (one.op.f === 'read') return operations.check;
+  const verb = one.op.f === 'update' ? changeVerb(one.op.change) : 'write';
+  return operations[verb]({ amount: amountAsked(one) });
+}
+
+/** The value that an update started from. Empty if it is not known, or the key holds a flow's payments. */
+export function startText(words: Messages, one: OperationRecord): string {
+  const { operations, flowReply } = wordsOf(words, one);
+  const valueSeen = one.op.f === 'update' && !flowReply ? one.seen?.data : null;
+  return valueSeen == null ? '' : operations.saw({ valueSeen });
 }
 
 export function whyText(

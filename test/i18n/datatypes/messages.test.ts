@@ -1,7 +1,7 @@
 // @everyday
 import { describe, expect, test } from 'vitest';
-import { valueNouns } from '../../../src/i18n/datatypes/en.ts';
-import { wordsAbout } from '../../../src/i18n/datatypes/page/index.ts';
+import { CHANGES } from '../../../src/worker/shared/focus.ts';
+import { loadRewording } from '../../../src/i18n/datatypes/page/index.ts';
 import type { ValueKind } from '../../../src/i18n/datatypes/record.ts';
 import { loadInside } from '../../../src/i18n/inspector/load.ts';
 import { loadCompareMessages } from '../../../src/i18n/compare/load.ts';
@@ -84,7 +84,7 @@ function sentences(node: unknown, path: string): [path: string, text: string][] 
 
 async function messagesFor(language: Language, name: ValueKind): Promise<[string, string][]> {
   const catalogues = {
-    page: await wordsAbout(await loadWords(language), language, name),
+    page: (await loadRewording(language))(await loadWords(language), name),
     proof: await loadProof(language, name),
     lanes: await loadCompareMessages(language, name),
     feed: (await loadInside(language, name)).feed,
@@ -98,7 +98,7 @@ async function messagesFor(language: Language, name: ValueKind): Promise<[string
   return Object.entries(catalogues).flatMap(([path, all]) => sentences(all, path));
 }
 
-const others = (Object.keys(valueNouns) as ValueKind[]).filter((name) => name !== 'rupees');
+const others = (Object.keys(CHANGES) as ValueKind[]).filter((name) => name !== 'rupees');
 
 describe.each(LANGUAGE_CHOICES.map(({ id }) => id))(
   'UI messages for each kind of stored value, in the language %s',
@@ -130,7 +130,7 @@ test.each([
 ] as const)(
   'a lost update on a like counter is described in likes, not rupees (language %s)',
   async (id, text) => {
-    const { verdict } = await wordsAbout(await loadWords(id), id, 'likes');
+    const { verdict } = (await loadRewording(id))(await loadWords(id), 'likes');
     expect(verdict.paidFrom({ sold: 2, available: 1 })).toBe(text);
   },
 );

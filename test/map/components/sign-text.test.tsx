@@ -4,7 +4,7 @@ import type { DisplayValue } from '../../../src/engine/internal.ts';
 import { MUMBAI } from '../../../src/map/atlas/mumbai.ts';
 import { displayValueText, signText } from '../../../src/kit/value-text.ts';
 import { MapStage } from '../../../src/map/components/map-stage.tsx';
-import { wordsAbout } from '../../../src/i18n/datatypes/page/index.ts';
+import { loadRewording } from '../../../src/i18n/datatypes/page/index.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../../src/i18n/load.ts';
 
 const list = (...items: string[]): DisplayValue => ({ as: 'list', items });
@@ -18,7 +18,7 @@ test.each(LANGUAGE_CHOICES)(
       ['list', list()],
       ['text', page('')],
     ] as const) {
-      const words = await wordsAbout(await loadWords(id), id, kind);
+      const words = (await loadRewording(id))(await loadWords(id), kind);
       expect(signText(words, shown, 0)).toBe(empty);
       expect(displayValueText(words, shown, 0)).toBe(empty);
     }
@@ -26,7 +26,7 @@ test.each(LANGUAGE_CHOICES)(
 );
 
 test('a value too long for a replica’s map label is cut at a word boundary and marked as shortened', async () => {
-  const words = await wordsAbout(await loadWords('en'), 'en', 'list');
+  const words = (await loadRewording('en'))(await loadWords('en'), 'list');
   const labelOf = (shown: DisplayValue) => signText(words, shown, 1);
   expect(labelOf(list('diyas', 'lamps'))).toBe('diyas, lamps');
   expect(labelOf(list('diyas', 'lamps', 'rangoli'))).toBe('rangoli +2');

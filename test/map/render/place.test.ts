@@ -33,7 +33,7 @@ import type {
 } from '../../../src/engine/internal.ts';
 import { lessonAtlas, storyAtlas } from '../../../src/views/story/story-atlas.ts';
 import { loadBlockWords } from '../../../src/i18n/blocks/load.ts';
-import { wordsAbout } from '../../../src/i18n/datatypes/page/index.ts';
+import { loadRewording } from '../../../src/i18n/datatypes/page/index.ts';
 import { loadFaultMessages } from '../../../src/i18n/faults/load.ts';
 import { loadFlowWords } from '../../../src/i18n/flows/load.ts';
 import { loadWords } from '../../../src/i18n/load.ts';
@@ -153,7 +153,9 @@ async function mapOf(
   const { valueKind, service, key } = focusOf(scenario);
   const value = systemText[`value.${service}.${key}`];
   const words =
-    valueKind === 'rupees' ? named : await wordsAbout(named, language, valueKind, false, { value });
+    valueKind === 'rupees'
+      ? named
+      : (await loadRewording(language))(named, { kind: valueKind, value });
   const flowContext = needsFlowWords(state)
     ? { words, scenario, systemText, text: await loadFlowWords(language) }
     : null;

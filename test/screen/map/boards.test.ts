@@ -8,7 +8,7 @@ import { initialState } from '../../../src/app/run/initial.ts';
 import { displayValueText } from '../../../src/kit/value-text.ts';
 import { mapModel } from '../../../src/screen/map/map-model.ts';
 import type { MapState } from '../../../src/screen/map/map-model.ts';
-import { wordsAbout } from '../../../src/i18n/datatypes/page/index.ts';
+import { loadRewording } from '../../../src/i18n/datatypes/page/index.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../../src/i18n/load.ts';
 import type { Language } from '../../../src/i18n/load.ts';
 import { personInitial } from '../../../src/i18n/names.ts';
@@ -27,7 +27,7 @@ async function signsAt(
   const simulation = simulated(run, seconds * SECOND);
   const { scenario } = simulation;
   const summary = takeSummary(simulation);
-  const words = await wordsAbout(await loadWords(language), language, 'minutes');
+  const words = (await loadRewording(language))(await loadWords(language), 'minutes');
   const state = { ...initialState(NOTHING_SAVED, false), guided: null, scenario, run, summary };
   const { replicas } = takePicture(simulation);
   const { signs } = mapModel(words, { ...state, ...story }, replicas, false);
@@ -99,7 +99,7 @@ test('under bounded staleness, both sides of a partition answer locally until th
 test.each(LANGUAGE_CHOICES)(
   'in $name, a train departure board shows platform number 0 (unassigned) as “not yet”',
   async ({ id }) => {
-    const words = await wordsAbout(await loadWords(id), id, 'platform');
+    const words = (await loadRewording(id))(await loadWords(id), 'platform');
     const none = { en: 'not yet', 'hi-Latn': 'abhi nahi', hi: 'अभी नहीं' }[id];
     expect(displayValueText(words, null, 0)).toBe(none);
     expect(displayValueText(words, null, 4)).toBe('PF\u00a04');

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { trains } from '../../../src/content/systems/trains/scenario.ts';
-import { wordsAbout } from '../../../src/i18n/datatypes/page/index.ts';
+import { loadRewording } from '../../../src/i18n/datatypes/page/index.ts';
 import { loadWords } from '../../../src/i18n/load.ts';
 import {
   fibreName,
@@ -30,7 +30,10 @@ it.each(['en', 'hi-Latn', 'hi'] as const)(
   'a system can define its own unit for displayed values (language: %s)',
   async (language) => {
     const terms = { value: '# run|# runs', write: 'Score #', read: 'Refresh' };
-    const words = await wordsAbout(await loadWords(language), language, 'board', false, terms);
+    const words = (await loadRewording(language))(await loadWords(language), {
+      kind: 'board',
+      ...terms,
+    });
     expect([1, 1200].map((amount) => words.map.answer({ amount }))).toEqual([
       '1 run',
       '1,200 runs',

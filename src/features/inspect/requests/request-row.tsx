@@ -5,7 +5,7 @@ import { exactMoment, shortTime } from '../../../i18n/format.ts';
 import { personName } from '../../../i18n/names.ts';
 import type { ProofMessages } from '../../../i18n/proof/en.ts';
 import { useApp, useMessages } from '../../../kit/context.ts';
-import { askedText } from '../../../views/operations/operations.tsx';
+import { askedText, startText } from '../../../views/operations/operations.tsx';
 import { answerText, briefText, requestFinding } from '../request-text.ts';
 import type { ViewProps } from '../view-props.ts';
 
@@ -59,11 +59,10 @@ export function RequestDetails(props: Props & ViewProps) {
   const words = useMessages();
   const { client, asked, answer, outcome, finding } = useRequestText(props, 'full');
   const { requests: text } = props.text;
-  const { record, dueAt, op, staleness } = props.request;
-  const valueSeen = op.f === 'update' ? record?.seen?.data : null;
+  const { record, dueAt, staleness } = props.request;
   const facts = [
     `${client}: ${asked}`,
-    valueSeen != null && words.operations.saw({ valueSeen }),
+    record && startText(words, record),
     answer,
     record?.outcome && text.took({ latency: shortTime(record.finishedAt - dueAt) }),
   ];

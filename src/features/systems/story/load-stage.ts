@@ -1,12 +1,12 @@
 import type { Language } from '../../../engine/internal.ts';
 import { preload } from '../../../kit/lazy.ts';
-import type { ValueKind } from '../../../i18n/datatypes/record.ts';
+import type { Subject } from '../../../i18n/datatypes/record.ts';
 import { loadStoryMessages } from './text/load.ts';
 
-export async function loadSystemStage(language: Language, valueKind?: ValueKind) {
+export async function loadSystemStage(language: Language, subject?: Subject) {
   const [stage] = await Promise.all([
     import('./system-stage.tsx'),
-    preload(loadStoryMessages, language, valueKind),
+    preload(loadStoryMessages, language, subject),
   ]);
   return { Column: stage.Column, BarControls: stage.BarControls };
 }

@@ -2,12 +2,12 @@
 import type { Messages } from '../../en.ts';
 import { inWords, isCutOff } from '../../grammar/en.ts';
 import { count, duration, plural } from '../../format.ts';
-import { valueNouns } from '../en.ts';
+import { nounsOf } from '../en.ts';
 import { scoreText } from '../record.ts';
-import type { ValueKind } from '../record.ts';
+import type { Subject, ValueKind } from '../record.ts';
+import { readSubject } from '../terms.ts';
 import { briefly } from './brief.ts';
 import type { Partly } from './partly.ts';
-import type { Terms } from './terms.ts';
 
 interface ValueKindLabels {
   readonly mapLabel: (n: number) => string;
@@ -56,26 +56,22 @@ const BRIEF: Readonly<Record<ValueKind, ValueKindLabels>> = {
     hintClause: 'add one',
   },
   list: {
-    mapLabel: (n) => (n === 0 ? 'empty' : valueNouns.list.formatAmount(n)),
+    mapLabel: (n) => (n === 0 ? 'empty' : nounsOf('list').formatAmount(n)),
     buttonLabel: () => 'Change',
     amountPrompt: 'What',
     hintClause: 'change the list',
   },
   text: {
-    mapLabel: (n) => (n === 0 ? 'empty' : valueNouns.text.formatAmount(n)),
+    mapLabel: (n) => (n === 0 ? 'empty' : nounsOf('text').formatAmount(n)),
     buttonLabel: () => 'Write',
     amountPrompt: 'What',
     hintClause: 'write',
   },
 };
 
-export function forValueKind(name: ValueKind, terms: Terms = {}): Partly<Messages> {
-  const takesSystemNoun = name === 'board' || name === 'count' || name === 'seats';
-  const it = {
-    ...valueNouns[name],
-    ...terms,
-    ...(takesSystemNoun && terms.mapLabel && { formatAmount: terms.mapLabel }),
-  };
+export function forValueKind(subject: Subject): Partly<Messages> {
+  const [name, terms] = readSubject(subject);
+  const it = nounsOf(subject);
   const { formatAmount, changeSingular, changePlural } = it;
   const adds = name === 'likes' || name === 'count';
   const {

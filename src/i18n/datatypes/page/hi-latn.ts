@@ -1,12 +1,12 @@
 import type { Messages } from '../../en.ts';
 import { isApart } from '../../grammar/hi-latn.ts';
 import { count, duration, plural } from '../../format.ts';
-import { valueNouns } from '../hi-latn.ts';
+import { nounsOf } from '../hi-latn.ts';
 import { scoreText } from '../record.ts';
-import type { ValueKind } from '../record.ts';
+import type { Subject, ValueKind } from '../record.ts';
+import { readSubject } from '../terms.ts';
 import { briefly } from './brief.ts';
 import type { Partly } from './partly.ts';
-import type { Terms } from './terms.ts';
 
 interface ValueKindLabels {
   readonly mapLabel: (n: number) => string;
@@ -54,26 +54,22 @@ const BRIEF: Readonly<Record<ValueKind, ValueKindLabels>> = {
     hintClause: 'kisi se ek judwaiye',
   },
   list: {
-    mapLabel: (n) => (n === 0 ? 'khaali' : valueNouns.list.formatAmount(n)),
+    mapLabel: (n) => (n === 0 ? 'khaali' : nounsOf('list').formatAmount(n)),
     buttonLabel: () => 'Badaliye',
     amountPrompt: 'Kya',
     hintClause: 'list mein badlaav kijiye',
   },
   text: {
-    mapLabel: (n) => (n === 0 ? 'khaali' : valueNouns.text.formatAmount(n)),
+    mapLabel: (n) => (n === 0 ? 'khaali' : nounsOf('text').formatAmount(n)),
     buttonLabel: () => 'Likhiye',
     amountPrompt: 'Kya',
     hintClause: 'page par likhiye',
   },
 };
 
-export function forValueKind(name: ValueKind, terms: Terms = {}): Partly<Messages> {
-  const takesSystemNoun = name === 'board' || name === 'count' || name === 'seats';
-  const it = {
-    ...valueNouns[name],
-    ...terms,
-    ...(takesSystemNoun && terms.mapLabel && { formatAmount: terms.mapLabel }),
-  };
+export function forValueKind(subject: Subject): Partly<Messages> {
+  const [name, terms] = readSubject(subject);
+  const it = nounsOf(subject);
   const adds = name === 'likes' || name === 'count';
   const { formatAmount, changeSingular, changePlural } = it;
   const {

@@ -1,12 +1,12 @@
 import { isApart } from '../../grammar/hi.ts';
 import type { Messages } from '../../en.ts';
 import { count, duration, plural } from '../../format.ts';
-import { valueNouns } from '../hi.ts';
+import { nounsOf } from '../hi.ts';
 import { scoreText } from '../record.ts';
-import type { ValueKind } from '../record.ts';
+import type { Subject, ValueKind } from '../record.ts';
+import { readSubject } from '../terms.ts';
 import { briefly } from './brief.ts';
 import type { Partly } from './partly.ts';
-import type { Terms } from './terms.ts';
 
 interface ValueKindLabels {
   readonly mapLabel: (n: number) => string;
@@ -54,26 +54,22 @@ const BRIEF: Readonly<Record<ValueKind, ValueKindLabels>> = {
     hintClause: 'किसी से एक जुड़वाइए',
   },
   list: {
-    mapLabel: (n) => (n === 0 ? 'ख़ाली' : valueNouns.list.formatAmount(n)),
+    mapLabel: (n) => (n === 0 ? 'ख़ाली' : nounsOf('list').formatAmount(n)),
     buttonLabel: () => 'बदलिए',
     amountPrompt: 'क्या',
     hintClause: 'लिस्ट में बदलाव कीजिए',
   },
   text: {
-    mapLabel: (n) => (n === 0 ? 'ख़ाली' : valueNouns.text.formatAmount(n)),
+    mapLabel: (n) => (n === 0 ? 'ख़ाली' : nounsOf('text').formatAmount(n)),
     buttonLabel: () => 'लिखिए',
     amountPrompt: 'क्या',
     hintClause: 'पेज पर लिखिए',
   },
 };
 
-export function forValueKind(name: ValueKind, terms: Terms = {}): Partly<Messages> {
-  const takesSystemNoun = name === 'board' || name === 'count' || name === 'seats';
-  const it = {
-    ...valueNouns[name],
-    ...terms,
-    ...(takesSystemNoun && terms.mapLabel && { formatAmount: terms.mapLabel }),
-  };
+export function forValueKind(subject: Subject): Partly<Messages> {
+  const [name, terms] = readSubject(subject);
+  const it = nounsOf(subject);
   const adds = name === 'likes' || name === 'count';
   const { formatAmount, changeSingular } = it;
   const {

@@ -1,9 +1,7 @@
 import type { Messages } from '../../en.ts';
 import type { Language } from '../../../engine/internal.ts';
-import type { ValueKind } from '../record.ts';
+import type { Subject } from '../record.ts';
 import { withOverrides } from './partly.ts';
-import { termsOf } from './terms.ts';
-import type { TermTemplates } from './terms.ts';
 
 const FILES = {
   en: () => import('./en.ts'),
@@ -12,17 +10,14 @@ const FILES = {
 };
 
 /**
- * Rewords the UI messages for the kind of value stored, such as seats instead of rupees. Set `darkens` if replicas
- * refuse to serve overly stale reads.
+ * Loads the function that rewords the page's messages for a subject, such as seats instead of rupees. Set `darkens` if
+ * replicas refuse to serve overly stale reads.
  */
-export async function wordsAbout(
-  words: Messages,
-  language: Language,
-  name: ValueKind,
-  darkens = false,
-  templates: TermTemplates = {},
-): Promise<Messages> {
+export async function loadRewording(language: Language) {
   const { forValueKind, darkening } = await FILES[language]();
-  const all = withOverrides(words, forValueKind(name, termsOf(templates)));
-  return darkens ? withOverrides(all, darkening) : all;
+  return (words: Messages, subject: Subject, darkens = false): Messages => {
+    if (subject === 'rupees') return { ...words, subject };
+    const all = withOverrides({ ...words, subject }, forValueKind(subject));
+    return darkens ? withOverrides(all, darkening) : all;
+  };
 }

@@ -1,7 +1,7 @@
 import { count, fineMoment } from '../../format.ts';
 import { lostCause } from '../lost-cause/en.ts';
-import { valueNouns, money } from '../../datatypes/en.ts';
-import type { ValueKind } from '../../datatypes/record.ts';
+import { nounsOf, money } from '../../datatypes/en.ts';
+import type { Subject } from '../../datatypes/record.ts';
 import type { ValueNounsEn } from '../../datatypes/en.ts';
 
 interface ReplicaParams {
@@ -307,4 +307,4 @@ const eventLogMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type FeedWords = ReturnType<typeof eventLogMessages>;
-export const forValueKind = (name: ValueKind): FeedWords => eventLogMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): FeedWords => eventLogMessages(nounsOf(subject));

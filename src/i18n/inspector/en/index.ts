@@ -1,5 +1,5 @@
 import { asShipped } from './as-shipped.ts';
-import type { ValueKind } from '../../datatypes/record.ts';
+import type { Subject } from '../../datatypes/record.ts';
 import { forValueKind as feedForValueKind } from './feed.ts';
 import { blocks } from './blocks.ts';
 import { custom } from './custom.ts';
@@ -7,9 +7,11 @@ import { inspector } from './inspector.ts';
 import { modelCard } from './model-card.ts';
 import { paxos } from './paxos.ts';
 
-export const forValueKind = (name: ValueKind) => ({
+export const forValueKind = (subject: Subject) => ({
   asShipped,
-  feed: feedForValueKind(name),
+  feed: feedForValueKind(subject),
+  /** For a request that is about other data than that on display. */
+  feedAbout: feedForValueKind,
   inspector,
   modelCard,
   paxos,

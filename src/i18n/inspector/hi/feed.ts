@@ -1,8 +1,8 @@
 import { count, fineMoment } from '../../format.ts';
 import type { FeedWords } from '../en/feed.ts';
 import { lostCause } from '../lost-cause/hi.ts';
-import { valueNouns, money } from '../../datatypes/hi.ts';
-import type { ValueKind } from '../../datatypes/record.ts';
+import { nounsOf, money } from '../../datatypes/hi.ts';
+import type { Subject } from '../../datatypes/record.ts';
 import type { ValueNounsHi } from '../../datatypes/hi.ts';
 
 const eventLogMessages = (nouns: ValueNounsHi): FeedWords => ({
@@ -247,4 +247,4 @@ const eventLogMessages = (nouns: ValueNounsHi): FeedWords => ({
   },
 });
 
-export const forValueKind = (name: ValueKind): FeedWords => eventLogMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): FeedWords => eventLogMessages(nounsOf(subject));

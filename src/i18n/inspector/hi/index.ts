@@ -1,5 +1,5 @@
 import type { InsideMessages } from '../en/index.ts';
-import type { ValueKind } from '../../datatypes/record.ts';
+import type { Subject } from '../../datatypes/record.ts';
 import { asShipped } from './as-shipped.ts';
 import { forValueKind as feedForValueKind } from './feed.ts';
 import { blocks } from './blocks.ts';
@@ -8,9 +8,10 @@ import { inspector } from './inspector.ts';
 import { modelCard } from './model-card.ts';
 import { paxos } from './paxos.ts';
 
-export const forValueKind = (name: ValueKind): InsideMessages => ({
+export const forValueKind = (subject: Subject): InsideMessages => ({
   asShipped,
-  feed: feedForValueKind(name),
+  feed: feedForValueKind(subject),
+  feedAbout: feedForValueKind,
   inspector,
   modelCard,
   paxos,

@@ -62,7 +62,6 @@ export const text = {
   'mechanism.retry.ok': 'confirmed',
   'mechanism.retry.full': 'overload',
   'reading.buyers-waiting': 'In the waiting room',
-  'value.stock.deal': '# left',
   'end.oversold': '{oversold|piece|pieces} oversold.',
   'end.twice':
     '{paid|payment|payments} confirmed, and {charged-twice|customer|customers} charged twice.',

@@ -63,7 +63,6 @@ export const text = {
   'mechanism.retry.ok': 'confirm hue',
   'mechanism.retry.full': 'overload',
   'reading.buyers-waiting': 'Waiting room mein',
-  'value.stock.deal': '# bache',
   'end.oversold': 'Stock se {oversold|piece zyada bika|pieces zyada bike}.',
   'end.twice': '{paid} payments confirm hue, aur {charged-twice} logon ke paise do baar kate.',
   'end.waiting':

@@ -62,7 +62,6 @@ export const text = {
   'mechanism.retry.ok': 'कन्फ़र्म हुए',
   'mechanism.retry.full': 'ओवरलोड',
   'reading.buyers-waiting': 'वेटिंग रूम में',
-  'value.stock.deal': '# बचे',
   'end.oversold': 'स्टॉक से {oversold|पीस ज़्यादा बिका|पीस ज़्यादा बिके}।',
   'end.twice': '{paid} पेमेंट कन्फ़र्म हुए, और {charged-twice} लोगों के पैसे दो बार कटे।',
   'end.waiting':

@@ -103,7 +103,7 @@ export const text = {
   'reading.rain-writes': 'Ek minute mein writes',
   'service.positions': 'Locations',
   'value.positions.ride-0': '# km',
-  'noun.positions.ride-0': 'location|locations',
+  'noun.positions.ride-0': 'location update|location updates',
   'write.positions.ride-0': 'Location bhejiye',
   'person.imran': 'Imran',
   'person.rider-#': 'Rider #',

@@ -98,7 +98,7 @@ export const text = {
   'reading.rain-writes': 'एक मिनट में write',
   'service.positions': 'लोकेशन',
   'value.positions.ride-0': '# किमी',
-  'noun.positions.ride-0': 'लोकेशन|लोकेशन',
+  'noun.positions.ride-0': 'लोकेशन अपडेट',
   'write.positions.ride-0': 'लोकेशन भेजिए',
   'person.imran': 'इमरान',
   'person.rider-#': 'राइडर #',

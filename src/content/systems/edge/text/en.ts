@@ -122,6 +122,7 @@ export const text = {
   'service.pages': 'Pages',
   'service.likes': 'Likes',
   'value.pages.price': '₹#',
+  'write.pages.price': 'Set ₹#',
   'noun.pages.price': 'price|prices',
   'read.pages.price': 'Open page',
   'place.ahmedabad': 'Ahmedabad edge',

@@ -123,6 +123,7 @@ export const text = {
   'service.pages': 'Pages',
   'service.likes': 'Likes',
   'value.pages.price': '₹#',
+  'write.pages.price': '₹# kijiye',
   'noun.pages.price': 'daam|daam',
   'read.pages.price': 'Page kholiye',
   'place.ahmedabad': 'Ahmedabad edge',

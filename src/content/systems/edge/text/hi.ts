@@ -117,6 +117,7 @@ export const text = {
   'service.pages': 'पेज',
   'service.likes': 'लाइक',
   'value.pages.price': '₹#',
+  'write.pages.price': '₹# कीजिए',
   'noun.pages.price': 'दाम|दाम',
   'read.pages.price': 'पेज खोलिए',
   'place.ahmedabad': 'अहमदाबाद edge',

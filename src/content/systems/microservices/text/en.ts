@@ -141,6 +141,7 @@ export const text = {
   'stage.charging.reply': 'Ordered',
   'stage.cooking.reply': 'Ordered',
   'value.orders.pay:meera': '# order|# orders',
+  'write.orders.pay:meera': 'Order',
 
   'mechanism.list.title': 'Everybody’s orders, in the source and its copy',
   'mechanism.list.legend': 'Numbers count orders',

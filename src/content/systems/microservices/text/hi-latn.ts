@@ -143,6 +143,7 @@ export const text = {
   'stage.charging.reply': 'Order ho gaya',
   'stage.cooking.reply': 'Order ho gaya',
   'value.orders.pay:meera': '# order|# orders',
+  'write.orders.pay:meera': 'Order kijiye',
 
   'mechanism.list.title': 'Sabke orders: service mein aur copy mein',
   'mechanism.list.legend': 'Ginti orders ki hai',

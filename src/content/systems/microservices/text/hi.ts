@@ -137,6 +137,7 @@ export const text = {
   'stage.charging.reply': 'ऑर्डर हो गया',
   'stage.cooking.reply': 'ऑर्डर हो गया',
   'value.orders.pay:meera': '# ऑर्डर',
+  'write.orders.pay:meera': 'ऑर्डर कीजिए',
 
   'mechanism.list.title': 'सबके ऑर्डर: सर्विस में और कॉपी में',
   'mechanism.list.legend': 'गिनती ऑर्डर की है',

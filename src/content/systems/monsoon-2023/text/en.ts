@@ -133,7 +133,7 @@ export const text = {
   'variant.one-order': 'One order only',
   'noun.orders.order-1': 'update|updates',
   'read.orders.order-1': 'Check',
-  'write.orders.order-1': 'Set to #',
+  'write.orders.order-1': 'Mark #',
   'person.nariman-point-#': 'Customer # in Nariman Point',
   'person.payer-nariman-point': 'Payer in Nariman Point',
   'person.worli-#': 'Customer # in Worli',

@@ -133,7 +133,7 @@ export const text = {
   'variant.one-order': 'Sirf ek order',
   'noun.orders.order-1': 'update|updates',
   'read.orders.order-1': 'Dekhiye',
-  'write.orders.order-1': '# kijiye',
+  'write.orders.order-1': 'Status: #',
   'person.nariman-point-#': 'Nariman Point ka grahak #',
   'person.payer-nariman-point': 'Nariman Point ka payer',
   'person.worli-#': 'Worli ka grahak #',

@@ -127,7 +127,7 @@ export const text = {
   'variant.one-order': 'सिर्फ़ एक ऑर्डर',
   'noun.orders.order-1': 'अपडेट',
   'read.orders.order-1': 'देखिए',
-  'write.orders.order-1': '# कीजिए',
+  'write.orders.order-1': 'स्टेटस: #',
   'person.nariman-point-#': 'नरीमन पॉइंट का ग्राहक #',
   'person.payer-nariman-point': 'नरीमन पॉइंट का भुगतानकर्ता',
   'person.worli-#': 'वर्ली का ग्राहक #',

@@ -139,6 +139,7 @@ export const text = {
 
   'service.prices': 'Price of onions',
   'value.prices.onions': '₹#',
+  'noun.prices.onions': 'price|prices',
   'write.prices.onions': 'Set ₹#',
   'place.metro': 'Metro',
   'place.town': 'Town',

@@ -140,6 +140,7 @@ export const text = {
 
   'service.prices': 'Pyaaz ka bhaav',
   'value.prices.onions': '₹#',
+  'noun.prices.onions': 'daam',
   'write.prices.onions': '₹# likhiye',
   'place.metro': 'Metro',
   'place.town': 'Shehar',

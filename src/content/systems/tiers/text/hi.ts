@@ -131,6 +131,7 @@ export const text = {
 
   'service.prices': 'प्याज़ का भाव',
   'value.prices.onions': '₹#',
+  'noun.prices.onions': 'दाम',
   'write.prices.onions': '₹# लिखिए',
   'place.metro': 'मेट्रो',
   'place.town': 'शहर',

@@ -1,7 +1,11 @@
 /** Candidate labels for an operation's bar, longest first. The diagram uses the first that fits. */
 import type { OperationRecord } from '../../../../engine/internal.ts';
-import { rupees } from '../../../../i18n/format.ts';
-import { amountAsked, balanceInReply, ticketText } from '../../../../wording/phone-text.ts';
+import {
+  amountAsked,
+  balanceInReply,
+  ticketText,
+  wordsOf,
+} from '../../../../wording/phone-text.ts';
 import type { DiagramTextContext } from './text-context.ts';
 
 export function operationForms(
@@ -10,9 +14,10 @@ export function operationForms(
 ): readonly string[] {
   const host = context.scenario.clients[record.client]?.host ?? '';
   const { headline } = ticketText(context.words, record, host);
-  const balance = balanceInReply(record);
-  const amount =
-    record.op.f !== 'read' ? rupees(amountAsked(record)) : balance === null ? '' : rupees(balance);
+  const { outcome, flowReply } = wordsOf(context.words, record);
+  // A flow's amount is money, whatever it buys.
+  const value = record.op.f === 'read' ? balanceInReply(record) : amountAsked(record);
+  const amount = flowReply || value === null ? '' : outcome.sees({ valueSeen: value });
   // Append the amount to the status text (`headline`). A pending operation's status already includes the amount.
   const long = record.outcome === null || amount === '' ? headline : `${headline} ${amount}`;
   return [long, amount, headline].filter((form) => form !== '');

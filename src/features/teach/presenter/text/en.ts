@@ -1,6 +1,6 @@
 import { dailyPriceOf } from './price/en.ts';
-import { valueNouns } from '../../../../i18n/datatypes/en.ts';
-import type { ValueKind } from '../../../../i18n/datatypes/record.ts';
+import { nounsOf } from '../../../../i18n/datatypes/en.ts';
+import type { Subject } from '../../../../i18n/datatypes/record.ts';
 import type { ValueNounsEn } from '../../../../i18n/datatypes/en.ts';
 
 const presenterMessages = (nouns: ValueNounsEn) => ({
@@ -22,6 +22,6 @@ const presenterMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type PresenterMessages = ReturnType<typeof presenterMessages>;
-export const forValueKind = (name: ValueKind): PresenterMessages =>
-  presenterMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): PresenterMessages =>
+  presenterMessages(nounsOf(subject));
 export const en = forValueKind('rupees');

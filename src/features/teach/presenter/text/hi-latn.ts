@@ -1,7 +1,7 @@
 import { dailyPriceOf } from './price/hi-latn.ts';
 import type { PresenterMessages } from './en.ts';
-import { valueNouns, money } from '../../../../i18n/datatypes/hi-latn.ts';
-import type { ValueKind } from '../../../../i18n/datatypes/record.ts';
+import { nounsOf, money } from '../../../../i18n/datatypes/hi-latn.ts';
+import type { Subject } from '../../../../i18n/datatypes/record.ts';
 import type { ValueNounsHi } from '../../../../i18n/datatypes/hi.ts';
 
 const presenterMessages = (nouns: ValueNounsHi): PresenterMessages => ({
@@ -21,6 +21,6 @@ const presenterMessages = (nouns: ValueNounsHi): PresenterMessages => ({
   dailyPrice: dailyPriceOf(nouns),
 });
 
-export const forValueKind = (name: ValueKind): PresenterMessages =>
-  presenterMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): PresenterMessages =>
+  presenterMessages(nounsOf(subject));
 export const hiLatn = forValueKind('rupees');

@@ -1,7 +1,7 @@
 import { dailyPriceOf } from './price/hi.ts';
 import type { PresenterMessages } from './en.ts';
-import { valueNouns } from '../../../../i18n/datatypes/hi.ts';
-import type { ValueKind } from '../../../../i18n/datatypes/record.ts';
+import { nounsOf } from '../../../../i18n/datatypes/hi.ts';
+import type { Subject } from '../../../../i18n/datatypes/record.ts';
 import type { ValueNounsHi } from '../../../../i18n/datatypes/hi.ts';
 
 const presenterMessages = (nouns: ValueNounsHi): PresenterMessages => ({
@@ -20,6 +20,6 @@ const presenterMessages = (nouns: ValueNounsHi): PresenterMessages => ({
   dailyPrice: dailyPriceOf(nouns),
 });
 
-export const forValueKind = (name: ValueKind): PresenterMessages =>
-  presenterMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): PresenterMessages =>
+  presenterMessages(nounsOf(subject));
 export const hi = forValueKind('rupees');

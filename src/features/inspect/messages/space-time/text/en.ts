@@ -1,6 +1,6 @@
 import { count, duration, fineMoment } from '../../../../../i18n/format.ts';
-import { valueNouns } from '../../../../../i18n/datatypes/en.ts';
-import type { ValueKind } from '../../../../../i18n/datatypes/record.ts';
+import { nounsOf } from '../../../../../i18n/datatypes/en.ts';
+import type { Subject } from '../../../../../i18n/datatypes/record.ts';
 import type { ValueNounsEn } from '../../../../../i18n/datatypes/en.ts';
 
 interface MessageEndpoints {
@@ -253,6 +253,6 @@ const spaceTimeMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type SpaceTimeMessages = ReturnType<typeof spaceTimeMessages>;
-export const forValueKind = (name: ValueKind): SpaceTimeMessages =>
-  spaceTimeMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): SpaceTimeMessages =>
+  spaceTimeMessages(nounsOf(subject));
 export const en = forValueKind('rupees');

@@ -1,7 +1,7 @@
 import { count, duration, fineMoment, plural } from '../../../../../i18n/format.ts';
 import type { SpaceTimeMessages } from './en.ts';
-import { valueNouns } from '../../../../../i18n/datatypes/hi-latn.ts';
-import type { ValueKind } from '../../../../../i18n/datatypes/record.ts';
+import { nounsOf } from '../../../../../i18n/datatypes/hi-latn.ts';
+import type { Subject } from '../../../../../i18n/datatypes/record.ts';
 import type { ValueNounsHi } from '../../../../../i18n/datatypes/hi.ts';
 
 const spaceTimeMessages = (nouns: ValueNounsHi): SpaceTimeMessages => ({
@@ -203,6 +203,6 @@ const spaceTimeMessages = (nouns: ValueNounsHi): SpaceTimeMessages => ({
   },
 });
 
-export const forValueKind = (name: ValueKind): SpaceTimeMessages =>
-  spaceTimeMessages(valueNouns[name]);
+export const forValueKind = (subject: Subject): SpaceTimeMessages =>
+  spaceTimeMessages(nounsOf(subject));
 export const hiLatn = forValueKind('rupees');

@@ -1,0 +1,35 @@
+/** Reads a system's own words for values, for changes, and for the read and write buttons. */
+import { count } from '../format.ts';
+import type { Subject, TermTemplates, ValueKind } from './record.ts';
+
+const counted =
+  (template: string, format = count) =>
+  (n: number) => {
+    const forms = template.split('|');
+    const form = forms.length > 2 ? forms[n] : n === 1 ? forms[0] : undefined;
+    return (form ?? forms.at(-1)!).replace('#', format(n));
+  };
+
+export function termsOf({ value, write, read, noun, format }: TermTemplates) {
+  const mapLabel = value ? counted(value, format) : undefined;
+  // Where values have names, their numbers mean nothing to the user.
+  const amount = value && value.split('|').length > 2 ? mapLabel : count;
+  return {
+    ...(mapLabel && { mapLabel }),
+    ...(write && { buttonLabel: counted(write, amount) }),
+    ...(read && { read }),
+    ...(noun && { changeSingular: counted(noun)(1), changePlural: counted(noun)(2) }),
+  };
+}
+
+export type Terms = ReturnType<typeof termsOf> & { formatAmount?: (n: number) => string };
+
+/** A sentence spells these units out, where a system's `value` abbreviates them for the map. */
+const SPELLED_OUT: readonly ValueKind[] = ['minutes', 'platform', 'score', 'likes'];
+
+export function readSubject(subject: Subject): readonly [ValueKind, Terms] {
+  if (typeof subject === 'string') return [subject, {}];
+  const terms = termsOf(subject);
+  const formatAmount = !SPELLED_OUT.includes(subject.kind) && terms.mapLabel;
+  return [subject.kind, { ...terms, ...(formatAmount && { formatAmount }) }];
+}
