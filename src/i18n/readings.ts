@@ -37,6 +37,9 @@ export function filled(
   );
 }
 
+/** These have no value only where no checker applies. */
+const CHECKS = ['staleReads', 'staleness', 'violations'];
+
 /** A table's figure and its note. Under the heading "lost" stand only the writes that no live replica holds. */
 export function cellOf(
   words: OutcomeMessages,
@@ -44,7 +47,10 @@ export function cellOf(
   name: string,
   values: SystemReadingValues,
 ): readonly [figure: string, note: string] {
+  const reading = readings[name]!;
+  if (values[name] === null && 'measure' in reading && CHECKS.includes(reading.measure))
+    return [words.outcomes.verdict.unchecked, ''];
   const value = values[`${name}:lost`] ?? values[name] ?? null;
   const [note = ''] = resultCounts(words, { atRisk: values[`${name}:atRisk`] ?? 0 }, ['atRisk']);
-  return [formatReading(readings[name]!, value), note];
+  return [formatReading(reading, value), note];
 }

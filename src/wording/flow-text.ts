@@ -68,7 +68,10 @@ export const trailName = (flowContext: FlowWords, trail: Trail): string =>
   `${payerOf(flowContext, trail)}: ${paymentText(flowContext, trail)}`;
 
 /** Returns a payment's status as its client sees it, based only on the replies that the client received. */
-export function ticketOf(flowContext: FlowWords, trail: HeardPayment): Omit<PhoneResultText, 'refusedBy'> {
+export function ticketOf(
+  flowContext: FlowWords,
+  trail: HeardPayment,
+): Omit<PhoneResultText, 'refusedBy'> {
   const { phone } = flowContext.text;
   const { outcome: usual } = flowContext.words;
   const { operation, table, heard, lateReply } = trail;

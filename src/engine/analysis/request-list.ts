@@ -1,3 +1,4 @@
+import { firstWhere } from '../bisect.ts';
 import { isSent } from '../measure/outcomes/judge.ts';
 import type { AnyRequest } from '../measure/outcomes/judge.ts';
 import { isOfWaiting, RequestSelection } from '../measure/outcomes/select.ts';
@@ -14,6 +15,8 @@ export interface RequestQuery extends RequestFilter {
   /** The position of the first request to describe. By default, and at most, that of the last `limit`. */
   readonly from?: number;
   readonly limit?: number;
+  /** Also lists the requests that still wait, which no figure but `waiting` counts. */
+  readonly withWaiting?: boolean;
 }
 
 export interface ListedRequest extends JudgedRequest {
@@ -36,14 +39,18 @@ export interface RequestList {
 }
 
 /** The latest selection of each run, so that scrolling and playing do not read the whole history again. */
-const selections = new WeakMap<OutcomeCounter, { name: string; selection: RequestSelection }>();
+const selections = new WeakMap<
+  OutcomeCounter,
+  { name: string; selection: RequestSelection; waiting: RequestSelection }
+>();
 
 /** Lists a stretch of the requests behind one figure of `countOutcomes`. */
 export function listRequests(
   simulation: Simulation,
-  { figure, side, place, client, wholeRun, ids, from = Infinity, limit = Infinity }: RequestQuery,
+  query: RequestQuery,
   scope: OutcomeScope = {},
 ): RequestList {
+  const { figure, side, place, client, wholeRun, ids, from = Infinity, limit = Infinity } = query;
   const counter = counterAt(simulation, scope.keySubset);
   const { judge, includesRequest, faults } = counter;
   const { history, measurer } = judge.source;
@@ -60,16 +67,29 @@ export function listRequests(
     selections.set(counter, {
       name,
       selection: new RequestSelection(judge, window, figure, matches),
+      waiting: new RequestSelection(judge, window, 'waiting', matches),
     });
-  const found: readonly AnyRequest[] =
+  const counted: readonly AnyRequest[] =
     ids?.flatMap((id) => history.operation(id) ?? []) ?? selections.get(counter)!.selection.read();
+  const open = query.withWaiting ? selections.get(counter)!.waiting.read() : [];
+  // Only the list's tail is sorted again.
+  const since = open[0] ? judge.dueAt(open[0]) : Infinity;
+  const tail = firstWhere(0, counted.length, (at) => judge.dueAt(counted[at]!) > since);
+  const found = open[0]
+    ? counted
+        .slice(0, tail)
+        .concat([...counted.slice(tail), ...open].sort((a, b) => judge.dueAt(a) - judge.dueAt(b)))
+    : counted;
   const first = Math.max(0, Math.min(from, found.length - limit));
   return {
     window,
     total: found.length,
     offset: first,
     requests: found.slice(first, first + limit).map((one) => ({
-      ...judge.describe(one, isSent(one) ? one.outcome === null : isOfWaiting(figure)),
+      ...judge.describe(
+        one,
+        isSent(one) ? one.outcome === null : isOfWaiting(figure) || open.includes(one),
+      ),
       service: one.service,
       siteIndex: one.place,
       sideId: sideOf(one),

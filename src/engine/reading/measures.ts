@@ -62,6 +62,17 @@ function stale(run: Simulation, filter: Filter) {
   return { reads, by: ({ id }: OperationRecord): Micros => staleness.get(id)!.t };
 }
 
+/** No checker applies to data that merges, and what was not checked is not 0. */
+const checked =
+  (measure: (run: Simulation, filter: Filter) => ReadingResult) =>
+  (run: Simulation, filter: Filter) => {
+    const all = selectOperations(run, filter);
+    const isChecked = all.some(({ service, op }) =>
+      isRegisterAt(run.scenario.services[service]!, op.key),
+    );
+    return isChecked || all.length === 0 ? measure(run, filter) : result(null);
+  };
+
 const ageOf = (read: OperationRecord): Micros => read.invokedAt - (asOf(read) ?? NaN);
 
 const among = (run: Simulation, filter: Filter, ids: readonly number[]): Operations => {
@@ -203,21 +214,21 @@ export const MEASURES: {
       ageOf,
     ),
 
-  staleReads: (run, filter) => counted(stale(run, filter).reads),
-  staleness(run, filter) {
+  staleReads: checked((run, filter) => counted(stale(run, filter).reads)),
+  staleness: checked((run, filter) => {
     const { reads, by } = stale(run, filter);
     return reads.length === 0 ? result(0) : longest(reads, by);
-  },
+  }),
   ageViolations(run, filter) {
     const { reads, by } = stale(run, filter);
     return counted(reads.filter((one) => by(one) > ageOf(one)));
   },
-  violations(run, filter) {
+  violations: checked((run, filter) => {
     const selected = new Set(selectOperations(run, filter).map(({ id }) => id));
     const all = run.measures().violations.map(({ blame }) => blame);
     const operations = all.filter((id) => selected.has(id));
     return { value: operations.length, operations };
-  },
+  }),
   regressions(run, filter) {
     const highest = new Map<string, number>();
     const lower = finished(run, filter).filter(({ client, service, op, outcome, seen }) => {
@@ -311,7 +322,8 @@ export const MEASURES: {
     };
     const ended = selectOperations(run, filter).filter((one) => !isOpen(one) && endOf(one) > 0);
     const [last] = ended.sort((a, b) => endOf(b) - endOf(a));
-    return last ? result(msSince(run, filter.since, endOf(last)), [last]) : result(null);
+    if (!last) return result(null);
+    return result(msSince(run, filter.since ?? last.invokedAt, endOf(last)), [last]);
   },
 
   stored(run, filter) {

@@ -101,7 +101,7 @@ const TAKES: { readonly [M in Measure]: Entries<MeasureParameters[M]> } = {
   lostWrites: { ...filter, cause: optional(v.picklist(CAUSES)) },
   erased: { ...filter, cause: optional(v.picklist(CAUSES)) },
   prepared: { ...filter, participant: names },
-  completionTime: { ...filter, since: moment },
+  completionTime: { ...filter, since: optional(moment) },
   stored: replicas,
   siblings: replicas,
   replicas: {

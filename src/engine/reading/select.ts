@@ -20,11 +20,14 @@ const INTERVENTIONS = { partition: ['cut', 'block'], heal: ['heal', 'unblock'], 
 
 export function timeOf(moment: Moment, { scenario, played: run }: Simulation): Micros {
   if (typeof moment === 'number') return moment;
-  const times = playedInterventions(scenario, run)
-    .filter(({ kind }) => INTERVENTIONS[moment].includes(kind))
-    .map(({ at }) => at)
-    .sort((a, b) => a - b);
-  return times.at(moment === 'heal' ? -1 : 0) ?? Infinity;
+  const kinds =
+    moment === 'heal' ? [...INTERVENTIONS.heal, ...INTERVENTIONS.partition] : INTERVENTIONS[moment];
+  const found = playedInterventions(scenario, run)
+    .filter(({ kind }) => kinds.includes(kind))
+    .sort((a, b) => a.at - b.at)
+    .at(moment === 'heal' ? -1 : 0);
+  // After a new cut, the last repair is still to come.
+  return found && INTERVENTIONS[moment].includes(found.kind) ? found.at : Infinity;
 }
 
 /** Builds a predicate that tests a multi-step payment's stage and calls against `filter`. */

@@ -115,7 +115,7 @@ export interface MeasureParameters extends Record<(typeof OPERATION_MEASURES)[nu
   missedWrites: ScenarioFocus & { readonly host: string };
   debited: ScenarioFocus & { readonly client: string };
   prepared: Filter & { readonly participant?: Names };
-  completionTime: Filter & { readonly since: Moment };
+  completionTime: Filter & { readonly since?: Moment };
   stored: ReplicaFilter;
   siblings: ReplicaFilter;
   replicas: ReplicaFilter & {

@@ -126,7 +126,7 @@ export const valueDescriptions: Readonly<Record<string, Readonly<Record<string, 
     prepared:
       'Participants of two-phase commit that voted yes and await the decision; participant names services.',
     completionTime:
-      'From the moment since to the last answered call of the payments that have finished; without flows, to the last answer.',
+      'From the moment since, or else the request’s start, to the last answered call of the payments that have finished; without flows, to the last answer.',
     repeatedDebits:
       'Of the posted payments, those whose request was also debited in an earlier try.',
     posted: 'Payments whose debit is in the ledger of a wallet, card or NEFT account.',

@@ -193,7 +193,7 @@ export const readingDescriptions: Readonly<Record<string, string>> = {
     'true: only requests from the timeline, a demo or a phone. false: only those of workloads.',
   outcome: 'Only requests with this outcome.',
   reason: 'Only requests that ended for this reason, such as no-leader.',
-  from: 'Only requests invoked from this moment on: a time, partition (the first cut or block), heal (the last repair of one) or crash (the first). A moment that the run lacks never comes.',
+  from: 'Only requests invoked from this moment on: a time, partition (the first cut or block), heal (the last repair of one, unless another cut follows it) or crash (the first). A moment that the run lacks never comes.',
   to: 'Only requests invoked before this moment: a time, partition, heal or crash.',
   last: 'Only requests invoked at most this long ago.',
   within: 'Only requests that finished within this time.',

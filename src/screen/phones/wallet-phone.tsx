@@ -1,6 +1,6 @@
 /** A wallet's phone: its owner, its latest result, Pay and, where there is room, Check. The rest opens from the owner's name. */
 import type { Phone } from '../../app/state/state.ts';
-import { useActions, useApp, useShell } from '../../kit/context.ts';
+import { useActions, useApp, useScreen, useShell } from '../../kit/context.ts';
 import { OutcomeMark, ToolIcon } from '../../kit/icons/icons.tsx';
 import { isReadOnlyClient } from '../../kit/offered.ts';
 import { Dropdown } from '../../kit/popup/dropdown.tsx';
@@ -29,8 +29,8 @@ export function WalletPhone({ phone: known, index }: PhoneProps) {
   const canPay = useApp(() => !isReadOnlyClient(app, client));
   const hasOthers = useApp(({ summary }) => summary.phones.length > 2);
   const [isWide, isSmall] = [useBreakpoint('wide'), useBreakpoint('small-laptop')];
-  const isProjected = useApp((state) => state.isPresenterPaced);
-  const hasRoom = isWide && !isSmall && !isProjected;
+  const isProjected = useScreen((screen) => screen.isPresenterView);
+  const hasRoom = isWide && (isProjected || !isSmall);
   const check = (
     <button
       type="button"

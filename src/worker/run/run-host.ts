@@ -76,9 +76,7 @@ export class RunHost {
   private keyframes: Keyframes;
   private readonly horizon = new Horizon();
   private readonly eventLog = new PanelSampler((simulation) => simulation.chronicle);
-  private readonly panelSampler = new PanelSampler((simulation) =>
-    takeInspection(simulation, this.focusedScenario),
-  );
+  private readonly panelSampler = new PanelSampler(takeInspection);
   private summaryThrottle = new SummaryThrottle();
   /** The service and key that the user chose to view, or null to use the scenario's default. */
   private focus: Scenario['shown'] | null = null;

@@ -224,6 +224,7 @@ export interface Feed {
 }
 
 export interface InspectedReplica {
+  readonly service: string;
   readonly host: string;
   readonly up: boolean;
   /** Number of journal records synced to disk. */

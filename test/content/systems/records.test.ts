@@ -178,7 +178,7 @@ test('validating a system reports references to hosts, keys, metrics and texts t
   };
   const text = { ...(await loadText('trains', 'en')), why: '{fate}', 'claim.gone': 'Gone' };
   expect(missingIn({ ...TRAINS, demos: [planted] }, text)).toEqual([
-    'text try.wait.9',
+    'text demo.wait.9',
     'reading fate',
     'reading luck',
     'claim gone',

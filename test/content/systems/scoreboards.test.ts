@@ -1,11 +1,20 @@
 import { expect, it } from 'vitest';
 import { SECOND } from '../../engine/runs.ts';
 import { BUILT_IN_SYSTEMS } from '../../../src/content/systems/index.ts';
-import { createSimulation, casesOf, evaluate, runOf } from '../../../src/engine/internal.ts';
+import {
+  allColumns,
+  createSimulation,
+  casesOf,
+  evaluate,
+  freeRunOf,
+  runOf,
+} from '../../../src/engine/internal.ts';
 import type { OperationRecord, Simulation } from '../../../src/engine/internal.ts';
 import { CASES_MAX } from '../../../src/engine/reading/cases.ts';
 import { isRegisterAt } from '../../../src/engine/scenario/key-operations.ts';
 import type { Setup } from '../../../src/engine/systems/system.ts';
+import { en } from '../../../src/i18n/en.ts';
+import { cellOf } from '../../../src/i18n/readings.ts';
 import { focusOptions } from '../../../src/worker/shared/focus.ts';
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
@@ -128,4 +137,48 @@ it('the UI and the checker agree on which keys are registers', () => {
         key,
         isRegisterAt(settings, key),
       ]);
+});
+
+it('no table counts requests from a moment of its script, which would miss the user’s own cut', () => {
+  for (const system of BUILT_IN_SYSTEMS)
+    for (const { reading } of allColumns(system))
+      expect(JSON.stringify(system.readings[reading]), reading).not.toMatch(/"(from|to)":\d/);
+});
+
+it('a count that runs until the repair goes on through a second cut', () => {
+  const tiers = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'tiers')!;
+  const { fibres } = tiers.scenario.cuts[0]!;
+  const interventions = (['cut', 'heal', 'cut'] as const).map((kind, at) => ({
+    kind,
+    at: (4 + 2 * at) * SECOND,
+    fibres,
+  }));
+  const run = createSimulation({ ...runOf(tiers, {}, 1), interventions });
+  run.runUntil(12 * SECOND);
+  const answered = run.history.filter((one) => one.outcome === 'ok' && one.invokedAt >= 4 * SECOND);
+  expect(evaluate(tiers.readings['answered-in-flood']!, run).value).toBe(answered.length);
+});
+
+it('a wait counts from the user’s own request', () => {
+  const paytm = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'paytm')!;
+  const at = 3 * SECOND;
+  const request = { f: 'update', key: 'neft:family', change: { kind: 'pay', amount: 10 } } as const;
+  const interventions = [{ kind: 'invoke', at, client: 'kabir-neft', request } as const];
+  const demo = paytm.demos!.find(({ view }) => view?.service === 'neft')!;
+  const { run: free } = freeRunOf(paytm, { scenario: 'paytm', seed: 1 }, demo);
+  const run = createSimulation({ ...free, interventions });
+  run.runUntil(at + 30 * SECOND);
+  const [order] = run.manualOperations;
+  const end = Math.max(...run.flows!.way(order!.id).map(({ answer }) => answer?.at ?? 0));
+  expect(evaluate(paytm.readings['order-wait']!, run).value).toBe((end - at) / 1000);
+});
+
+it('a table says that stale reads were not checked where the data merges', () => {
+  const stale = (strategy: string) => play('delivery', { strategy }, 8).value('stale-reads');
+  expect([stale('majority'), stale('sequence')]).toEqual([0, null]);
+  const { readings } = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'delivery')!;
+  expect(cellOf(en, readings, 'stale-reads', { 'stale-reads': null })).toEqual([
+    en.outcomes.verdict.unchecked,
+    '',
+  ]);
 });

@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { linesOf } from '../../../src/features/inspect/requests/lanes.ts';
 import { exactMoment } from '../../../src/i18n/format.ts';
 import { findInspect, inspect, listedRequests } from './inspect.ts';
-import { renderFreePlay } from '../../shell/render-app.tsx';
+import { renderFreePlay, renderStage } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
 import { ISLAND, SECOND, partition, pay, runOf } from '../../shell/runs.ts';
 import { click, get, press } from '../../shell/user.ts';
@@ -66,10 +66,12 @@ test('arrow keys move between the tabs, and the drawer opens again where it was 
   await ui.eventually(() => expect(get.table(/^All logs/)).toBeVisible());
 });
 
-test('each count lists as many requests as the dashboard has, also after a seek and in another mode', async () => {
+test('each count lists as many requests as the whole run has, with those that wait, also after a seek and in another mode', async () => {
   const ui = await afterPartition();
-  for (const figure of ['anomalies', 'staleRead', 'lostWrite', 'correct', 'requests'] as const) {
-    const count = ui.state().summary.outcomes[figure];
+  const sent = () => ui.state().summary.operations.length;
+  expect(ui.state().summary.wholeRun.waiting).toBeGreaterThan(0);
+  for (const figure of ['anomalies', 'staleRead', 'lostWrite', 'waiting', 'requests'] as const) {
+    const count = figure === 'requests' ? sent() : ui.state().summary.wholeRun[figure];
     click(ui.words.outcomes.count[figure]({ count }), get.group('Show only'));
     await listedRequests(ui);
     expect(total(), figure).toBe(count);
@@ -77,14 +79,14 @@ test('each count lists as many requests as the dashboard has, also after a seek 
   const all = total();
   act(() => ui.actions.seekAndPause(10 * SECOND));
   await ui.eventually(() => expect(total()).toBeLessThan(all));
-  expect(total()).toBe(ui.state().summary.outcomes.requests);
+  expect(total()).toBe(sent());
   expect(document.querySelectorAll('.request-lane .request-bar')).toHaveLength(total());
   expect(within(get.dialog('Inspect')).getByRole('figure')).toHaveTextContent(
     /cut, 2\.0 s.*now, 10\.0 s/,
   );
   fireEvent.click(get.radio(/^CP/, get.dialog('Inspect')));
   await ui.eventually(() => expect(grid()).toHaveTextContent('Refused'));
-  expect(total()).toBe(ui.state().summary.outcomes.requests);
+  expect(total()).toBe(sent());
   expect(get.region('Headline figures')).toHaveTextContent('Linearizable');
 });
 
@@ -95,7 +97,7 @@ test('the keyboard reaches both ends of a long list, of which few rows are drawn
     act(() => ui.actions.openPanel('operations', ids));
     expect((await listedRequests(ui)).length).toBeLessThan(30);
     expect(total()).toBeGreaterThan(200);
-    const second = operations.filter(({ invokedAt }) => ids.length > 0 || invokedAt >= CUT!.at)[1]!;
+    const second = operations[1]!;
     press('Home', grid());
     press('ArrowDown', grid());
     ui.settle();
@@ -114,6 +116,14 @@ test('a figure selects the user’s own request, and a lane’s name lists only 
   expect(get.region('Selected request')).toHaveTextContent('Asha: pay ₹100');
   click(/^Asha/, within(get.dialog('Inspect')).getByRole('figure'));
   expect(await listedRequests(ui)).toEqual([expect.stringContaining('Ashapay ₹100')]);
+});
+
+test('Replicas has every service, also those that only other services call', async () => {
+  const ui = await renderStage('upi');
+  const panel = await inspect(ui, 'Replicas');
+  click('Delhi bank', get.group('Service', panel));
+  await ui.eventually(() => get.button('Delhi bank 3', get.group('Replica', panel)));
+  expect(ui.state().inspectedHost).toBe(ui.state().scenario.services['bank-delhi']!.hosts[0]);
 });
 
 test('bars that would overlap take different lines, and a write keeps the middle one', () => {

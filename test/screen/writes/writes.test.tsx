@@ -106,12 +106,19 @@ test('under AP without traffic the fork takes the grid’s place', async () => {
   expect(screen.queryByRole('grid')).toBeNull();
 });
 
-test('India’s nine replicas each have a row, and each city one name', async () => {
-  const ui = await open({ scenario: 'india', mode: 'ap', interventions: [] }, 3 * SECOND);
-  await ui.eventually(() => expect(namesOf('rowheader')).toHaveLength(9));
-  const shown = textsOf(within(grid()).getAllByRole('rowheader'));
-  expect(shown.filter(Boolean)).toEqual(['Delhi', 'Mumbai', 'Bengaluru']);
-});
+test.each(['cp', 'ap'] as const)(
+  'under %s each of India’s cities has one row, until its replicas differ',
+  async (mode) => {
+    const crash = { kind: 'crash', at: 5 * SECOND, host: 'delhi-2' } as const;
+    const ui = await open({ scenario: 'india', mode, interventions: [crash] }, 4 * SECOND);
+    const cities = () =>
+      textsOf(within(grid()).getAllByRole('rowheader')).map((text) => text.replace('down', ''));
+    await ui.eventually(() => expect(cities()).toEqual(['Delhi', 'Mumbai', 'Bengaluru']));
+    act(() => ui.actions.play(true));
+    ui.until(({ summary }) => summary.time > crash.at);
+    await ui.eventually(() => expect(cities()).toEqual(['', 'Delhi', '', 'Mumbai', 'Bengaluru']));
+  },
+);
 
 test('on a phone a button in the bar swaps the charts for the writes, under the figures', async () => {
   const ui = await open({ mode: 'ap' }, 11 * SECOND, 'compact');

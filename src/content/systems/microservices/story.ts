@@ -18,13 +18,7 @@ export const STORY_READINGS: Readings = {
     unit: 'rupees',
   },
   'meera-unfinished': { measure: 'inProgress', client: 'meera', unit: 'count' },
-  'meera-wait': {
-    measure: 'completionTime',
-    client: 'meera',
-    stage: 'served',
-    since: BUSY,
-    unit: 'ms',
-  },
+  'meera-wait': { measure: 'completionTime', client: 'meera', stage: 'served', unit: 'ms' },
 };
 
 const demo = (id: string, steps: DemoStep[]): Demo => ({

@@ -40,12 +40,7 @@ export const STORY_READINGS: Readings = {
   'family-ok': count('ok', { ...wallet, key: WALLET }),
   'family-unanswered': { measure: 'unanswered', ...wallet, key: WALLET, unit: 'count' },
   'family-overdraft-rupees': { ...rupees, kind: 'overdraft', key: WALLET },
-  'order-wait': {
-    measure: 'completionTime',
-    client: 'kabir-neft',
-    since: KABIR_ORDERS,
-    unit: 'ms',
-  },
+  'order-wait': { measure: 'completionTime', client: 'kabir-neft', unit: 'ms' },
   'family-neft-delay': { measure: 'postingDelay', key: ACCOUNT, unit: 'ms' },
 };
 

@@ -13,8 +13,7 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
 
 const wait = (site: string) =>
   ({ measure: 'latency', percentile: 50, operation: 'read', site, unit: 'ms' }) as const;
-const unanswered = (...site: string[]) =>
-  ({ measure: 'unanswered', site, from: 'partition', unit: 'count' }) as const;
+const unanswered = (...site: string[]) => ({ measure: 'unanswered', site, unit: 'count' }) as const;
 
 export const READINGS = {
   'metro-wait': wait('metro'),

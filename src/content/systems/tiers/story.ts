@@ -16,18 +16,11 @@ export const SPREAD: Mechanism = {
   hosts: TIERS,
 };
 
-/** The monsoon's requests count from a little before the first cut, so that its first step has some to show. */
+/** The monsoon's picture begins a little before the first cut, so that its first step has requests to show. */
 const RAIN = VILLAGE_CUT - 5 * SECOND;
 
 export const STORY_READINGS: Readings = {
   'metro-answers': { measure: 'ok', site: 'metro', unit: 'count' },
-  'rural-unanswered-in-rain': {
-    measure: 'unanswered',
-    site: ['town', 'village'],
-    from: RAIN,
-    unit: 'count',
-  },
-  'stale-in-floods': { measure: 'staleReads', from: RAIN, unit: 'count' },
   'metro-stale-in-floods': {
     measure: 'staleReads',
     site: 'metro',
@@ -144,7 +137,7 @@ export const STORY: SystemStory = {
     },
     {
       id: 'monsoon',
-      columns: ['metro-unanswered', 'rural-unanswered-in-rain', 'stale-in-floods'].map(ideallyZero),
+      columns: ['metro-unanswered', 'rural-unanswered', 'stale'].map(ideallyZero),
     },
     {
       id: 'grow',

@@ -11,8 +11,6 @@ import { DELHI_SATELLITES } from './scenario.ts';
 const today = { strategy: 'today', mode: 'cp' } as const;
 const refused = { measure: 'unanswered', unit: 'count' } as const;
 
-/** Requests count from two seconds before the storm, so that the picture shows what it changes. */
-const CALM = ms(8000);
 /** The exercise leaves out the storm's first second, since any detour takes a moment to find. */
 const REROUTED = ms(11_000);
 
@@ -20,9 +18,7 @@ export const STORY_READINGS: Readings = {
   'today-p50': { measure: 'latency', percentile: 50, operation: 'write', ...today, unit: 'ms' },
   'today-delhi-unanswered': { ...refused, site: 'delhi', ...today },
   'south-unanswered': { ...refused, site: ['mumbai', 'bengaluru'] },
-  unanswered: { ...refused, from: CALM },
-  'delhi-in-storm': { ...refused, site: 'delhi', from: CALM },
-  'south-in-storm': { ...refused, site: ['mumbai', 'bengaluru'], from: CALM },
+  unanswered: refused,
   'let-down': {
     op: 'plus',
     of: [
@@ -110,7 +106,7 @@ export const STORY: SystemStory = {
       id: 'speed',
       columns: [{ reading: 'payment-p50' }, ideallyZero('unanswered'), mustBeZero('stale-reads')],
     },
-    { id: 'links', columns: [ideallyZero('delhi-in-storm'), ideallyZero('south-in-storm')] },
+    { id: 'links', columns: [ideallyZero('delhi-unanswered'), ideallyZero('south-unanswered')] },
   ],
   demos: [
     storm('today', cp('today'), DELHI_UNANSWERED, 'say.refuses'),

@@ -4,7 +4,7 @@ import type { RunSummary } from '../../../app/state/state.ts';
 import { count, duration } from '../../../i18n/format.ts';
 import type { MeterMessages } from '../../../i18n/meters/en.ts';
 import { focusOptions } from '../../../app/run/focus.ts';
-import { useApp } from '../../../kit/context.ts';
+import { useApp, useMessages } from '../../../kit/context.ts';
 import { LEAST_FOR_P99 } from '../../../wording/figures.ts';
 import { RowTable } from '../../../kit/facts.tsx';
 import { operationsWithReplies } from '../../../wording/evidence.ts';
@@ -84,6 +84,7 @@ const NAMES = { read: 'check', write: 'payment' } as const;
 
 export function Stale({ metricsText, summary }: MetricsSectionProps) {
   const { reads, worstK, worstT } = summary.meters.stale;
+  const { unchecked } = useMessages().outcomes.verdict;
   return (
     <>
       <Heading glossaryTerm={metricsText.staleTerm}>{metricsText.stale}</Heading>
@@ -91,7 +92,7 @@ export function Stale({ metricsText, summary }: MetricsSectionProps) {
         <OperationsLink
           count={reads}
           ids={() => markedIds(summary, 'stale')}
-          fallback={metricsText.staleNone}
+          fallback={summary.wholeRun.verdict === 'unchecked' ? unchecked : metricsText.staleNone}
         >
           {metricsText.staleWorst({ staleness: worstT, writesBehind: worstK })}
         </OperationsLink>

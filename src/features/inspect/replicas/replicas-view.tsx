@@ -1,10 +1,12 @@
-import { useEffect, useMemo } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
+import { focusOf } from '../../../app/run/focus.ts';
 import type { InspectedReplica } from '../../../app/state/state.ts';
 import type { TextContext } from '../../../wording/parts.ts';
 import { placesOf } from '../../../wording/places.ts';
+import { placeName } from '../../../i18n/names.ts';
 import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
-import { useActions, useApp, useMessages, useShell } from '../../../kit/context.ts';
+import { useApp, useMessages, useShell } from '../../../kit/context.ts';
 import { PROTOCOL_UI } from '../../../views/protocols/index.ts';
 import type { InspectorContext } from '../../../views/protocols/inspector-context.ts';
 import { ToggleButton } from '../../../kit/buttons.tsx';
@@ -26,7 +28,7 @@ function Replicas({ inspectorText }: { readonly inspectorText: InsideMessages })
   // Without a choice, begin with the leader, and stay with that replica if another is elected.
   const { app } = useShell();
   useEffect(() => {
-    const host = app.store.getState().summary.leader ?? scenario.hosts[0]?.id;
+    const host = app.store.getState().summary.leader ?? focusOf(scenario).settings.hosts[0];
     if (inspected === null && host !== undefined) app.actions.inspect(host);
   }, [app, inspected, scenario]);
   const places = useMemo(() => placesOf(words, scenario), [words, scenario]);
@@ -34,7 +36,14 @@ function Replicas({ inspectorText }: { readonly inspectorText: InsideMessages })
     (): TextContext => ({ words, inspectorText, scenario, places }),
     [words, inspectorText, scenario, places],
   );
-  const replicas = inspection?.replicas ?? [];
+  const [chosen, choose] = useState('');
+  const services = Object.keys(scenario.services);
+  // A host may run several services.
+  const service =
+    [chosen, focusOf(scenario).service, ...services].find((id) =>
+      scenario.services[id]?.hosts.includes(inspected ?? ''),
+    ) ?? focusOf(scenario).service;
+  const replicas = inspection?.replicas.filter((one) => one.service === service) ?? [];
   const selectedReplica = Math.max(
     0,
     replicas.findIndex(({ host }) => host === inspected),
@@ -43,7 +52,25 @@ function Replicas({ inspectorText }: { readonly inspectorText: InsideMessages })
   const place = places.hostName(seen?.host ?? inspected);
   return (
     <>
-      <ReplicaPicker textContext={context} replicas={replicas} selectedReplica={selectedReplica} />
+      {services.length > 1 && (
+        <Picker
+          label={inspectorText.inspector.service}
+          ids={services}
+          selected={service}
+          nameOf={(id) => placeName(words, id)}
+          onChoose={(id) => {
+            choose(id);
+            app.actions.inspect(scenario.services[id]!.hosts[0]!);
+          }}
+        />
+      )}
+      <Picker
+        label={inspectorText.inspector.which}
+        ids={replicas.map(({ host }) => host)}
+        selected={seen?.host}
+        nameOf={places.hostName}
+        onChoose={app.actions.inspect}
+      />
       <h3 className="sr-only">{inspectorText.inspector.title({ place })}</h3>
       {inspection && (
         <p className="second inside-means">
@@ -54,7 +81,7 @@ function Replicas({ inspectorText }: { readonly inspectorText: InsideMessages })
         <Parts
           inspectorContext={{
             textContext: context,
-            inspection,
+            inspection: { ...inspection, replicas },
             selectedReplica,
             nameOf: (replica) => places.hostName(replicas[replica]?.host ?? null),
           }}
@@ -65,26 +92,23 @@ function Replicas({ inspectorText }: { readonly inspectorText: InsideMessages })
   );
 }
 
-function ReplicaPicker({
-  textContext,
-  replicas,
-  selectedReplica,
-}: {
-  readonly textContext: TextContext;
-  readonly replicas: readonly InspectedReplica[];
-  readonly selectedReplica: number;
+function Picker(props: {
+  readonly label: string;
+  readonly ids: readonly string[];
+  readonly selected: string | undefined;
+  readonly nameOf: (id: string) => string;
+  readonly onChoose: (id: string) => void;
 }) {
-  const actions = useActions();
   return (
     <fieldset className="inside-which">
-      <legend className="sr-only">{textContext.inspectorText.inspector.which}</legend>
-      {replicas.map(({ host }, index) => (
+      <legend className="sr-only">{props.label}</legend>
+      {props.ids.map((id) => (
         <ToggleButton
-          key={host}
-          aria-pressed={index === selectedReplica}
-          onClick={() => actions.inspect(host)}
+          key={id}
+          aria-pressed={id === props.selected}
+          onClick={() => props.onChoose(id)}
         >
-          {textContext.places.hostName(host)}
+          {props.nameOf(id)}
         </ToggleButton>
       ))}
     </fieldset>

@@ -106,7 +106,7 @@ export function RequestChart({ text, list, filter, selected, onSelect }: Request
           );
         })}
       </div>
-      <RequestAxis x={x} window={list.window} now={now} />
+      <RequestAxis x={x} now={now} />
     </figure>
   );
 }

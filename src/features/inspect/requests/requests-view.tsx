@@ -7,7 +7,6 @@ import { useActions, useApp, useMessages } from '../../../kit/context.ts';
 import { usePanelChunk } from '../../../kit/lazy.ts';
 import { windowLabel } from '../../../wording/outcomes.ts';
 import { sideTitle } from '../../../wording/sides.ts';
-import { outcomesIn } from '../../../worker/shared/metrics.ts';
 import type { ViewProps } from '../view-props.ts';
 import { PaymentCalls } from './payment-calls.tsx';
 import { RequestBrowser } from './request-browser.tsx';
@@ -17,7 +16,7 @@ import { loadInspect } from '../text/load.ts';
 import './requests.css';
 
 const TOTALS = ['requests', 'anomalies'] as const;
-const COUNTS = [...TOTALS, ...REQUEST_OUTCOMES, 'overdue'] as const;
+const COUNTS = [...TOTALS, ...REQUEST_OUTCOMES, 'waiting', 'overdue'] as const;
 const NO_IDS: readonly number[] = [];
 
 interface FilterProps extends ViewProps {
@@ -33,11 +32,14 @@ export function RequestsView() {
 function RequestsWithText({ text }: ViewProps) {
   const requestFilter = useApp((state) => state.requestFilter);
   const ids = useApp((state) => (state.requestFilter ? NO_IDS : state.listedOperationIds));
-  const wholeRun = useApp((state) => state.showWholeRun);
+  const showWholeRun = useApp((state) => state.showWholeRun);
+  const isOneWindow = useApp(({ summary }) => summary.outcomes.window.kind === 'run');
+  // A pressed figure lists the requests of its own window. Otherwise the list has them all.
+  const wholeRun = showWholeRun || !requestFilter;
   const filter: RequestFilter = { figure: 'requests', wholeRun, ...requestFilter };
   const isNarrowed =
     ids.length > 0 ||
-    filter.wholeRun !== wholeRun ||
+    !(filter.wholeRun || isOneWindow) ||
     (filter.side ?? filter.place ?? filter.client) !== undefined ||
     !COUNTS.some((one) => one === filter.figure);
   return (
@@ -55,24 +57,27 @@ function RequestsWithText({ text }: ViewProps) {
   );
 }
 
-/** The dashboard's counts, which are also the chart's legend and the list's filters. */
+/** The whole run's counts, which are also the chart's legend and the list's filters. */
 function Counts({
   text,
   selectedFigure,
 }: ViewProps & { readonly selectedFigure: RequestFilter['figure'] }) {
   const words = useMessages();
   const { openRequests } = useActions();
-  const outcomes = useApp(({ summary, showWholeRun }) => outcomesIn(summary, showWholeRun));
+  const wholeRun = useApp(({ summary }) => summary.wholeRun);
+  const outcomes = { ...wholeRun, requests: wholeRun.requests + wholeRun.waiting };
   return (
     <fieldset className="request-counts" aria-label={text.requests.filter}>
+      <b>{words.outcomes.window.wholeRun}</b>
       {COUNTS.filter(
-        (figure) => outcomes[figure] > 0 || figure === selectedFigure || figure === 'requests',
+        (figure) =>
+          outcomes[figure] > 0 || [selectedFigure, 'requests', 'waiting'].includes(figure),
       ).map((figure) => (
         <button
           key={figure}
           type="button"
           aria-pressed={figure === selectedFigure}
-          onClick={() => openRequests({ figure })}
+          onClick={() => openRequests({ figure, wholeRun: true })}
         >
           {!TOTALS.some((total) => total === figure) && (
             <i className="request-bar" data-outcome={figure} />
@@ -98,7 +103,8 @@ function Filtered(props: FilterProps & { readonly isNarrowed: boolean }) {
   const proofText = usePanelChunk(loadProof);
   const [position, setPosition] = useState<ScrollPosition>({ row: null });
   const [initialRow, setInitialRow] = useState<number>();
-  const list = useRequestList(filter, ids, position.row);
+  const withWaiting = !props.isNarrowed && filter.figure === 'requests';
+  const list = useRequestList({ ...filter, withWaiting }, ids, position.row);
   if (list && initialRow === undefined) {
     const row = initialRowOf(props, list);
     setInitialRow(row);
@@ -145,7 +151,7 @@ function FilterName({ text, filter, ids, list }: FilterProps & { readonly list: 
   return (
     <p className="request-filter">
       <b>{parts.filter(Boolean).join(' · ')}</b>
-      <button type="button" onClick={() => openRequests({ figure: 'requests' })}>
+      <button type="button" onClick={() => openRequests({ figure: 'requests', wholeRun: true })}>
         {text.requests.clear}
       </button>
     </p>

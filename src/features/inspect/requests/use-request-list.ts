@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { RequestFilter, RequestList, RequestQuery } from '../../../engine/internal.ts';
+import type { RequestList, RequestQuery } from '../../../engine/internal.ts';
 import { useApp } from '../../../kit/context.ts';
 import { useWanted } from '../../../views/systems/system.ts';
 
@@ -13,7 +13,7 @@ const LIMIT = 3 * BLOCK;
  * until it answers. `ids` names the operations to list in place of the filter.
  */
 export function useRequestList(
-  filter: RequestFilter,
+  filter: RequestQuery,
   ids: readonly number[],
   row: number | null,
 ): RequestList | undefined {

@@ -2,7 +2,7 @@ import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
 import { SECOND, chapterOf } from '../../../engine/internal.ts';
 import type { Micros } from '../../../engine/internal.ts';
-import { moment, shortTime } from '../../../i18n/format.ts';
+import { fineMoment, moment } from '../../../i18n/format.ts';
 import { useApp, useShell } from '../../../kit/context.ts';
 import { systemMessage } from '../../../views/choices/controls.ts';
 import { useOnScreen } from '../../../views/story/use-on-screen.ts';
@@ -74,10 +74,11 @@ export function useProgress() {
   );
   const shown = useOnScreen(latest);
   const progress = shown && shown.plan === latest.plan ? shown : NOT_STARTED;
-  const timeText = (time: Micros): string => {
-    if (system.clock || !current) return storyTime(system.clock, time);
-    const { demo, plan } = current;
-    return (plan.end.at - demo.from < SECOND ? shortTime : moment)(Math.max(0, time - demo.from));
-  };
+  // The run's own time, as in Inspect. A time of day comes before it.
+  const isBrief = current && current.plan.end.at - current.demo.from < SECOND;
+  const timeText = (time: Micros): string =>
+    system.clock
+      ? `${storyTime(system.clock, time)} · ${moment(time)}`
+      : (isBrief ? fineMoment : moment)(time);
   return { ...progress, timeText };
 }

@@ -4,6 +4,7 @@ export const inspector = {
   title: (p: { place: string }) => `Replica inspector: ${p.place}`,
   means: (p: { snapshotTime: number }) =>
     `This replica’s local state at ${fineMoment(p.snapshotTime)}. No other replica can see it.`,
+  service: 'Service',
   which: 'Replica',
   down: (p: { place: string; diskRecordCount: number }) =>
     `${p.place} is down. Its memory is gone; its disk keeps ${plural(p.diskRecordCount, 'record')}.`,

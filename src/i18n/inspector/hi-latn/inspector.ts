@@ -5,6 +5,7 @@ export const inspector: InspectorWords = {
   title: (p) => `Replica inspector: ${p.place}`,
   means: (p) =>
     `${fineMoment(p.snapshotTime)} par is replica ka local state. Koi aur replica isko nahi dekh sakta.`,
+  service: 'Service',
   which: 'Replica',
   down: (p) =>
     `${p.place} band hai. Memory mit gayi; disk par bacha hai: ${plural(p.diskRecordCount, 'record')}.`,

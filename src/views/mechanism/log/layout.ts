@@ -2,7 +2,7 @@
 import type { Scenario, LogCell, WriteColumn, WritesSnapshot } from '../../../engine/internal.ts';
 import { latitudeOf } from '../labels.ts';
 
-/** With more rows than this, the neighbours of one region share a name. */
+/** With more rows than this, the neighbours of one region share a name, or a row. */
 export const NAMED_ROWS = 5;
 /** The least widths of a write, and of the sign for left-out writes, in em. */
 const WRITE = 2.2;
@@ -11,16 +11,27 @@ const GAP = 1.5;
 type Row = WritesSnapshot['rows'][number];
 
 export interface PlacedRow extends Row {
-  /** Its place in a column's `cells`. */
-  readonly at: number;
+  /** The places of its replicas in a column's `cells`. */
+  readonly at: readonly number[];
   readonly side: number;
   readonly startsGroup: boolean;
   /** The host or region that is written beside it. */
   readonly label: string | null;
 }
 
-/** By side, and from north to south as on the map. */
-export function placeRows(scenario: Scenario, { rows, sides }: WritesSnapshot): PlacedRow[] {
+/** The newest write is still on its way, and a read stands only where it was answered, so neither counts. */
+function holdSame({ columns }: WritesSnapshot, a: number, b: number): boolean {
+  const writes = columns.filter(
+    ({ cells }) => !cells.some((cell) => cell?.state === 'read' || cell?.state === 'stale'),
+  );
+  return writes
+    .slice(0, -1)
+    .every(({ cells }) => !cells[a] === !cells[b] && cells[a]?.term === cells[b]?.term);
+}
+
+/** By side, and from north to south as on the map. Among many, a region has one row until its replicas differ. */
+export function placeRows(scenario: Scenario, snapshot: WritesSnapshot): PlacedRow[] {
+  const { rows, sides } = snapshot;
   const all = rows.map((row, at) => ({
     ...row,
     at,
@@ -38,16 +49,25 @@ export function placeRows(scenario: Scenario, { rows, sides }: WritesSnapshot): 
       a.side - b.side ||
       northOf(b, 'region') - northOf(a, 'region'),
   );
-  return sorted.map((row, index) => {
-    const isNewSide = index > 0 && sorted[index - 1]!.side !== row.side;
-    if (rows.length <= NAMED_ROWS) return { ...row, startsGroup: isNewSide, label: row.host };
+  return sorted.flatMap((row, index): PlacedRow | [] => {
+    const startsGroup = index > 0 && sorted[index - 1]!.side !== row.side;
+    const alone = { ...row, at: [row.at], startsGroup, label: row.host };
     const group = sorted.filter(({ side, region }) => side === row.side && region === row.region);
-    const isNamed = group[(group.length - 1) >> 1] === row;
-    return {
-      ...row,
-      startsGroup: isNewSide || (index > 0 && group.length > 1 && group[0] === row),
-      label: group.length === 1 ? row.host : isNamed ? row.region : null,
-    };
+    if (rows.length <= NAMED_ROWS || group.length === 1) return alone;
+    if (
+      group.some(
+        ({ at, role }) =>
+          (role === 'down') !== (row.role === 'down') || !holdSame(snapshot, row.at, at),
+      )
+    )
+      return {
+        ...alone,
+        startsGroup: index > 0 && group[0] === row,
+        label: group[(group.length - 1) >> 1] === row ? row.region : null,
+      };
+    if (group[0] !== row) return [];
+    const { role } = group.find((one) => one.role === 'leader') ?? row;
+    return { ...alone, role, host: row.region, label: row.region, at: group.map(({ at }) => at) };
   });
 }
 

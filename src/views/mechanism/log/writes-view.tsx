@@ -113,10 +113,13 @@ export function WritesView(props: {
   );
   const colours = patternsOf(scenario, snapshot.sides);
   const colourOf = (side = -1) => colours.get(snapshot.sides[side]!);
-  const isMany = snapshot.rows.length > NAMED_ROWS;
   const cellOf = (row: PlacedRow, column: WriteColumn | null): GridCell | null => {
-    const cell = column?.cells[row.at];
-    if (!cell) return null;
+    const held = row.at.flatMap((at) => column?.cells[at] ?? []);
+    const cell =
+      held.find((one) => one.isAcknowledger) ??
+      held.find((one) => one.state !== 'waiting') ??
+      held[0];
+    if (!cell || !column) return null;
     const shape = shapeOf(cell, column);
     const { isLate } = cell;
     const names = new Set([text.shapes[shape], ...(isLate ? [text.shapes.late] : [])]);
@@ -159,7 +162,7 @@ export function WritesView(props: {
       legend={<Legend text={text} rows={rows} />}
     >
       <LogGrid
-        className={isMany ? 'writes writes-many' : 'writes'}
+        className={rows.length > NAMED_ROWS ? 'writes writes-many' : 'writes'}
         label={custom('title') ?? text.title}
         corner={<span className="sr-only">{log.roles.replica}</span>}
         columns={slots.map((slot, at) =>

@@ -64,14 +64,13 @@ export const text = {
   'demo.monsoon-by-tier.2': 'The village is cut off, and goes on with its own price.',
   'demo.monsoon-by-tier.3': 'Then the metro is cut off, and has no quorum.',
   'demo.monsoon-by-tier.rule': 'ONE answers the village, with old prices.',
-  'end.monsoon-by-tier':
-    'The price: {stale-in-floods|named} in all. In the metro: {metro-unanswered|named}.',
+  'end.monsoon-by-tier': 'The price: {stale|named} in all. In the metro: {metro-unanswered|named}.',
   'demo.monsoon-five': 'Five replicas',
   'demo.monsoon-five.next': 'Add two replicas',
   'demo.monsoon-five.1': 'Two replicas join the metro’s side. QUORUM is three of five.',
   'demo.monsoon-five.3': 'Then town and village are cut off: only two of five.',
   'demo.monsoon-five.rule': 'The new replicas help only the metro’s side.',
-  'end.monsoon-five': 'In town and village: {rural-unanswered-in-rain|named}.',
+  'end.monsoon-five': 'In town and village: {rural-unanswered|named}.',
   'demo.one.3': 'It can happen whenever a new price is on its way.',
   'demo.by-tier.3': 'A price set in the village is at first only there, so the metro can miss it.',
 
@@ -134,7 +133,6 @@ export const text = {
   'reading.town-unanswered.scope': 'town',
   'reading.village-unanswered.scope': 'village',
   'reading.rural-unanswered.scope': 'the rest',
-  'reading.rural-unanswered-in-rain.scope': 'the rest',
   'reading.metro-stale.scope': 'metro',
 
   'service.prices': 'Price of onions',

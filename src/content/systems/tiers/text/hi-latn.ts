@@ -64,14 +64,13 @@ export const text = {
   'demo.monsoon-by-tier.2': 'Gaon ki cable kat gayi, par woh apne bhaav se chalta raha.',
   'demo.monsoon-by-tier.3': 'Phir metro ki cable kati, aur uska quorum nahi bana.',
   'demo.monsoon-by-tier.rule': 'ONE se gaon ko jawab mila, par purana.',
-  'end.monsoon-by-tier':
-    'Keemat: kul {stale-in-floods|named}, aur metro mein {metro-unanswered|named}.',
+  'end.monsoon-by-tier': 'Keemat: kul {stale|named}, aur metro mein {metro-unanswered|named}.',
   'demo.monsoon-five': 'Paanch replica',
   'demo.monsoon-five.next': 'Do replica jodiye',
   'demo.monsoon-five.1': 'Metro ki taraf do naye replicas hain. Ab QUORUM paanch mein se teen hai.',
   'demo.monsoon-five.3': 'Phir shehar aur gaon alag ho gaye. Unke paas sirf do replicas hain.',
   'demo.monsoon-five.rule': 'Naye replicas sirf metro ke kaam aaye.',
-  'end.monsoon-five': 'Shehar aur gaon mein {rural-unanswered-in-rain|named}.',
+  'end.monsoon-five': 'Shehar aur gaon mein {rural-unanswered|named}.',
   'demo.one.3': 'Naya bhaav raaste mein ho, toh aisa phir ho sakta hai.',
   'demo.by-tier.3':
     'Gaon mein badla bhaav pehle sirf wahin hota hai, toh metro ko purana milta hai.',
@@ -135,7 +134,6 @@ export const text = {
   'reading.town-unanswered.scope': 'shehar',
   'reading.village-unanswered.scope': 'gaon',
   'reading.rural-unanswered.scope': 'baaki',
-  'reading.rural-unanswered-in-rain.scope': 'baaki',
   'reading.metro-stale.scope': 'metro',
 
   'service.prices': 'Pyaaz ka bhaav',

@@ -58,13 +58,13 @@ export const text = {
   'demo.monsoon-by-tier.2': 'गाँव की केबल कट गई, पर वह अपने भाव से चलता रहा।',
   'demo.monsoon-by-tier.3': 'फिर मेट्रो की केबल कटी, और उसका quorum नहीं बना।',
   'demo.monsoon-by-tier.rule': 'ONE से गाँव को जवाब मिला, पर पुराना।',
-  'end.monsoon-by-tier': 'क़ीमत: कुल {stale-in-floods|named}, और मेट्रो में {metro-unanswered|named}।',
+  'end.monsoon-by-tier': 'क़ीमत: कुल {stale|named}, और मेट्रो में {metro-unanswered|named}।',
   'demo.monsoon-five': 'पाँच replica',
   'demo.monsoon-five.next': 'दो replica जोड़िए',
   'demo.monsoon-five.1': 'मेट्रो की तरफ़ दो नए replica हैं। अब QUORUM पाँच में से तीन है।',
   'demo.monsoon-five.3': 'फिर शहर और गाँव अलग हो गए। उनके पास सिर्फ़ दो replica हैं।',
   'demo.monsoon-five.rule': 'नए replica सिर्फ़ मेट्रो के काम आए।',
-  'end.monsoon-five': 'शहर और गाँव में {rural-unanswered-in-rain|named}।',
+  'end.monsoon-five': 'शहर और गाँव में {rural-unanswered|named}।',
   'demo.one.3': 'नया भाव रास्ते में हो, तो ऐसा फिर हो सकता है।',
   'demo.by-tier.3': 'गाँव में बदला भाव पहले सिर्फ़ वहीं होता है, तो मेट्रो को पुराना मिलता है।',
 
@@ -126,7 +126,6 @@ export const text = {
   'reading.town-unanswered.scope': 'शहर',
   'reading.village-unanswered.scope': 'गाँव',
   'reading.rural-unanswered.scope': 'बाक़ी',
-  'reading.rural-unanswered-in-rain.scope': 'बाक़ी',
   'reading.metro-stale.scope': 'मेट्रो',
 
   'service.prices': 'प्याज़ का भाव',
