@@ -34,7 +34,7 @@ export function ownerOf(
 }
 
 /** What a client knows of its payment. */
-type HeardPayment = Pick<Trail, 'operation' | 'table' | 'heard' | 'lateReply' | 'amount'> &
+type HeardPayment = Omit<Trail, 'nextCheckAt' | 'earlier' | 'stage' | 'calls' | 'to'> &
   Partial<Pick<Trail, 'to'>>;
 
 const payerOf = ({ words, scenario }: FlowWords, { operation }: HeardPayment): string =>

@@ -4,7 +4,7 @@ import type { Messages } from '../i18n/en.ts';
 import { list } from '../i18n/format.ts';
 import type { InsideMessages } from '../i18n/inspector/en/index.ts';
 import { fibreName, personName } from '../i18n/names.ts';
-import { amountAsked, changeVerb, wordsOf } from './phone-text.ts';
+import { amountAsked, wordsOf, writeVerb } from './phone-text.ts';
 import type { Places } from './places.ts';
 
 export interface TextContext {
@@ -28,12 +28,8 @@ export function feedOf({ words, inspectorText }: TextContext, record: OperationR
 export function operationName(context: TextContext, record: OperationRecord): string {
   const { whose } = feedOf(context, record);
   const clientName = nameOfClient(context, record);
-  const amount = amountAsked(record);
   if (record.op.f === 'read') return whose.check({ clientName });
-  if (record.op.f !== 'update') return whose.write({ clientName, amount });
-  return changeVerb(record.op.change) === 'pay'
-    ? whose.pay({ clientName, amount })
-    : whose.add({ clientName, amount });
+  return whose[writeVerb(record)]({ clientName, amount: amountAsked(record) });
 }
 
 export class SentenceParts {

@@ -29,6 +29,9 @@ export const amountIn = (change: Change | Replacement): number =>
 export const changeVerb = (change: Change): 'pay' | 'add' =>
   change.kind === 'pay' || (change.kind === 'act' && amountIn(change) > 0) ? 'pay' : 'add';
 
+export const writeVerb = ({ op }: Pick<OperationRecord, 'op'>): 'pay' | 'add' | 'write' =>
+  op.f === 'update' ? changeVerb(op.change) : 'write';
+
 /** The messages for the data that a request is about, which need not be the data on display. */
 export const wordsOf = (words: Messages, request: Pick<OperationRecord, 'service' | 'op'>) =>
   words.about?.(request) ?? words;

@@ -1,6 +1,6 @@
 /** Turns log events into sentences. An event kind without a sentence is a compile error. */
 import type { LogEvent, Mode, OperationId } from '../engine/internal.ts';
-import { amountAsked, ticketText, changeVerb } from './phone-text.ts';
+import { amountAsked, ticketText, wordsOf, writeVerb } from './phone-text.ts';
 import { evidenceContext, violationText } from './evidence.ts';
 import { blockSentence, isBlockNote } from './block-sentence.ts';
 import { callSentence } from './call-sentence.ts';
@@ -142,14 +142,13 @@ function invokedSentence(
   if (!record) return context.inspectorText.feed.whose.unnamed;
   const { invoked } = feedOf(context, record).events;
   const clientName = nameOfClient(context, record);
-  const amount = amountAsked(record);
   const crowd = !record.byHand && line.count > 1;
   if (record.op.f === 'read') {
     return crowd ? invoked.crowdChecks({ place }) : invoked.check({ place, clientName });
   }
   if (crowd) return invoked.crowdPays({ place });
-  if (record.op.f !== 'update') return invoked.write({ place, clientName, amount });
-  return invoked[changeVerb(record.op.change)]({ place, clientName, amount });
+  const asked = wordsOf(context.words, record).operations[writeVerb(record)];
+  return invoked.write({ place, clientName, request: asked({ amount: amountAsked(record) }) });
 }
 
 function answeredSentence(

@@ -1,4 +1,3 @@
-import { firstWhere } from '../bisect.ts';
 import { isSent } from '../measure/outcomes/judge.ts';
 import type { AnyRequest } from '../measure/outcomes/judge.ts';
 import { isOfWaiting, RequestSelection } from '../measure/outcomes/select.ts';
@@ -72,24 +71,16 @@ export function listRequests(
   const counted: readonly AnyRequest[] =
     ids?.flatMap((id) => history.operation(id) ?? []) ?? selections.get(counter)!.selection.read();
   const open = query.withWaiting ? selections.get(counter)!.waiting.read() : [];
-  // Only the list's tail is sorted again.
-  const since = open[0] ? judge.dueAt(open[0]) : Infinity;
-  const tail = firstWhere(0, counted.length, (at) => judge.dueAt(counted[at]!) > since);
-  const found = open[0]
-    ? counted
-        .slice(0, tail)
-        .concat([...counted.slice(tail), ...open].sort((a, b) => judge.dueAt(a) - judge.dueAt(b)))
-    : counted;
+  const byTime = (a: AnyRequest, b: AnyRequest) => judge.dueAt(a) - judge.dueAt(b);
+  const found = open.length > 0 ? counted.concat(open).sort(byTime) : counted;
+  const waiting = new Set(isOfWaiting(figure) ? found : open);
   const first = Math.max(0, Math.min(from, found.length - limit));
   return {
     window,
     total: found.length,
     offset: first,
     requests: found.slice(first, first + limit).map((one) => ({
-      ...judge.describe(
-        one,
-        isSent(one) ? one.outcome === null : isOfWaiting(figure) || open.includes(one),
-      ),
+      ...judge.describe(one, isSent(one) ? one.outcome === null : waiting.has(one)),
       service: one.service,
       siteIndex: one.place,
       sideId: sideOf(one),

@@ -1,3 +1,4 @@
+import { max, min } from 'd3-array';
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
 import { paymentAmountOf, wasOffline } from '../money/reconciliation.ts';
@@ -18,16 +19,16 @@ export const matches = (names: Names | undefined, id: string | undefined): boole
 
 const INTERVENTIONS = { partition: ['cut', 'block'], heal: ['heal', 'unblock'], crash: ['crash'] };
 
-export function timeOf(moment: Moment, { scenario, played: run }: Simulation): Micros {
+export function timeOf(moment: Moment, { scenario, played: run, now }: Simulation): Micros {
   if (typeof moment === 'number') return moment;
-  const kinds =
-    moment === 'heal' ? [...INTERVENTIONS.heal, ...INTERVENTIONS.partition] : INTERVENTIONS[moment];
-  const found = playedInterventions(scenario, run)
-    .filter(({ kind }) => kinds.includes(kind))
-    .sort((a, b) => a.at - b.at)
-    .at(moment === 'heal' ? -1 : 0);
+  const timesOf = (of: typeof moment) =>
+    playedInterventions(scenario, run)
+      .filter(({ kind }) => INTERVENTIONS[of].includes(kind))
+      .map(({ at }) => at);
+  if (moment !== 'heal') return min(timesOf(moment)) ?? Infinity;
+  const last = max(timesOf(moment)) ?? Infinity;
   // After a new cut, the last repair is still to come.
-  return found && INTERVENTIONS[moment].includes(found.kind) ? found.at : Infinity;
+  return timesOf('partition').some((at) => at > last && at <= now) ? Infinity : last;
 }
 
 /** Builds a predicate that tests a multi-step payment's stage and calls against `filter`. */

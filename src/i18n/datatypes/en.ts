@@ -70,7 +70,7 @@ type Names = readonly [singular: string, plural: string, record: string, prompt:
 
 const other =
   (usual: ValueNouns['formatAmount'], names: Names, of: Partial<ByChange<Verb>> = {}) =>
-  ({ formatAmount = usual, buttonLabel, ...terms }: Terms): ValueNounsEn => {
+  ({ mapLabel: formatAmount = usual, buttonLabel, ...terms }: Terms): ValueNounsEn => {
     const { changeSingular = names[0], changePlural = names[1] } = terms;
     const isRenamed = changeSingular !== names[0];
     const promptVerb = isRenamed ? 'Write' : names[3];

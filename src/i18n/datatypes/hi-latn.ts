@@ -33,7 +33,11 @@ const other =
     [noun, recordNoun, valueNoun]: readonly [string, string, string],
   ) =>
   (terms: Terms): ValueNounsHi => {
-    const { formatAmount = usual, changeSingular = noun, changePlural = `${noun}s` } = terms;
+    const {
+      mapLabel: formatAmount = usual,
+      changeSingular = noun,
+      changePlural = `${noun}s`,
+    } = terms;
     const changeName = (_: unknown, n: number) => {
       if (changeSingular !== noun)
         return recordNoun === 'board' ? `${changeSingular} (${formatAmount(n)})` : changeSingular;

@@ -56,8 +56,8 @@ const other =
     oblique = usual,
   ) =>
   (terms: Terms): ValueNounsHi => {
-    const { formatAmount = usual, changeSingular = noun, changePlural = noun } = terms;
-    const obliqueAmount = terms.formatAmount ?? oblique;
+    const { mapLabel: formatAmount = usual, changeSingular = noun, changePlural = noun } = terms;
+    const obliqueAmount = terms.mapLabel ?? oblique;
     const changeName = (_: unknown, n: number) => {
       if (changeSingular !== noun)
         return recordNoun === 'बोर्ड' ? `${changeSingular} (${formatAmount(n)})` : changeSingular;

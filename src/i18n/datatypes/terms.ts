@@ -22,14 +22,7 @@ export function termsOf({ value, write, read, noun, format }: TermTemplates) {
   };
 }
 
-export type Terms = ReturnType<typeof termsOf> & { formatAmount?: (n: number) => string };
+export type Terms = ReturnType<typeof termsOf>;
 
-/** A sentence spells these units out, where a system's `value` abbreviates them for the map. */
-const SPELLED_OUT: readonly ValueKind[] = ['minutes', 'platform', 'score', 'likes'];
-
-export function readSubject(subject: Subject): readonly [ValueKind, Terms] {
-  if (typeof subject === 'string') return [subject, {}];
-  const terms = termsOf(subject);
-  const formatAmount = !SPELLED_OUT.includes(subject.kind) && terms.mapLabel;
-  return [subject.kind, { ...terms, ...(formatAmount && { formatAmount }) }];
-}
+export const readSubject = (subject: Subject): readonly [ValueKind, Terms] =>
+  typeof subject === 'string' ? [subject, {}] : [subject.kind, termsOf(subject)];

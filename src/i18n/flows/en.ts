@@ -108,7 +108,6 @@ export const en = {
     no: 'no',
     noReply: 'none yet',
     all: 'All payments so far',
-    answered: 'Answered in time',
     turnedAway: 'Refused by a circuit breaker',
     werePending: 'Were Pending',
     paidLate: 'Of these, paid later',

@@ -107,7 +107,6 @@ export const hiLatn: FlowMessages = {
     no: 'nahi',
     noReply: 'abhi tak nahi',
     all: 'Ab tak ke saare payments',
-    answered: 'Time par jawab mila',
     turnedAway: 'Circuit breaker ne mana kiya',
     werePending: 'Pending hue',
     paidLate: 'Inmein se baad mein Paid',

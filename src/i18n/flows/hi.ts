@@ -107,7 +107,6 @@ export const hi: FlowMessages = {
     no: 'नहीं',
     noReply: 'अभी तक नहीं',
     all: 'अब तक के सारे पेमेंट',
-    answered: 'समय पर जवाब मिला',
     turnedAway: 'Circuit breaker ने मना किया',
     werePending: 'पेंडिंग हुए',
     paidLate: 'इनमें से बाद में हो गए',

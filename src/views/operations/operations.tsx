@@ -7,7 +7,7 @@ import { OutcomeMark } from '../../kit/icons/icons.tsx';
 import { operationMarkKind } from '../../wording/counts.ts';
 import { askedHost } from '../../wording/client-location.ts';
 import { contentEditOf } from '../../wording/content-edit.ts';
-import { amountAsked, changeVerb, ticketText, wordsOf } from '../../wording/phone-text.ts';
+import { amountAsked, ticketText, wordsOf, writeVerb } from '../../wording/phone-text.ts';
 import { useApp, useMessages } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { evidenceContext, clientName } from '../../wording/evidence.ts';
@@ -112,8 +112,7 @@ export function askedText(
   if (own) return text?.acts[own.editKind].to(own) ?? own.editedContent;
   const { operations } = wordsOf(words, one);
   if (one.op.f === 'read') return operations.check;
-  const verb = one.op.f === 'update' ? changeVerb(one.op.change) : 'write';
-  return operations[verb]({ amount: amountAsked(one) });
+  return operations[writeVerb(one)]({ amount: amountAsked(one) });
 }
 
 /** The value that an update started from. Empty if it is not known, or the key holds a flow's payments. */

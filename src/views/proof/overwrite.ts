@@ -1,7 +1,7 @@
 /** Traces a payment that last write wins discarded, and the balance that replaced it, back to the last balance they share. */
 import type { LostWrite, OperationRecord } from '../../engine/internal.ts';
 import type { EvidenceContext } from '../../wording/evidence.ts';
-import { changeVerb } from '../../wording/phone-text.ts';
+import { writeVerb } from '../../wording/phone-text.ts';
 import { separation } from './separation.ts';
 import type { Periods } from './separation.ts';
 
@@ -37,8 +37,7 @@ export function ancestryOf(
   return chain;
 }
 
-export const isPayment = ({ op }: OperationRecord): boolean =>
-  op.f === 'update' && changeVerb(op.change) === 'pay';
+export const isPayment = (one: OperationRecord): boolean => writeVerb(one) === 'pay';
 
 export const isPaid = (one: OperationRecord): boolean => isPayment(one) && one.outcome === 'ok';
 

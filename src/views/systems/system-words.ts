@@ -1,6 +1,5 @@
 /** Words the page for the data on display, and each request for its own data, in the system's terms. */
-import { CHANGES, focusOf, valueKindOfKey } from '../../app/run/focus.ts';
-import type { StoredValueKind } from '../../app/run/focus.ts';
+import { focusOf, valueKindOfKey } from '../../app/run/focus.ts';
 import { KINDS, keyGroupOf, stageIn } from '../../engine/internal.ts';
 import type { Language, OperationRecord, Scenario } from '../../engine/internal.ts';
 import { loadRewording } from '../../i18n/datatypes/page/index.ts';
@@ -16,10 +15,6 @@ import { withNames } from './system-names.ts';
 import { kilometresAt } from './track-position.ts';
 
 type System = NonNullable<ShellContext['system']>;
-
-/** A file's own name for a value replaces the unit that its scenario gives it. */
-const withoutUnit = (kind: StoredValueKind): StoredValueKind =>
-  CHANGES[kind] === null || kind === 'rupees' ? kind : CHANGES[kind] === 'set' ? 'board' : 'count';
 
 /** Where clients write the time, under this or another strategy, a value is a position or a time of day. */
 function timeFormat({ record }: System, { clients, strategies = {} }: Scenario, service: string) {
@@ -50,15 +45,7 @@ function subjectOf(
   const [value, write, read, noun] = ['value', 'write', 'read', 'noun'].map(
     (part) => system.text[`${part}.${owner}.${own}`],
   );
-  const format = timeFormat(system, scenario, service);
-  return {
-    kind: system.record.text && value ? withoutUnit(kind) : kind,
-    value,
-    write,
-    read,
-    noun,
-    format,
-  };
+  return { kind, value, write, read, noun, format: timeFormat(system, scenario, service) };
 }
 
 export type Reword = (words: Messages, system: System | undefined, scenario: Scenario) => Messages;

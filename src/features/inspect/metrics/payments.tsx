@@ -1,5 +1,4 @@
 import type { FlowsSeen } from '../../../engine/internal.ts';
-import { isServed } from '../../../engine/internal.ts';
 import { count } from '../../../i18n/format.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { useApp } from '../../../kit/context.ts';
@@ -26,11 +25,9 @@ function Counts({
     text: { panel },
   } = flowContext;
   const operations = useApp(({ summary }) => summary.operations);
-  const ended = operations.filter(({ op, outcome }) => op.f === 'update' && outcome !== null);
-  const answered = ended.filter(isServed).length;
   const pending = usePending();
   const counts = [
-    [panel.turnedAway, ended.filter(({ why }) => why === 'breaker-open').length],
+    [panel.turnedAway, operations.filter(({ why }) => why === 'breaker-open').length],
     [panel.werePending, pending.ever],
     [panel.paidLate, flows.endedLate.ok],
     [panel.returnedLate, flows.endedLate.other],
@@ -40,13 +37,7 @@ function Counts({
   return (
     <>
       <h3>{panel.all}</h3>
-      <FactTable
-        caption={panel.all}
-        facts={[
-          [panel.answered, words.meters.ratio({ answered, requestCount: ended.length })],
-          ...counts.map(([label, n]) => [label, count(n)] as const),
-        ]}
-      />
+      <FactTable caption={panel.all} facts={counts.map(([label, n]) => [label, count(n)])} />
       <RowTable
         caption={panel.links.join(', ')}
         headers={panel.links}

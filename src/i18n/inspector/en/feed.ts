@@ -279,14 +279,10 @@ const eventLogMessages = (nouns: ValueNounsEn) => ({
         : `${p.place} crashed before fsync, and lost ${count(p.lostWriteCount)} of its latest records.`,
     restarted: (p: ReplicaParams) => `${p.place} restarts and recovers from its disk.`,
     invoked: {
-      pay: (p: ReplicaParams & { clientName: string; amount: number }) =>
-        `${p.clientName} asks ${p.place} to ${nouns.infinitive('pay', p.amount)}.`,
       check: (p: ReplicaParams & { clientName: string }) =>
         `${p.clientName} asks ${p.place} for ${nouns.valueNoun}.`,
-      add: (p: ReplicaParams & { clientName: string; amount: number }) =>
-        `${p.clientName} asks ${p.place} to ${nouns.infinitive('add', p.amount)}.`,
-      write: (p: ReplicaParams & { clientName: string; amount: number }) =>
-        `${p.clientName} asks ${p.place} to ${nouns === money ? `set ${nouns.formatAmount(p.amount)}` : nouns.infinitive('write', p.amount)}.`,
+      write: (p: ReplicaParams & { clientName: string; request: string }) =>
+        `${p.clientName} asks ${p.place} to ${p.request}.`,
       crowdPays: (p: ReplicaParams) => `Clients ask ${p.place} to ${nouns.writeVerb}.`,
       crowdChecks: (p: ReplicaParams) =>
         `Clients ask ${p.place} for ${nouns === money ? 'balances' : nouns.valueNoun}.`,

@@ -236,14 +236,9 @@ const eventLogMessages = (nouns: ValueNounsHi): FeedWords => ({
         : `${p.place} fsync se pehle crash hua. Jo naye records disk tak nahi pahunche: ${count(p.lostWriteCount)}.`,
     restarted: (p) => `${p.place} restart hua; data disk se recover hua.`,
     invoked: {
-      pay: (p) =>
-        `${p.clientName} ki request, ${p.place} par: ${nouns === money ? `${nouns.formatAmount(p.amount)} pay` : nouns.changeName('pay', p.amount)}.`,
       check: (p) =>
         `${p.clientName} ka read, ${p.place} par: ${nouns === money ? 'balance kitna' : 'abhi kya'} hai?`,
-      add: (p) =>
-        `${p.clientName} ki request, ${p.place} par: ${nouns === money ? `${nouns.formatAmount(p.amount)} deposit` : nouns.changeName('add', p.amount)}.`,
-      write: (p) =>
-        `${p.clientName} ki request, ${p.place} par: ${nouns === money ? `${nouns.formatAmount(p.amount)} write` : nouns.changeName('write', p.amount)}.`,
+      write: (p) => `${p.clientName} ki request, ${p.place} par: ${p.request}.`,
       crowdPays: (p) => `Clients ki requests, ${p.place} par: ${nouns.changeSingular}.`,
       crowdChecks: (p) =>
         `Clients ka read, ${p.place} par: ${nouns === money ? 'balance kitna' : 'abhi kya'} hai?`,

@@ -225,12 +225,9 @@ const eventLogMessages = (nouns: ValueNounsHi): FeedWords => ({
         : `${p.place} fsync से पहले क्रैश हुआ। जो नए रिकॉर्ड डिस्क तक नहीं पहुँचे: ${count(p.lostWriteCount)}।`,
     restarted: (p) => `${p.place} फिर चालू हुआ; डेटा डिस्क से रिकवर हुआ।`,
     invoked: {
-      pay: (p) => `${p.clientName} की रिक्वेस्ट, ${p.place} पर: ${nouns.changeName('pay', p.amount)}।`,
       check: (p) =>
         `${p.clientName} का read, ${p.place} पर: ${nouns === money ? 'बैलेंस कितना' : 'अभी क्या'} है?`,
-      add: (p) => `${p.clientName} की रिक्वेस्ट, ${p.place} पर: ${nouns.changeName('add', p.amount)}।`,
-      write: (p) =>
-        `${p.clientName} की रिक्वेस्ट, ${p.place} पर: ${nouns === money ? `${nouns.formatAmount(p.amount)} लिखना` : nouns.changeName('write', p.amount)}।`,
+      write: (p) => `${p.clientName} की रिक्वेस्ट, ${p.place} पर: ${p.request}।`,
       crowdPays: (p) => `क्लाइंट की रिक्वेस्ट, ${p.place} पर: ${nouns.changeSingular}।`,
       crowdChecks: (p) =>
         `क्लाइंट का read, ${p.place} पर: ${nouns === money ? 'बैलेंस कितना' : 'अभी क्या'} है?`,

@@ -138,8 +138,6 @@ export const en = {
   meters: {
     answered: 'Availability',
     sinceStart: 'since the start',
-    ratio: (p: { answered: number; requestCount: number }) =>
-      `${count(p.answered)}/${count(p.requestCount)}`,
   },
   operations: {
     earlier: (p: { moreCount: number; hiddenCount: number }) =>

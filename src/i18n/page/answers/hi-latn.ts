@@ -106,7 +106,6 @@ export const hiLatn: AnswerMessages = {
   meters: {
     answered: 'Availability',
     sinceStart: 'shuru se',
-    ratio: (p) => `${count(p.answered)}/${count(p.requestCount)}`,
   },
   operations: {
     earlier: (p) => `Pehle ke ${count(p.hiddenCount)} mein se ${count(p.moreCount)} aur dikhaiye`,

@@ -101,7 +101,6 @@ export const hi: AnswerMessages = {
   meters: {
     answered: 'Availability',
     sinceStart: 'शुरू से',
-    ratio: (p) => `${count(p.answered)}/${count(p.requestCount)}`,
   },
   operations: {
     earlier: (p) => `पहले के ${count(p.hiddenCount)} में से ${count(p.moreCount)} और दिखाइए`,

@@ -116,7 +116,6 @@ export const text = {
   'person.buyer-delhi-#': 'Delhi’s buyer #',
   'person.fan-bengaluru-#': 'Bengaluru’s fan #',
   'person.buyer-bengaluru-#': 'Bengaluru’s buyer #',
-  'value.likes.likes': '♥ #',
 
   'claim.likes-answered': 'Likes answered in time, in every city',
   'claim.likes-apart': 'Likes of other cities that a replica lacks just before the repair',

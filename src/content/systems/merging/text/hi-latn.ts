@@ -116,7 +116,6 @@ export const text = {
   'person.buyer-delhi-#': 'Delhi customer #',
   'person.fan-bengaluru-#': 'Bengaluru fan #',
   'person.buyer-bengaluru-#': 'Bengaluru customer #',
-  'value.likes.likes': '♥ #',
 
   'claim.likes-answered': 'Likes jinka jawab time par mila, har shehar mein',
   'claim.likes-apart':

@@ -113,7 +113,6 @@ export const text = {
   'person.buyer-delhi-#': 'दिल्ली ग्राहक #',
   'person.fan-bengaluru-#': 'बेंगलुरु फ़ैन #',
   'person.buyer-bengaluru-#': 'बेंगलुरु ग्राहक #',
-  'value.likes.likes': '♥ #',
 
   'claim.likes-answered': 'लाइक जिनका जवाब समय पर मिला, हर शहर में',
   'claim.likes-apart': 'रिपेयर से ठीक पहले: दूसरे शहरों के लाइक जो replica के पास नहीं हैं',

@@ -1,16 +1,13 @@
 /** Labels a proof's operations by client, adding the amount or time where needed to tell them apart. */
 import type { OperationRecord } from '../../../../engine/internal.ts';
 import type { OperationLabel } from '../../../../i18n/proof/en.ts';
-import { amountAsked, changeVerb } from '../../../../wording/phone-text.ts';
+import { amountAsked, writeVerb } from '../../../../wording/phone-text.ts';
 import { clientName } from '../../../../wording/evidence.ts';
 import type { EvidenceContext } from '../../../../wording/evidence.ts';
 
 export type OperationLabeler = (operation: OperationRecord) => OperationLabel;
 
-const kindOf = ({ op }: OperationRecord): OperationLabel['operationKind'] => {
-  if (op.f === 'read') return 'check';
-  return op.f === 'update' ? changeVerb(op.change) : 'write';
-};
+const kindOf = (one: OperationRecord) => (one.op.f === 'read' ? 'check' : writeVerb(one));
 
 export function operationLabeler(
   evidence: EvidenceContext,

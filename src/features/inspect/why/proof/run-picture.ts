@@ -5,7 +5,7 @@ import type {
   OperationRecord,
 } from '../../../../engine/internal.ts';
 import type { ProofMessages } from '../../../../i18n/proof/en.ts';
-import { amountAsked, balanceInReply, changeVerb } from '../../../../wording/phone-text.ts';
+import { amountAsked, balanceInReply, writeVerb } from '../../../../wording/phone-text.ts';
 import { clientName } from '../../../../wording/evidence.ts';
 import type { EvidenceContext } from '../../../../wording/evidence.ts';
 import { causeLinks } from '../../../../views/proof/cause-text.ts';
@@ -58,7 +58,7 @@ function barText({ bar }: ProofMessages, operation: OperationRecord): string {
   const left = balanceInReply(operation);
   if (operation.op.f === 'read')
     return left === null ? bar.nothing : bar.check({ valueSeen: left });
-  const operationKind = operation.op.f === 'update' ? changeVerb(operation.op.change) : 'write';
+  const operationKind = writeVerb(operation);
   switch (operation.outcome) {
     case 'ok':
       if (operationKind === 'write') return bar.write({ amount });
