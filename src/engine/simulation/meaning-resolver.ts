@@ -162,9 +162,10 @@ export class MeaningResolver {
 
   private arrangeLeader(
     { at }: Intervention,
-    { service, host }: NonNullable<Meaning['ledBy']>,
+    ledBy: NonNullable<Meaning['ledBy']>,
     port: ResolverPort,
   ): void {
+    const { service, host } = ledBy;
     const { scenario, kernel } = port;
     const leaderIn = ({ replicas }: Kernel) => leaderOf({ scenario, replicas }, service);
     const leader = leaderIn(kernel);
@@ -176,7 +177,7 @@ export class MeaningResolver {
         !one.paused &&
         one.protocol.wanted !== undefined,
     );
-    if (leader === null || leader === host || !canLead) return;
+    if (leader === null || leader === host || !canLead || isUnused(ledBy, scenario)) return;
     // In the run in which the fault was made, its leader may have been elected at the last moment.
     const ahead = kernel.clone([]);
     ahead.runUntil(at - 1);
@@ -196,7 +197,8 @@ export class MeaningResolver {
     // Where the layout lacks the machine, the role is all that a fault on the leader can mean.
     const isByRole =
       service !== undefined && port.scenario.hosts.every(({ id }) => id !== ledBy?.host);
-    const other = ledBy && !isByRole ? otherLeader(ledBy, port) : undefined;
+    const isMeant = ledBy && !isByRole && !isUnused(ledBy, port.scenario);
+    const other = isMeant ? otherLeader(ledBy, port) : undefined;
     const misses: Miss[] = [];
     if (meant.stop && !timing.isAtStop) misses.push('no-stop');
     if (service !== undefined && found === undefined && elects(service, port))
@@ -213,6 +215,12 @@ export class MeaningResolver {
     port.schedule({ ...withoutMeaning(next), ...played });
   }
 }
+
+/** True if this run's strategy puts the service on other machines. */
+const isUnused = (
+  { service, host }: NonNullable<Meaning['ledBy']>,
+  { services, hosts }: Scenario,
+) => hosts.some(({ id }) => id === host) && !services[service]!.hosts.includes(host);
 
 /** Undefined if `host` leads, or if the service has no leaders in this mode. */
 function otherLeader(

@@ -64,6 +64,8 @@ function faultFollowed(simulation: Simulation, repair: Intervention): Meaning {
 
 /** Who leads matters to a fault that hits a healthy system, and to one that hits the leader. */
 function leaderMet(simulation: Simulation, fault: Intervention, service: string): Meaning {
+  // Where the voters are a setting, who leads is part of the strategy, and handing back would promote a standby.
+  if (simulation.scenario.services[service]?.raft?.members) return {};
   const host = FAULTS.has(fault.kind) ? leaderOf(simulation, service) : null;
   if (host === null || simulation.run.interventions.at(-1)?.at === fault.at) return {};
   const matters =

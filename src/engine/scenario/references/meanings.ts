@@ -6,7 +6,7 @@ import type { Intervention, Scenario } from '../types.ts';
 /** `absent` are the machines that only other layouts have. */
 export function checkMeanings(
   interventions: readonly Intervention[],
-  { services, clients }: Scenario,
+  { services, clients, hosts }: Scenario,
   absent: readonly string[],
 ): ValidationFailure | null {
   for (const [index, { kind, at, meant = {} }] of interventions.entries()) {
@@ -20,8 +20,8 @@ export function checkMeanings(
       return unknown('service', leaderOf, `${path}.leaderOf`);
     if (ledBy && !Object.hasOwn(services, ledBy.service))
       return unknown('service', ledBy.service, `${path}.ledBy.service`);
-    if (ledBy && ![...services[ledBy.service]!.hosts, ...absent].includes(ledBy.host))
-      return unknown('service-host', ledBy.host, `${path}.ledBy.host`);
+    if (ledBy && ![...hosts.map(({ id }) => id), ...absent].includes(ledBy.host))
+      return unknown('host', ledBy.host, `${path}.ledBy.host`);
     if (stop && !clients.some(({ id }) => id === stop.client))
       return unknown('client', stop.client, `${path}.stop.client`);
     if (stop && stop.paidAt > at)
