@@ -4,7 +4,7 @@ import type { Scenario, Availability } from '../engine/internal.ts';
 import type { Messages } from '../i18n/en.ts';
 import { list } from '../i18n/format.ts';
 import { cutName, placeName } from '../i18n/names.ts';
-import { focusOf } from '../app/run/focus.ts';
+import { focusOf, shardsOf } from '../app/run/focus.ts';
 import { currentMode, isVoted } from '../app/run/main-service.ts';
 import type { Group, State } from '../app/state/state.ts';
 import { hasVoterMajority, mainService } from '../worker/shared/groups.ts';
@@ -40,30 +40,29 @@ export function decidingSide(state: CaptionedRun): Group | undefined {
   );
 }
 
-/** A sentence naming the client-only sites that are cut off, or null if there are none. */
-export function strandedText(
-  words: Messages,
-  { summary }: Pick<CaptionedRun, 'summary'>,
-): string | null {
-  const sites = summary.strandedSites ?? [];
-  if (sites.length === 0) return null;
-  const names = sites.map((site) => placeName(words, site));
-  return words.free.stranded({ placeNames: list(names, words.and), isPlural: names.length > 1 });
-}
-
 export const without = (hosts: readonly string[], out: readonly string[]): readonly string[] =>
   hosts.filter((host) => !out.includes(host));
 
 export const workingHosts = ({ scenario, summary }: CaptionedRun): readonly string[] =>
   without(mainService(scenario).hosts, summary.downHosts);
 
+/** The sides on which the data on display has a working replica. Other services' machines make no side for it. */
+export function workingSides({ scenario, summary }: CaptionedRun): readonly Group[] {
+  const own = [mainService(scenario), ...shardsOf(scenario)].flatMap(({ hosts }) => hosts);
+  const working = without(own, summary.downHosts);
+  return summary.groups.filter(({ hosts }) => hosts.some((host) => working.includes(host)));
+}
+
 /** What each working replica cannot answer for want of a quorum. */
 export const refusalsOf = (state: CaptionedRun) =>
   workingHosts(state).map((host) => state.summary.refusedByHost?.[host]);
 
 /** The requests to working replicas since the latest fault or repair. */
-export const sinceLatestFault = ({ summary }: CaptionedRun): Availability =>
+export const sinceLatestFault = ({ summary }: Pick<CaptionedRun, 'summary'>): Availability =>
   sumAvailability(summary.series.filter(({ at }) => at >= summary.faultsChangedAt));
+
+export const isRepaired = ({ summary: { outcomes } }: Pick<CaptionedRun, 'summary'>): boolean =>
+  outcomes.window.kind === 'fault' && outcomes.window.until !== null;
 
 /** True if many requests, and no answer, have followed the latest fault or a later change of a delay or a loss. */
 export function isOutageMeasured({ run, summary }: CaptionedRun): boolean {
@@ -110,13 +109,11 @@ export function cutOffName(words: Messages, state: CaptionedRun): string {
   const bySize = summary.groups.toSorted((a, b) => a.replicaCount - b.replicaCount);
   const decides = isVoted(currentMode(state)) ? decidingSide(state) : undefined;
   const off = bySize.filter((group) => group !== (decides ?? bySize.at(-1)));
-  return off.length > 0
-    ? sideName(
-        words,
-        scenario,
-        off.map((side) => sideId(scenario, side)),
-      )
-    : words.live.someCut;
+  return sideName(
+    words,
+    scenario,
+    off.map((side) => sideId(scenario, side)),
+  );
 }
 
 function sameHosts(group: Group, hosts: readonly string[]): boolean {

@@ -1,6 +1,5 @@
 /** A short sentence for each fault in force, so that a caption can name them all. */
 import type { Messages } from '../i18n/en.ts';
-import { mainService } from '../worker/shared/groups.ts';
 import { namesOf, subjectOf, without, workingHosts } from './caption-facts.ts';
 import type { CaptionedRun } from './caption-facts.ts';
 
@@ -71,7 +70,7 @@ export function faultsInForce(words: Messages, state: CaptionedRun): NamedFault[
   const { scenario, summary } = state;
   const { faults, groups, strandedSites = [], hostsCutFromClients = [] } = summary;
   const working = workingHosts(state);
-  const down = without(mainService(scenario).hosts, working);
+  const down = scenario.hosts.flatMap(({ id }) => (summary.downHosts.includes(id) ? id : []));
   const paused = down.filter((host) => faults.hosts[host]?.paused);
   const unasked = working.filter(
     (host) => hostsCutFromClients.includes(host) && summary.refusedByHost?.[host] !== 'all',

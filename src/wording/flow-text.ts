@@ -1,4 +1,3 @@
-import { isMajority } from '../engine/internal.ts';
 import type { Key, Micros, Scenario, SystemText, Trail, TrailCall } from '../engine/internal.ts';
 import { anyBroken } from '../app/run/fault-status.ts';
 import { focusOf } from '../app/run/focus.ts';
@@ -9,6 +8,8 @@ import { rupees } from '../i18n/format.ts';
 import type { FlowMessages } from '../i18n/flows/en.ts';
 import { personName, placeName } from '../i18n/names.ts';
 import type { MarkKind } from '../kit/icons/icons.tsx';
+import { isRepaired } from './caption-facts.ts';
+import { unansweredSinceText } from './outcome-caption.ts';
 import type { PhoneResultText } from './phone-text.ts';
 import { fillInSettings } from './setting-text.ts';
 
@@ -207,8 +208,7 @@ export function flightLabel(
 }
 
 const isWhole = (summary: RunSummary): boolean =>
-  !anyBroken(summary) &&
-  Object.values(summary.serviceSigns ?? {}).every(({ value }) => value !== null);
+  !anyBroken(summary) && summary.downHosts.length === 0;
 
 /** The caption for a multi-step payment's current stage. Null once it has finished and its client knows the outcome. */
 function stageCaption(flowContext: FlowWords, summary: RunSummary, trail: Trail): string | null {
@@ -239,27 +239,24 @@ function stageCaption(flowContext: FlowWords, summary: RunSummary, trail: Trail)
   );
 }
 
-/**
- * Returns a caption if a network fault splits the displayed service, or separates it from a service that it calls.
- * Otherwise returns null.
- */
-function reachCaption({ words, text, scenario }: FlowWords, summary: RunSummary): string | null {
+/** Names the services that a network fault separates from the displayed one, and what came of it. Null if there are none. */
+function reachCaption(flowContext: FlowWords, summary: RunSummary): string | null {
+  const { words, text, scenario } = flowContext;
   const { service, settings } = focusOf(scenario);
   const { caption } = text;
   const { groups, faults, flows } = summary;
   const side = groups.find(({ hosts }) => settings.hosts.every((host) => hosts.includes(host)));
-  if (!side) {
-    const decides = groups.some(({ replicaCount, totalReplicas }) =>
-      isMajority(replicaCount, totalReplicas),
-    );
-    return caption[decides ? 'parted' : 'noMajority'](placeName(words, service));
-  }
+  if (!side) return null;
   const callees = (flows?.links ?? []).map(({ callee }) => ({
     name: placeName(words, callee),
     hosts: scenario.services[callee]?.hosts ?? [],
   }));
   const apart = callees.filter(({ hosts }) => !hosts.some((host) => side.hosts.includes(host)));
-  if (apart[0]) return apart[1] ? caption.severalCutOff : caption.cutOff(apart[0].name);
+  if (apart[0]) {
+    const named = apart[1] ? caption.severalCutOff : caption.cutOff(apart[0].name);
+    const line = `${named} ${unansweredSinceText(words, { summary })}`.trim();
+    return lookUp(flowContext, `service.${service}.partition`) ?? line;
+  }
   const isBlocked = (from: string, to: string): boolean =>
     faults.blocked.some((pair) => pair[0] === from && pair[1] === to);
   const unheard = callees.find(({ hosts }) =>
@@ -278,7 +275,8 @@ export function flowCaption(
 ): string | null {
   const { caption } = flowContext.text;
   const { service, settings, key, isFlow } = focusOf(flowContext.scenario);
-  const isParted = summary.groups.length > 1;
+  // The usual caption names a crash, and these do not.
+  const isParted = summary.groups.length > 1 && summary.downHosts.length === 0;
   if (!summary.flows) {
     const isEscrow = Object.entries(settings.keys ?? {}).some(
       ([prefix, { limit }]) => key.startsWith(prefix) && limit === 'share',
@@ -287,7 +285,9 @@ export function flowCaption(
   }
   const staged = trail && stageCaption(flowContext, summary, trail);
   if (staged) return staged;
-  if (isWhole(summary)) return lookUp(flowContext, `service.${service}.idle`) ?? caption.idle;
-  const own = isParted ? lookUp(flowContext, `service.${service}.partition`) : undefined;
-  return own ?? (isFlow ? reachCaption(flowContext, summary) : null);
+  // After a repair, the usual caption gives the fault's price.
+  if (isWhole(summary) && !isRepaired({ summary }))
+    return lookUp(flowContext, `service.${service}.idle`) ?? caption.idle;
+  if (isFlow) return summary.downHosts.length === 0 ? reachCaption(flowContext, summary) : null;
+  return (isParted && lookUp(flowContext, `service.${service}.partition`)) || null;
 }

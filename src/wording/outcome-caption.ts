@@ -1,5 +1,6 @@
 /** The parts of a caption that explain the figures. They read the same window as the dashboard. */
 import { raftTiming, runsUserCode, serialLevelIn, quorumOverlap } from '../engine/internal.ts';
+import { windowLabel } from '../formats/report/outcomes.ts';
 import type { Messages } from '../i18n/en.ts';
 import { rupees } from '../i18n/format.ts';
 import { personName } from '../i18n/names.ts';
@@ -9,8 +10,9 @@ import { currentMode, isVoted } from '../app/run/main-service.ts';
 import { isPlayground } from '../app/state/destinations.ts';
 import { levelsOf, mainService } from '../worker/shared/groups.ts';
 import { outcomesIn } from '../worker/shared/metrics.ts';
-import { hasPlainWallets, sinceLatestFault } from './caption-facts.ts';
+import { hasPlainWallets, isRepaired, sinceLatestFault } from './caption-facts.ts';
 import type { Headlined, CaptionedRun } from './caption-facts.ts';
+import { availabilityText } from './figures.ts';
 import { anomalyText } from './outcomes.ts';
 import { amountAsked } from './phone-text.ts';
 
@@ -89,12 +91,21 @@ function effectText({ caption }: Messages, state: CaptionedRun): string {
   return isLag ? caption.lagGoesOn : caption.wrong;
 }
 
+/** Says if requests have gone unanswered since the latest fault or repair. */
+export function unansweredSinceText(
+  { caption }: Messages,
+  state: Pick<CaptionedRun, 'summary'>,
+): string {
+  const { answered, closed } = sinceLatestFault(state);
+  if (answered === closed) return '';
+  return answered === 0 ? caption.allUnanswered : caption.unanswered;
+}
+
 /** What the faults in force have done. The window may still be that of a fault which has since been repaired. */
 export function faultEffectText(words: Messages, state: CaptionedRun): string {
-  const { answered, closed } = sinceLatestFault(state);
-  if (answered === 0 && closed > 0) return words.caption.allUnanswered;
-  if (shownOutcomes(state).window.until === null) return effectText(words, state);
-  return answered < closed ? words.caption.unanswered : '';
+  const since = unansweredSinceText(words, state);
+  const isOver = shownOutcomes(state).window.until !== null;
+  return isOver || since === words.caption.allUnanswered ? since : effectText(words, state);
 }
 
 /** How long the playground was without a leader, if it has found one since the faults last changed. */
@@ -112,6 +123,22 @@ const lostHeadline = ({ headline }: Messages, lostWriteCount: number, wholeRunCo
   wholeRunCount > lostWriteCount
     ? headline.lostOfMore({ lostWriteCount, wholeRunCount })
     : headline.lost({ lostWriteCount });
+
+/** Names the repaired fault, and what it cost in answers. Empty if nothing was asked. */
+function priceText(words: Messages, { summary }: CaptionedRun): string {
+  const { caption } = words;
+  // The window may hold only the last stretch of several faults. The price is that of them all.
+  const paid = summary.wholeFault ?? summary.outcomes;
+  const { availability, down, window } = paid;
+  const isCostly = availability.answered < availability.closed;
+  const price = caption.price({
+    during: windowLabel(words, window),
+    share: availabilityText(availability),
+    counts: isCostly ? `, ${unansweredText(words, paid)}` : '',
+  });
+  const toDown = caption.toDownReplica({ requestCount: down, isAdditional: isCostly });
+  return [availability.closed > 0 && price, down > 0 && toDown].filter(Boolean).join(' ');
+}
 
 function repairedCaption(words: Messages, state: CaptionedRun): Headlined {
   const { headline, caption, free } = words;
@@ -142,20 +169,11 @@ function repairedCaption(words: Messages, state: CaptionedRun): Headlined {
     return [title, isQuoted ? anomalyText(words, state.scenario, example) : cause];
   }
   if (anomalies > 0) return [headline.someWrong({ wrongAnswerCount: anomalies }), quote];
-  // The dashboard may count only the last stretch of several faults. The price is that of them all.
-  const { wholeFault } = state.summary;
-  const paid = wholeFault ?? shownOutcomes(state);
-  const { availability, down } = paid;
-  const requestCount = availability.closed - availability.answered;
-  if (requestCount + down === 0) return [headline.repaired, restingLine(words, state)];
-  const costs = [
-    requestCount > 0 &&
-      caption[wholeFault ? 'priceOfAll' : 'price']({ counts: unansweredText(words, paid) }),
-    down > 0 && caption.toDownReplica({ requestCount: down, isAdditional: requestCount > 0 }),
-  ];
+  const price = priceText(words, state);
+  if (!price) return [headline.repaired, restingLine(words, state)];
   // An anomaly from outside this fault's window is still on screen.
   const isClean = state.summary.wholeRun.anomalies === 0;
-  return [isClean ? headline.noneWrong : headline.repaired, costs.filter(Boolean).join(' ')];
+  return [isClean ? headline.noneWrong : headline.repaired, price];
 }
 
 function restingLine({ free }: Messages, { lock, summary, scenario }: CaptionedRun): string {
@@ -174,9 +192,9 @@ function healthyNews(state: CaptionedRun) {
   const isOwn = isPlain && example?.record?.byHand === true;
   // A write can be lost before any answer shows a violation.
   const cause = causeWithoutFault(state) ?? (isOwn && kind === 'run' ? weaknessOf(state) : null);
-  const isRepaired = kind === 'fault' && until !== null && isPlain;
   // The user's latest experiment is more recent news than the repair.
-  const isAboutRepair = isRepaired && !(isOwn && cause !== null && example.dueAt >= until);
+  const isAboutRepair =
+    isPlain && isRepaired(state) && !(isOwn && cause !== null && example.dueAt >= until!);
   return { cause, isOwn, isAboutRepair };
 }
 
@@ -214,7 +232,10 @@ export function healthyCaption(words: Messages, state: CaptionedRun): Headlined 
     return [headline.anomalies, own ?? anomalyText(words, scenario, example)];
 
   const wallets = Object.keys(settings.initial).length;
-  const line = restingLine(words, state);
+  // Plain wallets have had their own caption after a repair.
+  const price = isRepaired(state) ? priceText(words, state) : '';
+  const wrong = summary.outcomes.anomalies > 0 ? ` ${caption.wrong}` : '';
+  const line = price ? price + wrong : restingLine(words, state);
   const [replicaCount, clients] = [summary.replicaHosts.length, scenario.crowd?.size ?? 0];
   // Naming the other customers explains why the balance falls although neither phone has paid.
   if (wallets === 1)

@@ -4,7 +4,7 @@ import { upperFirst } from '../i18n/datatypes/record.ts';
 import type { Messages } from '../i18n/en.ts';
 import { currentMode, hasNumbers } from '../app/run/main-service.ts';
 import { isPredictable, levelsOf, mainService } from '../worker/shared/groups.ts';
-import { HEADLINE_LENGTH, hasPlainWallets, workingHosts } from './caption-facts.ts';
+import { HEADLINE_LENGTH, hasPlainWallets, workingHosts, workingSides } from './caption-facts.ts';
 import type { CaptionedRun, Headlined } from './caption-facts.ts';
 import { causeWithoutFault } from './outcome-caption.ts';
 import { sideId, sideName, sideTitle } from './sides.ts';
@@ -20,9 +20,8 @@ const CAN = { all: 'nothing', writes: 'read', none: 'pay' } as const;
 
 function sidesOf(words: Messages, state: CaptionedRun): QuorumSide[] {
   const { summary, scenario } = state;
-  return summary.groups.flatMap((group) => {
+  return workingSides(state).map((group) => {
     const working = workingHosts(state).filter((host) => group.hosts.includes(host));
-    if (working.length === 0) return [];
     const name = sideName(words, scenario, [sideId(scenario, group)], 'sentence');
     const isPlural = name.includes(` ${words.and} `) || name === words.inGroup['other-racks'];
     return {

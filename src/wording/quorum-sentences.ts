@@ -1,6 +1,7 @@
 /** Says which quorum the faults have taken away, and from whom. */
 import { majorityOf } from '../engine/internal.ts';
 import type { Messages } from '../i18n/en.ts';
+import { shardsOf } from '../app/run/focus.ts';
 import { currentMode, hasLevels, isVoted } from '../app/run/main-service.ts';
 import { levelsOf, mainService, votesOf } from '../worker/shared/groups.ts';
 import { refusalsOf, subjectOf, without, workingHosts } from './caption-facts.ts';
@@ -15,8 +16,8 @@ export function majorityIn(state: CaptionedRun) {
 /** The quorum that no replica has. Null if one has it, or if the settings give it no single size. */
 export function lostQuorum(state: CaptionedRun) {
   const [mode, refusals] = [currentMode(state), refusalsOf(state)];
-  if (refusals.length === 0 || !refusals.every(Boolean) || mainService(state.scenario).policy)
-    return null;
+  const hasOneSize = !mainService(state.scenario).policy && shardsOf(state.scenario).length === 0;
+  if (refusals.length === 0 || !refusals.every(Boolean) || !hasOneSize) return null;
   if (isVoted(mode)) return majorityIn(state);
   if (!hasLevels(mode)) return null;
   const kind = refusals.includes('writes') ? 'write' : 'read';
@@ -29,6 +30,7 @@ export function shortageText(words: Messages, state: CaptionedRun): string | nul
   const { shortage } = words;
   const { groups, downHosts, refusedByHost, mostPeers = 0 } = state.summary;
   const lost = lostQuorum(state);
+  if (lost?.total === 1 && isVoted(currentMode(state))) return shortage.noPrimary;
   if (lost) {
     const mostUp = Math.max(
       ...groups.map(({ voterSets, hosts }) => votesOf(voterSets, without(hosts, downHosts)).have),

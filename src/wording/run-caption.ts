@@ -7,11 +7,11 @@ import {
   SECOND,
   isMajority,
 } from '../engine/internal.ts';
-import { upperFirst } from '../i18n/datatypes/record.ts';
 import type { Messages } from '../i18n/en.ts';
 import { placeName } from '../i18n/names.ts';
 import { shardsOf } from '../app/run/focus.ts';
 import { currentMode, hasLevels, isVoted } from '../app/run/main-service.ts';
+import type { Group } from '../app/state/state.ts';
 import { isPlayground } from '../app/state/destinations.ts';
 import { enabledBugs, isPredictable, mainService, votesOf } from '../worker/shared/groups.ts';
 import {
@@ -23,7 +23,7 @@ import {
   isOutageMeasured,
   sinceLatestFault,
   workingHosts,
-  strandedText,
+  workingSides,
   without,
 } from './caption-facts.ts';
 import type { Headlined, CaptionedRun } from './caption-facts.ts';
@@ -90,7 +90,7 @@ function situationCaption(words: Messages, state: CaptionedRun): Headlined {
   const few = hitsOthers && isPlayground(state.run) && fewReplicasText(words, state);
   if (few) {
     const headline = refusalsOf(state).some(Boolean)
-      ? combinedHeadline(words, state)
+      ? combinedHeadline(words, state, faults)
       : words.headline.fewReplicas;
     return [headline, `${sentencesOf(faults)} ${few}`];
   }
@@ -98,7 +98,7 @@ function situationCaption(words: Messages, state: CaptionedRun): Headlined {
   if (alone) return [alone[0], ownAnomalyText(words, state) ?? alone[1]];
   const { answered, closed } = sinceLatestFault(state);
   const own = answered === closed ? ownAnomalyText(words, state) : null;
-  return [combinedHeadline(words, state), own ?? combinedLine(words, state, faults)];
+  return [combinedHeadline(words, state, faults), own ?? combinedLine(words, state, faults)];
 }
 
 /** Faults of one kind have sentences of their own. Null for several kinds. */
@@ -112,7 +112,10 @@ function oneFaultCaption(
   if (faults.some((fault) => fault.kind !== kind)) return null;
   if (kind === 'partition') return quorumCaption(words, state) ?? partitionCaption(words, state);
   if (kind === 'down') return crashCaption(words, state);
-  if (kind === 'clients') return strandedCaption(words, state);
+  if (kind === 'clients') {
+    const isAlone = state.scenario.hosts.length === 1;
+    return [headline.stranded, isAlone ? words.caption.onlyReplica : sentencesOf(faults)];
+  }
   if (kind === 'block') return blockCaption(words, state, faults);
   const cutCableCount = Object.keys(state.summary.cutPositions).length;
   if (kind === 'detour')
@@ -133,7 +136,11 @@ function roughLine(words: Messages, state: CaptionedRun): string {
 }
 
 /** Says who is still answered. */
-function combinedHeadline(words: Messages, state: CaptionedRun): string {
+function combinedHeadline(
+  words: Messages,
+  state: CaptionedRun,
+  faults: readonly NamedFault[],
+): string {
   const { headline } = words;
   const refusals = refusalsOf(state);
   const partition = partitionCaption(words, state)?.[0];
@@ -143,7 +150,11 @@ function combinedHeadline(words: Messages, state: CaptionedRun): string {
   if (refusals.every(Boolean)) return headline.onlyReads;
   if (partition) return partition;
   if (refusals.includes('all')) return headline.someCannotAnswer;
-  return refusals.includes('writes') ? headline.someOnlyRead : headline.severalFaults;
+  if (refusals.includes('writes')) return headline.someOnlyRead;
+  if (faults.every(({ kind }) => kind === 'down'))
+    return headline.down({ downCount: state.summary.downHosts.length });
+  const isOneCut = faults.every(({ kind }) => kind === 'partition' || kind === 'clients');
+  return isOneCut ? headline.partition : headline.severalFaults;
 }
 
 /** Names every fault and, if there is room, what they come to. */
@@ -214,55 +225,52 @@ function loadCaption(
 
 function partitionCaption(words: Messages, state: CaptionedRun): Headlined | null {
   const { free, headline } = words;
-  const { summary, scenario } = state;
-  const out = state.summary.downHosts;
-  const parts = summary.groups.filter(({ hosts }) => without(hosts, out).length > 0).length;
-  if (parts < 2) return null;
+  const { scenario } = state;
+  const sides = workingSides(state);
+  if (sides.length < 2) return null;
   const cutName = cutOffName(words, state);
-  if (enabledBugs(scenario).length > 0) return [headline.partition, free.mistaken({ cutName })];
-  if (runsUserCode(currentMode(state))) return [headline.partition, free.userCode({ cutName })];
-  if (!isVoted(currentMode(state))) return leaderlessCaption(words, state, cutName, parts);
-  if (mainService(scenario).raft?.reads === 'local')
-    return [headline.partition, free.localReads({ cutName })];
-  if (shardsOf(scenario).length > 0) return [headline.partition, free.sharded({ cutName })];
+  const lineWith = (...sentences: string[]) => [free.cutOff({ cutName }), ...sentences].join(' ');
+  if (enabledBugs(scenario).length > 0) return [headline.partition, lineWith(free.mistaken)];
+  if (runsUserCode(currentMode(state))) return [headline.partition, lineWith(free.userCode)];
+  if (!isVoted(currentMode(state))) return leaderlessCaption(words, state, lineWith, sides);
+  if (shardsOf(scenario).length > 0) return [headline.partition, lineWith(free.sharded)];
   const decides = decidingSide(state);
-  if (!decides) return [headline.nobody, free.cpNobody(majorityIn(state))];
-  const others = summary.groups
-    .filter((group) => group !== decides)
-    .map((side) => sideId(scenario, side));
-  const minoritySide = sideName(words, scenario, others, 'sentence');
-  if (isPlayground(state.run)) {
-    const outage = leaderlessText(words, state);
-    return [headline.majority, [free.cpBrief({ minoritySide }), outage].filter(Boolean).join(' ')];
+  const readsGoOn = refusalsOf(state).includes('writes');
+  // A single voter needs nobody's consent, however few replicas are on its side.
+  const [primary, second] = new Set(decides?.voterSets.flat());
+  if (primary && !second) {
+    const alone = free.primaryAlone({ name: placeName(words, primary) });
+    return [headline.primary, lineWith(alone, readsGoOn ? free.othersStale : free.othersRefuse)];
   }
-  const minority = upperFirst(minoritySide);
-  if (others.length === 1 && minority === cutName)
-    return [headline.majority, free.cpCutOff({ cutName })];
-  return [headline.majority, free.cpOneSide({ cutName, minoritySide: minority })];
+  if (readsGoOn) return [headline.partition, lineWith(free.localReads)];
+  if (!decides) return [headline.nobody, free.cpNobody(majorityIn(state))];
+  const others = sides.filter((side) => side !== decides).map((side) => sideId(scenario, side));
+  const minoritySide = sideName(words, scenario, others, 'sentence');
+  const outage = leaderlessText(words, state);
+  return [headline.majority, [free.cpBrief({ minoritySide }), outage].filter(Boolean).join(' ')];
 }
 
 /** A partition without a leader. A read needs only a read quorum, while a payment also needs a write quorum. */
 function leaderlessCaption(
   words: Messages,
   state: CaptionedRun,
-  cutName: string,
-  sideCount: number,
+  lineWith: (sentence: string) => string,
+  sides: readonly Group[],
 ): Headlined {
   const { free, headline, caption } = words;
-  const { groups, distinctValueCount = 1 } = state.summary;
+  const { distinctValueCount = 1 } = state.summary;
   const { dynamo, mode } = mainService(state.scenario);
   const refusals = refusalsOf(state);
-  if (groups.every(({ ability }) => ability === 'answers-alone') && !refusals.some(Boolean)) {
+  if (sides.every(({ ability }) => ability === 'answers-alone') && !refusals.some(Boolean)) {
     const { crowd } = state.scenario;
     // Without the setting `traffic`, as in older links, the anomalies are in wallets that no board shows.
     if (distinctValueCount < 2 && isPlayground(state.run) && crowd?.size && crowd.key === undefined)
       return [headline.partition, caption.otherWallets];
-    const twoSides = isPlayground(state.run) ? free.apBrief : free.apAll({ cutName });
     return [
       distinctValueCount > 1
         ? headline.balances({ balanceCount: distinctValueCount })
         : headline.partition,
-      sideCount > 2 ? free.apParts({ sideCount }) : twoSides,
+      sides.length > 2 ? free.apParts({ sideCount: sides.length }) : free.apBrief,
     ];
   }
   if (dynamo?.maxAge !== undefined) return [headline.partition, free.tooStale];
@@ -281,10 +289,10 @@ function leaderlessCaption(
   const isRace = causeWithoutFault(state) === 'race';
   // The only side without a quorum may be one whose replicas are all down.
   const title = refusals.some(Boolean) ? headline.quorum : headline.partition;
-  return [title, isRace ? free.tunableRace({ cutName }) : free.tunable({ cutName })];
+  return [title, lineWith(isRace ? free.tunableRace : free.tunable)];
 }
 
-function crashCaption(words: Messages, state: CaptionedRun): Headlined {
+function crashCaption(words: Messages, state: CaptionedRun): Headlined | null {
   const { headline, free, shortage } = words;
   const { hosts } = mainService(state.scenario);
   const working = workingHosts(state);
@@ -294,6 +302,9 @@ function crashCaption(words: Messages, state: CaptionedRun): Headlined {
     state.summary.groups.at(-1)?.voterSets ?? [hosts],
     working,
   );
+  // Counting replicas says nothing about another service's machines, nor where only a primary matters.
+  const hitsOthers = state.summary.downHosts.length > down.length;
+  if (hitsOthers || (votes && totalReplicas === 1 && hosts.length > 1)) return null;
   const line = free.outOfAction({
     placeNames: namesOf(words, down),
     isPlural: down.length > 1,
@@ -330,14 +341,7 @@ function crashCaption(words: Messages, state: CaptionedRun): Headlined {
 }
 
 const withEffect = (words: Messages, state: CaptionedRun, line: string): string =>
-  hasPlainWallets(state.scenario) ? `${line} ${faultEffectText(words, state)}`.trim() : line;
-
-function strandedCaption(words: Messages, state: CaptionedRun): Headlined | null {
-  const line = strandedText(words, state);
-  if (line === null) return null;
-  const isAlone = state.scenario.hosts.length === 1;
-  return [words.headline.stranded, isAlone ? words.caption.onlyReplica : line];
-}
+  `${line} ${faultEffectText(words, state)}`.trim();
 
 function blockCaption(
   words: Messages,

@@ -47,7 +47,7 @@ it('a payment made during a partition shows as Pending and ends as paid', async 
   const ui = await openUpi();
   press('1');
   ui.until(({ summary }) => summary.groups.length > 1);
-  expect(caption()).toBe('Network partition: Bengaluru bank is cut off. The others go on.');
+  expect(caption()).toBe('Network partition: Bengaluru bank is cut off.');
   await tag('Bengaluru bank: cut off');
   expect(screen.getAllByRole('img', { name: /: cut off$/ })).toHaveLength(1);
   press('q');

@@ -83,11 +83,11 @@ describe('how the map’s caption names the sides of a partition', () => {
   test('when one or two cities are cut off, the caption names them', () => {
     const five = ring(CITIES);
     expect(pageOf(five, ['mumbai-delhi', 'delhi-kolkata']).text).toBe(
-      'Network partition: Delhi is cut off. That side must refuse.',
+      'Network partition: Delhi has no majority and must refuse.',
     );
     const three = ['mumbai-delhi', 'delhi-kolkata', 'kolkata-chennai'];
     expect(pageOf(five, three).text).toBe(
-      'Network partition: Delhi and Kolkata are cut off. Delhi and Kolkata have no majority and must refuse.',
+      'Network partition: Delhi and Kolkata have no majority and must refuse.',
     );
   });
 
@@ -188,7 +188,7 @@ test('the map is redrawn when only a replica’s role or lag has changed', () =>
 
 test('the map’s caption reports an isolated site that has no replica, even if all replicas are connected', () => {
   const { state, text } = pageOf(india, ['indore-mumbai']);
-  expect(text).toBe('Indore is cut off. Whoever is there reaches no replica.');
+  expect(text).toBe('Indore is cut off from every replica.');
   for (const words of [hi, hiLatn]) {
     expect(captionText(words, state).secondLine).toContain(words.places.indore);
   }
@@ -207,7 +207,7 @@ describe('whether a side of a partition has a majority depends only on its votin
     const scenario = voters(['delhix', 'delhiy', 'mumbaix']);
     const { state, text } = pageOf(scenario, ['mumbai-delhi', 'delhi-kolkata']);
     expect(text).toMatch(
-      /^Network partition: Mumbai, Kolkata, Chennai and Bengaluru are cut off\. That side must refuse/,
+      /^Network partition: Mumbai, Kolkata, Chennai and Bengaluru have no majority/,
     );
     const { sideLabels } = mapModel(en, { ...state, guided: ANY_LESSON }, [], false);
     expect(

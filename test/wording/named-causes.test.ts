@@ -33,7 +33,7 @@ test('a figure’s label names the stretch that it counts, and the price counts 
       scenario.hosts[replica]!.id !== 'bkc',
   );
   const [price] = captionAt(run, 15 * SECOND)[1].split('. ');
-  const counts = price!.match(/\d+/g)!.map(Number);
+  const [, ...counts] = price!.match(/\d+/g)!.map(Number);
   expect(counts.reduce((a, b) => a + b)).toBe(unanswered.length);
 });
 

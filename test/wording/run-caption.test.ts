@@ -82,10 +82,11 @@ describe.each([
       ap: 'One wallet, two balances.',
       tunable: 'Only the north reads and pays.',
     },
+    'partition',
   ],
-  ['the leader’s crash', outage('bkc', FROM, TO), 'One replica failed; the rest go on.'],
-  ['a one-way fault', ONE_WAY, 'Messages get through one way.'],
-])('%s', (_, interventions, during) => {
+  ['the leader’s crash', outage('bkc', FROM, TO), 'One replica failed; the rest go on.', 'crash'],
+  ['a one-way fault', ONE_WAY, 'Messages get through one way.', 'fault'],
+])('%s', (_, interventions, during, name) => {
   test.each(['cp', 'ap', 'tunable'] as const)(
     'is named under %s, and after the repair so is its cost',
     (mode) => {
@@ -99,8 +100,11 @@ describe.each([
           ? `Repaired, but ${lostWrite} payment`
           : `Repaired. ${outcomes.anomalies} answer`;
       expect(headline).toContain(mode === 'ap' ? wrong : 'No answer was wrong.');
-      if (mode !== 'ap')
-        expect(numbersIn(line).reduce((sum, n) => sum + n)).toBe(unanswered + outcomes.down);
+      if (mode === 'ap') return;
+      const [share, ...counts] = numbersIn(line);
+      expect(line).toMatch(`During the ${name}: `);
+      expect(share).toBe(Math.round((100 * availability.answered) / availability.closed));
+      expect(counts.reduce((sum, n) => sum + n)).toBe(unanswered + outcomes.down);
     },
   );
 });
@@ -183,7 +187,7 @@ test('a side whose only replica has crashed is not said to lack a quorum', () =>
     ...outage('andheri', FROM, TO),
   ];
   expect(play('tunable', interventions, { read: 2, write: 1 })(8000).headline).toBe(
-    en.headline.partition,
+    en.headline.balances({ balanceCount: 2 }),
   );
 });
 

@@ -66,12 +66,10 @@ export const en = {
     known: 'The outcome is known, but the phone has yet to ask for it.',
     repaired: 'All is repaired. The next retry will get through.',
     idle: 'A payment calls other services, one stage after another.',
-    cutOff: (service: string) => `Network partition: ${service} is cut off. The others go on.`,
+    cutOff: (service: string) => `Network partition: ${service} is cut off.`,
     severalCutOff: 'Network partition: several services are cut off.',
     unheard: (service: string) =>
       `One-way partition: ${service} gets calls, but its replies are lost.`,
-    parted: (service: string) => `${service} is partitioned. Only its majority goes on.`,
-    noMajority: (service: string) => `No side has a majority of ${service}. No payment begins.`,
     escrow: 'Escrow: each replica pays only from its own share.',
   },
   map: {

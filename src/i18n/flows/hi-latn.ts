@@ -67,11 +67,9 @@ export const hiLatn: FlowMessages = {
     known: 'Nateeja aa chuka hai, par phone ka poochna baaki hai.',
     repaired: 'Repair ho gaya. Agla retry pahunch jayega.',
     idle: 'Payment ek ke baad ek stage mein doosri services ko call karta hai.',
-    cutOff: (service) => `Network partition: ${service} alag hai. Baaki sab chalu hain.`,
+    cutOff: (service) => `Network partition: ${service} alag hai.`,
     severalCutOff: 'Network partition: kai services baaki se alag hain.',
     unheard: (service) => `One-way partition: ${service} sunta hai, par uske jawab kho jaate hain.`,
-    parted: (service) => `${service} mein partition hai. Sirf uski majority chalu hai.`,
-    noMajority: (service) => `${service} ki majority kisi taraf nahi. Koi payment shuru nahi hoga.`,
     escrow: 'Escrow: har replica sirf apne hisse se pay karta hai.',
   },
   map: {

@@ -67,11 +67,9 @@ export const hi: FlowMessages = {
     known: 'नतीजा आ चुका है, पर फ़ोन का पूछना बाक़ी है।',
     repaired: 'सब जुड़ गया। अगला retry पहुँच जाएगा।',
     idle: 'पेमेंट एक के बाद एक चरण में दूसरी सर्विस को कॉल करता है।',
-    cutOff: (service) => `Network partition: ${service} अलग है। बाक़ी सब चालू हैं।`,
+    cutOff: (service) => `Network partition: ${service} अलग है।`,
     severalCutOff: 'Network partition: कई सर्विस बाक़ी से अलग हैं।',
     unheard: (service) => `One-way partition: ${service} सुनता है, पर उसके जवाब खो जाते हैं।`,
-    parted: (service) => `${service} में partition है। सिर्फ़ उसकी majority चालू है।`,
-    noMajority: (service) => `${service} की majority किसी तरफ़ नहीं। कोई पेमेंट शुरू नहीं होगा।`,
     escrow: 'Escrow: हर replica सिर्फ़ अपने हिस्से से पेमेंट करता है।',
   },
   map: {

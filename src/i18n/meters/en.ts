@@ -15,6 +15,8 @@ const meterMessages = (nouns: ValueNounsEn) => ({
     sticky: 'Sticky availability: a client that keeps to one running replica is answered',
     majority: 'Majority availability: a client that can reach a majority is answered',
   },
+  unreached: (p: { requestCount: number }) =>
+    `${plural(p.requestCount, 'request')} reached no running replica. The definitions leave those out.`,
   holds: (p: { answered: number; requestCount: number }) =>
     `${count(p.answered)} of ${count(p.requestCount)} answered: ${p.answered === p.requestCount ? 'yes, so far' : 'not each time'}`,
   sinceCut: 'since the partition began',

@@ -16,6 +16,8 @@ const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
     sticky: 'Sticky availability: jo client ek hi chalu replica se poochta rahe, usko jawab mile',
     majority: 'Majority availability: jo client majority tak pahunch sake, usko jawab mile',
   },
+  unreached: (p) =>
+    `${count(p.requestCount)} ${p.requestCount === 1 ? 'request' : 'requests'} kisi chalu replica tak nahi pahunchi. Definitions mein inki ginti nahi hoti.`,
   holds: (p) =>
     `${count(p.requestCount)} mein se ${count(p.answered)} ko jawab mila: ${p.answered === p.requestCount ? 'ab tak haan' : 'har baar nahi'}`,
   sinceCut: 'partition shuru hone se ab tak',

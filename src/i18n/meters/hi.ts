@@ -16,6 +16,8 @@ const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
     sticky: 'Sticky availability: जो क्लाइंट एक ही चालू replica से पूछता रहे, उसे जवाब मिले',
     majority: 'Majority availability: जो क्लाइंट majority तक पहुँच सके, उसे जवाब मिले',
   },
+  unreached: (p) =>
+    `${count(p.requestCount)} रिक्वेस्ट किसी चालू replica तक नहीं पहुँचीं। परिभाषाओं में इनकी गिनती नहीं होती।`,
   holds: (p) =>
     `${count(p.requestCount)} में से ${count(p.answered)} को जवाब मिला: ${p.answered === p.requestCount ? 'अब तक हाँ' : 'हर बार नहीं'}`,
   sinceCut: 'partition शुरू होने से अब तक',

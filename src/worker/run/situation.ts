@@ -1,5 +1,5 @@
 import { amountOf, expectedBalance, isSerial } from '../../engine/internal.ts';
-import type { Micros, Simulation, OutcomeScope } from '../../engine/internal.ts';
+import type { ClientSettings, Micros, Simulation, OutcomeScope } from '../../engine/internal.ts';
 import type { Focus } from '../shared/focus.ts';
 import type { Situation } from '../shared/situation.ts';
 import type { Group } from '../shared/summary-types.ts';
@@ -107,10 +107,15 @@ function cutOffClientsIn(
   since: Micros,
 ): Pick<Situation, 'strandedSites' | 'hostsCutFromClients'> {
   if (new Set(sideOfSite).size < 2) return {};
-  const hosted = new Set(scenario.hosts.map(({ id }) => sideOf(id)));
-  const strandedSites = scenario.sites
-    .filter((_, index) => !hosted.has(sideOfSite[index]!))
-    .flatMap(({ id }) => (scenario.clients.some(({ site }) => site === id) ? id : []));
+  const hosted = new Set(settings.hosts.map(sideOf));
+  const anyHosted = new Set(scenario.hosts.map(({ id }) => sideOf(id)));
+  // The machines of another service are of use only to its own clients.
+  const strandedSites = scenario.sites.flatMap(({ id }, index) => {
+    const isStranded = (client: ClientSettings): boolean =>
+      client.site === id &&
+      !(client.service === service ? hosted : anyHosted).has(sideOfSite[index]!);
+    return scenario.clients.some(isStranded) ? id : [];
+  });
   const asked = new Set<string>();
   for (let back = 1; back <= Math.min(operations.length, LATEST_REQUESTS); back++) {
     const request = operations.at(operations.length - back)!;

@@ -35,7 +35,7 @@ export interface Situation {
   readonly hostsMissingHeartbeats?: readonly string[];
   /** The most voters that any replica exchanges messages with, itself included. Set with `refusedByHost`. */
   readonly mostPeers?: number;
-  /** The sites whose clients have no host on their side of a cut. */
+  /** The sites whose clients have no replica on their side of a cut. */
   readonly strandedSites?: readonly string[];
   /** The hosts that other clients keep asking from across a cut. */
   readonly hostsCutFromClients?: readonly string[];

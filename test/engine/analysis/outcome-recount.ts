@@ -36,8 +36,8 @@ export class ObservedRun {
   private readonly edges: Micros[];
   private readonly states: { at: Micros; down: string[] }[] = [];
 
-  constructor(run: Run) {
-    this.simulation = createSimulation(run, { chronicle: false });
+  constructor(run: Run, chronicle = false) {
+    this.simulation = createSimulation(run, { chronicle });
     this.edges = [...this.simulation.scenario.timeline, ...run.interventions]
       .flatMap((one) => (one.kind === 'storm' ? [one.at, one.at + one.duration] : [one.at]))
       .sort((a, b) => a - b);
@@ -116,7 +116,10 @@ export function recount(observed: ObservedRun): Recounted[] {
   const { scenario, now } = simulation;
   const outcomes = outcomesById(simulation);
   const skipped = skippedIn(simulation);
-  const isQueued = (scenario.waitingRoom?.rate ?? 0) > 0;
+  const opening = scenario.timeline.find(
+    (one) => one.kind === 'set' && one.path === 'waitingRoom.rate',
+  );
+  const roomOpensAt = (scenario.waitingRoom?.rate ?? 0) > 0 ? 0 : (opening?.at ?? Infinity);
   return scenario.clients.flatMap(({ id, host, service, deadline, workload }, client) => {
     const request = (
       dueAt: Micros,
@@ -143,13 +146,16 @@ export function recount(observed: ObservedRun): Recounted[] {
         workload && !one.byHand && (simulation.firstTry(one.id) ?? one.id) === one.id;
       // A waiting room admits a client's requests in order. Without one, a request is sent when it is due or never.
       const [dueAt] = isArrival
-        ? arrivals.splice(isQueued ? 0 : arrivals.indexOf(one.invokedAt), 1)
+        ? arrivals.splice(
+            arrivals.findIndex((at) => at >= Math.min(roomOpensAt, one.invokedAt)),
+            1,
+          )
         : [one.invokedAt];
       return request(dueAt!, outcomes.get(one.id)!, one);
     });
     return [
       ...sent,
-      ...arrivals.map((at) => request(at, isQueued ? 'waiting' : 'notSent')),
+      ...arrivals.map((at) => request(at, at >= roomOpensAt ? 'waiting' : 'notSent')),
       ...skipped.filter((one) => one.client === id).map(({ at }) => request(at, 'notSent')),
     ];
   });

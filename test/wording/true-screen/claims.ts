@@ -22,7 +22,7 @@ const numberOf = (text: string): number =>
 const listed = (text: string): string[] => text.split(/, | and /);
 
 /** True if `text` lists exactly these places, or gives their number. */
-const are = (text: string, ids: readonly string[]): boolean =>
+export const are = (text: string, ids: readonly string[]): boolean =>
   text === `${ids.length} replicas` ||
   String(listed(text).sort()) === String(ids.map((id) => placeName(en, id)).sort());
 
@@ -70,7 +70,7 @@ function faultClaims(truth: Truth): Claim[] {
       (count) => numberOf(count) === sides.length,
       cuts,
     ],
-    ['Clients are cut off|Whoever is there reaches no replica', () => stranded.length > 0, cuts],
+    ['Clients are cut off', () => stranded.length > 0, cuts],
     ['(.+) (?:is|are) cut off from every replica', (who) => are(who, stranded), cuts],
     [
       '(.+) (?:is|are) cut off from \\w+ clients',
@@ -224,7 +224,7 @@ function quorumClaims(truth: Truth): Claim[] {
     ['No two hear each other', () => mostPeers === 1],
     ['Only the majority answers', () => onlyWith('majority') && unable(true).length < up.length],
     [
-      '.+ ha(?:s|ve) no majority and must refuse|That side must refuse',
+      '.+ ha(?:s|ve) no majority and must refuse',
       () => onlyWith('majority') && all(at(sidesWith('majority').flat())),
     ],
     [
@@ -262,14 +262,12 @@ function outcomeClaims(
   { outcomes, wholeFault }: Counted,
 ): Claim[] {
   const { anomalies, lostWrite, staleRead, window } = outcomes;
-  const { down, window: priced } = wholeFault ?? outcomes;
+  const { down, notSent, window: priced } = wholeFault ?? outcomes;
   const since = requests.filter(({ invokedAt }) => invokedAt >= window.since);
-  const failed = requests.filter(
-    (one) =>
-      !one.isAnswered &&
-      one.invokedAt >= priced.since &&
-      one.invokedAt < (priced.until ?? Infinity),
+  const due = requests.filter(
+    ({ invokedAt }) => invokedAt >= priced.since && invokedAt < (priced.until ?? Infinity),
   );
+  const failed = due.filter(({ isAnswered }) => !isAnswered);
   const balances = new Set(hosts.map((_, slot) => simulation.held(slot, 'wallet')?.data));
   return [
     ['15 customers, one wallet, (\\d) replicas?', (count) => Number(count) === hosts.length],
@@ -290,10 +288,25 @@ function outcomeClaims(
         Number(count) === lostWrite && Number(inAll) === simulation.measures().lostWrites.length,
     ],
     ['Last write wins|the newest survived', () => lostWrite > 0],
-    ['The price (?:was availability|of these faults)', () => failed.length > down],
     [
-      '(\\d+) (?:refused|timed out|refused or timed out)(?:\\D+(\\d+) timed out)?',
-      (first, second = '0') => Number(first) + Number(second) === failed.length - down,
+      'During the (partition|cut|crash|pause|storm|faults?)',
+      (name) =>
+        priced.until !== null &&
+        (name.startsWith('fault') ||
+          [...simulation.scenario.timeline, ...simulation.run.interventions].some(
+            ({ kind, at }) => kind === name.replace('partition', 'cut') && at >= priced.since,
+          )),
+    ],
+    [
+      '([\\d.]+)\\s% answered(?:, (\\d+) \\D+(?:(\\d+) \\D+)?(?:(\\d+) \\D+)?)?',
+      (percent, ...counts) => {
+        const unanswered = failed.length + notSent - down;
+        const answered = due.length - failed.length;
+        return (
+          counts.reduce((sum, count = '0') => sum + Number(count), 0) === unanswered &&
+          Math.abs(Number(percent) - (100 * answered) / (answered + unanswered)) <= 1
+        );
+      },
     ],
     [
       '(\\d+) (?:more )?requests? went to a replica that was down',

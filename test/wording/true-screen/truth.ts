@@ -19,7 +19,7 @@ export function faultsAfter(interventions: readonly Intervention[]): Set<string>
     else if (one.kind === 'skew') set(`skew ${one.host}`, one.offset !== 0);
     else if ('fibres' in one) for (const fibre of one.fibres) set(`${kind} ${fibre}`, isOn);
     else if ('pairs' in one) for (const pair of one.pairs) set(`${kind} ${pair.join(' ')}`, isOn);
-    else if ('host' in one) {
+    else if ('host' in one && /crash|pause/.test(kind)) {
       set(`${kind} ${one.host}`, isOn);
       if (faults.has(`crash ${one.host}`)) faults.delete(`pause ${one.host}`);
     }
@@ -28,16 +28,24 @@ export function faultsAfter(interventions: readonly Intervention[]): Set<string>
 }
 
 /** Who reaches whom, and who has a quorum, if only `faults` are in force. */
-export function networkUnder(simulation: Simulation, faults: ReadonlySet<string>) {
+export function networkUnder(
+  simulation: Simulation,
+  faults: ReadonlySet<string>,
+  service = 'main',
+) {
   const { scenario, run } = simulation;
-  const { hosts, read, write } = scenario.services['main']!;
+  const { hosts, read, write } = scenario.services[service]!;
   const siteOf = (host: string) => scenario.hosts.find(({ id }) => id === host)!.site;
-  const hostsFrom = (site: string): string[] => {
+  const sitesFrom = (site: string): Set<string> => {
     const reached = new Set([site]);
     for (const here of reached)
       for (const { id, a, b } of scenario.fibres)
         if (!faults.has(`cut ${id}`) && (a === here || b === here)) reached.add(a).add(b);
-    return hosts.filter((host) => reached.has(siteOf(host)));
+    return reached;
+  };
+  const hostsFrom = (site: string, among: readonly string[] = hosts): string[] => {
+    const reached = sitesFrom(site);
+    return among.filter((host) => reached.has(siteOf(host)));
   };
   const sideOf = (host: string) => hostsFrom(siteOf(host));
   const up = hosts.filter((host) => !faults.has(`crash ${host}`) && !faults.has(`pause ${host}`));
@@ -62,20 +70,45 @@ export function networkUnder(simulation: Simulation, faults: ReadonlySet<string>
         )
       : has(host, 'read') && (isRead || has(host, 'write')));
   const sides = hosts.map(sideOf).filter((side, at) => side[0] === hosts[at]);
-  return { hosts, up, sides, need, leaders, hostsFrom, upAmong, isBlocked, peersOf, has, canServe };
+  return {
+    hosts,
+    up,
+    sides,
+    need,
+    leaders,
+    sitesFrom,
+    hostsFrom,
+    upAmong,
+    isBlocked,
+    peersOf,
+    has,
+    canServe,
+  };
 }
 
-/** `settledAt` is when elections and failure detectors have had time to react to the last action. */
-export function truthOf(simulation: Simulation, settledAt: number) {
-  const { scenario, run, history } = simulation;
-  const faults = faultsAfter(run.interventions);
-  const network = networkUnder(simulation, faults);
-  const requests = history
+/**
+ * `settledAt` is when elections and failure detectors have had time to react to the last action. In a system, `shown`
+ * is the service on display, with the requests that concern it.
+ */
+export function truthOf(
+  simulation: Simulation,
+  settledAt: number,
+  shown = { service: 'main', history: simulation.history },
+) {
+  const { scenario, run, now } = simulation;
+  const scripted = scenario.timeline.filter(({ at }) => at <= now);
+  const faults = faultsAfter([...scripted, ...run.interventions].sort((a, b) => a.at - b.at));
+  // A machine that this strategy leaves unused has nothing to crash.
+  for (const { id } of scenario.hosts)
+    if (Object.values(scenario.services).every(({ hosts }) => !hosts.includes(id)))
+      faults.delete(`crash ${id}`);
+  const network = networkUnder(simulation, faults, shown.service);
+  const requests = shown.history
     .filter(({ outcome }) => outcome !== null)
-    .map(({ invokedAt, outcome, op, replica, place }) => ({
+    .map(({ invokedAt, outcome, op, service, replica, place }) => ({
       invokedAt,
       outcome,
-      host: network.hosts[replica]!,
+      host: scenario.services[service]!.hosts[replica]!,
       site: scenario.sites[place]!.id,
       isRead: op.f === 'read',
       isAnswered: outcome === 'ok' || outcome === 'declined',

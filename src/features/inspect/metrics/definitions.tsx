@@ -4,6 +4,7 @@ import { markedIds } from '../marked.ts';
 import type { RunSummary } from '../../../app/state/state.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { outcomesIn } from '../../../worker/shared/metrics.ts';
+import { sumAvailability } from '../../../wording/figures.ts';
 import { windowLabel } from '../../../wording/outcomes.ts';
 import { useActions, useApp, useMessages } from '../../../kit/context.ts';
 import { RowButton } from '../../../kit/buttons.tsx';
@@ -23,6 +24,8 @@ export function Availabilities({ metricsText, summary }: MetricsSectionProps) {
   const actions = useActions();
   const isWholeRun = useApp((state) => state.showWholeRun);
   const { window, byPlace } = outcomesIn(summary, isWholeRun);
+  const unreached =
+    sumAvailability(summary.meters.byPlace).closed - summary.formalAvailability.total.closed;
   const open = (place: number): void => actions.openRequests({ figure: 'availability', place });
   return (
     <>
@@ -62,6 +65,7 @@ export function Availabilities({ metricsText, summary }: MetricsSectionProps) {
           );
         })}
       </dl>
+      {unreached > 0 && <p>{metricsText.unreached({ requestCount: unreached })}</p>}
     </>
   );
 }

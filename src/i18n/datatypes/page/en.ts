@@ -1,6 +1,6 @@
 /** Alternative wording of the UI text, for keys that hold something other than money. */
 import type { Messages } from '../../en.ts';
-import { inWords, isCutOff } from '../../grammar/en.ts';
+import { inWords } from '../../grammar/en.ts';
 import { count, duration, plural } from '../../format.ts';
 import { nounsOf } from '../en.ts';
 import { scoreText } from '../record.ts';
@@ -173,7 +173,7 @@ export function forValueKind(subject: Subject): Partly<Messages> {
 export const darkening: Partly<Messages> = {
   rules: { ap: { plainName: 'Bounded staleness' } },
   free: {
-    apAll: (p) => `${isCutOff(p.cutName)} Every side answers until its replicas are too stale.`,
+    apBrief: 'Network partition. Every side answers until its replicas are too stale.',
     apParts: (p) => `Network partition: ${p.sideCount} sides. Each answers until it is too stale.`,
   },
 };

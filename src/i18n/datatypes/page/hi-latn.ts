@@ -1,5 +1,4 @@
 import type { Messages } from '../../en.ts';
-import { isApart } from '../../grammar/hi-latn.ts';
 import { count, duration, plural } from '../../format.ts';
 import { nounsOf } from '../hi-latn.ts';
 import { scoreText } from '../record.ts';
@@ -170,7 +169,7 @@ export function forValueKind(subject: Subject): Partly<Messages> {
 export const darkening: Partly<Messages> = {
   rules: { ap: { plainName: 'Bounded staleness' } },
   free: {
-    apAll: (p) => `${isApart(p.cutName)} Agar replica zyada stale na ho, toh jawab deta hai.`,
+    apBrief: 'Network partition. Agar replica zyada stale na ho, toh jawab deta hai.',
     apParts: (p) =>
       `Network partition: ${p.sideCount} hisse. Agar replica zyada stale na ho, toh jawab deta hai.`,
   },

@@ -1,4 +1,3 @@
-import { isApart } from '../../grammar/hi.ts';
 import type { Messages } from '../../en.ts';
 import { count, duration, plural } from '../../format.ts';
 import { nounsOf } from '../hi.ts';
@@ -170,7 +169,7 @@ export function forValueKind(subject: Subject): Partly<Messages> {
 export const darkening: Partly<Messages> = {
   rules: { ap: { plainName: 'Bounded staleness' } },
   free: {
-    apAll: (p) => `${isApart(p.cutName)} अगर replica ज़्यादा stale न हो, तो जवाब देता है।`,
+    apBrief: 'Network partition. अगर replica ज़्यादा stale न हो, तो जवाब देता है।',
     apParts: (p) =>
       `Network partition: ${p.sideCount} हिस्से। अगर replica ज़्यादा stale न हो, तो जवाब देता है।`,
   },

@@ -67,6 +67,7 @@ export const en = {
         ? 'No two hear each other.'
         : `${p.have === 2 ? 'Only' : 'At most'} ${p.have} hear each other.`,
     noLeader: (p: Subject) => `${is(p)} cut off from the leader.`,
+    noPrimary: 'No primary is left to take writes.',
     noQuorum: (p: Subject) => `${has(p)} no quorum.`,
     noWriteQuorum: (p: Subject) => `${has(p)} no quorum for writes.`,
   },
@@ -87,6 +88,7 @@ export const en = {
     balances: (p: { balanceCount: number }) =>
       `One wallet, ${inWords(p.balanceCount).toLowerCase()} balances.`,
     majority: 'Only the majority answers.',
+    primary: 'Only the primary takes writes.',
     quorum: 'No quorum, no answer.',
     nobody: 'No side can answer.',
     allPay: 'Every side reads and pays.',
@@ -212,8 +214,8 @@ export const en = {
     lastWriteWins: 'Last write wins: the newest survived.',
     toDownReplica: (p: { requestCount: number; isAdditional: boolean }) =>
       `${plural(p.requestCount, p.isAdditional ? 'more request' : 'request')} went to a replica that was down.`,
-    priceOfAll: (p: { counts: string }) => `The price of these faults: ${p.counts}.`,
-    price: (p: { counts: string }) => `The price was availability: ${p.counts}.`,
+    price: (p: { during: string; share: string; counts: string }) =>
+      `${p.during}: ${p.share} answered${p.counts}.`,
   },
 };
 

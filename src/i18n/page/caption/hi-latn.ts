@@ -45,6 +45,7 @@ export const hiLatn: CaptionMessages = {
     hearEachOther: (p) =>
       p.have < 2 ? 'Koi do aapas mein nahi jude.' : `${p.have} se zyada aapas mein nahi jude.`,
     noLeader: (p) => `${p.names} ka leader se connection nahi.`,
+    noPrimary: 'Write lene ko koi primary nahi bacha.',
     noQuorum: (p) => `${p.names} ke paas quorum nahi.`,
     noWriteQuorum: (p) => `${p.names} ke paas write ke liye quorum nahi.`,
   },
@@ -62,6 +63,7 @@ export const hiLatn: CaptionMessages = {
     partition: 'Network kat gaya hai.',
     balances: (p) => `Ek wallet, ${inWords(p.balanceCount).toLowerCase()} balance.`,
     majority: 'Jawab sirf majority deti hai.',
+    primary: 'Write sirf primary leta hai.',
     quorum: 'Quorum nahi, toh jawab nahi.',
     nobody: 'Kisi taraf jawab nahi milega.',
     allPay: 'Har taraf read bhi, payment bhi.',
@@ -183,7 +185,6 @@ export const hiLatn: CaptionMessages = {
     lastWriteWins: 'Last write wins: sabse naye balance ne baaki balances ko mita diya.',
     toDownReplica: (p) =>
       `${p.isAdditional ? 'Iske alawa ' : ''}${plural(p.requestCount, 'request')} ko replica band mila.`,
-    priceOfAll: (p) => `In faults ka nuksaan: ${p.counts}.`,
-    price: (p) => `Availability ka nuksaan: ${p.counts}.`,
+    price: (p) => `${p.during}: ${p.share} ko jawab mila${p.counts}.`,
   },
 };

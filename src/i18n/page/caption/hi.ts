@@ -41,6 +41,7 @@ export const hi: CaptionMessages = {
     noSide: (p) => `किसी तरफ़ ${p.kind} के लिए ${p.total} में से ${p.need} नहीं बचे।`,
     hearEachOther: (p) => (p.have < 2 ? 'कोई दो आपस में नहीं जुड़े।' : `${p.have} से ज़्यादा आपस में नहीं जुड़े।`),
     noLeader: (p) => `${p.names} का leader से संपर्क नहीं।`,
+    noPrimary: 'Write लेने को कोई primary नहीं बचा।',
     noQuorum: (p) => `${p.names} के पास quorum नहीं।`,
     noWriteQuorum: (p) => `${p.names} के पास write के लिए quorum नहीं।`,
   },
@@ -58,6 +59,7 @@ export const hi: CaptionMessages = {
     partition: 'नेटवर्क कट गया है।',
     balances: (p) => `एक वॉलेट, ${inWords(p.balanceCount)} बैलेंस।`,
     majority: 'जवाब सिर्फ़ majority देती है।',
+    primary: 'Write सिर्फ़ primary लेता है।',
     quorum: 'Quorum नहीं, तो जवाब नहीं।',
     nobody: 'किसी तरफ़ जवाब नहीं मिलेगा।',
     allPay: 'हर तरफ़ read भी, पेमेंट भी।',
@@ -172,7 +174,6 @@ export const hi: CaptionMessages = {
     lastWriteWins: 'Last write wins: सबसे नए बैलेंस ने बाक़ी बैलेंस मिटा दिए।',
     toDownReplica: (p) =>
       `${p.isAdditional ? 'इसके अलावा ' : ''}${count(p.requestCount)} रिक्वेस्ट को replica बंद मिला।`,
-    priceOfAll: (p) => `इन ख़राबियों का नुक़सान: ${p.counts}।`,
-    price: (p) => `Availability का नुक़सान: ${p.counts}।`,
+    price: (p) => `${p.during}: ${p.share} को जवाब मिला${p.counts}।`,
   },
 };

@@ -5,8 +5,6 @@ import type { QuorumShare } from '../../grammar/en.ts';
 
 type QuorumSizes = { write: number; read: number; total: number };
 
-const partition = (cut: string): string => `Network partition: ${isCutOff(cut)}`;
-
 export const en = {
   free: {
     joined: 'Every replica can reach every other.',
@@ -29,18 +27,13 @@ export const en = {
     rough: 'No cable is cut, but some are slow or lose messages.',
     rerouted: (p: { cutCableCount: number }) =>
       `${cablesCut(p.cutCableCount)}: messages go the long way round.`,
-    /** The message for a partition that cuts off only sites without replicas, so all replicas stay connected. */
-    stranded: (p: { placeNames: string; isPlural: boolean }) =>
-      `${isCutOff(p.placeNames)} Whoever is there reaches no replica.`,
-    cpOneSide: (p: { cutName: string; minoritySide: string }) =>
-      `${partition(p.cutName)} ${noMajority(p.minoritySide)} and must refuse.`,
-    cpCutOff: (p: { cutName: string }) => `${partition(p.cutName)} That side must refuse.`,
-    sharded: (p: { cutName: string }) =>
-      `${partition(p.cutName)} Each side serves the shards that it holds.`,
+    cutOff: (p: { cutName: string }) => `Network partition: ${isCutOff(p.cutName)}`,
+    primaryAlone: (p: { name: string }) => `${p.name}, the primary, confirms writes alone.`,
+    othersStale: 'Reads elsewhere may be stale.',
+    othersRefuse: 'Other sides must refuse.',
+    sharded: 'Each side serves the shards that it holds.',
     cpNobody: (p: { need: number; total: number }) =>
       `Network partition. No side has a majority, ${p.need} of ${p.total}, so every side must refuse.`,
-    apAll: (p: { cutName: string }) => `${partition(p.cutName)} Every side answers alone.`,
-    /** Under a headline, beside a map that shows what is cut off. */
     cpBrief: (p: { minoritySide: string }) =>
       `Network partition: ${noMajority(p.minoritySide)} and must refuse.`,
     apBrief: 'Network partition: every side answers alone.',
@@ -48,15 +41,11 @@ export const en = {
       `The network is partitioned into ${inWords(p.sideCount).toLowerCase()} sides. Each answers alone.`,
     splitBrain: (p: { primaryNames: string }) =>
       `Split brain: ${p.primaryNames} each act as primary. Only one’s writes will survive.`,
-    localReads: (p: { cutName: string }) =>
-      `${partition(p.cutName)} Writes need a majority; local reads may be stale.`,
-    userCode: (p: { cutName: string }) => `${partition(p.cutName)} Your code decides who answers.`,
-    mistaken: (p: { cutName: string }) =>
-      `${partition(p.cutName)} With the protocol weakened, no side’s answer is sure.`,
-    tunable: (p: { cutName: string }) =>
-      `${partition(p.cutName)} Only a side with a quorum answers.`,
-    tunableRace: (p: { cutName: string }) =>
-      `${partition(p.cutName)} Only a quorum answers, and a quorum is not a lock.`,
+    localReads: 'Writes need a majority; local reads may be stale.',
+    userCode: 'Your code decides who answers.',
+    mistaken: 'With the protocol weakened, no side’s answer is sure.',
+    tunable: 'Only a side with a quorum answers.',
+    tunableRace: 'Only a quorum answers, and a quorum is not a lock.',
     tunableChecks: 'No side has a write quorum, so payments are refused. Reads are still answered.',
     someReadNoneWrite: 'No side has a write quorum. Only a side with a read quorum answers reads.',
     tooStale: 'Network partition. A replica refuses once its data may be too stale.',
@@ -80,9 +69,6 @@ export const en = {
     settings: 'What if?',
     replicas: (p: { layout: string }) => `${p.layout} ${p.layout === '1' ? 'replica' : 'replicas'}`,
     otherLayouts: 'Change the replicas',
-  },
-  live: {
-    someCut: 'The network',
   },
   tunable: {
     quorum: { write: 'Write quorum (W)', read: 'Read quorum (R)' },

@@ -3,12 +3,6 @@ import { modeLabelsIn } from '../../protocols/index.ts';
 import { cablesCut, isApart, seconds, shareOf } from '../../grammar/hi-latn.ts';
 import type { ModeMessages } from './en.ts';
 
-/** Used in place of the name of the cut-off area when no side of the partition has a name. */
-const NETWORK = 'Network';
-
-const partition = (cut: string): string =>
-  cut === NETWORK ? 'Network partition.' : `Network partition: ${isApart(cut)}`;
-
 export const hiLatn: ModeMessages = {
   free: {
     joined: 'Sab replicas aapas mein jude hain.',
@@ -23,27 +17,24 @@ export const hiLatn: ModeMessages = {
     rough: 'Koi cable kati nahi, par kuch dheemi hain ya messages kho deti hain.',
     rerouted: (p) =>
       `${cablesCut(p.cutCableCount)}, messages lambe raaste se ja rahe hain. Sab ab bhi jude hain.`,
-    stranded: (p) => `${p.placeNames} baaki se alag. Wahan se kisi replica tak pahunch nahi.`,
-    cpOneSide: (p) =>
-      `${partition(p.cutName)} ${p.minoritySide} ke paas majority nahi, isliye wahan mana.`,
-    cpCutOff: (p) => `${partition(p.cutName)} Wahan mana karna padta hai.`,
-    sharded: (p) => `${partition(p.cutName)} Har taraf apne hisse ke data se jawab milta hai.`,
+    cutOff: (p) => `Network partition: ${isApart(p.cutName)}`,
+    primaryAlone: (p) => `Primary ${p.name} akele hi write confirm karta hai.`,
+    othersStale: 'Baaki jagah read stale ho sakta hai.',
+    othersRefuse: 'Baaki taraf mana karna padta hai.',
+    sharded: 'Har taraf apne hisse ke data se jawab milta hai.',
     cpNobody: (p) =>
       `Network partition. Majority (${p.total} mein se ${p.need}) kisi taraf nahi, isliye har taraf mana.`,
-    apAll: (p) => `${partition(p.cutName)} Har taraf apna-apna jawab milta hai.`,
     cpBrief: (p) =>
       `Network partition: ${p.minoritySide} ke paas majority nahi, isliye mana karna padta hai.`,
     apBrief: 'Network partition: har taraf apna-apna jawab milta hai.',
     apParts: (p) => `Network partition: ${p.sideCount} hisse. Har hissa akele jawab deta hai.`,
     splitBrain: (p) =>
       `Split brain: ${p.primaryNames} ek saath primary hain. Writes sirf ek ke bachenge.`,
-    localReads: (p) =>
-      `${partition(p.cutName)} Write ko majority chahiye; local read stale ho sakta hai.`,
-    userCode: (p) => `${partition(p.cutName)} Jawab kaun dega, yeh aapka code tay karta hai.`,
-    mistaken: (p) =>
-      `${partition(p.cutName)} Protocol kamzor kiya gaya hai, toh kisi taraf ka jawab pakka nahi.`,
-    tunable: (p) => `${partition(p.cutName)} Jawab wahin milega jahan quorum hai.`,
-    tunableRace: (p) => `${partition(p.cutName)} Jawab quorum deta hai, par quorum koi lock nahi.`,
+    localReads: 'Write ko majority chahiye; local read stale ho sakta hai.',
+    userCode: 'Jawab kaun dega, yeh aapka code tay karta hai.',
+    mistaken: 'Protocol kamzor kiya gaya hai, toh kisi taraf ka jawab pakka nahi.',
+    tunable: 'Jawab wahin milega jahan quorum hai.',
+    tunableRace: 'Jawab quorum deta hai, par quorum koi lock nahi.',
     tunableChecks:
       'Write quorum kisi taraf nahi, isliye payment mana. Balance phir bhi dikhta hai.',
     someReadNoneWrite:
@@ -68,9 +59,6 @@ export const hiLatn: ModeMessages = {
     settings: 'Agar aisa\u00a0ho?',
     replicas: (p) => `${p.layout} ${p.layout === '1' ? 'replica' : 'replicas'}`,
     otherLayouts: 'Replicas badaliye',
-  },
-  live: {
-    someCut: 'Network',
   },
   tunable: {
     quorum: { write: 'Write quorum (W)', read: 'Read quorum (R)' },

@@ -2,12 +2,6 @@ import { modeLabelsIn } from '../../protocols/index.ts';
 import { cablesCut, isApart, seconds, shareOf } from '../../grammar/hi.ts';
 import type { ModeMessages } from './en.ts';
 
-/** The Hindi word for "network", used as the sentence's subject when no side of the partition has a name. */
-const NETWORK = 'नेटवर्क';
-
-const partition = (cut: string): string =>
-  cut === NETWORK ? 'नेटवर्क कट गया है।' : `Network partition: ${isApart(cut)}`;
-
 export const hi: ModeMessages = {
   free: {
     joined: 'सब replica आपस में जुड़े हैं।',
@@ -20,26 +14,23 @@ export const hi: ModeMessages = {
       `${p.placeNames} बंद। ${p.countsVotersOnly ? 'वोट वाले ' : ''}चालू replica: ${p.totalReplicas} में से ${p.workingCount}${p.lacksQuorum ? ', तय करने के लिए कम' : ''}।`,
     rough: 'कोई केबल कटी नहीं, पर कुछ धीमी हैं या मैसेज खो देती हैं।',
     rerouted: (p) => `${cablesCut(p.cutCableCount)}, मैसेज लंबे रास्ते से जा रहे हैं। सब अब भी जुड़े हैं।`,
-    stranded: (p) => `${p.placeNames} बाक़ी से अलग। वहाँ से किसी replica तक पहुँच नहीं।`,
-    cpOneSide: (p) =>
-      `${partition(p.cutName)} ${p.minoritySide} के पास majority नहीं, इसलिए वहाँ मना।`,
-    cpCutOff: (p) => `${partition(p.cutName)} वहाँ मना करना पड़ता है।`,
-    sharded: (p) => `${partition(p.cutName)} हर तरफ़ अपने हिस्से के डेटा से जवाब मिलता है।`,
+    cutOff: (p) => `Network partition: ${isApart(p.cutName)}`,
+    primaryAlone: (p) => `Primary ${p.name} अकेले ही write confirm करता है।`,
+    othersStale: 'बाक़ी जगह read stale हो सकता है।',
+    othersRefuse: 'बाक़ी तरफ़ मना करना पड़ता है।',
+    sharded: 'हर तरफ़ अपने हिस्से के डेटा से जवाब मिलता है।',
     cpNobody: (p) =>
       `Network partition: majority (${p.total} में से ${p.need}) किसी तरफ़ नहीं, इसलिए हर तरफ़ मना।`,
-    apAll: (p) => `${partition(p.cutName)} हर तरफ़ अपना-अपना जवाब मिलता है।`,
     cpBrief: (p) =>
       `Network partition: ${p.minoritySide} के पास majority नहीं, इसलिए मना करना पड़ता है।`,
     apBrief: 'Network partition: हर तरफ़ अपना-अपना जवाब मिलता है।',
     apParts: (p) => `Network partition: ${p.sideCount} हिस्से। हर हिस्सा अकेले जवाब देता है।`,
     splitBrain: (p) => `Split brain: ${p.primaryNames} एक साथ primary हैं। Write सिर्फ़ एक के बचेंगे।`,
-    localReads: (p) =>
-      `${partition(p.cutName)} Write को majority चाहिए; local read stale हो सकता है।`,
-    userCode: (p) => `${partition(p.cutName)} जवाब कौन देगा, यह आपका कोड तय करता है।`,
-    mistaken: (p) =>
-      `${partition(p.cutName)} प्रोटोकॉल कमज़ोर किया गया है, तो किसी तरफ़ का जवाब पक्का नहीं।`,
-    tunable: (p) => `${partition(p.cutName)} जवाब वहीं मिलेगा जहाँ quorum है।`,
-    tunableRace: (p) => `${partition(p.cutName)} जवाब quorum देता है, पर quorum कोई lock नहीं।`,
+    localReads: 'Write को majority चाहिए; local read stale हो सकता है।',
+    userCode: 'जवाब कौन देगा, यह आपका कोड तय करता है।',
+    mistaken: 'प्रोटोकॉल कमज़ोर किया गया है, तो किसी तरफ़ का जवाब पक्का नहीं।',
+    tunable: 'जवाब वहीं मिलेगा जहाँ quorum है।',
+    tunableRace: 'जवाब quorum देता है, पर quorum कोई lock नहीं।',
     tunableChecks: 'Write quorum किसी तरफ़ नहीं, इसलिए पेमेंट मना। बैलेंस फिर भी दिखता है।',
     someReadNoneWrite: 'Write quorum किसी तरफ़ नहीं है। Read वहीं चलते हैं जहाँ read quorum है।',
     tooStale: 'Network partition: डेटा ज़्यादा stale हो सकता हो, तो replica मना करता है।',
@@ -61,9 +52,6 @@ export const hi: ModeMessages = {
     settings: 'अगर ऐसा\u00a0हो?',
     replicas: (p) => `${p.layout} replica`,
     otherLayouts: 'Replica बदलिए',
-  },
-  live: {
-    someCut: NETWORK,
   },
   tunable: {
     quorum: { write: 'Write quorum (W)', read: 'Read quorum (R)' },

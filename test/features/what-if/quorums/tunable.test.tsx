@@ -257,7 +257,7 @@ describe('custom read and write quorums', () => {
     ).toBeVisible();
     act(() => ui.actions.cut(mumbai.cuts[0]!.fibres));
     ui.settleAfter(({ summary }) => summary.groups.length === 2);
-    expect(screen.queryByText(/Every side answers alone/)).toBeNull();
+    expect(screen.queryByText(/every side answers alone/i)).toBeNull();
     expect(ui.state().summary.groups.map(({ ability }) => ability)).toEqual([
       'only-checks',
       'only-checks',
