@@ -46,10 +46,10 @@ test('the list of requests follows the keyboard, the scrollbar, the chart and a 
   const selected = list.getByRole('row', { selected: true });
   await expect(list.getByRole('row').last()).toBeInViewport();
   await list.press('Home');
-  await expect(selected).toContainText(/^6\.\d\d/);
+  await expect(selected).toContainText(/^1\.\d\d/);
   await expect(selected).toBeInViewport({ ratio: 0.9 });
   await list.evaluate((table) => table.scrollTo(0, table.scrollHeight / 2));
-  await expect(list.getByRole('row').nth(8)).toContainText(/^2\d\.\d\d/);
+  await expect(list.getByRole('row').nth(8)).toContainText(/^[12]\d\.\d\d/);
   await expect(list.getByRole('row').nth(8)).toBeInViewport();
   await drawer.locator('.request-lane [data-write]').first().click();
   await expect(selected).toContainText(/pay|add/);

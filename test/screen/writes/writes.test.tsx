@@ -120,6 +120,15 @@ test.each(['cp', 'ap'] as const)(
   },
 );
 
+test('on the projector Check stands beside Pay', async () => {
+  const ui = await open({ mode: 'cp' }, 2 * SECOND);
+  act(() => ui.shell.screen.setState({ isPresenterView: true }));
+  act(() => ui.shell.app.store.setState({ isPresenterPaced: true }));
+  const phone = screen.getByRole('region', { name: /^Asha’s phone/ });
+  const button = within(phone).getByRole('button', { name: 'Asha: check the balance' });
+  expect(button.parentElement).toBe(phone);
+});
+
 test('on a phone a button in the bar swaps the charts for the writes, under the figures', async () => {
   const ui = await open({ mode: 'ap' }, 11 * SECOND, 'compact');
   const writes = screen.getByRole('button', { name: 'Writes', pressed: false });
