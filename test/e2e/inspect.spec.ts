@@ -49,8 +49,9 @@ test('the list of requests follows the keyboard, the scrollbar, the chart and a 
   await expect(selected).toContainText(/^1\.\d\d/);
   await expect(selected).toBeInViewport({ ratio: 0.9 });
   await list.evaluate((table) => table.scrollTo(0, table.scrollHeight / 2));
-  await expect(list.getByRole('row').nth(8)).toContainText(/^[12]\d\.\d\d/);
-  await expect(list.getByRole('row').nth(8)).toBeInViewport();
+  // Up to eleven rows are drawn above the first that is in view.
+  await expect(list.getByRole('row').nth(12)).toContainText(/^2\d\.\d\d/);
+  await expect(list.getByRole('row').nth(12)).toBeInViewport();
   await drawer.locator('.request-lane [data-write]').first().click();
   await expect(selected).toContainText(/pay|add/);
   await expect(selected).toBeInViewport({ ratio: 0.9 });

@@ -87,8 +87,8 @@ test.each([
 });
 
 test.each([
-  ['a file', DRAFT, ['tries']],
-  ['a built-in example', draftFromRun(firstRun('trains'))!, ['tries', 'prediction']],
+  ['a file', DRAFT, ['demos']],
+  ['a built-in example', draftFromRun(firstRun('trains'))!, ['demos', 'prediction']],
 ])(
   'deleting a client from a system opened from %s removes only the demos that need that client',
   (_, whole, reduced) => {
