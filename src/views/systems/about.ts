@@ -37,9 +37,9 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
   const reword = isLoaded && (system || kinds.length > 0) && loaded.reword;
   // Compared as text, so that a new copy of the scenario does not reword the page.
   const data = JSON.stringify([kinds, service, key, settings.dynamo?.maxAge]);
-  // oxlint-disable-next-line react/exhaustive-deps
   const words = useMemo(
     () => reword && reword(from, system, scenario),
+    // oxlint-disable-next-line react/exhaustive-deps
     [reword, from, system, data],
   );
   if (valueKind === 'rupees') return words ? { ...shell, words } : shell;

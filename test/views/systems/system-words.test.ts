@@ -45,7 +45,7 @@ type Setup = Partial<Pick<Demo, 'strategy' | 'variant' | 'steps'>>;
 function sample(name: string, setup: Setup, seconds = 10) {
   const system = systemNamed(name);
   const byHand = (setup.steps ?? []).flatMap(({ action }, at) =>
-    action?.kind === 'invoke' ? ({ ...action, at: 3 * SECOND + at * 100_000 } as Intervention) : [],
+    action?.kind === 'invoke' ? { ...action, at: 3 * SECOND + at * 100_000 } : [],
   );
   const cuts = system.scenario.cuts
     .slice(0, 1)
