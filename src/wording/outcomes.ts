@@ -151,10 +151,16 @@ export function availabilityByKind(
   const { answered, closed } = side ?? outcomes.availability;
   const reads = side ? metrics.reads.sides[side.id] : readsIn(metrics, outcomes);
   if (!reads) return null;
-  const writes = { answered: answered - reads.answered, closed: closed - reads.closed };
+  return compareKinds(reads, {
+    answered: answered - reads.answered,
+    closed: closed - reads.closed,
+  });
+}
+
+export function compareKinds(reads: Availability, writes: Availability) {
   if (reads.closed === 0 || writes.closed === 0) return null;
   const gap = Math.abs(reads.answered / reads.closed - writes.answered / writes.closed);
-  const share = answered / closed;
+  const share = (reads.answered + writes.answered) / (reads.closed + writes.closed);
   const standardError = Math.sqrt(share * (1 - share) * (1 / reads.closed + 1 / writes.closed));
   if (gap < 1 && gap <= Math.max(0.2, 2.5 * standardError)) return null;
   const canRead = availabilityGrade(reads) !== 'bad';

@@ -3,6 +3,7 @@ import {
   ENGINE_REVISION,
   mumbai,
   HEDGED_REQUESTS,
+  EVERYONE,
   NO_COUNTS,
   WHOLE_RUN,
 } from '../../engine/internal.ts';
@@ -49,6 +50,9 @@ const UNCHECKED: SessionStatus = {
   'writes-follow-reads': NOTHING_CHECKED,
 };
 const NONE = { answered: 0, closed: 0 };
+const NO_SAMPLE = { ...NONE, down: 0, p50: null };
+const NO_RECENT = { ...NO_SAMPLE, waiting: 0, reads: NO_SAMPLE, writes: NO_SAMPLE };
+const NO_LANE = { ...NO_RECENT, id: EVERYONE, sides: [] };
 const NO_TIMES = { count: 0, p50: null, p90: null, p99: null, max: null };
 const NO_OUTCOMES: RunSummary['outcomes'] = {
   ...NO_COUNTS,
@@ -102,6 +106,13 @@ export function initialSummary(scenario: Scenario): RunSummary {
     wholeRun: NO_OUTCOMES,
     medians: { outcomes: { read: null, write: null }, wholeRun: { read: null, write: null } },
     series: [],
+    live: {
+      now: { ...NO_RECENT, window: null, lanes: [NO_LANE], byPlace: [], firstTry: 0 },
+      judged: NO_OUTCOMES,
+      latestAnswers: { count: 0, wrong: 0 },
+      lanes: [NO_LANE],
+      bands: [],
+    },
     faultyStretches: [],
     faultsChangedAt: 0,
     reads: { sides: {}, outcomes: NONE, wholeRun: NONE },

@@ -1,5 +1,7 @@
 /** Which faults are in force when. It follows from the interventions alone, so it is the same under every mode. */
+import type { SplitSpan } from '../measure/outcomes/judge.ts';
 import type { SideOf } from '../measure/outcomes/routes.ts';
+import { WHOLE_RUN } from '../measure/outcomes/types.ts';
 import type { WindowFault, OutcomeWindow } from '../measure/outcomes/types.ts';
 import { siteComponents } from '../measure/world.ts';
 import type { World } from '../measure/world.ts';
@@ -115,6 +117,7 @@ function partitionOf(
 
 export class FaultTimeline {
   private readonly faultPeriods: readonly FaultPeriod[];
+  private readonly splits: (SplitSpan & { readonly name: string })[] = [];
   private readonly downtimesByHost: readonly (readonly FaultSpan[])[];
 
   constructor(scenario: Scenario, world: World, run: Run) {
@@ -141,6 +144,13 @@ export class FaultTimeline {
       const until = edges[at + 1] ?? Infinity;
       return { since, until, faultKinds, partition, sidesKey, begun };
     });
+    for (const { since, until, partition } of this.faultPeriods) {
+      if (!partition) continue;
+      const name = JSON.stringify(partition.sides);
+      const last = this.splits.at(-1);
+      const earlier = last?.until === since && last.name === name ? this.splits.pop() : undefined;
+      this.splits.push({ since: earlier?.since ?? since, until, name, sideOf: partition.sideOf });
+    }
     this.downtimesByHost = scenario.hosts.map(({ id }) =>
       spans.filter((span) => span.target === id && isDowntime(span)),
     );
@@ -223,6 +233,17 @@ export class FaultTimeline {
     );
     return lasting(own, now).findLast(({ partition }) => partition)?.partition;
   }
+
+  /** The stretch around `at` in which no fault began or ended. Its kind is `run` if none was in force. */
+  periodAt(at: Micros, now: Micros): OutcomeWindow {
+    const period = this.faultPeriods.findLast(({ since }) => since <= at);
+    if (period?.faultKinds.length) return windowOf([period], now)!;
+    const until = period?.until ?? this.faultPeriods[0]?.since ?? Infinity;
+    return { ...WHOLE_RUN, since: period?.since ?? 0, until: until <= now ? until : null };
+  }
+
+  readonly partitionAt = (at: Micros): SplitSpan | undefined =>
+    this.splits.findLast(({ since, until }) => since <= at && at < until);
 }
 
 function windowOf(periods: readonly FaultPeriod[], now: Micros): OutcomeWindow | null {

@@ -1,5 +1,12 @@
 /** This folder's part of ../internal.ts. */
 export { spansOf } from './fault-timeline.ts';
+export {
+  countLive,
+  type FaultBand,
+  type LiveOutcomes,
+  type RecentOutcomes,
+  type SideLane,
+} from './live.ts';
 export { lostWritesIn } from './lost-writes.ts';
 export {
   delayRangeOf,

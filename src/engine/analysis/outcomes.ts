@@ -9,12 +9,7 @@ import type { AnyRequest, JudgeSource } from '../measure/outcomes/judge.ts';
 import { SecondsTally } from '../measure/outcomes/seconds.ts';
 import { WindowTally } from '../measure/outcomes/tally.ts';
 import { WHOLE_RUN } from '../measure/outcomes/types.ts';
-import type {
-  MedianLatencies,
-  OutcomeSecond,
-  OutcomeWindow,
-  Outcomes,
-} from '../measure/outcomes/types.ts';
+import type { MedianLatencies, OutcomeWindow, Outcomes } from '../measure/outcomes/types.ts';
 import type { LostWrite } from '../measure/measures.ts';
 import type { World } from '../measure/world.ts';
 import { FaultTimeline } from './fault-timeline.ts';
@@ -42,7 +37,6 @@ export interface RunOutcomes<S = Side> {
   /** The counts of all of the latest fault, if `outcomes` follows the sides and so covers only a part of it. */
   readonly wholeFault?: Omit<Outcomes, 'sides'>;
   readonly medians: Readonly<Record<'outcomes' | 'wholeRun', MedianLatencies>>;
-  readonly series: readonly OutcomeSecond[];
   readonly faultyStretches: readonly Stretch[];
   /** The time of the latest fault or repair, or 0. */
   readonly faultsChangedAt: Micros;
@@ -59,6 +53,8 @@ function readsOf({ reads }: WindowTally): Availability {
   return { answered, closed };
 }
 
+const KEPT_TALLIES = 12;
+
 /** Follows a run forwards, through any of its clones. */
 export class OutcomeCounter {
   readonly judge: RequestJudge;
@@ -66,10 +62,10 @@ export class OutcomeCounter {
   readonly balances = new BalanceTally();
   faults: FaultTimeline;
   private readonly keySubset: KeySubset | undefined;
-  private readonly wholeRun: WindowTally;
-  private seconds = { name: '', tally: new SecondsTally() };
-  /** The latest tally of each kind of scope, so that readers with different scopes do not undo each other's counting. */
-  private readonly windowTallies = new Map<boolean, { name: string; tally: WindowTally }>();
+  readonly wholeRun: WindowTally;
+  readonly seconds = new SecondsTally();
+  /** The tallies of the windows that were read last, the latest at the end. */
+  private tallies: { window: OutcomeWindow; tally: WindowTally; readAt: Micros }[] = [];
   private run: Run;
   private eventsCounted: number;
 
@@ -79,8 +75,13 @@ export class OutcomeCounter {
     this.keySubset = keySubset;
     this.includesRequest = (request) => !keySubset || isInSubset(keySubset, request);
     this.faults = new FaultTimeline(scenario, requests.measurer.world, run);
-    this.judge = new RequestJudge({ ...requests, now, wasDown: this.faults.wasDown });
+    this.judge = new RequestJudge({ ...requests, now, ...this.faultFacts });
     this.wholeRun = new WindowTally(this.judge, this.includesRequest);
+  }
+
+  private get faultFacts() {
+    const { wasDown, partitionAt } = this.faults;
+    return { wasDown, partitionAt };
   }
 
   /** Moves on to `simulation`. Returns false if that is not a continuation of what has been counted. */
@@ -102,72 +103,69 @@ export class OutcomeCounter {
     if (same < Infinity) this.faults = new FaultTimeline(scenario, requests.measurer.world, run);
     this.run = run;
     this.eventsCounted = events;
-    this.judge.advance({ ...requests, now, wasDown: this.faults.wasDown });
+    this.judge.advance({ ...requests, now, ...this.faultFacts });
     return true;
   }
 
-  window({ namedWindow: named, followsSides }: OutcomeScope): OutcomeWindow {
+  faultWindow({ followsSides }: OutcomeScope, now: Micros): OutcomeWindow | null {
+    return this.faults[followsSides ? 'latestSidesWindow' : 'latestFaultWindow'](now);
+  }
+
+  window(scope: OutcomeScope): OutcomeWindow {
     const { now } = this.judge.source;
-    if (!named || now < named.since)
-      return (
-        this.faults[followsSides ? 'latestSidesWindow' : 'latestFaultWindow'](now) ?? WHOLE_RUN
-      );
+    const named = scope.namedWindow;
+    if (!named || now < named.since) return this.faultWindow(scope, now) ?? WHOLE_RUN;
     const { since, until = Infinity } = named;
     return { kind: 'named', since, until: until <= now ? until : null, faults: [] };
   }
 
   read(scope: OutcomeScope = {}): RunOutcomes {
-    const named = scope.namedWindow;
-    const { judge, includesRequest } = this;
+    const { now } = this.judge.source;
     const window = this.window(scope);
-    const sideOf = this.faults.latestPartition(window, judge.source.now)?.sideOf;
-    const wholeRun = { ...this.wholeRun.read(WHOLE_RUN), sides: [] };
-    const own = named ? [named.since, named.until ?? Infinity] : [];
-    if (this.seconds.name !== own.join())
-      this.seconds = { name: own.join(), tally: new SecondsTally() };
-    const edges = [...this.faults.faultChangeTimes, ...own].sort((a, b) => a - b);
-    const series = this.seconds.tally.read(judge, includesRequest, sideOf, edges);
-    const isRun = window.kind === 'run';
-    const outcomes = isRun ? wholeRun : this.count(scope, wholeRun.anomalies);
-    const tally = isRun
-      ? this.wholeRun
-      : this.windowTallies.get(scope.followsSides ?? false)!.tally;
-    const ofRun = {
+    const wholeRun = this.count(WHOLE_RUN);
+    const outcomes = window.kind === 'run' ? wholeRun : this.count(window);
+    const tally = this.tallyOf(window);
+    const whole = this.window({ ...scope, followsSides: false });
+    const isPart = whole.since !== window.since || whole.until !== window.until;
+    return {
+      outcomes,
       wholeRun,
+      ...(isPart && { wholeFault: this.count(whole) }),
       medians: { outcomes: tally.medians(), wholeRun: this.wholeRun.medians() },
-      series,
-      faultyStretches: this.faults.faultyStretches(judge.source.now),
-      faultsChangedAt: this.faults.faultChangeTimes.findLast((at) => at <= judge.source.now) ?? 0,
+      faultyStretches: this.faults.faultyStretches(now),
+      faultsChangedAt: this.faults.faultChangeTimes.findLast((at) => at <= now) ?? 0,
       reads: {
         outcomes: readsOf(tally),
-        sides: tally.reads.bySide(sideOf),
+        sides: tally.reads.bySide(this.faults.latestPartition(window, now)?.sideOf),
         wholeRun: readsOf(this.wholeRun),
       },
     };
-    if (isRun) return { outcomes, ...ofRun };
-    const whole = { ...scope, followsSides: false };
-    const { since, until } = this.window(whole);
-    if (since === window.since && until === window.until) return { outcomes, ...ofRun };
-    return { outcomes, ...ofRun, wholeFault: this.count(whole, wholeRun.anomalies) };
   }
 
-  private count(scope: OutcomeScope, anomaliesOfRun: number): Outcomes<Side> {
-    const { judge, includesRequest, windowTallies } = this;
-    const { namedWindow, followsSides = false } = scope;
-    const window = this.window(scope);
-    const { sides = [], sideOf } = this.faults.latestPartition(window, judge.source.now) ?? {};
-    const name = [window.kind, window.since, namedWindow?.until].join();
-    if (windowTallies.get(followsSides)?.name !== name) {
-      const tally = new WindowTally(judge, includesRequest, window.since);
-      windowTallies.set(followsSides, { name, tally });
-    }
-    const { tally } = windowTallies.get(followsSides)!;
-    const counted = tally.read(window, anomaliesOfRun, sideOf);
+  count(window: OutcomeWindow): Outcomes<Side> {
+    const { sides = [], sideOf } = this.faults.latestPartition(window, this.judge.source.now) ?? {};
+    const tally = this.tallyOf(window);
+    const counted = tally.read(window, this.wholeRun.anomaliesIn(WHOLE_RUN), sideOf);
     const bySide = tally.routes.bySide(sideOf);
     const asked = sides
       .filter(({ id }) => id in bySide)
       .map((side) => ({ ...side, ...bySide[side.id]! }));
     return { ...counted, sides: asked };
+  }
+
+  /** A tally goes on counting a window that has ended since it was last read, but no other that began with it. */
+  private tallyOf(window: OutcomeWindow): WindowTally {
+    if (window.kind === 'run') return this.wholeRun;
+    const alike = this.tallies.filter(
+      (one) => one.window.kind === window.kind && one.window.since === window.since,
+    );
+    const known =
+      alike.find((one) => one.window.until === window.until) ??
+      alike.find((one) => one.window.until === null && one.readAt < window.until!);
+    const tally = known?.tally ?? new WindowTally(this.judge, this.includesRequest, window.since);
+    const others = this.tallies.filter((one) => one !== known).slice(-KEPT_TALLIES);
+    this.tallies = [...others, { window, tally, readAt: this.judge.source.now }];
+    return tally;
   }
 }
 

@@ -28,7 +28,7 @@ import { Trouble } from '../../screen/trouble/trouble.tsx';
 import { Tabs } from '../../kit/tabs.tsx';
 import { useWritesTab } from '../../screen/writes/shows-writes.ts';
 import { Writes } from '../../screen/writes/writes.tsx';
-import { ComparisonResult, WindowLine } from './result.tsx';
+import { ComparisonResult } from './result.tsx';
 import { ComparisonModeSelect } from './mode-select.tsx';
 import { ComparedModeName, modeDetail } from './mode-name.tsx';
 import { offersQuorumGrid, settingsTabFor } from '../../screen/mode/mode.tsx';
@@ -64,7 +64,6 @@ export function ComparisonColumn(
       data-blank={blank ? '' : undefined}
     >
       <Head {...place}>
-        {!isCompact && <WindowLine text={text} index={index} />}
         {hasTabs && (
           <Tabs
             className="lane-tabs"

@@ -4,7 +4,7 @@ import { useActions, useApp, useScreen, useShell } from '../../kit/context.ts';
 import type { FaultSelection } from '../../kit/screen.ts';
 import type { FaultMessages } from '../../i18n/faults/en.ts';
 import { Button, ToggleButton } from '../../kit/buttons.tsx';
-import { WithPinnedFigures } from '../../views/meters/pinned-figures.tsx';
+import { WithPinnedFigures } from '../../screen/dashboard/pinned-figures.tsx';
 import { ActiveFaults } from './active-faults.tsx';
 import { LinkFaultsSection } from './link-section.tsx';
 import { ReplicaFaultsSection } from './replica-section.tsx';

@@ -7,7 +7,7 @@ import { usePanelChunk } from '../../kit/lazy.ts';
 import { Panel } from '../../kit/panel/panel.tsx';
 import { Tabs } from '../../kit/tabs.tsx';
 import { ModeNumbers, offersQuorumGrid, settingsTabFor } from '../../screen/mode/mode.tsx';
-import { WithPinnedFigures } from '../../views/meters/pinned-figures.tsx';
+import { WithPinnedFigures } from '../../screen/dashboard/pinned-figures.tsx';
 import { MoreSettings } from './more.tsx';
 import { loadTunable } from './quorums/text/load.ts';
 import { QuorumGridTab } from './r-and-w/tab.tsx';

@@ -88,7 +88,6 @@ const compareMessages = (nouns: ValueNounsEn) => ({
     answered: (p: { time: string | null; hasAnomalies: boolean; hasDown: boolean }) =>
       `${p.hasDown ? 'every working replica' : 'everyone was'} answered${p.time ? ` in about ${p.time}` : ''}${p.hasAnomalies ? ', but some answers were wrong' : ''}`,
   },
-  requestsOf: (p: { systemNumber: number }) => `The requests of system ${p.systemNumber}`,
   sharedControls: 'Each press acts on all',
   ends: 'Results',
   broke: 'This system broke the engine and cannot be shown. Choose another mode.',

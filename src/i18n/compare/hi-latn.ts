@@ -57,7 +57,6 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
     answered: (p) =>
       `${p.hasDown ? 'har chalu replica se' : 'sabko'} ${p.time ? `lagbhag ${p.time} mein ` : ''}jawab mila${p.hasAnomalies ? ', par kuch jawab galat nikle' : ''}`,
   },
-  requestsOf: (p) => `System ${p.systemNumber} ki requests`,
   sharedControls: 'Ek tap, sab mein',
   ends: 'Nateeja kya raha',
   broke: 'Is system se engine ruk gaya, isko dikhaya nahi ja sakta. Doosra mode chuniye.',

@@ -55,7 +55,6 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
     answered: (p) =>
       `${p.hasDown ? 'हर चालू replica से' : 'सबको'} ${p.time ? `लगभग ${p.time} में ` : ''}जवाब मिला${p.hasAnomalies ? ', पर कुछ जवाब ग़लत थे' : ''}`,
   },
-  requestsOf: (p) => `सिस्टम ${p.systemNumber} की रिक्वेस्ट`,
   sharedControls: 'एक टैप, सब में',
   ends: 'नतीजा क्या रहा',
   broke: 'इस सिस्टम से इंजन रुक गया, इसे दिखाया नहीं जा सकता। दूसरा mode चुनिए।',

@@ -1,8 +1,21 @@
 import { count, plural } from '../format.ts';
 
-interface OtherMode {
+interface Count {
+  count: number;
+}
+
+export interface OtherMode {
   mode: string;
   answers: string;
+  /** The median, unless nobody is answered. */
+  latency: string | null;
+  /** True if `answers` says that everyone is answered. */
+  isAll: boolean;
+}
+
+function served({ answers, latency, isAll }: OtherMode, joint: string): string {
+  if (latency === null) return answers;
+  return isAll ? `${answers} in ${latency}` : `${answers}${joint} take ${latency}`;
 }
 
 export const en = {
@@ -15,10 +28,11 @@ export const en = {
     firstTry: (p: { answeredPercent: string }) => `${p.answeredPercent} at the first try`,
     byKind: (p: { reads: string; writes: string }) => `Reads ${p.reads}, writes ${p.writes}`,
     oneKind: { reads: 'reads only', writes: 'writes only' },
-    notCounted: 'Not counted',
+    notCounted: 'at working replicas',
+    everywhere: 'everywhere',
     places: (p: { placeCount: number }) => `${count(p.placeCount)} places`,
-    allDown: 'no working replica was asked',
-    noRequests: 'no requests yet',
+    allDown: 'replica down',
+    noRequests: 'not asked',
     only: (p: { service: string }) => `Only ${p.service}`,
     chart: 'Chart: share of requests answered over time',
   },
@@ -28,9 +42,14 @@ export const en = {
     mergingGloss: 'data that merges',
     orderedGloss: 'writes in one order',
     unchecked: 'The money is checked instead: does it add up?',
-    none: 'No anomalies',
-    among: (p: { anomalyCount: number; answerCount: number }) =>
-      `${p.anomalyCount === 0 ? 'No anomalies' : plural(p.anomalyCount, 'anomaly', 'anomalies')} in ${plural(p.answerCount, 'answer')}`,
+    none: 'no wrong answer',
+    latest: (p: { wrong: number; count: number }) =>
+      `${count(p.wrong)} of the last ${count(p.count)} answers wrong`,
+    earlier: (p: Count) => `${plural(p.count, 'wrong answer')} earlier`,
+    lost: {
+      payments: (p: Count) => `${plural(p.count, 'payment')} lost`,
+      writes: (p: Count) => `${plural(p.count, 'write')} lost`,
+    },
     shouldBe: (p: { amount: string }) => `Should be ${p.amount}`,
     range: (p: { from: string; to: string }) => `${p.from} to ${p.to}`,
     whyRange:
@@ -52,12 +71,9 @@ export const en = {
     runningTotal: 'Anomalies so far',
     behind: 'replicas behind',
     behindAnywhere: 'replicas behind, any data',
-    chart: 'Chart: running total of anomalies',
-    mergingChart: 'Chart: replicas that lack the newest version',
   },
   invariant: { term: 'Business rule' },
   line: {
-    ofAll: 'of all, also those who wait',
     kept: 'kept',
     broken: 'broken',
     dashboard: 'Dashboard',
@@ -66,11 +82,13 @@ export const en = {
     term: 'Latency',
     gloss: 'median answer',
     median: 'median',
-    byKind: (p: { read: string; payment: string }) => `read ${p.read}, payment ${p.payment}`,
+    byKind: (p: { payment: string }) => `read; payment ${p.payment}`,
     p50: 'p50',
     p99: 'p99',
     noAnswers: 'no answers',
     stretched: 'Mumbai’s delays are stretched',
+    only: (p: { sideNames: string }) => `${p.sideNames} only`,
+    chart: 'Chart: median latency over time',
   },
   /** What the same run gives under the other mode: who is answered and what else differs, in one of the last three sentences. */
   other: {
@@ -84,10 +102,10 @@ export const en = {
       `${plural(p.theirs, 'replica')}, not ${p.ours}`,
     bug: 'injected bug',
     localReads: 'local reads',
-    plain: (p: OtherMode) => `${p.mode} would ${p.answers}.`,
-    right: (p: OtherMode) => `${p.mode} would ${p.answers}, and get nothing wrong.`,
-    wrong: (p: OtherMode & { anomalies: string }) =>
-      `${p.mode} would ${p.answers}, with ${p.anomalies}.`,
+    plain: (p: OtherMode) => `${p.mode} would ${served(p, ', and')}.`,
+    right: (p: OtherMode) => `${p.mode} would ${served(p, ',')}, and get nothing wrong.`,
+    wrong: (p: OtherMode & Count & { anomalies: string }) =>
+      `${p.mode} would ${served(p, ',')}, with ${count(p.count)} wrong.`,
   },
   trend: {
     steady: (p: { now: string }) => `Steady at ${p.now}.`,
@@ -97,10 +115,39 @@ export const en = {
       `Now ${p.now}, after values from ${p.least} to ${p.most}.`,
   },
   axis: { cut: 'cut', fault: 'fault', now: 'now' },
+  beforeFault: 'Before the fault',
+  strip: {
+    everyone: 'Everyone',
+    others: 'Others',
+    marks: {
+      right: 'right',
+      answered: 'answered',
+      silent: 'no answer',
+      wrong: 'stale',
+      violation: 'other violation',
+      lost: 'lost',
+    },
+    faults: {
+      partition: 'Cut',
+      cut: 'Cut',
+      crash: 'Crash',
+      pause: 'Pause',
+      storm: 'Storm',
+      one: 'Fault',
+      several: 'Faults',
+    },
+    price: {
+      side: (p: { side: string; share: string }) => `${p.side} answered ${p.share}`,
+      all: (p: { share: string }) => `${p.share} answered`,
+      wrong: (p: Count) => `${count(p.count)} wrong`,
+      none: 'all answered',
+    },
+  },
+  totals: 'Totals',
+  showTotals: 'Show the totals',
   showRequests: 'Show these requests',
   wholeRun: 'Count the whole run',
   compare: (p: { mode?: string }) => `Same run under ${p.mode ?? 'the other mode'}`,
-  report: 'Incident report',
   table: {
     title: 'The charts as a table',
     means: 'Each row is one second of the run, the newest first.',

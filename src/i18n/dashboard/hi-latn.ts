@@ -1,5 +1,8 @@
 import { count, plural } from '../format.ts';
-import type { DashboardMessages } from './en.ts';
+import type { DashboardMessages, OtherMode } from './en.ts';
+
+const served = ({ answers, latency }: OtherMode): string =>
+  latency === null ? answers : `${answers}, ${latency} lagte`;
 
 export const hiLatn: DashboardMessages = {
   label: 'Live metrics',
@@ -11,10 +14,11 @@ export const hiLatn: DashboardMessages = {
     firstTry: (p) => `${p.answeredPercent} pehli try mein`,
     byKind: (p) => `Reads ${p.reads}, par writes ${p.writes}`,
     oneKind: { reads: 'sirf reads', writes: 'sirf writes' },
-    notCounted: 'Ginti se bahar',
+    notCounted: 'chalu replicas par',
+    everywhere: 'har jagah',
     places: (p) => `${count(p.placeCount)} jagah`,
-    allDown: 'kisi chalu replica se nahi poocha',
-    noRequests: 'abhi koi request nahi',
+    allDown: 'replica band',
+    noRequests: 'request nahi',
     only: (p) => `Sirf ${p.service}`,
     chart: 'Chart: kab kitni requests ka jawab mila',
   },
@@ -24,9 +28,13 @@ export const hiLatn: DashboardMessages = {
     mergingGloss: 'merge hone wala data',
     orderedGloss: 'writes ek order mein',
     unchecked: 'Iski jagah paison ka hisaab check hota hai.',
-    none: 'Koi anomaly nahi',
-    among: (p) =>
-      `${count(p.answerCount)} jawab, ${p.anomalyCount === 0 ? 'koi anomaly nahi' : plural(p.anomalyCount, 'anomaly', 'anomalies')}`,
+    none: 'koi jawab galat nahi',
+    latest: (p) => `pichhle ${count(p.count)} mein ${count(p.wrong)} jawab galat`,
+    earlier: (p) => `pehle ${count(p.count)} jawab galat`,
+    lost: {
+      payments: (p) => plural(p.count, 'payment kho gaya', 'payments kho gaye'),
+      writes: (p) => plural(p.count, 'write kho gaya', 'writes kho gaye'),
+    },
     shouldBe: (p) => `Sahi balance: ${p.amount}`,
     range: (p) => `${p.from} se ${p.to} tak`,
     whyRange:
@@ -49,12 +57,9 @@ export const hiLatn: DashboardMessages = {
     runningTotal: 'Ab tak anomalies',
     behind: 'replicas peeche',
     behindAnywhere: 'replicas peeche, koi bhi data',
-    chart: 'Chart: ab tak ki kul anomalies',
-    mergingChart: 'Chart: kitne replicas ke paas sabse naya version nahi hai',
   },
   invariant: { term: 'Business rule' },
   line: {
-    ofAll: 'intezaar walon ko bhi ginkar',
     kept: 'nahi toota',
     broken: 'toota',
     dashboard: 'Dashboard',
@@ -63,11 +68,13 @@ export const hiLatn: DashboardMessages = {
     term: 'Latency',
     gloss: 'jawab ka median time',
     median: 'median',
-    byKind: (p) => `read ${p.read}, payment ${p.payment}`,
+    byKind: (p) => `read; payment ${p.payment}`,
     p50: 'p50',
     p99: 'p99',
     noAnswers: 'koi jawab nahi',
     stretched: 'Mumbai ke delay badhaye hain',
+    only: (p) => `sirf ${p.sideNames}`,
+    chart: 'Chart: kab kitni median latency rahi',
   },
   other: {
     all: 'har request ko jawab milta',
@@ -79,9 +86,9 @@ export const hiLatn: DashboardMessages = {
     replicas: (p) => `replicas ${p.ours} ki jagah ${p.theirs}`,
     bug: 'bug ke saath',
     localReads: 'local reads ke saath',
-    plain: (p) => `${p.mode} hota toh ${p.answers}.`,
-    right: (p) => `${p.mode} hota toh ${p.answers}, aur kuch galat na hota.`,
-    wrong: (p) => `${p.mode} hota toh ${p.answers}, ${p.anomalies} ke saath.`,
+    plain: (p) => `${p.mode} hota toh ${served(p)}.`,
+    right: (p) => `${p.mode} hota toh ${served(p)}, aur kuch galat na hota.`,
+    wrong: (p) => `${p.mode} hota toh ${served(p)}, par ${count(p.count)} galat.`,
   },
   trend: {
     steady: (p) => `Lagaataar ${p.now}.`,
@@ -90,10 +97,39 @@ export const hiLatn: DashboardMessages = {
     between: (p) => `Pehle ${p.least} aur ${p.most} ke beech, ab ${p.now}.`,
   },
   axis: { cut: 'cut', fault: 'fault', now: 'abhi' },
+  beforeFault: 'Fault se pehle',
+  strip: {
+    everyone: 'Sab',
+    others: 'Baaki',
+    marks: {
+      right: 'sahi',
+      answered: 'jawab mila',
+      silent: 'jawab nahi',
+      wrong: 'stale',
+      violation: 'aur violation',
+      lost: 'kho gaya',
+    },
+    faults: {
+      partition: 'Cut',
+      cut: 'Cut',
+      crash: 'Crash',
+      pause: 'Pause',
+      storm: 'Toofan',
+      one: 'Fault',
+      several: 'Faults',
+    },
+    price: {
+      side: (p) => `${p.side} ko ${p.share} jawab`,
+      all: (p) => `${p.share} ko jawab`,
+      wrong: (p) => `${count(p.count)} galat`,
+      none: 'sabko jawab mila',
+    },
+  },
+  totals: 'Kul ginti',
+  showTotals: 'Kul ginti dikhaiye',
   showRequests: 'Yeh requests dikhaiye',
   wholeRun: 'Poora run giniye',
   compare: (p) => `Yahi run ${p.mode ?? 'doosre mode'} mein`,
-  report: 'Incident report',
   table: {
     title: 'Charts, table ki shakl mein',
     means: 'Har row run ka ek second hai; sabse naya sabse upar.',

@@ -1,5 +1,8 @@
 import { count, plural } from '../format.ts';
-import type { DashboardMessages } from './en.ts';
+import type { DashboardMessages, OtherMode } from './en.ts';
+
+const served = ({ answers, latency }: OtherMode): string =>
+  latency === null ? answers : `${answers}, ${latency} लगते`;
 
 export const hi: DashboardMessages = {
   label: 'लाइव आँकड़े',
@@ -11,10 +14,11 @@ export const hi: DashboardMessages = {
     firstTry: (p) => `${p.answeredPercent} पहली कोशिश में`,
     byKind: (p) => `Read ${p.reads}, पर write ${p.writes}`,
     oneKind: { reads: 'सिर्फ़ read', writes: 'सिर्फ़ write' },
-    notCounted: 'गिनती से बाहर',
+    notCounted: 'चालू replica पर',
+    everywhere: 'हर जगह',
     places: (p) => `${count(p.placeCount)} जगह`,
-    allDown: 'किसी चालू replica से नहीं पूछा',
-    noRequests: 'अभी कोई रिक्वेस्ट नहीं',
+    allDown: 'replica बंद',
+    noRequests: 'रिक्वेस्ट नहीं',
     only: (p) => `सिर्फ़ ${p.service}`,
     chart: 'चार्ट: कब कितनी रिक्वेस्ट का जवाब मिला',
   },
@@ -24,9 +28,13 @@ export const hi: DashboardMessages = {
     mergingGloss: 'merge होने वाला डेटा',
     orderedGloss: 'write एक क्रम में',
     unchecked: 'इसकी जगह पैसों का हिसाब जाँचा जाता है।',
-    none: 'कोई anomaly नहीं',
-    among: (p) =>
-      `${plural(p.answerCount, 'जवाब', 'जवाबों')} में ${p.anomalyCount === 0 ? 'कोई anomaly नहीं' : plural(p.anomalyCount, 'anomaly', 'anomalies')}`,
+    none: 'कोई जवाब ग़लत नहीं',
+    latest: (p) => `पिछले ${count(p.count)} में ${count(p.wrong)} जवाब ग़लत`,
+    earlier: (p) => `पहले ${count(p.count)} जवाब ग़लत`,
+    lost: {
+      payments: (p) => plural(p.count, 'पेमेंट खो गया', 'पेमेंट खो गए'),
+      writes: (p) => plural(p.count, 'write खो गया', 'write खो गए'),
+    },
     shouldBe: (p) => `सही बैलेंस: ${p.amount}`,
     range: (p) => `${p.from} से ${p.to} तक`,
     whyRange: 'यह range है, क्योंकि कुछ रिक्वेस्ट का नतीजा पता नहीं: वे पूरी हुई भी हो सकती हैं, और नहीं भी।',
@@ -47,12 +55,9 @@ export const hi: DashboardMessages = {
     runningTotal: 'अब तक anomalies',
     behind: 'replica पीछे',
     behindAnywhere: 'replica पीछे, कोई भी डेटा',
-    chart: 'चार्ट: अब तक की कुल anomalies',
-    mergingChart: 'चार्ट: कितने replica के पास सबसे नया वर्ज़न नहीं है',
   },
   invariant: { term: 'Business rule' },
   line: {
-    ofAll: 'इंतज़ार वालों को भी गिनकर',
     kept: 'नहीं टूटा',
     broken: 'टूटा',
     dashboard: 'डैशबोर्ड',
@@ -61,11 +66,13 @@ export const hi: DashboardMessages = {
     term: 'Latency',
     gloss: 'जवाब का median समय',
     median: 'median',
-    byKind: (p) => `read ${p.read}, पेमेंट ${p.payment}`,
+    byKind: (p) => `read; पेमेंट ${p.payment}`,
     p50: 'p50',
     p99: 'p99',
     noAnswers: 'कोई जवाब नहीं',
     stretched: 'मुंबई के delay बढ़ाए गए हैं',
+    only: (p) => `सिर्फ़ ${p.sideNames}`,
+    chart: 'चार्ट: कब कितनी median latency रही',
   },
   other: {
     all: 'हर रिक्वेस्ट को जवाब मिलता',
@@ -77,9 +84,9 @@ export const hi: DashboardMessages = {
     replicas: (p) => `${p.ours} की जगह ${p.theirs} replica`,
     bug: 'Bug के साथ',
     localReads: 'local read के साथ',
-    plain: (p) => `${p.mode} होता तो ${p.answers}।`,
-    right: (p) => `${p.mode} होता तो ${p.answers}, और कुछ ग़लत न होता।`,
-    wrong: (p) => `${p.mode} होता तो ${p.answers}, ${p.anomalies} के साथ।`,
+    plain: (p) => `${p.mode} होता तो ${served(p)}।`,
+    right: (p) => `${p.mode} होता तो ${served(p)}, और कुछ ग़लत न होता।`,
+    wrong: (p) => `${p.mode} होता तो ${served(p)}, पर ${count(p.count)} ग़लत।`,
   },
   trend: {
     steady: (p) => `लगातार ${p.now}।`,
@@ -88,10 +95,39 @@ export const hi: DashboardMessages = {
     between: (p) => `पहले ${p.least} और ${p.most} के बीच, अब ${p.now}।`,
   },
   axis: { cut: 'कट', fault: 'ख़राबी', now: 'अभी' },
+  beforeFault: 'ख़राबी से पहले',
+  strip: {
+    everyone: 'सभी',
+    others: 'बाक़ी',
+    marks: {
+      right: 'सही',
+      answered: 'जवाब मिला',
+      silent: 'जवाब नहीं',
+      wrong: 'stale',
+      violation: 'दूसरा violation',
+      lost: 'खो गया',
+    },
+    faults: {
+      partition: 'कट',
+      cut: 'कट',
+      crash: 'क्रैश',
+      pause: 'Pause',
+      storm: 'तूफ़ान',
+      one: 'ख़राबी',
+      several: 'ख़राबियाँ',
+    },
+    price: {
+      side: (p) => `${p.side} को ${p.share} जवाब`,
+      all: (p) => `${p.share} को जवाब`,
+      wrong: (p) => `${count(p.count)} ग़लत`,
+      none: 'सबको जवाब मिला',
+    },
+  },
+  totals: 'कुल गिनती',
+  showTotals: 'कुल गिनती दिखाइए',
   showRequests: 'ये रिक्वेस्ट दिखाइए',
   wholeRun: 'पूरा रन गिनिए',
   compare: (p) => `यही रन ${p.mode ?? 'दूसरे mode'} में`,
-  report: 'घटना की रिपोर्ट',
   table: {
     title: 'चार्ट, टेबल के रूप में',
     means: 'हर पंक्ति रन का एक सेकंड है; सबसे नया सबसे ऊपर।',

@@ -1,55 +1,26 @@
 import { useState } from 'react';
 import type { AmountRange } from '../../engine/internal.ts';
 import { focusOf } from '../../app/run/focus.ts';
+import { currentMode, isVoted } from '../../app/run/main-service.ts';
 import { hasScriptedClients } from '../../app/run/traffic.ts';
-import type { Messages } from '../../i18n/en.ts';
 import { rupees } from '../../i18n/format.ts';
-import { useApp, useMessages } from '../../kit/context.ts';
+import { useApp } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { hasPlainWallets } from '../../wording/caption-facts.ts';
-import {
-  anomalyPoints,
-  divergenceSteps,
-  earlierAnomalyPoints,
-} from '../../wording/chart-series.ts';
-import { behindLabel, isOverdrawn } from '../../wording/figures.ts';
-import { anomalyText, neutralReason } from '../../wording/outcomes.ts';
+import { isOverdrawn } from '../../wording/figures.ts';
+import { anomalyText, neutralReason, windowLabel } from '../../wording/outcomes.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
-import { RowChart } from './chart.tsx';
 import { useVerdicts } from '../../views/meters/use-verdict.ts';
 import { RowHeading } from './parts.tsx';
 import { useSeeWhy } from './use-see-why.ts';
 import { rowName } from './view.ts';
-import type { WindowOutcomes, DashboardView, ViewProps } from './view.ts';
+import type { DashboardView, ViewProps } from './view.ts';
 import { inLesson } from '../../app/player/guided.ts';
 
-/** Lowest allowed maximum for the y axis, so that a single anomaly does not fill the chart. */
-const LEAST_MAX = 4;
-
-const COLOURS = {
-  good: 'var(--ok)',
-  partial: 'var(--wait)',
-  bad: 'var(--bad)',
-  none: 'var(--ink2)',
-} as const;
-
-/** The window may have no answers at all, as when its repair loses a write from before the sides changed. */
-const hasAnomaliesOutside = ({ metrics, outcomes }: DashboardView): boolean =>
-  outcomes.anomalies === 0 && metrics.wholeRun.anomalies > 0;
-
-/** Background traffic is mostly reads, which no picture shows, so its anomalies need their total. */
-const amongAnswers = ({ scenario, outcomes, text, runName }: DashboardView): string | null =>
-  scenario.crowd?.size && runName === undefined
-    ? text.consistency.among({
-        anomalyCount: outcomes.anomalies,
-        // An anomaly after the repair counts for the window, though availability leaves its request out.
-        answerCount: outcomes.availability.answered + outcomes.later,
-      })
-    : null;
-
 /** The sentence under a verdict that has no anomalies to list. */
-function explanationOf(words: Messages, view: DashboardView, isLesson: boolean): string {
-  const { scenario, metrics, outcomes, isTotallyOrdered } = view;
+function explanationOf(view: DashboardView, isTotallyOrdered: boolean, isLesson: boolean): string {
+  const { words, scenario, metrics } = view;
+  const outcomes = metrics.live.judged;
   const { consistency: text } = view.text;
   const { merges, isRegister } = focusOf(scenario);
   if (metrics.oversold) return words.verdict.paidFrom(metrics.oversold);
@@ -58,28 +29,25 @@ function explanationOf(words: Messages, view: DashboardView, isLesson: boolean):
   if (!isRegister) return text.unchecked;
   const reason = neutralReason(metrics, outcomes);
   if (reason) return text.reasons[reason];
-  if (outcomes.verdict === 'linearizable') return amongAnswers(view) ?? text.none;
-  if (hasAnomaliesOutside(view)) return text.outside;
+  if (outcomes.verdict === 'linearizable') return text.none;
+  if (metrics.wholeRun.anomalies > 0) return text.outside;
   if (outcomes.verdict !== 'noAnswers') return words.verdict.notKnown;
   const isTrafficOff = scenario.crowd?.size === 0 && !hasScriptedClients(scenario);
   return isTrafficOff && !isLesson && outcomes.waiting === 0 ? text.idle : '';
 }
 
-/** Counts the anomalies. The only one of a scripted run is its point, and no caption tells it. */
-function anomaliesText(words: Messages, view: DashboardView): string {
-  const { scenario, outcomes } = view;
-  const { anomalies, example, foundAfter } = outcomes;
-  const { count } = words.outcomes;
-  const all = count.anomalies({ count: anomalies });
-  // Without this, the curve would seem to rise outside its window.
-  const isLate = outcomes.window.kind === 'fault' && foundAfter && view.runName === undefined;
-  const total = isLate
-    ? `${all}, ${count.later({ count: foundAfter })}`
-    : (amongAnswers(view) ?? all);
-  const isInCaption = example?.record?.byHand === true && hasPlainWallets(scenario);
-  return anomalies === 1 && example && !isInCaption && !scenario.crowd?.size
-    ? `${total}: ${anomalyText(words, scenario, example)}`
-    : total;
+/** How the latest answers went, and what is lost. The only anomaly of a scripted run is its point, and no caption tells it. */
+function anomaliesText({ words, text: { consistency: text }, scenario, metrics }: DashboardView) {
+  const { anomalies, lostWrite, atRisk = 0, example } = metrics.live.judged;
+  const { count, wrong } = metrics.live.latestAnswers;
+  const isMoney = hasPlainWallets(scenario);
+  const isInCaption = example?.record?.byHand === true && isMoney;
+  if (anomalies === 1 && example && !isInCaption && !scenario.crowd?.size)
+    return anomalyText(words, scenario, example);
+  // A loss cannot be undone, so it is news for longer than an answer that was stale.
+  if (lostWrite > atRisk && wrong <= lostWrite)
+    return text.lost[isMoney ? 'payments' : 'writes']({ count: lostWrite - atRisk });
+  return wrong > 0 ? text.latest({ wrong, count }) : text.earlier({ count: anomalies });
 }
 
 function balanceText(
@@ -95,11 +63,13 @@ function balanceText(
 }
 
 export function ConsistencyRow({ view }: ViewProps) {
-  const words = useMessages();
-  const { scenario, metrics, outcomes, isTotallyOrdered } = view;
+  const { words, scenario, metrics } = view;
+  const outcomes = metrics.live.judged;
+  // Under a consensus mode even a CRDT's writes are applied in one order.
+  const isTotallyOrdered = useApp((state) => isVoted(currentMode(state)));
   const { consistency: strings } = view.text;
   const { anomalies } = outcomes;
-  const { merges, isRegister, service, settings } = focusOf(scenario);
+  const { merges, isRegister, settings } = focusOf(scenario);
   const { consistency, convergence, brokenInvariant } = useVerdicts(scenario, metrics, outcomes);
   const { grade, text } = consistency;
   const { term } = strings;
@@ -116,10 +86,6 @@ export function ConsistencyRow({ view }: ViewProps) {
     balance && (metrics.wholeRun.anomalies > 0 || (merges && !isTotallyOrdered));
   const seeWhy = useSeeWhy(metrics);
   const isLesson = useApp(inLesson);
-  // Where no checker applies, a zero would suggest that the run had passed.
-  const isCounted = isRegister || anomalies > 0;
-  const pointsOf = (run: WindowOutcomes) =>
-    isCounted ? anomalyPoints(run.outcomes, run.metrics) : divergenceSteps(run.metrics, service);
   const registerGloss =
     isTotallyOrdered && settings.raft?.reads === 'local' ? strings.localReads : strings.gloss;
   const gloss = merges
@@ -132,55 +98,40 @@ export function ConsistencyRow({ view }: ViewProps) {
     setExplainedMode(mode);
     seeWhy();
   };
+  const { window } = outcomes;
+  const scope = window.kind === 'run' ? undefined : windowLabel(words, window);
+  const note = scope ?? (gloss === strings.gloss ? undefined : gloss);
   const hasMoreToSay =
-    !isRegister || grade === 'bad' || hasAnomaliesOutside(view) || explainedMode === mode;
+    !isRegister || grade === 'bad' || metrics.wholeRun.anomalies > 0 || explainedMode === mode;
   return (
     <section className="live-row" data-row="consistency" aria-label={rowName(view, term)}>
-      <div className="live-figures">
-        <RowHeading glossaryTerm={term} gloss={gloss} isNews={gloss !== strings.gloss} />
-        <p className="live-main" data-grade={grade}>
-          <GradeMark grade={grade} />
-          {text}
+      <RowHeading glossaryTerm={term} gloss={gloss} note={note} />
+      <p className="live-main" data-grade={grade}>
+        <GradeMark grade={grade} />
+        {text}
+      </p>
+      <div className="live-sum">
+        <p className="live-finding">
+          {beside && (
+            <b data-grade={beside.grade}>
+              <GradeMark grade={beside.grade} />
+              {beside.text}.{' '}
+            </b>
+          )}
+          {anomalies > 0 ? anomaliesText(view) : explanationOf(view, isTotallyOrdered, isLesson)}
         </p>
-        <div className="live-sum">
-          <p className="live-finding">
-            {beside && (
-              <b data-grade={beside.grade}>
-                <GradeMark grade={beside.grade} />
-                {beside.text}.{' '}
-              </b>
-            )}
-            {anomalies > 0 ? anomaliesText(words, view) : explanationOf(words, view, isLesson)}
+        {isBalanceWrong && (
+          <p className="live-balance" title={isRange ? strings.whyRange : undefined}>
+            {balance}
           </p>
-          {isBalanceWrong && (
-            <p className="live-balance" title={isRange ? strings.whyRange : undefined}>
-              {balance}
-            </p>
-          )}
-          {hasMoreToSay && metrics.wholeRun.availability.answered > 0 && (
-            <button type="button" className="live-why" onClick={explain}>
-              {words.verdict.seeWhy}
-              <ToolIcon kind="onward" />
-            </button>
-          )}
-        </div>
+        )}
+        {hasMoreToSay && metrics.wholeRun.availability.answered > 0 && (
+          <button type="button" className="live-why" onClick={explain}>
+            {words.verdict.seeWhy}
+            <ToolIcon kind="onward" />
+          </button>
+        )}
       </div>
-      {(isCounted || merges) && (
-        <RowChart
-          view={view}
-          label={
-            isCounted
-              ? strings.chart
-              : `${strings.mergingChart} (${behindLabel(view.text, scenario)})`
-          }
-          lines={[{ colour: COLOURS[isCounted ? grade : 'none'], pointsOf }]}
-          minScaleTop={LEAST_MAX}
-          isStepped={!isCounted}
-          earlierPointsOf={
-            isCounted ? (run) => earlierAnomalyPoints(run.outcomes, run.metrics) : undefined
-          }
-        />
-      )}
     </section>
   );
 }

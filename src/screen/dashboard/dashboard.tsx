@@ -1,70 +1,70 @@
 import type { DashboardMessages } from '../../i18n/dashboard/en.ts';
+import { loadDashboard } from '../../i18n/dashboard/load.ts';
 import { useApp } from '../../kit/context.ts';
+import { usePanelChunk } from '../../kit/lazy.ts';
 import { Replaying } from '../../kit/replaying.tsx';
 import { AvailabilityRow } from './availability-row.tsx';
 import { ConsistencyRow } from './consistency-row.tsx';
 import { LatencyRow } from './latency-row.tsx';
 import { OtherMode } from './other-mode.tsx';
+import { Strip } from './strip.tsx';
 import { useView } from './view.ts';
 import type { ViewProps } from './view.ts';
-import { WindowMenu } from './window-menu.tsx';
 import './dashboard.css';
-import './chart.css';
-import './dashboard-short.css';
-import './dashboard-phone.css';
 
 interface TextProps {
   readonly text: DashboardMessages;
 }
 
 export function Dashboard({ text, isScrubbed }: TextProps & { readonly isScrubbed: boolean }) {
-  const view = { ...useView(text, true), isScrubbed };
+  const view = useView(text);
   // During a replay the requests behind the figures are not available yet.
   const isFilling = useApp((state) => state.replayProgress !== null);
   return (
     <section className="dashboard" data-filling={isFilling || undefined} aria-label={text.label}>
-      <div className="live-head">
-        <Replaying />
-        <WindowMenu view={view} />
-      </div>
       <div className="live-rows" inert={isFilling}>
-        <ChartedRows view={view} />
-        {!isScrubbed && <LatencyRow view={view} />}
+        <Figures view={view} />
+        <Strip view={view} isScrubbed={isScrubbed} />
       </div>
       <OtherMode view={view} />
+      <Replaying />
     </section>
   );
 }
 
-type RunProps = TextProps & { readonly runName: string };
-
-/** Availability and consistency alone, for one of several runs. */
-export function RunRows({ text, runName }: RunProps) {
+/** The panel of one of several runs. */
+export function RunDashboard({ text, runName }: TextProps & { readonly runName: string }) {
+  const view = useView(text, runName);
   return (
     <div className="dashboard">
-      <ChartedRows view={{ ...useView(text, false), runName }} />
+      <Figures view={view} />
+      <Strip view={view} isScrubbed={false} />
     </div>
   );
 }
 
-export function RunLatency({ text, runName }: RunProps) {
+/** The panel's three figures, for a view that covers it. */
+export function HeadlineFigures() {
+  const text = usePanelChunk(loadDashboard);
+  return text && <Headline text={text} />;
+}
+
+function Headline({ text }: TextProps) {
   return (
-    <div className="dashboard">
-      <LatencyRow view={{ ...useView(text, false), runName }} />
-    </div>
+    <section className="dashboard headline-figures" aria-label={text.headline}>
+      <Figures view={useView(text, text.headline)} />
+    </section>
   );
 }
 
-function ChartedRows({ view }: ViewProps) {
+function Figures({ view }: ViewProps) {
+  const { window, lanes } = view.metrics.live.now;
+  const isPast = window !== null && window.kind !== 'named';
   return (
-    <div className="live-charted">
-      <div className="live-window">
-        {view.bands.map(({ from, to }, index) => (
-          <i key={index} style={{ left: `${from}%`, right: `${100 - to}%` }} />
-        ))}
-      </div>
+    <div className="live-figures" data-past={isPast || undefined} data-lanes={lanes.length}>
       <AvailabilityRow view={view} />
       <ConsistencyRow view={view} />
+      <LatencyRow view={view} />
     </div>
   );
 }

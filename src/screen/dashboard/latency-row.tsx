@@ -2,32 +2,37 @@ import { currentMode, isTuned } from '../../app/run/main-service.ts';
 import { shortTime } from '../../i18n/format.ts';
 import { useApp } from '../../kit/context.ts';
 import { hasPlainWallets } from '../../wording/caption-facts.ts';
-import { mediansIn } from '../../worker/shared/metrics.ts';
+import { latencyScope, whenText } from '../../wording/live.ts';
+import { RowHeading, TotalsButton } from './parts.tsx';
 import { rowName } from './view.ts';
 import type { ViewProps } from './view.ts';
 
 export function LatencyRow({ view }: ViewProps) {
-  const { latency: text } = view.text;
-  const { p50 } = view.outcomes.latency;
-  const { read, write } = mediansIn(view.metrics, view.outcomes);
+  const { latency: text, showTotals } = view.text;
+  const { now } = view.metrics.live;
   // Most requests are reads, so one median would hide what W costs.
   const isByKind = useApp(
     (state) => isTuned(currentMode(state)) && hasPlainWallets(state.scenario),
   );
-  const figure =
-    isByKind && !view.runName && read !== null && write !== null
-      ? text.byKind({ read: shortTime(read), payment: shortTime(write) })
-      : p50 !== null && shortTime(p50);
+  const payment = isByKind && now.reads.p50 !== null ? now.writes.p50 : null;
+  const p50 = payment === null ? now.p50 : now.reads.p50;
+  const notes = [
+    payment !== null && text.byKind({ payment: shortTime(payment) }),
+    latencyScope(view, now),
+  ].filter(Boolean);
   return (
-    <section
-      className="live-row"
-      data-row="latency"
-      aria-label={rowName(view, text.term)}
-      title={text.gloss}
-    >
-      <h2>{text.term}</h2>
-      <p className="live-latency">{figure || text.noAnswers}</p>
-      {p50 !== null && !view.runName && <small className="live-median">{text.median}</small>}
+    <section className="live-row" data-row="latency" aria-label={rowName(view, text.term)}>
+      <RowHeading
+        glossaryTerm={text.term}
+        gloss={text.gloss}
+        note={now.window ? undefined : whenText(view, now)}
+      />
+      <TotalsButton title={showTotals}>
+        <b className="live-latency">{p50 === null ? '–' : shortTime(p50)}</b>{' '}
+        <span className="live-notes" data-plain={notes.length === 0 || undefined}>
+          {notes.join(' · ') || (p50 === null ? text.noAnswers : text.median)}
+        </span>
+      </TotalsButton>
     </section>
   );
 }

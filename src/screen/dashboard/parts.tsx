@@ -1,47 +1,38 @@
 import { memo } from 'react';
 import type { ReactNode } from 'react';
-import type { RequestFilter } from '../../engine/internal.ts';
 import { playgroundOf } from '../../app/state/destinations.ts';
 import { useActions, useApp } from '../../kit/context.ts';
 import { linkTerms } from '../../kit/terms.tsx';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
-import type { Grade } from '../../wording/figures.ts';
-import type { ViewProps } from './view.ts';
 
-/** A row's term, with its gloss and a link to the glossary. The playground shows a gloss only if it `isNews`. */
+/** A figure's term, with its gloss and a link to the glossary. `note` says what the figure counts. */
 export const RowHeading = memo(function RowHeading(props: {
   readonly glossaryTerm: string;
   readonly gloss: string;
-  readonly isNews?: boolean;
+  readonly note?: string | undefined;
 }) {
-  const { glossaryTerm, gloss, isNews } = props;
+  const { glossaryTerm, gloss, note } = props;
   // On a phone a link this small would catch taps meant for the figure below it.
   const isCompact = useBreakpoint('compact');
   const isBare = useApp((state) => playgroundOf(state) !== null);
   return (
     <h2 title={gloss}>
       {isCompact || isBare ? glossaryTerm : linkTerms(glossaryTerm)}{' '}
-      <small className={isBare && !isNews ? 'sr-only' : undefined}>{gloss}</small>
+      {note && <span className="live-when">{note} </span>}
+      {note !== gloss && <small className="sr-only">{gloss}</small>}
     </h2>
   );
 });
 
-/** A number that opens the requests it counts. */
-export function Figure(
-  props: ViewProps & {
-    readonly grade?: Grade;
-    readonly requestFilter: RequestFilter;
-    readonly children: ReactNode;
-  },
-) {
-  const { openRequests } = useActions();
+/** A figure of now, which opens the totals. */
+export function TotalsButton(props: { readonly title: string; readonly children: ReactNode }) {
+  const { openPanel } = useActions();
   return (
     <button
       type="button"
       className="live-figure"
-      data-grade={props.grade}
-      title={props.view.text.showRequests}
-      onClick={() => openRequests(props.requestFilter)}
+      title={props.title}
+      onClick={() => openPanel('measures')}
     >
       {props.children}
     </button>

@@ -4,19 +4,20 @@ import { focusOf } from '../../app/run/focus.ts';
 import { useApp, useMessages } from '../../kit/context.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import { useVerdicts } from '../../views/meters/use-verdict.ts';
-import { availabilityText } from '../../wording/figures.ts';
+import { availabilityGrade, availabilityText } from '../../wording/figures.ts';
 import { outcomeGrade } from '../../wording/outcomes.ts';
 import type { GradedText } from '../../wording/outcomes.ts';
 import { ageText, isUnanswered, unansweredName } from '../../wording/phone-text.ts';
-import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
+import { metricsOf } from '../../worker/shared/metrics.ts';
 import type { FigureMessages } from './text/en.ts';
 
 export function Verdicts({ text }: { readonly text: FigureMessages }) {
   const scenario = useApp((state) => state.scenario);
   const metrics = useApp(({ summary }) => metricsOf(summary));
   const isBusy = useApp(hasTraffic);
-  // A handful of requests is judged as a whole, and traffic in the dashboard's window.
-  const outcomes = outcomesIn(metrics, !isBusy);
+  // A handful of requests is judged as a whole, and traffic as on the dashboard.
+  const outcomes = isBusy ? metrics.live.judged : metrics.wholeRun;
+  const { now } = metrics.live;
   const { consistency, convergence, brokenInvariant } = useVerdicts(scenario, metrics, outcomes);
   const words = useMessages();
   // The sentence under the picture is about the latest request, so a verdict on an earlier one says when.
@@ -26,11 +27,11 @@ export function Verdicts({ text }: { readonly text: FigureMessages }) {
       ? `${unansweredName(words, missed)}, ${ageText(words, missed, time)}`
       : null;
   });
-  const grade = outcomeGrade(outcomes);
+  const grade = isBusy ? availabilityGrade(now) : outcomeGrade(outcomes);
   // CAP asks about every working replica, also one that no phone has tried yet.
   const isRefusing = useApp(({ summary }) => Object.keys(summary.refusedByHost ?? {}).length > 0);
   const availability: GradedText = isBusy
-    ? { grade, text: text.availability({ share: availabilityText(outcomes.availability) }) }
+    ? { grade, text: text.availability({ share: availabilityText(now) }) }
     : grade === 'good' && !isRefusing
       ? { grade, text: text.available }
       : {

@@ -2,7 +2,6 @@
 import { useState } from 'react';
 import { focusOf } from '../../app/run/focus.ts';
 import { loadDashboard } from '../../i18n/dashboard/load.ts';
-import { allDue, answeredText, hasBacklog } from '../../i18n/scoreboard.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { useLazy } from '../../kit/lazy.ts';
@@ -11,10 +10,11 @@ import { systemMessage } from '../../views/choices/controls.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import { useVerdicts } from '../../views/meters/use-verdict.ts';
 import { useBrokenInvariants } from '../../views/systems/invariants.ts';
-import { availabilityText } from '../../wording/figures.ts';
-import { outcomeGrade, verdictRows, windowLabel, neutralReason } from '../../wording/outcomes.ts';
+import { availabilityGrade } from '../../wording/figures.ts';
+import { laneName, laneShare, whenText } from '../../wording/live.ts';
+import { verdictRows, neutralReason } from '../../wording/outcomes.ts';
 import type { GradedText, VerdictRow } from '../../wording/outcomes.ts';
-import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
+import { metricsOf } from '../../worker/shared/metrics.ts';
 import { DashboardPlace } from '../dashboard/dashboard-place.tsx';
 
 interface RowsProps {
@@ -48,11 +48,11 @@ function Figures({ rows: ofPart }: RowsProps) {
   const { words } = shell;
   const scenario = useApp((state) => state.scenario);
   const metrics = useApp((state) => metricsOf(state.summary));
-  const isWholeRun = useApp((state) => state.showWholeRun);
-  const outcomes = outcomesIn(metrics, isWholeRun);
+  const { now, judged: outcomes } = metrics.live;
   const { consistency, convergence, brokenInvariant } = useVerdicts(scenario, metrics, outcomes);
   const broken = useBrokenInvariants();
   if (!labels) return null;
+  const wording = { words, text: labels, scenario };
   const rows = ofPart ?? verdictRows([focusOf(scenario)], false);
   const breach = broken?.[0]
     ? (systemMessage(shell, `reading.${broken[0]}`) ?? broken[0])
@@ -69,29 +69,24 @@ function Figures({ rows: ofPart }: RowsProps) {
   const seemsToBeatCap =
     rows.includes('consistency') &&
     metrics.periods.at(-1)!.sides.length > 1 &&
-    outcomeGrade(outcomes) === 'good';
+    availabilityGrade(now) === 'good';
   const reason = seemsToBeatCap && neutralReason(metrics, outcomes);
-  const grade = outcomeGrade(outcomes);
-  const { availability, waiting, down } = outcomes;
-  // Requests in flight do not spoil a clean record. The table and the picture have the counts.
-  const isClean = grade === 'good' && !hasBacklog(outcomes);
-  const share = (): string => {
-    if (availability.closed > 0) return availabilityText(isClean ? availability : allDue(outcomes));
-    if (waiting > 0) return answeredText(words, outcomes);
-    return down > 0 ? labels.availability.allDown : '–';
-  };
   return (
     <span className="story-figures">
       <span>
         <span>
           {labels.availability.term}{' '}
-          <b data-grade={grade === 'good' ? 'none' : grade}>{share()}</b>{' '}
+          {now.lanes.map((lane) => {
+            const { grade, text } = laneShare(wording, lane);
+            return (
+              <span key={lane.id}>
+                <b data-grade={grade === 'good' ? 'none' : grade}>{text}</b>{' '}
+                {lane.sides.length > 0 && `${laneName(wording, lane)} `}
+              </span>
+            );
+          })}
         </span>
-        <small>
-          {hasBacklog(outcomes) && availability.closed > 0
-            ? labels.line.ofAll
-            : windowLabel(words, outcomes.window, isWholeRun)}{' '}
-        </small>
+        <small>{whenText(wording, now)} </small>
       </span>
       <span>
         {rows.includes('consistency') && (

@@ -2,6 +2,7 @@
 import { LANE_CELLS, MARKS } from '../../engine/internal.ts';
 import type { FaultSpan, Lane, LanePair, LaneState, Lanes } from '../../engine/internal.ts';
 import { duration } from '../../i18n/format.ts';
+import { Cell } from './cell.tsx';
 import type { LaneMessages } from './text/en.ts';
 import './lanes.css';
 
@@ -38,7 +39,7 @@ function Stretches({ lane }: { readonly lane: Lane }) {
   return lane.stretches.map(([state, cells], index) => {
     const to = ends[index]!;
     const style = placeOf({ from: to - cells, to });
-    return state !== 'idle' && <i key={to} data-state={state} style={style} />;
+    return state !== 'idle' && <Cell key={to} parts={[[state, 1]]} style={style} />;
   });
 }
 
@@ -54,7 +55,7 @@ export function LanePairView(
   return (
     <div className="time-lane-pair">
       {faults.map((fault) => (
-        <i key={fault.from} data-state="fault" style={placeOf(fault)} />
+        <i key={fault.from} style={placeOf(fault)} />
       ))}
       {KINDS.map((kind) => (
         <div
@@ -127,7 +128,7 @@ export function LaneLegend(
       {entries.map((state) => (
         <span key={state}>
           <span className="time-lane">
-            <i data-state={state} />
+            {state === 'fault' ? <i /> : <Cell parts={[[state, 1]]} />}
           </span>
           {text.legend[state]}
         </span>

@@ -1,5 +1,10 @@
 /** Takes the figures of the data on display from a simulation. */
-import { breaches, countOutcomes, promisesLinearizability } from '../../engine/internal.ts';
+import {
+  breaches,
+  countLive,
+  countOutcomes,
+  promisesLinearizability,
+} from '../../engine/internal.ts';
 import type { Measures, Scenario, Simulation, OutcomeScope } from '../../engine/internal.ts';
 import { focusOf, measuredPart } from '../shared/focus.ts';
 import { metricsFrom, shownPeriods } from '../shared/metrics.ts';
@@ -36,7 +41,8 @@ function breaksInvariant(simulation: Simulation, measures: Measures): boolean {
 }
 
 export function figuresOf(simulation: Simulation, scenario: Scenario, measures: Measures): Figures {
-  const { outcomes, wholeRun, ...ofRun } = countOutcomes(simulation, scopeOf(simulation, scenario));
+  const scope = scopeOf(simulation, scenario);
+  const { outcomes, wholeRun, ...ofRun } = countOutcomes(simulation, scope);
   const { service, key } = focusOf(scenario);
   const periods = shownPeriods(scenario, measures.periods);
   // Give each side the order and the pattern that it had on the map.
@@ -57,6 +63,7 @@ export function figuresOf(simulation: Simulation, scenario: Scenario, measures: 
     outcomes: { ...outcomes, sides },
     wholeRun: { ...wholeRun, sides: [] },
     ...ofRun,
+    ...countLive(simulation, scope),
     promisesLinearizability: promisesLinearizability(simulation, service, key),
     replicaCount: simulation.replicaHosts(service, key).length,
     breaksInvariant: breaksInvariant(simulation, measures),

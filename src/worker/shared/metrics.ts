@@ -1,5 +1,6 @@
 import { namedPeriods } from '../../engine/internal.ts';
 import type {
+  LiveOutcomes,
   Measures,
   Micros,
   NamedPeriod,
@@ -7,6 +8,7 @@ import type {
   Scenario,
   Availability,
   Outcomes,
+  OutcomeSecond,
   RunOutcomes,
 } from '../../engine/internal.ts';
 import { patternsOf } from './groups.ts';
@@ -26,6 +28,8 @@ export type ShownOutcomes = Outcomes<ShownSide>;
 
 export interface Figures extends RunOutcomes<ShownSide> {
   readonly time: Micros;
+  readonly series: readonly OutcomeSecond[];
+  readonly live: LiveOutcomes;
   /** The run so far, divided into periods of unchanged network connectivity. The last period is the current one. */
   readonly periods: readonly ShownPeriod[];
   readonly breaksInvariant: boolean;
@@ -74,6 +78,7 @@ export const metricsFrom = (source: Source, meters: Meters): Metrics => ({
   wholeRun: source.wholeRun,
   medians: source.medians,
   series: source.series,
+  live: source.live,
   faultyStretches: source.faultyStretches,
   breaksInvariant: source.breaksInvariant,
   faultsChangedAt: source.faultsChangedAt,

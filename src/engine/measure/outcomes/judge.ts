@@ -1,4 +1,5 @@
 /** Decides the outcome of a request, from the history and the checkers' reports. */
+import { firstWhere } from '../../bisect.ts';
 import type { ByOperation } from '../../history/by-operation.ts';
 import type { OperationRecord } from '../../history/history.ts';
 import type { History } from '../../history/recorder.ts';
@@ -6,6 +7,7 @@ import type { RequestLog, UnsentRequest } from '../../history/request-log.ts';
 import type { Micros, OperationId, VersionId } from '../../model.ts';
 import type { Measurer } from '../measurer.ts';
 import type { FoundViolation, LostWrite } from '../measures.ts';
+import type { SideOf } from './routes.ts';
 import type { JudgedRequest, RequestOutcome } from './types.ts';
 
 export type AnyRequest = OperationRecord | UnsentRequest;
@@ -22,10 +24,18 @@ export interface RequestSource {
   >;
 }
 
+export interface SplitSpan {
+  readonly since: Micros;
+  readonly until: Micros;
+  readonly sideOf: SideOf;
+}
+
 export interface JudgeSource extends RequestSource {
   readonly now: Micros;
   /** True if the host was crashed or paused at any time from `from` to `to`. */
   readonly wasDown: (host: number, from: Micros, to: Micros) => boolean;
+  /** The partition that was in force at a moment, with all the time for which it had those sides. */
+  readonly partitionAt: (at: Micros) => SplitSpan | undefined;
 }
 
 export const isSent = (request: AnyRequest): request is OperationRecord => 'id' in request;
@@ -45,6 +55,8 @@ export class RequestJudge {
   readonly losses = new Map<OperationId, LostWrite>();
   /** For a version, the first violation that missed it for a reason other than replication lag. */
   readonly firstViolationByVersion = new Map<VersionId, FoundViolation>();
+  /** By partition, side and kind of request. */
+  private readonly wasServed = new Map<string, boolean>();
   private readonly replicaLocations: ReadonlyMap<string, readonly { host: number; site: number }[]>;
 
   constructor(source: JudgeSource) {
@@ -81,12 +93,42 @@ export class RequestJudge {
     return this.replicaLocations.get(service)![replica]!;
   }
 
-  /** The outcome at the moment the request settled. Only the loss of a write can change it later. */
+  /** When the request ended, or now if it is still open. */
+  endOf(request: AnyRequest): Micros {
+    return isSent(request) && request.outcome === null ? this.source.now : settledAt(request);
+  }
+
+  /**
+   * True if a request was due during a partition and ended only after it, on a side that answered none of its kind
+   * meanwhile. On any other side it was merely in flight.
+   */
+  waitedForRepair(request: AnyRequest): boolean {
+    const { history, partitionAt } = this.source;
+    const split = partitionAt(this.dueAt(request));
+    if (!split || this.endOf(request) <= split.until) return false;
+    const kindOf = ({ service, place, op }: AnyRequest): string =>
+      [split.since, service, split.sideOf(place, place), op.f === 'read'].join();
+    const kind = kindOf(request);
+    if (!this.wasServed.has(kind)) {
+      const indexAt = (time: Micros): number =>
+        firstWhere(0, history.length, (at) => history.at(at)!.invokedAt >= time);
+      const isServed = (one: OperationRecord): boolean =>
+        isAnswer(this.outcomeWhenSettled(one)) &&
+        one.finishedAt <= split.until &&
+        kindOf(one) === kind;
+      let [at, end] = [indexAt(split.since), indexAt(split.until)];
+      while (at < end && !isServed(history.at(at)!)) at++;
+      this.wasServed.set(kind, at < end);
+    }
+    return !this.wasServed.get(kind);
+  }
+
+  /** The outcome at the moment the request settled, or `timedOut` if it is open. Only the loss of a write can change it later. */
   outcomeWhenSettled(request: AnyRequest): RequestOutcome {
     if (!isSent(request)) return 'notSent';
     const { id, outcome, service, op } = request;
     const { measurer } = this.source;
-    if (outcome === 'unknown') return 'timedOut';
+    if (outcome === 'unknown' || outcome === null) return 'timedOut';
     if (measurer.staleness(id)) return 'staleRead';
     // This includes a refusal of a write that somebody had already read.
     if (this.violations.has(id)) return 'otherAnomaly';
@@ -123,7 +165,7 @@ export class RequestJudge {
   wasReplicaDown(request: AnyRequest, outcome: RequestOutcome): boolean {
     if (isAnswer(outcome)) return false;
     const from = isSent(request) ? request.invokedAt : request.dueAt;
-    return this.source.wasDown(this.replicaOf(request).host, from, settledAt(request));
+    return this.source.wasDown(this.replicaOf(request).host, from, this.endOf(request));
   }
 
   isRetried(request: AnyRequest): boolean {

@@ -3,8 +3,8 @@ import type { OperationRecord } from '../../history/history.ts';
 import { INITIAL } from '../../model.ts';
 import type { Micros } from '../../model.ts';
 import type { CauseKind, FoundViolation, LostWrite } from '../measures.ts';
-import { isAnomaly } from './judge.ts';
-import type { RequestJudge } from './judge.ts';
+import { isAnomaly, isAnswer } from './judge.ts';
+import type { AnyRequest, RequestJudge } from './judge.ts';
 import type { WindowFault, OutcomeWindow } from './types.ts';
 
 const SEPARATING: readonly WindowFault[] = ['partition', 'cut', 'block', 'hold', 'crash', 'pause'];
@@ -19,6 +19,15 @@ const FAULTS_BEHIND: Partial<Record<CauseKind | LostWrite['cause'], readonly Win
 
 export const isDueIn = ({ since, until }: OutcomeWindow, dueAt: Micros): boolean =>
   dueAt >= since && (until === null || dueAt < until);
+
+/** An answer that waited for a partition's repair is none during that partition. */
+export const isAnsweredIn = (
+  judge: RequestJudge,
+  window: OutcomeWindow,
+  request: AnyRequest,
+): boolean =>
+  isAnswer(judge.outcomeWhenSettled(request)) &&
+  !(isAfterRepair(window, judge.endOf(request)) && judge.waitedForRepair(request));
 
 const explains = ({ faults }: OutcomeWindow, cause: keyof typeof FAULTS_BEHIND): boolean =>
   FAULTS_BEHIND[cause]?.some((kind) => faults.includes(kind)) ?? false;

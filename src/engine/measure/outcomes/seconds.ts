@@ -1,73 +1,125 @@
 import { SECOND } from '../../model.ts';
-import type { Micros } from '../../model.ts';
-import { nearestRankQuantile } from '../latency.ts';
+import type { ClientId, Micros } from '../../model.ts';
 import { RequestCursor } from './cursor.ts';
-import { isAnswer, settledAt } from './judge.ts';
+import { isAnomaly, isAnswer, isSent, settledAt } from './judge.ts';
 import type { AnyRequest, RequestJudge } from './judge.ts';
-import { RouteCounts } from './routes.ts';
-import type { SideOf } from './routes.ts';
-import type { OutcomeSecond } from './types.ts';
+import { countSample } from './sample.ts';
+import type { CellMark, OutcomeCell, OutcomeSecond, RequestOutcome } from './types.ts';
 
 interface SecondBucket {
-  readonly routes: RouteCounts;
-  readonly latencies: Micros[];
+  readonly requests: AnyRequest[];
   /** Kept while nothing changes, so that the worker can tell by identity which seconds it has sent. */
   summary: OutcomeSecond | null;
 }
 
-/** Availability and latency of the requests that were due in each second of the run. */
+const ANOMALY_MARKS: Partial<Record<RequestOutcome, CellMark>> = {
+  staleRead: 'wrong',
+  otherAnomaly: 'violation',
+  lostWrite: 'lost',
+};
+
+function cellOf(judge: RequestJudge, requests: readonly AnyRequest[]): OutcomeCell {
+  const marks: Partial<Record<CellMark, number>> = {};
+  const own = new Set<ClientId>();
+  let example: OutcomeCell['example'];
+  let exampleRank = 0;
+  for (const request of requests) {
+    const outcome = judge.outcome(request);
+    const mark =
+      ANOMALY_MARKS[outcome] ??
+      (isAnswer(outcome) && !judge.waitedForRepair(request) ? 'answered' : 'silent');
+    marks[mark] = (marks[mark] ?? 0) + 1;
+    if (!isSent(request)) continue;
+    const { id, byHand, client } = request;
+    if (byHand) own.add(client);
+    const rank = 1 + [true, isAnomaly(outcome), mark === 'lost', byHand].lastIndexOf(true);
+    if (mark === 'answered' || rank < exampleRank || (rank === exampleRank && example!.id < id))
+      continue;
+    exampleRank = rank;
+    example = { id, knownAt: mark === 'lost' ? judge.losses.get(id)!.at : judge.endOf(request) };
+  }
+  return {
+    ...countSample(judge, requests),
+    marks,
+    own: [...own].sort(),
+    ...(example && { example }),
+  };
+}
+
+/** The requests that were due in each second of the run. Only a second that has changed is counted again. */
 export class SecondsTally {
+  /** All requests that have ended, in that order. */
+  readonly settled: AnyRequest[] = [];
   private readonly cursor = new RequestCursor();
   private readonly seconds = new Map<Micros, SecondBucket>();
-  private sideOf: SideOf | undefined;
+  private lostWritesProcessed = 0;
+  private lanesName = '';
+  private hadOverdue = new Set<Micros>();
 
-  /** A second is split at each of the ascending `edges`, so that no part lies both inside and outside a window. */
+  /** As of the latest `read`: the requests that have no outcome yet. */
+  waiting: readonly AnyRequest[] = [];
+  latestDueAt: Micros | undefined;
+
+  /** A second is split at each of the ascending `edges`, so that no part lies both inside and outside a fault. */
   read(
     judge: RequestJudge,
     has: (request: AnyRequest) => boolean,
-    sideOf: SideOf | undefined,
+    laneByPlace: readonly number[],
     edges: readonly Micros[],
   ): OutcomeSecond[] {
+    const { history, lostWrites, queued } = judge.source;
     const startOf = (request: AnyRequest): Micros => {
       const dueAt = judge.dueAt(request);
       return Math.max(dueAt - (dueAt % SECOND), edges.findLast((edge) => edge <= dueAt) ?? 0);
     };
-    this.cursor.advance(judge.source, (request) => {
-      if (has(request)) this.count(judge, request, startOf(request));
-    });
-    const open = new Set(this.cursor.pendingOperations.filter(has).map(startOf));
-    const hasOtherSides = sideOf !== this.sideOf;
-    this.sideOf = sideOf;
+    const changed = (at: Micros): AnyRequest[] => {
+      const requests = this.seconds.get(at)?.requests ?? [];
+      this.seconds.set(at, { requests, summary: null });
+      return requests;
+    };
+    const added: AnyRequest[] = [];
+    this.cursor.advance(judge.source, (request) => has(request) && added.push(request));
+    for (const request of added.sort((a, b) => settledAt(a) - settledAt(b))) {
+      this.settled.push(request);
+      changed(startOf(request)).push(request);
+    }
+    for (const { version } of lostWrites.slice(this.lostWritesProcessed)) {
+      const write = history.operation(version)!;
+      if (has(write)) changed(startOf(write));
+    }
+    this.lostWritesProcessed = lostWrites.length;
+    this.waiting = [...this.cursor.pendingOperations, ...queued].filter(has);
+    for (const request of [...added, ...this.waiting])
+      this.latestDueAt = Math.max(this.latestDueAt ?? 0, judge.dueAt(request));
+    const overdue = groupBy(
+      this.waiting.filter((request) => judge.isOverdue(request)),
+      startOf,
+    );
+    for (const at of laneByPlace.join() === this.lanesName ? this.hadOverdue : this.seconds.keys())
+      changed(at);
+    this.hadOverdue = new Set(overdue.keys());
+    this.hadOverdue.forEach(changed);
+    this.lanesName = laneByPlace.join();
     return Array.from(this.seconds, ([at, second]) => {
-      const { routes, latencies, summary } = second;
-      const hasPendingRequests = open.has(at);
-      if (summary?.hasPendingRequests === hasPendingRequests && !hasOtherSides) return summary;
-      const p50 = summary
-        ? summary.p50
-        : nearestRankQuantile(new Float64Array(latencies).sort(), 0.5);
+      if (second.summary) return second.summary;
+      const requests = [...second.requests, ...(overdue.get(at) ?? [])];
+      const cells = [...groupBy(requests, ({ place }) => laneByPlace[place]!)].map(
+        ([lane, own]) => [lane, cellOf(judge, own)] as const,
+      );
       return (second.summary = {
         at,
-        hasPendingRequests,
-        ...routes.sum(),
-        p50,
-        sides: routes.bySide(sideOf),
+        ...countSample(judge, requests),
+        lanes: Object.fromEntries(cells),
       });
     }).sort((a, b) => a.at - b.at);
   }
+}
 
-  private count(judge: RequestJudge, request: AnyRequest, at: Micros): void {
-    const outcome = judge.outcomeWhenSettled(request);
-    let second = this.seconds.get(at);
-    if (!second)
-      this.seconds.set(at, (second = { routes: new RouteCounts(), latencies: [], summary: null }));
-    const { site } = judge.replicaOf(request);
-    second.routes.add(
-      request.place,
-      site,
-      isAnswer(outcome),
-      judge.wasReplicaDown(request, outcome),
-    );
-    if (isAnswer(outcome)) second.latencies.push(settledAt(request) - judge.dueAt(request));
-    second.summary = null;
+function groupBy<T>(items: readonly T[], keyOf: (item: T) => number): Map<number, T[]> {
+  const groups = new Map<number, T[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (!groups.get(key)?.push(item)) groups.set(key, [item]);
   }
+  return groups;
 }

@@ -1,8 +1,8 @@
 import { firstWhere } from '../../bisect.ts';
 import { RequestCursor } from './cursor.ts';
-import { isAnomaly, isAnswer, isSent } from './judge.ts';
+import { isAnomaly, isSent } from './judge.ts';
 import type { AnyRequest, RequestJudge } from './judge.ts';
-import { isDueIn, isLaterAnswer, isLaterLoss } from './membership.ts';
+import { isAnsweredIn, isDueIn, isLaterAnswer, isLaterLoss } from './membership.ts';
 import type { OutcomeWindow, RequestFilter } from './types.ts';
 
 type Figure = RequestFilter['figure'];
@@ -28,8 +28,9 @@ function isCounted(
   if (figure === 'overwritten') return isSent(request) && judge.isLegallyOverwritten(request);
   if (figure === 'down') return judge.wasReplicaDown(request, outcome);
   if (figure === 'availability') return !judge.wasReplicaDown(request, outcome);
-  if (figure === 'firstTry') return isAnswer(outcome) && !judge.isRetried(request);
-  return figure === 'latency' ? isAnswer(outcome) : isOfOutcome;
+  if (figure === 'firstTry')
+    return isAnsweredIn(judge, window, request) && !judge.isRetried(request);
+  return figure === 'latency' ? isAnsweredIn(judge, window, request) : isOfOutcome;
 }
 
 /** The requests that one figure of a window counts. Each call reads only the requests and losses that are new. */

@@ -5,9 +5,9 @@ import type { Micros, OperationId } from '../../model.ts';
 import type { LostWrite } from '../measures.ts';
 import { ExactQuantiles } from '../quantiles.ts';
 import { RequestCursor } from './cursor.ts';
-import { isAnomaly, isAnswer, isSent, settledAt } from './judge.ts';
+import { isAnomaly, isSent, settledAt } from './judge.ts';
 import type { AnyRequest, RequestJudge } from './judge.ts';
-import { isDueIn, isLaterAnswer, isLaterLoss } from './membership.ts';
+import { isAnsweredIn, isDueIn, isLaterAnswer, isLaterLoss } from './membership.ts';
 import { RouteCounts } from './routes.ts';
 import type { SideOf } from './routes.ts';
 import { NO_COUNTS, REQUEST_OUTCOMES } from './types.ts';
@@ -93,6 +93,10 @@ export class WindowTally {
     };
   }
 
+  anomaliesIn(window: OutcomeWindow): number {
+    return this.advance(window).counts.anomalies;
+  }
+
   /** As of the latest `read`. */
   medians(): MedianLatencies {
     const { read, write } = this.latencies;
@@ -123,7 +127,7 @@ export class WindowTally {
     } else if (!isDue) return;
     counts[outcome]++;
     if (!isDue) return;
-    const isAnswered = isAnswer(outcome);
+    const isAnswered = isAnsweredIn(judge, window, request);
     const isDown = judge.wasReplicaDown(request, outcome);
     const { site } = judge.replicaOf(request);
     this.routes.add(request.place, site, isAnswered, isDown);

@@ -1,5 +1,5 @@
 import type { OperationRecord } from '../../history/history.ts';
-import type { ClientId, Micros, Operation } from '../../model.ts';
+import type { ClientId, Micros, Operation, OperationId } from '../../model.ts';
 import type { Availability, FoundViolation, LostWrite } from '../measures.ts';
 
 export const ANOMALY_OUTCOMES = ['staleRead', 'lostWrite', 'otherAnomaly'] as const;
@@ -96,7 +96,7 @@ export interface OutcomeCounts extends Readonly<Record<RequestOutcome, number>> 
 export interface Outcomes<Side = unknown> extends OutcomeCounts {
   readonly window: OutcomeWindow;
   readonly verdict: OutcomeVerdict;
-  /** `closed` is `requests - down - later`. */
+  /** `closed` is `requests - down - later`. A request that waited for a partition's repair is not `answered` in it. */
   readonly availability: Availability;
   /** The same requests, counting only answers to a first try. Null unless one of them was retried. */
   readonly firstTry: Availability | null;
@@ -125,14 +125,44 @@ export interface Outcomes<Side = unknown> extends OutcomeCounts {
 /** Of the answered reads, and of all other answers. Null where there are none. */
 export type MedianLatencies = Readonly<Record<'read' | 'write', Micros | null>>;
 
-/** The settled requests that were due in one second, or in its part before or after a fault or repair. */
-export interface OutcomeSecond extends Availability {
-  readonly at: Micros;
-  readonly hasPendingRequests: boolean;
+/** The strip shows this much of the run. */
+export const STRIP_SPAN: Micros = 30_000_000;
+/** Fewer requests than this are given as a count, and not as a share. */
+export const LEAST_FOR_SHARE = 10;
+/** The id of the strip's only lane before any partition. */
+export const EVERYONE = -1;
+
+/** Of requests that have ended or are overdue. `closed` leaves out the `down` ones, and `p50` is the answers' latency. */
+export interface SampleCounts extends Availability {
   readonly down: number;
   readonly p50: Micros | null;
-  /** By the `id` of the window's sides, also before and after their partition. */
-  readonly sides: Readonly<Record<number, Availability>>;
+}
+
+export interface RecentCounts extends SampleCounts {
+  /** Requests that are not overdue yet, and so are not counted. */
+  readonly waiting: number;
+  readonly reads: SampleCounts;
+  readonly writes: SampleCounts;
+}
+
+/** What a request got, the gravest first. `wrong` is a stale read, and `violation` any other anomaly but a lost write. */
+export const CELL_MARKS = ['lost', 'violation', 'wrong', 'silent', 'answered'] as const;
+export type CellMark = (typeof CELL_MARKS)[number];
+
+/** The requests of one lane in an `OutcomeSecond`. */
+export interface OutcomeCell extends SampleCounts {
+  readonly marks: Readonly<Partial<Record<CellMark, number>>>;
+  /** The clients whose requests the user made. */
+  readonly own: readonly ClientId[];
+  /** The request to explain, unless all were right: the user's own, else the gravest. */
+  readonly example?: { readonly id: OperationId; readonly knownAt: Micros };
+}
+
+/** The requests that were due in one second, or in its part before or after a fault or repair. */
+export interface OutcomeSecond extends SampleCounts {
+  readonly at: Micros;
+  /** By the lanes of the latest partition, also before and after it. */
+  readonly lanes: Readonly<Record<number, OutcomeCell>>;
 }
 
 /** Selects the requests behind one figure of a window. */

@@ -14,6 +14,7 @@ import { LatencySection, MessagesSection, Stale } from './numbers.tsx';
 import { useThrottledRun } from '../use-throttled-run.ts';
 import { PaymentsSection } from './payments.tsx';
 import { SecondsSection } from './seconds.tsx';
+import { Totals } from './totals.tsx';
 import { playedRunOf } from '../../../app/run/played.ts';
 import './metrics.css';
 
@@ -43,6 +44,7 @@ function Measures({ metricsText }: { readonly metricsText: MeterMessages }) {
   const part = { metricsText, summary };
   return (
     <>
+      <Totals />
       <SecondsSection />
       <p className="second">{metricsText.means}</p>
       <FocusNote />

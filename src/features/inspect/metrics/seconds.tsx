@@ -1,11 +1,10 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { SECOND } from '../../../engine/internal.ts';
-import type { Scenario, OutcomeSecond } from '../../../engine/internal.ts';
+import type { Availability, OutcomeSecond } from '../../../engine/internal.ts';
 import { focusOf } from '../../../app/run/focus.ts';
 import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
 import type { Metrics } from '../../../app/state/state.ts';
-import type { Messages } from '../../../i18n/en.ts';
 import { count, exactMoment, shortTime, wholeSeconds } from '../../../i18n/format.ts';
 import { loadDashboard } from '../../../i18n/dashboard/load.ts';
 import type { DashboardMessages } from '../../../i18n/dashboard/en.ts';
@@ -15,7 +14,8 @@ import { RowTable } from '../../../kit/facts.tsx';
 import { usePanelChunk } from '../../../kit/lazy.ts';
 import { OtherModeSwitch } from '../../../views/compare/other-mode-switch.tsx';
 import { behindLabel } from '../../../wording/figures.ts';
-import { sideTitle } from '../../../wording/sides.ts';
+import { laneName } from '../../../wording/live.ts';
+import type { LiveWording } from '../../../wording/live.ts';
 import { NumberButton, QuietButton } from '../../../kit/buttons.tsx';
 
 const ROWS = 30;
@@ -23,18 +23,18 @@ const ROWS = 30;
 const endOf = ({ at }: OutcomeSecond): number => at - (at % SECOND) + SECOND;
 
 function cellsOf(
-  words: Messages,
-  scenario: Scenario,
+  wording: LiveWording,
   metrics: Metrics,
   second: OutcomeSecond,
   isWholeRun: boolean,
 ): string[] {
-  const { sides, anomalySeries } = outcomesIn(metrics, isWholeRun);
-  const ratio = ({ answered, closed }: OutcomeSecond['sides'][number]): string =>
+  const { scenario } = wording;
+  const { anomalySeries } = outcomesIn(metrics, isWholeRun);
+  const ratio = ({ answered, closed }: Availability): string =>
     `${count(answered)}/${count(closed)}`;
-  const availability = sides
-    .filter(({ id }) => id in second.sides)
-    .map((side) => `${sideTitle(words, scenario, side)} ${ratio(second.sides[side.id]!)}`);
+  const availability = metrics.live.lanes
+    .filter(({ id, sides }) => sides.length > 0 && id in second.lanes)
+    .map((lane) => `${laneName(wording, lane)} ${ratio(second.lanes[lane.id]!)}`);
   const sample = metrics.samples.list.findLast(({ at }) => at <= endOf(second));
   const behind = sample?.behindByService?.[focusOf(scenario).service] ?? sample?.behind;
   return [
@@ -83,10 +83,11 @@ function Seconds({ text }: { readonly text: DashboardMessages }) {
   const [rows, setRows] = useState(ROWS);
   if (metrics.series.length === 0) return <p>{text.table.empty}</p>;
   const { availability, consistency, latency } = text;
+  const wording = { words, text, scenario };
   const cells = (second: OutcomeSecond): ReactNode[] => {
     const same = other?.metrics.series.findLast(({ at }) => at === second.at);
-    const others = other && same && cellsOf(words, scenario, other.metrics, same, isWholeRun);
-    return cellsOf(words, scenario, metrics, second, isWholeRun).map((cell, column) => (
+    const others = other && same && cellsOf(wording, other.metrics, same, isWholeRun);
+    return cellsOf(wording, metrics, second, isWholeRun).map((cell, column) => (
       <>
         {cell} {others && <small>{`${otherName}: ${others[column]}`}</small>}
       </>

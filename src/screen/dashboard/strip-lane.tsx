@@ -1,0 +1,96 @@
+import { sum } from 'd3';
+import { memo } from 'react';
+import { CELL_MARKS, SECOND, STRIP_SPAN } from '../../engine/internal.ts';
+import type { CellMark, Micros, OutcomeCell, SideLane } from '../../engine/internal.ts';
+import { personInitial } from '../../i18n/names.ts';
+import { Cell } from '../../views/lanes/cell.tsx';
+import { trendText } from '../../wording/chart-trend.ts';
+import { sharePercentText } from '../../wording/figures.ts';
+import { laneColour, laneName, onlyKind } from '../../wording/live.ts';
+import { secondOf } from './use-strip.ts';
+import type { StripView } from './use-strip.ts';
+import type { DashboardView, ViewProps } from './view.ts';
+
+const percent = (time: Micros): string => `${(100 * time) / STRIP_SPAN}%`;
+
+/** Placed by its time alone, so that it is not touched again when the strip moves on. */
+const SecondCell = memo(function SecondCell(props: {
+  readonly cell: OutcomeCell;
+  readonly from: Micros;
+  readonly to: Micros;
+  readonly letters: string;
+}) {
+  const { cell, from, to, letters } = props;
+  const parts = CELL_MARKS.flatMap((mark) =>
+    cell.marks[mark] ? [[mark, cell.marks[mark]] as const] : [],
+  );
+  return (
+    <>
+      <Cell parts={parts} style={{ left: percent(from), width: percent(to - from) }} />
+      {letters && <b style={{ left: percent((from + to) / 2) }}>{letters}</b>}
+    </>
+  );
+});
+
+function laneSentence({ text, words }: DashboardView, name: string, cells: OutcomeCell[]): string {
+  const total = (mark: CellMark) => ({ count: sum(cells, ({ marks }) => marks[mark]) });
+  const shares = cells.filter(({ closed }) => closed > 0).map((one) => one.answered / one.closed);
+  const { staleRead, lostWrite, otherAnomaly } = words.outcomes.count;
+  const marks = Object.entries({ wrong: staleRead, lost: lostWrite, violation: otherAnomaly })
+    .map(([mark, say]) => total(mark as CellMark).count > 0 && say(total(mark as CellMark)))
+    .filter(Boolean);
+  const trend = trendText(text, shares, sharePercentText, name);
+  return `${text.availability.chart}. ${trend} ${marks.join(', ')}`.trim();
+}
+
+export function StripLane(
+  props: ViewProps & { readonly strip: StripView; readonly lane: SideLane; readonly row: number },
+) {
+  const { view, strip, lane, row } = props;
+  const { words, text, scenario, metrics } = view;
+  const name = laneName(view, lane);
+  const own = strip.seconds.flatMap(({ at, lanes }) => {
+    const cell = lanes[lane.id];
+    return cell ? { at, cell } : [];
+  });
+  const recent = metrics.live.now.lanes.find((one) => laneName(view, one) === name);
+  const only = recent && metrics.live.now.window === null && onlyKind(recent);
+  const gridRow = row + 2;
+  return (
+    <>
+      <b className="live-name" style={{ gridRow, color: laneColour(strip.drawn, lane) }}>
+        {name}
+        {only && <small> {text.availability.oneKind[only]}</small>}
+      </b>
+      <div
+        className="live-lane"
+        style={{ gridRow }}
+        // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role
+        role="img"
+        aria-label={laneSentence(
+          view,
+          name,
+          own.map(({ cell }) => cell),
+        )}
+      >
+        <div style={{ translate: percent(-strip.start) }}>
+          {own.map(({ at, cell }, index) => {
+            // A fault or a repair divides a second's cell only if both parts have requests.
+            const [second, next] = [secondOf(at), own[index + 1]?.at ?? Infinity];
+            const from = (own[index - 1]?.at ?? -1) >= second ? at : second;
+            const letters = cell.own
+              .map((client) => personInitial(words, scenario.clients[client]!.id))
+              .join('');
+            return (
+              <SecondCell
+                key={at}
+                {...{ cell, from, letters }}
+                to={Math.min(next, second + SECOND)}
+              />
+            );
+          })}
+        </div>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,177 @@
+/** What the requests of each side got in each of the last 30 seconds, with their latency below. */
+import { useMemo, useState } from 'react';
+import type { CSSProperties, PointerEvent, ReactNode } from 'react';
+import { CELL_MARKS, SECOND, STRIP_SPAN } from '../../engine/internal.ts';
+import type { Micros } from '../../engine/internal.ts';
+import { focusOf } from '../../app/run/focus.ts';
+import { playgroundOf } from '../../app/state/destinations.ts';
+import { wholeSeconds } from '../../i18n/format.ts';
+import { loadTime } from '../../i18n/timeline/load.ts';
+import { useActions, useApp } from '../../kit/context.ts';
+import { ToolIcon } from '../../kit/icons/icons.tsx';
+import { useLazy } from '../../kit/lazy.ts';
+import { Cell } from '../../views/lanes/cell.tsx';
+import { TimeSlider } from '../../views/timeline/slider.tsx';
+import { bandText } from '../../wording/live.ts';
+import { LatencyChart } from './latency-chart.tsx';
+import { StripLane } from './strip-lane.tsx';
+import { secondOf, useStrip } from './use-strip.ts';
+import type { StripView } from './use-strip.ts';
+import type { ViewProps } from './view.ts';
+import '../../views/timeline/timeline.css';
+import './strip.css';
+
+type StripProps = ViewProps & { readonly strip: StripView };
+
+const TICK: Micros = 10 * SECOND;
+/** A tick this near to the playhead, in percent, would run into its label. */
+const TICK_ROOM = 13;
+
+/** With `isScrubbed` the strip is the only time slider on screen. */
+export function Strip({ view, isScrubbed }: ViewProps & { readonly isScrubbed: boolean }) {
+  const strip = useStrip(view);
+  const { x, drawn, bands, hold } = strip;
+  const { lanes } = drawn.live;
+  const [pressedLane, setPressedLane] = useState<number | null>(null);
+  const press = ({ currentTarget, clientY }: PointerEvent): void => {
+    const rows = [...currentTarget.querySelectorAll('.live-lane')];
+    setPressedLane(rows.findIndex((row) => clientY <= row.getBoundingClientRect().bottom));
+    hold();
+  };
+  const band = ({ window }: (typeof bands)[number]) => ({
+    left: `${x(window.since)}%`,
+    right: `${100 - x(window.until ?? drawn.time)}%`,
+  });
+  return (
+    // The handlers only watch the slider within.
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
+    <div
+      className="live-strip"
+      style={{ '--lanes': lanes.length } as CSSProperties}
+      onPointerDownCapture={press}
+      onKeyDownCapture={hold}
+    >
+      <div className="live-bands">
+        {bands.map((one) => (
+          <i key={one.window.since} style={band(one)} />
+        ))}
+      </div>
+      <p className="live-prices">
+        <Placed items={bands.map((one) => [x(one.window.since), bandText(view, one)])} />
+      </p>
+      {lanes.map((lane, row) => (
+        <StripLane key={lane.id} {...{ view, strip, lane, row }} />
+      ))}
+      <LatencyChart view={view} strip={strip} />
+      <Axis view={view} strip={strip} />
+      <Key view={view} strip={strip} />
+      <Slider start={strip.start} x={x} isDuplicate={!isScrubbed} />
+      <SeeWhy view={view} strip={strip} lane={pressedLane} />
+    </div>
+  );
+}
+
+/** Labels in a row, each at its place in percent, as far as the others leave room. */
+function Placed({ items }: { readonly items: readonly (readonly [number, ReactNode])[] }) {
+  return [[0, null] as const, ...items].map(([at, label], index) => (
+    <span key={index} style={{ flexBasis: `${(items[index]?.[0] ?? at) - at}%` }}>
+      {label}{' '}
+    </span>
+  ));
+}
+
+function Axis({ view: { text, metrics }, strip: { start, x } }: StripProps) {
+  const now = x(metrics.time);
+  const first = Math.ceil(start / TICK) * TICK;
+  const ticks = [0, 1, 2, 3]
+    .map((step) => first + step * TICK)
+    .filter((at) => at <= start + STRIP_SPAN && Math.abs(x(at) - now) > TICK_ROOM);
+  // Each label is shifted by its own share of the width, so that none overhangs an end.
+  const place = (at: number) => ({
+    left: `${at}%`,
+    translate: `${at < 6 ? 0 : at > 94 ? -100 : -50}%`,
+  });
+  return (
+    <div className="live-axis" aria-hidden="true">
+      {ticks.map((at) => (
+        <span key={at} style={place(x(at))}>
+          {wholeSeconds(at)}
+        </span>
+      ))}
+      <b style={place(Math.round(now))}>{text.axis.now}</b>
+    </div>
+  );
+}
+
+/** Names the marks on the strip. A narrow panel names each where it first occurs. */
+function Key({ view: { text, scenario }, strip: { seconds, x } }: StripProps) {
+  const { marks } = text.strip;
+  const items = CELL_MARKS.flatMap((mark) => {
+    const first = seconds.find(({ lanes }) => Object.values(lanes).some((one) => one.marks[mark]));
+    // Where no checker applies, an answer is not known to be right.
+    const name = mark === 'answered' && focusOf(scenario).isRegister ? marks.right : marks[mark];
+    const label = (
+      <span data-mark={mark}>
+        <Cell parts={[[mark, 1]]} />
+        {name}
+      </span>
+    );
+    return first ? [[mark === 'answered' ? 0 : x(secondOf(first.at)), label] as const] : [];
+  });
+  return (
+    <div className="live-key" aria-hidden="true">
+      <Placed items={items.toReversed().sort(([a], [b]) => a - b)} />
+    </div>
+  );
+}
+
+function Slider(props: Pick<StripView, 'start' | 'x'> & { readonly isDuplicate: boolean }) {
+  const { start, x, isDuplicate } = props;
+  const text = useLazy(loadTime);
+  const { seekAndPause } = useActions();
+  const playedUntil = useApp((state) => state.playedUntil);
+  const scale = useMemo(() => {
+    const timeAtX = (place: number) => Math.round(start + (place * STRIP_SPAN) / 100);
+    return { span: start + STRIP_SPAN, x, timeAtX, collapsedGaps: [] };
+  }, [start, x]);
+  return (
+    text && (
+      <TimeSlider
+        className="live-slider"
+        {...{ text, scale, isDuplicate }}
+        farthest={playedUntil}
+        onTap={seekAndPause}
+      />
+    )
+  );
+}
+
+/** Offers the request that went wrong in the second at which the user has paused, in the pressed lane if it has one. */
+function SeeWhy({ view, strip, lane }: StripProps & { readonly lane: number | null }) {
+  const { seekAndPause, openPanel } = useActions();
+  const { time } = view.metrics;
+  const isOffered = useApp(
+    (state) =>
+      !state.playing && time < state.playedUntil && (lane !== null || playgroundOf(state) !== null),
+  );
+  if (!isOffered) return null;
+  const { lanes } = strip.drawn.live;
+  const parts = strip.seconds.filter(({ at }) => secondOf(at) === secondOf(time));
+  const [example] = [lanes[lane ?? -1] ?? [], lanes]
+    .flat()
+    .flatMap(({ id }) => parts.flatMap((part) => part.lanes[id]?.example ?? []));
+  if (!example) return null;
+  const explain = (): void => {
+    if (example.knownAt > time) seekAndPause(example.knownAt);
+    openPanel('operations', [example.id]);
+  };
+  const at = strip.x(time);
+  return (
+    <div className="live-offer">
+      <button type="button" style={{ left: `${at}%`, translate: `${-at}%` }} onClick={explain}>
+        {wholeSeconds(secondOf(time))}: {view.words.verdict.seeWhy}
+        <ToolIcon kind="onward" />
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,94 @@
+/** Words and grades for the live metrics, shared by the panel and its short forms. */
+import { LEAST_FOR_SHARE } from '../engine/internal.ts';
+import type {
+  Availability,
+  FaultBand,
+  RecentOutcomes,
+  Scenario,
+  SideLane,
+} from '../engine/internal.ts';
+import type { DashboardMessages } from '../i18n/dashboard/en.ts';
+import type { Messages } from '../i18n/en.ts';
+import { list } from '../i18n/format.ts';
+import type { Metrics } from '../worker/shared/metrics.ts';
+import { availabilityGrade, availabilityText } from './figures.ts';
+import { compareKinds, windowLabel } from './outcomes.ts';
+import type { GradedText } from './outcomes.ts';
+import { sideTitle } from './sides.ts';
+
+export interface LiveWording {
+  readonly words: Messages;
+  readonly text: DashboardMessages;
+  readonly scenario: Scenario;
+}
+
+export type RecentLane = RecentOutcomes['lanes'][number];
+
+export function laneName({ words, text, scenario }: LiveWording, { sides }: SideLane): string {
+  if (sides.length === 0) return text.strip.everyone;
+  return sides.length > 1 ? text.strip.others : sideTitle(words, scenario, sides[0]!);
+}
+
+/** The colour that the side has, or last had, on the map. */
+export function laneColour({ periods }: Metrics, { sides: [own] }: SideLane): string {
+  const isOwn = ({ name }: { readonly name: string }): boolean => name === own?.name;
+  const period = periods.findLast(({ sides }) => sides.length > 1 && sides.some(isOwn));
+  return period ? `var(--group-${period.sides.find(isOwn)!.sideColour})` : 'var(--act)';
+}
+
+/** "now", or the name of the window that the figures count instead. */
+export function whenText({ words, text }: LiveWording, { window }: RecentOutcomes): string {
+  if (!window) return text.axis.now;
+  return window.kind === 'run' ? text.beforeFault : windowLabel(words, window);
+}
+
+export const shareText = ({ availability }: DashboardMessages, share: Availability): string =>
+  share.closed < LEAST_FOR_SHARE ? availability.of(share) : availabilityText(share);
+
+/** The kind of request that a lane serves, if it does not serve the other. */
+export const onlyKind = ({ reads, writes }: RecentLane) => compareKinds(reads, writes)?.only;
+
+export function laneShare({ words, text }: LiveWording, lane: RecentLane): GradedText {
+  const only = onlyKind(lane);
+  if (only) return { grade: 'partial', text: text.availability.oneKind[only] };
+  if (lane.closed > 0) return { grade: availabilityGrade(lane), text: shareText(text, lane) };
+  if (lane.waiting > 0)
+    return { grade: 'none', text: words.outcomes.count.waiting({ count: lane.waiting }) };
+  return { grade: 'none', text: text.availability[lane.down > 0 ? 'allDown' : 'noRequests'] };
+}
+
+/** Says whose answers the latency is of, if some side that asked got none. */
+export function latencyScope(wording: LiveWording, { lanes }: RecentOutcomes): string | null {
+  const served = lanes.filter(({ answered }) => answered > 0);
+  const leavesOut = lanes.some(
+    ({ answered, closed, waiting }) => !answered && closed + waiting > 0,
+  );
+  const names = served.map((lane) => laneName(wording, lane));
+  return leavesOut && served.length > 0
+    ? wording.text.latency.only({ sideNames: list(names, wording.words.and) })
+    : null;
+}
+
+export function faultName({ strip }: DashboardMessages, { faults }: FaultBand['window']): string {
+  const names: Partial<Record<string, string>> = strip.faults;
+  const [first, ...more] = new Set(faults.map((kind) => names[kind] ?? strip.faults.one));
+  return more.length > 0 ? strip.faults.several : (first ?? strip.faults.one);
+}
+
+/** "Cut" while the fault lasts, and then with its price: "Cut: South answered 0 %". */
+export function bandText({ words, text, scenario }: LiveWording, band: FaultBand): string {
+  const { window, availability, sides, anomalies } = band;
+  const name = faultName(text, window);
+  if (window.until === null || (availability.closed === 0 && anomalies === 0)) return name;
+  const [worst] = sides.toSorted((a, b) => a.answered / a.closed - b.answered / b.closed);
+  const { price } = text.strip;
+  const share = shareText(text, worst ?? availability);
+  const prices = [
+    availability.answered < availability.closed &&
+      (worst
+        ? price.side({ side: sideTitle(words, scenario, worst), share })
+        : price.all({ share })),
+    anomalies > 0 && price.wrong({ count: anomalies }),
+  ].filter(Boolean);
+  return `${name}: ${prices.join(', ') || price.none}`;
+}
