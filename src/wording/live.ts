@@ -3,13 +3,14 @@ import { LEAST_FOR_SHARE } from '../engine/internal.ts';
 import type {
   Availability,
   FaultBand,
+  Micros,
   RecentOutcomes,
   Scenario,
   SideLane,
 } from '../engine/internal.ts';
 import type { DashboardMessages } from '../i18n/dashboard/en.ts';
 import type { Messages } from '../i18n/en.ts';
-import { list } from '../i18n/format.ts';
+import { list, wholeSeconds } from '../i18n/format.ts';
 import type { Metrics } from '../worker/shared/metrics.ts';
 import { availabilityGrade, availabilityText } from './figures.ts';
 import { compareKinds, windowLabel } from './outcomes.ts';
@@ -39,7 +40,10 @@ export function laneColour({ periods }: Metrics, { sides: [own] }: SideLane): st
 /** "now", or the name of the window that the figures count instead. */
 export function whenText({ words, text }: LiveWording, { window }: RecentOutcomes): string {
   if (!window) return text.axis.now;
-  return window.kind === 'run' ? text.beforeFault : windowLabel(words, window);
+  if (window.kind === 'run') return text.beforeFault;
+  // The strip calls a partition a cut, and the heading has little room.
+  const faults = new Set(window.faults.map((kind) => (kind === 'partition' ? 'cut' : kind)));
+  return windowLabel(words, { ...window, faults: [...faults] });
 }
 
 export const shareText = ({ availability }: DashboardMessages, share: Availability): string =>
@@ -75,10 +79,16 @@ export function faultName({ strip }: DashboardMessages, { faults }: FaultBand['w
   return more.length > 0 ? strip.faults.several : (first ?? strip.faults.one);
 }
 
-/** "Cut" while the fault lasts, and then with its price: "Cut: South answered 0 %". */
-export function bandText({ words, text, scenario }: LiveWording, band: FaultBand): string {
+/** "Cut" while the fault lasts, and then with its price: "Cut: South answered 0 %". One that ended before `start` says when. */
+export function bandText(
+  { words, text, scenario }: LiveWording,
+  band: FaultBand,
+  start: Micros,
+): string {
   const { window, availability, sides, anomalies } = band;
-  const name = faultName(text, window);
+  const isGone = window.until !== null && window.until <= start;
+  const kind = faultName(text, window);
+  const name = isGone ? `‹ ${kind} (${wholeSeconds(window.since)})` : kind;
   if (window.until === null || (availability.closed === 0 && anomalies === 0)) return name;
   const [worst] = sides.toSorted((a, b) => a.answered / a.closed - b.answered / b.closed);
   const { price } = text.strip;

@@ -19,12 +19,12 @@ export function Headline() {
   const hasModes = useApp((state) => !inLesson(state) && !state.codeEditor);
   return (
     <div className="inspect-head">
+      {hasFigures && <HeadlineFigures />}
       <h2>
         {title}
         <Slot name="panelTitle" />
       </h2>
       {hasFigures && hasModes && <ModeRow />}
-      {hasFigures && <HeadlineFigures />}
       <Replaying />
     </div>
   );

@@ -124,7 +124,7 @@ export const en = {
       answered: 'answered',
       silent: 'no answer',
       wrong: 'stale',
-      violation: 'other violation',
+      violation: 'stale or wrong',
       lost: 'lost',
     },
     faults: {

@@ -106,7 +106,7 @@ export const hiLatn: DashboardMessages = {
       answered: 'jawab mila',
       silent: 'jawab nahi',
       wrong: 'stale',
-      violation: 'aur violation',
+      violation: 'stale ya galat',
       lost: 'kho gaya',
     },
     faults: {

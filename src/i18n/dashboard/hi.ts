@@ -104,7 +104,7 @@ export const hi: DashboardMessages = {
       answered: 'जवाब मिला',
       silent: 'जवाब नहीं',
       wrong: 'stale',
-      violation: 'दूसरा violation',
+      violation: 'stale या ग़लत',
       lost: 'खो गया',
     },
     faults: {

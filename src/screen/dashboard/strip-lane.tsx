@@ -1,6 +1,6 @@
 import { sum } from 'd3';
 import { memo } from 'react';
-import { CELL_MARKS, SECOND, STRIP_SPAN } from '../../engine/internal.ts';
+import { SECOND, STRIP_SPAN } from '../../engine/internal.ts';
 import type { CellMark, Micros, OutcomeCell, SideLane } from '../../engine/internal.ts';
 import { personInitial } from '../../i18n/names.ts';
 import { Cell } from '../../views/lanes/cell.tsx';
@@ -13,6 +13,12 @@ import type { DashboardView, ViewProps } from './view.ts';
 
 const percent = (time: Micros): string => `${(100 * time) / STRIP_SPAN}%`;
 
+export const DRAWN_MARKS = ['lost', 'wrong', 'silent', 'answered'] as const;
+
+/** Other violations are drawn like stale reads. A fifth mark would make the strip hard to read. */
+export const drawnCount = ({ marks }: OutcomeCell, mark: CellMark): number =>
+  (marks[mark] ?? 0) + (mark === 'wrong' ? (marks.violation ?? 0) : 0);
+
 /** Placed by its time alone, so that it is not touched again when the strip moves on. */
 const SecondCell = memo(function SecondCell(props: {
   readonly cell: OutcomeCell;
@@ -21,8 +27,8 @@ const SecondCell = memo(function SecondCell(props: {
   readonly letters: string;
 }) {
   const { cell, from, to, letters } = props;
-  const parts = CELL_MARKS.flatMap((mark) =>
-    cell.marks[mark] ? [[mark, cell.marks[mark]] as const] : [],
+  const parts = DRAWN_MARKS.map((mark) => [mark, drawnCount(cell, mark)] as const).filter(
+    ([, count]) => count > 0,
   );
   return (
     <>

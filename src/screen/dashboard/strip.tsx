@@ -1,8 +1,8 @@
 /** What the requests of each side got in each of the last 30 seconds, with their latency below. */
 import { useMemo, useState } from 'react';
 import type { CSSProperties, PointerEvent, ReactNode } from 'react';
-import { CELL_MARKS, SECOND, STRIP_SPAN } from '../../engine/internal.ts';
-import type { Micros } from '../../engine/internal.ts';
+import { SECOND, STRIP_SPAN } from '../../engine/internal.ts';
+import type { Micros, OutcomeCell } from '../../engine/internal.ts';
 import { focusOf } from '../../app/run/focus.ts';
 import { playgroundOf } from '../../app/state/destinations.ts';
 import { wholeSeconds } from '../../i18n/format.ts';
@@ -14,7 +14,7 @@ import { Cell } from '../../views/lanes/cell.tsx';
 import { TimeSlider } from '../../views/timeline/slider.tsx';
 import { bandText } from '../../wording/live.ts';
 import { LatencyChart } from './latency-chart.tsx';
-import { StripLane } from './strip-lane.tsx';
+import { DRAWN_MARKS, drawnCount, StripLane } from './strip-lane.tsx';
 import { secondOf, useStrip } from './use-strip.ts';
 import type { StripView } from './use-strip.ts';
 import type { ViewProps } from './view.ts';
@@ -23,6 +23,8 @@ import './strip.css';
 
 type StripProps = ViewProps & { readonly strip: StripView };
 
+/** A phone has room for the prices of this many faults. */
+const MOST_NAMED = 2;
 const TICK: Micros = 10 * SECOND;
 /** A tick this near to the playhead, in percent, would run into its label. */
 const TICK_ROOM = 13;
@@ -53,11 +55,19 @@ export function Strip({ view, isScrubbed }: ViewProps & { readonly isScrubbed: b
     >
       <div className="live-bands">
         {bands.map((one) => (
-          <i key={one.window.since} style={band(one)} />
+          <i
+            key={one.window.since}
+            style={band(one)}
+            data-earlier={one.window.since < strip.start || undefined}
+          />
         ))}
       </div>
       <p className="live-prices">
-        <Placed items={bands.map((one) => [x(one.window.since), bandText(view, one)])} />
+        <Placed
+          items={bands
+            .slice(-MOST_NAMED)
+            .map((one) => [x(one.window.since), bandText(view, one, strip.start)])}
+        />
       </p>
       {lanes.map((lane, row) => (
         <StripLane key={lane.id} {...{ view, strip, lane, row }} />
@@ -74,7 +84,15 @@ export function Strip({ view, isScrubbed }: ViewProps & { readonly isScrubbed: b
 /** Labels in a row, each at its place in percent, as far as the others leave room. */
 function Placed({ items }: { readonly items: readonly (readonly [number, ReactNode])[] }) {
   return [[0, null] as const, ...items].map(([at, label], index) => (
-    <span key={index} style={{ flexBasis: `${(items[index]?.[0] ?? at) - at}%` }}>
+    <span
+      key={index}
+      style={
+        {
+          '--gap': `${(items[index]?.[0] ?? at) - at}%`,
+          '--letters': typeof label === 'string' ? label.length : 0,
+        } as CSSProperties
+      }
+    >
       {label}{' '}
     </span>
   ));
@@ -106,14 +124,20 @@ function Axis({ view: { text, metrics }, strip: { start, x } }: StripProps) {
 /** Names the marks on the strip. A narrow panel names each where it first occurs. */
 function Key({ view: { text, scenario }, strip: { seconds, x } }: StripProps) {
   const { marks } = text.strip;
-  const items = CELL_MARKS.flatMap((mark) => {
-    const first = seconds.find(({ lanes }) => Object.values(lanes).some((one) => one.marks[mark]));
+  const firstWith = (has: (cell: OutcomeCell) => unknown) =>
+    seconds.find(({ lanes }) => Object.values(lanes).some(has));
+  const names = {
+    ...marks,
     // Where no checker applies, an answer is not known to be right.
-    const name = mark === 'answered' && focusOf(scenario).isRegister ? marks.right : marks[mark];
+    answered: focusOf(scenario).isRegister ? marks.right : marks.answered,
+    wrong: firstWith((cell) => cell.marks.violation) ? marks.violation : marks.wrong,
+  };
+  const items = DRAWN_MARKS.flatMap((mark) => {
+    const first = firstWith((cell) => drawnCount(cell, mark));
     const label = (
       <span data-mark={mark}>
         <Cell parts={[[mark, 1]]} />
-        {name}
+        {names[mark]}
       </span>
     );
     return first ? [[mark === 'answered' ? 0 : x(secondOf(first.at)), label] as const] : [];

@@ -149,7 +149,7 @@ export function figuresOf(
   const verdict = [
     consistency.text,
     brokenInvariant,
-    ...anomalyParts(words, outcomes).map((part) => part.text),
+    ...anomalyParts(words, metrics.live.judged).map((part) => part.text),
   ];
   const window = windowLabel(words, outcomes.window, showWholeRun);
   const sentence = [

@@ -170,7 +170,7 @@ function Figures({ wording, name = '' }: PartProps & { readonly name?: string })
   const metrics = useApp((state) => metricsOf(state.summary));
   const isWholeRun = useApp((state) => state.showWholeRun);
   const outcomes = outcomesIn(metrics, isWholeRun);
-  const verdicts = useVerdicts(scenario, metrics, outcomes);
+  const verdicts = useVerdicts(scenario, metrics, metrics.live.judged);
   const { sentence, topic, isReady } = useApp(
     useShallow((state) => ({
       ...figuresOf(wording, state, verdicts),

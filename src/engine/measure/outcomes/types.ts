@@ -145,9 +145,8 @@ export interface RecentCounts extends SampleCounts {
   readonly writes: SampleCounts;
 }
 
-/** What a request got, the gravest first. `wrong` is a stale read, and `violation` any other anomaly but a lost write. */
-export const CELL_MARKS = ['lost', 'violation', 'wrong', 'silent', 'answered'] as const;
-export type CellMark = (typeof CELL_MARKS)[number];
+/** What a request got. `wrong` is a stale read, and `violation` any other anomaly but a lost write. */
+export type CellMark = 'answered' | 'silent' | 'wrong' | 'violation' | 'lost';
 
 /** The requests of one lane in an `OutcomeSecond`. */
 export interface OutcomeCell extends SampleCounts {
