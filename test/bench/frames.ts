@@ -23,7 +23,7 @@ const WHOLE = playground('mumbai', 'heavy', 'cp');
 const RUN = partitioned(WHOLE, FROM + 5_000_000, HEALED_AT);
 const LIGHT = { ...playground('mumbai', 'round', 'cp'), interventions: RUN.interventions };
 
-const DASHED = `document.querySelector('.dashboard .chart-line[data-style=other]') !== null`;
+const OTHER_MODE = `document.querySelector('.live-other > *') !== null`;
 const IS_HEALED = `document.querySelector('.run-hash')?.dataset.time >= ${HEALED_AT}`;
 const lanes = (count: number): string =>
   `document.querySelectorAll('.lane .map-stage').length === ${count} && !document.querySelector('.replay, .lane-working')`;
@@ -109,9 +109,9 @@ async function measurePlayback(
 async function measureFrames(built: BuiltPage): Promise<Frames> {
   const othersOf = (run: Run) => (['ap', 'tunable'] as const).map((mode) => ({ ...run, mode }));
   return {
-    // The dashed line comes with the cut, whose frame must be measured too.
-    lightTraffic: await measurePlayback(built, [LIGHT], DRAWN, DASHED),
-    singleRun: await measurePlayback(built, [RUN], DRAWN, DASHED),
+    // The other mode's run must be among the measured work.
+    lightTraffic: await measurePlayback(built, [LIGHT], DRAWN, OTHER_MODE),
+    singleRun: await measurePlayback(built, [RUN], DRAWN, OTHER_MODE),
     twoRuns: await measurePlayback(built, [LIGHT, { ...LIGHT, mode: 'ap' }], lanes(2)),
     threeLightRuns: await measurePlayback(built, [LIGHT, ...othersOf(LIGHT)], lanes(3)),
     threeRuns: await measurePlayback(built, [RUN, ...othersOf(RUN)], lanes(3)),

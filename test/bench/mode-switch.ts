@@ -72,7 +72,7 @@ const timing = (
     const fills = new Set();
     const look = async () => {
       if (document.querySelector('${radioOf(mode)}').checked) toggled ??= painted();
-      const head = document.querySelector('.dashboard[data-filling] .live-now');
+      const head = document.querySelector('.dashboard[data-filling] .live-chart path');
       if (head) fills.add(head.getAttribute('d'));
       if (toggled && ${HASH} === '${hash}') {
         const ms = await painted();

@@ -24,13 +24,12 @@ const PHONE = {
 const [FROM, CUT_AT, HEALED_AT, UNTIL] = [20 * SECOND, 23 * SECOND, 31 * SECOND, 32 * SECOND];
 const BUDGETS = { ofBaseline: 0.75, figuresEveryMs: 500 };
 
-const CHARTED = `document.querySelector('.dashboard .chart-line') !== null`;
+const CHARTED = `document.querySelector('.dashboard :is(.lane-cell, .chart-line)') !== null`;
 const IS_OVER = `document.querySelector('.run-hash').dataset.time >= ${UNTIL}`;
-/** The run's own lines are redrawn whenever the figures beside them follow it. The dashed ones may come in between. */
+/** The figures follow the run whenever the summary's time does. */
 const TIME_REDRAWS = `void (window.redrawnAt = [],
-  new MutationObserver((changes) => {
-    if (changes.some(({ target }) => target.matches('.chart-line:not([data-style])'))) redrawnAt.push(performance.now());
-  }).observe(document.querySelector('.dashboard'), { subtree: true, attributeFilter: ['d'] }))`;
+  new MutationObserver(() => redrawnAt.push(performance.now()))
+    .observe(document.querySelector('.run-hash'), { attributeFilter: ['data-time'] }))`;
 const MEAN_REDRAW_MS = `(performance.now() - (redrawnAt[0] ?? -Infinity)) / redrawnAt.length`;
 
 interface Build extends BuiltPage {

@@ -6,7 +6,7 @@ import type { Language } from '../../src/i18n/load.ts';
 import { commandProcess } from '../cli/command.ts';
 import { expectHash, readShareLink } from './run-by-link.ts';
 import { axeViolations } from './steps/axe.ts';
-import { activate, control, reach } from './steps/controls.ts';
+import { activate, reach } from './steps/controls.ts';
 import { availability, consistency, lowerQuorum, quorum, row, ROWS } from './steps/dashboard.ts';
 import { UserDriver, INPUT_METHODS } from './steps/faults.ts';
 import { layoutDefects } from './steps/layout-defects.ts';
@@ -48,20 +48,12 @@ const SAMPLE = ['mumbai mouse 1280', 'india touch 360'];
 const now = async (page: Page): Promise<number> =>
   Number(await page.getByRole('slider').getAttribute('aria-valuenow'));
 
-const shareOf = async (figure: Locator): Promise<number> =>
-  Number.parseFloat(await figure.innerText()) / 100;
-
-const isPhone = ({ page }: Visit): boolean => page.viewportSize()!.width < 900;
-const CHARTED = ROWS.slice(0, 2);
-
-const curves = (visit: Visit): Promise<string[]> =>
-  Promise.all(
-    CHARTED.map((name) =>
-      row(visit, name)
-        .locator('.chart-line:not([data-style=other])')
-        .evaluateAll((all) => all.map((path) => path.getAttribute('d')).join(' ')),
-    ),
-  );
+/** Reads "40 %" and "2 of 5" alike. */
+async function shareOf(figure: Locator): Promise<number> {
+  const [, part, whole = 100] =
+    /^([\d.]+)(?: of (\d+))?/.exec((await figure.innerText()).trim()) ?? [];
+  return Number(part) / Number(whole);
+}
 
 async function expectAllInView(visit: Visit): Promise<void> {
   const { page } = visit;
@@ -69,13 +61,11 @@ async function expectAllInView(visit: Visit): Promise<void> {
   const parts = [
     page.locator('.map-stage'),
     page.getByRole('group', { name: visit.words.mode.ask }),
-    // A phone has its latency in the window's menu.
-    isPhone(visit) ? control(visit, 'window') : row(visit, 'latency'),
-    ...CHARTED.flatMap((name) => [
+    ...ROWS.flatMap((name) => [
       row(visit, name).getByRole('heading'),
-      row(visit, name).locator('[data-grade]').first(),
-      row(visit, name).getByRole('img').first(),
+      row(visit, name).locator('b, .live-main').first(),
     ]),
+    page.locator('.live-lane').last(),
   ];
   await Promise.all(parts.map((part) => expect(part).toBeInViewport({ ratio: 0.99 })));
   const scrolling = await page
@@ -106,7 +96,7 @@ async function tradeOff(user: UserDriver, map: keyof typeof MAPS): Promise<void>
     await expect(user.sign('delhi')).toBeVisible();
   }
   await expect(consistency(visit)).toHaveText(words.outcomes.verdict.linearizable);
-  if (!isPhone(visit)) await expect(page.locator('[data-row=latency]')).toContainText(/\d\sms/);
+  await expect(page.locator('[data-row=latency]')).toContainText(/\d\sms/);
   const [small, large] = [availability(visit, minority), availability(visit, majority)];
 
   await test.step('CP: the minority is unavailable and the majority available', async () => {
@@ -118,7 +108,6 @@ async function tradeOff(user: UserDriver, map: keyof typeof MAPS): Promise<void>
     }
     await expect(small).toBeVisible();
     const cutAt = await now(page);
-    const before = await curves(visit);
     await expect
       .poll(() => now(page), { intervals: [100], timeout: 60_000 })
       .toBeGreaterThanOrEqual(cutAt + WITHIN);
@@ -126,8 +115,7 @@ async function tradeOff(user: UserDriver, map: keyof typeof MAPS): Promise<void>
     expect(refused).toBeLessThanOrEqual(NEAR);
     expect(answered).toBeGreaterThanOrEqual(1 - NEAR);
     await expect(consistency(visit)).toHaveText(words.outcomes.verdict.linearizable);
-    const after = await curves(visit);
-    CHARTED.forEach((name, index) => expect(after[index], name).not.toBe(before[index]));
+    await expect(page.locator('.live-lane [data-state=silent]').last()).toBeVisible();
     await expectAllInView(visit);
   });
 

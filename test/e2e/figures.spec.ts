@@ -296,7 +296,7 @@ for (const width of [680, 1000]) {
     for (const name of [
       'play',
       'repair',
-      'window',
+      'totals',
       'timeline',
       'inspect',
       'compare',

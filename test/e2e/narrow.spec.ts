@@ -126,10 +126,14 @@ test.describe('on a 360x640 touch screen', () => {
         await expectHash(page, replayed({ ...run, mode }, 10_000_000).traceHash());
         await expect(page.locator('.live-side')).toHaveCount(sides);
         await expect(async () => {
-          for (const name of ['availability', 'consistency'] as const) {
-            const chart = await boxOf(row(visit, name).getByRole('img'));
-            expect(chart.bottom - chart.top, `${mode}: ${name}`).toBeGreaterThanOrEqual(48);
-          }
+          // Every lane is high enough to read, and the strip's key ends above the clients.
+          const lanes = await page.locator('.live-lane').all();
+          for (const { top, bottom } of await Promise.all(lanes.map(boxOf)))
+            expect(bottom - top, mode).toBeGreaterThanOrEqual(8);
+          const key = await boxOf(page.locator('.live-key'));
+          expect(key.bottom, mode).toBeLessThanOrEqual(
+            (await boxOf(page.locator('.phone-rows'))).top + 1,
+          );
           const stage = await boxOf(page.locator('.map-stage'));
           expect(stage.bottom - stage.top).toBeGreaterThanOrEqual(230);
           expect(await clippedBoards(page), mode).toEqual([]);

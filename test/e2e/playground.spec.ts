@@ -109,8 +109,7 @@ test('the playground starts with its main controls alone, and each number lists 
     await press(visit, 'Escape');
   }
   await expect(consistency(visit)).toHaveText(words.outcomes.verdict.noAnswers);
-  for (const name of isMobile ? ROWS.slice(0, 2) : ROWS)
-    await expect(row(visit, name)).toBeVisible();
+  for (const name of ROWS) await expect(row(visit, name)).toBeVisible();
   await expect(on.caption(visit)).toContainText(words.free.act);
   await expect(on.modeRadio(visit, 'cp')).toBeChecked();
   await expect(page.locator('footer.bar')).toBeVisible();

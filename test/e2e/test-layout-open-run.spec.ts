@@ -64,8 +64,9 @@ test('the report opened from the dashboard shows the run’s anomaly counts, and
   const simulation = replayed(run, 15_000_000);
   const { outcomes, wholeRun } = countOutcomes(simulation);
   await openRun(page, run, 15_000_000);
-  await activate({ page }, 'window');
-  await on.button({ page }, says.report.title).click();
+  await activate({ page }, 'inspect');
+  await page.getByRole('tab', { name: 'Incident' }).click();
+  await on.panel({ page }).getByText('Report', { exact: true }).click();
   const panel = on.panel({ page });
   await expect(panel).toContainText(outcomeSum(says, outcomes));
   const row = panel.getByRole('row', { name: says.classes['chosen-availability'].name });

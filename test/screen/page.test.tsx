@@ -26,11 +26,11 @@ describe('the app outside the opening', () => {
     ui.settle();
     expect(get.region(/Asha/)).toHaveTextContent('Refused');
     expect(get.region(/Ravi/)).toHaveTextContent('Paid');
-    expect(get.region('Availability')).toHaveTextContent('100 % North 1 of 10 % South 0 of 1');
+    expect(get.region('Availability')).toHaveTextContent('1 of 1 North 0 of 1 South');
     // A playing run keeps changing the page, which starves the panel's import while the test waits.
     ui.playUntil(() => true);
-    click('During the partition');
-    click('North: 1 of 1 answered');
+    click(/North/, get.region('Availability'));
+    click('North: 1 of 1 answered', await screen.findByRole('region', { name: 'Totals' }));
     const dialog = await screen.findByRole('dialog');
     await ui.eventually(() => expect(within(dialog).getAllByRole('row')).toHaveLength(2));
     expect(dialog).toHaveTextContent('Ravi');
@@ -80,8 +80,8 @@ describe('the app outside the opening', () => {
     ui.settleAfter(({ summary, rewinding }) => !rewinding && summary.violations.length > 0);
     expect(document.querySelector('.caption')).toHaveTextContent('₹400 + ₹300 was paid from ₹600.');
     expect(get.radio(/^AP/)).toBeChecked();
-    click('During the partition');
-    click('1 anomaly');
+    click(/North/, get.region('Availability'));
+    click('1 anomaly', await screen.findByRole('region', { name: 'Totals' }));
     await ui.eventually(() =>
       expect(within(screen.getByRole('dialog')).getAllByRole('row')).toHaveLength(2),
     );

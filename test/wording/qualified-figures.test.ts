@@ -63,8 +63,8 @@ test('reads and writes are shown apart only where they fare differently', () => 
 test('the other mode’s sentence names a different number of replicas, and those that are down', () => {
   const under = (mode: Mode) => measured(mode, [CRASH], { traffic, 'dynamo.n': 2 });
   const { scenario, metrics } = under('tunable');
-  expect(otherModeText(en, dashboard, scenario, { ...under('cp'), name: 'CP' }, metrics)).toBe(
-    `CP (5 replicas, not 2) would answer all at live replicas, and get nothing wrong.`,
+  expect(otherModeText(en, dashboard, scenario, { ...under('cp'), name: 'CP' }, metrics)).toMatch(
+    /^CP \(5 replicas, not 2\) would answer all at live replicas in \d+\sms, and get nothing wrong/,
   );
 });
 

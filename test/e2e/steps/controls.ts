@@ -62,7 +62,7 @@ const CONTROLS = {
   india: ['mapMenu', mapLink('india')],
   faults: ['screen', button(() => faults.title)],
   legend: ['mapMenu', button(({ map }) => map.legend)],
-  window: ['screen', ({ page }) => page.locator('.live-menu > button')],
+  totals: ['screen', ({ page }) => page.locator('[data-row=availability] .live-figure')],
 } satisfies Record<string, readonly [keyof typeof OPENERS, Find]>;
 
 type Control = keyof typeof CONTROLS;

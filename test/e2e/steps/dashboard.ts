@@ -27,10 +27,11 @@ export const availability = (on: On, side: string): Locator =>
 /** Locates the verdict, such as "Linearizable". */
 export const consistency = (on: On): Locator => row(on, 'consistency').locator('.live-main');
 
-/** Opens the window's menu, and the requests behind one of its counts. */
+/** Opens the totals, and the requests behind one of its counts. */
 export async function openCount(on: On, name: string | RegExp): Promise<void> {
-  await activate(on, 'window');
-  await dashboard(on).getByRole('button', { name }).click();
+  await activate(on, 'totals');
+  const totals = on.page.getByRole('region', { name: DASHBOARDS[on.language ?? 'en'].totals });
+  await totals.getByRole('button', { name }).click();
 }
 
 export const finding = (on: On): Locator => dashboard(on).locator('.live-finding');

@@ -21,18 +21,11 @@ function record(): void {
     if (mode) return checked === undefined || checked === mode;
     if (sentence.startsWith('Network partition. '))
       return document.querySelector('.map-stage') === null || textsOf('.map-cable-cut').length > 0;
-    const [, shares, verdict] = /Availability: (.*)\. Consistency: ([^,.]*)/.exec(sentence) ?? [];
-    if (shares !== undefined) {
-      const lanes = textsOf('.live-lane');
-      const figures = shares
-        .split('; ')
-        .flatMap((one) => /^(?!.*Reads)(.*?)([\d.]+\s%)$/.exec(one)?.slice(1).join('|') ?? []);
-      const isShown = (figure: string) => {
-        const [side, share] = figure.split('|').map(squeezed);
-        return lanes.some((lane) => lane.startsWith(share!) && lane.includes(side!));
-      };
+    // The shares are the totals of the window that the sentence names, which the panel does not show.
+    const verdict = /Availability: .*\. Consistency: ([^,.]*)/.exec(sentence)?.[1];
+    if (verdict !== undefined) {
       const verdicts = textsOf('[data-row=consistency] .live-main');
-      return lanes.length === 0 || (figures.every(isShown) && verdicts.includes(squeezed(verdict)));
+      return verdicts.length === 0 || verdicts.includes(squeezed(verdict));
     }
     return squeezed(document.querySelector('#root')!.textContent).includes(squeezed(sentence));
   }

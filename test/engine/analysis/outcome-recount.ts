@@ -8,6 +8,7 @@ import type {
   RequestOutcome,
 } from '../../../src/engine/internal.ts';
 import { KeyedRandom } from '../../../src/engine/kernel/random.ts';
+import { componentsOf } from '../../../src/engine/scenario/sides.ts';
 import { firstArrival, nextArrival } from '../../../src/engine/workload/schedule.ts';
 
 export interface Recounted {
@@ -16,6 +17,8 @@ export interface Recounted {
   readonly isDown: boolean;
   readonly isOverdue: boolean;
   readonly record: OperationRecord | undefined;
+  /** The index of the client's site. */
+  readonly place: number;
 }
 
 function isHealthy({ cuts, replicas, faults, scenario }: Simulation): boolean {
@@ -34,7 +37,7 @@ export class ObservedRun {
   simulation: Simulation;
   window: { since: Micros; until: Micros | null } | null = null;
   private readonly edges: Micros[];
-  private readonly states: { at: Micros; down: string[] }[] = [];
+  private readonly states: { at: Micros; down: string[]; sides: string[] }[] = [];
 
   constructor(run: Run, chronicle = false) {
     this.simulation = createSimulation(run, { chronicle });
@@ -50,12 +53,53 @@ export class ObservedRun {
       const at = this.edges.shift()!;
       simulation.runUntil(at);
       const down = simulation.replicas.filter(({ up, paused }) => !up || paused);
-      this.states.push({ at, down: down.map(({ host }) => simulation.scenario.hosts[host]!.id) });
+      const { hosts, fibres } = simulation.scenario;
+      const cut = fibres.filter((_, fibre) => simulation.cuts[fibre]! >= 0).map(({ id }) => id);
+      const roots = [...componentsOf(simulation.scenario, new Set(cut)).values()];
+      const sides = roots.map((root) => String(roots.indexOf(root)));
+      this.states.push({ at, down: down.map(({ host }) => hosts[host]!.id), sides });
       if (this.window?.until !== null) {
         if (!isHealthy(simulation)) this.window = { since: at, until: null };
       } else if (isHealthy(simulation)) this.window.until = at;
     }
     simulation.runUntil(end);
+  }
+
+  /** The side of each site at a moment, and the time for which the sides were those. Null if all were connected. */
+  splitAt(time: Micros) {
+    const { states } = this;
+    const own = states.findLastIndex(({ at }) => at <= time);
+    const sides = states[own]?.sides;
+    if (!sides || new Set(sides).size < 2) return null;
+    const differs = (state: (typeof states)[number], at: number): boolean =>
+      state.sides.join() !== sides.join() && states[at + 1]?.at !== state.at;
+    const first = 1 + states.findLastIndex((one, at) => at < own && differs(one, at));
+    const until = states.find((one, at) => at > own && differs(one, at))?.at ?? Infinity;
+    return { sides, since: states[first]!.at, until };
+  }
+
+  /** A moment of the latest partition. One of less than a millisecond lies between the cuts of a paused run. */
+  latestSplitAt(): Micros {
+    const lasts = (at: Micros): boolean => {
+      const split = this.splitAt(at);
+      return split !== null && split.until - split.since >= 1000;
+    };
+    return this.states.findLast(({ at }) => lasts(at))?.at ?? 0;
+  }
+
+  /** True for an answer that came after a partition in which its side answered no request of its kind. */
+  waitedForRepair({ dueAt, record }: Recounted): boolean {
+    const split = this.splitAt(dueAt);
+    if (!split || !record || record.finishedAt <= split.until) return false;
+    return !this.simulation.history.some(
+      ({ outcome, invokedAt, finishedAt, service, place, op }) =>
+        (outcome === 'ok' || outcome === 'declined') &&
+        invokedAt >= split.since &&
+        finishedAt <= split.until &&
+        service === record.service &&
+        split.sides[place] === split.sides[record.place] &&
+        (op.f === 'read') === (record.op.f === 'read'),
+    );
   }
 
   wasDown(host: string, from: Micros, to: Micros): boolean {
@@ -120,7 +164,7 @@ export function recount(observed: ObservedRun): Recounted[] {
     (one) => one.kind === 'set' && one.path === 'waitingRoom.rate',
   );
   const roomOpensAt = (scenario.waitingRoom?.rate ?? 0) > 0 ? 0 : (opening?.at ?? Infinity);
-  return scenario.clients.flatMap(({ id, host, service, deadline, workload }, client) => {
+  return scenario.clients.flatMap(({ id, site, host, service, deadline, workload }, client) => {
     const request = (
       dueAt: Micros,
       outcome: Recounted['outcome'],
@@ -129,14 +173,15 @@ export function recount(observed: ObservedRun): Recounted[] {
       dueAt,
       outcome,
       record,
+      place: record?.place ?? scenario.sites.findIndex((one) => one.id === site),
       isOverdue: outcome === 'waiting' && now > dueAt + deadline,
       isDown:
-        ['refused', 'timedOut', 'notSent'].includes(outcome) &&
+        ['refused', 'timedOut', 'notSent', 'waiting'].includes(outcome) &&
         (record
           ? observed.wasDown(
               scenario.services[service]!.hosts[record.replica]!,
               record.invokedAt,
-              record.finishedAt,
+              outcome === 'waiting' ? now : record.finishedAt,
             )
           : observed.wasDown(host, dueAt, dueAt)),
     });

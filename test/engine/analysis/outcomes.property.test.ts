@@ -7,6 +7,7 @@ import {
   REQUEST_OUTCOMES,
   SECOND,
   UNANSWERED_OUTCOMES,
+  countLive,
   countOutcomes,
   listRequests,
   runOf,
@@ -17,6 +18,7 @@ import { SeededRandom } from '../../../src/engine/swarm/dice.ts';
 import { drawRun } from '../../../src/engine/swarm/draw.ts';
 import { drawFaults, repairOf } from '../../../src/engine/swarm/faults.ts';
 import { DEFAULT_PROFILE } from '../../../src/engine/swarm/profile.ts';
+import { expectLiveRecount } from './live-recount.ts';
 import { ObservedRun, evidentCause, recount } from './outcome-recount.ts';
 import type { Recounted } from './outcome-recount.ts';
 import { sized } from '../../tiers.ts';
@@ -30,10 +32,12 @@ function expectCounts(
   counted: Outcomes,
   due: readonly Recounted[],
   later: readonly Recounted[] = [],
+  isLate: (request: Recounted) => boolean = () => false,
 ): void {
   const all = [...due, ...later];
-  const answers = among(due, 'correct', 'unchecked', ...ANOMALY_OUTCOMES);
-  const down = due.filter(({ isDown }) => isDown).length;
+  const ended = among(due, 'correct', 'unchecked', ...ANOMALY_OUTCOMES);
+  const answers = ended.filter((one) => !isLate(one));
+  const down = due.filter(({ isDown, outcome }) => isDown && outcome !== 'waiting').length;
   const took = Float64Array.from(answers, ({ record, dueAt }) => record!.finishedAt - dueAt).sort();
   expect(counted).toMatchObject({
     ...Object.fromEntries(REQUEST_OUTCOMES.map((outcome) => [outcome, among(all, outcome).length])),
@@ -45,7 +49,7 @@ function expectCounts(
     overdue: due.filter(({ isOverdue }) => isOverdue).length,
     availability: {
       answered: answers.length,
-      closed: answers.length + among(due, ...UNANSWERED_OUTCOMES).length - down,
+      closed: ended.length + among(due, ...UNANSWERED_OUTCOMES).length - down,
     },
     latency: { p50: nearestRankQuantile(took, 0.5), p99: nearestRankQuantile(took, 0.99) },
   });
@@ -62,12 +66,15 @@ function expectDetails(
   simulation: Simulation,
   counted: RunOutcomes['outcomes'],
   due: readonly Recounted[],
+  isLate: (request: Recounted) => boolean,
 ): void {
   const { clients, sites, hosts: machines } = simulation.scenario;
   const kept = among(due, 'correct', 'unchecked', 'staleRead', 'otherAnomaly').map(
     ({ record }) => record!,
   );
-  const answers = [...kept, ...among(due, 'lostWrite').map(({ record }) => record!)];
+  const answers = among(due, 'correct', 'unchecked', ...ANOMALY_OUTCOMES)
+    .filter((one) => !isLate(one))
+    .map(({ record }) => record!);
   const replaced = new Set(simulation.measures().lostWrites.map(({ version }) => version));
   expect(counted.overwritten).toBe(kept.filter(({ id }) => replaced.has(id)).length);
   // The history does not show a resend within the deadline.
@@ -85,14 +92,16 @@ function expectDetails(
 function expectRecount(observed: ObservedRun): void {
   const { simulation, window } = observed;
   const counted = countOutcomes(simulation);
-  const { outcomes, wholeRun, series } = counted;
+  const { outcomes, wholeRun } = counted;
   const all = recount(observed);
   expect(counted).toEqual(new OutcomeCounter(simulation).read());
   expectCounts(wholeRun, all);
   expect(wholeRun.verdict === 'notLinearizable').toBe(simulation.measures().verdict === 'violated');
-  expect(sum(series.map(({ closed, down }) => closed + down))).toBe(wholeRun.requests);
+  expectLiveRecount(observed, all);
   expect(outcomes.window).toMatchObject(window ?? { kind: 'run' });
   const [since, until] = [window?.since ?? 0, window?.until ?? Infinity];
+  const isLate = (one: Recounted): boolean =>
+    (one.record?.finishedAt ?? 0) >= until && observed.waitedForRepair(one);
   const listed = new Set(
     listRequests(simulation, { figure: 'anomalies' }).requests.map(({ record }) => record!.id),
   );
@@ -102,14 +111,10 @@ function expectRecount(observed: ObservedRun): void {
     among(all, ...ANOMALY_OUTCOMES).filter(
       ({ dueAt, record }) => dueAt >= until && listed.has(record!.id),
     ),
+    isLate,
   );
   const due = all.filter(({ dueAt }) => dueAt >= since && dueAt < until);
-  expectDetails(simulation, outcomes, due);
-  const seconds = series.filter(({ at }) => at >= since && at < until);
-  expect({
-    answered: sum(seconds.map(({ answered }) => answered)),
-    closed: sum(seconds.map(({ closed }) => closed)),
-  }).toEqual(outcomes.availability);
+  expectDetails(simulation, outcomes, due, isLate);
   for (const { record } of among(all, 'staleRead').filter(({ dueAt }) => dueAt >= until)) {
     const cause = evidentCause(simulation, record!, until);
     if (cause) expect(listed.has(record!.id), cause).toBe(cause === 'fault');
@@ -124,6 +129,7 @@ function expectRecounts(run: Run, moments: readonly number[]): void {
   for (const moment of moments) {
     while (observed.simulation.now < moment * SECOND) {
       countOutcomes(observed.simulation);
+      countLive(observed.simulation);
       observed.runUntil(
         Math.min(moment * SECOND, observed.simulation.now + dice.between(1, SECOND)),
       );
@@ -133,7 +139,7 @@ function expectRecounts(run: Run, moments: readonly number[]): void {
 }
 
 test.each(MODES.flatMap((mode) => seeds(sized(4, 60)).map((seed) => [mode, seed] as const)))(
-  'in a drawn run under %s (seed %i), the outcomes of both windows equal a recount',
+  'in a drawn run under %s (seed %i), both windows, the strip and the figures of now equal a recount',
   (mode, seed) => expectRecounts(drawRun(seed, { ...DEFAULT_PROFILE, modes: [mode] }), [15, 45]),
 );
 
@@ -146,7 +152,7 @@ const SETUPS = BUILT_IN_SYSTEMS.flatMap((system, index) => {
 });
 
 test.each(SETUPS)(
-  'in the system %s %j under drawn faults, the outcomes of both windows equal a recount',
+  'in the system %s %j under drawn faults, both windows, the strip and the figures of now equal a recount',
   (_, setup, system, seed) => {
     const run = runOf(system, setup, seed);
     const { fibres, services } = new ObservedRun(run).simulation.scenario;

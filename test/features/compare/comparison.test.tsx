@@ -4,12 +4,13 @@ import { en as says } from '../../../src/i18n/compare/en.ts';
 import { en as mistakes } from '../../../src/i18n/bugs/en.ts';
 import { en as room } from '../../../src/features/teach/presenter/text/en.ts';
 import { shortTime } from '../../../src/i18n/format.ts';
+import { countLive } from '../../../src/engine/internal.ts';
 import { builtIn } from '../../../src/library.ts';
 import { levelsInForce } from '../../../src/wording/caption-text.ts';
 import { numbersIn, outcomesAt } from '../../on-screen.ts';
 import { renderApp } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
-import { runOf } from '../../shell/runs.ts';
+import { runOf, simulated } from '../../shell/runs.ts';
 import { change, click, find, get, press } from '../../shell/user.ts';
 
 async function compared(options: Parameters<typeof renderApp>[0] = {}): Promise<RenderedApp> {
@@ -90,20 +91,15 @@ test('a comparison during a partition shows each mode’s availability, consiste
   system(2).getByText('N 5, R 1, W 1');
   system(3).getByText('N 5, R 3, W 3');
   const { app } = ui.harness;
-  const alone = [app, ...app.comparedApps()].map(({ store }) =>
-    outcomesAt(store.getState().run, ui.state().playhead),
-  );
-  for (const [index, { anomalies, latency, sides }] of alone.entries()) {
+  for (const [index, { store }] of [app, ...app.comparedApps()].entries()) {
     const n = index + 1;
-    expect(sides).toHaveLength(2);
+    const { live } = countLive(simulated(store.getState().run, ui.state().playhead));
     expect(row(n, 'availability')).toHaveTextContent(n === 2 ? /100 % South/ : /(?<!10)0 % South/);
-    for (const side of sides)
-      expect(row(n, 'availability')).toHaveTextContent(`${side.answered} of ${side.closed}`);
     expect(row(n, 'consistency')).toHaveTextContent(n === 2 ? 'Not linearizable' : 'Linearizable');
     expect(numbersIn(row(n, 'consistency').querySelector('.live-finding').textContent)).toEqual(
-      n === 2 ? [anomalies] : [],
+      n === 2 ? [live.latestAnswers.wrong, 20] : [],
     );
-    expect(row(n, 'latency').textContent).toBe(`Latency${shortTime(latency.p50!)}`);
+    expect(row(n, 'latency').querySelector('b').textContent).toBe(shortTime(live.now.p50!));
   }
 });
 

@@ -111,7 +111,8 @@ test('the keyboard reaches both ends of a long list, of which few rows are drawn
 
 test('a figure selects the user’s own request, and a lane’s name lists only that client', async () => {
   const ui = await afterPartition();
-  click(/^Availability/, get.region('Headline figures'));
+  fireEvent.click(within(get.region('Headline figures')).getAllByRole('button')[0]!);
+  click(/^South: /, await screen.findByRole('region', { name: 'Totals' }));
   await listedRequests(ui);
   expect(get.region('Selected request')).toHaveTextContent('Asha: pay ₹100');
   click(/^Asha/, within(get.dialog('Inspect')).getByRole('figure'));

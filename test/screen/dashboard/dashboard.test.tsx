@@ -1,4 +1,4 @@
-/** Checks that the dashboard's figures and charts match the output of the CLI's `simulate --json`. */
+/** Checks what the live metrics show, and that the totals match the output of the CLI's `simulate --json`. */
 import { act, fireEvent, screen, within, waitFor } from '@testing-library/react';
 import { describe, expect, test, vi } from 'vitest';
 import type { RunReport } from '../../../src/cli/report.ts';
@@ -6,7 +6,6 @@ import { simulate } from '../../../src/cli/simulate.ts';
 import { builtIn, createSimulation } from '../../../src/engine/internal.ts';
 import type { Availability, Intervention, Mode, Run } from '../../../src/engine/internal.ts';
 import { Alternatives } from '../../../src/app/compare/alternatives.ts';
-import { availabilitySteps, divergenceSteps } from '../../../src/wording/chart-series.ts';
 import { availabilityGrade, availabilityText } from '../../../src/wording/figures.ts';
 import { exactSeconds } from '../../../src/i18n/format.ts';
 import { measureMetrics } from '../../../src/worker/run/run-figures.ts';
@@ -61,20 +60,25 @@ async function simulated(ui: RenderedApp, ...options: string[]): Promise<RunRepo
 
 const row = (name: string): HTMLElement => get.region(name);
 const plain = (element: Element): string => element.textContent.replaceAll('\u00a0', ' ');
-const figures = (name: string): string[] => within(row(name)).getAllByRole('button').map(plain);
 const texts = (name: string, selector: string): string[] =>
   [...row(name).querySelectorAll(selector)].map(plain);
-const shares = (): string[] => texts('Availability', '.live-share');
-const otherSentence = (): string => plain(get.button(/^\w+ would /));
-const openOptions = (): void => click(/^(During|Whole run|So far)/);
-const lines = (name: string, style: string): string[] =>
-  [...row(name).querySelectorAll(`.chart-line${style}`)]
-    .map((line) => line.getAttribute('d')!)
-    .toSorted();
-const DASHED = '[data-style="other"]';
-const SOLID = ':not([data-style="other"])';
+const shares = (): string[] => texts('Availability', '.live-share').map((one) => one.trim());
+const otherSentence = (): string => plain(get.button(/\w+ would /));
+const finding = (): string => texts('Consistency', '.live-finding').join();
+const bands = (): string[] =>
+  texts('Live metrics', '.live-prices > * + *').map((one) => one.trim());
+const lane = (name: string): HTMLElement =>
+  within(row('Live metrics')).getByRole('img', { name: new RegExp(`answered over time. ${name}`) });
+const marksIn = (name: string): string[] =>
+  [
+    ...new Set([...lane(name).querySelectorAll('i')].map(({ dataset }) => dataset['state']!)),
+  ].sort();
 
-const percent = (share: Availability): string => availabilityText(share).replace('\u00a0', ' ');
+async function openTotals(): Promise<HTMLElement> {
+  fireEvent.click(within(row('Availability')).getByRole('button'));
+  return within(await findInspect()).findByRole('region', { name: 'Totals' });
+}
+
 const millis = (value: number | null): string =>
   `${value! < 9.95 ? Math.round(value! * 10) / 10 : Math.round(value!)} ms`;
 const outOf = ({ answered, closed }: Availability): string => `${answered} of ${closed}`;
@@ -84,8 +88,6 @@ const sidesIn = ({ bySide }: Counts) =>
   Object.entries(NAMES)
     .flatMap(([id, name]) => (bySide[id] ? { name, ...bySide[id] } : []))
     .toReversed();
-const sideFigures = (counts: Counts): string[] =>
-  sidesIn(counts).map((side) => `${percent(side)} ${side.name} ${outOf(side)}`);
 const inFault = async (ui: RenderedApp, ...options: string[]): Promise<Counts> =>
   (await simulated(ui, ...options)).outcomes.latestFault!;
 
@@ -98,109 +100,101 @@ describe.each([
     ['ap', 'cp'],
     ['tunable', 'cp'],
   ] as [Mode, Mode][])(
-    'its figures in mode %s match the CLI’s, and its dashed lines show mode %s for comparison',
+    'in mode %s its totals match the CLI’s, and one sentence tells what mode %s would do',
     async (mode, other) => {
       const ui = await pausedAt(7321, { scenario, mode, interventions: [cut(fibres)] });
-      const ours = await inFault(ui);
-      expect(get.button(/^During the partition$/)).toBeVisible();
-      expect(sidesIn(ours)).toHaveLength(2);
-      expect(shares()).toEqual(sideFigures(ours));
-      expect(texts('Consistency', '.live-finding')).toEqual([
-        `${ours.anomalies || 'No'} anomalies in ${ours.availability.answered} answers`,
-      ]);
-      expect(texts('Consistency', '.live-main')).toEqual([ui.words.outcomes.verdict[ours.verdict]]);
-      // Tunable gives reads and payments apart; the grid's test recounts those.
-      expect(texts('Latency', 'p')[0]).toMatch(
-        mode === 'tunable' ? /^read \d+ ms, payment \d+ ms$/ : millis(ours.latencyMs.p50),
+      const [ours, theirs] = [await inFault(ui), await inFault(ui, '--mode', other)];
+      const [large, small] = sidesIn(ours).map(({ name }) => name);
+      expect(shares()).toEqual([`100 % ${large}`, `${mode === 'ap' ? 100 : 0} % ${small}`]);
+      expect(marksIn(small!)).toContain(mode === 'ap' ? 'wrong' : 'silent');
+      expect(bands()).toEqual(['Cut']);
+      expect(plain(row('Latency'))).toMatch(
+        {
+          cp: new RegExp(`now.*\\d ms ${large} only$`),
+          ap: /\d ms median$/,
+          // Most requests are reads, so one median would hide what W costs.
+          tunable: new RegExp(`\\d ms read; payment \\d+ ms · ${large} only$`),
+        }[mode],
       );
-      openOptions();
-      expect(plain(row('Live metrics')).includes('delays are stretched')).toBe(
-        scenario === 'mumbai',
-      );
-
-      const theirs = await inFault(ui, '--mode', other);
-      const silent = sidesIn(theirs).filter(({ answered }) => answered === 0);
-      expect([silent.length, theirs.anomalies > 0]).toEqual(
-        other === 'cp' ? [1, false] : [0, true],
-      );
+      const took = millis(theirs.latencyMs.p50);
       expect(otherSentence()).toBe(
         other === 'cp'
-          ? `CP would refuse ${scenario === 'mumbai' ? 'the south' : 'Delhi'}, and get nothing wrong.`
-          : `AP would answer everyone, with ${theirs.anomalies} anomalies.`,
+          ? `CP would refuse ${scenario === 'mumbai' ? 'the south' : 'Delhi'}, take ${took}, and get nothing wrong.`
+          : `AP would answer everyone in ${took}, with ${theirs.anomalies} wrong.`,
       );
-
       const { run, playhead, otherMode } = ui.state();
       const alone = createSimulation({ ...run, mode: other });
       alone.runUntil(playhead);
       expect(otherMode).toEqual({ mode: other, metrics: measureMetrics(alone) });
-      // The charts' dashed lines show the same run simulated in the comparison mode, `other`.
-      const charts = mode === 'tunable' ? ['Availability'] : ['Availability', 'Consistency'];
-      const dashed = charts.map((chart) => lines(chart, DASHED));
-      expect(dashed[0]).toHaveLength(2);
-      expect(dashed).not.toEqual(charts.map((chart) => lines(chart, SOLID)));
+
+      const totals = plain(await openTotals());
+      for (const side of sidesIn(ours)) expect(totals).toContain(`${side.name}: ${outOf(side)}`);
+      expect(totals).toContain(`p50 ${millis(ours.latencyMs.p50)}`);
+      expect(totals.includes('delays are stretched')).toBe(scenario === 'mumbai');
+      act(() => ui.actions.openPanel(null));
       click(/^\w+ would /);
       expect(get.radio(new RegExp(`^${other}`, 'i'))).toHaveFocus();
       ui.until((state) => state.mode === other);
-      waitForPlayhead(ui);
-      expect(charts.map((chart) => lines(chart, SOLID))).toEqual(dashed);
     },
   );
 });
 
-test('before the first fault, the dashboard counts “So far” and draws no other mode', async () => {
-  await pausedAt(2400, { interventions: [cut(ISLAND)] });
-  expect(get.button('So far')).toBeVisible();
-  expect(document.querySelector(DASHED)).toBeNull();
+test('before the first fault there is one lane, and the other mode’s latency is named', async () => {
+  await pausedAt(6000, {});
+  expect(plain(row('Availability'))).toMatch(/^Availability now.*100 % everywhere$/);
+  expect([marksIn('Everyone'), bands(), finding()]).toEqual([['answered'], [], 'no wrong answer']);
+  expect(otherSentence()).toMatch(/^AP would answer everyone in [\d.]+ ms/);
 });
 
-test('after a repair the window stays, and the whole run can be chosen', async () => {
-  const interventions: Intervention[] = [
-    cut(ISLAND),
-    { kind: 'heal', at: ms(6500), fibres: ISLAND },
-  ];
-  const ui = await pausedAt(11_000, { mode: 'cp', interventions });
-  const { outcomes } = await simulated(ui);
-  expect(get.button('During the partition')).toBeVisible();
-  expect(shares()).toEqual(sideFigures(outcomes.latestFault!));
-  expect(texts('Availability', '[data-grade=bad]')).toEqual([expect.stringContaining('South')]);
-  openOptions();
+const HEALED = [cut(ISLAND), { kind: 'heal' as const, at: ms(6500), fibres: ISLAND }];
+
+test('after a repair nothing is red, the band keeps the price, and Inspect has the totals', async () => {
+  const ui = await pausedAt(13_000, { mode: 'cp', interventions: HEALED });
+  expect([shares(), bands()]).toEqual([['100 %'], ['Cut: South answered 0 %']]);
+  expect(row('Live metrics').querySelector('[data-grade=bad]')).toBeNull();
+  expect(otherSentence()).toMatch(/^Cut: AP would answer everyone/);
+  const totals = await openTotals();
+  expect(totals).toHaveTextContent(/During the partition.*South: 0 of/);
   fireEvent.click(screen.getByRole('checkbox', { name: 'Count the whole run' }));
-  expect(shares()).toEqual([`${percent(outcomes.availability)} ${outOf(outcomes.availability)}`]);
-  const theirs = await simulated(ui, '--mode', 'ap');
-  expect(otherSentence()).toContain(`with ${theirs.outcomes.anomalies} anomalies`);
-  fireEvent.keyDown(document.body, { key: 'Escape' });
-  expect(get.button('Whole run')).toHaveFocus();
-  expect(get.button('Whole run')).toHaveAttribute('aria-expanded', 'false');
+  expect(totals).toHaveTextContent(outOf((await simulated(ui)).outcomes.availability));
+});
+
+test('a link that is paused at the repair keeps the figures of the cut, and says so', async () => {
+  await pausedAt(6500, { mode: 'cp', interventions: HEALED });
+  expect(row('Availability')).toHaveTextContent(/^Availability During the cut/);
+  expect(shares()).toEqual(['100 % North', '0 % South']);
+});
+
+test('a fault that has left the strip keeps its price, with its time', async () => {
+  await pausedAt(40_000, { mode: 'cp', interventions: HEALED });
+  expect(bands()).toEqual([expect.stringMatching(/^‹ Cut \(\d s\): South answered 0 %$/)]);
+  expect(marksIn('South')).toEqual(['answered']);
+});
+
+test('a few requests are given as counts, and carry their clients’ letters', async () => {
+  const interventions = [cut(ISLAND), pay(ms(6000), 'asha', 400), pay(ms(6000), 'ravi', 300)];
+  await pausedAt(9000, { settings: [], interventions });
+  expect(shares()).toEqual(['1 of 1 North', '0 of 1 South']);
+  expect(['North', 'South'].map((name) => lane(name).textContent)).toEqual(['R', 'A']);
 });
 
 const LIGHT = [{ path: 'traffic', value: 'light' }];
 
-test('a request that a crash interrupts is not drawn as an outage', () => {
-  const interventions: Intervention[] = [{ kind: 'crash', at: ms(6200), host: 'bkc' }];
-  const simulation = createSimulation(runOf({ mode: 'cp', settings: LIGHT, interventions }));
-  simulation.runUntil(ms(12_000));
-  const metrics = measureMetrics(simulation);
-  const lowest = Math.min(...availabilitySteps(metrics, undefined).map(({ value }) => value));
-  expect(metrics.wholeRun.availability.answered).toBeLessThan(metrics.wholeRun.availability.closed);
-  expect(lowest).toBe(1);
-});
-
-test('requests to a crashed replica are listed apart from availability', async () => {
-  const ui = await pausedAt(6000, {
+test('requests to a crashed replica are holes in the strip, and are left out of availability', async () => {
+  await pausedAt(6000, {
     mode: 'ap',
     interventions: [{ kind: 'crash', at: ms(2000), host: 'vashi' }],
   });
-  const { availability, down } = await inFault(ui);
-  expect(shares()).toEqual([`100 % ${outOf(availability)}`]);
-  expect(figures('Availability')).toEqual([`Not counted: ${down} to a replica that was down`]);
+  expect(plain(row('Availability'))).toMatch(/100 % at working replicas$/);
+  expect([marksIn('Everyone').includes('silent'), bands()]).toEqual([true, ['Crash']]);
 });
 
-test('when a later fault stops the answers, the window starts again with it', async () => {
+test('when a later fault stops the answers, the figure starts again with it', async () => {
   const interventions = Object.entries({ vashi: 2000, bkc: 9000, andheri: 9000 }).map(
     ([host, at]): Intervention => ({ kind: 'crash', at: ms(at), host }),
   );
   await pausedAt(12_500, { interventions });
-  expect(shares()).toEqual([expect.stringMatching(/^0 % 0 of/)]);
+  expect(shares()).toEqual(['0 %']);
 });
 
 test('when Raft serves reads locally, the dashboard says “Local reads may be stale”', async () => {
@@ -230,7 +224,7 @@ test('while a newly opened run is still being simulated, the dashboard already s
   ui.until(({ replayProgress }) => (replayProgress?.metrics.time ?? 0) > ms(3000));
   const { scenario, replayProgress: replayed } = ui.state();
   expect([scenario.name, replayed?.scenario.name]).toEqual(['mumbai', 'india']);
-  expect(document.querySelector('.live-lanes')).toHaveTextContent(/Bengaluru.*Delhi/);
+  expect(document.querySelector('.live-figures')).toHaveTextContent(/Bengaluru.*Delhi/);
 });
 
 test('after a switch to CP, the caption stops explaining earlier AP violations', async () => {
@@ -265,8 +259,7 @@ test('each count opens its requests, and “See why” gives the parts that the 
     [/^South: \d+ of/, `${bySide['south']!.closed} requests · South`],
     [/^\d+ anomalies$/, `${anomalies} anomalies`],
   ] as const) {
-    openOptions();
-    click(name);
+    click(name, await openTotals());
     await ui.eventually(() => expect(screen.getByRole('dialog')).toHaveTextContent(total));
     act(() => ui.actions.openPanel(null));
   }
@@ -281,9 +274,8 @@ test('latency matches the CLI’s p50 and p99, and opens exactly the answers tha
   const ui = await pausedAt(14_000, { mode: 'cp', interventions: [cut(ISLAND)] });
   const { latencyMs, availability } = await inFault(ui);
   expect(availability.answered).toBeLessThan(availability.closed);
-  openOptions();
-  const figure = get.button(/^Latency: /);
-  expect(plain(figure)).toBe(`Latency: p50 ${millis(latencyMs.p50)}, p99 ${millis(latencyMs.p99)}`);
+  const figure = get.button(/^p50/, await openTotals());
+  expect(plain(figure)).toBe(`p50 ${millis(latencyMs.p50)}, p99 ${millis(latencyMs.p99)}`);
   fireEvent.click(figure);
   await listedRequests(ui);
   const [list, details] = [screen.getByRole('grid'), get.region('Selected request')];
@@ -335,7 +327,7 @@ test('a payment lost from before the sides changed is still pointed to, and expl
     outcomes: { verdict: 'noAnswers' },
     wholeRun: { lostWrite: 1 },
   });
-  expect(row('Consistency')).toHaveTextContent('The run has anomalies outside this window.');
+  expect(finding()).toMatch(/payment lost|answers wrong/);
   click('See why');
   expect(await findInspect()).toHaveTextContent(/Asha.*₹400/);
 });
@@ -377,36 +369,55 @@ test.each([
   },
 );
 
-test('clicking a chart seeks to that time without rescaling the time axis', async () => {
-  const ui = await pausedAt(12_000, { interventions: [cut(ISLAND)] });
-  const chart = within(row('Consistency')).getByRole('img');
-  vi.spyOn(chart, 'getBoundingClientRect').mockReturnValue(new DOMRect(100, 0, 200, 50));
-  for (const [clientX, at] of [
-    [150, 3750],
-    [250, 9250],
-  ] as const) {
-    fireEvent.click(chart, { clientX });
-    waitForPlayhead(ui);
-    expect(ui.state().playhead).toBe(ms(at));
-  }
+test('a press on the strip pauses there, keeps the later cells, and offers the lost payment', async () => {
+  const payments = [pay(ms(3200), 'asha', 400), pay(ms(4200), 'ravi', 300)];
+  const interventions = [HEALED[0]!, ...payments, HEALED[1]!];
+  const ui = await pausedAt(12_000, { mode: 'ap', settings: [], interventions });
+  const cells = row('Live metrics').querySelectorAll('.live-lane i').length;
+  const track = await waitFor(() =>
+    row('Live metrics').querySelector('.live-slider')!.closest('div')!,
+  );
+  vi.spyOn(track, 'getBoundingClientRect').mockReturnValue(new DOMRect(100, 0, 300, 50));
+  track.setPointerCapture = () => {};
+  fireEvent.pointerDown(track, { clientX: 135, button: 0 });
+  fireEvent.pointerUp(track, { clientX: 135 });
+  ui.settleAfter(({ summary }) => summary.time === ms(3500));
+  expect(row('Live metrics').querySelectorAll('.live-lane i')).toHaveLength(cells);
+  expect(marksIn('South')).toEqual(['lost']);
+  click(/^3\ss: See why/);
+  ui.settleAfter(({ summary }) => summary.lostWrites.length > 0);
+  await ui.eventually(() =>
+    expect(screen.getByRole('dialog')).toHaveTextContent(/Asha.*Lost write/),
+  );
+});
+
+test('an update leaves the cells of earlier seconds untouched', async () => {
+  const ui = await pausedAt(31_000, { mode: 'ap', interventions: [cut(ISLAND)] });
+  const touched = new MutationObserver(() => {});
+  const cells = [...lane('North').querySelectorAll('.lane-cell')].slice(3, -2);
+  for (const cell of cells)
+    touched.observe(cell, { attributes: true, childList: true, subtree: true });
+  act(() => ui.actions.play(true));
+  ui.until(({ summary }) => summary.time >= ms(32_500));
+  expect(cells.filter(({ isConnected }) => isConnected).length).toBeGreaterThan(20);
+  expect(touched.takeRecords()).toEqual([]);
 });
 
 test('in CP mode, unticking “Same run under AP” hides the dashboard’s comparison with AP mode', async () => {
   const ui = await pausedAt(4500, { interventions: [cut(ISLAND)] });
-  openOptions();
-  click('The charts as a table');
+  act(() => ui.actions.openPanel('series'));
   const panel = await findInspect();
   const third = (): string[] => [...get.row(/^3\ss/, panel).children].map(plain);
   const { series, outcomes } = ui.state().summary;
   const [south, north] = outcomes.sides.map(
-    ({ id }) => series.find(({ at }) => at === ms(3000))!.sides[id],
+    ({ id }) => series.find(({ at }) => at === ms(3000))!.lanes[id],
   );
-  const own = `South 0/${south!.closed}, North ${north!.answered}/${north!.closed}`;
-  expect(third()[1]).toMatch(new RegExp(`^${own} AP: South (\\d+)/\\1,`));
+  const own = `North ${north!.answered}/${north!.closed}, South 0/${south!.closed}`;
+  expect(third()[1]).toMatch(new RegExp(`^${own} AP: North .*South (\\d+)/\\1$`));
   expect(third()[2]).toMatch(/^0 AP: [1-9]/);
   fireEvent.click(within(panel).getByRole('checkbox', { name: 'Same run under AP' }));
   expect(third()[1]!.trim()).toBe(own);
-  expect(document.querySelector(DASHED)).toBeNull();
+  expect(document.querySelector('.live-other')).toBeEmptyDOMElement();
 });
 
 test('the dashboard does not compare a run with another mode if the run switches mode partway through', () => {
@@ -420,16 +431,6 @@ test('the dashboard does not compare a run with another mode if the run switches
   expect(['story', 'stay', 'hands-off'].map(otherModeUnder)).toEqual([undefined, undefined, 'ap']);
 });
 
-test('the lagging-replicas chart counts only the replicas of the service being viewed', () => {
-  const simulation = createSimulation(runOf({ scenario: 'merging' }));
-  simulation.runUntil(ms(14_000));
-  const metrics = measureMetrics(simulation);
-  const most = (service: string): number =>
-    Math.max(...divergenceSteps(metrics, service).map(({ value }) => value));
-  expect(Math.max(...metrics.samples.list.map(({ behind }) => behind))).toBeGreaterThan(3);
-  expect([most('likes'), most('seats')]).toEqual([3, 3]);
-});
-
 test('one press on “Both pay at once” makes overlapping quorums lose an update', async () => {
   const ui = await renderFreePlay();
   fireEvent.click(get.radio(/^Tunable/));
@@ -437,7 +438,7 @@ test('one press on “Both pay at once” makes overlapping quorums lose an upda
   openBarMenu();
   click('Both pay at once');
   ui.settleAfter(({ summary }) => summary.outcomes.lostWrite > 0);
-  expect(row('Consistency')).toHaveTextContent('2 anomalies');
+  expect(row('Consistency')).toHaveTextContent(/1 payment lost|2 of the last/);
   expect(screen.getByText('Record lost')).toBeVisible();
   expect(row('Consistency').querySelector('.live-main')).toHaveAttribute('data-grade', 'bad');
 });
@@ -460,19 +461,13 @@ test('a phone whose only request was refused does not say that it has not asked'
   expect(phone).not.toHaveTextContent('not asked yet');
 });
 
-test('overdue requests and the first try stand beside availability, which is then not green', async () => {
+test('a backlog and the first try stand beside availability', async () => {
   const ui = await pausedAt(3000, { mode: 'ap' });
-  expect(texts('Availability', '.live-share[data-grade=good]')).toHaveLength(1);
   const { summary } = ui.state();
-  const outcomes = {
-    ...summary.outcomes,
-    waiting: 9,
-    overdue: 7,
-    firstTry: { answered: 20, closed: 40 },
-  };
-  act(() => ui.harness.app.store.setState({ summary: { ...summary, outcomes } }));
-  expect(figures('Availability')).toEqual(['7 waiting past the deadline', '50 % at the first try']);
-  expect(texts('Availability', '.live-share[data-grade=partial]')).toHaveLength(1);
+  const now = { ...summary.live.now, answered: 40, closed: 40, waiting: 19, firstTry: 20 };
+  const live = { ...summary.live, now };
+  act(() => ui.harness.app.store.setState({ summary: { ...summary, live } }));
+  expect(texts('Availability', '.live-notes')).toEqual(['19 waiting · 50 % at the first try']);
 });
 
 test('the other mode is not said to answer nobody while only the minority has asked', async () => {
@@ -481,27 +476,24 @@ test('the other mode is not said to answer nobody while only the minority has as
   expect(otherSentence()).toBe('CP would answer none of these requests.');
 });
 
-test('the window’s menu links the three terms to the glossary', async () => {
+test('the totals link the three terms to the glossary', async () => {
   await pausedAt(4000, { interventions: [cut(ISLAND)] });
-  openOptions();
+  const totals = await openTotals();
   for (const name of ['Availability', 'Consistency', 'Latency'])
-    expect(await screen.findByRole('link', { name })).toHaveAttribute(
+    expect(await within(totals).findByRole('link', { name })).toHaveAttribute(
       'href',
       expect.stringContaining(`=${name.toLowerCase()}`),
     );
 });
 
-test('anomalies that come after the repair are named beside the curve and in the menu', async () => {
-  const interventions = [cut(ISLAND), { kind: 'heal' as const, at: ms(6000), fibres: ISLAND }];
+test('after the repair the verdict stays, the band counts the wrong answers, and the totals name the later ones', async () => {
   const settings = [{ path: 'traffic', value: 'round' }];
-  const ui = await pausedAt(10_000, { mode: 'ap', settings, interventions });
+  const ui = await pausedAt(10_000, { mode: 'ap', settings, interventions: HEALED });
   const { anomalies, later } = await inFault(ui);
   expect(later).toBeGreaterThan(0);
-  expect(texts('Consistency', '.live-finding')).toEqual([
-    `${anomalies} anomalies, ${ui.state().summary.outcomes.foundAfter} after the repair`,
-  ]);
-  openOptions();
-  get.button(`${anomalies} anomalies (${later} after the repair)`);
+  expect(texts('Consistency', '.live-main')).toEqual(['Not linearizable']);
+  expect(bands()).toEqual([`Cut: ${anomalies} wrong`]);
+  get.button(`${anomalies} anomalies (${later} after the repair)`, await openTotals());
 });
 
 test('a side that answers reads but no writes says so in place of one share', async () => {
@@ -515,11 +507,8 @@ test('a side that answers reads but no writes says so in place of one share', as
     settings: [...TRAFFIC, ...settings],
     interventions: [cut(ISLAND)],
   });
-  expect(shares()).toEqual([
-    expect.stringMatching(/^100 % North/),
-    expect.stringMatching(/^Reads 100 %, writes 0 % South/),
-  ]);
-  expect(texts('Availability', '.live-notes')).toEqual(['']);
+  expect(shares()).toEqual(['100 % North', 'reads only South']);
+  expect(texts('Live metrics', '.live-name')).toEqual(['North', 'South reads only']);
 });
 
 test('the right balance says why it is a range, and only when it is one', async () => {

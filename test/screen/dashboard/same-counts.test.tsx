@@ -8,24 +8,11 @@ import type { Mode } from '../../../src/engine/internal.ts';
 import { wordingIn } from '../../../src/cli/incident.ts';
 import { summaryOf } from '../../../src/formats/report/operate/incident-report.ts';
 import { rendered } from '../../../src/kit/report.tsx';
-import { measureMetrics } from '../../../src/worker/run/run-figures.ts';
-import { availabilitySteps } from '../../../src/wording/chart-series.ts';
-import { availabilityText } from '../../../src/wording/figures.ts';
 import { renderLessonApp } from '../../features/learn/render-lesson.ts';
 import { renderApp } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
-import {
-  ISLAND,
-  SECOND,
-  check,
-  ms,
-  outage,
-  partition,
-  pay,
-  runOf,
-  simulated,
-} from '../../shell/runs.ts';
-import { click, get } from '../../shell/user.ts';
+import { ISLAND, SECOND, check, ms, outage, partition, pay, runOf } from '../../shell/runs.ts';
+import { click } from '../../shell/user.ts';
 import { listedRequests } from '../../features/inspect/inspect.ts';
 
 const [CUT, HEAL] = partition(ISLAND, ms(2200), ms(8000));
@@ -58,7 +45,7 @@ test.each([
   ['ap', true],
   ['cp', false],
 ] as [Mode, boolean][])(
-  'under %s (whole run: %s), dashboard, side by side and incident report give the counts of simulate --json',
+  'under %s (whole run: %s), the totals and the incident report give the counts of simulate --json',
   async (mode, isWholeRun) => {
     // The crash lasts as long as the partition, so the sides change only once.
     const [crash, restart] = outage('worli', CUT!.at, HEAL!.at);
@@ -90,9 +77,15 @@ test.each([
     };
     const ratios = shares.map(({ answered, closed }) => `${answered} of ${closed}`);
 
-    const total = anomalies > 0 ? `${anomalies} anomalies` : 'No anomalies';
-    for (const part of [name, total, down, ...ratios])
-      expect(get.region('Live metrics').textContent).toContain(part);
+    act(() => ui.actions.openPanel('measures'));
+    const totals = await screen.findByRole('region', { name: 'Totals' });
+    for (const part of [
+      name,
+      anomalies > 0 ? `${anomalies} anomalies` : 'correct',
+      down,
+      ...ratios,
+    ])
+      expect(totals.textContent).toContain(part);
 
     const incident = incidentIn({ run: ui.state().run, until: UNTIL })!;
     const { container } = render(rendered(summaryOf(wordingIn('en'), incident)));
@@ -107,13 +100,6 @@ test.each([
       inconsistent: outcomes.anomalies,
       unansweredOrInconsistent: outcomes.requests - outcomes.correct,
     });
-
-    click(ui.words.bar.beside);
-    const lane = await screen.findByRole('region', { name: 'System 1 of 2' });
-    await ui.eventually(() => {
-      for (const part of [name, down, total, ...shares.map(availabilityText)])
-        expect(lane.textContent).toContain(part);
-    });
   },
 );
 
@@ -124,8 +110,8 @@ test('a number opens its requests, each with what was wrong and what was expecte
     pay(ms(4000), 'ravi', 300),
   ];
   const ui = await paused({ mode: 'ap', interventions: [CUT!, ...interventions, HEAL!] });
-  click(/^During the/);
-  click(/^\d anomalies/);
+  act(() => ui.actions.openPanel('measures'));
+  click(/^\d anomalies/, await screen.findByRole('region', { name: 'Totals' }));
   const rows = await listedRequests(ui);
   expect(rows).toHaveLength(ui.state().summary.outcomes.anomalies);
   expect(rows[1]).toMatch(/Ravicheck₹600Stale read Missed Asha’s write in Nariman Pt$/);
@@ -149,33 +135,4 @@ test('a lesson’s own window counts the payment made just before the cut, and e
   act(() => app.player.stop());
   await settle();
   expect(ui.state().summary.outcomes).toMatchObject({ window: { kind: 'fault' }, timedOut: 0 });
-});
-
-test.each([3000, 3400, 3990])(
-  'the chart of a side that answers nothing is at zero from the cut at %i ms to the repair',
-  (cutAt) => {
-    const interventions = partition(ISLAND, ms(cutAt), ms(7500));
-    const metrics = measureMetrics(
-      simulated(
-        { mode: 'cp', interventions, settings: [{ path: 'traffic', value: 'light' }] },
-        UNTIL,
-      ),
-    );
-    const south = metrics.outcomes.sides.find(({ answered }) => answered === 0)!;
-    const during = availabilitySteps(metrics, south.id).filter(
-      ({ at }) => at >= ms(cutAt) && at < ms(7500),
-    );
-    expect(during[0]?.at).toBe(ms(cutAt));
-    expect(during.filter(({ value }) => value > 0)).toEqual([]);
-  },
-);
-
-test('a request that the repair rescues does not draw its side as recovered before the repair', () => {
-  const interventions = [...partition(ISLAND, ms(3000), ms(7020)), pay(ms(7010), 'asha', 1)];
-  const settings = [{ path: 'traffic', value: 'light' }];
-  const metrics = measureMetrics(simulated({ mode: 'cp', interventions, settings }, UNTIL));
-  const south = metrics.outcomes.sides.find(({ name }) => name === 'south')!;
-  expect(south.answered).toBeGreaterThan(0);
-  const last = availabilitySteps(metrics, south.id).findLast(({ at }) => at < ms(7020));
-  expect(last?.value).toBe(south.answered / south.closed);
 });

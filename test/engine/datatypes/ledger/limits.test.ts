@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { findingWarnings } from '../../../../src/cli/findings-text.ts';
 import { KINDS } from '../../../../src/engine/datatypes/index.ts';
 import type { Kind } from '../../../../src/engine/datatypes/record.ts';
-import { parseScenario } from '../../../../src/engine/internal.ts';
+import { scenarioProblems } from '../../../../src/engine/internal.ts';
 import type { Change } from '../../../../src/engine/internal.ts';
 import type { KeySettings } from '../../../../src/engine/scenario/types.ts';
 import { CLI_WORDS } from '../../../../src/i18n/cli/index.ts';
@@ -83,11 +83,10 @@ describe.each<KeySettings>([{ kind: 'ledger', limit: 'share' }, { kind: 'shares'
 test.each([{}, { join: 'last-writer' as const }])(
   'validation rejects the `shares` data type (per-replica quotas) unless it is set to merge conflicts: %j',
   (join) => {
-    expect(parseScenario(triangle({ keys: { stock: { kind: 'shares', ...join } } }))).toMatchObject(
-      {
-        problem: { path: 'services.main.keys.stock.join', parameters: { expected: 'merge' } },
-      },
-    );
+    const scenario = triangle({ keys: { stock: { kind: 'shares', ...join } } });
+    expect(scenarioProblems(scenario)).toMatchObject([
+      { path: 'services.main.keys.stock.join', parameters: { expected: 'merge' } },
+    ]);
   },
 );
 
