@@ -131,9 +131,8 @@ export function verdictsOf(
 
 /** Why a window without anomalies is not green: nobody was answered, or the settings give no guarantee. */
 export function neutralReason(metrics: Metrics, outcomes: Outcomes) {
-  const { verdict, requests, window } = outcomes;
-  if (verdict === 'noAnswers' && requests > 0)
-    return window.kind === 'fault' ? 'unansweredInFault' : 'unanswered';
+  const { verdict, requests } = outcomes;
+  if (verdict === 'noAnswers' && requests > 0) return 'unanswered';
   if (verdict !== 'linearizable' || metrics.promisesLinearizability) return null;
   if (readsIn(metrics, outcomes).answered > 0) return 'unpromised';
   return metrics.reads.wholeRun.answered > 0 ? 'unreadInWindow' : 'unread';

@@ -46,7 +46,7 @@ describe('the app outside the opening', () => {
     press('q');
     ui.untilAnswered(1);
     ui.settle();
-    expect(board).toHaveTextContent('Nobody was answered during this fault.');
+    expect(board).toHaveTextContent('Nobody got an answer.');
     expect(board).not.toHaveTextContent('Switch traffic on');
   });
 

@@ -49,7 +49,7 @@ test.each<[Mode, Fields, string | null]>([
 
 test('a fault in which nobody was answered says so', () => {
   const { metrics, outcomes } = measured('cp', [CUT, CRASH], { traffic });
-  expect(neutralReason(metrics, outcomes)).toBe('unansweredInFault');
+  expect(neutralReason(metrics, outcomes)).toBe('unanswered');
 });
 
 test('reads and writes are shown apart only where they fare differently', () => {

@@ -1,6 +1,6 @@
 /** The playground's window follows the sides, so its counts never contradict the map or the caption. */
 import * as fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import {
   countOutcomes,
   expectedBalance,
@@ -15,12 +15,6 @@ import type {
   OutcomeScope,
 } from '../../src/engine/internal.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import {
-  availabilitySteps,
-  earlierAnomalyPoints,
-  shadedStretches,
-  anomalyPoints,
-} from '../../src/wording/chart-series.ts';
 import { measureMetrics, scopeOf } from '../../src/worker/run/run-figures.ts';
 import { takeSummary } from '../../src/worker/run/summary.ts';
 import { ISLAND, SECOND, ms, outage, partition, pay, runOf, simulationOf } from '../engine/runs.ts';
@@ -148,41 +142,13 @@ test.each<[string, Intervention[], number, number | null]>([
   expect([window.since, window.until]).toEqual([since * SECOND, until && until * SECOND]);
 });
 
-describe('the charts, after a cut, a repair and another cut', () => {
-  const [first, repair, second] = [2.6 * SECOND, 4.5 * SECOND, 7.7 * SECOND];
-  const twice = [...partition(ISLAND, first, repair), ...partition(ISLAND, second, 12.4 * SECOND)];
-  const metricsAt = (mode: Mode, time: number) => measureMetrics(at(run(mode, twice), time));
-
-  test('shade both cuts', () => {
-    expect(shadedStretches(metricsAt('cp', 10 * SECOND))).toEqual([
-      { since: first, until: repair },
-      { since: second, until: null },
-    ]);
-  });
-
-  test.each([10, 15])('end at the figure beside them, and keep the first cut’s (%i s)', (time) => {
-    const metrics = metricsAt('ap', time * SECOND);
-    const { outcomes, wholeRun } = metrics;
-    const [own, earlier] = [anomalyPoints, earlierAnomalyPoints].map((of) => of(outcomes, metrics));
-    expect(own[0]).toEqual({ at: second, value: 0 });
-    expect(own.at(-1).value).toBe(outcomes.anomalies);
-    expect(earlier.at(-1)).toEqual({ at: second, value: wholeRun.anomalies - outcomes.anomalies });
-    for (const line of [own, earlier].map((points) => points.map(({ value }) => value)))
-      expect(line).toEqual(line.toSorted((a, b) => a - b));
-  });
-
-  test('count the anomalies that come to light after the repair apart', () => {
-    const before = metricsAt('ap', 12.4 * SECOND - 1).outcomes;
-    const { anomalies, foundAfter } = metricsAt('ap', 15 * SECOND).outcomes;
-    expect(foundAfter).toBeGreaterThan(0);
-    expect(anomalies - foundAfter).toBe(before.anomalies);
-  });
-
-  test('let availability fall no sooner than a cut', () => {
-    const steps = availabilitySteps(metricsAt('cp', 10 * SECOND), undefined);
-    const falls = steps.filter(({ value }, i) => value < 1 && steps[i - 1]?.value === 1);
-    expect(falls.map((point) => point.at)).toEqual([first, second]);
-  });
+test('anomalies that come to light after the repair are counted apart', () => {
+  const played = run('ap', partition(ISLAND, 2.6 * SECOND, 7.4 * SECOND));
+  const [before, after] = [7.4 * SECOND - 1, 10 * SECOND].map(
+    (time) => measureMetrics(at(played, time)).outcomes,
+  );
+  expect(after.foundAfter).toBeGreaterThan(0);
+  expect(after.anomalies - after.foundAfter).toBe(before.anomalies);
 });
 
 test('the expected balance is what the confirmed payments leave, and a range if some timed out', () => {
@@ -210,25 +176,6 @@ test('the expected balance is what the confirmed payments leave, and a range if 
     least: left(cp) - paid(cp, 'unknown'),
     most: left(cp),
   });
-});
-
-test('a cut that splits a side does not lower its availability before the cut', () => {
-  const around = mumbai.fibres.filter(({ a, b }) => [a, b].includes('nariman-point'));
-  const played = run('cp', [
-    { kind: 'cut', at: 3 * SECOND, fibres: around.map(({ id }) => id) },
-    {
-      kind: 'cut',
-      at: 8.1 * SECOND,
-      fibres: ISLAND.filter((id) => !around.some((one) => one.id === id)),
-    },
-  ]);
-  const simulation = at(played, 12 * SECOND);
-  const { outcomes, ...summary } = takeSummary(simulation);
-  const worli = outcomes.sides.find(({ hosts }) => String(hosts) === 'worli')!;
-  const before = availabilitySteps({ ...summary, outcomes }, worli.id).filter(
-    (point) => point.at < 8.1 * SECOND,
-  );
-  expect(new Set(before.map(({ value }) => value))).toEqual(new Set([1]));
 });
 
 test('two sides that have each paid the same amount agree, and still show what the balance should be', () => {

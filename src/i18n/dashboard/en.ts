@@ -60,7 +60,6 @@ export const en = {
       unread: 'Nobody has read yet.',
       unreadInWindow: 'No read has tested it.',
       unpromised: 'Not promised: a race can break it.',
-      unansweredInFault: 'Nobody was answered during this fault.',
       unanswered: 'Nobody got an answer.',
     },
     localReads: 'Local reads may be stale',

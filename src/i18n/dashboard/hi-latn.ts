@@ -45,7 +45,6 @@ export const hiLatn: DashboardMessages = {
       unread: 'Abhi kisi ne read nahi kiya.',
       unreadInWindow: 'Is dauran koi read nahi hua.',
       unpromised: 'Guarantee nahi: race mein toot sakta hai.',
-      unansweredInFault: 'Is fault mein kisi ko jawab nahi mila.',
       unanswered: 'Kisi ko jawab nahi mila.',
     },
     localReads: 'Local read: stale mumkin',

@@ -44,7 +44,6 @@ export const hi: DashboardMessages = {
       unread: 'अभी किसी ने read नहीं किया।',
       unreadInWindow: 'इस दौरान कोई read नहीं हुआ।',
       unpromised: 'गारंटी नहीं: race में टूट सकता है।',
-      unansweredInFault: 'इस ख़राबी में किसी को जवाब नहीं मिला।',
       unanswered: 'किसी को जवाब नहीं मिला।',
     },
     localReads: 'Local read: stale संभव',

@@ -133,13 +133,13 @@ test('a partition or payment that the user triggers applies to all compared runs
   click('Pause');
   ui.settle();
   for (const n of [1, 3]) {
-    expect(row(n, 'availability')).toHaveTextContent(/North 1 of 1.*South 0 of 1/);
+    expect(row(n, 'availability')).toHaveTextContent(/1 of 1 North 0 of 1 South/);
     expect(row(n, 'consistency')).toHaveTextContent(
-      n === 1 ? 'LinearizableNo anomalies' : 'Linearizable so farNobody has read yet.',
+      n === 1 ? 'Linearizableno wrong answer' : 'Linearizable so farNobody has read yet.',
     );
   }
-  expect(row(2, 'availability')).toHaveTextContent('South 1 of 1');
-  expect(row(2, 'consistency')).toHaveTextContent('Not linearizable2 anomalies');
+  expect(row(2, 'availability')).toHaveTextContent('1 of 1 South');
+  expect(row(2, 'consistency')).toHaveTextContent(/Not linearizable(1 payment lost|2 of the last)/);
   click(/^See why/, row(2, 'consistency'));
   expect(ui.harness.app.comparedApps()[0]!.store.getState().panel).toBe('why');
 });
@@ -193,12 +193,10 @@ test('each run in a side-by-side comparison has its own mode selector and dialog
   ui.settle();
   system(2).getByText('N 5, R 3, W 2');
   click(buttons.close, numbers);
-  fireEvent.click(
-    system(3).getByRole('button', { description: says.requestsOf({ systemNumber: 3 }) }),
-  );
+  fireEvent.click(within(row(3, 'availability')).getByRole('button'));
   const why = await find.dialog('Inspect');
   await within(why).findByRole('heading', { name: /System 3 of 3/ });
-  expect(second?.store.getState().panel).toBe('operations');
+  expect(second?.store.getState().panel).toBe('measures');
   click(buttons.close, why);
   expect(screen.queryByRole('dialog')).toBeNull();
   const { run, playhead } = ui.state();

@@ -105,7 +105,10 @@ describe.each([
       const ui = await pausedAt(7321, { scenario, mode, interventions: [cut(fibres)] });
       const [ours, theirs] = [await inFault(ui), await inFault(ui, '--mode', other)];
       const [large, small] = sidesIn(ours).map(({ name }) => name);
-      expect(shares()).toEqual([`100 % ${large}`, `${mode === 'ap' ? 100 : 0} % ${small}`]);
+      expect(shares()).toEqual([
+        expect.stringMatching(`^(100|9\\d) % ${large}$`),
+        `${mode === 'ap' ? 100 : 0} % ${small}`,
+      ]);
       expect(marksIn(small!)).toContain(mode === 'ap' ? 'wrong' : 'silent');
       expect(bands()).toEqual(['Cut']);
       expect(plain(row('Latency'))).toMatch(

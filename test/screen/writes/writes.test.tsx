@@ -137,7 +137,7 @@ test('on a phone a button in the bar swaps the charts for the writes, under the 
   await ui.eventually(() => {
     expect(cellsOf('Asha')).toHaveLength(2);
     expect(screen.getByRole('region', { name: 'Writes' })).toHaveTextContent(
-      /Availability 100 %.*Not linearizable/,
+      /Availability now.*100 %.*Not linearizable/,
     );
   });
   expect(writes).toHaveAttribute('aria-pressed', 'true');

@@ -96,11 +96,24 @@ function* otherModeErrors({ scenario, summary }: State, { simulation, requests }
   const other = { mode: simulation.run.mode!, name: 'It', metrics, outcomes };
   const line = otherModeText(en, dashboard, scenario, other, metricsOf(summary)) ?? '';
   const { since, until } = outcomes.window;
-  const sent = requests.filter(
+  const due = requests.filter(
     ({ invokedAt }) => invokedAt >= since && invokedAt < (until ?? Infinity),
   );
   const interventions = simulation.run.interventions;
   const then = networkUnder(simulation, faultsAfter(interventions.filter(({ at }) => at <= since)));
+  // An answer that waited for the repair is none during the partition.
+  const wasServed = ({ site, isRead }: (typeof due)[number]): boolean =>
+    due.some(
+      (one) =>
+        one.isAnswered &&
+        one.finishedAt <= (until ?? Infinity) &&
+        one.isRead === isRead &&
+        then.hostsFrom(one.site).join() === then.hostsFrom(site).join(),
+    );
+  const sent = due.map((one) => ({
+    ...one,
+    isAnswered: one.isAnswered && (then.sides.length < 2 || wasServed(one)),
+  }));
   // A paused replica may still answer once it resumes.
   const counted = line.includes('at live replicas')
     ? sent.filter(({ host, isAnswered }) => isAnswered || then.up.includes(host))
@@ -125,7 +138,7 @@ function* otherModeErrors({ scenario, summary }: State, { simulation, requests }
   }
   if (line.includes('nothing wrong') && simulation.measures().verdict !== 'ok')
     yield '“nothing wrong” has a violation';
-  if (line && Number(/(\d+) anomal/.exec(line)?.[1] ?? 0) !== outcomes.anomalies)
+  if (line && Number(/(\d+) wrong/.exec(line)?.[1] ?? 0) !== outcomes.anomalies)
     yield '“would” miscounts anomalies';
 }
 

@@ -105,8 +105,9 @@ export function truthOf(
   const network = networkUnder(simulation, faults, shown.service);
   const requests = shown.history
     .filter(({ outcome }) => outcome !== null)
-    .map(({ invokedAt, outcome, op, service, replica, place }) => ({
+    .map(({ invokedAt, finishedAt, outcome, op, service, replica, place }) => ({
       invokedAt,
+      finishedAt,
       outcome,
       host: scenario.services[service]!.hosts[replica]!,
       site: scenario.sites[place]!.id,
