@@ -13,7 +13,7 @@ import { outcomesIn } from '../worker/shared/metrics.ts';
 import { hasPlainWallets, isRepaired, sinceLatestFault } from './caption-facts.ts';
 import type { Headlined, CaptionedRun } from './caption-facts.ts';
 import { availabilityText } from './figures.ts';
-import { anomalyText } from './outcomes.ts';
+import { anomalyText } from './anomaly-text.ts';
 import { amountAsked } from './phone-text.ts';
 
 const shownOutcomes = ({ summary, showWholeRun = false }: CaptionedRun) =>

@@ -2,21 +2,18 @@
 import type {
   Availability,
   Scenario,
-  JudgedRequest,
   OutcomeVerdict,
   OutcomeWindow,
   Outcomes,
 } from '../engine/internal.ts';
 import type { Messages } from '../i18n/en.ts';
 import { windowLabel as plainWindowLabel } from '../formats/report/outcomes.ts';
-import { personName, shortPlaceName } from '../i18n/names.ts';
+import { shortPlaceName } from '../i18n/names.ts';
 import { focusOf } from '../app/run/focus.ts';
 import type { Focus } from '../app/run/focus.ts';
 import type { Metrics } from '../worker/shared/metrics.ts';
-import { evidenceContext, violationText } from './evidence.ts';
 import { availabilityGrade, isOverdrawn } from './figures.ts';
 import type { Grade } from './figures.ts';
-import { amountAsked } from './phone-text.ts';
 import { readsIn } from '../worker/shared/metrics.ts';
 
 export { anomalyParts } from '../formats/report/outcomes.ts';
@@ -166,40 +163,4 @@ export function compareKinds(reads: Availability, writes: Availability) {
   const canWrite = availabilityGrade(writes) !== 'bad';
   const served: 'reads' | 'writes' = canRead ? 'reads' : 'writes';
   return { reads, writes, only: canRead === canWrite ? null : served };
-}
-
-/** One sentence on what an anomalous request was told, and what it should have seen. */
-export function anomalyText(
-  words: Messages,
-  scenario: Scenario,
-  { outcome, client, record, missedWrite, violation, isAtRisk, witnesses = [] }: JudgedRequest,
-): string {
-  const { verdict } = words;
-  const nameOf = (index: number): string => personName(words, scenario.clients[index]?.id ?? '');
-  const readerName = nameOf(client);
-  if (!record) return '';
-  if (isAtRisk) return verdict.atRisk({ writerName: readerName });
-  if (outcome === 'lostWrite')
-    return verdict.lost({ writerName: readerName, amount: amountAsked(record) });
-  if (outcome === 'staleRead' && missedWrite) {
-    const [valueShown, valueWritten] = [
-      record.seen?.data ?? 0,
-      missedWrite.data ?? amountAsked(missedWrite),
-    ];
-    const timeSinceWrite = record.finishedAt - missedWrite.finishedAt;
-    return verdict.stale({
-      readerName,
-      valueShown,
-      timeSinceWrite,
-      writerName: nameOf(missedWrite.client),
-      valueWritten,
-    });
-  }
-  if (!violation) return verdict.order({ readerName });
-  const evidence = evidenceContext(words, scenario, [
-    ...witnesses,
-    ...(missedWrite ? [missedWrite] : []),
-    record,
-  ]);
-  return violationText(evidence, violation).headline;
 }

@@ -93,20 +93,16 @@ function recentOutcomes(
   const until = (window.until ?? now + 1) - 1;
   const { lanes, laneByPlace } = lanesOf(simulation, counter, faults.latestPartition(window, now));
   const span = { since, until, isWhole: isNamed };
-  const counted = lanes.map((lane) => ({
-    ...lane,
-    ...countRecent(judge, seconds, span, ({ place }) => laneByPlace[place] === lane.id),
-  }));
+  const counted = lanes.map(({ id }) =>
+    countRecent(judge, seconds, span, ({ place }) => laneByPlace[place] === id),
+  );
   const all = counted.flatMap(({ requests }) => requests);
-  const { reads, writes, waiting } =
-    lanes.length > 1 ? countRecent(judge, seconds, span, () => true) : counted[0]!;
+  const overall = lanes.length > 1 ? countRecent(judge, seconds, span, () => true) : counted[0]!;
   return {
+    ...overall.counts,
     ...countSample(judge, all),
-    reads,
-    writes,
-    waiting,
     window: isNamed || window.until !== null ? window : null,
-    lanes: counted.map(({ requests: _, ...lane }) => lane),
+    lanes: lanes.map((lane, at) => ({ ...lane, ...counted[at]!.counts })),
     byPlace: simulation.scenario.sites.map((_, site) =>
       countSample(
         judge,

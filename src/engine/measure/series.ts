@@ -1,4 +1,3 @@
-import { sum } from 'd3-array';
 import { ChunkedList } from '../history/chunked-list.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
@@ -32,7 +31,10 @@ function closedPeriod(
 ): Period {
   const sides = [...new Set(sideOf)].map((id) => {
     const own = byPlace.filter((_, site) => sideOf[site] === id);
-    return { id, answered: sum(own, (one) => one.answered), closed: sum(own, (one) => one.closed) };
+    // Importing d3-array here would put all that any worker uses of it into the first script.
+    const sum = (field: 'answered' | 'closed'): number =>
+      own.reduce((all, one) => all + one[field], 0);
+    return { id, answered: sum('answered'), closed: sum('closed') };
   });
   return { since, until, cut: cutFibres, sides, byPlace: shallowCopies(byPlace) };
 }

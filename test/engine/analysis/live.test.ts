@@ -41,7 +41,7 @@ test('the figures of now begin again with a repair, and the band keeps the price
   expect(shares(during!.now.lanes)).toEqual([1, 0]);
   expect(shares(after!.now.lanes)).toEqual([1]);
   expect(after!.lanes.map(({ sides }) => sides[0]!.name)).toEqual(['north', 'south']);
-  expect(shares(after!.bands[0]!.sides).toSorted()).toEqual([0, 1]);
+  expect(shares(after!.bands[0]!.sides).toSorted((a, b) => a - b)).toEqual([0, 1]);
 });
 
 test('if nothing was asked since the repair, the figures of the partition stay, and name it', () => {
@@ -73,7 +73,9 @@ test('a write that waits for the repair is no answer during the partition, but o
   const interventions = [...CUT, pay(ms(8990), 'asha', 1), pay(ms(8990), 'ravi', 1)];
   const simulation = simulated({ mode: 'cp', interventions, settings: LIGHT }, ms(12_000));
   expect(simulation.manualOperations.map(({ outcome }) => outcome)).toEqual(['ok', 'ok']);
-  expect(shares(countOutcomes(simulation).outcomes.sides).toSorted()).toEqual([0, 1]);
+  expect(shares(countOutcomes(simulation).outcomes.sides).toSorted((a, b) => a - b)).toEqual([
+    0, 1,
+  ]);
   const { series, live } = countLive(simulation);
   const last = series.find(({ at }) => at === ms(8000))!;
   expect(live.lanes.map(({ id }) => Object.keys(last.lanes[id]!.marks))).toEqual([

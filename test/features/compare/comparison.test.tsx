@@ -7,7 +7,7 @@ import { shortTime } from '../../../src/i18n/format.ts';
 import { countLive } from '../../../src/engine/internal.ts';
 import { builtIn } from '../../../src/library.ts';
 import { levelsInForce } from '../../../src/wording/caption-text.ts';
-import { numbersIn, outcomesAt } from '../../on-screen.ts';
+import { numbersIn } from '../../on-screen.ts';
 import { renderApp } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
 import { runOf, simulated } from '../../shell/runs.ts';

@@ -46,7 +46,7 @@ export function countRecent(
   tally: SecondsTally,
   span: Span,
   belongs: (request: AnyRequest) => boolean,
-): RecentCounts & { readonly requests: readonly AnyRequest[] } {
+): { readonly counts: RecentCounts; readonly requests: readonly AnyRequest[] } {
   const { since, until } = span;
   const has = (request: AnyRequest): boolean =>
     belongs(request) && judge.dueAt(request) >= since && judge.dueAt(request) <= until;
@@ -64,11 +64,11 @@ export function countRecent(
     );
   const waiting = tally.waiting.filter(has);
   const overdue = waiting.filter((request) => judge.isOverdue(request)).length;
-  return {
+  const counts = {
     ...countSample(judge, requests),
     waiting: waiting.length - overdue,
     reads: ofKind(true),
     writes: ofKind(false),
-    requests,
   };
+  return { counts, requests };
 }

@@ -41,7 +41,7 @@ function cellOf(judge: RequestJudge, requests: readonly AnyRequest[]): OutcomeCe
   return {
     ...countSample(judge, requests),
     marks,
-    own: [...own].sort(),
+    own: [...own].sort((a, b) => a - b),
     ...(example && { example }),
   };
 }
