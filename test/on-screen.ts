@@ -1,8 +1,4 @@
 /** What a screen should say, from the catalogues and from the run, so that a test repeats neither a label nor a number. */
-import type { Micros, Run } from '../src/library.ts';
-import { measureMetrics } from '../src/worker/run/run-figures.ts';
-import { simulated } from './engine/runs.ts';
-
 const MARK = '\u{E000}';
 
 /**
@@ -23,6 +19,3 @@ export const numbersIn = (text: string | null): number[] =>
   Array.from(text?.match(/\d+(,\d{2,3})*(\.\d+)?/g) ?? [], (one) =>
     Number(one.replaceAll(',', '')),
   );
-
-/** The counts of a run at a moment, from a simulation of its own, for the window that the dashboard shows. */
-export const outcomesAt = (run: Run, time: Micros) => measureMetrics(simulated(run, time)).outcomes;

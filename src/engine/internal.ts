@@ -115,7 +115,7 @@ export type { NakamotoConfig } from './protocol/nakamoto/nakamoto.ts';
 export type { NakamotoInspection } from './protocol/nakamoto/record.ts';
 export { activeRules } from './protocol/policy/config.ts';
 export type { HealthCheck, PolicyTimer, RuleInForce } from './protocol/policy/notes.ts';
-export { ruleOf } from './protocol/policy/policy.ts';
+export { ruleOf } from './protocol/policy/notes.ts';
 export type { InspectedEntry, RaftInspection } from './protocol/raft/inspect.ts';
 export type { CallNote, RaftMessage, RaftNote, RaftTimer } from './protocol/raft/messages.ts';
 export type { RaftConfig } from './protocol/raft/settings.ts';

@@ -1,7 +1,7 @@
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
 import { formsMajority } from '../measure/voters.ts';
 import type { Key, Micros } from '../model.ts';
-import { ruleOf } from '../protocol/policy/policy.ts';
+import { ruleOf } from '../protocol/policy/notes.ts';
 import type { ProtocolSetup, RunningRecord } from '../protocol/record.ts';
 
 /** A replica that can serve a read now. `age` is the staleness bound that its reply would report, if any. */

@@ -19,6 +19,11 @@ export interface RuleInForce {
   readonly delay?: Micros;
 }
 
+/** A replica's active policy rule; null if there is none or the replica is down. */
+export const ruleOf = (
+  state: { readonly policy?: { rule: RuleInForce | null } } | undefined,
+): RuleInForce | null => state?.policy?.rule ?? null;
+
 /** Event: a replica's active policy rule changed. If `rule` is null, the service's own settings apply again. */
 export interface PolicyNote {
   readonly kind: 'policy-changed';

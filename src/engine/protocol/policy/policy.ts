@@ -34,10 +34,6 @@ const REFUSAL = { outcome: 'failed', why: 'policy', answeredBy: [] } as const;
 
 const isHealthCheck = ({ kind }: Message): boolean => kind === HEALTH_CHECK.kind;
 
-/** A replica's active policy rule; null if there is none or the replica is down. */
-export const ruleOf = (state: object | undefined): RuleInForce | null =>
-  state && 'policy' in state ? (state as State).policy.rule : null;
-
 /** Wraps a protocol so that it recognises health checks. Like heartbeats, they bypass the host's queue. */
 function withHealthChecks(inner: Protocol<ProtocolTypes>): Protocol<ProtocolTypes> {
   return {
