@@ -13,11 +13,10 @@ export function ChartsOrWrites() {
   const isScrubbed = useScrubbedCharts();
   const hasWrites = useApp(showsWrites) && isScrubbed;
   const isChosen = useScreen((screen) => screen.showsWrites);
-  const isMany = useApp(({ summary }) => summary.replicaHosts.length > 5);
   const tab = useLazy(hasWrites ? loadTab : null);
   if (!hasWrites || !isChosen) return <DashboardPlace isScrubbed={isScrubbed} />;
   return (
-    <section aria-label={writes} className="writes-tab" data-many={isMany || undefined}>
+    <section aria-label={writes} className="writes-tab">
       {tab && <tab.WritesTab />}
     </section>
   );

@@ -20,9 +20,8 @@ export interface RuleInForce {
 }
 
 /** A replica's active policy rule; null if there is none or the replica is down. */
-export const ruleOf = (
-  state: { readonly policy?: { rule: RuleInForce | null } } | undefined,
-): RuleInForce | null => state?.policy?.rule ?? null;
+export const ruleOf = (state: object | undefined): RuleInForce | null =>
+  state && 'policy' in state ? (state.policy as { rule: RuleInForce | null }).rule : null;
 
 /** Event: a replica's active policy rule changed. If `rule` is null, the service's own settings apply again. */
 export interface PolicyNote {
