@@ -239,6 +239,8 @@ function partitionCaption(words: Messages, state: CaptionedRun): Headlined | nul
   // A single voter needs nobody's consent, however few replicas are on its side.
   const [primary, second] = new Set(decides?.voterSets.flat());
   if (primary && !second) {
+    // A primary is closed while a takeover waits.
+    if (state.summary.unansweredByHost?.[primary]) return null;
     const alone = free.primaryAlone({ name: placeName(words, primary) });
     return [headline.primary, lineWith(alone, readsGoOn ? free.othersStale : free.othersRefuse)];
   }

@@ -15,6 +15,7 @@ import type { Verdicts } from '../../wording/outcomes.ts';
 import { amountAsked } from '../../wording/phone-text.ts';
 import type { PhoneResultText } from '../../wording/phone-text.ts';
 import { sideTitle } from '../../wording/sides.ts';
+import { mainService } from '../../worker/shared/groups.ts';
 import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
 import type { ShownOutcomes } from '../../worker/shared/metrics.ts';
 import type { SummaryText } from './text/en.ts';
@@ -42,10 +43,14 @@ export function sidesText({ words, text }: SummaryWords, state: State): string {
   const { scenario, summary } = state;
   if (summary.groups.length < 2)
     return text.together({ places: namesOf(words, summary.replicaHosts) });
+  const { hosts } = mainService(scenario);
   const sides = summary.groups.map((group) =>
     text.side({
       name: sideTitle(words, scenario, group),
-      places: namesOf(words, group.hosts),
+      places: namesOf(
+        words,
+        hosts.filter((host) => group.hosts.includes(host)),
+      ),
       have: group.replicaCount,
       total: group.totalReplicas,
     }),

@@ -303,7 +303,7 @@ function outcomeClaims(
         const unanswered = failed.length + notSent - down;
         const answered = due.length - failed.length;
         return (
-          counts.reduce((sum, count = '0') => sum + Number(count), 0) === unanswered &&
+          counts.filter(Boolean).reduce((sum, count) => sum + Number(count), 0) === unanswered &&
           Math.abs(Number(percent) - (100 * answered) / (answered + unanswered)) <= 1
         );
       },

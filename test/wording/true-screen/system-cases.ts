@@ -18,6 +18,7 @@ import type {
 import type { SeededRandom } from '../../../src/engine/swarm/dice.ts';
 import { focusOf, withFocus } from '../../../src/worker/shared/focus.ts';
 import { SECOND, ms, resolved, runOf } from '../../engine/runs.ts';
+import { sized } from '../../tiers.ts';
 
 export interface Strategy {
   readonly name: string;
@@ -94,10 +95,12 @@ export function drawActions(dice: SeededRandom, { run, view, from }: Strategy): 
   const scope = { service: focusOf(scenario).service, isStepping: false };
   const unrepaired: Fault[] = [];
   const count = dice.oneOf([1, 1, 2, 2, 3]);
+  // Later, a script has moved leaders and voters.
+  const start = from + dice.oneOf(sized([0], [0, 10 * SECOND]));
   for (let step = 1; step <= count; step++) {
     const repaired = dice.chance(50) ? unrepaired.shift() : undefined;
     if (!repaired) unrepaired.push(drawFault(dice, scenario));
-    const at = from + step * ms(1300);
+    const at = start + step * ms(1300);
     // The page tells a simulation of a fault early enough to hand the leadership back.
     const seen = simulation.clone();
     seen.runUntil(at - 1);

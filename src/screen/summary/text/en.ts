@@ -19,7 +19,7 @@ export const en = {
     `No partition. The replicas are ${list(p.places, 'and')}.`,
   partition: 'Network partition.',
   side: (p: { name: string; places: readonly string[]; have: number; total: number }) =>
-    `${p.name} ${PLURAL_SIDE.test(p.name) ? 'have' : 'has'} ${p.have} of ${plural(p.total, 'replica')}: ${list(p.places, 'and')}.`,
+    `${p.name} ${PLURAL_SIDE.test(p.name) ? 'have' : 'has'} ${p.have} of ${plural(p.total, 'replica')}${p.places.length > 0 ? `: ${list(p.places, 'and')}` : ''}.`,
   region: (p: { name: string; places: readonly string[] }) =>
     `${p.name} would be ${list(p.places, 'and')}.`,
   noneCut: 'No cable is cut.',

@@ -15,7 +15,7 @@ export const hiLatn: SummaryText = {
   together: (p) => `Koi partition nahi hai. Replicas: ${list(p.places, 'aur')}.`,
   partition: 'Network kat gaya hai.',
   side: (p) =>
-    `${p.name} ke paas ${p.total} mein se ${plural(p.have, 'replica hai', 'replicas hain')}: ${list(p.places, 'aur')}.`,
+    `${p.name} ke paas ${p.total} mein se ${plural(p.have, 'replica hai', 'replicas hain')}${p.places.length > 0 ? `: ${list(p.places, 'aur')}` : ''}.`,
   region: (p) => `${p.name} yaani ${list(p.places, 'aur')}.`,
   noneCut: 'Koi cable kati nahi hai.',
   cut: (p) => `Kati hui cables: ${list(p.cables, 'aur')}.`,

@@ -16,7 +16,7 @@ export const hi: SummaryText = {
   together: (p) => `कोई partition नहीं है। Replica: ${list(p.places, 'और')}।`,
   partition: 'नेटवर्क कट गया है।',
   side: (p) =>
-    `${p.name} के पास ${p.total} में से ${p.have} replica ${p.have === 1 ? 'है' : 'हैं'}: ${list(p.places, 'और')}।`,
+    `${p.name} के पास ${p.total} में से ${p.have} replica ${p.have === 1 ? 'है' : 'हैं'}${p.places.length > 0 ? `: ${list(p.places, 'और')}` : ''}।`,
   region: (p) => `${p.name} यानी ${list(p.places, 'और')}।`,
   noneCut: 'कोई केबल कटी नहीं है।',
   cut: (p) => `कटी हुई केबल: ${list(p.cables, 'और')}।`,
