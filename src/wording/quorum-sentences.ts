@@ -8,8 +8,9 @@ import { refusalsOf, subjectOf, without, workingHosts } from './caption-facts.ts
 import type { CaptionedRun } from './caption-facts.ts';
 import { hasDelays } from '../worker/shared/situation.ts';
 
-export function majorityIn(state: CaptionedRun) {
-  const { total } = votesOf(state.summary.groups.at(-1)!.voterSets, workingHosts(state));
+export function majorityIn({ summary: { groups, downHosts } }: CaptionedRun) {
+  const { voterSets, hosts } = groups.at(-1)!;
+  const { total } = votesOf(voterSets, without(hosts, downHosts));
   return { kind: 'majority', need: majorityOf(total), total } as const;
 }
 

@@ -163,7 +163,8 @@ export function systemClaims(
     ],
     [
       '(?:No side has the|A \\w+ needs) \\d+ of (\\d+).*|No side has a write quorum.*|Reads go on; payments stop',
-      (total) => total !== '1' && none(writes(arrived)),
+      // A card terminal may approve without the service.
+      (total) => total !== '1' && none(writes(arrived.filter((one) => one.service === service))),
     ],
     [
       'A replica refuses once its data may be too stale',

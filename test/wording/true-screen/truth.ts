@@ -109,6 +109,7 @@ export function truthOf(
       invokedAt,
       finishedAt,
       outcome,
+      service,
       host: scenario.services[service]!.hosts[replica]!,
       site: scenario.sites[place]!.id,
       isRead: op.f === 'read',
