@@ -108,7 +108,7 @@ it('the blockchain view and the replica inspector show a run’s blocks and vote
   playTo(40);
   await expectChains(ui, /Delhi: \d+ blocks.*Mumbai, Bengaluru: \d+ blocks/);
   expect(chains()).toHaveTextContent('5 blocks on top');
-  await screen.findByText(/^Raft would /);
+  await screen.findByText(/Raft would /);
   act(() => actions.inspect('delhi-2'));
   ui.until(({ inspection }) => inspection !== null);
   await screen.findByRole('table', { name: 'Newest blocks' });
@@ -166,7 +166,7 @@ it('a payment on a discarded blockchain fork is shown as undone, but not when th
   expect(kabir()).toHaveTextContent('Undone');
   const { lostWrite, anomalies } = ui.state().summary.outcomes;
   expect(lostWrite).toBeGreaterThan(0);
-  expect(board()).toHaveTextContent(`${anomalies} anomalies`);
+  expect(board()).toHaveTextContent(`Cut: ${anomalies} wrong`);
 
   act(() => actions.changeSettings([VOTES]));
   ui.until(({ summary, seekStatus }) => summary.violations.length === 0 && seekStatus === null);
