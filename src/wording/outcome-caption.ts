@@ -129,14 +129,16 @@ function priceText(words: Messages, { summary }: CaptionedRun): string {
   const { caption } = words;
   // The window may hold only the last stretch of several faults. The price is that of them all.
   const paid = summary.wholeFault ?? summary.outcomes;
-  const { availability, down, window } = paid;
-  const isCostly = availability.answered < availability.closed;
+  const { availability, refused, timedOut, notSent, down, window } = paid;
+  const failed = refused + timedOut + notSent - down;
+  // An answer that waited for the repair lowers the share, but was neither refused nor timed out.
+  const hasCounts = failed > 0 && failed === availability.closed - availability.answered;
   const price = caption.price({
     during: windowLabel(words, window),
     share: availabilityText(availability),
-    counts: isCostly ? `, ${unansweredText(words, paid)}` : '',
+    counts: hasCounts ? `, ${unansweredText(words, paid)}` : '',
   });
-  const toDown = caption.toDownReplica({ requestCount: down, isAdditional: isCostly });
+  const toDown = caption.toDownReplica({ requestCount: down, isAdditional: hasCounts });
   return [availability.closed > 0 && price, down > 0 && toDown].filter(Boolean).join(' ');
 }
 

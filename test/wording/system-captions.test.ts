@@ -52,13 +52,7 @@ test.each([
     9,
     /^orders has crashed\. No request has been answered since\.$/i,
   ],
-  [
-    'merging',
-    'likes cp',
-    around('delhi', 8),
-    10,
-    /^During the partition: \d+\s% answered, \d+ refused/,
-  ],
+  ['merging', 'likes cp', around('delhi', 8), 10, /^During the partition: \d+\s% answered/],
 ] as const)(
   'in %s (%s), the caption follows from who answers',
   (name, strategy, faults, seconds, expected) => {

@@ -302,9 +302,14 @@ function outcomeClaims(
       (percent, ...counts) => {
         const unanswered = failed.length + notSent - down;
         const answered = due.length - failed.length;
+        const shareOf = (count: number) => (100 * count) / (answered + unanswered);
+        // Which of these waited for the repair has a recount of its own.
+        const late = due.filter((one) => one.isAnswered && one.finishedAt >= priced.until!).length;
+        const given = counts.filter(Boolean).reduce((sum, count) => sum + Number(count), 0);
         return (
-          counts.filter(Boolean).reduce((sum, count) => sum + Number(count), 0) === unanswered &&
-          Math.abs(Number(percent) - (100 * answered) / (answered + unanswered)) <= 1
+          (given === unanswered || (given === 0 && late > 0)) &&
+          Number(percent) <= shareOf(answered) + 1 &&
+          Number(percent) >= shareOf(answered - (given > 0 ? 0 : late)) - 1
         );
       },
     ],

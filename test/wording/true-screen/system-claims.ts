@@ -15,9 +15,10 @@ export function systemClaims(
   { service, key }: ShownData,
   { outcomes }: RunSummary,
 ): Claim[] {
-  const { simulation, hosts, up, upAmong, sides, faults, ofKind, hostsFrom, arrived, settled } =
-    truth;
+  const { simulation, hosts, up, upAmong, sides, faults, ofKind, hostsFrom, settled } = truth;
   const { scenario } = simulation;
+  // A card terminal may approve without the service behind it.
+  const arrived = truth.arrived.filter((one) => one.service === service);
   const machines = scenario.hosts.map(({ id }) => id);
   const crashed = machines.filter((id) => faults.has(`crash ${id}`));
   const isSplit = scenario.hosts.some(
@@ -163,8 +164,7 @@ export function systemClaims(
     ],
     [
       '(?:No side has the|A \\w+ needs) \\d+ of (\\d+).*|No side has a write quorum.*|Reads go on; payments stop',
-      // A card terminal may approve without the service.
-      (total) => total !== '1' && none(writes(arrived.filter((one) => one.service === service))),
+      (total) => total !== '1' && none(writes(arrived)),
     ],
     [
       'A replica refuses once its data may be too stale',
@@ -178,6 +178,8 @@ export function systemClaims(
     [
       'Nobody is answered|No side can answer|No request has been answered since',
       () => none(settled),
+      // Then it no longer matters that some clients are cut off.
+      cuts,
     ],
     [
       'Split brain|More than one leader|.+ each act as primary|Only one’s writes will survive',

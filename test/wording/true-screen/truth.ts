@@ -96,7 +96,7 @@ export function truthOf(
   shown = { service: 'main', history: simulation.history },
 ) {
   const { scenario, run, now } = simulation;
-  const scripted = scenario.timeline.filter(({ at }) => at <= now);
+  const scripted = scenario.timeline.filter(({ at, kind }) => at <= now && kind !== 'set');
   const faults = faultsAfter([...scripted, ...run.interventions].sort((a, b) => a.at - b.at));
   // A machine that this strategy leaves unused has nothing to crash.
   for (const { id } of scenario.hosts)
