@@ -49,8 +49,12 @@ export function whenText({ words, text }: LiveWording, { window }: RecentOutcome
 export const shareText = ({ availability }: DashboardMessages, share: Availability): string =>
   share.closed < LEAST_FOR_SHARE ? availability.of(share) : availabilityText(share);
 
+/** Fewer requests of a kind may have fared as they did by chance, as during an election. */
+const LEAST_OF_KIND = 3;
+
 /** The kind of request that a lane serves, if it does not serve the other. */
-export const onlyKind = ({ reads, writes }: RecentLane) => compareKinds(reads, writes)?.only;
+export const onlyKind = ({ reads, writes }: RecentLane) =>
+  Math.min(reads.closed, writes.closed) >= LEAST_OF_KIND && compareKinds(reads, writes)?.only;
 
 export function laneShare({ words, text }: LiveWording, lane: RecentLane): GradedText {
   const only = onlyKind(lane);
@@ -64,13 +68,18 @@ export function laneShare({ words, text }: LiveWording, lane: RecentLane): Grade
 /** Says whose answers the latency is of, if some side that asked got none. */
 export function latencyScope(wording: LiveWording, { lanes }: RecentOutcomes): string | null {
   const served = lanes.filter(({ answered }) => answered > 0);
-  const leavesOut = lanes.some(
-    ({ answered, closed, waiting }) => !answered && closed + waiting > 0,
-  );
-  const names = served.map((lane) => laneName(wording, lane));
-  return leavesOut && served.length > 0
-    ? wording.text.latency.only({ sideNames: list(names, wording.words.and) })
-    : null;
+  const left = lanes.filter(({ answered, closed, waiting }) => !answered && closed + waiting > 0);
+  if (served.length === 0 || left.length === 0) return null;
+  const [only, without] = [served, left].map((some) =>
+    list(
+      some.map((lane) => laneName(wording, lane)),
+      wording.words.and,
+    ),
+  ) as [string, string];
+  const { latency } = wording.text;
+  return only.length > without.length + 4
+    ? latency.without({ sideNames: without })
+    : latency.only({ sideNames: only });
 }
 
 export function faultName({ strip }: DashboardMessages, { faults }: FaultBand['window']): string {
@@ -85,19 +94,22 @@ export function bandText(
   band: FaultBand,
   start: Micros,
 ): string {
-  const { window, availability, sides, anomalies } = band;
+  const { window, availability, sides, anomalies, down } = band;
   const isGone = window.until !== null && window.until <= start;
   const kind = faultName(text, window);
   const name = isGone ? `‹ ${kind} (${wholeSeconds(window.since)})` : kind;
-  if (window.until === null || (availability.closed === 0 && anomalies === 0)) return name;
-  const [worst] = sides.toSorted((a, b) => a.answered / a.closed - b.answered / b.closed);
+  if (window.until === null || availability.closed + anomalies + down === 0) return name;
   const { price } = text.strip;
-  const share = shareText(text, worst ?? availability);
+  // Naming a side implies that the others were answered.
+  const [side, another] = sides.filter((one) => availabilityGrade(one) === 'bad');
+  const unanswered =
+    side && !another && sides.length > 1
+      ? price.side({ side: sideTitle(words, scenario, side), share: shareText(text, side) })
+      : price.all({ share: shareText(text, availability) });
   const prices = [
-    availability.answered < availability.closed &&
-      (worst
-        ? price.side({ side: sideTitle(words, scenario, worst), share })
-        : price.all({ share })),
+    availability.answered < availability.closed && down === 0 && unanswered,
+    // Availability leaves out the requests to a replica that was down, but the strip shows their holes.
+    down > 0 && price.unanswered({ count: availability.closed - availability.answered + down }),
     anomalies > 0 && price.wrong({ count: anomalies }),
   ].filter(Boolean);
   return `${name}: ${prices.join(', ') || price.none}`;

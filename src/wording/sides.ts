@@ -94,8 +94,19 @@ function crossesMiddle({ sites, hosts }: Scenario, side: HostedSide): boolean {
   );
 }
 
-/** A side's name as a label. Within one city, a majority that no short name fits is "The rest". */
+const titles = new WeakMap<Scenario, { words: Messages; bySide: Map<string, string> }>();
+
+/** A side's name as a label. It is remembered, since every update of the figures asks for it a dozen times. */
 export function sideTitle(words: Messages, scenario: Scenario, side: HostedSide): string {
+  if (titles.get(scenario)?.words !== words) titles.set(scenario, { words, bySide: new Map() });
+  const { bySide } = titles.get(scenario)!;
+  const key = `${side.name} ${side.hosts.join()}`;
+  if (!bySide.has(key)) bySide.set(key, titleOf(words, scenario, side));
+  return bySide.get(key)!;
+}
+
+/** Within one city, a majority that no short name fits is "The rest". */
+function titleOf(words: Messages, scenario: Scenario, side: HostedSide): string {
   const isRest =
     !hasCities(scenario) &&
     !isAcrossIndia(scenario) &&

@@ -16,7 +16,7 @@ export const requestRate = ({ operationCount, simulatedUntil }: SimulationCost):
  * On a device where any update costs frames, the figures still follow more than twice a second.
  */
 const drawingSlowdown = (runCount: number, isHeavy: boolean, isJerky: boolean): number =>
-  Math.max((1 + 0.6 * (runCount - 1)) * (isHeavy ? 2.25 : 1), isJerky ? 1.9 : 1);
+  Math.max((1 + 0.6 * (runCount - 1)) * (isHeavy ? 2.25 : 1), isJerky ? 2.1 : 1);
 
 /**
  * On a device that drops frames, a run at full speed advances at most this often: every third frame at 60 Hz. The

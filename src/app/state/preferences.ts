@@ -8,7 +8,7 @@ export interface Preferences {
   readonly reducedMotion: boolean;
   readonly sound: boolean;
   readonly singleKeys: boolean;
-  /** If true, the dashboard's charts also show the same run under another consistency mode. */
+  /** If true, the dashboard also tells what the same run gives under another mode. */
   readonly showOtherMode: boolean;
   /** True in presenter view, where the opening advances only on the presenter's key press. */
   readonly isPresenterPaced: boolean;

@@ -1,7 +1,7 @@
 /** Which faults are in force when. It follows from the interventions alone, so it is the same under every mode. */
 import type { SplitSpan } from '../measure/outcomes/judge.ts';
 import type { SideOf } from '../measure/outcomes/routes.ts';
-import { WHOLE_RUN } from '../measure/outcomes/types.ts';
+import { INSTANT, WHOLE_RUN } from '../measure/outcomes/types.ts';
 import type { WindowFault, OutcomeWindow } from '../measure/outcomes/types.ts';
 import { siteComponents } from '../measure/world.ts';
 import type { World } from '../measure/world.ts';
@@ -37,9 +37,6 @@ interface FaultPeriod {
   /** The faults that begin with it. */
   readonly begun: readonly FaultSpan[];
 }
-
-/** Actions on a paused run are 1 µs apart. The states between them, shorter than this, do not name a window. */
-const INSTANT: Micros = 1000;
 
 const REPAIRS = {
   heal: 'cut',

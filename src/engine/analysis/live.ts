@@ -3,7 +3,7 @@ import { isAnomaly, isAnswer } from '../measure/outcomes/judge.ts';
 import { countRecent } from '../measure/outcomes/recent.ts';
 import { countSample } from '../measure/outcomes/sample.ts';
 import { isDueIn } from '../measure/outcomes/membership.ts';
-import { EVERYONE, STRIP_SPAN, WHOLE_RUN } from '../measure/outcomes/types.ts';
+import { EVERYONE, INSTANT, STRIP_SPAN, WHOLE_RUN } from '../measure/outcomes/types.ts';
 import type {
   OutcomeSecond,
   OutcomeWindow,
@@ -35,7 +35,10 @@ export interface RecentOutcomes extends RecentCounts {
 }
 
 /** A fault's window, and its price. */
-export type FaultBand = Pick<Outcomes<Side>, 'window' | 'availability' | 'sides' | 'anomalies'>;
+export type FaultBand = Pick<
+  Outcomes<Side>,
+  'window' | 'availability' | 'sides' | 'anomalies' | 'down'
+>;
 
 export interface LiveOutcomes {
   readonly now: RecentOutcomes;
@@ -116,10 +119,14 @@ function recentOutcomes(
   };
 }
 
-function latestAnswersOf({ judge, seconds: { settled } }: OutcomeCounter, window: OutcomeWindow) {
+function latestAnswersOf({ judge, seconds }: OutcomeCounter, window: OutcomeWindow) {
   const answers = { count: 0, wrong: 0 };
-  for (let at = settled.length - 1; at >= 0 && answers.count < LATEST_ANSWERS; at--) {
-    const request = settled[at]!;
+  for (
+    let at = seconds.lastDueBy(window.until ?? Infinity);
+    at >= 0 && answers.count < LATEST_ANSWERS;
+    at--
+  ) {
+    const request = seconds.settled[at]!;
     if (judge.endOf(request) < window.since) break;
     const outcome = judge.outcome(request);
     if (!isAnswer(outcome) || !isDueIn(window, judge.dueAt(request))) continue;
@@ -137,9 +144,10 @@ function bandsOf(counter: OutcomeCounter, scope: OutcomeScope): FaultBand[] {
     if (!found) break;
     const window = { ...found, until: found.until ?? (end > now ? null : end) };
     if (bands.length > 0 && window.until! < now - STRIP_SPAN) break;
-    const { availability, sides, anomalies } = counter.count(window);
-    bands.unshift({ window, availability, sides, anomalies });
     end = window.since;
+    if ((window.until ?? Infinity) - window.since < INSTANT) continue;
+    const { availability, sides, anomalies, down } = counter.count(window);
+    bands.unshift({ window, availability, sides, anomalies, down });
   }
   return bands;
 }

@@ -29,6 +29,7 @@ export const en = {
     byKind: (p: { reads: string; writes: string }) => `Reads ${p.reads}, writes ${p.writes}`,
     oneKind: { reads: 'reads only', writes: 'writes only' },
     notCounted: 'at working replicas',
+    leftOut: (p: Count) => `at working replicas; ${count(p.count)} more went to one that is down`,
     everywhere: 'everywhere',
     places: (p: { placeCount: number }) => `${count(p.placeCount)} places`,
     allDown: 'replica down',
@@ -44,8 +45,9 @@ export const en = {
     unchecked: 'The money is checked instead: does it add up?',
     none: 'no wrong answer',
     latest: (p: { wrong: number; count: number }) =>
-      `${count(p.wrong)} of the last ${count(p.count)} answers wrong`,
-    earlier: (p: Count) => `${plural(p.count, 'wrong answer')} earlier`,
+      `${count(p.wrong)} of ${p.count > 1 ? 'the last ' : ''}${plural(p.count, 'answer')} wrong`,
+    latestRight: (p: Count) => `last ${count(p.count)} right`,
+    earlier: (p: Count) => `${count(p.count)} wrong earlier`,
     lost: {
       payments: (p: Count) => `${plural(p.count, 'payment')} lost`,
       writes: (p: Count) => `${plural(p.count, 'write')} lost`,
@@ -87,6 +89,7 @@ export const en = {
     noAnswers: 'no answers',
     stretched: 'Mumbai’s delays are stretched',
     only: (p: { sideNames: string }) => `${p.sideNames} only`,
+    without: (p: { sideNames: string }) => `without ${p.sideNames}`,
     chart: 'Chart: median latency over time',
   },
   /** What the same run gives under the other mode: who is answered and what else differs, in one of the last three sentences. */
@@ -139,6 +142,7 @@ export const en = {
       side: (p: { side: string; share: string }) => `${p.side} answered ${p.share}`,
       all: (p: { share: string }) => `${p.share} answered`,
       wrong: (p: Count) => `${count(p.count)} wrong`,
+      unanswered: (p: Count) => `${count(p.count)} not answered`,
       none: 'all answered',
     },
   },

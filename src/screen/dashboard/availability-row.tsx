@@ -50,7 +50,7 @@ function notesOf(view: DashboardView, service: string | undefined): string[] {
   const { answered, closed, firstTry, down, waiting, lanes } = now;
   const notes = [
     ...unservedPlaces(view),
-    closed > 0 && down > 0 && text.notCounted,
+    closed > 0 && down > 0 && (lanes.length > 1 ? text.notCounted : text.leftOut({ count: down })),
     closed > 0 &&
       hasBacklog({ availability: now, waiting }) &&
       view.words.outcomes.count.waiting({ count: waiting }),
@@ -67,10 +67,13 @@ export function AvailabilityRow({ view }: ViewProps) {
   const { term, gloss } = text.availability;
   const { now } = metrics.live;
   const notes = notesOf(view, useCountedService(scenario));
+  const counts = now.lanes
+    .filter(({ closed }) => closed >= LEAST_FOR_SHARE)
+    .map((lane) => `${laneName(view, lane)}: ${view.words.outcomes.answered(lane)}`);
   return (
     <section className="live-row" data-row="availability" aria-label={rowName(view, term)}>
       <RowHeading glossaryTerm={term} gloss={gloss} note={whenText(view, now)} />
-      <TotalsButton title={text.showTotals}>
+      <TotalsButton title={[...counts, text.showTotals].join('. ')}>
         {now.lanes.map((lane) => {
           const share = laneShare(view, lane);
           return (

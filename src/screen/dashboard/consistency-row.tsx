@@ -46,9 +46,13 @@ function anomaliesText({ words, text: { consistency: text }, scenario, metrics }
   if (anomalies === 1 && example && !isInCaption && !scenario.crowd?.size)
     return anomalyText(words, scenario, example);
   // A loss cannot be undone, so it is news for longer than an answer that was stale.
-  if (lostWrite > atRisk && wrong <= lostWrite)
-    return text.lost[isMoney ? 'payments' : 'writes']({ count: lostWrite - atRisk });
-  return wrong > 0 ? text.latest({ wrong, count }) : text.earlier({ count: anomalies });
+  const lost = lostWrite - atRisk;
+  if (wrong > lost) return text.latest({ wrong, count });
+  const past =
+    lost > 0
+      ? text.lost[isMoney ? 'payments' : 'writes']({ count: lost })
+      : text.earlier({ count: anomalies });
+  return wrong === 0 && count > 1 ? `${past}; ${text.latestRight({ count })}` : past;
 }
 
 function balanceText(

@@ -40,7 +40,10 @@ export function LatencyChart({ view, strip }: ViewProps & { readonly strip: Stri
   const trends = lines.map(({ name, points }) =>
     trendText(
       text,
-      points.flatMap(({ p50 }) => p50 ?? []),
+      // The present second has too few answers to speak for the line, unless it is the only one.
+      points
+        .flatMap(({ p50 }) => p50 ?? [])
+        .filter((_, at, all) => at === 0 || at < all.length - 1),
       shortTime,
       name,
     ),

@@ -29,7 +29,7 @@ export function LatencyRow({ view }: ViewProps) {
       />
       <TotalsButton title={showTotals}>
         <b className="live-latency">{p50 === null ? '–' : shortTime(p50)}</b>{' '}
-        <span className="live-notes" data-plain={notes.length === 0 || undefined}>
+        <span className="live-notes">
           {notes.join(' · ') || (p50 === null ? text.noAnswers : text.median)}
         </span>
       </TotalsButton>

@@ -23,8 +23,8 @@ import './strip.css';
 
 type StripProps = ViewProps & { readonly strip: StripView };
 
-/** A phone has room for the prices of this many faults. */
-const MOST_NAMED = 2;
+/** About the mean width of a letter, in `em`. */
+const LETTER_WIDTH = 0.47;
 const TICK: Micros = 10 * SECOND;
 /** A tick this near to the playhead, in percent, would run into its label. */
 const TICK_ROOM = 13;
@@ -62,13 +62,7 @@ export function Strip({ view, isScrubbed }: ViewProps & { readonly isScrubbed: b
           />
         ))}
       </div>
-      <p className="live-prices">
-        <Placed
-          items={bands
-            .slice(-MOST_NAMED)
-            .map((one) => [x(one.window.since), bandText(view, one, strip.start)])}
-        />
-      </p>
+      <Prices view={view} strip={strip} />
       {lanes.map((lane, row) => (
         <StripLane key={lane.id} {...{ view, strip, lane, row }} />
       ))}
@@ -81,21 +75,27 @@ export function Strip({ view, isScrubbed }: ViewProps & { readonly isScrubbed: b
   );
 }
 
-/** Labels in a row, each at its place in percent, as far as the others leave room. */
-function Placed({ items }: { readonly items: readonly (readonly [number, ReactNode])[] }) {
-  return [[0, null] as const, ...items].map(([at, label], index) => (
-    <span
-      key={index}
-      style={
-        {
-          '--gap': `${(items[index]?.[0] ?? at) - at}%`,
-          '--letters': typeof label === 'string' ? label.length : 0,
-        } as CSSProperties
-      }
-    >
-      {label}{' '}
-    </span>
-  ));
+/** Each fault's name stands at its start. The latest price is never cut short, and the next name makes room for it. */
+function Prices({ view, strip: { bands, start, x } }: StripProps) {
+  const priced = bands.findLastIndex(({ window }) => window.until !== null);
+  let free = '0%';
+  const labels: ReactNode[] = [];
+  for (const [index, band] of bands.entries()) {
+    const text = bandText(view, band, start);
+    const [at, width] = [x(band.window.since), `${0.6 + LETTER_WIDTH * text.length}em`];
+    const room = index === priced && index < bands.length - 1 ? `${width} - 4em` : width;
+    const style =
+      index < priced
+        ? { left: `${at}%`, maxWidth: `${x(bands[index + 1]!.window.since) - at}%` }
+        : { left: `min(max(${at}%, ${free}), 100% - ${room})` };
+    if (index === priced) free = `${style.left} + ${width}`;
+    labels.push(
+      <span key={band.window.since} style={style}>
+        {text}{' '}
+      </span>,
+    );
+  }
+  return <p className="live-prices">{labels}</p>;
 }
 
 function Axis({ view: { text, metrics }, strip: { start, x } }: StripProps) {
@@ -142,9 +142,17 @@ function Key({ view: { text, scenario }, strip: { seconds, x } }: StripProps) {
     );
     return first ? [[mark === 'answered' ? 0 : x(secondOf(first.at)), label] as const] : [];
   });
+  const sorted = [[0, null] as const, ...items.toReversed().sort(([a], [b]) => a - b)];
   return (
     <div className="live-key" aria-hidden="true">
-      <Placed items={items.toReversed().sort(([a], [b]) => a - b)} />
+      {sorted.map(([at, label], index) => (
+        <span
+          key={index}
+          style={{ '--gap': `${(sorted[index + 1]?.[0] ?? at) - at}%` } as CSSProperties}
+        >
+          {label}
+        </span>
+      ))}
     </div>
   );
 }

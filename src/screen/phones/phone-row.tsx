@@ -92,7 +92,7 @@ export function PhoneRow({ phone: known, index }: PhoneProps) {
         {ticket && lastOperation && (
           <output {...SILENT}>
             <OutcomeMark kind={ticket.mark} />
-            <span>
+            <span className="row-text">
               <span>
                 <b className="row-headline">{ticket.headline}</b>
                 <ResultAge phone={phone} />

@@ -100,9 +100,31 @@ test('the verdict covers the run across faults, but only since a scheduled switc
   expect(judged).toMatchObject({ window: { since: ms(11_000) }, anomalies: 0, correct: 1 });
 });
 
-test('a named window replaces the last five seconds', () => {
-  const simulation = simulated({ mode: 'cp', interventions: CUT, settings: LIGHT }, ms(20_000));
-  const scope = { namedWindow: { since: ms(4000), until: ms(8000) } };
+test.each([
+  ['ap', 1],
+  ['cp', 0],
+] as const)(
+  'under %s, a payment made while paused, an instant before the repair, counts as %i answers',
+  (mode, answered) => {
+    const interventions = [...CUT, pay(ms(9000) - 1, 'asha', 1)];
+    const { bands } = liveAt(12_000, { mode, interventions, settings: [] });
+    expect(bands[0]!.availability).toEqual({ answered, closed: 1 });
+  },
+);
+
+test('two crashes an instant apart make one band', () => {
+  const interventions = ['vashi', 'worli'].map((host, at) => ({
+    kind: 'crash' as const,
+    at: ms(3000) + at,
+    host,
+  }));
+  expect(liveAt(6000, { interventions }).bands).toHaveLength(1);
+});
+
+test('a named window replaces the last five seconds, and agrees with its totals on a request that waited', () => {
+  const interventions = [...CUT, pay(ms(8990), 'asha', 1)];
+  const simulation = simulated({ mode: 'cp', interventions, settings: LIGHT }, ms(20_000));
+  const scope = { namedWindow: { since: ms(3000), until: ms(9000) } };
   const { now } = countLive(simulation, scope).live;
   expect(now).toMatchObject(countOutcomes(simulation, scope).outcomes.availability);
   expect(shares(now.lanes)).toEqual([1, 0]);

@@ -91,6 +91,14 @@ export class ObservedRun {
   waitedForRepair({ dueAt, record }: Recounted): boolean {
     const split = this.splitAt(dueAt);
     if (!split || !record || record.finishedAt <= split.until) return false;
+    const { scenario } = this.simulation;
+    const sideOf = (replica: number) => {
+      const host = scenario.services[record.service]!.hosts[replica];
+      const { site } = scenario.hosts.find(({ id }) => id === host)!;
+      return split.sides[scenario.sites.findIndex(({ id }) => id === site)];
+    };
+    if (split.until - dueAt < 1000)
+      return record.reply!.answeredBy.some((one) => sideOf(one) !== split.sides[record.place]);
     return !this.simulation.history.some(
       ({ outcome, invokedAt, finishedAt, service, place, op }) =>
         (outcome === 'ok' || outcome === 'declined') &&

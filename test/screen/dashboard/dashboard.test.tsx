@@ -11,7 +11,7 @@ import { exactSeconds } from '../../../src/i18n/format.ts';
 import { measureMetrics } from '../../../src/worker/run/run-figures.ts';
 import { renderApp, renderFreePlay } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
-import { ISLAND, ms, pay, runOf } from '../../shell/runs.ts';
+import { ISLAND, ms, outage, pay, runOf } from '../../shell/runs.ts';
 import { click, get, openBarMenu, openPhone } from '../../shell/user.ts';
 import { findInspect, listedRequests } from '../../features/inspect/inspect.ts';
 
@@ -65,8 +65,7 @@ const texts = (name: string, selector: string): string[] =>
 const shares = (): string[] => texts('Availability', '.live-share').map((one) => one.trim());
 const otherSentence = (): string => plain(get.button(/\w+ would /));
 const finding = (): string => texts('Consistency', '.live-finding').join();
-const bands = (): string[] =>
-  texts('Live metrics', '.live-prices > * + *').map((one) => one.trim());
+const bands = (): string[] => texts('Live metrics', '.live-prices > *').map((one) => one.trim());
 const lane = (name: string): HTMLElement =>
   within(row('Live metrics')).getByRole('img', { name: new RegExp(`answered over time. ${name}`) });
 const marksIn = (name: string): string[] =>
@@ -111,12 +110,13 @@ describe.each([
       ]);
       expect(marksIn(small!)).toContain(mode === 'ap' ? 'wrong' : 'silent');
       expect(bands()).toEqual(['Cut']);
+      const scope = scenario === 'mumbai' ? `${large} only` : `without ${small}`;
       expect(plain(row('Latency'))).toMatch(
         {
-          cp: new RegExp(`now.*\\d ms ${large} only$`),
+          cp: new RegExp(`now.*\\d ms ${scope}$`),
           ap: /\d ms median$/,
           // Most requests are reads, so one median would hide what W costs.
-          tunable: new RegExp(`\\d ms read; payment \\d+ ms · ${large} only$`),
+          tunable: new RegExp(`\\d ms read; payment \\d+ ms · ${scope}$`),
         }[mode],
       );
       const took = millis(theirs.latencyMs.p50);
@@ -188,8 +188,21 @@ test('requests to a crashed replica are holes in the strip, and are left out of 
     mode: 'ap',
     interventions: [{ kind: 'crash', at: ms(2000), host: 'vashi' }],
   });
-  expect(plain(row('Availability'))).toMatch(/100 % at working replicas$/);
+  expect(plain(row('Availability'))).toMatch(/100 % at working replicas; \d+ more went to one/);
   expect([marksIn('Everyone').includes('silent'), bands()]).toEqual([true, ['Crash']]);
+});
+
+test.each([
+  ['a crash', {}, outage('vashi', ms(2000), ms(6000)), /^Crash: \d+ not answered$/],
+  ['a cut that no side survives', { read: 5, write: 5 }, HEALED, /^Cut: 0 % answered$/],
+])('the price of %s agrees with the holes below it', async (_, levels, interventions, price) => {
+  const own = Object.entries(levels).map(([name, value]) => ({
+    path: `services.main.${name}`,
+    value,
+  }));
+  const mode = own.length > 0 ? 'tunable' : 'cp';
+  await pausedAt(12_000, { mode, settings: [...TRAFFIC, ...own], interventions });
+  expect(bands()).toEqual([expect.stringMatching(price)]);
 });
 
 test('when a later fault stops the answers, the figure starts again with it', async () => {

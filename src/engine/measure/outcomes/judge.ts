@@ -8,6 +8,7 @@ import type { Micros, OperationId, VersionId } from '../../model.ts';
 import type { Measurer } from '../measurer.ts';
 import type { FoundViolation, LostWrite } from '../measures.ts';
 import type { SideOf } from './routes.ts';
+import { INSTANT } from './types.ts';
 import type { JudgedRequest, RequestOutcome } from './types.ts';
 
 export type AnyRequest = OperationRecord | UnsentRequest;
@@ -106,6 +107,13 @@ export class RequestJudge {
     const { history, partitionAt } = this.source;
     const split = partitionAt(this.dueAt(request));
     if (!split || this.endOf(request) <= split.until) return false;
+    // A paused run's actions are an instant apart. Then only an answer from across the cut has waited.
+    const isAcross = (replica: number): boolean => {
+      const { site } = this.replicaOf({ ...request, replica });
+      return split.sideOf(site, site) !== split.sideOf(request.place, request.place);
+    };
+    if (split.until - this.dueAt(request) < INSTANT)
+      return isSent(request) && (request.reply?.answeredBy.some(isAcross) ?? false);
     const kindOf = ({ service, place, op }: AnyRequest): string =>
       [split.since, service, split.sideOf(place, place), op.f === 'read'].join();
     const kind = kindOf(request);

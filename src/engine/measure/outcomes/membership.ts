@@ -27,7 +27,7 @@ export const isAnsweredIn = (
   request: AnyRequest,
 ): boolean =>
   isAnswer(judge.outcomeWhenSettled(request)) &&
-  !(isAfterRepair(window, judge.endOf(request)) && judge.waitedForRepair(request));
+  !(judge.endOf(request) >= (window.until ?? Infinity) && judge.waitedForRepair(request));
 
 const explains = ({ faults }: OutcomeWindow, cause: keyof typeof FAULTS_BEHIND): boolean =>
   FAULTS_BEHIND[cause]?.some((kind) => faults.includes(kind)) ?? false;

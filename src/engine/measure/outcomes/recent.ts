@@ -23,14 +23,14 @@ interface Span {
  */
 function latestRequests(
   judge: RequestJudge,
-  { settled, waiting }: SecondsTally,
+  tally: SecondsTally,
   { since, until, isWhole }: Span,
   has: (request: AnyRequest) => boolean,
 ): AnyRequest[] {
-  const found = waiting.filter((request) => has(request) && judge.isOverdue(request));
+  const found = tally.waiting.filter((request) => has(request) && judge.isOverdue(request));
   let earliest = isWhole ? since : until - NOW_SPAN;
-  for (let at = settled.length - 1; at >= 0; at--) {
-    const request = settled[at]!;
+  for (let at = tally.lastDueBy(until); at >= 0; at--) {
+    const request = tally.settled[at]!;
     const end = settledAt(request);
     if (end < since || (end < earliest && found.length >= LEAST_FOR_SHARE)) break;
     if (!has(request)) continue;

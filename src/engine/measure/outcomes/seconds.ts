@@ -1,3 +1,4 @@
+import { firstWhere } from '../../bisect.ts';
 import { SECOND } from '../../model.ts';
 import type { ClientId, Micros } from '../../model.ts';
 import { RequestCursor } from './cursor.ts';
@@ -59,6 +60,13 @@ export class SecondsTally {
   /** As of the latest `read`: the requests that have no outcome yet. */
   waiting: readonly AnyRequest[] = [];
   latestDueAt: Micros | undefined;
+  private longestWait: Micros = 0;
+
+  /** The position in `settled` of the last request that may have been due by `time`. */
+  lastDueBy(time: Micros): number {
+    const { settled, longestWait } = this;
+    return firstWhere(0, settled.length, (at) => settledAt(settled[at]!) > time + longestWait) - 1;
+  }
 
   /** A second is split at each of the ascending `edges`, so that no part lies both inside and outside a fault. */
   read(
@@ -81,6 +89,7 @@ export class SecondsTally {
     this.cursor.advance(judge.source, (request) => has(request) && added.push(request));
     for (const request of added.sort((a, b) => settledAt(a) - settledAt(b))) {
       this.settled.push(request);
+      this.longestWait = Math.max(this.longestWait, settledAt(request) - judge.dueAt(request));
       changed(startOf(request)).push(request);
     }
     for (const { version } of lostWrites.slice(this.lostWritesProcessed)) {

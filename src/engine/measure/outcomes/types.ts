@@ -125,6 +125,8 @@ export interface Outcomes<Side = unknown> extends OutcomeCounts {
 /** Of the answered reads, and of all other answers. Null where there are none. */
 export type MedianLatencies = Readonly<Record<'read' | 'write', Micros | null>>;
 
+/** Actions on a paused run are 1 µs apart. The states between them, shorter than this, do not name a window. */
+export const INSTANT: Micros = 1000;
 /** The strip shows this much of the run. */
 export const STRIP_SPAN: Micros = 30_000_000;
 /** Fewer requests than this are given as a count, and not as a share. */

@@ -242,7 +242,7 @@ it('an improvised run becomes the link of a reworded demo in five presses', asyn
   const ui = await improvise();
   const { traceHash } = ui.state().summary;
   const copy = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
-  const presses = ['Share', text.share.reword, /^3\b/, record.share, share.copy];
+  const presses = ['Share', text.share.reword, /^3\b(?![.\d]*\sms)/, record.share, share.copy];
   for (const [index, name] of presses.entries()) {
     await ui.eventually(() => get.button(name));
     click(name);
