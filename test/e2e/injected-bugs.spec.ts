@@ -111,7 +111,7 @@ test('the browser’s Back button closes the open panel without pausing the run 
   await test.step('Back closes the writes too', async () => {
     const writes = on.button({ page }, words.app.writes);
     await writes.tap();
-    await expect(page.getByRole('region', { name: 'Headline figures' })).toBeVisible();
+    await expect(page.getByRole('region', { name: 'Headline figures', exact: true })).toBeVisible();
     await page.goBack();
     await expect(writes).toHaveAttribute('aria-pressed', 'false');
   });

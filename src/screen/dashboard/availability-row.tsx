@@ -3,12 +3,12 @@ import type { Scenario } from '../../engine/internal.ts';
 import { focusOf, focusOptions } from '../../app/run/focus.ts';
 import { placeName } from '../../i18n/names.ts';
 import { hasBacklog } from '../../i18n/scoreboard.ts';
-import { useShell } from '../../kit/context.ts';
+import { useActions, useShell } from '../../kit/context.ts';
 import { systemMessage } from '../../views/choices/controls.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import { availabilityGrade, availabilityText, sumAvailability } from '../../wording/figures.ts';
 import { laneColour, laneName, laneShare, shareText, whenText } from '../../wording/live.ts';
-import { RowHeading, TotalsButton } from './parts.tsx';
+import { RowHeading } from './row-heading.tsx';
 import { rowName } from './view.ts';
 import type { DashboardView, ViewProps } from './view.ts';
 
@@ -64,6 +64,7 @@ function notesOf(view: DashboardView, service: string | undefined): string[] {
 
 export function AvailabilityRow({ view }: ViewProps) {
   const { text, metrics, scenario } = view;
+  const { openPanel } = useActions();
   const { term, gloss } = text.availability;
   const { now } = metrics.live;
   const notes = notesOf(view, useCountedService(scenario));
@@ -73,7 +74,12 @@ export function AvailabilityRow({ view }: ViewProps) {
   return (
     <section className="live-row" data-row="availability" aria-label={rowName(view, term)}>
       <RowHeading glossaryTerm={term} gloss={gloss} note={whenText(view, now)} />
-      <TotalsButton title={[...counts, text.showTotals].join('. ')}>
+      <button
+        type="button"
+        className="live-figure"
+        title={[...counts, text.showTotals].join('. ')}
+        onClick={() => openPanel('measures')}
+      >
         {now.lanes.map((lane) => {
           const share = laneShare(view, lane);
           return (
@@ -91,7 +97,7 @@ export function AvailabilityRow({ view }: ViewProps) {
           );
         })}
         {notes.length > 0 && <span className="live-notes">{notes.join(' · ')}</span>}
-      </TotalsButton>
+      </button>
     </section>
   );
 }

@@ -12,7 +12,7 @@ import { anomalyText } from '../../wording/anomaly-text.ts';
 import { neutralReason, windowLabel } from '../../wording/outcomes.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import { useVerdicts } from '../../views/meters/use-verdict.ts';
-import { RowHeading } from './parts.tsx';
+import { RowHeading } from './row-heading.tsx';
 import { useSeeWhy } from './use-see-why.ts';
 import { rowName } from './view.ts';
 import type { DashboardView, ViewProps } from './view.ts';

@@ -32,14 +32,22 @@ export function Dashboard({ text, isScrubbed }: TextProps & { readonly isScrubbe
   );
 }
 
-/** The panel of one of several runs. */
+/** The panel of one of several runs, in two parts that can stand beside each other. */
 export function RunDashboard({ text, runName }: TextProps & { readonly runName: string }) {
   const view = useView(text, runName);
   return (
-    <div className="dashboard">
-      <Figures view={view} />
-      <Strip view={view} isScrubbed={false} />
-    </div>
+    <>
+      <div>
+        <div className="dashboard">
+          <Figures view={view} />
+        </div>
+      </div>
+      <div>
+        <div className="dashboard">
+          <Strip view={view} isScrubbed={false} />
+        </div>
+      </div>
+    </>
   );
 }
 

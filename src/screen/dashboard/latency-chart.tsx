@@ -11,8 +11,8 @@ import type { ViewProps } from './view.ts';
 /** The scale holds at least this, so that the modes are drawn on the same one. */
 const [LOWEST, LEAST_TOP]: [Micros, Micros] = [1000, 500_000];
 const DECADES = [1e3, 1e4, 1e5, 1e6, 1e7, 1e8];
-/** Tells the lines apart without colour. */
-const DASHES = ['none', '6 4', '0.1 5'];
+/** Tells the lines apart without colour. A lane's name is underlined with its pattern. */
+export const DASHES = ['none', '6 4', '0.1 5'];
 
 /** The median latency of each lane in each second. A second without answers breaks its line. */
 export function LatencyChart({ view, strip }: ViewProps & { readonly strip: StripView }) {
@@ -50,18 +50,9 @@ export function LatencyChart({ view, strip }: ViewProps & { readonly strip: Stri
   );
   return (
     <>
-      <div className="live-title" aria-hidden="true">
-        <b>{text.latency.term}</b>
-        {lines.length > 1 &&
-          lines.map(({ name, style }) => (
-            <span key={name}>
-              <svg viewBox="0 0 20 4">
-                <path d="M2,2H18" style={style} />
-              </svg>
-              {name}
-            </span>
-          ))}
-      </div>
+      <b className="live-title" aria-hidden="true">
+        {text.latency.term}
+      </b>
       <div
         className="live-chart"
         // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role

@@ -3,12 +3,12 @@ import { shortTime } from '../../i18n/format.ts';
 import { useApp } from '../../kit/context.ts';
 import { hasPlainWallets } from '../../wording/caption-facts.ts';
 import { latencyScope, whenText } from '../../wording/live.ts';
-import { RowHeading, TotalsButton } from './parts.tsx';
+import { RowHeading } from './row-heading.tsx';
 import { rowName } from './view.ts';
 import type { ViewProps } from './view.ts';
 
 export function LatencyRow({ view }: ViewProps) {
-  const { latency: text, showTotals } = view.text;
+  const { latency: text } = view.text;
   const { now } = view.metrics.live;
   // Most requests are reads, so one median would hide what W costs.
   const isByKind = useApp(
@@ -27,12 +27,12 @@ export function LatencyRow({ view }: ViewProps) {
         gloss={text.gloss}
         note={now.window ? undefined : whenText(view, now)}
       />
-      <TotalsButton title={showTotals}>
+      <p className="live-figure">
         <b className="live-latency">{p50 === null ? '–' : shortTime(p50)}</b>{' '}
         <span className="live-notes">
           {notes.join(' · ') || (p50 === null ? text.noAnswers : text.median)}
         </span>
-      </TotalsButton>
+      </p>
     </section>
   );
 }

@@ -7,6 +7,7 @@ import { Cell } from '../../views/lanes/cell.tsx';
 import { trendText } from '../../wording/chart-trend.ts';
 import { sharePercentText } from '../../wording/figures.ts';
 import { laneColour, laneName, onlyKind } from '../../wording/live.ts';
+import { DASHES } from './latency-chart.tsx';
 import { secondOf } from './use-strip.ts';
 import type { StripView } from './use-strip.ts';
 import type { DashboardView, ViewProps } from './view.ts';
@@ -66,6 +67,9 @@ export function StripLane(
     <>
       <b className="live-name" style={{ gridRow, color: laneColour(strip.drawn, lane) }}>
         {name}
+        <svg viewBox="0 0 30 4" aria-hidden="true">
+          <path d="M2,2H28" stroke="currentColor" strokeDasharray={DASHES[row]} />
+        </svg>
         {only && <small> {text.availability.oneKind[only]}</small>}
       </b>
       <div

@@ -1,7 +1,6 @@
 import { memo } from 'react';
-import type { ReactNode } from 'react';
 import { playgroundOf } from '../../app/state/destinations.ts';
-import { useActions, useApp } from '../../kit/context.ts';
+import { useApp } from '../../kit/context.ts';
 import { linkTerms } from '../../kit/terms.tsx';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 
@@ -23,18 +22,3 @@ export const RowHeading = memo(function RowHeading(props: {
     </h2>
   );
 });
-
-/** A figure of now, which opens the totals. */
-export function TotalsButton(props: { readonly title: string; readonly children: ReactNode }) {
-  const { openPanel } = useActions();
-  return (
-    <button
-      type="button"
-      className="live-figure"
-      title={props.title}
-      onClick={() => openPanel('measures')}
-    >
-      {props.children}
-    </button>
-  );
-}
