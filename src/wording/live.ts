@@ -49,12 +49,14 @@ export function whenText({ words, text }: LiveWording, { window }: RecentOutcome
 export const shareText = ({ availability }: DashboardMessages, share: Availability): string =>
   share.closed < LEAST_FOR_SHARE ? availability.of(share) : availabilityText(share);
 
-/** Fewer requests of a kind may have fared as they did by chance, as during an election. */
+/** Fewer answers of a kind may have come by chance, as at the end of an election. */
 const LEAST_OF_KIND = 3;
 
 /** The kind of request that a lane serves, if it does not serve the other. */
-export const onlyKind = ({ reads, writes }: RecentLane) =>
-  Math.min(reads.closed, writes.closed) >= LEAST_OF_KIND && compareKinds(reads, writes)?.only;
+export function onlyKind(lane: RecentLane) {
+  const only = compareKinds(lane.reads, lane.writes)?.only;
+  return only && lane[only].answered >= LEAST_OF_KIND ? only : undefined;
+}
 
 export function laneShare({ words, text }: LiveWording, lane: RecentLane): GradedText {
   const only = onlyKind(lane);

@@ -147,7 +147,7 @@ test('in presenter view, the side-by-side comparison has large type for its head
 
   const headline = page.getByText(/Under AP, everyone was answered in about/);
   await expect(headline).toBeVisible();
-  const p50 = row(system(page, 2, 2), 'latency').getByRole('paragraph');
+  const p50 = row(system(page, 2, 2), 'latency').locator('b');
   await expect(headline).toContainText((await p50.textContent()) ?? 'no figure');
   const sizeOf = (one: Locator) =>
     one.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
