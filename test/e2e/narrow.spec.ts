@@ -104,7 +104,7 @@ test.describe('on a 360x640 touch screen', () => {
     PARTITIONS.flatMap((one) => LANGUAGE_CHOICES.map(({ id }) => ({ ...one, language: id }))),
     (one) => one.map === 'mumbai' && one.sides === 3 && one.language === 'hi',
   )) {
-    test(`in every mode both charts are 48 px high, and the map keeps its place and its boards: ${map}, ${sides} sides, ${language}`, async ({
+    test(`in every mode the strip fits, and the map keeps its place and its boards: ${map}, ${sides} sides, ${language}`, async ({
       page,
     }) => {
       const visit = { page, language, words: CATALOGUES[language] };
@@ -150,14 +150,14 @@ test.describe('on a 360x640 touch screen', () => {
     });
   }
 
-  test('a sideways drag on either chart seeks, an upward one does not, and the keys do', async ({
+  test('a sideways drag on the strip seeks, an upward one does not, and the keys do', async ({
     page,
   }) => {
     await openRun(page, runOf('ap'), 10_000_000);
     const slider = page.getByRole('slider', { name: time.slider });
     const now = async () => Number(await slider.getAttribute('aria-valuenow'));
-    const drag = async (name: 'availability' | 'consistency', from: Point, to: Point) => {
-      const { left, right, top, bottom } = await boxOf(row({ page }, name).getByRole('img'));
+    const drag = async (from: Point, to: Point) => {
+      const { left, right, top, bottom } = await boxOf(slider);
       const at = ({ x, y }: Point) => ({
         x: left + x * (right - left),
         y: top + y * (bottom - top),
@@ -166,14 +166,14 @@ test.describe('on a 360x640 touch screen', () => {
       await draw(await finger(page), line);
     };
     await expect(slider).toBeVisible();
-    await drag('availability', { x: 0.3, y: 0.9 }, { x: 0.4, y: 0 });
+    await drag({ x: 0.1, y: 0.9 }, { x: 0.15, y: 0 });
     await slider.press('PageDown');
     await expect.poll(now).toBe(9);
-    await drag('consistency', { x: 0.9, y: 0.5 }, { x: -0.1, y: 0.5 });
+    await drag({ x: 0.9, y: 0.5 }, { x: -0.1, y: 0.5 });
     await expect.poll(now).toBeLessThanOrEqual(1);
-    await drag('availability', { x: 0.1, y: 0.5 }, { x: 1.2, y: 0.5 });
+    await drag({ x: 0.1, y: 0.5 }, { x: 1.2, y: 0.5 });
     await expect.poll(now).toBe(10);
-    // What if? covers the charts, so the bar has the slider meanwhile.
+    // What if? covers the strip, so the bar has the slider meanwhile.
     await control({ page }, 'settings').press('Enter');
     await expect(page.locator('footer.bar').getByRole('slider')).toBeVisible();
     await expect(on.panel({ page })).toBeVisible();

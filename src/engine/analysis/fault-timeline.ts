@@ -1,6 +1,6 @@
 /** Which faults are in force when. It follows from the interventions alone, so it is the same under every mode. */
 import type { SplitSpan } from '../measure/outcomes/judge.ts';
-import type { SideOf } from '../measure/outcomes/routes.ts';
+import type { SideOf } from '../measure/outcomes/places.ts';
 import { INSTANT, WHOLE_RUN } from '../measure/outcomes/types.ts';
 import type { WindowFault, OutcomeWindow } from '../measure/outcomes/types.ts';
 import { siteComponents } from '../measure/world.ts';

@@ -57,10 +57,10 @@ const LATEST_ANSWERS = 20;
 
 /** A side without clients has no lane. The largest comes first. */
 function lanesOf({ scenario }: Simulation, counter: OutcomeCounter, partition?: Partition | null) {
-  const asked = counter.wholeRun.routes.bySide(partition?.sideOf);
+  const asked = counter.wholeRun.places.bySide(partition?.sideOf);
   const homes = scenario.clients.map(({ site }) => {
     const place = scenario.sites.findIndex(({ id }) => id === site);
-    return partition?.sideOf(place, place);
+    return partition?.sideOf(place);
   });
   const sides = (partition?.sides ?? [])
     .filter(({ id }) => id in asked || homes.includes(id))
@@ -72,7 +72,7 @@ function lanesOf({ scenario }: Simulation, counter: OutcomeCounter, partition?: 
     sides: sides.slice(at, at < MOST_LANES - 1 ? at + 1 : undefined),
   }));
   const laneByPlace = scenario.sites.map((_, place) => {
-    const side = partition?.sideOf(place, place);
+    const side = partition?.sideOf(place);
     return (own.find(({ id }) => id === side) ?? own.at(-1))?.id ?? EVERYONE;
   });
   return {

@@ -146,7 +146,7 @@ export class OutcomeCounter {
     const { sides = [], sideOf } = this.faults.latestPartition(window, this.judge.source.now) ?? {};
     const tally = this.tallyOf(window);
     const counted = tally.read(window, this.wholeRun.anomaliesIn(WHOLE_RUN), sideOf);
-    const bySide = tally.routes.bySide(sideOf);
+    const bySide = tally.places.bySide(sideOf);
     const asked = sides
       .filter(({ id }) => id in bySide)
       .map((side) => ({ ...side, ...bySide[side.id]! }));

@@ -55,7 +55,7 @@ export function listRequests(
   const { history, measurer } = judge.source;
   const window = wholeRun ? WHOLE_RUN : counter.window(scope);
   const partition = faults.latestPartition(window, simulation.now);
-  const sideOf = (one: AnyRequest) => partition?.sideOf(one.place, judge.replicaOf(one).site);
+  const sideOf = (one: AnyRequest) => partition?.sideOf(one.place);
   const matches = (one: AnyRequest): boolean =>
     includesRequest(one) &&
     (place === undefined || one.place === place) &&

@@ -25,19 +25,28 @@ const SecondCell = memo(function SecondCell(props: {
   readonly cell: OutcomeCell;
   readonly from: Micros;
   readonly to: Micros;
-  readonly letters: string;
 }) {
-  const { cell, from, to, letters } = props;
+  const { cell, from, to } = props;
   const parts = DRAWN_MARKS.map((mark) => [mark, drawnCount(cell, mark)] as const).filter(
     ([, count]) => count > 0,
   );
-  return (
-    <>
-      <Cell parts={parts} style={{ left: percent(from), width: percent(to - from) }} />
-      {letters && <b style={{ left: percent((from + to) / 2) }}>{letters}</b>}
-    </>
-  );
+  return <Cell parts={parts} style={{ left: percent(from), width: percent(to - from) }} />;
 });
+
+/** The user's requests that follow one another within this time share a badge, or one would cover the other. */
+const BADGE_SPAN: Micros = 3 * SECOND;
+
+function badgesOf(cells: readonly { at: Micros; cell: OutcomeCell }[]) {
+  const badges: { at: Micros; clients: Set<number> }[] = [];
+  for (const { at, cell } of cells) {
+    if (cell.own.length === 0) continue;
+    const second = secondOf(at);
+    if (second - (badges.at(-1)?.at ?? -Infinity) >= BADGE_SPAN)
+      badges.push({ at: second, clients: new Set() });
+    for (const client of cell.own) badges.at(-1)!.clients.add(client);
+  }
+  return badges;
+}
 
 function laneSentence({ text, words }: DashboardView, name: string, cells: OutcomeCell[]): string {
   const total = (mark: CellMark) => ({ count: sum(cells, ({ marks }) => marks[mark]) });
@@ -88,17 +97,13 @@ export function StripLane(
             // A fault or a repair divides a second's cell only if both parts have requests.
             const [second, next] = [secondOf(at), own[index + 1]?.at ?? Infinity];
             const from = (own[index - 1]?.at ?? -1) >= second ? at : second;
-            const letters = cell.own
-              .map((client) => personInitial(words, scenario.clients[client]!.id))
-              .join('');
-            return (
-              <SecondCell
-                key={at}
-                {...{ cell, from, letters }}
-                to={Math.min(next, second + SECOND)}
-              />
-            );
+            return <SecondCell key={at} {...{ cell, from }} to={Math.min(next, second + SECOND)} />;
           })}
+          {badgesOf(own).map(({ at, clients }) => (
+            <b key={at} style={{ left: percent(at + SECOND / 2) }}>
+              {[...clients].map((one) => personInitial(words, scenario.clients[one]!.id)).join('')}
+            </b>
+          ))}
         </div>
       </div>
     </>

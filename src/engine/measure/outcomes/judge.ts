@@ -7,7 +7,7 @@ import type { RequestLog, UnsentRequest } from '../../history/request-log.ts';
 import type { Micros, OperationId, VersionId } from '../../model.ts';
 import type { Measurer } from '../measurer.ts';
 import type { FoundViolation, LostWrite } from '../measures.ts';
-import type { SideOf } from './routes.ts';
+import type { SideOf } from './places.ts';
 import { INSTANT } from './types.ts';
 import type { JudgedRequest, RequestOutcome } from './types.ts';
 
@@ -110,12 +110,12 @@ export class RequestJudge {
     // A paused run's actions are an instant apart. Then only an answer from across the cut has waited.
     const isAcross = (replica: number): boolean => {
       const { site } = this.replicaOf({ ...request, replica });
-      return split.sideOf(site, site) !== split.sideOf(request.place, request.place);
+      return split.sideOf(site) !== split.sideOf(request.place);
     };
     if (split.until - this.dueAt(request) < INSTANT)
       return isSent(request) && (request.reply?.answeredBy.some(isAcross) ?? false);
     const kindOf = ({ service, place, op }: AnyRequest): string =>
-      [split.since, service, split.sideOf(place, place), op.f === 'read'].join();
+      [split.since, service, split.sideOf(place), op.f === 'read'].join();
     const kind = kindOf(request);
     if (!this.wasServed.has(kind)) {
       const indexAt = (time: Micros): number =>

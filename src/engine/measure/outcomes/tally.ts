@@ -8,15 +8,15 @@ import { RequestCursor } from './cursor.ts';
 import { isAnomaly, isSent, settledAt } from './judge.ts';
 import type { AnyRequest, RequestJudge } from './judge.ts';
 import { isAnsweredIn, isDueIn, isLaterAnswer, isLaterLoss } from './membership.ts';
-import { RouteCounts } from './routes.ts';
-import type { SideOf } from './routes.ts';
+import { PlaceCounts } from './places.ts';
+import type { SideOf } from './places.ts';
 import { NO_COUNTS, REQUEST_OUTCOMES } from './types.ts';
 import type { MedianLatencies, OutcomeVerdict, OutcomeWindow, Outcomes } from './types.ts';
 
 export class WindowTally {
-  readonly routes = new RouteCounts();
+  readonly places = new PlaceCounts();
   /** The reads among the requests that availability counts. */
-  readonly reads = new RouteCounts();
+  readonly reads = new PlaceCounts();
   private readonly judge: RequestJudge;
   private readonly includesRequest: (request: AnyRequest) => boolean;
   private readonly cursor: RequestCursor;
@@ -49,16 +49,14 @@ export class WindowTally {
 
   /** `window` must be that of the previous call, except that it may have ended since. */
   read(window: OutcomeWindow, anomaliesOfRun = 0, sideOf?: SideOf): Omit<Outcomes, 'sides'> {
-    const { judge, counts, routes, latencies, exampleAnomaly, foundAfter } = this.advance(window);
+    const { judge, counts, places, latencies, exampleAnomaly, foundAfter } = this.advance(window);
     const { now, measurer, queued } = judge.source;
-    const { answered, closed, down } = routes.sum();
+    const { answered, closed, down } = places.sum();
     const waiting = [...this.cursor.pendingOperations, ...queued].filter(
       (request) => this.includesRequest(request) && isDueIn(window, judge.dueAt(request)),
     );
-    const bySide = routes.bySide(sideOf);
-    const hasWaitingSide = waiting.some(
-      (request) => sideOf && !(sideOf(request.place, judge.replicaOf(request).site) in bySide),
-    );
+    const bySide = places.bySide(sideOf);
+    const hasWaitingSide = waiting.some((request) => sideOf && !(sideOf(request.place) in bySide));
     const repeats =
       this.repeats + waiting.filter((one) => this.failedTries.has(judge.firstTryOf(one))).length;
     const atRisk = judge.countAtRisk(this.rolledBack);
@@ -78,7 +76,7 @@ export class WindowTally {
       availability: { answered, closed },
       firstTry: this.retriedCount > 0 ? { answered: this.answeredAtOnce, closed } : null,
       byPlace: Array.from({ length: measurer.world.sites }, (_, site) =>
-        routes.sum((place) => place === site),
+        places.sum((place) => place === site),
       ),
       latency: {
         count: latencies.read.length + latencies.write.length,
@@ -129,9 +127,8 @@ export class WindowTally {
     if (!isDue) return;
     const isAnswered = isAnsweredIn(judge, window, request);
     const isDown = judge.wasReplicaDown(request, outcome);
-    const { site } = judge.replicaOf(request);
-    this.routes.add(request.place, site, isAnswered, isDown);
-    if (request.op.f === 'read' && !isDown) this.reads.add(request.place, site, isAnswered, false);
+    this.places.add(request.place, isAnswered, isDown);
+    if (request.op.f === 'read' && !isDown) this.reads.add(request.place, isAnswered, false);
     const first = judge.firstTryOf(request);
     if (this.failedTries.delete(first)) this.repeats++;
     if (first !== undefined && !isAnswered && !isDown) this.failedTries.add(first);
