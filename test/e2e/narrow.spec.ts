@@ -7,7 +7,7 @@ import { lerpPoint } from '../../src/map/render/geometry.ts';
 import type { Point } from '../../src/map/render/geometry.ts';
 import { ISLAND_CITY, expectHash, openRun, pay, replayed, runOf } from './run-by-link.ts';
 import { activate, control, reach } from './steps/controls.ts';
-import { availability, row } from './steps/dashboard.ts';
+import { availability } from './steps/dashboard.ts';
 import { fastForwardTo } from './steps/fast-forward.ts';
 import { CATALOGUES, presetLanguage } from './steps/languages.ts';
 import { layoutDefects } from './steps/layout-defects.ts';

@@ -33,8 +33,9 @@ test('a lost write stays in view long after the repair, on a desk and on a phone
   await page.getByRole('button', { name: 'Writes', exact: true }).click();
   await expect(page.locator('footer').getByRole('slider')).toBeVisible();
   await expectLostInView();
-  for (const name of [/^Availability 100/, /^Consistency Not linearizable/])
-    await expect(page.getByRole('button', { name })).toBeInViewport({ ratio: 1 });
+  const figures = page.getByRole('region', { name: 'Headline figures', exact: true });
+  await expect(figures).toContainText(/100\s%.*Not linearizable/);
+  await expect(figures).toBeInViewport({ ratio: 1 });
   await lost.first().click();
   await expect(page.getByRole('dialog')).toContainText(/Asha.*₹400/);
 });
