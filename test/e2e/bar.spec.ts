@@ -42,7 +42,7 @@ for (const [width, height, tallest] of sample(
         CATALOGUES[language].speed.slowMotion,
       );
       expect((await page.locator('footer.bar').boundingBox())?.height).toBeLessThanOrEqual(tallest);
-      const line = page.locator('.time-edge').first();
+      const line = page.locator('.time-line[tabindex]').first();
       const before = await line.boundingBox();
       await on.openMenu(visit, language);
       await expect(on.panel(visit)).toBeVisible();
