@@ -43,8 +43,8 @@ export const LINK_CHARACTERS = {
 
 /** What the playground shows at once during and after a partition. A newcomer must take it in while the run plays. */
 export const PLAYGROUND = [
-  { width: 1280, height: 720, words: 101, controls: 32 },
-  { width: 390, height: 740, words: 65, controls: 24 },
+  { width: 1280, height: 720, words: 116, controls: 32 },
+  { width: 390, height: 740, words: 74, controls: 24 },
 ] as const;
 
 export const CONTROLS = {

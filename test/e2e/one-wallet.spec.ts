@@ -17,7 +17,7 @@ test('after Skip, AP and one drag, the sides’ boards differ within six seconds
   await on.modeRadioLabel(visit, 'ap').click();
   await expect(on.modeRadio(visit, 'ap')).toBeChecked();
   // The map takes no stroke while it replays.
-  await expect(on.caption(visit)).not.toContainText(visit.words.mode.replaying);
+  await expect(on.caption(visit)).not.toContainText(visit.words.free.replaying);
   await draw(mouse(page), await lineAcross(page, fibres));
   const cutAt = await now();
   await expect(on.caption(visit)).toContainText('One wallet, two balances.');

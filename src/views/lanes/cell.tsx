@@ -6,6 +6,9 @@ import './cell.css';
 /** A smaller share of a cell has no room for a cross. */
 const ROOM_FOR_SIGN = 0.45;
 
+/** Among this many requests, a few lost writes must not fill the cell. */
+const MANY = 30;
+
 /** What the requests in a stretch of a lane got, stacked by their numbers. Live runs and recordings are drawn with it. */
 export function Cell(props: {
   readonly parts: readonly (readonly [mark: CellMark, count: number])[];
@@ -13,7 +16,7 @@ export function Cell(props: {
 }) {
   const total = sum(props.parts, ([, count]) => count);
   return (
-    <span className="lane-cell" style={props.style}>
+    <span className="lane-cell" data-many={total > MANY || undefined} style={props.style}>
       {props.parts.map(([mark, count]) => (
         <i
           key={mark}
