@@ -29,7 +29,8 @@ export const en = {
     byKind: (p: { reads: string; writes: string }) => `Reads ${p.reads}, writes ${p.writes}`,
     oneKind: { reads: 'reads only', writes: 'writes only' },
     notCounted: 'at working replicas',
-    leftOut: (p: Count) => `at working replicas; ${count(p.count)} more went to one that is down`,
+    leftOut: (p: Count) =>
+      `at working replicas; ${plural(p.count, 'request')} went to one that is down`,
     everywhere: 'everywhere',
     places: (p: { placeCount: number }) => `${count(p.placeCount)} places`,
     allDown: 'replica down',

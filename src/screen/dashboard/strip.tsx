@@ -35,7 +35,8 @@ export function Strip({ view, isScrubbed }: ViewProps & { readonly isScrubbed: b
   const { x, drawn, bands, hold } = strip;
   const { lanes } = drawn.live;
   const [pressedLane, setPressedLane] = useState<number | null>(null);
-  const press = ({ currentTarget, clientY }: PointerEvent): void => {
+  const press = ({ currentTarget, target, clientY }: PointerEvent): void => {
+    if ((target as Element).closest('.live-offer')) return;
     const rows = [...currentTarget.querySelectorAll('.live-lane')];
     setPressedLane(rows.findIndex((row) => clientY <= row.getBoundingClientRect().bottom));
     hold();
@@ -67,6 +68,12 @@ export function Strip({ view, isScrubbed }: ViewProps & { readonly isScrubbed: b
         <StripLane key={lane.id} {...{ view, strip, lane, row }} />
       ))}
       <LatencyChart view={view} strip={strip} />
+      {drawn !== view.metrics && (
+        <div
+          className="live-later"
+          style={{ marginLeft: `${x(secondOf(view.metrics.time) + SECOND)}%` }}
+        />
+      )}
       <Axis view={view} strip={strip} />
       <Key view={view} strip={strip} />
       <Slider start={strip.start} x={x} isDuplicate={!isScrubbed} />
@@ -78,24 +85,29 @@ export function Strip({ view, isScrubbed }: ViewProps & { readonly isScrubbed: b
 /** Each fault's name stands at its start. The latest price is never cut short, and the next name makes room for it. */
 function Prices({ view, strip: { bands, start, x } }: StripProps) {
   const priced = bands.findLastIndex(({ window }) => window.until !== null);
-  let free = '0%';
-  const labels: ReactNode[] = [];
-  for (const [index, band] of bands.entries()) {
-    const text = bandText(view, band, start);
-    const [at, width] = [x(band.window.since), `${0.6 + LETTER_WIDTH * text.length}em`];
-    const room = index === priced && index < bands.length - 1 ? `${width} - 4em` : width;
-    const style =
-      index < priced
-        ? { left: `${at}%`, maxWidth: `${x(bands[index + 1]!.window.since) - at}%` }
-        : { left: `min(max(${at}%, ${free}), 100% - ${room})` };
-    if (index === priced) free = `${style.left} + ${width}`;
-    labels.push(
-      <span key={band.window.since} style={style}>
-        {text}{' '}
-      </span>,
-    );
+  const texts = bands.map((band) => bandText(view, band, start));
+  const atOf = (index: number): string => `${x(bands[index]!.window.since)}%`;
+  const widthOf = (index: number): string => `${0.6 + LETTER_WIDTH * texts[index]!.length}em`;
+  function leftOf(index: number): string {
+    if (index < priced) return atOf(index);
+    const free = index > priced && priced >= 0 ? `${leftOf(priced)} + ${widthOf(priced)}` : '0%';
+    const later = index === priced && index < bands.length - 1 ? widthOf(index + 1) : '0em';
+    return `min(max(${atOf(index)}, ${free}), 100% - ${widthOf(index)} - ${later})`;
   }
-  return <p className="live-prices">{labels}</p>;
+  const endOf = (index: number): string =>
+    index < priced ? `min(${atOf(index + 1)}, ${leftOf(priced)})` : '100vw';
+  return (
+    <p className="live-prices">
+      {bands.map(({ window }, index) => (
+        <span
+          key={window.since}
+          style={{ left: leftOf(index), maxWidth: `calc(${endOf(index)} - ${atOf(index)})` }}
+        >
+          {texts[index]}{' '}
+        </span>
+      ))}
+    </p>
+  );
 }
 
 function Axis({ view: { text, metrics }, strip: { start, x } }: StripProps) {
@@ -184,7 +196,9 @@ function SeeWhy({ view, strip, lane }: StripProps & { readonly lane: number | nu
   const { time } = view.metrics;
   const isOffered = useApp(
     (state) =>
-      !state.playing && time < state.playedUntil && (lane !== null || playgroundOf(state) !== null),
+      !state.playing &&
+      state.playhead < state.playedUntil &&
+      (lane !== null || playgroundOf(state) !== null),
   );
   if (!isOffered) return null;
   const { lanes } = strip.drawn.live;

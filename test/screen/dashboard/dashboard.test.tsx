@@ -188,7 +188,7 @@ test('requests to a crashed replica are holes in the strip, and are left out of 
     mode: 'ap',
     interventions: [{ kind: 'crash', at: ms(2000), host: 'vashi' }],
   });
-  expect(plain(row('Availability'))).toMatch(/100 % at working replicas; \d+ more went to one/);
+  expect(plain(row('Availability'))).toMatch(/100 % at working replicas; \d+ requests went to one/);
   expect([marksIn('Everyone').includes('silent'), bands()]).toEqual([true, ['Crash']]);
 });
 
