@@ -1,4 +1,4 @@
-import { curveLinear, curveStepAfter, line } from 'd3';
+import { line } from 'd3';
 import type { ReactNode } from 'react';
 import { spread } from './layout.ts';
 import type { Axis, ChartLayout } from './layout.ts';
@@ -19,7 +19,7 @@ const MARKERS = {
 };
 const MARK_ALL_BELOW = 20;
 
-export interface Series {
+interface Series {
   readonly points: readonly Point[];
   readonly colour?: string | undefined;
   readonly dashes?: string | undefined;
@@ -34,10 +34,6 @@ export interface Series {
 
 interface ChartProps extends ChartLayout {
   readonly series: readonly Series[];
-  /** Each value holds until the next point. */
-  readonly isStepped?: boolean | undefined;
-  /** Fills its container in both directions without being measured. Text would be stretched too. */
-  readonly isStretched?: boolean;
   /** Drawn behind the lines. */
   readonly children?: ReactNode;
 }
@@ -54,21 +50,11 @@ function defaultMarks(points: readonly Point[]): readonly Point[] {
 }
 
 /** A line chart. It is hidden from screen readers: give them the same numbers as text or in a table. */
-export function Chart({
-  width,
-  height,
-  x,
-  y,
-  series,
-  isStepped,
-  isStretched,
-  children,
-}: ChartProps) {
+export function Chart({ width, height, x, y, series, children }: ChartProps) {
   const xOf = ({ at }: Point): number => x.scale(at);
   const yOf = ({ value }: Point): number => y.scale(value ?? 0);
   const bottom = y.scale.range()[0]!;
-  const curve = isStepped ? curveStepAfter : curveLinear;
-  const linePath = line(xOf, yOf).defined(hasValue).curve(curve).digits(1);
+  const linePath = line(xOf, yOf).defined(hasValue).digits(1);
   const labels = series.flatMap(({ label, points }) => {
     const end = label === undefined ? undefined : points.findLast(hasValue);
     return end ? { label, end } : [];
@@ -78,12 +64,7 @@ export function Chart({
     bottom,
   );
   return (
-    <svg
-      className="chart-svg"
-      viewBox={`0 0 ${width} ${height}`}
-      preserveAspectRatio={isStretched ? 'none' : undefined}
-      aria-hidden="true"
-    >
+    <svg className="chart-svg" viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
       {children}
       <Axes x={x} y={y} />
       {series.map(({ points, colour, dashes, lineStyle, marker, markedPoints }, i) => (

@@ -123,7 +123,11 @@ export function ConsistencyRow({ view }: ViewProps) {
               {beside.text}.{' '}
             </b>
           )}
-          {anomalies > 0 ? anomaliesText(view) : explanationOf(view, isTotallyOrdered, isLesson)}
+          {anomalies > 0 ? (
+            anomaliesText(view)
+          ) : (
+            <span className="live-reason">{explanationOf(view, isTotallyOrdered, isLesson)}</span>
+          )}
         </p>
         {isBalanceWrong && (
           <p className="live-balance" title={isRange ? strings.whyRange : undefined}>
@@ -131,7 +135,12 @@ export function ConsistencyRow({ view }: ViewProps) {
           </p>
         )}
         {hasMoreToSay && metrics.wholeRun.availability.answered > 0 && (
-          <button type="button" className="live-why" onClick={explain}>
+          <button
+            type="button"
+            className="live-why"
+            data-in-heading={note === undefined || undefined}
+            onClick={explain}
+          >
             {words.verdict.seeWhy}
             <ToolIcon kind="onward" />
           </button>

@@ -1,6 +1,6 @@
 /** What the requests of each side got in each of the last 30 seconds, with their latency below. */
 import { useMemo, useState } from 'react';
-import type { CSSProperties, PointerEvent, ReactNode } from 'react';
+import type { CSSProperties, PointerEvent } from 'react';
 import { SECOND, STRIP_SPAN } from '../../engine/internal.ts';
 import type { Micros, OutcomeCell } from '../../engine/internal.ts';
 import { focusOf } from '../../app/run/focus.ts';

@@ -3,7 +3,7 @@ import { scaleLinear } from 'd3';
 import { expect, test } from 'vitest';
 import { Chart } from '../../../src/kit/chart/chart.tsx';
 
-function draw(values: readonly (number | null)[], isStepped = false) {
+function draw(values: readonly (number | null)[]) {
   const points = values.map((value, at) => ({ at, value }));
   const { container } = render(
     <Chart
@@ -12,7 +12,6 @@ function draw(values: readonly (number | null)[], isStepped = false) {
       x={{ scale: scaleLinear([0, 100], [0, 100]) }}
       y={{ scale: scaleLinear([0, 10], [100, 0]) }}
       series={[{ points, marker: 'dot', label: 'sent' }]}
-      isStepped={isStepped}
     />,
   );
   const path = (selector: string) => container.querySelector(selector)!.getAttribute('d');
@@ -21,10 +20,6 @@ function draw(values: readonly (number | null)[], isStepped = false) {
 
 test('a missing value leaves a gap in a line, and zero does not', () => {
   expect(draw([1, 0, null, 5, 10])).toMatchObject({ line: 'M0,90L1,100M3,50L4,0', text: 'sent' });
-});
-
-test('a stepped line holds each value until the next point', () => {
-  expect(draw([1, 5], true).line).toBe('M0,90L1,90L1,50');
 });
 
 test('a long series marks only its last point and those that no line reaches', () => {
