@@ -1,12 +1,6 @@
 /** The names of counts. A system, lesson or view chooses which counts to show; what they are called is decided here. */
 import { resultsCountedBy } from '../engine/internal.ts';
-import type {
-  Availability,
-  Outcomes,
-  Readings,
-  RequestResult,
-  SystemText,
-} from '../engine/internal.ts';
+import type { Outcomes, Readings, RequestResult, SystemText } from '../engine/internal.ts';
 import { upperFirst } from './datatypes/record.ts';
 import { count as formatted, list } from './format.ts';
 import type { OutcomeMessages } from './page/outcomes/en.ts';
@@ -35,24 +29,6 @@ export const resultCounts = (
     const count = counts[result];
     return count ? outcomes.count[result]({ count }) : [];
   });
-
-type Answers = Pick<Outcomes, 'availability' | 'waiting' | 'repeats'>;
-
-/** All the requests that were due, the waiting ones too and a retried one once, so that runs compare. */
-export const allDue = ({ availability, waiting, repeats = 0 }: Answers): Availability => ({
-  ...availability,
-  closed: availability.closed + waiting - repeats,
-});
-
-/** True if more requests wait or repeat than a healthy system has in flight. */
-export const hasBacklog = ({ availability, waiting, repeats = 0 }: Answers): boolean =>
-  waiting + repeats > Math.max(10, availability.closed / 10);
-
-/** "0 of 12 answered, 12 waiting". */
-export const answeredText = (words: OutcomeMessages, outcomes: Answers): string =>
-  [words.outcomes.answered(allDue(outcomes)), ...resultCounts(words, outcomes, ['waiting'])].join(
-    ', ',
-  );
 
 /** The requests that availability counts against a window: by name, or as one sum if some went to a replica that was down. */
 export function unansweredText(words: OutcomeMessages, outcomes: Omit<Outcomes, 'sides'>): string {

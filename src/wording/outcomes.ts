@@ -30,12 +30,9 @@ export function windowLabel(words: Messages, window: OutcomeWindow, isWholeRun =
   return label({ place: shortPlaceName(words, down) });
 }
 
-/** Grades the window's availability, or one side's `share` of it. Requests that wait too long rule out `good`. */
-export function outcomeGrade(
-  { availability, overdue }: Outcomes,
-  share: Availability = availability,
-): Grade {
-  const grade = availabilityGrade(share);
+/** Grades the window's availability. Requests that wait too long rule out `good`. */
+export function outcomeGrade({ availability, overdue }: Outcomes): Grade {
+  const grade = availabilityGrade(availability);
   return overdue > 0 && grade !== 'bad' ? 'partial' : grade;
 }
 

@@ -14,7 +14,7 @@ import { en } from '../../src/i18n/page/outcomes/en.ts';
 import { hiLatn } from '../../src/i18n/page/outcomes/hi-latn.ts';
 import { hi } from '../../src/i18n/page/outcomes/hi.ts';
 import { cellOf, filled } from '../../src/i18n/readings.ts';
-import { answeredText, withCountNames } from '../../src/i18n/scoreboard.ts';
+import { withCountNames } from '../../src/i18n/scoreboard.ts';
 import { measureMetrics } from '../../src/worker/run/run-figures.ts';
 import { focusOf } from '../../src/worker/shared/focus.ts';
 import { numbersIn } from '../on-screen.ts';
@@ -69,10 +69,10 @@ export function screenDisagreements(
     if (resultOf(one) === 'lost' && held.has(one.id)) found.push(`${one.id} is held, but lost`);
   }
   const { outcomes } = measureMetrics(simulation, shown ? scenario : simulation.scenario);
-  const [answered, all, waiting = 0] = numbersIn(answeredText(en, outcomes));
+  const { answered, closed } = outcomes.availability;
   const unanswered = outcomes.refused + outcomes.timedOut + outcomes.notSent - outcomes.down;
-  if (answered + unanswered + waiting - (outcomes.repeats ?? 0) !== all)
-    found.push(`“${answeredText(en, outcomes)}” leaves ${unanswered} unaccounted for`);
+  if (answered + unanswered !== closed)
+    found.push(`${answered} of ${closed} answered, but ${unanswered} were not`);
   const { service, key } = focusOf(shown ? scenario : simulation.scenario);
   const reader = new MechanismReader({
     simulationAt(time) {

@@ -24,7 +24,6 @@ import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 
 import { laneSpan, queueScale } from '../../src/views/mechanism/scales.ts';
 import { rowsOfPart } from '../../src/views/systems/part-rows.ts';
-import { allDue, answeredText } from '../../src/i18n/scoreboard.ts';
 import { anomalyParts } from '../../src/formats/report/outcomes.ts';
 import { en as page } from '../../src/i18n/en.ts';
 import { anomalyText } from '../../src/wording/anomaly-text.ts';
@@ -185,7 +184,8 @@ describe('a figure agrees with what stands beside it', { timeout: 60_000 }, () =
   test.each(['again', 'same-id'])('the queue of “%s” has all of availability’s requests', (id) => {
     const { snapshot, metrics } = stepOf('big-billion-days', id, 3);
     const drawn = Object.values<number>(snapshot.counts).reduce((sum, n) => sum + n);
-    expect(drawn).toBe(allDue(metrics.outcomes).closed);
+    const { availability, waiting, repeats = 0 } = metrics.outcomes;
+    expect(drawn).toBe(availability.closed + waiting - repeats);
   });
 
   test.each(['everywhere', 'home'])('Mumbai’s board has the payment that “%s” tells of', (id) => {
@@ -252,9 +252,11 @@ test.each(['cut', 'crash'] as const)(
     const simulation = simulated(run, 15 * SECOND);
     expect(simulation.history).toHaveLength(4);
     // Availability leaves out a request to a replica that is down.
-    expect(answeredText(WORDS.en, measureMetrics(simulation).outcomes)).toBe(
-      kind === 'cut' ? '1 of 2 answered' : '1 of 1 answered',
-    );
+    const { availability, repeats = 0 } = measureMetrics(simulation).outcomes;
+    expect([availability.answered, availability.closed - repeats]).toEqual([
+      1,
+      kind === 'cut' ? 2 : 1,
+    ]);
   },
 );
 

@@ -2,7 +2,6 @@ import { LEAST_FOR_SHARE } from '../../engine/internal.ts';
 import type { Scenario } from '../../engine/internal.ts';
 import { focusOf, focusOptions } from '../../app/run/focus.ts';
 import { placeName } from '../../i18n/names.ts';
-import { hasBacklog } from '../../i18n/scoreboard.ts';
 import { useActions, useShell } from '../../kit/context.ts';
 import { systemMessage } from '../../views/choices/controls.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
@@ -52,7 +51,8 @@ function notesOf(view: DashboardView, service: string | undefined): string[] {
     ...unservedPlaces(view),
     closed > 0 && down > 0 && (lanes.length > 1 ? text.notCounted : text.leftOut({ count: down })),
     closed > 0 &&
-      hasBacklog({ availability: now, waiting }) &&
+      // More wait than a healthy system has in flight.
+      waiting > Math.max(10, closed / 10) &&
       view.words.outcomes.count.waiting({ count: waiting }),
     firstTry < answered &&
       text.firstTry({ answeredPercent: availabilityText({ answered: firstTry, closed }) }),

@@ -28,8 +28,6 @@ function isCounted(
   if (figure === 'overwritten') return isSent(request) && judge.isLegallyOverwritten(request);
   if (figure === 'down') return judge.wasReplicaDown(request, outcome);
   if (figure === 'availability') return !judge.wasReplicaDown(request, outcome);
-  if (figure === 'firstTry')
-    return isAnsweredIn(judge, window, request) && !judge.isRetried(request);
   return figure === 'latency' ? isAnsweredIn(judge, window, request) : isOfOutcome;
 }
 

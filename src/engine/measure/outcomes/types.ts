@@ -177,7 +177,6 @@ export interface RequestFilter {
     | 'waiting'
     | 'overdue'
     | 'availability'
-    | 'firstTry'
     | 'latency';
   readonly wholeRun?: boolean;
   readonly side?: number;
