@@ -96,8 +96,17 @@ test.each(['task', 'code'])(
   '`grade --json` gives the released solutions (%s) the grades and fields that they had',
   async (kind) => {
     const table = fileURLToPath(new URL(`1b45c7b0a/${kind}-class.csv`, import.meta.url));
-    expect(await commandJson('grade', file(`${kind}.link`), table)).toMatchObject(
-      withNewNames(file(`${kind}-grades.json`)),
+    // A link that is written today holds the new names, so links are compared by what they open.
+    const contentAt = (fragment: string) => {
+      const { lesson, ...content } = contentOf(`https://example.org/${fragment}`);
+      return { ...content, lesson: lesson && { ...lesson, source: parseLesson(lesson.source) } };
+    };
+    const opened = (grades: unknown) =>
+      JSON.parse(JSON.stringify(grades), (name, value) =>
+        name === 'link' && value?.startsWith('#') ? contentAt(value) : value,
+      );
+    expect(opened(await commandJson('grade', file(`${kind}.link`), table))).toMatchObject(
+      opened(withNewNames(file(`${kind}-grades.json`))),
     );
   },
 );

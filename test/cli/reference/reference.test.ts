@@ -46,5 +46,5 @@ test.each([
 ])('the field tables give %s', (_, row) => expect(tables).toMatch(row));
 
 test('the field tables leave out older names', () => {
-  expect(tables).not.toMatch(/`(crossRegionDelay|tries|maxAge|say)`/);
+  expect(tables).not.toMatch(/`(remoteExtra|tries|darkAfter|say)`/);
 });

@@ -68,7 +68,7 @@ test('the simulator refuses to inject a reply that is already queued or does not
     .clients[0]!;
   const interventions = [{ ...answer(5), client }];
   expect(resolveScenario({ ...runWith(interventions), scenario: 'merging' })).toMatchObject({
-    problem: { kind: 'contradicts', path: 'interventions.0.tells' },
+    problem: { kind: 'contradicts', path: 'interventions.0.replyValue' },
   });
 });
 

@@ -89,7 +89,10 @@ describe('the outcome of a request', () => {
       overdue: 1,
       availability: { answered: 1, closed: 2 },
     });
-    expect(at(25, 'cp', interventions, run).outcomes).toMatchObject({
+    const { outcomes, wholeRun } = at(25, 'cp', interventions, run);
+    // Its answer came only after the repair.
+    expect(outcomes.availability).toEqual({ answered: 1, closed: 3 });
+    expect(wholeRun).toMatchObject({
       waiting: 0,
       availability: { answered: 2, closed: 3 },
       firstTry: { answered: 1 },

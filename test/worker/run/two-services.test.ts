@@ -42,7 +42,7 @@ describe('when the page displays the second of two services', () => {
     services: { main, savings: { ...scenario.services['savings']!, ...changes } },
   });
 
-  test('the inspector shows that service’s replicas, even if the run is paused', () => {
+  test('the inspector has the replicas of both services, even if the run is paused', () => {
     const clients = scenario.clients.map((one) =>
       one.id === 'zoya' ? { ...one, host: hosts[0]! } : one,
     );
@@ -55,9 +55,10 @@ describe('when the page displays the second of two services', () => {
       return replicas.map((one) => [one.host, one.inspection?.protocol]);
     };
     host.subscribeInspector(true);
-    expect(inspected()).toEqual(main.hosts.map((id) => [id, 'raft']));
-    host.setFocus(shown);
-    expect(inspected()).toEqual(hosts.map((id) => [id, 'dynamo']));
+    expect(inspected()).toEqual([
+      ...main.hosts.map((id) => [id, 'raft']),
+      ...hosts.map((id) => [id, 'dynamo']),
+    ]);
   });
 
   test('quorum sizes are based on the hosts of the second service, not the first', () => {
