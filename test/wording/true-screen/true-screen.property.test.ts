@@ -90,30 +90,35 @@ function* verdictErrors({ scenario, summary, mode }: State) {
   if (text === en.outcomes.verdict.noAnswers) yield '“No answers yet” follows answers';
 }
 
+/** A window's requests, and the network at its start. An answer that waited for a partition's repair is none. */
+function sentIn({ since, until }, simulation: Truth['simulation'], requests: Truth['requests']) {
+  const end = until ?? Infinity;
+  const due = requests.filter(({ invokedAt }) => invokedAt >= since && invokedAt < end);
+  const { interventions } = simulation.run;
+  const then = networkUnder(simulation, faultsAfter(interventions.filter(({ at }) => at <= since)));
+  const sideOf = (site: string): string => [...then.sitesFrom(site)].sort().join();
+  const isSplit = new Set(simulation.scenario.clients.map(({ site }) => sideOf(site))).size > 1;
+  const wasServed = ({ site, isRead }: (typeof due)[number]): boolean =>
+    due.some(
+      (one) =>
+        one.isAnswered &&
+        one.finishedAt <= end &&
+        one.isRead === isRead &&
+        sideOf(one.site) === sideOf(site),
+    );
+  const sent = due.map((one) => ({
+    ...one,
+    isAnswered: one.isAnswered && (!isSplit || wasServed(one)),
+  }));
+  return { sent, network: then };
+}
+
 function* otherModeErrors({ scenario, summary }: State, { simulation, requests }: Truth) {
   const metrics = measureMetrics(simulation);
   const { outcomes } = metrics;
   const other = { mode: simulation.run.mode!, name: 'It', metrics, outcomes };
   const line = otherModeText(en, dashboard, scenario, other, metricsOf(summary)) ?? '';
-  const { since, until } = outcomes.window;
-  const due = requests.filter(
-    ({ invokedAt }) => invokedAt >= since && invokedAt < (until ?? Infinity),
-  );
-  const interventions = simulation.run.interventions;
-  const then = networkUnder(simulation, faultsAfter(interventions.filter(({ at }) => at <= since)));
-  // An answer that waited for the repair is none during the partition.
-  const wasServed = ({ site, isRead }: (typeof due)[number]): boolean =>
-    due.some(
-      (one) =>
-        one.isAnswered &&
-        one.finishedAt <= (until ?? Infinity) &&
-        one.isRead === isRead &&
-        then.hostsFrom(one.site).join() === then.hostsFrom(site).join(),
-    );
-  const sent = due.map((one) => ({
-    ...one,
-    isAnswered: one.isAnswered && (then.sides.length < 2 || wasServed(one)),
-  }));
+  const { sent, network: then } = sentIn(outcomes.window, simulation, requests);
   // A paused replica may still answer once it resumes.
   const counted = line.includes('at live replicas')
     ? sent.filter(({ host, isAnswered }) => isAnswered || then.up.includes(host))
@@ -154,9 +159,7 @@ function* comparisonErrors(runs: readonly (readonly [State, Truth])[]) {
     if (those.length === 0) yield 'a sentence of Compare names no run';
     for (const [{ summary }, { requests, simulation }] of those) {
       const { availability, anomalies, window, overdue } = summary.outcomes;
-      const sent = requests.filter(
-        ({ invokedAt }) => invokedAt >= window.since && invokedAt < (window.until ?? Infinity),
-      );
+      const { sent } = sentIn(window, simulation, requests);
       const [answered, total] = /(\d+) of (\d+) requests/.exec(clause)?.slice(1).map(Number) ?? [];
       const isWaiting = overdue > 0 || simulation.history.some(({ outcome }) => !outcome);
       if (total !== undefined) {
