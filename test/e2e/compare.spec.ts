@@ -120,9 +120,7 @@ test('in the side-by-side view, a partition and a payment apply to all compared 
     const [cp, ap] = [system(page, 1, 2), system(page, 2, 2)];
     await expect(ap.getByRole('figure')).toContainText('Asha pays ₹400: confirmed, then lost');
     await expect(ap.getByText(words.outcome.lost)).toBeVisible();
-    await expect(row(ap, 'consistency')).toContainText(
-      /2 of the last 2 answers wrong|payment lost/,
-    );
+    await expect(row(ap, 'consistency')).toContainText('2 of the last 2 answers wrong');
     await expect(row(cp, 'availability')).toContainText('0 of 1 South');
     await expect(row(cp, 'consistency')).toContainText('no wrong answer');
   };

@@ -2,7 +2,7 @@ import { inLesson, inOpening, isRecording } from '../../app/player/guided.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 
-/** True in a phone's playground, where time is dragged on the charts and the bar has no scrubber. */
+/** True in a phone's playground, where time is dragged on the strip and the bar has no scrubber. */
 export function useScrubbedCharts(): boolean {
   const isCompact = useBreakpoint('compact');
   const { system } = useShell();

@@ -136,7 +136,7 @@ export function TimeSlider({
   readonly className: string;
   /** If set, a touch seeks only once it moves sideways, and a tap calls this with the time under the finger. */
   readonly onTap?: (time: Micros) => void;
-  /** For a second surface of the same slider, which the keyboard and screen readers skip. */
+  /** For a slider that repeats another on screen, which the keyboard and screen readers skip. */
   readonly isDuplicate?: boolean;
   readonly children?: ReactNode;
 }) {

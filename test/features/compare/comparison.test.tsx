@@ -139,7 +139,7 @@ test('a partition or payment that the user triggers applies to all compared runs
     );
   }
   expect(row(2, 'availability')).toHaveTextContent('1 of 1 South');
-  expect(row(2, 'consistency')).toHaveTextContent(/Not linearizable(1 payment lost|2 of the last)/);
+  expect(row(2, 'consistency')).toHaveTextContent('Not linearizable2 of the last 2 answers wrong');
   click(/^See why/, row(2, 'consistency'));
   expect(ui.harness.app.comparedApps()[0]!.store.getState().panel).toBe('why');
 });

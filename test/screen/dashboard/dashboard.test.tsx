@@ -105,7 +105,7 @@ describe.each([
       const [ours, theirs] = [await inFault(ui), await inFault(ui, '--mode', other)];
       const [large, small] = sidesIn(ours).map(({ name }) => name);
       expect(shares()).toEqual([
-        expect.stringMatching(`^(100|9\\d) % ${large}$`),
+        expect.stringMatching(`^${mode === 'tunable' ? '9\\d' : 100} % ${large}$`),
         `${mode === 'ap' ? 100 : 0} % ${small}`,
       ]);
       expect(marksIn(small!)).toContain(mode === 'ap' ? 'wrong' : 'silent');
@@ -343,7 +343,7 @@ test('a payment lost from before the sides changed is still pointed to, and expl
     outcomes: { verdict: 'noAnswers' },
     wholeRun: { lostWrite: 1 },
   });
-  expect(finding()).toMatch(/payment lost|answers wrong/);
+  expect(finding()).toBe('2 of the last 2 answers wrong');
   click('See why');
   expect(await findInspect()).toHaveTextContent(/Asha.*₹400/);
 });
@@ -454,7 +454,7 @@ test('one press on “Both pay at once” makes overlapping quorums lose an upda
   openBarMenu();
   click('Both pay at once');
   ui.settleAfter(({ summary }) => summary.outcomes.lostWrite > 0);
-  expect(row('Consistency')).toHaveTextContent(/1 payment lost|2 of the last/);
+  expect(row('Consistency')).toHaveTextContent('2 of the last 2 answers wrong');
   expect(screen.getByText('Record lost')).toBeVisible();
   expect(row('Consistency').querySelector('.live-main')).toHaveAttribute('data-grade', 'bad');
 });

@@ -124,6 +124,7 @@ export class SecondsTally {
   }
 }
 
+/** Not d3-array's `group`, which would bring all that any worker uses of that library into the first script. */
 function groupBy<T>(items: readonly T[], keyOf: (item: T) => number): Map<number, T[]> {
   const groups = new Map<number, T[]>();
   for (const item of items) {
