@@ -39,7 +39,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          # Some tests and benchmarks compare with released commits.
+          # Some tests compare with released commits.
           fetch-depth: 0
           persist-credentials: false
       - name: Give the checkout to the container's user, as Git requires

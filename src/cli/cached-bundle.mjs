@@ -24,15 +24,7 @@ const FOLDERS = [
   'src/cli',
   'test/bench',
 ];
-const OTHERS = [
-  'package-lock.json',
-  'src/library.ts',
-  'test/find-browsers.mjs',
-  'test/histories/files.ts',
-  'test/limits.ts',
-  'test/engine/checker/search/plain-search.ts',
-  'test/engine/checker/random-histories.ts',
-];
+const OTHERS = ['package-lock.json', 'src/library.ts', 'test/find-browsers.mjs', 'test/limits.ts'];
 
 function sources() {
   const files = FOLDERS.flatMap((folder) =>

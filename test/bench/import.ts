@@ -1,4 +1,4 @@
-/** Part of benchmark P7: checking a 20,000-line history must cause no long task on the main thread. */
+/** Checking a 20,000-line history must cause no long task on the main thread. */
 import { createSimulation } from '../../src/library.ts';
 import type { Run } from '../../src/library.ts';
 import { runHistories } from '../../src/formats/history/run-histories.ts';
@@ -9,7 +9,7 @@ import { waitUntilIdle, openLink } from './playground.ts';
 
 const LINES = 20_000;
 
-export interface ImportTimings {
+interface ImportTimings {
   /** Time from dropping the file on the page until the check's result appears. */
   readonly timeToVerdictMs: number;
   /** Durations of the main-thread tasks that took over 50 ms. */

@@ -1,128 +1,88 @@
-/** The `bench` command. Most benchmarks report a ratio of timings, taken in alternating rounds to even out noise. */
+/** The `bench` command. */
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { stripVTControlCharacters } from 'node:util';
 import { defineCommand } from '../../src/cli/define-command.ts';
 import { JSON_OPTION } from '../../src/cli/definitions/shared.ts';
-import { showProgress } from '../../src/cli/usage.ts';
-import { batchSpeed } from './batch.ts';
-import { offlineCost } from './checks.ts';
-import { browserRate } from './browser.ts';
-import {
-  besideEtcd,
-  crowdedCost,
-  eventCost,
-  observationCost,
-  simulatedRate,
-  swarmRate,
-} from './engine.ts';
-import { decisionSpeed } from './decide.ts';
-import { frameTimes } from './frames.ts';
-import { gradingTime } from './grade.ts';
-import { checkGrowth } from './growth.ts';
-import { frameTransferCost } from './frame-transfer.ts';
-import { firstLoad } from './load.ts';
-import { pageMemory } from './memory.ts';
-import { queueCost } from './queue.ts';
-import { BENCH_GOALS, notMeasured } from './rows.ts';
-import { listsCost } from './lists.ts';
-import type { BenchRow, RowName } from './rows.ts';
-import { requestsTime } from './requests.ts';
-import { runawayCodeTime } from './runaway-code.ts';
-import { exerciseTryTime } from './exercises.ts';
-import { systemOpeningTime } from './systems.ts';
-import { dialResponse } from './dials.ts';
-import { restingShare } from './rest.ts';
-import { seekTimes } from './seek.ts';
-import { modeSwitchTime } from './mode-switch.ts';
-import { visitCost } from './visit.ts';
-import { ownProtocolRate, searchRate } from './own-protocol.ts';
-import { safeguardRows } from './safeguards.ts';
-import { slowPhoneFrames } from './slow-phone.ts';
-import { survivalTime } from './survival.ts';
-import { layoutRowsTime } from './layouts.ts';
-import { searchResponse } from './search.ts';
-import { lanesCost, recordingsPageCost } from './recordings.ts';
-import { quorumTimes } from './quorums.ts';
-import { storyTimes } from './story.ts';
+import { UsageError, showProgress } from '../../src/cli/usage.ts';
+import { checkOutWithTests } from './check-out.ts';
+import { withBuiltPage } from './page.ts';
+import type { BuiltPage } from './page.ts';
+import { ROWS, describe, judge } from './rows.ts';
+import type { Figures, Measured, Result, RowName } from './rows.ts';
 
-const MEASURES: Partial<Record<RowName, (root: string) => BenchRow | Promise<BenchRow>>> = {
-  P1: eventCost,
-  P2: browserRate,
-  P3: simulatedRate,
-  P4: queueCost,
-  P5: observationCost,
-  P6: seekTimes,
-  P7: frameTimes,
-  P8: frameTransferCost,
-  P9: firstLoad,
-  P10: swarmRate,
-  P11: offlineCost,
-  P12: crowdedCost,
-  P13: modeSwitchTime,
-  P14: besideEtcd,
-  P15: listsCost,
-  P16: pageMemory,
-  P18: checkGrowth,
-  P19: batchSpeed,
-  P20: decisionSpeed,
-  P21: requestsTime,
-  P22: systemOpeningTime,
-  P23: ownProtocolRate,
-  P24: gradingTime,
-  P25: runawayCodeTime,
-  P26: visitCost,
-  P27: searchRate,
-  P28: restingShare,
-  P29: dialResponse,
-  P30: survivalTime,
-  P31: layoutRowsTime,
-  P32: safeguardRows,
-  P33: exerciseTryTime,
-  P34: slowPhoneFrames,
-  P35: quorumTimes,
-  P36: searchResponse,
-  P37: storyTimes,
-  P38: recordingsPageCost,
-  P39: lanesCost,
-};
-const NAMES = Object.keys(BENCH_GOALS) as RowName[];
+const NAMES = Object.keys(ROWS) as RowName[];
 
 const BENCH = {
   name: 'bench',
   options: {
     only: {
       value: 'A,B',
-      description: 'The benchmarks to run',
+      description: 'The rows to measure',
       choices: NAMES,
       list: true,
       default: 'all',
     },
+    against: { value: 'REF', description: 'Also measure this commit, and compare' },
     json: JSON_OPTION,
   },
-  examples: [['Measure the engine', '--only P1,P3']],
+  examples: [['See what a change costs', '--only first-load,mode --against HEAD']],
 } as const;
 
-export const benchCommand = (root: string) =>
-  defineCommand(BENCH, ({ values }) => bench(values.only ?? NAMES, values.json ?? false, root));
+type Measure =
+  | { measure(root: string): Figures | Promise<Figures> }
+  | { measurePage(built: BuiltPage): Promise<Figures> };
 
-async function bench(only: readonly RowName[], json: boolean, root: string): Promise<string> {
-  const rows: Partial<Record<RowName, BenchRow>> = {};
-  for (const name of only) {
-    showProgress(`${name}: ${BENCH_GOALS[name].description}`);
-    const measure = MEASURES[name];
-    rows[name] = measure ? await measure(root) : notMeasured(name, 'not measured yet');
-    showProgress();
-    // With --json, standard output holds the one object and nothing else.
-    (json ? process.stderr : process.stdout).write(line(name, rows[name]));
+interface Bundler {
+  bundle(root: string, entries: Record<string, string>, folder: string): Promise<void>;
+}
+
+/** Each measure is bundled alone, so that it starts with cold code, and another commit need have only what it imports. */
+async function load(root: string, tree: string, name: string): Promise<Measure> {
+  const bundler = (await import(pathToFileURL(join(root, 'src/cli/bundle.mjs')).href)) as Bundler;
+  const cache = join(root, 'node_modules/.cache');
+  mkdirSync(cache, { recursive: true });
+  const folder = mkdtempSync(join(cache, 'bench-'));
+  try {
+    await bundler.bundle(tree, { measure: `test/bench/measures/${name}.ts` }, folder);
+    return (await import(pathToFileURL(join(folder, 'measure.mjs')).href)) as Measure;
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
   }
-  return json ? `${JSON.stringify(rows)}\n` : '';
 }
 
-function line(name: RowName, row: BenchRow): string {
-  const { description, better } = BENCH_GOALS[name];
-  const bound = better === 'less' ? 'at most' : 'at least';
-  const state = row.met ? 'met' : 'not met';
-  const value = row.value === null ? '-' : `${row.value} ${row.unit}`;
-  const details = Object.entries(row.details ?? {}).map(([key, number]) => `${key} ${number}`);
-  const notes = [row.reason && `missed: ${row.reason}`, details.join(', ')].filter(Boolean);
-  const text = `${name.padEnd(4)}${description}: ${value} (${bound} ${row.budget}; ${state})`;
-  return `${[text, ...notes].join('\n    ')}\n`;
+async function measureRow(root: string, tree: string, row: RowName): Promise<Measured> {
+  const figures = {};
+  try {
+    for (const name of ROWS[row].measures) {
+      showProgress(`${row}: ${name}`);
+      const one = await load(root, tree, name);
+      const taken =
+        'measure' in one ? one.measure(tree) : withBuiltPage(tree, (page) => one.measurePage(page));
+      Object.assign(figures, await taken);
+    }
+    return { figures };
+  } catch (error) {
+    const lines = stripVTControlCharacters(String(error)).split('\n');
+    return { figures, error: lines.filter(Boolean).slice(0, 2).join(' ') };
+  } finally {
+    showProgress();
+  }
 }
+
+export const benchCommand = (root: string) =>
+  defineCommand(BENCH, async ({ values: { only = NAMES, against, json } }) => {
+    const other = against === undefined ? undefined : checkOutWithTests(root, against);
+    if (other === null) throw new UsageError(`--against: this clone has no commit ${against}`);
+    const results: Partial<Record<RowName, Result>> = {};
+    for (const row of only) {
+      results[row] = {
+        ...judge(row, await measureRow(root, root, row)),
+        ...(other && { against: await measureRow(root, other, row) }),
+      };
+      // With --json, standard output holds the one object and nothing else.
+      (json ? process.stderr : process.stdout).write(describe(row, results[row]));
+    }
+    return json ? `${JSON.stringify(results)}\n` : '';
+  });

@@ -4,31 +4,22 @@ import { join } from 'node:path';
 import type { Browser } from 'playwright';
 import { CHROMIUM_ARGUMENTS, findChromium } from '../find-browsers.mjs';
 
-export const NO_CHROMIUM = 'no Chromium found: install one or set CHROMIUM_PATH';
-
 export interface BuiltPage {
+  readonly root: string;
   readonly browser: Browser;
   readonly url: string;
   readonly folder: string;
 }
 
-export async function withBuiltPage<T>(
-  root: string,
-  measure: (page: BuiltPage) => Promise<T>,
-): Promise<T | null> {
-  const chromium = findChromium();
-  if (chromium === null) return null;
-  return served(root, chromium, measure);
-}
-
 /** The folder of each root's build, which all rows share. */
 const builds = new Map<string, string>();
 
-async function served<T>(
+export async function withBuiltPage<T>(
   root: string,
-  chromium: string,
   measure: (page: BuiltPage) => Promise<T>,
 ): Promise<T> {
+  const chromium = findChromium();
+  if (chromium === null) throw new Error('no Chromium found: install one or set CHROMIUM_PATH');
   const vite = await import('vite');
   const playwright = await import('playwright');
   const base = { root, configFile: join(root, 'vite.config.ts'), logLevel: 'silent' } as const;
@@ -49,7 +40,7 @@ async function served<T>(
   });
   try {
     const url = server.resolvedUrls?.local[0] ?? '';
-    return await measure({ browser, url, folder: outDir });
+    return await measure({ root, browser, url, folder: outDir });
   } finally {
     await browser.close();
     await server.close();

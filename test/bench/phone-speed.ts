@@ -4,7 +4,7 @@
  * characters, and the other of copying an array of 100,000 integers.
  */
 import type { Browser } from 'playwright';
-import { median } from './rows.ts';
+import { median } from './timing.ts';
 
 export const LOW_TIER_INDEX = 264;
 const TOLERANCE = 10;

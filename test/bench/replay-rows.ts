@@ -3,7 +3,7 @@ import { SECOND } from '../../src/engine/internal.ts';
 import type { Run } from '../../src/engine/internal.ts';
 import type { BuiltPage } from './page.ts';
 import { openLink, partitioned, waitUntilIdle } from './playground.ts';
-import { median, tenths } from './rows.ts';
+import { median, tenths } from './timing.ts';
 
 /** What is painted for a measured row, how many of them come first, and how many there are. */
 interface Rows {

@@ -86,9 +86,10 @@ describe('error messages for invalid command-line arguments', () => {
   );
 
   test.each([
-    [['--only', 'P99'], 'P99'],
+    [['--only', 'slow'], 'slow'],
     [['--only', ''], '--only'],
     [['--fast'], '--fast'],
+    [['--against', 'no-such-commit'], 'no-such-commit'],
   ])(
     '`bench` rejects an invalid option with an error that names the option or its value: %j',
     async (options, names) => {

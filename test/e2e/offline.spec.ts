@@ -1,7 +1,6 @@
 /** Tests the service worker that src/build/offline.ts builds. */
-import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { spawnSync } from 'node:child_process';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
@@ -9,7 +8,7 @@ import { en } from '../../src/i18n/en.ts';
 import { hi } from '../../src/i18n/hi.ts';
 import { en as panels } from '../../src/i18n/panels/en.ts';
 import { hi as hiPanels } from '../../src/i18n/panels/hi.ts';
-import { checkOut } from '../bench/baseline.ts';
+import { checkOut } from '../bench/check-out.ts';
 import { SAVE_DATA, filesOf, host, untilSaved, untilUpdated } from '../bench/site.ts';
 import type { Files } from '../bench/site.ts';
 import { fragmentOf, runOf } from './run-by-link.ts';
@@ -202,16 +201,7 @@ test('the cache that release 1b45c7b0a left is replaced by one in which every pa
   page,
 }) => {
   test.slow();
-  const folder = mkdtempSync(join(tmpdir(), 'cap-local-released-'));
-  expect(
-    checkOut(
-      root,
-      folder,
-      ['public', 'index.html', 'vite.config.ts', 'README.md', 'LICENSE', 'test'],
-      '1b45c7b0a',
-    ),
-  ).toBe(true);
-  symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');
+  const folder = checkOut(root, '1b45c7b0a')!;
   const build = [join(root, 'node_modules/vite/bin/vite.js'), 'build', '--logLevel', 'error'];
   expect(spawnSync(process.execPath, build, { cwd: folder, stdio: 'inherit' }).status).toBe(0);
   const site = await host(filesOf(join(folder, 'dist')));

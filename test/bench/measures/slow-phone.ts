@@ -1,0 +1,66 @@
+/** Frame times on a low-tier phone through a partition in each mode. */
+import type { Page } from 'playwright';
+import { SECOND } from '../../../src/engine/internal.ts';
+import type { Mode } from '../../../src/engine/internal.ts';
+import { calibratePhone } from '../phone-speed.ts';
+import { openLink, partitioned, playground, waitFor } from '../playground.ts';
+import type { BuiltPage } from '../page.ts';
+import type { Figures } from '../rows.ts';
+import { median, tenths } from '../timing.ts';
+import { COUNT_COMMITS, gapAt, watch } from '../watch.ts';
+
+const MODES = ['cp', 'ap', 'tunable'] as const;
+const ROUNDS = 3;
+const PHONE = {
+  viewport: { width: 360, height: 640 },
+  deviceScaleFactor: 2,
+  hasTouch: true,
+  isMobile: true,
+};
+const [FROM, CUT_AT, HEALED_AT, UNTIL] = [20 * SECOND, 23 * SECOND, 31 * SECOND, 32 * SECOND];
+
+const CHARTED = `document.querySelector('.dashboard :is(.lane-cell, .chart-line)') !== null`;
+const IS_OVER = `document.querySelector('.run-hash').dataset.time >= ${UNTIL}`;
+/** The figures follow the run whenever the summary's time does. */
+const TIME_REDRAWS = `void (window.redrawnAt = [],
+  new MutationObserver(() => redrawnAt.push(performance.now()))
+    .observe(document.querySelector('.run-hash'), { attributeFilter: ['data-time'] }))`;
+const MEAN_REDRAW_MS = `(performance.now() - (redrawnAt[0] ?? -Infinity)) / redrawnAt.length`;
+
+async function openSlowed(build: BuiltPage, mode: Mode, rate: number): Promise<Page> {
+  const run = partitioned(playground('mumbai', 'round', mode), CUT_AT, HEALED_AT);
+  const page = await openLink(build, { run, playhead: FROM, playing: true }, COUNT_COMMITS, PHONE);
+  // The link's banner covers the bar.
+  await page.locator('.lent').getByRole('button').last().tap();
+  await waitFor(page, CHARTED, 'the charts');
+  const session = await page.context().newCDPSession(page);
+  await session.send('Emulation.setCPUThrottlingRate', { rate });
+  return page;
+}
+
+async function play(build: BuiltPage, mode: Mode, rate: number) {
+  const page = await openSlowed(build, mode, rate);
+  await page.evaluate(TIME_REDRAWS);
+  const seen = await watch(page, 0, IS_OVER);
+  const figuresEveryMs = await page.evaluate<number>(MEAN_REDRAW_MS);
+  await page.close();
+  return { p95: gapAt(seen, 0.95), figuresEveryMs };
+}
+
+export async function measurePage(built: BuiltPage): Promise<Figures> {
+  const typical = [];
+  for (const mode of MODES) {
+    const rounds = [];
+    // The machine's speed drifts, so each round is calibrated anew.
+    while (rounds.length < ROUNDS)
+      rounds.push(await play(built, mode, (await calibratePhone(built.browser)).rate));
+    typical.push({
+      p95: median(rounds.map((one) => one.p95)),
+      figuresEveryMs: median(rounds.map((one) => one.figuresEveryMs)),
+    });
+  }
+  return {
+    frameP95Ms: tenths(Math.max(...typical.map((one) => one.p95))),
+    figuresEveryMs: Math.round(Math.max(...typical.map((one) => one.figuresEveryMs))),
+  };
+}
