@@ -4,12 +4,14 @@
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
-import type { Flight, Observer, Slot, InterceptAction } from '../kernel/ports.ts';
+import type { Flight, Observer, ReplicaView, Slot, InterceptAction } from '../kernel/ports.ts';
 import type { Micros, OperationId } from '../model.ts';
 import { logPolicyOf } from './happenings.ts';
 import type { LogEvent, Happening, LogPolicy } from './happenings.ts';
 import type { Measurer } from '../measure/measurer.ts';
 import type { World } from '../measure/world.ts';
+import { logEndsOf, stillUndecided } from './undecided-entries.ts';
+import type { LogEnd } from './undecided-entries.ts';
 
 export const EVENT_LOG_LINES = 600;
 /** A repeat of an event joins the earlier event's log line only if the two are at most this far apart. */
@@ -49,6 +51,7 @@ const manualIdsAmong = (names: readonly OperationId[], history: History): readon
 interface Attached {
   readonly history: History;
   readonly measurer: Measurer | undefined;
+  readonly replicas: readonly ReplicaView[];
 }
 
 export class EventLog implements Observer {
@@ -63,6 +66,8 @@ export class EventLog implements Observer {
   private loggedViolations = 0;
   private loggedLostWrites = 0;
   private reunitedAt: Micros | null = null;
+  /** The logs for which the line that says "converged" still waits. Null if no such line is due. */
+  private undecidedLogs: readonly LogEnd[] | null = null;
   /** Id of the message that the user last dropped, so that it is not also logged as a network loss. */
   private lastDroppedMessageId = -1;
 
@@ -70,9 +75,9 @@ export class EventLog implements Observer {
     this.world = world;
   }
 
-  /** Connects the log to its simulation's history and metrics. Call at the start and on every clone. */
-  attach(history: History, measurer: Measurer | undefined): void {
-    this.attached = { history, measurer };
+  /** Connects the log to its simulation's history, metrics and replicas. Call at the start and on every clone. */
+  attach(history: History, measurer: Measurer | undefined, replicas: readonly ReplicaView[]): void {
+    this.attached = { history, measurer, replicas };
     history.listen((event, record) => this.onEvent(event.time, event.type === 'invoke', record));
   }
 
@@ -86,6 +91,7 @@ export class EventLog implements Observer {
     copy.loggedViolations = this.loggedViolations;
     copy.loggedLostWrites = this.loggedLostWrites;
     copy.reunitedAt = this.reunitedAt;
+    copy.undecidedLogs = this.undecidedLogs;
     return copy;
   }
 
@@ -94,8 +100,17 @@ export class EventLog implements Observer {
   }
 
   noted(now: Micros, slot: Slot, note: { readonly kind: string }): void {
+    // The kernel reports a step before its notes, but convergence is their result, so its line stays after them.
+    const last = this.entries.at(-1);
+    const isAfterConvergence = last?.lastAt === now && last.event.kind === 'reunited';
+    if (isAfterConvergence) {
+      this.entries.pop();
+      this.packedEntryKeys.pop();
+      this.entriesCreated--;
+    }
     // The cast is safe: every note comes from a protocol, although the kernel's type for it is opaque.
     this.add(now, slot, note as Happening);
+    if (isAfterConvergence) this.add(now, NOWHERE, last.event);
   }
 
   resent(packet: Flight): void {
@@ -146,10 +161,20 @@ export class EventLog implements Observer {
   }
 
   private onEvent(now: Micros, begins: boolean, record: OperationRecord): void {
-    const { id, client } = record;
-    const slot = this.world.clientSlots[client] ?? NOWHERE;
-    this.add(now, slot, { kind: begins ? 'invoked' : 'answered', id }, record);
+    this.add(
+      now,
+      this.slotAsked(record),
+      { kind: begins ? 'invoked' : 'answered', id: record.id },
+      record,
+    );
     this.report(now);
+  }
+
+  /** Not the client's first replica, because a client can move. */
+  private slotAsked({ service, replica }: OperationRecord): Slot {
+    for (const { name, slots } of this.world.services)
+      if (name === service) return slots[replica] ?? NOWHERE;
+    return NOWHERE;
   }
 
   private report(now: Micros): void {
@@ -160,13 +185,22 @@ export class EventLog implements Observer {
       this.loggedViolations === foundViolations.length &&
       this.loggedLostWrites === foundLostWrites.length;
     if (!isUpToDate || reunitedAt !== this.reunitedAt) this.catchUp(now, measurer);
+    if (this.undecidedLogs) this.reportConvergence(now, this.undecidedLogs);
+  }
+
+  /** The measurer compares only committed data, so a replica may still hold an entry that will be overwritten. */
+  private reportConvergence(now: Micros, logs: readonly LogEnd[]): void {
+    this.undecidedLogs = stillUndecided(logs, this.attached!.replicas);
+    if (this.undecidedLogs.length > 0) return;
+    this.undecidedLogs = null;
+    this.add(now, NOWHERE, { kind: 'reunited' });
   }
 
   private catchUp(now: Micros, { foundViolations, foundLostWrites, reunitedAt }: Measurer): void {
     while (this.loggedViolations < foundViolations.length) {
       const violation = foundViolations.at(this.loggedViolations++)!;
-      const client = this.attached?.history.operation(violation.blame)?.client ?? -1;
-      const slot = this.world.clientSlots[client] ?? NOWHERE;
+      const blamed = this.attached?.history.operation(violation.blame);
+      const slot = blamed ? this.slotAsked(blamed) : NOWHERE;
       this.add(now, slot, { kind: 'contradiction', violation });
     }
     while (this.loggedLostWrites < foundLostWrites.length) {
@@ -176,7 +210,7 @@ export class EventLog implements Observer {
       });
     }
     if (reunitedAt !== this.reunitedAt) {
-      if (reunitedAt !== null) this.add(now, NOWHERE, { kind: 'reunited' });
+      this.undecidedLogs = reunitedAt === null ? null : logEndsOf(this.attached!.replicas);
       this.reunitedAt = reunitedAt;
     }
   }

@@ -71,7 +71,7 @@ export class ComposedSimulation implements Simulation {
     this.kernel = kernel;
     const { history } = this.clients;
     this.measurer?.attach({ replicas: this.replicas, history, calls: parts.flows?.calls(kernel) });
-    this.observer(EventLog)?.attach(history, this.measurer);
+    this.observer(EventLog)?.attach(history, this.measurer, this.replicas);
     this.observer(WriteRecorder)?.attach(this.replicas);
     this.observer(PaymentWatch)?.attach(this.replicas, history);
     this.observer(DeclaredMoments)?.attach(this.replicas);

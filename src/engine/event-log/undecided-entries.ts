@@ -1,0 +1,23 @@
+/** Follows the entries that replicated logs hold at one moment, until each is committed or removed. */
+import type { ReplicaView, Slot } from '../kernel/ports.ts';
+
+export interface LogEnd {
+  readonly slot: Slot;
+  readonly index: number;
+}
+
+/** Null unless the replica is running and keeps a replicated log. */
+const logFactsOf = ({ protocol, state, paused }: ReplicaView) =>
+  state && !paused && protocol.agreesBy === 'log' ? protocol.facts(state) : null;
+
+export const logEndsOf = (replicas: readonly ReplicaView[]): readonly LogEnd[] =>
+  replicas.map((view) => ({ slot: view.slot, index: logFactsOf(view)?.lastLogIndex ?? 0 }));
+
+export const stillUndecided = (
+  ends: readonly LogEnd[],
+  replicas: readonly ReplicaView[],
+): readonly LogEnd[] =>
+  ends.filter(({ slot, index }) => {
+    const facts = logFactsOf(replicas[slot]!);
+    return facts !== null && facts.commitIndex < Math.min(index, facts.lastLogIndex);
+  });
