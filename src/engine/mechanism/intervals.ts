@@ -2,20 +2,20 @@
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
 import { resultsOf } from '../reading/results.ts';
+import type { ResultCounts } from '../reading/results.ts';
 import { answererOf, cutOffAt, hostOf, isUnanswered } from './source.ts';
 import type { MechanismSource } from './source.ts';
 import { playedInterventions } from '../scenario/layout/absent.ts';
 
 export interface LaneInterval {
-  /** An outcome of the requests sent in it, chosen so that the lane shows each in its proportion. Null if none of them has finished. */
-  readonly outcome: (typeof WORST_FIRST)[number] | null;
+  /** Of the requests sent in it. */
+  readonly counts: ResultCounts;
   /** The host that last answered, or the one that the clients or the votes have moved to since. */
   readonly host: string | null;
   readonly isCutOff: boolean;
 }
 
 const INTERVALS = 20;
-const WORST_FIRST = ['refused', 'timedOut', 'lost', 'atRisk', 'stale', 'ok'] as const;
 
 /** Divides the time from `since` until now into equal intervals. */
 export function intervalsOf(
@@ -28,17 +28,6 @@ export function intervalsOf(
   const length = (simulation.now + 1 - since) / INTERVALS;
   const groups = Array.from({ length: INTERVALS }, (): OperationRecord[] => []);
   for (const one of requests) groups[Math.floor((one.invokedAt - since) / length)]!.push(one);
-  // Error diffusion: the share of an outcome that an interval does not show is owed to it in the later ones.
-  const owed = { refused: 0, timedOut: 0, lost: 0, atRisk: 0, stale: 0, ok: 0 };
-  const nextOutcome = (own: readonly OperationRecord[]): LaneInterval['outcome'] => {
-    const { declined, waiting, ...counts } = count(own);
-    counts.ok += declined;
-    const seen = WORST_FIRST.filter((result) => counts[result] > 0);
-    for (const result of seen) owed[result] += counts[result] / (own.length - waiting);
-    const [outcome = null] = seen.toSorted((a, b) => owed[b] - owed[a]);
-    if (outcome) owed[outcome]--;
-    return outcome;
-  };
   const handovers = playedInterventions(simulation.scenario, simulation.played)
     .filter((one) => one.kind === 'members')
     .toSorted((a, b) => a.at - b.at);
@@ -56,7 +45,7 @@ export function intervalsOf(
       asked = hostOf(simulation, one);
     }
     return {
-      outcome: nextOutcome(own),
+      counts: count(own),
       host,
       isCutOff: asked !== null && isCutOff(asked, since + (at + 0.5) * length),
     };

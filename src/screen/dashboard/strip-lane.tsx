@@ -1,9 +1,8 @@
 import { sum } from 'd3';
-import { memo } from 'react';
 import { SECOND, STRIP_SPAN } from '../../engine/internal.ts';
 import type { CellMark, Micros, OutcomeCell, SideLane } from '../../engine/internal.ts';
 import { personInitial } from '../../i18n/names.ts';
-import { Cell } from '../../views/lanes/cell.tsx';
+import { Track } from '../../views/lanes/track.tsx';
 import { trendText } from '../../wording/chart-trend.ts';
 import { sharePercentText } from '../../wording/figures.ts';
 import { laneColour, laneName, onlyKind } from '../../wording/live.ts';
@@ -13,25 +12,6 @@ import type { StripView } from './use-strip.ts';
 import type { DashboardView, ViewProps } from './view.ts';
 
 const percent = (time: Micros): string => `${(100 * time) / STRIP_SPAN}%`;
-
-export const DRAWN_MARKS = ['lost', 'wrong', 'silent', 'answered'] as const;
-
-/** Other violations are drawn like stale reads. A fifth mark would make the strip hard to read. */
-export const drawnCount = ({ marks }: OutcomeCell, mark: CellMark): number =>
-  (marks[mark] ?? 0) + (mark === 'wrong' ? (marks.violation ?? 0) : 0);
-
-/** Placed by its time alone, so that it is not touched again when the strip moves on. */
-const SecondCell = memo(function SecondCell(props: {
-  readonly cell: OutcomeCell;
-  readonly from: Micros;
-  readonly to: Micros;
-}) {
-  const { cell, from, to } = props;
-  const parts = DRAWN_MARKS.map((mark) => [mark, drawnCount(cell, mark)] as const).filter(
-    ([, count]) => count > 0,
-  );
-  return <Cell parts={parts} style={{ left: percent(from), width: percent(to - from) }} />;
-});
 
 /** The user's requests that follow one another within this time share a badge, or one would cover the other. */
 const BADGE_SPAN: Micros = 3 * SECOND;
@@ -72,6 +52,12 @@ export function StripLane(
   const recent = metrics.live.now.lanes.find((one) => laneName(view, one) === name);
   const only = recent && metrics.live.now.window === null && onlyKind(recent);
   const gridRow = row + 2;
+  const cells = own.map(({ at, cell: { marks } }, index) => {
+    // A fault or a repair divides a second's cell only if both parts have requests.
+    const [second, next] = [secondOf(at), own[index + 1]?.at ?? Infinity];
+    const from = (own[index - 1]?.at ?? -1) >= second ? at : second;
+    return { from, to: Math.min(next, second + SECOND), marks };
+  });
   return (
     <>
       <b className="live-name" style={{ gridRow, color: laneColour(strip.drawn, lane) }}>
@@ -81,8 +67,10 @@ export function StripLane(
         </svg>
         {only && <small> {text.availability.oneKind[only]}</small>}
       </b>
-      <div
-        className="live-lane"
+      <Track
+        cells={cells}
+        start={strip.start}
+        span={STRIP_SPAN}
         style={{ gridRow }}
         // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role
         role="img"
@@ -92,20 +80,12 @@ export function StripLane(
           own.map(({ cell }) => cell),
         )}
       >
-        <div style={{ translate: percent(-strip.start) }}>
-          {own.map(({ at, cell }, index) => {
-            // A fault or a repair divides a second's cell only if both parts have requests.
-            const [second, next] = [secondOf(at), own[index + 1]?.at ?? Infinity];
-            const from = (own[index - 1]?.at ?? -1) >= second ? at : second;
-            return <SecondCell key={at} {...{ cell, from }} to={Math.min(next, second + SECOND)} />;
-          })}
-          {badgesOf(own).map(({ at, clients }) => (
-            <b key={at} style={{ left: percent(at + SECOND / 2) }}>
-              {[...clients].map((one) => personInitial(words, scenario.clients[one]!.id)).join('')}
-            </b>
-          ))}
-        </div>
-      </div>
+        {badgesOf(own).map(({ at, clients }) => (
+          <b key={at} style={{ left: percent(at + SECOND / 2) }}>
+            {[...clients].map((one) => personInitial(words, scenario.clients[one]!.id)).join('')}
+          </b>
+        ))}
+      </Track>
     </>
   );
 }

@@ -10,11 +10,11 @@ import { loadTime } from '../../i18n/timeline/load.ts';
 import { useActions, useApp } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { useLazy } from '../../kit/lazy.ts';
-import { Cell } from '../../views/lanes/cell.tsx';
+import { drawnCount, KeyEntry, STACKED_MARKS } from '../../views/lanes/track.tsx';
 import { TimeSlider } from '../../views/timeline/slider.tsx';
 import { bandText } from '../../wording/live.ts';
 import { LatencyChart } from './latency-chart.tsx';
-import { DRAWN_MARKS, drawnCount, StripLane } from './strip-lane.tsx';
+import { StripLane } from './strip-lane.tsx';
 import { secondOf, useStrip } from './use-strip.ts';
 import type { StripView } from './use-strip.ts';
 import type { ViewProps } from './view.ts';
@@ -58,6 +58,7 @@ export function Strip({ view, isScrubbed }: ViewProps & { readonly isScrubbed: b
         {bands.map((one) => (
           <i
             key={one.window.since}
+            className="strip-band"
             style={band(one)}
             data-earlier={one.window.since < strip.start || undefined}
           />
@@ -144,14 +145,9 @@ function Key({ view: { text, scenario }, strip: { seconds, x } }: StripProps) {
     answered: focusOf(scenario).isRegister ? marks.right : marks.answered,
     wrong: firstWith((cell) => cell.marks.violation) ? marks.violation : marks.wrong,
   };
-  const items = DRAWN_MARKS.flatMap((mark) => {
-    const first = firstWith((cell) => drawnCount(cell, mark));
-    const label = (
-      <span data-mark={mark}>
-        <Cell parts={[[mark, 1]]} />
-        {names[mark]}
-      </span>
-    );
+  const items = STACKED_MARKS.filter((mark) => mark !== 'atRisk').flatMap((mark) => {
+    const first = firstWith((cell) => drawnCount(cell.marks, mark));
+    const label = <KeyEntry mark={mark}>{names[mark]}</KeyEntry>;
     return first ? [[mark === 'answered' ? 0 : x(secondOf(first.at)), label] as const] : [];
   });
   const sorted = [[0, null] as const, ...items.toReversed().sort(([a], [b]) => a - b)];

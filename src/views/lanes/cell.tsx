@@ -3,6 +3,9 @@ import type { CSSProperties } from 'react';
 import type { CellMark } from '../../engine/internal.ts';
 import './cell.css';
 
+/** A write is at risk while reconciling the replicas would erase it. */
+export type DrawnMark = CellMark | 'atRisk';
+
 /** A smaller share of a cell has no room for a cross. */
 const ROOM_FOR_SIGN = 0.45;
 
@@ -11,7 +14,7 @@ const MANY = 30;
 
 /** What the requests in a stretch of a lane got, stacked by their numbers. Live runs and recordings are drawn with it. */
 export function Cell(props: {
-  readonly parts: readonly (readonly [mark: CellMark, count: number])[];
+  readonly parts: readonly (readonly [mark: DrawnMark, count: number])[];
   readonly style?: CSSProperties;
 }) {
   const total = sum(props.parts, ([, count]) => count);

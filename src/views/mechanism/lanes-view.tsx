@@ -2,9 +2,9 @@ import type { LanesMechanism, LanesSnapshot, RequestLane } from '../../engine/in
 import { shortTime } from '../../i18n/format.ts';
 import { placeName } from '../../i18n/names.ts';
 import { PROBLEMS, resultCounts } from '../../i18n/scoreboard.ts';
-import { IntervalKey, Intervals } from './intervals.tsx';
 import { RESULT_TONES, actionText, resultText, seenText, toneOf, valueText } from './labels.ts';
 import type { Labels } from './labels.ts';
+import { LaneStrip, LaneStripKey } from './lane-strip.tsx';
 import { Bar, Frame, RowName } from './parts.tsx';
 import { Rounds } from './rounds.tsx';
 import { laneSpan, longestOf } from './scales.ts';
@@ -36,7 +36,7 @@ export function LanesView(props: {
       labels={labels}
       title={text[by]}
       legend={text[`${by}Key`]}
-      summary={by === 'time' && <IntervalKey labels={labels} lanes={lanes} />}
+      summary={by === 'time' && <LaneStripKey labels={labels} lanes={lanes} />}
     >
       {lanes.length === 0 && <p className="mechanism-empty">{text.none}</p>}
       {lanes.length > 0 && by === 'replica' && (
@@ -56,7 +56,7 @@ export function LanesView(props: {
           {lanes.map((lane, at) => (
             <li key={at}>
               <RowName name={nameOf(labels, lane)} />
-              <Intervals labels={labels} lane={lane} />
+              <LaneStrip labels={labels} lane={lane} />
               <span className="mechanism-status">
                 {/* The marks have no shape for other anomalies, so these are not counted beside them. */}
                 <Totals labels={labels} lane={{ ...lane, anomalies: 0 }} />

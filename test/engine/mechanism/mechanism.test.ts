@@ -269,23 +269,22 @@ describe('the lanes', () => {
     const [village, metro] = at(22 * SECOND).lanes.map(({ intervals }) =>
       [2, 7, 17].map((n) => intervals[n]),
     );
-    const served = { outcome: 'ok', isCutOff: false };
-    expect(village).toMatchObject([served, { outcome: 'refused', isCutOff: true }, served]);
+    const served = { counts: { ok: expect.toSatisfy((n) => n > 0), refused: 0 }, isCutOff: false };
+    const refused = { counts: { refused: expect.toSatisfy((n) => n > 0) }, isCutOff: true };
+    expect(village).toMatchObject([served, refused, served]);
     expect(metro).toMatchObject([served, served, served]);
   });
 
-  it('draw each outcome about as often as it is counted', () => {
+  it('count each request in one interval', () => {
     const interventions = partition(['village-line'], 6 * SECOND, 30 * SECOND);
     const { intervals, counts } = watch(under('tiers', 'one', ...interventions), {
       view: 'lanes',
       by: 'time',
       lanes: [{ id: 'all' }],
     })(22 * SECOND).lanes[0]!;
-    const total = Object.values(counts).reduce((sum, one) => sum + one);
     for (const result of ['ok', 'stale'] as const) {
-      const drawn = intervals.filter(({ outcome }) => outcome === result).length;
-      expect(drawn).toBeGreaterThan(0);
-      expect(Math.abs(drawn - (intervals.length * counts[result]) / total)).toBeLessThan(2);
+      expect(counts[result]).toBeGreaterThan(0);
+      expect(intervals.reduce((sum, one) => sum + one.counts[result], 0)).toBe(counts[result]);
     }
   });
 
