@@ -8,7 +8,7 @@ import type { MapViewTransform } from '../map/render/view.ts';
 import type { Term } from '../i18n/glossary-terms.ts';
 
 export interface FaultSelection {
-  readonly section: 'copy' | 'cable' | 'pair' | 'weather' | 'phone' | 'message';
+  readonly section: 'copy' | 'cable' | 'pair' | 'weather' | 'phone';
   readonly host: string | null;
   readonly fibre: string | null;
 }

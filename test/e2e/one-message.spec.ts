@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { en as hands } from '../../src/i18n/faults/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { openRun, pay, readShareLink, runOf, replayed } from './run-by-link.ts';
-import { activate, reach } from './steps/controls.ts';
+import { activate } from './steps/controls.ts';
 import { expect, test } from './steps/test.ts';
 import { sample } from '../tiers.ts';
 
@@ -75,28 +75,26 @@ for (const way of ['mouse', 'finger'] as const) {
   });
 }
 
-test('messages can be dropped, duplicated and held by keyboard from the in-flight list', async ({
-  page,
-}) => {
+test('by keyboard, the last stop on the map offers the messages in flight', async ({ page }) => {
   await paying(page);
-  const enter = (target: Locator) => target.press('Enter');
-  const dialog = page.getByRole('dialog');
-  await enter(await reach({ page }, 'faults'));
-  await enter(dialog.getByRole('button', { name: hands.parts.message, exact: true }));
-  const list = dialog.getByRole('combobox', { name: message.list });
-  const chosen = list.getByRole('option', { selected: true });
-  await expect(chosen).not.toHaveText(message.which);
+  const flights = page.getByRole('button', { name: /^Messages in flight/ });
+  await expect(flights).toBeAttached();
+  await page.locator('.map-stage [tabindex="0"]').focus();
+  await page.keyboard.press('End');
   for (const [label, done] of [
-    [message.drop, 'Dropped'],
     [message.double, 'Duplicated'],
     [message.hold, 'Held back'],
+    [message.release, 'Released'],
   ] as const) {
-    await list.press('Home');
-    await enter(dialog.getByRole('button', { name: label, exact: true }));
+    await expect(flights).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(page.locator('.map-menu button').first()).toBeFocused();
+    if (await page.getByRole('group', { name: message.which }).isVisible())
+      await page.keyboard.press('Enter');
+    await inMenu(page, label).press('Enter');
     await expect(page.locator('.toast')).toContainText(done);
-    await expect(chosen).toHaveText(message.which);
   }
-  await expectReplay(page, ['drop', 'double', 'hold']);
+  await expectReplay(page, ['double', 'hold', 'release']);
 });
 
 test('in the side-by-side view, dropping a message shows a notice on a run that does not have that message', async ({

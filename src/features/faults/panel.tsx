@@ -8,7 +8,6 @@ import { WithPinnedFigures } from '../../screen/dashboard/pinned-figures.tsx';
 import { ActiveFaults } from './active-faults.tsx';
 import { LinkFaultsSection } from './link-section.tsx';
 import { ReplicaFaultsSection } from './replica-section.tsx';
-import { MessageFaultsSection } from './message-section.tsx';
 import { PairFaultsSection } from './pair-section.tsx';
 import { PhoneFaultsSection } from './phone-section.tsx';
 import { useFaultPanelContext } from '../../views/faults/use-fault-panel-context.ts';
@@ -28,7 +27,6 @@ const SECTIONS = {
   pair: PairFaultsSection,
   weather: StormFaultsSection,
   phone: PhoneFaultsSection,
-  message: MessageFaultsSection,
 };
 const PARTS = Object.keys(SECTIONS) as FaultSelection['section'][];
 

@@ -31,7 +31,6 @@ export const en = {
     pair: 'Reachability',
     weather: 'Storm',
     phone: 'A phone',
-    message: 'A message',
   },
   set: 'Set',
   partsLabel: 'What to break',
@@ -158,16 +157,9 @@ export const en = {
       'A sticky session, on one replica, keeps what you saw in sight (monotonic reads). After a move you may read an older value.',
   },
   message: {
-    means:
-      'These messages are in flight now. Pause the run first; you can also press them on the map.',
-    pause: 'Pause',
-    list: 'In flight now',
-    none: 'No message is in flight now.',
-    rest: (p: { messageCount: number }) =>
-      p.messageCount === 1
-        ? 'One more in the background'
-        : `${count(p.messageCount)} more in the background`,
-    /** Shown when the user's tap on the map hits several messages. */
+    /** Opens the menu of all messages from the keyboard. */
+    inFlight: (p: { messageCount: number }) => `Messages in flight: ${count(p.messageCount)}`,
+    /** Shown when the user's press on the map hits several messages. */
     which: 'Which message?',
     drop: 'Drop it',
     double: 'Duplicate it',

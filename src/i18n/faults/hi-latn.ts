@@ -32,7 +32,6 @@ export const hiLatn: FaultMessages = {
     pair: 'Reachability',
     weather: 'Toofan',
     phone: 'Ek phone',
-    message: 'Ek message',
   },
   set: 'Lagaiye',
   partsLabel: 'Kya todna hai',
@@ -159,12 +158,7 @@ export const hiLatn: FaultMessages = {
       'Sticky session, yaani ek hi replica se poochne par, jo dikha woh dikhta rehta hai (monotonic reads). Replica badalne par purani value mil sakti hai.',
   },
   message: {
-    means:
-      'Yeh messages abhi raaste mein hain. Pehle run pause kijiye; map par bhi inko daba sakte hain.',
-    pause: 'Pause',
-    list: 'Abhi raaste mein',
-    none: 'Abhi raaste mein koi message nahi hai.',
-    rest: (p) => `Background mein aur: ${count(p.messageCount)}`,
+    inFlight: (p) => `Raaste mein messages: ${count(p.messageCount)}`,
     which: 'Kaun sa message?',
     drop: 'Drop kijiye',
     double: 'Duplicate kijiye',

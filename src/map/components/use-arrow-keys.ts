@@ -1,8 +1,8 @@
-/** The map is one Tab stop, and the arrow keys move among its replicas, cables and clients. */
+/** The map is one Tab stop, and the arrow keys move among its replicas, cables, clients and messages. */
 import { useLayoutEffect, useRef } from 'react';
 import type { FocusEvent, KeyboardEvent, RefObject } from 'react';
 
-const PARTS = ['.map-sign', '.map-cable', '.map-person'].map((part) => `${part}[role=button]`);
+const PARTS = ['sign', 'cable', 'person', 'flights'].map((part) => `.map-${part}[role=button]`);
 const ANY_PART = PARTS.join();
 
 const STRIDES: Readonly<Record<string, number>> = {

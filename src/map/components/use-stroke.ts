@@ -88,13 +88,13 @@ const signUnder = (target: EventTarget): string | null =>
     ? (target.closest('[data-host]')?.getAttribute('data-host') ?? null)
     : null;
 
-/** Handles a tap on a replica's label or, failing that, on a cable. Taps on messages are handled elsewhere. */
+/** Handles a tap on a replica's label or, failing that, on a cable. A tap that a message has taken is neither. */
 const tap = (
   { layout, onTap, onTapSign }: StrokeOptions,
   event: ReactPointerEvent<HTMLElement>,
   pointer: PointerKind,
 ): void => {
-  if (event.target instanceof Element && event.target.closest('[data-message]')) return;
+  if (event.defaultPrevented) return;
   const host = signUnder(event.target);
   const fibre = cableUnder(positionIn(event), layout.cables, pointer);
   if (host !== null) onTapSign(host);

@@ -23,9 +23,11 @@ const anyFault = ({
   messages !== undefined ||
   [fibres, hosts, moved].some((faults) => Object.keys(faults).length > 0);
 
-/** True if messages on the map can be tapped: the run is paused and a user's request awaits its reply. */
+/** True if messages on the map can be pressed: the run is paused, or a user's request awaits its reply. */
 const isTouchable = ({ playing, summary }: Pick<State, 'summary' | 'playing'>): boolean =>
-  !playing && summary.phones.some(({ lastOperation }) => lastOperation?.outcome === null);
+  playing
+    ? summary.phones.some(({ lastOperation }) => lastOperation?.outcome === null)
+    : summary.time > 0;
 
 /**
  * Lazy-loads the map layers that show and inject faults. In the result, `faultLayers` holds the layers (null until loaded),

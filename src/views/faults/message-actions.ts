@@ -27,7 +27,6 @@ export function messageActions(
   app: App,
   frame: Frame,
   flight: FlightFrame,
-  more = false,
 ): readonly MapAction[] {
   const { summary } = app.store.getState();
   const isHeld = summary.faults.messages?.held[flight.id] !== undefined;
@@ -43,8 +42,6 @@ export function messageActions(
     action(messages.drop, 'drop'),
     isHeld ? action(messages.release, 'release') : action(messages.hold, 'hold'),
     action(messages.double, 'double'),
-    ...(more && !isHeld
-      ? [action(messages.holdFor({ duration: TIMED_HOLD }), 'hold', TIMED_HOLD)]
-      : []),
+    ...(isHeld ? [] : [action(messages.holdFor({ duration: TIMED_HOLD }), 'hold', TIMED_HOLD)]),
   ];
 }

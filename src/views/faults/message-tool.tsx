@@ -1,5 +1,6 @@
-/** While the run is paused, lets the user tap a message on the map and apply a fault to it, such as a drop. */
+/** Lets the user press a message on the map and apply a fault to it, such as a drop. */
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { inFlightMessages } from '../../app/run/in-flight.ts';
 import type { App, FlightFrame, Frame } from '../../app/state/app.ts';
 import { distance, holds, squareAround } from '../../map/render/geometry.ts';
 import type { Point } from '../../map/render/geometry.ts';
@@ -14,12 +15,16 @@ import type { FaultTextContext } from '../../wording/fault-text-context.ts';
 import { messageText } from '../../wording/message-intervention-text.ts';
 import { noSuchMessageNotice } from './intervention-notice.ts';
 import { flightText, messageActions } from './message-actions.ts';
+import { useMapTap } from './use-map-tap.ts';
 import { usePausedFrame } from './use-paused-frame.ts';
 import './replica-menu.css';
 import './message-tool.css';
 
 /** Hit radius in pixels: a 28 px target for a mouse, 44 px for a finger. */
 const REACH = { mouse: 14, finger: 22 } as const;
+
+/** Background traffic can have thousands of messages in flight. */
+const MOST_LISTED = 100;
 
 interface MessagePosition {
   readonly flight: FlightFrame;
@@ -82,7 +87,8 @@ export function MessageTool(props: ToolProps) {
 }
 
 function MessagePositions(props: ToolProps) {
-  const { layout, dotsOf } = props;
+  const { layout, dotsOf, app, textContext } = props;
+  const layer = useRef<SVGSVGElement>(null);
   const frame = usePausedFrame();
   const spots = useMemo(
     () => (frame ? spotsOn(layout, frame, dotsOf(frame)) : []),
@@ -90,18 +96,41 @@ function MessagePositions(props: ToolProps) {
     // oxlint-disable-next-line react/exhaustive-deps
     [layout, frame],
   );
-  const [picked, setPicked] = useState<{
-    readonly time: number;
-    readonly messageIds: readonly number[];
-  }>();
-  if (!frame) return null;
-  const chosen = spots.filter(
-    ({ flight }) => picked?.time === frame.time && picked.messageIds.includes(flight.id),
+  const [picked, pick] = useState<readonly number[]>([]);
+  useEffect(
+    () =>
+      app.store.subscribe(({ playing }, before) => {
+        if (playing && !before.playing) pick([]);
+      }),
+    [app],
   );
-  const pick = (messageIds: readonly number[]): void => setPicked({ time: frame.time, messageIds });
+  useMapTap(layer, (point, isByFinger) => {
+    const shown = app.frame();
+    if (!shown) return null;
+    // Moving background messages would take the taps that are meant for their cables.
+    const targets = frame
+      ? spots
+      : spotsOn(layout, shown, dotsOf(shown)).filter(
+          ({ flight }) => flight.prominence !== 'background',
+        );
+    const reach = isByFinger ? REACH.finger : REACH.mouse;
+    const hit = targets.filter(({ at }) => distance(at, point) <= reach);
+    if (hit.length === 0) return null;
+    return () => {
+      app.actions.play(false);
+      pick(hit.map(({ flight }) => flight.id));
+    };
+  });
+  const flights = frame ? inFlightMessages(frame) : [];
+  const chosen = flights.filter(({ id }) => picked.includes(id));
+  const spot = spots.find(({ flight }) => flight.id === chosen[0]?.id);
+  // The keyboard also reaches messages that are covered or not drawn.
+  const anchor = spot?.at ?? { x: layout.width / 2, y: layout.height / 2 };
+  const pickAll = (): void => pick(flights.slice(0, MOST_LISTED).map(({ id }) => id));
   return (
     <>
       <svg
+        ref={layer}
         className="map-layer map-messages"
         viewBox={`0 0 ${layout.width} ${layout.height}`}
         preserveAspectRatio="xMidYMid slice"
@@ -112,24 +141,32 @@ function MessagePositions(props: ToolProps) {
             key={flight.id}
             data-message={flight.id}
             data-weight={flight.prominence}
-            data-picked={chosen.some((one) => one.flight.id === flight.id) || undefined}
+            data-picked={picked.includes(flight.id) || undefined}
             cx={at.x}
             cy={at.y}
             r={REACH.mouse}
-            onClick={({ nativeEvent }) => {
-              const byFinger =
-                nativeEvent instanceof PointerEvent && nativeEvent.pointerType === 'touch';
-              const reach = byFinger ? REACH.finger : REACH.mouse;
-              pick(spots.filter((one) => distance(one.at, at) < reach).map((one) => one.flight.id));
-            }}
           />
         ))}
       </svg>
-      {chosen[0] && (
+      {frame && (
+        <button
+          type="button"
+          className="map-flights"
+          // The map's arrow keys find their stops by this attribute.
+          // oxlint-disable-next-line jsx-a11y/no-redundant-roles
+          role="button"
+          tabIndex={-1}
+          aria-disabled={flights.length === 0}
+          onClick={pickAll}
+        >
+          {textContext.text.message.inFlight({ messageCount: flights.length })}
+        </button>
+      )}
+      {frame && chosen.length > 0 && (
         <ActionMenu
-          key={chosen.map(({ flight }) => flight.id).join()}
+          key={chosen.map(({ id }) => id).join()}
           kind="message"
-          at={squareAround(chosen[0].at, Math.max(REACH.mouse, layout.unitPx))}
+          at={squareAround(anchor, Math.max(REACH.mouse, layout.unitPx))}
           action={offered(props, frame, chosen, pick)}
           onDone={() => pick([])}
         />
@@ -141,16 +178,15 @@ function MessagePositions(props: ToolProps) {
 function offered(
   { textContext, app }: ToolProps,
   frame: Frame,
-  chosen: readonly MessagePosition[],
+  chosen: readonly FlightFrame[],
   pick: (ids: readonly number[]) => void,
 ): MapAction {
   const { operations } = app.store.getState().summary;
-  const textOf = ({ flight }: MessagePosition): string =>
-    flightText(textContext, flight, operations);
+  const textOf = (flight: FlightFrame): string => flightText(textContext, flight, operations);
   const isOne = chosen.length === 1;
   const [first, ...secondaryActions] = isOne
-    ? messageActions(textContext, app, frame, chosen[0]!.flight)
-    : chosen.map((spot) => ({ label: textOf(spot), run: () => pick([spot.flight.id]) }));
+    ? messageActions(textContext, app, frame, chosen[0]!)
+    : chosen.map((flight) => ({ label: textOf(flight), run: () => pick([flight.id]) }));
   return {
     ...first!,
     secondaryActions,

@@ -1,5 +1,6 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { messageIntervention } from '../../../src/app/run/in-flight.ts';
 import { createScreen } from '../../../src/kit/screen.ts';
 import { LiveMap } from '../../../src/screen/map/map-wiring.tsx';
 import { AppShell } from '../../../src/shell/app-shell.tsx';
@@ -8,8 +9,7 @@ import type { FlightFrame } from '../../../src/app/state/app.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
 import type { AppHarness } from '../../app/app-harness.ts';
 import { renderApp } from '../../shell/render-app.tsx';
-import type { RenderedApp } from '../../shell/render-app.tsx';
-import { click, find, get, textsOf } from '../../shell/user.ts';
+import { click, get, textsOf } from '../../shell/user.ts';
 import { simulated } from '../../shell/runs.ts';
 
 type FlightFilter = (flight: FlightFrame) => boolean;
@@ -18,64 +18,6 @@ const passedOn: FlightFilter = ({ messageClass, relayed }) => messageClass === '
 
 const flying = (harness: AppHarness, which: FlightFilter): FlightFrame | undefined =>
   harness.app.frame()?.flights.find((one) => one.serves !== 0 && !one.isDropped && which(one));
-
-async function opened(which: FlightFilter): Promise<[RenderedApp, HTMLElement]> {
-  const ui = await renderApp({ free: true });
-  ui.settle();
-  const panel = await ui.openPanel('break', 'Faults');
-  act(() => ui.actions.pay('asha', 400));
-  ui.until(() => flying(ui.harness, which) !== undefined);
-  click('A message', panel);
-  click('Pause', panel);
-  ui.settle();
-  return [ui, panel];
-}
-
-const goOn = (ui: RenderedApp): void => {
-  act(() => ui.actions.play(true));
-  ui.until(({ summary }) => summary.phones[0]!.lastOperation?.outcome != null);
-};
-
-test('when the user drops a client’s request in the message list, the request’s outcome is unknown', async () => {
-  const [ui, panel] = await opened(request);
-  const list = within(panel).getByRole('combobox', { name: 'In flight now' });
-  expect(list).toHaveDisplayValue(/^Asha’s request.* · pay ₹400$/);
-  click('Drop it', panel);
-  ui.settle();
-  expect(ui.state().run.interventions.map(({ kind }) => kind)).toEqual(['invoke', 'message']);
-  click('Drop it', panel);
-  ui.settle();
-  expect(ui.state().run.interventions).toHaveLength(2);
-  click('Undo');
-  ui.settle();
-  expect(ui.state().run.interventions).toHaveLength(1);
-  fireEvent.click(await find.button('Redo'));
-  ui.settle();
-  goOn(ui);
-  expect(ui.state().summary.phones[0]!.lastOperation).toMatchObject({ outcome: 'unknown' });
-  const { run, summary } = ui.state();
-  const again = simulated(run, summary.time);
-  expect(again.traceHash()).toBe(summary.traceHash);
-});
-
-test('a message that the user holds back is listed under “Active faults” and can be released there', async () => {
-  const [ui, panel] = await opened(request);
-  click('Hold it back', panel);
-  await ui.expectAnnounced('Held back: Asha’s request. It waits where it arrives.');
-  const now = get.region('Active faults', panel);
-  click('Held back: Asha’s request: Release it', now);
-  await ui.expectAnnounced('Released: Asha’s request.');
-  goOn(ui);
-  expect(ui.state().summary.phones[0]!.lastOperation).toMatchObject({ outcome: 'ok' });
-});
-
-test('a duplicated payment request is applied only once', async () => {
-  const [ui, panel] = await opened(passedOn);
-  click('Duplicate it', panel);
-  await ui.expectAnnounced('Duplicated: Asha’s request, forwarded from Nariman Point to BKC.');
-  goOn(ui);
-  expect(ui.state().summary.phones[0]).toMatchObject({ balance: 200 });
-});
 
 async function onMap(
   which: FlightFilter,
@@ -105,8 +47,8 @@ async function onMap(
   return { ...harness, settle };
 }
 
-async function tap(id: number): Promise<void> {
-  const spot = await vi.waitFor(
+const spotOf = (id: number): Promise<Element> =>
+  vi.waitFor(
     () => {
       const found = document.querySelector(`[data-message="${id}"]`);
       if (!found) throw new Error('the message cannot be pressed');
@@ -114,8 +56,69 @@ async function tap(id: number): Promise<void> {
     },
     { timeout: 60_000 },
   );
-  fireEvent.click(spot);
+
+const placeOf = (spot: Element) => ({
+  clientX: Number(spot.getAttribute('cx')),
+  clientY: Number(spot.getAttribute('cy')),
+});
+
+function press(place: ReturnType<typeof placeOf>): void {
+  const layer = document.querySelector('.map-messages')!;
+  fireEvent.pointerDown(layer, { ...place, isPrimary: true });
+  fireEvent.pointerUp(layer, { ...place, isPrimary: true });
 }
+
+const tap = async (id: number): Promise<void> => press(placeOf(await spotOf(id)));
+
+function goOn(harness: AppHarness): void {
+  act(() => {
+    harness.app.actions.play(true);
+    harness.until(({ summary }) => summary.phones[0]!.lastOperation?.outcome != null, 120_000);
+  });
+}
+
+test('a request that is dropped from the menu of all messages has an unknown outcome, and the run replays', async () => {
+  const harness = await onMap(request, 'cp');
+  fireEvent.click(
+    await screen.findByRole('button', { name: /^Messages in flight/ }, { timeout: 60_000 }),
+  );
+  const which = screen.queryByRole('group', { name: 'Which message?' });
+  if (which) click(/^Asha’s request/, which);
+  click('Drop it', get.group(/^Asha’s request.* · pay ₹400$/));
+  harness.settle();
+  goOn(harness);
+  const { run, summary } = harness.state();
+  expect(summary.phones[0]!.lastOperation).toMatchObject({ outcome: 'unknown' });
+  expect(simulated(run, summary.time).traceHash()).toBe(summary.traceHash);
+});
+
+test('a press on a moving message pauses the run, and a duplicated payment is applied only once', async () => {
+  const harness = await onMap(passedOn, 'cp');
+  const place = placeOf(await spotOf(flying(harness, passedOn)!.id));
+  act(() => harness.app.actions.play(true));
+  press(place);
+  expect(harness.state().playing).toBe(false);
+  click('Duplicate it', get.group(/^Asha’s request, forwarded/));
+  harness.settle();
+  expect(harness.state().run.interventions.at(-1)).toMatchObject({ action: 'double' });
+  goOn(harness);
+  expect(harness.state().summary.phones[0]).toMatchObject({ balance: 200 });
+});
+
+test('a held message is listed under “Active faults” and can be released there', async () => {
+  const ui = await renderApp({ free: true });
+  ui.settle();
+  const panel = await ui.openPanel('break', 'Faults');
+  act(() => ui.actions.pay('asha', 400));
+  ui.until(() => flying(ui.harness, request) !== undefined);
+  const [flight, frame] = [flying(ui.harness, request)!, ui.harness.app.frame()!];
+  act(() => ui.actions.intervene(messageIntervention('hold', flight, frame, ui.state().scenario)));
+  await ui.expectAnnounced('Held back: Asha’s request. It waits where it arrives.');
+  click('Held back: Asha’s request: Release it', get.region('Active faults', panel));
+  await ui.expectAnnounced('Released: Asha’s request.');
+  goOn(ui.harness);
+  expect(ui.state().summary.phones[0]!.lastOperation).toMatchObject({ outcome: 'ok' });
+});
 
 test('clicking overlapping messages on the map asks which message is meant', async () => {
   const copied: FlightFilter = ({ messageClass }) => messageClass === 'copy';
@@ -141,7 +144,12 @@ test('clicking a message on the map offers to drop, hold or duplicate it', async
   await tap(flying(harness, passedOn)!.id);
   const menu = get.group(/^Asha’s request, forwarded/);
   const buttons = within(menu).getAllByRole('button');
-  expect(textsOf(buttons)).toEqual(['Drop it', 'Hold it back', 'Duplicate it']);
+  expect(textsOf(buttons)).toEqual([
+    'Drop it',
+    'Hold it back',
+    'Duplicate it',
+    expect.stringMatching(/^Hold it for 1\ss$/),
+  ]);
   fireEvent.click(buttons[0]!);
   settle();
   expect(harness.state().run.interventions.at(-1)).toMatchObject({
