@@ -81,7 +81,7 @@ export function StripLane(
         )}
       >
         {badgesOf(own).map(({ at, clients }) => (
-          <b key={at} style={{ left: percent(at + SECOND / 2) }}>
+          <b key={at} className="live-badge" style={{ left: percent(at + SECOND / 2) }}>
             {[...clients].map((one) => personInitial(words, scenario.clients[one]!.id)).join('')}
           </b>
         ))}
