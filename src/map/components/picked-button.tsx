@@ -69,7 +69,7 @@ export function ActionMenu({
   /** The menu stands beside a rectangle, and is centred on a point or an element. */
   at: Anchor;
   action: MapAction;
-  kind?: NonNullable<Picked>['kind'] | 'message';
+  kind?: NonNullable<Picked>['kind'] | 'message' | 'messages';
   onDone: () => void;
 }) {
   const { secondaryActions = [] } = action;

@@ -165,7 +165,7 @@ function MessagePositions(props: ToolProps) {
       {frame && chosen.length > 0 && (
         <ActionMenu
           key={chosen.map(({ id }) => id).join()}
-          kind="message"
+          kind={chosen.length > 1 ? 'messages' : 'message'}
           at={squareAround(anchor, Math.max(REACH.mouse, layout.unitPx))}
           action={offered(props, frame, chosen, pick)}
           onDone={() => pick([])}
