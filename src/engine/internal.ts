@@ -312,3 +312,4 @@ export {
   type ReplayWatch,
 } from './what-if/replay.ts';
 export { beforeFaults, replayRows } from './what-if/rows.ts';
+export * from './whiteboard/index.ts';

@@ -91,6 +91,9 @@ export function interventionStatusText(
     case 'message':
       return messageInterventionText(context, status, intervention);
     case 'invoke':
+    case 'timeout':
+    case 'give-up':
+    case 'resend':
       return null;
   }
 }

@@ -131,6 +131,14 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     ...engine('protocol/modes.ts', 'protocol/raft/messages.ts', 'protocol/dynamo/notes.ts'),
     'valibot',
   ],
+  'engine/whiteboard/': engine(
+    ...RUNS,
+    'checker',
+    'kernel',
+    'protocol/*/search-view.ts',
+    'protocol/search-view.ts',
+    'validation',
+  ),
   'engine/dial/': engine(...RUNS, 'mechanism', 'reading'),
   'engine/systems/': [
     ...engine(...RUNS, 'datatypes', 'mechanism', 'protocol/modes.ts', 'reading', 'validation'),

@@ -5,6 +5,9 @@
  * - hold: it waits at its receiver while later messages on the connection overtake it
  * - double: it is sent again with independent random draws and arrives twice
  * - answer: the user replies to a request (manual-reply.ts)
+ * - timeout, give-up, resend: what a timer would do (manual-timers.ts)
+ *
+ * From a scenario's `manualFrom` on, every message between hosts is held until it is released, and no timer fires.
  *
  * Replies and forwarded client requests must not take effect twice, so only the first copy of these is delivered.
  */
@@ -14,10 +17,17 @@ import { mixHash } from './random.ts';
 import type { DeliveryFilter } from './delivery-filter.ts';
 import { isRelayed } from './envelopes.ts';
 import type { Transport } from './transport.ts';
-import type { ClientPort, Flight } from './ports.ts';
+import type { ClientOut, ClientPort, Flight, Leg } from './ports.ts';
 import type { Replica } from './replica.ts';
-import type { ResolvedAnswerIntervention, ResolvedMessageIntervention } from './spec.ts';
+import type { Replicas } from './replicas.ts';
+import type {
+  KernelSpec,
+  ResolvedAnswerIntervention,
+  ResolvedMessageIntervention,
+  ResolvedTimerIntervention,
+} from './spec.ts';
 import { ManualReply } from './manual-reply.ts';
+import { fire, wouldFire } from './manual-timers.ts';
 import { TRACED } from './trace.ts';
 import { deathOn, linkUnder, Transit } from './transit.ts';
 
@@ -27,11 +37,18 @@ export interface InterceptionPort {
   readonly gate: DeliveryFilter;
   readonly clients: ClientPort;
   readonly replicas: readonly Replica[];
+  readonly replicaSet: Replicas;
+  readonly out: ClientOut;
   arrive(transit: Transit): void;
   plan(act: ResolvedMessageIntervention): void;
 }
 
-export type InterceptionFor = (port: InterceptionPort) => Interception;
+export type InterceptionFor = (port: InterceptionPort, spec: KernelSpec) => Interception;
+
+type Intercepted =
+  | ResolvedMessageIntervention
+  | ResolvedAnswerIntervention
+  | ResolvedTimerIntervention;
 
 /** Only append to this list, because its indices are part of the trace hash. */
 const MESSAGE_ACTIONS: readonly ResolvedMessageIntervention['action'][] = [
@@ -45,6 +62,7 @@ const DUPLICATE_SALT = 0x51;
 
 export class Interception {
   private readonly port: InterceptionPort;
+  private readonly manualFrom: Micros;
   private readonly manualReply: ManualReply;
   /** Maps the id of each message that is held, or will be held on arrival, to the time of its release. */
   private releaseTimes: ReadonlyMap<number, Micros>;
@@ -58,8 +76,9 @@ export class Interception {
   /** Ids of duplicated messages that were already delivered once. Later copies have no effect. */
   private readonly deliveredDuplicateIds: Set<number>;
 
-  constructor(port: InterceptionPort, original?: Interception) {
+  constructor(port: InterceptionPort, manualFrom = Infinity, original?: Interception) {
     this.port = port;
+    this.manualFrom = manualFrom;
     this.manualReply = new ManualReply(port, original?.manualReply);
     this.releaseTimes = original?.releaseTimes ?? new Map();
     this.held = original?.held.map((transit) => transit.clone()) ?? [];
@@ -71,7 +90,11 @@ export class Interception {
   }
 
   clone(port: InterceptionPort): Interception {
-    return new Interception(port, this);
+    return new Interception(port, this.manualFrom, this);
+  }
+
+  get isManual(): boolean {
+    return this.port.core.now >= this.manualFrom;
   }
 
   get waiting(): readonly Transit[] {
@@ -79,7 +102,7 @@ export class Interception {
   }
 
   holds({ id }: Pick<Flight, 'id'>): boolean {
-    return this.releaseTimes.has(id);
+    return this.releaseTimes.has(id) || (this.isManual && this.held.some((one) => one.id === id));
   }
 
   /** True if any message is held, or any intervention is waiting for its message or has missed it. */
@@ -101,16 +124,18 @@ export class Interception {
     return this.awaitingTarget.map(({ at }) => at);
   }
 
-  changes(act: ResolvedMessageIntervention | ResolvedAnswerIntervention): boolean {
+  changes(act: Intercepted): boolean {
     if (act.kind === 'answer') return this.manualReply.wouldChange(act);
+    if (act.kind !== 'message') return wouldFire(this.port, act);
     const transit = this.find(act);
     if (!transit) return false;
     if (act.action === 'hold') return !this.holds(transit);
-    return act.action !== 'release' || this.holds(transit);
+    return act.action !== 'release' || (this.holds(transit) && !this.isBehindCut(transit));
   }
 
-  apply(act: ResolvedMessageIntervention | ResolvedAnswerIntervention): void {
+  apply(act: Intercepted): void {
     if (act.kind === 'answer') return this.manualReply.apply(act);
+    if (act.kind !== 'message') return fire(this.port, act);
     const { core, clients } = this.port;
     const transit = this.find(act);
     core.traced(TRACED.message, transit?.id ?? -1);
@@ -134,7 +159,12 @@ export class Interception {
   }
 
   private holdsOnArrival(transit: Transit): boolean {
-    if (this.awaitingTarget.length + this.releaseTimes.size + this.originalIdOf.size === 0)
+    const waits =
+      this.isManual && transit.from >= 0 && transit.to >= 0 && transit.from !== transit.to;
+    if (
+      !waits &&
+      this.awaitingTarget.length + this.releaseTimes.size + this.originalIdOf.size === 0
+    )
       return false;
     const act = this.awaitingTarget.find((one) => this.isTarget(one, transit));
     if (act) {
@@ -142,7 +172,7 @@ export class Interception {
       this.handle(act, transit);
       if (transit.status === 'died') return true;
     }
-    if (!this.holds(transit)) return this.discardIfDuplicate(transit);
+    if (!waits && !this.holds(transit)) return this.discardIfDuplicate(transit);
     this.wait(transit);
     return true;
   }
@@ -200,12 +230,18 @@ export class Interception {
   private release({ at, isOwn }: ResolvedMessageIntervention, transit: Transit): void {
     // `isOwn` means that a hold has timed out. Ignore the timeout if the message was since held again.
     if (isOwn && this.releaseTimes.get(transit.id) !== at) return;
+    if (this.isBehindCut(transit)) return;
     this.releaseTimes = new Map([...this.releaseTimes].filter(([id]) => id !== transit.id));
     if (!this.removeFromHeld(transit)) return;
     transit.status = 'flying';
     transit.dueAt = this.port.core.now;
     if (!this.discardIfDuplicate(transit) && !this.manualReply.tryAnswer(transit))
       this.port.arrive(transit);
+  }
+
+  /** A message that waits for a manual delivery counts as still on its way, so a later cut blocks it. */
+  private isBehindCut({ route }: Transit): boolean {
+    return this.isManual && crossesCut(route, this.port.mail.network.cuts);
   }
 
   /** Discards a duplicate of a delivered message, recording it as delivered. Returns true if it did. */
@@ -254,6 +290,9 @@ export class Interception {
     return replicas[from]!.host === hosts[0] && replicas[to]!.host === hosts[1];
   }
 }
+
+export const crossesCut = (route: readonly Leg[], cuts: readonly number[]): boolean =>
+  route.some(({ fibre }) => fibre >= 0 && cuts[fibre]! >= 0);
 
 const isSame = (a: ResolvedMessageIntervention, b: ResolvedMessageIntervention): boolean =>
   a.serves === b.serves &&

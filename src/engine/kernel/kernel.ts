@@ -81,7 +81,8 @@ export class Kernel implements ClientOut {
       original?.replicaSet,
     );
     const port = this.interceptionPort();
-    this.interception = original?.interception?.clone(port) ?? spec.interception?.(port) ?? null;
+    this.interception =
+      original?.interception?.clone(port) ?? spec.interception?.(port, spec) ?? null;
     this.alarms = original?.alarms.slice() ?? [];
     this.freeAlarms = original?.freeAlarms.slice() ?? [];
     this.pendingInterventions =
@@ -268,6 +269,8 @@ export class Kernel implements ClientOut {
       gate: deliveryFilter,
       clients,
       replicas: replicaSet.all,
+      replicaSet,
+      out: this,
       arrive: (transit) => this.arrive(transit),
       plan: (intervention) => this.intervene(intervention),
     };
@@ -279,11 +282,11 @@ export class Kernel implements ClientOut {
       case EVENT.transit:
         return this.onArrivalEvent(named);
       case EVENT.timer:
-        return this.replicaSet.onTimerEvent(named);
+        return this.interception?.isManual ? undefined : this.replicaSet.onTimerEvent(named);
       case EVENT.sync:
         return this.replicaSet.onSyncDone(named);
       case EVENT.alarm:
-        return this.fireAlarm(named);
+        return this.interception?.isManual ? undefined : this.fireAlarm(named);
       case EVENT.lazySync:
         return this.replicaSet.lazySyncEvent(named);
       case EVENT.served:
@@ -368,6 +371,9 @@ export class Kernel implements ClientOut {
         return this.switchMode(intervention);
       case 'message':
       case 'answer':
+      case 'timeout':
+      case 'give-up':
+      case 'resend':
         return this.interception?.apply(intervention);
       case 'invoke':
         core.traced(TRACED.invoke, intervention.client);

@@ -94,6 +94,9 @@ export interface ClientPort {
   /** True if the client is not waiting for this operation: it has ended or never began. */
   isOver(id: OperationId): boolean;
   act(now: Micros, client: ClientId, act: unknown, out: ClientOut): void;
+  openOperation?(client: ClientId): OperationId | null;
+  /** The client sends its open request again, or else ends it with an unknown outcome. */
+  stopWaiting?(now: Micros, client: ClientId, resends: boolean, out: ClientOut): void;
   /** Sets how many requests per second the waiting room lets through; 0 means no limit. */
   setAdmissionRate(now: Micros, rate: number, out: ClientOut): void;
   /** Applies a `move` intervention: the client moves to site `to.place` and sends its requests to `to.replica`. */

@@ -313,8 +313,8 @@ export class Replicas implements HostPort {
     this.receive(transit);
   }
 
-  /** Fires a timer that expired during a pause, unless the replica has reset it since resuming. */
-  private fireDeferredTimer({ timer: named, deadline }: DueTimer): void {
+  /** Fires a timer that waited for a pause to end or for an intervention, unless it has been reset since. */
+  fireDeferredTimer({ timer: named, deadline }: DueTimer): void {
     const timer = this.timers.fire(named, deadline, this.all);
     if (timer) this.timeout(this.all[timer.replica]!, timer);
   }

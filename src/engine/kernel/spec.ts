@@ -145,7 +145,12 @@ export type ResolvedIntervention =
       readonly request: unknown;
     }
   | ResolvedMessageIntervention
-  | ResolvedAnswerIntervention;
+  | ResolvedAnswerIntervention
+  | ResolvedTimerIntervention;
+
+export type ResolvedTimerIntervention =
+  | { readonly kind: 'timeout'; readonly at: Micros; readonly host: number; readonly timer: string }
+  | { readonly kind: 'give-up' | 'resend'; readonly at: Micros; readonly client: ClientId };
 
 export interface ResolvedAnswerIntervention {
   readonly kind: 'answer';
@@ -248,6 +253,6 @@ export interface KernelSpec {
   readonly interventions: readonly ResolvedIntervention[];
   readonly onRandomDraw?: (drawn: RecordedDraw) => void;
   readonly trace?: Trace;
-  /** What this was built from. The kernel only passes it on to its assertions, which exempt some scenarios. */
-  readonly scenario?: object;
+  /** What this was built from. The interception reads `manualFrom`, and the assertions exempt some scenarios. */
+  readonly scenario?: { readonly manualFrom?: Micros };
 }

@@ -95,6 +95,8 @@ export const interventions = v.variant('kind', [
     client: id,
     replyValue: v.exactOptional(rupees),
   }),
+  v.strictObject({ kind: v.literal('timeout'), at, host: id, timer: shortTextSchema }),
+  v.strictObject({ kind: v.picklist(['give-up', 'resend']), at, client: id }),
 ]);
 
 true satisfies Same<v.InferOutput<typeof interventions>, PlainIntervention>;

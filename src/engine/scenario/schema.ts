@@ -215,6 +215,7 @@ export const scenarioSchema = v.strictObject({
   duration: at,
   detectionDelay: micros(0, LIMITS.latency),
   transport: v.exactOptional(v.picklist(['tcp', 'datagram'])),
+  manualFrom: v.exactOptional(micros(0, LIMITS.duration)),
   sites: listSchema(site, LIMITS.sites, 1),
   fibres: listSchema(fibre, LIMITS.fibres),
   paths: v.exactOptional(listSchema(path, LIMITS.sites * LIMITS.sites)),

@@ -245,6 +245,8 @@ export interface Scenario {
   detectionDelay: Micros;
   /** How link loss is handled: `tcp` (default) resends the message, delaying later ones; `datagram` drops it. */
   transport?: 'tcp' | 'datagram';
+  /** From this time on, every message between hosts waits for a `release`, and no timer fires by itself. */
+  manualFrom?: Micros;
   sites: Site[];
   fibres: Fibre[];
   /** Overrides the one-way latency between given sites. Other pairs use the latencies of their links. */
@@ -377,6 +379,10 @@ export type PlainIntervention =
   | { kind: 'switch'; at: Micros; service: string; mode: Mode }
   /** Fakes a reply: the client's next read returns `replyValue`. Without `replyValue`, the client's next request fails. */
   | { kind: 'answer'; at: Micros; client: string; replyValue?: number }
+  /** Fires a running timer of the host now, whatever its deadline. */
+  | { kind: 'timeout'; at: Micros; host: string; timer: string }
+  /** The client ends its open request with an unknown outcome, or sends it again under the same id. */
+  | { kind: 'give-up' | 'resend'; at: Micros; client: string }
   /**
    * Drops, duplicates, holds or releases one message. A dropped message is not retransmitted. If the message has not
    * been sent yet, the fault applies when it is sent, provided that the client still awaits a reply.

@@ -54,6 +54,9 @@ export function changesSomething(
       return intervention.mode !== modeOf(intervention.service);
     case 'message':
     case 'answer':
+    case 'timeout':
+    case 'give-up':
+    case 'resend':
       return kernel.touched?.changes(intervention) ?? false;
     case 'invoke':
       return clients.acceptsRequest(intervention.client);

@@ -26,7 +26,7 @@ export const fullEngineParts: FullEngineParts = {
   missed: (world) => new MissedWrites(world),
   knowledge: (world) => (world.shows ? new CrdtConsistencyMeter(world) : null),
   streams: (core, port) => new Streams(core, port),
-  interception: (port) => new Interception(port),
+  interception: (port, { scenario }) => new Interception(port, scenario?.manualFrom),
   calls: callsOn,
   flows: { flowing, of: flowsOf, calls: callPathsOf },
   messageFaults,

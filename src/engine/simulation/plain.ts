@@ -18,6 +18,9 @@ const BEYOND_PLAIN: ReadonlySet<Intervention['kind']> = new Set([
   'set',
   'message',
   'answer',
+  'timeout',
+  'give-up',
+  'resend',
 ]);
 
 /** True if the intervention needs code that the small Raft-only engine lacks, such as for a mode switch. */

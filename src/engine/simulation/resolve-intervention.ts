@@ -96,7 +96,11 @@ function resolve(
       return { kind: intervention.kind, at, pairs };
     }
     case 'skew':
-      return { kind: 'skew', at, host: host(intervention.host), offset: intervention.offset };
+    case 'timeout':
+      return { ...intervention, host: host(intervention.host) };
+    case 'give-up':
+    case 'resend':
+      return { ...intervention, client: position(scenario.clients, intervention.client) };
     case 'set':
       return resolveSet(scenario, intervention);
     case 'storm':

@@ -240,6 +240,13 @@ export class SimulatedClients implements ClientPort {
     this.admit(now, out);
   }
 
+  stopWaiting(now: Micros, client: ClientId, resends: boolean, out: ClientOut): void {
+    const open = this.state(client).pendingOperation;
+    if (!open) return;
+    if (resends) this.send(now, client, open, out);
+    else this.complete(now, client, open, TIMED_OUT);
+  }
+
   private isBusy(client: ClientId): boolean {
     const { pendingOperation, awaitingRetry } = this.state(client);
     return pendingOperation !== null || awaitingRetry !== null;

@@ -25,6 +25,9 @@ export const EDITOR_INTERVENTION_KINDS = [
   'invoke',
   'message',
   'answer',
+  'timeout',
+  'give-up',
+  'resend',
 ] as const satisfies readonly Intervention['kind'][];
 export type EditorInterventionKind = (typeof EDITOR_INTERVENTION_KINDS)[number];
 
@@ -121,13 +124,18 @@ export function defaultIntervention(
     case 'invoke':
     case 'message':
     case 'answer':
+    case 'give-up':
+    case 'resend':
       return defaultClientIntervention(draft, kind, at);
+    case 'timeout':
+      // Timers have their protocol's own names, so only a file or the whiteboard makes this kind.
+      return null;
   }
 }
 
 function defaultClientIntervention(
   draft: Scenario,
-  kind: 'move' | 'invoke' | 'message' | 'answer',
+  kind: 'move' | 'invoke' | 'message' | 'answer' | 'give-up' | 'resend',
   at: number,
 ): Intervention | null {
   const phone = draft.clients.find(({ key }) => key !== undefined) ?? draft.clients[0];
@@ -138,7 +146,7 @@ function defaultClientIntervention(
     const host = hosts.find((each) => each !== phone.host) ?? hosts[0];
     return host === undefined ? null : { kind, at, client: phone.id, host };
   }
-  if (kind === 'answer') return { kind, at, client: phone.id };
+  if (kind !== 'message' && kind !== 'invoke') return { kind, at, client: phone.id };
   if (kind === 'message') {
     // By default, drop the reply to the client's first request, whenever that request is sent.
     const answer = { class: 'answer' as const, serves: { client: phone.id, operation: 0 } };

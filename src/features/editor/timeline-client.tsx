@@ -34,7 +34,7 @@ export function ClientInterventionFields({
   intervention,
 }: {
   readonly path: string;
-  readonly intervention: Of<'move' | 'invoke' | 'answer'>;
+  readonly intervention: Extract<Intervention, { client: string }>;
 }) {
   const [people, places] = [useOptions(personName), useOptions()];
   const { editor, draft, text } = useEditor();

@@ -138,6 +138,7 @@ function KindFields({
     case 'restart':
     case 'pause':
     case 'resume':
+    case 'timeout':
       return <HostField path={path} />;
     case 'skew':
       return (
@@ -163,6 +164,8 @@ function KindFields({
     case 'move':
     case 'invoke':
     case 'answer':
+    case 'give-up':
+    case 'resend':
       return <ClientInterventionFields path={path} intervention={intervention} />;
     case 'message':
       return (

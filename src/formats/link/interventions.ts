@@ -19,8 +19,10 @@
  * - 23 answer: client, count (0 or 1), tells...
  * - 24 takeover, 25 transfer: service, host, delay, count, hosts...
  * - 26 crash that loses its messages: host
+ * - 27 timeout: host, timer
+ * - 28 give-up, 29 resend: client
  *
- * In code 20, hosts and client are 1-based, with 0 for none. In code 22, a string is its length followed by its
+ * In code 20, hosts and client are 1-based, with 0 for none. In codes 22 and 27, a string is its length followed by its
  * UTF-16 units.
  */
 import { keyActForms, parseSetPath, setPath, SHARES } from '../../engine/internal.ts';
@@ -105,6 +107,11 @@ function pack(intervention: Intervention, scenario: Scenario): number[] {
       const { client, replyValue } = intervention;
       return [23, clientAt(client), ...(replyValue === undefined ? [0] : [1, replyValue])];
     }
+    case 'timeout':
+      return [27, hostAt(intervention.host), ...packField(intervention.timer)];
+    case 'give-up':
+    case 'resend':
+      return [intervention.kind === 'give-up' ? 28 : 29, clientAt(intervention.client)];
     case 'invoke':
       return packInvoke(intervention, scenario);
   }
@@ -276,6 +283,11 @@ function unpack(
       return unpackLeader(code, at, reader, scenario);
     case 26:
       return { kind: 'crash', at, host: reader.idOf(hosts), losesMessages: true };
+    case 27:
+      return { kind: 'timeout', at, host: reader.idOf(hosts), timer: reader.text() };
+    case 28:
+    case 29:
+      return { kind: code === 28 ? 'give-up' : 'resend', at, client: reader.idOf(clients) };
     default:
       return null;
   }

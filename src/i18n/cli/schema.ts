@@ -49,6 +49,8 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
     'How long after a cut or a repair the routing tables learn of it. Default 200 ms.',
   transport:
     'What becomes of a message that a fibre loses. With tcp, the default, it is sent again after a round trip plus 200 ms, or once a later message reveals the gap. Later messages wait for it. With datagram it is gone. A cut or a block loses it under both.',
+  manualFrom:
+    'From this time on nothing moves by itself, as on the whiteboard. Every message between hosts waits for its release, which a cut blocks. Timers fire only by timeout, and clients wait until give-up or resend.',
   sites: 'Places on the map.',
   id: 'Unique in its list; other fields refer to it.',
   'fibres[].id': 'The cable’s name. Default: its ends, as in worli-bkc.',
@@ -194,6 +196,8 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   members: 'The initial voters; default: all. The others follow the log.',
   shipEvery:
     'By machine: the interval at which it gets the log while it is a learner. Default 0: at once. List the primary too if it may become one.',
+  eagerCommit:
+    'If true, a sole voter’s entries are committed in the message that carries them, so a follower can serve them at once. Otherwise it learns of the commit from the next message.',
   maxAge:
     'With local reads: a replica answers by itself only if its data is at most this old. One that has just started is too old. Implies reportsStaleness.',
   session:
@@ -432,6 +436,8 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   'timeline[].message.serves.client': 'Id of the client that invoked the operation.',
   operation: 'The number of the operation among that client’s, counted from 0.',
   nth: 'Which of several alike that are on their way, in the order in which they left. Default 0.',
+  timer:
+    'The name of a running timer, such as election or heartbeat. It fires now, whatever its deadline.',
   replyValue:
     'The number that the client’s next read returns, in its machine’s place. Absent: its next request is refused. It needs a service without keys. A number that no replica holds and no client was told counts as invented.',
   invariants:

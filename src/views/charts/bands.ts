@@ -122,6 +122,9 @@ function faultChangesOf(scenario: Scenario, intervention: Intervention): readonl
     case 'switch':
     case 'message':
     case 'answer':
+    case 'timeout':
+    case 'give-up':
+    case 'resend':
       return [];
   }
 }

@@ -19,6 +19,7 @@ import { resolveReplicaConfigs } from './initial-state.ts';
 import { resolveRaftConfig, runningRaft } from './plain.ts';
 import { createQueueingRaft } from './queueing.ts';
 import { createRaft } from './raft.ts';
+import { createEagerCommitRaft } from './sole-voter.ts';
 import type { RaftState, RaftTypes } from './state.ts';
 import { checkRaft, raftSettingsSchema } from './settings-schema.ts';
 import type { RaftScenarioSettings } from './settings-schema.ts';
@@ -69,7 +70,8 @@ const withQueue = (protocol: Protocol<RaftTypes>, setup: ProtocolSetup): Protoco
 function withLocalReads(protocol: Protocol<RaftTypes>, setup: ProtocolSetup): Protocol<RaftTypes> {
   const settings = setup.settings as RaftScenarioSettings;
   const isNeeded = settings.reads === 'local' && (statesAge(settings) || settings.session);
-  return isNeeded ? createLocalReadsRaft(protocol, settings) : protocol;
+  const inner = settings.eagerCommit ? createEagerCommitRaft(protocol) : protocol;
+  return isNeeded ? createLocalReadsRaft(inner, settings) : inner;
 }
 
 function statedAge(setup: ProtocolSetup, state: object, steady: Micros): Micros | null | undefined {

@@ -55,6 +55,8 @@ export interface RaftScenarioSettings {
   whenStale?: 'forward' | 'refuse';
   /** How often the leader sends log entries to each learner, keyed by host. Default: 0 (immediately). */
   shipEvery?: Record<string, Micros>;
+  /** If true, a sole voter's entries are committed in the message that carries them, and not in the next. */
+  eagerCommit?: boolean;
   /** The clock drift that leases tolerate, in microseconds per second. */
   driftBound?: number; // Default: 10,000 (1%).
   /** Hosts of the initial voters. Default: all. The others are learners and can be added later. */
@@ -114,6 +116,7 @@ export const raftSettingsSchema = v.strictObject({
   session: v.exactOptional(v.boolean()),
   whenStale: v.exactOptional(v.picklist(['forward', 'refuse'])),
   shipEvery: v.exactOptional(v.record(id, timerOrOff)),
+  eagerCommit: v.exactOptional(v.boolean()),
   driftBound: v.exactOptional(micros(0, LIMITS.drift)),
   members: v.exactOptional(listSchema(id, LIMITS.hosts, 1)),
   membership: v.exactOptional(v.picklist(['joint', 'single-server'])),

@@ -44,6 +44,7 @@ function checkIntervention(
     case 'pause':
     case 'resume':
     case 'skew':
+    case 'timeout':
       return names.hosts.has(intervention.host)
         ? null
         : unknown('host', intervention.host, `${path}.host`);
@@ -70,6 +71,8 @@ function checkIntervention(
     case 'move':
     case 'invoke':
     case 'answer':
+    case 'give-up':
+    case 'resend':
       return checkClientAct(intervention, path, scenario, names);
   }
 }
@@ -124,7 +127,7 @@ function checkSet(
 }
 
 function checkClientAct(
-  intervention: Extract<Intervention, { kind: 'invoke' | 'move' | 'answer' }>,
+  intervention: Extract<Intervention, { client: string }>,
   path: string,
   scenario: Scenario,
   names: ScenarioIds,
@@ -142,6 +145,7 @@ function checkClientAct(
       ? null
       : fieldConflict(`${path}.replyValue`, 'either', `services.${client.service}.keys`);
   }
+  if (intervention.kind !== 'invoke') return null;
   const asked = intervention.request;
   if (!service || !Object.hasOwn(service.initial, asked.key))
     return unknown('key', asked.key, `${path}.request.key`);

@@ -118,7 +118,7 @@ function fittedAct(
 ): Intervention[] {
   if (intervention.kind === 'move')
     return service.hosts.includes(intervention.host) ? [intervention] : [];
-  if (intervention.kind === 'answer') return [intervention];
+  if (intervention.kind !== 'invoke') return [intervention];
   const { key: asked } = intervention.request;
   const key = Object.hasOwn(service.initial, asked) ? asked : Object.keys(service.initial)[0];
   return key === undefined

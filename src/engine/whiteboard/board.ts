@@ -1,0 +1,96 @@
+/** A whiteboard: an immutable value that holds a run, its steps, and its simulation after the last of them. */
+import { createSimulation } from '../run/create.ts';
+import type { Run } from '../scenario/types.ts';
+import type { SimulationOptions } from '../simulation/options.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import { STEP, perform } from './actions.ts';
+import type { BoardAction, BoardStep, Stage } from './actions.ts';
+import { deliverable, nameAmong, waitingFlights } from './messages.ts';
+import { emptyRun } from './scenario.ts';
+import { BOARD_LIMITS, completeSettings } from './settings.ts';
+import type { BoardSettings } from './settings.ts';
+
+export interface Board extends Stage {
+  readonly run: Run;
+  readonly steps: readonly BoardStep[];
+  /** The same board without its last step. */
+  readonly before: Board | null;
+  /** The board before the last press, which may have made several steps or changed a setting. */
+  readonly previous: Board | null;
+}
+
+export type BoardResult =
+  | { readonly ok: true; readonly board: Board }
+  | { readonly ok: false; readonly why: 'not-possible' | 'too-many-steps' };
+
+/** Simulates `run` up to the time of a board's first step. */
+export function startSimulation(run: Run, options: SimulationOptions): Simulation {
+  const simulation = createSimulation({ ...run, interventions: [] }, options);
+  simulation.runUntil(STEP - 1);
+  return simulation;
+}
+
+export function boardOn(run: Run, settings: BoardSettings): Board {
+  const simulation = startSimulation(run, { chronicle: false });
+  return { settings, simulation, run: simulation.run, steps: [], before: null, previous: null };
+}
+
+export function emptyBoard(given: Partial<BoardSettings> = {}): Board {
+  const settings = completeSettings(given);
+  return boardOn(emptyRun(settings), settings);
+}
+
+/** The board that a first visitor sees: under AP, Asha's write has reached only Worli. */
+export function openingBoard(): Board {
+  const request = { kind: 'change', key: 'x', change: { kind: 'set', amount: 1 } } as const;
+  return withStep(emptyBoard(), { kind: 'request', client: 'asha', replica: 'worli', request })!;
+}
+
+/** Null if the action is not possible, or the board is full. */
+export function withStep(before: Board, action: BoardAction): Board | null {
+  if (before.steps.length >= BOARD_LIMITS.steps) return null;
+  const stage = { settings: before.settings, simulation: before.simulation.clone() };
+  const step = perform(stage, action);
+  const { run } = stage.simulation;
+  return step && { ...stage, run, steps: [...before.steps, step], before, previous: before };
+}
+
+function resultOf(before: Board, board: Board | null): BoardResult {
+  if (board && board !== before) return { ok: true, board: { ...board, previous: before } };
+  const isFull = before.steps.length >= BOARD_LIMITS.steps;
+  return { ok: false, why: isFull ? 'too-many-steps' : 'not-possible' };
+}
+
+export const applyAction = (board: Board, action: BoardAction): BoardResult =>
+  resultOf(board, withStep(board, action));
+
+/** Delivers the oldest message that can arrive, with its reply, as a step, until none can or a limit is reached. */
+export function withDeliveries(start: Board): Board {
+  const releases = ({ run }: Board) => run.interventions.length - start.run.interventions.length;
+  let board = start;
+  while (releases(board) < BOARD_LIMITS.deliveries) {
+    const { simulation } = board;
+    const [oldest] = deliverable(simulation);
+    if (!oldest) break;
+    const message = nameAmong(simulation, waitingFlights(simulation), oldest);
+    const holdsReply = releases(board) + 1 === BOARD_LIMITS.deliveries;
+    const next = withStep(board, { kind: 'deliver', message, holdsReply });
+    if (!next) break;
+    board = next;
+  }
+  return board;
+}
+
+export const deliverAll = (board: Board): BoardResult => resultOf(board, withDeliveries(board));
+
+export const undoBoard = (board: Board): Board => board.previous ?? board;
+
+/** Empties the board, as one press that can be undone. */
+export const clearBoard = (board: Board): Board => ({ ...boardAt(board, 0), previous: board });
+
+/** The board as it was after its first `count` steps. */
+export function boardAt(board: Board, count: number): Board {
+  let earlier = board;
+  while (earlier.before && earlier.steps.length > count) earlier = earlier.before;
+  return earlier;
+}

@@ -1,0 +1,35 @@
+/** This folder's part of ../internal.ts. */
+export type { ActionOf, BoardAction, BoardStep } from './actions.ts';
+export {
+  applyAction,
+  boardAt,
+  clearBoard,
+  deliverAll,
+  emptyBoard,
+  openingBoard,
+  undoBoard,
+  type Board,
+  type BoardResult,
+} from './board.ts';
+export type { MessagePurpose, WaitingMessage } from './messages.ts';
+export { boardOffers, type BoardOffers } from './offers.ts';
+export { boardOf, changeBoardSettings, replayActions, type ReplayedBoard } from './replay.ts';
+export { BOARD_START, isBoardRun } from './scenario.ts';
+export {
+  BOARD_KEYS,
+  BOARD_LIMITS,
+  DEFAULT_BOARD_SETTINGS,
+  boardLanes,
+  boardSettingsInUse,
+  clientIdsOf,
+  replicaIdsOf,
+  type BoardMode,
+  type BoardSettings,
+} from './settings.ts';
+export {
+  boardVerdicts,
+  type BoardRequest,
+  type BoardVerdicts,
+  type BoardViolation,
+  type RequestWait,
+} from './verdicts.ts';

@@ -1,0 +1,182 @@
+/** A whiteboard's settings as a scenario, and back. */
+import { SECOND } from '../model.ts';
+import type { Micros } from '../model.ts';
+import { ENGINE_REVISION } from '../scenario/types.ts';
+import type { Run, Scenario, ServiceSettings } from '../scenario/types.ts';
+import { LIMITS } from '../validation/limits.ts';
+import { isSerial } from '../validation/level.ts';
+import {
+  BOARD_KEYS,
+  MODE_TRAITS,
+  boardLanes,
+  clientIdsOf,
+  completeSettings,
+  replicaIdsOf,
+} from './settings.ts';
+import type { BoardMode, BoardSettings } from './settings.ts';
+
+export const SERVICE = 'main';
+const NAME = 'whiteboard';
+
+/** Until this time the run is an ordinary one, in which Raft elects its first leader. */
+export const BOARD_START: Micros = 1000;
+const LATENCY = { kind: 'constant', micros: 10 } as const;
+
+/**
+ * All steps together take less than `RECENTLY`, and a timer takes longer. So what a protocol makes of its clock depends
+ * only on the timers that the user fires, and never on the number of steps between them.
+ */
+export const RECENTLY: Micros = SECOND;
+const TIMEOUT: Micros = 2 * SECOND;
+
+type Protocol = Omit<ServiceSettings, 'hosts' | 'initial'>;
+type Raft = NonNullable<ServiceSettings['raft']>;
+
+function raftWith(settings: BoardSettings, own: Raft): Protocol {
+  const start = replicaIdsOf(settings).map((id, at) => [
+    id,
+    { timeout: TIMEOUT, ...(at === 0 && { elapsed: TIMEOUT }) },
+  ]);
+  return {
+    mode: 'cp',
+    raft: {
+      electionTimeoutMin: RECENTLY,
+      electionTimeoutMax: TIMEOUT,
+      heartbeat: TIMEOUT,
+      leaderSearchTimeout: RECENTLY,
+      start: Object.fromEntries(start),
+      ...(!settings.deduplication && { bug: 'no-dedupe' }),
+      ...own,
+    },
+  };
+}
+
+const dynamoWith = (settings: BoardSettings): NonNullable<ServiceSettings['dynamo']> => ({
+  heartbeat: TIMEOUT,
+  suspectAfter: RECENTLY,
+  readTimeout: TIMEOUT,
+  rawTimestamps: !settings.raisedTimestamps,
+  hintedHandoff: settings.hintedHandoff,
+  ...(!settings.deduplication && { bug: 'retry-without-dedupe' }),
+});
+
+const PROTOCOLS: Readonly<Record<BoardMode, (settings: BoardSettings) => Protocol>> = {
+  cp: (settings) => {
+    const { reads, preVote, checkQuorum } = settings;
+    const served: Raft = reads === 'leader' ? { bug: 'read-without-read-index' } : { reads };
+    return raftWith(settings, { preVote, checkQuorum, ...served });
+  },
+  primary: (settings) =>
+    raftWith(settings, {
+      preVote: false,
+      checkQuorum: false,
+      members: replicaIdsOf(settings).slice(0, 1),
+      reads: 'local',
+      eagerCommit: true,
+    }),
+  ap: (settings) => ({ mode: 'ap', readRepair: 'off', dynamo: dynamoWith(settings) }),
+  tunable: (settings) => {
+    const { serial, read, write, sloppyQuorum, readRepair, replicationFactor: n } = settings;
+    return {
+      mode: 'tunable',
+      read: serial ? 'SERIAL' : read,
+      write: serial ? 'SERIAL' : write,
+      quorum: sloppyQuorum && !serial ? 'sloppy' : 'strict',
+      readRepair,
+      dynamo: {
+        ...dynamoWith(settings),
+        coordinator: 'outside',
+        readFanout: 'all',
+        ...(n !== null && { n }),
+      },
+    };
+  },
+  custom: ({ source }) => ({ mode: 'custom', custom: { source } }),
+};
+
+/** Every lane is a site, with a link of its own to each other, so that any two groups of lanes can be cut apart. */
+function boardScenario(settings: BoardSettings): Scenario {
+  const [lanes, replicas, clients] = [
+    boardLanes(settings),
+    replicaIdsOf(settings),
+    clientIdsOf(settings),
+  ];
+  const { clientsCoordinate } = MODE_TRAITS[settings.mode];
+  const hosts = clientsCoordinate ? [...replicas, ...clients] : replicas;
+  return {
+    version: 1,
+    name: NAME,
+    duration: LIMITS.played,
+    detectionDelay: 0,
+    transport: 'datagram',
+    manualFrom: BOARD_START,
+    sites: lanes.map((id, at) => ({ id, lon: 72 + at, lat: 19 + (at % 2) })),
+    fibres: lanes.flatMap((a, at) =>
+      lanes.slice(at + 1).map((b) => ({ id: `${a}-${b}`, a, b, latency: LATENCY })),
+    ),
+    hosts: hosts.map((id) => ({ id, site: id })),
+    services: {
+      [SERVICE]: { ...PROTOCOLS[settings.mode](settings), hosts, initial: { ...BOARD_KEYS } },
+    },
+    clients: clients.map((id) => ({
+      id,
+      site: id,
+      service: SERVICE,
+      host: clientsCoordinate ? id : replicas[0]!,
+      access: LATENCY,
+      deadline: LIMITS.timer,
+      stationary: true,
+      key: 'x',
+    })),
+    cuts: [],
+    timeline: [],
+  };
+}
+
+export const emptyRun = (settings: BoardSettings): Run => ({
+  scenario: boardScenario(settings),
+  settings: [],
+  seed: 1,
+  interventions: [],
+  engineRevision: ENGINE_REVISION,
+});
+
+export const isBoardRun = ({ scenario }: Pick<Run, 'scenario'>): boolean =>
+  typeof scenario === 'object' && scenario.name === NAME && scenario.manualFrom === BOARD_START;
+
+/** The settings that a board's scenario was made from. Null if its lanes, links or keys are not a board's. */
+export function settingsOf(scenario: Scenario): BoardSettings | null {
+  const service = scenario.services[SERVICE];
+  if (!service) return null;
+  const { raft, dynamo, custom, read, write, readRepair } = service;
+  const clients = scenario.clients.length;
+  const settings = completeSettings({
+    mode: raft?.members ? 'primary' : (service.mode as BoardMode),
+    replicas: scenario.sites.length - clients,
+    clients,
+    ...(typeof read === 'number' && typeof write === 'number' && { read, write }),
+    replicationFactor: dynamo?.n ?? null,
+    serial: isSerial(write),
+    sloppyQuorum: service.quorum === 'sloppy',
+    ...(readRepair && { readRepair }),
+    ...(raft?.reads && raft.reads !== 'lease' && !raft.members && { reads: raft.reads }),
+    ...(raft?.bug === 'read-without-read-index' && { reads: 'leader' }),
+    preVote: raft?.preVote === true,
+    checkQuorum: raft?.checkQuorum === true,
+    deduplication: raft?.bug !== 'no-dedupe' && dynamo?.bug !== 'retry-without-dedupe',
+    raisedTimestamps: dynamo?.rawTimestamps === false,
+    hintedHandoff: dynamo?.hintedHandoff !== false,
+    source: custom?.source ?? '',
+  });
+  if (!Object.hasOwn(PROTOCOLS, settings.mode)) return null;
+  return layoutOf(scenario) === layoutOf(boardScenario(settings)) ? settings : null;
+}
+
+const layoutOf = ({ fibres, hosts, clients, services, timeline }: Scenario): string =>
+  JSON.stringify([
+    fibres.map(({ id, a, b }) => [id, a, b]),
+    hosts.map(({ id, site }) => [id, site]),
+    clients.map(({ id, site, workload, follows }) => [id, site, workload, follows]),
+    Object.values(services).map((service) => [service.hosts, Object.keys(service.initial)]),
+    timeline,
+  ]);
