@@ -137,6 +137,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'kernel',
     'protocol/*/search-view.ts',
     'protocol/search-view.ts',
+    'protocol/*/settings-schema.ts',
     'validation',
   ),
   'engine/dial/': engine(...RUNS, 'mechanism', 'reading'),

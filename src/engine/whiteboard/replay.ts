@@ -69,7 +69,7 @@ function replayInMode(old: Board, start: Board): ReplayedBoard {
   let [board, skipped] = [start, 0];
   for (const [index, { action }] of old.steps.entries()) {
     if ('message' in action || action.kind === 'timeout') continue;
-    let [from, kept] = [board, action];
+    let [from, adapted] = [board, action];
     if (action.kind === 'request' || action.kind === 'resend') {
       const { simulation, settings } = board;
       const { client } = action;
@@ -79,12 +79,12 @@ function replayInMode(old: Board, start: Board): ReplayedBoard {
         replicaIdsOf(settings).find(
           (id) => isUp(simulation, id) && !areCutApart(simulation, client, id),
         );
-      kept = { ...action, ...(replica && { replica }) };
+      adapted = { ...action, ...(replica && { replica }) };
       // The client's previous request may find no answer in this mode.
       if (action.kind === 'request' && openRequestOf(simulation, client))
         from = withStep(board, { kind: 'give-up', client }) ?? board;
     }
-    const next = withStep(from, kept);
+    const next = withStep(from, adapted);
     if (next) board = withDeliveries(next);
     else skipped++;
   }

@@ -1,6 +1,8 @@
 /** A whiteboard's settings as a scenario, and back. */
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
+import type { DynamoScenarioSettings } from '../protocol/dynamo/settings-schema.ts';
+import type { RaftScenarioSettings } from '../protocol/raft/settings-schema.ts';
 import { ENGINE_REVISION } from '../scenario/types.ts';
 import type { Run, Scenario, ServiceSettings } from '../scenario/types.ts';
 import { LIMITS } from '../validation/limits.ts';
@@ -30,9 +32,8 @@ export const RECENTLY: Micros = SECOND;
 const TIMEOUT: Micros = 2 * SECOND;
 
 type Protocol = Omit<ServiceSettings, 'hosts' | 'initial'>;
-type Raft = NonNullable<ServiceSettings['raft']>;
 
-function raftWith(settings: BoardSettings, own: Raft): Protocol {
+function raftWith(settings: BoardSettings, own: RaftScenarioSettings): Protocol {
   const start = replicaIdsOf(settings).map((id, at) => [
     id,
     { timeout: TIMEOUT, ...(at === 0 && { elapsed: TIMEOUT }) },
@@ -51,7 +52,7 @@ function raftWith(settings: BoardSettings, own: Raft): Protocol {
   };
 }
 
-const dynamoWith = (settings: BoardSettings): NonNullable<ServiceSettings['dynamo']> => ({
+const dynamoWith = (settings: BoardSettings): DynamoScenarioSettings => ({
   heartbeat: TIMEOUT,
   suspectAfter: RECENTLY,
   readTimeout: TIMEOUT,
@@ -63,7 +64,8 @@ const dynamoWith = (settings: BoardSettings): NonNullable<ServiceSettings['dynam
 const PROTOCOLS: Readonly<Record<BoardMode, (settings: BoardSettings) => Protocol>> = {
   cp: (settings) => {
     const { reads, preVote, checkQuorum } = settings;
-    const served: Raft = reads === 'leader' ? { bug: 'read-without-read-index' } : { reads };
+    const served: RaftScenarioSettings =
+      reads === 'leader' ? { bug: 'read-without-read-index' } : { reads };
     return raftWith(settings, { preVote, checkQuorum, ...served });
   },
   primary: (settings) =>

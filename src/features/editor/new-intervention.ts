@@ -128,8 +128,7 @@ export function defaultIntervention(
     case 'resend':
       return defaultClientIntervention(draft, kind, at);
     case 'timeout':
-      // Timers have their protocol's own names, so only a file or the whiteboard makes this kind.
-      return null;
+      return host === undefined ? null : { kind, at, host, timer: 'election' };
   }
 }
 

@@ -138,8 +138,18 @@ function KindFields({
     case 'restart':
     case 'pause':
     case 'resume':
-    case 'timeout':
       return <HostField path={path} />;
+    case 'timeout':
+      return (
+        <>
+          <HostField path={path} />
+          <ChoiceField
+            path={`${path}.timer`}
+            label={text.fields.timer}
+            options={plainOptions([...new Set([...TIMERS, intervention.timer])])}
+          />
+        </>
+      );
     case 'skew':
       return (
         <>
@@ -178,6 +188,7 @@ function KindFields({
   }
 }
 
+const TIMERS = ['election', 'heartbeat', 'hints', 'anti-entropy'];
 const MESSAGE_ACTIONS = ['drop', 'double', 'hold', 'release'] as const;
 
 function HostField({ path }: { readonly path: string }) {

@@ -51,6 +51,9 @@ export const valueDescriptions: Readonly<Record<string, Readonly<Record<string, 
       'The cables flap, with three times the latency, 5 % more loss and 60 % of their capacity.',
     move: 'A client travels to a machine and uses it. Left out if a setting gives it a service without that machine.',
     members: 'Raft changes its voters to these hosts.',
+    timeout: 'a running timer of the machine fires now.',
+    'give-up': 'the client ends its open request, whose outcome is then unknown.',
+    resend: 'the client sends its open request again, under the same id.',
     takeover:
       'Forced failover, which may lose writes. The host declares its log committed, and leads alone or with hosts. A leader that takes over drops its synchronous followers.',
     transfer:

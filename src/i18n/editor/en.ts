@@ -248,6 +248,7 @@ export const en = {
     to: 'To',
     offset: 'Clock skew, in ms',
     opensAfter: 'Time until it serves, in s',
+    timer: 'Timer',
     stormFor: 'Duration, in s',
     tells: 'Answer to its next read (empty: refuse)',
     path: 'Which setting',

@@ -22,7 +22,9 @@ it('for each kind of timeline event, the editor creates a valid default event in
   for (const scenario of [...scenarios, RICH]) {
     for (const kind of EDITOR_INTERVENTION_KINDS) {
       const next = defaultIntervention(scenario, kind, 1_000_000);
-      const needsPhone = ['move', 'invoke', 'message', 'answer'].includes(kind);
+      const needsPhone = ['move', 'invoke', 'message', 'answer', 'give-up', 'resend'].includes(
+        kind,
+      );
       if (!next) {
         const isRaftOnly =
           scenario.name === 'bank' || Object.values(scenario.services).every(needsLog);
