@@ -155,12 +155,10 @@ export function LiveMap({ runName, figure }: LiveMapProps) {
     screen.setState({ isDrawingCut });
     actions.suspendPlayback(isDrawingCut);
   };
-  const { faultLayers, loadFaultLayers } = useFaultLayers(
-    state,
-    replicas,
-    hold,
-    runName !== undefined,
-  );
+  const { faultLayers, loadFaultLayers } = useFaultLayers(state, replicas, hold, {
+    isSideBySide: runName !== undefined,
+    offersMessages: !figure,
+  });
   const highlights = useHighlights();
   const flowContext = useFlowWords();
   const model = useMapModel(state, replicas, atlas, isPhoneLayout || isPresenterView);

@@ -11,6 +11,13 @@ const NO_OPERATIONS: Parameters<typeof dotsOf>[0]['operations'] = new Map();
 
 export type LoadedFaultLayers = ReturnType<FaultKit['tools']['faultMapLayers']>;
 
+interface MapRole {
+  /** True if several runs are shown side by side. Each map then labels the faults that only its run has. */
+  readonly isSideBySide: boolean;
+  /** False in a figure, which has only its own controls. */
+  readonly offersMessages: boolean;
+}
+
 const anyFault = ({
   blocked,
   held,
@@ -37,8 +44,7 @@ export function useFaultLayers(
   state: Pick<State, 'scenario' | 'summary' | 'panel' | 'guided'>,
   replicas: readonly ReplicaFrame[],
   onHold: (held: boolean) => void,
-  /** True if several runs are shown side by side. Each map then labels the faults that only its run has. */
-  isSideBySide: boolean,
+  { isSideBySide, offersMessages }: MapRole,
 ): { readonly faultLayers: LoadedFaultLayers | null; readonly loadFaultLayers: () => void } {
   const { app, words, screen } = useShell();
   const [reached, setReached] = useState(0);
@@ -46,7 +52,7 @@ export function useFaultLayers(
   const cableDelays = useScreen((all) => all.storyMap?.cableDelays);
   const free = !inOpening(state);
   // Subscribe to the store for this value, because the `state` argument can be out of date.
-  const touchable = useApp(isTouchable);
+  const touchable = useApp(isTouchable) && offersMessages;
   const wanted =
     reached > 0 ||
     !!cableDelays ||
@@ -76,6 +82,7 @@ export function useFaultLayers(
     onStormGone: () => screen.setState({ pendingStormDuration: null }),
     onHold,
     isSideBySide,
+    offersMessages,
     dotsOf: (frame) =>
       dotsOf({
         frame,

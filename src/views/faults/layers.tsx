@@ -41,6 +41,7 @@ export function faultMapLayers(props: {
   readonly onStormGone: () => void;
   readonly onHold: (held: boolean) => void;
   readonly isSideBySide: boolean;
+  readonly offersMessages: boolean;
   readonly dotsOf: (frame: Frame) => readonly DotModel[];
   readonly onSelectTarget: (aim: Partial<FaultSelection>) => void;
 }): FaultLayers {

@@ -37,6 +37,7 @@ interface ToolProps {
   readonly app: App;
   readonly dotsOf: (frame: Frame) => readonly DotModel[];
   readonly isSideBySide: boolean;
+  readonly offersMessages: boolean;
 }
 
 /**
@@ -81,7 +82,7 @@ export function MessageTool(props: ToolProps) {
       ) : (
         <NotifyNoSuchMessage app={props.app} />
       )}
-      <MessagePositions {...props} />
+      {props.offersMessages && <MessagePositions {...props} />}
     </>
   );
 }
