@@ -1,7 +1,7 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig, mergeConfig } from 'vite';
 import type { ViteUserConfig } from 'vitest/config';
-import { PAGE_CHUNKS } from './src/build/chunks.ts';
+import { PAGE_CHUNKS, WORKER_CHUNKS } from './src/build/chunks.ts';
 import { contentPolicy, workerPolicy } from './src/build/content-policy.ts';
 import { customMedia } from './src/build/custom-media.ts';
 import { essay } from './src/build/essay/plugin.ts';
@@ -132,6 +132,7 @@ export default defineConfig(({ mode }) =>
         plugins: [singleFile(), contentPolicy({ isSingleFile: true })],
       })
     : mergeConfig(config, {
+        worker: { rolldownOptions: { output: { codeSplitting: { groups: WORKER_CHUNKS } } } },
         plugins: [
           manual(),
           essay(),

@@ -108,7 +108,7 @@ export function openLink(
   if (!opened?.ok) return void followLink(app, fragment, true);
   openLinkValue(app, { ...opened.link, playing: true }, { addsEntry: true });
   app.store.setState({
-    notice: { key: 'told', parameters: { story: story! } },
+    notice: { key: 'told', parameters: { story: story! }, action: 'return' },
     panel: panel ?? null,
   });
 }

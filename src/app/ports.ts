@@ -3,6 +3,7 @@ import type { NavigatorWithPower } from './compare/power-budget.ts';
 import type { LazyModule } from './lazy-module.ts';
 import type { Playground } from './state/destinations.ts';
 import type { ListableStorage } from './state/storage.ts';
+import type { Origin } from './state/page.ts';
 import type { State } from './state/state.ts';
 import type { LazyCode } from './lazy-code.ts';
 import type { Script } from './player/script.ts';
@@ -23,6 +24,7 @@ export interface AppPorts {
     readonly write: (fragment: string, ownRunId: State['ownRunId']) => void;
     /** What was written beside the fragment. Undefined if the user has typed or followed this address. */
     readonly readOwnRunId?: () => State['ownRunId'] | undefined;
+    readonly readPlace?: () => Origin['place'];
     /** Starts a new entry in the browser's history, so that the Back button returns to the current run. */
     readonly pushEntry?: () => void;
   };

@@ -41,6 +41,8 @@ export const PAGE_CHUNKS: Group[] = [
   code('keys', /^shell\/(keys|access)\//),
   code('names', /^i18n\/(datatypes|consistency)\//),
   ...text('page', /^i18n\/(page|grammar|datatypes|[\w-]+\.ts$)/),
+  // Whoever skips the opening at once waits for this alone.
+  code('caption', /^wording\/run-caption/),
   code('opening', /^(features\/opening|screen\/(verdict|toast)|kit\/popup|map\/render)\//),
   code('runs', /^app\/lazy-code/),
   code(
@@ -76,3 +78,6 @@ export const PAGE_CHUNKS: Group[] = [
   ...text('tools', /./),
   code('code', /^features\/code\//),
 ];
+
+/** What a worker needs to start compresses better as one chunk, and takes one request. */
+export const WORKER_CHUNKS: Group[] = [{ name: 'start', tags: ['$initial'] }];

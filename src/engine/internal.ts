@@ -70,7 +70,8 @@ export {
 export { EXPERIMENTS } from './laboratory/experiments.ts';
 export * from './lesson/index.ts';
 export { firstWhere } from './bisect.ts';
-export { isServed, overall, worstPlace } from './measure/availability.ts';
+export { overall, worstPlace } from './measure/availability.ts';
+export { isServed } from './history/history.ts';
 export { branchOf } from './measure/branches.ts';
 export { firstElection } from './measure/first-election.ts';
 export { breaches } from './measure/invariants.ts';

@@ -11,7 +11,7 @@ import type { Micros, Run, Scenario } from '../engine/internal.ts';
 import type { Language } from '../i18n/load.ts';
 import type { ShellContext } from './context.ts';
 import type { Load } from './lazy.ts';
-import type { SearchEntry } from './search-entry.ts';
+import type { LearnEntry, SearchEntry } from './search-entry.ts';
 import type { Script } from '../app/player/script.ts';
 import type { CompareMessages } from '../i18n/compare/en.ts';
 
@@ -27,6 +27,8 @@ export interface Feature {
   readonly loadWorkForm?: () => Promise<WorkItemOpener | WorkItemOpener[]>;
   /** What the search finds of this feature. It asks for every language. */
   readonly loadSearchEntries?: (language: Language) => Promise<readonly SearchEntry[]>;
+  /** What Learn lists of this feature, beside the course. */
+  readonly loadLearnEntries?: (language: Language) => Promise<readonly LearnEntry[]>;
   /** Called once, when the page starts. */
   readonly onStart?: (shell: Pick<ShellContext, 'app' | 'screen'>) => void;
 }
@@ -50,8 +52,6 @@ export type SlotName =
   | 'belowMode'
   /** A `PageSection` of Teach, below Present. */
   | 'teachSection'
-  /** Below the lessons. */
-  | 'learnSection'
   /** After a panel's title. */
   | 'panelTitle'
   | 'shareSlides'

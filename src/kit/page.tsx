@@ -5,6 +5,7 @@ import { useActions, useApp, useMessages, useScreen } from './context.ts';
 import { ToolIcon } from './icons/icons.tsx';
 import { PanelFrame } from './panel/panel.tsx';
 import { linkTerms } from './terms.tsx';
+import { usePageView } from './use-page-view.ts';
 import './page.css';
 
 /** A full page below the header. The class `panel` gives its content the same typography as a sheet's. */
@@ -24,6 +25,7 @@ export function Page(props: {
   useEffect(() => {
     if (!main.current?.contains(document.activeElement)) main.current?.focus();
   }, []);
+  usePageView(main);
   useEscapeToRun();
   return (
     <main

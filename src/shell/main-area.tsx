@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { layoutStepOf } from '../app/player/guided.ts';
 import { isModeless } from '../app/state/panels.ts';
@@ -38,12 +39,15 @@ export function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hi
   const { kind, isLoading, column, corner, barControls, ownBar } = useStage(comparison !== null);
   // Inspect points at replicas and messages on the map, so it brings the map back.
   const hidesMap = useApp(({ guided, panel }) => guided?.step.hidesMap && !isModeless(panel));
+  // An address that opens a page should not wait for the layout of a map behind it.
+  const [wasShown, setWasShown] = useState(!hidden);
+  if (!hidden && !wasShown) setWasShown(true);
   // A part that has failed gets another try when the screen shows something else.
   const shown = [kind, isLoading, comparing].join();
   const place = (
     <div className="map">
       <Loading />
-      <Guard shows={shown}>{!hidesMap && map}</Guard>
+      <Guard shows={shown}>{wasShown && !hidesMap && map}</Guard>
       <Guard shows={shown}>{corner}</Guard>
       <Slot name="mapOverlay" />
       <Trouble />

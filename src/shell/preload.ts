@@ -3,6 +3,7 @@ import { loadMoment } from '../views/proof/use-moment.ts';
 import { drawnPlates, opened } from '../map/components/lazy-parts.tsx';
 import { preload } from '../kit/lazy.ts';
 import { loadPlacement } from '../kit/popup/use-placement.ts';
+import { runCaptions } from '../screen/caption/caption.tsx';
 import { loadDashboardView } from '../screen/dashboard/dashboard-place.tsx';
 import { loadQuorums } from '../screen/mode/mode.tsx';
 import { notices } from '../screen/toast/toast.tsx';
@@ -15,7 +16,7 @@ import { loadShare } from '../i18n/share/load.ts';
 
 /** Fetches what users tend to open first. */
 export async function fetchPanels(language: Language): Promise<void> {
-  await Promise.all([drawnPlates.load(), verdictBoard.load(), loadPlacement()]);
+  await Promise.all([runCaptions.load(), drawnPlates.load(), verdictBoard.load(), loadPlacement()]);
   const panels = allPanels().flatMap((panel) => (panel.preload ? loadOf(panel.id) : []));
   const parts = [loadPanels, loadProof, loadShare, loadMoment, loadDashboardView, loadQuorums];
   await Promise.all([

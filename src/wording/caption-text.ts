@@ -1,16 +1,10 @@
-/** Chooses the caption that describes the run's current state. */
+/** The parts of captions that the opening needs too. */
 import type { Mode, Scenario } from '../engine/internal.ts';
 import { levelsOf } from '../worker/shared/groups.ts';
 import type { QuorumNeed } from '../worker/shared/groups.ts';
 import { isTuned } from '../app/run/main-service.ts';
-import type { State } from '../app/state/state.ts';
 import type { Messages } from '../i18n/en.ts';
-import { hasPlainWallets } from './caption-facts.ts';
-import type { CaptionedRun } from './caption-facts.ts';
-import { runCaption } from './run-caption.ts';
 import type { CaptionText } from '../app/player/script.ts';
-
-type CaptionState = CaptionedRun & Pick<State, 'guided' | 'rewinding' | 'seekStatus'>;
 
 export const plainCaption = (main: string, secondLine: string | null = null): CaptionText => ({
   main,
@@ -22,18 +16,6 @@ export const plainCaption = (main: string, secondLine: string | null = null): Ca
 /** The second line is a statement of its own, so that a line which stays is not spoken again with the other. */
 export const spokenCaption = ({ main, aside, secondLine }: CaptionText): string =>
   `${main} ${aside ?? ''}\n${secondLine ?? ''}`.trim();
-
-export function captionText(words: Messages, state: CaptionState): CaptionText {
-  const { guided } = state;
-  return guided?.script.captionText?.(words, guided, state) ?? freeText(words, state);
-}
-
-function freeText(words: Messages, state: CaptionState): CaptionText {
-  if (state.rewinding) return plainCaption(words.free.replaying);
-  if (state.seekStatus !== null) return plainCaption(words.free.replayingMoment);
-  const [headline, line] = runCaption(words, state);
-  return hasPlainWallets(state.scenario) ? plainCaption(headline, line) : plainCaption(line);
-}
 
 /** Returns a mode's write and read quorums: how many replicas each needs, and where. */
 export function levelsInForce(

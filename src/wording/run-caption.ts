@@ -11,7 +11,7 @@ import type { Messages } from '../i18n/en.ts';
 import { placeName } from '../i18n/names.ts';
 import { shardsOf } from '../app/run/focus.ts';
 import { currentMode, hasLevels, isVoted } from '../app/run/main-service.ts';
-import type { Group } from '../app/state/state.ts';
+import type { Group, State } from '../app/state/state.ts';
 import { isPlayground } from '../app/state/destinations.ts';
 import { enabledBugs, isPredictable, mainService, votesOf } from '../worker/shared/groups.ts';
 import {
@@ -34,6 +34,8 @@ import {
   leaderlessText,
   ownAnomalyText,
 } from './outcome-caption.ts';
+import type { CaptionText } from '../app/player/script.ts';
+import { plainCaption } from './caption-text.ts';
 import { quorumCaption } from './quorum-caption.ts';
 import { sideId, sideName } from './sides.ts';
 import { faultsInForce, isOneWay } from './fault-sentences.ts';
@@ -57,6 +59,20 @@ const LINE_LENGTH = 140;
 
 const sentencesOf = (faults: readonly NamedFault[]): string =>
   faults.map(({ sentence }) => sentence).join(' ');
+
+type CaptionState = CaptionedRun & Pick<State, 'guided' | 'rewinding' | 'seekStatus'>;
+
+export function captionText(words: Messages, state: CaptionState): CaptionText {
+  const { guided } = state;
+  return guided?.script.captionText?.(words, guided, state) ?? freeText(words, state);
+}
+
+function freeText(words: Messages, state: CaptionState): CaptionText {
+  if (state.rewinding) return plainCaption(words.free.replaying);
+  if (state.seekStatus !== null) return plainCaption(words.free.replayingMoment);
+  const [headline, line] = runCaption(words, state);
+  return hasPlainWallets(state.scenario) ? plainCaption(headline, line) : plainCaption(line);
+}
 
 export function runCaption(words: Messages, state: CaptionedRun): Headlined {
   const own = hasPlainWallets(state.scenario) ? unansweredCaption(words, state) : null;

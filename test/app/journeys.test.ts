@@ -1,20 +1,26 @@
 // @vitest-environment happy-dom
 /** Drawn journeys through the app, against a model of whose run is on screen and one of what must not be lost. */
 import * as fc from 'fast-check';
-import { expect, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { lessonsOf } from '../../src/app/lesson/lessons.ts';
+import { stopsOf } from '../../src/app/lesson/talks.ts';
+import { placeOn } from '../../src/app/state/page-place.ts';
 import { branchTree } from '../../src/app/run/branch-tree.ts';
 import { isChangedCp } from '../../src/app/run/main-service.ts';
+import { returnToOrigin } from '../../src/app/state/origin.ts';
 import type { App } from '../../src/app/state/app.ts';
 import type { WorkItem } from '../../src/app/state/work.ts';
 import type { State } from '../../src/app/state/state.ts';
 import { CLASSIC_SCENES } from '../../src/content/classics/index.ts';
 import { LESSONS } from '../../src/content/lessons/index.ts';
+import { BUILT_IN_SYSTEMS } from '../../src/content/systems/index.ts';
 import { LIMITS, isAlike, mumbai } from '../../src/engine/internal.ts';
 import { workbenchOf } from '../../src/features/code/workbench.ts';
 import { mumbaiRun, openSmallRun, pay } from '../../src/features/learn/glossary/small-runs.ts';
 import { formOf, loadForms } from '../../src/features/my-work/open.ts';
 import { openAnswer } from '../../src/views/questions/open.ts';
+import { createScreen } from '../../src/kit/screen.ts';
+import { storyOf } from '../../src/views/systems/story.ts';
 import { openSystem } from '../../src/views/systems/open-system.ts';
 import { ISLAND, ms } from '../engine/runs.ts';
 import { fakeTaskWorkers, stubTaskWorkers } from '../ports/task-workers.ts';
@@ -332,6 +338,71 @@ test('one’s own run changes only by one’s own action, a reload shows what wa
       }
     }),
     { numRuns: sized(12, 300) },
+  );
+});
+
+const leaveLesson = (app: App) => lessonsOf(app).leave();
+const visitNamed = (name: string) => VISITS.find(([own]) => own === name)![2];
+
+/** Each kind of visit: how it opens, what its × does, and whether its steps are entries of the browser's history. */
+const CLOSABLE: [string, (app: App) => void, (app: App) => void, boolean][] = [
+  ['a lesson', visitNamed('a lesson'), leaveLesson, true],
+  ['an exercise', visitNamed('an exercise'), leaveLesson, true],
+  ['a talk', (app) => lessonsOf(app).start(stopsOf(10)[0]!, 10), leaveLesson, true],
+  ['a story', visitNamed('a scene'), leaveLesson, false],
+  ['an answer', visitNamed('an answer'), leaveLesson, false],
+  ['a system', visitNamed('a system'), (app) => returnToOrigin(app, 'systems'), false],
+  [
+    'a system’s demo',
+    (app) =>
+      storyOf({ app, screen: createScreen() }).openDemo(
+        'merging',
+        BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'merging')!.demos![0]!.id,
+      ),
+    (app) => returnToOrigin(app, 'systems'),
+    false,
+  ],
+  [
+    'a run of the glossary',
+    visitNamed('a run of the glossary'),
+    (app) => returnToOrigin(app, null),
+    false,
+  ],
+];
+
+describe.each([
+  ['one’s own run', '/'],
+  ['the search', '/?ask=stale+reads'],
+  ['a recording', '/?databases=mongodb-one-minority'],
+  ['a system', '/?systems'],
+])('from %s', (origin, address) => {
+  test.each(CLOSABLE)(
+    '× and Back return from %s, also after a step and a reload',
+    async (_, open, close, hasEntries) => {
+      const model = await startJourney();
+      const { tab } = model;
+      await tab.open(address);
+      if (origin === 'a system') await press(model, () => openSystem(tab.app, 'trains'));
+      const place = () =>
+        tab.state.page ? [tab.state.page, placeOn(tab.state.page)] : screenOf(tab.state);
+      const before = place();
+      const visit = async (takesStep: boolean): Promise<void> => {
+        await press(model, () => open(tab.app));
+        const first = tab.state.guided?.index;
+        if (takesStep)
+          for (let i = 0; i < 4 && tab.state.guided?.index === first; i++)
+            await press(model, () => tab.state.guided && tab.app.player.next());
+        expect(place()).not.toEqual(before);
+      };
+      await visit(!hasEntries);
+      await tab.go(-1);
+      expect(place(), 'Back').toEqual(before);
+      await visit(true);
+      await tab.reload();
+      await press(model, () => close(tab.app));
+      expect(place(), '×').toEqual(before);
+      finish(model);
+    },
   );
 });
 

@@ -234,6 +234,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     // The state holds a script, and the app its player.
     [...APP, 'app/player/script.ts', 'app/player/guided.ts'],
   ),
+  'app/state/origin.ts': [...APP, 'app/state/', 'app/routes/browser-history.ts'],
   'app/state/app.ts': [...APP, 'app/state/', 'app/player/player.ts'],
   'app/player/script.ts': [...APP, 'app/state/', 'i18n/en.ts'],
   'app/': APP,
@@ -242,7 +243,12 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'map/components/': VIEWS,
   'views/': VIEWS,
   'views/questions/': [...VIEWS, 'formats/link/link.ts'],
-  'views/protocols/*/': [...VIEWS, 'views/protocols/*.ts', 'views/log-grid/'],
+  'views/protocols/*/': [
+    ...VIEWS,
+    'views/protocols/*.ts',
+    'views/log-grid/',
+    'virtual:recorded-figures',
+  ],
   'screen/': FEATURE,
   'features/code/': [...FEATURE, ...APP, 'docs/protocols/', '@codemirror/', '@lezer/highlight'],
   'features/slides/': [...FEATURE, ...APP, '@scure/base'],

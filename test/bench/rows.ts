@@ -52,7 +52,7 @@ export const ROWS = {
   mode: {
     what: 'another mode after five minutes of light traffic',
     measures: ['mode-switch'],
-    budgets: { slowestPrefetchedMs: 300, notPrefetchedMs: 1000, toggleMs: 100 },
+    budgets: { prefetchedMs: 100, slowestPrefetchedMs: 300, notPrefetchedMs: 1000, toggleMs: 100 },
   },
   seek: {
     what: 'moving through a run of a million events',
@@ -86,7 +86,7 @@ export const ROWS = {
   search: {
     what: 'searching',
     measures: ['search'],
-    budgets: { keyP95Ms: 50 },
+    budgets: { keyP95Ms: 50, firstResultsMs: 1000 },
   },
   story: {
     what: 'the story of a shared link',

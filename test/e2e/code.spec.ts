@@ -44,7 +44,6 @@ test('a student fails a challenge, solves it, and hands in a link that holds the
   browser,
 }) => {
   await page.goto('/?learn');
-  await page.getByText('Scenes and more').click();
   await page.getByRole('main').getByRole('button', { name: 'Write a protocol' }).click();
   await button(page, /^1\. Always answer/).click();
   await button(page, 'Test').click();

@@ -165,7 +165,6 @@ test('a released lesson opens from its link and from its file, and its draft in 
   await page.goto(`/?embed${released('lesson.link').trim()}`);
   await expect(caption(page)).toContainText('The south is cut off.');
   await page.goto('/?learn');
-  await page.getByText('Scenes and more').click();
   await page.getByLabel('Open a lesson file').setInputFiles({
     name: 'lesson.json',
     mimeType: 'application/json',

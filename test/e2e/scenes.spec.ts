@@ -62,7 +62,6 @@ test('Learn lists the scenes, whose diagrams, captions and credits fit a phone a
   await page.setViewportSize({ width: 360, height: 640 });
   await presetLanguage(page, 'en', true);
   await page.goto('/?learn');
-  await page.getByText('Scenes and more').click();
   await page.getByRole('button', { name: en.proof.title }).click();
   await expect(page.locator('.lesson-caption')).toHaveText(en.proof.cut);
   for (const address of ['proof-4', 'election-5', 'figure-8-6']) {

@@ -5,7 +5,7 @@ import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import type { State } from '../../src/app/state/state.ts';
 import { initialState } from '../../src/app/run/initial.ts';
 import { NOTHING_SAVED } from '../../src/app/persistence/saved.ts';
-import { captionText } from '../../src/wording/caption-text.ts';
+import { captionText } from '../../src/wording/run-caption.ts';
 import { countryAtlasOf } from '../../src/map/components/country-atlas.ts';
 import { citySigns } from '../../src/map/components/city-signs.ts';
 import { mapModel } from '../../src/screen/map/map-model.ts';

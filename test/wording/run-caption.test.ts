@@ -7,8 +7,7 @@ import { hiLatn } from '../../src/i18n/hi-latn.ts';
 import { hi } from '../../src/i18n/hi.ts';
 import { NOTHING_SAVED } from '../../src/app/persistence/saved.ts';
 import { initialState } from '../../src/app/run/initial.ts';
-import { captionText } from '../../src/wording/caption-text.ts';
-import { runCaption } from '../../src/wording/run-caption.ts';
+import { captionText, runCaption } from '../../src/wording/run-caption.ts';
 import { takeSummary } from '../../src/worker/run/summary.ts';
 import {
   ISLAND,

@@ -2,6 +2,7 @@
 import { protocolSourcesIn } from '../../engine/internal.ts';
 import type { ShareLinkOptions, ShareLinkResult, Actions } from '../state/state.ts';
 import type { Application } from '../create-app.ts';
+import { inOpening } from '../player/guided.ts';
 import type { LinkParts } from '../open-link.ts';
 
 type Parts = LinkParts & Pick<Application, 'prefersReducedMotion'>;
@@ -29,7 +30,16 @@ export function openActions(app: Parts) {
       const { panel } = store.getState();
       lazyCode.whenLoaded((code) => code.openPlayground(app, map, panel));
     },
-    pushHistoryEntry: () => ports.address.pushEntry?.(),
+    pushHistoryEntry: (kind) => {
+      const state = store.getState();
+      const place = ports.address.readPlace?.();
+      ports.address.pushEntry?.();
+      if (kind === 'step') return;
+      const { page, panel, origin, ownRunId } = state;
+      const fragment = ownRunId === null && !inOpening(state) ? ports.address.read() : '';
+      const outer = origin && { ...origin, outer: null };
+      store.setState({ origin: { page, panel, place, fragment, outer } });
+    },
     beginVisit: (map) => opener.openScenario(map, {}, null),
     adoptRun: () => {
       app.player.stop();

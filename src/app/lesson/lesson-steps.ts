@@ -12,7 +12,7 @@ import type { Step } from '../player/script.ts';
 import type { LessonPlace } from '../state/state.ts';
 import { dialAt } from './lesson-dials.ts';
 import { RECORDINGS_LESSON } from '../../content/lessons/recordings.ts';
-import { builtInLesson, stopBeside } from './talks.ts';
+import { builtInLesson, isBrief, stopBeside } from './talks.ts';
 import type { LessonStepRef } from './talks.ts';
 
 export const lessonPlaceOf = (lesson: Lesson, step: number, talkMinutes = 0): LessonPlace => ({
@@ -97,6 +97,7 @@ export function compileLessonStep(
   return {
     id,
     lessonPlace: lessonPlaceOf(lesson, index, talkMinutes),
+    addsEntry: talkMinutes > 0 || !isBrief(lesson),
     start: { run, at: from },
     ...(gate && { prompt: 'next' }),
     ...(gate && interventions?.[0] && gateFor(interventions[0])),

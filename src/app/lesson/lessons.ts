@@ -7,6 +7,7 @@ import { createDialTables } from './dial-tables.ts';
 import type { DialTables } from './dial-tables.ts';
 import { openOrHoldCode } from '../run/held-code.ts';
 import type { Script, Step } from '../player/script.ts';
+import { returnToOrigin } from '../state/origin.ts';
 import type { App } from '../state/app.ts';
 import { perApp } from '../state/per-app.ts';
 import type { LessonPlace, State } from '../state/state.ts';
@@ -14,14 +15,22 @@ import { FinishedLessons } from './finished.ts';
 import { Grader } from './grader.ts';
 import { compileLessonStep, isRemark } from './lesson-steps.ts';
 import { isDone, isHomework, owesAnswer } from './progress.ts';
-import { TALK_END, answerIn, builtInLesson, indexOfStop, stopBeside, stopsOf } from './talks.ts';
+import {
+  TALK_END,
+  answerIn,
+  builtInLesson,
+  indexOfStop,
+  isBrief,
+  stopBeside,
+  stopsOf,
+} from './talks.ts';
 import type { LessonStepRef } from './talks.ts';
 import { pauseAt, pausesIn } from './tries.ts';
 import { inLesson, currentLessonPlace } from '../player/guided.ts';
 import { lessonPlaceholder } from '../player/lesson-placeholder.ts';
 import type { CourseItem } from '../../content/chapters.ts';
 import { placeIn } from './course/marks.ts';
-import { continueCourse, rememberOrigin, visitOf } from './course/navigation.ts';
+import { continueCourse } from './course/navigation.ts';
 import { guidedId, itemOfLesson } from '../../content/classics/guided.ts';
 
 export function lessonAt({ source }: LessonPlace): Parsed<Lesson> {
@@ -70,25 +79,23 @@ class Lessons {
 
   /** Adds a history entry, so that the browser's Back returns to the previous screen. */
   start(stop: LessonStepRef, talkMinutes = 0): void {
-    // What is opened over the playground closes to it, not to a page that was left long ago.
-    if (!inLesson(this.app.store.getState())) visitOf(this.app).setState({ origin: null });
-    rememberOrigin(this.app);
-    this.enter(stop, talkMinutes);
+    const { store, actions } = this.app;
+    const state = store.getState();
+    const isOpen = state.page === null && stop.lesson === this.grader.store.getState().lesson;
+    // A lesson's own sheets lead to its other steps, or to another lesson in its place.
+    const isStep = isOpen || (state.page === null && (state.panel !== null || talkMinutes > 0));
+    if (!inLesson(state)) actions.beginVisit();
+    else if (!isStep) actions.pushHistoryEntry();
+    else if (!isOpen || talkMinutes > 0 || !isBrief(stop.lesson)) actions.pushHistoryEntry('step');
+    actions.openPanel(null);
+    this.open(stop, talkMinutes);
   }
 
   /** Opens a lesson or scene of the course, after its last finished step. */
   resume(item: CourseItem): void {
     const lesson = builtInLesson(guidedId(item.id)) ?? builtInLesson(item.id)!;
     const stepIndex = Math.min(placeIn(this.app.storage, item), lesson.steps.length - 1);
-    this.enter({ lesson, stepIndex }, 0);
-  }
-
-  private enter(stop: LessonStepRef, talkMinutes: number): void {
-    const { store, actions } = this.app;
-    if (inLesson(store.getState())) actions.pushHistoryEntry();
-    else actions.beginVisit();
-    actions.openPanel(null);
-    this.open(stop, talkMinutes);
+    this.start({ lesson, stepIndex });
   }
 
   startFromFile(lesson: Lesson): void {
@@ -113,11 +120,10 @@ class Lessons {
   leave(): void {
     const { afterPreview } = this;
     const { store, actions, player } = this.app;
-    const page = visitOf(this.app).getState().origin ?? (this.isSelfStudy() ? 'learn' : null);
-    // The lesson waits behind the page, so that the browser's Back returns to its step.
-    if (page !== null && !afterPreview) return actions.openPanel(page);
+    const { origin, embedded } = store.getState();
+    const fallback = this.isSelfStudy() ? 'learn' : null;
     // An embed has no run of the user's own to return to.
-    if (!afterPreview && !store.getState().embedded) return actions.openPlayground();
+    if (!afterPreview && (!embedded || origin?.page)) return returnToOrigin(this.app, fallback);
     actions.pushHistoryEntry();
     player.stop();
     store.setState({ notice: null, playheadBeforeRewind: null });
@@ -131,6 +137,7 @@ class Lessons {
     const isWholeTalk = talkMinutes > 0 && stops.length > 1;
     const end = {
       id: TALK_END,
+      addsEntry: true,
       pauseMs: Infinity,
       lessonPlace: steps.at(-1)!.lessonPlace!,
       onNext: () => true,
@@ -223,7 +230,7 @@ class Lessons {
       if (direction > 0) continueCourse(this.app, itemOfLesson(edge.lesson));
       else this.leave();
     } else if (next) {
-      actions.pushHistoryEntry();
+      actions.pushHistoryEntry('step');
       this.open(next, talkMinutes, direction > 0 && this.commentsOnRun(next));
     } else if (direction < 0 && talkMinutes > 0) actions.openPanel('intro');
     else if (direction < 0) player.restartStep();
@@ -255,8 +262,6 @@ class Lessons {
     const { guided, run, playhead } = this.app.store.getState();
     const place = guided?.step.lessonPlace;
     if (!place || guided.script === this.script) return;
-    // A teacher's own lesson comes by link, not from the page that was left last.
-    if (typeof place.source !== 'string') visitOf(this.app).setState({ origin: null });
     const parsed = lessonAt(place);
     if (!parsed.ok) return this.grader.refuse({ kind: 'unfit', problem: parsed.problem });
     const lesson = parsed.value;

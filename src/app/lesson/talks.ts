@@ -27,6 +27,10 @@ export const answerIn = (lesson: Lesson): Answer | undefined =>
 /** The lessons listed for self-study. Excludes the lesson `story`, a copy of the opening for classroom use. */
 export const NUMBERED: readonly Lesson[] = LESSONS.filter(({ id }) => id !== 'story');
 
+/** True for an answer or a story, which the browser's Back leaves at once. */
+export const isBrief = (lesson: Lesson): boolean =>
+  builtInLesson(lesson.id) === lesson && !LESSONS.includes(lesson);
+
 /**
  * The teacher's plan for a talk, one row per segment. `minutes` gives the segment's duration in a talk of 10, 20 and 45
  * minutes (`TALKS`); 0 means that the segment is skipped. A conclusion needs the exercise before it, whose solution

@@ -337,7 +337,7 @@ export class Player {
     const step = script.steps[index];
     if (!step) return script.onEnd?.(direction);
     if (this.state.isPresenterPaced && guided.step.pauseMs) this.saveCheckpoint(guided);
-    if (step.lessonPlace) this.app.actions.pushHistoryEntry();
+    if (step.addsEntry) this.app.actions.pushHistoryEntry('step');
     const keptRun = direction > 0 && step.keepsRun?.() === true;
     const entered = { ...guided, index, step, chosenOption: this.answerFor(step) };
     this.enterStep({ ...entered, dialStop: stopOnArrival(this.state, step, direction) }, keptRun);

@@ -89,7 +89,9 @@ export interface Step {
   readonly hidesMap?: boolean;
   /** How many positions of the step's dial a clicker goes through. */
   readonly dialStops?: number;
-  /** How a link names this step. A step that has it gets an entry in the browser's history. */
+  /** Set if the browser's Back leads from this step to the one before. Otherwise Back leaves the script. */
+  readonly addsEntry?: boolean;
+  /** How a link names this step. */
   readonly lessonPlace?: LessonPlace;
   readonly onEnter?: StepHook;
   readonly onDone?: StepHook;

@@ -1,3 +1,5 @@
+import type { Origin, PageView } from '../state/page.ts';
+
 /**
  * The state stored in a browser history entry. `visit` identifies the page view, and stays the same when an overlay
  * opens. `run` identifies the loaded run. Back and Forward reload the run only if `run` differs.
@@ -11,9 +13,14 @@ interface HistoryEntryState {
   readonly opening?: boolean;
   /** The number of open overlays that survive page navigation, such as presenter view. */
   readonly lasting?: number;
+  readonly origin?: Origin | null | undefined;
+  readonly view?: PageView | undefined;
 }
 
 const entry = (): HistoryEntryState => (history.state as HistoryEntryState | null) ?? {};
+
+export const updateEntry = (fields: HistoryEntryState, address?: string): void =>
+  history.replaceState({ ...entry(), ...fields }, '', address);
 
 let shown: HistoryEntryState = {};
 let lastNumber = 0;
@@ -33,21 +40,21 @@ export function syncHistoryEntry(): 'link' | 'run' | 'opening' | 'page' | 'nothi
   const isNew = entry().visit === undefined;
   const { visit = nextNumber(), run = visit, opening } = entry();
   shown = { visit, run };
-  history.replaceState({ ...entry(), ...shown }, '');
+  updateEntry(shown);
   if (isNew) return 'link';
   if (run !== before.run) return opening === true ? 'opening' : 'run';
   return visit === before.visit ? 'nothing' : 'page';
 }
 
 function push(address: string | undefined, same: Pick<HistoryEntryState, 'run'>): void {
-  const { lasting = 0, ownRunId } = entry();
-  history.pushState({ ...same, ownRunId, lasting, inherited: lasting }, '', address);
+  const { lasting = 0, ownRunId, origin } = entry();
+  history.pushState({ ...same, ownRunId, origin, lasting, inherited: lasting }, '', address);
   syncHistoryEntry();
 }
 
 /** Adds a browser history entry for a new run, so that Back returns to the previous run. */
 export function pushRunEntry(address?: string, opening = false): void {
-  history.replaceState({ ...entry(), opening }, '');
+  updateEntry({ opening });
   push(address, {});
 }
 
@@ -59,7 +66,9 @@ export function visitPage(address: string): void {
 
 /** Sets the current history entry's URL to a share link, and marks the entry as outside the opening. */
 export function replaceEntryUrl(address: string, ownRunId = entry().ownRunId): void {
-  history.replaceState({ ...entry(), ownRunId, opening: false }, '', address);
+  updateEntry({ ownRunId, opening: false }, address);
 }
 
 export const entryOwnRunId = (): HistoryEntryState['ownRunId'] => entry().ownRunId;
+export const entryOrigin = (): Origin | null => entry().origin ?? null;
+export const entryView = (): PageView | undefined => entry().view;

@@ -3,7 +3,10 @@ import type { App } from '../state/app.ts';
 import { pageIn, playgroundIn, addressOf } from '../state/destinations.ts';
 import type { AppPorts } from '../ports.ts';
 import {
+  entryOrigin,
   entryOwnRunId,
+  entryView,
+  updateEntry,
   syncHistoryEntry,
   replaceEntryUrl,
   pushRunEntry,
@@ -43,6 +46,7 @@ export function addressPort(app: () => App, embedded: boolean): AppPorts['addres
   return {
     read: fragmentNow,
     readOwnRunId: entryOwnRunId,
+    readPlace: () => ({ search: location.search, view: entryView() }),
     write: (fragment, ownRunId) => {
       const page = embedded ? null : pageIn(location.search);
       replaceEntryUrl(urlOf(page, fragment), ownRunId);
@@ -67,7 +71,9 @@ export function addressPort(app: () => App, embedded: boolean): AppPorts['addres
 export function followHistory(app: App, ready: (then: () => void) => void): void {
   const { store, actions } = app;
   let restoring = false;
-  store.subscribe(({ page, embedded }, before) => {
+  store.setState({ origin: entryOrigin() });
+  store.subscribe(({ page, origin, embedded }, before) => {
+    if (origin !== before.origin) updateEntry({ origin });
     if (restoring || embedded || page === before.page) return;
     if (page !== pageIn(location.search)) visitPage(urlOf(page));
   });
@@ -81,6 +87,7 @@ export function followHistory(app: App, ready: (then: () => void) => void): void
   window.addEventListener('popstate', () => {
     const [changed, page, fragment] = [syncHistoryEntry(), pageIn(location.search), fragmentNow()];
     const ownRunId = entryOwnRunId();
+    store.setState({ origin: entryOrigin() });
     // Back or Forward may have restored a URL with an outdated playback position, so save to rewrite the URL.
     if (changed === 'nothing') app.save();
     else if (changed === 'page') restore(app.save, page);

@@ -196,6 +196,7 @@ export function initialState(
     notice: null,
     panel: null,
     page: null,
+    origin: null,
     eventLog: null,
     inspection: null,
     playheadBeforeRewind: null,

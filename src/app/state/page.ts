@@ -25,6 +25,7 @@ export interface Notice {
     | 'run-code'
     | 'bring-back'
     | 'continue'
+    | 'return'
     | 'changelog';
   readonly fibre?: string;
   /** The intervention that the notice describes, if any. */
@@ -49,7 +50,32 @@ export interface ViolationMoment {
   readonly resumesPlayback: boolean;
 }
 
+/** A control of a page: its text, and how many before it have the same. */
+export type ControlKey = readonly [label: string, index: number];
+
+/** A page as the user left it. */
+export interface PageView {
+  readonly page: PanelId;
+  readonly scrollTop: number;
+  readonly expanded: readonly ControlKey[];
+  /** Null if the press was outside the page. */
+  readonly pressed: ControlKey | null;
+}
+
+/** What was on screen when a visit began. */
+export interface Origin {
+  readonly page: PanelId | null;
+  readonly panel: PanelId | null;
+  readonly place?: { readonly search: string; readonly view: PageView | undefined } | undefined;
+  /** The address of another visit. Empty for the user's own run. */
+  readonly fragment: string;
+  /** That visit's own origin. */
+  readonly outer?: Origin | null;
+}
+
 export interface PageState {
+  /** Where closing the visit on screen leads. Null if the visit was opened by its address. */
+  readonly origin: Origin | null;
   /** The topmost page, sheet or tab. */
   readonly panel: PanelId | null;
   /** The page shown in place of the run, which waits meanwhile. It follows from `panel`. */

@@ -77,8 +77,11 @@ export interface RunActions {
   readonly openPlayground: (map?: Playground) => void;
   /** Calls `then` once the actions that are waiting for the worker have been carried out. */
   readonly afterActions: (then: () => void) => void;
-  /** Adds a browser history entry, so that Back returns to the current screen. */
-  readonly pushHistoryEntry: () => void;
+  /**
+   * Adds a browser history entry, so that Back returns to the current screen. So does closing what opens next, unless
+   * that is only a `step` of the same visit.
+   */
+  readonly pushHistoryEntry: (kind?: 'step') => void;
   /** Sets the scenario's field at `path` to `value`, and replays the run from the start to the playhead. */
   readonly setScenarioField: (path: string, value: number) => void;
   /** Replays the same interventions at this traffic level, up to the same playhead. */

@@ -1,12 +1,10 @@
 import { ms } from '../../engine/scenario/common.ts';
 import type { Setting } from '../../engine/scenario/types.ts';
-import { scheduled } from '../../engine/lesson/scenes.ts';
 import type {
   Condition,
   TimedLessonIntervention,
   LessonIntervention,
   LessonRun,
-  LessonStep,
 } from '../../engine/lesson/types.ts';
 
 /** With this seed, the replica at BKC (a Mumbai site) is the Raft leader when a lesson begins. */
@@ -52,13 +50,3 @@ export const unanswered = (client: string): Condition => [
 /** The id keeps a system's own titles out of a lesson that runs on its scenario. */
 export const VALUES = { view: 'values', id: 'lesson' } as const;
 export const LANES = { view: 'lanes', manual: true, span: ms(200) } as const;
-
-/** A step over a finished run of its own, so that a conclusion has its evidence whatever the learner did before. */
-export const replayed = (
-  { interventions, duration = 0 }: Pick<LessonStep, 'interventions' | 'duration'>,
-  run: LessonStep['run'] = {},
-): LessonStep => ({
-  restart: true,
-  startsAt: STARTS + duration,
-  run: { ...run, interventions: scheduled(STARTS, interventions) },
-});

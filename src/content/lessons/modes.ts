@@ -5,7 +5,6 @@ import {
   LANES,
   STARTS,
   VALUES,
-  replayed,
   at,
   cut,
   heal,
@@ -14,6 +13,7 @@ import {
   lessonPayment,
   unanswered,
 } from './builders.ts';
+import { replayed } from './replayed.ts';
 import { DOUBLE_SPEND } from './double-spend.ts';
 
 const ANDHERI = ['western-line', 'airoli'];

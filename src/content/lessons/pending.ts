@@ -3,7 +3,6 @@ import type { Lesson, LessonStep } from '../../engine/lesson/types.ts';
 import {
   ISLAND,
   STARTS,
-  replayed,
   at,
   lessonRead,
   cut,
@@ -13,6 +12,7 @@ import {
   lessonPayment,
   unanswered,
 } from './builders.ts';
+import { replayed } from './replayed.ts';
 
 const cutAfter = (millis: number) => [
   at(0, lessonPayment('asha', 200)),

@@ -5,7 +5,6 @@ import {
   ISLAND,
   SEED,
   STARTS,
-  replayed,
   at,
   lessonRead,
   cut,
@@ -14,6 +13,7 @@ import {
   lessonPayment,
   unanswered,
 } from './builders.ts';
+import { replayed } from './replayed.ts';
 
 const ASHAS = 'nariman-point';
 const OTHERS = ['worli', 'bkc', 'andheri', 'vashi'];

@@ -4,7 +4,6 @@ import {
   ISLAND,
   LANES,
   STARTS,
-  replayed,
   at,
   lessonRead,
   cut,
@@ -13,6 +12,7 @@ import {
   lessonPayment,
   unanswered,
 } from './builders.ts';
+import { replayed } from './replayed.ts';
 
 const LINEARIZABLE = ['violations', 'is', 0] as const;
 

@@ -1,6 +1,6 @@
 /** Finds the highest write rate at which a consistency level answers 99% of writes in time. */
 import { sum } from 'd3-array';
-import { isServed } from '../measure/availability.ts';
+import { isServed } from '../history/history.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { createSimulation } from '../run/create.ts';

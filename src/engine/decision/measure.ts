@@ -7,7 +7,7 @@ import { LinearizabilityChecker } from '../checker/linearizability.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { eventsOf } from '../history/recorder.ts';
 import { NoTrace } from '../kernel/no-trace.ts';
-import { isServed } from '../measure/availability.ts';
+import { isServed } from '../history/history.ts';
 import { stalenessOf } from '../measure/read-back.ts';
 import { INITIAL, SECOND } from '../model.ts';
 import type { Micros, OperationId, VersionId } from '../model.ts';

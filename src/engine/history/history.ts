@@ -66,3 +66,7 @@ export interface HistoryEvent {
   readonly seen?: VersionId | undefined;
   readonly why?: Why | undefined;
 }
+
+export function isServed(record: OperationRecord): boolean {
+  return record.outcome === 'ok' || record.outcome === 'declined';
+}

@@ -1,3 +1,4 @@
+import { isServed } from '../history/history.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { clientOf } from '../model.ts';
 import type { OperationId } from '../model.ts';
@@ -10,10 +11,6 @@ const NO_OPERATION: OperationId = 0;
 const none = (): RequestCount => ({ answered: 0, closed: 0 });
 const copied = (counts: readonly RequestCount[]): RequestCount[] =>
   counts.map((count) => ({ ...count }));
-
-export function isServed(record: OperationRecord): boolean {
-  return record.outcome === 'ok' || record.outcome === 'declined';
-}
 
 export class AvailabilityMeter {
   private operations = { invoked: 0, ok: 0, declined: 0, failed: 0, unknown: 0 };

@@ -1,7 +1,7 @@
 /** Measures for a subset of one service's keys, recomputed from the history. */
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros, OperationId } from '../model.ts';
-import { isServed } from './availability.ts';
+import { isServed } from '../history/history.ts';
 import { agree } from './convergence.ts';
 import { divergence, hintsWaiting } from './divergence.ts';
 import { MAX_LISTED_STALE_READS } from './traffic-meter.ts';

@@ -2,7 +2,7 @@
 import type { OperationRecord } from '../history/history.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
-import { isServed } from './availability.ts';
+import { isServed } from '../history/history.ts';
 
 type Routed = Pick<OperationRecord, 'place' | 'service' | 'replica' | 'op'>;
 type Timed = Routed & Pick<OperationRecord, 'invokedAt' | 'finishedAt'>;

@@ -1,7 +1,7 @@
 import { ChunkedList } from '../history/chunked-list.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
-import { isServed } from './availability.ts';
+import { isServed } from '../history/history.ts';
 import type { Measures, Period } from './measures.ts';
 import { siteComponents } from './world.ts';
 import type { World } from './world.ts';

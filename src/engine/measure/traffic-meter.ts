@@ -1,7 +1,7 @@
 import type { OperationRecord } from '../history/history.ts';
 import type { OperationId } from '../model.ts';
 import { ExactQuantiles } from './quantiles.ts';
-import { isServed } from './availability.ts';
+import { isServed } from '../history/history.ts';
 import type {
   LatencySummary,
   Measures,

@@ -1,6 +1,6 @@
 /** Since engine revision 5, a `shares` key (a total split among the replicas) may not use last-write-wins. */
 import { builtIn } from '../run/built-in.ts';
-import { STRATEGY } from '../scenario/strategies.ts';
+import { STRATEGY } from '../scenario/strategy-path.ts';
 import { isFields, fieldsIn } from '../validation/spelling.ts';
 import type { UnknownFields } from '../validation/spelling.ts';
 

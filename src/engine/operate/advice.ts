@@ -2,7 +2,8 @@
 import { MODES } from '../protocol/modes.ts';
 import type { Mode } from '../protocol/modes.ts';
 import { modePreset } from '../scenario/presets.ts';
-import { STRATEGY, strategyOf } from '../scenario/strategies.ts';
+import { strategyOf } from '../scenario/strategies.ts';
+import { STRATEGY } from '../scenario/strategy-path.ts';
 import type { Run, Scenario } from '../scenario/types.ts';
 import { saferSettingsOf, settingsText, withoutTakeovers } from '../survival/safer-settings.ts';
 import { givenUp } from './guarantees.ts';

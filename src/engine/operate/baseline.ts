@@ -1,6 +1,6 @@
 /** Tells a stalled system from a slow one, by the latency of the same run without its faults. */
 import { group } from 'd3-array';
-import { isServed } from '../measure/availability.ts';
+import { isServed } from '../history/history.ts';
 import { nearestRankQuantile } from '../measure/latency.ts';
 import type { AnyRequest } from '../measure/outcomes/judge.ts';
 import { SECOND } from '../model.ts';

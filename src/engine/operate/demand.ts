@@ -1,5 +1,5 @@
 /** Every request that was due, sent or not, with the times that alerts and outages are measured by. */
-import { isServed } from '../measure/availability.ts';
+import { isServed } from '../history/history.ts';
 import { isSent, settledAt } from '../measure/outcomes/judge.ts';
 import type { AnyRequest } from '../measure/outcomes/judge.ts';
 import type { ClientId, Micros, OperationId } from '../model.ts';

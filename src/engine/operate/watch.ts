@@ -1,7 +1,7 @@
 /** Simulates a run with the observers that an incident report needs. They do not change the run or its trace hash. */
 import type { OperationRecord } from '../history/history.ts';
 import type { RequestLog, UnsentRequest } from '../history/request-log.ts';
-import { isServed } from '../measure/availability.ts';
+import { isServed } from '../history/history.ts';
 import { LeadershipMeter } from '../measure/leadership.ts';
 import { SECOND } from '../model.ts';
 import type { ClientId, Micros, OperationId } from '../model.ts';

@@ -2,7 +2,7 @@
 import { sum } from 'd3-array';
 import { actionFieldsOf } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
-import { isServed } from '../measure/availability.ts';
+import { isServed } from '../history/history.ts';
 import type { Key, Micros, Outcome } from '../model.ts';
 import { paymentAmountOf } from '../money/reconciliation.ts';
 import { moneyIn, openIn } from '../money/money.ts';

@@ -1,5 +1,5 @@
 /** The measures of a failover: recovery point, recovery time, split brain and replication lag. */
-import { isServed } from '../measure/availability.ts';
+import { isServed } from '../history/history.ts';
 import { longestOutageOf } from '../measure/outages.ts';
 import { lagOf } from '../measure/replication.ts';
 import type { Simulation } from '../simulation/simulation.ts';

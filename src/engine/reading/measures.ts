@@ -2,7 +2,7 @@ import { sum } from 'd3-array';
 import { KINDS } from '../datatypes/index.ts';
 import { asOf } from '../history/as-of.ts';
 import type { OperationRecord } from '../history/history.ts';
-import { isServed } from '../measure/availability.ts';
+import { isServed } from '../history/history.ts';
 import { onSurvivingBranch } from '../measure/branches.ts';
 import { nearestRankQuantile } from '../measure/latency.ts';
 import { stalenessOf } from '../measure/read-back.ts';

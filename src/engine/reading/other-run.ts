@@ -1,5 +1,5 @@
 import type { Simulation } from '../simulation/simulation.ts';
-import { STRATEGY } from '../scenario/strategies.ts';
+import { STRATEGY } from '../scenario/strategy-path.ts';
 import type { Run } from '../scenario/types.ts';
 import type { OtherRun } from './types.ts';
 

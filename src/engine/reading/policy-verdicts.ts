@@ -1,5 +1,5 @@
 /** Judges an adaptive policy's decisions against the same run without the policy. See docs/system-fields.md. */
-import { isServed } from '../measure/availability.ts';
+import { isServed } from '../history/history.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { hasPolicy } from '../scenario/references/policies.ts';

@@ -14,7 +14,8 @@ import { protocolNamed } from '../simulation/plain-parts.ts';
 import { modeAt, modeOf, resolveService, modePreset } from '../scenario/presets.ts';
 import { isSameRunPart } from '../scenario/same.ts';
 import { writtenScenario } from './resolve.ts';
-import { STRATEGY, strategyOf } from '../scenario/strategies.ts';
+import { strategyOf } from '../scenario/strategies.ts';
+import { STRATEGY } from '../scenario/strategy-path.ts';
 import type {
   ScenarioInvariant,
   KeySettings,

@@ -20,7 +20,7 @@ import { withDefaults } from '../scenario/defaults.ts';
 import { AS_SHIPPED, HEDGED_REQUESTS } from '../scenario/presets.ts';
 import { TRAFFIC } from '../scenario/traffic.ts';
 import { runSchema, scenarioSchema } from '../scenario/schema.ts';
-import { STRATEGY } from '../scenario/strategies.ts';
+import { STRATEGY } from '../scenario/strategy-path.ts';
 import { REPLICAS } from '../scenario/layout/maps.ts';
 
 /** Maps a field name to a function that corrects the spelling of a hand-typed id in that field. */

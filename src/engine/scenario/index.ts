@@ -91,7 +91,8 @@ export {
   type NamedSide,
   type Side,
 } from './sides.ts';
-export { STRATEGY, strategyOf } from './strategies.ts';
+export { strategyOf } from './strategies.ts';
+export { STRATEGY } from './strategy-path.ts';
 export { TRAFFIC, TRAFFIC_CROWDS, isTrafficName, trafficOf } from './traffic.ts';
 export * from './types.ts';
 export { keyGroupOf, valueKindOfKey, type StoredValueKind } from './value-kind.ts';

@@ -1,13 +1,11 @@
 /** Strategies are named sets of settings in a scenario. A run selects one with its `strategy` setting. */
+import { STRATEGY } from './strategy-path.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
 import { passed, refused } from '../validation/problem.ts';
 import type { Parsed, Problem } from '../validation/problem.ts';
 import { assign, valueAt } from './assign.ts';
 import { isSameRunPart } from './same.ts';
 import type { Run, Scenario, Setting, TimelineEntry } from './types.ts';
-
-/** Path of the run setting that selects a strategy. It is not a field of the scenario. */
-export const STRATEGY = 'strategy';
 
 const NONE: readonly Setting[] = [];
 

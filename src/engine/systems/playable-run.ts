@@ -1,5 +1,5 @@
 import { MODES } from '../protocol/modes.ts';
-import { STRATEGY } from '../scenario/strategies.ts';
+import { STRATEGY } from '../scenario/strategy-path.ts';
 import type { Run, Scenario, Setting } from '../scenario/types.ts';
 import { runOf } from './runs.ts';
 import type { Action, Demo } from './story.ts';

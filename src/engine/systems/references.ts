@@ -12,7 +12,7 @@ import { MEASURES_MAX, checkNames, idsIn } from '../reading/schema.ts';
 import { assign } from '../scenario/assign.ts';
 import { checkRunReferences } from '../scenario/references/check.ts';
 import { parseChosen, scenarioProblems } from '../scenario/schema.ts';
-import { STRATEGY } from '../scenario/strategies.ts';
+import { STRATEGY } from '../scenario/strategy-path.ts';
 import type { ScenarioFocus, Run, Scenario, Setting } from '../scenario/types.ts';
 import { DEFAULT_CHOICE } from './controls.ts';
 import type { Controls, ScoreboardRow } from './controls.ts';

@@ -3,7 +3,7 @@ import { matches } from '../reading/select.ts';
 import { assign } from '../scenario/assign.ts';
 import { expandCrowd } from '../scenario/crowd.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import { STRATEGY } from '../scenario/strategies.ts';
+import { STRATEGY } from '../scenario/strategy-path.ts';
 import { ENGINE_REVISION } from '../scenario/types.ts';
 import type { Run, Scenario, Setting } from '../scenario/types.ts';
 import type { Claim, Poll, Setup, SystemRecord, Variant } from './system.ts';

@@ -1,5 +1,6 @@
 import { pageIn } from '../../app/state/destinations.ts';
 import type { Feature } from '../../kit/feature.ts';
+import { installedFeatures } from '../../kit/registry.ts';
 
 export const feature: Feature = {
   pages: [
@@ -12,11 +13,20 @@ export const feature: Feature = {
       loadShareContent: async () => (await import('./page.tsx')).shareContent,
     },
   ],
-  onStart({ app }) {
-    const { language } = app.store.getState();
-    // The entries take longest, so they do not wait for the page to be drawn. The page reports a failure.
-    if (pageIn(location.search) === 'ask')
+  onStart({ app: { store } }) {
+    // The entries take longest, so their code is fetched beside the page's own. The page reports a failure.
+    const fetchEntries = (): void => {
+      const { language } = store.getState();
+      for (const { loadSearchEntries } of installedFeatures())
+        loadSearchEntries?.(language).catch(() => undefined);
       import('./library.ts').then(({ library }) => library.load(language)).catch(() => undefined);
+    };
+    if (pageIn(location.search) === 'ask') return fetchEntries();
+    const stop = store.subscribe(({ page }) => {
+      if (page !== 'ask') return;
+      stop();
+      fetchEntries();
+    });
   },
   shortcuts: [
     { key: '/', panel: 'ask', description: { en: 'search', 'hi-Latn': 'khoj', hi: 'खोज' } },

@@ -12,7 +12,7 @@ export function Result(props: {
   readonly onKeyDown: KeyboardEventHandler;
 }) {
   const { text, entry, part } = props;
-  const { runSeconds } = entry;
+  const runSeconds = entry.runSeconds?.();
   const summaryId = useId();
   const kind = text.kinds[entry.kind];
   return (

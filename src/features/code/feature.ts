@@ -1,6 +1,5 @@
 import type { State } from '../../app/state/state.ts';
 import type { Feature } from '../../kit/feature.ts';
-import { lazyComponent } from '../../kit/slot.tsx';
 
 export const feature: Feature = {
   pages: [
@@ -21,9 +20,6 @@ export const feature: Feature = {
       load: async () => (await import('./page.tsx')).CodePage,
     },
   ],
-  slots: {
-    learnSection: lazyComponent(async () => (await import('./learn-section.tsx')).LearnSection),
-  },
   provides: { loadCodeColumn: async () => (await import('./column.tsx')).CodeColumn },
   loadWorkForm: async () => (await import('./work-form.ts')).workForm,
   onStart({ app }) {

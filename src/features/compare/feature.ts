@@ -1,7 +1,7 @@
 import type { Feature } from '../../kit/feature.ts';
+import { lazyComponent } from '../../kit/slot.tsx';
 import { toggleSideBySide } from '../../views/compare/side-by-side.ts';
 import { loadComparisonView } from './load-comparison.ts';
-import { RunLabel } from './run-label.tsx';
 
 export const feature: Feature = {
   shortcuts: [
@@ -15,6 +15,6 @@ export const feature: Feature = {
       },
     },
   ],
-  slots: { panelTitle: RunLabel },
+  slots: { panelTitle: lazyComponent(async () => (await import('./run-label.tsx')).RunLabel) },
   provides: { loadComparisonStage: loadComparisonView },
 };

@@ -63,6 +63,8 @@ export const feature: Feature = {
   ],
   slots: { dialog: TermPlace },
   provides: { loadLessonStage: () => import('./lesson/lesson-column.tsx') },
+  loadLearnEntries: async (language) =>
+    (await import('./course/entries.ts')).learnEntries(language),
   loadSearchEntries: async (language) =>
     (await import('./search-entries.ts')).searchEntries(language),
 };

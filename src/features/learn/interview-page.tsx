@@ -16,7 +16,7 @@ import { INTERVIEW } from '../../content/chapters.ts';
 import { markFinished } from '../../app/lesson/course/marks.ts';
 import { ANNOUNCED } from '../../kit/announced.ts';
 
-type QuestionId = keyof LearnMessages['interview']['questions'];
+export type QuestionId = keyof LearnMessages['interview']['questions'];
 
 /** For each interview question, the system or the lesson step that demonstrates its answer. */
 export const INTERVIEW_DEMOS: Readonly<
@@ -86,11 +86,11 @@ export function InterviewPage() {
 export function InterviewQuestion({
   textContext,
   questionId,
-  endsChapter = false,
+  isInChapter = false,
   addressed,
 }: LessonTextProps & {
   readonly questionId: QuestionId;
-  readonly endsChapter?: boolean;
+  readonly isInChapter?: boolean;
   readonly addressed?: string | undefined;
 }) {
   const { interview: text } = textContext.text;
@@ -113,8 +113,8 @@ export function InterviewQuestion({
     return () => clearTimeout(timer);
   }, [left]);
   useEffect(() => {
-    if (left === 0 && !endsChapter && !isAddressed) markFinished(app.storage, INTERVIEW);
-  }, [app, left, endsChapter, isAddressed]);
+    if (left === 0 && !isInChapter && !isAddressed) markFinished(app.storage, INTERVIEW);
+  }, [app, left, isInChapter, isAddressed]);
   const [question, answer] = text.questions[questionId];
   const demo = INTERVIEW_DEMOS[questionId];
   const [id, key] = 'system' in demo ? [demo.system] : demo;
@@ -128,10 +128,10 @@ export function InterviewQuestion({
     <details
       className="panel-row learn-fold"
       name="interview"
-      open={questionId === (addressed ?? 'example')}
+      open={!isInChapter && questionId === (addressed ?? 'example')}
     >
       <summary ref={summary}>
-        {endsChapter && `${text.title}: `}
+        {isInChapter && `${text.title}: `}
         <b>{question}</b>
       </summary>
       <p role="timer" className="learn-clock">

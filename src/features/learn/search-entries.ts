@@ -8,7 +8,6 @@ import { lessonsOf } from '../../app/lesson/lessons.ts';
 import { openPageAt } from '../../app/state/page-place.ts';
 import { loadJudge } from '../../i18n/consistency/load.ts';
 import { MODEL_TERMS } from '../../i18n/consistency/terms.ts';
-import { loadDatabases } from '../../i18n/databases/load.ts';
 import { GLOSSARY_TERMS } from '../../i18n/glossary-terms.ts';
 import type { Language } from '../../i18n/load.ts';
 import { firstSentence, withoutPlaceholders } from '../../kit/search-entry.ts';
@@ -17,6 +16,9 @@ import { plainText } from '../../screen/essay/prose.tsx';
 import { loadEssayText } from '../../screen/essay/text/load.ts';
 import { loadLearn } from '../../views/lessons/text/load.ts';
 import { rowsOf } from './databases/rows.ts';
+import { labelOf } from './databases/sentences.ts';
+import { loadRecordingWords } from './databases/text/load.ts';
+import { WALLET } from './databases/wallet.tsx';
 import { ENTRIES } from './glossary/entries.ts';
 import { openExample } from './glossary/examples.ts';
 import { loadGlossary } from './glossary/text/load.ts';
@@ -137,9 +139,8 @@ async function essayEntries(language: Language): Promise<SearchEntry[]> {
 }
 
 async function databaseEntries(language: Language): Promise<SearchEntry[]> {
-  const text = await loadDatabases(language);
+  const { databases: text, text: recorded } = await loadRecordingWords(language);
   const databases = DATABASE_IDS.map((id): SearchEntry => {
-    const rows = rowsOf(text, id);
     const { summary, model } = text.databases[id];
     // The later sentences list what is left out, and must not be found as if it were there.
     const [modelled] = model.split(/[.।] /);
@@ -148,16 +149,14 @@ async function databaseEntries(language: Language): Promise<SearchEntry[]> {
       id,
       title: DATABASES[id].name,
       summary,
-      text: [
-        CAP_LABELS,
-        modelled!,
-        ...rows.flatMap(({ name, effect, model: run }) => [
-          name,
-          effect,
-          run ? text.anomalies[DATABASE_MODELS[run].anomalies] : '',
-        ]),
-      ],
+      text: [CAP_LABELS, modelled!],
       open: ({ app }) => openPageAt(app, 'databases', id),
+      parts: rowsOf(text, id).map(({ id: setting, name, effect, model: run }) => ({
+        aliases: [name, labelOf(recorded, { database: id, setting })],
+        summary: `${name}: ${effect}`,
+        text: [DATABASES[id].name, run ? text.anomalies[DATABASE_MODELS[run].anomalies] : ''],
+        open: ({ app }) => openPageAt(app, 'databases', `${id}-${setting}`),
+      })),
     };
   });
   const page: SearchEntry = {
@@ -169,7 +168,14 @@ async function databaseEntries(language: Language): Promise<SearchEntry[]> {
     text: [CAP_LABELS, databases[0]!.summary],
     open: ({ app }) => app.actions.openPanel('databases'),
   };
-  return [page, ...databases];
+  const wallet: SearchEntry = {
+    kind: 'page',
+    id: WALLET,
+    title: recorded.wallet.title,
+    summary: firstSentence(recorded.wallet.advice),
+    open: ({ app }) => openPageAt(app, 'databases', WALLET),
+  };
+  return [page, wallet, ...databases];
 }
 
 export async function searchEntries(language: Language): Promise<SearchEntry[]> {

@@ -1,8 +1,9 @@
 import { useEffect, useRef } from 'react';
 import { DrawnText } from '../../kit/icons/drawn.tsx';
-import { useActions, useApp, useScreen, useMessages } from '../../kit/context.ts';
+import { useApp, useScreen, useShell, useMessages } from '../../kit/context.ts';
 import { linkTerms } from '../../kit/terms.tsx';
 import { inOpening, isScriptOver } from '../../app/player/guided.ts';
+import { OPENING_MARK, writeMark } from '../../app/lesson/course/marks.ts';
 import { hasPanel } from '../../app/state/panels.ts';
 import './end-card.css';
 
@@ -15,10 +16,11 @@ export function EndCard() {
 
 function Card() {
   const words = useMessages();
-  const actions = useActions();
+  const { actions, storage } = useShell().app;
   const isPresenterView = useScreen((state) => state.isPresenterView);
   const first = useRef<HTMLButtonElement>(null);
   useEffect(() => first.current?.focus({ preventScroll: true }), []);
+  useEffect(() => writeMark(storage, OPENING_MARK), [storage]);
   const doors =
     !isPresenterView && hasPanel('learn')
       ? (['learn', 'cap', 'free'] as const)

@@ -9,7 +9,8 @@ import { placesOf } from '../../wording/places.ts';
 import { sentenceOf } from '../../wording/sentence.ts';
 import { useActions, useApp, useShell, useMessages } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
-import { captionText, spokenCaption } from '../../wording/caption-text.ts';
+import { spokenCaption } from '../../wording/caption-text.ts';
+import { captionText } from '../../wording/run-caption.ts';
 import { promptOf } from '../../app/player/guided.ts';
 
 /** When the user steps through messages one by one, a step with nothing to describe is skipped after this delay. */

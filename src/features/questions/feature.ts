@@ -2,8 +2,8 @@ import { pageIn } from '../../app/state/destinations.ts';
 import type { Feature } from '../../kit/feature.ts';
 
 export const feature: Feature = {
-  loadSearchEntries: async (language) =>
-    (await import('./search-entries.ts')).searchEntries(language),
+  loadSearchEntries: async (language) => (await import('./entries.ts')).searchEntries(language),
+  loadLearnEntries: async (language) => (await import('./entries.ts')).learnEntries(language),
   onStart({ app }) {
     const id = new URLSearchParams(location.search).get('question');
     // A page that was opened over an answer has both in its address.

@@ -23,7 +23,7 @@ export async function searchEntries(language: Language): Promise<SearchEntry[]> 
     title: upperFirst(SAFEGUARD_NAMES[id]),
     summary: text.does[id],
     text: captions[id],
-    runSeconds: secondsOfAnswer({ safeguard: id }),
+    runSeconds: () => secondsOfAnswer({ safeguard: id }),
     open: (shell) => openAnswer(shell, { safeguard: id }),
   }));
   const scripted = Object.keys(bugs.list)
@@ -34,7 +34,7 @@ export async function searchEntries(language: Language): Promise<SearchEntry[]> 
       title: bugs.list[id].name,
       summary: bugs.list[id].text,
       text: captions[id],
-      runSeconds: secondsOfAnswer({ bug: id }),
+      runSeconds: () => secondsOfAnswer({ bug: id }),
       open: (shell) => openAnswer(shell, { bug: id }),
     }));
   return [...safeguards, ...scripted];

@@ -5,9 +5,11 @@ import { useApp, useScreen, useShell } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { Slot } from '../../kit/slot.tsx';
 import { linkTerms } from '../../kit/terms.tsx';
-import { captionText, plainCaption, spokenCaption } from '../../wording/caption-text.ts';
+import { plainCaption, spokenCaption } from '../../wording/caption-text.ts';
+import { lazyModule } from '../../app/lazy-module.ts';
+import { useLazyMapPart } from '../../map/components/lazy-parts.tsx';
 import { useFlowCaption } from './use-flow-caption.ts';
-import { inOpening } from '../../app/player/guided.ts';
+import { inOpening, isBeforeFirstPrompt } from '../../app/player/guided.ts';
 import { announced } from '../../kit/announced.ts';
 import { RESULT } from '../../kit/focus.ts';
 
@@ -20,14 +22,27 @@ const LONG = 85;
 /** Inserts a no-break space before each amount, so that no line starts with an amount. */
 const unbroken = (sentence: string): string => sentence.replaceAll(' ₹', '\u00a0₹');
 
+/** The opening has captions of its own, and fetches these as it plays. */
+export const runCaptions = lazyModule(() => import('../../wording/run-caption.ts'));
+
 export function Caption() {
   const { words } = useShell();
   const ofFlow = useFlowCaption();
   const override = useScreen((state) => state.captionOverride);
+  const loaded = useLazyMapPart(
+    runCaptions,
+    useApp((state) => !isBeforeFirstPrompt(state) && (state.notice ?? true)),
+  );
   const text = useApp(
     useShallow((state) => {
       const customText = override ?? ofFlow;
-      return customText ? plainCaption(customText) : captionText(words, state);
+      if (customText) return plainCaption(customText);
+      if (loaded) return loaded.captionText(words, state);
+      const { guided } = state;
+      return (
+        guided?.script.captionText?.(words, guided, state) ??
+        plainCaption(words.free.replayingMoment)
+      );
     }),
   );
   const opening = useApp(inOpening);

@@ -11,7 +11,7 @@ import { personName } from '../../i18n/names.ts';
 import type { ShellContext } from '../../kit/context.ts';
 import { lessonTextOf, stepText, titleOf } from '../../views/lessons/lesson-text.ts';
 import type { LessonTextContext } from '../../views/lessons/lesson-text.ts';
-import { captionText } from '../../wording/caption-text.ts';
+import { captionText } from '../../wording/run-caption.ts';
 import { amountAsked } from '../../wording/phone-text.ts';
 import { isWallet } from '../map/side-labels.ts';
 import type { FigureMessages } from './text/en.ts';

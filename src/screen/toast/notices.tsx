@@ -4,10 +4,11 @@
  */
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
+import { returnToOrigin } from '../../app/state/origin.ts';
 import type { Notice } from '../../app/state/state.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { useMoment } from '../../views/proof/use-moment.ts';
-import { useActions, useApp, useMessages } from '../../kit/context.ts';
+import { useActions, useApp, useMessages, useShell } from '../../kit/context.ts';
 import { noticeText } from '../../wording/notice-text.ts';
 import { ChangelogLink } from '../navigation/manual-link.tsx';
 import { positionToast } from './position-toast.ts';
@@ -98,69 +99,32 @@ function NoticeToast({ notice, text }: { readonly notice: Notice; readonly text:
 }
 
 function NoticeAction({ notice }: { readonly notice: Notice }) {
-  const words = useMessages();
-  const actions = useActions();
+  const { app, words } = useShell();
+  const { actions } = app;
+  const { bar, buttons } = words;
   const canRedo = useApp((state) => state.canRedo);
-  const act = (what: () => void) => () => {
+  const { action, parameters, heldCode } = notice;
+  if (action === 'changelog') return <ChangelogLink className="toast-action" />;
+  if (action === undefined || (action === 'redo' && !canRedo)) return null;
+  const dismissing = (what: () => void) => () => {
     what();
     actions.dismissNotice();
   };
-  switch (notice.action) {
-    case 'undo':
-      return (
-        <button type="button" className="toast-action" onClick={act(actions.undo)}>
-          {words.bar.undo}
-        </button>
-      );
-    case 'redo':
-      return canRedo ? (
-        <button type="button" className="toast-action" onClick={actions.redo}>
-          {words.bar.redo}
-        </button>
-      ) : null;
-    case 'play':
-      return (
-        <button type="button" className="toast-action" onClick={act(() => actions.play(true))}>
-          {words.bar.play}
-        </button>
-      );
-    case 'start-again':
-      return (
-        <button type="button" className="toast-action" onClick={act(actions.restart)}>
-          {words.bar.again}
-        </button>
-      );
-    case 'run-code':
-      return (
-        <button type="button" className="toast-action" onClick={act(notice.heldCode!.run)}>
-          {words.buttons.runCode}
-        </button>
-      );
-    case 'bring-back':
-      return (
-        <button type="button" className="toast-action" onClick={actions.bringBackRun}>
-          {words.buttons.bringBack}
-        </button>
-      );
-    case 'continue':
-      return (
-        <button
-          type="button"
-          className="toast-action"
-          onClick={() => actions.openLink(String(notice.parameters['fragment']))}
-        >
-          {words.buttons.continueLesson}
-        </button>
-      );
-    case 'cut-for-me':
-      return (
-        <button type="button" className="toast-action" onClick={act(actions.proceed)}>
-          {words.buttons.cutForMe}
-        </button>
-      );
-    case 'changelog':
-      return <ChangelogLink className="toast-action" />;
-    case undefined:
-      return null;
-  }
+  const offers = {
+    undo: [bar.undo, dismissing(actions.undo)],
+    redo: [bar.redo, actions.redo],
+    play: [bar.play, dismissing(() => actions.play(true))],
+    'start-again': [bar.again, dismissing(actions.restart)],
+    'run-code': [buttons.runCode, dismissing(() => heldCode!.run())],
+    'bring-back': [buttons.bringBack, actions.bringBackRun],
+    continue: [buttons.continueLesson, () => actions.openLink(String(parameters['fragment']))],
+    'cut-for-me': [buttons.cutForMe, dismissing(actions.proceed)],
+    return: [buttons.back, dismissing(() => returnToOrigin(app, null))],
+  } as const;
+  const [label, onPress] = offers[action];
+  return (
+    <button type="button" className="toast-action" onClick={() => onPress()}>
+      {label}
+    </button>
+  );
 }

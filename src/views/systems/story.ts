@@ -27,7 +27,7 @@ import { Trials } from '../../app/jobs/trials.ts';
 import { systemItem } from '../../content/chapters.ts';
 import type { CourseItem } from '../../content/chapters.ts';
 import { isLatest, markFinished, markPlace, placeIn } from '../../app/lesson/course/marks.ts';
-import { visitOf } from '../../app/lesson/course/navigation.ts';
+import { requestedItem } from '../../app/lesson/course/navigation.ts';
 
 type OpenSystem = NonNullable<ShellContext['system']>;
 
@@ -63,7 +63,7 @@ class Story {
     this.app = app;
     this.screen = screen;
     // The course may ask for the system that is open already, whose story then starts afresh.
-    visitOf(app).subscribe(({ system }) => system !== null && this.close());
+    requestedItem(app).subscribe((item) => item?.kind === 'system' && this.close());
     app.store.subscribe(({ run, playing, playhead, page, guided }, before) => {
       const { source, isAtQuestion, isAtSummary, isAtExercise, pending } = this.store.getState();
       if (!source) return;
@@ -111,7 +111,7 @@ class Story {
     if (isUntouched && (isAtStart(system, playhead) || (playing && !sharedRun)))
       this.showQuestion(first);
     else if (!playing || this.isOnCourse) this.resume(source);
-    if (visitOf(this.app).getState().system === run.scenario) this.returnToPlace(system);
+    if (requestedItem(this.app).getState()?.id === run.scenario) this.returnToPlace(system);
     const { requested } = this;
     this.requested = null;
     const demo =
@@ -120,7 +120,7 @@ class Story {
   }
 
   private returnToPlace(system: SystemRecord): void {
-    visitOf(this.app).setState({ system: null });
+    requestedItem(this.app).setState(null, true);
     const place = placeIn(this.app.storage, systemItem(system.scenario.name));
     const demo = mainDemos(system)[place];
     if (place > 0 && demo) this.introduce(demo);

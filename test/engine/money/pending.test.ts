@@ -15,7 +15,7 @@ import type {
   Simulation,
 } from '../../../src/engine/internal.ts';
 import { CHECKS, ANSWERS_LOST, upi } from '../../../src/content/systems/upi/scenario.ts';
-import { isServed } from '../../../src/engine/measure/availability.ts';
+import { isServed } from '../../../src/engine/history/history.ts';
 import { moneyIn, openIn, paymentsIn } from '../../../src/engine/money/money.ts';
 import { PAYMENT_PROPERTIES } from '../../../src/engine/swarm/raft/payment-properties.ts';
 import type { SwarmConditions, SwarmObservation } from '../../../src/engine/swarm/property.ts';

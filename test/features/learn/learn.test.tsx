@@ -1,4 +1,7 @@
-import { act, screen } from '@testing-library/react';
+import { act, screen, waitFor, within } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { OPENING_MARK, writeMark } from '../../../src/app/lesson/course/marks.ts';
+import { en as questions } from '../../../src/content/answers/text/questions/en.ts';
 import { describe, expect, it } from 'vitest';
 import type { Lesson } from '../../../src/engine/internal.ts';
 import { FinishedLessons } from '../../../src/app/lesson/finished.ts';
@@ -111,6 +114,47 @@ it('the course offers the interview questions before any chapter is done', async
   await ui.openPanel('learn');
   (await find.button(course.toInterview)).click();
   expect(ui.state().page).toBe('interview');
+});
+
+it('Learn gives the progress and minutes, and for an interview a day for each chapter with every question once', async () => {
+  const { ui, text } = await renderLessonApp();
+  await ui.openPanel('learn');
+  expect(await screen.findByText(course.progress({ done: 0, total: PATH.length }))).toBeVisible();
+  expect(screen.getByText(course.chapters.modes[0]!).parentElement).toHaveTextContent('15 min');
+  click(course.toWeek);
+  await ui.openPanel('glossary');
+  await ui.openPanel('learn');
+  const week = within(await screen.findByRole('list', { name: course.week }));
+  expect(week.getAllByRole('listitem')).toHaveLength(7);
+  for (const [question] of Object.values(text.interview.questions))
+    expect(week.getByText(question!)).toBeInTheDocument();
+});
+
+it('a question of Learn closes to its open topic, with the focus on it', async () => {
+  const { ui, settle } = await renderLessonApp();
+  await ui.openPanel('learn');
+  const { question } = questions['odd-count'];
+  const entry = async () =>
+    (await screen.findByText(question, { selector: '.page *' })).closest('button')!;
+  (await entry()).closest('details')!.open = true;
+  await userEvent.click(await entry());
+  await settle();
+  expect(inLesson(ui.state())).toBe(true);
+  click('Leave lesson');
+  await waitFor(async () => expect(await entry()).toHaveFocus());
+  expect((await entry()).closest('details')).toHaveAttribute('open');
+});
+
+it('only a learner who has played the opening is offered to skip what the first lesson repeats', async () => {
+  const { app, start, settle, now } = await renderLessonApp();
+  await start(NUMBERED[0]!);
+  expect(screen.queryByText(course.skipOpening)).toBeNull();
+  writeMark(app.storage, OPENING_MARK);
+  await start(NUMBERED[0]!, 1);
+  await start(NUMBERED[0]!);
+  click(course.skipOpening);
+  await settle();
+  expect(NUMBERED[0]!.steps[now().stepIndex]!.exercise).toBeDefined();
 });
 
 describe('the 20-minute talk', () => {

@@ -2,7 +2,7 @@ import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import type { Language } from '../../../src/engine/internal.ts';
 import type { State } from '../../../src/app/state/state.ts';
-import { captionText } from '../../../src/wording/caption-text.ts';
+import { captionText } from '../../../src/wording/run-caption.ts';
 import { renderApp } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
 import { get, textsOf } from '../../shell/user.ts';

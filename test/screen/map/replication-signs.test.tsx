@@ -15,7 +15,7 @@ import { countryAtlasOf } from '../../../src/map/components/country-atlas.ts';
 import { useLayout } from '../../../src/map/components/map-selectors.ts';
 import { mapModel } from '../../../src/screen/map/map-model.ts';
 import { withReplication } from '../../../src/screen/map/replication-signs.ts';
-import { captionText } from '../../../src/wording/caption-text.ts';
+import { captionText } from '../../../src/wording/run-caption.ts';
 import { sideName } from '../../../src/wording/sides.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { runOf, simulated } from '../../engine/runs.ts';

@@ -1,5 +1,6 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import figures from 'virtual:recorded-figures';
 import { expect, test } from 'vitest';
 import { resolveScenario, scenarioModelCard } from '../../../src/engine/internal.ts';
 import type { Mode } from '../../../src/engine/internal.ts';
@@ -27,30 +28,20 @@ const failuresIn = (name: string, side: string) =>
     .map((line) => JSON.parse(line) as { side?: string; f: string; error?: string; time: number })
     .filter((event) => event.side === side && event.error !== undefined);
 
-test.each(['en', 'hi-Latn', 'hi'] as const)(
-  'in %s, the figures that Model and limits gives for real databases are those of the recordings',
-  async (language) => {
-    const { raft, dynamo } = (await loadInside(language)).modelCard;
-    const figuresIn = (sentence: string) => sentence.match(/\d+/g)!.map(Number);
-    const etcd = outagesOf('etcd');
-    const [least, most, others] = figuresIn(raft.recorded.failover({ timeout: '' }));
-    expect([least, most]).toEqual([Math.floor(Math.min(...etcd)), Math.ceil(Math.max(...etcd))]);
-    expect(others).toBe(10 * Math.floor(Math.min(...outagesOf('mongodb|zookeeper|redis')) / 10));
-
-    const refusal = failuresIn('cassandra-quorum-none', 'minority').find(
-      ({ error }) => error !== 'timeout',
-    )!;
-    expect(figuresIn(dynamo.recorded.detector({ timeout: '' }))).toEqual([
-      Math.round(refusal.time / 1e9 - CUT_MS / 1000),
-    ]);
-
-    const reads = failuresIn('cassandra-quorum-none', 'majority').filter(({ f }) => f === 'read');
+test('the figures that Model and limits gives for real databases are those of the recordings', () => {
+  const etcd = outagesOf('etcd');
+  const refusal = failuresIn('cassandra-quorum-none', 'minority').find(
+    ({ error }) => error !== 'timeout',
+  )!;
+  const reads = failuresIn('cassandra-quorum-none', 'majority').filter(({ f }) => f === 'read');
+  expect(figures).toEqual({
+    etcdFailover: [Math.floor(Math.min(...etcd)), Math.ceil(Math.max(...etcd))],
+    othersFailover: Math.floor(Math.min(...outagesOf('mongodb|zookeeper|redis'))),
+    cassandraDetector: Math.round(refusal.time / 1e9 - CUT_MS / 1000),
     // A side's read is one of four kinds of request that take turns.
-    expect(figuresIn(dynamo.recorded.speculation)).toEqual([
-      Math.round((reads.length * 4 * TURN_MS) / 1000),
-    ]);
-  },
-);
+    cassandraFailedReads: Math.round((reads.length * 4 * TURN_MS) / 1000),
+  });
+});
 
 test('every request that a cut-off etcd did not answer timed out', () => {
   const failures = failuresIn('etcd-linearizable-minority', 'minority');
@@ -77,7 +68,12 @@ function comparisonUnder(mode: Mode, changes: Record<string, number | boolean>) 
 
 test('Raft is compared by the election timeout in force, and is said to refuse only if it does', () => {
   const failover = (least: number) =>
-    raft.recorded.failover({ timeout: span(ms(least), ms(2 * least)) });
+    raft.recorded.failover({
+      least: figures.etcdFailover[0],
+      most: figures.etcdFailover[1],
+      others: figures.othersFailover,
+      timeout: span(ms(least), ms(2 * least)),
+    });
   expect(comparisonUnder('cp', {})).toEqual([failover(150), raft.recorded.refusal]);
   expect(comparisonUnder('cp', { asShipped: true })).toEqual([failover(1000)]);
   expect(
@@ -90,11 +86,12 @@ test('Raft is compared by the election timeout in force, and is said to refuse o
 
 test('Dynamo is compared by the detector in force, and is called kinder only if it hedges', () => {
   const { detector, speculation, readFirst } = dynamo.recorded;
-  const after = (timeout: number) => detector({ timeout: duration(ms(timeout)) });
+  const after = (timeout: number) =>
+    detector({ seconds: figures.cassandraDetector, timeout: duration(ms(timeout)) });
   expect(comparisonUnder('tunable', {})).toEqual([after(300), readFirst]);
   expect(comparisonUnder('tunable', { hedgedRequests: true })).toEqual([
     after(500),
-    speculation,
+    speculation({ seconds: figures.cassandraFailedReads }),
     readFirst,
   ]);
   expect(comparisonUnder('tunable', { hedgedRequests: true, asShipped: true })).toEqual([

@@ -5,7 +5,7 @@ import type { State } from '../../../src/app/state/state.ts';
 import type { Scenario, Simulation, SystemText } from '../../../src/engine/internal.ts';
 import { en } from '../../../src/i18n/en.ts';
 import { en as text } from '../../../src/i18n/flows/en.ts';
-import { captionText } from '../../../src/wording/caption-text.ts';
+import { captionText } from '../../../src/wording/run-caption.ts';
 import { flowCaption } from '../../../src/wording/flow-text.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { focusOf, withFocus } from '../../../src/worker/shared/focus.ts';

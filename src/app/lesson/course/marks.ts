@@ -21,6 +21,8 @@ export function writeMark(storage: Storage, mark: string, value = '1'): void {
   }
 }
 
+/** Set once the opening has been played to its end. */
+export const OPENING_MARK = 'finished-opening';
 export const LATEST_MARK = 'course';
 export const finishedMark = (item: CourseItem): string => `finished-${nameOf(item)}`;
 export const placeMark = (item: CourseItem): string => `place-${nameOf(item)}`;

@@ -1,5 +1,5 @@
 import type { Readings } from '../../../engine/reading/types.ts';
-import { STRATEGY } from '../../../engine/scenario/strategies.ts';
+import { STRATEGY } from '../../../engine/scenario/strategy-path.ts';
 import { toggle } from '../../../engine/systems/controls.ts';
 import type { Controls, View } from '../../../engine/systems/controls.ts';
 

@@ -1,6 +1,6 @@
 import type { Readings } from '../../../engine/reading/types.ts';
 import { ms } from '../../../engine/scenario/common.ts';
-import { STRATEGY } from '../../../engine/scenario/strategies.ts';
+import { STRATEGY } from '../../../engine/scenario/strategy-path.ts';
 import { mustBeZero } from '../../../engine/systems/controls.ts';
 import type { Controls } from '../../../engine/systems/controls.ts';
 import { whatif } from './scenario.ts';

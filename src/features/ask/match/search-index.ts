@@ -11,7 +11,14 @@ const NAMED_DATABASE_PLACE = 3;
 
 const BOOSTS = { title: 2, wordings: 1.5, summary: 1, text: 0.3 };
 /** These are written as answers. The others, which mention a subject in passing, count half. */
-const ANSWERS: readonly SearchKind[] = ['question', 'interview', 'database', 'term'];
+const ANSWERS: readonly SearchKind[] = [
+  'question',
+  'interview',
+  'database',
+  'term',
+  'page',
+  'system',
+];
 const SEPARATOR = '|';
 
 export interface Hit {
@@ -28,14 +35,33 @@ interface Document {
   readonly names: readonly string[];
   /** The terms of the entry's own text, then those of each part. */
   readonly passages: readonly ReadonlySet<string>[];
+  /** The aliases of each part, as `spelled` gives them. */
+  readonly partNames: readonly (readonly string[])[];
+  /** For a term of the glossary, the terms of its title and of each alias. */
+  readonly defines: readonly string[];
 }
 
 export const keyOf = ({ kind, id }: SearchEntry): string => `${kind}/${id}`;
 
 const weightOf = ({ kind }: Document): number => (ANSWERS.includes(kind) ? 1 : 0.5);
 
-/** A part wins only by having more of the terms than the entry's own text has. */
-function bestPart({ passages }: Document, terms: readonly string[]): Hit['part'] {
+/** Keeps what the terms drop, so that “w: 1”, “w=1” and “W1” are one name. */
+const spelled = (text: string): string =>
+  ` ${text
+    .toLowerCase()
+    .match(/[\p{L}\p{M}]+|\p{N}+/gu)
+    ?.join(' ')} `;
+
+/** A part wins by its longest name in the query, or else by having more of the terms than the entry's own text has. */
+function bestPart(
+  { passages, partNames }: Document,
+  terms: readonly string[],
+  query: string,
+): Hit['part'] {
+  const lengths = partNames.map((names) =>
+    Math.max(0, ...names.filter((name) => query.includes(name)).map((name) => name.length)),
+  );
+  if (lengths.some(Boolean)) return lengths.indexOf(Math.max(...lengths));
   const counts = passages.map((passage) => terms.filter((term) => passage.has(term)).length);
   const best = counts.indexOf(Math.max(...counts));
   return best === 0 ? null : best - 1;
@@ -80,6 +106,8 @@ export class SearchIndex {
       key: keyOf(entry),
       kind,
       names: [...names, ...wordings.map(wordsOf)].map((words) => words.join(' ')),
+      partNames: parts.map((part) => part.aliases?.map(spelled) ?? []),
+      defines: kind === 'term' ? names.map((words) => termsIn(words).join()) : [],
       passages: [Object.values(own).flat(), ...partTerms].map((terms) => new Set(terms)),
     });
   }
@@ -100,6 +128,8 @@ export class SearchIndex {
     const named = [
       ...having(({ names }) => names[0] === phrase),
       ...having(({ names }) => names.includes(phrase)),
+      // “What is a quorum?” asks for nothing but the term.
+      ...having(({ defines }) => terms.length > 0 && defines.includes(terms.join())),
     ];
     // While a name is being typed, its first words may all be stop words.
     const begun = having(({ names }) => phrase.length > 1 && names[0]!.startsWith(phrase));
@@ -121,6 +151,9 @@ export class SearchIndex {
     const first = listed.filter((one) => ahead.includes(one) || !others.includes(one));
     return distinct([...first, ...listed])
       .slice(0, MOST_HITS)
-      .map((one) => ({ key: one.key, part: named.includes(one) ? null : bestPart(one, terms) }));
+      .map((one) => ({
+        key: one.key,
+        part: named.includes(one) ? null : bestPart(one, terms, spelled(phrase)),
+      }));
   }
 }

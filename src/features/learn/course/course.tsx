@@ -1,15 +1,22 @@
-/** The course: the way on, and every chapter with what is done of it. */
+/** The course: the way on, and every chapter with what is done of it. For an interview in a week, a chapter is a day. */
 import { useState } from 'react';
+import type { ReactNode } from 'react';
 import {
   CHAPTERS,
+  INTERVIEW,
   PATH,
   chapterIn,
-  chapterNumberOf,
   indexOnPath,
   nameOf,
 } from '../../../content/chapters.ts';
-import type { CourseChapter, CourseItem } from '../../../content/chapters.ts';
-import { isFinished, nextItem, placeIn } from '../../../app/lesson/course/marks.ts';
+import type { CourseItem } from '../../../content/chapters.ts';
+import {
+  isFinished,
+  nextItem,
+  placeIn,
+  readMark,
+  writeMark,
+} from '../../../app/lesson/course/marks.ts';
 import { openItem } from '../../../app/lesson/course/navigation.ts';
 import { builtInLesson } from '../../../app/lesson/talks.ts';
 import { loadText } from '../../../content/systems/load-text.ts';
@@ -25,11 +32,13 @@ import type { LessonTextProps } from '../../../views/lessons/kit.ts';
 import { titleOf } from '../../../views/lessons/lesson-text.ts';
 import { ShareLink } from '../../../views/share/share-link.tsx';
 import { Tick } from '../../../views/lessons/tick.tsx';
+import { InterviewQuestion } from '../interview-page.tsx';
+import { MINUTES, WEEK, minutesOf } from './plan.ts';
+import type { Part } from './plan.ts';
 import '../../../views/share/share.css';
 import './course.css';
 
-/** Estimates, at half a minute for each screen. */
-const MINUTES = { lesson: 4, scene: 2, system: 4, databases: 3, practice: 3, interview: 12 };
+const WEEK_MARK = 'week';
 
 const loadSystemNames: Load<Record<string, string | undefined>> = async (language) => {
   const systems = PATH.filter(({ kind }) => kind === 'system');
@@ -37,9 +46,19 @@ const loadSystemNames: Load<Record<string, string | undefined>> = async (languag
   return Object.fromEntries(await Promise.all(names));
 };
 
-export function Course({ text, textContext }: LessonTextProps & { readonly text: CourseMessages }) {
+interface CourseProps extends LessonTextProps {
+  readonly text: CourseMessages;
+}
+
+/** `children` stand below the way on. */
+export function Course({
+  text,
+  textContext,
+  children,
+}: CourseProps & { readonly children: ReactNode }) {
   const { app } = useShell();
   const systemNames = useLazy(loadSystemNames);
+  const [isWeek, setWeek] = useState(() => readMark(app.storage, WEEK_MARK) === '1');
   const titleOfItem = ({ kind, id }: CourseItem): string => {
     if (kind === 'system') return systemNames?.[id] ?? '…';
     if (kind === 'databases') return text.databases;
@@ -49,39 +68,50 @@ export function Course({ text, textContext }: LessonTextProps & { readonly text:
   const linked = chapterIn(location.search, 'learn');
   const next =
     linked?.items.find((item) => !isFinished(app.storage, item)) ?? nextItem(app.storage);
-  const current = next && CHAPTERS[chapterNumberOf(next) - 1];
+  const parts: readonly Part[] = isWeek ? WEEK : CHAPTERS;
+  const current = next && parts.find(({ items }) => items.includes(next));
   const done = PATH.filter((item) => isFinished(app.storage, item)).length;
   const hasBegun = !next || done > 0 || placeIn(app.storage, next) > 0;
   return (
     <div className="course">
-      <div className="course-start">
-        <button
-          type="button"
-          className="course-continue"
-          onClick={() => (next ? openItem(app, next) : app.actions.openPanel('practice'))}
+      <button
+        type="button"
+        className="course-continue"
+        onClick={() => (next ? openItem(app, next) : app.actions.openPanel('practice'))}
+      >
+        <span>
+          {next
+            ? `${hasBegun ? text.resume : text.start} · ${text.minutes({ minutes: MINUTES[next.kind] })}`
+            : text.complete}
+        </span>{' '}
+        <b>
+          {next ? titleOfItem(next) : text.keepPractising}
+          <ToolIcon kind="onward" />
+        </b>
+        <i style={{ backgroundSize: `${(100 * done) / PATH.length}%` }} />{' '}
+        <small>{text.progress({ done, total: PATH.length })}</small>
+      </button>
+      <div className="course-links">
+        <LinkButton
+          onClick={() => {
+            writeMark(app.storage, WEEK_MARK, isWeek ? '0' : '1');
+            setWeek(!isWeek);
+          }}
         >
-          <span>
-            {next
-              ? `${hasBegun ? text.resume : text.start} · ${text.minutes({ minutes: MINUTES[next.kind] })}`
-              : text.complete}
-          </span>{' '}
-          <b>
-            {next ? titleOfItem(next) : text.keepPractising}
-            <ToolIcon kind="onward" />
-          </b>
-          <i style={{ backgroundSize: `${(100 * done) / PATH.length}%` }} />{' '}
-          <span className="sr-only">{text.progress({ done, total: PATH.length })}</span>
-        </button>
+          {isWeek ? text.toChapters : text.toWeek}
+        </LinkButton>
         <LinkButton onClick={() => app.actions.openPanel('interview')}>
           {text.toInterview}
         </LinkButton>
       </div>
-      <ol aria-label={text.title}>
-        {CHAPTERS.map((chapter) => (
-          <li key={chapter.id} aria-current={chapter === current ? 'step' : undefined}>
+      {children}
+      <ol aria-label={isWeek ? text.week : text.title}>
+        {parts.map((part, index) => (
+          <li key={part.id} aria-current={part === current ? 'step' : undefined}>
             <Chapter
-              {...{ text, chapter, next, titleOfItem }}
-              isOpen={chapter === (linked ?? current)}
+              {...{ text, textContext, part, next, titleOfItem, isWeek }}
+              number={index + 1}
+              isOpen={part.id === (linked ?? current)?.id}
             />
           </li>
         ))}
@@ -90,22 +120,24 @@ export function Course({ text, textContext }: LessonTextProps & { readonly text:
   );
 }
 
-function Chapter(props: {
-  readonly text: CourseMessages;
-  readonly chapter: CourseChapter;
-  readonly next: CourseItem | undefined;
-  readonly isOpen: boolean;
-  readonly titleOfItem: (item: CourseItem) => string;
-}) {
-  const { text, chapter } = props;
+function Chapter(
+  props: CourseProps & {
+    readonly part: Part;
+    readonly number: number;
+    readonly next: CourseItem | undefined;
+    readonly isOpen: boolean;
+    readonly isWeek: boolean;
+    readonly titleOfItem: (item: CourseItem) => string;
+  },
+) {
+  const { text, textContext, part, number, isWeek } = props;
   const { app } = useShell();
   const { finished } = useLessons();
   const [isShared, setShared] = useState(false);
   const share = useLazy(isShared ? loadShare : null);
-  const number = CHAPTERS.indexOf(chapter) + 1;
-  const title = text.chapters[chapter.id][0]!;
+  const title = part.id === 'rehearsal' ? text.rehearsal : text.chapters[part.id][0]!;
   const isDone = (item: CourseItem) => isFinished(app.storage, item);
-  const [done, total] = [chapter.items.filter(isDone).length, chapter.items.length];
+  const [done, total] = [part.items.filter(isDone).length, part.items.length];
   const isUnsolved = (item: CourseItem) =>
     item.kind === 'lesson' && isDone(item) && !finished.isSolved(builtInLesson(item.id)!);
   return (
@@ -116,16 +148,15 @@ function Chapter(props: {
         ) : (
           <span className="course-number">{number}</span>
         )}{' '}
-        <b>{title}</b>{' '}
-        {done > 0 && done < total && (
-          <small>
-            {done}/{total}
-          </small>
-        )}
+        <b>{isWeek ? `${text.day({ number })}: ${title}` : title}</b>{' '}
+        <small>
+          {done > 0 && done < total && `${done}/${total} · `}
+          {text.shortMinutes({ minutes: minutesOf(part) })}
+        </small>
         <ToolIcon kind="down" />
       </summary>
       <div className="course-items">
-        {[...chapter.items, ...chapter.optional].map((item) => (
+        {[...part.items, ...part.optional].map((item) => (
           <button
             key={nameOf(item)}
             type="button"
@@ -144,10 +175,26 @@ function Chapter(props: {
             </span>
           </button>
         ))}
-        <LinkButton aria-expanded={isShared} onClick={() => setShared(!isShared)}>
-          {text.link}
-        </LinkButton>
-        {isShared && share && (
+        {part.items.includes(INTERVIEW) && isWeek && (
+          <button
+            type="button"
+            className="course-item"
+            onClick={() => app.actions.openPanel('practice')}
+          >
+            <span>
+              <small>{text.kinds.practice}</small> {text.keepPractising}
+            </span>
+          </button>
+        )}
+        {part.aloud?.map((questionId) => (
+          <InterviewQuestion key={questionId} {...{ textContext, questionId }} isInChapter />
+        ))}
+        {!isWeek && (
+          <LinkButton aria-expanded={isShared} onClick={() => setShared(!isShared)}>
+            {text.link}
+          </LinkButton>
+        )}
+        {!isWeek && isShared && share && (
           <ShareLink text={share} query={`?learn=chapter-${number}`} fragment="" title={title} />
         )}
       </div>

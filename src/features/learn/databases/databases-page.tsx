@@ -1,6 +1,6 @@
 /**
  * Real databases under one partition. `?databases=majority` puts the leader there, `?databases=mongodb-one-minority`
- * opens a recording, and `?databases=kafka` a database that has none.
+ * opens a recording, `?databases=kafka` a database that has none, and `?databases=wallet` the settings that stayed right.
  */
 import { useEffect, useRef } from 'react';
 import { REAL_DATABASES } from '../../../content/chapters.ts';
@@ -19,7 +19,7 @@ import { roughTime } from '../../../views/lanes/lanes.tsx';
 import { LearnPage } from '../learn-page.tsx';
 import { Documented } from './documented.tsx';
 import { RecordingsPicture } from './picture.tsx';
-import { LeaderChoice, usePlace } from './place-controls.tsx';
+import { LeaderChoice, PlaceLink, usePlace } from './place-controls.tsx';
 import type { Place } from './place-controls.tsx';
 import { RecordingPage } from './recording-page.tsx';
 import {
@@ -33,6 +33,7 @@ import type { Side } from './recordings.ts';
 import { findingOf, nameOf } from './sentences.ts';
 import { loadRecordingWords } from './text/load.ts';
 import type { RecordingWords } from './text/load.ts';
+import { WALLET, Wallet } from './wallet.tsx';
 import './databases.css';
 
 /** Share gives the address of what is open. */
@@ -50,17 +51,20 @@ function Databases({ words }: { readonly words: RecordingWords }) {
   const { app } = useShell();
   const place = usePlace();
   const recording = recordingAt(place.name);
+  const isWallet = place.name === WALLET;
   const introduction = words.text.lead({ cut: roughTime(RECORDINGS[0]!.lanes.faultMs!) });
   return (
     <LearnPage
       title={words.databases.title}
-      {...(recording ? { onReturn: () => place.visit('') } : { introduction })}
+      {...(recording || isWallet ? { onReturn: () => place.visit('') } : { introduction })}
     >
       {recording ? (
         <RecordingPage
           key={recording.database + recording.setting}
           {...{ words, place, recording }}
         />
+      ) : isWallet ? (
+        <Wallet {...{ words, place }} />
       ) : (
         <Overview {...{ words, place }} />
       )}
@@ -71,7 +75,8 @@ function Databases({ words }: { readonly words: RecordingWords }) {
 
 function Overview({ words, place }: { readonly words: RecordingWords; readonly place: Place }) {
   const { text } = words;
-  const opened = place.name.toLowerCase();
+  // A database without a recording shows all its settings at once.
+  const opened = place.name.toLowerCase().split('-')[0]!;
   const leader: Side = opened === 'majority' ? opened : 'minority';
   const shown = RECORDED_SETTINGS.flatMap((one) => recordingOf(one, leader) ?? []);
   const losers = shown.filter((one) => findingOf(one) === 'lost').map((one) => nameOf(text, one));
@@ -93,7 +98,12 @@ function Overview({ words, place }: { readonly words: RecordingWords; readonly p
           <p>
             <b>{text.tally({ lost, wrong: shown.length - lost - clean, clean })}</b>{' '}
             {lost > 0 && <small>{text.lostBy({ names: list(losers, text.and) })} </small>}
-            <small>{text.notRecorded({ names })}</small>
+            <small>
+              {text.notRecorded({ names })}{' '}
+              <PlaceLink to={WALLET} onNavigate={place.visit}>
+                {text.wallet.link}
+              </PlaceLink>
+            </small>
           </p>
           <details className="database-note">
             <summary>

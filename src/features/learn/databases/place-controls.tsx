@@ -1,5 +1,5 @@
 /** What the page shows: the picture with the leader on one side, a recording, or an open database below the picture. */
-import { useEffect, useReducer } from 'react';
+import { useEffect, useReducer, useRef } from 'react';
 import type { ReactNode } from 'react';
 import { REAL_DATABASES } from '../../../content/chapters.ts';
 import { markFinished } from '../../../app/lesson/course/marks.ts';
@@ -47,6 +47,16 @@ export function usePlace(): Place {
     replace(next);
   };
   return { name, before, replace, visit };
+}
+
+/** For the heading of a place that replaces the whole page. */
+export function useHeadingInView() {
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => {
+    heading.current?.closest('main')?.scrollTo(0, 0);
+    heading.current?.focus({ preventScroll: true });
+  }, []);
+  return heading;
 }
 
 export function PlaceLink(props: {

@@ -9,9 +9,9 @@ import { useShell } from '../../../kit/context.ts';
 import { FactTable, RowTable } from '../../../kit/facts.tsx';
 import type { Fact } from '../../../kit/facts.tsx';
 import { saveFile } from '../../../kit/save-file.ts';
-import { roughTime } from '../../../views/lanes/lanes.tsx';
 import { Sources } from './documented.tsx';
 import type { Recording } from './recordings.ts';
+import { outageOf } from './sentences.ts';
 import type { RecordingWords } from './text/load.ts';
 
 interface DetailProps {
@@ -45,7 +45,7 @@ export function RecordingDetails(props: DetailProps) {
     cells: [
       id === shipped ? text.shown(id + 1) : id + 1,
       run.isLinearizable ? text.yes : text.no,
-      run.outageMs === null ? text.never : roughTime(run.outageMs),
+      outageOf(text, run),
       ...MARKS.map((mark) => run[mark]),
     ],
   }));

@@ -1,13 +1,13 @@
 /** One recording: its lanes, what they show, and the way to the model that explains it. */
-import { useEffect, useRef } from 'react';
 import { DATABASES } from '../../../content/answers/databases.ts';
 import { ANNOUNCED } from '../../../kit/announced.ts';
-import { Button } from '../../../kit/buttons.tsx';
+import { Button, QuietButton } from '../../../kit/buttons.tsx';
 import { useShell } from '../../../kit/context.ts';
+import { provided } from '../../../kit/registry.ts';
 import { linkTerms } from '../../../kit/terms.tsx';
 import { HistoryLanes } from '../../../views/lanes/lanes.tsx';
 import { openAnswer } from '../../../views/questions/open.ts';
-import { LeaderChoice, PlaceLink } from './place-controls.tsx';
+import { LeaderChoice, PlaceLink, useHeadingInView } from './place-controls.tsx';
 import type { Place } from './place-controls.tsx';
 import { RecordingDetails } from './recording-details.tsx';
 import { RECORDED_SETTINGS, SIDES, modelOf, recordingOf } from './recordings.ts';
@@ -19,6 +19,7 @@ import {
   findingOf,
   headlineOf,
   labelOf,
+  latencyOf,
   spreadOf,
   toneOf,
 } from './sentences.ts';
@@ -34,11 +35,7 @@ export function RecordingPage(props: RecordingProps) {
   const { words, place, recording } = props;
   const { text } = words;
   const { database, setting, leader, lanes, server } = recording;
-  const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => {
-    heading.current?.closest('main')?.scrollTo(0, 0);
-    heading.current?.focus({ preventScroll: true });
-  }, []);
+  const heading = useHeadingInView();
   const sides = Object.fromEntries(
     SIDES.map((side) => [
       side,
@@ -66,6 +63,7 @@ export function RecordingPage(props: RecordingProps) {
             {DATABASES[database].name}, {labelOf(text, recording)}
           </h3>
         </div>
+        <PresentButton label={text.present} />
         {leader !== 'none' && SIDES.every((side) => recordingOf(recording, side)) && (
           <LeaderChoice
             {...{ text, leader }}
@@ -80,7 +78,8 @@ export function RecordingPage(props: RecordingProps) {
       <p>{linkTerms(explanationOf(words, recording))}</p>
       <OffenceSteps {...props} />
       <p>{answersOf(text, recording)}</p>
-      {note && <p>{note}</p>}
+      <p>{`${text.wallet.latency}: ${latencyOf(text, recording)}`}</p>
+      {note && <p className="recording-note">{note}</p>}
       <p className="database-note">
         {[text.recordedOn({ server }), notes[database], spreadOf(words, recording)].join(' ')}
       </p>
@@ -91,6 +90,18 @@ export function RecordingPage(props: RecordingProps) {
       <RecordingDetails {...props} />
       <OtherSettings {...props} />
     </section>
+  );
+}
+
+function PresentButton({ label }: { readonly label: string }) {
+  const shell = useShell();
+  const present = provided('enterPresenterView');
+  return (
+    present && (
+      <QuietButton className="recording-present only-wide" onClick={() => present(shell)}>
+        {label}
+      </QuietButton>
+    )
   );
 }
 

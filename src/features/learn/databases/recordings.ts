@@ -41,6 +41,8 @@ export interface Recording extends RecordedRun {
   readonly verdict: Verdict;
   readonly lanes: Lanes;
   readonly offence: Offence | null;
+  /** Before the cut. */
+  readonly medianMs: Readonly<Record<'reads' | 'writes', number>>;
 }
 
 export const RECORDINGS = measured as readonly Recording[];
@@ -57,6 +59,11 @@ const recordingsOf = ({ database, setting }: RecordedSetting): Recording[] =>
 export const RECORDED_SETTINGS: readonly RecordedSetting[] = DATABASE_IDS.flatMap((database) =>
   Object.keys(DATABASES[database].settings).map((setting) => ({ database, setting })),
 ).filter((one) => recordingsOf(one).length > 0);
+
+/** Linearizable in every recording, with the leader on either side. */
+export const ALWAYS_RIGHT = RECORDED_SETTINGS.filter((setting) =>
+  recordingsOf(setting).every(({ runs }) => runs.every((run) => run.isLinearizable)),
+);
 
 export const UNRECORDED: readonly DatabaseId[] = DATABASE_IDS.filter((id) =>
   RECORDED_SETTINGS.every(({ database }) => database !== id),

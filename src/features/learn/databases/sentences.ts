@@ -4,7 +4,7 @@ import { MARKS } from '../../../engine/internal.ts';
 import type { Lane } from '../../../engine/internal.ts';
 import { roughTime } from '../../../views/lanes/lanes.tsx';
 import { SIDES, isPromisedLinearizable, recordingOf, sideOf, worstMark } from './recordings.ts';
-import type { RecordedSetting, Recording } from './recordings.ts';
+import type { RecordedRun, RecordedSetting, Recording } from './recordings.ts';
 import type { RecordingMessages } from './text/en.ts';
 import type { RecordingWords } from './text/load.ts';
 
@@ -106,6 +106,14 @@ export function explanationOf(words: RecordingWords, recording: Recording): stri
   const other = otherPlacementOf(words, recording);
   const cause = causeOf(words.text, recording);
   return other ? `${cause} ${words.text.withLeaderElsewhere(other)}` : cause;
+}
+
+export const outageOf = (text: RecordingMessages, { outageMs }: RecordedRun): string =>
+  outageMs === null ? text.never : roughTime(outageMs);
+
+export function latencyOf(text: RecordingMessages, { medianMs }: Recording): string {
+  const rounded = (ms: number): string => `${ms < 10 ? ms.toFixed(1) : Math.round(ms)}\u00a0ms`;
+  return text.readsAndWrites({ reads: rounded(medianMs.reads), writes: rounded(medianMs.writes) });
 }
 
 /** What each side answered. */

@@ -23,6 +23,7 @@ import { LessonDial } from './lesson-dial.tsx';
 import { LessonPhones } from './lesson-phones.tsx';
 import { MainButton } from './main-button.tsx';
 import { ReplyExercise } from './reply-exercise.tsx';
+import { SkipOpening } from './skip-opening.tsx';
 import { StaleNote } from './stale-note.tsx';
 import { contentOf, hasDial, isDiagram, mechanismOf } from './step.ts';
 import type { StepProps } from './step.ts';
@@ -114,6 +115,7 @@ function Step(props: StepProps) {
       <LessonHeading {...props} />
       {content === 'caption' && !hasDial(props) && <EarlierSteps {...props} />}
       <StepCaption {...props} />
+      <SkipOpening {...props} />
       {content === 'bet' && <BetOptions key={progress.stepGeneration} {...props} />}
       {content === 'task' && <LessonTask key={progress.stepGeneration} {...props} />}
       {content === 'proof' && <ReplyExercise key={progress.stepGeneration} {...props} />}

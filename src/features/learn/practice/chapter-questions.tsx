@@ -57,7 +57,7 @@ export function ChapterQuestions({
           <b>{course.remember}</b> {point}
         </p>
         {textContext && (
-          <InterviewQuestion textContext={textContext} questionId={chapter.interview} endsChapter />
+          <InterviewQuestion textContext={textContext} questionId={chapter.interview} isInChapter />
         )}
         <div className="practice-buttons">
           <Button onClick={() => continueCourse(app, item)}>{onwardLabel(item)}</Button>

@@ -35,7 +35,7 @@ import { sittingOf } from './own-sitting.ts';
 import type { PracticeMessages } from './text/en.ts';
 import { loadPracticeText } from './text/load.ts';
 import { chapterIn } from '../../../content/chapters.ts';
-import { visitOf } from '../../../app/lesson/course/navigation.ts';
+import { requestedItem } from '../../../app/lesson/course/navigation.ts';
 import { ChapterQuestions } from './chapter-questions.tsx';
 import '../../../views/share/share.css';
 import './practice.css';
@@ -72,7 +72,7 @@ export function PracticePage() {
 function Practice({ text }: { readonly text: PracticeMessages }) {
   const { app } = useShell();
   // One chapter's questions can lead to another's, which changes only the address.
-  useStore(visitOf(app));
+  useStore(requestedItem(app));
   const control = sittingOf(app);
   const { store, start, show } = control;
   const sitting = useStore(store);

@@ -100,7 +100,7 @@ class Teller {
     store.setState({ playing: false });
     // The browser's Back then returns to the run, at its moment.
     this.app.save();
-    actions.pushHistoryEntry();
+    actions.pushHistoryEntry('step');
     this.tell(story, loadStage, 0);
   }
 

@@ -175,7 +175,7 @@ function Heading({ text }: StoryProps) {
   const isBorrowed = useShell().system?.hasStory === false;
   const name = (!isBorrowed && message('name')) || system.scenario.name;
   const { language, words } = useShell();
-  const { origin } = useOrigin();
+  const { origin, close } = useOrigin();
   // Further parts are not counted until one is open, so that the story seems no longer than it is.
   const chapters = chaptersOf(system).filter(
     ({ demos }) => !isMain(system, demo!) || demos.some((one) => isMain(system, one)),
@@ -190,9 +190,9 @@ function Heading({ text }: StoryProps) {
   return (
     <div ref={heading} className="story-heading" tabIndex={-1}>
       <div>
-        <button type="button" className="story-back only-wide" onClick={() => openPanel(origin)}>
+        <button type="button" className="story-back only-wide" onClick={close}>
           <ToolIcon kind="down" />
-          {panelTitle(origin, language)}
+          {origin ? panelTitle(origin, language) : words.buttons.back}
         </button>
         <button
           type="button"
@@ -226,7 +226,7 @@ function Heading({ text }: StoryProps) {
             type="button"
             className="story-close"
             aria-label={words.buttons.close}
-            onClick={() => openPanel(origin)}
+            onClick={close}
           >
             <ToolIcon kind="close" />
           </button>

@@ -12,7 +12,7 @@ import type { StoryMessages } from './text/en.ts';
 import { demoAfter, predictionBefore } from '../../../views/systems/story-order.ts';
 import { systemItem } from '../../../content/chapters.ts';
 import { isLatest } from '../../../app/lesson/course/marks.ts';
-import { visitOf } from '../../../app/lesson/course/navigation.ts';
+import { returnToOrigin } from '../../../app/state/origin.ts';
 import { hasPanel } from '../../../app/state/panels.ts';
 
 export interface StoryProps {
@@ -39,15 +39,16 @@ export function useStory() {
   };
 }
 
-/** The page that closing returns to, and the system's item if it leads on through the course. */
+/** The way back with its page, if it leads to one, and the system's item if it leads on through the course. */
 export function useOrigin() {
   const { app } = useShell();
   const { source } = useStory();
-  const visited = useStore(visitOf(app), ({ origin }) => origin);
+  const visited = useApp(({ origin }) => origin);
   const item = systemItem(typeof source?.scenario === 'string' ? source.scenario : '');
-  const origin =
-    visited ?? (hasPanel('learn') && isLatest(app.storage, item) ? 'learn' : 'systems');
-  return { origin, courseItem: origin === 'learn' ? item : null };
+  const fallback = hasPanel('learn') && isLatest(app.storage, item) ? 'learn' : 'systems';
+  const origin = visited ? visited.page : fallback;
+  const close = (): void => returnToOrigin(app, fallback);
+  return { origin, close, courseItem: origin === 'learn' ? item : null };
 }
 
 const NOT_STARTED = { plan: null, step: -1, isAtEnd: false, isOver: false, isBetweenSteps: false };

@@ -11,7 +11,7 @@ import { Steppers } from './steppers.tsx';
 import { loadReplicasText } from './text/load.ts';
 import { useLayoutOptions } from './use-layouts.ts';
 import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
-import { captionText } from '../../../wording/caption-text.ts';
+import { captionText } from '../../../wording/run-caption.ts';
 import { placeName } from '../../../i18n/names.ts';
 import './replicas.css';
 

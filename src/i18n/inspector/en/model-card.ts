@@ -48,8 +48,8 @@ export const modelCard = {
       forward: 'A follower forwards requests to the leader, where the paper redirects the client',
     },
     recorded: {
-      failover: (p: { timeout: string }) =>
-        `With its default timers, etcd wrote again 1 to 2 s after its leader was cut off. MongoDB, ZooKeeper and Redis took more than 10 s. Here the election timeout is ${p.timeout}.`,
+      failover: (p: { least: number; most: number; others: number; timeout: string }) =>
+        `With its default timers, etcd wrote again ${p.least} to ${p.most} s after its leader was cut off. MongoDB, ZooKeeper and Redis took more than ${p.others} s. Here the election timeout is ${p.timeout}.`,
       refusal:
         'The clients of a cut-off etcd waited until their timeout, and did not learn whether a write had taken effect. Here a replica without a leader probes the others, and then refuses the write.',
     },
@@ -113,10 +113,10 @@ export const modelCard = {
       cas: 'An update is a read-modify-write at one coordinator; it is not atomic, so two that race may both succeed',
     },
     recorded: {
-      detector: (p: { timeout: string }) =>
-        `Cassandra took about 20 s to count a silent replica as down. Until then, the minority’s QUORUM requests timed out. Here the failure detector’s timeout is ${p.timeout}.`,
-      speculation:
-        'In one recording, Cassandra’s majority also failed QUORUM reads for about 6 s, because a slow read asks only one more replica. Hedged requests are kinder: they ask all the others.',
+      detector: (p: { seconds: number; timeout: string }) =>
+        `Cassandra took about ${p.seconds} s to count a silent replica as down. Until then, the minority’s QUORUM requests timed out. Here the failure detector’s timeout is ${p.timeout}.`,
+      speculation: (p: { seconds: number }) =>
+        `In one recording, Cassandra’s majority also failed QUORUM reads for about ${p.seconds} s, because a slow read asks only one more replica. Hedged requests are kinder: they ask all the others.`,
       readFirst:
         'Here every update reads first, so it needs R replicas as well as W. An insert into Cassandra only writes.',
     },

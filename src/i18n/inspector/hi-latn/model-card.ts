@@ -49,7 +49,7 @@ export const modelCard: ModelCardWords = {
     },
     recorded: {
       failover: (p) =>
-        `Default timers par, leader katne ke 1 se 2 s baad etcd mein writes phir hone lage. MongoDB, ZooKeeper aur Redis ko 10 s se zyada lage. Yahan election timeout ${p.timeout} hai.`,
+        `Default timers par, leader katne ke ${p.least} se ${p.most} s baad etcd mein writes phir hone lage. MongoDB, ZooKeeper aur Redis ko ${p.others} s se zyada lage. Yahan election timeout ${p.timeout} hai.`,
       refusal:
         'Kate hue etcd ke clients timeout tak ruke rahe, aur unko pata nahi chala ki write hua ya nahi. Yahan jis replica ka leader nahi hai, woh pehle baaki sabko probe karta hai, phir write ko mana kar deta hai.',
     },
@@ -116,9 +116,9 @@ export const modelCard: ModelCardWords = {
     },
     recorded: {
       detector: (p) =>
-        `Cassandra ne chup replica ko down maanne mein lagbhag 20 s liye. Tab tak minority ki QUORUM requests timeout hoti rahin. Yahan failure detector ka timeout ${p.timeout} hai.`,
-      speculation:
-        'Ek recording mein Cassandra ki majority ke bhi lagbhag 6 s tak QUORUM reads fail hue, kyunki slow read sirf ek aur replica se poochta hai. Hedged requests ek par nahi ruktin: woh baaki sabse poochti hain.',
+        `Cassandra ne chup replica ko down maanne mein lagbhag ${p.seconds} s liye. Tab tak minority ki QUORUM requests timeout hoti rahin. Yahan failure detector ka timeout ${p.timeout} hai.`,
+      speculation: (p) =>
+        `Ek recording mein Cassandra ki majority ke bhi lagbhag ${p.seconds} s tak QUORUM reads fail hue, kyunki slow read sirf ek aur replica se poochta hai. Hedged requests ek par nahi ruktin: woh baaki sabse poochti hain.`,
       readFirst:
         'Yahan har update pehle read karta hai, isliye usko W ke saath R replicas bhi chahiye. Cassandra ka insert sirf write karta hai.',
     },

@@ -47,7 +47,7 @@ export const modelCard: ModelCardWords = {
     },
     recorded: {
       failover: (p) =>
-        `डिफ़ॉल्ट टाइमर पर, leader कटने के 1 से 2 s बाद etcd में write फिर होने लगे। MongoDB, ZooKeeper और Redis को 10 s से ज़्यादा लगे। यहाँ election timeout ${p.timeout} है।`,
+        `डिफ़ॉल्ट टाइमर पर, leader कटने के ${p.least} से ${p.most} s बाद etcd में write फिर होने लगे। MongoDB, ZooKeeper और Redis को ${p.others} s से ज़्यादा लगे। यहाँ election timeout ${p.timeout} है।`,
       refusal:
         'कटे हुए etcd के क्लाइंट timeout तक रुके रहे, और उन्हें पता नहीं चला कि write हुआ या नहीं। यहाँ जिस replica का leader नहीं है, वह पहले बाक़ी सबको probe करता है, फिर write को मना कर देता है।',
     },
@@ -109,9 +109,9 @@ export const modelCard: ModelCardWords = {
     },
     recorded: {
       detector: (p) =>
-        `Cassandra ने चुप replica को बंद मानने में लगभग 20 s लिए। तब तक minority की QUORUM रिक्वेस्ट timeout होती रहीं। यहाँ failure detector का timeout ${p.timeout} है।`,
-      speculation:
-        'एक रिकॉर्डिंग में Cassandra की majority के भी लगभग 6 s तक QUORUM read फ़ेल हुए, क्योंकि धीमा read सिर्फ़ एक और replica से पूछता है। Hedged request एक पर नहीं रुकती: वह बाक़ी सबसे पूछती है।',
+        `Cassandra ने चुप replica को बंद मानने में लगभग ${p.seconds} s लिए। तब तक minority की QUORUM रिक्वेस्ट timeout होती रहीं। यहाँ failure detector का timeout ${p.timeout} है।`,
+      speculation: (p) =>
+        `एक रिकॉर्डिंग में Cassandra की majority के भी लगभग ${p.seconds} s तक QUORUM read फ़ेल हुए, क्योंकि धीमा read सिर्फ़ एक और replica से पूछता है। Hedged request एक पर नहीं रुकती: वह बाक़ी सबसे पूछती है।`,
       readFirst:
         'यहाँ हर update पहले read करता है, इसलिए उसे W के साथ R replica भी चाहिए। Cassandra का insert सिर्फ़ write करता है।',
     },

@@ -212,9 +212,6 @@ export const en = {
   },
   menu: {
     title: 'Learn',
-    scenes: 'Classic scenes',
-    scenesMean: 'The pictures that lecturers draw, each as a real run',
-    opening: 'Introduction',
     replay: 'Replay the introduction',
     all: 'All lessons',
     hops: 'The introduction, one press at a time',

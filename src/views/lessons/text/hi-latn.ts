@@ -209,9 +209,6 @@ export const hiLatn: LessonUiMessages = {
   },
   menu: {
     title: 'Seekhiye',
-    scenes: 'Classic scenes',
-    scenesMean: 'Jo tasveerein lecture mein banti hain, har ek asli run ke roop mein',
-    opening: 'Intro',
     replay: 'Intro phir dekhiye',
     all: 'Saare lessons',
     hops: 'Intro, ek-ek step karke',

@@ -174,9 +174,6 @@ export const hi: LessonUiMessages = {
   },
   menu: {
     title: 'सीखिए',
-    scenes: 'क्लासिक सीन',
-    scenesMean: 'जो तस्वीरें लेक्चर में बनती हैं, हर एक असली रन के रूप में',
-    opening: 'इंट्रो',
     replay: 'इंट्रो फिर देखिए',
     all: 'सारे पाठ',
     hops: 'इंट्रो, एक-एक स्टेप करके',

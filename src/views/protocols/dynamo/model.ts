@@ -1,3 +1,4 @@
+import figures from 'virtual:recorded-figures';
 import { isSerial } from '../../../engine/internal.ts';
 import type { DynamoConfig, ServiceModel } from '../../../engine/internal.ts';
 import { count, duration } from '../../../i18n/format.ts';
@@ -38,8 +39,13 @@ function dynamoRuns(
       ...Object.values(leftOut),
     ],
     recorded: [
-      recorded.detector({ timeout: duration(config.suspectAfter) }),
-      ...(config.hedgeAfter > 0 ? [recorded.speculation] : []),
+      recorded.detector({
+        seconds: figures.cassandraDetector,
+        timeout: duration(config.suspectAfter),
+      }),
+      ...(config.hedgeAfter > 0
+        ? [recorded.speculation({ seconds: figures.cassandraFailedReads })]
+        : []),
       recorded.readFirst,
     ],
   };

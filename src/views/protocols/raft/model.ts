@@ -1,3 +1,4 @@
+import figures from 'virtual:recorded-figures';
 import type { RaftConfig } from '../../../engine/internal.ts';
 import { duration, span } from '../../../i18n/format.ts';
 import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
@@ -30,7 +31,12 @@ function raftRuns(
       ...Object.values(leftOut),
     ],
     recorded: [
-      recorded.failover({ timeout: span(config.electionTimeoutMin, config.electionTimeoutMax) }),
+      recorded.failover({
+        least: figures.etcdFailover[0],
+        most: figures.etcdFailover[1],
+        others: figures.othersFailover,
+        timeout: span(config.electionTimeoutMin, config.electionTimeoutMax),
+      }),
       ...(config.requestTimeout > 0 ? [] : [recorded.refusal]),
     ],
   };

@@ -178,6 +178,29 @@ it.each([
   expect(firstOf(query)).toBe(`question/${id}`);
 });
 
+it.each([
+  ['which databases lose writes', 'page/databases'],
+  ['which database for a wallet', 'page/wallet'],
+  ['two people book the same seat', 'system/irctc'],
+  ['I want to implement raft myself', 'page/code'],
+  ['what is CAP theorem', 'term/cap'],
+  ['explain pacelc', 'term/pacelc'],
+])('“%s” is answered first by %s', (query, key) => {
+  expect(firstOf(query)).toBe(key);
+});
+
+it.each([
+  ['mongodb w:1', 'mongodb', 'one'],
+  ['is w=1 safe in mongo', 'mongodb', 'one'],
+  ['cassandra quorum', 'cassandra', 'quorum'],
+  ['etcd serializable reads', 'etcd', 'serializable'],
+  ['postgres synchronous', 'postgresql', 'synchronous'],
+  ['is MongoDB CP or AP?', 'mongodb', undefined],
+] as const)('“%s” opens %s at the setting that it names', (query, id, setting) => {
+  const { part } = search(query).find(({ key }) => key === `database/${id}`)!;
+  expect(Object.keys(DATABASES[id].settings)[part ?? -1]).toBe(setting);
+});
+
 it('a name gives its definition first, and a question about it an answer', () => {
   expect(firstOf('network partition')).toBe('term/partition');
   expect(firstOf('नेटवर्क टूटने पर क्या होता है?')).toBe('question/during-partition');

@@ -6,7 +6,7 @@ import type {
   Run,
   Simulation,
 } from '../../../../src/engine/internal.ts';
-import { captionText } from '../../../../src/wording/caption-text.ts';
+import { captionText } from '../../../../src/wording/run-caption.ts';
 import { takeSummary } from '../../../../src/worker/run/summary.ts';
 import { whyText } from '../../../../src/views/operations/operations.tsx';
 import { en } from '../../../../src/i18n/en.ts';

@@ -139,3 +139,37 @@ test('as a step of the course, the page leads on to the chapter’s questions', 
   expect(isFinished(app.storage, REAL_DATABASES)).toBe(true);
   expect(ui.state().page).toBe('practice');
 });
+
+test('the settings for a wallet are those that promise linearizability, each with the latency of its history', async () => {
+  const { app } = await renderLessonApp();
+  act(() => openPageAt(app, 'databases', ''));
+  const link = await screen.findByRole('link', { name: text.wallet.link }, LOADED);
+  act(() => link.click());
+  const rows = within(screen.getAllByRole('list')[0]!).getAllByRole('link');
+  expect(rows.map((row) => row.textContent)).toEqual([
+    'etcd, default',
+    'Cassandra, SERIAL',
+    'MongoDB, linearizable reads',
+  ]);
+  const lines = readFileSync('public/recordings/cassandra-serial-none.jsonl', 'utf8')
+    .trim()
+    .split('\n');
+  const events = lines.map(
+    (line) => JSON.parse(line) as { process: unknown; type: string; f: string; time: number },
+  );
+  const before = events.slice(
+    0,
+    events.findIndex(({ process }) => process === 'nemesis'),
+  );
+  const writesMs = before
+    .flatMap(({ type, f, time, process }, at) =>
+      type === 'ok' && f === 'add'
+        ? (time - before.findLast((one, i) => i < at && one.process === process)!.time) / 1e6
+        : [],
+    )
+    .toSorted((a, b) => a - b);
+  expect(rows[1]!.closest('li')).toHaveTextContent(
+    `writes ${Math.round(writesMs[(writesMs.length - 1) >> 1]!)} ms`,
+  );
+  expect(screen.getByText(text.wallet.untested)).toBeVisible();
+});

@@ -105,8 +105,6 @@ describe('a lesson’s prediction question', () => {
     ui.settle();
     expect(ui.state().run.interventions).toHaveLength(3);
     click('Leave lesson');
-    await find.page('Learn');
-    act(() => app.actions.openPlayground());
     await find.button('Compare');
     expect(ui.state()).toMatchObject({ guided: null });
   });

@@ -85,6 +85,29 @@ export const en = {
   documented: 'Not recorded',
   fromDocumentation: 'from its documentation',
 
+  present: 'Present',
+  readsAndWrites: (p: { reads: string; writes: string }) =>
+    `reads\u00a0${p.reads}, writes\u00a0${p.writes}`,
+  wallet: {
+    link: 'Which stayed right, and suit a wallet?',
+    title: 'Which setting suits a wallet?',
+    advice:
+      'One that promises linearizability, with the check and the debit in one conditional write. These were right in every recording. Their price is the cut-off side, which gets no answer.',
+    debits: {
+      'etcd-linearizable': 'Debit in a transaction that compares the key’s revision.',
+      'cassandra-serial': 'Debit by UPDATE … IF balance = …, and read at SERIAL.',
+      'mongodb-linearizable':
+        'Debit by one update whose filter checks the balance, with w: "majority".',
+    },
+    latency: 'Median latency before the cut',
+    minority: 'Minority answered',
+    untested:
+      'The recordings only add to a set, so they do not test “check, then debit”. As two requests, that can overspend under any setting.',
+    seeRace: 'See two payments race',
+    unpromised: 'Right in every recording too, but not promised',
+    method:
+      'The leader, if there is one, was cut off. All servers shared one machine, so add your network’s round trips to the latency.',
+  },
   back: 'All databases',
   recordedOn: (p: { server: string }) => `Recorded on five servers of ${p.server}.`,
   headlines: {

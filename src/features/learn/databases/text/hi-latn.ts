@@ -78,6 +78,28 @@ export const hiLatn: RecordingMessages = {
   documented: 'Inki recording nahi hai',
   fromDocumentation: 'documentation ke hisaab se',
 
+  present: 'Projector par dikhaiye',
+  readsAndWrites: (p) => `reads\u00a0${p.reads}, writes\u00a0${p.writes}`,
+  wallet: {
+    link: 'Kaun sahi rahe, aur wallet ke liye theek hain?',
+    title: 'Wallet ke liye kaun si setting theek hai?',
+    advice:
+      'Jo linearizability ka vaada kare, aur jismein balance ka check aur debit ek hi conditional write mein ho. Yeh har recording mein sahi rahin. Keemat kati hui side chukati hai: usko jawab nahi milta.',
+    debits: {
+      'etcd-linearizable': 'Debit aise transaction mein kijiye jo key ka revision compare kare.',
+      'cassandra-serial': 'Debit UPDATE … IF balance = … se kijiye, aur read SERIAL par.',
+      'mongodb-linearizable':
+        'Debit ek hi update se kijiye jiska filter balance check kare, w: "majority" ke saath.',
+    },
+    latency: 'Cut se pehle median latency',
+    minority: 'Minority ko jawab mila',
+    untested:
+      'Recordings sirf set mein numbers jodti hain, isliye “pehle check, phir debit” ka test nahi hota. Agar yeh do alag requests hon, toh har setting mein balance se zyada kharch ho sakta hai.',
+    seeRace: 'Do payments ki race dekhiye',
+    unpromised: 'Yeh bhi har recording mein sahi rahin, par iska vaada nahi hai',
+    method:
+      'Jahan leader hai, wahan usko alag kiya gaya. Saare servers ek hi machine par chale, isliye latency mein apne network ke round trips jod lijiye.',
+  },
   back: 'Saare databases',
   recordedOn: (p) => `${p.server} ke paanch servers par record kiya gaya.`,
   headlines: {

@@ -77,6 +77,28 @@ export const hi: RecordingMessages = {
   documented: 'इनकी रिकॉर्डिंग नहीं है',
   fromDocumentation: 'documentation के हिसाब से',
 
+  present: 'प्रोजेक्टर पर दिखाइए',
+  readsAndWrites: (p) => `read\u00a0${p.reads}, write\u00a0${p.writes}`,
+  wallet: {
+    link: 'कौन सही रहे, और वॉलेट के लिए ठीक हैं?',
+    title: 'वॉलेट के लिए कौन-सी सेटिंग ठीक है?',
+    advice:
+      'जो linearizability का वादा करे, और जिसमें बैलेंस की जाँच और डेबिट एक ही conditional write में हों। ये हर रिकॉर्डिंग में सही रहीं। क़ीमत कटा हुआ हिस्सा चुकाता है: उसे जवाब नहीं मिलता।',
+    debits: {
+      'etcd-linearizable': 'डेबिट ऐसे transaction में कीजिए जो key का revision मिलाए।',
+      'cassandra-serial': 'डेबिट UPDATE … IF balance = … से कीजिए, और read SERIAL पर।',
+      'mongodb-linearizable':
+        'डेबिट एक ही update से कीजिए जिसका filter बैलेंस जाँचे, w: "majority" के साथ।',
+    },
+    latency: 'कटने से पहले median latency',
+    minority: 'Minority को जवाब मिला',
+    untested:
+      'रिकॉर्डिंग सिर्फ़ set में नंबर जोड़ती हैं, इसलिए “पहले जाँच, फिर डेबिट” का टेस्ट नहीं होता। अगर ये दो अलग रिक्वेस्ट हों, तो हर सेटिंग में बैलेंस से ज़्यादा ख़र्च हो सकता है।',
+    seeRace: 'दो पेमेंट की होड़ देखिए',
+    unpromised: 'ये भी हर रिकॉर्डिंग में सही रहीं, पर इसका वादा नहीं है',
+    method:
+      'जहाँ leader है, वहाँ उसे अलग किया गया। सारे सर्वर एक ही मशीन पर थे, इसलिए latency में अपने नेटवर्क के round trip जोड़ लीजिए।',
+  },
   back: 'सारे डेटाबेस',
   recordedOn: (p) => `${p.server} के पाँच सर्वर पर रिकॉर्ड किया गया।`,
   headlines: {

@@ -1,0 +1,34 @@
+/** The stories and the real databases, as Learn lists them. */
+import { lessonsOf } from '../../../app/lesson/lessons.ts';
+import { openPageAt } from '../../../app/state/page-place.ts';
+import { DATABASES, DATABASE_IDS } from '../../../content/answers/databases.ts';
+import { CLASSIC_SCENES } from '../../../content/classics/index.ts';
+import type { Language } from '../../../i18n/load.ts';
+import type { LearnEntry } from '../../../kit/search-entry.ts';
+import { loadCourseText } from '../../../views/course/text/load.ts';
+import { loadLearn } from '../../../views/lessons/text/load.ts';
+
+export async function learnEntries(language: Language): Promise<LearnEntry[]> {
+  const [{ lessons }, text] = await Promise.all([loadLearn(language), loadCourseText(language)]);
+  const texts: Readonly<Record<string, Readonly<Record<string, string>>>> = lessons;
+  const stories = CLASSIC_SCENES.map((lesson): LearnEntry => ({
+    kind: 'story',
+    id: lesson.id,
+    title: texts[lesson.id]!['title']!,
+    hint: texts[lesson.id]!['aim']!,
+    isDone: (app) => lessonsOf(app).finished.has(lesson),
+    open: ({ app }) => lessonsOf(app).start({ lesson, stepIndex: 0 }),
+  }));
+  const places = [
+    ['', text.databases],
+    ['wallet', text.wallet],
+    ...DATABASE_IDS.map((id) => [id, DATABASES[id].name] as const),
+  ] as const;
+  const databases = places.map(([id, title]): LearnEntry => ({
+    kind: 'database',
+    id,
+    title,
+    open: ({ app }) => openPageAt(app, 'databases', id),
+  }));
+  return [...stories, ...databases];
+}
