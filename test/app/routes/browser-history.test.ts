@@ -36,6 +36,7 @@ vi.mock('../../../src/app/create-app.ts', () => ({
     turn: () => address.pushEntry?.(),
     store: {
       getState: () => ({ ...stateNow(), guided: null, ownRunId: null }),
+      setState: () => undefined,
       subscribe: (listener: (typeof listeners)[0]) => listeners.push(listener),
     },
     actions: {

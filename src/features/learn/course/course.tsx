@@ -66,8 +66,9 @@ export function Course({
     return kind === 'interview' ? text.interview : titleOf(textContext, builtInLesson(id)!);
   };
   const linked = chapterIn(location.search, 'learn');
-  const next =
-    linked?.items.find((item) => !isFinished(app.storage, item)) ?? nextItem(app.storage);
+  const latest = nextItem(app.storage);
+  const open = linked?.items.filter((item) => !isFinished(app.storage, item)) ?? [];
+  const next = open.find((item) => item === latest) ?? open[0] ?? latest;
   const parts: readonly Part[] = isWeek ? WEEK : CHAPTERS;
   const current = next && parts.find(({ items }) => items.includes(next));
   const done = PATH.filter((item) => isFinished(app.storage, item)).length;
