@@ -95,7 +95,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     ...engine(
       'validation',
       'run/built-in.ts',
-      'scenario/strategies.ts',
+      'scenario/strategy-path.ts',
       'lesson/reading-names.ts',
       'lesson/types.ts',
     ),
