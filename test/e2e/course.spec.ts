@@ -102,7 +102,7 @@ test('a system and a chapter’s questions keep their place, and lead on to the 
   await expect(page.locator('.site-header .destination-menu')).toContainText(/: Learn/);
   await expect(page).toHaveTitle(/· Learn ·/);
   await page.goBack();
-  await page.getByRole('button', { name: monsoon['name'] }).tap();
+  await resume(page);
   await pressUntil(page, '.story-predicted');
   await page.reload();
   await pressUntil(page, '.story-prediction');
