@@ -137,18 +137,20 @@ export {
   type ReadingValues,
 } from './reading/conditions.ts';
 export {
-  COMMON_READINGS,
-  FAILOVER_READINGS,
   evaluate,
   isObserved,
-  isOfOtherRun,
-  measurementsIn,
-  pickReadings,
   sharedRuns,
   simulationFor,
   valuesOf,
   type OtherRuns,
 } from './reading/evaluate.ts';
+export {
+  pickReadings,
+  isOfOtherRun,
+  measurementsIn,
+  FAILOVER_READINGS,
+  COMMON_READINGS,
+} from './reading/definitions.ts';
 export { otherRun } from './reading/other-run.ts';
 export {
   resultsCountedBy,
@@ -252,7 +254,8 @@ export { planDemo, type DemoInput, type DemoMoment, type DemoPlan } from './syst
 export { measureTrial, type Trial, type TrialInput } from './systems/exercise.ts';
 export { freeRunOf, type FreeRun } from './systems/free-run.ts';
 export { playableRun } from './systems/playable-run.ts';
-export { distinct, measureClaims, runName, runOf } from './systems/runs.ts';
+export { runName, runOf } from './systems/runs.ts';
+export { distinct, measureClaims } from './systems/measure-claims.ts';
 export {
   isSystem,
   judgeSystem,

@@ -5,6 +5,8 @@
  * linearizability.
  */
 import type { Micros } from '../model.ts';
+import { findProofRequests, isSound } from './proof-world.ts';
+import type { ProofWorld } from './proof-world.ts';
 import { holdsOnlyNumbers } from '../scenario/key-operations.ts';
 import { createSimulation } from '../run/create.ts';
 import type { Simulation } from '../simulation/simulation.ts';
@@ -26,28 +28,6 @@ export interface ProofReplies {
   readonly confirms: boolean;
   /** The balance returned by the replica that is cut off from the payment, or null if it refuses the read. */
   readonly replyValue: number | null;
-}
-
-export interface ProofWorld {
-  readonly pays: boolean;
-  readonly run: Run;
-  readonly from: Micros;
-  readonly until: Micros;
-  /** Clients whose request a running replica refused. Any entry violates CAP availability. */
-  readonly refused: readonly string[];
-  readonly oneStory: boolean;
-}
-
-/** Returns the run's first scripted payment, its amount, and the first read after it. Null if there is no such pair. */
-export function findProofRequests({ interventions }: Run) {
-  const asked = interventions.filter((intervention) => intervention.kind === 'invoke');
-  for (const payment of asked) {
-    const { request, at } = payment;
-    if (request.kind !== 'change' || request.change.kind !== 'pay') continue;
-    const check = asked.find((one) => one.request.kind === 'check' && one.at > at);
-    return check ? { payment, check, amount: request.change.amount } : null;
-  }
-  return null;
 }
 
 /**
@@ -121,9 +101,6 @@ export const checkAllProofReplies = (setup: ProofSetup): readonly ProofAttempt[]
       answers,
       worlds: [true, false].map((pays) => worldOf(setup, answers, pays)),
     }));
-
-export const isSound = ({ refused, oneStory: linearizable }: ProofWorld): boolean =>
-  linearizable && refused.length === 0;
 
 /**
  * Counts the answers to the CAP proof exercise that are consistent and available both with and without the payment. If

@@ -20,7 +20,7 @@ import { scenesOf, solutionScene } from './scenes.ts';
 import type { Scene } from './scenes.ts';
 import { EVENT_DETAILS, FIGURES, LESSON_LIMITS as MOST } from './types.ts';
 import type { Bet, Lesson, LessonStep } from './types.ts';
-import { findProofRequests } from './cap-proof.ts';
+import { findProofRequests } from './proof-world.ts';
 import { ordered, unknown } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
 

@@ -6,30 +6,8 @@ import type { Simulation } from '../simulation/simulation.ts';
 import type { Run } from '../scenario/types.ts';
 import { MEASURES, OBSERVED } from './measures.ts';
 import type { Measurement, Operand, OtherRun, Reading, Readings, ReadingResult } from './types.ts';
+import { isOfOtherRun, measurementsIn } from './definitions.ts';
 import { otherRun } from './other-run.ts';
-
-/** Named metrics available in every scenario. */
-export const COMMON_READINGS: Readings = {
-  availability: { measure: 'availability', unit: 'share' },
-  p50: { measure: 'latency', percentile: 50, unit: 'ms' },
-  p99: { measure: 'latency', percentile: 99, unit: 'ms' },
-};
-
-/** Also available in every scenario. Most of these need the checkers, which slow a run down. */
-export const FAILOVER_READINGS: Readings = {
-  longestOutage: { measure: 'longestOutage', unit: 'ms' },
-  lostWrites: { measure: 'lostWrites', unit: 'count' },
-  recoveryPoint: { measure: 'recoveryPoint', unit: 'ms' },
-  splitBrainTime: { measure: 'splitBrainTime', unit: 'ms' },
-};
-
-export const measurementsIn = (reading: Operand): readonly Measurement[] => {
-  if (typeof reading === 'number') return [];
-  return 'op' in reading ? reading.of.flatMap(measurementsIn) : [reading];
-};
-
-export const isOfOtherRun = ({ strategy, mode }: OtherRun): boolean =>
-  strategy !== undefined || mode !== undefined;
 
 /** True if any of these metrics needs the simulation's observers, which the `measured` option turns on. */
 export const isObserved = (readings: readonly Reading[]): boolean =>
@@ -111,9 +89,6 @@ export function sharedRuns(readings: readonly Reading[]): OtherRuns {
     return other;
   };
 }
-
-export const pickReadings = (readings: Readings, names: readonly string[]): Readings =>
-  Object.fromEntries(Object.entries(readings).filter(([name]) => names.includes(name)));
 
 export function valuesOf(
   readings: Readings,

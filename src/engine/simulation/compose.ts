@@ -39,7 +39,7 @@ export function composeSimulation(
   const timeline = interventions.slice(0, scenario.timeline.length);
   const measured = options.measured !== false;
   const hasUserCode = Object.values(scenario.services).some(({ mode }) => runsUserCode(mode));
-  const flowing = parts.flows?.flowing(scenario, topology.clients, options.history);
+  const flowing = parts.flows?.flowing(scenario, topology.clients);
   const kernel: Kernel = new Kernel({
     seed: run.seed,
     services: topology.services,
@@ -48,7 +48,7 @@ export function composeSimulation(
     ...(parts.streams && scenario.transport !== 'datagram' && { streams: parts.streams }),
     ...(parts.interception && { interception: parts.interception }),
     ...(parts.calls && { calls: parts.calls(topology) }),
-    clients: flowing?.clients ?? new SimulatedClients(topology.clients, options.history),
+    clients: flowing?.clients ?? new SimulatedClients(topology.clients),
     accessLinks: topology.access,
     observers: [
       ...(measured

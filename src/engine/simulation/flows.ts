@@ -1,4 +1,3 @@
-import type { History } from '../history/recorder.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Observer } from '../kernel/ports.ts';
 import { CallPaths } from '../measure/call-paths.ts';
@@ -48,12 +47,11 @@ function conductOf(service: ServiceSettings): PollingPolicy {
 export function flowing(
   { services }: Scenario,
   configs: readonly ClientConfig[],
-  history?: History,
 ): { readonly clients: SimulatedClients; readonly observers: readonly Observer[] } | null {
   if (Object.values(services).every((service) => payeesOf(service).length === 0)) return null;
   const conducts = new Map(Object.entries(services).map(([id, one]) => [id, conductOf(one)]));
   const own = configs.map(({ service }) => conducts.get(service)!);
-  return { clients: new CheckingClients(configs, own, history), observers: [new CallPaths()] };
+  return { clients: new CheckingClients(configs, own), observers: [new CallPaths()] };
 }
 
 export const callPathsOf = ({ observers }: Kernel): CallPaths | undefined =>

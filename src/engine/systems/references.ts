@@ -7,7 +7,7 @@ import { mechanismProblems } from '../mechanism/schema.ts';
 import { MODES } from '../protocol/modes.ts';
 import { OUTCOMES } from '../reading/conditions.ts';
 import type { Condition } from '../reading/conditions.ts';
-import { isOfOtherRun, measurementsIn } from '../reading/evaluate.ts';
+import { isOfOtherRun, measurementsIn } from '../reading/definitions.ts';
 import { MEASURES_MAX, checkNames, idsIn } from '../reading/schema.ts';
 import { assign } from '../scenario/assign.ts';
 import { checkRunReferences } from '../scenario/references/check.ts';

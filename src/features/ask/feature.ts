@@ -10,7 +10,6 @@ export const feature: Feature = {
       title: { en: 'Search', 'hi-Latn': 'Khoj', hi: 'खोज' },
       isUnlisted: true,
       load: async () => (await import('./page.tsx')).AskPage,
-      loadShareContent: async () => (await import('./page.tsx')).shareContent,
     },
   ],
   onStart({ app: { store } }) {

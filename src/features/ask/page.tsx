@@ -2,11 +2,9 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
-import { placeOn } from '../../app/state/page-place.ts';
 import { LANGUAGE_CHOICES } from '../../i18n/load.ts';
 import type { Language } from '../../i18n/load.ts';
 import { useShell } from '../../kit/context.ts';
-import type { PageContent } from '../../kit/feature.ts';
 import { takeKeys } from '../../kit/keys.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';
 import { Page } from '../../kit/page.tsx';
@@ -22,11 +20,6 @@ import { ANNOUNCED } from '../../kit/announced.ts';
 import './ask.css';
 
 const loadEntries = (language: Language) => library.load(language);
-
-export function shareContent(): PageContent {
-  const words = encodeURIComponent(placeOn('ask'));
-  return { kind: 'plain', link: { query: `?ask${words && `=${words}`}`, fragment: '' } };
-}
 
 export function AskPage() {
   const text = usePanelChunk(loadAskText);

@@ -45,7 +45,6 @@ export const feature: Feature = {
       parent: 'learn',
       title: { en: 'Databases', 'hi-Latn': 'Databases', hi: 'डेटाबेस' },
       load: async () => (await import('./databases/databases-page.tsx')).DatabasesPage,
-      loadShareContent: async () => (await import('./databases/databases-page.tsx')).shareContent,
     },
     {
       id: 'interview',

@@ -6,12 +6,10 @@ import { useEffect, useRef } from 'react';
 import { REAL_DATABASES } from '../../../content/chapters.ts';
 import { isLatest, markFinished } from '../../../app/lesson/course/marks.ts';
 import { continueCourse } from '../../../app/lesson/course/navigation.ts';
-import { placeOn } from '../../../app/state/page-place.ts';
 import { DATABASES } from '../../../content/answers/databases.ts';
 import { list } from '../../../i18n/format.ts';
 import { Button } from '../../../kit/buttons.tsx';
 import { useShell } from '../../../kit/context.ts';
-import type { PageContent } from '../../../kit/feature.ts';
 import { usePanelChunk } from '../../../kit/lazy.ts';
 import { linkTerms } from '../../../kit/terms.tsx';
 import { useOnwardLabel } from '../../../views/course/use-onward-label.ts';
@@ -35,12 +33,6 @@ import { loadRecordingWords } from './text/load.ts';
 import type { RecordingWords } from './text/load.ts';
 import { WALLET, Wallet } from './wallet.tsx';
 import './databases.css';
-
-/** Share gives the address of what is open. */
-export function shareContent(): PageContent {
-  const place = encodeURIComponent(placeOn('databases'));
-  return { kind: 'plain', link: { query: `?databases${place && `=${place}`}`, fragment: '' } };
-}
 
 export function DatabasesPage() {
   const words = usePanelChunk(loadRecordingWords);

@@ -7,7 +7,6 @@ import { openItem } from '../../../../src/app/lesson/course/navigation.ts';
 import { RECORDINGS_LESSON } from '../../../../src/content/lessons/recordings.ts';
 import { openPageAt } from '../../../../src/app/state/page-place.ts';
 import { DATABASES } from '../../../../src/content/answers/databases.ts';
-import { shareContent } from '../../../../src/features/learn/databases/databases-page.tsx';
 import {
   RECORDED_SETTINGS,
   recordingAt,
@@ -43,7 +42,7 @@ test('the picture has a row for each recorded setting, whose lanes are sentences
   act(() => get.radio(text.placements.majority).click());
   expect(await recordedRow('MongoDB w: 1')).toHaveTextContent(text.linearizableHere);
   expect(screen.getByText(text.noFailover)).toBeVisible();
-  expect(shareContent().link?.query).toBe('?databases=majority');
+  expect(location.search).toBe('?databases=majority');
 });
 
 test('a row opens its own page at an address, and the way back leads to that row', async () => {
@@ -55,7 +54,7 @@ test('a row opens its own page at an address, and the way back leads to that row
   expect(screen.getByRole('main')).toHaveTextContent(text.causes.oldLeader);
   const { value } = recordingAt('mongodb-one-minority')!.offence!;
   expect(screen.getByText(text.acts.confirmed({ side: 'minority', value }))).toBeVisible();
-  expect(shareContent().link?.query).toBe('?databases=mongodb-one-minority');
+  expect(location.search).toBe('?databases=mongodb-one-minority');
   expect(get.button(text.seeWhy)).toBeVisible();
   act(() => get.radio(text.placements.majority).click());
   expect(get.button(text.seeRelated)).toBeVisible();
@@ -114,7 +113,7 @@ test('an unknown address opens the picture, above the databases that are told fr
   act(() => summary.click());
   // Kafka has words, and no run.
   expect(within(await rowOf(kafka.settings.all.name)).queryByRole('button')).toBeNull();
-  expect(shareContent().link?.query).toBe('?databases=kafka');
+  expect(location.search).toBe('?databases=kafka');
   act(() => screen.getByText(dynamodb.summary, { exact: false }).click());
   const row = await rowOf(dynamodb.settings.eventual.name);
   for (const words of [en.default, en.cutOffSide.answers, en.anomalies.staleAndLost, en.run])

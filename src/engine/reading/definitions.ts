@@ -1,0 +1,28 @@
+/** What can be told of metrics without a simulation, and so without the simulator's code. */
+import type { Measurement, Operand, OtherRun, Readings } from './types.ts';
+
+/** Named metrics available in every scenario. */
+export const COMMON_READINGS: Readings = {
+  availability: { measure: 'availability', unit: 'share' },
+  p50: { measure: 'latency', percentile: 50, unit: 'ms' },
+  p99: { measure: 'latency', percentile: 99, unit: 'ms' },
+};
+
+/** Also available in every scenario. Most of these need the checkers, which slow a run down. */
+export const FAILOVER_READINGS: Readings = {
+  longestOutage: { measure: 'longestOutage', unit: 'ms' },
+  lostWrites: { measure: 'lostWrites', unit: 'count' },
+  recoveryPoint: { measure: 'recoveryPoint', unit: 'ms' },
+  splitBrainTime: { measure: 'splitBrainTime', unit: 'ms' },
+};
+
+export const measurementsIn = (reading: Operand): readonly Measurement[] => {
+  if (typeof reading === 'number') return [];
+  return 'op' in reading ? reading.of.flatMap(measurementsIn) : [reading];
+};
+
+export const isOfOtherRun = ({ strategy, mode }: OtherRun): boolean =>
+  strategy !== undefined || mode !== undefined;
+
+export const pickReadings = (readings: Readings, names: readonly string[]): Readings =>
+  Object.fromEntries(Object.entries(readings).filter(([name]) => names.includes(name)));
