@@ -4,7 +4,6 @@ import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Plugin } from 'vite';
-import { isMovedPage } from './manual/moved.ts';
 import type { OfflineFile } from '../worker/shared/offline.ts';
 import { WORKER_POLICY } from './content-policy.ts';
 
@@ -39,7 +38,7 @@ const offlineFile = (name: string, body: Buffer): OfflineFile => ({
     ? null
     : createHash('sha256').update(body).digest('hex').slice(0, 12),
   bytes: gzipSync(body).length,
-  part: SEEN.test(name) || isMovedPage(body) ? 'seen' : REST.test(name) ? 'rest' : 'playground',
+  part: SEEN.test(name) ? 'seen' : REST.test(name) ? 'rest' : 'playground',
   language: LANGUAGES.find(([, names]) => names.test(name))?.[0] ?? null,
 });
 

@@ -13,10 +13,6 @@ export function movedLinks(anchors?: Anchors): string {
   return `${links.join('')}\n<script type="module" src="moved.js"></script>`;
 }
 
-const MOVED = 'This page has moved.';
-
-export const isMovedPage = (body: Buffer): boolean => body.includes(`>${MOVED}</a>`);
-
 export const movedPage = (anchors: Anchors): string => `<!doctype html>
 <html lang="en">
   <head>
@@ -26,7 +22,7 @@ export const movedPage = (anchors: Anchors): string => `<!doctype html>
     <link rel="icon" href="../icon.svg" />
   </head>
   <body>
-    <a href="${anchors['']}">${MOVED}</a>
+    <a href="${anchors['']}">This page has moved.</a>
     ${movedLinks(anchors)}
   </body>
 </html>

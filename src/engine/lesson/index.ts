@@ -1,6 +1,6 @@
 /** This folder's part of ../internal.ts. */
 export { judgeAttempt, judgedMoments } from './attempt.ts';
-export { type ProofReplies } from './cap-proof.ts';
+export type { ProofReplies } from './cap-proof.ts';
 export { type ProofWorld, isSound } from './proof-world.ts';
 export {
   MAX_DRAFT_STEPS,
