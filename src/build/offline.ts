@@ -32,12 +32,16 @@ const LANGUAGES = Object.entries({
   hi: /^assets\/(\w+\.hi-(?!latn-)|.*devanagari)/,
 });
 
+/** In bytes. Smaller pages come inside the service worker. */
+const TINY_PAGE = 2500;
+
 const offlineFile = (name: string, body: Buffer): OfflineFile => ({
   url: `./${name}`.replace(/\/index\.html$/, '/'),
   digest: name.startsWith('assets/')
     ? null
     : createHash('sha256').update(body).digest('hex').slice(0, 12),
   bytes: gzipSync(body).length,
+  ...(name.endsWith('.html') && body.length < TINY_PAGE && { html: body.toString() }),
   part: SEEN.test(name) ? 'seen' : REST.test(name) ? 'rest' : 'playground',
   language: LANGUAGES.find(([, names]) => names.test(name))?.[0] ?? null,
 });
@@ -85,7 +89,7 @@ export function offline(): Plugin {
         const importMap = /<script type="importmap">(.*?)<\/script>/.exec(page)![1];
         const worker = join(folder, WORKER);
         const text = readFileSync(worker, 'utf8')
-          .replaceAll('PAGE_FILES', list)
+          .replaceAll('PAGE_FILES', () => list)
           .replaceAll('IMPORT_MAP', () => JSON.stringify(importMap))
           .replaceAll('WORKER_POLICY', JSON.stringify(WORKER_POLICY))
           .replaceAll('PAGE_VERSION', JSON.stringify(version));

@@ -40,6 +40,7 @@ async function isUsable(file: OfflineFile, response: Response): Promise<boolean>
 }
 
 async function obtain(file: OfflineFile): Promise<Response> {
+  if (file.html) return new Response(file.html, { headers: { 'Content-Type': 'text/html' } });
   const older = await caches.match(file.url, MATCH);
   if (older && (await isCurrent(file, older))) return older;
   // The page has just fetched many of these, and the browser's cache has them.

@@ -9,6 +9,8 @@ export interface OfflineFile {
   readonly digest: string | null;
   /** Compressed, as most hosts send it. */
   readonly bytes: number;
+  /** The whole of a tiny page, such as one that leads an old address on. Its request would cost more than it does. */
+  readonly html?: string;
   readonly part: OfflinePart;
   /** Null if every language needs it. */
   readonly language: string | null;
