@@ -10,6 +10,7 @@ import type { Run } from './scenario/types.ts';
 import { findChange } from './survival/change.ts';
 import { measureFamily } from './survival/measure.ts';
 import type { TaskTable } from './task-runner.ts';
+import { searchBoard } from './whiteboard/search/search.ts';
 
 export const SHARED_TASKS = {
   grid: measureFailures,
@@ -20,4 +21,5 @@ export const SHARED_TASKS = {
   survivalChange: (task: Parameters<typeof findChange>[0]) => [findChange(task)],
   challenge: testChallenge,
   break: searchForBreak,
+  searchBoard,
 } satisfies TaskTable;

@@ -64,7 +64,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'engine/protocol/*/': [
     ...engine('causality', 'datatypes', 'validation', 'kernel/delay.ts'),
     ...engine('protocol/record.ts', 'protocol/delegate-out.ts', 'protocol/state-machine'),
-    ...engine('protocol/blocks.ts', 'protocol/safeguard.ts'),
+    ...engine('protocol/blocks.ts', 'protocol/safeguard.ts', 'protocol/search-view.ts'),
     'valibot',
   ],
   'engine/protocol/custom/sandbox/': [
@@ -137,6 +137,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'kernel',
     'protocol/*/search-view.ts',
     'protocol/search-view.ts',
+    'protocol/custom/problem.ts',
     'protocol/*/settings-schema.ts',
     'validation',
   ),

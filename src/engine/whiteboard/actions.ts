@@ -4,7 +4,14 @@ import type { Micros } from '../model.ts';
 import type { ClientRequest, Intervention, MessageName } from '../scenario/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { LIMITS } from '../validation/limits.ts';
-import { blockOf, flightNamed, isReplyTo, nameAmong, waitingFlights } from './messages.ts';
+import {
+  blockOf,
+  deliverable,
+  flightNamed,
+  isReplyTo,
+  nameAmong,
+  waitingFlights,
+} from './messages.ts';
 import { SERVICE } from './scenario.ts';
 import { BOARD_KEYS, MODE_TRAITS, boardLanes, clientIdsOf, replicaIdsOf } from './settings.ts';
 import type { BoardSettings } from './settings.ts';
@@ -56,6 +63,7 @@ export interface BoardStep {
  */
 export const STEP: Micros = 4000;
 export const SUBSTEP: Micros = 1000;
+export const MOST_REPLIES = STEP / SUBSTEP - 1;
 
 export interface Stage {
   readonly settings: BoardSettings;
@@ -209,35 +217,39 @@ function recorded(stage: Stage, action: BoardAction, holdsReply: boolean): Board
   return { ...rest, replica: hostAskedBy(stage.simulation, action.client) };
 }
 
-function repliesTo(simulation: Simulation, delivered: Flight, firstId: number): readonly Flight[] {
-  return waitingFlights(simulation)
-    .filter(
-      (sent) => sent.id >= firstId && isReplyTo(delivered, sent) && !blockOf(simulation, sent),
-    )
-    .slice(0, STEP / SUBSTEP - 1);
-}
-
 function play(simulation: Simulation, at: Micros, interventions: readonly Untimed[]): void {
   for (const one of interventions) simulation.replay({ ...one, at });
   simulation.runUntil(at + SUBSTEP - 1);
 }
 
-/** Advances the stage's simulation by one step. Returns null, and changes nothing, if the action is not possible. */
-export function perform(stage: Stage, action: BoardAction): BoardStep | null {
+/** Plays the action without its replies, and returns its time. Null, and no change, if it is not possible. */
+export function beginStep(stage: Stage, action: BoardAction): Micros | null {
   const { simulation } = stage;
   const interventions = interventionsFor(stage, action);
   if (!interventions) return null;
   const deadline = action.kind === 'timeout' ? timerFor(simulation, action)!.deadline : 0;
   const at = STEP * Math.ceil(Math.max(simulation.now + 1, deadline) / STEP);
+  play(simulation, at, interventions);
+  return at;
+}
+
+export function releaseReply(simulation: Simulation, reply: Flight): void {
+  const message = nameAmong(simulation, waitingFlights(simulation), reply);
+  play(simulation, simulation.now + 1, [{ kind: 'message', action: 'release', message }]);
+}
+
+/** Advances the stage's simulation by one step. Returns null, and changes nothing, if the action is not possible. */
+export function perform(stage: Stage, action: BoardAction): BoardStep | null {
+  const { simulation } = stage;
   const delivered = action.kind === 'deliver' && flightNamed(simulation, action.message);
   const firstId = simulation.messages.sent;
-  play(simulation, at, interventions);
-  const replies = delivered ? repliesTo(simulation, delivered, firstId) : [];
+  const at = beginStep(stage, action);
+  if (at === null) return null;
+  const replies = deliverable(simulation)
+    .filter((sent) => delivered && sent.id >= firstId && isReplyTo(delivered, sent))
+    .slice(0, MOST_REPLIES);
   const holdsReply = replies.length > 0 && action.kind === 'deliver' && action.holdsReply === true;
-  for (const reply of holdsReply ? [] : replies) {
-    const message = nameAmong(simulation, waitingFlights(simulation), reply);
-    play(simulation, simulation.now + 1, [{ kind: 'message', action: 'release', message }]);
-  }
+  if (!holdsReply) for (const reply of replies) releaseReply(simulation, reply);
   const until = at + STEP - 1;
   simulation.runUntil(until);
   return { action: recorded(stage, action, holdsReply), at, until };

@@ -11,6 +11,16 @@ export {
   type Board,
   type BoardResult,
 } from './board.ts';
+export { BOARD_GOALS, meetsGoal, type BoardGoal } from './goals.ts';
+export type { Allowances } from './search/parts.ts';
+export {
+  SEARCH_LIMITS,
+  requestsOn,
+  searchBoard,
+  type BoardSearch,
+  type BoardSearchProgress,
+  type BoardSearchResult,
+} from './search/search.ts';
 export type { MessagePurpose, WaitingMessage } from './messages.ts';
 export { boardOffers, type BoardOffers } from './offers.ts';
 export { boardOf, changeBoardSettings, replayActions, type ReplayedBoard } from './replay.ts';

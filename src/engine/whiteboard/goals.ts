@@ -1,0 +1,40 @@
+/** What a search looks for, and what solves a puzzle. */
+import type { Guarantee } from '../checker/verdict.ts';
+import type { Measures } from '../measure/measures.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import type { Stage } from './actions.ts';
+
+type Test = (measures: Measures, simulation: Simulation) => boolean;
+
+const breaks =
+  (guarantee: Guarantee): Test =>
+  (_, simulation) =>
+    simulation.scenario.clients.some(
+      (_client, at) => simulation.session(at)[guarantee].violations > 0,
+    );
+
+const GOALS = {
+  violation: ({ violations }) => violations.length > 0,
+  'stale-read': ({ violations }, simulation) =>
+    violations.some(
+      ({ kind, blame }) =>
+        (kind === 'stale' || kind === 'backwards') && simulation.operation(blame)!.op.f === 'read',
+    ),
+  /** Two updates of one version, such as two payments from one balance. */
+  'lost-update': ({ violations }) => violations.some(({ kind }) => kind === 'fork'),
+  'lost-write': ({ lostWrites }) => lostWrites.length > 0,
+  'read-your-writes': breaks('read-your-writes'),
+  'monotonic-reads': breaks('monotonic-reads'),
+  'monotonic-writes': breaks('monotonic-writes'),
+  'writes-follow-reads': breaks('writes-follow-reads'),
+} satisfies Record<string, Test>;
+
+export type BoardGoal = keyof typeof GOALS;
+export const BOARD_GOALS = Object.keys(GOALS) as readonly BoardGoal[];
+
+/** The other goals also depend on what the replicas hold. */
+export const followsFromHistory = (goal: BoardGoal): boolean =>
+  goal === 'violation' || goal === 'stale-read' || goal === 'lost-update';
+
+export const meetsGoal = ({ simulation }: Stage, goal: BoardGoal): boolean =>
+  GOALS[goal](simulation.measures(), simulation);

@@ -1,0 +1,91 @@
+/** Visits each state once, by a shortest path. Of a state it keeps only its hash, its parent and the step between them. */
+import { alongLineage } from './lineage.ts';
+import type { Path } from './paths.ts';
+import { SeenStates } from './seen.ts';
+import type { SearchState, StateSpace } from './space.ts';
+
+export interface Coverage {
+  readonly states: number;
+  /** Every story of up to this many steps has been tried, and none meets the goal. */
+  readonly depth: number;
+}
+
+export type Exhaustion =
+  /** No story of any length meets the goal. */
+  | { readonly kind: 'none' }
+  | { readonly kind: 'unfinished'; readonly limit: 'states' | 'steps' | 'memory' };
+
+export interface Question {
+  readonly isGoal: (state: SearchState) => boolean;
+  /** True if no later state can be a goal where this one is not. */
+  readonly isFinal: (state: SearchState) => boolean;
+  readonly maxStates: number;
+  readonly maxSteps: number;
+}
+
+/** The memory for replicas, messages and transitions. */
+const MOST_BYTES = 32_000_000;
+/** An estimate of the time to play one event, as a number of states. */
+const COST_OF_PLAYING = 100;
+/** The number of states between two reports, which is about a tenth of a second. */
+const REPORT_EVERY = 50_000;
+
+/** The states to expand, in the order in which they were found: two numbers for each. */
+class Queue {
+  length = 0;
+  private numbers = new Int32Array(2 ** 10);
+
+  push(parent: number, step: number): void {
+    if (2 * this.length === this.numbers.length) {
+      const grown = new Int32Array(4 * this.length);
+      grown.set(this.numbers);
+      this.numbers = grown;
+    }
+    this.numbers[2 * this.length] = parent;
+    this.numbers[2 * this.length++ + 1] = step;
+  }
+
+  parentOf(index: number): number {
+    return this.numbers[2 * index]!;
+  }
+
+  stepTo(index: number): number {
+    return this.numbers[2 * index + 1]!;
+  }
+}
+
+export function* breadthFirst(
+  space: StateSpace,
+  { isGoal, isFinal, maxStates, maxSteps }: Question,
+): Generator<Coverage, Coverage & (Exhaustion | { readonly kind: 'found'; readonly path: Path })> {
+  const [seen, queue] = [new SeenStates(), new Queue()];
+  const isNew = (state: SearchState) => seen.add(space.hashOf(state, 0), space.hashOf(state, 1));
+  const stateAt = alongLineage(
+    [0, space.initial],
+    (index: number) => queue.parentOf(index),
+    (parent, index) => space.successor(parent, queue.stepTo(index)),
+  );
+  isNew(space.initial);
+  queue.push(0, 0);
+  let [depth, firstDeeper, visited, reportAt] = [0, 1, 0, 0];
+  const coverage = (): Coverage => ({ states: seen.size, depth });
+  for (let index = 0; index < queue.length; index++) {
+    if (index === firstDeeper) [depth, firstDeeper] = [depth + 1, queue.length];
+    if (depth >= maxSteps) return { kind: 'unfinished', limit: 'steps', ...coverage() };
+    if (seen.size >= maxStates) return { kind: 'unfinished', limit: 'states', ...coverage() };
+    if (space.bytes > MOST_BYTES) return { kind: 'unfinished', limit: 'memory', ...coverage() };
+    const successors = space.successors(stateAt(index));
+    for (let step = 0; step < successors.length; step++) {
+      const state = successors[step];
+      if (!state || !isNew(state)) continue;
+      if (isGoal(state)) return { kind: 'found', path: state.path, ...coverage() };
+      if (!isFinal(state)) queue.push(index, step);
+    }
+    visited += successors.length;
+    const work = visited + space.transitions.played * COST_OF_PLAYING;
+    if (work < reportAt) continue;
+    reportAt = work + REPORT_EVERY;
+    yield coverage();
+  }
+  return { kind: 'none', states: seen.size, depth: depth + 1 };
+}

@@ -1,0 +1,68 @@
+/**
+ * What the clients have asked and been told, as far as a checker can tell: each request's result, and which requests had
+ * ended when it began. Equal histories are one object.
+ */
+
+/** A `note` is something that decides what the client does with its next answer, such as that it will be lost. */
+export interface ClientEvent {
+  readonly client: number;
+  readonly kind: 'began' | 'ended' | 'note';
+  readonly text: string;
+}
+
+interface ClientHistory {
+  readonly began: number;
+  readonly ended: number;
+  readonly text: string;
+  readonly notes: string;
+}
+
+export interface SearchHistory {
+  readonly id: number;
+  readonly clients: readonly ClientHistory[];
+  readonly successors: Map<readonly ClientEvent[], SearchHistory>;
+}
+
+function withEvent(
+  clients: readonly ClientHistory[],
+  event: ClientEvent,
+): readonly ClientHistory[] {
+  const { began, ended, text, notes } = clients[event.client]!;
+  const next = {
+    began: {
+      began: began + 1,
+      ended,
+      text: `${text}(${clients.map((one) => one.ended).join()}`,
+      notes,
+    },
+    ended: { began, ended: ended + 1, text: `${text} ${event.text})`, notes: '' },
+    note: { began, ended, text, notes: `${notes} ${event.text}` },
+  };
+  return clients.with(event.client, next[event.kind]);
+}
+
+export class Histories {
+  readonly empty: SearchHistory;
+  private readonly known = new Map<string, SearchHistory>();
+
+  constructor(clients: number) {
+    this.empty = this.of(
+      Array.from({ length: clients }, () => ({ began: 0, ended: 0, text: '', notes: '' })),
+    );
+  }
+
+  after(history: SearchHistory, events: readonly ClientEvent[]): SearchHistory {
+    if (events.length === 0) return history;
+    let next = history.successors.get(events);
+    if (!next)
+      history.successors.set(events, (next = this.of(events.reduce(withEvent, history.clients))));
+    return next;
+  }
+
+  private of(clients: readonly ClientHistory[]): SearchHistory {
+    const key = JSON.stringify(clients);
+    if (!this.known.has(key))
+      this.known.set(key, { id: this.known.size, clients, successors: new Map() });
+    return this.known.get(key)!;
+  }
+}

@@ -1,0 +1,27 @@
+/** A set of 64-bit hashes with open addressing. It takes a tenth of the memory of a `Set` of strings. */
+export class SeenStates {
+  size = 0;
+  /** Two words for each hash. A pair of zeros is a free place. */
+  private words = new Int32Array(2 ** 12);
+
+  /** Returns true if the hash is new. */
+  add(low: number, high: number): boolean {
+    const { words } = this;
+    const mask = words.length - 1;
+    let at = (low << 1) & mask;
+    for (; words[at] !== 0 || words[at + 1] !== 0; at = (at + 2) & mask)
+      if (words[at] === low && words[at + 1] === high) return false;
+    words[at] = low;
+    words[at + 1] = high;
+    if (++this.size * 4 > words.length) this.grow();
+    return true;
+  }
+
+  private grow(): void {
+    const { words } = this;
+    this.words = new Int32Array(2 * words.length);
+    this.size = 0;
+    for (let at = 0; at < words.length; at += 2)
+      if (words[at] !== 0 || words[at + 1] !== 0) this.add(words[at]!, words[at + 1]!);
+  }
+}
