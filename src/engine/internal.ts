@@ -39,6 +39,7 @@ export type { LevelRanking } from './decision/standing.ts';
 export * from './decision/survival.ts';
 export * from './decision/timers.ts';
 export * from './decision/year.ts';
+export * from './diagram/index.ts';
 export type { DialRequest, DialResult } from './dial/measure.ts';
 export type * from './event-log/happenings.ts';
 export { lineOfNote, operationsIn } from './event-log/note-line.ts';

@@ -147,8 +147,6 @@ export interface InspectView {
   readonly panels?: readonly PanelId[];
   /** A view that does not apply to the run gives way to the first of its tab that does. */
   readonly isAvailable?: (state: State, shell: ShellContext) => boolean;
-  /** Called when the user chooses the view in the drawer. */
-  readonly onChoose?: (shell: ShellContext) => void;
   readonly load: Load<ComponentType>;
 }
 

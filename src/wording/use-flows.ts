@@ -1,6 +1,6 @@
 /** Lazy-loads text that only some runs need: multi-step payments, summed values, queues, several services. */
 import { useMemo } from 'react';
-import type { Trail, Language } from '../engine/internal.ts';
+import type { SystemText, Trail, Language } from '../engine/internal.ts';
 import { focusOf } from '../app/run/focus.ts';
 import type { RunSummary, State } from '../app/state/state.ts';
 import { loadFlowWords } from '../i18n/flows/load.ts';
@@ -24,7 +24,7 @@ export function needsFlowWords({ scenario, summary }: State): boolean {
   return isFlow || isSumOfWrites || hasQueues || Object.keys(scenario.services).length > 1;
 }
 
-const NO_TEXT = {};
+const NO_TEXT: SystemText = {};
 
 /** Lazy-loaded text for multi-step payments and similar features. Null while loading or if the run has none. */
 export function useFlowWords() {

@@ -111,8 +111,9 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'engine/what-if/': engine(...RUNS, 'kernel/no-trace.ts', 'kernel/ports.ts'),
   'engine/run/built-in.ts': engine('scenario', 'systems/system.ts'),
   'engine/reading/': [...engine(...RUNS, 'datatypes', 'validation'), 'valibot'],
+  'engine/diagram/': engine(...RUNS, 'datatypes', 'kernel', 'protocol'),
   'engine/mechanism/': [
-    ...engine(...RUNS, 'datatypes', 'kernel/ports.ts', 'reading', 'validation'),
+    ...engine(...RUNS, 'diagram', 'datatypes', 'kernel/ports.ts', 'reading', 'validation'),
     'valibot',
   ],
   'engine/decision/': [
@@ -128,6 +129,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'engine/lesson/': [
     'engine/migrations/',
     ...engine(...RUNS, 'checker', 'kernel/ports.ts', 'mechanism', 'reading', 'validation'),
+    ...engine('diagram'),
     ...engine('protocol/modes.ts', 'protocol/raft/messages.ts', 'protocol/dynamo/notes.ts'),
     'valibot',
   ],
@@ -141,7 +143,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'protocol/*/settings-schema.ts',
     'validation',
   ),
-  'engine/dial/': engine(...RUNS, 'mechanism', 'reading'),
+  'engine/dial/': engine(...RUNS, 'diagram', 'mechanism', 'reading'),
   'engine/systems/': [
     ...engine(...RUNS, 'datatypes', 'mechanism', 'protocol/modes.ts', 'reading', 'validation'),
     'valibot',
@@ -223,7 +225,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'map/render/': ['map/atlas/', 'd3'],
   ...ordered(
     'worker',
-    ['base', 'shared', 'run', 'check', 'tasks', 'space-time', 'entry'],
+    ['base', 'shared', 'run', 'check', 'tasks', 'entry'],
     [...ENGINE, 'formats/history/', 'formats/homework/', 'formats/scenario/'],
   ),
   'worker/base/offline.worker.ts': ['worker/shared/offline.ts'],

@@ -26,7 +26,7 @@ async function expectAllPictures(page: Page): Promise<void> {
   for (const figure of await figuresOf(page).all()) {
     const picture = figure.locator('.run-figure-picture:visible');
     await expect(
-      picture.locator('.map-sign, .dial-track, .dial-held, .dial-board').first(),
+      picture.locator('.map-sign, .dial-track, .diagram-chip, .dial-board').first(),
     ).toBeVisible();
     expect((await picture.boundingBox())!.height).toBeGreaterThan(240);
     await expect(lineOf(figure)).not.toBeEmpty();

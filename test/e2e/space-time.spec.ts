@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
-import { en as says } from '../../src/features/inspect/messages/space-time/text/en.ts';
+import { en as says } from '../../src/features/inspect/why/diagram/text/en.ts';
 import { breachesOf } from '../formats/history/trace-format.ts';
 import { openRun, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
@@ -15,33 +15,28 @@ const press = (page: Page, name: string): Promise<void> =>
 
 test('the space-time diagram explains why a selected message was sent @touch', async ({ page }) => {
   await openRun(page, runOf('ap'), 6_000_000);
-  await inspect(page, 'Messages', 'Space-time diagram');
-  const steps = dialog(page).getByRole('slider', { name: says.label });
-  await expect(steps).toHaveAttribute('aria-valuetext', /^\d+ marks/);
+  await inspect(page, 'Why', 'Diagram');
+  const picture = dialog(page).getByRole('region', { name: 'Space-time diagram' });
+  await picture.press('ArrowRight');
   await expectAccessible(page);
-
-  await steps.press('Home');
-  await page.keyboard.press('ArrowRight');
-  await expect(steps).toHaveAttribute('aria-valuetext', /^\d\.\d{3}\ss: /);
   await press(page, says.release);
 
-  const bar = dialog(page).locator('.st-operation > rect').last();
+  const bar = dialog(page).locator('.diagram-request').last();
   await bar.scrollIntoViewIfNeeded();
   const box = (await bar.boundingBox())!;
   await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
   await expect(dialog(page).getByRole('button', { name: says.go })).toBeVisible();
   await press(page, says.only);
-  await press(page, says.table);
+  await press(page, says.options.table);
   await dialog(page)
     .getByRole('row')
-    .filter({ hasText: /: The request for/ })
+    .filter({ hasText: /^.*(Asha|Ravi) to / })
     .last()
     .getByRole('button')
     .click();
   await expect(dialog(page)).toContainText(/somebody pressed a button on (Asha|Ravi)’s phone/);
   await expectAccessible(page);
   await press(page, says.go);
-  await press(page, says.whole);
 
   const coming = page.waitForEvent('download');
   await press(page, says.save.json);

@@ -1,7 +1,5 @@
-/** The workers that check histories and draw diagrams, on this thread. Messages are cloned, as `postMessage` does. */
-import { createSimulation } from '../../src/library.ts';
+/** The workers that check histories, on this thread. Messages are cloned, as `postMessage` does. */
 import { serveJudge } from '../../src/worker/check/serve.ts';
-import { serveDiagramWorker } from '../../src/worker/space-time/serve.ts';
 
 function fakeWorkers<Question, Answer>(
   serve: (post: (answer: Answer) => void) => (question: Question) => void,
@@ -39,13 +37,3 @@ export function fakeCheckWorkers(lookMs = 1000) {
   let wall = 0;
   return fakeWorkers((post) => serveJudge({ wallMs: () => (wall += lookMs), post }));
 }
-
-export const fakeDiagramWorkers = () =>
-  fakeWorkers((post) =>
-    serveDiagramWorker({
-      createSimulation,
-      wallMs: () => 0,
-      post,
-      defer: (work) => queueMicrotask(work),
-    }),
-  );

@@ -69,8 +69,9 @@ function readAfterPayment(
 }
 
 /** The last moment at which a read of Asha's gets to her replica ahead of the payment. */
-function justAheadOfTheWrite({ replicas, messages }: DialResult): number {
-  const access = messages[0]!.end - messages[0]!.start;
+function justAheadOfTheWrite({ replicas, diagram }: DialResult): number {
+  const { sentAt, endsAt } = diagram.messages[0]!;
+  const access = endsAt - sentAt;
   return replicas.at(-1)!.values.at(-1)!.at - access - 1;
 }
 

@@ -1,13 +1,13 @@
 /** Simulates and checks one run of a dial, and keeps what the pictures need. */
-import { Recording } from '../mechanism/sequence/recording.ts';
-import { arrowsOf, isOfPhone } from '../mechanism/sequence/sequence.ts';
+import { diagramOf } from '../diagram/diagram.ts';
+import { replayOf } from '../diagram/recording.ts';
+import type { Diagram } from '../diagram/types.ts';
 import { blamedIn, isUnanswered } from '../mechanism/source.ts';
 import type { Micros } from '../model.ts';
 import { paidBy } from '../reading/debits.ts';
 import { sidesNow } from '../reading/replica-view.ts';
 import { resultsOf } from '../reading/results.ts';
 import type { RequestResult } from '../reading/results.ts';
-import { createSimulation } from '../run/create.ts';
 import type { Run } from '../scenario/types.ts';
 import { promisesLinearizability } from '../analysis/promises-linearizability.ts';
 
@@ -43,19 +43,10 @@ interface DialReplica {
   readonly values: readonly { readonly at: Micros; readonly balance: number }[];
 }
 
-interface DialMessage extends Interval {
-  readonly from: string;
-  readonly to: string;
-  /** The client whose request it serves. */
-  readonly client: string;
-  readonly isLost: boolean;
-  readonly isWrite: boolean;
-}
-
 export interface DialResult extends DialRun {
   readonly requests: readonly DialRequest[];
   readonly replicas: readonly DialReplica[];
-  readonly messages: readonly DialMessage[];
+  readonly diagram: Diagram;
   readonly isPartitioned: boolean;
   readonly isLinearizable: boolean;
   /** True if the settings make every run linearizable. */
@@ -66,17 +57,22 @@ export interface DialResult extends DialRun {
 const WALLET = { service: 'main', key: 'wallet' };
 
 export function measureRun({ run, from, until }: DialRun): DialResult {
-  const simulation = createSimulation(run);
-  simulation.runUntil(from);
-  const recording = new Recording(simulation, WALLET, (one, time) => one.runUntil(time), isOfPhone);
-  recording.extendTo(until, run.interventions);
+  const replay = replayOf(run);
+  const simulation = replay.simulationAt(until);
   const { clients, services } = simulation.scenario;
   const { hosts } = services[WALLET.service]!;
-  const rows = [...hosts, ...clients.map(({ id }) => id)];
-  // A coordinator that keeps no data is drawn as its client.
-  const names = rows.map((id) =>
-    recording.states.has(id) ? id : clients.find((one) => one.id === id || one.host === id)!.id,
+  const [first, ...others] = clients.map(({ id }) => id);
+  const askers = others.filter((_, at) =>
+    simulation.history.some(({ client }) => client === at + 1),
   );
+  const lanes = [
+    first!,
+    ...simulation
+      .replicaHosts(WALLET.service, WALLET.key)
+      .toSorted((a, b) => hosts.indexOf(a) - hosts.indexOf(b)),
+    ...askers,
+  ];
+  const diagram = diagramOf({ simulation, replay }, { ...WALLET, from, until, lanes });
   const [blamed, results] = [blamedIn(simulation), resultsOf(simulation)];
   return {
     run,
@@ -93,25 +89,14 @@ export function measureRun({ run, from, until }: DialRun): DialResult {
       answeredBy: (record.reply?.answeredBy ?? []).map((replica) => hosts[replica]!),
       isViolation: blamed.has(record.id),
     })),
-    replicas: hosts.flatMap((id) => {
-      const states = recording.states.get(id);
-      if (!states) return [];
-      const values = states
-        .map(({ at, value }) => ({ at: at - from, balance: value!.data! }))
-        .filter(({ balance }, index, all) => balance !== all[index - 1]?.balance);
-      return { id, isLeader: states.at(-1)!.role === 'leader', values };
+    replicas: diagram.lanes.flatMap(({ id, kind, states }, lane) => {
+      const values = diagram.marks
+        .filter((mark) => mark.is === 'value')
+        .filter((mark) => mark.lane === lane && !mark.isRepeat)
+        .map(({ at, value }) => ({ at: Math.max(0, at - from), balance: value.data! }));
+      return kind === 'replica' ? { id, isLeader: states.at(-1)!.role === 'leader', values } : [];
     }),
-    messages: arrowsOf(recording, { rows })
-      .filter(({ from: a, to: b }) => names[a] !== names[b])
-      .map((arrow) => ({
-        from: names[arrow.from]!,
-        to: names[arrow.to]!,
-        start: arrow.sentAt - from,
-        end: arrow.endsAt - from,
-        client: clients[simulation.operation(recording.flights.get(arrow.id)!.serves)!.client]!.id,
-        isLost: !!arrow.lost,
-        isWrite: arrow.kind === 'write' || arrow.kind === 'writeBack',
-      })),
+    diagram,
     isPartitioned: sidesNow(simulation).length > 1,
     isLinearizable: simulation.measures().verdict === 'ok',
     promisesLinearizability: promisesLinearizability(simulation, WALLET.service, WALLET.key),

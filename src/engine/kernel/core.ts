@@ -1,6 +1,6 @@
 import type { Input, Micros, OperationId, ProtocolTypes, Reply, Request } from '../model.ts';
 import { kernelAssertions } from './assertions.ts';
-import { observersByHook } from './observers.ts';
+import { copiesOf, observersByHook } from './observers.ts';
 import type { ObserversByHook } from './observers.ts';
 import type { KeyedRandom } from './random.ts';
 import { EventQueue } from './event-queue.ts';
@@ -95,11 +95,7 @@ export class Core {
     for (let i = 0; i < responded.length; i++) responded[i]!.responded(this.now, slot, id, reply);
   }
 
-  clone(
-    observers: readonly RunObserver[] = this.observers.flatMap(
-      (one) => one.clone?.() ?? (one.isShared ? one : []),
-    ),
-  ): Core {
+  clone(observers = copiesOf(this.observers)): Core {
     return new Core(this.draws, observers, this.trace.clone(), this);
   }
 }

@@ -9,7 +9,7 @@ import type { ObservedRun } from './short-forms.ts';
 import type { FigureKind } from './types.ts';
 import { majorityOf } from '../quorum.ts';
 import { leaderOf } from '../simulation/leader.ts';
-import type { RunEvents } from './figures/events/types.ts';
+import type { RunEvents } from './figures/events.ts';
 import { leadersBySide } from './figures/leaders.ts';
 import type { Leaders } from './figures/leaders.ts';
 import { levelsOf } from './figures/levels.ts';

@@ -21,14 +21,7 @@ export {
   type ExerciseConduct,
 } from './exercise-rules.ts';
 export type { BoxRow, FigureBox, FigureData, QuorumRow } from './figures.ts';
-export { eventsShown } from './figures/events/shown.ts';
-export type {
-  ElectionEvent,
-  ReplicaPart,
-  RequestEvent,
-  RunEvent,
-  RunEvents,
-} from './figures/events/types.ts';
+export type { RunEvents } from './figures/events.ts';
 export { isReached, readingsFor } from './goals.ts';
 export { LESSON_READINGS, readingOf } from './reading-names.ts';
 export { scenesOf, solutionScene, withSeed, type RunMoment, type Scene } from './scenes.ts';

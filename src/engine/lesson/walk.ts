@@ -5,14 +5,14 @@ import type { Run, Setting } from '../scenario/types.ts';
 import { allMet, readingsIn } from '../reading/conditions.ts';
 import { conditionsOf } from './goals.ts';
 import { figureDataOf } from './figures.ts';
-import { eventsOf } from './figures/events/events.ts';
+import { eventsOf } from './figures/events.ts';
 import type { FigureData } from './figures.ts';
 import { observe, readAll, stakesOf } from './short-forms.ts';
 import type { ObservedRun } from './short-forms.ts';
 import { settingCombinations, withSettings } from './exercise-rules.ts';
 import { scenesOf } from './scenes.ts';
 import type { Scene, RunMoment } from './scenes.ts';
-import type { Exercise, FigureKind, Lesson, LessonStep, LessonReadings } from './types.ts';
+import type { Exercise, Lesson, LessonFigure, LessonStep, LessonReadings } from './types.ts';
 import { checkAllProofReplies } from './cap-proof.ts';
 import type { ProofAttempt, ProofSetup } from './cap-proof.ts';
 import { simulatedAlikeUntil } from '../scenario/meaning.ts';
@@ -54,11 +54,15 @@ export class LessonEvaluator {
     return this.currentRunner.simulateTo(moment).simulation.traceHash();
   }
 
-  drawing(kind: FigureKind, { before, earliest, ...moment }: Scene, isCompared = true): FigureData {
+  drawing(figure: LessonFigure, { before, earliest, ...moment }: Scene): FigureData {
+    const { kind } = figure;
     if (kind === 'events') {
-      const others = isCompared ? [earliest, before].filter((one) => !!one) : [];
-      const rows = others.map((one) => eventsOf(this.previousRunner.simulateTo(one)));
-      return { as: 'events', rows: [...rows, eventsOf(this.currentRunner.simulateTo(moment))] };
+      const others = figure.runs ? [earliest, before].filter((one) => !!one) : [];
+      const rows = others.map((one) => eventsOf(this.previousRunner.simulateTo(one), figure));
+      return {
+        as: 'events',
+        rows: [...rows, eventsOf(this.currentRunner.simulateTo(moment), figure)],
+      };
     }
     return figureDataOf(
       kind,
@@ -116,7 +120,7 @@ export function markStep(
         : [answer],
     hash: evaluator.hashAt(scene),
     desk: step.exercise?.capProof ? proofExerciseOf(evaluator.proofSetup(scene)) : null,
-    drawing: step.figure ? evaluator.drawing(step.figure.kind, scene, !!step.figure.runs) : null,
+    drawing: step.figure ? evaluator.drawing(step.figure, scene) : null,
   };
 }
 

@@ -10,13 +10,8 @@ export type { WritesSnapshot } from './log/writes.ts';
 export type { OrderSnapshot } from './order.ts';
 export type { QueuePlace, QueueSnapshot } from './queue.ts';
 export { MechanismReader, type MechanismQuery, type MechanismSnapshot } from './reader.ts';
-export type {
-  SequenceArrow,
-  SequenceDiagram,
-  SequenceRow,
-  SequenceSnapshot,
-} from './sequence/types.ts';
-export type { ShownRequest, ShownValue } from './source.ts';
+export type { DiagramSnapshot, DiagramView } from './sequence.ts';
+export type { ShownRequest } from './source.ts';
 export type { SpreadSnapshot } from './spread.ts';
 export { mechanismTextKeys, mechanismTextPrefix } from './text-keys.ts';
 export type { LanesMechanism, Mechanism } from './types.ts';

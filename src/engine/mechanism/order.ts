@@ -38,10 +38,10 @@ export function orderOf(source: MechanismSource): OrderSnapshot {
     };
   });
   const orderedBy = (): OrderSnapshot['orderedBy'] => {
-    if (writers.every(({ rounds }) => rounds.length === 0)) return null;
+    if (writers.every(({ hasAsked }) => !hasAsked)) return null;
     if (['cp', 'bft'].includes(simulation.mode(service))) return 'together';
     const [first, second = first] = writers
-      .map(({ askedForTurn = [] }) => askedForTurn)
+      .map(({ askedForTurn }) => askedForTurn)
       .filter(({ length }) => length > 0);
     if (!first) return 'nobody';
     return first.some((host) => second!.includes(host)) ? 'together' : 'apart';

@@ -22,9 +22,10 @@ import { writesOf } from './log/writes.ts';
 import type { WritesSnapshot } from './log/writes.ts';
 import { queueOf } from './queue.ts';
 import type { QueueSnapshot } from './queue.ts';
-import { sequenceOf } from './sequence/sequence.ts';
-import type { SequenceSnapshot } from './sequence/types.ts';
-import type { Replay, MechanismSource } from './source.ts';
+import { diagramViewOf, followedIn, sequenceOf } from './sequence.ts';
+import type { DiagramSnapshot, DiagramView } from './sequence.ts';
+import type { Replay } from '../diagram/recording.ts';
+import type { MechanismSource } from './source.ts';
 import type { Mechanism } from './types.ts';
 import { valuesOf } from './values.ts';
 import type { ValuesSnapshot } from './values.ts';
@@ -42,11 +43,11 @@ export type MechanismSnapshot =
   | LanesSnapshot
   | CallsSnapshot
   | ValuesSnapshot
-  | SequenceSnapshot
+  | DiagramSnapshot
   | TermsSnapshot;
 
 export interface MechanismQuery {
-  readonly mechanism: Mechanism;
+  readonly mechanism: Mechanism | DiagramView;
   readonly service: string;
   readonly key: Key;
   /** How many writes fit side by side. */
@@ -56,7 +57,8 @@ export interface MechanismQuery {
 /** Takes snapshots of one run. A run with other interventions needs a new reader. */
 export class MechanismReader {
   private readonly replay: Replay;
-  private cache = new Map<string, unknown>();
+  /** By view, since several may be on screen. */
+  private readonly caches = new Map<string, Map<string, unknown>>();
 
   constructor(replay: Replay) {
     this.replay = replay;
@@ -66,11 +68,12 @@ export class MechanismReader {
     simulation: Simulation,
     { mechanism, service, key, columns }: MechanismQuery,
   ): MechanismSnapshot {
-    const previous = this.cache;
-    this.cache = new Map();
+    const previous = this.caches.get(mechanism.view);
+    const cache = new Map<string, unknown>();
+    this.caches.set(mechanism.view, cache);
     const cached = <T>(name: string, compute: () => T): T => {
-      const value = (previous.get(name) as T | undefined) ?? compute();
-      this.cache.set(name, value);
+      const value = (previous?.get(name) as T | undefined) ?? compute();
+      cache.set(name, value);
       return value;
     };
     const source: MechanismSource = { simulation, service, key, replay: this.replay, cached };
@@ -87,8 +90,11 @@ export class MechanismReader {
     if (mechanism.view === 'waits') return waitsOf(source, mechanism);
     if (mechanism.view === 'values') return valuesOf(source, mechanism);
     if (mechanism.view === 'sequence') return sequenceOf(source, mechanism);
+    if (mechanism.view === 'diagram') return diagramViewOf(source, mechanism);
     if (mechanism.view === 'terms') return termsOf(source, mechanism);
     const isByCall = mechanism.by === 'call' && !mechanism.lanes && simulation.flows;
-    return isByCall ? callsOf(source) : lanesOf(source, mechanism);
+    return isByCall
+      ? callsOf(source)
+      : (followedIn(source, mechanism) ?? lanesOf(source, mechanism));
   }
 }

@@ -1,8 +1,10 @@
 /** What the views read from a run. */
-import type { DisplayValue } from '../datatypes/record.ts';
+import type { Replay } from '../diagram/recording.ts';
+import { shownValue } from '../diagram/values.ts';
+import type { ShownValue } from '../diagram/values.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
-import type { Content, Key, Micros, Operation, OperationId, Why } from '../model.ts';
+import type { Key, Micros, Operation, OperationId, Why } from '../model.ts';
 import { resultsOf } from '../reading/results.ts';
 import type { RequestResult } from '../reading/results.ts';
 import { selectOperations } from '../reading/select.ts';
@@ -10,13 +12,6 @@ import { FaultTimeline } from '../analysis/fault-timeline.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { MAX_ROWS } from './types.ts';
 import type { MechanismFilter } from './types.ts';
-
-/** Access to earlier moments of the run. */
-export interface Replay {
-  /** A separate simulation at `time`. */
-  simulationAt(time: Micros): Simulation;
-  advance(simulation: Simulation, time: Micros): void;
-}
 
 export interface MechanismSource {
   readonly simulation: Simulation;
@@ -26,11 +21,6 @@ export interface MechanismSource {
   readonly replay: Replay;
   /** Keeps what was read from the past, for as long as each snapshot asks for it. */
   readonly cached: <T>(name: string, compute: () => T) => T;
-}
-
-export interface ShownValue {
-  readonly data: number | null;
-  readonly display: DisplayValue | null;
 }
 
 export interface ShownRequest {
@@ -79,13 +69,6 @@ export function lastAsked(simulation: Simulation, requests: readonly OperationRe
   const last = requests.findLast(({ outcome }) => outcome === 'ok');
   return last?.reply?.answeredBy.map((replica) => hostOf(simulation, { ...last, replica })) ?? [];
 }
-
-export const shownValue = (
-  simulation: Simulation,
-  service: string,
-  key: Key,
-  content: Content,
-): ShownValue => ({ data: content.data, display: simulation.show(service, key, content) });
 
 /** The operations that the checker has blamed so far. */
 export function blamedIn({ requests }: Simulation): ReadonlySet<OperationId> {

@@ -5,16 +5,10 @@ import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { resultsOf } from '../reading/results.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import {
-  hostOf,
-  hostsToShow,
-  lastAsked,
-  replicasOf,
-  select,
-  shownRequest,
-  shownValue,
-} from './source.ts';
-import type { MechanismSource, ShownRequest, ShownValue } from './source.ts';
+import { shownValue } from '../diagram/values.ts';
+import { hostOf, hostsToShow, lastAsked, replicasOf, select, shownRequest } from './source.ts';
+import type { ShownValue } from '../diagram/values.ts';
+import type { MechanismSource, ShownRequest } from './source.ts';
 import type { SpreadMechanism } from './types.ts';
 import { medianWait } from './waits.ts';
 import type { Wait } from './waits.ts';

@@ -10,6 +10,7 @@ import type { Micros, Value } from '../model.ts';
 import { resultsOf } from '../reading/results.ts';
 import type { ResultCounts } from '../reading/results.ts';
 import type { Simulation } from '../simulation/simulation.ts';
+import { shownValue } from '../diagram/values.ts';
 import {
   hostOf,
   hostsToShow,
@@ -18,9 +19,9 @@ import {
   latestPartitionOf,
   replicasOf,
   shownRequest,
-  shownValue,
 } from './source.ts';
-import type { ShownRequest, ShownValue, MechanismSource } from './source.ts';
+import type { ShownValue } from '../diagram/values.ts';
+import type { ShownRequest, MechanismSource } from './source.ts';
 import type { ValuesMechanism } from './types.ts';
 
 export interface ValueSide {

@@ -84,7 +84,17 @@ export function flowStateOf({ scenario, replicas }: Pick<Simulation, 'scenario' 
     const isLedger = kinds.get(service)!(key).name === KINDS.ledger.name;
     return (isLedger ? inLedger : inAccount)(content, stepId(one.id, step));
   };
-  return { ids, heldAt, newest, tableOf, isMoney, stageOf, isOpen, effectOf };
+  /** The calls that a payment may make, each with the account that it acts on. */
+  const callsOf = (one: OperationRecord) => {
+    const { calls = {} } = (one.op.f === 'update' && tableOf(one.service, one.op.key)) || {};
+    return Object.entries(calls).map(([name, call], step) => ({
+      ...calleeOf(call, one.op.key, payeeOf(one)),
+      id: stepId(one.id, step),
+      name,
+      act: call.act,
+    }));
+  };
+  return { callsOf, ids, heldAt, newest, tableOf, isMoney, stageOf, isOpen, effectOf };
 }
 
 export type FlowState = ReturnType<typeof flowStateOf>;

@@ -10,6 +10,7 @@ import { WriteRecorder } from '../event-log/write-recorder.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
 import { Kernel } from '../kernel/kernel.ts';
+import { copiesOf } from '../kernel/observers.ts';
 import type { Flight, RunObserver, ReplicaView } from '../kernel/ports.ts';
 import { votersAmong } from '../measure/voters.ts';
 import { Measurer } from '../measure/measurer.ts';
@@ -364,8 +365,15 @@ export class ComposedSimulation implements Simulation {
     return { scenario: this.scenario, kernel: this.kernel, schedule: (one) => this.schedule(one) };
   }
 
-  clone(): Simulation {
-    const copy = new ComposedSimulation(this.run, this.scenario, this.kernel.clone(), this.parts);
+  clone(watcher?: RunObserver): Simulation {
+    const { kernel } = this;
+    const observers = watcher && [...copiesOf(kernel.observers), watcher];
+    const copy = new ComposedSimulation(
+      this.run,
+      this.scenario,
+      kernel.clone(observers),
+      this.parts,
+    );
     copy.resolver = this.resolver?.clone();
     copy.knownPlayed = this.knownPlayed;
     return copy;

@@ -119,7 +119,8 @@ export interface Simulation {
    * passed.
    */
   replay(intervention: Intervention): void;
-  clone(): Simulation;
+  /** `watcher` observes the copy from now on. */
+  clone(watcher?: RunObserver): Simulation;
   /** This simulation's own observer of a class: in a clone, the copy. */
   observer<T extends RunObserver>(kind: abstract new (...given: never[]) => T): T | undefined;
   traceHash(): string;

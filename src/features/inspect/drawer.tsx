@@ -32,7 +32,7 @@ function Drawer({ text }: ViewProps) {
     () => app.store.getState().panel === 'why' || null,
   );
   const isExplaining = useStore(inspectStoreOf(app), (state) => state.explainedRequest !== null);
-  const isExpanded = choice ?? isExplaining;
+  const isExpanded = choice ?? (isExplaining || view.panels?.[0] === 'space-time');
   useBack();
   // At a high zoom the drawer is part of the page, below the fold.
   const [drawer, isInPage] = [useRef<HTMLDialogElement>(null), useBreakpoint('tiny')];

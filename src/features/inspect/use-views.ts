@@ -33,7 +33,6 @@ export function useViews() {
     if (panel === 'inspect' && view.panels) openPanel(view.panels[0]!);
   }, [store, view, panel, openPanel]);
   const chooseView = (next: InspectView): void => {
-    next.onChoose?.(shell);
     store.setState({ view: next });
     openPanel(next.panels?.[0] ?? 'inspect');
   };

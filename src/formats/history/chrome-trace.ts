@@ -10,8 +10,8 @@ import type {
   NoteRecord,
   Simulation,
 } from '../../engine/internal.ts';
-import { RunLog } from './run-log.ts';
-import type { LoggedMessage } from './run-log.ts';
+import { RunLog } from '../../engine/internal.ts';
+import type { LoggedMessage } from '../../engine/internal.ts';
 
 export interface TraceEvent {
   readonly name: string;

@@ -1,7 +1,7 @@
 /** Exports a run's messages and protocol events, with vector clocks, for the space-time visualizer ShiViz. */
 import type { Simulation } from '../../engine/internal.ts';
-import { reached } from './run-log.ts';
-import type { RunLog } from './run-log.ts';
+import { reached } from '../../engine/internal.ts';
+import type { RunLog } from '../../engine/internal.ts';
 
 /** ShiViz reads line 1 as the parser regex and line 2 as the execution delimiter, left empty here. */
 export const SHIVIZ_PARSER = String.raw`(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`;

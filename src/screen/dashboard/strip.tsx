@@ -205,7 +205,7 @@ function SeeWhy({ view, strip, lane }: StripProps & { readonly lane: number | nu
   if (!example) return null;
   const explain = (): void => {
     if (example.knownAt > time) seekAndPause(example.knownAt);
-    openPanel('operations', [example.id]);
+    openPanel('space-time', [example.id]);
   };
   const at = strip.x(time);
   return (

@@ -4,7 +4,6 @@ import { useStore } from 'zustand';
 import type { FigureView } from '../../app/figure/address.ts';
 import { isRequestOpen } from '../../app/figure/figure-run.ts';
 import type { FigureRun } from '../../app/figure/figure-run.ts';
-import { latestRequests } from '../../app/figure/latest-requests.ts';
 import { mechanismAt } from '../../app/lesson/lesson-steps.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
@@ -35,7 +34,7 @@ export function Picture(props: {
   const isDone = useApp(({ guided }) => guided?.phase === 'done');
   const drawing = useStore(figure.results, ({ steps }) => steps[stepIndex]?.drawing);
   const own = (lesson && mechanismAt(lesson, stepIndex)) ?? undefined;
-  if (view === 'sequence') return <Sequence />;
+  if (view === 'sequence') return <LazyMechanism isDiagram />;
   if (view !== 'map' && lesson && text && drawing && isDone)
     return (
       <StepFigureView
@@ -48,12 +47,6 @@ export function Picture(props: {
     return <FigureMap figure={figure} text={props.text} />;
   if (!own && isPlayground) return <Writes />;
   return <LazyMechanism mechanism={own ?? system?.record.mechanism} />;
-}
-
-function Sequence() {
-  const run = useApp((state) => state.run);
-  const scenario = useApp((state) => state.scenario);
-  return <LazyMechanism mechanism={latestRequests(run, scenario)} />;
 }
 
 /** The boards show what a side does. After a repair, its label counts what it lost. */

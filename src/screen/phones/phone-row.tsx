@@ -1,6 +1,7 @@
 import type { Phone } from '../../app/state/state.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { personName } from '../../i18n/names.ts';
+import { inOpening } from '../../app/player/guided.ts';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../kit/context.ts';
 import { OutcomeMark } from '../../kit/icons/icons.tsx';
 import { useLazy } from '../../kit/lazy.ts';
@@ -62,6 +63,7 @@ export function PhoneRow({ phone: known, index }: PhoneProps) {
   const phone = useDisplayedPhone(known);
   const words = useMessages();
   const { openPanel } = useActions();
+  const isOpening = useApp(inOpening);
   const { name, place, style, seconds, ticket, label } = usePhone(phone);
   const { client, lastOperation } = phone;
   const staleness = stalenessText(words, phone);
@@ -100,12 +102,14 @@ export function PhoneRow({ phone: known, index }: PhoneProps) {
               <span>{ticket.detail}</span>{' '}
               {ticket.refusedBy && <span>{ticket.refusedBy.short}</span>}
             </span>
-            {lastOperation.why !== undefined && (
+            {lastOperation.outcome && (!isOpening || lastOperation.why !== undefined) && (
               <button
                 type="button"
                 className="number"
                 aria-label={`${ticket.headline}: ${words.verdict.seeWhy}`}
-                onClick={() => openPanel('operations', [lastOperation.id])}
+                onClick={() =>
+                  openPanel(isOpening ? 'operations' : 'space-time', [lastOperation.id])
+                }
               />
             )}
           </output>

@@ -1,5 +1,6 @@
 /** A wallet's phone: its owner, its latest result, Pay and, where there is room, Check. The rest opens from the owner's name. */
 import type { Phone } from '../../app/state/state.ts';
+import { inOpening } from '../../app/player/guided.ts';
 import { useActions, useApp, useScreen, useShell } from '../../kit/context.ts';
 import { OutcomeMark, ToolIcon } from '../../kit/icons/icons.tsx';
 import { isReadOnlyClient } from '../../kit/offered.ts';
@@ -24,6 +25,7 @@ export function WalletPhone({ phone: known, index }: PhoneProps) {
   const phone = useDisplayedPhone(known);
   const { app, words } = useShell();
   const { openPanel, read } = useActions();
+  const isOpening = useApp(inOpening);
   const { name, place, style, seconds, ticket, label } = usePhone(phone);
   const { client, lastOperation } = phone;
   const canPay = useApp(() => !isReadOnlyClient(app, client));
@@ -62,8 +64,11 @@ export function WalletPhone({ phone: known, index }: PhoneProps) {
           </small>
           <BrokenGuarantee phone={phone} />
         </div>
-        {ticket && lastOperation?.why !== undefined && (
-          <button type="button" onClick={() => openPanel('operations', [lastOperation.id])}>
+        {ticket && lastOperation?.outcome && (!isOpening || lastOperation.why !== undefined) && (
+          <button
+            type="button"
+            onClick={() => openPanel(isOpening ? 'operations' : 'space-time', [lastOperation.id])}
+          >
             {ticket.headline}: {[ticket.detail, ticket.refusedBy?.full].filter(Boolean).join(', ')}
           </button>
         )}

@@ -32,16 +32,14 @@ export function StepFigureView({
   const runs = step.figure?.runs?.map((key) => lessonTextOf(textContext, lesson, key)) ?? [];
   return (
     <figure className="figure">
-      {/* Each of a table's runs has its name above it. */}
+      {/* Each of a diagram's runs has its name above it. */}
       <figcaption className={drawing.as === 'events' && runs.length > 0 ? 'sr-only' : undefined}>
         {linkTerms(
           lessonTextOf(textContext, lesson, step.figure?.title),
           isBuiltIn && drawing.as !== 'events',
         )}
       </figcaption>
-      {drawing.as === 'events' && (
-        <Events {...{ textContext, runs }} {...drawing} figure={step.figure!} />
-      )}
+      {drawing.as === 'events' && <Events {...{ textContext, runs }} {...drawing} step={step} />}
       {drawing.as === 'boxes' && <Boxes {...{ textContext, runs }} {...drawing} />}
       {drawing.as === 'grid' && <Grid {...{ textContext, runs }} {...drawing} />}
       {drawing.as === 'bars' && <Bars {...{ textContext, runs, isBuiltIn }} {...drawing} />}

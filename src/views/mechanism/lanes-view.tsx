@@ -2,12 +2,11 @@ import type { LanesMechanism, LanesSnapshot, RequestLane } from '../../engine/in
 import { shortTime } from '../../i18n/format.ts';
 import { placeName } from '../../i18n/names.ts';
 import { PROBLEMS, resultCounts } from '../../i18n/scoreboard.ts';
-import { RESULT_TONES, actionText, resultText, seenText, toneOf, valueText } from './labels.ts';
+import { RESULT_TONES, resultText, seenText, toneOf, valueText } from './labels.ts';
 import type { Labels } from './labels.ts';
 import { LaneStrip, LaneStripKey } from './lane-strip.tsx';
 import { Bar, Frame, RowName } from './parts.tsx';
-import { Rounds } from './rounds.tsx';
-import { laneSpan, longestOf } from './scales.ts';
+import { laneSpan } from './scales.ts';
 import './lanes.css';
 
 interface LaneProps {
@@ -16,10 +15,8 @@ interface LaneProps {
   readonly span: number;
 }
 
-const nameOf = (labels: Labels, { name, request }: RequestLane): string =>
-  name === null
-    ? actionText(labels, request!)
-    : (labels.custom(`lane.${name}`) ?? placeName(labels.words, name));
+const nameOf = (labels: Labels, { name }: RequestLane): string =>
+  labels.custom(`lane.${name}`) ?? placeName(labels.words, name);
 
 export function LanesView(props: {
   readonly labels: Labels;
@@ -29,7 +26,7 @@ export function LanesView(props: {
   const { labels, mechanism } = props;
   const { lanes } = props.snapshot;
   const { lanes: text } = labels.text;
-  const by = !mechanism.by || mechanism.by === 'call' ? 'request' : mechanism.by;
+  const by = mechanism.by === 'median' ? 'median' : 'time';
   const span = laneSpan(mechanism, lanes);
   return (
     <Frame
@@ -39,18 +36,6 @@ export function LanesView(props: {
       summary={by === 'time' && <LaneStripKey labels={labels} lanes={lanes} />}
     >
       {lanes.length === 0 && <p className="mechanism-empty">{text.none}</p>}
-      {lanes.length > 0 && by === 'replica' && (
-        <ul className="lanes-rounds">
-          {lanes.map((lane, at) => (
-            <Rounds
-              key={at}
-              name={nameOf(labels, lane)}
-              {...{ labels, lane }}
-              span={Math.max(1, longestOf(lanes), mechanism.span ?? 0)}
-            />
-          ))}
-        </ul>
-      )}
       {lanes.length > 0 && by === 'time' && (
         <ul className="mechanism-rows lanes-time" data-few={lanes.length < 3 || undefined}>
           {lanes.map((lane, at) => (
@@ -69,10 +54,10 @@ export function LanesView(props: {
           ))}
         </ul>
       )}
-      {lanes.length > 0 && (by === 'request' || by === 'median') && (
+      {lanes.length > 0 && by === 'median' && (
         <ul className="mechanism-rows lanes-view" data-dense={lanes.length > 3 || undefined}>
           {lanes.map((lane, at) => (
-            <Request key={at} isMedian={by === 'median'} labels={labels} lane={lane} span={span} />
+            <Median key={at} labels={labels} lane={lane} span={span} />
           ))}
           <li className="lanes-axis" aria-hidden="true">
             <span>
@@ -98,35 +83,29 @@ function Totals({ labels: { words }, lane: { counts, anomalies } }: Omit<LanePro
   );
 }
 
-function Request({ labels, lane, span, isMedian }: LaneProps & { readonly isMedian: boolean }) {
-  const { text, words } = labels;
-  const { name, request, isCutOff } = lane;
+function Median({ labels, lane, span }: LaneProps) {
+  const { text } = labels;
+  const { request, isCutOff } = lane;
   // A median stands for all the lane's answers, so what this one returned is beside the point.
-  const isTypical = isMedian && ['ok', 'stale', 'atRisk', 'lost'].includes(request?.result ?? '');
+  const isTypical = ['ok', 'stale', 'atRisk', 'lost'].includes(request?.result ?? '');
   const tone = isTypical || !request ? 'active' : RESULT_TONES[request.result];
   return (
     <li>
-      <RowName
-        name={nameOf(labels, lane)}
-        detail={name === null ? placeName(words, request!.host) : isCutOff ? text.cutOff : ''}
-        isPlain={name === null}
-      />
+      <RowName name={nameOf(labels, lane)} detail={isCutOff ? text.cutOff : ''} />
       <span className="mechanism-track">
         {request && <Bar from={0} to={request.latency / span} tone={tone} />}
-        {isMedian && <Missed labels={labels} lane={lane} />}
+        <Missed labels={labels} lane={lane} />
       </span>
       <span className="mechanism-status">
         {!request && text.lanes.none}
         {request && isTypical && <strong data-tone={tone}>{shortTime(request.latency)} </strong>}
         {request && !isTypical && (
           <span>
-            <b data-tone={tone}>
-              {resultText(labels, lane.isManual ? request : { ...request, seen: null })}
-            </b>
+            <b data-tone={tone}>{resultText(labels, { ...request, seen: null })}</b>
             {request.result !== 'refused' && ` · ${shortTime(request.latency)}`}{' '}
           </span>
         )}
-        {name !== null && <Totals labels={labels} lane={lane} />}
+        <Totals labels={labels} lane={lane} />
       </span>
     </li>
   );

@@ -142,7 +142,7 @@ export function LoadView({ labels, snapshot }: Props) {
     <Frame labels={labels} title={text.load.title} className="large-frame">
       {snapshot.levels.length > 0 && <Levels labels={labels} snapshot={snapshot} />}
       <Chart labels={labels} snapshot={snapshot} />
-      <small className="load-axis">{text.sequence.axis(shortTime(span))}</small>
+      <small className="load-axis">{text.timeAxis(shortTime(span))}</small>
       {lanes.map(({ id, columns, counts }) => (
         <div key={id} className="load-lane">
           <b>{id === null ? text.load.outcomes : (custom(`lane.${id}`) ?? id)} </b>

@@ -5,6 +5,7 @@ import type { Mechanism, MechanismSnapshot, Trial } from '../../engine/internal.
 import { useApp, useShell } from '../../kit/context.ts';
 import { useMeasured, widthAndFontSize } from '../../kit/use-measured.ts';
 import { filled } from '../../i18n/readings.ts';
+import { useDiagram } from '../diagram/use-diagram.ts';
 import { useOnScreen } from '../story/use-on-screen.ts';
 import { useReadings, useWanted } from '../systems/system.ts';
 import { focusOf } from '../../worker/shared/focus.ts';
@@ -12,6 +13,7 @@ import './mechanism.css';
 import { CallsView } from './calls-view.tsx';
 import { ChainView } from './chain-view.tsx';
 import { CloseUp } from './close-up.tsx';
+import { DiagramView } from './diagram-view.tsx';
 import { defaultMechanism } from './default-mechanism.ts';
 import type { Labels } from './labels.ts';
 import { LanesView } from './lanes-view.tsx';
@@ -23,12 +25,13 @@ import { OrderView } from './order-view.tsx';
 import { SpreadView } from './spread-view.tsx';
 import { WaitsView } from './waits-view.tsx';
 import { QueueView } from './queue-view.tsx';
-import { SequenceView } from './sequence/sequence-view.tsx';
 import type { MechanismMessages } from './text/en.ts';
 import { ValuesView } from './values-view.tsx';
 
 export interface MechanismProps {
   readonly mechanism?: Mechanism | undefined;
+  /** Draws the space-time diagram of what happened last, in place of a mechanism. */
+  readonly isDiagram?: boolean;
   /** A finished run to draw, in place of the one on screen. */
   readonly trial?: Trial;
   /** True if the run is the user's own, of which a demo's sentences need not be true. */
@@ -72,6 +75,11 @@ function useSnapshot({ scenario }: Labels, mechanism: Mechanism, columns?: numbe
 function Calls({ labels }: { readonly labels: Labels }) {
   const { current } = useSnapshot(labels, { view: 'lanes', by: 'call' });
   return <CallsView labels={labels} {...(current?.view === 'calls' && current)} />;
+}
+
+function Latest({ labels }: { readonly labels: Labels }) {
+  const snapshot = useDiagram({ shows: ['verdict'] });
+  return snapshot && <DiagramView labels={labels} snapshot={snapshot} />;
 }
 
 interface MeasuredProps {
@@ -127,7 +135,10 @@ function Drawing(props: MeasuredProps & { readonly snapshot: MechanismSnapshot }
       )
     );
   if (snapshot.view === 'log') return <CountView labels={labels} snapshot={snapshot} />;
-  if (snapshot.view === 'sequence') return <SequenceView labels={labels} snapshot={snapshot} />;
+  if (snapshot.view === 'diagram')
+    return (
+      <DiagramView labels={labels} snapshot={snapshot} showsTimes={mechanism.view === 'lanes'} />
+    );
   if (snapshot.view === 'terms') return <TermsView labels={labels} snapshot={snapshot} />;
   if (snapshot.view === 'writes')
     return <WritesView labels={labels} snapshot={snapshot} capacity={columns} />;
@@ -161,6 +172,7 @@ export function MechanismView(props: MechanismProps & { readonly text: Mechanism
     scenario,
     custom: useCustomText(mechanism, props),
   };
+  if (props.isDiagram) return <Latest labels={labels} />;
   if (props.trial) return <Drawing {...{ labels, mechanism }} snapshot={props.trial.snapshot} />;
   if (mechanism.view === 'log' && mechanism.by === 'write')
     return <ByWrite labels={labels} mechanism={mechanism} />;

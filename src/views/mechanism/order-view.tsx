@@ -56,19 +56,15 @@ export function OrderView({ labels, snapshot, span: least }: Props & { readonly 
       ) : (
         <div className="order-view">
           <div className="order-pair">
-            {writers.map(({ request, place, replicas }) => {
-              const heard = replicas.filter(({ state }) => state === 'answered').length;
-              return (
-                <p key={request.id}>
-                  <b>{actionText(labels, request)} </b>
-                  <small>
-                    {placeName(words, place)}
-                    {request.result !== 'waiting' &&
-                      ` · ${text.order.heard(heard, replicas.length)}`}{' '}
-                  </small>
-                </p>
-              );
-            })}
+            {writers.map(({ request, place, heard, replicas }) => (
+              <p key={request.id}>
+                <b>{actionText(labels, request)} </b>
+                <small>
+                  {placeName(words, place)}
+                  {request.result !== 'waiting' && ` · ${text.order.heard(heard, replicas)}`}{' '}
+                </small>
+              </p>
+            ))}
           </div>
           <div className="order-gates" data-by={orderedBy}>
             <svg viewBox="0 0 4 10" preserveAspectRatio="none" aria-hidden="true">

@@ -22,7 +22,7 @@ export function queueScale(least: number, { counts, stock }: QueueSnapshot): num
 }
 
 /** A request that times out would squeeze all the others, so it runs off the axis. */
-export const longestOf = (lanes: readonly RequestLane[]): number =>
+const longestOf = (lanes: readonly RequestLane[]): number =>
   Math.max(
     0,
     ...lanes.map(({ request }) =>

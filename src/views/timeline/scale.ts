@@ -1,8 +1,6 @@
 /** Maps simulated time to timeline positions. Idle periods can be collapsed, so that brief requests stay visible. */
 import type { Micros } from '../../engine/internal.ts';
 import type { State } from '../../app/state/state.ts';
-import { timeScale } from '../../map/render/space-time.ts';
-import type { AxisStretch } from '../../map/render/space-time.ts';
 
 const SPANS: readonly Micros[] = [10, 20, 30, 60, 120, 300, 600].map((s) => s * 1_000_000);
 
@@ -46,6 +44,15 @@ const QUIET: Micros = 600_000;
 /** Width reserved for a tick label, in percent. */
 const LABEL = 14;
 
+/** `width` is the part of the axis that it takes, in µs: less than its duration if it is collapsed. */
+interface AxisStretch {
+  readonly from: Micros;
+  readonly to: Micros;
+  readonly width: Micros;
+}
+
+const TICK_STEPS = [1e3, 1e4, 1e5, 1e6, 1e7].flatMap((unit) => [unit, 2 * unit, 5 * unit]);
+
 function stretchesOf(span: Micros, moments: readonly Micros[]): readonly AxisStretch[] {
   const found: AxisStretch[] = [];
   let edge = 0;
@@ -65,9 +72,34 @@ function stretchesOf(span: Micros, moments: readonly Micros[]): readonly AxisStr
 export function foldedScale(span: Micros, moments: readonly Micros[]): TimelineScale {
   const stretches = stretchesOf(span, moments);
   const totalWidth = stretches.reduce((sum, { width }) => sum + width, 0);
-  const scale = timeScale(stretches, totalWidth, { left: 0, right: 100, label: LABEL });
-  const x = (at: Micros): number => within(scale.x(at));
-  return { ...scale, span, x, columnEdges: edgesOf(scale.timeAtX) };
+  let edge = 0;
+  const placed = stretches.map(({ from, to, width }) => {
+    const x1 = edge;
+    edge += (100 * width) / totalWidth;
+    return { from, to, x1, x2: edge, isFolded: width < to - from };
+  });
+  const x = (at: Micros): number => {
+    const { from, to, x1, x2 } = placed.find((one) => at <= one.to) ?? placed.at(-1)!;
+    return within(x1 + ((at - from) * (x2 - x1)) / (to - from));
+  };
+  const timeAtX = (place: number): Micros => {
+    const { from, to, x1, x2 } = placed.find((one) => place <= one.x2) ?? placed.at(-1)!;
+    return Math.round(from + Math.min(1, Math.max(0, (place - x1) / (x2 - x1))) * (to - from));
+  };
+  const step = TICK_STEPS.find((one) => (100 * one) / totalWidth >= LABEL) ?? TICK_STEPS.at(-1)!;
+  const ticks: { x: number; time: Micros }[] = [];
+  const mark = (time: Micros): void => {
+    const isClear = x(time) - (ticks.at(-1)?.x ?? -LABEL / 2) >= LABEL;
+    if (isClear && x(time) <= 100 - LABEL / 2) ticks.push({ x: x(time), time });
+  };
+  for (const { from, to } of placed.filter(({ isFolded }) => !isFolded)) {
+    const marked = ticks.length;
+    for (let at = Math.ceil(from / step) * step; at <= to; at += step) mark(at);
+    // A stretch without a round time gets a tick at its start.
+    if (ticks.length === marked) mark(from);
+  }
+  const collapsedGaps = placed.filter(({ isFolded }) => isFolded);
+  return { span, x, timeAtX, ticks, collapsedGaps, columnEdges: edgesOf(timeAtX) };
 }
 
 /** Returns the times of the interventions in all branches, and of the scenario's scripted events so far. */

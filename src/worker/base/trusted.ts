@@ -10,7 +10,7 @@ interface Policy {
 }
 
 /** What a worker does. It is the first word of the worker's name. */
-export type WorkerRole = 'run' | 'check' | 'diagram' | 'tasks';
+export type WorkerRole = 'run' | 'check' | 'tasks';
 
 let policy: Policy | null = null;
 

@@ -12,7 +12,6 @@ const ROLES: Record<WorkerRole, () => Promise<{ listen(): (message: never) => vo
   // The opening waits for this one.
   run: async () => ({ listen }),
   check: () => import('../check/check.worker.ts'),
-  diagram: () => import('../space-time/diagram.worker.ts'),
   tasks: () => import('../tasks/tasks.worker.ts'),
 };
 

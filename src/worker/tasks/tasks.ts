@@ -19,6 +19,8 @@ import { createRowMeasurer } from './live-rows.ts';
 import type { LiveRowsInput } from './live-rows.ts';
 import { measureSample } from './sample.ts';
 import type { Sample } from './sample.ts';
+import { traceFileOf } from './trace-file.ts';
+import type { TraceFileInput } from './trace-file.ts';
 
 /** The page's tasks, for one worker. `lessonReadings` and the live tasks resume that worker's last simulation. */
 export function createTasks() {
@@ -41,6 +43,7 @@ export function createTasks() {
     liveIncident: (input: LiveIncidentInput) => [reportIncident(input)],
     liveRows: (input: LiveRowsInput) => [measureRows(input)],
     sample: (sample: Sample) => [measureSample(sample)],
+    traceFile: (input: TraceFileInput) => [traceFileOf(input)],
     trial: (input: TrialInput) => [measureTrial(input)],
   } satisfies TaskTable;
 }

@@ -186,8 +186,6 @@ describe('the logs', () => {
 
 describe('the lanes', () => {
   const byReplica = { view: 'lanes', by: 'replica', manual: true } as const;
-  const hostsIn = (state: string, { lanes }: Extract<MechanismSnapshot, { view: 'lanes' }>) =>
-    lanes[0]!.replicas.filter((one) => one.state === state).map(({ host }) => host);
 
   it.each([
     ['one', 1],
@@ -196,21 +194,20 @@ describe('the lanes', () => {
     ['serial', 5],
     ['all', 9],
   ])('at the level %s wait for %i of nine replicas', (level, needed) => {
-    const at = watch(under('cassandra-india', level, pay(SECOND, 'meera', 100)), byReplica);
-    expect(hostsIn('answered', at(2 * SECOND))).toHaveLength(needed);
+    const run = under('cassandra-india', level, pay(SECOND, 'meera', 100));
+    expect(watch(run, { view: 'order' })(2 * SECOND).writers).toMatchObject([
+      { heard: needed, replicas: 9 },
+    ]);
   });
 
-  it.each([
-    ['quorum', ['read', 'write']],
-    ['serial', ['prepare', 'read', 'write', 'commit']],
-  ])('at the level %s show a payment’s rounds, one after the other', (level, kinds) => {
-    const at = watch(under('cassandra-india', level, pay(SECOND, 'meera', 100)), byReplica);
-    const { rounds, request } = at(2 * SECOND).lanes[0]!;
-    expect(rounds.map(({ kind }) => kind)).toEqual(kinds);
-    expect(rounds.slice(1).map(({ from }) => from)).toEqual(
-      rounds.slice(0, -1).map(({ to }) => to),
-    );
-    expect(rounds.at(-1)!.to).toBeLessThan(request!.latency);
+  it('become a diagram where they follow a request, with the rounds of Paxos in order', () => {
+    const at = watch(under('cassandra-india', 'serial', pay(SECOND, 'meera', 100)), byReplica);
+    const rounds = at(2 * SECOND).diagrams[0].marks.filter(({ is }) => is === 'sends');
+    expect(rounds.map(({ kind }) => kind)).toEqual([
+      'paxos-prepare',
+      'paxos-propose',
+      'paxos-commit',
+    ]);
   });
 
   it('show a stale read’s old value beside the confirmed one that it missed', () => {
@@ -230,26 +227,12 @@ describe('the lanes', () => {
     expect(read.seen!.data).not.toBe(newest.data);
   });
 
-  it('under Raft wait for a majority', () => {
-    const at = watch({ mode: 'cp', interventions: [pay(2 * SECOND, 'asha', 100)] }, byReplica);
-    expect(hostsIn('answered', at(3 * SECOND))).toHaveLength(3);
-  });
-
-  it('mark the replicas behind a cut', () => {
-    const cut: Intervention = { kind: 'cut', at: ms(500), fibres: firstCut('cassandra-india') };
-    const at = watch(
-      under('cassandra-india', 'quorum', cut, pay(3 * SECOND, 'meera', 100)),
-      byReplica,
-    );
-    expect(hostsIn('unreachable', at(4 * SECOND))).toEqual(['delhi-1', 'delhi-2', 'delhi-3']);
-  });
-
-  it('replay a request once, and show nothing of its future after a seek back', () => {
+  it('show nothing of a request’s future after a seek back', () => {
     const at = watch(under('cassandra-india', 'quorum', pay(SECOND, 'meera', 100)), byReplica);
     const early = at(ms(1020));
-    expect(hostsIn('waiting', early)).not.toEqual([]);
+    expect(early.diagrams[0].messages.map(({ end }) => end)).toContain('flying');
     at(2 * SECOND);
-    expect(at(ms(1020))).toMatchObject({ lanes: early.lanes, replays: 1 });
+    expect(at(ms(1020))).toMatchObject({ diagrams: early.diagrams });
   });
 
   it('show the same median as the reading', () => {

@@ -11,7 +11,7 @@ import type {
   Run,
   Simulation,
   Mechanism,
-  SequenceSnapshot,
+  DiagramSnapshot,
   TermsSnapshot,
 } from '../../../src/engine/internal.ts';
 import { NORTH_TO_SOUTH } from '../../../src/content/classics/builders.ts';
@@ -43,29 +43,23 @@ const lessonOf = (id: string) => CLASSIC_SCENES.find((one) => one.id === id)!;
 function step(id: string, index: number, change: Partial<Run> = {}, view?: Mechanism) {
   const { run, from, until } = scenesOf(lessonOf(id))[index]!;
   const at = watch({ ...run, ...change }, view ?? mechanismAt(lessonOf(id), index)!);
-  return { run, from, until, at, end: at(until) as SequenceSnapshot & Omit<TermsSnapshot, 'view'> };
+  return { run, from, until, at, end: at(until) as DiagramSnapshot & Omit<TermsSnapshot, 'view'> };
 }
 
 describe('the sequence diagram', () => {
   it('has every message of a quorum read, and marks the read that the checker blames', () => {
-    const { rows, arrows, isLinearizable } = step('strict-quorum', 2).end.diagrams[0]!;
-    const between = arrows.map(({ from, to, kind }) => `${rows[from]!.id} ${kind} ${rows[to]!.id}`);
+    const { lanes, messages, requests, isLinearizable } = step('strict-quorum', 2).end.diagrams[0]!;
+    const between = messages.map(
+      ({ from, to, kind }) => `${lanes[from]!.id} ${kind} ${lanes[to]!.id}`,
+    );
     expect(between.filter((one) => one.includes('alice')).toSorted()).toEqual([
-      'alice other replica-1',
-      'alice other replica-2',
-      'replica-1 value alice',
-      'replica-2 value alice',
+      'alice request replica-1',
+      'alice request replica-2',
+      'replica-1 reply alice',
+      'replica-2 reply alice',
     ]);
-    const blamed = rows.flatMap(({ requests }) => requests).filter((one) => one.isViolation);
-    expect([isLinearizable, blamed.map(({ client }) => client)]).toEqual([false, ['bob']]);
-  });
-
-  it('has a value from the moment it arrived, also in a run without heartbeats in between', () => {
-    const { rows } = step('match-result', 2).end.diagrams[0]!;
-    const [alice] = rows.find(({ id }) => id === 'alice')!.requests;
-    const { states } = rows.find(({ id }) => id === 'replica-2')!;
-    expect(states.map(({ value }) => value!.data)).toEqual([0, 10]);
-    expect(states[1]!.at).toBeLessThan(alice!.at);
+    const blamed = requests.filter(({ anomaly }) => anomaly).map(({ lane }) => lanes[lane]!.id);
+    expect([isLinearizable, blamed]).toEqual([false, ['bob']]);
   });
 
   it('is the same after playing, seeking back and playing again', () => {
@@ -78,7 +72,7 @@ describe('the sequence diagram', () => {
   it('finds a replica alike in two runs only if the write did not reach it', () => {
     const { run, end } = step('proof', 2);
     expect(end.alike).toEqual(['G2']);
-    expect(end.diagrams.map(({ isLinearizable }) => isLinearizable)).toEqual([true, false]);
+    expect(end.diagrams.map(({ isLinearizable }) => isLinearizable)).toEqual([false, true]);
     const interventions = run.interventions.filter(({ kind }) => kind !== 'cut');
     expect(step('proof', 2, { interventions }).end.alike).toEqual([]);
   });
@@ -90,26 +84,10 @@ describe('the sequence diagram', () => {
     ['split-vote', 1, 'andheri candidate 2, worli candidate 2'],
     ['split-vote', 2, 'andheri leader 3'],
   ])('counts the votes that the caption of %s, step %i tells of', (id, index, expected) => {
-    const { rows } = step(id, index).end.diagrams[0]!;
-    const standing = rows
-      .filter(({ ballot }) => ballot?.votes)
-      .map((row) => `${row.id} ${row.states.at(-1)!.role} ${row.ballot!.votes}`);
+    const standing = step(id, index)
+      .end.diagrams[0]!.lanes.filter((lane) => lane.standing?.votes)
+      .map((lane) => `${lane.id} ${lane.states.at(-1)!.role} ${lane.standing!.votes}`);
     expect(standing.join(', ')).toBe(expected);
-  });
-
-  it('says when it leaves messages out', () => {
-    const { run } = step('election', 0);
-    const rows = ['bkc', 'worli'];
-    const at = watch(run, {
-      view: 'sequence',
-      by: 'vote',
-      from: 0,
-      span: 5e6,
-      rows,
-    });
-    expect(
-      [1e6, 5e6].map((time) => (at(time) as SequenceSnapshot).diagrams[0]!.isTruncated),
-    ).toEqual([false, true]);
   });
 
   it.each([

@@ -42,7 +42,7 @@ test('each released panel id opens its tab', async () => {
     ['Why', 'why', 'ladder', 'cases', 'bill'],
     ['Requests', 'operations', 'payments'],
     ['Replicas', 'inspector'],
-    ['Messages', 'feed', 'space-time'],
+    ['Messages', 'feed'],
     ['Metrics', 'measures', 'series'],
     ['Incident', 'incident'],
   ] as const) {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createSimulation, mumbai } from '../../../src/library.ts';
-import { RunLog } from '../../../src/formats/history/run-log.ts';
+import { RunLog } from '../../../src/engine/diagram/run-log.ts';
 import { SHIVIZ_PARSER, shivizLog } from '../../../src/formats/history/shiviz.ts';
 import { ms, pay, runOf, simulated } from '../../engine/runs.ts';
 

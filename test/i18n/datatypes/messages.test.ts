@@ -10,7 +10,7 @@ import { loadPanels } from '../../../src/i18n/panels/load.ts';
 import { loadProof } from '../../../src/i18n/proof/load.ts';
 import { loadPresenterMessages } from '../../../src/features/teach/presenter/text/load.ts';
 import { loadShare } from '../../../src/i18n/share/load.ts';
-import { loadSpaceTime } from '../../../src/features/inspect/messages/space-time/text/load.ts';
+import { loadSpaceTime } from '../../../src/features/inspect/why/diagram/text/load.ts';
 import { loadTime } from '../../../src/i18n/timeline/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../../src/i18n/load.ts';
 import type { Language } from '../../../src/i18n/load.ts';

@@ -68,15 +68,15 @@ it('the log view counts unanswered requests without a label for them', async () 
   await app.eventually(() => expect(view()).toHaveTextContent('2 refused'));
 });
 
-it('the lanes view says how many replicas each request had, and takes a system’s own words', async () => {
+it('the lanes view draws the phones’ requests as a diagram, and takes a system’s own words', async () => {
   const app = await open(
     'cp',
     { view: 'lanes', by: 'replica' },
     { 'mechanism.summary': '{paid|payment|payments} made' },
   );
-  await app.eventually(() => expect(view()).toHaveTextContent('1 payment made'));
-  expect(view()).toHaveTextContent(
-    /Asha pays ₹400 refused.*3 cut off.*Ravi pays ₹300.*write.*3 of 5 answered/,
+  await app.eventually(() => expect(document.body).toHaveTextContent('1 payment made'));
+  expect(screen.getByRole('region', { name: 'Space-time diagram' })).toHaveTextContent(
+    /Asha asks: pay ₹400.*Asha gets: Refused.*Ravi gets: Paid/,
   );
 });
 

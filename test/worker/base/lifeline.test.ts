@@ -4,7 +4,6 @@
  */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { createLaboratory } from '../../../src/features/laboratory/state.ts';
-import { diagramStoreOf } from '../../../src/features/inspect/messages/space-time/diagram-store.ts';
 import { openBrowser } from '../../ports/browser.ts';
 import type { Browser } from '../../ports/browser.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
@@ -38,17 +37,4 @@ test('an experiment reports a failure when its worker is killed, but not when th
   browser.born.at(-1)?.kill();
   await browser.settle();
   expect(now()).toEqual({ now: null, broke: true });
-});
-
-test('a killed space-time diagram worker is replaced by one new worker, which stops when the diagram is closed', async () => {
-  const diagram = diagramStoreOf(openAppHarness().app);
-  const close = diagram.open();
-  await browser.settle();
-  browser.born[0]?.kill();
-  await browser.settle();
-  expect(alive()).toEqual([false, true]);
-  expect(browser.born[1]?.asked).toEqual(browser.born[0]?.asked);
-  close();
-  await browser.settle();
-  expect(alive()).toEqual([false, false]);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../../src/library.ts';
-import { RunLog } from '../../../src/formats/history/run-log.ts';
+import { RunLog } from '../../../src/engine/diagram/run-log.ts';
 import { takePicture } from '../../../src/worker/run/picture.ts';
 import { logViewAt } from '../../../src/worker/space-time/known.ts';
 import { ms, pay, runOf } from '../../engine/runs.ts';

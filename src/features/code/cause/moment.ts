@@ -4,12 +4,14 @@ import type {
   Scenario,
   CauseStep,
   FailingRun,
-  SequenceSnapshot,
+  Diagram,
+  DiagramMessage,
 } from '../../../engine/internal.ts';
 import { lostIn } from './layout.ts';
 
 /** The lanes show this long before the step, and long enough after it for its messages to arrive. */
 const [BEFORE, AFTER]: [Micros, Micros] = [320_000, 80_000];
+export const SPAN = BEFORE + AFTER;
 
 const hostsOf = ({ run }: FailingRun): string[] =>
   (run.scenario as Scenario).hosts.map(({ id }) => id);
@@ -26,10 +28,10 @@ export const replicasAt = (failing: FailingRun, step: CauseStep) =>
   });
 
 /** The message that `step` handles and those that it sends stand out, as a scene's writes do. */
-export function lanesAt(failing: FailingRun, step: CauseStep): SequenceSnapshot {
+export function lanesAt(failing: FailingRun, step: CauseStep): Diagram {
   const { trace } = failing;
-  const [from, span] = [Math.max(0, step.at - BEFORE), BEFORE + AFTER];
-  const rows = replicasAt(failing, step).map(({ host, steps, crashes }) => {
+  const [from, until] = [Math.max(0, step.at - BEFORE), Math.min(step.at + AFTER, failing.at)];
+  const lanes = replicasAt(failing, step).map(({ host, steps, crashes }) => {
     const states = [
       ...steps.map(({ at, declared }) => ({ at, role: declared?.role ?? ('replica' as const) })),
       ...crashes.map((at) => ({ at, role: 'down' as const })),
@@ -37,10 +39,10 @@ export function lanesAt(failing: FailingRun, step: CauseStep): SequenceSnapshot 
       .toSorted((a, b) => a.at - b.at)
       .filter(({ role }, index, all) => role !== all[index - 1]?.role)
       .filter((_, index, all) => (all[index + 1]?.at ?? Infinity) > from)
-      .map((state) => ({ ...state, term: 0, value: null, isNew: false }));
-    return { id: host, isClient: false, states, requests: [], ballot: null, cutSince: null };
+      .map((state) => ({ ...state, term: 0, write: 0 }));
+    return { id: host, kind: 'replica' as const, states };
   });
-  const arrows = trace
+  const messages = trace
     .slice(0, step.id + 1)
     .flatMap((sender) =>
       sender.sent.map((message) => ({
@@ -48,17 +50,45 @@ export function lanesAt(failing: FailingRun, step: CauseStep): SequenceSnapshot 
         isLost: lostIn(sender, failing.at).includes(message),
       })),
     )
-    .map(({ message, isLost }, id) => ({
-      ...message,
-      id,
-      endsAt: trace[message.receivedBy ?? -1]?.at ?? message.sentAt + AFTER / 4,
-      lost: isLost ? ('onTheWay' as const) : null,
-      kind: [message.sentBy, message.receivedBy].includes(step.id)
-        ? ('write' as const)
-        : ('heartbeat' as const),
-    }))
-    .filter((arrow) => arrow.endsAt > from && arrow.from !== arrow.to);
-  const diagram = { without: null, rows, arrows, isTruncated: false, isLinearizable: null };
-  const now = Math.min(step.at + AFTER, failing.at);
-  return { view: 'sequence', by: 'vote', from, span, now, diagrams: [diagram], alike: [] };
+    .map(
+      (
+        { message: { from: sender, to, sentAt, sentBy, receivedBy }, isLost },
+        id,
+      ): DiagramMessage => {
+        const endsAt = trace[receivedBy ?? -1]?.at ?? sentAt + AFTER / 4;
+        const end = isLost ? 'loss' : endsAt > until ? 'flying' : 'arrived';
+        const kind = [sentBy, receivedBy].includes(step.id) ? 'write' : 'heartbeat';
+        return { id, from: sender, to, kind, request: 0, sentAt, endsAt, end };
+      },
+    )
+    .filter((one) => one.endsAt > from && one.from !== one.to);
+  const faults = lanes.flatMap(({ states }, lane) =>
+    states.flatMap(({ role, at }, index) =>
+      role === 'down'
+        ? {
+            kind: 'crash' as const,
+            lane,
+            from: Math.max(from, at),
+            until: states[index + 1]?.at ?? null,
+          }
+        : [],
+    ),
+  );
+  const marks = faults.map((fault) => ({
+    is: 'fault' as const,
+    fault,
+    lane: fault.lane,
+    at: fault.from,
+  }));
+  return {
+    from,
+    until,
+    lanes,
+    requests: [],
+    messages,
+    marks,
+    faults,
+    folded: 0,
+    isLinearizable: null,
+  };
 }

@@ -146,7 +146,7 @@ export function CausePanel({
           )}
         </div>
         <div ref={current} className="cause-current">
-          {labels && <Lanes {...{ labels, failing, step }} />}
+          <Lanes {...{ failing, step }} />
           <Step {...{ telling, step, onGoToLine }} />
         </div>
         <h3>{text.cause.keySteps}</h3>

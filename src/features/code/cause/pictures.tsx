@@ -1,16 +1,16 @@
-/** The logs and the lanes at one step, drawn by the grid and the plot of the classic scenes. */
+/** The logs and the lanes at one step, drawn by the grid of the classic scenes and the space-time diagram. */
 import type { CSSProperties } from 'react';
 import type { CauseStep, FailingRun } from '../../../engine/internal.ts';
 import { shortPlaceName } from '../../../i18n/names.ts';
 import { CellKey, termLook } from '../../../views/log-grid/cell.tsx';
 import { LogGrid } from '../../../views/log-grid/log-grid.tsx';
 import type { Labels } from '../../../views/mechanism/labels.ts';
-import { Plot } from '../../../views/mechanism/sequence/plot.tsx';
+import { SpaceTimeDiagram } from '../../../views/diagram/diagram.tsx';
+import { useDiagramWords } from '../../../views/diagram/use-diagram.ts';
 import type { TextProps } from '../text/load.ts';
-import { lanesAt, replicasAt } from './moment.ts';
+import { SPAN, lanesAt, replicasAt } from './moment.ts';
 import '../../../views/mechanism/mechanism.css';
 import '../../../views/mechanism/log/terms.css';
-import '../../../views/mechanism/sequence/sequence.css';
 
 interface Props {
   readonly labels: Labels;
@@ -98,28 +98,20 @@ export function Logs({
   );
 }
 
-/** The step's sentences say all that this draws. */
-export function Lanes({ labels, failing, step }: Props) {
-  const snapshot = lanesAt(failing, step);
-  const diagram = snapshot.diagrams[0]!;
+export function Lanes({ failing, step }: Omit<Props, 'labels'>) {
+  const context = useDiagramWords();
+  const diagram = lanesAt(failing, step);
   return (
-    <div
-      className="cause-lanes mechanism-frame sequence-frame"
-      style={{ '--rows': diagram.rows.length, '--diagrams': 1 } as CSSProperties}
-      aria-hidden="true"
-    >
-      <div className="sequence">
-        <ul className="sequence-names">
-          {diagram.rows.map(({ id }, replica) => (
-            <li key={id} className="mechanism-name">
-              <b data-plain={replica !== step.replica || undefined}>
-                {shortPlaceName(labels.words, id)}
-              </b>
-            </li>
-          ))}
-        </ul>
-        <Plot {...{ labels, snapshot, diagram }} />
-      </div>
+    <div className="cause-lanes" style={{ '--rows': diagram.lanes.length } as CSSProperties}>
+      {context && (
+        <SpaceTimeDiagram
+          context={context}
+          runs={[{ diagram }]}
+          span={SPAN}
+          direction="right"
+          hasLegend={false}
+        />
+      )}
     </div>
   );
 }

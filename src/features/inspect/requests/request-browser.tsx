@@ -2,7 +2,8 @@
 import { useEffect, useRef } from 'react';
 import type { RequestFilter, RequestList } from '../../../engine/internal.ts';
 import type { ProofMessages } from '../../../i18n/proof/en.ts';
-import { useShell } from '../../../kit/context.ts';
+import { inOpening } from '../../../app/player/guided.ts';
+import { useApp, useShell } from '../../../kit/context.ts';
 import { inspectStoreOf } from '../state.ts';
 import type { ViewProps } from '../view-props.ts';
 import { RequestChart } from './request-chart.tsx';
@@ -32,6 +33,7 @@ export function RequestBrowser({
   onMove,
 }: Props) {
   const { app, words } = useShell();
+  const isOpening = useApp(inOpening);
   const table = useRef<HTMLTableElement>(null);
   const layout = useVirtualRows(table, list.total, position);
   const { row: selected, request, select } = useSelection(list, initialRow);
@@ -89,6 +91,14 @@ export function RequestBrowser({
         {request && canExplain(request) && (
           <button type="button" onClick={explain}>
             {words.verdict.seeWhy}
+          </button>
+        )}
+        {request?.record && !isOpening && (
+          <button
+            type="button"
+            onClick={() => app.actions.openPanel('space-time', [request.record!.id])}
+          >
+            {text.why.diagram}
           </button>
         )}
         {position.row !== null && list.total > layout.perPage && (

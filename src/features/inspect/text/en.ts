@@ -7,7 +7,7 @@ export const en = {
     choose: 'Explain another:',
     proof: 'The checker’s proof',
     related: 'A related proof from the checker',
-    diagram: 'Show its messages',
+    diagram: 'Show the diagram',
   },
   requests: {
     name: 'Requests',

@@ -8,7 +8,7 @@ export const hiLatn: InspectMessages = {
     choose: 'Kisi aur ki wajah dekhiye:',
     proof: 'Checker ka saboot',
     related: 'Checker ka isse juda saboot',
-    diagram: 'Iske messages dekhiye',
+    diagram: 'Diagram dekhiye',
   },
   requests: {
     name: 'Requests',

@@ -8,7 +8,7 @@ export const hi: InspectMessages = {
     choose: 'किसी और की वजह देखिए:',
     proof: 'जाँच का सबूत',
     related: 'जाँच का इससे जुड़ा सबूत',
-    diagram: 'इसके मैसेज देखिए',
+    diagram: 'Diagram देखिए',
   },
   requests: {
     name: 'रिक्वेस्ट',

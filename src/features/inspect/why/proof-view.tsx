@@ -4,7 +4,7 @@ import { focusOf } from '../../../app/run/focus.ts';
 import { outcomesIn } from '../../../worker/shared/metrics.ts';
 import { loadProof } from '../../../i18n/proof/load.ts';
 import type { ProofMessages } from '../../../i18n/proof/en.ts';
-import { useApp, useShell, useMessages } from '../../../kit/context.ts';
+import { useActions, useApp, useShell, useMessages } from '../../../kit/context.ts';
 import { usePanelChunk } from '../../../kit/lazy.ts';
 import { isSplitBrain } from '../../../views/proof/cause-text.ts';
 import { HalfMark, ProofPicture } from '../../../views/proof/proof-picture.tsx';
@@ -22,7 +22,6 @@ import { GoodRun } from './good-run.tsx';
 import { LostWriteExplanation } from './lost-write.tsx';
 import { WrongBalance } from './wrong-balance.tsx';
 import { splitIn } from '../../../views/proof/explained.ts';
-import { focusDiagramOn } from '../messages/space-time/diagram-store.ts';
 import { anomalyText } from '../../../wording/anomaly-text.ts';
 import { anomalyParts } from '../../../wording/outcomes.ts';
 import { requestFinding } from '../request-text.ts';
@@ -52,6 +51,8 @@ function ProofWithText({ text }: ViewProps) {
 
 function Explanation({ text, strings }: ViewProps & Pick<EvidenceProps, 'strings'>) {
   const words = useMessages();
+  const isOpening = useApp(inOpening);
+  const { openPanel } = useActions();
   const { chosenId, ...explained } = useExplained();
   const { scenario, interventions, operations, periods, lostWrites, unproved, violation, lost } =
     explained;
@@ -65,10 +66,17 @@ function Explanation({ text, strings }: ViewProps & Pick<EvidenceProps, 'strings
       splitIn({ lost, violation, unproved }, evidence, { periods, lostWrites }),
     [strings, lost, violation, unproved, evidence, periods, lostWrites],
   );
-  const proof = violation && <Proof {...{ text, strings, evidence, interventions, violation }} />;
+  const proof = violation && <Proof {...{ strings, evidence, interventions, violation }} />;
+  const blamed =
+    chosenId ?? split?.answer.id ?? lost?.version ?? unproved?.record?.id ?? violation?.blame;
   if (!proof && !lost && !unproved) return <GoodRun text={strings} />;
   return (
     <div className="proof-view">
+      {!isOpening && blamed !== undefined && (
+        <QuietButton className="proof-diagram" onClick={() => openPanel('space-time', [blamed])}>
+          {text.why.diagram}
+        </QuietButton>
+      )}
       {lost && <LostWriteExplanation {...{ strings, evidence, periods, lost }} />}
       {split && chosenId !== undefined && chosenId !== split.answer.id && (
         <p>{strings.overwrite!.otherAnswer}</p>
@@ -110,18 +118,12 @@ function OtherAnomalies({ text }: ViewProps) {
 }
 
 function Proof({
-  text,
   strings,
   evidence,
   interventions,
   violation,
-}: ViewProps & EvidenceProps & { readonly violation: FoundViolation }) {
+}: EvidenceProps & { readonly violation: FoundViolation }) {
   const { app, screen } = useShell();
-  const isOpening = useApp(inOpening);
-  const showMessages = (): void => {
-    focusDiagramOn(app, violation);
-    app.actions.openPanel('space-time');
-  };
   const proof = useMemo(
     () => runProof(strings, evidence, violation, interventions),
     [strings, evidence, violation, interventions],
@@ -151,8 +153,7 @@ function Proof({
       {proof.validResultsText !== null && <p>{proof.validResultsText}</p>}
       <Button className="proof-show" onClick={() => showMoment(app, screen, violation)}>
         {strings.show}
-      </Button>{' '}
-      {!isOpening && <QuietButton onClick={showMessages}>{text.why.diagram}</QuietButton>}
+      </Button>
       <details className="proof-table">
         <summary>{strings.asTable}</summary>
         <OperationTable operations={inOrder(proof)} roles={rolesOf(strings, proof)} />

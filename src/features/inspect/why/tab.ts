@@ -1,3 +1,4 @@
+import { inOpening } from '../../../app/player/guided.ts';
 import { focusOf } from '../../../app/run/focus.ts';
 import type { State } from '../../../app/state/state.ts';
 import type { InspectTab } from '../../../kit/feature.ts';
@@ -12,6 +13,12 @@ export const why: InspectTab = {
   name: { en: 'Why', 'hi-Latn': 'Kyun', hi: 'क्यों' },
   inOpening: true,
   views: [
+    {
+      name: { en: 'Diagram', 'hi-Latn': 'Diagram', hi: 'Diagram' },
+      panels: ['space-time'],
+      isAvailable: (state) => !inOpening(state),
+      load: async () => (await import('./diagram/space-time-view.tsx')).SpaceTimeView,
+    },
     {
       name: { en: 'Proof', 'hi-Latn': 'Saboot', hi: 'सबूत' },
       panels: ['why'],

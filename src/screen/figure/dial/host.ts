@@ -3,17 +3,19 @@ import type { DialTables } from '../../../app/lesson/dial-tables.ts';
 import { loadDashboard } from '../../../i18n/dashboard/load.ts';
 import { loadWords } from '../../../i18n/load.ts';
 import type { Language } from '../../../i18n/load.ts';
+import { loadDiagramText } from '../../../views/diagram/text/load.ts';
 import { loadFigureText } from '../text/load.ts';
 import { loadDialText } from './text/load.ts';
 
 export async function loadDialTexts(language: Language) {
-  const [words, text, dialText, { consistency: balanceText }] = await Promise.all([
+  const [words, text, dialText, { consistency: balanceText }, diagramText] = await Promise.all([
     loadWords(language),
     loadFigureText(language),
     loadDialText(language),
     loadDashboard(language),
+    loadDiagramText(language),
   ]);
-  return { words, text, dialText, balanceText };
+  return { words, text, dialText, balanceText, diagramText };
 }
 
 export interface DialHost extends Awaited<ReturnType<typeof loadDialTexts>> {

@@ -9,7 +9,6 @@ import { availabilityOf, consistencyOf, lettersLost, requestOf, replyText } from
 import { RowNames, Timeline } from './timeline.tsx';
 
 const READER = 'nariman-point';
-const ROWS = ['ravi', 'andheri', READER, 'asha'];
 const REPLIES = DIALS.proof.axes.reply.filter((reply) => reply !== 'none');
 
 export function Proof({ dial }: ViewProps<'proof'>) {
@@ -17,7 +16,6 @@ export function Proof({ dial }: ViewProps<'proof'>) {
   const text = host.dialText.proof;
   const [unpaid] = results as [DialResult];
   const isOpen = dial.position.reply === 'none';
-  const [{ from, until }] = dial.resultsAt({ reply: 'refuse' }) as [DialResult];
   const fault = !unpaid.isAvailable ? 'refused' : unpaid.isLinearizable ? 'stale' : 'invented';
   const ending = REPLIES.every((reply) => dial.hasTried({ reply }))
     ? text.noneLeft
@@ -42,13 +40,12 @@ export function Proof({ dial }: ViewProps<'proof'>) {
       }
     >
       <div className="dial-two-runs">
-        <RowNames host={host} result={unpaid} rows={ROWS} reader={READER} />
+        <RowNames host={host} result={unpaid} reader={READER} />
         {results.map((result, index) => (
           <div key={index} className="dial-run">
             <b>{text.runs[index]}</b>
-            <Timeline {...{ host, result }} rows={ROWS} span={until - from}>
+            <Timeline {...{ host, result }} reader={READER} width={15}>
               <div className="dial-known" />
-              <small className="dial-partition">{host.dialText.partition}</small>
             </Timeline>
             <p>
               <span>

@@ -23,12 +23,11 @@ function DraggedRead(props: {
   const result = dial.results[0]!;
   const read = requestOf(result, readers.at(-1)!);
   const reader = personName(host.words, read.client);
-  const rows = ['ravi', ...result.replicas.map(({ id }) => id), ...readers];
   const span = result.until - result.from;
   const times = dialAxes(dial.id)['readAt'] as readonly number[];
   return (
     <div className="dial-over-time">
-      <RowNames {...{ host, result, rows }} />
+      <RowNames {...{ host, result }} />
       <small className="dial-track-name">{text.ifAsked}</small>
       <Slider
         dial={dial}
@@ -38,7 +37,7 @@ function DraggedRead(props: {
         share={(1000 * (times[0]! + times.at(-1)!)) / span}
         outcome={([one]) => outcomeOf(host, requestOf(one!, read.client))}
       >
-        <Timeline {...{ host, result, rows, span }} dragged={read}>
+        <Timeline {...{ host, result }}>
           <div className="dial-since" style={{ left: percent(announcing.end / span) }}>
             <small>
               {announcing.amount === 0 &&

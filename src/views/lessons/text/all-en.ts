@@ -2,8 +2,15 @@
 import { en as card } from '../../../i18n/card/en.ts';
 import { en as classics, guided } from '../../../content/classics/text/en.ts';
 import { en as lessons } from '../../../content/lessons/text/en.ts';
+import { en as diagram } from '../../diagram/text/en.ts';
 import { en as figures } from './figures/en.ts';
 import { en as around } from './en.ts';
 
-export const en = { ...around, ...card, lessons: { ...lessons, ...classics, ...guided }, figures };
+export const en = {
+  ...around,
+  ...card,
+  lessons: { ...lessons, ...classics, ...guided },
+  figures,
+  diagram,
+};
 export type LearnMessages = typeof en;

@@ -2,6 +2,7 @@
 import { hiLatn as card } from '../../../i18n/card/hi-latn.ts';
 import { hiLatn as classics, guided } from '../../../content/classics/text/hi-latn.ts';
 import { hiLatn as lessons } from '../../../content/lessons/text/hi-latn.ts';
+import { hiLatn as diagram } from '../../diagram/text/hi-latn.ts';
 import { hiLatn as figures } from './figures/hi-latn.ts';
 import { hiLatn as around } from './hi-latn.ts';
 
@@ -10,4 +11,5 @@ export const hiLatn = {
   ...card,
   lessons: { ...lessons, ...classics, ...guided },
   figures,
+  diagram,
 };

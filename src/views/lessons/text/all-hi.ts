@@ -2,7 +2,14 @@
 import { hi as card } from '../../../i18n/card/hi.ts';
 import { hi as classics, guided } from '../../../content/classics/text/hi.ts';
 import { hi as lessons } from '../../../content/lessons/text/hi.ts';
+import { hi as diagram } from '../../diagram/text/hi.ts';
 import { hi as figures } from './figures/hi.ts';
 import { hi as around } from './hi.ts';
 
-export const hi = { ...around, ...card, lessons: { ...lessons, ...classics, ...guided }, figures };
+export const hi = {
+  ...around,
+  ...card,
+  lessons: { ...lessons, ...classics, ...guided },
+  figures,
+  diagram,
+};

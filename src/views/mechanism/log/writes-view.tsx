@@ -170,7 +170,7 @@ export function WritesView(props: {
         )}
         rows={rows}
         empty={text.missing}
-        onOpen={(request) => openPanel('operations', [request])}
+        onOpen={(request) => openPanel('space-time', [request])}
         widthRef={widthRef}
       />
     </Frame>

@@ -1,6 +1,7 @@
 import { count, plural } from '../../../i18n/format.ts';
 
 export const en = {
+  timeAxis: (span: string) => `time → ${span}`,
   request: {
     reads: (name: string) => `${name} reads`,
     pays: (name: string, amount: string) => `${name} pays ${amount}`,
@@ -129,38 +130,6 @@ export const en = {
     saw: (value: string) => `saw ${value}`,
     paid: (total: string, balance: string) => `${total} paid out of ${balance}`,
   },
-  sequence: {
-    title: 'Requests and messages over time',
-    electionTitle: 'Heartbeats and votes over time',
-    twoRuns: 'Two runs',
-    without: (name: string) => `Without ${name}`,
-    with: (name: string) => `With ${name}`,
-    read: 'read',
-    write: (value: string) => `write ${value}`,
-    ok: 'ok',
-    alike: 'identical input',
-    partition: 'partition',
-    alreadyDown: 'already down',
-    linearizable: 'Linearizable',
-    notLinearizable: 'Not linearizable',
-    truncated: 'Later messages are not drawn.',
-    axis: (span: string) => `time → ${span}`,
-    votes: (n: number, needed: number) =>
-      n < needed
-        ? `${plural(n, 'vote')}, needs ${count(needed)}`
-        : `${plural(n, 'vote')}: a majority`,
-    lastEntry: (index: number) => `last entry: ${index}`,
-    votedFor: (name: string) => `voted for ${name}`,
-    keys: {
-      write: 'write',
-      writeBack: 'write-back',
-      heartbeat: 'heartbeat',
-      ask: 'vote request',
-      yes: 'vote',
-      no: 'refusal',
-      timer: 'timer',
-    },
-  },
   terms: {
     title: 'Logs: each number is an entry’s term',
     index: 'index',
@@ -201,8 +170,6 @@ export const en = {
     after: (column: string, events: string) => `${column}, after: ${events}`,
   },
   lanes: {
-    request: 'How long each request took',
-    replica: 'Which replicas a request waits for',
     call: 'The calls behind one request',
     median: 'How long a typical request takes',
     time: 'How requests ended, over time',
@@ -210,8 +177,6 @@ export const en = {
     timeKey: 'Time runs to the right',
     answered: 'answered',
     allAnswered: 'all answered',
-    requestKey: 'One bar is one request',
-    replicaKey: 'A box is one round trip; a filled dot is a replica that was waited for',
     callKey: 'In order of time, not to scale',
     none: 'No request yet',
     phone: 'phone',
@@ -219,11 +184,8 @@ export const en = {
     onHold: (amount: string) => `${amount} held out of the balance, not debited`,
     notCredited: (amount: string) => `${amount} debited, and not credited`,
     notDebited: (amount: string) => `${amount} credited, and debited from nobody`,
-    heard: (n: number, of: number) => `${n} of ${of} answered`,
     newest: 'instead of',
     got: 'read',
-    rounds: { prepare: 'turn', read: 'read', write: 'write', commit: 'commit' },
-    unreachable: (n: number) => `${count(n)} cut off`,
   },
   values: {
     title: 'The value on each side',

@@ -2,6 +2,7 @@ import { count, plural } from '../../../i18n/format.ts';
 import type { MechanismMessages } from './en.ts';
 
 export const hiLatn: MechanismMessages = {
+  timeAxis: (span) => `time → ${span}`,
   request: {
     reads: (name) => `${name} ka read`,
     pays: (name, amount) => `${name} ka ${amount} ka payment`,
@@ -128,36 +129,6 @@ export const hiLatn: MechanismMessages = {
     saw: (value) => `${value} dikha`,
     paid: (total, balance) => `${balance} mein se ${total} kharch hue`,
   },
-  sequence: {
-    title: 'Time ke saath requests aur messages',
-    electionTitle: 'Time ke saath heartbeats aur votes',
-    twoRuns: 'Do runs',
-    without: (name) => `${name} ke bina`,
-    with: (name) => `${name} ke saath`,
-    read: 'read',
-    write: (value) => `write ${value}`,
-    ok: 'ok',
-    alike: 'ek jaisa input',
-    partition: 'partition',
-    alreadyDown: 'pehle se band',
-    linearizable: 'Linearizable',
-    notLinearizable: 'Linearizable nahi',
-    truncated: 'Baad ke messages nahi dikhaye gaye.',
-    axis: (span) => `time → ${span}`,
-    votes: (n, needed) =>
-      n < needed ? `${count(n)} vote, chahiye ${count(needed)}` : `${count(n)} vote: majority`,
-    lastEntry: (index) => `aakhri entry: ${index}`,
-    votedFor: (name) => `${name} ko vote diya`,
-    keys: {
-      write: 'write',
-      writeBack: 'write-back',
-      heartbeat: 'heartbeat',
-      ask: 'vote request',
-      yes: 'vote',
-      no: 'inkaar',
-      timer: 'timer',
-    },
-  },
   terms: {
     title: 'Logs: har number entry ka term hai',
     index: 'index',
@@ -204,8 +175,6 @@ export const hiLatn: MechanismMessages = {
     after: (column, events) => `${column}, ${events} ke baad`,
   },
   lanes: {
-    request: 'Kis request mein kitna time laga',
-    replica: 'Request kin replicas ka intezaar karti hai',
     call: 'Ek request ke peeche ki calls',
     median: 'Aam request mein kitna time lagta hai',
     time: 'Time ke saath requests ka kya hua',
@@ -213,8 +182,6 @@ export const hiLatn: MechanismMessages = {
     timeKey: 'Time left se right chalta hai',
     answered: 'jawab mila',
     allAnswered: 'sabko jawab mila',
-    requestKey: 'Har patti ek request hai',
-    replicaKey: 'Har dabba ek round trip hai; bhare dot wale replica ka intezaar hua',
     callKey: 'Calls time ke order mein hain, par scale par nahi',
     none: 'Abhi koi request nahi',
     phone: 'phone par',
@@ -222,11 +189,8 @@ export const hiLatn: MechanismMessages = {
     onHold: (amount) => `${amount} balance se alag roke hain, kate nahi`,
     notCredited: (amount) => `${amount} kate, par jama nahi hue`,
     notDebited: (amount) => `${amount} jama hue, par kisi ke account se nahi kate`,
-    heard: (n, of) => `${of} mein se ${n} jawab`,
     newest: '· sahi tha',
     got: 'mila',
-    rounds: { prepare: 'baari', read: 'read', write: 'write', commit: 'commit' },
-    unreachable: (n) => plural(n, 'kata hua', 'kate hue'),
   },
   values: {
     title: 'Har side ki value',

@@ -2,6 +2,7 @@ import { count, plural } from '../../../i18n/format.ts';
 import type { MechanismMessages } from './en.ts';
 
 export const hi: MechanismMessages = {
+  timeAxis: (span) => `समय → ${span}`,
   request: {
     reads: (name) => `${name} का read`,
     pays: (name, amount) => `${name} का ${amount} का पेमेंट`,
@@ -124,36 +125,6 @@ export const hi: MechanismMessages = {
     saw: (value) => `${value} दिखा`,
     paid: (total, balance) => `${balance} में से ${total} ख़र्च हुए`,
   },
-  sequence: {
-    title: 'समय के साथ रिक्वेस्ट और मैसेज',
-    electionTitle: 'समय के साथ heartbeats और वोट',
-    twoRuns: 'दो रन',
-    without: (name) => `${name} के बिना`,
-    with: (name) => `${name} के साथ`,
-    read: 'read',
-    write: (value) => `write ${value}`,
-    ok: 'ok',
-    alike: 'एक जैसा input',
-    partition: 'partition',
-    alreadyDown: 'पहले से बंद',
-    linearizable: 'Linearizable',
-    notLinearizable: 'Linearizable नहीं',
-    truncated: 'बाद के मैसेज नहीं दिखाए गए।',
-    axis: (span) => `समय → ${span}`,
-    votes: (n, needed) =>
-      n < needed ? `${count(n)} वोट, चाहिए ${count(needed)}` : `${count(n)} वोट: majority`,
-    lastEntry: (index) => `आख़िरी entry: ${index}`,
-    votedFor: (name) => `${name} को वोट दिया`,
-    keys: {
-      write: 'write',
-      writeBack: 'write-back',
-      heartbeat: 'heartbeat',
-      ask: 'वोट की माँग',
-      yes: 'वोट',
-      no: 'इनकार',
-      timer: 'टाइमर',
-    },
-  },
   terms: {
     title: 'Logs: हर संख्या entry का term है',
     index: 'index',
@@ -194,8 +165,6 @@ export const hi: MechanismMessages = {
     after: (column, events) => `${column}, इससे ठीक पहले: ${events}`,
   },
   lanes: {
-    request: 'किस रिक्वेस्ट में कितना समय लगा',
-    replica: 'रिक्वेस्ट किन replicas का इंतज़ार करती है',
     call: 'एक रिक्वेस्ट के पीछे की calls',
     median: 'आम रिक्वेस्ट में कितना समय लगता है',
     time: 'समय के साथ रिक्वेस्ट का क्या हुआ',
@@ -203,8 +172,6 @@ export const hi: MechanismMessages = {
     timeKey: 'समय बाएँ से दाएँ चलता है',
     answered: 'जवाब मिला',
     allAnswered: 'सबको जवाब मिला',
-    requestKey: 'हर पट्टी एक रिक्वेस्ट है',
-    replicaKey: 'हर डिब्बा एक चक्कर है; भरे बिंदु वाले replica का इंतज़ार हुआ',
     callKey: 'Calls समय के क्रम में हैं, पर पैमाने पर नहीं',
     none: 'अभी कोई रिक्वेस्ट नहीं',
     phone: 'फ़ोन पर',
@@ -212,11 +179,8 @@ export const hi: MechanismMessages = {
     onHold: (amount) => `${amount} बैलेंस से अलग रोके हैं, कटे नहीं`,
     notCredited: (amount) => `${amount} कटे, पर जमा नहीं हुए`,
     notDebited: (amount) => `${amount} जमा हुए, पर किसी के खाते से नहीं कटे`,
-    heard: (n, of) => `${of} में से ${n} जवाब`,
     newest: '· सही था',
     got: 'मिला',
-    rounds: { prepare: 'बारी', read: 'read', write: 'write', commit: 'commit' },
-    unreachable: (n) => plural(n, 'कटा हुआ', 'कटे हुए'),
   },
   values: {
     title: 'हर हिस्से की वैल्यू',

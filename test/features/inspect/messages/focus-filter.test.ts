@@ -3,11 +3,8 @@ import { createSimulation } from '../../../../src/library.ts';
 import type { Scenario } from '../../../../src/library.ts';
 import { MERGING } from '../../../../src/content/systems/merging/index.ts';
 import { partitionedTrains } from '../../../engine/systems/trains-run.ts';
-import { diagramClients } from '../../../../src/features/inspect/messages/space-time/diagram-store.ts';
-import { lifelinesOf } from '../../../../src/features/inspect/messages/space-time/lifelines.ts';
 import { logFocusFilter } from '../../../../src/features/inspect/messages/focus-filter.ts';
 import { slotsOf } from '../../../../src/wording/slots.ts';
-import { DiagramBuilder } from '../../../../src/worker/space-time/diagram-builder.ts';
 import { runOf, SECOND, simulated } from '../../../engine/runs.ts';
 
 const { scenario } = MERGING;
@@ -43,36 +40,4 @@ test('the event log filters by key when one service stores several keys', () => 
       .flatMap(({ operations }) => operations.map(({ op }) => op.key));
   expect(new Set(visibleKeys('expected'))).toEqual(new Set(['expected']));
   expect(new Set(visibleKeys('platform'))).toEqual(new Set(['platform']));
-});
-
-test('the space-time diagram shows only the replicas and clients of the service being viewed', () => {
-  const shown = focusedOn('seats', 'seats');
-  const clientIndices = diagramClients(shown);
-  expect(clientIndices.map((client) => shown.clients[client]!.service)).toEqual([
-    'seats',
-    'seats',
-    'seats',
-  ]);
-  const own = slotsOf(shown, 'seats');
-  const { lifelines } = lifelinesOf(shown, [], clientIndices, { from: 0, to: SECOND });
-  expect(lifelines.flatMap(({ endpoint, kind }) => (kind === 'copy' ? [endpoint] : []))).toEqual(
-    own,
-  );
-  const builder = new DiagramBuilder(runOf({ scenario }), { createSimulation, wallMs: () => 0 });
-  const filter = {
-    until: 13 * SECOND,
-    visibleDuration: SECOND,
-    clientIndices,
-    onlyEndpoint: null,
-    onlyOperation: 0,
-    hidesRepeats: false,
-    messageClasses: ['copy', 'repair', 'beat'] as const,
-    selectedItem: null,
-    focus: shown.shown!,
-  };
-  while (builder.simulateTowards(filter, 1) < filter.until);
-  const { messages, notes } = builder.build(filter);
-  expect(messages.length).toBeGreaterThan(50);
-  expect(messages.every(({ from, to }) => own.includes(from) && own.includes(to))).toBe(true);
-  expect(notes.every(({ slot }) => own.includes(slot))).toBe(true);
 });

@@ -60,7 +60,7 @@ test('at every value, the track under the thumb, the picture and what a screen r
     const verdict =
       host.words.outcomes.verdict[isLinearizable ? 'linearizable' : 'notLinearizable'];
     expect(track[value]).toEqual([isLinearizable ? 'good' : 'bad', told]);
-    expect(container.querySelector('[data-dragged]')).toHaveTextContent(told);
+    expect(container).toHaveTextContent(`Asha gets: ${told}`);
     expect(slider).toHaveAttribute('aria-valuetext', `${time}\u00a0ms: ${told}, ${verdict}`);
   }
 });

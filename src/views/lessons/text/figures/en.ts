@@ -13,11 +13,6 @@ interface Share {
   readonly total: number;
 }
 
-/** The replicas that something happens to, and how many they are. */
-interface Hit extends Named {
-  readonly count: number;
-}
-
 export const en = {
   boxes: {
     payer: (p: Named) => `${p.name}’s phone`,
@@ -93,75 +88,6 @@ export const en = {
     minority: 'no majority',
     states: { held: 'Not committed', committed: 'Committed', discarded: 'Dropped' },
     waits: 'still waiting',
-  },
-  events: {
-    start: (p: Amount) => `Balance at the start: ${p.amount}`,
-    leader: (p: Named) => `Leader ${p.name}`,
-    unheard: 'it hears no vote',
-    pays: (p: Named & Amount) => `${p.name} pays ${p.amount}`,
-    reads: (p: Named & Amount) => `${p.name} reads`,
-    writes: (p: Named & Amount) => `${p.name} writes`,
-    stamp: (p: { time: string }) => `timestamp ${p.time}`,
-    copies: (p: Share) => `${p.count} of ${p.total} have it`,
-    reaches: (p: { have: number; of: number; need: number }) =>
-      `reaches ${p.have} of ${p.of}, needs ${p.need}`,
-    tooOld: 'leader silent for too long',
-    refused: 'Refused',
-    waiting: 'Waiting',
-    timedOut: 'No answer',
-    unconfirmed: 'Not confirmed',
-    stale: 'stale',
-    lost: 'Paid, then lost',
-    linearizable: 'linearizable',
-    notLinearizable: 'not linearizable',
-    overspent: (p: { paid: string; initial: string }) => `${p.paid} paid out of ${p.initial}`,
-    stands: (p: Named & { term: number }) => `${p.name} stands in term ${p.term}`,
-    asksFirst: (p: Named & { term: number }) => `${p.name} asks for pre-votes`,
-    tries: (p: { count: number }) => `${p.count} attempts`,
-    elected: (p: Share) => `Elected by ${p.count} of ${p.total}`,
-    electedAfter: (p: { time: string }) => `Elected after ${p.time}`,
-    defeated: 'Not elected',
-    refusals: {
-      'old-term': 'its term is old',
-      'already-voted': 'already voted',
-      'log-behind': 'log is behind',
-      'hears-leader': 'they hear a leader',
-    },
-    parts: {
-      copy: 'copy',
-      ignores: 'ignores',
-      hint: 'hint only',
-      reached: 'reached',
-      stands: 'stands',
-      votes: '✓ vote',
-      refuses: '✕ no',
-      down: 'down',
-    },
-    noLeader: 'cannot reach the leader',
-    askedBy: (p: { name: string }) => `asked by ${p.name}`,
-    lastEntry: (p: { index: number }) => `entries: ${p.index}`,
-    end: 'Each replica now holds',
-    all: 'All replicas',
-    faults: {
-      cut: 'Partition',
-      heal: 'Repaired',
-      crash: (p: Hit) => `${p.name} ${p.count > 1 ? 'crash' : 'crashes'}`,
-      restart: (p: Hit) => `${p.name} ${p.count > 1 ? 'restart' : 'restarts'}`,
-      takeover: (p: Hit) => `${p.name} is promoted, without a vote`,
-      transfer: (p: Hit) => `The leader hands over to ${p.name}`,
-      ahead: (p: Named & { time: string }) => `${p.name}’s clock is ${p.time} ahead`,
-      disk: (p: Hit & { time: string }) =>
-        `${p.count > 1 ? `${p.count} slow disks` : `Slow disk at ${p.name}`}: fsync takes ${p.time}`,
-      deaf: (p: Hit) => `${p.name} can send, but not receive`,
-      apart: (p: Named & { others: string }) => `${p.name} cannot reach ${p.others}`,
-    },
-    stepsDown: {
-      'higher-term': (p: Hit) => `Leader ${p.name} sees a higher term, and steps down`,
-      'lost-majority': (p: Hit) => `Leader ${p.name} hears no majority, and steps down`,
-    },
-    hintDelivered: (p: Hit) => `The hint is delivered to ${p.name}`,
-    readRepaired: (p: Hit) => `Read repair updates ${p.name}`,
-    synced: (p: Hit) => `${p.name} sync their data`,
   },
   levels: { nobody: 'nobody', both: 'both', violation: 'not linearizable' },
 };

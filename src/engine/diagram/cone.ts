@@ -1,0 +1,58 @@
+/**
+ * Finds an event's causal past and future (Lamport's happens-before, 1978). One pass per direction suffices, because
+ * the kernel's event order respects causality.
+ */
+import type { Endpoint } from '../kernel/ports.ts';
+import type { Micros } from '../model.ts';
+
+/** An event: its index in the global event order, and its time. */
+export interface EventPosition {
+  readonly eventIndex: number;
+  readonly at: Micros;
+}
+
+export interface CausalHop {
+  readonly from: Endpoint;
+  readonly to: Endpoint;
+  readonly sent: EventPosition;
+  /** The delivery event, or null if the message was never delivered. */
+  readonly delivered: EventPosition | null;
+}
+
+/**
+ * An event's causal past or future, stored as one boundary event per process: the last one in the past, or the first
+ * one in the future.
+ */
+export type Cone = ReadonlyMap<Endpoint, EventPosition>;
+
+export function pastOf(hops: readonly CausalHop[], line: Endpoint, spot: EventPosition): Cone {
+  const cone = new Map([[line, spot]]);
+  const arrived = hops
+    .filter(({ delivered }) => delivered !== null && delivered.eventIndex <= spot.eventIndex)
+    .toSorted((a, b) => b.delivered!.eventIndex - a.delivered!.eventIndex);
+  // Go from the latest delivery to the earliest, so that one pass follows every chain of messages backwards.
+  for (const hop of arrived) {
+    if (!inPast(cone, hop)) continue;
+    const known = cone.get(hop.from);
+    if (!known || known.eventIndex < hop.sent.eventIndex) cone.set(hop.from, hop.sent);
+  }
+  return cone;
+}
+
+export function futureOf(hops: readonly CausalHop[], line: Endpoint, spot: EventPosition): Cone {
+  const cone = new Map([[line, spot]]);
+  for (const hop of hops.toSorted((a, b) => a.sent.eventIndex - b.sent.eventIndex)) {
+    if (!hop.delivered || !inFuture(cone, hop)) continue;
+    const known = cone.get(hop.to);
+    if (!known || known.eventIndex > hop.delivered.eventIndex) cone.set(hop.to, hop.delivered);
+  }
+  return cone;
+}
+
+/** True if the message could have influenced an event: it was delivered in that event's causal past (`cone`). */
+export const inPast = (cone: Cone, { to, delivered }: CausalHop): boolean =>
+  delivered !== null && delivered.eventIndex <= (cone.get(to)?.eventIndex ?? -1);
+
+/** True if the message was sent within `cone`, the causal future of an event. */
+export const inFuture = (cone: Cone, { from, sent }: CausalHop): boolean =>
+  sent.eventIndex >= (cone.get(from)?.eventIndex ?? Infinity);

@@ -1,0 +1,207 @@
+/** What is known about the selected part of a diagram: its contents, its causes and its effects. */
+import type { OperationRecord } from '../history/history.ts';
+import { beginningOf } from '../kernel/chains.ts';
+import type { ChainOrigin } from '../kernel/chains.ts';
+import type { ReplyMessage } from '../kernel/envelopes.ts';
+import type { Flight } from '../kernel/ports.ts';
+import type { Micros, OperationId, Request } from '../model.ts';
+import type { CustomMessage } from '../protocol/custom/types.ts';
+import { hedgeTimersOf } from '../protocol/dynamo/hedging.ts';
+import type { DynamoMessage, DynamoTimer } from '../protocol/dynamo/types.ts';
+import type { NakamotoMessage, NakamotoTimer } from '../protocol/nakamoto/messages.ts';
+import type { HealthCheck, PolicyTimer } from '../protocol/policy/notes.ts';
+import type { RaftMessage, RaftTimer } from '../protocol/raft/messages.ts';
+import type { TendermintMessage, TendermintTimer } from '../protocol/tendermint/messages.ts';
+import { futureOf, inFuture, inPast, pastOf } from './cone.ts';
+import type { CausalHop } from './cone.ts';
+import { reached } from './run-log.ts';
+import type { LoggedMessage } from './run-log.ts';
+import type { Trace } from './trace.ts';
+import type { Diagram, DiagramPart } from './types.ts';
+
+type Payload =
+  | RaftMessage
+  | DynamoMessage
+  | HealthCheck
+  | NakamotoMessage
+  | TendermintMessage
+  | CustomMessage
+  | Request
+  | ReplyMessage;
+
+export interface TracedMessage extends Pick<
+  Flight,
+  | 'id'
+  | 'from'
+  | 'to'
+  | 'kind'
+  | 'messageClass'
+  | 'serves'
+  | 'sentAt'
+  | 'dueAt'
+  | 'status'
+  | 'death'
+> {
+  /** Infinity while it is under way. */
+  readonly endedAt: Micros;
+}
+
+export interface MessageDetails {
+  readonly kind: 'message';
+  readonly message: TracedMessage;
+  readonly payload: Payload;
+  /** The request, timer or boot that began the chain of messages leading to this one. Null if unknown. */
+  readonly origin: ChainOrigin | null;
+  /** The messages that caused this one, oldest first. `omittedCauseCount` counts older causes that are left out. */
+  readonly causes: readonly TracedMessage[];
+  readonly omittedCauseCount: number;
+  /** The messages sent in response to this one's delivery. */
+  readonly effects: readonly TracedMessage[];
+  readonly operations: readonly OperationRecord[];
+}
+
+export type PartDetails = (
+  | MessageDetails
+  | { readonly kind: 'request'; readonly record: OperationRecord }
+) & {
+  /** By the id of a drawn message: whether it belongs to the part, or to its causal past or future. */
+  readonly related: Readonly<Record<number, 'own' | 'past' | 'future'>>;
+};
+
+const MAX_LISTED = 40;
+
+type NamedTimer = Exclude<
+  RaftTimer | DynamoTimer | PolicyTimer | NakamotoTimer | TendermintTimer,
+  `${'operation' | 'paxos'}/${string}`
+>;
+/** The timers that have fixed names. All other timers are named after the operation that they belong to. */
+const TIMERS: Readonly<Record<NamedTimer, true>> = {
+  election: true,
+  heartbeat: true,
+  gather: true,
+  call: true,
+  batch: true,
+  request: true,
+  ship: true,
+  hints: true,
+  'anti-entropy': true,
+  tend: true,
+  policy: true,
+  'health-check': true,
+  mine: true,
+  announce: true,
+  propose: true,
+  prevote: true,
+  precommit: true,
+  gossip: true,
+};
+
+function traced({ flight, endedAt }: LoggedMessage): TracedMessage {
+  const { id, from, to, kind, messageClass, serves, sentAt, dueAt, status, death } = flight;
+  return { id, from, to, kind, messageClass, serves, sentAt, dueAt, status, death, endedAt };
+}
+
+/** The known messages that caused this one, oldest first. */
+function chainTo({ messages }: Trace, { causedBy }: LoggedMessage): LoggedMessage[] {
+  const chain: LoggedMessage[] = [];
+  for (let one = messages.get(causedBy ?? -1); one; one = messages.get(one.causedBy ?? -1))
+    chain.push(one);
+  return chain.toReversed();
+}
+
+export function messageDetailsOf(trace: Trace, message: LoggedMessage): MessageDetails {
+  const { simulation, messages } = trace;
+  const { id, cause, serves, depth } = message.flight;
+  const chain = chainTo(trace, message).slice(-MAX_LISTED);
+  const led = [...messages.values()].filter(({ causedBy }) => causedBy === id).slice(0, MAX_LISTED);
+  // The cast is safe, because payloads come only from protocols and clients.
+  const payload = message.flight.payload as Payload;
+  const timers = [
+    ...Object.keys(TIMERS),
+    `operation/${serves}`,
+    `operation/${serves}/more`,
+    ...hedgeTimersOf(serves),
+    `paxos/back-off/${serves}`,
+  ];
+  const origin = beginningOf(cause, timers, simulation.replicas.length);
+  const ids = new Set([
+    ...(origin?.kind === 'attempt' ? [origin.id] : []),
+    ...[...chain, message, ...led].map(({ flight }) => flight.serves),
+    ...namedIn(payload),
+  ]);
+  return {
+    kind: 'message',
+    message: traced(message),
+    payload,
+    origin,
+    causes: chain.map(traced),
+    omittedCauseCount: depth - chain.length,
+    effects: led.map(traced),
+    operations: [...ids].flatMap((one) => (one === 0 ? [] : (simulation.operation(one) ?? []))),
+  };
+}
+
+const hopOf = (message: LoggedMessage): CausalHop => ({
+  from: message.flight.from,
+  to: message.flight.to,
+  sent: { eventIndex: message.sendOrder, at: message.flight.sentAt },
+  delivered: reached(message) ? { eventIndex: message.endOrder, at: message.endedAt } : null,
+});
+
+/** The past is that of `first`'s sending, and the future that of `last`'s arrival. */
+function relatedTo(
+  trace: Trace,
+  diagram: Diagram,
+  own: readonly LoggedMessage[],
+  first?: LoggedMessage,
+) {
+  const hops = [...trace.messages.values()].map(hopOf);
+  const [start, end] = [first && hopOf(first), own.at(-1) && hopOf(own.at(-1)!)];
+  const past = start ? pastOf(hops, start.from, start.sent) : new Map();
+  const future = end?.delivered ? futureOf(hops, end.to, end.delivered) : new Map();
+  const related: Record<number, 'own' | 'past' | 'future'> = {};
+  for (const message of diagram.messages.flatMap(({ id }) => trace.messages.get(id) ?? [])) {
+    const hop = hopOf(message);
+    const relation = own.includes(message)
+      ? 'own'
+      : inPast(past, hop)
+        ? 'past'
+        : inFuture(future, hop) && 'future';
+    if (relation) related[message.flight.id] = relation;
+  }
+  return related;
+}
+
+/** Null if the trace does not hold the part. */
+export function detailsOf(
+  trace: Trace,
+  diagram: Diagram,
+  { kind, id }: DiagramPart,
+): PartDetails | null {
+  const message = kind === 'message' && trace.messages.get(id);
+  if (message) {
+    const related = relatedTo(trace, diagram, [...chainTo(trace, message), message], message);
+    return { ...messageDetailsOf(trace, message), related };
+  }
+  const record = kind === 'request' && trace.requests.find((one) => one.id === id);
+  if (!record) return null;
+  const own = diagram.messages.flatMap((one) =>
+    one.request === id ? (trace.messages.get(one.id) ?? []) : [],
+  );
+  const answer = own.findLast(({ flight }) => flight.to < 0) ?? [];
+  return {
+    kind: 'request',
+    record,
+    related: relatedTo(trace, diagram, [...own, answer].flat(), own[0]),
+  };
+}
+
+/** The ids of the writes and other operations that a replica's message carries or refers to. */
+function namedIn(payload: Payload): readonly OperationId[] {
+  if ('version' in payload) return [payload.version.value.id];
+  if ('proposal' in payload) return [payload.proposal.version?.value.id ?? 0];
+  if ('versions' in payload) return payload.versions.map(({ value }) => value.id);
+  if ('ids' in payload) return payload.ids;
+  if (!('entries' in payload)) return [];
+  return payload.entries.flatMap((entry) => (entry.kind === 'command' ? [entry.request.id] : []));
+}

@@ -1,0 +1,91 @@
+/** Marks what a replica did, as its messages and notes tell it. */
+import type { Endpoint } from '../kernel/ports.ts';
+import type { Micros, OperationId, Reply } from '../model.ts';
+import type { DynamoNote } from '../protocol/dynamo/notes.ts';
+import type { RaftNote } from '../protocol/raft/messages.ts';
+import type { Party } from './lanes.ts';
+import { isReply } from './messages.ts';
+import type { Candidacy } from './messages.ts';
+import type { PartyMark } from './replica-marks.ts';
+import type { LoggedMessage } from './run-log.ts';
+import type { Trace } from './trace.ts';
+import type { MarkContent } from './types.ts';
+
+type PartyOf = (end: Endpoint) => Party;
+
+/** The built-in protocols' messages that their colour and direction do not explain. */
+const NAMED = /^(paxos-(prepare|propose|commit)|read-repair|handoff|merkle-versions)$/;
+
+const markAt = (party: Party, at: Micros, content: MarkContent): PartyMark => ({
+  ...content,
+  party,
+  at,
+});
+
+export function messageMarks(trace: Trace, partyOf: PartyOf, drawn: readonly LoggedMessage[]) {
+  return drawn.flatMap(({ flight, endedAt }): PartyMark | PartyMark[] => {
+    const { from, to, kind, sentAt, payload, status } = flight;
+    const { id = 0, reply } = payload as { readonly id?: OperationId; readonly reply?: Reply };
+    const call = kind === 'request' && trace.calls.get(id);
+    if (call)
+      return markAt(
+        partyOf(status === 'delivered' ? to : from),
+        status === 'delivered' ? endedAt : sentAt,
+        {
+          is: 'call',
+          name: call.name,
+          act: call.act,
+        },
+      );
+    if (to < 0 && reply?.gathered)
+      return markAt(partyOf(from), sentAt, { is: 'reaches', gathered: reply.gathered });
+    const isNamed = NAMED.test(kind) || ('json' in (payload as object) && !isReply(flight));
+    return isNamed && partyOf(from).kind === 'replica'
+      ? markAt(partyOf(from), sentAt, { is: 'sends', kind })
+      : [];
+  });
+}
+
+export function noteMarks({ notes, requests, shows }: Trace, partyOf: PartyOf): PartyMark[] {
+  const isDrawn = (version: OperationId): boolean => requests.some(({ id }) => id === version);
+  return notes.flatMap(({ time, slot, note: any }) => {
+    const note = any as RaftNote | DynamoNote;
+    const is =
+      (note.kind === 'hint-stored' && isDrawn(note.version) && shows.has('repairs') && 'hint') ||
+      (note.kind === 'transfer' && note.step === 'began' && 'transfers') ||
+      (note.kind === 'changed-members' && 'members');
+    return is && partyOf(slot).kind === 'replica' ? markAt(partyOf(slot), time, { is }) : [];
+  });
+}
+
+export function electionMarks(trace: Trace, partyOf: PartyOf, all: readonly Candidacy[]) {
+  const { notes, changes, shows } = trace;
+  const termAt = (slot: number, time: Micros): number =>
+    changes.findLast((one) => one.slot === slot && one.at <= time)?.term ?? 0;
+  const marks = all.flatMap(({ messages, isDrawn }) => {
+    const ask = messages.find(({ flight }) => flight.kind !== 'timeout-now')?.flight;
+    if (!isDrawn || !ask) return [];
+    const isPreVote = ask.kind === 'pre-vote';
+    const term = termAt(ask.from, ask.sentAt);
+    const refusals = messages.flatMap(({ flight: { from, sentAt, payload } }) => {
+      const refusal =
+        (payload as { readonly granted?: boolean }).granted === false &&
+        (notes.findLast(
+          ({ slot, time, note }) => slot === from && time <= sentAt && note.kind === 'refused-vote',
+        )?.note as Extract<RaftNote, { kind: 'refused-vote' }> | undefined);
+      return refusal ? markAt(partyOf(from), sentAt, { is: 'refuses', why: refusal.why }) : [];
+    });
+    return [markAt(partyOf(ask.from), ask.sentAt, { is: 'stands', term, isPreVote }), ...refusals];
+  });
+  if (!shows.has('defeats')) return marks;
+  const folded = all.flatMap(({ messages, isDrawn, isWon }) =>
+    isDrawn || isWon ? [] : messages[0]!,
+  );
+  const attempts = [...new Set(folded.map(({ flight }) => flight.from))].map((slot) => {
+    const own = folded.filter(({ flight }) => flight.from === slot);
+    const { sentAt } = own.at(-1)!.flight;
+    const content = { is: 'attempts', count: own.length, term: termAt(slot, sentAt) } as const;
+    return markAt(partyOf(slot), sentAt, content);
+  });
+  return [...marks, ...attempts];
+}

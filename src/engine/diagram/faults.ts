@@ -1,0 +1,69 @@
+/** The faults that were in force in a diagram, each on its lane or between two. */
+import { spansOf } from '../analysis/fault-timeline.ts';
+import type { Micros } from '../model.ts';
+import { playedInterventions } from '../scenario/layout/absent.ts';
+import type { Party } from './lanes.ts';
+import type { Trace } from './trace.ts';
+import type { DiagramFault } from './types.ts';
+
+export function faultsOf(trace: Trace, parties: readonly Party[], until: Micros): DiagramFault[] {
+  const { simulation, timeline, from } = trace;
+  const { scenario, replicas, played } = simulation;
+  const interventions = playedInterventions(scenario, played);
+  const faults: DiagramFault[] = [];
+  const add = (fault: Omit<DiagramFault, 'from' | 'until'>, since: Micros, end: Micros): void => {
+    if (since > until || end <= from) return;
+    const span = { from: Math.max(from, since), until: end > until ? null : end };
+    const at = faults.findIndex(
+      (one) =>
+        one.kind === fault.kind &&
+        one.lane === fault.lane &&
+        (one.until === since || (one.from === span.from && one.until === span.until)),
+    );
+    const peers = fault.peers && [...(faults[at]?.peers ?? []), ...fault.peers];
+    if (at < 0) faults.push({ ...fault, ...span });
+    else faults[at] = { ...faults[at]!, until: span.until, ...(peers && { peers }) };
+  };
+
+  const splits = new Set(timeline.faultChangeTimes.flatMap((at) => timeline.partitionAt(at) ?? []));
+  for (const { since, until: end, sideOf } of splits) {
+    const sides = parties.flatMap(({ kind, site }) => (kind === 'client' ? [] : sideOf(site)));
+    // A client stands at the edge whatever its side, so a line beside it is true only if it is cut off from all.
+    const counts = ({ kind, site }: Party) => kind !== 'client' || !sides.includes(sideOf(site));
+    parties.slice(1).forEach((next, lane) => {
+      const party = parties[lane]!;
+      if (counts(party) && counts(next) && sideOf(party.site) !== sideOf(next.site))
+        add({ kind: 'partition', lane }, since, end);
+    });
+  }
+
+  const spans = spansOf(scenario, interventions);
+  const hostsOf = ({ slots, kind }: Party): string[] =>
+    kind === 'client' ? [] : slots.map((slot) => scenario.hosts[replicas[slot]!.host]!.id);
+  for (const { kind, target, since, until: end } of spans) {
+    const [host, peer] = target.split(' ').toReversed() as [string, string?];
+    const isHit = (id: string): boolean =>
+      spans.some(
+        (one) =>
+          one.kind === kind &&
+          one.target.split(' ').at(-1) === id &&
+          one.since <= since &&
+          since < one.until,
+      );
+    // A service's lane has a fault once all its replicas have it.
+    const lane = parties.findIndex(
+      (one) => hostsOf(one).includes(host) && hostsOf(one).every(isHit),
+    );
+    const cause = interventions.findLast(
+      (one) =>
+        one.at <= until &&
+        ((kind === 'skew' && one.kind === 'skew' && one.host === host && one.offset !== 0) ||
+          (one.kind === 'set' && one.path === `hosts.${host}.${kind}` && one.value > 0)),
+    );
+    const amount = cause && ('offset' in cause ? cause.offset : 'value' in cause && cause.value);
+    if (['storm', 'loss', 'extra'].includes(kind)) add({ kind, lane: null }, since, end);
+    else if (kind !== 'cut' && lane >= 0)
+      add({ kind, lane, ...(peer && { peers: [peer] }), ...(amount && { amount }) }, since, end);
+  }
+  return faults.sort((a, b) => a.from - b.from);
+}

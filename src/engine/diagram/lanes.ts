@@ -1,0 +1,84 @@
+/** Gives each party a lane, and puts the lanes in order. */
+import type { Endpoint, Slot } from '../kernel/ports.ts';
+import type { Trace } from './trace.ts';
+import type { DiagramLane } from './types.ts';
+
+/** A lane before it has a position. */
+export interface Party extends Pick<DiagramLane, 'id' | 'kind'> {
+  /** Its replicas. A client has none, unless it coordinates its own requests. */
+  readonly slots: readonly Slot[];
+  /** The index of its site. */
+  readonly site: number;
+}
+
+/** Returns the party of each end of a message. */
+export function partiesOf({ simulation, keys, requests }: Trace): (end: Endpoint) => Party {
+  const { scenario, replicas } = simulation;
+  const services = Object.entries(scenario.services);
+  const siteOf = (id: string): number => scenario.sites.findIndex((one) => one.id === id);
+  const clients = scenario.clients.map(({ id, site }, client) => ({
+    id,
+    kind: 'client' as const,
+    slots: [] as Slot[],
+    site: requests.findLast((one) => one.client === client)?.place ?? siteOf(site),
+  }));
+  const isAcrossServices = keys.filter(Boolean).length > 1;
+  const byService = new Map<number, Party>();
+  const bySlot = replicas.map(({ slot, service, host }): Party => {
+    const [name, settings] = services[service]!;
+    const { id, site } = scenario.hosts[host]!;
+    const own = { id, kind: 'replica', slots: [slot], site: siteOf(site) } as const;
+    if (isAcrossServices) {
+      const slots = replicas.flatMap((one) => (one.service === service ? one.slot : []));
+      if (!byService.has(service))
+        byService.set(service, { ...own, id: name, kind: 'service', slots });
+      return byService.get(service)!;
+    }
+    // As in the textbooks, a coordinator that keeps no data is drawn as its client.
+    const isBare =
+      settings.dynamo?.coordinator === 'outside' &&
+      !keys[service]?.some((key) => simulation.replicaHosts(name, key).includes(id));
+    const client = isBare && clients[scenario.clients.findIndex((one) => one.host === id)];
+    if (client) client.slots.push(slot);
+    return client || own;
+  });
+  return (end) => (end < 0 ? clients[-1 - end]! : bySlot[end]!);
+}
+
+/** Replicas run from north to south with each side of a partition together, and clients stand on their replica's outer side. */
+export function inOrder(trace: Trace, partyOf: (end: Endpoint) => Party, taking: readonly Party[]) {
+  const { simulation, timeline, requests, query, from, until } = trace;
+  const { scenario, replicas } = simulation;
+  if (query.lanes) {
+    const shown = Object.keys(scenario.services).indexOf(query.service);
+    const all = [
+      ...scenario.clients.map((_, client) => partyOf(-1 - client)),
+      ...replicas.flatMap(({ service, slot }) => (service === shown ? partyOf(slot) : [])),
+    ];
+    return query.lanes.flatMap((id) => all.find((one) => one.id === id) ?? []);
+  }
+  const clients = taking.filter(({ kind }) => kind === 'client');
+  const servers = taking.filter(({ kind }) => kind !== 'client');
+  // A call goes on from one service to the next, so these keep the order in which they took part.
+  if (servers[0]?.kind === 'service') return [...clients, ...servers];
+  const splits = [from, ...timeline.faultChangeTimes.filter((at) => from < at && at <= until)]
+    .flatMap((at) => timeline.partitionAt(at) ?? [])
+    .toReversed();
+  const latitudeOf = ({ site }: Party): number => scenario.sites[site]!.lat;
+  const byLatitude = servers.toSorted((a, b) => latitudeOf(b) - latitudeOf(a));
+  const ordered = splits.reduce((parties, { sideOf }) => {
+    const rankOf = (party: Party) =>
+      parties.findIndex(({ site }) => sideOf(site) === sideOf(party.site));
+    return parties.toSorted((a, b) => rankOf(a) - rankOf(b));
+  }, byLatitude);
+  const placeOf = (client: Party): number => {
+    const { service, replica } = requests.find((one) => partyOf(-1 - one.client) === client) ?? {};
+    const host = service && scenario.services[service]!.hosts[replica!];
+    const place = ordered.findIndex(({ id }) => id === host);
+    // Of the clients that ask every replica, the first stands above them.
+    return place >= 0 ? place : clients.indexOf(client) * ordered.length;
+  };
+  const placed = clients.toSorted((a, b) => placeOf(a) - placeOf(b));
+  const above = placed.filter((client) => 2 * placeOf(client) < ordered.length);
+  return [...above, ...ordered, ...placed.slice(above.length)];
+}

@@ -1,0 +1,128 @@
+/** Chooses the messages that matter. The others are folded. */
+import { clientOf } from '../model.ts';
+import type { Micros, OperationId } from '../model.ts';
+import type { Flight } from '../kernel/ports.ts';
+import type { LoggedMessage } from './run-log.ts';
+import type { Trace } from './trace.ts';
+import type { DiagramMessage } from './types.ts';
+
+/** A message that arrives again says something new for a while, as in a retry. One that is lost again does not. */
+const MAX_ALIKE = 3;
+/** Of the candidacies that fail one after another, this many are drawn. */
+const MAX_DEFEATS = 2;
+export const MAX_MESSAGES = 400;
+
+export const isReply = ({ messageClass, kind }: Flight): boolean =>
+  messageClass === 'answer' || /-(reply|ack)$/.test(kind);
+
+export const endOf = ({ flight: { death, status } }: LoggedMessage): DiagramMessage['end'] =>
+  death?.why ?? (status === 'delivered' ? 'arrived' : status === 'waiting' ? status : 'flying');
+
+/** The drawn request that each message serves, carries, or answers for. */
+export function requestsOfMessages({ messages, requests }: Trace): Map<number, OperationId> {
+  const ids = new Set(requests.map(({ id }) => id));
+  const served = new Map<number, OperationId>();
+  for (const [id, { flight, causedBy }] of messages) {
+    const parent = messages.get(causedBy ?? -1)?.flight;
+    // Raft may send a write in a batch that is named after another request, and so is the reply.
+    const answered = isReply(flight) && parent?.from === flight.to ? served.get(parent.id) : 0;
+    const carried = isReply(flight) ? [] : flight.carries;
+    const own = [flight.serves, ...carried, answered ?? 0].find((one) => ids.has(one));
+    const isOthersLeg = [flight.from, flight.to].some(
+      (end) => end < 0 && -1 - end !== clientOf(own ?? 0),
+    );
+    if (own && !isOthersLeg) served.set(id, own);
+  }
+  return served;
+}
+
+export function kindOf(trace: Trace, flight: Flight, request: OperationId): DiagramMessage['kind'] {
+  const { messageClass, payload, carries, from } = flight;
+  const { granted } = payload as { readonly granted?: boolean };
+  if (messageClass === 'vote' && flight.serves === 0)
+    return granted === undefined ? 'ask' : granted ? 'yes' : 'no';
+  if (messageClass === 'beat' && !request) return 'heartbeat';
+  if (isReply(flight)) return 'reply';
+  if (messageClass === 'repair') return 'repair';
+  const isWrite = trace.requests.some(({ id, op }) => id === request && op.f !== 'read');
+  if (carries.length > 0 || (from < 0 && isWrite)) return 'write';
+  return messageClass === 'copy' && !request ? 'heartbeat' : 'request';
+}
+
+/** The messages that brought a request its answer or failed to, and the copies of a write. */
+export function ofRequests(trace: Trace, served: ReadonlyMap<number, OperationId>): Set<number> {
+  const { messages, requests } = trace;
+  const own = [...served.keys()].map((id) => messages.get(id)!);
+  const decidedAt = new Map<OperationId, Micros>(
+    requests.map(({ id, outcome, finishedAt }) => {
+      const answer = own.findLast(({ flight }) => flight.to < 0 && served.get(flight.id) === id);
+      const isWaiting = outcome === null || outcome === 'unknown';
+      return [id, answer?.flight.sentAt ?? (isWaiting ? Infinity : finishedAt)];
+    }),
+  );
+  const wanted = new Set<number>();
+  const answered = new Set<number | null>();
+  const needed = new Set<number | null>();
+  for (const message of own.toReversed()) {
+    const { flight, endedAt, causedBy } = message;
+    const request = served.get(flight.id)!;
+    const decided = decidedAt.get(request)!;
+    const isInTime = endOf(message) === 'arrived' ? endedAt <= decided : flight.sentAt <= decided;
+    const isUseless = answered.has(flight.id) || (endedAt === Infinity && decided < Infinity);
+    const isCopy =
+      !isReply(flight) && flight.messageClass !== 'repair' && flight.carries.includes(request);
+    const isBetweenServices = flight.kind === 'request' || flight.kind === 'reply';
+    if (isBetweenServices || isCopy || needed.has(flight.id) || (isInTime && !isUseless)) {
+      wanted.add(flight.id);
+      needed.add(causedBy);
+    }
+    if (isReply(flight)) answered.add(causedBy);
+  }
+  const counts = new Map<string, number>();
+  for (const message of own.filter(({ flight }) => wanted.has(flight.id))) {
+    const { id, from, to, kind, payload } = message.flight;
+    const end = endOf(message);
+    const alike = [from, to, kind, served.get(id), end, (payload as { id?: number }).id].join();
+    counts.set(alike, 1 + (counts.get(alike) ?? 0));
+    const isResent = kind === 'append-entries' && message.flight.carries.length > 0;
+    if (counts.get(alike)! > (end === 'arrived' && !isResent ? MAX_ALIKE : 1)) wanted.delete(id);
+  }
+  return wanted;
+}
+
+export interface Candidacy {
+  /** Its requests for votes and their replies. Pre-votes count only if they led to no election. */
+  readonly messages: readonly LoggedMessage[];
+  readonly isWon: boolean;
+  readonly isDrawn: boolean;
+}
+
+/** A candidacy is the chain of messages that one timeout sets off. */
+export function candidaciesOf(trace: Trace): Candidacy[] {
+  const { messages, changes, shows, timeline, keys } = trace;
+  const chains = new Map<string, LoggedMessage[]>();
+  for (const message of messages.values()) {
+    const { messageClass, serves, cause, service, sentAt } = message.flight;
+    if (messageClass !== 'vote' || serves !== 0 || !keys[service] || sentAt < trace.from) continue;
+    chains.set(`${cause}`, [...(chains.get(`${cause}`) ?? []), message]);
+  }
+  const winning = new Set(changes.flatMap(({ role, by }) => (role === 'leader' ? by : [])));
+  const isPreVote = ({ flight }: LoggedMessage): boolean => flight.kind.startsWith('pre-vote');
+  const isHeld = [...chains.values()].flat().some((one) => !isPreVote(one));
+  let [defeats, since] = [0, 0];
+  // Where an election is held, pre-votes that led to none are beside the point.
+  const all = [...chains.values()].filter(
+    (chain) => !isHeld || shows.has('heartbeats') || !chain.every(isPreVote),
+  );
+  return all.map((chain) => {
+    const { sentAt } = chain[0]!.flight;
+    const isWon = chain.some(({ flight }) => winning.has(flight.id));
+    if (isWon || timeline.faultChangeTimes.some((at) => since < at && at <= sentAt)) defeats = 0;
+    since = sentAt;
+    const isDrawn =
+      shows.has('heartbeats') ||
+      (isWon ? shows.has('elections') : shows.has('defeats') && ++defeats <= MAX_DEFEATS);
+    const real = chain.filter((one) => !isPreVote(one));
+    return { messages: real.length > 0 ? real : chain, isWon, isDrawn };
+  });
+}

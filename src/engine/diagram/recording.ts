@@ -1,0 +1,93 @@
+/** Replays a stretch of a run, and keeps its messages, its notes and each change of a replica. */
+import type { Slot } from '../kernel/ports.ts';
+import type { Key, Micros, ReplicaLog, Value } from '../model.ts';
+import { createSimulation } from '../run/create.ts';
+import type { Run } from '../scenario/types.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import { RunLog } from './run-log.ts';
+import type { Role } from './types.ts';
+
+/** Access to earlier moments of the run. */
+export interface Replay {
+  /** A separate simulation at `time`. */
+  simulationAt(time: Micros): Simulation;
+  advance(simulation: Simulation, time: Micros): void;
+}
+
+/** For a short run, which needs no keyframes. */
+export const replayOf = (run: Run): Replay => ({
+  simulationAt(time) {
+    const simulation = createSimulation(run);
+    simulation.runUntil(time);
+    return simulation;
+  },
+  advance: (simulation, time) => simulation.runUntil(time),
+});
+
+/** The keys to watch, by the index of their service. */
+export type WatchedKeys = readonly (readonly Key[] | undefined)[];
+
+export interface ReplicaChange {
+  readonly at: Micros;
+  readonly slot: Slot;
+  readonly role: Role;
+  readonly term: number;
+  /** A value for each watched key. Empty while the replica is down. */
+  readonly held: readonly Value[];
+  readonly log: ReplicaLog | undefined;
+  /** The id of the message that brought it about. */
+  readonly by: number | null;
+  /** True if it is the state in which the recording found the replica. */
+  readonly isFirst: boolean;
+}
+
+const isSame = (a: ReplicaChange, b: ReplicaChange): boolean =>
+  a.role === b.role &&
+  a.term === b.term &&
+  a.log?.length === b.log?.length &&
+  a.log?.entries === b.log?.entries &&
+  a.held.every(({ id, mark }, at) => id === b.held[at]?.id && mark === b.held[at]?.mark);
+
+export class Recording extends RunLog {
+  readonly simulation: Simulation;
+  readonly changes: ReplicaChange[] = [];
+  private readonly keys: WatchedKeys;
+  private readonly latest: ReplicaChange[] = [];
+
+  constructor(start: Simulation, keys: WatchedKeys) {
+    super();
+    this.keys = keys;
+    this.simulation = start.clone(this);
+    this.begin(this.simulation);
+    for (const { slot } of start.replicas) this.observe(start.now, slot, null);
+  }
+
+  override stepped(now: Micros, slot: Slot): void {
+    this.observe(now, slot, this.messageInHandAt(slot));
+    super.stepped(now, slot);
+  }
+
+  crashed(now: Micros, slot: Slot): void {
+    this.observe(now, slot, null);
+  }
+
+  private observe(at: Micros, slot: Slot, by: number | null): void {
+    const { protocol, state, service } = this.simulation.replicas[slot]!;
+    const keys = this.keys[service];
+    if (!keys) return;
+    const { role = 'down', term = 0 } = (state && protocol.facts(state)) ?? {};
+    const log = state && protocol.log?.(state);
+    const last = this.latest[slot];
+    const change: ReplicaChange = {
+      at,
+      slot,
+      role: role === 'member' ? 'replica' : role,
+      term,
+      held: state ? keys.map((key) => protocol.held(state, key)) : [],
+      log: log && { entries: log.entries, first: log.first, length: log.length },
+      by,
+      isFirst: !last,
+    };
+    if (!last || !isSame(last, change)) this.changes.push((this.latest[slot] = change));
+  }
+}

@@ -1,0 +1,183 @@
+/** Follows one lane's replicas through a trace, and marks what a reader must see: values, entries and changes of leader. */
+import type { Slot } from '../kernel/ports.ts';
+import type { Micros, OperationId, ReplicaLog } from '../model.ts';
+import type { ReplicaChange } from './recording.ts';
+import type { Party } from './lanes.ts';
+import type { Trace } from './trace.ts';
+import type { HeldValue, LaneRole, MarkContent } from './types.ts';
+import { shownValue } from './values.ts';
+import type { ancestryOf } from './values.ts';
+
+/** A mark before the lanes have their positions. `by` is the message that brought it about. */
+export type PartyMark = MarkContent & {
+  readonly party: Party;
+  readonly at: Micros;
+  readonly by?: number | null;
+};
+
+const MAX_ENTRIES = 5;
+/** A follower overwrites at most a few entries at once. */
+const RESCANNED = 16;
+
+const entryAt = ({ entries, first, length }: ReplicaLog, index: number) =>
+  index < length ? entries[index - first] : undefined;
+
+export class ReplicaMarks {
+  readonly marks: PartyMark[] = [];
+  readonly states: LaneRole[] = [];
+  private readonly trace: Trace;
+  private readonly party: Party;
+  private readonly writeOf: ReturnType<typeof ancestryOf>;
+  private readonly changes: readonly ReplicaChange[];
+  /** Each change's values, by the position of their key. */
+  private readonly values = new Map<ReplicaChange, HeldValue[]>();
+  /** The index of each drawn write that is in the log. */
+  private readonly stored = new Map<OperationId, number>();
+
+  constructor(trace: Trace, party: Party, writeOf: ReplicaMarks['writeOf']) {
+    this.trace = trace;
+    this.party = party;
+    this.writeOf = writeOf;
+    this.changes = trace.changes.filter(({ slot }) => party.slots.includes(slot));
+    const latest = new Map<Slot, ReplicaChange>();
+    for (const change of this.changes) {
+      const before = latest.get(change.slot);
+      latest.set(change.slot, change);
+      this.markValues(change, before);
+      if (party.kind !== 'replica') continue;
+      this.markEntries(change, before);
+      this.markRole(change, before);
+    }
+  }
+
+  changeAt(time: Micros, slot = this.party.slots[0]): ReplicaChange | undefined {
+    return this.changes.findLast((one) => one.at <= time && one.slot === slot);
+  }
+
+  /** Shows the values that the replica has at `at`. With `isNeeded` false, only those that differ from the last shown. */
+  repeat(at: Micros, isNeeded: boolean, slot?: Slot, key?: string): void {
+    const change = this.changeAt(at, slot);
+    for (const value of (change && this.values.get(change)) ?? []) {
+      const last = this.lastShown(value.key, at);
+      const isRepeat = last?.version === value.version;
+      if ((key ?? value.key) === value.key && (!isRepeat || (isNeeded && last.at < at)))
+        this.marks.push({ ...value, isRepeat, party: this.party, at });
+    }
+  }
+
+  markLog(at: Micros): void {
+    const log = this.changeAt(at)?.log;
+    if (!log || this.marks.some((one) => one.is === 'log' && one.at === at)) return;
+    // Index 0 is no entry.
+    const first = Math.max(1, log.first, log.length - MAX_ENTRIES);
+    const terms = log.entries
+      .slice(first - log.first, log.length - log.first)
+      .map(({ term }) => term);
+    this.marks.push({ is: 'log', terms, isCut: first > 1, party: this.party, at });
+  }
+
+  private lastShown(key: string, at: Micros) {
+    return this.marks
+      .filter((one) => one.is === 'value')
+      .filter((one) => one.key === key && one.at <= at)
+      .toSorted((a, b) => a.at - b.at)
+      .at(-1);
+  }
+
+  private markValues(change: ReplicaChange, before: ReplicaChange | undefined): void {
+    const { simulation, keys, requests } = this.trace;
+    const { at, slot, by } = change;
+    const index = simulation.replicas[slot]!.service;
+    const service = Object.keys(simulation.scenario.services)[index]!;
+    const earlier = before && this.values.get(before);
+    const values = change.held.map((held, place): HeldValue => {
+      const key = keys[index]![place]!;
+      const last = earlier?.[place];
+      if (last && before!.held[place] === held) return last;
+      const write = this.writeOf(held.id) ?? last?.write ?? 0;
+      const value = shownValue(simulation, service, key, held);
+      return { is: 'value', slot, service, key, version: held.id, value, write, isRepeat: false };
+    });
+    this.values.set(change, values);
+    values.forEach((value, place) => {
+      const last = earlier?.[place];
+      const isSame = (other?: HeldValue) =>
+        other?.version === value.version && other.value.data === value.value.data;
+      if (this.party.kind === 'service') {
+        // The first replica to apply a call stands for its service.
+        const isOwn =
+          this.trace.calls.has(value.version) || requests.some(({ id }) => id === value.version);
+        const isShown = this.marks.some((one) => one.is === 'value' && isSame(one));
+        if (!this.lastShown(value.key, at) || (isOwn && !isShown))
+          this.marks.push({ ...value, party: this.party, at });
+        return;
+      }
+      // Other clients' writes come and go unmarked, unless they bring a drawn write or take it away.
+      const isOfOthers = value.version !== 0 && !requests.some(({ id }) => id === value.version);
+      if (last && (isSame(last) || (isOfOthers && last.write === value.write))) return;
+      if (!last && isSame(this.lastShown(value.key, at))) return;
+      // The message that lets a follower apply an entry matters only if a read came too early for it.
+      const isRoutine =
+        this.stored.has(value.version) &&
+        !requests.some(
+          (one) =>
+            one.op.f === 'read' &&
+            one.invokedAt < at &&
+            one.replica === simulation.replicas[slot]!.id &&
+            (one.outcome === null ||
+              one.finishedAt > requests.find(({ id }) => id === value.version)!.invokedAt),
+        );
+      this.marks.push({ ...value, party: this.party, at, by: isRoutine ? null : by });
+    });
+  }
+
+  private markEntries(
+    { at, by, log, held }: ReplicaChange,
+    before: ReplicaChange | undefined,
+  ): void {
+    if (!log) return;
+    const { party, stored } = this;
+    for (const [id, index] of stored) {
+      if (index < log.first || entryAt(log, index)?.request?.id === id) continue;
+      stored.delete(id);
+      this.marks.push({ is: 'discards', party, at, by });
+    }
+    const start = Math.max(
+      log.first,
+      Math.min(before?.log?.length ?? Infinity, log.length) - RESCANNED,
+    );
+    for (let index = start; index < log.length; index++) {
+      const id = entryAt(log, index)?.request?.id;
+      const request = this.trace.requests.find((one) => one.id === id);
+      if (!request || request.op.f === 'read' || stored.has(request.id)) continue;
+      stored.set(request.id, index);
+      if (!held.some((value) => value.id === id))
+        this.marks.push({ is: 'stored', request: request.id, value: null, party, at, by });
+    }
+  }
+
+  private markRole(change: ReplicaChange, before: ReplicaChange | undefined): void {
+    const { at, role, term, slot, by } = change;
+    const { party, states, trace } = this;
+    const write = Math.max(0, ...this.values.get(change)!.map((one) => one.write));
+    const last = states.at(-1);
+    if (last?.role !== role || last.term !== term || last.write !== write)
+      states.push({ at, role, term, write });
+    if (!before || (before.role === role && (role !== 'leader' || before.term === term))) return;
+    const noted = (kind: string) =>
+      trace.notes.find((one) => one.time === at && one.slot === slot && one.note.kind === kind)
+        ?.note;
+    if (role === 'leader') {
+      const cause = trace.simulation.played.interventions.findLast(
+        (one) => one.kind !== 'invoke' && one.at <= at,
+      );
+      const after = trace.shows.has('times') && cause && !change.isFirst ? at - cause.at : null;
+      const isPromoted = noted('became-leader')?.['promoted'] === true;
+      this.marks.push({ is: 'leads', term, isPromoted, after, party, at });
+    } else if (before.role === 'leader' && role !== 'down') {
+      type Why = Extract<MarkContent, { is: 'stepsDown' }>['why'];
+      const why = (noted('stepped-down')?.['why'] ?? null) as Why;
+      this.marks.push({ is: 'stepsDown', why, party, at, by });
+    }
+  }
+}

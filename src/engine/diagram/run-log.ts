@@ -1,0 +1,143 @@
+/** A simulation observer that logs protocol events and messages, in order, for a chosen time window. */
+import { followedBy, madeBy } from '../kernel/chains.ts';
+import type { Flight, RunObserver } from '../kernel/ports.ts';
+import type { Micros } from '../model.ts';
+import type { NoteRecord, Simulation } from '../simulation/simulation.ts';
+
+export interface LoggedMessage {
+  readonly flight: Flight;
+  /** Sequence number of the send among all logged events. */
+  readonly sendOrder: number;
+  /** Sequence number of the delivery, rejection or loss. Infinity while in flight. */
+  readonly endOrder: number;
+  /** When the message was delivered, rejected or lost; Infinity while it is in flight. */
+  readonly endedAt: Micros;
+  /** When the message began waiting at its receiver (held by a fault, or host paused); Infinity if never. */
+  readonly heldAtReceiverSince: Micros;
+  /** Id of the message that caused this one. Null if there is none or it predates the log. */
+  readonly causedBy: number | null;
+}
+
+export interface LoggedNote extends NoteRecord {
+  /** Sequence number among all logged events. */
+  readonly order: number;
+}
+
+type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
+
+/** True if the message reached its receiver, even if the receiver was down or overloaded and rejected it. */
+export const reached = ({ flight: { status, death } }: LoggedMessage): boolean =>
+  status === 'delivered' || death?.why === 'down' || death?.why === 'overload';
+
+/** Logs a run's messages and events. Do not run a clone of a logged simulation: it writes to the same log. */
+export class RunLog implements RunObserver {
+  readonly isShared = true;
+  private readonly messagesById = new Map<number, Mutable<LoggedMessage>>();
+  /** For each replica state transition (by id), the id of the message that triggered it. */
+  private readonly triggerOfStep = new Map<string, number>();
+  private loggedNotes: LoggedNote[] = [];
+  private nextOrder = 0;
+  /** The latest message delivered to a replica. Cleared once the replica has processed it. */
+  private unprocessedDelivery: Mutable<LoggedMessage> | null = null;
+  /** The time when logging began. Messages delivered or lost before then are not in the log. */
+  since: Micros = 0;
+
+  /** Clears the log and seeds it with the simulation's in-flight messages. */
+  begin(simulation: Simulation): void {
+    this.messagesById.clear();
+    this.triggerOfStep.clear();
+    this.loggedNotes = [];
+    this.nextOrder = 0;
+    this.unprocessedDelivery = null;
+    this.since = simulation.now;
+    for (const flight of simulation.flights(0)) if (flight.status !== 'died') this.sent(flight);
+  }
+
+  sent(flight: Flight): void {
+    const causedBy = this.triggerOfStep.get(madeBy(flight)) ?? null;
+    this.messagesById.set(flight.id, {
+      flight,
+      sendOrder: this.nextOrder++,
+      endOrder: Infinity,
+      endedAt: Infinity,
+      heldAtReceiverSince: Infinity,
+      causedBy,
+    });
+  }
+
+  delivered(flight: Flight): void {
+    const loggedMessage = this.end(flight, flight.dueAt);
+    // A replica may process the message later than it arrives. Keep it so that `stepped` can log that later time.
+    this.unprocessedDelivery = flight.to >= 0 ? loggedMessage : null;
+  }
+
+  waiting(now: Micros, flight: Flight): void {
+    const loggedMessage = this.messagesById.get(flight.id);
+    if (loggedMessage)
+      loggedMessage.heldAtReceiverSince = Math.min(loggedMessage.heldAtReceiverSince, now);
+  }
+
+  died(flight: Flight): void {
+    this.end(flight, flight.death?.at ?? flight.dueAt);
+  }
+
+  /** Logs a lost transmission (`packet`) of a `message` that will be retransmitted. */
+  resent(packet: Flight, message: Flight): void {
+    const loggedMessage = this.messagesById.get(message.id);
+    if (!loggedMessage) return;
+    this.messagesById.set(packet.id, { ...loggedMessage, flight: packet });
+    this.end(packet, packet.death!.at);
+  }
+
+  /** The id of the message that the replica is about to process, if its step has one. */
+  protected messageInHandAt(slot: number): number | null {
+    const { flight } = this.unprocessedDelivery ?? {};
+    return flight?.to === slot ? flight.id : null;
+  }
+
+  stepped(now: Micros, slot: number): void {
+    if (this.unprocessedDelivery?.flight.to === slot) this.unprocessedDelivery.endedAt = now;
+    this.unprocessedDelivery = null;
+  }
+
+  noted(time: Micros, slot: number, note: { readonly kind: string }): void {
+    this.loggedNotes.push({ time, slot, note, order: this.nextOrder++ });
+  }
+
+  get size(): number {
+    return this.messagesById.size;
+  }
+
+  /** Messages in send order. A lost transmission attempt has its own entry, added when the loss is detected. */
+  get loggedMessages(): Iterable<LoggedMessage> {
+    return this.messagesById.values();
+  }
+
+  loggedMessage(id: number): LoggedMessage | undefined {
+    return this.messagesById.get(id);
+  }
+
+  get notes(): readonly LoggedNote[] {
+    return this.loggedNotes;
+  }
+
+  discardBefore(time: Micros): void {
+    if (time <= this.since) return;
+    this.since = time;
+    this.loggedNotes = this.loggedNotes.filter((note) => note.time >= time);
+    for (const [id, { endedAt, flight }] of this.messagesById) {
+      if (endedAt >= time) continue;
+      this.messagesById.delete(id);
+      this.triggerOfStep.delete(followedBy(flight));
+    }
+  }
+
+  private end(flight: Flight, at: Micros): Mutable<LoggedMessage> | null {
+    const loggedMessage = this.messagesById.get(flight.id);
+    if (!loggedMessage) return null;
+    loggedMessage.endOrder = this.nextOrder++;
+    loggedMessage.endedAt = at;
+    if (reached(loggedMessage)) this.triggerOfStep.set(followedBy(flight), flight.id);
+    return loggedMessage;
+  }
+}

@@ -1,0 +1,172 @@
+/** A space-time diagram as plain data: what happened to whom and when. It has no words and no pixels. */
+import type { OperationRecord } from '../history/history.ts';
+import type { LossReason } from '../kernel/ports.ts';
+import type { WindowFault } from '../measure/outcomes/types.ts';
+import type { Key, Micros, OperationId, Reply, VersionId } from '../model.ts';
+import type { RaftNote } from '../protocol/raft/messages.ts';
+import type { ShownValue } from './values.ts';
+
+/** What a diagram can show besides its requests, their messages, the values and the faults. */
+export type DiagramDetail =
+  | 'elections' // Those that were won.
+  | 'defeats' //   Those that were not.
+  | 'repairs' //   Hints that are stored.
+  | 'logs' //      Each replica's log, with the term of each entry.
+  | 'stamps' //    Each write's timestamp.
+  | 'times' //     How long requests and elections took.
+  | 'end' //       Each replica's last value.
+  | 'verdict'
+  | 'heartbeats' // With them come the timers, and each replica's standing in the latest election.
+  | 'all'; //      No message is folded.
+
+export interface DiagramQuery {
+  /** The service and key on display. */
+  readonly service: string;
+  readonly key: Key;
+  /** Draws the phones' requests from this time until `until`, or until now. */
+  readonly from?: Micros;
+  readonly until?: Micros;
+  /**
+   * Without `from`: the requests to explain, which bring along those that their verdicts rest on, or the latest election.
+   * By default, whichever of the phones' requests and the elections came last.
+   */
+  readonly about?: readonly OperationId[] | 'election';
+  /** The ids of messages that are never folded. */
+  readonly keeps?: readonly number[];
+  /** Clients and hosts, in order. By default those that take part, with each side of a partition together. */
+  readonly lanes?: readonly string[];
+  readonly shows?: readonly string[];
+}
+
+export type Role = 'leader' | 'candidate' | 'follower' | 'replica' | 'down';
+
+/** What a replica was, from `at` until its next state. */
+export interface LaneRole {
+  readonly at: Micros;
+  readonly role: Role;
+  readonly term: number;
+  readonly write: WriteNumber;
+}
+
+/** The latest of the diagram's writes that a value rests on, counted from 1. It is 0 for a value that has none of them. */
+export type WriteNumber = number;
+
+/** A Raft replica's part in the latest election. */
+export interface Standing {
+  readonly votedFor: string | null;
+  readonly votes: number;
+  readonly majority: number;
+  readonly timeoutAt: Micros | null;
+}
+
+export interface DiagramLane {
+  /** The id of a client, a host or a service. A service has one lane if a request crosses several. */
+  readonly id: string;
+  readonly kind: 'client' | 'replica' | 'service';
+  readonly states: readonly LaneRole[];
+  readonly standing?: Standing;
+}
+
+export interface DiagramRequest {
+  readonly record: OperationRecord;
+  /** Lanes are named by their position. */
+  readonly lane: number;
+  /** What the checker found, if it blames this request. */
+  readonly anomaly: 'staleRead' | 'lostWrite' | 'otherAnomaly' | null;
+  /** What a read returned, or an update started from. */
+  readonly seen: ShownValue | null;
+  readonly write: WriteNumber;
+  readonly stamp: Micros | null;
+  /** For a read that went back in time: the read that had ended before it began, with a newer value. */
+  readonly after: OperationId | null;
+}
+
+export interface DiagramMessage {
+  /** The flight's id. Negative for a copy that was never sent. */
+  readonly id: number;
+  readonly from: number;
+  readonly to: number;
+  readonly kind: 'write' | 'repair' | 'request' | 'reply' | 'heartbeat' | 'ask' | 'yes' | 'no';
+  /** The drawn request that it serves, or 0. */
+  readonly request: OperationId;
+  readonly sentAt: Micros;
+  /** `unsent`: its sender took the receiver for unreachable. */
+  readonly end: 'arrived' | 'flying' | 'waiting' | 'unsent' | LossReason;
+  /** For a message in flight, when it is due. For one that waits, the diagram's end. */
+  readonly endsAt: Micros;
+}
+
+type NoteWhy<Kind> = Extract<RaftNote, { kind: Kind; why: string }>['why'];
+
+export interface HeldValue {
+  readonly is: 'value';
+  readonly slot: number;
+  readonly service: string;
+  readonly key: Key;
+  readonly version: VersionId;
+  readonly value: ShownValue;
+  readonly write: WriteNumber;
+  /** True if it is shown again because the replica answers with it. */
+  readonly isRepeat: boolean;
+}
+
+export type MarkContent =
+  | HeldValue
+  /** A write is in the log, but no read would return it yet. `value` is null if no replica has applied it. */
+  | { readonly is: 'stored'; readonly request: OperationId; readonly value: HeldValue | null }
+  | { readonly is: 'log'; readonly terms: readonly number[]; readonly isCut: boolean }
+  | { readonly is: 'stands'; readonly term: number; readonly isPreVote: boolean }
+  /** Failed candidacies that are folded. `term` is the highest that they reached. */
+  | { readonly is: 'attempts'; readonly count: number; readonly term: number }
+  | {
+      readonly is: 'leads';
+      readonly term: number;
+      readonly isPromoted: boolean;
+      /** The time since the latest fault or transfer. */
+      readonly after: Micros | null;
+    }
+  | { readonly is: 'stepsDown'; readonly why: NoteWhy<'stepped-down'> | null }
+  | { readonly is: 'refuses'; readonly why: NoteWhy<'refused-vote'> }
+  | { readonly is: 'reaches'; readonly gathered: NonNullable<Reply['gathered']> }
+  /** Names the messages that leave here: a round of Paxos, a repair, or a kind of a user's protocol. */
+  | { readonly is: 'sends'; readonly kind: string }
+  /** A call from another service arrives. `name` is its name in the flow. */
+  | { readonly is: 'call'; readonly name: string; readonly act: string }
+  | { readonly is: 'fault'; readonly fault: DiagramFault }
+  | { readonly is: 'hint' | 'ignores' | 'discards' | 'restarts' | 'transfers' | 'members' };
+
+export type DiagramMark = MarkContent & { readonly lane: number; readonly at: Micros };
+
+export interface DiagramFault {
+  readonly kind: WindowFault;
+  readonly from: Micros;
+  /** Null while it lasts. */
+  readonly until: Micros | null;
+  /** A partition lies after this lane. Null for a fault of the links. */
+  readonly lane: number | null;
+  /** A clock's offset, or a disk's delay. */
+  readonly amount?: Micros;
+  /** For `block` and `hold`: the hosts that this lane does not hear. */
+  readonly peers?: readonly string[];
+}
+
+export interface Diagram {
+  readonly from: Micros;
+  readonly until: Micros;
+  readonly lanes: readonly DiagramLane[];
+  /** Each list is in order of time. */
+  readonly requests: readonly DiagramRequest[];
+  readonly messages: readonly DiagramMessage[];
+  readonly marks: readonly DiagramMark[];
+  readonly faults: readonly DiagramFault[];
+  /** The messages between these lanes that are not drawn, in the stretches of time that are. */
+  readonly folded: number;
+  /** Null unless it was asked for, and a request has been answered. */
+  readonly isLinearizable: boolean | null;
+}
+
+/** What can be selected in a diagram. */
+export interface DiagramPart {
+  readonly kind: 'message' | 'request';
+  readonly id: number;
+}

@@ -1,0 +1,43 @@
+/** Versions of a key, and the writes that they rest on. */
+import type { DisplayValue } from '../datatypes/record.ts';
+import type { OperationRecord } from '../history/history.ts';
+import type { Content, Key, VersionId } from '../model.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+
+export interface ShownValue {
+  readonly data: number | null;
+  readonly display: DisplayValue | null;
+}
+
+export const shownValue = (
+  simulation: Simulation,
+  service: string,
+  key: Key,
+  content: Content,
+): ShownValue => ({ data: content.data, display: simulation.show(service, key, content) });
+
+/**
+ * Returns a lookup of the latest of `writes` that a version rests on, counted from 1, or 0 for none. An update rests on
+ * the version that it read, so other clients' payments carry a write along. Null if an update's answer never told that.
+ */
+export function ancestryOf(simulation: Simulation, writes: readonly OperationRecord[]) {
+  const known = new Map<VersionId, number | null>(writes.map(({ id }, at) => [id, at + 1]));
+  const earliest = Math.min(...writes.map(({ invokedAt }) => invokedAt));
+  return (version: VersionId): number | null => {
+    const path = new Set<VersionId>();
+    let [id, found] = [version, known.get(version)];
+    while (found === undefined) {
+      const write = simulation.operation(id);
+      const isRoot = write?.op.f !== 'update' || (write.seen && write.finishedAt < earliest);
+      if (isRoot || path.has(id)) found = 0;
+      else if (!write.seen) found = null;
+      else {
+        path.add(id);
+        id = write.seen.id;
+        found = known.get(id);
+      }
+    }
+    for (const one of path) known.set(one, found);
+    return found;
+  };
+}

@@ -1,0 +1,26 @@
+/** The figure `events`: a run's space-time diagram. */
+import { diagramOf } from '../../diagram/diagram.ts';
+import { replayOf } from '../../diagram/recording.ts';
+import type { Diagram } from '../../diagram/types.ts';
+import { paidBy } from '../../reading/debits.ts';
+import type { ObservedRun } from '../short-forms.ts';
+import type { LessonFigure } from '../types.ts';
+
+export interface RunEvents {
+  readonly diagram: Diagram;
+  /** The sum of the confirmed payments, and the balance that there was to pay from. */
+  readonly paid: number;
+  readonly initial: number | null;
+}
+
+export function eventsOf(seen: ObservedRun, { since = 0, shows = [] }: LessonFigure): RunEvents {
+  const { simulation, interventions, service, key } = seen;
+  const replay = replayOf({ ...simulation.run, interventions: [...interventions] });
+  const diagram = diagramOf({ simulation, replay }, { service, key, from: since, shows });
+  const confirmed = diagram.requests.filter(({ record }) => record.outcome === 'ok');
+  return {
+    diagram,
+    paid: confirmed.reduce((sum, { record }) => sum + paidBy(record), 0),
+    initial: simulation.initialContent(service, key).data,
+  };
+}

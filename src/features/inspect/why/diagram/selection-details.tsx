@@ -1,0 +1,144 @@
+import type {
+  DiagramPart,
+  MessageDetails,
+  PartDetails,
+  TracedMessage,
+} from '../../../../engine/internal.ts';
+import { fineMoment } from '../../../../i18n/format.ts';
+import { personName } from '../../../../i18n/names.ts';
+import { ANNOUNCED } from '../../../../kit/announced.ts';
+import { Button, QuietButton } from '../../../../kit/buttons.tsx';
+import { useActions } from '../../../../kit/context.ts';
+import { askedHost } from '../../../../wording/client-location.ts';
+import { operationName } from '../../../../wording/parts.ts';
+import { ticketText } from '../../../../wording/phone-text.ts';
+import { contentsText, endsText, deliveryText, shortText } from './message-text.ts';
+import { byId, endName, operationNameById } from './text-context.ts';
+import type { OperationsById, DiagramTextContext } from './text-context.ts';
+
+interface Props {
+  readonly textContext: DiagramTextContext;
+  readonly onSelect: (part: DiagramPart | null) => void;
+}
+
+function leadText(context: DiagramTextContext, details: PartDetails): string {
+  if (details.kind === 'message')
+    return `${contentsText(context, details)} ${deliveryText(context, details.message)}`;
+  const { record } = details;
+  const { headline, detail } = ticketText(
+    context.words,
+    record,
+    askedHost(context.scenario, record),
+  );
+  return `${operationName(context, record)}: ${[headline, detail].filter(Boolean).join(', ')}.`;
+}
+
+export function SelectionDetails(
+  props: Props & {
+    readonly details: PartDetails | null;
+    readonly onOnly: (request: number) => void;
+  },
+) {
+  const { textContext, details, onSelect } = props;
+  const { text } = textContext;
+  const { seekAndPause } = useActions();
+  const [time, request] =
+    details?.kind === 'message'
+      ? [details.message.sentAt, details.message.serves]
+      : [details?.record.invokedAt ?? 0, details?.record.id];
+  return (
+    <section className="st-told">
+      <p {...ANNOUNCED}>{details && <b>{leadText(textContext, details)}</b>}</p>
+      {!details && <p className="second">{text.means}</p>}
+      {details && (
+        <>
+          <div className="panel-buttons">
+            <Button onClick={() => seekAndPause(time)}>{text.go}</Button>
+            {!!request && (
+              <QuietButton onClick={() => props.onOnly(request)}>{text.only}</QuietButton>
+            )}
+            <QuietButton onClick={() => onSelect(null)}>{text.release}</QuietButton>
+          </div>
+          {details.kind === 'message' && <Chain {...props} details={details} />}
+          <p className="second">
+            {text.legend} <span className="st-term">({text.term})</span>
+          </p>
+        </>
+      )}
+    </section>
+  );
+}
+
+function Chain({ details, textContext, onSelect }: Props & { readonly details: MessageDetails }) {
+  const { text } = textContext;
+  const { message, causes, omittedCauseCount, effects } = details;
+  const operations = byId(details.operations);
+  const link = (one: TracedMessage) => (
+    <li key={one.id}>
+      <button
+        type="button"
+        className="st-link"
+        onClick={() => onSelect({ kind: 'message', id: one.id })}
+      >
+        <b>{endsText(textContext, one)}</b>{' '}
+        <span className="st-time">{fineMoment(one.sentAt)}</span>
+        <small>{shortText(textContext, operations, one)}</small>
+      </button>
+    </li>
+  );
+  return (
+    <>
+      <h3>{text.why}</h3>
+      <ol className="st-chain">
+        <li>{rootCauseText(textContext, details, operations)}</li>
+        {omittedCauseCount > 0 && (
+          <li>{text.began.earlier({ messageCount: omittedCauseCount })}</li>
+        )}
+        {causes.map(link)}
+        <li aria-current="true">
+          <b>{endsText(textContext, message)}</b>
+          <small>{shortText(textContext, operations, message)}</small>
+        </li>
+      </ol>
+      <h3>{text.led}</h3>
+      {effects.length === 0 ? (
+        <p className="second">{text.ledNone}</p>
+      ) : (
+        <ul className="st-chain">{effects.map(link)}</ul>
+      )}
+    </>
+  );
+}
+
+function rootCauseText(
+  context: DiagramTextContext,
+  details: MessageDetails,
+  operations: OperationsById,
+): string {
+  const { began } = context.text;
+  const { origin } = details;
+  if (!origin) return began.unknown;
+  switch (origin.kind) {
+    case 'boot':
+      return began.boot({ place: endName(context, origin.slot) });
+    case 'timer': {
+      const [name] = origin.timer.split('/');
+      const text = began.timers[name as keyof typeof began.timers];
+      return text({ place: endName(context, origin.slot) });
+    }
+    case 'attempt': {
+      const record = operations.get(origin.id);
+      if (!record) return operationNameById(context, operations, origin.id);
+      const clientName = personName(
+        context.words,
+        context.scenario.clients[record.client]?.id ?? '',
+      );
+      const operationName = operationNameById(context, operations, origin.id);
+      const started = began[record.byHand ? 'hand' : 'workload'];
+      const text = started({ clientName, operationName, startedAt: record.invokedAt });
+      return origin.attempt === 0
+        ? text
+        : `${text} ${began.again({ attemptNumber: origin.attempt + 1 })}`;
+    }
+  }
+}

@@ -1,0 +1,191 @@
+import { useMemo, useState } from 'react';
+import type { Diagram, DiagramPart, DiagramView } from '../../../../engine/internal.ts';
+import { isVoted } from '../../../../app/run/main-service.ts';
+import { fineMoment } from '../../../../i18n/format.ts';
+import { loadInside } from '../../../../i18n/inspector/load.ts';
+import type { Language } from '../../../../i18n/load.ts';
+import { ToggleButton } from '../../../../kit/buttons.tsx';
+import { useActions, useApp, useMessages } from '../../../../kit/context.ts';
+import { Select } from '../../../../kit/inputs.tsx';
+import { usePanelChunk } from '../../../../kit/lazy.ts';
+import { SpaceTimeDiagram } from '../../../../views/diagram/diagram.tsx';
+import type { DiagramWords } from '../../../../views/diagram/labels.ts';
+import type { Selection } from '../../../../views/diagram/plot.tsx';
+import { sentencesOf } from '../../../../views/diagram/sentences.ts';
+import { useDiagram, useDiagramWords } from '../../../../views/diagram/use-diagram.ts';
+import { placesOf } from '../../../../wording/places.ts';
+import { Save } from './save.tsx';
+import { SelectionDetails } from './selection-details.tsx';
+import type { DiagramTextContext } from './text-context.ts';
+import { loadSpaceTime } from './text/load.ts';
+import './space-time.css';
+
+const loadWords = async (language: Language) => {
+  const [inspectorText, text] = await Promise.all([loadInside(language), loadSpaceTime(language)]);
+  return { inspectorText, text };
+};
+
+export function SpaceTimeView() {
+  const loaded = usePanelChunk(loadWords);
+  const words = useMessages();
+  const scenario = useApp((state) => state.scenario);
+  const ids = useApp((state) => state.listedOperationIds);
+  const context = useMemo(
+    () => loaded && { ...loaded, words, scenario, places: placesOf(words, scenario) },
+    [loaded, words, scenario],
+  );
+  return context && <SpaceTime key={ids.join()} textContext={context} ids={ids} />;
+}
+
+const MOST_ZOOM = 16;
+const OPTIONS = ['times', 'logs', 'all', 'table'] as const;
+
+function SpaceTime(props: {
+  readonly textContext: DiagramTextContext;
+  readonly ids: readonly number[];
+}) {
+  const { textContext, ids } = props;
+  const { text } = textContext;
+  const { openPanel } = useActions();
+  const hasElections = useApp(({ summary, mode }) => summary.leader !== null || isVoted(mode));
+  const [subject, setSubject] = useState(ids.length > 0 ? 'chosen' : 'latest');
+  const [options, setOptions] = useState<readonly string[]>([]);
+  const [zoom, setZoom] = useState(1);
+  const [isLarge, setLarge] = useState(false);
+  const [selected, select] = useState<DiagramPart | null>(null);
+  const about = ({ chosen: ids, election: 'election' } as Record<string, DiagramView['about']>)[
+    subject
+  ];
+  const shows = options.filter((one) => one !== 'table');
+  const snapshot = useDiagram({ shows, ...(about && { about }), ...(selected && { selected }) });
+  const isTrue = options.includes('times');
+  const context = useDiagramWords(isTrue);
+  const runs = useMemo(() => snapshot?.diagrams.map((diagram) => ({ diagram })) ?? [], [snapshot]);
+  const diagram = snapshot?.diagrams[0];
+  if (!context || !diagram) return <div className="space-time" aria-busy />;
+  const details = selected && snapshot.details;
+  const selection = {
+    selected: details ? selected : null,
+    related: details?.related,
+    onSelect: select,
+  };
+  const subjects = [
+    'latest',
+    ...(ids.length > 0 ? ['chosen'] : []),
+    ...(hasElections ? ['election'] : []),
+  ];
+  const toggle = (option: string) =>
+    setOptions(
+      options.includes(option) ? options.filter((one) => one !== option) : [...options, option],
+    );
+  return (
+    <div className="space-time" data-large={isLarge || undefined}>
+      {diagram.requests.length + diagram.messages.length === 0 ? (
+        <p className="second">{context.text.empty}</p>
+      ) : options.includes('table') ? (
+        <Table {...{ context, diagram, textContext }} {...selection} />
+      ) : (
+        <div className="st-picture">
+          <SpaceTimeDiagram
+            {...{ context, runs, zoom }}
+            {...selection}
+            span={isTrue ? Math.max(1, diagram.until - diagram.from) : undefined}
+          />
+        </div>
+      )}
+      <div className="st-tools">
+        {subjects.length > 1 && (
+          <label>
+            <span className="sr-only">{text.subject}</span>
+            <Select
+              value={subject}
+              options={subjects.map((one) => [one, text.subjects[one as 'latest']] as const)}
+              onChange={(next) => {
+                setSubject(next);
+                select(null);
+              }}
+            />
+          </label>
+        )}
+        <ToggleButton
+          aria-label={text.farther}
+          disabled={zoom === 1}
+          onClick={() => setZoom(zoom / 2)}
+        >
+          −
+        </ToggleButton>
+        <ToggleButton
+          aria-label={text.nearer}
+          disabled={zoom === MOST_ZOOM}
+          onClick={() => setZoom(zoom * 2)}
+        >
+          +
+        </ToggleButton>
+        <ToggleButton
+          className="only-wide"
+          aria-pressed={isLarge}
+          onClick={() => setLarge(!isLarge)}
+        >
+          {text.wide}
+        </ToggleButton>
+        {OPTIONS.filter((one) => one !== 'logs' || hasElections).map((one) => (
+          <ToggleButton key={one} aria-pressed={options.includes(one)} onClick={() => toggle(one)}>
+            {text.options[one]}
+          </ToggleButton>
+        ))}
+      </div>
+      <SelectionDetails
+        textContext={textContext}
+        details={details ?? null}
+        onSelect={select}
+        onOnly={(id) => openPanel('space-time', [id])}
+      />
+      <Save textContext={textContext} diagram={diagram} />
+    </div>
+  );
+}
+
+function Table(
+  props: Selection & {
+    readonly context: DiagramWords;
+    readonly diagram: Diagram;
+    readonly textContext: DiagramTextContext;
+  },
+) {
+  const { context, diagram, selected, onSelect } = props;
+  const { headers } = props.textContext.text;
+  return (
+    <div className="table-place">
+      <table className="st-table">
+        <caption className="sr-only">{context.text.title}</caption>
+        <thead>
+          <tr>
+            <th scope="col">{headers.when}</th>
+            <th scope="col">{headers.what}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {sentencesOf(context, diagram).map(({ at, text, part }, row) => (
+            <tr key={row}>
+              <th scope="row">{fineMoment(at)}</th>
+              <td>
+                {part ? (
+                  <button
+                    type="button"
+                    className="st-link"
+                    aria-pressed={part.kind === selected?.kind && part.id === selected.id}
+                    onClick={() => onSelect?.(part)}
+                  >
+                    {text}
+                  </button>
+                ) : (
+                  text
+                )}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}

@@ -1,0 +1,274 @@
+/** Puts a diagram's lanes, marks and requests into words. */
+import type { Diagram, DiagramFault, DiagramLane, DiagramMark } from '../../engine/internal.ts';
+import type { DiagramRequest, HeldValue, Micros, ShownValue } from '../../engine/internal.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { duration, list, moment } from '../../i18n/format.ts';
+import { nameOrId, personName, placeName, shortPlaceName } from '../../i18n/names.ts';
+import { signText } from '../../kit/value-text.ts';
+import { amountAsked, ticketText, wordsOf, writeVerb } from '../../wording/phone-text.ts';
+import type { DiagramMessages } from './text/en.ts';
+
+export interface DiagramWords {
+  readonly words: Messages;
+  readonly text: DiagramMessages;
+  /** Adds to each answer how long it took. */
+  readonly showsTimes?: boolean;
+  /** Leaves out what the clients were told, so that a class can guess it. */
+  readonly hidesResults?: boolean;
+  /** Names of lanes, in place of the usual ones. */
+  readonly names?: Readonly<Record<string, string>>;
+  /** Says less, where there is little room. */
+  readonly isBrief?: boolean;
+  readonly callName?: (name: string, act: string) => string;
+}
+
+export interface Chip {
+  readonly text: string;
+  readonly kind: 'value' | 'stored' | 'entry' | 'leader' | 'note' | 'ok' | 'wait' | 'bad' | 'wrong';
+  /** Colours a value by the write that it rests on, and an entry by its term. */
+  readonly colour?: number;
+}
+
+export interface Label {
+  readonly lane: number;
+  readonly at: Micros;
+  /** A request's name stands at its start, and its result after its end. */
+  readonly of: 'mark' | 'start' | 'end';
+  readonly chips: readonly Chip[];
+  /** It gives way where a true axis has no room for it. */
+  readonly isMinor?: boolean;
+  readonly request?: DiagramRequest;
+}
+
+export const laneName = ({ words, names = {} }: DiagramWords, { id, kind }: DiagramLane): string =>
+  Object.hasOwn(names, id)
+    ? names[id]!
+    : { client: personName, replica: shortPlaceName, service: placeName }[kind](words, id);
+
+/** The role that a Raft replica has throughout. One that changes is marked where it does. */
+export function lastingRole({ states }: DiagramLane): 'leader' | 'follower' | undefined {
+  const role = states[0]?.role;
+  const isLasting = states.every((one) => one.role === role);
+  return isLasting && (role === 'leader' || role === 'follower') ? role : undefined;
+}
+
+const hasSeveralKeys = ({ requests, lanes }: Diagram): boolean =>
+  lanes.every(({ kind }) => kind !== 'service') &&
+  new Set(requests.map(({ record }) => record.op.key)).size > 1;
+
+const valueText = (words: Messages, { data, display }: ShownValue): string =>
+  data === null ? '–' : signText(words, display, data);
+
+function heldText({ words }: DiagramWords, diagram: Diagram, { service, key, value }: HeldValue) {
+  const own = valueText(wordsOf(words, { service, op: { f: 'read', key } }), value);
+  return hasSeveralKeys(diagram) ? `${key}=${own}` : own;
+}
+
+export function requestName(context: DiagramWords, diagram: Diagram, { record }: DiagramRequest) {
+  const { text } = context;
+  const words = wordsOf(context.words, record);
+  const { op } = record;
+  const key = hasSeveralKeys(diagram) ? op.key : '';
+  if (op.f === 'read') return `${text.read} ${key}`.trim();
+  const amount = amountAsked(record);
+  if (op.f !== 'update')
+    return text.write(`${key && `${key}=`}${words.outcome.sees({ valueSeen: amount })}`);
+  return words.operations[writeVerb(record)]({ amount });
+}
+
+function resultChip(context: DiagramWords, diagram: Diagram, request: DiagramRequest): Chip | null {
+  const { text } = context;
+  const { record, anomaly, seen, write } = request;
+  const { op, outcome, why } = record;
+  const words = wordsOf(context.words, record);
+  if (outcome === null) return null;
+  if (context.hidesResults) return { text: '?', kind: 'value' };
+  const { headline } = ticketText(context.words, record, '');
+  if (outcome === 'failed')
+    return {
+      text: `✕\u00a0${headline}${why === 'too-old' ? `: ${text.tooOld}` : ''}`,
+      kind: 'bad',
+    };
+  if (outcome === 'unknown') return { text: text.noAnswer, kind: 'wait' };
+  const isValue = op.f === 'read' && seen;
+  const answer = isValue ? valueText(words, seen) : op.f === 'write' ? text.ok : headline;
+  const isSaid = anomaly === 'otherAnomaly' && diagram.isLinearizable === false;
+  if (anomaly)
+    return {
+      text: `✕\u00a0${answer}${isSaid ? '' : `, ${text.anomalies[anomaly]}`}`,
+      kind: 'wrong',
+    };
+  if (isValue) return { text: answer, kind: 'value', colour: write };
+  return outcome === 'ok'
+    ? { text: `✓\u00a0${answer}`, kind: 'ok' }
+    : { text: answer, kind: 'note' };
+}
+
+export function resultChips(
+  context: DiagramWords,
+  diagram: Diagram,
+  request: DiagramRequest,
+): Chip[] {
+  const { finishedAt, invokedAt } = request.record;
+  const chip = resultChip(context, diagram, request);
+  if (!chip) return [];
+  const took = { text: duration(finishedAt - invokedAt), kind: 'note' } as const;
+  return context.showsTimes ? [chip, took] : [chip];
+}
+
+/** A stamp that was raised just above the one before it would otherwise look the same. */
+function stampText(stamp: Micros, before: Micros | null): string {
+  const isRaised = before !== null && stamp > before && stamp - before < 1000;
+  return isRaised ? `${moment(before)} + ${stamp - before}\u00a0µs` : moment(stamp);
+}
+
+export function faultText({ words, text }: DiagramWords, diagram: Diagram, fault: DiagramFault) {
+  const { kind, amount = 0, peers = [] } = fault;
+  const names = list(
+    peers.map((host) => shortPlaceName(words, host)),
+    words.and,
+  );
+  const others = diagram.lanes.filter((lane) => lane.kind === 'replica').length - 1;
+  if (kind === 'block')
+    return peers.length >= Math.max(2, others) ? text.deaf : text.blocked(names);
+  if (kind === 'hold') return text.held(names);
+  if (kind === 'skew') return text.skew(`${amount < 0 ? '−' : '+'}${duration(Math.abs(amount))}`);
+  if (kind === 'disk') return text.disk(duration(amount));
+  return kind === 'crash' && fault.from === diagram.from ? text.roles.down : text.faults[kind];
+}
+
+export function markChips(context: DiagramWords, diagram: Diagram, mark: DiagramMark): Chip[] {
+  const { text, isBrief, callName = (name) => name } = context;
+  const chip = (kind: Chip['kind'], ...parts: (string | false)[]): Chip[] => [
+    { kind, text: parts.filter(Boolean).join(', ') },
+  ];
+  switch (mark.is) {
+    case 'value':
+      return [{ text: heldText(context, diagram, mark), kind: 'value', colour: mark.write }];
+    case 'stored': {
+      const request = diagram.requests.find(({ record }) => record.id === mark.request);
+      if (!request) return [];
+      const { value } = mark;
+      const name = value
+        ? heldText(context, diagram, value)
+        : requestName(context, diagram, request);
+      return [{ text: name, kind: 'stored', colour: request.write }];
+    }
+    case 'log': {
+      const entries = mark.terms.map((term): Chip => ({
+        text: `${term}`,
+        kind: 'entry',
+        colour: term,
+      }));
+      return mark.isCut ? [...chip('entry', '…'), ...entries] : entries;
+    }
+    case 'stands':
+      return mark.isPreVote
+        ? chip('note', text.preVote)
+        : chip('note', !isBrief && text.roles.candidate, text.term(mark.term));
+    case 'attempts':
+      return chip('bad', text.attempts(mark.count), text.term(mark.term));
+    case 'leads': {
+      const isElected = diagram.marks.some(({ is }) => is === 'stands');
+      const isFirst = mark.at === diagram.from;
+      const term = !(isFirst || (isBrief && !isElected)) && text.term(mark.term);
+      const how = mark.after === null ? term : text.after(duration(mark.after));
+      return chip(
+        'leader',
+        !isBrief && !isFirst && text.roles.leader,
+        mark.isPromoted ? text.promoted : how,
+      );
+    }
+    case 'stepsDown':
+      return chip(
+        'note',
+        mark.why === 'lost-majority' && !isBrief ? text.lostMajority : text.stepsDown,
+      );
+    case 'refuses':
+      return chip('bad', text.refusals[mark.why]);
+    case 'reaches':
+      // The only voter is the primary of asynchronous replication.
+      return chip(
+        'bad',
+        mark.gathered.of === 1 ? text.noLeader : text[isBrief ? 'needs' : 'reaches'](mark.gathered),
+      );
+    case 'sends':
+      return chip('note', nameOrId(text.sends, mark.kind));
+    case 'call':
+      return chip('note', callName(mark.name, mark.act));
+    case 'fault':
+      return chip('bad', faultText(context, diagram, mark.fault));
+    default:
+      return chip(
+        mark.is === 'ignores' || mark.is === 'discards' ? 'bad' : 'note',
+        text.marks[mark.is],
+      );
+  }
+}
+
+const isMinor = (mark: DiagramMark): boolean =>
+  ['stored', 'sends', 'hint', 'stands', 'refuses', 'stepsDown'].includes(mark.is) ||
+  (mark.is === 'value' && mark.isRepeat);
+
+/** False for what the next mark of its lane, or the lane's line, says too. */
+function isEssential({ marks }: Diagram, mark: DiagramMark): boolean {
+  const next = marks.find((one) => one.lane === mark.lane && one.at > mark.at);
+  if (mark.is === 'stored') return !(next?.is === 'value' && next.version === mark.request);
+  return mark.is === 'stands' ? next?.is !== 'leads' : mark.is !== 'restarts';
+}
+
+/** A label for each moment of a lane that has marks, and two for each request. */
+export function labelsOf(context: DiagramWords, diagram: Diagram): Label[] {
+  const { lanes, marks, requests, from, until } = diagram;
+  const leaders = lanes.flatMap((one, lane): DiagramMark[] => {
+    const { role, term = 0 } = one.states[0] ?? {};
+    const isMarked = role === 'leader' && !lastingRole(one) && !one.standing;
+    return isMarked ? [{ is: 'leads', term, isPromoted: false, after: null, lane, at: from }] : [];
+  });
+  const hasValues = requests.length > 0;
+  const byMoment = new Map<string, Label>();
+  for (const mark of [
+    ...leaders,
+    ...marks.filter((one) => !context.isBrief || isEssential(diagram, one)),
+  ]) {
+    const { lane, at, is } = mark;
+    // An election is not about the values, and its standings say what each replica is.
+    const isSaid =
+      lanes[lane]!.standing && ['stands', 'leads', 'refuses', 'stepsDown'].includes(is);
+    const chips = (is === 'value' && !hasValues) || isSaid ? [] : markChips(context, diagram, mark);
+    const { chips: earlier = [], isMinor: wasMinor = true } = byMoment.get(`${lane} ${at}`) ?? {};
+    if (chips.length === 0) continue;
+    const label = { lane, at, chips: [...earlier, ...chips], isMinor: wasMinor && isMinor(mark) };
+    byMoment.set(`${lane} ${at}`, { ...label, of: 'mark' });
+  }
+  const ofRequests = requests.flatMap((request, index): Label[] => {
+    const { lane, record, stamp } = request;
+    const before = requests.slice(0, index).findLast((one) => one.stamp !== null)?.stamp ?? null;
+    const names = [
+      requestName(context, diagram, request),
+      ...(stamp === null ? [] : [context.text.stamp(stampText(stamp, before))]),
+    ];
+    const isOver = record.outcome !== null && record.finishedAt <= until;
+    return [
+      {
+        lane,
+        request,
+        of: 'start',
+        at: record.invokedAt,
+        chips: [{ text: names.join(', '), kind: 'note' }],
+      },
+      ...(isOver
+        ? [
+            {
+              lane,
+              request,
+              of: 'end',
+              at: record.finishedAt,
+              chips: resultChips(context, diagram, request),
+            } as const,
+          ]
+        : []),
+    ];
+  });
+  return [...byMoment.values(), ...ofRequests].sort((a, b) => a.at - b.at);
+}

@@ -1,0 +1,123 @@
+import { describe, expect, it } from 'vitest';
+import { pays } from '../../../src/content/systems/upi/story.ts';
+import { TRAFFIC, diagramOf, replayOf } from '../../../src/engine/internal.ts';
+import { ISLAND, check, ms, partition, pay, runOf } from '../runs.ts';
+
+const settings = [{ path: TRAFFIC, value: 'round' }];
+const CUT = { kind: 'cut', at: ms(6200), fibres: ISLAND };
+
+function drawn(changes, until, query = {}) {
+  const replay = replayOf(runOf(changes));
+  const simulation = replay.simulationAt(ms(until));
+  const diagram = diagramOf({ simulation, replay }, { service: 'main', key: 'wallet', ...query });
+  const nameOf = (lane) => diagram.lanes[lane].id;
+  return {
+    ...diagram,
+    simulation,
+    names: diagram.lanes.map(({ id }) => id),
+    arrows: diagram.messages.map(
+      ({ from, to, kind, end }) => `${nameOf(from)} ${kind} ${nameOf(to)} ${end}`,
+    ),
+    marksOn: (id, is) => diagram.marks.filter((one) => nameOf(one.lane) === id && one.is === is),
+    verdicts: diagram.requests.map(({ lane, anomaly }) => [nameOf(lane), anomaly]),
+  };
+}
+
+describe('amid traffic, the diagram', () => {
+  const interventions = [CUT, pay(ms(9000), 'asha', 400), check(ms(11_000), 'ravi')];
+
+  it('of a stale read has the phone’s write that it missed, and the copies that stop at the cut', () => {
+    const { simulation } = drawn({ mode: 'ap', settings, interventions }, 13_000);
+    const about = [simulation.manualOperations[1].id];
+    const { names, arrows, verdicts, faults, folded } = drawn(
+      { mode: 'ap', settings, interventions },
+      13_000,
+      { about },
+    );
+    expect(names).toEqual(['ravi', 'andheri', 'bkc', 'vashi', 'worli', 'nariman-point', 'asha']);
+    expect(verdicts.map(([name]) => name)).toEqual(['asha', 'ravi']);
+    expect(verdicts[1][1]).toBe('staleRead');
+    expect(arrows).toContain('nariman-point write worli arrived');
+    expect(arrows).toContain('nariman-point write andheri unsent');
+    expect(faults).toMatchObject([{ kind: 'partition', lane: 3, until: null }]);
+    expect(arrows.length).toBeLessThan(12);
+    expect(folded).toBeGreaterThan(arrows.length);
+  });
+
+  it('of a refusal says how many replicas were reached', () => {
+    const { marksOn, arrows } = drawn(
+      { mode: 'cp', settings, interventions: interventions.slice(0, 2) },
+      12_000,
+    );
+    expect(marksOn('nariman-point', 'reaches')).toMatchObject([{ gathered: { have: 2, need: 3 } }]);
+    expect(arrows).toContain('nariman-point request bkc cut');
+  });
+
+  it('of a lost write shows the replicas take it, and then a value without it', () => {
+    const acts = [
+      ...partition(ISLAND, ms(6200), ms(14_000)),
+      pay(ms(9000), 'asha', 400),
+      pay(ms(11_000), 'ravi', 300),
+    ];
+    const changes = { mode: 'ap', settings, interventions: acts.toSorted((a, b) => a.at - b.at) };
+    const { requests, marksOn } = drawn(changes, 19_000);
+    const lost = requests.find(({ anomaly, record }) => anomaly === 'lostWrite' && record.byHand);
+    const writes = marksOn('andheri', 'value').map(({ write }) => write);
+    expect(writes).toContain(lost.write);
+    expect(writes.at(-1)).not.toBe(lost.write);
+  });
+
+  it('is about an election that came after the phones’ last request', () => {
+    const acts = [pay(ms(3000), 'asha', 400), { kind: 'crash', at: ms(6000), host: 'bkc' }];
+    const { requests, marks, arrows, lanes, simulation } = drawn(
+      { mode: 'cp', settings, interventions: acts },
+      9000,
+    );
+    const { lane, term } = marks.findLast(({ is }) => is === 'leads');
+    expect(requests).toEqual([]);
+    const { slot } = simulation.replicas.find(
+      ({ host }) => simulation.scenario.hosts[host].id === lanes[lane].id,
+    );
+    expect(simulation.facts(slot)).toMatchObject({ role: 'leader', term });
+    expect(
+      arrows.filter((one) => one.endsWith(`yes ${lanes[lane].id} arrived`)).length,
+    ).toBeGreaterThanOrEqual(2);
+    expect(arrows.join()).not.toContain('write');
+  });
+});
+
+it('draws a held message as waiting, and as arriving when it is released', () => {
+  const pairs = [['nariman-point', 'andheri']];
+  const interventions = [
+    { kind: 'hold', at: ms(900), pairs },
+    pay(ms(1000), 'asha', 400),
+    { kind: 'release', at: ms(1400), pairs },
+  ];
+  const copyAt = (until) => {
+    const { messages, names } = drawn({ mode: 'ap', interventions }, until);
+    return messages.find(({ to, kind }) => names[to] === 'andheri' && kind === 'write');
+  };
+  expect(copyAt(1300)).toMatchObject({ end: 'waiting', endsAt: ms(1300) });
+  expect(copyAt(2000)).toMatchObject({ end: 'arrived', endsAt: ms(1400) });
+});
+
+it('shows an entry as stored before a read would return it', () => {
+  const { marksOn } = drawn({ mode: 'cp', interventions: [pay(ms(2000), 'asha', 100)] }, 3000);
+  const [[stored], [, applied]] = ['stored', 'value'].map((is) => marksOn('andheri', is));
+  expect([stored.value.value.data, applied.value.data]).toEqual([500, 500]);
+  expect(stored.at).toBeLessThan(applied.at);
+});
+
+it('gives each service of a payment one lane, with its call and its account', () => {
+  const changes = { scenario: 'upi', interventions: [{ ...pays('meera', 'divya'), at: ms(3000) }] };
+  const { names, marksOn } = drawn(changes, 6000, { service: 'switch' });
+  expect(names.slice(2)).toEqual(['bank-mumbai', 'bank-bengaluru']);
+  const told = (id) => [
+    marksOn(id, 'call')[0].act,
+    ...marksOn(id, 'value').map(({ value }) => value.data),
+  ];
+  expect(names.slice(2).map(told)).toEqual([
+    ['take', 5000, 4700],
+    ['give', 5000, 5300],
+  ]);
+});
