@@ -6,6 +6,7 @@ import { decide } from './decide.ts';
 import { defineCommand } from './define-command.ts';
 import type { CliCommand } from './define-command.ts';
 import { SCHEMA } from './definitions/schema.ts';
+import { explore } from './explore.ts';
 import { exportCommand } from './export.ts';
 import { grade } from './grade.ts';
 import { scenarioJsonSchema } from './schema.ts';
@@ -22,6 +23,7 @@ export const commandsFor = (pageFolder: string): CliCommand[] => [
   simulate,
   check,
   swarm,
+  explore,
   challenge,
   battery,
   systems,

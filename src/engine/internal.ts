@@ -318,3 +318,4 @@ export {
 } from './what-if/replay.ts';
 export { beforeFaults, replayRows } from './what-if/rows.ts';
 export * from './whiteboard/index.ts';
+export { manualOperation } from './workload/operations.ts';

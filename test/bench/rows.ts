@@ -88,6 +88,19 @@ export const ROWS = {
     measures: ['search'],
     budgets: { keyP95Ms: 50, firstResultsMs: 1000 },
   },
+  explore: {
+    what: 'finding a violation on the whiteboard, or proving that there is none',
+    measures: ['explore'],
+    budgets: {
+      oneSeconds: 1,
+      quorumSeconds: 1,
+      localSeconds: 1,
+      deposedSeconds: 10,
+      repairSeconds: 10,
+      raftSeconds: 10,
+      searchMB: 300,
+    },
+  },
   story: {
     what: 'the story of a shared link',
     measures: ['story'],

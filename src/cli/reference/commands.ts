@@ -3,6 +3,7 @@ import { BATTERY } from '../definitions/battery.ts';
 import { CHALLENGE } from '../definitions/challenge.ts';
 import { CHECK } from '../definitions/check.ts';
 import { DECIDE } from '../definitions/decide.ts';
+import { EXPLORE } from '../definitions/explore.ts';
 import { EXPORT } from '../definitions/export.ts';
 import { GRADE } from '../definitions/grade.ts';
 import { SCHEMA } from '../definitions/schema.ts';
@@ -21,6 +22,7 @@ const DEFINITIONS = [
   SIMULATE,
   CHECK,
   SWARM,
+  EXPLORE,
   CHALLENGE,
   BATTERY,
   SYSTEMS,

@@ -31,6 +31,7 @@ export const en = {
     simulate: 'Runs a scenario, a saved run or a link.',
     check: 'Checks recorded histories for consistency.',
     swarm: 'Searches random systems and faults for broken guarantees.',
+    explore: 'Tries every order of a whiteboard’s requests and messages, to find a violation.',
     challenge: 'Tests your own protocol against a challenge.',
     battery: 'Tests a system against six failures, and answers the readiness checklist.',
     systems: 'Measures the claims of the built-in systems.',
@@ -105,6 +106,55 @@ export const en = {
       p.historyCount === '1'
         ? p.firstProblem
         : `${p.unreadableCount} of ${p.historyCount} histories cannot be read. The first: ${p.firstProblem}`,
+  },
+  explore: {
+    noBoard: (p: { givenArgument: string }) =>
+      `"${p.givenArgument}" is not a whiteboard. Make one on the page, and give its link.`,
+    noRequests: 'The board has no requests to put in order. Add a write and a read first.',
+    skipped: (p: { count: number }) =>
+      `Steps of the board that are no longer possible: ${p.count}.`,
+    progress: (p: { states: number; depth: number }) => `States: ${p.states}, depth: ${p.depth}`,
+    found: (p: { goalName: string; stepCount: number; states: number }) =>
+      `Found: ${p.goalName}. Steps: ${p.stepCount}, and no story is shorter. States tried: ${p.states}.`,
+    none: (p: { goalName: string; states: number }) =>
+      `Not possible: ${p.goalName}. Every state was tried: ${p.states}.`,
+    unfinished: (p: { goalName: string; depth: number; states: number }) =>
+      `Undecided: ${p.goalName} was not found. Every story up to step ${p.depth} was tried, but not all longer ones. States tried: ${p.states}.`,
+    limits: {
+      states: 'The search reached its limit of states (--states).',
+      steps: 'The search reached its limit of steps (--steps).',
+      memory: 'The search reached its limit of memory. Fewer requests or faults let it go deeper.',
+    },
+    goals: {
+      violation: 'a violation of linearizability',
+      'stale-read': 'a stale read',
+      'lost-update': 'a lost update',
+      'lost-write': 'the loss of a confirmed write',
+      'read-your-writes': 'a violation of read-your-writes',
+      'monotonic-reads': 'a violation of monotonic reads',
+      'monotonic-writes': 'a violation of monotonic writes',
+      'writes-follow-reads': 'a violation of writes-follow-reads',
+    },
+    allowed: (p: { faultNames: readonly string[] }) =>
+      `Allowed: ${['any delay of messages', ...p.faultNames].join(', ')}.`,
+    faults: { loss: 'one lost message', crash: 'one crash', timeout: 'one timeout' },
+    messages: {
+      deliver: (p: { message: string }) => `deliver ${p.message}`,
+      holdsReply: (p: { message: string }) => `deliver ${p.message}, and hold its reply`,
+      drop: (p: { message: string }) => `drop ${p.message}`,
+    },
+    timeout: (p: { timer: string }) => `fire the timer ${p.timer}`,
+    clock: (p: { seconds: number }) => `set the clock off by ${p.seconds} s`,
+    actions: {
+      resend: 'send again',
+      'give-up': 'give up',
+      'lose-answer': 'lose the next answer',
+      crash: 'crash',
+      restart: 'restart',
+      promote: 'promote to primary',
+    },
+    wrong: 'wrong',
+    lost: 'lost',
   },
   challenge: {
     effort: (p: { min: string; max: string; givenArgument: string }) =>

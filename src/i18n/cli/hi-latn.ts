@@ -33,6 +33,7 @@ export const hiLatn: CliMessages = {
     simulate: 'Scenario, save kiya hua run ya link chalata hai.',
     check: 'Record ki hui histories ki consistency check karta hai.',
     swarm: 'Random systems aur faults mein tooti hui guarantees dhoondhta hai.',
+    explore: 'Whiteboard ki requests aur messages ka har order aazma kar violation dhoondhta hai.',
     challenge: 'Aapke protocol ko ek challenge par test karta hai.',
     battery:
       'System ko chhe failures mein parakhta hai, aur readiness checklist ke jawab deta hai.',
@@ -101,6 +102,53 @@ export const hiLatn: CliMessages = {
       p.historyCount === '1'
         ? p.firstProblem
         : `Jo histories padhi nahi ja saki: ${p.historyCount} mein se ${p.unreadableCount}. Pehli: ${p.firstProblem}`,
+  },
+  explore: {
+    noBoard: (p) =>
+      `"${p.givenArgument}" whiteboard nahi hai. Page par ek banaiye, aur uska link dijiye.`,
+    noRequests: 'Board par koi request nahi hai. Pehle ek write aur ek read jodiye.',
+    skipped: (p) => `Board ke jo steps ab nahi ho sakte: ${p.count}.`,
+    progress: (p) => `States: ${p.states}, depth: ${p.depth}`,
+    found: (p) =>
+      `Mil gaya: ${p.goalName}. Steps: ${p.stepCount}; isse kam mein nahi hota. Aazmayi gayi states: ${p.states}.`,
+    none: (p) => `Ho hi nahi sakta: ${p.goalName}. Saari states aazma li: ${p.states}.`,
+    unfinished: (p) =>
+      `Faisla nahi hua: ${p.goalName} nahi mila. Step ${p.depth} tak har order aazmaya, usse lambe sab nahi. Aazmayi gayi states: ${p.states}.`,
+    limits: {
+      states: 'Search states ki limit (--states) par ruk gayi.',
+      steps: 'Search steps ki limit (--steps) par ruk gayi.',
+      memory:
+        'Search memory ki limit par ruk gayi. Requests ya faults kam hon toh aur aage jayegi.',
+    },
+    goals: {
+      violation: 'linearizability ka violation',
+      'stale-read': 'stale read',
+      'lost-update': 'lost update',
+      'lost-write': 'lost write',
+      'read-your-writes': 'read-your-writes ka violation',
+      'monotonic-reads': 'monotonic reads ka violation',
+      'monotonic-writes': 'monotonic writes ka violation',
+      'writes-follow-reads': 'writes-follow-reads ka violation',
+    },
+    allowed: (p) => `Chhoot thi: ${['messages mein kitni bhi deri', ...p.faultNames].join(', ')}.`,
+    faults: { loss: 'ek khoya hua message', crash: 'ek crash', timeout: 'ek timeout' },
+    messages: {
+      deliver: (p) => `${p.message} pahunchaiye`,
+      holdsReply: (p) => `${p.message} pahunchaiye, par uska jawab rokiye`,
+      drop: (p) => `${p.message} drop kijiye`,
+    },
+    timeout: (p) => `${p.timer} timer poora kijiye`,
+    clock: (p) => `ghadi mein ${p.seconds} s ka fark daaliye`,
+    actions: {
+      resend: 'dobara bhejiye',
+      'give-up': 'intezaar chhodiye',
+      'lose-answer': 'agla jawab drop kijiye',
+      crash: 'crash kijiye',
+      restart: 'restart kijiye',
+      promote: 'primary banaiye',
+    },
+    wrong: 'galat',
+    lost: 'kho gaya',
   },
   challenge: {
     effort: (p) =>

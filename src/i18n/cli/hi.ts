@@ -30,6 +30,7 @@ export const hi: CliMessages = {
     simulate: 'सिनेरियो, सेव किया हुआ रन या लिंक चलाती है।',
     check: 'रिकॉर्ड की हुई हिस्ट्री की consistency जाँचती है।',
     swarm: 'रैंडम सिस्टम और ख़राबियों में टूटी हुई गारंटी ढूँढती है।',
+    explore: 'व्हाइटबोर्ड की रिक्वेस्ट और मैसेज का हर क्रम आज़माकर violation ढूँढती है।',
     challenge: 'आपके प्रोटोकॉल को एक चुनौती पर जाँचती है।',
     battery: 'सिस्टम को छह गड़बड़ियों में परखता है, और तैयारी की चेकलिस्ट के जवाब देता है।',
     systems: 'बने-बनाए सिस्टम के दावे नापकर देखती है।',
@@ -86,6 +87,51 @@ export const hi: CliMessages = {
       p.historyCount === '1'
         ? p.firstProblem
         : `जो हिस्ट्री पढ़ी नहीं जा सकी: ${p.historyCount} में से ${p.unreadableCount}। पहली: ${p.firstProblem}`,
+  },
+  explore: {
+    noBoard: (p) => `"${p.givenArgument}" व्हाइटबोर्ड नहीं है। पेज पर एक बनाइए, और उसका लिंक दीजिए।`,
+    noRequests: 'बोर्ड पर कोई रिक्वेस्ट नहीं है। पहले एक write और एक read जोड़िए।',
+    skipped: (p) => `बोर्ड के जो स्टेप अब नहीं हो सकते: ${p.count}।`,
+    progress: (p) => `स्टेट: ${p.states}, गहराई: ${p.depth}`,
+    found: (p) =>
+      `मिल गया: ${p.goalName}। स्टेप: ${p.stepCount}; इससे कम में नहीं होता। आज़माई गई स्टेट: ${p.states}।`,
+    none: (p) => `हो ही नहीं सकता: ${p.goalName}। सारी स्टेट आज़मा लीं: ${p.states}।`,
+    unfinished: (p) =>
+      `फ़ैसला नहीं हुआ: ${p.goalName} नहीं मिला। स्टेप ${p.depth} तक हर क्रम आज़माया, उससे लंबे सब नहीं। आज़माई गई स्टेट: ${p.states}।`,
+    limits: {
+      states: 'खोज स्टेट की सीमा (--states) पर रुक गई।',
+      steps: 'खोज स्टेप की सीमा (--steps) पर रुक गई।',
+      memory: 'खोज मेमोरी की सीमा पर रुक गई। रिक्वेस्ट या ख़राबियाँ कम हों तो और आगे जाएगी।',
+    },
+    goals: {
+      violation: 'linearizability का violation',
+      'stale-read': 'stale read',
+      'lost-update': 'lost update',
+      'lost-write': 'lost write',
+      'read-your-writes': 'read-your-writes का violation',
+      'monotonic-reads': 'monotonic reads का violation',
+      'monotonic-writes': 'monotonic writes का violation',
+      'writes-follow-reads': 'writes-follow-reads का violation',
+    },
+    allowed: (p) => `छूट थी: ${['मैसेज में कितनी भी देरी', ...p.faultNames].join(', ')}।`,
+    faults: { loss: 'एक खोया हुआ मैसेज', crash: 'एक क्रैश', timeout: 'एक timeout' },
+    messages: {
+      deliver: (p) => `${p.message} पहुँचाइए`,
+      holdsReply: (p) => `${p.message} पहुँचाइए, पर उसका जवाब रोकिए`,
+      drop: (p) => `${p.message} ड्रॉप कीजिए`,
+    },
+    timeout: (p) => `${p.timer} टाइमर पूरा कीजिए`,
+    clock: (p) => `घड़ी में ${p.seconds} s का फ़र्क़ डालिए`,
+    actions: {
+      resend: 'दोबारा भेजिए',
+      'give-up': 'इंतज़ार छोड़िए',
+      'lose-answer': 'अगला जवाब ड्रॉप कीजिए',
+      crash: 'क्रैश कीजिए',
+      restart: 'रीस्टार्ट कीजिए',
+      promote: 'primary बनाइए',
+    },
+    wrong: 'ग़लत',
+    lost: 'खो गया',
   },
   challenge: {
     effort: (p) => `--effort में ${p.min} से ${p.max} तक की संख्या दीजिए, "${p.givenArgument}" नहीं।`,

@@ -109,36 +109,47 @@ function spaceOf({ run, requests, allows }: Drawn) {
 
 const CASES = Object.entries(PROTOCOLS);
 
+const historiesIn = (stories: ReturnType<typeof plainSearch>): Set<string> =>
+  new Set(['', ...Array.from(stories, ({ simulation }) => historyText(simulation))]);
+
+function reducedHistories(search: Drawn, maxSteps: number): Set<string> {
+  const { board, stage, space } = spaceOf(search);
+  const reached = new Map<number, string>();
+  const isGoal = ({ history, path }: SearchState): boolean => {
+    if (reached.has(history.id)) return false;
+    const { simulation } = replayActions(board, actionsOf(stage(), path)).board;
+    reached.set(history.id, historyText(simulation));
+    return false;
+  };
+  Array.from(breadthFirst(space, { isGoal, isFinal: () => false, maxStates: Infinity, maxSteps }));
+  return new Set(['', ...reached.values()]);
+}
+
 test.each(CASES)(
   'under %s, the reduced search reaches the same histories as a plain one',
   (_, protocol) => {
     forAll(sized(3, 25), searches(protocol), (search) => {
-      const { steps, found } = plainly(
-        search,
-        (stories) => new Set(Array.from(stories, ({ simulation }) => historyText(simulation))),
-      );
-      const { board, stage, space } = spaceOf(search);
-      const reached = new Map<number, string>();
-      const isGoal = ({ history, path }: SearchState): boolean => {
-        if (!reached.has(history.id))
-          reached.set(
-            history.id,
-            historyText(replayActions(board, actionsOf(stage(), path)).board.simulation),
-          );
-        return false;
-      };
-      Array.from(
-        breadthFirst(space, { isGoal, isFinal: () => false, maxStates: Infinity, maxSteps: steps }),
-      );
-      expect(new Set(['', ...reached.values()])).toEqual(new Set(['', ...found]));
+      const { steps, found } = plainly(search, historiesIn);
+      expect(reducedHistories(search, steps)).toEqual(found);
     });
   },
   1_800_000,
 );
 
+test('with two concurrent writers, either timestamp can win, as in a plain search of every order', () => {
+  const { run } = emptyBoard({ mode: 'tunable', replicas: 2, replicationFactor: 1 });
+  const requests = [
+    writes(1)('asha', 'worli'),
+    writes(2)('ravi', 'worli'),
+    reads('meera', 'worli'),
+  ];
+  const search = { run, requests, allows: {} };
+  expect(reducedHistories(search, Infinity)).toEqual(historiesIn(plainSearch(search, Infinity)));
+}, 300_000);
+
 // A plain search reaches only a few steps. Long walks show that a looked-up transition is right in other states too.
 test.each(CASES)(
-  'under %s, looked-up transitions lead where the simulator does, and equal states have equal futures',
+  'under %s, looked-up transitions lead where the simulator does',
   (_, protocol) => {
     const walks = fc.array(fc.array(fc.noBias(fc.nat(1000)), { minLength: 30, maxLength: 30 }), {
       minLength: sized(25, 150),

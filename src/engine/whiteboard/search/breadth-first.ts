@@ -23,8 +23,8 @@ export interface Question {
   readonly maxSteps: number;
 }
 
-/** The memory for replicas, messages and transitions. */
-const MOST_BYTES = 32_000_000;
+/** For replicas, messages and transitions. The process takes several times as much, since the collector is lazy. */
+const MOST_BYTES = 20_000_000;
 /** An estimate of the time to play one event, as a number of states. */
 const COST_OF_PLAYING = 100;
 /** The number of states between two reports, which is about a tenth of a second. */

@@ -1,0 +1,58 @@
+import { BOARD_GOALS, BOARD_LIMITS, SEARCH_LIMITS } from '../../engine/internal.ts';
+import { JSON_OPTION } from './shared.ts';
+import type { CommandDefinition } from './types.ts';
+
+export const EXPLORE = {
+  name: 'explore',
+  argument: {
+    name: '<board>',
+    description:
+      "A whiteboard's link in quotes, the JSON file of its run, or `-` for standard input",
+  },
+  details:
+    "Like Find a violation on the page, it keeps the board's settings, requests and clocks, and tries every order in which the requests and their messages can happen. It prints a shortest violation with its link, or that there is none, or to what depth it tried all.",
+  options: {
+    goal: {
+      value: 'GOAL',
+      description:
+        'What to look for: any violation of linearizability, a kind of anomaly, or a broken session guarantee',
+      choices: BOARD_GOALS,
+      default: 'violation',
+    },
+    allow: {
+      value: 'FAULT,...',
+      description:
+        'Allow each of these once: a lost message and a retry, a crash and a restart or failover, a timeout',
+      choices: ['loss', 'crash', 'timeout'],
+      list: true,
+      multiple: true,
+    },
+    protocol: {
+      value: 'FILE.js',
+      description: "Search your own protocol, with the board's requests",
+    },
+    states: {
+      value: 'N',
+      description: 'Stop after this many states',
+      default: SEARCH_LIMITS.states,
+      range: [1, SEARCH_LIMITS.mostStates],
+    },
+    steps: {
+      value: 'N',
+      description: 'Try only stories of up to this many steps',
+      default: BOARD_LIMITS.steps,
+      range: [1, BOARD_LIMITS.steps],
+    },
+    json: JSON_OPTION,
+  },
+  examples: [
+    ['Can these requests go wrong?', 'board.json'],
+    ['Can a failover lose a confirmed write?', 'board.json --goal lost-write --allow crash'],
+  ],
+  exitCodes: {
+    0: 'Every state was tried, and none meets the goal',
+    1: 'A story meets the goal',
+    2: 'The code stopped with an error, or the input is bad',
+    3: 'The search reached a limit first',
+  },
+} as const satisfies CommandDefinition;

@@ -1,0 +1,59 @@
+/** A whiteboard's steps as lines of text, each with the answers that it brought. */
+import { boardAt, boardOffers, boardVerdicts, manualOperation } from '../engine/internal.ts';
+import type { Board, BoardAction, BoardRequest, Operation } from '../engine/internal.ts';
+import type { CliWords } from '../i18n/cli/index.ts';
+
+/** In Jepsen's notation, which is the same in every language. */
+function operationText(op: Operation): string {
+  if (op.f !== 'update') return op.f === 'read' ? `read ${op.key}` : `write ${op.key} = ${op.data}`;
+  return `${op.change.kind} ${op.key} ${'amount' in op.change ? op.change.amount : ''}`;
+}
+
+function actionText(before: Board, action: BoardAction, { explore: text }: CliWords): string {
+  if (action.kind === 'request') {
+    const from = [action.client, action.replica].filter(Boolean).join(' → ');
+    return `${from}: ${operationText(manualOperation(action.request))}`;
+  }
+  if ('message' in action) {
+    const named = JSON.stringify(action.message);
+    const { from, to, kind, values, writes } = boardOffers(before).messages.find(
+      ({ name }) => JSON.stringify(name) === named,
+    )!;
+    const contents =
+      values.length > 0
+        ? values.map(({ key, data }) => `${key} = ${data}`)
+        : writes.map(operationText);
+    const message = contents.length > 0 ? `${kind} (${contents.join(', ')})` : kind;
+    const verb = action.kind === 'deliver' && action.holdsReply ? 'holdsReply' : action.kind;
+    return `${from} → ${to}: ${text.messages[verb]({ message })}`;
+  }
+  if (action.kind === 'timeout') return `${action.host}: ${text.timeout(action)}`;
+  if (action.kind === 'clock')
+    return `${action.host}: ${text.clock({ seconds: action.offset / 1e6 })}`;
+  if ('client' in action) return `${action.client}: ${text.actions[action.kind]}`;
+  // The search makes no cuts.
+  return 'host' in action ? `${action.host}: ${text.actions[action.kind]}` : action.kind;
+}
+
+export function storyLines(board: Board, words: CliWords): string[] {
+  const { requests, consistency } = boardVerdicts(board);
+  const answerLine = ({ id, client, op, outcome, read, wrote }: BoardRequest): string => {
+    const result = [outcome, wrote ?? read].filter((part) => part !== null).join(', ');
+    const marks = [
+      ...(consistency.blamed.includes(id) ? [words.explore.wrong] : []),
+      ...(consistency.lostWrites.some(({ version }) => version === id) ? [words.explore.lost] : []),
+    ];
+    return [`       ${client}: ${operationText(op)} → ${result}`, ...marks].join('  ✗ ');
+  };
+  return board.steps.flatMap(({ action, at, until }, index) => {
+    const ended = requests.filter(({ id }) => {
+      const { finishedAt } = board.simulation.operation(id)!;
+      return finishedAt >= at && finishedAt <= until;
+    });
+    const number = String(index + 1).padStart(3);
+    return [
+      `${number}. ${actionText(boardAt(board, index), action, words)}`,
+      ...ended.map(answerLine),
+    ];
+  });
+}
