@@ -19,6 +19,7 @@ import { Replicas } from './replicas.ts';
 import { requestTo } from './envelopes.ts';
 import type { ReplyMessage } from './envelopes.ts';
 import type { FibreCondition, KernelSpec, ResolvedIntervention } from './spec.ts';
+import { switchMode } from './switch-mode.ts';
 import type { RunningTimer } from './timers.ts';
 import { Trace, TRACED } from './trace.ts';
 import type { Transit } from './transit.ts';
@@ -368,7 +369,7 @@ export class Kernel implements ClientOut {
         core.trace.integer(intervention.to);
         return replicaSet.deliverOperatorRequest(intervention);
       case 'switch':
-        return this.switchMode(intervention);
+        return switchMode(core, replicaSet, this.clients, intervention);
       case 'message':
       case 'answer':
       case 'timeout':
@@ -380,22 +381,6 @@ export class Kernel implements ClientOut {
         core.trace.deeply(intervention.request);
         return this.clients.act(core.now, intervention.client, intervention.request, this);
     }
-  }
-
-  private switchMode(intervention: Extract<ResolvedIntervention, { kind: 'switch' }>): void {
-    const { core, replicaSet, clients } = this;
-    core.traced(TRACED.switch, intervention.service);
-    core.trace.text(intervention.mode);
-    const leaves = ({ service, protocol }: ReplicaView): boolean =>
-      service === intervention.service && protocol.name !== intervention.protocol.name;
-    if (replicaSet.all.some(leaves))
-      for (const observer of core.subscribers.switching) observer.switching(intervention.service);
-    const protocolChanged = replicaSet.switchMode(intervention);
-    const isThere = (slot: Slot): boolean => replicaSet.all[slot]!.service === intervention.service;
-    if (protocolChanged) clients.switched(core.now, isThere);
-    const protocol = protocolChanged ? intervention.protocol : null;
-    for (const observer of core.subscribers.switched)
-      observer.switched(core.now, intervention.service, protocol, intervention.mode);
   }
 
   private setPairFault(kind: 'block' | 'unblock' | 'hold' | 'release', pair: HostPair): void {

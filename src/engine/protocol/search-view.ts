@@ -15,7 +15,7 @@ export interface ViewContext {
 }
 
 /** Returns what counts of a field's value; undefined if nothing does. */
-export type FieldView = (value: never, context: ViewContext) => unknown;
+type FieldView = (value: never, context: ViewContext) => unknown;
 
 export interface SearchView {
   /** By the name of a field, at any depth. */

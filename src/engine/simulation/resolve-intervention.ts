@@ -119,20 +119,8 @@ function resolve(
       return { kind: 'answer', at, client, replyValue: intervention.replyValue ?? null };
     }
     case 'takeover':
-    case 'transfer': {
-      const voters = [intervention.host, ...(intervention.hosts ?? [])];
-      const { service, all } = serviceWith(scenario, intervention.service, voters);
-      const members = intervention.hosts ? replicasOn(all, voters) : null;
-      const delay = (intervention.kind === 'takeover' && intervention.delay) || 0;
-      return {
-        kind: intervention.kind,
-        at,
-        service,
-        to: all.indexOf(intervention.host),
-        members,
-        delay,
-      };
-    }
+    case 'transfer':
+      return resolveNewLeader(scenario, intervention);
     case 'members': {
       const { service, all } = serviceWith(scenario, intervention.service, intervention.hosts);
       return { kind: 'members', at, service, members: replicasOn(all, intervention.hosts) };
@@ -143,6 +131,24 @@ function resolve(
       return { kind: 'switch', at, service, mode: intervention.mode, ...next };
     }
   }
+}
+
+function resolveNewLeader(
+  scenario: Scenario,
+  intervention: Extract<Intervention, { kind: 'takeover' | 'transfer' }>,
+): ResolvedIntervention {
+  const voters = [intervention.host, ...(intervention.hosts ?? [])];
+  const { service, all } = serviceWith(scenario, intervention.service, voters);
+  const members = intervention.hosts ? replicasOn(all, voters) : null;
+  const delay = (intervention.kind === 'takeover' && intervention.delay) || 0;
+  return {
+    kind: intervention.kind,
+    at: intervention.at,
+    service,
+    to: all.indexOf(intervention.host),
+    members,
+    delay,
+  };
 }
 
 function resolveSet(

@@ -9,7 +9,6 @@ import { ByOperation } from '../history/by-operation.ts';
 import { History } from '../history/recorder.ts';
 import { RequestLog } from '../history/request-log.ts';
 import type { UnsentRequest } from '../history/request-log.ts';
-import { uniformInteger } from '../kernel/random.ts';
 import type { ClientConfig } from './client-config.ts';
 import {
   ADMIT,
@@ -21,9 +20,9 @@ import {
   unsentOperation,
 } from './client-state.ts';
 import type { ClientState, OpenOperation, QueuedRequest } from './client-state.ts';
-import { contentIn, manualOperation } from './operations.ts';
+import { contentIn, manualOperation, sentAs } from './operations.ts';
 import type { ManualRequest } from './operations.ts';
-import { withJitter } from './retry.ts';
+import { resendDelay, withJitter } from './retry.ts';
 import { drawOperation, firstArrival, nextArrival } from './schedule.ts';
 import type { OpenLoop } from './schedule.ts';
 import { WaitingRoom } from './waiting-room.ts';
@@ -34,8 +33,6 @@ const TIMED_OUT: Reply = { outcome: 'unknown', why: 'timed-out', answeredBy: [] 
  * attempt gets its own random numbers.
  */
 const ATTEMPTS = 128;
-const BACKOFF_MIN: Micros = 20_000;
-const BACKOFF_MAX: Micros = 60_000;
 
 export class SimulatedClients implements ClientPort {
   readonly configs: readonly ClientConfig[];
@@ -191,7 +188,7 @@ export class SimulatedClients implements ClientPort {
   ): boolean {
     if (open.attempts > this.config(client).retries) return false;
     const draw = out.draw('backoff', client, open.ordinal * 64 + open.attempts);
-    const againAt = now + uniformInteger(BACKOFF_MIN, BACKOFF_MAX, draw);
+    const againAt = now + resendDelay(draw);
     if (againAt >= open.deadline) return false;
     open.nextAttemptAt = againAt;
     out.setAlarm(client, againAt, tokenOf('retry', open.ordinal));
@@ -373,10 +370,7 @@ export class SimulatedClients implements ClientPort {
   ): OpenOperation {
     const state = this.state(client);
     const config = this.config(client);
-    const op: Operation =
-      asked.f === 'write' && config.mergedWrites?.has(asked.key)
-        ? { f: 'update', key: asked.key, change: { kind: 'add', amount: asked.data! } }
-        : asked;
+    const op = sentAs(asked, config.mergedWrites);
     const id = operationId(client, state.nextOrdinal++);
     const deadline = unboxed(now + config.deadline);
     this.history.invoke({

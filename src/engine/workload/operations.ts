@@ -14,6 +14,12 @@ export function manualOperation(manual: ManualRequest): Operation {
     : { f: 'update', key, change };
 }
 
+/** A write to a key whose writes merge is sent as an `add`. */
+export const sentAs = (asked: Operation, mergedWrites?: ReadonlySet<Key>): Operation =>
+  asked.f === 'write' && mergedWrites?.has(asked.key)
+    ? { f: 'update', key: asked.key, change: { kind: 'add', amount: asked.data! } }
+    : asked;
+
 /** The structured content in a reply (the value written or read), or null for a plain number. */
 export const contentIn = ({ seen, data, is }: Reply): Content | null => {
   if (is !== undefined) return { data: data ?? null, is };

@@ -13,3 +13,6 @@ export interface RetryPolicy {
 
 export const withJitter = (pause: Micros, draw: number): Micros =>
   uniformInteger(Math.round(0.8 * pause), Math.round(1.2 * pause), draw);
+
+/** How long a client waits before it automatically resends a request that was refused. */
+export const resendDelay = (draw: number): Micros => uniformInteger(20_000, 60_000, draw);

@@ -1,0 +1,26 @@
+import type { Core } from './core.ts';
+import type { ClientPort, ReplicaView, Slot } from './ports.ts';
+import type { Replicas } from './replicas.ts';
+import type { ResolvedIntervention } from './spec.ts';
+import { TRACED } from './trace.ts';
+
+/** Applies a `switch` intervention to a service's replicas, and tells its clients and the observers. */
+export function switchMode(
+  core: Core,
+  replicaSet: Replicas,
+  clients: ClientPort,
+  intervention: Extract<ResolvedIntervention, { kind: 'switch' }>,
+): void {
+  core.traced(TRACED.switch, intervention.service);
+  core.trace.text(intervention.mode);
+  const leaves = ({ service, protocol }: ReplicaView): boolean =>
+    service === intervention.service && protocol.name !== intervention.protocol.name;
+  if (replicaSet.all.some(leaves))
+    for (const observer of core.subscribers.switching) observer.switching(intervention.service);
+  const protocolChanged = replicaSet.switchMode(intervention);
+  const isThere = (slot: Slot): boolean => replicaSet.all[slot]!.service === intervention.service;
+  if (protocolChanged) clients.switched(core.now, isThere);
+  const protocol = protocolChanged ? intervention.protocol : null;
+  for (const observer of core.subscribers.switched)
+    observer.switched(core.now, intervention.service, protocol, intervention.mode);
+}
