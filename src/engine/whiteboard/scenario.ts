@@ -112,7 +112,12 @@ function boardScenario(settings: BoardSettings): Scenario {
     detectionDelay: 0,
     transport: 'datagram',
     manualFrom: BOARD_START,
-    sites: lanes.map((id, at) => ({ id, lon: 72 + at, lat: 19 + (at % 2) })),
+    // The sites are close together, so that light could cross a link within its latency.
+    sites: lanes.map((id, at) => ({
+      id,
+      lon: (72_850 + at) / 1000,
+      lat: (19_050 + (at % 2)) / 1000,
+    })),
     fibres: lanes.flatMap((a, at) =>
       lanes.slice(at + 1).map((b) => ({ id: `${a}-${b}`, a, b, latency: LATENCY })),
     ),

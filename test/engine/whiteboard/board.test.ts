@@ -162,6 +162,7 @@ test('a full board offers nothing and refuses, and its link replays on the comma
   const link = linkTo({ run: board.run, until: board.simulation.now })!;
   expect(await commandJson('simulate', link)).toMatchObject({
     traceHash: board.simulation.traceHash(),
+    warnings: [],
   });
 }, 120_000);
 
