@@ -74,9 +74,9 @@ export const ROWS = {
     },
   },
   requests: {
-    what: 'the list of requests after five minutes of heavy traffic',
+    what: 'the diagram and the list of requests after five minutes of heavy traffic',
     measures: ['requests'],
-    budgets: { openMs: 300, scrollP95Ms: 33, blankFrames: 0 },
+    budgets: { diagramMs: 300, openMs: 300, scrollP95Ms: 33, blankFrames: 0 },
   },
   learn: {
     what: 'a system, its exercise, the databases and the essay’s dials',

@@ -87,7 +87,7 @@ for (const language of sampleLanguage('en')) {
       ['.request-table td', ...names('operations')],
       ['table', ...names('inspector')],
       ['li', ...names('feed')],
-      ['.st-place svg', ...names('space-time')],
+      ['.diagram-plot svg', ...names('space-time')],
       ['figure', ...names('measures')],
       ['.operate table', ...names('alerts')],
       ['.operate table', ...names('incident')],

@@ -21,7 +21,7 @@ test('Settings has no horizontal scroll on a small phone, and its last row is re
   await expect(menu.getByRole('button').last()).toBeInViewport({ ratio: 1 });
 });
 
-test('the space-time diagram opens from the panel that explains a violation, and the Why tab returns to the proof @touch', async ({
+test('the space-time diagram opens from the panel that explains a violation, and Proof leads back @touch', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), 4_000_000);
@@ -30,10 +30,9 @@ test('the space-time diagram opens from the panel that explains a violation, and
   const proof = (await panel.getByRole('figure').textContent())!;
   await panel.getByText(inspect.why.proof).click();
   await page.getByRole('button', { name: inspect.why.diagram }).click();
-  await expect(panel.locator('.st-told .panel-lead')).not.toBeEmpty();
-  await expect(panel.locator('.st-told h3, .st-told button').first()).toBeAttached();
+  await expect(panel.locator('.diagram-chip[data-kind=wrong]').first()).toBeInViewport();
   expect(await panel.evaluate((one) => one.scrollTop)).toBe(0);
-  await page.getByRole('tab', { name: 'Why' }).click();
+  await panel.getByRole('button', { name: 'Proof' }).click();
   await expect(panel.getByRole('figure')).toHaveText(proof);
 });
 

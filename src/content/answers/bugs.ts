@@ -35,7 +35,7 @@ export const BUG_SCENES = {
     service: electionTimers({ [NARIMAN_POINT]: 0.5, vashi: 1.3 }, 4),
     // With PreVote, Vashi would learn of the term from BKC before standing in it.
     off: ['preVote'],
-    shows: ['faults', 'elections', 'defeats'],
+    shows: ['elections', 'defeats'],
     deeper: 'election',
     steps: [
       // BKC crashes once its vote is on its way. Had it received the winner's no-op, it would refuse Vashi's older log.
@@ -65,7 +65,7 @@ export const BUG_SCENES = {
   },
   'log-not-persisted-before-reply': {
     leader: NARIMAN_POINT,
-    shows: ['faults'],
+    shows: [],
     deeper: 'down',
     steps: [
       step(
@@ -169,7 +169,7 @@ export const BUG_SCENES = {
         HOSTS.map((host) => [`raft.start.${host}.timeout`, micros(host === 'bkc' ? 2.1 : 3)]),
       ),
     },
-    shows: ['faults'],
+    shows: [],
     deeper: 'two-leaders',
     steps: [
       onMap(4.3, [cables('cut', 2, 'andheri')], leads('andheri'), leads('bkc')),

@@ -28,7 +28,7 @@ const REQUESTS = [pays(3.5, 'ravi'), checks(4, 'asha'), pays(4.5, 'asha', 200)];
 const REFUSES = [paid('ravi'), sees('asha', null), unanswered('asha')];
 const READS_ONLY = [paid('ravi'), sees('asha', 600), STALE, unanswered('asha')];
 
-const LEADER_CUT_OFF = { leader: NARIMAN_POINT, shows: ['faults'], deeper: 'refuse' } as const;
+const LEADER_CUT_OFF = { leader: NARIMAN_POINT, shows: [], deeper: 'refuse' } as const;
 const cutOff = (...assertions: Condition[]) => [CUT, step(5.7, REQUESTS, ...assertions)];
 const afterRace = (...assertions: Condition[]) => [
   step(1.9, [pays(1, 'asha', 50), pays(1, 'ravi', 20)], is('paid', 2)),
@@ -78,7 +78,7 @@ export const DATABASE_MODELS = {
     leaderWith: 'majority',
     scene: {
       service: primaryAt(NORTHERN),
-      shows: ['faults'],
+      shows: [],
       deeper: 'match-result',
       steps: cutOff(...READS_ONLY),
     },
@@ -88,7 +88,7 @@ export const DATABASE_MODELS = {
     anomalies: 'staleAndLost',
     scene: {
       service: primaryAt(NARIMAN_POINT),
-      shows: ['faults', 'end'],
+      shows: ['end'],
       deeper: 'two-leaders',
       steps: [
         CUT,
@@ -128,7 +128,7 @@ export const DATABASE_MODELS = {
     scene: {
       mode: 'tunable',
       service: { read: 'LOCAL_ONE', write: 'LOCAL_ONE' },
-      shows: ['faults', 'stamps', 'end'],
+      shows: ['stamps', 'end'],
       deeper: 'always',
       steps: [
         CUT,
@@ -140,7 +140,7 @@ export const DATABASE_MODELS = {
     cutOffSide: 'refuses',
     anomalies: 'lostUpdates',
     opens: 'race',
-    scene: { mode: 'tunable', shows: ['faults'], deeper: 'lock', steps: afterRace(is('lost', 1)) },
+    scene: { mode: 'tunable', shows: [], deeper: 'lock', steps: afterRace(is('lost', 1)) },
   },
   paxos: {
     cutOffSide: 'refuses',
@@ -149,7 +149,7 @@ export const DATABASE_MODELS = {
     scene: {
       mode: 'tunable',
       service: { read: 'SERIAL', write: 'SERIAL' },
-      shows: ['faults'],
+      shows: [],
       deeper: 'lock',
       steps: afterRace(is('lost', 0), LINEARIZABLE),
     },

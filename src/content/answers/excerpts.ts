@@ -3,6 +3,7 @@ import { CLASSIC_SCENES } from '../classics/index.ts';
 import { LESSONS } from '../lessons/index.ts';
 import { scenesOf } from '../../engine/lesson/scenes.ts';
 import type { Condition, EventDetail, Lesson, LessonStep } from '../../engine/lesson/types.ts';
+import type { Run } from '../../engine/scenario/types.ts';
 import {
   LINEARIZABLE,
   LOST,
@@ -21,6 +22,8 @@ type Picked = readonly [
   number: number,
   changes?: Pick<LessonStep, 'caption' | 'assertions'> & {
     readonly figure?: LessonStep['figure'] | null;
+    /** Added to those of the step's run. */
+    readonly settings?: Run['settings'];
   },
 ];
 
@@ -59,7 +62,7 @@ export const EXCERPTS = {
         4,
         {
           caption: 'aSide',
-          ...events(['faults', 'verdict']),
+          ...events(['verdict']),
           ...asserts(unanswered('ravi'), paid('asha'), LINEARIZABLE),
         },
       ],
@@ -86,13 +89,6 @@ export const EXCERPTS = {
         },
       ],
       [4, { ...events(['verdict'], ...BOTH), ...BOTH_PAID }],
-    ],
-  },
-  latency: {
-    deeper: 'sunny',
-    picks: [
-      [1, asserts(['write.p50Ms', '<=', 9])],
-      [3, asserts(atLeast('extraWriteMs', 40), LINEARIZABLE)],
     ],
   },
   twoLeaders: {
@@ -148,12 +144,20 @@ export const EXCERPTS = {
       [2, { caption: 'step2', figure: { kind: 'quorums', title: 'inTurn' } }],
     ],
   },
-  backInTime: { deeper: 'strict-quorum', picks: [[1], [2], [3]] },
+  backInTime: {
+    deeper: 'strict-quorum',
+    picks: [
+      [1],
+      [2],
+      [3],
+      [3, { caption: 'step4', settings: [{ path: 'services.main.write', value: 2 }] }],
+    ],
+  },
   race: {
     deeper: 'lock',
     picks: [
       [3, { figure: null, ...asserts(is('paid', 2)) }],
-      [5, { caption: 'noLock', ...BOTH_PAID }],
+      [5, { caption: 'noLock', ...events(['verdict']), ...BOTH_PAID }],
     ],
   },
   conditionalWrite: {
@@ -179,7 +183,7 @@ export const EXCERPTS = {
         4,
         {
           caption: 'step2',
-          ...events(['faults', 'stamps', 'end']),
+          ...events(['stamps', 'end']),
           ...asserts(LOST, is('worli.value', 200)),
         },
       ],
@@ -243,7 +247,13 @@ export function lessonOfExcerpt(id: string, { deeper, picks }: Excerpt): Lesson 
       caption: caption!,
       // The steps that are left out have acted too, so each step brings its whole run.
       restart: true,
-      run: { scenario, ...(mode && { mode }), seed, settings, interventions },
+      run: {
+        scenario,
+        ...(mode && { mode }),
+        seed,
+        settings: [...settings, ...(changes?.settings ?? [])],
+        interventions,
+      },
       startsAt: from,
       ...(shown && { shown }),
       ...pacedOver(until - from),

@@ -1,5 +1,4 @@
 /** Scenes about majorities, elections and reads from a log. */
-import { NORTH_TO_SOUTH } from '../classics/builders.ts';
 import { SECOND } from '../../engine/model.ts';
 import {
   NARIMAN_POINT,
@@ -44,13 +43,6 @@ const timeouts = (least: number) => ({
   ...electionTimers({ andheri: least }, 2 * least),
   'raft.start.bkc.elapsed': micros(2 * least),
 });
-const votes = {
-  view: 'sequence',
-  by: 'vote',
-  from: micros(1.69),
-  span: micros(0.11),
-  rows: NORTH_TO_SOUTH,
-} as const;
 const forwarding = {
   view: 'sequence',
   from: micros(1.99),
@@ -61,7 +53,7 @@ const forwarding = {
 export const LEADER_SCENES = {
   'majority-enough': {
     service: electionTimers({ [NARIMAN_POINT]: 0.2, bkc: 0.4 }, 1),
-    shows: ['faults', 'elections'],
+    shows: ['elections'],
     deeper: 'refuse',
     steps: [
       step(
@@ -79,29 +71,55 @@ export const LEADER_SCENES = {
     ],
   },
   'election-restriction': {
-    service: electionTimers({ [NARIMAN_POINT]: 0.2, andheri: 0.4, bkc: 0.65 }, 1),
+    service: electionTimers({ [NARIMAN_POINT]: 0.25, bkc: 0.35, andheri: 0.45 }, 1),
     off: ['preVote'],
-    shows: ['faults', 'elections', 'defeats', 'logs'],
+    // Asha gives up at once, so that she can pay three times.
+    settings: { 'clients.asha.deadline': micros(0.015) },
+    since: 1.79,
+    shows: ['elections', 'defeats', 'logs'],
     deeper: 'election',
     steps: [
-      onMap(1.25, [crash(0.9, 'andheri'), pays(1, 'asha')], paid('asha'), storedAt('asha', 4)),
       {
-        mechanism: votes,
+        mechanism: { view: 'terms' },
         ...step(
-          1.8,
-          [crash(1.3, NARIMAN_POINT), restart(1.3, 'andheri')],
-          is('andheri.refusedVotes', 3),
-          is('andheri.lastIndex', 1),
-          is('bkc.lastIndex', 2),
-          is('leaders', 0),
+          1.78,
+          [
+            cables('cut', 0.9, NARIMAN_POINT),
+            [0.91, 0.93, 0.95].map((time) => pays(time, 'asha')),
+            crash(1, NARIMAN_POINT),
+            cables('heal', 1, NARIMAN_POINT),
+            pays(1.55, 'ravi'),
+          ],
+          leads('bkc'),
+          paid('ravi'),
         ),
       },
-      step(2.1, [], leads('bkc'), is('lost', 0)),
+      step(
+        2.15,
+        [crash(1.8, 'bkc'), restart(1.8, NARIMAN_POINT)],
+        is(`${NARIMAN_POINT}.refusedVotes`, 3),
+        is(`${NARIMAN_POINT}.lastIndex`, 4),
+        is('andheri.lastIndex', 3),
+        is('leaders', 0),
+      ),
+      step(2.45, [], leads('andheri'), is('lost', 0)),
+    ],
+  },
+  latency: {
+    leader: 'vashi',
+    settings: { replicas: 3 },
+    names: ['CP', 'AP'],
+    since: 1.995,
+    shows: ['times'],
+    deeper: 'sunny',
+    steps: [
+      step(2.2, [pays(2, 'asha')], paid('asha'), atLeast('asha.waitedMs', 60)),
+      again({ mode: 'ap' }, paid('asha'), atMost('asha.waitedMs', 9)),
     ],
   },
   'committed-entry': {
     service: electionTimers({ [NARIMAN_POINT]: 0.2, andheri: 0.4 }, 1),
-    shows: ['faults', 'elections', 'values'],
+    shows: ['elections', 'values'],
     deeper: 'election',
     steps: [
       onMap(
@@ -139,18 +157,31 @@ export const LEADER_SCENES = {
   'odd-count': {
     leader: 'andheri',
     settings: { replicas: 4 },
-    shows: ['faults'],
+    shows: [],
     deeper: 'refuse',
     steps: [
-      onMap(2.55, [creek('cut', 2)], is('largestSide', 2)),
-      step(2.8, [pays(2.6, 'asha'), pays(2.6, 'ravi')], unanswered('asha'), unanswered('ravi')),
-      again({ settings: { replicas: 3 } }, paid('ravi'), storedAt('ravi', 2)),
+      step(2.3, [crash(2, NARIMAN_POINT), pays(2.1, 'ravi')], paid('ravi'), storedAt('ravi', 3)),
+      step(3.3, [crash(2.4, 'worli'), pays(3.1, 'ravi')], is('largestSide', 2), unanswered('ravi')),
+      again(
+        {
+          settings: { replicas: 3 },
+          interventions: [
+            crash(2, NARIMAN_POINT),
+            pays(2.1, 'ravi'),
+            crash(2.4, 'vashi'),
+            pays(3.1, 'ravi'),
+          ],
+        },
+        is('paid', 1),
+        is('largestSide', 1),
+        unanswered('ravi'),
+      ),
     ],
   },
   'two-sites': {
     leader: 'andheri',
     settings: { replicas: 4 },
-    shows: ['faults'],
+    shows: [],
     deeper: 'down',
     steps: [
       step(2.9, [crash(2, ...SOUTH), pays(2.7, 'ravi')], is('largestSide', 2), unanswered('ravi')),
@@ -169,7 +200,7 @@ export const LEADER_SCENES = {
   },
   'lost-quorum': {
     leader: 'bkc',
-    shows: ['faults'],
+    shows: [],
     deeper: 'down',
     steps: [
       step(
@@ -183,7 +214,7 @@ export const LEADER_SCENES = {
   },
   'force-new-leader': {
     leader: NARIMAN_POINT,
-    shows: ['faults'],
+    shows: [],
     deeper: 'down',
     steps: [
       step(
@@ -209,7 +240,7 @@ export const LEADER_SCENES = {
   },
   'failover-loss': {
     service: ALONE,
-    shows: ['faults', 'end'],
+    shows: ['end'],
     deeper: 'two-leaders',
     steps: [
       step(
@@ -224,7 +255,7 @@ export const LEADER_SCENES = {
   },
   relational: {
     leader: NARIMAN_POINT,
-    shows: ['faults', 'verdict'],
+    shows: ['verdict'],
     deeper: 'beat',
     steps: [
       step(
@@ -244,7 +275,7 @@ export const LEADER_SCENES = {
   },
   'during-election': {
     leader: 'bkc',
-    shows: ['faults', 'elections', 'times'],
+    shows: ['elections', 'times'],
     deeper: 'election',
     steps: [
       onMap(2.15, [crash(2, 'bkc'), pays(2.02, 'asha')], is('leaders', 0), is('paid', 0)),
@@ -260,7 +291,7 @@ export const LEADER_SCENES = {
   },
   'election-timeout': {
     service: timeouts(0.2),
-    shows: ['faults', 'elections', 'defeats', 'times'],
+    shows: ['elections', 'defeats', 'times'],
     deeper: 'election',
     steps: [
       step(3, [crash(2, 'bkc')], is('leaders', 1), atMost('electedAfterMs', 600)),
@@ -290,7 +321,7 @@ export const LEADER_SCENES = {
   },
   'leader-transfer': {
     leader: 'vashi',
-    shows: ['faults', 'elections', 'times'],
+    shows: ['elections', 'times'],
     deeper: 'election',
     steps: [
       step(
@@ -309,7 +340,7 @@ export const LEADER_SCENES = {
   },
   'slow-disk': {
     service: SLOW_LEADER,
-    shows: ['faults', 'elections'],
+    shows: ['elections'],
     deeper: 'down',
     steps: [
       onMap(1.3, [slowDisk(1, 'bkc', 2), pays(1.1, 'asha')], leads('bkc'), is('largestSide', 5)),
@@ -318,7 +349,7 @@ export const LEADER_SCENES = {
   },
   'crashed-or-slow': {
     service: electionTimers({ bkc: 0.2, andheri: 0.3 }, 0.6),
-    shows: ['faults', 'elections', 'times'],
+    shows: ['elections', 'times'],
     deeper: 'down',
     steps: [
       step(1.6, [crash(1, 'bkc')], leads('andheri'), is('bkc.value', null)),
@@ -327,7 +358,7 @@ export const LEADER_SCENES = {
   },
   'partial-partition': {
     leader: 'bkc',
-    shows: ['faults', 'elections', 'defeats'],
+    shows: ['elections', 'defeats'],
     deeper: 'two-leaders',
     steps: [
       step(2.7, [apart(2, 'bkc', ...SOUTH)], leads('bkc'), atLeast('worli.refusedVotes', 2)),
@@ -354,15 +385,25 @@ export const LEADER_SCENES = {
     shows: [],
     deeper: 'match-result',
     steps: [
-      step(1.058, [pays(1, 'asha'), checks(1.05, 'asha')], paid('asha'), sees('asha', 500)),
-      step(1.2, [moves(1.06, 'asha', 'andheri'), checks(1.065, 'asha')], sees('asha', 600), STALE),
+      step(
+        1.125,
+        [cables('cut', 0.99, 'andheri'), pays(1, 'asha'), checks(1.1, 'asha')],
+        paid('asha'),
+        sees('asha', 500),
+      ),
+      step(
+        1.3,
+        [cables('heal', 1.13, 'andheri'), moves(1.13, 'asha', 'andheri'), checks(1.135, 'asha')],
+        sees('asha', 600),
+        STALE,
+      ),
       again({ service: { 'raft.session': true } }, sees('asha', 500), LINEARIZABLE),
     ],
   },
   'knows-stale': {
     leader: 'bkc',
     service: { 'raft.reads': 'local', 'raft.maxAge': SECOND, 'raft.whenStale': 'refuse' },
-    shows: ['faults'],
+    shows: [],
     deeper: 'boards',
     steps: [
       step(

@@ -14,7 +14,7 @@ export const QUORUM_SCENES = {
     mode: 'tunable',
     ...at('QUORUM'),
     names: ['QUORUM', 'ALL'],
-    shows: ['faults'],
+    shows: [],
     deeper: 'quorum',
     steps: [
       step(
@@ -28,7 +28,7 @@ export const QUORUM_SCENES = {
   },
   'failed-write': {
     mode: 'tunable',
-    shows: ['faults', 'end'],
+    shows: ['end'],
     deeper: 'pending',
     steps: [
       step(2.1, STRANDED_PAYMENT, unanswered('ravi'), storedAt('ravi', 1)),
@@ -38,7 +38,7 @@ export const QUORUM_SCENES = {
   'returning-replica': {
     mode: 'tunable',
     service: { read: 'ONE', write: 'QUORUM' },
-    shows: ['faults'],
+    shows: [],
     deeper: 'boards',
     steps: [
       step(2.1, [crash(1, 'andheri'), pays(1.8, 'asha')], paid('asha'), is('andheri.value', null)),
@@ -50,7 +50,7 @@ export const QUORUM_SCENES = {
     mode: 'tunable',
     ...at('ONE'),
     off: ['syncBeforeAck'],
-    shows: ['faults', 'end'],
+    shows: ['end'],
     deeper: 'quorum',
     steps: [
       step(

@@ -20,7 +20,7 @@ const without = (id: SafeguardId, ...assertions: Condition[]) =>
 export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
   preVote: {
     leader: 'bkc',
-    shows: ['faults', 'elections', 'defeats'],
+    shows: ['elections', 'defeats'],
     deeper: 'election',
     steps: [
       step(
@@ -36,7 +36,7 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
   },
   checkQuorum: {
     leader: 'bkc',
-    shows: ['faults', 'elections'],
+    shows: ['elections'],
     deeper: 'two-leaders',
     steps: [
       step(4.6, [cannotHear(2, 'bkc'), pays(3.5, 'asha')], is('bkc.leads', false), paid('asha')),
@@ -46,7 +46,7 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
   readIndex: {
     leader: 'andheri',
     off: ['checkQuorum'],
-    shows: ['faults'],
+    shows: [],
     deeper: 'two-leaders',
     steps: [
       step(
@@ -62,7 +62,7 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
   // BKC is about equally far from the others, so its last heartbeat starts all their timers at once.
   randomTimeouts: {
     leader: 'bkc',
-    shows: ['faults', 'elections', 'defeats'],
+    shows: ['elections', 'defeats'],
     deeper: 'split-vote',
     steps: [
       step(3.5, [crash(2, 'bkc')], is('leaders', 1)),
@@ -71,7 +71,7 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
   },
   raisedTimestamps: {
     mode: 'tunable',
-    shows: ['faults', 'stamps'],
+    shows: ['stamps'],
     deeper: 'always',
     steps: [
       step(
@@ -111,7 +111,7 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
   hintedHandoff: {
     mode: 'ap',
     off: ['antiEntropy'],
-    shows: ['faults', 'repairs'],
+    shows: ['repairs'],
     deeper: 'boards',
     steps: [
       step(5.1, [MISSED_PAYMENT, checks(5, 'ravi')], paid('asha'), sees('ravi', 500)),
@@ -121,7 +121,7 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
   antiEntropy: {
     mode: 'ap',
     off: ['hintedHandoff'],
-    shows: ['faults', 'repairs'],
+    shows: ['repairs'],
     deeper: 'boards',
     steps: [
       step(7.1, [MISSED_PAYMENT, checks(7, 'ravi')], paid('asha'), sees('ravi', 500)),
@@ -131,7 +131,7 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
   hedgedRequests: {
     mode: 'tunable',
     settings: { hedgedRequests: true },
-    shows: ['faults', 'times'],
+    shows: ['times'],
     deeper: 'quorum',
     steps: [
       step(3.2, [crash(2, 'worli'), checks(2.1, 'asha')], sees('asha', 600)),
@@ -140,7 +140,7 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
   },
   syncBeforeAck: {
     mode: 'tunable',
-    shows: ['faults'],
+    shows: [],
     deeper: 'down',
     steps: [
       step(

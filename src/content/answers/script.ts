@@ -25,14 +25,16 @@ export interface StepScript {
   /** Plays the scene once more with these changes. Without `interventions` or `until`, it has those of the first run. */
   readonly restart?: Setup;
   readonly assertions: readonly Condition[];
-  /** In place of the table of events. With null, the step stays on the map. */
+  /** In place of the space-time diagram. With null, the step stays on the map. */
   readonly mechanism?: LessonStep['mechanism'];
 }
 
 export interface SceneScript extends Setup {
   /** It is made the leader at second 1, so the scene should begin at 2. */
   readonly leader?: string;
-  /** What the table of events has besides the requests. */
+  /** When the diagram begins, if that is after the scene's start. */
+  readonly since?: number;
+  /** What the diagram has besides the requests. */
   readonly shows: readonly EventDetail[];
   /** The names of its runs, if they are terms that stay English in every language. */
   readonly names?: readonly string[];
@@ -104,7 +106,7 @@ export function lessonOfScript(id: string, script: SceneScript): Lesson {
     const figure = {
       kind: 'events',
       title: runs.at(-1)!,
-      since: startsAt,
+      since: script.since ? micros(script.since) : startsAt,
       shows: script.shows,
     } as const;
     return {

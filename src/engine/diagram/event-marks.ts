@@ -1,17 +1,14 @@
 /** Marks what a replica did, as its messages and notes tell it. */
-import type { Endpoint } from '../kernel/ports.ts';
-import type { Micros, OperationId, Reply } from '../model.ts';
+import type { HeldVersion, Micros, OperationId, ReplicaId, Reply } from '../model.ts';
 import type { DynamoNote } from '../protocol/dynamo/notes.ts';
 import type { RaftNote } from '../protocol/raft/messages.ts';
-import type { Party } from './lanes.ts';
+import type { Party, PartyOf } from './lanes.ts';
 import { isReply } from './messages.ts';
 import type { Candidacy } from './messages.ts';
 import type { PartyMark } from './replica-marks.ts';
 import type { LoggedMessage } from './run-log.ts';
 import type { Trace } from './trace.ts';
 import type { MarkContent } from './types.ts';
-
-type PartyOf = (end: Endpoint) => Party;
 
 /** The built-in protocols' messages that their colour and direction do not explain. */
 const NAMED = /^(paxos-(prepare|propose|commit)|read-repair|handoff|merkle-versions)$/;
@@ -43,6 +40,22 @@ export function messageMarks(trace: Trace, partyOf: PartyOf, drawn: readonly Log
     return isNamed && partyOf(from).kind === 'replica'
       ? markAt(partyOf(from), sentAt, { is: 'sends', kind })
       : [];
+  });
+}
+
+/** Copies that arrive and lose, by last write wins, to the version that is there. */
+export function ignoredMarks(trace: Trace, partyOf: PartyOf, drawn: readonly LoggedMessage[]) {
+  const { changes, simulation, writeOf } = trace;
+  return drawn.flatMap(({ flight: { kind, status, payload, to }, endedAt }) => {
+    if (kind !== 'copy' || status !== 'delivered') return [];
+    const { version, owner } = payload as {
+      readonly version?: HeldVersion;
+      readonly owner: ReplicaId;
+    };
+    if (!version || version.merged || owner !== simulation.replicas[to]!.id) return [];
+    const { held = [] } = changes.findLast(({ slot, at }) => slot === to && at <= endedAt) ?? {};
+    const isKept = held.some(({ id }) => writeOf(id) === writeOf(version.value.id));
+    return isKept ? [] : markAt(partyOf(to), endedAt, { is: 'ignores' });
   });
 }
 

@@ -4,7 +4,7 @@ import type { Micros } from '../model.ts';
 import { playedInterventions } from '../scenario/layout/absent.ts';
 import type { Party } from './lanes.ts';
 import type { Trace } from './trace.ts';
-import type { DiagramFault } from './types.ts';
+import type { DiagramFault, DiagramMark } from './types.ts';
 
 export function faultsOf(trace: Trace, parties: readonly Party[], until: Micros): DiagramFault[] {
   const { simulation, timeline, from } = trace;
@@ -67,3 +67,14 @@ export function faultsOf(trace: Trace, parties: readonly Party[], until: Micros)
   }
   return faults.sort((a, b) => a.from - b.from);
 }
+
+/** A lane's fault is named where it begins, and a restart where it ends a crash. */
+export const faultMarks = (faults: readonly DiagramFault[]): DiagramMark[] =>
+  faults.flatMap((fault): DiagramMark[] => {
+    const { kind, lane, from, until } = fault;
+    if (lane === null || kind === 'partition') return [];
+    const begins = { is: 'fault', fault, lane, at: from } as const;
+    return kind === 'crash' && until !== null
+      ? [begins, { is: 'restarts', lane, at: until }]
+      : [begins];
+  });

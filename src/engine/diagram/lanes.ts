@@ -1,7 +1,9 @@
 /** Gives each party a lane, and puts the lanes in order. */
 import type { Endpoint, Slot } from '../kernel/ports.ts';
+import type { ReplicaId } from '../model.ts';
+import { majorityOf } from '../quorum.ts';
 import type { Trace } from './trace.ts';
-import type { DiagramLane } from './types.ts';
+import type { DiagramLane, Standing } from './types.ts';
 
 /** A lane before it has a position. */
 export interface Party extends Pick<DiagramLane, 'id' | 'kind'> {
@@ -11,8 +13,10 @@ export interface Party extends Pick<DiagramLane, 'id' | 'kind'> {
   readonly site: number;
 }
 
-/** Returns the party of each end of a message. */
-export function partiesOf({ simulation, keys, requests }: Trace): (end: Endpoint) => Party {
+/** The party at an end of a message. */
+export type PartyOf = (end: Endpoint) => Party;
+
+export function partiesOf({ simulation, keys, requests }: Trace): PartyOf {
   const { scenario, replicas } = simulation;
   const services = Object.entries(scenario.services);
   const siteOf = (id: string): number => scenario.sites.findIndex((one) => one.id === id);
@@ -46,7 +50,7 @@ export function partiesOf({ simulation, keys, requests }: Trace): (end: Endpoint
 }
 
 /** Replicas run from north to south with each side of a partition together, and clients stand on their replica's outer side. */
-export function inOrder(trace: Trace, partyOf: (end: Endpoint) => Party, taking: readonly Party[]) {
+export function inOrder(trace: Trace, partyOf: PartyOf, taking: readonly Party[]) {
   const { simulation, timeline, requests, query, from, until } = trace;
   const { scenario, replicas } = simulation;
   if (query.lanes) {
@@ -81,4 +85,31 @@ export function inOrder(trace: Trace, partyOf: (end: Endpoint) => Party, taking:
   const placed = clients.toSorted((a, b) => placeOf(a) - placeOf(b));
   const above = placed.filter((client) => 2 * placeOf(client) < ordered.length);
   return [...above, ...ordered, ...placed.slice(above.length)];
+}
+
+interface Voter {
+  readonly role: string;
+  readonly votedFor: ReplicaId | null;
+  readonly votes: readonly ReplicaId[];
+}
+
+const isVoter = (state: object): state is Voter => 'votedFor' in state;
+
+/** Undefined unless the party is a running Raft replica. */
+export function standingOf(
+  { last, query }: Trace,
+  { id, kind, slots: [slot] }: Party,
+): Standing | undefined {
+  const state = kind === 'replica' && last.inside(slot!);
+  if (!state || !isVoter(state)) return undefined;
+  const { hosts } = last.scenario.services[query.service]!;
+  const [voters = hosts] = last.deciders(query.service, query.key, [id]);
+  const [majority, isLeader] = [majorityOf(voters.length), state.role === 'leader'];
+  return {
+    votedFor: state.votedFor === null ? null : hosts[state.votedFor]!,
+    // A leader stops counting at the majority.
+    votes: isLeader ? majority : state.votes.length,
+    majority,
+    timeoutAt: isLeader ? null : (last.timer(slot!, 'election')?.deadline ?? null),
+  };
 }

@@ -2,6 +2,8 @@
 import { clientOf } from '../model.ts';
 import type { Micros, OperationId } from '../model.ts';
 import type { Flight } from '../kernel/ports.ts';
+import type { DynamoNote } from '../protocol/dynamo/notes.ts';
+import type { Party, PartyOf } from './lanes.ts';
 import type { LoggedMessage } from './run-log.ts';
 import type { Trace } from './trace.ts';
 import type { DiagramMessage } from './types.ts';
@@ -10,12 +12,17 @@ import type { DiagramMessage } from './types.ts';
 const MAX_ALIKE = 3;
 /** Of the candidacies that fail one after another, this many are drawn. */
 const MAX_DEFEATS = 2;
-export const MAX_MESSAGES = 400;
+
+/** A message before the lanes have their positions. */
+export type Arrow = Omit<DiagramMessage, 'from' | 'to'> & {
+  readonly from: Party;
+  readonly to: Party;
+};
 
 export const isReply = ({ messageClass, kind }: Flight): boolean =>
   messageClass === 'answer' || /-(reply|ack)$/.test(kind);
 
-export const endOf = ({ flight: { death, status } }: LoggedMessage): DiagramMessage['end'] =>
+const endOf = ({ flight: { death, status } }: LoggedMessage): DiagramMessage['end'] =>
   death?.why ?? (status === 'delivered' ? 'arrived' : status === 'waiting' ? status : 'flying');
 
 /** The drawn request that each message serves, carries, or answers for. */
@@ -36,7 +43,7 @@ export function requestsOfMessages({ messages, requests }: Trace): Map<number, O
   return served;
 }
 
-export function kindOf(trace: Trace, flight: Flight, request: OperationId): DiagramMessage['kind'] {
+function kindOf(trace: Trace, flight: Flight, request: OperationId): DiagramMessage['kind'] {
   const { messageClass, payload, carries, from } = flight;
   const { granted } = payload as { readonly granted?: boolean };
   if (messageClass === 'vote' && flight.serves === 0)
@@ -47,6 +54,50 @@ export function kindOf(trace: Trace, flight: Flight, request: OperationId): Diag
   const isWrite = trace.requests.some(({ id, op }) => id === request && op.f !== 'read');
   if (carries.length > 0 || (from < 0 && isWrite)) return 'write';
   return messageClass === 'copy' && !request ? 'heartbeat' : 'request';
+}
+
+export function arrowOf(
+  trace: Trace,
+  partyOf: PartyOf,
+  message: LoggedMessage,
+  request = 0,
+): Arrow {
+  const { flight, endedAt } = message;
+  return {
+    id: flight.id,
+    from: partyOf(flight.from),
+    to: partyOf(flight.to),
+    kind: kindOf(trace, flight, request),
+    request,
+    sentAt: flight.sentAt,
+    end: endOf(message),
+    endsAt: endedAt === Infinity ? flight.dueAt : endedAt,
+  };
+}
+
+/** The copies that a coordinator did not send, since it took their receivers for unreachable. */
+export function unsentIn({ notes, requests, simulation }: Trace, partyOf: PartyOf): Arrow[] {
+  const { replicas, scenario } = simulation;
+  const arrows = notes.flatMap(({ time, slot, note: any }) => {
+    const note = any as DynamoNote;
+    if (note.kind !== 'coordinated' || note.phase !== 'write') return [];
+    const request = requests.find(({ id }) => id === note.operation);
+    const owners = request ? simulation.replicaHosts(request.service, note.key) : [];
+    return replicas
+      .filter(
+        ({ service, host }) =>
+          service === replicas[slot]!.service && owners.includes(scenario.hosts[host]!.id),
+      )
+      .filter((one) => !note.asked.includes(one.id) && partyOf(one.slot) !== partyOf(slot))
+      .map((one) => ({
+        from: partyOf(slot),
+        to: partyOf(one.slot),
+        request: note.operation,
+        sentAt: time,
+        endsAt: time,
+      }));
+  });
+  return arrows.map((arrow, at) => ({ ...arrow, id: -1 - at, kind: 'write', end: 'unsent' }));
 }
 
 /** The messages that brought a request its answer or failed to, and the copies of a write. */

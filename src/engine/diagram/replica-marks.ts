@@ -1,4 +1,5 @@
 /** Follows one lane's replicas through a trace, and marks what a reader must see: values, entries and changes of leader. */
+import type { OperationRecord } from '../history/history.ts';
 import type { Slot } from '../kernel/ports.ts';
 import type { Micros, OperationId, ReplicaLog } from '../model.ts';
 import type { ReplicaChange } from './recording.ts';
@@ -6,13 +7,11 @@ import type { Party } from './lanes.ts';
 import type { Trace } from './trace.ts';
 import type { HeldValue, LaneRole, MarkContent } from './types.ts';
 import { shownValue } from './values.ts';
-import type { ancestryOf } from './values.ts';
 
-/** A mark before the lanes have their positions. `by` is the message that brought it about. */
+/** A mark before the lanes have their positions. */
 export type PartyMark = MarkContent & {
   readonly party: Party;
   readonly at: Micros;
-  readonly by?: number | null;
 };
 
 const MAX_ENTRIES = 5;
@@ -25,19 +24,19 @@ const entryAt = ({ entries, first, length }: ReplicaLog, index: number) =>
 export class ReplicaMarks {
   readonly marks: PartyMark[] = [];
   readonly states: LaneRole[] = [];
+  /** The ids of the messages that brought the marks about. */
+  readonly causes: number[] = [];
   private readonly trace: Trace;
   private readonly party: Party;
-  private readonly writeOf: ReturnType<typeof ancestryOf>;
   private readonly changes: readonly ReplicaChange[];
   /** Each change's values, by the position of their key. */
   private readonly values = new Map<ReplicaChange, HeldValue[]>();
   /** The index of each drawn write that is in the log. */
   private readonly stored = new Map<OperationId, number>();
 
-  constructor(trace: Trace, party: Party, writeOf: ReplicaMarks['writeOf']) {
+  constructor(trace: Trace, party: Party) {
     this.trace = trace;
     this.party = party;
-    this.writeOf = writeOf;
     this.changes = trace.changes.filter(({ slot }) => party.slots.includes(slot));
     const latest = new Map<Slot, ReplicaChange>();
     for (const change of this.changes) {
@@ -50,30 +49,45 @@ export class ReplicaMarks {
     }
   }
 
-  changeAt(time: Micros, slot = this.party.slots[0]): ReplicaChange | undefined {
-    return this.changes.findLast((one) => one.at <= time && one.slot === slot);
+  private changeAt(time: Micros): ReplicaChange | undefined {
+    return this.changes.findLast(({ at }) => at <= time);
+  }
+
+  private mark(content: MarkContent, at: Micros, by: number | null = null): void {
+    this.marks.push({ ...content, party: this.party, at });
+    if (by !== null) this.causes.push(by);
   }
 
   /** Shows the values that the replica has at `at`. With `isNeeded` false, only those that differ from the last shown. */
-  repeat(at: Micros, isNeeded: boolean, slot?: Slot, key?: string): void {
-    const change = this.changeAt(at, slot);
+  repeat(at: Micros, isNeeded: boolean, key?: string): void {
+    const change = this.changeAt(at);
     for (const value of (change && this.values.get(change)) ?? []) {
       const last = this.lastShown(value.key, at);
       const isRepeat = last?.version === value.version;
       if ((key ?? value.key) === value.key && (!isRepeat || (isNeeded && last.at < at)))
-        this.marks.push({ ...value, isRepeat, party: this.party, at });
+        this.mark({ ...value, isRepeat }, at);
     }
   }
 
   markLog(at: Micros): void {
     const log = this.changeAt(at)?.log;
-    if (!log || this.marks.some((one) => one.is === 'log' && one.at === at)) return;
+    if (!log) return;
     // Index 0 is no entry.
     const first = Math.max(1, log.first, log.length - MAX_ENTRIES);
     const terms = log.entries
       .slice(first - log.first, log.length - log.first)
       .map(({ term }) => term);
-    this.marks.push({ is: 'log', terms, isCut: first > 1, party: this.party, at });
+    const last = this.marks.findLast((one) => one.is === 'log');
+    if (last?.terms.join() !== terms.join()) this.mark({ is: 'log', terms, isCut: first > 1 }, at);
+  }
+
+  markEnd(until: Micros, showsFirstLog: boolean): void {
+    const { shows, from } = this.trace;
+    if (this.party.kind !== 'replica') return;
+    if (shows.has('end') || shows.has('values')) this.repeat(until, true);
+    if (!shows.has('logs')) return;
+    // In an election a log is shown where its replica stands or votes, and later entries are beside the point.
+    if (showsFirstLog) for (const at of [from, until]) this.markLog(at);
   }
 
   private lastShown(key: string, at: Micros) {
@@ -94,7 +108,7 @@ export class ReplicaMarks {
       const key = keys[index]![place]!;
       const last = earlier?.[place];
       if (last && before!.held[place] === held) return last;
-      const write = this.writeOf(held.id) ?? last?.write ?? 0;
+      const write = this.trace.writeOf(held.id) ?? last?.write ?? 0;
       const value = shownValue(simulation, service, key, held);
       return { is: 'value', slot, service, key, version: held.id, value, write, isRepeat: false };
     });
@@ -108,27 +122,27 @@ export class ReplicaMarks {
         const isOwn =
           this.trace.calls.has(value.version) || requests.some(({ id }) => id === value.version);
         const isShown = this.marks.some((one) => one.is === 'value' && isSame(one));
-        if (!this.lastShown(value.key, at) || (isOwn && !isShown))
-          this.marks.push({ ...value, party: this.party, at });
+        if (!this.lastShown(value.key, at) || (isOwn && !isShown)) this.mark(value, at);
         return;
       }
       // Other clients' writes come and go unmarked, unless they bring a drawn write or take it away.
       const isOfOthers = value.version !== 0 && !requests.some(({ id }) => id === value.version);
       if (last && (isSame(last) || (isOfOthers && last.write === value.write))) return;
       if (!last && isSame(this.lastShown(value.key, at))) return;
-      // The message that lets a follower apply an entry matters only if a read came too early for it.
-      const isRoutine =
-        this.stored.has(value.version) &&
-        !requests.some(
-          (one) =>
-            one.op.f === 'read' &&
-            one.invokedAt < at &&
-            one.replica === simulation.replicas[slot]!.id &&
-            (one.outcome === null ||
-              one.finishedAt > requests.find(({ id }) => id === value.version)!.invokedAt),
-        );
-      this.marks.push({ ...value, party: this.party, at, by: isRoutine ? null : by });
+      this.mark(value, at, this.isRoutine(value, at) ? null : by);
     });
+  }
+
+  /** The message that lets a follower apply an entry matters only if a read came there too early for it. */
+  private isRoutine({ version, slot }: HeldValue, at: Micros): boolean {
+    const { requests, simulation, judge } = this.trace;
+    const write = requests.find(({ id }) => id === version);
+    const isEarly = (read: OperationRecord): boolean =>
+      read.op.f === 'read' &&
+      read.replica === simulation.replicas[slot]!.id &&
+      read.invokedAt < at &&
+      judge.endOf(read) > write!.invokedAt;
+    return this.stored.has(version) && !requests.some(isEarly);
   }
 
   private markEntries(
@@ -136,11 +150,11 @@ export class ReplicaMarks {
     before: ReplicaChange | undefined,
   ): void {
     if (!log) return;
-    const { party, stored } = this;
+    const { stored } = this;
     for (const [id, index] of stored) {
       if (index < log.first || entryAt(log, index)?.request?.id === id) continue;
       stored.delete(id);
-      this.marks.push({ is: 'discards', party, at, by });
+      this.mark({ is: 'discards' }, at, by);
     }
     const start = Math.max(
       log.first,
@@ -152,13 +166,13 @@ export class ReplicaMarks {
       if (!request || request.op.f === 'read' || stored.has(request.id)) continue;
       stored.set(request.id, index);
       if (!held.some((value) => value.id === id))
-        this.marks.push({ is: 'stored', request: request.id, value: null, party, at, by });
+        this.mark({ is: 'stored', request: request.id, value: null }, at, by);
     }
   }
 
   private markRole(change: ReplicaChange, before: ReplicaChange | undefined): void {
     const { at, role, term, slot, by } = change;
-    const { party, states, trace } = this;
+    const { states, trace } = this;
     const write = Math.max(0, ...this.values.get(change)!.map((one) => one.write));
     const last = states.at(-1);
     if (last?.role !== role || last.term !== term || last.write !== write)
@@ -173,11 +187,11 @@ export class ReplicaMarks {
       );
       const after = trace.shows.has('times') && cause && !change.isFirst ? at - cause.at : null;
       const isPromoted = noted('became-leader')?.['promoted'] === true;
-      this.marks.push({ is: 'leads', term, isPromoted, after, party, at });
+      this.mark({ is: 'leads', term, isPromoted, after }, at);
     } else if (before.role === 'leader' && role !== 'down') {
       type Why = Extract<MarkContent, { is: 'stepsDown' }>['why'];
       const why = (noted('stepped-down')?.['why'] ?? null) as Why;
-      this.marks.push({ is: 'stepsDown', why, party, at, by });
+      this.mark({ is: 'stepsDown', why }, at, by);
     }
   }
 }

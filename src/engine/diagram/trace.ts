@@ -7,6 +7,7 @@ import type { Replay, ReplicaChange, WatchedKeys } from './recording.ts';
 import type { LoggedMessage, LoggedNote } from './run-log.ts';
 import type { Subject } from './subject.ts';
 import type { DiagramQuery } from './types.ts';
+import { ancestryOf } from './values.ts';
 
 export interface DiagramSource {
   /** The run at the playhead. Verdicts are those of this moment. */
@@ -24,6 +25,8 @@ export interface Trace extends Subject {
   /** The run at `until`. */
   readonly last: Simulation;
   readonly keys: WatchedKeys;
+  /** Which of the drawn writes a version rests on. */
+  readonly writeOf: ReturnType<typeof ancestryOf>;
   /** The calls that the requests make to other services, by their ids. */
   readonly calls: ReadonlyMap<OperationId, { readonly name: string; readonly act: string }>;
   /** By id, in the order of their sending. */
@@ -77,6 +80,10 @@ export function traceOf(source: DiagramSource, query: DiagramQuery, subject: Sub
     until: last.now,
     last,
     keys,
+    writeOf: ancestryOf(
+      simulation,
+      requests.filter(({ op }) => op.f !== 'read'),
+    ),
     calls: new Map(calls.map((call) => [call.id, call])),
     messages: new Map([...messages].sort(([, a], [, b]) => a.flight.sentAt - b.flight.sentAt)),
     notes: recordings.flatMap(({ notes }) => notes),

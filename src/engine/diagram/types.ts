@@ -6,19 +6,6 @@ import type { Key, Micros, OperationId, Reply, VersionId } from '../model.ts';
 import type { RaftNote } from '../protocol/raft/messages.ts';
 import type { ShownValue } from './values.ts';
 
-/** What a diagram can show besides its requests, their messages, the values and the faults. */
-export type DiagramDetail =
-  | 'elections' // Those that were won.
-  | 'defeats' //   Those that were not.
-  | 'repairs' //   Hints that are stored.
-  | 'logs' //      Each replica's log, with the term of each entry.
-  | 'stamps' //    Each write's timestamp.
-  | 'times' //     How long requests and elections took.
-  | 'end' //       Each replica's last value.
-  | 'verdict'
-  | 'heartbeats' // With them come the timers, and each replica's standing in the latest election.
-  | 'all'; //      No message is folded.
-
 export interface DiagramQuery {
   /** The service and key on display. */
   readonly service: string;
@@ -35,6 +22,10 @@ export interface DiagramQuery {
   readonly keeps?: readonly number[];
   /** Clients and hosts, in order. By default those that take part, with each side of a partition together. */
   readonly lanes?: readonly string[];
+  /**
+   * What it has besides the requests, their messages, the values and the faults: the details of the figure `events`,
+   * `heartbeats` with the timers and the standings of an election, and `all` to fold no message.
+   */
   readonly shows?: readonly string[];
 }
 

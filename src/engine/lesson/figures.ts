@@ -10,8 +10,6 @@ import type { FigureKind } from './types.ts';
 import { majorityOf } from '../quorum.ts';
 import { leaderOf } from '../simulation/leader.ts';
 import type { RunEvents } from './figures/events.ts';
-import { leadersBySide } from './figures/leaders.ts';
-import type { Leaders } from './figures/leaders.ts';
 import { levelsOf } from './figures/levels.ts';
 import type { LevelsCell } from './figures/levels.ts';
 import { paymentsIn } from './figures/replay.ts';
@@ -57,7 +55,6 @@ export type FigureData =
   | { readonly as: 'events'; readonly rows: readonly RunEvents[] }
   | { readonly as: 'tries'; readonly rows: readonly TriesRun[] }
   | ({ readonly as: 'silence' } & Silence)
-  | ({ readonly as: 'leaders' } & Leaders)
   | { readonly as: 'levels'; readonly rows: readonly (readonly LevelsCell[])[] }
   | { readonly as: 'boxes'; readonly rows: readonly BoxRow[] }
   | { readonly as: 'grid'; readonly hosts: readonly string[]; readonly rows: readonly QuorumRow[] }
@@ -275,16 +272,15 @@ function silence(seen: ObservedRun): FigureData {
   return worlds ? { as: 'silence', ...worlds } : { as: 'boxes', rows: [] };
 }
 
-const leaders = (seen: ObservedRun): FigureData => ({ as: 'leaders', ...leadersBySide(seen) });
 const levels = (seen: ObservedRun): FigureData => ({ as: 'levels', rows: levelsOf(seen) });
 
 /** Computes a lesson diagram's data. `before` supplies the previous run for diagrams that compare two. */
 export function figureDataOf(
-  kind: Exclude<FigureKind, 'events'>,
+  kind: Exclude<FigureKind, 'events' | 'leaders'>,
   seen: ObservedRun,
   before: () => ObservedRun | null,
 ): FigureData {
   if (kind !== 'paths' && kind !== 'latency' && kind !== 'tries')
-    return { reach, quorums, writes, sum, newest, silence, leaders, levels }[kind](seen);
+    return { reach, quorums, writes, sum, newest, silence, levels }[kind](seen);
   return { paths, latency, tries }[kind]([before(), seen].filter((one) => one !== null));
 }

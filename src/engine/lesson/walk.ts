@@ -56,7 +56,7 @@ export class LessonEvaluator {
 
   drawing(figure: LessonFigure, { before, earliest, ...moment }: Scene): FigureData {
     const { kind } = figure;
-    if (kind === 'events') {
+    if (kind === 'events' || kind === 'leaders') {
       const others = figure.runs ? [earliest, before].filter((one) => !!one) : [];
       const rows = others.map((one) => eventsOf(this.previousRunner.simulateTo(one), figure));
       return {

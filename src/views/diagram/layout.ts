@@ -147,7 +147,8 @@ function placed(labels: readonly SizedLabel[], axis: Axis, { direction }: Space,
     if (label.of === 'start' && direction === 'right') {
       const { outcome, finishedAt } = label.request!.record;
       const bar = axis.positionOf(outcome ? finishedAt : Infinity) - start;
-      if (bar < label.length - 0.5 && start - label.length >= free()) start -= label.length;
+      // A name that is longer than its bar stands before it, or else after it.
+      if (bar < label.length - 0.5) start += start - label.length >= free() ? -label.length : bar;
     }
     if (start < free() - 0.01 && label.isMinor) continue;
     while (start < free() - 0.01 && own.at(-1)?.isMinor) own.pop();

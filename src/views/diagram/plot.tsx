@@ -1,8 +1,10 @@
 /** Draws one diagram between its lanes' names and their ends. It fills its parent, and scales if that has another size. */
 import type { CSSProperties, ReactNode } from 'react';
 import type { Diagram, DiagramPart } from '../../engine/internal.ts';
+import { duration } from '../../i18n/format.ts';
 import { FLAG } from '../log-grid/cell.tsx';
 import type { Chip, DiagramWords } from './labels.ts';
+import { hopsOf } from './hops.ts';
 import { BAR } from './layout.ts';
 import type { Layout, PlacedMessage, Point } from './layout.ts';
 import './diagram.css';
@@ -195,6 +197,7 @@ export function Plot(props: Props) {
   const { context, diagram, layout, marked, selected } = props;
   const { direction, pitch, acrossOf } = layout;
   const geometry = geometryOf(layout, diagram);
+  const hops = context.showsTimes && pitch >= 2 ? hopsOf(diagram) : undefined;
   const isRoomy = direction === 'right' && pitch >= 3.6;
   const cuts = diagram.faults.filter(({ kind, until }) => kind === 'partition' && until === null);
   return (
@@ -228,6 +231,18 @@ export function Plot(props: Props) {
             <Chips chips={chips} />
           </span>
         ))}
+        {layout.messages.map(
+          ({ message: { id }, start, end }) =>
+            hops?.has(id) && (
+              <small
+                key={id}
+                className="diagram-hop"
+                style={geometry.at([(start[0] + end[0]) / 2, (start[1] + end[1]) / 2])}
+              >
+                {duration(hops.get(id)!)}
+              </small>
+            ),
+        )}
         {isRoomy &&
           cuts.slice(-1).map(({ lane }) => (
             <small

@@ -13,7 +13,6 @@ import { builtInLesson } from '../../app/lesson/talks.ts';
 import { signText } from '../../kit/value-text.ts';
 import { linkTerms } from '../../kit/terms.tsx';
 import { Events } from './figures/events.tsx';
-import { Leaders } from './figures/leaders.tsx';
 import { Levels } from './figures/levels.tsx';
 import type { DrawingProps } from './figures/props.ts';
 import { Silence } from './figures/silence.tsx';
@@ -45,7 +44,6 @@ export function StepFigureView({
       {drawing.as === 'bars' && <Bars {...{ textContext, runs, isBuiltIn }} {...drawing} />}
       {drawing.as === 'tries' && <Tries {...{ textContext, runs }} {...drawing} />}
       {drawing.as === 'silence' && <Silence {...{ textContext, runs }} {...drawing} />}
-      {drawing.as === 'leaders' && <Leaders {...{ textContext, runs }} {...drawing} />}
       {drawing.as === 'levels' && <Levels {...{ textContext, runs }} {...drawing} />}
     </figure>
   );

@@ -1,4 +1,4 @@
-/** Opening and scrolling Inspect's list of requests, after five minutes of heavy traffic. */
+/** Opening Inspect's diagram, and opening and scrolling its list of requests, after five minutes of heavy traffic. */
 import { SECOND } from '../../../src/engine/internal.ts';
 import { openLink, playground, timeNextClick, waitUntilIdle } from '../playground.ts';
 import type { BuiltPage } from '../page.ts';
@@ -26,8 +26,9 @@ export async function measurePage(built: BuiltPage): Promise<Figures> {
   const link = { run: playground('mumbai', 'heavy', 'ap'), playhead: 300 * SECOND };
   const page = await openLink(built, link, COUNT_COMMITS);
   await waitUntilIdle(page);
+  await page.evaluate(timeNextClick('.diagram-request'));
   await page.getByRole('button', { name: 'Inspect' }).click();
-  await page.locator('.inspect .panel-lead').waitFor();
+  const diagramMs = Math.round(await page.evaluate<number>('window.opened'));
   await waitUntilIdle(page);
   await page.evaluate(timeNextClick('.request-table td'));
   await page.getByRole('tab', { name: 'Requests', exact: true }).click();
@@ -35,6 +36,7 @@ export async function measurePage(built: BuiltPage): Promise<Figures> {
   await page.evaluate(SCROLL);
   const scrolled = await watch(page, SCROLL_SECONDS);
   return {
+    diagramMs,
     openMs,
     scrollP95Ms: tenths(gapAt(scrolled, 0.95)),
     blankFrames: await page.evaluate<number>('window.blankFrames'),

@@ -189,14 +189,23 @@ describe.each(SEEDS_THAT_ELECT_BKC)('the figures that carry a step alone, with s
   );
 
   test('of two leaders only the newer commits, and the repair drops the other’s payment', () => {
-    const [apart, repaired] = [2, 3].map((step) => drawn('leaders', seeded('two-leaders'), step));
-    expect(apart!.rows).toMatchObject([
-      { leader: { term: 1, leads: true }, payment: { holders: 2, state: 'held', outcome: null } },
-      { leader: { term: 2, leads: true }, payment: { holders: 3, state: 'committed' } },
-    ]);
-    expect(repaired!.rows).toMatchObject([
-      { leader: { leads: false }, payment: { holders: 0, state: 'discarded' } },
-      { leader: { leads: true }, payment: { holders: 5, outcome: 'ok' } },
+    const [apart, repaired] = [2, 3].map(
+      (step) => drawn('events', seeded('two-leaders'), step).rows[0]!.diagram,
+    );
+    const lanesWith = ({ marks, lanes }, is: string) =>
+      marks
+        .filter((one) => one.is === is)
+        .map(({ lane }) => lanes[lane].id)
+        .toSorted();
+    expect(
+      apart.lanes.flatMap(({ states }) =>
+        states.at(-1)?.role === 'leader' ? states.at(-1).term : [],
+      ),
+    ).toEqual([2, 1]);
+    expect(apart.requests.map(({ record }) => record.outcome)).toEqual([null, 'ok']);
+    expect([apart, repaired].map((one) => lanesWith(one, 'discards'))).toEqual([
+      [],
+      ['nariman-point', 'worli'],
     ]);
   });
 });

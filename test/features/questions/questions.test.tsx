@@ -68,10 +68,10 @@ it('a payment is at risk, and not undone, while the old primary still holds it',
   expect(screen.queryByText(outcome.undone)).toBeNull();
 });
 
-it('the table names each replica’s part in an election, and its log', async () => {
+it('the diagram shows the longer log lose to a later term', async () => {
   await atDecisiveStep('election-restriction');
   expect(screen.getByRole('figure')).toHaveTextContent(
-    /Andheri stands in term 2.*log is behind.*Andheri: stands entries: 1 BKC: ✕ no entries: 2/,
+    /Nariman Pt: the terms in its log are 1, 1, 1, 1.*terms in its log are 1, 2, 2.*my log is newer.*Andheri: leader/,
   );
 });
 

@@ -1,4 +1,4 @@
-/** The figure `events`: a run's space-time diagram. */
+/** The figures `events` and `leaders`: a run's space-time diagram. */
 import { diagramOf } from '../../diagram/diagram.ts';
 import { replayOf } from '../../diagram/recording.ts';
 import type { Diagram } from '../../diagram/types.ts';
@@ -13,8 +13,12 @@ export interface RunEvents {
   readonly initial: number | null;
 }
 
-export function eventsOf(seen: ObservedRun, { since = 0, shows = [] }: LessonFigure): RunEvents {
+export function eventsOf(seen: ObservedRun, figure: LessonFigure): RunEvents {
   const { simulation, interventions, service, key } = seen;
+  // Two leaders come of a partition, so their diagram begins just before it.
+  const cutAt = interventions.find(({ kind }) => kind === 'cut')?.at ?? 1;
+  const { since = 0, shows = [] } =
+    figure.kind === 'leaders' ? { since: cutAt - 1, shows: ['elections'] } : figure;
   const replay = replayOf({ ...simulation.run, interventions: [...interventions] });
   const diagram = diagramOf({ simulation, replay }, { service, key, from: since, shows });
   const confirmed = diagram.requests.filter(({ record }) => record.outcome === 'ok');

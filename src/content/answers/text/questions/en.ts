@@ -112,7 +112,7 @@ export const en: QuestionMessages = {
   'election-restriction': {
     question: 'Can a replica that lacks committed entries be elected leader?',
     answer:
-      'No: a replica refuses its vote to a candidate whose log is behind its own. A majority holds every committed entry, so the winner has them all.',
+      'No: a replica refuses its vote to a candidate whose last entry is older than its own. A majority holds every committed entry, so the winner has them all.',
   },
   'one-per-term': {
     question: 'Can two leaders be elected in the same term?',

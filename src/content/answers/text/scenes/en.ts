@@ -71,9 +71,13 @@ export const en = {
       'Now a different three are running. BKC is in both majorities, so it leads, and Ravi finds the payment.',
     ],
     'election-restriction': [
-      'Andheri is down, and misses Asha’s payment. The other four commit it.',
-      'The leader crashes. Andheri is back, and stands first. Its log is shorter, so all three refuse their vote.',
-      'Andheri was refused. BKC, whose log has the payment, is elected.',
+      'Cut off, Nariman Point logs three payments that are never committed, and crashes. BKC leads term 2, and commits Ravi’s payment.',
+      'BKC crashes. Nariman Point returns with the longest log, and stands. It is refused: its last entry is of an older term.',
+      'A later term beats a longer log. Andheri, which has the committed payment, is elected.',
+    ],
+    latency: [
+      'Asha’s payment goes to the leader, on to a majority, and back again. These hops add up to her wait.',
+      'Under AP her own replica confirms at once. The copies travel afterwards, and until they arrive a read may be stale.',
     ],
     'committed-entry': [
       'The leader confirms Asha’s payment, and crashes. Its followers have the entry, but have not applied it.',
@@ -85,9 +89,9 @@ export const en = {
       'Once more, but Andheri wins. It lacks the entry, so the payment is dropped.',
     ],
     'odd-count': [
-      'A partition splits four replicas into two and two.',
-      'A majority of four is three. Neither half has it, so nobody can pay.',
-      'The same cut, with three replicas. Three cannot split in halves, so one side goes on.',
+      'One of four replicas crashes. Three are a majority, so Ravi can pay.',
+      'A second one crashes. Two of four are no majority, and he is refused.',
+      'Three replicas do exactly as well: they survive one crash, and not two. The fourth added nothing.',
     ],
     'two-sites': [
       'North and south have two replicas each. The south fails, and the north alone is no majority.',
@@ -149,8 +153,8 @@ export const en = {
       'The leader answers two more reads, and the logs still end at the same entry.',
     ],
     'lagging-follower': [
-      'Asha pays, and reads her new balance from the leader.',
-      'A moment later she asks Andheri, which has not applied her payment yet. The old balance is back.',
+      'Andheri is cut off for a moment. Asha pays, and reads her new balance from the leader.',
+      'Then she asks Andheri, which never got her payment. The old balance is back.',
       'With a session, Andheri knows that it is behind what she has seen, and asks the leader.',
     ],
     'knows-stale': [
@@ -259,6 +263,12 @@ export const en = {
     choice: [
       'A partition cuts the south’s two replicas off from the north’s three.',
       'Under CP, Asha’s side has no majority, and refuses her. Ravi’s side has one, and goes on.',
+    ],
+    backInTime: [
+      null,
+      null,
+      null,
+      'With W = 2, the usual quorum, the same happens: the write is still under way, and Bob reads 0 after Alice read 1.',
     ],
     overlap: [
       null,

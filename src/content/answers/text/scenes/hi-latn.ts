@@ -74,9 +74,13 @@ export const hiLatn: SceneMessages = {
       'Ab doosre teen chalu hain. BKC dono majorities mein hai, isliye wahi leader banta hai, aur Ravi ko payment dikhta hai.',
     ],
     'election-restriction': [
-      'Andheri band hai, isliye Asha ka payment usse chhoot jaata hai. Baaki chaar usko commit karte hain.',
-      'Leader crash hota hai. Andheri lautkar sabse pehle khada hota hai. Uska Raft log chhota hai, isliye teenon vote nahi dete.',
-      'Andheri ko vote nahi mile. BKC ke Raft log mein payment hai, aur wahi chuna jaata hai.',
+      'Kata hua Nariman Point teen payments likhta hai jo commit nahi hote, phir crash hota hai. Term 2 mein BKC Ravi ka payment commit karta hai.',
+      'BKC crash hota hai. Nariman Point sabse lambe Raft log ke saath khada hota hai, par haarta hai: uski aakhri entry purane term ki hai.',
+      'Naya term lambe Raft log se jeet jaata hai. Andheri ke paas committed payment hai, aur wahi chuna jaata hai.',
+    ],
+    latency: [
+      'Asha ka payment leader tak, wahan se majority tak, aur phir wapas aata hai. Inhi hops ka jod uska intezaar hai.',
+      'AP mein uska apna replica turant confirm karta hai. Copies baad mein pahunchti hain, aur tab tak read stale ho sakta hai.',
     ],
     'committed-entry': [
       'Leader Asha ka payment confirm karke crash ho jaata hai. Followers ke paas entry hai, par abhi apply nahi hui.',
@@ -88,9 +92,9 @@ export const hiLatn: SceneMessages = {
       'Ab wahi dobara, par jeetta Andheri hai. Uske paas entry nahi hai, isliye payment hat jaata hai.',
     ],
     'odd-count': [
-      'Partition se chaar replicas do aur do ho jaate hain.',
-      'Chaar ki majority teen hai. Woh kisi taraf nahi, isliye koi payment nahi kar sakta.',
-      'Wahi cut, teen replicas ke saath. Teen aadhe-aadhe nahi ho sakte, isliye ek taraf kaam chalta rehta hai.',
+      'Chaar mein se ek replica crash hota hai. Teen majority hain, isliye Ravi ka payment ho jaata hai.',
+      'Doosra bhi crash hota hai. Chaar mein se do majority nahi, isliye Ravi ko mana kar diya jaata hai.',
+      'Teen replicas bhi itna hi jhelte hain: ek crash, do nahi. Chauthe se kuch nahi mila.',
     ],
     'two-sites': [
       'North aur south mein do-do replicas hain. South band hota hai, aur akela north majority nahi hai.',
@@ -152,8 +156,8 @@ export const hiLatn: SceneMessages = {
       'Leader do aur reads ka jawab deta hai, aur logs ab bhi usi entry par khatam hote hain.',
     ],
     'lagging-follower': [
-      'Asha payment karti hai, aur leader se naya balance dekhti hai.',
-      'Pal bhar baad woh Andheri se poochti hai, jahan payment abhi apply nahi hua. Purana balance laut aata hai.',
+      'Andheri pal bhar ke liye kat jaata hai. Asha payment karti hai, aur leader se naya balance dekhti hai.',
+      'Phir woh Andheri se poochti hai, jahan payment pahuncha hi nahi. Purana balance laut aata hai.',
       'Session ho, toh Andheri jaanta hai ki woh Asha ke dekhe hue se peeche hai, aur leader se poochta hai.',
     ],
     'knows-stale': [
@@ -262,6 +266,12 @@ export const hiLatn: SceneMessages = {
     choice: [
       'Partition se south ke do replicas north ke teen se kat jaate hain.',
       'CP mein Asha ki taraf majority nahi, isliye usko mana hota hai. Ravi ki taraf hai, isliye wahan kaam chalta hai.',
+    ],
+    backInTime: [
+      null,
+      null,
+      null,
+      'Aam quorum, yaani W = 2, mein bhi yahi hota hai: write abhi chal raha hai, aur Alice ke 1 ke baad Bob ko 0 milta hai.',
     ],
     overlap: [
       null,

@@ -40,6 +40,9 @@ export function SpaceTimeView() {
 const MOST_ZOOM = 16;
 const OPTIONS = ['times', 'logs', 'all', 'table'] as const;
 
+const toggled = (all: readonly string[], one: string) =>
+  all.includes(one) ? all.filter((other) => other !== one) : [...all, one];
+
 function SpaceTime(props: {
   readonly textContext: DiagramTextContext;
   readonly ids: readonly number[];
@@ -74,10 +77,7 @@ function SpaceTime(props: {
     ...(ids.length > 0 ? ['chosen'] : []),
     ...(hasElections ? ['election'] : []),
   ];
-  const toggle = (option: string) =>
-    setOptions(
-      options.includes(option) ? options.filter((one) => one !== option) : [...options, option],
-    );
+  const toggle = (option: string) => setOptions(toggled(options, option));
   return (
     <div className="space-time" data-large={isLarge || undefined}>
       {diagram.requests.length + diagram.messages.length === 0 ? (
@@ -107,20 +107,7 @@ function SpaceTime(props: {
             />
           </label>
         )}
-        <ToggleButton
-          aria-label={text.farther}
-          disabled={zoom === 1}
-          onClick={() => setZoom(zoom / 2)}
-        >
-          −
-        </ToggleButton>
-        <ToggleButton
-          aria-label={text.nearer}
-          disabled={zoom === MOST_ZOOM}
-          onClick={() => setZoom(zoom * 2)}
-        >
-          +
-        </ToggleButton>
+        <Zoom {...{ textContext, zoom }} onZoom={setZoom} />
         <ToggleButton
           className="only-wide"
           aria-pressed={isLarge}
@@ -187,5 +174,35 @@ function Table(
         </tbody>
       </table>
     </div>
+  );
+}
+
+function Zoom(props: {
+  readonly textContext: DiagramTextContext;
+  readonly zoom: number;
+  readonly onZoom: (zoom: number) => void;
+}) {
+  const {
+    textContext: { text },
+    zoom,
+    onZoom,
+  } = props;
+  return (
+    <>
+      <ToggleButton
+        aria-label={text.farther}
+        disabled={zoom === 1}
+        onClick={() => onZoom(zoom / 2)}
+      >
+        −
+      </ToggleButton>
+      <ToggleButton
+        aria-label={text.nearer}
+        disabled={zoom === MOST_ZOOM}
+        onClick={() => onZoom(zoom * 2)}
+      >
+        +
+      </ToggleButton>
+    </>
   );
 }

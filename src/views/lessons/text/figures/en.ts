@@ -72,23 +72,6 @@ export const en = {
     elected: (p: Named) => `a majority, which elects ${p.name}.`,
     nobodyElected: 'no majority, so no new leader.',
   },
-  leaders: {
-    titles: { only: 'Leader', old: 'Old leader', new: 'New leader', former: 'Stepped down' },
-    none: 'No leader yet',
-    term: (p: { term: number }) => `term ${p.term}`,
-    partition: 'partition',
-    repaired: 'repaired',
-    pays: (p: Named & Amount) => `${p.name} pays ${p.amount}`,
-    together: (p: Share) => `${p.count} of ${p.total} replicas`,
-    holders: (p: Share) => `${p.count} of ${p.total} have it`,
-    holdersOnBothSides: (p: { here: number; across: number }) =>
-      `${p.here} here + ${p.across} across`,
-    entry: (p: Amount) => `pays ${p.amount}`,
-    majority: 'a majority',
-    minority: 'no majority',
-    states: { held: 'Not committed', committed: 'Committed', discarded: 'Dropped' },
-    waits: 'still waiting',
-  },
   levels: { nobody: 'nobody', both: 'both', violation: 'not linearizable' },
 };
 

@@ -1,0 +1,35 @@
+/** A diagram's requests, with what the checker says of each. */
+import type { OperationRecord } from '../history/history.ts';
+import { ANOMALY_OUTCOMES } from '../measure/outcomes/types.ts';
+import type { HeldVersion, Micros } from '../model.ts';
+import type { Trace } from './trace.ts';
+import type { DiagramRequest } from './types.ts';
+import { shownValue } from './values.ts';
+
+/** Read from its copies, since a write that loses to an older one is stored nowhere. */
+const stampOf = ({ messages }: Trace, { id }: OperationRecord): Micros | null =>
+  [...messages.values()]
+    .map(({ flight }) => (flight.payload as { readonly version?: HeldVersion }).version)
+    .find((version) => version?.value?.id === id)?.stamp[0] ?? null;
+
+export function requestOf(trace: Trace, record: OperationRecord, lane: number): DiagramRequest {
+  const { simulation, judge, requests, shows, writeOf } = trace;
+  const { id, service, op, seen, outcome, invokedAt } = record;
+  const proof = (op.f === 'read' && judge.violations.get(id)?.operations) || [];
+  const after = requests.findLast(
+    (one) =>
+      proof.includes(one.id) &&
+      one.op.f === 'read' &&
+      one.outcome === 'ok' &&
+      one.finishedAt <= invokedAt,
+  );
+  return {
+    record,
+    lane,
+    anomaly: (outcome && ANOMALY_OUTCOMES.find((one) => one === judge.outcome(record))) ?? null,
+    seen: seen ? shownValue(simulation, service, op.key, seen) : null,
+    write: writeOf(op.f === 'read' ? (seen?.id ?? 0) : id) ?? 0,
+    stamp: shows.has('stamps') ? stampOf(trace, record) : null,
+    after: after?.id ?? null,
+  };
+}
