@@ -382,6 +382,7 @@ export const LEADER_SCENES = {
   },
   'lagging-follower': {
     service: { ...electionTimers({ [NARIMAN_POINT]: 0.2 }, 0.4), 'raft.reads': 'local' },
+    settings: { replicas: 3 },
     shows: [],
     deeper: 'match-result',
     steps: [

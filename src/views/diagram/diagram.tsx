@@ -71,6 +71,19 @@ export function LaneNames(props: {
   );
 }
 
+export function Sentences({ context, diagram }: { readonly context: DiagramWords; readonly diagram: Diagram }) {
+  const sentences = useMemo(() => sentencesOf(context, diagram), [context, diagram]);
+  return (
+    <div className="sr-only">
+      <ol>
+        {sentences.map(({ text }, at) => (
+          <li key={at}>{text}</li>
+        ))}
+      </ol>
+    </div>
+  );
+}
+
 function Standing({
   context,
   lane,
@@ -112,7 +125,6 @@ function Run(
   const { width, height } = geometryOf(layout, diagram);
   const { verdict } = context.words.outcomes;
   const isLinearizable = context.hidesResults ? null : diagram.isLinearizable;
-  const sentences = useMemo(() => sentencesOf(context, diagram), [context, diagram]);
   const style = {
     '--width': `${width}em`,
     '--height': `${height}em`,
@@ -150,11 +162,7 @@ function Run(
           </div>
         )}
       </div>
-      <ol className="sr-only">
-        {sentences.map(({ text }, at) => (
-          <li key={at}>{text}</li>
-        ))}
-      </ol>
+      <Sentences {...{ context, diagram }} />
     </div>
   );
 }

@@ -100,7 +100,7 @@ function resultChip(context: DiagramWords, diagram: Diagram, request: DiagramReq
     };
   if (isValue) return { text: answer, kind: 'value', colour: write };
   return outcome === 'ok'
-    ? { text: `✓\u00a0${answer}`, kind: 'ok' }
+    ? { text: context.isBrief && diagram.requests.length > 2 ? '✓' : `✓\u00a0${answer}`, kind: 'ok' }
     : { text: answer, kind: 'note' };
 }
 

@@ -3,11 +3,10 @@ import { useRef } from 'react';
 import type { ReactNode } from 'react';
 import type { DialResult, Diagram } from '../../../engine/internal.ts';
 import { useMeasured } from '../../../kit/use-measured.ts';
-import { LaneNames } from '../../../views/diagram/diagram.tsx';
+import { LaneNames, Sentences } from '../../../views/diagram/diagram.tsx';
 import { labelsOf } from '../../../views/diagram/labels.ts';
 import { layoutOf } from '../../../views/diagram/layout.ts';
 import { Plot } from '../../../views/diagram/plot.tsx';
-import { sentencesOf } from '../../../views/diagram/sentences.ts';
 import type { DialHost } from './host.ts';
 
 interface Props {
@@ -57,11 +56,7 @@ export function Timeline(
     <div ref={box} className="dial-timeline">
       {props.children}
       <Plot {...{ context, diagram, layout }} />
-      <ol className="sr-only">
-        {sentencesOf(context, diagram).map(({ text }, at) => (
-          <li key={at}>{text}</li>
-        ))}
-      </ol>
+      <Sentences {...{ context, diagram }} />
     </div>
   );
 }
