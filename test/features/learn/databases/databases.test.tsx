@@ -5,7 +5,7 @@ import { REAL_DATABASES } from '../../../../src/content/chapters.ts';
 import { isFinished } from '../../../../src/app/lesson/course/marks.ts';
 import { openItem } from '../../../../src/app/lesson/course/navigation.ts';
 import { RECORDINGS_LESSON } from '../../../../src/content/lessons/recordings.ts';
-import { openPageAt } from '../../../../src/app/state/page-place.ts';
+import { openPageAt, placeOn } from '../../../../src/app/state/page-place.ts';
 import { DATABASES } from '../../../../src/content/answers/databases.ts';
 import {
   RECORDED_SETTINGS,
@@ -42,7 +42,7 @@ test('the picture has a row for each recorded setting, whose lanes are sentences
   act(() => get.radio(text.placements.majority).click());
   expect(await recordedRow('MongoDB w: 1')).toHaveTextContent(text.linearizableHere);
   expect(screen.getByText(text.noFailover)).toBeVisible();
-  expect(location.search).toBe('?databases=majority');
+  expect(placeOn('databases')).toBe('majority');
 });
 
 test('a row opens its own page at an address, and the way back leads to that row', async () => {
@@ -54,7 +54,7 @@ test('a row opens its own page at an address, and the way back leads to that row
   expect(screen.getByRole('main')).toHaveTextContent(text.causes.oldLeader);
   const { value } = recordingAt('mongodb-one-minority')!.offence!;
   expect(screen.getByText(text.acts.confirmed({ side: 'minority', value }))).toBeVisible();
-  expect(location.search).toBe('?databases=mongodb-one-minority');
+  expect(placeOn('databases')).toBe('mongodb-one-minority');
   expect(get.button(text.seeWhy)).toBeVisible();
   act(() => get.radio(text.placements.majority).click());
   expect(get.button(text.seeRelated)).toBeVisible();
@@ -113,7 +113,7 @@ test('an unknown address opens the picture, above the databases that are told fr
   act(() => summary.click());
   // Kafka has words, and no run.
   expect(within(await rowOf(kafka.settings.all.name)).queryByRole('button')).toBeNull();
-  expect(location.search).toBe('?databases=kafka');
+  expect(placeOn('databases')).toBe('kafka');
   act(() => screen.getByText(dynamodb.summary, { exact: false }).click());
   const row = await rowOf(dynamodb.settings.eventual.name);
   for (const words of [en.default, en.cutOffSide.answers, en.anomalies.staleAndLost, en.run])
