@@ -17,6 +17,9 @@ import type { BuiltPage } from '../page.ts';
 import type { Figures } from '../rows.ts';
 import { median } from '../timing.ts';
 
+/** The wait after focusing, so that painting the focus ring is not measured. */
+const FOCUS_MS = 300;
+
 class SwitchCase {
   readonly run: Run;
   readonly playhead: Micros;
@@ -80,8 +83,9 @@ async function visit(built: BuiltPage, one: SwitchCase, modes: readonly Mode[], 
     const from = modes[index - 1] ?? run.mode!;
     const isNext = MODES[(MODES.indexOf(from) + 1) % MODES.length] === mode;
     const timeIt = timing(mode, one.hash(mode));
-    await page.locator(radioOf(from)).focus();
     await waitUntilIdle(page);
+    await page.locator(radioOf(from)).focus();
+    await page.waitForTimeout(FOCUS_MS);
     await page.evaluate(timeIt);
     await page.keyboard.press(isNext ? 'ArrowRight' : 'ArrowLeft');
     waits.push(await page.evaluate<SwitchTiming>('window.waited'));
