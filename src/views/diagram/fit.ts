@@ -1,5 +1,6 @@
 /** Chooses the direction of time, the arrangement of the runs and the size of the type with which diagrams fit their box. */
 import type { Diagram, Micros } from '../../engine/internal.ts';
+import { briefOf } from './brief.ts';
 import { labelsOf, laneName, lastingRole } from './labels.ts';
 import type { DiagramWords } from './labels.ts';
 import { layoutOf } from './layout.ts';
@@ -79,8 +80,8 @@ export function fitted(
   options: FitOptions,
 ): Fit {
   const { span, zoom = 1, endRoom, hasHeadings } = options;
-  const [full, brief] = [false, true].map((isBrief) =>
-    diagrams.map((diagram) => labelsOf({ ...context, isBrief }, diagram)),
+  const [full, brief] = [diagrams, diagrams.map(briefOf)].map((all, isBrief) =>
+    all.map((diagram) => ({ diagram, labels: labelsOf({ ...context, isBrief: isBrief > 0 }, diagram) })),
   );
   const lanes = diagrams.flatMap((diagram) => diagram.lanes);
   const count = diagrams.length;
@@ -105,8 +106,8 @@ export function fitted(
     );
     const ends = endRoom?.[direction] ?? 0;
     const length = Math.max(1, (isDown ? height : width) - names - ends);
-    const layouts = diagrams.map((diagram, at) =>
-      layoutOf(diagram, (isBrief ? brief : full)![at]!, {
+    const layouts = (isBrief ? brief : full)!.map(({ diagram, labels }, at) =>
+ layoutOf(diagram, labels, {
         direction,
         pitch: pitches[at]!,
         length: length * stretch,
@@ -120,7 +121,7 @@ export function fitted(
           one.length <= length + 0.01 &&
           one.labels.every(
             ({ start, breadth }) =>
-              start >= -0.01 && (!isDown || breadth <= one.pitch + STICKS_OUT),
+              start >= -0.01 && (!isDown || fontSizePx === LEAST_FONT_PX || breadth <= one.pitch + STICKS_OUT),
           ),
       ) &&
       (!span || length >= LEAST_TRUE_LENGTH[direction]);
@@ -133,12 +134,9 @@ export function fitted(
     if (fit.fits) return zoom === 1 ? fit : attempt({ ...arrangement, isBrief: false }, zoom);
   }
   // The time axis scrolls, so it need not be cramped.
-  const scrolled = {
-    ...first!,
-    fontSizePx: box.width < NARROW_PX ? 12 : 14,
-    runs: 'stacked',
-  } as const;
+  const isNarrow = box.width < NARROW_PX;
+  const scrolled = { ...first!, fontSizePx: isNarrow ? 12 : 14, isBrief: isNarrow, runs: 'stacked' } as const;
   const { layouts, length } = attempt(scrolled);
   const needed = Math.max(span ? 24 : 0, ...layouts.map((one) => one.length));
-  return attempt(scrolled, zoom * Math.max(1, (1.2 * needed) / length));
+  return attempt(scrolled, zoom * Math.max(1, (1.1 * needed) / length));
 }

@@ -169,7 +169,7 @@ export function markChips(context: DiagramWords, diagram: Diagram, mark: Diagram
     case 'attempts':
       return chip('bad', text.attempts(mark.count), text.term(mark.term));
     case 'leads': {
-      const isElected = diagram.marks.some(({ is }) => is === 'stands');
+      const isElected = diagram.messages.some(({ kind }) => kind === 'ask');
       const isFirst = mark.at === diagram.from;
       const term = !(isFirst || (isBrief && !isElected)) && text.term(mark.term);
       const how = mark.after === null ? term : text.after(duration(mark.after));
@@ -210,13 +210,6 @@ const isMinor = (mark: DiagramMark): boolean =>
   ['stored', 'sends', 'hint', 'stands', 'refuses', 'stepsDown'].includes(mark.is) ||
   (mark.is === 'value' && mark.isRepeat);
 
-/** False for what the next mark of its lane, or the lane's line, says too. */
-function isEssential({ marks }: Diagram, mark: DiagramMark): boolean {
-  const next = marks.find((one) => one.lane === mark.lane && one.at > mark.at);
-  if (mark.is === 'stored') return !(next?.is === 'value' && next.version === mark.request);
-  return mark.is === 'stands' ? next?.is !== 'leads' : mark.is !== 'restarts';
-}
-
 /** A label for each moment of a lane that has marks, and two for each request. */
 export function labelsOf(context: DiagramWords, diagram: Diagram): Label[] {
   const { lanes, marks, requests, from, until } = diagram;
@@ -229,7 +222,7 @@ export function labelsOf(context: DiagramWords, diagram: Diagram): Label[] {
   const byMoment = new Map<string, Label>();
   for (const mark of [
     ...leaders,
-    ...marks.filter((one) => !context.isBrief || isEssential(diagram, one)),
+    ...marks,
   ]) {
     const { lane, at, is } = mark;
     // An election is not about the values, and its standings say what each replica is.
