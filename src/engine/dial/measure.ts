@@ -61,16 +61,14 @@ export function measureRun({ run, from, until }: DialRun): DialResult {
   const simulation = replay.simulationAt(until);
   const { clients, services } = simulation.scenario;
   const { hosts } = services[WALLET.service]!;
-  const [first, ...others] = clients.map(({ id }) => id);
-  const askers = others.filter((_, at) =>
-    simulation.history.some(({ client }) => client === at + 1),
-  );
+  const owners = simulation.replicaHosts(WALLET.service, WALLET.key);
+  const reads = (client: number): boolean =>
+    simulation.history.some((one) => one.client === client && one.op.f === 'read');
+  // The readers stand last, next to the slider that moves a read.
   const lanes = [
-    first!,
-    ...simulation
-      .replicaHosts(WALLET.service, WALLET.key)
-      .toSorted((a, b) => hosts.indexOf(a) - hosts.indexOf(b)),
-    ...askers,
+    ...clients.flatMap(({ id }, client) => (reads(client) ? [] : id)),
+    ...hosts.filter((id) => owners.includes(id)),
+    ...clients.flatMap(({ id }, client) => (reads(client) ? id : [])),
   ];
   const diagram = diagramOf({ simulation, replay }, { ...WALLET, from, until, lanes });
   const [blamed, results] = [blamedIn(simulation), resultsOf(simulation)];

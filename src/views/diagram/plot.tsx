@@ -111,6 +111,7 @@ function Lanes({ diagram, layout, marked, geometry }: Props & { readonly geometr
     const [near, far] = [acrossOf(lane) - half, acrossOf(lane) + half];
     return `M${geometry.path([from, near], [to, near], [to, far], [from, far])}Z`;
   };
+  const hasPeers = diagram.lanes.filter(({ kind }) => kind === 'replica').length > 1;
   const hasVotes = diagram.messages.some(({ kind }) => kind === 'ask');
   const startOf = (time: number): number => (time === diagram.from ? 0 : positionOf(time));
   return (
@@ -129,7 +130,7 @@ function Lanes({ diagram, layout, marked, geometry }: Props & { readonly geometr
             );
             return (
               <g key={index}>
-                {(role === 'leader' || (role === 'candidate' && hasVotes)) && (
+                {((role === 'leader' && hasPeers) || (role === 'candidate' && hasVotes)) && (
                   <path className="diagram-role" data-role={role} d={d} />
                 )}
                 {role !== 'down' && (
@@ -198,6 +199,7 @@ export function Plot(props: Props) {
   const { direction, pitch, acrossOf } = layout;
   const geometry = geometryOf(layout, diagram);
   const hops = context.showsTimes && pitch >= 2 ? hopsOf(diagram) : undefined;
+  const anchorOf = (time: number): number => (time === diagram.from ? 0 : layout.positionOf(time));
   const isRoomy = direction === 'right' && pitch >= 3.6;
   const cuts = diagram.faults.filter(({ kind, until }) => kind === 'partition' && until === null);
   return (
@@ -224,7 +226,9 @@ export function Plot(props: Props) {
             className="diagram-label"
             data-of={of}
             style={{
-              ...geometry.at([start + length / 2, acrossOf(lane)]),
+              // A label keeps its distance from its moment in em, so that it holds in a picture of another size.
+              ...geometry.at([anchorOf(at), acrossOf(lane)]),
+              [direction === 'down' ? 'marginTop' : 'marginLeft']: `${(start + length / 2 - anchorOf(at)).toFixed(2)}em`,
               ...(wrapsAt !== null && { maxWidth: `${wrapsAt}em` }),
             }}
           >
