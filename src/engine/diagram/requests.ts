@@ -15,6 +15,7 @@ const stampOf = ({ messages }: Trace, { id }: OperationRecord): Micros | null =>
 export function requestOf(trace: Trace, record: OperationRecord, lane: number): DiagramRequest {
   const { simulation, judge, requests, shows, writeOf } = trace;
   const { id, service, op, seen, outcome, invokedAt } = record;
+  const missed = op.f !== 'read' && !judge.losses.has(id) && judge.writeMissedBy(record);
   const proof = (op.f === 'read' && judge.violations.get(id)?.operations) || [];
   const after = requests.findLast(
     (one) =>
@@ -27,6 +28,7 @@ export function requestOf(trace: Trace, record: OperationRecord, lane: number): 
     record,
     lane,
     anomaly: (outcome && ANOMALY_OUTCOMES.find((one) => one === judge.outcome(record))) ?? null,
+    isExplained: !missed || requests.some((one) => one.id === missed.id),
     seen: seen ? shownValue(simulation, service, op.key, seen) : null,
     write: writeOf(op.f === 'read' ? (seen?.id ?? 0) : id) ?? 0,
     stamp: shows.has('stamps') ? stampOf(trace, record) : null,

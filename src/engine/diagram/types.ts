@@ -64,6 +64,8 @@ export interface DiagramRequest {
   readonly lane: number;
   /** What the checker found, if it blames this request. */
   readonly anomaly: 'staleRead' | 'lostWrite' | 'otherAnomaly' | null;
+  /** False if the blame rests on a request that is not drawn. */
+  readonly isExplained: boolean;
   /** What a read returned, or an update started from. */
   readonly seen: ShownValue | null;
   readonly write: WriteNumber;

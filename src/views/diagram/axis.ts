@@ -11,7 +11,7 @@ export type Distance = readonly [from: Micros, to: Micros, least: number];
 
 const LEAST_STEP = 0.06;
 /** A few steps do not spread over a whole page, so that a diagram can grow without its parts moving. */
-const MOST_STEP = 3.5;
+const MOST_STEP = 5;
 
 /**
  * Spaces the moments evenly, except where `distances` ask for more, and as widely as `space` allows. If even the narrowest

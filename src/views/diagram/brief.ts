@@ -5,7 +5,8 @@ import type { Diagram, DiagramMark, DiagramMessage } from '../../engine/internal
 function isEssential({ marks }: Diagram, mark: DiagramMark): boolean {
   const next = marks.find((one) => one.lane === mark.lane && one.at > mark.at);
   if (mark.is === 'stored') return !(next?.is === 'value' && next.version === mark.request);
-  if (mark.is === 'sends') return marks.find((one) => one.is === 'sends' && one.kind === mark.kind) === mark;
+  if (mark.is === 'sends')
+    return marks.find((one) => one.is === 'sends' && one.kind === mark.kind) === mark;
   if (mark.is === 'members') return marks.find(({ is }) => is === 'members') === mark;
   return mark.is === 'stands' ? next?.is !== 'leads' : mark.is !== 'restarts';
 }
@@ -14,10 +15,12 @@ function isEssential({ marks }: Diagram, mark: DiagramMark): boolean {
 function preparationsIn({ requests, messages, lanes }: Diagram): DiagramMessage[] {
   return requests.flatMap(({ record: { id, op, outcome } }) => {
     const own = messages.filter(
-      ({ request, from, to }) => request === id && [from, to].every((lane) => lanes[lane]!.kind === 'replica'),
+      ({ request, from, to }) =>
+        request === id && [from, to].every((lane) => lanes[lane]!.kind === 'replica'),
     );
     const writtenAt = own.find(({ kind }) => kind === 'write')?.sentAt ?? 0;
-    const before = op.f === 'update' && outcome === 'ok' ? own.filter(({ sentAt }) => sentAt < writtenAt) : [];
+    const before =
+      op.f === 'update' && outcome === 'ok' ? own.filter(({ sentAt }) => sentAt < writtenAt) : [];
     return before.some(({ kind }) => kind === 'reply') ? before : [];
   });
 }

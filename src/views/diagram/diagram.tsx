@@ -71,7 +71,13 @@ export function LaneNames(props: {
   );
 }
 
-export function Sentences({ context, diagram }: { readonly context: DiagramWords; readonly diagram: Diagram }) {
+export function Sentences({
+  context,
+  diagram,
+}: {
+  readonly context: DiagramWords;
+  readonly diagram: Diagram;
+}) {
   const sentences = useMemo(() => sentencesOf(context, diagram), [context, diagram]);
   return (
     <div className="sr-only">

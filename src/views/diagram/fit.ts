@@ -30,6 +30,8 @@ export interface Fit {
 }
 
 const NARROW_PX = 480;
+/** In a lower box, the lanes' names would leave no room for time to run down. */
+const LOW_PX = 220;
 const [LEAST_FONT_PX, MOST_FONT_PX] = [11, 26];
 const HEADING = 1.6;
 /** How much wider than its column a label may be. The picture has this much margin in all. */
@@ -81,7 +83,10 @@ export function fitted(
 ): Fit {
   const { span, zoom = 1, endRoom, hasHeadings } = options;
   const [full, brief] = [diagrams, diagrams.map(briefOf)].map((all, isBrief) =>
-    all.map((diagram) => ({ diagram, labels: labelsOf({ ...context, isBrief: isBrief > 0 }, diagram) })),
+    all.map((diagram) => ({
+      diagram,
+      labels: labelsOf({ ...context, isBrief: isBrief > 0 }, diagram),
+    })),
   );
   const lanes = diagrams.flatMap((diagram) => diagram.lanes);
   const count = diagrams.length;
@@ -107,7 +112,7 @@ export function fitted(
     const ends = endRoom?.[direction] ?? 0;
     const length = Math.max(1, (isDown ? height : width) - names - ends);
     const layouts = (isBrief ? brief : full)!.map(({ diagram, labels }, at) =>
- layoutOf(diagram, labels, {
+      layoutOf(diagram, labels, {
         direction,
         pitch: pitches[at]!,
         length: length * stretch,
@@ -121,7 +126,8 @@ export function fitted(
           one.length <= length + 0.01 &&
           one.labels.every(
             ({ start, breadth }) =>
-              start >= -0.01 && (!isDown || fontSizePx === LEAST_FONT_PX || breadth <= one.pitch + STICKS_OUT),
+              start >= -0.01 &&
+              (!isDown || fontSizePx === LEAST_FONT_PX || breadth <= one.pitch + STICKS_OUT),
           ),
       ) &&
       (!span || length >= LEAST_TRUE_LENGTH[direction]);
@@ -135,7 +141,13 @@ export function fitted(
   }
   // The time axis scrolls, so it need not be cramped.
   const isNarrow = box.width < NARROW_PX;
-  const scrolled = { ...first!, fontSizePx: isNarrow ? 12 : 14, isBrief: isNarrow, runs: 'stacked' } as const;
+  const direction = options.direction ?? (box.height < LOW_PX ? 'right' : first!.direction);
+  const scrolled = {
+    direction,
+    fontSizePx: isNarrow || box.height < LOW_PX ? LEAST_FONT_PX : 14,
+    isBrief: isNarrow,
+    runs: 'stacked',
+  } as const;
   const { layouts, length } = attempt(scrolled);
   const needed = Math.max(span ? 24 : 0, ...layouts.map((one) => one.length));
   return attempt(scrolled, zoom * Math.max(1, (1.1 * needed) / length));

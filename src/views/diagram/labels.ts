@@ -92,6 +92,8 @@ function resultChip(context: DiagramWords, diagram: Diagram, request: DiagramReq
   if (outcome === 'unknown') return { text: text.noAnswer, kind: 'wait' };
   const isValue = op.f === 'read' && seen;
   const answer = isValue ? valueText(words, seen) : op.f === 'write' ? text.ok : headline;
+  // It is neither ticked nor crossed, since the picture does not show what is wrong with it.
+  if (anomaly && !request.isExplained) return { text: answer, kind: 'note' };
   const isSaid = anomaly === 'otherAnomaly' && diagram.isLinearizable === false;
   if (anomaly)
     return {
@@ -100,7 +102,10 @@ function resultChip(context: DiagramWords, diagram: Diagram, request: DiagramReq
     };
   if (isValue) return { text: answer, kind: 'value', colour: write };
   return outcome === 'ok'
-    ? { text: context.isBrief && diagram.requests.length > 2 ? '✓' : `✓\u00a0${answer}`, kind: 'ok' }
+    ? {
+        text: context.isBrief && diagram.requests.length > 2 ? '✓' : `✓\u00a0${answer}`,
+        kind: 'ok',
+      }
     : { text: answer, kind: 'note' };
 }
 
@@ -220,10 +225,7 @@ export function labelsOf(context: DiagramWords, diagram: Diagram): Label[] {
   });
   const hasValues = requests.length > 0;
   const byMoment = new Map<string, Label>();
-  for (const mark of [
-    ...leaders,
-    ...marks,
-  ]) {
+  for (const mark of [...leaders, ...marks]) {
     const { lane, at, is } = mark;
     // An election is not about the values, and its standings say what each replica is.
     const isSaid =

@@ -228,7 +228,8 @@ export function Plot(props: Props) {
             style={{
               // A label keeps its distance from its moment in em, so that it holds in a picture of another size.
               ...geometry.at([anchorOf(at), acrossOf(lane)]),
-              [direction === 'down' ? 'marginTop' : 'marginLeft']: `${(start + length / 2 - anchorOf(at)).toFixed(2)}em`,
+              [direction === 'down' ? 'marginTop' : 'marginLeft']:
+                `${(start + length / 2 - anchorOf(at)).toFixed(2)}em`,
               ...(wrapsAt !== null && { maxWidth: `${wrapsAt}em` }),
             }}
           >

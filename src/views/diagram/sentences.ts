@@ -39,7 +39,9 @@ export function sentencesOf(context: DiagramWords, diagram: Diagram): Sentence[]
       text: text.asks(nameOf(request.lane), requestName(context, diagram, request)),
       ...partOf(request.record.id),
     })),
-    ...marks.filter(({ is }) => is !== 'value' || requests.length > 0).map((mark) => ({ at: mark.at, text: `${nameOf(mark.lane)}: ${markText(mark)}` })),
+    ...marks
+      .filter(({ is }) => is !== 'value' || requests.length > 0)
+      .map((mark) => ({ at: mark.at, text: `${nameOf(mark.lane)}: ${markText(mark)}` })),
     ...messages.map(({ id, from, to, kind, end, sentAt }) => ({
       at: sentAt,
       text: `${text.sends(nameOf(from), nameOf(to), kinds[kind])} ${ends[end]}`,

@@ -11,8 +11,8 @@ export const en = {
       'After Gilbert and Lynch, “Brewer’s Conjecture and the Feasibility of Consistent, Available, Partition-Tolerant Web Services” (2002), theorem 1',
     cut: 'Replicas G1 and G2 both hold 0, and a partition loses every message between them. Compare two runs.',
     write:
-      'In the right run only, a client writes 1. To be available, G1 must confirm it, although G2 never hears of it.',
-    read: 'In both runs G2 gets the same read and nothing else, so it gives the same answer. On the left 0 is correct; on the right it is stale.',
+      'In the first run only, a client writes 1. To be available, G1 must confirm it, although G2 never hears of it.',
+    read: 'In both runs G2 gets the same read and nothing else, so it gives the same answer. In the first run 0 is stale; in the second, correct.',
     theorem:
       'A cut-off replica cannot tell whether a write happened elsewhere, so it guesses or stays silent. No algorithm guarantees both linearizability and availability in a partition.',
   },

@@ -10,8 +10,8 @@ export const hiLatn: typeof en = {
     credit: 'Source: Gilbert aur Lynch, “Brewer’s Conjecture …” (2002), theorem 1',
     cut: 'Replica G1 aur G2, dono ke paas 0 hai. Network partition mein unke beech ka har message kho jaata hai. Do runs ki tulna kijiye.',
     write:
-      'Sirf right wale run mein ek client 1 likhta hai. Available rehne ke liye G1 ko usko confirm karna padega, chahe G2 ko pata na chale.',
-    read: 'G2 ko dono runs mein wahi read milta hai, aur kuch nahi, isliye jawab bhi wahi hai. Left mein 0 sahi hai; right mein wahi 0 stale hai.',
+      'Sirf pehle run mein ek client 1 likhta hai. Available rehne ke liye G1 ko usko confirm karna padega, chahe G2 ko pata na chale.',
+    read: 'G2 ko dono runs mein wahi read milta hai, aur kuch nahi, isliye jawab bhi wahi hai. Pehle run mein 0 stale hai; doosre mein wahi 0 sahi hai.',
     theorem:
       'Kata replica nahi jaanta ki kahin aur write hua ya nahi: andaaza lagaye, ya chup rahe. Partition mein koi algorithm linearizability aur availability, dono ki guarantee nahi de sakta.',
   },

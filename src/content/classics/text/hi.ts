@@ -11,8 +11,8 @@ export const hi: typeof en = {
       'स्रोत: Gilbert और Lynch, “Brewer’s Conjecture and the Feasibility of Consistent, Available, Partition-Tolerant Web Services” (2002), theorem 1',
     cut: 'Replica G1 और G2, दोनों के पास 0 है। Network partition में उनके बीच का हर मैसेज खो जाता है। दो रन की तुलना कीजिए।',
     write:
-      'सिर्फ़ दाएँ रन में एक क्लाइंट 1 लिखता है। Available रहने के लिए G1 को उसे कन्फ़र्म करना पड़ेगा, चाहे G2 को पता न चले।',
-    read: 'G2 को दोनों रन में वही read मिलता है, और कुछ नहीं, इसलिए जवाब भी वही है। बाएँ रन में 0 सही है; दाएँ में वही 0 stale है।',
+      'सिर्फ़ पहले रन में एक क्लाइंट 1 लिखता है। Available रहने के लिए G1 को उसे कन्फ़र्म करना पड़ेगा, चाहे G2 को पता न चले।',
+    read: 'G2 को दोनों रन में वही read मिलता है, और कुछ नहीं, इसलिए जवाब भी वही है। पहले रन में 0 stale है; दूसरे में वही 0 सही है।',
     theorem:
       'कटा replica नहीं जानता कि कहीं और write हुआ या नहीं: अंदाज़ा लगाए, या चुप रहे। Partition में कोई algorithm linearizability और availability, दोनों की गारंटी नहीं दे सकता।',
   },
