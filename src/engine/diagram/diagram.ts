@@ -117,7 +117,7 @@ class DiagramBuilder {
       shows.has('all') || wanted.has(id) || (shows.has('heartbeats') && kind === 'append-entries');
     return all
       .filter((one) => isWanted(one) && partyOf(one.flight.from) !== partyOf(one.flight.to))
-      .slice(0, MAX_MESSAGES);
+      .slice(0, MAX_MESSAGES + (query.keeps?.length ?? 0));
   }
 
   private takingPart(arrows: readonly Arrow[]): Party[] {

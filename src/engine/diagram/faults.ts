@@ -29,7 +29,8 @@ export function faultsOf(trace: Trace, parties: readonly Party[], until: Micros)
   for (const { since, until: end, sideOf } of splits) {
     const sides = parties.flatMap(({ kind, site }) => (kind === 'client' ? [] : sideOf(site)));
     // A client stands at the edge whatever its side, so a line beside it is true only if it is cut off from all.
-    const counts = ({ kind, site }: Party) => kind !== 'client' || !sides.includes(sideOf(site));
+    const counts = ({ kind, site }: Party) =>
+      kind !== 'client' || trace.shows.has('sides') || !sides.includes(sideOf(site));
     parties.slice(1).forEach((next, lane) => {
       const party = parties[lane]!;
       if (counts(party) && counts(next) && sideOf(party.site) !== sideOf(next.site))

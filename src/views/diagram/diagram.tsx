@@ -1,5 +1,5 @@
 /** The space-time diagram of one run, or of several to compare. It fills its parent. */
-import { useMemo, useRef } from 'react';
+import { useLayoutEffect, useMemo, useRef } from 'react';
 import type { CSSProperties, KeyboardEvent, ReactNode } from 'react';
 import type { Diagram, DiagramLane } from '../../engine/internal.ts';
 import { shortPlaceName } from '../../i18n/names.ts';
@@ -28,8 +28,14 @@ export interface DiagramProps extends Selection, Omit<FitOptions, 'hasHeadings'>
   readonly marked?: readonly string[] | undefined;
   readonly hasLegend?: boolean;
   /** Draws controls over the plot, and in the `endRoom` after it. `geometryOf` places them. */
-  readonly overlay?: (layout: Layout, diagram: Diagram) => ReactNode;
+  readonly overlay?: (layout: Layout, diagram: Diagram, fontSizePx: number) => ReactNode;
+  /** Makes a lane's name a control. */
+  readonly laneControl?: LaneControl | undefined;
+  /** Keeps the end in view, once the axis scrolls. */
+  readonly grows?: boolean;
 }
+
+type LaneControl = (lane: DiagramLane, name: ReactNode) => ReactNode;
 
 const STANDINGS = { right: 9, down: 4.8 };
 /** Until it is measured, as in print. */
@@ -44,23 +50,27 @@ export function LaneNames(props: {
   /** Has room for a second line. */
   readonly isRoomy: boolean;
   readonly namesFollowers?: boolean;
+  readonly laneControl?: LaneControl | undefined;
 }) {
-  const { context, diagram, isRoomy } = props;
+  const { context, diagram, isRoomy, laneControl } = props;
   const isAlone = diagram.lanes.filter(({ kind }) => kind === 'replica').length < 2;
   return (
-    <div className="diagram-names" aria-hidden="true">
+    <div className="diagram-names" aria-hidden={!laneControl}>
       {diagram.lanes.map((lane, at) => {
         const role = !isAlone && !lane.standing && lastingRole(lane);
         const isNamed =
           role === 'leader' ||
           (props.namesFollowers &&
             diagram.lanes.every((one) => one.kind === 'client' || lastingRole(one)));
+        const name = (
+          <b data-kind={lane.kind}>
+            {role === 'leader' && !isRoomy && FLAG}
+            {laneName(context, lane)}
+          </b>
+        );
         return (
           <div key={at}>
-            <b data-kind={lane.kind}>
-              {role === 'leader' && !isRoomy && FLAG}
-              {laneName(context, lane)}
-            </b>
+            {laneControl ? laneControl(lane, name) : name}
             {role && isNamed && isRoomy && (
               <small data-role={role}>{context.text.roles[role]}</small>
             )}
@@ -156,9 +166,10 @@ function Run(
           {...{ context, diagram }}
           isRoomy={direction === 'down' || pitch >= 2.9}
           namesFollowers={pitch >= 4}
+          laneControl={props.laneControl}
         />
         <Plot {...{ context, diagram, layout, marked, selected, related, onSelect }}>
-          {props.overlay?.(layout, diagram)}
+          {props.overlay?.(layout, diagram, fit.fontSizePx)}
         </Plot>
         {diagram.lanes.some(({ standing }) => standing) && (
           <div className="diagram-standings">
@@ -181,7 +192,7 @@ const STEPS: Readonly<Record<string, number>> = {
 };
 
 export function SpaceTimeDiagram(props: DiagramProps) {
-  const { context, runs, span, direction, zoom, selected, onSelect } = props;
+  const { context, runs, span, direction, zoom, endRoomPx, grows, selected, onSelect } = props;
   const area = useRef<HTMLDivElement>(null);
   const box = useMeasured(area, boxOf, USUAL_BOX);
   const hasHeadings = runs.some(({ name, diagram }) => name || diagram.isLinearizable !== null);
@@ -189,9 +200,19 @@ export function SpaceTimeDiagram(props: DiagramProps) {
   const endRoom = props.endRoom ?? (hasStandings ? STANDINGS : undefined);
   const diagrams = useMemo(() => runs.map(({ diagram }) => diagram), [runs]);
   const fit = useMemo(
-    () => fitted(context, diagrams, box, { span, direction, zoom, endRoom, hasHeadings }),
-    [context, diagrams, box, span, direction, zoom, endRoom, hasHeadings],
+    () =>
+      fitted(context, diagrams, box, { span, direction, zoom, endRoom, endRoomPx, hasHeadings }),
+    [context, diagrams, box, span, direction, zoom, endRoom, endRoomPx, hasHeadings],
   );
+  useLayoutEffect(() => {
+    const scroller = area.current?.firstElementChild;
+    if (!grows || !scroller) return;
+    const isDown = fit.layouts[0]?.direction === 'down';
+    scroller[isDown ? 'scrollTop' : 'scrollLeft'] = isDown
+      ? scroller.scrollHeight
+      : scroller.scrollWidth;
+    scroller.toggleAttribute('data-scrolls', scroller.scrollTop + scroller.scrollLeft > 1);
+  }, [grows, fit]);
   const step = (event: KeyboardEvent): void => {
     const by = STEPS[event.key];
     if (!by || !onSelect || event.target !== event.currentTarget) return;

@@ -17,6 +17,8 @@ export interface FitOptions {
   readonly zoom?: number | undefined;
   /** Room after the axis, in em, for what stands at the lanes' ends. */
   readonly endRoom?: Readonly<Record<Space['direction'], number>> | undefined;
+  /** The same for controls, whose size does not follow the diagram's type. */
+  readonly endRoomPx?: number | undefined;
   readonly hasHeadings?: boolean | undefined;
 }
 
@@ -81,7 +83,7 @@ export function fitted(
   box: Size,
   options: FitOptions,
 ): Fit {
-  const { span, zoom = 1, endRoom, hasHeadings } = options;
+  const { span, zoom = 1, endRoom, endRoomPx = 0, hasHeadings } = options;
   const [full, brief] = [diagrams, diagrams.map(briefOf)].map((all, isBrief) =>
     all.map((diagram) => ({
       diagram,
@@ -109,7 +111,7 @@ export function fitted(
         return wrapped(name, Math.min(...pitches) - 0.2).height + (role ? LINE : 0) + 0.5;
       }),
     );
-    const ends = endRoom?.[direction] ?? 0;
+    const ends = endRoom?.[direction] ?? endRoomPx / fontSizePx;
     const length = Math.max(1, (isDown ? height : width) - names - ends);
     const layouts = (isBrief ? brief : full)!.map(({ diagram, labels }, at) =>
       layoutOf(diagram, labels, {
