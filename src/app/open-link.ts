@@ -8,6 +8,7 @@ import {
 } from '../engine/internal.ts';
 import { fragmentIn } from '../formats/link/address.ts';
 import type { LinkContent } from '../formats/link/link.ts';
+import { openOnBoard } from './board-link.ts';
 import { isOwnable } from './own-run.ts';
 import type { Application } from './create-app.ts';
 import type { SavedRunsParts } from './saved-runs/saved-runs.ts';
@@ -58,6 +59,7 @@ export function openEntry(
   const opened: OpenResult = whole ? { ok: true, link: whole } : openFragment(fragment);
   if (!opened.ok) return open(app, opened, {});
   const { link } = opened;
+  if (openOnBoard(app, link.run)) return true;
   const isUnread =
     readStoryPlace(tabStorage, link.prefixHash) !== null ||
     readRunText(tabStorage, UNREAD_KEY) === JSON.stringify(link.run);
@@ -72,8 +74,9 @@ function followLink(app: LinkParts, fragment: string, addsEntry: boolean): boole
   const runs = savedRuns(app);
   const own = runs.isOwnAddress(fragmentIn(fragment)) && runs.own;
   if (own && showStored(app, own, addsEntry)) return true;
-  const isOpen = open(app, openFragment(fragment), { addsEntry });
-  if (!isOpen) return false;
+  const opened = openFragment(fragment);
+  if (opened.ok && openOnBoard(app, opened.link.run)) return true;
+  if (!open(app, opened, { addsEntry })) return false;
   // A link that is followed anew opens at its own moment.
   writeStoryPlace(app.ports.tabStorage, null);
   showBanner(app);
@@ -204,6 +207,7 @@ export function openAndPlay(app: LinkParts, opened: OpenResult): void {
   const { store, ownRun } = app;
   const shown = store.getState();
   const run = opened.ok ? opened.link.run : null;
+  if (run && openOnBoard(app, run)) return;
   const name = run && topologyName(run);
   // Each Run in the editor opens the topology again. The earlier ones become its branches, and not earlier runs.
   const isEdited =

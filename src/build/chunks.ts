@@ -70,6 +70,8 @@ export const PAGE_CHUNKS: Group[] = [
   ),
   code('lesson', /^features\/learn\//),
   ...text('learn', /^(content|views\/lessons|features\/(learn|teach|record)|screen\/essay)\//),
+  code('whiteboard', /^features\/whiteboard\//),
+  ...text('whiteboard', /^features\/whiteboard\//),
   code('ask', /^features\/(ask|questions)\//),
   ...text('ask', /^features\/ask\//),
   code('tools', /^features\/(?!code|slides)/),

@@ -1,6 +1,7 @@
 /** Every feature, by the name of its folder. Menus, tabs and lists of keys follow this order. */
 export const FEATURE_NAMES = [
   'playground',
+  'whiteboard',
   'learn',
   'questions',
   'systems',

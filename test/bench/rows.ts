@@ -101,6 +101,11 @@ export const ROWS = {
       searchMB: 300,
     },
   },
+  whiteboard: {
+    what: 'pressing on the whiteboard',
+    measures: ['whiteboard'],
+    budgets: { pressP95Ms: 50 },
+  },
   story: {
     what: 'the story of a shared link',
     measures: ['story'],

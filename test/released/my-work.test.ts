@@ -3,7 +3,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { unfinishedDraft } from '../../src/app/my-work/draft.ts';
 import type { WorkItem, WorkKind } from '../../src/app/state/work.ts';
-import { readDraft } from '../../src/features/code/draft.ts';
+import { readDraft } from '../../src/app/my-work/protocol-draft.ts';
 import { backupText, isBackup, restoreBackup } from '../../src/features/my-work/backup.ts';
 import { formOf, loadForms } from '../../src/features/my-work/open.ts';
 import { readTargets } from '../../src/features/test-layout/open-run/targets.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ChallengeInput } from '../../src/engine/internal.ts';
 import { loadSandbox } from '../../src/library.ts';
-import { challengeOf } from '../../src/features/code/draft.ts';
+import { challengeOf } from '../../src/app/my-work/protocol-draft.ts';
 import { gradeAnswer } from '../../src/formats/homework/grade.ts';
 import type { Grade } from '../../src/formats/homework/grade.ts';
 import { readTask } from '../../src/formats/homework/task.ts';

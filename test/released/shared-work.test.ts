@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { createSimulation, parseLesson, scenesOf, walkLesson } from '../../src/engine/internal.ts';
 import type { Micros, Run } from '../../src/engine/internal.ts';
-import { challengeOf } from '../../src/features/code/draft.ts';
+import { challengeOf } from '../../src/app/my-work/protocol-draft.ts';
 import { hasStory } from '../../src/features/share/has-story.ts';
 import { captioned } from '../../src/features/share/story/narration.ts';
 import { loadCatalogues } from '../../src/features/share/story/step-text.ts';

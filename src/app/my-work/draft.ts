@@ -1,6 +1,7 @@
 /** Reads and writes a draft: a topology or system as My work keeps it, which may have errors. */
 import {
   LIMITS,
+  isBoardRun,
   migratedScenario,
   scenarioProblems,
   unfinishedScenario,
@@ -59,8 +60,8 @@ export function unfinishedDraft(text: string): Scenario | null {
 /** Opens a file, and keeps it if it brings its own topology. */
 export async function openAndSave(file: TextFile, work: WorkLibrary): Promise<OpenResult> {
   const opened = await openTextFile(file);
-  const draft =
-    opened.ok && typeof opened.link.run.scenario !== 'string' && draftFromRun(opened.link.run);
+  const run = opened.ok && opened.link.run;
+  const draft = run && typeof run.scenario !== 'string' && !isBoardRun(run) && draftFromRun(run);
   if (draft) work.add(scenarioContent(draft));
   return opened;
 }

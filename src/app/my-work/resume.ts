@@ -4,7 +4,7 @@ import type { Storage } from '../state/storage.ts';
 import type { WorkItem } from '../state/work.ts';
 import { orNull } from './library.ts';
 
-type Form = 'editor' | 'decision' | 'targets' | 'demo' | 'task' | 'protocol';
+type Form = 'editor' | 'decision' | 'targets' | 'demo' | 'task' | 'protocol' | 'board';
 
 export function setResumed(storage: Storage, form: Form, id: string | null): void {
   orNull(() => storage.setItem(`cap-local-open-${form}`, id ?? ''));

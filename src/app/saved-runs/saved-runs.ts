@@ -3,6 +3,7 @@
  * rescuing when it is replaced. Two keys only say which run a reload, and a new tab, return to.
  */
 import { isAlike } from '../../engine/internal.ts';
+import { boardLinkOf } from '../board-link.ts';
 import { createShareLink } from '../actions/open.ts';
 import { newItem } from '../my-work/library.ts';
 import type { Application } from '../create-app.ts';
@@ -149,7 +150,7 @@ class SavedRuns {
     const { fragment } = createShareLink(this.app, {});
     if (shown.ownRunId === null) this.saveVisit(shown, fragment);
     else this.saveOwn((ownRun.lastShown = shown), fragment);
-    ports.address.write(fragment, shown.ownRunId);
+    ports.address.write(boardLinkOf(store).getState().fragment ?? fragment, shown.ownRunId);
   }
 
   /** Saves the user's own run, which may have left the screen since it was last saved. */

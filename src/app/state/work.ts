@@ -9,6 +9,7 @@ export const WORK_KINDS = [
   'demo',
   'task',
   'protocol',
+  'board',
   'run',
   'damaged',
 ] as const;

@@ -5,7 +5,7 @@ import { placeName } from '../../i18n/names.ts';
 import { LinkButton, QuietButton, ToolButton } from '../../kit/buttons.tsx';
 import { useApp, useMessages, useShell } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
-import { challengeOf } from './draft.ts';
+import { challengeOf } from '../../app/my-work/protocol-draft.ts';
 import { INTERFACE, isExported, membersOf } from './interface.ts';
 import type { Owner } from './interface.ts';
 import { starterOf } from './starter.ts';

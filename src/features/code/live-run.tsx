@@ -13,7 +13,7 @@ import { Phones } from '../../screen/phones/phones.tsx';
 import { LiveLine } from '../../screen/story/live-line.tsx';
 import { failureSentences } from './cause/sentences.ts';
 import { hasClients } from './course.ts';
-import { withPlainNewlines } from './draft.ts';
+import { withPlainNewlines } from '../../app/my-work/protocol-draft.ts';
 import type { TextProps } from './text/load.ts';
 import { useWorkbench } from './use-workbench.ts';
 

@@ -15,7 +15,7 @@ import { CardButton, Page, PageSection } from '../../kit/page.tsx';
 import { panelTitle } from '../../kit/registry.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import { BASICS, STAGES, numberedTitle } from './course.ts';
-import { challengeOf, readDraft, savedDrafts } from './draft.ts';
+import { challengeOf, readDraft, savedDrafts } from '../../app/my-work/protocol-draft.ts';
 import { starterOf } from './starter.ts';
 import { loadCode } from './text/load.ts';
 import { workbenchOf } from './workbench.ts';

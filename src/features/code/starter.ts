@@ -1,6 +1,6 @@
 /** The comments of starter code are instructions, so they come in the user's language. */
 import type { ChallengeId, Language } from '../../engine/internal.ts';
-import { challengeOf } from './draft.ts';
+import { challengeOf } from '../../app/my-work/protocol-draft.ts';
 
 type Comment = readonly [hinglish: string, hindi: string];
 

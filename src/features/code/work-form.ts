@@ -1,5 +1,5 @@
 import type { WorkItemOpener } from '../../kit/feature.ts';
-import { challengeOf, contentOf, readDraft } from './draft.ts';
+import { challengeOf, contentOf, readDraft } from '../../app/my-work/protocol-draft.ts';
 import { workbenchOf } from './workbench.ts';
 
 export const workForm: WorkItemOpener = {

@@ -33,8 +33,14 @@ import type {
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import { failingStepOf } from './cause/layout.ts';
 import { hasClients } from './course.ts';
-import { challengeOf, contentOf, readDraft, savedDrafts, withPlainNewlines } from './draft.ts';
-import type { Draft } from './draft.ts';
+import {
+  challengeOf,
+  contentOf,
+  readDraft,
+  savedDrafts,
+  withPlainNewlines,
+} from '../../app/my-work/protocol-draft.ts';
+import type { Draft } from '../../app/my-work/protocol-draft.ts';
 import { isStarter, starterOf } from './starter.ts';
 
 type HeldCode = NonNullable<Notice['heldCode']>;

@@ -5,6 +5,8 @@ import { useShell } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';
 import { Panel } from '../../kit/panel/panel.tsx';
 import { saveFile } from '../../kit/save-file.ts';
+import { Slot } from '../../kit/slot.tsx';
+import { ShareEmbed } from '../../views/share/share-embed.tsx';
 import { ShareLink } from '../../views/share/share-link.tsx';
 import { findPage, panelTitle } from '../../kit/registry.ts';
 import { addressOf } from '../../app/state/destinations.ts';
@@ -38,6 +40,10 @@ export function PageShare({
     <Panel title={text.page.title}>
       <p>{link || kind === 'invalid' ? text.page[kind] : text.tooLarge}</p>
       {link && <ShareLink text={text} title={panelTitle(page, language)} {...link} />}
+      {kind === 'board' && <Slot name="shareSlides" />}
+      {kind === 'board' && link && (
+        <ShareEmbed text={text} title="" fragment={link.fragment} lesson={null} hasFigure={false} />
+      )}
       {file && (
         <div className="panel-buttons">
           <QuietButton

@@ -3,6 +3,7 @@ import { lessonsOf } from '../../app/lesson/lessons.ts';
 import { inLesson } from '../../app/player/guided.ts';
 import type { App } from '../../app/state/app.ts';
 import type { ShellContext } from '../../kit/context.ts';
+import { panelTitle } from '../../kit/registry.ts';
 import { SvgContext, escaped } from '../../map/render/svg-context.ts';
 import type { SlideLayout } from './slide-layout.ts';
 import { drawElement } from './svg/draw-element.ts';
@@ -83,7 +84,8 @@ export async function captureSlide(capture: Capture, pageNumber?: number): Promi
   );
   const state = shell.app.store.getState();
   // A lesson has its title above its steps.
-  const subject = state.title ?? (inLesson(state) ? null : shell.screen.getState().subject);
+  const ofRun = state.title ?? (inLesson(state) ? null : shell.screen.getState().subject);
+  const subject = state.page === null ? ofRun : panelTitle(state.page, shell.language);
   const { name } = shell.words.app;
   layout.setFooter([name, subject ?? '', String(pageNumber ?? '')]);
   const { x, y, width, height } = root.getBoundingClientRect();

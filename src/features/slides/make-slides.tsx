@@ -24,9 +24,10 @@ let isWorking = false;
 
 async function savePicture(capture: Capture, format: Format): Promise<void> {
   const { svg } = await captureSlide(capture);
-  const { scenario, summary } = capture.shell.app.store.getState();
+  const { scenario, summary, page } = capture.shell.app.store.getState();
+  const name = page ?? `${scenario.name}-at-${exactSeconds(summary.time)}s`;
   saveFile(
-    `${scenario.name}-at-${exactSeconds(summary.time)}s.${format}`,
+    `${name}.${format}`,
     format === 'png'
       ? await pngOf(svg, capture.signal)
       : new Blob([svg], { type: 'image/svg+xml' }),
@@ -45,6 +46,7 @@ export async function makeSlides(
   const { store, actions } = shell.app;
   const { page, playing } = store.getState();
   const { mapView, isPresenterView } = shell.screen.getState();
+  const isOfPage = document.querySelector('[data-slide=page]') !== null;
   const opener = document.activeElement;
   const cancellation = new AbortController();
   const { signal } = cancellation;
@@ -77,7 +79,8 @@ export async function makeSlides(
     // What follows holds up the page, so the dialog must be painted first.
     await nextFrame().then(nextFrame);
     // A page hides the run, and Share stops the player.
-    if (page !== null || format === 'print') actions.openPanel(null);
+    if (isOfPage) actions.openPanel(page);
+    else if (page !== null || format === 'print') actions.openPanel(null);
     startScript?.();
     // A built-in lesson is written for presenter view's type. A recording may show anything.
     const source = store.getState().guided?.step.lessonPlace?.source;

@@ -24,6 +24,7 @@ function CurrentButtons({ text }: { readonly text: SlidesMessages }) {
   const story = storyOf(shell);
   const isAtQuestion = useStore(story.store, (state) => state.isAtQuestion);
   const hasScript = useApp((state) => !inOpening(state) && !!state.guided?.script.steps[0]?.start);
+  const isOfPage = useApp(({ page, panel }) => page !== null && panel === 'share');
   return (
     <div className="panel-buttons">
       {(['png', 'svg'] as const).map((format) => (
@@ -31,7 +32,7 @@ function CurrentButtons({ text }: { readonly text: SlidesMessages }) {
           {text[format]}
         </QuietButton>
       ))}
-      {(hasScript || isAtQuestion) && (
+      {!isOfPage && (hasScript || isAtQuestion) && (
         <QuietButton
           onClick={() => void makeSlides(shell, 'print', () => isAtQuestion && story.begin())}
         >

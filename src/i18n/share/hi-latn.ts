@@ -12,6 +12,8 @@ const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
     decision: 'Link mein aapke jawab hain. Kholne par sab dobara naapa jayega.',
     topology: 'Link se wahi topology chalegi jo aap bana rahe hain.',
     task: 'Is link se student ke paas aapka task khulega. Naam aur results ismein nahi hain.',
+    board:
+      'Link se yeh board poora bana hua khulega. Use step by step dekh sakte hain, ya badal sakte hain.',
     tested: 'Link mein test hone wala system hai; aapke targets aur results nahi.',
     invalid: 'Is topology mein errors hain, isliye abhi link nahi ban sakta.',
     save: 'File save kijiye',

@@ -19,16 +19,19 @@ export function ShareEmbed(props: {
   readonly figureFragment?: string;
   readonly lesson: Lesson | null;
   readonly isComparing?: boolean;
+  /** False if only the whole app can show the link. */
+  readonly hasFigure?: boolean;
 }) {
-  const { text, fragment, figureFragment = fragment, lesson } = props;
+  const { text, fragment, figureFragment = fragment, lesson, hasFigure = true } = props;
   const words = useMessages();
   const address = usePageAddress();
   const name = useId();
-  const [form, choose] = useState<(typeof FORMS)[number]>(
+  const [chosen, choose] = useState<(typeof FORMS)[number]>(
     lesson?.steps.some(({ mechanism, figure }) => mechanism || figure?.kind === 'events')
       ? 'mechanism'
       : 'map',
   );
+  const form = hasFigure ? chosen : 'whole';
   const title = props.title || words.app.title;
   const { embed } = text;
   const notes =
@@ -47,7 +50,7 @@ export function ShareEmbed(props: {
       <summary>
         <b>{embed.title}</b>
       </summary>
-      <fieldset className="share-choices">
+      <fieldset className="share-choices" hidden={!hasFigure}>
         <legend>{embed.as}</legend>
         {FORMS.map((each) => (
           <Radio key={each} name={name} checked={each === form} onChange={() => choose(each)}>

@@ -21,8 +21,9 @@ import { measureSample } from './sample.ts';
 import type { Sample } from './sample.ts';
 import { traceFileOf } from './trace-file.ts';
 import type { TraceFileInput } from './trace-file.ts';
+import { createBoardViewer } from './whiteboard.ts';
 
-/** The page's tasks, for one worker. `lessonReadings` and the live tasks resume that worker's last simulation. */
+/** The page's tasks, for one worker. `lessonReadings`, `whiteboard` and the live tasks resume that worker's last simulation. */
 export function createTasks() {
   const evaluator = new LessonEvaluator();
   const reportIncident = createIncidentReporter();
@@ -45,6 +46,7 @@ export function createTasks() {
     sample: (sample: Sample) => [measureSample(sample)],
     traceFile: (input: TraceFileInput) => [traceFileOf(input)],
     trial: (input: TrialInput) => [measureTrial(input)],
+    whiteboard: createBoardViewer(),
   } satisfies TaskTable;
 }
 

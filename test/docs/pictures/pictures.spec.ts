@@ -14,6 +14,7 @@ import { consistency } from '../../e2e/steps/dashboard.ts';
 import { modeRadioLabel } from '../../e2e/steps/page.ts';
 import { lineAcross } from '../../e2e/steps/strokes.ts';
 import { onLayout } from '../../engine/layouts.ts';
+import { deliver, read, set, staged, write } from '../../engine/whiteboard/staging.ts';
 
 const SLOW = { timeout: 600_000 };
 const FRAME_MS = 125;
@@ -169,6 +170,19 @@ test('the recorded databases', async ({ page }) => {
   // As tall as the rows are, however many were recorded.
   const { y, height } = (await page.locator('.recorded').boundingBox())!;
   await save(page, 'databases', Math.ceil(y + height) + 4);
+});
+
+test('the whiteboard', async ({ page }) => {
+  const { run, simulation } = staged([
+    set({ mode: 'tunable', write: 3 }),
+    write('asha'),
+    deliver('asha', 'worli'),
+    ...[read('ravi'), deliver('ravi', 'worli'), deliver('ravi', 'bkc')],
+    ...[read('meera'), deliver('meera', 'bkc'), deliver('meera', 'vashi')],
+  ]);
+  await page.goto(`./?whiteboard#${fragmentOf(run, simulation.now)}`);
+  await expect(page.getByText('Meera began after that')).toBeVisible();
+  await save(page, 'whiteboard');
 });
 
 test('a figure', async ({ page }) => {

@@ -1,7 +1,7 @@
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { CHALLENGES, testChallenge, withProtocol } from '../../../src/engine/internal.ts';
 import { loadSandbox } from '../../../src/engine/protocol/custom/load.ts';
-import { savedDrafts } from '../../../src/features/code/draft.ts';
+import { savedDrafts } from '../../../src/app/my-work/protocol-draft.ts';
 import { STARTER_COMMENTS, starterOf } from '../../../src/features/code/starter.ts';
 import {
   failingRunOf,

@@ -13,6 +13,7 @@ export const en = {
     demo: 'Demo',
     task: 'Homework',
     protocol: 'Protocol',
+    board: 'Whiteboard',
     run: 'Run',
     damaged: 'Damaged item',
   },

@@ -14,6 +14,7 @@ export const hiLatn: WorkMessages = {
     demo: 'Demo',
     task: 'Homework',
     protocol: 'Protocol',
+    board: 'Whiteboard',
     run: 'Run',
     damaged: 'Kharab item',
   },

@@ -13,6 +13,7 @@ export const hi: WorkMessages = {
     demo: 'डेमो',
     task: 'होमवर्क',
     protocol: 'प्रोटोकॉल',
+    board: 'व्हाइटबोर्ड',
     run: 'रन',
     damaged: 'ख़राब आइटम',
   },

@@ -69,8 +69,10 @@ export function listenToClicker(shell: PresenterShell, leave: () => void): () =>
     Escape: leave,
   };
   const actionOf = (key: string): (() => void) | undefined => {
-    if (ON.has(key)) return () => scrollOpenDialog(shell, 1) || pressNext(shell);
-    if (BACK.has(key)) return () => scrollOpenDialog(shell, -1) || pressBack(shell);
+    // A page may have steps of its own.
+    const { PageDown: next, PageUp: back } = screen.getState().keyHandlers;
+    if (ON.has(key)) return next ?? (() => scrollOpenDialog(shell, 1) || pressNext(shell));
+    if (BACK.has(key)) return back ?? (() => scrollOpenDialog(shell, -1) || pressBack(shell));
     return keyActions[key.length === 1 ? key.toLowerCase() : key];
   };
   const isTaken = ({ target, key }: KeyboardEvent): boolean => {

@@ -1,6 +1,6 @@
 /** A protocol as My work keeps it. */
-import { orNull } from '../../app/my-work/library.ts';
-import type { WorkContent, WorkLibrary } from '../../app/state/work.ts';
+import { orNull } from './library.ts';
+import type { WorkContent, WorkLibrary } from '../state/work.ts';
 import { CHALLENGES } from '../../engine/internal.ts';
 import type { ChallengeId } from '../../engine/internal.ts';
 

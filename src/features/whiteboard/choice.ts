@@ -1,0 +1,35 @@
+/** What the user has begun and must complete with a further press: a request's client and replica, or a cut's place. */
+import { isAlike } from '../../engine/internal.ts';
+import type { ActionOf, BoardAction, ClientRequest } from '../../engine/internal.ts';
+import type { BoardView } from '../../worker/tasks/whiteboard.ts';
+
+export type Choice =
+  | { readonly kind: 'request'; readonly request: ClientRequest; readonly client?: string }
+  | { readonly kind: 'resend'; readonly client: string }
+  | { readonly kind: 'cut' };
+
+export type ClientAction = ActionOf<'request' | 'resend'>;
+
+/** The actions on offer that complete the choice. */
+export function actionsFor({ offers }: BoardView, choice: Choice): ClientAction[] {
+  const isChosen = (action: BoardAction): boolean =>
+    Object.entries(choice).every(([name, value]) => isAlike(Reflect.get(action, name), value));
+  return offers.actions.filter((action): action is ClientAction => isChosen(action));
+}
+
+/** The cuts between two neighbouring replicas. Each side is the lanes before the cut. */
+export const cutsBetweenReplicas = ({ offers, diagram }: BoardView): ActionOf<'cut'>[] =>
+  offers.actions
+    .filter((action) => action.kind === 'cut')
+    .filter(({ side }) => side[0] === diagram.lanes[0]!.id);
+
+/** The requests that have buttons of their own. Read turns to another key while that alone is in use. */
+export function mainRequests({ offers, verdicts }: BoardView): ClientRequest[] {
+  const keys = verdicts.requests.map(({ op }) => op.key);
+  const readKey = keys.includes('x') ? 'x' : (keys[0] ?? 'x');
+  const requests = offers.actions.flatMap((one) => (one.kind === 'request' ? one.request : []));
+  return [
+    requests.find(({ kind, key }) => kind === 'change' && key === 'x'),
+    requests.find(({ kind, key }) => kind === 'check' && key === readKey),
+  ].filter((request) => request !== undefined);
+}

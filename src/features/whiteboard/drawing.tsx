@@ -1,0 +1,69 @@
+/** The board's space-time diagram, with the controls that stand in it. */
+import { useMemo, useRef } from 'react';
+import type { CSSProperties } from 'react';
+import { useStore } from 'zustand';
+import { layoutWindow } from '../../kit/use-breakpoint.ts';
+import { useMeasured, widthAndFontSize } from '../../kit/use-measured.ts';
+import { SpaceTimeDiagram } from '../../views/diagram/diagram.tsx';
+import type { DiagramWords } from '../../views/diagram/labels.ts';
+import type { Layout } from '../../views/diagram/layout.ts';
+import { cutsBetweenReplicas } from './choice.ts';
+import { useBoard, useBoardState } from './context.ts';
+import { strokeAfter } from './gestures.ts';
+import { END_ROOM, LaneEnds } from './lane-ends.tsx';
+import { LaneMenu } from './menu.tsx';
+import { Targets } from './targets.tsx';
+
+function Overlay({ layout, emsPerRem }: { readonly layout: Layout; readonly emsPerRem: number }) {
+  const context = useBoard();
+  const { view, isCompact } = context;
+  const choice = useBoardState((state) => state.choice);
+  const { lanes } = view.diagram;
+  const placeOf = (lane: number) =>
+    ({
+      '--across': `${(100 * lane) / lanes.length}%`,
+      '--pitch': `${100 / lanes.length}%`,
+    }) as CSSProperties;
+  const gaps = cutsBetweenReplicas(view).length > 0 ? lanes.slice(1) : [];
+  return (
+    <>
+      {gaps.map(({ id }, lane) => (
+        <div
+          key={id}
+          className="board-gap"
+          style={placeOf(lane + 0.5)}
+          onPointerDown={(event) => strokeAfter(context, lane, event)}
+        />
+      ))}
+      {!isCompact && <LaneEnds {...{ layout, emsPerRem }} />}
+      {!isCompact && choice && <Targets key={JSON.stringify(choice)} {...{ choice, placeOf }} />}
+    </>
+  );
+}
+
+export function Drawing({ words }: { readonly words: DiagramWords }) {
+  const { view, isCompact } = useBoard();
+  const hidesResults = useBoardState((state) => state.hidesResults);
+  const pointed = useBoardState((state) => state.pointedMessage);
+  const isSlide = useStore(layoutWindow, (state) => state.view !== null);
+  const context = useMemo(() => ({ ...words, hidesResults }), [words, hidesResults]);
+  const runs = useMemo(() => [{ diagram: view.diagram }], [view]);
+  const box = useRef<HTMLDivElement>(null);
+  const { fontSizePx: remPx } = useMeasured(box, widthAndFontSize, { width: 0, fontSizePx: 16 });
+  return (
+    <div ref={box} className="board-drawing">
+      <SpaceTimeDiagram
+        {...{ context, runs }}
+        direction={isCompact ? undefined : 'right'}
+        hasLegend={!isCompact}
+        grows={!isSlide}
+        related={pointed === null ? undefined : { [pointed]: 'selected' }}
+        {...(!isSlide && {
+          endRoomPx: isCompact ? 0 : END_ROOM * remPx,
+          laneControl: (lane, name) => <LaneMenu lane={lane}>{name}</LaneMenu>,
+          overlay: (layout, _, emPx) => <Overlay layout={layout} emsPerRem={remPx / emPx} />,
+        })}
+      />
+    </div>
+  );
+}

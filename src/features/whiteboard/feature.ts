@@ -1,0 +1,19 @@
+import type { Feature } from '../../kit/feature.ts';
+
+export const feature: Feature = {
+  pages: [
+    {
+      id: 'whiteboard',
+      address: 'whiteboard',
+      title: { en: 'Whiteboard', 'hi-Latn': 'Whiteboard', hi: 'व्हाइटबोर्ड' },
+      hint: {
+        en: 'Deliver each message yourself',
+        'hi-Latn': 'Har message khud pahunchaiye',
+        hi: 'हर मैसेज ख़ुद पहुँचाइए',
+      },
+      load: async () => (await import('./page.tsx')).WhiteboardPage,
+      loadShareContent: async () => (await import('./state.ts')).shareContent,
+    },
+  ],
+  loadWorkForm: async () => (await import('./state.ts')).workForm,
+};

@@ -1,0 +1,59 @@
+/** The line that says what to press next, or what has just happened. */
+import type { ReactNode } from 'react';
+import { BOARD_LIMITS } from '../../engine/internal.ts';
+import type { ProtocolProblem } from '../../engine/internal.ts';
+import { loadProblems } from '../../i18n/problems/load.ts';
+import { protocolProblemText } from '../../i18n/protocol-problem.ts';
+import { announced } from '../../kit/announced.ts';
+import { LinkButton } from '../../kit/buttons.tsx';
+import { useMessages } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
+import { useBoard, useBoardState } from './context.ts';
+import { requestLabel, stepLabel } from './labels.ts';
+
+function Problem({ problem }: { readonly problem: ProtocolProblem }) {
+  const messages = useLazy(loadProblems);
+  return messages && protocolProblemText(messages, problem);
+}
+
+type Offer = readonly [label: string, onPress: () => void];
+
+function useHint(): readonly [hint: string, offer?: Offer] {
+  const context = useBoard();
+  const { buttons, notices } = useMessages();
+  const { choice, notice } = useBoardState((state) => state);
+  const { board, view, text, nameOf, isCompact } = context;
+  const { hints } = text;
+  if (choice) {
+    const cancel: Offer = [buttons.giveUp, () => board.choose(null)];
+    if (choice.kind === 'cut') return [hints.cut, cancel];
+    const what = choice.kind === 'resend' ? text.resend : requestLabel(context, choice.request);
+    if (!choice.client) return [hints.client({ what }), cancel];
+    return [hints.replica({ name: nameOf(choice.client) }), cancel];
+  }
+  if (notice?.kind === 'heldCode')
+    return [notices.heldCode, [buttons.runCode, () => board.openReceived(notice.run)]];
+  if (notice?.kind === 'replayed') return [hints.replayed(notice)];
+  const stepThrough: Offer = [text.stepThrough, () => board.showStep(0)];
+  if (notice?.kind === 'received') return [hints.received, stepThrough];
+  if (notice?.kind === 'found') return [hints.found({ ...notice, steps: view.step }), stepThrough];
+  if (notice?.kind === 'opening' && isCompact)
+    return [hints.opening, [text.clear, () => board.replace([])]];
+  if (notice) return [hints[notice.kind]];
+  if (view.offers.isFull) return [hints.full({ limit: BOARD_LIMITS.steps })];
+  return [view.actions.length === 0 ? hints.empty : stepLabel(context)];
+}
+
+/** The children stand beside it, unless it has a button of its own. */
+export function Hint({ children }: { readonly children?: ReactNode }) {
+  const [hint, offer] = useHint();
+  const notice = useBoardState((state) => state.notice);
+  return (
+    <div className="board-hint" data-slide="omit">
+      <p {...announced({ order: 'action' })}>
+        {hint} {notice && 'problem' in notice && <Problem problem={notice.problem} />}
+      </p>
+      {offer ? <LinkButton onClick={offer[1]}>{offer[0]}</LinkButton> : children}
+    </div>
+  );
+}

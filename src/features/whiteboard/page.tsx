@@ -1,0 +1,79 @@
+/** The whiteboard's page. */
+import { useEffect, useMemo, useRef } from 'react';
+import { useStore } from 'zustand';
+import { personName, shortPlaceName } from '../../i18n/names.ts';
+import { QuietButton } from '../../kit/buttons.tsx';
+import { useShell } from '../../kit/context.ts';
+import { usePanelChunk } from '../../kit/lazy.ts';
+import { panelTitle } from '../../kit/registry.ts';
+import { useBreakpoint } from '../../kit/use-breakpoint.ts';
+import { WHITEBOARD } from '../../app/board-link.ts';
+import { useDiagramWords } from '../../views/diagram/use-diagram.ts';
+import { Bar, Tray } from './bar.tsx';
+import { Board } from './context.ts';
+import type { BoardContext } from './context.ts';
+import { Drawing } from './drawing.tsx';
+import { Hint } from './hint.tsx';
+import { useBoardKeys } from './keys.ts';
+import { Search } from './search.tsx';
+import { Settings } from './settings.tsx';
+import { whiteboardOf } from './state.ts';
+import { loadBoardMessages } from './text/load.ts';
+import { Verdicts } from './verdicts.tsx';
+import './whiteboard.css';
+
+export function WhiteboardPage() {
+  const { app, words, language } = useShell();
+  const board = whiteboardOf(app);
+  const [text, diagramWords] = [usePanelChunk(loadBoardMessages), useDiagramWords()];
+  const view = useStore(board.store, (state) => state.view);
+  const Guide = useStore(board.store, (state) => state.Guide);
+  const hasFailed = useStore(board.store, ({ notice }) => notice?.kind === 'failed');
+  const isCompact = useBreakpoint('compact');
+  const main = useRef<HTMLElement>(null);
+  useEffect(() => board.attach(), [board]);
+  useEffect(() => main.current?.focus(), []);
+  useBoardKeys(board);
+  const context = useMemo((): BoardContext | null => {
+    if (!view || !text) return null;
+    const isClient = (id: string) =>
+      view.diagram.lanes.some((one) => one.id === id && one.kind === 'client');
+    const nameOf = (id: string) => (isClient(id) ? personName : shortPlaceName)(words, id);
+    return { board, view, text, nameOf, isCompact };
+  }, [board, view, text, words, isCompact]);
+  return (
+    <main
+      ref={main}
+      className="page whiteboard"
+      data-page={WHITEBOARD}
+      data-slide="page"
+      aria-labelledby="page-title"
+      aria-busy={!context}
+      tabIndex={-1}
+    >
+      <h2 id="page-title" className="sr-only">
+        {panelTitle(WHITEBOARD, language)}
+      </h2>
+      {!view && hasFailed && (
+        <div className="trouble" role="alert">
+          <p>{words.trouble.title}</p>
+          <QuietButton onClick={board.resume}>{words.trouble.reload}</QuietButton>
+        </div>
+      )}
+      {context && diagramWords && (
+        <Board value={context}>
+          {!isCompact && <Hint />}
+          <Drawing words={diagramWords} />
+          {isCompact && <Tray />}
+          <Bar />
+          <div className="board-side">
+            {Guide && <Guide />}
+            <Verdicts />
+            <Settings />
+            {!isCompact && <Search />}
+          </div>
+        </Board>
+      )}
+    </main>
+  );
+}

@@ -1,0 +1,23 @@
+/** Moves rows apart until each has `height`, as little as possible, within `[least, most]`. `wanted` is ascending. */
+export function stacked(
+  wanted: readonly number[],
+  height: number,
+  least: number,
+  most: number,
+): number[] {
+  // Rows that touch form a group, which is centred on what its rows want.
+  const groups: { sum: number; count: number }[] = [];
+  const meanOf = ({ sum, count }: (typeof groups)[number]): number => sum / count;
+  for (const [at, position] of wanted.entries()) {
+    let group = { sum: position - at * height, count: 1 };
+    while (groups.length > 0 && meanOf(groups.at(-1)!) > meanOf(group)) {
+      const { sum, count } = groups.pop()!;
+      group = { sum: sum + group.sum, count: count + group.count };
+    }
+    groups.push(group);
+  }
+  const latestStart = most - (wanted.length - 1) * height;
+  return groups
+    .flatMap((group) => Array.from({ length: group.count }, () => meanOf(group)))
+    .map((start, at) => Math.max(least, Math.min(latestStart, start)) + at * height);
+}

@@ -1,0 +1,304 @@
+/** The board on show, and its undo stack. A worker simulates it, one request after another. */
+import type { ComponentType } from 'react';
+import { createStore } from 'zustand/vanilla';
+import { WHITEBOARD, boardLinkOf } from '../../app/board-link.ts';
+import type { App } from '../../app/state/app.ts';
+import { perApp } from '../../app/state/per-app.ts';
+import type { WorkDocument, WorkItem } from '../../app/state/work.ts';
+import { ProtocolError, isAlike, protocolSourcesIn } from '../../engine/internal.ts';
+import type {
+  Allowances,
+  BoardAction,
+  BoardSettings,
+  ProtocolProblem,
+  Run,
+} from '../../engine/internal.ts';
+import { linkTo } from '../../formats/link/link-to.ts';
+import type { PageContent, WorkItemOpener } from '../../kit/feature.ts';
+import { createTaskRunner } from '../../worker/tasks/client.ts';
+import type {
+  BoardChange,
+  BoardInput,
+  BoardScript,
+  BoardSource,
+  BoardView,
+} from '../../worker/tasks/whiteboard.ts';
+import type { Choice } from './choice.ts';
+import { BoardStorage, boardFileText, boardRunIn } from './storage.ts';
+
+export type BoardNotice =
+  | { readonly kind: 'opening' | 'received' | 'notBoard' | 'failed' }
+  | { readonly kind: 'replayed'; readonly skipped: number }
+  | { readonly kind: 'found'; readonly states: number }
+  | { readonly kind: 'problem' | 'foundProblem'; readonly problem: ProtocolProblem }
+  /** A link's own protocol runs only on a press. */
+  | { readonly kind: 'heldCode'; readonly run: Run };
+
+interface Earlier {
+  readonly script: BoardScript;
+  readonly document: WorkDocument | null;
+}
+
+export interface BoardState {
+  /** Null until the worker has first answered. */
+  readonly view: BoardView | null;
+  readonly undoStack: readonly Earlier[];
+  readonly choice: Choice | null;
+  readonly notice: BoardNotice | null;
+  /** The id of the message whose button the user points at. */
+  readonly pointedMessage: number | null;
+  readonly holdsReplies: boolean;
+  readonly hidesResults: boolean;
+  /** The search runs while it is open, and any change of the board closes it. */
+  readonly isSearchOpen: boolean;
+  readonly allows: Allowances;
+  /** Stands in the side column, as a story's caption or a puzzle's task does. */
+  readonly Guide: ComponentType | null;
+}
+
+interface OpenOptions {
+  /** The number of steps to show. By default all. */
+  readonly step?: number;
+  readonly Guide?: ComponentType;
+  readonly notice?: BoardNotice;
+  /** The item of My work that the board is. */
+  readonly item?: WorkItem | undefined;
+}
+
+const ADDRESS_DELAY_MS = 300;
+
+const scriptOf = ({ settings, actions }: BoardScript): BoardScript => ({ settings, actions });
+
+export class Whiteboard {
+  readonly store = createStore<BoardState>(() => ({
+    view: null,
+    undoStack: [],
+    choice: null,
+    notice: null,
+    pointedMessage: null,
+    holdsReplies: false,
+    hidesResults: false,
+    isSearchOpen: false,
+    allows: {},
+    Guide: null,
+  }));
+  private readonly app: App;
+  private readonly storage: BoardStorage;
+  private readonly runner = createTaskRunner({ maxWorkers: 1, keepAlive: true });
+  /** Null while the board is one that the user has opened, and not changed. */
+  private document: WorkDocument | null = null;
+  private queue: Promise<void> | null = null;
+  private wantedStep = 0;
+
+  constructor(app: App) {
+    this.app = app;
+    this.storage = new BoardStorage(app);
+  }
+
+  private get state(): BoardState {
+    return this.store.getState();
+  }
+
+  /** Call while the page is open. Returns a function to call when it closes. */
+  readonly attach = (): (() => void) => {
+    const link = boardLinkOf(this.app.store);
+    const takeLink = (): void => {
+      const { received } = link.getState();
+      if (!received) return;
+      link.setState({ received: null });
+      this.receive(received);
+    };
+    const setAddress = (view: BoardView | null): void => {
+      link.setState({ fragment: view && (linkTo(view.whole) ?? '') });
+      this.app.save();
+    };
+    takeLink();
+    if (!this.queue) this.resume();
+    let timer = setTimeout(() => setAddress(this.state.view));
+    const stops = [
+      link.subscribe(takeLink),
+      this.store.subscribe(({ view }, before) => {
+        if (view === before.view) return;
+        // Browsers limit how often the address may change, and the press is to be painted first.
+        clearTimeout(timer);
+        timer = setTimeout(() => setAddress(view), ADDRESS_DELAY_MS);
+      }),
+    ];
+    return () => {
+      for (const stop of stops) stop();
+      clearTimeout(timer);
+      setAddress(null);
+      this.showSearch(false);
+    };
+  };
+
+  /** Shows the page with another board. Undo leads back, and the user's own board stays in My work. */
+  open(source: BoardSource, options: OpenOptions = {}): void {
+    const { step, Guide = null, notice = null, item } = options;
+    if (this.app.store.getState().page !== WHITEBOARD) this.app.actions.openPanel(WHITEBOARD);
+    this.ask(
+      () => ({ source, step }),
+      (view) => {
+        const undoStack = this.pushed();
+        this.document = item ? this.app.work.open(item) : null;
+        const replayed = view.skipped > 0 && ({ kind: 'replayed', skipped: view.skipped } as const);
+        return { undoStack, Guide, notice: replayed || notice };
+      },
+      { kind: 'notBoard' },
+    );
+  }
+
+  /** Opens a link's board, whose code the user has agreed to run. */
+  readonly openReceived = (run: Run): void =>
+    this.open({ run }, { notice: { kind: 'received' }, item: this.storage.itemWith(run) });
+
+  readonly act = (action: BoardAction): void => {
+    const isHeld = action.kind === 'deliver' && this.state.holdsReplies;
+    this.change({ kind: 'act', action: isHeld ? { ...action, holdsReply: true } : action });
+  };
+
+  readonly deliverAll = (): void => this.change({ kind: 'deliver-all' });
+
+  readonly set = (changes: Partial<BoardSettings>): void => this.change({ kind: 'set', changes });
+
+  /** Puts other steps on the user's board, as one press. */
+  readonly replace = (actions: readonly BoardAction[], notice: BoardNotice | null = null): void =>
+    this.ask(
+      (view) => view && { source: { settings: view.settings, actions } },
+      (view) => ({ ...this.edited(view), notice }),
+    );
+
+  readonly undo = (): void =>
+    this.ask(
+      () => {
+        const earlier = this.state.undoStack.at(-1);
+        return earlier ? { source: earlier.script } : null;
+      },
+      () => {
+        const { undoStack } = this.state;
+        this.document = undoStack.at(-1)!.document;
+        return { undoStack: undoStack.slice(0, -1) };
+      },
+    );
+
+  /** Of the steps that a dragged slider asks for, only the latest is simulated. */
+  readonly showStep = (step: number): void => {
+    this.wantedStep = step;
+    this.ask((view) =>
+      view && view.step !== this.wantedStep
+        ? { source: scriptOf(view), step: this.wantedStep }
+        : null,
+    );
+  };
+
+  readonly stepBy = (count: number): void =>
+    this.ask((view) => view && { source: scriptOf(view), step: view.step + count });
+
+  readonly choose = (choice: Choice | null): void => this.store.setState({ choice });
+
+  readonly showSearch = (isSearchOpen: boolean): void =>
+    this.store.setState({ isSearchOpen, choice: null });
+
+  readonly resume = (): void => {
+    const last = this.storage.last();
+    if (last) this.open({ run: last.run }, { item: last.item });
+    else this.open('opening', { notice: { kind: 'opening' } });
+  };
+
+  private receive(run: Run): void {
+    if (protocolSourcesIn(run).length === 0 || this.storage.itemWith(run))
+      return this.openReceived(run);
+    if (!this.queue) this.resume();
+    this.enqueue(async () => this.store.setState({ notice: { kind: 'heldCode', run } }));
+  }
+
+  private change(change: BoardChange): void {
+    const source = change.kind === 'set' && change.changes.source;
+    this.ask(
+      (view) =>
+        view && {
+          source: scriptOf(view),
+          step: view.step,
+          change,
+          ...(source && { custom: { source } }),
+        },
+      (view) => {
+        const isReplayed = change.kind === 'set' && view.actions.length + view.skipped > 0;
+        const notice = isReplayed ? ({ kind: 'replayed', skipped: view.skipped } as const) : null;
+        return { ...this.edited(view), notice };
+      },
+    );
+  }
+
+  private pushed(): readonly Earlier[] {
+    const { view, undoStack } = this.state;
+    return view ? [...undoStack, { script: scriptOf(view), document: this.document }] : undoStack;
+  }
+
+  private edited(view: BoardView): Partial<BoardState> {
+    if (isAlike(scriptOf(view), scriptOf(this.state.view!))) return {};
+    this.document ??= this.app.work.open();
+    return { undoStack: this.pushed() };
+  }
+
+  private enqueue(job: () => Promise<void>): void {
+    this.queue = (this.queue ?? Promise.resolve()).then(job);
+  }
+
+  /** The input is made when its turn comes, so that each of several quick presses builds on the one before. */
+  private ask(
+    inputOf: (view: BoardView | null) => BoardInput | null,
+    onView?: (view: BoardView) => Partial<BoardState>,
+    refusal: BoardNotice | null = null,
+  ): void {
+    this.enqueue(async () => {
+      const input = inputOf(this.state.view);
+      if (!input) return;
+      try {
+        const [view] = (await this.runner.collect('whiteboard', [withCode(input)])).flat();
+        if (!view) return this.refuse(refusal);
+        const calm = { choice: null, notice: null, pointedMessage: null, isSearchOpen: false };
+        this.store.setState({ ...calm, ...onView?.(view), view });
+        if (onView && input.source !== 'opening') this.storage.save(view.whole, this.document);
+      } catch (error) {
+        const problem = error instanceof ProtocolError && error.problem;
+        this.refuse(problem ? { kind: 'problem', problem } : { kind: 'failed' });
+      }
+    });
+  }
+
+  /** Where the first board cannot be shown, the opening one stands in, unless the worker itself has failed. */
+  private refuse(notice: BoardNotice | null): void {
+    this.store.setState({ notice, choice: null });
+    if (!this.state.view && notice && notice.kind !== 'failed') this.open('opening', { notice });
+  }
+}
+
+function withCode(input: BoardInput): BoardInput {
+  const settings =
+    typeof input.source === 'object' && 'settings' in input.source && input.source.settings;
+  const source = settings && settings.source;
+  return source ? { custom: { source }, ...input } : input;
+}
+
+export const whiteboardOf = perApp((app) => new Whiteboard(app));
+
+export function shareContent(app: App): PageContent {
+  const { view } = whiteboardOf(app).store.getState();
+  const query = `?${WHITEBOARD}`;
+  if (!view) return { kind: 'plain', link: { query, fragment: '' } };
+  const fragment = linkTo(view.whole);
+  const file = { name: `${WHITEBOARD}.json`, text: boardFileText(view.whole) };
+  return { kind: 'board', link: fragment === null ? null : { query, fragment }, file };
+}
+
+export const workForm: WorkItemOpener = {
+  kinds: ['board'],
+  readFile: () => null,
+  open(app, item) {
+    const run = item && boardRunIn(item.text);
+    if (item && !run) return 'unreadable';
+    whiteboardOf(app).open(run ? { run } : { settings: {}, actions: [] }, { item });
+    return null;
+  },
+};

@@ -1,0 +1,76 @@
+/** The buttons that complete a choice. Each has a place across the lanes, counted in lanes. */
+import type { CSSProperties } from 'react';
+import { useEffect, useRef } from 'react';
+import { actionsFor, cutsBetweenReplicas } from './choice.ts';
+import type { Choice } from './choice.ts';
+import { begin, useBoard } from './context.ts';
+import type { BoardContext } from './context.ts';
+import { actionLabel } from './labels.ts';
+
+interface Target {
+  readonly lane: number;
+  readonly label: string;
+  readonly replica?: string | undefined;
+  readonly onPress: () => void;
+}
+
+function targetsOf(context: BoardContext, choice: Choice): Target[] {
+  const { board, view, text, nameOf } = context;
+  const lanes = view.diagram.lanes.map(({ id }) => id);
+  if (choice.kind === 'cut')
+    return cutsBetweenReplicas(view).map((action) => {
+      const lane = action.side.length;
+      const label = text.cutBetween({ one: nameOf(lanes[lane - 1]!), other: nameOf(lanes[lane]!) });
+      return { lane: lane - 0.5, label, onPress: () => board.act(action) };
+    });
+  const actions = actionsFor(view, choice);
+  if (!choice.client)
+    return [...new Set(actions.map(({ client }) => client))].map((client) => ({
+      lane: lanes.indexOf(client),
+      label: nameOf(client),
+      onPress: () => begin(context, { ...choice, client }),
+    }));
+  return actions.map((action) => ({
+    lane: lanes.indexOf(action.replica!),
+    label: actionLabel(context, action),
+    replica: action.replica,
+    onPress: () => board.act(action),
+  }));
+}
+
+/** With `placeOf`, each covers its lane. The first takes the focus, and the control that had it gets it back. */
+export function Targets(props: {
+  readonly choice: Choice;
+  readonly placeOf?: (lane: number) => CSSProperties;
+}) {
+  const { choice, placeOf } = props;
+  const context = useBoard();
+  const list = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const opener = document.activeElement;
+    list.current?.querySelector('button')?.focus({ preventScroll: true });
+    return () => {
+      if (opener instanceof HTMLElement && document.activeElement === document.body)
+        opener.focus({ preventScroll: true });
+    };
+  }, []);
+  return (
+    <div
+      ref={list}
+      className={placeOf ? 'board-lane-targets' : 'board-targets'}
+      data-kind={choice.kind}
+    >
+      {targetsOf(context, choice).map(({ lane, label, replica, onPress }) => (
+        <button
+          key={lane}
+          type="button"
+          data-replica={replica}
+          style={placeOf?.(lane)}
+          onClick={onPress}
+        >
+          <span className="button">{label}</span>
+        </button>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,195 @@
+import type { MessagePurpose } from '../../../engine/internal.ts';
+import { count, plural } from '../../../i18n/format.ts';
+
+type Named = { name: string };
+type Valued = { name: string; value: string };
+type Counted = { count: number };
+type Covered = { states: number; depth: number };
+type Addressed = { what: string; to: string };
+type Written = { key: string; value: string };
+export type Purposes = Readonly<Record<Exclude<MessagePurpose, 'custom'>, string>>;
+
+const PURPOSES: Purposes = {
+  write: 'write',
+  ack: 'ack',
+  read: 'read',
+  value: 'value',
+  repair: 'read repair',
+  heartbeat: 'heartbeat',
+  hint: 'hint',
+  'anti-entropy': 'anti-entropy',
+  prepare: 'prepare',
+  promise: 'promise',
+  refusal: 'refusal',
+  propose: 'proposal',
+  entries: 'log entries',
+  snapshot: 'snapshot',
+  'vote-request': 'vote request',
+  'pre-vote-request': 'pre-vote request',
+  vote: 'vote',
+  forward: 'request',
+  answer: 'answer',
+  commit: 'commit',
+  'confirm-leader': 'leader check',
+};
+
+export const en = {
+  and: 'and',
+  change: 'Write',
+  check: 'Read',
+  requests: {
+    read: (p: { key: string }) => `Read ${p.key}`,
+    set: (p: Written) => `Write ${p.key} = ${p.value}`,
+    add: (p: Written) => `Add ${p.value} to the ${p.key}`,
+    pay: (p: Written) => `Pay ${p.value} from the ${p.key}`,
+  },
+  at: (p: { what: string; name: string }) => `${p.what} at ${p.name}`,
+  resend: 'Send again',
+  waiting: 'waits for an answer',
+  actions: {
+    'give-up': 'Give up',
+    'lose-answer': 'Lose the next answer',
+    heal: 'Repair the cut',
+    crash: 'Crash',
+    restart: 'Restart',
+    promote: 'Promote to primary',
+  },
+  clock: {
+    ahead: (p: { time: string }) => `Set the clock ${p.time} ahead`,
+    behind: (p: { time: string }) => `Set the clock ${p.time} behind`,
+    right: 'Set the clock right',
+  },
+  timers: {
+    election: 'Time out now: election timer',
+    heartbeat: 'Send a heartbeat',
+    gather: 'Stop waiting for a leader',
+    hints: 'Hand off hints',
+    'anti-entropy': 'Start anti-entropy',
+    operation: 'Time out the request',
+    'paxos/deadline': 'Time out the request',
+    'paxos/back-off': 'Try Paxos again',
+    'paxos/commit': 'Time out the commit',
+  },
+  fire: (p: { timer: string }) => `Fire the timer “${p.timer}”`,
+  cut: 'Cut',
+  repair: 'Repair',
+  cutBetween: (p: { one: string; other: string }) => `Cut between ${p.one} and ${p.other}`,
+  cutOff: (p: { names: string }) => `Cut off ${p.names}`,
+  message: (p: Named & { purpose: keyof Purposes }) => `${p.name}’s ${PURPOSES[p.purpose]}`,
+  customMessage: (p: Named & { kind: string }) => `${p.name}’s “${p.kind}”`,
+  from: (p: Named & { content: string }) => `${p.content} from ${p.name}`,
+  deliver: (p: Addressed) => `Deliver ${p.what} to ${p.to}`,
+  drop: (p: Addressed) => `Drop ${p.what} to ${p.to}`,
+  dropShort: 'Drop',
+  blocked: {
+    cut: (p: Addressed) => `${p.what} to ${p.to}: waits for the repair`,
+    crash: (p: Addressed) => `${p.what} to ${p.to}: waits for the restart`,
+  },
+  late: (p: Counted) => plural(p.count, 'late message'),
+  more: (p: Counted) => plural(p.count, 'more message'),
+  deliverAll: 'Deliver all',
+  clear: 'Clear',
+  steps: 'Steps',
+  step: (p: { step: number; count: number }) => `Step ${p.step} of ${p.count}`,
+  stepThrough: 'Step through it',
+  holdReplies: 'Hold replies',
+  hideResults: 'Hide results',
+  present: 'Present',
+  stopPresenting: 'Stop presenting',
+  hints: {
+    opening: 'Asha’s write has reached only Worli. Let Ravi read at Vashi.',
+    empty: 'Nothing moves until you press it. Begin with a write. Each name has a menu.',
+    start: 'Before the first step.',
+    received: 'This is the finished picture.',
+    client: (p: { what: string }) => `${p.what}: which client?`,
+    replica: (p: Named) => `Which replica does ${p.name} ask?`,
+    cut: 'Choose where to cut, or draw a stroke between two lanes.',
+    replayed: (p: { skipped: number }) =>
+      p.skipped === 0
+        ? 'Replayed with the new settings. Undo goes back.'
+        : `Replayed. Skipped ${plural(p.skipped, 'action')} that can no longer happen.`,
+    full: (p: { limit: number }) => `The board is full at ${p.limit} steps. Undo, or clear it.`,
+    problem: 'The protocol failed, so the board is unchanged.',
+    found: (p: { steps: number; states: number }) =>
+      `A shortest violation, in ${plural(p.steps, 'step')}. Found among ${plural(p.states, 'state')}.`,
+    foundProblem: 'The search found that the protocol fails one step after these.',
+    notBoard: 'That run was changed outside the whiteboard, which cannot open it.',
+    failed: 'The engine stopped, so the board is unchanged. Press again.',
+  },
+  search: {
+    title: 'Find a violation',
+    allow: 'Also allow',
+    allowances: { loss: 'one lost message', crash: 'one crash', timeout: 'one timeout' },
+    stop: 'Stop',
+    searching: (p: Covered) =>
+      `Searching: ${count(p.states)} states, ${plural(p.depth, 'step')} deep …`,
+    none: (p: Covered) => `No violation in all ${plural(p.states, 'state')}.`,
+    unfinished: (p: Covered) =>
+      `No violation within ${plural(p.depth, 'step')} (${plural(p.states, 'state')}). Longer orders were not all tried.`,
+    withoutFaults: 'That holds for these requests, with any delay and no other fault.',
+    withFaults: (p: { faults: string }) =>
+      `That holds for these requests, with any delay and ${p.faults}.`,
+    failed: 'The search stopped without a result.',
+  },
+  consistency: 'Consistency',
+  availability: 'Availability',
+  guess: 'What was each client told?',
+  reveal: 'Show results',
+  violation: {
+    wrote: (p: Valued) => `${p.name} wrote ${p.value}.`,
+    read: (p: Valued) => `${p.name} read ${p.value}.`,
+    later: (p: Valued) => `${p.name} began after that, and still read ${p.value}.`,
+    laterSelf: (p: Valued) => `Then ${p.name} read ${p.value}, an older value.`,
+    fork: (p: Valued & { other: string }) =>
+      `${p.other} and ${p.name} both started from ${p.value}, so one update is lost.`,
+    twice: (p: Named) => `${p.name} sent one request again, and it took effect twice.`,
+    thinAir: (p: Valued) => `${p.name} read ${p.value}, which no write explains.`,
+    order: (p: Named) => `No single order of the requests explains what ${p.name} was told.`,
+  },
+  breaks: (p: { guarantee: string }) => `That breaks ${p.guarantee}.`,
+  lostWrite: (p: { value: string }) => `${p.value} was confirmed, and is lost.`,
+  nothingWrong: 'Nothing wrong yet',
+  stillOpen: (p: Counted) =>
+    `${plural(p.count, 'request')} still ${p.count === 1 ? 'waits' : 'wait'}.`,
+  oneOrder: 'One order explains every answer.',
+  noRequests: 'No requests yet',
+  waits: {
+    messages: (p: Named & Counted) => `${p.name} waits for ${plural(p.count, 'message')}.`,
+    cut: (p: Named) => `${p.name} cannot be answered while the cut lasts.`,
+    crash: (p: Named) => `${p.name} cannot be answered until a replica restarts.`,
+    timeout: (p: Named) => `Nothing is on its way for ${p.name}: time out, or send again.`,
+    failed: (p: Named) => `${p.name} was refused.`,
+    unknown: (p: Named) => `${p.name} got no answer.`,
+  },
+  settings: {
+    title: 'Settings',
+    mode: 'Protocol',
+    primary: 'Primary, asynchronous followers',
+    custom: 'Your own protocol',
+    replicas: 'Replicas',
+    clients: 'Clients',
+    read: 'R',
+    write: 'W',
+    replicationFactor: 'Replicas of each key (N)',
+    reads: 'Reads',
+    readRepair: 'Read repair',
+    serial: 'SERIAL (Paxos)',
+    sloppyQuorum: 'Sloppy quorum',
+    hintedHandoff: 'Hinted handoff',
+    raisedTimestamps: 'Raised timestamps',
+    preVote: 'PreVote',
+    checkQuorum: 'CheckQuorum',
+    deduplication: 'Deduplication',
+  },
+  without: (p: Named) => `${p.name} off`,
+  shortModes: { primary: 'Primary', custom: 'Own code' },
+  reads: {
+    'read-index': 'leader, with ReadIndex',
+    follower: 'follower, with ReadIndex',
+    leader: 'leader, unconfirmed',
+    local: 'any replica, at once',
+  },
+  readRepair: { off: 'off', async: 'asynchronous', blocking: 'blocking' },
+};
+
+export type BoardMessages = typeof en;

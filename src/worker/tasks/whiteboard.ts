@@ -1,0 +1,137 @@
+/** Changes a whiteboard, and describes it for the page, which keeps only its settings and actions. */
+import {
+  BOARD_START,
+  applyAction,
+  boardAt,
+  boardLanes,
+  boardOf,
+  boardOffers,
+  boardVerdicts,
+  changeBoardSettings,
+  deliverAll,
+  diagramOf,
+  emptyBoard,
+  isAlike,
+  openingBoard,
+  replayActions,
+  replayOf,
+} from '../../engine/internal.ts';
+import type {
+  Board,
+  BoardAction,
+  BoardOffers,
+  BoardSettings,
+  BoardVerdicts,
+  Diagram,
+  ReplayedBoard,
+  Run,
+  TimedRun,
+  WaitingMessage,
+} from '../../engine/internal.ts';
+
+/** All that a board follows from. Missing settings are the textbook's. */
+export interface BoardScript {
+  readonly settings: Partial<BoardSettings>;
+  readonly actions: readonly BoardAction[];
+}
+
+export type BoardSource = BoardScript | { readonly run: Run } | 'opening';
+
+/** An action goes on from the step on show. A setting applies to all steps. */
+export type BoardChange =
+  | { readonly kind: 'act'; readonly action: BoardAction }
+  | { readonly kind: 'deliver-all' }
+  | { readonly kind: 'set'; readonly changes: Partial<BoardSettings> };
+
+export interface BoardInput {
+  readonly source: BoardSource;
+  /** The number of steps to show. By default, and after a change, all. */
+  readonly step?: number | undefined;
+  readonly change?: BoardChange | undefined;
+  /** Names the user's protocol, so that the worker loads its sandbox. */
+  readonly custom?: { readonly source: string } | undefined;
+}
+
+/** `settings`, `actions` and `whole` are of all steps, and the rest of the first `step` ones. */
+export interface BoardView extends BoardScript {
+  readonly settings: BoardSettings;
+  readonly whole: TimedRun;
+  readonly step: number;
+  readonly offers: BoardOffers;
+  readonly verdicts: BoardVerdicts;
+  readonly diagram: Diagram;
+  /** The message that the last step on show delivered or dropped. */
+  readonly lastMessage: WaitingMessage | null;
+  /** The number of actions that were no longer possible. */
+  readonly skipped: number;
+}
+
+const actionsOf = ({ steps }: Board): BoardAction[] => steps.map(({ action }) => action);
+
+function changed(whole: Board, shown: Board, change: BoardChange): ReplayedBoard | null {
+  if (change.kind === 'set') return changeBoardSettings(whole, change.changes);
+  const result = change.kind === 'act' ? applyAction(shown, change.action) : deliverAll(shown);
+  return result.ok ? { board: result.board, skipped: 0 } : null;
+}
+
+/** Draws every message, except the questions that wait although their request has ended. */
+function drawn({ simulation, run, settings }: Board, { messages }: BoardOffers): Diagram {
+  const late = new Set(messages.flatMap(({ id, isLate }) => (isLate ? id : [])));
+  const ids = Array.from({ length: simulation.messages.sent + 1 }, (_, id) => id);
+  return diagramOf(
+    { simulation, replay: replayOf(run) },
+    {
+      service: Object.keys(simulation.scenario.services)[0]!,
+      key: 'x',
+      from: BOARD_START,
+      lanes: boardLanes(settings),
+      keeps: ids.filter((id) => !late.has(id)),
+      shows: ['elections', 'defeats', 'repairs', 'sides'],
+    },
+  );
+}
+
+function lastMessageOf({ steps, before }: Board): WaitingMessage | null {
+  const action = steps.at(-1)?.action;
+  if (!before || !action || !('message' in action)) return null;
+  return boardOffers(before).messages.find(({ name }) => isAlike(name, action.message)) ?? null;
+}
+
+/** The task yields nothing if the change is not possible. It resumes its last board, as far as the steps are the same. */
+export function createBoardViewer() {
+  let last: Board | undefined;
+  function boardFrom(source: BoardSource): ReplayedBoard | null {
+    if (source === 'opening') return { board: openingBoard(), skipped: 0 };
+    if ('run' in source) return boardOf(source.run);
+    const { settings, actions } = source;
+    if (!last || !isAlike(last.settings, settings))
+      return replayActions(emptyBoard(settings), actions);
+    const known = actionsOf(last);
+    const differs = actions.findIndex((action, at) => !isAlike(action, known[at]));
+    const shared = differs < 0 ? actions.length : differs;
+    return replayActions(boardAt(last, shared), actions.slice(shared));
+  }
+  return ({ source, step = Infinity, change }: BoardInput): BoardView[] => {
+    const start = boardFrom(source);
+    const result =
+      start && change ? changed(start.board, boardAt(start.board, step), change) : start;
+    if (!result) return [];
+    // The page has the undo stack, so the boards before a change of settings may be freed.
+    const board = (last = { ...result.board, previous: null });
+    const shown = change ? board : boardAt(board, step);
+    const offers = boardOffers(shown);
+    return [
+      {
+        settings: board.settings,
+        actions: actionsOf(board),
+        whole: { run: board.run, until: board.simulation.now },
+        step: shown.steps.length,
+        offers,
+        verdicts: boardVerdicts(shown),
+        diagram: drawn(shown, offers),
+        lastMessage: lastMessageOf(shown),
+        skipped: result.skipped,
+      },
+    ];
+  };
+}
