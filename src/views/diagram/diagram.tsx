@@ -22,7 +22,7 @@ export interface DiagramRun {
   readonly note?: string | undefined;
 }
 
-export interface DiagramProps extends Selection, Omit<FitOptions, 'hasHeadings'> {
+export interface DiagramProps extends Selection, FitOptions {
   readonly context: DiagramWords;
   readonly runs: readonly DiagramRun[];
   readonly marked?: readonly string[] | undefined;
@@ -192,17 +192,27 @@ const STEPS: Readonly<Record<string, number>> = {
 };
 
 export function SpaceTimeDiagram(props: DiagramProps) {
-  const { context, runs, span, direction, zoom, endRoomPx, grows, selected, onSelect } = props;
+  const { context, runs, span, direction, zoom, endRoomPx, mostFontPx, grows, selected, onSelect } =
+    props;
   const area = useRef<HTMLDivElement>(null);
   const box = useMeasured(area, boxOf, USUAL_BOX);
-  const hasHeadings = runs.some(({ name, diagram }) => name || diagram.isLinearizable !== null);
+  const hasHeadings =
+    props.hasHeadings ?? runs.some(({ name, diagram }) => name || diagram.isLinearizable !== null);
   const hasStandings = runs.some(({ diagram }) => diagram.lanes.some(({ standing }) => standing));
   const endRoom = props.endRoom ?? (hasStandings ? STANDINGS : undefined);
   const diagrams = useMemo(() => runs.map(({ diagram }) => diagram), [runs]);
   const fit = useMemo(
     () =>
-      fitted(context, diagrams, box, { span, direction, zoom, endRoom, endRoomPx, hasHeadings }),
-    [context, diagrams, box, span, direction, zoom, endRoom, endRoomPx, hasHeadings],
+      fitted(context, diagrams, box, {
+        span,
+        direction,
+        zoom,
+        endRoom,
+        endRoomPx,
+        mostFontPx,
+        hasHeadings,
+      }),
+    [context, diagrams, box, span, direction, zoom, endRoom, endRoomPx, mostFontPx, hasHeadings],
   );
   useLayoutEffect(() => {
     const scroller = area.current?.firstElementChild;

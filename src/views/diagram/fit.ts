@@ -19,6 +19,7 @@ export interface FitOptions {
   readonly endRoom?: Readonly<Record<Space['direction'], number>> | undefined;
   /** The same for controls, whose size does not follow the diagram's type. */
   readonly endRoomPx?: number | undefined;
+  readonly mostFontPx?: number | undefined;
   readonly hasHeadings?: boolean | undefined;
 }
 
@@ -64,7 +65,11 @@ function* arrangementsOf(
     : isNarrow
       ? (['down', 'right'] as const)
       : (['right'] as const);
-  const roomy = Math.min(MOST_FONT_PX, box.width / 36, box.height / (9 + 7 * count));
+  const roomy = Math.min(
+    options.mostFontPx ?? MOST_FONT_PX,
+    box.width / 36,
+    box.height / (9 + 7 * count),
+  );
   const most = Math.round(Math.max(isNarrow ? 14 : 12, roomy));
   const together = count === 1 ? (['stacked'] as const) : (['stacked', 'sideBySide'] as const);
   for (const ways of count === 1 ? [together] : [together, ['scrolled'] as const])

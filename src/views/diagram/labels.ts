@@ -17,6 +17,8 @@ export interface DiagramWords {
   readonly hidesResults?: boolean;
   /** Names of lanes, in place of the usual ones. */
   readonly names?: Readonly<Record<string, string>>;
+  /** Keys that hold a bare number, and not the scenario's kind of value. */
+  readonly plainKeys?: readonly string[];
   /** Says less, where there is little room. */
   readonly isBrief?: boolean;
   readonly callName?: (name: string, act: string) => string;
@@ -56,11 +58,22 @@ const hasSeveralKeys = ({ requests, lanes }: Diagram): boolean =>
   lanes.every(({ kind }) => kind !== 'service') &&
   new Set(requests.map(({ record }) => record.op.key)).size > 1;
 
-const valueText = (words: Messages, { data, display }: ShownValue): string =>
-  data === null ? '–' : signText(words, display, data);
+const isPlain = ({ plainKeys }: DiagramWords, key: string): boolean =>
+  plainKeys?.includes(key) ?? false;
 
-function heldText({ words }: DiagramWords, diagram: Diagram, { service, key, value }: HeldValue) {
-  const own = valueText(wordsOf(words, { service, op: { f: 'read', key } }), value);
+function valueText(
+  context: DiagramWords,
+  service: string,
+  key: string,
+  { data, display }: ShownValue,
+): string {
+  if (data === null) return '–';
+  if (isPlain(context, key)) return String(data);
+  return signText(wordsOf(context.words, { service, op: { f: 'read', key } }), display, data);
+}
+
+function heldText(context: DiagramWords, diagram: Diagram, { service, key, value }: HeldValue) {
+  const own = valueText(context, service, key, value);
   return hasSeveralKeys(diagram) ? `${key}=${own}` : own;
 }
 
@@ -71,16 +84,16 @@ export function requestName(context: DiagramWords, diagram: Diagram, { record }:
   const key = hasSeveralKeys(diagram) ? op.key : '';
   if (op.f === 'read') return `${text.read} ${key}`.trim();
   const amount = amountAsked(record);
+  const plain = isPlain(context, op.key) && String(amount);
   if (op.f !== 'update')
-    return text.write(`${key && `${key}=`}${words.outcome.sees({ valueSeen: amount })}`);
-  return words.operations[writeVerb(record)]({ amount });
+    return text.write(`${key && `${key}=`}${plain || words.outcome.sees({ valueSeen: amount })}`);
+  return plain ? `${op.key} + ${plain}` : words.operations[writeVerb(record)]({ amount });
 }
 
 function resultChip(context: DiagramWords, diagram: Diagram, request: DiagramRequest): Chip | null {
   const { text } = context;
   const { record, anomaly, seen, write } = request;
   const { op, outcome, why } = record;
-  const words = wordsOf(context.words, record);
   if (outcome === null) return null;
   if (context.hidesResults) return { text: '?', kind: 'value' };
   const { headline } = ticketText(context.words, record, '');
@@ -91,7 +104,8 @@ function resultChip(context: DiagramWords, diagram: Diagram, request: DiagramReq
     };
   if (outcome === 'unknown') return { text: text.noAnswer, kind: 'wait' };
   const isValue = op.f === 'read' && seen;
-  const answer = isValue ? valueText(words, seen) : op.f === 'write' ? text.ok : headline;
+  const done = op.f === 'write' || isPlain(context, op.key) ? text.ok : headline;
+  const answer = isValue ? valueText(context, record.service, op.key, seen) : done;
   // It is neither ticked nor crossed, since the picture does not show what is wrong with it.
   if (anomaly && !request.isExplained) return { text: answer, kind: 'note' };
   const isSaid = anomaly === 'otherAnomaly' && diagram.isLinearizable === false;
