@@ -14,6 +14,10 @@ import { END_ROOM, LaneEnds } from './lane-ends.tsx';
 import { LaneMenu } from './menu.tsx';
 import { Targets } from './targets.tsx';
 
+const PLAIN_KEYS = ['x', 'y', 'counter'];
+/** In rem. Larger type would have to shrink after a few steps. */
+const MOST_FONT = 1.375;
+
 function Overlay({ layout, emsPerRem }: { readonly layout: Layout; readonly emsPerRem: number }) {
   const context = useBoard();
   const { view, isCompact } = context;
@@ -46,7 +50,10 @@ export function Drawing({ words }: { readonly words: DiagramWords }) {
   const hidesResults = useBoardState((state) => state.hidesResults);
   const pointed = useBoardState((state) => state.pointedMessage);
   const isSlide = useStore(layoutWindow, (state) => state.view !== null);
-  const context = useMemo(() => ({ ...words, hidesResults }), [words, hidesResults]);
+  const context = useMemo(
+    () => ({ ...words, hidesResults, plainKeys: PLAIN_KEYS }),
+    [words, hidesResults],
+  );
   const runs = useMemo(() => [{ diagram: view.diagram }], [view]);
   const box = useRef<HTMLDivElement>(null);
   const { fontSizePx: remPx } = useMeasured(box, widthAndFontSize, { width: 0, fontSizePx: 16 });
@@ -57,8 +64,10 @@ export function Drawing({ words }: { readonly words: DiagramWords }) {
         direction={isCompact ? undefined : 'right'}
         hasLegend={!isCompact}
         grows={!isSlide}
+        hasHeadings={false}
         related={pointed === null ? undefined : { [pointed]: 'selected' }}
         {...(!isSlide && {
+          mostFontPx: MOST_FONT * remPx,
           endRoomPx: isCompact ? 0 : END_ROOM * remPx,
           laneControl: (lane, name) => <LaneMenu lane={lane}>{name}</LaneMenu>,
           overlay: (layout, _, emPx) => <Overlay layout={layout} emsPerRem={remPx / emPx} />,

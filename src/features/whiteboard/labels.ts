@@ -5,7 +5,7 @@ import type {
   Operation,
   WaitingMessage,
 } from '../../engine/internal.ts';
-import { duration, list, rupees } from '../../i18n/format.ts';
+import { list, rupees, wholeSeconds } from '../../i18n/format.ts';
 import { nameOrId } from '../../i18n/names.ts';
 import type { BoardContext } from './context.ts';
 
@@ -73,7 +73,7 @@ export function actionLabel(context: BoardContext, action: BoardAction): string 
     }
     case 'clock': {
       const { offset } = action;
-      const time = duration(Math.abs(offset));
+      const time = wholeSeconds(Math.abs(offset));
       return offset === 0
         ? text.clock.right
         : text.clock[offset > 0 ? 'ahead' : 'behind']({ time });

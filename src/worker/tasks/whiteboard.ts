@@ -86,7 +86,7 @@ function drawn({ simulation, run, settings }: Board, { messages }: BoardOffers):
       from: BOARD_START,
       lanes: boardLanes(settings),
       keeps: ids.filter((id) => !late.has(id)),
-      shows: ['elections', 'defeats', 'repairs', 'sides'],
+      shows: ['elections', 'defeats', 'repairs', 'sides', 'verdict'],
     },
   );
 }

@@ -1,12 +1,13 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, test, vi } from 'vitest';
 import { contentOf } from '../../../src/app/my-work/protocol-draft.ts';
+import source from '../../../src/docs/protocols/gossip.js?raw';
 import { BOARD_LIMITS, loadSandboxFor } from '../../../src/engine/internal.ts';
 import type { Board } from '../../../src/engine/internal.ts';
 import { shareContent, whiteboardOf } from '../../../src/features/whiteboard/state.ts';
 import { en as text } from '../../../src/features/whiteboard/text/en.ts';
 import { linkTo } from '../../../src/formats/link/link-to.ts';
-import { exampleProtocol, read, set, staged, write } from '../../engine/whiteboard/staging.ts';
+import { read, set, staged, write } from '../../engine/whiteboard/staging.ts';
 import { stubTaskWorkers } from '../../ports/task-workers.ts';
 import { renderApp, renderAt } from '../../shell/render-app.tsx';
 import { get, press as key } from '../../shell/user.ts';
@@ -170,11 +171,11 @@ test('a request’s button hands the focus to the replicas, and Escape brings it
 });
 
 test('on a phone, a first stale read takes three presses', async () => {
-  const wide = matchMedia;
+  const wide = matchMedia.bind(globalThis);
   const narrow = vi
     .spyOn(globalThis, 'matchMedia')
     .mockImplementation((query) =>
-      Object.create(wide(query), { matches: { value: query.includes('width < 56') } }),
+      Object.defineProperties(wide(query), { matches: { value: query.includes('width < 56') } }),
     );
   await openBoard();
   await perform(
@@ -307,8 +308,6 @@ describe('Find a violation', () => {
 });
 
 describe('a user’s own protocol', () => {
-  const source = exampleProtocol('gossip');
-
   test('is chosen from My work, and stepped by its own timers and messages', async () => {
     await loadSandboxFor({ custom: { source } });
     const content = { ...contentOf({ source, challenge: null }), title: 'Mine' };
