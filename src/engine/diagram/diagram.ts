@@ -38,10 +38,12 @@ class DiagramBuilder {
     const { trace, partyOf, replicas, served } = this;
     const { requests, shows, simulation, query, from } = trace;
     const candidacies = [...replicas.keys()][0]?.kind === 'replica' ? candidaciesOf(trace) : [];
-    const all = [...trace.messages.values()].filter(({ flight }) =>
-      [flight.from, flight.to].every((end) =>
-        end < 0 ? served.has(flight.id) : trace.keys[simulation.replicas[end]!.service],
-      ),
+    const all = [...trace.messages.values()].filter(
+      ({ flight }) =>
+        partyOf(flight.from) !== partyOf(flight.to) &&
+        [flight.from, flight.to].every((end) =>
+          end < 0 ? served.has(flight.id) : trace.keys[simulation.replicas[end]!.service],
+        ),
     );
     const drawn = this.chosenOf(
       all,
@@ -105,7 +107,7 @@ class DiagramBuilder {
   }
 
   private chosenOf(all: readonly LoggedMessage[], ofElections: readonly LoggedMessage[]) {
-    const { trace, partyOf } = this;
+    const { trace } = this;
     const { shows, query } = trace;
     const wanted = new Set([
       ...ofRequests(trace, this.served),
@@ -115,9 +117,7 @@ class DiagramBuilder {
     ]);
     const isWanted = ({ flight: { id, kind } }: LoggedMessage): boolean =>
       shows.has('all') || wanted.has(id) || (shows.has('heartbeats') && kind === 'append-entries');
-    return all
-      .filter((one) => isWanted(one) && partyOf(one.flight.from) !== partyOf(one.flight.to))
-      .slice(0, MAX_MESSAGES + (query.keeps?.length ?? 0));
+    return all.filter(isWanted).slice(0, MAX_MESSAGES + (query.keeps?.length ?? 0));
   }
 
   private takingPart(arrows: readonly Arrow[]): Party[] {

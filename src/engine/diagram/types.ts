@@ -24,7 +24,8 @@ export interface DiagramQuery {
   readonly lanes?: readonly string[];
   /**
    * What it has besides the requests, their messages, the values and the faults: the details of the figure `events`,
-   * `heartbeats` with the timers and the standings of an election, and `all` to fold no message.
+   * `heartbeats` with the timers and the standings of an election, `all` to fold no message, and `sides` for a
+   * partition's line beside clients too, if they keep their places in `lanes`.
    */
   readonly shows?: readonly string[];
 }

@@ -66,13 +66,13 @@ export function LaneEnds({
   // The messages share the room between the first client and the second.
   const second = lanes.findIndex(({ kind }, lane) => lane > 0 && kind === 'client');
   const [least, most] = [acrossOf(0) + row, second < 0 ? height - row / 2 : acrossOf(second) - row];
-  const room = Math.max(2, Math.floor((most - least) / row) + 1);
+  const mostRows = Math.max(2, Math.floor((most - least) / row) + 1);
   const { messages } = view.offers;
   const current = messages.filter(({ isLate }) => !isLate);
   const shown =
-    current.length === messages.length && current.length <= room
+    current.length === messages.length && current.length <= mostRows
       ? current
-      : current.slice(1 - room);
+      : current.slice(1 - mostRows);
   const others = messages.filter((message) => !shown.includes(message));
   const ends = new Map(layout.messages.map(({ message, end }) => [message.id, end[1]]));
   const rows = shown

@@ -48,7 +48,10 @@ function useConsistency() {
   return { tone: 'ok', headline: `✓ ${verdict.linearizable}`, detail: text.oneOrder };
 }
 
-function fateText({ text, nameOf }: BoardContext, { client, wait, outcome }: BoardRequest): string {
+function statusText(
+  { text, nameOf }: BoardContext,
+  { client, wait, outcome }: BoardRequest,
+): string {
   const name = nameOf(client);
   if (wait?.for === 'messages') return text.waits.messages({ name, count: wait.count });
   if (wait) return text.waits[wait.for]({ name });
@@ -61,7 +64,7 @@ function useAvailability() {
   const { requests, availability } = context.view.verdicts;
   const { asked, answered, unanswered } = availability;
   const isDenied = unanswered > 0 || requests.some(({ wait }) => wait?.for === 'cut');
-  const detail = [...new Set(requests.map((one) => fateText(context, one)))].join(' ').trim();
+  const detail = [...new Set(requests.map((one) => statusText(context, one)))].join(' ').trim();
   if (asked === 0) return { headline: context.text.noRequests, detail };
   const counts = outcomes.answered({ answered, closed: asked });
   if (isDenied) return { tone: 'bad', headline: `✕ ${counts}`, detail };

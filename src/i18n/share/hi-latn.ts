@@ -13,7 +13,7 @@ const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
     topology: 'Link se wahi topology chalegi jo aap bana rahe hain.',
     task: 'Is link se student ke paas aapka task khulega. Naam aur results ismein nahi hain.',
     board:
-      'Link se yeh board poora bana hua khulega. Use step by step dekh sakte hain, ya badal sakte hain.',
+      'Link se yeh board poora bana hua khulega. Usko step by step dekh sakte hain, ya badal sakte hain.',
     tested: 'Link mein test hone wala system hai; aapke targets aur results nahi.',
     invalid: 'Is topology mein errors hain, isliye abhi link nahi ban sakta.',
     save: 'File save kijiye',

@@ -2,6 +2,7 @@ import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, test, vi } from 'vitest';
 import { contentOf } from '../../../src/app/my-work/protocol-draft.ts';
 import source from '../../../src/docs/protocols/gossip.js?raw';
+import { openFragment } from '../../../src/app/persistence/documents.ts';
 import { BOARD_LIMITS, loadSandboxFor } from '../../../src/engine/internal.ts';
 import type { Board } from '../../../src/engine/internal.ts';
 import { shareContent, whiteboardOf } from '../../../src/features/whiteboard/state.ts';
@@ -226,7 +227,9 @@ const STALE = staged([write('asha', 'worli'), read('ravi', 'vashi')]);
 test('a link opens on the finished picture, which can be stepped through and continued from any step', async () => {
   const ui = await openBoard(linkOf(STALE));
   expect(consistency()).toHaveTextContent('Not linearizable');
-  expect(`#${shareContent(ui.shell.app).link!.fragment}`).toBe(linkOf(STALE));
+  expect(openFragment(shareContent(ui.shell.app).link!.fragment)).toMatchObject({
+    link: { run: STALE.run },
+  });
   await perform(one(text.stepThrough), one('Next'));
   expect(screen.getByRole('slider', { name: text.steps })).toHaveAttribute(
     'aria-valuetext',

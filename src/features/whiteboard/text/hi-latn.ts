@@ -85,7 +85,7 @@ export const hiLatn: BoardMessages = {
   step: (p) => `${p.count} mein se step ${p.step}`,
   stepThrough: 'Step by step dekhiye',
   holdReplies: 'Replies bhi rokiye',
-  hideResults: 'Results chhipaiye',
+  hideResults: 'Results chhupaiye',
   present: 'Projector par dikhaiye',
   stopPresenting: 'Projector view band kijiye',
   hints: {
@@ -111,7 +111,7 @@ export const hiLatn: BoardMessages = {
   search: {
     title: 'Violation dhoondhiye',
     allow: 'Yeh bhi ho sakta hai',
-    allowances: { loss: 'ek message khona', crash: 'ek crash', timeout: 'ek timeout' },
+    allowances: { loss: 'ek khoya message', crash: 'ek crash', timeout: 'ek timeout' },
     stop: 'Rokiye',
     searching: (p) => `Khoj jaari hai: ${count(p.states)} states, ${p.depth} steps tak …`,
     none: (p) => `Saari ${count(p.states)} states dekh leen, koi violation nahi hai.`,

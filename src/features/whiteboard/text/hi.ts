@@ -110,7 +110,7 @@ export const hi: BoardMessages = {
   search: {
     title: 'Violation ढूँढिए',
     allow: 'यह भी हो सकता है',
-    allowances: { loss: 'एक मैसेज खोना', crash: 'एक क्रैश', timeout: 'एक timeout' },
+    allowances: { loss: 'एक खोया मैसेज', crash: 'एक क्रैश', timeout: 'एक timeout' },
     stop: 'रोकिए',
     searching: (p) => `खोज जारी है: ${count(p.states)} state, ${p.depth} क़दम तक …`,
     none: (p) => `सारी ${count(p.states)} state देख लीं, कोई violation नहीं है।`,
