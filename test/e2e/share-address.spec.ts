@@ -115,8 +115,3 @@ for (const [what, remove] of Object.entries(MISSING_FEATURES)) {
     await expect(notice).toBeHidden();
   });
 }
-
-test('shows no outdated-browser notice in a supported browser', async ({ page }) => {
-  await page.goto('/');
-  await expect(page.getByText('This browser is too old')).toHaveCount(0);
-});

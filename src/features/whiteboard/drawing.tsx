@@ -15,8 +15,12 @@ import { LaneMenu } from './menu.tsx';
 import { Targets } from './targets.tsx';
 
 const PLAIN_KEYS = ['x', 'y', 'counter'];
-/** In rem. Larger type would have to shrink after a few steps. */
-const MOST_FONT = 1.375;
+/** On a phone time runs down, as long as the lanes fit side by side. */
+const DOWN = { widthPx: 480, lanes: 7 };
+
+/** In rem. The type gives way as the arrows multiply, or it would leave them no room. */
+const mostFontFor = (arrows: number): number =>
+  Math.min(1.375, Math.max(0.875, 1.7 - 0.025 * arrows));
 
 function Overlay({ layout, emsPerRem }: { readonly layout: Layout; readonly emsPerRem: number }) {
   const context = useBoard();
@@ -55,19 +59,25 @@ export function Drawing({ words }: { readonly words: DiagramWords }) {
     [words, hidesResults],
   );
   const runs = useMemo(() => [{ diagram: view.diagram }], [view]);
+  const { lanes, messages } = view.diagram;
   const box = useRef<HTMLDivElement>(null);
-  const { fontSizePx: remPx } = useMeasured(box, widthAndFontSize, { width: 0, fontSizePx: 16 });
+  const { width, fontSizePx: remPx } = useMeasured(box, widthAndFontSize, {
+    width: 0,
+    fontSizePx: 16,
+  });
   return (
     <div ref={box} className="board-drawing">
       <SpaceTimeDiagram
         {...{ context, runs }}
-        direction={isCompact ? undefined : 'right'}
+        direction={
+          isCompact && width < DOWN.widthPx && lanes.length <= DOWN.lanes ? 'down' : 'right'
+        }
         hasLegend={!isCompact}
         grows={!isSlide}
         hasHeadings={false}
         related={pointed === null ? undefined : { [pointed]: 'selected' }}
         {...(!isSlide && {
-          mostFontPx: MOST_FONT * remPx,
+          mostFontPx: mostFontFor(messages.length) * remPx,
           endRoomPx: isCompact ? 0 : END_ROOM * remPx,
           laneControl: (lane, name) => <LaneMenu lane={lane}>{name}</LaneMenu>,
           overlay: (layout, _, emPx) => <Overlay layout={layout} emsPerRem={remPx / emPx} />,

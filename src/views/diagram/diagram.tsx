@@ -31,8 +31,6 @@ export interface DiagramProps extends Selection, FitOptions {
   readonly overlay?: (layout: Layout, diagram: Diagram, fontSizePx: number) => ReactNode;
   /** Makes a lane's name a control. */
   readonly laneControl?: LaneControl | undefined;
-  /** Keeps the end in view, once the axis scrolls. */
-  readonly grows?: boolean;
 }
 
 type LaneControl = (lane: DiagramLane, name: ReactNode) => ReactNode;
@@ -210,9 +208,22 @@ export function SpaceTimeDiagram(props: DiagramProps) {
         endRoom,
         endRoomPx,
         mostFontPx,
+        grows,
         hasHeadings,
       }),
-    [context, diagrams, box, span, direction, zoom, endRoom, endRoomPx, mostFontPx, hasHeadings],
+    [
+      context,
+      diagrams,
+      box,
+      span,
+      direction,
+      zoom,
+      endRoom,
+      endRoomPx,
+      mostFontPx,
+      grows,
+      hasHeadings,
+    ],
   );
   useLayoutEffect(() => {
     const scroller = area.current?.firstElementChild;

@@ -20,6 +20,8 @@ export interface FitOptions {
   /** The same for controls, whose size does not follow the diagram's type. */
   readonly endRoomPx?: number | undefined;
   readonly mostFontPx?: number | undefined;
+  /** It gains a step at a time. It then scrolls before its type gets small, and keeps its end in view. */
+  readonly grows?: boolean | undefined;
   readonly hasHeadings?: boolean | undefined;
 }
 
@@ -140,22 +142,24 @@ export function fitted(
       (!span || length >= LEAST_TRUE_LENGTH[direction]);
     return { fontSizePx, isSideBySide, names, ends, layouts, fits, length };
   };
-  let first: Arrangement | undefined;
-  for (const arrangement of arrangementsOf(diagrams, box, options)) {
-    first ??= arrangement;
-    const fit = attempt(arrangement);
-    if (fit.fits) return zoom === 1 ? fit : attempt({ ...arrangement, isBrief: false }, zoom);
-  }
-  // The time axis scrolls, so it need not be cramped.
+  const arrangements = [...arrangementsOf(diagrams, box, options)];
   const isNarrow = box.width < NARROW_PX;
-  const direction = options.direction ?? (box.height < LOW_PX ? 'right' : first!.direction);
+  const direction =
+    options.direction ?? (box.height < LOW_PX ? 'right' : arrangements[0]!.direction);
   const scrolled = {
     direction,
     fontSizePx: isNarrow || box.height < LOW_PX ? LEAST_FONT_PX : 14,
     isBrief: isNarrow,
     runs: 'stacked',
   } as const;
-  const { layouts, length } = attempt(scrolled);
+  const { layouts, length, fits } = attempt(scrolled);
+  const isWorthTrying = ({ fontSizePx }: Arrangement): boolean =>
+    !options.grows || (fits && fontSizePx >= scrolled.fontSizePx);
+  for (const arrangement of arrangements.filter(isWorthTrying)) {
+    const fit = attempt(arrangement);
+    if (fit.fits) return zoom === 1 ? fit : attempt({ ...arrangement, isBrief: false }, zoom);
+  }
+  // The time axis scrolls, so it need not be cramped.
   const needed = Math.max(span ? 24 : 0, ...layouts.map((one) => one.length));
-  return attempt(scrolled, zoom * Math.max(1, (1.1 * needed) / length));
+  return attempt(scrolled, zoom * Math.max(1, ((options.grows ? 1.5 : 1.1) * needed) / length));
 }

@@ -237,7 +237,7 @@ export function labelsOf(context: DiagramWords, diagram: Diagram): Label[] {
     const isMarked = role === 'leader' && !lastingRole(one) && !one.standing;
     return isMarked ? [{ is: 'leads', term, isPromoted: false, after: null, lane, at: from }] : [];
   });
-  const hasValues = requests.length > 0;
+  const hasValues = requests.length > 0 || lanes.some(({ kind }) => kind === 'client');
   const byMoment = new Map<string, Label>();
   for (const mark of [...leaders, ...marks]) {
     const { lane, at, is } = mark;
