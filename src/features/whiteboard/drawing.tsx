@@ -58,7 +58,7 @@ export function Drawing({ words }: { readonly words: DiagramWords }) {
     () => ({ ...words, hidesResults, plainKeys: PLAIN_KEYS }),
     [words, hidesResults],
   );
-  const runs = useMemo(() => [{ diagram: view.diagram }], [view]);
+  const runs = useMemo(() => [{ diagram: view.diagram }], [view.diagram]);
   const { lanes, messages } = view.diagram;
   const box = useRef<HTMLDivElement>(null);
   const { width, fontSizePx: remPx } = useMeasured(box, widthAndFontSize, {

@@ -32,7 +32,7 @@ export function WhiteboardPage() {
   const isCompact = useBreakpoint('compact');
   const main = useRef<HTMLElement>(null);
   useEffect(() => board.attach(), [board]);
-  useEffect(() => main.current?.focus(), []);
+  useEffect(() => main.current?.focus({ preventScroll: true }), []);
   useBoardKeys(board);
   const context = useMemo((): BoardContext | null => {
     if (!view || !text) return null;

@@ -1,5 +1,5 @@
 /** The space-time diagram of one run, or of several to compare. It fills its parent. */
-import { useLayoutEffect, useMemo, useRef } from 'react';
+import { useMemo, useRef } from 'react';
 import type { CSSProperties, KeyboardEvent, ReactNode } from 'react';
 import type { Diagram, DiagramLane } from '../../engine/internal.ts';
 import { shortPlaceName } from '../../i18n/names.ts';
@@ -14,6 +14,7 @@ import { Legend } from './legend.tsx';
 import { Plot, geometryOf } from './plot.tsx';
 import type { Selection } from './plot.tsx';
 import { sentencesOf } from './sentences.ts';
+import { useGrowth } from './use-growth.ts';
 
 export interface DiagramRun {
   readonly diagram: Diagram;
@@ -139,12 +140,10 @@ function Run(
   const { width, height } = geometryOf(layout, diagram);
   const { verdict } = context.words.outcomes;
   const isLinearizable = context.hidesResults ? null : diagram.isLinearizable;
-  const style = {
-    '--width': `${width}em`,
-    '--height': `${height}em`,
-    '--names': `${fit.names}em`,
-    '--ends': `${fit.ends}em`,
-  };
+  const [along, across] = direction === 'down' ? [height, width] : [width, height];
+  const tracks = [`${fit.names}em ${along}em ${fit.ends}em`, `${across}em`];
+  // Not by custom properties, since a change of one restyles every part of the plot.
+  const style = { gridTemplate: (direction === 'down' ? tracks : tracks.toReversed()).join(' / ') };
   return (
     <div className="diagram-run">
       {props.hasHeading && (
@@ -159,7 +158,7 @@ function Run(
           )}
         </p>
       )}
-      <div className="diagram-grid" data-direction={direction} style={style as CSSProperties}>
+      <div className="diagram-grid" data-direction={direction} style={style}>
         <LaneNames
           {...{ context, diagram }}
           isRoomy={direction === 'down' || pitch >= 2.9}
@@ -225,15 +224,7 @@ export function SpaceTimeDiagram(props: DiagramProps) {
       hasHeadings,
     ],
   );
-  useLayoutEffect(() => {
-    const scroller = area.current?.firstElementChild;
-    if (!grows || !scroller) return;
-    const isDown = fit.layouts[0]?.direction === 'down';
-    scroller[isDown ? 'scrollTop' : 'scrollLeft'] = isDown
-      ? scroller.scrollHeight
-      : scroller.scrollWidth;
-    scroller.toggleAttribute('data-scrolls', scroller.scrollTop + scroller.scrollLeft > 1);
-  }, [grows, fit]);
+  const nearView = useGrowth(area, box, grows ? fit : null);
   const step = (event: KeyboardEvent): void => {
     const by = STEPS[event.key];
     if (!by || !onSelect || event.target !== event.currentTarget) return;
@@ -261,7 +252,7 @@ export function SpaceTimeDiagram(props: DiagramProps) {
               key={at}
               {...props}
               {...{ run, fit }}
-              layout={fit.layouts[at]!}
+              layout={nearView(fit.layouts[at]!)}
               hasHeading={hasHeadings}
             />
           ))}

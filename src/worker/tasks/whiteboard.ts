@@ -23,8 +23,10 @@ import type {
   BoardSettings,
   BoardVerdicts,
   Diagram,
+  Micros,
   ReplayedBoard,
   Run,
+  Simulation,
   TimedRun,
   WaitingMessage,
 } from '../../engine/internal.ts';
@@ -75,11 +77,21 @@ function changed(whole: Board, shown: Board, change: BoardChange): ReplayedBoard
 }
 
 /** Draws every message, except the questions that wait although their request has ended. */
-function drawn({ simulation, run, settings }: Board, { messages }: BoardOffers): Diagram {
+function drawn(
+  { simulation, run, settings }: Board,
+  { messages }: BoardOffers,
+  recordings: Map<string, unknown>,
+): Diagram {
   const late = new Set(messages.flatMap(({ id, isLate }) => (isLate ? id : [])));
   const ids = Array.from({ length: simulation.messages.sent + 1 }, (_, id) => id);
+  const advance = (kept: Simulation, time: Micros): void => {
+    for (const one of run.interventions.slice(kept.run.interventions.length)) kept.replay(one);
+    kept.runUntil(time);
+  };
+  const cached = <T>(name: string, compute: () => T): T =>
+    (recordings.get(name) ?? recordings.set(name, compute()).get(name)) as T;
   return diagramOf(
-    { simulation, replay: replayOf(run) },
+    { simulation, replay: { ...replayOf(run), advance }, cached },
     {
       service: Object.keys(simulation.scenario.services)[0]!,
       key: 'x',
@@ -100,6 +112,9 @@ function lastMessageOf({ steps, before }: Board): WaitingMessage | null {
 /** The task yields nothing if the change is not possible. It resumes its last board, as far as the steps are the same. */
 export function createBoardViewer() {
   let last: Board | undefined;
+  let lastDrawn: Simulation | undefined;
+  /** A step that follows the one drawn last only adds to these. */
+  const recordings = new Map<string, unknown>();
   function boardFrom(source: BoardSource): ReplayedBoard | null {
     if (source === 'opening') return { board: openingBoard(), skipped: 0 };
     if ('run' in source) return boardOf(source.run);
@@ -120,6 +135,8 @@ export function createBoardViewer() {
     const board = (last = { ...result.board, previous: null });
     const shown = change ? board : boardAt(board, step);
     const offers = boardOffers(shown);
+    if (shown.before?.simulation !== lastDrawn) recordings.clear();
+    lastDrawn = shown.simulation;
     return [
       {
         settings: board.settings,
@@ -128,7 +145,7 @@ export function createBoardViewer() {
         step: shown.steps.length,
         offers,
         verdicts: boardVerdicts(shown),
-        diagram: drawn(shown, offers),
+        diagram: drawn(shown, offers, recordings),
         lastMessage: lastMessageOf(shown),
         skipped: result.skipped,
       },
