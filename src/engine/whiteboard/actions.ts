@@ -12,7 +12,7 @@ import {
   nameAmong,
   waitingFlights,
 } from './messages.ts';
-import { SERVICE } from './scenario.ts';
+import { SERVICE, STEP, SUBSTEP } from './scenario.ts';
 import { BOARD_KEYS, MODE_TRAITS, boardLanes, clientIdsOf, replicaIdsOf } from './settings.ts';
 import type { BoardSettings } from './settings.ts';
 import {
@@ -57,12 +57,6 @@ export interface BoardStep {
   readonly until: Micros;
 }
 
-/**
- * A step begins at a multiple of `STEP`. Each reply in it has a millisecond of its own, since that is the unit of
- * Paxos's ballots and of a user's clock.
- */
-export const STEP: Micros = 4000;
-export const SUBSTEP: Micros = 1000;
 export const MOST_REPLIES = STEP / SUBSTEP - 1;
 
 export interface Stage {

@@ -3,10 +3,10 @@ import { createSimulation } from '../run/create.ts';
 import type { Run } from '../scenario/types.ts';
 import type { SimulationOptions } from '../simulation/options.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import { STEP, perform } from './actions.ts';
+import { perform } from './actions.ts';
 import type { BoardAction, BoardStep, Stage } from './actions.ts';
 import { deliverable, nameAmong, waitingFlights } from './messages.ts';
-import { emptyRun } from './scenario.ts';
+import { STEP, emptyRun } from './scenario.ts';
 import { BOARD_LIMITS, completeSettings } from './settings.ts';
 import type { BoardSettings } from './settings.ts';
 

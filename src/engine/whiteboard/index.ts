@@ -23,6 +23,7 @@ export {
 } from './search/search.ts';
 export type { MessagePurpose, WaitingMessage } from './messages.ts';
 export { boardOffers, type BoardOffers } from './offers.ts';
+export { puzzleAllows, puzzleFoul, solvedAfter, type Puzzle } from './puzzle.ts';
 export { boardOf, changeBoardSettings, replayActions, type ReplayedBoard } from './replay.ts';
 export { BOARD_START, isBoardRun } from './scenario.ts';
 export {

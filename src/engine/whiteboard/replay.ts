@@ -1,11 +1,10 @@
 /** Plays a whiteboard's steps again: under other settings, or from a saved run. */
 import { resolveScenario } from '../run/resolve.ts';
 import type { Intervention, Run } from '../scenario/types.ts';
-import { STEP } from './actions.ts';
 import type { BoardAction } from './actions.ts';
 import { boardOn, emptyBoard, withDeliveries, withStep } from './board.ts';
 import type { Board } from './board.ts';
-import { isBoardRun, settingsOf } from './scenario.ts';
+import { STEP, isBoardRun, settingsOf } from './scenario.ts';
 import { boardLanes, replicaIdsOf } from './settings.ts';
 import type { BoardSettings } from './settings.ts';
 import { areCutApart, isUp, openRequestOf, requestsOf } from './situation.ts';

@@ -22,6 +22,12 @@ const NAME = 'whiteboard';
 
 /** Until this time the run is an ordinary one, in which Raft elects its first leader. */
 export const BOARD_START: Micros = 1000;
+/**
+ * A step begins at a multiple of `STEP`. Each reply in it has a millisecond of its own, since that is the unit of
+ * Paxos's ballots and of a user's clock.
+ */
+export const STEP: Micros = 4000;
+export const SUBSTEP: Micros = 1000;
 const LATENCY = { kind: 'constant', micros: 10 } as const;
 
 /**

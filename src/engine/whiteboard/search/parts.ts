@@ -10,9 +10,8 @@ import { dynamoView } from '../../protocol/dynamo/search-view.ts';
 import { raftView } from '../../protocol/raft/search-view.ts';
 import type { SearchView, ViewContext } from '../../protocol/search-view.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import { STEP, SUBSTEP } from '../actions.ts';
 import type { BoardAction } from '../actions.ts';
-import { RECENTLY } from '../scenario.ts';
+import { RECENTLY, STEP, SUBSTEP } from '../scenario.ts';
 import { runningTimers } from '../timers.ts';
 
 const VIEWS: Readonly<Record<string, SearchView>> = {

@@ -2,10 +2,10 @@
 import { mixHash } from '../../kernel/random.ts';
 import type { Micros } from '../../model.ts';
 import { readsClock } from '../../protocol/custom/search-view.ts';
-import { MOST_REPLIES, STEP, SUBSTEP } from '../actions.ts';
+import { MOST_REPLIES } from '../actions.ts';
 import type { ActionOf, BoardAction } from '../actions.ts';
 import type { Board } from '../board.ts';
-import { RECENTLY } from '../scenario.ts';
+import { RECENTLY, STEP, SUBSTEP } from '../scenario.ts';
 import { MODE_TRAITS, clientIdsOf, replicaIdsOf } from '../settings.ts';
 import { Histories } from './histories.ts';
 import type { SearchHistory } from './histories.ts';

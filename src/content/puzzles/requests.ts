@@ -1,0 +1,13 @@
+/** The requests that the whiteboard offers first. */
+import type { ClientRequest } from '../../engine/scenario/types.ts';
+
+const change = (key: string, kind: 'set' | 'add' | 'pay', amount: number): ClientRequest => ({
+  kind: 'change',
+  key,
+  change: { kind, amount },
+});
+
+export const read = (key = 'x'): ClientRequest => ({ kind: 'check', key });
+export const write = (key = 'x'): ClientRequest => change(key, 'set', 1);
+export const ADD = change('counter', 'add', 1);
+export const PAY = change('wallet', 'pay', 400);

@@ -1,0 +1,63 @@
+import { count, plural } from '../../../i18n/format.ts';
+
+/** `hint` is shown after a failed try, and `why` after the checker's verdict. */
+export const en = {
+  puzzles: {
+    'stale-read': {
+      title: 'Make a read stale',
+      task: 'Under AP, Asha writes 1 at Worli and Ravi reads at Vashi. Make him read 0 after her write is confirmed.',
+      hint: 'Ravi must ask after Asha, and before her copy reaches Vashi.',
+      why: 'Under AP, a write is confirmed before the other replicas have it.',
+    },
+    'new-then-old': {
+      title: 'Read the new value, then the old',
+      task: 'Asha writes 1 at the primary. Ravi reads twice: at BKC, then at Vashi. Make him see 1, and then 0.',
+      hint: 'Deliver the write to only one follower before Ravi reads.',
+      why: 'Each follower lags by its own amount.',
+    },
+    'spend-twice': {
+      title: 'Spend the same money twice',
+      task: 'Asha and Ravi each pay ₹400 from one wallet of ₹500. A payment reads two replicas, then writes two. Get both confirmed.',
+      hint: 'Deliver the reads of both payments before any write.',
+      why: 'Both read before either had written. A quorum is not a lock.',
+    },
+    'quorum-read': {
+      title: 'Send a quorum read back in time',
+      task: 'Each request needs two of the three replicas. Make Ravi read Asha’s 1, and Meera, who begins after that, read 0.',
+      hint: 'Let Asha’s write reach only one replica. Ravi must hear from that one, and Meera from the other two.',
+      why: 'The write was still under way, so a quorum could miss it.',
+    },
+    'raft-read': {
+      title: 'Get a stale read from Raft',
+      task: 'Asha writes 1 at the leader, Worli, and Ravi reads at Vashi. Make him read 0 after her write is confirmed.',
+      hint: 'Watch which replica answers Ravi’s read.',
+      why: 'Vashi forwards the read to the leader, which has every confirmed write.',
+    },
+    'lost-write': {
+      title: 'Lose a confirmed write',
+      task: 'Asha writes at the primary, Worli. One replica may crash: press its name. Lose her write after it is confirmed.',
+      hint: 'After the crash, promote a follower that lacks the write.',
+      why: 'The primary confirmed it alone, and its successor never had it.',
+    },
+  },
+  name: (p: { number: number }) => `Puzzle ${p.number}`,
+  asks: { read: 'Read', set: 'Write', pay: 'Pay' },
+  start: 'Start a request. Each message then waits until you deliver it.',
+  steps: (p: { steps: number }) => plural(p.steps, 'step'),
+  claim: 'It cannot be done',
+  solved: (p: { steps: number; par: number }) =>
+    `Solved in ${plural(p.steps, 'step')}. Par is ${p.par}.`,
+  missed: 'Not this time.',
+  possible: (p: { par: number }) => `It can be done, in ${plural(p.par, 'step')}.`,
+  searching: 'Trying every order …',
+  impossible: 'Right: it cannot be done.',
+  exhausted: (p: { states: number }) =>
+    `No order of these messages does it, in all ${count(p.states)} states.`,
+  again: 'Start again',
+  goOn: 'Keep trying',
+  next: 'Next puzzle',
+  share: 'Hand in or share',
+  leave: 'Leave the puzzle',
+};
+
+export type PuzzleMessages = typeof en;

@@ -1,0 +1,50 @@
+/** A puzzle: a goal to reach on a board whose settings and requests are fixed. Its moves are those that the search tries. */
+import { isAlike } from '../alike.ts';
+import type { ActionOf, BoardAction } from './actions.ts';
+import { boardAt } from './board.ts';
+import type { Board } from './board.ts';
+import { meetsGoal } from './goals.ts';
+import type { BoardGoal } from './goals.ts';
+import { completeSettings } from './settings.ts';
+import type { BoardSettings } from './settings.ts';
+
+export interface Puzzle {
+  readonly settings: Partial<BoardSettings>;
+  /** Each client makes its own in this order. */
+  readonly requests: readonly ActionOf<'request'>[];
+  /** One crash, and after it a restart and one promotion. */
+  readonly allows?: { readonly crash: true };
+  readonly goal: BoardGoal;
+  /** The steps of the search's shortest solution. Null if the search finds that there is none. */
+  readonly par: number | null;
+}
+
+export function puzzleAllows(
+  { requests, allows }: Puzzle,
+  earlier: readonly BoardAction[],
+  action: BoardAction,
+): boolean {
+  const used = (kind: BoardAction['kind']): boolean => earlier.some((one) => one.kind === kind);
+  if (action.kind === 'request') {
+    const isOwn = (one: BoardAction) => one.kind === 'request' && one.client === action.client;
+    return isAlike(action, requests.filter(isOwn)[earlier.filter(isOwn).length]);
+  }
+  if (action.kind === 'crash') return allows !== undefined && !used('crash');
+  if (action.kind === 'promote') return used('crash') && !used('promote');
+  // To drop a message is no more than to leave it waiting.
+  return ['deliver', 'drop', 'restart'].includes(action.kind);
+}
+
+/** Why the board is no attempt at the puzzle. Null if it is one. */
+export function puzzleFoul(puzzle: Puzzle, { settings, steps }: Board) {
+  if (!isAlike(settings, completeSettings(puzzle.settings))) return 'settings';
+  const actions = steps.map(({ action }) => action);
+  const isFair = actions.every((one, at) => puzzleAllows(puzzle, actions.slice(0, at), one));
+  return isFair ? null : 'action';
+}
+
+/** The number of steps after which the goal was first met, or null. */
+export function solvedAfter({ goal }: Puzzle, board: Board): number | null {
+  const index = board.steps.findIndex((_, at) => meetsGoal(boardAt(board, at + 1), goal));
+  return index < 0 ? null : index + 1;
+}
