@@ -6,11 +6,15 @@ export interface CourseItem {
   readonly id: string;
 }
 
+/** No puzzle is on the path, so that the main button alone leads through the course. */
+export type ChapterItem = CourseItem | { readonly kind: 'puzzle'; readonly id: string };
+
 const lesson = (id: string): CourseItem => ({ kind: 'lesson', id });
 const scene = (id: string): CourseItem => ({ kind: 'scene', id });
 export const systemItem = (id: string): CourseItem => ({ kind: 'system', id });
 const linkTo = ({ system }: { readonly system: string }): CourseItem => systemItem(system);
 export const practiceItem = (id: string): CourseItem => ({ kind: 'practice', id });
+export const puzzleItem = (id: string): ChapterItem => ({ kind: 'puzzle', id });
 export const REAL_DATABASES: CourseItem = { kind: 'databases', id: 'settings' };
 export const INTERVIEW: CourseItem = { kind: 'interview', id: 'questions' };
 
@@ -25,7 +29,7 @@ export const CHAPTERS = [
       linkTo({ system: 'flipkart' }),
       practiceItem('modes'),
     ],
-    optional: [],
+    optional: [puzzleItem('stale-read')],
     questions: [
       ['majority', 'refuse'],
       ['repair', 'always ap'],
@@ -53,7 +57,7 @@ export const CHAPTERS = [
       linkTo({ system: 'delivery' }),
       practiceItem('staleness'),
     ],
-    optional: [],
+    optional: [puzzleItem('new-then-old')],
     questions: [
       ['read', 'boards'],
       ['latency', 'sunny cp'],
@@ -70,7 +74,7 @@ export const CHAPTERS = [
       linkTo({ system: 'bank' }),
       practiceItem('failures'),
     ],
-    optional: [scene('two-leaders'), scene('split-vote'), scene('figure-8')],
+    optional: [puzzleItem('lost-write'), scene('two-leaders'), scene('split-vote'), scene('figure-8')],
     questions: [
       ['timeout', 'pending'],
       ['retry', 'pending'],
@@ -87,7 +91,7 @@ export const CHAPTERS = [
       linkTo({ system: 'cassandra-india' }),
       practiceItem('quorums'),
     ],
-    optional: [],
+    optional: [puzzleItem('spend-twice')],
     questions: [
       ['quorum', 'quorum'],
       ['overlap', 'quorum'],
@@ -104,7 +108,7 @@ export const CHAPTERS = [
       practiceItem('theorem'),
       INTERVIEW,
     ],
-    optional: [scene('proof')],
+    optional: [puzzleItem('raft-read'), scene('proof')],
     questions: [
       ['read', 'boards'],
       ['product', 'refuse'],
@@ -118,10 +122,10 @@ export type CourseChapter = (typeof CHAPTERS)[number];
 export const PATH: readonly CourseItem[] = CHAPTERS.flatMap(({ items }) => items);
 
 /** Lessons go by their bare id, as released browsers have stored them. */
-export const nameOf = ({ kind, id }: CourseItem): string =>
+export const nameOf = ({ kind, id }: ChapterItem): string =>
   kind === 'lesson' || kind === 'scene' ? id : `${kind}-${id}`;
 
-export const indexOnPath = (item: CourseItem): number =>
+export const indexOnPath = (item: ChapterItem): number =>
   PATH.findIndex((one) => nameOf(one) === nameOf(item));
 
 /** From 1; 0 for an item that is not on the path. */

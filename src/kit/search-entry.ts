@@ -9,6 +9,8 @@ export type SearchKind =
   | 'model'
   | 'lesson'
   | 'scene'
+  | 'story'
+  | 'puzzle'
   | 'interview'
   | 'essay'
   | 'safeguard'

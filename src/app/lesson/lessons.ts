@@ -19,6 +19,7 @@ import {
   TALK_END,
   answerIn,
   builtInLesson,
+  endsOnTrying,
   indexOfStop,
   isBrief,
   stopBeside,
@@ -32,6 +33,8 @@ import type { CourseItem } from '../../content/chapters.ts';
 import { placeIn } from './course/marks.ts';
 import { continueCourse } from './course/navigation.ts';
 import { guidedId, itemOfLesson } from '../../content/classics/guided.ts';
+import { openOnBoard } from '../board-link.ts';
+import { boardRunAt } from './stories.ts';
 
 export function lessonAt({ source }: LessonPlace): Parsed<Lesson> {
   if (typeof source !== 'string') return parseLesson(source);
@@ -113,7 +116,7 @@ class Lessons {
   isSelfStudy(): boolean {
     const { lesson, talkMinutes } = this.grader.store.getState();
     const { isPresenterPaced, embedded } = this.app.store.getState();
-    const isInCourse = lesson !== null && builtInLesson(lesson.id) === lesson && !answerIn(lesson);
+    const isInCourse = lesson !== null && builtInLesson(lesson.id) === lesson && !endsOnTrying(lesson);
     return isInCourse && talkMinutes === 0 && !isPresenterPaced && !embedded;
   }
 
@@ -226,6 +229,7 @@ class Lessons {
   private goBeyond(edge: LessonStepRef, talkMinutes: number, direction: 1 | -1): void {
     const { actions, player } = this.app;
     const next = stopBeside(edge, talkMinutes, direction);
+    const board = endsOnTrying(edge.lesson) && boardRunAt(edge);
     if (this.isSelfStudy()) {
       if (direction > 0) continueCourse(this.app, itemOfLesson(edge.lesson));
       else this.leave();
@@ -234,6 +238,7 @@ class Lessons {
       this.open(next, talkMinutes, direction > 0 && this.commentsOnRun(next));
     } else if (direction < 0 && talkMinutes > 0) actions.openPanel('intro');
     else if (direction < 0) player.restartStep();
+    else if (board) openOnBoard(this.app, board);
     else if (answerIn(edge.lesson)) {
       actions.pushHistoryEntry();
       actions.adoptRun();

@@ -6,6 +6,7 @@ import type { Answer } from '../../content/answers/list.ts';
 import type { Lesson } from '../../engine/internal.ts';
 import { COURSE_SCENES } from '../../content/classics/guided.ts';
 import { RECORDINGS_LESSON } from '../../content/lessons/recordings.ts';
+import { STORIES } from '../../content/stories/index.ts';
 
 export const TALKS = [10, 20, 45] as const;
 
@@ -15,7 +16,7 @@ export const TALK_END = 'talk-end';
 export const builtInLesson = (id: string): Lesson | undefined => {
   const answer = answerOf(id);
   if (answer) return lessonOfAnswer(answer);
-  return [...LESSONS, ...CLASSIC_SCENES, ...COURSE_SCENES, RECORDINGS_LESSON].find(
+  return [...LESSONS, ...CLASSIC_SCENES, ...COURSE_SCENES, ...STORIES, RECORDINGS_LESSON].find(
     (lesson) => lesson.id === id,
   );
 };
@@ -23,6 +24,10 @@ export const builtInLesson = (id: string): Lesson | undefined => {
 /** Undefined for any lesson but the scene of a question, a safeguard, a bug or a database. */
 export const answerIn = (lesson: Lesson): Answer | undefined =>
   builtInLesson(lesson.id) === lesson ? answerOf(lesson.id) : undefined;
+
+/** True for an answer or a story, whose last press is "Try it yourself". */
+export const endsOnTrying = (lesson: Lesson): boolean =>
+  answerIn(lesson) !== undefined || STORIES.includes(lesson);
 
 /** The lessons listed for self-study. Excludes the lesson `story`, a copy of the opening for classroom use. */
 export const NUMBERED: readonly Lesson[] = LESSONS.filter(({ id }) => id !== 'story');

@@ -1,5 +1,5 @@
 /** A puzzle: a goal to reach on a board whose settings and requests are fixed. Its moves are those that the search tries. */
-import { isAlike } from '../alike.ts';
+import { isAlike } from '../lesson/exercise-rules.ts';
 import type { ActionOf, BoardAction } from './actions.ts';
 import { boardAt } from './board.ts';
 import type { Board } from './board.ts';

@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
+import { loadPuzzleText } from '../../content/puzzles/text/load.ts';
 import { loadHomework } from '../../i18n/homework/load.ts';
 import { useShell } from '../../kit/context.ts';
 import { endDetour } from '../../kit/detour.tsx';
@@ -21,6 +22,7 @@ export function HomeworkPage() {
   const { app, language } = useShell();
   const text = usePanelChunk(loadHomework);
   const lessonText = useLessonTextContext();
+  const puzzleText = usePanelChunk(loadPuzzleText);
   const { task, grading } = useStore(homeworkOf(app).store);
   useEffect(() => endDetour(app), [app]);
   // The button that changed the task is gone, and with it the focus.
@@ -30,8 +32,8 @@ export function HomeworkPage() {
     previousTask.current = task;
   }, [task]);
   useFileDrop();
-  if (!text || !lessonText) return null;
-  const props = { text, lessonText };
+  if (!text || !lessonText || !puzzleText) return null;
+  const props = { text, lessonText, puzzleText };
   return (
     <Page title={panelTitle('homework', language)} introduction={text.lead}>
       <PageSection id="homework-task" title={text.task.title}>

@@ -1,9 +1,10 @@
 import { useState } from 'react';
+import { WHITEBOARD } from '../../app/board-link.ts';
 import { NUMBERED } from '../../app/lesson/talks.ts';
 import { textOfFile } from '../../app/persistence/documents.ts';
 import { hasPanel } from '../../app/state/panels.ts';
 import { taskProblemText } from '../../formats/homework/results.ts';
-import { challengeTasks, exercisesIn, readTask } from '../../formats/homework/task.ts';
+import { challengeTasks, exercisesIn, puzzleTasks, readTask } from '../../formats/homework/task.ts';
 import { LINK_LENGTH_MAX } from '../../formats/link/link.ts';
 import { loadProblems } from '../../i18n/problems/load.ts';
 import { Button, ToggleButton } from '../../kit/buttons.tsx';
@@ -40,6 +41,7 @@ function BuiltInTasks(props: TextProps) {
   const homework = homeworkOf(useShell().app);
   const tasks = [
     ...(hasPanel('learn') ? NUMBERED.flatMap(({ id }) => exercisesIn(id)) : []),
+    ...(hasPanel(WHITEBOARD) ? puzzleTasks() : []),
     ...(hasPanel('code') ? challengeTasks() : []),
   ];
   return (

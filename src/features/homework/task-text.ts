@@ -1,10 +1,15 @@
+import { WHITEBOARD } from '../../app/board-link.ts';
 import { lessonOf } from '../../formats/homework/task.ts';
 import type { HomeworkTask } from '../../formats/homework/task.ts';
 import { panelTitle } from '../../kit/registry.ts';
 import { lessonTextOf, readingName, titleOf, wantedText } from '../../views/lessons/lesson-text.ts';
 import type { TextProps } from './props.ts';
 
-export function describeTask({ text, lessonText }: TextProps, task: HomeworkTask) {
+export function describeTask({ text, lessonText, puzzleText }: TextProps, task: HomeworkTask) {
+  if ('puzzle' in task) {
+    const { title, task: goal } = puzzleText.puzzles[task.puzzle];
+    return { title, goal, origin: panelTitle(WHITEBOARD, lessonText.language) };
+  }
   if ('challenge' in task) {
     const { titles, summaries } = text.challenges;
     return {

@@ -3,6 +3,7 @@ import { DATABASE_MODELS } from '../../content/answers/database-models.ts';
 import { DATABASES, DATABASE_IDS } from '../../content/answers/databases.ts';
 import { CLASSIC_SCENES } from '../../content/classics/index.ts';
 import { LESSONS } from '../../content/lessons/index.ts';
+import { LISTED_STORIES } from '../../content/stories/index.ts';
 import type { Lesson, LessonStep } from '../../engine/internal.ts';
 import { lessonsOf } from '../../app/lesson/lessons.ts';
 import { openPageAt } from '../../app/state/page-place.ts';
@@ -15,6 +16,7 @@ import type { SearchEntry, SearchPart } from '../../kit/search-entry.ts';
 import { plainText } from '../../screen/essay/prose.tsx';
 import { loadEssayText } from '../../screen/essay/text/load.ts';
 import { loadLearn } from '../../views/lessons/text/load.ts';
+import { puzzleEntries } from './course/puzzle-entries.ts';
 import { rowsOf } from './databases/rows.ts';
 import { labelOf } from './databases/sentences.ts';
 import { loadRecordingWords } from './databases/text/load.ts';
@@ -45,7 +47,7 @@ const taughtIn = ({ result, bet, exercise }: LessonStep): (string | undefined)[]
   ...(exercise?.notes?.map(({ caption }) => caption) ?? []),
 ];
 
-function lessonEntry(kind: 'lesson' | 'scene', lesson: Lesson, texts: Texts): SearchEntry {
+function lessonEntry(kind: 'lesson' | 'scene' | 'story', lesson: Lesson, texts: Texts): SearchEntry {
   const textOf = (key = ''): string => withoutPlaceholders(texts[key] ?? '');
   const openAt =
     (stepIndex: number): SearchPart['open'] =>
@@ -74,6 +76,7 @@ async function lessonEntries(language: Language): Promise<SearchEntry[]> {
   return [
     ...LESSONS.map((lesson) => lessonEntry('lesson', lesson, texts[lesson.id]!)),
     ...CLASSIC_SCENES.map((scene) => lessonEntry('scene', scene, texts[scene.id]!)),
+    ...LISTED_STORIES.map((story) => lessonEntry('story', story, texts[story.id]!)),
     ...Object.entries(interview.questions).map(([id, [question, answer]]): SearchEntry => ({
       kind: 'interview',
       id,
@@ -180,7 +183,7 @@ async function databaseEntries(language: Language): Promise<SearchEntry[]> {
 
 export async function searchEntries(language: Language): Promise<SearchEntry[]> {
   const all = await Promise.all(
-    [termEntries, lessonEntries, essayEntries, databaseEntries].map((load) => load(language)),
+    [termEntries, lessonEntries, essayEntries, databaseEntries, puzzleEntries].map((load) => load(language)),
   );
   return all.flat();
 }

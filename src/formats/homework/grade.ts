@@ -1,6 +1,11 @@
 /** Judges one handed-in answer against the teacher's task. It runs on a worker, for the page and for `grade`. */
+import { PUZZLES } from '../../content/puzzles/index.ts';
 import {
   ENGINE_REVISION,
+  boardOf,
+  emptyBoard,
+  puzzleFoul,
+  solvedAfter,
   conductIn,
   isAlike,
   isMet,
@@ -23,7 +28,7 @@ import type { LinkContent } from '../link/link.ts';
 import type { GradeBatch } from './batches.ts';
 import { linksIn } from './submissions.ts';
 import { leftOutOf, lessonOf, taskAddress, taskAt } from './task.ts';
-import type { ExerciseTask, HomeworkTask } from './task.ts';
+import type { ExerciseTask, HomeworkTask, PuzzleTask } from './task.ts';
 
 export type GradeReason =
   | 'goalReached'
@@ -95,7 +100,7 @@ function gradeWith(test: TestCode, { task, answer }: GradeInput): Grade {
     return { reason: link.problem.kind === 'unknown-version' ? 'newerVersion' : 'damaged' };
   try {
     const grade =
-      'challenge' in task ? gradeCode(task, link.value, test) : gradeExercise(task, link.value);
+      'challenge' in task ? gradeCode(task, link.value, test) : 'puzzle' in task ? gradePuzzle(task, link.value, fragment) : gradeExercise(task, link.value);
     return { address: `#${fragment}`, ...grade };
   } catch {
     // One student's run must not cost the class its results.
@@ -121,6 +126,23 @@ function gradeCode(task: ChallengeInput, link: LinkContent, test: TestCode): Gra
     ...(opened.ok && { address: `#${opened.value}` }),
   };
   return { ...facts, ...test({ ...task, custom: { source } }) };
+}
+
+function gradePuzzle(task: PuzzleTask, { run }: LinkContent, fragment: string): Grade {
+  const puzzle = PUZZLES[task.puzzle];
+  const set = emptyBoard(puzzle.settings).run;
+  const withoutSteps = { ...run, interventions: [], engineRevision: ENGINE_REVISION };
+  if (!isAlike(withoutSteps, set)) return { reason: 'otherRun' };
+  const { board, skipped } = boardOf({ ...set, interventions: run.interventions })!;
+  if (skipped > 0 || puzzleFoul(puzzle, board)) return { reason: 'notAllowed' };
+  if (board.steps.length === 0) return { reason: 'untouched' };
+  const steps = solvedAfter(puzzle, board);
+  // It has no fingerprint: a puzzle has so few short solutions that equal ones are no sign of copying.
+  return {
+    reason: steps === null ? 'goalMissed' : 'goalReached',
+    actions: steps ?? board.steps.length,
+    address: `${taskAddress(task)}#${fragment}`,
+  };
 }
 
 /** What decides an attempt, without the task's wording. */

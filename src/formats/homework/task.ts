@@ -1,5 +1,7 @@
 /** The task that a teacher sets. It travels as a link, and its file holds that link. */
 import { LESSONS } from '../../content/lessons/index.ts';
+import { PUZZLES, PUZZLE_IDS, puzzleIdIn } from '../../content/puzzles/index.ts';
+import type { PuzzleId } from '../../content/puzzles/index.ts';
 import {
   migratedLesson,
   parseLesson,
@@ -20,8 +22,16 @@ export interface ExerciseTask {
   readonly step: number;
 }
 
+export interface PuzzleTask {
+  readonly puzzle: PuzzleId;
+}
+
 /** A challenge comes with its starter code, by which a worker also knows to load the sandbox. */
-export type HomeworkTask = ExerciseTask | ChallengeInput;
+export type HomeworkTask = ExerciseTask | PuzzleTask | ChallengeInput;
+
+/** No link shows that a puzzle cannot be done, so that one is left out. */
+export const puzzleTasks = (): PuzzleTask[] =>
+  PUZZLE_IDS.flatMap((puzzle) => (PUZZLES[puzzle].par === null ? [] : { puzzle }));
 
 /** The challenges that can be passed, as they are set today: graded with the search. */
 export const challengeTasks = (): ChallengeInput[] =>
@@ -97,6 +107,7 @@ export function taskAddress(
   task: HomeworkTask,
   attempt?: Pick<LinkContent, 'run' | 'playhead'>,
 ): string | null {
+  if ('puzzle' in task) return `?whiteboard=${task.puzzle}`;
   if ('challenge' in task)
     return `?code=${task.challenge}${task.search ? `&search=${searchLevelOf(task)}` : ''}`;
   const { run, from } = scenesOf(lessonOf(task))[task.step]!;
@@ -128,6 +139,11 @@ export function readTask(given: string): TaskResult {
   const challenge = query.get('code');
   if (challenge)
     return challengeCalled(challenge, Number(/^[12]$/.exec(query.get('search') ?? '')));
+  const named = puzzleIdIn(query.get('whiteboard'));
+  if (named) {
+    const task = puzzleTasks().find(({ puzzle }) => puzzle === named);
+    return task ? { ok: true, task } : NO_TASK;
+  }
   const short = readShortFragment(text);
   if (short) return taskAt(short.lesson);
   const link = decodeLink(text);

@@ -3,7 +3,10 @@ import { solvedMark } from '../finished.ts';
 import { NUMBERED } from '../talks.ts';
 import { BUILT_IN_NAMES } from '../../run/systems.ts';
 import type { Storage } from '../../state/storage.ts';
-import { CHAPTERS, PATH, systemItem } from '../../../content/chapters.ts';
+import { CHAPTERS, PATH, puzzleItem, systemItem } from '../../../content/chapters.ts';
+import { itemOfLesson } from '../../../content/classics/guided.ts';
+import { PUZZLE_IDS } from '../../../content/puzzles/index.ts';
+import { STORIES } from '../../../content/stories/index.ts';
 import { LATEST_MARK, finishedMark, placeMark, readMark, writeMark } from './marks.ts';
 
 const LONGEST_MARK = 1000;
@@ -13,6 +16,8 @@ const allMarks = (): string[] => [
   ...[
     ...PATH,
     ...CHAPTERS.flatMap(({ optional }) => [...optional]),
+    ...STORIES.map(itemOfLesson),
+    ...PUZZLE_IDS.map(puzzleItem),
     ...BUILT_IN_NAMES.map(systemItem),
   ].flatMap((item) => [finishedMark(item), placeMark(item)]),
   ...NUMBERED.flatMap((lesson) =>

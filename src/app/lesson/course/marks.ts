@@ -3,7 +3,7 @@ import { practiceRecordIn } from '../practice-record.ts';
 import { orNull } from '../../my-work/library.ts';
 import type { Storage } from '../../state/storage.ts';
 import { CHAPTERS, PATH, indexOnPath, nameOf } from '../../../content/chapters.ts';
-import type { CourseItem } from '../../../content/chapters.ts';
+import type { ChapterItem, CourseItem } from '../../../content/chapters.ts';
 
 /** Marks that a full or blocked storage refused. They last until the page closes. */
 const unsaved = new WeakMap<Storage, Map<string, string>>();
@@ -24,17 +24,17 @@ export function writeMark(storage: Storage, mark: string, value = '1'): void {
 /** Set once the opening has been played to its end. */
 export const OPENING_MARK = 'finished-opening';
 export const LATEST_MARK = 'course';
-export const finishedMark = (item: CourseItem): string => `finished-${nameOf(item)}`;
-export const placeMark = (item: CourseItem): string => `place-${nameOf(item)}`;
+export const finishedMark = (item: ChapterItem): string => `finished-${nameOf(item)}`;
+export const placeMark = (item: ChapterItem): string => `place-${nameOf(item)}`;
 
 /** True for the item that the course opened last. */
 export const isLatest = (storage: Storage, item: CourseItem): boolean =>
   readMark(storage, LATEST_MARK) === nameOf(item);
 
-export const markFinished = (storage: Storage, item: CourseItem): void =>
+export const markFinished = (storage: Storage, item: ChapterItem): void =>
   writeMark(storage, finishedMark(item));
 
-export function isFinished(storage: Storage, item: CourseItem): boolean {
+export function isFinished(storage: Storage, item: ChapterItem): boolean {
   if (readMark(storage, finishedMark(item)) === '1') return true;
   if (item.kind !== 'practice' || readMark(storage, placeMark(item))) return false;
   // Whoever has answered a chapter's kinds rightly in sets of ten has done its questions.

@@ -1,5 +1,7 @@
 /** Texts of the built-in lessons. `{metric}` is replaced with that metric's value in the run. */
 
+import { en as stories } from '../../stories/text/en.ts';
+
 export const en = {
   refuse: {
     title: 'CP: refuse rather than be wrong',
@@ -418,6 +420,7 @@ export const en = {
     afterwards:
       'In a network partition, CP refuses some requests, and gives up availability. AP answers them all, and gives up consistency. That choice is CAP.',
   },
+  ...stories,
 };
 
 export type LessonMessages = typeof en;

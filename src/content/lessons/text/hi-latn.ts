@@ -1,4 +1,5 @@
 import type { LessonMessages } from './en.ts';
+import { hiLatn as stories } from '../../stories/text/hi-latn.ts';
 
 export const hiLatn: LessonMessages = {
   refuse: {
@@ -436,4 +437,5 @@ export const hiLatn: LessonMessages = {
     afterwards:
       'Partition mein CP kuch requests mana karke availability chhodta hai. AP sabko jawab dekar consistency chhodta hai. Yahi choice CAP hai.',
   },
+  ...stories,
 };

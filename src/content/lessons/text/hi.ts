@@ -1,4 +1,5 @@
 import type { LessonMessages } from './en.ts';
+import { hi as stories } from '../../stories/text/hi.ts';
 
 export const hi: LessonMessages = {
   refuse: {
@@ -381,4 +382,5 @@ export const hi: LessonMessages = {
     afterwards:
       'Partition में CP कुछ रिक्वेस्ट मना करके availability छोड़ता है। AP सबको जवाब देकर consistency छोड़ता है। यही चुनाव CAP है।',
   },
+  ...stories,
 };

@@ -13,6 +13,8 @@ export const en = {
     model: 'Consistency model',
     lesson: 'Lesson',
     scene: 'Classic scene',
+    story: 'Story',
+    puzzle: 'Puzzle',
     interview: 'Interview question',
     essay: 'The CAP essay',
     safeguard: 'Safeguard',

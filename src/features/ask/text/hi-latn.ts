@@ -13,6 +13,8 @@ export const hiLatn: AskMessages = {
     model: 'Consistency model',
     lesson: 'Lesson',
     scene: 'Classic scene',
+    story: 'Kahani',
+    puzzle: 'Puzzle',
     interview: 'Interview ka sawaal',
     essay: 'CAP par lekh',
     safeguard: 'Safeguard',

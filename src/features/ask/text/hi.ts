@@ -13,6 +13,8 @@ export const hi: AskMessages = {
     model: 'Consistency model',
     lesson: 'पाठ',
     scene: 'क्लासिक सीन',
+    story: 'कहानी',
+    puzzle: 'पहेली',
     interview: 'इंटरव्यू का सवाल',
     essay: 'CAP पर लेख',
     safeguard: 'Safeguard',

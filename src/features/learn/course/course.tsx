@@ -9,7 +9,7 @@ import {
   indexOnPath,
   nameOf,
 } from '../../../content/chapters.ts';
-import type { CourseItem } from '../../../content/chapters.ts';
+import type { ChapterItem, CourseItem } from '../../../content/chapters.ts';
 import {
   isFinished,
   nextItem,
@@ -18,7 +18,10 @@ import {
   writeMark,
 } from '../../../app/lesson/course/marks.ts';
 import { openItem } from '../../../app/lesson/course/navigation.ts';
+import { openPuzzle } from '../../../app/lesson/course/open-puzzle.ts';
 import { builtInLesson } from '../../../app/lesson/talks.ts';
+import type { PuzzleId } from '../../../content/puzzles/index.ts';
+import { loadPuzzleText } from '../../../content/puzzles/text/load.ts';
 import { loadText } from '../../../content/systems/load-text.ts';
 import { loadShare } from '../../../i18n/share/load.ts';
 import { LinkButton } from '../../../kit/buttons.tsx';
@@ -58,8 +61,10 @@ export function Course({
 }: CourseProps & { readonly children: ReactNode }) {
   const { app } = useShell();
   const systemNames = useLazy(loadSystemNames);
+  const puzzles = useLazy(loadPuzzleText)?.puzzles;
   const [isWeek, setWeek] = useState(() => readMark(app.storage, WEEK_MARK) === '1');
-  const titleOfItem = ({ kind, id }: CourseItem): string => {
+  const titleOfItem = ({ kind, id }: ChapterItem): string => {
+    if (kind === 'puzzle') return puzzles?.[id as PuzzleId].title ?? '…';
     if (kind === 'system') return systemNames?.[id] ?? '…';
     if (kind === 'databases') return text.databases;
     if (kind === 'practice') return text.questions;
@@ -128,7 +133,7 @@ function Chapter(
     readonly next: CourseItem | undefined;
     readonly isOpen: boolean;
     readonly isWeek: boolean;
-    readonly titleOfItem: (item: CourseItem) => string;
+    readonly titleOfItem: (item: ChapterItem) => string;
   },
 ) {
   const { text, textContext, part, number, isWeek } = props;
@@ -137,9 +142,9 @@ function Chapter(
   const [isShared, setShared] = useState(false);
   const share = useLazy(isShared ? loadShare : null);
   const title = part.id === 'rehearsal' ? text.rehearsal : text.chapters[part.id][0]!;
-  const isDone = (item: CourseItem) => isFinished(app.storage, item);
+  const isDone = (item: ChapterItem) => isFinished(app.storage, item);
   const [done, total] = [part.items.filter(isDone).length, part.items.length];
-  const isUnsolved = (item: CourseItem) =>
+  const isUnsolved = (item: ChapterItem) =>
     item.kind === 'lesson' && isDone(item) && !finished.isSolved(builtInLesson(item.id)!);
   return (
     <details open={props.isOpen}>
@@ -163,13 +168,13 @@ function Chapter(
             type="button"
             className="course-item"
             aria-current={item === props.next ? 'step' : undefined}
-            onClick={() => openItem(app, item)}
+            onClick={() => (item.kind === 'puzzle' ? openPuzzle(app, item.id) : openItem(app, item))}
           >
             {isDone(item) && <Tick status="met" label={text.done} />}
             <span>
               <small>
                 {text.kinds[item.kind]}
-                {indexOnPath(item) < 0 && ` · ${text.optional}`}
+                {item.kind === 'scene' && indexOnPath(item) < 0 && ` · ${text.optional}`}
                 {isUnsolved(item) && ` · ${text.unsolved}`}
               </small>{' '}
               {props.titleOfItem(item)}

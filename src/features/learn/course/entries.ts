@@ -1,17 +1,19 @@
-/** The stories and the real databases, as Learn lists them. */
+/** The stories, the puzzles and the real databases, as Learn lists them. */
 import { lessonsOf } from '../../../app/lesson/lessons.ts';
 import { openPageAt } from '../../../app/state/page-place.ts';
 import { DATABASES, DATABASE_IDS } from '../../../content/answers/databases.ts';
 import { CLASSIC_SCENES } from '../../../content/classics/index.ts';
+import { LISTED_STORIES } from '../../../content/stories/index.ts';
 import type { Language } from '../../../i18n/load.ts';
 import type { LearnEntry } from '../../../kit/search-entry.ts';
 import { loadCourseText } from '../../../views/course/text/load.ts';
 import { loadLearn } from '../../../views/lessons/text/load.ts';
+import { puzzleEntries } from './puzzle-entries.ts';
 
 export async function learnEntries(language: Language): Promise<LearnEntry[]> {
   const [{ lessons }, text] = await Promise.all([loadLearn(language), loadCourseText(language)]);
   const texts: Readonly<Record<string, Readonly<Record<string, string>>>> = lessons;
-  const stories = CLASSIC_SCENES.map((lesson): LearnEntry => ({
+  const stories = [...CLASSIC_SCENES, ...LISTED_STORIES].map((lesson): LearnEntry => ({
     kind: 'story',
     id: lesson.id,
     title: texts[lesson.id]!['title']!,
@@ -30,5 +32,5 @@ export async function learnEntries(language: Language): Promise<LearnEntry[]> {
     title,
     open: ({ app }) => openPageAt(app, 'databases', id),
   }));
-  return [...stories, ...databases];
+  return [...stories, ...databases, ...(await puzzleEntries(language))];
 }

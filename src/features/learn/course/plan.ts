@@ -1,13 +1,13 @@
 /** How long the course takes, and how it fits into the week before an interview. */
 import { CHAPTERS, INTERVIEW } from '../../../content/chapters.ts';
-import type { CourseChapter, CourseItem } from '../../../content/chapters.ts';
+import type { ChapterItem, CourseChapter, CourseItem } from '../../../content/chapters.ts';
 import type { QuestionId } from '../interview-page.tsx';
 
 /** A chapter, or a day. */
 export interface Part {
   readonly id: CourseChapter['id'] | 'rehearsal';
   readonly items: readonly CourseItem[];
-  readonly optional: readonly CourseItem[];
+  readonly optional: readonly ChapterItem[];
   /** Interview questions to answer aloud. */
   readonly aloud?: readonly QuestionId[];
 }

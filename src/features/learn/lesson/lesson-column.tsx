@@ -28,6 +28,7 @@ import { StaleNote } from './stale-note.tsx';
 import { contentOf, hasDial, isDiagram, mechanismOf } from './step.ts';
 import type { StepProps } from './step.ts';
 import { LessonTask } from './task.tsx';
+import { TryLink } from './try-link.tsx';
 import { UnderMap } from './under-map.tsx';
 import { useLessonKeys } from './use-lesson-keys.ts';
 import { useStoryMap } from './use-story-map.ts';
@@ -126,6 +127,7 @@ function Step(props: StepProps) {
         <StaleNote textContext={textContext} />
       )}
       {answerIn(props.lesson) && step.decisive && <DeeperLink {...props} />}
+      <TryLink {...props} />
       {credit && <p className="lesson-credit">{credit}</p>}
     </>
   );

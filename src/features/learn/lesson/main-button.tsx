@@ -9,7 +9,7 @@ import {
   stepOf,
 } from '../../../app/lesson/progress.ts';
 import type { LessonProgress } from '../../../app/lesson/progress.ts';
-import { answerIn, stopBeside } from '../../../app/lesson/talks.ts';
+import { endsOnTrying, stopBeside } from '../../../app/lesson/talks.ts';
 import { useApp, useScreen, useShell } from '../../../kit/context.ts';
 import { useLessons, useProgress } from '../../../views/lessons/kit.ts';
 import type { LessonTextProps } from '../../../views/lessons/kit.ts';
@@ -53,7 +53,7 @@ function pressOf(
     return { label: text.lesson.skipTask, skipsTask: true };
   const next = stopBeside({ lesson, stepIndex: progress.stepIndex }, progress.talkMinutes, 1);
   if (next?.lesson === lesson) return { label: words.buttons.next };
-  if (answerIn(lesson)) return { label: text.lesson.tryIt };
+  if (endsOnTrying(lesson)) return { label: text.lesson.tryIt };
   if (onward) return { label: onward(itemOfLesson(lesson)) };
   if (next)
     return { label: CLASSIC_SCENES.includes(lesson) ? text.lesson.nextScene : text.lesson.next };

@@ -34,6 +34,7 @@ export const en = {
     puzzle: ['Puzzles', 'Find the order of messages that breaks it'],
   },
   kinds: {
+    puzzle: 'Puzzle · optional',
     lesson: 'Lesson',
     scene: 'Scene',
     system: 'System',

@@ -35,6 +35,7 @@ export const hiLatn: CourseMessages = {
     puzzle: ['Puzzles', 'Messages ka woh order dhoondhiye jisse gadbad ho'],
   },
   kinds: {
+    puzzle: 'Puzzle · optional',
     lesson: 'Lesson',
     scene: 'Scene',
     system: 'System',

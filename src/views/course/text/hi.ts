@@ -35,6 +35,7 @@ export const hi: CourseMessages = {
     puzzle: ['पहेलियाँ', 'मैसेज का वह क्रम खोजिए जिससे गड़बड़ हो'],
   },
   kinds: {
+    puzzle: 'पहेली · चाहें तो',
     lesson: 'पाठ',
     scene: 'सीन',
     system: 'सिस्टम',

@@ -1,0 +1,23 @@
+import { openOnBoard } from '../../../app/board-link.ts';
+import { boardRunAt } from '../../../app/lesson/stories.ts';
+import { endsOnTrying } from '../../../app/lesson/talks.ts';
+import { LinkButton } from '../../../kit/buttons.tsx';
+import { useShell } from '../../../kit/context.ts';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
+import type { StepProps } from './step.ts';
+
+/** Leads to the whiteboard, where the main button does not. */
+export function TryLink({ textContext, lesson, progress: { stepIndex, talkMinutes } }: StepProps) {
+  const { app } = useShell();
+  const isMain = endsOnTrying(lesson) && stepIndex === lesson.steps.length - 1;
+  const run = !isMain && talkMinutes === 0 && boardRunAt({ lesson, stepIndex });
+  if (!run) return null;
+  return (
+    <p className="lesson-deeper" data-slide="omit">
+      <LinkButton onClick={() => openOnBoard(app, run)}>
+        {textContext.text.lesson.tryIt}
+        <ToolIcon kind="onward" />
+      </LinkButton>
+    </p>
+  );
+}
