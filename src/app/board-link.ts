@@ -19,6 +19,11 @@ export const boardLinkOf = perApp((_: Application['store']) =>
   createStore<BoardLink>(() => ({ received: null, fragment: null })),
 );
 
+export function showOnBoard({ store }: Pick<Application, 'store'>, run: Run): void {
+  boardLinkOf(store).setState({ received: run });
+  store.setState({ panel: WHITEBOARD });
+}
+
 /** Returns false, and does nothing, if the run is not a board's. */
 export function openOnBoard(
   { store, opener }: Pick<Application, 'store' | 'opener'>,
@@ -26,10 +31,8 @@ export function openOnBoard(
 ): boolean {
   if (!isBoardRun(run) || !hasPanel(WHITEBOARD)) return false;
   if (!opener.hasRun) opener.showOwn();
-  boardLinkOf(store).setState({ received: run });
-  const showPage = (): void => store.setState({ panel: WHITEBOARD });
-  showPage();
+  showOnBoard({ store }, run);
   // A link that is pasted into the address bar goes on to open the page that its query names, which may be none.
-  queueMicrotask(showPage);
+  queueMicrotask(() => store.setState({ panel: WHITEBOARD }));
   return true;
 }

@@ -59,7 +59,7 @@ export function openEntry(
   const opened: OpenResult = whole ? { ok: true, link: whole } : openFragment(fragment);
   if (!opened.ok) return open(app, opened, {});
   const { link } = opened;
-  if (openOnBoard(app, link.run)) return true;
+  if (!link.lesson && openOnBoard(app, link.run)) return true;
   const isUnread =
     readStoryPlace(tabStorage, link.prefixHash) !== null ||
     readRunText(tabStorage, UNREAD_KEY) === JSON.stringify(link.run);
@@ -75,7 +75,7 @@ function followLink(app: LinkParts, fragment: string, addsEntry: boolean): boole
   const own = runs.isOwnAddress(fragmentIn(fragment)) && runs.own;
   if (own && showStored(app, own, addsEntry)) return true;
   const opened = openFragment(fragment);
-  if (opened.ok && openOnBoard(app, opened.link.run)) return true;
+  if (opened.ok && !opened.link.lesson && openOnBoard(app, opened.link.run)) return true;
   if (!open(app, opened, { addsEntry })) return false;
   // A link that is followed anew opens at its own moment.
   writeStoryPlace(app.ports.tabStorage, null);

@@ -74,7 +74,12 @@ export const CHAPTERS = [
       linkTo({ system: 'bank' }),
       practiceItem('failures'),
     ],
-    optional: [puzzleItem('lost-write'), scene('two-leaders'), scene('split-vote'), scene('figure-8')],
+    optional: [
+      puzzleItem('lost-write'),
+      scene('two-leaders'),
+      scene('split-vote'),
+      scene('figure-8'),
+    ],
     questions: [
       ['timeout', 'pending'],
       ['retry', 'pending'],

@@ -33,7 +33,7 @@ import type { CourseItem } from '../../content/chapters.ts';
 import { placeIn } from './course/marks.ts';
 import { continueCourse } from './course/navigation.ts';
 import { guidedId, itemOfLesson } from '../../content/classics/guided.ts';
-import { openOnBoard } from '../board-link.ts';
+import { showOnBoard } from '../board-link.ts';
 import { boardRunAt } from './stories.ts';
 
 export function lessonAt({ source }: LessonPlace): Parsed<Lesson> {
@@ -116,7 +116,8 @@ class Lessons {
   isSelfStudy(): boolean {
     const { lesson, talkMinutes } = this.grader.store.getState();
     const { isPresenterPaced, embedded } = this.app.store.getState();
-    const isInCourse = lesson !== null && builtInLesson(lesson.id) === lesson && !endsOnTrying(lesson);
+    const isInCourse =
+      lesson !== null && builtInLesson(lesson.id) === lesson && !endsOnTrying(lesson);
     return isInCourse && talkMinutes === 0 && !isPresenterPaced && !embedded;
   }
 
@@ -238,7 +239,7 @@ class Lessons {
       this.open(next, talkMinutes, direction > 0 && this.commentsOnRun(next));
     } else if (direction < 0 && talkMinutes > 0) actions.openPanel('intro');
     else if (direction < 0) player.restartStep();
-    else if (board) openOnBoard(this.app, board);
+    else if (board) showOnBoard(this.app, board);
     else if (answerIn(edge.lesson)) {
       actions.pushHistoryEntry();
       actions.adoptRun();

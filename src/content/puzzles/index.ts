@@ -15,7 +15,11 @@ export const PUZZLES = {
   },
   'new-then-old': {
     settings: { mode: 'primary', clients: 2 },
-    requests: [by('asha', write(), 'worli'), by('ravi', read(), 'bkc'), by('ravi', read(), 'vashi')],
+    requests: [
+      by('asha', write(), 'worli'),
+      by('ravi', read(), 'bkc'),
+      by('ravi', read(), 'vashi'),
+    ],
     goal: 'monotonic-reads',
     par: 4,
   },

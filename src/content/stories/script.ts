@@ -74,7 +74,10 @@ export function lessonOfStory(id: string, { settings, key = 'x', steps }: StoryS
     return {
       caption,
       startsAt: start - 1,
-      ...(index === 0 && { shown: { service: 'main', key }, mechanism: { view: 'lanes' } as const }),
+      ...(index === 0 && {
+        shown: { service: 'main', key },
+        mechanism: { view: 'lanes' } as const,
+      }),
       interventions,
       duration: next - start,
       speed: STEP / SECOND / MOVE_SECONDS,
@@ -88,5 +91,12 @@ export function lessonOfStory(id: string, { settings, key = 'x', steps }: StoryS
       ...(index === all.length - 1 && { decisive: true as const }),
     };
   });
-  return { version: 1, id, map: false, run: { scenario, seed }, startsAt: STEP - 1, steps: written };
+  return {
+    version: 1,
+    id,
+    map: false,
+    run: { scenario, seed },
+    startsAt: STEP - 1,
+    steps: written,
+  };
 }

@@ -47,7 +47,11 @@ const taughtIn = ({ result, bet, exercise }: LessonStep): (string | undefined)[]
   ...(exercise?.notes?.map(({ caption }) => caption) ?? []),
 ];
 
-function lessonEntry(kind: 'lesson' | 'scene' | 'story', lesson: Lesson, texts: Texts): SearchEntry {
+function lessonEntry(
+  kind: 'lesson' | 'scene' | 'story',
+  lesson: Lesson,
+  texts: Texts,
+): SearchEntry {
   const textOf = (key = ''): string => withoutPlaceholders(texts[key] ?? '');
   const openAt =
     (stepIndex: number): SearchPart['open'] =>
@@ -183,7 +187,9 @@ async function databaseEntries(language: Language): Promise<SearchEntry[]> {
 
 export async function searchEntries(language: Language): Promise<SearchEntry[]> {
   const all = await Promise.all(
-    [termEntries, lessonEntries, essayEntries, databaseEntries, puzzleEntries].map((load) => load(language)),
+    [termEntries, lessonEntries, essayEntries, databaseEntries, puzzleEntries].map((load) =>
+      load(language),
+    ),
   );
   return all.flat();
 }

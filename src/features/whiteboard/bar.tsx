@@ -12,7 +12,9 @@ import { cutsBetweenReplicas, mainRequests } from './choice.ts';
 import type { Choice } from './choice.ts';
 import { useBoard, useBoardState } from './context.ts';
 import { Hint } from './hint.tsx';
+import { Lists } from './lists.tsx';
 import { MessageRow, MoreMessages } from './messages.tsx';
+import { PuzzleRequests } from './puzzles/task.tsx';
 import { Search, useOffersSearch } from './search.tsx';
 import { Targets } from './targets.tsx';
 
@@ -86,6 +88,7 @@ function BoardMenu() {
       {view.actions.length > 0 && entry(text.stepThrough, () => board.showStep(0))}
       {view.actions.length > 0 && isCompact && entry(text.clear, () => board.replace([]))}
       {offersSearch && isCompact && entry(text.search.title, () => board.showSearch(true))}
+      {isCompact && <Lists />}
       <Checkbox
         checked={holdsReplies}
         onChange={(on) => board.store.setState({ holdsReplies: on })}
@@ -118,7 +121,9 @@ export function Bar() {
       <QuietButton disabled={!canUndo} onClick={board.undo}>
         {bar.undo}
       </QuietButton>
-      {isCompact ? (
+      {isCompact && view.puzzle ? (
+        <PuzzleRequests id={view.puzzle} />
+      ) : isCompact ? (
         mainRequests(view).map((request) => (
           <ChoiceButton
             key={request.kind}

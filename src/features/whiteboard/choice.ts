@@ -24,10 +24,11 @@ export const cutsBetweenReplicas = ({ offers, diagram }: BoardView): ActionOf<'c
     .filter(({ side }) => side[0] === diagram.lanes[0]!.id);
 
 /** The requests that have buttons of their own. Read turns to another key while that alone is in use. */
-export function mainRequests({ offers, verdicts }: BoardView): ClientRequest[] {
+export function mainRequests({ offers, verdicts, puzzle }: BoardView): ClientRequest[] {
   const keys = verdicts.requests.map(({ op }) => op.key);
   const readKey = keys.includes('x') ? 'x' : (keys[0] ?? 'x');
   const requests = offers.actions.flatMap((one) => (one.kind === 'request' ? one.request : []));
+  if (puzzle) return [...new Map(requests.map((one) => [one.kind, one])).values()];
   return [
     requests.find(({ kind, key }) => kind === 'change' && key === 'x'),
     requests.find(({ kind, key }) => kind === 'check' && key === readKey),

@@ -24,9 +24,9 @@ export const useBoard = (): BoardContext => use(Board)!;
 export const useBoardState = <T>(select: (state: BoardState) => T): T =>
   useStore(useBoard().board.store, select);
 
-/** Makes the choice. If its client asks all replicas itself, nothing is left to choose. */
+/** Makes the choice. If its client asks all replicas itself, or a puzzle names one, nothing is left to choose. */
 export function begin({ board, view }: BoardContext, choice: Choice): void {
   const [first] = 'client' in choice ? actionsFor(view, choice) : [];
-  if (first && first.replica === undefined) board.act(first);
+  if (first && (first.replica === undefined || view.puzzle)) board.act(first);
   else board.choose(choice);
 }

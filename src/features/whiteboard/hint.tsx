@@ -33,6 +33,7 @@ function useHint(): readonly [hint: string, offer?: Offer] {
   }
   if (notice?.kind === 'heldCode')
     return [notices.heldCode, [buttons.runCode, () => board.openReceived(notice.run)]];
+  if (view.puzzle && view.actions.length === 0) return [hints.puzzle];
   if (notice?.kind === 'replayed') return [hints.replayed(notice)];
   const stepThrough: Offer = [text.stepThrough, () => board.showStep(0)];
   if (notice?.kind === 'received') return [hints.received, stepThrough];

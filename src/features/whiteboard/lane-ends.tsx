@@ -34,7 +34,7 @@ function ClientButtons({
           first && (
             <QuietButton
               key={request.kind}
-              aria-pressed={first.replica ? isChosen : undefined}
+              aria-pressed={first.replica && !view.puzzle ? isChosen : undefined}
               onClick={() => (isChosen ? context.board.choose(null) : begin(context, choice))}
               onPointerDown={(event) => first.replica && dragToReplica(context, choice, event)}
             >

@@ -15,6 +15,9 @@ import type { BoardContext } from './context.ts';
 import { Drawing } from './drawing.tsx';
 import { Hint } from './hint.tsx';
 import { useBoardKeys } from './keys.ts';
+import { Lists } from './lists.tsx';
+import { PuzzleResult } from './puzzles/result.tsx';
+import { PuzzleTask } from './puzzles/task.tsx';
 import { Search } from './search.tsx';
 import { Settings } from './settings.tsx';
 import { whiteboardOf } from './state.ts';
@@ -27,7 +30,7 @@ export function WhiteboardPage() {
   const board = whiteboardOf(app);
   const [text, diagramWords] = [usePanelChunk(loadBoardMessages), useDiagramWords()];
   const view = useStore(board.store, (state) => state.view);
-  const Guide = useStore(board.store, (state) => state.Guide);
+  const puzzle = view?.puzzle;
   const hasFailed = useStore(board.store, ({ notice }) => notice?.kind === 'failed');
   const isCompact = useBreakpoint('compact');
   const main = useRef<HTMLElement>(null);
@@ -64,13 +67,26 @@ export function WhiteboardPage() {
         <Board value={context}>
           {!isCompact && <Hint />}
           <Drawing words={diagramWords} />
-          {isCompact && <Tray />}
+          {isCompact &&
+            (puzzle ? (
+              <PuzzleResult id={puzzle}>
+                <Tray />
+              </PuzzleResult>
+            ) : (
+              <Tray />
+            ))}
           <Bar />
           <div className="board-side">
-            {Guide && <Guide />}
-            <Verdicts />
-            <Settings />
+            {puzzle ? (
+              <PuzzleTask id={puzzle} />
+            ) : (
+              <>
+                <Verdicts />
+                <Settings />
+              </>
+            )}
             {!isCompact && <Search />}
+            {!isCompact && <Lists />}
           </div>
         </Board>
       )}

@@ -13,10 +13,10 @@ const ALLOWANCES = ['loss', 'crash', 'timeout'] as const;
 
 /** While results are hidden, it is offered in any case, or its absence would tell them. */
 export function useOffersSearch(): boolean {
-  const { actions, verdicts } = useBoard().view;
-  const { hidesResults, Guide } = useBoardState((state) => state);
+  const { actions, verdicts, puzzle } = useBoard().view;
+  const { hidesResults } = useBoardState((state) => state);
   const hasRequests = actions.some(({ kind }) => kind === 'request');
-  return !Guide && hasRequests && (hidesResults || verdicts.consistency.isLinearizable);
+  return !puzzle && hasRequests && (hidesResults || verdicts.consistency.isLinearizable);
 }
 
 /** Searches for as long as it is mounted. */

@@ -1,10 +1,13 @@
 /** The board on show, and its undo stack. A worker simulates it, one request after another. */
-import type { ComponentType } from 'react';
 import { createStore } from 'zustand/vanilla';
 import { WHITEBOARD, boardLinkOf } from '../../app/board-link.ts';
+import { puzzleVisit } from '../../app/lesson/course/open-puzzle.ts';
 import type { App } from '../../app/state/app.ts';
+import { placeOn, setPlaceOn } from '../../app/state/page-place.ts';
 import { perApp } from '../../app/state/per-app.ts';
 import type { WorkDocument, WorkItem } from '../../app/state/work.ts';
+import { PUZZLES, puzzleIdIn } from '../../content/puzzles/index.ts';
+import type { PuzzleId } from '../../content/puzzles/index.ts';
 import { ProtocolError, isAlike, protocolSourcesIn } from '../../engine/internal.ts';
 import type {
   Allowances,
@@ -52,14 +55,9 @@ export interface BoardState {
   /** The search runs while it is open, and any change of the board closes it. */
   readonly isSearchOpen: boolean;
   readonly allows: Allowances;
-  /** Stands in the side column, as a story's caption or a puzzle's task does. */
-  readonly Guide: ComponentType | null;
 }
 
 interface OpenOptions {
-  /** The number of steps to show. By default all. */
-  readonly step?: number;
-  readonly Guide?: ComponentType;
   readonly notice?: BoardNotice;
   /** The item of My work that the board is. */
   readonly item?: WorkItem | undefined;
@@ -67,7 +65,13 @@ interface OpenOptions {
 
 const ADDRESS_DELAY_MS = 300;
 
-const scriptOf = ({ settings, actions }: BoardScript): BoardScript => ({ settings, actions });
+const scriptOf = ({ settings, actions, puzzle }: BoardScript): BoardScript => ({
+  settings,
+  actions,
+  puzzle,
+});
+
+const addressedPuzzle = () => puzzleIdIn(placeOn(WHITEBOARD));
 
 export class Whiteboard {
   readonly store = createStore<BoardState>(() => ({
@@ -80,7 +84,6 @@ export class Whiteboard {
     hidesResults: false,
     isSearchOpen: false,
     allows: {},
-    Guide: null,
   }));
   private readonly app: App;
   private readonly storage: BoardStorage;
@@ -109,11 +112,16 @@ export class Whiteboard {
       this.receive(received);
     };
     const setAddress = (view: BoardView | null): void => {
+      if (view && view.puzzle !== addressedPuzzle()) setPlaceOn(WHITEBOARD, view.puzzle ?? '');
       link.setState({ fragment: view && (linkTo(view.whole) ?? '') });
       this.app.save();
     };
-    takeLink();
-    if (!this.queue) this.resume();
+    const puzzle = addressedPuzzle();
+    if (link.getState().received) takeLink();
+    else if (!this.queue || puzzle !== this.state.view?.puzzle) {
+      if (puzzle) this.openPuzzle(puzzle);
+      else this.resume();
+    }
     let timer = setTimeout(() => setAddress(this.state.view));
     const stops = [
       link.subscribe(takeLink),
@@ -129,20 +137,22 @@ export class Whiteboard {
       clearTimeout(timer);
       setAddress(null);
       this.showSearch(false);
+      puzzleVisit(this.app).hasOrigin = false;
     };
   };
 
   /** Shows the page with another board. Undo leads back, and the user's own board stays in My work. */
   open(source: BoardSource, options: OpenOptions = {}): void {
-    const { step, Guide = null, notice = null, item } = options;
+    const { notice = null, item } = options;
     if (this.app.store.getState().page !== WHITEBOARD) this.app.actions.openPanel(WHITEBOARD);
     this.ask(
-      () => ({ source, step }),
+      () => ({ source }),
       (view) => {
-        const undoStack = this.pushed();
+        // Undo neither leaves a puzzle nor returns to one.
+        const undoStack = view.puzzle || this.state.view?.puzzle ? [] : this.pushed();
         this.document = item ? this.app.work.open(item) : null;
         const replayed = view.skipped > 0 && ({ kind: 'replayed', skipped: view.skipped } as const);
-        return { undoStack, Guide, notice: replayed || notice };
+        return { undoStack, notice: replayed || notice };
       },
       { kind: 'notBoard' },
     );
@@ -150,7 +160,13 @@ export class Whiteboard {
 
   /** Opens a link's board, whose code the user has agreed to run. */
   readonly openReceived = (run: Run): void =>
-    this.open({ run }, { notice: { kind: 'received' }, item: this.storage.itemWith(run) });
+    this.open(
+      { run, puzzle: addressedPuzzle() },
+      { notice: { kind: 'received' }, item: this.storage.itemWith(run) },
+    );
+
+  readonly openPuzzle = (puzzle: PuzzleId): void =>
+    this.open({ settings: PUZZLES[puzzle].settings, actions: [], puzzle });
 
   readonly act = (action: BoardAction): void => {
     const isHeld = action.kind === 'deliver' && this.state.holdsReplies;
@@ -164,7 +180,7 @@ export class Whiteboard {
   /** Puts other steps on the user's board, as one press. */
   readonly replace = (actions: readonly BoardAction[], notice: BoardNotice | null = null): void =>
     this.ask(
-      (view) => view && { source: { settings: view.settings, actions } },
+      (view) => view && { source: { ...scriptOf(view), actions } },
       (view) => ({ ...this.edited(view), notice }),
     );
 
@@ -200,6 +216,7 @@ export class Whiteboard {
     this.store.setState({ isSearchOpen, choice: null });
 
   readonly resume = (): void => {
+    puzzleVisit(this.app).hasOrigin = false;
     const last = this.storage.last();
     if (last) this.open({ run: last.run }, { item: last.item });
     else this.open('opening', { notice: { kind: 'opening' } });
@@ -237,7 +254,7 @@ export class Whiteboard {
 
   private edited(view: BoardView): Partial<BoardState> {
     if (isAlike(scriptOf(view), scriptOf(this.state.view!))) return {};
-    this.document ??= this.app.work.open();
+    if (!view.puzzle) this.document ??= this.app.work.open();
     return { undoStack: this.pushed() };
   }
 
@@ -259,7 +276,8 @@ export class Whiteboard {
         if (!view) return this.refuse(refusal);
         const calm = { choice: null, notice: null, pointedMessage: null, isSearchOpen: false };
         this.store.setState({ ...calm, ...onView?.(view), view });
-        if (onView && input.source !== 'opening') this.storage.save(view.whole, this.document);
+        if (onView && input.source !== 'opening' && !view.puzzle)
+          this.storage.save(view.whole, this.document);
       } catch (error) {
         const problem = error instanceof ProtocolError && error.problem;
         this.refuse(problem ? { kind: 'problem', problem } : { kind: 'failed' });
@@ -285,7 +303,7 @@ export const whiteboardOf = perApp((app) => new Whiteboard(app));
 
 export function shareContent(app: App): PageContent {
   const { view } = whiteboardOf(app).store.getState();
-  const query = `?${WHITEBOARD}`;
+  const query = `?${WHITEBOARD}${view?.puzzle ? `=${view.puzzle}` : ''}`;
   if (!view) return { kind: 'plain', link: { query, fragment: '' } };
   const fragment = linkTo(view.whole);
   const file = { name: `${WHITEBOARD}.json`, text: boardFileText(view.whole) };

@@ -27,7 +27,7 @@ function violationText({ view, text, nameOf }: BoardContext, violation: BoardVio
   return `${before} ${sentences[other.client === blamed!.client ? 'laterSelf' : 'later'](own)}`;
 }
 
-function useConsistency() {
+export function useConsistency() {
   const context = useBoard();
   const { verdict } = useMessages().outcomes;
   const { text, view } = context;

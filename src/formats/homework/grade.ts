@@ -100,7 +100,11 @@ function gradeWith(test: TestCode, { task, answer }: GradeInput): Grade {
     return { reason: link.problem.kind === 'unknown-version' ? 'newerVersion' : 'damaged' };
   try {
     const grade =
-      'challenge' in task ? gradeCode(task, link.value, test) : 'puzzle' in task ? gradePuzzle(task, link.value, fragment) : gradeExercise(task, link.value);
+      'challenge' in task
+        ? gradeCode(task, link.value, test)
+        : 'puzzle' in task
+          ? gradePuzzle(task, link.value, fragment)
+          : gradeExercise(task, link.value);
     return { address: `#${fragment}`, ...grade };
   } catch {
     // One student's run must not cost the class its results.

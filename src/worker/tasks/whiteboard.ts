@@ -1,4 +1,6 @@
 /** Changes a whiteboard, and describes it for the page, which keeps only its settings and actions. */
+import { PUZZLES } from '../../content/puzzles/index.ts';
+import type { PuzzleId } from '../../content/puzzles/index.ts';
 import {
   BOARD_START,
   applyAction,
@@ -13,8 +15,11 @@ import {
   emptyBoard,
   isAlike,
   openingBoard,
+  puzzleAllows,
+  puzzleFoul,
   replayActions,
   replayOf,
+  solvedAfter,
 } from '../../engine/internal.ts';
 import type {
   Board,
@@ -35,9 +40,14 @@ import type {
 export interface BoardScript {
   readonly settings: Partial<BoardSettings>;
   readonly actions: readonly BoardAction[];
+  /** It limits the offers. A board that breaks its rules is shown as a free one. */
+  readonly puzzle?: PuzzleId | undefined;
 }
 
-export type BoardSource = BoardScript | { readonly run: Run } | 'opening';
+export type BoardSource =
+  | BoardScript
+  | (Pick<BoardScript, 'puzzle'> & { readonly run: Run })
+  | 'opening';
 
 /** An action goes on from the step on show. A setting applies to all steps. */
 export type BoardChange =
@@ -66,6 +76,8 @@ export interface BoardView extends BoardScript {
   readonly lastMessage: WaitingMessage | null;
   /** The number of actions that were no longer possible. */
   readonly skipped: number;
+  /** The number of steps that solved the puzzle, if those on show do. */
+  readonly solvedAfter: number | null;
 }
 
 const actionsOf = ({ steps }: Board): BoardAction[] => steps.map(({ action }) => action);
@@ -109,6 +121,16 @@ function lastMessageOf({ steps, before }: Board): WaitingMessage | null {
   return boardOffers(before).messages.find(({ name }) => isAlike(name, action.message)) ?? null;
 }
 
+function asPuzzle(id: PuzzleId, shown: Board, offers: BoardOffers): Partial<BoardView> {
+  const earlier = actionsOf(shown);
+  const actions = offers.actions.filter((action) => puzzleAllows(PUZZLES[id], earlier, action));
+  return {
+    puzzle: id,
+    offers: { ...offers, actions },
+    solvedAfter: solvedAfter(PUZZLES[id], shown),
+  };
+}
+
 /** The task yields nothing if the change is not possible. It resumes its last board, as far as the steps are the same. */
 export function createBoardViewer() {
   let last: Board | undefined;
@@ -137,6 +159,7 @@ export function createBoardViewer() {
     const offers = boardOffers(shown);
     if (shown.before?.simulation !== lastDrawn) recordings.clear();
     lastDrawn = shown.simulation;
+    const puzzle = source !== 'opening' && source.puzzle;
     return [
       {
         settings: board.settings,
@@ -148,6 +171,8 @@ export function createBoardViewer() {
         diagram: drawn(shown, offers, recordings),
         lastMessage: lastMessageOf(shown),
         skipped: result.skipped,
+        solvedAfter: null,
+        ...(puzzle && !puzzleFoul(PUZZLES[puzzle], board) && asPuzzle(puzzle, shown, offers)),
       },
     ];
   };

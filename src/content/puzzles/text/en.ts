@@ -42,7 +42,6 @@ export const en = {
   },
   name: (p: { number: number }) => `Puzzle ${p.number}`,
   asks: { read: 'Read', set: 'Write', pay: 'Pay' },
-  start: 'Start a request. Each message then waits until you deliver it.',
   steps: (p: { steps: number }) => plural(p.steps, 'step'),
   claim: 'It cannot be done',
   solved: (p: { steps: number; par: number }) =>

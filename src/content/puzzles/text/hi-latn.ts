@@ -42,7 +42,6 @@ export const hiLatn: PuzzleMessages = {
   },
   name: (p) => `Puzzle ${p.number}`,
   asks: { read: 'Read', set: 'Write', pay: 'Pay' },
-  start: 'Koi request shuru kijiye. Har message aapke pahunchane tak ruka rahega.',
   steps: (p) => `${p.steps} step`,
   claim: 'Yeh ho hi nahi sakta',
   solved: (p) => `${p.steps} steps mein solve hua. Kam se kam ${p.par} lagte hain.`,
@@ -50,7 +49,8 @@ export const hiLatn: PuzzleMessages = {
   possible: (p) => `Ho sakta hai, ${p.par} steps mein.`,
   searching: 'Har order aazmaya ja raha hai …',
   impossible: 'Sahi: yeh nahi ho sakta.',
-  exhausted: (p) => `Saari ${count(p.states)} states dekh leen: in messages ke kisi order se nahi hota.`,
+  exhausted: (p) =>
+    `Saari ${count(p.states)} states dekh leen: in messages ke kisi order se nahi hota.`,
   again: 'Phir se kijiye',
   goOn: 'Koshish jaari rakhiye',
   next: 'Agla puzzle',

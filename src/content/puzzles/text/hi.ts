@@ -42,7 +42,6 @@ export const hi: PuzzleMessages = {
   },
   name: (p) => `पहेली ${p.number}`,
   asks: { read: 'Read', set: 'Write', pay: 'पेमेंट' },
-  start: 'कोई रिक्वेस्ट शुरू कीजिए। हर मैसेज आपके पहुँचाने तक रुका रहेगा।',
   steps: (p) => `${p.steps} क़दम`,
   claim: 'यह हो ही नहीं सकता',
   solved: (p) => `${p.steps} क़दम में हल हुई। कम से कम ${p.par} लगते हैं।`,

@@ -82,7 +82,8 @@ export const en = {
     credit:
       'After Ongaro and Ousterhout, “In Search of an Understandable Consensus Algorithm” (2014), section 8',
     cut: 'Worli is the leader. A partition cuts it off, together with Asha.',
-    elected: 'BKC times out, and wins Vashi’s vote. Worli hears nothing, and believes that it still leads.',
+    elected:
+      'BKC times out, and wins Vashi’s vote. Worli hears nothing, and believes that it still leads.',
     write: 'Ravi writes x = 1 at BKC. Two of the three replicas store it, so it is confirmed.',
     stale:
       'Worli answers Asha from its own copy: a stale read. With ReadIndex it would first ask a majority, and could not answer.',

@@ -39,7 +39,8 @@ export const hiLatn: typeof en = {
     aim: 'Read your writes, aur monotonic reads',
     setup: PRIMARY,
     credit: `${DDIA} 5-3 aur 5-4`,
-    write: 'Asha x = 1 likhti hai. Kisi follower tak copy pahunchne se pehle hi primary confirm kar deta hai.',
+    write:
+      'Asha x = 1 likhti hai. Kisi follower tak copy pahunchne se pehle hi primary confirm kar deta hai.',
     missed: 'Woh reload karti hai, aur follower BKC 0 batata hai. Isse read your writes toot gaya.',
     seen: 'Copy BKC tak pahunchti hai. Asha phir reload karti hai, aur uska write dikh jaata hai.',
     gone: 'Agla read Vashi par jaata hai, aur write phir gayab. Isse monotonic reads toot gaya. Primary se padhti, to dono na tootte.',
@@ -60,7 +61,8 @@ export const hiLatn: typeof en = {
     aim: 'Read repair sabse nayi value wapas bhejta hai',
     setup: 'N = 3, W = 2, R = 2, asynchronous read repair ke saath',
     credit: `${DDIA} 5-10`,
-    write: 'Worli aur BKC tak pahunchte hi Asha ka write confirm ho gaya. Vashi ke paas ab bhi 0 hai.',
+    write:
+      'Worli aur BKC tak pahunchte hi Asha ka write confirm ho gaya. Vashi ke paas ab bhi 0 hai.',
     read: 'Ravi ko BKC se 1 milta hai, Vashi se 0. Woh nayi value leta hai, aur jaan jaata hai ki Vashi stale hai.',
     repair:
       'Woh Vashi ko nayi value bhej deta hai: yahi read repair hai. Isse sirf wahi keys theek hoti hain jinhe koi padhe.',
@@ -84,7 +86,8 @@ export const hiLatn: typeof en = {
     cut: 'Worli leader hai. Partition use aur Asha ko baakiyon se kaat deta hai.',
     elected:
       'BKC ka timeout hota hai, aur use Vashi ka vote milta hai. Worli ko khabar nahi: woh ab bhi khud ko leader maanta hai.',
-    write: 'Ravi BKC par x = 1 likhta hai. Teen mein se do replicas ne store kiya, isliye write confirm hua.',
+    write:
+      'Ravi BKC par x = 1 likhta hai. Teen mein se do replicas ne store kiya, isliye write confirm hua.',
     stale:
       'Worli Asha ko apni copy se jawab deta hai: stale read. ReadIndex hota, to pehle majority se poochta, aur jawab na de paata.',
   },

@@ -28,8 +28,7 @@ export const hi: typeof en = {
     aim: 'मैच का नतीजा, दो followers से पढ़ा हुआ',
     setup: PRIMARY,
     credit: 'स्रोत: Kleppmann, “Please stop calling databases CP or AP” (2015)',
-    write:
-      'रेफ़री आशा नतीजा लिखती है: x = 1। यह follower BKC तक पहुँच गया। वाशी की कॉपी रास्ते में है।',
+    write: 'रेफ़री आशा नतीजा लिखती है: x = 1। यह follower BKC तक पहुँच गया। वाशी की कॉपी रास्ते में है।',
     ravi: 'रवि BKC पर पढ़ता है, और मीरा को नतीजा बता देता है।',
     meera:
       'फिर मीरा वाशी पर पढ़ती है, जहाँ मैच अभी चल रहा है। यह linearizable नहीं, और कोई partition भी नहीं हुआ।',

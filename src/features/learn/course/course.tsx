@@ -168,7 +168,9 @@ function Chapter(
             type="button"
             className="course-item"
             aria-current={item === props.next ? 'step' : undefined}
-            onClick={() => (item.kind === 'puzzle' ? openPuzzle(app, item.id) : openItem(app, item))}
+            onClick={() =>
+              item.kind === 'puzzle' ? openPuzzle(app, item.id) : openItem(app, item)
+            }
           >
             {isDone(item) && <Tick status="met" label={text.done} />}
             <span>

@@ -1,4 +1,4 @@
-import { openOnBoard } from '../../../app/board-link.ts';
+import { showOnBoard } from '../../../app/board-link.ts';
 import { boardRunAt } from '../../../app/lesson/stories.ts';
 import { endsOnTrying } from '../../../app/lesson/talks.ts';
 import { LinkButton } from '../../../kit/buttons.tsx';
@@ -14,7 +14,7 @@ export function TryLink({ textContext, lesson, progress: { stepIndex, talkMinute
   if (!run) return null;
   return (
     <p className="lesson-deeper" data-slide="omit">
-      <LinkButton onClick={() => openOnBoard(app, run)}>
+      <LinkButton onClick={() => showOnBoard(app, run)}>
         {textContext.text.lesson.tryIt}
         <ToolIcon kind="onward" />
       </LinkButton>

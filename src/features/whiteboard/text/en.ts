@@ -96,7 +96,9 @@ export const en = {
   hideResults: 'Hide results',
   present: 'Present',
   stopPresenting: 'Stop presenting',
+  lists: { stories: 'Stories', puzzles: 'Puzzles', done: 'done' },
   hints: {
+    puzzle: 'Start a request. Each message then waits until you deliver it.',
     opening: 'Asha’s write has reached only Worli. Let Ravi read at Vashi.',
     empty: 'Nothing moves until you press it. Begin with a write. Each name has a menu.',
     start: 'Before the first step.',

@@ -88,7 +88,9 @@ export const hiLatn: BoardMessages = {
   hideResults: 'Results chhupaiye',
   present: 'Projector par dikhaiye',
   stopPresenting: 'Projector view band kijiye',
+  lists: { stories: 'Kahaniyan', puzzles: 'Puzzles', done: 'ho gaya' },
   hints: {
+    puzzle: 'Koi request shuru kijiye. Har message aapke pahunchane tak ruka rahega.',
     opening: 'Asha ka write sirf Worli tak pahuncha hai. Ravi se Vashi par read karwaiye.',
     empty: 'Aapke dabaye bina kuch nahi hota. Write se shuru kijiye. Har naam ka apna menu hai.',
     start: 'Pehle step se pehle.',
