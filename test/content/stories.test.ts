@@ -1,18 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { boardRunAt } from '../../src/app/lesson/stories.ts';
 import { builtInLesson } from '../../src/app/lesson/talks.ts';
-import { QUESTIONS } from '../../src/content/answers/questions.ts';
-import { STORIES, TOLD_BY_ANSWER, TOLD_BY_SCENE } from '../../src/content/stories/index.ts';
+import { STORIES } from '../../src/content/stories/index.ts';
 import {
   boardOf,
-  boardVerdicts,
   changeBoardSettings,
   parseLesson,
   scenesOf,
   walkLesson,
 } from '../../src/engine/internal.ts';
 import type { BoardSettings } from '../../src/engine/internal.ts';
-import { LINK_LANGUAGES } from '../../src/formats/link/link.ts';
+import { LINK_LANGUAGES } from '../../src/formats/link/tables.ts';
 import { loadLearn } from '../../src/views/lessons/text/load.ts';
 import { answersOf } from '../engine/whiteboard/staging.ts';
 
@@ -56,16 +53,4 @@ test.each([
 ])('%s, after step %i, has broken %s', (id, step, guarantee) => {
   const { latest } = boardAfter(id, step).simulation.measures().sessions;
   expect(latest.map((one) => one.guarantee)).toContain(guarantee);
-});
-
-test('scenes and answers about an order of messages lead to a board with a violation', () => {
-  const questions = Object.entries(QUESTIONS).filter(([, scene]) => scene in TOLD_BY_ANSWER);
-  expect(new Set(questions.map(([, scene]) => scene))).toEqual(
-    new Set(Object.keys(TOLD_BY_ANSWER)),
-  );
-  for (const id of [...Object.keys(TOLD_BY_SCENE), ...questions.map(([one]) => `answer-${one}`)]) {
-    const lesson = builtInLesson(id)!;
-    const { board } = boardOf(boardRunAt({ lesson, stepIndex: lesson.steps.length - 1 })!)!;
-    expect(boardVerdicts(board).consistency.isLinearizable, id).toBe(false);
-  }
 });

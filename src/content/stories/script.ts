@@ -3,8 +3,8 @@ import type { Condition, Lesson, LessonIntervention } from '../../engine/lesson/
 import { SECOND } from '../../engine/model.ts';
 import type { Micros } from '../../engine/model.ts';
 import type { ClientRequest, MessageName } from '../../engine/scenario/types.ts';
-import { BOARD_START, STEP, SUBSTEP, emptyRun } from '../../engine/whiteboard/scenario.ts';
-import { completeSettings } from '../../engine/whiteboard/settings.ts';
+import { BOARD_START, SERVICE, STEP, SUBSTEP, emptyRun } from '../../engine/whiteboard/scenario.ts';
+import { boardLanes, completeSettings } from '../../engine/whiteboard/settings.ts';
 import type { BoardSettings } from '../../engine/whiteboard/settings.ts';
 
 /** One step of a board. */
@@ -62,7 +62,8 @@ export function deliver(
 const MOVE_SECONDS = 0.4;
 
 export function lessonOfStory(id: string, { settings, key = 'x', steps }: StoryScript): Lesson {
-  const { scenario, seed } = emptyRun(completeSettings(settings));
+  const complete = completeSettings(settings);
+  const { scenario, seed } = emptyRun(complete);
   let next = STEP;
   const written = Object.entries(steps).map(([caption, [moves, ...assertions]], index, all) => {
     const start = moves[0]?.at ?? next;
@@ -74,29 +75,22 @@ export function lessonOfStory(id: string, { settings, key = 'x', steps }: StoryS
     return {
       caption,
       startsAt: start - 1,
-      ...(index === 0 && {
-        shown: { service: 'main', key },
-        mechanism: { view: 'lanes' } as const,
-      }),
       interventions,
       duration: next - start,
       speed: STEP / SECOND / MOVE_SECONDS,
       assertions,
-      figure: {
-        kind: 'events',
-        title: 'setup',
-        since: BOARD_START,
-        shows: ['elections', 'repairs', 'values', 'verdict'],
-      } as const,
       ...(index === all.length - 1 && { decisive: true as const }),
     };
   });
+  const rows = boardLanes(complete);
+  const mechanism = { view: 'sequence', from: BOARD_START, span: next, rows } as const;
+  const first = { ...written[0], shown: { service: SERVICE, key }, mechanism };
   return {
     version: 1,
     id,
     map: false,
     run: { scenario, seed },
     startsAt: STEP - 1,
-    steps: written,
+    steps: [first, ...written.slice(1)],
   };
 }

@@ -25,11 +25,12 @@ export type { MessagePurpose, WaitingMessage } from './messages.ts';
 export { boardOffers, type BoardOffers } from './offers.ts';
 export { puzzleAllows, puzzleFoul, solvedAfter, type Puzzle } from './puzzle.ts';
 export { boardOf, changeBoardSettings, replayActions, type ReplayedBoard } from './replay.ts';
-export { BOARD_START, isBoardRun } from './scenario.ts';
+export { BOARD_START, isBoardRun, stepsUntil } from './scenario.ts';
 export {
   BOARD_KEYS,
   BOARD_LIMITS,
   DEFAULT_BOARD_SETTINGS,
+  PLAIN_BOARD_KEYS,
   boardLanes,
   boardSettingsInUse,
   clientIdsOf,

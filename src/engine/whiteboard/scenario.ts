@@ -157,6 +157,10 @@ export const emptyRun = (settings: BoardSettings): Run => ({
 export const isBoardRun = ({ scenario }: Pick<Run, 'scenario'>): boolean =>
   typeof scenario === 'object' && scenario.name === NAME && scenario.manualFrom === BOARD_START;
 
+/** The number of a board's steps that have begun by `time`. */
+export const stepsUntil = ({ interventions }: Run, time: Micros): number =>
+  new Set(interventions.flatMap(({ at }) => (at <= time ? Math.floor(at / STEP) : []))).size;
+
 /** The settings that a board's scenario was made from. Null if its lanes, links or keys are not a board's. */
 export function settingsOf(scenario: Scenario): BoardSettings | null {
   const service = scenario.services[SERVICE];

@@ -62,6 +62,8 @@ export const BOARD_LIMITS = {
 
 /** Every key is a number. Their names say what the board offers for each. */
 export const BOARD_KEYS = { x: 0, y: 0, counter: 0, wallet: 500 } as const;
+/** The keys that are not money. */
+export const PLAIN_BOARD_KEYS = ['x', 'y', 'counter'];
 
 const REPLICAS = ['worli', 'bkc', 'vashi', 'andheri', 'nariman-point'];
 const CLIENTS = ['asha', 'ravi', 'meera', 'kabir'];

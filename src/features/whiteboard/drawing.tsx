@@ -2,6 +2,7 @@
 import { useMemo, useRef } from 'react';
 import type { CSSProperties } from 'react';
 import { useStore } from 'zustand';
+import { PLAIN_BOARD_KEYS } from '../../engine/internal.ts';
 import { layoutWindow } from '../../kit/use-breakpoint.ts';
 import { useMeasured, widthAndFontSize } from '../../kit/use-measured.ts';
 import { SpaceTimeDiagram } from '../../views/diagram/diagram.tsx';
@@ -14,7 +15,6 @@ import { END_ROOM, LaneEnds } from './lane-ends.tsx';
 import { LaneMenu } from './menu.tsx';
 import { Targets } from './targets.tsx';
 
-const PLAIN_KEYS = ['x', 'y', 'counter'];
 /** On a phone time runs down, as long as the lanes fit side by side. */
 const DOWN = { widthPx: 480, lanes: 7 };
 
@@ -55,7 +55,7 @@ export function Drawing({ words }: { readonly words: DiagramWords }) {
   const pointed = useBoardState((state) => state.pointedMessage);
   const isSlide = useStore(layoutWindow, (state) => state.view !== null);
   const context = useMemo(
-    () => ({ ...words, hidesResults, plainKeys: PLAIN_KEYS }),
+    () => ({ ...words, hidesResults, plainKeys: PLAIN_BOARD_KEYS }),
     [words, hidesResults],
   );
   const runs = useMemo(() => [{ diagram: view.diagram }], [view.diagram]);

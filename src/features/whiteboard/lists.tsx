@@ -1,5 +1,5 @@
 /** The lists of the stories and the puzzles. Their words are fetched when one is opened. */
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { isFinished } from '../../app/lesson/course/marks.ts';
 import type { App } from '../../app/state/app.ts';
 import { hasPanel } from '../../app/state/panels.ts';
@@ -46,8 +46,12 @@ function List({ label, load }: { readonly label: string; readonly load: Load<Ent
   const { text } = useBoard();
   const [isOpen, setOpen] = useState(false);
   const entries = useLazy(isOpen ? load : null);
+  const list = useRef<HTMLDetailsElement>(null);
+  useEffect(() => {
+    if (isOpen && entries) list.current?.scrollIntoView({ block: 'nearest' });
+  }, [isOpen, entries]);
   return (
-    <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+    <details ref={list} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{label}</summary>
       {entries?.map(({ title, isDone, open }) => (
         <button key={title} type="button" onClick={() => open(app)}>

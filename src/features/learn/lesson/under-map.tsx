@@ -1,8 +1,10 @@
+import { STORIES } from '../../../content/stories/index.ts';
 import { useApp } from '../../../kit/context.ts';
 import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
 import { StepFigureView } from '../../../views/lessons/figure.tsx';
 import { defaultMechanism } from '../../../views/mechanism/default-mechanism.ts';
 import { LazyMechanism } from '../../../views/mechanism/lazy-mechanism.tsx';
+import { BoardFigure } from './board-figure.tsx';
 import { contentOf, isDiagram, mechanismOf } from './step.ts';
 import type { StepProps } from './step.ts';
 
@@ -40,6 +42,8 @@ export function UnderMap(props: StepProps) {
     >
       {drawing ? (
         <StepFigureView {...props} drawing={drawing} />
+      ) : STORIES.includes(props.lesson) ? (
+        <BoardFigure {...props} />
       ) : (
         <LazyMechanism mechanism={mechanism} />
       )}

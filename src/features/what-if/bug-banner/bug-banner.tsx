@@ -4,6 +4,7 @@ import type { App } from '../../../app/state/app.ts';
 import { inAnswer } from '../../../app/player/guided.ts';
 import { enabledBugs } from '../../../app/run/fault-status.ts';
 import { disableBugsChanges } from '../../../app/run/bugs.ts';
+import { isBoardRun } from '../../../engine/internal.ts';
 import { loadBugMessages } from '../../../i18n/bugs/load.ts';
 import { useApp } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';
@@ -24,8 +25,8 @@ export function BugBanner() {
   const [wasBroken, setWasBroken] = useState(false);
   if (names !== '' && !wasBroken) setWasBroken(true);
   const locked = useApp((state) => state.lock !== 'none');
-  // An answer's scene names its bug itself, and needs the room for its picture.
-  const isInAnswer = useApp(inAnswer);
+  // An answer's scene or a story names its bug itself, and needs the room for its picture.
+  const isNamed = useApp((state) => inAnswer(state) || isBoardRun(state.run));
   const disableBugs = () => {
     for (const { store, actions } of apps) {
       const changes = disableBugsChanges(store.getState().run);
@@ -39,7 +40,7 @@ export function BugBanner() {
       <output {...ANNOUNCED} className="sr-only">
         {text && wasBroken && (names === '' ? text.isRight : enabledBugsSentence(text, bugs))}
       </output>
-      {names !== '' && !isInAnswer && (
+      {names !== '' && !isNamed && (
         <aside className="striped" aria-label={text?.frame}>
           <p>{text && enabledBugsSentence(text, bugs)}</p>
           {text && !locked && (

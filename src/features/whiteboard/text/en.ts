@@ -98,7 +98,7 @@ export const en = {
   stopPresenting: 'Stop presenting',
   lists: { stories: 'Stories', puzzles: 'Puzzles', done: 'done' },
   hints: {
-    puzzle: 'Start a request. Each message then waits until you deliver it.',
+    puzzle: 'Start a request. Its messages wait until you deliver them.',
     opening: 'Asha’s write has reached only Worli. Let Ravi read at Vashi.',
     empty: 'Nothing moves until you press it. Begin with a write. Each name has a menu.',
     start: 'Before the first step.',
