@@ -50,8 +50,10 @@ export function LaneMenu(props: { readonly lane: DiagramLane; readonly children:
   const offered = choice && choice.kind !== 'cut' ? actionsFor(view, choice) : [];
   const isChoosingClient = choice?.kind === 'request' && !choice.client;
   const action = offered.find((one) => (isChoosingClient ? one.client : one.replica) === id);
-  if (view.offers.isFull || (view.puzzle && actionsOf(context, id).length === 0))
-    return props.children;
+  // A puzzle's requests have buttons of their own.
+  const hasNoMenu =
+    view.puzzle && (props.lane.kind === 'client' || actionsOf(context, id).length === 0);
+  if (view.offers.isFull || hasNoMenu) return props.children;
   if (action) {
     const press = () =>
       isChoosingClient ? begin(context, { ...choice, client: id }) : board.act(action);

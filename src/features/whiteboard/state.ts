@@ -119,7 +119,9 @@ export class Whiteboard {
     const puzzle = addressedPuzzle();
     if (link.getState().received) takeLink();
     else if (!this.queue || puzzle !== this.state.view?.puzzle) {
-      if (puzzle) this.openPuzzle(puzzle);
+      const run = puzzle && !puzzleVisit(this.app).hasOrigin && this.storage.lastTry(puzzle);
+      if (run) this.open({ run, puzzle });
+      else if (puzzle) this.openPuzzle(puzzle);
       else this.resume();
     }
     let timer = setTimeout(() => setAddress(this.state.view));
@@ -276,8 +278,8 @@ export class Whiteboard {
         if (!view) return this.refuse(refusal);
         const calm = { choice: null, notice: null, pointedMessage: null, isSearchOpen: false };
         this.store.setState({ ...calm, ...onView?.(view), view });
-        if (onView && input.source !== 'opening' && !view.puzzle)
-          this.storage.save(view.whole, this.document);
+        if (view.puzzle) this.storage.saveTry(view.puzzle, view.whole);
+        else if (onView && input.source !== 'opening') this.storage.save(view.whole, this.document);
       } catch (error) {
         const problem = error instanceof ProtocolError && error.problem;
         this.refuse(problem ? { kind: 'problem', problem } : { kind: 'failed' });

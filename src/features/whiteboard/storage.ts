@@ -8,6 +8,7 @@ import { isBoardRun, isSameRun } from '../../engine/internal.ts';
 import type { Run, TimedRun } from '../../engine/internal.ts';
 
 const OPENED_KEY = 'cap-local-opened-board';
+const tryKey = (puzzle: string): string => `cap-local-puzzle-${puzzle}`;
 
 export const boardFileText = ({ run, until }: TimedRun): string => runFileText(run, until);
 
@@ -45,6 +46,15 @@ export class BoardStorage {
     if (!document) return;
     document.save({ kind: 'board', title: '', text });
     setResumed(storage, 'board', document.id());
+  }
+
+  /** A try at a puzzle stays in this tab, so that it outlasts a reload. */
+  saveTry(puzzle: string, whole: TimedRun): void {
+    writeRunText(this.app.tabStorage, boardFileText(whole), tryKey(puzzle));
+  }
+
+  lastTry(puzzle: string): Run | null {
+    return boardRunIn(readRunText(this.app.tabStorage, tryKey(puzzle)));
   }
 
   private own() {

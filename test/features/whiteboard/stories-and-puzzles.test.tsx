@@ -26,7 +26,7 @@ async function press(name: string | RegExp, client?: string): Promise<void> {
 }
 
 test('a puzzle offers only its own requests, gives a hint after a miss, and says why a solution worked', async () => {
-  const { app } = await renderAt('?whiteboard=stale-read');
+  const { app } = (await renderAt('?whiteboard=stale-read')).shell;
   await press('Read x', 'Ravi');
   expect(screen.queryByRole('button', { name: /^(Cut|Read x|Find a violation)$/ })).toBeNull();
   await press('Write x = 1', 'Asha');
@@ -47,14 +47,14 @@ test('a puzzle offers only its own requests, gives a hint after a miss, and says
 });
 
 test('“It cannot be done” is wrong where there is a par', async () => {
-  const { app } = await renderAt('?whiteboard=lost-write');
+  const { app } = (await renderAt('?whiteboard=lost-write')).shell;
   await press(text.claim);
   expect(screen.getByText(text.possible({ par: 3 }))).toBeVisible();
   expect(isFinished(app.storage, puzzleItem('lost-write'))).toBe(false);
 });
 
 test('“It cannot be done” is right once the search has tried every order', async () => {
-  const { app } = await renderAt('?whiteboard=raft-read');
+  const { app } = (await renderAt('?whiteboard=raft-read')).shell;
   await press(text.claim);
   await screen.findByText(`✓ ${text.impossible}`);
   expect(isFinished(app.storage, puzzleItem('raft-read'))).toBe(true);

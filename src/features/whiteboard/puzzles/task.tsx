@@ -37,7 +37,7 @@ export function PuzzleTask({ id }: { readonly id: PuzzleId }) {
         </button>
         <p {...announced({ order: 'caption' })}>{task}</p>
         <div data-slide="omit">
-          {text.steps({ steps: view.step })}
+          {text.steps({ steps: view.solvedAfter ?? view.step })}
           {view.solvedAfter === null && !isClaimed && (
             <LinkButton onClick={() => board.showSearch(true)}>{text.claim}</LinkButton>
           )}
