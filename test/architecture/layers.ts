@@ -141,6 +141,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'protocol/search-view.ts',
     'protocol/custom/problem.ts',
     'protocol/*/settings-schema.ts',
+    'lesson/exercise-rules.ts',
     'validation',
   ),
   'engine/dial/': engine(...RUNS, 'diagram', 'mechanism', 'reading'),
@@ -205,6 +206,18 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
       'content/chapters.ts',
     ],
   ),
+  'content/puzzles/': engine('scenario/types.ts', 'whiteboard/puzzle.ts'),
+  'content/puzzles/text/': ['i18n/'],
+  'content/stories/': [
+    ...engine(
+      'scenario/types.ts',
+      'lesson/types.ts',
+      'whiteboard/scenario.ts',
+      'whiteboard/settings.ts',
+    ),
+    'content/puzzles/requests.ts',
+  ],
+  'content/lessons/text/': ['content/stories/text/'],
   'content/answers/text/': ['content/answers/', 'i18n/'],
   'library.ts': ['engine/', 'content/systems/index.ts'],
 

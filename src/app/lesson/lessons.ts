@@ -33,7 +33,7 @@ import type { CourseItem } from '../../content/chapters.ts';
 import { placeIn } from './course/marks.ts';
 import { continueCourse } from './course/navigation.ts';
 import { guidedId, itemOfLesson } from '../../content/classics/guided.ts';
-import { showOnBoard } from '../board-link.ts';
+import { showOnBoard } from '../state/board.ts';
 import { boardRunAt } from './stories.ts';
 
 export function lessonAt({ source }: LessonPlace): Parsed<Lesson> {

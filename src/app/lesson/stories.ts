@@ -1,9 +1,9 @@
 /** Leads from a story, and from a scene or an answer that tells the same, to the whiteboard. */
 import { itemOfLesson } from '../../content/classics/guided.ts';
-import { STORIES, TOLD_BY_ANSWER, TOLD_BY_SCENE } from '../../content/stories/index.ts';
+import { STORIES, STORY_OF_ANSWER, STORY_OF_SCENE } from '../../content/stories/index.ts';
 import { scenesOf } from '../../engine/internal.ts';
 import type { Run } from '../../engine/internal.ts';
-import { WHITEBOARD } from '../board-link.ts';
+import { WHITEBOARD } from '../state/board.ts';
 import { hasPanel } from '../state/panels.ts';
 import { answerIn, builtInLesson } from './talks.ts';
 import type { LessonStepRef } from './talks.ts';
@@ -16,7 +16,7 @@ export function boardRunAt({ lesson, stepIndex }: LessonStepRef): Run | undefine
   const answer = answerIn(lesson);
   // The scene of a safeguard or a bug leaves its run, in which the user can switch it.
   const id = answer
-    ? 'question' in answer.subject && TOLD_BY_ANSWER[answer.scene]
-    : TOLD_BY_SCENE[itemOfLesson(lesson).id];
+    ? 'question' in answer.subject && STORY_OF_ANSWER[answer.scene]
+    : STORY_OF_SCENE[itemOfLesson(lesson).id];
   return id ? scenesOf(builtInLesson(id)!).at(-1)!.run : undefined;
 }

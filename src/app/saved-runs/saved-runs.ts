@@ -3,7 +3,7 @@
  * rescuing when it is replaced. Two keys only say which run a reload, and a new tab, return to.
  */
 import { isAlike } from '../../engine/internal.ts';
-import { boardLinkOf } from '../board-link.ts';
+import { boardLinkOf } from '../state/board.ts';
 import { createShareLink } from '../actions/open.ts';
 import { newItem } from '../my-work/library.ts';
 import type { Application } from '../create-app.ts';

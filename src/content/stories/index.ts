@@ -141,18 +141,18 @@ export const STORIES: readonly Lesson[] = Object.entries<StoryScript>(SCRIPTS).m
 );
 
 /** The classic scenes that tell the same story. Learn and Search list only these. */
-export const TOLD_BY_SCENE: Readonly<Record<string, StoryId>> = {
+export const STORY_OF_SCENE: Readonly<Record<string, StoryId>> = {
   proof: 'board-proof',
   'strict-quorum': 'board-quorum-read',
   'match-result': 'board-match-result',
 };
 
 export const LISTED_STORIES = STORIES.filter(
-  ({ id }) => !Object.values<string>(TOLD_BY_SCENE).includes(id),
+  ({ id }) => !Object.values<string>(STORY_OF_SCENE).includes(id),
 );
 
 /** The scenes of the common questions that are about an order of messages. */
-export const TOLD_BY_ANSWER: Readonly<Record<string, StoryId>> = {
+export const STORY_OF_ANSWER: Readonly<Record<string, StoryId>> = {
   staleFollower: 'board-match-result',
   catchesUp: 'board-match-result',
   backInTime: 'board-quorum-read',

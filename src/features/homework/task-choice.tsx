@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { WHITEBOARD } from '../../app/board-link.ts';
+import { WHITEBOARD } from '../../app/state/board.ts';
 import { NUMBERED } from '../../app/lesson/talks.ts';
 import { textOfFile } from '../../app/persistence/documents.ts';
 import { hasPanel } from '../../app/state/panels.ts';

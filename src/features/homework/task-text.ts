@@ -1,4 +1,4 @@
-import { WHITEBOARD } from '../../app/board-link.ts';
+import { WHITEBOARD } from '../../app/state/board.ts';
 import { lessonOf } from '../../formats/homework/task.ts';
 import type { HomeworkTask } from '../../formats/homework/task.ts';
 import { panelTitle } from '../../kit/registry.ts';

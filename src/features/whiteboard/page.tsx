@@ -7,7 +7,7 @@ import { useShell } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';
 import { panelTitle } from '../../kit/registry.ts';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
-import { WHITEBOARD } from '../../app/board-link.ts';
+import { WHITEBOARD } from '../../app/state/board.ts';
 import { useDiagramWords } from '../../views/diagram/use-diagram.ts';
 import { Bar, Tray } from './bar.tsx';
 import { Board } from './context.ts';

@@ -1,6 +1,6 @@
 /** The board on show, and its undo stack. A worker simulates it, one request after another. */
 import { createStore } from 'zustand/vanilla';
-import { WHITEBOARD, boardLinkOf } from '../../app/board-link.ts';
+import { WHITEBOARD, boardLinkOf } from '../../app/state/board.ts';
 import { puzzleVisit } from '../../app/lesson/course/open-puzzle.ts';
 import type { App } from '../../app/state/app.ts';
 import { placeOn, setPlaceOn } from '../../app/state/page-place.ts';

@@ -6,7 +6,7 @@ import { builtInLesson } from '../../../src/app/lesson/talks.ts';
 import { ANSWERS, lessonIdOf } from '../../../src/content/answers/list.ts';
 import { puzzleItem } from '../../../src/content/chapters.ts';
 import { en as text } from '../../../src/content/puzzles/text/en.ts';
-import { TOLD_BY_ANSWER, TOLD_BY_SCENE } from '../../../src/content/stories/index.ts';
+import { STORY_OF_ANSWER, STORY_OF_SCENE } from '../../../src/content/stories/index.ts';
 import { en as stories } from '../../../src/content/stories/text/en.ts';
 import { boardOf, boardVerdicts } from '../../../src/engine/internal.ts';
 import { shareContent } from '../../../src/features/whiteboard/state.ts';
@@ -70,9 +70,11 @@ test('a story’s link opens the story, and Try it yourself goes on from that st
 
 test('scenes and questions about an order of messages end on a board with a violation', async () => {
   await renderAt('?whiteboard');
-  const answers = ANSWERS.filter((one) => 'question' in one.subject && one.scene in TOLD_BY_ANSWER);
-  expect(new Set(answers.map(({ scene }) => scene))).toEqual(new Set(Object.keys(TOLD_BY_ANSWER)));
-  for (const id of [...Object.keys(TOLD_BY_SCENE), ...answers.map(lessonIdOf)]) {
+  const answers = ANSWERS.filter(
+    (one) => 'question' in one.subject && one.scene in STORY_OF_ANSWER,
+  );
+  expect(new Set(answers.map(({ scene }) => scene))).toEqual(new Set(Object.keys(STORY_OF_ANSWER)));
+  for (const id of [...Object.keys(STORY_OF_SCENE), ...answers.map(lessonIdOf)]) {
     const lesson = builtInLesson(id)!;
     const { board } = boardOf(boardRunAt({ lesson, stepIndex: lesson.steps.length - 1 })!)!;
     expect(boardVerdicts(board).consistency.isLinearizable, id).toBe(false);

@@ -1,4 +1,4 @@
-import { WHITEBOARD } from '../../board-link.ts';
+import { WHITEBOARD } from '../../state/board.ts';
 import type { App } from '../../state/app.ts';
 import { openPageAt } from '../../state/page-place.ts';
 import { perApp } from '../../state/per-app.ts';

@@ -5,13 +5,13 @@ export const hiLatn: PuzzleMessages = {
   puzzles: {
     'stale-read': {
       title: 'Ek read ko stale banaiye',
-      task: 'AP mein Asha Worli par 1 likhti hai, Ravi Vashi par padhta hai. Write confirm hone ke baad bhi use 0 dilwaiye.',
+      task: 'AP mein Asha Worli par 1 likhti hai, Ravi Vashi par padhta hai. Write confirm hone ke baad bhi usko 0 dilwaiye.',
       hint: 'Ravi Asha ke baad pooche, par copy ke Vashi pahunchne se pehle.',
       why: 'AP mein write baaki replicas tak pahunchne se pehle confirm ho jaata hai.',
     },
     'new-then-old': {
       title: 'Pehle nayi value, phir purani',
-      task: 'Asha primary par 1 likhti hai. Ravi do baar padhta hai: BKC par, phir Vashi par. Use pehle 1 dikhaiye, phir 0.',
+      task: 'Asha primary par 1 likhti hai. Ravi do baar padhta hai: BKC par, phir Vashi par. Usko pehle 1 dikhaiye, phir 0.',
       hint: 'Ravi ke padhne se pehle write sirf ek follower tak pahunchaiye.',
       why: 'Har follower ka lag alag hota hai.',
     },
@@ -29,7 +29,7 @@ export const hiLatn: PuzzleMessages = {
     },
     'raft-read': {
       title: 'Raft se stale read nikaliye',
-      task: 'Asha leader Worli par 1 likhti hai, Ravi Vashi par padhta hai. Write confirm hone ke baad bhi use 0 dilwaiye.',
+      task: 'Asha leader Worli par 1 likhti hai, Ravi Vashi par padhta hai. Write confirm hone ke baad bhi usko 0 dilwaiye.',
       hint: 'Dekhiye ki Ravi ke read ka jawab kaun sa replica deta hai.',
       why: 'Vashi read ko leader ke paas bhejta hai, jiske paas har confirmed write hai.',
     },

@@ -1,5 +1,5 @@
 /** The whiteboard's puzzles, as Learn lists them and the search finds them. */
-import { WHITEBOARD } from '../../../app/board-link.ts';
+import { WHITEBOARD } from '../../../app/state/board.ts';
 import { isFinished } from '../../../app/lesson/course/marks.ts';
 import { openPuzzle } from '../../../app/lesson/course/open-puzzle.ts';
 import { hasPanel } from '../../../app/state/panels.ts';

@@ -1,4 +1,4 @@
-import { showOnBoard } from '../../../app/board-link.ts';
+import { showOnBoard } from '../../../app/state/board.ts';
 import { boardRunAt } from '../../../app/lesson/stories.ts';
 import { endsOnTrying } from '../../../app/lesson/talks.ts';
 import { LinkButton } from '../../../kit/buttons.tsx';
