@@ -2,6 +2,7 @@
 import type { HeldVersion, Micros, OperationId, ReplicaId, Reply } from '../model.ts';
 import type { DynamoNote } from '../protocol/dynamo/notes.ts';
 import type { RaftNote } from '../protocol/raft/messages.ts';
+import { typeOfMessage } from '../simulation/message-type.ts';
 import type { Party, PartyOf } from './lanes.ts';
 import { isReply } from './messages.ts';
 import type { Candidacy } from './messages.ts';
@@ -38,7 +39,7 @@ export function messageMarks(trace: Trace, partyOf: PartyOf, drawn: readonly Log
       return markAt(partyOf(from), sentAt, { is: 'reaches', gathered: reply.gathered });
     const isNamed = NAMED.test(kind) || ('json' in (payload as object) && !isReply(flight));
     return isNamed && partyOf(from).kind === 'replica'
-      ? markAt(partyOf(from), sentAt, { is: 'sends', kind })
+      ? markAt(partyOf(from), sentAt, { is: 'sends', kind: typeOfMessage(flight) })
       : [];
   });
 }

@@ -5,6 +5,7 @@ import type { Flight } from '../kernel/ports.ts';
 import type { HeldVersion, Key, Operation, OperationId } from '../model.ts';
 import type { MessageName } from '../scenario/types.ts';
 import { kindOfMessage } from '../simulation/message-name.ts';
+import { typeOfMessage } from '../simulation/message-type.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 
 /** What a message is for, in terms that the protocols share. */
@@ -132,7 +133,6 @@ interface Payload {
   readonly proposal?: Payload;
   readonly granted?: boolean;
   readonly refused?: object | null;
-  readonly json?: string;
 }
 
 function purposeOf(
@@ -146,12 +146,6 @@ function purposeOf(
   if (messageClass !== 'beat') return carries.length > 0 ? 'write' : 'entries';
   if (!served) return 'heartbeat';
   return served.f === 'read' ? 'confirm-leader' : 'commit';
-}
-
-function kindOf({ kind, payload }: Flight): string {
-  const { json } = payload as Payload;
-  const type = json && (JSON.parse(json) as { readonly type?: unknown } | null)?.type;
-  return typeof type === 'string' ? type : kind;
 }
 
 function valuesIn({ version, versions = [], proposal }: Payload): WaitingMessage['values'] {
@@ -172,7 +166,7 @@ export function waitingMessages(simulation: Simulation): readonly WaitingMessage
       from: hosts[flight.from]!.id,
       to: hosts[flight.to]!.id,
       purpose,
-      kind: kindOf(flight),
+      kind: typeOfMessage(flight),
       request: served?.id ?? null,
       writes: flight.carries.flatMap((id) => simulation.operation(id)?.op ?? []),
       values: valuesIn(flight.payload as Payload),

@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'react';
 import { isAlike } from '../../engine/internal.ts';
 import { LinkButton, QuietButton } from '../../kit/buttons.tsx';
-import { useMessages, useScreen, useShell } from '../../kit/context.ts';
+import { useApp, useMessages, useScreen, useShell } from '../../kit/context.ts';
 import { TAKES_FOCUS } from '../../kit/focus.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { Checkbox } from '../../kit/inputs.tsx';
@@ -70,7 +70,7 @@ function BoardMenu() {
   const { bar } = useMessages();
   const { holdsReplies, hidesResults } = useBoardState((state) => state);
   const isPresenting = useScreen((state) => state.isPresenterView);
-  const offersSearch = useOffersSearch();
+  const isEmbedded = useApp((state) => state.embedded);
   const present = provided('enterPresenterView');
   const entry = (label: string, onPress: () => void) => (
     <button type="button" onClick={onPress}>
@@ -87,7 +87,6 @@ function BoardMenu() {
     <Dropdown className="board-menu" label={label} placement={{ preferredSides: ['top-end'] }}>
       {view.actions.length > 0 && entry(text.stepThrough, () => board.showStep(0))}
       {view.actions.length > 0 && isCompact && entry(text.clear, () => board.replace([]))}
-      {offersSearch && isCompact && entry(text.search.title, () => board.showSearch(true))}
       {isCompact && <Lists />}
       <Checkbox
         checked={holdsReplies}
@@ -101,6 +100,7 @@ function BoardMenu() {
       >
         {text.hideResults}
       </Checkbox>
+      {isEmbedded && entry(bar.share, () => shell.app.actions.openPanel('share'))}
       {isPresenting
         ? entry(text.stopPresenting, () => shell.screen.setState({ isPresenterView: false }))
         : present && !isCompact && entry(text.present, () => present(shell))}
@@ -158,6 +158,7 @@ export function Tray() {
   useEffect(() => {
     if (list.current && messages.length > 0) list.current.scrollTop = 0;
   }, [messages]);
+  const offersSearch = useOffersSearch();
   const isStepping = view.step < view.actions.length;
   // Those of the latest step come first, since the list scrolls.
   const sentAt = new Map(view.diagram.messages.map((one) => [one.id, one.sentAt]));
@@ -180,6 +181,9 @@ export function Tray() {
             <MessageRow key={message.id} message={message} />
           ))}
           <MoreMessages messages={messages.filter(({ isLate }) => isLate)} />
+          {offersSearch && (
+            <LinkButton onClick={() => board.showSearch(true)}>{text.search.title}</LinkButton>
+          )}
         </div>
       )}
     </div>

@@ -6,6 +6,7 @@ import { PLAIN_BOARD_KEYS } from '../../engine/internal.ts';
 import { layoutWindow } from '../../kit/use-breakpoint.ts';
 import { useMeasured, widthAndFontSize } from '../../kit/use-measured.ts';
 import { SpaceTimeDiagram } from '../../views/diagram/diagram.tsx';
+import type { DiagramProps } from '../../views/diagram/diagram.tsx';
 import type { DiagramWords } from '../../views/diagram/labels.ts';
 import type { Layout } from '../../views/diagram/layout.ts';
 import { cutsBetweenReplicas } from './choice.ts';
@@ -49,6 +50,14 @@ function Overlay({ layout, emsPerRem }: { readonly layout: Layout; readonly emsP
   );
 }
 
+const laneControl: DiagramProps['laneControl'] = (lane, name) => (
+  <LaneMenu lane={lane}>{name}</LaneMenu>
+);
+
+const overlayAt =
+  (remPx: number): NonNullable<DiagramProps['overlay']> =>
+  (layout, _, emPx) => <Overlay layout={layout} emsPerRem={remPx / emPx} />;
+
 export function Drawing({ words }: { readonly words: DiagramWords }) {
   const { view, isCompact } = useBoard();
   const hidesResults = useBoardState((state) => state.hidesResults);
@@ -79,8 +88,8 @@ export function Drawing({ words }: { readonly words: DiagramWords }) {
         {...(!isSlide && {
           mostFontPx: mostFontFor(messages.length) * remPx,
           endRoomPx: isCompact ? 0 : END_ROOM * remPx,
-          laneControl: (lane, name) => <LaneMenu lane={lane}>{name}</LaneMenu>,
-          overlay: (layout, _, emPx) => <Overlay layout={layout} emsPerRem={remPx / emPx} />,
+          laneControl,
+          overlay: overlayAt(remPx),
         })}
       />
     </div>

@@ -83,7 +83,12 @@ export function actionLabel(context: BoardContext, action: BoardAction): string 
       const isNamed = view.settings.mode !== 'custom' && Object.hasOwn(text.timers, timer);
       return isNamed ? nameOrId(text.timers, timer) : text.fire({ timer });
     }
-    default:
+    case 'give-up':
+    case 'lose-answer':
+    case 'heal':
+    case 'crash':
+    case 'restart':
+    case 'promote':
       return text.actions[action.kind];
   }
 }

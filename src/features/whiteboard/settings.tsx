@@ -31,16 +31,19 @@ const MOST_ON_PHONE = 3;
 const range = (least: number, most: number): Option<number>[] =>
   Array.from({ length: most - least + 1 }, (_, at) => [least + at, String(least + at)]);
 
-function Setting<
-  Name extends
-    | 'replicas'
-    | 'clients'
-    | 'read'
-    | 'write'
-    | 'replicationFactor'
-    | 'reads'
-    | 'readRepair',
->(props: { readonly name: Name; readonly options: readonly Option<string | number>[] }) {
+type Listed =
+  | 'replicas'
+  | 'clients'
+  | 'read'
+  | 'write'
+  | 'replicationFactor'
+  | 'reads'
+  | 'readRepair';
+
+function Setting(props: {
+  readonly name: Listed;
+  readonly options: readonly Option<string | number>[];
+}) {
   const { board, view, text } = useBoard();
   const { name, options } = props;
   if (!boardSettingsInUse(view.settings).includes(name)) return null;
@@ -185,7 +188,8 @@ function useQuorumText(): string {
 /** On a small screen they open from a button that names the mode. */
 export function Settings() {
   const { view, text, isCompact } = useBoard();
-  const { rules } = useMessages();
+  const { rules, mode: modeText } = useMessages();
+  const isChangedCp = useDifferences() !== '' && view.settings.mode === 'cp';
   const quorums = useQuorumText();
   const { mode } = view.settings;
   if (!isCompact) return <Fields />;
@@ -193,7 +197,8 @@ export function Settings() {
     mode === 'primary' || mode === 'custom' ? text.shortModes[mode] : rules[mode].technicalName;
   const label = (
     <>
-      <span className="sr-only">{text.settings.title}:</span> {quorums || name}
+      <span className="sr-only">{text.settings.title}:</span>{' '}
+      {isChangedCp ? modeText.changed : quorums || name}
       <ToolIcon kind="down" />
     </>
   );

@@ -17,7 +17,7 @@ export function useGrowth(area: RefObject<HTMLElement | null>, box: Size, fit: F
     const scroller = area.current?.firstElementChild;
     if (!fit || !scroller) return undefined;
     const position = isDown ? 'scrollTop' : 'scrollLeft';
-    scroller[position] = isDown ? scroller.scrollHeight : scroller.scrollWidth;
+    scroller.scrollTo(isDown ? { top: scroller.scrollHeight } : { left: scroller.scrollWidth });
     const end = scroller[position];
     scroller.toggleAttribute('data-scrolls', end > 1);
     const follow = (): void => setBoxesBack(Math.round((end - scroller[position]) / boxLength));

@@ -177,8 +177,12 @@ test('the whiteboard', async ({ page }) => {
     set({ mode: 'tunable', write: 3 }),
     write('asha'),
     deliver('asha', 'worli'),
-    ...[read('ravi'), deliver('ravi', 'worli'), deliver('ravi', 'bkc')],
-    ...[read('meera'), deliver('meera', 'bkc'), deliver('meera', 'vashi')],
+    read('ravi'),
+    deliver('ravi', 'worli'),
+    deliver('ravi', 'bkc'),
+    read('meera'),
+    deliver('meera', 'bkc'),
+    deliver('meera', 'vashi'),
   ]);
   await page.goto(`./?whiteboard#${fragmentOf(run, simulation.now)}`);
   await expect(page.getByText('Meera began after that')).toBeVisible();

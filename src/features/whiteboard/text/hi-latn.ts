@@ -70,7 +70,7 @@ export const hiLatn: BoardMessages = {
   message: (p) => `${p.name} ${PURPOSES[p.purpose]}`,
   customMessage: (p) => `${p.name} ka “${p.kind}”`,
   from: (p) => `${p.name} ka ${p.content}`,
-  deliver: (p) => `${p.what} ${p.to} tak pahunchaiye`,
+  deliver: (p) => `${p.to} tak ${p.what} pahunchaiye`,
   drop: (p) => `Drop kijiye: ${p.to} ke liye ${p.what}`,
   dropShort: 'Drop',
   blocked: {

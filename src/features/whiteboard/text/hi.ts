@@ -70,7 +70,7 @@ export const hi: BoardMessages = {
   message: (p) => `${p.name} ${PURPOSES[p.purpose]}`,
   customMessage: (p) => `${p.name} का “${p.kind}”`,
   from: (p) => `${p.name} का ${p.content}`,
-  deliver: (p) => `${p.what} ${p.to} तक पहुँचाइए`,
+  deliver: (p) => `${p.to} तक ${p.what} पहुँचाइए`,
   drop: (p) => `गिराइए: ${p.to} के लिए ${p.what}`,
   dropShort: 'गिराइए',
   blocked: {
