@@ -189,7 +189,8 @@ function useQuorumText(): string {
 export function Settings() {
   const { view, text, isCompact } = useBoard();
   const { rules, mode: modeText } = useMessages();
-  const isChangedCp = useDifferences() !== '' && view.settings.mode === 'cp';
+  const isChangedCp =
+    useDifferences() !== '' && boardSettingsInUse(view.settings).includes('reads');
   const quorums = useQuorumText();
   const { mode } = view.settings;
   if (!isCompact) return <Fields />;

@@ -96,9 +96,10 @@ function drawn(
 ): Diagram {
   const late = new Set(messages.flatMap(({ id, isLate }) => (isLate ? id : [])));
   const ids = Array.from({ length: simulation.messages.sent + 1 }, (_, id) => id);
-  const advance = (kept: Simulation, time: Micros): void => {
-    for (const one of run.interventions.slice(kept.run.interventions.length)) kept.replay(one);
-    kept.runUntil(time);
+  const advance = (recorded: Simulation, time: Micros): void => {
+    for (const one of run.interventions.slice(recorded.run.interventions.length))
+      recorded.replay(one);
+    recorded.runUntil(time);
   };
   const cached = <T>(name: string, compute: () => T): T =>
     (recordings.get(name) ?? recordings.set(name, compute()).get(name)) as T;
