@@ -87,7 +87,7 @@ export const LEADER_SCENES = {
             cables('cut', 0.9, NARIMAN_POINT),
             [0.91, 0.93, 0.95].map((time) => pays(time, 'asha')),
             crash(1, NARIMAN_POINT),
-            cables('heal', 1, NARIMAN_POINT),
+            cables('heal', 1.5, NARIMAN_POINT),
             pays(1.55, 'ravi'),
           ],
           leads('bkc'),

@@ -117,7 +117,15 @@ export function ofRequests(trace: Trace, served: ReadonlyMap<number, OperationId
   for (const message of own.toReversed()) {
     const { flight, endedAt, causedBy } = message;
     const request = served.get(flight.id)!;
-    const decided = decidedAt.get(request)!;
+    // A leader has decided once it answers the replica that forwarded the request.
+    const relayed = own.findLast(
+      ({ flight: one }) =>
+        one.from === flight.to && one.kind === 'forward-reply' && served.get(one.id) === request,
+    );
+    const decided = Math.min(
+      decidedAt.get(request)!,
+      (isReply(flight) && relayed?.flight.sentAt) || Infinity,
+    );
     const isInTime = endOf(message) === 'arrived' ? endedAt <= decided : flight.sentAt <= decided;
     const isUseless = answered.has(flight.id) || (endedAt === Infinity && decided < Infinity);
     const isCopy =

@@ -1,13 +1,13 @@
 import type { Phone } from '../../app/state/state.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { personName } from '../../i18n/names.ts';
-import { inOpening } from '../../app/player/guided.ts';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../kit/context.ts';
 import { OutcomeMark } from '../../kit/icons/icons.tsx';
 import { useLazy } from '../../kit/lazy.ts';
 import { shownPhones } from '../../kit/screen.ts';
 import { latestOf } from '../../wording/use-flows.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
+import { useExplain } from './use-explain.ts';
 import { PhoneButtons, loadFlowPhone } from './phone-buttons.tsx';
 import {
   ResultAge,
@@ -63,7 +63,7 @@ export function PhoneRow({ phone: known, index }: PhoneProps) {
   const phone = useDisplayedPhone(known);
   const words = useMessages();
   const { openPanel } = useActions();
-  const isOpening = useApp(inOpening);
+  const explain = useExplain(phone);
   const { name, place, style, seconds, ticket, label } = usePhone(phone);
   const { client, lastOperation } = phone;
   const staleness = stalenessText(words, phone);
@@ -102,14 +102,12 @@ export function PhoneRow({ phone: known, index }: PhoneProps) {
               <span>{ticket.detail}</span>{' '}
               {ticket.refusedBy && <span>{ticket.refusedBy.short}</span>}
             </span>
-            {lastOperation.outcome && (!isOpening || lastOperation.why !== undefined) && (
+            {explain && (
               <button
                 type="button"
                 className="number"
                 aria-label={`${ticket.headline}: ${words.verdict.seeWhy}`}
-                onClick={() =>
-                  openPanel(isOpening ? 'operations' : 'space-time', [lastOperation.id])
-                }
+                onClick={explain}
               />
             )}
           </output>

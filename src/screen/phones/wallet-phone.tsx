@@ -1,11 +1,11 @@
 /** A wallet's phone: its owner, its latest result, Pay and, where there is room, Check. The rest opens from the owner's name. */
 import type { Phone } from '../../app/state/state.ts';
-import { inOpening } from '../../app/player/guided.ts';
 import { useActions, useApp, useScreen, useShell } from '../../kit/context.ts';
 import { OutcomeMark, ToolIcon } from '../../kit/icons/icons.tsx';
 import { isReadOnlyClient } from '../../kit/offered.ts';
 import { Dropdown } from '../../kit/popup/dropdown.tsx';
 import type { PhoneResultText } from '../../wording/phone-text.ts';
+import { useExplain } from './use-explain.ts';
 import { AmountSelect, Pay, PayStepByStep } from './phone-buttons.tsx';
 import {
   Balance,
@@ -24,10 +24,10 @@ import { SILENT } from '../../kit/announced.ts';
 export function WalletPhone({ phone: known, index }: PhoneProps) {
   const phone = useDisplayedPhone(known);
   const { app, words } = useShell();
-  const { openPanel, read } = useActions();
-  const isOpening = useApp(inOpening);
+  const { read } = useActions();
   const { name, place, style, seconds, ticket, label } = usePhone(phone);
-  const { client, lastOperation } = phone;
+  const { client } = phone;
+  const explain = useExplain(phone);
   const canPay = useApp(() => !isReadOnlyClient(app, client));
   const hasOthers = useApp(({ summary }) => summary.phones.length > 2);
   const [isWide, isSmall] = [useBreakpoint('wide'), useBreakpoint('small-laptop')];
@@ -64,11 +64,8 @@ export function WalletPhone({ phone: known, index }: PhoneProps) {
           </small>
           <BrokenGuarantee phone={phone} />
         </div>
-        {ticket && lastOperation?.outcome && (!isOpening || lastOperation.why !== undefined) && (
-          <button
-            type="button"
-            onClick={() => openPanel(isOpening ? 'operations' : 'space-time', [lastOperation.id])}
-          >
+        {ticket && explain && (
+          <button type="button" onClick={explain}>
             {ticket.headline}: {[ticket.detail, ticket.refusedBy?.full].filter(Boolean).join(', ')}
           </button>
         )}
@@ -88,18 +85,24 @@ export function WalletPhone({ phone: known, index }: PhoneProps) {
         )}
       </Dropdown>
       {hasRoom && check}
-      {ticket && <Result phone={phone} ticket={ticket} />}
+      {ticket && <Result phone={phone} ticket={ticket} onClick={explain} />}
       {canPay && <Pay {...payer} hasOneAmount />}
     </section>
   );
 }
 
-function Result(props: { readonly phone: Phone; readonly ticket: PhoneResultText }) {
+function Result(props: {
+  readonly phone: Phone;
+  readonly ticket: PhoneResultText;
+  readonly onClick: (() => void) | undefined;
+}) {
   const { mark, headline, detail, refusedBy } = useLoss(props.phone) ?? props.ticket;
   // The point of a check is the balance that it got.
   const isCheck = mark === 'checked' || mark === 'stale';
   return (
-    <output {...SILENT} data-result={mark}>
+    // The phone's menu has the same action as a button.
+    // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions
+    <output {...SILENT} data-result={mark} onClick={props.onClick}>
       <OutcomeMark kind={mark} />
       <span className={isCheck ? 'sr-only' : undefined}>
         {headline}

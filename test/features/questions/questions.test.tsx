@@ -48,7 +48,7 @@ it('the last step keeps the question, draws both runs, and is shared by its shor
   const [sound, broken] = scenes.runs['majority-of-reachable'];
   expect(screen.getByRole('figure')).toHaveTextContent(
     new RegExp(
-      `${sound}.*Waiting: 2 of 5.*Paid: 3 of 5.*${broken}.*Paid: 2 of 5.*₹700 paid out of ₹600`,
+      `${broken} ✕ ₹700 paid out of ₹600.*Asha gets: Paid.*${sound} ✓ Linearizable.*Ravi gets: Paid`,
     ),
   );
   act(() => ui.actions.openPanel('share'));

@@ -54,9 +54,9 @@ describe('the diagram of a cause', () => {
   });
 
   it('draws a delayed message from when it was sent, and a lost one only near its sending', () => {
-    const arrowsAt = (id: number) => lanesAt(failing, trace[id]).diagrams[0].arrows;
-    expect(arrowsAt(3)).toMatchObject([{ sentAt: 10 * MS, endsAt: 900 * MS, lost: null }]);
-    expect(arrowsAt(0)).toMatchObject([{ lost: null }, { lost: 'onTheWay' }]);
+    const arrowsAt = (id: number) => lanesAt(failing, trace[id]).messages;
+    expect(arrowsAt(3)).toMatchObject([{ sentAt: 10 * MS, endsAt: 900 * MS, end: 'arrived' }]);
+    expect(arrowsAt(0)).toMatchObject([{ end: 'flying' }, { end: 'loss' }]);
   });
 
   it('does not call a message lost that may still be on its way', () => {

@@ -1,7 +1,7 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { renderFreePlay } from '../../../../shell/render-app.tsx';
-import { click, find, get, textsOf } from '../../../../shell/user.ts';
+import { click, find, textsOf } from '../../../../shell/user.ts';
 import { findInspect } from '../../inspect.ts';
 
 const key = (name: string, target: Element = document.body) =>
@@ -51,7 +51,7 @@ async function afterFork() {
 describe('the space-time diagram', () => {
   it('is what Inspect opens on, and tells a screen reader what happened in order', async () => {
     const { sentences } = await afterPayment();
-    const told = sentences().filter((one) => /Asha|BKC: /.test(one));
+    const told = sentences().filter((one) => /Asha|^BKC: /.test(one));
     expect(told).toEqual([
       'BKC: holds ₹600',
       'Asha asks: pay ₹400.',
@@ -119,7 +119,9 @@ describe('the space-time diagram', () => {
 
   it('opens from a phone’s answer, on that request', async () => {
     const ui = await afterFork();
-    fireEvent.click(get.button(/Paid/, screen.getByRole('region', { name: /^Asha’s phone/ })));
+    fireEvent.click(
+      within(screen.getByRole('region', { name: /^Asha’s phone/ })).getByRole('status'),
+    );
     const told = (await shown(ui)).sentences();
     expect(told.filter((one) => one.includes(' asks: '))).toEqual(['Asha asks: pay ₹400.']);
   });
