@@ -15,12 +15,14 @@ import { ANSWER_PREFIX } from './prefix.ts';
 import { QUESTIONS, QUESTION_IDS } from './questions.ts';
 import type { QuestionId } from './questions.ts';
 import { QUORUM_SCENES } from './quorums.ts';
+import { READ_SCENES } from './reads.ts';
 import { SAFEGUARD_SCENES } from './safeguards.ts';
 import { lessonOfScript } from './script.ts';
 import type { SceneScript } from './script.ts';
 
 const SCENES = {
   ...LEADER_SCENES,
+  ...READ_SCENES,
   ...QUORUM_SCENES,
   ...SAFEGUARD_SCENES,
   ...BUG_SCENES,

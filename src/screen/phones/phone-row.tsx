@@ -1,7 +1,7 @@
 import type { Phone } from '../../app/state/state.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { personName } from '../../i18n/names.ts';
-import { useActions, useApp, useScreen, useShell, useMessages } from '../../kit/context.ts';
+import { useApp, useScreen, useShell, useMessages } from '../../kit/context.ts';
 import { OutcomeMark } from '../../kit/icons/icons.tsx';
 import { useLazy } from '../../kit/lazy.ts';
 import { shownPhones } from '../../kit/screen.ts';
@@ -62,7 +62,6 @@ export function FlowRow({
 export function PhoneRow({ phone: known, index }: PhoneProps) {
   const phone = useDisplayedPhone(known);
   const words = useMessages();
-  const { openPanel } = useActions();
   const explain = useExplain(phone);
   const { name, place, style, seconds, ticket, label } = usePhone(phone);
   const { client, lastOperation } = phone;

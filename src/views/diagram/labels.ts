@@ -217,11 +217,14 @@ export function markChips(context: DiagramWords, diagram: Diagram, mark: Diagram
       return chip('note', callName(mark.name, mark.act));
     case 'fault':
       return chip('bad', faultText(context, diagram, mark.fault));
-    default:
-      return chip(
-        mark.is === 'ignores' || mark.is === 'discards' ? 'bad' : 'note',
-        text.marks[mark.is],
-      );
+    case 'ignores':
+    case 'discards':
+      return chip('bad', text.marks[mark.is]);
+    case 'hint':
+    case 'members':
+    case 'restarts':
+    case 'transfers':
+      return chip('note', text.marks[mark.is]);
   }
 }
 

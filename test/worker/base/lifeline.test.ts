@@ -6,7 +6,6 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { createLaboratory } from '../../../src/features/laboratory/state.ts';
 import { openBrowser } from '../../ports/browser.ts';
 import type { Browser } from '../../ports/browser.ts';
-import { openAppHarness } from '../../app/app-harness.ts';
 
 let browser: Browser;
 beforeEach(() => {

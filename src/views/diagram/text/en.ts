@@ -19,7 +19,7 @@ export const en = {
   preVote: 'pre-vote',
   promoted: 'promoted',
   after: (time: string) => `after ${time}`,
-  attempts: (n: number) => `${plural(n, 'more defeat')}`,
+  attempts: (n: number) => plural(n, 'more defeat'),
   votes: (n: number, needed: number) =>
     n < needed
       ? `${plural(n, 'vote')}, needs ${count(needed)}`

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../../../src/library.ts';
 import type { Scenario } from '../../../../src/library.ts';
 import { MERGING } from '../../../../src/content/systems/merging/index.ts';
 import { partitionedTrains } from '../../../engine/systems/trains-run.ts';
