@@ -49,4 +49,4 @@ export const unanswered = (client: string): Condition => [
 
 /** The id keeps a system's own titles out of a lesson that runs on its scenario. */
 export const VALUES = { view: 'values', id: 'lesson' } as const;
-export const LANES = { view: 'lanes', manual: true, span: ms(200) } as const;
+export const LANES = { view: 'lanes', manual: true } as const;

@@ -67,7 +67,7 @@ export const sunny: Lesson = {
     },
     {
       caption: 'quicker',
-      mechanism: { ...LANES, span: ms(100) },
+      mechanism: LANES,
       restart: true,
       run: { settings: [] },
       shown: { service: 'main', key: 'wallet' },

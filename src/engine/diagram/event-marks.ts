@@ -1,5 +1,5 @@
 /** Marks what a replica did, as its messages and notes tell it. */
-import type { HeldVersion, Micros, OperationId, ReplicaId, Reply } from '../model.ts';
+import type { HeldVersion, Micros, OperationId, ReplicaId, Reply, Request } from '../model.ts';
 import type { DynamoNote } from '../protocol/dynamo/notes.ts';
 import type { RaftNote } from '../protocol/raft/messages.ts';
 import { typeOfMessage } from '../simulation/message-type.ts';
@@ -25,16 +25,25 @@ export function messageMarks(trace: Trace, partyOf: PartyOf, drawn: readonly Log
     const { from, to, kind, sentAt, payload, status } = flight;
     const { id = 0, reply } = payload as { readonly id?: OperationId; readonly reply?: Reply };
     const call = kind === 'request' && trace.calls.get(id);
-    if (call)
-      return markAt(
-        partyOf(status === 'delivered' ? to : from),
-        status === 'delivered' ? endedAt : sentAt,
-        {
-          is: 'call',
-          name: call.name,
-          act: call.act,
-        },
+    if (call) {
+      const first = drawn.find(
+        (one) => one.flight.kind === kind && (one.flight.payload as Request).id === id,
       );
+      const content = {
+        is: 'call',
+        name: call.name,
+        act: call.act,
+        isRetry: first!.flight.id !== flight.id,
+      } as const;
+      // A call that did not arrive is named where it left.
+      return status === 'delivered'
+        ? markAt(partyOf(to), endedAt, content)
+        : content.isRetry
+          ? []
+          : markAt(partyOf(from), sentAt, content);
+    }
+    if (kind === 'reply' && to >= 0 && reply?.outcome === 'declined')
+      return markAt(partyOf(from), sentAt, { is: 'declines' });
     if (to < 0 && reply?.gathered)
       return markAt(partyOf(from), sentAt, { is: 'reaches', gathered: reply.gathered });
     const isNamed = NAMED.test(kind) || ('json' in (payload as object) && !isReply(flight));

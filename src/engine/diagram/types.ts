@@ -125,9 +125,18 @@ export type MarkContent =
   /** Names the messages that leave here: a round of Paxos, a repair, or a kind of a user's protocol. */
   | { readonly is: 'sends'; readonly kind: string }
   /** A call from another service arrives. `name` is its name in the flow. */
-  | { readonly is: 'call'; readonly name: string; readonly act: string }
+  | { readonly is: 'call'; readonly name: string; readonly act: string; readonly isRetry: boolean }
   | { readonly is: 'fault'; readonly fault: DiagramFault }
-  | { readonly is: 'hint' | 'ignores' | 'discards' | 'restarts' | 'transfers' | 'members' };
+  | {
+      readonly is:
+        | 'hint'
+        | 'declines'
+        | 'ignores'
+        | 'discards'
+        | 'restarts'
+        | 'transfers'
+        | 'members';
+    };
 
 export type DiagramMark = MarkContent & { readonly lane: number; readonly at: Micros };
 

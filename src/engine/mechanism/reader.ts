@@ -1,7 +1,5 @@
 import type { Key } from '../model.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import { callsOf } from './calls.ts';
-import type { CallsSnapshot } from './calls.ts';
 import { chainOf } from './chain.ts';
 import type { ChainSnapshot } from './chain.ts';
 import { loadOf } from './load.ts';
@@ -41,7 +39,6 @@ export type MechanismSnapshot =
   | CountSnapshot
   | WritesSnapshot
   | LanesSnapshot
-  | CallsSnapshot
   | ValuesSnapshot
   | DiagramSnapshot
   | TermsSnapshot;
@@ -92,9 +89,6 @@ export class MechanismReader {
     if (mechanism.view === 'sequence') return sequenceOf(source, mechanism);
     if (mechanism.view === 'diagram') return diagramViewOf(source, mechanism);
     if (mechanism.view === 'terms') return termsOf(source, mechanism);
-    const isByCall = mechanism.by === 'call' && !mechanism.lanes && simulation.flows;
-    return isByCall
-      ? callsOf(source)
-      : (followedIn(source, mechanism) ?? lanesOf(source, mechanism));
+    return followedIn(source, mechanism) ?? lanesOf(source, mechanism);
   }
 }

@@ -36,7 +36,7 @@ export function diagramViewOf(source: MechanismSource, view: DiagramView): Diagr
   return { view: 'diagram', diagrams: [diagram], details };
 }
 
-const MAX_FOLLOWED = 3;
+const MAX_FOLLOWED = 5;
 
 /** `lanes` is a diagram where it follows the phones' requests, or any one request to its replicas. Otherwise null. */
 export function followedIn(

@@ -176,3 +176,6 @@ export interface ProtocolRecord<Settings extends object = object>
 /** The ids of the replicas on `hosts`, in ascending order. `all` lists the service's hosts. */
 export const replicasOn = (all: readonly string[], hosts: readonly string[]): ReplicaId[] =>
   all.flatMap((host, replica) => (hosts.includes(host) ? [replica] : []));
+
+export const hostIdsOf = ({ hosts }: ProtocolSetup, replicas: readonly ReplicaId[]): string[] =>
+  replicas.map((id) => hosts[id]!);

@@ -16,17 +16,8 @@ import { votersAmong } from '../measure/voters.ts';
 import { Measurer } from '../measure/measurer.ts';
 import type { Measures } from '../measure/measures.ts';
 import type { KeySubset } from '../measure/subset.ts';
-import type {
-  Content,
-  ClientId,
-  Key,
-  Micros,
-  OperationId,
-  ReplicaFacts,
-  ReplicaId,
-  Value,
-} from '../model.ts';
-import { replicasOn } from '../protocol/record.ts';
+import type { Content, ClientId, Key, Micros, OperationId, ReplicaFacts, Value } from '../model.ts';
+import { hostIdsOf, replicasOn } from '../protocol/record.ts';
 import type {
   ProtocolSetup,
   ReplicaInspection,
@@ -366,14 +357,8 @@ export class ComposedSimulation implements Simulation {
   }
 
   clone(watcher?: RunObserver): Simulation {
-    const { kernel } = this;
-    const observers = watcher && [...copiesOf(kernel.observers), watcher];
-    const copy = new ComposedSimulation(
-      this.run,
-      this.scenario,
-      kernel.clone(observers),
-      this.parts,
-    );
+    const kernel = this.kernel.clone(watcher && [...copiesOf(this.kernel.observers), watcher]);
+    const copy = new ComposedSimulation(this.run, this.scenario, kernel, this.parts);
     copy.resolver = this.resolver?.clone();
     copy.knownPlayed = this.knownPlayed;
     return copy;
@@ -407,6 +392,3 @@ export class ComposedSimulation implements Simulation {
     return this.kernel.observers.find((each): each is T => each instanceof kind);
   }
 }
-
-const hostIdsOf = ({ hosts }: ProtocolSetup, replicas: readonly ReplicaId[]): readonly string[] =>
-  replicas.map((replica) => hosts[replica]!);

@@ -78,11 +78,11 @@ export const valueDescriptions: Readonly<Record<string, Readonly<Record<string, 
   },
   'mechanism.by': {
     request:
-      'In lanes, a space-time diagram of the phones’ last three requests; without any, as time. In sequence, the messages of the phones’ requests (default).',
+      'In lanes, a space-time diagram of the phones’ last five requests; without any, as time. In sequence, the messages of the phones’ requests (default).',
     median: 'The median latency of each lane or region.',
     time: 'The outcomes of each lane or region, in 20 intervals.',
     replica: 'As request, but it also follows a request of the traffic.',
-    call: 'The calls of the latest phone’s flow. The default for flows; filters do not apply.',
+    call: 'A space-time diagram of the latest phone’s flow. The default for flows; filters do not apply.',
     count: 'In log, counts of the whole run (default).',
     write: 'In log, a column for each recent write; filters do not apply.',
     vote: 'In sequence, Raft’s heartbeats and votes.',

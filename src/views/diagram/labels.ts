@@ -102,7 +102,11 @@ function resultChip(context: DiagramWords, diagram: Diagram, request: DiagramReq
       text: `✕\u00a0${headline}${why === 'too-old' ? `: ${text.tooOld}` : ''}`,
       kind: 'bad',
     };
-  if (outcome === 'unknown') return { text: text.noAnswer, kind: 'wait' };
+  if (outcome === 'unknown')
+    return {
+      text: wordsOf(context.words, record).flowReply ? headline : text.noAnswer,
+      kind: 'wait',
+    };
   const isValue = op.f === 'read' && seen;
   const done = op.f === 'write' || isPlain(context, op.key) ? text.ok : headline;
   const answer = isValue ? valueText(context, record.service, op.key, seen) : done;
@@ -214,9 +218,10 @@ export function markChips(context: DiagramWords, diagram: Diagram, mark: Diagram
     case 'sends':
       return chip('note', nameOrId(text.sends, mark.kind));
     case 'call':
-      return chip('note', callName(mark.name, mark.act));
+      return chip('note', callName(mark.name, mark.act), mark.isRetry && text.again);
     case 'fault':
       return chip('bad', faultText(context, diagram, mark.fault));
+    case 'declines':
     case 'ignores':
     case 'discards':
       return chip('bad', text.marks[mark.is]);

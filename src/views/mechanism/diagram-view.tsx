@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import type { ReactNode } from 'react';
 import type { DiagramSnapshot } from '../../engine/internal.ts';
 import { isTuned } from '../../app/run/main-service.ts';
 import { personName } from '../../i18n/names.ts';
@@ -12,6 +13,8 @@ export function DiagramView(props: {
   readonly labels: Labels;
   readonly snapshot: DiagramSnapshot;
   readonly showsTimes?: boolean;
+  /** The closing line, unless the system has its own. */
+  readonly children?: ReactNode;
 }) {
   const { words, scenario, custom } = props.labels;
   const { diagrams, span, without, alike } = props.snapshot;
@@ -27,7 +30,7 @@ export function DiagramView(props: {
       name: absent ? context?.text[at === 0 ? 'with' : 'without'](absent) : title,
     }));
   }, [diagrams, without, words, context, title]);
-  const summary = custom('summary');
+  const summary = custom('summary') ?? props.children;
   if (!context) return null;
   return (
     <div className="mechanism-frame diagram-frame">

@@ -93,7 +93,7 @@ function Median({ labels, lane, span }: LaneProps) {
     <li>
       <RowName name={nameOf(labels, lane)} detail={isCutOff ? text.cutOff : ''} />
       <span className="mechanism-track">
-        {request && <Bar from={0} to={request.latency / span} tone={tone} />}
+        {request && <Bar share={request.latency / span} tone={tone} />}
         <Missed labels={labels} lane={lane} />
       </span>
       <span className="mechanism-status">

@@ -72,11 +72,6 @@ function useSnapshot({ scenario }: Labels, mechanism: Mechanism, columns?: numbe
   return { request, current };
 }
 
-function Calls({ labels }: { readonly labels: Labels }) {
-  const { current } = useSnapshot(labels, { view: 'lanes', by: 'call' });
-  return <CallsView labels={labels} {...(current?.view === 'calls' && current)} />;
-}
-
 function Latest({ labels }: { readonly labels: Labels }) {
   const snapshot = useDiagram({ shows: ['verdict'] });
   return snapshot && <DiagramView labels={labels} snapshot={snapshot} />;
@@ -142,7 +137,6 @@ function Drawing(props: MeasuredProps & { readonly snapshot: MechanismSnapshot }
   if (snapshot.view === 'terms') return <TermsView labels={labels} snapshot={snapshot} />;
   if (snapshot.view === 'writes')
     return <WritesView labels={labels} snapshot={snapshot} capacity={columns} />;
-  if (snapshot.view === 'calls') return <CallsView labels={labels} {...snapshot} />;
   if (snapshot.view === 'lanes')
     return (
       mechanism.view === 'lanes' && (
@@ -182,6 +176,6 @@ export function MechanismView(props: MechanismProps & { readonly text: Mechanism
     !mechanism.lanes &&
     (mechanism.by ?? 'call') === 'call'
   )
-    return <Calls labels={labels} />;
+    return <CallsView labels={labels} />;
   return <Measured labels={labels} mechanism={mechanism} />;
 }

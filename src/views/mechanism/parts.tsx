@@ -1,4 +1,4 @@
-import type { CSSProperties, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import type { ShownRequest } from '../../engine/internal.ts';
 import { count } from '../../i18n/format.ts';
 import { placeName } from '../../i18n/names.ts';
@@ -78,30 +78,13 @@ const SYMBOLS: Readonly<Record<Tone, string>> = {
   active: '',
 };
 
-/** A stretch of a lane, from 0 to 1, that ends in a symbol of its result. */
-export function Bar(props: {
-  readonly from: number;
-  readonly to: number;
-  readonly tone: Tone;
-  readonly symbol?: Tone;
-  readonly isMinor?: boolean;
-  /** Says why the stretch is a wait. */
-  readonly note?: string;
-  /** Puts the note under the stretch, where it would otherwise cover the symbols. */
-  readonly isShort?: boolean;
-}) {
-  const { from, to, tone, symbol = tone, isMinor, note, isShort } = props;
-  const style = { '--from': Math.min(1, from), '--to': Math.min(1, to) } as CSSProperties;
+/** A share of a lane, which ends in a symbol of its result. */
+export function Bar({ share, tone }: { readonly share: number; readonly tone: Tone }) {
   return (
-    <i className="mechanism-bar" data-tone={tone} style={style}>
-      {note && (
-        <small data-tone="bad" data-below={isShort || undefined}>
-          {note}{' '}
-        </small>
-      )}
+    <i className="mechanism-bar" data-tone={tone} style={{ width: `${100 * Math.min(1, share)}%` }}>
       <svg viewBox="-7 -7 14 14" aria-hidden="true">
-        <circle r={isMinor || tone === 'active' ? 4 : 7} />
-        {!isMinor && <path d={SYMBOLS[symbol]} />}
+        <circle r={tone === 'active' ? 4 : 7} />
+        <path d={SYMBOLS[tone]} />
       </svg>
     </i>
   );

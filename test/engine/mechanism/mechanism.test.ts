@@ -235,6 +235,28 @@ describe('the lanes', () => {
     expect(at(ms(1020))).toMatchObject({ diagrams: early.diagrams });
   });
 
+  it.each([
+    ['reply', ['pay', 'desk'], 2],
+    ['request', ['desk', 'pay'], 1],
+  ] as const)(
+    'tell a call’s lost %s from the other by whether the account changed before the retry',
+    (kind, pair, values) => {
+      const interventions: Intervention[] = [
+        { kind: 'block', at: SECOND, pairs: [[...pair]] },
+        { ...orderBy('meera'), at: 2 * SECOND },
+        { kind: 'unblock', at: 4 * SECOND, pairs: [[...pair]] },
+      ];
+      const at = watch({ scenario: 'microservices', interventions }, { view: 'lanes', by: 'call' });
+      const { messages, marks } = at(7 * SECOND).diagrams[0];
+      const lost = messages.find(({ end }) => end === 'block');
+      const callee = kind === 'reply' ? lost.from : lost.to;
+      expect(lost.kind).toBe(kind);
+      expect(
+        marks.filter((one) => one.lane === callee && one.is === 'value' && one.at < 4 * SECOND),
+      ).toHaveLength(values);
+    },
+  );
+
   it('show the same median as the reading', () => {
     const lanes = [{ id: 'village', site: 'village' }];
     const at = watch(
@@ -270,22 +292,6 @@ describe('the lanes', () => {
       expect(intervals.reduce((sum, one) => sum + one.counts[result], 0)).toBe(counts[result]);
     }
   });
-
-  it.each([
-    ['reply', ['pay', 'desk'], 1],
-    ['request', ['desk', 'pay'], 0],
-  ] as const)(
-    'know after the retry whether a call with a lost %s had taken effect',
-    (_, pair, count) => {
-      const interventions: Intervention[] = [
-        { kind: 'block', at: SECOND, pairs: [[...pair]] },
-        { ...orderBy('meera'), at: 2 * SECOND },
-        { kind: 'unblock', at: 4 * SECOND, pairs: [[...pair]] },
-      ];
-      const at = watch({ scenario: 'microservices', interventions }, { view: 'lanes', by: 'call' });
-      expect(at(7 * SECOND)).toHaveProperty('unacknowledged.length', count);
-    },
-  );
 
   it('show the latest request of each filter', () => {
     const interventions = [

@@ -53,7 +53,7 @@ export const STORY_READINGS: Readings = {
 const START = {
   from: ms(4000),
   view: WALLET,
-  mechanism: { view: 'lanes', id: 'phones', manual: true, span: ms(120) },
+  mechanism: { view: 'lanes', id: 'phones', manual: true, large: true },
 } as const;
 const CUT: DemoStep = { after: ms(1000), action: { kind: 'cut', fibres: EDGE_OFF.fibres } };
 const ASHA_READS: DemoStep = {

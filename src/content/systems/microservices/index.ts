@@ -7,7 +7,7 @@ import { STORY, STORY_READINGS } from './story.ts';
 export const MICROSERVICES: SystemRecord = {
   scenario: microservices,
   topic: 'transactions',
-  mechanism: { view: 'lanes' },
+  mechanism: { view: 'lanes', large: true },
   variants: VARIANTS,
   readings: { ...READINGS, ...STORY_READINGS },
   claims: CLAIMS,

@@ -58,7 +58,7 @@ const outage = (id: string, variant: string): Demo => ({
   strategy: 'session',
   variant,
   from,
-  mechanism: { view: 'lanes', id, manual: true, span: ms(150) },
+  mechanism: { view: 'lanes', id, manual: true, large: true },
   steps: [
     { action: { kind: 'cut', fibres: BACKBONE.fibres }, caption: `demo.${id}.1` },
     { wait: ms(2500), action: posts },

@@ -16,6 +16,7 @@ export const en = {
   needs: (p: { have: number; of: number; need: number }) => `has ${p.have}, needs ${p.need}`,
   roles: { leader: 'leader', follower: 'follower', candidate: 'candidate', down: 'down' },
   term: (term: number) => `term ${term}`,
+  again: 'again',
   preVote: 'pre-vote',
   promoted: 'promoted',
   after: (time: string) => `after ${time}`,
@@ -35,6 +36,7 @@ export const en = {
   },
   marks: {
     hint: 'keeps a hint',
+    declines: 'declines',
     ignores: 'older: ignored',
     discards: 'entry discarded',
     restarts: 'restarts',

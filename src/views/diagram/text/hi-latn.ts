@@ -16,6 +16,7 @@ export const hiLatn: DiagramMessages = {
   needs: (p) => `${p.have} mile, chahiye ${p.need}`,
   roles: { leader: 'leader', follower: 'follower', candidate: 'candidate', down: 'band' },
   term: (term) => `term ${term}`,
+  again: 'dobara',
   preVote: 'pre-vote',
   promoted: 'bina vote ke',
   after: (time) => `${time} baad`,
@@ -33,6 +34,7 @@ export const hiLatn: DiagramMessages = {
   },
   marks: {
     hint: 'hint rakha',
+    declines: 'mana kiya',
     ignores: 'purana: chhoda',
     discards: 'entry hatai',
     restarts: 'phir chalu',

@@ -16,6 +16,7 @@ export const hi: DiagramMessages = {
   needs: (p) => `${p.have} मिले, चाहिए ${p.need}`,
   roles: { leader: 'leader', follower: 'follower', candidate: 'candidate', down: 'बंद' },
   term: (term) => `term ${term}`,
+  again: 'दोबारा',
   preVote: 'pre-vote',
   promoted: 'बिना वोट के',
   after: (time) => `${time} बाद`,
@@ -33,6 +34,7 @@ export const hi: DiagramMessages = {
   },
   marks: {
     hint: 'hint रखा',
+    declines: 'मना किया',
     ignores: 'पुराना: छोड़ा',
     discards: 'entry हटाई',
     restarts: 'फिर चालू',

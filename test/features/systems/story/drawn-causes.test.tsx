@@ -13,7 +13,12 @@ it.each([
     '.values-view',
     /placed.*Andheri.*then lost.*delivered.*wins cooked/,
   ],
-  ['microservices', 'outbox', '.lanes-calls', /Kitchen.*cut off.*done once, \d attempts/],
+  [
+    'microservices',
+    'outbox',
+    '.diagram ol',
+    /App to Kitchen: request\. It is lost at the cut.*Kitchen: cook, again/,
+  ],
   ['microservices', 'dual-write', '.story-figures', /Business rule.*broken/],
   ['tiers', 'grow-late', '.lanes-time', /Metro.*\d\d\srefused.*Town/],
   ['flipkart', 'cp', '.story-figures', /Business rule.*kept/],

@@ -131,7 +131,6 @@ export const text = {
   'demo.two-phase.rule': 'Until money moves, calling it off is safe.',
   'end.two-phase': 'No payment, but a timely “no” counts as available.',
   'mechanism.title': 'What the switch asked each bank to do',
-  'mechanism.legend': 'Tick: done or confirmed · Clock: timed out · Brown dot: retry',
   'reading.resolution-time': 'Meera waited',
   'reading.divya-received': 'Divya got',
   'end.balances': 'Meera has {meera-balance}, Divya {divya-balance}.',
