@@ -42,16 +42,16 @@ export * from './decision/year.ts';
 export * from './diagram/index.ts';
 export type { DialRequest, DialResult } from './dial/measure.ts';
 export type * from './event-log/happenings.ts';
-export { lineOfNote, operationsIn } from './event-log/note-line.ts';
+export { lineOfNote } from './event-log/note-line.ts';
 export type { PolicyChange } from './event-log/policy-log.ts';
 export { asOf } from './history/as-of.ts';
 export type * from './history/history.ts';
 export { asEdn, notation, withEdnShown } from './history/notation.ts';
 export { recordedEventsOf } from './history/recorded-events.ts';
 export * from './history/recorded.ts';
-export { beginningOf, followedBy, madeBy, type ChainOrigin } from './kernel/chains.ts';
+export { beginningOf, followedBy, madeBy } from './kernel/chains.ts';
 export { isRelayed, type ReplyMessage } from './kernel/envelopes.ts';
-export type { Endpoint, Flight, Leg, LossReason, RunObserver } from './kernel/ports.ts';
+export type { Flight, Leg, LossReason, RunObserver } from './kernel/ports.ts';
 export {
   MAX_CUSTOM_REPLICAS,
   customExperiment,
@@ -103,20 +103,18 @@ export {
   type ProtocolWarning,
 } from './protocol/custom/problem.ts';
 export type { CustomInspection } from './protocol/custom/record.ts';
-export type { CustomMessage } from './protocol/custom/types.ts';
 export { dynamoConfig } from './protocol/dynamo/config.ts';
-export { hedgeTimersOf } from './protocol/dynamo/hedging.ts';
 export type { DynamoInspection, InspectedVersion } from './protocol/dynamo/inspect.ts';
 export type { DynamoNote, PaxosNote } from './protocol/dynamo/notes.ts';
 export type { Ballot } from './protocol/dynamo/paxos/ballot.ts';
 export type { PaxosMessage } from './protocol/dynamo/paxos/types.ts';
 export type { DynamoConfig, DynamoMessage, DynamoTimer } from './protocol/dynamo/types.ts';
 export { MODES, SERVICE_MODES, type SwitchableMode } from './protocol/modes.ts';
-export type { NakamotoMessage, NakamotoTimer } from './protocol/nakamoto/messages.ts';
+export type { NakamotoMessage } from './protocol/nakamoto/messages.ts';
 export type { NakamotoConfig } from './protocol/nakamoto/nakamoto.ts';
 export type { NakamotoInspection } from './protocol/nakamoto/record.ts';
 export { activeRules } from './protocol/policy/config.ts';
-export type { HealthCheck, PolicyTimer, RuleInForce } from './protocol/policy/notes.ts';
+export type { HealthCheck, RuleInForce } from './protocol/policy/notes.ts';
 export { ruleOf } from './protocol/policy/notes.ts';
 export type { InspectedEntry, RaftInspection } from './protocol/raft/inspect.ts';
 export type { CallNote, RaftMessage, RaftNote, RaftTimer } from './protocol/raft/messages.ts';
@@ -124,7 +122,7 @@ export type { RaftConfig } from './protocol/raft/settings.ts';
 export { raftTiming } from './protocol/raft/timing.ts';
 export type { ReadWriteAbility, ReplicaInspection } from './protocol/record.ts';
 export type { ChainInspection } from './protocol/state-machine/blocks.ts';
-export type { TendermintMessage, TendermintTimer } from './protocol/tendermint/messages.ts';
+export type { TendermintMessage } from './protocol/tendermint/messages.ts';
 export type { TendermintInspection } from './protocol/tendermint/record.ts';
 export type { TendermintConfig } from './protocol/tendermint/state.ts';
 export { isMajority, majorityOf, quorumOverlap } from './quorum.ts';

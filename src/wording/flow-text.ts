@@ -7,7 +7,6 @@ import type { Messages } from '../i18n/en.ts';
 import { rupees } from '../i18n/format.ts';
 import type { FlowMessages } from '../i18n/flows/en.ts';
 import { personName, placeName } from '../i18n/names.ts';
-import type { MarkKind } from '../kit/icons/icons.tsx';
 import { isRepaired } from './caption-facts.ts';
 import { unansweredSinceText } from './outcome-caption.ts';
 import type { PhoneResultText } from './phone-text.ts';
@@ -161,32 +160,6 @@ export function effectOf({ act: intervention, effect }: TrailCall): TrailCall['e
   if (effect === 'unknown') return effect;
   if (intervention === 'undo') return effect === 'undone' || effect === 'refused' ? 'done' : 'none';
   return intervention === 'settle' && effect === 'held' ? 'none' : effect;
-}
-
-export function callState({ text }: FlowWords, call: TrailCall, now: Micros) {
-  const { answer, attempts, retryAt, askedAt, repeats, of } = call;
-  const effect = effectOf(call);
-  const isLost = call.isAbandoned && effect === 'none';
-  if (isLost || (repeats && of === undefined)) {
-    const state = isLost ? text.trail.lost : text.trail.repeated(1 + repeats!);
-    return { mark: 'failed' as MarkKind, state, details: [] };
-  }
-  const isOverdue = !answer && now - askedAt >= 1_000_000 && effect !== 'queued';
-  const parts = [
-    isOverdue && effect !== 'none' && text.trail.replyLost,
-    attempts > 1 && effect !== 'queued' && text.trail.attempts(attempts),
-    isOverdue && retryAt !== null && text.trail.retry(waitUntil(retryAt, now)),
-  ];
-  const answered: MarkKind = answer?.yes && effect !== 'undone' ? 'checked' : 'declined';
-  // The icon for a call whose reply is overdue: a tick if it took effect and will not be retried, otherwise pending.
-  const silent: MarkKind = retryAt === null && effect === 'done' ? 'checked' : 'pending';
-  const mark: MarkKind = answer || effect === 'undone' ? answered : isOverdue ? silent : 'sent';
-  const isDeduplicated = effect === 'done' && attempts > 1 && of === undefined;
-  return {
-    mark,
-    state: isDeduplicated ? text.trail.once : text.trail.effects[effect],
-    details: parts.filter((part) => part !== false),
-  };
 }
 
 /** The map label for a message of the user's multi-step payment, or undefined if it should get the default label. */

@@ -33,7 +33,8 @@ export function requestsOfMessages({ messages, requests }: Trace): Map<number, O
     const parent = messages.get(causedBy ?? -1)?.flight;
     // Raft may send a write in a batch that is named after another request, and so is the reply.
     const answered = isReply(flight) && parent?.from === flight.to ? served.get(parent.id) : 0;
-    const carried = isReply(flight) ? [] : flight.carries;
+    const isOthers = flight.serves !== 0 && flight.kind !== 'append-entries';
+    const carried = isReply(flight) || isOthers ? [] : flight.carries;
     const own = [flight.serves, ...carried, answered ?? 0].find((one) => ids.has(one));
     const isOthersLeg = [flight.from, flight.to].some(
       (end) => end < 0 && -1 - end !== clientOf(own ?? 0),

@@ -191,7 +191,7 @@ export class ReplicaMarks {
     } else if (before.role === 'leader' && role !== 'down') {
       type Why = Extract<MarkContent, { is: 'stepsDown' }>['why'];
       const why = (noted('stepped-down')?.['why'] ?? null) as Why;
-      this.mark({ is: 'stepsDown', why }, at, by);
+      this.mark({ is: 'stepsDown', term, why }, at, by);
     }
   }
 }

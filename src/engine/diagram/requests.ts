@@ -28,7 +28,8 @@ export function requestOf(trace: Trace, record: OperationRecord, lane: number): 
     record,
     lane,
     anomaly: (outcome && ANOMALY_OUTCOMES.find((one) => one === judge.outcome(record))) ?? null,
-    isExplained: !missed || requests.some((one) => one.id === missed.id),
+    isExplained:
+      !missed || (requests.some((one) => one.id === missed.id) && !judge.losses.has(missed.id)),
     seen: seen ? shownValue(simulation, service, op.key, seen) : null,
     write: writeOf(op.f === 'read' ? (seen?.id ?? 0) : id) ?? 0,
     stamp: shows.has('stamps') ? stampOf(trace, record) : null,

@@ -9,7 +9,7 @@ import type { Simulation } from '../simulation/simulation.ts';
 import type { DiagramQuery } from './types.ts';
 import { ancestryOf } from './values.ts';
 
-export type Stretch = readonly [from: Micros, until: Micros];
+type Stretch = readonly [from: Micros, until: Micros];
 
 export interface Subject {
   /** In the order of their asking. */

@@ -41,7 +41,7 @@ export interface LaneRole {
 }
 
 /** The latest of the diagram's writes that a value rests on, counted from 1. It is 0 for a value that has none of them. */
-export type WriteNumber = number;
+type WriteNumber = number;
 
 /** A Raft replica's part in the latest election. */
 export interface Standing {
@@ -65,7 +65,7 @@ export interface DiagramRequest {
   readonly lane: number;
   /** What the checker found, if it blames this request. */
   readonly anomaly: 'staleRead' | 'lostWrite' | 'otherAnomaly' | null;
-  /** False if the blame rests on a request that is not drawn. */
+  /** False if the blame rests on a write that is not drawn, or that is itself marked as lost. */
   readonly isExplained: boolean;
   /** What a read returned, or an update started from. */
   readonly seen: ShownValue | null;
@@ -119,7 +119,11 @@ export type MarkContent =
       /** The time since the latest fault or transfer. */
       readonly after: Micros | null;
     }
-  | { readonly is: 'stepsDown'; readonly why: NoteWhy<'stepped-down'> | null }
+  | {
+      readonly is: 'stepsDown';
+      readonly term: number;
+      readonly why: NoteWhy<'stepped-down'> | null;
+    }
   | { readonly is: 'refuses'; readonly why: NoteWhy<'refused-vote'> }
   | { readonly is: 'reaches'; readonly gathered: NonNullable<Reply['gathered']> }
   /** Names the messages that leave here: a round of Paxos, a repair, or a kind of a user's protocol. */

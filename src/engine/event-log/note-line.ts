@@ -5,7 +5,7 @@ import { logPolicyOf } from './happenings.ts';
 import type { LogEvent, Happening } from './happenings.ts';
 
 /** The ids of the operations that a protocol event mentions. May include 0, which means "no operation". */
-export const operationsIn = (note: { readonly kind: string }): readonly OperationId[] =>
+const operationsIn = (note: { readonly kind: string }): readonly OperationId[] =>
   logPolicyOf(note as Happening).names?.(note as Happening) ?? [];
 
 export function lineOfNote(

@@ -21,8 +21,6 @@ export interface TrailCall
   readonly amount: number;
   /** True if the call's target key stores an amount of money. */
   readonly isMoney: boolean;
-  /** True if the payment gave up on this call: it stopped waiting, and neither undid nor committed the call. */
-  readonly isAbandoned: boolean;
   /** Time of the next retry; null if the payment is not waiting for this call's reply. */
   readonly retryAt: Micros | null;
 }
@@ -98,8 +96,6 @@ function trailOf(
   }));
   const calls = made.map(({ hop, name }): TrailCall => {
     const call = table.calls[name]!;
-    const isOver = stage !== null && !table.stages[stage]!.call?.includes(name);
-    const isFollowedUp = made.some((other) => table.calls[other.name]!.of === name);
     // Detect a declined call from its reply, because the callee's ledger does not record declines.
     const isRefused = hop.answer?.yes === false && call.of === undefined;
     const open = flows.awaited(service, hop.service)?.calls.find((one) => one.call === hop.call);
@@ -112,7 +108,6 @@ function trailOf(
       ...read.effectOf(operation, call.of ?? name)!,
       ...(isRefused && { effect: 'refused' }),
       isMoney: read.isMoney(calleeOf(call, op.key, to)),
-      isAbandoned: !hop.answer && isOver && !isFollowedUp,
       retryAt: open?.nextAt ?? null,
     };
   });

@@ -51,13 +51,6 @@ export const en = {
       none: 'not done',
       unknown: 'cannot be read now',
     },
-    lost: 'lost, no retry',
-    once: 'done once',
-    repeated: (n: number) => (n === 2 ? 'done twice' : `done ${count(n)} times`),
-    planned: { later: 'not yet', waiting: 'waiting', skipped: 'not reached' },
-    replyLost: 'no reply',
-    attempts: (n: number) => plural(n, 'attempt', 'attempts'),
-    retry: (wait: number) => `retry in ${wholeSeconds(wait)}`,
   },
   caption: {
     stage: (stage: string, calls: string) => `Stage “${stage}”: ${calls}.`,

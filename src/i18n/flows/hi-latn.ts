@@ -52,13 +52,6 @@ export const hiLatn: FlowMessages = {
       none: 'hua nahi',
       unknown: 'abhi dikh nahi raha',
     },
-    lost: 'kho gaya',
-    once: '1 baar hua',
-    repeated: (n) => `${count(n)} baar hua`,
-    planned: { later: 'abhi baaki', waiting: 'intezaar', skipped: 'baari nahi aayi' },
-    replyLost: 'jawab nahi aaya',
-    attempts: (n) => `${count(n)} baar bheja`,
-    retry: (wait) => `retry ${seconds(wait, 'sec')} mein`,
   },
   caption: {
     stage: (stage, calls) => `Stage “${stage}”: ${calls}.`,

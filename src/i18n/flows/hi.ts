@@ -52,13 +52,6 @@ export const hi: FlowMessages = {
       none: 'हुआ नहीं',
       unknown: 'अभी दिख नहीं रहा',
     },
-    lost: 'खो गया',
-    once: '1 बार हुआ',
-    repeated: (n) => `${count(n)} बार हुआ`,
-    planned: { later: 'अभी बाक़ी', waiting: 'इंतज़ार', skipped: 'बारी नहीं आई' },
-    replyLost: 'जवाब नहीं आया',
-    attempts: (n) => `${count(n)} बार भेजा`,
-    retry: (wait) => `retry ${seconds(wait)} में`,
   },
   caption: {
     stage: (stage, calls) => `चरण “${stage}”: ${calls}।`,

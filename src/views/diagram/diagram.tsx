@@ -16,7 +16,7 @@ import type { Selection } from './plot.tsx';
 import { sentencesOf } from './sentences.ts';
 import { useGrowth } from './use-growth.ts';
 
-export interface DiagramRun {
+interface DiagramRun {
   readonly diagram: Diagram;
   readonly name?: string | null | undefined;
   /** Says what the verdict rests on. */

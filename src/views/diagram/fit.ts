@@ -104,7 +104,7 @@ export function fitted(
     const width =
       (box.width / fontSizePx - (isSideBySide ? count - 1 : 0)) / (isSideBySide ? count : 1) -
       (isDown ? STICKS_OUT : 0.1);
-    const share = { stacked: 1 / count, sideBySide: 1, scrolled: isDown ? 0.9 : 0.7 }[runs];
+    const share = { stacked: 1 / count, sideBySide: 1, scrolled: isDown ? 0.85 : 0.7 }[runs];
     const height = (share * box.height) / fontSizePx - (hasHeadings ? HEADING : 0) - 0.1;
     const roomy = diagrams.map((one) => (isDown ? width : height) / Math.max(1, one.lanes.length));
     const pitches = roomy.map((pitch) =>

@@ -21,6 +21,8 @@ export interface DiagramWords {
   readonly plainKeys?: readonly string[];
   /** Says less, where there is little room. */
   readonly isBrief?: boolean;
+  /** Says how many replicas got a lone write. Every replica must have a lane. */
+  readonly countsCopies?: boolean;
   readonly callName?: (name: string, act: string) => string;
 }
 
@@ -136,7 +138,19 @@ export function resultChips(
   const chip = resultChip(context, diagram, request);
   if (!chip) return [];
   const took = { text: duration(finishedAt - invokedAt), kind: 'note' } as const;
-  return context.showsTimes ? [chip, took] : [chip];
+  if (context.showsTimes) return [chip, took];
+  const { marks, lanes, requests } = diagram;
+  const { id, outcome } = request.record;
+  const holders = marks.filter(
+    (one) => (one.is === 'stored' ? one.request : one.is === 'value' && one.version) === id,
+  );
+  const [count, total] = [
+    new Set(holders.map(({ lane }) => lane)).size,
+    lanes.filter(({ kind }) => kind === 'replica').length,
+  ];
+  const isPartial =
+    context.countsCopies && requests.length === 1 && outcome === 'ok' && 0 < count && count < total;
+  return isPartial ? [chip, { text: context.text.copies(count, total), kind: 'note' }] : [chip];
 }
 
 /** A stamp that was raised just above the one before it would otherwise look the same. */
@@ -145,7 +159,7 @@ function stampText(stamp: Micros, before: Micros | null): string {
   return isRaised ? `${moment(before)} + ${stamp - before}\u00a0µs` : moment(stamp);
 }
 
-export function faultText({ words, text }: DiagramWords, diagram: Diagram, fault: DiagramFault) {
+function faultText({ words, text }: DiagramWords, diagram: Diagram, fault: DiagramFault) {
   const { kind, amount = 0, peers = [] } = fault;
   const names = list(
     peers.map((host) => shortPlaceName(words, host)),
@@ -194,7 +208,7 @@ export function markChips(context: DiagramWords, diagram: Diagram, mark: Diagram
     case 'leads': {
       const isElected = diagram.messages.some(({ kind }) => kind === 'ask');
       const isFirst = mark.at === diagram.from;
-      const term = !(isFirst || (isBrief && !isElected)) && text.term(mark.term);
+      const term = (isElected || !(isFirst || isBrief)) && text.term(mark.term);
       const how = mark.after === null ? term : text.after(duration(mark.after));
       return chip(
         'leader',
@@ -203,6 +217,7 @@ export function markChips(context: DiagramWords, diagram: Diagram, mark: Diagram
       );
     }
     case 'stepsDown':
+      if (mark.why === 'higher-term') return chip('note', text.deposed(mark.term));
       return chip(
         'note',
         mark.why === 'lost-majority' && !isBrief ? text.lostMajority : text.stepsDown,
@@ -242,7 +257,8 @@ export function labelsOf(context: DiagramWords, diagram: Diagram): Label[] {
   const { lanes, marks, requests, from, until } = diagram;
   const leaders = lanes.flatMap((one, lane): DiagramMark[] => {
     const { role, term = 0 } = one.states[0] ?? {};
-    const isMarked = role === 'leader' && !lastingRole(one) && !one.standing;
+    const isContested = marks.some(({ is }) => is === 'leads');
+    const isMarked = role === 'leader' && (isContested || !lastingRole(one)) && !one.standing;
     return isMarked ? [{ is: 'leads', term, isPromoted: false, after: null, lane, at: from }] : [];
   });
   const hasValues = requests.length > 0 || lanes.some(({ kind }) => kind === 'client');

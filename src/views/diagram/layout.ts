@@ -19,7 +19,7 @@ export interface Space {
 
 export type Point = readonly [along: number, across: number];
 
-export interface PlacedLabel extends Label {
+interface PlacedLabel extends Label {
   /** Where it begins on the axis, and how much it takes in each direction. */
   readonly start: number;
   readonly length: number;

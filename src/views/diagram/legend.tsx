@@ -49,6 +49,9 @@ export function Legend(props: {
           ...(kind === 'write' && { 'data-colour': 1 }),
         }),
       )}
+      {messages.some(({ kind }) => kind === 'request') && key(text.keys.other, 'diagram-arrow')}
+      {messages.some(({ kind }) => kind === 'ask') &&
+        key(text.roles.candidate, 'diagram-role', { 'data-role': 'candidate' })}
       {isLost && key(text.keys.lost, 'diagram-arrow', { 'data-end': 'lost' }, cross)}
       {ends.has('unsent') &&
         key(text.keys.unsent, 'diagram-arrow', { 'data-end': 'unsent' }, cross)}

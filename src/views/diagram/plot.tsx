@@ -198,7 +198,10 @@ export function Plot(props: Props) {
   const { context, diagram, layout, marked, selected } = props;
   const { direction, pitch, acrossOf } = layout;
   const geometry = geometryOf(layout, diagram);
-  const hops = context.showsTimes && pitch >= 2 ? hopsOf(diagram) : undefined;
+  const hops =
+    context.showsTimes && pitch >= 2 && diagram.messages.every(({ kind }) => kind !== 'ask')
+      ? hopsOf(diagram)
+      : undefined;
   const anchorOf = (time: number): number => (time === diagram.from ? 0 : layout.positionOf(time));
   const isRoomy = direction === 'right' && pitch >= 3.6;
   const cuts = diagram.faults.filter(({ kind, until }) => kind === 'partition' && until === null);

@@ -1,5 +1,6 @@
 /** A diagram as sentences in order of time, for screen readers and for its table. */
 import type { Diagram, DiagramMark, DiagramPart, Micros } from '../../engine/internal.ts';
+import { list } from '../../i18n/format.ts';
 import { laneName, markChips, requestName, resultChips } from './labels.ts';
 import type { Chip, DiagramWords } from './labels.ts';
 
@@ -23,13 +24,25 @@ export function sentencesOf(context: DiagramWords, diagram: Diagram): Sentence[]
     if (mark.is === 'leads') return said || context.text.roles.leader;
     return mark.is === 'stored' ? text.stores(said) : mark.is === 'log' ? text.log(said) : said;
   };
+  /** The replicas from `lane` on, in one direction, up to the next partition that begins at `at`. */
+  const sideOf = (lane: number, step: number, at: Micros): string => {
+    const isLast = (one: number) =>
+      faults.some(
+        (cut) =>
+          cut.kind === 'partition' && cut.from === at && cut.lane === Math.min(one, one + step),
+      );
+    const side = [lane];
+    while (!isLast(side.at(-1)!) && (lanes[side.at(-1)! + step]?.kind ?? 'client') !== 'client')
+      side.push(side.at(-1)! + step);
+    return list(side.sort((a, b) => a - b).map(nameOf), context.words.and);
+  };
   const partOf = (id: number) => ({ part: { kind: 'request', id } }) as const;
   // Of the things that happen at one instant, the cause comes first.
   return [
     ...faults.flatMap(({ kind, lane, from, until: end }): Sentence[] =>
       kind === 'partition'
         ? [
-            { at: from, text: text.parted(nameOf(lane!), nameOf(lane! + 1)) },
+            { at: from, text: text.parted(sideOf(lane!, -1, from), sideOf(lane! + 1, 1, from)) },
             ...(end === null ? [] : [{ at: end, text: text.repaired }]),
           ]
         : [],

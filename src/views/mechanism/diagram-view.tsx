@@ -20,9 +20,15 @@ export function DiagramView(props: {
   const { diagrams, span, without, alike } = props.snapshot;
   const context = useDiagramWords(props.showsTimes);
   const { mode } = focusOf(scenario).settings;
+  const levels = isTuned(mode) && levelsInForce(scenario, mode);
+  const overlaps =
+    levels &&
+    levels.reads.where === 'anywhere' &&
+    levels.writes.where === 'anywhere' &&
+    levels.reads.need + levels.writes.need > levels.reads.total;
   const title =
     custom('title') ??
-    (isTuned(mode) ? words.mode.levels(levelsInForce(scenario, mode)) : undefined);
+    (levels ? `${words.mode.levels(levels)}${overlaps ? ': R + W > N' : ''}` : undefined);
   const runs = useMemo(() => {
     const absent = without && personName(words, without);
     return diagrams.map((diagram, at) => ({

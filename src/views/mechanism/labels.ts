@@ -71,7 +71,7 @@ export function seenText(labels: Labels, { seen, op, service }: ShownRequest): s
 }
 
 /** What became of one request. Only a confirmed write needs more words than a count has. */
-export const resultNames = ({ words, text }: Labels) => ({
+const resultNames = ({ words, text }: Labels) => ({
   ...words.outcomes.result,
   ...text.request.results,
 });

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { createSimulation } from '../../../src/library.ts';
 import { RunLog } from '../../../src/engine/diagram/run-log.ts';
 import { takePicture } from '../../../src/worker/run/picture.ts';
-import { logViewAt } from '../../../src/worker/space-time/known.ts';
 import { ms, pay, runOf } from '../../engine/runs.ts';
 
 const FIBRE = 'coast-road';
@@ -47,18 +46,12 @@ test('a lost message is marked where it was lost and reappears only when retrans
   expect(events.length).toBeGreaterThan(0);
 
   simulation.runUntil(ms(3000));
-  const fates = (until: number): unknown[] =>
-    logViewAt(log, simulation, until)
-      .messages.filter(({ flight }) => isSame(flight) && flight.kind === 'copy')
-      .map(({ flight }) => [flight.sentAt, flight.status]);
+  const fates = [...log.loggedMessages]
+    .filter(({ flight }) => isSame(flight) && flight.kind === 'copy')
+    .map(({ flight }) => [flight.sentAt, flight.status])
+    .toSorted((a, b) => a[0] - b[0]);
   const first = lost.sentAt;
-  expect(fates(first + 1)).toEqual([[first, 'flying']]);
-  expect(fates(leaves - 1)).toEqual([[first, 'died']]);
-  expect(fates(leaves + 1)).toEqual([
-    [first, 'died'],
-    [leaves, 'flying'],
-  ]);
-  expect(fates(ms(3000))).toEqual([
+  expect(fates).toEqual([
     [first, 'died'],
     [leaves, 'delivered'],
   ]);

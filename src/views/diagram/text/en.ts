@@ -13,7 +13,8 @@ export const en = {
   noLeader: 'cannot reach the leader',
   reaches: (p: { have: number; of: number; need: number }) =>
     `reaches ${p.have} of ${p.of}, needs ${p.need}`,
-  needs: (p: { have: number; of: number; need: number }) => `has ${p.have}, needs ${p.need}`,
+  needs: (p: { have: number; of: number; need: number }) =>
+    `${plural(p.have, 'replica')}, needs ${p.need}`,
   roles: { leader: 'leader', follower: 'follower', candidate: 'candidate', down: 'down' },
   term: (term: number) => `term ${term}`,
   again: 'again',
@@ -27,6 +28,8 @@ export const en = {
       : `${plural(n, 'vote')}: a majority`,
   votedFor: (name: string) => `voted for ${name}`,
   stepsDown: 'steps down',
+  deposed: (term: number) => `sees term ${term}: steps down`,
+  copies: (n: number, total: number) => `on ${n} of ${total}`,
   lostMajority: 'no majority: steps down',
   refusals: {
     'old-term': 'old term',
@@ -76,6 +79,7 @@ export const en = {
     no: 'refusal',
   },
   keys: {
+    other: 'request or reply',
     lost: 'lost',
     unsent: 'not sent',
     waiting: 'waits',

@@ -13,7 +13,7 @@ export const hiLatn: DiagramMessages = {
   tooOld: 'data bahut purana',
   noLeader: 'leader tak pahunch nahi',
   reaches: (p) => `${p.of} mein se ${p.have} mile, chahiye ${p.need}`,
-  needs: (p) => `${p.have} mile, chahiye ${p.need}`,
+  needs: (p) => `${p.have} replica mile, chahiye ${p.need}`,
   roles: { leader: 'leader', follower: 'follower', candidate: 'candidate', down: 'band' },
   term: (term) => `term ${term}`,
   again: 'dobara',
@@ -25,6 +25,8 @@ export const hiLatn: DiagramMessages = {
     n < needed ? `${count(n)} vote, chahiye ${count(needed)}` : `${count(n)} vote: majority`,
   votedFor: (name) => `${name} ko vote diya`,
   stepsDown: 'hat gaya',
+  deposed: (term) => `term ${term} dekhkar hata`,
+  copies: (n, total) => `${total} mein se ${n} par`,
   lostMajority: 'majority nahi: hat gaya',
   refusals: {
     'old-term': 'term purana',
@@ -74,6 +76,7 @@ export const hiLatn: DiagramMessages = {
     no: 'inkaar',
   },
   keys: {
+    other: 'request ya jawab',
     lost: 'kho gaya',
     unsent: 'bheja hi nahi',
     waiting: 'ruka hai',

@@ -13,7 +13,7 @@ export const hi: DiagramMessages = {
   tooOld: 'डेटा बहुत पुराना',
   noLeader: 'leader तक पहुँच नहीं',
   reaches: (p) => `${p.of} में से ${p.have} मिले, चाहिए ${p.need}`,
-  needs: (p) => `${p.have} मिले, चाहिए ${p.need}`,
+  needs: (p) => `${p.have} replica मिले, चाहिए ${p.need}`,
   roles: { leader: 'leader', follower: 'follower', candidate: 'candidate', down: 'बंद' },
   term: (term) => `term ${term}`,
   again: 'दोबारा',
@@ -25,6 +25,8 @@ export const hi: DiagramMessages = {
     n < needed ? `${count(n)} वोट, चाहिए ${count(needed)}` : `${count(n)} वोट: majority`,
   votedFor: (name) => `${name} को वोट दिया`,
   stepsDown: 'हट गया',
+  deposed: (term) => `term ${term} देखकर हटा`,
+  copies: (n, total) => `${total} में से ${n} पर`,
   lostMajority: 'majority नहीं: हट गया',
   refusals: {
     'old-term': 'term पुराना',
@@ -74,6 +76,7 @@ export const hi: DiagramMessages = {
     no: 'इनकार',
   },
   keys: {
+    other: 'रिक्वेस्ट या जवाब',
     lost: 'खो गया',
     unsent: 'भेजा ही नहीं',
     waiting: 'रुका है',

@@ -22,7 +22,10 @@ export function Events(props: DrawingProps<'events'> & { readonly step: LessonSt
   const { words } = props.textContext;
   const text = props.textContext.text.diagram;
   const showsTimes = step.figure?.shows?.includes('times') ?? false;
-  const context = useMemo(() => ({ words, text, showsTimes }), [words, text, showsTimes]);
+  const context = useMemo(
+    () => ({ words, text, showsTimes, countsCopies: true }),
+    [words, text, showsTimes],
+  );
   const runs = rows
     .map((row, at) => {
       const { paid, initial } = row;

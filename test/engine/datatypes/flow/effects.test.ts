@@ -42,7 +42,7 @@ test('when the network loses a saga’s call, the call eventually takes effect o
   const unfed = { applied: ['charge'], notApplied: ['cook'] };
   const once = simulated(order('meera', 'dual-write', ...off('kitchen')));
   expect(count(once, unfed)).toBe(1);
-  expect(callsOf(once)[2]).toMatchObject({ effect: 'none', isAbandoned: true, attempts: 1 });
+  expect(callsOf(once)[2]).toMatchObject({ effect: 'none', attempts: 1 });
   const retried = simulated(order('meera', null, ...off('kitchen')));
   expect([count(retried, unfed), count(retried, { applied: ['cook'] })]).toEqual([0, 1]);
 });

@@ -47,8 +47,10 @@ export function SelectionDetails(
       ? [details.message.sentAt, details.message.serves]
       : [details?.record.invokedAt ?? 0, details?.record.id];
   return (
-    <section className="st-told">
-      <p {...ANNOUNCED}>{details && <b>{leadText(textContext, details)}</b>}</p>
+    <>
+      <p className="st-lead" {...ANNOUNCED}>
+        {details && <b>{leadText(textContext, details)}</b>}
+      </p>
       {!details && <p className="second">{text.means}</p>}
       {details && (
         <>
@@ -65,7 +67,7 @@ export function SelectionDetails(
           </p>
         </>
       )}
-    </section>
+    </>
   );
 }
 

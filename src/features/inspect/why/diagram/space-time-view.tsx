@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react';
+import type { KeyboardEvent } from 'react';
 import type { Diagram, DiagramPart, DiagramView } from '../../../../engine/internal.ts';
 import { isVoted } from '../../../../app/run/main-service.ts';
 import { fineMoment } from '../../../../i18n/format.ts';
@@ -40,6 +41,13 @@ export function SpaceTimeView() {
 const MOST_ZOOM = 16;
 const OPTIONS = ['times', 'logs', 'all', 'table'] as const;
 
+/** Escape clears the selection before it closes Inspect. */
+const onEscape = (clear: (() => void) | null) => (event: KeyboardEvent) => {
+  if (event.key !== 'Escape' || !clear) return;
+  event.preventDefault();
+  clear();
+};
+
 const toggled = (all: readonly string[], one: string) =>
   all.includes(one) ? all.filter((other) => other !== one) : [...all, one];
 
@@ -79,7 +87,12 @@ function SpaceTime(props: {
   ];
   const toggle = (option: string) => setOptions(toggled(options, option));
   return (
-    <div className="space-time" data-large={isLarge || undefined}>
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
+    <div
+      className="space-time"
+      data-large={isLarge || undefined}
+      onKeyDown={onEscape(selected && (() => select(null)))}
+    >
       {diagram.requests.length + diagram.messages.length === 0 ? (
         <p className="second">{context.text.empty}</p>
       ) : options.includes('table') ? (
