@@ -1,5 +1,6 @@
 /** What the whiteboard's page and the rest of the app hand each other. */
 import { createStore } from 'zustand/vanilla';
+import type { StoreApi } from 'zustand/vanilla';
 import type { Run } from '../../engine/internal.ts';
 import type { App } from './app.ts';
 import { perApp } from './per-app.ts';
@@ -13,7 +14,7 @@ interface BoardLink {
   readonly fragment: string | null;
 }
 
-export const boardLinkOf = perApp((_: App['store']) =>
+export const boardLinkOf = perApp<StoreApi<BoardLink>, [], App['store']>(() =>
   createStore<BoardLink>(() => ({ received: null, fragment: null })),
 );
 
