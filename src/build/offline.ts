@@ -23,7 +23,7 @@ const SEEN =
   /^(cap|recordings)\/|^manual\/.*\.(webp|woff2)$|\.schema\.json$|^icon-512|^assets\/(strip-types|essay)-/;
 /** Other pages, the chunks of `chunks.ts` that the playground does not load, and the workers' other roles. */
 const REST =
-  /^(?!assets\/).*\/|^assets\/((figures|inspect|learn|lesson|ask|tools|operate|code|make-slides|sections)[.-]|(check|tasks)\.worker|recorded-events|prepare|sandbox|emscripten|ffi|module-)/;
+  /^(?!assets\/).*\/|^assets\/((figures|inspect|learn|lesson|whiteboard|ask|tools|operate|code|make-slides|sections)[.-]|(check|tasks)\.worker|recorded-events|prepare|sandbox|emscripten|ffi|module-)/;
 
 /** Operate's English belongs to none, because its translations import it. */
 const LANGUAGES = Object.entries({
