@@ -13,7 +13,7 @@ export function TryLink({ textContext, lesson, progress: { stepIndex, talkMinute
   const run = !isMain && talkMinutes === 0 && boardRunAt({ lesson, stepIndex });
   if (!run) return null;
   return (
-    <p className="lesson-deeper" data-slide="omit">
+    <p className="lesson-deeper lesson-try" data-slide="omit">
       <LinkButton onClick={() => showOnBoard(app, run)}>
         {textContext.text.lesson.tryIt}
         <ToolIcon kind="onward" />
