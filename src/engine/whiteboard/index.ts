@@ -1,5 +1,5 @@
 /** This folder's part of ../internal.ts. */
-export type { ActionOf, BoardAction, BoardStep } from './actions.ts';
+export type { ActionOf, BoardAction } from './actions.ts';
 export {
   applyAction,
   boardAt,
@@ -11,7 +11,7 @@ export {
   type Board,
   type BoardResult,
 } from './board.ts';
-export { BOARD_GOALS, meetsGoal, type BoardGoal } from './goals.ts';
+export { BOARD_GOALS, meetsGoal } from './goals.ts';
 export type { Allowances } from './search/parts.ts';
 export {
   SEARCH_LIMITS,
@@ -23,18 +23,15 @@ export {
 } from './search/search.ts';
 export type { MessagePurpose, WaitingMessage } from './messages.ts';
 export { boardOffers, type BoardOffers } from './offers.ts';
-export { puzzleAllows, puzzleFoul, solvedAfter, type Puzzle } from './puzzle.ts';
+export { puzzleAllows, puzzleFoul, solvedAfter } from './puzzle.ts';
 export { boardOf, changeBoardSettings, replayActions, type ReplayedBoard } from './replay.ts';
 export { BOARD_START, isBoardRun, stepsUntil } from './scenario.ts';
 export {
-  BOARD_KEYS,
   BOARD_LIMITS,
   DEFAULT_BOARD_SETTINGS,
   PLAIN_BOARD_KEYS,
   boardLanes,
   boardSettingsInUse,
-  clientIdsOf,
-  replicaIdsOf,
   type BoardMode,
   type BoardSettings,
 } from './settings.ts';
@@ -43,5 +40,4 @@ export {
   type BoardRequest,
   type BoardVerdicts,
   type BoardViolation,
-  type RequestWait,
 } from './verdicts.ts';

@@ -21,7 +21,7 @@ import { areCutApart, hostAskedBy, isUp, replicaOn } from './situation.ts';
  * - `crash`: its replica is down, or too many are.
  * - `timeout`: enough replicas are in reach, but nothing is on its way. It takes a timer, or sending again.
  */
-export type RequestWait =
+type RequestWait =
   | { readonly for: 'messages'; readonly count: number }
   | { readonly for: 'cut' | 'crash' | 'timeout' };
 
