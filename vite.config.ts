@@ -1,7 +1,7 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig, mergeConfig } from 'vite';
 import type { ViteUserConfig } from 'vitest/config';
-import { PAGE_CHUNKS, WORKER_CHUNKS } from './src/build/chunks.ts';
+import { CHUNKS } from './src/build/chunks.ts';
 import { contentPolicy, workerPolicy } from './src/build/content-policy.ts';
 import { customMedia } from './src/build/custom-media.ts';
 import { essay } from './src/build/essay/plugin.ts';
@@ -15,6 +15,7 @@ import { publicUrl } from './src/build/public-url.ts';
 import { gzippedWasm, withoutWasmUrl } from './src/build/quickjs.ts';
 import { recordings } from './src/build/recordings.ts';
 import { SINGLE, singleConfig, singleFile } from './src/build/single-file.ts';
+import { workerChunks } from './src/build/worker-chunks.ts';
 import { BREAKPOINTS } from './src/kit/breakpoints.ts';
 import { sized } from './test/tiers.ts';
 
@@ -60,7 +61,7 @@ const config: ViteUserConfig = {
       // Suppresses plugin timing warnings, which are noise for someone starting the app.
       // A feature imports lazily whichever chunk the build puts its code in.
       checks: { pluginTimings: false, ineffectiveDynamicImport: false },
-      output: { codeSplitting: { groups: PAGE_CHUNKS } },
+      output: { codeSplitting: { groups: CHUNKS } },
     },
   },
   test: {
@@ -132,8 +133,8 @@ export default defineConfig(({ mode }) =>
         plugins: [singleFile(), contentPolicy({ isSingleFile: true })],
       })
     : mergeConfig(config, {
-        worker: { rolldownOptions: { output: { codeSplitting: { groups: WORKER_CHUNKS } } } },
         plugins: [
+          workerChunks(),
           manual(),
           essay(),
           offline(),

@@ -21,9 +21,6 @@ export const DOWNLOAD = {
   deployPercent: 10,
 } as const;
 
-/** A visit is over the goals above, which the benchmark reports. These fail CI, so that it grows no further. */
-export const DOWNLOAD_IN_CI = { visitMB: 2.65, saveDataVisitMB: 1.4 } as const;
-
 export const FILE_BYTES = {
   /** The npm package holds the page, the manual and the command line. More means that something else got in. */
   tarball: 7_100_000,

@@ -1,5 +1,5 @@
 /**
- * Divides the page's code into few chunks, since each request costs a round trip. A group takes the modules that it
+ * Divides the code into few chunks, since each request costs a round trip. A group takes the modules that it
  * matches and all that they import, except what an earlier group took. So a chunk imports only earlier ones.
  */
 import type { Rolldown } from 'vite';
@@ -33,11 +33,66 @@ const atStart = (name: string, paths: RegExp): Group => ({
 
 const PLAYGROUND_FEATURES = 'playground|tools|share|compare|faults|settings|timeline|what-if';
 
-export const PAGE_CHUNKS: Group[] = [
+/** Each pattern is of whole paths, without the file's ending. */
+const files = (name: string, ...paths: string[]): Group =>
+  code(name, new RegExp(`^\\0?(${paths.join('|')})\\.[jt]s$`));
+
+/**
+ * All that workers load, some of which the page uses too. These come first, since a worker cannot load the page's own
+ * code. A module that both use belongs in an early group, or the page has to fetch a whole role for it.
+ */
+const WORKER_CHUNKS: Group[] = [
+  // What the page starts with.
+  files(
+    'common',
+    'vite/preload-helper',
+    'worker/(base/lifeline|shared/(branches|focus|frame|groups|messages|packed|undo-group|\\w+-delta))',
+    'engine/(model|quorum|history/history|measure/outcomes/types|simulation/repair-all)',
+    'engine/(protocol/(modes|raft/timing)|reading/(conditions|other-run)|validation/(level|limits))',
+    'engine/scenario/(custom-protocol|meaning|presets|same|set-path|sides|strategy-path|traffic|value-kind)',
+    'engine/scenario/(layout/(absent|maps)|library/mumbai)',
+    'content/lessons/double-spend',
+    'formats/link/address',
+  ),
+  files('simulator', 'worker/run/run.worker'),
+  // For the caption and the keys.
+  files('kinds', 'engine/(scenario/(kinds|one-way|serial)|reading/results)'),
+  files('scenario', 'engine/(run/resolve|protocol/custom/(event-cache|types))'),
+  files('engine', 'worker/run/full-engine'),
+  files(
+    'formats',
+    'formats/(link/(link|short-address)|scenario/(decode|migrated-json))',
+    'content/(dials/dials|(lessons|puzzles)/index)',
+    'engine/(analysis/model-card|reading/(definitions|select)|swarm/dice|whiteboard/scenario)',
+    'engine/lesson/(exercise-rules|goals|proof-world|scenes|schema)',
+    'engine/systems/(chapters|playable-run|runs)',
+  ),
+  files(
+    'queries',
+    'worker/run/queries',
+    'engine/(checker/(contradiction|marks)|history/notation)',
+    'node_modules/papaparse/.*',
+  ),
+  files(
+    'plans',
+    'engine/(challenge/(challenges|goals|rules|schedules)|checker/serial/anomalies|run/resolved)',
+    'engine/(decision/(cities|grid|scenario)|laboratory/(custom-system|experiments?))',
+    'engine/(operate/(classes|goals|guarantees|targets)|survival/(calm|layouts|reach|safer-settings|table))',
+    'engine/lesson/attempt',
+    'formats/homework/(submissions|task)',
+  ),
+  files('tasks.worker', 'worker/tasks/tasks.worker'),
+  files('check.worker', 'worker/check/check.worker'),
+  files('prepare', 'engine/protocol/custom/sandbox/prepare'),
+  files('sandbox', 'engine/protocol/custom/sandbox/sandbox'),
+];
+
+export const CHUNKS: Group[] = [
+  ...WORKER_CHUNKS,
   atStart('react', /^node_modules\/(react|react-dom|scheduler)\//),
   atStart('words', /^i18n\//),
   // The engine's entry, the content and d3 are imported at the start, but only the parts that are used belong there.
-  atStart('first', /^(?!engine\/|content\/|node_modules\/d3|.*offline\.worker)/),
+  atStart('first', /^(?!engine\/|content\/|node_modules\/d3|.*\.worker)/),
   code('keys', /^shell\/(keys|access)\//),
   code('names', /^i18n\/(datatypes|consistency)\//),
   ...text('page', /^i18n\/(page|grammar|datatypes|[\w-]+\.ts$)/),
@@ -80,6 +135,3 @@ export const PAGE_CHUNKS: Group[] = [
   ...text('tools', /./),
   code('code', /^features\/code\//),
 ];
-
-/** What a worker needs to start compresses better as one chunk, and takes one request. */
-export const WORKER_CHUNKS: Group[] = [{ name: 'start', tags: ['$initial'] }];

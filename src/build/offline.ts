@@ -23,7 +23,7 @@ const SEEN =
   /^(cap|recordings)\/|^manual\/.*\.(webp|woff2)$|\.schema\.json$|^icon-512|^assets\/(strip-types|essay)-/;
 /** Other pages, the chunks of `chunks.ts` that the playground does not load, and the workers' other roles. */
 const REST =
-  /^(?!assets\/).*\/|^assets\/((figures|inspect|learn|lesson|whiteboard|ask|tools|operate|code|make-slides|sections)[.-]|(check|tasks)\.worker|recorded-events|prepare|sandbox|emscripten|ffi|module-)/;
+  /^(?!assets\/).*\/|^assets\/((figures|inspect|learn|lesson|whiteboard|ask|tools|operate|code|make-slides|sections)[.-]|(check|tasks)\.worker|plans|workbook|prepare|sandbox|emscripten|ffi|module-)/;
 
 /** Operate's English belongs to none, because its translations import it. */
 const LANGUAGES = Object.entries({
@@ -46,7 +46,7 @@ const offlineFile = (name: string, body: Buffer): OfflineFile => ({
   language: LANGUAGES.find(([, names]) => names.test(name))?.[0] ?? null,
 });
 
-/** The bundler names a chunk that workers share after any of its modules, so `REST` may match one that they all need. */
+/** What the playground's chunks import belongs to it, even if `REST` matches it. */
 function withImports(files: readonly OfflineFile[], folder: string): OfflineFile[] {
   const urls = new Set(files.map(({ url }) => url));
   const needed = new Set(files.flatMap(({ url, part }) => (part === 'playground' ? url : [])));

@@ -18,7 +18,7 @@ import { presetLanguage } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 import { sized } from '../tiers.ts';
-import { DOWNLOAD, DOWNLOAD_IN_CI } from '../limits.ts';
+import { DOWNLOAD } from '../limits.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const built = () => filesOf(`${root}dist`);
@@ -106,7 +106,7 @@ test('with the data saver on, the opening, both maps, all modes and run links wo
   await page.addInitScript(SAVE_DATA);
   await page.goto(`${site.url}?playground`);
   await untilSaved(page, PLAYGROUND_SAVED);
-  expect(site.bytes()).toBeLessThanOrEqual(DOWNLOAD_IN_CI.saveDataVisitMB * 1e6);
+  expect(site.bytes()).toBeLessThanOrEqual(DOWNLOAD.saveDataVisitMB * 1e6);
   await site.close();
   const failed = watchFailures(page);
   await page.goto('about:blank');
@@ -140,7 +140,7 @@ test('with the data saver on, Save for offline fetches the rest, and a deploy on
   await untilSaved(page, PLAYGROUND_SAVED);
   await page.getByRole('button', { name: /^Save for offline .* takes \d\.\d.MB\.$/ }).click();
   await expect(page.getByRole('button', { name: offline.saved })).toBeFocused();
-  expect(site.bytes()).toBeLessThanOrEqual(DOWNLOAD_IN_CI.visitMB * 1e6);
+  expect(site.bytes()).toBeLessThanOrEqual(DOWNLOAD.visitMB * 1e6);
   await page.keyboard.press('Escape');
 
   site.deploy(withRenamed(built(), /\/tools\.en-/));

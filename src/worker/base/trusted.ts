@@ -21,7 +21,7 @@ function trusted(url: string | URL): string {
 }
 
 /**
- * Wraps the native Worker so that its death fires an `error` event. It must be named `Worker`, because the build
+ * Wraps the native Worker so that its death fires an `error` event. It must be named `Worker`, because Vite
  * finds worker entries by `new Worker(new URL(…))`.
  */
 export const Worker = function openWorker(url: URL, options?: WorkerOptions) {

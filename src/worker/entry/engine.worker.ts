@@ -1,7 +1,4 @@
-/**
- * The script of every worker. The build bundles each worker script by itself, so with one for each role the engine
- * would be downloaded four times.
- */
+/** The script of every worker. It loads the role that the worker's name begins with. */
 import { holdLifeline } from '../base/lifeline.ts';
 import { listen } from '../run/run.worker.ts';
 import type { WorkerRole } from '../base/trusted.ts';

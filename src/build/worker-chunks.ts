@@ -1,0 +1,74 @@
+/**
+ * Builds the workers' script as a chunk of the page's build. Vite would bundle it by itself, and a visitor would
+ * download the engine twice. A worker has no import map and no document, so its chunks must do without both.
+ */
+import { createHash } from 'node:crypto';
+import { basename } from 'node:path';
+import type { Plugin, Rolldown } from 'vite';
+
+const ENTRY = 'src/worker/entry/engine.worker.ts';
+const ENTRY_URL = "new URL('../entry/engine.worker.ts', import.meta.url)";
+
+type Chunks = Record<string, Rolldown.RenderedChunk>;
+
+/** The names of the files that a worker may load. */
+function loadedByWorker(chunks: Chunks): Set<string> {
+  const entry = Object.values(chunks).find(({ facadeModuleId }) => facadeModuleId?.endsWith(ENTRY));
+  const names = new Set([entry!.fileName]);
+  for (const name of names)
+    for (const next of [...chunks[name]!.imports, ...chunks[name]!.dynamicImports]) names.add(next);
+  return names;
+}
+
+export function workerChunks(): Plugin {
+  let entry = '';
+  const codes = new Map<string, string>();
+  const names = new Set<string>();
+  return {
+    name: 'worker-chunks',
+    apply: 'build',
+    enforce: 'pre',
+    config: () => ({
+      build: {
+        // Preloading adds links to the document.
+        modulePreload: {
+          resolveDependencies: (_, files, { hostId }) => (names.has(hostId) ? [] : files),
+        },
+      },
+    }),
+    buildStart() {
+      entry = this.emitFile({ type: 'chunk', id: ENTRY, preserveSignature: false });
+    },
+    transform: {
+      filter: { code: ENTRY_URL },
+      handler: (code) => ({
+        code: code.replace(ENTRY_URL, `import.meta.resolve(import.meta.ROLLUP_FILE_URL_${entry})`),
+        map: null,
+      }),
+    },
+    renderChunk(code, { fileName }, _, { chunks }) {
+      if (loadedByWorker(chunks).has(fileName)) codes.set(fileName, code);
+    },
+    // They hold each other's names, so a change in one renames all.
+    augmentChunkHash({ fileName }) {
+      if (!codes.has(fileName)) return undefined;
+      return createHash('sha256')
+        .update([...codes.values()].toSorted().join())
+        .digest('hex');
+    },
+    generateBundle: {
+      order: 'pre',
+      handler(_, bundle) {
+        const chunks = bundle as Record<string, Rolldown.OutputChunk>;
+        const { source } = bundle['importmap.json'] as Rolldown.OutputAsset;
+        const { imports } = JSON.parse(String(source)) as { imports: Record<string, string> };
+        const fileOf = (stable: string) => basename(imports[`./assets/${stable}`] ?? stable);
+        for (const name of loadedByWorker(chunks)) {
+          names.add(name);
+          // Both names are equally long, so the source map stays right.
+          chunks[name]!.code = chunks[name]!.code.replaceAll(/(?<=["`]\.\/)[\w.-]+\.js/g, fileOf);
+        }
+      },
+    },
+  };
+}
