@@ -32,7 +32,7 @@ test('the proof is drawn with a stroke, a drag and the keyboard, outlasts a relo
     { x: 200, y },
     { x: 400, y },
   ]);
-  await expect(button(text.repair)).toBeVisible();
+  await expect(button(text.actions.heal)).toBeVisible();
   const write = await centreOf(request('Asha', 'Write x = 1'));
   await draw(mouse(page), [write, { x: 400, y: worli!.y }], () =>
     button('Write x = 1 at Worli').waitFor(),

@@ -55,7 +55,18 @@ export const DATABASE_MODELS = {
     scene: {
       ...LEADER_CUT_OFF,
       service: { 'raft.reads': 'lease' },
-      steps: cutOff(...REFUSES, LINEARIZABLE),
+      // The new leader answers Ravi's read alone.
+      steps: [
+        CUT,
+        step(
+          5.7,
+          [REQUESTS, checks(5.2, 'ravi')],
+          sees('ravi', 500),
+          sees('asha', null),
+          unanswered('asha'),
+          LINEARIZABLE,
+        ),
+      ],
     },
   },
   localReads: {

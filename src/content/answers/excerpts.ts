@@ -133,6 +133,7 @@ export const EXCERPTS = {
       [2, asserts(leads('S5'), is('S5.term', 3))],
       [3, asserts(leads('S1'), is('S1.term', 4), is('S3.lastIndex', 2))],
       [4, asserts(leads('S5'), is('S5.term', 5))],
+      [6, asserts(leads('S5'), is('S2.lastIndex', 3), is('S3.lastIndex', 3))],
     ],
   },
   staleFollower: { deeper: 'match-result', picks: [[1], [2], [3]] },

@@ -109,6 +109,6 @@ export const figure8: Lesson = {
       decisive: true,
     },
     { caption: 'rule' },
-    { caption: 'afterwards' },
+    { caption: 'afterwards', ...lasting(120, 2) },
   ],
 };

@@ -161,7 +161,7 @@ class DiagramBuilder {
     const isOwnValue =
       to < 0 && op.f === 'read' && reply?.answeredBy.join() === `${simulation.replicas[from]!.id}`;
     if (kind.endsWith('read-reply') || (isOwnValue && reply.outcome === 'ok'))
-      sender?.repeat(sentAt, op.f === 'read', op.key);
+      sender?.repeat(sentAt, op.f === 'read' || from !== to, op.key);
     else if (from < 0 && status === 'delivered') receiver?.repeat(endedAt, false, op.key);
   }
 

@@ -15,8 +15,6 @@ export interface Board extends Stage {
   readonly steps: readonly BoardStep[];
   /** The same board without its last step. */
   readonly before: Board | null;
-  /** The board before the last press, which may have made several steps or changed a setting. */
-  readonly previous: Board | null;
 }
 
 export type BoardResult =
@@ -32,7 +30,7 @@ export function startSimulation(run: Run, options: SimulationOptions): Simulatio
 
 export function boardOn(run: Run, settings: BoardSettings): Board {
   const simulation = startSimulation(run, { chronicle: false });
-  return { settings, simulation, run: simulation.run, steps: [], before: null, previous: null };
+  return { settings, simulation, run: simulation.run, steps: [], before: null };
 }
 
 export function emptyBoard(given: Partial<BoardSettings> = {}): Board {
@@ -52,11 +50,11 @@ export function withStep(before: Board, action: BoardAction): Board | null {
   const stage = { settings: before.settings, simulation: before.simulation.clone() };
   const step = perform(stage, action);
   const { run } = stage.simulation;
-  return step && { ...stage, run, steps: [...before.steps, step], before, previous: before };
+  return step && { ...stage, run, steps: [...before.steps, step], before };
 }
 
 function resultOf(before: Board, board: Board | null): BoardResult {
-  if (board && board !== before) return { ok: true, board: { ...board, previous: before } };
+  if (board && board !== before) return { ok: true, board };
   const isFull = before.steps.length >= BOARD_LIMITS.steps;
   return { ok: false, why: isFull ? 'too-many-steps' : 'not-possible' };
 }
@@ -82,11 +80,6 @@ export function withDeliveries(start: Board): Board {
 }
 
 export const deliverAll = (board: Board): BoardResult => resultOf(board, withDeliveries(board));
-
-export const undoBoard = (board: Board): Board => board.previous ?? board;
-
-/** Empties the board, as one press that can be undone. */
-export const clearBoard = (board: Board): Board => ({ ...boardAt(board, 0), previous: board });
 
 /** The board as it was after its first `count` steps. */
 export function boardAt(board: Board, count: number): Board {

@@ -3,11 +3,9 @@ export type { ActionOf, BoardAction } from './actions.ts';
 export {
   applyAction,
   boardAt,
-  clearBoard,
   deliverAll,
   emptyBoard,
   openingBoard,
-  undoBoard,
   type Board,
   type BoardResult,
 } from './board.ts';

@@ -31,8 +31,8 @@ export function puzzleAllows(
   }
   if (action.kind === 'crash') return allows !== undefined && !used('crash');
   if (action.kind === 'promote') return used('crash') && !used('promote');
-  // To drop a message is no more than to leave it waiting.
-  return ['deliver', 'drop', 'restart'].includes(action.kind);
+  // Dropping a message gains nothing over leaving it to wait, and can leave a request without a way on.
+  return action.kind === 'deliver' || action.kind === 'restart';
 }
 
 /** Why the board is no attempt at the puzzle. Null if it is one. */

@@ -17,8 +17,12 @@ export interface ReplayedBoard {
   readonly skipped: number;
 }
 
-/** Applies those of the actions that are possible, in their order. */
-export function replayActions(start: Board, actions: readonly BoardAction[]): ReplayedBoard {
+/** Applies those of the actions that are possible, in their order. They were made after `origin`, which `start` continues. */
+export function replayActions(
+  start: Board,
+  actions: readonly BoardAction[],
+  origin = start,
+): ReplayedBoard {
   let board = start;
   // A skipped request shifts the numbers of its client's later ones. This lists the new number of each; -1 if skipped.
   const numbers = new Map<string, number[]>();
@@ -27,10 +31,8 @@ export function replayActions(start: Board, actions: readonly BoardAction[]): Re
     const operation = serves && numbers.get(serves.client)?.[serves.operation];
     return operation === undefined ? named : { ...named, serves: { ...serves, operation } };
   };
-  for (const { client } of start.simulation.history) {
-    const { id } = start.simulation.scenario.clients[client]!;
-    numbers.set(id, [...requestsOf(start.simulation, id).keys()]);
-  }
+  for (const { id } of origin.simulation.scenario.clients)
+    numbers.set(id, [...requestsOf(origin.simulation, id).keys()]);
   for (const action of actions) {
     const named =
       'message' in action
@@ -90,17 +92,15 @@ function replayInMode(old: Board, start: Board): ReplayedBoard {
   return { board, skipped };
 }
 
-/** The same story under other settings. Undo brings back the board as it was. */
+/** The same story under other settings. */
 export function changeBoardSettings(old: Board, changes: Partial<BoardSettings>): ReplayedBoard {
   const start = emptyBoard({ ...old.settings, ...changes });
-  const { board, skipped } =
-    start.settings.mode === old.settings.mode
-      ? replayActions(
-          start,
-          old.steps.map(({ action }) => action),
-        )
-      : replayInMode(old, start);
-  return { board: { ...board, previous: old }, skipped };
+  return start.settings.mode === old.settings.mode
+    ? replayActions(
+        start,
+        old.steps.map(({ action }) => action),
+      )
+    : replayInMode(old, start);
 }
 
 /** The action that a step's interventions stand for. Null if a board makes no such step. */

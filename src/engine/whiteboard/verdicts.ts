@@ -16,14 +16,12 @@ import { areCutApart, hostAskedBy, isUp, replicaOn } from './situation.ts';
 
 /**
  * Why a request is still open.
- * - `messages`: `count` messages for it can be delivered.
+ * - `messages`: a message for it can be delivered.
  * - `cut`: too few replicas are on its side, so it cannot be answered while the cut lasts.
  * - `crash`: its replica is down, or too many are.
  * - `timeout`: enough replicas are in reach, but nothing is on its way. It takes a timer, or sending again.
  */
-type RequestWait =
-  | { readonly for: 'messages'; readonly count: number }
-  | { readonly for: 'cut' | 'crash' | 'timeout' };
+type RequestWait = 'messages' | 'cut' | 'crash' | 'timeout';
 
 export interface BoardRequest {
   readonly id: OperationId;
@@ -40,7 +38,7 @@ export interface BoardRequest {
 
 export interface BoardViolation
   extends Explained, Pick<Violation, 'kind' | 'key' | 'blame' | 'wrongValue'> {
-  /** The request to set against the blamed one: that which had ended before it began or, in a fork, the other update. */
+  /** The request to set against the blamed one: one that had ended before it began, preferably the client's own, or, in a fork, the other update. */
   readonly other: OperationId | null;
   /** True if the blamed update read its own result, because it was sent again and took effect again. */
   readonly isAppliedTwice: boolean;
@@ -106,14 +104,23 @@ function waitOf(stage: Stage, { id, op }: OperationRecord, client: string): Requ
   const asked = hostAskedBy(simulation, client);
   const hosts = simulation.scenario.hosts.map((host) => host.id);
   const near = hosts.filter((host) => !areCutApart(simulation, client, host));
-  const count = deliverable(simulation).filter(({ serves }) => serves === id).length;
-  if (haveQuorum(simulation, near, asked, op))
-    return count > 0 ? { for: 'messages', count } : { for: 'timeout' };
-  if (count > 0 && isAnsweredByDelivery(stage, id)) return { for: 'messages', count };
-  return { for: haveQuorum(simulation, hosts, asked, op) ? 'cut' : 'crash' };
+  const hasMessages = deliverable(simulation).some(({ serves }) => serves === id);
+  if (haveQuorum(simulation, near, asked, op)) return hasMessages ? 'messages' : 'timeout';
+  if (hasMessages && isAnsweredByDelivery(stage, id)) return 'messages';
+  return haveQuorum(simulation, hosts, asked, op) ? 'cut' : 'crash';
 }
 
-function explained(simulation: Simulation, violation: Violation): BoardViolation {
+/** The client's own earlier request that knew the version which the blamed one missed. */
+const ownEvidence = ({ history }: Simulation, { client, blame, expected }: SessionViolation) =>
+  history.findLast(
+    (one) => one.client === client && one.id < blame && [one.id, one.seen?.id].includes(expected),
+  )?.id;
+
+function explained(
+  simulation: Simulation,
+  violation: Violation,
+  session: SessionViolation | undefined,
+): BoardViolation {
   const { kind, key, blame, wrongValue, operations, edges } = violation;
   const earlier = edges.find(({ to, why }) => to === blame && why === 'real-time')?.from;
   const forked = kind === 'fork' ? violation.versions.find((id) => id !== blame) : undefined;
@@ -122,7 +129,12 @@ function explained(simulation: Simulation, violation: Violation): BoardViolation
     key,
     blame,
     ...(wrongValue && { wrongValue }),
-    other: forked ?? earlier ?? operations.find((id) => id !== blame) ?? null,
+    other:
+      forked ??
+      (session && ownEvidence(simulation, session)) ??
+      earlier ??
+      operations.find((id) => id !== blame) ??
+      null,
     isAppliedTwice: simulation.operation(blame)!.seen?.id === blame,
     ...explainViolation(violation, (id) => simulation.operation(id)),
   };
@@ -149,15 +161,15 @@ export function boardVerdicts(stage: Stage): BoardVerdicts {
   const count = (...outcomes: readonly (Outcome | null)[]): number =>
     requests.filter(({ outcome }) => outcomes.includes(outcome)).length;
   const [first] = violations;
+  const session = sessions.latest.find(({ blame }) => blame === first?.blame);
   return {
     requests,
     consistency: {
       isLinearizable: !first,
       open: count(null),
-      violation: first ? explained(simulation, first) : null,
+      violation: first ? explained(simulation, first, session) : null,
       blamed: [...new Set(violations.map(({ blame }) => blame))],
-      session:
-        sessions.latest.find(({ blame }) => blame === first?.blame) ?? sessions.latest[0] ?? null,
+      session: session ?? sessions.latest[0] ?? null,
       lostWrites,
     },
     availability: {

@@ -16,6 +16,7 @@ import { Lists } from './lists.tsx';
 import { MessageRow, MoreMessages } from './messages.tsx';
 import { PuzzleRequests } from './puzzles/task.tsx';
 import { Search, useOffersSearch } from './search.tsx';
+import { earlierOf } from './state.ts';
 import { Targets } from './targets.tsx';
 
 function Steps() {
@@ -57,11 +58,12 @@ function ChoiceButton({ choice, label }: { readonly choice: Choice; readonly lab
 }
 
 function CutButton() {
-  const { board, view, text } = useBoard();
+  const { board, view, text, isCompact } = useBoard();
   if (cutsBetweenReplicas(view).length > 0)
     return <ChoiceButton choice={{ kind: 'cut' }} label={text.cut} />;
   const heal = view.offers.actions.find(({ kind }) => kind === 'heal');
-  return heal && <QuietButton onClick={() => board.act(heal)}>{text.repair}</QuietButton>;
+  const label = isCompact ? text.repair : text.actions.heal;
+  return heal && <QuietButton onClick={() => board.act(heal)}>{label}</QuietButton>;
 }
 
 function BoardMenu() {
@@ -108,13 +110,16 @@ function BoardMenu() {
   );
 }
 
-const useCanDeliver = (): boolean =>
-  useBoard().view.offers.actions.some(({ kind }) => kind === 'deliver');
+/** A puzzle is about choosing the order, so it has no Deliver all. */
+function useCanDeliver(): boolean {
+  const { offers, puzzle } = useBoard().view;
+  return !puzzle && offers.actions.some(({ kind }) => kind === 'deliver');
+}
 
 export function Bar() {
   const { board, view, text, isCompact } = useBoard();
   const { bar } = useMessages();
-  const canUndo = useBoardState(({ undoStack }) => undoStack.length > 0);
+  const canUndo = useBoardState((state) => earlierOf(state) !== undefined);
   const canDeliver = useCanDeliver();
   return (
     <div className="board-bar" data-slide="omit">
@@ -137,9 +142,11 @@ export function Bar() {
             {text.clear}
           </QuietButton>
           <Steps />
-          <QuietButton disabled={!canDeliver} onClick={board.deliverAll}>
-            {text.deliverAll}
-          </QuietButton>
+          {!view.puzzle && (
+            <QuietButton disabled={!canDeliver} onClick={board.deliverAll}>
+              {text.deliverAll}
+            </QuietButton>
+          )}
         </>
       )}
       <CutButton />
@@ -181,8 +188,19 @@ export function Tray() {
             <MessageRow key={message.id} message={message} />
           ))}
           <MoreMessages messages={messages.filter(({ isLate }) => isLate)} />
-          {offersSearch && (
-            <LinkButton onClick={() => board.showSearch(true)}>{text.search.title}</LinkButton>
+          {!view.puzzle && (
+            <div className="board-further">
+              {offersSearch && (
+                <LinkButton onClick={() => board.showSearch(true)}>{text.search.title}</LinkButton>
+              )}
+              <Dropdown
+                className=""
+                label={text.lists.both}
+                placement={{ preferredSides: ['top-end'] }}
+              >
+                <Lists />
+              </Dropdown>
+            </div>
           )}
         </div>
       )}

@@ -6,15 +6,21 @@ import type { BoardView } from '../../worker/tasks/whiteboard.ts';
 export type Choice =
   | { readonly kind: 'request'; readonly request: ClientRequest; readonly client?: string }
   | { readonly kind: 'resend'; readonly client: string }
+  /** An arrow that was drawn from a client to a replica. The request is left to choose. */
+  | { readonly kind: 'arrow'; readonly client: string; readonly replica: string }
   | { readonly kind: 'cut' };
 
 export type ClientAction = ActionOf<'request' | 'resend'>;
 
 /** The actions on offer that complete the choice. */
-export function actionsFor({ offers }: BoardView, choice: Choice): ClientAction[] {
+export function actionsFor(view: BoardView, choice: Choice): ClientAction[] {
+  if (choice.kind === 'arrow')
+    return mainRequests(view)
+      .flatMap((request) => actionsFor(view, { kind: 'request', client: choice.client, request }))
+      .filter(({ replica = choice.replica }) => replica === choice.replica);
   const isChosen = (action: BoardAction): boolean =>
     Object.entries(choice).every(([name, value]) => isAlike(Reflect.get(action, name), value));
-  return offers.actions.filter((action): action is ClientAction => isChosen(action));
+  return view.offers.actions.filter((action): action is ClientAction => isChosen(action));
 }
 
 /** The cuts between two neighbouring replicas. Each side is the lanes before the cut. */

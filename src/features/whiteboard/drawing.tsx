@@ -9,11 +9,10 @@ import { SpaceTimeDiagram } from '../../views/diagram/diagram.tsx';
 import type { DiagramProps } from '../../views/diagram/diagram.tsx';
 import type { DiagramWords } from '../../views/diagram/labels.ts';
 import type { Layout } from '../../views/diagram/layout.ts';
-import { cutsBetweenReplicas } from './choice.ts';
 import { useBoard, useBoardState } from './context.ts';
-import { strokeAfter } from './gestures.ts';
 import { END_ROOM, LaneEnds } from './lane-ends.tsx';
 import { LaneMenu } from './menu.tsx';
+import { Sketch } from './sketch.tsx';
 import { Targets } from './targets.tsx';
 
 /** On a phone time runs down, as long as the lanes fit side by side. */
@@ -24,8 +23,7 @@ const mostFontFor = (arrows: number): number =>
   Math.min(1.375, Math.max(0.875, 1.7 - 0.025 * arrows));
 
 function Overlay({ layout, emsPerRem }: { readonly layout: Layout; readonly emsPerRem: number }) {
-  const context = useBoard();
-  const { view, isCompact } = context;
+  const { view, isCompact } = useBoard();
   const choice = useBoardState((state) => state.choice);
   const { lanes } = view.diagram;
   const placeOf = (lane: number) =>
@@ -33,17 +31,9 @@ function Overlay({ layout, emsPerRem }: { readonly layout: Layout; readonly emsP
       '--across': `${(100 * lane) / lanes.length}%`,
       '--pitch': `${100 / lanes.length}%`,
     }) as CSSProperties;
-  const gaps = cutsBetweenReplicas(view).length > 0 ? lanes.slice(1) : [];
   return (
     <>
-      {gaps.map(({ id }, lane) => (
-        <div
-          key={id}
-          className="board-gap"
-          style={placeOf(lane + 0.5)}
-          onPointerDown={(event) => strokeAfter(context, lane, event)}
-        />
-      ))}
+      <Sketch isDown={layout.direction === 'down'} />
       {!isCompact && <LaneEnds {...{ layout, emsPerRem }} />}
       {!isCompact && choice && <Targets key={JSON.stringify(choice)} {...{ choice, placeOf }} />}
     </>
@@ -63,10 +53,11 @@ export function Drawing({ words }: { readonly words: DiagramWords }) {
   const hidesResults = useBoardState((state) => state.hidesResults);
   const pointed = useBoardState((state) => state.pointedMessage);
   const isSlide = useStore(layoutWindow, (state) => state.view !== null);
-  const context = useMemo(
-    () => ({ ...words, hidesResults, plainKeys: PLAIN_BOARD_KEYS }),
-    [words, hidesResults],
-  );
+  const leader = view.settings.mode === 'primary' ? 'primary' : words.text.roles.leader;
+  const context = useMemo(() => {
+    const text = { ...words.text, roles: { ...words.text.roles, leader } };
+    return { ...words, text, hidesResults, plainKeys: PLAIN_BOARD_KEYS };
+  }, [words, hidesResults, leader]);
   const runs = useMemo(() => [{ diagram: view.diagram }], [view.diagram]);
   const { lanes, messages } = view.diagram;
   const box = useRef<HTMLDivElement>(null);

@@ -7,9 +7,9 @@ export const feature: Feature = {
       address: 'whiteboard',
       title: { en: 'Whiteboard', 'hi-Latn': 'Whiteboard', hi: 'व्हाइटबोर्ड' },
       hint: {
-        en: 'Deliver each message yourself',
-        'hi-Latn': 'Har message khud pahunchaiye',
-        hi: 'हर मैसेज ख़ुद पहुँचाइए',
+        en: 'Deliver each message; solve puzzles',
+        'hi-Latn': 'Message pahunchaiye, puzzles suljhaiye',
+        hi: 'मैसेज पहुँचाइए, पहेलियाँ सुलझाइए',
       },
       load: async () => (await import('./page.tsx')).WhiteboardPage,
       loadShareContent: async () => (await import('./state.ts')).shareContent,

@@ -27,6 +27,7 @@ function useHint(): readonly [hint: string, offer?: Offer] {
   if (choice) {
     const cancel: Offer = [buttons.giveUp, () => board.choose(null)];
     if (choice.kind === 'cut') return [hints.cut, cancel];
+    if (choice.kind === 'arrow') return [hints.request({ name: nameOf(choice.client) }), cancel];
     const what = choice.kind === 'resend' ? text.resend : requestLabel(context, choice.request);
     if (!choice.client) return [hints.client({ what }), cancel];
     return [hints.replica({ name: nameOf(choice.client) }), cancel];
@@ -34,7 +35,12 @@ function useHint(): readonly [hint: string, offer?: Offer] {
   if (notice?.kind === 'heldCode')
     return [notices.heldCode, [buttons.runCode, () => board.openReceived(notice.run)]];
   if (view.puzzle && view.actions.length === 0) return [hints.puzzle];
-  if (notice?.kind === 'replayed') return [hints.replayed(notice)];
+  if (notice && 'skipped' in notice) {
+    const hint = `${hints[notice.kind]} ${notice.skipped > 0 ? hints.skipped(notice) : ''}`;
+    const earlier = view.actions.slice(0, view.step);
+    const hasLater = earlier.length < view.actions.length;
+    return hasLater ? [hint, [text.deleteLater, () => board.replace(earlier)]] : [hint];
+  }
   const stepThrough: Offer = [text.stepThrough, () => board.showStep(0)];
   if (notice?.kind === 'received') return [hints.received, stepThrough];
   if (notice?.kind === 'found') return [hints.found({ ...notice, steps: view.step }), stepThrough];

@@ -47,7 +47,8 @@ export function LaneMenu(props: { readonly lane: DiagramLane; readonly children:
   const { view, board } = context;
   const { id } = props.lane;
   const choice = useBoardState((state) => state.choice);
-  const offered = choice && choice.kind !== 'cut' ? actionsFor(view, choice) : [];
+  const offered =
+    choice?.kind === 'request' || choice?.kind === 'resend' ? actionsFor(view, choice) : [];
   const isChoosingClient = choice?.kind === 'request' && !choice.client;
   const action = offered.find((one) => (isChoosingClient ? one.client : one.replica) === id);
   // A puzzle's requests have buttons of their own.

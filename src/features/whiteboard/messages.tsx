@@ -31,13 +31,15 @@ export function MessageRow(props: {
           {text.deliver(parts)}
         </Button>
       )}
-      <QuietButton
-        {...events}
-        aria-label={text.drop(parts)}
-        onClick={() => board.act({ kind: 'drop', message: name })}
-      >
-        {text.dropShort}
-      </QuietButton>
+      {!view.puzzle && (
+        <QuietButton
+          {...events}
+          aria-label={text.drop(parts)}
+          onClick={() => board.act({ kind: 'drop', message: name })}
+        >
+          {text.dropShort}
+        </QuietButton>
+      )}
     </div>
   );
 }

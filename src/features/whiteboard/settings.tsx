@@ -116,7 +116,7 @@ function Fields() {
   const { board, view, text, isCompact } = useBoard();
   const { rules, mode: modeText } = useMessages();
   const group = useId();
-  const differences = useDifferences();
+  const [quorums, differences] = [useQuorumText(), useDifferences()];
   const { settings } = view;
   const stored = range(1, settings.replicationFactor ?? settings.replicas);
   const most = (limit: number, now: number): number =>
@@ -144,7 +144,10 @@ function Fields() {
         <Setting name="write" options={stored} />
       </div>
       <p className="board-differences">
-        <span>{useQuorumText()} </span>
+        <span>
+          {quorums}
+          {quorums && differences && ' · '}
+        </span>
         {differences}
       </p>
       <details data-slide="omit">

@@ -30,8 +30,8 @@ import type { Choice } from './choice.ts';
 import { BoardStorage, boardFileText, boardRunIn } from './storage.ts';
 
 export type BoardNotice =
-  | { readonly kind: 'opening' | 'received' | 'notBoard' | 'failed' }
-  | { readonly kind: 'replayed'; readonly skipped: number }
+  | { readonly kind: 'opening' | 'received' | 'notBoard' | 'failed' | 'stroke' }
+  | { readonly kind: 'replayed' | 'switched' | 'inserted'; readonly skipped: number }
   | { readonly kind: 'found'; readonly states: number }
   | { readonly kind: 'problem' | 'foundProblem'; readonly problem: ProtocolProblem }
   /** A link's own protocol runs only on a press. */
@@ -70,6 +70,12 @@ const scriptOf = ({ settings, actions, puzzle }: BoardScript): BoardScript => ({
   actions,
   puzzle,
 });
+
+/** What Undo leads to. A try at a puzzle outlasts a reload and its undo stack does not, so there it is the step before. */
+export function earlierOf({ view, undoStack }: BoardState): Earlier | undefined {
+  if (undoStack.length > 0 || !view?.puzzle || view.actions.length === 0) return undoStack.at(-1);
+  return { script: { ...scriptOf(view), actions: view.actions.slice(0, -1) }, document: null };
+}
 
 const addressedPuzzle = () => puzzleIdIn(placeOn(WHITEBOARD));
 
@@ -189,12 +195,12 @@ export class Whiteboard {
   readonly undo = (): void =>
     this.ask(
       () => {
-        const earlier = this.state.undoStack.at(-1);
+        const earlier = earlierOf(this.state);
         return earlier ? { source: earlier.script } : null;
       },
       () => {
         const { undoStack } = this.state;
-        this.document = undoStack.at(-1)!.document;
+        this.document = earlierOf(this.state)!.document;
         return { undoStack: undoStack.slice(0, -1) };
       },
     );
@@ -242,9 +248,11 @@ export class Whiteboard {
           ...(source && { custom: { source } }),
         },
       (view) => {
-        const isReplayed = change.kind === 'set' && view.actions.length + view.skipped > 0;
-        const notice = isReplayed ? ({ kind: 'replayed', skipped: view.skipped } as const) : null;
-        return { ...this.edited(view), notice };
+        const { actions, skipped, step, settings } = view;
+        const isSwitched = settings.mode !== this.state.view!.settings.mode;
+        const kind = change.kind === 'set' ? (isSwitched ? 'switched' : 'replayed') : 'inserted';
+        const replayed = actions.length + skipped - (change.kind === 'set' ? 0 : step);
+        return { ...this.edited(view), notice: replayed > 0 ? { kind, skipped } : null };
       },
     );
   }

@@ -24,6 +24,12 @@ function targetsOf(context: BoardContext, choice: Choice): Target[] {
       return { lane: lane - 0.5, label, onPress: () => board.act(action) };
     });
   const actions = actionsFor(view, choice);
+  if (choice.kind === 'arrow')
+    return actions.map((action, at) => ({
+      lane: lanes.indexOf(choice.replica) + at - (actions.length - 1) / 2,
+      label: actionLabel(context, action),
+      onPress: () => board.act(action),
+    }));
   if (!choice.client)
     return [...new Set(actions.map(({ client }) => client))].map((client) => ({
       lane: lanes.indexOf(client),

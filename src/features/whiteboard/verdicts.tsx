@@ -43,8 +43,12 @@ export function useConsistency() {
     const detail = text.lostWrite({ value: assignment(lost.key, lost.data) });
     return { tone: 'wait', headline: verdict.lostWrite, detail };
   }
-  if (open > 0) return { headline: text.nothingWrong, detail: text.stillOpen({ count: open }) };
-  if (view.verdicts.availability.answered === 0) return { headline: verdict.noAnswers, detail: '' };
+  const hasAnswers = view.verdicts.availability.answered > 0;
+  if (open > 0) {
+    const detail = `${hasAnswers ? text.soFar : ''} ${text.stillOpen({ count: open })}`;
+    return { headline: text.nothingWrong, detail };
+  }
+  if (!hasAnswers) return { headline: verdict.noAnswers, detail: '' };
   return { tone: 'ok', headline: `✓ ${verdict.linearizable}`, detail: text.oneOrder };
 }
 
@@ -53,8 +57,7 @@ function statusText(
   { client, wait, outcome }: BoardRequest,
 ): string {
   const name = nameOf(client);
-  if (wait?.for === 'messages') return text.waits.messages({ name, count: wait.count });
-  if (wait) return text.waits[wait.for]({ name });
+  if (wait) return text.waits[wait]({ name });
   return outcome === 'failed' || outcome === 'unknown' ? text.waits[outcome]({ name }) : '';
 }
 
@@ -63,7 +66,7 @@ function useAvailability() {
   const { outcomes } = useMessages();
   const { requests, availability } = context.view.verdicts;
   const { asked, answered, unanswered } = availability;
-  const isDenied = unanswered > 0 || requests.some(({ wait }) => wait?.for === 'cut');
+  const isDenied = unanswered > 0 || requests.some(({ wait }) => wait === 'cut');
   const detail = [...new Set(requests.map((one) => statusText(context, one)))].join(' ').trim();
   if (asked === 0) return { headline: context.text.noRequests, detail };
   const counts = outcomes.answered({ answered, closed: asked });

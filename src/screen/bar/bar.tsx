@@ -121,9 +121,6 @@ export function FreeBar() {
   const hasWrites = useApp(showsWrites);
   const areWritesShown = useScreen((state) => state.showsWrites) && hasWrites;
   const isOnCharts = hasChartTools && !hasPanel && !areWritesShown;
-  const undo = (
-    <Tool icon="undo" label={words.bar.undo} disabled={!canUndo} onClick={actions.undo} />
-  );
   const whatIf = (
     <Tool
       icon="sliders"
@@ -155,7 +152,6 @@ export function FreeBar() {
       )}
       {requests(false)}
       <RepairTool />
-      {!isFolded && undo}
       {!isFolded && compare}
       {!isCrowded && <InspectTool />}
       <Dropdown
@@ -170,7 +166,7 @@ export function FreeBar() {
       >
         <Slot name="barMenu" />
         {requests(true)}
-        {isFolded && canUndo && undo}
+        {canUndo && <Tool icon="undo" label={words.bar.undo} onClick={actions.undo} />}
         {isFolded && compare}
         {isCrowded && <InspectTool />}
         {isCompact && !beside && !isOnCharts && whatIf}

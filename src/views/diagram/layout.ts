@@ -69,7 +69,9 @@ function sized(label: Label, { from }: Diagram, { direction, pitch }: Space): Si
   const limit =
     limits.find((one) => isDown || sizeOf(label.chips, one).height <= TWO_LINES) ?? Infinity;
   const { width, height } = sizeOf(label.chips, limit);
-  const [length, breadth] = isDown ? [height, width] : [width, height];
+  // A label that wraps takes all the width that it may.
+  const wrapsAt = limit === Infinity ? null : Math.max(width, limit);
+  const [length, breadth] = isDown ? [height, width] : [wrapsAt ?? width, height];
   const isCentred = label.chips.length === 1 && ['value', 'stored'].includes(label.chips[0]!.kind);
   const leads = {
     mark: label.at === from ? 0 : isCentred ? length / 2 : Math.min(length / 2, 0.7),
@@ -80,7 +82,7 @@ function sized(label: Label, { from }: Diagram, { direction, pitch }: Space): Si
     ...label,
     length,
     breadth,
-    wrapsAt: limit === Infinity ? null : Math.max(width, limit),
+    wrapsAt,
     lead: leads[label.of],
   };
 }
@@ -98,6 +100,11 @@ function evenAxisOf(diagram: Diagram, labels: readonly SizedLabel[], space: numb
       [at, Infinity, length - lead],
     );
     latest[lane] = label;
+    // A wrong answer is filled, and would hide the next arrow that crosses its lane.
+    const crossing =
+      label.chips[0]?.kind === 'wrong' &&
+      messages.find((one) => one.sentAt > at && (one.from - lane) * (lane - one.to) > 0);
+    if (crossing) distances.push([at, crossing.sentAt, length - SLANT]);
   }
   // Nothing happens beside the first values, which are those of before the beginning.
   const opening = Math.max(

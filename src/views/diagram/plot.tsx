@@ -58,6 +58,7 @@ export function Chips({ chips }: { readonly chips: readonly Chip[] }) {
 }
 
 const HEAD = 0.45;
+const CUT_NAME = 4;
 
 function headOf({ message, start, end: [x, y] }: PlacedMessage, { path }: Geometry): string {
   const { end } = message;
@@ -170,8 +171,11 @@ function Requests(props: Props & { readonly geometry: Geometry }) {
     const isOpen = outcome === null || finishedAt > diagram.until;
     const [start, end] = [positionOf(invokedAt), isOpen ? now : positionOf(finishedAt)];
     const [near, far] = [acrossOf(lane) - BAR[direction], acrossOf(lane) + BAR[direction]];
+    // Where time runs down, the line would strike through the request's name.
     const earlier =
-      !context.hidesResults && diagram.requests.find((one) => one.record.id === after);
+      !context.hidesResults &&
+      direction === 'right' &&
+      diagram.requests.find((one) => one.record.id === after);
     const since = earlier ? positionOf(earlier.record.finishedAt) : 0;
     return (
       <g key={id}>
@@ -204,7 +208,13 @@ export function Plot(props: Props) {
       : undefined;
   const anchorOf = (time: number): number => (time === diagram.from ? 0 : layout.positionOf(time));
   const isRoomy = direction === 'right' && pitch >= 3.6;
-  const cuts = diagram.faults.filter(({ kind, until }) => kind === 'partition' && until === null);
+  // The name of a cut stands at its end, unless a message is lost there.
+  const isEndFree = layout.messages.every(
+    ({ message, end }) => message.end !== 'cut' || end[0] < layout.length - CUT_NAME,
+  );
+  const cuts = diagram.faults.filter(
+    ({ kind, until }) => kind === 'partition' && until === null && isEndFree,
+  );
   return (
     <div
       className="diagram-plot"

@@ -49,7 +49,7 @@ export type BoardSource =
   | (Pick<BoardScript, 'puzzle'> & { readonly run: Run })
   | 'opening';
 
-/** An action goes on from the step on show. A setting applies to all steps. */
+/** An action is inserted after the step on show. A setting applies to all steps. */
 export type BoardChange =
   | { readonly kind: 'act'; readonly action: BoardAction }
   | { readonly kind: 'deliver-all' }
@@ -57,7 +57,7 @@ export type BoardChange =
 
 export interface BoardInput {
   readonly source: BoardSource;
-  /** The number of steps to show. By default, and after a change, all. */
+  /** The number of steps to show. By default, all. */
   readonly step?: number | undefined;
   readonly change?: BoardChange | undefined;
   /** Names the user's protocol, so that the worker loads its sandbox. */
@@ -82,10 +82,20 @@ export interface BoardView extends BoardScript {
 
 const actionsOf = ({ steps }: Board): BoardAction[] => steps.map(({ action }) => action);
 
-function changed(whole: Board, shown: Board, change: BoardChange): ReplayedBoard | null {
-  if (change.kind === 'set') return changeBoardSettings(whole, change.changes);
+type Shown = ReplayedBoard & { readonly step: number };
+
+/** In a puzzle an action replaces the later steps, since with them it might break the rules. */
+function changed(whole: Board, step: number, change: BoardChange, isPuzzle: boolean): Shown | null {
+  if (change.kind === 'set')
+    return { ...changeBoardSettings(whole, change.changes), step: Infinity };
+  const shown = boardAt(whole, step);
+  const later = isPuzzle ? [] : actionsOf(whole).slice(step);
   const result = change.kind === 'act' ? applyAction(shown, change.action) : deliverAll(shown);
-  return result.ok ? { board: result.board, skipped: 0 } : null;
+  if (!result.ok) return null;
+  // A message that is now delivered sooner has moved, and is not skipped.
+  const made = actionsOf(result.board).slice(step);
+  const rest = later.filter((one) => !('message' in one && made.some((own) => isAlike(own, one))));
+  return { ...replayActions(result.board, rest, shown), step: result.board.steps.length };
 }
 
 /** Draws every message, except the questions that wait although their request has ended. */
@@ -93,6 +103,7 @@ function drawn(
   { simulation, run, settings }: Board,
   { messages }: BoardOffers,
   recordings: Map<string, unknown>,
+  key = 'x',
 ): Diagram {
   const late = new Set(messages.flatMap(({ id, isLate }) => (isLate ? id : [])));
   const ids = Array.from({ length: simulation.messages.sent + 1 }, (_, id) => id);
@@ -103,15 +114,17 @@ function drawn(
   };
   const cached = <T>(name: string, compute: () => T): T =>
     (recordings.get(name) ?? recordings.set(name, compute()).get(name)) as T;
+  // Timestamps explain nothing while all clocks agree.
+  const stamps = run.interventions.some(({ kind }) => kind === 'skew') ? ['stamps' as const] : [];
   return diagramOf(
     { simulation, replay: { ...replayOf(run), advance }, cached },
     {
       service: Object.keys(simulation.scenario.services)[0]!,
-      key: 'x',
+      key,
       from: BOARD_START,
       lanes: boardLanes(settings),
       keeps: ids.filter((id) => !late.has(id)),
-      shows: ['elections', 'defeats', 'repairs', 'sides', 'verdict'],
+      shows: ['elections', 'defeats', 'repairs', 'sides', 'verdict', ...stamps],
     },
   );
 }
@@ -151,16 +164,15 @@ export function createBoardViewer() {
   }
   return ({ source, step = Infinity, change }: BoardInput): BoardView[] => {
     const start = boardFrom(source);
+    const puzzle = source !== 'opening' && source.puzzle;
     const result =
-      start && change ? changed(start.board, boardAt(start.board, step), change) : start;
+      start && (change ? changed(start.board, step, change, Boolean(puzzle)) : { ...start, step });
     if (!result) return [];
-    // The page has the undo stack, so the boards before a change of settings may be freed.
-    const board = (last = { ...result.board, previous: null });
-    const shown = change ? board : boardAt(board, step);
+    const board = (last = result.board);
+    const shown = boardAt(board, result.step);
     const offers = boardOffers(shown);
     if (shown.before?.simulation !== lastDrawn) recordings.clear();
     lastDrawn = shown.simulation;
-    const puzzle = source !== 'opening' && source.puzzle;
     return [
       {
         settings: board.settings,
@@ -169,7 +181,12 @@ export function createBoardViewer() {
         step: shown.steps.length,
         offers,
         verdicts: boardVerdicts(shown),
-        diagram: drawn(shown, offers, recordings),
+        diagram: drawn(
+          shown,
+          offers,
+          recordings,
+          puzzle ? PUZZLES[puzzle].requests[0].request.key : undefined,
+        ),
         lastMessage: lastMessageOf(shown),
         skipped: result.skipped,
         solvedAfter: null,

@@ -10,11 +10,11 @@ import {
   createSimulation,
   emptyBoard,
   loadSandboxFor,
-  undoBoard,
 } from '../../../src/engine/internal.ts';
 import type { Board, BoardAction, BoardMode, BoardSettings } from '../../../src/engine/internal.ts';
 import { linkTo } from '../../../src/formats/link/link-to.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
+import { createBoardViewer } from '../../../src/worker/tasks/whiteboard.ts';
 import { forAll } from '../../for-all.ts';
 import { sized } from '../../tiers.ts';
 import { exampleProtocol } from './staging.ts';
@@ -75,7 +75,7 @@ function drawn(start: Board, picks: Choices): Board {
       action.kind === 'deliver' ? { ...action, holdsReply } : action,
     );
     if (!result.ok) throw new Error(`offered, but refused: ${JSON.stringify(action)}`);
-    expect(undoBoard(result.board).simulation.traceHash()).toBe(hash);
+    expect(board.simulation.traceHash()).toBe(hash);
     return result.board;
   }, start);
 }
@@ -113,6 +113,25 @@ describe.each(MODES)('over drawn actions under %s', (mode) => {
     });
   }, 600_000);
 
+  test('Undo, which asks for the earlier settings and actions, restores the board after any press', () => {
+    forAll(RUNS, settings, settings, choices, fc.nat(), (given, changes, picks, pick) => {
+      const { run } = drawn(emptyBoard({ ...given, mode }), picks.slice(0, 30));
+      const viewOf = createBoardViewer();
+      const [before] = viewOf({ source: { run } });
+      const source = { settings: before!.settings, actions: before!.actions };
+      const action = before!.offers.actions[pick % before!.offers.actions.length]!;
+      const presses = [
+        { kind: 'act', action },
+        { kind: 'deliver-all' },
+        { kind: 'set', changes },
+      ] as const;
+      for (const change of presses) {
+        viewOf({ source, change });
+        expect(viewOf({ source })).toEqual([before]);
+      }
+    });
+  }, 600_000);
+
   test('after a change of settings or of mode, each action is applied or counted as skipped', () => {
     forAll(
       RUNS,
@@ -125,7 +144,6 @@ describe.each(MODES)('over drawn actions under %s', (mode) => {
         expect(changeBoardSettings(board, {}).board.run).toEqual(board.run);
         const changed = changeBoardSettings(board, other);
         expect(changed.board.steps.length + changed.skipped).toBe(board.steps.length);
-        expect(undoBoard(changed.board)).toBe(board);
         const switched = changeBoardSettings(board, { mode: otherMode });
         const missing = board.simulation.history.length - switched.board.simulation.history.length;
         expect(missing).toBeLessThanOrEqual(switched.skipped);

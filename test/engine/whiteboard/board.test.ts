@@ -6,12 +6,10 @@ import {
   boardOf,
   boardOffers,
   boardVerdicts,
-  clearBoard,
   createSimulation,
   deliverAll,
   emptyBoard,
   openingBoard,
-  undoBoard,
 } from '../../../src/engine/internal.ts';
 import type { Board, BoardAction, Scenario } from '../../../src/engine/internal.ts';
 import { linkTo } from '../../../src/formats/link/link-to.ts';
@@ -136,14 +134,12 @@ test.each<BoardAction>([
   expect(applyAction(openingBoard(), action)).toEqual({ ok: false, why: 'not-possible' });
 });
 
-test('Deliver all stops after 50 messages, and is undone as one press', () => {
+test('Deliver all stops after 50 messages', () => {
   const board = staged(Array.from({ length: 20 }, () => write('asha', 'worli')));
   const delivered = all(board);
   expect(delivered.run.interventions.length - board.run.interventions.length).toBe(50);
   expect(boardOffers(delivered).messages).toHaveLength(15);
-  expect(undoBoard(delivered)).toBe(board);
   expect(boardAt(delivered, 21).steps).toEqual(delivered.steps.slice(0, 21));
-  expect(undoBoard(clearBoard(delivered))).toBe(delivered);
 });
 
 test('a full board offers nothing and refuses, and its link replays on the command line', async () => {

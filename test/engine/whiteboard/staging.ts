@@ -78,5 +78,5 @@ export const staged = (presses: readonly Press[], start = emptyBoard()): Board =
 /** What each request got: the number that it read, else its outcome, else what it waits for. */
 export const answersOf = (board: Board): (string | number | undefined)[] =>
   boardVerdicts(board).requests.map(({ op, read: value, outcome, wait }) =>
-    op.f === 'read' && value !== null ? value : (outcome ?? wait?.for),
+    op.f === 'read' && value !== null ? value : (outcome ?? wait),
   );

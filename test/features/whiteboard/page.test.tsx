@@ -106,7 +106,7 @@ describe('from the empty board, a story gets its two verdicts', () => {
       'the proof under CP',
       [...PROOF, mode('CP')],
       4,
-      'Nothing wrong yet 1 request still waits.',
+      'Nothing wrong yet Linearizable so far. 1 request still waits.',
       'Ravi cannot be answered while the cut lasts.',
     ],
     [
@@ -125,7 +125,7 @@ describe('from the empty board, a story gets its two verdicts', () => {
       SKETCH,
       10,
       'Ravi read 1. Meera began after that, and still read 0.',
-      '2 of 3 answered Asha waits for 2 messages.',
+      '2 of 3 answered Asha waits for a delivery.',
     ],
     [
       'two payments from one balance under quorums',
@@ -196,14 +196,18 @@ test('a cut offers neither a replica nor a delivery across it', async () => {
   expect(screen.getAllByRole('button', { name: /^Read x at/ })).toEqual([
     get.button('Read x at Vashi'),
   ]);
-  await perform(one(text.repair), one('Deliver x = 1 to Vashi'), ask('Ravi', 'Read x', 'Vashi'));
+  await perform(
+    one(text.actions.heal),
+    one('Deliver x = 1 to Vashi'),
+    ask('Ravi', 'Read x', 'Vashi'),
+  );
   expect(consistency()).toHaveTextContent('✓ Linearizable');
 });
 
 test('a change of setting counts the actions that it skips, and Undo brings them back', async () => {
   await openBoard();
   await perform(ask('Ravi', 'Read x', 'Vashi'), option('Replicas', '2'));
-  expect(page()).toHaveTextContent(text.hints.replayed({ skipped: 1 }));
+  expect(page()).toHaveTextContent(text.hints.skipped({ skipped: 1 }));
   await answered(() => fireEvent.keyDown(document.body, { key: 'z', ctrlKey: true }));
   expect(consistency()).toHaveTextContent('Not linearizable');
 });
@@ -224,7 +228,7 @@ test('hidden results show neither a verdict nor an answer, until they are reveal
 
 const STALE = staged([write('asha', 'worli'), read('ravi', 'vashi')]);
 
-test('a link opens on the finished picture, which can be stepped through and continued from any step', async () => {
+test('a link opens on the finished picture, which can be stepped through, and takes a new step before later ones', async () => {
   const ui = await openBoard(linkOf(STALE));
   expect(consistency()).toHaveTextContent('Not linearizable');
   expect(openFragment(shareContent(ui.shell.app).link!.fragment)).toMatchObject({
@@ -240,6 +244,8 @@ test('a link opens on the finished picture, which can be stepped through and con
   await answered(() => key('PageUp'));
   await perform(ask('Ravi', 'Read x', 'Worli'));
   expect(consistency()).toHaveTextContent('✓ Linearizable');
+  await answered(() => key('PageDown'));
+  expect(consistency()).toHaveTextContent('Ravi read 1. Then Ravi read 0');
   await perform(one('Undo'));
   expect(consistency()).toHaveTextContent('Not linearizable');
 });

@@ -230,7 +230,7 @@ test('when Raft serves reads locally, the dashboard says “Local reads may be s
   await waitFor(() => expect(screen.getByText('Only Mumbai’s posts')).toBeVisible(), {
     timeout: 20_000,
   });
-  expect(row('Consistency')).toHaveTextContent('Local reads may be stale');
+  await waitFor(() => expect(row('Consistency')).toHaveTextContent('Local reads may be stale'));
 });
 
 test('while a newly opened run is still being simulated, the dashboard already shows its site names', async () => {
@@ -403,7 +403,7 @@ test('a press on the strip pauses there, keeps the later cells, and offers the l
   click(/^3\ss: See why/);
   ui.settleAfter(({ summary }) => summary.lostWrites.length > 0);
   await ui.eventually(() =>
-    expect(screen.getByRole('dialog')).toHaveTextContent(/Asha.*Lost write/),
+    expect(screen.getByRole('dialog')).toHaveTextContent(/Asha gets: ✕\sPaid, then lost/),
   );
 });
 

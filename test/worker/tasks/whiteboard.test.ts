@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/engine/internal.ts';
 import { createBoardViewer } from '../../../src/worker/tasks/whiteboard.ts';
+import { deliver, read, set, staged, write } from '../../engine/whiteboard/staging.ts';
 
 test.each(['cp', 'ap', 'tunable', 'primary'] as const)(
   'under %s, a board that grows step by step looks as one that is opened anew, and draws each message that has a button',
@@ -21,3 +22,22 @@ test.each(['cp', 'ap', 'tunable', 'primary'] as const)(
     }
   },
 );
+
+test('a message that is delivered at an earlier step moves there, and the later read sees it', () => {
+  const { settings, steps } = staged([
+    set({ mode: 'tunable', read: 1, write: 1 }),
+    write('asha'),
+    deliver('asha', 'worli'),
+    read('asha'),
+    deliver('asha', 'vashi', 'read'),
+    deliver('asha', 'vashi', 'write'),
+  ]);
+  const actions = steps.map(({ action }) => action);
+  const viewOf = createBoardViewer();
+  const change = { kind: 'act', action: actions[4]! } as const;
+  const [view] = viewOf({ source: { settings, actions }, step: 2, change });
+  expect([view!.step, view!.actions.length, view!.skipped]).toEqual([3, 5, 0]);
+  const readOf = (all: typeof actions) =>
+    viewOf({ source: { settings, actions: all } })[0]!.verdicts.requests[1]!.read;
+  expect([readOf(actions), readOf([...view!.actions])]).toEqual([0, 1]);
+});

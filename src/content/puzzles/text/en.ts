@@ -7,7 +7,7 @@ export const en = {
       title: 'Make a read stale',
       task: 'Under AP, Asha writes 1 at Worli and Ravi reads at Vashi. Make him read 0 after her write is confirmed.',
       hint: 'Ravi must ask after Asha, and before her copy reaches Vashi.',
-      why: 'Under AP, a write is confirmed before the other replicas have it.',
+      why: 'Under AP, each replica answers without asking the others.',
     },
     'new-then-old': {
       title: 'Read the new value, then the old',
@@ -23,9 +23,9 @@ export const en = {
     },
     'quorum-read': {
       title: 'Send a quorum read back in time',
-      task: 'Each request needs two of the three replicas. Make Ravi read Asha’s 1, and Meera, who begins after that, read 0.',
+      task: 'A read asks two replicas, and keeps the newer value. Make Ravi read Asha’s 1, and Meera, who begins later, read 0.',
       hint: 'Let Asha’s write reach only one replica. Ravi must hear from that one, and Meera from the other two.',
-      why: 'The write was still under way, so a quorum could miss it.',
+      why: 'The write was still under way, so one pair of replicas could miss it.',
     },
     'raft-read': {
       title: 'Get a stale read from Raft',

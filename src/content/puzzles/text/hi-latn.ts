@@ -7,7 +7,7 @@ export const hiLatn: PuzzleMessages = {
       title: 'Ek read ko stale banaiye',
       task: 'AP mein Asha Worli par 1 likhti hai, Ravi Vashi par padhta hai. Write confirm hone ke baad bhi usko 0 dilwaiye.',
       hint: 'Ravi Asha ke baad pooche, par copy ke Vashi pahunchne se pehle.',
-      why: 'AP mein write baaki replicas tak pahunchne se pehle confirm ho jaata hai.',
+      why: 'AP mein har replica baakiyon se pooche bina jawab deta hai.',
     },
     'new-then-old': {
       title: 'Pehle nayi value, phir purani',
@@ -23,9 +23,9 @@ export const hiLatn: PuzzleMessages = {
     },
     'quorum-read': {
       title: 'Quorum read ko peeche le jaiye',
-      task: 'Har request ko teen mein se do replicas chahiye. Ravi ko Asha ka 1 dilwaiye, aur uske baad poochne wali Meera ko 0.',
+      task: 'Read do replicas mein se nayi value leta hai. Ravi ko Asha ka 1 dilwaiye, aur uske baad poochne wali Meera ko 0.',
       hint: 'Asha ka write sirf ek replica tak pahunchaiye. Ravi ko uska jawab mile, aur Meera ko baaki do ka.',
-      why: 'Write abhi adhoora tha, isliye ek quorum se chhoot gaya.',
+      why: 'Write abhi adhoora tha, isliye replicas ki ek jodi se chhoot gaya.',
     },
     'raft-read': {
       title: 'Raft se stale read nikaliye',

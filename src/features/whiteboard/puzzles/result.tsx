@@ -134,7 +134,7 @@ export function PuzzleResult(props: { readonly id: PuzzleId; readonly children: 
     );
   const isOver =
     view.verdicts.consistency.open === 0 &&
-    view.offers.actions.every(({ kind }) => ['deliver', 'drop', 'restart'].includes(kind));
+    view.offers.actions.every(({ kind }) => kind === 'deliver' || kind === 'restart');
   if (!isOver) return children;
   return (
     <Outcome headline={text.missed} detail={hint}>

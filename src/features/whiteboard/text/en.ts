@@ -65,7 +65,7 @@ export const en = {
     gather: 'Stop waiting for a leader',
     hints: 'Hand off hints',
     'anti-entropy': 'Start anti-entropy',
-    operation: 'Time out the request',
+    operation: 'Time out now: wait for a quorum',
     'paxos/deadline': 'Time out the request',
     'paxos/back-off': 'Try Paxos again',
     'paxos/commit': 'Time out the commit',
@@ -92,24 +92,29 @@ export const en = {
   steps: 'Steps',
   step: (p: { step: number; count: number }) => `Step ${p.step} of ${p.count}`,
   stepThrough: 'Step through it',
+  deleteLater: 'Delete the later steps',
   holdReplies: 'Hold replies',
   hideResults: 'Hide results',
   present: 'Present',
   stopPresenting: 'Stop presenting',
-  lists: { stories: 'Stories', puzzles: 'Puzzles', done: 'done' },
+  lists: { both: 'Stories and puzzles', stories: 'Stories', puzzles: 'Puzzles', done: 'done' },
   hints: {
     puzzle: 'Start a request. Its messages wait until you deliver them.',
     opening: 'Asha’s write has reached only Worli. Let Ravi read at Vashi.',
     empty: 'Nothing moves until you press it. Begin with a write. Each name has a menu.',
     start: 'Before the first step.',
-    received: 'This is the finished picture.',
+    received: 'You can go on from here.',
     client: (p: { what: string }) => `${p.what}: which client?`,
     replica: (p: Named) => `Which replica does ${p.name} ask?`,
     cut: 'Choose where to cut, or draw a stroke between two lanes.',
-    replayed: (p: { skipped: number }) =>
-      p.skipped === 0
-        ? 'Replayed with the new settings. Undo goes back.'
-        : `Replayed. Skipped ${plural(p.skipped, 'action')} that can no longer happen.`,
+    request: (p: Named) => `What does ${p.name} ask for?`,
+    stroke:
+      'Draw from a client to a replica to ask it, along a message to deliver it, or between two lanes to cut.',
+    replayed: 'Replayed the same steps.',
+    switched: 'Replayed in this mode, with every message delivered. Undo goes back.',
+    inserted: 'Inserted before the later steps.',
+    skipped: (p: { skipped: number }) =>
+      `Skipped ${plural(p.skipped, 'action')} that can no longer happen.`,
     full: (p: { limit: number }) => `The board is full at ${p.limit} steps. Undo, or clear it.`,
     problem: 'The protocol failed, so the board is unchanged.',
     found: (p: { steps: number; states: number }) =>
@@ -151,15 +156,17 @@ export const en = {
   breaks: (p: { guarantee: string }) => `That breaks ${p.guarantee}.`,
   lostWrite: (p: { value: string }) => `${p.value} was confirmed, and is lost.`,
   nothingWrong: 'Nothing wrong yet',
+  soFar: 'Linearizable so far.',
   stillOpen: (p: Counted) =>
     `${plural(p.count, 'request')} still ${p.count === 1 ? 'waits' : 'wait'}.`,
   oneOrder: 'One order explains every answer.',
   noRequests: 'No requests yet',
   waits: {
-    messages: (p: Named & Counted) => `${p.name} waits for ${plural(p.count, 'message')}.`,
+    messages: (p: Named) => `${p.name} waits for a delivery.`,
     cut: (p: Named) => `${p.name} cannot be answered while the cut lasts.`,
     crash: (p: Named) => `${p.name} cannot be answered until a replica restarts.`,
-    timeout: (p: Named) => `Nothing is on its way for ${p.name}: time out, or send again.`,
+    timeout: (p: Named) =>
+      `Nothing is on its way for ${p.name}. Press a name to time out or send again.`,
     failed: (p: Named) => `${p.name} was refused.`,
     unknown: (p: Named) => `${p.name} got no answer.`,
   },
@@ -178,7 +185,7 @@ export const en = {
     serial: 'SERIAL (Paxos)',
     sloppyQuorum: 'Sloppy quorum',
     hintedHandoff: 'Hinted handoff',
-    raisedTimestamps: 'Raised timestamps',
+    raisedTimestamps: 'Timestamps rise above all seen',
     preVote: 'PreVote',
     checkQuorum: 'CheckQuorum',
     deduplication: 'Deduplication',

@@ -114,7 +114,7 @@ export const en = {
   overspent: (paid: string, initial: string) => `${paid} paid out of ${initial}`,
   time: 'time',
   notToScale: 'not to scale',
-  folded: (n: number) => `${plural(n, 'message')} folded`,
+  folded: (n: number) => `${plural(n, 'message')} not drawn`,
   alike: 'identical input',
   without: (name: string) => `Without ${name}`,
   with: (name: string) => `With ${name}`,

@@ -78,7 +78,7 @@ it.each([
   [
     'two-leaders',
     2,
-    /Old leader.*2 of 5 have it.*Not committed Asha.*New leader.*3 of 5 have it.*Committed Ravi: Paid/,
+    /^(?!.*Asha gets).*BKC: leader, term 2.*Worli: stores pay ₹400, without applying it.*Ravi gets: Paid/,
   ],
 ])('the figure of %s at index %i tells its point in words too', async (id, index, words) => {
   const { start, skip, settle, now } = await renderLessonApp();

@@ -197,7 +197,7 @@ export const en = {
     ],
     randomTimeouts: [
       'BKC, the leader, crashes. The timeouts differ, so one replica soon gets a majority.',
-      'With equal timeouts all four stand together, term after term, and each votes for itself.',
+      'With equal timeouts several stand at once and split the votes, term after term.',
     ],
     raisedTimestamps: [
       'Ravi pays at Andheri, whose clock is ahead. Asha pays later. Her write is stamped above his, as by a logical clock.',

@@ -200,7 +200,7 @@ export const hiLatn: SceneMessages = {
     ],
     randomTimeouts: [
       'Leader BKC crash hota hai. Timeouts alag-alag hain, isliye ek replica ko jaldi majority mil jaati hai.',
-      'Timeouts barabar hon, toh har term mein chaaron saath khade hote hain, aur khud ko vote dete hain.',
+      'Timeouts barabar hon, toh har term mein kai replicas saath khade hote hain, aur vote bant jaate hain.',
     ],
     raisedTimestamps: [
       'Ravi Andheri par payment karta hai, jiski ghadi aage hai. Baad mein Asha ke write ko, logical clock ki tarah, usse bada timestamp milta hai.',

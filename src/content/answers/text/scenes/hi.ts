@@ -188,7 +188,7 @@ export const hi: SceneMessages = {
     ],
     randomTimeouts: [
       'Leader BKC क्रैश होता है। Timeout अलग-अलग हैं, इसलिए एक replica को जल्दी majority मिल जाती है।',
-      'Timeout बराबर हों, तो हर term में चारों साथ खड़े होते हैं, और ख़ुद को वोट देते हैं।',
+      'Timeout बराबर हों, तो हर term में कई replica साथ खड़े होते हैं, और वोट बँट जाते हैं।',
     ],
     raisedTimestamps: [
       'रवि अंधेरी पर पेमेंट करता है, जिसकी घड़ी आगे है। बाद में आशा के write को, logical clock की तरह, उससे बड़ा timestamp मिलता है।',

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import type { KeyboardEvent } from 'react';
-import type { Diagram, DiagramPart, DiagramView } from '../../../../engine/internal.ts';
+import type { Diagram, DiagramPart } from '../../../../engine/internal.ts';
 import { isVoted } from '../../../../app/run/main-service.ts';
 import { fineMoment } from '../../../../i18n/format.ts';
 import { loadInside } from '../../../../i18n/inspector/load.ts';
@@ -64,9 +64,7 @@ function SpaceTime(props: {
   const [zoom, setZoom] = useState(1);
   const [isLarge, setLarge] = useState(false);
   const [selected, select] = useState<DiagramPart | null>(null);
-  const about = ({ chosen: ids, election: 'election' } as Record<string, DiagramView['about']>)[
-    subject
-  ];
+  const about = subject === 'chosen' ? ids : subject === 'election' && subject;
   const shows = options.filter((one) => one !== 'table');
   const snapshot = useDiagram({ shows, ...(about && { about }), ...(selected && { selected }) });
   const isTrue = options.includes('times');

@@ -99,9 +99,9 @@ describe('the space-time diagram', () => {
   it('unfolds the heartbeats, and shows the logs, on demand', async () => {
     const { panel, press, sentences } = await afterPayment();
     const drawn = sentences().length;
-    expect(panel).toHaveTextContent(/\d+ messages folded/);
+    expect(panel).toHaveTextContent(/\d+ messages not drawn/);
     press('All messages');
-    expect(panel).not.toHaveTextContent(/messages folded/);
+    expect(panel).not.toHaveTextContent(/messages not drawn/);
     expect(sentences().length).toBeGreaterThan(drawn);
     press('Logs');
     expect(sentences().join()).toMatch(/BKC: the terms in its log are \d/);

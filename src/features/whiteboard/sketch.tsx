@@ -1,0 +1,51 @@
+/** The surface on which a pointer draws. It shows the stroke, and acts when the pointer is lifted. */
+import { useState } from 'react';
+import type { PointerEvent as ReactPointerEvent } from 'react';
+import { useBoard } from './context.ts';
+import { follow } from './gestures.ts';
+import { meaningOf } from './stroke.ts';
+
+type Point = Pick<PointerEvent, 'clientX' | 'clientY'>;
+
+/** A shorter one is a press that slipped. */
+const LEAST_STROKE_PX = 16;
+
+export function Sketch({ isDown }: { readonly isDown: boolean }) {
+  const { board, view } = useBoard();
+  const [drawn, setDrawn] = useState<{ path: string; meaning: string } | null>(null);
+  const begin = (start: ReactPointerEvent<SVGElement>): void => {
+    const { left, top, width, height } = start.currentTarget.getBoundingClientRect();
+    const lengthTo = (end: Point) => [end.clientX - start.clientX, end.clientY - start.clientY];
+    const across = ({ clientX, clientY }: Point): number =>
+      (isDown ? (clientX - left) / width : (clientY - top) / height) * view.diagram.lanes.length -
+      0.5;
+    const meaningAt = (end: Point) =>
+      meaningOf(view, {
+        from: across(start),
+        to: across(end),
+        alongPx: Math.abs(lengthTo(end)[isDown ? 1 : 0]!),
+      });
+    follow(
+      (end) => {
+        const meant = meaningAt(end);
+        setDrawn({
+          path: `M${start.clientX - left} ${start.clientY - top}l${lengthTo(end).join(' ')}`,
+          meaning: meant ? ('action' in meant ? meant.action : meant.choice).kind : 'none',
+        });
+      },
+      (end) => {
+        setDrawn(null);
+        if (!end || Math.hypot(...lengthTo(end)) < LEAST_STROKE_PX) return;
+        const meant = meaningAt(end);
+        if (!meant) board.store.setState({ notice: { kind: 'stroke' }, choice: null });
+        else if ('action' in meant) board.act(meant.action);
+        else board.choose(meant.choice);
+      },
+    );
+  };
+  return (
+    <svg className="board-sketch" aria-hidden="true" onPointerDown={begin}>
+      {drawn && <path d={drawn.path} data-meaning={drawn.meaning} />}
+    </svg>
+  );
+}
