@@ -145,6 +145,8 @@ export interface InspectView {
   readonly name?: Label;
   /** The ids by which `openPanel` leads here from elsewhere. Choosing the view opens the first. */
   readonly panels?: readonly PanelId[];
+  /** It is shown in place of a view of its tab that is not on offer. Otherwise the first view is. */
+  readonly standsIn?: true;
   /** A view that does not apply to the run gives way to the first of its tab that does. */
   readonly isAvailable?: (state: State, shell: ShellContext) => boolean;
   readonly load: Load<ComponentType>;

@@ -8,7 +8,7 @@ import { LiveMap } from '../../src/screen/map/map-wiring.tsx';
 import { loadFlowWords } from '../../src/i18n/flows/load.ts';
 import { renderStage } from '../shell/render-app.tsx';
 import type { RenderedApp } from '../shell/render-app.tsx';
-import { find, get, press } from '../shell/user.ts';
+import { find, get, press, textsByRole } from '../shell/user.ts';
 import { findInspect } from '../features/inspect/inspect.ts';
 
 async function open(stage: string | Scenario, language: Language = 'en'): Promise<RenderedApp> {
@@ -25,18 +25,20 @@ async function openUpi(): Promise<RenderedApp> {
   await find.button('Meera: Pay Divya ₹300');
   await waitFor(() => expect(caption()).toMatch(/^One bank debits, another credits/));
   await find.button(/^Delhi bank.*Kabir’s account/);
-  await waitFor(() => expect(trail()).toBeInTheDocument());
   return ui;
 }
 
 const phone = (name = 'Meera') => get.region(new RegExp(`^${name}’s phone`));
-const trail = () => document.querySelector<HTMLElement>('.mechanism figure')!;
-/** The lanes of the calls, without the phone’s, and without the note of a cut, which is measured later. */
-const calls = (): string[] =>
-  within(trail())
-    .getAllByRole('listitem')
-    .map(({ textContent }) => textContent.replaceAll('\u00a0', ' ').replace('cut off ', '').trim())
-    .filter((lane) => !lane.includes('phone:'));
+const trail = () => document.querySelector<HTMLElement>('.mechanism')!;
+/** The diagram's sentences, once it has caught up with the run. */
+async function told(ui: RenderedApp): Promise<string> {
+  act(() => ui.actions.play(false));
+  await ui.eventually(() => within(trail()).getAllByRole('listitem'));
+  ui.settle();
+  const sentences = textsByRole('listitem', trail()).join(' | ').replaceAll('\u00a0', ' ');
+  act(() => ui.actions.play(true));
+  return sentences;
+}
 const caption = (): string =>
   document.querySelector('p.caption')?.textContent.replaceAll('\u00a0', ' ') ?? '';
 const tag = (name: string | RegExp) => screen.findByRole('img', { name });
@@ -55,10 +57,9 @@ it('a payment made during a partition shows as Pending and ends as paid', async 
   expect(phone()).toHaveTextContent(
     /Pending · ₹300 to Divya Don’t pay again\. Debited\. The credit to Divya is not confirmed\. Next check in \d+\ss\./,
   );
-  expect(calls()).toEqual([
-    'Mumbai bank debit ₹300: done',
-    expect.stringMatching(/^Bengaluru bank credit ₹300: not done, 2 attempts, retry in/),
-  ]);
+  expect(await told(ui)).toMatch(
+    /Mumbai bank: holds ₹4,700.*Switch: credit \| Switch to Bengaluru bank: request\. It is lost at the cut\. \| Meera gets: Pending\.$/,
+  );
   expect(caption()).toBe('Bengaluru bank timed out. Credited or not? The switch cannot know.');
   await tag(/: ₹300 in flight$/);
   await tag('Bengaluru bank: 1 call unanswered');
@@ -69,7 +70,9 @@ it('a payment made during a partition shows as Pending and ends as paid', async 
   ui.until(({ summary }) => summary.groups.length === 1);
   expect(caption()).toBe('All is repaired. The next retry will get through.');
   ui.until((state) => trailOf(state)?.stage === 'paid');
-  expect(calls()[1]).toBe('Bengaluru bank credit ₹300: done once, 4 attempts');
+  expect(await told(ui)).toMatch(
+    /repaired.*Bengaluru bank: credit, again \| Bengaluru bank: holds ₹5,300/,
+  );
   expect(phone()).toHaveTextContent('Pending');
   expect(caption()).toBe('The outcome is known, but the phone has yet to ask for it.');
   ui.until((state) => trailOf(state)?.lateReply === 'ok');
@@ -87,10 +90,9 @@ it('the payment view shows that money was created if the payer is refunded altho
   expect(caption()).toBe('One-way partition: Bengaluru bank gets calls, but its replies are lost.');
   await user.click(get.button('Meera: Pay Divya ₹300'));
   ui.until((state) => trailOf(state)?.operation.outcome === 'declined');
-  expect(calls()).toEqual([
-    'Mumbai bank debit ₹300: rolled back refund: done',
-    'Bengaluru bank no reply credit ₹300: done',
-  ]);
+  expect(await told(ui)).toMatch(
+    /^Switch: cannot hear Bengaluru bank \|.*Bengaluru bank: holds ₹5,300.*reply\. It is lost in a one-way partition.*refund \| Mumbai bank: holds ₹5,000/,
+  );
   await tag(/: ₹300 from nowhere$/);
   act(() => ui.actions.openPanel('payments'));
   const panel = await findInspect();
@@ -111,9 +113,9 @@ it('a client’s Pay button sends the chosen amount to the chosen payee', async 
   expect(phone()).toHaveTextContent('Not paid · ₹9,000 to Kabir There is not enough');
   press('w');
   ui.until((state) => trailOf(state, 'kabir')?.operation.outcome === 'ok');
-  expect(trail()).toHaveTextContent('Kabir ₹300 to Divya');
+  expect(await told(ui)).toMatch(/Kabir asks: pay ₹300.*Delhi bank: debit.*Bengaluru bank: credit/);
   await user.selectOptions(within(phone('Kabir')).getAllByRole('combobox')[0]!, 'Meera');
-  expect(calls()).toEqual(['Mumbai bank debit ₹9,000: declined']);
+  expect(await told(ui)).toMatch(/Meera asks: pay ₹9,000.*Mumbai bank: declines(?!.*credit)/);
 });
 
 it('an open circuit breaker is marked on the map and reported to the payer', async () => {
@@ -150,10 +152,9 @@ it.each(['hi-Latn', 'hi'] as const)(
     press('q');
     ui.until((state) => trailOf(state)?.operation.outcome === 'ok');
     const { trail: text } = await loadFlowWords(language);
-    await waitFor(() => {
-      expect(trail()).toHaveTextContent(`${text.acts.give} ₹300`);
-      expect(trail()).not.toHaveTextContent(/bank-|undefined/);
-    });
+    const sentences = await told(ui);
+    expect(sentences).toContain(`: ${text.acts.give} |`);
+    expect(sentences).not.toMatch(/bank-|undefined/);
   },
 );
 
@@ -192,8 +193,8 @@ it('the payment view can show a multi-step transaction whose stages and services
   await waitFor(() => {
     expect(caption()).toBe('Stage “sending”: debit ₹200 → till.');
     expect(phone('Asha')).toHaveTextContent('Accepted · ₹200 Not debited yet.');
-    expect(calls()[0]).toMatch(/^till debit: not done/);
   });
+  expect(await told(ui)).toMatch(/main: debit.*main to till: request\. It is lost at the cut/);
   press('0');
   ui.until((state) => trailOf(state, 'asha')?.stage === 'paid');
   await find.button(/₹400, till/);
@@ -222,21 +223,17 @@ it('for a CRDT wallet, the UI shows how much each city’s payments have changed
   await find.button(/^Mumbai.*-₹50, Divya \+ Kabir/);
 });
 
-it('the saga view shows a lost refund in the same lane as the charge that it should have undone', async () => {
+it('the saga’s diagram shows that a refund is lost at the cut, while the order is cancelled', async () => {
   const ui = await open('microservices');
   ui.actions.changeSettings([{ path: 'strategy', value: 'refund-once' }]);
   await waitFor(() => expect(ui.state().run.settings).toHaveLength(1));
   ui.until(({ seekStatus }) => seekStatus === null);
-  await waitFor(() => expect(calls()[3]).toBe('Points reward: not yet'));
   ui.actions.pay('kabir', 200);
   ui.until((state) => trailOf(state, 'kabir')?.stage === 'cooking');
   ui.actions.cut(['pay-line']);
   ui.until((state) => trailOf(state, 'kabir')?.stage === 'cancelled');
-  expect(calls()).toEqual([
-    'Orders save: rolled back cancel: done',
-    'Payment charge: done refund: lost, no retry',
-    'Kitchen cook: declined',
-    'Points reward: not reached',
-  ]);
+  expect(await told(ui)).toMatch(
+    /Payment: charge.*Kitchen: declines.*App: refund \| App to Payment: request\. It is lost at the cut.*Orders: cancel/,
+  );
   expect(phone('Kabir')).toHaveTextContent('Ordered');
 });

@@ -62,9 +62,14 @@ export function faultsOf(trace: Trace, parties: readonly Party[], until: Micros)
           (one.kind === 'set' && one.path === `hosts.${host}.${kind}` && one.value > 0)),
     );
     const amount = cause && ('offset' in cause ? cause.offset : 'value' in cause && cause.value);
+    const other = parties.find((one) => one.kind === 'service' && hostsOf(one).includes(peer!));
     if (['storm', 'loss', 'extra'].includes(kind)) add({ kind, lane: null }, since, end);
     else if (kind !== 'cut' && lane >= 0)
-      add({ kind, lane, ...(peer && { peers: [peer] }), ...(amount && { amount }) }, since, end);
+      add(
+        { kind, lane, ...(peer && { peers: [other?.id ?? peer] }), ...(amount && { amount }) },
+        since,
+        end,
+      );
   }
   return faults.sort((a, b) => a.from - b.from);
 }

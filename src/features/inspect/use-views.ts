@@ -26,9 +26,7 @@ export function useViews() {
     allViews.find(({ panels }) => panel && panels?.includes(panel)) ?? last ?? allViews[0]!;
   const tab = allTabs.find(({ views }) => views.includes(wanted))!;
   const views = tab.views.filter((one) => offered.includes(one));
-  // A view that is not on offer gives way to the next that is.
-  const view =
-    tab.views.slice(tab.views.indexOf(wanted)).find((one) => views.includes(one)) ?? views.at(-1)!;
+  const view = views.includes(wanted) ? wanted : (views.find((one) => one.standsIn) ?? views[0]!);
   useLayoutEffect(() => {
     store.setState({ view });
     // The worker sends the log and the replicas' state only while their own id is open.

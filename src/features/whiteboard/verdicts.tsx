@@ -34,13 +34,15 @@ export function useConsistency() {
   const { violation, session, lostWrites, open } = view.verdicts.consistency;
   const broken =
     session && text.breaks({ guarantee: MODEL_TERMS[session.guarantee].toLowerCase() });
+  const [lost] = lostWrites;
+  const cause =
+    lost?.cause === 'skew' && text.lostToClock({ value: assignment(lost.key, lost.data) });
   if (violation) {
-    const detail = [violationText(context, violation), broken].filter(Boolean).join(' ');
+    const detail = [violationText(context, violation), cause || broken].filter(Boolean).join(' ');
     return { tone: 'bad', headline: `✕ ${verdict.notLinearizable}`, detail };
   }
-  const [lost] = lostWrites;
   if (lost) {
-    const detail = text.lostWrite({ value: assignment(lost.key, lost.data) });
+    const detail = cause || text.lostWrite({ value: assignment(lost.key, lost.data) });
     return { tone: 'wait', headline: verdict.lostWrite, detail };
   }
   const hasAnswers = view.verdicts.availability.answered > 0;

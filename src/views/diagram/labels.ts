@@ -104,11 +104,14 @@ function resultChip(context: DiagramWords, diagram: Diagram, request: DiagramReq
       text: `✕\u00a0${headline}${why === 'too-old' ? `: ${text.tooOld}` : ''}`,
       kind: 'bad',
     };
-  if (outcome === 'unknown')
-    return {
-      text: wordsOf(context.words, record).flowReply ? headline : text.noAnswer,
-      kind: 'wait',
-    };
+  if (outcome === 'unknown') {
+    // The replica may have answered that it cannot tell.
+    const isTold = diagram.messages.some(
+      (one) => one.to === request.lane && one.end === 'arrived' && one.endsAt === record.finishedAt,
+    );
+    const usual = isTold ? text.unknown : text.noAnswer;
+    return { text: wordsOf(context.words, record).flowReply ? headline : usual, kind: 'wait' };
+  }
   const isValue = op.f === 'read' && seen;
   const done = op.f === 'write' || isPlain(context, op.key) ? text.ok : headline;
   const answer = isValue ? valueText(context, record.service, op.key, seen) : done;
@@ -161,13 +164,10 @@ function stampText(stamp: Micros, before: Micros | null): string {
 
 function faultText({ words, text }: DiagramWords, diagram: Diagram, fault: DiagramFault) {
   const { kind, amount = 0, peers = [] } = fault;
-  const names = list(
-    peers.map((host) => shortPlaceName(words, host)),
-    words.and,
-  );
+  const names = list([...new Set(peers.map((host) => shortPlaceName(words, host)))], words.and);
   const others = diagram.lanes.filter((lane) => lane.kind === 'replica').length - 1;
   if (kind === 'block')
-    return peers.length >= Math.max(2, others) ? text.deaf : text.blocked(names);
+    return others > 0 && peers.length >= Math.max(2, others) ? text.deaf : text.blocked(names);
   if (kind === 'hold') return text.held(names);
   if (kind === 'skew') return text.skew(`${amount < 0 ? '−' : '+'}${duration(Math.abs(amount))}`);
   if (kind === 'disk') return text.disk(duration(amount));

@@ -114,8 +114,6 @@ function drawn(
   };
   const cached = <T>(name: string, compute: () => T): T =>
     (recordings.get(name) ?? recordings.set(name, compute()).get(name)) as T;
-  // Timestamps explain nothing while all clocks agree.
-  const stamps = run.interventions.some(({ kind }) => kind === 'skew') ? ['stamps' as const] : [];
   return diagramOf(
     { simulation, replay: { ...replayOf(run), advance }, cached },
     {
@@ -124,7 +122,7 @@ function drawn(
       from: BOARD_START,
       lanes: boardLanes(settings),
       keeps: ids.filter((id) => !late.has(id)),
-      shows: ['elections', 'defeats', 'repairs', 'sides', 'verdict', ...stamps],
+      shows: ['elections', 'defeats', 'repairs', 'sides', 'verdict'],
     },
   );
 }

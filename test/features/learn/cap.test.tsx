@@ -1,9 +1,9 @@
 import { within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { renderApp, renderPlayed } from '../../shell/render-app.tsx';
+import type { RenderedApp } from '../../shell/render-app.tsx';
 import { CUT, DOUBLE_SPEND, ms, pay, runOf } from '../../shell/runs.ts';
 import { click, get, openPhone } from '../../shell/user.ts';
-import { listedRequests } from '../inspect/inspect.ts';
 
 /** Plays the run for 4 s, by which time every request in `interventions` has a reply, then pauses. */
 const played = (mode: 'cp' | 'ap', interventions = DOUBLE_SPEND) =>
@@ -21,13 +21,16 @@ describe('the UI’s explanation of CAP and the modes', () => {
   });
 });
 
+const findReason = (ui: RenderedApp, reason: string | RegExp) =>
+  ui.eventually(() => expect(get.dialog('Inspect')).toHaveTextContent(reason));
+
 describe('the “See why” button that explains a client’s result', () => {
   it('explains that a payment’s outcome is unknown because it was forwarded before the leader was found unreachable', async () => {
     const ui = await played('cp', [CUT, pay(ms(1605), 'asha', 400)]);
     expect(ui.state().summary.operations.at(-1)).toMatchObject({ outcome: 'unknown' });
     click(/^Pending: /, openPhone('Asha'));
-    await listedRequests(ui);
-    expect(get.region('Selected request').textContent).toContain(
+    await findReason(
+      ui,
       'It had gone out to other replicas before Nariman Point noticed that the leader was lost, so Nariman Point cannot say how it ended.',
     );
   });
@@ -35,9 +38,6 @@ describe('the “See why” button that explains a client’s result', () => {
   it('explains a failed payment by saying how many replicas were reachable', async () => {
     const ui = await played('cp');
     click(/^Refused: /, openPhone('Asha'));
-    await listedRequests(ui);
-    expect(get.region('Selected request').textContent).toMatch(
-      /Nariman Point reaches 2 of 5 replicas/,
-    );
+    await findReason(ui, /Nariman Point reaches 2 of 5 replicas/);
   });
 });

@@ -103,6 +103,18 @@ describe('from the empty board, a story gets its two verdicts', () => {
       '2 of 2 answered',
     ],
     [
+      'a write that a slow clock loses',
+      [
+        ask('Asha', 'Write x = 1', 'Worli'),
+        menu('Vashi', 'Set the clock 60\u00a0s behind'),
+        ask('Ravi', 'Write x = 2', 'Vashi'),
+        one(text.deliverAll),
+      ],
+      4,
+      'x = 2 came later, but a wrong clock gave it the older timestamp.',
+      '2 of 2 answered',
+    ],
+    [
       'the proof under CP',
       [...PROOF, mode('CP')],
       4,

@@ -403,7 +403,7 @@ test('a press on the strip pauses there, keeps the later cells, and offers the l
   click(/^3\ss: See why/);
   ui.settleAfter(({ summary }) => summary.lostWrites.length > 0);
   await ui.eventually(() =>
-    expect(screen.getByRole('dialog')).toHaveTextContent(/Asha gets: ✕\sPaid, then lost/),
+    expect(screen.getByRole('dialog')).toHaveTextContent(/Asha gets: Paid, then lost/),
   );
 });
 

@@ -22,12 +22,14 @@ export const why: InspectTab = {
     {
       name: { en: 'Proof', 'hi-Latn': 'Saboot', hi: 'सबूत' },
       panels: ['why'],
+      standsIn: true,
       isAvailable: hasProof,
       load: async () => (await import('./proof-view.tsx')).ProofView,
     },
     {
       name: { en: 'Cases', 'hi-Latn': 'Cases', hi: 'मामले' },
       panels: ['cases', 'bill'],
+      standsIn: true,
       isAvailable: (state, { system }) =>
         !hasProof(state) || Boolean(system ?? focusOf(state.scenario).invariant),
       load: async () => (await import('./cases/cases-view.tsx')).CasesView,

@@ -155,6 +155,8 @@ export const en = {
   },
   breaks: (p: { guarantee: string }) => `That breaks ${p.guarantee}.`,
   lostWrite: (p: { value: string }) => `${p.value} was confirmed, and is lost.`,
+  lostToClock: (p: { value: string }) =>
+    `${p.value} came later, but a wrong clock gave it the older timestamp.`,
   nothingWrong: 'Nothing wrong yet',
   soFar: 'Linearizable so far.',
   stillOpen: (p: Counted) =>

@@ -151,6 +151,7 @@ export const hiLatn: BoardMessages = {
   },
   breaks: (p) => `Isse ${p.guarantee} ki guarantee tootti hai.`,
   lostWrite: (p) => `${p.value} confirm hua tha, par kho gaya.`,
+  lostToClock: (p) => `${p.value} baad mein aaya, par galat clock se uska timestamp purana bana.`,
   nothingWrong: 'Abhi tak sab sahi',
   soFar: 'Ab tak linearizable.',
   stillOpen: (p) => `${p.count} request ka jawab baaki hai.`,

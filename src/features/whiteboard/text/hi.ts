@@ -142,6 +142,7 @@ export const hi: BoardMessages = {
   },
   breaks: (p) => `इससे ${p.guarantee} की गारंटी टूटती है।`,
   lostWrite: (p) => `${p.value} कन्फ़र्म हुआ था, पर खो गया।`,
+  lostToClock: (p) => `${p.value} बाद में आया, पर ग़लत घड़ी से उसका timestamp पुराना बना।`,
   nothingWrong: 'अभी तक सब सही',
   soFar: 'अब तक linearizable।',
   stillOpen: (p) => `${p.count} रिक्वेस्ट का जवाब बाक़ी है।`,

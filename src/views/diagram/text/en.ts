@@ -8,6 +8,7 @@ export const en = {
   stamp: (time: string) => `timestamp ${time}`,
   ok: 'ok',
   anomalies: { staleRead: 'stale', lostWrite: 'then lost', otherAnomaly: 'violation' },
+  unknown: 'outcome unknown',
   noAnswer: 'no answer',
   tooOld: 'data too old',
   noLeader: 'cannot reach the leader',

@@ -1,4 +1,5 @@
 import type {
+  Diagram,
   DiagramPart,
   MessageDetails,
   PartDetails,
@@ -6,9 +7,12 @@ import type {
 } from '../../../../engine/internal.ts';
 import { fineMoment } from '../../../../i18n/format.ts';
 import { personName } from '../../../../i18n/names.ts';
+import { loadProof } from '../../../../i18n/proof/load.ts';
 import { ANNOUNCED } from '../../../../kit/announced.ts';
 import { Button, QuietButton } from '../../../../kit/buttons.tsx';
 import { useActions } from '../../../../kit/context.ts';
+import { useLazy } from '../../../../kit/lazy.ts';
+import { whyText } from '../../../../views/operations/operations.tsx';
 import { askedHost } from '../../../../wording/client-location.ts';
 import { operationName } from '../../../../wording/parts.ts';
 import { ticketText } from '../../../../wording/phone-text.ts';
@@ -33,8 +37,19 @@ function leadText(context: DiagramTextContext, details: PartDetails): string {
   return `${operationName(context, record)}: ${[headline, detail].filter(Boolean).join(', ')}.`;
 }
 
+/** Why the last request that failed did so, which its arrows may not tell. */
+function useReason({ words, scenario }: DiagramTextContext, { requests }: Diagram) {
+  const proofText = useLazy(loadProof);
+  const record = requests.findLast((one) => one.record.why !== undefined)?.record;
+  if (!proofText || !record) return null;
+  const name = personName(words, scenario.clients[record.client]!.id);
+  const reason = whyText(words, proofText, record, askedHost(scenario, record));
+  return reason && `${name}: ${reason}`;
+}
+
 export function SelectionDetails(
   props: Props & {
+    readonly diagram: Diagram;
     readonly details: PartDetails | null;
     readonly onOnly: (request: number) => void;
   },
@@ -42,6 +57,7 @@ export function SelectionDetails(
   const { textContext, details, onSelect } = props;
   const { text } = textContext;
   const { seekAndPause } = useActions();
+  const reason = useReason(textContext, props.diagram);
   const [time, request] =
     details?.kind === 'message'
       ? [details.message.sentAt, details.message.serves]
@@ -49,7 +65,7 @@ export function SelectionDetails(
   return (
     <>
       <p className="st-lead" {...ANNOUNCED}>
-        {details && <b>{leadText(textContext, details)}</b>}
+        {details ? <b>{leadText(textContext, details)}</b> : reason}
       </p>
       {!details && <p className="second">{text.means}</p>}
       {details && (

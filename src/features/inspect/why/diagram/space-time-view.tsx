@@ -133,7 +133,7 @@ function SpaceTime(props: {
         ))}
       </div>
       <SelectionDetails
-        textContext={textContext}
+        {...{ textContext, diagram }}
         details={details ?? null}
         onSelect={select}
         onOnly={(id) => openPanel('space-time', [id])}
