@@ -160,7 +160,8 @@ class DiagramBuilder {
     // A coordinator answers with the newest of several values, which need not be its own.
     const isOwnValue =
       to < 0 && op.f === 'read' && reply?.answeredBy.join() === `${simulation.replicas[from]!.id}`;
-    if (kind.endsWith('read-reply') || (isOwnValue && reply.outcome === 'ok'))
+    const isLeadersValue = kind === 'forward-reply' && op.f === 'read' && reply?.outcome === 'ok';
+    if (kind.endsWith('read-reply') || isLeadersValue || (isOwnValue && reply.outcome === 'ok'))
       sender?.repeat(sentAt, op.f === 'read' || from !== to, op.key);
     else if (from < 0 && status === 'delivered') receiver?.repeat(endedAt, false, op.key);
   }

@@ -1,7 +1,9 @@
 /** Decides what a diagram is about: its requests, and the stretches of the run that must be replayed to show them. */
-import { FaultTimeline } from '../analysis/fault-timeline.ts';
+import type { FaultTimeline } from '../analysis/fault-timeline.ts';
+import { judgeOf } from '../analysis/judge-of.ts';
 import type { OperationRecord } from '../history/history.ts';
-import { RequestJudge, isAnomaly } from '../measure/outcomes/judge.ts';
+import { isAnomaly } from '../measure/outcomes/judge.ts';
+import type { RequestJudge } from '../measure/outcomes/judge.ts';
 import { SECOND } from '../model.ts';
 import type { Micros, OperationId } from '../model.ts';
 import { playedInterventions } from '../scenario/layout/absent.ts';
@@ -115,10 +117,8 @@ function electionIn(simulation: Simulation, service: string): Stretch | null {
 }
 
 export function subjectOf(simulation: Simulation, query: DiagramQuery): Subject {
-  const { scenario, requests: source, played, now, manualOperations, moments } = simulation;
-  const timeline = new FaultTimeline(scenario, source.measurer.world, played);
-  const { wasDown, partitionAt } = timeline;
-  const judge = new RequestJudge({ ...source, now, wasDown, partitionAt });
+  const { now, manualOperations, moments } = simulation;
+  const { judge, timeline } = judgeOf(simulation);
   const { from, until = now, about, service, shows = [] } = query;
   const subject = (
     requests: readonly OperationRecord[],

@@ -1,6 +1,7 @@
 /** What a search looks for, and what solves a puzzle. */
+import { judgeOf } from '../analysis/judge-of.ts';
 import type { Guarantee } from '../checker/verdict.ts';
-import type { Measures } from '../measure/measures.ts';
+import type { LostWrite, Measures } from '../measure/measures.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { Stage } from './actions.ts';
 
@@ -13,6 +14,18 @@ const breaks =
       (_client, at) => simulation.session(at)[guarantee].violations > 0,
     );
 
+/** Leaves out a write that a concurrent one has overwritten, since a single order explains that. */
+export function wronglyLost(
+  { lostWrites }: Measures,
+  simulation: Simulation,
+): readonly LostWrite[] {
+  if (lostWrites.length === 0) return lostWrites;
+  const { judge } = judgeOf(simulation);
+  return lostWrites.filter(
+    ({ version }) => !judge.isLegallyOverwritten(simulation.operation(version)!),
+  );
+}
+
 const GOALS = {
   violation: ({ violations }) => violations.length > 0,
   'stale-read': ({ violations }, simulation) =>
@@ -22,7 +35,7 @@ const GOALS = {
     ),
   /** Two updates of one version, such as two payments from one balance. */
   'lost-update': ({ violations }) => violations.some(({ kind }) => kind === 'fork'),
-  'lost-write': ({ lostWrites }) => lostWrites.length > 0,
+  'lost-write': (measures, simulation) => wronglyLost(measures, simulation).length > 0,
   'read-your-writes': breaks('read-your-writes'),
   'monotonic-reads': breaks('monotonic-reads'),
   'monotonic-writes': breaks('monotonic-writes'),

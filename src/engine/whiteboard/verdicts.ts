@@ -9,6 +9,7 @@ import type { Operation, OperationId, Outcome, Why } from '../model.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { perform } from './actions.ts';
 import type { Stage } from './actions.ts';
+import { wronglyLost } from './goals.ts';
 import { deliverable, nameAmong, waitingFlights } from './messages.ts';
 import { SERVICE } from './scenario.ts';
 import { BOARD_LIMITS } from './settings.ts';
@@ -50,10 +51,10 @@ export interface BoardVerdicts {
     /** Of the answers so far. While requests are open, true means only that nothing is wrong yet. */
     readonly isLinearizable: boolean;
     readonly open: number;
-    /** The first violation. `blamed` has every request whose answer was wrong. */
+    /** The latest violation. `blamed` has every request whose answer was wrong. */
     readonly violation: BoardViolation | null;
     readonly blamed: readonly OperationId[];
-    /** A broken session guarantee, preferably one that the first violation's request broke. */
+    /** A broken session guarantee, preferably one that that violation's request broke. */
     readonly session: SessionViolation | null;
     /** Confirmed writes that no replica's value includes any more, whether or not a client has noticed. */
     readonly lostWrites: readonly LostWrite[];
@@ -142,7 +143,8 @@ function explained(
 
 export function boardVerdicts(stage: Stage): BoardVerdicts {
   const { simulation } = stage;
-  const { violations, sessions, lostWrites } = simulation.measures();
+  const measures = simulation.measures();
+  const { violations, sessions } = measures;
   const requests = simulation.history.map((record): BoardRequest => {
     const { id, op, outcome, why, seen, data } = record;
     const client = simulation.scenario.clients[record.client]!.id;
@@ -160,17 +162,17 @@ export function boardVerdicts(stage: Stage): BoardVerdicts {
   });
   const count = (...outcomes: readonly (Outcome | null)[]): number =>
     requests.filter(({ outcome }) => outcomes.includes(outcome)).length;
-  const [first] = violations;
-  const session = sessions.latest.find(({ blame }) => blame === first?.blame);
+  const latest = violations.at(-1);
+  const session = sessions.latest.find(({ blame }) => blame === latest?.blame);
   return {
     requests,
     consistency: {
-      isLinearizable: !first,
+      isLinearizable: !latest,
       open: count(null),
-      violation: first ? explained(simulation, first, session) : null,
+      violation: latest ? explained(simulation, latest, session) : null,
       blamed: [...new Set(violations.map(({ blame }) => blame))],
       session: session ?? sessions.latest[0] ?? null,
-      lostWrites,
+      lostWrites: wronglyLost(measures, simulation),
     },
     availability: {
       asked: requests.length,

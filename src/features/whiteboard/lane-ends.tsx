@@ -24,6 +24,9 @@ function ClientButtons({
   const context = useBoard();
   const { view, text, nameOf } = context;
   const chosen = useBoardState((state) => state.choice);
+  const isWaiting = view.verdicts.requests.some((one) => one.client === client && one.wait);
+  const canAsk = view.offers.actions.some((one) => one.kind === 'request' && one.client === client);
+  const isStranded = !canAsk && !view.puzzle && !view.offers.isFull;
   return (
     <fieldset className="board-client" style={style} aria-label={nameOf(client)}>
       {mainRequests(view).map((request) => {
@@ -43,9 +46,7 @@ function ClientButtons({
           )
         );
       })}
-      {view.verdicts.requests.some((one) => one.client === client && one.wait) && (
-        <span>{text.waiting}</span>
-      )}
+      {isWaiting ? <span>{text.waiting}</span> : isStranded && <span>{text.stranded}</span>}
     </fieldset>
   );
 }

@@ -3,7 +3,7 @@ import { useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import { personName, shortPlaceName } from '../../i18n/names.ts';
 import { QuietButton } from '../../kit/buttons.tsx';
-import { useShell } from '../../kit/context.ts';
+import { useScreen, useShell } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';
 import { panelTitle } from '../../kit/registry.ts';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
@@ -33,6 +33,7 @@ export function WhiteboardPage() {
   const puzzle = view?.puzzle;
   const hasFailed = useStore(board.store, ({ notice }) => notice?.kind === 'failed');
   const isCompact = useBreakpoint('compact');
+  const isPresenting = useScreen((state) => state.isPresenterView);
   const main = useRef<HTMLElement>(null);
   useEffect(() => board.attach(), [board]);
   useEffect(() => main.current?.focus({ preventScroll: true }), []);
@@ -76,7 +77,8 @@ export function WhiteboardPage() {
               <Tray />
             ))}
           <Bar />
-          <div className="board-side">
+          {/* Presenting starts it anew, with the verdicts in view. */}
+          <div key={String(isPresenting)} className="board-side">
             {puzzle ? (
               <PuzzleTask id={puzzle} />
             ) : (

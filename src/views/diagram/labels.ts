@@ -117,7 +117,7 @@ function resultChip(context: DiagramWords, diagram: Diagram, request: DiagramReq
   const answer = isValue ? valueText(context, record.service, op.key, seen) : done;
   // It is neither ticked nor crossed, since the picture does not show what is wrong with it.
   if (anomaly && !request.isExplained) return { text: answer, kind: 'note' };
-  const isSaid = anomaly === 'otherAnomaly' && diagram.isLinearizable === false;
+  const isSaid = isValue && anomaly === 'otherAnomaly' && diagram.isLinearizable === false;
   if (anomaly)
     return {
       text: `✕\u00a0${answer}${isSaid ? '' : `, ${text.anomalies[anomaly]}`}`,

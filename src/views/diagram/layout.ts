@@ -104,7 +104,7 @@ function evenAxisOf(diagram: Diagram, labels: readonly SizedLabel[], space: numb
     const crossing =
       label.chips[0]?.kind === 'wrong' &&
       messages.find((one) => one.sentAt > at && (one.from - lane) * (lane - one.to) > 0);
-    if (crossing) distances.push([at, crossing.sentAt, length - SLANT]);
+    if (crossing) distances.push([at, crossing.sentAt, length - lead]);
   }
   // Nothing happens beside the first values, which are those of before the beginning.
   const opening = Math.max(

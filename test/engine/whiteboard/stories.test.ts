@@ -173,6 +173,12 @@ describe('a story is staged from the empty board, and gets its verdicts', () => 
   });
 });
 
+test('a write that a concurrent one overwrites is not lost', () => {
+  const board = staged([set({ mode: 'tunable' }), write('asha'), write('ravi'), all]);
+  expect(board.simulation.measures().lostWrites).toHaveLength(1);
+  expect(boardVerdicts(board).consistency).toMatchObject({ isLinearizable: true, lostWrites: [] });
+});
+
 test('on the opening board, one read at Vashi is stale', () => {
   const board = openingBoard();
   expect(boardOffers(board).messages).toMatchObject([
@@ -183,7 +189,7 @@ test('on the opening board, one read at Vashi is stale', () => {
   expect(boardVerdicts(read('ravi', 'vashi')(board)).consistency.isLinearizable).toBe(false);
 });
 
-test('in the quorum read, Asha waits for two messages, and two read requests are late', () => {
+test('in the quorum read, Asha waits for a delivery, and two read requests are late', () => {
   const board = staged(SKETCH);
   const { requests, availability } = boardVerdicts(board);
   expect(board.steps).toHaveLength(8);

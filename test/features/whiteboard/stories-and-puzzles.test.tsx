@@ -46,6 +46,16 @@ test('a puzzle offers only its own requests, gives a hint after a miss, and says
   expect(get.button('Undo')).toBeDisabled();
 });
 
+test('a try ends once its reads are answered, although its write still waits', async () => {
+  await renderAt('?whiteboard=quorum-read');
+  await press('Write x = 1', 'Asha');
+  for (const name of ['Ravi', 'Meera']) {
+    await press('Read x', name);
+    for (const replica of ['Worli', 'BKC']) await press(`Deliver ${name}’s read to ${replica}`);
+  }
+  expect(get.page('Whiteboard')).toHaveTextContent(text.missed);
+});
+
 test('“It cannot be done” is wrong where there is a par', async () => {
   const { app } = (await renderAt('?whiteboard=lost-write')).shell;
   await press(text.claim);

@@ -132,8 +132,10 @@ export function PuzzleResult(props: { readonly id: PuzzleId; readonly children: 
         <GoOn text={text} />
       </Outcome>
     );
+  // Once every read is answered, a write that is still open cannot make one stale.
+  const hasReads = view.verdicts.requests.some(({ op }) => op.f === 'read');
   const isOver =
-    view.verdicts.consistency.open === 0 &&
+    view.verdicts.requests.every(({ op, outcome }) => outcome || (hasReads && op.f !== 'read')) &&
     view.offers.actions.every(({ kind }) => kind === 'deliver' || kind === 'restart');
   if (!isOver) return children;
   return (

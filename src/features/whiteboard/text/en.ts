@@ -46,6 +46,7 @@ export const en = {
   at: (p: { what: string; name: string }) => `${p.what} at ${p.name}`,
   resend: 'Send again',
   waiting: 'waits for an answer',
+  stranded: 'reaches no replica',
   actions: {
     'give-up': 'Give up',
     'lose-answer': 'Lose the next answer',

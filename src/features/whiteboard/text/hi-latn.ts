@@ -38,6 +38,7 @@ export const hiLatn: BoardMessages = {
   at: (p) => `${p.name} par ${p.what}`,
   resend: 'Dobara bhejiye',
   waiting: 'jawab ka intezaar',
+  stranded: 'koi replica pahunch mein nahi',
   actions: {
     'give-up': 'Intezaar chhodiye',
     'lose-answer': 'Agla jawab kho dijiye',

@@ -38,6 +38,7 @@ export const hi: BoardMessages = {
   at: (p) => `${p.name} पर ${p.what}`,
   resend: 'दोबारा भेजिए',
   waiting: 'जवाब का इंतज़ार',
+  stranded: 'कोई replica पहुँच में नहीं',
   actions: {
     'give-up': 'इंतज़ार छोड़िए',
     'lose-answer': 'अगला जवाब खो दीजिए',
