@@ -56,7 +56,7 @@ export const explore = defineCommand(EXPLORE, async ({ values, positionals: [wha
     { run, goal, allows, ...(maxStates && { maxStates }), ...(maxSteps && { maxSteps }) },
     words,
   );
-  const { kind, states, depth } = result;
+  const { kind, states, depth, anyDelay } = result;
   const story: Board | undefined = 'run' in result ? boardOf(result.run)!.board : undefined;
   const link = story ? linkTo({ run: story.run, until: story.simulation.now }) : null;
   const { explore: text } = words;
@@ -66,13 +66,19 @@ export const explore = defineCommand(EXPLORE, async ({ values, positionals: [wha
       ? protocolProblemText(words.problems, result.problem)
       : text[kind]({ goalName, states, depth, stepCount: story?.steps.length ?? 0 }),
     ...(kind === 'unfinished' ? [text.limits[result.limit]] : []),
-    text.allowed({ faultNames: allowed.map((fault) => text.faults[fault]) }),
+    text.allowed({
+      faultNames: [
+        anyDelay ? text.anyDelay : text.anyOrder,
+        ...allowed.map((fault) => text.faults[fault]),
+      ],
+    }),
     ...(story ? ['', ...storyLines(story, words), '', ...linkLines(link, words)] : []),
   ];
   const report = {
     verdict: kind,
     goal,
     allowed,
+    anyDelay,
     states,
     depth,
     limit: kind === 'unfinished' ? result.limit : null,

@@ -5,7 +5,7 @@ import { ROWS, describe, judge } from './rows.ts';
 test('a row misses the figures that are over their budget or were not taken, and no other', () => {
   const met = judge('seek', { figures: { seekP95Ms: 100, keyframesMB: 30, events: 1e6 } });
   expect(met).toMatchObject({ met: true, missed: [] });
-  const figures = { openMs: 301, scrollP95Ms: null, blankFrames: 0 };
+  const figures = { diagramMs: 300, openMs: 301, scrollP95Ms: null, blankFrames: 0 };
   expect(judge('requests', { figures })).toMatchObject({
     met: false,
     missed: ['openMs', 'scrollP95Ms'],

@@ -49,7 +49,7 @@ test(
       'crash',
     ]);
     expect(stdout.split('\n').slice(1, 7)).toEqual([
-      text.allowed({ faultNames: [text.faults.crash] }),
+      text.allowed({ faultNames: [text.anyDelay, text.faults.crash] }),
       '',
       '  1. asha → worli: write x = 1',
       `       asha: write x = 1 → ok, 1  ✗ ${text.lost}`,

@@ -54,7 +54,7 @@ export interface BoardVerdicts {
     /** The latest violation. `blamed` has every request whose answer was wrong. */
     readonly violation: BoardViolation | null;
     readonly blamed: readonly OperationId[];
-    /** A broken session guarantee, preferably one that that violation's request broke. */
+    /** A session guarantee that its request broke. */
     readonly session: SessionViolation | null;
     /** Confirmed writes that no replica's value includes any more, whether or not a client has noticed. */
     readonly lostWrites: readonly LostWrite[];
@@ -171,7 +171,7 @@ export function boardVerdicts(stage: Stage): BoardVerdicts {
       open: count(null),
       violation: latest ? explained(simulation, latest, session) : null,
       blamed: [...new Set(violations.map(({ blame }) => blame))],
-      session: session ?? sessions.latest[0] ?? null,
+      session: session ?? null,
       lostWrites: wronglyLost(measures, simulation),
     },
     availability: {

@@ -88,7 +88,7 @@ function BoardMenu() {
   return (
     <Dropdown className="board-menu" label={label} placement={{ preferredSides: ['top-end'] }}>
       {view.actions.length > 0 && entry(text.stepThrough, () => board.showStep(0))}
-      {view.actions.length > 0 && isCompact && entry(text.clear, () => board.replace([]))}
+      {view.actions.length > 0 && isCompact && entry(text.clear, () => board.startOver([]))}
       {isCompact && <Lists />}
       <Checkbox
         checked={holdsReplies}
@@ -138,7 +138,7 @@ export function Bar() {
         ))
       ) : (
         <>
-          <QuietButton disabled={view.actions.length === 0} onClick={() => board.replace([])}>
+          <QuietButton disabled={view.actions.length === 0} onClick={() => board.startOver([])}>
             {text.clear}
           </QuietButton>
           <Steps />

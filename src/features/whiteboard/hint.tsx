@@ -39,13 +39,13 @@ function useHint(): readonly [hint: string, offer?: Offer] {
     const hint = `${hints[notice.kind]} ${notice.skipped > 0 ? hints.skipped(notice) : ''}`;
     const earlier = view.actions.slice(0, view.step);
     const hasLater = earlier.length < view.actions.length;
-    return hasLater ? [hint, [text.deleteLater, () => board.replace(earlier)]] : [hint];
+    return hasLater ? [hint, [text.deleteLater, () => board.startOver(earlier)]] : [hint];
   }
   const stepThrough: Offer = [text.stepThrough, () => board.showStep(0)];
   if (notice?.kind === 'received') return [hints.received, stepThrough];
   if (notice?.kind === 'found') return [hints.found({ ...notice, steps: view.step }), stepThrough];
   if (notice?.kind === 'opening' && isCompact)
-    return [hints.opening, [text.clear, () => board.replace([])]];
+    return [hints.opening, [text.clear, () => board.startOver([])]];
   if (notice) return [hints[notice.kind]];
   if (view.offers.isFull) return [hints.full({ limit: BOARD_LIMITS.steps })];
   return [view.actions.length === 0 ? hints.empty : stepLabel(context)];

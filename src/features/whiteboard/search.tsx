@@ -26,6 +26,7 @@ function Progress({ allows }: { readonly allows: Allowances }) {
   const [runner] = useState(() => createTaskRunner({ maxWorkers: 1 }));
   const [progress, setProgress] = useState<BoardSearchProgress>({
     kind: 'searching',
+    anyDelay: true,
     states: 0,
     depth: 0,
   });
@@ -34,9 +35,9 @@ function Progress({ allows }: { readonly allows: Allowances }) {
     runner.start('searchBoard', [{ run, allows }], {
       onResult(result) {
         if (result.kind === 'found')
-          board.replace(result.actions, { kind: 'found', states: result.states });
+          board.startOver(result.actions, { kind: 'found', states: result.states });
         else if (result.kind === 'error')
-          board.replace(result.actions.slice(0, -1), {
+          board.startOver(result.actions.slice(0, -1), {
             kind: 'foundProblem',
             problem: result.problem,
           });
@@ -49,10 +50,13 @@ function Progress({ allows }: { readonly allows: Allowances }) {
   const { search } = text;
   const isSearching = progress.kind === 'searching' && end === null;
   const faults = ALLOWANCES.flatMap((name) => (allows[name] ? search.allowances[name] : []));
-  const scope =
+  const scope = [
     faults.length > 0
       ? search.withFaults({ faults: list(faults, text.and) })
-      : search.withoutFaults;
+      : search.withoutFaults,
+    allows.loss ? search.retry : '',
+    progress.anyDelay ? '' : search.ownPace,
+  ].join(' ');
   const result = search[progress.kind === 'none' ? 'none' : 'unfinished'](progress);
   const stop = (): void => {
     runner.stop();

@@ -185,11 +185,15 @@ export class Whiteboard {
 
   readonly set = (changes: Partial<BoardSettings>): void => this.change({ kind: 'set', changes });
 
-  /** Puts other steps on the user's board, as one press. */
-  readonly replace = (actions: readonly BoardAction[], notice: BoardNotice | null = null): void =>
+  /** Shows other steps under the same settings, as one press. The board so far stays in My work. */
+  readonly startOver = (actions: readonly BoardAction[], notice: BoardNotice | null = null): void =>
     this.ask(
       (view) => view && { source: { ...scriptOf(view), actions } },
-      (view) => ({ ...this.edited(view), notice }),
+      () => {
+        const undoStack = this.pushed();
+        this.document = null;
+        return { undoStack, notice };
+      },
     );
 
   readonly undo = (): void =>

@@ -19,12 +19,13 @@ function violationText({ view, text, nameOf }: BoardContext, violation: BoardVio
   if (kind === 'thin-air') return sentences.thinAir(own);
   if (!other || kind === 'order') return sentences.order(own);
   const name = nameOf(other.client);
-  if (kind === 'fork') return sentences.fork({ ...own, other: name });
+  const isSelf = other.client === blamed!.client;
+  if (kind === 'fork') return sentences[isSelf ? 'forkSelf' : 'fork']({ ...own, other: name });
   const before =
-    other.op.f === 'read'
+    other.op.f === 'read' || other.outcome === 'declined'
       ? sentences.read({ name, value: valueText(other.op.key, other.read) })
       : sentences.wrote({ name, value: assignment(other.op.key, other.wrote) });
-  return `${before} ${sentences[other.client === blamed!.client ? 'laterSelf' : 'later'](own)}`;
+  return `${before} ${sentences[isSelf ? 'laterSelf' : 'later'](own)}`;
 }
 
 export function useConsistency() {

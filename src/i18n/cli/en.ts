@@ -135,9 +135,14 @@ export const en = {
       'monotonic-writes': 'a violation of monotonic writes',
       'writes-follow-reads': 'a violation of writes-follow-reads',
     },
-    allowed: (p: { faultNames: readonly string[] }) =>
-      `Allowed: ${['any delay of messages', ...p.faultNames].join(', ')}.`,
-    faults: { loss: 'one lost message', crash: 'one crash', timeout: 'one timeout' },
+    allowed: (p: { faultNames: readonly string[] }) => `Allowed: ${p.faultNames.join(', ')}.`,
+    anyDelay: 'any delay of messages',
+    anyOrder: 'any order of messages, but only with the board’s own pace and clocks',
+    faults: {
+      loss: 'one lost message (with a retry at the same replica)',
+      crash: 'one crash',
+      timeout: 'one timeout',
+    },
     messages: {
       deliver: (p: { message: string }) => `deliver ${p.message}`,
       holdsReply: (p: { message: string }) => `deliver ${p.message}, and hold its reply`,

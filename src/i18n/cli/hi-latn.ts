@@ -130,8 +130,14 @@ export const hiLatn: CliMessages = {
       'monotonic-writes': 'monotonic writes ka violation',
       'writes-follow-reads': 'writes-follow-reads ka violation',
     },
-    allowed: (p) => `Chhoot thi: ${['messages mein kitni bhi deri', ...p.faultNames].join(', ')}.`,
-    faults: { loss: 'ek khoya hua message', crash: 'ek crash', timeout: 'ek timeout' },
+    allowed: (p) => `Chhoot thi: ${p.faultNames.join(', ')}.`,
+    anyDelay: 'messages mein kitni bhi deri',
+    anyOrder: 'messages ka koi bhi order, par board ki hi raftaar aur clocks ke saath',
+    faults: {
+      loss: 'ek khoya hua message (retry usi replica par)',
+      crash: 'ek crash',
+      timeout: 'ek timeout',
+    },
     messages: {
       deliver: (p) => `${p.message} pahunchaiye`,
       holdsReply: (p) => `${p.message} pahunchaiye, par uska jawab rokiye`,

@@ -113,8 +113,14 @@ export const hi: CliMessages = {
       'monotonic-writes': 'monotonic writes का violation',
       'writes-follow-reads': 'writes-follow-reads का violation',
     },
-    allowed: (p) => `छूट थी: ${['मैसेज में कितनी भी देरी', ...p.faultNames].join(', ')}।`,
-    faults: { loss: 'एक खोया हुआ मैसेज', crash: 'एक क्रैश', timeout: 'एक timeout' },
+    allowed: (p) => `छूट थी: ${p.faultNames.join(', ')}।`,
+    anyDelay: 'मैसेज में कितनी भी देरी',
+    anyOrder: 'मैसेज का कोई भी क्रम, पर बोर्ड की ही रफ़्तार और घड़ियों के साथ',
+    faults: {
+      loss: 'एक खोया हुआ मैसेज (retry उसी replica पर)',
+      crash: 'एक क्रैश',
+      timeout: 'एक timeout',
+    },
     messages: {
       deliver: (p) => `${p.message} पहुँचाइए`,
       holdsReply: (p) => `${p.message} पहुँचाइए, पर उसका जवाब रोकिए`,

@@ -22,7 +22,7 @@ import {
   searchOf,
   writes,
 } from './searches.ts';
-import { all, cut, exampleProtocol, press, read, staged, write } from './staging.ts';
+import { all, cut, exampleProtocol, press, read, set, staged, write } from './staging.ts';
 
 const SLOW = 300_000;
 
@@ -177,4 +177,14 @@ test("an error in a user's code ends the search, with the steps that lead to it"
   if (result.kind !== 'error') throw new Error(result.kind);
   expect(result.problem).toMatchObject({ host: 'bkc' });
   expect(boardOf(result.run)!.board.steps).toHaveLength(result.actions.length - 1);
+});
+
+test('a clock that was wrong for a while is searched as wrong, and only at the board’s own pace', () => {
+  const clock = (offset: number) => press({ kind: 'clock', host: 'asha', offset });
+  const quorums = set({ mode: 'tunable', replicas: 2 });
+  const requests = [write('asha'), all, clock(0), write('ravi'), all, read('ravi')];
+  const { run } = staged([quorums, clock(60_000_000), ...requests]);
+  expect(resultOf({ run })).toMatchObject({ kind: 'found', anyDelay: false });
+  const { run: plain } = staged([quorums, write('asha')]);
+  expect(resultOf({ run: plain })).toMatchObject({ kind: 'none', anyDelay: true });
 });

@@ -3,9 +3,10 @@ import { describe, expect, test, vi } from 'vitest';
 import { contentOf } from '../../../src/app/my-work/protocol-draft.ts';
 import source from '../../../src/docs/protocols/gossip.js?raw';
 import { openFragment } from '../../../src/app/persistence/documents.ts';
-import { BOARD_LIMITS, loadSandboxFor } from '../../../src/engine/internal.ts';
+import { BOARD_LIMITS, boardOf, loadSandboxFor } from '../../../src/engine/internal.ts';
 import type { Board } from '../../../src/engine/internal.ts';
 import { shareContent, whiteboardOf } from '../../../src/features/whiteboard/state.ts';
+import { boardRunIn } from '../../../src/features/whiteboard/storage.ts';
 import { en as text } from '../../../src/features/whiteboard/text/en.ts';
 import { linkTo } from '../../../src/formats/link/link-to.ts';
 import { read, set, staged, write } from '../../engine/whiteboard/staging.ts';
@@ -281,13 +282,22 @@ test('the board is saved beside the playground’s run, and a link replaces neit
   ]);
 });
 
+test('a board stays in My work when it is cleared and another is begun', async () => {
+  const { work } = (await openBoard()).shell.app;
+  await perform(ask('Ravi', 'Read x', 'Vashi'), one(text.clear), ask('Asha', 'Read x', 'BKC'));
+  const boards = work.list().map((item) => boardRunIn(item.text)!);
+  expect(boards.map((run) => boardOf(run)!.board.steps.length).sort((a, b) => a - b)).toEqual([
+    1, 2,
+  ]);
+});
+
 test('a full board says so, and offers no further step', async () => {
   const ui = await openBoard();
   const actions = Array.from({ length: BOARD_LIMITS.steps }, (_, at) => ({
     kind: at % 2 === 0 ? ('crash' as const) : ('restart' as const),
     host: 'bkc',
   }));
-  await answered(() => whiteboardOf(ui.shell.app).replace(actions));
+  await answered(() => whiteboardOf(ui.shell.app).startOver(actions));
   expect(page()).toHaveTextContent(text.hints.full({ limit: 200 }));
   expect(screen.queryByRole('button', { name: /^(Write|Read|Cut|BKC)/ })).toBeNull();
 });
@@ -314,7 +324,7 @@ describe('Find a violation', () => {
       one(text.search.title),
     );
     expect(get.region(text.search.title)).toHaveTextContent(
-      /No violation in all [\d,]+ states.*no other fault/,
+      /No violation in all [\d,]+ states.*with no fault/,
     );
     await answered(() => fireEvent.click(screen.getByRole('checkbox', { name: 'one crash' })));
     expect(get.region(text.search.title)).toHaveTextContent('any delay and one crash');

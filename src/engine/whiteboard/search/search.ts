@@ -27,7 +27,12 @@ export interface BoardSearch {
   readonly maxSteps?: number;
 }
 
-export type BoardSearchResult = Coverage &
+interface Scope extends Coverage {
+  /** False if the result may depend on the clocks' readings. It then holds only at the board's own pace. */
+  readonly anyDelay: boolean;
+}
+
+export type BoardSearchResult = Scope &
   /** `actions` are a shortest story that meets the goal, and `run` plays them. */
   (
     | { readonly kind: 'found'; readonly actions: readonly BoardAction[]; readonly run: Run }
@@ -41,7 +46,7 @@ export type BoardSearchResult = Coverage &
     | Exhaustion
   );
 
-export type BoardSearchProgress = BoardSearchResult | (Coverage & { readonly kind: 'searching' });
+export type BoardSearchProgress = BoardSearchResult | (Scope & { readonly kind: 'searching' });
 
 /** With these limits the search needs less than 300 MB. */
 export const SEARCH_LIMITS = { states: 1_000_000, mostStates: 2_000_000 } as const;
@@ -67,15 +72,13 @@ function goalTest(start: Board, goal: BoardGoal): Question['isGoal'] {
   };
 }
 
-/** The board without its steps, but with its clocks as they were last set. They matter only to timestamps. */
+/** The board without its steps, but with each clock as it was last set wrong. Clocks matter only to timestamps. */
 function startOf(board: Board): Board {
-  const { replicas, scenario } = board.simulation;
-  const clocks = replicas.flatMap(({ clockOffset: offset, host, protocol }): BoardAction[] =>
-    offset === 0 || protocol.agreesBy === 'log'
-      ? []
-      : [{ kind: 'clock', host: scenario.hosts[host]!.id, offset }],
+  const wrong = board.steps.flatMap(({ action }) =>
+    action.kind === 'clock' && action.offset !== 0 ? [[action.host, action] as const] : [],
   );
-  return replayActions(boardAt(board, 0), clocks).board;
+  const hasTimestamps = board.simulation.replicas[0]!.protocol.agreesBy !== 'log';
+  return replayActions(boardAt(board, 0), hasTimestamps ? [...new Map(wrong).values()] : []).board;
 }
 
 export const requestsOn = ({ steps }: Board): ActionOf<'request'>[] =>
@@ -92,7 +95,8 @@ export function* searchBoard(search: BoardSearch): Generator<BoardSearchProgress
   const start = startOf(board);
   const space = new StateSpace(start, search.requests ?? requestsOn(board), allows);
   const before = start.steps.map(({ action }) => action);
-  const withStart = ({ states, depth }: Coverage): Coverage => ({
+  const withStart = ({ states, depth }: Coverage): Scope => ({
+    anyDelay: !space.isExact,
     states,
     depth: depth + before.length,
   });

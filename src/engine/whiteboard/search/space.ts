@@ -55,7 +55,7 @@ export class StateSpace {
   private readonly parts: Parts;
   private readonly allows: Allowances;
   /** True if the protocol's future may depend on the clock's very readings, and not only on their order. */
-  private readonly isExact: boolean;
+  readonly isExact: boolean;
   private readonly histories: Histories;
   private readonly hosts: readonly string[];
   private readonly moves = new WeakMap<BoardAction, Move>();

@@ -140,7 +140,7 @@ export function PuzzleResult(props: { readonly id: PuzzleId; readonly children: 
   if (!isOver) return children;
   return (
     <Outcome headline={text.missed} detail={hint}>
-      <Button {...TAKES_FOCUS} onClick={() => board.replace([])}>
+      <Button {...TAKES_FOCUS} onClick={() => board.startOver([])}>
         {text.again}
       </Button>
     </Outcome>

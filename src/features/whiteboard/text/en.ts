@@ -134,9 +134,11 @@ export const en = {
     none: (p: Covered) => `No violation in all ${plural(p.states, 'state')}.`,
     unfinished: (p: Covered) =>
       `No violation within ${plural(p.depth, 'step')} (${plural(p.states, 'state')}). Longer orders were not all tried.`,
-    withoutFaults: 'That holds for these requests, with any delay and no other fault.',
+    withoutFaults: 'That holds for these requests, in any order and with no fault.',
     withFaults: (p: { faults: string }) =>
-      `That holds for these requests, with any delay and ${p.faults}.`,
+      `That holds for these requests, in any order and with ${p.faults}.`,
+    retry: 'A retry goes to the same replica.',
+    ownPace: 'Clocks matter here, and other delays or clocks were not tried.',
     failed: 'The search stopped without a result.',
   },
   consistency: 'Consistency',
@@ -150,6 +152,8 @@ export const en = {
     laterSelf: (p: Valued) => `Then ${p.name} read ${p.value}, an older value.`,
     fork: (p: Valued & { other: string }) =>
       `${p.other} and ${p.name} both started from ${p.value}, so one update is lost.`,
+    forkSelf: (p: Valued) =>
+      `Two of ${p.name}’s requests started from ${p.value}, so one update is lost.`,
     twice: (p: Named) => `${p.name} sent one request again, and it took effect twice.`,
     thinAir: (p: Valued) => `${p.name} read ${p.value}, which no write explains.`,
     order: (p: Named) => `No single order of the requests explains what ${p.name} was told.`,

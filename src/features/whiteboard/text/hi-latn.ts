@@ -130,9 +130,11 @@ export const hiLatn: BoardMessages = {
     none: (p) => `Saari ${count(p.states)} states dekh leen, koi violation nahi hai.`,
     unfinished: (p) =>
       `${p.depth} steps tak koi violation nahi hai (${count(p.states)} states). Isse lambe saare order nahi dekhe gaye.`,
-    withoutFaults: 'Yeh inhi requests ke liye hai, jab deri kitni bhi ho par koi aur fault na ho.',
+    withoutFaults: 'Yeh inhi requests ke liye hai, jab order koi bhi ho par fault na ho.',
     withFaults: (p) =>
-      `Yeh inhi requests ke liye hai. Kitni bhi deri ke alawa ${p.faults} bhi shaamil hai.`,
+      `Yeh inhi requests ke liye hai. Har order ke saath ${p.faults} bhi shaamil hai.`,
+    retry: 'Retry usi replica par jaata hai.',
+    ownPace: 'Yahan clocks se farak padta hai, aur doosri deri ya clocks nahi aazmaye gaye.',
     failed: 'Khoj bina nateeje ke ruk gayi.',
   },
   consistency: 'Consistency',
@@ -146,6 +148,8 @@ export const hiLatn: BoardMessages = {
     laterSelf: (p) => `Uske baad ${p.name} ko hi purani value ${p.value} mili.`,
     fork: (p) =>
       `${p.other} aur ${p.name} dono ne ${p.value} se shuru kiya, isliye ek update kho gaya.`,
+    forkSelf: (p) =>
+      `${p.name} ki do requests ${p.value} se shuru huin, isliye ek update kho gaya.`,
     twice: (p) => `${p.name} ne ek hi request dobara bheji, aur uska asar do baar hua.`,
     thinAir: (p) => `${p.name} ne ${p.value} padha, jo kisi write se nahi aaya.`,
     order: (p) => `${p.name} ko jo jawab mila, woh requests ke kisi bhi order se mel nahi khata.`,
