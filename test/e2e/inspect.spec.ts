@@ -1,6 +1,6 @@
 import { ISLAND_CITY, openRun, runOf } from './run-by-link.ts';
 import { axeViolations } from './steps/axe.ts';
-import { activate, control } from './steps/controls.ts';
+import { control } from './steps/controls.ts';
 import { inspect } from './steps/inspect.ts';
 import { presetLanguage, sampleLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
@@ -14,12 +14,11 @@ const RUN = runOf('ap', {
 });
 const MOMENT = 40_000_000;
 
-test('three presses explain a stale read, which is listed with the map, the mode and the figures in view @touch', async ({
+test('Requests explains a stale read, which is listed with the map, the mode and the figures in view @touch', async ({
   page,
 }) => {
   await openRun(page, RUN, MOMENT);
-  await activate({ page }, 'inspect');
-  const drawer = page.getByRole('dialog', { name: 'Inspect' });
+  const drawer = await inspect(page, 'Requests');
   await drawer.getByRole('button', { name: /^\d+ stale reads$/ }).click();
   await expect(drawer.getByText(/out of date, and \d+ writes? behind/)).toBeInViewport();
   await expect(page.getByRole('radio', { name: /^AP/ })).toBeInViewport();

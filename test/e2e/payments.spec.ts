@@ -13,7 +13,9 @@ test('a payment is shown passing through both banks, and the page passes the axe
     'Paid · ₹300 to Divya',
     { timeout: 60_000 },
   );
-  await expect(page.locator('.mechanism')).toContainText('Bengaluru bank credit ₹300: done');
+  await expect(page.locator('.mechanism')).toContainText(
+    /Bengaluru bank: credit.*holds ₹5,300.*Meera gets: Paid/,
+  );
   await expect(page.getByRole('button', { name: /^Bengaluru bank: ₹/ })).toHaveAccessibleName(
     /₹5,300, Divya’s account/,
   );

@@ -9,19 +9,24 @@ test.use({ savesData: true });
 
 /** What the picture says at each decisive step. */
 const PICTURES: Readonly<Record<string, readonly RegExp[]>> = {
-  proof: [/identical input.*✓ Linearizable.*identical input.*✕ Not linearizable/],
-  'match-result': [/Alice: read 1–0.*Bob: read ✕ 0–0/],
-  'strict-quorum': [/Alice: read 1.*Bob: read ✕ 0/, /write-back.*Bob: read 1.*✓ Linearizable/],
-  election: [/BKC: already down.*Vashi: leader term 2 3 votes: a majority/],
+  proof: [/✕ Not linearizable.*identical input.*✓ Linearizable.*identical input/],
+  'match-result': [/Alice gets: 1–0.*Bob gets: 0–0, stale/],
+  'strict-quorum': [
+    /Not linearizable.*Alice gets: 1.*Bob gets: 0/,
+    /✓ Linearizable.*Alice to Replica 2: repair.*Bob gets: 1/,
+  ],
+  election: [/BKC: down.*Vashi: leader term 2 3 votes: a majority/],
   'split-vote': [/Andheri: candidate term 1 2 votes.*Worli: candidate term 1 2 votes/],
   'two-leaders': [
-    /Old leader term 1.*Not committed Asha: still waiting.*New leader term 2.*Committed Ravi: Paid/,
-    /Stepped down.*Dropped Asha/,
+    /^(?!.*Asha gets).*BKC: leader, term 2.*Worli: stores pay ₹400.*Ravi gets: Paid/,
+    /Worli: sees term 2: steps down.*Worli: entry discarded/,
   ],
   'figure-8': [
     /\(d\) S5 leads term 5.*S1 restarted(?=.*term 4 was removed)(.*replaces an entry of term 2){3}/,
   ],
 };
+
+const pictureOn = (page: Page) => page.locator('.diagram').or(page.getByRole('figure')).first();
 
 /** Checks and presses in one task, since a press just after the step has ended would start the next. */
 async function skipPlaying(page: Page): Promise<void> {
@@ -49,7 +54,7 @@ test('a clicker plays every classic scene from Teach, and each picture shows its
       await expect(page.locator('.lesson-caption')).toHaveText(texts[id]![caption!]!);
       await skipPlaying(page);
       await expect(page.locator('.map-stage')).toHaveCount(map ? 1 : 0);
-      if (decisive) await expect(page.getByRole('figure')).toContainText(pictures.shift()!);
+      if (decisive) await expect(pictureOn(page)).toContainText(pictures.shift()!);
       await page.keyboard.press('PageDown');
     }
     expect(pictures).toEqual([]);
@@ -69,7 +74,7 @@ test('Learn lists the scenes, whose diagrams, captions and credits fit a phone a
     await page.goto(`/#${address}`);
     await expect(page.getByRole('button', { name: `Step ${address.at(-1)} of` })).toBeVisible();
     await expect(page.locator('.lesson')).toHaveAttribute('data-phase', 'done');
-    await expect(page.getByRole('figure')).toBeInViewport({ ratio: 1 });
+    await expect(pictureOn(page)).toBeInViewport({ ratio: 1 });
     await expect(page.locator('.lesson-credit')).toBeInViewport({ ratio: 0.95 });
     expect(await axeViolations(page)).toEqual([]);
   }
