@@ -21,9 +21,9 @@ export const spokenCaption = ({ main, aside, secondLine }: CaptionText): string 
 export function levelsInForce(
   scenario: Scenario,
   mode: Mode,
-): { writes: QuorumNeed; reads: QuorumNeed; isSloppyQuorum: boolean } {
-  const { write, read, standIns: isSloppyQuorum } = levelsOf(scenario, mode);
-  return { writes: write, reads: read, isSloppyQuorum };
+): { writes: QuorumNeed; reads: QuorumNeed } {
+  const { write, read } = levelsOf(scenario, mode);
+  return { writes: write, reads: read };
 }
 
 export function modeWithLevelsText(

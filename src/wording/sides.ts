@@ -19,13 +19,6 @@ export function cityIn({ sites, hosts }: Scenario): (place: string) => string {
 const hasCities = ({ sites }: Scenario): boolean =>
   new Set(sites.flatMap(({ region }) => region ?? [])).size > 1;
 
-/** True if a partition could split a city: there are several cities, and some city has several hosts. */
-export const hasTornCities = (scenario: Scenario): boolean => {
-  const cityOf = cityIn(scenario);
-  const cities = scenario.hosts.map(({ site }) => cityOf(site));
-  return hasCities(scenario) && new Set(cities).size < cities.length;
-};
-
 export const DIRECTIONS = ['north', 'south', 'east', 'west'];
 
 /** The sites of a side that the engine calls by a compass direction, which on a country's map would name a territory. */

@@ -36,7 +36,7 @@ test('Requests explains a stale read, which is listed with the map, the mode and
   await expect(drawer).toHaveCount(0);
 });
 
-test('the list of requests follows the keyboard, the scrollbar, the chart and a change of mode while paused', async ({
+test('the list of requests follows the keyboard, the scrollbar and a change of mode while paused', async ({
   page,
 }) => {
   await openRun(page, RUN, MOMENT);
@@ -51,9 +51,6 @@ test('the list of requests follows the keyboard, the scrollbar, the chart and a 
   // Up to eleven rows are drawn above the first that is in view.
   await expect(list.getByRole('row').nth(12)).toContainText(/^2\d\.\d\d/);
   await expect(list.getByRole('row').nth(12)).toBeInViewport();
-  await drawer.locator('.request-lane [data-write]').first().click();
-  await expect(selected).toContainText(/pay|add/);
-  await expect(selected).toBeInViewport({ ratio: 0.9 });
   await page.keyboard.press('Escape');
   await expect(control({ page }, 'inspect')).toBeFocused();
 

@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { builtIn, sidesOf } from '../../src/engine/internal.ts';
-import { answeredRows } from '../../src/wording/counts.ts';
 import { sideTitle } from '../../src/wording/sides.ts';
 import { en } from '../../src/i18n/en.ts';
-import { renderApp } from '../shell/render-app.tsx';
 
 const india = builtIn('india')!;
 const mumbai = builtIn('mumbai')!;
@@ -49,16 +47,4 @@ describe('the sides of a partition, as labelled in the UI', () => {
     expect(called(mumbai, west)).toContain('Worli');
     expect(called(mumbai, west).join()).not.toContain('/');
   });
-});
-
-it('in the India scenario, the availability table keeps its per-city rows during a partition', async () => {
-  const ui = await renderApp({ free: true });
-  ui.actions.openScenario('india');
-  ui.until(({ scenario }) => scenario.name === 'india');
-  const names = (): string[] => answeredRows(en, ui.state()).map(({ name }) => name);
-  const before = names();
-  expect(before.length).toBeGreaterThan(1);
-  ui.actions.cut(india.cuts[0]!.fibres);
-  ui.until(({ summary }) => summary.groups.length > 1);
-  expect(names()).toEqual(before);
 });

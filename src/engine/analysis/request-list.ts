@@ -20,8 +20,7 @@ export interface RequestQuery extends RequestFilter {
 
 export interface ListedRequest extends JudgedRequest {
   readonly service: string;
-  /** The index of the client's site, and the id of its side in the window's latest partition. */
-  readonly siteIndex: number;
+  /** The id of the client's side in the window's latest partition. */
   readonly sideId: number | undefined;
   /** Of a stale read: how many writes it missed (`k`), and for how long it had been out of date (`t`). */
   readonly staleness: { readonly k: number; readonly t: Micros } | undefined;
@@ -82,7 +81,6 @@ export function listRequests(
     requests: found.slice(first, first + limit).map((one) => ({
       ...judge.describe(one, isSent(one) ? one.outcome === null : waiting.has(one)),
       service: one.service,
-      siteIndex: one.place,
       sideId: sideOf(one),
       staleness: isSent(one) ? measurer.staleness(one.id) : undefined,
     })),

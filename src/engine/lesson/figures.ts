@@ -62,7 +62,6 @@ export type FigureData =
       readonly as: 'bars';
       readonly rows: readonly {
         readonly p50: Micros;
-        readonly violations: number;
         readonly anomalies: number;
       }[];
     };
@@ -257,7 +256,6 @@ const latency = (runs: readonly ObservedRun[]): FigureData => ({
   as: 'bars',
   rows: runs.map(({ measures, simulation }) => ({
     p50: measures.latency.write.p50 ?? 0,
-    violations: measures.violations.length,
     anomalies: countOutcomes(simulation).outcomes.anomalies,
   })),
 });

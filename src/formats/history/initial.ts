@@ -21,8 +21,6 @@ export interface SuspectInitialValue {
   readonly value: unknown;
   /** True if `value` cannot be the key's initial value, so reading it shows a bug in the system under test. */
   readonly isRejected: boolean;
-  /** True if the key is given this value later, and no other key shows that keys begin with it. */
-  readonly isWrittenLater?: boolean;
   /** True if another key had been given this value before. */
   readonly isOfOtherKey?: boolean;
 }
@@ -153,7 +151,6 @@ class ValueOrigins {
       key,
       value,
       isRejected: this.leakedFromOtherKey(key, value),
-      isWrittenLater,
       isOfOtherKey,
     };
   }

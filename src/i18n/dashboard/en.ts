@@ -117,7 +117,7 @@ export const en = {
     between: (p: { now: string; least: string; most: string }) =>
       `Now ${p.now}, after values from ${p.least} to ${p.most}.`,
   },
-  axis: { cut: 'cut', fault: 'fault', now: 'now' },
+  axis: { now: 'now' },
   beforeFault: 'Before the fault',
   strip: {
     everyone: 'Everyone',

@@ -98,7 +98,7 @@ export const hiLatn: DashboardMessages = {
     risen: (p) => `${p.from} se badhkar ab ${p.now}.`,
     between: (p) => `Pehle ${p.least} aur ${p.most} ke beech, ab ${p.now}.`,
   },
-  axis: { cut: 'cut', fault: 'fault', now: 'abhi' },
+  axis: { now: 'abhi' },
   beforeFault: 'Fault se pehle',
   strip: {
     everyone: 'Sab',

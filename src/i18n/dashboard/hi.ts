@@ -96,7 +96,7 @@ export const hi: DashboardMessages = {
     risen: (p) => `${p.from} से बढ़कर अब ${p.now}।`,
     between: (p) => `पहले ${p.least} और ${p.most} के बीच, अब ${p.now}।`,
   },
-  axis: { cut: 'कट', fault: 'ख़राबी', now: 'अभी' },
+  axis: { now: 'अभी' },
   beforeFault: 'ख़राबी से पहले',
   strip: {
     everyone: 'सभी',

@@ -23,8 +23,6 @@ export interface ValueNounsEn extends ValueNouns {
   readonly usualChange: keyof ByChange<unknown>;
   /** The verb for a typical request, e.g. "Pay". Used in prompts to the user. */
   readonly promptVerb: string;
-  /** The value after a change, e.g. "₹200 left" or "now 4 minutes". */
-  readonly valueAfter: (n: number) => string;
   /** Names a change by its author, e.g. "Asha’s ₹400" or "the control room’s announcement". */
   readonly changeByAuthor: (p: { readonly clientName: string; readonly amount: number }) => string;
   readonly initialValue: (n: number) => string;
@@ -61,7 +59,6 @@ export const money: ValueNounsEn = {
   writeVerb: 'pay',
   usualChange: 'pay',
   promptVerb: 'Pay',
-  valueAfter: (n) => `${rupees(n)} left`,
   changeByAuthor: ({ clientName, amount }) => `${clientName}’s ${rupees(amount)}`,
   initialValue: (n) => `The wallet had ${rupees(n)}.`,
 };
@@ -99,7 +96,6 @@ const other =
       writeVerb: promptVerb.toLowerCase(),
       usualChange: of.write ? 'write' : of.pay ? 'pay' : 'add',
       promptVerb,
-      valueAfter: (n) => `now ${formatAmount(n)}`,
       changeByAuthor: ({ clientName }) => `${clientName}’s ${changeSingular}`,
       initialValue: (n) => `It began with ${formatAmount(n)}.`,
     };

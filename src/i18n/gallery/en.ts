@@ -64,24 +64,17 @@ export const en = {
   scenarios: {
     mumbai: {
       name: 'Mumbai',
-      summary: 'Five data centres, one replica in each. Two phones share a wallet.',
     },
     'mumbai-island-cut': {
       name: 'Mumbai: South Mumbai is cut off',
-      summary:
-        'Ten customers share five wallets. A network partition cuts South Mumbai off from 10 s to 30 s.',
     },
     india: {
       name: 'India',
-      summary:
-        'Mumbai, Delhi and Bengaluru with three replicas each. A phone in every city and one in Indore.',
     },
     'india-dc-cut': {
       name: 'India: Delhi is cut off',
-      summary:
-        'Twelve customers whose wallets are used from every city. A network partition cuts Delhi off from 10 s to 30 s.',
     },
-  } as Readonly<Record<string, { readonly name: string; readonly summary: string }>>,
+  } as Readonly<Record<string, { readonly name: string }>>,
 };
 
 export type GalleryMessages = typeof en;

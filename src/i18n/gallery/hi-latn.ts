@@ -64,22 +64,15 @@ export const hiLatn: GalleryMessages = {
   scenarios: {
     mumbai: {
       name: 'Mumbai',
-      summary: 'Paanch data centres, har ek mein ek replica. Do phones, ek wallet.',
     },
     'mumbai-island-cut': {
       name: 'Mumbai: South Mumbai baaki se alag',
-      summary:
-        'Das customers, paanch wallets. 10 s se 30 s tak network partition South Mumbai ko alag kar deta hai.',
     },
     india: {
       name: 'India',
-      summary:
-        'Mumbai, Delhi aur Bengaluru mein teen-teen replicas. Har shehar mein ek phone, ek Indore mein.',
     },
     'india-dc-cut': {
       name: 'India: Delhi baaki se alag',
-      summary:
-        'Baarah customers, jinke wallets har shehar se chalte hain. 10 s se 30 s tak network partition Delhi ko alag kar deta hai.',
     },
   },
 };

@@ -64,20 +64,15 @@ export const hi: GalleryMessages = {
   scenarios: {
     mumbai: {
       name: 'मुंबई',
-      summary: 'पाँच डेटा सेंटर, हर एक में एक replica। दो फ़ोन, एक वॉलेट।',
     },
     'mumbai-island-cut': {
       name: 'मुंबई: साउथ मुंबई बाक़ी से अलग',
-      summary: 'दस ग्राहक, पाँच वॉलेट। 10 s से 30 s तक network partition साउथ मुंबई को अलग कर देता है।',
     },
     india: {
       name: 'भारत',
-      summary: 'मुंबई, दिल्ली और बेंगलुरु में तीन-तीन replica। हर शहर में एक फ़ोन, एक इंदौर में।',
     },
     'india-dc-cut': {
       name: 'भारत: दिल्ली बाक़ी से अलग',
-      summary:
-        'बारह ग्राहक, जिनके वॉलेट हर शहर से चलते हैं। 10 s से 30 s तक network partition दिल्ली को अलग कर देता है।',
     },
   },
 };

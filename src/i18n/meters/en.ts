@@ -19,7 +19,6 @@ const meterMessages = (nouns: ValueNounsEn) => ({
     `${plural(p.requestCount, 'request')} reached no running replica. The definitions leave those out.`,
   holds: (p: { answered: number; requestCount: number }) =>
     `${count(p.answered)} of ${count(p.requestCount)} answered: ${p.answered === p.requestCount ? 'yes, so far' : 'not each time'}`,
-  sinceCut: 'since the partition began',
   inViolations: 'Answers that are part of a violation',
   notTried: 'not tried yet',
   fresh: (p: { fresh: number; readCount: number }) =>

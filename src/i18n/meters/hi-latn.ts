@@ -20,7 +20,6 @@ const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
     `${count(p.requestCount)} ${p.requestCount === 1 ? 'request' : 'requests'} kisi chalu replica tak nahi pahunchi. Definitions mein inki ginti nahi hoti.`,
   holds: (p) =>
     `${count(p.requestCount)} mein se ${count(p.answered)} ko jawab mila: ${p.answered === p.requestCount ? 'ab tak haan' : 'har baar nahi'}`,
-  sinceCut: 'partition shuru hone se ab tak',
   inViolations: 'Jo jawab kisi violation mein shaamil hain',
   notTried: 'abhi try nahi kiya',
   fresh: (p) =>

@@ -20,7 +20,6 @@ const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
     `${count(p.requestCount)} रिक्वेस्ट किसी चालू replica तक नहीं पहुँचीं। परिभाषाओं में इनकी गिनती नहीं होती।`,
   holds: (p) =>
     `${count(p.requestCount)} में से ${count(p.answered)} को जवाब मिला: ${p.answered === p.requestCount ? 'अब तक हाँ' : 'हर बार नहीं'}`,
-  sinceCut: 'partition शुरू होने से अब तक',
   inViolations: 'जो जवाब किसी violation में शामिल हैं',
   notTried: 'अभी आज़माया नहीं',
   fresh: (p) =>

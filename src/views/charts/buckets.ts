@@ -43,9 +43,3 @@ export function closedByColumn(
   }
   return closed;
 }
-
-/** The nearest-rank quantile of `values` at `share` (0 to 1), or null if there are no values. */
-export function quantileOf(values: readonly number[], share: number): number | null {
-  const ascending = values.toSorted((a, b) => a - b);
-  return ascending[Math.max(1, Math.ceil(share * ascending.length)) - 1] ?? null;
-}

@@ -1,38 +1,10 @@
-import { isServed } from '../../engine/internal.ts';
+import { nearestRankQuantile } from '../../engine/internal.ts';
 import type { Measures, OperationRecord } from '../../engine/internal.ts';
-import { closedByColumn, columnAt, quantileOf } from './buckets.ts';
+import { closedByColumn, columnAt } from './buckets.ts';
 import type { TimeBuckets } from './buckets.ts';
 
 /** One value per column; null where there is no data. */
 export type Values = readonly (number | null)[];
-
-export interface RequestCountsByColumn {
-  readonly id: string;
-  readonly name: string;
-  readonly answered: readonly number[];
-  readonly closed: readonly number[];
-}
-
-interface Row {
-  readonly id: string;
-  readonly name: string;
-  readonly operations: readonly OperationRecord[];
-}
-
-export function stripsOf(
-  columns: TimeBuckets,
-  rows: readonly Row[],
-): readonly RequestCountsByColumn[] {
-  return rows.map(({ id, name, operations }) => {
-    const closed = closedByColumn(columns, operations);
-    return {
-      id,
-      name,
-      closed: closed.map((each) => each.length),
-      answered: closed.map((each) => each.filter(isServed).length),
-    };
-  });
-}
 
 /** The p50 (`p50`) and p99 (`p99`) latency of the successful operations ending in each column, in microseconds. */
 export function latencySeries(
@@ -42,11 +14,12 @@ export function latencySeries(
   const took = closedByColumn(columns, operations).map((each) =>
     each
       .filter(({ outcome }) => outcome === 'ok')
-      .map((operation) => operation.finishedAt - operation.invokedAt),
+      .map((operation) => operation.finishedAt - operation.invokedAt)
+      .sort((a, b) => a - b),
   );
   return {
-    p50: took.map((values) => quantileOf(values, 0.5)),
-    p99: took.map((values) => quantileOf(values, 0.99)),
+    p50: took.map((values) => nearestRankQuantile(values, 0.5)),
+    p99: took.map((values) => nearestRankQuantile(values, 0.99)),
   };
 }
 

@@ -90,11 +90,10 @@ function isApart(simulation: Simulation): boolean {
 }
 
 function standingOf(simulation: Simulation): ComparedRunState {
-  const { anomalies, lostWrite } = countOutcomes(simulation).wholeRun;
+  const { anomalies } = countOutcomes(simulation).wholeRun;
   const key = shownKey(simulation.scenario);
   return {
     violationCount: anomalies,
-    lostWriteCount: lostWrite,
     isDiverged: isApart(simulation),
     values: simulation.replicas.map(({ slot }) => simulation.held(slot, key)?.data ?? null),
   };

@@ -268,7 +268,6 @@ export interface OperationDifference {
 
 export interface ComparedRunState {
   readonly violationCount: number;
-  readonly lostWriteCount: number;
   /** True if the replicas still disagree after a partition. More writes may be lost when they converge. */
   readonly isDiverged: boolean;
   /** The displayed key's value in rupees, by replica index. Null if the key is absent or the replica is down. */

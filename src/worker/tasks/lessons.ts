@@ -32,6 +32,6 @@ export function* tryOtherSeeds({
     const other = withSeed(lesson, runs < lesson.run.seed ? runs : runs + 1);
     const { right } = markStep(lesson.steps[stepIndex]!, scenesOf(other)[stepIndex]!);
     if (right.length === 1 && right[0] === correctOption) same += 1;
-    yield { same, runs, isLast: runs === all };
+    yield { same, runs };
   }
 }

@@ -1,7 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { decodeLink } from '../../../src/formats/link/link.ts';
-import { answeredRows } from '../../../src/wording/counts.ts';
-import { en } from '../../../src/i18n/en.ts';
 import { freshPlay } from '../app-harness.ts';
 import type { AppHarness } from '../app-harness.ts';
 import { chosenSettings } from '../chosen-settings.ts';
@@ -88,13 +86,6 @@ describe('adding background traffic', () => {
     app.actions.setScenarioField('services.main.serviceMicros', 1000);
     until(({ summary }) => summary.operations.some(({ why }) => why === 'overload'));
     const { summary: slice } = state();
-    const answered = slice.operations.filter(
-      ({ outcome }) => outcome === 'ok' || outcome === 'declined',
-    );
-    const closed = slice.operations.filter(({ outcome }) => outcome !== null).length;
-    const rows = answeredRows(en, state());
-    expect(rows.reduce((sum, row) => sum + row.finishedCount, 0)).toBe(closed);
-    expect(rows.reduce((sum, row) => sum + row.answered, 0)).toBe(answered.length);
     expect(Math.max(...slice.meters.queueLengths)).toBeLessThanOrEqual(33);
   });
 });

@@ -60,12 +60,12 @@ describe.each(SEEDS)('the diagrams in lessons, with seed %i', (seed) => {
     ]);
   });
 
-  test('the latency diagram shows that CP is slower than AP, and that only AP has violations', () => {
+  test('the latency diagram shows that CP is slower than AP, and that only AP has anomalies', () => {
     const sunny = withSeed(lessonOf('sunny'), seed);
     const [ap, cp] = drawn('bars', sunny, 2).rows;
     expect(ap!.p50).toBeLessThan(5000);
     expect(cp!.p50).toBeGreaterThan(50_000);
-    expect([ap!.violations > 0, cp!.violations]).toEqual([true, 0]);
+    expect([ap!.anomalies > 0, cp!.anomalies]).toEqual([true, 0]);
     const shows = ['nariman-point', 'worli', 'bkc', 'andheri', 'vashi'].map((id) => `${id}.value`);
     const balances = Object.values(new LessonEvaluator().read(shows, scenesOf(sunny)[2]!, null));
     expect([...new Set(balances)]).toEqual([expect.any(Number)]);

@@ -1,6 +1,5 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
-import { linesOf } from '../../../src/features/inspect/requests/lanes.ts';
 import { exactMoment } from '../../../src/i18n/format.ts';
 import { findInspect, inspect, listedRequests } from './inspect.ts';
 import { renderFreePlay, renderStage } from '../../shell/render-app.tsx';
@@ -80,10 +79,6 @@ test('each count lists as many requests as the whole run has, with those that wa
   act(() => ui.actions.seekAndPause(10 * SECOND));
   await ui.eventually(() => expect(total()).toBeLessThan(all));
   expect(total()).toBe(sent());
-  expect(document.querySelectorAll('.request-lane .request-bar')).toHaveLength(total());
-  expect(within(get.dialog('Inspect')).getByRole('figure')).toHaveTextContent(
-    /cut, 2\.0 s.*now, 10\.0 s/,
-  );
   fireEvent.click(get.radio(/^CP/, get.dialog('Inspect')));
   await ui.eventually(() => expect(grid()).toHaveTextContent('Refused'));
   expect(total()).toBe(sent());
@@ -109,13 +104,13 @@ test('the keyboard reaches both ends of a long list, of which few rows are drawn
   }
 });
 
-test('a figure selects the user’s own request, and a lane’s name lists only that client', async () => {
+test('a figure selects the user’s own request, whose client’s requests can be listed alone', async () => {
   const ui = await afterPartition();
   fireEvent.click(within(get.region('Headline figures')).getAllByRole('button')[0]!);
   click(/^South: /, await screen.findByRole('region', { name: 'Totals' }));
   await listedRequests(ui);
   expect(get.region('Selected request')).toHaveTextContent('Asha: pay ₹100');
-  click(/^Asha/, within(get.dialog('Inspect')).getByRole('figure'));
+  click('Only this client');
   expect(await listedRequests(ui)).toEqual([expect.stringContaining('Ashapay ₹100')]);
 });
 
@@ -125,9 +120,4 @@ test('Replicas has every service, also those that only other services call', asy
   click('Delhi bank', get.group('Service', panel));
   await ui.eventually(() => get.button('Delhi bank 3', get.group('Replica', panel)));
   expect(ui.state().inspectedHost).toBe(ui.state().scenario.services['bank-delhi']!.hosts[0]);
-});
-
-test('bars that would overlap take different lines, and a write keeps the middle one', () => {
-  const bars = [0, 1, 2, 9].map((left) => ({ left, right: left + 3, isWrite: left === 1 }));
-  expect(linesOf(bars)).toEqual([1, 0, -1, 0]);
 });

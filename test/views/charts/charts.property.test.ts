@@ -6,12 +6,7 @@ import type { Intervention, Mode, Run } from '../../../src/engine/internal.ts';
 import { bandsOf } from '../../../src/views/charts/bands.ts';
 import { closedByColumn, columnAt, columnsOf } from '../../../src/views/charts/buckets.ts';
 import { faultStripRows, plotOf } from '../../../src/features/inspect/metrics/charts/plot.ts';
-import {
-  divergenceSeries,
-  latencySeries,
-  messagesOf,
-  stripsOf,
-} from '../../../src/views/charts/series.ts';
+import { divergenceSeries, latencySeries, messagesOf } from '../../../src/views/charts/series.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { forAll } from '../../for-all.ts';
 import { spread } from '../../../src/kit/chart/layout.ts';
@@ -50,15 +45,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
       const byColumn = closedByColumn(columns, operations);
       expect(byColumn.flat().length).toBe(closed.length);
 
-      const rows = simulation.scenario.clients.map(({ id }, client) => ({
-        id,
-        name: id,
-        operations: operations.filter((one) => one.client === client),
-      }));
       const sum = (values: readonly number[]): number => values.reduce((all, n) => all + n, 0);
-      const strips = stripsOf(columns, rows);
-      expect(sum(strips.flatMap((strip) => strip.closed))).toBe(closed.length);
-      expect(sum(strips.flatMap((strip) => strip.answered))).toBe(meters.traffic.answered);
 
       const { p50, p99 } = latencySeries(columns, operations);
       byColumn.forEach((found, column) => {

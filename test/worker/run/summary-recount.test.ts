@@ -3,9 +3,6 @@ import { expect, test } from 'vitest';
 import type { Mode, OperationRecord, Simulation } from '../../../src/engine/internal.ts';
 import { LinearizabilityChecker } from '../../../src/engine/checker/linearizability.ts';
 import { eventsOf } from '../../../src/engine/history/recorder.ts';
-import { answeredRows, sinceCut } from '../../../src/wording/counts.ts';
-import { en } from '../../../src/i18n/en.ts';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { ISLAND, runOf, SECOND, simulated } from '../../engine/runs.ts';
 
 const CUT_AT = 3 * SECOND;
@@ -110,16 +107,12 @@ for (const mode of ['cp', 'ap'] as const) {
     });
     expect(measures.samples.list.length).toBeGreaterThan(0);
 
-    const summary = takeSummary(simulation);
     const hosts = scenario.services['main']!.hosts;
     const after = history.filter((one) => one.outcome !== null && one.invokedAt >= CUT_AT);
-    expect(sinceCut({ scenario, summary })).toEqual(after);
     const sides = [SOUTH, hosts.filter((host) => !SOUTH.includes(host))].map((side) => {
       const own = after.filter(({ replica }) => side.includes(hosts[replica]!));
       return [own.filter(yes).length, own.length];
     });
-    const rows = answeredRows(en, { scenario, summary });
-    expect(rows.map(({ answered, finishedCount }) => [answered, finishedCount])).toEqual(sides);
     const [[south, of], [north]] = sides as [[number, number], [number, number]];
     expect(north).toBeGreaterThan(100);
     if (mode === 'cp') expect(south).toBeLessThan(of / 4);

@@ -1,4 +1,4 @@
-/** The chart, the list and the details of one filter's requests. They share a position and a selection. */
+/** The list and the details of one filter's requests. They share a position and a selection. */
 import { useEffect, useRef } from 'react';
 import type { RequestFilter, RequestList } from '../../../engine/internal.ts';
 import type { ProofMessages } from '../../../i18n/proof/en.ts';
@@ -6,7 +6,6 @@ import { inOpening } from '../../../app/player/guided.ts';
 import { useApp, useShell } from '../../../kit/context.ts';
 import { inspectStoreOf } from '../state.ts';
 import type { ViewProps } from '../view-props.ts';
-import { RequestChart } from './request-chart.tsx';
 import { RequestDetails, canExplain } from './request-row.tsx';
 import { RequestTable } from './request-table.tsx';
 import { useSelection } from './use-selection.ts';
@@ -58,15 +57,6 @@ export function RequestBrowser({
   };
   return (
     <>
-      {list.requests.length > 0 && (
-        <RequestChart
-          text={text}
-          list={list}
-          filter={filter}
-          selected={selected}
-          onSelect={choose}
-        />
-      )}
       <RequestTable
         ref={table}
         text={text}
@@ -99,6 +89,14 @@ export function RequestBrowser({
             onClick={() => app.actions.openPanel('space-time', [request.record!.id])}
           >
             {text.why.diagram}
+          </button>
+        )}
+        {request && filter.client === undefined && (
+          <button
+            type="button"
+            onClick={() => app.actions.openRequests({ ...filter, client: request.client })}
+          >
+            {text.requests.onlyClient}
           </button>
         )}
         {position.row !== null && list.total > layout.perPage && (

@@ -15,8 +15,7 @@ import type { ScrollPosition } from './use-virtual-rows.ts';
 import { loadInspect } from '../text/load.ts';
 import './requests.css';
 
-const TOTALS = ['requests', 'anomalies'] as const;
-const COUNTS = [...TOTALS, ...REQUEST_OUTCOMES, 'waiting', 'overdue'] as const;
+const COUNTS = ['requests', 'anomalies', ...REQUEST_OUTCOMES, 'waiting', 'overdue'] as const;
 const NO_IDS: readonly number[] = [];
 
 interface FilterProps extends ViewProps {
@@ -57,7 +56,7 @@ function RequestsWithText({ text }: ViewProps) {
   );
 }
 
-/** The whole run's counts, which are also the chart's legend and the list's filters. */
+/** The whole run's counts, which are also the list's filters. */
 function Counts({
   text,
   selectedFigure,
@@ -79,9 +78,6 @@ function Counts({
           aria-pressed={figure === selectedFigure}
           onClick={() => openRequests({ figure, wholeRun: true })}
         >
-          {!TOTALS.some((total) => total === figure) && (
-            <i className="request-bar" data-outcome={figure} />
-          )}
           {words.outcomes.count[figure]({ count: outcomes[figure] })}
         </button>
       ))}

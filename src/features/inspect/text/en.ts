@@ -1,4 +1,4 @@
-import { count, plural } from '../../../i18n/format.ts';
+import { plural } from '../../../i18n/format.ts';
 
 export const en = {
   views: 'Views',
@@ -12,11 +12,9 @@ export const en = {
   requests: {
     name: 'Requests',
     filter: 'Show only',
+    onlyClient: 'Only this client',
     clear: 'Show all requests',
     none: 'No such requests so far.',
-    chart: (p: { startTime: string; endTime: string }) =>
-      `Chart: a bar for each request from ${p.startTime} to ${p.endTime}, by client. The list has the same requests.`,
-    clients: (p: { clientCount: number }) => `${count(p.clientCount)} clients`,
     columns: {
       time: 'Time',
       client: 'Client',
@@ -24,7 +22,7 @@ export const en = {
       answer: 'Answer',
       outcome: 'Outcome',
     },
-    hint: 'The larger marks are writes. Select a request to see what happened to it.',
+    hint: 'Select a request to see what happened to it.',
     selected: 'Selected request',
     took: (p: { latency: string }) => `took ${p.latency}`,
     staleness: (p: { age: string; writesBehind: number }) =>

@@ -1,4 +1,4 @@
-import { count, plural } from '../../../i18n/format.ts';
+import { plural } from '../../../i18n/format.ts';
 import type { InspectMessages } from './en.ts';
 
 export const hiLatn: InspectMessages = {
@@ -13,11 +13,9 @@ export const hiLatn: InspectMessages = {
   requests: {
     name: 'Requests',
     filter: 'Sirf yeh dikhaiye',
+    onlyClient: 'Sirf yeh client',
     clear: 'Saari requests dekhiye',
     none: 'Ab tak aisi koi request nahi aayi.',
-    chart: (p) =>
-      `Chart: ${p.startTime} se ${p.endTime} tak har request ka ek bar, client ke hisaab se. List mein bhi yahi requests hain.`,
-    clients: (p) => `${count(p.clientCount)} clients`,
     columns: {
       time: 'Time',
       client: 'Client',
@@ -25,7 +23,7 @@ export const hiLatn: InspectMessages = {
       answer: 'Jawab',
       outcome: 'Nateeja',
     },
-    hint: 'Bade nishaan writes hain. Koi request chuniye aur dekhiye uska kya hua.',
+    hint: 'Koi request chuniye aur dekhiye uska kya hua.',
     selected: 'Chuni hui request',
     took: (p) => `${p.latency} lage`,
     staleness: (p) => `Value ${p.age} purani thi, aur ${plural(p.writesBehind, 'write')} peeche.`,

@@ -13,13 +13,11 @@ export const hi: InspectMessages = {
   requests: {
     name: 'रिक्वेस्ट',
     filter: 'सिर्फ़ ये दिखाइए',
+    onlyClient: 'सिर्फ़ यह क्लाइंट',
     clear: 'सारी रिक्वेस्ट देखिए',
     none: 'अब तक ऐसी कोई रिक्वेस्ट नहीं आई।',
-    chart: (p) =>
-      `चार्ट: ${p.startTime} से ${p.endTime} तक हर रिक्वेस्ट की एक पट्टी, क्लाइंट के हिसाब से। लिस्ट में भी यही रिक्वेस्ट हैं।`,
-    clients: (p) => `${count(p.clientCount)} क्लाइंट`,
     columns: { time: 'समय', client: 'क्लाइंट', request: 'रिक्वेस्ट', answer: 'जवाब', outcome: 'नतीजा' },
-    hint: 'बड़े निशान write हैं। कोई रिक्वेस्ट चुनिए और देखिए कि उसका क्या हुआ।',
+    hint: 'कोई रिक्वेस्ट चुनिए और देखिए कि उसका क्या हुआ।',
     selected: 'चुनी हुई रिक्वेस्ट',
     took: (p) => `${p.latency} लगे`,
     staleness: (p) => `वैल्यू ${p.age} पुरानी थी, और ${count(p.writesBehind)} write पीछे।`,

@@ -1,5 +1,6 @@
 /** Exports the metrics as tables. Each row has an id, a value, its denominator, a unit and a localised label. */
-import { REQUEST_OUTCOMES } from '../../../engine/internal.ts';
+import { REQUEST_OUTCOMES, isServed } from '../../../engine/internal.ts';
+import type { Availability } from '../../../engine/internal.ts';
 import { windowName } from '../../../formats/report/outcomes.ts';
 import { focusOf } from '../../../app/run/focus.ts';
 import { currentMode } from '../../../app/run/main-service.ts';
@@ -7,16 +8,13 @@ import type { State } from '../../../app/state/state.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import type { MeterMessages } from '../../../i18n/meters/en.ts';
 import type { ShareMessages } from '../../../i18n/share/en.ts';
-import { personName } from '../../../i18n/names.ts';
+import { personName, placeName } from '../../../i18n/names.ts';
 import { levelsInForce, modeWithLevelsText } from '../../../wording/caption-text.ts';
-import { columnsOf } from '../../../views/charts/buckets.ts';
-import {
-  divergenceSeries,
-  latencySeries,
-  messagesOf,
-  stripsOf,
-} from '../../../views/charts/series.ts';
-import { answeredRows, violatingOperationIds } from '../../../wording/counts.ts';
+import { closedByColumn, columnsOf } from '../../../views/charts/buckets.ts';
+import { divergenceSeries, latencySeries, messagesOf } from '../../../views/charts/series.ts';
+import { violatingOperationIds } from '../../../wording/counts.ts';
+import { sumAvailability } from '../../../wording/figures.ts';
+import { cityIn, sideTitle } from '../../../wording/sides.ts';
 import { convergenceAfterRepair } from '../../../views/meters/convergence.ts';
 import { amountAsked } from '../../../wording/phone-text.ts';
 import { operationsWithReplies } from '../../../wording/evidence.ts';
@@ -39,6 +37,7 @@ export function totals(source: MetricsExportSource): Table {
   return [
     ['name', 'value', 'of', 'unit', 'means'],
     ...runRows(source),
+    ...availabilityRows(source),
     ...meterRows(source),
     ...latencyRows(source),
     ...replicaRows(source),
@@ -81,20 +80,43 @@ function outcomeRows({ words, state: { summary } }: MetricsExportSource): readon
   );
 }
 
-function meterRows({ words, metricsText, state }: MetricsExportSource): readonly Row[] {
+/** The cities from which requests were sent, each with a test of a site's index. */
+function citiesOf({ words, state: { scenario, summary } }: MetricsExportSource) {
+  const cityOf = cityIn(scenario);
+  const cities = scenario.sites.map(({ id }) => cityOf(id));
+  const asked = cities.filter((_, place) => summary.meters.byPlace[place]?.closed);
+  return [...new Set(asked)].map((id) => ({
+    id,
+    name: placeName(words, id),
+    has: (place: number) => cities[place] === id,
+  }));
+}
+
+/** As Inspect counts it: for each side during a partition, and otherwise for each city over the whole run. */
+function availabilityRows(source: MetricsExportSource): readonly Row[] {
+  const { words, metricsText, state } = source;
+  const { groups, outcomes, wholeRun, time } = state.summary;
+  const { window, sides, byPlace } = groups.length > 1 ? outcomes : wholeRun;
+  const label = `${metricsText.answeredTerm}, ${windowName(words, window, time, true)}`;
+  const row = (id: string, name: string, { answered, closed }: Availability): Row => [
+    `answered.${id}`,
+    answered,
+    closed,
+    '',
+    `${label}: ${name}`,
+  ];
+  if (sides.length > 0)
+    return sides.map((side) => row(side.name, sideTitle(words, state.scenario, side), side));
+  return citiesOf(source).map(({ id, name, has }) =>
+    row(id, name, sumAvailability(byPlace.filter((_, place) => has(place)))),
+  );
+}
+
+function meterRows({ metricsText, state }: MetricsExportSource): readonly Row[] {
   const { summary } = state;
-  const { answered, sinceStart } = words.meters;
-  const since = summary.cutSince === null ? sinceStart : metricsText.sinceCut;
   const { formalAvailability, freshness, epoch, violations } = summary;
   const answers = operationsWithReplies(summary.operations).length;
   return [
-    ...answeredRows(words, state).map((row): Row => [
-      `answered.${row.id}`,
-      row.answered,
-      row.finishedCount,
-      '',
-      `${answered} ${since}: ${row.name}`,
-    ]),
     ...(['total', 'sticky', 'majority'] as const).map((definition): Row => [
       `available.${definition}`,
       formalAvailability[definition].answered,
@@ -218,28 +240,28 @@ function sessionRows({
 }
 
 /** The charts' data, one row per chart column: one second, or several in a long run. */
-export function bySecond(
-  { words, metricsText, state }: MetricsExportSource,
-  text: ShareMessages,
-): Table {
-  const { scenario, summary } = state;
+export function bySecond(source: MetricsExportSource, text: ShareMessages): Table {
+  const { summary } = source.state;
   const { operations } = summary;
   const { samples } = summary.meters;
-  const { charts } = metricsText;
+  const { charts } = source.metricsText;
   const columns = columnsOf(summary.time);
   const seconds = columns.columnDuration / 1_000_000;
-  const strips = stripsOf(
-    columns,
-    answeredRows(words, { scenario, summary: { ...summary, cutSince: null } }),
-  );
+  const closed = closedByColumn(columns, operations);
   const { p50, p99 } = latencySeries(columns, operations);
   const { replicasBehind, divergedKeys } = divergenceSeries(columns, samples);
   const { sent, serving, dropped } = messagesOf(columns, samples);
   const series = [
-    ...strips.flatMap(({ name, answered, closed }) => [
-      { head: text.keep.answeredAt({ place: name }), values: answered },
-      { head: text.keep.askedAt({ place: name }), values: closed },
-    ]),
+    ...citiesOf(source).flatMap(({ name, has }) => {
+      const own = closed.map((column) => column.filter(({ place }) => has(place)));
+      return [
+        {
+          head: text.keep.answeredAt({ place: name }),
+          values: own.map((column) => column.filter(isServed).length),
+        },
+        { head: text.keep.askedAt({ place: name }), values: own.map(({ length }) => length) },
+      ];
+    }),
     { head: `${charts.half} (ms)`, values: p50.map(inMs) },
     { head: `${charts.most} (ms)`, values: p99.map(inMs) },
     { head: charts.replicas, values: replicasBehind },

@@ -135,10 +135,6 @@ export const en = {
     story: 'One order that explains every answer',
     noOrder: 'No single order explains these answers.',
   },
-  meters: {
-    answered: 'Availability',
-    sinceStart: 'since the start',
-  },
   operations: {
     earlier: (p: { moreCount: number; hiddenCount: number }) =>
       `Show ${count(p.moreCount)} of ${count(p.hiddenCount)} earlier ones`,

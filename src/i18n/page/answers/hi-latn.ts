@@ -103,10 +103,6 @@ export const hiLatn: AnswerMessages = {
     },
     story: 'Order, jismein har jawab sahi baithta hai',
   },
-  meters: {
-    answered: 'Availability',
-    sinceStart: 'shuru se',
-  },
   operations: {
     earlier: (p) => `Pehle ke ${count(p.hiddenCount)} mein se ${count(p.moreCount)} aur dikhaiye`,
     who: 'Kaun',

@@ -98,10 +98,6 @@ export const hi: AnswerMessages = {
     },
     story: 'क्रम, जिसमें हर जवाब सही बैठता है',
   },
-  meters: {
-    answered: 'Availability',
-    sinceStart: 'शुरू से',
-  },
   operations: {
     earlier: (p) => `पहले के ${count(p.hiddenCount)} में से ${count(p.moreCount)} और दिखाइए`,
     who: 'कौन',

@@ -10,7 +10,6 @@ export const en = {
   measuring: 'Running every value…',
   mode: 'Mode',
   protocols: { ap: 'Confirm at once', cp: 'Ask a majority first' },
-  pays: (p: Amount) => `pays ${p.amount}`,
   reads: 'reads',
   confirmed: 'confirmed',
   partition: 'partition',
@@ -23,7 +22,6 @@ export const en = {
   ifAsked: 'If she asks here',
   whenReads: (p: { reader: string }) => `When ${p.reader} reads`,
   tooOld: (p: Value) => `new reads must not say ${p.value}`,
-  writeBack: 'write-back',
   oneCopy: {
     machine: 'Machine',
     readFirst: (p: Value) =>

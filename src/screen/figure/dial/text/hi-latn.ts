@@ -5,7 +5,6 @@ export const hiLatn: DialMessages = {
   measuring: 'Har value chala kar dekhi ja rahi hai…',
   mode: 'Mode',
   protocols: { ap: 'Turant confirm', cp: 'Pehle majority ki haan' },
-  pays: (p) => `${p.amount} payment`,
   reads: 'read',
   confirmed: 'confirm',
   partition: 'partition',
@@ -18,7 +17,6 @@ export const hiLatn: DialMessages = {
   ifAsked: 'Yahan poocha toh',
   whenReads: (p) => `${p.reader} ka read kab ho`,
   tooOld: (p) => `ab naye read mein ${p.value} galat`,
-  writeBack: 'write-back',
   oneCopy: {
     machine: 'Machine',
     readFirst: (p) => `Asha ka read machine tak payment se pehle pahuncha, isliye ${p.value} mila.`,

@@ -5,7 +5,6 @@ export const hi: DialMessages = {
   measuring: 'हर वैल्यू चलाकर देखी जा रही है…',
   mode: 'Mode',
   protocols: { ap: 'तुरंत कन्फ़र्म', cp: 'पहले majority की हाँ' },
-  pays: (p) => `${p.amount} पेमेंट`,
   reads: 'read',
   confirmed: 'कन्फ़र्म',
   partition: 'partition',
@@ -18,7 +17,6 @@ export const hi: DialMessages = {
   ifAsked: 'यहाँ पूछा तो',
   whenReads: (p) => `${p.reader} का read कब हो`,
   tooOld: (p) => `अब नए read में ${p.value} ग़लत`,
-  writeBack: 'write-back',
   oneCopy: {
     machine: 'मशीन',
     readFirst: (p) => `आशा का read मशीन तक पेमेंट से पहले पहुँचा, इसलिए ${p.value} मिला।`,
