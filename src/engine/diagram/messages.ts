@@ -79,11 +79,17 @@ export function arrowOf(
 /** The copies that a coordinator did not send, since it took their receivers for unreachable. */
 export function unsentIn({ notes, requests, simulation }: Trace, partyOf: PartyOf): Arrow[] {
   const { replicas, scenario } = simulation;
+  // Each answer builds the service's ring anew.
+  const known = new Map<string, readonly string[]>();
+  const ownersOf = (service: string, key: string): readonly string[] => {
+    const id = `${service} ${key}`;
+    return known.get(id) ?? known.set(id, simulation.replicaHosts(service, key)).get(id)!;
+  };
   const arrows = notes.flatMap(({ time, slot, note: any }) => {
     const note = any as DynamoNote;
     if (note.kind !== 'coordinated' || note.phase !== 'write') return [];
     const request = requests.find(({ id }) => id === note.operation);
-    const owners = request ? simulation.replicaHosts(request.service, note.key) : [];
+    const owners = request ? ownersOf(request.service, note.key) : [];
     return replicas
       .filter(
         ({ service, host }) =>
