@@ -34,6 +34,11 @@ export function click(name: Name, scope?: HTMLElement): void {
 /** Opens the bar's menu, which holds traffic, speed, the timeline and "Both pay at once". */
 export const openBarMenu = (): void => click('Other controls');
 
+export function undo(): void {
+  openBarMenu();
+  click('Undo', document.querySelector<HTMLElement>('footer.bar')!);
+}
+
 /** Opens the rest of a wallet's phone: its balance, the check and the amount. */
 export function openPhone(owner: string): HTMLElement {
   click(owner);

@@ -5,7 +5,7 @@ import { mapModel } from '../../src/screen/map/map-model.ts';
 import { stableMapSummary } from '../../src/screen/map/stable-summary.ts';
 import { renderStage } from '../shell/render-app.tsx';
 import type { RenderedApp } from '../shell/render-app.tsx';
-import { change, click, find, get } from '../shell/user.ts';
+import { change, click, find, get, undo } from '../shell/user.ts';
 
 async function lookAt(key: 'list' | 'page', language: Language = 'en'): Promise<RenderedApp> {
   const ui = await renderStage('merging', { language });
@@ -65,7 +65,7 @@ test('a list item removed during a partition is removed on all replicas after th
   expect(signs(ui)!.join()).not.toContain('marigolds');
   const interventions = ui.state().run.interventions.filter(({ kind }) => kind === 'invoke');
   expect(interventions).toHaveLength(3);
-  click(ui.words.bar.undo);
+  undo();
   ui.settle();
   expect(ui.state().run.interventions.some(({ kind }) => kind === 'heal')).toBe(false);
 });

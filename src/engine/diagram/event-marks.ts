@@ -85,7 +85,7 @@ export function electionMarks(trace: Trace, partyOf: PartyOf, all: readonly Cand
   const { notes, changes, shows } = trace;
   const termAt = (slot: number, time: Micros): number =>
     changes.findLast((one) => one.slot === slot && one.at <= time)?.term ?? 0;
-  const told = all.flatMap(({ messages, isDrawn }) => {
+  const noted = all.flatMap(({ messages, isDrawn }) => {
     const ask = messages.find(({ flight }) => flight.kind !== 'timeout-now')?.flight;
     if (!isDrawn || !ask) return [];
     const isPreVote = ask.kind === 'pre-vote';
@@ -101,10 +101,10 @@ export function electionMarks(trace: Trace, partyOf: PartyOf, all: readonly Cand
     return [markAt(partyOf(ask.from), ask.sentAt, { is: 'stands', term, isPreVote }), ...refusals];
   });
   // A replica that refuses again for the same reason has said it.
-  const marks = told.filter(
+  const marks = noted.filter(
     (mark, at) =>
       mark.is !== 'refuses' ||
-      told.findIndex(
+      noted.findIndex(
         (one) => one.is === 'refuses' && one.party === mark.party && one.why === mark.why,
       ) === at,
   );

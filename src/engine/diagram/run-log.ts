@@ -104,32 +104,13 @@ export class RunLog implements RunObserver {
     this.loggedNotes.push({ time, slot, note, order: this.nextOrder++ });
   }
 
-  get size(): number {
-    return this.messagesById.size;
-  }
-
   /** Messages in send order. A lost transmission attempt has its own entry, added when the loss is detected. */
   get loggedMessages(): Iterable<LoggedMessage> {
     return this.messagesById.values();
   }
 
-  loggedMessage(id: number): LoggedMessage | undefined {
-    return this.messagesById.get(id);
-  }
-
   get notes(): readonly LoggedNote[] {
     return this.loggedNotes;
-  }
-
-  discardBefore(time: Micros): void {
-    if (time <= this.since) return;
-    this.since = time;
-    this.loggedNotes = this.loggedNotes.filter((note) => note.time >= time);
-    for (const [id, { endedAt, flight }] of this.messagesById) {
-      if (endedAt >= time) continue;
-      this.messagesById.delete(id);
-      this.triggerOfStep.delete(followedBy(flight));
-    }
   }
 
   private end(flight: Flight, at: Micros): Mutable<LoggedMessage> | null {

@@ -106,10 +106,10 @@ function resultChip(context: DiagramWords, diagram: Diagram, request: DiagramReq
     };
   if (outcome === 'unknown') {
     // The replica may have answered that it cannot tell.
-    const isTold = diagram.messages.some(
+    const hasReply = diagram.messages.some(
       (one) => one.to === request.lane && one.end === 'arrived' && one.endsAt === record.finishedAt,
     );
-    const usual = isTold ? text.unknown : text.noAnswer;
+    const usual = hasReply ? text.unknown : text.noAnswer;
     return { text: wordsOf(context.words, record).flowReply ? headline : usual, kind: 'wait' };
   }
   const isValue = op.f === 'read' && seen;

@@ -42,6 +42,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)(
     test('links each message to the received message that caused it', () => {
       const { log, witness } = logged(run, 13_000_000);
       let [led, begun] = [0, 0];
+      const byId = new Map([...log.loggedMessages].map((one) => [one.flight.id, one]));
       for (const { flight, causedBy } of log.loggedMessages) {
         expect([flight.id, causedBy]).toEqual([flight.id, witness.after.get(flight.id) ?? null]);
         if (causedBy === null) {
@@ -49,7 +50,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)(
           expect(flight.depth).toBe(0);
         } else {
           led++;
-          expect(log.loggedMessage(causedBy)?.flight.depth).toBe(flight.depth - 1);
+          expect(byId.get(causedBy)?.flight.depth).toBe(flight.depth - 1);
         }
       }
       expect(led).toBeGreaterThan(1000);

@@ -7,7 +7,7 @@ import { decodeLink } from '../../../src/formats/link/link.ts';
 import { share } from '../../../src/i18n/faults/amounts.ts';
 import { renderFreePlay } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
-import { change, click, get, press, textsByRole } from '../../shell/user.ts';
+import { change, click, get, press, textsByRole, undo } from '../../shell/user.ts';
 import { simulated } from '../../shell/runs.ts';
 
 const NO_FAULTS: Faults = { blocked: [], held: [], fibres: {}, hosts: {}, moved: {} };
@@ -123,7 +123,7 @@ describe('injecting a fault', () => {
       inject(panel);
       await ui.expectAnnounced(nothing);
       expect(ui.state().run.interventions).toHaveLength(acts);
-      click('Undo');
+      undo();
       await ui.expectAnnounced(undone);
       expect(faults(ui)).toEqual(NO_FAULTS);
       click('Redo');

@@ -6,7 +6,7 @@ import { en as lanes } from '../../../src/i18n/compare/en.ts';
 import { en as meters } from '../../../src/i18n/meters/en.ts';
 import { renderApp } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
-import { click, get } from '../../shell/user.ts';
+import { click, get, undo } from '../../shell/user.ts';
 import { openSettings } from './what-if.ts';
 
 const NOW = 'Switch mid-run';
@@ -37,10 +37,7 @@ it('the user can switch from CP to AP in the middle of a run, and undo the switc
   expect(selectedMode()).toMatch(/^AP/);
   const notice = await screen.findByText('The mode from now on: AP.');
   expect(notice).toHaveAttribute('data-announced');
-  // Uses the toolbar's Undo, because the toast's button disappears with the toast.
-  fireEvent.click(
-    screen.getAllByRole('button', { name: 'Undo' }).find((one) => !one.closest('.toast'))!,
-  );
+  undo();
   ui.settle();
   const undone = 'Undone: the mode switch. As if it never happened.';
   expect(await screen.findByText(undone)).toBeInTheDocument();

@@ -101,7 +101,7 @@ export const hiLatn: BoardMessages = {
     opening: 'Asha ka write sirf Worli tak pahuncha hai. Ravi se Vashi par read karwaiye.',
     empty: 'Aapke dabaye bina kuch nahi hota. Write se shuru kijiye. Har naam ka apna menu hai.',
     start: 'Pehle step se pehle.',
-    received: 'Aap yahin se aage badh sakte hain.',
+    received: 'Yahin se aage badhiye.',
     client: (p) => `${p.what}: kaun sa client?`,
     replica: (p) => `${p.name} ki request kis replica par jaye?`,
     cut: 'Chuniye kahan kaatna hai, ya do lanes ke beech line kheenchiye.',
@@ -111,7 +111,7 @@ export const hiLatn: BoardMessages = {
     replayed: 'Wahi steps dobara chalaye.',
     switched:
       'Is mode mein dobara chalaya, aur har message pahuncha diya. Undo se pehle jaisa ho jayega.',
-    inserted: 'Ise baad ke steps se pehle jod diya.',
+    inserted: 'Isko baad ke steps se pehle jod diya.',
     skipped: (p) => `${p.skipped} action chhodne pade, jo ab ho nahi sakte.`,
     full: (p) => `${p.limit} steps par board bhar gaya. Undo kijiye, ya mitaiye.`,
     problem: 'Protocol fail hua, isliye board nahi badla.',
@@ -134,7 +134,7 @@ export const hiLatn: BoardMessages = {
     withFaults: (p) =>
       `Yeh inhi requests ke liye hai. Har order ke saath ${p.faults} bhi shaamil hai.`,
     retry: 'Retry usi replica par jaata hai.',
-    ownPace: 'Yahan clocks se farak padta hai, aur doosri deri ya clocks nahi aazmaye gaye.',
+    ownPace: 'Yahan clocks se fark padta hai, aur doosri deri ya clocks nahi aazmaye gaye.',
     failed: 'Khoj bina nateeje ke ruk gayi.',
   },
   consistency: 'Consistency',
@@ -148,8 +148,7 @@ export const hiLatn: BoardMessages = {
     laterSelf: (p) => `Uske baad ${p.name} ko hi purani value ${p.value} mili.`,
     fork: (p) =>
       `${p.other} aur ${p.name} dono ne ${p.value} se shuru kiya, isliye ek update kho gaya.`,
-    forkSelf: (p) =>
-      `${p.name} ki do requests ${p.value} se shuru huin, isliye ek update kho gaya.`,
+    forkSelf: (p) => `${p.name} ki do requests ${p.value} se shuru hui, isliye ek update kho gaya.`,
     twice: (p) => `${p.name} ne ek hi request dobara bheji, aur uska asar do baar hua.`,
     thinAir: (p) => `${p.name} ne ${p.value} padha, jo kisi write se nahi aaya.`,
     order: (p) => `${p.name} ko jo jawab mila, woh requests ke kisi bhi order se mel nahi khata.`,

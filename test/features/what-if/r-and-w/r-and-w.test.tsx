@@ -4,7 +4,7 @@ import { en as text } from '../../../../src/features/what-if/r-and-w/text/en.ts'
 import { onLayout } from '../../../engine/layouts.ts';
 import { ISLAND, SECOND, simulated } from '../../../engine/runs.ts';
 import { renderRun } from '../../../shell/render-app.tsx';
-import { click, find, get } from '../../../shell/user.ts';
+import { click, find, get, undo } from '../../../shell/user.ts';
 import { shownQuorum, stepTo } from '../what-if.ts';
 import { untilMeasured, watchReplays } from '../replays.ts';
 
@@ -47,7 +47,7 @@ test('a step of R or W replays the run, stops at 1 and at N, and Undo takes it b
     click(limit);
   }
   expect(ui.state().run).toBe(run);
-  click('Undo');
+  undo();
   ui.settle();
   expect(quorums()).toEqual(['R 1', 'W 4']);
   expect(ui.open.size).toBe(0);

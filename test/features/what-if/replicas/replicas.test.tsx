@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { onLayout } from '../../../engine/layouts.ts';
 import { ISLAND, SECOND } from '../../../engine/runs.ts';
 import { renderRun } from '../../../shell/render-app.tsx';
-import { click, find, get } from '../../../shell/user.ts';
+import { click, find, get, undo } from '../../../shell/user.ts';
 import { untilMeasured, watchReplays } from '../replays.ts';
 
 const at = 2 * SECOND;
@@ -35,7 +35,7 @@ test('a press on a row adopts its layout, a stepper changes one place, and Undo 
   click('Add a replica in Vashi');
   ui.untilHosts(5);
   expect(ui.state().run.settings).toEqual(CUT.settings);
-  click('Undo');
+  undo();
   ui.untilHosts(4);
   expect(row(4)).toHaveAttribute('aria-pressed', 'true');
 });
