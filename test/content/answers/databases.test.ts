@@ -12,7 +12,7 @@ const STALE = ['ravi correct 500', 'asha staleRead 600'];
 /** What each model's story tells: the answers in order, and the balance on every board if the run ends repaired. */
 const STORIES: Record<DatabaseModelId, { told: unknown[]; repaired?: number }> = {
   majority: { told: ['ravi correct 500', ...REFUSED] },
-  lease: { told: ['ravi correct 500', ...REFUSED] },
+  lease: { told: ['ravi correct 500', ...REFUSED, 'ravi correct 500'] },
   localReads: { told: [...STALE, 'asha refused'] },
   boundedReads: { told: [...STALE, ...REFUSED] },
   standby: { told: [...STALE, 'asha refused'] },
