@@ -17,7 +17,7 @@ interface ImportTimings {
 }
 
 export async function measureImport(built: BuiltPage, run: Run): Promise<ImportTimings> {
-  const page = await openLink(built, { run, playhead: 0 });
+  const page = await openLink(built, { run, playhead: 5_000_000 });
   await waitUntilIdle(page);
   await page.evaluate(`window.dropped = new DataTransfer();
     window.dropped.items.add(new File([${JSON.stringify(historyOf(run))}], 'history.edn'));`);

@@ -7,7 +7,7 @@ import type { BuiltPage } from './page.ts';
 import { pollPage } from './watch.ts';
 import { freshRun } from './saturated.ts';
 
-export const PAGE_TIMEOUT_MS = 900_000;
+export const PAGE_TIMEOUT_MS = 180_000;
 /** The simulation counts as finished once no worker has posted a message for this long. */
 const QUIET_MS = 1000;
 

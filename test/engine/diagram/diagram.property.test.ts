@@ -1,4 +1,3 @@
-// @everyday
 import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -11,6 +10,7 @@ import {
   withProtocol,
 } from '../../../src/engine/internal.ts';
 import { forAll } from '../../for-all.ts';
+import { sized } from '../../tiers.ts';
 import { ISLAND, blockage, check, ms, outage, partition, pay, runOf } from '../runs.ts';
 
 const HOSTS = ['andheri', 'bkc', 'vashi', 'worli', 'nariman-point'];
@@ -85,47 +85,51 @@ test.each(Object.entries(PROTOCOLS))(
     const own = (run) => (source ? withProtocol(run, source) : run);
     await loadSandboxFor(own(runOf({})));
     const before = seen.arrived;
-    forAll(source ? 40 : 100, drawn, ({ seed, requests, faults, crowd, isScene }) => {
-      const interventions = [...requests, ...faults].flat().toSorted((a, b) => a.at - b.at);
-      const all = [...settings, ...(crowd ? [{ path: 'crowd.size', value: crowd }] : [])];
-      const run = own(runOf({ ...rest, seed, settings: all, interventions }));
-      const { simulation, ends } = traced(run);
-      const about = isScene ? { from: ms(900), shows: ['elections', 'defeats'] } : {};
-      const diagram = diagramOf(
-        { simulation, replay: replayOf(run) },
-        { service: 'main', key: 'wallet', ...about },
-      );
-
-      for (const { id, end, endsAt, sentAt } of diagram.messages.filter(
-        (one) => one.end !== 'unsent',
-      )) {
-        if (end === 'flying' || end === 'waiting')
-          expect(ends.get(id)?.endsAt ?? Infinity).toBeGreaterThanOrEqual(diagram.until);
-        else expect({ end, endsAt }).toEqual(ends.get(id));
-        expect(endsAt).toBeGreaterThanOrEqual(sentAt);
-        seen[end === 'arrived' ? end : 'lost']++;
-      }
-
-      const past = createSimulation(run);
-      const values = diagram.marks.filter(({ is }) => is === 'value');
-      for (const { at, lane, slot, key, version, value } of values) {
-        past.runUntil(at);
-        expect(past.scenario.hosts[past.replicas[slot].host].id).toBe(diagram.lanes[lane].id);
-        // Of several changes in one instant, the replica holds the last.
-        if (values.findLast((one) => one.at === at && one.slot === slot).version !== version)
-          continue;
-        expect(past.held(slot, key)).toMatchObject({ id: version, data: value.data });
-        seen.values++;
-      }
-
-      for (const { record, anomaly } of diagram.requests.filter((one) => one.record.outcome)) {
-        const outcome = outcomeOf(simulation, record);
-        expect(anomaly).toBe(
-          ['staleRead', 'lostWrite', 'otherAnomaly'].includes(outcome) ? outcome : null,
+    forAll(
+      source ? sized(8, 40) : sized(20, 100),
+      drawn,
+      ({ seed, requests, faults, crowd, isScene }) => {
+        const interventions = [...requests, ...faults].flat().toSorted((a, b) => a.at - b.at);
+        const all = [...settings, ...(crowd ? [{ path: 'crowd.size', value: crowd }] : [])];
+        const run = own(runOf({ ...rest, seed, settings: all, interventions }));
+        const { simulation, ends } = traced(run);
+        const about = isScene ? { from: ms(900), shows: ['elections', 'defeats'] } : {};
+        const diagram = diagramOf(
+          { simulation, replay: replayOf(run) },
+          { service: 'main', key: 'wallet', ...about },
         );
-        seen.blamed += Number(anomaly !== null);
-      }
-    });
+
+        for (const { id, end, endsAt, sentAt } of diagram.messages.filter(
+          (one) => one.end !== 'unsent',
+        )) {
+          if (end === 'flying' || end === 'waiting')
+            expect(ends.get(id)?.endsAt ?? Infinity).toBeGreaterThanOrEqual(diagram.until);
+          else expect({ end, endsAt }).toEqual(ends.get(id));
+          expect(endsAt).toBeGreaterThanOrEqual(sentAt);
+          seen[end === 'arrived' ? end : 'lost']++;
+        }
+
+        const past = createSimulation(run);
+        const values = diagram.marks.filter(({ is }) => is === 'value');
+        for (const { at, lane, slot, key, version, value } of values) {
+          past.runUntil(at);
+          expect(past.scenario.hosts[past.replicas[slot].host].id).toBe(diagram.lanes[lane].id);
+          // Of several changes in one instant, the replica holds the last.
+          if (values.findLast((one) => one.at === at && one.slot === slot).version !== version)
+            continue;
+          expect(past.held(slot, key)).toMatchObject({ id: version, data: value.data });
+          seen.values++;
+        }
+
+        for (const { record, anomaly } of diagram.requests.filter((one) => one.record.outcome)) {
+          const outcome = outcomeOf(simulation, record);
+          expect(anomaly).toBe(
+            ['staleRead', 'lostWrite', 'otherAnomaly'].includes(outcome) ? outcome : null,
+          );
+          seen.blamed += Number(anomaly !== null);
+        }
+      },
+    );
     expect(seen.arrived).toBeGreaterThan(before);
   },
 );

@@ -327,7 +327,7 @@ describe('Find a violation', () => {
       /No violation in all [\d,]+ states.*with no fault/,
     );
     await answered(() => fireEvent.click(screen.getByRole('checkbox', { name: 'one crash' })));
-    expect(get.region(text.search.title)).toHaveTextContent('any delay and one crash');
+    expect(get.region(text.search.title)).toHaveTextContent('in any order and with one crash');
   });
 
   test('once stopped, claims only the depth that it has tried', async () => {
