@@ -54,11 +54,13 @@ export class Recording extends RunLog {
   private readonly keys: WatchedKeys;
   private readonly latest: ReplicaChange[] = [];
 
+  /** Takes over `start`, which nobody else may run. */
   constructor(start: Simulation, keys: WatchedKeys) {
     super();
     this.keys = keys;
-    this.simulation = start.clone(this);
-    this.begin(this.simulation);
+    this.simulation = start;
+    start.watch(this);
+    this.begin(start);
     for (const { slot } of start.replicas) this.observe(start.now, slot, null);
   }
 

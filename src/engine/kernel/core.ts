@@ -1,6 +1,6 @@
 import type { Input, Micros, OperationId, ProtocolTypes, Reply, Request } from '../model.ts';
 import { kernelAssertions } from './assertions.ts';
-import { copiesOf, observersByHook } from './observers.ts';
+import { observersByHook } from './observers.ts';
 import type { ObserversByHook } from './observers.ts';
 import type { KeyedRandom } from './random.ts';
 import { EventQueue } from './event-queue.ts';
@@ -25,8 +25,8 @@ export const eventIndexOf = (value: number): number => value >> KIND_BITS;
 
 export class Core {
   readonly draws: KeyedRandom;
-  readonly observers: readonly RunObserver[];
-  readonly subscribers: ObserversByHook;
+  observers: readonly RunObserver[];
+  subscribers: ObserversByHook;
   readonly queue: EventQueue;
   readonly trace: Trace;
   now: Micros = 0;
@@ -95,7 +95,16 @@ export class Core {
     for (let i = 0; i < responded.length; i++) responded[i]!.responded(this.now, slot, id, reply);
   }
 
-  clone(observers = copiesOf(this.observers)): Core {
+  watch(observer: RunObserver): void {
+    this.observers = [...this.observers, observer];
+    this.subscribers = observersByHook(this.observers);
+  }
+
+  clone(
+    observers: readonly RunObserver[] = this.observers.flatMap(
+      (one) => one.clone?.() ?? (one.isShared ? one : []),
+    ),
+  ): Core {
     return new Core(this.draws, observers, this.trace.clone(), this);
   }
 }

@@ -95,6 +95,10 @@ export class Kernel implements ClientOut {
     return this.core.observers;
   }
 
+  watch(observer: RunObserver): void {
+    this.core.watch(observer);
+  }
+
   /** Time of the last event, or of the last `runUntil`. */
   get now(): Micros {
     return this.core.now;

@@ -5,10 +5,6 @@ type Hook = Exclude<keyof RunObserver, 'clone' | 'isShared'>;
 type ObserverWith<H extends Hook> = RunObserver & Required<Pick<RunObserver, H>>;
 export type ObserversByHook = { readonly [H in Hook]: readonly ObserverWith<H>[] };
 
-/** The observers of a run's clone. */
-export const copiesOf = (observers: readonly RunObserver[]): readonly RunObserver[] =>
-  observers.flatMap((one) => one.clone?.() ?? (one.isShared ? one : []));
-
 export function observersByHook(observers: readonly RunObserver[]): ObserversByHook {
   const withHook = <H extends Hook>(hook: H): readonly ObserverWith<H>[] =>
     observers.filter((observer): observer is ObserverWith<H> => observer[hook] !== undefined);

@@ -10,7 +10,6 @@ import { WriteRecorder } from '../event-log/write-recorder.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
 import { Kernel } from '../kernel/kernel.ts';
-import { copiesOf } from '../kernel/observers.ts';
 import type { Flight, RunObserver, ReplicaView } from '../kernel/ports.ts';
 import { votersAmong } from '../measure/voters.ts';
 import { Measurer } from '../measure/measurer.ts';
@@ -356,9 +355,12 @@ export class ComposedSimulation implements Simulation {
     return { scenario: this.scenario, kernel: this.kernel, schedule: (one) => this.schedule(one) };
   }
 
-  clone(watcher?: RunObserver): Simulation {
-    const kernel = this.kernel.clone(watcher && [...copiesOf(this.kernel.observers), watcher]);
-    const copy = new ComposedSimulation(this.run, this.scenario, kernel, this.parts);
+  watch(observer: RunObserver): void {
+    this.kernel.watch(observer);
+  }
+
+  clone(): Simulation {
+    const copy = new ComposedSimulation(this.run, this.scenario, this.kernel.clone(), this.parts);
     copy.resolver = this.resolver?.clone();
     copy.knownPlayed = this.knownPlayed;
     return copy;

@@ -119,8 +119,9 @@ export interface Simulation {
    * passed.
    */
   replay(intervention: Intervention): void;
-  /** `watcher` observes the copy from now on. */
-  clone(watcher?: RunObserver): Simulation;
+  /** Adds an observer of all that happens from now on. */
+  watch(observer: RunObserver): void;
+  clone(): Simulation;
   /** This simulation's own observer of a class: in a clone, the copy. */
   observer<T extends RunObserver>(kind: abstract new (...given: never[]) => T): T | undefined;
   traceHash(): string;

@@ -145,12 +145,10 @@ export class QueryRunner {
     const ofValues = requests.filter(
       (one): one is Reading => !('casesOf' in one || 'requestsOf' in one || 'mechanism' in one),
     );
-    const needsReplay = !requests.every(isOfFrame);
-    const under = needsReplay
-      ? yield* this.otherRuns.catchUp(ofValues, host.simulationAt(at))
-      : undefined;
+    const replayed = requests.every(isOfFrame) ? undefined : host.simulationAt(at);
+    const under = replayed && (yield* this.otherRuns.catchUp(ofValues, replayed));
     const { displayed, focusedScenario } = host;
-    const simulation = needsReplay ? host.simulationAt(at) : displayed;
+    const simulation = replayed ?? displayed;
     const values: Record<string, number | null> = {};
     const cases: Record<string, CaseGroup[]> = {};
     const lists: Record<string, RequestList> = {};

@@ -130,7 +130,8 @@ export class RunHost {
 
   /** Returns a separate simulation at `time`, without affecting the one shown. */
   simulationAt(time: Micros): Simulation {
-    const simulation = this.keyframes.latestAtOrBefore(time).clone();
+    const [keyframe, shown] = [this.keyframes.latestAtOrBefore(time), this.displayedSimulation];
+    const simulation = (keyframe.now < shown.now && shown.now <= time ? shown : keyframe).clone();
     this.advance(simulation, time);
     return simulation;
   }

@@ -8,8 +8,9 @@ import { tenths } from '../timing.ts';
 const MOVES = 30;
 
 /** A task that is queued in a frame's callback runs after that frame's paint. */
-const TIME_NEXT_MOVE = `void (window.moved = new Promise((resolve) => {
+const TIME_NEXT_MOVE = `void (window.moved = new Promise((resolve, reject) => {
   let start;
+  setTimeout(reject, 10_000, new Error('the dial stayed at ' + document.activeElement.ariaValueText));
   addEventListener('pointermove', (event) => (start = event.timeStamp), { once: true, capture: true });
   new MutationObserver((_, observer) => {
     observer.disconnect();

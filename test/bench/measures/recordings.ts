@@ -7,7 +7,7 @@ const VISITS = 3;
 
 /** The page's own clock starts with the navigation. A task that is queued in a frame's callback runs after its paint. */
 const TIME_FIRST_LANE = `window.painted = new Promise((resolve) => {
-  const look = () => document.querySelector('.time-lane > i') ? setTimeout(() => resolve(performance.now())) : requestAnimationFrame(look);
+  const look = () => document.querySelector('.time-lane > *') ? setTimeout(() => resolve(performance.now())) : requestAnimationFrame(look);
   look();
 })`;
 
