@@ -1,8 +1,10 @@
 /** The `bench` command. */
+import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
+import { Worker } from 'node:worker_threads';
 import { defineCommand } from '../../src/cli/define-command.ts';
 import { JSON_OPTION } from '../../src/cli/definitions/shared.ts';
 import { UsageError, showProgress } from '../../src/cli/usage.ts';
@@ -38,15 +40,30 @@ interface Bundler {
   bundle(root: string, entries: Record<string, string>, folder: string): Promise<void>;
 }
 
+const IN_THREAD = `const { parentPort, workerData } = require('node:worker_threads');
+  import(workerData.url).then(async ({ measure }) => parentPort.postMessage(await measure(workerData.tree)));`;
+
+/** A thread has a heap of its own, without what the build and the earlier rows have left. */
+async function inThread(url: string, tree: string): Promise<Figures> {
+  const thread = new Worker(IN_THREAD, { eval: true, workerData: { url, tree } });
+  const [figures] = (await once(thread, 'message')) as [Figures];
+  await thread.terminate();
+  return figures;
+}
+
 /** Each measure is bundled alone, so that it starts with cold code, and another commit need have only what it imports. */
-async function load(root: string, tree: string, name: string): Promise<Measure> {
+async function take(root: string, tree: string, name: string): Promise<Figures> {
   const bundler = (await import(pathToFileURL(join(root, 'src/cli/bundle.mjs')).href)) as Bundler;
   const cache = join(root, 'node_modules/.cache');
   mkdirSync(cache, { recursive: true });
   const folder = mkdtempSync(join(cache, 'bench-'));
   try {
     await bundler.bundle(tree, { measure: `test/bench/measures/${name}.ts` }, folder);
-    return (await import(pathToFileURL(join(folder, 'measure.mjs')).href)) as Measure;
+    const url = pathToFileURL(join(folder, 'measure.mjs')).href;
+    const one = (await import(url)) as Measure;
+    return await ('measure' in one
+      ? inThread(url, tree)
+      : withBuiltPage(tree, (page) => one.measurePage(page)));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
@@ -57,10 +74,7 @@ async function measureRow(root: string, tree: string, row: RowName): Promise<Mea
   try {
     for (const name of ROWS[row].measures) {
       showProgress(`${row}: ${name}`);
-      const one = await load(root, tree, name);
-      const taken =
-        'measure' in one ? one.measure(tree) : withBuiltPage(tree, (page) => one.measurePage(page));
-      Object.assign(figures, await taken);
+      Object.assign(figures, await take(root, tree, name));
     }
     return { figures };
   } catch (error) {

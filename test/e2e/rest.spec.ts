@@ -62,13 +62,13 @@ test('a paused run, or one behind a page, requests no frames and leaves its work
   await expectRest(page);
 });
 
-// Chromium keeps one set of what depends on any `:has()`. With a universal subject in it, every insertion restyles the page.
-test('no style rule has a universal subject after :has()', async ({ page }) => {
+// Chromium keeps one set of what depends on any `:has()`. With a universal or common subject in it, every insertion restyles the page.
+test('no style rule has a universal or common subject after :has()', async ({ page }) => {
   const folder = new URL('../../dist/assets/', import.meta.url);
   const sheets = readdirSync(folder)
     .filter((name) => name.endsWith('.css'))
     .map((name) => readFileSync(new URL(name, folder), 'utf8'));
-  const planted = ['a:has(b) > *', 'a:has(b) > :is(#c, :not(.d))'];
+  const planted = ['a:has(b) > *', 'a:has(b) li', 'a:has(b) > :is(#c, :not(.d))'];
   const found = await page.evaluate(
     (texts) => {
       const split = (text, separator) => {
@@ -84,7 +84,9 @@ test('no style rule has a universal subject after :has()', async ({ page }) => {
       const isUniversal = (selector) => {
         const subject = split(selector, ' >+~').at(-1);
         const [, options] = /^:(?:is|where)\((.*)\)$/.exec(subject) ?? [];
-        return options ? split(options, ',').some(isUniversal) : /^[*:]/.test(subject);
+        return options
+          ? split(options, ',').some(isUniversal)
+          : /^([*:]|(div|span|li|button)(:|$))/.test(subject);
       };
       const selectorsOf = ({ cssRules = [], selectorText = '' }) => [
         ...split(selectorText, ','),

@@ -111,9 +111,13 @@ export function unsentIn({ notes, requests, simulation }: Trace, partyOf: PartyO
 export function ofRequests(trace: Trace, served: ReadonlyMap<number, OperationId>): Set<number> {
   const { messages, requests } = trace;
   const own = [...served.keys()].map((id) => messages.get(id)!);
+  const answers = new Map(
+    own.filter(({ flight }) => flight.to < 0).map((one) => [served.get(one.flight.id), one]),
+  );
+  const relays = own.filter(({ flight }) => flight.kind === 'forward-reply');
   const decidedAt = new Map<OperationId, Micros>(
     requests.map(({ id, outcome, finishedAt }) => {
-      const answer = own.findLast(({ flight }) => flight.to < 0 && served.get(flight.id) === id);
+      const answer = answers.get(id);
       const isWaiting = outcome === null || outcome === 'unknown';
       return [id, answer?.flight.sentAt ?? (isWaiting ? Infinity : finishedAt)];
     }),
@@ -125,9 +129,8 @@ export function ofRequests(trace: Trace, served: ReadonlyMap<number, OperationId
     const { flight, endedAt, causedBy } = message;
     const request = served.get(flight.id)!;
     // A leader has decided once it answers the replica that forwarded the request.
-    const relayed = own.findLast(
-      ({ flight: one }) =>
-        one.from === flight.to && one.kind === 'forward-reply' && served.get(one.id) === request,
+    const relayed = relays.findLast(
+      ({ flight: one }) => one.from === flight.to && served.get(one.id) === request,
     );
     const decided = Math.min(
       decidedAt.get(request)!,

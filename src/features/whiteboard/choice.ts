@@ -18,8 +18,10 @@ export function actionsFor(view: BoardView, choice: Choice): ClientAction[] {
     return mainRequests(view)
       .flatMap((request) => actionsFor(view, { kind: 'request', client: choice.client, request }))
       .filter(({ replica = choice.replica }) => replica === choice.replica);
+  const fields = Object.entries(choice);
   const isChosen = (action: BoardAction): boolean =>
-    Object.entries(choice).every(([name, value]) => isAlike(Reflect.get(action, name), value));
+    action.kind === choice.kind &&
+    fields.every(([name, value]) => isAlike(Reflect.get(action, name), value));
   return view.offers.actions.filter((action): action is ClientAction => isChosen(action));
 }
 

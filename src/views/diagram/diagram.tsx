@@ -1,5 +1,5 @@
 /** The space-time diagram of one run, or of several to compare. It fills its parent. */
-import { useMemo, useRef } from 'react';
+import { useDeferredValue, useMemo, useRef } from 'react';
 import type { CSSProperties, KeyboardEvent, ReactNode } from 'react';
 import type { Diagram, DiagramLane } from '../../engine/internal.ts';
 import { shortPlaceName } from '../../i18n/names.ts';
@@ -87,14 +87,15 @@ export function Sentences({
   readonly context: DiagramWords;
   readonly diagram: Diagram;
 }) {
-  const sentences = useMemo(() => sentencesOf(context, diagram), [context, diagram]);
+  // The picture is painted first.
+  const told = useDeferredValue(diagram);
+  const items = useMemo(
+    () => sentencesOf(context, told).map(({ text }, at) => <li key={at}>{text}</li>),
+    [context, told],
+  );
   return (
     <div className="sr-only">
-      <ol>
-        {sentences.map(({ text }, at) => (
-          <li key={at}>{text}</li>
-        ))}
-      </ol>
+      <ol>{items}</ol>
     </div>
   );
 }

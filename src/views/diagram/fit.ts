@@ -91,12 +91,12 @@ export function fitted(
   options: FitOptions,
 ): Fit {
   const { span, zoom = 1, endRoom, endRoomPx = 0, hasHeadings } = options;
-  const [full, brief] = [diagrams, diagrams.map(briefOf)].map((all, isBrief) =>
-    all.map((diagram) => ({
+  const labelled = (isBrief: boolean) =>
+    (isBrief ? diagrams.map(briefOf) : diagrams).map((diagram) => ({
       diagram,
-      labels: labelsOf({ ...context, isBrief: isBrief > 0 }, diagram),
-    })),
-  );
+      labels: labelsOf({ ...context, isBrief }, diagram),
+    }));
+  const known: ReturnType<typeof labelled>[] = [];
   const lanes = diagrams.flatMap((diagram) => diagram.lanes);
   const count = diagrams.length;
   const attempt = ({ direction, fontSizePx, isBrief, runs }: Arrangement, stretch = 1) => {
@@ -120,7 +120,7 @@ export function fitted(
     );
     const ends = endRoom?.[direction] ?? endRoomPx / fontSizePx;
     const length = Math.max(1, (isDown ? height : width) - names - ends);
-    const layouts = (isBrief ? brief : full)!.map(({ diagram, labels }, at) =>
+    const layouts = (known[Number(isBrief)] ??= labelled(isBrief)).map(({ diagram, labels }, at) =>
       layoutOf(diagram, labels, {
         direction,
         pitch: pitches[at]!,

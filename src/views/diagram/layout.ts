@@ -34,6 +34,8 @@ export interface PlacedMessage {
 }
 
 export interface Layout extends Space, Axis {
+  /** True for a stretch of the axis that is too far out of view to be drawn. */
+  readonly isFar?: (start: number, end: number) => boolean;
   readonly acrossOf: (lane: number) => number;
   /** Where whatever still lasts is drawn to. */
   readonly now: number;

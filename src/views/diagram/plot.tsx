@@ -124,11 +124,9 @@ function Lanes({ diagram, layout, marked, geometry }: Props & { readonly geometr
           )}
           <path className="diagram-lane" d={line(lane, 0, length)} />
           {states.map(({ at, role, write }, index) => {
-            const d = line(
-              lane,
-              startOf(at),
-              states[index + 1] ? positionOf(states[index + 1]!.at) : now,
-            );
+            const end = states[index + 1] ? positionOf(states[index + 1]!.at) : now;
+            if (layout.isFar?.(startOf(at), end)) return null;
+            const d = line(lane, startOf(at), end);
             return (
               <g key={index}>
                 {((role === 'leader' && hasPeers) || (role === 'candidate' && hasVotes)) && (
@@ -170,6 +168,7 @@ function Requests(props: Props & { readonly geometry: Geometry }) {
     const { id, invokedAt, finishedAt, outcome } = record;
     const isOpen = outcome === null || finishedAt > diagram.until;
     const [start, end] = [positionOf(invokedAt), isOpen ? now : positionOf(finishedAt)];
+    if (layout.isFar?.(start, end)) return null;
     const [near, far] = [acrossOf(lane) - BAR[direction], acrossOf(lane) + BAR[direction]];
     // Where time runs down, the line would strike through the request's name.
     const earlier =
@@ -221,6 +220,8 @@ export function Plot(props: Props) {
       data-direction={direction}
       data-dimmed={selected ? '' : undefined}
     >
+      {/* Removing a focused button forces a layout, which is cheap only before the drawing has changed. */}
+      {props.children}
       <svg
         viewBox={`0 0 ${geometry.width} ${geometry.height}`}
         preserveAspectRatio="none"
@@ -285,7 +286,6 @@ export function Plot(props: Props) {
             ),
         )}
       </div>
-      {props.children}
     </div>
   );
 }

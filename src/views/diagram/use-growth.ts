@@ -6,7 +6,7 @@ import type { Layout } from './layout.ts';
 import type { Size } from './measure.ts';
 
 /** How many boxes' lengths are drawn before and after the one in view, so that scrolling meets no gap. */
-const MARGIN = 1;
+const MARGIN = 0.75;
 
 /** `area` holds the element that scrolls. Returns a function that leaves out of a layout what is far out of view. */
 export function useGrowth(area: RefObject<HTMLElement | null>, box: Size, fit: Fit | null) {
@@ -29,10 +29,12 @@ export function useGrowth(area: RefObject<HTMLElement | null>, box: Size, fit: F
     if (!fit) return layout;
     const at = (boxes: number): number => layout.length - (boxes * boxLength) / fit.fontSizePx;
     const [from, to] = [at(boxesBack + 1 + MARGIN), at(boxesBack - 1 - MARGIN)];
+    const isFar = (start: number, end: number): boolean => end <= from || to <= start;
     return {
       ...layout,
-      labels: layout.labels.filter(({ start, length }) => from < start + length && start < to),
-      messages: layout.messages.filter(({ start, end }) => from < end[0] && start[0] < to),
+      isFar,
+      labels: layout.labels.filter(({ start, length }) => !isFar(start, start + length)),
+      messages: layout.messages.filter(({ start, end }) => !isFar(start[0], end[0])),
     };
   };
 }

@@ -146,7 +146,7 @@ export function LoadView({ labels, snapshot }: Props) {
       {lanes.map(({ id, columns, counts }) => (
         <div key={id} className="load-lane">
           <b>{id === null ? text.load.outcomes : (custom(`lane.${id}`) ?? id)} </b>
-          <div aria-hidden="true">
+          <div className="load-bars" aria-hidden="true">
             {columns.slice(0, Math.ceil(span / step)).map((column, at) => (
               <span key={at} style={{ width: percent(step, span) }}>
                 {RESULTS.map(

@@ -110,6 +110,7 @@ function Side(props: {
   const written = noun ? plural(writes, noun[0]!, noun.at(-1)) : text.values.writes(writes);
   return (
     <li
+      className="values-row"
       data-named={isNamed || undefined}
       data-unavailable={isWithheld || undefined}
       data-overwritten={side.isOverwritten || undefined}
@@ -269,7 +270,7 @@ export function ValuesView(props: Props & { readonly children?: ReactNode }) {
       ) : (
         <ul className="values-replicas">
           {replicas.map(({ host, value }) => (
-            <li key={host}>
+            <li key={host} className="values-row">
               <RowName name={labels.custom(`row.${host}`) ?? placeName(words, host)} isPlain />
               <Value labels={labels} value={value} />
             </li>

@@ -117,7 +117,9 @@ function Step(props: Props) {
               </p>
               <p className="told-lines">
                 {linesOf(narrated).map((line) => (
-                  <span key={line}>{line} </span>
+                  <span key={line} className="told-line">
+                    {line}{' '}
+                  </span>
                 ))}
               </p>
             </>,
