@@ -26,16 +26,19 @@ const loadWords = async (language: Language) => {
   return { inspectorText, text };
 };
 
-export function SpaceTimeView() {
+function useTextContext(): DiagramTextContext | null {
   const loaded = usePanelChunk(loadWords);
   const words = useMessages();
   const scenario = useApp((state) => state.scenario);
-  const ids = useApp((state) => state.listedOperationIds);
-  const context = useMemo(
+  return useMemo(
     () => loaded && { ...loaded, words, scenario, places: placesOf(words, scenario) },
     [loaded, words, scenario],
   );
-  return context && <SpaceTime key={ids.join()} textContext={context} ids={ids} />;
+}
+
+export function SpaceTimeView() {
+  const ids = useApp((state) => state.listedOperationIds);
+  return <SpaceTime key={ids.join()} ids={ids} />;
 }
 
 const MOST_ZOOM = 16;
@@ -51,12 +54,8 @@ const onEscape = (clear: (() => void) | null) => (event: KeyboardEvent) => {
 const toggled = (all: readonly string[], one: string) =>
   all.includes(one) ? all.filter((other) => other !== one) : [...all, one];
 
-function SpaceTime(props: {
-  readonly textContext: DiagramTextContext;
-  readonly ids: readonly number[];
-}) {
-  const { textContext, ids } = props;
-  const { text } = textContext;
+function SpaceTime({ ids }: { readonly ids: readonly number[] }) {
+  const textContext = useTextContext();
   const { openPanel } = useActions();
   const hasElections = useApp(({ summary, mode }) => summary.leader !== null || isVoted(mode));
   const [subject, setSubject] = useState(ids.length > 0 ? 'chosen' : 'latest');
@@ -71,7 +70,8 @@ function SpaceTime(props: {
   const context = useDiagramWords(isTrue);
   const runs = useMemo(() => snapshot?.diagrams.map((diagram) => ({ diagram })) ?? [], [snapshot]);
   const diagram = snapshot?.diagrams[0];
-  if (!context || !diagram) return <div className="space-time" aria-busy />;
+  if (!textContext || !context || !diagram) return <div className="space-time" aria-busy />;
+  const { text } = textContext;
   const details = selected && snapshot.details;
   const selection = {
     selected: details ? selected : null,
