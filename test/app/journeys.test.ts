@@ -2,6 +2,7 @@
 /** Drawn journeys through the app, against a model of whose run is on screen and one of what must not be lost. */
 import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
+import { leavePuzzle, openPuzzle } from '../../src/app/lesson/course/open-puzzle.ts';
 import { lessonsOf } from '../../src/app/lesson/lessons.ts';
 import { stopsOf } from '../../src/app/lesson/talks.ts';
 import { placeOn } from '../../src/app/state/page-place.ts';
@@ -13,11 +14,13 @@ import type { WorkItem } from '../../src/app/state/work.ts';
 import type { State } from '../../src/app/state/state.ts';
 import { CLASSIC_SCENES } from '../../src/content/classics/index.ts';
 import { LESSONS } from '../../src/content/lessons/index.ts';
+import { PUZZLE_IDS } from '../../src/content/puzzles/index.ts';
 import { BUILT_IN_SYSTEMS } from '../../src/content/systems/index.ts';
 import { LIMITS, isAlike, mumbai } from '../../src/engine/internal.ts';
 import { workbenchOf } from '../../src/features/code/workbench.ts';
 import { mumbaiRun, openSmallRun, pay } from '../../src/features/learn/glossary/small-runs.ts';
 import { formOf, loadForms } from '../../src/features/my-work/open.ts';
+import { tellerOf } from '../../src/features/share/story/teller.ts';
 import { openAnswer } from '../../src/views/questions/open.ts';
 import { createScreen } from '../../src/kit/screen.ts';
 import { storyOf } from '../../src/views/systems/story.ts';
@@ -351,6 +354,12 @@ const CLOSABLE: [string, (app: App) => void, (app: App) => void, boolean][] = [
   ['a talk', (app) => lessonsOf(app).start(stopsOf(10)[0]!, 10), leaveLesson, true],
   ['a story', visitNamed('a scene'), leaveLesson, false],
   ['an answer', visitNamed('an answer'), leaveLesson, false],
+  [
+    'a puzzle',
+    (app) => openPuzzle(app, PUZZLE_IDS[0]!),
+    () => leavePuzzle(() => expect.unreachable()),
+    false,
+  ],
   ['a system', visitNamed('a system'), (app) => returnToOrigin(app, 'systems'), false],
   [
     'a system’s demo',
@@ -404,6 +413,25 @@ describe.each([
       finish(model);
     },
   );
+});
+
+test.each([
+  ['one’s own run', '/'],
+  ['a received link', `/#${RECEIVED}`],
+])('× and Back return from the story of %s, also after a step', async (_, address) => {
+  const model = await startJourney();
+  const { tab } = model;
+  await tab.open(address);
+  await press(model, (actions) => actions.seekAndPause(ms(3000)));
+  const before = screenOf(tab.state);
+  for (const close of [() => history.back(), () => tellerOf(tab.app).leave()]) {
+    await press(model, () => tellerOf(tab.app).play(() => new Promise(() => undefined)));
+    await press(model, () => tab.app.player.next());
+    expect(screenOf(tab.state)).toMatchObject({ script: 'story' });
+    await press(model, close);
+    expect(screenOf(tab.state)).toEqual(before);
+  }
+  finish(model);
 });
 
 const forms = await loadForms();

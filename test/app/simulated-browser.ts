@@ -65,6 +65,7 @@ export class Tab {
       get: () => ({ hasBeenActive: this.hasBeenActive }),
     });
     history.pushState = (state, _, url) => this.push(state, String(url ?? location.href));
+    history.back = () => void this.go(-1);
     history.replaceState = (state, _, url) => {
       show(state, '', url ?? location.href);
       Object.assign(this.entry, { state, url: location.href });

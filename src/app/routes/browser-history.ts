@@ -15,12 +15,16 @@ interface HistoryEntryState {
   readonly lasting?: number;
   readonly origin?: Origin | null | undefined;
   readonly view?: PageView | undefined;
+  /** True for a puzzle that closes to the entry before. */
+  readonly isOpenedFromPage?: boolean;
 }
 
 const entry = (): HistoryEntryState => (history.state as HistoryEntryState | null) ?? {};
 
 export const updateEntry = (fields: HistoryEntryState, address?: string): void =>
   history.replaceState({ ...entry(), ...fields }, '', address);
+
+export const isOpenedFromPage = (): boolean => entry().isOpenedFromPage === true;
 
 let shown: HistoryEntryState = {};
 let lastNumber = 0;

@@ -2,6 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import { WHITEBOARD, boardLinkOf } from '../../app/state/board.ts';
 import { puzzleVisit } from '../../app/lesson/course/open-puzzle.ts';
+import { updateEntry } from '../../app/routes/browser-history.ts';
 import type { App } from '../../app/state/app.ts';
 import { placeOn, setPlaceOn } from '../../app/state/page-place.ts';
 import { perApp } from '../../app/state/per-app.ts';
@@ -119,13 +120,14 @@ export class Whiteboard {
     };
     const setAddress = (view: BoardView | null): void => {
       if (view && view.puzzle !== addressedPuzzle()) setPlaceOn(WHITEBOARD, view.puzzle ?? '');
+      if (view && !view.puzzle) updateEntry({ isOpenedFromPage: false });
       link.setState({ fragment: view && (linkTo(view.whole) ?? '') });
       this.app.save();
     };
     const puzzle = addressedPuzzle();
     if (link.getState().received) takeLink();
     else if (!this.queue || puzzle !== this.state.view?.puzzle) {
-      const run = puzzle && !puzzleVisit(this.app).hasOrigin && this.storage.lastTry(puzzle);
+      const run = puzzle && !puzzleVisit(this.app).isNew && this.storage.lastTry(puzzle);
       if (run) this.open({ run, puzzle });
       else if (puzzle) this.openPuzzle(puzzle);
       else this.resume();
@@ -145,7 +147,7 @@ export class Whiteboard {
       clearTimeout(timer);
       setAddress(null);
       this.showSearch(false);
-      puzzleVisit(this.app).hasOrigin = false;
+      puzzleVisit(this.app).isNew = false;
     };
   };
 
@@ -228,7 +230,6 @@ export class Whiteboard {
     this.store.setState({ isSearchOpen, choice: null });
 
   readonly resume = (): void => {
-    puzzleVisit(this.app).hasOrigin = false;
     const last = this.storage.last();
     if (last) this.open({ run: last.run }, { item: last.item });
     else this.open('opening', { notice: { kind: 'opening' } });

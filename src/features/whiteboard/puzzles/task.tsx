@@ -1,12 +1,11 @@
 /** A puzzle's task, in the side column, and on a small screen the buttons of its requests. */
-import { puzzleVisit } from '../../../app/lesson/course/open-puzzle.ts';
+import { leavePuzzle } from '../../../app/lesson/course/open-puzzle.ts';
 import { PUZZLES, PUZZLE_IDS } from '../../../content/puzzles/index.ts';
 import type { PuzzleId } from '../../../content/puzzles/index.ts';
 import { loadPuzzleText } from '../../../content/puzzles/text/load.ts';
 import type { ActionOf } from '../../../engine/internal.ts';
 import { announced } from '../../../kit/announced.ts';
 import { LinkButton } from '../../../kit/buttons.tsx';
-import { useShell } from '../../../kit/context.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { useLazy } from '../../../kit/lazy.ts';
 import { useBoard, useBoardState } from '../context.ts';
@@ -15,7 +14,6 @@ import { PuzzleResult } from './result.tsx';
 import './puzzles.css';
 
 export function PuzzleTask({ id }: { readonly id: PuzzleId }) {
-  const { app } = useShell();
   const { board, view, isCompact } = useBoard();
   const isClaimed = useBoardState((state) => state.isSearchOpen);
   const text = useLazy(loadPuzzleText);
@@ -31,7 +29,7 @@ export function PuzzleTask({ id }: { readonly id: PuzzleId }) {
           type="button"
           data-slide="omit"
           aria-label={text.leave}
-          onClick={() => (puzzleVisit(app).hasOrigin ? history.back() : board.resume())}
+          onClick={() => leavePuzzle(board.resume)}
         >
           <ToolIcon kind="close" />
         </button>
