@@ -146,7 +146,7 @@ export function CausePanel({
           )}
         </div>
         <div ref={current} className="cause-current">
-          <Lanes {...{ failing, step }} />
+          {failing.trace.some(({ sent }) => sent.length > 0) && <Lanes {...{ failing, step }} />}
           <Step {...{ telling, step, onGoToLine }} />
         </div>
         <h3>{text.cause.keySteps}</h3>
