@@ -2,13 +2,13 @@
 /** Drawn journeys through the app, against a model of whose run is on screen and one of what must not be lost. */
 import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
-import { leavePuzzle, openPuzzle } from '../../src/app/lesson/course/open-puzzle.ts';
+import { openPuzzle } from '../../src/app/lesson/course/open-puzzle.ts';
 import { lessonsOf } from '../../src/app/lesson/lessons.ts';
 import { stopsOf } from '../../src/app/lesson/talks.ts';
 import { placeOn } from '../../src/app/state/page-place.ts';
 import { branchTree } from '../../src/app/run/branch-tree.ts';
 import { isChangedCp } from '../../src/app/run/main-service.ts';
-import { returnToOrigin } from '../../src/app/state/origin.ts';
+import { returnToOrigin, returnToPageBefore } from '../../src/app/state/origin.ts';
 import type { App } from '../../src/app/state/app.ts';
 import type { WorkItem } from '../../src/app/state/work.ts';
 import type { State } from '../../src/app/state/state.ts';
@@ -357,7 +357,7 @@ const CLOSABLE: [string, (app: App) => void, (app: App) => void, boolean][] = [
   [
     'a puzzle',
     (app) => openPuzzle(app, PUZZLE_IDS[0]!),
-    () => leavePuzzle(() => expect.unreachable()),
+    () => returnToPageBefore(() => expect.unreachable()),
     false,
   ],
   ['a system', visitNamed('a system'), (app) => returnToOrigin(app, 'systems'), false],

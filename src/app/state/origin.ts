@@ -4,9 +4,15 @@ import { addressOf } from './destinations.ts';
 import { setPlaceOn } from './page-place.ts';
 import type { Origin } from './page.ts';
 import type { PanelId } from './panels.ts';
-import { updateEntry } from '../routes/browser-history.ts';
+import { isOpenedFromPage, updateEntry } from '../routes/browser-history.ts';
 
 export const originAt = (page: PanelId | null): Origin => ({ page, panel: page, fragment: '' });
+
+/** A puzzle is a page and not a run, so the history entry before it is where it was opened from. */
+export const setOpenedFromPage = (isSo: boolean): void => updateEntry({ isOpenedFromPage: isSo });
+
+export const returnToPageBefore = (otherwise: () => void): void =>
+  isOpenedFromPage() ? history.back() : otherwise();
 
 /** `fallback` is the page for a visit that was opened by its address, or null for the user's own run. */
 export function returnToOrigin({ store, actions }: App, fallback: PanelId | null): void {

@@ -2,7 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import { WHITEBOARD, boardLinkOf } from '../../app/state/board.ts';
 import { puzzleVisit } from '../../app/lesson/course/open-puzzle.ts';
-import { updateEntry } from '../../app/routes/browser-history.ts';
+import { setOpenedFromPage } from '../../app/state/origin.ts';
 import type { App } from '../../app/state/app.ts';
 import { placeOn, setPlaceOn } from '../../app/state/page-place.ts';
 import { perApp } from '../../app/state/per-app.ts';
@@ -120,7 +120,7 @@ export class Whiteboard {
     };
     const setAddress = (view: BoardView | null): void => {
       if (view && view.puzzle !== addressedPuzzle()) setPlaceOn(WHITEBOARD, view.puzzle ?? '');
-      if (view && !view.puzzle) updateEntry({ isOpenedFromPage: false });
+      if (view && !view.puzzle) setOpenedFromPage(false);
       link.setState({ fragment: view && (linkTo(view.whole) ?? '') });
       this.app.save();
     };

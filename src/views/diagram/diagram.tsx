@@ -88,10 +88,10 @@ export function Sentences({
   readonly diagram: Diagram;
 }) {
   // The picture is painted first.
-  const told = useDeferredValue(diagram);
+  const deferred = useDeferredValue(diagram);
   const items = useMemo(
-    () => sentencesOf(context, told).map(({ text }, at) => <li key={at}>{text}</li>),
-    [context, told],
+    () => sentencesOf(context, deferred).map(({ text }, at) => <li key={at}>{text}</li>),
+    [context, deferred],
   );
   return (
     <div className="sr-only">

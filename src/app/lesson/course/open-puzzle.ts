@@ -1,6 +1,6 @@
-import { isOpenedFromPage, updateEntry } from '../../routes/browser-history.ts';
 import { WHITEBOARD } from '../../state/board.ts';
 import type { App } from '../../state/app.ts';
+import { setOpenedFromPage } from '../../state/origin.ts';
 import { openPageAt } from '../../state/page-place.ts';
 import { perApp } from '../../state/per-app.ts';
 
@@ -8,12 +8,7 @@ import { perApp } from '../../state/per-app.ts';
 export const puzzleVisit = perApp(() => ({ isNew: false }));
 
 export function openPuzzle(app: App, id: string): void {
-  const isInHistory = !app.store.getState().embedded;
   puzzleVisit(app).isNew = true;
   openPageAt(app, WHITEBOARD, id);
-  updateEntry({ isOpenedFromPage: isInHistory });
+  setOpenedFromPage(!app.store.getState().embedded);
 }
-
-/** Returns to the page that opened the puzzle, if one did. */
-export const leavePuzzle = (otherwise: () => void): void =>
-  isOpenedFromPage() ? history.back() : otherwise();

@@ -1,5 +1,5 @@
 /** A puzzle's task, in the side column, and on a small screen the buttons of its requests. */
-import { leavePuzzle } from '../../../app/lesson/course/open-puzzle.ts';
+import { returnToPageBefore } from '../../../app/state/origin.ts';
 import { PUZZLES, PUZZLE_IDS } from '../../../content/puzzles/index.ts';
 import type { PuzzleId } from '../../../content/puzzles/index.ts';
 import { loadPuzzleText } from '../../../content/puzzles/text/load.ts';
@@ -29,7 +29,7 @@ export function PuzzleTask({ id }: { readonly id: PuzzleId }) {
           type="button"
           data-slide="omit"
           aria-label={text.leave}
-          onClick={() => leavePuzzle(board.resume)}
+          onClick={() => returnToPageBefore(board.resume)}
         >
           <ToolIcon kind="close" />
         </button>
