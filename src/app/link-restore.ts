@@ -74,7 +74,8 @@ export class LinkRestore {
     // Compare the replay with the sender's result only if the run and playhead still match the share link.
     const sent = state.run === run && session.playhead === link.playhead;
     const notice = sent && this.lazyCode.getIfLoaded()?.replayNotice(link, state);
-    if (notice) session.showNotice(notice);
+    // The offer to continue a lesson is made only once, so nothing replaces it.
+    if (notice && state.notice?.key !== 'unfinished') session.showNotice(notice);
     else if (sent && this.isReload && !state.notice)
       session.showNotice({ key: 'restored', parameters: {} });
     // These notices may have replaced a warning, which is then shown again after them.

@@ -10,6 +10,7 @@ import { isChangedCp } from '../../src/app/run/main-service.ts';
 import { openStored, runOfItem } from '../../src/app/saved-runs/stored-run.ts';
 import { isShown, openAppHarness } from '../app/app-harness.ts';
 import { migratedRun, migratedScenario } from '../../src/engine/migrations/index.ts';
+import { ENGINE_REVISION } from '../../src/engine/internal.ts';
 import { released, withNewNames } from './fixture.ts';
 
 const forms = await loadForms();
@@ -133,7 +134,9 @@ const mapOf = (entries: Record<string, string>) => new Map(Object.entries(entrie
 
 function runIn(json: string) {
   const link = decodeLink(JSON.parse(json).fragment);
-  return link.ok && link.value;
+  if (!link.ok) throw new Error(link.problem.kind);
+  const asOfToday = (one) => ({ ...one, run: { ...one.run, engineRevision: ENGINE_REVISION } });
+  return { ...asOfToday(link.value), branches: link.value.branches.map(asOfToday) };
 }
 
 function reopen(name: string, isReload: boolean) {

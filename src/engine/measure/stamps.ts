@@ -1,5 +1,6 @@
 /** The last-write-wins timestamp of every version seen on a replica, comparable across protocol switches. */
 import { ByOperation } from '../history/by-operation.ts';
+import { INITIAL } from '../model.ts';
 import type { HeldVersion, VersionId } from '../model.ts';
 
 type Stamp = HeldVersion['stamp'];
@@ -52,6 +53,11 @@ export class Stamps {
     const a = this.get(held);
     const b = this.get(version);
     return a !== undefined && b !== undefined && byStamp(a, b) > 0;
+  }
+
+  /** The version with the latest timestamp. The initial version has none, and loses to any other. */
+  newestOf(versions: readonly VersionId[]): VersionId {
+    return versions.reduce((a, b) => (a === INITIAL || this.beats(b, a) ? b : a));
   }
 
   clone(): Stamps {

@@ -32,9 +32,7 @@ export function describeLoss(
   const slots = holdings.slotsOf(write);
   const held = holdings.heldVersions(slots, op.key);
   const later = held.find((other) => stamps.beats(other, version));
-  const replacedBy = holdings.attempts.operationOf(
-    later ?? held.reduce((a, b) => (stamps.beats(b, a) ? b : a)),
-  );
+  const replacedBy = holdings.attempts.operationOf(later ?? stamps.newestOf(held));
   const cause = causeOfLoss(write, {
     winner: watched.history.operation(replacedBy),
     byStamp: later !== undefined,

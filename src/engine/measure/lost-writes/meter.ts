@@ -10,7 +10,7 @@ import { ByOperation } from '../../history/by-operation.ts';
 import type { OperationRecord } from '../../history/history.ts';
 import type { History } from '../../history/recorder.ts';
 import type { ReplicaView, Slot } from '../../kernel/ports.ts';
-import { CALLERS, INITIAL, appended, clientOf } from '../../model.ts';
+import { CALLERS, appended, clientOf } from '../../model.ts';
 import type { AgreesBy, HeldVersion, Key, Micros, Request, VersionId } from '../../model.ts';
 import type { ViolationCauseTracker } from '../causes.ts';
 import type { LostWrite } from '../measures.ts';
@@ -360,8 +360,7 @@ export class LostWrites {
     const { holdings } = this;
     const held = holdings.heldVersions(holdings.slotsOf({ service }), key);
     if (held.every((one) => one === held[0]) || this.world.merges?.(service, key)) return NONE;
-    // The initial version has no timestamp.
-    const newest = held.reduce((a, b) => (a === INITIAL || this.stamps.beats(b, a) ? b : a));
+    const newest = this.stamps.newestOf(held);
     const { ancestry, attempts } = holdings;
     const missing = new Set(
       ancestry.missingFrom(newest, held).map((one) => attempts.operationOf(one)),

@@ -1,6 +1,6 @@
 /** Tests when an overwritten write counts as lost: only if a partition kept the second writer from seeing it. */
 import { expect, test } from 'vitest';
-import { SECOND, simulationOf, update } from '../../runs.ts';
+import { ISLAND, SECOND, simulationOf, update } from '../../runs.ts';
 import type { Intervention } from '../../../../src/library.ts';
 
 const announces = (at: number, client: string, amount: number): Intervention =>
@@ -26,3 +26,26 @@ test.each([
     );
   },
 );
+
+test('a write that a slow clock keeps off every replica is lost to the newest write, also while the first replica has none', () => {
+  const sets = (at: number, client: string, amount: number) =>
+    update(at * SECOND, client, 'wallet', { kind: 'set', amount });
+  const simulation = simulationOf({
+    mode: 'ap',
+    settings: [
+      { path: 'services.main.dynamo.hintedHandoff', value: false },
+      { path: 'services.main.dynamo.rawTimestamps', value: true },
+    ],
+    interventions: [
+      { kind: 'cut', at: SECOND, fibres: ISLAND },
+      { kind: 'move', at: 2 * SECOND, client: 'asha', host: 'bkc' },
+      sets(5, 'ravi', 1),
+      { kind: 'skew', at: 6 * SECOND, host: 'bkc', offset: -4 * SECOND },
+      sets(7, 'asha', 2),
+    ],
+  });
+  simulation.runUntil(8 * SECOND);
+  expect(simulation.measures().lostWrites).toMatchObject([
+    { data: 2, replacedBy: simulation.history[0].id, cause: 'skew' },
+  ]);
+});
