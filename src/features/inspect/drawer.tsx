@@ -19,18 +19,26 @@ import './drawer.css';
 
 export function InspectDrawer() {
   const text = usePanelChunk(loadInspect);
-  return text && <Drawer text={text} />;
+  const { store } = useShell().app;
+  const offer = useViews();
+  const [first] = useState({ view: offer.view, isSeeWhy: store.getState().panel === 'why' });
+  // The first view opens with the drawer, so that the worker computes it while the page is laid out.
+  const firstView = usePanelChunk(first.view.load);
+  return text && firstView && <Drawer {...{ text, offer }} isSeeWhy={first.isSeeWhy} />;
 }
 
-function Drawer({ text }: ViewProps) {
+interface DrawerProps extends ViewProps {
+  readonly offer: ReturnType<typeof useViews>;
+  readonly isSeeWhy: boolean;
+}
+
+function Drawer({ text, offer, isSeeWhy }: DrawerProps) {
   const { app, language, words } = useShell();
   const id = useId();
-  const { tabs, tab, views, view, viewKey, chooseTab, chooseView } = useViews();
+  const { tabs, tab, views, view, viewKey, chooseTab, chooseView } = offer;
   const at = tabs.indexOf(tab);
   // Opened by See why, the drawer takes the whole of a phone's screen until the user chooses otherwise.
-  const [choice, setExpanded] = useState<boolean | null>(
-    () => app.store.getState().panel === 'why' || null,
-  );
+  const [choice, setExpanded] = useState<boolean | null>(isSeeWhy || null);
   const isExplaining = useStore(inspectStoreOf(app), (state) => state.explainedRequest !== null);
   const isExpanded = choice ?? (isExplaining || view.panels?.[0] === 'space-time');
   useBack();

@@ -1,4 +1,4 @@
-import { useEffect, useMemo } from 'react';
+import { useLayoutEffect, useMemo } from 'react';
 import {
   pickReadings,
   readingsInTemplate,
@@ -13,7 +13,8 @@ import { useActions, useApp, useShell } from '../../kit/context.ts';
 export function useWanted(requests: readonly string[]): void {
   const { requestTimeline } = useActions();
   const json = JSON.stringify(requests);
-  useEffect(() => {
+  // Ask before the browser lays out the view, so that the worker computes meanwhile.
+  useLayoutEffect(() => {
     const readings = JSON.parse(json) as string[];
     if (readings.length === 0) return undefined;
     requestTimeline({ kind: 'readings', readings, isSubscribed: true });
